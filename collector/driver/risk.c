@@ -1,0 +1,15 @@
+#include "collector/driver/risk.h"
+#include <stdlib.h>
+
+void risk_set(struct risk *risk, enum risk_state state, char *text, const char *remedy)
+{
+	free(risk->text);
+	*risk = (struct risk){.state = state, .text = text, .remedy = remedy};
+}
+
+void risks_done(struct risks *risks)
+{
+	for (int kind = 0; kind < N_RISKS; kind++)
+		free(risks->of[kind].text);
+	*risks = (struct risks){0};
+}
