@@ -3,7 +3,7 @@
 #include "report/model/rounds.h"
 #include <math.h>
 
-const char *const compare_unit_names[] = {"trial", "round", "drill"};
+const char *const compare_unit_names[] = {"trial", "round", "turn", "drill"};
 
 size_t compare_drill(const struct model *model, size_t study)
 {

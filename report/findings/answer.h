@@ -1,0 +1,75 @@
+/* answer: decides what a recording compares, and gives each set-up's difference from its baseline.
+ * Summary, compare, page and workbook all begin with answer_make, so they cannot disagree.
+ *
+ * The set-ups are the recording's groups. If it has several studies, and some factor other than the
+ * study varies, a set-up has its trials of all studies. Each factor that varies is compared: first
+ * the size, then the others.
+ *
+ * Readers take a report for one answer, so all its tests share the 5 %: if no set-ups differ, that
+ * is the probability that any difference is shown. Most of it goes to the time that the trials are
+ * about, and most of the rest to the rejoin. */
+#ifndef REJOIN_REPORT_FINDINGS_ANSWER_H
+#define REJOIN_REPORT_FINDINGS_ANSWER_H
+
+#include "report/findings/compare.h"
+#include "report/model/selection.h"
+
+/* The two times of a row. answer.metrics has their metrics. */
+enum answer_time { ANSWER_SUBJECT, ANSWER_REJOIN, N_ANSWER_TIMES };
+
+enum answer_verdict {
+	ANSWER_NONE,	  /* the baseline itself, or one of the two has no such time */
+	ANSWER_SHOWN,	  /* there is a difference */
+	ANSWER_NOT_SHOWN, /* there may be one, as large as the interval allows */
+	ANSWER_APART,	  /* no test decides, but the trials of the two do not overlap */
+	ANSWER_TOO_FEW,	  /* too few turns, drills or trials for a test */
+};
+
+/* How much longer a set-up takes than its baseline. */
+struct answer_difference {
+	enum answer_verdict verdict;
+	double shift_s;	   /* NAN: too few, or trials timed out */
+	double lo_s, hi_s; /* the 95 % interval; both NAN: there is none */
+	enum compare_unit unit;
+	size_t n; /* units of the set-up or of its baseline, whichever has fewer */
+	/* For a cell: "longer", "shorter", "differs", "not shown", "longer in every trial",
+	 * "shorter in every trial", "too few turns". "" if the verdict is ANSWER_NONE. */
+	const char *text;
+	const struct compare_pair *pair; /* a is the baseline; NULL: ANSWER_NONE */
+};
+
+struct answer_row {
+	const struct group *group; /* of answer.grouping; its estimates have the figures */
+	const char *label;	   /* the levels that vary: "5 master-eligible, kill" */
+	/* The row with the first level of the compared factor and the same levels of all others:
+	 * the smallest size, or the first value of a setting. A baseline has its own index. */
+	size_t baseline;
+	int64_t master_eligible; /* 0: not known, or the group has several sizes */
+	int64_t survives;	 /* lost master-eligible nodes that leave a quorum; -1: not known */
+	struct answer_difference differences[N_ANSWER_TIMES];
+};
+
+struct answer {
+	const struct model *model; /* the recording's, or a pooled copy of it */
+	const struct grouping *grouping;
+	/* METRIC_USABLE, or METRIC_LASTING if a study lacks it (model_subject); METRIC_REJOIN. */
+	enum metric metrics[N_ANSWER_TIMES];
+	/* One for each factor that varies, with all metrics. The rows are about the first. */
+	VEC(struct comparisons) of;
+	/* In the order of the grouping, without trials that had no fault. Empty: the recording
+	 * compares nothing. */
+	VEC(struct answer_row) rows;
+};
+
+/* recording must have been opened by recording_open, and must outlive the result. */
+struct answer answer_make(const struct recording *recording);
+
+/* What a planner should know, in one or two sentences: "5 master-eligible nodes survive a second
+ * loss. A lasting master takes at most 0.13 s longer than with 3." NULL: there are no rows. */
+const char *answer_advice(const struct answer *answer);
+
+/* How the rows were compared, for a note below them: "Differences count 10 turns of each set-up,
+ * paired by round." NULL: no row has a difference. */
+const char *answer_method(const struct answer *answer);
+
+#endif
