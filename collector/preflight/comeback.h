@@ -1,0 +1,30 @@
+/* comeback: would a node that is stopped come back as it was? A healthy cluster does not show that:
+ * its certificates may have expired, or its data may not outlive a stop.
+ *
+ * Begin with the table in comeback.c, which has one row for each check. The checks only read. One
+ * that cannot be made, because the credentials may not or the server lacks the request, is reported
+ * as not checked, and never stands in the way of a drill. */
+#ifndef REJOIN_COLLECTOR_PREFLIGHT_COMEBACK_H
+#define REJOIN_COLLECTOR_PREFLIGHT_COMEBACK_H
+
+#include "collector/preflight/ready.h"
+
+/* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
+ * (existing_find). session->driver is the plan's, and has that cluster open. */
+void comeback_check(const struct session *session, ready_lines *lines);
+
+/* Repeats the checks during a drill. It remembers what it costs something to ask again. */
+struct comeback;
+struct comeback *comeback_new(const struct session *session); /* which must outlive it */
+void comeback_free(struct comeback *comeback);		      /* NULL is fine */
+
+/* Repeats the checks for the session's open cluster. Call it before every fault, when all nodes are
+ * up and nothing is being timed. It runs the loop, so do not call it from a callback. Polls go on
+ * meanwhile, and keep their connections. Does nothing if the driver owns the nodes.
+ *
+ * ERR_ENV: no node may be stopped now. The text is one line with the node, the cause, what would
+ * happen and the remedy. If waiting may help, it first waits up to limits.gate.
+ * ERR_INTERRUPTED: a signal came. */
+int comeback_recheck(struct comeback *comeback, struct err *err);
+
+#endif
