@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10200;  -- the format: the first version of rejoin that reads it, 1.2.0
+PRAGMA user_version = 10300;  -- the format: the first version of rejoin that reads it, 1.3.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (

@@ -54,9 +54,14 @@ read_all() {
     read_all "$released/1.1.0.sqlite" 0.0449305 1.0.0
 }
 
+@test "what 1.2.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.2.0
+    read_all "$released/1.2.0.sqlite" 0.135325 1.1.0
+}
+
 @test "verify checks the seal, the signature and the sign-offs by the rules of their version" {
     local version
-    for version in 0.1.0 1.0.0 1.1.0; do
+    for version in 0.1.0 1.0.0 1.1.0 1.2.0; do
         cp "$released/$version.sqlite" a.sqlite
         says 'a.sqlite: holds' rejoin verify a.sqlite --head "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')" \
             --head "$(sqlite3 a.sqlite 'SELECT lower(hex(hash)) FROM sign_off')"
