@@ -1,19 +1,22 @@
-# Does a fourth master-eligible node help? Enough trials for a median with an interval and a 95th
-# percentile. About four hours.
-schema: 2
+# 3, 4 or 5 master-eligible nodes? Each size gets ten turns of two trials. `make study` runs it, and
+# docs/three-four-five.md explains the result. For a narrower answer, add --set trials=100.
+# Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
+schema: 3
 study:
   name: three-four-five
-  objective: Does a fourth master-eligible node make re-election faster or slower?
-  hypothesis: It makes no difference; the fourth does not vote.
+  objective: Do more master-eligible nodes make re-election or rejoin faster or slower?
+  hypothesis: A fourth makes no difference, because it does not vote; a fifth costs little.
   environment: one machine, nodes as local processes
 cluster:
   driver: local
   home: build/dist/elasticsearch-8.19.0
-  nodes: 5
+  nodes: 5 # with every size, so that the machine carries the same load
   heap: 256m
+  resize: true
 factors:
   master_eligible: [3, 4, 5]
-  fault: [stop, kill]
-trials: 100
-warmup: 1
-order: {interleave: true, block: 10, seed: 42}
+  fault: stop
+trials: 20
+warmup: 1 # the first election of new processes takes nearly twice as long
+pause: {between: 0s, jitter: 500ms}
+poll: {fast: 20ms, rejoin: 100ms}

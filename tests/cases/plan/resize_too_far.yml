@@ -1,0 +1,3 @@
+schema: 3
+cluster: {driver: local, home: /opt/es, resize: true}
+factors: {master_eligible: [3, 7]}
