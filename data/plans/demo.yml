@@ -1,7 +1,7 @@
 # A first look: stop the elected master of clusters with 3, 4 and 5 master-eligible nodes, three times
 # each. `make demo` runs it; it takes about four minutes on two cores.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
-schema: 2
+schema: 3
 study:
   name: demo
   objective: How long is a cluster of 3, 4 or 5 master-eligible nodes without a master?

@@ -1,7 +1,7 @@
 # Elasticsearch as a service on hosts that ssh reaches without a password. What sudo must allow there:
 # systemctl stop, start and kill of elasticsearch, iptables, and cat of the log.
 #   rejoin check data/plans/ssh-systemctl.yml     shows what would be done
-schema: 2
+schema: 3
 study:
   name: ssh-systemctl
   objective: How long are we without a master when its service stops, dies, hangs or is cut off?
