@@ -134,7 +134,7 @@ CREATE TABLE trial (
     start_utc_us  INTEGER,                -- wall clock at base_us; NULL: not read
     end_utc_us    INTEGER,                -- wall clock at end_us
     anchor_error_us INTEGER,              -- both are true to within this; NULL: not read, or not known of the nodes whose logs were read
-    outcome       TEXT                    -- recovered, no_reelection, no_rejoin, disturbed (noop: something changed), gate_failed, aborted, instrument_error; NULL while it runs
+    outcome       TEXT                    -- recovered, no_reelection, no_rejoin, disturbed (something happened that the plan did not call for), gate_failed, aborted, instrument_error; NULL while it runs
         CHECK (outcome IN ('recovered', 'no_reelection', 'no_rejoin', 'disturbed', 'gate_failed', 'aborted', 'instrument_error')),
     reason        TEXT,                   -- in plain words, where the outcome is not recovered
     diagnosis     TEXT,                   -- why a node did not come back: cluster_name, seed_hosts, other_cluster, locked_data, port_in_use, no_quorum, bootstrap_check, disk_full, bad_setting, memory, version; NULL: it did, or nothing is known
@@ -147,7 +147,7 @@ CREATE TABLE trial (
     masters       INTEGER,                -- new masters that the survivors showed before the node was started again: 1 is a clean election
     deposed       INTEGER,                -- masters that won an election and lost it before any node applied their state; NULL: not every survivor's log was read
     masters_after INTEGER,                -- changes to another master after the node was started again
-    joins         INTEGER,                -- how often the nodes that came back joined: 1 is right
+    joins         INTEGER,                -- how often the nodes that came back joined: once for each is right
     drops         INTEGER                 -- how often they were dropped again: 0 is right
 ) STRICT;
 CREATE INDEX trial_by_study ON trial (study_id, position);
@@ -193,6 +193,18 @@ CREATE TABLE loss (
     cut_off_master TEXT,                  -- partition: whom the cut-off side named at the end of the watch; NULL: nobody, or not all the same
     other_master  TEXT,                   -- partition: whom the other side named
     PRIMARY KEY (trial_id, round)
+) STRICT, WITHOUT ROWID;
+
+-- The cluster before a trial's fault and at the trial's end. A trial that did nothing to a node has no rows.
+CREATE TABLE cluster_state (
+    trial_id      INTEGER NOT NULL REFERENCES trial,  -- the trial
+    moment        TEXT NOT NULL CHECK (moment IN ('before', 'after')),  -- before the fault, or after the trial
+    health        TEXT,                   -- green, yellow, red; NULL: no node told
+    copies_started INTEGER,               -- shard copies in use; NULL: no node told
+    copies_recovering INTEGER,            -- shard copies that were initializing
+    copies_unassigned INTEGER,            -- shard copies on no node
+    nodes         TEXT,                   -- JSON object: name of each member -> its id, version and roles; NULL: no node had a master
+    PRIMARY KEY (trial_id, moment)
 ) STRICT, WITHOUT ROWID;
 
 -- Settings in force, as the nodes report them: those that matter for elections, and those that the plan sets.
@@ -430,6 +442,14 @@ CREATE TABLE study_seal (
     CHECK ((public_key IS NULL) = (signature IS NULL))
 ) STRICT;
 
+-- Stands in for study_seal while a study is being recorded, so that a study whose collector was killed can be checked
+-- before it is closed (schema/SEAL.md).
+CREATE TABLE interim_seal (
+    study_id      INTEGER PRIMARY KEY REFERENCES study,  -- the study
+    n_incidents   INTEGER NOT NULL,       -- how many of the study's own incidents it covers
+    hash          BLOB NOT NULL           -- SHA-256 of the last chain and of the rows that no longer change
+) STRICT;
+
 -- Views: the stable interface for other tools. Columns in nanoseconds (*_ns) are those of rejoin 0.1.0.
 
 -- One row a trial.
@@ -652,6 +672,21 @@ SELECT p.step_id,
        p.undone_us * 1000 AS undone_ns
 FROM step p
 JOIN node n USING (node_id);
+
+-- The cluster before and after each trial.
+CREATE VIEW v_cluster_state AS
+SELECT c.trial_id,
+       s.name AS study,
+       c.moment,
+       c.health,
+       c.copies_started,
+       c.copies_recovering,
+       c.copies_unassigned,
+       c.nodes,
+       s.uuid AS study_uuid
+FROM cluster_state c
+JOIN trial t USING (trial_id)
+JOIN study s USING (study_id);
 
 -- Nodes of every cluster.
 CREATE VIEW v_node AS

@@ -9,6 +9,15 @@ SELECT (SELECT application_id FROM pragma_application_id) AS application_id,
        (SELECT user_version FROM pragma_user_version) AS number,
        EXISTS (SELECT 1 FROM pragma_table_info('trial', 'main') WHERE name = 'base_ns') AS in_ns;
 
+-- name: read_1_0_0
+-- 1.0.0 to 1.2.0 lack two tables. Their files keep their format when they are continued, so new rows are dropped.
+CREATE TEMP VIEW cluster_state (trial_id, moment, health, copies_started, copies_recovering, copies_unassigned, nodes) AS
+SELECT 0, '', '', 0, 0, 0, '' WHERE 0;
+CREATE TEMP TRIGGER cluster_state_is_dropped INSTEAD OF INSERT ON cluster_state BEGIN SELECT 1; END;
+CREATE TEMP VIEW interim_seal (study_id, n_incidents, hash) AS SELECT 0, 0, x'' WHERE 0;
+CREATE TEMP TRIGGER interim_seal_is_dropped INSTEAD OF INSERT ON interim_seal BEGIN SELECT 1; END;
+CREATE TEMP TRIGGER interim_seal_is_absent INSTEAD OF DELETE ON interim_seal BEGIN SELECT 1; END;
+
 -- name: read_0_1_0
 -- Fills rejoin's own tables, which are temporary. 0.1.0 counted in nanoseconds, and stored a poll by the time when it was due. What it did not have is NULL, or
 -- follows from other rows. Changes of master and metrics are derived again.

@@ -113,7 +113,7 @@ read_all() {
 as_1_0_0() {
     sqlite3 "$released/1.0.0.sqlite" "SELECT sql || ';' FROM sqlite_schema WHERE sql NOT NULL" | sqlite3 "$2"
     sqlite3 "$2" "PRAGMA user_version = 2; PRAGMA application_id = 0x524A494E"
-    for table in $(sqlite3 "$1" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
+    for table in $(sqlite3 "$2" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
         columns=$(sqlite3 "$2" "SELECT group_concat(name) FROM pragma_table_info('$table')")
         sqlite3 "$2" "ATTACH '$1' AS new; INSERT INTO main.$table ($columns) SELECT $columns FROM new.$table"
     done

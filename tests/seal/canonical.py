@@ -109,6 +109,11 @@ class Study:
             elif name == "write_probe":
                 lo = trial << 42
                 rows = self.rows(name, columns, "write_key >= ? AND write_key < ?", (lo, lo + (1 << 42)), order)
+            elif name == "cluster_state":
+                has_table = self.db.execute("SELECT 1 FROM sqlite_schema WHERE name = ?", (name,)).fetchone()
+                rows = list(self.rows(name, columns, "trial_id = ?", (trial,), "moment")) if has_table else []
+                if not rows:
+                    continue
             elif name == "incident":
                 rows = self.rows(name, columns, "trial_id = ? AND study_id = ?", (trial, self.id), "incident_id")
             else:
