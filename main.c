@@ -11,26 +11,27 @@
 static const struct {
 	const char *verb, *summary; /* summary NULL: verb is a heading */
 } lines[] = {
-	{"Drill a cluster", NULL},
+	{"Run a drill", NULL},
 	{"init", "write a plan for a running cluster"},
-	{"check", "show what a plan would do; --connect also tests the cluster"},
+	{"check", "show what a plan would do, and whether the cluster is ready"},
 	{"run", "run the drills of a plan and record them"},
-	{"watch", "record what happens to a cluster, without touching it"},
-	{"logs", "find past elections in log files, without touching a cluster"},
-	{"forecast", "say how long a failure would last, from a file of settings"},
 	{"heal", "undo whatever an interrupted run left behind"},
 	{"Read the result", NULL},
 	{"summary", "print the result"},
-	{"page", "write a web page"},
 	{"workbook", "write a spreadsheet"},
-	{"list", "list the drills of one or more recordings"},
+	{"page", "write a web page"},
 	{"compare", "show whether set-ups or two recordings differ"},
-	{"Rely on it", NULL},
-	{"gate", "check requirements; exit 0 only if all are met"},
-	{"sign", "sign off a result, or add findings to it"},
-	{"verify", "check that nothing was altered"},
+	{"Without a drill", NULL},
+	{"logs", "find past elections in log files"},
+	{"forecast", "say how long a failure would last, from a file of settings"},
+	{"watch", "record what happens to a cluster, without touching it"},
+	{"Evidence", NULL},
 	{"archive", "pack everything for long-term storage"},
-	{"Pass it on", NULL},
+	{"verify", "check that nothing was altered"},
+	{"sign", "sign off a result, or add findings to it"},
+	{"Automation", NULL},
+	{"gate", "check requirements; exit 0 only if all are met"},
+	{"list", "list the drills of one or more recordings"},
 	{"merge", "combine several recordings into one"},
 	{"export", "write the data for other tools or into a search engine"},
 	{"metrics", "write metrics for Prometheus"},
@@ -49,11 +50,24 @@ static const struct opt_program *program_with(const char *verb)
 	return NULL;
 }
 
+static const struct opt_program *program_with_topic(const char *topic)
+{
+	for (size_t i = 0; i < N_PROGRAMS; i++)
+		if (str_same(programs[i]->topic.name, topic))
+			return programs[i];
+	return NULL;
+}
+
 static void list_verbs(void)
 {
 	out_line("usage: rejoin VERB [ARGUMENT...] [OPTION...]");
 	out_print("\n");
 	out_line("Failover drills for Elasticsearch and OpenSearch.");
+	out_print("\nYour first drill\n"
+		  "    rejoin init --hosts localhost:9200 -o drill.yml\n"
+		  "    rejoin check drill.yml --connect\n"
+		  "    rejoin run drill.yml --db drill.sqlite\n"
+		  "    rejoin workbook drill.sqlite\n");
 	for (size_t i = 0; i < sizeof lines / sizeof *lines; i++)
 		if (lines[i].summary) {
 			out_line("  %-9s %s", lines[i].verb, lines[i].summary);
@@ -62,9 +76,10 @@ static void list_verbs(void)
 			out_line("%s", lines[i].verb);
 		}
 	out_print("\n");
-	out_line("Run 'rejoin help VERB' for more about a verb, 'rejoin help plan' for the keys "
-		 "of "
-		 "a plan.");
+	out_line("Run 'rejoin help VERB' for more about a verb.");
+	for (size_t i = 0; i < N_PROGRAMS; i++)
+		out_line("Run 'rejoin help %s' for %s.", programs[i]->topic.name,
+			 programs[i]->topic.about);
 }
 
 static int refuse(const char *name)
@@ -77,7 +92,10 @@ static int refuse(const char *name)
 			if (!(*v)->acts)
 				names[n++] = (*v)->name;
 	nearest = str_nearest(name, names);
-	if (nearest)
+	if (str_starts(name, "report"))
+		log_error("unknown verb '%s'; the reports are 'summary', 'workbook' and 'page'",
+			  name);
+	else if (nearest)
 		log_error("unknown verb '%s'; did you mean '%s'?", name, nearest);
 	else
 		log_error("unknown verb '%s'; run 'rejoin' to list them", name);
@@ -91,9 +109,10 @@ static int run_any(int argc, char **argv)
 	bool is_help =
 		strcmp(word, "help") == 0 || strcmp(word, "-h") == 0 || strcmp(word, "--help") == 0;
 	const char *verb = is_help && argc > 2 ? argv[2] : word;
-	const struct opt_program *program =
-		is_help && strcmp(verb, "plan") == 0 ? &collector_program : program_with(verb);
+	const struct opt_program *program = program_with(verb);
 
+	if (!program && is_help)
+		program = program_with_topic(verb);
 	log_init("rejoin", LOG_COLOR_AUTO, false);
 	if (program) {
 		argv[0] = (char *)"rejoin";
@@ -112,6 +131,7 @@ int main(int argc, char **argv)
 {
 	const char *name = str_base_name(argc > 0 ? argv[0] : "rejoin");
 
+	verb_run_result = report_result;
 	for (size_t i = 0; i < N_PROGRAMS; i++)
 		if (strcmp(name, programs[i]->name) == 0)
 			return opt_main(programs[i], argc, argv);

@@ -13,7 +13,7 @@ const struct opt_program collector_program = {
 		   "and the rejoin, again and again.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"plan", plan_doc},
+	.topic = {"plan", plan_doc, "the keys of a plan"},
 	.exit_codes = "0  done\n"
 		      "1  done, but a trial failed, or limits.max_downtime ended the run\n"
 		      "2  the command line or the plan is wrong\n"

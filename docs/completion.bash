@@ -18,7 +18,7 @@ _rejoin() {
     local factors="size fault target study cluster product version" words
     COMPREPLY=()
     if ((COMP_CWORD == 1)) || { ((COMP_CWORD == 2)) && [[ $verb == help ]]; }; then
-        words="$(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p') $( ((COMP_CWORD == 1)) && echo help || echo plan)"
+        words="$(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p') $( ((COMP_CWORD == 1)) && echo help || echo plan selection)"
     elif [[ $word == = ]]; then # bash parts words at =
         word=''
         words=$(_rejoin_levels "$before")
@@ -27,7 +27,7 @@ _rejoin() {
     elif [[ $before == --where && $word == *=* ]]; then # zsh does not part them
         words=$(_rejoin_levels "${word%%=*}" | sed "s|^|${word%%=*}=|")
     elif [[ $before == --metric ]]; then
-        words=$(rejoin help summary | sed -n '/^METRICS: /,/\.$/p' | tr -d ',.' | sed 's/^METRICS: //')
+        words=$(rejoin help selection | sed -n '/^METRICS: /,/\.$/p' | tr -d ',.' | sed 's/^METRICS: //')
     elif [[ $before == --by ]]; then
         words=$factors
     elif [[ $before == --where ]]; then

@@ -9,4 +9,8 @@
  * file holds none; the text does not name the file. */
 int cert_read_end(const char *path, int64_t *ret_end_utc_us, struct err *err);
 
+/* Returns ERR_ENV unless the PEM file key_path holds the unencrypted private key of the first
+ * certificate in cert_path. The text does not name key_path. */
+int cert_check_key(const char *cert_path, const char *key_path, struct err *err);
+
 #endif

@@ -1,3 +1,4 @@
+#include "report/model/selection.h"
 #include "report/out/interrupt.h"
 #include "report/verbs.h"
 
@@ -12,6 +13,7 @@ const struct opt_program report_program = {
 		   "other tools.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
+	.topic = {"selection", SELECTION_TOPIC, "levels, factors and metrics"},
 	.exit_codes = "0  done\n"
 		      "1  done, but a gate or a verification failed, or documents were rejected\n"
 		      "2  the command line is wrong\n"

@@ -9,12 +9,46 @@
 
 /* ---- no answer ------------------------------------------------------------------------------- */
 
-/* These are OpenSSL's words. */
-static bool is_untrusted(const char *why)
+/* The texts that these functions look for are OpenSSL's. */
+
+bool advice_is_untrusted(const struct ask_answer *answer)
 {
+	const char *why = answer->why;
+
 	return strstr(why, "self-signed cert") || strstr(why, "self signed cert") ||
 	       strstr(why, "unable to get local issuer") || strstr(why, "unable to get issuer") ||
 	       strstr(why, "unable to verify the first cert");
+}
+
+/* Servers send one of several alerts. With TLS 1.2, it may be a mere "handshake failure". */
+bool advice_wants_cert(const struct ask_answer *answer)
+{
+	const char *why = answer->why;
+
+	return strstr(why, "alert certificate") || strstr(why, "alert bad certificate") ||
+	       strstr(why, "alert unknown ca") || strstr(why, "alert handshake failure");
+}
+
+bool advice_wants_http(const struct ask_answer *answer)
+{
+	return strstr(answer->why, "wrong version number");
+}
+
+static int refuse_cert(const char *cert, const char *why, struct err *err)
+{
+	const char *alert = strstr(why, "alert ");
+	int n = (int)strcspn(alert, ",");
+
+	if (!cert)
+		return err_set(
+			err, ERR_ENV,
+			"the node probably wants a client certificate (TLS %.*s); add --cert "
+			"FILE --key FILE",
+			n, alert);
+	return err_set(err, ERR_ENV,
+		       "the node rejected the client certificate %s (TLS %.*s); use one that is "
+		       "valid, and signed by a CA that the node trusts",
+		       cert, n, alert);
 }
 
 static int refuse_untrusted(const char *ca, struct err *err)
@@ -22,7 +56,7 @@ static int refuse_untrusted(const char *ca, struct err *err)
 	if (!ca)
 		return err_set(err, ERR_ENV,
 			       "this machine does not know the CA that signed the node's "
-			       "certificate; add --set cluster.tls.ca=FILE, where FILE is a copy "
+			       "certificate; add --ca FILE, where FILE is a copy "
 			       "of " WHERE_CA_IS);
 	return err_set(err, ERR_ENV,
 		       "the CA in cluster.tls.ca (%s) did not sign the node's certificate; take "
@@ -44,13 +78,14 @@ static int refuse_expired(const char *ca, struct err *err)
 }
 
 /* Returns what to do about a request that got no answer in HTTP, or "". */
-static const char *next_step(const char *url, const char *why)
+static const char *next_step(const char *url, const struct ask_answer *answer)
 {
+	const char *why = answer->why;
 	bool tls = str_starts(url, "https://");
 
 	if (!tls && strstr(why, "Empty reply")) /* Elasticsearch hangs up on a plain request */
 		return "; try https://, or wait if the node is still starting";
-	if (tls && strstr(why, "wrong version number")) /* OpenSSL's words for a plain answer */
+	if (tls && advice_wants_http(answer))
 		return "; try http://";
 	if (strstr(why, "HTTP/0.9"))
 		return "; is this the port for other nodes? The one for clients is usually 9200";
@@ -61,23 +96,39 @@ static const char *next_step(const char *url, const char *why)
 	return "";
 }
 
-static int refuse_silence(const struct http *http, const char *url, const char *why,
+static int refuse_silence(const struct http *http, const char *url, const struct ask_answer *answer,
 			  struct err *err)
 {
-	if (is_untrusted(why))
+	const char *why = answer->why;
+
+	if (advice_wants_cert(answer))
+		return refuse_cert(http_own_cert(http), why, err);
+	if (advice_is_untrusted(answer))
 		return refuse_untrusted(http_own_ca(http), err);
 	if (strstr(why, "certificate has expired"))
 		return refuse_expired(http_own_ca(http), err);
-	return err_set(err, ERR_ENV, "%s%s", why, next_step(url, why));
+	return err_set(err, ERR_ENV, "%s%s", why, next_step(url, answer));
 }
 
 /* ---- an answer ------------------------------------------------------------------------------- */
 
-/* Does a proxy expect TLS at this port? It redirects a plain request, or says what is wrong: "The
- * plain HTTP request was sent to HTTPS port". */
-static bool wants_https(const struct ask_answer *a)
+/* A redirect that only changes the scheme keeps the path of the API, or drops it. */
+static bool redirects_to_https(const struct ask_answer *a)
 {
-	return a->to_https ||
+	const char *path;
+
+	if (!str_starts(a->redirect, "https://"))
+		return false;
+	path = strchr(a->redirect + strlen("https://"), '/');
+	return !path || strcmp(path, "/") == 0 || str_starts(path, "/_nodes") ||
+	       str_starts(path, "/_cluster");
+}
+
+/* The proxy redirects a plain request, or says what is wrong: "The plain HTTP request was sent to
+ * HTTPS port". */
+bool advice_wants_https(const struct ask_answer *a)
+{
+	return redirects_to_https(a) ||
 	       (a->status == 400 && (strstr(a->body.s, "HTTPS") || strstr(a->body.s, "SSL")));
 }
 
@@ -98,11 +149,9 @@ const char *advice_state(const struct ask_answer *a)
 static int refuse_credentials(const char *scheme, struct err *err)
 {
 	if (!scheme)
-		return err_set(
-			err, ERR_ENV,
-			"this cluster wants credentials (HTTP 401); add --set "
-			"cluster.auth.user=NAME --set cluster.auth.password_env=VARIABLE, or "
-			"an API key with --set cluster.auth.api_key_env=VARIABLE");
+		return err_set(err, ERR_ENV,
+			       "this cluster wants credentials (HTTP 401); add --user NAME "
+			       "--password-env VARIABLE, or --api-key-env VARIABLE");
 	return err_set(err, ERR_ENV, "%s rejected (HTTP 401); check cluster.auth",
 		       strcmp(scheme, "Basic") == 0    ? "the user name or the password was"
 		       : strcmp(scheme, "ApiKey") == 0 ? "the API key was"
@@ -115,9 +164,21 @@ int advice_refuse(const struct http *http, const char *url, const struct ask_ans
 	const char *colon = *a->reason ? ": " : "", *state = advice_state(a);
 
 	if (!a->status)
-		return refuse_silence(http, url, a->why, err);
-	if (str_starts(url, "http://") && wants_https(a))
+		return refuse_silence(http, url, a, err);
+	if (a->dashboard)
+		return err_set(
+			err, ERR_ENV,
+			"this is %s, not a node of the cluster; nodes usually listen on port "
+			"9200",
+			a->dashboard);
+	if (str_starts(url, "http://") && advice_wants_https(a))
 		return err_set(err, ERR_ENV, "this port expects TLS; use https://");
+	if (*a->redirect)
+		return err_set(
+			err, ERR_ENV,
+			"HTTP status %ld, a redirect to %s; this is probably a login portal, so "
+			"use the address of a node itself",
+			a->status, a->redirect);
 	if (state)
 		return err_set(err, ERR_ENV, "%s", state);
 	if (a->status == 401)

@@ -8,6 +8,12 @@
  * if the answer does not tell of one. */
 const char *advice_state(const struct ask_answer *answer);
 
+/* Why a request failed. */
+bool advice_is_untrusted(const struct ask_answer *answer); /* no trusted CA signed for the node */
+bool advice_wants_cert(const struct ask_answer *answer);  /* a client certificate, or another one */
+bool advice_wants_http(const struct ask_answer *answer);  /* the port does not speak TLS */
+bool advice_wants_https(const struct ask_answer *answer); /* a proxy says that it expects TLS */
+
 /* Sets ERR_ENV to the failure in plain words, with the next step if there is one. http sent the
  * request to the node at base_url. Returns err's code. */
 int advice_refuse(const struct http *http, const char *base_url, const struct ask_answer *answer,

@@ -14,6 +14,7 @@ struct input {
 	VEC(char *) others; /* of those that are no log of a server */
 	char *too_old;	    /* name of a log of version 6 or older */
 	char *first_line;   /* of the first of these */
+	struct err unread;  /* why the first file or folder within a folder could not be read */
 };
 
 /* Reads what path names: a file, a folder with everything in it, or "-" for standard input. node is

@@ -66,6 +66,9 @@ static int read_all(struct input *input, const struct asked *asked, struct err *
 		input_read(input, asked->paths.v[i], NULL, err);
 	if (err->code || input->n_logs)
 		return err->code;
+	/* What could not be read is more likely the log than what could. */
+	if (input->unread.code)
+		return err_set(err, ERR_ENV, "%s", input->unread.text);
 	if (!input->others.n)
 		return err_set(err, ERR_ENV, "%s: it is empty",
 			       asked->paths.n ? asked->paths.v[0] : asked->nodes.v[0]);
@@ -127,13 +130,12 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
 			  "read FILE as the log of this node; may be repeated"),
 		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
-			 "zone of times that do not tell theirs; default UTC"),
+			 "time zone of logs that have none (default: UTC)"),
 		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
-			 "how wrong the clock of each node can be, to compare nodes"),
+			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &asked.db, "FILE",
 			 "also keep the elections in a new recording, for all reports"),
-		OPT_CHOICE(0, "format", &asked.format, "FORMAT", formats,
-			   "how to write the result"),
+		OPT_CHOICE(0, "format", &asked.format, "FORMAT", formats, "output format"),
 		OPT_BOOL(0, "anonymize", &past.hides_names,
 			 "hide all names, and add the lines about masters"),
 		OPT_END,

@@ -1,4 +1,5 @@
 /* Makes a plan from the command line alone: --hosts and what goes with it. */
+#include "collector/plan/adhoc.h"
 #include "collector/plan/impl.h"
 #include "lib/json.h"
 #include "lib/mem.h"
@@ -24,9 +25,7 @@ static json_t *split(const char *text)
 	return list;
 }
 
-/* Returns the URL of a node from what users call it: "9200", "es1", "es1:9200", "HTTPS://es1". A
- * host without a scheme has the servers' usual port, not that of the scheme. */
-static char *url_of(const char *text)
+char *adhoc_url_of(const char *text)
 {
 	const char *host = strstr(text, "://");
 	size_t n = strcspn(text, "/?#");
@@ -52,7 +51,7 @@ static int read_hosts(const char *text, json_t **ret_hosts, struct err *err)
 
 	*ret_hosts = split(text);
 	json_array_foreach (*ret_hosts, i, host) {
-		mem_auto char *url = url_of(json_string_value(host));
+		mem_auto char *url = adhoc_url_of(json_string_value(host));
 		const struct plan_node node = {.origin = "--hosts", .text = url};
 
 		plan_check_url(&node, "", err);

@@ -19,20 +19,25 @@ struct client {
 	int64_t first_pause_us;
 };
 
-static int set_access(struct client *client, const struct client_access *given, struct err *err)
+static int set_access(struct client *client, const struct access_options *given, struct err *err)
 {
-	struct http_access how = {.ca_file = given->ca_file, .insecure = given->insecure};
+	struct http_access how = {.ca_file = given->ca_file,
+				  .cert_file = given->cert_file,
+				  .key_file = given->key_file,
+				  .insecure = given->insecure};
 	char *header = NULL;
 
 	if (how.ca_file && auth_check_ca(how.ca_file, err))
 		return err_wrap(err, "--ca");
+	if (how.cert_file && auth_check_client_cert(how.cert_file, how.key_file, err))
+		return err_wrap(err, "client certificate");
 	if (auth_header(&given->auth, &header, err))
 		return err->code;
 	if (header && auth_check_url(client->url, err)) {
 		auth_wipe(header);
 		return err->code;
 	}
-	if (header)
+	if (header || how.cert_file)
 		prctl(PR_SET_DUMPABLE, 0); /* keep the secret out of core dumps */
 	how.authorization = header;
 	http_set_access(client->http, &how);
@@ -55,7 +60,7 @@ int client_open(const char *url, const struct client_access *given, struct clien
 	for (char *p = client->url; *p && *p != ':'; p++)
 		*p = (char)tolower((unsigned char)*p);
 	if (loop_open(&client->loop, err) || http_open(client->loop, &client->http, err) ||
-	    set_access(client, given, err))
+	    set_access(client, &given->options, err))
 		return err->code;
 	client->call = http_call_new(client->http, client->url, TIMEOUT_S * US_PER_S, MAX_ANSWER,
 				     NULL, NULL);

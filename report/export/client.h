@@ -2,15 +2,13 @@
 #ifndef REJOIN_REPORT_EXPORT_CLIENT_H
 #define REJOIN_REPORT_EXPORT_CLIENT_H
 
-#include "lib/auth.h"
+#include "lib/cli/access.h"
 #include "lib/err.h"
 #include <stdbool.h>
 #include <stdint.h>
 
 struct client_access {
-	struct auth auth;
-	const char *ca_file;	/* PEM; NULL: the system's */
-	bool insecure;		/* certificates are not checked */
+	struct access_options options;
 	int64_t first_pause_us; /* after the first failed try; doubles with each */
 };
 

@@ -250,7 +250,11 @@ certificate() {
     nodes '{"es1": {"cert": "es1.pem"}}'
     export hosts
     hosts=https://localhost:$(port es1)
-    refuses 3 "$hosts: this machine does not know the CA that signed the node's certificate; add --set cluster.tls.ca=FILE, where FILE is a copy of certs/http_ca.crt"
+    run rejoin init --hosts "$hosts" -o plan.yml
+    [ "$status" -eq 3 ]
+    [[ ${lines[0]} == *"$hosts: to connect, you need the certificate of its CA" && ${lines[1]} == *certs/http_ca.crt* ]]
+    [ "${lines[-1]}" = "    rejoin init --hosts $hosts -o plan.yml --ca http_ca.crt" ]
+    [ ! -e plan.yml ]
     refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; take that of this cluster: certs/http_ca.crt" \
         --set cluster.tls.ca=other.pem
     refuses 3 "cluster.tls.ca: other.key: holds no certificate" --set cluster.tls.ca=other.key
@@ -284,6 +288,10 @@ certificate() {
     done << 'END'
 [308, {"Location": "https://es1/"}, ""]|this port expects TLS; use https://
 [400, {}, "<center>The plain HTTP request was sent to HTTPS port</center>"]|this port expects TLS; use https://
+[302, {"Location": "https://sso.example/start?token=x"}, ""]|a redirect to https://sso.example/start; this is probably a login portal
+[302, {"Location": "/login?next=%2F", "kbn-name": "k"}, ""]|this is Kibana, not a node
+[401, {"Kbn-Name": "k"}, ""]|this is Kibana, not a node
+[404, {"osd-name": "d"}, "{}"]|this is OpenSearch Dashboards, not a node
 [200, {}, "<!DOCTYPE html>"]|responds with a web page
 [403, {}, "{\"Message\": \"not authorized to perform: es:ESHttpGet\"}"]|Amazon's managed service
 [503, {}, "{\"error\": {\"type\": \"master_not_discovered_exception\", \"reason\": null}}"]|the cluster has no master
@@ -344,10 +352,34 @@ END
 
 @test "a --set that does not fit is refused, and no file is named that does not exist" {
     nodes '{"es1": {}, "es2": {}}'
-    refuses 2 "error: this cluster: factors.master_eligible: with 2, losing the master leaves 0 of 1 voter"
+    refuses 2 "error: this cluster has two master-eligible nodes, so it cannot elect a master while one is down; a drill needs three"
+    refuses 2 "error: this cluster: factors.master_eligible: with 2, losing the master leaves 0 of 1 voter" --set factors.fault=kill
     refuses 2 "error: --set cluster.docker.label: cluster.docker.label: not used by driver command" --set cluster.docker.label=x \
         --set allow=quorum_loss
     refuses 2 "error: --set trails: trails: unknown key" --set trails=1 --set allow=quorum_loss
+}
+
+@test "a single node cannot be drilled" {
+    local why="this cluster has one master-eligible node, so no other can take over; a drill needs three"
+    nodes '{"es1": {}}'
+    refuses 2 "$why"
+    run rejoin run --hosts "localhost:$(port es1)" --yes
+    [ "$status" -eq 2 ]
+    [[ $output == *"$why" ]]
+}
+
+@test "the plan is not named like the server's configuration" {
+    nodes '{"es1": {"cluster": "elasticsearch"}, "es2": {}, "es3": {}}'
+    rejoin init --hosts "localhost:$(port es1)"
+    [ ! -e elasticsearch.yml ]
+    rejoin check elasticsearch-drill.yml
+}
+
+@test "OpenSearch is told of its own defaults" {
+    nodes '{"es1": {"says": [401, {"WWW-Authenticate": "Basic realm=\"OpenSearch Security\""}, ""]}}'
+    run rejoin init --hosts "localhost:$(port es1)"
+    [ "$status" -eq 3 ]
+    [ "${lines[-1]}" = "    rejoin init --hosts localhost:$(port es1) --user admin --password-env OPENSEARCH_PASSWORD" ]
 }
 
 @test "the plan of a cluster with an unusual name has a usual name" {

@@ -1,0 +1,108 @@
+#include "collector/plan/access.h"
+#include "collector/plan/write.h"
+#include "lib/json.h"
+#include "lib/mem.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* An option with its value, and the key of a plan that it stands for. */
+struct given {
+	const char *option, *key;
+	const char *value; /* NULL: the option was not given */
+};
+
+/* The errors do not quote a value, because it may be the secret itself. */
+static int check_given(const struct given *given, struct err *err)
+{
+	if (str_ends(given->option, "-env") && !auth_is_variable(given->value))
+		return err_set(err, ERR_USAGE,
+			       "%s: expected the name of an environment variable, e.g. ES_PASSWORD",
+			       given->option);
+	if (strcmp(given->key, "user") == 0 && strchr(given->value, ':'))
+		return err_set(
+			err, ERR_USAGE,
+			"--user: expected only a name; put the password into a variable, and "
+			"name that with --password-env");
+	return json_check_text(given->option, given->value, err);
+}
+
+/* One set for the whole map, so that no other credentials of the plan remain. */
+static int add_credentials(const struct auth *auth, plan_texts *sets, struct err *err)
+{
+	const struct given all[] = {
+		{"--user", "user", auth->user},
+		{"--password-env", "password_env", auth->password_env},
+		{"--password-file", "password_file", auth->password_file},
+		{"--api-key-env", "api_key_env", auth->api_key_env},
+		{"--api-key-file", "api_key_file", auth->api_key_file},
+		{"--bearer-env", "bearer_env", auth->bearer_env},
+		{"--bearer-file", "bearer_file", auth->bearer_file},
+	};
+	str_auto struct str members = STR_INIT;
+
+	for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
+		if (!all[i].value)
+			continue;
+		if (check_given(&all[i], err))
+			return err->code;
+		str_addf(&members, "%s%s: ", members.n ? ", " : "", all[i].key);
+		plan_add_text(&members, all[i].value, false);
+	}
+	if (members.n)
+		vec_push(sets, mem_printf("cluster.auth={%s}", members.s));
+	return 0;
+}
+
+int access_make_sets(const struct access_options *options, plan_texts *ret_sets, struct err *err)
+{
+	const struct given files[] = {
+		{"--ca", "cluster.tls.ca", options->ca_file},
+		{"--cert", "cluster.tls.cert", options->cert_file},
+		{"--key", "cluster.tls.key",
+		 options->key_file ? options->key_file : options->cert_file},
+	};
+
+	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+		struct str set = STR_INIT;
+
+		if (!files[i].value)
+			continue;
+		if (check_given(&files[i], err))
+			return err->code;
+		str_addf(&set, "%s=", files[i].key);
+		plan_add_text(&set, files[i].value, false);
+		vec_push(ret_sets, str_take(&set));
+	}
+	if (options->insecure)
+		vec_push(ret_sets, mem_strdup("cluster.tls.insecure=true"));
+	return add_credentials(&options->auth, ret_sets, err);
+}
+
+static void replace_text(char **text, const char *value)
+{
+	free(*text);
+	*text = mem_strdup(value);
+}
+
+void access_override(struct plan_access *access, const struct access_options *options)
+{
+	const struct auth *auth = &options->auth;
+
+	if (access_has_credentials(options)) {
+		replace_text(&access->user, auth->user);
+		replace_text(&access->password_env, auth->password_env);
+		replace_text(&access->password_file, auth->password_file);
+		replace_text(&access->api_key_env, auth->api_key_env);
+		replace_text(&access->api_key_file, auth->api_key_file);
+		replace_text(&access->bearer_env, auth->bearer_env);
+		replace_text(&access->bearer_file, auth->bearer_file);
+	}
+	if (options->ca_file || options->insecure) {
+		replace_text(&access->ca_file, options->ca_file);
+		access->insecure = options->insecure;
+	}
+	if (options->cert_file) {
+		replace_text(&access->cert_file, options->cert_file);
+		replace_text(&access->key_file, options->key_file);
+	}
+}

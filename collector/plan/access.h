@@ -1,0 +1,19 @@
+/* access: puts the options for TLS and credentials into a plan.
+ *
+ * Credentials among the options replace all of cluster.auth, and a client certificate replaces both
+ * cluster.tls.cert and cluster.tls.key. The options must have passed access_check. */
+#ifndef REJOIN_COLLECTOR_PLAN_ACCESS_H
+#define REJOIN_COLLECTOR_PLAN_ACCESS_H
+
+#include "collector/plan/plan.h"
+#include "lib/cli/access.h"
+
+/* Adds to ret_sets what the options mean, as values of --set. In this way they become a part of the
+ * plan that init writes or run records. ERR_USAGE if a value cannot stand in a plan. */
+int access_make_sets(const struct access_options *options, plan_texts *ret_sets, struct err *err);
+
+/* Makes a plan that was read from a recording use the options. Its json stays as it was recorded.
+ */
+void access_override(struct plan_access *access, const struct access_options *options);
+
+#endif

@@ -1,0 +1,39 @@
+#include "lib/cli/access.h"
+
+static int count_secrets(const struct auth *auth)
+{
+	return !!auth->password_env + !!auth->password_file + !!auth->api_key_env +
+	       !!auth->api_key_file + !!auth->bearer_env + !!auth->bearer_file;
+}
+
+int access_check(const struct access_options *access, struct err *err)
+{
+	const struct auth *auth = &access->auth;
+	int n_secrets = count_secrets(auth);
+	bool has_password = auth->password_env || auth->password_file;
+
+	if (n_secrets > 1)
+		return err_set(err, ERR_USAGE, "credentials are given in %d ways; use only one",
+			       n_secrets);
+	if (has_password != (auth->user != NULL))
+		return err_set(
+			err, ERR_USAGE,
+			"--user must be used together with --password-env or --password-file");
+	if (access->ca_file && access->insecure)
+		return err_set(err, ERR_USAGE, "--ca and --insecure cannot be combined");
+	if (access->key_file && !access->cert_file)
+		return err_set(err, ERR_USAGE,
+			       "--key is the key of a client certificate; add --cert FILE, or use "
+			       "--api-key-env for an API key");
+	return 0;
+}
+
+bool access_has_credentials(const struct access_options *access)
+{
+	return access->auth.user || count_secrets(&access->auth);
+}
+
+bool access_has_tls(const struct access_options *access)
+{
+	return access->ca_file || access->cert_file || access->key_file || access->insecure;
+}

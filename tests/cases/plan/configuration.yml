@@ -1,0 +1,3 @@
+cluster.name: shop
+path.data: /var/lib/elasticsearch
+xpack.security.enabled: true

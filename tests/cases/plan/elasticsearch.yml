@@ -1,0 +1,2 @@
+# As it is shipped, the configuration has only comments.
+#cluster.name: my-application

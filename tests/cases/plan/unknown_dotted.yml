@@ -1,0 +1,2 @@
+cluster: {home: es, nodes: 3}
+nowhere.zzzzzz: 1
