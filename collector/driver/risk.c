@@ -1,5 +1,6 @@
 #include "collector/driver/risk.h"
 #include <stdlib.h>
+#include <string.h>
 
 void risk_set(struct risk *risk, enum risk_state state, char *text, const char *remedy)
 {
@@ -12,4 +13,13 @@ void risks_done(struct risks *risks)
 	for (int kind = 0; kind < N_RISKS; kind++)
 		free(risks->of[kind].text);
 	*risks = (struct risks){0};
+}
+
+bool risk_mount_holds(const char *mount_point, const char *folder)
+{
+	size_t n = strlen(mount_point);
+
+	while (n && mount_point[n - 1] == '/')
+		n--;
+	return strncmp(folder, mount_point, n) == 0 && (folder[n] == '/' || !folder[n]);
 }

@@ -5,6 +5,8 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_RISK_H
 #define REJOIN_COLLECTOR_DRIVER_RISK_H
 
+#include <stdbool.h>
+
 enum risk_kind {
 	RISK_DATA_LOST,	   /* a data folder does not outlive the stop: an emptyDir, a tmpfs */
 	RISK_NEW_TEMPLATE, /* the node would come back from a newer pod template */
@@ -20,9 +22,9 @@ struct risk {
 		RISK_PRESENT,
 		RISK_UNKNOWN, /* the driver could not look */
 	} state;
-	/* A clause that names the pod or container, but not the node. For RISK_PRESENT it is the
-	 * fact: "pod shop/es-0 keeps /data in the emptyDir data". For RISK_UNKNOWN it is the
-	 * reason: "this account may not get statefulsets in namespace shop". Otherwise NULL. */
+	/* For RISK_PRESENT, the fact: "pod shop/es-0 keeps /data in the emptyDir data". For
+	 * RISK_UNKNOWN, the reason, in the same words for all nodes if possible: "this account may
+	 * not get statefulsets". Otherwise NULL. */
 	char *text;
 	const char *remedy; /* "give it a persistent volume"; static; NULL if there is none */
 };
@@ -32,8 +34,15 @@ struct risks {
 	struct risk of[N_RISKS];
 };
 
+/* Why RISK_DATA_LOST is unknown if a driver gets no data folders. */
+#define RISK_NO_FOLDERS "the nodes do not say where their data is"
+
 /* Sets a risk that is present or unknown. It takes over text. */
 void risk_set(struct risk *risk, enum risk_state state, char *text, const char *remedy);
 void risks_done(struct risks *risks);
+
+/* True if the folder is the mount point, or lies below it. Of several such mount points, the
+ * longest holds the folder. */
+bool risk_mount_holds(const char *mount_point, const char *folder);
 
 #endif

@@ -8,8 +8,9 @@
 #include <unistd.h>
 
 #define ASK_LIMIT_US (15 * US_PER_S)
-enum { MAX_ANSWER_BYTES = 64 << 20, MAX_SAID_BYTES = 64 << 10, MAX_MESSAGE_BYTES = 300 };
-enum { OK = 200, CREATED = 201 };
+enum { MAX_ANSWER_BYTES = 64 << 20, MAX_MESSAGE_BYTES = 300 };
+enum { OK = 200, CREATED = 201, TOO_MANY_REQUESTS = 429 };
+enum { MAX_TRIES = 10, MAX_RETRY_AFTER_S = 10 }; /* kubectl tries as often */
 
 void service_done(struct service *service)
 {
@@ -30,10 +31,19 @@ static struct http_call *new_call(struct service *service, const char *path, int
 struct http_call *service_call(struct service *service, const char *method, const char *path,
 			       const char *body, int64_t limit_us, http_fn *fn, void *arg)
 {
-	struct http_call *call = new_call(service, path, limit_us, MAX_SAID_BYTES, fn, arg);
+	struct http_call *call = new_call(service, path, limit_us, MAX_ANSWER_BYTES, fn, arg);
 
 	http_call_set_request(call, method, body);
 	return call;
+}
+
+int64_t service_retry_at_us(const struct http_answer *answer, int n_tries)
+{
+	if (answer->status != TOO_MANY_REQUESTS)
+		return 0;
+	if (n_tries >= MAX_TRIES || answer->retry_after_s > MAX_RETRY_AFTER_S)
+		return 0;
+	return answer->done_us + (answer->retry_after_s ? answer->retry_after_s : 1) * US_PER_S;
 }
 
 /* ---- errors ---------------------------------------------------------------------------------- */
@@ -88,6 +98,8 @@ struct request {
 	const struct service *service;
 	bool done, too_long, worked;
 	long status;
+	int n_tries;
+	int64_t retry_at_us; /* 0: the last answer is final */
 	struct str body, why;
 };
 
@@ -96,6 +108,8 @@ static void on_answer(void *arg, const struct http_answer *answer)
 	struct request *r = arg;
 
 	r->done = true;
+	r->retry_at_us = service_retry_at_us(answer, ++r->n_tries);
+	str_clear(&r->why);
 	r->too_long = answer->too_long;
 	r->status = answer->status;
 	r->worked = answer->status == OK || answer->status == CREATED;
@@ -113,8 +127,14 @@ static bool is_done(void *arg)
 /* Fills r. The caller frees its texts. */
 static int await(struct request *r, struct http_call *call, struct err *err)
 {
-	http_send(call);
-	loop_wait(r->service->loop, is_done, r, 0, false); /* the call has its own time-out */
+	struct loop *loop = r->service->loop;
+
+	do {
+		r->done = false;
+		http_send(call);
+		loop_wait(loop, is_done, r, 0, false); /* the call has its own time-out */
+	} while (r->retry_at_us &&
+		 loop_wait(loop, NULL, NULL, r->retry_at_us, true) != LOOP_INTERRUPTED);
 	http_call_free(call);
 	if (r->worked || r->too_long)
 		return 0;

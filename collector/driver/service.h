@@ -33,6 +33,11 @@ void service_done(struct service *service); /* frees its calls, too */
 struct http_call *service_call(struct service *service, const char *method, const char *path,
 			       const char *body, int64_t limit_us, http_fn *fn, void *arg);
 
+/* A busy service responds with 429 and has done nothing. Returns when to send the request again,
+ * after it was sent n_tries times. 0: the answer is final. The functions below do this themselves.
+ */
+int64_t service_retry_at_us(const struct http_answer *answer, int n_tries);
+
 /* GETs a path and waits for the answer. ERR_ENV unless its status is 200. An answer longer than
  * max_bytes is cut and sets ret_cut; if ret_cut is NULL, it is an error. ret_status (may be NULL)
  * gets the HTTP status, or 0 if there was no answer. */

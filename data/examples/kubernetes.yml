@@ -18,6 +18,9 @@ rules:
   - apiGroups: [""]
     resources: [pods/log]
     verbs: [get]
+  - apiGroups: [apps] # to see whether a newer pod template waits
+    resources: [statefulsets]
+    verbs: [get]
   - apiGroups: [""] # only for the fault "kill", which also needs kubectl in the image
     resources: [pods/exec]
     verbs: [get, create]
@@ -26,6 +29,22 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: rejoin, namespace: logging}
 roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: rejoin}
+subjects:
+  - {kind: ServiceAccount, name: rejoin, namespace: logging}
+---
+# Optional: lets rejoin see whether a pod's machine is cordoned. Without it, check says that it could not look.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata: {name: rejoin-machines}
+rules:
+  - apiGroups: [""]
+    resources: [nodes]
+    verbs: [get]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata: {name: rejoin-machines}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: rejoin-machines}
 subjects:
   - {kind: ServiceAccount, name: rejoin, namespace: logging}
 ---

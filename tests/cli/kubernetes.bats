@@ -43,24 +43,106 @@ teardown() {
     rejoin verify d.sqlite
 }
 
-@test "a kill ends the JVM in the container of this pod" {
+# Puts a kubectl into PATH whose current context is in the file "current". Only "staging" has the simulated pods, and
+# only while there is no file "redefined". After a kill, it runs the file "after-kill".
+fake_kubectl() {
     mkdir bin
-    # kubectl exec OPTION... POD -- sh -c SCRIPT
+    echo staging > current
     cat > bin/kubectl << 'END'
 #!/bin/sh
-echo "$1 $2 $4 $5" > arguments
+echo "$1 $3" >> calls
+case $1 in
+config) exec cat current ;;
+proxy) exec python3 "$SIM_KUBE" "$SIM" "${2#--unix-socket=}" ;;
+wait) [ ! -e redefined ] || { echo "error: condition not met" >&2; exit 1; }; exit 0 ;;
+esac
+# exec OPTION... POD -- sh -c SCRIPT
 for script; do :; done
+[ "$script" != true ] || exit 0
+echo "$1 $2 $3 $4 $5" >> kills
 printf %s "$script" > script
 rm "$SIM/up-$5"
 mkdir -p "$SIM/restarts"
-(sleep 0.5; touch "$SIM/restarts/1" "$SIM/up-$5") > /dev/null 2>&1 &
+(sleep 0.5; touch "$SIM/restarts/$$" "$SIM/up-$5") > /dev/null 2>&1 &
+[ ! -e after-kill ] || . ./after-kill
 exit 137
 END
     chmod +x bin/kubectl
-    PATH=$PWD/bin:$PATH SIM=$sim rejoin run pods.yml --yes --db d.sqlite --set factors.fault=kill
-    [ "$(cat arguments)" = "exec --namespace=logs --container=elasticsearch n1" ]
+    export PATH=$PWD/bin:$PATH SIM=$sim SIM_KUBE=$BATS_TEST_DIRNAME/../fake/sim_kube.py
+    python3 -c 'import json; plan = json.load(open("pods.yml")); del plan["cluster"]["kubernetes"]; json.dump(plan, open("own.yml", "w"))'
+}
+
+@test "a kill ends the JVM in the container of this pod" {
+    fake_kubectl
+    rejoin run pods.yml --yes --db d.sqlite --set factors.fault=kill
+    [ "$(cat kills)" = "exec --namespace=logs --context=staging --container=elasticsearch n1" ]
     # tests/cli/pods.bats runs this script
     python3 -c 'import yaml; assert open("script").read() in yaml.safe_load(open("'"$BATS_TEST_DIRNAME"'/../../data/plans/kubectl.yml"))["cluster"]["command"]["kill"][2]'
+}
+
+@test "a drill keeps the context that it began with" {
+    fake_kubectl
+    echo 'echo production > current' > after-kill
+    rejoin run own.yml --yes --db d.sqlite --set factors.fault=kill --set trials=2
+    [ "$(wc -l < kills)" -eq 2 ]
+    [ "$(grep -v '^config' calls | cut -d' ' -f2 | sort -u)" = --context=staging ]
+}
+
+@test "nothing is killed once the context leads to another Kubernetes" {
+    fake_kubectl
+    echo 'touch redefined' > after-kill
+    run ! rejoin run pods.yml --yes --db d.sqlite --set factors.fault=kill --set trials=2
+    [[ $output == *"kubectl no longer reaches the same pod logs/n2"*"nothing was killed"* ]]
+    [ "$(wc -l < kills)" -eq 1 ]
+    run -3 rejoin check pods.yml --connect --set factors.fault=kill
+    [[ $output == *"does not reach the same pod logs/n1"* ]]
+}
+
+@test "the fault kill is refused without kubectl" {
+    run -3 env PATH=/nonexistent "$(command -v rejoin)" check pods.yml --connect --set factors.fault=kill
+    [[ $output == *"the fault kill needs kubectl"* ]]
+}
+
+@test "in a pod, the plan's context comes before the pod's own account" {
+    unshare -m true || skip "needs a mount namespace"
+    fake_kubectl
+    # shellcheck disable=SC2016 # the script expands it
+    in_pod() {
+        KUBERNETES_SERVICE_HOST=127.0.0.1 KUBERNETES_SERVICE_PORT=1 unshare -m sh -c 'mount -t tmpfs none /var/run/ &&
+            mkdir -p "$0" && echo made-up > "$0/token" && exec "$@"' /var/run/secrets/kubernetes.io/serviceaccount "$@"
+    }
+    in_pod rejoin check own.yml --connect --set cluster.kubernetes.context=staging
+    [ "$(cat calls)" = "proxy --context=staging" ]
+    run -3 in_pod rejoin check own.yml --connect
+    [[ $output == *"the API at https://127.0.0.1:1 does not respond"* ]]
+}
+
+@test "a deletion is sent again after 429, and a large pod is followed" {
+    touch "$sim/busy"
+    python3 -c 'import json; print(json.dumps({"*": {"metadata": {"annotations": {"a": "x" * 200000}}}}))' > "$sim/twist"
+    rejoin run pods.yml --yes --db d.sqlite
+    [ ! -e "$sim/busy" ]
+    [ "$(cat api.log)" = "delete n1" ]
+}
+
+@test "after a 504, rejoin waits for the deletion that follows" {
+    touch "$sim/timeout"
+    echo 7 > "$sim/hook"
+    before=$(cat "$sim/pid-n1")
+    run ! rejoin run pods.yml --yes --db d.sqlite --set limits.rejoin=40s
+    [[ $output == *"did not complete within the allotted timeout"* ]]
+    [ "$(cat api.log)" = "delete n1" ]
+    all_up
+    [ "$(cat "$sim/pid-n1")" != "$before" ]
+}
+
+@test "a pod that would come back under another name is not deleted, but may be killed" {
+    echo '{"*": {"metadata": {"ownerReferences": [{"kind": "ReplicaSet", "name": "n-5d9c"}]}}}' > "$sim/twist"
+    run -3 rejoin run pods.yml --yes --db d.sqlite
+    [[ $output == *"pod logs/n1 belongs to a ReplicaSet, so it would come back under another name"* ]]
+    [ ! -e api.log ]
+    fake_kubectl
+    rejoin check pods.yml --connect --set factors.fault=kill
 }
 
 @test "an account without the right to delete pods is told so before the first stop" {
@@ -96,12 +178,9 @@ END
 tmp_is_empty() { [ -z "$(ls tmp)" ]; }
 
 @test "elsewhere than in a pod, rejoin starts a kubectl proxy, which leaves nothing, even if rejoin is killed" {
-    mkdir bin tmp
-    # shellcheck disable=SC2016 # the script expands it
-    printf '#!/bin/sh\nexec python3 "%s" "%s" "${2#--unix-socket=}"\n' "$BATS_TEST_DIRNAME/../fake/sim_kube.py" "$sim" > bin/kubectl
-    chmod +x bin/kubectl
-    export PATH=$PWD/bin:$PATH TMPDIR=$PWD/tmp KUBE_LOG=$PWD/deleted
-    python3 -c 'import json; plan = json.load(open("pods.yml")); del plan["cluster"]["kubernetes"]; json.dump(plan, open("own.yml", "w"))'
+    fake_kubectl
+    mkdir tmp
+    export TMPDIR=$PWD/tmp KUBE_LOG=$PWD/deleted
     rejoin run own.yml --yes --db d.sqlite
     tmp_is_empty
     touch "$sim/pending"

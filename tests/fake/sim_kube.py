@@ -7,8 +7,15 @@ another one of its name takes its place. SOCKET.log, or $KUBE_LOG, notes each de
     hook       a deleted pod goes on for as many seconds as this file says before its node is asked to end
     pending    the pod that takes its place finds no machine
     forbidden  the account may not delete pods
+    twist      JSON that is merged into a pod, by its name or "*": {"n3": {"metadata": {"deletionTimestamp": "..."}}}
+    revision   the revision of the StatefulSet's template, if it is not that of the pods
+    cordoned   the machine takes no pods
+    narrow     the account may get neither StatefulSets nor machines
+    busy       the next deletion gets 429, and removes this file
+    timeout    a deletion gets 504, and is carried out a second later
     restarts   a folder with a file for each time that a container was started again
 """
+import copy
 import http.server
 import json
 import os
@@ -26,6 +33,22 @@ def has(name):
     return os.path.exists(os.path.join(folder, name))
 
 
+def read(name, default):
+    if not has(name):
+        return default
+    with open(os.path.join(folder, name), encoding="utf-8") as file:
+        return file.read().strip()
+
+
+def merge(into, more):
+    for key, value in more.items():
+        if isinstance(value, dict) and isinstance(into.get(key), dict):
+            merge(into[key], value)
+        else:
+            into[key] = value
+    return into
+
+
 def utc(seconds=None):
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(seconds))
 
@@ -34,9 +57,12 @@ def make_pod(name, life, started=None):
     state = {"running": {"startedAt": utc(started)}} if started or has(f"up-{name}") else {}
     return {"kind": "Pod", "apiVersion": "v1",
             "metadata": {"name": name, "namespace": "logs", "uid": f"uid-{name}-{life}",
+                         "labels": {"controller-revision-hash": "n-1"},
                          "ownerReferences": [{"kind": "StatefulSet", "name": "n"}]},
             "spec": {"hostname": name, "subdomain": "es", "terminationGracePeriodSeconds": 30,
-                     "containers": [{"name": "elasticsearch"}]},
+                     "nodeName": "worker",
+                     "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": f"data-{name}"}}],
+                     "containers": [{"name": "elasticsearch", "volumeMounts": [{"name": "data", "mountPath": "/srv"}]}]},
             "status": {"phase": "Running" if state else "Pending",
                        "conditions": [{"type": "PodScheduled", "status": "True" if state else "False",
                                        "message": "0/1 nodes are available: 1 node(s) were unschedulable"}],
@@ -90,7 +116,13 @@ def delete(name, body):
 def shown(name):
     container = pods[name]["spec"]["containers"][0]
     container["lifecycle"] = {"preStop": {"exec": {"command": ["sleep"]}}} if has("hook") else {}
-    return pods[name]
+    twist = json.loads(read("twist", "{}"))
+    return merge(merge(copy.deepcopy(pods[name]), twist.get("*", {})), twist.get(name, {}))
+
+
+def delete_late(name, body):
+    with lock:
+        delete(name, body)
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
@@ -109,6 +141,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         if self.path == "/version":
             return self.answer(200, {"gitVersion": "v1.34.4"})
+        if re.search("/(statefulsets|nodes)/", self.path) and has("narrow"):
+            return self.answer(*status(403, "Forbidden", "forbidden"))
+        if self.path.endswith("/statefulsets/n"):
+            return self.answer(200, {"kind": "StatefulSet", "status": {"updateRevision": read("revision", "n-1")}})
+        if self.path == "/api/v1/nodes/worker":
+            return self.answer(200, {"kind": "Node", "spec": {"unschedulable": has("cordoned")}})
         selected = re.search(r"fieldSelector=metadata\.name=([^&]+)", self.path)
         with lock:
             if selected:
@@ -124,8 +162,15 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def do_DELETE(self):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
+        name = self.path.split("/")[6]
+        if has("busy"):
+            os.remove(os.path.join(folder, "busy"))
+            return self.answer(*status(429, "TooManyRequests", "Too many requests, please try again later."))
+        if has("timeout"):
+            threading.Timer(1, delete_late, (name, body)).start()
+            return self.answer(*status(504, "Timeout", "Timeout: request did not complete within the allotted timeout"))
         with lock:
-            self.answer(*delete(self.path.split("/")[6], body))
+            return self.answer(*delete(name, body))
 
     def do_POST(self):
         self.rfile.read(int(self.headers.get("Content-Length") or 0))

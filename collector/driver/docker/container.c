@@ -1,4 +1,5 @@
 #include "collector/driver/docker/find.h"
+#include "collector/driver/risk.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/str.h"
@@ -17,6 +18,9 @@ void docker_container_done(struct docker_container *container)
 		free(*address);
 	vec_each (port, &container->ports)
 		free(port->address);
+	vec_for (mount, &container->mounts)
+		free(mount->folder);
+	vec_done(&container->mounts);
 	vec_done(&container->addresses);
 	vec_done(&container->ports);
 	free(container->id);
@@ -200,6 +204,38 @@ void docker_container_share_network(struct docker_container *container,
 					      mem_strdup(owner->ports.v[i].address)});
 }
 
+/* ---- mounts ---------------------------------------------------------------------------------- */
+
+/* Mounts has those of --mount and --volume. Those of --tmpfs are only in HostConfig. */
+static void read_mounts(const json_t *json, struct docker_container *container)
+{
+	json_t *tmpfs = json_object_get(json_object_get(json, "HostConfig"), "Tmpfs"), *one;
+	const char *folder;
+	size_t i;
+
+	json_array_foreach (json_object_get(json, "Mounts"), i, one) {
+		struct docker_mount mount = {.folder = mem_strdup(text_at(one, "Destination")),
+					     .is_tmpfs = str_same(text_at(one, "Type"), "tmpfs")};
+
+		vec_push(&container->mounts, mount);
+	}
+	json_object_foreach (tmpfs, folder, one)
+		vec_push(&container->mounts, (struct docker_mount){mem_strdup(folder), true});
+}
+
+bool docker_container_loses(const struct docker_container *container, const char *folder)
+{
+	const struct docker_mount *holder = NULL;
+
+	vec_for (mount, &container->mounts) {
+		if (!risk_mount_holds(mount->folder, folder))
+			continue;
+		if (!holder || strlen(mount->folder) >= strlen(holder->folder))
+			holder = mount;
+	}
+	return holder && holder->is_tmpfs;
+}
+
 /* ---- supervisors ----------------------------------------------------------------------------- */
 
 static const char container_way[] =
@@ -271,6 +307,7 @@ void docker_container_read(const json_t *json, struct docker_container *containe
 		read_argument(text, cluster_variables[0], &container->cluster_name);
 	}
 	read_network(json, container);
+	read_mounts(json, container);
 	container->running = json_is_true(json_object_get(state, "Running"));
 	container->paused = json_is_true(json_object_get(state, "Paused"));
 	container->started_utc_us = service_utc_us(state, "StartedAt");

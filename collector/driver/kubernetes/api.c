@@ -12,7 +12,7 @@
 #define ACCOUNT "/var/run/secrets/kubernetes.io/serviceaccount"
 #define CONNECT_LIMIT_US (15 * US_PER_S)
 #define AGAIN_US (50 * US_PER_MS)
-#define EXEC_LIMIT_US (60 * US_PER_S)
+#define KUBECTL_LIMIT_US (60 * US_PER_S)
 enum { FORBIDDEN = 403, MAX_OUT_BYTES = 4096, MAX_LOG_BYTES = 16 << 20 };
 
 static const struct service_words words = {
@@ -25,6 +25,7 @@ int kube_api_new(const struct plan_kubernetes *plan, struct loop *loop, struct k
 
 	*api = (struct kube_api){.service = {.words = &words, .loop = loop},
 				 .plan = plan,
+				 .context = mem_strdup(plan->context),
 				 .namespace = mem_strdup(plan->namespace)};
 	if (plan->host && !str_starts(plan->host, "unix:///"))
 		err_set(err, ERR_USAGE,
@@ -39,21 +40,75 @@ int kube_api_new(const struct plan_kubernetes *plan, struct loop *loop, struct k
 	return 0;
 }
 
+/* Ends the proxy, if one was started, and forgets the way. */
+static void drop_way(struct kube_api *api)
+{
+	struct service *service = &api->service;
+
+	call_abandon(api->proxy.call);
+	call_result_done(&api->proxy.result);
+	api->proxy = (struct call_slot){0};
+	if (api->folder) {
+		unlink(service->socket_path);
+		rmdir(api->folder);
+	}
+	free(api->folder);
+	free(service->socket_path);
+	free(service->where);
+	free(service->base);
+	api->folder = service->socket_path = service->where = service->base = NULL;
+}
+
 void kube_api_free(struct kube_api *api)
 {
 	if (!api)
 		return;
-	call_abandon(api->proxy.call);
-	call_result_done(&api->proxy.result);
-	if (api->folder) {
-		unlink(api->service.socket_path);
-		rmdir(api->folder);
-	}
+	drop_way(api);
 	service_done(&api->service);
 	free(api->token_file);
 	free(api->namespace);
-	free(api->folder);
+	free(api->context);
+	free(api->no_context);
 	free(api);
+}
+
+/* ---- kubectl ----------------------------------------------------------------------------------
+ */
+
+static int begin_kubectl(struct kube_api *api, const char *const *argv, call_fn *fn, void *arg,
+			 struct call **ret_call, struct err *err)
+{
+	return call_begin(api->service.loop,
+			  &(struct call_spec){.argv = (char *const *)argv,
+					      .envp = environ, /* for kubectl's login programs */
+					      .timeout_us = KUBECTL_LIMIT_US,
+					      .max_out_bytes = MAX_OUT_BYTES,
+					      .fn = fn,
+					      .arg = arg},
+			  ret_call, err);
+}
+
+/* The user may switch to another context during the drill, so the current one is asked for once. If
+ * kubectl names none, its next call says what is wrong. */
+static void pin_context(struct kube_api *api)
+{
+	static const char *const argv[] = {"kubectl", "config", "current-context", NULL};
+	struct call_slot slot = {0};
+	struct err ignored = ERR_INIT;
+
+	if (api->context || api->token_file)
+		return;
+	if (begin_kubectl(api, argv, call_note, &slot, &slot.call, &ignored) == 0 &&
+	    call_wait(api->service.loop, &slot, true, &ignored) == 0 && call_worked(&slot.result) &&
+	    slot.result.out.n)
+		api->context = mem_strndup(slot.result.out.s, strcspn(slot.result.out.s, "\r\n"));
+	call_result_done(&slot.result);
+}
+
+/* The caller frees it. An empty context is kubectl's default. */
+static char *context_option(const struct kube_api *api)
+{
+	return mem_printf("--context=%s", api->context ? api->context : "");
 }
 
 /* ---- the way there --------------------------------------------------------------------------- */
@@ -127,8 +182,7 @@ static int start_proxy(struct kube_api *api, struct err *err)
 	const char *tmp = getenv("TMPDIR");
 	mem_auto char *folder = mem_printf("%s/rejoin-kube-XXXXXX", tmp && *tmp ? tmp : "/tmp");
 	mem_auto char *socket = NULL, *to = NULL, *pid = mem_printf("%d", (int)getpid());
-	mem_auto char *context =
-		api->plan->context ? mem_printf("--context=%s", api->plan->context) : NULL;
+	mem_auto char *context = context_option(api);
 	const char *argv[] = {"sh",	 "-c",	  guard, "sh",	  pid, folder,
 			      "kubectl", "proxy", NULL,	 context, NULL};
 	struct tick tick = {.api = api, .timer = {.fn = on_tick, .arg = &tick}};
@@ -159,19 +213,45 @@ static int start_proxy(struct kube_api *api, struct err *err)
 	return 0;
 }
 
-int kube_api_connect(struct kube_api *api, struct err *err)
+static int find_way(struct kube_api *api, struct err *err)
 {
 	const char *host = getenv("KUBERNETES_SERVICE_HOST");
+	bool is_in_pod = host && *host && access(ACCOUNT "/token", R_OK) == 0;
+	struct err no_proxy = ERR_INIT;
+
+	if (api->plan->host) {
+		use_socket(api, api->plan->host + strlen("unix://"));
+		return 0;
+	}
+	if (!is_in_pod) {
+		pin_context(api);
+		return start_proxy(api, err);
+	}
+	if (api->plan->context && start_proxy(api, &no_proxy) == 0)
+		return 0;
+
+	/* A plan that was written elsewhere may name this very Kubernetes, by a context that the
+	 * pod does not have. kube_find then takes only pods that have the nodes' addresses. */
+	if (no_proxy.code) {
+		const struct str *why = &api->proxy.result.why;
+
+		api->no_context = mem_printf("cluster.kubernetes.context: cannot use %s (%s); set "
+					     "up kubectl in this pod, or remove the key",
+					     api->context, why->n ? why->s : no_proxy.text);
+		drop_way(api);
+		free(api->context);
+		api->context = NULL;
+	}
+	use_account(api, host);
+	return 0;
+}
+
+int kube_api_connect(struct kube_api *api, struct err *err)
+{
 	json_auto_t *version = NULL;
 
-	if (!api->service.base) {
-		if (api->plan->host)
-			use_socket(api, api->plan->host + strlen("unix://"));
-		else if (host && *host && access(ACCOUNT "/token", R_OK) == 0)
-			use_account(api, host);
-		else if (start_proxy(api, err))
-			return err->code;
-	}
+	if (!api->service.base && find_way(api, err))
+		return err->code;
 	if (service_get(fresh(api), "/version", &version, NULL, err))
 		return err->code;
 	return json_object_get(version, "gitVersion") ? 0
@@ -182,6 +262,12 @@ struct http_call *kube_call(struct kube_api *api, const char *method, const char
 			    const char *body, int64_t limit_us, http_fn *fn, void *arg)
 {
 	return service_call(fresh(api), method, path, body, limit_us, fn, arg);
+}
+
+int kube_get(struct kube_api *api, const char *path, json_t **ret_json, long *ret_status,
+	     struct err *err)
+{
+	return service_get(fresh(api), path, ret_json, ret_status, err);
 }
 
 /* ---- pods ------------------------------------------------------------------------------------ */
@@ -298,22 +384,59 @@ int kube_check_rights(struct kube_api *api, const struct kube_pod *pod, struct e
 		       pod->namespace);
 }
 
+/* ---- commands in a pod ------------------------------------------------------------------------
+ */
+
+int kube_confirm(struct kube_api *api, const struct kube_pod *pod, call_fn *fn, void *arg,
+		 struct call **ret_call, struct err *err)
+{
+	mem_auto char *namespace = mem_printf("--namespace=%s", pod->namespace);
+	mem_auto char *context = context_option(api);
+	mem_auto char *uid = mem_printf("--for=jsonpath={.metadata.uid}=%s", pod->uid);
+	mem_auto char *name = mem_printf("pod/%s", pod->name);
+	const char *argv[] = {"kubectl",     "wait", namespace, context,
+			      "--timeout=0", uid,    name,	NULL};
+
+	return begin_kubectl(api, argv, fn, arg, ret_call, err);
+}
+
 int kube_exec(struct kube_api *api, const struct kube_pod *pod, const char *script, call_fn *fn,
 	      void *arg, struct call **ret_call, struct err *err)
 {
 	mem_auto char *namespace = mem_printf("--namespace=%s", pod->namespace);
 	mem_auto char *container = mem_printf("--container=%s", pod->container);
-	mem_auto char *context =
-		mem_printf("--context=%s", api->plan->context ? api->plan->context : "");
+	mem_auto char *context = context_option(api);
 	const char *argv[] = {"kubectl", "exec", namespace, context, container, pod->name,
 			      "--",	 "sh",	 "-c",	    script,  NULL};
 
-	return call_begin(api->service.loop,
-			  &(struct call_spec){.argv = (char *const *)argv,
-					      .envp = environ,
-					      .timeout_us = EXEC_LIMIT_US,
-					      .max_out_bytes = MAX_OUT_BYTES,
-					      .fn = fn,
-					      .arg = arg},
-			  ret_call, err);
+	return begin_kubectl(api, argv, fn, arg, ret_call, err);
+}
+
+int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err *err)
+{
+	struct loop *loop = api->service.loop;
+	struct call_slot slot = {0};
+	struct err missing = ERR_INIT;
+
+	pin_context(api);
+	if (kube_confirm(api, pod, call_note, &slot, &slot.call, &missing))
+		return err_set(
+			err, ERR_ENV,
+			"the fault kill needs kubectl (%s); install it, or use the fault stop",
+			missing.text);
+	if (call_wait(loop, &slot, true, err) == 0 && !call_worked(&slot.result))
+		err_set(err, ERR_ENV,
+			"the fault kill needs kubectl, which does not reach the same pod %s/%s "
+			"(%s); "
+			"check cluster.kubernetes.context",
+			pod->namespace, pod->name, slot.result.why.s);
+	if (!err->code && kube_exec(api, pod, "true", call_note, &slot, &slot.call, err) == 0 &&
+	    call_wait(loop, &slot, true, err) == 0 && !call_worked(&slot.result))
+		err_set(err, ERR_ENV,
+			"the fault kill needs 'kubectl exec' with sh in pod %s/%s (%s); allow "
+			"that, "
+			"or use the fault stop",
+			pod->namespace, pod->name, slot.result.why.s);
+	call_result_done(&slot.result);
+	return err->code;
 }

@@ -1,7 +1,10 @@
 /* kube_api: the way to Kubernetes, and questions about pods.
  *
- * In a pod, rejoin speaks to the API server itself, as the pod's service account. Elsewhere it
- * starts `kubectl proxy`, which knows every kind of login, and speaks to that over a unix socket.
+ * In a pod, rejoin speaks to the API server itself, as the pod's service account. Elsewhere, or if
+ * the plan names a context, it starts `kubectl proxy`, which knows every kind of login, and speaks
+ * to that over a unix socket.
+ *
+ * Every kubectl gets the same context: the plan's, or the one that was current at the start.
  */
 #ifndef REJOIN_COLLECTOR_DRIVER_KUBERNETES_API_H
 #define REJOIN_COLLECTOR_DRIVER_KUBERNETES_API_H
@@ -15,7 +18,10 @@ struct kube_api {
 	const struct plan_kubernetes *plan;
 	char *token_file; /* NULL: the proxy adds what is needed */
 	char *namespace;  /* the only one that rejoin may look at; NULL: all */
-	char *folder;	  /* with the proxy's socket; NULL: no proxy was started */
+	char *context;	  /* of kubectl; NULL: not asked yet, or it has none */
+	/* Why the plan's context cannot be used, if the pod's own account is used instead. */
+	char *no_context;
+	char *folder; /* with the proxy's socket; NULL: no proxy was started */
 	struct call_slot proxy;
 };
 
@@ -33,6 +39,9 @@ int kube_api_connect(struct kube_api *api, struct err *err);
 /* Makes a request, as service_call does. */
 struct http_call *kube_call(struct kube_api *api, const char *method, const char *path,
 			    const char *body, int64_t limit_us, http_fn *fn, void *arg);
+/* Asks and waits, as service_get does. */
+int kube_get(struct kube_api *api, const char *path, json_t **ret_json, long *ret_status,
+	     struct err *err);
 /* Returns "/api/v1/namespaces/logging/pods/es-0". The caller frees it. */
 char *kube_pod_path(const struct kube_pod *pod);
 
@@ -48,6 +57,13 @@ struct http_call *kube_follow_log(struct kube_api *api, const struct kube_pod *p
 				  int64_t since_utc_us, http_fn *fn, void *arg);
 /* ERR_ENV, with the missing right, unless rejoin may delete the pod. */
 int kube_check_rights(struct kube_api *api, const struct kube_pod *pod, struct err *err);
+
+/* kubectl reads its configuration anew each time, and knows a pod only by its name. This begins a
+ * kubectl that exits with 0 only if it reaches the pod with this uid. */
+int kube_confirm(struct kube_api *api, const struct kube_pod *pod, call_fn *fn, void *arg,
+		 struct call **ret_call, struct err *err);
+/* ERR_ENV unless kubectl is installed, reaches this very pod, and may run a command in it. */
+int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err *err);
 
 /* Begins `kubectl exec` with a script for sh in the pod's container. */
 int kube_exec(struct kube_api *api, const struct kube_pod *pod, const char *script, call_fn *fn,

@@ -1,6 +1,7 @@
 #include "collector/driver/kubernetes/kubernetes.h"
 #include "lib/address.h"
 #include "lib/auth.h"
+#include <arpa/inet.h>
 #include <netdb.h>
 #include <string.h>
 
@@ -37,9 +38,12 @@ static bool is_same(const char *address, void *arg)
 	return strcmp(address, arg) == 0;
 }
 
-bool kube_leads_to(const struct plan *plan, const char *url, const char *address)
+int kube_address_behind(const struct plan *plan, const char *url, const struct kube_pod *pod)
 {
-	return address && any_address(plan, url, is_same, (void *)address);
+	for (int i = 0; i < (int)pod->addresses.n; i++)
+		if (any_address(plan, url, is_same, pod->addresses.v[i]))
+			return i;
+	return -1;
 }
 
 static bool take_address(const char *address, void *arg)
@@ -48,9 +52,9 @@ static bool take_address(const char *address, void *arg)
 	return true;
 }
 
-/* Returns the address that the pod must have: the one that the node gives to other nodes, else the
- * one that its URL leads to. NULL if both are this machine's, as with kubectl port-forward, or if
- * the node did not answer. */
+/* Returns the address that the pod or its machine must have: the one that the node gives to other
+ * nodes, else the one that its URL leads to. NULL if both are this machine's, as with kubectl
+ * port-forward, or if the node did not answer. */
 static char *address_of(const struct plan_host *host)
 {
 	const char *own = host->process.address;
@@ -65,84 +69,212 @@ static char *address_of(const struct plan_host *host)
 	return found;
 }
 
+/* Java writes an IPv6 address in full, Kubernetes in its shortest form. The caller frees it. */
+static char *shorten_address(const char *address)
+{
+	struct in6_addr bytes;
+	char text[MAX_ADDRESS];
+
+	if (address && inet_pton(AF_INET6, address, &bytes) == 1 &&
+	    inet_ntop(AF_INET6, &bytes, text, sizeof text))
+		return mem_strdup(text);
+	return mem_strdup(address);
+}
+
+/* ---- what speaks for a pod ------------------------------------------------------------------- */
+
+struct search {
+	const struct plan_host *host;
+	const char *name; /* that the pod is expected to have */
+	char *address;	  /* see address_of */
+	kube_pods fitting;
+	struct str why_not; /* of the pods that do not fit */
+};
+
+static void search_done(struct search *search)
+{
+	free(search->address);
+	kube_pods_done(&search->fitting);
+	str_done(&search->why_not);
+}
+
+static struct search search_for(const struct plan_kubernetes *plan, const struct plan_host *host)
+{
+	mem_auto char *address = address_of(host);
+	struct search search = {
+		.host = host, .name = host->name, .address = shorten_address(address)};
+
+	vec_for (pair, &plan->pods)
+		if (strcmp(pair->key, host->name) == 0)
+			search.name = pair->value;
+	return search;
+}
+
+static bool lists_address(const plan_texts *addresses, const char *address)
+{
+	for (size_t i = 0; i < addresses->n; i++)
+		if (str_same(addresses->v[i], address))
+			return true;
+	return false;
+}
+
+enum place { PLACE_UNKNOWN, PLACE_POD, PLACE_MACHINE, PLACE_ELSEWHERE };
+
+/* Whose address the node has. */
+static enum place place_of(const struct search *search, const struct kube_pod *pod)
+{
+	if (!search->address)
+		return PLACE_UNKNOWN;
+	if (lists_address(&pod->addresses, search->address))
+		return pod->uses_machine_network ? PLACE_MACHINE : PLACE_POD;
+	if (lists_address(&pod->machine_addresses, search->address))
+		return PLACE_MACHINE;
+	return PLACE_ELSEWHERE;
+}
+
+/* An address alone never decides. Adds to ret_why why the pod is not the node's. */
+static bool pod_fits(const struct search *search, const struct kube_pod *pod, struct str *ret_why)
+{
+	enum place place = place_of(search, pod);
+	bool has_name =
+		str_same(pod->name, search->name) || str_same(pod->node_name, search->host->name);
+
+	if (place == PLACE_ELSEWHERE) {
+		str_add(ret_why, "has another address");
+		return false;
+	}
+	/* Many pods have their machine's address, such as kube-proxy. */
+	if (place == PLACE_MACHINE && !has_name) {
+		str_add(ret_why, "only shares its machine's address");
+		return false;
+	}
+	if (kube_pod_contradicts(pod, search->host, ret_why))
+		return false;
+	/* Another Kubernetes gives the same addresses to other pods. */
+	if (!has_name && !pod->runs_server) {
+		str_add(ret_why, "has another name, and shows no sign of a server");
+		return false;
+	}
+	return true;
+}
+
+void kube_prove(const struct plan_kubernetes *plan, const struct plan_host *host,
+		const struct kube_pod *pod, struct str *ret_proof)
+{
+	struct search search = search_for(plan, host);
+	enum place place = place_of(&search, pod);
+
+	if (place == PLACE_POD)
+		str_addf(ret_proof, "pod %s in namespace %s has its address", pod->name,
+			 pod->namespace);
+	if (place == PLACE_MACHINE)
+		str_addf(ret_proof,
+			 "pod %s in namespace %s has its name, and runs on the machine with its "
+			 "address",
+			 pod->name, pod->namespace);
+	search_done(&search);
+}
+
 /* ---- the choice ------------------------------------------------------------------------------ */
 
-static void add_pods(const kube_pods *pods, struct str *text)
+/* Looks at the pods whose field has this value, and keeps those that fit. */
+static int search_by(struct kube_api *api, struct search *search, const char *field,
+		     const char *value, struct err *err)
 {
-	for (size_t i = 0; i < pods->n && i < SHOWN_PODS; i++)
-		str_addf(text, "%s%s/%s", i ? ", " : "", pods->v[i].namespace, pods->v[i].name);
-	if (pods->n > SHOWN_PODS)
-		str_add(text, ", ...");
-}
+	kube_pods pods = {0};
+	struct kube_pod *pod;
 
-/* Returns how many pods can be the node's, and the last of them. name NULL: of any name. */
-static size_t match(const kube_pods *pods, const struct plan_host *host, const char *name,
-		    const struct kube_pod **ret_pod, struct str *why_not)
-{
-	size_t n = 0;
-
-	vec_for (pod, pods) {
+	kube_list(api, field, value, &pods, err);
+	vec_each (pod, &pods) {
 		str_auto struct str why = STR_INIT;
 
-		if (name && strcmp(pod->name, name) != 0)
-			continue;
-		if (kube_pod_contradicts(pod, host, &why)) {
-			str_addf(why_not, "%s%s/%s %s", why_not->n ? ", " : "", pod->namespace,
-				 pod->name, why.s);
-			continue;
+		str_addf(&why, "%s/%s ", pod->namespace, pod->name);
+		if (pod_fits(search, pod, &why)) {
+			vec_push(&search->fitting, *pod);
+			*pod = (struct kube_pod){0};
+		} else if (!search->why_not.n) {
+			str_add(&search->why_not, why.s);
+		} else if (!strstr(search->why_not.s, why.s)) { /* both searches may find it */
+			str_addf(&search->why_not, ", %s", why.s);
 		}
-		*ret_pod = pod;
-		n++;
 	}
-	return n;
+	kube_pods_done(&pods);
+	return err->code;
 }
 
-static const char *pod_name(const struct plan_kubernetes *plan, const char *node)
+/* Returns NULL unless one pod fits, or one of those that fit has the expected name. */
+static struct kube_pod *only_pod(const struct search *search)
 {
-	vec_for (pair, &plan->pods)
-		if (strcmp(pair->key, node) == 0)
-			return pair->value;
-	return node;
+	struct kube_pod *pod, *named = NULL;
+
+	if (search->fitting.n == 1)
+		return &search->fitting.v[0];
+	vec_each (pod, &search->fitting) {
+		if (!str_same(pod->name, search->name))
+			continue;
+		if (named)
+			return NULL;
+		named = pod;
+	}
+	return named;
+}
+
+static int fail_search(const struct search *search, struct err *err)
+{
+	const kube_pods *pods = &search->fitting;
+	const char *node = search->host->name;
+	str_auto struct str names = STR_INIT;
+
+	for (size_t i = 0; i < pods->n && i < SHOWN_PODS; i++)
+		str_addf(&names, "%s%s/%s", i ? ", " : "", pods->v[i].namespace, pods->v[i].name);
+	if (pods->n > SHOWN_PODS)
+		str_add(&names, ", ...");
+	if (pods->n)
+		return err_set(
+			err, ERR_ENV,
+			"kubernetes: several pods may be node %s: %s; set "
+			"cluster.kubernetes.namespace, or cluster.kubernetes.pods: {%s: POD}",
+			node, names.s, node);
+	if (search->why_not.n)
+		return err_set(err, ERR_ENV,
+			       "kubernetes: no pod can be node %s: %.600s; check "
+			       "cluster.kubernetes.context and cluster.kubernetes.pods",
+			       node, search->why_not.s);
+	if (search->address)
+		return err_set(err, ERR_ENV,
+			       "kubernetes: no pod has %s, the address of node %s, or is called "
+			       "%s; set cluster.kubernetes.context if this is the wrong "
+			       "Kubernetes, or else cluster.kubernetes.pods: {%s: POD}",
+			       search->address, node, search->name, node);
+	return err_set(err, ERR_ENV,
+		       "kubernetes: no pod is called %s; name it in cluster.kubernetes.pods: "
+		       "{%s: POD}",
+		       search->name, node);
 }
 
 int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_pod *ret_pod,
 	      struct err *err)
 {
-	const char *name = pod_name(api->plan, host->name);
-	mem_auto char *address = address_of(host);
-	str_auto struct str why = STR_INIT, text = STR_INIT;
-	const struct kube_pod *found = NULL;
-	kube_pods pods = {0};
-	size_t n;
+	struct search search = search_for(api->plan, host);
+	struct kube_pod *found;
 
-	if (kube_list(api, address ? "status.podIP" : "metadata.name", address ? address : name,
-		      &pods, err))
-		return err->code;
-	n = match(&pods, host, NULL, &found, &why);
-	if (n > 1) /* pods on their machine's network share its address */
-		n = match(&pods, host, name, &found, &why);
-	if (n > 1) {
-		add_pods(&pods, &text);
-		err_set(err, ERR_ENV,
-			"kubernetes: several pods may be node %s: %s; set "
-			"cluster.kubernetes.namespace, or cluster.kubernetes.pods: {%s: POD}",
-			host->name, text.s, host->name);
-	} else if (n == 1) {
+	if (search.address)
+		search_by(api, &search, "status.podIP", search.address, err);
+	/* Kubernetes selects pods by their first address only, and not by their machine's. */
+	if (!err->code && !search.fitting.n)
+		search_by(api, &search, "metadata.name", search.name, err);
+	found = only_pod(&search);
+
+	/* The plan names another Kubernetes, so a name is not enough in this one. */
+	if (api->no_context && host->process.started_utc_us &&
+	    (!found || place_of(&search, found) != PLACE_POD))
+		err_set(err, ERR_ENV, "%s", api->no_context);
+	if (!found) {
+		fail_search(&search, err);
+	} else if (!err->code) {
 		*ret_pod = *found;
-		pods.v[found - pods.v] = (struct kube_pod){0};
-	} else if (why.n) {
-		err_set(err, ERR_ENV, "kubernetes: no pod can be node %s: %s", host->name, why.s);
-	} else if (address) {
-		err_set(err, ERR_ENV,
-			"kubernetes: no pod has %s, the address of node %s; does kubectl speak to "
-			"another Kubernetes? Set cluster.kubernetes.context",
-			address, host->name);
-	} else {
-		err_set(err, ERR_ENV,
-			"kubernetes: no pod is called %s; name it in cluster.kubernetes.pods: "
-			"{%s: POD}",
-			name, host->name);
+		*found = (struct kube_pod){0};
 	}
-	kube_pods_done(&pods);
+	search_done(&search);
 	return err->code;
 }

@@ -8,7 +8,12 @@
 #define ASK_LIMIT_US (15 * US_PER_S)
 /* How long Kubernetes may take to replace a pod, besides the time that the pod has to end. */
 #define REPLACE_LIMIT_US (60 * US_PER_S)
-enum { OK = 200, NOT_FOUND = 404, CONFLICT = 409, KILLED = 137 /* of kubectl exec */ };
+/* How long the API server works on a request: the default of its --request-timeout. */
+#define DOUBT_US (60 * US_PER_S)
+/* How far the clocks of this machine and the pod's may differ. */
+#define CLOCK_ERROR_US (10 * US_PER_S)
+enum { OK = 200, NOT_FOUND = 404, CONFLICT = 409, SERVER_ERROR = 500 };
+enum { KILLED = 137 /* of kubectl exec */ };
 
 /* The JVM is not the container's first process, which would not get the signal. Once it is dead, so
  * is the container, and with it this script. */
@@ -42,18 +47,23 @@ static bool is_awaited(const struct kube_node *node)
 static void note_end(struct kube_node *node, int64_t done_us)
 {
 	node->awaits_end = false;
+	node->doubt_until_us = 0;
 	driver_of(node)->nodes.v[node->index].gone = (struct interval){node->issued_us, done_us};
 	driver_look(driver_of(node), node->index);
 }
 
 static void note_address(struct kube_node *node)
 {
-	struct driver_event event = {
-		.kind = DRIVER_MOVED, .node = node->index, .address = node->pod.address};
+	struct driver_event event = {.kind = DRIVER_MOVED, .node = node->index};
+	const plan_texts *addresses = &node->pod.addresses;
 
 	node->awaits_address = false;
-	if (node->follows && driver_of(node)->on_event)
-		driver_of(node)->on_event(driver_of(node)->arg, &event);
+	if (node->followed_address < 0 || !driver_of(node)->on_event)
+		return;
+	event.address = addresses->v[0];
+	if (node->followed_address < (int)addresses->n)
+		event.address = addresses->v[node->followed_address];
+	driver_of(node)->on_event(driver_of(node)->arg, &event);
 }
 
 /* pod is what is called like the node's pod now. Takes it over. */
@@ -63,6 +73,12 @@ static void judge(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 
 	if (node->awaits_end && (is_new || pod->restarts > node->pod.restarts || !pod->is_running))
 		note_end(node, done_us);
+	if (pod->is_going) /* the request has come after all */
+		node->doubt_until_us = 0;
+	if (node->doubt_until_us && done_us > node->doubt_until_us) { /* it no longer will */
+		node->doubt_until_us = 0;
+		node->awaits_end = node->awaits_address = false;
+	}
 	if (node->awaits_end)
 		return;
 	kube_pod_done(&node->pod);
@@ -74,7 +90,7 @@ static void judge(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 		node->awaits_start = false;
 		report(node, ACTION_START, node->start_us, done_us, NULL, false);
 	}
-	if (node->awaits_address && node->pod.is_running && node->pod.address)
+	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n)
 		note_address(node);
 }
 
@@ -86,6 +102,8 @@ static void on_look(void *arg, const struct http_answer *answer)
 		answer->status == OK ? json_loadb(answer->body, answer->n, 0, NULL) : NULL;
 	struct kube_pod pod = {0};
 
+	if (node->doubt_until_us) /* the pod's time to end has not begun */
+		limit_us += DOUBT_US;
 	kube_pod_read(json, &pod);
 	if (pod.uid)
 		judge(node, &pod, answer->done_us);
@@ -148,14 +166,49 @@ static void await_end(struct kube_node *node, int64_t issued_us)
 {
 	node->issued_us = issued_us;
 	node->awaits_end = node->awaits_address = true;
+	node->doubt_until_us = 0;
 	look_now(node);
+}
+
+/* The request has failed, but may still end the node. */
+static void await_doubtful_end(struct kube_node *node, int64_t issued_us)
+{
+	await_end(node, issued_us);
+	node->doubt_until_us = issued_us + DOUBT_US;
+}
+
+void kube_node_recall(struct kube_node *node, int64_t acted_utc_us)
+{
+	int64_t ago_us = clock_anchor_read().utc_us - acted_utc_us;
+	bool is_old_process =
+		node->pod.is_running && node->pod.started_utc_us < acted_utc_us - CLOCK_ERROR_US;
+
+	if (is_old_process && ago_us >= 0 && ago_us < DOUBT_US)
+		await_doubtful_end(node, clock_us() - ago_us);
+}
+
+static void send_delete(void *arg)
+{
+	struct kube_node *node = arg;
+
+	node->n_deletes++;
+	http_send(node->delete_call);
 }
 
 static void on_deleted(void *arg, const struct http_answer *answer)
 {
 	struct kube_node *node = arg;
+	int64_t retry_at_us = service_retry_at_us(answer, node->n_deletes);
+	bool may_come = answer->result != HTTP_ANSWERED || answer->status >= SERVER_ERROR;
 	str_auto struct str error = STR_INIT;
 
+	if (retry_at_us) {
+		node->retry_timer = (struct loop_timer){.fn = send_delete, .arg = node};
+		loop_timer_set(driver_of(node)->loop, &node->retry_timer, retry_at_us);
+		return;
+	}
+	if (may_come)
+		await_doubtful_end(node, answer->sent_us);
 	if (answer->status != OK) {
 		str_addf(&error, "kubernetes: stop %s: ", node->name);
 		service_explain(&node->kube->api->service, answer, &error);
@@ -164,8 +217,7 @@ static void on_deleted(void *arg, const struct http_answer *answer)
 	} else {
 		await_end(node, answer->sent_us);
 	}
-	report(node, ACTION_STOP, answer->sent_us, answer->done_us, error.s,
-	       answer->result != HTTP_ANSWERED);
+	report(node, ACTION_STOP, answer->sent_us, answer->done_us, error.s, may_come);
 }
 
 /* The uid makes sure that this is the pod that was checked. */
@@ -179,7 +231,8 @@ static void stop(struct kube_node *node)
 	http_call_free(node->delete_call);
 	node->delete_call =
 		kube_call(node->kube->api, "DELETE", path, body, ASK_LIMIT_US, on_deleted, node);
-	http_send(node->delete_call);
+	node->n_deletes = 0;
+	send_delete(node);
 }
 
 static void on_killed(void *arg, struct call_result *result)
@@ -193,13 +246,51 @@ static void on_killed(void *arg, struct call_result *result)
 		note_end(node, result->done_us);
 	} else {
 		str_addf(&error, "kubernetes: kill %s: %s", node->name, result->why.s);
+		if (call_may_go_on(result))
+			await_doubtful_end(node, result->issued_us);
 	}
 	report(node, ACTION_KILL, result->issued_us, result->done_us, error.s,
 	       error.n && call_may_go_on(result));
 }
 
+/* kubectl has looked whether it still reaches the pod that was checked. */
+static void on_confirmed(void *arg, struct call_result *result)
+{
+	struct kube_node *node = arg;
+	struct err err = ERR_INIT;
+
+	node->kill = NULL;
+	if (call_worked(result))
+		kube_exec(node->kube->api, &node->pod, kill_script, on_killed, node, &node->kill,
+			  &err);
+	else
+		err_set(&err, ERR_ENV,
+			"kubernetes: kill %s: kubectl no longer reaches the same pod %s/%s (%s), "
+			"so "
+			"nothing was killed",
+			node->name, node->pod.namespace, node->pod.name, result->why.s);
+	if (err.code)
+		report(node, ACTION_KILL, result->issued_us, result->done_us, err.text, false);
+}
+
+int kube_check_stop(const struct kube_node *node, struct err *err)
+{
+	if (!kube_pod_is_renamed(&node->pod))
+		return 0;
+	return err_set(
+		err, ERR_ENV,
+		"kubernetes: stop %s: pod %s/%s belongs to a %s, so it would come back under "
+		"another name; use a StatefulSet, or the fault kill",
+		node->name, node->pod.namespace, node->pod.name, node->pod.owner_kind);
+}
+
 int kube_check_kill(const struct kube_node *node, struct err *err)
 {
+	if (node->pod.is_container_guessed)
+		return err_set(err, ERR_ENV,
+			       "kubernetes: kill %s: several containers of pod %s/%s may be the "
+			       "node's; name it in the annotation " KUBE_DEFAULT_CONTAINER,
+			       node->name, node->pod.namespace, node->pod.name);
 	if (driver_of(node)->nodes.v[node->index].host->process.pid != 1)
 		return 0;
 	return err_set(
@@ -217,14 +308,16 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 		return err_set(err, ERR_ENV, "%s", node->why_not);
 	switch (action) {
 	case ACTION_STOP:
+		if (kube_check_stop(node, err))
+			return err->code;
 		stop(node);
 		return 0;
 	case ACTION_KILL:
 		if (kube_check_kill(node, err))
 			return err->code;
 		follow_log(node);
-		return kube_exec(node->kube->api, &node->pod, kill_script, on_killed, node,
-				 &node->kill, err);
+		return kube_confirm(node->kube->api, &node->pod, on_confirmed, node, &node->kill,
+				    err);
 	case ACTION_START:
 		node->awaits_start = true;
 		node->start_us = clock_us();
@@ -240,6 +333,7 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 void kube_node_done(struct kube_node *node)
 {
 	loop_timer_stop(driver_of(node)->loop, &node->timer);
+	loop_timer_stop(driver_of(node)->loop, &node->retry_timer);
 	http_call_free(node->look_call);
 	http_call_free(node->delete_call);
 	http_call_free(node->log_call);

@@ -12,9 +12,16 @@
 /* The node's process begins with its container, or after some preparations there. */
 #define PREPARATION_US (15 * 60 * US_PER_S)
 
+enum { TRANSPORT_PORT = 9300 };
+
+static const char *text_at(const json_t *json, const char *key)
+{
+	return json_string_value(json_object_get(json, key));
+}
+
 static char *copy_at(const json_t *json, const char *key)
 {
-	const char *text = json_string_value(json_object_get(json, key));
+	const char *text = text_at(json, key);
 
 	return text && *text ? mem_strdup(text) : NULL;
 }
@@ -29,32 +36,148 @@ static char *host_of(const json_t *spec, const char *namespace)
 
 /* ---- the node's container -------------------------------------------------------------------- */
 
-/* Other containers may run beside the node, such as one that ships its logs. Operators and charts
- * call the node's after the product. */
-static const json_t *find_container(const json_t *containers)
+static bool is_product(const char *word, size_t n)
 {
-	const json_t *container;
-	size_t i;
+	mem_auto char *name = mem_strndup(word, n);
 
-	json_array_foreach (containers, i, container) {
-		const char *name = json_string_value(json_object_get(container, "name"));
-
-		if (name && (strstr(name, "elasticsearch") || strstr(name, "opensearch")))
-			return container;
-	}
-	return json_array_get(containers, 0);
+	return str_same(name, "elasticsearch") || str_same(name, "opensearch");
 }
 
-static const json_t *find_status(const json_t *status, const char *container)
+/* Returns the element of a list, such as `containers` or `env`, that has this name. */
+static const json_t *find_named(const json_t *list, const char *name)
 {
 	const json_t *one;
 	size_t i;
 
-	json_array_foreach (json_object_get(status, "containerStatuses"), i, one) {
-		if (str_same(json_string_value(json_object_get(one, "name")), container))
+	json_array_foreach (list, i, one) {
+		if (name && str_same(text_at(one, "name"), name))
 			return one;
 	}
 	return NULL;
+}
+
+static bool has_transport_port(const json_t *container)
+{
+	const json_t *ports = json_object_get(container, "ports"), *port;
+	size_t i;
+
+	json_array_foreach (ports, i, port) {
+		if (json_integer_value(json_object_get(port, "containerPort")) == TRANSPORT_PORT)
+			return true;
+	}
+	return find_named(ports, "transport");
+}
+
+static bool has_server_variable(const json_t *container)
+{
+	static const char *const names[] = {"node.name", "discovery.seed_hosts", "ES_JAVA_OPTS",
+					    "OPENSEARCH_JAVA_OPTS"};
+
+	for (size_t i = 0; i < sizeof names / sizeof *names; i++)
+		if (find_named(json_object_get(container, "env"), names[i]))
+			return true;
+	return false;
+}
+
+/* Other containers may run beside the node, such as elasticsearch-exporter. Returns how much speaks
+ * for this one. Each sign outweighs all those after it together. */
+static int weigh_container(const json_t *container)
+{
+	const char *name = text_at(container, "name"), *image = text_at(container, "image");
+	int weight = 0;
+
+	name = name ? name : "";
+	image = str_base_name(image ? image : "");
+	if (is_product(name, strlen(name)))
+		weight += 16;
+	if (has_transport_port(container))
+		weight += 8;
+	if (has_server_variable(container))
+		weight += 4;
+	if (is_product(image, strcspn(image, ":@")))
+		weight += 2;
+	if ((strstr(name, "elasticsearch") || strstr(name, "opensearch")) &&
+	    !strstr(name, "exporter"))
+		weight += 1;
+	return weight;
+}
+
+/* Of equally likely containers, kubectl's default counts, else the first. */
+static const json_t *find_container(const json_t *json, bool *ret_is_guessed)
+{
+	const json_t *containers = json_object_get(json_object_get(json, "spec"), "containers");
+	const json_t *notes = json_object_get(json_object_get(json, "metadata"), "annotations");
+	const json_t *usual = find_named(containers, text_at(notes, KUBE_DEFAULT_CONTAINER));
+	const json_t *container, *best = NULL;
+	int best_weight = -1;
+	size_t i;
+
+	*ret_is_guessed = false;
+	json_array_foreach (containers, i, container) {
+		int weight = 2 * weigh_container(container) + (container == usual ? 1 : 0);
+
+		if (weight < best_weight)
+			continue;
+		*ret_is_guessed = weight == best_weight;
+		if (weight > best_weight)
+			best = container;
+		best_weight = weight;
+	}
+	return best;
+}
+
+const json_t *kube_pod_container(const json_t *spec, const char *name)
+{
+	return find_named(json_object_get(spec, "containers"), name);
+}
+
+/* Kubernetes fills in $(NAME), and the server ${NAME}. */
+static char *node_name_of(const json_t *container)
+{
+	const json_t *variable = find_named(json_object_get(container, "env"), "node.name");
+	const char *name = text_at(variable, "value");
+
+	return name && *name && !strchr(name, '$') ? mem_strdup(name) : NULL;
+}
+
+/* ---- addresses and owner ----------------------------------------------------------------------
+ */
+
+/* Reads "podIPs", or "podIP" where an older Kubernetes has only that. */
+static void read_addresses(const json_t *status, const char *list_key, const char *first_key,
+			   plan_texts *ret_addresses)
+{
+	const char *first = text_at(status, first_key);
+	const json_t *one;
+	size_t i;
+
+	json_array_foreach (json_object_get(status, list_key), i, one) {
+		if (text_at(one, "ip"))
+			vec_push(ret_addresses, mem_strdup(text_at(one, "ip")));
+	}
+	if (!ret_addresses->n && first && *first)
+		vec_push(ret_addresses, mem_strdup(first));
+}
+
+static const json_t *find_owner(const json_t *metadata)
+{
+	const json_t *owners = json_object_get(metadata, "ownerReferences"), *owner;
+	size_t i;
+
+	json_array_foreach (owners, i, owner) {
+		if (json_is_true(json_object_get(owner, "controller")))
+			return owner;
+	}
+	return json_array_get(owners, 0);
+}
+
+/* Operators have kinds of their own that keep names, so only those known not to are listed. */
+bool kube_pod_is_renamed(const struct kube_pod *pod)
+{
+	static const char *const kinds[] = {
+		"ReplicaSet", "ReplicationController", "DaemonSet", "Job", "CloneSet", NULL};
+
+	return pod->owner_kind && str_find(kinds, pod->owner_kind) >= 0;
 }
 
 /* ---- why it does not run --------------------------------------------------------------------- */
@@ -85,23 +208,32 @@ void kube_pod_read(const json_t *json, struct kube_pod *pod)
 	const json_t *metadata = json_object_get(json, "metadata");
 	const json_t *spec = json_object_get(json, "spec");
 	const json_t *status = json_object_get(json, "status");
-	const json_t *container = find_container(json_object_get(spec, "containers"));
+	const json_t *owner = find_owner(metadata);
 	const json_t *grace = json_object_get(spec, "terminationGracePeriodSeconds");
-	const json_t *one, *state, *running;
+	const json_t *container, *one, *state, *running;
 
 	*pod = (struct kube_pod){.uid = copy_at(metadata, "uid"),
 				 .name = copy_at(metadata, "name"),
 				 .namespace = copy_at(metadata, "namespace"),
-				 .address = copy_at(status, "podIP"),
-				 .container = copy_at(container, "name")};
+				 .machine = copy_at(spec, "nodeName"),
+				 .owner_kind = copy_at(owner, "kind"),
+				 .owner = copy_at(owner, "name")};
+	pod->revision = copy_at(json_object_get(metadata, "labels"), "controller-revision-hash");
 	pod->host = host_of(spec, pod->namespace);
-	one = find_status(status, pod->container);
+	read_addresses(status, "podIPs", "podIP", &pod->addresses);
+	read_addresses(status, "hostIPs", "hostIP", &pod->machine_addresses);
+	pod->uses_machine_network = json_is_true(json_object_get(spec, "hostNetwork"));
+
+	container = find_container(json, &pod->is_container_guessed);
+	pod->container = copy_at(container, "name");
+	pod->runs_server = weigh_container(container) > 0;
+	pod->node_name = node_name_of(container);
+	one = find_named(json_object_get(status, "containerStatuses"), pod->container);
 	state = json_object_get(one, "state");
 	running = json_object_get(state, "running");
 	pod->restarts = json_integer_value(json_object_get(one, "restartCount"));
 	pod->is_running = running != NULL;
 	pod->is_going = json_object_get(metadata, "deletionTimestamp") != NULL;
-	pod->is_replaced = json_array_size(json_object_get(metadata, "ownerReferences")) > 0;
 	pod->has_hook = json_object_get(json_object_get(container, "lifecycle"), "preStop") != NULL;
 	pod->grace_us = (grace ? json_integer_value(grace) : DEFAULT_GRACE_S) * US_PER_S;
 	pod->started_utc_us = service_utc_us(running, "startedAt");
@@ -114,7 +246,13 @@ void kube_pod_done(struct kube_pod *pod)
 	free(pod->name);
 	free(pod->namespace);
 	free(pod->host);
-	free(pod->address);
+	vec_free(&pod->addresses);
+	vec_free(&pod->machine_addresses);
+	free(pod->machine);
+	free(pod->owner_kind);
+	free(pod->owner);
+	free(pod->revision);
+	free(pod->node_name);
 	free(pod->container);
 	free(pod->why_not);
 	*pod = (struct kube_pod){0};
@@ -126,9 +264,11 @@ bool kube_pod_contradicts(const struct kube_pod *pod, const struct plan_host *ho
 	int64_t lead_us = host->process.started_utc_us - pod->started_utc_us;
 	bool has_answered = host->process.started_utc_us; /* not if it is down, or was not asked */
 
-	if (!pod->is_replaced)
+	if (!pod->owner_kind)
 		str_add(ret_why, "belongs to nothing that would replace it, so it would not come "
 				 "back");
+	else if (pod->node_name && !str_same(pod->node_name, host->name))
+		str_addf(ret_why, "has node.name=%s", pod->node_name);
 	else if (has_answered && !pod->is_running)
 		str_add(ret_why, "does not run");
 	else if (has_answered && lead_us < -START_ERROR_US)

@@ -170,6 +170,18 @@ static void who_replaces_it(void **state)
 	same(container.supervisor->name, "Kubernetes");
 }
 
+static void only_a_tmpfs_loses_data(void **state)
+{
+	(void)state;
+	reads("{\"HostConfig\":{\"Tmpfs\":{\"/es\":\"\"}},\"Mounts\":["
+	      "{\"Type\":\"volume\",\"Destination\":\"/es/data\"},"
+	      "{\"Type\":\"tmpfs\",\"Destination\":\"/fast\"}]}");
+	assert_true(docker_container_loses(&container, "/fast/nodes/0"));
+	assert_true(docker_container_loses(&container, "/es/data2"));
+	assert_false(docker_container_loses(&container, "/es/data"));
+	assert_false(docker_container_loses(&container, "/faster"));
+}
+
 #define TEST(name) cmocka_unit_test_teardown(name, tear_down)
 
 int main(void)
@@ -182,6 +194,7 @@ int main(void)
 		TEST(networks_of_others),
 		TEST(times_of_start_and_end),
 		TEST(who_replaces_it),
+		TEST(only_a_tmpfs_loses_data),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,6 +1,7 @@
 /* The kubernetes driver against a fake API, which goes through what the real one says of a pod. */
 #include "collector/driver/kubernetes/kubernetes.h"
 #include "collector/plan/impl.h"
+#include "lib/json.h"
 #include "tests/unit/driver_told.h"
 #include "tests/unit/fake_engine.h"
 #include <string.h>
@@ -8,6 +9,7 @@
 
 #define PODS "/api/v1/namespaces/logs/pods"
 #define POD PODS "/es-1"
+#define CHECK_KEYS "; check cluster.kubernetes.context and cluster.kubernetes.pods"
 #define STARTED 1798761600 /* 2027-01-01 */
 
 static char dir[64], *sock; /* of the test at hand */
@@ -64,6 +66,7 @@ static int set_up(void **state)
 	sock = mem_printf("%s/sock", dir);
 	api = fake_engine_new(loop, sock);
 	fake_engine_says(api, "GET /version", 200, "{\"gitVersion\":\"v1.34.4\"}");
+	says_list("pods?fieldSelector=metadata.name=", "");
 	for (int i = 1; i <= 3; i++) {
 		mem_auto char *query = mem_printf("pods?fieldSelector=status.podIP=10.9.0.%d", i);
 		mem_auto char *uid = mem_printf("u%d", i),
@@ -263,24 +266,27 @@ static void a_pod_of_another_kubernetes_is_refused(void **state)
 
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.1", later);
-	refuses("kubernetes: no pod can be node es-1: logs/es-1 was started after the node");
+	refuses("kubernetes: no pod can be node es-1: logs/es-1 was started after the "
+		"node" CHECK_KEYS);
 }
 
 static void a_node_without_a_pod_is_named(void **state)
 {
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.2", "");
-	refuses("kubernetes: no pod has 10.9.0.2, the address of node es-2; does kubectl speak to "
-		"another Kubernetes? Set cluster.kubernetes.context");
+	refuses("kubernetes: no pod has 10.9.0.2, the address of node es-2, or is called es-2; set "
+		"cluster.kubernetes.context if this is the wrong Kubernetes, or else "
+		"cluster.kubernetes.pods: {es-2: POD}");
 }
 
 static void a_pod_that_nobody_replaces_is_refused(void **state)
 {
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.3",
-		  "{\"metadata\":{\"name\":\"es-3\",\"namespace\":\"logs\",\"uid\":\"u3\"}}");
+		  "{\"metadata\":{\"name\":\"es-3\",\"namespace\":\"logs\",\"uid\":\"u3\"},"
+		  "\"status\":{\"podIP\":\"10.9.0.3\"}}");
 	refuses("kubernetes: no pod can be node es-3: logs/es-3 belongs to nothing that would "
-		"replace it, so it would not come back");
+		"replace it, so it would not come back" CHECK_KEYS);
 }
 
 static void the_name_decides_between_pods_of_one_machine(void **state)
@@ -307,6 +313,246 @@ static void a_pod_that_cannot_start_says_why(void **state)
 	assert_string_equal(text.s, "es-1 (pod logs/es-1) does not run: 0/1 nodes are available\n");
 }
 
+/* Returns pod es-1 with these changes, which are JSON with ' for ". */
+static char *changed_pod(const char *changes)
+{
+	mem_auto char *usual = pod(1, "u1", "\"10.9.0.1\"", "", RUNNING, 0);
+	mem_auto char *text = mem_strdup(changes);
+	json_t *json = json_loads(usual, 0, NULL);
+	json_auto_t *more = NULL;
+
+	for (char *quote = strchr(text, '\''); quote; quote = strchr(quote, '\''))
+		*quote = '"';
+	more = json_loads(text, 0, NULL);
+	assert_non_null(more);
+	json_object_update_recursive(json, more);
+	return json_compact(json);
+}
+
+static void lists_changed(const char *selector, const char *changes)
+{
+	mem_auto char *query = mem_printf("pods?fieldSelector=%s", selector);
+	mem_auto char *text = changed_pod(changes);
+
+	says_list(query, text);
+}
+
+static void assert_proof(const char *expected)
+{
+	str_auto struct str proof = STR_INIT;
+	struct err err = ERR_INIT;
+
+	fake_engine_says(api, "POST /apis/authorization", 201, "{\"status\":{\"allowed\":true}}");
+	assert_int_equal(driver->ops->check(driver, 0, &proof, &err), 0);
+	assert_string_equal(proof.s, expected);
+}
+
+static void the_address_of_a_machine_needs_the_name_too(void **state)
+{
+	(void)state;
+	lists_changed("status.podIP=10.9.0.1",
+		      "{'metadata':{'name':'kube-proxy'},'spec':{'hostNetwork':true}}");
+	refuses("kubernetes: no pod can be node es-1: logs/kube-proxy only shares its machine's "
+		"address" CHECK_KEYS);
+}
+
+static void a_pod_behind_a_port_of_its_machine_is_found(void **state)
+{
+	(void)state;
+	lists_changed("status.podIP=10.9.0.1",
+		      "{'metadata':{'name':'kube-proxy'},'spec':{'hostNetwork':true}}");
+	lists_changed("metadata.name=es-1", "{'status':{'podIP':'10.32.0.7','hostIP':'10.9.0.1'}}");
+	open_nodes();
+	assert_proof("pod es-1 in namespace logs has its name, and runs on the machine with its "
+		     "address");
+}
+
+static void a_pod_of_that_name_with_another_address_is_refused(void **state)
+{
+	(void)state;
+	says_list("pods?fieldSelector=status.podIP=10.9.0.1", "");
+	lists_changed("metadata.name=es-1", "{'status':{'podIP':'10.32.0.7'}}");
+	refuses("kubernetes: no pod can be node es-1: logs/es-1 has another address" CHECK_KEYS);
+}
+
+static void a_stranger_with_the_address_is_refused(void **state)
+{
+	(void)state;
+	lists_changed("status.podIP=10.9.0.1",
+		      "{'metadata':{'name':'db-0'},'spec':{'containers':[{'name':'db'}]},'status':"
+		      "{'containerStatuses':[{'name':'db','state':" RUNNING "}]}}");
+	refuses("kubernetes: no pod can be node es-1: logs/db-0 has another name, and shows no "
+		"sign of a server" CHECK_KEYS);
+}
+
+static void the_second_address_of_a_pod_is_found_and_followed(void **state)
+{
+	mem_auto char *next = changed_pod("{'metadata':{'uid':'u9'},'status':{'podIPs':[{'ip':'"
+					  "fd00::7'},{'ip':'10.9.0.7'}]}}");
+
+	(void)state;
+	says_list("pods?fieldSelector=status.podIP=10.9.0.1", "");
+	lists_changed("metadata.name=es-1",
+		      "{'status':{'podIPs':[{'ip':'fd00::1'},{'ip':'10.9.0.1'}]}}");
+	open_nodes();
+	assert_proof("pod es-1 in namespace logs has its address");
+	fake_engine_says(api, "DELETE " POD, 200, "{}");
+	begin_action(1, ACTION_STOP);
+	await_acted(1, ACTION_STOP, "");
+	fake_engine_says(api, "GET " POD, 200, next);
+	await_gone(1);
+	await_moved("10.9.0.7");
+}
+
+static void the_container_is_known_by_more_than_a_part_of_its_name(void **state)
+{
+	static const struct {
+		const char *containers, *expected;
+		bool is_guessed;
+	} cases[] = {
+		{"{'name':'elasticsearch-exporter'},{'name':'elasticsearch'}", "elasticsearch",
+		 false},
+		{"{'name':'elasticsearch-exporter'},{'name':'my-elasticsearch'}",
+		 "my-elasticsearch", false},
+		{"{'name':'opensearch-proxy'},{'name':'db','ports':[{'containerPort':9300}]}", "db",
+		 false},
+		{"{'name':'a'},{'name':'b','image':'host:5000/x/opensearch:3'}", "b", false},
+		{"{'name':'a'},{'name':'b','env':[{'name':'ES_JAVA_OPTS'}]}", "b", false},
+		{"{'name':'a'},{'name':'usual'}", "usual", false},
+		{"{'name':'a'},{'name':'b'}", "a", true},
+		{"{'name':'a'}", "a", false},
+	};
+
+	(void)state;
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		mem_auto char *changes =
+			mem_printf("{'metadata':{'annotations':{'" KUBE_DEFAULT_CONTAINER
+				   "':'usual'}},'spec':{'containers':[%s]}}",
+				   cases[i].containers);
+		mem_auto char *text = changed_pod(changes);
+		json_auto_t *json = json_loads(text, 0, NULL);
+		struct kube_pod read;
+
+		kube_pod_read(json, &read);
+		assert_string_equal(read.container, cases[i].expected);
+		assert_int_equal(read.is_container_guessed, cases[i].is_guessed);
+		kube_pod_done(&read);
+	}
+}
+
+/* ---- answers that leave a doubt -------------------------------------------------------------- */
+
+static bool has_looked_twice(void *arg)
+{
+	return fake_engine_asked(api, "GET " POD) >= *(int *)arg + 3; /* one is for the log */
+}
+
+static void a_start_waits_while_a_failed_deletion_may_come(void **state)
+{
+	int n_before;
+
+	(void)state;
+	open_nodes();
+	n_before = fake_engine_asked(api, "GET " POD);
+	fake_engine_says(api, "DELETE " POD, 503, "{\"message\":\"no leader\"}");
+	begin_action(1, ACTION_STOP);
+	assert_true(
+		await_acted(1, ACTION_STOP, "kubernetes: stop es-1: no leader")->event.may_come);
+	begin_action(1, ACTION_START);
+	loop_wait(loop, has_looked_twice, &n_before, 0, false);
+	assert_int_equal(n_told, 1);
+
+	((struct kube *)driver)->nodes.v[0].doubt_until_us = clock_us(); /* its time is over */
+	await_acted(1, ACTION_START, "");
+	assert_int_equal(n_told, 2); /* no end was reported */
+}
+
+/* ---- foreseeing ------------------------------------------------------------------------------ */
+
+/* expected is the text of the risk, or NULL. */
+static void foresees(const char *changes, enum risk_kind kind, enum risk_state state,
+		     const char *expected)
+{
+	char folder[] = "/es/data", *folders[] = {folder};
+	mem_auto char *text = changed_pod(changes);
+	struct risks risks;
+
+	fake_engine_says(api, "GET " POD, 200, text);
+	driver_foresee(driver, 0, &(plan_texts){.v = folders, .n = 1}, &risks);
+	assert_int_equal(risks.of[kind].state, state);
+	assert_string_equal(risks.of[kind].text ? risks.of[kind].text : "",
+			    expected ? expected : "");
+	risks_done(&risks);
+}
+
+#define MOUNTS(mounts)                                                                             \
+	"{'spec':{'volumes':[{'name':'kept','persistentVolumeClaim':{}},"                          \
+	"{'name':'brief','emptyDir':{}},{'name':'claim','ephemeral':{}}],"                         \
+	"'containers':[{'name':'elasticsearch','volumeMounts':[" mounts "]}]}}"
+#define AT(name, path) "{'name':'" name "','mountPath':'" path "'}"
+
+static void the_innermost_mount_decides_whether_data_is_lost(void **state)
+{
+	(void)state;
+	open_nodes();
+	foresees(MOUNTS(AT("kept", "/es/data/") "," AT("brief", "/es")), RISK_DATA_LOST,
+		 RISK_ABSENT, NULL);
+	foresees(MOUNTS(AT("kept", "/es") "," AT("brief", "/es/dat")), RISK_DATA_LOST, RISK_ABSENT,
+		 NULL);
+	foresees(MOUNTS(AT("kept", "/es") "," AT("brief", "/es/data")), RISK_DATA_LOST,
+		 RISK_PRESENT, "pod logs/es-1 keeps /es/data in the emptyDir brief");
+	foresees(MOUNTS(AT("claim", "/es")), RISK_DATA_LOST, RISK_PRESENT,
+		 "pod logs/es-1 keeps /es/data in the ephemeral volume claim");
+	foresees(MOUNTS(AT("kept", "/mnt")), RISK_DATA_LOST, RISK_UNKNOWN,
+		 "no volume is mounted at /es/data, which may be a link to one");
+
+	plan->arms.v[0].fault = FAULT_KILL;
+	foresees(MOUNTS(AT("brief", "/es")), RISK_DATA_LOST, RISK_ABSENT, NULL);
+	foresees(MOUNTS(AT("brief", "/tmp")), RISK_DATA_LOST, RISK_PRESENT,
+		 "pod logs/es-1 keeps /es/data on no volume");
+}
+
+#define SET "GET /apis/apps/v1/namespaces/logs/statefulsets/es"
+#define OF_REVISION(revision)                                                                      \
+	"{'metadata':{'ownerReferences':[{'kind':'StatefulSet','name':'es'}],"                     \
+	"'labels':{'controller-revision-hash':'" revision "'}}}"
+#define REVISIONS "\"status\":{\"currentRevision\":\"old\",\"updateRevision\":\"new\"}}"
+
+static void a_template_waits_unless_a_partition_holds_the_pod_back(void **state)
+{
+	(void)state;
+	open_nodes();
+	fake_engine_says(api, SET, 200, "{" REVISIONS);
+	foresees(OF_REVISION("new"), RISK_NEW_TEMPLATE, RISK_ABSENT, NULL);
+	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_PRESENT,
+		 "StatefulSet logs/es has a newer template than pod es-1");
+	fake_engine_says(
+		api, SET, 200,
+		"{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":2}}}," REVISIONS);
+	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_ABSENT, NULL);
+	fake_engine_says(api, SET, 403, "{}");
+	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_UNKNOWN,
+		 "this account may not get statefulsets");
+	plan->arms.v[0].fault = FAULT_KILL;
+	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_NOT_APPLICABLE, NULL);
+}
+
+static void a_cordoned_machine_and_a_terminating_pod_are_seen(void **state)
+{
+	(void)state;
+	open_nodes();
+	fake_engine_says(api, "GET /api/v1/nodes/w1", 200, "{\"spec\":{}}");
+	fake_engine_says(api, "GET /api/v1/nodes/w2", 200, "{\"spec\":{\"unschedulable\":true}}");
+	foresees("{'spec':{'nodeName':'w1'}}", RISK_NO_MACHINE, RISK_ABSENT, NULL);
+	foresees("{'spec':{'nodeName':'w2'}}", RISK_NO_MACHINE, RISK_PRESENT,
+		 "pod logs/es-1 runs on w2, which is cordoned");
+	foresees("{}", RISK_TERMINATING, RISK_ABSENT, NULL);
+	foresees("{'metadata':{'deletionTimestamp':'2027-01-01T01:00:00Z'}}", RISK_TERMINATING,
+		 RISK_PRESENT, "pod logs/es-1 is terminating");
+	foresees("{'metadata':{'uid':'u9'}}", RISK_TERMINATING, RISK_PRESENT,
+		 "pod logs/es-1 was replaced, but not by this drill");
+}
+
 #define TEST(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
 
 int main(void)
@@ -324,6 +570,16 @@ int main(void)
 		TEST(a_pod_that_nobody_replaces_is_refused),
 		TEST(the_name_decides_between_pods_of_one_machine),
 		TEST(a_pod_that_cannot_start_says_why),
+		TEST(the_address_of_a_machine_needs_the_name_too),
+		TEST(a_pod_behind_a_port_of_its_machine_is_found),
+		TEST(a_pod_of_that_name_with_another_address_is_refused),
+		TEST(a_stranger_with_the_address_is_refused),
+		TEST(the_second_address_of_a_pod_is_found_and_followed),
+		TEST(the_container_is_known_by_more_than_a_part_of_its_name),
+		TEST(a_start_waits_while_a_failed_deletion_may_come),
+		TEST(the_innermost_mount_decides_whether_data_is_lost),
+		TEST(a_template_waits_unless_a_partition_holds_the_pod_back),
+		TEST(a_cordoned_machine_and_a_terminating_pod_are_seen),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
