@@ -12,7 +12,7 @@
 	ROW(RECOVERED, "recovered")                                                                \
 	ROW(NO_REELECTION, "no_reelection")	  /* no lasting master within limits.reelection */ \
 	ROW(NO_REJOIN, "no_rejoin")		  /* the node was not back within limits.rejoin */ \
-	ROW(DISTURBED, "disturbed")		  /* noop: something changed all the same */       \
+	ROW(DISTURBED, "disturbed")		  /* something happened that was not planned */    \
 	ROW(GATE_FAILED, "gate_failed")		  /* the cluster was not whole: no fault */        \
 	ROW(ABORTED, "aborted")			  /* interrupted: its place is run again */        \
 	ROW(INSTRUMENT_ERROR, "instrument_error") /* the driver could not do what was asked */     \
@@ -29,6 +29,7 @@
 	ROW(DELAYED, "stop_delayed")                                                               \
 	ROW(CAME_BACK, "came_back_by_itself")                                                      \
 	ROW(ALSO_AWAY, "also_went_away")                                                           \
+	ROW(UNPLANNED, "unplanned")                                                                \
 	ROW(END_EARLY, "end_reported_early")                                                       \
 	ROW(MOVED, "address_changed")                                                              \
 	ROW(PROXY, "proxy_answered")                                                               \
@@ -45,9 +46,14 @@
 	ROW(LOG_FORMAT, "log_format")                                                              \
 	ROW(LOG_CLOCK, "log_clock")                                                                \
 	ROW(CLOCK_STEP, "clock_step")                                                              \
+	ROW(SEAL_REOPENED, "seal_reopened")                                                        \
+	ROW(SEALED_LATER, "sealed_later")                                                          \
 	ROW(CONVERTED, "converted")                                                                \
+	ROW(LEFT_WORSE, "left_worse")                                                              \
+	ROW(STILL_RECOVERING, "still_recovering")                                                  \
 	ROW(INDEX_LEFT, "index_left")                                                              \
-	ROW(MARK_LEFT, "mark_left")
+	ROW(MARK_LEFT, "mark_left")                                                                \
+	ROW(BY_HAND, "undone_by_hand")
 
 /* What a plan says of its study, for auditors: its keys study.NAME, in the order in which reports
  * show them. All are texts, except the recovery time objective (study.rto). */
