@@ -43,6 +43,7 @@ enum origin {
 	ROW(SHUTDOWN,    "shutdown",    "Shutdown",         "shutdown", FAULT_ISSUED, "0.1", "from the stop command until the process is gone") \
 	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "after a lost quorum: from the restart until a node shows a master again") \
 	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a lasting master during an event of a watch, all gaps added up") \
+	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault; the longest, if there were several") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
 	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "how long one survivor had no master, all gaps added up")
 /* clang-format on */
