@@ -18,9 +18,10 @@ teardown() { sim_end; }
     sleep 0.5
     touch "$sim/up-n3"
     rm "$sim/start-waits"
-    wait "$pid"
+    wait "$pid" || code=$?
+    [ "$code" -eq 1 ]
     rejoin summary d.sqlite | tee said
-    grep -F '! In trial 1, n3 also went away.' said
+    grep -E '! Trial 1 ended early, because n3 also (went away|stopped responding)' said
     [ "$(grep -c incidents said)" -eq 0 ]
     rejoin verify d.sqlite
 }

@@ -1,0 +1,230 @@
+#include "collector/trial/mishap.h"
+#include "collector/plan/value.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include <stdio.h>
+
+#define PERIOD_US (20 * US_PER_MS)
+/* A node refuses connections or credentials once it has done so for this long. One broken
+ * connection proves nothing. */
+#define REFUSES_US (750 * US_PER_MS)
+/* A node that does not answer at all may only be slow, so it gets longer. */
+#define SILENT_US (5 * US_PER_S)
+
+enum { UNAUTHORIZED = 401, FORBIDDEN = 403, BAD_GATEWAY = 502 };
+
+/* ---- one node ------------------------------------------------------------------------------- */
+
+static bool keeps_failing(const struct observe_failure *failure)
+{
+	return failure->n >= 2 && failure->last_us - failure->first_us >= REFUSES_US;
+}
+
+bool mishap_refuses_credentials(const struct trial *t, int node)
+{
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	return keeps_failing(failure) &&
+	       (failure->status == UNAUTHORIZED || failure->status == FORBIDDEN);
+}
+
+static bool refuses_connections(const struct trial *t, int node)
+{
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	return keeps_failing(failure) &&
+	       (failure->outcome == SAMPLE_NET_ERROR || failure->status == BAD_GATEWAY);
+}
+
+/* A master removes a node that hangs. Without a master nobody can, so its silence must do. */
+static bool hangs_without_master(const struct trial *t, int node)
+{
+	const struct track *track = trial_track(t);
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	if (failure->n < 2 || failure->last_us - track_answered_us(track, node) < SILENT_US)
+		return false;
+	return track_node_with_master(track) < 0;
+}
+
+bool mishap_dropped_out(const struct trial *t, const struct track *track, int node)
+{
+	if (!track_dropped_out(track, node))
+		return false;
+	/* If the side that is cut off has the quorum, it removes the others as planned. */
+	if (t->losses.n && trial_loss(t)->cut_off_go_on)
+		return track_restarted_unasked(track, node);
+	return true;
+}
+
+/* ---- what has happened. Each of these adds its words to text, or nothing. -------------------- */
+
+static void describe_lost_nodes(const struct trial *t, struct str *text)
+{
+	const struct track *track = trial_track(t);
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		const char *what;
+
+		if (t->is_victim[i])
+			continue;
+		if (t->ended_unasked[i] || mishap_dropped_out(t, track, i))
+			what = "also went away";
+		else if (refuses_connections(t, i) || hangs_without_master(t, i))
+			what = "also stopped responding";
+		else
+			continue;
+		str_addf(text, "%s%s %s", text->n ? ", " : "", trial_node(t, i)->name, what);
+	}
+	if (text->n && track_is_in_outage(track))
+		str_add(text, ", and the cluster had no master");
+}
+
+static void describe_credentials(const struct trial *t, struct str *text)
+{
+	/* A victim may refuse them while it boots, so only the survivors count. */
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (t->is_victim[i] || !mishap_refuses_credentials(t, i))
+			continue;
+		str_addf(text, "%s no longer accepted the credentials (HTTP %ld)",
+			 trial_node(t, i)->name, observe_failure(t->session->observe, i)->status);
+		return;
+	}
+}
+
+static void describe_crash_loop(const struct trial *t, struct str *text)
+{
+	if (t->fault_may_come)
+		return; /* a stop that comes late may end the new process, too */
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (!t->is_victim[i] || !track_restarted_unasked(trial_track(t), i))
+			continue;
+		str_addf(text, "%s restarted again after it was back", trial_node(t, i)->name);
+		return;
+	}
+}
+
+/* ---- downtime ------------------------------------------------------------------------------- */
+
+/* True while the survivors may still name a master that the fault has taken. */
+static bool awaits_new_master(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	const struct trial_step *step;
+
+	if (t->state > TRIAL_WATCH || !trial_takes_master(t) || trial_loss(t)->cut_off_go_on)
+		return false;
+	if (track_node_with_new_master(track) >= 0)
+		return false;
+	/* A master stays in office until the stop reaches it, for example after a preStop hook. */
+	vec_each_from (step, &t->steps, t->round_first_step)
+		if (step_ends_process(step) && !track_answers(track, step->node))
+			return true;
+	return action_rows[trial_fault_action(t)].role != STEP_ENDS;
+}
+
+static bool is_without_master(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+
+	if (track_is_in_outage(track) || awaits_new_master(t))
+		return true;
+	/* The fault may have left no survivor that could show the outage. */
+	return trial_takes_quorum(t) && track_node_with_master(track) < 0;
+}
+
+static void count_downtime(struct trial *t)
+{
+	int64_t now_us = clock_us();
+
+	if (is_without_master(t))
+		t->downtime_us += now_us - t->downtime_counted_us;
+	t->downtime_counted_us = now_us;
+}
+
+static void describe_downtime(const struct trial *t, struct str *text)
+{
+	int64_t limit_us = t->session->plan->limit.downtime_us;
+
+	if (!limit_us || t->downtime_before_us + t->downtime_us < limit_us)
+		return;
+	str_add(text, "limits.max_downtime was reached: the cluster had no master for ");
+	plan_value_add_duration(text, limit_us);
+	str_add(text, " in all");
+}
+
+/* An election that is given up has timed out. If it did not count as that, the figures would lack
+ * the slowest trials. */
+static enum outcome outcome_at_max_downtime(const struct trial *t)
+{
+	if (t->state > TRIAL_WATCH || t->arm->lasts_us || trial_takes_quorum(t))
+		return OUTCOME_DISTURBED;
+	return OUTCOME_NO_REELECTION;
+}
+
+/* ---- looking -------------------------------------------------------------------------------- */
+
+/* Causes come before what may follow from them. */
+static const struct {
+	enum mishap_kind kind;
+	void (*describe)(const struct trial *t, struct str *text);
+} rules[] = {
+	{MISHAP_CREDENTIALS, describe_credentials},
+	{MISHAP_LOST_NODE, describe_lost_nodes},
+	{MISHAP_CRASH_LOOP, describe_crash_loop},
+	{MISHAP_DOWNTIME, describe_downtime},
+};
+
+static void set_mishap(struct trial *t, enum mishap_kind kind, const char *what)
+{
+	t->mishap.kind = kind;
+	t->mishap.seen_us = clock_us();
+	snprintf(t->mishap.what, sizeof t->mishap.what, "%s", what);
+	trial_fail(t, kind == MISHAP_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
+		   "%s", what);
+	log_status("%s", "");
+	log_info("%s%s", what, t->state < TRIAL_HEAL ? ": healing" : "");
+}
+
+void mishap_look(struct trial *t)
+{
+	str_auto struct str what = STR_INIT;
+
+	count_downtime(t);
+	/* After a misfire, it was rejoin that stopped the other node. */
+	if (t->mishap.kind || t->misfire)
+		return;
+	for (size_t i = 0; i < sizeof rules / sizeof *rules && !what.n; i++) {
+		rules[i].describe(t, &what);
+		if (what.n)
+			set_mishap(t, rules[i].kind, what.s);
+	}
+}
+
+void mishap_process_ended(struct trial *t, int node)
+{
+	if (t->mishap_timer.fn) /* before the fault, the gate sees to it */
+		t->ended_unasked[node] = true;
+}
+
+static void on_timer(void *arg)
+{
+	struct trial *t = arg;
+
+	mishap_look(t);
+	loop_timer_set(t->session->loop, &t->mishap_timer, clock_us() + PERIOD_US);
+}
+
+void mishap_begin(struct trial *t)
+{
+	if (t->mishap_timer.fn)
+		return;
+	t->downtime_counted_us = clock_us();
+	t->mishap_timer = (struct loop_timer){.fn = on_timer, .arg = t};
+	loop_timer_set(t->session->loop, &t->mishap_timer, clock_us() + PERIOD_US);
+}
+
+void mishap_end(struct trial *t)
+{
+	loop_timer_stop(t->session->loop, &t->mishap_timer);
+}

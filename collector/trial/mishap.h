@@ -1,0 +1,28 @@
+/* mishap: notices, from the fault on, that something happens which the plan did not call for.
+ *
+ * Another node goes, a victim restarts once more, the credentials stop working, or the cluster has
+ * been without a master for limits.max_downtime. The first of these sets trial->mishap and fails
+ * the trial. trial.c then stops nothing more and brings the victims back, and the drill ends. */
+#ifndef REJOIN_COLLECTOR_TRIAL_MISHAP_H
+#define REJOIN_COLLECTOR_TRIAL_MISHAP_H
+
+#include "collector/trial/state.h"
+
+/* Between these two, a timer looks for mishaps and counts trial->downtime_us. Each may be called
+ * more than once. */
+void mishap_begin(struct trial *trial);
+void mishap_end(struct trial *trial);
+/* Looks now. Call it before a further node is stopped. */
+void mishap_look(struct trial *trial);
+/* The driver has seen the process of a node end that is no victim. */
+void mishap_process_ended(struct trial *trial, int node);
+
+/* ---- questions: they change nothing ---- */
+
+/* True if a survivor has left the cluster, and the fault does not explain that. track is the
+ * trial's own, or the one derived from its rows. */
+bool mishap_dropped_out(const struct trial *trial, const struct track *track, int node);
+/* True if the node keeps refusing the credentials. */
+bool mishap_refuses_credentials(const struct trial *trial, int node);
+
+#endif
