@@ -128,7 +128,7 @@ pasted() {
     rejoin heal drill.sqlite
     all_up
     rejoin summary drill.sqlite | tee said
-    grep -F -- "${access[*]} --resume" said
+    grep -- "rejoin run .*${access[*]} .*--resume" said
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite --resume "${access[@]}"
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 1 ]
     run grep -c -e correct-horse -e "$(sed -n 2p client.key)" drill.sqlite
