@@ -3,6 +3,12 @@
 #include <math.h>
 #include <string.h>
 
+/* How the metrics share the 5 %. All others together get what is left. */
+#define WEIGHT_OF_SUBJECT 0.9
+#define WEIGHT_OF_REJOIN 0.08
+
+/* ---- what is compared ----------------------------------------------------------------------- */
+
 static bool has_varying_factor(const struct grouping *grouping)
 {
 	for (size_t i = 0; grouping->groups.n && i < grouping->names.n; i++)
@@ -11,77 +17,186 @@ static bool has_varying_factor(const struct grouping *grouping)
 	return false;
 }
 
-/* Several drills are repetitions of their set-ups, so their trials are grouped without regard to
- * the drill. */
-static void choose_set_ups(const struct recording *recording, struct answer *answer)
+static bool names_study(const char *factors)
 {
-	struct model *pooled;
-	struct grouping *grouping;
-	struct err ignored = ERR_INIT; /* recording_open has accepted the same factors */
-
-	answer->model = &recording->model;
-	answer->grouping = &recording->grouping;
-	if (recording->model.studies.n < 2 || recording->model.is_pooled)
-		return;
-	pooled = keep_alloc(sizeof *pooled);
-	grouping = keep_alloc(sizeof *grouping);
-	*pooled = recording->model;
-	pooled->is_pooled = true;
-	grouping_make(pooled, recording->selection ? recording->selection->by : NULL,
-		      recording->grouping.include_warmup, grouping, &ignored);
-	answer->model = pooled;
-	answer->grouping = grouping;
+	return factors && strstr(textf(",%s,", factors), ",study,");
 }
 
-static void compare_factor(struct answer *answer, size_t factor)
+/* Groups by the factors in only (NULL: by all that vary), and by those in also (NULL: none). */
+static struct grouping *group_by(const struct model *model, const char *only, const char *also,
+				 bool include_warmup, struct err *err)
+{
+	struct grouping *grouping = keep_alloc(sizeof *grouping);
+	str_auto struct str all = STR_INIT;
+
+	if (grouping_make(model, only, include_warmup, grouping, err) || !also)
+		return grouping;
+	for (size_t i = 0; i < grouping->names.n; i++)
+		str_addf(&all, "%s,", grouping->names.v[i]);
+	str_add(&all, also);
+	grouping_make(model, all.s, include_warmup, grouping, err);
+	return grouping;
+}
+
+/* Drills with different settings do not repeat the same set-up, so each such setting becomes a
+ * factor of the pooled model. */
+static void add_settings_as_factors(const struct conditions *conditions, struct model *pooled)
+{
+	const struct model recorded = *pooled;
+
+	memset(&pooled->arms, 0, sizeof pooled->arms);
+	vec_for (arm, &recorded.arms) {
+		struct model_arm copy = *arm;
+
+		copy.factors = json_copy(arm->factors);
+		vec_for (condition, &conditions->all) {
+			const char *setting = conditions_setting(condition);
+
+			if (setting && !json_object_get(arm->factors, setting))
+				json_object_set_new(copy.factors, setting,
+						    json_string(condition->values.v[arm->study]));
+		}
+		keep_push(&pooled->arms, copy);
+	}
+}
+
+/* Several drills are repetitions of their set-ups, so their trials are grouped without regard to
+ * the drill. If that leaves only one set-up, the drills themselves are compared. */
+static void choose_set_ups(const struct recording *recording,
+			   const struct answer_question *question, struct answer *answer,
+			   struct err *err)
+{
+	const char *only = recording->selection ? recording->selection->by : NULL;
+	bool include_warmup = recording->grouping.include_warmup;
+	const struct model *model = &recording->model;
+
+	if (model->studies.n > 1 && !model->is_pooled && !names_study(only) &&
+	    !names_study(question->by)) {
+		struct model *pooled = keep_alloc(sizeof *pooled);
+
+		*pooled = *model;
+		pooled->is_pooled = true;
+		if (has_varying_factor(group_by(pooled, only, question->by, include_warmup, err))) {
+			if (answer->conditions.labels.n == model->studies.n)
+				add_settings_as_factors(&answer->conditions, pooled);
+			model = pooled;
+		}
+	}
+	answer->model = model;
+	if (model == &recording->model && !question->by && !question->is_of_two)
+		answer->grouping = &recording->grouping;
+	else
+		answer->grouping = group_by(model, only, question->by, include_warmup, err);
+}
+
+/* ---- the comparisons ------------------------------------------------------------------------ */
+
+static bool is_asked(const struct answer *answer, const struct answer_question *question,
+		     enum metric metric)
+{
+	return question->metrics ? question->metrics[metric] : answer->model->has[metric];
+}
+
+static void add_comparisons(struct answer *answer, const struct answer_question *question,
+			    const char *by)
 {
 	struct comparisons of;
 
-	vec_for (before, &answer->of)
-		if (before->is_compared[factor])
-			return;
-	compare_init(&of, answer->model, answer->grouping, answer->grouping->names.v[factor]);
-	if (!of.varies[factor])
-		return;
-	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
-		compare_add(&of, answer->metrics[t]);
-	if (of.all.n)
-		keep_push(&answer->of, of);
+	compare_init(&of, answer->model, answer->grouping, by);
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (is_asked(answer, question, m))
+			compare_add(&of, m);
+	keep_push(&answer->of, of);
 }
 
-static struct answer_difference difference_of(const struct comparison *comparison,
-					      const struct compare_pair *pair)
+static bool is_compared(const struct answer *answer, size_t factor)
 {
-	struct answer_difference ret = {.shift_s = NAN,
-					.lo_s = NAN,
-					.hi_s = NAN,
-					.unit = comparison->unit,
-					.n = pair->n_a < pair->n_b ? pair->n_a : pair->n_b,
-					.pair = pair};
+	vec_for (of, &answer->of)
+		if (of->is_compared[factor])
+			return true;
+	return false;
+}
 
-	if (pair->verdict == COMPARE_TOO_FEW) {
-		ret.verdict = ANSWER_TOO_FEW;
-		ret.text = textf("too few %ss", compare_unit_names[ret.unit]);
-		return ret;
+static void add_other_factors(struct answer *answer, const struct answer_question *question)
+{
+	for (size_t i = 0; i < answer->grouping->names.n; i++) {
+		const char *name = answer->grouping->names.v[i];
+
+		if (answer->of.v[0].varies[i] && !is_compared(answer, i) && !names_study(name))
+			add_comparisons(answer, question, name);
 	}
-	ret.shift_s = pair->shift_s;
-	ret.lo_s = pair->shift_lo_s;
-	ret.hi_s = pair->shift_hi_s;
-	ret.verdict = pair->verdict == COMPARE_SHOWN ? ANSWER_SHOWN : ANSWER_NOT_SHOWN;
-	ret.text = ret.verdict != ANSWER_SHOWN ? "not shown"
-		   : compare_longer(pair) > 0  ? "longer"
-					       : "shorter";
-	return ret;
+}
+
+/* A factor may vary and still have nothing to compare, such as a fault beside "noop". */
+static void drop_empty_comparisons(struct answer *answer, const struct answer_question *question)
+{
+	size_t n = question->by ? 1 : 0;
+
+	for (size_t i = n; i < answer->of.n; i++)
+		if (answer->of.v[i].all.n)
+			answer->of.v[n++] = answer->of.v[i];
+	answer->of.n = n;
+}
+
+static void correct_together(struct answer *answer, const struct answer_question *question)
+{
+	double weights[N_METRICS] = {0};
+	size_t n_others = 0;
+
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		n_others += is_asked(answer, question, m) && m != answer->metrics[ANSWER_SUBJECT] &&
+			    m != METRIC_REJOIN;
+	for (enum metric m = 0; n_others && m < N_TRIAL_METRICS; m++)
+		weights[m] = (1 - WEIGHT_OF_SUBJECT - WEIGHT_OF_REJOIN) / (double)n_others;
+	weights[answer->metrics[ANSWER_SUBJECT]] = WEIGHT_OF_SUBJECT;
+	weights[METRIC_REJOIN] = WEIGHT_OF_REJOIN;
+	/* Whoever names metrics cares for each of them. */
+	for (enum metric m = 0; question->metrics && m < N_METRICS; m++)
+		weights[m] = 1;
+	compare_together(answer->of.v, answer->of.n, weights);
+}
+
+/* ---- the rows ------------------------------------------------------------------------------- */
+
+static void judge_difference(const struct compare_pair *pair, struct answer_difference *to)
+{
+	if (pair->verdict == COMPARE_SHOWN) {
+		int longer = compare_longer(pair);
+
+		to->verdict = ANSWER_SHOWN;
+		to->text = longer > 0 ? "longer" : longer < 0 ? "shorter" : "differs";
+	} else if (pair->apart) {
+		to->verdict = ANSWER_APART;
+		to->text = pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
+	} else if (pair->verdict == COMPARE_TOO_FEW) {
+		to->verdict = ANSWER_TOO_FEW;
+		to->text = textf("too few %ss", compare_unit_names[pair->unit]);
+	} else {
+		to->verdict = ANSWER_NOT_SHOWN;
+		to->text = "not shown";
+	}
 }
 
 static struct answer_difference find_difference(const struct comparisons *of, enum metric metric,
 						size_t baseline, size_t group)
 {
+	struct answer_difference ret = {.shift_s = NAN, .lo_s = NAN, .hi_s = NAN, .text = ""};
+
 	vec_for (comparison, &of->all)
 		vec_for (pair, &comparison->pairs)
 			if (comparison->metric == metric && pair->a == baseline && pair->b == group)
-				return difference_of(comparison, pair);
-	return (struct answer_difference){.shift_s = NAN, .lo_s = NAN, .hi_s = NAN, .text = ""};
+				ret.pair = pair;
+	if (!ret.pair)
+		return ret;
+	ret.shift_s = ret.pair->shift_s;
+	if (compare_has_interval(ret.pair)) {
+		ret.lo_s = ret.pair->shift_lo_s;
+		ret.hi_s = ret.pair->shift_hi_s;
+	}
+	ret.unit = ret.pair->unit;
+	ret.n = ret.pair->n_a < ret.pair->n_b ? ret.pair->n_a : ret.pair->n_b;
+	judge_difference(ret.pair, &ret);
+	return ret;
 }
 
 static size_t place_of(const struct answer *answer, const struct answer_row *row)
@@ -113,35 +228,44 @@ static void add_row(struct answer *answer, size_t place)
 	keep_push(&answer->rows, row);
 }
 
+bool answer_is_of_drills(const struct answer *answer)
+{
+	return answer->of.n && str_same(compare_factors(&answer->of.v[0]), "study");
+}
+
+static void add_rows(struct answer *answer)
+{
+	if (!answer->of.n || answer_is_of_drills(answer))
+		return;
+	for (size_t g = 0; g < answer->grouping->groups.n; g++)
+		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
+			add_row(answer, g);
+}
+
+int answer_ask(const struct recording *recording, const struct answer_question *question,
+	       struct answer *ret, struct err *err)
+{
+	*ret = (struct answer){.metrics = {model_subject(&recording->model), METRIC_REJOIN}};
+	if (recording->store && !question->is_of_two)
+		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
+	choose_set_ups(recording, question, ret, err);
+	if (err->code || (!question->by && !has_varying_factor(ret->grouping)))
+		return err->code;
+	add_comparisons(ret, question, question->by);
+	if (!question->is_of_two)
+		add_other_factors(ret, question);
+	drop_empty_comparisons(ret, question);
+	correct_together(ret, question);
+	add_rows(ret);
+	return 0;
+}
+
 struct answer answer_make(const struct recording *recording)
 {
-	struct answer answer = {.metrics = {model_subject(&recording->model), METRIC_REJOIN}};
+	/* Only a damaged file can fail here, and then nothing is compared. */
+	struct err ignored = ERR_INIT;
+	struct answer answer;
 
-	choose_set_ups(recording, &answer);
-	if (!has_varying_factor(answer.grouping))
-		return answer;
-	for (size_t i = 0; i < answer.grouping->names.n; i++)
-		compare_factor(&answer, i);
-	for (size_t g = 0; answer.of.n && g < answer.grouping->groups.n; g++)
-		if (!compare_is_noop(answer.model, &answer.grouping->groups.v[g]))
-			add_row(&answer, g);
+	answer_ask(recording, &(struct answer_question){0}, &answer, &ignored);
 	return answer;
-}
-
-const char *answer_advice(const struct answer *answer)
-{
-	vec_for (of, &answer->of)
-		vec_for (comparison, &of->all)
-			vec_for (pair, &comparison->pairs)
-				return compare_sentence(of, comparison, pair);
-	return NULL;
-}
-
-const char *answer_method(const struct answer *answer)
-{
-	vec_for (row, &answer->rows)
-		if (row->differences[ANSWER_SUBJECT].pair)
-			return textf("Differences count %ss.",
-				     compare_unit_names[row->differences[ANSWER_SUBJECT].unit]);
-	return NULL;
 }

@@ -2,8 +2,8 @@
  * Summary, compare, page and workbook all begin with answer_make, so they cannot disagree.
  *
  * The set-ups are the recording's groups. If it has several studies, and some factor other than the
- * study varies, a set-up has its trials of all studies. Each factor that varies is compared: first
- * the size, then the others.
+ * study varies, a set-up has its trials of all studies that had the same settings. Each factor that
+ * varies is compared: first the size, then the others.
  *
  * Readers take a report for one answer, so all its tests share the 5 %: if no set-ups differ, that
  * is the probability that any difference is shown. Most of it goes to the time that the trials are
@@ -12,6 +12,7 @@
 #define REJOIN_REPORT_FINDINGS_ANSWER_H
 
 #include "report/findings/compare.h"
+#include "report/findings/conditions.h"
 #include "report/model/selection.h"
 
 /* The two times of a row. answer.metrics has their metrics. */
@@ -28,8 +29,9 @@ enum answer_verdict {
 /* How much longer a set-up takes than its baseline. */
 struct answer_difference {
 	enum answer_verdict verdict;
-	double shift_s;	   /* NAN: too few, or trials timed out */
-	double lo_s, hi_s; /* the 95 % interval; both NAN: there is none */
+	double shift_s;	   /* NAN: trials timed out */
+	double lo_s, hi_s; /* the 95 % interval, which includes 0 if the turns are too few; both
+			      NAN: there is none */
 	enum compare_unit unit;
 	size_t n; /* units of the set-up or of its baseline, whichever has fewer */
 	/* For a cell: "longer", "shorter", "differs", "not shown", "longer in every trial",
@@ -59,13 +61,33 @@ struct answer {
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
 	VEC(struct answer_row) rows;
+	/* What else differs between the studies, or between the clusters of one study. */
+	struct conditions conditions;
 };
 
 /* recording must have been opened by recording_open, and must outlive the result. */
 struct answer answer_make(const struct recording *recording);
 
-/* What a planner should know, in one or two sentences: "5 master-eligible nodes survive a second
- * loss. A lasting master takes at most 0.13 s longer than with 3." NULL: there are no rows. */
+/* What the verb compare can ask instead. {0} is the question of answer_make. */
+struct answer_question {
+	const char *by; /* the factors to compare first, as for compare_init */
+	const bool
+		*metrics; /* a flag for each; only these are compared, and share the 5 % evenly */
+	/* The model was joined from two recordings, and by tells them apart. Nothing else is
+	 * compared, and the conditions are left to the caller. */
+	bool is_of_two;
+};
+
+/* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
+int answer_ask(const struct recording *recording, const struct answer_question *question,
+	       struct answer *ret, struct err *err);
+
+/* Whether drills of one set-up are compared with each other. Then there are no rows. */
+bool answer_is_of_drills(const struct answer *answer);
+
+/* What a planner should know, in one or two sentences: "5 master-eligible nodes survive two losses
+ * at once, 3 and 4 only one. With 5, the cluster works again at most 0.13 s later than with 3."
+ * NULL: there are no rows. */
 const char *answer_advice(const struct answer *answer);
 
 /* How the rows were compared, for a note below them: "Differences count 10 turns of each set-up,

@@ -36,10 +36,12 @@ static double known_s(const struct model_trial *trial, enum metric metric)
 	return value->present && value->censored <= 0 ? model_value_s(value) : NAN;
 }
 
-static void add_trial(struct round *round, const struct model_trial *trial)
+static void add_trial(struct round *round, const struct model_trial *trial, size_t place)
 {
 	const struct model_value *lasting = &trial->values[METRIC_LASTING];
 
+	if (!round->n_trials)
+		round->first_trial = place;
 	round->n_trials++;
 	round->is_whole &= trial->outcome == OUTCOME_RECOVERED;
 	round->away_s = fmax(round->away_s, known_s(trial, METRIC_NODE_AWAY));
@@ -75,7 +77,7 @@ void rounds_make(const struct model *model, const struct group *group, rounds *r
 		int64_t size = size_of(model, &model->arms.v[trial->arm]);
 
 		if (size && outcome_counts(trial->outcome) && trial->victim)
-			add_trial(round_of(ret, trial->arm, size), trial);
+			add_trial(round_of(ret, trial->arm, size), trial, *place);
 		if (size == INT64_MAX && ret->n) /* a window has more than the restart */
 			ret->v[ret->n - 1].took_s = NAN;
 	}

@@ -6,7 +6,8 @@
 
 /* Each node was stopped and started once. Times are in seconds; NAN: not known. */
 struct round {
-	size_t arm; /* index into the model's arms */
+	size_t arm;	    /* index into the model's arms */
+	size_t first_trial; /* index into the model's trials */
 	int64_t n_trials;
 	bool is_whole; /* all nodes recovered */
 	int64_t n_elections;

@@ -18,6 +18,11 @@ double stats_normal_quantile(double p);
 double stats_beta_cdf(double x, double a, double b);
 double stats_beta_quantile(double p, double a, double b);
 
+/* Student's t with df degrees of freedom: P(T > t) for t >= 0, and the t with P(T <= t) = p for
+ * p >= 1/2. Both come from the incomplete beta function (Abramowitz and Stegun, 26.7.1). */
+double stats_student_sf(double t, double df);
+double stats_student_quantile(double p, double df);
+
 /* Chi-square with df degrees of freedom: P(X > x), which is the regularised incomplete gamma
  * function Q(df/2, x/2). DLMF 8.11.4 (series) for x/2 below df/2 + 1, 8.9.2 (continued fraction)
  * above. */

@@ -52,6 +52,11 @@ struct estimate {
 /* trials can be in any order. */
 void estimate_make(const struct estimate_trial *trials, size_t n, struct estimate *ret);
 
+/* The same for trials in the order in which they ran. Neighbouring trials are alike, so they tell
+ * less than independent ones would, and the intervals are widened by what stats_series finds. Where
+ * it finds a clear dependence, a limit may lie beyond the most extreme trial. */
+void estimate_series(const struct estimate_trial *trials, size_t n, struct estimate *ret);
+
 /* Whether all that is known of the quantile is that it is longer than last_s, because the curve
  * does not fall far enough. */
 bool estimate_is_beyond(const struct estimate *estimate, enum stats_figure figure);

@@ -44,9 +44,9 @@ def validate(value, schema, at="$"):
 
 
 def times(db, metric, origin, factors):
-    """[(seconds, censored)] of the trials with these levels, in the order of the run."""
+    """[(seconds, censored, round)] of the trials with these levels, in the order of the run."""
     rows = sqlite3.connect(db).execute(
-        """SELECT v.lo_us, v.hi_us, v.censored, a.factors, s.name, c.product, c.version
+        """SELECT v.lo_us, v.hi_us, v.censored, a.factors, s.name, c.product, c.version, t.block
            FROM metric v JOIN trial t USING (trial_id) JOIN arm a USING (arm_id)
            JOIN study s ON s.study_id = t.study_id JOIN cluster c ON c.cluster_id = t.cluster_id
            WHERE v.metric = ? AND v.origin = ? AND v.observer = '' AND NOT t.warmup
@@ -55,10 +55,10 @@ def times(db, metric, origin, factors):
         (metric, origin),
     )
     found = []
-    for lo, hi, censored, text, study, product, version in rows:
+    for lo, hi, censored, text, study, product, version, block in rows:
         levels = dict(json.loads(text), study=study, product=product, version=version)
         if all(levels.get(k) == v for k, v in factors.items() if k != "file"):
-            found.append((lo / 1e6 if censored > 0 else (lo + hi) / 2e6, censored > 0))
+            found.append((lo / 1e6 if censored > 0 else (lo + hi) / 2e6, censored > 0, block))
     return found
 
 
@@ -70,24 +70,28 @@ def check(comparison, dbs):
     import numpy
     from scipy import stats
 
+    sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../oracles"))
+    import dependent
+
     groups = {}
     for g in comparison["groups"]:
         db = dbs[g["factors"].get("file", "A")]
         groups[g["label"]] = times(db, comparison["metric"], comparison["origin"], g["factors"])
         assert len(groups[g["label"]]) == g["n"], g
-        assert sum(c for _, c in groups[g["label"]]) == g["censored"], g
-    if comparison["counts"] != "trial":
-        return 0
+        assert sum(c for _, c, _ in groups[g["label"]]) == g["censored"], g
+    units = {pair["tested"]["unit"] for pair in comparison["pairs"]}
     assert comparison["censored"] == any(g["censored"] for g in comparison["groups"])
     if comparison["censored"]:
         return 0
-    values = {k: [s for s, _ in v] for k, v in groups.items()}
+    values = {k: [s for s, _, _ in v] for k, v in groups.items()}
+    rounds = {k: [r for _, _, r in v] for k, v in groups.items()}
     for g in comparison["groups"]:
         near("median", g["median"], numpy.quantile(values[g["label"]], 0.5))
         tau = stats.kendalltau(values[g["label"]], range(g["n"])).statistic
         near("tau", g["trend_tau"], tau)
     if comparison["test"] == "Kruskal-Wallis":
-        test = stats.kruskal(*values.values())
+        test = stats.kruskal(*(dependent.medians_of_turns(v, rounds[k]) if "turn" in units else v
+                               for k, v in values.items()))
         near("H", comparison["statistic"], test.statistic)
         near("p", comparison["p"], test.pvalue)
     for pair in comparison["pairs"]:
@@ -95,7 +99,12 @@ def check(comparison, dbs):
         method = "exact" if pair["exact"] else "asymptotic"
         test = stats.mannwhitneyu(a, b, method=method)
         near("U", pair["statistic"], test.statistic)
-        near("p", pair["p"], test.pvalue)
+        assert (pair["n_a"], pair["n_b"]) == (len(a), len(b)), pair
+        if pair["tested"]["unit"] == "trial":
+            near("p", pair["p"], test.pvalue)
+        elif pair["tested"]["unit"] == "turn":
+            for figure in dependent.check_turns(pair["tested"], pair["p"], a, rounds[pair["a"]], b, rounds[pair["b"]]):
+                near(*figure)
         near("superiority", pair["superiority"], 1 - test.statistic / (len(a) * len(b)))
         near("shift", pair["shift"], numpy.median(numpy.subtract.outer(b, a)))
         assert pair["shift_lo"] is None or pair["shift_lo"] <= pair["shift"] <= pair["shift_hi"], pair
@@ -110,7 +119,8 @@ def holm(pairs):
         least = max(least, min(1, pair["p"] * (len(ordered) - i)))
         near("p_holm", pair["p_holm"], least)
         if pair["verdict"] in ("shown", "not_shown"):
-            assert (pair["verdict"] == "shown") == (pair["p_holm"] < 0.05), pair
+            assert (pair["verdict"] == "shown") == (pair["p_of_all"] < 0.05), pair
+            assert pair["p_of_all"] >= pair["p_holm"], pair
 
 
 def main():
@@ -126,7 +136,7 @@ def main():
         print("python3-scipy is missing: only the schema was checked")
         return
     n = sum(check(c, dbs) for c in report["comparisons"])
-    assert n or not any(c["pairs"] and not c["censored"] and c["counts"] == "trial" for c in report["comparisons"])
+    assert n or not any(c["pairs"] and not c["censored"] for c in report["comparisons"])
     for metric in {c["metric"] for c in report["comparisons"]}:
         pairs = [pair for c in report["comparisons"] if c["metric"] == metric for pair in c["pairs"]]
         holm([pair for pair in pairs if pair["p"] is not None])

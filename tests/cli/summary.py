@@ -145,22 +145,39 @@ class Recording:
     def values(self, ids, metric, origin, ends=False):
         marks = ",".join("?" * len(ids))
         query = f"""SELECT value_s, lo_us, hi_us, censored FROM v_metric WHERE trial_id IN ({marks}) AND metric = ?
-                    AND origin IS ? AND observer IS NULL AND outcome IN {MEASURED}"""
+                    AND origin IS ? AND observer IS NULL AND outcome IN {MEASURED} ORDER BY trial_id"""
         for value, lo, hi, censored in self.db.execute(query, [*ids, metric, origin]):
             yield (lo / 1e6 if censored == 1 else value), censored == 1, lo / 1e6, lo / 1e6 if hi is None else hi / 1e6
+
+
+def are_neighbours_alike(trials):
+    """Whether five batches of the trials differ enough to widen an interval. tests/oracles checks by how much."""
+    times = [math.inf if censored else time for time, censored in trials]
+    n = len(times)
+    assert n < 360, "longer series have more batches"
+    ranks = [(sum(other < time for other in times) - sum(other > time for other in times)) / 2 for time in times]
+    if n < 10 or not any(ranks):
+        return False
+    between = sum(sum(rank for i, rank in enumerate(ranks) if i * 5 // n == k) ** 2 for k in range(5)) * 5 / n / 4
+    return between / statistics.variance(ranks) * (2.776445105 / 1.959963985) ** 2 > 1
 
 
 def check_figures(what, row, trials):
     n, censored = len(trials), sum(t[1] for t in trials)
     plain = [t[:2] for t in trials]
+    are_alike = are_neighbours_alike(plain)
     for name, (p, need) in QUANTILES.items():
         value, (lo, hi) = quantile(plain, p) if n else (None, (None, None))
         given = n >= need
         same(f"{what} {name}", row[name], value if given else None)
         same(f"{what} {name}_needs", row[f"{name}_needs"], None if given else need)
         enough = n >= INTERVAL_NEEDS[name]
-        same(f"{what} {name}_ci_lo", row[f"{name}_ci_lo"], lo if enough else None)
-        same(f"{what} {name}_ci_hi", row[f"{name}_ci_hi"], hi if enough else None)
+        if are_alike and enough and lo is not None:
+            ours = row[f"{name}_ci_lo"], row[f"{name}_ci_hi"] or math.inf
+            same(f"{what} {name} is wider", ours[0] <= lo + 1e-9 and ours[1] >= (hi or math.inf) - 1e-9, True)
+        elif not (are_alike and enough):
+            same(f"{what} {name}_ci_lo", row[f"{name}_ci_lo"], lo if enough else None)
+            same(f"{what} {name}_ci_hi", row[f"{name}_ci_hi"], hi if enough else None)
         same(f"{what} {name}_ci_needs", row[f"{name}_ci_needs"], None if enough else INTERVAL_NEEDS[name])
         for place, end in ((2, "lo"), (3, "hi")):
             want = quantile([(t[place], t[1]) for t in trials], p)[0] if given and value is not None else None

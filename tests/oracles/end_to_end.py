@@ -19,6 +19,7 @@ import tempfile
 
 import numpy as np
 
+import dependent
 import reference
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -65,17 +66,17 @@ class Recording:
         return json.loads(out.stdout)
 
     def times(self, metric, origin, factors):
-        """(times, marks) in the order of the run; marks: 1 where censored."""
+        """(times, marks, rounds) in the order of the run; marks: 1 where censored."""
         others = {'$."%s"' % name: level for name, level in factors.items() if name not in ("master_eligible", "fault")}
         rows = self.db.execute(
-            "SELECT CASE m.censored WHEN 1 THEN m.lo_us / 1e6 ELSE m.value_s END, m.censored = 1"
+            "SELECT CASE m.censored WHEN 1 THEN m.lo_us / 1e6 ELSE m.value_s END, m.censored = 1, t.block"
             " FROM v_metric m JOIN trial t USING (trial_id) WHERE m.metric = ? AND m.observer IS NULL"
             " AND m.origin IS ? AND NOT m.warmup AND m.outcome IN ('recovered', 'no_reelection', 'no_rejoin')"
             " AND m.master_eligible = ? AND m.fault = ?" +
             " AND (SELECT json_extract(factors, ?) FROM v_trial v WHERE v.trial_id = t.trial_id) IS ?" * len(others) +
             " ORDER BY t.position",
             (metric, origin, factors["master_eligible"], factors["fault"], *sum(others.items(), ()))).fetchall()
-        return np.array([r[0] for r in rows]), np.array([float(r[1]) for r in rows])
+        return np.array([r[0] for r in rows]), np.array([float(r[1]) for r in rows]), [r[2] for r in rows]
 
 
 def type_7(count, what, row, times):
@@ -83,9 +84,10 @@ def type_7(count, what, row, times):
     for name, value in zip(list(NEEDS) + ["mean", "sd"], theirs):
         count.same("%s %s" % (what, name), row[name], value)
     for name, order in ORDERS.items():
-        limits = reference.interval([0, order, 0.95], [times])
-        count.same("%s %s_ci_lo" % (what, name), row[name + "_ci_lo"], limits[4])
-        count.same("%s %s_ci_hi" % (what, name), row[name + "_ci_hi"], limits[5])
+        limits = reference.interval([0, order, 0.95], [times])[4:6]
+        limits = dependent.widen(times, order, *limits)
+        count.same("%s %s_ci_lo" % (what, name), row[name + "_ci_lo"], limits[0])
+        count.same("%s %s_ci_hi" % (what, name), row[name + "_ci_hi"], limits[1])
 
 
 def kaplan_meier(count, what, row, times, marks):
@@ -93,7 +95,12 @@ def kaplan_meier(count, what, row, times, marks):
     for i, (name, order) in enumerate(ORDERS.items()):
         at, lo, hi = theirs[3 * i:3 * i + 3]
         count.same("%s %s" % (what, name), row[name], at if len(times) >= NEEDS[name] else None)
-        if row[name + "_ci_needs"] is None and row[name + "_ci_lo"] is not None:
+        if row[name + "_ci_needs"] is not None or row[name + "_ci_lo"] is None:
+            continue
+        if dependent.inflation(np.where(marks, np.inf, times))[0] > 1:
+            ours = row[name + "_ci_lo"], row[name + "_ci_hi"] or math.inf
+            count.same("%s %s is wider" % (what, name), 1, int(ours[0] <= lo + 1e-9 and ours[1] >= hi - 1e-9))
+        else:
             count.same("%s %s_ci_lo" % (what, name), row[name + "_ci_lo"], lo)
             count.same("%s %s_ci_hi" % (what, name), row[name + "_ci_hi"], hi)
     for name in ("max", "mean", "sd"):
@@ -102,7 +109,7 @@ def kaplan_meier(count, what, row, times, marks):
 
 def check_summary(count, recording):
     for row in recording.report("summary")["rows"]:
-        times, marks = recording.times(row["metric"], row["origin"] or None, row["factors"])
+        times, marks, _ = recording.times(row["metric"], row["origin"] or None, row["factors"])
         what = "%s of %s (%s)" % (row["metric"], row["factors"], " ".join(recording.words))
         count.same(what + " n", row["n"], len(times))
         count.same(what + " censored", row["censored"], sum(marks))
@@ -115,9 +122,14 @@ def check_summary(count, recording):
 def check_pairs(count, what, comparison, groups):
     ps = []
     for pair in comparison["pairs"]:
-        (x, x_marks), (y, y_marks) = groups[pair["a"]], groups[pair["b"]]
+        (x, x_marks, x_rounds), (y, y_marks, y_rounds) = groups[pair["a"]], groups[pair["b"]]
         label = "%s %s-%s " % (what, pair["a"], pair["b"])
-        if comparison["censored"]:
+        if pair["tested"]["unit"] == "turn":
+            for name, *both in dependent.check_turns(pair["tested"], pair["p"], np.where(x_marks, np.inf, x), x_rounds,
+                                                     np.where(y_marks, np.inf, y), y_rounds):
+                count.same(label + name, *both)
+            ps.append(math.nan if pair["p"] is None else pair["p"])
+        elif comparison["censored"]:
             test = reference.logrank_by_lifelines([x, x_marks, y, y_marks])
             if test is None:
                 return []
@@ -147,12 +159,14 @@ def check_compare(count, recording):
         groups = {g["label"]: recording.times(c["metric"], c["origin"] or None, g["factors"]) for g in c["groups"]}
         what = "compare %s %s (%s)" % (c["metric"], c["stratum"], " ".join(recording.words))
         all_of.setdefault(c["metric"], []).append(c)
-        if c["counts"] != "trial" or (c["censored"] and not reference.has_lifelines()):
+        units = {pair["tested"]["unit"] for pair in c["pairs"]}
+        if units - {"trial", "turn"} or (c["censored"] and not reference.has_lifelines()):
             continue
         if c["test"] == "Kruskal-Wallis":
-            test = reference.kruskal([], [g[0] for g in groups.values()])
-        elif c["test"] == "log-rank":
-            test = reference.logrank_by_lifelines([part for g in groups.values() for part in g])
+            test = reference.kruskal([], [np.array(dependent.medians_of_turns(g[0], g[2])) if "turn" in units else g[0]
+                                          for g in groups.values()])
+        elif c["test"] == "log-rank" and "turn" not in units:
+            test = reference.logrank_by_lifelines([part for g in groups.values() for part in g[:2]])
         else:
             test = None
         if test:

@@ -1,0 +1,376 @@
+#include "report/findings/compare_pair.h"
+#include "report/findings/compare_units.h"
+#include "report/stats/blocks.h"
+#include <math.h>
+
+/* Values for the tests that take them as independent. Censored values are INFINITY. */
+struct sample {
+	size_t n, n_censored;
+	group_values sorted, lower, upper; /* the values, and the ends of their intervals */
+	VEC(struct stats_time) times;	   /* of a censored value: for how long it was watched */
+	double longest_s, limit_s;	   /* longest observed time, shortest censored one */
+};
+
+/* All trials of a group, whatever its comparisons count. */
+struct group_sample {
+	size_t place; /* index into the grouping's groups */
+	struct sample trials;
+	group_values positions; /* in the schedule, ascending */
+	size_t drill;		/* SIZE_MAX: the trials are of several */
+};
+
+static void sample_init(struct sample *s, const group_trials *values)
+{
+	*s = (struct sample){.n = values->n, .longest_s = -INFINITY, .limit_s = INFINITY};
+	vec_for (t, values) {
+		vec_push(&s->sorted, t->censored ? INFINITY : t->value);
+		vec_push(&s->lower, t->censored ? INFINITY : t->lo);
+		vec_push(&s->upper, t->censored ? INFINITY : t->hi);
+		vec_push(&s->times, (struct stats_time){t->value, t->censored});
+		if (t->censored)
+			s->limit_s = fmin(s->limit_s, t->value);
+		else
+			s->longest_s = fmax(s->longest_s, t->value);
+		s->n_censored += t->censored;
+	}
+	stats_sort(s->sorted.v, s->n);
+	stats_sort(s->lower.v, s->n);
+	stats_sort(s->upper.v, s->n);
+}
+
+static void sample_done(struct sample *s)
+{
+	vec_done(&s->sorted);
+	vec_done(&s->lower);
+	vec_done(&s->upper);
+	vec_done(&s->times);
+}
+
+static void group_sample_init(struct group_sample *s, const struct comparisons *c, size_t place,
+			      enum metric metric)
+{
+	const struct model_trial *trials = c->model->trials.v;
+	vec_auto group_trials values = {0};
+	size_t first_study;
+
+	*s = (struct group_sample){.place = place, .drill = SIZE_MAX};
+	group_collect(c->model, &c->grouping->groups.v[place], metric, &values);
+	sample_init(&s->trials, &values);
+	vec_for (t, &values)
+		vec_push(&s->positions, (double)trials[t->place].position);
+	stats_sort(s->positions.v, s->positions.n);
+	if (!values.n)
+		return;
+	first_study = trials[values.v[0].place].study;
+	if (first_study == trials[values.v[values.n - 1].place].study)
+		s->drill = compare_drill(c->model, first_study);
+}
+
+static struct stats_mann_whitney mann_whitney(const group_values *a, const group_values *b)
+{
+	struct stats_mann_whitney ranks;
+
+	stats_mann_whitney(&(struct stats_sample){a->v, a->n}, &(struct stats_sample){b->v, b->n},
+			   &ranks);
+	return ranks;
+}
+
+static struct stats_shift shift_of(const group_values *a, const group_values *b)
+{
+	struct stats_shift shift;
+
+	stats_shift(&(struct stats_sample){a->v, a->n}, &(struct stats_sample){b->v, b->n},
+		    1 - COMPARE_ALPHA, &shift);
+	return shift;
+}
+
+static struct stats_test logrank(const struct sample *a, const struct sample *b)
+{
+	struct stats_times times[] = {{a->times.v, a->n}, {b->times.v, b->n}};
+	struct stats_test test;
+
+	stats_logrank(times, 2, &test);
+	return test;
+}
+
+/* Censored trials rank above all others only if each was watched for longer than any other trial
+ * took. If no trial ended, there is nothing to rank. */
+static bool can_rank(const struct sample *a, const struct sample *b)
+{
+	double longest_s = fmax(a->longest_s, b->longest_s);
+
+	return isfinite(longest_s) && longest_s <= fmin(a->limit_s, b->limit_s);
+}
+
+/* How long a value is known to have taken at least. */
+static double shortest_s(const struct sample *s)
+{
+	return fmin(s->lower.v[0], s->limit_s);
+}
+
+/* A few trials in a row often do not overlap with the next few by chance: three and three rejoins
+ * of the published study in 40 % of the cases. So with few trials, the gap must be large. */
+static bool is_apart(const struct sample *shorter, const struct sample *longer)
+{
+	size_t n = shorter->n < longer->n ? shorter->n : longer->n;
+	double most_s;
+
+	if (n < 2)
+		return false;
+	most_s = shorter->upper.v[shorter->n - 1];
+	if (shortest_s(longer) <= most_s)
+		return false;
+	return n >= COMPARE_APART_NEEDS || shortest_s(longer) > COMPARE_APART_RATIO * most_s;
+}
+
+/* Fills in what describes the values without regard to how they were collected. */
+static void describe_values(const struct sample *a, const struct sample *b, bool censored,
+			    struct compare_values *ret)
+{
+	struct stats_mann_whitney ranks = mann_whitney(&a->sorted, &b->sorted);
+
+	*ret = (struct compare_values){.n_a = a->n,
+				       .n_b = b->n,
+				       .shift_s = NAN,
+				       .bound_lo_s = NAN,
+				       .bound_hi_s = NAN,
+				       .superiority = ranks.superiority,
+				       .statistic = ranks.u};
+	if (censored) {
+		ret->statistic = logrank(a, b).statistic;
+		ret->superiority = can_rank(a, b) ? ranks.superiority : NAN;
+		return;
+	}
+	ret->shift_s = shift_of(&a->sorted, &b->sorted).shift;
+	ret->bound_lo_s = shift_of(&a->upper, &b->lower).shift;
+	ret->bound_hi_s = shift_of(&a->lower, &b->upper).shift;
+}
+
+static void test_independent(const struct sample *a, const struct sample *b, bool censored,
+			     struct compare_pair *pair)
+{
+	if (censored) {
+		struct stats_test test = logrank(a, b);
+
+		pair->test = COMPARE_LOG_RANK;
+		pair->statistic = test.statistic;
+		pair->p = test.p;
+	} else {
+		struct stats_mann_whitney ranks = mann_whitney(&a->sorted, &b->sorted);
+		struct stats_shift shift = shift_of(&a->sorted, &b->sorted);
+
+		pair->test = COMPARE_MANN_WHITNEY;
+		pair->statistic = ranks.u;
+		pair->p = ranks.p;
+		pair->exact = ranks.exact;
+		pair->shift_s = shift.shift;
+		pair->shift_lo_s = shift.lo;
+		pair->shift_hi_s = shift.hi;
+	}
+}
+
+typedef VEC(struct stats_blocked) blocked_values;
+
+/* Nobody knows the order of the values beyond the shortest limit, so they count as equal. */
+static struct stats_blocked_sample sort_side(const struct compare_side *side, double limit_s,
+					     blocked_values *ret)
+{
+	for (size_t i = 0; i < side->values.n; i++) {
+		const struct estimate_trial *t = &side->values.v[i];
+		bool is_beyond = t->censored || t->value > limit_s;
+
+		vec_push(ret, (struct stats_blocked){is_beyond ? INFINITY : t->value,
+						     side->blocks.v[i]});
+	}
+	vec_sort(ret, stats_by_value);
+	return (struct stats_blocked_sample){ret->v, ret->n};
+}
+
+/* Too few turns show no difference, so their interval only says what is left open, and includes 0.
+ * Ranks give none here. */
+static void bound_few_turns(const struct stats_blocked_sample *a,
+			    const struct stats_blocked_sample *b, size_t n_turns,
+			    struct compare_pair *pair)
+{
+	struct stats_blocks means;
+
+	if (n_turns < 2 || isnan(pair->shift_s))
+		return;
+	stats_blocks_means(a, b, n_turns, 1 - COMPARE_ALPHA, &means);
+	pair->shift_lo_s = fmin(means.lo, fmin(pair->shift_s, 0));
+	pair->shift_hi_s = fmax(means.hi, fmax(pair->shift_s, 0));
+}
+
+static void test_blocks(const struct compare_layout *layout, double limit_s,
+			struct compare_pair *pair)
+{
+	vec_auto blocked_values of_a = {0}, of_b = {0};
+	struct stats_blocked_sample a = sort_side(&layout->a, limit_s, &of_a);
+	struct stats_blocked_sample b = sort_side(&layout->b, limit_s, &of_b);
+	bool in_turns = layout->unit == COMPARE_TURN;
+	struct stats_blocks result;
+
+	pair->test = in_turns ? COMPARE_PAIRED_T : COMPARE_VAN_ELTEREN;
+	if (in_turns && layout->n_blocks < STATS_FEW) {
+		pair->shift_s = pair->values.shift_s;
+		bound_few_turns(&a, &b, layout->n_blocks, pair);
+		return;
+	}
+	stats_blocks(in_turns ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b, layout->n_blocks,
+		     1 - COMPARE_ALPHA, &result);
+	pair->statistic = result.statistic;
+	pair->p = result.p;
+	pair->shift_s = result.shift;
+	pair->shift_lo_s = result.lo;
+	pair->shift_hi_s = result.hi;
+}
+
+static const struct estimate *estimate_of(const group_trials *values)
+{
+	struct estimate *estimate = keep_alloc(sizeof *estimate);
+
+	estimate_make(values->v, values->n, estimate);
+	return estimate;
+}
+
+/* Tests the values that count. If these are not simply the trials, describes them too. */
+static void test_layout(const struct compare_layout *layout, bool censored,
+			struct compare_pair *pair)
+{
+	bool are_trials = !layout->is_over_rounds && layout->unit != COMPARE_DRILL;
+	struct sample a, b;
+
+	sample_init(&a, &layout->a.values);
+	sample_init(&b, &layout->b.values);
+	pair->n_ended = a.n + b.n - a.n_censored - b.n_censored;
+	if (are_trials && a.n == pair->trials.n_a && b.n == pair->trials.n_b)
+		pair->values = pair->trials;
+	else
+		describe_values(&a, &b, censored, &pair->values);
+	if (!are_trials) {
+		pair->of_a = estimate_of(&layout->a.values);
+		pair->of_b = estimate_of(&layout->b.values);
+	}
+	if (censored)
+		pair->excess = logrank(&a, &b).excess;
+	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
+		test_blocks(layout, fmin(a.limit_s, b.limit_s), pair);
+	else
+		test_independent(&a, &b, censored, pair);
+	sample_done(&a);
+	sample_done(&b);
+}
+
+static struct compare_pair pair_of(const struct comparisons *c, const struct comparison *comparison,
+				   const struct group_sample *a, const struct group_sample *b)
+{
+	const struct group *groups = c->grouping->groups.v;
+	struct compare_pair pair = {.a = a->place,
+				    .b = b->place,
+				    .of_a = &groups[a->place].estimates[comparison->metric],
+				    .of_b = &groups[b->place].estimates[comparison->metric],
+				    .shift_s = NAN,
+				    .shift_lo_s = NAN,
+				    .shift_hi_s = NAN,
+				    .statistic = NAN,
+				    .excess = NAN,
+				    .p = NAN,
+				    .after = NAN};
+	struct compare_layout layout;
+
+	compare_layout_init(&layout, c->model, &groups[a->place], &groups[b->place],
+			    comparison->metric);
+	pair.unit = layout.unit;
+	pair.is_over_rounds = layout.is_over_rounds;
+	pair.n_a = layout.a.n_units;
+	pair.n_b = layout.b.n_units;
+	describe_values(&a->trials, &b->trials, comparison->censored, &pair.trials);
+	test_layout(&layout, comparison->censored, &pair);
+	compare_layout_done(&layout);
+
+	pair.apart = is_apart(&a->trials, &b->trials) - is_apart(&b->trials, &a->trials);
+	if (a->drill == b->drill && a->drill != SIZE_MAX)
+		pair.after = mann_whitney(&a->positions, &b->positions).superiority;
+	return pair;
+}
+
+static void add_pairs(const struct comparisons *c, struct comparison *comparison)
+{
+	size_t n = comparison->groups.n;
+	mem_auto struct group_sample *all = mem_alloc(n * sizeof *all);
+
+	for (size_t i = 0; i < n; i++)
+		group_sample_init(&all[i], c, comparison->groups.v[i].place, comparison->metric);
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = i + 1; k < n; k++)
+			keep_push(&comparison->pairs, pair_of(c, comparison, &all[i], &all[k]));
+	for (size_t i = 0; i < n; i++) {
+		sample_done(&all[i].trials);
+		vec_done(&all[i].positions);
+	}
+}
+
+/* All groups at once must count the largest unit that the first needs with any other. */
+static void choose_unit(const struct comparisons *c, struct comparison *comparison)
+{
+	const struct group *groups = c->grouping->groups.v;
+
+	for (size_t i = 1; i < comparison->groups.n; i++) {
+		struct compare_layout layout;
+
+		compare_layout_init(&layout, c->model, &groups[comparison->groups.v[0].place],
+				    &groups[comparison->groups.v[i].place], comparison->metric);
+		if (layout.unit > comparison->unit)
+			comparison->unit = layout.unit;
+		comparison->is_over_rounds |= layout.is_over_rounds;
+		compare_layout_done(&layout);
+	}
+}
+
+static void test_all_at_once(const struct comparisons *c, struct comparison *comparison)
+{
+	size_t n = comparison->groups.n;
+	mem_auto struct sample *all = mem_alloc(n * sizeof *all);
+	mem_auto struct stats_times *times = mem_alloc(n * sizeof *times);
+	mem_auto struct stats_sample *sorted = mem_alloc(n * sizeof *sorted);
+	vec_auto group_trials values = {0};
+	struct stats_test test = {0};
+
+	for (size_t i = 0; i < n; i++) {
+		compare_collect(c->model, &c->grouping->groups.v[comparison->groups.v[i].place],
+				comparison->metric, comparison->unit, &values);
+		sample_init(&all[i], &values);
+		times[i] = (struct stats_times){all[i].times.v, all[i].n};
+		sorted[i] = (struct stats_sample){all[i].sorted.v, all[i].n};
+	}
+	if (comparison->censored) {
+		comparison->test = compare_test_names[COMPARE_LOG_RANK];
+		stats_logrank(times, n, &test);
+	} else {
+		comparison->test = "Kruskal-Wallis";
+		stats_kruskal(sorted, n, &test);
+	}
+	comparison->statistic = test.statistic;
+	comparison->p = test.p;
+	comparison->df = test.df;
+	for (size_t i = 0; i < n; i++)
+		sample_done(&all[i]);
+}
+
+void compare_pairs_test(const struct comparisons *c, struct comparison *comparison)
+{
+	const struct compare_pair *pair;
+
+	choose_unit(c, comparison);
+	if (comparison->groups.n <= COMPARE_MAX_GROUPS)
+		add_pairs(c, comparison);
+	if (comparison->pairs.n != 1) {
+		test_all_at_once(c, comparison);
+		return;
+	}
+	pair = &comparison->pairs.v[0];
+	comparison->test = compare_test_names[pair->test];
+	comparison->statistic = pair->statistic;
+	comparison->p = pair->p;
+	comparison->df = pair->test == COMPARE_LOG_RANK && !isnan(pair->p) ? 1 : 0;
+}

@@ -1,0 +1,30 @@
+/* compare_units: what the comparison of two groups counts. compare.h explains the units. */
+#ifndef REJOIN_REPORT_FINDINGS_COMPARE_UNITS_H
+#define REJOIN_REPORT_FINDINGS_COMPARE_UNITS_H
+
+#include "report/findings/compare.h"
+
+struct compare_side {
+	group_trials values; /* of trials, of whole rolling restarts, or the medians of drills */
+	VEC(size_t) blocks;  /* of each value, from 0 */
+	size_t n_units;
+};
+
+/* Values are compared within their blocks. A block is a round of the schedule if turns count, and a
+ * drill if trials or rounds do. Values of a block that lacks one of the groups are left out. If
+ * drills count, there is one block. */
+struct compare_layout {
+	enum compare_unit unit;
+	bool is_over_rounds; /* the times of each rolling restart are added up */
+	size_t n_blocks;
+	struct compare_side a, b;
+};
+
+void compare_layout_init(struct compare_layout *layout, const struct model *model,
+			 const struct group *a, const struct group *b, enum metric metric);
+void compare_layout_done(struct compare_layout *layout);
+
+/* The first study that is the same drill: with --since, one drill can be two of the model. */
+size_t compare_drill(const struct model *model, size_t study);
+
+#endif
