@@ -11,7 +11,9 @@
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
  * (existing_find). session->driver is the plan's, and has that cluster open. */
-void comeback_check(const struct session *session, ready_lines *lines);
+void comeback_check(const struct session *session, bool has_master, ready_lines *lines);
+/* Adds a line about what no request can show. */
+void comeback_tell_limits(ready_lines *lines);
 
 /* Repeats the checks during a drill. It remembers what it costs something to ask again. */
 struct comeback;
@@ -23,7 +25,7 @@ void comeback_free(struct comeback *comeback);		      /* NULL is fine */
  * meanwhile, and keep their connections. Does nothing if the driver owns the nodes.
  *
  * ERR_ENV: no node may be stopped now. The text is one line with the node, the cause, what would
- * happen and the remedy. If waiting may help, it first waits up to limits.gate.
+ * happen and the remedy.
  * ERR_INTERRUPTED: a signal came. */
 int comeback_recheck(struct comeback *comeback, struct err *err);
 

@@ -25,11 +25,15 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     slow       what follows from a node's going or coming takes half a second, or as many seconds as the file says
     lingers    a node that has fallen silent ends a second later, and cannot be started before
     no-index   the body of this file, with 503, is what an index is answered with
+    info       what differs in the nodes' descriptions and settings, {"n1": {"version": "9.2.0"}, "*": {}}; null removes
+    responses  responses to GET by path, or by node and path: {"/_nodes/shutdown": 403, "n1/_ssl/certificates": []}
+    transport-NAME.pem  key and certificates that the node's transport port shows; each handshake is noted in handshakes
 """
 import http.server
 import json
 import os
 import socket
+import socketserver
 import sys
 import threading
 import time
@@ -43,6 +47,7 @@ up = set(names)
 settings = {}
 views = {}
 addresses = {}
+transport_addresses = {}
 term, version, master = 1, 1, names[0]
 
 
@@ -127,6 +132,47 @@ def checks():
                                      "publish": {"timeout": "30000ms"}}}}
 
 
+def merge(into, changes):
+    for key, value in changes.items():
+        if value is None:
+            into.pop(key, None)
+        elif isinstance(value, dict) and isinstance(into.get(key), dict):
+            merge(into[key], value)
+        else:
+            into[key] = value
+    return into
+
+
+def info(name):
+    usual = {"name": name + said_in("surname", ""), "version": version_shown(), "roles": ["master", "data"],
+             "transport_address": transport_addresses[name], "jvm": {"start_time_in_millis": started_ms[name]},
+             "settings": {"cluster": {"name": "sim"}, "path": {"home": "/opt/es", "logs": f"/var/log/{name}"},
+                          "discovery": {"seed_hosts": list(transport_addresses.values())}}}
+    changes = json.loads(said_in("info", "{}"))
+    return merge(merge(usual, changes.get("*", {})), changes.get(name, {}))
+
+
+def allocation():
+    disk = {"threshold_enabled": "true", "watermark": {"low": "85%", "low.max_headroom": "200GB"}}
+    return {"defaults": {"cluster": {"routing": {"allocation": {"enable": "all", "disk": disk}}}}}
+
+
+class TransportHandler(socketserver.BaseRequestHandler):
+    """Like a real transport port, it shows its certificate and demands one of the client."""
+
+    def handle(self):
+        import ssl  # It takes long to load, and few tests need it.
+        with open(os.path.join(folder, "handshakes"), "a", encoding="utf-8") as out:
+            out.write(f"{self.server.node}\n")
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+        context.verify_mode = ssl.CERT_REQUIRED
+        try:
+            context.load_cert_chain(os.path.join(folder, f"transport-{self.server.node}.pem"))
+            context.wrap_socket(self.request, server_side=True)
+        except OSError:
+            pass
+
+
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
 
@@ -189,6 +235,14 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 out.write(f"{me} {self.command} {self.path} {body.decode()}\n")
         if has("need-auth") and not self.headers.get("Authorization"):
             return self.answer({"error": {"reason": "missing authentication credentials"}}, 401)
+        responses, path = json.loads(said_in("responses", "{}")), self.path.split("?")[0]
+        given = responses.get(me + path, responses.get(path)) if self.command == "GET" else None
+        if given is not None:
+            return self.answer({"error": {"reason": "no"}}, given) if isinstance(given, int) else self.answer(given)
+        if path == "/_nodes/shutdown":
+            return self.answer({"nodes": []})
+        if path == "/_cluster/state/blocks":
+            return self.answer({})
         if self.path.startswith("/_cluster/state/routing_table"):
             return self.answer({"routing_table": {"indices": {
                 name: {"shards": {"0": [{"state": "STARTED", "node": f"id-{node}"} for node in nodes]}}
@@ -211,10 +265,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path.startswith("/_nodes/stats/fs"):
             mounts = json.loads(said_in("disks", "{}"))
             return self.answer({"nodes": {f"id-{name}": {"name": name, "host": "127.0.0.1", "fs": {"data": [
-                {"mount": mounts.get(name, f"/srv/{name} (/dev/{name})")}]}} for name, _ in view[3]}})
+                {"mount": mounts.get(name, f"/srv/{name} (/dev/{name})"), "type": "ext4",
+                 "total_in_bytes": 100 << 30, "available_in_bytes": 60 << 30}]}} for name, _ in view[3]}})
         if self.path.startswith("/_nodes/settings"):
-            return self.answer({"nodes": {f"id-{name}": {"settings": {"path": {
-                "home": "/opt/es", "logs": f"/var/log/{name}"}}} for name, _ in view[3]}})
+            return self.answer({"nodes": {f"id-{name}": info(name) for name, _ in view[3]}})
         if self.path.startswith("/_nodes/stats/jvm"):
             return self.answer({"nodes": {f"id-{name}": {"name": name + said_in("surname", ""), "jvm": {
                 "uptime_in_millis": time.time_ns() // 10**6 - started_ms[name]}} for name, _ in view[3]}})
@@ -228,6 +282,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 return self.change_settings(body)
             if "no_master_block" in self.path:
                 return self.answer({"defaults": {"cluster": {"no_master_block": said_in("block", "write")}}})
+            if "filter_path=*.cluster.routing.allocation.enable" in self.path:
+                return self.answer(allocation())
             if "fault_detection" in self.path:
                 return self.answer(checks())
             if "include_defaults" in self.path and "local" not in self.path and view[0] is None:
@@ -267,6 +323,10 @@ def main():
         addresses[name] = f"127.0.0.1:{server.server_port}"
         urls.append("http://" + addresses[name])
         threading.Thread(target=server.serve_forever, daemon=True).start()
+        transport = socketserver.TCPServer(("127.0.0.1", 0), TransportHandler)
+        transport.node = name
+        transport_addresses[name] = f"127.0.0.1:{transport.server_address[1]}"
+        threading.Thread(target=transport.serve_forever, daemon=True).start()
     with open(os.path.join(folder, "plan.tmp"), "w", encoding="utf-8") as out:
         out.write(make_plan(urls))
     os.rename(os.path.join(folder, "plan.tmp"), os.path.join(folder, "plan.yml"))

@@ -1,0 +1,312 @@
+#include "collector/preflight/inquiry.h"
+#include "collector/preflight/impact.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include <stdio.h>
+#include <string.h>
+
+#define LIMIT_US (10 * US_PER_S)
+enum { MAX_BYTES = 16 << 20 };
+
+/* The privilege 'monitor' is enough for all but the shutdown records. */
+static const struct {
+	const char *path;
+	bool needs_master;
+} requests[N_REQUESTS] = {
+	[REQUEST_NODES] =
+		{"/_nodes/settings,jvm,plugins?filter_path=nodes.*.name,nodes.*.version,"
+		 "nodes.*.roles,nodes.*.host,nodes.*.transport_address,nodes.*.build_type,"
+		 "nodes.*.jvm.start_time_in_millis,nodes.*.plugins.name,"
+		 "nodes.*.settings.cluster,nodes.*.settings.discovery,"
+		 "nodes.*.settings.transport,nodes.*.settings.xpack.security,"
+		 "nodes.*.settings.plugins.security.disabled",
+		 false},
+	[REQUEST_SETTINGS] = {"/_cluster/settings?include_defaults=true&filter_path="
+			      "*.cluster.routing.allocation.enable,"
+			      "*.cluster.routing.allocation.disk",
+			      true},
+	[REQUEST_BLOCKS] = {"/_cluster/state/blocks?filter_path=blocks.global", true},
+	[REQUEST_DISKS] = {"/_nodes/stats/fs?filter_path=nodes.*.name,nodes.*.fs.data", false},
+	[REQUEST_SHUTDOWNS] = {"/_nodes/shutdown", true},
+	[REQUEST_ROUTING] = {IMPACT_ROUTING, true},
+};
+
+/* ---- requests -------------------------------------------------------------------------------- */
+
+typedef VEC(struct http_call *) http_calls;
+
+static bool are_calls_over(void *arg)
+{
+	const http_calls *calls = arg;
+
+	for (size_t i = 0; i < calls->n; i++)
+		if (http_busy(calls->v[i]))
+			return false;
+	return true;
+}
+
+static struct response read_response(const struct http_call *call, const char *path)
+{
+	const struct http_answer *answer = http_answer_of(call);
+	mem_auto char *request = mem_printf("GET %.*s", (int)strcspn(path, "?"), path);
+	struct response response = {0};
+
+	if (http_busy(call))
+		response.why_not = mem_strdup("interrupted");
+	else if (answer->too_long)
+		response.why_not = mem_printf("the response to %s is too long", request);
+	else if (answer->result != HTTP_ANSWERED)
+		response.why_not = mem_printf("no response to %s", request);
+	else if (answer->status == 401 || answer->status == 403)
+		response.why_not = mem_printf("these credentials may not %s", request);
+	else if (answer->status != 200)
+		response.why_not = mem_printf("HTTP status %ld for %s", answer->status, request);
+	else
+		response.json = json_loadb(answer->body, answer->n, 0, NULL);
+	if (!response.json && !response.why_not)
+		response.why_not = mem_printf("the response to %s is not JSON", request);
+	return response;
+}
+
+void inquiry_ask_each(const struct inquiry *inquiry, const struct inquiry_node *const *nodes,
+		      size_t n, const char *path, struct response *ret_responses)
+{
+	vec_auto http_calls calls = {0};
+
+	for (size_t i = 0; i < n; i++) {
+		mem_auto char *url = mem_printf("%s%s", nodes[i]->host->url, path);
+
+		vec_push(&calls,
+			 http_call_new(inquiry->http, url, LIMIT_US, MAX_BYTES, NULL, NULL));
+		http_send(calls.v[i]);
+	}
+	loop_wait(inquiry->session->loop, are_calls_over, &calls, 0, true);
+	for (size_t i = 0; i < calls.n; i++) {
+		ret_responses[i] = read_response(calls.v[i], path);
+		http_call_free(calls.v[i]);
+	}
+}
+
+void response_done(struct response *response)
+{
+	json_decref(response->json);
+	free(response->why_not);
+	*response = (struct response){0};
+}
+
+const struct response *inquiry_ask(struct inquiry *inquiry, enum request request)
+{
+	struct response *response = &inquiry->responses[request];
+	const struct inquiry_node *first = &inquiry->nodes.v[0];
+
+	if (response->json || response->why_not)
+		return response;
+	if (requests[request].needs_master && !inquiry->has_master)
+		response->why_not = mem_strdup("only a master can tell");
+	else
+		inquiry_ask_each(inquiry, &first, 1, requests[request].path, response);
+	return response;
+}
+
+/* ---- reading responses ----------------------------------------------------------------------- */
+
+const json_t *inquiry_value(const json_t *object, const char *path)
+{
+	const json_t *value = json_object_get(object, path);
+
+	for (const char *dot = strchr(path, '.'); dot && !value; dot = strchr(dot + 1, '.')) {
+		mem_auto char *key = mem_strndup(path, (size_t)(dot - path));
+		const json_t *below = json_object_get(object, key);
+
+		if (below)
+			value = inquiry_value(below, dot + 1);
+	}
+	return value;
+}
+
+const char *inquiry_text(const json_t *object, const char *path)
+{
+	return json_string_value(inquiry_value(object, path));
+}
+
+const json_t *inquiry_part_of(const json_t *response, const struct inquiry_node *node)
+{
+	return node->id ? json_object_get(json_object_get(response, "nodes"), node->id) : NULL;
+}
+
+bool inquiry_shows_settings(const struct inquiry_node *node)
+{
+	/* Every node has this one, even if its file does not. */
+	return inquiry_text(node->info, "settings.cluster.name") != NULL;
+}
+
+bool inquiry_has_role(const struct inquiry_node *node, const char *role)
+{
+	const json_t *roles = json_object_get(node->info, "roles");
+
+	for (size_t i = 0; i < json_array_size(roles); i++)
+		if (str_same(json_string_value(json_array_get(roles, i)), role))
+			return true;
+	return false;
+}
+
+bool inquiry_is_master_eligible(const struct inquiry_node *node)
+{
+	if (node->host)
+		return node->host->master_eligible;
+	return inquiry_has_role(node, "master") || inquiry_has_role(node, "cluster_manager");
+}
+
+bool inquiry_is_opensearch(const struct inquiry *inquiry)
+{
+	vec_for (host, &inquiry->cluster->hosts)
+		if (host->process.product)
+			return str_same(host->process.product, "opensearch");
+	return false;
+}
+
+bool endpoint_read(const char *text, struct endpoint *ret_endpoint)
+{
+	const char *rest;
+	size_t n;
+
+	if (!text)
+		return false;
+	if (strchr(text, '/'))
+		text = strchr(text, '/') + 1;
+	text += strspn(text, " ");
+	if (*text == '[') {
+		text++;
+		n = strcspn(text, "]");
+		rest = text + n + strspn(text + n, "]");
+	} else {
+		n = strcspn(text, ": ");
+		rest = text + n;
+	}
+	snprintf(ret_endpoint->host, sizeof ret_endpoint->host, "%.*s", (int)n, text);
+	ret_endpoint->port = *rest == ':' ? strtol(rest + 1, NULL, 10) : 0;
+	return n > 0;
+}
+
+bool endpoint_is_loopback(const struct endpoint *endpoint)
+{
+	const char *host = endpoint->host;
+
+	return str_starts(host, "127.") || str_same(host, "::1") || str_same(host, "localhost");
+}
+
+/* ---- findings -------------------------------------------------------------------------------- */
+
+struct finding *inquiry_report(struct inquiry *inquiry, enum finding_kind kind,
+			       const struct inquiry_node *node, const char *fmt, ...)
+{
+	struct finding finding = {.kind = kind, .node = node};
+	va_list args;
+
+	va_start(args, fmt);
+	finding.text = mem_vprintf(fmt, args);
+	va_end(args);
+	vec_push(&inquiry->findings, finding);
+	return &inquiry->findings.v[inquiry->findings.n - 1];
+}
+
+void inquiry_drop_findings(struct inquiry *inquiry)
+{
+	vec_for (finding, &inquiry->findings)
+		free(finding->text);
+	vec_done(&inquiry->findings);
+}
+
+/* ---- the nodes ------------------------------------------------------------------------------- */
+
+static struct inquiry_node *find_node(struct inquiry *inquiry, const char *name)
+{
+	struct inquiry_node *node;
+
+	vec_each (node, &inquiry->nodes)
+		if (str_same(node->name, name))
+			return node;
+	return NULL;
+}
+
+/* Nodes are matched by name, because a node that has lost its data has another id. */
+static void add_members(struct inquiry *inquiry)
+{
+	json_t *members = json_object_get(inquiry_ask(inquiry, REQUEST_NODES)->json, "nodes");
+	const json_t *info;
+	const char *id;
+
+	json_object_foreach (members, id, info) {
+		const char *name = inquiry_text(info, "name");
+		struct inquiry_node *node;
+
+		if (!name)
+			continue;
+		if (!find_node(inquiry, name))
+			vec_push(&inquiry->nodes, (struct inquiry_node){.name = name});
+		node = find_node(inquiry, name);
+		node->id = id;
+		node->info = info;
+	}
+}
+
+static bool may_arm_hit(const struct inquiry *inquiry, const struct plan_arm *arm,
+			const struct inquiry_node *node)
+{
+	if (arm->cluster != inquiry->session->cluster || arm->fault == FAULT_NOOP || !node->host)
+		return false;
+	if (impact_may_take_any(arm, inquiry->cluster->master_eligible))
+		return true;
+	if (arm->target == TARGET_MASTER && inquiry_has_role(node, "voting_only"))
+		return false;
+	return inquiry_is_master_eligible(node);
+}
+
+static void set_reach(const struct inquiry *inquiry, struct inquiry_node *node)
+{
+	node->may_be_hit = inquiry->is_planless;
+	node->may_be_restarted = inquiry->is_planless;
+	vec_for (arm, &inquiry->session->plan->arms) {
+		if (!may_arm_hit(inquiry, arm, node))
+			continue;
+		node->may_be_hit = true;
+		if (action_rows[fault_rows[arm->fault].action].role == STEP_ENDS)
+			node->may_be_restarted = true;
+	}
+}
+
+int inquiry_init(struct inquiry *inquiry, const struct session *session, bool has_master,
+		 json_t *handshakes, struct err *err)
+{
+	struct inquiry_node *node;
+
+	*inquiry = (struct inquiry){.session = session,
+				    .cluster = &session->plan->clusters.v[session->cluster],
+				    .has_master = has_master,
+				    .is_planless = plan_watches_only(session->plan),
+				    .n_down = impact_most_down(session->plan, session->cluster),
+				    .handshakes = handshakes};
+	if (http_open_like(session->http, &inquiry->http, err))
+		return err->code;
+	vec_for (host, &inquiry->cluster->hosts)
+		vec_push(&inquiry->nodes, (struct inquiry_node){.name = host->name,
+								.id = host->process.persistent_id,
+								.host = host});
+	add_members(inquiry);
+	vec_each (node, &inquiry->nodes)
+		set_reach(inquiry, node);
+	return 0;
+}
+
+void inquiry_done(struct inquiry *inquiry)
+{
+	struct inquiry_node *node;
+
+	inquiry_drop_findings(inquiry);
+	vec_each (node, &inquiry->nodes)
+		risks_done(&node->risks);
+	vec_done(&inquiry->nodes);
+	for (int i = 0; i < N_REQUESTS; i++)
+		response_done(&inquiry->responses[i]);
+	http_close(inquiry->http);
+}
