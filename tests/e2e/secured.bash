@@ -1,5 +1,6 @@
-# A secured node: TLS, and a user who has the role that docs/clusters.md gives to paste. SERVICE_TLS is the folder of
-# ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's.
+# A secured node: TLS, and a user who has the roles that docs/clusters.md gives to paste. SERVICE_TLS is the folder of
+# ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's. With the same password, the user
+# narrow has only the first of these roles, and the user reader only the privilege monitor.
 # shellcheck shell=bash
 
 # sign NAME START END SAN: by the authority in this folder
@@ -55,11 +56,13 @@ secure() {
     done
     echo "xpack.security.transport.ssl.verification_mode: certificate" >> "$config/elasticsearch.yml"
     python3 -c 'import json, re, sys
-role = re.search(r"_security/role/(\w+)\n(.*?)\n```", open(sys.argv[1], encoding="utf-8").read(), re.S)
-print(json.dumps({role[1]: json.loads(role[2])}))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/clusters.md" > "$config/roles.yml"
+roles = re.findall(r"_security/role/(\w+)\n(.*?)\n```", open(sys.argv[1], encoding="utf-8").read(), re.S)
+print(json.dumps({"reader": {"cluster": ["monitor"]}} | {name: json.loads(role) for name, role in roles}))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/clusters.md" > "$config/roles.yml"
     if [[ ! -e $users/users ]]; then
         env -i PATH="$PATH" HOME="$users" ES_PATH_CONF="$config" ES_JAVA_HOME="$4" \
             "$3/bin/elasticsearch-users" useradd "$SERVICE_USER" -p "$SERVICE_PASSWORD" -r rejoin
+        sed -i "/^$SERVICE_USER:/{ p; s/^[^:]*/narrow/p; s/^[^:]*/reader/ }" "$config/users"
+        printf '%s\n' "rejoin:$SERVICE_USER,narrow" "rejoin_more:$SERVICE_USER" reader:reader > "$config/users_roles"
         cp "$config/users" "$config/users_roles" "$users"
     fi
     cp "$users/users" "$users/users_roles" "$config"

@@ -77,7 +77,61 @@ refused() {
     wait "$pid" || true
     tls_plan noop
     sed -i 's/https:/http:/g; /^  auth:/d; /^  tls:/d' plan.yml
-    refused "http://127.0.0.1:$((FIRST_PORT + 1)): Empty reply from server; try https://"
+    refused "http://127.0.0.1:$((FIRST_PORT + 1)): to connect, you need https://, the certificate of its CA and credentials"
+}
+
+# Commands for the plan that init writes: they act on the unit elasticsearch@NODE, as sudo and systemctl would.
+stand_in_for_systemd() {
+    mkdir bin
+    cat > bin/systemctl << END
+#!/bin/sh
+export SERVICE_DIR=$SERVICE_DIR SERVICE_HOME=$SERVICE_HOME SERVICE_JAVA=$SERVICE_JAVA
+for unit; do :; done
+[ "\$1" != show ] || set -- status
+exec "$SERVICE" "\$1" "\${unit#elasticsearch@}"
+END
+    printf '#!/bin/sh\nshift\nexec "$@"\n' > bin/sudo
+    chmod +x bin/*
+    PATH=$PWD/bin:$PATH
+}
+
+@test "from one address to a workbook, as the README has it, with the narrow role" {
+    local command
+    await cluster_is_green
+    stand_in_for_systemd
+    export DOCKER_HOST=unix:///nonexistent
+    run rejoin init --hosts "127.0.0.1:$((FIRST_PORT + 1))" -o drill.yml
+    echo "$output"
+    [ "$status" -eq 3 ]
+    command=${lines[-1]}
+    cp "$SERVICE_TLS/ca.pem" http_ca.crt
+    export ES_PASSWORD=$SERVICE_PASSWORD
+    bash -c "${command/--user elastic/--user narrow}"
+    # If this test itself runs in a service, init leaves the name of the nodes' service to the user.
+    sed -i 's/ SERVICE/ elasticsearch@{node}/' drill.yml
+    rejoin check drill.yml --connect | tee checked
+    grep -F "ok these credentials have the cluster privileges" checked
+    grep '^ready: the drill can begin' checked
+    rejoin run drill.yml --db drill.sqlite --yes --set trials=1 --set limits.rejoin=600s > result
+    grep -F "$(rejoin summary drill.sqlite | head -n 1)" result
+    [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
+    rejoin workbook drill.sqlite
+    unzip -tq drill.xlsx
+    nothing_stays_done drill.sqlite
+}
+
+@test "each role in docs/clusters.md is enough for what the page says, and check names what a role lacks" {
+    await cluster_is_green
+    tls_plan handover
+    rejoin check plan.yml --connect
+    run rejoin check plan.yml --connect --user narrow --password-env DRILL_PASSWORD
+    echo "$output"
+    [[ $status -eq 3 && $output == *"!! these credentials lack the privilege 'cluster:admin/voting_config/*'"* ]]
+    run rejoin check plan.yml --connect --user reader --password-env DRILL_PASSWORD
+    [[ $status -eq 3 && $output == *"!! these credentials lack the privilege 'cluster:admin/settings/update'"* ]]
+    rejoin check --hosts "127.0.0.1:$((FIRST_PORT + 1))" --connect --ca "$SERVICE_TLS/ca.pem" --user reader --password-env DRILL_PASSWORD
+    rejoin run plan.yml --yes --db handover.sqlite
+    nothing_stays_done handover.sqlite
 }
 
 @test "the role in docs/clusters.md may ask which indices have one copy" {
