@@ -85,6 +85,7 @@ void door_knock(const struct plan_access *access, const char *url, struct door *
 
 	*ret_door = (struct door){0};
 	if (loop_open(&visit.loop, &ignored) == 0 &&
+	    loop_catch_signals(visit.loop, &ignored) == 0 &&
 	    http_open(visit.loop, &visit.http, &ignored) == 0) {
 		vec_for (address, &access->addresses)
 			http_add_address(visit.http, address->key, address->value);
