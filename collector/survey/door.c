@@ -78,6 +78,14 @@ static bool try_https(const struct visit *visit)
 	return speaks_tls;
 }
 
+/* The port on which nodes talk to each other demands a certificate, too. */
+static bool is_transport_port(const char *url)
+{
+	const char *port = strrchr(url, ':') + 1;
+
+	return strlen(port) == strlen("9300") && str_starts(port, "930");
+}
+
 void door_knock(const struct plan_access *access, const char *url, struct door *ret_door)
 {
 	struct visit visit = {.access = access, .url = url, .door = ret_door};
@@ -96,6 +104,11 @@ void door_knock(const struct plan_access *access, const char *url, struct door *
 			ret_door->scheme = "https";
 		}
 	}
+	if (ret_door->needs_cert && is_transport_port(url))
+		err_set(&ret_door->no_node, ERR_ENV,
+			"this is probably the port for other nodes; the one for clients is usually "
+			"9200. If it is the right one, it wants https:// and a client certificate "
+			"(--cert)");
 	http_close(visit.http);
 	loop_close(visit.loop);
 }
