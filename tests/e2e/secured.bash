@@ -57,7 +57,8 @@ secure() {
     echo "xpack.security.transport.ssl.verification_mode: certificate" >> "$config/elasticsearch.yml"
     python3 -c 'import json, re, sys
 roles = re.findall(r"_security/role/(\w+)\n(.*?)\n```", open(sys.argv[1], encoding="utf-8").read(), re.S)
-print(json.dumps({"reader": {"cluster": ["monitor"]}} | {name: json.loads(role) for name, role in roles}))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/clusters.md" > "$config/roles.yml"
+for name, role in [*roles, ("reader", """{"cluster": ["monitor"]}""")]:
+    print(f"{name}:", json.dumps(json.loads(role)))' "$(dirname "${BASH_SOURCE[0]}")/../../docs/clusters.md" > "$config/roles.yml"
     if [[ ! -e $users/users ]]; then
         env -i PATH="$PATH" HOME="$users" ES_PATH_CONF="$config" ES_JAVA_HOME="$4" \
             "$3/bin/elasticsearch-users" useradd "$SERVICE_USER" -p "$SERVICE_PASSWORD" -r rejoin
