@@ -1,6 +1,7 @@
 # A secured node: TLS, and a user who has the roles that docs/clusters.md gives to paste. SERVICE_TLS is the folder of
 # ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's. With the same password, the user
 # narrow has only the first of these roles, and the user reader only the privilege monitor.
+# If the folder has transport.pem and transport.key, the nodes use these among themselves.
 # shellcheck shell=bash
 
 # sign NAME START END SAN: by the authority in this folder
@@ -54,6 +55,10 @@ secure() {
         printf "xpack.security.$layer.ssl.%s\n" "enabled: true" "key: node.key" "certificate: node.pem" \
             "certificate_authorities: [ca.pem]" >> "$config/elasticsearch.yml"
     done
+    if [[ -e $SERVICE_TLS/transport.pem ]]; then
+        cp "$SERVICE_TLS"/transport.{pem,key} "$config"
+        sed -i '/^xpack.security.transport/s/: node\./: transport./' "$config/elasticsearch.yml"
+    fi
     echo "xpack.security.transport.ssl.verification_mode: certificate" >> "$config/elasticsearch.yml"
     python3 -c 'import json, re, sys
 roles = re.findall(r"_security/role/(\w+)\n(.*?)\n```", open(sys.argv[1], encoding="utf-8").read(), re.S)
