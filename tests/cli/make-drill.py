@@ -14,11 +14,15 @@ import json
 import os
 import random
 import sqlite3
+import sys
 import uuid
 
 from drill_states import STATES, put_into_state
 
 HERE = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, os.path.join(HERE, "..", "seal"))
+from reseal import reseal  # noqa: E402
+
 SCHEMA = os.path.join(HERE, "..", "..", "schema", "schema.sql")
 S = 1_000_000
 MS = 1_000
@@ -51,6 +55,7 @@ def arguments(words=None):
     p.add_argument("--lost-writes", type=int, help="a write probe; writes lost in the last trial")
     p.add_argument("--heap", default="", help="levels of one more factor")
     p.add_argument("--empty", action="store_true", help="no trial at all")
+    p.add_argument("--unsealed", action="store_true", help="as if the collector was killed at its very end")
     p.add_argument("--no-study", action="store_true")
     p.add_argument("--odd-names", action="store_true")
     p.add_argument("--long-names", action="store_true", help="of nodes: more than 100 characters")
@@ -370,11 +375,14 @@ def main():
     db.execute("PRAGMA foreign_keys = ON")
     drill = Drill(db, args)
     if args.samples:
-        drill.add("snapshot", digest="0", n_members=5, body="{}")
+        body = '{"members":[],"voters":[]}'
+        drill.add("snapshot", digest=hashlib.sha256(body.encode()).hexdigest(), n_members=0, body=body)
     for number in range(0 if args.no_study else args.studies):
         drill.run(number)
     if args.state:
         put_into_state(db, args.state)
+    if not args.unsealed:
+        reseal(db)
     db.commit()
     db.close()
 

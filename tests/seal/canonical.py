@@ -4,6 +4,7 @@
     canonical.py DB     prints nothing and ends with 0 where every stored value is the one computed here
 """
 
+import functools
 import hashlib
 import os
 import re
@@ -25,11 +26,12 @@ IN_STUDY = {
 }
 
 
+@functools.cache
 def sections(heading):
     """The table under a heading of the page: (section, order, [(column, is_reference)])."""
     text = open(PAGE, encoding="utf-8").read().split(f"\n## {heading}\n")[1].split("\n## ")[0]
-    for name, order, columns in re.findall(r"^\| `(\w+)` \| ([^|]*) \| ([^|]*) \|$", text, re.M):
-        yield name, order, [(c.replace("->", "").strip(), "->" in c) for c in columns.split(",")]
+    return [(name, order, [(c.replace("->", "").strip(), "->" in c) for c in columns.split(",")])
+            for name, order, columns in re.findall(r"^\| `(\w+)` \| ([^|]*) \| ([^|]*) \|$", text, re.M)]
 
 
 def u64(n):

@@ -1,7 +1,7 @@
 /* Checks the trials of a study. Trials are independent, so each core takes a part of them, with its
  * own thread and handle. The chain over them is checked afterwards, in order. */
-#include "report/verify/verify.h"
 #include "schema/sql.h"
+#include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <pthread.h>
 #include <stdio.h>
@@ -42,6 +42,8 @@ static int check_trial(struct part *p, struct seal_study *seal, struct verify_tr
 	struct pass pass = {p->v, &rows};
 	const struct seal_reader reader = {on_sample, &pass, &rows.healths};
 
+	if (p->v->options->depth == VERIFY_TRIALS)
+		return seal_hash_trial(seal, t->trial_id, NULL, t->hash, &p->err);
 	t->rows = &rows;
 	if (!store_read_trial(p->v->store, t->trial_id, &rows, &p->err)) {
 		rows.samples = p->held;

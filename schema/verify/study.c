@@ -1,7 +1,8 @@
 /* Checks each study: the chain of its trials, then its head, signature and sign-offs. */
-#include "report/out/column.h"
-#include "report/verify/verify.h"
+#include "lib/keep.h"
+#include "lib/text.h"
 #include "schema/sql.h"
+#include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -9,9 +10,15 @@
 /* Collectors seal a trial right after its end. One that was sealed later than this gets a note. */
 #define LATE_US (INT64_C(600) * 1000000)
 
+/* A study that this version or a later one began always has a head or an interim seal. */
+#define FIRST_WITH_INTERIM_SEAL "1.3.0"
+
 struct study {
 	struct verify *v;
+	int64_t id;
 	const char *name;
+	bool is_open, has_unended_session, began_with_interim_seal;
+	bool is_head_expected; /* the caller has named its head */
 	struct seal_study *seal;
 	verify_trials trials;
 
@@ -102,6 +109,32 @@ static void check_link(struct study *s, const struct verify_trial *t)
 		snprintf(s->later_on, sizeof s->later_on, "%s", t->sealed);
 }
 
+static int check_trials(struct study *s, int64_t n_trials, struct err *err)
+{
+	store_for (stored, s->v->store, SQL_VERIFY_TRIALS, err, STORE_INT(s->id))
+		vec_push(&s->trials, trial_of(stored));
+	if (err->code || verify_check_trials(s->v, s->id, &s->trials, err))
+		return err->code;
+	vec_for (trial, &s->trials)
+		check_link(s, trial);
+	if (s->n_trials != n_trials)
+		verify_fail(s->v, VERIFY_STRUCTURE,
+			    "study %s: a trial refers to a row that does not exist", s->name);
+	return 0;
+}
+
+/* For VERIFY_HEADS: counts the seals of the trials, and believes the chain that the last one has.
+ */
+static int skip_trials(struct study *s, int64_t n_trials, struct err *err)
+{
+	s->n_trials = n_trials;
+	store_for (row, s->v->store, SQL_VERIFY_CHAIN_END, err, STORE_INT(s->id)) {
+		s->n_sealed = store_int(row, VERIFY_CHAIN_END_N_SEALED);
+		take_bytes(row, VERIFY_CHAIN_END_CHAIN, s->chain, HASH_SIZE);
+	}
+	return err->code;
+}
+
 /* ---- the head ---- */
 
 static void read_head(struct study *s, const struct store_row *row)
@@ -127,11 +160,14 @@ static void read_head(struct study *s, const struct store_row *row)
 }
 
 /* hex: a study's head, or the link of its last sign-off. Marks it as found if --head names it. */
-static void note_found(struct verify *v, const char *hex)
+static bool mark_if_expected(struct verify *v, const char *hex)
 {
+	bool is_expected = false;
+
 	for (size_t i = 0; i < v->options->n_heads; i++)
 		if (strcmp(v->options->heads[i], hex) == 0)
-			v->heads_found[i] = true;
+			is_expected = v->heads_found[i] = true;
+	return is_expected;
 }
 
 static int check_head(struct study *s, struct err *err)
@@ -143,7 +179,7 @@ static int check_head(struct study *s, struct err *err)
 		return err->code;
 	seal_head(s->chain, study_hash, s->n_closed, s->closed_utc_us, head);
 	hash_hex(s->head, hex);
-	note_found(s->v, hex);
+	s->is_head_expected = mark_if_expected(s->v, hex);
 	str_addf(&s->v->heads, "head        %s  %s\n", hex, s->name);
 	if (s->n_sealed < s->n_trials || s->n_closed != s->n_sealed)
 		verify_fail(s->v, VERIFY_SEAL,
@@ -170,6 +206,7 @@ static void check_signature(struct study *s)
 			verify_fail(s->v, VERIFY_SIGNATURE, "study %s is not signed", s->name);
 		return;
 	}
+	s->v->n_signed++;
 	seal_signed_text(s->head, text);
 	hash_hex(s->key, hex);
 	if (!sign_holds(s->key, text, sizeof text, s->signature))
@@ -210,8 +247,10 @@ static void check_sign_offs(struct study *s)
 		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, this value covers them all\n", hex,
 			 s->name, s->n_sign_offs);
 		/* the link covers the current head only if the last sign-off signed that one */
-		if (s->last_is_of_head)
-			note_found(s->v, hex);
+		if (s->last_is_of_head && mark_if_expected(s->v, hex)) {
+			s->is_head_expected = true;
+			s->v->n_by_link++;
+		}
 	}
 	if (s->n_other_heads)
 		str_addf(&s->v->notes,
@@ -220,22 +259,72 @@ static void check_sign_offs(struct study *s)
 			 s->name, s->n_other_heads, s->n_sign_offs);
 }
 
-static int check_end(struct study *s, bool is_open, struct err *err)
+/* ---- a study without a head ---- */
+
+static void check_open(struct study *s, enum seal_interim interim)
 {
-	if (s->n_sealed < s->n_trials && (s->is_closed || s->n_sealed))
+	const struct verify_open_study open = {.study_id = s->id,
+					       .name = s->name,
+					       .n_trials = s->n_trials,
+					       .n_unsealed = s->n_trials - s->n_sealed,
+					       .has_interim_seal = interim == SEAL_INTERIM_HOLDS,
+					       .has_unended_session = s->has_unended_session,
+					       .is_interrupted = interim == SEAL_INTERIM_HOLDS ||
+								 s->has_unended_session};
+
+	if (interim == SEAL_INTERIM_BROKEN)
+		verify_fail(s->v, VERIFY_SEAL,
+			    "study %s is not closed, and no longer matches its interim seal",
+			    s->name);
+	/* The first interim seal is written just after the study, before any trial. */
+	else if (interim == SEAL_INTERIM_NONE && s->began_with_interim_seal && s->n_trials)
+		verify_fail(s->v, VERIFY_SEAL, "study %s is not sealed: its seal was removed",
+			    s->name);
+	else if (s->v->options->allows_open)
+		vec_push(&s->v->open_studies, open);
+	else if (s->is_open || open.is_interrupted)
+		verify_fail(
+			s->v, VERIFY_SEAL,
+			"study %s is not closed: it is still being recorded, or its collector was "
+			"killed (rejoin heal closes it)",
+			s->name);
+	else
+		verify_fail(
+			s->v, VERIFY_SEAL,
+			"study %s is not sealed: its seal was removed, or the collector was killed "
+			"at the end (rejoin heal seals what is there, and notes that)",
+			s->name);
+}
+
+/* ---- the whole seal ---- */
+
+static bool misses_trial_seal(const struct study *s)
+{
+	if (s->n_sealed == s->n_trials || s->v->options->depth == VERIFY_HEADS)
+		return false;
+	/* The last trials of an open study get their seals when it is closed. */
+	return s->is_closed || (s->n_sealed && !s->v->options->allows_open);
+}
+
+static int check_end(struct study *s, struct err *err)
+{
+	enum seal_interim interim;
+
+	if (seal_interim_check(s->v->store, s->id, &interim, err))
+		return err->code;
+	if (!s->is_closed && interim == SEAL_INTERIM_BROKEN)
+		check_open(s, interim);
+	if (misses_trial_seal(s))
 		verify_fail(s->v, VERIFY_SEAL,
 			    "trial %" PRId64 " (position %" PRId64 ") is not sealed",
 			    s->unsealed_id, s->unsealed_position);
 	if (s->is_closed && check_head(s, err))
 		return err->code;
-	if (!s->is_closed)
-		verify_fail(
-			s->v, VERIFY_SEAL,
-			is_open ? "study %s is not closed: it is still being recorded, or its "
-				  "collector was killed (rejoin heal closes it)"
-				: "study %s is not sealed: its seal was removed, or the collector "
-				  "was killed at the end (rejoin heal seals what is there)",
-			s->name);
+	if (s->is_closed && interim != SEAL_INTERIM_NONE)
+		verify_fail(s->v, VERIFY_SEAL, "study %s has an interim seal beside its head",
+			    s->name);
+	if (!s->is_closed && interim != SEAL_INTERIM_BROKEN)
+		check_open(s, interim);
 	if (s->n_later)
 		str_addf(&s->v->notes,
 			 "note        study %s: %zu of %" PRId64
@@ -246,42 +335,55 @@ static int check_end(struct study *s, bool is_open, struct err *err)
 	return 0;
 }
 
-static void check_seal(struct study *s, int64_t id, bool is_open, struct err *err)
+static void note_later_seal(struct study *s, const struct store_row *row)
 {
-	store_for (head, s->v->store, SQL_SEAL_HEAD, err, STORE_INT(id))
+	const char *detail = keep(text_clean(store_text(row, VERIFY_LATER_SEALS_DETAIL)));
+
+	str_addf(&s->v->notes, "later seal  study %s: %s\n", s->name, detail);
+	if (!s->v->sealed_later &&
+	    incident_is(store_text(row, VERIFY_LATER_SEALS_KIND), INCIDENT_SEALED_LATER))
+		s->v->sealed_later = keep(mem_printf("%s was %s", s->name, detail));
+}
+
+static void check_seal(struct study *s, struct err *err)
+{
+	store_for (head, s->v->store, SQL_SEAL_HEAD, err, STORE_INT(s->id))
 		read_head(s, head);
 	if (!err->code)
-		check_end(s, is_open, err);
-	store_for (sign_off, s->v->store, SQL_SEAL_SIGN_OFFS, err, STORE_INT(id))
+		check_end(s, err);
+	store_for (sign_off, s->v->store, SQL_SEAL_SIGN_OFFS, err, STORE_INT(s->id))
 		read_sign_off(s, sign_off);
 	if (!err->code)
 		check_sign_offs(s);
+	store_for (later, s->v->store, SQL_VERIFY_LATER_SEALS, err, STORE_INT(s->id))
+		note_later_seal(s, later);
+	s->v->n_by_head += s->is_head_expected;
 }
 
 static void check_study(struct verify *v, const struct store_row *row, struct err *err)
 {
-	int64_t id = store_int(row, VERIFY_STUDIES_STUDY_ID);
 	const char *uuid = store_text(row, VERIFY_STUDIES_UUID);
-	const char *name = text_column(row, VERIFY_STUDIES_NAME);
-	struct study s = {.v = v, .name = name};
+	const char *version = store_text(row, VERIFY_STUDIES_FIRST_VERSION);
 	int64_t n_trials = store_int(row, VERIFY_STUDIES_N_TRIALS);
-	const struct verify_trial *trial;
+	struct study s = {.v = v,
+			  .id = store_int(row, VERIFY_STUDIES_STUDY_ID),
+			  .name = keep(text_clean(store_text(row, VERIFY_STUDIES_NAME))),
+			  .is_open = store_int(row, VERIFY_STUDIES_IS_OPEN),
+			  .has_unended_session = store_int(row, VERIFY_STUDIES_HAS_UNENDED_SESSION),
+			  .began_with_interim_seal =
+				  version && strverscmp(version, FIRST_WITH_INTERIM_SEAL) >= 0};
 
 	seal_begin(uuid, s.chain);
 	seal_begin(uuid, s.link);
-	seal_study_open(v->store, id, &s.seal, err);
-	store_for (stored, v->store, SQL_VERIFY_TRIALS, err, STORE_INT(id))
-		vec_push(&s.trials, trial_of(stored));
-	if (!err->code && !verify_check_trials(v, id, &s.trials, err)) {
-		vec_each (trial, &s.trials)
-			check_link(&s, trial);
-		if (s.n_trials != n_trials)
-			verify_fail(v, VERIFY_STRUCTURE,
-				    "study %s: a trial refers to a row that does not exist", name);
-		check_seal(&s, id, store_int(row, VERIFY_STUDIES_IS_OPEN), err);
-	}
+	seal_study_open(v->store, s.id, &s.seal, err);
+	if (v->options->depth == VERIFY_HEADS)
+		skip_trials(&s, n_trials, err);
+	else
+		check_trials(&s, n_trials, err);
+	if (!err->code)
+		check_seal(&s, err);
 	v->n_studies++;
-	vec_each (trial, &s.trials)
+	vec_for (trial, &s.trials)
 		free(trial->tool_version);
 	vec_done(&s.trials);
 	seal_study_free(s.seal);
@@ -291,7 +393,7 @@ int verify_studies(struct verify *v, struct err *err)
 {
 	if (store_query_int(v->store, SQL_SEAL_LAST_SNAPSHOT, NULL, 0, &v->last_snapshot, err))
 		return err->code;
-	store_for (row, v->store, SQL_VERIFY_STUDIES, err)
+	store_for (row, v->store, SQL_VERIFY_STUDIES, err, STORE_INT(v->options->study_id))
 		check_study(v, row, err);
 	return err->code;
 }

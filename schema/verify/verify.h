@@ -6,8 +6,8 @@
  *
  * A check that fails is a result, not an error. Each area keeps the text of its first failure and
  * counts them all. */
-#ifndef REJOIN_REPORT_VERIFY_VERIFY_H
-#define REJOIN_REPORT_VERIFY_VERIFY_H
+#ifndef REJOIN_SCHEMA_VERIFY_VERIFY_H
+#define REJOIN_SCHEMA_VERIFY_VERIFY_H
 
 #include "lib/str.h"
 #include "schema/seal/seal.h"
@@ -22,7 +22,18 @@ enum verify_area {
 	N_VERIFY_AREAS,
 };
 
+/* How much is checked. Each includes those below it. */
+enum verify_depth {
+	VERIFY_RESULTS, /* changes of master and metrics follow from the samples */
+	VERIFY_ROWS,	/* the structure, and the rows that no trial's hash covers */
+	VERIFY_TRIALS,	/* the rows of every trial match its seal */
+	VERIFY_HEADS,	/* heads, what the trials share, signatures and sign-offs */
+};
+
 struct verify_options {
+	enum verify_depth depth;
+	int64_t study_id; /* 0: all; only with VERIFY_TRIALS and VERIFY_HEADS */
+	bool allows_open; /* a study without a head is listed in open_studies, and is no failure */
 	const unsigned char *public_key; /* must have signed every study; NULL: any key or none */
 	/* in hex; each must be the head of a study or the link of its last sign-off */
 	const char *const *heads;
@@ -43,6 +54,16 @@ struct verify_view {
 	size_t trial;	       /* the last trial that used it */
 };
 
+/* A study without a head, in which nothing shows that it ever had one. */
+struct verify_open_study {
+	int64_t study_id, n_trials, n_unsealed;
+	const char *name; /* safe to print */
+	bool has_interim_seal, has_unended_session;
+	/* It has one of these two. Otherwise, rejoin before 1.3.0 was killed between the end of the
+	 * session and the head, or the head was removed. */
+	bool is_interrupted;
+};
+
 struct verify {
 	struct store *store;
 	const struct verify_options *options;
@@ -55,6 +76,12 @@ struct verify {
 	size_t n_studies, n_trials, n_changes, n_metrics, n_sealed;
 	int64_t n_samples, n_healths, n_writes;
 	bool *heads_found; /* parallel to options->heads */
+	size_t n_by_head;  /* studies whose head, or last sign-off, is one of options->heads */
+	size_t n_by_link;  /* those of them whose last sign-off is */
+	VEC(struct verify_open_study) open_studies;
+	/* The first study that once had no head: "NAME was sealed later, by ...". NULL: none. */
+	const char *sealed_later;
+	size_t n_signed; /* studies that have a signature */
 };
 
 /* Fills ret_verify, which the caller frees with verify_done, also after a failure. Returns 0 even
@@ -62,8 +89,10 @@ struct verify {
 int verify_run(struct store *store, const struct verify_options *options, struct verify *ret_verify,
 	       struct err *err);
 void verify_done(struct verify *verify); /* {0} is fine */
+/* Returns the first failure of seal, signature or structure. NULL: there is none. */
+const char *verify_first_change(const struct verify *verify);
 
-/* ---- internal to report/verify ---- */
+/* ---- internal to schema/verify ---- */
 
 /* Adds what another thread has found in the trials after those of v. */
 void verify_absorb(struct verify *v, struct verify *part);

@@ -1,8 +1,8 @@
 /* Checks one trial. Its counts must add up (due = sent + skipped, sent = ok + http_error +
  * net_error + timeout) and match the number of its rows. Everything derived from the rows must
  * match what is stored. */
-#include "report/verify/verify.h"
 #include "schema/sql.h"
+#include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
@@ -313,6 +313,8 @@ int verify_trial(struct verify *v, const struct verify_trial *t, struct err *err
 
 	if (check_counts(v, t, err))
 		return err->code;
+	if (v->options->depth != VERIFY_RESULTS)
+		return 0;
 	if (t->rows->is_invalid) {
 		verify_fail(v, VERIFY_DERIVED,
 			    "trial %" PRId64 " (position %" PRId64

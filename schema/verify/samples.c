@@ -1,6 +1,6 @@
 /* Checks samples, and loads snapshots as the samples refer to them. */
-#include "report/verify/verify.h"
 #include "schema/sql.h"
+#include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <string.h>
 

@@ -1,4 +1,4 @@
-#include "report/verify/verify.h"
+#include "schema/verify/verify.h"
 #include "lib/text.h"
 #include "schema/sql.h"
 #include "schema/store/check.h"
@@ -154,21 +154,44 @@ static int check_expected(struct verify *v, struct err *err)
 	return 0;
 }
 
+static int check_file(struct verify *v, struct err *err)
+{
+	struct structure structure = {0};
+
+	if (begin_structure(v, &structure, err) == 0 && verify_studies(v, err) == 0 &&
+	    check_totals(v, err) == 0 && verify_views_used(v, err) == 0)
+		check_expected(v, err);
+	return end_structure(v, &structure, err);
+}
+
 int verify_run(struct store *store, const struct verify_options *options, struct verify *ret_verify,
 	       struct err *err)
 {
 	struct verify *v = ret_verify;
-	struct structure structure = {0};
+	bool was_examined;
 
 	*v = (struct verify){.store = store, .options = options};
 	v->heads_found = mem_alloc(options->n_heads + 1);
-	if (store_begin_reading(store, err) == 0 && begin_structure(v, &structure, err) == 0 &&
-	    verify_studies(v, err) == 0 && check_totals(v, err) == 0 &&
-	    verify_views_used(v, err) == 0)
-		check_expected(v, err);
+	if (store_begin_examining(store, &was_examined, err) == 0) {
+		if (options->depth <= VERIFY_ROWS)
+			check_file(v, err);
+		else
+			verify_studies(v, err);
+	}
 	if (store_invalid_value(store))
 		verify_fail(v, VERIFY_STRUCTURE, "%s", store_invalid_value(store));
-	return end_structure(v, &structure, err);
+	store_end_examining(store, was_examined);
+	return err->code;
+}
+
+const char *verify_first_change(const struct verify *v)
+{
+	static const enum verify_area areas[] = {VERIFY_SEAL, VERIFY_SIGNATURE, VERIFY_STRUCTURE};
+
+	for (size_t i = 0; i < sizeof areas / sizeof *areas; i++)
+		if (v->areas[areas[i]].n)
+			return v->areas[areas[i]].first.s;
+	return NULL;
 }
 
 void verify_done(struct verify *v)
@@ -178,5 +201,6 @@ void verify_done(struct verify *v)
 		str_done(&v->areas[i].first);
 	str_done(&v->notes);
 	str_done(&v->heads);
+	vec_done(&v->open_studies);
 	free(v->heads_found);
 }

@@ -1,0 +1,259 @@
+/* Compares the files of an archive with those that its recording gives. manifest.json says what
+ * made them, but a forger can write that, too. So it never decides what is compared, only whether a
+ * difference can have an honest cause. */
+#include "lib/text.h"
+#include "report/archive/archive.h"
+#include "report/out/interrupt.h"
+#include "schema/sql.h"
+#include <errno.h>
+#include <jansson.h>
+#include <string.h>
+#include <unistd.h>
+
+#define PROGRAM "rejoin-report "
+
+enum maker {
+	MAKER_THIS_BUILD,
+	MAKER_OTHER_LIBRARIES, /* this version */
+	MAKER_EARLIER_RELEASE,
+	MAKER_UNKNOWN, /* a later version, or one that was never released */
+};
+
+struct comparison {
+	struct archive_copy *copy;
+	const char *again; /* the folder of the files that were made again */
+	json_t *manifest;  /* the archive's */
+	const char *version;
+	enum maker maker;
+	bool is_converted; /* each release works out the results of such a recording in its own way
+			    */
+	struct archive_files theirs, ours;
+};
+
+static char *their_path(const struct comparison *c, const char *name)
+{
+	return mem_printf("%s/%s", c->copy->scratch.temp, name);
+}
+
+static char *our_path(const struct comparison *c, const char *name)
+{
+	return mem_printf("%s/%s", c->again, name);
+}
+
+/* ---- who made it ---- */
+
+static void read_maker(struct comparison *c)
+{
+	mem_auto char *path = their_path(c, ARCHIVE_MANIFEST), *our_libraries = archive_made_with();
+	mem_auto char *claim = NULL;
+	const char *by, *with;
+
+	c->manifest = json_load_file(path, JSON_REJECT_DUPLICATES, NULL);
+	by = json_string_value(json_object_get(c->manifest, "made_by"));
+	with = json_string_value(json_object_get(c->manifest, "made_with"));
+	if (access(path, F_OK)) {
+		archive_problem(c->copy, ARCHIVE_MANIFEST " is missing");
+		return;
+	}
+	if (!by || !str_starts(by, PROGRAM)) {
+		archive_problem(c->copy,
+				ARCHIVE_MANIFEST " does not say which rejoin-report made it");
+		return;
+	}
+	c->version = by + strlen(PROGRAM);
+	claim = mem_printf("%.60s with %.80s", by, with ? with : "other libraries");
+	c->copy->made_by = text_clean(claim);
+	if (strcmp(c->version, REJOIN_VERSION) == 0)
+		c->maker = str_same(with, our_libraries) ? MAKER_THIS_BUILD : MAKER_OTHER_LIBRARIES;
+	else
+		c->maker = store_is_earlier_release(c->version) ? MAKER_EARLIER_RELEASE
+								: MAKER_UNKNOWN;
+}
+
+/* No release made an archive of what a later one wrote. The seal covers which versions these were.
+ */
+static int check_earlier_release(struct comparison *c, struct err *err)
+{
+	struct store *store = NULL;
+
+	if (interrupt_open(c->copy->recording, STORE_READ, &store, err))
+		return err->code;
+	c->is_converted = store_is_converted(store);
+	if (strverscmp(store_format_version(store), c->version) > 0)
+		archive_problem(c->copy,
+				ARCHIVE_MANIFEST
+				" names rejoin %s as its maker, which cannot read the "
+				"format of its recording",
+				c->version);
+	store_for (row, store, SQL_ARCHIVE_VERSIONS, err)
+		if (strverscmp(store_text(row, 0), REJOIN_VERSION) >= 0)
+			archive_problem(c->copy,
+					ARCHIVE_MANIFEST
+					" names rejoin %s as its maker, but a later "
+					"version has written into its recording",
+					c->version);
+	store_close(store, err);
+	return err->code;
+}
+
+/* ---- one file ---- */
+
+static bool is_table(const char *name)
+{
+	return str_starts(name, "views/") && str_ends(name, ".csv");
+}
+
+/* Plans and logs are copied from the recording as they are, by every version. */
+static bool is_copied(const char *name)
+{
+	return str_starts(name, "plans/") || str_starts(name, "logs/");
+}
+
+/* Whether the list of files is true, and the studies are those of the recording. */
+static bool manifest_matches(const struct comparison *c)
+{
+	mem_auto char *path = our_path(c, ARCHIVE_MANIFEST);
+	json_auto_t *ours = json_load_file(path, 0, NULL), *files = archive_list_files(&c->theirs);
+	json_t *listed = json_object_get(c->manifest, "files"), *file;
+	size_t i;
+
+	/* Each version describes the files in its own words. */
+	json_array_foreach (files, i, file)
+		json_object_set(file, "what", json_object_get(json_array_get(listed, i), "what"));
+	json_object_set(ours, "files", files);
+	json_object_set(ours, "made_by", json_object_get(c->manifest, "made_by"));
+	json_object_set(ours, "made_with", json_object_get(c->manifest, "made_with"));
+	if (c->maker != MAKER_OTHER_LIBRARIES)
+		json_object_set(ours, "format", json_object_get(c->manifest, "format"));
+	return json_equal(ours, c->manifest);
+}
+
+/* For a file whose bytes differ: whether it says the same. */
+static bool has_same_content(const struct comparison *c, const char *name)
+{
+	mem_auto char *theirs = their_path(c, name), *ours = our_path(c, name);
+
+	if (c->maker == MAKER_THIS_BUILD)
+		return false;
+	if (strcmp(name, ARCHIVE_MANIFEST) == 0)
+		return manifest_matches(c);
+	if (strcmp(name, ARCHIVE_WORKBOOK) == 0)
+		return archive_same_zip(theirs, ours);
+	return c->maker != MAKER_OTHER_LIBRARIES && is_table(name) &&
+	       archive_is_older_csv(theirs, ours);
+}
+
+/* Whether the maker that the archive names can have written the file differently. */
+static bool may_differ(const struct comparison *c, const char *name)
+{
+	switch (c->maker) {
+	case MAKER_THIS_BUILD:
+		return false;
+	case MAKER_OTHER_LIBRARIES:
+		return strcmp(name, ARCHIVE_WORKBOOK) == 0;
+	case MAKER_EARLIER_RELEASE:
+		if (is_table(name) || strcmp(name, ARCHIVE_MANIFEST) == 0)
+			return c->is_converted;
+		return !is_copied(name);
+	case MAKER_UNKNOWN:
+		return !is_copied(name);
+	}
+	return false;
+}
+
+static void add_uncompared(struct archive_copy *copy, const char *name)
+{
+	enum { MOST_NAMED = 6 };
+
+	if (copy->n_uncompared < MOST_NAMED)
+		str_addf(&copy->uncompared, "%s%s", copy->n_uncompared ? ", " : "", name);
+	else if (copy->n_uncompared == MOST_NAMED)
+		str_add(&copy->uncompared, " and more");
+	copy->n_uncompared++;
+}
+
+/* Another version may not know a view of this one. */
+static bool may_be_missing(const struct comparison *c, const char *name)
+{
+	mem_auto char *view = str_stem(name);
+
+	if (c->maker == MAKER_EARLIER_RELEASE)
+		return is_table(name) && !store_release_has_view(c->version, view);
+	return c->maker == MAKER_UNKNOWN && is_table(name);
+}
+
+static void compare_file(struct comparison *c, const struct archive_file *ours)
+{
+	const char *name = ours->path;
+	const struct archive_file *theirs = archive_files_find(&c->theirs, name);
+
+	if (!theirs) {
+		if (!may_be_missing(c, name))
+			archive_problem(c->copy, "%s is missing", name);
+	} else if (strcmp(theirs->sha256, ours->sha256) == 0 || has_same_content(c, name)) {
+		c->copy->n_matching++;
+	} else if (may_differ(c, name)) {
+		add_uncompared(c->copy, name);
+	} else {
+		archive_problem(c->copy, "%s does not match the recording", name);
+	}
+}
+
+/* ---- all files ---- */
+
+static int make_again(const struct comparison *c, struct err *err)
+{
+	struct archive_copy *copy = c->copy;
+	mem_auto char *db = our_path(c, ARCHIVE_RECORDING), *name = NULL;
+	int64_t instant_s;
+
+	if (link(copy->recording, db))
+		err_set(err, ERR_ENV, "%s: %s", db, strerror(errno));
+	else if (!archive_fill(c->again, &name, &instant_s, err) && strcmp(name, copy->top) != 0)
+		archive_problem(copy, "the folder is called %s, but the recording calls it %s",
+				copy->top, name);
+	return err->code;
+}
+
+static void compare_files(struct comparison *c)
+{
+	const struct archive_file *manifest = archive_files_find(&c->ours, ARCHIVE_MANIFEST);
+
+	/* The manifest lists the others, so it comes last: the file that was changed is named. */
+	vec_for (file, &c->ours)
+		if (file != manifest)
+			compare_file(c, file);
+	vec_for (file, &c->theirs) {
+		if (strcmp(file->path, ARCHIVE_SUMS) == 0 ||
+		    archive_files_find(&c->ours, file->path))
+			continue;
+		if (c->maker == MAKER_UNKNOWN && is_table(file->path))
+			add_uncompared(c->copy, file->path);
+		else
+			archive_problem(c->copy, "%s does not come from the recording", file->path);
+	}
+	compare_file(c, manifest);
+}
+
+int archive_compare(struct archive_copy *copy, struct err *err)
+{
+	struct comparison c = {.copy = copy};
+	struct staged again = {0};
+
+	read_maker(&c);
+	copy->is_of_earlier_release = c.maker == MAKER_EARLIER_RELEASE;
+	if (copy->is_of_earlier_release && check_earlier_release(&c, err))
+		goto out;
+	if (copy->problem || stage_scratch(copy->scratch.temp, &again, err))
+		goto out;
+	c.again = again.temp;
+	if (!make_again(&c, err) && !archive_files_list(c.again, &c.ours, err) &&
+	    !archive_files_list(copy->scratch.temp, &c.theirs, err))
+		compare_files(&c);
+out:
+	archive_files_done(&c.ours);
+	archive_files_done(&c.theirs);
+	json_decref(c.manifest);
+	stage_done(&again);
+	return err->code;
+}

@@ -1,0 +1,88 @@
+#include "report/findings/integrity.h"
+#include "lib/text.h"
+#include "schema/verify/verify.h"
+
+/* Hashing the trials of a larger file would take longer than a reader waits without noticing. */
+enum { MOST_BYTES_FOR_TRIALS = 16 << 20 };
+
+static const char *lost_seal(const struct verify *v)
+{
+	vec_for (study, &v->open_studies)
+		if (!study->is_interrupted)
+			return textf("the seal of study %s is missing", study->name);
+	return NULL;
+}
+
+static const char *what_was_checked(const struct verify *v)
+{
+	if (!v->n_studies)
+		return "There is no study, so there is no seal to check.";
+	if (v->open_studies.n)
+		return textf("Study %s has no final seal yet, because it is running or was "
+			     "interrupted.",
+			     v->open_studies.v[0].name);
+	if (v->options->depth == VERIFY_HEADS)
+		return "The study record and sign-offs match the seal. The trials were not "
+		       "checked; "
+		       "'rejoin verify' does that.";
+	return "The study record, trials and sign-offs match the seal. 'rejoin verify' also works "
+	       "out the results again.";
+}
+
+static void check_recording(const struct recording *recording, enum verify_depth depth)
+{
+	const struct verify_options options = {.depth = depth, .allows_open = true};
+	struct store_verdict *seal = store_verdict(recording->store);
+	struct err err = ERR_INIT;
+	struct verify v;
+	const char *change;
+
+	verify_run(recording->store, &options, &v, &err);
+	change = err.code ? err.text : verify_first_change(&v);
+	if (!change)
+		change = lost_seal(&v);
+	*seal = (struct store_verdict){.checked = what_was_checked(&v)};
+	if (change) {
+		seal->change = keep(text_clean(change));
+		seal->checked = textf("The seal does not hold: %s.", seal->change);
+	}
+	seal->sealed_later = v.sealed_later;
+	verify_done(&v);
+}
+
+struct integrity integrity_of(const struct recording *recording)
+{
+	const struct store_verdict *seal;
+	struct integrity result;
+
+	/* A recording that was put together in memory has no seal to speak of. */
+	if (!recording->store)
+		return (struct integrity){.checked = "The seal was not checked."};
+	seal = store_verdict(recording->store);
+	if (!seal->checked)
+		check_recording(recording,
+				store_size_bytes(recording->store) <= MOST_BYTES_FOR_TRIALS
+					? VERIFY_TRIALS
+					: VERIFY_HEADS);
+	result = (struct integrity){.is_changed = seal->change, .checked = seal->checked};
+	if (seal->change)
+		result.warning = textf(
+			"Do not rely on these results: the recording does not match its seal (%s).",
+			seal->change);
+	else if (seal->sealed_later)
+		result.warning = textf("Study %s.", seal->sealed_later);
+	return result;
+}
+
+int integrity_require(const struct recording *recording, struct err *err)
+{
+	const struct store_verdict *seal = store_verdict(recording->store);
+
+	check_recording(recording, VERIFY_TRIALS);
+	if (!seal->change)
+		return 0;
+	return err_set(err, ERR_ENV,
+		       "%s: cannot be judged, because it does not match its seal (%.600s); use an "
+		       "unchanged copy, or run 'rejoin verify' for details",
+		       recording->path, seal->change);
+}

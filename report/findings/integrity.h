@@ -1,0 +1,22 @@
+/* integrity: what a report can say about the seal of its recording, without the time that verify
+ * takes. It checks every head, signature and sign-off, and the rows of the trials if the file is
+ * small. It never works out results again. */
+#ifndef REJOIN_REPORT_FINDINGS_INTEGRITY_H
+#define REJOIN_REPORT_FINDINGS_INTEGRITY_H
+
+#include "report/model/selection.h"
+
+struct integrity {
+	bool is_changed; /* the seal is broken or missing, so no figure can be trusted */
+	/* A sentence to show before any result: changed, no seal, or sealed later. NULL: none. */
+	const char *warning;
+	const char *checked; /* a sentence: what was checked, and what is left to verify */
+};
+
+/* Checks the recording when it is first asked. One that cannot be checked counts as changed. */
+struct integrity integrity_of(const struct recording *recording);
+/* For a verdict that a program acts on: checks the rows of all trials, whatever the size of the
+ * file. integrity_of then says so. ERR_ENV, with the cause, if is_changed. */
+int integrity_require(const struct recording *recording, struct err *err);
+
+#endif
