@@ -1,0 +1,63 @@
+#include "collector/cluster/claim.h"
+#include "schema/sql.h"
+#include <inttypes.h>
+
+/* The session's own name comes first. The caller frees the names with vec_free. */
+static int read_mark_names(struct store *store, int64_t session_id, plan_texts *ret_names,
+			   struct err *err)
+{
+	store_for (row, store, SQL_MARKS_OF_SESSION, err, STORE_INT(session_id))
+		vec_push(ret_names, mem_strdup(store_text(row, 0)));
+	if (!ret_names->n)
+		err_set(err, ERR_ENV, "session %" PRId64 " is not in the recording", session_id);
+	return err->code;
+}
+
+int claim_cluster(const struct session *s, struct err *err)
+{
+	plan_texts names = {0};
+
+	read_mark_names(s->store, s->session_id, &names, err);
+	for (size_t i = 1; i < names.n && !err->code; i++)
+		mark_clear(s->http, s->driver, names.v[i], err);
+	if (!err->code)
+		mark_set(s->http, s->driver, names.v[0], s->whose, err);
+	vec_free(&names);
+	return err->code;
+}
+
+struct change_probe *claim_new_probe(const struct session *s, struct err *err)
+{
+	struct change_probe *probe = NULL;
+	plan_texts names = {0};
+
+	if (read_mark_names(s->store, s->session_id, &names, err) == 0)
+		probe = change_probe_new(s->http, s->driver, names.v[0], s->whose);
+	vec_free(&names);
+	return probe;
+}
+
+bool claim_reaches_all(struct http *http, const struct driver *driver, struct store *store,
+		       int64_t session_id)
+{
+	struct err err = ERR_INIT;
+	plan_texts names = {0};
+	bool has_reached = read_mark_names(store, session_id, &names, &err) == 0 &&
+			   mark_reaches_all(http, driver, names.v[0],
+					    "'rejoin heal' is ending an interrupted drill");
+
+	vec_free(&names);
+	return has_reached;
+}
+
+int claim_release(struct http *http, const struct driver *driver, struct store *store,
+		  int64_t session_id, struct err *err)
+{
+	plan_texts names = {0};
+
+	read_mark_names(store, session_id, &names, err);
+	for (size_t i = 0; i < names.n && !err->code; i++)
+		mark_clear(http, driver, names.v[i], err);
+	vec_free(&names);
+	return err->code;
+}

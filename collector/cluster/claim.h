@@ -1,0 +1,22 @@
+/* claim: sets and clears the mark (change.h) of one session of a recording.
+ *
+ * Copies of a recording have the same study, so each session has a mark of its own. A session
+ * removes the marks of those before it in its own recording, and any other mark keeps it out. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_CLAIM_H
+#define REJOIN_COLLECTOR_CLUSTER_CLAIM_H
+
+#include "collector/cluster/session.h"
+
+/* Marks the open cluster. It fails as mark_set does, so call claim_release after a failure, too. */
+int claim_cluster(const struct session *session, struct err *err);
+/* Returns a probe that changes the session's mark; NULL after an error of the store. */
+struct change_probe *claim_new_probe(const struct session *session, struct err *err);
+
+/* For heal: mark_reaches_all with the mark of this session. */
+bool claim_reaches_all(struct http *http, const struct driver *driver, struct store *store,
+		       int64_t session_id);
+/* Removes the marks of this session and the earlier ones of its study. */
+int claim_release(struct http *http, const struct driver *driver, struct store *store,
+		  int64_t session_id, struct err *err);
+
+#endif

@@ -1,0 +1,24 @@
+-- What the collector reads to clear up after earlier sessions.
+
+-- name: marks_of_session
+-- The names of the marks (collector/cluster/change.h) of this session and the earlier ones of its study, its own first.
+-- Copies of a recording share their first session, but each begins its later ones at other times.
+SELECT CASE WHEN e.session_id = f.first_id THEN s.uuid ELSE s.uuid || '-' || e.start_utc_us END AS name
+FROM session e
+JOIN study s USING (study_id)
+JOIN (SELECT study_id, min(session_id) AS first_id FROM session GROUP BY study_id) f USING (study_id)
+WHERE e.study_id = (SELECT study_id FROM session WHERE session_id = ?1) AND e.session_id <= ?1
+ORDER BY e.session_id DESC;
+
+-- name: open_steps_of_session
+SELECT p.step_id, p.action, n.name
+FROM open_step p
+JOIN node n USING (node_id)
+WHERE p.session_id = ?1
+ORDER BY p.step_id;
+
+-- name: nodes_called
+SELECT count(*) AS n FROM node WHERE name = ?1;
+
+-- name: study_of_session
+SELECT study_id FROM session WHERE session_id = ?1;
