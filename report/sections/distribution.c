@@ -1,7 +1,6 @@
 /* The times of single metrics, and how they are distributed. */
 #include "report/sections/sections.h"
 #include "report/sections/spread.h"
-#include <string.h>
 
 /* Says what the metric means and from which instant it counts. */
 static void add_meaning(const struct model *model, enum metric metric, struct section *to)
@@ -27,12 +26,14 @@ static void add_spread(const struct recording *r, enum metric metric, struct sec
 }
 
 /* Adds a dot for each trial, unless the report begins with them, and folds the distribution. */
-static void add_metric(const struct recording *r, enum metric metric, struct section *to)
+static void add_metric(const struct report *report, enum metric metric, struct section *to)
 {
+	const struct recording *r = report->recording;
+
 	if (!r->model.has[metric])
 		return;
-	if (metric != section_first_metric(r))
-		section_times(r, metric, to);
+	if (metric != section_first_metric(r) && !section_compares(report))
+		section_times(report, metric, to);
 	section_begin(to, PART_FOLDED, textf("%s: distribution", metric_titles[metric]));
 	add_spread(r, metric, to);
 	section_end(to, PART_FOLDED);
@@ -45,18 +46,24 @@ static bool is_asked(const struct report *report, enum metric metric)
 	       report->recording->metrics[metric];
 }
 
+void section_distributions(const struct report *report, struct section *ret, struct err *err)
+{
+	struct report compared = section_compared(report);
+
+	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
+		add_spread(compared.recording, report->findings->answer.metrics[time], ret);
+}
+
 void section_lasting(const struct report *report, struct section *ret, struct err *err)
 {
-	ret->sheet_title = "Time to a lasting master";
 	if (is_asked(report, METRIC_LASTING))
 		add_spread(report->recording, METRIC_LASTING, ret);
 }
 
 void section_rejoin(const struct report *report, struct section *ret, struct err *err)
 {
-	ret->sheet_title = "Rejoin time";
 	if (is_asked(report, METRIC_REJOIN))
-		add_metric(report->recording, METRIC_REJOIN, ret);
+		add_metric(report, METRIC_REJOIN, ret);
 }
 
 void section_reelection(const struct report *report, struct section *ret, struct err *err)
@@ -70,5 +77,5 @@ void section_metrics(const struct report *report, struct section *ret, struct er
 
 	for (enum metric m = 0; r->metrics_asked && m < N_TRIAL_METRICS; m++)
 		if (m != METRIC_LASTING && m != METRIC_REJOIN && r->metrics[m])
-			add_metric(r, m, ret);
+			add_metric(report, m, ret);
 }

@@ -18,8 +18,8 @@ import zipfile
 
 import openpyxl
 
-SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Compare", "Phases", "Rejoin", "Elections", "Tolerance", "Study", "Lasting master"]
-SHEETS += ["Timeline", "Figures", "Trials", "Clusters", "Method", "Survival", "Chart data"]
+SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
+SHEETS += ["Timeline", "Figures", "Trials", "Study", "Clusters", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
 NAMES = {"re-election": "reelection", "lasting master": "lasting", "works again": "usable", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
 NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
@@ -192,8 +192,35 @@ class Check:
             if first is not None and (want or not isinstance(row[first], str)):
                 self.same(f"trial {trial} re-election", row[first], want[0] if want else None)
 
+    def drawn_groups(self):
+        """{number: ids of trials} of the first table, which may join the set-ups of several drills."""
+        heads, *rows = self.book["Trials"].iter_rows(min_row=4, values_only=True)
+        if "compared as" not in heads:
+            return self.groups()
+        out = {}
+        for row in rows:
+            if row[heads.index("compared as")]:
+                out.setdefault(row[heads.index("compared as")], []).append(row[heads.index("trial")])
+        return out
+
+    def compared(self):
+        """The first table of a comparison: the medians of both times, in the order of the set-ups with a fault."""
+        rows = list(self.book["Summary"].iter_rows(values_only=True))
+        at = next((i for i, row in enumerate(rows) if row[0] == "compared"), None)
+        if at is None:
+            return
+        medians = [i for i, head in enumerate(rows[at]) if head == "median"]
+        faulted = [trials for _, trials in sorted(self.drawn_groups().items())
+                   if not self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")]
+        body = [row for row in rows[at + 1 :] if row[rows[at].index("trials")]]
+        for row, trials in zip(body, faulted):
+            for column, metric in zip(medians, (self.subject(), "rejoin")):
+                times = self.values(trials, metric)
+                if times and not any(is_censored for _, is_censored in times):
+                    self.shown(f"{row[0]}: median of {metric}", row[column], statistics.median(t for t, _ in times))
+
     def dots(self):
-        """Each dot is a trial at its time. With over 100 trials of a set-up, a dot stands for some of them."""
+        """Each dot is a trial at its time. With over 500 trials of a set-up, a dot stands for some of them."""
         if "Chart data" not in self.book.sheetnames:
             return
         names = ("group", "trial", "time [s]", "height")
@@ -202,13 +229,15 @@ class Check:
         for dot in dots:
             want = self.values([dot["trial"]], self.subject())
             self.same(f"dot of trial {dot['trial']}", dot["time [s]"], want[0][0] if want else None)
-            self.same(f"row of trial {dot['trial']}", math.ceil(-dot["height"]), dot["group"])
-        for group, trials in self.groups().items():
+        bands = sorted({(dot["group"], math.ceil(-dot["height"])) for dot in dots})
+        self.same("a band for each set-up, in their order", [band for _, band in bands], sorted({band for _, band in bands}))
+        self.same("set-ups with a band", len(bands), len({group for group, _ in bands}))
+        for group, trials in self.drawn_groups().items():
             timed = [t for t, is_censored in self.values(trials, self.subject()) if not is_censored]
             noop = self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")
             n = sum(dot["group"] == group for dot in dots)
             if group <= 16 and not noop:
-                self.same(f"dots of group {group}", n, len(timed) if len(timed) <= 100 else 50)
+                self.same(f"dots of group {group}", n, len(timed) if len(timed) <= 500 else 50)
 
     def check_formulas(self):
         """Each has a value, and every figure of the headline is one."""
@@ -269,6 +298,7 @@ class Check:
             _, body = self.rows("Figures", "metric")
             groups = self.groups()
             self.headline(headline, groups)
+            self.compared()
             self.figure_rows(body, groups)
             self.contested(groups)
             self.trials()

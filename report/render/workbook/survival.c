@@ -155,11 +155,12 @@ void sheet_survival(struct book *book, struct err *err)
 	vec_for (curve, &book->curves)
 		n += curve->n_steps;
 	sheet_open(&sheet, book, "Survival", "Kaplan-Meier curves", true);
-	sheet_line(&sheet,
-		   "For set-ups in which trials timed out: the share of trials still running after "
-		   "each time. The group is the row of the Summary; its quantiles and their limits "
-		   "are read from here.",
-		   STYLE_NOTE);
+	sheet_line(
+		&sheet,
+		"For set-ups in which trials timed out: the share of trials still running after "
+		"each time. The group is that of the sheet Trials; its quantiles and their limits "
+		"are read from here.",
+		STYLE_NOTE);
 	sheet_line(&sheet,
 		   n <= MANY ? "Share: the one above times 1 - finished / at risk. Limits: "
 			       "log-log, from Greenwood's variance."

@@ -1,0 +1,155 @@
+/* A timeline as a chart of stacked bars, from the fault on: first a bar for each time that it
+ * marks, then one for each node. The n-th series has the n-th piece of every bar. */
+#include "lib/text.h"
+#include "report/render/workbook/sheet.h"
+#include <math.h>
+
+enum { MAX_NODES = 16, MAX_PIECES = 60, BAR_PX = 30, AXIS_PX = 50 };
+enum { CHARS_ACROSS = 110 }; /* that fit into a bar of the whole length */
+
+/* The colours of the page. A node that does not respond has no bar. */
+static const lxw_color_t colors[N_LOOKS] = {[LOOK_OLD] = 0xd5dae0,
+					    [LOOK_NONE] = 0xb93d0b,
+					    [LOOK_NEW] = 0xa8cdec,
+					    [LOOK_PASSING] = 0xecd38c};
+
+struct piece {
+	double length_s;
+	const char *word;
+	lxw_color_t color; /* 0: none */
+	bool is_dark;
+};
+
+struct bar {
+	const char *name;
+	VEC(struct piece) pieces;
+};
+
+typedef VEC(struct bar) bars;
+
+static struct bar node_bar(const struct section_lanes *lanes, const struct timeline_node *node,
+			   double from_s, double to_s)
+{
+	struct bar bar = {.name = node->name};
+
+	for (size_t i = 0; i < node->spans.n && bar.pieces.n < MAX_PIECES; i++) {
+		const struct timeline_span *span = &node->spans.v[i];
+		enum timeline_look look = timeline_look(node, i, lanes->fault_s);
+		double length_s = fmin(span->to_s, to_s) - fmax(span->from_s, from_s);
+
+		if (length_s > 0)
+			keep_push(&bar.pieces, (struct piece){length_s, timeline_word(span),
+							      colors[look], look == LOOK_NONE});
+	}
+	return bar;
+}
+
+static bars make_bars(const struct section_lanes *lanes, double from_s, double to_s)
+{
+	const struct timeline *timeline = lanes->timeline;
+	bars all = {0};
+
+	vec_for (bracket, &lanes->brackets) {
+		struct bar bar = {.name = bracket->text};
+		double until_s = fmin(bracket->until_s, to_s);
+
+		keep_push(&bar.pieces, (struct piece){until_s - from_s, "",
+						      all.n ? style_parts[1] : STYLE_INK, true});
+		keep_push(&all, bar);
+	}
+	for (size_t i = 0; i < timeline->nodes.n && i < MAX_NODES; i++)
+		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], from_s, to_s));
+	return all;
+}
+
+/* The word of a piece, if there is room for it; else NULL. A leading '=' would make it a formula.
+ */
+static char *label_of(const struct piece *piece, double whole_s)
+{
+	double room = CHARS_ACROSS * piece->length_s / whole_s;
+
+	if (!*piece->word || *piece->word == '=' || (double)text_width(piece->word) + 1 > room)
+		return NULL;
+	return (char *)piece->word;
+}
+
+static void add_series(struct book *book, lxw_chart *chart, const bars *all, size_t nth,
+		       double whole_s)
+{
+	static const struct piece no_piece = {.word = ""};
+	lxw_chart_font on_light = {.size = 9, .color = STYLE_INK},
+		       on_dark = {.size = 9, .color = LXW_COLOR_WHITE};
+	lxw_chart_fill *fills = keep_alloc(all->n * sizeof *fills);
+	lxw_chart_point *points = keep_alloc(all->n * sizeof *points);
+	lxw_chart_data_label *labels = keep_alloc(all->n * sizeof *labels);
+	VEC(lxw_chart_point *) point_list = {0};
+	VEC(lxw_chart_data_label *) label_list = {0};
+	lxw_chart_series *series;
+
+	for (size_t i = 0; i < all->n; i++) {
+		const struct bar *bar = &all->v[i];
+		const struct piece *piece = nth < bar->pieces.n ? &bar->pieces.v[nth] : &no_piece;
+
+		points_add(book,
+			   (struct chart_point){"Timeline", 0, bar->name, 0, piece->length_s, NAN});
+		fills[i] = (lxw_chart_fill){.color = piece->color, .none = !piece->color};
+		points[i].fill = &fills[i];
+		labels[i].value = label_of(piece, whole_s);
+		labels[i].hide = !labels[i].value;
+		labels[i].font = piece->is_dark ? &on_dark : &on_light;
+		keep_push(&point_list, &points[i]);
+		keep_push(&label_list, &labels[i]);
+	}
+	keep_push(&point_list, NULL);
+	keep_push(&label_list, NULL);
+	series = points_series(book, chart, textf("state %zu", nth + 1), true);
+	chart_series_set_points(series, point_list.v);
+	chart_series_set_labels(series);
+	chart_series_set_labels_custom(series, label_list.v);
+}
+
+static lxw_chart *make_chart(struct book *book, const bars *all, double whole_s)
+{
+	lxw_chart *chart = chart_new(book->workbook, LXW_CHART_BAR_STACKED, "", NULL, NULL);
+	size_t most = 1;
+
+	vec_for (bar, all)
+		most = bar->pieces.n > most ? bar->pieces.n : most;
+	for (size_t nth = 0; nth < most; nth++)
+		add_series(book, chart, all, nth, whole_s);
+	chart_title_off(chart);
+	chart_legend_set_position(chart, LXW_CHART_LEGEND_NONE);
+	chart_chartarea_set_line(chart, &(lxw_chart_line){.none = LXW_TRUE});
+	chart_set_series_gap(chart, 35);
+	chart_axis_set_reverse(chart->y_axis); /* the first bar on top */
+	chart_axis_set_label_position(chart->x_axis, LXW_CHART_AXIS_LABEL_POSITION_HIGH);
+	chart_time_axis(chart->x_axis, 0, whole_s);
+	chart_axis_set_max(chart->x_axis, whole_s);
+	return chart;
+}
+
+void lanes_draw(struct sheet *sheet, const struct section_block *block)
+{
+	const struct section_lanes *lanes = block->lanes;
+	const struct timeline *timeline = lanes->timeline;
+	double to_s = isnan(lanes->close_up_s) ? timeline->to_s : lanes->close_up_s;
+	double whole_s = to_s - lanes->fault_s, height_px;
+	bars all;
+
+	/* Without a fault or a sign of one, nothing happened that could be drawn. */
+	if (!isfinite(whole_s) || whole_s <= 0 || !timeline->nodes.n)
+		return;
+	all = make_bars(lanes, lanes->fault_s, to_s);
+	height_px = (double)all.n * BAR_PX + AXIS_PX;
+	sheet_paragraph(sheet, 0,
+			timeline->has_fault ? block->text
+					    : "In seconds from the first sign of a change. Each "
+					      "bar shows which master that node named.",
+			STYLE_NOTE_WRAP);
+	chart_put_sized(sheet->ws, make_chart(sheet->book, &all, whole_s), sheet->row, 0,
+			sheet_pixels(sheet, 0, sheet->last), height_px);
+	sheet->row += (lxw_row_t)ceil(height_px / CHART_ROW_PX);
+	if (timeline->nodes.n > MAX_NODES)
+		sheet_line(sheet, textf("The first %d of %zu nodes.", MAX_NODES, timeline->nodes.n),
+			   STYLE_NOTE);
+}

@@ -1,0 +1,121 @@
+#include "report/sections/dots.h"
+#include "report/sections/spread.h"
+#include <math.h>
+
+/* A set-up with more trials than an output has room for gets N_SHARES dots, each for the same share
+ * of them. The workbook lets its dots overlap, so it has room for more. */
+enum { MOST_IN_PAGE = 100, MOST_IN_WORKBOOK = 500, N_SHARES = 50 };
+
+static size_t most_dots(const struct report *report)
+{
+	return report->output == IN_WORKBOOK ? MOST_IN_WORKBOOK : MOST_IN_PAGE;
+}
+
+/* Replaces the dots by N_SHARES of them, each at the longest time of its share. So the last one is
+ * the longest of all. */
+static void thin_out(struct section_dot_row *row)
+{
+	size_t n = row->dots.n, end = 0;
+
+	for (size_t i = 0; i < N_SHARES; i++) {
+		size_t first = end;
+
+		end = (i + 1) * n / N_SHARES;
+		row->dots.v[i] = row->dots.v[end - 1];
+		row->dots.v[i].n = end - first;
+	}
+	row->dots.n = N_SHARES;
+}
+
+static void fill_row(const struct report *report, const struct series *s,
+		     struct section_dot_row *row)
+{
+	const struct model *model = &report->recording->model;
+
+	row->series = s->place;
+	row->n_beyond = s->estimate->n_censored;
+	for (size_t i = 0; i < s->n_observed; i++) {
+		const struct estimate_trial *trial = &s->trials.v[i];
+
+		keep_push(&row->dots, (struct section_dot){trial->value, trial->lo, trial->hi,
+							   model->trials.v[trial->place].id, 1});
+	}
+	if (row->dots.n > most_dots(report))
+		thin_out(row);
+	if (s->estimate->n >= STATS_FEW)
+		row->median = s->estimate->of[STATS_P50].value;
+}
+
+/* Returns the objective for this metric that all studies share, in seconds. */
+static double objective_of(const struct model *model, enum metric metric)
+{
+	int64_t rto_us = model->studies.n ? model->studies.v[0].record.rto_us : 0;
+
+	vec_for (study, &model->studies)
+		if (study->record.rto_us != rto_us || study->record.rto_of != metric)
+			return NAN;
+	return rto_us ? (double)rto_us / 1e6 : NAN;
+}
+
+/* Says what is drawn: "In seconds, from ... . One dot is one trial; the line marks the median." */
+static const char *describe(const struct section_dots *dots, const struct report *report,
+			    enum metric metric)
+{
+	const struct recording *r = report->recording;
+	bool has_shares = false, has_median = false;
+	const char *from = r->model.from == ORIGIN_FAULT_ISSUED ||
+					   metric_default_origin(metric) != ORIGIN_FAULT_ISSUED
+				   ? NULL
+				   : origin_names[r->model.from];
+
+	vec_for (row, &dots->rows) {
+		has_shares |= row->dots.n && row->dots.v[0].n > 1;
+		has_median |= !isnan(row->median);
+	}
+	return textf(
+		"In seconds, %s%s%s. One dot is one trial%s%s.%s", model_meaning(&r->model, metric),
+		from ? "; counted from " : "", from ? from : "",
+		has_shares ? textf(", or 2 %% of them if there are over %zu", most_dots(report))
+			   : "",
+		has_median ? "; the line marks the median" : "",
+		dots->is_log ? " The axis is logarithmic." : "");
+}
+
+const char *dots_title(enum metric metric)
+{
+	switch (metric) {
+	case METRIC_LASTING:
+		return "Time without a lasting master";
+	case METRIC_USABLE:
+		return "Time until the cluster works again";
+	case METRIC_REJOIN:
+		return "Time to rejoin";
+	default:
+		return metric_titles[metric];
+	}
+}
+
+void dots_add(struct section_table *table, const struct report *report, enum metric metric,
+	      size_t main)
+{
+	const struct recording *r = report->recording;
+	struct section_dots *dots = keep_alloc(sizeof *dots);
+	struct spread spread = spread_make(r, metric);
+
+	for (size_t i = 0; i < table->cells.n; i += table->n_columns) {
+		const struct group *group = &r->grouping.groups.v[table->cells.v[i].group - 1];
+		struct section_dot_row row = {.median = NAN};
+
+		/* The times of trials without a fault are only noise. */
+		vec_for (series, &spread.series)
+			if (series->group == group && !compare_is_noop(&r->model, group))
+				fill_row(report, series, &row);
+		keep_push(&dots->rows, row);
+	}
+	dots->main = main;
+	dots->objective = objective_of(&r->model, metric);
+	dots->is_log = spread.log;
+	dots->title = dots_title(metric);
+	dots->text = describe(dots, report, metric);
+	table->dots = dots;
+}
