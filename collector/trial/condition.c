@@ -94,6 +94,16 @@ static json_t *read_nodes(const struct session *s, int node)
 	return nodes;
 }
 
+static json_t *read_processes(const struct snapshot *view)
+{
+	json_t *processes = json_object();
+
+	for (size_t i = 0; i < view->n_members; i++)
+		json_object_set_new(processes, view->members[i].name,
+				    json_string(view->members[i].ephemeral_id));
+	return processes;
+}
+
 /* The master knows best. -1: no node that answers has one. */
 static int node_to_ask(const struct session *s)
 {
@@ -119,6 +129,7 @@ void condition_read(const struct session *s, struct condition *ret)
 	if (node < 0)
 		return;
 	/* Take the view first, because the node may lose its master while it is being asked. */
+	ret->processes = read_processes(track_view(observe_track(s->observe), node));
 	ret->nodes = read_nodes(s, node);
 	read_shards(s, node, ret);
 }
@@ -126,6 +137,7 @@ void condition_read(const struct session *s, struct condition *ret)
 void condition_done(struct condition *condition)
 {
 	json_decref(condition->nodes);
+	json_decref(condition->processes);
 	*condition = (struct condition){0};
 }
 
@@ -171,6 +183,18 @@ void condition_add_lost_shards(const struct condition *before, const struct cond
 		str_addf(text, "%" PRId64 " of %" PRId64 " shard copies did not come back", n_lost,
 			 before->n_started);
 	}
+}
+
+void condition_add_restart(const struct condition *before, const struct condition *after,
+			   const char *name, struct str *text)
+{
+	const json_t *was = json_object_get(before->processes, name);
+	const json_t *is = json_object_get(after->processes, name);
+
+	if (!was || !is || json_equal(was, is))
+		return;
+	begin_difference(text);
+	str_addf(text, "%s restarted", name);
 }
 
 static bool has_role(const json_t *roles, const json_t *role)

@@ -16,6 +16,7 @@ struct condition {
 	/* By name: {"id": ..., "version": ..., "roles": [...]}, each if it is known. NULL: no node
 	 * that answers has a master. */
 	json_t *nodes;
+	json_t *processes; /* by name: the ephemeral id; it is not stored */
 };
 
 /* Asks a node that has a master, and runs the loop until it answers. Signals do not interrupt it.
@@ -29,6 +30,9 @@ void condition_done(struct condition *condition);
 /* Health is worse, or fewer shard copies are in use. */
 void condition_add_lost_shards(const struct condition *before, const struct condition *after,
 			       struct str *text);
+/* The node is another process. */
+void condition_add_restart(const struct condition *before, const struct condition *after,
+			   const char *name, struct str *text);
 /* What the plan says may change in a node. */
 struct condition_leeway {
 	bool may_lose_data, may_upgrade;

@@ -2,6 +2,7 @@
 #include "collector/plan/value.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
+#include "lib/mem.h"
 #include <stdio.h>
 
 #define PERIOD_US (20 * US_PER_MS)
@@ -11,7 +12,7 @@
 /* A node that does not answer at all may only be slow, so it gets longer. */
 #define SILENT_US (5 * US_PER_S)
 
-enum { UNAUTHORIZED = 401, FORBIDDEN = 403, BAD_GATEWAY = 502 };
+enum { BAD_GATEWAY = 502 };
 
 /* ---- one node ------------------------------------------------------------------------------- */
 
@@ -24,8 +25,7 @@ bool mishap_refuses_credentials(const struct trial *t, int node)
 {
 	const struct observe_failure *failure = observe_failure(t->session->observe, node);
 
-	return keeps_failing(failure) &&
-	       (failure->status == UNAUTHORIZED || failure->status == FORBIDDEN);
+	return keeps_failing(failure) && observe_is_denial(failure);
 }
 
 static bool refuses_connections(const struct trial *t, int node)
@@ -146,7 +146,7 @@ static void describe_downtime(const struct trial *t, struct str *text)
 {
 	int64_t limit_us = t->session->plan->limit.downtime_us;
 
-	if (!limit_us || t->downtime_before_us + t->downtime_us < limit_us)
+	if (!limit_us || t->history->downtime_us + t->downtime_us < limit_us)
 		return;
 	str_add(text, "limits.max_downtime was reached: the cluster had no master for ");
 	plan_value_add_duration(text, limit_us);
@@ -179,11 +179,16 @@ static void set_mishap(struct trial *t, enum mishap_kind kind, const char *what)
 {
 	t->mishap.kind = kind;
 	t->mishap.seen_us = clock_us();
-	snprintf(t->mishap.what, sizeof t->mishap.what, "%s", what);
+	snprintf(t->mishap.what, sizeof t->mishap.what, "%.399s", what);
+}
+
+static void end_trial(struct trial *t, enum mishap_kind kind, const char *what)
+{
+	set_mishap(t, kind, what);
 	trial_fail(t, kind == MISHAP_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
 		   "%s", what);
 	log_status("%s", "");
-	log_info("%s%s", what, t->state < TRIAL_HEAL ? ": healing" : "");
+	log_info("%s; ending the trial", what);
 }
 
 void mishap_look(struct trial *t)
@@ -197,8 +202,38 @@ void mishap_look(struct trial *t)
 	for (size_t i = 0; i < sizeof rules / sizeof *rules && !what.n; i++) {
 		rules[i].describe(t, &what);
 		if (what.n)
-			set_mishap(t, rules[i].kind, what.s);
+			end_trial(t, rules[i].kind, what.s);
 	}
+}
+
+bool mishap_between_trials(struct trial *t)
+{
+	const struct plan_hooks *hooks = &t->session->plan->hooks;
+	const struct condition *left = &t->history->left;
+	str_auto struct str what = STR_INIT;
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		const char *name = trial_node(t, i)->name;
+
+		/* A hook may restart nodes on purpose. */
+		if (!hooks->before_trial && !hooks->after_trial)
+			condition_add_restart(left, &t->before, name, &what);
+		condition_add_node_changes(left, &t->before, name, (struct condition_leeway){0},
+					   &what);
+	}
+	if (!what.n)
+		return false;
+	trial_fail(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s", what.s);
+	set_mishap(t, MISHAP_BETWEEN_TRIALS, t->reason);
+	return true;
+}
+
+void mishap_at_gate(struct trial *t)
+{
+	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);
+
+	if (t->history->left.is_read)
+		set_mishap(t, MISHAP_BETWEEN_TRIALS, what);
 }
 
 void mishap_process_ended(struct trial *t, int node)

@@ -14,6 +14,11 @@ void mishap_begin(struct trial *trial);
 void mishap_end(struct trial *trial);
 /* Looks now. Call it before a further node is stopped. */
 void mishap_look(struct trial *trial);
+/* Before the fault: true, after failing the trial, if a node has restarted or changed since the
+ * last trial. Such a node may go again while the target is down. */
+bool mishap_between_trials(struct trial *trial);
+/* The gate has failed. That is a mishap if an earlier trial of this run left the cluster whole. */
+void mishap_at_gate(struct trial *trial);
 /* The driver has seen the process of a node end that is no victim. */
 void mishap_process_ended(struct trial *trial, int node);
 

@@ -40,6 +40,9 @@ static void what_prevents_a_start_is_said(void **state)
 	expect("JVM arguments [-XX:+HeapDumpOnOutOfMemoryError, -Xmx256m]\n", "", DIAGNOSIS_NONE,
 	       NULL);
 	expect("java.lang.OutOfMemoryError: Java heap space\n", "", DIAGNOSIS_MEMORY, "heap");
+	expect("Caused by: java.security.cert.CertificateExpiredException: NotAfter: Fri Dec 25\n"
+	       "master not discovered or elected yet\n",
+	       "", DIAGNOSIS_CERTIFICATE, "a certificate has expired: Caused by");
 	expect("all is well\n", "here too\n", DIAGNOSIS_NONE, NULL);
 	expect("", "", DIAGNOSIS_NONE, NULL);
 }

@@ -1,0 +1,94 @@
+#!/usr/bin/env bats
+# Whatever the plan did not call for ends the trial at once, and the run.
+# shellcheck disable=SC2154 # drill's
+load mishap_common.bash
+
+teardown() { cluster_end; }
+
+@test "a second node crashes: the target is started, and the other node is named" {
+    cluster mishap=crash phase=elected
+    drill
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'Trial 1 ended early, because n3 also stopped responding, and the cluster had no master.' summary
+    grep -F 'The cluster was not left as it was: n3 is missing' summary
+    [ "$(sql 'SELECT count(*) FROM open_step')" -eq 0 ]
+    [ "$(gate_code)" -eq 1 ]
+    grep -F 'nothing unplanned' gated
+}
+
+@test "the password changes: the target is started, and the credentials are named" {
+    cluster mishap=password
+    drill
+    [ "$code" -eq 5 ]
+    grep ' start n1' log
+    grep -E 'error: n[23] no longer accepted the credentials \(HTTP 401\)' ran
+}
+
+@test "limits.max_downtime ends a trial, which counts as timed out" {
+    cluster mishap=no_election
+    drill --set limits.max_downtime=1s
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    [ "$(sql 'SELECT outcome FROM trial')" = no_reelection ]
+    grep -F 'ended early, because limits.max_downtime was reached' summary
+}
+
+@test "an outage after the recovery counts against the objective" {
+    cluster mishap=outage phase=joined
+    drill --set trials=1 --set study.rto=1s
+    [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
+    # The truth is 1.5 s or a little more.
+    [ "$(sql "SELECT hi_us >= 1.5e6 FROM metric WHERE metric = 'later_outage'")" -eq 1 ]
+    grep -F 'Failed: the objective was missed in 1 trial.' summary
+    grep -F 'In 1 trial, the cluster lost its master again' summary
+}
+
+# bats test_tags=slow
+@test "a node that hangs and takes the quorum ends the trial, although no master can remove it" {
+    cluster mishap=hang
+    drill
+    [ "$code" -eq 1 ]
+    grep -F 'ended early, because n3 also stopped responding, and the cluster had no master' summary
+}
+
+# bats test_tags=slow
+@test "a cascade stops no further node after a mishap" {
+    cluster mishap=crash phase=stop nodes=5
+    drill --set factors.target=cascade --set 'allow=[quorum_loss]'
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'ended early, because n5 also' summary
+}
+
+# bats test_tags=slow
+@test "a target that crashes after its return ends the run" {
+    cluster mishap=crash_loop phase=joined
+    drill --set limits.rejoin=30s
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'ended early, because n1 restarted again after it was back' summary
+}
+
+# bats test_tags=slow
+@test "a slow node has not gone away, neither in the election nor while the target boots" {
+    for phase in stop start; do
+        cluster mishap=slow "phase=$phase"
+        drill --set trials=1 --set limits.rejoin=30s
+        [ "$code" -eq 0 ]
+        grep -F 'Passed' summary
+        [ "$(sql 'SELECT sum(timeout) > 0 FROM poll_count')" -eq 1 ]
+        [ "$(sql "SELECT count(*) FROM incident WHERE kind IN ('also_went_away', 'unplanned')")" -eq 0 ]
+        cluster_end
+    done
+}
+
+# bats test_tags=slow
+@test "a node that restarts between two trials keeps the second from beginning" {
+    cluster mishap=restart phase=between
+    drill
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'Trial 2 ended early, because the cluster changed after the last trial: n3 restarted.' summary
+    [ "$(gate_code)" -eq 1 ]
+}
