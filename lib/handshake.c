@@ -64,7 +64,8 @@ static void on_socket(void *arg, uint32_t events)
 
 	if (events & EPOLLERR)
 		getsockopt(handshake->fd, SOL_SOCKET, SO_ERROR, &error, &size);
-	if (error) {
+	/* A server that hangs up is reported below, however early it does so. */
+	if (error && error != EPIPE && error != ECONNRESET) {
 		finish(handshake, strerror(error));
 		return;
 	}

@@ -29,12 +29,12 @@ struct deadlines {
 static struct deadlines deadlines_of(const struct plan *plan)
 {
 	int64_t now_us = clock_anchor_read().utc_us, longest_fault_us = 0;
+	int64_t limits_us = plan->limit.gate_us + plan->limit.reelection_us + plan->limit.rejoin_us;
 
 	vec_for (arm, &plan->arms)
 		if (arm->lasts_us > longest_fault_us)
 			longest_fault_us = arm->lasts_us;
-	return (struct deadlines){now_us, now_us + longest_fault_us + plan->limit.reelection_us +
-						  plan->limit.rejoin_us};
+	return (struct deadlines){now_us, now_us + limits_us + longest_fault_us};
 }
 
 static bool uses_transport_tls(const struct inquiry *inquiry, const struct inquiry_node *node)
@@ -170,6 +170,11 @@ static bool recall_handshake(const struct inquiry *inquiry, struct evidence *one
 	mem_auto char *key = process_key(one->node);
 	const json_t *known = json_object_get(inquiry->handshakes, key);
 
+	/* A port that is closed would cost a time-out before every fault. */
+	if (json_is_string(known)) {
+		snprintf(one->shown.why, sizeof one->shown.why, "%s", json_string_value(known));
+		return true;
+	}
 	if (!known || json_integer_value(known) <= deadlines->trial_utc_us)
 		return false;
 	one->shown.expires_utc_us = json_integer_value(known);
@@ -227,7 +232,9 @@ static void shake_hands(const struct inquiry *inquiry, evidences *all,
 			continue;
 		one->shown = handshake_end(one->handshake);
 		json_object_set_new(inquiry->handshakes, key,
-				    json_integer(one->shown.expires_utc_us));
+				    one->shown.expires_utc_us
+					    ? json_integer(one->shown.expires_utc_us)
+					    : json_string(one->shown.why));
 	}
 }
 

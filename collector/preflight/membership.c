@@ -55,7 +55,7 @@ static struct port_range default_seed_ports(const struct inquiry_node *node)
 		ports.first = strtol(text, &end, 10);
 		ports.last = *end == '-' ? strtol(end + 1, NULL, 10) : ports.first;
 	}
-	if (ports.first > 0 && ports.last - N_DEFAULT_SEEDS >= ports.first)
+	if (ports.first < UINT16_MAX && ports.last >= ports.first + N_DEFAULT_SEEDS)
 		ports.last = ports.first + N_DEFAULT_SEEDS - 1;
 	return ports;
 }

@@ -241,7 +241,7 @@ disk_of_n1() {
 
 @test "during a drill, only a node that was restarted gets another handshake" {
     info "$OPENSEARCH"
-    shows 400 n1 n2 n3
+    shows 400 n1 n2 # n3 shows nothing
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set trials=2
     # One before the drill, and one before its first fault.
     [ "$(handshakes)" = "n1 n1 n1 n2 n2 n3 n3" ]
@@ -257,6 +257,8 @@ disk_of_n1() {
     }
     info '{"n2": {"settings": {"discovery": null}}}'
     check_hosts 3 "!! n2: discovery.seed_hosts is not set, so the node would not find its cluster after a restart; list"
+    info '{"*": {"roles": ["master", "voting_only"]}, "n1": {"roles": ["master"]}}'
+    check_hosts 3 "!! n1: all other master-eligible nodes are voting-only"
     info '{}'
     responses '{"/_cluster/settings": {"persistent": {"cluster.routing.allocation.enable": "primaries"}}}'
     check_hosts 0 " ! the persistent setting cluster.routing.allocation.enable is primaries; reset it after the restart"
