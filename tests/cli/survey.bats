@@ -343,6 +343,17 @@ END
     grep -F 'stop: [docker, stop, "shop-{node}-1"]' plan.yml
 }
 
+@test "containers on hosts of their own are stopped through ssh" {
+    local image='"build": "docker"' names=(--set 'cluster.addresses={es1: 127.0.0.1, es2: 127.0.0.1, es3: 127.0.0.1}')
+    nodes "{\"es1\": {$image, \"ip\": \"10.9.0.1\"}, \"es2\": {$image, \"ip\": \"10.9.0.2\"}, \"es3\": {$image, \"ip\": \"10.9.0.3\"}}"
+    local hosts
+    hosts=es1:$(port es1),es2:$(port es2),es3:$(port es3)
+    finds "--set cluster.driver=command, which stops them through ssh" -- "${names[@]}"
+    rm plan.yml
+    finds "; containers" -- "${names[@]}" --set cluster.driver=command
+    grep -F 'stop: [ssh, -oBatchMode=yes, "{host}", docker, stop, "container-of-{node}"]' plan.yml
+}
+
 @test "addresses that were given for each node are kept" {
     nodes '{"es1": {}, "es2": {}, "es3": {}, "t1": {"answers": "es1", "at": "127.0.0.21", "hidden": true},
             "t2": {"answers": "es2", "at": "127.0.0.22", "hidden": true}, "t3": {"answers": "es3", "at": "127.0.0.23", "hidden": true}}'
