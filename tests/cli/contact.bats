@@ -136,6 +136,18 @@ pasted() {
     [ "$output" = 0 ]
 }
 
+@test "heal takes the options, for another folder or another password" {
+    cp tls.yml "$sim/plan.yml"
+    killed drill.sqlite "${access[@]}"
+    mkdir elsewhere && cd elsewhere
+    export NEW_PASSWORD=$ES_PASSWORD
+    unset ES_PASSWORD
+    refused 3 "http_ca.crt: No such file" heal ../drill.sqlite
+    is_down n1
+    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD
+    all_up
+}
+
 @test "options that do not go together are refused, and a secret among them is not printed" {
     refused 2 "--user must be used together with --password-env" init --hosts "$hosts" --user elastic
     refused 2 "--password-env: expected the name of an environment variable" check tls.yml --user u --password-env correct-horse
