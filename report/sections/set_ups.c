@@ -13,8 +13,9 @@ enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 /* What the table shows of one of the two times. */
 struct time_columns {
 	enum metric metric;
-	bool has_worst;	    /* some set-up has too few trials for a p95 */
-	bool has_intervals; /* each difference has one, so a narrow table can do without words */
+	bool has_worst;	     /* some set-up has too few trials for a p95 */
+	bool has_intervals;  /* each difference has one, so a narrow table can do without words */
+	bool has_difference; /* some set-up is known to differ */
 };
 
 bool section_compares(const struct report *report)
@@ -60,6 +61,11 @@ static const char *difference_head(const struct answer *answer)
 	return text_width(first) <= LONG_LEVEL ? textf("against %s", first) : "against baseline";
 }
 
+static bool is_known_to_differ(const struct answer_difference *difference)
+{
+	return difference->verdict == ANSWER_SHOWN || difference->verdict == ANSWER_APART;
+}
+
 static struct time_columns choose_columns(const struct answer *answer, enum answer_time time)
 {
 	struct time_columns chosen = {.metric = answer->metrics[time], .has_intervals = true};
@@ -71,6 +77,8 @@ static struct time_columns choose_columns(const struct answer *answer, enum answ
 			chosen.has_worst = true;
 		if (!is_baseline(answer, row) && !isfinite(row->differences[time].lo_s))
 			chosen.has_intervals = false;
+		if (is_known_to_differ(&row->differences[time]))
+			chosen.has_difference = true;
 	}
 	return chosen;
 }
@@ -81,13 +89,14 @@ static size_t add_time_heads(const struct answer *answer, enum answer_time time,
 {
 	enum { WIDE = IN_PAGE | IN_WORKBOOK };
 	unsigned numbers = time == ANSWER_SUBJECT ? 0 : WIDE;
+	unsigned words = chosen->has_difference ? WIDE : IN_WORKBOOK;
 	const struct section_column columns[N_COLUMNS_OF_TIME] = {
 		COL(SECONDS, "median"),
 		COL(SECONDS, "p95"),
 		COL(SECONDS, "worst"),
 		COL_IN(numbers, SHIFT, difference_head(answer)),
 		COL_IN(numbers, SHIFT_INTERVAL, "95 % interval"),
-		COL_IN(chosen->has_intervals ? WIDE : numbers, TEXT, "difference"),
+		COL_IN(chosen->has_intervals ? words : numbers, TEXT, "difference"),
 	};
 	struct section_span *span = keep_alloc(sizeof *span);
 
@@ -120,7 +129,7 @@ static void add_time_cells(struct section_table *table, const struct answer *ans
 		section_cell(table, "baseline");
 	else
 		section_cell(table, difference->text);
-	if (difference->verdict == ANSWER_SHOWN || difference->verdict == ANSWER_APART)
+	if (is_known_to_differ(difference))
 		section_mark(table);
 }
 
@@ -227,7 +236,8 @@ static void add_table(const struct answer *answer, bool is_terminal, struct sect
 	struct section_table *table;
 	size_t n = add_key_heads(answer, is_by_factor, columns);
 
-	columns[n++] = two_line_column(SECTION_NODES, "survives", "loss of", is_terminal);
+	columns[n++] = two_line_column(SECTION_NODES, is_terminal ? "survives" : "survives the",
+				       "loss of", is_terminal);
 	columns[n++] = (struct section_column)COL(COUNT, "trials");
 	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
 	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {

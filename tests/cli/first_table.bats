@@ -79,10 +79,26 @@ END
 @test "the headline has the table's figure, and an error that reaches both ends of it" {
     python tests/cli/make-drill.py "$tmp/one.sqlite" --sizes 3 --trials 1 --warmup 0
     sqlite3 "$tmp/one.sqlite" "UPDATE metric SET lo_us = 1215000, hi_us = 1261000 WHERE metric = 'lasting'"
+    python3 tests/seal/reseal.py "$tmp/one.sqlite"
     reports "$tmp/one.sqlite"
     grep -Fx 'In 1 trial, at most 1.24 s without a lasting master (± 0.03 s)' "$tmp/a.txt"
     grep -F ' 1.238 ' "$tmp/a.txt"
     grep -F 'at most <span class="nb">1.24 s</span> without' "$tmp/a.html"
+}
+
+@test "a changed recording begins with a warning, and has not passed" {
+    cp data/recorded/demo.sqlite "$tmp/changed.sqlite"
+    reports "$tmp/changed.sqlite"
+    grep -F '* Passed: ' "$tmp/a.txt"
+    sqlite3 "$tmp/changed.sqlite" "UPDATE study SET approver = 'somebody else'"
+    reports "$tmp/changed.sqlite"
+    check << 'END'
+first = book["Summary"]["A1"].value
+assert first.startswith("!") and " ".join(text.split()).startswith(" ".join(first.split())), first
+assert first[3:] in plain(page[:page.index("<h1")])
+said = [cell.value for cell in book["Summary"]["A"]]
+assert "Not verified" in said and "Passed" not in said and "Passed" not in text and ">Passed<" not in page, said
+END
 }
 
 @test "timeline and phases end when the cluster works again, as the headline does" {

@@ -48,7 +48,7 @@ with open(sys.argv[1] + ".html", encoding="utf-8") as file:
     page = file.read()
 book = openpyxl.load_workbook(sys.argv[1] + ".xlsx", data_only=True)
 
-headline = max(book["Summary"]["A"], key=lambda cell: cell.font.sz if cell.value else 0).value
+headline = " ".join(cell.value for cell in book["Summary"]["A"] if cell.value and cell.font.sz >= 16)
 page_headline = plain(re.search(r"<h1.*?</h1>", page, re.S)[0])
 sheet_heads, sheet_rows = table_of_sheet([list(row) for row in book["Summary"].iter_rows(values_only=True)])
 page_rows = table_of_page(page)

@@ -61,10 +61,9 @@ static void draw_shift(struct book *book, lxw_chart *chart, const struct section
 }
 
 /* Returns NULL if no pair has a number. */
-static lxw_chart *make_chart(struct book *book, const struct section_shifts *shifts, double row_px)
+static lxw_chart *make_chart(struct book *book, const struct section_shifts *shifts)
 {
-	/* The texts of a row are at its top. */
-	double first_level = -CHART_ROW_PX / 2.0 / row_px, from_s = 0, to_s = 0;
+	double from_s = 0, to_s = 0;
 	bool has_number = false;
 	lxw_chart *chart;
 
@@ -82,7 +81,7 @@ static lxw_chart *make_chart(struct book *book, const struct section_shifts *shi
 	add_point(book, shifts, "no difference", 0, -(double)shifts->rows.n);
 	chart_as_line(points_series(book, chart, "no difference", false), STYLE_INK, 0.75F);
 	for (size_t i = 0; i < shifts->rows.n; i++)
-		draw_shift(book, chart, shifts, &shifts->rows.v[i], first_level - (double)i);
+		draw_shift(book, chart, shifts, &shifts->rows.v[i], -0.5 - (double)i);
 	return chart;
 }
 
@@ -103,7 +102,7 @@ void shifts_draw(struct sheet *sheet, const struct section_shifts *shifts)
 	/* The rows of the chart have one height, so those of the cells need it too. */
 	for (lxw_row_t row = top + 1; row < sheet->row; row++)
 		sheet_row_pixels(sheet, row, row_px);
-	chart = make_chart(sheet->book, shifts, row_px);
+	chart = make_chart(sheet->book, shifts);
 	if (!chart)
 		return;
 	sheet_row_pixels(sheet, sheet->row++, CHART_BELOW_PX);

@@ -186,6 +186,8 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 	}
 	if (has_numbers(sheet, table))
 		sheet_number(sheet, col, (double)group, STYLE_UNSEEN);
+	if (section_has_spans(table))
+		sheet->lines = fmax(sheet->lines, 1.2); /* The first table gets some air. */
 	sheet_end_row(sheet);
 }
 
