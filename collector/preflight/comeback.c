@@ -17,13 +17,13 @@ struct check {
 		SCOPE_RESTARTED, /* a fault may end this node's process */
 	} scope;
 	enum request request; /* without its response, the check cannot be made */
-	bool needs_elasticsearch;
 	void (*run)(struct inquiry *inquiry);
 	const char *fine; /* the line if it finds nothing; NULL: none */
 	/* A risk reads "NODE: CAUSE, so CONSEQUENCE; REMEDY, or add allow: [NAME]". */
 	const char *consequence, *remedy;
 	enum plan_allow allow; /* turns the refusal into a warning */
-	bool only_warns;       /* because the consequence is far from certain */
+	bool needs_elasticsearch;
+	bool only_warns; /* because the consequence is far from certain */
 };
 
 /* The worst come first, because run names only the first obstacle. */

@@ -200,7 +200,7 @@ void membership_check_versions(struct inquiry *inquiry)
 	vec_for (node, &inquiry->nodes) {
 		const char *version = inquiry_text(node->info, "version");
 
-		if (!version)
+		if (!version || !newest)
 			inquiry_report(inquiry, FINDING_UNCHECKED, node, INQUIRY_NOT_TOLD);
 		else if (may_be_shut_out(inquiry, version))
 			inquiry_report(inquiry, FINDING_RISK, node,

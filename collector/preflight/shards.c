@@ -88,6 +88,8 @@ static bool may_hold_replicas(const struct inquiry_node *node)
 	static const char *const roles[] = {"data", "data_content", "data_hot", "data_warm",
 					    "data_cold"};
 
+	if (!json_is_array(json_object_get(node->info, "roles")))
+		return true;
 	for (size_t i = 0; i < sizeof roles / sizeof *roles; i++)
 		if (inquiry_has_role(node, roles[i]))
 			return true;
@@ -213,7 +215,7 @@ void shards_check_disks(struct inquiry *inquiry)
 	for (size_t i = 0; i < inquiry->nodes.n; i++) {
 		const struct inquiry_node *node = &inquiry->nodes.v[i];
 
-		if (node->info && !may_hold_replicas(node))
+		if (!may_hold_replicas(node))
 			continue;
 		/* Nodes tell their watermark even if it is switched off. */
 		if (enabled)

@@ -80,6 +80,7 @@ shows() {
     [ ! -e "$sim/handshakes" ]
 }
 
+# bats test_tags=slow
 @test "what the credentials may not ask, or the server does not tell, is not checked and stops no drill" {
     responses '{"/_nodes/settings,jvm,plugins": 403, "/_nodes/stats/fs": 500, "/_nodes/shutdown": 400,
                 "/_cluster/state/blocks": 403}'
@@ -92,6 +93,7 @@ shows() {
     says 0 "seed hosts of n2: the cluster does not tell"
 }
 
+# bats test_tags=slow
 @test "certificates that Elasticsearch lists" {
     info "$TLS"
     responses "{\"/_ssl/certificates\": [$(listed ca.pem -9 ca), $(listed ca.pem 900 ca), $(listed ca.pem -9 other),
@@ -107,6 +109,7 @@ shows() {
     says 0 "ok health is green" --set factors.fault=noop
 }
 
+# bats test_tags=slow
 @test "an expired certificate that is not the one for transport is a warning" {
     info "$TLS"
     responses "{\"/_ssl/certificates\": [$(listed http.p12 -3), $(listed nodes.p12 400)]}"
@@ -137,6 +140,7 @@ shows() {
         --set limits.rejoin=1h
 }
 
+# bats test_tags=slow
 @test "a node that does not know where the others are" {
     info '{"n1": {"settings": {"discovery": null}}}'
     refused "n1: discovery.seed_hosts is not set" missing_seeds
@@ -156,6 +160,7 @@ shows() {
         --set 'cluster.command.resume=[echo, "{node}"]'
 }
 
+# bats test_tags=slow
 @test "initial master nodes that are still set are advice, which run does not repeat" {
     info '{"*": {"settings": {"cluster": {"initial_master_nodes": ["n1"]}}}}'
     says 0 " ! n1, n2 and n3: cluster.initial_master_nodes is still set, so *"
@@ -164,6 +169,7 @@ shows() {
     [ "$status" -eq 1 ]
 }
 
+# bats test_tags=slow
 @test "an upgrade that is half done, and nobody to take over" {
     info '{"*": {"version": "8.19.10"}, "n2": {"version": "8.19.9"}}'
     refused "n2: version 8.19.9 is older than the 8.19.10 of the other nodes" upgrade
@@ -176,6 +182,7 @@ shows() {
     is_quiet --set factors.target=non_master
 }
 
+# bats test_tags=slow
 @test "a cluster that is read-only, and data in memory" {
     responses '{"/_cluster/state/blocks": {"blocks": {"global": {"6": {"description": "cluster read-only (api)"}}}}}'
     says 3 "!! the cluster is read-only (cluster.blocks.read_only), so *; reset that setting" --set factors.fault=noop
@@ -205,6 +212,7 @@ disk_of_n1() {
         {\"total_in_bytes\": $(($1 << 30)), \"free_in_bytes\": $(($1 << 30)), \"available_in_bytes\": $(($2 << 30))}]}}}}$settings}"
 }
 
+# bats test_tags=slow
 @test "a disk above the low watermark" {
     local full="n1: the disk is 87 % full and above the low watermark"
     disk_of_n1 100 13
@@ -222,6 +230,7 @@ disk_of_n1() {
     says 0 " ! $full, so any replicas there would be copied to other nodes *"
 }
 
+# bats test_tags=slow
 @test "shutdown records that were left behind" {
     responses '{"/_nodes/shutdown": {"nodes": [{"node_id": "id-n1", "type": "RESTART"}]}}'
     says 0 " ! n1: there is a shutdown record of type RESTART; *DELETE /_nodes/id-n1/shutdown"
@@ -237,8 +246,12 @@ disk_of_n1() {
     [[ $output == *"not ready for the next fault: n3: discovery.seed_hosts is not set, so "* ]]
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'")" -eq 1 ]
     all_up
+    rm "$sim/info"
+    rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set trials=3 --resume
+    [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 3 ]
 }
 
+# bats test_tags=slow
 @test "during a drill, only a node that was restarted gets another handshake" {
     info "$OPENSEARCH"
     shows 400 n1 n2 # n3 shows nothing
@@ -268,4 +281,15 @@ disk_of_n1() {
     sim_end
     sim_start "$BATS_TEST_TMPDIR/alone" 1
     check_hosts 0 " ! the cluster has no master while its only voter restarts"
+}
+
+@test "responses of the wrong shape are no reason to refuse" {
+    info '{"*": {"version": 8, "roles": "master", "transport_address": "[", "plugins": [1, {"name": "opensearch-security"}]},
+           "n1": {"transport_address": "n1:99999999999999999999", "settings": {"transport": {"port": "-9--99999999999999999999"},
+                                                                               "discovery": {"seed_hosts": [1, "", "]:"]}}}}'
+    responses '{"/_ssl/certificates": [1, {"has_private_key": true, "expiry": "soon"}], "/_nodes/shutdown": {"nodes": [{}]},
+                "/_nodes/stats/fs": {"nodes": {"id-n1": {"fs": {"data": [{"total_in_bytes": "much"}, 7]}}}},
+                "/_cluster/state/blocks": []}'
+    says 0 "transport certificates of n1: no handshake with the transport port (not an IP address with a port)"
+    [[ $output == *"versions: the cluster does not tell"* && $output != *"ok the disks"* ]]
 }

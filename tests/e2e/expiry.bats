@@ -1,0 +1,74 @@
+#!/usr/bin/env bats
+# Real nodes whose transport certificates expire in the middle of a drill. The cluster stays green, since its connections
+# stay open, but after one more stop no node could take over.
+
+# shellcheck disable=SC2030,SC2031 # what bats' run sets
+load common
+load services
+load secured
+
+setup_file() {
+    secured_start
+    (cd "$SERVICE_TLS" && sign transport 20240101000000Z 20440101000000Z IP:127.0.0.1) >> "$SERVICE_TLS/log" 2>&1
+    services_start
+}
+
+teardown_file() {
+    services_end
+    rm -rf "$SERVICE_TLS"
+}
+
+# install_certificate END: the nodes reload the file within seconds
+install_certificate() {
+    local node
+    (cd "$SERVICE_TLS" && openssl ca -batch -config ca.cnf -startdate 20240101000000Z -enddate "$1" -notext \
+        -in transport.csr -out transport.pem) 2>> "$SERVICE_TLS/log"
+    for node in n1 n2 n3; do cat "$SERVICE_TLS/transport.pem" > "$SERVICE_DIR/$node/config/transport.pem"; done
+}
+
+# ports_show_valid N: so many of the transport ports show a certificate that has not expired
+ports_show_valid() {
+    local i shown n_valid=0
+    for i in 1 2 3; do
+        shown=$(openssl s_client -connect "127.0.0.1:$((FIRST_PORT + 10 + i))" < /dev/null 2> /dev/null | openssl x509) ||
+            return 1
+        ! openssl x509 -checkend 0 <<< "$shown" || n_valid=$((n_valid + 1))
+    done
+    ((n_valid == $1))
+}
+
+stops() { sql drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'"; }
+
+@test "certificates that expire during a drill end it before the next stop, and it goes on once they are renewed" {
+    local drill code=0 options=(plan.yml --yes --db drill.sqlite --set trials=2)
+    service_plan stop
+    sed -i "s/http:/https:/g; s|^  command:|  auth: {user: drill, password_env: SERVICE_PASSWORD}\n  tls: {ca: $SERVICE_TLS/ca.pem}\n&|" plan.yml
+    rejoin-collector check plan.yml --connect | tee said
+    grep -q 'a certificate in ca.pem expires .*; renew it' said # the authority of these tests lasts two days
+    [ "$(grep -A1 -x 'not checked' said | grep -c 'what only the hosts show')" -eq 1 ]
+
+    # The second trial waits until the certificates have expired.
+    echo "cd $PWD; test -e first || exec touch first; touch second; until test -e go; do sleep 0.1; done" > hold
+    rejoin-collector run "${options[@]}" --set "hooks.before_trial=sh $PWD/hold" > said 2>&1 3>&- &
+    drill=$!
+    is_held_or_over() { [ -e second ] || ! kill -0 "$drill"; }
+    await is_held_or_over
+    cat said
+    [ -e second ]
+    install_certificate "$(date -ud '8 seconds' +%Y%m%d%H%M%SZ)"
+    await ports_show_valid 0
+    touch go
+    wait "$drill" || code=$?
+    cat said
+    [ "$code" -eq 3 ]
+    grep -q 'n1, n2 and n3: the transport certificate expired on .*; renew it' said
+    [ "$(stops)" -eq 1 ]
+    cluster_is_green
+    nothing_stays_done drill.sqlite
+
+    install_certificate 20440101000000Z
+    await ports_show_valid 3
+    rejoin-collector run "${options[@]}" --resume
+    [ "$(stops)" -eq 2 ]
+    [ "$(sql drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
+}
