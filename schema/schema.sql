@@ -137,7 +137,7 @@ CREATE TABLE trial (
     outcome       TEXT                    -- recovered, no_reelection, no_rejoin, disturbed (something happened that the plan did not call for), gate_failed, aborted, instrument_error; NULL while it runs
         CHECK (outcome IN ('recovered', 'no_reelection', 'no_rejoin', 'disturbed', 'gate_failed', 'aborted', 'instrument_error')),
     reason        TEXT,                   -- in plain words, where the outcome is not recovered
-    diagnosis     TEXT,                   -- why a node did not come back: cluster_name, seed_hosts, other_cluster, locked_data, port_in_use, no_quorum, bootstrap_check, disk_full, bad_setting, memory, version; NULL: it did, or nothing is known
+    diagnosis     TEXT,                   -- why a node did not come back: cluster_name, seed_hosts, other_cluster, locked_data, port_in_use, no_quorum, bootstrap_check, disk_full, bad_setting, memory, certificate, version; NULL: it did, or nothing is known
     victim_node_id INTEGER REFERENCES node,  -- the (first) node that the fault was done to; step has all
     old_master_node_id INTEGER REFERENCES node,  -- elected before the fault
     new_master_node_id INTEGER REFERENCES node,  -- the one that stayed in office until the node was started again

@@ -62,12 +62,13 @@ static void read_maker(struct comparison *c)
 	}
 	c->version = by + strlen(PROGRAM);
 	claim = mem_printf("%.60s with %.80s", by, with ? with : "other libraries");
-	c->copy->made_by = text_clean(claim);
 	if (strcmp(c->version, REJOIN_VERSION) == 0)
 		c->maker = str_same(with, our_libraries) ? MAKER_THIS_BUILD : MAKER_OTHER_LIBRARIES;
 	else
 		c->maker = store_is_earlier_release(c->version) ? MAKER_EARLIER_RELEASE
 								: MAKER_UNKNOWN;
+	if (c->maker != MAKER_THIS_BUILD)
+		c->copy->made_by = text_clean(claim);
 }
 
 /* No release made an archive of what a later one wrote. The seal covers which versions these were.

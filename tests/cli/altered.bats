@@ -144,7 +144,7 @@ stopped() {
 @test "^C ends a query that never ends" {
     altered "CREATE VIEW v_forever AS WITH RECURSIVE x(i) AS (SELECT 1 UNION ALL SELECT i FROM x) SELECT i FROM x WHERE i > 1"
     stopped rejoin-report export a.sqlite --to out
-    stopped rejoin-report archive a.sqlite -o out
+    refused 3 "the schema has view v_forever" rejoin-report archive a.sqlite -o out
     altered "DROP TABLE incident; CREATE VIEW incident AS
         WITH RECURSIVE x(incident_id, study_id, trial_id, kind, n, detail, at_us) AS
             (SELECT 1, 1, 1, 'quiet_polls', 0, '', 0 UNION ALL SELECT * FROM x) SELECT * FROM x"
@@ -174,6 +174,7 @@ db.execute("DELETE FROM log_chunk")
 db.execute("INSERT INTO log_chunk SELECT trial_id, node_id, 1, ?, ? FROM trial JOIN node USING (cluster_id)", (16 << 20, lines))
 db.commit()
 END
+    python3 "$BATS_TEST_DIRNAME/../seal/reseal.py" a.sqlite
     refused 3 "unpacks to more than 200 times its size" rejoin-report archive a.sqlite -o out.tar.gz
     [ -z "$(compgen -G 'out*')" ]
 }

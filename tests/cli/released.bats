@@ -117,6 +117,7 @@ as_1_0_0() {
         columns=$(sqlite3 "$2" "SELECT group_concat(name) FROM pragma_table_info('$table')")
         sqlite3 "$2" "ATTACH '$1' AS new; INSERT INTO main.$table ($columns) SELECT $columns FROM new.$table"
     done
+    sqlite3 "$2" "UPDATE session SET tool_version = '1.0.0'"
 }
 
 @test "a recording of 1.0.0 is healed and continued, and keeps its format" {

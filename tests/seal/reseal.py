@@ -49,6 +49,23 @@ def seal_study(db, study_id, created_us):
                    (study_id, head, len(trials), created_us, last_link))
 
 
+def renumber(db):
+    """After trials were deleted: removes the snapshots that only they showed, and closes the gaps in the row numbers."""
+    db.execute("DELETE FROM snapshot WHERE snapshot_id NOT IN (SELECT snapshot_id FROM sample WHERE outcome = 0)")
+    tables = [name for name, in db.execute("SELECT name FROM sqlite_schema WHERE type = 'table'")]
+    packed = {"sample": "sample_key", "health_poll": "health_key", "write_probe": "write_key"}
+    for parent in ("trial", "step", "incident", "snapshot"):
+        users = [(table, key[3]) for table in tables for key in db.execute(f"PRAGMA foreign_key_list({table})")
+                 if key[2] == parent]
+        for new, (old,) in enumerate(db.execute(f"SELECT {parent}_id FROM {parent} ORDER BY 1").fetchall(), 1):
+            for table, column in [(parent, f"{parent}_id")] + users:
+                if parent == "trial" and table in packed:
+                    key = packed[table]
+                    db.execute(f"UPDATE {table} SET {key} = {key} - (? << 42) WHERE {key} >> 42 = ?", (old - new, old))
+                else:
+                    db.execute(f"UPDATE {table} SET {column} = ? WHERE {column} = ?", (new, old))
+
+
 def reseal(db):
     db.execute("DELETE FROM seal")
     db.execute("DELETE FROM study_seal")

@@ -1,15 +1,14 @@
 #!/usr/bin/env python3
-"""Makes a small recording of real trials in which every table has rows, and lets the collector seal it.
+"""Makes a small recording of real trials in which every table has rows, and seals it.
 
     small.py DEMO.sqlite OUT.sqlite KEY
 
-Two trials of the recorded demo, and rows for the tables that it was recorded without. `heal` seals a study that its collector did not
-close. Then a key of openssl's making signs the head, and two people sign off.
+Two trials of the recorded demo, and rows for the tables that it was recorded without. It has the present format, and a new
+seal. Then a key of openssl's making signs the head, and two people sign off.
 """
 
 import hashlib
 import os
-import shutil
 import sqlite3
 import subprocess
 import sys
@@ -17,6 +16,7 @@ import tempfile
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 from canonical import Study  # noqa: E402
+from reseal import reseal  # noqa: E402
 
 KEPT = 2
 
@@ -54,6 +54,7 @@ def fill(db):
             db.execute("INSERT INTO metric VALUES (?, 'usable', 'fault_issued', '', 9, NULL, 1)", (trial,))
         db.execute("INSERT INTO incident (study_id, trial_id, kind, n, detail, at_us) VALUES (?, ?, 'late_poll', 1, 'd', 5)",
                    (study, trial))
+        db.execute("INSERT INTO cluster_state VALUES (?, 'before', 'green', 4, 0, 0, '{}')", (trial,))
     db.execute("UPDATE loss SET cut_off_master = 'a', other_master = 'b'")
     db.execute("UPDATE log_event SET about = coalesce(about, 'x'), n_checks = 9, ago_ms = coalesce(ago_ms, 10)")
     db.execute("INSERT INTO incident (study_id, kind, n, detail, at_us) VALUES (1, 'index_left', 1, 'd', 5)")
@@ -100,16 +101,14 @@ def sign(path, key):
 
 def main():
     demo, out, key = sys.argv[1:]
-    shutil.copy(demo, out)
-    heal = ["rejoin-collector", "heal", out]
+    subprocess.run(["rejoin-report", "merge", out, demo], check=True, stdout=subprocess.DEVNULL)
     db = sqlite3.connect(out)
     shorten(db)
     fill(db)
     db.execute("UPDATE study SET rto_us = 5000000")
-    db.commit()
+    reseal(db)
     db.execute("VACUUM")
     db.close()
-    subprocess.run(heal, check=True, stdout=subprocess.DEVNULL)
     sign(out, key)
 
 

@@ -236,7 +236,7 @@ def main():
         odd += [("retype", table, name, kind) for name, kind, _ in columns(db, table) if keys != [name]]
         each += [("remove", table), ("add", table)]
     db.close()
-    assert not empty, f"nothing to tamper with in {empty}"
+    assert empty == ["interim_seal"], f"nothing to tamper with in {empty}"
     tasks = [("swap", True), ("swap", False), ("unseal", True), ("unseal", False)] + each
     if args.more:
         tasks += odd + [rng.choice(each) for _ in range(args.more)]

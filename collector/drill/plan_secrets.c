@@ -1,0 +1,44 @@
+#include "collector/drill/plan_secrets.h"
+#include "lib/hash.h"
+#include "lib/json.h"
+#include "lib/mem.h"
+#include "lib/secret.h"
+#include <string.h>
+
+static void mask_field(char **text)
+{
+	char *masked = *text ? secret_without_url_credentials(*text) : NULL;
+
+	free(*text);
+	*text = masked;
+}
+
+void plan_secrets_mask(struct plan *plan)
+{
+	mask_field(&plan->text);
+	mask_field(&plan->json);
+	hash_sha256_hex(plan->json, strlen(plan->json), plan->sha256);
+	for (int i = 0; i < N_STUDY_FACTS; i++)
+		mask_field(&plan->record.texts[i]);
+}
+
+int plan_secrets_check_commands(const struct plan *plan, struct err *err)
+{
+	json_auto_t *root = json_loads(plan->json, 0, NULL);
+	json_t *commands = json_object_get(json_object_get(root, "cluster"), "command"), *command;
+	const char *key;
+
+	json_object_foreach (commands, key, command) {
+		mem_auto char *text = json_dumps(command, JSON_COMPACT | JSON_ENCODE_ANY);
+		mem_auto char *masked = secret_without_url_credentials(text);
+
+		if (strcmp(text, masked) != 0)
+			return err_set(
+				err, ERR_USAGE,
+				"%s: cluster.command.%s: a URL contains a password, which would "
+				"be recorded; let a script read it from a variable in "
+				"cluster.command.env",
+				plan->file, key);
+	}
+	return 0;
+}
