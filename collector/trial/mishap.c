@@ -11,6 +11,8 @@
 #define REFUSES_US (750 * US_PER_MS)
 /* A node that does not answer at all may only be slow, so it gets longer. */
 #define SILENT_US (5 * US_PER_S)
+/* Nodes that have a quorum elect another master sooner than this. */
+#define ELECTION_US (3 * US_PER_S)
 
 enum { BAD_GATEWAY = 502 };
 
@@ -92,6 +94,22 @@ static void describe_credentials(const struct trial *t, struct str *text)
 	}
 }
 
+/* All nodes may answer and still not reach each other. The first election is what the trial
+ * measures, so only limits.reelection ends that one. */
+static void describe_lost_quorum(const struct trial *t, struct str *text)
+{
+	const struct change_probe *probe = t->session->change_probe;
+	const struct change_row *change = probe ? change_probe_acked(probe) : NULL;
+	const struct track *track = trial_track(t);
+	struct interval length;
+
+	if (trial_takes_quorum(t) || !track_is_in_outage(track))
+		return;
+	if (track_later_outage(track, change ? change->done_us : TRACK_NEVER, &length) &&
+	    length.lo_us >= ELECTION_US)
+		str_add(text, "the cluster lost its master unexpectedly and did not elect another");
+}
+
 static void describe_crash_loop(const struct trial *t, struct str *text)
 {
 	if (t->fault_may_come)
@@ -169,9 +187,8 @@ static const struct {
 	enum mishap_kind kind;
 	void (*describe)(const struct trial *t, struct str *text);
 } rules[] = {
-	{MISHAP_CREDENTIALS, describe_credentials},
-	{MISHAP_LOST_NODE, describe_lost_nodes},
-	{MISHAP_CRASH_LOOP, describe_crash_loop},
+	{MISHAP_CREDENTIALS, describe_credentials}, {MISHAP_LOST_NODE, describe_lost_nodes},
+	{MISHAP_LOST_QUORUM, describe_lost_quorum}, {MISHAP_CRASH_LOOP, describe_crash_loop},
 	{MISHAP_DOWNTIME, describe_downtime},
 };
 

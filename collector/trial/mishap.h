@@ -1,8 +1,9 @@
 /* mishap: notices, from the fault on, that something happens which the plan did not call for.
  *
- * Another node goes, a victim restarts once more, the credentials stop working, or the cluster has
- * been without a master for limits.max_downtime. The first of these sets trial->mishap and fails
- * the trial. trial.c then stops nothing more and brings the victims back, and the drill ends. */
+ * Another node goes, the quorum is lost, a victim restarts once more, the credentials stop working,
+ * or the cluster has been without a master for limits.max_downtime. The first of these sets
+ * trial->mishap and fails the trial. trial.c then stops nothing more and brings the victims back,
+ * and the drill ends. */
 #ifndef REJOIN_COLLECTOR_TRIAL_MISHAP_H
 #define REJOIN_COLLECTOR_TRIAL_MISHAP_H
 

@@ -3,6 +3,8 @@
 #include "lib/str.h"
 #include "schema/track/impl.h"
 
+#define REMOVED_US INT64_C(3000000)
+
 /* ---- nodes ---- */
 
 bool track_dropped_out(const struct track *t, int node)
@@ -37,22 +39,30 @@ static void look_for_new_process(struct track_node *n, const struct snapshot *vi
 		n->restarted_unasked = true;
 }
 
-void track_note_members(const struct track *t, const struct track_node *observer,
-			const struct snapshot *old)
+void track_note_members(const struct track *t, const struct track_node *observer, int64_t done_us)
 {
 	const struct snapshot *view = observer->view;
 
 	track_each_node (n, t)
 		look_for_new_process(n, view);
 
-	/* A new master may not list the nodes that have yet to join it, and a victim that is cut
-	 * off loses the survivors as planned. */
-	if (observer->is_victim || !old || !view->master_id || !track_same_office(old, view))
+	/* A victim that is cut off loses the survivors as planned. */
+	if (observer->is_victim || !view->master_id)
 		return;
-	track_each_survivor (n, t)
-		if (snapshot_member_by_name(old, n->name) &&
-		    !snapshot_member_by_name(view, n->name))
-			n->dropped_out = true;
+	track_each_survivor (n, t) {
+		if (snapshot_member_by_name(view, n->name))
+			n->removed_us = TRACK_NEVER;
+		else if (n->removed_us == TRACK_NEVER)
+			n->removed_us = done_us;
+	}
+}
+
+/* After a short partition, real masters remove a survivor and take it back within a second. That is
+ * part of how the cluster copes with the fault. */
+void track_note_removal(struct track_node *n, int64_t done_us)
+{
+	if (n->removed_us != TRACK_NEVER && done_us - n->removed_us >= REMOVED_US)
+		n->dropped_out = true;
 }
 
 void track_note_silence(const struct track *t, struct track_node *n)
@@ -110,14 +120,14 @@ static const struct track_node *last_to_lose_master(const struct track *t)
 	return last;
 }
 
-/* Returns when the first node had a master again. One that still shows none may have got it right
- * after its last answer. */
-static struct interval master_found(const struct track *t, struct interval at)
+/* Returns until when the outage has surely lasted. A node that shows no master may have got one
+ * right after its last answer. */
+static int64_t lasted_until_us(const struct track *t, int64_t at_most_us)
 {
 	track_each_node (n, t)
 		if (track_answers(t, n->ordinal) && !n->view->master_id)
-			at.lo_us = track_min(at.lo_us, n->sent_us);
-	return at;
+			at_most_us = track_min(at_most_us, n->sent_us);
+	return at_most_us;
 }
 
 void track_note_outage(struct track *t, struct interval at)
@@ -136,13 +146,11 @@ void track_note_outage(struct track *t, struct interval at)
 		return;
 	}
 	outage = &t->outages.v[t->outages.n - 1];
-	if (has_master) {
-		at = master_found(t, at);
-		outage->found =
-			(struct interval){track_max(at.lo_us, outage->found.lo_us), at.hi_us};
-	} else if (witness) {
-		outage->found.lo_us = track_max(outage->found.lo_us, master_found(t, at).lo_us);
-	}
+	if (has_master)
+		outage->found.hi_us = at.hi_us;
+	if (has_master || witness)
+		outage->found.lo_us = track_max(
+			outage->found.lo_us, lasted_until_us(t, has_master ? at.lo_us : at.hi_us));
 }
 
 /* Returns from when on the fault's own metrics no longer cover an outage; TRACK_NEVER: they cover

@@ -92,3 +92,12 @@ teardown() { cluster_end; }
     grep -F 'Trial 2 ended early, because the cluster changed after the last trial: n3 restarted.' summary
     [ "$(gate_code)" -eq 1 ]
 }
+
+# bats test_tags=slow
+@test "the quorum is lost although all survivors respond: the target is started" {
+    cluster mishap=split phase=elected
+    drill
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'ended early, because the cluster lost its master unexpectedly' summary
+}

@@ -21,7 +21,7 @@ cluster_end() {
 drill() {
     code=0
     timeout -s INT 120 rejoin run plan.yml --yes --db d.sqlite "$@" > ran 2>&1 3>&- || code=$?
-    rejoin summary d.sqlite | tr -s ' \n' ' ' > summary
+    tr -s ' \n' ' ' <<< "$(rejoin summary d.sqlite)" > summary
     cat log ran summary
     echo "exit code $code"
     rejoin verify d.sqlite

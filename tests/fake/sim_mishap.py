@@ -35,6 +35,7 @@ MISHAPS = {
     "new_id": PHASES[1:4],  # these three happen to the target
     "new_version": PHASES[1:4],
     "new_roles": PHASES[1:4],
+    "split": ("elected",),  # the new master works for a moment; then there is none until the target is back
     "crash_loop": ("joined",),  # the target restarts once more
     "no_election": ("stop",),  # there is no master until the target is back
 }
@@ -102,7 +103,7 @@ class Cluster:
         self.members = {node.id: node.member() for node in self.nodes.values()}
         self.master, self.term, self.version = self.nodes["n1"], 1, 1
         self.target, self.has_happened, self.may_elect = None, False, True
-        self.is_locked = self.is_red = False
+        self.is_locked = self.is_red = self.splits = False
         self.n_unassigned, self.n_recovering = int(given.get("yellow", 0)), 0
         self.settings = {}
 
@@ -166,6 +167,11 @@ class Cluster:
         if self.n_recovering:
             later(RECOVER_S, self.recover)
 
+    def split(self):
+        self.splits = False
+        if not self.target.is_up:
+            self.master, self.may_elect = None, False
+
     def end_outage(self):
         self.may_elect, self.n_recovering = True, 0
         self.settle()
@@ -205,6 +211,8 @@ class Cluster:
             self.n_recovering = 1  # keeps the trial from ending first
             later(OUTAGE_S, self.restart, self.target)
             later(OUTAGE_S + 1, self.recover)
+        elif mishap == "split":
+            self.splits = True
         elif mishap == "no_election":
             self.may_elect = False
         elif mishap == "recovery":
@@ -222,7 +230,7 @@ class Cluster:
         has_joined = self.members.get(node.id, {}).get("ephemeral_id") == node.member()["ephemeral_id"]
         members = self.members if has_joined else {node.id: node.member()}
         if "terse" in given:
-            members = {key: {"name": each["name"], "ephemeral_id": each["ephemeral_id"]} for key, each in members.items()}
+            members = {key: {name: each[name] for name in ("name", "ephemeral_id")} for key, each in members.items()}
         voters = [each.id for each in self.nodes.values()]
         return {"cluster_uuid": "sim", "master_node": self.master.id if self.master and has_joined else None,
                 "version": self.version, "state_uuid": f"s-{self.version}", "nodes": members,
@@ -262,6 +270,8 @@ class Cluster:
             return 200, {"persistent": self.settings, "transient": {}}
         if not self.master:
             return 503, {"error": {"type": "master_not_discovered_exception"}}
+        if self.splits:
+            later(2 * ELECT_S, self.split)
         changed = self.settings | json.loads(body)["persistent"]
         self.settings = {key: value for key, value in changed.items() if value is not None}
         return 200, {"acknowledged": True}
@@ -305,6 +315,7 @@ def listen(node):
 
 def write_plan(urls):
     service = os.path.join(os.path.dirname(os.path.abspath(__file__)), "sim_service")
+    hold = "2s" if given.get("mishap") == "split" else "300ms"
     verbs = {"stop": "stop", "start": "start", "status": "pid"}
     with open(at("plan.tmp"), "w", encoding="utf-8") as out:
         json.dump({"schema": 2, "study": {"name": "sim", "rto": "30s"},
@@ -312,7 +323,7 @@ def write_plan(urls):
                                "command": {key: [service, folder, verb, "{node}"] for key, verb in verbs.items()}},
                    "factors": {"fault": "stop"}, "trials": 2, "warmup": 0,
                    "limits": {"gate": "2s", "reelection": "10m", "rejoin": "3s"},
-                   "pause": {"between": "0s", "jitter": "10ms", "hold": "300ms"},
+                   "pause": {"between": "0s", "jitter": "10ms", "hold": hold},
                    "poll": {"fast": "50ms", "rejoin": "100ms", "idle": "200ms"}}, out, indent=1)
     os.rename(at("plan.tmp"), at("plan.yml"))
 

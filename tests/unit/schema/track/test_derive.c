@@ -332,6 +332,62 @@ static void a_survivor_that_goes_away(void **unused)
 	done(&r);
 }
 
+static void a_slow_survivor_has_not_dropped_out(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_n0(&r);
+	/* The victim boots, and lists only itself. */
+	poll(&r, 0, 300, view(&r, -1, 1, 1));
+	poll(&r, 2, 310, NULL);
+	run(&r);
+	assert_false(track_dropped_out(r.d.track, 2));
+	assert_true(track_went_away(r.d.track, 2)); /* as older recordings have it */
+	done(&r);
+}
+
+static void a_survivor_that_answers_drops_out_only_if_it_stays_out(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_n0(&r);
+	poll(&r, 1, 300, view(&r, 1, 3, 1));
+	poll(&r, 2, 310, view(&r, -1, 7, 1));
+	polls(&r, 1, 700, view(&r, 1, 7, 1));
+	polls(&r, 1, 5000, view(&r, 1, 7, 1));
+	run(&r);
+	assert_false(track_dropped_out(r.d.track, 2));
+	poll(&r, 1, 6000, view(&r, 1, 3, 1));
+	poll(&r, 2, 9100, view(&r, -1, 7, 1));
+	run(&r);
+	assert_true(track_dropped_out(r.d.track, 2));
+	done(&r);
+}
+
+static void the_longest_outage_after_the_recovery_is_a_metric(void **unused)
+{
+	struct rows r = make(3);
+	struct interval length;
+
+	(void)unused;
+	stop_n0(&r);
+	polls(&r, 0, 1000, view(&r, 1, 7, 1));
+	run(&r);
+	assert_false(track_later_outage(r.d.track, TRACK_NEVER, &length));
+	polls(&r, 0, 1100, view(&r, -1, 7, 1));
+	polls(&r, 0, 7000, view(&r, -1, 7, 1));
+	run(&r);
+	expect(&r, METRIC_LATER_OUTAGE, ORIGIN_OWN, 7000 - 1102, 0, 1);
+	polls(&r, 0, 7100, view(&r, 2, 7, 1));
+	polls(&r, 0, 8000, view(&r, -1, 7, 1));
+	polls(&r, 0, 8100, view(&r, 1, 7, 1));
+	run(&r);
+	expect(&r, METRIC_LATER_OUTAGE, ORIGIN_OWN, 7000 - 1102, 7102 - 1000, 0);
+	done(&r);
+}
+
 /* Only its own answers could tell when it had booted and showed the master. */
 static void a_node_that_is_back_at_another_address(void **unused)
 {
@@ -654,6 +710,9 @@ int main(void)
 		cmocka_unit_test(an_end_that_was_reported_too_early),
 		cmocka_unit_test(the_time_of_a_delayed_stop_counts_from_the_last_answer),
 		cmocka_unit_test(a_survivor_that_goes_away),
+		cmocka_unit_test(a_slow_survivor_has_not_dropped_out),
+		cmocka_unit_test(a_survivor_that_answers_drops_out_only_if_it_stays_out),
+		cmocka_unit_test(the_longest_outage_after_the_recovery_is_a_metric),
 		cmocka_unit_test(a_node_that_is_back_at_another_address),
 		cmocka_unit_test(what_hit_something_else_is_no_fault),
 		cmocka_unit_test(redundancy_that_never_came),
