@@ -34,7 +34,7 @@ nowhere() {
 }
 
 @test "a password in a command that heal would need is refused" {
-    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=echo https://ops:kiwi-1234@ops.invalid/{node}'
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=[echo, "https://ops:kiwi-1234@ops.invalid/"]'
     echo "$output"
     [ "$status" -eq 2 ]
     [[ $output == *'cluster.command.start: a URL contains a password'* && $output != *kiwi* ]]
