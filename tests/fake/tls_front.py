@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Puts TLS before plain nodes: tls_front.py FOLDER PORT...
 
-It presents FOLDER/node.pem, which also holds the key. While FOLDER/clients.pem is there, it demands a client certificate
-that this CA has signed. Like Elasticsearch, it hangs up on a plain request. FOLDER/fronts gets its ports, one a line,
-and FOLDER/secrets a line for each piece of a request with credentials. It ends when it is killed.
+It presents FOLDER/node.pem, which also holds the key. While FOLDER/clients.pem is there, it demands a client
+certificate that this CA has signed. Like Elasticsearch, it hangs up on a plain request. FOLDER/fronts gets its ports,
+one a line, and FOLDER/secrets a line for each request with credentials. It ends when it is killed.
 """
 import contextlib
 import os
