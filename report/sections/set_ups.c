@@ -182,8 +182,8 @@ static size_t add_key_heads(const struct answer *answer, bool is_by_factor,
 {
 	size_t n = 0;
 
-	/* The head is not "set-up", by which programs find the table of section_times. */
-	ret[n++] = (struct section_column)COL_KEY("compared");
+	/* The head differs from "set-up", by which programs find the table of section_times. */
+	ret[n++] = (struct section_column)COL_KEY("set-ups");
 	if (!is_by_factor)
 		return n;
 	ret[0].only = IN_PAGE | IN_WORKBOOK;

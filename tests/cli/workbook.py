@@ -206,7 +206,7 @@ class Check:
     def compared(self):
         """The first table of a comparison: the medians of both times, in the order of the set-ups with a fault."""
         rows = list(self.book["Summary"].iter_rows(values_only=True))
-        at = next((i for i, row in enumerate(rows) if row[0] == "compared"), None)
+        at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
         if at is None:
             return
         medians = [i for i, head in enumerate(rows[at]) if head == "median"]

@@ -13,7 +13,7 @@ static bool has_interval(const struct section_shift *shift)
 
 static void add_heads(struct sheet *sheet)
 {
-	sheet_text(sheet, COL_NAME, "compared", STYLE_HEAD_KEY);
+	sheet_text(sheet, COL_NAME, "pair", STYLE_HEAD_KEY);
 	sheet_text(sheet, COL_SHIFT, "longer by\u00a0[s]", STYLE_HEAD_NR);
 	sheet_merged(sheet, COL_FROM, COL_TO, "95 % interval", STYLE_HEAD_MIDDLE);
 	sheet_text(sheet, COL_WORD, "difference", STYLE_HEAD);

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#define AIR 0.25 /* The rows of a table with spans are higher by this much of a line. */
 enum { WIDE = 56, MAX_BARS = 40 };
 
 static const enum style styles[] = {
@@ -92,7 +93,7 @@ static void add_spans(struct sheet *sheet, const struct section_table *table)
 		lines = fmax(lines, sheet_lines(title, sheet_chars(sheet, first, last) /
 							       style_stretch(STYLE_SPAN)));
 	}
-	sheet_height(sheet, lines);
+	sheet_height(sheet, lines + AIR);
 	sheet->row++;
 }
 
@@ -187,7 +188,7 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 	if (has_numbers(sheet, table))
 		sheet_number(sheet, col, (double)group, STYLE_UNSEEN);
 	if (section_has_spans(table))
-		sheet->lines = fmax(sheet->lines, 1.2); /* The first table gets some air. */
+		sheet->lines = fmax(sheet->lines, 1) + AIR;
 	sheet_end_row(sheet);
 }
 
