@@ -124,3 +124,11 @@ for name in ("Compare", "Phases", "Elections", "Lasting master", "Rejoin", "Char
     assert book[name].sheet_state == "hidden", name
 END
 }
+
+# bats test_tags=slow
+@test "the formulas over several drills give the values written beside them" {
+    command -v soffice || skip "LibreOffice is missing"
+    rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" -q -o "$tmp/a.xlsx"
+    unzip -p "$tmp/a.xlsx" xl/worksheets/sheet1.xml | grep -qF 't_compared=3'
+    python tests/cli/recalculate.py "$tmp/a.xlsx" "$tmp"
+}
