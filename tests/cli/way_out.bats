@@ -54,6 +54,7 @@ killed_during() {
     run -2 rejoin heal d.sqlite --note why
     run -0 rejoin heal d.sqlite --done n1 --note 'its host was replaced'
     [ "${lines[0]}" = "session 1: node n1: stop recorded as dealt with by hand" ]
+    [ "${lines[1]}" = "session 1: the drill's mark is removed" ]
     is_down n1
     [[ $(by_hand) == "$(id -un) declared at "*" that the stop of n1 was dealt with, which rejoin did not check: its host was replaced" ]]
     run ! marks
