@@ -1,5 +1,5 @@
-# A first look: stop the elected master of clusters with 3, 4 and 5 master-eligible nodes, three times
-# each. `make demo` runs it; it takes about four minutes on two cores.
+# A first look: stop the elected master of a cluster with 3, 4 and 5 master-eligible nodes, four times
+# each. `make demo` runs it. That is too few trials to show a difference; three-four-five.yml has enough.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
 schema: 3
 study:
@@ -11,14 +11,15 @@ study:
 cluster:
   driver: local
   home: build/dist/elasticsearch-8.19.0
-  nodes: 5 # in every cluster, so that the machine carries the same load
+  nodes: 5 # with every size, so that the machine carries the same load
   heap: 256m
+  resize: true
 factors:
   master_eligible: [3, 4, 5]
   fault: stop
-trials: 3
+trials: 4
 warmup: 0
-order: {block: 3, seed: 1} # all three in a row: each cluster is started once
+order: {seed: 3} # with this seed the sizes are 3, 4, 5, 5, 4, 3, so each change restarts one node
 pause: {between: 0s, jitter: 500ms}
 # five nodes on two cores: a poll costs a node CPU, and faster ones would be felt in what they measure
 poll: {fast: 20ms, rejoin: 50ms}
