@@ -145,6 +145,24 @@ END
     rejoin check pods.yml --connect --set factors.fault=kill
 }
 
+@test "no pod is deleted while another one is terminating" {
+    echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
+    run -3 rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set "hooks.after_trial=cp ending $sim/twist"
+    [[ $output == *"pod logs/n3 is terminating"* ]]
+    [ "$(cat api.log)" = "delete n1" ]
+}
+
+@test "a newer template is refused, a cordoned machine is a warning, and a missing right is neither" {
+    echo n-2 > "$sim/revision"
+    touch "$sim/cordoned"
+    run -3 rejoin check pods.yml --connect
+    [[ $output == *"!! n1: StatefulSet logs/n has a newer template than pod n1"* ]]
+    [[ $output == *" ! n1: pod logs/n1 runs on worker, which is cordoned"* ]]
+    touch "$sim/narrow"
+    run -0 rejoin check pods.yml --connect
+    [[ $output == *"this account may not get statefulsets"* ]]
+}
+
 @test "an account without the right to delete pods is told so before the first stop" {
     touch "$sim/forbidden"
     run -3 rejoin run pods.yml --yes --db d.sqlite
