@@ -16,7 +16,7 @@
 
 enum { BAD_GATEWAY = 502 };
 
-/* ---- one node ------------------------------------------------------------------------------- */
+/* ---- signs ---------------------------------------------------------------------------------- */
 
 static bool keeps_failing(const struct observe_failure *failure)
 {
@@ -38,12 +38,28 @@ static bool refuses_connections(const struct trial *t, int node)
 	       (failure->outcome == SAMPLE_NET_ERROR || failure->status == BAD_GATEWAY);
 }
 
+/* The first election is what the trial measures, so only limits.reelection ends that one. */
+static bool has_lost_quorum(const struct trial *t)
+{
+	const struct change_probe *probe = t->session->change_probe;
+	const struct change_row *change = probe ? change_probe_acked(probe) : NULL;
+	const struct track *track = trial_track(t);
+	struct interval length;
+
+	if (trial_takes_quorum(t) || !track_is_in_outage(track))
+		return false;
+	return track_later_outage(track, change ? change->done_us : TRACK_NEVER, &length) &&
+	       length.lo_us >= ELECTION_US;
+}
+
 /* A master removes a node that hangs. Without a master nobody can, so its silence must do. */
 static bool hangs_without_master(const struct trial *t, int node)
 {
 	const struct track *track = trial_track(t);
 	const struct observe_failure *failure = observe_failure(t->session->observe, node);
 
+	if (failure->n && has_lost_quorum(t))
+		return true;
 	if (failure->n < 2 || failure->last_us - track_answered_us(track, node) < SILENT_US)
 		return false;
 	return track_node_with_master(track) < 0;
@@ -94,19 +110,10 @@ static void describe_credentials(const struct trial *t, struct str *text)
 	}
 }
 
-/* All nodes may answer and still not reach each other. The first election is what the trial
- * measures, so only limits.reelection ends that one. */
+/* All nodes may answer and still not reach each other. */
 static void describe_lost_quorum(const struct trial *t, struct str *text)
 {
-	const struct change_probe *probe = t->session->change_probe;
-	const struct change_row *change = probe ? change_probe_acked(probe) : NULL;
-	const struct track *track = trial_track(t);
-	struct interval length;
-
-	if (trial_takes_quorum(t) || !track_is_in_outage(track))
-		return;
-	if (track_later_outage(track, change ? change->done_us : TRACK_NEVER, &length) &&
-	    length.lo_us >= ELECTION_US)
+	if (has_lost_quorum(t))
 		str_add(text, "the cluster lost its master unexpectedly and did not elect another");
 }
 

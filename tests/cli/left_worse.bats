@@ -11,7 +11,7 @@ fails_with() {
     [ "$(n_stops)" -eq 1 ]
     [ "$(sql 'SELECT outcome FROM trial')" = disturbed ]
     grep -F "$1" ran
-    grep -F "The cluster was not left as it was: $1" summary
+    grep -F "The cluster was not left as it was: $1" said
     [ "$(gate_code)" -eq 1 ]
     tr -s ' \n' ' ' < gated | grep -F "$1"
 }
@@ -42,7 +42,7 @@ fails_with() {
     cluster mishap=new_version
     drill --set trials=1 --set 'allow=[upgrade]'
     [ "$code" -eq 0 ]
-    grep -F Passed summary
+    grep -F Passed said
 }
 
 # bats test_tags=slow
@@ -68,7 +68,7 @@ fails_with() {
     cluster mishap=recovery phase=joined
     drill --set limits.rejoin=3s --set limits.gate=1s
     [ "$code" -eq 0 ]
-    grep -F 'Passed: both trials recovered' summary
+    grep -F 'Passed: both trials recovered' said
 }
 
 # bats test_tags=slow
@@ -77,7 +77,7 @@ fails_with() {
     drill
     [ "$code" -eq 1 ]
     [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
-    grep -F 'shards were still recovering; raise limits.rejoin' summary
+    grep -F 'shards were still recovering; raise limits.rejoin' said
     [ "$(gate_code)" -eq 6 ]
 }
 
@@ -87,7 +87,7 @@ fails_with() {
     drill
     drill --resume
     [ "$code" -eq 0 ]
-    [ "$(grep -c 'The cluster was not left' summary)" -eq 0 ]
-    grep -F 'Trial 1 did not leave the cluster as it was: n1 lost the role data.' summary
+    [ "$(grep -c 'The cluster was not left' said)" -eq 0 ]
+    grep -F 'Trial 1 did not leave the cluster as it was: n1 lost the role data.' said
     [ "$(gate_code)" -eq 1 ]
 }

@@ -10,8 +10,8 @@ teardown() { cluster_end; }
     drill
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
-    grep -F 'Trial 1 ended early, because n3 also stopped responding, and the cluster had no master.' summary
-    grep -F 'The cluster was not left as it was: n3 is missing' summary
+    grep -F 'Trial 1 ended early, because n3 also stopped responding, and the cluster had no master.' said
+    grep -F 'The cluster was not left as it was: n3 is missing' said
     [ "$(sql 'SELECT count(*) FROM open_step')" -eq 0 ]
     [ "$(gate_code)" -eq 1 ]
     grep -F 'nothing unplanned' gated
@@ -31,7 +31,7 @@ teardown() { cluster_end; }
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
     [ "$(sql 'SELECT outcome FROM trial')" = no_reelection ]
-    grep -F 'ended early, because limits.max_downtime was reached' summary
+    grep -F 'ended early, because limits.max_downtime was reached' said
 }
 
 @test "an outage after the recovery counts against the objective" {
@@ -40,16 +40,19 @@ teardown() { cluster_end; }
     [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
     # The truth is 1.5 s or a little more.
     [ "$(sql "SELECT hi_us >= 1.5e6 FROM metric WHERE metric = 'later_outage'")" -eq 1 ]
-    grep -F 'Failed: the objective was missed in 1 trial.' summary
-    grep -F 'In 1 trial, the cluster lost its master again' summary
+    grep -F 'Failed: the objective was missed in 1 trial.' said
+    grep -F 'In 1 trial, the cluster lost its master again' said
 }
 
 # bats test_tags=slow
 @test "a node that hangs and takes the quorum ends the trial, although no master can remove it" {
-    cluster mishap=hang
-    drill
-    [ "$code" -eq 1 ]
-    grep -F 'ended early, because n3 also stopped responding, and the cluster had no master' summary
+    for phase in stop elected; do
+        cluster mishap=hang "phase=$phase"
+        drill --set pause.hold=2s
+        [ "$code" -eq 1 ]
+        grep -F 'ended early, because n3 also stopped responding, and the cluster had no master' said
+        cluster_end
+    done
 }
 
 # bats test_tags=slow
@@ -58,7 +61,7 @@ teardown() { cluster_end; }
     drill --set factors.target=cascade --set 'allow=[quorum_loss]'
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
-    grep -F 'ended early, because n5 also' summary
+    grep -F 'ended early, because n5 also' said
 }
 
 # bats test_tags=slow
@@ -67,7 +70,7 @@ teardown() { cluster_end; }
     drill --set limits.rejoin=30s
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
-    grep -F 'ended early, because n1 restarted again after it was back' summary
+    grep -F 'ended early, because n1 restarted again after it was back' said
 }
 
 # bats test_tags=slow
@@ -76,7 +79,7 @@ teardown() { cluster_end; }
         cluster mishap=slow "phase=$phase"
         drill --set trials=1 --set limits.rejoin=30s
         [ "$code" -eq 0 ]
-        grep -F 'Passed' summary
+        grep -F 'Passed' said
         [ "$(sql 'SELECT sum(timeout) > 0 FROM poll_count')" -eq 1 ]
         [ "$(sql "SELECT count(*) FROM incident WHERE kind IN ('also_went_away', 'unplanned')")" -eq 0 ]
         cluster_end
@@ -89,7 +92,7 @@ teardown() { cluster_end; }
     drill
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
-    grep -F 'Trial 2 ended early, because the cluster changed after the last trial: n3 restarted.' summary
+    grep -F 'Trial 2 ended early, because the cluster changed after the last trial: n3 restarted.' said
     [ "$(gate_code)" -eq 1 ]
 }
 
@@ -99,5 +102,18 @@ teardown() { cluster_end; }
     drill
     [ "$code" -eq 1 ]
     [ "$(n_stops)" -eq 1 ]
-    grep -F 'ended early, because the cluster lost its master unexpectedly' summary
+    grep -F 'ended early, because the cluster lost its master unexpectedly' said
+}
+
+# bats test_tags=slow
+@test "losses that the plan asks for are no mishap, even if they take the quorum" {
+    for target in majority cascade non_master; do
+        cluster nodes=5
+        drill --set "factors.target=$target" --set 'allow=[quorum_loss]' --set limits.quorum_loss=4s --set limits.rejoin=30s \
+            --set limits.gate=2s --set trials=1
+        [ "$code" -eq 0 ]
+        [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
+        [ "$(grep -c 'join again\|lost its master again' said)" -eq 0 ]
+        cluster_end
+    done
 }

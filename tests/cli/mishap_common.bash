@@ -17,12 +17,12 @@ cluster_end() {
     sim_pid=
 }
 
-# drill OPTION...: records into d.sqlite, sets code, and writes what was said into ran and summary
+# drill OPTION...: records into d.sqlite and sets code. The output goes into ran, the summary into said.
 drill() {
     code=0
     timeout -s INT 120 rejoin run plan.yml --yes --db d.sqlite "$@" > ran 2>&1 3>&- || code=$?
-    tr -s ' \n' ' ' <<< "$(rejoin summary d.sqlite)" > summary
-    cat log ran summary
+    rejoin summary d.sqlite | tr -s ' \n' ' ' > said
+    cat log ran said
     echo "exit code $code"
     rejoin verify d.sqlite
 }

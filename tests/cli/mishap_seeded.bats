@@ -17,8 +17,8 @@ check_seed() {
     [ "$(awk '$2 == "stop" { print $3 }' log)" = "$(awk '$2 == "start" { print $3 }' log)" ]
     # Nothing says that the drill has passed.
     [[ $code == [135] ]]
-    grep -q 'Failed: ' summary || [ "$(sql 'SELECT count(*) FROM step WHERE issued_us')" -eq 0 ]
-    [ "$(grep -c Passed summary)" -eq 0 ]
+    grep -q 'Failed: ' said || [ "$(sql 'SELECT count(*) FROM step WHERE issued_us')" -eq 0 ]
+    [ "$(grep -c Passed said)" -eq 0 ]
     [[ $(gate_code) == [16] ]]
     cluster_end
 }
