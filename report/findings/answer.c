@@ -173,30 +173,35 @@ static void judge_difference(const struct compare_pair *pair, struct answer_diff
 		to->text = textf("too few %ss", compare_unit_names[pair->unit]);
 	} else {
 		to->verdict = ANSWER_NOT_SHOWN;
-		to->text = "not shown";
+		to->text = "not significant";
 	}
+}
+
+struct answer_difference answer_difference_of(const struct compare_pair *pair)
+{
+	struct answer_difference ret = {.shift_s = pair->shift_s,
+					.lo_s = NAN,
+					.hi_s = NAN,
+					.unit = pair->unit,
+					.n = pair->n_a < pair->n_b ? pair->n_a : pair->n_b,
+					.pair = pair};
+
+	if (compare_has_interval(pair)) {
+		ret.lo_s = pair->shift_lo_s;
+		ret.hi_s = pair->shift_hi_s;
+	}
+	judge_difference(pair, &ret);
+	return ret;
 }
 
 static struct answer_difference find_difference(const struct comparisons *of, enum metric metric,
 						size_t baseline, size_t group)
 {
-	struct answer_difference ret = {.shift_s = NAN, .lo_s = NAN, .hi_s = NAN, .text = ""};
-
 	vec_for (comparison, &of->all)
 		vec_for (pair, &comparison->pairs)
 			if (comparison->metric == metric && pair->a == baseline && pair->b == group)
-				ret.pair = pair;
-	if (!ret.pair)
-		return ret;
-	ret.shift_s = ret.pair->shift_s;
-	if (compare_has_interval(ret.pair)) {
-		ret.lo_s = ret.pair->shift_lo_s;
-		ret.hi_s = ret.pair->shift_hi_s;
-	}
-	ret.unit = ret.pair->unit;
-	ret.n = ret.pair->n_a < ret.pair->n_b ? ret.pair->n_a : ret.pair->n_b;
-	judge_difference(ret.pair, &ret);
-	return ret;
+				return answer_difference_of(pair);
+	return (struct answer_difference){.shift_s = NAN, .lo_s = NAN, .hi_s = NAN, .text = ""};
 }
 
 static size_t place_of(const struct answer *answer, const struct answer_row *row)
@@ -268,4 +273,23 @@ struct answer answer_make(const struct recording *recording)
 
 	answer_ask(recording, &(struct answer_question){0}, &answer, &ignored);
 	return answer;
+}
+
+size_t answer_trials_for_test(const struct answer *answer)
+{
+	const struct model_study *study = answer->model->studies.v;
+	size_t most = 0;
+
+	if (answer->model->studies.n != 1 || study->order != MODEL_IN_ROUNDS)
+		return 0;
+	vec_for (row, &answer->rows) {
+		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
+		size_t each = d->unit == COMPARE_TURN ? (size_t)study->turn_length : 1, trials;
+
+		if (!d->pair || d->n >= STATS_FEW)
+			continue;
+		trials = (size_t)study->trials_each + (STATS_FEW - d->n) * each;
+		most = trials > most ? trials : most;
+	}
+	return most;
 }

@@ -34,7 +34,7 @@ struct answer_difference {
 			      NAN: there is none */
 	enum compare_unit unit;
 	size_t n; /* units of the set-up or of its baseline, whichever has fewer */
-	/* For a cell: "longer", "shorter", "differs", "not shown", "longer in every trial",
+	/* For a cell: "longer", "shorter", "differs", "not significant", "longer in every trial",
 	 * "shorter in every trial", "too few turns". "" if the verdict is ANSWER_NONE. */
 	const char *text;
 	const struct compare_pair *pair; /* a is the baseline; NULL: ANSWER_NONE */
@@ -81,6 +81,13 @@ struct answer_question {
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err);
+
+/* The difference of any pair: how much longer b takes than a. */
+struct answer_difference answer_difference_of(const struct compare_pair *pair);
+
+/* To how many trials of each set-up the drill must be extended for a test of each row. 0: it has
+ * enough, or more trials would not help. */
+size_t answer_trials_for_test(const struct answer *answer);
 
 /* Whether drills of one set-up are compared with each other. Then there are no rows. */
 bool answer_is_of_drills(const struct answer *answer);

@@ -357,6 +357,54 @@ static void test_all_at_once(const struct comparisons *c, struct comparison *com
 		sample_done(&all[i]);
 }
 
+static bool has_three_in_turns(const struct comparison *comparison)
+{
+	vec_for (pair, &comparison->pairs)
+		if (pair->test != COMPARE_PAIRED_T || isnan(pair->p))
+			return false;
+	return comparison->groups.n == 3;
+}
+
+static double shortest_limit_s(const struct compare_side *sides, size_t n)
+{
+	double limit_s = INFINITY;
+
+	for (size_t i = 0; i < n; i++)
+		vec_for (value, &sides[i].values)
+			if (value->censored)
+				limit_s = fmin(limit_s, value->value);
+	return limit_s;
+}
+
+/* Tests three groups at once, if they have enough rounds in common. That protects their pairs. */
+static void test_three_in_turns(const struct comparisons *c, struct comparison *comparison)
+{
+	const struct group *groups[3];
+	struct compare_side sides[3];
+	blocked_values values[3] = {0};
+	struct stats_blocked_sample samples[3];
+	struct stats_blocks result;
+	size_t n_rounds;
+
+	for (size_t i = 0; i < 3; i++)
+		groups[i] = &c->grouping->groups.v[comparison->groups.v[i].place];
+	n_rounds = compare_common_turns(c->model, groups, comparison->metric, sides);
+	for (size_t i = 0; i < 3; i++)
+		samples[i] = sort_side(&sides[i], shortest_limit_s(sides, 3), &values[i]);
+	if (n_rounds >= STATS_FEW) {
+		stats_blocks_all(samples, 3, n_rounds, &result);
+		comparison->is_protected = true;
+		comparison->test = "F of ranks by round";
+		comparison->statistic = result.statistic;
+		comparison->p = result.p;
+		comparison->df = 2;
+	}
+	for (size_t i = 0; i < 3; i++) {
+		vec_done(&values[i]);
+		compare_side_done(&sides[i]);
+	}
+}
+
 void compare_pairs_test(const struct comparisons *c, struct comparison *comparison)
 {
 	const struct compare_pair *pair;
@@ -364,6 +412,10 @@ void compare_pairs_test(const struct comparisons *c, struct comparison *comparis
 	choose_unit(c, comparison);
 	if (comparison->groups.n <= COMPARE_MAX_GROUPS)
 		add_pairs(c, comparison);
+	if (has_three_in_turns(comparison))
+		test_three_in_turns(c, comparison);
+	if (comparison->is_protected)
+		return;
 	if (comparison->pairs.n != 1) {
 		test_all_at_once(c, comparison);
 		return;

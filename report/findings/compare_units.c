@@ -284,10 +284,37 @@ void compare_layout_init(struct compare_layout *layout, const struct model *mode
 	take_drills(model, &of_b, &layout->b);
 }
 
+void compare_side_done(struct compare_side *side)
+{
+	vec_done(&side->values);
+	vec_done(&side->blocks);
+}
+
 void compare_layout_done(struct compare_layout *layout)
 {
-	vec_done(&layout->a.values);
-	vec_done(&layout->a.blocks);
-	vec_done(&layout->b.values);
-	vec_done(&layout->b.blocks);
+	compare_side_done(&layout->a);
+	compare_side_done(&layout->b);
+}
+
+size_t compare_common_turns(const struct model *model, const struct group *const groups[3],
+			    enum metric metric, struct compare_side ret_sides[3])
+{
+	struct compare_layout first_two = {0}, with_third = {0}, second = {0};
+	vec_auto group_trials a = {0}, b = {0}, c = {0};
+	bool over_rounds = is_rolling(model, groups[0]) && is_rolling(model, groups[1]) &&
+			   is_rolling(model, groups[2]);
+	enum compare_unit single = over_rounds ? COMPARE_ROUND : COMPARE_TRIAL;
+
+	compare_collect(model, groups[0], metric, single, &a);
+	compare_collect(model, groups[1], metric, single, &b);
+	compare_collect(model, groups[2], metric, single, &c);
+	take_shared_blocks(model, COMPARE_TURN, &a, &b, &first_two);
+	take_shared_blocks(model, COMPARE_TURN, &first_two.a.values, &c, &with_third);
+	take_shared_blocks(model, COMPARE_TURN, &b, &with_third.b.values, &second);
+	ret_sides[0] = with_third.a;
+	ret_sides[1] = second.a;
+	ret_sides[2] = with_third.b;
+	compare_side_done(&second.b);
+	compare_layout_done(&first_two);
+	return with_third.n_blocks;
 }

@@ -24,6 +24,12 @@ void compare_layout_init(struct compare_layout *layout, const struct model *mode
 			 const struct group *a, const struct group *b, enum metric metric);
 void compare_layout_done(struct compare_layout *layout);
 
+/* Takes the turns of the rounds that all three groups have, and returns how many these are. The
+ * caller calls compare_side_done for each side. */
+size_t compare_common_turns(const struct model *model, const struct group *const groups[3],
+			    enum metric metric, struct compare_side ret_sides[3]);
+void compare_side_done(struct compare_side *side);
+
 /* The first study that is the same drill: with --since, one drill can be two of the model. */
 size_t compare_drill(const struct model *model, size_t study);
 

@@ -1,8 +1,11 @@
 #include "report/stats/blocks.h"
 #include "lib/mem.h"
+#include "lib/vec.h"
 #include "report/stats/dist.h"
+#include "report/stats/stats.h"
 #include <math.h>
 #include <stdbool.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Halvings of the range of all differences: a range of ten minutes ends below a nanosecond. */
@@ -165,6 +168,60 @@ void stats_blocks(enum stats_design design, const struct stats_blocked_sample *x
 		ret->p = 2 * stats_normal_sf(fabs(ret->statistic));
 		find_shift(&test, stats_normal_quantile(below), ret);
 	}
+}
+
+/* Fills in the mean rank of each turn: that of sample i in block k is means[i * n_blocks + k]. */
+static void rank_turns(const struct stats_blocked_sample *samples, size_t n, size_t n_blocks,
+		       double *means)
+{
+	mem_auto double *counts = mem_alloc(n * n_blocks * sizeof *counts);
+	vec_auto VEC(struct stats_blocked) all = {0}; /* their block is the turn */
+
+	for (size_t i = 0; i < n; i++)
+		for (size_t k = 0; k < samples[i].n; k++) {
+			struct stats_blocked value = samples[i].sorted[k];
+
+			value.block += i * n_blocks;
+			counts[value.block]++;
+			vec_push(&all, value);
+		}
+	vec_sort(&all, stats_by_value);
+	for (size_t i = 0; i < all.n;) {
+		size_t end = i + 1;
+		double rank;
+
+		while (end < all.n && all.v[end].value <= all.v[i].value)
+			end++;
+		rank = (double)(i + end + 1) / 2;
+		for (; i < end; i++)
+			means[all.v[i].block] += rank / counts[all.v[i].block];
+	}
+}
+
+void stats_blocks_all(const struct stats_blocked_sample *samples, size_t n, size_t n_blocks,
+		      struct stats_blocks *ret)
+{
+	mem_auto double *turns = mem_alloc(n * n_blocks * sizeof *turns);
+	mem_auto double *of_sample = mem_alloc(n * sizeof *of_sample);
+	mem_auto double *of_block = mem_alloc(n_blocks * sizeof *of_block);
+	double df = (double)n - 1, df_error = df * ((double)n_blocks - 1);
+	double mean = 0, between = 0, error = 0, f;
+
+	rank_turns(samples, n, n_blocks, turns);
+	for (size_t t = 0; t < n * n_blocks; t++) {
+		of_sample[t / n_blocks] += turns[t] / (double)n_blocks;
+		of_block[t % n_blocks] += turns[t] / (double)n;
+		mean += turns[t] / (double)(n * n_blocks);
+	}
+	for (size_t t = 0; t < n * n_blocks; t++) {
+		double effect = of_sample[t / n_blocks] - mean;
+		double rest = turns[t] - of_block[t % n_blocks] - effect;
+
+		between += effect * effect;
+		error += rest * rest;
+	}
+	f = between / df / fmax(error / df_error, LEAST_RANK_VARIANCE / 2);
+	*ret = (struct stats_blocks){f, stats_f_sf(f, df, df_error), NAN, NAN, NAN};
 }
 
 void stats_blocks_means(const struct stats_blocked_sample *x, const struct stats_blocked_sample *y,

@@ -43,6 +43,12 @@ void stats_blocks(enum stats_design design, const struct stats_blocked_sample *x
 		  const struct stats_blocked_sample *y, size_t n_blocks, double confidence,
 		  struct stats_blocks *ret);
 
+/* Whether any of n samples in turns differs from the others: the F test of randomised blocks on the
+ * turns' mean ranks among all values. The variance of the error is taken to be at least 1/12. Sets
+ * statistic and p. */
+void stats_blocks_all(const struct stats_blocked_sample *samples, size_t n, size_t n_blocks,
+		      struct stats_blocks *ret);
+
 /* Student's interval for the mean of the blocks' differences between the means of y and x. It
  * assumes that they are normal, but needs only two blocks. Sets shift, lo and hi. */
 void stats_blocks_means(const struct stats_blocked_sample *x, const struct stats_blocked_sample *y,

@@ -23,6 +23,9 @@ double stats_beta_quantile(double p, double a, double b);
 double stats_student_sf(double t, double df);
 double stats_student_quantile(double p, double df);
 
+/* Fisher's F with df1 and df2 degrees of freedom: P(F > f) (Abramowitz and Stegun, 26.6.2). */
+double stats_f_sf(double f, double df1, double df2);
+
 /* Chi-square with df degrees of freedom: P(X > x), which is the regularised incomplete gamma
  * function Q(df/2, x/2). DLMF 8.11.4 (series) for x/2 below df/2 + 1, 8.9.2 (continued fraction)
  * above. */

@@ -94,6 +94,8 @@ def check(comparison, dbs):
                                for k, v in values.items()))
         near("H", comparison["statistic"], test.statistic)
         near("p", comparison["p"], test.pvalue)
+    if comparison["test"] == "F of ranks by round":
+        near("p", comparison["p"], dependent.blocks_f(list(values.values()), list(rounds.values()))[1])
     for pair in comparison["pairs"]:
         a, b = values[pair["a"]], values[pair["b"]]
         method = "exact" if pair["exact"] else "asymptotic"
@@ -120,7 +122,7 @@ def holm(pairs):
         near("p_holm", pair["p_holm"], least)
         if pair["verdict"] in ("shown", "not_shown"):
             assert (pair["verdict"] == "shown") == (pair["p_of_all"] < 0.05), pair
-            assert pair["p_of_all"] >= pair["p_holm"], pair
+            assert pair["p_of_all"] >= pair["p"], pair
 
 
 def main():

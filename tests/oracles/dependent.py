@@ -17,6 +17,20 @@ def paired_t(x, x_rounds, y, y_rounds):
     return t, 2 * stats.t.sf(abs(t), len(rounds) - 1), len(rounds)
 
 
+def blocks_f(samples, their_rounds):
+    """Returns F and p of the samples' mean ranks in the rounds that all of them have."""
+    rounds = sorted(set.intersection(*map(set, their_rounds)))
+    rows = [(value, i, r) for i, pairs in enumerate(map(zip, samples, their_rounds))
+            for value, r in pairs if r in rounds]
+    values, sample_of, round_of = map(np.array, zip(*rows))
+    ranks = stats.rankdata(values)
+    turns = np.array([[ranks[(sample_of == i) & (round_of == r)].mean() for r in rounds] for i in range(len(samples))])
+    error = turns - turns.mean(0) - turns.mean(1)[:, None] + turns.mean()
+    df = len(samples) - 1, (len(samples) - 1) * (len(rounds) - 1)
+    f = len(rounds) * np.var(turns.mean(1), ddof=1) / max((error**2).sum() / df[1], 1 / 12)
+    return f, stats.f.sf(f, *df)
+
+
 def holds_the_turn(x, x_rounds, y, y_rounds, shift, level):
     """Whether t passes this level where y is shortened by shift."""
     before, after = (paired_t(x, x_rounds, np.subtract(y, shift + step), y_rounds)[0] for step in (-1e-7, 1e-7))

@@ -165,6 +165,10 @@ def check_compare(count, recording):
         if c["test"] == "Kruskal-Wallis":
             test = reference.kruskal([], [np.array(dependent.medians_of_turns(g[0], g[2])) if "turn" in units else g[0]
                                           for g in groups.values()])
+        elif c["test"] == "F of ranks by round":
+            f, p = dependent.blocks_f([np.where(g[1], np.inf, g[0]) for g in groups.values()],
+                                      [g[2] for g in groups.values()])
+            test = f, 2, p
         elif c["test"] == "log-rank" and "turn" not in units:
             test = reference.logrank_by_lifelines([part for g in groups.values() for part in g[:2]])
         else:

@@ -118,6 +118,25 @@ static void few_turns(void **state)
 	assert_int_equal(difference_of(ask_one(&drill))->verdict, ANSWER_APART);
 }
 
+/* Two turns of five are there, so four more are needed. */
+static void trials_for_a_test(void **state)
+{
+	struct recording r = {0};
+	struct drill drill = sizes;
+	struct answer answer;
+
+	(void)state;
+	drill.n_rounds = 2;
+	drill.n_each = 5;
+	add_drill(&r, &drill);
+	r.model.studies.v[0].trials_each = 10;
+	r.model.studies.v[0].turn_length = 5;
+	answer = ask(&r);
+	assert_int_equal(answer_trials_for_test(&answer), 30);
+	answer = ask_one(&sizes);
+	assert_int_equal(answer_trials_for_test(&answer), 0);
+}
+
 static void what_counts(void **state)
 {
 	struct drill drill = faults;
@@ -166,6 +185,7 @@ int main(void)
 		cmocka_unit_test(no_difference_has_a_limit),
 		cmocka_unit_test(a_difference_is_shown),
 		cmocka_unit_test(few_turns),
+		cmocka_unit_test(trials_for_a_test),
 		cmocka_unit_test(what_counts),
 		cmocka_unit_test(several_drills),
 	};
