@@ -4,6 +4,7 @@
 #include "report/out/phrase.h"
 #include "report/sections/dots.h"
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 6 };
@@ -20,7 +21,7 @@ struct time_columns {
 
 bool section_compares(const struct report *report)
 {
-	return report->findings->answer.rows.n && !report->recording->metrics_asked;
+	return findings_has_set_ups(report->findings) && !report->recording->metrics_asked;
 }
 
 struct report section_compared(const struct report *report)
@@ -159,12 +160,23 @@ static bool is_crowded(const struct answer *answer)
 	return false;
 }
 
+/* The dot or hyphen that is nearest to the middle of the name. NULL: it has none. */
+static const char *middle_joint(const char *name)
+{
+	const char *middle = name + strlen(name) / 2, *nearest = NULL;
+
+	for (const char *joint = strpbrk(name, ".-"); joint; joint = strpbrk(joint + 1, ".-"))
+		if (!nearest || labs(joint - middle) < labs(nearest - middle))
+			nearest = joint;
+	return nearest;
+}
+
 /* A column with the levels of a factor. Its name takes two lines: "cluster.election." "duration".
  */
 static struct section_column factor_column(const char *factor)
 {
 	const char *name = str_same(factor, "master_eligible") ? "master-eligible" : factor;
-	const char *joint = strrchr(name, strchr(name, '.') ? '.' : '-');
+	const char *joint = middle_joint(name);
 	struct section_column column = COL_KEY(joint ? joint + 1 : name);
 	struct section_span *span;
 
