@@ -60,6 +60,7 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 @test "heal does not wait for a stop that is long past" {
     run -5 rejoin run late.yml --yes --db d.sqlite --set limits.rejoin=2s
     sqlite3 d.sqlite "UPDATE step SET intent_us = intent_us - 600000000"
+    python3 "$BATS_TEST_DIRNAME/../seal/reseal.py" d.sqlite
     run -0 rejoin heal d.sqlite
     echo "$output"
     [ "$output" = "session 1: node n1: stop undone" ]
