@@ -108,19 +108,35 @@ static double shortest_s(const struct sample *s)
 	return fmin(s->lower.v[0], s->limit_s);
 }
 
-/* A few trials in a row often do not overlap with the next few by chance: three and three rejoins
- * of the published study in 40 % of the cases. So with few trials, the gap must be large. */
-static bool is_apart(const struct sample *shorter, const struct sample *longer)
+static double range_s(const struct sample *s)
+{
+	return s->longest_s - s->sorted.v[0];
+}
+
+static bool is_time_of_election(enum metric metric)
+{
+	return metric == METRIC_USABLE || metric == METRIC_LASTING || metric == METRIC_REELECTION;
+}
+
+/* Trials in a row are often apart from the next ones by chance. In the published study, that holds
+ * for three elections in 15 % of the cases, and for ten rejoins still in 4 %. So the gap must be
+ * large, except between many elections. */
+static bool is_apart(const struct sample *shorter, const struct sample *longer, enum metric metric)
 {
 	size_t n = shorter->n < longer->n ? shorter->n : longer->n;
-	double most_s;
+	double most_s, gap_s;
 
 	if (n < 2)
 		return false;
 	most_s = shorter->upper.v[shorter->n - 1];
-	if (shortest_s(longer) <= most_s)
+	gap_s = shortest_s(longer) - most_s;
+	if (gap_s <= 0)
 		return false;
-	return n >= COMPARE_APART_NEEDS || shortest_s(longer) > COMPARE_APART_RATIO * most_s;
+	if (shortest_s(longer) > COMPARE_APART_RATIO * most_s)
+		return true;
+	if (n < COMPARE_APART_NEEDS)
+		return false;
+	return is_time_of_election(metric) || gap_s > fmax(range_s(shorter), range_s(longer));
 }
 
 /* Fills in what describes the values without regard to how they were collected. */
@@ -288,7 +304,8 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 	test_layout(&layout, comparison->censored, &pair);
 	compare_layout_done(&layout);
 
-	pair.apart = is_apart(&a->trials, &b->trials) - is_apart(&b->trials, &a->trials);
+	pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
+		     is_apart(&b->trials, &a->trials, comparison->metric);
 	if (a->drill == b->drill && a->drill != SIZE_MAX)
 		pair.after = mann_whitney(&a->positions, &b->positions).superiority;
 	return pair;

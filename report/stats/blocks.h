@@ -50,7 +50,8 @@ void stats_blocks_all(const struct stats_blocked_sample *samples, size_t n, size
 		      struct stats_blocks *ret);
 
 /* Student's interval for the mean of the blocks' differences between the means of y and x. It
- * assumes that they are normal, but needs only two blocks. Sets shift, lo and hi. */
+ * assumes that they are normal, but needs only two blocks. It is never narrower than it would be
+ * for independent values. Sets shift, lo and hi. */
 void stats_blocks_means(const struct stats_blocked_sample *x, const struct stats_blocked_sample *y,
 			size_t n_blocks, double confidence, struct stats_blocks *ret);
 
