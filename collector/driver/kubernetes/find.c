@@ -225,8 +225,9 @@ static int fail_search(const struct search *search, struct err *err)
 	const char *node = search->host->name;
 	str_auto struct str names = STR_INIT;
 
-	for (size_t i = 0; i < pods->n && i < SHOWN_PODS; i++)
-		str_addf(&names, "%s%s/%s", i ? ", " : "", pods->v[i].namespace, pods->v[i].name);
+	vec_for (pod, pods)
+		if (pod - pods->v < SHOWN_PODS)
+			str_addf(&names, "%s%s/%s", names.n ? ", " : "", pod->namespace, pod->name);
 	if (pods->n > SHOWN_PODS)
 		str_add(&names, ", ...");
 	if (pods->n)
