@@ -83,11 +83,12 @@ fails_with() {
 
 # bats test_tags=slow
 @test "after --resume the cluster is no longer called worse, but the trial has still failed" {
-    cluster mishap=new_roles
+    cluster mishap=red phase=joined
     drill
+    touch mended
     drill --resume
     [ "$code" -eq 0 ]
     [ "$(grep -c 'The cluster was not left' said)" -eq 0 ]
-    grep -F 'Trial 1 did not leave the cluster as it was: n1 lost the role data.' said
+    grep -F 'Trial 1 did not leave the cluster as it was: health went from green to red.' said
     [ "$(gate_code)" -eq 1 ]
 }

@@ -30,7 +30,7 @@ MISHAPS = {
     "restart": (*DURING, "between"),  # another node ends, and is back at once
     "hang": DURING,  # another node no longer answers, and a master removes it
     "password": PHASES,  # every request gets status 401
-    "red": PHASES,  # health is red from then on
+    "red": PHASES,  # health is red until FOLDER/mended exists
     "lost_copy": DURING,  # a shard copy stays unassigned
     "new_id": PHASES[1:4],  # these three happen to the target
     "new_version": PHASES[1:4],
@@ -240,7 +240,8 @@ class Cluster:
     def health(self):
         n_unassigned = self.n_unassigned + len(names) - len(self.members)
         status = "yellow" if n_unassigned or self.n_recovering else "green"
-        return {"status": "red" if self.is_red or not self.master else status, "number_of_nodes": len(self.members),
+        is_red = self.is_red and not os.path.exists(at("mended"))
+        return {"status": "red" if is_red or not self.master else status, "number_of_nodes": len(self.members),
                 "active_shards": N_COPIES - n_unassigned - self.n_recovering, "unassigned_shards": n_unassigned,
                 "initializing_shards": self.n_recovering}
 
