@@ -18,15 +18,15 @@ static const char *pair_name(const struct comparisons *all, const struct compari
 static struct section_shift shift_of(const struct comparisons *all, const struct comparison *c,
 				     const struct compare_pair *pair)
 {
-	bool has_interval = compare_has_interval(pair);
+	struct answer_difference difference = answer_difference_of(pair);
 
 	return (struct section_shift){
 		.name = pair_name(all, c, pair),
-		.value = pair->shift_s,
-		.lo = has_interval ? pair->shift_lo_s : NAN,
-		.hi = has_interval ? pair->shift_hi_s : NAN,
-		.difference = compare_difference(pair),
-		.is_shown = pair->verdict == COMPARE_SHOWN,
+		.value = difference.shift_s,
+		.lo = difference.lo_s,
+		.hi = difference.hi_s,
+		.difference = difference.text,
+		.is_shown = difference.verdict == ANSWER_SHOWN,
 	};
 }
 

@@ -55,10 +55,9 @@ void page_shifts(struct page *page, const struct section_shifts *shifts)
 	}
 	axis = rows_time_axis(from - (to - from) * 0.04, to + (to - from) * 0.04, 0);
 	svg_round(&axis.x);
-	rows_open(
-		out, "", shifts->title,
-		"Difference between set-ups, in seconds, with its 95 % interval. A hollow dot: the "
-		"trials show no difference.");
+	rows_open(out, "", shifts->title,
+		  "Difference between set-ups, in seconds, with its 95 % interval. A hollow dot is "
+		  "not significant.");
 	rows_heads(out);
 	rows_draw(out, 2, NULL);
 	rows_draw_end(out);
