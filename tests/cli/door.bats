@@ -99,6 +99,16 @@ all_refuse() {
     [[ $output != *'That no sign-off'* ]]
 }
 
+@test "gate refuses changed figures, and the summary warns first" {
+    cp "$released/1.2.0.sqlite" d.sqlite
+    says 0 'match the seal' gate d.sqlite --require 'lasting.max<5s'
+    sqlite3 d.sqlite 'UPDATE metric SET lo_us = lo_us / 4, hi_us = hi_us / 4'
+    says 3 'its rows have changed since they were sealed' gate d.sqlite --require 'lasting.max<5s'
+    run rejoin summary d.sqlite
+    echo "$output"
+    [[ ${lines[0]} == *'Do not rely on these results'* && $output != *Passed* ]]
+}
+
 put_setting() {
     curl -fsS -X PUT "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | head -n1)/_cluster/settings" \
         -d "{\"persistent\": {\"$1\": $2}}"

@@ -27,14 +27,15 @@ NOT_UNDONE = "UPDATE step SET undone_us = NULL;"
 COVER_UPS = ["", "", NO_HEAD, NO_SEALS, NOT_ENDED, NOT_UNDONE, NO_HEAD + NOT_ENDED, NO_SEALS + NOT_ENDED,
              NO_HEAD + NOT_UNDONE, NO_SEALS + "UPDATE session SET tool_version = '1.2.0';"]
 # merge and archive copy a recording, and a copy would not have these.
-SCHEMA_EDITS = ["CREATE TABLE extra (x);", "DROP TRIGGER sign_off_stays;", "DROP VIEW v_study;", "DROP INDEX step_by_trial;"]
+SCHEMA_EDITS = ["CREATE TABLE extra (x);", "DROP TRIGGER sign_off_stays;", "DROP VIEW v_study;",
+                "DROP INDEX step_by_trial;"]
 # heal follows these, so a random change would send it to an address or folder that is not the test's.
 FOLLOWED_BY_HEAL = {"plan_json", "http_url", "work_dir"}
 VERBS = ["heal", "resume", "refused resume", "sign", "sign with key", "merge", "archive"]
 
 
 def rejoin(*words):
-    done = subprocess.run(["rejoin", *words], stdin=subprocess.DEVNULL, capture_output=True, text=True, errors="replace")
+    done = subprocess.run(["rejoin", *words], stdin=subprocess.DEVNULL, capture_output=True, errors="replace")
     assert done.returncode in range(6), (words, done.returncode, done.stderr)
     return done
 
@@ -57,7 +58,8 @@ def run_verb(verb, db, args):
     worked = rejoin(*words).returncode == 0
     if worked and verb == "archive":
         with open(new, "wb") as out:
-            subprocess.run(["tar", "-xOf", new + ".tar.gz", "--wildcards", "*/recording.sqlite"], stdout=out, check=True)
+            subprocess.run(["tar", "-xOf", new + ".tar.gz", "--wildcards", "*/recording.sqlite"],
+                           stdout=out, check=True)
     return worked, new if os.path.exists(new) else db
 
 

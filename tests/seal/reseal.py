@@ -32,7 +32,8 @@ def relink_sign_offs(db, study, head):
 
 def seal_study(db, study_id, created_us):
     study = Study(db, study_id)
-    is_open = db.execute("SELECT 1 FROM session WHERE study_id = ? AND ended_by IS NULL", (study_id,)).fetchone()
+    is_open = db.execute("SELECT 1 FROM session WHERE study_id = ? AND ended_by IS NULL",
+                         (study_id,)).fetchone()
     trials = db.execute(
         "SELECT trial_id, coalesce(t.end_utc_us, e.start_utc_us + coalesce(t.end_us, t.base_us) - e.start_mono_us)"
         " FROM trial t JOIN session e USING (session_id)"
