@@ -291,8 +291,10 @@ void table_write(struct sheet *sheet, const struct section_table *table)
 	if (table->is_list)
 		sheet_is_table(sheet, head_row, table_n_cols(table) + 1U, 2);
 	sheet->row++;
-	if (has_dots)
-		dots_draw(sheet, &table, 1, false);
-	else
+	if (!has_dots) {
 		add_charts(sheet, table, head_row + 1);
+		return;
+	}
+	dots_draw(sheet, &table, 1, false);
+	sheet->row++;
 }
