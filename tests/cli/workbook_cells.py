@@ -21,6 +21,8 @@ def cut_texts(sheet):
         for col in range(d.min, d.max + 1):
             widths[col] = d.width
     for row in sheet.iter_rows():
+        if sheet.row_dimensions[row[0].row].hidden:
+            continue
         for cell, right in zip(row, row[1:]):
             if cell.data_type != "s" or right.value is None or cell in merged or cell.alignment.wrap_text:
                 continue
