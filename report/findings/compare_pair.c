@@ -19,13 +19,18 @@ struct group_sample {
 	size_t drill;		/* SIZE_MAX: the trials are of several */
 };
 
+static void add_time(group_values *to, const struct estimate_trial *trial, double time_s)
+{
+	vec_push(to, trial->censored ? INFINITY : time_s);
+}
+
 static void sample_init(struct sample *s, const group_trials *values)
 {
 	*s = (struct sample){.n = values->n, .longest_s = -INFINITY, .limit_s = INFINITY};
 	vec_for (t, values) {
-		vec_push(&s->sorted, t->censored ? INFINITY : t->value);
-		vec_push(&s->lower, t->censored ? INFINITY : t->lo);
-		vec_push(&s->upper, t->censored ? INFINITY : t->hi);
+		add_time(&s->sorted, t, t->value);
+		add_time(&s->lower, t, t->lo);
+		add_time(&s->upper, t, t->hi);
 		vec_push(&s->times, (struct stats_time){t->value, t->censored});
 		if (t->censored)
 			s->limit_s = fmin(s->limit_s, t->value);
