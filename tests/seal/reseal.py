@@ -51,7 +51,7 @@ def seal_study(db, study_id, created_us):
 
 
 def renumber(db):
-    """After trials were deleted: removes the snapshots that only they showed, and closes the gaps in the row numbers."""
+    """After trials were deleted: removes unused snapshots, and closes the gaps in the row numbers."""
     db.execute("DELETE FROM snapshot WHERE snapshot_id NOT IN (SELECT snapshot_id FROM sample WHERE outcome = 0)")
     tables = [name for name, in db.execute("SELECT name FROM sqlite_schema WHERE type = 'table'")]
     packed = {"sample": "sample_key", "health_poll": "health_key", "write_probe": "write_key"}
