@@ -38,7 +38,7 @@ static bool refuses_connections(const struct trial *t, int node)
 	       (failure->outcome == SAMPLE_NET_ERROR || failure->status == BAD_GATEWAY);
 }
 
-/* The first election is what the trial measures, so only limits.reelection ends that one. */
+/* The first election is what the trial measures, so its length alone is no mishap. */
 static bool has_lost_quorum(const struct trial *t)
 {
 	const struct change_probe *probe = t->session->change_probe;
@@ -113,7 +113,9 @@ static void describe_credentials(const struct trial *t, struct str *text)
 /* All nodes may answer and still not reach each other. */
 static void describe_lost_quorum(const struct trial *t, struct str *text)
 {
-	if (has_lost_quorum(t))
+	if (quorum_is_out_of_reach(&t->quorum))
+		str_add(text, "the remaining nodes could not reach each other to elect a master");
+	else if (has_lost_quorum(t))
 		str_add(text, "the cluster lost its master unexpectedly and did not elect another");
 }
 
@@ -252,6 +254,45 @@ bool mishap_between_trials(struct trial *t)
 	return true;
 }
 
+/* Returns what the driver says of the first survivor that is about to go; NULL if none is. The
+ * caller frees it. */
+static char *describe_leaving_node(const struct trial *t)
+{
+	const plan_texts no_folders = {0};
+	char *what = NULL;
+
+	for (int i = 0; i < trial_n_nodes(t) && !what; i++) {
+		struct risks risks;
+
+		if (t->is_victim[i])
+			continue;
+		driver_foresee(t->session->driver, i, &no_folders, &risks);
+		if (risks.of[RISK_TERMINATING].state == RISK_PRESENT)
+			what = mem_strdup(risks.of[RISK_TERMINATING].text);
+		risks_done(&risks);
+	}
+	return what;
+}
+
+bool mishap_is_ahead(struct trial *t)
+{
+	mem_auto char *what = describe_leaving_node(t);
+
+	if (!what)
+		return false;
+	if (loop_interrupted(t->session->loop)) {
+		/* The signal has ended the driver's request. This wait takes note of it. */
+		trial_wait(t, NULL, clock_us() + PERIOD_US);
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+	} else if (!t->has_fault) {
+		trial_fail(t, OUTCOME_GATE_FAILED, "%s", what);
+		mishap_at_gate(t);
+	} else if (!t->mishap.kind) {
+		end_trial(t, MISHAP_LOST_NODE, what);
+	}
+	return true;
+}
+
 void mishap_at_gate(struct trial *t)
 {
 	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);
@@ -270,6 +311,7 @@ static void on_timer(void *arg)
 {
 	struct trial *t = arg;
 
+	quorum_tick(t);
 	mishap_look(t);
 	loop_timer_set(t->session->loop, &t->mishap_timer, clock_us() + PERIOD_US);
 }
@@ -286,4 +328,5 @@ void mishap_begin(struct trial *t)
 void mishap_end(struct trial *t)
 {
 	loop_timer_stop(t->session->loop, &t->mishap_timer);
+	quorum_reset(&t->quorum);
 }

@@ -18,6 +18,9 @@ void mishap_look(struct trial *trial);
 /* Before the fault: true, after failing the trial, if a node has restarted or changed since the
  * last trial. Such a node may go again while the target is down. */
 bool mishap_between_trials(struct trial *trial);
+/* Before each round of a fault: true, after failing the trial, if the driver knows that a node is
+ * about to go although it still responds. Runs the loop while the driver looks. */
+bool mishap_is_ahead(struct trial *trial);
 /* The gate has failed. That is a mishap if an earlier trial of this run left the cluster whole. */
 void mishap_at_gate(struct trial *trial);
 /* The driver has seen the process of a node end that is no victim. */

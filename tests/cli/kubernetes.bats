@@ -152,6 +152,34 @@ END
     [ "$(cat api.log)" = "delete n1" ]
 }
 
+# bats test_tags=slow
+@test "nor if it begins to terminate while the trial waits at its gate" {
+    echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
+    rejoin run pods.yml --yes --db d.sqlite --progress json --set trials=2 --set limits.gate=2m \
+        --set "hooks.before_trial=echo yellow > $sim/health" > phases 2> said 3>&- &
+    pid=$!
+    wait_for grep -q '"gate"' phases
+    cp ending "$sim/twist"
+    rm "$sim/health"
+    code=0
+    wait "$pid" || code=$?
+    cat said
+    [ "$code" -eq 1 ]
+    grep -F 'the cluster is not ready: pod logs/n3 is terminating' said
+    [ ! -e api.log ]
+}
+
+# bats test_tags=slow
+@test "nor in the next round of a cascade" {
+    echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
+    echo 2 > "$sim/hook"
+    (wait_for test -e api.log && cp ending "$sim/twist") 3>&- &
+    run -1 rejoin run pods.yml --yes --db d.sqlite --set factors.target=cascade --set 'allow=[quorum_loss]'
+    [[ $output == *"pod logs/n3 is terminating; ending the trial"* ]]
+    [ "$(cat api.log)" = "delete n1" ]
+    all_up
+}
+
 @test "a newer template is refused, a cordoned machine is a warning, and a missing right is neither" {
     echo n-2 > "$sim/revision"
     touch "$sim/cordoned"

@@ -106,6 +106,24 @@ teardown() { cluster_end; }
 }
 
 # bats test_tags=slow
+@test "survivors that respond but do not reach each other end the first election" {
+    cluster mishap=apart
+    drill
+    [ "$code" -eq 1 ]
+    [ "$(n_stops)" -eq 1 ]
+    grep -F 'ended early, because the remaining nodes could not reach each other' said
+    [ "$(sql 'SELECT count(*) FROM open_step')" -eq 0 ]
+}
+
+# bats test_tags=slow
+@test "a long election among survivors that reach each other is measured, and the target is left alone" {
+    cluster mishap=long_election
+    drill --set trials=1
+    [ "$code" -eq 0 ]
+    [ "$(awk '$2 == "asked" { print $3, $4 }' log | sort -u | xargs)" = 'n2 id-n2,id-n3 n3 id-n2,id-n3' ]
+}
+
+# bats test_tags=slow
 @test "losses that the plan asks for are no mishap, even if they take the quorum" {
     for target in majority cascade non_master; do
         cluster nodes=5

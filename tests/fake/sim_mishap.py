@@ -10,8 +10,8 @@
     seed    chooses mishap, phase, nodes and other at random, from those that must end a drill
 
 sim_service stops and starts the nodes, as for sim_cluster.py, and FOLDER/plan.yml is a plan for them. FOLDER/log has a
-line for each stop, start and mishap, with its time on CLOCK_MONOTONIC in microseconds. It ends when it is killed or
-FOLDER is gone.
+line for each stop, start, mishap and question about certain nodes, with its time on CLOCK_MONOTONIC in microseconds. It
+ends when it is killed or FOLDER is gone.
 """
 import http.server
 import json
@@ -39,13 +39,17 @@ MISHAPS = {
     "crash_loop": ("joined",),  # the target restarts once more
     "no_election": ("stop",),  # there is no master until the target is back
 }
+# Not among those that a seed chooses, because it takes several seconds to notice.
+SLOW_MISHAPS = {"apart": ("stop",)}  # the survivors respond, but do not reach each other until the target is back
 HARMLESS = {
+    "long_election": ("stop",),  # the survivors reach each other, and take long to elect a master
     "slow": DURING,  # another node answers nothing for a while, but stays a member
     "recovery": ("joined",),  # shard copies recover one after another
     "stuck_recovery": ("joined",),  # the same without progress
     "outage": ("joined",),  # there is no master for a while, although all nodes are up
 }
 ELECT_S, BOOT_S, SLOW_S, OUTAGE_S, RECOVER_S, N_COPIES = 0.1, 0.3, 2.5, 1.5, 1.0, 12
+LONG_ELECTION_S = 6
 
 folder = sys.argv[1]
 given = dict(word.split("=") for word in sys.argv[2:])
@@ -213,8 +217,11 @@ class Cluster:
             later(OUTAGE_S + 1, self.recover)
         elif mishap == "split":
             self.splits = True
-        elif mishap == "no_election":
+        elif mishap in ("no_election", "apart"):
             self.may_elect = False
+        elif mishap == "long_election":
+            self.may_elect = False
+            later(LONG_ELECTION_S, self.end_outage)
         elif mishap == "recovery":
             self.n_recovering = 6
             later(RECOVER_S, self.recover)
@@ -252,6 +259,13 @@ class Cluster:
             "jvm": {"version": "21", "vm_name": "Sim", "pid": node.pid, "start_time_in_millis": int(node.started * 1e3),
                     "uptime_in_millis": int((time.time() - node.started) * 1e3)}} for node in nodes}}
 
+    def about_some(self, node, ids):
+        """A node asks the others over the transport layer."""
+        note(f"asked {node.name} {','.join(ids)}")
+        is_apart = given.get("mishap") == "apart" and not self.may_elect
+        reached = [each for each in ([node] if is_apart else self.live()) if each.id in ids]
+        return self.about(reached) | {"_nodes": {"failed": len(ids) - len(reached)}}
+
     def respond(self, node, method, path, body):
         if "/stats/discovery" in path:  # A trial asks for this once it has passed its gate.
             self.reach("between" if self.target and self.target.is_up else "baseline")
@@ -263,6 +277,8 @@ class Cluster:
             return 200, self.health()
         if path.startswith("/_nodes/_local"):
             return 200, self.about([node])
+        if path.startswith("/_nodes/id-"):
+            return 200, self.about_some(node, path.split("/")[2].split(","))
         if path.startswith("/_nodes"):
             return 200, self.about(self.live())
         if not path.startswith("/_cluster/settings"):
@@ -329,7 +345,7 @@ def write_plan(urls):
     os.rename(at("plan.tmp"), at("plan.yml"))
 
 
-if "mishap" in given and given.get("phase", "stop") not in (MISHAPS | HARMLESS)[given["mishap"]]:
+if "mishap" in given and given.get("phase", "stop") not in (MISHAPS | SLOW_MISHAPS | HARMLESS)[given["mishap"]]:
     sys.exit(f"{given['mishap']} cannot happen in that phase")
 cluster = Cluster()
 write_plan([listen(each) for each in cluster.nodes.values()])
