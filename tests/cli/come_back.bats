@@ -251,6 +251,14 @@ disk_of_n1() {
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 3 ]
 }
 
+@test "if they fail, hooks.after_trial still undoes what hooks.before_trial did" {
+    echo '{"n3": {"settings": {"discovery": null}}}' > later
+    run rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set "hooks.before_trial=cp later $sim/info" \
+        --set "hooks.after_trial=echo \$REJOIN_OUTCOME >> seen"
+    [ "$status" -eq 3 ]
+    [ "$(cat seen)" = gate_failed ]
+}
+
 # bats test_tags=slow
 @test "during a drill, only a node that was restarted gets another handshake" {
     info "$OPENSEARCH"
