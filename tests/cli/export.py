@@ -33,7 +33,7 @@ def main():
     db = opened(sys.argv[1])
     db.text_factory = lambda b: b.decode("utf-8", "replace")
     folder = sys.argv[2]
-    views = [n for (n,) in db.execute("SELECT name FROM sqlite_schema WHERE type = 'view' AND name GLOB 'v_*' ORDER BY name")]
+    views = [n for (n,) in db.execute("SELECT name FROM sqlite_temp_schema WHERE name GLOB 'v_*' ORDER BY name")]
     with open(f"{folder}/datapackage.json", encoding="utf-8") as f:
         package = json.load(f)
     resources = {r["path"]: r for r in package["resources"]}

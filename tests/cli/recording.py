@@ -13,6 +13,10 @@ def opened(path):
     with contextlib.closing(sqlite3.connect(f"file:{path}?mode=ro", uri=True)) as recording:
         recording.backup(db)
     with open(SCHEMA, encoding="utf-8") as f:
-        for view in re.findall(r"^CREATE (VIEW .*?;)$", f.read(), re.MULTILINE | re.DOTALL):
-            db.execute("CREATE TEMP " + view)
+        schema = f.read()
+    # A table that an older format lacks is read as empty.
+    for table in re.findall(r"^CREATE TABLE (.*?^\).*?;)", schema, re.MULTILINE | re.DOTALL):
+        db.execute("CREATE TABLE IF NOT EXISTS " + table)
+    for view in re.findall(r"^CREATE (VIEW .*?;)$", schema, re.MULTILINE | re.DOTALL):
+        db.execute("CREATE TEMP " + view)
     return db

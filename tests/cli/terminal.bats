@@ -53,8 +53,9 @@ on_terminal() {
     sqlite3 d.sqlite "UPDATE node SET name = name || '$hostile';
         UPDATE study SET plan_json = replace(plan_json, '{node}', 'n1')"
     on_terminal yes rejoin-collector heal d.sqlite
-    [ "$status" -eq 0 ]
+    [ "$status" -eq 3 ] # the node comes back, but the edited study is not sealed
     grep -qxF "session 1: node n1$shown: stop undone" said
+    grep -qF 'everything is healed, but' said
 }
 
 @test "a plan" {
