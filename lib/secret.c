@@ -50,8 +50,7 @@ void secret_note(const char *value)
 
 void secret_note_variable(const char *name, const char *value)
 {
-	static const char *const signs[] = {"PASS", "PWD",  "SECRET", "TOKEN",
-					    "KEY",  "CRED", "AUTH"};
+	static const char *const signs[] = {"PASS", "PW", "SECRET", "TOKEN", "KEY", "CRED", "AUTH"};
 	bool is_certain = false;
 
 	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)

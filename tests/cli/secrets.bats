@@ -40,3 +40,23 @@ nowhere() {
     [[ $output == *'cluster.command.start: a URL contains a password'* && $output != *kiwi* ]]
     [ ! -e d.sqlite ]
 }
+
+@test "the cluster's password or API key, and a variable named like one, are masked in hooks and in the nodes' logs" {
+    cat > logs << 'END'
+#!/bin/sh
+echo "[$(date -u +%FT%T,000)][WARN ][o.e.x.Realm] [$1] wrong: $LOGIN and $LDAP_PW"
+END
+    chmod +x logs
+    export LOGIN=plum-4711-pie LDAP_PW=lime-0815-tart
+    for auth in '{user: ops, password_env: LOGIN}' '{api_key_env: LOGIN}'; do
+        rm -f d.*
+        run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "cluster.auth=$auth" \
+            --set "cluster.command.logs=[$PWD/logs, '{node}']" --set 'cluster.command.env=[LOGIN, LDAP_PW]' \
+            --set hooks.env=LOGIN --set 'hooks.after_trial=echo "no entry with $LOGIN" >&2; exit 1'
+        echo "$output"
+        [[ $output == *'no entry with ***'* ]]
+        nowhere "$LOGIN"
+        rejoin archive d.sqlite
+        tar -xOf d.tar.gz --wildcards '*-n1.log' | grep -F 'wrong: *** and ***'
+    done
+}
