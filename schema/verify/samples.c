@@ -135,6 +135,18 @@ int verify_views_used(struct verify *v, struct err *err)
 	return err->code;
 }
 
+int verify_views_all(struct verify *v, struct err *err)
+{
+	store_for (id, v->store, SQL_VERIFY_SNAPSHOT_IDS, err) {
+		struct verify_view view = {0};
+
+		store_for (row, v->store, SQL_VERIFY_SNAPSHOT, err, STORE_INT(store_int(id, 0)))
+			load_view(v, &view, row);
+		snapshot_free(view.view);
+	}
+	return err->code;
+}
+
 void verify_views_done(struct verify *v)
 {
 	for (size_t i = 0; i < v->held.n; i++)

@@ -175,8 +175,8 @@ int verify_run(struct store *store, const struct verify_options *options, struct
 	if (store_begin_examining(store, &was_examined, err) == 0) {
 		if (options->depth <= VERIFY_ROWS)
 			check_file(v, err);
-		else
-			verify_studies(v, err);
+		else if (verify_studies(v, err) == 0 && options->depth == VERIFY_TRIALS)
+			verify_views_all(v, err);
 	}
 	if (store_invalid_value(store))
 		verify_fail(v, VERIFY_STRUCTURE, "%s", store_invalid_value(store));

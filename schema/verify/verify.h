@@ -132,6 +132,8 @@ int verify_sample(struct verify *v, const struct seal_sample *sample, struct tri
 void verify_views_trial_done(struct verify *v);
 /* Checks that every snapshot is used by a sample. */
 int verify_views_used(struct verify *v, struct err *err);
+/* For VERIFY_TRIALS: compares every snapshot with its digest, which is all that a seal hashes. */
+int verify_views_all(struct verify *v, struct err *err);
 void verify_views_done(struct verify *v);
 
 #endif

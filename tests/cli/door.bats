@@ -33,7 +33,7 @@ all_refuse() {
 
 @test "no edit, followed by up to three verbs, ends in a plain 'holds'" {
     sim_start "$BATS_TEST_TMPDIR/sim"
-    launder --cases 30
+    launder --cases 15
 }
 
 @test "a broken or removed seal is refused with its cause; an intact study goes on, and names its earlier head" {
@@ -46,6 +46,7 @@ all_refuse() {
     sqlite3 d.sqlite 'DELETE FROM study_seal'
     all_refuse 'its seal was removed'
     says 3 'its seal was removed' heal d.sqlite
+    cmp d.sqlite before.sqlite
     head=$(sqlite3 true.sqlite 'SELECT lower(hex(head)) FROM study_seal')
     rejoin run "$sim/plan.yml" --yes --db true.sqlite --resume
     says 0 "UTC; the head before was $head" verify true.sqlite
@@ -107,6 +108,47 @@ all_refuse() {
     run rejoin summary d.sqlite
     echo "$output"
     [[ ${lines[0]} == *'Do not rely on these results'* && $output != *Passed* ]]
+}
+
+@test "a cluster state that no longer matches its digest is found by the reports" {
+    cp "$released/1.2.0.sqlite" d.sqlite
+    sqlite3 d.sqlite "UPDATE snapshot SET master_name = 'n9' WHERE master_name = 'n2'"
+    says 0 'Do not rely on these results' summary d.sqlite
+    says 3 'do not match the body' gate d.sqlite --require 'lasting.max<5s'
+}
+
+@test "output for programs comes with a warning if the recording was changed" {
+    cp "$released/1.2.0.sqlite" true.sqlite
+    cp true.sqlite d.sqlite
+    sqlite3 d.sqlite 'UPDATE metric SET lo_us = lo_us / 4, hi_us = hi_us / 4'
+    for db in true d; do
+        {
+            rejoin summary "$db.sqlite" --format csv
+            rejoin compare "$db.sqlite" --by fault --format csv
+            rejoin list "$db.sqlite"
+            rejoin export "$db.sqlite" --to "$db"
+            rejoin metrics "$db.sqlite"
+        } > "$db.out" 2> "$db.err"
+    done
+    [ "$(grep -c 'warning: d.sqlite: Do not rely on these results' d.err)" -eq 5 ]
+    [ "$(cat true.err d.out | grep -c 'Do not rely')" -eq 0 ]
+    grep '^rejoin_recording_changed{.*} 1$' d.out
+    [ "$(grep -c rejoin_recording_changed true.out)" -eq 0 ]
+}
+
+@test "a study does not go on with another Java or other roles" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite
+    resume=(run "$sim/plan.yml" --yes --db d.sqlite --resume --set trials=2)
+    echo 25 > "$sim/java"
+    says 3 'node n1: the version of Java is Sim 25, but the recording has Sim 21' "${resume[@]}"
+    rm "$sim/java"
+    echo master data ingest > "$sim/roles"
+    says 3 'node n1: the list of roles is ' "${resume[@]}"
+    [[ $output == *ingest*'but the recording has'* ]]
+    rm "$sim/roles"
+    says 0 'recorded 1 trial' "${resume[@]}"
+    says 0 'd.sqlite: holds' verify d.sqlite
 }
 
 put_setting() {

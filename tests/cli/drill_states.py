@@ -1,5 +1,8 @@
 """What make-drill.py --state NAME changes in a finished drill, as SQL. :last is its last trial."""
 
+import hashlib
+import json
+
 UNFINISHED = "UPDATE study SET finished_utc_us = NULL;"
 
 # The last trial was cut off with its node down: only the intent is recorded.
@@ -79,6 +82,19 @@ INSERT INTO sample
 }
 
 
+def fill_snapshots(db):
+    """Gives the snapshots above the body and digest that go with their columns."""
+    rows = db.execute("SELECT snapshot_id, master_id, master_name, term, n_members FROM snapshot WHERE body = '{}'")
+    for snapshot_id, master_id, master_name, term, n_members in rows.fetchall():
+        others = [name for name, in db.execute("SELECT DISTINCT name FROM node WHERE name <> ?", (master_name,))]
+        members = [(master_id, master_name)] + [(name, name) for name in others[:n_members - 1]]
+        body = json.dumps({"master": master_id, "term": term, "voters": [],
+                           "members": [{"id": key, "name": name, "roles": None} for key, name in members]})
+        db.execute("UPDATE snapshot SET body = ?, digest = ? WHERE snapshot_id = ?",
+                   (body, hashlib.sha256(body.encode()).hexdigest(), snapshot_id))
+
+
 def put_into_state(db, name):
     last = db.execute("SELECT max(trial_id) FROM trial").fetchone()[0]
     db.executescript(STATES[name].replace(":last", str(last)))
+    fill_snapshots(db)

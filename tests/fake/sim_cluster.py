@@ -13,6 +13,8 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     frozen     the master's disk hangs: no such change is made while it is there
     need-auth  401 to requests without credentials
     version    what every node says is its version, instead of 8.19.0
+    java       what every node says is its version of Java, instead of 21
+    roles      what every node, asked about itself, says are its roles, instead of "master data"
     surname    what is added to every node's name
     health     what every node says is the cluster's health, instead of green
     indices    the nodes that have each index, {"shop": ["n1", "n2"]}; instead of none
@@ -206,8 +208,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def about(self, me):
         return {"cluster_name": "sim", "nodes": {
             f"id-{me}": {"name": me + said_in("surname", ""), "ip": "127.0.0.1", "version": version_shown(),
-                         "build_flavor": "default", "build_type": "tar", "roles": ["master", "data"],
-                         "jvm": {"version": "21", "vm_name": "Sim", "pid": pid_of(me),
+                         "build_flavor": "default", "build_type": "tar",
+                         "roles": said_in("roles", "master data").split(),
+                         "jvm": {"version": said_in("java", "21"), "vm_name": "Sim", "pid": pid_of(me),
                                  "start_time_in_millis": started_ms[me],
                                  "uptime_in_millis": time.time_ns() // 10**6 - started_ms[me]}}}}
 
