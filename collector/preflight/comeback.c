@@ -299,7 +299,8 @@ int comeback_recheck(struct comeback *comeback, struct err *err)
 	const struct session *session = comeback->session;
 	ready_lines lines = {0};
 
-	if (session->driver->ops->owns_nodes)
+	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
+	if (!session->plan->clusters.v[session->cluster].hosts.n)
 		return 0;
 	run_checks(comeback, true, &lines);
 	if (loop_interrupted(session->loop))

@@ -20,9 +20,9 @@ struct comeback;
 struct comeback *comeback_new(const struct session *session); /* which must outlive it */
 void comeback_free(struct comeback *comeback);		      /* NULL is fine */
 
-/* Repeats the checks for the session's open cluster. Call it before every fault, when all nodes are
+/* Repeats the checks for the session's open cluster. Call it before every trial, when all nodes are
  * up and nothing is being timed. It runs the loop, so do not call it from a callback. Polls go on
- * meanwhile, and keep their connections. Does nothing if the driver owns the nodes.
+ * meanwhile, and keep their connections. Does nothing if the plan lists no hosts.
  *
  * ERR_ENV: no node may be stopped now. The text is one line with the node, the cause, what would
  * happen and the remedy.
