@@ -78,7 +78,8 @@ outputs() {
 
 # alike: makes hashes, numbers, times and the names of nodes alike, and drops the times of watched events, which not all have
 alike() {
-    sed -E 's/\b[0-9a-f]{32,}([.]{3})?/HASH/g; s/\b(es|n)[0-9]+\b/NODE/g; s/[0-9]+([.][0-9]+)?( m?s\b)?/0/g; /watched: /s/recovered, .*/recovered/'
+    sed -E 's/\b[0-9a-f]{32,}([.]{3})?/HASH/g; s/\b(es|n)[0-9]+\b/NODE/g; s/[0-9]+([.][0-9]+)?( m?s\b)?/0/g; /watched: /s/recovered, .*/recovered/
+        s/\(perhaps only 0\)/(± 0)/' # a time that is short beside its error, as simulated ones are
 }
 
 @test "the figures that docs/reports.md shows are those of the recordings" {
