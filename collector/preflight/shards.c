@@ -68,10 +68,12 @@ static void list_replicated(struct inquiry *inquiry, const struct inquiry_node *
 	json_t *index, *copies;
 	const char *name, *number;
 
-	json_object_foreach (indices, name, index)
-		json_object_foreach (json_object_get(index, "shards"), number, copies)
+	json_object_foreach (indices, name, index) {
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
 			if (json_array_size(copies) > 1 && has_copy(copies, node))
 				vec_push(ret_shards, copies);
+		}
+	}
 }
 
 static bool has_replicas(struct inquiry *inquiry, const struct inquiry_node *node)

@@ -87,10 +87,11 @@ static json_t *read_nodes(const struct session *s, int node)
 
 	/* The cluster state of OpenSearch and of older versions lacks the version or the roles. */
 	described = ask_node(s, node, NODES_PATH);
-	json_object_foreach (nodes, name, member)
+	json_object_foreach (nodes, name, member) {
 		take_description(member,
 				 json_object_get(json_object_get(described, "nodes"),
 						 json_string_value(json_object_get(member, "id"))));
+	}
 	return nodes;
 }
 
