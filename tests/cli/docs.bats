@@ -27,7 +27,7 @@ teardown() { sim_end; }
 recordings() {
     local name
     mkdir -p drills
-    for name in study drill before monday drills/one; do cp "$root/data/recorded/demo.sqlite" "$name.sqlite"; done
+    for name in study drill before monday my-cluster drills/one; do cp "$root/data/recorded/demo.sqlite" "$name.sqlite"; done
 }
 
 # commands PAGE: one a line, with what was broken at its end joined
@@ -38,7 +38,7 @@ commands() {
 
 # made_for_test COMMAND: with this test's cluster in place of the reader's
 made_for_test() {
-    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s/^(rejoin run .*)/\1 --yes/; s/--head [0-9a-f]+\.\.\./--head $head/" <<< "$1"
+    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s|/etc/elasticsearch/||; s/^(rejoin run .*)/\1 --yes/; s/--head [0-9a-f]+\.\.\./--head $head/" <<< "$1"
 }
 
 @test "the commands of README.md and docs/" {
@@ -51,9 +51,9 @@ made_for_test() {
             case $command in
             *https://*) continue ;; # tests/e2e/tls.bats, tests/e2e/export.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
+            "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *"--db drill.sqlite"*) rm drill.sqlite ;;
             "rejoin init "* | "rejoin run "* | "rejoin merge "*) rm -f sim.yml sim.sqlite all.sqlite ;;
-            "rejoin page my-cluster.sqlite"*) mv sim.sqlite my-cluster.sqlite ;;
             esac
             status=0
             bash -c "$(made_for_test "$command")" > out 2>&1 || status=$?
