@@ -119,8 +119,9 @@ static bool manifest_matches(const struct comparison *c)
 	size_t i;
 
 	/* Each version describes the files in its own words. */
-	json_array_foreach (files, i, file)
+	json_array_foreach (files, i, file) {
 		json_object_set(file, "what", json_object_get(json_array_get(listed, i), "what"));
+	}
 	json_object_set(ours, "files", files);
 	json_object_set(ours, "made_by", json_object_get(c->manifest, "made_by"));
 	json_object_set(ours, "made_with", json_object_get(c->manifest, "made_with"));
