@@ -40,8 +40,17 @@ char *text_clean(const char *s)
 		return NULL;
 	while (*s) {
 		uint32_t c = 0;
-		size_t n = utf8_char(s, SIZE_MAX, &c);
+		size_t n = 0;
 
+		/* Nearly all text is printable ASCII, which is copied in one piece. */
+		while (s[n] >= ' ' && s[n] <= '~')
+			n++;
+		if (n) {
+			str_add_n(&out, s, n);
+			s += n;
+			continue;
+		}
+		n = utf8_char(s, SIZE_MAX, &c);
 		if (!n)
 			str_add(&out, "\xef\xbf\xbd");
 		else if (c == '\t' || c == '\n')

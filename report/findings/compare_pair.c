@@ -89,6 +89,12 @@ static struct stats_shift shift_of(const group_values *a, const group_values *b)
 	return shift;
 }
 
+static double median_difference(const group_values *a, const group_values *b)
+{
+	return stats_median_difference(&(struct stats_sample){a->v, a->n},
+				       &(struct stats_sample){b->v, b->n});
+}
+
 static struct stats_test logrank(const struct sample *a, const struct sample *b)
 {
 	struct stats_times times[] = {{a->times.v, a->n}, {b->times.v, b->n}};
@@ -156,15 +162,19 @@ static void describe_values(const struct sample *a, const struct sample *b, bool
 				       .bound_lo_s = NAN,
 				       .bound_hi_s = NAN,
 				       .superiority = ranks.superiority,
-				       .statistic = ranks.u};
+				       .statistic = ranks.u,
+				       .excess = NAN};
 	if (censored) {
-		ret->statistic = logrank(a, b).statistic;
+		struct stats_test test = logrank(a, b);
+
+		ret->statistic = test.statistic;
+		ret->excess = test.excess;
 		ret->superiority = can_rank(a, b) ? ranks.superiority : NAN;
 		return;
 	}
-	ret->shift_s = shift_of(&a->sorted, &b->sorted).shift;
-	ret->bound_lo_s = shift_of(&a->upper, &b->lower).shift;
-	ret->bound_hi_s = shift_of(&a->lower, &b->upper).shift;
+	ret->shift_s = median_difference(&a->sorted, &b->sorted);
+	ret->bound_lo_s = median_difference(&a->upper, &b->lower);
+	ret->bound_hi_s = median_difference(&a->lower, &b->upper);
 }
 
 static void test_independent(const struct sample *a, const struct sample *b, bool censored,
@@ -203,7 +213,7 @@ static struct stats_blocked_sample sort_side(const struct compare_side *side, do
 		vec_push(ret, (struct stats_blocked){is_beyond ? INFINITY : t->value,
 						     side->blocks.v[i]});
 	}
-	vec_sort(ret, stats_by_value);
+	stats_blocked_sort(ret->v, ret->n);
 	return (struct stats_blocked_sample){ret->v, ret->n};
 }
 
@@ -254,30 +264,37 @@ static const struct estimate *estimate_of(const group_trials *values)
 	return estimate;
 }
 
-/* Tests the values that count. If these are not simply the trials, describes them too. */
-static void test_layout(const struct compare_layout *layout, bool censored,
-			struct compare_pair *pair)
+static void test_samples(const struct compare_layout *layout, const struct sample *a,
+			 const struct sample *b, bool censored, struct compare_pair *pair)
+{
+	pair->n_ended = a->n + b->n - a->n_censored - b->n_censored;
+	pair->excess = pair->values.excess;
+	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
+		test_blocks(layout, fmin(a->limit_s, b->limit_s), pair);
+	else
+		test_independent(a, b, censored, pair);
+}
+
+/* Tests the values that count. If these are not simply all trials, describes them too. */
+static void test_layout(const struct compare_layout *layout, const struct sample *trials_a,
+			const struct sample *trials_b, bool censored, struct compare_pair *pair)
 {
 	bool are_trials = !layout->is_over_rounds && layout->unit != COMPARE_DRILL;
 	struct sample a, b;
 
+	if (are_trials && layout->a.values.n == trials_a->n && layout->b.values.n == trials_b->n) {
+		pair->values = pair->trials;
+		test_samples(layout, trials_a, trials_b, censored, pair);
+		return;
+	}
 	sample_init(&a, &layout->a.values);
 	sample_init(&b, &layout->b.values);
-	pair->n_ended = a.n + b.n - a.n_censored - b.n_censored;
-	if (are_trials && a.n == pair->trials.n_a && b.n == pair->trials.n_b)
-		pair->values = pair->trials;
-	else
-		describe_values(&a, &b, censored, &pair->values);
+	describe_values(&a, &b, censored, &pair->values);
 	if (!are_trials) {
 		pair->of_a = estimate_of(&layout->a.values);
 		pair->of_b = estimate_of(&layout->b.values);
 	}
-	if (censored)
-		pair->excess = logrank(&a, &b).excess;
-	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
-		test_blocks(layout, fmin(a.limit_s, b.limit_s), pair);
-	else
-		test_independent(&a, &b, censored, pair);
+	test_samples(layout, &a, &b, censored, pair);
 	sample_done(&a);
 	sample_done(&b);
 }
@@ -306,7 +323,7 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 	pair.n_a = layout.a.n_units;
 	pair.n_b = layout.b.n_units;
 	describe_values(&a->trials, &b->trials, comparison->censored, &pair.trials);
-	test_layout(&layout, comparison->censored, &pair);
+	test_layout(&layout, &a->trials, &b->trials, comparison->censored, &pair);
 	compare_layout_done(&layout);
 
 	pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
@@ -337,7 +354,14 @@ static void choose_unit(const struct comparisons *c, struct comparison *comparis
 {
 	const struct group *groups = c->grouping->groups.v;
 
-	for (size_t i = 1; i < comparison->groups.n; i++) {
+	vec_for (pair, &comparison->pairs) {
+		if (pair->a != comparison->groups.v[0].place)
+			break;
+		if (pair->unit > comparison->unit)
+			comparison->unit = pair->unit;
+		comparison->is_over_rounds |= pair->is_over_rounds;
+	}
+	for (size_t i = 1; !comparison->pairs.n && i < comparison->groups.n; i++) {
 		struct compare_layout layout;
 
 		compare_layout_init(&layout, c->model, &groups[comparison->groups.v[0].place],
@@ -431,9 +455,9 @@ void compare_pairs_test(const struct comparisons *c, struct comparison *comparis
 {
 	const struct compare_pair *pair;
 
-	choose_unit(c, comparison);
 	if (comparison->groups.n <= COMPARE_MAX_GROUPS)
 		add_pairs(c, comparison);
+	choose_unit(c, comparison);
 	if (has_three_in_turns(comparison))
 		test_three_in_turns(c, comparison);
 	if (comparison->is_protected)

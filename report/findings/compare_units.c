@@ -106,6 +106,11 @@ static void take_medians(const struct model *model, enum compare_unit unit, grou
 		size_t place = values->v[i].place;
 
 		end = end_of_block(model, unit, values, i);
+		if (end == i + 1 && !values->v[i].censored) {
+			values->v[n] = values->v[i];
+			values->v[n++].left_censored = false;
+			continue;
+		}
 		estimate_make(values->v + i, end - i, &block);
 		median = &block.of[STATS_P50];
 		if (isnan(median->value)) /* longer than all that is known */

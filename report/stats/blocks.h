@@ -11,6 +11,9 @@ struct stats_blocked {
 	size_t block; /* from 0; each block has at least one value of each sample */
 };
 
+/* Sorts by value, and keeps the order of equal ones. */
+void stats_blocked_sort(struct stats_blocked *values, size_t n);
+
 struct stats_blocked_sample {
 	const struct stats_blocked *sorted; /* ascending */
 	size_t n;

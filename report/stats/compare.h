@@ -52,7 +52,7 @@ void stats_mann_whitney(const struct stats_sample *x, const struct stats_sample 
  * z sd + 1/2) of the normal approximation above. R instead searches for the shift at which its test
  * turns, so its limits can differ by about one difference in order.
  *
- * The differences are never stored. The c-th one is found by bisection over the doubles, with one
+ * The differences are never stored. The c-th one is found by narrowing their range, with one
  * O(n_x + n_y) count per step. If a sample has infinities, everything is NAN. */
 struct stats_shift {
 	double shift, lo, hi;
@@ -62,6 +62,8 @@ struct stats_shift {
 
 void stats_shift(const struct stats_sample *x, const struct stats_sample *y, double confidence,
 		 struct stats_shift *ret);
+/* The shift alone. */
+double stats_median_difference(const struct stats_sample *x, const struct stats_sample *y);
 
 /* Returns how many trials each of two equal groups needs for a Mann-Whitney test at level alpha to
  * find the superiority that was seen with probability power:

@@ -1,5 +1,6 @@
 #include "report/stats/series.h"
 #include "lib/mem.h"
+#include "report/stats/blocks.h"
 #include "report/stats/dist.h"
 #include "report/stats/stats.h"
 #include <math.h>
@@ -8,20 +9,15 @@
 /* Beyond this z, a confidence can hardly be told from 1. */
 #define LARGEST_Z 7.0
 
-struct placed {
-	double value;
-	size_t at;
-};
-
 /* Adds each value's midrank, less the mean rank, to its batch. Returns the sum of their squares. */
 static double sum_batches(const double *values, size_t n, double *sums, size_t n_batches)
 {
-	mem_auto struct placed *sorted = mem_resize(NULL, n, sizeof *sorted);
+	mem_auto struct stats_blocked *sorted = mem_resize(NULL, n, sizeof *sorted);
 	double squares = 0;
 
 	for (size_t i = 0; i < n; i++)
-		sorted[i] = (struct placed){values[i], i};
-	qsort(sorted, n, sizeof *sorted, stats_by_value);
+		sorted[i] = (struct stats_blocked){values[i], i * n_batches / n};
+	stats_blocked_sort(sorted, n);
 	for (size_t i = 0; i < n;) {
 		size_t end = i + 1;
 		double rank;
@@ -30,7 +26,7 @@ static double sum_batches(const double *values, size_t n, double *sums, size_t n
 			end++;
 		rank = ((double)(i + end) - (double)n) / 2;
 		for (; i < end; i++) {
-			sums[sorted[i].at * n_batches / n] += rank;
+			sums[sorted[i].block] += rank;
 			squares += rank * rank;
 		}
 	}
@@ -60,17 +56,40 @@ struct stats_series stats_series(const double *values, size_t n, double confiden
 	return series;
 }
 
-/* The value beyond which a share of the distribution lies: above it if direction is 1, below it if
- * that is -1. */
+/* The share of the distribution that lies beyond a limit: this quantile of a beta distribution. */
+struct beyond {
+	double p, a, b;
+};
+
+/* Returns how many of n values the share stands for, rounded down. */
+static size_t count_beyond(const struct beyond *share, size_t n)
+{
+	size_t lo = 0, hi = n - 1;
+
+	while (lo < hi) {
+		size_t middle = hi - (hi - lo) / 2;
+
+		if (stats_beta_cdf((double)middle / (double)n, share->a, share->b) < share->p)
+			lo = middle;
+		else
+			hi = middle - 1;
+	}
+	return lo;
+}
+
+/* The value beyond which the share lies: above it if direction is 1, below it if that is -1. */
 static double tail_value(const struct stats_series *series, const double *sorted, size_t n,
-			 double share, ptrdiff_t direction)
+			 const struct beyond *beyond, ptrdiff_t direction)
 {
 	const double *last = direction > 0 ? &sorted[n - 1] : &sorted[0];
-	ptrdiff_t n_beyond = (ptrdiff_t)(share * (double)n), n_quarter = (ptrdiff_t)(n / 4);
-	double share_of_last = 1 / ((double)n + 1), scale = 0;
+	ptrdiff_t n_beyond = (ptrdiff_t)count_beyond(beyond, n), n_quarter = (ptrdiff_t)(n / 4);
+	double share_of_last = 1 / ((double)n + 1), share, scale = 0;
 
-	if (share >= share_of_last || !series->is_dependent)
+	if (n_beyond || !series->is_dependent)
 		return last[-direction * n_beyond];
+	share = stats_beta_quantile(beyond->p, beyond->a, beyond->b);
+	if (share >= share_of_last)
+		return *last;
 	for (ptrdiff_t i = 0; i < n_quarter; i++)
 		scale += (last[-direction * i] - last[-direction * n_quarter]) / (double)n_quarter;
 	return *last + scale * log(share_of_last / share);
@@ -80,15 +99,15 @@ void stats_series_widen(const struct stats_series *series, const double *sorted,
 			double *lo, double *hi)
 {
 	double worth = (double)n / series->inflation, tail = (1 - series->confidence) / 2;
-	double below, above, lower;
+	const struct beyond below = {tail, worth * p + 0.5, worth * (1 - p) + 0.5};
+	const struct beyond above = {tail, below.b, below.a};
+	double lower;
 
 	if (series->inflation <= 1)
 		return;
-	below = stats_beta_quantile(tail, worth * p + 0.5, worth * (1 - p) + 0.5);
-	above = stats_beta_quantile(tail, worth * (1 - p) + 0.5, worth * p + 0.5);
-	lower = tail_value(series, sorted, n, below, -1);
+	lower = tail_value(series, sorted, n, &below, -1);
 	*lo = fmin(*lo, sorted[0] >= 0 ? fmax(0, lower) : lower);
-	*hi = fmax(*hi, tail_value(series, sorted, n, above, 1));
+	*hi = fmax(*hi, tail_value(series, sorted, n, &above, 1));
 }
 
 double stats_series_confidence(const struct stats_series *series)

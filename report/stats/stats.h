@@ -18,6 +18,7 @@ enum { STATS_FEW = 6 };
 int stats_by_value(const void *a, const void *b);
 /* Sorts ascending. Returns how many pairs of values were in descending order before. */
 double stats_sort(double *values, size_t n);
+enum { STATS_SHORT_SORT = 16 }; /* so few values are sorted faster by insertion */
 
 /* Quantile of type 7 (the default of R and NumPy) of n values, of which only the n_observed
  * smallest are known and given in sorted. NAN if it depends on an unknown one. */
