@@ -114,7 +114,8 @@ static void say_kept(const struct clusters *clusters, const char *db)
 
 	for (size_t i = 0; i < clusters->n; i++)
 		n += clusters->v[i].elections.n;
-	log_info("kept %zu election%s in %s\nNext: rejoin page %s", n, n == 1 ? "" : "s", db, db);
+	log_info("kept %zu election%s in %s", n, n == 1 ? "" : "s", db);
+	log_info("Next: rejoin page %s", db);
 }
 
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)

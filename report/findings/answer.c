@@ -293,3 +293,13 @@ size_t answer_trials_for_test(const struct answer *answer)
 	}
 	return most;
 }
+
+bool answer_lacks_turns(const struct answer *answer)
+{
+	if (answer->model->studies.n != 1 || answer->model->studies.v->order != MODEL_IN_SEQUENCE)
+		return false;
+	vec_for (row, &answer->rows)
+		if (row->differences[ANSWER_SUBJECT].pair)
+			return true;
+	return false;
+}

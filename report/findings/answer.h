@@ -88,6 +88,9 @@ struct answer_difference answer_difference_of(const struct compare_pair *pair);
 /* To how many trials of each set-up the drill must be extended for a test of each row. 0: it has
  * enough, or more trials would not help. */
 size_t answer_trials_for_test(const struct answer *answer);
+/* Whether the set-ups of a single drill ran one after the other. Then each had one turn, and no
+ * number of trials allows a test. */
+bool answer_lacks_turns(const struct answer *answer);
 
 /* Whether drills of one set-up are compared with each other. Then there are no rows. */
 bool answer_is_of_drills(const struct answer *answer);

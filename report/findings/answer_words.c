@@ -155,7 +155,7 @@ static const char *open_sentence(const struct answer *answer, const struct answe
 				 const struct row_words *words)
 {
 	double most_s = weight_of(answer, d);
-	const char *lead = "No difference is shown";
+	const char *lead = "There is no significant difference";
 
 	if (d->verdict == ANSWER_TOO_FEW)
 		lead = textf("There are too few %ss to show a difference in time",
@@ -172,12 +172,24 @@ static const char *open_sentence(const struct answer *answer, const struct answe
 		     over_what(d->pair));
 }
 
+static bool has_too_many_set_ups(const struct answer *answer)
+{
+	vec_for (comparison, &answer->of.v[0].all)
+		if (comparison->metric == answer->metrics[ANSWER_SUBJECT] && !comparison->pairs.n)
+			return true;
+	return false;
+}
+
 static const char *time_sentence(const struct answer *answer)
 {
 	const struct answer_row *row = main_row(answer);
 	const struct answer_difference *d;
 	struct row_words words;
 
+	if (!row && has_too_many_set_ups(answer))
+		return textf("There are too many set-ups to compare in pairs; choose up to %d with "
+			     "--where.",
+			     COMPARE_MAX_GROUPS);
 	if (!row)
 		return textf("No two set-ups have a time for \"%s\" to compare.",
 			     metric_words[answer->metrics[ANSWER_SUBJECT]]);

@@ -20,7 +20,9 @@ setup() {
     refuses 2 "no trial has heap=201; there are: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 and 188 more" \
         rejoin-report summary "$many" --where heap=201
 
-    timeout 60 rejoin-report compare "$many" | tr -s ' \n' ' ' | grep -F 'across all 200 set-ups'
+    timeout 60 rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
+    grep -F 'across all 200 set-ups' "$tmp/out"
+    grep -F 'There are too many set-ups to compare in pairs; choose up to 20 with --where.' "$tmp/out"
 
     timeout 60 rejoin-report page "$many" -o "$tmp/many.html"
     grep -qF 'Only the first 12 of 25 set-ups have charts' "$tmp/many.html"

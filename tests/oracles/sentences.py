@@ -33,7 +33,7 @@ DAY = 86_400 * S
 
 DRIFT = "later trials took"
 CLAIMS = re.compile(
-    r"(?:[^.!*]|\.\d)*(?:longer with|a different time with| differ(?: \(|, but)|a difference is shown|later trials took"
+    r"(?:[^.!*]|\.\d)*(?:longer with|a different time with| differ(?: \(|, but)|a significant difference|later trials took"
     r"|a lasting master takes (?:longer|less time):)(?:[^.]|\.\d)*\."
 )
 

@@ -118,23 +118,38 @@ static void few_turns(void **state)
 	assert_int_equal(difference_of(ask_one(&drill))->verdict, ANSWER_APART);
 }
 
-/* Two turns of five are there, so four more are needed. */
-static void trials_for_a_test(void **state)
+static size_t trials_needed_after(int n_rounds, int n_each, int64_t turn_length)
 {
 	struct recording r = {0};
 	struct drill drill = sizes;
 	struct answer answer;
 
-	(void)state;
-	drill.n_rounds = 2;
-	drill.n_each = 5;
+	drill.n_rounds = n_rounds;
+	drill.n_each = n_each;
 	add_drill(&r, &drill);
-	r.model.studies.v[0].trials_each = 10;
-	r.model.studies.v[0].turn_length = 5;
+	r.model.studies.v[0].trials_each = (int64_t)n_rounds * n_each;
+	r.model.studies.v[0].turn_length = turn_length;
 	answer = ask(&r);
-	assert_int_equal(answer_trials_for_test(&answer), 30);
-	answer = ask_one(&sizes);
+	assert_false(answer_lacks_turns(&answer));
+	return answer_trials_for_test(&answer);
+}
+
+/* A test needs six turns. A resumed drill begins a new one, even if the last was short. */
+static void trials_for_a_test(void **state)
+{
+	struct drill drill = sizes;
+	struct answer answer;
+
+	(void)state;
+	assert_int_equal(trials_needed_after(2, 5, 5), 30);
+	assert_int_equal(trials_needed_after(2, 2, 2), 12);
+	assert_int_equal(trials_needed_after(1, 3, 5), 28);
+	assert_int_equal(trials_needed_after(10, 2, 2), 0);
+
+	drill.order = MODEL_IN_SEQUENCE;
+	answer = ask_one(&drill);
 	assert_int_equal(answer_trials_for_test(&answer), 0);
+	assert_true(answer_lacks_turns(&answer));
 }
 
 static void what_counts(void **state)
