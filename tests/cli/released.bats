@@ -127,6 +127,6 @@ as_1_0_0() {
     says 'n1: stop undone' rejoin heal a.sqlite
     rejoin run "$sim/plan.yml" --yes --db a.sqlite --resume --set trials=2
     says 'a.sqlite: holds' rejoin verify a.sqlite
-    says 'both trials recovered' rejoin summary a.sqlite
+    says 'Both trials recovered' rejoin summary a.sqlite
     [ "$(sqlite3 a.sqlite 'PRAGMA user_version')" -eq 2 ]
 }
