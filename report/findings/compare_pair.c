@@ -38,9 +38,9 @@ static void sample_init(struct sample *s, const group_trials *values)
 			s->longest_s = fmax(s->longest_s, t->value);
 		s->n_censored += t->censored;
 	}
-	stats_sort(s->sorted.v, s->n);
-	stats_sort(s->lower.v, s->n);
-	stats_sort(s->upper.v, s->n);
+	stats_order(s->sorted.v, s->n);
+	stats_order(s->lower.v, s->n);
+	stats_order(s->upper.v, s->n);
 }
 
 static void sample_done(struct sample *s)
@@ -63,7 +63,7 @@ static void group_sample_init(struct group_sample *s, const struct comparisons *
 	sample_init(&s->trials, &values);
 	vec_for (t, &values)
 		vec_push(&s->positions, (double)trials[t->place].position);
-	stats_sort(s->positions.v, s->positions.n);
+	stats_order(s->positions.v, s->positions.n);
 	if (!values.n)
 		return;
 	first_study = trials[values.v[0].place].study;

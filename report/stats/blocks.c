@@ -304,6 +304,7 @@ void stats_blocked_sort(struct stats_blocked *values, size_t n)
 {
 	mem_auto struct stats_blocked *work = mem_resize(NULL, n / 2 + 1, sizeof *work);
 
+	stats_presort(values, n, sizeof *values);
 	sort_with(values, n, work);
 }
 

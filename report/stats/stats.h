@@ -18,6 +18,11 @@ enum { STATS_FEW = 6 };
 int stats_by_value(const void *a, const void *b);
 /* Sorts ascending. Returns how many pairs of values were in descending order before. */
 double stats_sort(double *values, size_t n);
+/* Sorts faster, because it counts nothing. */
+void stats_order(double *values, size_t n);
+/* Brings many elements that begin with a double nearly into order, by a radix sort of their leading
+ * digits. That leaves little to do for a merge sort. Equal elements keep their order. */
+void stats_presort(void *elements, size_t n, size_t size);
 enum { STATS_SHORT_SORT = 16 }; /* so few values are sorted faster by insertion */
 
 /* Quantile of type 7 (the default of R and NumPy) of n values, of which only the n_observed

@@ -613,7 +613,8 @@ END
       changed 2026-02-01T12:00:31,000 a '' b 9; } > a.log
     { changed 2026-01-05T23:59:59,400 b b '' 5
       changed 2026-01-06T00:00:00,100 b '' c 6; } > b.log
-    rejoin logs a.log b.log --db past.sqlite > printed.txt
+    rejoin logs a.log b.log --db past.sqlite > printed.txt 2> said.txt
+    grep 'Next: rejoin page past.sqlite$' said.txt | grep -v kept
     run rejoin summary past.sqlite
     echo "$output"
     [ "${lines[0]}" = "No lasting master for 31.0 s on 2026-02-01 at 12:00:00 UTC" ]

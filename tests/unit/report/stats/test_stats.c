@@ -1,6 +1,7 @@
 #include "report/stats/stats.h"
 #include "tests/unit/unit.h"
 #include <math.h>
+#include <stdlib.h>
 
 static void is_near(double a, double b)
 {
@@ -134,9 +135,28 @@ static void classes_are_no_finer_than_measured(void **state)
 	assert_int_equal(bins.n, BINS_MIN);
 }
 
+/* Enough values for the radix sort: of both signs, infinite, equal, and closer than its digits. */
+static void many_values_are_ordered(void **state)
+{
+	enum { N = 1000 };
+	double values[N], expected[N];
+
+	(void)state;
+	for (size_t i = 0; i < N; i++) {
+		double scattered = (double)(i * 7919 % 401);
+
+		values[i] = i % 2 ? (scattered - 200) / 7 : 1 + scattered * 1e-9;
+		expected[i] = values[i] = i % 97 ? values[i] : INFINITY;
+	}
+	qsort(expected, N, sizeof *expected, stats_by_value);
+	stats_order(values, N);
+	assert_memory_equal(values, expected, sizeof values);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(many_values_are_ordered),
 		cmocka_unit_test(known_values),
 		cmocka_unit_test(keeps_digits),
 		cmocka_unit_test(needs_enough_trials),
