@@ -211,6 +211,19 @@ const char *answer_advice(const struct answer *answer)
 	return textf("%s %s", losses_sentence(answer), time_sentence(answer));
 }
 
+/* Each interval stands by itself, but the tests share the 5 %. */
+static const char *note_on_intervals(const struct answer *answer)
+{
+	vec_for (row, &answer->rows) {
+		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
+
+		if (d->verdict == ANSWER_NOT_SHOWN && (d->lo_s > 0 || d->hi_s < 0))
+			return " With so many comparisons, an interval can exclude 0 by chance, so "
+			       "that alone is not significant.";
+	}
+	return "";
+}
+
 const char *answer_method(const struct answer *answer)
 {
 	static const char *const reasons[] = {
@@ -235,7 +248,8 @@ const char *answer_method(const struct answer *answer)
 	if (!fewest)
 		return NULL;
 	unit = compare_unit_names[fewest->unit];
-	return textf("Differences count %s%s of each set-up, %s.%s", all_alike ? "" : "at least ",
+	return textf("Differences count %s%s of each set-up, %s.%s%s", all_alike ? "" : "at least ",
 		     phrase_count(fewest->n, unit, textf("%ss", unit)), reasons[fewest->unit],
-		     fewest->n < STATS_FEW ? textf(" A test needs %d.", STATS_FEW) : "");
+		     fewest->n < STATS_FEW ? textf(" A test needs %d.", STATS_FEW) : "",
+		     note_on_intervals(answer));
 }
