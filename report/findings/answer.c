@@ -103,6 +103,9 @@ static void add_comparisons(struct answer *answer, const struct answer_question 
 	struct comparisons of;
 
 	compare_init(&of, answer->model, answer->grouping, by);
+	for (enum metric m = 0; question->shown && m < N_METRICS; m++)
+		of.is_hidden[m] = !question->shown[m] && m != answer->metrics[ANSWER_SUBJECT] &&
+				  m != answer->metrics[ANSWER_REJOIN];
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		if (is_asked(answer, question, m))
 			compare_add(&of, m);
@@ -271,7 +274,8 @@ struct answer answer_make(const struct recording *recording)
 	struct err ignored = ERR_INIT;
 	struct answer answer;
 
-	answer_ask(recording, &(struct answer_question){0}, &answer, &ignored);
+	answer_ask(recording, &(struct answer_question){.shown = recording->metrics}, &answer,
+		   &ignored);
 	return answer;
 }
 

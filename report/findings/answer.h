@@ -68,7 +68,7 @@ struct answer {
 /* recording must have been opened by recording_open, and must outlive the result. */
 struct answer answer_make(const struct recording *recording);
 
-/* What the verb compare can ask instead. {0} is the question of answer_make. */
+/* What the verb compare can ask instead. answer_make sets only shown. */
 struct answer_question {
 	const char *by; /* the factors to compare first, as for compare_init */
 	const bool
@@ -76,6 +76,8 @@ struct answer_question {
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
+	/* A flag for each metric that is shown besides those of the rows. NULL: all are. */
+	const bool *shown;
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */

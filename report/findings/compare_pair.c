@@ -151,8 +151,8 @@ static bool is_apart(const struct sample *shorter, const struct sample *longer, 
 }
 
 /* Fills in what describes the values without regard to how they were collected. */
-static void describe_values(const struct sample *a, const struct sample *b, bool censored,
-			    struct compare_values *ret)
+static void describe_values(const struct sample *a, const struct sample *b,
+			    const struct comparison *comparison, struct compare_values *ret)
 {
 	struct stats_mann_whitney ranks = mann_whitney(&a->sorted, &b->sorted);
 
@@ -164,7 +164,7 @@ static void describe_values(const struct sample *a, const struct sample *b, bool
 				       .superiority = ranks.superiority,
 				       .statistic = ranks.u,
 				       .excess = NAN};
-	if (censored) {
+	if (comparison->censored) {
 		struct stats_test test = logrank(a, b);
 
 		ret->statistic = test.statistic;
@@ -172,6 +172,8 @@ static void describe_values(const struct sample *a, const struct sample *b, bool
 		ret->superiority = can_rank(a, b) ? ranks.superiority : NAN;
 		return;
 	}
+	if (comparison->is_hidden)
+		return;
 	ret->shift_s = median_difference(&a->sorted, &b->sorted);
 	ret->bound_lo_s = median_difference(&a->upper, &b->lower);
 	ret->bound_hi_s = median_difference(&a->lower, &b->upper);
@@ -232,7 +234,7 @@ static void bound_few_turns(const struct stats_blocked_sample *a,
 	pair->shift_hi_s = fmax(means.hi, fmax(pair->shift_s, 0));
 }
 
-static void test_blocks(const struct compare_layout *layout, double limit_s,
+static void test_blocks(const struct compare_layout *layout, double limit_s, bool is_hidden,
 			struct compare_pair *pair)
 {
 	vec_auto blocked_values of_a = {0}, of_b = {0};
@@ -248,7 +250,7 @@ static void test_blocks(const struct compare_layout *layout, double limit_s,
 		return;
 	}
 	stats_blocks(in_turns ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b, layout->n_blocks,
-		     1 - COMPARE_ALPHA, &result);
+		     is_hidden ? 0 : 1 - COMPARE_ALPHA, &result);
 	pair->statistic = result.statistic;
 	pair->p = result.p;
 	pair->shift_s = result.shift;
@@ -265,36 +267,38 @@ static const struct estimate *estimate_of(const group_trials *values)
 }
 
 static void test_samples(const struct compare_layout *layout, const struct sample *a,
-			 const struct sample *b, bool censored, struct compare_pair *pair)
+			 const struct sample *b, const struct comparison *comparison,
+			 struct compare_pair *pair)
 {
 	pair->n_ended = a->n + b->n - a->n_censored - b->n_censored;
 	pair->excess = pair->values.excess;
 	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
-		test_blocks(layout, fmin(a->limit_s, b->limit_s), pair);
+		test_blocks(layout, fmin(a->limit_s, b->limit_s), comparison->is_hidden, pair);
 	else
-		test_independent(a, b, censored, pair);
+		test_independent(a, b, comparison->censored, pair);
 }
 
 /* Tests the values that count. If these are not simply all trials, describes them too. */
 static void test_layout(const struct compare_layout *layout, const struct sample *trials_a,
-			const struct sample *trials_b, bool censored, struct compare_pair *pair)
+			const struct sample *trials_b, const struct comparison *comparison,
+			struct compare_pair *pair)
 {
 	bool are_trials = !layout->is_over_rounds && layout->unit != COMPARE_DRILL;
 	struct sample a, b;
 
 	if (are_trials && layout->a.values.n == trials_a->n && layout->b.values.n == trials_b->n) {
 		pair->values = pair->trials;
-		test_samples(layout, trials_a, trials_b, censored, pair);
+		test_samples(layout, trials_a, trials_b, comparison, pair);
 		return;
 	}
 	sample_init(&a, &layout->a.values);
 	sample_init(&b, &layout->b.values);
-	describe_values(&a, &b, censored, &pair->values);
+	describe_values(&a, &b, comparison, &pair->values);
 	if (!are_trials) {
 		pair->of_a = estimate_of(&layout->a.values);
 		pair->of_b = estimate_of(&layout->b.values);
 	}
-	test_samples(layout, &a, &b, censored, pair);
+	test_samples(layout, &a, &b, comparison, pair);
 	sample_done(&a);
 	sample_done(&b);
 }
@@ -322,8 +326,8 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 	pair.is_over_rounds = layout.is_over_rounds;
 	pair.n_a = layout.a.n_units;
 	pair.n_b = layout.b.n_units;
-	describe_values(&a->trials, &b->trials, comparison->censored, &pair.trials);
-	test_layout(&layout, &a->trials, &b->trials, comparison->censored, &pair);
+	describe_values(&a->trials, &b->trials, comparison, &pair.trials);
+	test_layout(&layout, &a->trials, &b->trials, comparison, &pair);
 	compare_layout_done(&layout);
 
 	pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -

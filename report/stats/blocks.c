@@ -249,10 +249,12 @@ static void decide(struct test *test, double confidence, struct stats_blocks *re
 
 	if (test->design == STATS_IN_TURNS) {
 		ret->p = 2 * stats_student_sf(fabs(ret->statistic), df);
-		find_shift(test, stats_student_quantile(below, df), ret);
+		if (confidence > 0)
+			find_shift(test, stats_student_quantile(below, df), ret);
 	} else {
 		ret->p = 2 * stats_normal_sf(fabs(ret->statistic));
-		find_shift(test, stats_normal_quantile(below), ret);
+		if (confidence > 0)
+			find_shift(test, stats_normal_quantile(below), ret);
 	}
 }
 

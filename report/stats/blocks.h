@@ -42,6 +42,7 @@ struct stats_blocks {
 	double shift, lo, hi;
 };
 
+/* With a confidence of 0, only the test is made, which is much faster. */
 void stats_blocks(enum stats_design design, const struct stats_blocked_sample *x,
 		  const struct stats_blocked_sample *y, size_t n_blocks, double confidence,
 		  struct stats_blocks *ret);
