@@ -27,7 +27,7 @@ teardown() {
     rejoin check pods.yml --connect
     rejoin run pods.yml --yes --db d.sqlite --set trials=2
     rejoin summary d.sqlite | tee said
-    grep -F 'both trials recovered' said
+    grep -F 'Both trials recovered' said
     [ "$(wc -l < api.log)" -eq 2 ]
     rejoin verify d.sqlite
 }

@@ -23,7 +23,7 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
     [ ! -s said ]
     drill --resume --set trials=2 > result
     [ "$(head -n 1 result)" = "$(headline)" ]
-    grep -F 'both trials recovered' result
+    grep -F 'Both trials recovered' result
 }
 
 @test "with --progress json, standard output stays JSON" {

@@ -87,7 +87,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     # the trial that was cut off counts nowhere
     sentences > said
     run ! grep "survived the loss of 0" said
-    grep "all 3 trials recovered" said
+    grep "All 3 trials recovered" said
 }
 
 @test "rejected: the decision comes first, until somebody accepts the result" {
