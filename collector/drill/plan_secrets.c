@@ -7,17 +7,23 @@
 
 static void mask_field(char **text)
 {
-	char *masked = *text ? secret_without_url_credentials(*text) : NULL;
+	char *masked;
 
+	if (!*text)
+		return;
+	masked = secret_without_url_credentials(*text);
 	free(*text);
 	*text = masked;
 }
 
 void plan_secrets_mask(struct plan *plan)
 {
+	char *json = secret_without_url_credentials(plan->json);
+
 	mask_field(&plan->text);
-	mask_field(&plan->json);
-	hash_sha256_hex(plan->json, strlen(plan->json), plan->sha256);
+	free(plan->json);
+	plan->json = json;
+	hash_sha256_hex(json, strlen(json), plan->sha256);
 	for (int i = 0; i < N_STUDY_FACTS; i++)
 		mask_field(&plan->record.texts[i]);
 }
