@@ -55,7 +55,7 @@ END
 
 # exports PRODUCT VERSION
 exports() {
-    local recorded=$BATS_TEST_DIRNAME/../../data/recorded/demo.sqlite
+    local recorded=$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite
     start "$@"
     local url=http://127.0.0.1:$PORT
     curl -fsS "$url/_nodes?filter_path=nodes.*.version" | grep -F "\"version\":\"$2\""

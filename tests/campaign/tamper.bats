@@ -3,7 +3,7 @@
 
 @test "1,000 random changes of every kind are found" {
     seal=$BATS_TEST_DIRNAME/../seal
-    demo=$(realpath "$BATS_TEST_DIRNAME/../../data/recorded/demo.sqlite")
+    demo=$(realpath "$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite")
     cd "$BATS_TEST_TMPDIR" || exit 1
     openssl genpkey -algorithm ed25519 -out seal.key
     python3 "$seal/small.py" "$demo" small.sqlite seal.key

@@ -3,7 +3,7 @@
 # shellcheck disable=SC1091,SC2034,SC2154 # for the completion
 
 setup() {
-    demo=$BATS_TEST_DIRNAME/../../data/recorded/demo.sqlite
+    demo=$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite
     source "$BATS_TEST_DIRNAME/../../docs/completion.bash"
 }
 

@@ -27,7 +27,7 @@ teardown() { sim_end; }
 recordings() {
     local name
     mkdir -p drills
-    for name in study drill before monday my-cluster drills/one; do cp "$root/data/recorded/demo.sqlite" "$name.sqlite"; done
+    for name in study drill before monday my-cluster drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
 }
 
 # commands PAGE: one a line, with what was broken at its end joined

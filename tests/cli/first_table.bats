@@ -41,7 +41,7 @@ END
 
 @test "three trials of each give every sheet and a full table, and say how little that is" {
     rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" -q -o "$tmp/many.xlsx"
-    reports data/recorded/demo.sqlite
+    reports tests/cases/recorded/demo.sqlite
     check << 'END'
 many = openpyxl.load_workbook(sys.argv[1][:-1] + "many.xlsx")
 assert visible(book) == visible(many) and len(visible(book)) <= 10, visible(book)
@@ -87,7 +87,7 @@ END
 }
 
 @test "a changed recording begins with a warning, and has not passed" {
-    cp data/recorded/demo.sqlite "$tmp/changed.sqlite"
+    cp tests/cases/recorded/demo.sqlite "$tmp/changed.sqlite"
     reports "$tmp/changed.sqlite"
     grep -F '* Passed: ' "$tmp/a.txt"
     sqlite3 "$tmp/changed.sqlite" "UPDATE study SET approver = 'somebody else'"

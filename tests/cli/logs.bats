@@ -626,7 +626,7 @@ END
     [ "$status" -eq 0 ]
     run rejoin gate past.sqlite --require 'lasting.max<30s'
     [ "$status" -eq 1 ]
-    rejoin merge both.sqlite past.sqlite "$BATS_TEST_DIRNAME/../../data/recorded/demo.sqlite"
+    rejoin merge both.sqlite past.sqlite "$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite"
     run rejoin summary both.sqlite
     [[ $output == *"from logs"*"master-eligible, "* ]]
     rejoin page past.sqlite -o page.html
@@ -677,5 +677,5 @@ END
 }
 
 @test "the logs of a recorded drill tell what the polls saw" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../../data/recorded/demo.sqlite" 10
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite" 10
 }

@@ -29,7 +29,7 @@ columns_of_page() {
     run comm -13 <(columns_of_schema | sort) <(columns_of_page | grep -v '^Columns' | sort)
     [ -z "$output" ]
     [ "$(columns_of_page | wc -l)" -gt 70 ]
-    rejoin export data/recorded/demo.sqlite --to "$BATS_TEST_TMPDIR/views"
+    rejoin export tests/cases/recorded/demo.sqlite --to "$BATS_TEST_TMPDIR/views"
     run python3 -c '
 import json, sys
 for view in json.load(open(sys.argv[1], encoding="utf-8"))["resources"]:

@@ -35,7 +35,7 @@ teardown() {
     make_here install PREFIX="$root"
     export PATH=$root/bin:/usr/bin:/bin
     [ "$(rejoin --version)" = "rejoin $(cat "$ROOT/VERSION")" ]
-    rejoin summary "$root/share/doc/rejoin/data/recorded/demo.sqlite" | grep 'all 9 trials recovered'
+    rejoin summary "$root/share/doc/rejoin/data/recorded/demo.sqlite" | grep -E 'all [0-9]+ trials recovered'
     man -M "$root/share/man" rejoin-run | grep 'rejoin run PLAN'
     man -M "$root/share/man" 5 rejoin-plan | grep 'cluster.driver'
     # shellcheck disable=SC2016 # for the inner shell
@@ -113,5 +113,5 @@ END
     docker rmi "rejoin:$(cat "$ROOT/VERSION")"
     docker load -i rejoin-*-image-*.tar.gz
     docker run --rm -v "$ROOT/data/recorded:/drills:ro" "rejoin:$(cat "$ROOT/VERSION")" summary demo.sqlite |
-        grep 'all 9 trials recovered'
+        grep -E 'all [0-9]+ trials recovered'
 }

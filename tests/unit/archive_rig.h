@@ -8,7 +8,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define RECORDED "data/recorded/demo.sqlite"
+#define RECORDED "tests/cases/recorded/demo.sqlite"
 #define TOP "rejoin-1e2b7443" /* the folder in the archive */
 
 static struct staged scratch;

@@ -23,7 +23,8 @@ static int set_up(void **state)
 {
 	struct err err = ERR_INIT;
 
-	if (!mkdtemp(folder) || store_open("data/recorded/demo.sqlite", STORE_READ, &store, &err) ||
+	if (!mkdtemp(folder) ||
+	    store_open("tests/cases/recorded/demo.sqlite", STORE_READ, &store, &err) ||
 	    store_begin_reading(store, &err) || store_views_load(store, &views, &err))
 		return -1;
 	for (size_t i = 0; i < views.n; i++)
