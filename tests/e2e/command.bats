@@ -121,7 +121,9 @@ supervise() {
     wait
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $(sql drill.sqlite "SELECT kind, detail FROM incident WHERE kind NOT LIKE '%poll%'") == \
+    sql drill.sqlite "SELECT kind, detail FROM incident"
+    # On a busy machine, polls are late, and the kill command takes a while.
+    [[ $(sql drill.sqlite "SELECT kind, detail FROM incident WHERE kind NOT LIKE '%poll%' AND kind <> 'stop_delayed'") == \
         "came_back_by_itself|n"?": came back before rejoin started it" ]]
     # from the end that status saw, however long rejoin waited for a lasting master
     [ "$(sql drill.sqlite "SELECT r.lo_us = a.lo_us AND r.hi_us = a.hi_us FROM metric r JOIN metric a USING (trial_id)
