@@ -1,4 +1,4 @@
-# A first look: stop the elected master of a cluster with 3, 4 and 5 master-eligible nodes, four times
+# A first look: stop the elected master of a cluster with 3, 4 and 5 master-eligible nodes, three times
 # each. `make demo` runs it. That is too few trials to show a difference; three-four-five.yml has enough.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
 schema: 3
@@ -17,7 +17,7 @@ cluster:
 factors:
   master_eligible: [3, 4, 5]
   fault: stop
-trials: 4
+trials: 3
 warmup: 0
 order: {seed: 3} # with this seed the sizes are 3, 4, 5, 5, 4, 3, so each change restarts one node
 pause: {between: 0s, jitter: 500ms}
