@@ -25,7 +25,7 @@ void condition_read(const struct session *s, struct condition *ret);
 void condition_done(struct condition *condition);
 
 /* These compare two conditions and add each difference to text, after a semicolon. They are pure.
- * What either one does not know is no difference. */
+ * They skip a value that is unknown in either condition. */
 
 /* Health is worse, or fewer shard copies are in use. */
 void condition_add_lost_shards(const struct condition *before, const struct condition *after,

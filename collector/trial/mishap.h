@@ -23,7 +23,7 @@ bool mishap_between_trials(struct trial *trial);
 bool mishap_is_ahead(struct trial *trial);
 /* The gate has failed. That is a mishap if an earlier trial of this run left the cluster whole. */
 void mishap_at_gate(struct trial *trial);
-/* The driver has seen the process of a node end that is no victim. */
+/* Call this when the driver reports that a node other than a victim has exited. */
 void mishap_process_ended(struct trial *trial, int node);
 
 /* ---- questions: they change nothing ---- */

@@ -18,7 +18,7 @@ static int64_t most_survived(const struct answer *answer)
 	return most;
 }
 
-/* "3 and 4": the sizes that survive so many losses. NULL: there is none. */
+/* Returns the sizes that survive this number of losses, as "3 and 4", or NULL if none does. */
 static const char *sizes_surviving(const struct answer *answer, int64_t losses)
 {
 	struct str text = STR_INIT;

@@ -85,7 +85,7 @@ static char *shorten_address(const char *address)
 
 struct search {
 	const struct plan_host *host;
-	const char *name; /* that the pod is expected to have */
+	const char *name; /* the expected name of the pod */
 	char *address;	  /* see address_of */
 	kube_pods fitting;
 	struct str why_not; /* of the pods that do not fit */
