@@ -1,5 +1,5 @@
 /* forecast: says what the failures of a master would cost, from a file of settings. */
-#include "collector/preflight/outlook.h"
+#include "collector/preflight/forecast_text.h"
 #include "collector/verbs.h"
 #include "lib/cli/out.h"
 #include "lib/mem.h"

@@ -23,7 +23,7 @@ enum action {
 	ACTION_THAW,
 	/* Drivers never get these: */
 	ACTION_NOOP,
-	ACTION_EXCLUDE, /* excludes it from voting (change.h), so that a master hands over */
+	ACTION_EXCLUDE, /* excludes it from voting (handover.h), so that a master hands over */
 	ACTION_INCLUDE,
 	N_ACTIONS
 };

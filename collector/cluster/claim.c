@@ -1,4 +1,5 @@
 #include "collector/cluster/claim.h"
+#include "collector/cluster/mark.h"
 #include "schema/sql.h"
 #include <inttypes.h>
 

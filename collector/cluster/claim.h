@@ -1,4 +1,4 @@
-/* claim: sets and clears the mark (change.h) of one session of a recording.
+/* claim: sets and clears the mark (mark.h) of one session of a recording.
  *
  * Copies of a recording have the same study, so each session has a mark of its own. A session
  * removes the marks of those before it in its own recording, and any other mark keeps it out. */

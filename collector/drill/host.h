@@ -13,7 +13,7 @@ int host_end_session(const struct session *s, const char *ended_by, const char *
 		     struct err *err);
 /* Returns the command line as a JSON array, for the session's row. The caller frees it. */
 char *host_command_line(int argc, char **argv);
-/* Returns the text of the drill's mark (cluster/change.h). The caller frees it. */
+/* Returns the text of the drill's mark (cluster/mark.h). The caller frees it. */
 char *host_mark(const char *study_name, const char *recording);
 /* Returns the processor's name from the text of /proc/cpuinfo, or its numbers where there is no
  * name. The caller frees. */

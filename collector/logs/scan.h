@@ -10,8 +10,8 @@
 
 #include "collector/logs/past.h"
 #include "collector/logs/words.h"
+#include "collector/nodelog/events.h"
 #include "collector/nodelog/lines.h"
-#include "collector/nodelog/logs.h"
 #include "lib/str.h"
 
 struct scan {
@@ -56,7 +56,7 @@ bool entries_probe(struct scan *scan, const char *line, size_t n, int64_t *ret_u
 /* Notes that the log has a line of this time. */
 void entries_note_time(struct scan *scan, int64_t utc_us);
 
-/* ---- signs.c: reads what a drill does not need, and so collector/nodelog/logs.h does not know
+/* ---- signs.c: reads what a drill does not need, and so collector/nodelog/events.h does not know
  * ---- */
 
 /* Adds what an entry says of the node itself: it stops, starts, stands still or has no master. at

@@ -93,7 +93,7 @@ static bool read_pause(struct log_slice message, struct past_event *event)
 	return event->length_us != 0;
 }
 
-/* Reads the lines that a drill does not need, and so logs.h does not know. */
+/* Reads the lines that a drill does not need, and so nodelog/events.h does not know. */
 void signs_add(struct scan *scan, struct log_slice message, const struct past_event *at)
 {
 	struct past_event event = *at;

@@ -10,7 +10,7 @@
 #include "collector/preflight/ready.h"
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
- * (existing_find). session->driver is the plan's, and has that cluster open. */
+ * (identify_clusters). session->driver is the plan's, and has that cluster open. */
 void comeback_check(const struct session *session, bool has_master, ready_lines *lines);
 /* Adds a line about what no request can show. */
 void comeback_tell_limits(ready_lines *lines);

@@ -1,6 +1,6 @@
 #include "collector/survey/door.h"
 #include "collector/cluster/advice.h"
-#include "collector/cluster/probe.h"
+#include "collector/cluster/node_api.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <string.h>
@@ -18,7 +18,8 @@ struct visit {
 static void send_request(const struct visit *visit, const char *scheme,
 			 const struct http_access *how, struct ask_answer *ret_answer)
 {
-	mem_auto char *url = mem_printf("%s%s%s", scheme, strstr(visit->url, "://"), PROBE_NODE);
+	mem_auto char *url =
+		mem_printf("%s%s%s", scheme, strstr(visit->url, "://"), NODE_API_DESCRIPTION);
 
 	http_set_access(visit->http, how);
 	ask_once(visit->loop, visit->http, "GET", url, NULL, LIMIT_US, true, ret_answer);

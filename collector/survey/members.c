@@ -1,7 +1,7 @@
 #include "collector/survey/members.h"
 #include "collector/cluster/ask.h"
-#include "collector/cluster/change.h"
-#include "collector/cluster/probe.h"
+#include "collector/cluster/mark.h"
+#include "collector/cluster/node_api.h"
 #include "lib/address.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -44,7 +44,7 @@ static int add_node(struct survey *to, const json_t *listed, const json_t *node,
 		.name = mem_strdup(text_of(node, "name")),
 		.url = published(node, scheme),
 		.master_eligible = snapshot_may_be_master(json_object_get(node, "roles")),
-		.process = probe_process(listed, node),
+		.process = node_api_process(listed, node),
 	};
 
 	to->n_eligible += host.master_eligible;
@@ -68,7 +68,7 @@ static int by_name(const void *a, const void *b)
 static int check_voters(const struct reach *r, const char *from, const struct survey *to,
 			const json_t *nodes, struct err *err)
 {
-	mem_auto char *path = probe_state_path(to->product, to->version);
+	mem_auto char *path = node_api_state_path(to->product, to->version);
 	json_auto_t *state = ask_json(r->loop, r->http, from, path, LIMIT_US);
 	const json_t *votes =
 		json_object_get(json_object_get(state, "metadata"), "cluster_coordination");

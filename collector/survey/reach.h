@@ -21,7 +21,7 @@ struct reach {
 /* ERR_ENV if credentials for this URL would cross the network unencrypted. */
 int reach_check(const struct reach *r, const char *url, struct err *err);
 
-/* Asks the node at url for its name, and fills in host as existing_ask_names does. ERR_ENV if it is
+/* Asks the node at url for its name, and fills in host as identify_hosts does. ERR_ENV if it is
  * not host->name. That may be NULL: any node will do. */
 int reach_ask(const struct reach *r, const char *url, struct plan_host *host, struct err *err);
 

@@ -1,8 +1,8 @@
 /* Any answers of nodes: as cluster states and healths that are tracked through a trial, and as
  * replies to what a drill asks before and after. */
-#include "collector/cluster/change.h"
-#include "collector/cluster/existing.h"
-#include "collector/cluster/probe.h"
+#include "collector/cluster/identify.h"
+#include "collector/cluster/mark.h"
+#include "collector/cluster/node_api.h"
 #include "lib/clock.h"
 #include "schema/limits.h"
 #include "schema/track/track.h"
@@ -77,7 +77,7 @@ static void watch(void)
 		track_add_state(t, i % N_NODES, now_us, now_us + US_PER_MS,
 				s ? snapshot_set_take(views, s) : NULL, true);
 		track_add_health(t, i % N_NODES, now_us, now_us + US_PER_MS,
-				 probe_health(body.s, body.n));
+				 node_api_health(body.s, body.n));
 	}
 	ask_track(t);
 	track_free(t);
@@ -105,7 +105,7 @@ static void ask_nodes(void)
 	const struct driver driver = {.loop = loop, .nodes = {.v = &node, .n = 1}};
 	struct err found = ERR_INIT, marked = ERR_INIT, cleared = ERR_INIT;
 
-	existing_ask_names(plan, 0, loop, http, &found);
+	identify_hosts(plan, 0, loop, http, &found);
 	mark_set(http, &driver, "uuid", "x", &marked);
 	mark_clear(http, &driver, "uuid", &cleared);
 	fuzz_check_err(&found);

@@ -1,5 +1,5 @@
 #include "report/findings/answer.h"
-#include "tests/unit/made.h"
+#include "tests/unit/model_rig.h"
 #include "tests/unit/unit.h"
 #include <math.h>
 #include <string.h>

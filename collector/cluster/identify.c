@@ -1,0 +1,107 @@
+#include "collector/cluster/identify.h"
+#include "collector/cluster/ask.h"
+#include "collector/cluster/mark.h"
+#include "collector/cluster/node_api.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include <stdlib.h>
+#include <string.h>
+
+#define ASK_LIMIT_US (10 * US_PER_S)
+#define PROCESS_LIMIT_US (2 * US_PER_S)
+
+int identify_host(struct plan_host *host, int64_t timeout_us, struct loop *loop, struct http *http,
+		  struct err *err)
+{
+	struct node_description seen = {0};
+	json_t *json = NULL;
+	mem_auto char *text = NULL;
+
+	if (ask(loop, http, host->url, NODE_API_DESCRIPTION, NULL, timeout_us, &json, err))
+		return err->code;
+	text = json_dumps(json, JSON_COMPACT);
+	json_decref(json);
+	if (node_description_read(text, strlen(text), &seen, err) == 0 && seen.name) {
+		free(host->name);
+		host->name = mem_strdup(seen.name);
+		host->master_eligible = seen.master_eligible;
+		plan_process_done(&host->process);
+		host->process = seen.process;
+		seen.process = (struct plan_process){0};
+	} else {
+		err->code = 0;
+		err_set(err, ERR_ENV, "%s: not an Elasticsearch or OpenSearch node", host->url);
+	}
+	node_description_done(&seen);
+	return err->code;
+}
+
+int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct http *http,
+		   struct err *err)
+{
+	struct plan_cluster *c = &plan->clusters.v[cluster];
+	for (size_t i = 0; i < c->hosts.n; i++) {
+		if (identify_host(&c->hosts.v[i], ASK_LIMIT_US, loop, http, err)) {
+			/* A drill may have stopped this node. The others know whose it is. */
+			for (size_t k = 0; k < c->hosts.n && err->code == ERR_ENV; k++)
+				if (k != i && mark_blame(loop, http, c->hosts.v[k].url, err))
+					break;
+			return err->code;
+		}
+		for (size_t k = 0; k < i; k++)
+			if (strcmp(c->hosts.v[k].name, c->hosts.v[i].name) == 0)
+				return err_set(err, ERR_ENV,
+					       "%s and %s are both called %s; list each node once, "
+					       "and give each node a name of its own",
+					       c->hosts.v[k].url, c->hosts.v[i].url,
+					       c->hosts.v[i].name);
+	}
+	return 0;
+}
+
+void identify_processes(struct plan *plan, int cluster, struct loop *loop, struct http *http)
+{
+	struct plan_cluster *c = &plan->clusters.v[cluster];
+	const char *cluster_name = NULL;
+	struct plan_host *host;
+	vec_each (host, &c->hosts) {
+		struct plan_host seen = {.url = mem_strdup(host->url)};
+		struct err ignored = ERR_INIT;
+		plan_process_done(&host->process);
+		if (identify_host(&seen, PROCESS_LIMIT_US, loop, http, &ignored) == 0 &&
+		    str_same(seen.name, host->name)) {
+			host->process = seen.process;
+			seen.process = (struct plan_process){0};
+			cluster_name = host->process.cluster_name;
+		}
+		plan_host_done(&seen);
+	}
+	vec_each (host, &c->hosts)
+		if (!host->process.cluster_name)
+			host->process.cluster_name = mem_strdup(cluster_name);
+}
+
+int identify_clusters(struct plan *plan, struct loop *loop, struct http *http, struct err *err)
+{
+	for (size_t i = 0; i < plan->clusters.n && plan->clusters.v[i].hosts.n; i++) {
+		const struct plan_cluster *c = &plan->clusters.v[i];
+		int n = 0;
+
+		if (identify_hosts(plan, (int)i, loop, http, err))
+			return err->code;
+		vec_for (host, &c->hosts)
+			n += host->master_eligible;
+		if (n == c->master_eligible)
+			continue;
+		if (plan_watches_only(plan))
+			return err_set(err, ERR_ENV,
+				       "%d of the %zu nodes are master-eligible; add --masters %d",
+				       n, c->hosts.n, n);
+		return err_set(err, ERR_ENV,
+			       "cluster %s: %d of its %zu nodes are master-eligible, not %d; put "
+			       "cluster.sizes: {%d: {hosts: [...]}} in a plan",
+			       c->label, n, c->hosts.n, c->master_eligible, n);
+	}
+	return 0;
+}

@@ -1,0 +1,376 @@
+/* Stores what the nodes of the open cluster say about themselves. */
+#include "collector/cluster/ask.h"
+#include "collector/cluster/identify.h"
+#include "collector/cluster/session.h"
+#include "lib/clock.h"
+#include "lib/json.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include "schema/limits.h"
+#include "schema/seal/seal.h"
+#include "schema/sql.h"
+#include <stdlib.h>
+#include <string.h>
+
+static int add_nodes(struct session *s, struct err *err)
+{
+	struct session_cluster *cluster = &s->clusters[s->cluster];
+	for (int i = 0; !err->code && i < (int)s->driver->nodes.n; i++) {
+		const struct driver_node *n = &s->driver->nodes.v[i];
+		struct store_node row = {.cluster_id = cluster->cluster_id,
+					 .ordinal = i,
+					 .name = n->name,
+					 .http_url = n->http_url,
+					 .master_eligible = n->master_eligible};
+		int64_t id = 0;
+		store_add_node(s->store, &row, &id, err);
+		vec_push(&cluster->node_ids, id);
+	}
+	return err->code;
+}
+
+int cluster_add(struct session *s, int cluster, struct err *err)
+{
+	const struct plan_cluster *spec = &s->plan->clusters.v[cluster];
+	json_t *settings = json_loads(spec->settings_json, 0, NULL);
+	struct store_cluster row = {.study_id = s->study_id,
+				    .label = spec->label,
+				    .driver = s->plan->driver,
+				    .master_eligible = spec->master_eligible,
+				    .n_nodes = spec->n_nodes,
+				    .n_indices = spec->n_indices,
+				    .insecure = s->plan->access.insecure};
+	mem_auto char *text = NULL;
+
+	if (s->driver && s->driver->upgrade) /* the version that nodes come back with */
+		json_object_set_new(settings, SETTING_UPGRADE, json_string(s->driver->upgrade));
+	text = json_compact(settings);
+	row.settings = text;
+	store_add_cluster(s->store, &row, &s->clusters[cluster].cluster_id, err);
+	return err->code;
+}
+
+void cluster_forget(struct session *s, int cluster)
+{
+	struct session_cluster *known = &s->clusters[cluster];
+
+	free(known->uuid);
+	vec_done(&known->node_ids);
+	*known = (struct session_cluster){0};
+}
+
+/* ---- resumed studies ------------------------------------------------------------------------ */
+
+static int take_node(struct session *s, const struct store_row *row, struct err *err)
+{
+	struct session_cluster *cluster = &s->clusters[s->cluster];
+	const char *recorded = store_text(row, CLUSTER_AGAIN_NAME);
+	size_t i = cluster->node_ids.n;
+
+	if (i >= s->driver->nodes.n || strcmp(s->driver->nodes.v[i].name, recorded) != 0)
+		return err_set(err, ERR_ENV, "cluster %s: node %zu is %s, but the recording has %s",
+			       s->plan->clusters.v[s->cluster].label, i + 1,
+			       i < s->driver->nodes.n ? s->driver->nodes.v[i].name : "none",
+			       recorded);
+	cluster->cluster_id = store_int(row, CLUSTER_AGAIN_CLUSTER_ID);
+	vec_push(&cluster->node_ids, store_int(row, CLUSTER_AGAIN_NODE_ID));
+	return 0;
+}
+
+/* Looks in the study for a cluster with this label and uuid, and takes its id and those of its
+ * nodes. If there is none, cluster_id stays 0. */
+static int find_cluster(struct session *s, const char *uuid, struct err *err)
+{
+	store_for (row, s->store, SQL_CLUSTER_AGAIN, err, STORE_INT(s->study_id),
+		   STORE_TEXT(s->plan->clusters.v[s->cluster].label), STORE_TEXT(uuid))
+		take_node(s, row, err);
+	return err->code;
+}
+
+static int check_unchanged(const struct session *s, int node, const char *what, const char *seen,
+			   const char *recorded, struct err *err)
+{
+	if (!seen || !recorded || strcmp(seen, recorded) == 0)
+		return 0;
+	return err_set(err, ERR_ENV,
+		       "node %s: %s is %.200s, but the recording has %.200s; record into another "
+		       "file with --db",
+		       s->driver->nodes.v[node].name, what, seen, recorded);
+}
+
+/* A node has one row for all its trials, so a drill cannot go on after an upgrade or with other
+ * roles. A watch can. */
+static int check_process(struct session *s, int node, const struct plan_process *seen,
+			 struct err *err)
+{
+	int64_t id = s->clusters[s->cluster].node_ids.v[node];
+
+	if (plan_watches_only(s->plan))
+		return 0;
+	store_for (row, s->store, SQL_RECORDED_NODE, err, STORE_INT(id)) {
+		check_unchanged(s, node, "the version", seen->version,
+				store_text(row, RECORDED_NODE_VERSION), err);
+		check_unchanged(s, node, "the version of Java", seen->jvm,
+				store_text(row, RECORDED_NODE_JVM), err);
+		check_unchanged(s, node, "the list of roles", seen->roles,
+				store_text(row, RECORDED_NODE_ROLES), err);
+	}
+	return err->code;
+}
+
+/* ---- nodes ---------------------------------------------------------------------------------- */
+
+/* Adds the rows of a cluster that is opened for the first time. Later it checks that the cluster is
+ * still the same. */
+static int identify(struct session *s, struct err *err)
+{
+	struct session_cluster *cluster = &s->clusters[s->cluster];
+	const char *uuid = cluster_view(s)->cluster_uuid;
+	const char *label = s->plan->clusters.v[s->cluster].label;
+	const char *expected = s->plan->clusters.v[s->cluster].uuid;
+	if (expected && (!uuid || strcmp(expected, uuid) != 0))
+		return err_set(err, ERR_ENV, "cluster %s: the uuid is %s, but the plan expects %s",
+			       label, uuid ? uuid : "none", expected);
+	if (cluster->uuid && uuid && strcmp(cluster->uuid, uuid) == 0)
+		return 0;
+	if (cluster->uuid || !uuid)
+		return err_set(err, ERR_ENV, "cluster %s: the uuid is %s, but the recording has %s",
+			       label, uuid ? uuid : "none", cluster->uuid ? cluster->uuid : "none");
+	cluster->uuid = mem_strdup(uuid);
+	if (!cluster->cluster_id && find_cluster(s, uuid, err))
+		return err->code;
+	if (cluster->node_ids.n)
+		return 0;
+	/* in a resumed study, nodes that were made anew are another cluster */
+	if (!cluster->cluster_id && cluster_add(s, s->cluster, err))
+		return err->code;
+	return add_nodes(s, err);
+}
+
+/* Returns what the node says about itself. If it was not asked before the cluster was opened, or
+ * did not answer then, it is asked now, and ret_asked owns the answer. */
+static const struct plan_process *process_of(const struct session *s, int node,
+					     struct plan_host *ret_asked, struct err *err)
+{
+	const struct driver_node *n = &s->driver->nodes.v[node];
+
+	if (n->host && n->host->process.persistent_id)
+		return &n->host->process;
+	ret_asked->url = mem_strdup(n->http_url);
+	/* a long time-out: starting nodes may be slow, and nothing is being timed */
+	if (identify_host(ret_asked, 10 * US_PER_S, s->loop, s->http, err) == ERR_ENV)
+		err_wrap(err, "node %s", n->name);
+	return &ret_asked->process;
+}
+
+static int note_node(struct session *s, int node, struct err *err)
+{
+	const struct session_cluster *cluster = &s->clusters[s->cluster];
+	struct plan_host asked = {0};
+	const struct plan_process *seen;
+	struct err why = ERR_INIT;
+
+	if (node == 0 && identify(s, err))
+		return err->code;
+	seen = process_of(s, node, &asked, &why);
+	/* while it is being watched, a node may go at any time */
+	if (why.code && (why.code != ERR_ENV || !plan_watches_only(s->plan)))
+		err_set(err, why.code, "%s", why.text);
+	else if (check_process(s, node, seen, err) == 0) {
+		const struct store_set_node_seen row = {.node_id = cluster->node_ids.v[node],
+							.persistent_id = seen->persistent_id,
+							.roles = seen->roles,
+							.version = seen->version,
+							.jvm = seen->jvm};
+
+		store_set_node_seen(s->store, &row, err);
+	}
+	if (!err->code && node == 0)
+		store_set_cluster_seen(s->store, cluster->cluster_id, cluster->uuid, seen->product,
+				       seen->version, err);
+	plan_host_done(&asked);
+	return err->code;
+}
+
+static int note_each(struct session *s, int (*note)(struct session *s, int node, struct err *err),
+		     struct err *err)
+{
+	if (store_begin(s->store, err) == 0)
+		seal_interim_require(s->store, s->study_id, err);
+	for (int i = 0; !err->code && i < (int)s->driver->nodes.n; i++)
+		note(s, i, err);
+	if (err->code || seal_interim_renew(s->store, s->study_id, err) ||
+	    store_commit(s->store, err))
+		store_rollback(s->store);
+	return err->code;
+}
+
+int cluster_record_nodes(struct session *s, struct err *err)
+{
+	return note_each(s, note_node, err);
+}
+
+/* ---- settings in force ---------------------------------------------------------------------- */
+
+#define ASK_LIMIT_US (30 * US_PER_S)
+
+/* What bears on elections, detection and discovery. */
+static const char *const prefixes[] = {"cluster.election.",
+				       "cluster.fault_detection.",
+				       "discovery.",
+				       "cluster.publish.",
+				       "cluster.auto_shrink_voting_configuration",
+				       "cluster.join.",
+				       "cluster.follower_lag."};
+
+static bool is_wanted(const struct session *s, const char *name)
+{
+	const plan_settings *settings = &s->plan->clusters.v[s->cluster].settings;
+	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
+		if (str_starts(name, prefixes[i]))
+			return true;
+	for (size_t i = 0; i < settings->n; i++)
+		if (strcmp(settings->v[i].key, name) == 0)
+			return true;
+	return false;
+}
+
+/* Adds the settings of one source to in_force, as name -> [value, source]. The first source of a
+ * setting wins, so call this in the order in which nodes look them up. */
+static void add_settings(const struct session *s, json_t *settings, const char *source,
+			 json_t *in_force)
+{
+	const char *name;
+	json_t *value;
+
+	json_object_foreach (settings, name, value) {
+		mem_auto char *text = NULL;
+
+		if (!is_wanted(s, name) || json_object_get(in_force, name))
+			continue;
+		text = json_is_string(value) ? mem_strdup(json_string_value(value))
+					     : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+		/* no real setting is longer */
+		if (strlen(name) <= LIMIT_NAME_BYTES && strlen(text) <= LIMIT_TEXT_BYTES)
+			json_object_set_new(in_force, name, json_pack("[ss]", text, source));
+	}
+}
+
+static const char *value_of(const json_t *setting)
+{
+	return json_string_value(json_array_get(setting, 0));
+}
+
+static const char *source_of(const json_t *setting)
+{
+	return json_string_value(json_array_get(setting, 1));
+}
+
+/* Compares what is in force with what was recorded for the node's earlier trials. ret_change gets
+ * the first difference. */
+static int find_changed_setting(const struct session *s, int node, json_t *in_force,
+				struct err *ret_change, struct err *err)
+{
+	int64_t node_id = s->clusters[s->cluster].node_ids.v[node], was_known = 0;
+	json_auto_t *added = json_copy(in_force);
+	const char *name;
+	json_t *setting;
+
+	store_for (row, s->store, SQL_RECORDED_SETTINGS, err, STORE_INT(node_id)) {
+		const char *recorded_name = store_text(row, RECORDED_SETTINGS_NAME);
+		const char *now = value_of(json_object_get(in_force, recorded_name));
+
+		check_unchanged(s, node, recorded_name, now ? now : "not set",
+				store_text(row, RECORDED_SETTINGS_VALUE), ret_change);
+		json_object_del(added, recorded_name);
+	}
+	if (store_query_int(s->store, SQL_SETTINGS_WERE_KNOWN, &STORE_INT(node_id), 1, &was_known,
+			    err) ||
+	    !was_known)
+		return err->code;
+	/* A default without a row is one that the version that began the study did not record. */
+	json_object_foreach (added, name, setting)
+		if (!str_same(source_of(setting), "default"))
+			check_unchanged(s, node, name, value_of(setting), "no value", ret_change);
+	return 0;
+}
+
+/* A setting has one row for all trials, so a drill cannot go on with another value. A watch notes
+ * it. Nodes that rejoin makes have the plan's settings, and new ports each time they start. */
+static int check_settings(struct session *s, int node, json_t *in_force, struct err *err)
+{
+	struct err change = ERR_INIT;
+
+	if (s->driver->ops->owns_nodes)
+		return 0;
+	if (find_changed_setting(s, node, in_force, &change, err) || !change.code)
+		return err->code;
+	if (plan_watches_only(s->plan))
+		return store_add_incident(s->store, s->study_id, 0, INCIDENT_CHANGED_UNSEEN, 1,
+					  change.text, clock_us(), err);
+	return err_set(err, change.code, "%s", change.text);
+}
+
+static int store_settings(struct session *s, int node, json_t *in_force, struct err *err)
+{
+	const struct session_cluster *cluster = &s->clusters[s->cluster];
+	const char *name;
+	json_t *setting;
+
+	json_object_foreach (in_force, name, setting) {
+		const struct store_effective_setting row = {.cluster_id = cluster->cluster_id,
+							    .node_id = cluster->node_ids.v[node],
+							    .name = name,
+							    .value = value_of(setting),
+							    .source = source_of(setting)};
+
+		if (store_add_effective_setting(s->store, &row, err))
+			break;
+	}
+	return err->code;
+}
+
+/* Without local=true, a node asks the master, and waits for one for 30 s. Elasticsearch 9 always
+ * answers by itself, and refuses the parameter. */
+static char *settings_path(const struct driver_node *n)
+{
+	bool needs_local = str_same(n->product, "opensearch") ||
+			   (str_same(n->product, "elasticsearch") && n->version &&
+			    strtol(n->version, NULL, 10) < 9);
+
+	return mem_printf("/_cluster/settings?include_defaults=true&flat_settings=true%s",
+			  needs_local ? "&local=true" : "");
+}
+
+static int ask_settings(struct session *s, int node, struct err *err)
+{
+	const char *base = s->driver->nodes.v[node].http_url;
+	mem_auto char *path = settings_path(&s->driver->nodes.v[node]);
+	json_auto_t *own = NULL, *all = NULL, *in_force = json_object();
+	struct err unasked = ERR_INIT;
+	void *first;
+
+	if (ask(s->loop, s->http, base, "/_nodes/_local/settings?flat_settings=true", NULL,
+		ASK_LIMIT_US, &own, &unasked) == 0)
+		ask(s->loop, s->http, base, path, NULL, ASK_LIMIT_US, &all, &unasked);
+	first = json_object_iter(json_object_get(own, "nodes"));
+	add_settings(s, json_object_get(all, "transient"), "transient", in_force);
+	add_settings(s, json_object_get(all, "persistent"), "persistent", in_force);
+	if (first)
+		add_settings(s, json_object_get(json_object_iter_value(first), "settings"), "node",
+			     in_force);
+	add_settings(s, json_object_get(all, "defaults"), "default", in_force);
+	if (unasked.code == ERR_INTERRUPTED)
+		return err_set(err, unasked.code, "%s", unasked.text);
+	if (unasked.code)
+		store_add_incident(s->store, s->study_id, 0, INCIDENT_SETTINGS_UNKNOWN, 1,
+				   unasked.text, clock_us(), err);
+	else
+		check_settings(s, node, in_force, err);
+	return err->code ? err->code : store_settings(s, node, in_force, err);
+}
+
+int cluster_record_settings(struct session *s, struct err *err)
+{
+	return note_each(s, ask_settings, err);
+}

@@ -1,0 +1,272 @@
+#include "collector/drill/setup.h"
+#include "collector/cluster/credentials.h"
+#include "collector/cluster/identify.h"
+#include "collector/drill/host.h"
+#include "collector/drill/plan_secrets.h"
+#include "collector/heal/heal.h"
+#include "collector/heal/trust.h"
+#include "collector/preflight/confirm.h"
+#include "lib/cli/log.h"
+#include "lib/mem.h"
+#include "lib/secret.h"
+#include "schema/verify/door.h"
+#include "schema/verify/verify.h"
+#include <errno.h>
+#include <stdlib.h>
+#include <sys/prctl.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+/* Returns the name of a folder that does not exist yet; the driver makes it. The pid tells it from
+ * those of other running collectors, and the number from those of dead ones. */
+static char *choose_work_dir(void)
+{
+	const char *tmp = getenv("TMPDIR");
+	struct stat st;
+	char *dir = NULL;
+	for (int i = 0; !dir; i++) {
+		dir = mem_printf("%s/rejoin-%d-%d", tmp && *tmp ? tmp : "/tmp", (int)getpid(), i);
+		if (lstat(dir, &st) == 0 || errno != ENOENT) {
+			if (i >= 1000)
+				break; /* the driver will say what is wrong with it */
+			free(dir);
+			dir = NULL;
+		}
+	}
+	return dir;
+}
+
+static int create_recording(struct session *s, const char *db, struct err *err)
+{
+	struct stat st;
+
+	if (stat(db, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > 0)
+		return err_set(err, ERR_USAGE,
+			       "%s already exists; continue it with --resume, or record into "
+			       "another file with --db",
+			       db);
+	return store_open(db, STORE_CREATE, &s->store, err);
+}
+
+static int require_intact(struct store *store, struct err *err)
+{
+	struct verify checked;
+
+	door_check(store, DOOR_EXTEND, &checked, err);
+	verify_done(&checked);
+	return err->code;
+}
+
+/* Opens a recording to continue its study. Nodes that are down come back first, even if the
+ * recording was changed. Otherwise a changed one is not even opened for writing. */
+static int reopen_recording(struct drill *d, const struct setup_options *args, struct err *err)
+{
+	struct session *s = &d->session;
+	struct heal_consent consent = {.yes = args->yes};
+	bool heals_first = heal_may_be_needed(args->db);
+	int n_healed;
+
+	if (!heals_first && door_pass(args->db, DOOR_EXTEND, NULL, err))
+		return err->code;
+	if (store_open(args->db, STORE_APPEND, &s->store, err) || resume_find(d, err))
+		return err->code;
+	seal_name_verb(s->store, "run --resume");
+	/* heal and seal the earlier sessions before the study goes on, so that trials are sealed in
+	 * order */
+	consent.plan_json = s->plan->json; /* resume_find may have replaced it */
+	if (heal_sessions(s->loop, s->store, &consent, &n_healed, err) ||
+	    seal_close_all(s->store, err) || (heals_first && require_intact(s->store, err)))
+		return err->code;
+	return s->study_id ? 0 : resume_refuse(d, err);
+}
+
+/* Records a run that was to continue a study but failed before it could begin. That gives the study
+ * a new head, so it must have one that holds. Errors are ignored: the user has to see why the run
+ * failed. */
+static void record_refusal(struct drill *d, const char *db, const char *command_line,
+			   const struct err *why)
+{
+	struct session *s = &d->session;
+	struct err ignored = ERR_INIT;
+	struct verify checked = {0};
+
+	if (s->store)
+		door_check(s->store, DOOR_SIGN, &checked, &ignored);
+	else if (door_pass(db, DOOR_SIGN, NULL, &ignored) == 0)
+		store_open(db, STORE_APPEND, &s->store, &ignored);
+	verify_done(&checked);
+	if (!ignored.code)
+		drill_refused(d, command_line, why, &ignored);
+}
+
+/* A resumed study got its interim seal when its head was removed. */
+static int seal_new_study(const struct session *s, struct err *err)
+{
+	if (store_begin(s->store, err) || seal_interim_renew(s->store, s->study_id, err) ||
+	    store_commit_durable(s->store, err))
+		store_rollback(s->store);
+	return err->code;
+}
+
+int setup_read_key(const char *option, const char *path, struct sign_key **ret_key, struct err *err)
+{
+	if (!path)
+		return 0;
+	if (sign_key_read(path, ret_key, err))
+		return err_wrap(err, "%s", option);
+	/* keep the key out of core dumps and away from other processes */
+	prctl(PR_SET_DUMPABLE, 0);
+	return 0;
+}
+
+/* Notes for heal that this account recorded the drill. If that fails, the drill can still go on. */
+static void note_known(const struct drill *d, const char *work_dir)
+{
+	const struct session *s = &d->session;
+	bool is_owned = s->driver->ops->owns_nodes;
+
+	for (size_t i = 0; i < (is_owned ? 1 : s->plan->clusters.n); i++) {
+		const struct plan_cluster *cluster = &s->plan->clusters.v[i];
+		str_auto struct str touched = STR_INIT;
+		struct known what = {s->study_uuid, s->plan->json, work_dir};
+		struct err err = ERR_INIT;
+
+		str_add(&touched, cluster->label);
+		vec_for (host, &cluster->hosts)
+			str_addf(&touched, "\n%s", host->name);
+		if (!is_owned)
+			what.touched = touched.s;
+		if (known_add(&what, &err))
+			log_warn("%s; after a crash, heal will ask before it brings nodes back",
+				 err.text);
+	}
+}
+
+/* Refuses what check --connect refuses, then asks the user. */
+static int check_and_confirm(const struct session *s, bool yes, struct err *err)
+{
+	ready_lines lines = {0};
+	if (plan_watches_only(s->plan))
+		return 0;
+	log_status("checking whether the drill can begin");
+	ready_check(s, s->plan->limit.gate_us, &lines);
+	if (loop_interrupted(s->loop))
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	else if (ready_refuse(&lines, err) == 0)
+		confirm_drill(s->plan, &lines, s->loop, yes, err);
+	ready_done(&lines);
+	return err->code;
+}
+
+/* The driver is there, and everybody agreed. */
+static int record(struct drill *d, const struct setup_options *args, const char *command_line,
+		  const char *work_dir, struct err *err)
+{
+	struct session *s = &d->session;
+	int code = drill_begin(d, command_line, work_dir, args->resume, err);
+
+	if (!code && !args->resume)
+		code = seal_new_study(s, err);
+	s->whose = host_mark(s->plan->study_name, args->db);
+	if (!code) {
+		note_known(d, work_dir);
+		code = args->watch ? watch_run_windows(args->watch, d, err) : drill_run(d, err);
+	}
+	return drill_end(d, code, err);
+}
+
+/* code: how the drill ended. */
+static void print_ending(const struct drill *d, const struct setup_options *args, int code)
+{
+	const struct session *s = &d->session;
+	bool is_interrupted = code == ERR_INTERRUPTED;
+	const char *next_verb = "summary";
+
+	if (args->show_result && !is_interrupted) {
+		args->show_result(args->db);
+		next_verb = "workbook";
+	}
+	if (s->plan->record.require.n && !is_interrupted)
+		next_verb = "gate";
+	log_info("recorded %zu trial%s in %s%s", s->progress.n_run,
+		 s->progress.n_run == 1 ? "" : "s", args->db,
+		 is_interrupted ? "; everything is healed; continue with --resume" : "");
+	if (d->head[0]) {
+		log_info("sealed%s; head %s", args->sign_key ? " and signed" : "", d->head);
+		log_info("Copy the head to your ticket: it proves later that nothing was changed.");
+	}
+	log_info("Next: rejoin %s %s", next_verb, args->db);
+}
+
+/* Gets ready what the drill needs, and asks the user. ret_key is the caller's, also on failure. */
+static int prepare(struct drill *d, const struct setup_options *args, const char *work_dir,
+		   struct sign_key **ret_key, struct err *err)
+{
+	struct session *s = &d->session;
+
+	/* read the key first: no drill must end unsigned because its key cannot be read */
+	if (setup_read_key("--sign-key", args->sign_key, ret_key, err) ||
+	    loop_open(&s->loop, err) || loop_catch_signals(s->loop, err) ||
+	    http_open(s->loop, &s->http, err) || credentials_apply(s->plan, s->http, err))
+		return err->code;
+	d->sign_key = *ret_key;
+	/* this comes first because it heals what the last session left; only then do all nodes
+	 * answer */
+	if (args->resume && reopen_recording(d, args, err))
+		return err->code;
+	if (identify_clusters(s->plan, s->loop, s->http, err) ||
+	    driver_new(s->plan, s->loop, work_dir, &s->driver, err) ||
+	    check_and_confirm(s, args->yes, err))
+		return err->code;
+	return args->resume ? 0 : create_recording(s, args->db, err);
+}
+
+static int make(struct drill *d, const struct setup_options *args, struct err *err)
+{
+	struct session *s = &d->session;
+	struct err close_err = ERR_INIT;
+	mem_auto char *work_dir = choose_work_dir();
+	mem_auto char *as_typed = host_command_line(args->argc, args->argv);
+	mem_auto char *command_line = secret_without_url_credentials(as_typed);
+	struct sign_key *key = NULL;
+	bool has_result = false;
+	int code;
+
+	loop_hasten();
+	code = prepare(d, args, work_dir, &key, err);
+	if (!code) {
+		code = record(d, args, command_line, work_dir, err);
+		has_result = code >= 0 || code == ERR_INTERRUPTED;
+	} else if (args->resume) {
+		record_refusal(d, args->db, command_line, err);
+	}
+	if (s->driver)
+		s->driver->ops->free(s->driver);
+	if (store_close(s->store, &close_err) && code >= 0)
+		code = err_set(err, close_err.code, "%s", close_err.text);
+	sign_key_free(key);
+	http_close(s->http);
+	loop_close(s->loop);
+	free(s->whose);
+	if (has_result && (code >= 0 || code == ERR_INTERRUPTED))
+		print_ending(d, args, code);
+	return code;
+}
+
+int setup_and_record(struct plan *plan, const struct setup_options *args, struct err *err)
+{
+	struct drill d = {.session = {.plan = plan, .progress.as_json = args->json_progress}};
+	char *default_db = mem_printf("%s.sqlite", plan->study_name);
+	struct setup_options named = *args;
+	int code;
+
+	if (!named.db)
+		named.db = default_db;
+	/* A study that is resumed goes on with the plan that it has recorded already. */
+	code = args->resume ? 0 : plan_secrets_check_commands(plan, err);
+	plan_secrets_mask(plan);
+	if (!code)
+		code = make(&d, &named, err);
+	free(default_db);
+	return code;
+}

@@ -1,0 +1,30 @@
+/* setup: makes a whole recording. Sets up what a run needs (loop, HTTP client, secrets, driver,
+ * store), runs the drill or the watch, and closes everything again. */
+#ifndef REJOIN_COLLECTOR_DRILL_SETUP_H
+#define REJOIN_COLLECTOR_DRILL_SETUP_H
+
+#include "collector/drill/watch.h"
+#include "lib/sign.h"
+
+struct setup_options {
+	const char *db; /* NULL: the study's name and ".sqlite" */
+	bool resume;	/* db is an interrupted recording; if not set, db must not exist yet */
+	bool yes;	/* the user has given --yes */
+	const char *sign_key; /* file of the key that signs the seal; NULL: none */
+	bool json_progress;   /* see struct session */
+	int argc;	      /* the command line, for the record */
+	char **argv;
+	const struct watch_options *watch; /* NULL: run the plan's trials */
+	/* Called once the recording is closed, before the lines that say where it is; or NULL. */
+	void (*show_result)(const char *db);
+};
+
+/* Returns 0, 1 (see drill_run), or the err_code of the worst error. */
+int setup_and_record(struct plan *plan, const struct setup_options *args, struct err *err);
+
+/* Reads the key from path; does nothing if path is NULL. option is the option that named the file,
+ * for error messages. */
+int setup_read_key(const char *option, const char *path, struct sign_key **ret_key,
+		   struct err *err);
+
+#endif
