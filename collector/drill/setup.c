@@ -9,6 +9,7 @@
 #include "lib/cli/log.h"
 #include "lib/mem.h"
 #include "lib/secret.h"
+#include "lib/str.h"
 #include "schema/verify/door.h"
 #include "schema/verify/verify.h"
 #include <errno.h>
@@ -102,10 +103,9 @@ static void record_refusal(struct drill *d, const char *db, const char *command_
 /* A resumed study got its interim seal when its head was removed. */
 static int seal_new_study(const struct session *s, struct err *err)
 {
-	if (store_begin(s->store, err) || seal_interim_renew(s->store, s->study_id, err) ||
-	    store_commit_durable(s->store, err))
-		store_rollback(s->store);
-	return err->code;
+	if (store_begin(s->store, err) == 0)
+		seal_interim_renew(s->store, s->study_id, err);
+	return store_end_transaction(s->store, err);
 }
 
 int setup_read_key(const char *option, const char *path, struct sign_key **ret_key, struct err *err)
@@ -188,9 +188,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	}
 	if (s->plan->record.require.n && !is_interrupted)
 		next_verb = "gate";
-	log_info("recorded %zu trial%s in %s%s", s->progress.n_run,
-		 s->progress.n_run == 1 ? "" : "s", args->db,
-		 is_interrupted ? "; everything is healed; continue with --resume" : "");
+	log_info("recorded %zu trial%s in %s%s", s->progress.n_run, plural(s->progress.n_run),
+		 args->db, is_interrupted ? "; everything is healed; continue with --resume" : "");
 	if (d->head[0]) {
 		log_info("sealed%s; head %s", args->sign_key ? " and signed" : "", d->head);
 		log_info("Copy the head to your ticket: it proves later that nothing was changed.");

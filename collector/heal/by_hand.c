@@ -115,11 +115,10 @@ static int store_by_hand(struct store *store, int64_t session_id, const struct l
 	}
 	/* The incident has no trial, since that may be sealed, and no time on the session's clock.
 	 */
-	if (err->code ||
-	    store_add_incident(store, study_id, 0, INCIDENT_BY_HAND, 1, detail, TRACK_NEVER, err) ||
-	    store_commit_durable(store, err))
-		store_rollback(store);
-	return err->code;
+	if (!err->code)
+		store_add_incident(store, study_id, 0, INCIDENT_BY_HAND, 1, detail, TRACK_NEVER,
+				   err);
+	return store_end_transaction(store, err);
 }
 
 int by_hand_close_steps(struct store *store, int64_t session_id, const struct by_hand *declared,

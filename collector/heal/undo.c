@@ -396,10 +396,9 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 	if (step->error)
 		return by_hand_record_found(h->store, h->session_id, step->step_id, step->error,
 					    err);
-	if (store_begin(h->store, err) || store_undo_step(h->store, &undo, err) ||
-	    store_commit_durable(h->store, err))
-		store_rollback(h->store);
-	return err->code;
+	if (store_begin(h->store, err) == 0)
+		store_undo_step(h->store, &undo, err);
+	return store_end_transaction(h->store, err);
 }
 
 static void warn_of_other_nodes(const struct healer *h, int healed_node)

@@ -1,5 +1,6 @@
 #include "collector/logs/show.h"
 #include "lib/clock.h"
+#include "lib/str.h"
 #include "lib/table.h"
 #include "lib/text.h"
 #include <inttypes.h>
@@ -47,7 +48,7 @@ static char *why_text(const struct past_election *election)
 			 seconds(trouble->to_us - trouble->from_us));
 	if (election->n_deposed)
 		str_addf(&text, "; %d winner%s deposed", election->n_deposed,
-			 election->n_deposed == 1 ? "" : "s");
+			 plural(election->n_deposed));
 	return str_take(&text);
 }
 
@@ -131,7 +132,7 @@ static void add_source(const struct past *past, struct str *text)
 	char from[32], to[32];
 	int n_nodes = past_span(past, &from_us, &to_us);
 
-	str_addf(text, "From the logs of %d node%s, %s to %s UTC", n_nodes, n_nodes == 1 ? "" : "s",
+	str_addf(text, "From the logs of %d node%s, %s to %s UTC", n_nodes, plural(n_nodes),
 		 past_minute(from_us, from), past_minute(to_us, to));
 }
 
@@ -178,7 +179,7 @@ static void add_answer(const struct past *past, struct str *text)
 	}
 	str_add(text, "  * ");
 	if (total.n_won)
-		str_addf(text, "%zu election%s. ", total.n_won, total.n_won == 1 ? "" : "s");
+		str_addf(text, "%zu election%s. ", total.n_won, plural(total.n_won));
 	if (total.least_us < US_PER_S / 20 && total.most_us == INT64_MAX) {
 		str_add(text, "These logs do not tell how long there was no master.\n");
 	} else {
@@ -260,7 +261,7 @@ static void add_left(const struct past *past, struct str *text)
 	}
 	vec_sort(&tallies, by_count);
 	str_addf(text, "  * Nodes left the cluster %zu time%s: ", past->left.n,
-		 past->left.n == 1 ? "" : "s");
+		 plural(past->left.n));
 	for (size_t i = 0; i < tallies.n && i < SHOWN; i++) {
 		tally = &tallies.v[i];
 		str_addf(text, "%s%s", i ? ", " : "", tally->node);

@@ -5,6 +5,7 @@
 #include "collector/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
+#include "lib/str.h"
 #include "lib/zone.h"
 #include "schema/when.h"
 #include <string.h>
@@ -114,7 +115,7 @@ static void say_kept(const struct clusters *clusters, const char *db)
 
 	for (size_t i = 0; i < clusters->n; i++)
 		n += clusters->v[i].elections.n;
-	log_info("kept %zu election%s in %s", n, n == 1 ? "" : "s", db);
+	log_info("kept %zu election%s in %s", n, plural(n), db);
 	log_info("Next: rejoin page %s", db);
 }
 

@@ -176,8 +176,7 @@ bool loss_prepare(struct trial *t)
 	vec_each_from (step, &t->steps, t->round_first_step)
 		if (!t->err.code)
 			steps_store_intent(t, step);
-	if (t->err.code || store_commit_durable(store, &t->err)) {
-		store_rollback(store);
+	if (store_end_transaction(store, &t->err)) {
 		drop_round_steps(t);
 		return false;
 	}

@@ -112,11 +112,13 @@ static int close_study(struct store *store, const struct verify_open_study *stud
 {
 	bool is_late = !was_reopened(store, study->study_id);
 
-	if (store_begin(store, err) || (is_late && add_later_incident(store, study, err)) ||
-	    seal_close_within(store, study->study_id, NULL, NULL, err) ||
-	    store_commit_durable(store, err))
-		store_rollback(store);
-	return err->code;
+	if (store_begin(store, err))
+		return err->code;
+	if (is_late)
+		add_later_incident(store, study, err);
+	if (!err->code)
+		seal_close_within(store, study->study_id, NULL, NULL, err);
+	return store_end_transaction(store, err);
 }
 
 int seal_close_all(struct store *store, struct err *err)

@@ -46,7 +46,7 @@ static void note(struct finder *f, const struct naming_change *c)
 	if (!c->is_silent && !w->counts && (c->master == NOBODY || c->term < f->last.term))
 		return;
 	*w = (struct witness){!c->is_silent, names, c->at};
-	if (is_sign && f->last.master != NOBODY && f->lost.hi_us == TRACK_NEVER)
+	if (is_sign && f->last.master != NOBODY && !interval_was_seen(f->lost))
 		f->lost = c->at;
 }
 
@@ -89,9 +89,9 @@ static void look_for_master(struct finder *f)
 	struct office office;
 	struct interval since = agreed_since(f, &office);
 
-	if (since.hi_us == TRACK_NEVER)
+	if (!interval_was_seen(since))
 		return;
-	if (f->lost.hi_us != TRACK_NEVER && !is_same(office, f->last))
+	if (interval_was_seen(f->lost) && !is_same(office, f->last))
 		add_gap(f->gaps, f->lost, since);
 	f->last = office;
 	f->lost = INTERVAL_NEVER;
@@ -106,7 +106,7 @@ void gaps_find(naming_changes *changes, int64_t end_us, master_gaps *ret)
 		note(&f, change);
 		look_for_master(&f);
 	}
-	if (f.lost.hi_us != TRACK_NEVER)
+	if (interval_was_seen(f.lost))
 		add_gap(ret, f.lost, (struct interval){end_us, TRACK_NEVER});
 }
 
@@ -120,14 +120,14 @@ void gaps_find_absences(const naming_changes *changes, int64_t end_us, master_ga
 		struct interval *since = &away[change->node];
 
 		if (change->is_silent) {
-			*since = since->hi_us == TRACK_NEVER ? change->at : *since;
-		} else if (since->hi_us != TRACK_NEVER && change->master != NOBODY) {
+			*since = !interval_was_seen(*since) ? change->at : *since;
+		} else if (interval_was_seen(*since) && change->master != NOBODY) {
 			vec_push(ret, (struct master_gap){*since, change->at});
 			*since = INTERVAL_NEVER;
 		}
 	}
 	for (size_t i = 0; i < TRACK_MAX_NODES; i++)
-		if (away[i].hi_us != TRACK_NEVER)
+		if (interval_was_seen(away[i]))
 			vec_push(ret, (struct master_gap){away[i],
 							  (struct interval){end_us, TRACK_NEVER}});
 }
@@ -136,7 +136,7 @@ struct interval gap_length(const struct master_gap *gap)
 {
 	int64_t lo_us = track_max(0, gap->found.lo_us - gap->lost.hi_us);
 
-	if (gap->found.hi_us == TRACK_NEVER)
+	if (!interval_was_seen(gap->found))
 		return (struct interval){lo_us, TRACK_NEVER};
 	return (struct interval){lo_us, gap->found.hi_us - gap->lost.lo_us};
 }

@@ -41,7 +41,7 @@ bool track_is_proxied(const struct track *t, int node, int64_t since_us)
 {
 	const struct track_node *n = &t->nodes[node];
 
-	return n->failing && n->answered_sent_us > since_us && n->refused.hi_us == TRACK_NEVER;
+	return n->failing && n->answered_sent_us > since_us && !interval_was_seen(n->refused);
 }
 
 bool track_is_lost(const struct track *t, int victim)
@@ -89,7 +89,7 @@ struct interval track_return_from(const struct track *t)
 	if (!track_counts_silence(t))
 		return t->steps.came_back_from;
 	track_each_victim (n, t) {
-		if (n->silent.hi_us == TRACK_NEVER)
+		if (!interval_was_seen(n->silent))
 			return INTERVAL_NEVER;
 		last = interval_last(last, n->silent);
 	}

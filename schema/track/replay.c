@@ -157,7 +157,7 @@ static void collect_events(struct play *p)
 	for (size_t i = 0; i < rows->steps.n; i++) {
 		const struct trial_step_row *step = &rows->steps.v[i];
 
-		if (step->gone.hi_us != TRACK_NEVER && step->role != STEP_RETURNS)
+		if (interval_was_seen(step->gone) && step->role != STEP_RETURNS)
 			add_event(p, step->gone.hi_us, EVENT_PROCESS_END, i);
 		if (p->noop && step->role == STEP_NOTHING && !step->undoes &&
 		    !was_never_issued(step) && step->undone_us != TRACK_NEVER)
@@ -200,7 +200,7 @@ static struct interval begin_of_round(const struct play *p, int round)
 
 	for (int i = 0; p->rows->has[INCIDENT_DELAYED] && i < (int)p->rows->n_nodes; i++) {
 		served = track_served_until(p->to->track, i);
-		if (p->round_of[i] == round && served.hi_us != TRACK_NEVER &&
+		if (p->round_of[i] == round && interval_was_seen(served) &&
 		    served.lo_us > issued_us &&
 		    (begin.lo_us == issued_us || served.lo_us < begin.lo_us))
 			begin = served;
@@ -217,7 +217,7 @@ static void end_round(struct play *p)
 		return;
 	begin = begin_of_round(p, (int)p->n_begun - 1);
 	shown = track_reelection(p->to->track);
-	if (shown.hi_us != TRACK_NEVER)
+	if (interval_was_seen(shown))
 		shown = (struct interval){track_max(begin.hi_us, shown.lo_us) - begin.hi_us,
 					  track_max(begin.lo_us, shown.hi_us) - begin.lo_us};
 	vec_push(&p->to->reelections, shown);
@@ -255,7 +255,7 @@ static void note_last_process_end(struct play *p, int64_t now_us)
 
 		if (step->role != STEP_ENDS)
 			continue;
-		if (step->gone.hi_us != TRACK_NEVER && step->gone.hi_us <= now_us) {
+		if (interval_was_seen(step->gone) && step->gone.hi_us <= now_us) {
 			all = interval_last(all, step->gone);
 		} else if (!was_never_issued(step) && !step->failed && round >= 0 &&
 			   (size_t)round < p->n_begun) {
@@ -272,7 +272,7 @@ static void add_process_end(struct play *p, const struct trial_step_row *step)
 	if (p->rows->has[INCIDENT_END_EARLY])
 		end = (struct interval){step->gone.hi_us, TRACK_NEVER};
 	track_add_process_end(p->to->track, step->node, end);
-	if (end.hi_us != TRACK_NEVER)
+	if (interval_was_seen(end))
 		note_last_process_end(p, end.hi_us);
 }
 

@@ -104,7 +104,7 @@ int track_node_with_master(const struct track *t)
 
 bool track_is_in_outage(const struct track *t)
 {
-	return t->outages.n && t->outages.v[t->outages.n - 1].found.hi_us == TRACK_NEVER;
+	return t->outages.n && !interval_was_seen(t->outages.v[t->outages.n - 1].found);
 }
 
 /* Returns the survivor that was last to lose its master, of those that answer; NULL: none
