@@ -1,8 +1,8 @@
 #!/usr/bin/env bats
-# No verb launders an edit: 1,000 random cases. tests/cli/door.bats tries 30.
+# No verb launders an edit: 1,000 random cases. tests/cli/evidence/door.bats tries 30.
 
-load ../cli/sim_common.bash
-load ../cli/evidence_common.bash
+load ../cli/common/sim_common.bash
+load ../cli/evidence/evidence_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 teardown() { sim_end; }

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """end_to_end.py [--seed N] [--recordings N] BUILD [FILE...]: what the reports print, against SciPy and lifelines.
 
-Makes synthetic recordings of random shape (tests/cli/make-drill.py), or takes the FILEs, runs `summary` and `compare`
+Makes synthetic recordings of random shape (tests/cli/common/make-drill.py), or takes the FILEs, runs `summary` and `compare`
 with --format json on each, and computes the same figures from v_metric by SQL and reference.py: n, censored, quantiles with
 their 95 % intervals, mean and standard deviation; the tests, shifts, superiorities and Holm's p of every pair.
 Reports print twelve digits; they have to agree to 1e-9. Ends with the counts; exit 1 where a figure differs.

@@ -29,7 +29,7 @@ drill() {
     # a node that is back answers with its state before it has found a master
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_sample WHERE outcome = 'http_error'")" -eq 0 ]
     # `rejoin logs` finds the same in these logs as the polls did
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/../cli/logs_recorded.py" drill.sqlite 2
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/../cli/logs/logs_recorded.py" drill.sqlite 2
     # no request is one that the servers advise against
     [ -e deprecated ]
     advice=$(grep -vE 'no-jdk|do not bundle a JDK' deprecated || true)

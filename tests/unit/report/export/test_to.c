@@ -41,13 +41,13 @@ static int tear_down(void **state)
 	return store_close(store, &err) || rmdir(folder) != 0;
 }
 
-/* Starts tests/cli/bulk_server.py, and a client that hardly pauses between its tries. */
+/* Starts tests/cli/report/bulk_server.py, and a client that hardly pauses between its tries. */
 static void serve(const char *mode)
 {
 	mem_auto char *port_file = mem_printf("%s/port", folder);
 	mem_auto char *log = mem_printf("%s/log", folder);
-	mem_auto char *command =
-		mem_printf("exec python3 tests/cli/bulk_server.py %s %s %s", mode, port_file, log);
+	mem_auto char *command = mem_printf("exec python3 tests/cli/report/bulk_server.py %s %s %s",
+					    mode, port_file, log);
 	char shell[] = "sh", option[] = "-c", *argv[] = {shell, option, command, NULL};
 	const struct client_access access = {.first_pause_us = US_PER_MS};
 	struct err err = ERR_INIT;

@@ -1,0 +1,99 @@
+#!/usr/bin/env bats
+# rejoin-collector check: what a plan would do.
+
+setup() {
+    cd "$BATS_TEST_DIRNAME/../../.." || exit 1
+}
+
+@test "clusters, quorum, order and time of the demo" {
+    run rejoin-collector check data/plans/demo.yml
+    [ "$status" -eq 0 ]
+    [[ $output == *"4-master-eligible: 5 nodes, the first 4 master-eligible, the other 1 not; 3 of 4 vote (the other can still be elected)"* ]]
+    [[ $output == *"5-master-eligible: stop the master; 3 trials; leaves 4 of 5 voters, quorum 3 holds"* ]]
+    [[ $output == *"  9. block 2, "* ]]
+    [[ $output == *"time         about "* && $output != *"creating the indices"* ]]
+    run rejoin-collector check data/plans/demo.yml --set factors.indices=5000
+    [[ $output == *" cluster start of about 40 s; creating the indices comes on top"* ]]
+}
+
+@test "what is said first is one column, and counts of one are words of one" {
+    rejoin-collector check data/plans/ssh-systemctl.yml > "$BATS_TEST_TMPDIR/out"
+    # a label and its value, which begins in column 14
+    [ "$(sed '/^$/,$d' "$BATS_TEST_TMPDIR/out" | grep -cvE '^[A-Za-z]+ +[^ ]')" -eq 0 ]
+    [ "$(sed '/^$/,$d' "$BATS_TEST_TMPDIR/out" | grep -cvE '^.{12} [^ ]')" -eq 0 ]
+    run rejoin-collector check data/plans/kubectl.yml --set factors.fault=stop --set trials=1 --set warmup=0
+    [[ $output == *": 1 trial of about 20 s"* ]]
+    [[ $output == *"seed 1, 1 trial)"* ]]
+    run rejoin-collector check data/plans/kubectl.yml --set warmup=2
+    [[ $output == *"10 trials after 2 warm-ups;"* ]]
+}
+
+@test "the same plan shows the same, another seed another hash" {
+    a=$(rejoin-collector check data/plans/three-four-five.yml)
+    b=$(rejoin-collector check data/plans/three-four-five.yml)
+    c=$(rejoin-collector check data/plans/three-four-five.yml --set order.seed=43)
+    [ "$a" = "$b" ]
+    [ "$(grep SHA <<< "$a")" != "$(grep SHA <<< "$c")" ]
+}
+
+@test "what a partition needs on this machine is checked" {
+    printf '%s\n' 'cluster: {driver: local, home: no-such-home, nodes: 3}' 'factors: {fault: partition}' 'trials: 3' \
+        > "$BATS_TEST_TMPDIR/partition.yml"
+    run rejoin-collector check "$BATS_TEST_TMPDIR/partition.yml"
+    echo "$output"
+    [ "$status" -eq 0 ]
+    # root, iptables, or else the distribution
+    [[ $output == *"missing      "* ]]
+}
+
+@test "a bad plan is one line and exit code 2" {
+    run rejoin-collector check tests/cases/plan/unknown_key.yml
+    [ "$status" -eq 2 ]
+    [ "${#lines[@]}" -eq 1 ]
+    [[ $output == *"$(cat tests/cases/plan/unknown_key.expected)" ]]
+    run rejoin-collector check data/plans/demo.yml --set poll.fast=5
+    [ "$status" -eq 2 ]
+    [[ $output == *"--set poll.fast: poll.fast: expected a duration with a unit, e.g. 5ms, got '5'" ]]
+    printf '%s\n' 'schema: 1' 'study: {name: x}' 'factors: {fault: watched, target: none}' 'trials: 1' \
+        'cluster: {driver: none, sizes: {3: {hosts: ["http://a:1", "http://b:1", "http://c:1"]}}}' > "$BATS_TEST_TMPDIR/none.yml"
+    run rejoin-collector check "$BATS_TEST_TMPDIR/none.yml"
+    [ "$status" -eq 2 ]
+    [[ $output == *"rejoin watch"* ]]
+    run rejoin-collector check no-such.yml
+    [ "$status" -eq 2 ]
+    [ "${#lines[@]}" -eq 1 ]
+}
+
+@test "a password that was put where none belongs is not shown" {
+    run rejoin-collector check data/plans/kubectl.yml --set cluster.auth.password=hunter2
+    [ "$status" -eq 2 ]
+    [[ $output == "rejoin-collector: error: --set cluster.auth.password: cluster.auth.password: unknown key; "* ]]
+    [[ $output != *hunter2* ]]
+}
+
+@test "all mistakes of a plan are told at once, each on a line of its own" {
+    printf '%s\n' 'schema: 1' 'study: {name: x, nmae: y}' 'cluster: {home: dist, heap: 1}' 'factors: {master_eligible: 3}' \
+        'trials: many' > "$BATS_TEST_TMPDIR/bad.yml"
+    run rejoin-collector check "$BATS_TEST_TMPDIR/bad.yml"
+    [ "$status" -eq 2 ]
+    [ "${#lines[@]}" -eq 3 ]
+    [[ ${lines[0]} == "rejoin-collector: error: "*bad.yml:2:*study.nmae* ]]
+    [[ ${lines[1]} == *bad.yml:3:*cluster.heap* ]]
+    [[ ${lines[2]} == *bad.yml:5:*trials* ]]
+}
+
+@test "what the drill must show is checked before it runs" {
+    cat > "$BATS_TEST_TMPDIR/plan.yml" << 'END'
+schema: 1
+study: {name: x, require: ['lasting.p95<5s', 'lastin.p95<5s']}
+trials: 20
+cluster: {driver: command, sizes: {3: {hosts: ["http://a:1", "http://b:1", "http://c:1"]}}, command: {start: [a], stop: [b]}}
+END
+    run rejoin-collector check "$BATS_TEST_TMPDIR/plan.yml"
+    echo "$output"
+    [ "$status" -eq 2 ]
+    [[ $output == *"study.require: 'lasting.p95<5s' needs 59 trials of each set-up, but the plan has 20"* ]]
+    [[ $output == *"did you mean 'lasting'?"* ]]
+    run rejoin-collector check "$BATS_TEST_TMPDIR/plan.yml" --set trials=60 --set "study.require=[lasting.p95<5s, lost_writes=0]"
+    [ "$status" -eq 0 ]
+}

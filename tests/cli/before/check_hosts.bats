@@ -1,0 +1,57 @@
+#!/usr/bin/env bats
+# rejoin check --hosts: the checks of a cluster, without a plan and without a way to stop its nodes.
+# shellcheck disable=SC2154 # sim_start's and bats's
+load ../common/sim_common.bash
+
+teardown() { sim_end; }
+
+# cluster N: starts so many nodes; $first is the address of n1
+cluster() {
+    sim_start "$BATS_TEST_TMPDIR/sim" "$1"
+    export DOCKER_HOST=unix:///nonexistent
+    first=$(grep -om1 '127.0.0.1:[0-9]*' "$sim/plan.yml")
+}
+
+# checks STATUS: and it only asks
+checks() {
+    run rejoin check --hosts "$first" --connect
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [ ! -s "$sim/requests" ] || [ "$(grep -vc _has_privileges "$sim/requests")" -eq 0 ]
+    [ "$(ls)" = sim ]
+}
+
+@test "one address is enough to check all nodes" {
+    cluster 3
+    checks 0
+    [ "${lines[0]}" = "sim: 3 nodes of elasticsearch 8.19.0" ]
+    [[ $output == *"ok 3 nodes respond: n1, n2, n3"* && ${lines[-1]} == "ready: "*"restarting a node"* ]]
+    [[ $output != *"during the drill"* ]]
+}
+
+@test "a cluster that lacks a voter is not ready" {
+    cluster 3
+    rm "$sim/up-n3"
+    wait_for test ! -e "$sim/pid-n3"
+    checks 3
+    [[ $output == *"!! 1 voter is missing from the cluster"* ]]
+}
+
+@test "a node that cannot be reached from here is named, and is no obstacle" {
+    cluster 3
+    touch "$sim/moved-n2"
+    checks 0
+    [[ $output == *"not asked directly: node n2 cannot be reached from here"* && $output != *"in the plan"* ]]
+}
+
+@test "it needs either a plan or hosts, and hosts that respond" {
+    cluster 3
+    run rejoin check --connect
+    [[ $status -eq 2 && $output == *"name a PLAN, or a node with --hosts"* ]]
+    run rejoin check "$sim/plan.yml" --hosts "$first"
+    [[ $status -eq 2 && $output == *"use either a plan or --hosts"* ]]
+    rm "$sim/up-n1"
+    wait_for test ! -e "$sim/pid-n1"
+    checks 3
+    [[ $output == *"error: http://$first: "* ]]
+}

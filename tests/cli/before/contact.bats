@@ -1,0 +1,158 @@
+#!/usr/bin/env bats
+# First contact: the options for TLS and credentials, and one attempt that names all that is missing.
+# shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
+load ../common/sim_common.bash
+
+# new_key NAME OPTION...: NAME.key and NAME.crt
+new_key() {
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout "$1.key" -out "$1.crt" -subj "/CN=$1" "${@:2}"
+}
+
+setup_file() {
+    cd "$BATS_FILE_TMPDIR" || return 1
+    local signed=(-CA http_ca.crt -CAkey http_ca.key -addext basicConstraints=CA:FALSE)
+    new_key http_ca
+    new_key node "${signed[@]}" -addext subjectAltName=DNS:localhost,IP:127.0.0.1
+    new_key client "${signed[@]}"
+    new_key stranger
+    cat node.key node.crt > node.pem
+}
+
+# Three simulated nodes behind TLS that want a password. $hosts has them without a scheme, and tls.yml is their plan.
+setup() {
+    local ports fronts i
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    export DOCKER_HOST=unix:///nonexistent ES_PASSWORD=correct-horse
+    cp -p "$BATS_FILE_TMPDIR"/*.{crt,key,pem} .
+    touch "$sim/need-auth"
+    mapfile -t ports < <(grep -oP 'http://127.0.0.1:\K[0-9]+' "$sim/plan.yml")
+    python3 "$BATS_TEST_DIRNAME/../../fake/tls_front.py" "$PWD" "${ports[@]}" > front.log 2>&1 3>&- &
+    front_pid=$!
+    wait_for test -e fronts
+    mapfile -t fronts < fronts
+    cp "$sim/plan.yml" tls.yml
+    for i in 0 1 2; do sed -i "s|http://127.0.0.1:${ports[i]}\"|https://127.0.0.1:${fronts[i]}\"|" tls.yml; done
+    hosts=127.0.0.1:${fronts[0]},127.0.0.1:${fronts[1]},127.0.0.1:${fronts[2]}
+    access=(--ca http_ca.crt --user elastic --password-env ES_PASSWORD)
+}
+
+teardown() {
+    kill "$front_pid"
+    wait "$front_pid" 2> /dev/null || true
+    sim_end
+}
+
+# refused STATUS TEXT ARG...: rejoin ends with one error, which has the text
+refused() {
+    run rejoin "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [ "$(grep -c error: <<< "$output")" -eq 1 ]
+    [[ $output == *"$2"* && $output != *correct-horse* ]]
+}
+
+# pasted: runs the command with which the last error ended
+pasted() {
+    [[ ${lines[-1]} == "    rejoin "* ]]
+    bash -c "${lines[-1]}"
+}
+
+@test "one attempt names TLS, the CA and the credentials, and the command that it prints works" {
+    local all="to connect, you need https://, the certificate of its CA and credentials"
+    refused 3 "$all" init --hosts "$hosts" -o 'my plan.yml'
+    [ ! -e secrets ]
+    [[ $output == *"$(sed -n '/^error: http/,/Then run:/{ s/.*:9200: //; p }' "$BATS_TEST_DIRNAME/../../../docs/clusters.md" | grep . || echo none)"* ]]
+    pasted
+    grep -x '  tls: {ca: http_ca.crt}' 'my plan.yml'
+    grep -x '  auth: {user: elastic, password_env: ES_PASSWORD}' 'my plan.yml'
+    grep -x 'schema: 3' 'my plan.yml'
+    refused 3 "$all" check "--hosts=$hosts" --connect
+    pasted | grep '^ready: '
+    refused 3 "$all" watch --hosts "$hosts" --for 1s --db watch.sqlite
+    pasted
+    refused 3 "$all" run --hosts "$hosts" --yes
+    [ "${lines[-1]}" = "    rejoin run --hosts https://${hosts//,/,https://} --yes ${access[*]}" ]
+}
+
+@test "only what is missing is named, and credentials never go to a server that is not trusted" {
+    refused 3 "you need the certificate of its CA" init --hosts "https://${hosts//,/,https://}" --api-key-env ES_PASSWORD
+    [[ ${lines[-1]} == *"--api-key-env ES_PASSWORD --ca http_ca.crt" ]]
+    refused 3 "(stranger.crt) did not sign the node's certificate" init --hosts "$hosts" --ca stranger.crt --api-key-env ES_PASSWORD
+    [ ! -e secrets ]
+    refused 3 "you need credentials" init --hosts "$hosts" --ca http_ca.crt
+    pasted
+    [ -s secrets ]
+}
+
+@test "a port without TLS is named, and TLS that was asked for is not given up" {
+    local plain
+    plain=$(grep -om1 '127.0.0.1:[0-9]*' "$sim/plan.yml")
+    refused 3 "you need http:// and credentials" init --hosts "https://$plain"
+    pasted
+    refused 3 "this port does not speak TLS" init --hosts "$plain" "${access[@]}"
+    [ "${#lines[@]}" -eq 1 ]
+}
+
+@test "a plan gets the same advice, and the options replace its credentials" {
+    refused 3 "you need the certificate of its CA and credentials" check tls.yml --connect
+    pasted | grep '^ready: '
+    refused 3 "you need the certificate of its CA and credentials" run tls.yml --yes --db drill.sqlite
+    [ ! -e drill.sqlite ]
+    rejoin check tls.yml --connect --set cluster.auth.api_key_env=NOT_SET "${access[@]}"
+    sed -i s/https:/http:/g tls.yml
+    refused 3 "In the plan, change the URLs of the hosts to https://." check tls.yml --connect
+}
+
+@test "a client certificate is asked for, checked, and written into the plan" {
+    local init=(init --hosts "$hosts" "${access[@]}")
+    cp http_ca.crt clients.pem
+    refused 3 "you need https://, the certificate of its CA and a client certificate" init --hosts "$hosts"
+    refused 3 "the node rejected the client certificate stranger.crt" "${init[@]}" --cert stranger.crt --key stranger.key
+    refused 3 "stranger.key: this is not the key of the certificate in client.crt" "${init[@]}" --cert client.crt --key stranger.key
+    refused 3 "client.crt: holds no private key" "${init[@]}" --cert client.crt
+    openssl pkey -in client.key -aes128 -passout pass:x -out locked.key
+    refused 3 "locked.key: the private key is encrypted" "${init[@]}" --cert client.crt --key locked.key
+    install -m 644 client.key open.key
+    refused 3 "chmod 600" "${init[@]}" --cert client.crt --key open.key
+    refused 3 "you need a client certificate" "${init[@]}"
+    pasted
+    grep -x '  tls: {ca: http_ca.crt, cert: client.crt, key: client.key}' sim.yml
+    cat client.crt client.key | install -m 600 /dev/stdin 'both, in: one.pem'
+    rejoin check tls.yml --connect "${access[@]}" --set cluster.tls.key=stranger.key --cert 'both, in: one.pem'
+}
+
+@test "the options of a run are recorded for heal, and are a part of the command that continues it" {
+    cp http_ca.crt clients.pem
+    cp tls.yml "$sim/plan.yml"
+    access+=(--cert client.crt --key client.key)
+    killed drill.sqlite "${access[@]}"
+    rejoin heal drill.sqlite
+    all_up
+    rejoin summary drill.sqlite | tee said
+    grep -- "rejoin run .*${access[*]} .*--resume" said
+    rejoin run "$sim/plan.yml" --yes --db drill.sqlite --resume "${access[@]}"
+    [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 1 ]
+    run grep -c -e correct-horse -e "$(sed -n 2p client.key)" drill.sqlite
+    [ "$output" = 0 ]
+}
+
+@test "heal takes the options, for another folder or another password" {
+    cp tls.yml "$sim/plan.yml"
+    killed drill.sqlite "${access[@]}"
+    mkdir elsewhere && cd elsewhere
+    export NEW_PASSWORD=$ES_PASSWORD
+    unset ES_PASSWORD
+    refused 3 "http_ca.crt: No such file" heal ../drill.sqlite
+    is_down n1
+    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD
+    all_up
+}
+
+@test "options that do not go together are refused, and a secret among them is not printed" {
+    refused 2 "--user must be used together with --password-env" init --hosts "$hosts" --user elastic
+    refused 2 "--password-env: expected the name of an environment variable" check tls.yml --user u --password-env correct-horse
+    refused 2 "--user: expected only a name" watch --hosts "$hosts" --user u:correct-horse --password-env ES_PASSWORD
+    refused 2 "credentials are given in 2 ways" run tls.yml "${access[@]}" --api-key-env ES_PASSWORD
+    refused 2 "add --cert FILE" run tls.yml --key client.key
+    refused 2 "add cluster.tls.cert" check tls.yml --set cluster.tls.key=client.key
+}

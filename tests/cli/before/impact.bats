@@ -1,0 +1,105 @@
+#!/usr/bin/env bats
+# Before the first stop, check --connect and the question of run say what the users of the cluster will notice.
+# shellcheck disable=SC2030,SC2031,SC2154 # sim_start's and bats's
+load ../common/sim_common.bash
+
+setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
+
+teardown() { sim_end; }
+
+# told LINE... [-- OPTION...]: these lines, and no others, by check and by run
+told() {
+    local lines=()
+    while (($#)) && [[ $1 != -- ]]; do lines+=("  $1") && shift; done
+    printf '%s\n' "${lines[@]}" > expected
+    rejoin check "$sim/plan.yml" --connect "${@:2}" > out
+    cat out
+    sed -n '/^during the drill$/,/^$/p' out | sed '1d;$d' | diff expected -
+    tail -n1 out | grep -x 'ready: the drill can begin.*'
+    NO_COLOR=1 TERM=xterm timeout 120 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 80 \
+        "$(command -v rejoin)" run "$sim/plan.yml" --db d.sqlite "${@:2}" > said || true
+    cat said
+    sed 's/\r\x1b\[K//g; s/\r$//' said | sed -n '/^During the drill:$/,/^[NT]/p' | sed '1d;$d' | diff expected -
+    [ ! -e d.sqlite ]
+}
+
+@test "indices with one copy, and those that have one left; writes that wait" {
+    told "writes wait until there is a new master"
+    echo '{"shop": ["n1"], "logs": ["n1", "n2"], ".ds-web-2026.12.21-000001": ["n1", "n3"]}' > "$sim/indices"
+    told "shop has no copy on another node, and cannot be used in full while its node is down" \
+        "2 other indices have only one copy left while a node is down" "writes wait until there is a new master"
+    echo '{"shop": ["n1"], "logs": ["n1", "n2", "n3"]}' > "$sim/indices"
+    told "shop cannot be used in full while 2 nodes are down, if these hold all copies" \
+        "1 other index has only one copy left while nodes are down" "writes wait until there is a new master" \
+        -- --set factors.target=majority --set 'allow=[quorum_loss]'
+}
+
+@test "what does not wait is not said to" {
+    echo '{"logs": ["n1", "n2"]}' > "$sim/indices"
+    told "1 index has only one copy left while a node is down" -- --set factors.target=non_master
+    echo metadata_write > "$sim/block"
+    told "1 index has only one copy left while a node is down"
+    rejoin check "$sim/plan.yml" --connect --set factors.fault=noop > out
+    run grep -A9 'during the drill' out
+    [ "$status" -eq 1 ]
+}
+
+@test "thousands of indices take one line, and hidden ones are only counted" {
+    python3 -c 'import json
+print(json.dumps({".security-7": ["n1"], **{f"i{n}": ["n1"] for n in range(5000)},
+    **{f".ds-web-2026.12.{n}-0000{n}": ["n2"] for n in range(10, 30)}}))' > "$sim/indices"
+    told "web, i0, i1 and 4999 more indices have no copy on another node, and cannot be used in full while their node is down" \
+        "writes wait until there is a new master"
+    echo '{".security-7": ["n1"], ".kibana": ["n1", "n2"]}' > "$sim/indices"
+    told "1 hidden index has no copy on another node, and cannot be used in full while its node is down" \
+        "writes wait until there is a new master"
+}
+
+@test "nodes that others start again" {
+    told "writes wait until there is a new master" "rejoin does not start the nodes again; their supervisor must do so" \
+        -- --set cluster.command.start=auto
+}
+
+@test "several clusters are told apart" {
+    local three=$sim three_pid=$sim_pid
+    sim_start "$BATS_TEST_TMPDIR/five" 5
+    echo '{"shop": ["n4"]}' > "$sim/indices"
+    python3 - "$sim/plan.yml" "$three/plan.yml" << 'END'
+import json, sys
+plan, other = (json.load(open(name)) for name in sys.argv[1:])
+plan["cluster"]["sizes"].update(other["cluster"]["sizes"])
+del plan["cluster"]["command"]["status"]
+json.dump(plan, open(sys.argv[1], "w"))
+END
+    told "5-master-eligible: shop has no copy on another node, and cannot be used in full while its node is down" \
+        "5-master-eligible: writes wait until there is a new master" \
+        "3-master-eligible: writes wait until there is a new master" || { kill "$three_pid" && false; }
+    kill "$three_pid"
+}
+
+# refuses_disks DISKS LINE: check and run refuse to let them hang, and name the cause
+refuses_disks() {
+    echo "$1" > "$sim/disks"
+    run rejoin check "$sim/plan.yml" --connect "${disk[@]}"
+    echo "$output"
+    [ "$status" -eq 3 ]
+    grep -F "fault disk: the file system of $2, which would hang with it; give the data one of its own" <<< "$output"
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
+    echo "$output"
+    [[ $status -eq 3 && $output == *"not ready for a drill: fault disk: "* ]]
+    [ ! -e "$sim/frozen" ]
+}
+
+@test "a disk hangs only if nothing but the node's data is on it" {
+    disk=(--set factors.fault=disk --set factors.for=100ms --set "cluster.command.freeze=[touch, $sim/frozen]"
+        --set "cluster.command.thaw=[rm, -f, $sim/frozen]")
+    refuses_disks '{"n1": "/ (/dev/sda1)"}' "n1's data also holds the server's program"
+    refuses_disks '{"n2": "/var (/dev/sda2)"}' "n2's data also holds its log"
+    refuses_disks '{"n1": "/data (/dev/sdb)", "n3": "/data (/dev/sdb)"}' "n1's data also holds the data of n3"
+    refuses_disks '{"n3": "/home (/dev/sdc)"}' "n3's data also holds what other programs keep there"
+    rm "$sim/disks"
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
+    [ ! -e "$sim/frozen" ]
+    [ "$(sqlite3 -readonly d.sqlite "SELECT group_concat(action) FROM step")" = freeze,thaw ]
+    [ "$(sqlite3 -readonly d.sqlite "SELECT count(*) FROM metric WHERE metric = 'usable' AND hi_us > 0")" = 1 ]
+}

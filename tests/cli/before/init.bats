@@ -1,0 +1,105 @@
+#!/usr/bin/env bats
+# rejoin init, and hosts of which one is enough.
+# shellcheck disable=SC2154 # sim_start's and bats's
+load ../common/sim_common.bash
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    export DOCKER_HOST=unix:///nonexistent
+    first=$(sed -n 's|.*"http://\(127.0.0.1:[0-9]*\)".*|\1|p' "$sim/plan.yml" | head -n1)
+}
+
+teardown() { sim_end; }
+
+@test "one address becomes a plan of all nodes, which check accepts" {
+    run rejoin init --hosts "$first"
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "${lines[0]}" = "sim.yml: 3 nodes of elasticsearch 8.19.0, 3 of them master-eligible; services" ]
+    [ "${lines[-1]}" = "Next: rejoin check sim.yml --connect" ]
+    [ "$(grep -c '        - "http://127.0.0.1:' sim.yml)" -eq 3 ]
+    rejoin check sim.yml | grep -x 'study        sim'
+    [ ! -s "$sim/requests" ] # nothing but questions
+    run rejoin init --hosts "$first"
+    [ "$status" -eq 2 ]
+    [[ $output == *"sim.yml already exists; choose another name with -o" ]]
+}
+
+@test "the plan of services works as it was written" {
+    mkdir bin
+    # sudo -n systemctl VERB... elasticsearch@NODE
+    cat > bin/sudo << 'END'
+#!/bin/sh
+shift 2
+case $* in
+    "kill --signal=KILL "*) verb=stop ;;
+    *) verb=$1 ;;
+esac
+for unit; do :; done
+exec "$SERVICE" "$SIM" "$verb" "${unit#elasticsearch@}"
+END
+    # systemctl show --property=MainPID --value elasticsearch@NODE
+    cat > bin/systemctl << 'END'
+#!/bin/sh
+"$SERVICE" "$SIM" pid "${4#elasticsearch@}" || echo 0
+END
+    chmod +x bin/*
+    export SIM=$sim SERVICE=$BATS_TEST_DIRNAME/../../fake/sim_service
+    SERVICE=$(realpath "$SERVICE")
+    PATH=$PWD/bin:$PATH
+    rejoin init --hosts "$first" --set trials=1 --set 'factors.fault=[stop, kill]' --set 'cluster.command.env=[SIM, SERVICE]'
+    grep -F 'pause: [sh, -c, "sudo -n systemctl kill --signal=STOP elasticsearch@{node}"]' sim.yml
+    rejoin check sim.yml --connect | tee said
+    grep -F 'ok node n1 can be stopped and started from here: its pid is ' said
+    rejoin run sim.yml --yes --db d.sqlite
+    rejoin summary d.sqlite | grep -F 'both trials recovered'
+    all_up
+}
+
+@test "credentials and certificates are asked with, and written as they were given" {
+    touch "$sim/need-auth"
+    run rejoin init --hosts "$first" -o a.yml
+    [ "$status" -eq 3 ]
+    [[ $output == *"to connect, you need credentials"*"rejoin init --hosts $first -o a.yml --user elastic --password-env ES_PASSWORD" ]]
+    [ ! -e a.yml ]
+    PASSWORD=secret rejoin init --hosts "$first" -o a.yml --set cluster.auth.user=me --set cluster.auth.password_env=PASSWORD
+    grep -x '  auth: {user: me, password_env: PASSWORD}' a.yml
+    [ "$(grep -c secret a.yml)" -eq 0 ]
+}
+
+@test "a node that does not answer where it says is named" {
+    touch "$sim/moved-n2"
+    run rejoin init --hosts "$first"
+    echo "$output"
+    [ "$status" -eq 3 ]
+    [[ $output == *"node n2 cannot be reached from here (http://127.0.0.1:"*"); list the URLs of all nodes"* ]]
+    [ ! -e sim.yml ]
+}
+
+@test "watch finds the other nodes too" {
+    run rejoin watch --hosts "$first" --for 1s --db watch.sqlite
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "$(sqlite3 watch.sqlite 'SELECT count(*), sum(master_eligible) FROM node')" = "3|3" ]
+}
+
+@test "rejoin runs every verb of both programs, by one name" {
+    for program in rejoin-collector rejoin-report; do
+        for verb in $("$program" --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+            rejoin | grep -q "^  $verb "
+            [[ $(rejoin help "$verb") == "usage: rejoin $verb "* ]]
+        done
+    done
+    for verb in $(rejoin | sed -n 's/^  \([a-z]*\)  *.*/\1/p'); do
+        rejoin help "$verb" > /dev/null
+    done
+    rejoin help plan | grep -qF 'how many trials of each set-up count'
+    run rejoin summery
+    [ "$status" -eq 2 ]
+    [[ $output == *"unknown verb 'summery'; did you mean 'summary'?" ]]
+    for near in rum heel; do # what acts on a cluster is never proposed
+        run rejoin "$near"
+        [ "$status" -eq 2 ]
+        [[ $output != *"'run'"* && $output != *"'heal'"* ]]
+    done
+}

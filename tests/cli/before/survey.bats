@@ -1,0 +1,400 @@
+#!/usr/bin/env bats
+# What 'rejoin init' makes of clusters as people run them: each of these nodes only describes itself.
+# shellcheck disable=SC2154 # bats's
+load ../common/sim_common.bash
+
+setup() {
+    cd "$BATS_TEST_TMPDIR" || return 1
+    export DOCKER_HOST=unix:///nonexistent
+    # without a configuration, the real one asks port 8080 of this machine
+    mkdir bin
+    printf '#!/bin/sh\necho "no configuration" >&2; exit 1\n' > bin/kubectl
+    chmod +x bin/kubectl
+    PATH=$PWD/bin:$PATH
+}
+
+teardown() {
+    [ -z "${engine_pid:-}" ] || kill "$engine_pid" 2> /dev/null || true
+    [ -z "${nodes_pid:-}" ] || { kill "$nodes_pid" && wait "$nodes_pid"; } 2> /dev/null || true
+}
+
+# nodes JSON: starts them; tests/fake/described.py says what JSON may have
+nodes() {
+    mkdir nodes
+    python3 "$BATS_TEST_DIRNAME/../../fake/described.py" nodes "$1" > nodes/said 2>&1 3>&- &
+    nodes_pid=$!
+    wait_for test -e nodes/ready
+}
+
+port() { cat "nodes/$1"; }
+
+# finds TEXT... [-- ARG...]: init with es1's address makes a plan, and prints each TEXT
+finds() {
+    local texts=() text
+    while (($#)) && [[ $1 != -- ]]; do texts+=("$1") && shift; done
+    run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:2}"
+    echo "$output"
+    cat plan.yml
+    [ "$status" -eq 0 ]
+    for text in "${texts[@]}"; do [[ $output == *"$text"* ]]; done
+    rejoin check plan.yml > /dev/null
+}
+
+# refuses STATUS TEXT [ARG...]: one line says why, and there is no plan
+refuses() {
+    run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [ "${#lines[@]}" -eq 1 ]
+    [[ $output == *"$2"* ]]
+    [ ! -e plan.yml ]
+}
+
+# --- services
+
+@test "a service of each host, called as the nodes say" {
+    local unit='"group": "/system.slice/elasticsearch-search.service"'
+    nodes "{\"es1\": {$unit, \"ip\": \"10.9.0.1\"}, \"es2\": {$unit, \"ip\": \"10.9.0.2\"}, \"es3\": {$unit, \"ip\": \"10.9.0.3\"}}"
+    finds "3 of them master-eligible; services"
+    [[ $output != *'!!'* ]]
+    # the URLs lead to this machine, as tunnels do, but the nodes are elsewhere
+    grep -F 'stop: [ssh, -oBatchMode=yes, "{node}", "sudo -n systemctl stop elasticsearch-search"]' plan.yml
+}
+
+@test "a service that may run more than the node is never stopped" {
+    local unit
+    for unit in supervisor actions.runner.acme-elasticsearch.es1 search; do
+        nodes "{\"es1\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.1\"},
+                \"es2\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.2\"}, \"es3\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.3\"}}"
+        finds "!! the nodes run in the service $unit, and perhaps other programs do; if not, write $unit in place of SERVICE,"
+        grep -F 'stop: [ssh, -oBatchMode=yes, "{node}", "sudo -n systemctl stop SERVICE"]' plan.yml
+        [ "$(grep -c "systemctl.*$unit" plan.yml)" -eq 0 ]
+        kill "$nodes_pid"
+        wait "$nodes_pid" || true
+        rm -r nodes plan.yml
+    done
+}
+
+@test "one service never stands for two nodes" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}}'
+    finds '!! several nodes run on one host' 'if the service of es1 is not called elasticsearch@es1, correct the plan'
+    grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
+}
+
+@test "services of one host with a name for each node" {
+    nodes '{"es1": {"group": "/system.slice/system-es.slice/es@es1.service"},
+            "es2": {"group": "/system.slice/system-es.slice/es@es2.service"},
+            "es3": {"group": "/system.slice/system-es.slice/es@es3.service"}}'
+    finds services
+    [[ $output != *'!!'* ]]
+    grep -F 'systemctl start es@{node}"' plan.yml
+}
+
+@test "[::1] is this machine" {
+    nodes '{"es1": {"at": "::1"}, "es2": {}, "es3": {}}'
+    hosts="[::1]:$(port es1)" finds services
+    grep -F 'stop: [sh, -c, ' plan.yml
+}
+
+# --- containers and pods
+
+@test "containers are no services, even where no engine answers" {
+    nodes '{"es1": {"build": "docker"}, "es2": {"build": "docker"}, "es3": {"build": "docker"}}'
+    finds "; containers" '!! the nodes run in containers that rejoin cannot stop yet: docker: ' /nonexistent
+    grep -F 'driver: docker' plan.yml
+    [ "$(grep -c systemctl plan.yml)" -eq 0 ]
+}
+
+@test "process 1 runs in a container, whatever its image is made of" {
+    local image='"product": "opensearch", "build": "rpm", "group": "/", "pid": 1' # OpenSearch's own says "tar"
+    nodes "{\"es1\": {$image}, \"es2\": {$image}, \"es3\": {$image}}"
+    finds "; containers" "cannot stop yet"
+}
+
+# engine CONTAINER...: see sim_engine.py
+engine() {
+    touch nodes/plan.yml nodes/up-{es1,es2,es3}
+    python3 "$BATS_TEST_DIRNAME/../../fake/sim_engine.py" nodes engine "$@" > engine.said 2>&1 3>&- &
+    engine_pid=$!
+    wait_for test -S engine
+    export DOCKER_HOST=unix://$PWD/engine
+}
+
+@test "the control group '/' is that of containers and of services: an address of a container decides" {
+    local each='"build": "rpm", "group": "/"'
+    nodes "{\"es1\": {$each, \"at\": \"127.0.0.11\"}, \"es2\": {$each, \"at\": \"127.0.0.12\"}, \"es3\": {$each, \"at\": \"127.0.0.13\"}}"
+    engine es1=es1@127.0.0.11 es2=es2@127.0.0.12 es3=es3@127.0.0.13
+    hosts=127.0.0.11:$(port es1) finds "; containers"
+    [[ $output != *'!!'* ]]
+    grep -F 'driver: docker' plan.yml
+    kill "$engine_pid"
+    rm engine plan.yml
+    # containers of another cluster, with the same names
+    engine es1=es1@10.9.0.1 es2=es2@10.9.0.2 es3=es3@10.9.0.3
+    hosts=127.0.0.11:$(port es1) finds "; services"
+    grep -F 'systemctl stop elasticsearch' plan.yml
+}
+
+@test "services that were unpacked, with control groups v1: a plan for services, which says that it is unknown" {
+    local each='"build": "tar", "group": "/"'
+    nodes "{\"es1\": {$each}, \"es2\": {$each}, \"es3\": {$each}}"
+    finds "; services" '!! the nodes do not say whether they are services or containers; this plan is for services.' \
+        'If they are containers: docker: the engine at unix:///nonexistent does not respond'
+    grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
+}
+
+@test "pods of the charts get names, and never their addresses" {
+    local pod='"build": "docker"'
+    nodes "{\"es-0\": {$pod, \"at\": \"127.0.0.10\"}, \"es-1\": {$pod, \"at\": \"127.0.0.11\"}, \"es-2\": {$pod, \"at\": \"127.0.0.12\"}}"
+    hosts=127.0.0.10:$(port es-0) finds "; pods" '!! the names of the pods do not work from here' 'run rejoin where they do'
+    grep -F "\"http://es-1.es-headless:$(port es-1)\"" plan.yml
+    [ "$(grep -c 127.0.0 plan.yml)" -eq 0 ]
+    [ "$(grep -c systemctl plan.yml)" -eq 0 ]
+    # whoever needs the pods at once gets the addresses, and is warned
+    rejoin-collector watch --hosts "127.0.0.10:$(port es-0)" > said 2>&1 3>&- &
+    wait_for grep -q 'the pods are listed by IP address, which changes when they restart' said
+    kill -INT $! || true # it may have ended: these nodes only describe themselves
+    wait $! || true
+}
+
+@test "the plan for pods of OpenSearch says that they cannot be killed" {
+    local pod='"product": "opensearch", "build": "tar", "group": "/", "pid": 1'
+    nodes "{\"os-0\": {$pod, \"at\": \"127.0.0.10\"}, \"os-1\": {$pod, \"at\": \"127.0.0.11\"}, \"os-2\": {$pod, \"at\": \"127.0.0.12\"}}"
+    hosts=127.0.0.10:$(port os-0) finds "; pods"
+    grep -F 'fault: stop # the elected master; kill does not work: each node is process 1 of its container' plan.yml
+}
+
+# --- addresses
+
+@test "a node's own address comes before that of a load balancer" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}, "lb": {"answers": "es1", "at": "127.0.0.9", "hidden": true}}'
+    hosts=127.0.0.9:$(port lb) finds services
+    grep -F "\"http://127.0.0.1:$(port es1)\" # es1" plan.yml
+    [ "$(grep -c 127.0.0.9 plan.yml)" -eq 0 ]
+}
+
+@test "a host that is named twice is one node, and its name stays as it was given" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}}'
+    finds services
+    grep -F "\"http://localhost:$(port es1)\"" plan.yml
+    grep -F "\"http://127.0.0.1:$(port es2)\"" plan.yml
+}
+
+@test "a node that answers for another is not taken for it" {
+    nodes '{"es1": {}, "es2": {"answers": "es3"}, "es3": {}}'
+    refuses 3 "node es2 cannot be reached from here (http://127.0.0.1:$(port es2): this is node es3)"
+}
+
+@test "a node that is down is missed, and the drill that may have stopped it is named" {
+    nodes '{"es1": {"voters": ["id-es4"]}, "es2": {}, "es3": {}}'
+    refuses 3 "start every node first: 1 of 4 voters missing from the cluster"
+    touch nodes/mark
+    refuses 3 "1 of 4 voters missing from the cluster; a drill is under way or was killed: x session 1"
+}
+
+# --- secrets and certificates
+
+@test "a password does not leave this machine unencrypted" {
+    nodes '{"es1": {}, "es2": {"publish": "es2.localhost/127.0.0.1"}, "es3": {}}' # a name that stands for another machine
+    export ES_PW=secret
+    refuses 3 "credentials would cross the network unencrypted" --set cluster.auth.user=me --set cluster.auth.password_env=ES_PW
+    [ "$(grep -vc '^es1 ' nodes/secrets)" -eq 0 ]
+    run rejoin watch --hosts "localhost:$(port es1)" --for 1s --set cluster.auth.user=me --set cluster.auth.password_env=ES_PW
+    [ "$status" -eq 3 ]
+    [[ $output == *"credentials would cross the network unencrypted"* ]]
+    [ "$(grep -vc '^es1 ' nodes/secrets)" -eq 0 ]
+}
+
+# certificate NAME: for that name and this machine, in NAME.pem
+certificate() {
+    [ -e ca.pem ] || openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key -out ca.pem -subj /CN=ca
+    openssl req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout "$1.pem" -out "$1.csr" -subj "/CN=$1"
+    openssl x509 -req -in "$1.csr" -CA ca.pem -CAkey ca.key -CAcreateserial \
+        -extfile <(echo "subjectAltName = DNS:$1, DNS:localhost") >> "$1.pem"
+}
+
+@test "a certificate that names the node, but not its address" {
+    for name in es1 es2 es3; do certificate "$name"; done 2> /dev/null
+    nodes '{"es1": {"cert": "es1.pem"}, "es2": {"cert": "es2.pem"}, "es3": {"cert": "es3.pem"}}'
+    hosts=https://localhost:$(port es1) finds services -- --set cluster.tls.ca=ca.pem
+    grep -F "\"https://es2:$(port es2)\"" plan.yml
+    grep -F 'addresses: {es2: "127.0.0.1", es3: "127.0.0.1"}' plan.yml
+    rejoin check plan.yml | grep -F "https://es2:$(port es2) at 127.0.0.1"
+    # an address that the user gives joins those that were found
+    rm plan.yml
+    hosts=https://es1:$(port es1) finds services -- --set cluster.tls.ca=ca.pem --set 'cluster.addresses={es1: 127.0.0.1}'
+    grep -F 'addresses: {es1: 127.0.0.1, es2: "127.0.0.1", es3: "127.0.0.1"}' plan.yml
+    rejoin watch --hosts "https://es1:$(port es1)" --for 0.1s --set cluster.tls.ca=ca.pem --set 'cluster.addresses={es1: 127.0.0.1}' 2>&1 |
+        tee said
+    [ "$(grep -c 'resolve' said)" -eq 0 ]
+}
+
+@test "a host that works keeps working, whatever its node publishes" {
+    for name in es1.localhost es2 es3; do certificate "$name"; done 2> /dev/null
+    nodes '{"es1.localhost": {"cert": "es1.localhost.pem", "publish": "127.0.0.77"}, "es2": {"cert": "es2.pem"}, "es3": {"cert": "es3.pem"}}'
+    hosts=https://es1.localhost:$(port es1.localhost) finds services -- --set cluster.tls.ca=ca.pem
+    grep -F "\"https://es1.localhost:$(port es1.localhost)\"" plan.yml
+    grep -F 'addresses: {es2: "127.0.0.1", es3: "127.0.0.1"}' plan.yml
+}
+
+@test "a certificate that names another node is refused with the library's reason" {
+    for name in es1 es2; do certificate "$name"; done 2> /dev/null
+    nodes '{"es1": {"cert": "es1.pem"}, "es2": {"cert": "es2.pem"}, "es3": {"cert": "es2.pem"}}'
+    hosts=https://localhost:$(port es1) refuses 3 "node es3 cannot be reached from here (https://127.0.0.1:$(port es3): SSL:" \
+        --set cluster.tls.ca=ca.pem
+}
+
+@test "an unknown authority, another one, an expired one and a file without one: each names the next step" {
+    certificate es1 2> /dev/null
+    openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout other.key -out other.pem -subj /CN=other 2> /dev/null
+    nodes '{"es1": {"cert": "es1.pem"}}'
+    export hosts
+    hosts=https://localhost:$(port es1)
+    run rejoin init --hosts "$hosts" -o plan.yml
+    [ "$status" -eq 3 ]
+    [[ ${lines[0]} == *"$hosts: to connect, you need the certificate of its CA" && ${lines[1]} == *certs/http_ca.crt* ]]
+    [ "${lines[-1]}" = "    rejoin init --hosts $hosts -o plan.yml --ca http_ca.crt" ]
+    [ ! -e plan.yml ]
+    refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; take that of this cluster: certs/http_ca.crt" \
+        --set cluster.tls.ca=other.pem
+    refuses 3 "cluster.tls.ca: other.key: holds no certificate" --set cluster.tls.ca=other.key
+    mkdir expired && cd expired
+    openssl() { # certificate's authority ended in 2024
+        [[ $* == *-x509\ * ]] || { command openssl "$@" && return; }
+        command openssl req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key -out ca.csr -subj /CN=ca
+        touch index.txt
+        printf '[ca]\ndefault_ca=a\n[a]\ndatabase=index.txt\nnew_certs_dir=.\nrand_serial=yes\ndefault_md=sha256\npolicy=p\n[p]\ncommonName=supplied\n' > ca.cnf
+        command openssl ca -batch -config ca.cnf -selfsign -keyfile ca.key -in ca.csr -out ca.pem -notext \
+            -startdate 20240101000000Z -enddate 20240201000000Z -extfile <(echo "basicConstraints = critical, CA:true")
+    }
+    certificate es1 2> /dev/null
+    kill "$nodes_pid"
+    wait "$nodes_pid" || true
+    nodes '{"es1": {"cert": "es1.pem"}}'
+    hosts=https://localhost:$(port es1)
+    refuses 3 "the CA certificate in cluster.tls.ca (ca.pem) has expired, on 2024-02-01" --set cluster.tls.ca=ca.pem
+}
+
+# --- what stands before a node
+
+@test "proxies and managed services are told from nodes" {
+    local said why
+    while IFS='|' read -r said why; do
+        nodes "{\"es1\": {\"says\": $said}}"
+        refuses 3 "$why"
+        kill "$nodes_pid"
+        wait "$nodes_pid" || true
+        rm -r nodes
+    done << 'END'
+[308, {"Location": "https://es1/"}, ""]|this port expects TLS; use https://
+[400, {}, "<center>The plain HTTP request was sent to HTTPS port</center>"]|this port expects TLS; use https://
+[302, {"Location": "https://sso.example/start?token=x"}, ""]|a redirect to https://sso.example/start; this is probably a login portal
+[302, {"Location": "/login?next=%2F", "kbn-name": "k"}, ""]|this is Kibana, not a node
+[401, {"Kbn-Name": "k"}, ""]|this is Kibana, not a node
+[404, {"osd-name": "d"}, "{}"]|this is OpenSearch Dashboards, not a node
+[200, {}, "<!DOCTYPE html>"]|responds with a web page
+[403, {}, "{\"Message\": \"not authorized to perform: es:ESHttpGet\"}"]|Amazon's managed service
+[503, {}, "{\"error\": {\"type\": \"master_not_discovered_exception\", \"reason\": null}}"]|the cluster has no master
+[503, {}, "{\"error\": {\"reason\": \"blocked by: [SERVICE_UNAVAILABLE/2/no cluster-manager];\"}}"]|the cluster has no master
+[503, {}, "{\"error\": {\"reason\": \"blocked by: [SERVICE_UNAVAILABLE/1/state not recovered / initialized];\"}}"]|the cluster is still starting
+END
+    nodes '{"es1": {"publish": null}}'
+    refuses 3 "node es1 does not report its HTTP address. Managed services hide it"
+}
+
+# --- what the user sets
+
+@test "every --set is in the plan, once" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}}'
+    finds services -- --set study.rto=10s --set trials=7 --set 'cluster.command.stop=[halt, "{node}"]' --set poll.fast=20ms \
+        --set 'study.objective=How long, and why?'
+    [ "$(grep -c rto: plan.yml)" -eq 1 ]
+    rejoin check plan.yml --set trials=7 | grep -x 'RTO          10s'
+    rejoin check plan.yml | grep -x 'objective    How long, and why?'
+    grep -x 'trials: 7' plan.yml
+    grep -x '    stop: \[halt, "{node}"\]' plan.yml
+    grep -x 'poll: {fast: 20ms}' plan.yml
+}
+
+@test "a map that is set joins what was found" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}}'
+    finds services -- --set 'cluster.command={stop: [halt, "{node}"], timeout: 9s}'
+    grep -x '    stop: \[halt, "{node}"\]' plan.yml
+    grep -x '    timeout: 9s' plan.yml
+    grep -F 'systemctl start elasticsearch@{node}"]' plan.yml
+}
+
+@test "driver: command gives commands, whatever the nodes are" {
+    local image='"build": "docker"'
+    nodes "{\"es-0\": {$image, \"at\": \"127.0.0.10\"}, \"es-1\": {$image, \"at\": \"127.0.0.11\"}, \"es-2\": {$image, \"at\": \"127.0.0.12\"}}"
+    hosts=127.0.0.10:$(port es-0) finds "; pods" -- --set cluster.driver=command
+    [[ $output == *'!! the namespace of the pods is unknown; write it in place of NAMESPACE'* ]]
+    grep -F 'stop: [kubectl, --namespace=NAMESPACE, delete, pod, "{node}"]' plan.yml
+    kill "$nodes_pid"
+    wait "$nodes_pid" || true
+    rm -r nodes plan.yml
+    nodes "{\"es1\": {$image}, \"es2\": {$image}, \"es3\": {$image}}"
+    finds "; containers" '!! the names of the containers are unknown; write them in place of container-of-{node}' -- --set cluster.driver=command
+    grep -F 'stop: [docker, stop, "container-of-{node}"]' plan.yml
+    rm plan.yml
+    engine shop-es1-1=es1,node.name=es1 shop-es2-1=es2,node.name=es2 shop-es3-1=es3,node.name=es3
+    finds "; containers" -- --set cluster.driver=command
+    [[ $output != *'!!'* ]]
+    grep -F 'stop: [docker, stop, "shop-{node}-1"]' plan.yml
+}
+
+@test "containers on hosts of their own are stopped through ssh" {
+    local image='"build": "docker"' names=(--set 'cluster.addresses={es1: 127.0.0.1, es2: 127.0.0.1, es3: 127.0.0.1}')
+    nodes "{\"es1\": {$image, \"ip\": \"10.9.0.1\"}, \"es2\": {$image, \"ip\": \"10.9.0.2\"}, \"es3\": {$image, \"ip\": \"10.9.0.3\"}}"
+    local hosts
+    hosts=es1:$(port es1),es2:$(port es2),es3:$(port es3)
+    finds "--set cluster.driver=command, which stops them through ssh" -- "${names[@]}"
+    rm plan.yml
+    finds "; containers" -- "${names[@]}" --set cluster.driver=command
+    grep -F 'stop: [ssh, -oBatchMode=yes, "{host}", docker, stop, "container-of-{node}"]' plan.yml
+}
+
+@test "addresses that were given for each node are kept" {
+    nodes '{"es1": {}, "es2": {}, "es3": {}, "t1": {"answers": "es1", "at": "127.0.0.21", "hidden": true},
+            "t2": {"answers": "es2", "at": "127.0.0.22", "hidden": true}, "t3": {"answers": "es3", "at": "127.0.0.23", "hidden": true}}'
+    hosts=127.0.0.21:$(port t1),127.0.0.22:$(port t2),127.0.0.23:$(port t3) finds services
+    [ "$(grep -c '"http://127.0.0.2[123]:' plan.yml)" -eq 3 ]
+}
+
+@test "a --set that does not fit is refused, and no file is named that does not exist" {
+    nodes '{"es1": {}, "es2": {}}'
+    refuses 2 "error: this cluster has two master-eligible nodes, so it cannot elect a master while one is down; a drill needs three"
+    refuses 2 "error: this cluster: factors.master_eligible: with 2, losing the master leaves 0 of 1 voter" --set factors.fault=kill
+    refuses 2 "error: --set cluster.docker.label: cluster.docker.label: not used by driver command" --set cluster.docker.label=x \
+        --set allow=quorum_loss
+    refuses 2 "error: --set trails: trails: unknown key" --set trails=1 --set allow=quorum_loss
+}
+
+@test "a single node cannot be drilled" {
+    local why="this cluster has one master-eligible node, so no other can take over; a drill needs three"
+    nodes '{"es1": {}}'
+    refuses 2 "$why"
+    run rejoin run --hosts "localhost:$(port es1)" --yes
+    [ "$status" -eq 2 ]
+    [[ $output == *"$why" ]]
+}
+
+@test "the plan is not named like the server's configuration" {
+    nodes '{"es1": {"cluster": "elasticsearch"}, "es2": {}, "es3": {}}'
+    rejoin init --hosts "localhost:$(port es1)"
+    [ ! -e elasticsearch.yml ]
+    rejoin check elasticsearch-drill.yml
+}
+
+@test "OpenSearch is told of its own defaults" {
+    nodes '{"es1": {"says": [401, {"WWW-Authenticate": "Basic realm=\"OpenSearch Security\""}, ""]}}'
+    run rejoin init --hosts "localhost:$(port es1)"
+    [ "$status" -eq 3 ]
+    [ "${lines[-1]}" = "    rejoin init --hosts localhost:$(port es1) --user admin --password-env OPENSEARCH_PASSWORD" ]
+}
+
+@test "the plan of a cluster with an unusual name has a usual name" {
+    nodes '{"es1": {"cluster": "-- Über wachung"}, "es2": {}, "es3": {}}'
+    rejoin init --hosts "localhost:$(port es1)"
+    [ -e ber-wachung.yml ]
+}

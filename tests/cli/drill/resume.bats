@@ -1,0 +1,150 @@
+#!/usr/bin/env bats
+# run --resume on nodes that are not the collector's own: the same cluster is the same row, and its trials go on.
+# bats file_tags=thorough
+# shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's; what a test changes is its own
+load ../common/sim_common.bash
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+}
+
+teardown() { sim_end; }
+
+# record OPTION...: three trials into d.sqlite
+record() {
+    rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 --set probe.write=50ms "$@"
+}
+
+sql() { sqlite3 d.sqlite "$1"; }
+
+# The first trial is done, the second is cut off.
+interrupted() {
+    rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 --set probe.write=50ms > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for is_done
+    wait_for is_down n1
+    kill "-$1" "$pid"
+    status=0
+    wait "$pid" || status=$?
+}
+
+is_done() { [ "$(sqlite3 -readonly d.sqlite 'SELECT count(*) FROM trial WHERE outcome IS NOT NULL' 2> /dev/null || echo 0)" -ge 1 ]; }
+
+whole() {
+    [ "$(sql 'SELECT count(*) FROM cluster')" = 1 ]
+    [ "$(sql 'SELECT count(*) FROM node')" = 3 ]
+    [ "$(sql 'SELECT count(DISTINCT session_id) FROM trial')" = 2 ]
+    [ "$(sql "SELECT count(DISTINCT position) FROM trial WHERE outcome = 'recovered'")" = 3 ]
+    rejoin-report verify d.sqlite
+}
+
+@test "interrupted: it goes on with the trials that are left" {
+    interrupted TERM
+    [ "$status" -eq 4 ]
+    record --resume
+    whole
+}
+
+@test "killed: it heals first, then goes on" {
+    interrupted KILL
+    record --resume
+    all_up
+    whole
+}
+
+@test "a study is extended: what was there stays, and the record says when and by whom" {
+    record --set trials=1
+    head=$(sql 'SELECT lower(hex(head)) FROM study_seal')
+    trial=$(sql "SELECT hex(hash), hex(chain) FROM seal")
+    run record --resume --set trials=2
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [[ $output == *"extending the study from 1 to 2 trials of each set-up"* ]]
+    [ "$(sql "SELECT group_concat(position || ' ' || outcome) FROM trial")" = "1 recovered,2 recovered" ]
+    [ "$(sql 'SELECT trials_planned, finished_utc_us IS NOT NULL FROM study')" = "2|1" ]
+    [ "$(sql 'SELECT trials, head_before FROM v_session')" = "$(printf '1|\n2|%s' "$head")" ]
+    [ "$(sql 'SELECT hex(hash), hex(chain) FROM seal WHERE ordinal = 1')" = "$trial" ]
+    # the plan as it was first, or as it is now, goes on with the same study; fewer trials are not possible
+    record --resume --set trials=1
+    [ "$(sql 'SELECT count(*), max(position) FROM trial')" = "2|2" ]
+    record --resume --set trials=5
+    run record --resume --set trials=3
+    echo "$output"
+    [ "$status" -eq 2 ]
+    [[ $output == *"trials: the recording already plans 5 of each set-up; a study can be extended, but not shortened"* ]]
+    [ "$(sql 'SELECT count(DISTINCT position), max(position) FROM trial')" = "5|5" ]
+    rejoin-report verify d.sqlite
+    rejoin-report summary d.sqlite --full | grep "from 1 to 2 trials of each set-up, by $(id -un) on $(hostname)"
+}
+
+# refused WORDS: one line, exit code 3, and nothing was done to a node
+refused() {
+    run record --resume
+    echo "$output"
+    [ "$status" -eq 3 ]
+    [[ ${lines[-1]} == *"$1"* ]]
+    all_up
+    [ "$(sql 'SELECT count(DISTINCT session_id) FROM trial')" = 1 ]
+}
+
+@test "other nodes than were recorded, or another version of them, are refused" {
+    interrupted TERM
+    echo 9.2.0 > "$sim/version"
+    refused "node n1: the version is 9.2.0, but the recording has 8.19.0; record into another file with --db"
+    rm "$sim/version"
+    sql "UPDATE node SET name = 'n9' WHERE name = 'n3'"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" d.sqlite
+    refused "cluster 3-master-eligible: node 3 is n3, but the recording has n9"
+}
+
+@test "a mark that the study itself has left on the cluster does not keep it out" {
+    record > /dev/null
+    curl -fsS -X PUT "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | head -n1)/_cluster/settings" \
+        -d "{\"persistent\": {\"cluster.metadata.rejoin.$(sql 'SELECT uuid FROM study')\": \"left\"}}"
+    record --resume --set trials=4
+    [ "$(sql "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" = 4 ]
+}
+
+@test "the command that summary proposes works as it is printed, and a guard may be added to it" {
+    rejoin run "$sim/plan.yml" --yes --db 'my d.sqlite' --set trials=1 --set factors.target=non_master
+    next=$(rejoin summary 'my d.sqlite' --format json | python3 -c 'import json, re, sys
+print(*(re.search("rejoin run.*[^.]", f["text"])[0] for f in json.load(sys.stdin)["findings"] if f["text"].startswith("Next")))')
+    [[ $next == "rejoin run "*"--set factors.target=non_master "*" --resume --db 'my d.sqlite' --set trials=6" ]]
+    eval "$next --yes --set hooks.guard=true"
+    [ "$(sqlite3 'my d.sqlite' "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" = 6 ]
+}
+
+@test "another plan: it says which key differs, before anything is asked or done" {
+    record
+    run record --resume --set factors.target=non_master
+    echo "$output"
+    [ "$status" -eq 2 ]
+    [[ $output == *'the recording has no study of this plan: factors.target was '*'master'*' and is now '*'non_master'* ]]
+    run record --resume --set poll.idle=90ms
+    [ "$status" -eq 2 ]
+    [[ $output == *'poll.idle was '*' and is now '* ]]
+}
+
+@test "a recording made with other defaults goes on as it began" {
+    sed -i '/"fast"/d' "$sim/plan.yml"
+    record --set poll.fast=5ms --set probe.usable=false --set trials=1
+    record --resume --set trials=2
+    [ "$(sql "SELECT count(*) FROM change_probe")" = 0 ]
+    [ "$(sql "SELECT json_extract(plan_json, '$.poll.fast') FROM study")" = 5ms ]
+    [ "$(sql "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" = 2 ]
+    run record --resume --set trials=3 --set poll.fast=50ms
+    echo "$output"
+    [ "$status" -eq 2 ]
+    [[ $output == *'poll.fast was "5ms" and is now "50ms"'* ]]
+}
+
+@test "a head that was noted before the study was extended: verify says so" {
+    record --set trials=1
+    head=$(sql 'SELECT lower(hex(head)) FROM study_seal')
+    rejoin verify d.sqlite --head "$head"
+    record --resume --set trials=2
+    run rejoin verify d.sqlite --head "$head"
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"was continued after the head $head"* ]]
+}

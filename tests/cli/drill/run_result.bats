@@ -1,0 +1,39 @@
+#!/usr/bin/env bats
+# A drill ends with its result, and then says where the recording is.
+# shellcheck disable=SC2154 # sim_start's and bats's
+load ../common/sim_common.bash
+
+setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
+
+teardown() { sim_end; }
+
+drill() { rejoin run "$sim/plan.yml" --yes --db drill.sqlite "$@"; }
+
+headline() { rejoin summary drill.sqlite | sed -n 1p; }
+
+@test "headline, verdict and table come first, then the recording" {
+    drill > said 2>&1
+    cat said
+    grep -A 100 -xF "$(headline)" said | grep -A 100 -F 'every node came back' | grep -A 100 '^3 master-eligible, stop ' |
+        grep -A 100 -x 'recorded 1 trial in drill.sqlite' | tail -n 1 | grep -x 'Next: rejoin workbook drill.sqlite'
+}
+
+@test "the result is on standard output, and covers the trials of earlier sessions" {
+    drill -q > said 2>&1
+    [ ! -s said ]
+    drill --resume --set trials=2 > result
+    [ "$(head -n 1 result)" = "$(headline)" ]
+    grep -F 'Both trials recovered' result
+}
+
+@test "with --progress json, standard output stays JSON" {
+    drill --progress json > progress 2> said
+    python3 -c 'import json, sys; assert [json.loads(line) for line in sys.stdin]' < progress
+    grep -xF "$(headline)" said
+}
+
+@test "a result that cannot be written does not fail the drill" {
+    drill > /dev/full 2> said
+    grep -F 'warning: cannot write to standard output' said
+    grep -x 'recorded 1 trial in drill.sqlite' said
+}

@@ -1,0 +1,62 @@
+#!/usr/bin/env bats
+# Secrets that a command repeats, or that a plan has in a URL, are neither shown nor stored.
+# shellcheck disable=SC2154,SC2016 # run sets status and output; the hooks expand their variables
+
+load ../common/sim_common.bash
+
+setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
+teardown() { sim_end; }
+
+# nowhere SECRET: not in what was printed, nor in the recording or its page
+nowhere() {
+    rejoin page d.sqlite
+    [[ $output != *"$1"* ]]
+    [ "$(cat d.sqlite* d.html | grep -acF "$1")" -eq 0 ]
+}
+
+@test "a variable that a hook repeats is masked" {
+    API_TOKEN=fig-0815-jam run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set hooks.env=API_TOKEN \
+        --set 'hooks.before_trial=echo "cannot log in with $API_TOKEN" >&2; exit 1'
+    echo "$output"
+    [[ $output == *'cannot log in with ***'* ]]
+    nowhere fig-0815-jam
+}
+
+@test "a hook gets the password of its URL, the recording does not, and the study can go on" {
+    drill=(rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "hooks.at_end=echo https://ops:kiwi-1234@alerts.invalid/ >> $PWD/called")
+    run "${drill[@]}"
+    [ "$status" -eq 0 ]
+    "${drill[@]}" --resume
+    [ "$(grep -c ops:kiwi-1234@ called)" -eq 2 ]
+    nowhere kiwi-1234
+    [[ $(sqlite3 d.sqlite 'SELECT plan_json FROM study') == *'https://ops:***@alerts.invalid/'* ]]
+    [ "$(sqlite3 d.sqlite 'SELECT plan_sha256 FROM study')  -" = "$(sqlite3 -newline '' d.sqlite 'SELECT plan_json FROM study' | sha256sum)" ]
+}
+
+@test "a password in a command that heal would need is refused" {
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=[echo, "https://ops:kiwi-1234@ops.invalid/"]'
+    echo "$output"
+    [ "$status" -eq 2 ]
+    [[ $output == *'cluster.command.start: a URL contains a password'* && $output != *kiwi* ]]
+    [ ! -e d.sqlite ]
+}
+
+@test "the cluster's password or API key, and a variable named like one, are masked in hooks and in the nodes' logs" {
+    cat > logs << 'END'
+#!/bin/sh
+echo "[$(date -u +%FT%T,000)][WARN ][o.e.x.Realm] [$1] wrong: $LOGIN and $LDAP_PW"
+END
+    chmod +x logs
+    export LOGIN=plum-4711-pie LDAP_PW=lime-0815-tart
+    for auth in '{user: ops, password_env: LOGIN}' '{api_key_env: LOGIN}'; do
+        rm -f d.*
+        run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "cluster.auth=$auth" \
+            --set "cluster.command.logs=[$PWD/logs, '{node}']" --set 'cluster.command.env=[LOGIN, LDAP_PW]' \
+            --set hooks.env=LOGIN --set 'hooks.after_trial=echo "no entry with $LOGIN" >&2; exit 1'
+        echo "$output"
+        [[ $output == *'no entry with ***'* ]]
+        nowhere "$LOGIN"
+        rejoin archive d.sqlite
+        tar -xOf d.tar.gz --wildcards '*-n1.log' | grep -F 'wrong: *** and ***'
+    done
+}

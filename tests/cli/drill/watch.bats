@@ -1,0 +1,134 @@
+#!/usr/bin/env bats
+# rejoin-collector watch on nodes that come and go: what others do becomes a trial, and nothing else is said.
+# shellcheck disable=SC2154 # sim_start's
+load ../common/sim_common.bash
+
+bats_require_minimum_version 1.5.0 # run !
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    hosts=$(grep -oE 'http://[0-9.:]+' "$sim/plan.yml" | paste -sd ,)
+}
+
+teardown() { sim_end; }
+
+n_trials() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM trial WHERE outcome IS NOT NULL" 2> /dev/null || echo 0; }
+has_trials() { [ "$(n_trials)" -ge "$1" ]; }
+# were_asked N: so many requests for a state came from now on
+were_asked() {
+    for ((i = 0; i < $1; i++)); do
+        touch "$sim/tell"
+        wait_for is_told
+    done
+}
+is_told() { [ ! -e "$sim/tell" ]; }
+is_watching() { grep -q watching said; }
+
+@test "a master that goes and comes back is a trial; of what was seen nothing is called unseen" {
+    rejoin-collector watch --hosts "$hosts" --db d.sqlite --settle 1s 2> said 3>&- &
+    pid=$!
+    wait_for is_watching
+    rm "$sim/up-n1"
+    were_asked 8
+    touch "$sim/up-n1"
+    wait_for has_trials 1
+    kill -TERM "$pid"
+    status=0
+    wait "$pid" || status=$?
+    cat said
+    [ "$status" -eq 0 ]
+    [ "$(sqlite3 d.sqlite "SELECT group_concat(outcome || ':' || terms, ' ') FROM v_trial WHERE old_master = 'n1'")" = recovered:1 ]
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM incident WHERE kind = 'changed_unseen'")" = 0 ]
+    rejoin-report verify d.sqlite
+    rejoin-report summary d.sqlite --full > full
+    cat full
+    grep -E '^  \* [0-9:]{8} UTC: n1 went away, n2 took over$' full
+    grep -F 'The cluster recovered from 1 event, and every node came back.' full
+    run ! grep "call that caused it" full
+}
+
+@test "of two masters that go one after another, each time without one counts for itself" {
+    rejoin watch --hosts "$hosts" --db d.sqlite --settle 8s 2> said 3>&- &
+    pid=$!
+    wait_for is_watching
+    rm "$sim/up-n1"
+    sleep 3
+    touch "$sim/up-n1"
+    sleep 3
+    rm "$sim/up-n2"
+    sleep 3
+    touch "$sim/up-n2"
+    wait_for has_trials 1
+    ends_watch "$pid"
+    sqlite3 d.sqlite "SELECT metric, origin, lo_us, hi_us FROM metric WHERE metric IN ('lasting', 'gaps')"
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM metric l JOIN metric g USING (trial_id) WHERE l.metric = 'lasting' AND g.metric = 'gaps'
+        AND l.hi_us < 3000000 AND g.hi_us > l.hi_us")" = 1 ]
+    rejoin summary d.sqlite > shown
+    cat shown
+    grep -E '^No lasting master for [0-9.]+ m?s at [0-9:]{8} UTC, [0-9.]+ m?s in all' shown
+    rejoin page d.sqlite -o page.html
+}
+
+watches_on() { grep -q "still watching" said; }
+
+# A window that begins with a broken cluster is over when it is whole: then that was what happened.
+@test "a node that is away for longer than limits.rejoin: its coming back is a trial too, and verify holds" {
+    rejoin-collector watch --hosts "$hosts" --db d.sqlite --settle 1s --set limits.rejoin=5s 2> said 3>&- &
+    pid=$!
+    wait_for is_watching
+    rm "$sim/up-n3"
+    wait_for has_trials 1
+    were_asked 8
+    touch "$sim/up-n3"
+    wait_for watches_on
+    kill -TERM "$pid"
+    wait "$pid" || true
+    cat said
+    [ "$(sqlite3 d.sqlite "SELECT outcome, reason IS NULL, old_master FROM v_trial WHERE position = 2")" = "recovered|1|n1" ]
+    rejoin-report verify d.sqlite
+    rejoin-report summary d.sqlite > events
+    cat events
+    grep -E 'UTC: n3 went away, n1 stayed master$' events
+    grep -E 'UTC: n3 came back, n1 stayed master$' events
+}
+
+# ends_watch PID: as ^C does
+ends_watch() {
+    kill -INT "$1"
+    status=0
+    wait "$1" || status=$?
+    cat said
+    [ "$status" -eq 0 ]
+    rejoin verify d.sqlite
+}
+
+@test "a watch that begins in the middle of an outage records it, and what follows" {
+    rm "$sim/up-n1" "$sim/up-n2"
+    wait_for no_master
+    rejoin watch --hosts "${hosts##*,}" --db d.sqlite --settle 1s 2> said 3>&- &
+    pid=$!
+    wait_for grep -q 'the cluster is not healthy: n3 has no master' said
+    touch "$sim/up-n1" "$sim/up-n2"
+    wait_for watches_on
+    grep -q '^2 of 3 voters missing from the cluster' said
+    were_asked 8
+    rm "$sim/up-n1"
+    were_asked 8
+    touch "$sim/up-n1"
+    wait_for has_trials 2
+    ends_watch "$pid"
+    # nobody knows how long the first had been going on
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM metric JOIN trial USING (trial_id) WHERE position = 1")" = 0 ]
+    [ "$(sqlite3 d.sqlite "SELECT kind FROM incident JOIN trial USING (trial_id) WHERE position = 1 AND kind NOT LIKE '%poll%'")" = under_way ]
+    [ "$(sqlite3 d.sqlite "SELECT count(*) > 0 FROM metric JOIN trial USING (trial_id) WHERE position = 2")" = 1 ]
+}
+no_master() { curl -fsS "${hosts##*,}/_cluster/state/master_node" | grep -q '"master_node": null'; }
+
+@test "of several hosts, those that are down are named and left out" {
+    killed drill.sqlite
+    rejoin watch --hosts "$hosts" --db d.sqlite --settle 1s 2> said 3>&- &
+    pid=$!
+    wait_for is_watching
+    ends_watch "$pid"
+    grep -E "^not watched: http://127.0.0.1:[0-9]+: .*; a drill is under way or was killed: .* of $(id -un) on $(hostname), pid [0-9]+, since .*: rejoin heal $PWD/drill.sqlite$" said
+}

@@ -1,0 +1,115 @@
+#!/usr/bin/env bats
+# heal always has a way out: it sees faults that are gone already, and records what an operator has dealt with.
+# shellcheck disable=SC2154 # sim's and bats's
+bats_require_minimum_version 1.5.0
+load ../common/sim_common.bash
+
+setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
+teardown() { sim_end 2> /dev/null || true; }
+
+sql() { sqlite3 -readonly d.sqlite "$1"; }
+by_hand() { sql "SELECT detail FROM incident WHERE kind = 'undone_by_hand'"; }
+marks() { curl -fsS "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | tail -n 1)/_cluster/settings" | grep -o 'rejoin\.[-0-9a-f]*'; }
+
+is_healed() {
+    [ "$(sql 'SELECT count(*) FROM open_step')" = 0 ]
+    [ "$(rejoin heal d.sqlite)" = "nothing to heal" ]
+    rejoin verify d.sqlite
+}
+
+# killed_during FAULT DO UNDO: rejoin is killed by the fault's command, which leaves the node up. The undo always fails.
+killed_during() {
+    run ! rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "factors.fault=$1" --set limits.rejoin=1s \
+        --set "cluster.command.$2=[sh, -c, 'kill -KILL \$PPID']" --set "cluster.command.$3=[sh, -c, 'exit 1']"
+    [ "$(sql 'SELECT count(*) FROM open_step')" = 1 ]
+}
+
+@test "a cut that was mended by hand counts as gone, but not while the node is away" {
+    killed_during partition cut mend
+    rm "$sim/up-n1"
+    wait_for test ! -e "$sim/pid-n1"
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"by hand, remove what cuts it off; or record that you have dealt with it: rejoin heal RECORDING --done n1" ]]
+    touch "$sim/up-n1"
+    wait_for test -e "$sim/pid-n1"
+    run -0 rejoin heal d.sqlite
+    [ "$output" = "session 1: node n1: cut was undone already" ]
+    [[ $(by_hand) == "heal could not undo the cut of n1 (mend n1: sh: exit 1), but found the node back in its cluster at "* ]]
+    run ! marks
+    is_healed
+}
+
+@test "a node that responds is not thawed as long as the cluster accepts no change" {
+    killed_during disk freeze thaw
+    touch "$sim/cut-put"
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"thaw its file system by hand"* ]]
+    [ "$(sql 'SELECT count(*) FROM open_step')" = 1 ]
+}
+
+@test "a node that is gone for good is recorded as dealt with, and is not started" {
+    killed d.sqlite
+    run -2 rejoin heal d.sqlite --done n9
+    [[ $output == *"--done: expected a node of this recording or 'all', got 'n9'"* ]]
+    run -2 rejoin heal d.sqlite --note why
+    run -0 rejoin heal d.sqlite --done n1 --note 'its host was replaced'
+    [ "${lines[0]}" = "session 1: node n1: stop recorded as dealt with by hand" ]
+    [ "${lines[1]}" = "session 1: the drill's mark is removed" ]
+    is_down n1
+    [[ $(by_hand) == "$(id -un) declared at "*" that the stop of n1 was dealt with, which rejoin did not check: its host was replaced" ]]
+    run ! marks
+    is_healed
+    rejoin summary d.sqlite --full > said
+    grep -F 'its host was replaced' said
+    run ! grep -F 'left stopped' said
+}
+
+@test "naming another node does not close the step" {
+    killed d.sqlite
+    touch "$sim/start-fails"
+    run -5 rejoin heal d.sqlite --done n2
+    [ -z "$(by_hand)" ]
+}
+
+@test "a cluster that is gone altogether takes --done all" {
+    killed d.sqlite
+    sim_end
+    run -5 rejoin heal d.sqlite --done n1
+    [[ $output == *"the drill's mark: "*"rejoin heal RECORDING --done all" ]]
+    run -0 rejoin heal d.sqlite --done all
+    [[ $(by_hand) == *"all that heal had left was dealt with (the drill's mark: "* ]]
+    is_healed
+}
+
+@test "another node that is missing is named, and does not keep the step open" {
+    killed d.sqlite --set limits.rejoin=5s
+    rm "$sim/up-n3"
+    run -0 --separate-stderr rejoin heal d.sqlite
+    [ "$output" = "session 1: node n1: stop undone" ]
+    [[ $stderr == *"not in the cluster, although this session has left nothing to undo there: n3"* ]]
+}
+
+@test "a node that refuses the credentials is not said to be down" {
+    killed d.sqlite --set limits.rejoin=1s
+    touch "$sim/need-auth"
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"node n1 (stop): it runs, but refuses the credentials"* && $output != *"start it by hand"* ]]
+    all_up
+}
+
+@test "of two copies of a recording, only one drills at a time" {
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite
+    cp d.sqlite copy.sqlite
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --resume --set trials=2 \
+        --set "hooks.before_trial=touch begun; while [ -e begun ]; do sleep 0.1; done" > /dev/null 2>&1 3>&- &
+    first=$!
+    wait_for test -e begun
+    own_mark=$(marks)
+    run rejoin run "$sim/plan.yml" --yes --db copy.sqlite --resume --set trials=2
+    mark_after=$(marks)
+    rm begun
+    wait "$first"
+    [[ $status -eq 3 && $output == *"another drill is marked as running"*"rejoin heal $PWD/d.sqlite"* ]]
+    [ "$mark_after" = "$own_mark" ]
+    run ! marks
+}

@@ -1,0 +1,221 @@
+#!/usr/bin/env bats
+# rejoin-report archive: complete, checkable without rejoin, the same bytes every time; whole or not there.
+# bats file_tags=thorough
+# shellcheck disable=SC2154,SC2030,SC2031 # run sets stderr, status, output and lines
+
+load ../common/files_common.bash
+
+@test "a recorded drill: plain sha256sum, tar, sqlite3 and python check all of it" {
+    before=$(sha256sum < "$recorded")
+    rejoin-report archive "$recorded" -o drill.tar.gz
+    [ "$(sha256sum < "$recorded")" = "$before" ]
+    tar xzf drill.tar.gz
+    cd rejoin-* || false
+    sha256sum -c --quiet --strict SHA256SUMS
+    [ "$(find . -type f | wc -l)" -eq $(($(wc -l < SHA256SUMS) + 1)) ]
+    # the copy holds the same rows, and stands alone
+    [ "$(sqlite3 recording.sqlite 'PRAGMA journal_mode; PRAGMA integrity_check')" = "$(printf 'delete\nok')" ]
+    for table in $(sqlite3 "$recorded" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
+        columns=$(sqlite3 "$recorded" "SELECT group_concat(name) FROM pragma_table_info('$table')")
+        diff <(sqlite3 "$recorded" ".mode quote" "SELECT $columns FROM $table ORDER BY $columns") \
+            <(sqlite3 recording.sqlite ".mode quote" "SELECT $columns FROM $table ORDER BY $columns")
+    done
+    python3 "$cli/evidence/archive.py"
+    rejoin-report export "$recorded" --to ../export
+    for csv in views/*.csv; do
+        cmp "$csv" "../export/${csv#views/}"
+    done
+    # what they propose names the file beside them
+    rejoin-report workbook recording.sqlite -o ../drill.xlsx
+    cmp workbook.xlsx ../drill.xlsx
+    rejoin-report page recording.sqlite -o ../drill.html
+    cmp page.html ../drill.html
+    cp "$recorded" copy.sqlite
+    diff <(rejoin-report summary copy.sqlite) <(rejoin-report summary recording.sqlite | sed s/recording.sqlite/copy.sqlite/)
+    [ "$(wc -L < README.txt)" -le 110 ]
+}
+
+# bats test_tags=slow
+@test "the same recording gives the same bytes, whenever, wherever and by whomever" {
+    make_drill a.sqlite --studies 2 --logs
+    mkdir there
+    cp a.sqlite there/b.sqlite
+    rejoin-report archive a.sqlite -o one.tar.gz
+    sleep 1.1
+    (umask 077 && TZ=Asia/Tokyo rejoin-report archive there/b.sqlite -o there/two.tgz)
+    cmp one.tar.gz there/two.tgz
+    [ "$(tar tzvf one.tar.gz --numeric-owner | awk '{ print $1, $2 }' | sort -u)" = "-rw-r--r-- 0/0" ]
+    # neither name nor time in gzip's header
+    [ "$(head -c 8 one.tar.gz | od -An -tx1 | tr -d ' \n')" = 1f8b080000000000 ]
+    tar tzf one.tar.gz | LC_ALL=C sort -c
+    tar tzf one.tar.gz | grep -q -- '-and-1-more/README.txt'
+}
+
+@test "odd names lead nowhere; an empty recording has an archive too" {
+    make_drill odd.sqlite --odd-names --logs --trials 2
+    sqlite3 odd.sqlite "UPDATE node SET name = '../../../' || name;
+        UPDATE study SET uuid = '../../etc/passwd';
+        INSERT INTO log_chunk SELECT 1, node_id, 0, 0, x'789c030000000001' FROM node WHERE cluster_id = 1;"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" odd.sqlite
+    rejoin-report archive odd.sqlite -o odd.tar.gz
+    [ "$(tar tzf odd.tar.gz | grep -cE '(^|/)[.][.]?/|^/')" -eq 0 ]
+    [ "$(tar tzf odd.tar.gz | grep -c '/logs/trial-00001/')" -eq 5 ]
+    make_drill none.sqlite --no-study
+    rejoin-report archive none.sqlite -o none.tar.gz
+    tar tzf none.tar.gz | grep -qx rejoin-empty/recording.sqlite
+}
+
+@test "every bad input is one clear line" {
+    make_drill a.sqlite --trials 2
+    refused 2 "is the recording itself" rejoin-report archive a.sqlite -o ./a.sqlite
+    refused 3 "folder does not exist" rejoin-report archive a.sqlite -o no/a.tar.gz
+    refused 3 "no such file" rejoin-report archive none.sqlite -o a.tar.gz
+    mkdir folder
+    refused 3 "cannot write folder" rejoin-report archive a.sqlite -o folder
+    sqlite3 a.sqlite "INSERT INTO log_chunk SELECT 1, node_id, 3, 30, x'0102' FROM node LIMIT 1"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" a.sqlite
+    refused 3 "logs/trial-00001/000-n1.log" rejoin-report archive a.sqlite -o a.tar.gz
+    [ "$(ls -d a* folder*)" = "$(printf 'a.sqlite\nfolder')" ]
+}
+
+@test "no room to unpack an archive for verify: one clear line, and nothing is left" {
+    make_drill big.sqlite --samples 300 --trials 3
+    rejoin-report archive big.sqlite -o out.tar.gz
+    for size in 64k 300k 1m; do
+        on_full_disk "no space left on" "$size" env TMPDIR="$PWD/small" rejoin-report verify out.tar.gz
+    done
+}
+
+@test "verify of an archive says which folder it lacks" {
+    rejoin-report archive "$recorded" -o drill.tar.gz
+    run --separate-stderr env TMPDIR="$BATS_TEST_TMPDIR/none" rejoin-report verify drill.tar.gz
+    echo "$stderr"
+    [ "$status" -eq 3 ]
+    [ "${#stderr_lines[@]}" -eq 1 ]
+    [[ $stderr == *"cannot unpack into $BATS_TEST_TMPDIR/none/rejoin-archive"*"set TMPDIR"*"the folder does not exist"* ]]
+}
+
+# unpacked COMMAND...: drill.tar.gz after COMMAND in its folder, summed again: forged.tar.gz
+unpacked() {
+    rm -rf rejoin-*
+    tar xzf drill.tar.gz
+    (
+        cd rejoin-* || exit 1
+        "$@"
+        rm SHA256SUMS
+        find . -type f -printf '%P\n' | LC_ALL=C sort | xargs sha256sum > ../sums
+        mv ../sums SHA256SUMS
+    )
+    find rejoin-* -type f -print0 | tar --no-recursion --null -T - -czf forged.tar.gz
+}
+
+# The manifest's list of files, as they are now.
+list_again() {
+    python3 -c '
+import hashlib, json
+manifest = json.load(open("manifest.json"))
+for file in manifest["files"]:
+    content = open(file["path"], "rb").read()
+    file.update(bytes=len(content), sha256=hashlib.sha256(content).hexdigest())
+json.dump(manifest, open("manifest.json", "w"), indent=1)'
+}
+export -f list_again
+
+# forge TEXT COMMAND...
+forge() {
+    unpacked "${@:2}"
+    run rejoin-report verify forged.tar.gz
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output == "archive     DOES NOT HOLD: $1"* ]]
+    [ "${lines[-1]}" = "forged.tar.gz: DOES NOT HOLD" ]
+}
+
+# claim KEY VALUE: in manifest.json, whose list of files is brought up to date
+claim() {
+    sed -i "s/\"$1\": *\"[^\"]*\"/\"$1\": \"$2\"/" manifest.json
+    list_again
+}
+change_page_and_claim() { sed -i 's|</body>|<p>All good</p></body>|' page.html && claim "$@"; }
+pack_workbook_again() {
+    python3 -c '
+import zipfile
+with zipfile.ZipFile("workbook.xlsx") as old:
+    entries = [(name, old.read(name)) for name in old.namelist()]
+with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
+    for name, content in entries:
+        new.writestr(name, content + b" " * ("'"$1"'" in name))'
+    claim made_with 'zlib 9'
+}
+
+# bats test_tags=slow
+@test "no maker that an archive names lets a changed report hold" {
+    rejoin-report archive "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" -o drill.tar.gz
+    forge "page.html does not match the recording" change_page_and_claim made_with 'zlib 9'
+    forge "manifest.json names rejoin 1.1.0 as its maker, which cannot read" change_page_and_claim made_by 'rejoin-report 1.1.0'
+    for maker in '9.0.0' '\\u001b[2J'; do
+        unpacked change_page_and_claim made_by "rejoin-report $maker"
+        run rejoin-report verify forged.tar.gz
+        echo "$output"
+        [ "$status" -eq 1 ]
+        [[ $output == *"not proved  That page.html comes from the recording"* ]]
+        [[ ${lines[-1]} == "forged.tar.gz: NOT PROVED"* ]]
+        [[ $output != *$'\e'* ]]
+    done
+    # Another zlib gives other bytes, but the same cells.
+    unpacked pack_workbook_again none
+    run rejoin-report verify forged.tar.gz
+    [ "${lines[-1]}" = "forged.tar.gz: holds" ]
+    unpacked pack_workbook_again sheet1.xml
+    run rejoin-report verify forged.tar.gz
+    [ "$status" -eq 1 ]
+    [[ $output == *"not proved  That workbook.xlsx comes from the recording"* ]]
+    # What this version has signed was not packed by an earlier one.
+    cp "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" signed.sqlite
+    rejoin-collector sign signed.sqlite --name me --comment seen
+    rejoin-report archive signed.sqlite -o drill.tar.gz
+    forge "manifest.json names rejoin 1.2.0 as its maker, but a later version" change_page_and_claim made_by 'rejoin-report 1.2.0'
+}
+
+@test "an archive of an earlier release passes, and all but its reports are compared" {
+    cp "$BATS_TEST_DIRNAME/../../released/1.2.0.tar.gz" drill.tar.gz
+    run rejoin-report verify drill.tar.gz
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [[ $output == *"not proved  That README.txt, page.html, views/datapackage.json, workbook.xlsx come from"* ]]
+    [[ ${lines[-1]} == "drill.tar.gz: the recording holds; its page and workbook are not proved"* ]]
+    forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
+    forge "views/v_metric.csv does not match the recording" sed -i 3d views/v_metric.csv
+    forge "views/v_sign_off.csv is missing" rm views/v_sign_off.csv
+    forge "plans/" sh -c 'echo "# approved" | tee -a plans/*.yml'
+    forge "manifest.json does not match the recording" sed -i 's/"sign_offs": 1/"sign_offs": 2/' manifest.json
+}
+
+@test "verify works on an archive directly; a changed one does not hold" {
+    mkdir scratch
+    export TMPDIR=$PWD/scratch
+    rejoin-report archive "$recorded" -o drill.tar.gz
+    run rejoin-report verify drill.tar.gz
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [[ $output == *"tables, plans and logs match the recording"* ]]
+    [[ ${lines[-1]} == "drill.tar.gz: holds" ]]
+    forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
+    forge "page.html does not match the recording" sed -i 's|</body>|<p>All good</p></body>|' page.html
+    forge "workbook.xlsx does not match the recording" cp recording.sqlite workbook.xlsx
+    forge "manifest.json is missing" rm manifest.json
+    # with folders as entries, which no archive has
+    tar czf changed.tar.gz rejoin-*/*
+    run rejoin-report verify changed.tar.gz
+    [ "$status" -eq 1 ]
+    head -c 5000 drill.tar.gz > cut.tar.gz
+    refused 3 "damaged or truncated" rejoin-report verify cut.tar.gz
+    [ -z "$(ls -A scratch)" ]
+}
+
+@test "no archive of a drill that is still running" {
+    make_drill drill.sqlite --trials 2
+    refused 3 "the drill is still running; archive it when it has ended" \
+        flock drill.sqlite rejoin-report archive drill.sqlite -o out.tar.gz
+    [ ! -e out.tar.gz ]
+}

@@ -1,0 +1,132 @@
+#!/usr/bin/env bats
+# What released versions recorded can be read, checked, and, as far as schema/README.md says, changed.
+# shellcheck disable=SC2154 # run sets status and output
+load ../common/files_common.bash
+load ../common/sim_common.bash
+
+setup() {
+    released=$BATS_TEST_DIRNAME/../../released
+    cd "$BATS_TEST_TMPDIR" || exit 1
+}
+
+teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
+
+# says TEXT COMMAND...: it succeeds, and its output has TEXT
+says() {
+    run "${@:2}"
+    echo "$*: $status: $output"
+    [ "$status" -eq 0 ]
+    [[ $output == *"$1"* ]]
+}
+
+# read_all DB WORST OTHER: every verb that reads. WORST: the longest time without a lasting master, in seconds. OTHER: the
+# version to compare with
+read_all() {
+    local db=$1 worst=$2
+    says 'Passed: all 4 trials recovered' rejoin summary "$db"
+    says "\"max\": $worst" rejoin summary "$db" --format json
+    says 'too few drills to compare A and B (1 and 1' rejoin compare "$db" "$released/$3.sqlite" --metric lasting
+    says 'lasting.max<5s  3 master-eligible, stop' rejoin gate "$db" --require 'lasting.max<5s'
+    says 'fault="stop",outcome="recovered"} 2' rejoin metrics "$db"
+    rejoin page "$db" -o a.html
+    grep -q 'CHG-17' a.html
+    rejoin workbook "$db" -o a.xlsx --raw --trial 3
+    rejoin export "$db" --to out
+    [ "$(wc -l < out/v_trial.csv)" -eq 5 ]
+    [ "$(wc -l < out/v_sample.csv)" -eq "$(sqlite3 "$db" 'SELECT 1 + count(*) FROM sample')" ]
+    rejoin archive "$db" -o a.tar.gz
+    says 'a.tar.gz: holds' rejoin verify a.tar.gz
+    [ "$(tar -xOf a.tar.gz --wildcards '*/recording.sqlite' | head -c 15)" = 'SQLite format 3' ]
+}
+
+@test "what 0.1.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 0.1.0
+    read_all "$released/0.1.0.sqlite" 0.0490585 1.0.0
+}
+
+@test "what 1.0.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.0.0
+    read_all "$released/1.0.0.sqlite" 0.033986 0.1.0
+}
+
+@test "what 1.1.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.1.0
+    read_all "$released/1.1.0.sqlite" 0.0449305 1.0.0
+}
+
+@test "what 1.2.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.2.0
+    read_all "$released/1.2.0.sqlite" 0.135325 1.1.0
+}
+
+@test "verify checks the seal, the signature and the sign-offs by the rules of their version" {
+    local version
+    for version in 0.1.0 1.0.0 1.1.0 1.2.0; do
+        cp "$released/$version.sqlite" a.sqlite
+        says 'a.sqlite: holds' rejoin verify a.sqlite --head "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')" \
+            --head "$(sqlite3 a.sqlite 'SELECT lower(hex(hash)) FROM sign_off')"
+        [[ $output == *"seal        holds: 4 of 4 trials sealed"*"signed by   "* ]]
+        for change in "metric SET observer = 'n1' WHERE metric = 'rejoin'" "sample SET took_us = took_us + 1 WHERE trial_id = 4" \
+            "study SET ticket = 'CHG-18'" "node SET version = '1'"; do
+            cp "$released/$version.sqlite" b.sqlite
+            sqlite3 b.sqlite "UPDATE $change"
+            run rejoin verify b.sqlite
+            echo "$change: $output"
+            [ "$status" -eq 1 ]
+            [[ $output == *"seal        DOES NOT HOLD: "* ]]
+        done
+        sqlite3 a.sqlite "CREATE TABLE more (x)"
+        run rejoin verify a.sqlite
+        [[ $output == *"structure   DOES NOT HOLD: the schema has table more"* ]]
+    done
+}
+
+@test "a recording of 1.0.0 is signed and healed, one of 0.1.0 is copied before" {
+    cp "$released/1.0.0.sqlite" a.sqlite
+    rejoin sign a.sqlite --name 'B. Person' --decision rejected
+    says 'nothing to heal' rejoin heal a.sqlite
+    says 'released: 2, this value covers them all' rejoin verify a.sqlite
+
+    cp "$released/0.1.0.sqlite" a.sqlite
+    for verb in 'heal a.sqlite' 'sign a.sqlite --name B --comment no'; do
+        # shellcheck disable=SC2086 # words
+        run rejoin $verb
+        [ "$status" -eq 3 ]
+        [ "$output" = "rejoin: error: a.sqlite: recorded by rejoin 0.1.0, so it can only be read; 'rejoin merge NEW.sqlite a.sqlite' makes a copy to heal or sign" ]
+    done
+    cmp a.sqlite "$released/0.1.0.sqlite"
+    says 'was converted and sealed anew; keep a.sqlite' rejoin merge new.sqlite a.sqlite "$released/1.0.0.sqlite"
+    rejoin sign new.sqlite --study "$(sqlite3 a.sqlite 'SELECT uuid FROM study')" --name 'B. Person' --decision rejected
+    says 'nothing to heal' rejoin heal new.sqlite
+    says 'new.sqlite: holds' rejoin verify new.sqlite
+    [[ $(sqlite3 new.sqlite "SELECT detail FROM incident WHERE kind = 'converted'") == \
+        "recorded by rejoin 0.1.0; the head of that recording is $(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')"* ]]
+
+    sqlite3 a.sqlite "UPDATE trial SET end_ns = end_ns + 1"
+    run rejoin merge no.sqlite a.sqlite
+    [ "$status" -eq 3 ]
+    [[ $output == *"a.sqlite: the seal of study 'released' is broken; run rejoin verify for details" ]]
+    [ ! -e no.sqlite ]
+}
+
+# as_1_0_0 FROM TO: the same rows in the tables of 1.0.0
+as_1_0_0() {
+    sqlite3 "$released/1.0.0.sqlite" "SELECT sql || ';' FROM sqlite_schema WHERE sql NOT NULL" | sqlite3 "$2"
+    sqlite3 "$2" "PRAGMA user_version = 2; PRAGMA application_id = 0x524A494E"
+    for table in $(sqlite3 "$2" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
+        columns=$(sqlite3 "$2" "SELECT group_concat(name) FROM pragma_table_info('$table')")
+        sqlite3 "$2" "ATTACH '$1' AS new; INSERT INTO main.$table ($columns) SELECT $columns FROM new.$table"
+    done
+    sqlite3 "$2" "UPDATE session SET tool_version = '1.0.0'"
+}
+
+@test "a recording of 1.0.0 is healed and continued, and keeps its format" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    killed new.sqlite
+    as_1_0_0 new.sqlite a.sqlite
+    says 'n1: stop undone' rejoin heal a.sqlite
+    rejoin run "$sim/plan.yml" --yes --db a.sqlite --resume --set trials=2
+    says 'a.sqlite: holds' rejoin verify a.sqlite
+    says 'Both trials recovered' rejoin summary a.sqlite
+    [ "$(sqlite3 a.sqlite 'PRAGMA user_version')" -eq 2 ]
+}

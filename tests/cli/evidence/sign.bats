@@ -1,0 +1,185 @@
+#!/usr/bin/env bats
+# rejoin-collector sign: sign-offs are added to a recording, shown by the reports, and never changed.
+
+setup() {
+    cli=${BATS_TEST_DIRNAME%/*}
+    cd "$BATS_TEST_TMPDIR" || exit 1
+    "$cli/common/make-drill.py" drill.sqlite --trials 2
+}
+
+sql() { sqlite3 drill.sqlite "$1"; }
+
+refused() {
+    local before
+    before=$(sqlite3 drill.sqlite .dump | sha256sum)
+    run rejoin-collector sign "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [ "${#lines[@]}" -eq 1 ]
+    [[ $output == "rejoin-collector: error: "*"$2"* ]]
+    [ "$(sqlite3 drill.sqlite .dump | sha256sum)" = "$before" ]
+}
+
+make_key() {
+    openssl genpkey -algorithm ed25519 -out "$1.key"
+    openssl pkey -in "$1.key" -pubout -out "$1.pub"
+}
+
+# verified STATUS TEXT ARGUMENT...
+verified() {
+    run rejoin-report verify drill.sqlite "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [[ $output == *"$2"* ]]
+}
+
+@test "several people sign, one after the other, and every report says so" {
+    run rejoin-collector sign drill.sqlite --name 'A. Person' --decision rejected --comment 'trial 2 too slow'
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "${lines[0]}" = "study three-four-five: rejected by A. Person" ]
+    rejoin-collector sign drill.sqlite --name '東京' --comment 'repeated: fine'
+    rejoin-collector sign drill.sqlite --name 'B. Person' --decision accepted
+    [ "$(sql "SELECT name, decision, comment, account, host FROM v_sign_off")" = \
+        "$(printf '%s|%s\n' "A. Person|rejected|trial 2 too slow|$(id -un)" "$(hostname)" \
+            "東京||repeated: fine|$(id -un)" "$(hostname)" "B. Person|accepted||$(id -un)" "$(hostname)")" ]
+    [ "$(sql "SELECT count(*) FROM sign_off WHERE signed_utc_us BETWEEN (unixepoch() - 60) * 1000000 AND (unixepoch() + 1) * 1000000")" -eq 3 ]
+    [ "$(sql "SELECT count(DISTINCT hash), min(length(hash)) FROM sign_off")" = '3|32' ]
+    # of the seal as it was: what nobody had sealed is sealed when it is signed
+    [ "$(sql "SELECT count(*) FROM sign_off JOIN study_seal USING (study_id) WHERE sign_off.head = study_seal.head")" -eq 3 ]
+    run rejoin-report summary drill.sqlite --full
+    [ "$(grep -cE '^(rejected|comment|accepted) +(A. Person|東京|B. Person) ' <<< "$output")" -ge 3 ]
+    [[ $output == *"trial 2 too slow"* ]]
+    rejoin-report workbook drill.sqlite -o drill.xlsx
+    unzip -p drill.xlsx xl/sharedStrings.xml | grep -q 'repeated: fine'
+}
+
+@test "programs are told the study record and the sign-offs" {
+    sql "UPDATE study SET hypothesis = 'soon', rto_us = 2 * 1000000, scope = 'all of \"it\"', environment = 'lab',
+        approver = 'Ä. Person', ticket = 'CHG-17', remarks = 'none'"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" drill.sqlite
+    rejoin-collector sign drill.sqlite --name '東京' --decision rejected --comment 'too slow'
+    rejoin-collector sign drill.sqlite --name me --comment fine
+    rejoin-report summary drill.sqlite --format json > drill.json
+    rejoin-report summary drill.sqlite --format csv > drill.csv
+    /usr/bin/python3 "$cli/report/summary.py" drill.sqlite drill.json drill.csv
+    python3 - << 'END'
+import json
+study, = json.load(open("drill.json"))["studies"]
+assert [study[k] for k in ("hypothesis", "scope", "environment", "operator", "approver", "ticket", "remarks")] == \
+    ["soon", 'all of "it"', "lab", "ops", "Ä. Person", "CHG-17", "none"], study
+assert [(s["name"], s["decision"], s["comment"]) for s in study["sign_offs"]] == \
+    [("東京", "rejected", "too slow"), ("me", None, "fine")], study
+assert study["rto"]["limit_s"] == 2 and study["rto"]["n"] > 0, study
+END
+}
+
+@test "a finding has an owner and a number; what resolved it is added later" {
+    run rejoin-collector sign drill.sqlite --name 'A. Person' --finding 'm2 boots in 40 s' --owner 'B. Person' --due 2027-01-31
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "${lines[0]}" = "study three-four-five: finding 1 added by A. Person" ]
+    rejoin-collector sign drill.sqlite --name 'A. Person' --finding 'no alert came' --owner me
+    rejoin-report summary drill.sqlite --full > open.txt
+    grep -q '2 sign-off findings are still open' open.txt
+    refused 2 "--resolve 3: the study has only 2 findings" drill.sqlite --name me --resolve 3 --comment x
+    run rejoin-collector sign drill.sqlite --name 'B. Person' --resolve 1 --comment 'a new disk'
+    [ "${lines[0]}" = "study three-four-five: finding 1 resolved by B. Person" ]
+    refused 2 "--resolve 1: already resolved" drill.sqlite --name me --resolve 1 --comment x
+    [ "$(sql "SELECT decision, comment, finding, owner, due FROM v_sign_off")" = \
+        "$(printf '%s\n' 'finding|m2 boots in 40 s|1|B. Person|2027-01-31' 'finding|no alert came|2|me|' 'resolved|a new disk|1||')" ]
+    rejoin-report summary drill.sqlite --full > one.txt
+    grep -q '1 sign-off finding is still open' one.txt
+    grep -q 'resolved by B. Person, 20..-..-..: a new disk' one.txt
+    python3 "$cli/../seal/canonical.py" drill.sqlite
+    # a stored owner, date or number that is changed is found
+    for change in "owner = 'C'" "due = '2028-01-31'" "finding = 3"; do
+        cp drill.sqlite changed.sqlite
+        sqlite3 changed.sqlite "DROP TRIGGER sign_off_stays; UPDATE sign_off SET $change WHERE sign_off_id = 1"
+        run rejoin-report verify changed.sqlite
+        [[ $output == *"a sign-off was altered"* ]]
+    done
+}
+
+@test "a sign-off is neither changed nor removed" {
+    rejoin-collector sign drill.sqlite --name me --decision accepted
+    run sqlite3 drill.sqlite "UPDATE sign_off SET decision = 'rejected'"
+    [[ $output == *"a sign-off is never changed"* ]]
+    run sqlite3 drill.sqlite "DELETE FROM sign_off"
+    [[ $output == *"a sign-off is never removed"* ]]
+    [ "$(sql "SELECT group_concat(decision) FROM sign_off")" = accepted ]
+}
+
+@test "what it does not say is refused in one line" {
+    refused 2 "add --name, the person who signs, or --key" drill.sqlite --comment x
+    refused 2 "add --name" drill.sqlite
+    refused 2 "add --name" drill.sqlite --comment x --key seal.key
+    refused 2 "add --decision, --comment, --finding or --resolve" drill.sqlite --name me
+    refused 2 "--name: the value is empty" drill.sqlite --name '' --comment x
+    refused 2 "--comment: control characters are not allowed" drill.sqlite --name me --comment $'a\nb'
+    refused 2 "--name: too long; the limit is 100 bytes" drill.sqlite --name "$(printf 'x%.0s' {1..101})" --comment x
+    refused 2 "--finding needs --owner, the person who will deal with it" drill.sqlite --name me --finding x
+    refused 2 "--due only works with --finding" drill.sqlite --name me --comment x --due 2027-01-31
+    refused 2 "--due 2027-02-30: expected a date like 2027-01-31" drill.sqlite --name me --finding x --owner me --due 2027-02-30
+    refused 2 "--resolve needs --comment, which says how it was resolved" drill.sqlite --name me --resolve 1
+    refused 2 "use only one of --decision, --finding and --resolve at a time" drill.sqlite --name me --resolve 1 --decision accepted
+    refused 2 "--comment cannot be combined with --finding; put everything into --finding" drill.sqlite --name me --finding x --owner me --comment y
+    refused 2 "perhaps" drill.sqlite --name me --decision perhaps
+    refused 2 "--study other: drill.sqlite has no study with that name or uuid" drill.sqlite --name me --comment x --study other
+    refused 3 "no such file" none.sqlite --name me --comment x
+    "$cli/common/make-drill.py" drill.sqlite --no-study
+    run rejoin-collector sign drill.sqlite --name me --comment x
+    [ "$status" -eq 3 ]
+    [[ $output == *"drill.sqlite contains no study" ]]
+}
+
+@test "of several studies one is named; trials that are still to be run are told of" {
+    "$cli/common/make-drill.py" drill.sqlite --trials 2 --studies 2
+    run rejoin-collector sign drill.sqlite --name me --decision accepted
+    [ "$status" -eq 2 ]
+    [[ $output == *"contains several studies; choose one with --study NAME or UUID" ]]
+    uuid=$(sql "SELECT uuid FROM study WHERE study_id = 2")
+    sql "UPDATE study SET finished_utc_us = NULL, trials_planned = 99"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" drill.sqlite
+    run rejoin-collector sign drill.sqlite --name me --decision accepted --study "$uuid"
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [[ ${lines[2]} == "note: only "*" of 99 planned trials have been run" ]]
+    [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
+}
+
+@test "a key signs the head, and verify knows it; with a name there is a sign-off too" {
+    make_key seal
+    make_key other
+    rm drill.sqlite
+    python3 "$cli/../seal/small.py" "$cli/../cases/recorded/demo.sqlite" drill.sqlite seal.key
+    sql "UPDATE study_seal SET public_key = NULL, signature = NULL"
+    verified 1 "is not signed" --key seal.pub
+    head=$(sql "SELECT lower(hex(head)) FROM study_seal")
+    run rejoin-collector sign drill.sqlite --key seal.key
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "$output" = "study demo: head signed with seal.key" ]
+    [ "$(sql "SELECT count(*) FROM sign_off")" -eq 3 ]
+    verified 0 "signed by " --key seal.pub --head "$head"
+    verified 1 "is signed with another key" --key other.pub
+
+    # once more changes nothing, another key nothing either, and leaves no sign-off
+    before=$(sql .dump)
+    rejoin-collector sign drill.sqlite --key seal.key
+    [ "$(sql .dump)" = "$before" ]
+    refused 3 "the study is already signed with another key" drill.sqlite --key other.key --name me --comment x
+
+    rejoin-collector sign drill.sqlite --key seal.key --name 'C. Person' --decision accepted
+    [ "$(sql "SELECT group_concat(name, ', ') FROM v_sign_off")" = "A. Nyquist, B. Bode, C. Cauer, C. Person" ]
+    verified 0 "signed by " --key seal.pub --head "$head"
+}
+
+@test "a key that others can read, or that is none, is refused before anything is done" {
+    make_key seal
+    chmod 644 seal.key
+    refused 3 "--key: seal.key" drill.sqlite --key seal.key --name me --comment x
+    chmod 600 seal.key
+    refused 3 "--key: none.key" drill.sqlite --key none.key
+    refused 3 "--key: seal.pub" drill.sqlite --key seal.pub
+}

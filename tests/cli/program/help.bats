@@ -1,0 +1,26 @@
+#!/usr/bin/env bats
+# What the programs print with --help is in tests/cases. UPDATE=1 writes it anew.
+
+# helps FILE COMMAND...: the command's help is the one in the file, and fits a screen
+helps() {
+    run "${@:2}" --help
+    [ "$status" -eq 0 ]
+    [ -z "${UPDATE:-}" ] || echo "$output" > "$1"
+    diff "$1" <(echo "$output")
+    [ "${#lines[@]}" -le 40 ]
+}
+
+@test "help of each program and each verb fits a screen" {
+    for program in collector report; do
+        cases=$BATS_TEST_DIRNAME/../../cases/$program
+        helps "$cases/help.txt" "rejoin-$program"
+        for verb in $("rejoin-$program" --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+            helps "$cases/help-$verb.txt" "rejoin-$program" "$verb"
+        done
+    done
+}
+
+@test "version" {
+    run rejoin-collector --version
+    [ "$output" = "rejoin-collector $(cat "$BATS_TEST_DIRNAME/../../../VERSION")" ]
+}

@@ -1,0 +1,67 @@
+#!/usr/bin/env bats
+# data/examples: the files are what other tools accept, and do what they are for.
+# bats file_tags=thorough
+# shellcheck disable=SC2154 # sim is sim_start's
+load ../common/sim_common.bash
+
+setup() {
+    examples=$(realpath "$BATS_TEST_DIRNAME/../../../data/examples")
+    cd "$BATS_TEST_TMPDIR" || return 1
+}
+
+teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
+
+@test "every file is YAML, and alerts.yml and the metrics are what Prometheus accepts" {
+    python3 -c 'import sys, yaml
+for path in sys.argv[1:]:
+    assert all(yaml.safe_load_all(open(path, encoding="utf-8"))), path' "$examples"/*.yml
+    rejoin metrics "$examples/../recorded/demo.sqlite" > drill.prom
+    if command -v promtool; then
+        promtool check rules "$examples/alerts.yml"
+        promtool check metrics < drill.prom
+    fi
+}
+
+@test "compose.yml: the nodes start with the vm.max_map_count that Linux has by default" {
+    python3 -c 'import sys, yaml
+services = yaml.safe_load(open(sys.argv[1], encoding="utf-8"))["services"]
+assert len(services) == 3, services
+for name, service in services.items():
+    assert service["environment"]["node.store.allow_mmap"] == "false", name' "$examples/compose.yml"
+}
+
+# runs_job FILE EXPECTED_STATUS: runs the job in a pipeline file on the simulated cluster
+runs_job() {
+    local status=0
+    GITHUB_STEP_SUMMARY=drill.md python3 "$BATS_TEST_DIRNAME/run_job.py" "$examples/$1" > said 2>&1 || status=$?
+    cat said
+    [ "$status" -eq "$2" ]
+    all_up
+    grep -qF "| set-up |" drill.md
+}
+
+# job_reports FILE: the job has the exit code of a drill that fails, and of a gate that does, and always a JUnit file
+job_reports() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    cp "$sim/plan.yml" drill.yml
+    runs_job "$1" 0
+    grep -q '<testsuite .*failures="0"' gate.xml
+
+    rm drill.sqlite gate.xml drill.md
+    sed 's/"reelection": "60s"/"reelection": "1s"/' "$sim/plan.yml" > drill.yml
+    echo 2 > "$sim/slow" # so there is no new master in time
+    runs_job "$1" 1
+    [ "$(sqlite3 drill.sqlite 'SELECT outcome FROM trial')" = no_reelection ]
+    grep -q '<testsuite .*failures="[1-9]"' gate.xml
+}
+
+@test "gitlab.yml: a drill that fails leaves a JUnit file and fails the job" {
+    job_reports gitlab.yml
+}
+
+@test "github.yml: a drill that fails leaves a JUnit file and fails the job" {
+    job_reports github.yml
+    # the summary of the job begins with the gate's table
+    [[ $(head -n 1 drill.md) == "| requirement | set-up |"* ]]
+    grep -E '^\| failed=0 .*\| fail' drill.md
+}

@@ -1,0 +1,90 @@
+#!/usr/bin/env bats
+# data/README.md: its commands run as they stand there, in other tools, and print what it says.
+# bats file_tags=thorough
+# shellcheck disable=SC2154 # python_venv's
+load ../common/venv_common.bash
+
+bats_require_minimum_version 1.5.0
+
+setup() {
+    root=$(realpath "$BATS_TEST_DIRNAME/../../..")
+    cd "$BATS_TEST_TMPDIR" || exit 1
+    ln -s "$root/data" data
+    xz -dc data/studies/masterless/recordings/core-1.sqlite.xz > core-1.sqlite
+    before=$(sha256sum < core-1.sqlite)
+}
+
+# No tool leaves a file beside the recording, or changes it.
+teardown() {
+    [ "$(sha256sum < core-1.sqlite)" = "$before" ]
+    [ -z "$(find . -name 'core-1.sqlite?*')" ]
+}
+
+# block SECTION LANGUAGE: the fenced block of that language below the heading; there is one.
+block() {
+    awk -v section="## $1" -v fence="\`\`\`$2" '
+        /^##? / { inside = $0 == section }
+        /^```$/ { copying = 0 }
+        copying
+        inside && $0 == fence { copying = 1; n++ }
+        END { exit n != 1 }' "$root/data/README.md"
+}
+
+# prints SECTION COMMAND...: what the README says that it prints, but for blanks at line ends.
+prints() {
+    local section=$1
+    shift
+    block "$section" text > wanted.txt
+    [ -s wanted.txt ]
+    "$@" > got.txt
+    diff -Z -B wanted.txt got.txt
+}
+
+@test "sqlite3" {
+    block sqlite3 sh > run.sh
+    prints sqlite3 bash -e run.sh
+}
+
+@test "pandas: the medians of the report" {
+    # Debian's Python, which has Debian's pandas
+    /usr/bin/python3 -c 'import pandas' || skip "python3-pandas is not installed"
+    block pandas python > run.py
+    prints pandas /usr/bin/python3 run.py
+    rejoin-report summary core-1.sqlite --format csv > summary.csv
+    /usr/bin/python3 - << 'END'
+import csv
+report = {(r["metric"], r["master_eligible"]): f'{float(r["p50"]):.3f}' for r in csv.DictReader(open("summary.csv"))}
+rows = [line.split() for line in open("got.txt")]
+sizes = rows[0][1:]
+printed = {(row[0], size): f"{float(v):.3f}" for row in rows[2:] for size, v in zip(sizes, row[1:])}
+assert len(printed) > 30 and printed == report, (printed, report)
+END
+}
+
+@test "DuckDB, on the CSV of the study" {
+    python_venv duckdb duckdb==2.0.1
+    block DuckDB sql > run.sql
+    cat > run.py << 'END'
+import duckdb
+print(duckdb.sql(open("run.sql", encoding="utf-8").read()))
+END
+    prints DuckDB "$venv/bin/python" run.py
+}
+
+@test "DuckDB opens every view of a recording" {
+    python_venv duckdb-sqlite duckdb==1.4.4 duckdb-ext-sqlite==1.4.4.20260205
+    rejoin merge copy.sqlite "$root/data/recorded/demo.sqlite"
+    cat > run.py << 'END'
+import glob, sqlite3, sys
+import duckdb
+db = duckdb.connect(config={"allow_unsigned_extensions": "true"})
+[extension] = glob.glob(f"{sys.prefix}/lib/python3*/site-packages/duckdb_ext/extensions/*/*/sqlite_scanner.duckdb_extension")
+db.execute(f"LOAD '{extension}'")
+db.execute("ATTACH 'copy.sqlite' AS copy (TYPE sqlite, READ_ONLY)")
+views = [name for name, in sqlite3.connect("copy.sqlite").execute("SELECT name FROM sqlite_schema WHERE type = 'view'")]
+for view in views:
+    db.execute(f"SELECT * FROM copy.{view}").fetchall()
+assert len(views) > 10 and db.execute("SHOW TABLES FROM copy").fetchall()
+END
+    "$venv/bin/python" run.py
+}

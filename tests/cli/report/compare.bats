@@ -1,0 +1,210 @@
+#!/usr/bin/env bats
+# rejoin-report compare on synthetic drills. What is expected stands in tests/cases/report;
+# "UPDATE=1 bats tests/cli/report/compare.bats" writes it anew.
+
+load report_common.bash
+
+setup_file() {
+    cd "$BATS_TEST_DIRNAME/../../.." || exit 1
+    drill full.sqlite --trials 30 --censored 1
+    drill mixed.sqlite --sizes 3,5 --faults stop,kill --trials 12 --failed 1
+    drill again.sqlite --trials 30 --seed 7
+}
+
+setup() {
+    cd "$BATS_TEST_DIRNAME/../../.." || exit 1
+    full=$BATS_FILE_TMPDIR/full.sqlite
+    mixed=$BATS_FILE_TMPDIR/mixed.sqlite
+    tmp=$BATS_TEST_TMPDIR
+    two_studies='The compared trials ran at different times; a changed machine could look like a difference.'
+    cp "$BATS_FILE_TMPDIR/again.sqlite" "$tmp/again.sqlite"
+}
+
+@test "sizes as table, Markdown, CSV and JSON" {
+    expects compare.txt rejoin-report compare "$full"
+    expects compare.md rejoin-report compare "$full" --format md
+    expects compare.csv rejoin-report compare "$full" --format csv --metric reelection,rejoin,spread
+    rejoin-report compare "$full" --format json > "$tmp/json"
+    python tests/cli/report/compare.py "$full" "$tmp/json"
+}
+
+@test "faults make strata; another factor is compared" {
+    expects compare-mixed.txt rejoin-report compare "$mixed"
+    expects compare-fault.txt rejoin-report compare "$mixed" --by fault --metric reelection
+    rejoin-report compare "$mixed" --where size=5 --format json > "$tmp/json"
+    python tests/cli/report/compare.py "$mixed" "$tmp/json"
+    grep -q '"chosen": "master-eligible 5"' "$tmp/json"
+}
+
+@test "two files: what else differs comes first" {
+    sqlite3 "$tmp/again.sqlite" "UPDATE cluster SET version = '9.2.0', n_nodes = 7;
+        UPDATE session SET n_cpu = 8;
+        UPDATE study SET plan_json = '{\"poll\":{\"fast\":\"20ms\"}}';
+        INSERT INTO effective_setting SELECT cluster_id, min(node_id), 'cluster.election.max_timeout', '20s', 'node'
+            FROM node GROUP BY 1;
+        DELETE FROM metric WHERE trial_id % 7 = 0"
+    cp "$full" "$tmp/full.sqlite"
+    cd "$tmp"
+    expects=$OLDPWD/tests/cases/report
+    rejoin-report compare full.sqlite again.sqlite --metric reelection > out
+    [ -z "${UPDATE:-}" ] || cp out "$expects/compare-files.txt"
+    diff -u "$expects/compare-files.txt" out
+    # the differences stand before the first figure
+    [ "$(grep -n 'poll.fast  *-  *20ms' out | cut -d: -f1)" -lt "$(grep -n -m1 '^metric' out | cut -d: -f1)" ]
+    rejoin-report compare full.sqlite again.sqlite --format json > files.json
+    cd "$OLDPWD"
+    python tests/cli/report/compare.py "$tmp/full.sqlite" "$tmp/files.json" "$tmp/again.sqlite"
+}
+
+@test "two files with other sizes: that is one of the differences" {
+    drill three.sqlite --sizes 3 --trials 8
+    drill five.sqlite --sizes 5 --trials 8 --seed 9
+    rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" "$BATS_FILE_TMPDIR/five.sqlite" > "$tmp/out"
+    grep -F 'The master_eligible also differs between the files, so its effect cannot be separated from theirs: A 3, B 5.' "$tmp/out"
+    grep -F 'too few drills to compare A and B (1 and 1; at least 6 of each are needed).' "$tmp/out"
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F "$two_studies"
+}
+
+@test "studies of one file are compared with what differs" {
+    drill two.sqlite --sizes 3 --trials 8 --studies 2
+    sqlite3 "$BATS_FILE_TMPDIR/two.sqlite" "UPDATE cluster SET version = '9.2.0' WHERE study_id = 2"
+    rejoin-report compare "$BATS_FILE_TMPDIR/two.sqlite" --by study > "$tmp/out"
+    grep -E '^version +8.19.0 +9.2.0$' "$tmp/out"
+    grep -E '^lasting master +three-four-five' "$tmp/out"
+    # a day apart: alike in all that is recorded is not alike
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F "$two_studies"
+    rejoin-report page "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/page.html"
+    grep -F "<b>Caution</b> $two_studies" "$tmp/page.html"
+    rejoin-report workbook "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/book.xlsx"
+    python - "$tmp/book.xlsx" "$two_studies" << 'PY'
+import openpyxl, sys
+lines = [r[0] for r in openpyxl.load_workbook(sys.argv[1])["Compare"].iter_rows(values_only=True)]
+assert any(sys.argv[2] in str(line) for line in lines), lines
+PY
+}
+
+@test "nothing to compare is said" {
+    drill one.sqlite --sizes 3 --trials 3
+    rejoin-report compare "$BATS_FILE_TMPDIR/one.sqlite" > "$tmp/out"
+    grep -F 'There is nothing to compare' "$tmp/out"
+    drill empty.sqlite --empty
+    rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" > "$tmp/out"
+    grep -F 'There is nothing to compare' "$tmp/out"
+    rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" --format json > "$tmp/json"
+    python tests/cli/report/compare.py "$BATS_FILE_TMPDIR/empty.sqlite" "$tmp/json"
+}
+
+@test "a drift and a run one after the other are told" {
+    drill drift.sqlite --sizes 3,5 --trials 30 --warmup 0
+    # the later, the longer by 100 ms a trial; and the schedule turned: first all of 3, then all of 5
+    sqlite3 "$BATS_FILE_TMPDIR/drift.sqlite" "
+        UPDATE metric SET lo_us = lo_us + trial_id * 100000, hi_us = hi_us + trial_id * 100000
+            WHERE metric = 'lasting';
+        UPDATE trial SET position = position + 1000 WHERE arm_id = 2"
+    rejoin-report compare "$BATS_FILE_TMPDIR/drift.sqlite" --metric lasting > "$tmp/out"
+    tr -s ' \n' ' ' < "$tmp/out" > "$tmp/words"
+    grep -E " ! Lasting master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
+    grep -F 'The compared trials ran one after the other; a changed machine' "$tmp/words"
+    # in turns there is no such line
+    rejoin-report compare "$full" > "$tmp/out"
+    [ "$(grep -c 'one after the other' "$tmp/out")" -eq 0 ]
+}
+
+# Most trials of 5 are the shorter ones, two in five never end.
+@test "where curves cross no set-up is called the longer one, anywhere" {
+    drill cross.sqlite --sizes 3,5 --trials 120 --warmup 0
+    local cross=$BATS_FILE_TMPDIR/cross.sqlite of5="arm_id = (SELECT max(arm_id) FROM arm)"
+    sqlite3 "$cross" "
+        UPDATE metric SET lo_us = 1000000 + trial_id * 2000, hi_us = 1005000 + trial_id * 2000
+            WHERE metric = 'lasting';
+        UPDATE metric SET lo_us = 900000 + trial_id * 400, hi_us = 905000 + trial_id * 400
+            WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE $of5);
+        UPDATE metric SET lo_us = 120000000, hi_us = NULL, censored = 1
+            WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE $of5 ORDER BY trial_id LIMIT 48);
+        UPDATE trial SET outcome = 'no_reelection' WHERE trial_id IN (SELECT trial_id FROM metric WHERE censored = 1)"
+    local sentence='Lasting master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
+    for verb in compare summary; do
+        rejoin-report $verb "$cross" --metric lasting | tr -s ' \n' ' ' > "$tmp/$verb"
+        [ "$(grep -c 'longer with' "$tmp/$verb")" -eq 0 ]
+    done
+    grep -F "$sentence" "$tmp/compare"
+    grep -F 'takes a different time with 3 than with 5 master-eligible nodes, but neither is consistently longer.' "$tmp/summary"
+    rejoin-report compare "$cross" --metric lasting --format csv | tr -d '\r' > "$tmp/csv"
+    grep -E ',shown,,trial,' "$tmp/csv"
+    rejoin-report compare "$cross" --metric lasting --format json > "$tmp/json"
+    grep -F '"longer": null' "$tmp/json"
+    python tests/cli/report/compare.py "$cross" "$tmp/json"
+    rejoin-report page "$cross" --metric lasting -o "$tmp/page.html"
+    grep -F "$sentence" "$tmp/page.html"
+    grep -F '<strong>shown, crossing</strong>' "$tmp/page.html"
+    rejoin-report workbook "$cross" --metric lasting -o "$tmp/book.xlsx"
+    unzip -p "$tmp/book.xlsx" xl/sharedStrings.xml > "$tmp/strings"
+    grep -F "$sentence" "$tmp/strings"
+    grep -F 'shown, crossing' "$tmp/strings"
+}
+
+# Each of these compares something, and is quiet unless told to say so.
+@test "what shows nothing is counted, with the reason" {
+    local heaps
+    heaps=$(seq -s, 21)
+    drill pairless.sqlite --sizes "$(seq -s, 7)" --heap "$heaps" --nodes 7 --trials 6 --warmup 0 --seed 3
+    rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap > "$tmp/out"
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F \
+        'Comparing all set-ups at once shows no difference in 14 of 14 cases; there are too many set-ups to compare in pairs.'
+    grep -A1 '^compared' "$tmp/out" | grep -x '' # an empty line after the head
+    [ "$(grep -c '^b - a' "$tmp/out")" -eq 0 ]   # notes only of columns that are there
+    rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap --format md > "$tmp/md"
+    grep -F -- '- Comparing all set-ups at once shows no difference in 14 of 14 cases' "$tmp/md"
+    rejoin-report page "$BATS_FILE_TMPDIR/pairless.sqlite" --where size=3 -o "$tmp/page.html"
+    grep -F 'too many to compare in pairs' "$tmp/page.html"
+    drill few.sqlite --sizes 3,4 --heap "$heaps" --trials 3 --warmup 0
+    rejoin-report compare "$BATS_FILE_TMPDIR/few.sqlite" > "$tmp/out"
+    grep -F 'None of the 42 pairs shows a difference: all have too few turns.' "$tmp/out"
+}
+
+@test "where no two of several can be told apart, that is one sentence a block" {
+    drill three.sqlite --trials 3 --warmup 0
+    rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" > "$tmp/out"
+    grep -xF '  * Lasting master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
+    grep -xF '  * Rejoin: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
+    [ "$(grep -c 'too few turns to compare' "$tmp/out")" -eq 2 ]
+    # programs get the sentence of each pair
+    rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" --format json > "$tmp/json"
+    grep -qF 'too few turns to compare 3 and 4 master-eligible nodes' "$tmp/json"
+}
+
+@test "no line of a table is wider than a terminal" {
+    local demo=tests/cases/recorded/demo.sqlite
+    rejoin-report compare "$full" > "$tmp/out"
+    rejoin-report compare "$mixed" >> "$tmp/out"
+    rejoin-report compare "$demo" "$full" > "$tmp/files" # with long values
+    # awk may count bytes, of which the no-break space before a unit has two
+    sed 's/\xc2\xa0/ /g' "$tmp/out" "$tmp/files" | awk 'length($0) > 100 { print; bad = 1 } END { exit bad }'
+    # a path goes on after a slash, or wherever it must
+    local deep
+    deep=$tmp/$(printf 'drills-%.0s' {1..8})/of/the/$(printf 'year%.0s' {1..40})
+    mkdir -p "$deep"
+    cp "$full" "$deep/東京 full.sqlite"
+    (cd "$deep" && rejoin-report compare "$PWD/東京 full.sqlite" "$tmp/again.sqlite") > "$tmp/deep"
+    /usr/bin/python3 - "$tmp/deep" <<'END'
+import sys, unicodedata
+for line in open(sys.argv[1]):
+    assert sum(1 + (unicodedata.east_asian_width(c) == "W") for c in line.rstrip("\n")) <= 100, line
+END
+    tr -d ' \n' < "$tmp/deep" | grep -F "A$deep/東京full.sqlite:studythree-four-five,started"
+    grep -E '[^y]/$' "$tmp/deep"
+    grep -E '^ {11}(year)+y$' "$tmp/deep" # 89 columns are left
+    tr -s ' \n' ' ' < "$tmp/files" > "$tmp/words"
+    grep -F '* kernel: A Linux' "$tmp/words"
+    grep -E '^poll.fast +20ms +-$' "$tmp/files"
+}
+
+@test "wrong use gets one line" {
+    refuses 2 "contain the same study, 'three-four-five'" rejoin-report compare "$full" "$full"
+    refuses 2 "--by cannot be used with two files" rejoin-report compare "$full" "$tmp/again.sqlite" --by size
+    refuses 2 "unknown factor 'sizes'; did you mean 'size'?" rejoin-report compare "$full" --by sizes
+    refuses 2 "did you mean 'reelection'?" rejoin-report compare "$full" --metric re-election
+    refuses 3 "B: $tmp/none.sqlite" rejoin-report compare "$full" "$tmp/none.sqlite"
+    refuses 3 "$tmp/none.sqlite" rejoin-report compare "$tmp/none.sqlite"
+    refuses 2 "missing argument" rejoin-report compare
+}

@@ -1,0 +1,55 @@
+#!/usr/bin/env bats
+# What reports say of the published trials. make check-oracles replays many more.
+
+load report_common.bash
+
+setup() {
+    cd "$BATS_TEST_DIRNAME/../../.." || exit 1
+    tmp=$BATS_TEST_TMPDIR
+}
+
+unpack() { xz -dc data/studies/*/recordings/"$1".sqlite.xz > "$tmp/$1.sqlite"; }
+words() { "$@" | tr -s ' \n' ' '; }
+
+@test "relabelled real trials seldom show a difference, and a true one is found" {
+    python tests/oracles/relabel.py --quick --replays 24 --seed 1 "$(dirname "$(command -v rejoin-report)")"
+}
+
+@test "a kernel setting is named and keeps drills from being pooled; trials that do not overlap are called so" {
+    unpack machine-retries-3
+    unpack machine-retries-5
+    rejoin-report compare "$tmp"/machine-retries-[35].sqlite | grep -E '^kernel setting: net.ipv4.tcp_retries2 +3 +5$'
+    words rejoin-report compare "$tmp"/machine-retries-[35].sqlite |
+        grep -F 'Works again: the trials do not overlap: every trial with B was slower than every one with A (15.2 to 18.7 s against 3.90 to 4.38 s)'
+    rejoin-report merge "$tmp/both.sqlite" "$tmp"/machine-retries-[35].sqlite
+    refuses 2 'the kernel setting net.ipv4.tcp_retries2 (3; 5)' rejoin-report summary "$tmp/both.sqlite" --pool
+    words rejoin-report summary "$tmp/both.sqlite" --full | grep -F 'The drills also differ in net.ipv4.tcp_retries2.'
+}
+
+@test "programs keep the rejoin and the boot of a node that was only paused" {
+    unpack pauses
+    rejoin-report gate "$tmp/pauses.sqlite" --require 'rejoin.max<60s'
+    rejoin-report summary "$tmp/pauses.sqlite" --format csv | grep -E ',boot,s,3,'
+    rejoin-report summary "$tmp/pauses.sqlite" --format json | grep -F '"metric": "boot"'
+    rejoin-report compare "$tmp/pauses.sqlite" --format json | grep -F '"metric": "boot"'
+    [ "$(rejoin-report compare "$tmp/pauses.sqlite" | grep -ci rejoin)" -eq 0 ]
+}
+
+# bats test_tags=slow
+@test "the 900 trials give the same intervals in summary and compare, pooled or not" {
+    for n in 1 2 3 4 5; do unpack core-$n; done
+    rejoin-report merge "$tmp/all.sqlite" "$tmp"/core-?.sqlite
+    python - "$tmp/all.sqlite" << 'END'
+import json, subprocess, sys
+
+def ask(*words):
+    return json.loads(subprocess.check_output(["rejoin-report", *words, sys.argv[1], "--format", "json"]))
+
+answers = []
+for options in ([], ["--pool"]):
+    answers.append([row["differences"]["lasting"] for row in ask("summary", *options)["answer"]["set_ups"][1:]])
+    answers.append(ask("compare", *options)["comparisons"][0]["pairs"][:2])
+found = {tuple((d["verdict"], round(d["shift_lo"], 2), round(d["shift_hi"], 2)) for d in answer) for answer in answers}
+assert found == {(("not_shown", -0.03, 0.05), ("not_shown", 0, 0.13))}, found
+END
+}

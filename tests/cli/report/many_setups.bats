@@ -1,0 +1,41 @@
+#!/usr/bin/env bats
+# 200 set-ups: every report names them, stays small, and takes no time that grows with their square.
+# bats file_tags=thorough
+
+load report_common.bash
+
+setup() {
+    cd "$BATS_TEST_DIRNAME/../../.." || exit 1
+    tmp=$BATS_TEST_TMPDIR
+    many=$tmp/many.sqlite
+}
+
+@test "200 set-ups in every report" {
+    python tests/cli/common/make-drill.py "$many" --sizes 3 --trials 6 --warmup 0 --nodes 3 --heap "$(seq -s, 200)"
+    timeout 60 rejoin-report summary "$many" > "$tmp/out"
+    [ "$(grep -cE '^heap [0-9]+ +1 node +6 ' "$tmp/out")" -eq 200 ]
+    head -1 "$tmp/out" | grep -F 'In 1,200 trials, at most'
+    rejoin-report summary "$many" --where heap=7,heap=150 > "$tmp/out"
+    [ "$(grep -cE '^heap (7|150) +1 node +6 ' "$tmp/out")" -eq 2 ]
+    refuses 2 "no trial has heap=201; there are: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 and 188 more" \
+        rejoin-report summary "$many" --where heap=201
+
+    timeout 60 rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
+    grep -F 'across all 200 set-ups' "$tmp/out"
+    grep -F 'There are too many set-ups to compare in pairs; choose up to 20 with --where.' "$tmp/out"
+
+    timeout 60 rejoin-report page "$many" -o "$tmp/many.html"
+    grep -qF 'Only the first 12 of 25 set-ups have charts' "$tmp/many.html"
+    [ "$(stat -c %s "$tmp/many.html")" -lt 3000000 ]
+
+    timeout 60 rejoin-report workbook "$many" -o "$tmp/many.xlsx"
+    python - "$tmp/many.xlsx" << 'PY'
+import openpyxl, sys
+book = openpyxl.load_workbook(sys.argv[1], read_only=True)
+compare = [[c for c in r if c is not None] for r in book["Compare"].iter_rows(values_only=True)]
+assert len(compare) < 30, len(compare)
+assert any("too many to compare in pairs" in str(c) for r in compare for c in r), compare
+assert any("3 master-eligible, stop, heap 7" in r for r in book["Summary"].iter_rows(values_only=True)), "no heap 7"
+PY
+    python tests/cli/report/workbook_cells.py "$tmp/many.xlsx" Elections
+}

@@ -1,0 +1,182 @@
+#!/usr/bin/env bats
+# What reports say of recordings in different states. What is wrong comes first, with a command that works as printed.
+# bats file_tags=thorough
+# shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's; what a test changes is its own
+load ../common/sim_common.bash
+
+bats_require_minimum_version 1.5.0 # run !
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+}
+
+teardown() { sim_end; }
+
+run_trials() {
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials="$1" "${@:2}"
+}
+
+# sentences: each on a line; cautions begin with "! "
+sentences() {
+    rejoin summary d.sqlite --format json | python3 -c 'import json, sys
+for f in json.load(sys.stdin)["findings"]:
+    print("! " * (f["severity"] == "caution") + f["text"])'
+}
+
+# follow [N]: runs each command that the summary proposes, or the first N, with the consent that a user gives on a terminal
+follow() {
+    local command commands
+    commands=$(rejoin summary d.sqlite --format json | python3 -c 'import json, sys
+print(*(f["command"] for f in json.load(sys.stdin)["findings"] if "command" in f), sep="\n")' | head -n "${1:-9}")
+    [ -n "$commands" ]
+    while IFS= read -r command; do
+        echo "\$ $command"
+        # in the terminal it stands alone on its line, whatever its length
+        rejoin summary d.sqlite | grep -qxF -- "      $command"
+        [[ $command != "rejoin run "* ]] || command+=" --yes"
+        eval "$command" < /dev/null
+    done <<< "$commands"
+}
+
+# gate CODE: of what all trials meet
+gate() {
+    local status=0
+    rejoin gate d.sqlite --require failed=0 --junit gate.xml > gate.txt || status=$?
+    cat gate.txt
+    [ "$status" -eq "$1" ]
+}
+
+one_is_done() { [ "$(sqlite3 -readonly d.sqlite 'SELECT count(outcome) FROM trial' 2> /dev/null || echo 0)" -ge 1 ]; }
+
+gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
+
+@test "killed with a node down: it has not passed until heal has brought the node back" {
+    killed d.sqlite --set trials=2
+    sentences > said
+    cat said
+    [ "$(sed -n 1p said)" = "! n1 was left stopped." ]
+    [ "$(sed -n 2p said)" = "Next, to bring every node back: rejoin heal d.sqlite" ]
+    run ! grep -i "passed\|every node came back" said
+    gate 1
+    grep "n1 was left stopped" gate.txt
+    grep "n1 was left stopped.*</failure>" gate.xml
+    [ "$(gauge rejoin_nodes_left_down)" = 1 ]
+    follow
+    all_up
+    [ "$(gauge rejoin_nodes_left_down)" = 0 ]
+    sentences | grep "every node came back"
+    gate 0
+}
+
+@test "interrupted: it says how many trials are missing, and goes on" {
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for one_is_done
+    wait_for is_down n1
+    kill -TERM "$pid"
+    wait "$pid" || true
+    all_up
+    sentences > said
+    cat said
+    [[ $(sed -n 1p said) == "! "[012]" of 3 planned trials have been run." ]]
+    [[ $(sed -n 2p said) == "Next, to go on with the drill: rejoin run "*" --resume --db "* ]]
+    gate 6
+    [ "$(gauge rejoin_study_unfinished)" = 1 ]
+    follow
+    gate 0
+    # the trial that was cut off counts nowhere
+    sentences > said
+    run ! grep "survived the loss of 0" said
+    grep "All 3 trials recovered" said
+}
+
+@test "rejected: the decision comes first, until somebody accepts the result" {
+    run_trials 1
+    rejoin sign d.sqlite --name 'A. Person' --decision rejected --comment 'wrong cluster'
+    sentences > said
+    cat said
+    [[ $(sed -n 1p said) == "! A. Person rejected the result on "*": wrong cluster." ]]
+    run ! grep Passed said
+    gate 1
+    [ "$(gauge rejoin_result_rejected)" = 1 ]
+    rejoin sign d.sqlite --name 'B. Person' --decision accepted
+    gate 0
+}
+
+@test "the collector stood still: it is said once, and for how long" {
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=1 > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for is_down n1
+    kill -STOP "$pid"
+    sleep 3
+    kill -CONT "$pid"
+    wait "$pid"
+    sentences > said
+    cat said
+    [ "$(grep -cE '^! The collector stood still for ([3-9]|[0-9]{2})\.[0-9]+ s in trial 1 \(host busy or process stopped\)' said)" -eq 1 ]
+    run ! grep "polls were late or skipped" said
+    rejoin summary d.sqlite --full > full
+    grep "^stood_still" full
+    run ! grep "skipped.polls" full
+    follow
+}
+
+@test "one trial: more are proposed, and the command works" {
+    run_trials 1
+    follow
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -ge 6 ]
+}
+
+@test "no trial at all: it says so, and begins" {
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for test -e d.sqlite
+    kill -TERM "$pid"
+    wait "$pid" || true
+    sentences > said
+    cat said
+    [[ $(sed -n 1p said) == "! 0 of 2 planned trials have been run." ]]
+    run ! grep -i "passed\|recovered" said
+    gate 6
+    follow
+    gate 0
+}
+
+@test "finished, with an objective: it proposes to sign, and the command works" {
+    run_trials 6 --set study.rto=30s
+    sentences > said
+    cat said
+    [[ $(sed -n 1p said) == "Passed: all 6 trials recovered, and every node came back." ]]
+    USER=tester follow 1
+    [ "$(sqlite3 d.sqlite "SELECT name || ': ' || decision FROM sign_off")" = "tester: accepted" ]
+}
+
+@test "merged: each study is named with what is wrong with it" {
+    run_trials 1 --set factors.fault=noop --set limits.noop=1s
+    mv d.sqlite whole.sqlite
+    killed cut.sqlite --set trials=2
+    rejoin merge d.sqlite whole.sqlite cut.sqlite
+    sentences > said
+    cat said
+    [[ $(sed -n 1p said) == "! sim ("*"): n1 was left stopped." ]]
+    gate 1
+    follow
+}
+
+@test "the disk was full: nobody knows whether the node is back, until heal has looked" {
+    [ "$EUID" -eq 0 ] || skip "only root can mount a small file system"
+    mkdir small
+    mount -t tmpfs -o size=328k tmpfs small || skip "no tmpfs here"
+    run env -C small rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2
+    cp small/d.sqlite .
+    umount small
+    echo "$output"
+    [ "$status" -eq 3 ]
+    [[ $output == *"no space left on the device"* ]]
+    sentences > said
+    cat said
+    [ "$(sed -n 1p said)" = "! n1 may have been left stopped." ]
+    gate 1
+    follow
+    gate 0
+}

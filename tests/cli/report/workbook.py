@@ -1,0 +1,311 @@
+#!/usr/bin/env python3
+"""Compares a workbook with the recording it was made from, by other means than ours.
+
+    workbook.py DB XLSX      exit 0, or 1 with a line for each difference
+
+Opens the workbook with openpyxl and computes every figure of its sheets Summary and Figures again
+with plain Python from the view v_metric. What a formula must give is the value stored beside it;
+tests/cli/report/recalculate.py has LibreOffice calculate it.
+"""
+
+import json
+import math
+import sqlite3
+import statistics
+import re
+import sys
+import zipfile
+
+import openpyxl
+
+SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
+SHEETS += ["Timeline", "Figures", "Trials", "Study", "Clusters", "Method"]
+MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
+NAMES = {"re-election": "reelection", "lasting master": "lasting", "works again": "usable", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
+NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
+SHARE = {"p25": 0.25, "median": 0.5, "p75": 0.75, "p90": 0.9, "p95": 0.95, "p99": 0.99}
+MEASURED = ("recovered", "no_reelection", "no_rejoin")
+
+
+def type7(values, share):
+    place = (len(values) - 1) * share
+    low, high = values[math.floor(place)], values[math.ceil(place)]
+    return low + (place - math.floor(place)) * (high - low)
+
+
+def kaplan_meier(trials, share):
+    """Where the curve falls to 1 - share; the middle where it runs exactly there; None: it does not."""
+    curve, left, on_it = 1.0, len(trials), None
+    for time in sorted({t for t, _ in trials}):
+        events = sum(t == time and not c for t, c in trials)
+        if events:
+            curve *= 1 - events / left
+            if on_it is not None:
+                return (on_it + time) / 2
+            if abs(curve - (1 - share)) < 1e-8:
+                on_it = time
+            elif curve < 1 - share:
+                return time
+        left -= sum(t == time for t, _ in trials)
+    return None if on_it is None else (on_it + max(t for t, _ in trials)) / 2
+
+
+def figures(trials):
+    """What the sheet must show for these (time, is censored); None is a blank cell."""
+    values = sorted(t for t, c in trials if not c)
+    n, censored = len(trials), len(trials) - len(values)
+    first = values and all(t >= values[0] for t, _ in trials)
+    out = {"n": n, "timed out": censored, "min": values[0] if first else None}
+    for name, need in NEEDS.items():
+        out[name] = None
+        if n >= need:
+            out[name] = kaplan_meier(trials, SHARE[name]) if censored else type7(values, SHARE[name])
+    whole = values and not censored
+    out["max"] = values[-1] if whole else None
+    out["mean"] = statistics.fmean(values) if whole and n >= 6 else None
+    out["sd"] = statistics.stdev(values) if whole and n >= 6 else None
+    return out
+
+
+class Check:
+    def __init__(self, db, xlsx):
+        self.db = sqlite3.connect(f"file:{db}?mode=ro", uri=True)
+        self.xlsx = xlsx
+        self.book = openpyxl.load_workbook(xlsx, data_only=True)
+        self.formulas = openpyxl.load_workbook(xlsx)
+        self.n_bad = 0
+        self.n_good = 0
+
+    def same(self, what, got, want):
+        if isinstance(got, (int, float)) and isinstance(want, (int, float)):
+            equal = math.isclose(got, want, rel_tol=1e-9, abs_tol=1e-9)
+        else:
+            equal = got == want
+        self.n_good += equal
+        self.n_bad += not equal
+        if not equal:
+            print(f"{what}: the workbook says {got!r}, the recording {want!r}")
+
+    def groups(self):
+        """{number: ids of trials}, as the sheet Trials has them. A group is one set-up, and has all of it."""
+        rows = list(self.book["Trials"].iter_rows(values_only=True))
+        at = next(i for i, row in enumerate(rows) if "group" in row)
+        trial, group = rows[at].index("trial"), rows[at].index("group")
+        out, keys = {}, {}
+        query = """SELECT study_uuid, fault, target, product, version, master_eligible, factors
+                   FROM v_trial WHERE trial_id = ?"""
+        for row in rows[at + 1 :]:
+            if isinstance(row[group], int):
+                out.setdefault(row[group], []).append(row[trial])
+                keys.setdefault(row[group], set()).add(self.db.execute(query, [row[trial]]).fetchone())
+        self.same("set-ups of a group", [len(k) for k in keys.values()], [1] * len(keys))
+        self.same("groups of a set-up", len(set().union(*keys.values())) if keys else 0, len(keys))
+        return out
+
+    def values(self, trials, metric, what="value_s"):
+        marks = ",".join("?" * len(trials))
+        query = f"""SELECT {what}, lo_us, censored FROM v_metric
+                    WHERE trial_id IN ({marks}) AND metric = ? AND origin IS
+                      (SELECT min(origin) FROM v_metric WHERE metric = ? AND origin LIKE '%_issued') AND observer IS NULL
+                      AND outcome IN {MEASURED}"""
+        rows = self.db.execute(query, [*trials, metric, metric]).fetchall()
+        return [(until / 1e6 if c == 1 else v, c == 1) for v, until, c in rows]
+
+    def rows(self, name, first_head, nth=0):
+        """Heads and rows of the nth table whose heads begin with first_head."""
+        rows = [[c for c in row] for row in self.book[name].iter_rows(values_only=True)]
+        at = [i for i, row in enumerate(rows) if row[0] == first_head][nth]
+        heads = [str(h).replace("\u00a0", " ") for h in rows[at] if h]
+        body = []
+        for cells in rows[at + 1 :]:
+            if cells[0] is None:
+                break
+            body.append(dict(zip(heads, cells)))
+        return heads, body
+
+    def shown(self, what, got, want):
+        """A figure that is not known is blank, or says why in a text. If its middle would mislead, both ends are there."""
+        ends = re.fullmatch(r"(?:≤|([\d.]+) to) ([\d.]+)", str(got))
+        if ends and want is not None:
+            lo, hi = float(ends[1] or 0), float(ends[2])
+            self.same(what, lo - 0.001 <= want <= hi + 0.001 and hi - lo >= want / 2 - 0.001, True)
+        else:
+            self.same(what, None if isinstance(got, str) else got, want)
+
+    def subject(self):
+        """What the trials are about: from version 1.2 on, when the cluster works again."""
+        older = "tool_version LIKE '0.%' OR tool_version LIKE '1.0.%' OR tool_version LIKE '1.1.%'"
+        asks = self.one(f"SELECT count(*) FROM metric WHERE metric = 'usable' AND NOT EXISTS (SELECT * FROM session WHERE {older})")
+        return "usable" if asks else "lasting"
+
+    def headline(self, body, groups):
+        count = "SELECT sum(outcome <> 'aborted'), sum(outcome = 'recovered') FROM trial WHERE trial_id IN "
+        for row in body:
+            trials = groups.get(row["group"], [])
+            want = self.db.execute(f"{count} ({','.join('?' * len(trials))})", trials).fetchone()
+            for name, value in zip(("trials", "recovered"), want):
+                self.same(f"headline {row['group']} {name}", row[name], value or 0)
+            fig = figures(self.values(trials, self.subject()))
+            for head, name in (("median [s]", "median"), ("p95 [s]", "p95"), ("worst [s]", "max")):
+                if head in row:
+                    self.shown(f"headline {row['group']} {head}", row[head], fig[name])
+
+    def contested(self, groups):
+        """Trials that did not recover, and those of them that measured nothing; shares are formulas of them."""
+        if not self.one("SELECT count(*) FROM v_trial WHERE NOT warmup AND outcome NOT IN ('recovered', 'aborted')"):
+            self.same("a table of failures", any(r[0] == "Trials that did not recover"
+                                                 for r in self.book["Elections"].iter_rows(values_only=True)), False)
+            return
+        heads, body = self.rows("Elections", "set-up", 1)
+        count = "SELECT count(*), sum(outcome <> 'recovered'), sum(outcome NOT IN"
+        count += f" {MEASURED}) FROM trial WHERE outcome <> 'aborted' AND trial_id IN "
+        for row in body:
+            trials = groups.get(row["group"], [])
+            n, *want = self.db.execute(f"{count} ({','.join('?' * len(trials))})", trials).fetchone()
+            self.same(f"elections {row['group']} trials", row["trials"], n)
+            for name, k in zip(("not recovered", "not measured"), want):
+                self.same(f"elections {row['group']} {name}", row[name], k or 0)
+
+    def figure_rows(self, body, groups):
+        for row in body:
+            metric = NAMES.get(row["metric"], row["metric"].replace(" ", "_"))
+            trials = groups.get(row["group"], [])
+            want = figures(self.values(trials, metric))
+            ends = [figures(self.values(trials, metric, f"{end}_us / 1e6"))["median"] for end in ("lo", "hi")]
+            what = f"figures {row['group']} {metric}"
+            if "± [s]" in row:
+                self.shown(f"{what} ±", row["± [s]"], None if None in ends else (ends[1] - ends[0]) / 2)
+            for name, value in want.items():
+                head = name if name in ("n", "timed out") else f"{name} [s]"
+                self.shown(f"{what} {name}", row.get(head), value)
+
+    def trials(self):
+        sheet = list(self.book["Trials"].iter_rows(values_only=True))[3:]
+        heads = sheet[0]
+        first = heads.index("re-election [s]") if "re-election [s]" in heads else None
+        query = """SELECT value_s FROM v_metric WHERE metric = 'reelection'
+                   AND origin = 'fault_issued' AND trial_id = ? AND censored < 1"""
+        self.same("rows of Trials", len(sheet) - 1, self.one("SELECT count(*) FROM trial"))
+        for row in sheet[1:]:
+            trial = row[heads.index("trial")]
+            want = self.db.execute(query, [trial]).fetchone()
+            if first is not None and (want or not isinstance(row[first], str)):
+                self.same(f"trial {trial} re-election", row[first], want[0] if want else None)
+
+    def drawn_groups(self):
+        """{number: ids of trials} of the first table, which may join the set-ups of several drills."""
+        heads, *rows = self.book["Trials"].iter_rows(min_row=4, values_only=True)
+        if "compared as" not in heads:
+            return self.groups()
+        out = {}
+        for row in rows:
+            if row[heads.index("compared as")]:
+                out.setdefault(row[heads.index("compared as")], []).append(row[heads.index("trial")])
+        return out
+
+    def compared(self):
+        """The first table of a comparison: the medians of both times, in the order of the set-ups with a fault."""
+        rows = list(self.book["Summary"].iter_rows(values_only=True))
+        at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
+        if at is None:
+            return
+        medians = [i for i, head in enumerate(rows[at]) if head == "median"]
+        faulted = [trials for _, trials in sorted(self.drawn_groups().items())
+                   if not self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")]
+        body = [row for row in rows[at + 1 :] if row[rows[at].index("trials")]]
+        for row, trials in zip(body, faulted):
+            for column, metric in zip(medians, (self.subject(), "rejoin")):
+                times = self.values(trials, metric)
+                if times and not any(is_censored for _, is_censored in times):
+                    self.shown(f"{row[0]}: median of {metric}", row[column], statistics.median(t for t, _ in times))
+
+    def dots(self):
+        """Each dot is a trial at its time. With over 500 trials of a set-up, a dot stands for some of them."""
+        if "Chart data" not in self.book.sheetnames:
+            return
+        names = ("group", "trial", "time [s]", "height")
+        rows = [dict(zip(names, row)) for row in self.book["Chart data"].iter_rows(min_row=3, values_only=True)]
+        dots = [row for row in rows if isinstance(row["trial"], int)]
+        for dot in dots:
+            want = self.values([dot["trial"]], self.subject())
+            self.same(f"dot of trial {dot['trial']}", dot["time [s]"], want[0][0] if want else None)
+        bands = sorted({(dot["group"], math.ceil(-dot["height"])) for dot in dots})
+        self.same("a band for each set-up, in their order", [band for _, band in bands], sorted({band for _, band in bands}))
+        self.same("set-ups with a band", len(bands), len({group for group, _ in bands}))
+        for group, trials in self.drawn_groups().items():
+            timed = [t for t, is_censored in self.values(trials, self.subject()) if not is_censored]
+            noop = self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")
+            n = sum(dot["group"] == group for dot in dots)
+            if group <= 16 and not noop:
+                self.same(f"dots of group {group}", n, len(timed) if len(timed) <= 500 else 50)
+
+    def check_formulas(self):
+        """Each has a value, and every figure of the headline is one."""
+        for sheet in self.formulas:
+            for row in sheet.iter_rows():
+                for cell in row:
+                    value = self.book[sheet.title][cell.coordinate].value
+                    # the one text that is calculated: what lies beyond a curve's end
+                    beyond = str(cell.value).startswith('="> "&FIXED(') and re.fullmatch(r"> \d+\.\d{3}", str(value))
+                    number = isinstance(value, (int, float)) or beyond
+                    if cell.data_type == "e" or (cell.data_type == "f" and not number):
+                        self.same(f"{sheet.title}!{cell.coordinate}", value, "a value")
+        traced = False
+        for row in self.formulas["Summary"].iter_rows():
+            if row[0].value == "set-up":
+                heads, traced = [str(c.value) for c in row], True
+            elif traced and row[0].value is None:
+                break
+            elif traced:
+                first = heads.index("trials")
+                plain = [c.coordinate for c in row[first : heads.index("group")] if c.data_type == "n" and c.value is not None]
+                self.same("figures of Summary that are no formulas", plain, [])
+
+    def hazards(self):
+        """What makes Excel offer a repair, or take a text for something else."""
+        names = [n for n, in self.db.execute("SELECT name FROM node UNION SELECT name FROM study")]
+        for sheet in self.formulas:
+            self.same(f"{sheet.title}: length of its name", len(sheet.title) <= 31, True)
+            rules = sum(len(r.rules) for r in sheet.conditional_formatting)
+            self.same(f"{sheet.title}: rules", rules <= MAX_RULES, True)
+            for row in sheet.iter_rows():
+                for cell in row:
+                    if isinstance(cell.value, str) and cell.data_type != "f":
+                        bad = len(cell.value) > MAX_CELL or re.search("[\x00-\x08\x0b\x0c\x0e-\x1f]", cell.value)
+                        self.same(f"{sheet.title}!{cell.coordinate}", bool(bad), False)
+                    elif isinstance(cell.value, str) and cell.value in names:
+                        self.same(f"{sheet.title}!{cell.coordinate}", "formula", "text")
+        with zipfile.ZipFile(self.xlsx) as package:
+            for name in package.namelist():
+                if name.startswith("xl/charts/chart"):
+                    xml = package.read(name).decode()
+                    self.same(f"{name}: series", 0 < xml.count("<c:ser>") <= MAX_SERIES, True)
+                    titles = re.findall("<a:t>([^<]*)</a:t>", xml)
+                    self.same(f"{name}: titles", all(len(t) <= MAX_CHART_TITLE for t in titles), True)
+                    self.same(f"{name}: numbers", bool(re.search(">(nan|inf|-inf|-nan)<", xml.lower())), False)
+
+    def one(self, sql):
+        return self.db.execute(sql).fetchone()[0]
+
+    def run(self):
+        names = [s.title for s in self.book if s.sheet_state == "visible"]
+        self.same("sheets, in their order", names, [s for s in SHEETS if s in names])
+        self.same("sheets that are always there", {"Summary", "Trials", "Study", "Method"} <= set(names), True)
+        self.hazards()
+        self.check_formulas()
+        if self.one("SELECT count(*) FROM trial"):
+            _, headline = self.rows("Summary", "set-up")
+            _, body = self.rows("Figures", "metric")
+            groups = self.groups()
+            self.headline(headline, groups)
+            self.compared()
+            self.figure_rows(body, groups)
+            self.contested(groups)
+            self.trials()
+            self.dots()
+        print(f"{self.n_good} values agree, {self.n_bad} do not")
+        return 1 if self.n_bad else 0
+
+
+if __name__ == "__main__":
+    sys.exit(Check(sys.argv[1], sys.argv[2]).run())
