@@ -10,7 +10,7 @@ cluster:
   driver: command
   sizes:
     3:
-      hosts: ["http://10.99.7.11:9200", "http://10.99.7.12:9200", "http://10.99.7.13:9200"]
+      hosts: ["http://127.99.7.11:9200", "http://127.99.7.12:9200", "http://127.99.7.13:9200"]
   command:
     env: [WORK, HOME_DIR, JAVA_HOME]
     cut: [data/studies/failures/hosts, "cut", "{node}"]
@@ -18,6 +18,7 @@ cluster:
     vanish: [data/studies/failures/hosts, vanish, "{node}"]
     start: [data/studies/failures/hosts, start, "{node}"]
     status: [data/studies/failures/hosts, pid, "{node}"]
+    logs: [data/studies/failures/hosts, logs, "{node}", "{since}"]
 factors: {fault: partition}
 trials: 6
 warmup: 0
