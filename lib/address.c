@@ -1,8 +1,12 @@
 #include "lib/address.h"
+#include "lib/mem.h"
 #include "lib/str.h"
 #include <arpa/inet.h>
+#include <curl/curl.h>
 #include <ifaddrs.h>
 #include <netdb.h>
+#include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 struct address_parts address_parts(const char *url)
@@ -15,6 +19,124 @@ struct address_parts address_parts(const char *url)
 
 	return (struct address_parts){host, *after == ':' ? after + 1 : usual, n};
 }
+
+/* ---- URLs ------------------------------------------------------------------------------------ */
+
+const char *address_after_scheme(const char *url)
+{
+	const char *mark = strstr(url, "://");
+
+	return mark ? mark + strlen("://") : url;
+}
+
+bool address_has_scheme(const char *url)
+{
+	return address_after_scheme(url) != url;
+}
+
+bool address_is_tls(const char *url)
+{
+	return str_starts(url, "https://");
+}
+
+const char *address_path(const char *url)
+{
+	const char *host = address_after_scheme(url);
+
+	return host + strcspn(host, "/?#");
+}
+
+/* Returns a copy of the host with which text begins. *ret_rest gets what follows it. */
+static char *cut_host(const char *text, const char **ret_rest)
+{
+	size_t n;
+
+	if (*text == '[') {
+		text++;
+		n = strcspn(text, "]");
+		*ret_rest = text + n + strspn(text + n, "]");
+	} else {
+		n = strcspn(text, ": ");
+		*ret_rest = text + n;
+	}
+	return mem_strndup(text, n);
+}
+
+char *address_host(const char *url)
+{
+	const char *rest;
+
+	return cut_host(address_after_scheme(url), &rest);
+}
+
+/* Returns a part of the URL as libcurl reads it, or NULL if it refuses the URL. The path is left
+ * out, as it is in a request (see http_call_set_url). The caller frees it. */
+static char *parse_part(const char *url, CURLUPart which)
+{
+	mem_auto char *base = mem_strndup(url, (size_t)(address_path(url) - url));
+	CURLU *parsed = curl_url();
+	char *part = NULL, *copy;
+
+	if (!parsed)
+		abort(); /* it only fails if memory ran out */
+	if (!curl_url_set(parsed, CURLUPART_URL, base,
+			  CURLU_DEFAULT_SCHEME | CURLU_NON_SUPPORT_SCHEME))
+		curl_url_get(parsed, which, &part, CURLU_DEFAULT_PORT);
+	copy = mem_strdup(part);
+	curl_free(part);
+	curl_url_cleanup(parsed);
+	return copy;
+}
+
+int address_port(const char *url)
+{
+	mem_auto char *port = parse_part(url, CURLUPART_PORT);
+
+	return port ? (int)strtol(port, NULL, 10) : 0;
+}
+
+bool address_is_loopback(const char *url)
+{
+	mem_auto char *host = parse_part(url, CURLUPART_HOST);
+	const char *written = address_after_scheme(url);
+	struct in_addr v4;
+
+	if (!host)
+		return false;
+	/* Credentials depend on this, so a spelling that libcurl had to interpret does not count.
+	 */
+	if (!str_starts(written, host) || !strchr(":/?#", written[strlen(host)]))
+		return false;
+	if (str_same(host, "localhost") || str_same(host, "[::1]"))
+		return true;
+	return inet_pton(AF_INET, host, &v4) == 1 && ntohl(v4.s_addr) >> 24 == IN_LOOPBACKNET;
+}
+
+/* ---- what nodes say of their addresses ------------------------------------------------------- */
+
+bool address_read_endpoint(const char *text, struct address_endpoint *ret_endpoint)
+{
+	mem_auto char *host = NULL;
+	const char *rest;
+
+	if (!text)
+		return false;
+	if (strchr(text, '/'))
+		text = strchr(text, '/') + 1;
+	host = cut_host(text + strspn(text, " "), &rest);
+	snprintf(ret_endpoint->host, sizeof ret_endpoint->host, "%s", host);
+	ret_endpoint->port = *rest == ':' ? strtol(rest + 1, NULL, 10) : 0;
+	return *host != '\0';
+}
+
+bool address_endpoint_is_loopback(const struct address_endpoint *endpoint)
+{
+	const char *host = endpoint->host;
+
+	return str_starts(host, "127.") || str_same(host, "::1") || str_same(host, "localhost");
+}
+
+/* ---- IP addresses ---------------------------------------------------------------------------- */
 
 bool address_is_ip(const char *host)
 {

@@ -48,6 +48,12 @@ void secret_note(const char *value)
 	note_lines(value, true);
 }
 
+/* Masking them notes them, too. The masked copy is not needed. */
+static void note_url_credentials(const char *text)
+{
+	free(secret_without_url_credentials(text));
+}
+
 void secret_note_variable(const char *name, const char *value)
 {
 	static const char *const signs[] = {"PASS", "PW", "SECRET", "TOKEN", "KEY", "CRED", "AUTH"};
@@ -58,7 +64,7 @@ void secret_note_variable(const char *name, const char *value)
 			is_certain = true;
 	note_lines(value, is_certain);
 	if (value)
-		free(secret_without_url_credentials(value));
+		note_url_credentials(value);
 }
 
 /* ---- URLs ---- */

@@ -13,7 +13,8 @@
 /* Notes a copy of a password, key or token; each line counts by itself. NULL is fine. */
 void secret_note(const char *value);
 /* Notes a variable that a plan passes to its commands. rejoin cannot tell whether it is secret, so
- * it is masked in messages. In logs it is masked only if its name suggests a secret. */
+ * it is masked in messages. In logs it is masked only if its name suggests a secret.
+ * Credentials of URLs in the value are noted by themselves, since a program may print only them. */
 void secret_note_variable(const char *name, const char *value);
 
 /* For the error output of a program: masks all that was noted, and credentials in URLs. */

@@ -6,6 +6,7 @@
 #include "collector/heal/heal.h"
 #include "collector/heal/trust.h"
 #include "collector/preflight/confirm.h"
+#include "collector/preflight/ready.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
 #include "lib/secret.h"

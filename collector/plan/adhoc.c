@@ -1,6 +1,7 @@
 /* Makes a plan from the command line alone: --hosts and what goes with it. */
 #include "collector/plan/adhoc.h"
 #include "collector/plan/impl.h"
+#include "lib/address.h"
 #include "lib/json.h"
 #include "lib/mem.h"
 #include <ctype.h>
@@ -27,10 +28,10 @@ static json_t *split(const char *text)
 
 char *adhoc_url_of(const char *text)
 {
-	const char *host = strstr(text, "://");
+	const char *host;
 	size_t n = strcspn(text, "/?#");
 
-	if (host) {
+	if (address_has_scheme(text)) {
 		char *url = mem_strdup(text);
 
 		for (char *c = url; *c != ':'; c++)

@@ -1,5 +1,5 @@
 #include "collector/preflight/certificates.h"
-#include "lib/auth.h"
+#include "lib/address.h"
 #include "lib/clock.h"
 #include "lib/handshake.h"
 #include "lib/instant.h"
@@ -185,15 +185,15 @@ static void begin_handshake(const struct inquiry *inquiry, struct evidence *one)
 {
 	const struct plan_host *host =
 		one->node->host ? one->node->host : inquiry->cluster->hosts.v;
-	struct endpoint at;
+	struct address_endpoint at;
 	char port[24];
 
-	if (!endpoint_read(inquiry_text(one->node->info, "transport_address"), &at)) {
+	if (!address_read_endpoint(inquiry_text(one->node->info, "transport_address"), &at)) {
 		snprintf(one->shown.why, sizeof one->shown.why, "its address is not known");
 		return;
 	}
 	/* Whatever listens at this machine's loopback address is not that node. */
-	if (endpoint_is_loopback(&at) && !auth_is_loopback(host->url)) {
+	if (address_endpoint_is_loopback(&at) && !address_is_loopback(host->url)) {
 		snprintf(one->shown.why, sizeof one->shown.why, "it is on the node's loopback");
 		return;
 	}

@@ -170,8 +170,8 @@ static void add_risk(struct str *text, const struct inquiry *inquiry, const stru
 		str_addf(text, ", or add allow: [%s]", plan_allow_names[check->allow]);
 }
 
-static bool say_the_same(const struct inquiry *inquiry, const struct check *check,
-			 const struct finding *a, const struct finding *b)
+static bool are_same_finding(const struct inquiry *inquiry, const struct check *check,
+			     const struct finding *a, const struct finding *b)
 {
 	return a->kind == b->kind && str_same(a->text, b->text) &&
 	       verdict_of(inquiry, check, a) == verdict_of(inquiry, check, b);
@@ -186,7 +186,7 @@ static void add_line(const struct inquiry *inquiry, const struct check *check,
 	struct str text = STR_INIT;
 
 	vec_for (other, &inquiry->findings) {
-		if (!say_the_same(inquiry, check, finding, other))
+		if (!are_same_finding(inquiry, check, finding, other))
 			continue;
 		if (other < finding)
 			return;
@@ -215,7 +215,7 @@ static void add_line(const struct inquiry *inquiry, const struct check *check,
 
 /* ---- running the checks ---------------------------------------------------------------------- */
 
-static bool applies(const struct inquiry *inquiry, const struct check *check)
+static bool check_applies(const struct inquiry *inquiry, const struct check *check)
 {
 	if (check->needs_elasticsearch && inquiry_is_opensearch(inquiry))
 		return false;
@@ -257,7 +257,7 @@ static void run_checks(const struct comeback *comeback, bool has_master, ready_l
 	if (inquiry.n_down)
 		hosting_ask_driver(&inquiry);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
-		if (!loop_interrupted(session->loop) && applies(&inquiry, &checks[i]))
+		if (!loop_interrupted(session->loop) && check_applies(&inquiry, &checks[i]))
 			run_check(&inquiry, &checks[i], lines);
 out:
 	inquiry_done(&inquiry);
@@ -271,7 +271,7 @@ void comeback_check(const struct session *session, bool has_master, ready_lines 
 	comeback_free(comeback);
 }
 
-void comeback_tell_limits(ready_lines *lines)
+void comeback_say_limits(ready_lines *lines)
 {
 	ready_say(lines, READY_UNCHECKED,
 		  "what only the hosts show: edited configuration files, a newer package or "

@@ -7,13 +7,14 @@
 #ifndef REJOIN_COLLECTOR_PREFLIGHT_COMEBACK_H
 #define REJOIN_COLLECTOR_PREFLIGHT_COMEBACK_H
 
-#include "collector/preflight/ready.h"
+#include "collector/cluster/session.h"
+#include "collector/preflight/ready_lines.h"
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
  * (identify_clusters). session->driver is the plan's, and has that cluster open. */
 void comeback_check(const struct session *session, bool has_master, ready_lines *lines);
 /* Adds a line about what no request can show. */
-void comeback_tell_limits(ready_lines *lines);
+void comeback_say_limits(ready_lines *lines);
 
 /* Repeats the checks during a drill. It remembers what it costs something to ask again. */
 struct comeback;

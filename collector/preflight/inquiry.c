@@ -1,8 +1,10 @@
 #include "collector/preflight/inquiry.h"
+#include "collector/preflight/extent.h"
 #include "collector/preflight/impact.h"
 #include "lib/clock.h"
+#include "lib/json.h"
 #include "lib/mem.h"
-#include <stdio.h>
+#include "schema/track/snapshot.h"
 #include <string.h>
 
 #define LIMIT_US (10 * US_PER_S)
@@ -142,19 +144,14 @@ bool inquiry_shows_settings(const struct inquiry_node *node)
 
 bool inquiry_has_role(const struct inquiry_node *node, const char *role)
 {
-	const json_t *roles = json_object_get(node->info, "roles");
-
-	for (size_t i = 0; i < json_array_size(roles); i++)
-		if (str_same(json_string_value(json_array_get(roles, i)), role))
-			return true;
-	return false;
+	return json_has_text(json_object_get(node->info, "roles"), role);
 }
 
 bool inquiry_is_master_eligible(const struct inquiry_node *node)
 {
 	if (node->host)
 		return node->host->master_eligible;
-	return inquiry_has_role(node, "master") || inquiry_has_role(node, "cluster_manager");
+	return snapshot_may_be_master(json_object_get(node->info, "roles"));
 }
 
 bool inquiry_is_opensearch(const struct inquiry *inquiry)
@@ -163,36 +160,6 @@ bool inquiry_is_opensearch(const struct inquiry *inquiry)
 		if (host->process.product)
 			return str_same(host->process.product, "opensearch");
 	return false;
-}
-
-bool endpoint_read(const char *text, struct endpoint *ret_endpoint)
-{
-	const char *rest;
-	size_t n;
-
-	if (!text)
-		return false;
-	if (strchr(text, '/'))
-		text = strchr(text, '/') + 1;
-	text += strspn(text, " ");
-	if (*text == '[') {
-		text++;
-		n = strcspn(text, "]");
-		rest = text + n + strspn(text + n, "]");
-	} else {
-		n = strcspn(text, ": ");
-		rest = text + n;
-	}
-	snprintf(ret_endpoint->host, sizeof ret_endpoint->host, "%.*s", (int)n, text);
-	ret_endpoint->port = *rest == ':' ? strtol(rest + 1, NULL, 10) : 0;
-	return n > 0;
-}
-
-bool endpoint_is_loopback(const struct endpoint *endpoint)
-{
-	const char *host = endpoint->host;
-
-	return str_starts(host, "127.") || str_same(host, "::1") || str_same(host, "localhost");
 }
 
 /* ---- findings -------------------------------------------------------------------------------- */
@@ -253,16 +220,16 @@ static void add_members(struct inquiry *inquiry)
 static bool may_arm_hit(const struct inquiry *inquiry, const struct plan_arm *arm,
 			const struct inquiry_node *node)
 {
-	if (arm->cluster != inquiry->session->cluster || arm->fault == FAULT_NOOP || !node->host)
+	if (!extent_arm_hits(arm, inquiry->session->cluster) || !node->host)
 		return false;
-	if (impact_may_take_any(arm, inquiry->cluster->master_eligible))
+	if (extent_may_take_any(arm, inquiry->cluster->master_eligible))
 		return true;
 	if (arm->target == TARGET_MASTER && inquiry_has_role(node, "voting_only"))
 		return false;
 	return inquiry_is_master_eligible(node);
 }
 
-static void set_reach(const struct inquiry *inquiry, struct inquiry_node *node)
+static void set_exposure(const struct inquiry *inquiry, struct inquiry_node *node)
 {
 	node->may_be_hit = inquiry->is_planless;
 	node->may_be_restarted = inquiry->is_planless;
@@ -284,7 +251,7 @@ int inquiry_init(struct inquiry *inquiry, const struct session *session, bool ha
 				    .cluster = &session->plan->clusters.v[session->cluster],
 				    .has_master = has_master,
 				    .is_planless = plan_watches_only(session->plan),
-				    .n_down = impact_most_down(session->plan, session->cluster),
+				    .n_down = extent_most_down(session->plan, session->cluster),
 				    .handshakes = handshakes};
 	if (http_open_like(session->http, &inquiry->http, err))
 		return err->code;
@@ -294,7 +261,7 @@ int inquiry_init(struct inquiry *inquiry, const struct session *session, bool ha
 								.host = host});
 	add_members(inquiry);
 	vec_each (node, &inquiry->nodes)
-		set_reach(inquiry, node);
+		set_exposure(inquiry, node);
 	return 0;
 }
 

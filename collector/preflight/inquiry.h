@@ -94,12 +94,4 @@ bool inquiry_has_role(const struct inquiry_node *node, const char *role);
 bool inquiry_is_master_eligible(const struct inquiry_node *node);
 bool inquiry_is_opensearch(const struct inquiry *inquiry);
 
-struct endpoint {
-	char host[256]; /* without brackets */
-	long port;	/* 0: none is given */
-};
-/* Reads "10.0.0.1:9300", "[::1]:9300", "es1" or "es1/10.0.0.1:9300". False for NULL. */
-bool endpoint_read(const char *text, struct endpoint *ret_endpoint);
-bool endpoint_is_loopback(const struct endpoint *endpoint);
-
 #endif

@@ -1,4 +1,6 @@
 #include "collector/preflight/membership.h"
+#include "collector/preflight/extent.h"
+#include "lib/address.h"
 #include <string.h>
 
 enum {
@@ -61,15 +63,15 @@ static struct port_range default_seed_ports(const struct inquiry_node *node)
 }
 
 static bool has_neighbour(const struct inquiry *inquiry, const struct inquiry_node *node,
-			  const struct endpoint *own)
+			  const struct address_endpoint *own)
 {
 	struct port_range ports = default_seed_ports(node);
 
 	vec_for (other, &inquiry->nodes) {
-		struct endpoint at;
+		struct address_endpoint at;
 
 		if (other == node ||
-		    !endpoint_read(inquiry_text(other->info, "transport_address"), &at))
+		    !address_read_endpoint(inquiry_text(other->info, "transport_address"), &at))
 			continue;
 		if (str_same(at.host, own->host) && at.port >= ports.first && at.port <= ports.last)
 			return true;
@@ -78,17 +80,17 @@ static bool has_neighbour(const struct inquiry *inquiry, const struct inquiry_no
 }
 
 /* A name that only the node can resolve counts as another node's. */
-static bool is_own_seed(const struct inquiry_node *node, const struct endpoint *own,
+static bool is_own_seed(const struct inquiry_node *node, const struct address_endpoint *own,
 			const char *seed)
 {
-	struct endpoint at;
+	struct address_endpoint at;
 
-	if (!endpoint_read(seed, &at))
+	if (!address_read_endpoint(seed, &at))
 		return false;
 	if ((at.port ? at.port : default_seed_ports(node).first) != own->port)
 		return false;
 	if (str_same(at.host, "localhost") || str_same(at.host, "127.0.0.1"))
-		return !endpoint_is_loopback(own) || str_same(own->host, "127.0.0.1");
+		return !address_endpoint_is_loopback(own) || str_same(own->host, "127.0.0.1");
 	return str_same(at.host, own->host) || str_same(at.host, node->name) ||
 	       str_same(at.host, inquiry_text(node->info, "host"));
 }
@@ -96,11 +98,11 @@ static bool is_own_seed(const struct inquiry_node *node, const struct endpoint *
 static void check_seeds_of(struct inquiry *inquiry, const struct inquiry_node *node)
 {
 	plan_texts seeds = {0};
-	struct endpoint own;
+	struct address_endpoint own;
 	size_t n_own = 0;
 
 	if (!inquiry_shows_settings(node) ||
-	    !endpoint_read(inquiry_text(node->info, "transport_address"), &own)) {
+	    !address_read_endpoint(inquiry_text(node->info, "transport_address"), &own)) {
 		inquiry_report(inquiry, FINDING_UNCHECKED, node, INQUIRY_NOT_TOLD);
 		return;
 	}
@@ -224,15 +226,6 @@ static bool is_electable(const struct inquiry_node *node)
 	return inquiry_is_master_eligible(node) && !inquiry_has_role(node, "voting_only");
 }
 
-static bool may_hit_master(const struct inquiry *inquiry)
-{
-	vec_for (arm, &inquiry->session->plan->arms)
-		if (arm->cluster == inquiry->session->cluster && arm->fault != FAULT_NOOP &&
-		    arm->target != TARGET_NON_MASTER)
-			return true;
-	return false;
-}
-
 void membership_check_successor(struct inquiry *inquiry)
 {
 	int n_electable = 0;
@@ -242,7 +235,10 @@ void membership_check_successor(struct inquiry *inquiry)
 	/* Without voting-only nodes, the count of voters has said it all. */
 	if (n_electable == count_master_eligible(inquiry))
 		return;
-	if (n_electable > inquiry->n_down || !may_hit_master(inquiry))
+	if (n_electable > inquiry->n_down)
+		return; /* one of them stays up */
+	if (extent_master_hit(inquiry->session->plan, inquiry->session->cluster) ==
+	    MASTER_NEVER_HIT)
 		return;
 	vec_for (node, &inquiry->nodes)
 		if (is_electable(node))

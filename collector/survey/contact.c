@@ -2,6 +2,7 @@
 #include "collector/plan/adhoc.h"
 #include "collector/survey/door.h"
 #include "collector/survey/survey.h"
+#include "lib/address.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <stdlib.h>
@@ -183,7 +184,7 @@ static bool explain_host(const struct contact *contact, const struct plan_access
 	*err = (struct err)ERR_INIT;
 	if (door.no_node.code) {
 		err_set(err, ERR_ENV, "%s: %s", url, door.no_node.text);
-	} else if (door.needs_credentials && is_plain && !auth_is_loopback(url)) {
+	} else if (door.needs_credentials && is_plain && !address_is_loopback(url)) {
 		err_set(err, ERR_ENV,
 			"%s: this cluster wants credentials but has no TLS, so they would cross "
 			"the "

@@ -1,6 +1,5 @@
 #include "collector/driver/kubernetes/kubernetes.h"
 #include "lib/address.h"
-#include "lib/auth.h"
 #include <arpa/inet.h>
 #include <netdb.h>
 #include <string.h>
@@ -14,9 +13,8 @@ static bool any_address(const struct plan *plan, const char *url,
 			bool (*fn)(const char *address, void *arg), void *arg)
 {
 	const struct addrinfo want = {.ai_socktype = SOCK_STREAM};
-	struct address_parts parts = address_parts(url);
 	const char *given = plan ? plan_address(plan, url) : NULL;
-	mem_auto char *host = given ? mem_strdup(given) : mem_strndup(parts.host, parts.n_host);
+	mem_auto char *host = given ? mem_strdup(given) : address_host(url);
 	struct addrinfo *found = NULL;
 	bool is_done = false;
 
@@ -62,9 +60,9 @@ static char *address_of(const struct plan_host *host)
 
 	if (!host->process.started_utc_us && !own)
 		return NULL;
-	if (own && !auth_is_loopback(own))
+	if (own && !address_is_loopback(own))
 		return mem_strdup(own);
-	if (!auth_is_loopback(host->url))
+	if (!address_is_loopback(host->url))
 		any_address(NULL, host->url, take_address, &found);
 	return found;
 }
