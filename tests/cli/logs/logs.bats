@@ -414,6 +414,32 @@ END
     [[ $output == *"120.0 s or more  b     c   6 to 9  unknown" ]]
 }
 
+@test "lines that do not belong together are not joined" {
+    # two losses, without the master in between; the reason is that of the first
+    { echo '[2026-01-01T00:00:00,000][INFO ][o.e.c.c.Coordinator      ] [a] master node [{b}{id}] disconnected, restarting discovery'
+      changed 2026-01-01T00:00:00,000 a b '' 5
+      changed 2026-01-01T01:00:00,000 a c '' 6
+      says 2026-01-01T01:00:00,500 a 'failing [x]: failed to commit cluster state version [4]'
+      changed 2026-01-01T01:00:01,000 a '' d 7; } > a.log
+    run rejoin logs a.log
+    echo "$output"
+    [[ $output == *"5 to -  disconnected"*"1.000 s"*"6 to 7  unknown" ]]
+    # two nodes were down during the same elections
+    for node in a d; do
+        changed 2026-01-01T00:00:00,000 "$node" '' b 5
+        says 2026-01-01T01:00:00,000 "$node" 'stopping ...'
+        changed 2026-01-01T02:00:00,000 "$node" '' c 9
+    done > down.log
+    run rejoin logs down.log
+    [[ $output == *"the term rose from 5 to 9, so at least one election is missing"* ]]
+    # only the new process says why there is no master
+    { changed 2026-01-01T00:00:00,000 a b '' 5
+      says 2026-01-01T00:00:01,000 a 'version[9], pid[1], build[x]'
+      says 2026-01-01T00:00:20,000 a 'master not discovered or elected yet, have only discovered non-quorum [x]'; } > again.log
+    run rejoin logs again.log
+    [[ $output == *"5 to -  no quorum" ]]
+}
+
 @test "a node that is down does not wait for a master" {
     # es1 hands over and is off for five minutes; es2 takes over at once
     { changed 2026-01-01T00:00:00,000 es1 es1 '' 11 'becoming candidate: after abdicating to x'
