@@ -17,12 +17,15 @@ struct groups {
 
 static size_t group_of(struct groups *groups, size_t file)
 {
-	while (groups->leader[file] != file)
-		file = groups->leader[file] = groups->leader[groups->leader[file]];
+	while (groups->leader[file] != file) {
+		/* This shortens the way for the next search. */
+		groups->leader[file] = groups->leader[groups->leader[file]];
+		file = groups->leader[file];
+	}
 	return file;
 }
 
-static void join(struct groups *groups, size_t a, size_t b)
+static void join_groups(struct groups *groups, size_t a, size_t b)
 {
 	a = group_of(groups, a);
 	b = group_of(groups, b);
@@ -43,6 +46,13 @@ static bool are_apart(struct groups *groups, size_t a, size_t b)
 			return true;
 	}
 	return false;
+}
+
+/* Notes that two files are of different clusters, unless something has shown the opposite. */
+static void part_groups(struct groups *groups, size_t a, size_t b)
+{
+	if (group_of(groups, a) != group_of(groups, b) && !are_apart(groups, a, b))
+		vec_push(&groups->apart, (struct pair){a, b});
 }
 
 /* ---- ids ---- */
@@ -77,14 +87,14 @@ static void join_by_ids(struct groups *groups, struct past *past)
 		struct past_id *id = &past->ids.v[i];
 
 		if (id->process && id->process == id[-1].process)
-			join(groups, id->file, id[-1].file);
+			join_groups(groups, id->file, id[-1].file);
 	}
 	vec_sort(&past->ids, by_id);
 	for (size_t i = 1; i < past->ids.n; i++) {
 		struct past_id *id = &past->ids.v[i];
 
 		if (id->id == id[-1].id && !are_apart(groups, id->file, id[-1].file))
-			join(groups, id->file, id[-1].file);
+			join_groups(groups, id->file, id[-1].file);
 	}
 }
 
@@ -96,10 +106,7 @@ static void part_by_names(struct groups *groups, struct past *past)
 		struct past_id *id = &past->ids.v[i];
 
 		for (size_t k = i; k > 0 && past->ids.v[k - 1].name == id->name; k--)
-			if (!are_apart(groups, id->file, past->ids.v[k - 1].file) &&
-			    group_of(groups, id->file) != group_of(groups, past->ids.v[k - 1].file))
-				vec_push(&groups->apart,
-					 (struct pair){id->file, past->ids.v[k - 1].file});
+			part_groups(groups, id->file, past->ids.v[k - 1].file);
 	}
 }
 
@@ -123,9 +130,8 @@ static void part_by_times(struct groups *groups, const struct past *past)
 	for (size_t i = 0; i < groups->n; i++)
 		for (size_t k = 0; k < i && spans[i].node; k++)
 			if (spans[k].node && spans[i].from_us < spans[k].to_us &&
-			    spans[k].from_us < spans[i].to_us &&
-			    group_of(groups, i) != group_of(groups, k) && !are_apart(groups, i, k))
-				vec_push(&groups->apart, (struct pair){i, k});
+			    spans[k].from_us < spans[i].to_us)
+				part_groups(groups, i, k);
 	free(spans);
 }
 
@@ -156,12 +162,12 @@ static void join_the_rest(struct groups *groups)
 	for (size_t file = 1; file < groups->n; file++)
 		for (size_t other = 0; other < file && group_of(groups, file) == file; other++)
 			if (group_of(groups, other) == other && !are_apart(groups, file, other))
-				join(groups, file, other);
+				join_groups(groups, file, other);
 }
 
 /* Adds what is of this group to a past of its own. ret_file is the first with events. */
-static void take(struct groups *groups, size_t group, const struct past *all, struct past *to,
-		 size_t *ret_file)
+static void copy_group(struct groups *groups, size_t group, const struct past *all, struct past *to,
+		       size_t *ret_file)
 {
 	to->since_us = all->since_us;
 	to->until_us = all->until_us;
@@ -178,36 +184,36 @@ static void take(struct groups *groups, size_t group, const struct past *all, st
 			vec_push(&to->stretches, *stretch);
 }
 
-void clusters_solve(struct past *all, size_t n_files, struct clusters *ret)
+void clusters_split(struct past *all, size_t n_files, struct clusters *ret_clusters)
 {
 	struct groups groups = {.leader = mem_resize(NULL, n_files + 1, sizeof(size_t)),
 				.n = n_files};
 
 	for (size_t i = 0; i <= n_files; i++)
 		groups.leader[i] = i;
-	past_drop_copies(all);
 	vec_for (copy, &all->copies)
-		join(&groups, copy->file, copy->other);
+		join_groups(&groups, copy->file, copy->other);
 	part_by_terms(&groups, all);
 	join_by_ids(&groups, all);
 	part_by_names(&groups, all);
 	part_by_times(&groups, all);
 	join_the_rest(&groups);
-	*ret = (struct clusters){0};
-	for (size_t file = 0; file < n_files || !ret->n; file++) {
+	*ret_clusters = (struct clusters){0};
+	for (size_t file = 0; file < n_files || !ret_clusters->n; file++) {
 		if (group_of(&groups, file) != file)
 			continue;
-		ret->v = mem_resize(ret->v, ret->n + 1, sizeof *ret->v);
-		ret->files = mem_resize(ret->files, ret->n + 1, sizeof *ret->files);
-		ret->v[ret->n] = (struct past){0};
-		take(&groups, file, all, &ret->v[ret->n], &ret->files[ret->n]);
-		ret->n++;
+		ret_clusters->v =
+			mem_resize(ret_clusters->v, ret_clusters->n + 1, sizeof *ret_clusters->v);
+		ret_clusters->files = mem_resize(ret_clusters->files, ret_clusters->n + 1,
+						 sizeof *ret_clusters->files);
+		ret_clusters->v[ret_clusters->n] = (struct past){0};
+		copy_group(&groups, file, all, &ret_clusters->v[ret_clusters->n],
+			   &ret_clusters->files[ret_clusters->n]);
+		ret_clusters->n++;
 	}
 	for (size_t i = 0; i < all->warnings.n; i++) /* they name their file */
-		vec_push(&ret->v[0].warnings, all->warnings.v[i]);
+		vec_push(&ret_clusters->v[0].warnings, all->warnings.v[i]);
 	all->warnings.n = 0;
-	for (size_t i = 0; i < ret->n; i++)
-		past_solve(&ret->v[i]);
 	vec_done(&groups.apart);
 	free(groups.leader);
 }

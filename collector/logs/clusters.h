@@ -6,14 +6,14 @@
 #include "collector/logs/past.h"
 
 struct clusters {
-	struct past *v; /* solved, in the order of their first files */
+	struct past *v; /* in the order of their first files */
 	size_t *files;	/* the first file of each that tells of masters */
 	size_t n;	/* 1 at least */
 };
 
-/* Moves the events of all into one past for each cluster, and solves them. all keeps the names, so
- * it must outlive ret_clusters. n_files: all files have smaller numbers. */
-void clusters_solve(struct past *all, size_t n_files, struct clusters *ret_clusters);
+/* Moves the events of all into one past for each cluster. Call copies_drop first. all keeps the
+ * names, so it must outlive ret_clusters. n_files: all files have smaller numbers. */
+void clusters_split(struct past *all, size_t n_files, struct clusters *ret_clusters);
 void clusters_done(struct clusters *clusters);
 
 #endif

@@ -1,4 +1,4 @@
-#include "collector/logs/past.h"
+#include "collector/logs/elections.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -24,7 +24,7 @@ static const struct past_reign *master_during(const struct past *past,
 }
 
 /* If the log of a node ends without a master, that of the master may show that there was one. */
-static void find_cut_off(struct past *past)
+static void move_cut_off_to_lost_contact(struct past *past)
 {
 	size_t n = 0;
 
@@ -48,7 +48,7 @@ static void find_cut_off(struct past *past)
 /* ---- which election an outage belongs to ---- */
 
 /* Returns true if both tell of the same change of master, as far as they know its terms. */
-static bool is_same(const struct past_outage *a, const struct past_outage *b)
+static bool is_same_change(const struct past_outage *a, const struct past_outage *b)
 {
 	if (a->lost_us - b->lost_us > PAST_GAP_US || b->lost_us - a->lost_us > PAST_GAP_US)
 		return false;
@@ -61,7 +61,8 @@ static bool is_same(const struct past_outage *a, const struct past_outage *b)
 
 /* Returns true if the node has already been through this election. It must then be another one, of
  * a cluster that began anew with the same names. */
-static bool has_been(const struct past *past, const struct past_outage *outage, size_t election)
+static bool node_has_been_through(const struct past *past, const struct past_outage *outage,
+				  size_t election)
 {
 	int64_t from_us = past->elections.v[election].first.lost_us;
 	const struct past_outage *before = outage;
@@ -73,7 +74,7 @@ static bool has_been(const struct past *past, const struct past_outage *outage, 
 }
 
 /* Finds the election that an outage belongs to. It is one of the last, or a new one. */
-static void assign(struct past *past, struct past_outage *outage)
+static void assign_election(struct past *past, struct past_outage *outage)
 {
 	enum { MOST_BACK = 1000 };
 	size_t n = past->elections.n;
@@ -81,8 +82,8 @@ static void assign(struct past *past, struct past_outage *outage)
 	for (size_t i = n; i > 0 && n - i < MOST_BACK; i--) {
 		struct past_outage *first = &past->elections.v[i - 1].first;
 
-		if (!is_same(first, outage) ||
-		    (outage->least_us == outage->most_us && has_been(past, outage, i - 1)))
+		if (!is_same_change(first, outage) ||
+		    (past_is_exact(outage) && node_has_been_through(past, outage, i - 1)))
 			continue;
 		if (first->term < 0) {
 			first->term = outage->term;
@@ -96,17 +97,17 @@ static void assign(struct past *past, struct past_outage *outage)
 }
 
 /* Goes through both lists in the order of time, and so do the elections. */
-static void assign_all(struct past *past)
+static void assign_elections(struct past *past)
 {
 	struct past_outage *whole = past->outages.v, *open = past->open.v;
 	size_t n_whole = past->outages.n, n_open = past->open.n;
 
 	while (n_whole || n_open)
 		if (n_whole && (!n_open || whole->lost_us <= open->lost_us)) {
-			assign(past, whole++);
+			assign_election(past, whole++);
 			n_whole--;
 		} else {
-			assign(past, open++);
+			assign_election(past, open++);
 			n_open--;
 		}
 }
@@ -138,7 +139,7 @@ static void mark_apart(struct past *past)
 	free(shortest_us);
 }
 
-static void add_whole(struct past *past, const struct past_outage *outage)
+static void add_exact_outage(struct past *past, const struct past_outage *outage)
 {
 	struct past_election *election = &past->elections.v[outage->election];
 	int64_t start_us;
@@ -156,7 +157,7 @@ static void add_whole(struct past *past, const struct past_outage *outage)
 }
 
 /* Adds an outage with an open end. If another log has both ends, that one counts. */
-static void add_open(struct past *past, const struct past_outage *outage)
+static void add_open_outage(struct past *past, const struct past_outage *outage)
 {
 	struct past_election *election = &past->elections.v[outage->election];
 	struct past_outage *first = &election->first;
@@ -185,7 +186,7 @@ static void add_open(struct past *past, const struct past_outage *outage)
 
 /* Returns true if it happened to the old master, and when it lost its office. If its log does not
  * say in which term, the time decides. */
-static bool is_reason(const struct past_trouble *trouble, const struct past_outage *outage)
+static bool explains_loss(const struct past_trouble *trouble, const struct past_outage *outage)
 {
 	const int64_t near_us = 60 * US_PER_S;
 
@@ -205,7 +206,7 @@ static void find_trouble(const struct past *past, struct past_election *election
 		int64_t length_us = trouble->to_us - trouble->from_us;
 
 		/* A node that is stopped closes its connections, so no check fails. */
-		if (!is_reason(trouble, &election->first) ||
+		if (!explains_loss(trouble, &election->first) ||
 		    (trouble->kind == TROUBLE_STOPPED && election->first.cause == PAST_CHECKS))
 			continue;
 		if (trouble->kind > worst->kind ||
@@ -216,7 +217,7 @@ static void find_trouble(const struct past *past, struct past_election *election
 
 /* If the log of the old master says when it went down, and that of the next one when it took
  * office, there was none in between. */
-static void join_ends(const struct past *past, struct past_election *election)
+static void join_ends_of_two_logs(const struct past *past, struct past_election *election)
 {
 	struct past_outage *first = &election->first;
 	const struct past_trouble *trouble = &election->trouble;
@@ -256,7 +257,7 @@ static int count_deposed(const struct past *past, const struct past_election *el
 
 /* ---- all of them ---- */
 
-static void say_open(struct past *past, const struct past_outage *outage)
+static void warn_of_open_outage(struct past *past, const struct past_outage *outage)
 {
 	const struct past_election *election = &past->elections.v[outage->election];
 	bool is_apart = !election->is_open && outage->least_us > election->length_us + APART_US;
@@ -278,7 +279,7 @@ static void say_open(struct past *past, const struct past_outage *outage)
 }
 
 /* A master that was replaced leaves, too. The table has it already. */
-static void drop_masters(struct past *past)
+static void drop_old_masters_from_left(struct past *past)
 {
 	size_t n = 0;
 
@@ -301,19 +302,19 @@ void elections_find(struct past *past)
 	struct past_election *election;
 	size_t first_deposed = 0;
 
-	find_cut_off(past);
-	assign_all(past);
+	move_cut_off_to_lost_contact(past);
+	assign_elections(past);
 	mark_apart(past);
 	vec_for (outage, &past->outages)
-		add_whole(past, outage);
+		add_exact_outage(past, outage);
 	vec_for (outage, &past->open)
-		add_open(past, outage);
+		add_open_outage(past, outage);
 	vec_each (election, &past->elections) {
 		find_trouble(past, election);
-		join_ends(past, election);
+		join_ends_of_two_logs(past, election);
 		election->n_deposed = count_deposed(past, election, &first_deposed);
 	}
-	drop_masters(past);
+	drop_old_masters_from_left(past);
 	vec_for (outage, &past->open)
-		say_open(past, outage);
+		warn_of_open_outage(past, outage);
 }

@@ -1,21 +1,20 @@
-#include "collector/logs/past.h"
+#include "collector/logs/missing.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 /* ---- terms ---- */
 
-void missing_term(struct past *past, int64_t from_term, int64_t from_us, int64_t to_term,
-		  int64_t to_us)
+void missing_add_jump(struct past *past, struct past_jump jump)
 {
-	vec_for (jump, &past->jumps)
-		if (jump->to_term == to_term)
-			return; /* another node tells the same */
-	vec_push(&past->jumps, (struct past_jump){from_term, to_term, from_us, to_us});
+	vec_for (known, &past->jumps)
+		if (known->to_term == jump.to_term)
+			return; /* Another node tells the same. */
+	vec_push(&past->jumps, jump);
 }
 
 /* Another node's log may have the election. */
-static bool is_elsewhere(const struct past *past, int64_t term)
+static bool has_outage_for_term(const struct past *past, int64_t term)
 {
 	vec_for (outage, &past->outages)
 		if (outage->term == term)
@@ -26,7 +25,7 @@ static bool is_elsewhere(const struct past *past, int64_t term)
 	return false;
 }
 
-static void say_jumps(struct past *past)
+static void warn_of_jumps(struct past *past)
 {
 	const struct past_jump *jump, *first = NULL;
 	char from[32], to[32], more[96] = "at least one election is";
@@ -34,7 +33,7 @@ static void say_jumps(struct past *past)
 
 	vec_each (jump, &past->jumps)
 		if (jump->to_us >= past->since_us && jump->from_us < past->until_us &&
-		    !is_elsewhere(past, jump->to_term)) {
+		    !has_outage_for_term(past, jump->to_term)) {
 			n++;
 			if (!first || jump->from_us < first->from_us)
 				first = jump;
@@ -72,7 +71,7 @@ static bool kept_term(const struct past *past, const struct past_stretch *gap)
 }
 
 /* Returns another node that has lines in all of that time, or NULL. */
-static const char *witness_of(const struct past *past, const struct past_stretch *gap)
+static const char *node_with_lines_during(const struct past *past, const struct past_stretch *gap)
 {
 	vec_for (stretch, &past->stretches)
 		if (stretch->node != gap->node && stretch->from_us <= gap->from_us &&
@@ -81,9 +80,9 @@ static const char *witness_of(const struct past *past, const struct past_stretch
 	return NULL;
 }
 
-static void say_gaps(struct past *past, const struct past_stretch *longest, int n)
+static void warn_of_longest_gap(struct past *past, const struct past_stretch *longest, int n)
 {
-	const char *witness = n ? witness_of(past, longest) : NULL;
+	const char *witness = n ? node_with_lines_during(past, longest) : NULL;
 	char from[32], to[32], times[64] = "";
 
 	if (n == 0)
@@ -96,7 +95,7 @@ static void say_gaps(struct past *past, const struct past_stretch *longest, int 
 		  witness ? witness : "");
 }
 
-static void say_days(struct past *past)
+static void warn_of_missing_days(struct past *past)
 {
 	struct past_stretch longest = {0};
 	int64_t until_us = 0;
@@ -107,7 +106,7 @@ static void say_days(struct past *past)
 			.node = stretch->node, .from_us = until_us, .to_us = stretch->from_us};
 
 		if (stretch->node != longest.node) {
-			say_gaps(past, &longest, n);
+			warn_of_longest_gap(past, &longest, n);
 			longest = (struct past_stretch){.node = stretch->node};
 			n = 0;
 			until_us = stretch->to_us;
@@ -125,13 +124,13 @@ static void say_days(struct past *past)
 		if (stretch->to_us > until_us)
 			until_us = stretch->to_us;
 	}
-	say_gaps(past, &longest, n);
+	warn_of_longest_gap(past, &longest, n);
 }
 
 /* ---- lines ---- */
 
 /* Elections are written at level INFO. */
-static void say_levels(struct past *past)
+static void warn_of_levels(struct past *past)
 {
 	bool is_sparse = past->stretches.n > 0;
 
@@ -142,9 +141,9 @@ static void say_levels(struct past *past)
 				"missing");
 }
 
-void missing_say(struct past *past)
+void missing_warn(struct past *past)
 {
-	say_levels(past);
-	say_jumps(past);
-	say_days(past);
+	warn_of_levels(past);
+	warn_of_jumps(past);
+	warn_of_missing_days(past);
 }

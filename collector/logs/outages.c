@@ -1,398 +1,412 @@
-#include "collector/logs/view.h"
+#include "collector/logs/outages.h"
+#include "collector/logs/missing.h"
+#include "collector/logs/node_state.h"
+#include "collector/logs/restarts.h"
 
 /* Threads write their lines in a slightly different order than things happened. */
 #define DISORDER_US US_PER_S
-/* A node without a master says so every 10 s. */
+/* A node without a master says so every 10 s, so a longer silence means that it had one. */
 #define SILENCE_US (60 * US_PER_S)
 
-/* ---- outages ---- */
+/* ---- terms ---- */
 
-void view_add_outage(struct view *view, struct past_outage outage, int64_t least_us,
-		     int64_t most_us)
+/* Takes the term of an event. Notices if it falls and rises again within one file. */
+static void set_term(struct node_state *state, const struct past_event *event)
 {
-	outage.least_us = least_us;
-	outage.most_us = most_us;
-	if (least_us == most_us)
-		vec_push(&view->past->outages, outage);
-	else
-		vec_push(&view->past->open, outage);
+	bool falls = event->term >= 0 && event->term < state->term;
+
+	if (state->term_before_fall && event->term != state->term) {
+		if (event->term >= state->term_before_fall && !state->fell_us)
+			state->fell_us = state->term_us;
+		state->term_before_fall = 0;
+	}
+	/* After a restart, the node may have lost its data; restarts.c warns of that. */
+	if (falls && event->file == state->term_file && !node_state_was_down(state))
+		state->term_before_fall = state->term;
+	state->term = event->term;
+	state->term_us = event->utc_us;
+	state->term_file = event->file;
 }
 
-/* Adds the outage that lasts. The log does not say when the next master took office. won: who it
- * is, or NULL. */
-static void add_unfinished(struct view *view, const struct past_event *won)
+/* No outage accounts for the term of this event. If it has risen, an election is missing. */
+static void note_term_jump(struct node_state *state, const struct past_event *event)
 {
-	struct past_outage outage = view_whole_outage(view);
+	if (state->term >= 0 && event->term > state->term)
+		missing_add_jump(state->past, (struct past_jump){state->term, event->term,
+								 state->term_us, event->utc_us});
+}
+
+/* ---- the node has no master ---- */
+
+/* Adds the outage that lasts, although the log does not say when the next master took office. won:
+ * who that is, or NULL. */
+static void add_unfinished_outage(struct node_state *state, const struct past_event *won)
+{
+	struct past_outage outage = node_state_whole_outage(state);
 
 	if (won) {
 		outage.new_master = won->master;
 		outage.term = won->term;
 	}
-	view_add_outage(view, outage, outage.least_us, INT64_MAX);
-	view->outage.node = view->left.node = NULL;
+	node_state_add_outage(state, outage, outage.least_us, INT64_MAX);
+	state->has_earlier = false;
+	if (state->phase == NODE_SEEKING)
+		state->phase = NODE_SETTLED;
+	else if (state->phase == NODE_STARTED_SEEKING)
+		state->phase = NODE_STARTED;
 }
 
-void view_add_trouble(struct view *view, enum past_trouble_kind kind, const char *node,
-		      int64_t from_us, int64_t to_us)
+/* Begins an outage at a line that is not the loss itself. */
+static void begin_seeking(struct node_state *state, const struct past_event *event)
 {
-	int64_t term = view->master == node ? view->term : -1;
-
-	vec_push(&view->past->troubles, (struct past_trouble){kind, node, term, from_us, to_us});
-}
-
-void view_end_reign(struct view *view, const char *node, int64_t to_us)
-{
-	if (view->master == node)
-		vec_push(&view->past->reigns,
-			 (struct past_reign){node, view->term, view->term_us, to_us});
-}
-
-static void set_term(struct view *view, const struct past_event *event)
-{
-	if (view->peak && event->term != view->term) {
-		if (event->term >= view->peak && !view->fell_us)
-			view->fell_us = view->term_us;
-		view->peak = 0;
+	state->outage = node_state_new_outage(state, event->utc_us);
+	state->saw_loss = false;
+	if (state->phase == NODE_STARTED) {
+		state->outage.lost_us = state->up_us;
+		state->phase = NODE_STARTED_SEEKING;
+	} else {
+		state->phase = NODE_SEEKING;
 	}
-	if (event->term >= 0 && event->term < view->term && event->file == view->term_file &&
-	    !view->down_us)
-		view->peak = view->term;
-	view->term = event->term;
-	view->term_us = event->utc_us;
-	view->term_file = event->file;
 }
 
-/* Notes a line that shows the node without a master. */
-static void see_none(struct view *view, const struct past_event *event)
+/* A line shows the node without a master. */
+static void on_no_master(struct node_state *state, const struct past_event *event)
 {
-	struct past_outage *outage = &view->outage;
 	int64_t silence_us = event->is_request ? 10 * SILENCE_US : SILENCE_US;
 
-	/* Somebody has left out the lines about the master in between. */
-	if (outage->node && !view->has_changes && event->utc_us - outage->found_us > silence_us)
-		add_unfinished(view, NULL);
-	if (outage->node) {
-		outage->found_us = event->utc_us;
-	} else if (!(view->down_us && !view->up_us) &&
-		   !(view->master && event->utc_us < view->term_us + DISORDER_US)) {
-		*outage = (struct past_outage){
-			.node = event->node,
-			.old_master = view->last,
-			.old_term = view->term,
-			.term = -1,
-			.lost_us = view->up_us ? view->up_us : event->utc_us,
-			.found_us = event->utc_us,
-			.n_checks = -1,
-		};
-		view->saw_loss = false;
-	}
-	if (outage->node && outage->cause < event->cause)
-		outage->cause = event->cause;
-}
-
-static void lose(struct view *view, const struct past_event *event)
-{
-	const struct past_event *why = view->gave_up;
-	struct past_outage *outage = &view->outage;
-
-	if (view->term >= 0 && event->term > view->term)
-		missing_term(view->past, view->term, view->term_us, event->term, event->utc_us);
-	view_end_reign(view, event->node, event->utc_us);
-	view->master = NULL;
-	view->last = event->about;
-	set_term(view, event);
-	if (view->down_us && !view->up_us)
+	if (state->phase == NODE_DOWN)
 		return;
-	if (outage->node && event->utc_us - outage->lost_us > DISORDER_US)
-		add_unfinished(view, NULL); /* the master in between is not in the log */
-	if (why && (why->about != event->about || event->utc_us - why->utc_us > SILENCE_US))
-		why = NULL;
-	*outage = (struct past_outage){
-		.node = event->node,
-		.old_master = event->about,
-		.old_term = event->term,
-		.term = -1,
-		.lost_us = event->utc_us,
-		.found_us = event->utc_us,
-		.cause = why ? why->cause : event->cause,
-		.n_checks = why ? why->n_checks : -1,
-	};
-	view->saw_loss = true;
-	view->left.node = NULL;
-	view->down_us = view->up_us = 0;
+	/* Somebody has left out the lines about the master in between. */
+	if (node_state_is_seeking(state) && !state->logs_changes &&
+	    event->utc_us - state->outage.found_us > silence_us)
+		add_unfinished_outage(state, NULL);
+	if (!node_state_is_seeking(state)) {
+		/* The line is late: the node has just found a master. */
+		if (state->master && event->utc_us < state->term_us + DISORDER_US)
+			return;
+		begin_seeking(state, event);
+	}
+	state->outage.found_us = event->utc_us;
+	if (state->outage.cause < event->cause)
+		state->outage.cause = event->cause;
 }
 
-/* Returns the time of the node's last line after at_us, if no day is missing before it. */
-static int64_t last_line_us(const struct past *past, const char *node, int64_t at_us)
+/* Returns the line that says why the node has lost this master, or NULL. */
+static const struct past_event *reason_of_loss(const struct node_state *state,
+					       const struct past_event *loss)
 {
-	int64_t last_us = at_us;
+	const struct past_event *gave_up = state->gave_up;
 
-	vec_for (stretch, &past->stretches)
-		if (stretch->node == node && stretch->from_us <= last_us + PAST_GAP_US &&
-		    stretch->to_us > last_us)
-			last_us = stretch->to_us;
-	return last_us;
+	if (!gave_up || gave_up->about != loss->about)
+		return NULL;
+	return loss->utc_us - gave_up->utc_us > SILENCE_US ? NULL : gave_up;
 }
+
+static void on_master_lost(struct node_state *state, const struct past_event *event)
+{
+	const struct past_event *reason = reason_of_loss(state, event);
+
+	note_term_jump(state, event);
+	node_state_add_reign(state, event->utc_us);
+	state->master = NULL;
+	state->last_master = event->about;
+	set_term(state, event);
+	/* A node that is being stopped loses its master, and waits for no other. */
+	if (state->phase == NODE_DOWN)
+		return;
+	/* The master in between is not in the log. */
+	if (node_state_is_seeking(state) && event->utc_us - state->outage.lost_us > DISORDER_US)
+		add_unfinished_outage(state, NULL);
+
+	state->outage = node_state_new_outage(state, event->utc_us);
+	state->outage.cause = reason ? reason->cause : event->cause;
+	state->outage.n_checks = reason ? reason->n_checks : -1;
+	state->saw_loss = true;
+	state->has_earlier = false;
+	state->phase = NODE_SEEKING;
+}
+
+/* ---- it finds one ---- */
 
 /* Returns true if the node was the master and stood still. The others may have missed it since
  * then, and have had the next one before it could see that. */
-static bool stood_still(const struct view *view, const struct past_event *found)
+static bool stood_still_as_master(const struct node_state *state, const struct past_event *found)
 {
-	const struct past_outage *outage = &view->outage;
+	const struct past_outage *outage = &state->outage;
 
-	return outage->old_master == found->node && found->master != found->node &&
-	       view->paused_us && view->paused_us < outage->lost_us &&
-	       view->resumed_us > outage->lost_us - SILENCE_US;
+	if (outage->old_master != state->node || found->master == state->node)
+		return false;
+	if (!state->paused_us || state->paused_us >= outage->lost_us)
+		return false;
+	return state->resumed_us > outage->lost_us - SILENCE_US;
 }
 
-/* The node has run since it lost its master. */
-static void end_outage(struct view *view, const struct past_event *found)
+/* Adds the outage of a node that has run since it lost its master. */
+static void add_ended_outage(struct node_state *state, const struct past_event *found)
 {
-	struct past_outage outage = view->outage;
-	int64_t length_us = found->utc_us - outage.lost_us;
-	int64_t seen_us = outage.found_us - outage.lost_us;
-	bool is_whole = last_line_us(view->past, found->node, outage.lost_us) >= found->utc_us;
+	struct past_outage outage = state->outage;
+	int64_t least_us = found->utc_us - outage.lost_us;
+	int64_t most_us = state->saw_loss ? least_us : INT64_MAX;
 
-	outage.found_us = found->utc_us;
-	outage.new_master = found->master;
-	outage.term = found->term;
+	/* If days are missing, only the time until its last complaint is sure. */
+	if (past_last_line_us(state->past, state->node, outage.lost_us) < found->utc_us)
+		least_us = outage.found_us - outage.lost_us;
+	past_end_outage(&outage, found);
 	if (outage.old_term == outage.term) {
-		if (view->saw_loss)
-			vec_push(&view->past->lost_contact, outage);
-	} else if (stood_still(view, found)) {
-		outage.lost_us = view->paused_us;
-		view_add_outage(view, outage, 0, found->utc_us - outage.lost_us);
+		if (state->saw_loss)
+			vec_push(&state->past->lost_contact, outage);
+	} else if (stood_still_as_master(state, found)) {
+		outage.lost_us = state->paused_us;
+		node_state_add_outage(state, outage, 0, found->utc_us - outage.lost_us);
 	} else {
-		view_add_outage(view, outage, is_whole ? length_us : seen_us,
-				view->saw_loss ? length_us : INT64_MAX);
+		node_state_add_outage(state, outage, least_us, most_us);
 	}
 }
 
-/* The node had no master just now, but its log lacks the loss. Returns false if there is nothing to
- * say of it. If the log begins with the node taking office, it has won an election. */
-static bool find_unlost(struct view *view, const struct past_event *found)
+/* Returns true if this master was elected just now, although the log has no outage before it. */
+static bool shows_election(const struct node_state *state, const struct past_event *found)
 {
-	const struct past_outage outage = {
-		.node = found->node,
-		.old_master = view->master,
-		.old_term = view->term,
-		.new_master = found->master,
-		.term = found->term,
-		.lost_us = found->utc_us,
-		.found_us = found->utc_us,
-		.n_checks = -1,
-	};
+	if (state->master)
+		return found->term > state->term;
+	/* The log begins with the node taking office. The first master of a cluster follows
+	 * nobody. */
+	return state->term < 0 && found->master == state->node && found->term != 1;
+}
 
-	if (view->master ? found->term <= view->term
-			 : view->term >= 0 || found->node != found->master || found->term == 1)
+/* Adds an outage of unknown length if there must have been one. Returns true if it has. */
+static bool add_outage_without_loss(struct node_state *state, const struct past_event *found)
+{
+	struct past_outage outage = node_state_new_outage(state, found->utc_us);
+
+	if (!shows_election(state, found))
 		return false;
-	view_add_outage(view, outage, 0, INT64_MAX);
+	outage.old_master = state->master;
+	past_end_outage(&outage, found);
+	node_state_add_outage(state, outage, 0, INT64_MAX);
 	return true;
 }
 
-static void find(struct view *view, const struct past_event *event)
+static void on_master_found(struct node_state *state, const struct past_event *event)
 {
-	bool is_told = true;
+	bool has_outage = false;
 
-	if (!view->outage.node && !view->down_us && event->about) {
-		struct past_event loss = *event; /* it went from one master to the next at once */
+	/* The node goes from one master to the next in a single line. */
+	if (state->phase == NODE_SETTLED && event->about) {
+		struct past_event loss = *event;
 
 		loss.cause = PAST_UNKNOWN;
-		loss.term = view->term;
-		lose(view, &loss);
+		loss.term = state->term;
+		on_master_lost(state, &loss);
 	}
-	if (view->down_us)
-		is_told = view_return(view, event) || find_unlost(view, event);
-	else if (view->outage.node)
-		end_outage(view, event);
-	else
-		is_told = find_unlost(view, event);
-	if (!is_told && view->term >= 0 && event->term > view->term)
-		missing_term(view->past, view->term, view->term_us, event->term, event->utc_us);
-	set_term(view, event);
-	view->outage.node = view->left.node = NULL;
-	view->down_us = view->up_us = 0;
-	view->gave_up = NULL;
-	view->master = view->last = event->master;
+	if (state->phase == NODE_SEEKING) {
+		add_ended_outage(state, event);
+		has_outage = true;
+	} else if (node_state_was_down(state)) {
+		has_outage = restarts_add_outage(state, event);
+	}
+	if (!has_outage)
+		has_outage = add_outage_without_loss(state, event);
+	if (!has_outage)
+		note_term_jump(state, event);
+
+	set_term(state, event);
+	state->phase = NODE_SETTLED;
+	state->has_earlier = false;
+	state->gave_up = NULL;
+	state->master = state->last_master = event->master;
 }
 
-/* ---- winners ---- */
+/* ---- it wins an election ---- */
 
-static void add_deposed(struct view *view, const struct past_event *won)
+static void add_deposed(struct node_state *state, const struct past_event *won)
 {
-	vec_push(&view->past->deposed, (struct past_deposed){won->node, won->utc_us, won->term});
+	vec_push(&state->past->deposed, (struct past_deposed){won->node, won->utc_us, won->term});
 }
 
 /* Somebody has kept only the lines of winners, so each has taken office, as far as we know. */
-static void end_with_winner(struct view *view)
+static void assume_winner_took_office(struct node_state *state)
 {
-	if (view->outage.node)
-		add_unfinished(view, view->won);
-	view->won = NULL;
+	if (node_state_is_seeking(state))
+		add_unfinished_outage(state, state->won);
 }
 
-/* Notes the last winner as deposed, unless event shows it in office. */
-static void judge_winner(struct view *view, const struct past_event *event)
+/* Settles what became of the node's last win: it was deposed, unless event shows it in office. */
+static void settle_last_win(struct node_state *state, const struct past_event *event)
 {
-	const struct past_event *won = view->won;
+	const struct past_event *won = state->won;
 
-	if (won && !view->has_changes)
-		end_with_winner(view);
-	else if (won && (event->term != won->term || event->master != won->master))
-		add_deposed(view, won);
-	view->won = NULL;
-}
-
-/* Another thread writes who has won, so a newer master may be in office already. */
-static void win(struct view *view, const struct past_event *event)
-{
-	judge_winner(view, event);
-	if (event->term < view->term && !view->down_us) {
-		add_deposed(view, event);
-	} else if (event->term > view->term) {
-		view->won = event;
-		if (!view->down_us)
-			see_none(view, event);
-	}
-}
-
-static void fail(struct view *view, const struct past_event *event)
-{
-	if (!view->won)
+	if (!won)
 		return;
-	add_deposed(view, view->won);
-	view->won = NULL;
-	see_none(view, event);
+	if (!state->logs_changes)
+		assume_winner_took_office(state);
+	else if (event->term != won->term || event->master != won->master)
+		add_deposed(state, won);
+	state->won = NULL;
 }
 
-/* ---- other nodes ---- */
+static void on_election_won(struct node_state *state, const struct past_event *event)
+{
+	settle_last_win(state, event);
+	/* Another thread writes who has won, so a newer master may be in office already. */
+	if (event->term < state->term && !node_state_was_down(state))
+		add_deposed(state, event);
+	if (event->term <= state->term)
+		return;
+	state->won = event;
+	if (!node_state_was_down(state))
+		on_no_master(state, event);
+}
+
+static void on_commit_failed(struct node_state *state, const struct past_event *event)
+{
+	if (!state->won)
+		return;
+	add_deposed(state, state->won);
+	state->won = NULL;
+	on_no_master(state, event);
+}
+
+/* ---- other lines ---- */
 
 /* Elasticsearch 8 and 9 write it twice: when the master removes the node, and when that is
  * committed. */
-static void leave(struct view *view, const struct past_event *event)
+static bool has_just_left(const struct past *past, const struct past_event *event)
 {
-	if (view->term < 0 && event->term >= 0 && !view->outage.node && !view->down_us) {
-		view->master = view->last = event->node; /* only the master removes nodes */
-		set_term(view, event);
-	}
-	for (size_t i = view->past->left.n; i > 0; i--) {
-		const struct past_left *before = &view->past->left.v[i - 1];
+	for (size_t i = past->left.n; i > 0; i--) {
+		const struct past_left *before = &past->left.v[i - 1];
 
 		if (event->utc_us - before->at_us > 5 * DISORDER_US)
-			break;
+			return false;
 		if (before->node == event->about)
-			return;
+			return true;
 	}
-	vec_push(&view->past->left, (struct past_left){event->about, event->utc_us, event->cause});
+	return false;
+}
+
+static void on_other_node_left(struct node_state *state, const struct past_event *event)
+{
+	/* Only the master removes nodes, so this tells who it is if nothing else has. */
+	if (state->phase == NODE_SETTLED && state->term < 0 && event->term >= 0) {
+		state->master = state->last_master = state->node;
+		set_term(state, event);
+	}
+	if (!has_just_left(state->past, event))
+		vec_push(&state->past->left,
+			 (struct past_left){event->about, event->utc_us, event->cause});
+}
+
+static void on_pause(struct node_state *state, const struct past_event *event)
+{
+	state->paused_us = event->utc_us - event->length_us;
+	state->resumed_us = event->utc_us;
+	node_state_add_trouble(state, event->kind == PAST_PAUSED ? TROUBLE_PAUSED : TROUBLE_FROZEN,
+			       state->paused_us, state->resumed_us);
 }
 
 /* ---- one node after another ---- */
 
-static void read_event(struct view *view, const struct past_event *event)
+static void on_event(struct node_state *state, const struct past_event *event)
 {
 	switch (event->kind) {
 	case PAST_WON:
-		win(view, event);
+		on_election_won(state, event);
 		break;
 	case PAST_FAILED:
-		fail(view, event);
+		on_commit_failed(state, event);
 		break;
 	case PAST_FOUND:
-		judge_winner(view, event);
-		find(view, event);
+		settle_last_win(state, event);
+		on_master_found(state, event);
 		break;
 	case PAST_LOST:
-		lose(view, event);
+		on_master_lost(state, event);
 		break;
 	case PAST_WITHOUT:
 		/* Programs repeat old errors, so these only count if there is nothing better. */
-		if (!event->is_request || !view->has_changes)
-			see_none(view, event);
+		if (!event->is_request || !state->logs_changes)
+			on_no_master(state, event);
 		break;
 	case PAST_GAVE_UP:
-		view->gave_up = event;
-		if (!view->has_changes) /* somebody has left out the line of the loss */
-			lose(view, event);
+		state->gave_up = event;
+		/* Somebody has left out the line of the loss. */
+		if (!state->logs_changes)
+			on_master_lost(state, event);
 		break;
 	case PAST_STOPPING:
-		view_stop(view, event);
+		restarts_on_stop(state, event);
 		break;
 	case PAST_STARTED:
-		view_start(view, event);
+		restarts_on_start(state, event);
 		break;
 	case PAST_KILLED:
-		view->killed_us = event->utc_us;
+		state->killed_us = event->utc_us;
 		break;
 	case PAST_PAUSED:
 	case PAST_FROZEN:
-		view->paused_us = event->utc_us - event->length_us;
-		view->resumed_us = event->utc_us;
-		view_add_trouble(view, event->kind == PAST_PAUSED ? TROUBLE_PAUSED : TROUBLE_FROZEN,
-				 event->node, view->paused_us, view->resumed_us);
+		on_pause(state, event);
 		break;
 	case PAST_LEFT:
-		leave(view, event);
+		on_other_node_left(state, event);
 		break;
 	}
 }
 
-static void end_view(struct view *view, const char *node)
+/* An outage lasts to the end of the log if the node complains of it until then. */
+static void extend_outage_to_last_line(struct node_state *state)
 {
-	struct past_outage *outage = &view->outage;
-	char at[32];
+	struct past_outage *outage = &state->outage;
+	int64_t last_us = past_last_line_us(state->past, state->node, outage->found_us);
 
-	if (view->fell_us)
-		past_warn(view->past,
-			  "the term of %s falls at %s; if two clusters write into one log, give "
-			  "each a file of its own",
-			  node, clock_second_text(view->fell_us, at));
-	if (view->killed_us) { /* and it was not started again */
-		view_add_trouble(view, TROUBLE_KILLED, node, view->killed_us, view->killed_us);
-		view_go_down(view, node, view->killed_us, view->killed_us);
-	}
-	if (view->won && !view->has_changes)
-		end_with_winner(view);
-	view_end_reign(view, node, last_line_us(view->past, node, view->term_us));
-	if (outage->node) {
-		int64_t last_us = last_line_us(view->past, outage->node, outage->found_us);
-
-		outage->is_last = last_us - outage->found_us < SILENCE_US;
-		if (outage->is_last)
-			outage->found_us = last_us;
-	}
-	if (outage->node || view->left.node)
-		add_unfinished(view, NULL);
-	else if (view->up_us)
-		past_warn(view->past,
-			  "%s was started at %s and found no master before its log ends", node,
-			  clock_second_text(view->up_us, at));
+	outage->is_last = last_us - outage->found_us < SILENCE_US;
+	if (outage->is_last)
+		outage->found_us = last_us;
 }
 
-static struct view begin_view(struct past *past, const struct past_event *first)
+static void on_end_of_log(struct node_state *state)
 {
-	struct view view = {.past = past, .term = -1};
-	const struct past_event *end = past->events.v + past->events.n;
+	char at[32];
 
-	for (const struct past_event *event = first; event < end && event->node == first->node;
-	     event++)
-		view.has_changes |= event->kind == PAST_FOUND || event->kind == PAST_LOST;
-	return view;
+	if (state->fell_us)
+		past_warn(state->past,
+			  "the term of %s falls at %s; if two clusters write into one log, give "
+			  "each a file of its own",
+			  state->node, clock_second_text(state->fell_us, at));
+	restarts_on_end_of_log(state);
+	if (state->won && !state->logs_changes)
+		assume_winner_took_office(state);
+	node_state_add_reign(state, past_last_line_us(state->past, state->node, state->term_us));
+	if (node_state_is_seeking(state))
+		extend_outage_to_last_line(state);
+	if (node_state_has_outage(state))
+		add_unfinished_outage(state, NULL);
+	else if (state->phase == NODE_STARTED)
+		past_warn(state->past,
+			  "%s was started at %s and found no master before its log ends",
+			  state->node, clock_second_text(state->up_us, at));
+}
+
+/* Goes through the n events of one node. */
+static void follow_node(struct past *past, const struct past_event *events, size_t n)
+{
+	struct node_state state = {.past = past, .node = events->node, .term = -1};
+
+	for (size_t i = 0; i < n; i++)
+		if (events[i].kind == PAST_FOUND || events[i].kind == PAST_LOST)
+			state.logs_changes = true;
+	for (size_t i = 0; i < n; i++)
+		on_event(&state, &events[i]);
+	on_end_of_log(&state);
 }
 
 void outages_find(struct past *past)
 {
-	struct view view = {.past = past};
+	const struct past_event *events = past->events.v;
+	size_t first = 0;
 
-	vec_for (event, &past->events) {
-		bool is_first = event == past->events.v;
-
-		if (is_first || event->node != event[-1].node) {
-			if (!is_first)
-				end_view(&view, event[-1].node);
-			view = begin_view(past, event);
-		}
-		read_event(&view, event);
+	for (size_t i = 1; i <= past->events.n; i++) {
+		if (i < past->events.n && events[i].node == events[first].node)
+			continue;
+		follow_node(past, &events[first], i - first);
+		first = i;
 	}
-	if (past->events.n)
-		end_view(&view, past->events.v[past->events.n - 1].node);
 }

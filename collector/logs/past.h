@@ -1,11 +1,8 @@
-/* past: what the logs of a cluster tell of its elections.
+/* past: what the logs of a cluster tell. Reading fills in the events, solving adds the results, and
+ * printing shows them. solve.h says which file does what.
  *
- * Add the events of all files in any order, then call past_solve. The same line in two files counts
- * once. Each node's own clock times its outages: from the state without a master that it applies to
- * the next one with a master. Times of different nodes are only compared if the error of their
- * clocks is given.
- *
- * Pure: events in, elections and warnings out. Memory grows with the number of events only. */
+ * Instants are UTC, by the clock of the node whose log has them. Names point into past.names, so
+ * equal names are equal pointers. */
 #ifndef REJOIN_COLLECTOR_LOGS_PAST_H
 #define REJOIN_COLLECTOR_LOGS_PAST_H
 
@@ -74,6 +71,20 @@ struct past_outage {
 	bool is_apart;	 /* the cluster had a master long before this node found it */
 };
 typedef VEC(struct past_outage) past_outages;
+
+/* Its log has both ends, so its length is known. */
+static inline bool past_is_exact(const struct past_outage *outage)
+{
+	return outage->least_us == outage->most_us;
+}
+
+/* Ends an outage with the master that the node has found. */
+static inline void past_end_outage(struct past_outage *outage, const struct past_event *found)
+{
+	outage->found_us = found->utc_us;
+	outage->new_master = found->master;
+	outage->term = found->term;
+}
 
 struct past_deposed {
 	const char *node;
@@ -172,6 +183,13 @@ struct past {
 	VEC(char *) warnings;
 };
 
+/* For the functions that qsort calls: returns from the caller unless a and b are equal. */
+#define PAST_COMPARE(a, b)                                                                         \
+	do {                                                                                       \
+		if ((a) != (b))                                                                    \
+			return (a) < (b) ? -1 : 1;                                                 \
+	} while (0)
+
 /* Lines this far apart mean that some are missing. */
 #define PAST_GAP_US (24 * 3600 * US_PER_S)
 
@@ -182,28 +200,15 @@ char *past_text(const char *text);
 const char *past_name(struct past *past, const char *name, size_t n);
 #define past_warn(past, ...) past_add_warning(past, mem_printf(__VA_ARGS__))
 void past_add_warning(struct past *past, char *text); /* frees text */
-void past_solve(struct past *past);
-/* Leaves one of each event that several files have. past_solve does so, too. */
-void past_drop_copies(struct past *past);
+/* Returns the time of the node's last line after at_us, if no day is missing before it. The
+ * stretches must be sorted. */
+int64_t past_last_line_us(const struct past *past, const char *node, int64_t at_us);
 /* Finds the time that the logs cover, within since and until. Returns of how many nodes they are.
- * Call it after past_solve. */
+ * Call it after solve_past. */
 int past_span(const struct past *past, int64_t *ret_from_us, int64_t *ret_to_us);
 void past_done(struct past *past);
 
 /* Writes "2026-11-14 03:00" into buf (at least 32 bytes). Returns buf. */
 char *past_minute(int64_t utc_us, char *buf);
-
-/* ---- steps of past_solve, each in a file of its own ---- */
-
-/* Finds outages, deposed winners and lost contacts in the events, which are sorted by node and
- * time. */
-void outages_find(struct past *past);
-/* Makes elections of the outages, which are sorted by time. Warns of those that had not ended. */
-void elections_find(struct past *past);
-/* Notes that a node knew from_term, and the next line about a master has to_term. */
-void missing_term(struct past *past, int64_t from_term, int64_t from_us, int64_t to_term,
-		  int64_t to_us);
-/* Warns of elections that cannot be in the logs. Needs the outages. */
-void missing_say(struct past *past);
 
 #endif

@@ -1,8 +1,8 @@
 /* record: keeps past elections in a recording, which the reports then read like that of a drill.
  *
  * Each election is a trial of the fault "logged". It has no polls, but the lines about masters of
- * each node that lived through it, written anew (show_line). Its times are derived from these lines
- * (schema/track/derive.c). */
+ * each node that lived through it, written anew (print_line). Its times are derived from these
+ * lines (schema/track/derive.c). */
 #ifndef REJOIN_COLLECTOR_LOGS_RECORD_H
 #define REJOIN_COLLECTOR_LOGS_RECORD_H
 

@@ -1,4 +1,5 @@
 #include "collector/logs/scan.h"
+#include "collector/logs/entries.h"
 #include "lib/zone.h"
 #include <inttypes.h>
 #include <string.h>
@@ -43,7 +44,7 @@ static bool find_time(struct scan *scan, const char *bytes, size_t n, bool is_la
 		const char *line = is_last && newline ? newline + 1 : bytes;
 		size_t n_line = is_last ? (size_t)(bytes + n - line) : (size_t)(newline + 1 - line);
 
-		if (entries_probe(scan, line, n_line, ret_utc_us))
+		if (entries_read_time(scan, line, n_line, ret_utc_us))
 			return true;
 		bytes += is_last ? 0 : n_line;
 		n -= n_line;
@@ -51,27 +52,31 @@ static bool find_time(struct scan *scan, const char *bytes, size_t n, bool is_la
 	return false;
 }
 
-/* Returns true if every line of a block has to be read: it is a table or a JSON text, days may be
- * missing, or an hour may come twice. */
-static bool needs_all(struct scan *scan, const char *bytes, size_t n)
+/* Notes the time that a block covers, from its first and last line alone. Returns false if that
+ * will not do, and every line has to be read. */
+static bool skim_times(struct scan *scan, const char *bytes, size_t n)
 {
 	int64_t first_us, last_us, from_us, to_us;
 
+	/* An entry of a table or a JSON text may take several lines. */
 	if (scan->lines.table.separator || scan->lines.document.is_on)
-		return true;
+		return false;
 	if (!find_time(scan, bytes, n, false, &first_us) ||
 	    !find_time(scan, bytes, n, true, &last_us))
-		return false;
+		return true;
 	scan->n_entries++;
 	from_us = first_us < last_us ? first_us : last_us;
 	to_us = first_us < last_us ? last_us : first_us;
-	if (to_us - from_us > PAST_GAP_US ||
-	    (scan->lines.clock.is_local && scan->lines.clock.had_no_zone &&
-	     zone_changes(from_us, to_us)))
-		return true;
+	/* Days may be missing in between. */
+	if (to_us - from_us > PAST_GAP_US)
+		return false;
+	/* An hour may come twice. */
+	if (scan->lines.clock.is_local && scan->lines.clock.had_no_zone &&
+	    zone_changes(from_us, to_us))
+		return false;
 	entries_note_time(scan, first_us);
 	entries_note_time(scan, last_us);
-	return false;
+	return true;
 }
 
 /* Returns the start of the line with the character at s, but not before start. */
@@ -84,7 +89,7 @@ static const char *line_start(const char *start, const char *s)
 
 /* Returns how much of a block can be read before the next one is there: not the lines at its end
  * that have one of the words, as what stands below them may be missing. */
-static size_t complete(const struct scan *scan, const char *bytes, size_t n)
+static size_t readable_bytes(const struct scan *scan, const char *bytes, size_t n)
 {
 	const char *end = bytes + n, *tail = end, *word;
 
@@ -95,7 +100,7 @@ static size_t complete(const struct scan *scan, const char *bytes, size_t n)
 }
 
 /* Reads the lines that have one of the words, and those below them. */
-static void sift(struct scan *scan, const char *bytes, size_t n)
+static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n)
 {
 	const char *end = bytes + n, *at = bytes, *word;
 
@@ -153,15 +158,15 @@ size_t scan_add(struct scan *scan, const char *bytes, size_t n, bool is_end)
 	if (!scan->lines.has_begun)
 		begin_lines(scan, bytes, n);
 	if (!is_end)
-		n = complete(scan, bytes, n);
+		n = readable_bytes(scan, bytes, n);
 	note_levels(scan, bytes, n);
 	if (memchr(bytes, '\0', n))
 		for (size_t i = 0; i < n; i++)
 			scan->n_zeros += !bytes[i];
-	if (n && needs_all(scan, bytes, n))
+	if (n && !skim_times(scan, bytes, n))
 		entries_read(scan, bytes, n);
 	else
-		sift(scan, bytes, n);
+		read_lines_with_words(scan, bytes, n);
 	return n;
 }
 
@@ -179,7 +184,7 @@ void scan_begin(struct scan *scan, struct past *past, size_t file, bool is_local
 
 /* ---- the end ---- */
 
-static void say_damage(struct scan *scan)
+static void warn_of_damage(struct scan *scan)
 {
 	char at[32];
 
@@ -245,7 +250,7 @@ bool scan_end(struct scan *scan, char **ret_first_line)
 	str_clear(&scan->text);
 	lines_end(&scan->lines, &scan->text);
 	if (is_log)
-		say_damage(scan);
+		warn_of_damage(scan);
 	order_events(scan);
 	add_stretches(scan);
 	*ret_first_line = str_take(&scan->first_line);

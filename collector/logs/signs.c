@@ -1,16 +1,7 @@
-#include "collector/logs/scan.h"
+#include "collector/logs/signs.h"
+#include "collector/logs/slice.h"
 #include <stdlib.h>
 #include <string.h>
-
-bool slice_has(struct log_slice slice, const char *what)
-{
-	return memmem(slice.s, slice.n, what, strlen(what)) != NULL;
-}
-
-bool slice_starts(struct log_slice slice, const char *what)
-{
-	return slice.n >= strlen(what) && memcmp(slice.s, what, strlen(what)) == 0;
-}
 
 static enum past_cause why_left(struct log_slice reason)
 {
@@ -46,7 +37,7 @@ void signs_add_left(struct scan *scan, struct log_slice message, const struct pa
 	}
 }
 
-static bool has_none(struct log_slice message)
+static bool says_no_master(struct log_slice message)
 {
 	static const char *const starts_with[] = {"master not discovered",
 						  "cluster-manager not discovered",
@@ -109,7 +100,7 @@ void signs_add(struct scan *scan, struct log_slice message, const struct past_ev
 	} else if (slice_starts(message, "failing [") &&
 		   slice_has(message, "failed to commit cluster")) {
 		event.kind = PAST_FAILED;
-	} else if (has_none(message)) {
+	} else if (says_no_master(message)) {
 		event.kind = PAST_WITHOUT;
 		if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
 			event.cause = PAST_NO_QUORUM;

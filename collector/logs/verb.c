@@ -1,6 +1,9 @@
-/* logs: reads past elections out of log files. */
+/* logs: reads past elections out of log files. solve.h says which file does what. */
+#include "collector/logs/print_data.h"
+#include "collector/logs/print_lines.h"
+#include "collector/logs/print_text.h"
 #include "collector/logs/record.h"
-#include "collector/logs/show.h"
+#include "collector/logs/solve.h"
 #include "collector/plan/value.h"
 #include "collector/verbs.h"
 #include "lib/cli/log.h"
@@ -48,7 +51,7 @@ static int read_options(const struct asked *asked, struct past *past, struct err
 
 /* ---- files ---- */
 
-static int read_named(struct input *input, const char *named, struct err *err)
+static int read_named_log(struct input *input, const char *named, struct err *err)
 {
 	const char *equals = strchr(named, '=');
 	mem_auto char *node = NULL;
@@ -59,10 +62,10 @@ static int read_named(struct input *input, const char *named, struct err *err)
 	return input_read(input, equals + 1, node, err);
 }
 
-static int read_all(struct input *input, const struct asked *asked, struct err *err)
+static int read_logs(struct input *input, const struct asked *asked, struct err *err)
 {
 	for (size_t i = 0; i < asked->nodes.n && !err->code; i++)
-		read_named(input, asked->nodes.v[i], err);
+		read_named_log(input, asked->nodes.v[i], err);
 	for (size_t i = 0; i < asked->paths.n && !err->code; i++)
 		input_read(input, asked->paths.v[i], NULL, err);
 	if (err->code || input->n_logs)
@@ -88,28 +91,29 @@ static int read_all(struct input *input, const struct asked *asked, struct err *
 
 /* ---- the verb ---- */
 
-static void print(const struct input *input, const struct clusters *clusters, const char *format)
+static void print_answer(const struct input *input, const struct clusters *clusters,
+			 const char *format)
 {
 	str_auto struct str text = STR_INIT;
 	bool is_data = strcmp(format, "json") == 0 || strcmp(format, "csv") == 0;
 
 	if (strcmp(format, "json") == 0)
-		show_json(input, clusters, &text);
+		print_json(input, clusters, &text);
 	else if (strcmp(format, "csv") == 0)
-		show_csv(clusters, &text);
+		print_csv(clusters, &text);
 	else if (strcmp(format, "md") == 0)
-		show_markdown(input, clusters, &text);
+		print_markdown(input, clusters, &text);
 	else
-		show_text(input, clusters, &text);
+		print_text(input, clusters, &text);
 	if (!is_data && input->past->hides_names) {
 		str_add(&text, "\n");
 		for (size_t i = 0; i < clusters->n; i++)
-			show_lines(&clusters->v[i], &text);
+			print_lines(&clusters->v[i], &text);
 	}
 	out_text(text.s, is_data);
 }
 
-static void say_kept(const struct clusters *clusters, const char *db)
+static void print_kept(const struct clusters *clusters, const char *db)
 {
 	size_t n = 0;
 
@@ -119,7 +123,7 @@ static void say_kept(const struct clusters *clusters, const char *db)
 	log_info("Next: rejoin page %s", db);
 }
 
-static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
 	struct asked asked = {.format = "text"};
 	struct past past = {0};
@@ -148,13 +152,13 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		code = read_options(&asked, &past, err);
 	input.is_local = asked.timezone != NULL;
 	if (!code)
-		code = read_all(&input, &asked, err);
+		code = read_logs(&input, &asked, err);
 	if (!code) {
-		clusters_solve(&past, input.files.n, &clusters);
-		print(&input, &clusters, asked.format);
+		solve_clusters(&past, input.files.n, &clusters);
+		print_answer(&input, &clusters, asked.format);
 		code = asked.db ? record_past(&clusters, asked.db, argc, argv, err) : 0;
 		if (asked.db && !code)
-			say_kept(&clusters, asked.db);
+			print_kept(&clusters, asked.db);
 	}
 	clusters_done(&clusters);
 	input_done(&input);
@@ -176,5 +180,5 @@ const struct opt_verb verb_logs = {
 		   "rejoin logs es1.log es2.log --since 30d --format json\n",
 	.min_args = 0,
 	.max_args = -1,
-	.run = run,
+	.run = run_logs,
 };

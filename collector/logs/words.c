@@ -6,7 +6,7 @@
 
 enum { LANES = 4, LANE_BYTES = 8192, HEAD_BYTES = 4 };
 
-static size_t pair(const char *s)
+static size_t pair_at(const char *s)
 {
 	return (size_t)(uint8_t)s[0] << 8 | (uint8_t)s[1];
 }
@@ -21,7 +21,7 @@ void words_init(struct words *words, const char *const *list)
 	memset(words->skip, (int)words->shortest - 1, sizeof words->skip);
 	for (list = words->list; *list; list++)
 		for (size_t i = 0; i + 2 <= words->shortest; i++) {
-			uint8_t *skip = &words->skip[pair(*list + i)];
+			uint8_t *skip = &words->skip[pair_at(*list + i)];
 			uint8_t left = (uint8_t)(words->shortest - 2 - i);
 
 			*skip = left < *skip ? left : *skip;
@@ -43,10 +43,10 @@ static bool is_word(const struct words *words, const char *at, const char *end)
 }
 
 /* Moves *at on. Returns true if a word began there. */
-static inline bool step(const struct words *words, const char **at, const char *end)
+static inline bool step_lane(const struct words *words, const char **at, const char *end)
 {
 	const char *here = *at;
-	uint8_t skip = words->skip[pair(here + words->shortest - 2)];
+	uint8_t skip = words->skip[pair_at(here + words->shortest - 2)];
 
 	*at += skip ? skip : 1;
 	return !skip && is_word(words, here, end);
@@ -60,19 +60,19 @@ static bool has_word(const struct words *words, const char *start, const char *e
 	bool found = false;
 
 	while (!found && a < ends[0] && b < ends[1] && c < ends[2] && d < ends[3]) {
-		found |= step(words, &a, end);
-		found |= step(words, &b, end);
-		found |= step(words, &c, end);
-		found |= step(words, &d, end);
+		found |= step_lane(words, &a, end);
+		found |= step_lane(words, &b, end);
+		found |= step_lane(words, &c, end);
+		found |= step_lane(words, &d, end);
 	}
 	while (!found && a < ends[0])
-		found = step(words, &a, end);
+		found = step_lane(words, &a, end);
 	while (!found && b < ends[1])
-		found = step(words, &b, end);
+		found = step_lane(words, &b, end);
 	while (!found && c < ends[2])
-		found = step(words, &c, end);
+		found = step_lane(words, &c, end);
 	while (!found && d < ends[3])
-		found = step(words, &d, end);
+		found = step_lane(words, &d, end);
 	return found;
 }
 
@@ -83,7 +83,7 @@ const char *words_next(const struct words *words, const char *at, const char *en
 	while ((size_t)(end - at) > all + UINT8_MAX && !has_word(words, at, end))
 		at += all;
 	while ((size_t)(end - at) >= words->shortest) {
-		uint8_t skip = words->skip[pair(at + last)];
+		uint8_t skip = words->skip[pair_at(at + last)];
 
 		if (!skip && is_word(words, at, end))
 			return at;

@@ -1,5 +1,6 @@
 /* The same elections are found in a log whatever the size of the blocks in which it is read. */
 #include "collector/logs/scan.h"
+#include "collector/logs/solve.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <string.h>
@@ -67,7 +68,7 @@ static void any_size_of_blocks(void **state)
 		const struct past_outage *outage;
 
 		scan_all(&past, &log, size);
-		past_solve(&past);
+		solve_past(&past);
 		assert_int_equal(past.elections.n, 40);
 		vec_each (outage, &past.outages) {
 			assert_int_equal(outage->found_us - outage->lost_us, 1001000);

@@ -1,4 +1,4 @@
-#include "collector/logs/show.h"
+#include "collector/logs/print_text.h"
 #include "lib/clock.h"
 #include "lib/str.h"
 #include "lib/table.h"
@@ -20,7 +20,7 @@ static void add_size(struct str *text, int64_t bytes)
 
 /* ---- the table ---- */
 
-static double seconds(int64_t us)
+static double to_seconds(int64_t us)
 {
 	return (double)us / (double)US_PER_S;
 }
@@ -42,10 +42,10 @@ static char *why_text(const struct past_election *election)
 							   : past_cause_names[first->cause]);
 	if (trouble->kind == TROUBLE_PAUSED)
 		str_addf(&text, "; garbage collection took %.1f s",
-			 seconds(trouble->to_us - trouble->from_us));
+			 to_seconds(trouble->to_us - trouble->from_us));
 	if (trouble->kind == TROUBLE_FROZEN)
 		str_addf(&text, "; master was frozen for %.1f s",
-			 seconds(trouble->to_us - trouble->from_us));
+			 to_seconds(trouble->to_us - trouble->from_us));
 	if (election->n_deposed)
 		str_addf(&text, "; %d winner%s deposed", election->n_deposed,
 			 plural(election->n_deposed));
@@ -60,11 +60,11 @@ static void add_range(struct str *text, int64_t least_us, int64_t most_us)
 	if (most_us == INT64_MAX && !has_least)
 		str_add(text, "unknown");
 	else if (most_us == INT64_MAX)
-		str_addf(text, "%.1f s or more", seconds(least_us));
+		str_addf(text, "%.1f s or more", to_seconds(least_us));
 	else if (!has_least)
-		str_addf(text, "%.1f s or less", seconds(most_us));
+		str_addf(text, "%.1f s or less", to_seconds(most_us));
 	else
-		str_addf(text, "%.1f to %.1f s", seconds(least_us), seconds(most_us));
+		str_addf(text, "%.1f to %.1f s", to_seconds(least_us), to_seconds(most_us));
 }
 
 static void add_length(struct table *table, const struct past_election *election)
@@ -74,9 +74,9 @@ static void add_length(struct table *table, const struct past_election *election
 	if (election->is_open)
 		add_range(&text, election->first.least_us, election->first.most_us);
 	else
-		str_addf(&text, "%.3f s", seconds(election->length_us));
+		str_addf(&text, "%.3f s", to_seconds(election->length_us));
 	if (!election->is_open && election->error_us)
-		str_addf(&text, " ± %.3f", seconds(election->error_us));
+		str_addf(&text, " ± %.3f", to_seconds(election->error_us));
 	table_add_take(table, str_take(&text));
 }
 
@@ -187,10 +187,11 @@ static void add_answer(const struct past *past, struct str *text)
 		if (total.n_open)
 			add_range(text, total.least_us, total.most_us);
 		else
-			str_addf(text, "%.1f s", seconds(total.least_us));
+			str_addf(text, "%.1f s", to_seconds(total.least_us));
 		str_add(text, past->elections.n > 1 ? " in all" : "");
 		if (past->elections.n > 1 && !total.n_open)
-			str_addf(text, "; the longest %.1f s, on %.10s", seconds(total.longest_us),
+			str_addf(text, "; the longest %.1f s, on %.10s",
+				 to_seconds(total.longest_us),
 				 past_minute(total.longest_at_us, day));
 		str_add(text, ".\n");
 	}
@@ -217,7 +218,7 @@ static void add_lost_contact(const struct past *past, struct str *text)
 			 "  * Without an election, nodes lost contact with their master %zu times; "
 			 "the longest was %s for",
 			 past->lost_contact.n, longest->node);
-	str_addf(text, " %.1f s%s, at %s.\n", seconds(longest->found_us - longest->lost_us),
+	str_addf(text, " %.1f s%s, at %s.\n", to_seconds(longest->found_us - longest->lost_us),
 		 longest->is_last ? " or more" : "", past_minute(longest->lost_us, at));
 }
 
@@ -297,8 +298,8 @@ static void add_sentences(const struct past *past, struct str *text)
 		str_addf(text, "  ! %s.\n", *warning);
 }
 
-static void show(const struct input *input, const struct clusters *clusters, bool is_md,
-		 struct str *text)
+static void print_clusters(const struct input *input, const struct clusters *clusters, bool is_md,
+			   struct str *text)
 {
 	if (clusters->n > 1)
 		str_addf(text, "These are the logs of %zu clusters.\n\n", clusters->n);
@@ -327,12 +328,12 @@ static void show(const struct input *input, const struct clusters *clusters, boo
 	}
 }
 
-void show_text(const struct input *input, const struct clusters *clusters, struct str *text)
+void print_text(const struct input *input, const struct clusters *clusters, struct str *text)
 {
-	show(input, clusters, false, text);
+	print_clusters(input, clusters, false, text);
 }
 
-void show_markdown(const struct input *input, const struct clusters *clusters, struct str *text)
+void print_markdown(const struct input *input, const struct clusters *clusters, struct str *text)
 {
-	show(input, clusters, true, text);
+	print_clusters(input, clusters, true, text);
 }

@@ -1,0 +1,19 @@
+/* restarts: a node goes down and comes back.
+ *
+ * A node that is down does not wait for a master, so its outage has an open end. But if it was the
+ * master itself, the cluster has none until the next one is elected. */
+#ifndef REJOIN_COLLECTOR_LOGS_RESTARTS_H
+#define REJOIN_COLLECTOR_LOGS_RESTARTS_H
+
+#include "collector/logs/node_state.h"
+
+/* The node is being stopped, or a new process begins. */
+void restarts_on_stop(struct node_state *state, const struct past_event *event);
+void restarts_on_start(struct node_state *state, const struct past_event *event);
+/* The log ends. Notes it if the kernel has killed the node, and nobody has started it again. */
+void restarts_on_end_of_log(struct node_state *state);
+/* The node has found a master after it was down. Adds the outage that this ends, if any. Returns
+ * true if that outage accounts for the new master. */
+bool restarts_add_outage(struct node_state *state, const struct past_event *found);
+
+#endif

@@ -1,0 +1,38 @@
+/* solve: turns the events of log files into elections. Begin with solve_clusters.
+ *
+ * `rejoin logs` reads, solves and prints, as run_logs in verb.c shows. past.h has what these three
+ * hand on to each other. Each file below only calls files that stand below it in its group.
+ *
+ * Reading, from bytes to events:
+ *   input.c       opens files, folders and archives
+ *   scan.c        chooses the few lines of a file that are worth reading, with words.c
+ *   entries.c     reads them; collector/nodelog knows the layouts and the changes of master
+ *   signs.c       knows all other messages
+ *
+ * Solving, from events to elections. It is pure, and its memory grows with the events only:
+ *   solve.c       the steps in their order; read it first
+ *   copies.c      drops lines that several files have
+ *   clusters.c    tells which files are of the same cluster
+ *   outages.c     follows each node through its log, and finds when it had no master
+ *   restarts.c    the part of that in which the node goes down and comes back
+ *   node_state.c  what these two know of the node
+ *   elections.c   joins the outages of all nodes into elections
+ *   missing.c     warns of what the logs lack
+ *
+ * Printing:
+ *   print_text.c   for people
+ *   print_data.c   JSON and CSV
+ *   record.c       a recording, for --db
+ *   print_lines.c  events as log lines again, for --anonymize and --db */
+#ifndef REJOIN_COLLECTOR_LOGS_SOLVE_H
+#define REJOIN_COLLECTOR_LOGS_SOLVE_H
+
+#include "collector/logs/clusters.h"
+
+/* Moves the events of all into one past for each cluster, and solves each. all keeps the names, so
+ * it must outlive ret_clusters. n_files: all files have smaller numbers. */
+void solve_clusters(struct past *all, size_t n_files, struct clusters *ret_clusters);
+/* Fills in the results of a past whose events are of one cluster, in any order. */
+void solve_past(struct past *past);
+
+#endif
