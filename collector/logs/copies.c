@@ -14,7 +14,10 @@ static int compare_content(const struct past_event *a, const struct past_event *
 	PAST_COMPARE(a->version, b->version);
 	PAST_COMPARE((uintptr_t)a->master, (uintptr_t)b->master);
 	PAST_COMPARE((uintptr_t)a->about, (uintptr_t)b->about);
-	PAST_COMPARE(a->length_us, b->length_us);
+	PAST_COMPARE(a->problem, b->problem);
+	/* That of a check stands in a stack trace, which one of the files may lack. */
+	if (a->kind != PAST_GAVE_UP)
+		PAST_COMPARE(a->length_us, b->length_us);
 	PAST_COMPARE(a->utc_us % QUARTER_US, b->utc_us % QUARTER_US);
 	return 0;
 }
@@ -57,6 +60,16 @@ static bool is_copy(const struct past_event *event, const struct past_event *kep
 	return event->is_local && !kept->is_local && llabs(apart_us) < MOST_ZONES_US;
 }
 
+/* Keeps what only the copy says below its entry. */
+static void keep_reason(struct past_event *kept, const struct past_event *copy)
+{
+	if (kept->kind != PAST_GAVE_UP || kept->detail || kept->length_us)
+		return;
+	kept->detail = copy->detail;
+	kept->length_us = copy->length_us;
+	kept->n_timed_out = copy->n_timed_out;
+}
+
 void copies_drop(struct past *past)
 {
 	struct past_event *events = past->events.v;
@@ -69,6 +82,7 @@ void copies_drop(struct past *past)
 	for (size_t i = 0; i < past->events.n; i++)
 		if (n && is_copy(&events[i], &events[n - 1])) {
 			apart_us = apart_us ? apart_us : events[i].utc_us - events[n - 1].utc_us;
+			keep_reason(&events[n - 1], &events[i]);
 			vec_push(&past->copies,
 				 (struct past_copy){events[i].file, events[n - 1].file});
 		} else {

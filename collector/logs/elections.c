@@ -1,12 +1,10 @@
 #include "collector/logs/elections.h"
+#include "collector/logs/proof.h"
 #include <inttypes.h>
 #include <string.h>
 
 /* A master takes a node out of the cluster that has not applied its state after this time. */
 #define APART_US (30 * US_PER_S)
-
-/* By how much the clocks of nodes may differ, if only the time tells what belongs together. */
-#define NEAR_US (5 * US_PER_S)
 
 /* ---- nodes that were cut off ---- */
 
@@ -16,9 +14,9 @@ static const struct past_reign *master_during(const struct past *past,
 {
 	vec_for (reign, &past->reigns)
 		if (reign->term >= outage->old_term &&
-		    reign->from_us <= outage->lost_us + NEAR_US &&
-		    reign->to_us > outage->lost_us + NEAR_US &&
-		    reign->to_us >= outage->found_us - NEAR_US)
+		    reign->from_us <= outage->lost_us + PAST_NEAR_US &&
+		    reign->to_us > outage->lost_us + PAST_NEAR_US &&
+		    reign->to_us >= outage->found_us - PAST_NEAR_US)
 			return reign;
 	return NULL;
 }
@@ -40,12 +38,31 @@ static void move_cut_off_to_lost_contact(struct past *past)
 		}
 		outage->new_master = reign->node;
 		outage->term = reign->term;
+		outage->proven_until_us = 0;
 		vec_push(&past->lost_contact, *outage);
 	}
 	past->open.n = n;
 }
 
 /* ---- which election an outage belongs to ---- */
+
+/* The node's log has both ends, but the cluster may have had a master long before it. */
+static bool is_late(const struct past_outage *outage)
+{
+	return past_is_exact(outage) && outage->proven_until_us != outage->found_us;
+}
+
+/* Returns the outage with the bounds that hold for the cluster, instead of the node's own. */
+static struct past_outage as_of_cluster(const struct past_outage *outage)
+{
+	struct past_outage bounds = *outage;
+
+	bounds.least_us = proof_least_us(outage);
+	/* It may also have noticed the loss later than the others. */
+	if (is_late(outage))
+		bounds.most_us = INT64_MAX;
+	return bounds;
+}
 
 /* Returns true if both tell of the same change of master, as far as they know its terms. */
 static bool is_same_change(const struct past_outage *a, const struct past_outage *b)
@@ -56,7 +73,7 @@ static bool is_same_change(const struct past_outage *a, const struct past_outage
 		return a->term == b->term && a->new_master == b->new_master;
 	if (a->old_term >= 0 && b->old_term >= 0)
 		return a->old_term == b->old_term;
-	return a->lost_us <= b->found_us + NEAR_US && b->lost_us <= a->found_us + NEAR_US;
+	return a->lost_us <= b->found_us + PAST_NEAR_US && b->lost_us <= a->found_us + PAST_NEAR_US;
 }
 
 /* Returns true if the node has already been through this election. It must then be another one, of
@@ -93,7 +110,7 @@ static void assign_election(struct past *past, struct past_outage *outage)
 		return;
 	}
 	outage->election = n;
-	vec_push(&past->elections, (struct past_election){.first = *outage});
+	vec_push(&past->elections, (struct past_election){.first = as_of_cluster(outage)});
 }
 
 /* Goes through both lists in the order of time, and so do the elections. */
@@ -117,6 +134,7 @@ static void add_cause(struct past_election *election, const struct past_outage *
 	if (outage->cause > election->first.cause) {
 		election->first.cause = outage->cause;
 		election->first.n_checks = outage->n_checks;
+		election->first.detail = outage->detail;
 	}
 }
 
@@ -132,10 +150,16 @@ static void mark_apart(struct past *past)
 	for (size_t i = 0; i < past->elections.n; i++)
 		shortest_us[i] = INT64_MAX;
 	vec_for (whole, &past->outages)
-		if (whole->least_us < shortest_us[whole->election])
+		if (!is_late(whole) && whole->least_us < shortest_us[whole->election])
 			shortest_us[whole->election] = whole->least_us;
-	vec_each (outage, &past->outages)
-		outage->is_apart = outage->least_us - shortest_us[outage->election] > APART_US;
+	vec_each (outage, &past->outages) {
+		if (is_late(outage))
+			outage->is_apart = true;
+		/* The winner applies its own state last, and may wait for a silent node first. */
+		else if (outage->node != outage->new_master)
+			outage->is_apart =
+				outage->least_us - shortest_us[outage->election] > APART_US;
+	}
 	free(shortest_us);
 }
 
@@ -156,30 +180,47 @@ static void add_exact_outage(struct past *past, const struct past_outage *outage
 	add_cause(election, outage);
 }
 
-/* Adds an outage with an open end. If another log has both ends, that one counts. */
+/* Adds an outage that has an open end, or is late. If another log proves both ends, that counts. */
 static void add_open_outage(struct past *past, const struct past_outage *outage)
 {
 	struct past_election *election = &past->elections.v[outage->election];
 	struct past_outage *first = &election->first;
+	const struct past_outage bounds = as_of_cluster(outage);
+	bool has_both_ends = election->n_nodes && !election->is_open;
 
-	add_cause(election, outage);
-	if (election->n_nodes && !election->is_open)
+	/* A node that was away has lost its master for a reason of its own. */
+	if (!has_both_ends || !is_late(outage))
+		add_cause(election, outage);
+	if (has_both_ends)
 		return;
 	election->is_open = true;
 	election->n_nodes++;
 	if (outage->found_us > first->found_us)
 		first->found_us = outage->found_us;
-	if (outage->least_us > first->least_us) {
-		first->least_us = outage->least_us;
+	if (outage->least_us > election->node_least_us) {
+		election->node_least_us = outage->least_us;
 		first->node = outage->node;
 	}
-	if (outage->most_us < first->most_us && outage->most_us >= first->least_us)
-		first->most_us = outage->most_us;
-	if (first->is_restart && outage->lost_us > first->lost_us) { /* the loss came later */
+	if (bounds.least_us > first->least_us)
+		first->least_us = bounds.least_us;
+	if (bounds.most_us < first->most_us && bounds.most_us >= first->least_us)
+		first->most_us = bounds.most_us;
+	/* A node that went down only knows the earliest time at which the master was lost. */
+	if (first->is_restart && outage->lost_us > first->lost_us) {
 		first->lost_us = outage->lost_us;
 		first->is_restart = outage->is_restart;
 	}
 	first->is_last &= outage->is_last;
+}
+
+/* No log may prove much by itself, but those of enough voters together do. */
+static void join_voters(const struct past *past, struct past_election *election)
+{
+	size_t index = (size_t)(election - past->elections.v);
+	int64_t least_us = election->is_open ? proof_least_by_voters_us(past, index) : 0;
+
+	if (least_us > election->first.least_us && least_us < election->first.most_us)
+		election->first.least_us = least_us;
 }
 
 /* ---- what else is known of it ---- */
@@ -221,7 +262,7 @@ static void join_ends_of_two_logs(const struct past *past, struct past_election 
 {
 	struct past_outage *first = &election->first;
 	const struct past_trouble *trouble = &election->trouble;
-	int64_t error_us = past->clock_error_us < 0 ? NEAR_US : 2 * past->clock_error_us;
+	int64_t error_us = past_skew_us(past);
 
 	if (!election->is_open || trouble->kind < TROUBLE_CRASHED || first->old_term < 0 ||
 	    trouble->term != first->old_term || first->term != first->old_term + 1)
@@ -261,8 +302,13 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 {
 	const struct past_election *election = &past->elections.v[outage->election];
 	bool is_apart = !election->is_open && outage->least_us > election->length_us + APART_US;
+	const char *others = "";
 	char from[32];
 
+	if (is_apart)
+		others = "; the others had one";
+	else if (!election->first.least_us)
+		others = "; only the logs of the others can tell whether they had one";
 	if (outage->term >= 0 || (election->is_open && outage->node != election->first.node))
 		return;
 	clock_second_text(outage->lost_us, from);
@@ -270,31 +316,11 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 		past_warn(past, "%s had no master when its log ended, at %s", outage->node, from);
 	else if (outage->is_last && (election->is_open || is_apart))
 		past_warn(past, "%s had no master from %s to the end of its log, %.1f s or more%s",
-			  outage->node, from, (double)outage->least_us / (double)US_PER_S,
-			  is_apart ? "; the others had one" : "");
+			  outage->node, from, (double)outage->least_us / (double)US_PER_S, others);
 	else if (election->is_open)
 		past_warn(past, "%s %s at %s, and its log does not say who came next", outage->node,
 			  outage->is_restart ? "was the master and went down" : "had no master",
 			  from);
-}
-
-/* A master that was replaced leaves, too. The table has it already. */
-static void drop_old_masters_from_left(struct past *past)
-{
-	size_t n = 0;
-
-	for (size_t i = 0; i < past->left.n; i++) {
-		const struct past_left *left = &past->left.v[i];
-		bool is_master = false;
-
-		vec_for (election, &past->elections)
-			is_master |= election->first.old_master == left->node &&
-				     left->at_us >= election->first.lost_us &&
-				     left->at_us < election->first.lost_us + 2 * APART_US;
-		if (!is_master)
-			past->left.v[n++] = *left;
-	}
-	past->left.n = n;
 }
 
 void elections_find(struct past *past)
@@ -309,12 +335,15 @@ void elections_find(struct past *past)
 		add_exact_outage(past, outage);
 	vec_for (outage, &past->open)
 		add_open_outage(past, outage);
+	vec_for (outage, &past->outages)
+		if (is_late(outage))
+			add_open_outage(past, outage);
 	vec_each (election, &past->elections) {
 		find_trouble(past, election);
 		join_ends_of_two_logs(past, election);
+		join_voters(past, election);
 		election->n_deposed = count_deposed(past, election, &first_deposed);
 	}
-	drop_old_masters_from_left(past);
 	vec_for (outage, &past->open)
 		warn_of_open_outage(past, outage);
 }

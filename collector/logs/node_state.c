@@ -1,4 +1,5 @@
 #include "collector/logs/node_state.h"
+#include "collector/logs/proof.h"
 
 struct past_outage node_state_new_outage(const struct node_state *state, int64_t at_us)
 {
@@ -7,6 +8,7 @@ struct past_outage node_state_new_outage(const struct node_state *state, int64_t
 		.old_master = state->last_master,
 		.old_term = state->term,
 		.term = -1,
+		.old_version = -1,
 		.lost_us = at_us,
 		.found_us = at_us,
 		.n_checks = -1,
@@ -25,7 +27,21 @@ struct past_outage node_state_whole_outage(const struct node_state *state)
 	whole.least_us += now->found_us - now->lost_us;
 	if (whole.cause < now->cause)
 		whole.cause = now->cause;
+	if (whole.proven_until_us < now->proven_until_us)
+		whole.proven_until_us = now->proven_until_us;
+	if (!whole.complaint)
+		whole.complaint = now->complaint;
 	return whole;
+}
+
+void node_state_end_outage(struct past_outage *outage, const struct past_event *found)
+{
+	outage->found = found;
+	outage->found_us = found->utc_us;
+	outage->new_master = found->master;
+	outage->term = found->term;
+	if (proof_covers_outage(outage, found))
+		outage->proven_until_us = found->utc_us;
 }
 
 void node_state_add_outage(struct node_state *state, struct past_outage outage, int64_t least_us,

@@ -28,6 +28,7 @@ struct node_state {
 	/* From when it goes down until it has a master again: */
 	int64_t down_us, gone_us; /* when it went down, at the earliest and the latest */
 	int64_t up_us;		  /* when the new process began */
+	bool is_new;		  /* it says that it was never in a cluster */
 	bool has_earlier;	  /* it went down within an outage, or as the master */
 	/* That outage. Its least_us is how long the node has run in it. */
 	struct past_outage earlier;
@@ -71,10 +72,20 @@ static inline bool node_state_has_outage(const struct node_state *state)
 	return node_state_is_seeking(state) || state->has_earlier;
 }
 
+/* The master that the node has found is the first of a new cluster, so it follows nobody. */
+static inline bool node_state_is_first_master(const struct node_state *state,
+					      const struct past_event *found)
+{
+	/* A winner that was deposed may have used up the first version. */
+	return state->term < 0 && (found->term == 1 || found->version <= 2);
+}
+
 /* Returns an outage of the node that begins and ends at at_us, after its last master and term. */
 struct past_outage node_state_new_outage(const struct node_state *state, int64_t at_us);
 /* Returns the outage that lasts, with the part before the node went down. There must be one. */
 struct past_outage node_state_whole_outage(const struct node_state *state);
+/* Ends an outage with the master that the node has found, and notes what that proves. */
+void node_state_end_outage(struct past_outage *outage, const struct past_event *found);
 
 /* These add to state->past: */
 

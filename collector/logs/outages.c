@@ -38,6 +38,16 @@ static void note_term_jump(struct node_state *state, const struct past_event *ev
 
 /* ---- the node has no master ---- */
 
+/* Adds an outage of this node alone: the master was in office all the time. */
+static void add_lost_contact(struct node_state *state, struct past_outage outage,
+			     const char *master, int64_t term)
+{
+	outage.new_master = master;
+	outage.term = term;
+	outage.proven_until_us = 0;
+	vec_push(&state->past->lost_contact, outage);
+}
+
 /* Adds the outage that lasts, although the log does not say when the next master took office. won:
  * who that is, or NULL. */
 static void add_unfinished_outage(struct node_state *state, const struct past_event *won)
@@ -48,7 +58,10 @@ static void add_unfinished_outage(struct node_state *state, const struct past_ev
 		outage.new_master = won->master;
 		outage.term = won->term;
 	}
-	node_state_add_outage(state, outage, outage.least_us, INT64_MAX);
+	if (outage.detail == DETAIL_REMOVED && !outage.proven_until_us)
+		add_lost_contact(state, outage, outage.old_master, outage.old_term);
+	else
+		node_state_add_outage(state, outage, outage.least_us, INT64_MAX);
 	state->has_earlier = false;
 	if (state->phase == NODE_SEEKING)
 		state->phase = NODE_SETTLED;
@@ -74,10 +87,16 @@ static void on_no_master(struct node_state *state, const struct past_event *even
 {
 	int64_t silence_us = event->is_request ? 10 * SILENCE_US : SILENCE_US;
 
+	/* A node that was never in a cluster has just started, even if its log lacks that. */
+	if (event->kind == PAST_WITHOUT && event->accepted_term == 0) {
+		if (!node_state_is_starting(state))
+			restarts_on_start(state, event);
+		state->is_new = true;
+	}
 	if (state->phase == NODE_DOWN)
 		return;
 	/* Somebody has left out the lines about the master in between. */
-	if (node_state_is_seeking(state) && !state->logs_changes &&
+	if (node_state_is_seeking(state) && !state->logs_changes && !state->is_new &&
 	    event->utc_us - state->outage.found_us > silence_us)
 		add_unfinished_outage(state, NULL);
 	if (!node_state_is_seeking(state)) {
@@ -89,6 +108,22 @@ static void on_no_master(struct node_state *state, const struct past_event *even
 	state->outage.found_us = event->utc_us;
 	if (state->outage.cause < event->cause)
 		state->outage.cause = event->cause;
+	if (!state->outage.complaint && (event->accepted_term >= 0 || event->n_blocking))
+		state->outage.complaint = event;
+}
+
+/* Returns how long the node has waited for the checks that made it give up, at least. */
+static int64_t time_of_checks_us(const struct past_event *gave_up)
+{
+	/* The last one may have taken longer than the others, because the node itself was slow. */
+	const int64_t default_timeout_us = 10 * US_PER_S;
+	const int64_t most_checks = 1000;
+	int64_t last_us = gave_up->length_us;
+
+	if (gave_up->n_timed_out < 1 || gave_up->n_timed_out > most_checks)
+		return 0;
+	return last_us + (gave_up->n_timed_out - 1) *
+				 (last_us < default_timeout_us ? last_us : default_timeout_us);
 }
 
 /* Returns the line that says why the node has lost this master, or NULL. */
@@ -119,8 +154,14 @@ static void on_master_lost(struct node_state *state, const struct past_event *ev
 		add_unfinished_outage(state, NULL);
 
 	state->outage = node_state_new_outage(state, event->utc_us);
-	state->outage.cause = reason ? reason->cause : event->cause;
-	state->outage.n_checks = reason ? reason->n_checks : -1;
+	state->outage.old_version = event->version;
+	state->outage.cause = event->cause;
+	if (reason) {
+		state->outage.cause = reason->cause;
+		state->outage.detail = reason->detail;
+		state->outage.n_checks = reason->n_checks;
+		state->outage.checks_us = time_of_checks_us(reason);
+	}
 	state->saw_loss = true;
 	state->has_earlier = false;
 	state->phase = NODE_SEEKING;
@@ -141,6 +182,14 @@ static bool stood_still_as_master(const struct node_state *state, const struct p
 	return state->resumed_us > outage->lost_us - SILENCE_US;
 }
 
+/* The log lacks the loss, but a complaint shows that this master was already in office. */
+static bool had_master_before(const struct node_state *state, const struct past_event *found)
+{
+	const struct past_event *complaint = state->outage.complaint;
+
+	return !state->saw_loss && complaint && complaint->accepted_term == found->term;
+}
+
 /* Adds the outage of a node that has run since it lost its master. */
 static void add_ended_outage(struct node_state *state, const struct past_event *found)
 {
@@ -151,10 +200,12 @@ static void add_ended_outage(struct node_state *state, const struct past_event *
 	/* If days are missing, only the time until its last complaint is sure. */
 	if (past_last_line_us(state->past, state->node, outage.lost_us) < found->utc_us)
 		least_us = outage.found_us - outage.lost_us;
-	past_end_outage(&outage, found);
+	node_state_end_outage(&outage, found);
 	if (outage.old_term == outage.term) {
 		if (state->saw_loss)
-			vec_push(&state->past->lost_contact, outage);
+			add_lost_contact(state, outage, found->master, found->term);
+	} else if (had_master_before(state, found)) {
+		add_lost_contact(state, outage, found->master, found->term);
 	} else if (stood_still_as_master(state, found)) {
 		outage.lost_us = state->paused_us;
 		node_state_add_outage(state, outage, 0, found->utc_us - outage.lost_us);
@@ -168,9 +219,10 @@ static bool shows_election(const struct node_state *state, const struct past_eve
 {
 	if (state->master)
 		return found->term > state->term;
-	/* The log begins with the node taking office. The first master of a cluster follows
-	 * nobody. */
-	return state->term < 0 && found->master == state->node && found->term != 1;
+	if (state->is_new || node_state_is_first_master(state, found))
+		return false;
+	/* The log begins with the node taking office. */
+	return state->term < 0 && found->master == state->node;
 }
 
 /* Adds an outage of unknown length if there must have been one. Returns true if it has. */
@@ -181,7 +233,7 @@ static bool add_outage_without_loss(struct node_state *state, const struct past_
 	if (!shows_election(state, found))
 		return false;
 	outage.old_master = state->master;
-	past_end_outage(&outage, found);
+	node_state_end_outage(&outage, found);
 	node_state_add_outage(state, outage, 0, INT64_MAX);
 	return true;
 }
@@ -196,9 +248,10 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 
 		loss.cause = PAST_UNKNOWN;
 		loss.term = state->term;
+		loss.version = -1;
 		on_master_lost(state, &loss);
 	}
-	if (state->phase == NODE_SEEKING) {
+	if (state->phase == NODE_SEEKING && !node_state_is_first_master(state, event)) {
 		add_ended_outage(state, event);
 		has_outage = true;
 	} else if (node_state_was_down(state)) {
@@ -211,7 +264,7 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 
 	set_term(state, event);
 	state->phase = NODE_SETTLED;
-	state->has_earlier = false;
+	state->has_earlier = state->is_new = false;
 	state->gave_up = NULL;
 	state->master = state->last_master = event->master;
 }
@@ -255,6 +308,9 @@ static void on_election_won(struct node_state *state, const struct past_event *e
 	state->won = event;
 	if (!node_state_was_down(state))
 		on_no_master(state, event);
+	/* It could not have won if it had missed a master. */
+	if (node_state_is_seeking(state) && !state->is_new)
+		state->outage.proven_until_us = event->utc_us;
 }
 
 static void on_commit_failed(struct node_state *state, const struct past_event *event)
@@ -268,21 +324,6 @@ static void on_commit_failed(struct node_state *state, const struct past_event *
 
 /* ---- other lines ---- */
 
-/* Elasticsearch 8 and 9 write it twice: when the master removes the node, and when that is
- * committed. */
-static bool has_just_left(const struct past *past, const struct past_event *event)
-{
-	for (size_t i = past->left.n; i > 0; i--) {
-		const struct past_left *before = &past->left.v[i - 1];
-
-		if (event->utc_us - before->at_us > 5 * DISORDER_US)
-			return false;
-		if (before->node == event->about)
-			return true;
-	}
-	return false;
-}
-
 static void on_other_node_left(struct node_state *state, const struct past_event *event)
 {
 	/* Only the master removes nodes, so this tells who it is if nothing else has. */
@@ -290,9 +331,6 @@ static void on_other_node_left(struct node_state *state, const struct past_event
 		state->master = state->last_master = state->node;
 		set_term(state, event);
 	}
-	if (!has_just_left(state->past, event))
-		vec_push(&state->past->left,
-			 (struct past_left){event->about, event->utc_us, event->cause});
 }
 
 static void on_pause(struct node_state *state, const struct past_event *event)
@@ -348,6 +386,11 @@ static void on_event(struct node_state *state, const struct past_event *event)
 	case PAST_LEFT:
 		on_other_node_left(state, event);
 		break;
+	case PAST_JOINED:
+	case PAST_WAITING:
+	case PAST_REMOVED:
+	case PAST_PROBLEM:
+		break; /* These are for departures.c, stalls.c and problems.c. */
 	}
 }
 
@@ -377,6 +420,8 @@ static void on_end_of_log(struct node_state *state)
 	node_state_add_reign(state, past_last_line_us(state->past, state->node, state->term_us));
 	if (node_state_is_seeking(state))
 		extend_outage_to_last_line(state);
+	if (state->phase == NODE_STARTED_SEEKING && state->is_new)
+		restarts_end_joining(state, NULL);
 	if (node_state_has_outage(state))
 		add_unfinished_outage(state, NULL);
 	else if (state->phase == NODE_STARTED)
@@ -400,13 +445,5 @@ static void follow_node(struct past *past, const struct past_event *events, size
 
 void outages_find(struct past *past)
 {
-	const struct past_event *events = past->events.v;
-	size_t first = 0;
-
-	for (size_t i = 1; i <= past->events.n; i++) {
-		if (i < past->events.n && events[i].node == events[first].node)
-			continue;
-		follow_node(past, &events[first], i - first);
-		first = i;
-	}
+	past_each_node(past, follow_node);
 }

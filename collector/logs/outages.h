@@ -7,8 +7,8 @@
 
 #include "collector/logs/past.h"
 
-/* Adds outages, lost contacts, deposed winners, troubles and reigns to past. Its events must be
- * sorted by node and time. */
+/* Adds outages, lost contacts, slow joins, deposed winners, troubles and reigns to past. Its events
+ * must be sorted by node and time. */
 void outages_find(struct past *past);
 
 #endif

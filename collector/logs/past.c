@@ -10,6 +10,13 @@ const char *const past_cause_names[N_PAST_CAUSES] = {
 	[PAST_LAGGING] = "lagging",	      [PAST_CHECKS] = "checks",
 };
 
+const char *const past_detail_names[N_DETAILS] = {
+	[DETAIL_RESTARTED] = "restarted",
+	[DETAIL_KEPT_RUNNING] = "kept running",
+	[DETAIL_UNHEALTHY] = "unhealthy",
+	[DETAIL_REMOVED] = "removed",
+};
+
 const char *const past_trouble_names[N_TROUBLES] = {
 	[TROUBLE_FROZEN] = "frozen",   [TROUBLE_PAUSED] = "garbage collection",
 	[TROUBLE_CRASHED] = "crashed", [TROUBLE_KILLED] = "killed by the kernel",
@@ -50,6 +57,25 @@ char *past_minute(int64_t utc_us, char *buf)
 {
 	clock_second_text(utc_us, buf)[16] = '\0';
 	return buf;
+}
+
+void past_each_node(struct past *past,
+		    void (*follow)(struct past *past, const struct past_event *events, size_t n))
+{
+	const struct past_event *events = past->events.v;
+	size_t first = 0;
+
+	for (size_t i = 1; i <= past->events.n; i++) {
+		if (i < past->events.n && events[i].node == events[first].node)
+			continue;
+		follow(past, &events[first], i - first);
+		first = i;
+	}
+}
+
+int64_t past_skew_us(const struct past *past)
+{
+	return past->clock_error_us < 0 ? PAST_NEAR_US : 2 * past->clock_error_us;
 }
 
 int64_t past_last_line_us(const struct past *past, const char *node, int64_t at_us)
@@ -94,6 +120,9 @@ static void free_results(struct past *past)
 	vec_done(&past->outages);
 	vec_done(&past->open);
 	vec_done(&past->lost_contact);
+	vec_done(&past->joining);
+	vec_done(&past->stalls);
+	vec_done(&past->problems);
 	vec_done(&past->deposed);
 	vec_done(&past->left);
 	vec_done(&past->elections);

@@ -25,50 +25,97 @@ enum past_cause {
 };
 extern const char *const past_cause_names[N_PAST_CAUSES];
 
+/* What a log adds to a cause. */
+enum past_detail {
+	DETAIL_NONE,
+	DETAIL_RESTARTED,    /* the node that left came back as a new process */
+	DETAIL_KEPT_RUNNING, /* it came back as the same one */
+	DETAIL_UNHEALTHY,    /* it, or the master that was lost, could not write to its disk */
+	DETAIL_REMOVED,	     /* the master answered that it had removed this node */
+	N_DETAILS
+};
+extern const char *const past_detail_names[N_DETAILS];
+
+/* See problems.h. Sorted by how much they explain, those of the disk first. */
+enum past_problem_kind {
+	PROBLEM_NONE,
+	PROBLEM_UNHEALTHY,
+	PROBLEM_SLOW_DISK,
+	PROBLEM_FULL_DISK,
+	PROBLEM_EXPIRED_CERTIFICATE,
+	PROBLEM_OTHER_CLUSTER,
+	N_PROBLEMS
+};
+
+/* What a line says of the node whose log it is. */
 enum past_kind {
 	PAST_WON,      /* wins an election; its state is not committed yet */
-	PAST_FAILED,   /* its first state as the winner was not committed */
+	PAST_FAILED,   /* as the winner or the master, could not commit a state */
 	PAST_FOUND,    /* applies a state with a master */
 	PAST_LOST,     /* applies a state without one */
-	PAST_WITHOUT,  /* says that it has none */
+	PAST_WITHOUT,  /* complains that it has none */
 	PAST_GAVE_UP,  /* says why it gives up its master */
-	PAST_STOPPING, /* the node itself is being stopped */
+	PAST_STOPPING, /* is being stopped */
 	PAST_STARTED,  /* its process is a new one */
 	PAST_KILLED,   /* the kernel has killed its process */
-	PAST_PAUSED,   /* garbage collection has held up the node */
+	PAST_PAUSED,   /* garbage collection has held it up */
 	PAST_FROZEN,   /* something else has */
-	PAST_LEFT,     /* as the master, has removed another node */
+	PAST_LEFT,     /* as the master, removes another node */
+	PAST_JOINED,   /* as the master, lets another node in */
+	PAST_WAITING,  /* as the master, waits for other nodes to confirm a state */
+	PAST_REMOVED,  /* applies a state from which another node is gone */
+	PAST_PROBLEM,  /* has one of the problems above */
 };
 
 struct past_event {
 	enum past_kind kind;
+	const char *node; /* whose log it is */
 	int64_t utc_us;
-	int64_t term, version; /* -1: not in the line */
-	int64_t n_checks;      /* GAVE_UP: failed checks; -1: none */
-	const char *node;      /* whose log it is */
+	size_t file, line; /* numbers that tell the order of lines */
+	bool is_local;	   /* the line does not tell its time zone */
+
+	int64_t term, version; /* of the cluster state; -1: not in the line */
 	const char *master;    /* FOUND: the new one, WON: the winner; else NULL */
-	const char *about;     /* the previous master, or NULL; LEFT: the node */
-	enum past_cause cause; /* LOST, WITHOUT, GAVE_UP, LEFT */
+	/* The previous master, or NULL. LEFT, JOINED, WAITING, REMOVED: the other node. */
+	const char *about;
+	enum past_cause cause;	 /* LOST, WITHOUT, GAVE_UP, LEFT, WAITING */
+	enum past_detail detail; /* GAVE_UP, LEFT, JOINED */
+	/* PAUSED, FROZEN, WAITING, PROBLEM: how long it had lasted. GAVE_UP: how long the last
+	 * check took to time out. 0: not in the line. */
+	int64_t length_us;
+
+	int64_t n_checks;      /* GAVE_UP: failed checks; -1: none */
+	int64_t n_timed_out;   /* GAVE_UP: those of them that timed out */
+	int64_t accepted_term; /* WITHOUT: the term of version; 0: it was never in a cluster */
+	int n_blocking;	       /* WITHOUT: absent voters that block an election; 0: it is none */
 	bool is_request;       /* WITHOUT: only a request has failed for want of a master */
-	int64_t before_us;     /* STARTED: the last line before; 0: none */
-	int64_t length_us;     /* PAUSED, FROZEN */
-	size_t file, line;     /* numbers that tell the order of lines */
-	bool is_local;	       /* the line does not tell its time zone */
+	int64_t before_us;     /* STARTED: the last line of the process before; 0: none */
+	uint64_t process;      /* LEFT, JOINED: a hash of the other node's process id; 0: none */
+	enum past_problem_kind problem; /* PROBLEM */
 };
 
-/* How one node lived through an election. If its log lacks the loss or the next master, an end is
- * open: lost_us and found_us are then the first and the last sign that there was no master, and
- * least_us and most_us differ. */
+/* A time in which one node had no master. That need not be true of the cluster: see proof.h. If its
+ * log lacks the loss or the next master, an end is open: lost_us and found_us are then the first
+ * and the last sign that it had none, and least_us and most_us differ. */
 struct past_outage {
 	const char *node, *old_master, *new_master;
-	int64_t lost_us, found_us, old_term, term; /* terms: -1: not known */
-	int64_t least_us, most_us;		   /* its length; INT64_MAX: no limit */
-	bool is_last;				   /* it lasts to the end of the log */
-	bool is_restart; /* the node was down meanwhile, so its log lacks the loss */
+	int64_t lost_us, found_us;
+	int64_t old_term, term, old_version; /* -1: not known */
+	int64_t least_us, most_us;	     /* its length; INT64_MAX: no limit */
+	int64_t proven_until_us; /* the cluster had no master until then; 0: not proven */
+	bool is_last;		 /* it lasts to the end of the log */
+	bool is_restart;	 /* the node was down meanwhile, so its log lacks the loss */
+	bool stays_down;	 /* its log ends while it is down */
+
 	enum past_cause cause;
+	enum past_detail detail;
 	int64_t n_checks;
+	int64_t checks_us; /* how long the node waited for checks before the loss, at least */
+	const struct past_event *complaint; /* its first that names its last state, or NULL */
+	const struct past_event *found;	    /* the line of the next master, or NULL */
+
 	size_t election; /* index into elections */
-	bool is_apart;	 /* the cluster had a master long before this node found it */
+	bool is_apart;	 /* it does not count for the election's length: the node came late */
 };
 typedef VEC(struct past_outage) past_outages;
 
@@ -76,14 +123,6 @@ typedef VEC(struct past_outage) past_outages;
 static inline bool past_is_exact(const struct past_outage *outage)
 {
 	return outage->least_us == outage->most_us;
-}
-
-/* Ends an outage with the master that the node has found. */
-static inline void past_end_outage(struct past_outage *outage, const struct past_event *found)
-{
-	outage->found_us = found->utc_us;
-	outage->new_master = found->master;
-	outage->term = found->term;
 }
 
 struct past_deposed {
@@ -96,6 +135,26 @@ struct past_left {
 	const char *node;
 	int64_t at_us;
 	enum past_cause cause;
+	enum past_detail detail;
+};
+
+/* A time in which the cluster accepted no change, at least. */
+struct past_stall {
+	const char *node;	/* whose log shows it */
+	const char *waited_for; /* without an election: the node that held it up, or NULL */
+	int64_t from_us, to_us;
+};
+
+static inline int64_t past_stall_us(const struct past_stall *stall)
+{
+	return stall->to_us - stall->from_us;
+}
+
+/* A time in which a node logged a problem. */
+struct past_problem {
+	enum past_problem_kind kind;
+	const char *node;
+	int64_t from_us, to_us;
 };
 
 /* What can cost a node its office. Sorted by how much it explains. */
@@ -120,10 +179,13 @@ struct past_trouble {
 /* An election, as all nodes saw it whose logs are there. */
 struct past_election {
 	struct past_outage first; /* of the node that lost the master first, by its own clock */
-	int64_t length_us; /* the longest outage; with a clock error: first loss to last find */
-	int64_t error_us;  /* by how much length_us can be wrong */
-	bool is_open;	   /* no log has both its ends; see first.least_us, not length_us */
+	int64_t length_us;     /* the longest outage; with a clock error: first loss to last find */
+	int64_t error_us;      /* by how much length_us can be wrong */
+	bool is_open;	       /* no log proves both its ends; see first.least_us, not length_us */
+	int64_t node_least_us; /* is_open: how long first.node itself had no master, at least */
 	int n_nodes, n_deposed;
+	struct past_stall stall;
+	struct past_problem problem;
 	struct past_trouble trouble; /* what the old master's own log says */
 };
 
@@ -174,9 +236,12 @@ struct past {
 	VEC(struct past_trouble) troubles;
 	VEC(struct past_jump) jumps;
 	VEC(struct past_reign) reigns;
-	past_outages outages;	   /* from here on the results, sorted by time */
-	past_outages open;	   /* those with an open end */
-	past_outages lost_contact; /* the master stayed; only this node had lost it */
+	past_outages outages;	       /* from here on the results, sorted by time */
+	past_outages open;	       /* those with an open end */
+	past_outages lost_contact;     /* the master stayed; only this node had lost it */
+	past_outages joining;	       /* a node had started, and only waited to be let in */
+	VEC(struct past_stall) stalls; /* those without an election */
+	VEC(struct past_problem) problems;
 	VEC(struct past_deposed) deposed;
 	VEC(struct past_left) left;
 	VEC(struct past_election) elections;
@@ -190,6 +255,8 @@ struct past {
 			return (a) < (b) ? -1 : 1;                                                 \
 	} while (0)
 
+/* By how much the clocks of two nodes may differ, unless the user says so. */
+#define PAST_NEAR_US (5 * US_PER_S)
 /* Lines this far apart mean that some are missing. */
 #define PAST_GAP_US (24 * 3600 * US_PER_S)
 
@@ -200,6 +267,11 @@ char *past_text(const char *text);
 const char *past_name(struct past *past, const char *name, size_t n);
 #define past_warn(past, ...) past_add_warning(past, mem_printf(__VA_ARGS__))
 void past_add_warning(struct past *past, char *text); /* frees text */
+/* Calls follow with the n events of each node in turn. They must be sorted by node and time. */
+void past_each_node(struct past *past,
+		    void (*follow)(struct past *past, const struct past_event *events, size_t n));
+/* Returns by how much the clocks of two nodes may differ. */
+int64_t past_skew_us(const struct past *past);
 /* Returns the time of the node's last line after at_us, if no day is missing before it. The
  * stretches must be sorted. */
 int64_t past_last_line_us(const struct past *past, const char *node, int64_t at_us);

@@ -1,5 +1,6 @@
 #include "collector/logs/print_data.h"
 #include "collector/logs/print_lines.h"
+#include "collector/logs/problems.h"
 #include "lib/clock.h"
 #include "lib/json.h"
 #include "lib/table.h"
@@ -14,26 +15,65 @@ static json_t *term_json(int64_t term)
 	return term < 0 ? json_null() : json_integer(term);
 }
 
+/* Returns a name out of a table that has none for 0, or null. */
+static json_t *name_json(const char *name)
+{
+	return name ? json_string(name) : json_null();
+}
+
 static json_t *outage_json(const struct past_outage *outage, int64_t length_us)
 {
 	char lost[32], found[32];
 
-	return json_pack("{ss ss ss sI ss? so ss sI ss}", "node", outage->node, "lost",
+	return json_pack("{ss ss ss sI ss? so ss? so ss ss?}", "node", outage->node, "lost",
 			 clock_utc_text(outage->lost_us, lost), "found",
 			 clock_utc_text(outage->found_us, found), "without_master_ms",
 			 (json_int_t)(length_us / US_PER_MS), "old_master", outage->old_master,
 			 "old_term", term_json(outage->old_term), "new_master", outage->new_master,
-			 "term", (json_int_t)outage->term, "cause",
-			 past_cause_names[outage->cause]);
+			 "term", term_json(outage->term), "cause", past_cause_names[outage->cause],
+			 "detail", past_detail_names[outage->detail]);
 }
 
 static json_t *outages_json(const past_outages *outages)
 {
 	json_t *list = json_array();
 
-	vec_for (outage, outages)
+	vec_for (outage, outages) {
+		json_t *json = outage_json(outage, outage->found_us - outage->lost_us);
+
+		json_object_set_new(json, "cluster_wide",
+				    json_boolean(outage->proven_until_us == outage->found_us));
+		json_array_append_new(list, json);
+	}
+	return list;
+}
+
+static json_t *stalls_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char from[32], to[32];
+
+	vec_for (stall, &past->stalls)
+		json_array_append_new(
+			list,
+			json_pack("{ss ss? ss ss sI}", "node", stall->node, "waited_for",
+				  stall->waited_for, "from", clock_utc_text(stall->from_us, from),
+				  "to", clock_utc_text(stall->to_us, to), "not_working_at_least_ms",
+				  (json_int_t)(past_stall_us(stall) / US_PER_MS)));
+	return list;
+}
+
+static json_t *problems_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char from[32], to[32];
+
+	vec_for (problem, &past->problems)
 		json_array_append_new(list,
-				      outage_json(outage, outage->found_us - outage->lost_us));
+				      json_pack("{ss ss ss ss}", "node", problem->node, "problem",
+						problem_words[problem->kind].name, "from",
+						clock_utc_text(problem->from_us, from), "to",
+						clock_utc_text(problem->to_us, to)));
 	return list;
 }
 
@@ -44,8 +84,11 @@ static void add_facts(json_t *json, const struct past_election *election)
 	json_object_set_new(json, "nodes", json_integer(election->n_nodes));
 	json_object_set_new(json, "deposed", json_integer(election->n_deposed));
 	json_object_set_new(json, "was_stopped", json_boolean(trouble == TROUBLE_STOPPED));
-	json_object_set_new(json, "trouble",
-			    trouble ? json_string(past_trouble_names[trouble]) : json_null());
+	json_object_set_new(json, "trouble", name_json(past_trouble_names[trouble]));
+	json_object_set_new(json, "detail", name_json(past_detail_names[election->first.detail]));
+	json_object_set_new(json, "problem", name_json(problem_words[election->problem.kind].name));
+	json_object_set_new(json, "not_working_at_least_ms",
+			    json_integer(past_stall_us(&election->stall) / US_PER_MS));
 }
 
 static json_t *elections_json(const struct past *past)
@@ -89,6 +132,8 @@ static json_t *open_json(const struct past *past)
 			"new_master", first->new_master, "term", term_json(first->term), "cause",
 			past_cause_names[first->cause]);
 		add_facts(json, election);
+		json_object_set_new(json, "node_at_least_ms",
+				    json_integer(election->node_least_us / US_PER_MS));
 		json_array_append_new(list, json);
 	}
 	return list;
@@ -112,9 +157,10 @@ static json_t *left_json(const struct past *past)
 	char at[32];
 
 	vec_for (left, &past->left)
-		json_array_append_new(list, json_pack("{ss ss ss}", "node", left->node, "at",
+		json_array_append_new(list, json_pack("{ss ss ss ss?}", "node", left->node, "at",
 						      clock_utc_text(left->at_us, at), "cause",
-						      past_cause_names[left->cause]));
+						      past_cause_names[left->cause], "detail",
+						      past_detail_names[left->detail]));
 	return list;
 }
 
@@ -169,11 +215,13 @@ void print_json(const struct input *input, const struct clusters *clusters, stru
 		const struct past *past = &clusters->v[i];
 
 		add_lists(json,
-			  json_pack("{so so so so so so so}", "elections", elections_json(past),
-				    "open", open_json(past), "outages",
+			  json_pack("{so so so so so so so so so so}", "elections",
+				    elections_json(past), "open", open_json(past), "outages",
 				    outages_json(&past->outages), "lost_contact",
-				    outages_json(&past->lost_contact), "deposed",
-				    deposed_json(past), "left", left_json(past), "warnings",
+				    outages_json(&past->lost_contact), "joining",
+				    outages_json(&past->joining), "stalls", stalls_json(past),
+				    "problems", problems_json(past), "deposed", deposed_json(past),
+				    "left", left_json(past), "warnings",
 				    texts_json(past->warnings.v, past->warnings.n)),
 			  clusters->n > 1 ? i + 1 : 0);
 		if (past->hides_names)

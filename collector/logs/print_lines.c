@@ -1,4 +1,5 @@
 #include "collector/logs/print_lines.h"
+#include "collector/logs/problems.h"
 #include "lib/clock.h"
 #include <inttypes.h>
 
@@ -28,6 +29,74 @@ static void add_reason(struct str *text, const struct past_event *event)
 			 event->cause == PAST_UNKNOWN ? "onLeaderFailure" : "joinLeaderInTerm");
 }
 
+static void add_state(struct str *text, const struct past_event *event)
+{
+	str_addf(text, ", term: %" PRId64 ", version: %" PRId64 ", ", event->term, event->version);
+}
+
+static const char *member_remark(const struct past_event *event)
+{
+	if (event->kind == PAST_LEFT)
+		return event->detail == DETAIL_UNHEALTHY ? "health check failed"
+							 : past_cause_names[event->cause];
+	if (event->detail == DETAIL_RESTARTED)
+		return "joining after restart";
+	return event->detail == DETAIL_KEPT_RUNNING ? "joining, removed [-] ago" : "joining";
+}
+
+static void add_member(struct str *text, const struct past_event *event)
+{
+	str_add(text, event->kind == PAST_LEFT ? "node-left[" : "node-join[");
+	add_node(text, event->about);
+	/* A part of the hash is enough to tell one process from the next. */
+	if (event->process)
+		str_addf(text, "{%06x}", (unsigned)(event->process & 0xffffff));
+	str_addf(text, " reason: %s]", member_remark(event));
+	add_state(text, event);
+	str_add(text, "delta: -");
+}
+
+static void add_complaint(struct str *text, const struct past_event *event)
+{
+	if (event->is_request) {
+		str_add(text, "MasterNotDiscoveredException");
+		return;
+	}
+	str_add(text, "master not discovered yet");
+	if (event->cause == PAST_NO_QUORUM)
+		str_add(text, ": non-quorum");
+	if (event->n_blocking) {
+		str_addf(text, "; an election requires at least %d nodes with ids from [own",
+			 event->n_blocking);
+		for (int i = 1; i < 2 * event->n_blocking - 1; i++)
+			str_add(text, ", -");
+		str_addf(text, "], have discovered [{%s}{own}]", event->node);
+	}
+	if (event->accepted_term >= 0)
+		str_addf(text, "; last-accepted version %" PRId64 " in term %" PRId64,
+			 event->version, event->accepted_term);
+}
+
+static void add_gave_up(struct str *text, const struct past_event *event)
+{
+	if (event->n_checks >= 0)
+		str_addf(text, "[%" PRId64 "] consecutive checks of the ", event->n_checks);
+	str_add(text, "master node [");
+	add_node(text, event->about);
+	if (event->detail == DETAIL_UNHEALTHY)
+		str_add(text, "] reported itself as unhealthy");
+	else
+		str_add(text, event->n_checks >= 0 ? "] were unsuccessful" : "] disconnected");
+	if (event->length_us)
+		str_addf(text, " ([-] rejected, [%" PRId64 "] timed out)", event->n_timed_out);
+	str_add(text, ", restarting discovery");
+	if (event->length_us)
+		str_addf(text, "; [leader_check] request_id [-] timed out after [%" PRId64 "ms]",
+			 event->length_us / US_PER_MS);
+	if (event->detail == DETAIL_REMOVED)
+		str_add(text, "; this node has been removed from the cluster");
+}
+
 static void add_message(struct str *text, const struct past_event *event)
 {
 	switch (event->kind) {
@@ -49,40 +118,51 @@ static void add_message(struct str *text, const struct past_event *event)
 			 (double)event->length_us / (double)US_PER_S);
 		break;
 	case PAST_LEFT:
-		str_add(text, "node-left[");
+	case PAST_JOINED:
+		add_member(text, event);
+		break;
+	case PAST_REMOVED:
+		str_addf(text, "removed {{%s}{-}}", event->about);
+		add_state(text, event);
+		str_add(text, "reason: -");
+		break;
+	case PAST_WAITING:
+		str_addf(text,
+			 "after [%" PRId64 "ms] publication of cluster state version [%" PRId64
+			 "] is still waiting for ",
+			 event->length_us / US_PER_MS, event->version);
 		add_node(text, event->about);
-		str_addf(text, " reason: %s], term: %" PRId64 ", version: %" PRId64 ", delta: -",
-			 past_cause_names[event->cause], event->term, event->version);
+		str_add(text, event->cause == PAST_NO_QUORUM ? " [WAITING_FOR_QUORUM]" : " [-]");
+		break;
+	case PAST_PROBLEM:
+		if (event->problem == PROBLEM_SLOW_DISK)
+			str_addf(text, "health check of [-] took [%" PRId64 "ms]",
+				 event->length_us / US_PER_MS);
+		else
+			str_add(text, problem_words[event->problem].line);
 		break;
 	case PAST_FAILED:
-		str_add(text, "failing [elected-as-master]: failed to commit cluster state");
+		str_add(text, "failing [-]: failed to commit cluster state");
+		if (event->version >= 0)
+			str_addf(text, " version [%" PRId64 "]", event->version);
 		break;
 	case PAST_WITHOUT:
-		str_add(text, event->is_request ? "MasterNotDiscoveredException"
-			      : event->cause == PAST_NO_QUORUM
-				      ? "master not discovered yet: non-quorum"
-				      : "master not discovered yet");
+		add_complaint(text, event);
 		break;
 	case PAST_GAVE_UP:
-		if (event->cause == PAST_CHECKS)
-			str_addf(text, "[%" PRId64 "] consecutive checks of the ", event->n_checks);
-		str_add(text, "master node [");
-		add_node(text, event->about);
-		str_addf(text, "] %s, restarting discovery",
-			 event->cause == PAST_CHECKS ? "were unsuccessful" : "disconnected");
+		add_gave_up(text, event);
 		break;
 	case PAST_WON:
-		str_addf(text,
-			 "elected-as-master ([-] nodes joined)[], term: %" PRId64
-			 ", version: %" PRId64 ", delta: ",
-			 event->term, event->version);
+		str_add(text, "elected-as-master ([-] nodes joined)[]");
+		add_state(text, event);
+		str_add(text, "delta: ");
 		add_change(text, event);
 		break;
 	case PAST_FOUND:
 	case PAST_LOST:
 		add_change(text, event);
-		str_addf(text, ", term: %" PRId64 ", version: %" PRId64 ", reason: ", event->term,
-			 event->version);
+		add_state(text, event);
+		str_add(text, "reason: ");
 		add_reason(text, event);
 		break;
 	}
@@ -111,6 +191,10 @@ void print_line(const struct past_event *event, struct str *text)
 		[PAST_PAUSED] = "o.e.m.j.JvmGcMonitorService",
 		[PAST_FROZEN] = "o.e.t.ThreadPool",
 		[PAST_LEFT] = "o.e.c.s.MasterService",
+		[PAST_JOINED] = "o.e.c.s.MasterService",
+		[PAST_WAITING] = "o.e.c.c.C.CoordinatorPublication",
+		[PAST_REMOVED] = "o.e.c.s.ClusterApplierService",
+		[PAST_PROBLEM] = "o.e.n.Node",
 	};
 
 	if (event->before_us) { /* the last sign of the process before */

@@ -1,4 +1,5 @@
 #include "collector/logs/print_text.h"
+#include "collector/logs/problems.h"
 #include "lib/clock.h"
 #include "lib/str.h"
 #include "lib/table.h"
@@ -25,6 +26,12 @@ static double to_seconds(int64_t us)
 	return (double)us / (double)US_PER_S;
 }
 
+/* For a lower bound, which must not be rounded up. */
+static double to_seconds_down(int64_t us)
+{
+	return to_seconds(us - us % (US_PER_S / 10));
+}
+
 /* "3 checks failed; garbage collection took 35.2 s; 1 winner deposed" */
 static char *why_text(const struct past_election *election)
 {
@@ -35,6 +42,10 @@ static char *why_text(const struct past_election *election)
 	if (trouble->kind >= TROUBLE_CRASHED)
 		str_addf(&text, "master %s%s", trouble->kind == TROUBLE_CRASHED ? "" : "was ",
 			 past_trouble_names[trouble->kind]);
+	else if (first->detail == DETAIL_UNHEALTHY)
+		str_add(&text, "master was unhealthy");
+	else if (first->detail == DETAIL_REMOVED)
+		str_addf(&text, "%s was removed", first->node);
 	else if (first->cause == PAST_CHECKS && first->n_checks > 0)
 		str_addf(&text, "%" PRId64 " checks failed", first->n_checks);
 	else
@@ -46,6 +57,9 @@ static char *why_text(const struct past_election *election)
 	if (trouble->kind == TROUBLE_FROZEN)
 		str_addf(&text, "; master was frozen for %.1f s",
 			 to_seconds(trouble->to_us - trouble->from_us));
+	if (election->problem.kind)
+		str_addf(&text, "; %s (%s)", problem_words[election->problem.kind].name,
+			 election->problem.node);
 	if (election->n_deposed)
 		str_addf(&text, "; %d winner%s deposed", election->n_deposed,
 			 plural(election->n_deposed));
@@ -80,6 +94,16 @@ static void add_length(struct table *table, const struct past_election *election
 	table_add_take(table, str_take(&text));
 }
 
+static void add_stall(struct table *table, const struct past_election *election)
+{
+	double least = to_seconds_down(past_stall_us(&election->stall));
+
+	if (least > 0)
+		table_addf(table, "%.1f s or more", least);
+	else
+		table_add(table, "unknown");
+}
+
 static void add_terms(struct table *table, const struct past_outage *first)
 {
 	if (first->old_term >= 0 && first->term >= 0)
@@ -98,6 +122,7 @@ static void add_row(struct table *table, const struct past_election *election)
 	char at[32];
 
 	table_add(table, clock_second_text(first->lost_us, at));
+	add_stall(table, election);
 	add_length(table, election);
 	table_add(table, first->old_master);
 	table_add(table, first->new_master);
@@ -107,8 +132,8 @@ static void add_row(struct table *table, const struct past_election *election)
 
 static void add_table(const struct past *past, bool is_md, struct str *text)
 {
-	static const char *const heads[] = {"when (UTC)", "without master", "from",
-					    "to",	  "term",	    "why"};
+	static const char *const heads[] = {
+		"when (UTC)", "not working", "without master", "from", "to", "term", "why"};
 	table_auto struct table table = {0};
 
 	if (!past->elections.n)
@@ -166,6 +191,27 @@ static struct total total_of(const struct past *past)
 	return total;
 }
 
+/* "The cluster did not work for at least 93.2 s in all." */
+static void add_not_working(const struct past *past, struct str *text)
+{
+	int64_t total_us = 0, counted_until_us = 0;
+
+	vec_for (election, &past->elections) {
+		struct past_stall stall = election->stall;
+
+		/* One election may begin while the last still holds up the cluster. */
+		if (stall.from_us < counted_until_us)
+			stall.from_us = counted_until_us;
+		if (stall.to_us <= stall.from_us)
+			continue;
+		total_us += past_stall_us(&stall);
+		counted_until_us = stall.to_us;
+	}
+	if (to_seconds_down(total_us) > 0)
+		str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
+			 to_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
+}
+
 /* "3 elections. Without a master for 41.8 s in all; the longest 31.0 s, on 2026-02-01." */
 static void add_answer(const struct past *past, struct str *text)
 {
@@ -200,32 +246,162 @@ static void add_answer(const struct past *past, struct str *text)
 			 total.n_stopped);
 }
 
+/* Names the longest time that a node had no master, if that is not proven of the cluster. */
+static void add_unproven(const struct past *past, struct str *text)
+{
+	const struct past_election *longest = NULL;
+	char at[32];
+
+	vec_for (election, &past->elections) {
+		if (election->node_least_us < election->first.least_us + US_PER_S ||
+		    !election->is_open)
+			continue;
+		/* A warning tells of an outage that lasts to the end of the log. */
+		if (election->first.is_last)
+			continue;
+		if (!longest || election->node_least_us > longest->node_least_us)
+			longest = election;
+	}
+	if (longest)
+		str_addf(text,
+			 "  * %s itself had no master for at least %.1f s, at %s. The other nodes "
+			 "may have had one; their logs tell.\n",
+			 longest->first.node, to_seconds_down(longest->node_least_us),
+			 past_minute(longest->first.lost_us, at));
+}
+
+static void add_stalls(const struct past *past, struct str *text)
+{
+	const struct past_stall *longest = past->stalls.v;
+	char at[32];
+
+	if (!past->stalls.n)
+		return;
+	vec_for (stall, &past->stalls)
+		if (past_stall_us(stall) > past_stall_us(longest))
+			longest = stall;
+	str_add(text, "  * Without an election, the cluster did not work");
+	if (past->stalls.n > 1)
+		str_addf(text, " %zu times; the longest was", past->stalls.n);
+	str_addf(text, " for at least %.1f s, at %s. The master waited for %s.\n",
+		 to_seconds_down(past_stall_us(longest)), past_minute(longest->from_us, at),
+		 longest->waited_for ? longest->waited_for : "other nodes");
+}
+
+/* There must be one. */
+static const struct past_outage *longest_outage(const past_outages *outages)
+{
+	const struct past_outage *longest = outages->v;
+
+	vec_for (outage, outages)
+		if (outage->found_us - outage->lost_us > longest->found_us - longest->lost_us)
+			longest = outage;
+	return longest;
+}
+
+/* " for 20.0 s or more, at 2026-02-01 12:00." */
+static void add_length_and_time(const struct past_outage *outage, struct str *text)
+{
+	char at[32];
+
+	str_addf(text, " for %.1f s%s, at %s.", to_seconds(outage->found_us - outage->lost_us),
+		 outage->found ? "" : " or more", past_minute(outage->lost_us, at));
+}
+
 static void add_lost_contact(const struct past *past, struct str *text)
 {
-	const struct past_outage *outage, *longest = past->lost_contact.v;
-	char at[32];
+	const struct past_outage *longest;
 
 	if (!past->lost_contact.n)
 		return;
-	vec_each (outage, &past->lost_contact)
-		if (outage->found_us - outage->lost_us > longest->found_us - longest->lost_us)
-			longest = outage;
+	longest = longest_outage(&past->lost_contact);
 	if (past->lost_contact.n == 1)
-		str_addf(text, "  * Without an election, %s lost contact with its master for",
+		str_addf(text, "  * Without an election, %s lost contact with its master",
 			 longest->node);
 	else
 		str_addf(text,
 			 "  * Without an election, nodes lost contact with their master %zu times; "
-			 "the longest was %s for",
+			 "the longest was %s",
 			 past->lost_contact.n, longest->node);
-	str_addf(text, " %.1f s%s, at %s.\n", to_seconds(longest->found_us - longest->lost_us),
-		 longest->is_last ? " or more" : "", past_minute(longest->lost_us, at));
+	add_length_and_time(longest, text);
+	str_add(text, longest->detail == DETAIL_REMOVED ? " The master had removed it.\n" : "\n");
+}
+
+static void add_joining(const struct past *past, struct str *text)
+{
+	const struct past_outage *longest;
+
+	if (!past->joining.n)
+		return;
+	longest = longest_outage(&past->joining);
+	if (past->joining.n == 1)
+		str_addf(text, "  * After its start, %s waited to join a cluster", longest->node);
+	else
+		str_addf(text,
+			 "  * After their start, nodes waited to join a cluster %zu times; the "
+			 "longest was %s",
+			 past->joining.n, longest->node);
+	add_length_and_time(longest, text);
+	str_add(text, "\n");
+}
+
+/* Returns a node whose connection to the master was closed while both ran on, or NULL. */
+static const char *node_with_reset(const struct past *past)
+{
+	vec_for (left, &past->left)
+		if (left->cause == PAST_DISCONNECTED && left->detail == DETAIL_KEPT_RUNNING)
+			return left->node;
+	vec_for (outage, &past->lost_contact)
+		if (outage->cause == PAST_DISCONNECTED && outage->found && !outage->is_restart)
+			return outage->node;
+	return NULL;
+}
+
+static void add_resets(const struct past *past, struct str *text)
+{
+	const char *node = node_with_reset(past);
+
+	if (node)
+		str_addf(text,
+			 "  * The connection of %s to its master was closed or reset while both "
+			 "kept running; look at the network, and for a firewall or proxy between "
+			 "them.\n",
+			 node);
+}
+
+/* One sentence for each kind of problem, about the node that had it last. */
+static void add_problems(const struct past *past, struct str *text)
+{
+	for (enum past_problem_kind kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--) {
+		const struct past_problem *last = NULL;
+		char from[32], to[32];
+		size_t n = 0;
+
+		vec_for (problem, &past->problems) {
+			if (problem->kind != kind)
+				continue;
+			n++;
+			if (!last || problem->to_us > last->to_us)
+				last = problem;
+		}
+		if (!last)
+			continue;
+		str_addf(text, "  * %s %s", last->node, problem_words[kind].sentence);
+		if (strcmp(past_minute(last->from_us, from), past_minute(last->to_us, to)) == 0)
+			str_addf(text, ", at %s", from);
+		else
+			str_addf(text, ", from %s to %s", from, to);
+		if (n > 1)
+			str_addf(text, " (the last of %zu cases)", n);
+		str_addf(text, "; %s.\n", problem_words[kind].advice);
+	}
 }
 
 /* How often a node has left for the same reason. */
 struct tally {
 	const char *node;
 	enum past_cause cause;
+	enum past_detail detail;
 	size_t n;
 };
 
@@ -236,9 +412,18 @@ static int by_count(const void *left, const void *right)
 	return a->n > b->n ? -1 : a->n < b->n ? 1 : strcmp(a->node, b->node);
 }
 
-static const char *left_words(enum past_cause cause)
+/* " (disconnected, kept running)" */
+static void add_why_left(const struct tally *tally, struct str *text)
 {
-	return cause == PAST_CHECKS ? "checks failed" : past_cause_names[cause];
+	if (tally->detail == DETAIL_UNHEALTHY) {
+		str_add(text, " (health check of its disk failed)");
+		return;
+	}
+	str_addf(text, " (%s",
+		 tally->cause == PAST_CHECKS ? "checks failed" : past_cause_names[tally->cause]);
+	if (tally->detail)
+		str_addf(text, ", %s", past_detail_names[tally->detail]);
+	str_add(text, ")");
 }
 
 /* "  * Nodes left the cluster 7 times: d1 5 times (disconnected), d2 2 times (checks failed)." */
@@ -252,10 +437,12 @@ static void add_left(const struct past *past, struct str *text)
 		return;
 	vec_for (left, &past->left) {
 		vec_each (tally, &tallies)
-			if (tally->node == left->node && tally->cause == left->cause)
+			if (tally->node == left->node && tally->cause == left->cause &&
+			    tally->detail == left->detail)
 				break;
 		if (!tally || tally == tallies.v + tallies.n) {
-			vec_push(&tallies, (struct tally){left->node, left->cause, 0});
+			vec_push(&tallies,
+				 (struct tally){left->node, left->cause, left->detail, 0});
 			tally = &tallies.v[tallies.n - 1];
 		}
 		tally->n++;
@@ -268,7 +455,7 @@ static void add_left(const struct past *past, struct str *text)
 		str_addf(text, "%s%s", i ? ", " : "", tally->node);
 		if (tally->n > 1)
 			str_addf(text, " %zu times", tally->n);
-		str_addf(text, " (%s)", left_words(tally->cause));
+		add_why_left(tally, text);
 	}
 	str_add(text, tallies.n > SHOWN ? ", ...\n" : ".\n");
 	vec_done(&tallies);
@@ -292,8 +479,14 @@ static void add_sentences(const struct past *past, struct str *text)
 	char **warning;
 
 	add_answer(past, text);
+	add_not_working(past, text);
+	add_unproven(past, text);
+	add_stalls(past, text);
 	add_lost_contact(past, text);
+	add_joining(past, text);
 	add_left(past, text);
+	add_resets(past, text);
+	add_problems(past, text);
 	vec_each (warning, &past->warnings)
 		str_addf(text, "  ! %s.\n", *warning);
 }

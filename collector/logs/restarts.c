@@ -1,4 +1,5 @@
 #include "collector/logs/restarts.h"
+#include "collector/logs/proof.h"
 #include <inttypes.h>
 
 /* ---- the node goes down ---- */
@@ -49,10 +50,38 @@ void restarts_on_start(struct node_state *state, const struct past_event *event)
 
 void restarts_on_end_of_log(struct node_state *state)
 {
-	if (!state->killed_us)
-		return;
-	node_state_add_trouble(state, TROUBLE_KILLED, state->killed_us, state->killed_us);
-	go_down(state, state->killed_us, state->killed_us);
+	if (state->killed_us) {
+		node_state_add_trouble(state, TROUBLE_KILLED, state->killed_us, state->killed_us);
+		go_down(state, state->killed_us, state->killed_us);
+	}
+	state->earlier.stays_down = state->phase == NODE_DOWN;
+}
+
+/* ---- it waits to be let in ---- */
+
+void restarts_end_joining(struct node_state *state, const struct past_event *found)
+{
+	/* After this time, a node begins to complain. */
+	const int64_t slow_us = 10 * US_PER_S;
+	struct past_outage wait = state->outage;
+
+	if (found) {
+		node_state_end_outage(&wait, found);
+		wait.proven_until_us = 0;
+	}
+	if (wait.found_us - wait.lost_us >= slow_us)
+		vec_push(&state->past->joining, wait);
+	state->phase = NODE_STARTED;
+}
+
+/* Returns true if the wait of a new process is part of an outage, and not only its own absence. */
+static bool has_waited_in_outage(const struct node_state *state, const struct past_event *found)
+{
+	if (state->is_new || node_state_is_first_master(state, found))
+		return false;
+	if (found->term == state->term)
+		return false;
+	return state->has_earlier || proof_covers_outage(&state->outage, found);
 }
 
 /* ---- it has a master again ---- */
@@ -73,7 +102,7 @@ static void add_unseen_outage(struct node_state *state, const struct past_event 
 {
 	struct past_outage outage = node_state_new_outage(state, state->down_us);
 
-	past_end_outage(&outage, found);
+	node_state_end_outage(&outage, found);
 	outage.is_restart = true;
 	node_state_add_outage(state, outage, 0, found->utc_us - state->down_us);
 }
@@ -81,13 +110,16 @@ static void add_unseen_outage(struct node_state *state, const struct past_event 
 bool restarts_add_outage(struct node_state *state, const struct past_event *found)
 {
 	bool is_next_term = found->term == state->term + 1;
-	bool has_waited = node_state_is_seeking(state);
+	bool has_waited;
 	int64_t lost_us = state->has_earlier ? state->earlier.lost_us : state->down_us;
 	int64_t most_us = INT64_MAX;
 	struct past_outage outage;
 
 	if (found->term < state->term)
 		warn_of_new_cluster(state, found);
+	if (state->phase == NODE_STARTED_SEEKING && !has_waited_in_outage(state, found))
+		restarts_end_joining(state, found);
+	has_waited = state->phase == NODE_STARTED_SEEKING;
 	if (!node_state_has_outage(state)) {
 		/* After a larger step of the term, there may have been any number of elections. */
 		if (!is_next_term || !state->last_master)
@@ -103,7 +135,7 @@ bool restarts_add_outage(struct node_state *state, const struct past_event *foun
 		state->outage.found_us = found->utc_us;
 	outage = node_state_whole_outage(state);
 	if (is_next_term || has_waited)
-		past_end_outage(&outage, found);
+		node_state_end_outage(&outage, found);
 	if (is_next_term && state->term >= 0)
 		most_us = found->utc_us - lost_us;
 	/* If a master has succeeded itself, there was none in between. */

@@ -1,7 +1,8 @@
 /* restarts: a node goes down and comes back.
  *
  * A node that is down does not wait for a master, so its outage has an open end. But if it was the
- * master itself, the cluster has none until the next one is elected. */
+ * master itself, the cluster has none until the next one is elected. A new process that seeks a
+ * master is only joining, unless something shows that there was none. */
 #ifndef REJOIN_COLLECTOR_LOGS_RESTARTS_H
 #define REJOIN_COLLECTOR_LOGS_RESTARTS_H
 
@@ -12,6 +13,8 @@ void restarts_on_stop(struct node_state *state, const struct past_event *event);
 void restarts_on_start(struct node_state *state, const struct past_event *event);
 /* The log ends. Notes it if the kernel has killed the node, and nobody has started it again. */
 void restarts_on_end_of_log(struct node_state *state);
+/* The new process was only waiting to be let in. found: the master that did so, or NULL. */
+void restarts_end_joining(struct node_state *state, const struct past_event *found);
 /* The node has found a master after it was down. Adds the outage that this ends, if any. Returns
  * true if that outage accounts for the new master. */
 bool restarts_add_outage(struct node_state *state, const struct past_event *found);

@@ -4,26 +4,44 @@
 #include <inttypes.h>
 #include <string.h>
 
-/* Words of the lines about masters, of all versions. */
+#define START_WORD "], build["
+
+/* Words of the lines that tell something, in all versions. The search looks at the beginning of
+ * each, so it is fastest if that is rare in other lines, and if no word is short. */
 static const char *const words[] = {
-	"node changed {previous [", /* lost, found */
-	"elected-as-",		    /* won; a container may cut the line before the words above */
-	"failed to commit cluster", /* the winner is deposed */
-	"restarting discovery",	    /* why it was lost */
-	"not discovered",	    /* there is none */
-	"no known master",	    /* the same */
-	"no known cluster-manager", /* the same */
-	"NotDiscoveredException",   /* a request has failed for want of one */
-	"SERVICE_UNAVAILABLE/2/no", /* the same */
-	"stopping ...",		    /* the node itself ends */
-	"_master {",		    /* version 6 and older: "new_master {", "detected_master {" */
-	"], build[",		    /* the node begins: "version[...], pid[...], build[" */
-	"node-left",		    /* the master removes a node */
-	"collecting in the last [", /* garbage collection takes long */
-	"] duration [",		    /* the same */
-	"timer thread slept for",   /* the process was frozen */
-	"Killed process ",	    /* the kernel has killed it; syslog and the journal say so */
-	"killed by the OOM killer", /* the same */
+	"node changed {previous [",   /* lost, found */
+	"elected-as-",		      /* won; a container may cut the line before the words above */
+	"failed to commit cluster",   /* the winner is deposed */
+	"restarting discovery",	      /* why it was lost */
+	"not discovered",	      /* there is none */
+	"no known master",	      /* the same */
+	"no known cluster-manager",   /* the same */
+	"NotDiscoveredException",     /* a request has failed for want of one */
+	"SERVICE_UNAVAILABLE/2/no",   /* the same */
+	"stopping ...",		      /* the node itself ends */
+	"_master {",		      /* version 6 and older: "new_master {", "detected_master {" */
+	START_WORD,		      /* the node begins: "version[...], pid[...], build[" */
+	"node-left",		      /* the master removes a node */
+	"node-join",		      /* it lets one in */
+	"removed {{",		      /* a node applies a removal */
+	"still waiting for {",	      /* a publication is held up */
+	"leader_check] request_id",   /* below "restarting discovery": a check has timed out */
+	"removed from the cluster",   /* the same: the master has refused it */
+	"health check of [",	      /* a problem: see problems.c */
+	"node is unhealthy",	      /* the same */
+	"No space left on device",    /* the same */
+	"Disk quota exceeded",	      /* the same */
+	"enough space on the disk",   /* the same */
+	"ExpiredException: NotAfter", /* the same */
+	"certificate has expired",    /* the same */
+	"certificate_expired",	      /* the same */
+	"different cluster uuid",     /* the same */
+	"joined a cluster with UUID", /* the same */
+	"collecting in the last [",   /* garbage collection takes long */
+	"] duration [",		      /* the same */
+	"timer thread slept for",     /* the process was frozen */
+	"Killed process ",	      /* the kernel has killed it; syslog and the journal say so */
+	"killed by the OOM killer",   /* the same */
 	NULL,
 };
 enum {
@@ -34,39 +52,88 @@ enum {
 
 /* ---- blocks of lines ---- */
 
-/* Finds the first time in a block of lines, or the last. */
-static bool find_time(struct scan *scan, const char *bytes, size_t n, bool is_last,
-		      int64_t *ret_utc_us)
+/* Returns the start of the line with the character at s, but not before start. */
+static const char *line_start(const char *start, const char *s)
 {
-	for (int i = 0; n && i < N_PROBED; i++) {
-		const char *newline =
-			is_last ? memrchr(bytes, '\n', n - 1) : memchr(bytes, '\n', n);
-		const char *line = is_last && newline ? newline + 1 : bytes;
-		size_t n_line = is_last ? (size_t)(bytes + n - line) : (size_t)(newline + 1 - line);
+	const char *newline = memrchr(start, '\n', (size_t)(s - start));
 
-		if (entries_read_time(scan, line, n_line, ret_utc_us))
+	return newline ? newline + 1 : start;
+}
+
+/* Finds the first entry in a block of lines. */
+static bool find_first_entry(struct scan *scan, const char *at, const char *end,
+			     struct entries_head *ret_head)
+{
+	for (int i = 0; at < end && i < N_PROBED; i++) {
+		const char *next = (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
+
+		if (entries_read_head(scan, at, (size_t)(next - at), ret_head))
 			return true;
-		bytes += is_last ? 0 : n_line;
-		n -= n_line;
+		at = next;
 	}
 	return false;
+}
+
+/* Finds the last entry in a block of lines, and moves *end back to its beginning. */
+static bool find_last_entry(struct scan *scan, const char *start, const char **end,
+			    struct entries_head *ret_head)
+{
+	for (int i = 0; *end > start && i < N_PROBED; i++) {
+		const char *next = *end;
+
+		*end = line_start(start, next - 1);
+		if (entries_read_head(scan, *end, (size_t)(next - *end), ret_head))
+			return true;
+	}
+	return false;
+}
+
+/* Notes the last entries of lines that are skipped. An exception belongs to the very last, and a
+ * node that starts asks for the last sign of the process before. */
+static void note_last_entries(struct scan *scan, const char *start, const char *end,
+			      bool is_before_start)
+{
+	struct entries_head heads[N_PROBED];
+	size_t n = 0;
+
+	while (n < N_PROBED && find_last_entry(scan, start, &end, &heads[n])) {
+		n++;
+		/* It is not known yet which of several nodes starts, so look for all. */
+		if (is_before_start && scan_state_is_shared(scan))
+			continue;
+		if (!heads[n - 1].is_preamble)
+			break;
+	}
+	while (n > 0)
+		entries_note_last(scan, &heads[--n]);
+}
+
+/* In a file of several nodes, each has a last line of its own. */
+static void note_last_lines(struct scan *scan, const char *start, const char *end)
+{
+	struct entries_head ignored;
+
+	while (end > start)
+		find_last_entry(scan, start, &end, &ignored);
 }
 
 /* Notes the time that a block covers, from its first and last line alone. Returns false if that
  * will not do, and every line has to be read. */
 static bool skim_times(struct scan *scan, const char *bytes, size_t n)
 {
-	int64_t first_us, last_us, from_us, to_us;
+	const char *end = bytes + n;
+	struct entries_head first, last;
+	int64_t from_us, to_us;
 
 	/* An entry of a table or a JSON text may take several lines. */
 	if (scan->lines.table.separator || scan->lines.document.is_on)
 		return false;
-	if (!find_time(scan, bytes, n, false, &first_us) ||
-	    !find_time(scan, bytes, n, true, &last_us))
+	if (!find_first_entry(scan, bytes, end, &first) ||
+	    !find_last_entry(scan, bytes, &end, &last))
 		return true;
 	scan->n_entries++;
-	from_us = first_us < last_us ? first_us : last_us;
-	to_us = first_us < last_us ? last_us : first_us;
+	from_us = first.utc_us < last.utc_us ? first.utc_us : last.utc_us;
+	to_us = first.utc_us < last.utc_us ? last.utc_us : first.utc_us;
 	/* Days may be missing in between. */
 	if (to_us - from_us > PAST_GAP_US)
 		return false;
@@ -74,17 +141,9 @@ static bool skim_times(struct scan *scan, const char *bytes, size_t n)
 	if (scan->lines.clock.is_local && scan->lines.clock.had_no_zone &&
 	    zone_changes(from_us, to_us))
 		return false;
-	entries_note_time(scan, first_us);
-	entries_note_time(scan, last_us);
+	entries_note_time(scan, first.utc_us);
+	entries_note_time(scan, last.utc_us);
 	return true;
-}
-
-/* Returns the start of the line with the character at s, but not before start. */
-static const char *line_start(const char *start, const char *s)
-{
-	const char *newline = memrchr(start, '\n', (size_t)(s - start));
-
-	return newline ? newline + 1 : start;
 }
 
 /* Returns how much of a block can be read before the next one is there: not the lines at its end
@@ -106,18 +165,15 @@ static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n
 
 	while ((word = words_next(&scan->words, at, end)) < end) {
 		const char *line = line_start(at, word);
+		bool is_start = memcmp(word, START_WORD, 2) == 0;
 
-		if (strchr("NS", *word) && line > at) /* an exception: what it belongs to */
-			line = line_start(at, line - 1);
-		if (strchr("]Kk", *word)) /* when was the last sign of the process before? */
-			find_time(scan, at, (size_t)(line - at), true, &scan->last_us);
-
+		note_last_entries(scan, at, line, is_start);
 		at = word;
 		for (int i = 0; i <= N_BELOW && at < end; i++)
 			at = (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
 		entries_read(scan, line, (size_t)(at - line));
 	}
-	find_time(scan, at, (size_t)(end - at), true, &scan->last_us);
+	note_last_entries(scan, at, end, false);
 }
 
 /* Keeps the first line, and finds out whether the log is a table or a JSON text. */
@@ -163,10 +219,13 @@ size_t scan_add(struct scan *scan, const char *bytes, size_t n, bool is_end)
 	if (memchr(bytes, '\0', n))
 		for (size_t i = 0; i < n; i++)
 			scan->n_zeros += !bytes[i];
-	if (n && !skim_times(scan, bytes, n))
+	if (n && !skim_times(scan, bytes, n)) {
 		entries_read(scan, bytes, n);
-	else
-		read_lines_with_words(scan, bytes, n);
+		return n;
+	}
+	read_lines_with_words(scan, bytes, n);
+	if (is_end && scan_state_is_shared(scan))
+		note_last_lines(scan, bytes, bytes + n);
 	return n;
 }
 
@@ -227,19 +286,26 @@ static void order_events(struct scan *scan)
 
 static void add_stretches(struct scan *scan)
 {
-	const char **node;
-	const struct past_stretch *stretch;
+	bool is_shared = scan_state_is_shared(scan);
 
 	if (scan->stretch.to_us)
 		vec_push(&scan->before, scan->stretch);
-	vec_each (node, &scan->nodes) {
-		if (*node == scan->otherwise && scan->nodes.n > 1)
-			continue; /* a few lines of the others lack their name */
-		vec_each (stretch, &scan->before)
-			vec_push(&scan->past->stretches,
-				 (struct past_stretch){*node, stretch->from_us, stretch->to_us,
-						       scan->file,
-						       scan->has_warnings && !scan->has_info});
+	vec_for (node, &scan->nodes) {
+		/* A few lines of the others lack their name. */
+		if (node->name == scan->otherwise && scan->nodes.n > 1)
+			continue;
+		vec_for (of_file, &scan->before) {
+			struct past_stretch stretch = *of_file;
+
+			stretch.node = node->name;
+			stretch.file = scan->file;
+			stretch.is_sparse = scan->has_warnings && !scan->has_info;
+			/* The lines of other nodes do not show that this one still ran. */
+			if (is_shared && stretch.to_us > node->last_line_us)
+				stretch.to_us = node->last_line_us;
+			if (stretch.from_us <= stretch.to_us)
+				vec_push(&scan->past->stretches, stretch);
+		}
 	}
 }
 

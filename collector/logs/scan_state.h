@@ -9,6 +9,14 @@
 #include "collector/nodelog/lines.h"
 #include "lib/str.h"
 
+/* A node that has lines in the file. */
+struct scan_node {
+	const char *name;
+	int64_t last_line_us; /* the latest of its lines that were looked at */
+	int64_t last_sign_us; /* its last line so far that a running process wrote; 0: none */
+	int64_t problem_us[N_PROBLEMS]; /* when each last made an event */
+};
+
 struct scan {
 	struct past *past;
 	const char *name;      /* for warnings */
@@ -25,10 +33,16 @@ struct scan {
 	const char *last_node;		 /* and whose it is */
 	struct past_stretch stretch;	 /* the last times with lines */
 	VEC(struct past_stretch) before; /* those before */
-	VEC(const char *) nodes;	 /* whose lines these are */
+	VEC(struct scan_node) nodes;	 /* whose lines these are */
 	bool has_info, has_warnings;	 /* levels of its lines */
 	size_t file, n_lines;		 /* the order of events */
 	size_t first_event, first_id;	 /* of this log */
 };
+
+/* Returns the node of this name, which comes from past_name, and adds it if it is new. The pointer
+ * holds until the next call. */
+struct scan_node *scan_state_node(struct scan *scan, const char *name);
+/* Returns true if several nodes write into this file. */
+bool scan_state_is_shared(const struct scan *scan);
 
 #endif

@@ -1,47 +1,103 @@
 #include "collector/logs/signs.h"
+#include "collector/logs/problems.h"
 #include "collector/logs/slice.h"
 #include <stdlib.h>
 #include <string.h>
 
-static enum past_cause why_left(struct log_slice reason)
+/* ---- lists of nodes ---- */
+
+/* A node in a list, and what the list says of it: "{name}{id}{process}{...} remark". */
+struct member {
+	struct log_slice name, id, process, remark;
+};
+
+/* Takes the next node from a list. Returns false if there is none. */
+static bool take_member(struct log_slice *list, struct member *ret_member)
 {
-	return slice_has(reason, "disconnected") ? PAST_DISCONNECTED
-	       : slice_has(reason, "check")	 ? PAST_CHECKS
-	       : slice_has(reason, "lagging")	 ? PAST_LAGGING
-						 : PAST_UNKNOWN;
+	struct log_slice rest = slice_after(*list, "{");
+
+	/* A name may contain braces, but hardly "}{". */
+	if (!slice_has(rest, "}{"))
+		return false;
+	ret_member->name = slice_before(rest, "}{");
+	rest.s += ret_member->name.n + 1;
+	rest.n -= ret_member->name.n + 1;
+	ret_member->id = slice_take_braces(&rest);
+	ret_member->process = slice_take_braces(&rest);
+	while (slice_take_braces(&rest).s)
+		continue;
+	ret_member->remark = slice_before(rest, "{");
+	*list = rest;
+	return true;
 }
 
-/* Reads "node-left[{a}{id}... reason: disconnected, {b}{id}... reason: lagging], term: 5". */
-void signs_add_left(struct scan *scan, struct log_slice message, const struct past_event *at)
+static void read_why_left(struct log_slice remark, struct past_event *event)
 {
-	const char *next = memmem(message.s, message.n, "node-left", 9);
-	const char *end = message.s + message.n, *list_end;
+	if (slice_has(remark, "disconnected"))
+		event->cause = PAST_DISCONNECTED;
+	else if (slice_has(remark, "check"))
+		event->cause = PAST_CHECKS;
+	else if (slice_has(remark, "lagging"))
+		event->cause = PAST_LAGGING;
+	if (slice_has(remark, "health check failed"))
+		event->detail = DETAIL_UNHEALTHY;
+}
 
-	if (!next)
-		return;
-	list_end = memmem(next, (size_t)(end - next), "], term: ", 9);
-	end = list_end ? list_end : end;
-	while (next && (next = memchr(next, '{', (size_t)(end - next)))) {
-		const char *name = next + 1, *close = memmem(next, (size_t)(end - next), "}{", 2);
-		const char *reason = memmem(next, (size_t)(end - next), " reason", 7);
-		struct past_event left = *at;
+static void read_how_joined(struct log_slice remark, struct past_event *event)
+{
+	if (slice_has(remark, "joining after restart"))
+		event->detail = DETAIL_RESTARTED;
+	else if (slice_has(remark, "joining, removed"))
+		event->detail = DETAIL_KEPT_RUNNING;
+}
 
-		if (!close || !reason)
-			return;
-		next = memmem(reason, (size_t)(end - reason), ", {", 3);
-		left.kind = PAST_LEFT;
-		left.about = past_name(scan->past, name, (size_t)(close - name));
-		left.cause = why_left(
-			(struct log_slice){reason, (size_t)((next ? next : end) - reason)});
-		vec_push(&scan->past->events, left);
+static void add_each_member(struct scan *scan, struct log_slice list, const struct past_event *at)
+{
+	struct member member;
+
+	while (take_member(&list, &member)) {
+		struct past_event event = *at;
+
+		event.about = past_name(scan->past, member.name.s, member.name.n);
+		event.process = slice_hash_id(member.process);
+		if (event.kind == PAST_LEFT)
+			read_why_left(member.remark, &event);
+		else if (event.kind == PAST_JOINED)
+			read_how_joined(member.remark, &event);
+		vec_push(&scan->past->events, event);
 	}
 }
 
+void signs_add_members(struct scan *scan, struct log_slice message, const struct past_event *at)
+{
+	bool has_left = at->kind == PAST_LEFT;
+	struct log_slice list = slice_after(message, has_left ? "node-left" : "node-join");
+
+	/* A batch may have tasks of both kinds. */
+	list = slice_before(list, has_left ? "node-join" : "node-left");
+	add_each_member(scan, slice_before(list, "], term: "), at);
+}
+
+/* Reads "removed {{a}{id}..., {b}{id}...}, added {...}, term: 5, version: 20, reason: ...". */
+static void add_removed(struct scan *scan, struct log_slice message, const struct past_event *at)
+{
+	struct log_slice list = slice_before(slice_after(message, "removed {"), ", term: ");
+	struct past_event event = *at;
+
+	event.kind = PAST_REMOVED;
+	event.term = slice_number_after(message, ", term: ");
+	event.version = slice_number_after(message, ", version: ");
+	if (event.version >= 0)
+		add_each_member(scan, slice_before(list, ", added {"), &event);
+}
+
+/* ---- a node without a master ---- */
+
 static bool says_no_master(struct log_slice message)
 {
-	static const char *const starts_with[] = {"master not discovered",
-						  "cluster-manager not discovered",
-						  "no known master", "no known cluster-manager"};
+	static const char *const starts_with[] = {
+		"master not discovered", "cluster-manager not discovered", "no known master",
+		"no known cluster-manager", "this node is unhealthy"};
 
 	for (size_t i = 0; i < sizeof starts_with / sizeof *starts_with; i++)
 		if (slice_starts(message, starts_with[i]))
@@ -55,83 +111,227 @@ static bool has_failed_request(struct log_slice line)
 	       slice_has(line, "SERVICE_UNAVAILABLE/2/no");
 }
 
-/* Reads a time such as "35.2s" or "1.1m" after what. 0: it is not there, or below a second. */
-static int64_t time_after(struct log_slice message, const char *what)
+static bool is_same_text(struct log_slice a, struct log_slice b)
 {
-	const char *at = memmem(message.s, message.n, what, strlen(what));
-	double value;
-	char *unit;
-
-	if (!at)
-		return 0;
-	value = strtod(at + strlen(what), &unit); /* the text ends with a NUL */
-	if (*unit != 's' && (*unit != 'm' || unit[1] == 's'))
-		return 0;
-	return value > 0 && value < 1e6 ? (int64_t)(value * US_PER_S) * (*unit == 'm' ? 60 : 1) : 0;
+	return a.n && a.n == b.n && memcmp(a.s, b.s, a.n) == 0;
 }
 
-/* Reads what has held up the node. */
+/* Reads "an election requires at least 2 nodes with ids from [a, b, c]", or "... two nodes with ids
+ * [a, b]". Returns how many voters must be absent to block it; 0 if this node is none of them. */
+static int count_blocking_voters(struct log_slice message, struct log_slice own_name)
+{
+	struct log_slice demand = slice_after(message, "an election requires ");
+	struct log_slice ids = slice_before(slice_after(demand, "["), "]");
+	struct log_slice own_id = {NULL, 0};
+	int64_t n_needed = slice_number_after(slice_before(demand, "["), "at least ");
+	struct member member;
+	bool is_voter = false;
+	int n_voters = 0;
+
+	while (!own_id.s && take_member(&demand, &member))
+		if (is_same_text(member.name, own_name))
+			own_id = member.id;
+	for (; ids.n; ids = slice_after(ids, ", ")) {
+		is_voter |= is_same_text(slice_before(ids, ", "), own_id);
+		n_voters++;
+	}
+	if (!is_voter || n_needed > n_voters)
+		return 0;
+	/* Without "at least", it needs all of them. */
+	return n_needed > 0 ? n_voters - (int)n_needed + 1 : 1;
+}
+
+static void read_complaint(struct log_slice message, struct log_slice own_name,
+			   struct past_event *event)
+{
+	struct log_slice accepted = slice_after(message, "last-accepted version");
+
+	event->kind = PAST_WITHOUT;
+	if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
+		event->cause = PAST_NO_QUORUM;
+	event->n_blocking = count_blocking_voters(message, own_name);
+	event->version = slice_number_after(accepted, " ");
+	event->accepted_term = slice_number_after(accepted, " in term ");
+	/* The end of the line may be cut off. */
+	if (slice_has(message, "has not previously joined"))
+		event->version = event->accepted_term = 0;
+}
+
+void signs_read_checks(struct log_slice text, struct past_event *gave_up)
+{
+	struct log_slice last_check = slice_after(text, "leader_check] request_id");
+	int64_t n_timed_out = slice_number_after(text, " rejected, [");
+
+	if (slice_has(text, "has been removed from the cluster"))
+		gave_up->detail = DETAIL_REMOVED;
+	if (slice_has(text, "failed health checks") || slice_has(text, "itself as unhealthy")) {
+		gave_up->cause = PAST_CHECKS;
+		gave_up->detail = DETAIL_UNHEALTHY;
+	}
+	if (!last_check.n)
+		return;
+	gave_up->length_us = slice_time_after_us(last_check, "timed out after [");
+	/* OpenSearch and Elasticsearch before 7.16 only tell how the last check failed. */
+	gave_up->n_timed_out = n_timed_out >= 0 ? n_timed_out : gave_up->n_checks;
+}
+
+/* ---- other entries ---- */
+
+/* Reads what has held up the node for a second or more. */
 static bool read_pause(struct log_slice message, struct past_event *event)
 {
-	event->kind = PAST_PAUSED;
-	event->length_us = time_after(message, "] duration [");
-	if (!event->length_us)
-		event->length_us = time_after(message, "overhead, spent [");
-	if (event->length_us && slice_starts(message, "[gc]"))
-		return true;
-	event->kind = PAST_FROZEN;
-	event->length_us = time_after(message, "timer thread slept for [");
-	return event->length_us != 0;
+	if (slice_starts(message, "[gc]")) {
+		event->kind = PAST_PAUSED;
+		event->length_us = slice_time_after_us(message, "] duration [");
+		if (!event->length_us)
+			event->length_us = slice_time_after_us(message, "overhead, spent [");
+	} else {
+		event->kind = PAST_FROZEN;
+		event->length_us = slice_time_after_us(message, "timer thread slept for [");
+	}
+	return event->length_us >= US_PER_S;
 }
 
-/* Reads the lines that a drill does not need, and so nodelog/events.h does not know. */
-void signs_add(struct scan *scan, struct log_slice message, const struct past_event *at)
+/* Reads "after [10s] publication of cluster state version [18] is still waiting for {a}...". */
+static bool read_waiting(struct scan *scan, struct log_slice message, struct past_event *event)
 {
-	struct past_event event = *at;
+	struct log_slice list = slice_after(message, "is still waiting for ");
+	struct member member;
 
-	scan->n_old += slice_starts(message, "new_master {") ||
-		       slice_starts(message, "detected_master {") ||
-		       slice_has(message, ", reason: new_master {");
-	if (slice_starts(message, "stopping ...")) {
-		event.kind = PAST_STOPPING;
-	} else if (slice_starts(message, "version[") && slice_has(message, "], build[")) {
-		event.kind = PAST_STARTED;
-		event.before_us = scan->last_us < at->utc_us ? scan->last_us : 0;
-	} else if (slice_starts(message, "failing [") &&
-		   slice_has(message, "failed to commit cluster")) {
-		event.kind = PAST_FAILED;
-	} else if (says_no_master(message)) {
-		event.kind = PAST_WITHOUT;
-		if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
-			event.cause = PAST_NO_QUORUM;
-	} else if (has_failed_request(message)) {
-		event.kind = PAST_WITHOUT;
-		event.is_request = true;
-	} else if (!read_pause(message, &event)) {
-		return;
+	event->kind = PAST_WAITING;
+	event->length_us = slice_time_after_us(message, "after [");
+	event->version = slice_number_after(message, "cluster state version [");
+	if (slice_has(list, "WAITING_FOR_QUORUM"))
+		event->cause = PAST_NO_QUORUM;
+	if (take_member(&list, &member))
+		event->about = past_name(scan->past, member.name.s, member.name.n);
+	return event->length_us && event->version >= 0;
+}
+
+/* Returns the problem that a line tells of. ret_length_us is for how long it had lasted, or 0. */
+static enum past_problem_kind problem_in(struct log_slice line, int64_t *ret_length_us)
+{
+	*ret_length_us = 0;
+	if (slice_starts(line, "health check of [")) {
+		*ret_length_us = slice_time_after_us(line, " took [");
+		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
 	}
+	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
+		for (const char *const *sign = problem_words[kind].signs; *sign; sign++)
+			if (slice_has(line, *sign))
+				return (enum past_problem_kind)kind;
+	return PROBLEM_NONE;
+}
+
+static void add_problem(struct scan *scan, struct log_slice line, const struct past_event *at)
+{
+	/* A problem can fill a log, so one event in this time has to do. */
+	const int64_t every_us = 10 * US_PER_S;
+	struct past_event event = *at;
+	int64_t *last_us;
+
+	event.kind = PAST_PROBLEM;
+	event.problem = problem_in(line, &event.length_us);
+	if (!event.problem)
+		return;
+	last_us = &scan_state_node(scan, at->node)->problem_us[event.problem];
+	if (llabs(at->utc_us - *last_us) < every_us)
+		return;
+	*last_us = at->utc_us;
 	vec_push(&scan->past->events, event);
 }
 
-void signs_add_below(struct scan *scan, struct log_slice line)
+/* Reads an entry into event. Returns false if it tells nothing. */
+static bool read_message(struct scan *scan, struct log_slice message, struct log_slice own_name,
+			 struct past_event *event)
 {
-	struct past_event event = {.utc_us = scan->last_us, /* the kernel's has no year */
-				   .term = -1,
-				   .version = -1,
-				   .n_checks = -1,
-				   .file = scan->file,
-				   .line = scan->n_lines};
-	bool is_kernel = slice_has(line, "Killed process ") &&
-			 (slice_has(line, "(java)") || slice_has(line, "search"));
+	if (slice_starts(message, "stopping ...")) {
+		event->kind = PAST_STOPPING;
+	} else if (slice_starts(message, "version[") && slice_has(message, "], build[")) {
+		int64_t last_sign_us = scan_state_node(scan, event->node)->last_sign_us;
 
-	if (is_kernel || slice_has(line, "killed by the OOM killer")) {
+		event->kind = PAST_STARTED;
+		/* In an export that begins with the newest line, the line before is a later one. */
+		event->before_us = last_sign_us < event->utc_us ? last_sign_us : 0;
+	} else if (slice_starts(message, "failing [") &&
+		   slice_has(message, "failed to commit cluster")) {
+		event->kind = PAST_FAILED;
+		event->version = slice_number_after(message, "commit cluster state version [");
+	} else if (slice_starts(message, "after [") &&
+		   slice_has(message, "is still waiting for ")) {
+		return read_waiting(scan, message, event);
+	} else if (says_no_master(message)) {
+		read_complaint(message, own_name, event);
+	} else if (has_failed_request(message)) {
+		event->kind = PAST_WITHOUT;
+		event->is_request = true;
+	} else {
+		return read_pause(message, event);
+	}
+	return true;
+}
+
+void signs_add(struct scan *scan, struct log_slice message, struct log_slice own_name,
+	       const struct past_event *at)
+{
+	struct past_event event = *at;
+
+	if (slice_starts(message, "new_master {") || slice_starts(message, "detected_master {") ||
+	    slice_has(message, ", reason: new_master {"))
+		scan->n_old++;
+	add_problem(scan, message, at);
+	if (slice_starts(message, "removed {{"))
+		add_removed(scan, message, at);
+	else if (read_message(scan, message, own_name, &event))
+		vec_push(&scan->past->events, event);
+}
+
+/* ---- lines below an entry ---- */
+
+/* Returns the entry that an exception about checks belongs to, or NULL. Lines of other nodes may
+ * stand in between. */
+static struct past_event *unexplained_gave_up(const struct scan *scan)
+{
+	for (size_t i = scan->past->events.n; i > scan->first_event; i--) {
+		struct past_event *event = &scan->past->events.v[i - 1];
+
+		if (llabs(event->utc_us - scan->last_us) > US_PER_S)
+			break;
+		if (event->kind == PAST_GAVE_UP && !event->detail && !event->length_us)
+			return event;
+	}
+	return NULL;
+}
+
+static bool says_killed_by_kernel(struct log_slice line)
+{
+	if (slice_has(line, "killed by the OOM killer"))
+		return true;
+	return slice_has(line, "Killed process ") &&
+	       (slice_has(line, "(java)") || slice_has(line, "search"));
+}
+
+void signs_add_below(struct scan *scan, struct log_slice line, const struct past_event *at)
+{
+	struct past_event event = *at, *gave_up;
+
+	/* Most are the frames of a stack trace. */
+	if (!at->node || slice_starts(line, "\tat "))
+		return;
+	gave_up = unexplained_gave_up(scan);
+	if (gave_up)
+		signs_read_checks(line, gave_up);
+	add_problem(scan, line, at);
+	if (says_killed_by_kernel(line)) {
+		/* The kernel does not say which node it was. */
+		if (scan->nodes.n > 1)
+			return;
 		event.kind = PAST_KILLED;
-		event.node = scan->nodes.n == 1 ? scan->nodes.v[0] : NULL;
 	} else if (has_failed_request(line)) {
 		event.kind = PAST_WITHOUT;
 		event.is_request = true;
-		event.node = scan->last_node;
+	} else {
+		return;
 	}
-	if (event.node && event.utc_us)
-		vec_push(&scan->past->events, event);
+	vec_push(&scan->past->events, event);
 }

@@ -1,8 +1,11 @@
 #include "collector/logs/solve.h"
 #include "collector/logs/copies.h"
+#include "collector/logs/departures.h"
 #include "collector/logs/elections.h"
 #include "collector/logs/missing.h"
 #include "collector/logs/outages.h"
+#include "collector/logs/problems.h"
+#include "collector/logs/stalls.h"
 #include <string.h>
 
 static int by_loss(const void *left, const void *right)
@@ -48,6 +51,8 @@ static void keep_wanted_times(struct past *past)
 	KEEP_WANTED(past, &past->outages, lost_us, found_us);
 	KEEP_WANTED(past, &past->open, lost_us, found_us);
 	KEEP_WANTED(past, &past->lost_contact, lost_us, found_us);
+	KEEP_WANTED(past, &past->joining, lost_us, found_us);
+	KEEP_WANTED(past, &past->problems, from_us, to_us);
 	KEEP_WANTED(past, &past->deposed, at_us, at_us);
 	KEEP_WANTED(past, &past->left, at_us, at_us);
 }
@@ -58,6 +63,8 @@ void solve_past(struct past *past)
 	copies_drop(past);
 	vec_sort(&past->stretches, by_start);
 	outages_find(past);
+	departures_find(past);
+	problems_find(past);
 	vec_sort(&past->outages, by_loss);
 	vec_sort(&past->open, by_loss);
 	vec_sort(&past->deposed, by_win);
@@ -68,6 +75,10 @@ void solve_past(struct past *past)
 
 	/* Then, what happened to the cluster. */
 	elections_find(past);
+	departures_drop_old_masters(past);
+	problems_explain_elections(past);
+	stalls_find(past);
+	KEEP_WANTED(past, &past->stalls, from_us, to_us);
 }
 
 void solve_clusters(struct past *all, size_t n_files, struct clusters *ret_clusters)

@@ -1,13 +1,14 @@
 /* solve: turns the events of log files into elections. Begin with solve_clusters.
  *
  * `rejoin logs` reads, solves and prints, as run_logs in verb.c shows. past.h has what these three
- * hand on to each other. Each file below only calls files that stand below it in its group.
+ * hand on to each other. No file calls back into one that calls it.
  *
  * Reading, from bytes to events:
  *   input.c       opens files, folders and archives
  *   scan.c        chooses the few lines of a file that are worth reading, with words.c
  *   entries.c     reads them; collector/nodelog knows the layouts and the changes of master
- *   signs.c       knows all other messages
+ *   signs.c       knows all other messages, with slice.c
+ *   scan_state.c  what these three know of the file
  *
  * Solving, from events to elections. It is pure, and its memory grows with the events only:
  *   solve.c       the steps in their order; read it first
@@ -16,7 +17,11 @@
  *   outages.c     follows each node through its log, and finds when it had no master
  *   restarts.c    the part of that in which the node goes down and comes back
  *   node_state.c  what these two know of the node
+ *   departures.c  finds which other nodes left the cluster
+ *   problems.c    finds full disks, expired certificates and the like
  *   elections.c   joins the outages of all nodes into elections
+ *   stalls.c      finds how long the cluster did not work
+ *   proof.c       tells what the outage of one node proves of the cluster
  *   missing.c     warns of what the logs lack
  *
  * Printing:

@@ -19,6 +19,9 @@ void words_init(struct words *words, const char *const *list)
 		if (strlen(*list) < words->shortest)
 			words->shortest = strlen(*list);
 	memset(words->skip, (int)words->shortest - 1, sizeof words->skip);
+	memset(words->is_head, 0, sizeof words->is_head);
+	for (list = words->list; *list; list++)
+		words->is_head[pair_at(*list)] = true;
 	for (list = words->list; *list; list++)
 		for (size_t i = 0; i + 2 <= words->shortest; i++) {
 			uint8_t *skip = &words->skip[pair_at(*list + i)];
@@ -49,7 +52,7 @@ static inline bool step_lane(const struct words *words, const char **at, const c
 	uint8_t skip = words->skip[pair_at(here + words->shortest - 2)];
 
 	*at += skip ? skip : 1;
-	return !skip && is_word(words, here, end);
+	return !skip && words->is_head[pair_at(here)] && is_word(words, here, end);
 }
 
 /* Returns true if a word begins in the next LANES * LANE_BYTES. */
@@ -85,7 +88,7 @@ const char *words_next(const struct words *words, const char *at, const char *en
 	while ((size_t)(end - at) >= words->shortest) {
 		uint8_t skip = words->skip[pair_at(at + last)];
 
-		if (!skip && is_word(words, at, end))
+		if (!skip && words->is_head[pair_at(at)] && is_word(words, at, end))
 			return at;
 		at += skip ? skip : 1;
 	}

@@ -2,6 +2,7 @@
 #ifndef REJOIN_COLLECTOR_LOGS_WORDS_H
 #define REJOIN_COLLECTOR_LOGS_WORDS_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -11,6 +12,7 @@ struct words {
 	/* If these two characters end the next `shortest` bytes: how many bytes can be skipped,
 	 * because no word begins there. */
 	uint8_t skip[1 << 16];
+	bool is_head[1 << 16]; /* a word begins with these two characters */
 };
 
 void words_init(struct words *words, const char *const *list);

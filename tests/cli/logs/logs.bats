@@ -1,26 +1,10 @@
 #!/usr/bin/env bats
 # rejoin logs: past elections, out of logs in every layout, and what these logs do not say.
 
+load logs_common.bash
+
 setup() {
     cd "$BATS_TEST_TMPDIR" || return 1
-}
-
-# The line that a node writes when it goes from one master to the next; "" is none.
-# changed TIME NODE FROM TO TERM [REASON]
-changed() {
-    printf '[%s][INFO ][o.e.c.s.ClusterApplierService] [%s] master node changed {previous [%s], current [%s]}, term: %s, version: 1, reason: %s\n' \
-        "$1" "$2" "${3:+{$3\}{id\}}" "${4:+{$4\}{id\}}" "$5" "${6:-becoming candidate: onLeaderFailure}"
-}
-
-# says TIME NODE MESSAGE: any other line
-says() {
-    printf '[%s][INFO ][o.e.n.Node               ] [%s] %s\n' "$@"
-}
-
-# won TIME NODE TERM: the node has won an election
-won() {
-    printf '[%s][INFO ][o.e.c.s.MasterService    ] [%s] elected-as-master ([2] nodes joined)[x], term: %s, version: 1, delta: master node changed {previous [], current [{%s}{id}]}\n' \
-        "$1" "$2" "$3" "$2"
 }
 
 # outages ARGUMENT...: node, length, masters and terms of each outage
@@ -284,7 +268,7 @@ END
     sed -i 's/{\([a-z]\)}{id}/{\1}{id-\1}/g' x.log y.log
     run rejoin logs x.log y.log
     echo "$output"
-    [[ $output == *"These are the logs of 2 clusters."*"(x.log)"*"for 1.0 s."*"(y.log)"*"for 40.0 s or more."* ]]
+    [[ $output == *"These are the logs of 2 clusters."*"(x.log)"*"for 1.0 s."*"(y.log)"*"k had no master"*"40.0 s or more"* ]]
 }
 
 @test "a node that is cut off when its log ends is no cluster without a master" {
@@ -292,7 +276,7 @@ END
       says 2026-01-01T00:05:00,000 a 'master not discovered yet'; } > a.log
     { changed 2025-12-31T23:00:00,000 b '' b 5; says 2026-01-01T00:05:00,000 b 'and so on'; } > b.log
     run rejoin logs a.log
-    [[ $output == *"Without a master for 300.0 s or more."* ]]
+    [[ $output == *"a had no master from"*"300.0 s or more; only the logs of the others can tell whether they had one."* ]]
     run rejoin logs a.log b.log
     echo "$output"
     [[ $output != *"Without a master"*"s or more"* ]]
@@ -324,24 +308,25 @@ END
       says 2026-01-01T00:00:15,500 a 'and so on'; } > end.log
     run rejoin logs end.log
     echo "$output"
-    [[ $output == *"Without a master for 15.5 s or more."*"a had no master from 2026-01-01 00:00:00 to the end of its log, 15.5 s or more."* ]]
-    [[ $output == *"15.5 s or more  b         5 to -  no quorum"* ]]
+    [[ $output == *"These logs do not tell how long"*"a had no master from 2026-01-01 00:00:00 to the end of its log, 15.5 s or more;"* ]]
+    [[ $output == *"unknown         b         5 to -  no quorum"* ]]
     [ -z "$(outages end.log)" ]
     run rejoin logs --format json end.log
-    [[ $output == *'"elections":[]'*'"open":[{"at_least_ms":15500,"at_most_ms":null,'*'"to_end_of_log":true'* ]]
+    [[ $output == *'"elections":[]'*'"open":[{"at_least_ms":0,"at_most_ms":null,'*'"node_at_least_ms":15500'*'"to_end_of_log":true'* ]]
     # the log has nothing but the complaint
     sed 1d end.log > middle.log
     run rejoin logs middle.log
-    [[ $output == *"Without a master for 5.5 s or more."*"no quorum" ]]
+    [[ $output == *"to the end of its log, 5.5 s or more;"*"no quorum" ]]
     # a winner who could not begin
     { won 2026-01-01T00:00:00,000 a 6
-      says 2026-01-01T00:00:30,000 a 'failing [elected-as-master ([2] nodes joined)[x]]: failed to commit cluster state version [4]'; } > loop.log
+      says 2026-01-01T00:00:30,000 a 'failing [elected-as-master ([2] nodes joined)[x]]: failed to commit cluster state version [4]'
+      won 2026-01-01T00:00:30,000 a 7; } > loop.log
     run rejoin logs loop.log
     [[ $output == *"Without a master for 30.0 s or more."*"1 winner deposed" ]]
     # a log that begins in it, and the next master
     { sed 1d end.log; changed 2026-01-01T00:01:00,000 a '' c 6; } > begin.log
     run rejoin logs begin.log
-    [[ $output == *"50.0 s or more        c   6     no quorum" ]]
+    [[ $output == *"a itself had no master for at least 50.0 s"*"unknown               c   6     no quorum" ]]
     # another log has both ends
     { changed 2026-01-01T00:00:00,100 c b '' 5; changed 2026-01-01T00:01:00,000 c '' c 6; } > c.log
     run rejoin logs end.log c.log
@@ -373,15 +358,16 @@ END
     done > a.log
     run rejoin logs a.log
     echo "$output"
-    [[ $output == *"Without a master for 30.0 s or more in all."* ]]
-    [[ $output == *"2026-01-01 00:00:00  20.0 s or more"*"2026-01-01 03:00:00  10.0 s or more"* ]]
+    [[ $output == *"a itself had no master for at least 20.0 s, at 2026-01-01 00:00."* ]]
+    [[ $output == *"a had no master from 2026-01-01 03:00:00 to the end of its log, 10.0 s or more;"* ]]
+    [[ $output == *"2026-01-01 00:00:00  unknown"*"2026-01-01 03:00:00  unknown"* ]]
 }
 
 @test "lines of winners alone are elections of unknown length" {
     { won 2026-01-01T00:00:00,000 a 6; won 2026-01-01T03:00:00,000 a 7; } > a.log
     run rejoin logs a.log
     [[ $output == *"2 elections. These logs do not tell how long there was no master."* ]]
-    [[ $output == *"2026-01-01 03:00:00  unknown               a   7     unknown" ]]
+    [[ $output == *"2026-01-01 03:00:00  unknown      unknown               a   7     unknown" ]]
 }
 
 @test "somebody has left out the lines of the loss" {
@@ -391,13 +377,13 @@ END
     { echo '[2026-01-01T00:00:00,000][INFO ][o.e.c.c.Coordinator      ] [a] master node [{b}{id}] disconnected, restarting discovery'
       says 2026-01-01T00:00:20,000 a 'master not discovered yet'; } > gave-up.log
     run rejoin logs gave-up.log
-    [[ $output == *"20.0 s or more  b               disconnected" ]]
+    [[ $output == *"20.0 s or more;"*"b               disconnected" ]]
     # only requests tell of it, and only if the log has nothing better
     for second in 00 30; do
         printf '[2026-01-01T00:00:%s,000][WARN ][r.suppressed             ] [a] path: /_cluster/health\no.e.discovery.MasterNotDiscoveredException: null\n' "$second"
     done > requests.log
     run rejoin logs requests.log
-    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 30.0 s or more."* ]]
+    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 30.0 s or more;"* ]]
     changed 2025-12-31T00:00:00,000 a '' b 6 >> requests.log
     run rejoin logs requests.log
     [[ $output == *"No election found."* ]]
@@ -408,10 +394,10 @@ END
     { changed 2026-01-01T00:00:00,000 a '' b 6
       says 2026-01-01T01:00:00,000 a 'stopping ...'
       says 2026-01-01T01:01:00,000 a 'version[9], pid[1], build[x]'
-      says 2026-01-01T01:01:20,000 a 'master not discovered yet'
+      complains 2026-01-01T01:01:20,000 a 10 6
       changed 2026-01-01T01:03:00,000 a '' c 9; } > restart.log
     run rejoin logs restart.log
-    [[ $output == *"120.0 s or more  b     c   6 to 9  unknown" ]]
+    [[ $output == *"120.0 s or more  b     c   6 to 9  no quorum" ]]
 }
 
 @test "lines that do not belong together are not joined" {
@@ -474,8 +460,8 @@ END
     run rejoin logs a.log
     echo "$output"
     # it ran for an hour, and three times for half an hour
-    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 9000.0 s or more."* ]]
-    [[ $output == *"9000.0 s or more  b         5 to -"* ]]
+    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 9000.0 s or more;"* ]]
+    [[ $output == *"unknown         b         5 to -"* ]]
     changed 2026-01-01T04:10:00,000 a '' c 6 >> a.log
     run rejoin logs a.log
     [[ $output == *"1 election. Without a master for 9600.0 to 15000.0 s."* ]]
@@ -517,7 +503,7 @@ END
       changed 2026-01-01T02:01:01,000 a '' a 4; } > a.log
     [ "$(outages a.log)" = a,21000,a,2,a,3 ]
     run rejoin logs a.log
-    [[ $output == *"2026-01-01 02:00:00  1.0 to 61.0 s"* && $output != *"!"* ]]
+    [[ $output == *"2026-01-01 02:00:00  1.0 s or more   1.0 to 61.0 s"* && $output != *"!"* ]]
     # the same after --anonymize
     run rejoin logs --anonymize a.log
     grep '^\[' <<< "$output" > lines.log
@@ -614,7 +600,7 @@ END
     changed 2026-03-01T00:00:00,000 a b '' 7 >> a.log
     says 2026-03-02T00:00:00,000 a 'master not discovered yet' >> a.log
     run rejoin logs --since 2026-03-01T12:00 a.log
-    [[ $output == *"Without a master for 86400.0 s or more."* ]]
+    [[ $output == *"to the end of its log, 86400.0 s or more;"* ]]
     run rejoin logs --since yesterday a.log
     [ "$status" -eq 2 ]
     [[ $output == *"--since: expected a time such as"*"got 'yesterday'" ]]
@@ -676,8 +662,14 @@ END
     run rejoin summary quiet.sqlite
     [ "${lines[0]}" = "No election was found in the logs" ]
     { changed 2026-01-01T01:00:00,000 a b '' 5
-      says 2026-01-01T01:00:40,000 a 'master not discovered yet'; } >> a.log
-    rejoin logs a.log --db open.sqlite
+      complains 2026-01-01T01:00:40,000 a; } >> a.log
+    # one node does not prove an outage, but the gate must not take that for a short one
+    rejoin logs a.log --db alone.sqlite
+    rejoin verify alone.sqlite
+    run rejoin gate alone.sqlite --require 'lasting.max<30s'
+    [[ $status -ne 0 && $output == *"does not pass"*"1 undecided"* ]]
+    { changed 2026-01-01T01:00:00,000 c b '' 5; complains 2026-01-01T01:00:40,000 c; } > c.log
+    rejoin logs a.log c.log --clock-error 0ms --db open.sqlite
     rejoin verify open.sqlite
     run rejoin gate open.sqlite --require 'lasting.max<30s'
     [ "$status" -eq 1 ]
@@ -703,5 +695,11 @@ END
 }
 
 @test "the logs of a recorded drill tell what the polls saw" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" 10
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" 10 --trials 5
+}
+
+# bats test_tags=slow
+@test "so do those of a master that is paused, cut off or dead; tests/campaign has all recordings" {
+    xz -dc "$BATS_TEST_DIRNAME/../../../data/studies/failures/recordings/silent-opensearch-3.sqlite.xz" > silent.sqlite
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_recorded.py" silent.sqlite 12 --trials 6
 }
