@@ -106,3 +106,9 @@ void access_override(struct plan_access *access, const struct access_options *op
 		replace_text(&access->key_file, options->key_file);
 	}
 }
+
+bool plan_access_has_credentials(const struct plan_access *access)
+{
+	return access->user || access->api_key_env || access->api_key_file || access->bearer_env ||
+	       access->bearer_file;
+}

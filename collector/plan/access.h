@@ -16,4 +16,7 @@ int access_make_sets(const struct access_options *options, plan_texts *ret_sets,
  */
 void access_override(struct plan_access *access, const struct access_options *options);
 
+/* True if the plan names a user, an API key or a token. */
+bool plan_access_has_credentials(const struct plan_access *access);
+
 #endif

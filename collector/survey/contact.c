@@ -1,7 +1,7 @@
 #include "collector/survey/contact.h"
 #include "collector/plan/adhoc.h"
 #include "collector/survey/door.h"
-#include "collector/survey/survey.h"
+#include "collector/survey/given.h"
 #include "lib/address.h"
 #include "lib/mem.h"
 #include "lib/str.h"
@@ -31,8 +31,8 @@ static char *hosts_with_scheme(const char *hosts, const char *scheme, bool repla
 		mem_auto char *host = mem_strndup(hosts, n), *url = adhoc_url_of(host);
 
 		str_add(&text, text.n ? "," : "");
-		if (replaces || !strstr(host, "://"))
-			str_addf(&text, "%s%s", scheme, strstr(url, "://"));
+		if (replaces || !address_has_scheme(host))
+			str_addf(&text, "%s://%s", scheme, address_after_scheme(url));
 		else
 			str_add(&text, host);
 		hosts += n;
@@ -159,36 +159,39 @@ static void add_steps(const struct contact *contact, const struct door *door, st
 	add_line(err, "  %s", command.s);
 }
 
+/* Would credentials for this URL cross the network unencrypted, once it has the right scheme? */
+static bool is_exposed(const struct door *door, const char *url)
+{
+	bool is_plain = door->scheme ? str_same(door->scheme, "http") : !address_is_tls(url);
+
+	return is_plain && !address_is_loopback(url);
+}
+
+/* Replaces err by advice. Returns false if it has none. */
 static bool explain_host(const struct contact *contact, const struct plan_access *access,
 			 const char *url, struct err *err)
 {
 	str_auto struct str needs = STR_INIT;
 	struct door door;
-	bool is_plain;
 
 	door_knock(access, url, &door);
 	add_needs(&needs, &door);
 	if (!door.no_node.code && !needs.n)
 		return false;
-	/* The user expects TLS, so do not propose a command that gives it up. */
-	if (!door.no_node.code && str_same(door.scheme, "http") &&
-	    access_has_tls(&contact->access)) {
-		*err = (struct err)ERR_INIT;
+	*err = (struct err)ERR_INIT;
+	if (door.no_node.code) {
+		err_set(err, ERR_ENV, "%s: %s", url, door.no_node.text);
+	} else if (str_same(door.scheme, "http") && access_has_tls(&contact->access)) {
+		/* The user expects TLS, so do not propose a command that gives it up. */
 		err_set(err, ERR_ENV,
 			"%s: this port does not speak TLS; use http://, without the options for "
 			"TLS",
 			url);
-		return true;
-	}
-	is_plain = door.scheme ? strcmp(door.scheme, "http") == 0 : str_starts(url, "http://");
-	*err = (struct err)ERR_INIT;
-	if (door.no_node.code) {
-		err_set(err, ERR_ENV, "%s: %s", url, door.no_node.text);
-	} else if (door.needs_credentials && is_plain && !address_is_loopback(url)) {
+	} else if (door.needs_credentials && is_exposed(&door, url)) {
 		err_set(err, ERR_ENV,
 			"%s: this cluster wants credentials but has no TLS, so they would cross "
-			"the "
-			"network unencrypted; enable TLS, or reach the nodes through ssh tunnels",
+			"the network unencrypted; enable TLS, or reach the nodes through ssh "
+			"tunnels",
 			url);
 	} else {
 		err_set(err, ERR_ENV, "%s: to connect, you need %s", url, needs.s);
@@ -219,7 +222,7 @@ bool contact_explain(const struct contact *contact, const struct plan *plan, str
 	if (err->code != ERR_ENV)
 		return false;
 	if (!plan && contact->typed_hosts) {
-		survey_read_given(contact->adhoc, &given, &(struct err)ERR_INIT);
+		given_read_plan(contact->adhoc, &given, &(struct err)ERR_INIT);
 		plan = given;
 	}
 	if (plan)

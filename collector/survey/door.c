@@ -1,6 +1,8 @@
 #include "collector/survey/door.h"
 #include "collector/cluster/advice.h"
 #include "collector/cluster/node_api.h"
+#include "collector/plan/access.h"
+#include "lib/address.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <string.h>
@@ -18,8 +20,8 @@ struct visit {
 static void send_request(const struct visit *visit, const char *scheme,
 			 const struct http_access *how, struct ask_answer *ret_answer)
 {
-	mem_auto char *url =
-		mem_printf("%s%s%s", scheme, strstr(visit->url, "://"), NODE_API_DESCRIPTION);
+	mem_auto char *url = mem_printf("%s://%s%s", scheme, address_after_scheme(visit->url),
+					NODE_API_DESCRIPTION);
 
 	http_set_access(visit->http, how);
 	ask_once(visit->loop, visit->http, "GET", url, NULL, LIMIT_US, true, ret_answer);
@@ -27,15 +29,12 @@ static void send_request(const struct visit *visit, const char *scheme,
 
 static void judge_answer(const struct visit *visit, const struct ask_answer *answer)
 {
-	const struct plan_access *access = visit->access;
-	bool has_credentials = access->user || access->api_key_env || access->api_key_file ||
-			       access->bearer_env || access->bearer_file;
-
 	if (answer->dashboard || *answer->redirect) {
 		advice_refuse(visit->http, visit->url, answer, &visit->door->no_node);
 		return;
 	}
-	visit->door->needs_credentials = answer->status == 401 && !has_credentials;
+	visit->door->needs_credentials =
+		answer->status == 401 && !plan_access_has_credentials(visit->access);
 	visit->door->is_opensearch = answer->is_opensearch;
 }
 
@@ -82,9 +81,9 @@ static bool try_https(const struct visit *visit)
 /* The port on which nodes talk to each other demands a certificate, too. */
 static bool is_transport_port(const char *url)
 {
-	const char *port = strrchr(url, ':') + 1;
+	int port = address_port(url);
 
-	return strlen(port) == strlen("9300") && str_starts(port, "930");
+	return port >= 9300 && port <= 9309;
 }
 
 void door_knock(const struct plan_access *access, const char *url, struct door *ret_door)
@@ -98,7 +97,7 @@ void door_knock(const struct plan_access *access, const char *url, struct door *
 	    http_open(visit.loop, &visit.http, &ignored) == 0) {
 		vec_for (address, &access->addresses)
 			http_add_address(visit.http, address->key, address->value);
-		if (str_starts(url, "https://")) {
+		if (address_is_tls(url)) {
 			if (!try_https(&visit) && try_http(&visit))
 				ret_door->scheme = "http";
 		} else if (!try_http(&visit) && try_https(&visit)) {

@@ -1,9 +1,9 @@
-/* reach: finds a URL at which a node itself answers from here. Helps survey.
+/* reach: finds a URL at which a node itself answers from here.
  *
  * The user may have given the address of a load balancer, behind which other nodes answer once a
  * node is stopped. So the address that the node publishes comes first, unless the user gave one for
- * each node. A URL only counts if a node
- * of the right name answers there. Credentials go nowhere without auth_check_url. */
+ * each node. A URL only counts if a node of the right name answers there. Credentials go nowhere
+ * without auth_check_url. */
 #ifndef REJOIN_COLLECTOR_SURVEY_REACH_H
 #define REJOIN_COLLECTOR_SURVEY_REACH_H
 
@@ -22,7 +22,7 @@ struct reach {
 int reach_check(const struct reach *r, const char *url, struct err *err);
 
 /* Asks the node at url for its name, and fills in host as identify_hosts does. ERR_ENV if it is
- * not host->name. That may be NULL: any node will do. */
+ * not host->name. */
 int reach_ask(const struct reach *r, const char *url, struct plan_host *host, struct err *err);
 
 /* Finds a URL for the host and puts it into host->url. Before, that is the URL that the node

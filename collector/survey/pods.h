@@ -1,0 +1,13 @@
+/* pods: asks Kubernetes for the pod of each node of a survey. */
+#ifndef REJOIN_COLLECTOR_SURVEY_PODS_H
+#define REJOIN_COLLECTOR_SURVEY_PODS_H
+
+#include "collector/survey/reach.h"
+#include "collector/survey/survey.h"
+
+/* Sets found->namespace and found->pods, or found->no_api after the first failure. ret_dns_names
+ * has an element for each node, which gets the name of its pod in DNS if it has one. The caller
+ * frees these. */
+void pods_find(const struct reach *r, struct survey *found, char **ret_dns_names);
+
+#endif
