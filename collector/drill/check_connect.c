@@ -42,8 +42,8 @@ static bool is_needed(const struct plan *plan, const struct right *right)
 }
 
 /* Only Elasticsearch with security reports what credentials may do; other clusters get no line. */
-static void look_at_rights(const struct session *s, const struct plan_cluster *cluster,
-			   ready_lines *lines)
+static void check_rights(const struct session *s, const struct plan_cluster *cluster,
+			 ready_lines *lines)
 {
 	json_t *actions = json_array();
 	json_auto_t *json = NULL;
@@ -80,7 +80,7 @@ static int identify_nodes(const struct session *s, struct err *err)
 	return identify_clusters(s->plan, s->loop, s->http, err);
 }
 
-static void look_at_all(struct session *s, ready_lines *lines, struct err *ret_refusal)
+static void check_guard_and_clusters(struct session *s, ready_lines *lines, struct err *ret_refusal)
 {
 	struct hooks *hooks = hooks_new(s);
 	struct err err = ERR_INIT, guard_err = ERR_INIT;
@@ -103,7 +103,7 @@ static void look_at_all(struct session *s, ready_lines *lines, struct err *ret_r
 	ready_check(s, 0, lines);
 	vec_for (cluster, &s->plan->clusters)
 		if (cluster->hosts.n && !loop_interrupted(s->loop))
-			look_at_rights(s, cluster, lines);
+			check_rights(s, cluster, lines);
 	s->driver->ops->free(s->driver);
 }
 
@@ -114,7 +114,7 @@ int check_connect(struct plan *plan, ready_lines *ret_lines, struct err *ret_ref
 
 	if (loop_open(&s.loop, err) == 0 && loop_catch_signals(s.loop, err) == 0 &&
 	    http_open(s.loop, &s.http, err) == 0)
-		look_at_all(&s, ret_lines, ret_refusal);
+		check_guard_and_clusters(&s, ret_lines, ret_refusal);
 	if (!err->code && loop_interrupted(s.loop))
 		err_set(err, ERR_INTERRUPTED, "interrupted");
 	http_close(s.http);

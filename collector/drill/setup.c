@@ -1,8 +1,11 @@
 #include "collector/drill/setup.h"
 #include "collector/cluster/credentials.h"
 #include "collector/cluster/identify.h"
+#include "collector/drill/drill.h"
 #include "collector/drill/host.h"
 #include "collector/drill/plan_secrets.h"
+#include "collector/drill/resume.h"
+#include "collector/drill/study.h"
 #include "collector/heal/heal.h"
 #include "collector/heal/trust.h"
 #include "collector/preflight/confirm.h"
@@ -98,7 +101,7 @@ static void record_refusal(struct drill *d, const char *db, const char *command_
 		store_open(db, STORE_APPEND, &s->store, &ignored);
 	verify_done(&checked);
 	if (!ignored.code)
-		drill_refused(d, command_line, why, &ignored);
+		study_record_refusal(d, command_line, why, &ignored);
 }
 
 /* A resumed study got its interim seal when its head was removed. */
@@ -121,7 +124,7 @@ int setup_read_key(const char *option, const char *path, struct sign_key **ret_k
 }
 
 /* Notes for heal that this account recorded the drill. If that fails, the drill can still go on. */
-static void note_known(const struct drill *d, const char *work_dir)
+static void trust_own_recording(const struct drill *d, const char *work_dir)
 {
 	const struct session *s = &d->session;
 	bool is_owned = s->driver->ops->owns_nodes;
@@ -160,8 +163,8 @@ static int check_and_confirm(const struct session *s, bool yes, struct err *err)
 }
 
 /* The driver is there, and everybody agreed. */
-static int record(struct drill *d, const struct setup_options *args, const char *command_line,
-		  const char *work_dir, struct err *err)
+static int run_and_close(struct drill *d, const struct setup_options *args,
+			 const char *command_line, const char *work_dir, struct err *err)
 {
 	struct session *s = &d->session;
 	int code = drill_begin(d, command_line, work_dir, args->resume, err);
@@ -170,7 +173,7 @@ static int record(struct drill *d, const struct setup_options *args, const char 
 		code = seal_new_study(s, err);
 	s->whose = host_mark(s->plan->study_name, args->db);
 	if (!code) {
-		note_known(d, work_dir);
+		trust_own_recording(d, work_dir);
 		code = args->watch ? watch_run_windows(args->watch, d, err) : drill_run(d, err);
 	}
 	return drill_end(d, code, err);
@@ -199,8 +202,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 }
 
 /* Gets ready what the drill needs, and asks the user. ret_key is the caller's, also on failure. */
-static int prepare(struct drill *d, const struct setup_options *args, const char *work_dir,
-		   struct sign_key **ret_key, struct err *err)
+static int prepare_drill(struct drill *d, const struct setup_options *args, const char *work_dir,
+			 struct sign_key **ret_key, struct err *err)
 {
 	struct session *s = &d->session;
 
@@ -221,7 +224,7 @@ static int prepare(struct drill *d, const struct setup_options *args, const char
 	return args->resume ? 0 : create_recording(s, args->db, err);
 }
 
-static int make(struct drill *d, const struct setup_options *args, struct err *err)
+static int make_recording(struct drill *d, const struct setup_options *args, struct err *err)
 {
 	struct session *s = &d->session;
 	struct err close_err = ERR_INIT;
@@ -233,9 +236,9 @@ static int make(struct drill *d, const struct setup_options *args, struct err *e
 	int code;
 
 	loop_hasten();
-	code = prepare(d, args, work_dir, &key, err);
+	code = prepare_drill(d, args, work_dir, &key, err);
 	if (!code) {
-		code = record(d, args, command_line, work_dir, err);
+		code = run_and_close(d, args, command_line, work_dir, err);
 		has_result = code >= 0 || code == ERR_INTERRUPTED;
 	} else if (args->resume) {
 		record_refusal(d, args->db, command_line, err);
@@ -266,7 +269,7 @@ int setup_and_record(struct plan *plan, const struct setup_options *args, struct
 	code = args->resume ? 0 : plan_secrets_check_commands(plan, err);
 	plan_secrets_mask(plan);
 	if (!code)
-		code = make(&d, &named, err);
+		code = make_recording(&d, &named, err);
 	free(default_db);
 	return code;
 }

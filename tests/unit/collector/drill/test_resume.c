@@ -1,4 +1,4 @@
-#include "collector/drill/drill.h"
+#include "collector/drill/resume.h"
 #include "tests/unit/unit.h"
 
 /* Two made clusters in two rounds: each turn has a warm-up and three trials. */

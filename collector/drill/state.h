@@ -1,0 +1,33 @@
+/* state: struct drill, on which the files of this folder work. Begin with drill.h. */
+#ifndef REJOIN_COLLECTOR_DRILL_STATE_H
+#define REJOIN_COLLECTOR_DRILL_STATE_H
+
+#include "collector/cluster/session.h"
+#include "collector/drill/hooks.h"
+#include "collector/plan/schedule.h"
+#include "collector/preflight/comeback.h"
+#include "collector/trial/state.h"
+#include "schema/seal/seal.h"
+
+struct drill {
+	struct session session;
+	const struct sign_key *sign_key; /* signs the head of the seal; NULL: it stays unsigned */
+	char head[HASH_HEX_SIZE];	 /* of the seal; "": the study was not closed */
+	schedule schedule;
+	bool extends;		   /* resumed with more trials than the study had */
+	struct hooks *hooks;	   /* set during drill_run; NULL: the plan has none */
+	struct comeback *comeback; /* set during drill_run */
+	size_t n_failed;
+	struct trial_history history;
+	int64_t worst_downtime_us; /* without a master, in one trial */
+	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */
+	bool is_upgrade_refused;   /* it can never work */
+	char stop_reason[1024];	   /* why the run ends early without an error; "": it goes on */
+};
+
+/* True if the trial is not the last of its round, as in the middle of a rolling restart. */
+bool drill_is_within_round(const struct drill *d, const struct schedule_slot *slot);
+/* Returns how many trials are still to be run after this one. */
+size_t drill_n_slots_after(const struct drill *d, const struct schedule_slot *slot);
+
+#endif
