@@ -132,7 +132,7 @@ static void trust_own_recording(const struct drill *d, const char *work_dir)
 	for (size_t i = 0; i < (is_owned ? 1 : s->plan->clusters.n); i++) {
 		const struct plan_cluster *cluster = &s->plan->clusters.v[i];
 		str_auto struct str touched = STR_INIT;
-		struct known what = {s->study_uuid, s->plan->json, work_dir};
+		struct trust_entry what = {s->study_uuid, s->plan->json, work_dir};
 		struct err err = ERR_INIT;
 
 		str_add(&touched, cluster->label);
@@ -140,7 +140,7 @@ static void trust_own_recording(const struct drill *d, const char *work_dir)
 			str_addf(&touched, "\n%s", host->name);
 		if (!is_owned)
 			what.touched = touched.s;
-		if (known_add(&what, &err))
+		if (trust_add(&what, &err))
 			log_warn("%s; after a crash, heal will ask before it brings nodes back",
 				 err.text);
 	}

@@ -44,7 +44,7 @@ static void add_text(struct hash *hash, const char *text)
 	hash_add(hash, text, strlen(text) + 1); /* the NUL separates it from the next text */
 }
 
-static void hash_known(const struct known *what, char ret_hex[HASH_HEX_SIZE])
+static void hash_entry(const struct trust_entry *what, char ret_hex[HASH_HEX_SIZE])
 {
 	unsigned char digest[HASH_SIZE];
 	char host[256] = "";
@@ -68,12 +68,12 @@ static bool is_listed(FILE *list, const char *hex)
 	return false;
 }
 
-int known_add(const struct known *what, struct err *err)
+int trust_add(const struct trust_entry *what, struct err *err)
 {
 	char *path = list_path(), hex[HASH_HEX_SIZE];
 	FILE *list;
 
-	hash_known(what, hex);
+	hash_entry(what, hex);
 	for (char *slash = strchr(path + 1, '/'); slash; slash = strchr(slash + 1, '/')) {
 		*slash = '\0';
 		mkdir(path, 0700); /* a failure shows when the list is opened */
@@ -89,13 +89,13 @@ int known_add(const struct known *what, struct err *err)
 	return err->code;
 }
 
-bool known_has(const struct known *what)
+bool trust_has(const struct trust_entry *what)
 {
 	char *path = list_path(), hex[HASH_HEX_SIZE];
 	FILE *list = open_list(path, O_RDONLY);
 	bool has;
 
-	hash_known(what, hex);
+	hash_entry(what, hex);
 	has = list && is_listed(list, hex);
 	if (list)
 		fclose(list);

@@ -7,7 +7,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-static const struct known session = {"u-1", "{\"cluster\":{}}", "3-master-eligible\nn1\nn2\nn3"};
+static const struct trust_entry session = {"u-1", "{\"cluster\":{}}",
+					   "3-master-eligible\nn1\nn2\nn3"};
 
 static char folder[64];
 
@@ -40,11 +41,11 @@ static void what_was_added_is_known(void **state)
 	struct stat once, twice;
 
 	(void)state;
-	assert_false(known_has(&session));
-	assert_int_equal(known_add(&session, &err), 0);
-	assert_true(known_has(&session));
+	assert_false(trust_has(&session));
+	assert_int_equal(trust_add(&session, &err), 0);
+	assert_true(trust_has(&session));
 	assert_int_equal(stat(path, &once), 0);
-	assert_int_equal(known_add(&session, &err), 0);
+	assert_int_equal(trust_add(&session, &err), 0);
 	assert_int_equal(stat(path, &twice), 0);
 	assert_int_equal(once.st_size, twice.st_size);
 	free(path);
@@ -52,7 +53,7 @@ static void what_was_added_is_known(void **state)
 
 static void a_changed_copy_is_not(void **state)
 {
-	const struct known changed[] = {
+	const struct trust_entry changed[] = {
 		{"u-2", session.plan_json, session.touched},
 		{session.study_uuid, "{\"cluster\":{\"home\":\"/\"}}", session.touched},
 		{session.study_uuid, session.plan_json, "3-master-eligible\nn1\nn2\nsshd"},
@@ -62,9 +63,9 @@ static void a_changed_copy_is_not(void **state)
 	struct err err = ERR_INIT;
 
 	(void)state;
-	assert_int_equal(known_add(&session, &err), 0);
+	assert_int_equal(trust_add(&session, &err), 0);
 	for (size_t i = 0; i < sizeof changed / sizeof *changed; i++)
-		assert_false(known_has(&changed[i]));
+		assert_false(trust_has(&changed[i]));
 }
 
 static void a_list_that_others_can_write_counts_for_nothing(void **state)
@@ -73,10 +74,10 @@ static void a_list_that_others_can_write_counts_for_nothing(void **state)
 	char *path = list_path("");
 
 	(void)state;
-	assert_int_equal(known_add(&session, &err), 0);
+	assert_int_equal(trust_add(&session, &err), 0);
 	assert_int_equal(chmod(path, 0620), 0);
-	assert_false(known_has(&session));
-	assert_int_equal(known_add(&session, &err), ERR_ENV);
+	assert_false(trust_has(&session));
+	assert_int_equal(trust_add(&session, &err), ERR_ENV);
 	assert_non_null(strstr(err.text, "/rejoin/recorded: Operation not permitted"));
 	free(path);
 }
@@ -87,8 +88,8 @@ static void a_home_that_cannot_be_written(void **state)
 
 	(void)state;
 	setenv("XDG_STATE_HOME", "/dev/null/state", 1);
-	assert_false(known_has(&session));
-	assert_int_equal(known_add(&session, &err), ERR_ENV);
+	assert_false(trust_has(&session));
+	assert_int_equal(trust_add(&session, &err), ERR_ENV);
 }
 
 static void without_xdg_it_is_in_the_home_folder(void **state)
@@ -99,8 +100,8 @@ static void without_xdg_it_is_in_the_home_folder(void **state)
 	(void)state;
 	unsetenv("XDG_STATE_HOME");
 	setenv("HOME", folder, 1);
-	assert_int_equal(known_add(&session, &err), 0);
-	assert_true(known_has(&session));
+	assert_int_equal(trust_add(&session, &err), 0);
+	assert_true(trust_has(&session));
 	assert_int_equal(access(path, F_OK), 0);
 	free(path);
 }

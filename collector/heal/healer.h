@@ -1,0 +1,66 @@
+/* healer: what heal knows while it undoes the steps of one session, and how it has the driver undo
+ * one of them. */
+#ifndef REJOIN_COLLECTOR_HEAL_HEALER_H
+#define REJOIN_COLLECTOR_HEAL_HEALER_H
+
+#include "collector/driver/driver.h"
+#include "lib/http.h"
+#include "schema/store/store.h"
+
+#define HEALER_SILENT_WAIT_US (2 * US_PER_S) /* a shorter wait is not worth a line */
+
+struct open_step {
+	int64_t step_id;
+	int node;
+	enum action action;
+	bool may_come; /* it may still end the node, as far as the recording knows */
+	enum {
+		UNDO_NOT_TRIED,
+		UNDO_WORKED,
+		UNDO_FAILED,
+		UNDO_NEEDLESS, /* it has failed, but the fault is gone */
+	} state;
+	char *error; /* why the undo has failed; NULL: it has not */
+};
+
+struct healer {
+	struct loop *loop;
+	struct store *store;
+	struct http *http;
+	struct plan *plan;
+	int64_t session_id;
+	struct driver *driver; /* the plan's; NULL until a step needs it */
+	/* Knows only the nodes' names and URLs, so that they can be asked if the driver fails. */
+	struct driver *nodes;
+
+	/* The cluster that is being healed: */
+	int cluster; /* index in plan */
+	bool is_driver_open;
+	VEC(struct open_step) steps; /* the last one first */
+	int awaited_node;	     /* the one that the user was told of last; -1: none */
+
+	/* The result, over all clusters: */
+	bool any_step, mark_is_gone;
+	struct str left;	  /* what could not be done, in words */
+	struct str *done_options; /* see struct undo_result */
+
+	/* The undo that is under way; only for healer.c: */
+	bool action_is_over;
+	char action_error[1024]; /* "": it has worked */
+};
+
+/* True if the fault is gone. Its node need not be back yet. */
+bool open_step_is_undone(const struct open_step *step);
+
+/* Opens the plan's driver for the cluster, whose steps have been read. */
+int healer_open_driver(struct healer *h, struct err *err);
+void healer_close_driver(struct healer *h); /* harmless if it is not open */
+
+/* Undoes a step and waits for the result. The driver must be open, except for ACTION_EXCLUDE.
+ * Returns NULL, or why it has failed. That text is valid until the next undo. */
+const char *healer_undo_step(struct healer *h, const struct open_step *step);
+
+/* Prints "waiting for n1", unless that was the last such line. */
+void healer_print_awaited_node(struct healer *h, int node);
+
+#endif
