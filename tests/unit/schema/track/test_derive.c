@@ -36,6 +36,9 @@ static void done(struct rows *r)
 	vec_done(&r->trial.steps);
 	vec_done(&r->trial.rounds);
 	vec_done(&r->trial.elections);
+	vec_done(&r->trial.writes);
+	vec_done(&r->trial.changes);
+	vec_done(&r->trial.applied);
 	snapshot_set_free(r->set);
 }
 
@@ -701,6 +704,236 @@ static void masters_that_end_one_after_another(void **unused)
 	done(&r);
 }
 
+static void works_again_allows_for_late_polls_and_a_delayed_stop(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_n0(&r);
+	vec_push(&r.trial.changes, (struct change_row){at(143), at(160), 1, false});
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 60, 0, 1);
+	r.trial.changes.v[0].acked = true;
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 60, 60, 0);
+
+	/* n1 may have had its master at 130 ms, so it could have been asked 13 ms earlier. */
+	r.trial.allows_for_late_polls = true;
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 47, 60, 0);
+	r.trial.changes.v[0] = (struct change_row){at(125), at(135), 2, false};
+	vec_push(&r.trial.changes, (struct change_row){at(143), at(160), 1, true});
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 52, 60, 0);
+
+	/* The stop reached n0 between 110 and 117 ms. */
+	r.trial.has[INCIDENT_DELAYED] = true;
+	r.trial.changes.n = 1;
+	r.trial.changes.v[0] = (struct change_row){at(111), at(115), 1, true};
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 0, 5, -1);
+	done(&r);
+}
+
+static void acknowledged_write(struct rows *r, int64_t due_ms)
+{
+	vec_push(&r->trial.writes, (struct write_row){.due_us = due_ms * MS, .took_us = MS});
+}
+
+static void a_write_gap_without_a_fault_is_a_floor(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	step(&r, 0, STEP_NOTHING, 99);
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	r.trial.write_period_us = 10 * MS;
+	r.trial.write_end_us = at(105);
+	acknowledged_write(&r, 90);
+	run(&r);
+	assert_null(find(&r, METRIC_WRITE_GAP, ORIGIN_OWN));
+	acknowledged_write(&r, 140);
+	r.trial.write_end_us = at(145);
+	run(&r);
+	expect(&r, METRIC_WRITE_GAP, ORIGIN_OWN, 0, 51, -1);
+	done(&r);
+}
+
+static void applied(struct rows *r, int node, int from, int to, int term, int64_t ms)
+{
+	vec_push(&r->trial.applied,
+		 (struct trial_applied){node, from, to, term, {at(ms), at(ms + 1)}});
+}
+
+static void an_election_in_logs(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.fault = "logged";
+	applied(&r, 1, 0, -1, 2, 100);
+	applied(&r, 1, -1, 2, 3, 150);
+	applied(&r, 2, 0, -1, 2, 170);
+	applied(&r, 2, -1, 2, 3, 170);
+	run(&r);
+	assert_int_equal(r.d.old_master, 0);
+	assert_int_equal(r.d.term_before, 2);
+	assert_int_equal(r.d.new_master, 2);
+	assert_int_equal(r.d.term_after, 3);
+	assert_int_equal(r.d.changes->n, 3);
+	assert_string_equal(r.d.changes->v[2].to->master_id, "n2");
+	expect(&r, METRIC_LASTING, FAULT, 49, 51, 0);
+	r.trial.compares_clocks = true;
+	run(&r);
+	expect(&r, METRIC_LASTING, FAULT, 69, 71, 0);
+	applied(&r, 2, -1, -1, -1, 300);
+	run(&r);
+	expect(&r, METRIC_LASTING, FAULT, 199, 0, 1);
+	done(&r);
+}
+
+static void a_short_pause_has_an_election_only_if_the_master_is_replaced(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.is_brief = true;
+	round_takes(&r, 0);
+	step(&r, 0, STEP_SILENCES, 99);
+	undo(&r, 0, STEP_RETURNS, 200);
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	polls(&r, 1, 110, view(&r, -1, 7, 0));
+	run(&r);
+	assert_null(find(&r, METRIC_DETECTION, FAULT));
+	poll(&r, 1, 150, view(&r, 1, 6, 0));
+	polls(&r, 1, 210, view(&r, 1, 6, 0));
+	run(&r);
+	expect(&r, METRIC_REELECTION, FAULT, 10, 52, 0);
+	assert_null(find(&r, METRIC_AGREEMENT, FAULT));
+
+	/* Of any other fault, an agreement after the start has timed out. */
+	r.trial.is_brief = false;
+	run(&r);
+	expect(&r, METRIC_AGREEMENT, FAULT, 10, 0, 1);
+	done(&r);
+}
+
+static void a_handover_whose_exclusion_failed_was_never_done(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	round_takes(&r, 0);
+	step(&r, 0, STEP_VOTE, 99)->failed = true;
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	polls(&r, 0, 110, view(&r, 0, 7, 0));
+	run(&r);
+	assert_non_null(find(&r, METRIC_REELECTION, FAULT));
+	assert_null(find(&r, METRIC_REELECTION, ORIGIN_FAULT_DONE));
+	assert_false(track_steps(r.d.track)->stay_alive);
+	done(&r);
+}
+
+static void victims_are_back_although_a_survivor_is_silent(void **unused)
+{
+	struct rows r = make(3);
+	const struct snapshot *back = view(&r, 1, 7, 1);
+
+	(void)unused;
+	stop_n0(&r);
+	run(&r);
+	assert_int_equal(track_node_with_new_master(r.d.track), 1);
+	assert_int_equal(track_survivors_master(r.d.track), 1);
+	assert_int_equal(track_agreed_since_us(r.d.track), at(152));
+	assert_false(track_victims_back(r.d.track));
+	poll(&r, 0, 300, back);
+	poll(&r, 1, 300, back);
+	run(&r);
+	assert_false(track_victims_back(r.d.track));
+	poll(&r, 2, 310, NULL);
+	run(&r);
+	assert_true(track_victims_back(r.d.track));
+	assert_false(track_rejoined(r.d.track));
+	assert_false(track_restarted_unasked(r.d.track, 0));
+	done(&r);
+}
+
+static void a_watched_master_that_does_not_last_ends_no_gap(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.fault = "watched";
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	run(&r);
+	assert_false(r.d.has_fault);
+
+	/* n0 restarts between two polls, and n1 is master for only 100 ms. */
+	polls(&r, 0, 100, view(&r, 0, 7, 0));
+	poll(&r, 0, 200, view(&r, -1, 1, 1));
+	polls(&r, 1, 200, view(&r, 1, 6, 0));
+	polls(&r, 1, 300, view(&r, -1, 6, 0));
+	polls(&r, 1, 400, view(&r, 2, 6, 0));
+	run(&r);
+	assert_int_equal(r.d.victim, 0);
+	expect(&r, METRIC_LASTING, FAULT, 98, 302, 0);
+	expect(&r, METRIC_GAPS, ORIGIN_OWN, 98, 302, 0);
+	r.trial.has[INCIDENT_UNDER_WAY] = true;
+	run(&r);
+	assert_int_equal(r.d.metrics.n, 0);
+	done(&r);
+}
+
+static void a_term_that_a_log_shows_as_applied_was_not_deposed(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.fault = "logged";
+	r.trial.has_log[0] = r.trial.has_log[1] = r.trial.has_log[2] = true;
+	applied(&r, 1, 0, -1, 2, 100);
+	applied(&r, 1, -1, 2, 5, 150);
+	vec_push(&r.trial.elections, (struct trial_election){.term = 3});
+	vec_push(&r.trial.elections, (struct trial_election){.term = 4});
+	vec_push(&r.trial.elections, (struct trial_election){.term = 4, .applied = true});
+	run(&r);
+	assert_int_equal(r.d.deposed, 1);
+	done(&r);
+}
+
+static void a_shutdown_ends_with_the_last_process(void **unused)
+{
+	struct rows r = make(3);
+	struct trial_step_row *second;
+
+	(void)unused;
+	round_takes(&r, 0);
+	r.trial.rounds.v[0].is_victim[1] = true;
+	step(&r, 0, STEP_ENDS, 99)->gone = (struct interval){at(116), at(117)};
+	second = step(&r, 1, STEP_ENDS, 99);
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	run(&r);
+	assert_null(find(&r, METRIC_SHUTDOWN, FAULT));
+	second->gone = (struct interval){at(130), at(131)};
+	run(&r);
+	expect(&r, METRIC_SHUTDOWN, FAULT, 30, 31, 0);
+	done(&r);
+}
+
+static void a_boot_counts_from_the_silence_if_nobody_saw_the_end(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.has[INCIDENT_CAME_BACK] = r.trial.has[INCIDENT_END_EARLY] = true;
+	stop_n0(&r);
+	poll(&r, 0, 250, NULL);
+	polls(&r, 0, 310, view(&r, 1, 7, 1));
+	run(&r);
+	expect(&r, METRIC_BOOT, START, 133, 202, 0);
+	done(&r);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -725,6 +958,16 @@ int main(void)
 		cmocka_unit_test(what_was_not_done_is_nothing),
 		cmocka_unit_test(a_loss_that_was_only_watched),
 		cmocka_unit_test(masters_that_end_one_after_another),
+		cmocka_unit_test(works_again_allows_for_late_polls_and_a_delayed_stop),
+		cmocka_unit_test(a_write_gap_without_a_fault_is_a_floor),
+		cmocka_unit_test(an_election_in_logs),
+		cmocka_unit_test(a_short_pause_has_an_election_only_if_the_master_is_replaced),
+		cmocka_unit_test(a_handover_whose_exclusion_failed_was_never_done),
+		cmocka_unit_test(victims_are_back_although_a_survivor_is_silent),
+		cmocka_unit_test(a_watched_master_that_does_not_last_ends_no_gap),
+		cmocka_unit_test(a_term_that_a_log_shows_as_applied_was_not_deposed),
+		cmocka_unit_test(a_shutdown_ends_with_the_last_process),
+		cmocka_unit_test(a_boot_counts_from_the_silence_if_nobody_saw_the_end),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
