@@ -21,7 +21,7 @@ struct finder {
 	master_gaps *gaps;
 };
 
-static bool is_same(struct office a, struct office b)
+static bool is_same_office(struct office a, struct office b)
 {
 	return a.master == b.master && a.term == b.term;
 }
@@ -35,11 +35,11 @@ static int by_time(const void *a, const void *b)
 	return x->node - y->node;
 }
 
-static void note(struct finder *f, const struct naming_change *c)
+static void note_change(struct finder *f, const struct naming_change *c)
 {
 	struct witness *w = &f->nodes[c->node];
 	struct office names = {c->master, c->term};
-	bool is_sign = c->is_silent ? c->node == f->last.master : !is_same(names, f->last);
+	bool is_sign = c->is_silent ? c->node == f->last.master : !is_same_office(names, f->last);
 
 	/* What a node says before it has joined, or before it knows that it was replaced, is no
 	 * sign. */
@@ -62,13 +62,16 @@ static struct interval agreed_since(const struct finder *f, struct office *ret_o
 
 		if (!w->counts)
 			continue;
-		first = first ? first : w;
-		if (w->names.master == NOBODY || !is_same(w->names, first->names))
+		if (!first)
+			first = w;
+		if (w->names.master == NOBODY || !is_same_office(w->names, first->names))
 			return INTERVAL_NEVER;
 		since = interval_last(since, w->since);
 	}
-	if (!first ||
-	    (first->names.master < TRACK_MAX_NODES && !f->nodes[first->names.master].counts))
+	if (!first)
+		return INTERVAL_NEVER;
+	/* The others may still name a master that has fallen silent. */
+	if (first->names.master < TRACK_MAX_NODES && !f->nodes[first->names.master].counts)
 		return INTERVAL_NEVER;
 	*ret_office = first->names;
 	return since;
@@ -78,20 +81,21 @@ static void add_gap(master_gaps *gaps, struct interval lost, struct interval fou
 {
 	size_t n = gaps->n;
 
+	/* A master that has not lasted does not end the gap before. */
 	if (n && lost.lo_us - gaps->v[n - 1].found.hi_us < MASTER_LASTS_US)
 		gaps->v[n - 1].found = found;
 	else
 		vec_push(gaps, (struct master_gap){lost, found});
 }
 
-static void look_for_master(struct finder *f)
+static void end_gap_if_agreed(struct finder *f)
 {
 	struct office office;
 	struct interval since = agreed_since(f, &office);
 
 	if (!interval_was_seen(since))
 		return;
-	if (interval_was_seen(f->lost) && !is_same(office, f->last))
+	if (interval_was_seen(f->lost) && !is_same_office(office, f->last))
 		add_gap(f->gaps, f->lost, since);
 	f->last = office;
 	f->lost = INTERVAL_NEVER;
@@ -103,11 +107,11 @@ void gaps_find(naming_changes *changes, int64_t end_us, master_gaps *ret)
 
 	vec_sort(changes, by_time);
 	vec_for (change, changes) {
-		note(&f, change);
-		look_for_master(&f);
+		note_change(&f, change);
+		end_gap_if_agreed(&f);
 	}
 	if (interval_was_seen(f.lost))
-		add_gap(ret, f.lost, (struct interval){end_us, TRACK_NEVER});
+		add_gap(ret, f.lost, interval_not_until(end_us));
 }
 
 void gaps_find_absences(const naming_changes *changes, int64_t end_us, master_gaps *ret)
@@ -120,7 +124,8 @@ void gaps_find_absences(const naming_changes *changes, int64_t end_us, master_ga
 		struct interval *since = &away[change->node];
 
 		if (change->is_silent) {
-			*since = !interval_was_seen(*since) ? change->at : *since;
+			if (!interval_was_seen(*since))
+				*since = change->at;
 		} else if (interval_was_seen(*since) && change->master != NOBODY) {
 			vec_push(ret, (struct master_gap){*since, change->at});
 			*since = INTERVAL_NEVER;
@@ -128,8 +133,7 @@ void gaps_find_absences(const naming_changes *changes, int64_t end_us, master_ga
 	}
 	for (size_t i = 0; i < TRACK_MAX_NODES; i++)
 		if (interval_was_seen(away[i]))
-			vec_push(ret, (struct master_gap){away[i],
-							  (struct interval){end_us, TRACK_NEVER}});
+			vec_push(ret, (struct master_gap){away[i], interval_not_until(end_us)});
 }
 
 struct interval gap_length(const struct master_gap *gap)
@@ -146,10 +150,11 @@ const struct master_gap *gaps_longest(const master_gaps *gaps)
 	const struct master_gap *longest = NULL;
 
 	vec_for (gap, gaps) {
-		int64_t us = gap_length(gap).hi_us,
-			most_us = longest ? gap_length(longest).hi_us : 0;
+		struct interval length = gap_length(gap);
 
-		if (!longest || (most_us != TRACK_NEVER && (us == TRACK_NEVER || us > most_us)))
+		if (!interval_was_seen(length))
+			return gap;
+		if (!longest || length.hi_us > gap_length(longest).hi_us)
 			longest = gap;
 	}
 	return longest;

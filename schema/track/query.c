@@ -1,11 +1,9 @@
-/* Answers questions about a track: is the cluster whole, who is master, what does each side
- * show? */
-#include "lib/str.h"
-#include "schema/track/impl.h"
-#include <stdio.h>
-#include <string.h>
+#include "schema/track/query.h"
+#include "schema/track/election.h"
+#include "schema/track/outage.h"
+#include "schema/track/state.h"
 
-/* ---- of one node ---- */
+/* ---- one node ---- */
 
 const struct snapshot *track_view(const struct track *t, int node)
 {
@@ -22,14 +20,9 @@ bool track_is_victim(const struct track *t, int node)
 	return t->nodes[node].is_victim;
 }
 
-static bool answers(const struct track_node *n)
-{
-	return n->view && !n->failing;
-}
-
 bool track_answers(const struct track *t, int node)
 {
-	return answers(&t->nodes[node]);
+	return node_answers(&t->nodes[node]);
 }
 
 int64_t track_answered_us(const struct track *t, int node)
@@ -40,154 +33,49 @@ int64_t track_answered_us(const struct track *t, int node)
 bool track_is_proxied(const struct track *t, int node, int64_t since_us)
 {
 	const struct track_node *n = &t->nodes[node];
+	bool got_http_error = n->is_failing && n->answered_sent_us > since_us;
 
-	return n->failing && n->answered_sent_us > since_us && !interval_was_seen(n->refused);
+	return got_http_error && !interval_was_seen(n->refused);
+}
+
+/* ---- did the fault hit? ---- */
+
+struct interval track_served_until(const struct track *t, int victim)
+{
+	return t->nodes[victim].served;
 }
 
 bool track_is_lost(const struct track *t, int victim)
 {
 	bool was_master = track_master_of(t, t->old_master_view) == victim;
 
-	track_each_survivor (n, t)
-		if (answers(n) && (!track_lists_old(n->view, &t->nodes[victim]) ||
-				   (was_master && track_shows_new_master(t, n->view))))
+	track_each_survivor (n, t) {
+		if (!node_answers(n))
+			continue;
+		if (!track_lists_old_process(n->view, &t->nodes[victim]))
 			return true;
+		/* A new master may list the old one for a while. */
+		if (was_master && track_shows_new_master(t, n->view))
+			return true;
+	}
 	return false;
 }
 
 bool track_is_listed_anew(const struct track *t, int victim)
 {
-	bool any = false;
+	bool any_answers = false;
 
 	track_each_survivor (n, t) {
-		if (!answers(n))
+		if (!node_answers(n))
 			continue;
-		if (!snapshot_process(n->view, t->names[victim]) ||
-		    track_lists_old(n->view, &t->nodes[victim]))
+		if (!snapshot_process(n->view, t->names[victim]))
 			return false;
-		any = true;
+		if (track_lists_old_process(n->view, &t->nodes[victim]))
+			return false;
+		any_answers = true;
 	}
-	return any;
+	return any_answers;
 }
-
-int track_lost_survivor(const struct track *t)
-{
-	track_each_survivor (n, t)
-		track_each_node (other, t)
-			if (!answers(n) && answers(other) &&
-			    !snapshot_member_by_name(other->view, n->name))
-				return n->ordinal;
-	return -1;
-}
-
-struct interval track_return_from(const struct track *t)
-{
-	struct interval last = INTERVAL_NEVER;
-
-	if (!t->steps.came_back)
-		return (struct interval){t->steps.start_issued_us, t->steps.start_issued_us};
-	if (!track_counts_silence(t))
-		return t->steps.came_back_from;
-	track_each_victim (n, t) {
-		if (!interval_was_seen(n->silent))
-			return INTERVAL_NEVER;
-		last = interval_last(last, n->silent);
-	}
-	return last;
-}
-
-/* ---- masters ---- */
-
-static bool is_on_side(const struct track_node *n, enum track_side side)
-{
-	return side & (n->is_victim ? TRACK_VICTIMS : TRACK_SURVIVORS);
-}
-
-const struct snapshot *track_common_master(const struct track *t, enum track_side side)
-{
-	const struct snapshot *first = NULL;
-
-	track_each_node (n, t) {
-		if (!is_on_side(n, side))
-			continue;
-		if (!n->view || !n->view->master_id)
-			return NULL;
-		if (!first)
-			first = n->view;
-		else if (n->view != first && !snapshot_same_master(n->view, first))
-			return NULL;
-	}
-	return first;
-}
-
-int track_master_of(const struct track *t, const struct snapshot *view)
-{
-	return snapshot_master_among(view, t->names, t->n_nodes);
-}
-
-int track_master(const struct track *t)
-{
-	return track_master_of(t, track_common_master(t, TRACK_ALL));
-}
-
-int track_survivors_master(const struct track *t)
-{
-	return track_master_of(t, track_common_master(t, TRACK_SURVIVORS));
-}
-
-/* An agreement after the start may be due to the return of the victims. */
-const struct agreement *track_final_agreement(const struct track *t)
-{
-	const struct agreement *final = NULL;
-
-	vec_for (a, &t->agreements)
-		if (!track_is_after_start(t, a->at))
-			final = a;
-	return final;
-}
-
-int track_new_master(const struct track *t, int64_t *ret_term)
-{
-	const struct agreement *a = track_final_agreement(t);
-
-	if (ret_term)
-		*ret_term = a ? a->term : -1;
-	return a ? track_master_of(t, a->view) : -1;
-}
-
-int track_node_with_new_master(const struct track *t)
-{
-	track_each_survivor (n, t)
-		if (n->view && track_shows_new_master(t, n->view))
-			return n->ordinal;
-	return -1;
-}
-
-const master_changes *track_master_changes(const struct track *t)
-{
-	return &t->master_changes;
-}
-
-bool track_agreed(const struct track *t)
-{
-	return t->agreed;
-}
-
-int64_t track_agreed_since_us(const struct track *t)
-{
-	return t->agreed ? t->agreements.v[t->agreements.n - 1].at.hi_us : TRACK_NEVER;
-}
-
-int64_t track_oldest_poll_us(const struct track *t)
-{
-	int64_t oldest = INT64_MAX;
-
-	track_each_survivor (n, t)
-		oldest = track_min(oldest, n->sent_us);
-	return oldest;
-}
-
-/* ---- the sides ---- */
 
 bool track_victims_removed(const struct track *t)
 {
@@ -200,7 +88,7 @@ bool track_victims_removed(const struct track *t)
 	return true;
 }
 
-static bool view_is_shrunk(const struct snapshot *view)
+static bool is_view_shrunk(const struct snapshot *view)
 {
 	size_t n_eligible = 0;
 
@@ -209,129 +97,174 @@ static bool view_is_shrunk(const struct snapshot *view)
 	return snapshot_live_voters(view) == view->n_voters || n_eligible < 3;
 }
 
-/* Every survivor must show it, because the master applies a state later than the others. */
 bool track_voters_shrunk(const struct track *t)
 {
 	if (!track_victims_removed(t))
 		return false;
+	/* Every survivor must show it, because the master applies a state later than the others. */
 	track_each_survivor (n, t)
-		if (!view_is_shrunk(n->view))
+		if (!is_view_shrunk(n->view))
 			return false;
 	return true;
 }
 
-static bool is_masterless(const struct track *t, enum track_side side)
+/* ---- who is master? ---- */
+
+int track_master(const struct track *t)
 {
-	track_each_node (n, t)
-		if (is_on_side(n, side) && n->view && n->view->master_id)
-			return false;
-	return true;
+	return track_master_of(t, track_common_master(t, TRACK_ALL));
+}
+
+int track_survivors_master(const struct track *t)
+{
+	return track_master_of(t, track_common_master(t, TRACK_SURVIVORS));
 }
 
 bool track_is_masterless(const struct track *t)
 {
-	return is_masterless(t, TRACK_SURVIVORS);
+	return track_side_is_masterless(t, TRACK_SURVIVORS);
 }
 
-/* A master on the other side does not count. It may have stepped down already, and this side may
- * not know that yet. */
+int track_node_with_master(const struct track *t)
+{
+	const struct track_node *n = outage_node_with_master(t);
+
+	return n ? n->ordinal : -1;
+}
+
+int track_node_with_new_master(const struct track *t)
+{
+	track_each_survivor (n, t)
+		if (n->view && track_shows_new_master(t, n->view))
+			return n->ordinal;
+	return -1;
+}
+
+struct interval track_reelection(const struct track *t)
+{
+	struct interval shown = election_any_master_shown(t);
+
+	return interval_was_seen(shown) ? shown : INTERVAL_NEVER;
+}
+
+bool track_agreed(const struct track *t)
+{
+	return t->is_agreed;
+}
+
+int64_t track_agreed_since_us(const struct track *t)
+{
+	const struct agreement *current = election_current_agreement(t);
+
+	return current ? current->at.hi_us : TRACK_NEVER;
+}
+
+int track_new_master(const struct track *t, int64_t *ret_term)
+{
+	const struct agreement *final = election_final_agreement(t);
+
+	if (ret_term)
+		*ret_term = final ? final->view->term : -1;
+	return final ? track_master_of(t, final->view) : -1;
+}
+
 const char *track_side_master(const struct track *t, bool of_victims)
 {
-	const struct snapshot *view =
-		track_common_master(t, of_victims ? TRACK_VICTIMS : TRACK_SURVIVORS);
-	int master = track_master_of(t, view);
+	enum track_side side = of_victims ? TRACK_VICTIMS : TRACK_SURVIVORS;
+	int master = track_master_of(t, track_common_master(t, side));
 
-	return master >= 0 && t->nodes[master].is_victim == of_victims ? t->names[master] : NULL;
+	if (master < 0)
+		return NULL;
+	/* A master on the other side does not count. It may have stepped down already, and this
+	 * side may not know that yet. */
+	if (t->nodes[master].is_victim != of_victims)
+		return NULL;
+	return t->names[master];
 }
 
 bool track_is_partitioned(const struct track *t, bool victims_go_on)
 {
-	return track_side_master(t, victims_go_on) &&
-	       is_masterless(t, victims_go_on ? TRACK_SURVIVORS : TRACK_VICTIMS);
+	enum track_side other_side = victims_go_on ? TRACK_SURVIVORS : TRACK_VICTIMS;
+
+	return track_side_master(t, victims_go_on) && track_side_is_masterless(t, other_side);
 }
+
+const master_changes *track_master_changes(const struct track *t)
+{
+	return &t->master_changes;
+}
+
+/* ---- are the victims back? ---- */
 
 bool track_rejoined(const struct track *t)
 {
-	return t->steps.start_issued_us != TRACK_NEVER && t->rejoined.holds;
+	return track_has_start(t) && t->rejoined.holds;
 }
 
 bool track_redundant(const struct track *t)
 {
-	return t->steps.start_issued_us != TRACK_NEVER && t->redundant.holds;
+	return track_has_start(t) && t->redundant.holds;
 }
 
-/* ---- the gate ---- */
-
-/* Returns the name of a member that is not in the plan; NULL: there is none. */
-static const char *stranger_in(const struct track *t, const struct snapshot *view)
+bool track_victims_back(const struct track *t)
 {
-	for (size_t i = 0; i < view->n_members; i++) {
-		size_t k = 0;
-
-		while (k < t->n_nodes && strcmp(view->members[i].name, t->names[k]) != 0)
-			k++;
-		if (k == t->n_nodes)
-			return view->members[i].name;
-	}
-	return NULL;
-}
-
-/* Adds to why what is wrong with a node's view, also compared with the first node's. */
-static void add_problem(const struct track *t, const struct snapshot *view, size_t n_voters,
-			struct str *why)
-{
-	const struct snapshot *first = t->nodes[0].view;
-	const char *stranger = n_voters ? stranger_in(t, view) : NULL;
-	bool lists_all = true;
-
-	track_each_node (n, t)
-		lists_all = lists_all && snapshot_member_by_name(view, n->name);
-	if (stranger)
-		str_addf(why, "lists %s, which is not in the plan", stranger);
-	else if (!view->master_id)
-		str_add(why, "has no master");
-	else if (!lists_all)
-		str_add(why, "does not list every node");
-	else if (n_voters && view->n_voters != n_voters)
-		str_addf(why, "shows %zu voters, not %zu", view->n_voters, n_voters);
-	else if (snapshot_live_voters(view) != view->n_voters)
-		str_add(why, "counts a voter that is gone");
-	else if (!snapshot_same_master(view, first) || view->term != first->term)
-		str_add(why, "names a different master or term");
-	else if (!snapshot_same_members(view, first))
-		str_add(why, "lists different node processes");
-	else if (!snapshot_same_voters(view, first))
-		str_add(why, "shows a different voting configuration");
-}
-
-static bool not_whole(const struct track_node *n, const char *problem, char *why, size_t size)
-{
-	snprintf(why, size, "%s %s", n->name, problem);
-	return false;
-}
-
-bool track_is_whole(const struct track *t, size_t n_voters, enum health least_health, char *why,
-		    size_t size)
-{
-	static const char *const unhealthy[] = {
-		[HEALTH_NONE] = "does not report the cluster's health",
-		[HEALTH_RED] = "reports that health is red",
-		[HEALTH_YELLOW] = "reports that health is yellow: some shards are unassigned"};
-	str_auto struct str problem = STR_INIT;
-
-	track_each_node (n, t)
-		if (!answers(n))
-			return not_whole(n, "does not respond", why, size);
+	if (!track_has_start(t))
+		return false;
 	track_each_node (n, t) {
-		/* the previous node may have the same view, which was checked */
-		if (n == t->nodes || n->view != n[-1].view)
-			add_problem(t, n->view, n_voters, &problem);
-		if (!problem.n && (n->health <= HEALTH_RED || n->health < least_health))
-			str_add(&problem, unhealthy[n->health]);
-		if (problem.n)
-			return not_whole(n, problem.s, why, size);
+		bool is_member = node_answers(n) && node_names_master(n);
+
+		/* A survivor that has troubles of its own says nothing about the victims. */
+		if (!n->is_victim && (!is_member || n->dropped_out))
+			continue;
+		if (!is_member || !n->back.holds)
+			return false;
 	}
-	if (size)
-		why[0] = '\0';
+	return true;
+}
+
+/* ---- what was not planned ---- */
+
+int track_lost_survivor(const struct track *t)
+{
+	track_each_survivor (n, t) {
+		if (node_answers(n))
+			continue;
+		track_each_node (other, t)
+			if (node_answers(other) && !snapshot_member_by_name(other->view, n->name))
+				return n->ordinal;
+	}
+	return -1;
+}
+
+bool track_dropped_out(const struct track *t, int node)
+{
+	return !t->nodes[node].is_victim && t->nodes[node].dropped_out;
+}
+
+bool track_went_away(const struct track *t, int node)
+{
+	const struct track_node *n = &t->nodes[node];
+
+	return !n->is_victim && (n->dropped_out || n->was_unlisted);
+}
+
+bool track_restarted_unasked(const struct track *t, int node)
+{
+	return t->nodes[node].restarted_unasked;
+}
+
+bool track_is_in_outage(const struct track *t)
+{
+	return outage_is_open(t);
+}
+
+bool track_later_outage(const struct track *t, int64_t usable_us, struct interval *ret_length)
+{
+	vec_auto master_gaps later = {0};
+
+	outage_find_later(t, usable_us, &later);
+	if (!later.n)
+		return false;
+	*ret_length = gap_length(gaps_longest(&later));
 	return true;
 }

@@ -9,7 +9,6 @@
 #define REJOIN_SCHEMA_TRACK_WATCH_JUDGE_H
 
 #include "lib/clock.h"
-#include "schema/track/gaps.h"
 #include "schema/track/rows.h"
 #include "schema/track/track.h"
 
@@ -34,10 +33,5 @@ bool watch_differs(const struct snapshot *a, const struct snapshot *b);
 /* names is indexed by ordinal and must outlive v->track. */
 void watch_judge(const sample_rows *all, int64_t base_us, size_t n_nodes, const char *const *names,
 		 struct watch_verdict *v);
-
-/* Finds the times without a lasting master in the window, and those in which a node was away. The
- * caller frees both with vec_done. */
-void watch_find_gaps(const sample_rows *all, int64_t base_us, size_t n_nodes,
-		     const char *const *names, master_gaps *ret, master_gaps *ret_absences);
 
 #endif

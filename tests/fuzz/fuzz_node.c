@@ -5,6 +5,7 @@
 #include "collector/cluster/node_api.h"
 #include "lib/clock.h"
 #include "schema/limits.h"
+#include "schema/track/metrics.h"
 #include "schema/track/track.h"
 #include "tests/fuzz/answers.h"
 #include "tests/fuzz/three_nodes.h"

@@ -1,7 +1,7 @@
 #include "collector/cluster/write_probe.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
-#include "schema/track/derive.h"
+#include "schema/track/probes.h"
 #include "tests/unit/fake.h"
 #include "tests/unit/unit.h"
 #include <stdlib.h>
@@ -230,7 +230,7 @@ static bool gap_of(const write_rows *all, int64_t end_ms, int64_t fault_ms,
 					.write_end_us = end_ms * US_PER_MS,
 					.write_period_us = 20 * US_PER_MS};
 
-	return write_gap(&rows, fault_ms * US_PER_MS, ret);
+	return probes_write_gap(&rows, fault_ms * US_PER_MS, ret);
 }
 
 static void expect_gap(const write_rows *all, int64_t end_ms, int64_t fault_ms, int64_t lo_ms,

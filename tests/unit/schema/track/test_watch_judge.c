@@ -1,4 +1,5 @@
 /* What the samples of a window say happened, where the truth is known. */
+#include "schema/track/metrics.h"
 #include "schema/track/watch_judge.h"
 #include "tests/unit/state.h"
 #include "tests/unit/unit.h"

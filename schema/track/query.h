@@ -1,0 +1,111 @@
+/* query: the questions that the collector asks of a track while a trial runs. None changes it. Part
+ * of track.h, which explains the words. */
+#ifndef REJOIN_SCHEMA_TRACK_QUERY_H
+#define REJOIN_SCHEMA_TRACK_QUERY_H
+
+#include "lib/vec.h"
+#include "schema/track/interval.h"
+#include "schema/track/snapshot.h"
+
+struct track;
+
+struct master_change {
+	int node; /* observer */
+	struct interval at;
+	const struct snapshot *from, *to; /* the views before and after */
+};
+typedef VEC(struct master_change) master_changes;
+
+/* ---- one node ---- */
+
+const struct snapshot *track_view(const struct track *t, int node); /* the last; NULL: none yet */
+enum health track_health(const struct track *t, int node);	    /* of its last poll */
+bool track_is_victim(const struct track *t, int node);
+/* Its last poll gave a view. */
+bool track_answers(const struct track *t, int node);
+/* When the last poll that gave a view was sent; TRACK_NEVER: none. */
+int64_t track_answered_us(const struct track *t, int node);
+/* A poll sent after since_us got an HTTP error, and none was refused since the fault. So something
+ * answers in place of the node. */
+bool track_is_proxied(const struct track *t, int node, int64_t since_us);
+
+/* ---- did the fault hit? ---- */
+
+/* When the victim's old process stopped answering: between its last answer and the end of the next
+ * poll. hi_us TRACK_NEVER: it still answers. lo_us TRACK_NEVER: it did not answer after the
+ * fault. */
+struct interval track_served_until(const struct track *t, int victim);
+/* A survivor that answers does not list the victim's old process, or names a new master instead of
+ * it. */
+bool track_is_lost(const struct track *t, int victim);
+/* Every survivor that answers lists the victim as a new process. */
+bool track_is_listed_anew(const struct track *t, int victim);
+/* The survivors name one master and list none of the victims. */
+bool track_victims_removed(const struct track *t);
+/* The same, and the voting configuration has shrunk: all its voters live, or it cannot shrink
+ * because fewer than three master-eligible nodes are left
+ * (cluster.auto_shrink_voting_configuration). Only then is the cluster ready for a further loss. */
+bool track_voters_shrunk(const struct track *t);
+
+/* ---- who is master? ---- */
+
+/* Returns the ordinal of the master that all nodes name; -1 if there is none. */
+int track_master(const struct track *t);
+/* The master that every survivor names now, old or new: ordinal, -1: they do not name the same
+ * one. */
+int track_survivors_master(const struct track *t);
+/* No survivor shows a master. */
+bool track_is_masterless(const struct track *t);
+/* A node that answers and names a master, old or new: ordinal, -1: none. */
+int track_node_with_master(const struct track *t);
+/* A survivor that shows a new master: ordinal, -1: none. */
+int track_node_with_new_master(const struct track *t);
+/* When the first survivor showed a new master in this round; INTERVAL_NEVER: none did. */
+struct interval track_reelection(const struct track *t);
+/* Every survivor shows the same master in the same term, and not the old one. */
+bool track_agreed(const struct track *t);
+/* When the last survivor had begun to show it; TRACK_NEVER: not agreed. */
+int64_t track_agreed_since_us(const struct track *t);
+/* The last master that the survivors agreed on before the start: ordinal, -1: none. ret_term gets
+ * its term or -1; it may be NULL. */
+int track_new_master(const struct track *t, int64_t *ret_term);
+/* The name of the master that all victims (or all survivors) name, if it is one of them; else
+ * NULL. */
+const char *track_side_master(const struct track *t, bool of_victims);
+/* For a partition: one side goes on (the victims, or the survivors). Its nodes name one of
+ * themselves as master, and those of the other side name none. */
+bool track_is_partitioned(const struct track *t, bool victims_go_on);
+/* Every time that a node named another master than before, or none; also before the fault. */
+const master_changes *track_master_changes(const struct track *t);
+
+/* ---- are the victims back? ---- */
+
+/* After the start: every node names the same master and lists all victims as back. A node is back
+ * when it has a new ephemeral id. If its process never ended (pause, cut), the old id counts too:
+ * when the node is listed again after it was missing, or if no survivor ever missed it. */
+bool track_rejoined(const struct track *t);
+/* The same, and voters and health are as before the fault. */
+bool track_redundant(const struct track *t);
+/* Like track_rejoined, but survivors that are silent or have dropped out need not agree. */
+bool track_victims_back(const struct track *t);
+
+/* ---- what was not planned ---- */
+
+/* A survivor that no longer answers, and that another node no longer lists; -1: none. */
+int track_lost_survivor(const struct track *t);
+/* A survivor that has left the cluster at some time since the fault: a survivor with a master
+ * did not list it while it was silent, or for 3 s. Or it is a new process. */
+bool track_dropped_out(const struct track *t, int node);
+/* The same, or it was silent while any node did not list it, even one that was booting. Before 1.3
+ * that was enough for the incident also_went_away, so verify accepts it. */
+bool track_went_away(const struct track *t, int node);
+/* A survivor that is a new process, or a victim that is one for the second time. */
+bool track_restarted_unasked(const struct track *t, int node);
+/* An outage begins when a survivor answers but no node that answers names a master. It lasts until
+ * one does. */
+bool track_is_in_outage(const struct track *t);
+/* Finds the longest outage that began after the cluster had recovered from the fault. usable_us is
+ * when it accepted a change again, or TRACK_NEVER. Returns false if there was none. */
+bool track_later_outage(const struct track *t, int64_t usable_us, struct interval *ret_length);
+
+#endif

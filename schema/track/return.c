@@ -1,0 +1,238 @@
+#include "schema/track/return.h"
+
+static void set_fact(struct fact *fact, bool holds, struct interval at)
+{
+	if (holds && !fact->holds)
+		fact->at = at;
+	if (holds && !interval_was_seen(fact->first))
+		fact->first = at;
+	fact->holds = holds;
+}
+
+/* Tells whether all voters are live, and at least as many as before the first fault. */
+static bool has_voters_as_before(const struct track *t, const struct snapshot *view)
+{
+	size_t n_live = snapshot_live_voters(view);
+
+	return n_live == view->n_voters && n_live >= t->n_voters_before;
+}
+
+void return_remember_whole(struct track *t)
+{
+	track_each_node (n, t) {
+		size_t n_voters = n->view ? snapshot_live_voters(n->view) : 0;
+
+		if (n_voters > t->n_voters_before)
+			t->n_voters_before = n_voters;
+	}
+	track_each_node (n, t) {
+		n->health_before = n->health;
+		n->health_ok = (struct fact){.holds = true, .at = INTERVAL_NEVER};
+		n->voters_ok = (struct fact){.holds = n->view && has_voters_as_before(t, n->view),
+					     .at = INTERVAL_NEVER};
+	}
+}
+
+/* ---- what one node lists ---- */
+
+/* Unlike track_is_after_start, this includes the instant of the start. */
+static bool was_start_issued_by(const struct track *t, int64_t us)
+{
+	return track_has_start(t) && us >= t->steps.start_issued_us;
+}
+
+static bool is_new_process(const struct track_node *victim, const struct snapshot_member *member)
+{
+	if (!victim->old_ephemeral_id || !member->ephemeral_id)
+		return false;
+	return strcmp(member->ephemeral_id, victim->old_ephemeral_id) != 0;
+}
+
+/* The observer lists the victim as `member`. Tells whether that means that the victim is back. */
+static bool is_victim_back(const struct track *t, const struct track_node *observer,
+			   const struct track_node *victim, const struct snapshot_member *member,
+			   int64_t done_us)
+{
+	if (is_new_process(victim, member))
+		return true;
+	/* A process that has ended may still be listed for a while. */
+	if (interval_is_known(track_process_end(t, victim)))
+		return false;
+
+	/* A node that was paused or cut off returns as the same process, once that is undone. */
+	if (!was_start_issued_by(t, done_us))
+		return false;
+	if (observer->has_missed[victim->ordinal])
+		return true;
+	/* A victim always lists itself, so for its views it is enough that a survivor missed it. */
+	if (observer->is_victim)
+		return victim->was_missed || t->steps.stay_alive;
+	/* If no survivor ever missed it, the fault was too short for the cluster to remove it. */
+	return t->steps.stay_alive && !victim->was_missed;
+}
+
+/* Notes which victims the observer misses, and whether it lists them all as back. */
+static void update_victims_back(const struct track *t, struct track_node *observer,
+				struct interval at)
+{
+	size_t n_back = 0;
+
+	track_each_victim (victim, t) {
+		const struct snapshot_member *member =
+			snapshot_member_by_name(observer->view, victim->name);
+
+		if (!member) {
+			observer->has_missed[victim->ordinal] = true;
+			if (!observer->is_victim)
+				victim->was_missed = true;
+		} else if (is_victim_back(t, observer, victim, member, at.hi_us)) {
+			n_back++;
+		}
+	}
+	set_fact(&observer->back, t->n_victims > 0 && n_back == t->n_victims, at);
+}
+
+/* ---- what all nodes list ---- */
+
+static bool have_all_rejoined(const struct track *t)
+{
+	track_each_node (n, t)
+		if (!n->back.holds)
+			return false;
+	return track_common_master(t, TRACK_ALL) != NULL;
+}
+
+/* Updates rejoined and redundant. Each holds since the last node showed the last of its parts. */
+static void update_cluster_facts(struct track *t)
+{
+	struct interval at = INTERVAL_NEVER;
+	bool is_redundant = true;
+
+	if (!have_all_rejoined(t)) {
+		t->rejoined.holds = t->redundant.holds = false;
+		return;
+	}
+	track_each_node (n, t)
+		at = interval_last(at, interval_last(n->back.at, n->master_since));
+	set_fact(&t->rejoined, true, at);
+
+	track_each_node (n, t) {
+		if (!n->voters_ok.holds || !n->health_ok.holds)
+			is_redundant = false;
+		at = interval_last(at, interval_last(n->voters_ok.at, n->health_ok.at));
+	}
+	set_fact(&t->redundant, is_redundant, at);
+}
+
+void return_note_view(struct track *t, struct track_node *n, struct interval at)
+{
+	update_victims_back(t, n, at);
+	set_fact(&n->voters_ok, has_voters_as_before(t, n->view), at);
+	update_cluster_facts(t);
+}
+
+void return_note_same_view(struct track *t, struct track_node *n, struct interval at)
+{
+	/* Only the start can make a difference: listed nodes count as back from then on. */
+	if (n->back.holds || !was_start_issued_by(t, at.hi_us))
+		return;
+	update_victims_back(t, n, at);
+	update_cluster_facts(t);
+}
+
+void return_note_health(struct track *t, struct track_node *n, struct interval at)
+{
+	set_fact(&n->health_ok, n->health >= n->health_before, at);
+	update_cluster_facts(t);
+}
+
+/* ---- when ---- */
+
+struct interval return_first_listed(const struct track *t)
+{
+	struct interval first = INTERVAL_NO_EVENT;
+
+	track_each_node (n, t) {
+		/* A victim lists itself before it has joined, so survivors count if there are any.
+		 */
+		if (n->is_victim && track_has_survivors(t))
+			continue;
+		first = interval_first(first, node_event_or_last_answer(n, n->back.first));
+	}
+	return first;
+}
+
+/* Returns when the last poll was sent that showed that not all had rejoined; TRACK_NEVER: no node's
+ * last answer shows that. */
+static int64_t latest_without_rejoin_us(const struct track *t)
+{
+	int64_t latest_us = TRACK_NEVER;
+
+	track_each_node (n, t)
+		if (!n->back.holds || !node_names_master(n))
+			latest_us = track_max(latest_us, n->sent_us);
+	return latest_us;
+}
+
+/* The same for redundancy. */
+static int64_t latest_without_redundancy_us(const struct track *t)
+{
+	int64_t latest_us = latest_without_rejoin_us(t);
+
+	track_each_node (n, t) {
+		if (!n->voters_ok.holds)
+			latest_us = track_max(latest_us, n->sent_us);
+		if (!n->health_ok.holds)
+			latest_us = track_max(latest_us, n->health_sent_us);
+	}
+	return latest_us;
+}
+
+/* Returns the interval of an event that nobody saw. The last answer that still lacked something
+ * tells how long it took at least. */
+static struct interval unseen_event(const struct track *t, int64_t latest_without_us)
+{
+	int64_t oldest_us = INT64_MAX;
+
+	if (latest_without_us != TRACK_NEVER)
+		return interval_not_until(latest_without_us);
+	/* Only the masters differ, so just the oldest answer is certain. */
+	track_each_node (n, t)
+		oldest_us = track_min(oldest_us, n->sent_us);
+	return interval_not_until(oldest_us);
+}
+
+struct interval return_all_rejoined(const struct track *t)
+{
+	if (interval_was_seen(t->rejoined.first))
+		return t->rejoined.first;
+	return unseen_event(t, latest_without_rejoin_us(t));
+}
+
+struct interval return_redundant(const struct track *t)
+{
+	if (interval_was_seen(t->redundant.first))
+		return t->redundant.first;
+	return unseen_event(t, latest_without_redundancy_us(t));
+}
+
+static struct interval node_showed_master_again(const struct track *t, const struct track_node *n)
+{
+	track_each_change (c, t) {
+		if (c->node != n->ordinal || !c->to->master_id || !track_is_after_start(t, c->at))
+			continue;
+		/* A restarted process cannot have shown a master before it booted. */
+		return (struct interval){track_max(c->at.lo_us, n->booted.lo_us), c->at.hi_us};
+	}
+	/* A victim's last answer may be its old process's, which says nothing about the return. */
+	return n->is_victim ? INTERVAL_NO_EVENT : interval_not_until(n->sent_us);
+}
+
+struct interval return_master_shown(const struct track *t)
+{
+	struct interval first = INTERVAL_NO_EVENT;
+
+	track_each_node (n, t)
+		first = interval_first(first, node_showed_master_again(t, n));
+	return first;
+}

@@ -1,0 +1,47 @@
+#include "schema/track/state.h"
+
+static bool is_on_side(const struct track_node *n, enum track_side side)
+{
+	if (side == TRACK_ALL)
+		return true;
+	return n->is_victim == (side == TRACK_VICTIMS);
+}
+
+const struct snapshot *track_common_master(const struct track *t, enum track_side side)
+{
+	const struct snapshot *first = NULL;
+
+	track_each_node (n, t) {
+		if (!is_on_side(n, side))
+			continue;
+		if (!node_names_master(n))
+			return NULL;
+		if (!first)
+			first = n->view;
+		else if (n->view != first && !snapshot_same_master(n->view, first))
+			return NULL;
+	}
+	return first;
+}
+
+bool track_side_is_masterless(const struct track *t, enum track_side side)
+{
+	track_each_node (n, t)
+		if (is_on_side(n, side) && node_names_master(n))
+			return false;
+	return true;
+}
+
+int track_master_of(const struct track *t, const struct snapshot *view)
+{
+	return snapshot_master_among(view, t->names, t->n_nodes);
+}
+
+int64_t track_oldest_poll_us(const struct track *t)
+{
+	int64_t oldest_us = INT64_MAX;
+
+	track_each_survivor (n, t)
+		oldest_us = track_min(oldest_us, n->sent_us);
+	return oldest_us;
+}

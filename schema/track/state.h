@@ -1,0 +1,253 @@
+/* state: what a track knows, and the small functions that all its files need. Only files of this
+ * folder include it. A comment above a group of members names the file that writes them. */
+#ifndef REJOIN_SCHEMA_TRACK_STATE_H
+#define REJOIN_SCHEMA_TRACK_STATE_H
+
+#include "schema/track/gaps.h"
+#include "schema/track/track.h"
+#include <string.h>
+
+/* One poll of a node's cluster state. */
+struct state_poll {
+	int64_t sent_us, done_us;
+	const struct snapshot *view; /* NULL: it failed */
+	bool is_answered;	     /* there was an HTTP answer, even if it was an error */
+};
+
+/* Something that the last answers show, and since when. */
+struct fact {
+	bool holds;
+	struct interval at;    /* INTERVAL_NEVER: it already held before the fault */
+	struct interval first; /* when it held for the first time */
+};
+
+/* The longest time between two answers of a node, after the fault and after the start. */
+struct poll_gaps {
+	int64_t watch_us, rejoin_us;
+};
+
+struct track_node {
+	/* track.c */
+	int ordinal;
+	const char *name;
+	bool is_victim;
+	bool is_failing;		    /* the last poll gave no view */
+	const struct snapshot *view;	    /* the last one; NULL: none yet */
+	const struct snapshot *view_before; /* the last one before the first fault */
+	int64_t sent_us;		    /* of the last poll that gave a view */
+	int64_t answered_sent_us;	    /* of the last poll that got any HTTP answer */
+	/* Since when the view names this master, or none; and since when in this term. Each round
+	 * begins with INTERVAL_NEVER. */
+	struct interval master_since, office_since;
+	enum health health;
+	int64_t health_sent_us;
+	struct poll_gaps state_gaps, health_gaps;
+	const char *old_ephemeral_id; /* of a victim, before its fault */
+	struct interval process_gone; /* of a victim; read it with track_process_end */
+
+	/* silence.c, for victims only */
+	struct interval served;	 /* its old process answered for the last time */
+	struct interval refused; /* it stopped answering HTTP */
+	struct interval silent;	 /* the same, and it did not answer again before the start */
+	struct interval booted;	 /* it answered again, after the start */
+
+	/* election.c */
+	struct interval old_master_gone; /* when it no longer showed the old master */
+
+	/* return.c */
+	struct fact back;      /* it lists all victims as back */
+	struct fact voters_ok; /* as many as before the fault, all live */
+	struct fact health_ok; /* no worse than health_before */
+	enum health health_before;
+	bool *has_missed; /* by a victim's ordinal: one of this node's views did not list it */
+	bool was_missed;  /* it is a victim, and one of a survivor's views did not list it */
+
+	/* unplanned.c */
+	bool dropped_out, restarted_unasked; /* since the fault: see query.h */
+	bool was_unlisted;		     /* it was silent while any node did not list it */
+	int64_t removed_us; /* since when a master does not list it; TRACK_NEVER: it does */
+	const char *new_ephemeral_id; /* of a victim's first new process */
+};
+
+/* One node's view changed after the fault. */
+struct view_change {
+	int node;
+	struct interval at;
+	const struct snapshot *to;
+};
+
+/* All survivors began to show the same new master in the same term. */
+struct agreement {
+	const struct snapshot *view; /* the view of one of them */
+	struct interval at;
+};
+
+/* What the survivors showed when the start was issued. */
+struct state_at_start {
+	bool is_known; /* false until the first poll after the start */
+	bool was_masterless, was_agreed;
+	int64_t oldest_poll_us; /* as track_oldest_poll_us */
+};
+
+struct track {
+	/* track.c */
+	size_t n_nodes;
+	const char *const *names;
+	struct track_node *nodes;
+	struct track_steps steps; /* the caller writes them */
+	size_t n_victims, n_rounds;
+	master_changes master_changes;
+	VEC(struct view_change) view_changes;
+	size_t round_from; /* the first view change of this round */
+	struct state_at_start at_start;
+
+	/* election.c */
+	const struct snapshot *old_master_view; /* names the old master, from before this round */
+	const struct snapshot *first_old_master_view; /* the same, from before the first round */
+	VEC(struct agreement) agreements;	      /* of this round */
+	bool is_agreed;				      /* the last agreement still holds */
+
+	/* return.c */
+	size_t n_voters_before;
+	struct fact rejoined, redundant;
+
+	/* outage.c */
+	master_gaps outages; /* since the fault */
+};
+
+/* ---- loops ---- */
+
+/* Returns the next victim, or the next survivor; NULL: n was the last. The first one comes after
+ * NULL. */
+static inline struct track_node *track_next(const struct track *t, struct track_node *n,
+					    bool is_victim)
+{
+	for (n = n ? n + 1 : t->nodes; n < t->nodes + t->n_nodes; n++)
+		if (n->is_victim == is_victim)
+			return n;
+	return NULL;
+}
+
+/* Loops over all nodes, the victims or the survivors: declares `n`, which points to each in
+ * turn. */
+#define track_each_node(n, t)                                                                      \
+	for (struct track_node *n = (t)->nodes; n < (t)->nodes + (t)->n_nodes; n++)
+#define track_each_victim(n, t)                                                                    \
+	for (struct track_node *n = track_next(t, NULL, true); n; n = track_next(t, n, true))
+#define track_each_survivor(n, t)                                                                  \
+	for (struct track_node *n = track_next(t, NULL, false); n; n = track_next(t, n, false))
+
+/* Loops over the view changes of the current round: declares `c`. */
+#define track_each_change(c, t)                                                                    \
+	for (struct view_change *c = (t)->view_changes.n ? (t)->view_changes.v + (t)->round_from   \
+							 : NULL;                                   \
+	     c && c < (t)->view_changes.v + (t)->view_changes.n; c++)
+
+/* ---- the trial's steps ---- */
+
+static inline bool track_has_fault(const struct track *t)
+{
+	return t->n_rounds > 0;
+}
+
+static inline bool track_has_survivors(const struct track *t)
+{
+	return t->n_victims < t->n_nodes;
+}
+
+static inline bool track_has_start(const struct track *t)
+{
+	return t->steps.start_issued_us != TRACK_NEVER;
+}
+
+/* What is first seen after the start may be due to the healing, and not to the fault. */
+static inline bool track_is_after_start(const struct track *t, struct interval at)
+{
+	return track_has_start(t) && at.hi_us > t->steps.start_issued_us;
+}
+
+/* Like interval_not_until, but if the start came before lo_us, the start counts instead. */
+static inline struct interval track_not_until(const struct track *t, int64_t lo_us)
+{
+	if (track_has_start(t))
+		lo_us = track_min(lo_us, t->steps.start_issued_us);
+	return interval_not_until(lo_us);
+}
+
+/* Returns when the process of a victim ended. Only hi_us is TRACK_NEVER if nobody saw that. */
+static inline struct interval track_process_end(const struct track *t, const struct track_node *n)
+{
+	/* The end of all processes is that of the only one. */
+	if (!interval_is_known(n->process_gone) && t->n_victims == 1)
+		return t->steps.process_gone;
+	return n->process_gone;
+}
+
+/* ---- one node ---- */
+
+/* Tells whether its last poll gave a view. */
+static inline bool node_answers(const struct track_node *n)
+{
+	return n->view && !n->is_failing;
+}
+
+/* Tells whether its last view names a master, even if it has not answered since. */
+static inline bool node_names_master(const struct track_node *n)
+{
+	return n->view && n->view->master_id;
+}
+
+/* If the node has not shown the event, that had not happened at its last answer. */
+static inline struct interval node_event_or_last_answer(const struct track_node *n,
+							struct interval event)
+{
+	return interval_was_seen(event) ? event : interval_not_until(n->sent_us);
+}
+
+/* ---- one view ---- */
+
+/* Tells whether the view lists the process that the victim had before the fault. */
+static inline bool track_lists_old_process(const struct snapshot *view,
+					   const struct track_node *victim)
+{
+	const char *id = snapshot_process(view, victim->name);
+
+	if (!id)
+		return false;
+	/* If the old id is not known, any process may be the old one. */
+	return !victim->old_ephemeral_id || strcmp(id, victim->old_ephemeral_id) == 0;
+}
+
+static inline bool track_shows_old_master(const struct track *t, const struct snapshot *view)
+{
+	return t->old_master_view && snapshot_same_master(view, t->old_master_view);
+}
+
+static inline bool track_shows_new_master(const struct track *t, const struct snapshot *view)
+{
+	return view->master_id && !track_shows_old_master(t, view);
+}
+
+/* Tells whether both show the same master in the same term. A master that is elected again begins a
+ * new term. */
+static inline bool track_same_office(const struct snapshot *a, const struct snapshot *b)
+{
+	return snapshot_same_master(a, b) && (!a->master_id || a->term == b->term);
+}
+
+/* Returns the ordinal of the master that a view names; -1: none. view may be NULL. */
+int track_master_of(const struct track *t, const struct snapshot *view);
+
+/* ---- several nodes ---- */
+
+enum track_side { TRACK_SURVIVORS, TRACK_VICTIMS, TRACK_ALL };
+
+/* Returns a view that names the master of a side; NULL if its nodes do not all name the same
+ * one. */
+const struct snapshot *track_common_master(const struct track *t, enum track_side side);
+bool track_side_is_masterless(const struct track *t, enum track_side side);
+
+/* Returns when the oldest of the survivors' last polls was sent. */
+int64_t track_oldest_poll_us(const struct track *t);
+
+#endif
