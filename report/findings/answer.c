@@ -1,5 +1,7 @@
 #include "report/findings/answer.h"
 #include "lib/str.h"
+#include "report/findings/compare_strata.h"
+#include "schema/fault.h"
 #include <math.h>
 #include <string.h>
 
@@ -97,15 +99,21 @@ static bool is_asked(const struct answer *answer, const struct answer_question *
 	return question->metrics ? question->metrics[metric] : answer->model->has[metric];
 }
 
+static bool is_time_of_rows(const struct answer *answer, enum metric metric)
+{
+	return metric == answer->metrics[ANSWER_SUBJECT] ||
+	       metric == answer->metrics[ANSWER_REJOIN];
+}
+
 static void add_comparisons(struct answer *answer, const struct answer_question *question,
 			    const char *by)
 {
 	struct comparisons of;
 
 	compare_init(&of, answer->model, answer->grouping, by);
-	for (enum metric m = 0; question->shown && m < N_METRICS; m++)
-		of.is_hidden[m] = !question->shown[m] && m != answer->metrics[ANSWER_SUBJECT] &&
-				  m != answer->metrics[ANSWER_REJOIN];
+	if (question->shown)
+		for (enum metric m = 0; m < N_METRICS; m++)
+			of.is_hidden[m] = !question->shown[m] && !is_time_of_rows(answer, m);
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		if (is_asked(answer, question, m))
 			compare_add(&of, m);
@@ -133,6 +141,7 @@ static void add_other_factors(struct answer *answer, const struct answer_questio
 /* A factor may vary and still have nothing to compare, such as a fault beside "noop". */
 static void drop_empty_comparisons(struct answer *answer, const struct answer_question *question)
 {
+	/* What was asked for stays, even if it is empty. */
 	size_t n = question->by ? 1 : 0;
 
 	for (size_t i = n; i < answer->of.n; i++)
@@ -141,21 +150,33 @@ static void drop_empty_comparisons(struct answer *answer, const struct answer_qu
 	answer->of.n = n;
 }
 
+/* Returns how much of the 5 % a metric gets, compared with the others. */
+static double weight_of_metric(const struct answer *answer, const struct answer_question *question,
+			       enum metric metric)
+{
+	size_t n_others = 0;
+
+	/* Whoever names metrics cares for each of them. */
+	if (question->metrics)
+		return 1;
+	if (metric == answer->metrics[ANSWER_SUBJECT])
+		return WEIGHT_OF_SUBJECT;
+	if (metric == answer->metrics[ANSWER_REJOIN])
+		return WEIGHT_OF_REJOIN;
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (is_asked(answer, question, m) && !is_time_of_rows(answer, m))
+			n_others++;
+	if (!n_others)
+		return 0;
+	return (1 - WEIGHT_OF_SUBJECT - WEIGHT_OF_REJOIN) / (double)n_others;
+}
+
 static void correct_together(struct answer *answer, const struct answer_question *question)
 {
 	double weights[N_METRICS] = {0};
-	size_t n_others = 0;
 
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		n_others += is_asked(answer, question, m) && m != answer->metrics[ANSWER_SUBJECT] &&
-			    m != METRIC_REJOIN;
-	for (enum metric m = 0; n_others && m < N_TRIAL_METRICS; m++)
-		weights[m] = (1 - WEIGHT_OF_SUBJECT - WEIGHT_OF_REJOIN) / (double)n_others;
-	weights[answer->metrics[ANSWER_SUBJECT]] = WEIGHT_OF_SUBJECT;
-	weights[METRIC_REJOIN] = WEIGHT_OF_REJOIN;
-	/* Whoever names metrics cares for each of them. */
-	for (enum metric m = 0; question->metrics && m < N_METRICS; m++)
-		weights[m] = 1;
+		weights[m] = weight_of_metric(answer, question, m);
 	compare_together(answer->of.v, answer->of.n, weights);
 }
 
@@ -236,6 +257,11 @@ static void add_row(struct answer *answer, size_t place)
 	keep_push(&answer->rows, row);
 }
 
+bool answer_has_set_ups(const struct answer *answer)
+{
+	return answer->rows.n && !model_has_fault(answer->model, FAULT_LOGGED);
+}
+
 bool answer_is_of_drills(const struct answer *answer)
 {
 	return answer->of.n && str_same(compare_factors(&answer->of.v[0]), "study");
@@ -257,8 +283,11 @@ int answer_ask(const struct recording *recording, const struct answer_question *
 	if (recording->store && !question->is_of_two)
 		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
 	choose_set_ups(recording, question, ret, err);
-	if (err->code || (!question->by && !has_varying_factor(ret->grouping)))
+	if (err->code)
 		return err->code;
+	/* There is nothing to compare. */
+	if (!question->by && !has_varying_factor(ret->grouping))
+		return 0;
 	add_comparisons(ret, question, question->by);
 	if (!question->is_of_two)
 		add_other_factors(ret, question);

@@ -94,16 +94,10 @@ size_t answer_trials_for_test(const struct answer *answer);
  * number of trials allows a test. */
 bool answer_lacks_turns(const struct answer *answer);
 
+/* Whether there are set-ups to choose between. Elections found in logs are none: nobody knows the
+ * size of their cluster. */
+bool answer_has_set_ups(const struct answer *answer);
 /* Whether drills of one set-up are compared with each other. Then there are no rows. */
 bool answer_is_of_drills(const struct answer *answer);
-
-/* What a planner should know, in one or two sentences: "5 master-eligible nodes survive two losses
- * at once, 3 and 4 only one. With 5, the cluster works again at most 0.13 s later than with 3."
- * NULL: there are no rows. */
-const char *answer_advice(const struct answer *answer);
-
-/* How the rows were compared, for a note below them: "Differences count 10 turns of each set-up,
- * paired by round." NULL: no row has a difference. */
-const char *answer_method(const struct answer *answer);
 
 #endif

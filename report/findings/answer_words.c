@@ -1,12 +1,11 @@
-/* Puts the answer into the sentences that stand above and below its rows. */
-#include "report/findings/answer.h"
+#include "report/findings/answer_words.h"
+#include "report/findings/compare_strata.h"
 #include "report/out/phrase.h"
 #include <math.h>
-#include <string.h>
 
 static bool compares_sizes(const struct answer *answer)
 {
-	return strcmp(compare_noun(&answer->of.v[0]), " master-eligible nodes") == 0;
+	return compare_is_of_sizes(&answer->of.v[0]);
 }
 
 static int64_t most_survived(const struct answer *answer)

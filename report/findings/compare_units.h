@@ -4,6 +4,11 @@
 
 #include "report/findings/compare.h"
 
+/* Collects the values of a group's trials or rounds, or the medians of its turns or drills. Their
+ * place is their first trial. */
+void compare_collect(const struct model *model, const struct group *group, enum metric metric,
+		     enum compare_unit unit, group_trials *ret);
+
 struct compare_side {
 	group_trials values; /* of trials, of whole rolling restarts, or the medians of drills */
 	VEC(size_t) blocks;  /* of each value, from 0 */

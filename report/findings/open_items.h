@@ -5,17 +5,17 @@
 
 #include "report/findings/gate.h"
 
-enum account_kind {
-	ACCOUNT_LEFT,	   /* the drill has not brought back every node */
-	ACCOUNT_WORSE,	   /* the drill has left the cluster worse than it was, or different */
-	ACCOUNT_UNPLANNED, /* a trial did not go as planned, so it lacks in the figures */
-	ACCOUNT_REJECTED,  /* somebody rejected the result, and nobody accepted it after that */
-	ACCOUNT_MISSING,   /* planned trials have not been run */
-	N_ACCOUNTS
+enum open_item_kind {
+	OPEN_ITEM_LEFT,	     /* the drill has not brought back every node */
+	OPEN_ITEM_WORSE,     /* the drill has left the cluster worse than it was, or different */
+	OPEN_ITEM_UNPLANNED, /* a trial did not go as planned, so it lacks in the figures */
+	OPEN_ITEM_REJECTED,  /* somebody rejected the result, and nobody accepted it after that */
+	OPEN_ITEM_MISSING,   /* planned trials have not been run */
+	N_OPEN_ITEM_KINDS
 };
 
-struct account_item {
-	enum account_kind kind;
+struct open_item {
+	enum open_item_kind kind;
 	size_t study;	  /* index into model.studies */
 	size_t n;	  /* nodes left, or trials that were run or did not go as planned */
 	const char *text; /* a sentence without full stop: "n1 was left stopped" */
@@ -23,30 +23,25 @@ struct account_item {
 };
 
 /* The most urgent items come first. */
-struct account {
-	VEC(struct account_item) items;
-	size_t n_of[N_ACCOUNTS];
+struct open_items {
+	VEC(struct open_item) all;
+	size_t n_of[N_OPEN_ITEM_KINDS];
 };
 
-struct account account_make(const struct recording *recording);
+struct open_items open_items_find(const struct recording *recording);
 
 /* Returns the incident of this kind that the study's last trial with a fault has left behind; NULL:
  * none. */
-const struct model_incident *account_left_with(const struct model *model, size_t study,
-					       enum incident kind);
+const struct model_incident *open_items_left_with(const struct model *model, size_t study,
+						  enum incident kind);
 /* True if somebody must look after the cluster now. */
-bool account_is_urgent(const struct account_item *item);
-/* True of the kinds of incident that the account and the verdict put into words. */
-bool account_tells(const char *incident_kind);
+bool open_item_is_urgent(const struct open_item *item);
+/* True of the kinds of incident that open items and outcomes.c put into words. */
+bool open_items_cover_incident(const char *incident_kind);
 
 /* Adds a result for each item. A study without all its trials is undecided, and every other item
  * fails. */
-void account_judge(const struct account *account, const struct model *model, struct gate *gate);
-
-/* Returns the recording's path, quoted for the commands that reports propose. */
-const char *account_path(const struct recording *recording);
-/* Returns the command that goes on with a study in this file, wherever it was recorded. n_trials:
- * how many trials of each set-up it has then; 0: as many as are planned. */
-const char *account_resume(const struct recording *recording, size_t study, size_t n_trials);
+void open_items_add_to_gate(const struct open_items *open_items, const struct model *model,
+			    struct gate *gate);
 
 #endif

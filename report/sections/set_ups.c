@@ -1,6 +1,8 @@
 /* The first table of a recording that compares set-ups: a row for each, with both times and how
  * they differ from its baseline. The distributions of the two times follow. */
 #include "lib/text.h"
+#include "report/findings/answer_words.h"
+#include "report/findings/compare_strata.h"
 #include "report/out/phrase.h"
 #include "report/sections/dots.h"
 #include <math.h>
@@ -21,7 +23,7 @@ struct time_columns {
 
 bool section_compares(const struct report *report)
 {
-	return findings_has_set_ups(report->findings) && !report->recording->metrics_asked;
+	return answer_has_set_ups(&report->findings->answer) && !report->recording->metrics_asked;
 }
 
 struct report section_compared(const struct report *report)

@@ -1,4 +1,5 @@
 #include "report/findings/answer.h"
+#include "report/findings/answer_words.h"
 #include "tests/unit/model_rig.h"
 #include "tests/unit/unit.h"
 #include <math.h>

@@ -1,0 +1,10 @@
+/* headline: what a reader should know if it is the only line they read. */
+#ifndef REJOIN_REPORT_FINDINGS_HEADLINE_H
+#define REJOIN_REPORT_FINDINGS_HEADLINE_H
+
+#include "report/findings/verdict.h"
+
+/* Sets the text and the advice of the headline. Call this when all findings have been added. */
+void headline_write(struct finding_writer *w, enum verdict verdict);
+
+#endif

@@ -1,0 +1,207 @@
+#include "report/findings/measurement.h"
+#include "report/findings/proposal.h"
+#include "report/model/incidents.h"
+#include <inttypes.h>
+#include <math.h>
+#include <string.h>
+
+/* ---- delays ---- */
+
+/* What took time that is not the cluster's. Its length stands between what and so. */
+static const struct delay {
+	const char *kind, *what, *so;
+} delays[] = {
+	{INCIDENT_STOOD_STILL, "The collector stood still for",
+	 " (host busy or process stopped), so times are less exact"},
+	{INCIDENT_CLOCK_STEP, "The host's clock was set by",
+	 ", so the nodes' logs could not be compared"},
+	{INCIDENT_STOP_DELAYED, "A stop was delayed by",
+	 ", so times count from when the node began to end"},
+};
+
+static bool is_delay(const char *kind)
+{
+	for (size_t i = 0; i < sizeof delays / sizeof *delays; i++)
+		if (strcmp(kind, delays[i].kind) == 0)
+			return true;
+	return false;
+}
+
+static void say_delay(struct finding_writer *w, const struct delay *delay)
+{
+	const struct model_incident *longest = NULL;
+	size_t n = 0;
+
+	vec_for (study, &w->model->studies)
+		vec_for (incident, &study->incident_list) {
+			if (strcmp(incident->kind, delay->kind) != 0)
+				continue;
+			n++;
+			if (!longest || incident->length_s > longest->length_s)
+				longest = incident;
+		}
+	if (n == 1)
+		add_caution(w, FINDING_OTHER, "%s %s in trial %" PRId64 "%s.", delay->what,
+			    phrase_time(longest->length_s), longest->trial_id, delay->so);
+	else if (n)
+		add_caution(w, FINDING_OTHER, "%s up to %s in %zu trials%s.", delay->what,
+			    phrase_time(longest->length_s), n, delay->so);
+}
+
+void measurement_add_delays(struct finding_writer *w)
+{
+	for (size_t i = 0; i < sizeof delays / sizeof *delays; i++)
+		say_delay(w, &delays[i]);
+}
+
+/* ---- notes ---- */
+
+static void say_pooled(struct finding_writer *w)
+{
+	const char *differences = w->r->pooled;
+	size_t n = w->model->studies.n;
+
+	if (!w->model->is_pooled)
+		return;
+	if (differences)
+		add_fact(w, FINDING_OTHER, "%zu drills are counted together. They differ in %s.", n,
+			 differences);
+	else
+		add_fact(w, FINDING_OTHER, "%zu drills are counted together.", n);
+}
+
+/* Whether an incident of this kind stands in the list of those that no sentence explains. */
+static bool is_listed_by_name(const char *kind)
+{
+	/* Polls that were not missed were left out on purpose. */
+	if (incident_is_of_polls(kind))
+		return false;
+	/* These have findings of their own. */
+	return !is_delay(kind) && !open_items_cover_incident(kind) &&
+	       !incident_is(kind, INCIDENT_ALSO_AWAY);
+}
+
+static void say_incidents(struct finding_writer *w)
+{
+	struct str others = STR_INIT;
+	size_t n_polls = 0, n_came_back = 0;
+
+	vec_for (study, &w->model->studies)
+		vec_for (incident, &study->incidents) {
+			if (incident_is_of_missed_polls(incident->kind)) {
+				n_polls += (size_t)incident->n;
+			} else if (incident_is(incident->kind, INCIDENT_CAME_BACK)) {
+				n_came_back += (size_t)incident->n;
+			} else if (is_listed_by_name(incident->kind)) {
+				phrase_comma(&others);
+				str_addf(&others, "%s %" PRId64, incident->kind, incident->n);
+			}
+		}
+	if (others.n)
+		add_caution(w, FINDING_MEASUREMENT, "Measurement incidents: %s.",
+			    keep_str(&others));
+	writer_add_count(w, FINDING_MEASUREMENT, FINDING_FACT, n_came_back,
+			 "the node came back by itself; its return counts from the end of its old "
+			 "process");
+	if (n_polls == 1)
+		add_fact(w, FINDING_MEASUREMENT,
+			 "One poll was late or skipped; the measurement error accounts for it.");
+	else if (n_polls)
+		add_fact(w, FINDING_MEASUREMENT,
+			 "%s polls were late or skipped; the measurement error accounts for them.",
+			 phrase_integer(n_polls));
+}
+
+static void say_insecure(struct finding_writer *w)
+{
+	bool insecure = false;
+
+	vec_for (cluster, &w->model->clusters)
+		insecure |= cluster->insecure;
+	if (insecure)
+		add_caution(w, FINDING_MEASUREMENT,
+			    "Certificates were not checked, so it is not proven that the right "
+			    "nodes responded.");
+}
+
+static void say_origin(struct finding_writer *w)
+{
+	if (w->model->from != ORIGIN_FAULT_ISSUED)
+		add_caution(w, FINDING_MEASUREMENT, "Times after a fault are counted from %s.",
+			    model_from_text(w->model));
+	else if (model_is_logged(w->model))
+		add_caution(w, FINDING_MEASUREMENT,
+			    "Times are from the nodes' logs. They count from when a node missed "
+			    "its master, not from what made it fail.");
+	else if (model_has_fault(w->model, FAULT_WATCHED))
+		add_caution(w, FINDING_MEASUREMENT,
+			    "The cluster was only watched, so times are counted from the first "
+			    "sign of a change.");
+}
+
+/* Returns the times of a group that count; NULL: it has none, or had no fault. */
+static const struct estimate *lasting_times_of(const struct finding_writer *w,
+					       const struct group *group)
+{
+	const struct estimate *e = &group->estimates[METRIC_LASTING];
+
+	return e->n && !compare_is_noop(w->model, group) ? e : NULL;
+}
+
+static void say_trials_needed(struct finding_writer *w)
+{
+	size_t fewest = SIZE_MAX, n_for_p95 = stats_interval_needs(0.95, ESTIMATE_CONFIDENCE);
+	const char *text = textf(
+		"A 95th percentile with an interval needs %zu trials of each set-up", n_for_p95);
+
+	/* Nobody can plan more events of a watch. */
+	if (model_is_watched(w->model))
+		return;
+	vec_for (group, &w->grouping->groups) {
+		const struct estimate *e = lasting_times_of(w, group);
+
+		if (e && e->n < fewest)
+			fewest = e->n;
+	}
+	if (fewest >= n_for_p95)
+		return;
+
+	if (fewest < STATS_FEW) {
+		/* A comparison shows such medians, and says below them what they are worth. */
+		if (!answer_has_set_ups(&w->to->answer))
+			add_fact(w, FINDING_MEASUREMENT,
+				 "A median needs at least %d trials of each set-up.", STATS_FEW);
+	} else if (w->model->studies.n == 1) {
+		writer_propose(w, FINDING_MEASUREMENT, proposal_resume(w->r, 0, n_for_p95),
+			       "%s:", text);
+	} else {
+		add_fact(w, FINDING_MEASUREMENT, "%s.", text);
+	}
+}
+
+static void say_polling_error(struct finding_writer *w)
+{
+	double half_s = NAN;
+
+	if (model_is_logged(w->model))
+		return;
+	vec_for (group, &w->grouping->groups) {
+		const struct estimate *e = lasting_times_of(w, group);
+
+		if (e && e->n >= STATS_FEW)
+			half_s = fmax(half_s, estimate_half_width(e, STATS_P50));
+	}
+	if (isfinite(half_s))
+		add_fact(w, FINDING_MEASUREMENT, "Polling limits the accuracy of a median to ± %s.",
+			 phrase_time(half_s));
+}
+
+void measurement_add_notes(struct finding_writer *w)
+{
+	say_pooled(w);
+	say_incidents(w);
+	say_insecure(w);
+	say_origin(w);
+	say_trials_needed(w);
+	say_polling_error(w);
+}

@@ -1,0 +1,103 @@
+#include "report/findings/next_step.h"
+#include "report/findings/proposal.h"
+#include "report/findings/traits.h"
+#include <inttypes.h>
+
+/* Returns the id of the first trial with this outcome; 0: there is none. */
+static int64_t first_trial_with(const struct finding_writer *w, enum outcome outcome)
+{
+	vec_for (trial, &w->model->trials)
+		if (trial->outcome == outcome && !model_is_extra(trial))
+			return trial->id;
+	return 0;
+}
+
+/* Returns the id of the trial to look into; 0: there is none. */
+static int64_t unrecovered_trial(const struct finding_writer *w)
+{
+	int64_t trial = first_trial_with(w, OUTCOME_NO_REELECTION);
+
+	/* In logs, such a trial only lacks its end. */
+	if (model_is_logged(w->model))
+		return 0;
+	return trial ? trial : first_trial_with(w, OUTCOME_NO_REJOIN);
+}
+
+static void propose_more_trials(struct finding_writer *w)
+{
+	/* A merged recording cannot be resumed. */
+	if (w->model->studies.n != 1)
+		return;
+	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW),
+		       "Next, drill again %s:",
+		       w->grouping->groups.n > 1 ? "to compare the set-ups" : "for a median");
+}
+
+static bool is_ready_to_sign(const struct outcomes *o)
+{
+	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED] && !o->is_signed;
+}
+
+void next_step_add(struct finding_writer *w, const struct outcomes *o)
+{
+	int64_t trial = unrecovered_trial(w);
+	size_t n_for_test = answer_trials_for_test(&w->to->answer);
+	const char *path = proposal_path(w->r);
+
+	/* If something is wrong with the study itself, its open item says what mends that. */
+	if (w->open_items.all.n)
+		return;
+
+	/* What went wrong comes first, the worst at the top; then more trials; then the sign-off.
+	 */
+	if (o->n_lost_writes)
+		add_fact(w, FINDING_NEXT,
+			 "Next: find out why acknowledged writes were lost before you rely on "
+			 "this cluster.");
+	else if (trial)
+		writer_propose(w, FINDING_NEXT,
+			       textf("rejoin page %s --trial %" PRId64, path, trial),
+			       "Next: find out why trial %" PRId64 " did not recover:", trial);
+	else if (o->n_unmeasured)
+		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
+			       "Next: find out why %zu trial%s could not be measured:",
+			       o->n_unmeasured, plural(o->n_unmeasured));
+	else if (o->n_missed || o->gate.n_of[GATE_FAIL])
+		add_fact(w, FINDING_NEXT,
+			 "Next: look at the slowest trials, change something, and repeat the "
+			 "drill.");
+	else if (n_for_test)
+		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
+			       "Next, drill again to compare the set-ups:");
+	else if (answer_lacks_turns(&w->to->answer))
+		add_fact(w, FINDING_NEXT,
+			 "Next: to compare the set-ups, let them take turns in a new drill with "
+			 "order.interleave: true.");
+	else if (o->fewest < STATS_FEW && !model_is_watched(w->model))
+		propose_more_trials(w);
+	else if (is_ready_to_sign(o))
+		writer_propose(w, FINDING_NEXT,
+			       textf("rejoin sign %s --name \"$USER\" --decision accepted", path),
+			       "Next, if you accept the result:");
+}
+
+static bool has_next_step(const struct finding_writer *w)
+{
+	vec_for (finding, &w->to->all)
+		if (finding->kind == FINDING_NEXT)
+			return true;
+	return false;
+}
+
+void next_step_add_objective(struct finding_writer *w, const struct outcomes *o)
+{
+	if (o->has_objective || w->open_items.all.n || has_next_step(w))
+		return;
+	/* A watch has nothing to pass, and a longest time that is not known cannot be tested. */
+	if (model_is_watched(w->model) || !traits_slowest_group(w->r, METRIC_LASTING))
+		return;
+	writer_propose(w, FINDING_NEXT,
+		       textf("rejoin gate %s --require '%s.max<30s'", proposal_path(w->r),
+			     metric_names[model_subject(w->model)]),
+		       "Next, to test it against an objective of 30 s:");
+}

@@ -1,0 +1,144 @@
+#include "report/findings/observations.h"
+#include "report/findings/traits.h"
+#include <inttypes.h>
+#include <math.h>
+
+/* ---- the longest times ---- */
+
+/* Names the levels that vary: "5 master-eligible, indices 50". */
+static const char *label_of(const struct grouping *grouping, const struct group *group)
+{
+	mem_auto bool *varies = mem_alloc(grouping->names.n + 1);
+
+	for (size_t i = 0; i < grouping->names.n; i++)
+		varies[i] = grouping_varies(grouping, grouping->names.v[i]);
+	return group_label(grouping, group, varies);
+}
+
+static void say_longest(struct finding_writer *w, enum finding_kind kind, enum metric metric,
+			const char *what)
+{
+	const struct group *slowest = traits_slowest_group(w->r, metric);
+	const struct estimate_figure *max;
+	const char *where = "";
+
+	if (!slowest)
+		return;
+	max = &slowest->estimates[metric].of[STATS_MAX];
+	if (w->grouping->groups.n > 1)
+		where = textf(" (%s)", label_of(w->grouping, slowest));
+	add_fact(w, kind, "%s %s%s.", what, phrase_range(max->lo, max->hi), where);
+}
+
+void observations_add_longest(struct finding_writer *w, enum finding_kind kind)
+{
+	/* Of rolling restarts, the headline gives the sum of a whole round instead. */
+	if (!traits_is_rolling(w->model))
+		say_longest(w, kind, METRIC_LASTING,
+			    textf("The longest time %s was", traits_lasting_words(w->model)));
+	say_longest(w, FINDING_OTHER, METRIC_REJOIN, "The slowest node was back after");
+}
+
+/* ---- events ---- */
+
+/* Nodes that went away without rejoin's doing. */
+static void say_also_away(struct finding_writer *w)
+{
+	const struct model_incident *last = NULL;
+	size_t n = 0, n_trials = 0;
+
+	/* An open item has named them already. */
+	if (w->open_items.n_of[OPEN_ITEM_UNPLANNED])
+		return;
+	vec_for (study, &w->model->studies)
+		vec_for (incident, &study->incident_list) {
+			if (!incident_is(incident->kind, INCIDENT_ALSO_AWAY))
+				continue;
+			if (!last || last->trial_id != incident->trial_id)
+				n_trials++;
+			n++;
+			last = incident;
+		}
+	if (n == 1)
+		add_caution(w, FINDING_OTHER, "In trial %" PRId64 ", %s.", last->trial_id,
+			    last->detail);
+	else if (n)
+		add_caution(w, FINDING_OTHER, "In %zu trial%s, other nodes also went away.",
+			    n_trials, plural(n_trials));
+}
+
+/* Counts only trials in which the polls prove an overlap: their lower limit is above 0. */
+static void say_two_masters(struct finding_writer *w)
+{
+	vec_auto group_trials trials = {0};
+	double longest_s = 0;
+	size_t n = 0;
+
+	vec_for (group, &w->grouping->groups) {
+		group_collect(w->model, group, METRIC_DUAL_MASTER, &trials);
+		vec_for (trial, &trials)
+			if (trial->lo > 0) {
+				n++;
+				longest_s = fmax(longest_s, trial->hi);
+			}
+	}
+	if (n)
+		add_caution(w, FINDING_OTHER,
+			    "In %zu trial%s, two nodes named different masters at the same time, "
+			    "for up to %s.",
+			    n, plural(n), phrase_time(longest_s));
+}
+
+static void say_contested(struct finding_writer *w)
+{
+	size_t n[N_ELECTIONS] = {0}, n_all = 0, n_contested = 0;
+
+	vec_for (group, &w->grouping->groups)
+		if (group->estimates[METRIC_LASTING].n && !compare_is_noop(w->model, group)) {
+			n_all += group->n_elections;
+			n_contested += group->n_contested;
+			group_count_elections(w->model, group, n);
+		}
+	if (n[ELECTION_SECOND])
+		add_caution(w, FINDING_OTHER,
+			    "In %zu of %zu elections, the first new master did not last.",
+			    n[ELECTION_SECOND], n_all);
+	if (n[ELECTION_DEPOSED])
+		add_fact(w, FINDING_OTHER,
+			 "In %zu of %zu elections, the first winner lost the role before any node "
+			 "followed it.",
+			 n[ELECTION_DEPOSED], n_all);
+	else if (n_contested)
+		add_fact(w, FINDING_OTHER, "%zu of %zu elections needed more than one new term.",
+			 n_contested, n_all);
+	else if (n_all > 1)
+		add_fact(w, FINDING_OTHER, "None of the %zu elections was contested.", n_all);
+}
+
+/* A restarted node should join once, not be dropped again, and not cause a change of master. */
+static void say_returns(struct finding_writer *w)
+{
+	size_t n_masters = 0, n_again = 0;
+
+	vec_for (trial, &w->model->trials) {
+		if (!outcome_is_measured(trial->outcome) || model_is_extra(trial))
+			continue;
+		if (trial->masters_after > 0)
+			n_masters++;
+		/* The joins do not tell, because each of several victims joins once. */
+		if (trial->drops > 0)
+			n_again++;
+	}
+	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_masters,
+			 "the master changed again after the node was back");
+	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_again,
+			 "the node that was back was dropped and had to join again");
+}
+
+void observations_add_events(struct finding_writer *w)
+{
+	say_also_away(w);
+	say_two_masters(w);
+	say_contested(w);
+	say_returns(w);
+}

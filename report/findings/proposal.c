@@ -1,0 +1,81 @@
+#include "report/findings/proposal.h"
+#include "lib/json.h"
+#include "lib/keep.h"
+#include "lib/str.h"
+#include <string.h>
+
+/* Returns how many words an option takes that sets the number of trials; 0: it is another word. */
+static size_t n_words_of_trials(const char *word, const char *next)
+{
+	if (strcmp(word, "--trials") == 0)
+		return 2;
+	if (strcmp(word, "--set") == 0 && next && str_starts(next, "trials="))
+		return 2;
+	if (str_starts(word, "--trials=") || str_starts(word, "--set=trials="))
+		return 1;
+	return 0;
+}
+
+/* Returns how many words to leave out, because the command for going on sets them itself or does
+ * not need them. next is the word after this one, or NULL. */
+static size_t n_words_dropped(const char *word, const char *next, bool drops_trials)
+{
+	static const char *const flags[] = {"--yes", "--resume", "--quiet", "-q", NULL};
+
+	/* The recorded command line is damaged. */
+	if (!word)
+		return 1;
+	if (strcmp(word, "--db") == 0)
+		return 2;
+	if (str_starts(word, "--db=") || str_find(flags, word) >= 0)
+		return 1;
+	return drops_trials ? n_words_of_trials(word, next) : 0;
+}
+
+static void add_words(struct str *text, const json_t *words, bool drops_trials)
+{
+	for (size_t i = 1; i < json_array_size(words); i++) {
+		const char *word = json_string_value(json_array_get(words, i));
+		const char *next = json_string_value(json_array_get(words, i + 1));
+		size_t n = n_words_dropped(word, next, drops_trials);
+
+		if (n) {
+			i += n - 1;
+			continue;
+		}
+		str_add(text, " ");
+		str_add_quoted(text, word, strlen(word));
+	}
+}
+
+const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials)
+{
+	const struct model *model = &recording->model;
+	const struct model_study *s = study < model->studies.n ? &model->studies.v[study] : NULL;
+	json_t *words = s && s->command_line ? json_loads(s->command_line, 0, NULL) : NULL;
+	struct str text = STR_INIT;
+
+	if (!n_trials && s)
+		n_trials = (size_t)s->extended_to;
+	str_add(&text, "rejoin");
+	if (json_array_size(words) > 1)
+		add_words(&text, words, n_trials > 0);
+	else
+		str_addf(&text, " run %s", s && s->plan_file ? s->plan_file : "PLAN");
+	str_add(&text, " --resume");
+	/* Without --db, a drill is recorded under the name of its study. */
+	if (!s || strcmp(recording->path, textf("%s.sqlite", s->name)) != 0)
+		str_addf(&text, " --db %s", proposal_path(recording));
+	if (n_trials)
+		str_addf(&text, " --set trials=%zu", n_trials);
+	json_decref(words);
+	return keep_str(&text);
+}
+
+const char *proposal_path(const struct recording *recording)
+{
+	struct str path = STR_INIT;
+
+	str_add_quoted(&path, recording->path, strlen(recording->path));
+	return keep_str(&path);
+}

@@ -1,0 +1,13 @@
+/* proposal: parts of the commands that reports propose, ready to be typed into a shell. */
+#ifndef REJOIN_REPORT_FINDINGS_PROPOSAL_H
+#define REJOIN_REPORT_FINDINGS_PROPOSAL_H
+
+#include "report/model/selection.h"
+
+/* Returns the recording's path, quoted. */
+const char *proposal_path(const struct recording *recording);
+/* Returns the command that goes on with a study in this file, wherever it was recorded. n_trials:
+ * how many trials of each set-up it has then; 0: as many as are planned. */
+const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials);
+
+#endif

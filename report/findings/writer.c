@@ -1,0 +1,51 @@
+#include "report/findings/writer.h"
+#include <ctype.h>
+#include <stdarg.h>
+
+void writer_add(struct finding_writer *w, enum finding_kind kind, enum finding_severity severity,
+		const char *fmt, ...)
+{
+	struct finding finding = {.severity = severity, .kind = kind};
+	va_list args;
+
+	va_start(args, fmt);
+	finding.text = keep(mem_vprintf(fmt, args));
+	va_end(args);
+	keep_push(&w->to->all, finding);
+}
+
+void writer_propose(struct finding_writer *w, enum finding_kind kind, const char *command,
+		    const char *fmt, ...)
+{
+	struct finding finding = {.severity = FINDING_FACT, .kind = kind, .command = command};
+	va_list args;
+
+	va_start(args, fmt);
+	finding.text = keep(mem_vprintf(fmt, args));
+	va_end(args);
+	keep_push(&w->to->all, finding);
+}
+
+void writer_add_count(struct finding_writer *w, enum finding_kind kind,
+		      enum finding_severity severity, size_t n, const char *what)
+{
+	if (n)
+		writer_add(w, kind, severity, "In %zu trial%s, %s.", n, plural(n), what);
+}
+
+const char *writer_study_prefix(const struct finding_writer *w, size_t study)
+{
+	if (w->model->studies.n == 1)
+		return "";
+	return textf("%s: ", w->model->studies.v[study].label);
+}
+
+const char *writer_upper_first(const char *text)
+{
+	return textf("%c%s", toupper((unsigned char)*text), text + 1);
+}
+
+const char *writer_lower_first(const char *text)
+{
+	return textf("%c%s", tolower((unsigned char)*text), text + 1);
+}
