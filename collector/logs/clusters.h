@@ -11,7 +11,7 @@ struct clusters {
 	size_t n;	/* 1 at least */
 };
 
-/* Moves the events of all into one past for each cluster. Call copies_drop first. all keeps the
+/* Copies the events of all into one past for each cluster. Call copies_drop first. all keeps the
  * names, so it must outlive ret_clusters. n_files: all files have smaller numbers. */
 void clusters_split(struct past *all, size_t n_files, struct clusters *ret_clusters);
 void clusters_done(struct clusters *clusters);

@@ -29,7 +29,7 @@ static int by_content(const void *left, const void *right)
 
 	if (order)
 		return order;
-	PAST_COMPARE(a->is_local, b->is_local);
+	PAST_COMPARE(a->lacks_zone, b->lacks_zone);
 	PAST_COMPARE(a->utc_us, b->utc_us);
 	PAST_COMPARE(a->file, b->file);
 	PAST_COMPARE(a->line, b->line);
@@ -50,14 +50,14 @@ static int by_time(const void *left, const void *right)
 
 static bool is_copy(const struct past_event *event, const struct past_event *kept)
 {
-	int64_t apart_us = event->utc_us - kept->utc_us;
+	int64_t offset_us = event->utc_us - kept->utc_us;
 
 	if (event->file == kept->file || compare_content(event, kept) != 0)
 		return false;
-	if (apart_us == 0)
+	if (offset_us == 0)
 		return true;
 	/* The plain log has local time, and the JSON log has UTC. */
-	return event->is_local && !kept->is_local && llabs(apart_us) < MOST_ZONES_US;
+	return event->lacks_zone && !kept->lacks_zone && llabs(offset_us) < MOST_ZONES_US;
 }
 
 /* Keeps what only the copy says below its entry. */
@@ -73,7 +73,7 @@ static void keep_reason(struct past_event *kept, const struct past_event *copy)
 void copies_drop(struct past *past)
 {
 	struct past_event *events = past->events.v;
-	int64_t apart_us = 0;
+	int64_t offset_us = 0;
 	size_t n = 0;
 
 	if (!past->events.n)
@@ -81,7 +81,7 @@ void copies_drop(struct past *past)
 	qsort(events, past->events.n, sizeof *events, by_content);
 	for (size_t i = 0; i < past->events.n; i++)
 		if (n && is_copy(&events[i], &events[n - 1])) {
-			apart_us = apart_us ? apart_us : events[i].utc_us - events[n - 1].utc_us;
+			offset_us = offset_us ? offset_us : events[i].utc_us - events[n - 1].utc_us;
 			keep_reason(&events[n - 1], &events[i]);
 			vec_push(&past->copies,
 				 (struct past_copy){events[i].file, events[n - 1].file});
@@ -89,10 +89,10 @@ void copies_drop(struct past *past)
 			events[n++] = events[i];
 		}
 	past->events.n = n;
-	if (apart_us)
+	if (offset_us)
 		past_warn(past,
 			  "the plain logs are %g h ahead of the JSON logs of the same node; set "
 			  "--timezone to the zone of the servers",
-			  (double)apart_us / (double)US_PER_S / 3600);
+			  (double)offset_us / (double)US_PER_S / 3600);
 	qsort(events, n, sizeof *events, by_time);
 }

@@ -113,7 +113,7 @@ static void follow_master(struct past *past, const struct past_event *events, si
 				on_not_committed(&all, event->version, event->utc_us);
 			break;
 		case PAST_WAITING:
-			if (event->cause == PAST_NO_QUORUM)
+			if (event->cause == CAUSE_NO_QUORUM)
 				on_not_committed(&all, event->version, event->utc_us);
 			break;
 		default:
@@ -137,14 +137,14 @@ void departures_drop_old_masters(struct past *past)
 	size_t n_kept = 0;
 
 	vec_for (election, &past->elections) {
-		const struct past_outage *first = &election->first;
+		const struct past_outage *merged = &election->merged;
 		struct past_left *left, *earliest = NULL;
 
 		vec_each (left, &past->left) {
-			if (!left->node || left->node != first->old_master)
+			if (!left->node || left->node != merged->old_master)
 				continue;
-			if (left->at_us < first->lost_us ||
-			    left->at_us > first->found_us + COMMIT_US)
+			if (left->at_us < merged->lost_us ||
+			    left->at_us > merged->found_us + COMMIT_US)
 				continue;
 			if (!earliest || left->at_us < earliest->at_us)
 				earliest = left;

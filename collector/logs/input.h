@@ -13,7 +13,7 @@ struct input {
 	VEC(char *) files;  /* names of all */
 	VEC(char *) others; /* of those that are no log of a server */
 	char *too_old;	    /* name of a log of version 6 or older */
-	char *first_line;   /* of the first of these */
+	char *first_line;   /* of the first of the others */
 	struct err unread;  /* why the first file or folder within a folder could not be read */
 };
 

@@ -16,10 +16,10 @@ void missing_add_jump(struct past *past, struct past_jump jump)
 /* Another node's log may have the election. */
 static bool has_outage_for_term(const struct past *past, int64_t term)
 {
-	vec_for (outage, &past->outages)
+	vec_for (outage, &past->exact_outages)
 		if (outage->term == term)
 			return true;
-	vec_for (outage, &past->open)
+	vec_for (outage, &past->open_outages)
 		if (outage->term == term)
 			return true;
 	return false;

@@ -50,9 +50,9 @@ void node_state_add_outage(struct node_state *state, struct past_outage outage, 
 	outage.least_us = least_us;
 	outage.most_us = most_us;
 	if (past_is_exact(&outage))
-		vec_push(&state->past->outages, outage);
+		vec_push(&state->past->exact_outages, outage);
 	else
-		vec_push(&state->past->open, outage);
+		vec_push(&state->past->open_outages, outage);
 }
 
 void node_state_add_trouble(struct node_state *state, enum past_trouble_kind kind, int64_t from_us,

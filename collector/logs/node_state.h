@@ -18,7 +18,7 @@ struct node_state {
 	const char *node;
 	/* Its log has "master node changed". If not, somebody has filtered it, and weaker signs
 	 * count. */
-	bool logs_changes;
+	bool has_master_changes;
 	enum node_phase phase;
 
 	/* While it seeks a master: */

@@ -96,7 +96,7 @@ static void on_no_master(struct node_state *state, const struct past_event *even
 	if (state->phase == NODE_DOWN)
 		return;
 	/* Somebody has left out the lines about the master in between. */
-	if (node_state_is_seeking(state) && !state->logs_changes && !state->is_new &&
+	if (node_state_is_seeking(state) && !state->has_master_changes && !state->is_new &&
 	    event->utc_us - state->outage.found_us > silence_us)
 		add_unfinished_outage(state, NULL);
 	if (!node_state_is_seeking(state)) {
@@ -246,7 +246,7 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 	if (state->phase == NODE_SETTLED && event->about) {
 		struct past_event loss = *event;
 
-		loss.cause = PAST_UNKNOWN;
+		loss.cause = CAUSE_UNKNOWN;
 		loss.term = state->term;
 		loss.version = -1;
 		on_master_lost(state, &loss);
@@ -255,7 +255,7 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 		add_ended_outage(state, event);
 		has_outage = true;
 	} else if (node_state_was_down(state)) {
-		has_outage = restarts_add_outage(state, event);
+		has_outage = restarts_on_master_found(state, event);
 	}
 	if (!has_outage)
 		has_outage = add_outage_without_loss(state, event);
@@ -290,7 +290,7 @@ static void settle_last_win(struct node_state *state, const struct past_event *e
 
 	if (!won)
 		return;
-	if (!state->logs_changes)
+	if (!state->has_master_changes)
 		assume_winner_took_office(state);
 	else if (event->term != won->term || event->master != won->master)
 		add_deposed(state, won);
@@ -361,13 +361,13 @@ static void on_event(struct node_state *state, const struct past_event *event)
 		break;
 	case PAST_WITHOUT:
 		/* Programs repeat old errors, so these only count if there is nothing better. */
-		if (!event->is_request || !state->logs_changes)
+		if (!event->is_request || !state->has_master_changes)
 			on_no_master(state, event);
 		break;
 	case PAST_GAVE_UP:
 		state->gave_up = event;
 		/* Somebody has left out the line of the loss. */
-		if (!state->logs_changes)
+		if (!state->has_master_changes)
 			on_master_lost(state, event);
 		break;
 	case PAST_STOPPING:
@@ -415,7 +415,7 @@ static void on_end_of_log(struct node_state *state)
 			  "each a file of its own",
 			  state->node, clock_second_text(state->fell_us, at));
 	restarts_on_end_of_log(state);
-	if (state->won && !state->logs_changes)
+	if (state->won && !state->has_master_changes)
 		assume_winner_took_office(state);
 	node_state_add_reign(state, past_last_line_us(state->past, state->node, state->term_us));
 	if (node_state_is_seeking(state))
@@ -437,7 +437,7 @@ static void follow_node(struct past *past, const struct past_event *events, size
 
 	for (size_t i = 0; i < n; i++)
 		if (events[i].kind == PAST_FOUND || events[i].kind == PAST_LOST)
-			state.logs_changes = true;
+			state.has_master_changes = true;
 	for (size_t i = 0; i < n; i++)
 		on_event(&state, &events[i]);
 	on_end_of_log(&state);

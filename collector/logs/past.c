@@ -3,11 +3,11 @@
 #include "lib/text.h"
 #include <string.h>
 
-const char *const past_cause_names[N_PAST_CAUSES] = {
-	[PAST_UNKNOWN] = "unknown",	      [PAST_NO_QUORUM] = "no quorum",
-	[PAST_NEWER_TERM] = "newer election", [PAST_STEPPED_DOWN] = "stepped down",
-	[PAST_HANDOVER] = "handover",	      [PAST_DISCONNECTED] = "disconnected",
-	[PAST_LAGGING] = "lagging",	      [PAST_CHECKS] = "checks",
+const char *const past_cause_names[N_CAUSES] = {
+	[CAUSE_UNKNOWN] = "unknown",	       [CAUSE_NO_QUORUM] = "no quorum",
+	[CAUSE_NEWER_TERM] = "newer election", [CAUSE_STEPPED_DOWN] = "stepped down",
+	[CAUSE_HANDOVER] = "handover",	       [CAUSE_DISCONNECTED] = "disconnected",
+	[CAUSE_LAGGING] = "lagging",	       [CAUSE_CHECKS] = "checks",
 };
 
 const char *const past_detail_names[N_DETAILS] = {
@@ -51,6 +51,13 @@ void past_add_warning(struct past *past, char *text)
 {
 	vec_push(&past->warnings, past_text(text));
 	free(text);
+}
+
+double past_seconds_down(int64_t us)
+{
+	const int64_t tenths = us / (US_PER_S / 10);
+
+	return (double)tenths / 10;
 }
 
 char *past_minute(int64_t utc_us, char *buf)
@@ -117,8 +124,8 @@ static void free_names(struct past *past)
 
 static void free_results(struct past *past)
 {
-	vec_done(&past->outages);
-	vec_done(&past->open);
+	vec_done(&past->exact_outages);
+	vec_done(&past->open_outages);
 	vec_done(&past->lost_contact);
 	vec_done(&past->joining);
 	vec_done(&past->stalls);

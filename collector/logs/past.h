@@ -11,19 +11,20 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-/* Sorted by how much they say, the least first. */
+/* Why a node lost its master, or left; sorted by how much they say, the least first. What lies
+ * behind that, such as a full disk, is a problem: see problems.h. */
 enum past_cause {
-	PAST_UNKNOWN,
-	PAST_NO_QUORUM,	   /* too few voters were there */
-	PAST_NEWER_TERM,   /* another node had begun an election */
-	PAST_STEPPED_DOWN, /* the master gave up by itself */
-	PAST_HANDOVER,	   /* the master named its successor */
-	PAST_DISCONNECTED, /* the connection to the master was closed */
-	PAST_LAGGING,	   /* LEFT only: it did not apply changes */
-	PAST_CHECKS,	   /* the master, or the node that left, did not answer */
-	N_PAST_CAUSES
+	CAUSE_UNKNOWN,
+	CAUSE_NO_QUORUM,    /* too few voters were there */
+	CAUSE_NEWER_TERM,   /* another node had begun an election */
+	CAUSE_STEPPED_DOWN, /* the master gave up by itself */
+	CAUSE_HANDOVER,	    /* the master named its successor */
+	CAUSE_DISCONNECTED, /* the connection to the master was closed */
+	CAUSE_LAGGING,	    /* LEFT only: it did not apply changes */
+	CAUSE_CHECKS,	    /* the master, or the node that left, did not answer */
+	N_CAUSES
 };
-extern const char *const past_cause_names[N_PAST_CAUSES];
+extern const char *const past_cause_names[N_CAUSES];
 
 /* What a log adds to a cause. */
 enum past_detail {
@@ -36,7 +37,7 @@ enum past_detail {
 };
 extern const char *const past_detail_names[N_DETAILS];
 
-/* See problems.h. Sorted by how much they explain, those of the disk first. */
+/* See problems.h. Sorted by how much they explain, the least first. */
 enum past_problem_kind {
 	PROBLEM_NONE,
 	PROBLEM_UNHEALTHY,
@@ -72,7 +73,7 @@ struct past_event {
 	const char *node; /* whose log it is */
 	int64_t utc_us;
 	size_t file, line; /* numbers that tell the order of lines */
-	bool is_local;	   /* the line does not tell its time zone */
+	bool lacks_zone;   /* the line does not tell its time zone */
 
 	int64_t term, version; /* of the cluster state; -1: not in the line */
 	const char *master;    /* FOUND: the new one, WON: the winner; else NULL */
@@ -114,8 +115,8 @@ struct past_outage {
 	const struct past_event *complaint; /* its first that names its last state, or NULL */
 	const struct past_event *found;	    /* the line of the next master, or NULL */
 
-	size_t election; /* index into elections */
-	bool is_apart;	 /* it does not count for the election's length: the node came late */
+	size_t election;   /* index into elections */
+	bool is_straggler; /* it does not count for the election's length: the node came late */
 };
 typedef VEC(struct past_outage) past_outages;
 
@@ -178,11 +179,13 @@ struct past_trouble {
 
 /* An election, as all nodes saw it whose logs are there. */
 struct past_election {
-	struct past_outage first; /* of the node that lost the master first, by its own clock */
+	/* Begins as the outage of the node that lost the master first. It takes the best cause of
+	 * any node, and if is_open, the bounds that hold for the cluster. */
+	struct past_outage merged;
 	int64_t length_us;     /* the longest outage; with a clock error: first loss to last find */
 	int64_t error_us;      /* by how much length_us can be wrong */
-	bool is_open;	       /* no log proves both its ends; see first.least_us, not length_us */
-	int64_t node_least_us; /* is_open: how long first.node itself had no master, at least */
+	bool is_open;	       /* no log proves both its ends; see merged.least_us, not length_us */
+	int64_t node_least_us; /* is_open: how long merged.node itself had no master, at least */
 	int n_nodes, n_deposed;
 	struct past_stall stall;
 	struct past_problem problem;
@@ -236,8 +239,8 @@ struct past {
 	VEC(struct past_trouble) troubles;
 	VEC(struct past_jump) jumps;
 	VEC(struct past_reign) reigns;
-	past_outages outages;	       /* from here on the results, sorted by time */
-	past_outages open;	       /* those with an open end */
+	past_outages exact_outages;    /* from here on the results, sorted by time */
+	past_outages open_outages;     /* those with an open end */
 	past_outages lost_contact;     /* the master stayed; only this node had lost it */
 	past_outages joining;	       /* a node had started, and only waited to be let in */
 	VEC(struct past_stall) stalls; /* those without an election */
@@ -255,7 +258,8 @@ struct past {
 			return (a) < (b) ? -1 : 1;                                                 \
 	} while (0)
 
-/* By how much the clocks of two nodes may differ, unless the user says so. */
+/* Lines of two nodes about the same moment can be this far apart, because their clocks differ, and
+ * because one notices it later. So --clock-error replaces it only where a length is computed. */
 #define PAST_NEAR_US (5 * US_PER_S)
 /* Lines this far apart mean that some are missing. */
 #define PAST_GAP_US (24 * 3600 * US_PER_S)
@@ -280,6 +284,8 @@ int64_t past_last_line_us(const struct past *past, const char *node, int64_t at_
 int past_span(const struct past *past, int64_t *ret_from_us, int64_t *ret_to_us);
 void past_done(struct past *past);
 
+/* Returns seconds with one decimal for a lower bound, which must not be rounded up. */
+double past_seconds_down(int64_t us);
 /* Writes "2026-11-14 03:00" into buf (at least 32 bytes). Returns buf. */
 char *past_minute(int64_t utc_us, char *buf);
 

@@ -85,7 +85,6 @@ static void add_facts(json_t *json, const struct past_election *election)
 	json_object_set_new(json, "deposed", json_integer(election->n_deposed));
 	json_object_set_new(json, "was_stopped", json_boolean(trouble == TROUBLE_STOPPED));
 	json_object_set_new(json, "trouble", name_json(past_trouble_names[trouble]));
-	json_object_set_new(json, "detail", name_json(past_detail_names[election->first.detail]));
 	json_object_set_new(json, "problem", name_json(problem_words[election->problem.kind].name));
 	json_object_set_new(json, "not_working_at_least_ms",
 			    json_integer(past_stall_us(&election->stall) / US_PER_MS));
@@ -100,7 +99,7 @@ static json_t *elections_json(const struct past *past)
 
 		if (election->is_open)
 			continue;
-		json = outage_json(&election->first, election->length_us);
+		json = outage_json(&election->merged, election->length_us);
 		json_object_del(json, "node");
 		json_object_del(json, "found");
 		add_facts(json, election);
@@ -116,22 +115,23 @@ static json_t *open_json(const struct past *past)
 	char from[32], to[32];
 
 	vec_for (election, &past->elections) {
-		const struct past_outage *first = &election->first;
+		const struct past_outage *merged = &election->merged;
 		json_t *json;
 
 		if (!election->is_open)
 			continue;
 		json = json_pack(
-			"{ss ss ss sb sI so ss? so ss? so ss}", "node", first->node, "from",
-			clock_utc_text(first->lost_us, from), "to",
-			clock_utc_text(first->found_us, to), "to_end_of_log", first->is_last,
-			"at_least_ms", (json_int_t)(first->least_us / US_PER_MS), "at_most_ms",
-			first->most_us == INT64_MAX ? json_null()
-						    : json_integer(first->most_us / US_PER_MS),
-			"old_master", first->old_master, "old_term", term_json(first->old_term),
-			"new_master", first->new_master, "term", term_json(first->term), "cause",
-			past_cause_names[first->cause]);
+			"{ss ss ss sb sI so ss? so ss? so ss}", "node", merged->node, "from",
+			clock_utc_text(merged->lost_us, from), "to",
+			clock_utc_text(merged->found_us, to), "to_end_of_log", merged->is_last,
+			"at_least_ms", (json_int_t)(merged->least_us / US_PER_MS), "at_most_ms",
+			merged->most_us == INT64_MAX ? json_null()
+						     : json_integer(merged->most_us / US_PER_MS),
+			"old_master", merged->old_master, "old_term", term_json(merged->old_term),
+			"new_master", merged->new_master, "term", term_json(merged->term), "cause",
+			past_cause_names[merged->cause]);
 		add_facts(json, election);
+		json_object_set_new(json, "detail", name_json(past_detail_names[merged->detail]));
 		json_object_set_new(json, "node_at_least_ms",
 				    json_integer(election->node_least_us / US_PER_MS));
 		json_array_append_new(list, json);
@@ -217,7 +217,7 @@ void print_json(const struct input *input, const struct clusters *clusters, stru
 		add_lists(json,
 			  json_pack("{so so so so so so so so so so}", "elections",
 				    elections_json(past), "open", open_json(past), "outages",
-				    outages_json(&past->outages), "lost_contact",
+				    outages_json(&past->exact_outages), "lost_contact",
 				    outages_json(&past->lost_contact), "joining",
 				    outages_json(&past->joining), "stalls", stalls_json(past),
 				    "problems", problems_json(past), "deposed", deposed_json(past),
@@ -246,7 +246,7 @@ void print_csv(const struct clusters *clusters, struct str *text)
 	if (clusters->n > 1)
 		table_column(&table, "cluster", false);
 	for (size_t i = 0; i < clusters->n; i++)
-		vec_for (outage, &clusters->v[i].outages) {
+		vec_for (outage, &clusters->v[i].exact_outages) {
 			table_add(&table, outage->node);
 			table_add(&table, clock_utc_text(outage->lost_us, at));
 			table_add(&table, clock_utc_text(outage->found_us, at));

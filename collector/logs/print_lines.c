@@ -22,11 +22,11 @@ static void add_reason(struct str *text, const struct past_event *event)
 {
 	if (event->kind == PAST_FOUND)
 		str_add(text, "ApplyCommitRequest");
-	else if (event->cause == PAST_HANDOVER)
+	else if (event->cause == CAUSE_HANDOVER)
 		str_add(text, "becoming candidate: after abdicating to another");
 	else
 		str_addf(text, "becoming candidate: %s",
-			 event->cause == PAST_UNKNOWN ? "onLeaderFailure" : "joinLeaderInTerm");
+			 event->cause == CAUSE_UNKNOWN ? "onLeaderFailure" : "joinLeaderInTerm");
 }
 
 static void add_state(struct str *text, const struct past_event *event)
@@ -63,7 +63,7 @@ static void add_complaint(struct str *text, const struct past_event *event)
 		return;
 	}
 	str_add(text, "master not discovered yet");
-	if (event->cause == PAST_NO_QUORUM)
+	if (event->cause == CAUSE_NO_QUORUM)
 		str_add(text, ": non-quorum");
 	if (event->n_blocking) {
 		str_addf(text, "; an election requires at least %d nodes with ids from [own",
@@ -132,7 +132,7 @@ static void add_message(struct str *text, const struct past_event *event)
 			 "] is still waiting for ",
 			 event->length_us / US_PER_MS, event->version);
 		add_node(text, event->about);
-		str_add(text, event->cause == PAST_NO_QUORUM ? " [WAITING_FOR_QUORUM]" : " [-]");
+		str_add(text, event->cause == CAUSE_NO_QUORUM ? " [WAITING_FOR_QUORUM]" : " [-]");
 		break;
 	case PAST_PROBLEM:
 		if (event->problem == PROBLEM_SLOW_DISK)

@@ -9,10 +9,10 @@
 
 static void add_size(struct str *text, int64_t bytes)
 {
-	const double kb = 1e3, mb = 1e6, gb = 1e9;
+	const double mb = 1e6, gb = 1e9;
 
 	if (bytes < 1000 * 1000)
-		str_addf(text, "%.0f kB", (double)(bytes + 999) / kb);
+		str_addf(text, "%" PRId64 " kB", (bytes + 999) / 1000);
 	else if (bytes < 1000 * 1000 * 1000)
 		str_addf(text, "%.0f MB", (double)bytes / mb);
 	else
@@ -26,31 +26,25 @@ static double to_seconds(int64_t us)
 	return (double)us / (double)US_PER_S;
 }
 
-/* For a lower bound, which must not be rounded up. */
-static double to_seconds_down(int64_t us)
-{
-	return to_seconds(us - us % (US_PER_S / 10));
-}
-
 /* "3 checks failed; garbage collection took 35.2 s; 1 winner deposed" */
 static char *why_text(const struct past_election *election)
 {
-	const struct past_outage *first = &election->first;
+	const struct past_outage *merged = &election->merged;
 	const struct past_trouble *trouble = &election->trouble;
 	struct str text = STR_INIT;
 
 	if (trouble->kind >= TROUBLE_CRASHED)
 		str_addf(&text, "master %s%s", trouble->kind == TROUBLE_CRASHED ? "" : "was ",
 			 past_trouble_names[trouble->kind]);
-	else if (first->detail == DETAIL_UNHEALTHY)
+	else if (merged->detail == DETAIL_UNHEALTHY)
 		str_add(&text, "master was unhealthy");
-	else if (first->detail == DETAIL_REMOVED)
-		str_addf(&text, "%s was removed", first->node);
-	else if (first->cause == PAST_CHECKS && first->n_checks > 0)
-		str_addf(&text, "%" PRId64 " checks failed", first->n_checks);
+	else if (merged->detail == DETAIL_REMOVED)
+		str_add(&text, "a node was removed");
+	else if (merged->cause == CAUSE_CHECKS && merged->n_checks > 0)
+		str_addf(&text, "%" PRId64 " checks failed", merged->n_checks);
 	else
-		str_add(&text, first->cause == PAST_CHECKS ? "checks failed"
-							   : past_cause_names[first->cause]);
+		str_add(&text, merged->cause == CAUSE_CHECKS ? "checks failed"
+							     : past_cause_names[merged->cause]);
 	if (trouble->kind == TROUBLE_PAUSED)
 		str_addf(&text, "; garbage collection took %.1f s",
 			 to_seconds(trouble->to_us - trouble->from_us));
@@ -69,16 +63,17 @@ static char *why_text(const struct past_election *election)
 /* "0.9 to 95.8 s", "41.1 s or more", "630.0 s or less" or "unknown" */
 static void add_range(struct str *text, int64_t least_us, int64_t most_us)
 {
-	bool has_least = least_us >= US_PER_S / 20; /* not "0.0 s" */
+	bool has_least = past_seconds_down(least_us) > 0;
+	double most = most_us == INT64_MAX ? 0 : past_seconds_down(most_us + US_PER_S / 10 - 1);
 
 	if (most_us == INT64_MAX && !has_least)
 		str_add(text, "unknown");
 	else if (most_us == INT64_MAX)
-		str_addf(text, "%.1f s or more", to_seconds(least_us));
+		str_addf(text, "%.1f s or more", past_seconds_down(least_us));
 	else if (!has_least)
-		str_addf(text, "%.1f s or less", to_seconds(most_us));
+		str_addf(text, "%.1f s or less", most);
 	else
-		str_addf(text, "%.1f to %.1f s", to_seconds(least_us), to_seconds(most_us));
+		str_addf(text, "%.1f to %.1f s", past_seconds_down(least_us), most);
 }
 
 static void add_length(struct table *table, const struct past_election *election)
@@ -86,7 +81,7 @@ static void add_length(struct table *table, const struct past_election *election
 	struct str text = STR_INIT;
 
 	if (election->is_open)
-		add_range(&text, election->first.least_us, election->first.most_us);
+		add_range(&text, election->merged.least_us, election->merged.most_us);
 	else
 		str_addf(&text, "%.3f s", to_seconds(election->length_us));
 	if (!election->is_open && election->error_us)
@@ -96,7 +91,7 @@ static void add_length(struct table *table, const struct past_election *election
 
 static void add_stall(struct table *table, const struct past_election *election)
 {
-	double least = to_seconds_down(past_stall_us(&election->stall));
+	double least = past_seconds_down(past_stall_us(&election->stall));
 
 	if (least > 0)
 		table_addf(table, "%.1f s or more", least);
@@ -104,29 +99,29 @@ static void add_stall(struct table *table, const struct past_election *election)
 		table_add(table, "unknown");
 }
 
-static void add_terms(struct table *table, const struct past_outage *first)
+static void add_terms(struct table *table, const struct past_outage *merged)
 {
-	if (first->old_term >= 0 && first->term >= 0)
-		table_addf(table, "%" PRId64 " to %" PRId64, first->old_term, first->term);
-	else if (first->term >= 0)
-		table_addf(table, "%" PRId64, first->term);
-	else if (first->old_term >= 0)
-		table_addf(table, "%" PRId64 " to -", first->old_term);
+	if (merged->old_term >= 0 && merged->term >= 0)
+		table_addf(table, "%" PRId64 " to %" PRId64, merged->old_term, merged->term);
+	else if (merged->term >= 0)
+		table_addf(table, "%" PRId64, merged->term);
+	else if (merged->old_term >= 0)
+		table_addf(table, "%" PRId64 " to -", merged->old_term);
 	else
 		table_add(table, NULL);
 }
 
 static void add_row(struct table *table, const struct past_election *election)
 {
-	const struct past_outage *first = &election->first;
+	const struct past_outage *merged = &election->merged;
 	char at[32];
 
-	table_add(table, clock_second_text(first->lost_us, at));
+	table_add(table, clock_second_text(merged->lost_us, at));
 	add_stall(table, election);
 	add_length(table, election);
-	table_add(table, first->old_master);
-	table_add(table, first->new_master);
-	add_terms(table, first);
+	table_add(table, merged->old_master);
+	table_add(table, merged->new_master);
+	add_terms(table, merged);
 	table_add_take(table, why_text(election));
 }
 
@@ -173,19 +168,19 @@ static struct total total_of(const struct past *past)
 	struct total total = {.longest_us = -1};
 
 	vec_for (election, &past->elections) {
-		const struct past_outage *first = &election->first;
-		int64_t least_us = election->is_open ? first->least_us : election->length_us;
-		int64_t most_us = election->is_open ? first->most_us : election->length_us;
+		const struct past_outage *merged = &election->merged;
+		int64_t least_us = election->is_open ? merged->least_us : election->length_us;
+		int64_t most_us = election->is_open ? merged->most_us : election->length_us;
 
 		total.least_us += least_us;
 		total.most_us =
 			most_us < INT64_MAX - total.most_us ? total.most_us + most_us : INT64_MAX;
 		total.n_open += election->is_open;
-		total.n_won += first->term >= 0;
-		total.n_stopped += election->trouble.kind == TROUBLE_STOPPED && first->term >= 0;
+		total.n_won += merged->term >= 0;
+		total.n_stopped += election->trouble.kind == TROUBLE_STOPPED && merged->term >= 0;
 		if (least_us > total.longest_us) {
 			total.longest_us = least_us;
-			total.longest_at_us = first->lost_us;
+			total.longest_at_us = merged->lost_us;
 		}
 	}
 	return total;
@@ -207,9 +202,9 @@ static void add_not_working(const struct past *past, struct str *text)
 		total_us += past_stall_us(&stall);
 		counted_until_us = stall.to_us;
 	}
-	if (to_seconds_down(total_us) > 0)
+	if (past_seconds_down(total_us) > 0)
 		str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
-			 to_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
+			 past_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
 }
 
 /* "3 elections. Without a master for 41.8 s in all; the longest 31.0 s, on 2026-02-01." */
@@ -226,7 +221,7 @@ static void add_answer(const struct past *past, struct str *text)
 	str_add(text, "  * ");
 	if (total.n_won)
 		str_addf(text, "%zu election%s. ", total.n_won, plural(total.n_won));
-	if (total.least_us < US_PER_S / 20 && total.most_us == INT64_MAX) {
+	if (total.least_us < US_PER_S / 10 && total.most_us == INT64_MAX) {
 		str_add(text, "These logs do not tell how long there was no master.\n");
 	} else {
 		str_add(text, "Without a master for ");
@@ -253,11 +248,11 @@ static void add_unproven(const struct past *past, struct str *text)
 	char at[32];
 
 	vec_for (election, &past->elections) {
-		if (election->node_least_us < election->first.least_us + US_PER_S ||
+		if (election->node_least_us < election->merged.least_us + US_PER_S ||
 		    !election->is_open)
 			continue;
 		/* A warning tells of an outage that lasts to the end of the log. */
-		if (election->first.is_last)
+		if (election->merged.is_last)
 			continue;
 		if (!longest || election->node_least_us > longest->node_least_us)
 			longest = election;
@@ -266,8 +261,8 @@ static void add_unproven(const struct past *past, struct str *text)
 		str_addf(text,
 			 "  * %s itself had no master for at least %.1f s, at %s. The other nodes "
 			 "may have had one; their logs tell.\n",
-			 longest->first.node, to_seconds_down(longest->node_least_us),
-			 past_minute(longest->first.lost_us, at));
+			 longest->merged.node, past_seconds_down(longest->node_least_us),
+			 past_minute(longest->merged.lost_us, at));
 }
 
 static void add_stalls(const struct past *past, struct str *text)
@@ -284,7 +279,7 @@ static void add_stalls(const struct past *past, struct str *text)
 	if (past->stalls.n > 1)
 		str_addf(text, " %zu times; the longest was", past->stalls.n);
 	str_addf(text, " for at least %.1f s, at %s. The master waited for %s.\n",
-		 to_seconds_down(past_stall_us(longest)), past_minute(longest->from_us, at),
+		 past_seconds_down(past_stall_us(longest)), past_minute(longest->from_us, at),
 		 longest->waited_for ? longest->waited_for : "other nodes");
 }
 
@@ -302,10 +297,14 @@ static const struct past_outage *longest_outage(const past_outages *outages)
 /* " for 20.0 s or more, at 2026-02-01 12:00." */
 static void add_length_and_time(const struct past_outage *outage, struct str *text)
 {
+	int64_t length_us = outage->found_us - outage->lost_us;
 	char at[32];
 
-	str_addf(text, " for %.1f s%s, at %s.", to_seconds(outage->found_us - outage->lost_us),
-		 outage->found ? "" : " or more", past_minute(outage->lost_us, at));
+	if (outage->found)
+		str_addf(text, " for %.1f s", to_seconds(length_us));
+	else
+		str_addf(text, " for %.1f s or more", past_seconds_down(length_us));
+	str_addf(text, ", at %s.", past_minute(outage->lost_us, at));
 }
 
 static void add_lost_contact(const struct past *past, struct str *text)
@@ -349,10 +348,10 @@ static void add_joining(const struct past *past, struct str *text)
 static const char *node_with_reset(const struct past *past)
 {
 	vec_for (left, &past->left)
-		if (left->cause == PAST_DISCONNECTED && left->detail == DETAIL_KEPT_RUNNING)
+		if (left->cause == CAUSE_DISCONNECTED && left->detail == DETAIL_KEPT_RUNNING)
 			return left->node;
 	vec_for (outage, &past->lost_contact)
-		if (outage->cause == PAST_DISCONNECTED && outage->found && !outage->is_restart)
+		if (outage->cause == CAUSE_DISCONNECTED && outage->found && !outage->is_restart)
 			return outage->node;
 	return NULL;
 }
@@ -420,7 +419,7 @@ static void add_why_left(const struct tally *tally, struct str *text)
 		return;
 	}
 	str_addf(text, " (%s",
-		 tally->cause == PAST_CHECKS ? "checks failed" : past_cause_names[tally->cause]);
+		 tally->cause == CAUSE_CHECKS ? "checks failed" : past_cause_names[tally->cause]);
 	if (tally->detail)
 		str_addf(text, ", %s", past_detail_names[tally->detail]);
 	str_add(text, ")");

@@ -8,35 +8,37 @@
 #define SLOW_US (10 * US_PER_S)
 
 const struct problem_words problem_words[N_PROBLEMS] = {
-	[PROBLEM_UNHEALTHY] = {"failed health check",
-			       "failed the health check of its data folder",
-			       "look for a full, read-only or broken disk",
-			       "health check of [-] failed",
-			       {"this node is unhealthy"}},
-	/* signs.c reads its line, which has a length. */
-	[PROBLEM_SLOW_DISK] = {"hanging disk",
-			       "had to wait for its disk",
-			       "a master accepts no changes meanwhile",
-			       NULL,
-			       {NULL}},
-	[PROBLEM_FULL_DISK] = {"full disk",
-			       "had a full disk",
-			       "free some space",
-			       "No space left on device",
-			       {"No space left on device", "Disk quota exceeded",
-				"not enough space on the disk"}},
-	[PROBLEM_EXPIRED_CERTIFICATE] = {"expired certificate",
-					 "saw an expired certificate",
-					 "nodes with one cannot open new connections, so renew it",
-					 "certificate has expired",
-					 {"CertificateExpiredException", "certificate has expired",
-					  "certificate_expired"}},
-	[PROBLEM_OTHER_CLUSTER] = {"data of another cluster",
-				   "saw a join fail because a node has the data of another cluster",
-				   "find out which cluster has your data before you empty a folder",
-				   "different cluster uuid",
-				   {"different cluster uuid",
-				    "previously joined a cluster with UUID"}},
+	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
+			       .sentence = "failed the health check of its data folder",
+			       .advice = "look for a full, read-only or broken disk",
+			       .line = "health check of [-] failed",
+			       .signs = {"this node is unhealthy"},
+			       .is_of_disk = true},
+	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
+	[PROBLEM_SLOW_DISK] = {.name = "hanging disk",
+			       .sentence = "had to wait for its disk",
+			       .advice = "a master accepts no changes while its disk hangs",
+			       .is_of_disk = true},
+	[PROBLEM_FULL_DISK] = {.name = "full disk",
+			       .sentence = "had a full disk",
+			       .advice = "free some space",
+			       .line = "No space left on device",
+			       .signs = {"No space left on device", "Disk quota exceeded",
+					 "not enough space on the disk"},
+			       .is_of_disk = true},
+	[PROBLEM_EXPIRED_CERTIFICATE] =
+		{.name = "expired certificate",
+		 .sentence = "saw an expired certificate",
+		 .advice = "a node with one cannot open new connections, so renew it",
+		 .line = "certificate has expired",
+		 .signs = {"CertificateExpiredException", "certificate has expired",
+			   "certificate_expired"}},
+	[PROBLEM_OTHER_CLUSTER] =
+		{.name = "data of another cluster",
+		 .sentence = "saw a join fail because a node has the data of another cluster",
+		 .advice = "find out which cluster has your data before you empty a folder",
+		 .line = "different cluster uuid",
+		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
 };
 
 /* Goes through the n events of one node. */
@@ -71,15 +73,15 @@ void problems_find(struct past *past)
 static bool explains_election(const struct past_problem *problem,
 			      const struct past_election *election)
 {
-	const struct past_outage *first = &election->first;
+	const struct past_outage *merged = &election->merged;
 
-	if (problem->from_us > first->found_us || problem->to_us < first->lost_us - BEFORE_US)
+	if (problem->from_us > merged->found_us || problem->to_us < merged->lost_us - BEFORE_US)
 		return false;
 	/* A master gives up if it cannot write. */
-	if (problem->node == first->old_master && problem->kind <= PROBLEM_FULL_DISK)
+	if (problem->node == merged->old_master && problem_words[problem->kind].is_of_disk)
 		return true;
 	/* Whatever else a node complains of, a quick election was not held up by it. */
-	return first->found_us - first->lost_us >= SLOW_US && problem->to_us >= first->lost_us;
+	return merged->found_us - merged->lost_us >= SLOW_US && problem->to_us >= merged->lost_us;
 }
 
 void problems_explain_elections(struct past *past)

@@ -7,12 +7,15 @@
 
 #include "collector/logs/past.h"
 
+enum { MOST_PROBLEM_SIGNS = 4 };
+
 struct problem_words {
 	const char *name;     /* in JSON and in the table */
 	const char *sentence; /* follows the name of the node */
 	const char *advice;
 	const char *line; /* a message that tells of it and of nothing else, for print_lines.h */
-	const char *signs[4]; /* a line with one of these tells of it; ends with NULL */
+	const char *signs[MOST_PROBLEM_SIGNS]; /* a line with one of these tells of it */
+	bool is_of_disk;		       /* it can cost a master its office */
 };
 extern const struct problem_words problem_words[N_PROBLEMS];
 

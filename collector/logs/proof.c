@@ -73,7 +73,7 @@ static int find_absences(const struct past *past, size_t election, absences *ret
 {
 	int n_blocking = 0;
 
-	vec_for (outage, &past->open) {
+	vec_for (outage, &past->open_outages) {
 		int own = outage->complaint ? outage->complaint->n_blocking : 0;
 		bool master_went_down = outage->is_restart && outage->old_master == outage->node;
 

@@ -86,6 +86,11 @@ static bool has_waited_in_outage(const struct node_state *state, const struct pa
 
 /* ---- it has a master again ---- */
 
+static bool is_next_term(const struct node_state *state, const struct past_event *found)
+{
+	return found->term == state->term + 1;
+}
+
 /* A term only falls if the node has forgotten its cluster. */
 static void warn_of_new_cluster(struct node_state *state, const struct past_event *found)
 {
@@ -107,41 +112,49 @@ static void add_unseen_outage(struct node_state *state, const struct past_event 
 	node_state_add_outage(state, outage, 0, found->utc_us - state->down_us);
 }
 
-bool restarts_add_outage(struct node_state *state, const struct past_event *found)
+/* Adds the outage that began before the node went down, or in which its new process has waited.
+ * has_end: it lasted until this master; if not, others may have come between. */
+static void add_outage_with_restart(struct node_state *state, const struct past_event *found,
+				    bool has_end)
 {
-	bool is_next_term = found->term == state->term + 1;
-	bool has_waited;
 	int64_t lost_us = state->has_earlier ? state->earlier.lost_us : state->down_us;
-	int64_t most_us = INT64_MAX;
-	struct past_outage outage;
+	struct past_outage outage = node_state_whole_outage(state);
+	int64_t least_us = outage.least_us, most_us = INT64_MAX;
+
+	if (has_end)
+		node_state_end_outage(&outage, found);
+	if (is_next_term(state, found) && state->term >= 0)
+		most_us = found->utc_us - lost_us;
+	/* If a master has succeeded itself, there was none in between. */
+	if (is_next_term(state, found) && outage.old_master == state->node &&
+	    found->master == state->node)
+		least_us = found->utc_us - (lost_us < state->down_us ? lost_us : state->gone_us);
+	node_state_add_outage(state, outage, least_us, most_us);
+}
+
+bool restarts_on_master_found(struct node_state *state, const struct past_event *found)
+{
+	bool is_seeking = state->phase == NODE_STARTED_SEEKING;
+	bool has_waited = is_seeking && has_waited_in_outage(state, found);
+	/* After a larger step of the term, any number of masters may have come between. */
+	bool has_end = has_waited || is_next_term(state, found);
 
 	if (found->term < state->term)
 		warn_of_new_cluster(state, found);
-	if (state->phase == NODE_STARTED_SEEKING && !has_waited_in_outage(state, found))
+	if (has_waited)
+		state->outage.found_us = found->utc_us;
+	else if (is_seeking)
 		restarts_end_joining(state, found);
-	has_waited = state->phase == NODE_STARTED_SEEKING;
-	if (!node_state_has_outage(state)) {
-		/* After a larger step of the term, there may have been any number of elections. */
-		if (!is_next_term || !state->last_master)
-			return false;
-		add_unseen_outage(state, found);
-		return true;
-	}
+
 	/* The master has stayed, so only this node was away. */
 	if (found->term == state->term)
 		return false;
-
-	if (has_waited)
-		state->outage.found_us = found->utc_us;
-	outage = node_state_whole_outage(state);
-	if (is_next_term || has_waited)
-		node_state_end_outage(&outage, found);
-	if (is_next_term && state->term >= 0)
-		most_us = found->utc_us - lost_us;
-	/* If a master has succeeded itself, there was none in between. */
-	if (is_next_term && outage.old_master == state->node && found->master == state->node)
-		outage.least_us =
-			found->utc_us - (lost_us < state->down_us ? lost_us : state->gone_us);
-	node_state_add_outage(state, outage, outage.least_us, most_us);
-	return is_next_term || has_waited;
+	if (has_waited || state->has_earlier) {
+		add_outage_with_restart(state, found, has_end);
+		return has_end;
+	}
+	if (!has_end || !state->last_master)
+		return false;
+	add_unseen_outage(state, found);
+	return true;
 }

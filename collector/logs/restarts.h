@@ -13,10 +13,11 @@ void restarts_on_stop(struct node_state *state, const struct past_event *event);
 void restarts_on_start(struct node_state *state, const struct past_event *event);
 /* The log ends. Notes it if the kernel has killed the node, and nobody has started it again. */
 void restarts_on_end_of_log(struct node_state *state);
-/* The new process was only waiting to be let in. found: the master that did so, or NULL. */
+/* The new process was only waiting to be let in. found: the master that did so, or NULL. It is
+ * NODE_STARTED afterwards. */
 void restarts_end_joining(struct node_state *state, const struct past_event *found);
-/* The node has found a master after it was down. Adds the outage that this ends, if any. Returns
- * true if that outage accounts for the new master. */
-bool restarts_add_outage(struct node_state *state, const struct past_event *found);
+/* The node has found a master after it was down. Adds its outage, if it had one. Returns true
+ * if that outage ends with this master; false if there is none, or if its end stays open. */
+bool restarts_on_master_found(struct node_state *state, const struct past_event *found);
 
 #endif

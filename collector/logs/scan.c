@@ -1,5 +1,6 @@
 #include "collector/logs/scan.h"
 #include "collector/logs/entries.h"
+#include "collector/logs/slice.h"
 #include "lib/zone.h"
 #include <inttypes.h>
 #include <string.h>
@@ -165,7 +166,8 @@ static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n
 
 	while ((word = words_next(&scan->words, at, end)) < end) {
 		const char *line = line_start(at, word);
-		bool is_start = memcmp(word, START_WORD, 2) == 0;
+		bool is_start =
+			slice_starts((struct log_slice){word, (size_t)(end - word)}, START_WORD);
 
 		note_last_entries(scan, at, line, is_start);
 		at = word;
@@ -289,12 +291,12 @@ static void add_stretches(struct scan *scan)
 	bool is_shared = scan_state_is_shared(scan);
 
 	if (scan->stretch.to_us)
-		vec_push(&scan->before, scan->stretch);
+		vec_push(&scan->earlier_stretches, scan->stretch);
 	vec_for (node, &scan->nodes) {
 		/* A few lines of the others lack their name. */
-		if (node->name == scan->otherwise && scan->nodes.n > 1)
+		if (node->name == scan->fallback_node && scan->nodes.n > 1)
 			continue;
-		vec_for (of_file, &scan->before) {
+		vec_for (of_file, &scan->earlier_stretches) {
 			struct past_stretch stretch = *of_file;
 
 			stretch.node = node->name;
@@ -315,13 +317,17 @@ bool scan_end(struct scan *scan, char **ret_first_line)
 
 	str_clear(&scan->text);
 	lines_end(&scan->lines, &scan->text);
-	if (is_log)
+	if (is_log) {
 		warn_of_damage(scan);
-	order_events(scan);
-	add_stretches(scan);
+		order_events(scan);
+		add_stretches(scan);
+	} else {
+		scan->past->events.n = scan->first_event;
+		scan->past->ids.n = scan->first_id;
+	}
 	*ret_first_line = str_take(&scan->first_line);
 	str_done(&scan->text);
-	vec_done(&scan->before);
+	vec_done(&scan->earlier_stretches);
 	vec_done(&scan->nodes);
 	return is_log;
 }

@@ -17,6 +17,6 @@ bool scan_state_is_shared(const struct scan *scan)
 
 	/* A few lines of a single node may lack its name. */
 	vec_for (node, &scan->nodes)
-		n_named += node->name != scan->otherwise;
+		n_named += node->name != scan->fallback_node;
 	return n_named > 1;
 }

@@ -34,11 +34,11 @@ static bool take_member(struct log_slice *list, struct member *ret_member)
 static void read_why_left(struct log_slice remark, struct past_event *event)
 {
 	if (slice_has(remark, "disconnected"))
-		event->cause = PAST_DISCONNECTED;
+		event->cause = CAUSE_DISCONNECTED;
 	else if (slice_has(remark, "check"))
-		event->cause = PAST_CHECKS;
+		event->cause = CAUSE_CHECKS;
 	else if (slice_has(remark, "lagging"))
-		event->cause = PAST_LAGGING;
+		event->cause = CAUSE_LAGGING;
 	if (slice_has(remark, "health check failed"))
 		event->detail = DETAIL_UNHEALTHY;
 }
@@ -148,7 +148,7 @@ static void read_complaint(struct log_slice message, struct log_slice own_name,
 
 	event->kind = PAST_WITHOUT;
 	if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
-		event->cause = PAST_NO_QUORUM;
+		event->cause = CAUSE_NO_QUORUM;
 	event->n_blocking = count_blocking_voters(message, own_name);
 	event->version = slice_number_after(accepted, " ");
 	event->accepted_term = slice_number_after(accepted, " in term ");
@@ -165,7 +165,7 @@ void signs_read_checks(struct log_slice text, struct past_event *gave_up)
 	if (slice_has(text, "has been removed from the cluster"))
 		gave_up->detail = DETAIL_REMOVED;
 	if (slice_has(text, "failed health checks") || slice_has(text, "itself as unhealthy")) {
-		gave_up->cause = PAST_CHECKS;
+		gave_up->cause = CAUSE_CHECKS;
 		gave_up->detail = DETAIL_UNHEALTHY;
 	}
 	if (!last_check.n)
@@ -202,7 +202,7 @@ static bool read_waiting(struct scan *scan, struct log_slice message, struct pas
 	event->length_us = slice_time_after_us(message, "after [");
 	event->version = slice_number_after(message, "cluster state version [");
 	if (slice_has(list, "WAITING_FOR_QUORUM"))
-		event->cause = PAST_NO_QUORUM;
+		event->cause = CAUSE_NO_QUORUM;
 	if (take_member(&list, &member))
 		event->about = past_name(scan->past, member.name.s, member.name.n);
 	return event->length_us && event->version >= 0;
@@ -217,8 +217,8 @@ static enum past_problem_kind problem_in(struct log_slice line, int64_t *ret_len
 		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
 	}
 	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
-		for (const char *const *sign = problem_words[kind].signs; *sign; sign++)
-			if (slice_has(line, *sign))
+		for (int i = 0; i < MOST_PROBLEM_SIGNS && problem_words[kind].signs[i]; i++)
+			if (slice_has(line, problem_words[kind].signs[i]))
 				return (enum past_problem_kind)kind;
 	return PROBLEM_NONE;
 }
@@ -241,6 +241,14 @@ static void add_problem(struct scan *scan, struct log_slice line, const struct p
 	vec_push(&scan->past->events, event);
 }
 
+static bool says_killed_by_kernel(struct log_slice line)
+{
+	if (slice_has(line, "killed by the OOM killer"))
+		return true;
+	return slice_has(line, "Killed process ") &&
+	       (slice_has(line, "(java)") || slice_has(line, "search"));
+}
+
 /* Reads an entry into event. Returns false if it tells nothing. */
 static bool read_message(struct scan *scan, struct log_slice message, struct log_slice own_name,
 			 struct past_event *event)
@@ -260,6 +268,8 @@ static bool read_message(struct scan *scan, struct log_slice message, struct log
 	} else if (slice_starts(message, "after [") &&
 		   slice_has(message, "is still waiting for ")) {
 		return read_waiting(scan, message, event);
+	} else if (says_killed_by_kernel(message)) {
+		event->kind = PAST_KILLED; /* as print_lines.c writes it */
 	} else if (says_no_master(message)) {
 		read_complaint(message, own_name, event);
 	} else if (has_failed_request(message)) {
@@ -301,14 +311,6 @@ static struct past_event *unexplained_gave_up(const struct scan *scan)
 			return event;
 	}
 	return NULL;
-}
-
-static bool says_killed_by_kernel(struct log_slice line)
-{
-	if (slice_has(line, "killed by the OOM killer"))
-		return true;
-	return slice_has(line, "Killed process ") &&
-	       (slice_has(line, "(java)") || slice_has(line, "search"));
 }
 
 void signs_add_below(struct scan *scan, struct log_slice line, const struct past_event *at)

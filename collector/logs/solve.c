@@ -48,8 +48,8 @@ static int by_win(const void *left, const void *right)
 
 static void keep_wanted_times(struct past *past)
 {
-	KEEP_WANTED(past, &past->outages, lost_us, found_us);
-	KEEP_WANTED(past, &past->open, lost_us, found_us);
+	KEEP_WANTED(past, &past->exact_outages, lost_us, found_us);
+	KEEP_WANTED(past, &past->open_outages, lost_us, found_us);
 	KEEP_WANTED(past, &past->lost_contact, lost_us, found_us);
 	KEEP_WANTED(past, &past->joining, lost_us, found_us);
 	KEEP_WANTED(past, &past->problems, from_us, to_us);
@@ -65,8 +65,8 @@ void solve_past(struct past *past)
 	outages_find(past);
 	departures_find(past);
 	problems_find(past);
-	vec_sort(&past->outages, by_loss);
-	vec_sort(&past->open, by_loss);
+	vec_sort(&past->exact_outages, by_loss);
+	vec_sort(&past->open_outages, by_loss);
 	vec_sort(&past->deposed, by_win);
 
 	/* An election outside of --since and --until is not missing, so this comes first. */

@@ -34,7 +34,7 @@
 
 #include "collector/logs/clusters.h"
 
-/* Moves the events of all into one past for each cluster, and solves each. all keeps the names, so
+/* Copies the events of all into one past for each cluster, and solves each. all keeps the names, so
  * it must outlive ret_clusters. n_files: all files have smaller numbers. */
 void solve_clusters(struct past *all, size_t n_files, struct clusters *ret_clusters);
 /* Fills in the results of a past whose events are of one cluster, in any order. */

@@ -29,7 +29,7 @@ static bool extend_chain(struct chain *chain, const struct past_event *event, in
  * and the others may work. */
 static bool is_held_up(const struct past_event *event)
 {
-	return event->kind == PAST_WAITING && event->cause != PAST_NO_QUORUM;
+	return event->kind == PAST_WAITING && event->cause != CAUSE_NO_QUORUM;
 }
 
 /* Returns the next event of the same node under the same master, or NULL. */
@@ -98,14 +98,14 @@ static void add_outage(struct past *past, const struct past_outage *outage)
 /* Whatever else is known, the cluster did not work while it had no master. */
 static void cover_time_without_master(struct past_election *election)
 {
-	int64_t least_us = election->is_open ? election->first.least_us
+	int64_t least_us = election->is_open ? election->merged.least_us
 					     : election->length_us - election->error_us;
 
 	if (least_us <= past_stall_us(&election->stall))
 		return;
-	election->stall = (struct past_stall){.node = election->first.node,
-					      .from_us = election->first.lost_us,
-					      .to_us = election->first.lost_us + least_us};
+	election->stall = (struct past_stall){.node = election->merged.node,
+					      .from_us = election->merged.lost_us,
+					      .to_us = election->merged.lost_us + least_us};
 }
 
 /* ---- without one ---- */
@@ -113,14 +113,14 @@ static void cover_time_without_master(struct past_election *election)
 static bool belongs_to_election(const struct past *past, const struct past_stall *stall)
 {
 	vec_for (election, &past->elections) {
-		const struct past_outage *first = &election->first;
+		const struct past_outage *merged = &election->merged;
 
 		if (stall->from_us < election->stall.to_us &&
 		    stall->to_us > election->stall.from_us)
 			return true;
 		/* A master that is about to be replaced may wait while the next one works. */
-		if (first->old_master == stall->node && first->lost_us > stall->from_us &&
-		    first->lost_us < stall->to_us + REMOVAL_US)
+		if (merged->old_master == stall->node && merged->lost_us > stall->from_us &&
+		    merged->lost_us < stall->to_us + REMOVAL_US)
 			return true;
 	}
 	return false;
@@ -153,10 +153,10 @@ void stalls_find(struct past *past)
 {
 	struct past_election *election;
 
-	vec_for (outage, &past->outages)
-		if (!outage->is_apart)
+	vec_for (outage, &past->exact_outages)
+		if (!outage->is_straggler)
 			add_outage(past, outage);
-	vec_for (outage, &past->open)
+	vec_for (outage, &past->open_outages)
 		add_outage(past, outage);
 	vec_each (election, &past->elections)
 		cover_time_without_master(election);

@@ -11,6 +11,15 @@ static size_t pair_at(const char *s)
 	return (size_t)(uint8_t)s[0] << 8 | (uint8_t)s[1];
 }
 
+/* Returns 16 bits that depend on the next HEAD_BYTES. */
+static size_t head_hash(const char *s)
+{
+	uint32_t head;
+
+	memcpy(&head, s, HEAD_BYTES);
+	return (uint32_t)(head * 2654435761U) >> 16;
+}
+
 void words_init(struct words *words, const char *const *list)
 {
 	words->list = list;
@@ -21,7 +30,7 @@ void words_init(struct words *words, const char *const *list)
 	memset(words->skip, (int)words->shortest - 1, sizeof words->skip);
 	memset(words->is_head, 0, sizeof words->is_head);
 	for (list = words->list; *list; list++)
-		words->is_head[pair_at(*list)] = true;
+		words->is_head[head_hash(*list)] = true;
 	for (list = words->list; *list; list++)
 		for (size_t i = 0; i + 2 <= words->shortest; i++) {
 			uint8_t *skip = &words->skip[pair_at(*list + i)];
@@ -52,7 +61,7 @@ static inline bool step_lane(const struct words *words, const char **at, const c
 	uint8_t skip = words->skip[pair_at(here + words->shortest - 2)];
 
 	*at += skip ? skip : 1;
-	return !skip && words->is_head[pair_at(here)] && is_word(words, here, end);
+	return !skip && words->is_head[head_hash(here)] && is_word(words, here, end);
 }
 
 /* Returns true if a word begins in the next LANES * LANE_BYTES. */
@@ -88,7 +97,7 @@ const char *words_next(const struct words *words, const char *at, const char *en
 	while ((size_t)(end - at) >= words->shortest) {
 		uint8_t skip = words->skip[pair_at(at + last)];
 
-		if (!skip && words->is_head[pair_at(at)] && is_word(words, at, end))
+		if (!skip && words->is_head[head_hash(at)] && is_word(words, at, end))
 			return at;
 		at += skip ? skip : 1;
 	}

@@ -12,7 +12,7 @@ struct words {
 	/* If these two characters end the next `shortest` bytes: how many bytes can be skipped,
 	 * because no word begins there. */
 	uint8_t skip[1 << 16];
-	bool is_head[1 << 16]; /* a word begins with these two characters */
+	bool is_head[1 << 16]; /* by a hash of four characters: a word may begin with them */
 };
 
 void words_init(struct words *words, const char *const *list);

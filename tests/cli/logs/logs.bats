@@ -68,6 +68,10 @@ outages() {
     run rejoin logs old.log
     [ "$status" -eq 3 ]
     [[ $output == *"old.log: written by version 6 or older"* ]]
+    # beside a newer log, none of it counts
+    changed 2026-01-01T00:00:00,000 b '' b 5 > new.log
+    run rejoin logs old.log new.log
+    [[ $output == "From the logs of 1 node, 2026-01-01 00:00 to"*"old.log: version 6 or older"* ]]
 }
 
 @test "an archive is read to its end, and damage is said" {
@@ -531,6 +535,9 @@ END
     [[ $output == *"5 to 6  master was killed by the kernel" ]]
     echo "$again" >> killed.log
     run rejoin logs killed.log b.log
+    [[ $output == *"5 to 6  master was killed by the kernel" ]]
+    rejoin logs --anonymize killed.log b.log | grep '^\[' > lines.log
+    run rejoin logs lines.log
     [[ $output == *"5 to 6  master was killed by the kernel" ]]
 }
 

@@ -42,7 +42,7 @@ static void scan_all(struct past *past, const struct str *log, size_t size)
 
 	scan_begin(&scan, past, 0, false);
 	scan.name = "log";
-	scan.otherwise = past_name(past, "log", 3);
+	scan.fallback_node = past_name(past, "log", 3);
 	while (at < log->n) {
 		size_t n = size + more < log->n - at ? size + more : log->n - at;
 		const char *newline = memrchr(log->s + at, '\n', n);
@@ -70,9 +70,9 @@ static void any_size_of_blocks(void **state)
 		scan_all(&past, &log, size);
 		solve_past(&past);
 		assert_int_equal(past.elections.n, 40);
-		vec_each (outage, &past.outages) {
+		vec_each (outage, &past.exact_outages) {
 			assert_int_equal(outage->found_us - outage->lost_us, 1001000);
-			assert_int_equal(outage->cause, PAST_CHECKS);
+			assert_int_equal(outage->cause, CAUSE_CHECKS);
 			assert_int_equal(outage->n_checks, 3);
 		}
 		assert_int_equal(past.warnings.n, 0);
