@@ -7,7 +7,7 @@
     for file in "$root"/data/studies/*/recordings/*.sqlite.xz "$root"/{data/recorded,tests/released}/*.sqlite; do
         name=$(basename "$file" .xz)
         xz -dcf "$file" > "$name"
-        /usr/bin/python3 "$root/tests/cli/logs/logs_recorded.py" "$name" 0 >> checked || wrong=1
+        /usr/bin/python3 "$root/tests/cli/logs/logs_recorded.py" "$name" 0 --parts >> checked || wrong=1
         rm "$name"
         n=$((n + 1))
     done

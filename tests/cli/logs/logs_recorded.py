@@ -131,7 +131,11 @@ def check_bounds(trial, found):
             yield "not working for %d ms, but the probe took %d ms" % (stall["not_working_at_least_ms"], not_working_ms)
     for outage in found["outages"]:
         polled = trial.own_time_ms(outage)
-        if polled and not polled[0] - SLACK_MS <= outage["without_master_ms"] <= polled[1] + SLACK_MS:
+        if not polled:
+            continue
+        # A node that comes back has to connect to the others before it shows the state. Its time is a lower bound.
+        shortest_ms = polled[0] - SLACK_MS if outage["cluster_wide"] else 0
+        if not shortest_ms <= outage["without_master_ms"] <= polled[1] + SLACK_MS:
             yield "%s had no master for %d ms, but polls saw %d to %d ms" % (
                 outage["node"], outage["without_master_ms"], *polled)
 
@@ -146,11 +150,25 @@ def check_share(trial, found):
         yield "not working for only %d ms, but the probe took %d ms" % (claim, usable_ms)
 
 
-def check_trial(trial, counts):
+def write_parts(path):
+    """People paste parts of logs. Yields the name and path of those that end or begin within an outage."""
+    with open(path, "rb") as file:
+        lines = file.readlines()
+    changes = [i for i, line in enumerate(lines) if b"ApplierService" in line and b" node changed {" in line]
+    if not changes:
+        return
+    for name, part in (("beginning", lines[:changes[-1]]), ("end", lines[changes[0] + 1:])):
+        if any(b"][o.e." in line or b"][o.o." in line for line in part):
+            with open(path + ".part", "wb") as file:
+                file.writelines(part)
+            yield name, path + ".part"
+
+
+def check_trial(trial, counts, with_parts):
     """Yields what is wrong, and from which logs."""
     with tempfile.TemporaryDirectory() as folder:
         paths = trial.write_logs(folder)
-        if not paths:  # The driver reads no logs, or nobody wrote a line.
+        if not paths:  # Nobody wrote a line.
             return
         found = ask(folder)
         faults = list(check_bounds(trial, found)) + list(check_share(trial, found))
@@ -163,6 +181,10 @@ def check_trial(trial, counts):
         for name, path in paths.items():
             counts["single logs"] += 1
             yield from ("log of %s: %s" % (name, fault) for fault in check_bounds(trial, ask(path)))
+            for part, part_path in write_parts(path) if with_parts else ():
+                counts["parts"] += 1
+                faults = check_bounds(trial, ask(part_path))
+                yield from ("%s of the log of %s: %s" % (part, name, fault) for fault in faults)
 
 
 def main():
@@ -170,13 +192,15 @@ def main():
     parser.add_argument("recording")
     parser.add_argument("least", type=int, help="how many new masters the polls must have seen, on all nodes together")
     parser.add_argument("--trials", type=int, default=-1, help="check only the first trials")
+    parser.add_argument("--parts", action="store_true", help="also check the beginning and the end of each log")
     args = parser.parse_args()
     db = sqlite3.connect("file:%s?mode=ro" % args.recording, uri=True)
     db.row_factory = sqlite3.Row
-    counts = dict.fromkeys(("trials", "single logs", "new masters", "deposed winners", "wrong"), 0)
+    counts = dict.fromkeys(("trials", "single logs", "parts", "new masters", "deposed winners", "wrong"), 0)
     for row in db.execute("SELECT * FROM trial WHERE start_utc_us IS NOT NULL AND outcome IN "
-                          "('recovered', 'no_reelection') ORDER BY trial_id LIMIT ?", (args.trials,)).fetchall():
-        for fault in check_trial(Trial(db, row), counts):
+                          "('recovered', 'no_reelection') AND trial_id IN (SELECT trial_id FROM log_chunk) "
+                          "ORDER BY trial_id LIMIT ?", (args.trials,)).fetchall():
+        for fault in check_trial(Trial(db, row), counts, args.parts):
             print("trial %d, %s" % (row["trial_id"], fault))
             counts["wrong"] += 1
     print("%s: %s" % (os.path.basename(args.recording), ", ".join("%d %s" % (n, what) for what, n in counts.items())))
