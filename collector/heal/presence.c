@@ -1,10 +1,11 @@
 #include "collector/heal/presence.h"
 #include "collector/cluster/ask.h"
+#include "collector/cluster/uptime.h"
 #include "lib/clock.h"
 
 #define ASK_LIMIT_US (2 * US_PER_S)
 #define HEALTH "/_cluster/health?local=true"
-#define UPTIMES "/_nodes/stats/jvm?timeout=1s&filter_path=nodes.*.name,nodes.*.jvm.uptime_in_millis"
+#define UPTIMES "/_nodes/stats/jvm?timeout=1s&" UPTIME_FILTER
 enum { UNAUTHORIZED = 401, FORBIDDEN = 403 };
 
 /* Returns the node of this name in an answer to UPTIMES; NULL if it did not respond. */
@@ -26,15 +27,16 @@ static json_t *ask_uptimes(struct http *http, const struct driver *driver, int n
 
 bool presence_is_younger(struct http *http, const struct driver *driver, int node, int64_t age_us)
 {
+	struct interval asked = {.lo_us = clock_us()};
 	struct err err = ERR_INIT;
 	json_auto_t *uptimes = NULL;
-	const json_t *found, *uptime;
+	const json_t *found;
 
 	if (ask_any(http, driver, "GET", UPTIMES, NULL, ASK_LIMIT_US, true, &uptimes, &err))
 		return false;
+	asked.hi_us = clock_us();
 	found = find_node(uptimes, driver->nodes.v[node].name);
-	uptime = json_object_get(json_object_get(found, "jvm"), "uptime_in_millis");
-	return json_is_integer(uptime) && json_integer_value(uptime) < age_us / US_PER_MS;
+	return uptime_judge(found, asked, asked.lo_us - age_us).process == PROCESS_NEW;
 }
 
 void presence_add_missing(struct http *http, const struct driver *driver, int node,
