@@ -1,5 +1,5 @@
 #include "collector/survey/pods.h"
-#include "collector/driver/kubernetes/kubernetes.h"
+#include "collector/driver/kubernetes/find.h"
 #include "lib/mem.h"
 #include <string.h>
 

@@ -1,6 +1,5 @@
-/* The operation check of the command driver: is the process that status finds the node's own?
- * Compares the pid that status prints with what the nodes say about their processes. */
-#include "collector/driver/command/command.h"
+#include "collector/driver/command/check.h"
+#include "collector/driver/command/run.h"
 #include "lib/address.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -68,8 +67,8 @@ static bool share_host(const struct command_node *a, const struct command_node *
 /* Whose process status finds for a node, compared with another node. The last is the clearest. */
 enum finding { FINDS_OWN, FINDS_EITHER, FINDS_SAME, FINDS_OTHER };
 
-static enum finding compare(const struct command_node *node, bool is_own,
-			    const struct command_node *other)
+static enum finding compare_pid(const struct command_node *node, bool is_own,
+				const struct command_node *other)
 {
 	bool is_same = other->found_pid == node->found_pid, share = share_host(node, other);
 	bool is_of_other = is_process_of(node->found_pid, other);
@@ -85,7 +84,7 @@ static enum finding compare(const struct command_node *node, bool is_own,
 	return !is_own && is_same && share ? FINDS_SAME : FINDS_OWN;
 }
 
-static int prove(const struct command_node *node, struct str *ret_proof, struct err *err)
+static int prove_process(const struct command_node *node, struct str *ret_proof, struct err *err)
 {
 	long long found = node->found_pid, jvm = process_of(node)->pid;
 	bool is_own = is_process_of(found, node);
@@ -93,7 +92,7 @@ static int prove(const struct command_node *node, struct str *ret_proof, struct 
 	const struct command_node *other, *rival = NULL;
 
 	vec_each (other, &node->command->nodes) {
-		enum finding finding = other == node ? FINDS_OWN : compare(node, is_own, other);
+		enum finding finding = other == node ? FINDS_OWN : compare_pid(node, is_own, other);
 
 		if (finding > clearest) {
 			clearest = finding;
@@ -165,5 +164,5 @@ int command_check(struct driver *driver, int index, struct str *ret_proof, struc
 		if (!other->was_asked && ask_pid(other, &unasked) == ERR_INTERRUPTED)
 			return err_set(err, unasked.code, "%s", unasked.text);
 	}
-	return node->found_pid ? prove(node, ret_proof, err) : 0;
+	return node->found_pid ? prove_process(node, ret_proof, err) : 0;
 }

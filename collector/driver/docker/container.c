@@ -1,5 +1,6 @@
-#include "collector/driver/docker/find.h"
+#include "collector/driver/docker/container.h"
 #include "collector/driver/risk.h"
+#include "collector/driver/service.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/str.h"
@@ -54,7 +55,7 @@ static const char *const cluster_variables[] = {"cluster.name", "ES_SETTING_CLUS
 
 /* Replaces *setting with the first n bytes of value, unless the server is to fill something in, as
  * in ${HOSTNAME}. The last value counts, as it does for the server. */
-static void set(char **setting, const char *value, size_t n)
+static void set_setting(char **setting, const char *value, size_t n)
 {
 	free(*setting);
 	*setting = n && !memchr(value, '$', n) ? mem_strndup(value, n) : NULL;
@@ -76,7 +77,7 @@ static void read_variables(const json_t *env, const char *const *variables, char
 
 			if (strlen(variables[k]) == (size_t)(value - text) &&
 			    str_starts(text, variables[k]))
-				set(setting, value + 1 + quoted, n - 2 * quoted);
+				set_setting(setting, value + 1 + quoted, n - 2 * quoted);
 		}
 	}
 }
@@ -93,13 +94,13 @@ static void read_argument(const char *text, const char *key, char **setting)
 		return;
 	value++;
 	if (whole)
-		set(setting, value, strlen(value));
+		set_setting(setting, value, strlen(value));
 	else if (*value == '"' || *value == '\'')
-		set(setting, value + 1, strcspn(value + 1, *value == '"' ? "\"" : "'"));
+		set_setting(setting, value + 1, strcspn(value + 1, *value == '"' ? "\"" : "'"));
 	else if (at[-1] == '"' || at[-1] == '\'')
-		set(setting, value, strcspn(value, at[-1] == '"' ? "\"" : "'"));
+		set_setting(setting, value, strcspn(value, at[-1] == '"' ? "\"" : "'"));
 	else
-		set(setting, value, strcspn(value, " \t\n\"';&"));
+		set_setting(setting, value, strcspn(value, " \t\n\"';&"));
 }
 
 /* ---- network --------------------------------------------------------------------------------- */

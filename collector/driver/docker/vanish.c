@@ -1,11 +1,5 @@
-/* The fault vanish. The container is disconnected from its networks, so that the others hear no
- * goodbye when it is killed.
- *
- * Once it is dead, it is connected again at once: then anybody can start it, and it is whole. Until
- * that is done, a volume of the engine lists its networks. That is made before the first network is
- * cut, and removed after the last one is back. So heal can connect the container even if rejoin or
- * the engine ended in between. */
-#include "collector/driver/docker/docker.h"
+#include "collector/driver/docker/vanish.h"
+#include "collector/driver/docker/node.h"
 #include "lib/clock.h"
 #include "lib/json.h"
 #include <string.h>
@@ -38,8 +32,8 @@ static char *note_body(const struct docker_vanish *v)
 
 static void on_answer(void *arg, const struct http_answer *answer);
 
-/* Sends the request of v->step. */
-static void send(struct docker_vanish *v, enum vanish_step step)
+/* Goes on to this step, and sends its request. */
+static void send_step(struct docker_vanish *v, enum vanish_step step)
 {
 	const char *id = node_of(v)->container.id, *method = "POST";
 	const json_t *network = json_array_get(v->networks, v->next);
@@ -75,7 +69,7 @@ static void send(struct docker_vanish *v, enum vanish_step step)
 
 /* ---- the end --------------------------------------------------------------------------------- */
 
-static void forget(struct docker_vanish *v)
+static void forget_networks(struct docker_vanish *v)
 {
 	json_decref(v->networks);
 	v->networks = NULL;
@@ -83,7 +77,7 @@ static void forget(struct docker_vanish *v)
 
 /* A start goes on if the container has its networks. A vanish has worked even if it lacks one: the
  * start tries again. */
-static void finish(struct docker_vanish *v)
+static void finish_action(struct docker_vanish *v)
 {
 	struct docker_node *node = node_of(v);
 	struct driver_event event = {.action = v->action,
@@ -105,8 +99,8 @@ static void finish(struct docker_vanish *v)
 	driver_acted(&node->docker->base, node->index, &event);
 }
 
-static void explain(const struct docker_vanish *v, const struct http_answer *answer,
-		    struct str *text)
+static void add_failure(const struct docker_vanish *v, const struct http_answer *answer,
+			struct str *text)
 {
 	const json_t *network = json_array_get(v->networks, v->next);
 
@@ -123,15 +117,15 @@ static void explain(const struct docker_vanish *v, const struct http_answer *ans
 static void join_next(struct docker_vanish *v)
 {
 	if (v->next < json_array_size(v->networks))
-		send(v, VANISH_JOIN);
+		send_step(v, VANISH_JOIN);
 	else if (v->lack.n)
-		finish(v);
+		finish_action(v);
 	else
-		send(v, VANISH_FORGET);
+		send_step(v, VANISH_FORGET);
 }
 
 /* Leaves only the networks that the container lacks. */
-static void compare(struct docker_vanish *v, const json_t *container)
+static void keep_lacking_networks(struct docker_vanish *v, const json_t *container)
 {
 	const json_t *has =
 		json_object_get(json_object_get(container, "NetworkSettings"), "Networks");
@@ -161,23 +155,23 @@ static void on_back(struct docker_vanish *v, const struct http_answer *answer, c
 
 	if (v->step == VANISH_FORGET) {
 		if (worked || answer->status == NOT_FOUND)
-			forget(v);
-		finish(v);
+			forget_networks(v);
+		finish_action(v);
 	} else if (v->step == VANISH_COMPARE && json) {
-		compare(v, json);
+		keep_lacking_networks(v, json);
 		join_next(v);
 	} else if (v->step == VANISH_JOIN && worked) {
 		json_array_remove(v->networks, v->next);
 		join_next(v);
 	} else if (v->step == VANISH_JOIN && answer->status == BAD_REQUEST && drop_address(v)) {
-		send(v, VANISH_JOIN);
+		send_step(v, VANISH_JOIN);
 	} else {
-		explain(v, answer, &v->lack);
+		add_failure(v, answer, &v->lack);
 		v->next++;
 		if (v->step == VANISH_JOIN)
 			join_next(v);
 		else
-			finish(v);
+			finish_action(v);
 	}
 }
 
@@ -193,14 +187,14 @@ static bool is_noted(const struct docker_vanish *v, const json_t *volume)
 }
 
 /* No network was cut yet, and none will be. */
-static void refuse(struct docker_vanish *v, const char *why)
+static void refuse_vanish(struct docker_vanish *v, const char *why)
 {
 	const struct docker_node *node = node_of(v);
 
 	str_addf(&v->error, "docker: vanish %s: container %s %s", node->name, node->container.name,
 		 why);
-	forget(v);
-	finish(v);
+	forget_networks(v);
+	finish_action(v);
 }
 
 static void refuse_noted(struct docker_vanish *v)
@@ -210,17 +204,17 @@ static void refuse_noted(struct docker_vanish *v)
 					"%s lists in its label, then remove the volume",
 					node_of(v)->container.id);
 
-	refuse(v, why);
+	refuse_vanish(v, why);
 }
 
 static void on_look(struct docker_vanish *v, const json_t *json)
 {
-	forget(v);
+	forget_networks(v);
 	v->networks = docker_networks_read(json);
 	if (json_array_size(v->networks))
-		send(v, VANISH_NOTE);
+		send_step(v, VANISH_NOTE);
 	else
-		refuse(v, "has no network");
+		refuse_vanish(v, "has no network");
 }
 
 static void on_away(struct docker_vanish *v, const struct http_answer *answer, const json_t *json)
@@ -231,22 +225,22 @@ static void on_away(struct docker_vanish *v, const struct http_answer *answer, c
 	if (v->step < VANISH_LEAVE || (v->step == VANISH_LEAVE && v->next == 0))
 		v->issued_us = answer->sent_us;
 	if (!worked) {
-		explain(v, answer, &v->error);
+		add_failure(v, answer, &v->error);
 		v->may_come = answer->result != HTTP_ANSWERED;
 		if (v->step == VANISH_LOOK)
-			finish(v);
+			finish_action(v);
 		else
-			send(v, VANISH_COMPARE);
+			send_step(v, VANISH_COMPARE);
 	} else if (v->step == VANISH_LOOK) {
 		on_look(v, json);
 	} else if (v->step == VANISH_NOTE && !is_noted(v, json)) {
 		refuse_noted(v);
 	} else if (v->step == VANISH_KILL) {
 		docker_node_killed(node_of(v), answer);
-		send(v, VANISH_COMPARE);
+		send_step(v, VANISH_COMPARE);
 	} else {
 		v->next += v->step == VANISH_LEAVE;
-		send(v, v->next < json_array_size(v->networks) ? VANISH_LEAVE : VANISH_KILL);
+		send_step(v, v->next < json_array_size(v->networks) ? VANISH_LEAVE : VANISH_KILL);
 	}
 }
 
@@ -263,7 +257,7 @@ static void on_answer(void *arg, const struct http_answer *answer)
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
-static void begin(struct docker_node *node, enum action action, enum vanish_step step)
+static void begin_action(struct docker_node *node, enum action action, enum vanish_step step)
 {
 	struct docker_vanish *v = &node->vanish;
 
@@ -273,17 +267,17 @@ static void begin(struct docker_node *node, enum action action, enum vanish_step
 	v->issued_us = clock_us();
 	v->may_come = false;
 	v->next = 0;
-	send(v, step);
+	send_step(v, step);
 }
 
 void docker_vanish_begin(struct docker_node *node)
 {
-	begin(node, ACTION_VANISH, VANISH_LOOK);
+	begin_action(node, ACTION_VANISH, VANISH_LOOK);
 }
 
 void docker_vanish_undo(struct docker_node *node)
 {
-	begin(node, ACTION_START, VANISH_COMPARE);
+	begin_action(node, ACTION_START, VANISH_COMPARE);
 }
 
 void docker_vanish_done(struct docker_vanish *vanish)

@@ -1,4 +1,5 @@
 #include "collector/driver/kubernetes/api.h"
+#include "collector/driver/kubernetes/find.h"
 #include "lib/auth.h"
 #include "lib/clock.h"
 #include "lib/file.h"
@@ -98,7 +99,7 @@ static void pin_context(struct kube_api *api)
 
 	if (api->context || api->token_file)
 		return;
-	if (begin_kubectl(api, argv, call_note, &slot, &slot.call, &ignored) == 0 &&
+	if (begin_kubectl(api, argv, call_fill_slot, &slot, &slot.call, &ignored) == 0 &&
 	    call_wait(api->service.loop, &slot, true, &ignored) == 0 && call_worked(&slot.result) &&
 	    slot.result.out.n)
 		api->context = mem_strndup(slot.result.out.s, strcspn(slot.result.out.s, "\r\n"));
@@ -122,7 +123,7 @@ static void use_socket(struct kube_api *api, const char *path)
 }
 
 /* Reads the token before each request: Kubernetes writes a new one every hour. */
-static struct service *fresh(struct kube_api *api)
+static struct service *service_with_fresh_token(struct kube_api *api)
 {
 	const struct auth auth = {.bearer_file = api->token_file, .may_be_open = true};
 	struct http_access access = {.ca_file = ACCOUNT "/ca.crt"};
@@ -198,7 +199,7 @@ static int start_proxy(struct kube_api *api, struct err *err)
 		       &(struct call_spec){.argv = (char *const *)argv,
 					   .envp = environ, /* for kubectl's login programs */
 					   .max_out_bytes = MAX_OUT_BYTES,
-					   .fn = call_note,
+					   .fn = call_fill_slot,
 					   .arg = &api->proxy},
 		       &api->proxy.call, err))
 		return err->code;
@@ -252,7 +253,7 @@ int kube_api_connect(struct kube_api *api, struct err *err)
 
 	if (!api->service.base && find_way(api, err))
 		return err->code;
-	if (service_get(fresh(api), "/version", &version, NULL, err))
+	if (service_get(service_with_fresh_token(api), "/version", &version, NULL, err))
 		return err->code;
 	return json_object_get(version, "gitVersion") ? 0
 						      : service_fail_stranger(&api->service, err);
@@ -261,13 +262,13 @@ int kube_api_connect(struct kube_api *api, struct err *err)
 struct http_call *kube_call(struct kube_api *api, const char *method, const char *path,
 			    const char *body, int64_t limit_us, http_fn *fn, void *arg)
 {
-	return service_call(fresh(api), method, path, body, limit_us, fn, arg);
+	return service_call(service_with_fresh_token(api), method, path, body, limit_us, fn, arg);
 }
 
 int kube_get(struct kube_api *api, const char *path, json_t **ret_json, long *ret_status,
 	     struct err *err)
 {
-	return service_get(fresh(api), path, ret_json, ret_status, err);
+	return service_get(service_with_fresh_token(api), path, ret_json, ret_status, err);
 }
 
 /* ---- pods ------------------------------------------------------------------------------------ */
@@ -322,7 +323,7 @@ int kube_list(struct kube_api *api, const char *field, const char *value, kube_p
 	}
 	str_addf(&path, "pods?fieldSelector=%s=", field);
 	str_add_escaped(&path, value, "");
-	if (service_get(fresh(api), path.s, &list, &status, &one)) {
+	if (service_get(service_with_fresh_token(api), path.s, &list, &status, &one)) {
 		if (status == FORBIDDEN && use_own_namespace(api))
 			return kube_list(api, field, value, ret_pods, err);
 		return err_set(err, one.code, "%s%s", one.text,
@@ -349,13 +350,14 @@ int kube_read_log(struct kube_api *api, const struct kube_pod *pod, const char *
 	mem_auto char *pod_path = kube_pod_path(pod);
 	mem_auto char *path = mem_printf("%s/log?container=%s&%s", pod_path, pod->container, which);
 
-	return service_read(fresh(api), path, max_bytes, ret_text, ret_cut, NULL, err);
+	return service_read(service_with_fresh_token(api), path, max_bytes, ret_text, ret_cut, NULL,
+			    err);
 }
 
 struct http_call *kube_follow_log(struct kube_api *api, const struct kube_pod *pod,
 				  int64_t since_utc_us, http_fn *fn, void *arg)
 {
-	const struct service *service = fresh(api);
+	const struct service *service = service_with_fresh_token(api);
 	mem_auto char *pod_path = kube_pod_path(pod);
 	char since[32];
 	mem_auto char *url =
@@ -373,8 +375,9 @@ int kube_check_rights(struct kube_api *api, const struct kube_pod *pod, struct e
 		pod->namespace, "verb", "delete", "resource", "pods"));
 	json_auto_t *answer = NULL;
 
-	if (service_post(fresh(api), "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body,
-			 &answer, err))
+	if (service_post(service_with_fresh_token(api),
+			 "/apis/authorization.k8s.io/v1/selfsubjectaccessreviews", body, &answer,
+			 err))
 		return err->code;
 	if (json_is_true(json_object_get(json_object_get(answer, "status"), "allowed")))
 		return 0;
@@ -419,7 +422,7 @@ int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err
 	struct err missing = ERR_INIT;
 
 	pin_context(api);
-	if (kube_confirm(api, pod, call_note, &slot, &slot.call, &missing))
+	if (kube_confirm(api, pod, call_fill_slot, &slot, &slot.call, &missing))
 		return err_set(
 			err, ERR_ENV,
 			"the fault kill needs kubectl (%s); install it, or use the fault stop",
@@ -430,7 +433,8 @@ int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err
 			"(%s); "
 			"check cluster.kubernetes.context",
 			pod->namespace, pod->name, slot.result.why.s);
-	if (!err->code && kube_exec(api, pod, "true", call_note, &slot, &slot.call, err) == 0 &&
+	if (!err->code &&
+	    kube_exec(api, pod, "true", call_fill_slot, &slot, &slot.call, err) == 0 &&
 	    call_wait(loop, &slot, true, err) == 0 && !call_worked(&slot.result))
 		err_set(err, ERR_ENV,
 			"the fault kill needs 'kubectl exec' with sh in pod %s/%s (%s); allow "

@@ -1,4 +1,4 @@
-#include "collector/driver/kubernetes/kubernetes.h"
+#include "collector/driver/kubernetes/find.h"
 #include "lib/address.h"
 #include <arpa/inet.h>
 #include <netdb.h>

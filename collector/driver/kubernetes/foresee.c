@@ -1,5 +1,4 @@
-/* What would go wrong if a pod were deleted, or its container killed: see risk.h. */
-#include "collector/driver/kubernetes/kubernetes.h"
+#include "collector/driver/kubernetes/foresee.h"
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,6 +1,9 @@
 /* driver_kubernetes: private parts of the kubernetes driver. Its nodes are pods, which something
  * replaces when they end.
  *
+ * kubernetes.c has the operations. It finds the pods with find.c, asks foresee.c for their risks,
+ * and acts on them with node.c. All requests go through api.c.
+ *
  * A stop deletes the pod, by its uid: never another of that name. A kill ends the JVM in the pod's
  * container. A start does nothing but wait until a pod that was asked to end is replaced.
  *
@@ -51,30 +54,5 @@ struct kube {
 	struct kube_api *api;
 	VEC(struct kube_node) nodes; /* in the order of base.nodes */
 };
-
-/* Finds the pod of one node (find.c). ERR_ENV says which pods may be it, and what to set. */
-int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_pod *ret_pod,
-	      struct err *err);
-/* Adds how the pod is known to be the running node's. Adds nothing if only its name says so. */
-void kube_prove(const struct plan_kubernetes *plan, const struct plan_host *host,
-		const struct kube_pod *pod, struct str *ret_proof);
-/* Returns the index of the pod's address that the URL leads to; -1: it leads to none. */
-int kube_address_behind(const struct plan *plan, const char *url, const struct kube_pod *pod);
-
-/* foresee.c */
-bool kube_deletes_pods(const struct plan *plan); /* a kill leaves the pod in place */
-void kube_foresee(struct driver *driver, int index, const plan_texts *data_folders,
-		  struct risks *ret_risks);
-
-/* node.c */
-int kube_begin(struct driver *driver, int index, enum action action, struct err *err);
-/* ERR_ENV if the pod's successor would have another name, so that nobody could wait for it. */
-int kube_check_stop(const struct kube_node *node, struct err *err);
-/* ERR_ENV if the node's container is not known. Also if the node is process 1 of it, as in
- * OpenSearch's images: no KILL from inside reaches that one. */
-int kube_check_kill(const struct kube_node *node, struct err *err);
-/* For heal: the drill acted on the node at this time, and its request may still be under way. */
-void kube_node_recall(struct kube_node *node, int64_t acted_utc_us);
-void kube_node_done(struct kube_node *node);
 
 #endif

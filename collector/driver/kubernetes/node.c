@@ -1,5 +1,4 @@
-/* Actions on a pod, and the looks at it until it runs again. */
-#include "collector/driver/kubernetes/kubernetes.h"
+#include "collector/driver/kubernetes/node.h"
 #include "lib/clock.h"
 #include "lib/json.h"
 #include <string.h>
@@ -25,8 +24,8 @@ static struct driver *driver_of(const struct kube_node *node)
 	return &node->kube->base;
 }
 
-static void report(struct kube_node *node, enum action action, int64_t issued_us, int64_t done_us,
-		   const char *error, bool may_come)
+static void report_action(struct kube_node *node, enum action action, int64_t issued_us,
+			  int64_t done_us, const char *error, bool may_come)
 {
 	driver_acted(driver_of(node), node->index,
 		     &(struct driver_event){.action = action,
@@ -44,15 +43,15 @@ static bool is_awaited(const struct kube_node *node)
 	return node->awaits_end || node->awaits_start || node->awaits_address;
 }
 
-static void note_end(struct kube_node *node, int64_t done_us)
+static void report_end(struct kube_node *node, int64_t done_us)
 {
 	node->awaits_end = false;
 	node->doubt_until_us = 0;
 	driver_of(node)->nodes.v[node->index].gone = (struct interval){node->issued_us, done_us};
-	driver_look(driver_of(node), node->index);
+	driver_report_gone(driver_of(node), node->index);
 }
 
-static void note_address(struct kube_node *node)
+static void report_address(struct kube_node *node)
 {
 	struct driver_event event = {.kind = DRIVER_MOVED, .node = node->index};
 	const plan_texts *addresses = &node->pod.addresses;
@@ -67,12 +66,12 @@ static void note_address(struct kube_node *node)
 }
 
 /* pod is what is called like the node's pod now. Takes it over. */
-static void judge(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
+static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 {
 	bool is_new = !str_same(pod->uid, node->pod.uid);
 
 	if (node->awaits_end && (is_new || pod->restarts > node->pod.restarts || !pod->is_running))
-		note_end(node, done_us);
+		report_end(node, done_us);
 	if (pod->is_going) /* the request has come after all */
 		node->doubt_until_us = 0;
 	if (node->doubt_until_us && done_us > node->doubt_until_us) { /* it no longer will */
@@ -88,10 +87,10 @@ static void judge(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 		return;
 	if (node->awaits_start) {
 		node->awaits_start = false;
-		report(node, ACTION_START, node->start_us, done_us, NULL, false);
+		report_action(node, ACTION_START, node->start_us, done_us, NULL, false);
 	}
 	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n)
-		note_address(node);
+		report_address(node);
 }
 
 static void on_look(void *arg, const struct http_answer *answer)
@@ -106,9 +105,9 @@ static void on_look(void *arg, const struct http_answer *answer)
 		limit_us += DOUBT_US;
 	kube_pod_read(json, &pod);
 	if (pod.uid)
-		judge(node, &pod, answer->done_us);
+		follow_pod(node, &pod, answer->done_us);
 	else if (answer->status == NOT_FOUND && node->awaits_end)
-		note_end(node, answer->done_us);
+		report_end(node, answer->done_us);
 	kube_pod_done(&pod);
 	if (node->awaits_start && answer->done_us > limit_us) {
 		str_auto struct str why = STR_INIT;
@@ -116,13 +115,13 @@ static void on_look(void *arg, const struct http_answer *answer)
 		node->awaits_start = false;
 		str_addf(&why, "kubernetes: pod %s/%s was not replaced in time",
 			 node->pod.namespace, node->pod.name);
-		report(node, ACTION_START, node->start_us, answer->done_us, why.s, false);
+		report_action(node, ACTION_START, node->start_us, answer->done_us, why.s, false);
 	}
 	if (is_awaited(node))
 		loop_timer_set(driver_of(node)->loop, &node->timer, clock_us() + LOOK_US);
 }
 
-static void look(void *arg)
+static void send_look(void *arg)
 {
 	struct kube_node *node = arg;
 	mem_auto char *path = kube_pod_path(&node->pod);
@@ -137,7 +136,7 @@ static void look(void *arg)
 
 static void look_now(struct kube_node *node)
 {
-	node->timer.fn = look;
+	node->timer.fn = send_look;
 	node->timer.arg = node;
 	loop_timer_set(driver_of(node)->loop, &node->timer, clock_us());
 }
@@ -217,11 +216,11 @@ static void on_deleted(void *arg, const struct http_answer *answer)
 	} else {
 		await_end(node, answer->sent_us);
 	}
-	report(node, ACTION_STOP, answer->sent_us, answer->done_us, error.s, may_come);
+	report_action(node, ACTION_STOP, answer->sent_us, answer->done_us, error.s, may_come);
 }
 
 /* The uid makes sure that this is the pod that was checked. */
-static void stop(struct kube_node *node)
+static void delete_pod(struct kube_node *node)
 {
 	mem_auto char *path = kube_pod_path(&node->pod);
 	mem_auto char *body =
@@ -243,14 +242,14 @@ static void on_killed(void *arg, struct call_result *result)
 	node->kill = NULL;
 	if (result->end == CALL_EXITED && result->code == KILLED) { /* the container is gone */
 		await_end(node, result->issued_us);
-		note_end(node, result->done_us);
+		report_end(node, result->done_us);
 	} else {
 		str_addf(&error, "kubernetes: kill %s: %s", node->name, result->why.s);
 		if (call_may_go_on(result))
 			await_doubtful_end(node, result->issued_us);
 	}
-	report(node, ACTION_KILL, result->issued_us, result->done_us, error.s,
-	       error.n && call_may_go_on(result));
+	report_action(node, ACTION_KILL, result->issued_us, result->done_us, error.s,
+		      error.n && call_may_go_on(result));
 }
 
 /* kubectl has looked whether it still reaches the pod that was checked. */
@@ -270,7 +269,8 @@ static void on_confirmed(void *arg, struct call_result *result)
 			"nothing was killed",
 			node->name, node->pod.namespace, node->pod.name, result->why.s);
 	if (err.code)
-		report(node, ACTION_KILL, result->issued_us, result->done_us, err.text, false);
+		report_action(node, ACTION_KILL, result->issued_us, result->done_us, err.text,
+			      false);
 }
 
 int kube_check_stop(const struct kube_node *node, struct err *err)
@@ -310,7 +310,7 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 	case ACTION_STOP:
 		if (kube_check_stop(node, err))
 			return err->code;
-		stop(node);
+		delete_pod(node);
 		return 0;
 	case ACTION_KILL:
 		if (kube_check_kill(node, err))

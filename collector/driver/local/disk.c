@@ -1,7 +1,7 @@
-/* Disks that can hang. The data of each node is on a file system of its own, which is in a file. So
- * it can be frozen without harm to anything else. */
+#include "collector/driver/local/disk.h"
 #include "collector/driver/call.h"
-#include "collector/driver/local/local.h"
+#include "collector/driver/local/state.h"
+#include "collector/driver/local/tool.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -76,8 +76,9 @@ static void on_end(void *arg, struct call_result *result)
 	node->done_us = result->done_us;
 	node->frozen = node->action == ACTION_FREEZE ? worked : was_frozen && !worked;
 	/* What does not hang cannot be thawed. */
-	life_acted(node,
-		   worked || (node->action == ACTION_THAW && !was_frozen) ? NULL : result->why.s);
+	local_node_acted(node, worked || (node->action == ACTION_THAW && !was_frozen)
+				       ? NULL
+				       : result->why.s);
 }
 
 int disk_begin(struct local_node *node, struct err *err)
@@ -99,7 +100,7 @@ void disk_abandon(struct local_node *node)
 		return;
 	call_abandon(node->disk_call);
 	node->disk_call = NULL;
-	life_acted(node, "the cluster is being closed");
+	local_node_acted(node, "the cluster is being closed");
 }
 
 typedef VEC(char *) mounts;

@@ -1,7 +1,9 @@
-/* Runs programs of this machine that change it: its firewall, its file systems. */
+#include "collector/driver/local/tool.h"
 #include "collector/driver/call.h"
-#include "collector/driver/local/local.h"
 #include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/vec.h"
+#include <stdlib.h>
 #include <unistd.h>
 
 #define LIMIT_US (10 * US_PER_S)
@@ -44,7 +46,7 @@ int tool_run(struct loop *loop, const char *const *argv, struct err *err)
 {
 	struct call_slot slot = {0};
 
-	if (tool_begin(loop, argv, call_note, &slot, &slot.call, err) == 0 &&
+	if (tool_begin(loop, argv, call_fill_slot, &slot, &slot.call, err) == 0 &&
 	    call_wait(loop, &slot, false, err) == 0 && !call_worked(&slot.result))
 		err_set(err, ERR_ENV, "%s", slot.result.why.s);
 	call_result_done(&slot.result);

@@ -80,12 +80,12 @@ static void an_end_is_reported_after_its_cause(void **state)
 	(void)state;
 	ask(ACTION_STOP);
 	driver.nodes.v[0].gone = (struct interval){1, 2};
-	driver_look(&driver, 0);
+	driver_report_gone(&driver, 0);
 	tells("stop begins; ");
 	acted(ACTION_STOP, NULL);
 	tells("stop done; gone; ");
 	driver.nodes.v[0].gone = (struct interval){3, 4};
-	driver_look(&driver, 0);
+	driver_report_gone(&driver, 0);
 	tells("gone; ");
 }
 

@@ -1,0 +1,25 @@
+/* command_run: fills in a command of the plan for a node, runs it, and reads what status says. */
+#ifndef REJOIN_COLLECTOR_DRIVER_COMMAND_RUN_H
+#define REJOIN_COLLECTOR_DRIVER_COMMAND_RUN_H
+
+#include "collector/driver/command/command.h"
+
+/* What a status call said. STATUS_UNKNOWN: no answer, for example because ssh failed. Then it is
+ * asked again. */
+enum command_status { STATUS_RUNS, STATUS_ENDED, STATUS_UNKNOWN };
+enum command_status command_status_of(const struct call_result *result);
+
+/* Runs a command of the plan for the node. Only TEMPLATE_LOGS uses since_utc_us. */
+int command_call(struct command_node *node, enum command_template which, int64_t since_utc_us,
+		 call_fn *fn, void *arg, struct call **ret_call, struct err *err);
+/* The same, but waits for the end. Other calls of the node may go on meanwhile. Call
+ * call_result_done afterwards, also on failure. */
+int command_ask(struct command_node *node, enum command_template which, int64_t since_utc_us,
+		struct call_result *ret_result, struct err *err);
+unsigned command_words_in(const plan_texts *texts); /* bits 1U << word, for each placeholder */
+
+/* Returns the first number in status's output, or NULL. If alone is set, only blanks may surround
+ * it. The caller frees it. */
+char *command_find_pid(const struct str *out, bool alone);
+
+#endif

@@ -1,0 +1,21 @@
+/* docker_node: the actions that are one request to the engine, and the watch for a container's end.
+ */
+#ifndef REJOIN_COLLECTOR_DRIVER_DOCKER_NODE_H
+#define REJOIN_COLLECTOR_DRIVER_DOCKER_NODE_H
+
+#include "collector/driver/docker/docker.h"
+
+/* How long a stop may take. Below 0: as long as it likes. */
+int64_t docker_stop_limit_us(const struct docker_node *node);
+/* Reports the container's end from now on. The container ran at seen_running_us. */
+void docker_node_watch(struct docker_node *node, int64_t seen_running_us);
+void docker_node_ignore(struct docker_node *node); /* its end is not reported any more */
+/* True if the action is one request. */
+bool docker_node_can_request(enum action action);
+/* Sends the one request that an action consists of. */
+void docker_node_request(struct docker_node *node, enum action action);
+/* The container was killed, as the engine's answer says. */
+void docker_node_killed(struct docker_node *node, const struct http_answer *answer);
+void docker_node_done(struct docker_node *node);
+
+#endif

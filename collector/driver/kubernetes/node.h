@@ -1,0 +1,17 @@
+/* kube_node: actions on a pod, and the looks at it until it runs again. */
+#ifndef REJOIN_COLLECTOR_DRIVER_KUBERNETES_NODE_H
+#define REJOIN_COLLECTOR_DRIVER_KUBERNETES_NODE_H
+
+#include "collector/driver/kubernetes/kubernetes.h"
+
+int kube_begin(struct driver *driver, int index, enum action action, struct err *err);
+/* ERR_ENV if the pod's successor would have another name, so that nobody could wait for it. */
+int kube_check_stop(const struct kube_node *node, struct err *err);
+/* ERR_ENV if the node's container is not known. Also if the node is process 1 of it, as in
+ * OpenSearch's images: no KILL from inside reaches that one. */
+int kube_check_kill(const struct kube_node *node, struct err *err);
+/* For heal: the drill acted on the node at this time, and its request may still be under way. */
+void kube_node_recall(struct kube_node *node, int64_t acted_utc_us);
+void kube_node_done(struct kube_node *node);
+
+#endif
