@@ -9,12 +9,13 @@
 
 struct check {
 	const char *subject; /* for the line that says it was not checked */
-	/* When a risk stands in the way. Otherwise it is a warning, or the check is left out. */
+	/* The check is made if the plan has a fault that its scope covers. A risk of a node outside
+	 * the scope is only a warning. */
 	enum scope {
-		SCOPE_ALWAYS,	 /* even if the plan only has the fault noop */
-		SCOPE_ANY_NODE,	 /* whichever node the fault hits */
-		SCOPE_HIT,	 /* a fault may hit this node */
-		SCOPE_RESTARTED, /* a fault may end this node's process */
+		SCOPE_ALWAYS,	 /* all nodes, even if the plan only has the fault noop */
+		SCOPE_ANY_NODE,	 /* all nodes, if a fault may hit any */
+		SCOPE_HIT,	 /* the nodes that a fault may hit */
+		SCOPE_RESTARTED, /* those whose process a fault may end */
 	} scope;
 	enum request request; /* without its response, the check cannot be made */
 	void (*run)(struct inquiry *inquiry);

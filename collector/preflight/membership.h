@@ -1,4 +1,5 @@
-/* membership: would a node find its cluster again and be let in, and can another take over? */
+/* membership: would a node find its cluster again and be let in, can another take over, and
+ * would the cluster then accept changes? */
 #ifndef REJOIN_COLLECTOR_PREFLIGHT_MEMBERSHIP_H
 #define REJOIN_COLLECTOR_PREFLIGHT_MEMBERSHIP_H
 

@@ -56,14 +56,24 @@ static bool has_copy(const json_t *copies, const struct inquiry_node *node)
 	return false;
 }
 
+/* Returns where the copies of all shards are. The response may be large, so a check only asks once
+ * it has found something. If the cluster does not tell, reports that and returns NULL. */
+static const json_t *fetch_routing(struct inquiry *inquiry)
+{
+	const struct response *response = inquiry_ask(inquiry, REQUEST_ROUTING);
+
+	if (!response->json)
+		inquiry_report(inquiry, FINDING_UNCHECKED, NULL, "%s", response->why_not);
+	return response->json;
+}
+
 typedef VEC(const json_t *) shard_list; /* each is the array of a shard's copies */
 
 /* Adds the shards of which the node has one of several copies. Those would be replicas when it is
  * back. An only copy stays the primary, which the node opens whatever the settings say. */
-static void list_replicated(struct inquiry *inquiry, const struct inquiry_node *node,
+static void list_replicated(const json_t *routing, const struct inquiry_node *node,
 			    shard_list *ret_shards)
 {
-	const json_t *routing = inquiry_ask(inquiry, REQUEST_ROUTING)->json;
 	json_t *indices = json_object_get(json_object_get(routing, "routing_table"), "indices");
 	json_t *index, *copies;
 	const char *name, *number;
@@ -76,11 +86,11 @@ static void list_replicated(struct inquiry *inquiry, const struct inquiry_node *
 	}
 }
 
-static bool has_replicas(struct inquiry *inquiry, const struct inquiry_node *node)
+static bool has_replicas(const json_t *routing, const struct inquiry_node *node)
 {
 	vec_auto shard_list shards = {0};
 
-	list_replicated(inquiry, node, &shards);
+	list_replicated(routing, node, &shards);
 	return shards.n > 0;
 }
 
@@ -105,6 +115,7 @@ void shards_check_allocation(struct inquiry *inquiry)
 	struct setting enable = find_setting(inquiry, ALLOCATION "enable");
 	mem_auto char *cause = NULL;
 	bool are_replicas_hit = false;
+	const json_t *routing;
 
 	if (!enable.value) {
 		inquiry_report(inquiry, FINDING_UNCHECKED, NULL, INQUIRY_NOT_TOLD);
@@ -122,9 +133,10 @@ void shards_check_allocation(struct inquiry *inquiry)
 			       cause);
 		return;
 	}
+	routing = fetch_routing(inquiry);
 	vec_for (node, &inquiry->nodes)
 		if (node->may_be_hit && !are_replicas_hit)
-			are_replicas_hit = has_replicas(inquiry, node);
+			are_replicas_hit = has_replicas(routing, node);
 	if (are_replicas_hit)
 		inquiry_report(inquiry, FINDING_RISK, NULL, "%s", cause);
 	else
@@ -187,12 +199,12 @@ static struct disk read_disk(struct inquiry *inquiry, const struct inquiry_node 
 
 /* Whether the cluster could put each of the node's replicas on another node. disks has one entry
  * for each node. */
-static bool have_other_nodes_room(struct inquiry *inquiry, const struct inquiry_node *node,
-				  const struct disk *disks)
+static bool have_other_nodes_room(const struct inquiry *inquiry, const json_t *routing,
+				  const struct inquiry_node *node, const struct disk *disks)
 {
 	vec_auto shard_list shards = {0};
 
-	list_replicated(inquiry, node, &shards);
+	list_replicated(routing, node, &shards);
 	for (size_t i = 0; i < shards.n; i++) {
 		bool has_place = false;
 
@@ -228,12 +240,17 @@ void shards_check_disks(struct inquiry *inquiry)
 	for (size_t i = 0; i < inquiry->nodes.n; i++) {
 		const struct inquiry_node *node = &inquiry->nodes.v[i];
 		mem_auto char *cause = NULL;
+		const json_t *routing;
 
 		if (disks[i].state != DISK_FULL)
 			continue;
 		cause = mem_printf("the disk is %.0f %% full and above the low watermark",
 				   disks[i].used_percent);
-		if (have_other_nodes_room(inquiry, node, disks))
+		routing = fetch_routing(inquiry);
+		if (!routing)
+			inquiry_report(inquiry, FINDING_WARNING, node, "%s; free some space",
+				       cause);
+		else if (have_other_nodes_room(inquiry, routing, node, disks))
 			inquiry_report(inquiry, FINDING_WARNING, node,
 				       "%s, so any replicas there would be copied to other nodes "
 				       "after a fault; free some space",
@@ -269,7 +286,8 @@ void shards_check_shutdowns(struct inquiry *inquiry)
 			continue;
 		node = node_with_id(inquiry, id);
 		/* The other types mean that the node is to go for good, so it gets no shards. */
-		if (node && strcasecmp(type, "restart") != 0 && has_replicas(inquiry, node))
+		if (node && strcasecmp(type, "restart") != 0 &&
+		    has_replicas(fetch_routing(inquiry), node))
 			inquiry_report(
 				inquiry, FINDING_RISK, node,
 				"there is a shutdown record of type %s (/_nodes/%s/shutdown)", type,

@@ -212,6 +212,12 @@ disk_of_n1() {
         {\"total_in_bytes\": $(($1 << 30)), \"free_in_bytes\": $(($1 << 30)), \"available_in_bytes\": $(($2 << 30))}]}}}}$settings}"
 }
 
+@test "without the routing table, it says that replicas were not checked" {
+    responses '{"/_cluster/settings": {"transient": {"cluster.routing.allocation.enable": "none"}},
+                "/_cluster/state/routing_table": 403}'
+    says 0 "shard allocation: these credentials may not GET /_cluster/state/routing_table"
+}
+
 # bats test_tags=slow
 @test "a disk above the low watermark" {
     local full="n1: the disk is 87 % full and above the low watermark"
