@@ -5,7 +5,8 @@
 
 #include "collector/drill/state.h"
 
-/* Could the next trial exceed limits.max_downtime? */
+/* Could the next trial exceed limits.max_downtime? That limit is for one run, so --resume begins to
+ * count anew. */
 void early_end_before_trial(struct drill *d);
 /* May another node be stopped after this trial? Also sets d->is_upgrade_refused. */
 void early_end_after_trial(struct drill *d, const struct trial *t);

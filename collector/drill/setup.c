@@ -62,8 +62,9 @@ static int require_intact(struct store *store, struct err *err)
 	return err->code;
 }
 
-/* Opens a recording to continue its study. Nodes that are down come back first, even if the
- * recording was changed. Otherwise a changed one is not even opened for writing. */
+/* Opens a recording to continue its study. Its seal must verify, since it will be sealed
+ * again. That is checked before the file is opened for writing, unless nodes may be down: these are
+ * healed first, whatever was done to the recording. */
 static int reopen_recording(struct drill *d, const struct setup_options *args, struct err *err)
 {
 	struct session *s = &d->session;
@@ -85,8 +86,8 @@ static int reopen_recording(struct drill *d, const struct setup_options *args, s
 	return s->study_id ? 0 : resume_refuse(d, err);
 }
 
-/* Records a run that was to continue a study but failed before it could begin. That gives the study
- * a new head, so it must have one that holds. Errors are ignored: the user has to see why the run
+/* Records a run that was to continue a study but failed before it could begin. That seals the study
+ * again, so its seal must verify. Errors are ignored, because the user has to see why the run
  * failed. */
 static void record_refusal(struct drill *d, const char *db, const char *command_line,
 			   const struct err *why)
@@ -232,14 +233,14 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	mem_auto char *as_typed = host_command_line(args->argc, args->argv);
 	mem_auto char *command_line = secret_without_url_credentials(as_typed);
 	struct sign_key *key = NULL;
-	bool has_result = false;
+	bool has_run = false;
 	int code;
 
 	loop_hasten();
 	code = prepare_drill(d, args, work_dir, &key, err);
 	if (!code) {
 		code = run_and_close(d, args, command_line, work_dir, err);
-		has_result = code >= 0 || code == ERR_INTERRUPTED;
+		has_run = true;
 	} else if (args->resume) {
 		record_refusal(d, args->db, command_line, err);
 	}
@@ -251,7 +252,7 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	http_close(s->http);
 	loop_close(s->loop);
 	free(s->whose);
-	if (has_result && (code >= 0 || code == ERR_INTERRUPTED))
+	if (has_run && (code >= 0 || code == ERR_INTERRUPTED))
 		print_ending(d, args, code);
 	return code;
 }

@@ -55,7 +55,7 @@ int by_hand_check(struct store *store, const struct by_hand *declared, struct er
 	return err->code;
 }
 
-/* Returns "root declared on 2026-11-02T09:00:00Z that ...: the host was replaced". */
+/* Returns "root declared at 2026-11-02T09:00:00Z that ...: the host was replaced". */
 static char *declaration(const struct by_hand *declared, const char *what)
 {
 	const struct passwd *account = getpwuid(getuid());

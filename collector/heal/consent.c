@@ -56,6 +56,7 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 		log_notice("  end the processes of %s and delete that folder", s->work_dir);
 		return 0;
 	}
+	/* "in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's mark" */
 	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
 		log_notice("  in cluster %s, undo %sthe drill's mark",
 			   store_text(row, TOUCHED_BY_SESSION_NODES),

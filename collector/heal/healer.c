@@ -10,10 +10,15 @@ bool open_step_is_undone(const struct open_step *step)
 	return step->state == UNDO_WORKED || step->state == UNDO_NEEDLESS;
 }
 
+const struct driver_node *healer_node(const struct healer *h, int node)
+{
+	return &h->address_book->nodes.v[node];
+}
+
 void healer_print_awaited_node(struct healer *h, int node)
 {
 	if (h->awaited_node != node)
-		log_info("waiting for %s", h->nodes->nodes.v[node].name);
+		log_info("waiting for %s", healer_node(h, node)->name);
 	h->awaited_node = node;
 }
 
@@ -36,7 +41,7 @@ int healer_open_driver(struct healer *h, struct err *err)
 	h->is_driver_open = true;
 	h->driver->on_event = on_event;
 	h->driver->arg = h;
-	/* All these nodes were on the same side of the cut. */
+	/* If the fault was a partition, these nodes were its one side. Other faults ignore this. */
 	vec_for (step, &h->steps)
 		h->driver->nodes.v[step->node].cut_off = true;
 	return 0;
@@ -76,7 +81,7 @@ const char *healer_undo_step(struct healer *h, const struct open_step *step)
 	h->action_error[0] = '\0';
 	/* An exclusion from voting is a setting of the cluster, so no driver is needed. */
 	if (step->action == ACTION_EXCLUDE)
-		handover_clear(h->http, h->nodes, &err);
+		handover_clear(h->http, h->address_book, &err);
 	else if (driver_act(h->driver, step->node, action_rows[step->action].undo, &err) == 0)
 		await_action(h, step->node);
 	if (err.code)

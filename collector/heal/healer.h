@@ -30,8 +30,9 @@ struct healer {
 	struct plan *plan;
 	int64_t session_id;
 	struct driver *driver; /* the plan's; NULL until a step needs it */
-	/* Knows only the nodes' names and URLs, so that they can be asked if the driver fails. */
-	struct driver *nodes;
+	/* The driver none, which cannot fail. It knows only the nodes' names and URLs, so that they
+	 * can be asked if the plan's driver fails. */
+	struct driver *address_book;
 
 	/* The cluster that is being healed: */
 	int cluster; /* index in plan */
@@ -51,6 +52,8 @@ struct healer {
 
 /* True if the fault is gone. Its node need not be back yet. */
 bool open_step_is_undone(const struct open_step *step);
+
+const struct driver_node *healer_node(const struct healer *h, int node); /* in address_book */
 
 /* Opens the plan's driver for the cluster, whose steps have been read. */
 int healer_open_driver(struct healer *h, struct err *err);

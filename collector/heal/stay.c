@@ -19,7 +19,7 @@ static int64_t since_fault_us(const struct healer *h, int node)
 
 static bool is_new_process(const struct healer *h, int node)
 {
-	return presence_is_younger(h->http, h->nodes, node, since_fault_us(h, node));
+	return presence_is_younger(h->http, h->address_book, node, since_fault_us(h, node));
 }
 
 /* True if the stop of this step was under way, and may still end the node. */
@@ -36,7 +36,7 @@ static bool may_still_end_node(const struct healer *h, const struct open_step *s
 /* Looks at the node of an undone step, and fills `verdict` unless that is back. */
 static void judge_node(const struct healer *h, int node, struct stay_verdict *verdict)
 {
-	enum presence presence = presence_of(h->http, h->nodes, node, &verdict->why);
+	enum presence presence = presence_of(h->http, h->address_book, node, &verdict->why);
 
 	if (presence == PRESENCE_MEMBER)
 		return;
@@ -83,7 +83,7 @@ static void undo_again(struct healer *h)
 /* Says once for whom heal waits, and how long that may take. */
 static void print_wait(struct healer *h, enum stay_state state, int node)
 {
-	const char *name = h->nodes->nodes.v[node].name;
+	const char *name = healer_node(h, node)->name;
 	const int64_t minute_us = 60 * US_PER_S;
 	str_auto struct str limit = STR_INIT;
 

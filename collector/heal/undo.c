@@ -30,7 +30,7 @@ typedef VEC(struct touched_cluster) touched_clusters;
 static void add_left_step(struct healer *h, const struct open_step *step, const char *why,
 			  const char *advice)
 {
-	const char *name = h->nodes->nodes.v[step->node].name;
+	const char *name = healer_node(h, step->node)->name;
 	str_auto struct str option = STR_INIT;
 
 	str_addf(&h->left, "%snode %s (%s): %s: %s", h->left.n ? "; " : "", name,
@@ -68,45 +68,51 @@ static bool fault_is_gone(const struct healer *h, const struct open_step *step)
 	if (step->action == ACTION_EXCLUDE || loop_interrupted(h->loop))
 		return false;
 	/* A node that cannot vote applies changes without waiting for its disk. */
-	if (step->action == ACTION_FREEZE && !h->nodes->nodes.v[step->node].master_eligible)
+	if (step->action == ACTION_FREEZE && !healer_node(h, step->node)->master_eligible)
 		return false;
 	/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until
 	 * then, the node looks like a member, but no change reaches it. */
 	if (action_rows[step->action].role == STEP_SILENCES &&
-	    !claim_reaches_all(h->http, h->nodes, h->store, h->session_id))
+	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
 		return false;
-	return presence_of(h->http, h->nodes, step->node, &why) == PRESENCE_MEMBER;
+	return presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_MEMBER;
 }
 
-/* Returns false if there is no node to wait for. */
-static bool settle_failed_undos(struct healer *h)
+/* A step whose undo has failed is left to the operator, unless its fault is gone. */
+static void recheck_failed_undos(struct healer *h)
 {
-	bool is_any_undone = false;
 	struct open_step *step;
 
 	vec_each (step, &h->steps) {
-		if (step->state == UNDO_FAILED && fault_is_gone(h, step))
+		if (step->state != UNDO_FAILED)
+			continue;
+		if (fault_is_gone(h, step))
 			step->state = UNDO_NEEDLESS;
-		if (open_step_is_undone(step))
-			is_any_undone = true;
 		else
 			add_left_step(h, step, step->error, action_rows[step->action].by_hand);
 	}
-	return is_any_undone;
+}
+
+static bool has_undone_step(const struct healer *h)
+{
+	vec_for (step, &h->steps)
+		if (open_step_is_undone(step))
+			return true;
+	return false;
 }
 
 /* ---- recording ------------------------------------------------------------------------------ */
 
 static int record_undone_step(struct healer *h, const struct open_step *step, struct err *err)
 {
-	const struct driver_node *node = &h->nodes->nodes.v[step->node];
+	const struct driver_node *node = healer_node(h, step->node);
 	struct store_undo_step undo = {.step_id = step->step_id, .undone_us = clock_us()};
 	str_auto struct str why = STR_INIT;
 
 	out_line("session %" PRId64 ": node %s: %s %s", h->session_id, node->name,
 		 action_rows[step->action].name,
 		 step->state == UNDO_NEEDLESS ? "was undone already" : "undone");
-	if (presence_of(h->http, h->nodes, step->node, &why) == PRESENCE_SILENT)
+	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT)
 		log_warn("node %s is back in its cluster, but does not answer at %s; in the plan, "
 			 "give an address that outlives a restart",
 			 node->name, node->http_url);
@@ -122,7 +128,7 @@ static void warn_of_other_nodes(const struct healer *h, int healed_node)
 {
 	str_auto struct str missing = STR_INIT;
 
-	presence_add_missing(h->http, h->nodes, healed_node, &missing);
+	presence_add_missing(h->http, h->address_book, healed_node, &missing);
 	if (missing.n)
 		log_warn(
 			"not in the cluster, although this session has left nothing to undo there: "
@@ -131,7 +137,7 @@ static void warn_of_other_nodes(const struct healer *h, int healed_node)
 }
 
 /* A step is undone once its node is back. Until then, heal retries it. */
-static void record_undone_steps(struct healer *h, struct err *err)
+static void await_nodes_and_record(struct healer *h, struct err *err)
 {
 	struct stay_verdict verdict = {0};
 	bool are_back = stay_await_nodes(h, &verdict);
@@ -161,7 +167,7 @@ static void remove_index(struct healer *h, struct err *err)
 	if (!h->plan->write_probe_us)
 		return;
 	if (write_probe_index_of(h->store, h->session_id, &index, err) == 0 && index &&
-	    write_probe_remove_index_of(h->http, h->nodes, index, &index_err))
+	    write_probe_remove_index_of(h->http, h->address_book, index, &index_err))
 		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", index_err.text);
 	free(index);
 }
@@ -174,22 +180,24 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 		return;
 	if (!h->plan->clusters.v[h->cluster].hosts.v[0].name)
 		return; /* the cluster was never opened */
-	h->nodes->ops->open(h->nodes, h->cluster, err);
+	h->address_book->ops->open(h->address_book, h->cluster, err);
 	h->awaited_node = -1;
 	if (h->steps.n) {
 		h->any_step = true;
 		undo_each_step(h);
-		if (settle_failed_undos(h))
-			record_undone_steps(h, err);
+		recheck_failed_undos(h);
 	}
+	if (has_undone_step(h))
+		await_nodes_and_record(h, err);
 	if (!err->code)
 		remove_index(h, err);
-	if (claim_release(h->http, h->nodes, h->store, h->session_id, &mark_err))
+	/* The mark goes even if a node is left down or the store has failed. */
+	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
 		str_addf(&h->left, "%sthe drill's mark: %s", h->left.n ? "; " : "", mark_err.text);
 	else
 		h->mark_is_gone = true;
 	healer_close_driver(h);
-	h->nodes->ops->close(h->nodes, &(struct err)ERR_INIT);
+	h->address_book->ops->close(h->address_book, &(struct err)ERR_INIT);
 }
 
 /* ---- all clusters ---------------------------------------------------------------------------- */
@@ -213,12 +221,12 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 		       const char *study_uuid, struct plan *plan, struct undo_result *ret_result,
 		       struct err *err)
 {
-	struct driver nodes = {.ops = &driver_none_ops, .plan = plan, .loop = loop};
+	struct driver address_book = {.ops = &driver_none_ops, .plan = plan, .loop = loop};
 	struct healer h = {.loop = loop,
 			   .store = store,
 			   .plan = plan,
 			   .session_id = session_id,
-			   .nodes = &nodes,
+			   .address_book = &address_book,
 			   .done_options = &ret_result->done_options};
 	vec_auto touched_clusters clusters = {0};
 

@@ -69,7 +69,7 @@ static const struct defaults *defaults_of(const struct door *door)
 	return door->is_opensearch ? &opensearch_defaults : &elasticsearch_defaults;
 }
 
-/* Adds "https://, its own CA and credentials", or nothing if nothing is missing. */
+/* Adds "https://, a client certificate and credentials", or nothing if nothing is missing. */
 static void add_needs(struct str *text, const struct door *door)
 {
 	const char *needs[4];
@@ -118,8 +118,9 @@ static void add_command(struct str *text, const struct contact *contact, const s
 		str_addf(text, " --user %s --password-env %s", defaults->user, defaults->variable);
 }
 
-/* Adds a line that continues the error. Frees text. */
+/* Adds a line that continues the error. */
 #define add_line(err, ...) take_line(err, mem_printf(__VA_ARGS__))
+/* Frees text. */
 static void take_line(struct err *err, char *text)
 {
 	struct err line = ERR_INIT;
@@ -176,11 +177,11 @@ static bool explain_host(const struct contact *contact, const struct plan_access
 
 	door_knock(access, url, &door);
 	add_needs(&needs, &door);
-	if (!door.no_node.code && !needs.n)
+	if (!door.why_no_node.code && !needs.n)
 		return false;
 	*err = (struct err)ERR_INIT;
-	if (door.no_node.code) {
-		err_set(err, ERR_ENV, "%s: %s", url, door.no_node.text);
+	if (door.why_no_node.code) {
+		err_set(err, ERR_ENV, "%s: %s", url, door.why_no_node.text);
 	} else if (str_same(door.scheme, "http") && access_has_tls(&contact->access)) {
 		/* The user expects TLS, so do not propose a command that gives it up. */
 		err_set(err, ERR_ENV,

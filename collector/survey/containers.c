@@ -16,7 +16,7 @@ static bool try_published_ports(const struct reach *r, const char *from,
 		mem_auto char *url = mem_printf("%s://%s:%d", scheme, machine, port->number);
 		struct err ignored = ERR_INIT;
 
-		if (reach_ask(r, url, host, &ignored) == 0)
+		if (reach_adopt_url(r, url, host, &ignored) == 0)
 			return true;
 	}
 	return false;

@@ -30,7 +30,7 @@ static void send_request(const struct visit *visit, const char *scheme,
 static void judge_answer(const struct visit *visit, const struct ask_answer *answer)
 {
 	if (answer->dashboard || *answer->redirect) {
-		advice_refuse(visit->http, visit->url, answer, &visit->door->no_node);
+		advice_refuse(visit->http, visit->url, answer, &visit->door->why_no_node);
 		return;
 	}
 	visit->door->needs_credentials =
@@ -105,7 +105,7 @@ void door_knock(const struct plan_access *access, const char *url, struct door *
 		}
 	}
 	if (ret_door->needs_cert && is_transport_port(url))
-		err_set(&ret_door->no_node, ERR_ENV,
+		err_set(&ret_door->why_no_node, ERR_ENV,
 			"this is probably the port for other nodes; the one for clients is usually "
 			"9200. If it is the right one, it wants https:// and a client certificate "
 			"(--cert)");

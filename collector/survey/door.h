@@ -13,7 +13,7 @@ struct door {
 	const char *scheme; /* "https" or "http" if the URL has the other; else NULL */
 	bool needs_ca, needs_cert, needs_credentials;
 	bool is_opensearch;
-	struct err no_node; /* ERR_ENV if something else answers there, such as Kibana */
+	struct err why_no_node; /* ERR_ENV if something else answers there, such as Kibana */
 };
 
 /* Sends up to three requests to the host and port of url. Whatever they do not show is false. */

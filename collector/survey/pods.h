@@ -5,9 +5,9 @@
 #include "collector/survey/reach.h"
 #include "collector/survey/survey.h"
 
-/* Sets found->namespace and found->pods, or found->no_api after the first failure. ret_dns_names
- * has an element for each node, which gets the name of its pod in DNS if it has one. The caller
- * frees these. */
+/* Sets found->namespace and found->pods, from the pods up to the first failure, and found->no_api
+ * if there is one. ret_dns_names has an element for each node, which gets the name of its pod in
+ * DNS if it has one. The caller frees these. */
 void pods_find(const struct reach *r, struct survey *found, char **ret_dns_names);
 
 #endif

@@ -3,7 +3,9 @@
  * The user may have given the address of a load balancer, behind which other nodes answer once a
  * node is stopped. So the address that the node publishes comes first, unless the user gave one for
  * each node. A URL only counts if a node of the right name answers there. Credentials go nowhere
- * without auth_check_url. */
+ * without auth_check_url.
+ *
+ * A container whose published port answers does not get here: see containers.h. */
 #ifndef REJOIN_COLLECTOR_SURVEY_REACH_H
 #define REJOIN_COLLECTOR_SURVEY_REACH_H
 
@@ -14,16 +16,17 @@ struct reach {
 	struct loop *loop;
 	struct http *http;
 	struct plan *plan;	  /* the user's hosts, with the names of those that answer */
-	bool all_given;		  /* each node has a URL of its own among them */
+	bool all_given;		  /* there are as many of them as nodes */
 	plan_settings *addresses; /* gets what a URL needs of cluster.addresses */
 };
 
 /* ERR_ENV if credentials for this URL would cross the network unencrypted. */
 int reach_check(const struct reach *r, const char *url, struct err *err);
 
-/* Asks the node at url for its name, and fills in host as identify_hosts does. ERR_ENV if it is
- * not host->name. */
-int reach_ask(const struct reach *r, const char *url, struct plan_host *host, struct err *err);
+/* Asks the node at url for its name, and if that is host->name, replaces *host by what
+ * identify_host has found there. Otherwise ERR_ENV. */
+int reach_adopt_url(const struct reach *r, const char *url, struct plan_host *host,
+		    struct err *err);
 
 /* Finds a URL for the host and puts it into host->url. Before, that is the URL that the node
  * publishes. ERR_ENV says why that one does not work. */

@@ -14,7 +14,7 @@ struct hosting_signs {
 	bool services;
 	bool packages; /* they were installed from a package */
 	char *unit;    /* in which every node runs: "elasticsearch", "es@{node}"; NULL: not known */
-	bool is_proven; /* that unit runs nothing but the node */
+	bool is_proven; /* that unit is called like the product, or runs nothing but the node */
 	char *other;	/* a program that runs there, too; NULL: none is known */
 };
 
