@@ -23,7 +23,7 @@ import tempfile
 from concurrent.futures import ThreadPoolExecutor
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-sys.path.insert(0, os.path.join(HERE, "../cli"))
+sys.path.insert(0, os.path.join(HERE, "../cli/common"))
 spec = importlib.util.spec_from_file_location("make_drill", os.path.join(HERE, "../cli/common/make-drill.py"))
 make_drill = importlib.util.module_from_spec(spec)
 spec.loader.exec_module(make_drill)

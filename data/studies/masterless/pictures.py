@@ -11,7 +11,7 @@ from selenium.webdriver.common.by import By
 
 from predict import ENGINES, arms, predicted, recorded
 
-sys.path.append(os.path.join(os.path.dirname(os.path.realpath(__file__)), "../../../tests/cli"))
+sys.path.append(os.path.join(os.path.dirname(os.path.realpath(__file__)), "../../../tests/cli/report"))
 from page_browser import Look
 
 # What is cut out, and how wide the window is. It is higher than the page: what lies outside is not in a picture.

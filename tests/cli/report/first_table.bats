@@ -22,7 +22,7 @@ reports() {
 
 # check: runs the Python on standard input, with the names of first_table.py
 check() {
-    { echo "from first_table import *"; cat; } | PYTHONPATH=tests/cli python -B -W ignore - "$tmp/a"
+    { echo "from first_table import *"; cat; } | PYTHONPATH=tests/cli/report python -B -W ignore - "$tmp/a"
 }
 
 @test "several drills give one row for each size, the same in summary, page and workbook" {
