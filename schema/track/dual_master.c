@@ -89,7 +89,7 @@ static void collect_namings(const struct track *t, const struct track_node *n, n
 		now.view = c->to;
 		now.begin = cut_before_return(t, n, c->at);
 	}
-	add_naming(t, now, interval_not_until(n->sent_us), all);
+	add_naming(t, now, interval_not_until(n->view_sent_us), all);
 }
 
 /* ---- where two namings overlap ---- */

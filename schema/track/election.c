@@ -113,7 +113,8 @@ bool election_is_measured(const struct track *t)
 		return false;
 	if (old_master >= 0 && t->nodes[old_master].is_victim)
 		return true;
-	/* A fault on another node should leave the master in office. If it did not, that counts. */
+	/* A fault on another node should leave the master in office. If it did not, that counts,
+	 * even if it was lost only after the start. */
 	track_each_survivor (n, t)
 		if (interval_was_seen(n->old_master_gone))
 			return true;
@@ -139,7 +140,7 @@ static struct interval node_first_showed(const struct track *t, const struct tra
 		if (view ? snapshot_same_master(c->to, view) : track_shows_new_master(t, c->to))
 			return unless_after_start(t, c->at);
 	}
-	return track_not_until(t, n->sent_us);
+	return track_not_until(t, n->view_sent_us);
 }
 
 static struct interval any_survivor_first_showed(const struct track *t, const struct snapshot *view)
@@ -180,7 +181,7 @@ struct interval election_agreed(const struct track *t)
 	/* The last answer without a new master tells how long it took at least. */
 	track_each_survivor (n, t)
 		if (n->view && !track_shows_new_master(t, n->view))
-			latest_without_us = track_max(latest_without_us, n->sent_us);
+			latest_without_us = track_max(latest_without_us, n->view_sent_us);
 	if (latest_without_us != TRACK_NEVER)
 		return track_not_until(t, latest_without_us);
 	/* They show different new masters, so only the oldest answer is certain. */

@@ -20,7 +20,8 @@ bool election_is_measured(const struct track *t);
 /* The events of an election, in their order. If one was not seen, hi_us is TRACK_NEVER, and lo_us
  * tells until when it had surely not happened. */
 
-/* The first survivor no longer showed the old master. */
+/* The first survivor no longer showed the old master. Unlike the others, this also counts after
+ * the start. */
 struct interval election_detected(const struct track *t);
 /* The first survivor showed a new master, even one that no other node saw. */
 struct interval election_any_master_shown(const struct track *t);

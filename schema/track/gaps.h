@@ -1,4 +1,5 @@
-/* gaps: finds the times in which a watched cluster had no lasting master. Pure.
+/* gaps: a time without a master and its length, for all of this folder. It also finds the times in
+ * which a watched cluster had no lasting master. Pure.
  *
  * Several nodes may fail one after another, as in an upgrade, so a cluster can have a master in
  * between. A gap begins when the master falls silent, or when the first node names another master

@@ -64,7 +64,8 @@ static struct interval longest_time_without_master(const struct trial_rows *rows
 		node = applied->node;
 		if (!interval_was_seen(lost) || applied->at.hi_us < lost.hi_us)
 			lost = applied->at;
-		/* The loss of a master only begins the gap. */
+		/* The loss of a master only begins the gap, so it counts only if a row follows that
+		 * ends one. */
 		if (applied->old_master >= 0 && applied->new_master < 0)
 			continue;
 		if (applied->at.hi_us > found.hi_us)

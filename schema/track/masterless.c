@@ -66,7 +66,7 @@ void masterless_add_times(const struct track *t, metric_values *values)
 		if (sum.state == NEVER_WITHOUT_MASTER)
 			continue;
 		if (sum.state == WITHOUT_MASTER) {
-			int64_t until_us = track_not_until(t, n->sent_us).lo_us;
+			int64_t until_us = track_not_until(t, n->view_sent_us).lo_us;
 
 			sum.length.lo_us += track_max(0, until_us - sum.lost.hi_us);
 			sum.length.hi_us = TRACK_NEVER;

@@ -43,7 +43,7 @@ static void extend_outage(struct track *t, int64_t at_most_us)
 
 	track_each_node (n, t)
 		if (node_answers(n) && !node_names_master(n))
-			at_most_us = track_min(at_most_us, n->sent_us);
+			at_most_us = track_min(at_most_us, n->view_sent_us);
 	found->lo_us = track_max(found->lo_us, at_most_us);
 }
 

@@ -27,7 +27,7 @@ bool track_answers(const struct track *t, int node)
 
 int64_t track_answered_us(const struct track *t, int node)
 {
-	return t->nodes[node].sent_us;
+	return t->nodes[node].view_sent_us;
 }
 
 bool track_is_proxied(const struct track *t, int node, int64_t since_us)

@@ -86,7 +86,7 @@ const master_changes *track_master_changes(const struct track *t);
 bool track_rejoined(const struct track *t);
 /* The same, and voters and health are as before the fault. */
 bool track_redundant(const struct track *t);
-/* Like track_rejoined, but survivors that are silent or have dropped out need not agree. */
+/* Like track_rejoined, but masters may differ, and silent or dropped survivors do not count. */
 bool track_victims_back(const struct track *t);
 
 /* ---- what was not planned ---- */

@@ -1,5 +1,10 @@
 #include "schema/track/return.h"
 
+static struct fact fact_from_before(bool holds)
+{
+	return (struct fact){.holds = holds, .at = INTERVAL_NEVER, .first = INTERVAL_NEVER};
+}
+
 static void set_fact(struct fact *fact, bool holds, struct interval at)
 {
 	if (holds && !fact->holds)
@@ -27,9 +32,8 @@ void return_remember_whole(struct track *t)
 	}
 	track_each_node (n, t) {
 		n->health_before = n->health;
-		n->health_ok = (struct fact){.holds = true, .at = INTERVAL_NEVER};
-		n->voters_ok = (struct fact){.holds = n->view && has_voters_as_before(t, n->view),
-					     .at = INTERVAL_NEVER};
+		n->health_ok = fact_from_before(true);
+		n->voters_ok = fact_from_before(n->view && has_voters_as_before(t, n->view));
 	}
 }
 
@@ -170,7 +174,7 @@ static int64_t latest_without_rejoin_us(const struct track *t)
 
 	track_each_node (n, t)
 		if (!n->back.holds || !node_names_master(n))
-			latest_us = track_max(latest_us, n->sent_us);
+			latest_us = track_max(latest_us, n->view_sent_us);
 	return latest_us;
 }
 
@@ -181,7 +185,7 @@ static int64_t latest_without_redundancy_us(const struct track *t)
 
 	track_each_node (n, t) {
 		if (!n->voters_ok.holds)
-			latest_us = track_max(latest_us, n->sent_us);
+			latest_us = track_max(latest_us, n->view_sent_us);
 		if (!n->health_ok.holds)
 			latest_us = track_max(latest_us, n->health_sent_us);
 	}
@@ -198,7 +202,7 @@ static struct interval unseen_event(const struct track *t, int64_t latest_withou
 		return interval_not_until(latest_without_us);
 	/* Only the masters differ, so just the oldest answer is certain. */
 	track_each_node (n, t)
-		oldest_us = track_min(oldest_us, n->sent_us);
+		oldest_us = track_min(oldest_us, n->view_sent_us);
 	return interval_not_until(oldest_us);
 }
 
@@ -225,7 +229,7 @@ static struct interval node_showed_master_again(const struct track *t, const str
 		return (struct interval){track_max(c->at.lo_us, n->booted.lo_us), c->at.hi_us};
 	}
 	/* A victim's last answer may be its old process's, which says nothing about the return. */
-	return n->is_victim ? INTERVAL_NO_EVENT : interval_not_until(n->sent_us);
+	return n->is_victim ? INTERVAL_NO_EVENT : interval_not_until(n->view_sent_us);
 }
 
 struct interval return_master_shown(const struct track *t)

@@ -1,5 +1,6 @@
 /* return: when the victims were members again, and when the cluster was as redundant as before.
- * query.h says what counts as back, at track_rejoined. */
+ * query.h says what counts as back, at track_rejoined; counts.c has its own rule for joins. For a
+ * change of these rules, see derive.c. */
 #ifndef REJOIN_SCHEMA_TRACK_RETURN_H
 #define REJOIN_SCHEMA_TRACK_RETURN_H
 

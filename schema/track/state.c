@@ -42,6 +42,6 @@ int64_t track_oldest_poll_us(const struct track *t)
 	int64_t oldest_us = INT64_MAX;
 
 	track_each_survivor (n, t)
-		oldest_us = track_min(oldest_us, n->sent_us);
+		oldest_us = track_min(oldest_us, n->view_sent_us);
 	return oldest_us;
 }

@@ -18,12 +18,12 @@ struct state_poll {
 struct fact {
 	bool holds;
 	struct interval at;    /* INTERVAL_NEVER: it already held before the fault */
-	struct interval first; /* when it held for the first time */
+	struct interval first; /* when it was first seen to hold, since the fault */
 };
 
 /* The longest time between two answers of a node, after the fault and after the start. */
 struct poll_gaps {
-	int64_t watch_us, rejoin_us;
+	int64_t after_fault_us, after_start_us;
 };
 
 struct track_node {
@@ -34,7 +34,7 @@ struct track_node {
 	bool is_failing;		    /* the last poll gave no view */
 	const struct snapshot *view;	    /* the last one; NULL: none yet */
 	const struct snapshot *view_before; /* the last one before the first fault */
-	int64_t sent_us;		    /* of the last poll that gave a view */
+	int64_t view_sent_us;		    /* of the last poll that gave a view */
 	int64_t answered_sent_us;	    /* of the last poll that got any HTTP answer */
 	/* Since when the view names this master, or none; and since when in this term. Each round
 	 * begins with INTERVAL_NEVER. */
@@ -201,7 +201,7 @@ static inline bool node_names_master(const struct track_node *n)
 static inline struct interval node_event_or_last_answer(const struct track_node *n,
 							struct interval event)
 {
-	return interval_was_seen(event) ? event : interval_not_until(n->sent_us);
+	return interval_was_seen(event) ? event : interval_not_until(n->view_sent_us);
 }
 
 /* ---- one view ---- */
@@ -223,6 +223,8 @@ static inline bool track_shows_old_master(const struct track *t, const struct sn
 	return t->old_master_view && snapshot_same_master(view, t->old_master_view);
 }
 
+/* Only another node counts as a new master. The old one in a new term does not, although
+ * counts.c counts that term. */
 static inline bool track_shows_new_master(const struct track *t, const struct snapshot *view)
 {
 	return view->master_id && !track_shows_old_master(t, view);
