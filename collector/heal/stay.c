@@ -64,6 +64,7 @@ static void judge_nodes(const struct healer *h, struct stay_verdict *verdict)
 		verdict->state = STAY_MAY_END;
 		verdict->node = step->node;
 		str_clear(&verdict->why);
+		/* The caller completes this sentence with what to do. */
 		str_add(&verdict->why,
 			"it may still end, because a stop was under way; if it does");
 	}

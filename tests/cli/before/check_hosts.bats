@@ -29,6 +29,16 @@ checks() {
     [[ $output != *"during the drill"* ]]
 }
 
+@test "a cluster that is not green is not ready, and no key of a plan is proposed" {
+    cluster 3
+    echo yellow > "$sim/health"
+    checks 3
+    [[ $output == *"!! health is yellow; assign all shards first"* ]]
+    echo red > "$sim/health"
+    checks 3
+    [[ $output == *"!! health is red; repair the cluster first"* ]]
+}
+
 @test "a cluster that lacks a voter is not ready" {
     cluster 3
     rm "$sim/up-n3"
