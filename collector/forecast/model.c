@@ -101,6 +101,14 @@ static int64_t probes_end_us(const struct model_settings *settings, enum luck lu
 	return kernel_timer_us(luck == WORST ? first_probe_us + probing_us : probing_us, luck);
 }
 
+bool model_relies_on_keep_alives(const struct model_settings *settings)
+{
+	int64_t otherwise_us = checks_us(&settings->leader) + checks_us(&settings->follower) +
+			       settings->publish_timeout_us;
+
+	return probes_end_us(settings, BEST) < least(otherwise_us, retries_end_us(settings, BEST));
+}
+
 /* A node has many connections to each other one. If one of them closes, it closes them all. */
 static int64_t closed_us(const struct model_settings *settings, enum model_loss loss,
 			 enum luck luck)

@@ -72,4 +72,7 @@ struct model_range model_downtime(const struct model_cluster *cluster, enum mode
  * alive. */
 struct model_keep_alive model_keep_alive_of(const struct model_settings *settings);
 
+/* True if keep-alives tell the node of a dead machine sooner than its checks or retries would. */
+bool model_relies_on_keep_alives(const struct model_settings *settings);
+
 #endif

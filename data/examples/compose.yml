@@ -12,6 +12,10 @@ x-settings: &settings
   cluster.name: my-cluster # so that init writes my-cluster.yml
   cluster.initial_master_nodes: es01,es02,es03
   discovery.seed_hosts: es01,es02,es03
+  # With these three, the loss of a machine costs seconds instead of a minute and a half: see docs/forecast.md.
+  transport.tcp.keep_idle: "2"
+  transport.tcp.keep_interval: "2"
+  transport.tcp.keep_count: "5"
   xpack.security.enabled: "false"
   node.store.allow_mmap: "false" # or the nodes demand a higher vm.max_map_count than Linux has by default
   ES_JAVA_OPTS: -Xms512m -Xmx512m

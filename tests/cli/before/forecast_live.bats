@@ -7,12 +7,12 @@ setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 
 teardown() { sim_end; }
 
-# costs LINE...: these lines, and no others
+# costs TEXT...: the section has each of these texts
 costs() {
     rejoin check "$sim/plan.yml" --connect > out || true
     cat out
     sed -n "/^if the master fails: /,/^$/p" out | sed '1d;$d' > said
-    printf '%s\n' "${@/#/  }" | diff - said
+    for text in "$@"; do grep -F -- "$text" said || return 1; done
 }
 
 # costs_nothing_known: there is no such section
@@ -24,24 +24,49 @@ costs_nothing_known() {
 }
 
 @test "the forecast follows the cluster's settings" {
-    costs "its process is stopped or killed: about 0.5 s" \
-        "its machine dies or its network fails: about 94 s; about 15 s with net.ipv4.tcp_retries2=5 on every node" \
-        "its process hangs: about 94 s" \
-        "its disk hangs: until the disk works again"
+    costs "3 master-eligible nodes"
+    diff - said << 'END'
+  3 master-eligible nodes
+  its process is stopped or killed: 0.3 to 1.5 s with few indices; hundreds can add seconds
+  its machine dies or its network fails: 92 to 100 s
+  its process hangs: 92 to 100 s
+  its disk hangs: until the disk works again
+  set: nothing that changes these times, so the defaults hold
+  assumed: net.ipv4.tcp_retries2 has Linux's default, 15
+  advice: with keep-alives, a dead machine or network costs 10 to 16 s
+    set this in elasticsearch.yml on every node, then restart them one by one:
+      transport.tcp.keep_idle: 2
+      transport.tcp.keep_interval: 2
+      transport.tcp.keep_count: 5
+END
     echo 1s 2 > "$sim/checks"
-    costs "its process is stopped or killed: about 0.5 s" \
-        "its machine dies or its network fails: about 35 s; about 14 s with net.ipv4.tcp_retries2=5 on every node" \
-        "its process hangs: about 35 s" \
-        "its disk hangs: until the disk works again"
+    costs "network fails: 33 to 41 s" "process hangs: 33 to 41 s" "leader_check.timeout: 1s, on every master-eligible node"
     [ ! -s "$sim/requests" ] || ! grep -v _has_privileges "$sim/requests"
+}
+
+@test "each node is asked for its own settings" {
+    echo '{"n3/_cluster/settings": {"defaults": {"cluster": {"publish": {"timeout": "5s"}}}}}' > "$sim/responses"
+    costs "network fails: 47 to 100 s" "set: cluster.publish.timeout: 5s, only on n3"
+}
+
+@test "the advice fits containers and Elastic's operator, and ends once it is taken" {
+    echo '{"*": {"build_type": "docker"}}' > "$sim/info"
+    costs "the environment of every node's container" "      - transport.tcp.keep_idle=2"
+    echo '{"*": {"build_type": "docker", "settings": {"node": {"attr": {"k8s_node_name": "a"}}}}}' > "$sim/info"
+    costs "the config of every nodeSet"
+    echo '{"*": {"settings": {"transport": {"tcp": {"keep_idle": "2", "keep_interval": "2", "keep_count": "5"}}}}}' > "$sim/info"
+    costs "network fails: 10 to 16 s"
+    ! grep advice said
 }
 
 @test "nothing is said that is not known" {
     echo 10.0.0 > "$sim/version"
     costs_nothing_known
+    grep "what a failure of the master would cost: .*version 10.0.0 is not known" out
     rm "$sim/version"
     echo soon 3 > "$sim/checks"
     costs_nothing_known
+    grep "what a failure of the master would cost: .*leader_check.timeout: expected .* got 'soon'" out
     rm "$sim/checks"
     touch "$sim/masterless"
     costs_nothing_known

@@ -1,0 +1,47 @@
+#!/usr/bin/env bats
+# The forecast's range contains the median of each recording that it was fitted to.
+load forecast_common.bash
+
+CHECKS="cluster.fault_detection: {leader_check: &short {timeout: 3s, retry_count: 2}, follower_check: *short}"
+PUBLISH="cluster.publish.timeout: 5s"
+
+# holds RECORDING SETTINGS [OPTION...]: for each fault of the recording
+holds() {
+    local fault median words least most
+    xz -dc "$BATS_TEST_DIRNAME/../../../data/studies/failures/recordings/$1.sqlite.xz" > recording.sqlite
+    forecast "${@:3}" <<< "{cluster.name: a, $2}" > /dev/null
+    sqlite3 -separator ' ' recording.sqlite "
+        WITH ranked AS (
+            SELECT fault, hi_us, row_number() OVER (PARTITION BY fault ORDER BY hi_us) AS i, count(1) OVER (PARTITION BY fault) AS n
+            FROM metric JOIN v_trial USING (trial_id) WHERE metric = 'usable' AND origin = 'fault_issued' AND observer = '')
+        SELECT fault, avg(hi_us) / 1e6 FROM ranked WHERE i IN ((n + 1) / 2, n / 2 + 1) GROUP BY fault" > medians
+    [ -s medians ]
+    while read -r fault median; do
+        case $fault in
+        vanish | partition) words="network fails" ;;
+        pause) words="process hangs" ;;
+        disk) words="disk hangs" ;;
+        *) words="stopped or killed" ;;
+        esac
+        read -r least _ most _ < <(sed -n "s/.*$words: //p" out)
+        echo "$1, $fault: $median s; forecast $least to $most s"
+        awk "BEGIN { exit !($least <= $median && $median <= $most) }"
+    done < medians
+}
+
+@test "with defaults" {
+    for recording in {silent,ways}-{elasticsearch-8,elasticsearch-9,opensearch-3} hosts-{vanish,deaf,mute} disk-opensearch-3; do
+        holds "$recording" ""
+    done
+}
+
+@test "with other settings" {
+    holds machine-checks "$CHECKS"
+    holds machine-publish "$PUBLISH"
+    holds machine-checks-publish "$CHECKS, $PUBLISH"
+    holds hang-checks-publish "$CHECKS, $PUBLISH"
+    holds machine-all "$CHECKS, $PUBLISH" --tcp-retries 5
+    holds machine-retries-5 "" --tcp-retries 5
+    holds hang-retries-5 "" --tcp-retries 5
+    holds machine-retries-3 "" --tcp-retries 3
+}
