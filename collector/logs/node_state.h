@@ -42,6 +42,7 @@ struct node_state {
 	int64_t fell_us; /* when the term fell and rose again, as if there were two clusters */
 
 	/* What a later line may need: */
+	int64_t last_event_us;		  /* 0: this is its first */
 	const struct past_event *gave_up; /* why it gives up its master */
 	const struct past_event *won;	  /* it has won, and is not in office yet */
 	int64_t paused_us, resumed_us;	  /* when it last stood still; 0: never */

@@ -87,12 +87,8 @@ static void on_no_master(struct node_state *state, const struct past_event *even
 {
 	int64_t silence_us = event->is_request ? 10 * SILENCE_US : SILENCE_US;
 
-	/* A node that was never in a cluster has just started, even if its log lacks that. */
-	if (event->kind == PAST_WITHOUT && event->accepted_term == 0) {
-		if (!node_state_is_starting(state))
-			restarts_on_start(state, event);
-		state->is_new = true;
-	}
+	if (event->kind == PAST_WITHOUT && event->accepted_term == 0)
+		restarts_on_new_node(state, event);
 	if (state->phase == NODE_DOWN)
 		return;
 	/* Somebody has left out the lines about the master in between. */
@@ -438,8 +434,10 @@ static void follow_node(struct past *past, const struct past_event *events, size
 	for (size_t i = 0; i < n; i++)
 		if (events[i].kind == PAST_FOUND || events[i].kind == PAST_LOST)
 			state.has_master_changes = true;
-	for (size_t i = 0; i < n; i++)
+	for (size_t i = 0; i < n; i++) {
 		on_event(&state, &events[i]);
+		state.last_event_us = events[i].utc_us;
+	}
 	on_end_of_log(&state);
 }
 

@@ -9,6 +9,8 @@ static void go_down(struct node_state *state, int64_t down_us, int64_t gone_us)
 {
 	if (state->phase == NODE_DOWN)
 		return;
+	if (state->phase == NODE_STARTED_SEEKING && state->is_new)
+		restarts_end_joining(state, NULL);
 	node_state_add_reign(state, down_us);
 	if (node_state_is_seeking(state)) {
 		if (down_us > state->outage.found_us)
@@ -34,18 +36,34 @@ void restarts_on_stop(struct node_state *state, const struct past_event *event)
 
 void restarts_on_start(struct node_state *state, const struct past_event *event)
 {
-	int64_t last_sign_us = event->before_us ? event->before_us : event->utc_us;
+	/* The line before may be unknown: it is in another file, or the newest line comes first. */
+	int64_t last_sign_us =
+		event->before_us > state->last_event_us ? event->before_us : state->last_event_us;
 
 	if (state->killed_us)
 		last_sign_us = state->killed_us;
-	/* A process ran before this one, and nobody has stopped it. */
-	if (event->before_us && state->phase != NODE_DOWN)
+	/* A process ran before this one, and nobody has stopped it, unless that is in missing days.
+	 */
+	if (last_sign_us && state->phase != NODE_DOWN &&
+	    (event->before_us || event->utc_us - last_sign_us < PAST_GAP_US))
 		node_state_add_trouble(state, state->killed_us ? TROUBLE_KILLED : TROUBLE_CRASHED,
 				       last_sign_us, event->utc_us);
-	go_down(state, last_sign_us, event->utc_us);
+	go_down(state, last_sign_us ? last_sign_us : event->utc_us, event->utc_us);
 	state->phase = NODE_STARTED;
 	state->up_us = event->utc_us;
 	state->killed_us = 0;
+}
+
+void restarts_on_new_node(struct node_state *state, const struct past_event *event)
+{
+	/* The log begins while it waits, with lines that did not say so. */
+	if (state->phase == NODE_SEEKING && state->term < 0 && !state->saw_loss) {
+		state->phase = NODE_STARTED_SEEKING;
+		state->down_us = state->gone_us = state->up_us = state->outage.lost_us;
+	}
+	if (!node_state_is_starting(state))
+		restarts_on_start(state, event);
+	state->is_new = true;
 }
 
 void restarts_on_end_of_log(struct node_state *state)

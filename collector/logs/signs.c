@@ -113,7 +113,7 @@ static bool has_failed_request(struct log_slice line)
 
 static bool is_same_text(struct log_slice a, struct log_slice b)
 {
-	return a.n && a.n == b.n && memcmp(a.s, b.s, a.n) == 0;
+	return a.s && b.s && a.n == b.n && memcmp(a.s, b.s, a.n) == 0;
 }
 
 /* Reads "an election requires at least 2 nodes with ids from [a, b, c]", or "... two nodes with ids

@@ -46,12 +46,17 @@ static int by_win(const void *left, const void *right)
 		(list)->n = n_kept_;                                                               \
 	} while (0)
 
+static void keep_wanted_outages(const struct past *past, past_outages *outages)
+{
+	KEEP_WANTED(past, outages, lost_us, found_us);
+}
+
 static void keep_wanted_times(struct past *past)
 {
-	KEEP_WANTED(past, &past->exact_outages, lost_us, found_us);
-	KEEP_WANTED(past, &past->open_outages, lost_us, found_us);
-	KEEP_WANTED(past, &past->lost_contact, lost_us, found_us);
-	KEEP_WANTED(past, &past->joining, lost_us, found_us);
+	keep_wanted_outages(past, &past->exact_outages);
+	keep_wanted_outages(past, &past->open_outages);
+	keep_wanted_outages(past, &past->lost_contact);
+	keep_wanted_outages(past, &past->joining);
 	KEEP_WANTED(past, &past->problems, from_us, to_us);
 	KEEP_WANTED(past, &past->deposed, at_us, at_us);
 	KEEP_WANTED(past, &past->left, at_us, at_us);

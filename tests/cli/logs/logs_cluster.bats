@@ -134,8 +134,12 @@ write_cut() {
     answer first.log
     [[ $output == *"No election found."*"After its start, a waited to join a cluster for 100.0 s, at"* ]]
     grep -v 'not discovered' first.log > quick.log
-    json quick.log
-    [[ $output == *'"elections":[]'*'"open":[]'* ]]
+    { says $T:00:10,000 a 'no known master node, scheduling a retry'; sed 1d first.log; } > no-start.log
+    { sed 2q first.log | sed 's/2026-01-01T00/2025-12-31T23/'; cat first.log; } > twice.log
+    for file in quick.log no-start.log twice.log; do
+        json $file
+        [[ $output == *'"elections":[]'*'"open":[]'* ]]
+    done
     # it still waits
     head -2 first.log > waits.log
     answer waits.log
@@ -163,6 +167,15 @@ write_cut() {
     for file in a.log both.log skipped.log; do
         json $file
         [[ $output == *'"at_least_ms":20000,"at_most_ms":195000'* ]]
+    done
+    # without the line before, the last one about a master has to do
+    tac a.log > newest-first.log
+    mkdir rotated
+    sed 2q a.log > rotated/1.log
+    sed 1,2d a.log > rotated/2.log
+    for file in newest-first.log rotated; do
+        json $file
+        [[ $output == *'"at_least_ms":20000,"at_most_ms":205000'*'"trouble":"crashed"'* ]]
     done
 }
 
