@@ -319,9 +319,9 @@ size_t answer_trials_for_test(const struct answer *answer)
 		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
 		size_t each = d->unit == COMPARE_TURN ? (size_t)study->turn_length : 1, trials;
 
-		if (!d->pair || d->n >= STATS_FEW)
+		if (!d->pair || d->n >= COMPARE_UNITS_NEEDED)
 			continue;
-		trials = (size_t)study->trials_each + (STATS_FEW - d->n) * each;
+		trials = (size_t)study->trials_each + (COMPARE_UNITS_NEEDED - d->n) * each;
 		most = trials > most ? trials : most;
 	}
 	return most;

@@ -249,6 +249,8 @@ const char *answer_method(const struct answer *answer)
 	unit = compare_unit_names[fewest->unit];
 	return textf("Differences count %s%s of each set-up, %s.%s%s", all_alike ? "" : "at least ",
 		     phrase_count(fewest->n, unit, textf("%ss", unit)), reasons[fewest->unit],
-		     fewest->n < STATS_FEW ? textf(" A test needs %d.", STATS_FEW) : "",
+		     fewest->n < COMPARE_UNITS_NEEDED
+			     ? textf(" A test needs %d.", COMPARE_UNITS_NEEDED)
+			     : "",
 		     note_on_intervals(answer));
 }

@@ -68,7 +68,7 @@ static void group_sample_init(struct group_sample *s, const struct comparisons *
 		return;
 	first_study = trials[values.v[0].place].study;
 	if (first_study == trials[values.v[values.n - 1].place].study)
-		s->drill = compare_drill(c->model, first_study);
+		s->drill = compare_first_study_of_drill(c->model, first_study);
 }
 
 static struct stats_mann_whitney mann_whitney(const group_values *a, const group_values *b)
@@ -244,7 +244,7 @@ static void test_blocks(const struct compare_layout *layout, double limit_s, boo
 	struct stats_blocks result;
 
 	pair->test = in_turns ? COMPARE_PAIRED_T : COMPARE_VAN_ELTEREN;
-	if (in_turns && layout->n_blocks < STATS_FEW) {
+	if (in_turns && layout->n_blocks < COMPARE_UNITS_NEEDED) {
 		pair->shift_s = pair->values.shift_s;
 		bound_few_turns(&a, &b, layout->n_blocks, pair);
 		return;
@@ -441,7 +441,7 @@ static void test_three_in_turns(const struct comparisons *c, struct comparison *
 	n_rounds = compare_common_turns(c->model, groups, comparison->metric, sides);
 	for (size_t i = 0; i < 3; i++)
 		samples[i] = sort_side(&sides[i], shortest_limit_s(sides, 3), &values[i]);
-	if (n_rounds >= STATS_FEW) {
+	if (n_rounds >= COMPARE_UNITS_NEEDED) {
 		stats_blocks_all(samples, 3, n_rounds, &result);
 		comparison->is_protected = true;
 		comparison->test = "F of ranks by round";

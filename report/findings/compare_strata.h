@@ -18,7 +18,8 @@ bool compare_is_of_sizes(const struct comparisons *comparisons);
 const char *compare_label(const struct comparisons *comparisons, size_t group);
 /* The same in a sentence, which compare_noun completes: "3", "indices 50". */
 const char *compare_name(const struct comparisons *comparisons, size_t group);
-/* " master-eligible nodes" if the labels are numbers of them, else "". */
+/* " master-eligible nodes" if the labels are numbers of them, " of the fault" if they are its
+ * lengths, else "". */
 const char *compare_noun(const struct comparisons *comparisons);
 /* The levels of the stratum that vary: "stop, heap 1g"; "" if there is only one stratum. */
 const char *compare_stratum(const struct comparisons *comparisons,

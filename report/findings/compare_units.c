@@ -8,7 +8,7 @@ const char *const compare_unit_names[] = {"trial", "round", "turn", "drill"};
 
 typedef VEC(size_t) index_list;
 
-size_t compare_drill(const struct model *model, size_t study)
+size_t compare_first_study_of_drill(const struct model *model, size_t study)
 {
 	size_t first = 0;
 
@@ -72,8 +72,8 @@ static void collect_trials(const struct model *model, const struct group *group,
 
 /* Orders the rounds of all drills, or with COMPARE_DRILL the drills. Set-ups that ran one after
  * the other have had only one turn each, whatever the numbers of their rounds. */
-static int compare_blocks(const struct model *model, enum compare_unit unit,
-			  const struct estimate_trial *a, const struct estimate_trial *b)
+static int order_of_blocks(const struct model *model, enum compare_unit unit,
+			   const struct estimate_trial *a, const struct estimate_trial *b)
 {
 	const struct model_trial *x = &model->trials.v[a->place], *y = &model->trials.v[b->place];
 
@@ -90,7 +90,7 @@ static size_t end_of_block(const struct model *model, enum compare_unit unit,
 {
 	size_t end = i + 1;
 
-	while (end < values->n && compare_blocks(model, unit, &values->v[i], &values->v[end]) == 0)
+	while (end < values->n && order_of_blocks(model, unit, &values->v[i], &values->v[end]) == 0)
 		end++;
 	return end;
 }
@@ -218,7 +218,7 @@ static void take_shared_blocks(const struct model *model, enum compare_unit by,
 			       struct compare_layout *layout)
 {
 	for (size_t i = 0, k = 0; i < a->n && k < b->n;) {
-		int order = compare_blocks(model, by, &a->v[i], &b->v[k]);
+		int order = order_of_blocks(model, by, &a->v[i], &b->v[k]);
 		size_t end_a = order <= 0 ? end_of_block(model, by, a, i) : i;
 		size_t end_b = order >= 0 ? end_of_block(model, by, b, k) : k;
 
@@ -249,9 +249,10 @@ static bool counts_drills(const struct model *model, const group_trials *a, cons
 		return false;
 	if (!shared->n_blocks)
 		return true;
-	if (shared->a.n_units >= STATS_FEW && shared->b.n_units >= STATS_FEW)
+	if (shared->a.n_units >= COMPARE_UNITS_NEEDED && shared->b.n_units >= COMPARE_UNITS_NEEDED)
 		return false;
-	return count_drills(model, a) >= STATS_FEW && count_drills(model, b) >= STATS_FEW;
+	return count_drills(model, a) >= COMPARE_UNITS_NEEDED &&
+	       count_drills(model, b) >= COMPARE_UNITS_NEEDED;
 }
 
 static void take_drills(const struct model *model, group_trials *values, struct compare_side *side)

@@ -36,6 +36,6 @@ size_t compare_common_turns(const struct model *model, const struct group *const
 void compare_side_done(struct compare_side *side);
 
 /* The first study that is the same drill: with --since, one drill can be two of the model. */
-size_t compare_drill(const struct model *model, size_t study);
+size_t compare_first_study_of_drill(const struct model *model, size_t study);
 
 #endif

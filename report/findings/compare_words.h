@@ -5,7 +5,7 @@
 #include "report/findings/compare.h"
 
 /* "Re-election (stop): no significant difference between 3 and 4 master-eligible nodes (shift +0.05
- * s, 95 %: -0.10 to 0.21); about 240 trials of each ...". */
+ * s, 95 %: -0.10 to 0.21)." */
 const char *compare_sentence(const struct comparisons *comparisons,
 			     const struct comparison *comparison, const struct compare_pair *pair);
 /* "every trial with 5 was slower than every one with 3 master-eligible nodes (15.2 to 19.1 s
