@@ -58,10 +58,14 @@ const char *proposal_resume(const struct recording *recording, size_t study, siz
 	if (!n_trials && s)
 		n_trials = (size_t)s->extended_to;
 	str_add(&text, "rejoin");
-	if (json_array_size(words) > 1)
+	if (json_array_size(words) > 1) {
 		add_words(&text, words, n_trials > 0);
-	else
-		str_addf(&text, " run %s", s && s->plan_file ? s->plan_file : "PLAN");
+	} else {
+		const char *plan = s && s->plan_file ? s->plan_file : "PLAN";
+
+		str_add(&text, " run ");
+		str_add_quoted(&text, plan, strlen(plan));
+	}
 	str_add(&text, " --resume");
 	/* Without --db, a drill is recorded under the name of its study. */
 	if (!s || strcmp(recording->path, textf("%s.sqlite", s->name)) != 0)
