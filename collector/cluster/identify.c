@@ -2,6 +2,8 @@
 #include "collector/cluster/ask.h"
 #include "collector/cluster/mark.h"
 #include "collector/cluster/node_api.h"
+#include "collector/cluster/watched.h"
+#include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/str.h"
@@ -42,6 +44,8 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
 {
 	struct plan_cluster *c = &plan->clusters.v[cluster];
 	for (size_t i = 0; i < c->hosts.n; i++) {
+		if (watched_is_large(c->hosts.n))
+			log_status("asking node %zu of %zu for its name", i + 1, c->hosts.n);
 		if (identify_host(&c->hosts.v[i], ASK_LIMIT_US, loop, http, err)) {
 			/* A drill may have stopped this node. The others know whose it is. */
 			for (size_t k = 0; k < c->hosts.n && err->code == ERR_ENV; k++)
@@ -57,7 +61,7 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
 					       c->hosts.v[k].url, c->hosts.v[i].url,
 					       c->hosts.v[i].name);
 	}
-	return 0;
+	return watched_fit_plan(plan, cluster, loop, http, err);
 }
 
 void identify_processes(struct plan *plan, int cluster, struct loop *loop, struct http *http)

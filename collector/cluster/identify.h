@@ -12,7 +12,7 @@ int identify_host(struct plan_host *host, int64_t timeout_us, struct loop *loop,
 
 /* Asks every host of plan->clusters[cluster] for its name, and fills in name and master_eligible of
  * hosts.v[]. Runs the loop until all have answered. ERR_ENV if a host does not answer or two have
- * the same name. */
+ * the same name. Of a large cluster, only the watched hosts stay: see watched_fit_plan. */
 int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct http *http,
 		   struct err *err);
 

@@ -11,6 +11,7 @@
 /* No index has this name. Asking for its metadata leaves only the coordination part in the
  * answer. */
 #define NO_INDEX "rejoin-no-such-index"
+#define MEMBERS "nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,nodes.*.version,"
 
 /* Elasticsearch 9.2 dropped local from _cluster/state (RestClusterStateAction). */
 static bool always_local(const char *product, const char *version)
@@ -23,19 +24,30 @@ static bool always_local(const char *product, const char *version)
 	return major > 9 || (major == 9 && minor >= 2);
 }
 
-char *node_api_state_path(const char *product, const char *version)
+static char *state_path(const char *product, const char *version, bool with_members)
 {
 	bool is_opensearch = str_same(product, "opensearch");
 
 	/* Without blocks, Elasticsearch 8.15 and later answer 503 until the state is recovered.
 	 * OpenSearch calls master_node deprecated. */
-	return mem_printf("/_cluster/state/%s,version,nodes,blocks,metadata/" NO_INDEX
+	return mem_printf("/_cluster/state/%s,version,%sblocks,metadata/" NO_INDEX
 			  "?%signore_unavailable=true&allow_no_indices=true"
 			  "&filter_path=cluster_uuid,master_node,cluster_manager_node,version,"
-			  "state_uuid,nodes.*.name,nodes.*.ephemeral_id,nodes.*.roles,"
-			  "nodes.*.version,metadata.cluster_coordination",
+			  "state_uuid,%smetadata.cluster_coordination",
 			  is_opensearch ? "cluster_manager_node" : "master_node",
-			  always_local(product, version) ? "" : "local=true&");
+			  with_members ? "nodes," : "",
+			  always_local(product, version) ? "" : "local=true&",
+			  with_members ? MEMBERS : "");
+}
+
+char *node_api_state_path(const char *product, const char *version)
+{
+	return state_path(product, version, true);
+}
+
+char *node_api_short_state_path(const char *product, const char *version)
+{
+	return state_path(product, version, false);
 }
 
 enum sample_outcome node_api_outcome(const struct http_answer *a)

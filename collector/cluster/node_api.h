@@ -18,6 +18,8 @@
  * ids and the voting configuration. product and version may be NULL if they are not known. The
  * caller frees it. */
 char *node_api_state_path(const char *product, const char *version);
+/* The same without the members, so its answer is short in a cluster of any size. */
+char *node_api_short_state_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */
 #define NODE_API_DESCRIPTION                                                                       \

@@ -1,6 +1,7 @@
 /* Stores what the nodes of the open cluster say about themselves. */
 #include "collector/cluster/ask.h"
 #include "collector/cluster/identify.h"
+#include "collector/cluster/master_load.h"
 #include "collector/cluster/session.h"
 #include "lib/clock.h"
 #include "lib/json.h"
@@ -64,14 +65,22 @@ void cluster_forget(struct session *s, int cluster)
 static int take_node(struct session *s, const struct store_row *row, struct err *err)
 {
 	struct session_cluster *cluster = &s->clusters[s->cluster];
+	const struct plan_cluster *spec = &s->plan->clusters.v[s->cluster];
 	const char *recorded = store_text(row, CLUSTER_AGAIN_NAME);
+	int64_t n_recorded = store_int(row, CLUSTER_AGAIN_N_NODES);
 	size_t i = cluster->node_ids.n;
 
 	if (i >= s->driver->nodes.n || strcmp(s->driver->nodes.v[i].name, recorded) != 0)
 		return err_set(err, ERR_ENV, "cluster %s: node %zu is %s, but the recording has %s",
-			       s->plan->clusters.v[s->cluster].label, i + 1,
+			       spec->label, i + 1,
 			       i < s->driver->nodes.n ? s->driver->nodes.v[i].name : "none",
 			       recorded);
+	/* Nodes that are not watched have no rows, so only their number tells that one is gone. */
+	if (spec->n_nodes < n_recorded && !plan_watches_only(s->plan))
+		return err_set(err, ERR_ENV,
+			       "cluster %s has %d nodes, but the recording has %lld; start the "
+			       "missing ones, or record into another file with --db",
+			       spec->label, spec->n_nodes, (long long)n_recorded);
 	cluster->cluster_id = store_int(row, CLUSTER_AGAIN_CLUSTER_ID);
 	vec_push(&cluster->node_ids, store_int(row, CLUSTER_AGAIN_NODE_ID));
 	return 0;
@@ -208,6 +217,16 @@ static int note_each(struct session *s, int (*note)(struct session *s, int node,
 int cluster_record_nodes(struct session *s, struct err *err)
 {
 	return note_each(s, note_node, err);
+}
+
+int cluster_record_master_load(struct session *s, int64_t trial_id, struct err *err)
+{
+	const struct master_load *load = observe_master_load(s->observe);
+
+	if (!load)
+		return err->code;
+	return master_load_record(load, s->store, trial_id, s->clusters[s->cluster].node_ids.v,
+				  err);
 }
 
 /* ---- settings in force ---------------------------------------------------------------------- */

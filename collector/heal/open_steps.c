@@ -1,4 +1,5 @@
 #include "collector/heal/open_steps.h"
+#include "collector/cluster/watched.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 
@@ -27,6 +28,8 @@ int open_steps_read(struct healer *h, int64_t cluster_id, struct err *err)
 {
 	struct plan_cluster *cluster = &h->plan->clusters.v[h->cluster];
 
+	if (watched_recall(cluster, h->store, cluster_id, err))
+		return err->code;
 	store_for (row, h->store, SQL_NODES_OF_CLUSTER, err, STORE_INT(cluster_id)) {
 		size_t i = (size_t)store_int(row, NODES_OF_CLUSTER_ORDINAL);
 

@@ -209,8 +209,8 @@ static bool are_handshakes_over(void *arg)
 	return true;
 }
 
-static void shake_hands(const struct inquiry *inquiry, evidences *all,
-			const struct deadlines *deadlines)
+static void shake_hands_at_once(const struct inquiry *inquiry, evidences *all,
+				const struct deadlines *deadlines)
 {
 	struct evidence *one;
 
@@ -235,6 +235,20 @@ static void shake_hands(const struct inquiry *inquiry, evidences *all,
 				    one->shown.expires_utc_us
 					    ? json_integer(one->shown.expires_utc_us)
 					    : json_string(one->shown.why));
+	}
+}
+
+/* A large cluster has more nodes than a process may have sockets. */
+static void shake_hands(const struct inquiry *inquiry, evidences *all,
+			const struct deadlines *deadlines)
+{
+	enum { AT_ONCE = 128 };
+
+	for (size_t i = 0; i < all->n; i += AT_ONCE) {
+		evidences some = {.v = all->v + i,
+				  .n = all->n - i < AT_ONCE ? all->n - i : AT_ONCE};
+
+		shake_hands_at_once(inquiry, &some, deadlines);
 	}
 }
 

@@ -1,6 +1,7 @@
 #include "collector/preflight/fitness.h"
 #include "collector/cluster/ask.h"
 #include "collector/cluster/mark.h"
+#include "collector/cluster/watched.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 
@@ -60,6 +61,13 @@ static void check_members(const struct session *s, const json_t *state, ready_li
 	const char *id;
 	json_t *node;
 
+	/* watched_fit_plan has checked that the master-eligible nodes are in the plan. */
+	if (watched_is_large((size_t)cluster_of(s)->n_nodes)) {
+		ready_say(lines, READY_OK,
+			  "%zu of %d nodes are watched; the others are known from their answers",
+			  cluster_of(s)->hosts.n, cluster_of(s)->n_nodes);
+		return;
+	}
 	json_object_foreach (json_object_get(state, "nodes"), id, node) {
 		const char *name = json_string_value(json_object_get(node, "name"));
 
@@ -170,7 +178,7 @@ static void check_gate(const struct session *session, ready_lines *lines)
 	struct session polled = *session;
 	char why[256];
 
-	polled.observe = observe_new(polled.loop, polled.http, polled.plan, polled.driver);
+	cluster_observe(&polled);
 	observe_begin(polled.observe, clock_us());
 	loop_wait(polled.loop, is_whole, &polled, clock_us() + LIMIT_US, true);
 	observe_end(polled.observe);

@@ -186,13 +186,12 @@ void inquiry_drop_findings(struct inquiry *inquiry)
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
 
-static struct inquiry_node *find_node(struct inquiry *inquiry, const char *name)
+/* Looks only at the plan's hosts, which come first: there may be thousands of other members. */
+static struct inquiry_node *find_host(struct inquiry *inquiry, const char *name)
 {
-	struct inquiry_node *node;
-
-	vec_each (node, &inquiry->nodes)
-		if (str_same(node->name, name))
-			return node;
+	for (size_t i = 0; i < inquiry->cluster->hosts.n; i++)
+		if (str_same(inquiry->nodes.v[i].name, name))
+			return &inquiry->nodes.v[i];
 	return NULL;
 }
 
@@ -209,9 +208,11 @@ static void add_members(struct inquiry *inquiry)
 
 		if (!name)
 			continue;
-		if (!find_node(inquiry, name))
+		node = find_host(inquiry, name);
+		if (!node) {
 			vec_push(&inquiry->nodes, (struct inquiry_node){.name = name});
-		node = find_node(inquiry, name);
+			node = &inquiry->nodes.v[inquiry->nodes.n - 1];
+		}
 		node->id = id;
 		node->info = info;
 	}

@@ -12,6 +12,12 @@
 #include <string.h>
 
 #define LIMIT_US (10 * US_PER_S)
+/* Without the filter, the answer of a large cluster would be too long. */
+#define NODES_PATH                                                                                 \
+	"/_nodes/http,jvm?filter_path=cluster_name,nodes.*.name,nodes.*.host,nodes.*.ip,"          \
+	"nodes.*.version,nodes.*.build_type,nodes.*.build_flavor,nodes.*.roles,"                   \
+	"nodes.*.attributes,nodes.*.http.publish_address,nodes.*.jvm.pid,"                         \
+	"nodes.*.jvm.start_time_in_millis"
 
 /* ---- the list -------------------------------------------------------------------------------- */
 
@@ -97,7 +103,7 @@ int members_list(const struct reach *r, const char *from, struct survey *found,
 	json_auto_t *listed = NULL;
 	json_t *nodes, *node;
 
-	if (ask(r->loop, r->http, from, "/_nodes/http,jvm", NULL, LIMIT_US, &listed, err))
+	if (ask(r->loop, r->http, from, NODES_PATH, NULL, LIMIT_US, &listed, err))
 		return err->code;
 	nodes = json_object_get(listed, "nodes");
 	json_object_foreach (nodes, id, node) {

@@ -1,6 +1,7 @@
 #include "collector/trial/condition.h"
 #include "collector/cluster/ask.h"
 #include "lib/clock.h"
+#include "lib/json.h"
 #include "lib/mem.h"
 #include <inttypes.h>
 
@@ -131,6 +132,7 @@ void condition_read(const struct session *s, struct condition *ret)
 		return;
 	/* Take the view first, because the node may lose its master while it is being asked. */
 	ret->processes = read_processes(track_view(observe_track(s->observe), node));
+	ret->unwatched = roster_ref(observe_roll_call(s->observe)->now);
 	ret->nodes = read_nodes(s, node);
 	read_shards(s, node, ret);
 }
@@ -139,6 +141,7 @@ void condition_done(struct condition *condition)
 {
 	json_decref(condition->nodes);
 	json_decref(condition->processes);
+	roster_unref(condition->unwatched);
 	*condition = (struct condition){0};
 }
 
@@ -198,12 +201,11 @@ void condition_add_restart(const struct condition *before, const struct conditio
 	str_addf(text, "%s restarted", name);
 }
 
-static bool has_role(const json_t *roles, const json_t *role)
+void condition_add_unwatched(const struct condition *before, const struct condition *after,
+			     enum roster_fate fate, struct str *text)
 {
-	for (size_t i = 0; i < json_array_size(roles); i++)
-		if (json_equal(json_array_get(roles, i), role))
-			return true;
-	return false;
+	if (after->nodes)
+		roster_add_fate(before->unwatched, after->unwatched, fate, text);
 }
 
 /* Adds "n1 lost the role data", for each role that others lacks. */
@@ -213,7 +215,7 @@ static void add_roles(const char *name, const char *verb, const json_t *roles, c
 	for (size_t i = 0; others && i < json_array_size(roles); i++) {
 		const json_t *role = json_array_get(roles, i);
 
-		if (!json_is_string(role) || has_role(others, role))
+		if (!json_is_string(role) || json_has_text(others, json_string_value(role)))
 			continue;
 		begin_difference(text);
 		str_addf(text, "%s %s the role %s", name, verb, json_string_value(role));

@@ -16,7 +16,8 @@ struct condition {
 	/* By name: {"id": ..., "version": ..., "roles": [...]}, each if it is known. NULL: no node
 	 * that answers has a master. */
 	json_t *nodes;
-	json_t *processes; /* by name: the ephemeral id; it is not stored */
+	json_t *processes;	  /* by name: the ephemeral id; it is not stored */
+	struct roster *unwatched; /* the other members of a large cluster; it is not stored */
 };
 
 /* Asks a node that has a master, and runs the loop until it answers. Signals do not interrupt it.
@@ -40,5 +41,8 @@ struct condition_leeway {
 /* The node is missing, or has another id, version or roles. */
 void condition_add_node_changes(const struct condition *before, const struct condition *after,
 				const char *name, struct condition_leeway leeway, struct str *text);
+/* Nodes that are not watched are missing, or are other processes. */
+void condition_add_unwatched(const struct condition *before, const struct condition *after,
+			     enum roster_fate fate, struct str *text);
 
 #endif

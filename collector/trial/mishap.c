@@ -65,12 +65,17 @@ static bool hangs_without_master(const struct trial *t, int node)
 	return track_node_with_master(track) < 0;
 }
 
+/* If the side that is cut off has the quorum, it removes the others as planned. */
+static bool removes_survivors(const struct trial *t)
+{
+	return t->losses.n && trial_loss(t)->cut_off_go_on;
+}
+
 bool mishap_dropped_out(const struct trial *t, const struct track *track, int node)
 {
 	if (!track_dropped_out(track, node))
 		return false;
-	/* If the side that is cut off has the quorum, it removes the others as planned. */
-	if (t->losses.n && trial_loss(t)->cut_off_go_on)
+	if (removes_survivors(t))
 		return track_restarted_unasked(track, node);
 	return true;
 }
@@ -94,6 +99,8 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 			continue;
 		str_addf(text, "%s%s %s", text->n ? ", " : "", trial_node(t, i)->name, what);
 	}
+	roll_call_add_lost(observe_roll_call(t->session->observe), clock_us(),
+			   !removes_survivors(t), text);
 	if (text->n && track_is_in_outage(track))
 		str_add(text, ", and the cluster had no master");
 }
@@ -236,17 +243,21 @@ bool mishap_between_trials(struct trial *t)
 {
 	const struct plan_hooks *hooks = &t->session->plan->hooks;
 	const struct condition *left = &t->history->left;
+	/* A hook may restart nodes on purpose. */
+	bool minds_restarts = !hooks->before_trial && !hooks->after_trial;
 	str_auto struct str what = STR_INIT;
 
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const char *name = trial_node(t, i)->name;
 
-		/* A hook may restart nodes on purpose. */
-		if (!hooks->before_trial && !hooks->after_trial)
+		if (minds_restarts)
 			condition_add_restart(left, &t->before, name, &what);
 		condition_add_node_changes(left, &t->before, name, (struct condition_leeway){0},
 					   &what);
 	}
+	if (minds_restarts)
+		condition_add_unwatched(left, &t->before, ROSTER_RESTARTED, &what);
+	condition_add_unwatched(left, &t->before, ROSTER_MISSING, &what);
 	if (!what.n)
 		return false;
 	trial_fail(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s", what.s);

@@ -32,7 +32,7 @@ static bool is_of_its_body(const struct store_row *row, const struct snapshot *s
 	       same_int(row, VERIFY_SNAPSHOT_TERM, s->term) &&
 	       same_int(row, VERIFY_SNAPSHOT_VERSION, s->version) &&
 	       same_text(row, VERIFY_SNAPSHOT_STATE_UUID, s->state_uuid) &&
-	       same_int(row, VERIFY_SNAPSHOT_N_MEMBERS, (int64_t)s->n_members);
+	       same_int(row, VERIFY_SNAPSHOT_N_MEMBERS, (int64_t)snapshot_n_listed(s));
 }
 
 /* A snapshot can be loaded several times. It is compared with its body only the first time. */

@@ -1,0 +1,312 @@
+#include "collector/cluster/views.h"
+#include "lib/json.h"
+#include "lib/mem.h"
+#include "lib/vec.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* A node that lags by more states than this is asked for its members itself. */
+enum { N_SHARED = 8 };
+
+/* One way in which nodes show a state: with its master, or after they have lost it. */
+struct shown {
+	char *head; /* canonical JSON of the answer without its members */
+	struct snapshot *view;
+};
+
+/* The members of one cluster state. */
+struct listing {
+	int n_references;
+	char *state_uuid; /* NULL: not shown */
+	json_t *nodes;	  /* those that snapshots list, as in the answer; NULL: it had none */
+	struct roster *roster;
+	VEC(struct shown) shown;
+};
+
+struct viewer {
+	struct str body;	 /* its last answer */
+	struct snapshot *view;	 /* of body; NULL: it gave none */
+	struct listing *listing; /* of its last view; NULL: none, or forgotten */
+};
+
+struct views {
+	size_t n;
+	const char *const *names;
+	json_t *watched; /* has a key for each name; NULL: snapshots list all members */
+	struct viewer *viewers;
+	struct snapshot_set *set;
+	struct listing *shared[N_SHARED]; /* the newest first; all came with a master */
+};
+
+/* ---- listings -------------------------------------------------------------------------------- */
+
+static void set_listing(struct listing **at, struct listing *listing)
+{
+	struct listing *old = *at;
+
+	if (listing)
+		listing->n_references++;
+	*at = listing;
+	if (!old || --old->n_references > 0)
+		return;
+	vec_for (shown, &old->shown)
+		free(shown->head);
+	vec_done(&old->shown);
+	free(old->state_uuid);
+	json_decref(old->nodes);
+	roster_unref(old->roster);
+	free(old);
+}
+
+static void share_listing(struct views *views, struct listing *listing)
+{
+	for (size_t i = N_SHARED - 1; i > 0; i--)
+		set_listing(&views->shared[i], views->shared[i - 1]);
+	set_listing(&views->shared[0], listing);
+}
+
+static const char *text_at(const json_t *object, const char *key)
+{
+	return json_string_value(json_object_get(object, key));
+}
+
+static const char *master_id_of(const json_t *head)
+{
+	const char *id = text_at(head, "master_node");
+
+	return id ? id : text_at(head, "cluster_manager_node");
+}
+
+/* Returns NULL if the members of this state are not known. */
+static struct listing *find_listing(const struct views *views, const struct viewer *viewer,
+				    const json_t *head)
+{
+	const char *uuid = text_at(head, "state_uuid");
+
+	if (!uuid)
+		return NULL;
+	/* A node that loses its master keeps its state. But nobody has published the state of a
+	 * node that boots, so without a master only its own word counts. */
+	if (!master_id_of(head)) {
+		bool is_same = viewer->listing && str_same(viewer->listing->state_uuid, uuid);
+
+		return is_same ? viewer->listing : NULL;
+	}
+	for (size_t i = 0; i < N_SHARED && views->shared[i]; i++)
+		if (str_same(views->shared[i]->state_uuid, uuid))
+			return views->shared[i];
+	return NULL;
+}
+
+/* ---- large clusters -------------------------------------------------------------------------- */
+
+static bool is_voter(const json_t *head, const char *id)
+{
+	const json_t *votes =
+		json_object_get(json_object_get(head, "metadata"), "cluster_coordination");
+	const json_t *voters = json_object_get(votes, "last_committed_config");
+
+	for (size_t i = 0; i < json_array_size(voters); i++)
+		if (str_same(json_string_value(json_array_get(voters, i)), id))
+			return true;
+	return false;
+}
+
+static bool stays_in_snapshot(const struct views *views, const json_t *head, const char *id,
+			      const json_t *node)
+{
+	const char *name = text_at(node, "name");
+
+	if (!name)
+		return true; /* so that the answer is refused like any other with such a node */
+	if (json_object_get(views->watched, name))
+		return true;
+	if (snapshot_may_be_master(json_object_get(node, "roles")))
+		return true;
+	/* OpenSearch shows no roles here. */
+	return is_voter(head, id) || str_same(master_id_of(head), id);
+}
+
+static void split_members(const struct views *views, const json_t *head, json_t *nodes,
+			  struct listing *listing)
+{
+	vec_auto VEC(struct roster_member) others = {0};
+	const char *id;
+	json_t *node;
+
+	listing->nodes = json_object();
+	json_object_foreach (nodes, id, node) {
+		const char *process = text_at(node, "ephemeral_id");
+
+		if (stays_in_snapshot(views, head, id, node))
+			json_object_set(listing->nodes, id, node);
+		else
+			vec_push(&others, (struct roster_member){text_at(node, "name"),
+								 process ? process : ""});
+	}
+	listing->roster =
+		roster_new(others.v, others.n, views->shared[0] ? views->shared[0]->roster : NULL);
+}
+
+/* ---- answers --------------------------------------------------------------------------------- */
+
+static struct listing *new_listing(const struct views *views, const json_t *head, json_t *nodes)
+{
+	struct listing *listing = mem_alloc(sizeof *listing);
+
+	listing->state_uuid = mem_strdup(text_at(head, "state_uuid"));
+	if (views->watched && json_is_object(nodes))
+		split_members(views, head, nodes, listing);
+	else
+		listing->nodes = json_incref(nodes);
+	return listing;
+}
+
+static bool has_same_members(const struct listing *a, const struct listing *b)
+{
+	return a->roster == b->roster && json_equal(a->nodes, b->nodes);
+}
+
+/* Returns NULL if head and listing make no cluster state. */
+static struct snapshot *view_of(struct views *views, json_t *head, struct listing *listing)
+{
+	const struct roster *roster = listing->roster;
+	struct shown shown = {.head = json_compact(json_incref(head))};
+	struct err ignored = ERR_INIT;
+
+	vec_for (known, &listing->shown) {
+		if (strcmp(known->head, shown.head) == 0) {
+			free(shown.head);
+			return known->view;
+		}
+	}
+	if (listing->nodes)
+		json_object_set(head, "nodes", listing->nodes);
+	shown.view = snapshot_of_answer(head, roster ? roster->n : 0,
+					roster ? roster->digest : NULL, &ignored);
+	if (!shown.view) {
+		free(shown.head);
+		return NULL;
+	}
+	shown.view = snapshot_set_take(views->set, shown.view);
+	vec_push(&listing->shown, shown);
+	return shown.view;
+}
+
+static enum views_result read_body(struct views *views, struct viewer *viewer, bool is_whole)
+{
+	json_auto_t *head =
+		json_loadb(viewer->body.s, viewer->body.n, JSON_REJECT_DUPLICATES, NULL);
+	json_auto_t *nodes = json_incref(json_object_get(head, "nodes"));
+	struct listing *known = find_listing(views, viewer, head);
+
+	viewer->view = NULL;
+	if (!json_is_object(head))
+		return VIEWS_NO_STATE;
+	if (!nodes && !is_whole && !known)
+		return VIEWS_LACKS_MEMBERS;
+
+	/* What an answer lists itself counts, whatever others have listed for its state. */
+	json_object_del(head, "nodes");
+	if (nodes || is_whole) {
+		struct listing *listed = NULL;
+
+		set_listing(&listed, new_listing(views, head, nodes));
+		if (known && has_same_members(known, listed))
+			set_listing(&listed, known);
+		set_listing(&viewer->listing, listed);
+		set_listing(&listed, NULL);
+	} else {
+		set_listing(&viewer->listing, known);
+	}
+
+	viewer->view = view_of(views, head, viewer->listing);
+	if (!viewer->view) {
+		set_listing(&viewer->listing, NULL);
+		return VIEWS_NO_STATE;
+	}
+	if (viewer->listing != known && viewer->view->master_id)
+		share_listing(views, viewer->listing);
+	return VIEWS_READ;
+}
+
+enum views_result views_read(struct views *views, int node, const char *body, size_t n,
+			     bool is_whole, struct snapshot **ret_view)
+{
+	struct viewer *viewer = &views->viewers[node];
+	enum views_result result = VIEWS_READ;
+
+	/* Most answers repeat the last one. */
+	if (!viewer->view || viewer->body.n != n || memcmp(viewer->body.s, body, n) != 0) {
+		str_clear(&viewer->body);
+		str_add_n(&viewer->body, body, n);
+		result = read_body(views, viewer, is_whole);
+	}
+	*ret_view = viewer->view;
+	return result;
+}
+
+enum views_result views_read_again(struct views *views, int node, struct snapshot **ret_view)
+{
+	enum views_result result = read_body(views, &views->viewers[node], false);
+
+	*ret_view = views->viewers[node].view;
+	return result;
+}
+
+void views_forget_node(struct views *views, int node)
+{
+	views->viewers[node].view = NULL;
+	set_listing(&views->viewers[node].listing, NULL);
+}
+
+struct roster *views_roster(const struct views *views, int node)
+{
+	const struct listing *listing = views->viewers[node].listing;
+
+	return listing ? listing->roster : NULL;
+}
+
+/* ---- all views ------------------------------------------------------------------------------- */
+
+struct views *views_new(size_t n, const char *const *names)
+{
+	struct views *views = mem_alloc(sizeof *views);
+
+	views->n = n;
+	views->names = names;
+	views->viewers = mem_alloc(n * sizeof *views->viewers);
+	views->set = snapshot_set_new();
+	return views;
+}
+
+void views_leave_out_unwatched(struct views *views)
+{
+	json_decref(views->watched);
+	views->watched = json_object();
+	for (size_t i = 0; i < views->n; i++)
+		json_object_set_new(views->watched, views->names[i], json_true());
+}
+
+void views_clear(struct views *views)
+{
+	for (size_t i = 0; i < views->n; i++)
+		views_forget_node(views, (int)i);
+	for (size_t i = 0; i < N_SHARED; i++)
+		set_listing(&views->shared[i], NULL);
+	snapshot_set_free(views->set);
+	views->set = snapshot_set_new();
+}
+
+void views_free(struct views *views)
+{
+	if (!views)
+		return;
+	views_clear(views);
+	for (size_t i = 0; i < views->n; i++)
+		str_done(&views->viewers[i].body);
+	snapshot_set_free(views->set);
+	json_decref(views->watched);
+	free(views->viewers);
+	free(views);
+}

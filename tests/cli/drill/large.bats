@@ -1,0 +1,124 @@
+#!/usr/bin/env bats
+# Clusters with more nodes than a recording has room for: a few are polled, and the others are known from their answers.
+# shellcheck disable=SC2154 # bats sets output and status
+load ../common/sim_common.bash
+
+# large NODES: the cluster of tests/fake/sim_large.py
+large() {
+    sim=$BATS_TEST_TMPDIR/sim
+    python3 "$BATS_TEST_DIRNAME/../../fake/sim_large.py" "$sim" "$@" 3>&- &
+    sim_pid=$!
+    wait_for test -e "$sim/plan.yml"
+    cd "$BATS_TEST_TMPDIR" || return 1
+}
+
+teardown() { sim_end; }
+
+url_of() { awk -v name="$1" '$1 == name { print $2 }' "$sim/hosts"; }
+# only NAME...: a --set that lists only these hosts
+only() { echo "cluster.sizes={3: {hosts: [$(for name; do printf '"%s",' "$(url_of "$name")"; done)]}}"; }
+happened() { awk -v what="$1" '$2 == what { print $3 }' "$sim/truth" | paste -sd ' '; }
+has_happened() { [[ " $(happened "$1") " == *" $2 "* ]]; }
+drill() {
+    run rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite "$@"
+    echo "$output"
+}
+
+@test "a drill of 200 nodes watches six, and the reports say which" {
+    large 200 --states 5
+    drill
+    [ "$status" -eq 0 ]
+    [ "$(happened stopped), $(happened joined)" = "m1, m1" ]
+    rejoin-report verify d.sqlite
+    [ "$(sqlite3 d.sqlite 'SELECT max(n_members), max(length(body)) < 3000 FROM snapshot')" = "200|1" ]
+    rejoin-report summary d.sqlite --full | tr -s ' \n' '  ' > said
+    grep -F '200 nodes, 6 watched (m1, m2, m3, d0001, d0067, d0133), 3 of those master-eligible' said
+    rejoin-report summary d.sqlite --format json | tr -d ' \n' | grep -F '"watched":["m1","m2","m3","d0001",'
+}
+
+@test "a node that is not watched ends the drill if it goes away, and the study does not go on without it" {
+    large 140
+    echo "stop d0007" > "$sim/with-stop"
+    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate=4s
+    [ "$status" -ne 0 ]
+    [ "$(happened stopped), $(happened joined)" = "m1 d0007, m1" ]
+    [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'unplanned'")" = "d0007 also went away" ]
+    [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'left_worse'")" = "d0007 is missing" ]
+    rejoin-report verify d.sqlite
+
+    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate=4s --resume
+    [[ $output == *"has 139 nodes, but the recording has 140"* ]]
+    drill --db other.sqlite --set limits.gate=1s
+    [ "$status" -ne 0 ]
+    [ "$(happened stopped)" = "m1 d0007" ]
+}
+
+@test "a node that is not watched is a mishap if it restarts during a trial" {
+    large 140
+    printf 'stop d0007\nstart d0007\n' > "$sim/with-stop"
+    drill --set trials=2
+    [ "$status" -ne 0 ]
+    [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "disturbed|d0007 also went away" ]
+    has_happened joined m1
+}
+
+@test "the gate waits for a node that is not watched" {
+    large 140
+    drill --set "hooks.before_trial=$sim/node stop d0009 && sleep 0.2" --set limits.gate=1s
+    [ "$status" -ne 0 ]
+    [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "gate_failed|d0009 is missing" ]
+    [ "$(happened stopped)" = d0009 ]
+}
+
+@test "heal finds a node whose number in the recording is not its place in the plan" {
+    large 140
+    python3 - "$sim/plan.yml" << 'EOF'
+import json, sys
+plan = json.load(open(sys.argv[1]))
+plan["cluster"]["sizes"]["3"]["hosts"].reverse()
+json.dump(plan, open(sys.argv[1], "w"))
+EOF
+    touch "$sim/start-waits"
+    rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for has_happened stopped m1
+    kill -KILL "$pid"
+    wait "$pid" || true
+    rm "$sim/start-waits"
+    rejoin-collector heal d.sqlite < /dev/null
+    [ "$(happened started), $(happened joined)" = "m1, m1" ]
+}
+
+@test "what needs every node is refused before anything is stopped" {
+    large 140
+    drill --set factors.target=rolling
+    [ "$status" -eq 2 ]
+    [[ $output == *"factors.target: rolling needs every node to be watched, but the cluster has 140 nodes"* ]]
+    drill --set factors.fault=partition --set 'cluster.command.cut=[echo, "{others}"]' --set 'cluster.command.mend=[echo]'
+    [[ $output == *"{others} would name only the watched nodes, not all 140"* ]]
+    drill --set "$(only m1 m2 d0001)"
+    [[ $output == *"m3 is master-eligible, but not in the plan"* ]]
+    [ -z "$(happened stopped)" ]
+}
+
+@test "init, check and watch take one node, and find the size of the cluster" {
+    large 140
+    export DOCKER_HOST=unix://$sim/no-engine KUBECONFIG=$sim/no-config
+    run rejoin-collector init --hosts "$(url_of d0050)" --set cluster.driver=command
+    echo "$output"
+    [[ $output == *"140 nodes of elasticsearch 8.19.0, 3 of them master-eligible"* ]]
+    [ "$(grep -o 'http://127[0-9.:]*' sim.yml | sort -u | wc -l)" -eq 7 ]
+    rejoin-collector check "$sim/plan.yml" --connect | grep -F '6 of 140 nodes are watched'
+    rejoin-collector watch --hosts "$(url_of m1)" --for 1s --db w.sqlite
+    rejoin-report summary w.sqlite | grep -F '140 nodes, 6 watched'
+}
+
+@test "a cluster of up to 128 nodes is watched whole" {
+    large 12
+    drill --set "$(only m1 m2 m3)" --set limits.gate=1s
+    [[ $output == *"are not in the plan"* ]]
+    drill
+    [ "$status" -eq 0 ]
+    [ "$(sqlite3 d.sqlite "SELECT count(1) FROM node; SELECT max(json_array_length(body, '$.members')) FROM snapshot" | paste -s)" = $'12\t12' ]
+    rejoin-report verify d.sqlite
+}

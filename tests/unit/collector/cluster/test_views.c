@@ -1,0 +1,137 @@
+/* Answers without members, and the nodes of a large cluster that are not watched. */
+#include "collector/cluster/roll_call.h"
+#include "collector/cluster/views.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "tests/unit/unit.h"
+#include <string.h>
+
+#define NODE(name, process) "\"" name "\":{\"name\":\"" name "\",\"ephemeral_id\":\"" process "\"}"
+#define WATCHED NODE("a", "1") "," NODE("b", "1")
+#define MASTER "\"a\""
+
+static const char *const names[] = {"a", "b"};
+
+/* Returns NULL if the members are missing. nodes NULL: they were not asked for. */
+static const struct snapshot *feed(struct views *views, int node, int version, const char *master,
+				   const char *nodes)
+{
+	mem_auto char *members = nodes ? mem_printf(",\"nodes\":{%s}", nodes) : mem_strdup("");
+	mem_auto char *body =
+		mem_printf("{\"version\":%d,\"state_uuid\":\"s%d\",\"master_node\":%s%s}", version,
+			   version, master, members);
+	struct snapshot *view;
+
+	assert_int_not_equal(views_read(views, node, body, strlen(body), nodes != NULL, &view),
+			     VIEWS_NO_STATE);
+	return view;
+}
+
+static void members_are_asked_for_once_for_each_state(void **state)
+{
+	struct views *views = views_new(2, names);
+	const struct snapshot *view;
+	struct snapshot *again;
+
+	(void)state;
+	assert_null(feed(views, 0, 1, MASTER, NULL));
+	assert_null(feed(views, 1, 1, MASTER, NULL));
+	view = feed(views, 0, 1, MASTER, WATCHED);
+	assert_int_equal(view->n_members, 2);
+	assert_int_equal(views_read_again(views, 1, &again), VIEWS_READ);
+	assert_ptr_equal(again, view);
+	assert_ptr_equal(feed(views, 0, 1, MASTER, NULL), view);
+	assert_null(feed(views, 0, 2, MASTER, NULL));
+	views_free(views);
+}
+
+static void without_a_master_only_its_own_members_count(void **state)
+{
+	struct views *views = views_new(2, names);
+
+	(void)state;
+	feed(views, 0, 1, MASTER, WATCHED);
+	feed(views, 1, 1, MASTER, NULL);
+	assert_int_equal(feed(views, 1, 1, "null", NULL)->n_members, 2);
+	views_forget_node(views, 1);
+	assert_null(feed(views, 1, 1, "null", NULL));
+	assert_int_equal(feed(views, 1, 1, "null", NODE("b", "2"))->n_members, 1);
+	assert_int_equal(feed(views, 0, 1, MASTER, NULL)->n_members, 2);
+	views_free(views);
+}
+
+static void a_snapshot_shows_that_unwatched_nodes_have_changed(void **state)
+{
+	struct views *views = views_new(2, names);
+	const struct snapshot *first, *same, *other;
+	struct snapshot *stored;
+
+	(void)state;
+	views_leave_out_unwatched(views);
+	first = feed(views, 0, 1, MASTER, WATCHED "," NODE("c", "1") "," NODE("d", "1"));
+	same = feed(views, 0, 2, MASTER, NODE("d", "1") "," NODE("c", "1") "," WATCHED);
+	other = feed(views, 0, 3, MASTER, WATCHED "," NODE("c", "2") "," NODE("d", "1"));
+	assert_int_equal(first->n_members, 2);
+	assert_true(snapshot_same_members(first, same));
+	assert_false(snapshot_same_members(first, other));
+	stored = snapshot_parse_stored(first->body, strlen(first->body));
+	assert_int_equal(snapshot_n_listed(stored), 4);
+	snapshot_free(stored);
+	views_free(views);
+}
+
+static void call_roll(struct roll_call *call, struct views *views, int version, const char *nodes,
+		      int64_t at_s)
+{
+	const struct snapshot *view = feed(views, 0, version, MASTER, nodes);
+
+	roll_call_add(call, view, views_roster(views, 0), version > 1, at_s * US_PER_S);
+}
+
+static void assert_lost(const struct roll_call *call, int64_t at_s, const char *expected)
+{
+	str_auto struct str text = STR_INIT;
+
+	roll_call_add_lost(call, at_s * US_PER_S, true, &text);
+	assert_string_equal(text.n ? text.s : "", expected);
+}
+
+static void a_node_has_gone_away_after_three_seconds_or_a_restart(void **state)
+{
+	struct views *views = views_new(2, names);
+	struct roll_call call = {0};
+
+	(void)state;
+	views_leave_out_unwatched(views);
+	roll_call_begin_trial(&call);
+	call_roll(&call, views, 1, WATCHED "," NODE("c", "1") "," NODE("d", "1"), 1);
+	roll_call_expect_present(&call);
+
+	call_roll(&call, views, 2, WATCHED, 2);
+	assert_string_equal(call.missing.s, "c and d are missing");
+	assert_lost(&call, 4, "");
+	call_roll(&call, views, 4, WATCHED "," NODE("c", "1"), 4);
+	call_roll(&call, views, 3, WATCHED, 4); /* from a node that lags */
+	assert_string_equal(call.missing.s, "d is missing");
+	assert_lost(&call, 5, "d also went away");
+	call_roll(&call, views, 5, WATCHED "," NODE("c", "2") "," NODE("d", "1"), 6);
+	assert_int_equal(call.missing.n, 0);
+	assert_lost(&call, 6, "c and d also went away");
+
+	roll_call_begin_trial(&call);
+	assert_lost(&call, 9, "");
+	roll_call_done(&call);
+	views_free(views);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(members_are_asked_for_once_for_each_state),
+		cmocka_unit_test(without_a_master_only_its_own_members_count),
+		cmocka_unit_test(a_snapshot_shows_that_unwatched_nodes_have_changed),
+		cmocka_unit_test(a_node_has_gone_away_after_three_seconds_or_a_restart),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
