@@ -30,7 +30,9 @@ const struct recording *recorded_in_full(const struct recording *recording)
 		return recording;
 	copy = keep_alloc(sizeof *copy);
 	*copy = *recording;
-	memset(&copy->model.trials, 0, sizeof copy->model.trials);
+	copy->model.trials.n = 0;
+	copy->model.trials.cap = recording->model.trials.n;
+	copy->model.trials.v = keep_alloc(recording->model.trials.n * sizeof *copy->model.trials.v);
 	vec_for (trial, &recording->model.trials) {
 		keep_push(&copy->model.trials, *trial);
 		take_back(&copy->model, &copy->model.trials.v[copy->model.trials.n - 1]);
