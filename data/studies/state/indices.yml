@@ -1,0 +1,20 @@
+# Empty indices with one shard, no replica and no fields.
+schema: 3
+study:
+  name: state-indices
+  objective: How does a failover grow with the number of indices?
+  hypothesis: The predictions in predictions.txt.
+  environment: one machine with two cores, five nodes as local processes, nothing else running
+cluster:
+  driver: local
+  home: build/dist/elasticsearch-8.19.0
+  nodes: 5
+  heap: 512m
+factors: {master_eligible: [3, 5], fault: kill, indices: [0, 150, 600]}
+trials: 3
+warmup: 0
+order: {block: 3}
+probe: {master_load: 250ms}
+pause: {between: 0s, jitter: 500ms}
+poll: {fast: 20ms, rejoin: 100ms, idle: 250ms, timeout: 5s}
+limits: {start: 300s, gate: 300s, rejoin: 300s}
