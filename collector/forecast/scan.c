@@ -54,12 +54,28 @@ static void add_fact(const struct context *context, struct fact fact)
 	keep_push(&context->position.scope->facts, fact);
 }
 
+/* Images have their own variables for roles, such as ELASTICSEARCH_NODE_TYPE and ES_MASTER. */
+static const struct setting *setting_of_role_variable(const char *key, const char *value)
+{
+	int64_t is_on;
+
+	if (!str_starts(key, "ES_") && !strstr(key, "_ES_") && !name_product(key))
+		return NULL;
+	if (str_ends(key, "_MASTER") && setting_parse_switch(value, &is_on))
+		return setting_at_end_of("node.master");
+	if (str_ends(key, "_NODE_TYPE") && name_role(value) != ROLE_NONE)
+		return setting_at_end_of("node.roles");
+	return NULL;
+}
+
 /* Returns the setting that a variable's name suggests, or NULL. */
 static const struct setting *setting_of_variable(const char *key, const struct tree *value)
 {
 	const struct setting *setting = strchr(key, '.') ? NULL : setting_respelled_as(key);
 
-	if (!setting || (value->kind == TREE_TEXT && !*value->text))
+	if (!setting)
+		return setting_of_role_variable(key, value->text);
+	if (value->kind == TREE_TEXT && !*value->text)
 		return NULL;
 	/* Many images take roles and seeds from variables of their own. For a timeout, only
 	 * Elastic's way is known to work. */

@@ -326,6 +326,27 @@ static int find_template_line(const char *text, size_t n, int last_line)
 	return 0;
 }
 
+/* Returns a cause in this line or the one before that an editor hides, or that copying left behind;
+ * NULL if there is none. */
+static const char *find_hidden_cause(const char *text, size_t n, int problem_line)
+{
+	bool indents = true;
+	int line = 1;
+
+	for (size_t i = 0; i + 2 < n && line <= problem_line; i++) {
+		if (line == problem_line && indents && text[i] == '\t')
+			return "tab found; YAML is indented with spaces";
+		if (line == problem_line && indents && !memcmp(text + i, "```", 3))
+			return "``` found; remove the fence around the text";
+		if (line >= problem_line - 1 && !memcmp(text + i, "\xc2\xa0", 2))
+			return "no-break space found here or in the line above; write an ordinary "
+			       "space";
+		indents = text[i] == '\n' || (indents && text[i] == ' ');
+		line += text[i] == '\n';
+	}
+	return NULL;
+}
+
 const struct tree *tree_read(const char *origin, const char *text, size_t n, struct err *err)
 {
 	const char *body = skip_request(text, n);
@@ -334,6 +355,7 @@ const struct tree *tree_read(const char *origin, const char *text, size_t n, str
 	const struct tree *documents = read_documents(&reader, body, n_body);
 	struct tree at = {.origin = origin};
 	json_auto_t *json = NULL;
+	const char *cause = NULL;
 
 	if (documents)
 		return documents;
@@ -341,13 +363,15 @@ const struct tree *tree_read(const char *origin, const char *text, size_t n, str
 	json = json_loadb(body, n_body, 0, NULL);
 	if (json)
 		return tree_of_json(origin, json);
-	if (!memchr(text, '\0', n))
+	if (!memchr(text, '\0', n)) {
 		at.line = find_template_line(text, n, reader.problem_line);
+		cause = find_hidden_cause(text, n, reader.problem_line);
+	}
 	if (at.line) {
 		tree_fail(&at, err, TREE_IS_TEMPLATE);
 		return NULL;
 	}
 	at.line = reader.problem_line;
-	tree_fail(&at, err, "neither YAML nor JSON: %s", reader.problem);
+	tree_fail(&at, err, "neither YAML nor JSON: %s", cause ? cause : reader.problem);
 	return NULL;
 }

@@ -117,6 +117,8 @@ END
     refused ":2: this Service has no settings" <<< $'---\napiVersion: v1\nkind: Service'
     refused ":3: neither YAML nor JSON" <<< $'cluster.name: a\n\n b: c: d'
     refused ":2: neither YAML nor JSON" <<< '{"defaults": {"cluster.name":'
+    refused ":2: neither YAML nor JSON: tab found" <<< $'cluster:\n\tname: a'
+    refused "no-break space found" <<< $'cluster.name:\xc2\xa0a\nnode.name: b'
     run -3 rejoin forecast "$(command -v rejoin)"
     [[ ${#lines[@]} = 1 && $output == *"neither YAML nor JSON"* ]]
     run -3 rejoin forecast nowhere.yml

@@ -60,6 +60,14 @@ services:
   c: {image: elasticsearch, environment: [node.roles=]}
 END
     nobody "1 master-eligible node (line 2)"
+    forecast << 'END'
+services:
+  a: {image: bitnami/elasticsearch, environment: [ELASTICSEARCH_NODE_TYPE=master]}
+  b: {image: bitnami/elasticsearch, environment: [ELASTICSEARCH_NODE_TYPE=data]}
+  c: {build: ., environment: {SHOP_ES_MASTER: "false"}}
+  d: {build: ., environment: {REDIS_MASTER: "true"}}
+END
+    nobody "1 master-eligible node (line 2)"
 }
 
 @test "Kubernetes: each workload gets its own ConfigMap, variables and kernel" {
