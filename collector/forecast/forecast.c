@@ -308,7 +308,9 @@ static void say_advice(const struct forecast *forecast)
 		deployment = forecast->options->deployment;
 	if (!advice_find(&forecast->model, deployment, forecast->product, &advice))
 		return;
-	say(forecast, "advice: with keep-alives, a dead machine or network costs %s",
+	say(forecast,
+	    "advice: with keep-alives, a dead machine or network costs %s, unless a proxy is "
+	    "between the nodes",
 	    phrase_range(advice.downtime));
 	say(forecast, "  %s:", advice.deed);
 	for (size_t i = 0; i < advice.lines.n; i++)

@@ -16,7 +16,7 @@ if the master fails: time until the cluster works again
   set: cluster.publish.timeout: 10s (line 2)
   assumed: all master-eligible nodes have these settings
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: with keep-alives, a dead machine or network costs 10 to 16 s
+  advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
     set this in elasticsearch.yml or opensearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2

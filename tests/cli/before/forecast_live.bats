@@ -5,7 +5,10 @@ load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 
-teardown() { sim_end; }
+teardown() {
+    [ -z "${api_pid-}" ] || kill "$api_pid"
+    sim_end
+}
 
 # costs TEXT...: the section has each of these texts
 costs() {
@@ -33,7 +36,7 @@ costs_nothing_known() {
   its disk hangs: until the disk works again
   set: nothing that changes these times, so the defaults hold
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: with keep-alives, a dead machine or network costs 10 to 16 s
+  advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
     set this in elasticsearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2
@@ -84,4 +87,20 @@ json.dump(plan, open(sys.argv[1], "w"))
 END
     costs_nothing_known
     grep "1 voter is missing" out
+}
+
+@test "pods get advice for pods, and none if their kernel gives up early" {
+    python3 "$BATS_TEST_DIRNAME/../../fake/sim_kube.py" "$sim" "$PWD/api" 3>&- &
+    api_pid=$!
+    wait_for test -S api
+    python3 - "$sim/plan.yml" "$PWD/api" << 'END'
+import json, sys
+plan = json.load(open(sys.argv[1]))
+plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "kubernetes": {"host": "unix://" + sys.argv[2]}}
+json.dump(plan, open(sys.argv[1], "w"))
+END
+    costs "network fails: 92 to 100 s" "the server's env in every pod" '      - {name: transport.tcp.keep_idle, value: "2"}'
+    echo '{"*": {"spec": {"securityContext": {"sysctls": [{"name": "net.ipv4.tcp_retries2", "value": "5"}]}}}}' > "$sim/twist"
+    costs "network fails: 12 to 18 s" "set: net.ipv4.tcp_retries2: 5, on every master-eligible node"
+    ! grep advice said
 }

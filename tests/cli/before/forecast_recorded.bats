@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The forecast's range contains the median of each recording that it was fitted to.
+# The forecast's range contains the median of the recordings in data/studies/failures.
 load forecast_common.bash
 
 CHECKS="cluster.fault_detection: {leader_check: &short {timeout: 3s, retry_count: 2}, follower_check: *short}"
@@ -29,13 +29,13 @@ holds() {
     done < medians
 }
 
-@test "with defaults" {
+@test "fitted: with defaults" {
     for recording in {silent,ways}-{elasticsearch-8,elasticsearch-9,opensearch-3} hosts-{vanish,deaf,mute} disk-opensearch-3; do
         holds "$recording" ""
     done
 }
 
-@test "with other settings" {
+@test "fitted: with other settings" {
     holds machine-checks "$CHECKS"
     holds machine-publish "$PUBLISH"
     holds machine-checks-publish "$CHECKS, $PUBLISH"
@@ -44,4 +44,26 @@ holds() {
     holds machine-retries-5 "" --tcp-retries 5
     holds hang-retries-5 "" --tcp-retries 5
     holds machine-retries-3 "" --tcp-retries 3
+}
+
+keep() { echo "transport.tcp: {keep_idle: $1, keep_interval: $2, keep_count: $3}"; }
+
+checks() { echo "cluster.fault_detection: {leader_check: &both {timeout: $1, retry_count: $2}, follower_check: *both}"; }
+
+@test "the advice" {
+    for recording in keep-2-2-5-{machine,cut}{,-elasticsearch-9,-opensearch-3} keep-2-2-5-hang; do
+        holds "$recording" "$(keep 2 2 5)"
+    done
+    holds keep-2-2-5-ping "$(keep 2 2 5), transport.ping_schedule: 5s"
+}
+
+# The range missed the median of keep-1-1-3-cut, as the study says.
+@test "not fitted" {
+    holds keep-1-1-3-machine "$(keep 1 1 3)"
+    holds keep-5-5-4-cut "$(keep 5 5 4)"
+    holds other-keep-10-10-4 "$(keep 10 10 4)"
+    holds keep-2-2-5-retries-4 "$(keep 2 2 5)" --tcp-retries 4
+    holds keep-2-2-5-ping-retries-5 "$(keep 2 2 5), transport.ping_schedule: 5s" --tcp-retries 5
+    for n in 4 6 7; do holds "other-retries-$n" "" --tcp-retries "$n"; done
+    holds other-checks-5s-publish-10s "$(checks 5s 2), cluster.publish.timeout: 10s"
 }
