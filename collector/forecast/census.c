@@ -230,7 +230,7 @@ static void doubt_count(struct census *census, const struct roll *initial, const
 
 	if (first->kind == SCOPE_MEMBER)
 		return;
-	if (initial->n > census->n_masters)
+	if (initial->fact && initial->n > census->n_masters)
 		assume(census, "the file has all master-eligible nodes, though %s names %" PRId64,
 		       cite_fact(initial->fact), initial->n);
 	if (census->n_masters > 1 && scope_is_unit(first) && !has_discovery)

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The forecast's range contains the median of the recordings in data/studies/failures.
+# bats file_tags=slow
 load forecast_common.bash
 
 CHECKS="cluster.fault_detection: {leader_check: &short {timeout: 3s, retry_count: 2}, follower_check: *short}"
