@@ -224,7 +224,7 @@ static void read_mounts(const json_t *json, struct docker_container *container)
 		vec_push(&container->mounts, (struct docker_mount){mem_strdup(folder), true});
 }
 
-bool docker_container_loses(const struct docker_container *container, const char *folder)
+bool docker_container_loses_folder(const struct docker_container *container, const char *folder)
 {
 	const struct docker_mount *holder = NULL;
 

@@ -62,7 +62,7 @@ void docker_container_share_network(struct docker_container *container,
 void docker_container_done(struct docker_container *container);
 /* True if the folder is in a tmpfs, which a stop empties. All else outlives it, even without a
  * volume, since rejoin never removes a container. */
-bool docker_container_loses(const struct docker_container *container, const char *folder);
+bool docker_container_loses_folder(const struct docker_container *container, const char *folder);
 /* Returns the networks that the container is connected to, from the same answer. It is a list of
  * {"Name": ..., "EndpointConfig": ...}, with what connects it again in the same way. */
 json_t *docker_networks_read(const json_t *json);

@@ -149,7 +149,8 @@ static bool drop_address(struct docker_vanish *v)
 	return json_object_del(json_object_get(network, "EndpointConfig"), "IPAMConfig") == 0;
 }
 
-static void on_back(struct docker_vanish *v, const struct http_answer *answer, const json_t *json)
+static void on_reconnect_step(struct docker_vanish *v, const struct http_answer *answer,
+			      const json_t *json)
 {
 	bool worked = answer->status >= OK && answer->status < REDIRECT;
 
@@ -217,7 +218,8 @@ static void on_look(struct docker_vanish *v, const json_t *json)
 		refuse_vanish(v, "has no network");
 }
 
-static void on_away(struct docker_vanish *v, const struct http_answer *answer, const json_t *json)
+static void on_disconnect_step(struct docker_vanish *v, const struct http_answer *answer,
+			       const json_t *json)
 {
 	bool worked = answer->status >= OK && answer->status < REDIRECT;
 
@@ -250,9 +252,9 @@ static void on_answer(void *arg, const struct http_answer *answer)
 	json_auto_t *json = answer->status ? json_loadb(answer->body, answer->n, 0, NULL) : NULL;
 
 	if (v->step < VANISH_COMPARE)
-		on_away(v, answer, json);
+		on_disconnect_step(v, answer, json);
 	else
-		on_back(v, answer, answer->status == OK ? json : NULL);
+		on_reconnect_step(v, answer, answer->status == OK ? json : NULL);
 }
 
 /* ---- the whole ------------------------------------------------------------------------------- */

@@ -201,7 +201,7 @@ static void foresee_machine(struct kube_api *api, const struct kube_pod *pod, st
 /* ---- the whole ------------------------------------------------------------------------------- */
 
 /* Returns the node's pod as it is now; NULL if it cannot be read. */
-static json_t *foresee_end(const struct kube_node *node, struct risk *risk)
+static json_t *fetch_pod_and_foresee_end(const struct kube_node *node, struct risk *risk)
 {
 	const struct kube_pod *known = &node->pod;
 	mem_auto char *path = kube_pod_path(known);
@@ -243,7 +243,7 @@ void kube_foresee(struct driver *driver, int index, const plan_texts *data_folde
 
 	if (node->why_not || (!is_deleted && !plan_does(driver->plan, ACTION_KILL)))
 		return;
-	json = foresee_end(node, &ret_risks->of[RISK_TERMINATING]);
+	json = fetch_pod_and_foresee_end(node, &ret_risks->of[RISK_TERMINATING]);
 	kube_pod_read(json, &pod);
 	if (pod.name && pod.namespace) {
 		foresee_data(json, &pod, data_folders, is_deleted, &ret_risks->of[RISK_DATA_LOST]);

@@ -15,7 +15,7 @@ static void on_cut(struct local_node *node, const char *error)
 	if (node->action == ACTION_START && !error)
 		error = life_start(node, &err) ? err.text : NULL;
 	else if (node->action == ACTION_VANISH && !error)
-		error = life_freeze(node, &err) ? err.text : NULL;
+		error = life_vanish(node, &err) ? err.text : NULL;
 	local_node_acted(node, error);
 }
 
@@ -47,7 +47,7 @@ static void begin_start(struct local_node *node, struct err *err)
 		node->start_wanted = true; /* the last life still locks the node's folder */
 		node->start_next = start_next_life;
 		if (node->cut == CUT_ALL)
-			life_kill(node); /* it is frozen */
+			life_kill(node); /* it was paused by life_vanish */
 		return;
 	}
 	node->issued_us = node->done_us = clock_us();

@@ -69,12 +69,12 @@ static bool is_mounted(const struct local_node *node, const char *data)
 static void on_end(void *arg, struct call_result *result)
 {
 	struct local_node *node = arg;
-	bool worked = call_worked(result), was_frozen = node->frozen;
+	bool worked = call_worked(result), was_frozen = node->is_disk_frozen;
 
 	node->disk_call = NULL;
 	node->issued_us = result->issued_us;
 	node->done_us = result->done_us;
-	node->frozen = node->action == ACTION_FREEZE ? worked : was_frozen && !worked;
+	node->is_disk_frozen = node->action == ACTION_FREEZE ? worked : was_frozen && !worked;
 	/* What does not hang cannot be thawed. */
 	local_node_acted(node, worked || (node->action == ACTION_THAW && !was_frozen)
 				       ? NULL

@@ -14,7 +14,7 @@ void life_find_server(struct local_node *node);
 /* Kills all its processes, even if they are paused. Their ends come from the loop. */
 void life_kill(struct local_node *node);
 void life_abandon(struct local_node *node); /* forgets a life that does not end */
-/* Freezes the server for good. To everybody outside, it has ended. */
-int life_freeze(struct local_node *node, struct err *err);
+/* Pauses the server for good. To everybody outside, it has ended. */
+int life_vanish(struct local_node *node, struct err *err);
 
 #endif

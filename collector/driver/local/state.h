@@ -48,7 +48,7 @@ struct local_node {
 	/* Gets the end of cut_call. error is NULL if the rules are changed. */
 	void (*on_cut)(struct local_node *node, const char *error);
 	struct call *disk_call; /* freezes or thaws its disk; NULL: none */
-	bool frozen;
+	bool is_disk_frozen;
 
 	/* Where this life begins in the node's log and output. */
 	off_t log_from, out_from;

@@ -176,10 +176,10 @@ static void only_a_tmpfs_loses_data(void **state)
 	reads("{\"HostConfig\":{\"Tmpfs\":{\"/es\":\"\"}},\"Mounts\":["
 	      "{\"Type\":\"volume\",\"Destination\":\"/es/data\"},"
 	      "{\"Type\":\"tmpfs\",\"Destination\":\"/fast\"}]}");
-	assert_true(docker_container_loses(&container, "/fast/nodes/0"));
-	assert_true(docker_container_loses(&container, "/es/data2"));
-	assert_false(docker_container_loses(&container, "/es/data"));
-	assert_false(docker_container_loses(&container, "/faster"));
+	assert_true(docker_container_loses_folder(&container, "/fast/nodes/0"));
+	assert_true(docker_container_loses_folder(&container, "/es/data2"));
+	assert_false(docker_container_loses_folder(&container, "/es/data"));
+	assert_false(docker_container_loses_folder(&container, "/faster"));
 }
 
 #define TEST(name) cmocka_unit_test_teardown(name, tear_down)
