@@ -21,12 +21,14 @@ struct listing {
 	json_t *nodes;	  /* those that snapshots list, as in the answer; NULL: it had none */
 	struct roster *roster;
 	VEC(struct shown) shown;
+	char key[HASH_HEX_SIZE]; /* of a large cluster: see make_key */
 };
 
 struct viewer {
 	struct str body;	 /* its last answer */
 	struct snapshot *view;	 /* of body; NULL: it gave none */
 	struct listing *listing; /* of its last view; NULL: none, or forgotten */
+	struct listing *parsed;	 /* of its last answer with the members of a large cluster */
 };
 
 struct views {
@@ -148,6 +150,53 @@ static void split_members(const struct views *views, const json_t *head, json_t 
 		roster_new(others.v, others.n, views->shared[0] ? views->shared[0]->roster : NULL);
 }
 
+struct span {
+	const char *s; /* NULL: not found */
+	size_t n;
+};
+
+/* Finds the value of "nodes" in an answer without parsing it. Servers write no blanks. */
+static struct span find_members(const struct str *body)
+{
+	static const char key[] = "\"nodes\":{";
+	const char *begin = NULL;
+	bool is_in_text = false;
+	int depth = 0;
+
+	for (const char *c = body->s; c < body->s + body->n; c++) {
+		if (is_in_text) {
+			is_in_text = *c != '"';
+			c += *c == '\\';
+		} else if (*c == '"') {
+			is_in_text = true;
+			if (depth == 1 && str_starts(c, key))
+				begin = c + strlen(key) - 1;
+		} else if (*c == '{') {
+			depth++;
+		} else if (*c == '}') {
+			depth--;
+			if (depth == 1 && begin)
+				return (struct span){begin, (size_t)(c + 1 - begin)};
+		}
+	}
+	return (struct span){0};
+}
+
+/* Hashes all that split_members reads. */
+static void make_key(const json_t *head, struct span members, char ret_key[HASH_HEX_SIZE])
+{
+	mem_auto char *votes = json_compact(
+		json_pack("[s?,O?]", master_id_of(head), json_object_get(head, "metadata")));
+	unsigned char digest[HASH_SIZE];
+	struct hash hash;
+
+	hash_begin(&hash);
+	hash_add(&hash, votes, strlen(votes));
+	hash_add(&hash, members.s, members.n);
+	hash_end(&hash, digest);
+	hash_hex(digest, ret_key);
+}
+
 /* ---- answers --------------------------------------------------------------------------------- */
 
 static struct listing *new_listing(const struct views *views, const json_t *head, json_t *nodes)
@@ -193,10 +242,54 @@ static struct snapshot *view_of(struct views *views, json_t *head, struct listin
 	return shown.view;
 }
 
+/* Returns the listing of the members in the viewer's answer, with a reference; NULL if they are not
+ * JSON. Most new states have the same members as the last, and parsing thousands takes long. */
+static struct listing *read_members(struct views *views, struct viewer *viewer, const json_t *head,
+				    struct span members)
+{
+	const struct listing *same = NULL;
+	struct listing *listing = NULL;
+	char key[HASH_HEX_SIZE];
+
+	make_key(head, members, key);
+	for (size_t i = 0; i < views->n && !same; i++)
+		if (views->viewers[i].parsed && str_same(views->viewers[i].parsed->key, key))
+			same = views->viewers[i].parsed;
+	if (same) {
+		set_listing(&listing, new_listing(views, head, NULL));
+		listing->nodes = json_incref(same->nodes);
+		listing->roster = roster_ref(same->roster);
+	} else {
+		json_auto_t *nodes = json_loadb(members.s, members.n, JSON_REJECT_DUPLICATES, NULL);
+
+		if (!nodes)
+			return NULL;
+		set_listing(&listing, new_listing(views, head, nodes));
+	}
+	memcpy(listing->key, key, sizeof key);
+	set_listing(&viewer->parsed, listing);
+	return listing;
+}
+
+/* Parses the answer, with an empty object in place of the members if these were found. */
+static json_t *parse_head(const struct str *body, struct span members)
+{
+	str_auto struct str text = STR_INIT;
+	size_t n_before;
+
+	if (!members.s)
+		return json_loadb(body->s, body->n, JSON_REJECT_DUPLICATES, NULL);
+	n_before = (size_t)(members.s - body->s);
+	str_add_n(&text, body->s, n_before);
+	str_add(&text, "{}");
+	str_add_n(&text, members.s + members.n, body->n - n_before - members.n);
+	return json_loadb(text.s, text.n, JSON_REJECT_DUPLICATES, NULL);
+}
+
 static enum views_result read_body(struct views *views, struct viewer *viewer, bool is_whole)
 {
-	json_auto_t *head =
-		json_loadb(viewer->body.s, viewer->body.n, JSON_REJECT_DUPLICATES, NULL);
+	struct span members = views->watched ? find_members(&viewer->body) : (struct span){0};
+	json_auto_t *head = parse_head(&viewer->body, members);
 	json_auto_t *nodes = json_incref(json_object_get(head, "nodes"));
 	struct listing *known = find_listing(views, viewer, head);
 
@@ -211,7 +304,12 @@ static enum views_result read_body(struct views *views, struct viewer *viewer, b
 	if (nodes || is_whole) {
 		struct listing *listed = NULL;
 
-		set_listing(&listed, new_listing(views, head, nodes));
+		if (members.s)
+			listed = read_members(views, viewer, head, members);
+		else
+			set_listing(&listed, new_listing(views, head, nodes));
+		if (!listed)
+			return VIEWS_NO_STATE;
 		if (known && has_same_members(known, listed))
 			set_listing(&listed, known);
 		set_listing(&viewer->listing, listed);
@@ -290,8 +388,10 @@ void views_leave_out_unwatched(struct views *views)
 
 void views_clear(struct views *views)
 {
-	for (size_t i = 0; i < views->n; i++)
+	for (size_t i = 0; i < views->n; i++) {
 		views_forget_node(views, (int)i);
+		set_listing(&views->viewers[i].parsed, NULL);
+	}
 	for (size_t i = 0; i < N_SHARED; i++)
 		set_listing(&views->shared[i], NULL);
 	snapshot_set_free(views->set);

@@ -80,6 +80,20 @@ static void a_snapshot_shows_that_unwatched_nodes_have_changed(void **state)
 	views_free(views);
 }
 
+static void members_are_found_whatever_their_names_contain(void **state)
+{
+	struct views *views = views_new(2, names);
+	const char *nodes = WATCHED "," NODE("c\\\"}}\\\\", "1") "," NODE("nodes", "1");
+
+	(void)state;
+	views_leave_out_unwatched(views);
+	assert_int_equal(feed(views, 0, 1, MASTER, nodes)->n_unwatched, 2);
+	assert_int_equal(feed(views, 1, 2, MASTER, nodes)->n_unwatched, 2);
+	/* A master stays in the snapshot, also if the members are the same as before. */
+	assert_int_equal(feed(views, 1, 3, "\"nodes\"", nodes)->n_unwatched, 1);
+	views_free(views);
+}
+
 static void call_roll(struct roll_call *call, struct views *views, int version, const char *nodes,
 		      int64_t at_s)
 {
@@ -130,6 +144,7 @@ int main(void)
 		cmocka_unit_test(members_are_asked_for_once_for_each_state),
 		cmocka_unit_test(without_a_master_only_its_own_members_count),
 		cmocka_unit_test(a_snapshot_shows_that_unwatched_nodes_have_changed),
+		cmocka_unit_test(members_are_found_whatever_their_names_contain),
 		cmocka_unit_test(a_node_has_gone_away_after_three_seconds_or_a_restart),
 	};
 
