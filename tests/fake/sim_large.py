@@ -10,8 +10,8 @@ has a loopback port of its own. It makes FOLDER, and ends when that is gone. FOL
     truth      a line "MICROSECONDS WHAT NAME" for each node that stopped, started, joined or was elected
     load       a line "MICROSECONDS BYTES" ten times a second: how much was sent until then
 
-Times are on CLOCK_MONOTONIC. If FOLDER/with-stop has a line such as "stop d0007", that follows the next stop of a master.
-If FOLDER/start-waits is there, nodes are not started.
+Times are on CLOCK_MONOTONIC. If FOLDER/with-stop has a line such as "stop d0007", that follows the next stop of a
+master. If FOLDER/start-waits is there, nodes are not started.
 """
 import argparse
 import heapq
