@@ -196,7 +196,7 @@ static void search_command(struct scan *scan, const struct context *context,
 		at += n ? n : 1;
 		if (fact.setting && !take_step(scan, context, text))
 			return;
-		if (!fact.value)
+		if (!fact.setting || !fact.value)
 			continue;
 		if (condition && setting_proves_server(fact.setting))
 			tree_fail(tree_new_text(text, tree_line_at(text, condition), ""), scan->err,
@@ -258,7 +258,9 @@ static void visit_pair(struct scan *scan, struct context context, const struct t
 	struct scope *scope = context.position.scope;
 	size_t n_before = scan->path.n;
 
-	if (!take_step(scan, &context, item->value) || landmark_is_aside(item->key, item->value))
+	if (!scope || !take_step(scan, &context, item->value))
+		return;
+	if (landmark_is_aside(item->key, item->value))
 		return;
 	if (item->value->kind == TREE_TEXT && !context.is_answer && !context.only_kernel)
 		keep_push(&scope->variables, *item);

@@ -17,10 +17,13 @@ bool scope_is_unit(const struct scope *scope)
  * last. */
 static const struct scope *source_of(const struct scope *scope, size_t i)
 {
-	for (const struct scope *outer = scope; outer; outer = outer->parent)
-		if (i-- == 0)
-			return outer;
-	return i < scope->attached.n ? scope->attached.v[i] : NULL;
+	const struct scope *outer = scope;
+
+	for (; i > 0 && outer->parent; i--)
+		outer = outer->parent;
+	if (i == 0)
+		return outer;
+	return i <= scope->attached.n ? scope->attached.v[i - 1] : NULL;
 }
 
 facts scope_facts(const struct scope *scope)

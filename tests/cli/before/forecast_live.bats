@@ -59,7 +59,7 @@ END
     costs "the config of every nodeSet"
     echo '{"*": {"settings": {"transport": {"tcp": {"keep_idle": "2", "keep_interval": "2", "keep_count": "5"}}}}}' > "$sim/info"
     costs "network fails: 10 to 16 s"
-    ! grep advice said
+    [ "$(grep -c advice said)" = 0 ]
 }
 
 @test "nothing is said that is not known" {
@@ -102,5 +102,5 @@ END
     costs "network fails: 92 to 100 s" "the server's env in every pod" '      - {name: transport.tcp.keep_idle, value: "2"}'
     echo '{"*": {"spec": {"securityContext": {"sysctls": [{"name": "net.ipv4.tcp_retries2", "value": "5"}]}}}}' > "$sim/twist"
     costs "network fails: 12 to 18 s" "set: net.ipv4.tcp_retries2: 5, on every master-eligible node"
-    ! grep advice said
+    [ "$(grep -c advice said)" = 0 ]
 }

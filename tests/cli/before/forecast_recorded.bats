@@ -67,4 +67,9 @@ checks() { echo "cluster.fault_detection: {leader_check: &both {timeout: $1, ret
     holds keep-2-2-5-ping-retries-5 "$(keep 2 2 5), transport.ping_schedule: 5s" --tcp-retries 5
     for n in 4 6 7; do holds "other-retries-$n" "" --tcp-retries "$n"; done
     holds other-checks-5s-publish-10s "$(checks 5s 2), cluster.publish.timeout: 10s"
+    holds other-checks-2s "$(checks 2s 3)"
+    holds other-checks-once-publish-15s "$(checks 10s 1), cluster.publish.timeout: 15s"
+    holds other-keep-10-2-3 "$(keep 10 2 3)"
+    holds other-keep-2-2 "$(keep 2 2 -1)"
+    holds other-mixed "$(keep 5 5 4), cluster.fault_detection.leader_check: {timeout: 4s, retry_count: 2}, $PUBLISH"
 }
