@@ -9,17 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-struct address_parts address_parts(const char *url)
-{
-	const char *host = strstr(url, "://") + 3;
-	bool in_brackets = *host == '[';
-	size_t n = in_brackets ? strcspn(++host, "]") : strcspn(host, ":");
-	const char *after = host + n + (in_brackets && host[n]);
-	const char *usual = str_starts(url, "https") ? "443" : "80";
-
-	return (struct address_parts){host, *after == ':' ? after + 1 : usual, n};
-}
-
 /* ---- URLs ------------------------------------------------------------------------------------ */
 
 const char *address_after_scheme(const char *url)

@@ -9,15 +9,6 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* The host has no brackets: "::1" of "http://[::1]:9200". The port is the URL's or its scheme's.
- * Both point into the URL or to a constant. */
-struct address_parts {
-	const char *host, *port;
-	size_t n_host; /* bytes of host */
-};
-/* url has a scheme and no path. */
-struct address_parts address_parts(const char *url);
-
 /* Returns what follows "://", or all of a text that has no scheme. */
 const char *address_after_scheme(const char *url);
 bool address_has_scheme(const char *url);
