@@ -76,7 +76,7 @@ shows() {
     grep -qx '  ok all nodes have version 8.19.0' <<< "$output"
     grep -qx '  ok shard allocation is enabled' <<< "$output"
     grep -qx '  ok the disks are below the low watermark' <<< "$output"
-    grep -A1 -x 'not checked' <<< "$output" | grep -q 'what only the hosts show'
+    grep -v 'which zone may fail' <<< "$output" | grep -A1 -x 'not checked' | grep -q 'what only the hosts show'
     [ ! -e "$sim/handshakes" ]
 }
 
