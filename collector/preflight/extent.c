@@ -16,6 +16,8 @@ int extent_count_down(const struct plan_arm *arm, int master_eligible)
 
 bool extent_may_take_any(const struct plan_arm *arm, int master_eligible)
 {
+	if (plan_target_is_zone(arm->target))
+		return true;
 	return arm->target == TARGET_NON_MASTER || arm->target == TARGET_RANDOM ||
 	       arm->target == TARGET_ROLLING || arm->target == TARGET_ROLLING_MASTER_FIRST ||
 	       extent_count_down(arm, master_eligible) > master_eligible;

@@ -40,15 +40,7 @@ enum ready_verdict ready_worst_from(const ready_lines *lines, size_t first)
 
 void ready_add_list(struct str *text, const char *const *names, size_t n)
 {
-	size_t n_shown = n > MAX_NAMES ? MAX_NAMES - 1 : n;
-
-	for (size_t i = 0; i < n_shown; i++) {
-		if (i)
-			str_add(text, i + 1 == n ? " and " : ", ");
-		str_add(text, names[i]);
-	}
-	if (n_shown < n)
-		str_addf(text, " and %zu more", n - n_shown);
+	str_add_list(text, names, n, MAX_NAMES);
 }
 
 size_t ready_count(const ready_lines *lines, enum ready_verdict verdict)

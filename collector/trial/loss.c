@@ -120,6 +120,7 @@ static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
 			.master = i == master,
 			.voter = member && snapshot_is_voter(view, member->id),
 			.master_eligible = node->master_eligible,
+			.is_in_zone = t->is_in_zone[i],
 		};
 	}
 	/* A rolling restart takes each node once. The store knows which have had their turn, also

@@ -1,5 +1,6 @@
 #include "report/findings/measurement.h"
 #include "report/findings/proposal.h"
+#include "report/findings/zones.h"
 #include "report/model/incidents.h"
 #include <inttypes.h>
 #include <math.h>
@@ -77,7 +78,7 @@ static bool is_listed_by_name(const char *kind)
 	if (incident_is_of_polls(kind))
 		return false;
 	/* These have findings of their own. */
-	return !is_delay(kind) && !open_items_cover_incident(kind) &&
+	return !is_delay(kind) && !open_items_cover_incident(kind) && !zones_tells(kind) &&
 	       !incident_is(kind, INCIDENT_ALSO_AWAY);
 }
 

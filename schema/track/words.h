@@ -51,6 +51,8 @@
 	ROW(CONVERTED, "converted")                                                                \
 	ROW(LEFT_WORSE, "left_worse")                                                              \
 	ROW(STILL_RECOVERING, "still_recovering")                                                  \
+	ROW(VOTE_MOVED, "vote_moved")                                                              \
+	ROW(ZONE_AT_RISK, "zone_at_risk")                                                          \
 	ROW(INDEX_LEFT, "index_left")                                                              \
 	ROW(MARK_LEFT, "mark_left")                                                                \
 	ROW(BY_HAND, "undone_by_hand")

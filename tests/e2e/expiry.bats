@@ -45,7 +45,7 @@ stops() { sql drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'"; }
     sed -i "s/http:/https:/g; s|^  command:|  auth: {user: drill, password_env: SERVICE_PASSWORD}\n  tls: {ca: $SERVICE_TLS/ca.pem}\n&|" plan.yml
     rejoin-collector check plan.yml --connect | tee said
     grep -q 'a certificate in ca.pem expires .*; renew it' said # the authority of these tests lasts two days
-    [ "$(grep -A1 -x 'not checked' said | grep -c 'what only the hosts show')" -eq 1 ]
+    [ "$(grep -v 'which zone may fail' said | grep -A1 -x 'not checked' | grep -c 'what only the hosts show')" -eq 1 ]
 
     # The second trial waits until the certificates have expired.
     echo "cd $PWD; test -e first || exec touch first; touch second; until test -e go; do sleep 0.1; done" > hold

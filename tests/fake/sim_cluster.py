@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A cluster whose nodes a command starts and stops: sim_cluster.py FOLDER N
+"""A cluster whose nodes a command starts and stops: sim_cluster.py FOLDER N|LAYOUT
 
 Nodes n1 to nN, each on a loopback port of its own; a node is up while FOLDER/up-NAME is there (sim_service makes and
 removes it). Each time that it comes up it is another process, whose pid is in FOLDER/pid-NAME until it has ended. The first
@@ -18,6 +18,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     surname    what is added to every node's name
     health     what every node says is the cluster's health, instead of green
     indices    the nodes that have each index, {"shop": ["n1", "n2"]}; instead of none
+    attributes other attributes for some nodes, {"n1": {"zone": "b"}}
     block      what waits while there is no master, instead of write
     disks      where each node's data is, {"n1": "/data (/dev/sdb)"}; instead of /srv/NODE
     checks     timeout and tries of the nodes' checks, instead of "10s 3"
@@ -30,6 +31,15 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     info       what differs in the nodes' descriptions and settings, {"n1": {"version": "9.2.0"}, "*": {}}; null removes
     responses  responses to GET by path, or by node and path: {"/_nodes/shutdown": 403, "n1/_ssl/certificates": []}
     transport-NAME.pem  key and certificates that the node's transport port shows; each handshake is noted in handshakes
+
+LAYOUT is a JSON file that describes nodes with roles and zones, which choose their voters as the servers do:
+
+    nodes      name, roles (m master, v voting-only, d data) and attributes of each: [["m1", "md", {"zone": "a"}], ...]
+    voters     the first is the master; instead of the first odd number of master-eligible nodes
+    indices    the nodes that hold each shard: {"shop": [["d1", "d2"], ["d2", "d3"]]}
+    settings   cluster.routing.allocation.awareness.attributes
+
+The file gather in FOLDER then holds back what follows from a node's going, until as many nodes have gone as it says.
 """
 import http.server
 import json
@@ -40,8 +50,21 @@ import sys
 import threading
 import time
 
-folder, n = sys.argv[1], int(sys.argv[2])
-names = [f"n{i + 1}" for i in range(n)]
+ROLES = {"m": ["master"], "v": ["master", "voting_only"], "d": ["data"]}
+AWARENESS = "cluster.routing.allocation.awareness.attributes"
+
+folder = sys.argv[1]
+chooses_voters = not sys.argv[2].isdigit()
+if chooses_voters:
+    with open(sys.argv[2], encoding="utf-8") as layout_file:
+        layout = json.load(layout_file)
+else:
+    layout = {"nodes": [[f"n{i + 1}", "md", {}] for i in range(int(sys.argv[2]))]}
+names = [name for name, _, _ in layout["nodes"]]
+roles = {name: [role for letter in letters for role in ROLES[letter]] for name, letters, _ in layout["nodes"]}
+attributes = {name: its_own for name, _, its_own in layout["nodes"]}
+eligible = [name for name in names if "master" in roles[name]]
+voters = layout.get("voters", eligible[:(len(eligible) - 1) | 1] if chooses_voters else eligible)
 lock = threading.Lock()
 lives = {name: 1 for name in names}
 started_ms = {}
@@ -50,7 +73,7 @@ settings = {}
 views = {}
 addresses = {}
 transport_addresses = {}
-term, version, master = 1, 1, names[0]
+term, version, master = 1, 1, voters[0]
 
 
 def has(name):
@@ -77,20 +100,31 @@ def begin_life(name):
 
 def pid_of(name):
     """No process of this machine has it: Linux gives no pid above 4194304."""
-    return 5000000 + 1000 * int(name[1:]) + lives[name]
+    return 5000000 + 1000 * (names.index(name) + 1) + lives[name]
 
 
 def show(alive):
     for name in alive:
-        views[name] = (master, term, version, [(each, lives[each]) for each in alive])
+        views[name] = (master, term, version, [(each, lives[each]) for each in alive], voters)
+
+
+def next_voters(alive):
+    """An odd number, and at least three: the master, then nodes that are up, then those that vote already."""
+    live = [name for name in eligible if name in alive]
+    ranked = sorted({*live, *voters}, key=lambda name: (name != master, name not in live, name not in voters, name))
+    return ranked[:max((len(live) - 1) | 1, 3)]
+
+
+def is_gathering(wanted):
+    return 0 < len(up - wanted) < int(said_in("gather", "0") or 0)
 
 
 def follow():
     """What the nodes' files say becomes what the nodes show."""
-    global term, version, master
+    global term, version, master, voters
     while os.path.isdir(folder):
         wanted = {name for name in names if has(f"up-{name}")}
-        if wanted != up:
+        if wanted != up and not is_gathering(wanted):
             if has("slow"):
                 time.sleep(float(said_in("slow", "") or 0.5))
             with lock:
@@ -100,10 +134,13 @@ def follow():
                 ended = up - wanted
                 alive = [name for name in names if name in wanted]
                 version += 1
-                if len(alive) * 2 <= n:
+                electable = [name for name in alive if name in eligible and "voting_only" not in roles[name]]
+                if len(wanted.intersection(voters)) * 2 <= len(voters) or not electable:
                     master = None
                 elif master not in up & wanted:
-                    master, term = alive[0], term + 1
+                    master, term = electable[0], term + 1
+                if master and chooses_voters:
+                    voters = next_voters(alive)
                 show(alive)
                 up.clear()
                 up.update(wanted)
@@ -117,14 +154,28 @@ def follow():
 
 
 def state(view):
-    elected, its_term, its_version, members = view
-    nodes = {f"id-{name}": {"name": name + said_in("surname", ""), "ephemeral_id": f"{name}-{life}", "roles": ["master", "data"],
-                            "version": version_shown()} for name, life in members}
-    voters = [f"id-{name}" for name in names]
+    elected, its_term, its_version, members, its_voters = view
+    shown = attributes | json.loads(said_in("attributes", "{}"))
+    nodes = {f"id-{name}": {"name": name + said_in("surname", ""), "ephemeral_id": f"{name}-{life}", "roles": roles[name],
+                            "version": version_shown(), "attributes": shown[name]} for name, life in members}
+    ids = [f"id-{name}" for name in its_voters]
     return {"cluster_uuid": "sim", "master_node": elected and f"id-{elected}", "version": its_version,
             "state_uuid": f"s-{its_term}-{its_version}", "nodes": nodes,
-            "metadata": {"cluster_coordination": {"term": its_term, "last_committed_config": voters,
-                                                  "last_accepted_config": voters}}}
+            "metadata": {"cluster_coordination": {"term": its_term, "last_committed_config": ids,
+                                                  "last_accepted_config": ids}}}
+
+
+def routing_table():
+    indices = {name: [nodes] for name, nodes in json.loads(said_in("indices", "{}")).items()}
+    return {"routing_table": {"indices": {
+        name: {"shards": {str(number): [{"state": "STARTED", "node": f"id-{node}"} for node in nodes]
+                          for number, nodes in enumerate(shards)}}
+        for name, shards in (indices or layout.get("indices", {})).items()}}}
+
+
+def awareness():
+    value = layout.get("settings", {}).get(AWARENESS, [])
+    return {"defaults": {"cluster": {"routing": {"allocation": {"awareness": {"attributes": value}}}}}}
 
 
 def checks():
@@ -146,7 +197,7 @@ def merge(into, changes):
 
 
 def info(name):
-    usual = {"name": name + said_in("surname", ""), "version": version_shown(), "roles": ["master", "data"],
+    usual = {"name": name + said_in("surname", ""), "version": version_shown(), "roles": roles[name],
              "transport_address": transport_addresses[name], "jvm": {"start_time_in_millis": started_ms[name]},
              "settings": {"cluster": {"name": "sim"}, "path": {"home": "/opt/es", "logs": f"/var/log/{name}"},
                           "discovery": {"seed_hosts": list(transport_addresses.values())}}}
@@ -209,7 +260,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         return {"cluster_name": "sim", "nodes": {
             f"id-{me}": {"name": me + said_in("surname", ""), "ip": "127.0.0.1", "version": version_shown(),
                          "build_flavor": "default", "build_type": "tar",
-                         "roles": said_in("roles", "master data").split(),
+                         "roles": said_in("roles", " ".join(roles[me])).split(),
                          "jvm": {"version": said_in("java", "21"), "vm_name": "Sim", "pid": pid_of(me),
                                  "start_time_in_millis": started_ms[me],
                                  "uptime_in_millis": time.time_ns() // 10**6 - started_ms[me]}}}}
@@ -247,9 +298,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if path == "/_cluster/state/blocks":
             return self.answer({})
         if self.path.startswith("/_cluster/state/routing_table"):
-            return self.answer({"routing_table": {"indices": {
-                name: {"shards": {"0": [{"state": "STARTED", "node": f"id-{node}"} for node in nodes]}}
-                for name, nodes in json.loads(said_in("indices", "{}")).items()}}})
+            return self.answer(routing_table())
         if self.path.startswith("/_cluster/state"):
             with lock:
                 if has("tell"):
@@ -278,7 +327,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path.startswith("/_nodes/http"):
             return self.answer({"cluster_name": "sim", "nodes": {
                 f"id-{name}": {"name": name, "version": version_shown(), "build_flavor": "default", "host": "127.0.0.1",
-                               "roles": ["master", "data"], "http": {"publish_address": address}}
+                               "roles": roles[name], "http": {"publish_address": address}}
                 for name, address in addresses.items() if name in up}})
         if self.path.startswith("/_cluster/settings"):
             if self.command == "PUT":
@@ -287,6 +336,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 return self.answer({"defaults": {"cluster": {"no_master_block": said_in("block", "write")}}})
             if "filter_path=*.cluster.routing.allocation.enable" in self.path:
                 return self.answer(allocation())
+            if AWARENESS in self.path:
+                return self.answer(awareness())
             if "fault_detection" in self.path:
                 return self.answer(checks())
             if "include_defaults" in self.path and "local" not in self.path and view[0] is None:
@@ -305,7 +356,7 @@ def make_plan(urls):
     service = os.path.join(os.path.dirname(os.path.abspath(__file__)), "sim_service")
     return json.dumps({
         "schema": 1, "study": {"name": "sim"},
-        "cluster": {"driver": "command", "sizes": {n: {"hosts": urls}},
+        "cluster": {"driver": "command", "sizes": {len(eligible): {"hosts": urls}},
                     "command": {key: [service, folder, verb, "{node}"]
                                 for key, verb in (("stop", "stop"), ("start", "start"), ("status", "pid"))}},
         "factors": {"fault": "stop"}, "trials": 1, "warmup": 0,

@@ -1,0 +1,6 @@
+schema: 3
+cluster:
+  home: h
+  nodes: 5
+  zones: {nodes: {a: [n1]}}
+factors: {fault: handover, target: each_zone}

@@ -1,0 +1,5 @@
+schema: 3
+cluster:
+  home: h
+  nodes: 5
+  zones: {nodes: {a: [n1, n2], b: [n2]}}
