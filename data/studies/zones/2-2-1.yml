@@ -1,0 +1,19 @@
+# Five master-eligible nodes in three zones.
+schema: 3
+study:
+  name: zones-2-2-1
+  objective: Does the cluster have a master while a whole zone is down?
+  hypothesis: It has, whichever zone is down.
+  environment: one machine with two cores, nodes as local processes
+cluster:
+  home: build/dist/elasticsearch-8.19.0
+  nodes: 5
+  zones:
+    nodes: {a: [n1, n4], b: [n2, n5], c: [n3]}
+factors: {fault: kill, target: each_zone}
+allow: [quorum_loss] # so that the cluster decides, and not rejoin's own prediction
+trials: 1
+warmup: 0
+poll: {fast: 50ms, rejoin: 200ms, idle: 200ms, timeout: 5s}
+limits: {start: 600s, gate: 300s, rejoin: 600s, quorum_loss: 10s}
+pause: {between: 0s}
