@@ -14,7 +14,7 @@ says() {
     echo "$output"
     sed -n '/^  1\. /d; /^  .*zone/s/^ *//p' <<< "$output" > said
     diff expected said
-    [ ! -e "$sim/requests" ]
+    [ "$(grep -vc _has_privileges "$sim/requests")" -eq 0 ] # that POST only asks
 }
 
 @test "three zones may each fail" {

@@ -26,7 +26,7 @@ drill() {
 
 @test "a drill of 200 nodes watches six, and the reports say which" {
     large 200 --states 5
-    drill
+    drill --set probe.master_load=100ms
     [ "$status" -eq 0 ]
     [ "$(happened stopped), $(happened joined)" = "m1, m1" ]
     rejoin-report verify d.sqlite
@@ -34,6 +34,9 @@ drill() {
     rejoin-report summary d.sqlite --full | tr -s ' \n' '  ' > said
     grep -F '200 nodes, 6 watched (m1, m2, m3, d0001, d0067, d0133), 3 of those master-eligible' said
     rejoin-report summary d.sqlite --format json | tr -d ' \n' | grep -F '"watched":["m1","m2","m3","d0001",'
+
+    # The fake's m2 uses 101 MB, and a master has 7 tasks.
+    grep -E 'Peak load of the new master.* 1 101 101 7 7 ' said
 }
 
 @test "a node that is not watched ends the drill if it goes away, and the study does not go on without it" {
