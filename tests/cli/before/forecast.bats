@@ -119,7 +119,7 @@ END
     refused ":2: neither YAML nor JSON" <<< '{"defaults": {"cluster.name":'
     refused ":2: neither YAML nor JSON: tab found" <<< $'cluster:\n\tname: a'
     refused "no-break space found" <<< $'cluster.name:\xc2\xa0a\nnode.name: b'
-    run -3 rejoin forecast "$(command -v rejoin)"
+    run -3 rejoin forecast <(head -c 100000 "$(command -v rejoin)")
     [[ ${#lines[@]} = 1 && $output == *"neither YAML nor JSON"* ]]
     run -3 rejoin forecast nowhere.yml
     [ "$output" = "rejoin: error: nowhere.yml: cannot read the settings: No such file or directory" ]
