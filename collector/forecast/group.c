@@ -363,7 +363,7 @@ static void read_version(struct group *group, const struct scope *scope)
 
 static void read_surroundings(struct group *group)
 {
-	bool has_defaults = false;
+	bool is_counted = group->scope->count != NULL, has_defaults = false;
 
 	for (const struct scope *scope = group->scope; scope; scope = scope->parent) {
 		read_version(group, scope);
@@ -374,7 +374,7 @@ static void read_surroundings(struct group *group)
 		if (!group->resource && scope->is_cluster)
 			group->resource = scope;
 	}
-	if (!group->deployment && group->scope->count)
+	if (!group->deployment && is_counted)
 		group->deployment = DEPLOYMENT_CHART;
 	for (size_t i = 0; i < group->facts.n; i++) {
 		const struct fact *fact = group->facts.v[i];
