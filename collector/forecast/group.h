@@ -33,7 +33,7 @@ typedef VEC(struct group *) groups;
 enum { GROUP_UNCOUNTED = -1 };
 
 /* Decides which scopes describe servers, attaches the ConfigMaps to them, and adds a group for each
- * that has nodes. ERR_ENV if a count is no number. */
+ * that has nodes. ERR_ENV if a count is not a number. */
 int group_find_all(const scopes *all, groups *ret_groups, struct err *err);
 
 /* ERR_ENV if a server would refuse a value, or if it depends on a variable that is not known. */

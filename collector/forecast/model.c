@@ -158,7 +158,7 @@ static int64_t count_survivors(const struct course *course, const struct model_g
 	return group == course->lost ? group->n_nodes - 1 : group->n_nodes;
 }
 
-/* From the loss until so many nodes miss the master that they can elect another. */
+/* From the loss until enough nodes miss the master to elect another. */
 static int64_t quorum_us(const struct course *course)
 {
 	int64_t n_nodes = count_nodes(course->cluster);

@@ -19,7 +19,7 @@ enum model_loss {
 struct model_checks {
 	int64_t interval_us; /* from an answer, or a timeout, to the next check */
 	int64_t timeout_us;
-	int64_t n_tries; /* so many must fail in a row */
+	int64_t n_tries; /* how many must fail in a row */
 };
 
 /* How the kernel probes an idle connection. */

@@ -34,7 +34,7 @@ const struct tree *tree_of_json(const char *origin, const json_t *json);
 /* Returns a text that stands at this line of the same file as `near`. */
 const struct tree *tree_new_text(const struct tree *near, int line, const char *text);
 
-/* Return NULL if the map is NULL or lacks the key; tree_text also if the value is no text. */
+/* Return NULL if the map is NULL or lacks the key; tree_text also if the value is not text. */
 const struct tree *tree_get(const struct tree *map, const char *key);
 const char *tree_text(const struct tree *map, const char *key);
 bool tree_has(const struct tree *map, const char *key, enum tree_kind kind);

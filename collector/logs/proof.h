@@ -6,7 +6,7 @@
  *   - The node wins an election. A node that has missed a committed state cannot.
  *   - The next state that it applies follows its last. A master would have made more, if only to
  *     remove this node.
- *   - So many voters have no master at the same time that the others cannot elect one. */
+ *   - Too few voters have a master at the same time to form a quorum. */
 #ifndef REJOIN_COLLECTOR_LOGS_PROOF_H
 #define REJOIN_COLLECTOR_LOGS_PROOF_H
 
