@@ -1,16 +1,19 @@
-# The same indices and shards, without and with 60,000 fields in all.
+# The 150 indices of indices.yml, with 60,000 fields in all.
 schema: 3
 study:
   name: state-fields
   objective: How does a failover grow with the fields in the mappings?
   hypothesis: The predictions in predictions.txt.
-  environment: one machine with two cores, five nodes as local processes, nothing else running
+  environment: one machine with two cores, five nodes as local processes, builds at the lowest priority beside them
 cluster:
   driver: local
   home: build/dist/elasticsearch-8.19.0
   nodes: 5
   heap: 512m
-factors: {master_eligible: [3, 5], fault: kill, indices: 150, fields: [0, 400]}
+  resize: true
+  # With so small a heap, garbage alone can trip this circuit breaker.
+  settings: {indices.breaker.total.use_real_memory: false}
+factors: {master_eligible: [3, 5], fault: kill, indices: 150, fields: 400}
 trials: 3
 warmup: 0
 order: {block: 3}

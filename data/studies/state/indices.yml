@@ -4,16 +4,19 @@ study:
   name: state-indices
   objective: How does a failover grow with the number of indices?
   hypothesis: The predictions in predictions.txt.
-  environment: one machine with two cores, five nodes as local processes, nothing else running
+  environment: one machine with two cores, five nodes as local processes, builds at the lowest priority beside them
 cluster:
   driver: local
   home: build/dist/elasticsearch-8.19.0
   nodes: 5
   heap: 512m
+  resize: true
+  # With so small a heap, garbage alone can trip this circuit breaker.
+  settings: {indices.breaker.total.use_real_memory: false}
 factors: {master_eligible: [3, 5], fault: kill, indices: [0, 150, 600]}
 trials: 3
 warmup: 0
-order: {block: 3}
+order: {block: 3, seed: 1} # With this seed, both sizes of a level follow each other, so they share their nodes.
 probe: {master_load: 250ms}
 pause: {between: 0s, jitter: 500ms}
 poll: {fast: 20ms, rejoin: 100ms, idle: 250ms, timeout: 5s}
