@@ -28,6 +28,9 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     slow       what follows from a node's going or coming takes half a second, or as many seconds as the file says
     lingers    a node that has fallen silent ends a second later, and cannot be started before
     no-index   the body of this file, with 503, is what an index is answered with
+    search     how searches are answered while a node is down, by all nodes ("partial") or by one ("hang n2"): partial,
+               missing (only the count of shards shows it), timed-out, slow, hang, reset, or an HTTP status
+    search-now the same, also while all nodes are up
     info       what differs in the nodes' descriptions and settings, {"n1": {"version": "9.2.0"}, "*": {}}; null removes
     responses  responses to GET by path, or by node and path: {"/_nodes/shutdown": 403, "n1/_ssl/certificates": []}
     transport-NAME.pem  key and certificates that the node's transport port shows; each handshake is noted in handshakes
@@ -265,12 +268,34 @@ class Handler(http.server.BaseHTTPRequestHandler):
                                  "start_time_in_millis": started_ms[me],
                                  "uptime_in_millis": time.time_ns() // 10**6 - started_ms[me]}}}}
 
+    def search(self, me):
+        def mode_now():
+            mode, *nodes = said_in("search-now", said_in("search", "") if len(up) < len(names) else "").split() or ["ok"]
+            return mode if me in (nodes or names) else "ok"
+
+        while (mode := mode_now()) == "hang":
+            time.sleep(0.02)
+        if mode == "reset":
+            return self.hang_up()
+        if mode.isdigit():
+            kind = {"403": "security_exception", "404": "index_not_found_exception"}.get(mode, "search_phase_execution_exception")
+            return self.answer({"error": {"type": kind, "reason": "no"}}, int(mode))
+        if mode == "slow":
+            time.sleep(0.3)
+        shards = {"total": 3, "successful": 2 if mode in ("partial", "missing") else 3, "skipped": 1, "failed": 0}
+        if mode == "partial":
+            shards |= {"failed": 1, "failures": [{"reason": {"type": "node_disconnected_exception", "reason": "Alice"}}]}
+        return self.answer({"timed_out": mode == "timed-out", "_shards": shards,
+                            "hits": {"total": {"value": 100, "relation": "eq"}, "hits": [{"_source": {"name": "Alice"}}]}})
+
     def index(self, body):
         if has("no-index"):
             with open(os.path.join(folder, "no-index"), "rb") as file:
                 return self.answer(file.read(), 503)
         if "/_mget" in self.path:
             return self.answer({"docs": [{"found": True} for _ in json.loads(body)["ids"]]})
+        if "/_bulk" in self.path:
+            return self.answer({"errors": False})
         return self.answer({"acknowledged": True})
 
     def handle_request(self):
@@ -308,6 +333,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if has("masterless") and "local" not in self.path:
                 return self.answer({"error": {"type": "master_not_discovered_exception", "reason": None}}, 503)
             return self.answer({"status": said_in("health", "green"), "number_of_nodes": len(view[3]),
+                                "number_of_data_nodes": sum("data" in roles[name] for name, _ in view[3]),
                                 "discovered_master": view[0] is not None})
         if self.path.startswith("/_nodes/_local"):
             if self.path.startswith("/_nodes/_local/jvm"):
@@ -345,6 +371,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"persistent": settings, "transient": {}})
         if self.path.startswith("/_cluster/voting_config_exclusions"):
             return self.answer({})
+        if path.endswith("/_search"):
+            return self.search(me)
         if self.path.startswith("/rejoin-drill-"):
             return self.index(body)
         return self.answer({"error": "no handler"}, 400)
