@@ -1,19 +1,12 @@
 #include "collector/cluster/credentials.h"
 #include "lib/auth.h"
+#include "lib/str.h"
 #include <sys/prctl.h>
 
-static int check_hosts(const struct plan *plan, struct err *err)
+/* urls are all the servers that http will ask. */
+static int apply_access(const struct plan_access *a, const char *section, const char *const *urls,
+			size_t n_urls, struct http *http, struct err *err)
 {
-	for (size_t i = 0; i < plan->clusters.n; i++)
-		for (size_t k = 0; k < plan->clusters.v[i].hosts.n; k++)
-			if (auth_check_url(plan->clusters.v[i].hosts.v[k].url, err))
-				return err->code;
-	return 0;
-}
-
-int credentials_apply(const struct plan *plan, struct http *http, struct err *err)
-{
-	const struct plan_access *a = &plan->access;
 	const struct auth auth = {.user = a->user,
 				  .password_env = a->password_env,
 				  .password_file = a->password_file,
@@ -23,13 +16,13 @@ int credentials_apply(const struct plan *plan, struct http *http, struct err *er
 				  .bearer_file = a->bearer_file};
 	char *header;
 	if (a->ca_file && auth_check_ca(a->ca_file, err))
-		return err_wrap(err, "cluster.tls.ca");
+		return err_wrap(err, "%s.tls.ca", section);
 	if (a->cert_file && auth_check_client_cert(a->cert_file, a->key_file, err))
 		return err_wrap(err, "client certificate");
 	if (auth_header(&auth, &header, err))
-		return err_wrap(err, "cluster.auth");
-	if (header)
-		check_hosts(plan, err);
+		return err_wrap(err, "%s.auth", section);
+	for (size_t i = 0; header && i < n_urls; i++)
+		auth_check_url(urls[i], err);
 	if (header || a->cert_file)
 		/* keep the secret out of core dumps and away from other processes */
 		prctl(PR_SET_DUMPABLE, 0);
@@ -44,4 +37,23 @@ int credentials_apply(const struct plan *plan, struct http *http, struct err *er
 		http_add_address(http, address->key, address->value);
 	auth_wipe(header);
 	return err->code;
+}
+
+int credentials_apply(const struct plan *plan, struct http *http, struct err *err)
+{
+	vec_auto VEC(const char *) urls = {0};
+
+	vec_for (cluster, &plan->clusters)
+		vec_for (host, &cluster->hosts)
+			vec_push(&urls, host->url);
+	return apply_access(&plan->access, "cluster", urls.v, urls.n, http, err);
+}
+
+int credentials_apply_to(const struct plan_access *access, const char *section, const char *url,
+			 struct http *http, struct err *err)
+{
+	if (!apply_access(access, section, &url, 1, http, err))
+		return 0;
+	/* Some errors do not say whose credentials they are about. */
+	return str_starts(err->text, section) ? err->code : err_wrap(err, "%s", section);
 }

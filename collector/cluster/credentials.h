@@ -14,5 +14,9 @@
  * A secret is read once, kept only in the http module and wiped there. It is never printed, stored
  * or put on a command line; errors name the variable or the file, not its content. */
 int credentials_apply(const struct plan *plan, struct http *http, struct err *err);
+/* The same for another server, at url, which has access of its own in a section of the plan such as
+ * "probe.alerts". http must come from http_open, so that it has nothing of the cluster's. */
+int credentials_apply_to(const struct plan_access *access, const char *section, const char *url,
+			 struct http *http, struct err *err);
 
 #endif
