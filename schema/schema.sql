@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10300;  -- the format: the first version of rejoin that reads it, 1.3.0
+PRAGMA user_version = 10400;  -- the format: the first version of rejoin that reads it, 1.4.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -313,6 +313,45 @@ CREATE TABLE change_probe (
     done_us       INTEGER NOT NULL,       -- when its answer or failure was known
     acked         INTEGER NOT NULL CHECK (acked IN (0, 1)),  -- 1: acknowledged
     PRIMARY KEY (trial_id, sent_us)
+) STRICT, WITHOUT ROWID;
+
+-- Something that was observed during a trial, because the plan names it: probe.search, probe.alerts, or one of
+-- probe.checks.
+CREATE TABLE probe (
+    trial_id      INTEGER NOT NULL REFERENCES trial,  -- the trial
+    name          TEXT NOT NULL,          -- search, alerts, or the name that the plan gives a check
+    kind          TEXT NOT NULL CHECK (kind IN ('search', 'alerts', 'check')),  -- search, alerts, check
+    subject       TEXT NOT NULL,          -- what was asked: an index, a URL without credentials, or a command
+    required      INTEGER NOT NULL CHECK (required IN (0, 1)),  -- 1: the trial fails unless it passes
+    period_us     INTEGER CHECK (period_us > 0),  -- time between two slots; NULL: asked once, after the trial
+    end_us        INTEGER NOT NULL,       -- when observing ended
+    due           INTEGER NOT NULL,       -- slots that came
+    sent          INTEGER NOT NULL,       -- requests sent: due = sent + skipped
+    skipped       INTEGER NOT NULL,       -- slots that found the last request still under way
+    slowest_us    INTEGER,                -- the longest time from a request to its answer or failure; NULL: nothing was sent
+    PRIMARY KEY (trial_id, name),
+    CHECK (due = sent + skipped)
+) STRICT, WITHOUT ROWID;
+
+-- A time in which a probe got the same kind of answer. The rows of all states but firing follow each other, and cover
+-- the time from its first answer to its last. Rows of the state firing lie over them: one for each alert and each time
+-- that it fired.
+CREATE TABLE probe_interval (
+    trial_id      INTEGER NOT NULL REFERENCES trial,  -- the trial
+    probe         TEXT NOT NULL,          -- probe.name
+    number        INTEGER NOT NULL,       -- 1, 2, ... for each probe, in the order in which they began
+    state         TEXT NOT NULL           -- ok, slow, partial, failed, unknown (no answer that makes sense), firing; for alerts, ok only says that the monitoring system answered
+        CHECK (state IN ('ok', 'slow', 'partial', 'failed', 'unknown', 'firing')),
+    alert         TEXT,                   -- name of the alert; NULL unless firing
+    labels        TEXT,                   -- of the alert: a JSON object, keys sorted, no spaces; NULL unless firing
+    detail        TEXT,                   -- why the first answer had this state; NULL: nothing to say
+    n_answers     INTEGER NOT NULL,       -- requests that ended in this state; firing: answers that listed the alert
+    begin_lo_us   INTEGER,                -- it began after this; NULL: it was so at the first answer
+    begin_hi_us   INTEGER NOT NULL,       -- and not after this
+    end_lo_us     INTEGER NOT NULL,       -- it ended after this
+    end_hi_us     INTEGER,                -- and not after this; NULL: it was still so at the last answer
+    PRIMARY KEY (trial_id, probe, number),
+    CHECK ((alert IS NOT NULL) = (state = 'firing') AND (labels IS NOT NULL) = (state = 'firing'))
 ) STRICT, WITHOUT ROWID;
 
 -- By how much a survivor's own counters rose between the fault and the restart
@@ -649,6 +688,52 @@ SELECT p.trial_id,
 FROM write_probe p
 JOIN trial t ON t.trial_id = p.trial_id
 JOIN node n ON n.cluster_id = t.cluster_id AND n.ordinal = p.node;
+
+-- The searches, alerts and checks that each trial observed.
+CREATE VIEW v_probe AS
+SELECT p.trial_id,
+       s.name AS study,
+       p.name AS probe,
+       p.kind,
+       p.subject,
+       p.required,
+       p.period_us / 1e6 AS period_s,
+       (p.end_us - (SELECT min(f.issued_us) FROM step f WHERE f.trial_id = p.trial_id AND f.undoes_step_id IS NULL)) / 1e6 AS end_s,
+       p.due,
+       p.sent,
+       p.skipped,
+       p.slowest_us / 1e6 AS slowest_s,
+       s.uuid AS study_uuid
+FROM probe p
+JOIN trial t USING (trial_id)
+JOIN study s USING (study_id);
+
+-- When each of them was failing or firing, in seconds from the fault.
+CREATE VIEW v_probe_interval AS
+SELECT i.trial_id,
+       s.name AS study,
+       i.probe,
+       p.kind,
+       i.number,
+       i.state,
+       i.alert,
+       i.labels,
+       i.detail,
+       i.n_answers,
+       (i.begin_lo_us - i.fault_us) / 1e6 AS begin_lo_s,
+       (i.begin_hi_us - i.fault_us) / 1e6 AS begin_hi_s,
+       (i.end_lo_us - i.fault_us) / 1e6 AS end_lo_s,
+       (i.end_hi_us - i.fault_us) / 1e6 AS end_hi_s,
+       i.begin_lo_us,
+       i.begin_hi_us,
+       i.end_lo_us,
+       i.end_hi_us,
+       s.uuid AS study_uuid
+FROM (SELECT x.*, (SELECT min(f.issued_us) FROM step f WHERE f.trial_id = x.trial_id AND f.undoes_step_id IS NULL) AS fault_us
+      FROM probe_interval x) i
+JOIN probe p ON p.trial_id = i.trial_id AND p.name = i.probe
+JOIN trial t ON t.trial_id = i.trial_id
+JOIN study s USING (study_id);
 
 -- What was done to which node.
 CREATE VIEW v_step AS

@@ -9,8 +9,16 @@ SELECT (SELECT application_id FROM pragma_application_id) AS application_id,
        (SELECT user_version FROM pragma_user_version) AS number,
        EXISTS (SELECT 1 FROM pragma_table_info('trial', 'main') WHERE name = 'base_ns') AS in_ns;
 
--- name: read_1_0_0
--- 1.0.0 to 1.2.0 lack two tables. Their files keep their format when they are continued, so new rows are dropped.
+-- name: read_1_3_0
+-- Up to 1.3.0, there are no searches, alerts and checks. Nothing can be inserted here: see store_check_keeps_probes.
+CREATE TEMP VIEW probe (trial_id, name, kind, subject, required, period_us, end_us, due, sent, skipped, slowest_us) AS
+SELECT 0, '', '', '', 0, 0, 0, 0, 0, 0, 0 WHERE 0;
+CREATE TEMP VIEW probe_interval (trial_id, probe, number, state, alert, labels, detail, n_answers,
+                                 begin_lo_us, begin_hi_us, end_lo_us, end_hi_us) AS
+SELECT 0, '', 0, '', '', '', '', 0, 0, 0, 0, 0 WHERE 0;
+
+-- name: read_1_2_0
+-- 1.0.0 to 1.2.0 lack two more tables. Their files keep their format when they are continued, so new rows are dropped.
 CREATE TEMP VIEW cluster_state (trial_id, moment, health, copies_started, copies_recovering, copies_unassigned, nodes) AS
 SELECT 0, '', '', 0, 0, 0, '' WHERE 0;
 CREATE TEMP TRIGGER cluster_state_is_dropped INSTEAD OF INSERT ON cluster_state BEGIN SELECT 1; END;

@@ -44,6 +44,11 @@ enum origin {
 	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "after a lost quorum: from the restart until a node shows a master again") \
 	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a lasting master during an event of a watch, all gaps added up") \
 	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault; the longest, if there were several") \
+	ROW(FIRST_ALERT, "first_alert", "First alert",      "first alert", FAULT_ISSUED, "1.4", "from the fault until the first alert fires") \
+	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "after the fault in which searches were complete but slow, added up") \
+	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "after the fault in which searches gave partial results, added up") \
+	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "after the fault in which searches failed, added up") \
+	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "after the fault in which at least one check failed, added up") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
 	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "how long one survivor had no master, all gaps added up")
 /* clang-format on */

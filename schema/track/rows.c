@@ -18,6 +18,9 @@ void trial_rows_done(struct trial_rows *rows)
 	vec_done(&rows->healths);
 	vec_done(&rows->writes);
 	vec_done(&rows->changes);
+	for (size_t i = 0; i < rows->probes.n; i++)
+		vec_done(&rows->probes.v[i].intervals);
+	vec_done(&rows->probes);
 	vec_done(&rows->steps);
 	vec_done(&rows->rounds);
 	vec_done(&rows->elections);

@@ -7,6 +7,9 @@
 const char *const outcome_names[N_OUTCOMES] = {OUTCOMES(OUTCOME_NAME)};
 const char *const incident_names[N_INCIDENTS] = {INCIDENTS(INCIDENT_NAME)};
 const char *const study_fact_names[N_STUDY_FACTS] = {STUDY_FACTS(STUDY_FACT_NAME)};
+#define PROBE_NAME(id, name) [PROBE_##id] = name,
+const char *const probe_kind_names[N_PROBE_KINDS + 1] = {PROBE_KINDS(PROBE_NAME)};
+const char *const probe_state_names[N_PROBE_STATES + 1] = {PROBE_STATES(PROBE_NAME)};
 
 enum outcome outcome_by_name(const char *name)
 {

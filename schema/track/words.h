@@ -38,6 +38,8 @@
 	ROW(SETTINGS_UNKNOWN, "settings_unknown")                                                  \
 	ROW(LOST_WRITES, "lost_writes")                                                            \
 	ROW(WRITES_NOT_LOOKED_FOR, "writes_not_looked_for")                                        \
+	ROW(PROBE_FAILED, "probe_failed")                                                          \
+	ROW(ALERTS_UNRESOLVED, "alerts_unresolved")                                                \
 	ROW(LOG_ROTATED, "log_rotated")                                                            \
 	ROW(LOG_VANISHED, "log_vanished")                                                          \
 	ROW(LOG_LONG, "log_long")                                                                  \
@@ -56,6 +58,21 @@
 	ROW(INDEX_LEFT, "index_left")                                                              \
 	ROW(MARK_LEFT, "mark_left")                                                                \
 	ROW(BY_HAND, "undone_by_hand")
+
+/* What a probe observes: column kind of table probe. */
+#define PROBE_KINDS(ROW)                                                                           \
+	ROW(SEARCH, "search")                                                                      \
+	ROW(ALERTS, "alerts")                                                                      \
+	ROW(CHECK, "check")
+
+/* What a probe's answer says: column state of table probe_interval. */
+#define PROBE_STATES(ROW)                                                                          \
+	ROW(OK, "ok") /* of alerts: the monitoring system answered, whatever fires */              \
+	ROW(SLOW, "slow")                                                                          \
+	ROW(PARTIAL, "partial")                                                                    \
+	ROW(FAILED, "failed")                                                                      \
+	ROW(UNKNOWN, "unknown") /* there was no answer that makes sense */                         \
+	ROW(FIRING, "firing")	/* of one alert; lies over the other states */
 
 /* What a plan says of its study, for auditors: its keys study.NAME, in the order in which reports
  * show them. All are texts, except the recovery time objective (study.rto). */
@@ -76,13 +93,18 @@
 #define OUTCOME_ID(id, name) OUTCOME_##id,
 #define STUDY_FACT_ID(id, name) STUDY_##id,
 #define INCIDENT_ID(id, name) INCIDENT_##id,
+#define PROBE_ID(id, name) PROBE_##id,
 enum outcome { OUTCOMES(OUTCOME_ID) N_OUTCOMES };
 enum incident { INCIDENTS(INCIDENT_ID) N_INCIDENTS };
 enum study_fact { STUDY_FACTS(STUDY_FACT_ID) N_STUDY_FACTS };
+enum probe_kind { PROBE_KINDS(PROBE_ID) N_PROBE_KINDS };
+enum probe_state { PROBE_STATES(PROBE_ID) N_PROBE_STATES };
 
 extern const char *const outcome_names[N_OUTCOMES];
 extern const char *const incident_names[N_INCIDENTS];
 extern const char *const study_fact_names[N_STUDY_FACTS];
+extern const char *const probe_kind_names[N_PROBE_KINDS + 1];	/* ends with NULL */
+extern const char *const probe_state_names[N_PROBE_STATES + 1]; /* ends with NULL */
 
 /* OUTCOME_UNFINISHED for NULL, and for a word of a later version. */
 enum outcome outcome_by_name(const char *name);

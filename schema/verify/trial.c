@@ -98,6 +98,45 @@ static void check_write_count(struct counting *c, const struct store_row *row)
 				    c->writes.n[i]);
 }
 
+/* Returns what is wrong with the counts of a probe; NULL: nothing. */
+static const char *flaw_of_probe(const struct store_row *row)
+{
+	int64_t sent = store_int(row, VERIFY_PROBES_SENT);
+	int64_t skipped = store_int(row, VERIFY_PROBES_SKIPPED);
+	int64_t n_intervals = store_int(row, VERIFY_PROBES_N_INTERVALS);
+
+	if (sent < 0 || skipped < 0 || store_int(row, VERIFY_PROBES_DUE) != sent + skipped)
+		return "the counts do not add up (due = sent + skipped)";
+	if (!n_intervals)
+		return NULL;
+	if (store_int(row, VERIFY_PROBES_FIRST_NUMBER) != 1 ||
+	    store_int(row, VERIFY_PROBES_LAST_NUMBER) != n_intervals)
+		return "an interval was removed, added or renumbered";
+	if (store_int(row, VERIFY_PROBES_FEWEST_ANSWERS) < 1)
+		return "an interval has no answers";
+
+	if (store_int(row, VERIFY_PROBES_N_ANSWERS) > sent)
+		return "its intervals have more answers than requests were sent";
+	return NULL;
+}
+
+static void check_probe_counts(struct verify *v, int64_t trial_id, struct err *err)
+{
+	store_for (row, v->store, SQL_VERIFY_PROBES, err, STORE_INT(trial_id)) {
+		const char *flaw = flaw_of_probe(row);
+
+		if (flaw)
+			verify_fail(v, VERIFY_ACCOUNTING, "trial %" PRId64 ": probe %s: %s",
+				    trial_id, store_text(row, VERIFY_PROBES_NAME), flaw);
+	}
+	store_for (row, v->store, SQL_VERIFY_PROBE_ORPHANS, err, STORE_INT(trial_id))
+		if (store_int(row, 0))
+			verify_fail(v, VERIFY_ACCOUNTING,
+				    "trial %" PRId64
+				    ": it has intervals of a probe that does not exist",
+				    trial_id);
+}
+
 static void count_rows(struct counting *c)
 {
 	const struct trial_rows *rows = c->t->rows;
@@ -137,6 +176,7 @@ static int check_counts(struct verify *v, const struct verify_trial *t, struct e
 	if (has_rows(&c.writes) && !c.writes.counted)
 		verify_fail(v, VERIFY_ACCOUNTING, "trial %" PRId64 ": it has writes, but no counts",
 			    t->trial_id);
+	check_probe_counts(v, t->trial_id, err);
 	return err->code;
 }
 

@@ -111,9 +111,9 @@ class Study:
             elif name == "write_probe":
                 lo = trial << 42
                 rows = self.rows(name, columns, "write_key >= ? AND write_key < ?", (lo, lo + (1 << 42)), order)
-            elif name == "cluster_state":
+            elif "left out" in order:
                 has_table = self.db.execute("SELECT 1 FROM sqlite_schema WHERE name = ?", (name,)).fetchone()
-                rows = list(self.rows(name, columns, "trial_id = ?", (trial,), "moment")) if has_table else []
+                rows = list(self.rows(name, columns, "trial_id = ?", (trial,), order.split(";")[0])) if has_table else []
                 if not rows:
                     continue
             elif name == "incident":

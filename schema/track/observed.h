@@ -1,0 +1,34 @@
+/* observed: the times that follow from searches, alerts and checks. Pure.
+ *
+ * Time in which a probe could not tell is never taken as time without an alert or a failure. It
+ * widens the interval of a metric, and if nothing is left to say, there is no metric. */
+#ifndef REJOIN_SCHEMA_TRACK_OBSERVED_H
+#define REJOIN_SCHEMA_TRACK_OBSERVED_H
+
+#include "schema/track/derive.h"
+
+/* Adds "first alert" and the totals of searches and checks, for the probes that ran. Call it after
+ * replay_trial. */
+void observed_add_metrics(const struct trial_rows *rows, struct derived *to);
+
+/* Finds for how long after fault_us at least one of the probes was in that state.
+ *
+ * It is exactly 0 if none ever was and all could tell all the time. lo_us is 0 only if none was
+ * seen in that state. hi_us is TRACK_NEVER if one still was at its last answer. Returns false if
+ * no probe could tell anything after the fault. */
+bool observed_total(const struct probe_row *probes, size_t n_probes, enum probe_state state,
+		    int64_t fault_us, struct interval *ret_length);
+
+/* Whether the fault can have raised the alert of a row. */
+enum alert_cause {
+	ALERT_BEFORE_FAULT, /* it was firing already, so it does not count */
+	ALERT_UNCLEAR,	    /* nobody looked for a while, so it may have begun before the fault */
+	ALERT_AFTER_FAULT,
+};
+enum alert_cause observed_alert_cause(const struct probe_interval_row *firing, int64_t fault_us);
+
+/* Finds when the first alert after fault_us began to fire. lo_us is the end of the time in which
+ * it is known that none fired, and at least fault_us. hi_us is TRACK_NEVER if none was seen. */
+struct interval observed_first_alert(const struct probe_row *alerts, int64_t fault_us);
+
+#endif
