@@ -159,17 +159,27 @@ static void await_nodes_and_record(struct healer *h, struct err *err)
 
 /* ---- one cluster ---------------------------------------------------------------------------- */
 
-/* Removes the write probe's index. Nobody else would: a resumed session makes its own. */
-static void remove_index(struct healer *h, struct err *err)
+static void remove_index(struct healer *h, const char *index)
 {
-	struct err index_err = ERR_INIT;
-	char *index = NULL;
-	if (!h->plan->write_probe_us)
+	struct err why = ERR_INIT;
+
+	if (write_probe_remove_index_of(h->http, h->address_book, index, &why))
+		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", why.text);
+}
+
+/* Removes the indices that rejoin made for its writes and searches. Nobody else would: a resumed
+ * session makes its own. */
+static void remove_indices(struct healer *h, struct err *err)
+{
+	mem_auto char *of_writes = NULL, *of_searches = NULL;
+
+	if (write_probe_index_of(h->store, h->session_id, &of_writes, err) || !of_writes)
 		return;
-	if (write_probe_index_of(h->store, h->session_id, &index, err) == 0 && index &&
-	    write_probe_remove_index_of(h->http, h->address_book, index, &index_err))
-		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", index_err.text);
-	free(index);
+	if (h->plan->write_probe_us)
+		remove_index(h, of_writes);
+	of_searches = plan_own_search_index(h->plan, of_writes);
+	if (of_searches)
+		remove_index(h, of_searches);
 }
 
 static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
@@ -190,7 +200,7 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 	if (has_undone_step(h))
 		await_nodes_and_record(h, err);
 	if (!err->code)
-		remove_index(h, err);
+		remove_indices(h, err);
 	/* The mark goes even if a node is left down or the store has failed. */
 	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
 		str_addf(&h->left, "%sthe drill's mark: %s", h->left.n ? "; " : "", mark_err.text);
