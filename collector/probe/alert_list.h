@@ -1,0 +1,47 @@
+/* alert_list: reads the alerts that Prometheus (/api/v1/alerts) or Alertmanager (/api/v2/alerts)
+ * lists, one at a time; pure.
+ *
+ * Call alert_list_begin, then alert_list_next until it returns ALERT_LIST_END or ALERT_LIST_BROKEN.
+ * Each call takes a short time, however long the text is. Only ALERT_LIST_END says that the list
+ * was whole: whatever is not understood breaks it, since it may hide an alert. */
+#ifndef REJOIN_COLLECTOR_PROBE_ALERT_LIST_H
+#define REJOIN_COLLECTOR_PROBE_ALERT_LIST_H
+
+#include "collector/plan/alert_match.h"
+#include "lib/json_cursor.h"
+
+enum alert_source { ALERTS_OF_PROMETHEUS, ALERTS_OF_ALERTMANAGER };
+
+enum alert_list_step {
+	ALERT_LIST_FIRING,     /* an alert that counts; see name and labels */
+	ALERT_LIST_SUPPRESSED, /* it would count, but is silenced or inhibited, so it told nobody */
+	ALERT_LIST_OTHER,      /* one that is pending, or does not match */
+	ALERT_LIST_END,
+	ALERT_LIST_BROKEN, /* see why */
+};
+
+struct alert_list {
+	/* Valid until the next call; see alert_text.h. */
+	struct str name, labels;
+	const char *why; /* one line, a constant */
+
+	/* Private: */
+	enum alert_source source;
+	const struct alert_match *match;
+	struct json_cursor cursor;
+	const char *begin, *end;
+	bool is_in_list, is_list_null, has_succeeded;
+	struct str key, text;
+};
+
+/* list is {0} or was used before. text and match must stay until the list is read. */
+void alert_list_begin(struct alert_list *list, enum alert_source source,
+		      const struct alert_match *match, const char *text, size_t n);
+enum alert_list_step alert_list_next(struct alert_list *list);
+void alert_list_done(struct alert_list *list);
+
+/* Returns the URL of the list. url is that already, or the server's own, perhaps with a prefix or a
+ * query. The caller frees it. */
+char *alert_list_url(enum alert_source source, const char *url);
+
+#endif
