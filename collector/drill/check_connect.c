@@ -3,6 +3,7 @@
 #include "collector/cluster/credentials.h"
 #include "collector/cluster/identify.h"
 #include "collector/drill/hooks.h"
+#include "collector/drill/rehearsal.h"
 #include "lib/clock.h"
 #include "lib/json.h"
 
@@ -90,8 +91,10 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 	else if (s->plan->hooks.guard)
 		ready_say(lines, READY_OK, "hooks.guard says yes");
 	hooks_free(hooks);
-	if (driver_ops_by_name(s->plan->driver)->owns_nodes)
+	if (driver_ops_by_name(s->plan->driver)->owns_nodes) {
+		rehearsal_ask(s, lines);
 		return;
+	}
 	if (credentials_apply(s->plan, s->http, ret_refusal) || identify_nodes(s, ret_refusal)) {
 		ready_say(lines, READY_WRONG, "%s", ret_refusal->text);
 		return;
@@ -104,6 +107,7 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 	vec_for (cluster, &s->plan->clusters)
 		if (cluster->hosts.n && !loop_interrupted(s->loop))
 			check_rights(s, cluster, lines);
+	rehearsal_ask(s, lines);
 	s->driver->ops->free(s->driver);
 }
 

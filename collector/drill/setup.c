@@ -4,6 +4,7 @@
 #include "collector/drill/drill.h"
 #include "collector/drill/host.h"
 #include "collector/drill/plan_secrets.h"
+#include "collector/drill/rehearsal.h"
 #include "collector/drill/resume.h"
 #include "collector/drill/study.h"
 #include "collector/heal/heal.h"
@@ -155,6 +156,7 @@ static int check_and_confirm(const struct session *s, bool yes, struct err *err)
 		return 0;
 	log_status("checking whether the drill can begin");
 	ready_check(s, s->plan->limit.gate_us, &lines);
+	rehearsal_check_access(s, &lines);
 	if (loop_interrupted(s->loop))
 		err_set(err, ERR_INTERRUPTED, "interrupted");
 	else if (ready_refuse(&lines, err) == 0)

@@ -1,0 +1,41 @@
+/* probes: all searches, alerts and checks of a drill. Begin here.
+ *
+ *   probes     the plan's probes, opened for the cluster that is open
+ *   prober     one of them: when it asks, and its rows in the recording
+ *   intervals  its answers as intervals; pure
+ *   leftovers  which alerts an earlier trial raised
+ *   kind.h     how a kind asks: search.c, alerts.c, check.c
+ *
+ * collector/trial/probing.h says when in a trial they run, and what is waited for. */
+#ifndef REJOIN_COLLECTOR_PROBE_PROBES_H
+#define REJOIN_COLLECTOR_PROBE_PROBES_H
+
+#include "collector/cluster/session.h"
+#include "collector/probe/leftovers.h"
+#include "collector/probe/prober.h"
+
+struct probes {
+	struct prober *all; /* in the order of plan->probes */
+	size_t n;
+	struct prober *alerts; /* one of them; NULL: the plan has none */
+	struct leftovers leftovers;
+
+	/* What struct probe points to: */
+	bool is_victim[TRACK_MAX_NODES];
+	plan_texts env;
+	char *own_index; /* NULL unless a search without an index is open */
+};
+
+const struct probe_ops *probes_ops_of(enum probe_kind kind);
+
+/* Sets s->probes, which stays NULL if the plan has none. Call it once the session is stored. */
+int probes_new(struct session *s, bool resumes, struct err *err);
+/* These do nothing if s->probes is NULL. */
+void probes_free(struct session *s);
+/* Opens the probes for the cluster that has just been opened. */
+int probes_open(struct session *s, struct err *err);
+/* Call this before the cluster is closed or resized. It removes rejoin's own index, and stores an
+ * incident if it cannot. Harmless if nothing is open. */
+void probes_close(struct session *s);
+
+#endif

@@ -1,0 +1,37 @@
+/* probing: the place of searches, alerts and checks in a trial.
+ *
+ * They run from the baseline to the end. The trial waits for them before the fault, and after the
+ * cluster is whole again. In between, only probe.alerts.keep_down depends on them.
+ *
+ * All of these do nothing if the plan has no probes. */
+#ifndef REJOIN_COLLECTOR_TRIAL_PROBING_H
+#define REJOIN_COLLECTOR_TRIAL_PROBING_H
+
+#include "collector/trial/state.h"
+
+/* Starts the probes, and waits until each has an answer, the required ones pass, and the alerts of
+ * earlier trials have resolved. Only the first call of a trial does so. Returns false, after
+ * failing the trial, if no fault may follow. */
+bool probing_begin(struct trial *trial);
+/* Call this just before each round of the fault, also in a trial without one. */
+void probing_note_fault(struct trial *trial);
+
+/* Until when the victims stay down for the sake of the alerts. 0: the plan does not ask for it. */
+int64_t probing_keep_down_until_us(const struct trial *trial);
+/* True once an alert has fired, or the monitoring cannot tell. For trial_wait. */
+bool probing_lets_victims_return(void *trial);
+
+/* True if the trial must go on for the probes, now that it has settled. */
+bool probing_needs_time(const struct trial *trial);
+/* Waits for late alerts and until searches and checks pass again, runs the checks that come after
+ * the trial, and judges the required probes. */
+void probing_finish(struct trial *trial);
+/* Gives up what is still under way. Call it however the trial has ended. */
+void probing_end(struct trial *trial);
+
+/* Stores probes, intervals and incidents. Call it within a transaction, before derive. */
+void probing_record(struct trial *trial);
+/* Adds what searches and checks showed to the trial's line: ", 3 of 80 searches failed". */
+void probing_add_summary(const struct trial *trial, struct str *line);
+
+#endif
