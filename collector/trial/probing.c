@@ -161,14 +161,7 @@ static void wait_for_leftovers(struct trial *t)
 	log_status("%s", "");
 	log_info("waiting for up to %.6g s until the alert %s has resolved", (double)wait_us / 1e6,
 		 leftover->name);
-	if (trial_wait(t, leftovers_resolved_tick, clock_us() + wait_us) != LOOP_DEADLINE)
-		return;
-	leftover = find_leftover(t);
-	if (leftover)
-		str_addf(&t->probing.unresolved,
-			 "the alert %.200s was still firing, and an earlier trial may have raised "
-			 "it",
-			 leftover->name);
+	trial_wait(t, leftovers_resolved_tick, clock_us() + wait_us);
 }
 
 /* A probe that fails already shows nothing about the fault. */
@@ -217,6 +210,8 @@ bool probing_begin(struct trial *t)
 	if (failing) {
 		add_failure(&what, failing, intervals_last(&failing->intervals));
 		trial_fail(t, OUTCOME_GATE_FAILED, "before the fault, %s", what.s);
+		/* Otherwise, one new cluster after another would be started in vain. */
+		t->ends_run = trial_owns_nodes(t);
 		return false;
 	}
 	warn_of_failing_probes(t);
@@ -260,7 +255,7 @@ bool probing_lets_victims_return(void *trial)
 
 bool probing_needs_time(const struct trial *t)
 {
-	if (!t->probing.fault_us || t->err.code)
+	if (!t->probing.fault_us || t->probing.is_finished || t->interrupted || t->err.code)
 		return false;
 	/* The run ends after each of these, and somebody must look at the cluster soon. */
 	if (t->mishap.kind || t->misfire || t->left_worse.n || t->may_end_node >= 0)
@@ -276,7 +271,7 @@ static bool has_mishap(void *arg)
 }
 
 /* Returns true once each probe that is repeated has answered a question of this phase. Searches
- * and checks that the fault has broken must also pass again. */
+ * and checks must also pass again, unless they never did. */
 static bool recovered_tick(void *arg)
 {
 	struct trial *t = arg;
@@ -291,7 +286,7 @@ static bool recovered_tick(void *arg)
 		if (!prober_knows_since(p, t->probing.ask_since_us))
 			is_done = false;
 		if (p != alerts_of(t) && !last_answer_passes(p) &&
-		    last->times.begin.hi_us > t->probing.fault_us)
+		    last->times.begin.lo_us != TRACK_NEVER)
 			is_done = false;
 	}
 	return is_done || has_mishap(t);
@@ -346,6 +341,45 @@ static bool wait_undisturbed(struct trial *t, bool (*done)(void *), int64_t dead
 	return !t->interrupted && !has_mishap(t);
 }
 
+void probing_finish(struct trial *t)
+{
+	int64_t settled_us = clock_us();
+
+	/* The waits without a deadline end by the time-outs of the questions. */
+	t->probing.ask_since_us = settled_us;
+	if (!wait_undisturbed(t, recovered_tick, settled_us + t->session->plan->limit.gate_us) ||
+	    !wait_undisturbed(t, after_checks_tick, 0) ||
+	    !wait_undisturbed(t, has_mishap, end_of_alerts_us(t, settled_us)))
+		return;
+	/* One more answer of each shows how things stood at the very end. */
+	t->probing.ask_since_us = clock_us();
+	each_prober (p, t)
+		prober_stop(p);
+	t->probing.is_finished = wait_undisturbed(t, last_answers_tick, 0);
+}
+
+/* ---- judging --------------------------------------------------------------------------------- */
+
+/* Sets trial->probing.unresolved if a leftover was firing at the fault. */
+static void note_unresolved_alert(struct trial *t)
+{
+	const struct intervals *alerts = &alerts_of(t)->intervals;
+
+	for (size_t i = 0; i < t->probing.n_rows_before_fault; i++) {
+		const struct intervals_row *row = &alerts->rows.v[i];
+		bool had_ended = interval_was_seen(row->times.end) &&
+				 row->times.end.hi_us <= t->probing.fault_us;
+
+		if (row->times.state != PROBE_FIRING || had_ended ||
+		    !leftovers_has(&t->session->probes->leftovers, &alerts->alerts.v[row->alert]))
+			continue;
+		str_addf(&t->probing.unresolved,
+			 "the alert %.200s was still firing, maybe because of an earlier trial",
+			 alerts->alerts.v[row->alert].name);
+		return;
+	}
+}
+
 /* Adds why a required probe has not passed, or nothing if it has. */
 static void judge_probe(const struct trial *t, const struct prober *p, struct str *why)
 {
@@ -380,24 +414,12 @@ static void judge_required_probes(struct trial *t)
 	}
 }
 
-void probing_finish(struct trial *t)
+static bool any_is_required(const struct trial *t)
 {
-	int64_t settled_us = clock_us();
-
-	/* The waits without a deadline end by the time-outs of the questions. */
-	t->probing.ask_since_us = settled_us;
-	if (!wait_undisturbed(t, recovered_tick, settled_us + t->session->plan->limit.gate_us) ||
-	    !wait_undisturbed(t, after_checks_tick, 0) ||
-	    !wait_undisturbed(t, has_mishap, end_of_alerts_us(t, settled_us)))
-		return;
-	/* One more answer of each shows how things stood at the very end. */
-	t->probing.ask_since_us = clock_us();
 	each_prober (p, t)
-		prober_stop(p);
-	if (!wait_undisturbed(t, last_answers_tick, 0))
-		return;
-	judge_required_probes(t);
-	t->probing.is_finished = true;
+		if (p->probe.spec->required)
+			return true;
+	return false;
 }
 
 void probing_end(struct trial *t)
@@ -408,22 +430,23 @@ void probing_end(struct trial *t)
 		return;
 	each_prober (p, t)
 		prober_end(p);
-	if (probes->alerts && t->probing.fault_us)
+	if (!t->probing.fault_us)
+		return;
+	if (probes->alerts) {
+		note_unresolved_alert(t);
 		leftovers_learn(&probes->leftovers, &probes->alerts->intervals,
 				t->probing.fault_us);
-	if (t->probing.is_finished || !t->probing.fault_us)
-		return;
-
-	/* The trial has not shown all that it was to show, so --resume must run it again. */
-	if (t->interrupted) {
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
-		return;
 	}
-	each_prober (p, t)
-		if (p->probe.spec->required && t->outcome == OUTCOME_RECOVERED &&
-		    !t->probing.failed.n)
-			str_add(&t->probing.failed, "the cluster was not whole, so the required "
-						    "probes were not observed to their end");
+
+	if (t->probing.is_finished)
+		judge_required_probes(t);
+	/* The trial has not shown all that it was to show, so --resume must run it again. */
+	else if (t->interrupted)
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+	/* Shards may still be recovering, which is no failure by itself. */
+	else if (t->outcome == OUTCOME_RECOVERED && any_is_required(t))
+		str_add(&t->probing.failed,
+			"the cluster was not whole, so the probes were not observed to the end");
 }
 
 /* ---- results --------------------------------------------------------------------------------- */

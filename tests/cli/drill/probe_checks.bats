@@ -141,6 +141,18 @@ alert_while_down() {
     rejoin verify d.sqlite
 }
 
+@test "a node that fails during the wait for alerts ends the trial, and the cluster is compared again" {
+    begin_drill "alerts: {$alerts, wait: 1h}"
+    wait_for grep -q '"phase":"probe"' phases
+    rm "$sim/up-n3"
+    wait_for grep -q 'ending the trial' said
+    touch "$sim/up-n3"
+    wait "$pid" || true
+    cat said
+    [ "$(sql 'SELECT outcome FROM trial')" = disturbed ]
+    [[ $(grep -o '"phase":"[a-z]*"' phases | tail -2 | tr -d '\n') == '"phase":"probe""phase":"settle"' ]]
+}
+
 @test "a control trial waits for no alert, and requires none" {
     drill 0 "alerts: {$alerts, wait: 1h, keep_down: 1h, required: true}" --set factors.fault=noop --set limits.noop=100ms
     [ "$(states alerts)" = ok ]
