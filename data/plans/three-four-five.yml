@@ -1,4 +1,4 @@
-# 3, 4 or 5 master-eligible nodes? Each size gets twelve turns of two trials. `make study` runs it, and
+# 3, 4 or 5 master-eligible nodes? Each size gets eleven turns of two trials. `make study` runs it, and
 # docs/three-four-five.md explains the result. For a narrower answer, add --set trials=100.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
 schema: 3
@@ -16,7 +16,7 @@ cluster:
 factors:
   master_eligible: [3, 4, 5]
   fault: stop
-trials: 24
+trials: 22
 warmup: 1 # the first election of new processes takes nearly twice as long
 pause: {between: 0s, jitter: 500ms}
 poll: {fast: 20ms, rejoin: 100ms}

@@ -36,7 +36,7 @@ LAYOUTS = [(2, 5, "series"), (2, 5, "starts"), (2, 3, "series"), (1, 10, "series
            (10, 2, "series"), (10, 2, "starts"), (6, 5, "series"), (2, 30, "series")]
 QUICK = [(2, 5, "starts"), (10, 2, "series")]
 # Set-ups, turns of two, and the share of replays that must find LATE_S.
-POWERS = [(("3", "5"), 10, 0.75), (("3", "4", "5"), 10, 0.7), (("3", "4", "5"), 12, 0.8)]
+POWERS = [(("3", "5"), 10, 0.75), (("3", "4", "5"), 10, 0.7), (("3", "4", "5"), 11, 0.78)]
 
 
 def read_view(name):

@@ -74,3 +74,14 @@ setup() {
     grep -F 'The drills also differ in net.ipv4.tcp_retries2.' said.txt
     grep -F 'The compared trials ran at different times' said.txt
 }
+
+@test "the study of 3, 4 and 5 states what its recordings say" {
+    local study=data/studies/three-four-five name mean error shift_s lo hi
+    for name in resized anew; do
+        xz -dc "$study/recordings/$name.sqlite.xz" > "$BATS_TEST_TMPDIR/$name.sqlite"
+        IFS='|' read -r _ _ mean error < <(sqlite3 "$BATS_TEST_TMPDIR/$name.sqlite" < "$study/first-change.sql" | tail -n 1)
+        grep -F "| $mean ± $error |" "$study/README.md"
+        read -r shift_s lo hi < <(rejoin summary "$BATS_TEST_TMPDIR/$name.sqlite" | awk '/^5 master-eligible  / { print $8, $9, $11; exit }')
+        grep -F "$(printf '| %+.2f (%+.2f to %+.2f) |' "$shift_s" "$lo" "$hi")" "$study/README.md"
+    done
+}
