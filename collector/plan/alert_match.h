@@ -16,7 +16,7 @@
 #define ALERT_NAME_LABEL "alertname"
 
 struct alert_label {
-	char *name, *value;
+	const char *name, *value;
 };
 
 struct alert_match;

@@ -137,8 +137,8 @@ static enum alert_list_step judge_alert(struct alert_list *list, enum alert_stat
 		}
 	}
 	vec_for (label, &labels) {
-		free(label->name);
-		free(label->value);
+		free((char *)label->name);
+		free((char *)label->value);
 	}
 	return step;
 }
