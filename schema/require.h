@@ -1,7 +1,7 @@
 /* require: parses the requirements of a plan or a gate, such as 'reelection.p95<5s', 'failed=0' or
  * 'contested<=20%'. Pure.
  *
- *   requirement = (metric "." figure | count) operator number [unit]
+ *   requirement = (metric "." figure | count | "failed_checks." name) operator number [unit]
  *   figure      = min p25 p50 (or median) p75 p90 p95 p99 max
  *   operator    = <  <=  >  >=  = (or ==)
  *   number      = decimal, with an exponent or without
@@ -30,6 +30,10 @@ enum gate_count {
 	GATE_N,		    /* trials */
 	GATE_INCIDENTS,	    /* of the studies that the trials belong to */
 	GATE_FALSE_CHANGES, /* changes of master in trials without a fault */
+	GATE_SLOW_SEARCHES, /* answers of probe.search, like the next two */
+	GATE_PARTIAL_SEARCHES,
+	GATE_FAILED_SEARCHES,
+	GATE_FAILED_CHECKS, /* runs of all checks, or of the one that is named */
 	N_GATE_COUNTS,
 };
 
@@ -39,7 +43,9 @@ struct requirement {
 	enum metric metric; /* metric and figure: unless is_count */
 	enum stats_figure figure;
 	enum gate_count count; /* if is_count */
-	bool is_share;	       /* a count as a share of its trials */
+	const char *check;     /* of GATE_FAILED_CHECKS: its name, within text; NULL: all checks */
+	size_t check_length;
+	bool is_share; /* a count as a share of its trials */
 	enum gate_op op;
 	double limit; /* seconds, number, or share (0 to 1) */
 };

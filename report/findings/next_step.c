@@ -1,4 +1,5 @@
 #include "report/findings/next_step.h"
+#include "report/findings/gate_probes.h"
 #include "report/findings/proposal.h"
 #include "report/findings/traits.h"
 #include <inttypes.h>
@@ -33,6 +34,15 @@ static void propose_more_trials(struct finding_writer *w)
 		       w->grouping->groups.n > 1 ? "to compare the set-ups" : "for a median");
 }
 
+/* Then the slowest trials would not show why the drill has failed. */
+static bool have_only_probes_failed(const struct gate *gate)
+{
+	vec_for (result, &gate->results)
+		if (result->verdict == GATE_FAIL && !gate_probes_judge(result->requirement))
+			return false;
+	return gate->n_of[GATE_FAIL] > 0;
+}
+
 static bool is_ready_to_sign(const struct outcomes *o)
 {
 	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED] && !o->is_signed;
@@ -62,6 +72,9 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
 			       "Next: find out why %zu trial%s could not be measured:",
 			       o->n_unmeasured, plural(o->n_unmeasured));
+	else if (!o->n_missed && have_only_probes_failed(&o->gate))
+		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
+			       "Next, to see searches, alerts and checks on the timeline:");
 	else if (o->n_missed || o->gate.n_of[GATE_FAIL])
 		add_fact(w, FINDING_NEXT,
 			 "Next: look at the slowest trials, change something, and repeat the "

@@ -1,5 +1,6 @@
 #include "report/findings/open_items.h"
 #include "lib/keep.h"
+#include "report/findings/probe_words.h"
 #include "report/findings/proposal.h"
 #include "schema/fault.h"
 #include <inttypes.h>
@@ -105,6 +106,31 @@ static void add_unplanned(const struct model *model, size_t study, struct open_i
 		add_item(open_items, OPEN_ITEM_UNPLANNED, study, n, keep_str(&text), NULL);
 }
 
+/* The trial's times stay valid, but it has failed, also after the drill is resumed. */
+static void add_failed_probes(const struct recording *recording, size_t study,
+			      struct open_items *open_items)
+{
+	const struct model_incident *first = NULL;
+	size_t n = 0;
+
+	vec_for (incident, &recording->model.studies.v[study].incident_list) {
+		if (!incident_is(incident->kind, INCIDENT_PROBE_FAILED))
+			continue;
+		if (!first)
+			first = incident;
+		n++;
+	}
+	if (!first)
+		return;
+	add_item(
+		open_items, OPEN_ITEM_PROBE, study, n,
+		textf("Trial %" PRId64 ": %s%s", first->trial_id,
+		      probe_words_detail(first->detail ? first->detail : "a required probe failed"),
+		      n > 1 ? textf(" (and %zu more: see the incidents)", n - 1) : ""),
+		textf("rejoin page %s --trial %" PRId64, proposal_path(recording),
+		      first->trial_id));
+}
+
 /* Only the last decision counts. */
 static void add_rejected(const struct model *model, size_t study, struct open_items *open_items)
 {
@@ -157,6 +183,8 @@ struct open_items open_items_find(const struct recording *recording)
 	for (size_t i = 0; i < model->studies.n; i++)
 		add_unplanned(model, i, &open_items);
 	for (size_t i = 0; i < model->studies.n; i++)
+		add_failed_probes(recording, i, &open_items);
+	for (size_t i = 0; i < model->studies.n; i++)
 		add_rejected(model, i, &open_items);
 	for (size_t i = 0; i < model->studies.n; i++)
 		add_missing(recording, i, &open_items);
@@ -172,6 +200,7 @@ bool open_items_cover_incident(const char *incident_kind)
 {
 	return incident_is(incident_kind, INCIDENT_UNPLANNED) ||
 	       incident_is(incident_kind, INCIDENT_LEFT_WORSE) ||
+	       incident_is(incident_kind, INCIDENT_PROBE_FAILED) ||
 	       incident_is(incident_kind, INCIDENT_STILL_RECOVERING);
 }
 
@@ -207,6 +236,10 @@ void open_items_add_to_gate(const struct open_items *open_items, const struct mo
 					  .is_count = true,
 					  .op = GATE_EQUAL},
 					 GATE_FAIL},
+		[OPEN_ITEM_PROBE] = {{.text = "required probes pass",
+				      .is_count = true,
+				      .op = GATE_EQUAL},
+				     GATE_FAIL},
 		[OPEN_ITEM_REJECTED] =
 			{{.text = "not rejected", .is_count = true, .op = GATE_EQUAL}, GATE_FAIL},
 		[OPEN_ITEM_MISSING] = {{.text = "all planned trials", .is_count = true},

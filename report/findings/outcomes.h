@@ -11,12 +11,13 @@ struct outcomes {
 	size_t n_unmeasured;
 	size_t n_disturbed, n_not_begun; /* both are among n_unmeasured */
 	int64_t n_lost_writes;
-	size_t n_missed;    /* trials that missed the RTO */
-	size_t fewest;	    /* trials of the set-up that has the fewest */
-	struct gate gate;   /* of the plans' requirements */
-	bool has_objective; /* an RTO, or requirements */
-	bool is_signed;	    /* somebody has accepted or rejected every study */
-	bool has_mishap;    /* something was not planned, or the cluster was left worse */
+	size_t n_missed;	   /* trials that missed the RTO */
+	const char *probe_failure; /* probes_failure_reason */
+	size_t fewest;		   /* trials of the set-up that has the fewest */
+	struct gate gate;	   /* of the plans' requirements */
+	bool has_objective;	   /* an RTO, requirements, or a required probe */
+	bool is_signed;		   /* somebody has accepted or rejected every study */
+	bool has_mishap;	   /* something was not planned, or the cluster was left worse */
 };
 
 struct outcomes outcomes_count(const struct finding_writer *w);

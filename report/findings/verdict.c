@@ -62,6 +62,8 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 	else if (o->has_mishap) /* It was in a warm-up or an interrupted trial, which do not count.
 				 */
 		add_reason(&reasons, "the drill did not go as planned");
+	if (o->probe_failure)
+		add_reason(&reasons, o->probe_failure);
 	if (o->n_missed)
 		add_reason(&reasons, textf("the objective was missed in %zu trial%s", o->n_missed,
 					   plural(o->n_missed)));

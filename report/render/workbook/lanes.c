@@ -1,5 +1,6 @@
 /* A timeline as a chart of stacked bars, from the fault on: first a bar for each time that it
- * marks, then one for each node. The n-th series has the n-th piece of every bar. */
+ * marks, then one for each node. The n-th series has the n-th piece of every bar. A second chart
+ * has the searches, alerts and checks of the whole trial. */
 #include "lib/text.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
@@ -13,11 +14,17 @@ static const lxw_color_t colors[N_LOOKS] = {[LOOK_OLD] = 0xd5dae0,
 					    [LOOK_NEW] = 0xa8cdec,
 					    [LOOK_PASSING] = 0xecd38c};
 
+static const lxw_color_t probe_colors[N_PROBE_LOOKS] = {
+	[PROBE_LOOK_OK] = 0xc3e4d3,	 [PROBE_LOOK_OLD] = 0xd5dae0,
+	[PROBE_LOOK_FIRING] = 0xcfc0f0,	 [PROBE_LOOK_SLOW] = 0xfbe3cf,
+	[PROBE_LOOK_PARTIAL] = 0xf0a470, [PROBE_LOOK_FAILED] = 0xb93d0b};
+
 struct piece {
 	double length_s;
 	const char *word;
 	lxw_color_t color; /* 0: none */
 	bool is_dark;
+	bool is_dashed; /* its outline */
 };
 
 struct bar {
@@ -38,27 +45,42 @@ static struct bar node_bar(const struct section_lanes *lanes, const struct timel
 		double length_s = fmin(span->to_s, to_s) - fmax(span->from_s, from_s);
 
 		if (length_s > 0)
-			keep_push(&bar.pieces, (struct piece){length_s, timeline_word(span),
-							      colors[look], look == LOOK_NONE});
+			keep_push(&bar.pieces,
+				  (struct piece){length_s, timeline_word(span), colors[look],
+						 look == LOOK_NONE, false});
 	}
 	return bar;
 }
 
-static bars make_bars(const struct section_lanes *lanes, double from_s, double to_s)
+static struct bar probe_bar(const struct probe_lane *lane, double to_s)
 {
-	const struct timeline *timeline = lanes->timeline;
+	probe_spans spans = probe_lane_simplify(lane, 0, to_s, MAX_PIECES);
+	struct bar bar = {.name = lane->note ? textf("%s (%s)", lane->name, lane->note)
+					     : lane->name};
+
+	vec_for (span, &spans)
+		keep_push(&bar.pieces,
+			  (struct piece){.length_s = span->to_s - span->from_s,
+					 .word = probe_look_words[span->look],
+					 .color = probe_colors[span->look],
+					 .is_dark = span->look == PROBE_LOOK_FAILED,
+					 .is_dashed = span->look == PROBE_LOOK_UNKNOWN});
+	return bar;
+}
+
+static bars bracket_bars(const struct section_lanes *lanes, double from_s, double to_s)
+{
 	bars all = {0};
 
 	vec_for (bracket, &lanes->brackets) {
 		struct bar bar = {.name = bracket->text};
 		double until_s = fmin(bracket->until_s, to_s);
 
-		keep_push(&bar.pieces, (struct piece){until_s - from_s, "",
-						      all.n ? style_parts[1] : STYLE_INK, true});
+		keep_push(&bar.pieces,
+			  (struct piece){until_s - from_s, "", all.n ? style_parts[1] : STYLE_INK,
+					 true, false});
 		keep_push(&all, bar);
 	}
-	for (size_t i = 0; i < timeline->nodes.n && i < MAX_NODES; i++)
-		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], from_s, to_s));
 	return all;
 }
 
@@ -79,6 +101,8 @@ static void add_series(struct book *book, lxw_chart *chart, const bars *all, siz
 	static const struct piece no_piece = {.word = ""};
 	lxw_chart_font on_light = {.size = 9, .color = STYLE_INK},
 		       on_dark = {.size = 9, .color = LXW_COLOR_WHITE};
+	lxw_chart_line dashed = {
+		.color = STYLE_SOFT, .width = 0.75F, .dash_type = LXW_CHART_LINE_DASH_DASH};
 	lxw_chart_fill *fills = keep_alloc(all->n * sizeof *fills);
 	lxw_chart_point *points = keep_alloc(all->n * sizeof *points);
 	lxw_chart_data_label *labels = keep_alloc(all->n * sizeof *labels);
@@ -94,6 +118,7 @@ static void add_series(struct book *book, lxw_chart *chart, const bars *all, siz
 			   (struct chart_point){"Timeline", 0, bar->name, 0, piece->length_s, NAN});
 		fills[i] = (lxw_chart_fill){.color = piece->color, .none = !piece->color};
 		points[i].fill = &fills[i];
+		points[i].line = piece->is_dashed ? &dashed : NULL;
 		labels[i].value = label_of(piece, whole_s);
 		labels[i].hide = !labels[i].value;
 		labels[i].font = piece->is_dark ? &on_dark : &on_light;
@@ -128,28 +153,63 @@ static lxw_chart *make_chart(struct book *book, const bars *all, double whole_s)
 	return chart;
 }
 
-void lanes_draw(struct sheet *sheet, const struct section_block *block)
+static void put_chart(struct sheet *sheet, const bars *all, double whole_s)
+{
+	double height_px = (double)all->n * BAR_PX + AXIS_PX;
+
+	chart_put_sized(sheet->ws, make_chart(sheet->book, all, whole_s), sheet->row, 0,
+			sheet_pixels(sheet, 0, sheet->last), height_px);
+	sheet->row += (lxw_row_t)ceil(height_px / CHART_ROW_PX);
+}
+
+static void draw_nodes(struct sheet *sheet, const struct section_block *block)
 {
 	const struct section_lanes *lanes = block->lanes;
 	const struct timeline *timeline = lanes->timeline;
 	double to_s = isnan(lanes->close_up_s) ? timeline->to_s : lanes->close_up_s;
-	double whole_s = to_s - lanes->fault_s, height_px;
+	double whole_s = to_s - lanes->fault_s;
 	bars all;
 
 	/* Without a fault or a sign of one, nothing happened that could be drawn. */
 	if (!isfinite(whole_s) || whole_s <= 0 || !timeline->nodes.n)
 		return;
-	all = make_bars(lanes, lanes->fault_s, to_s);
-	height_px = (double)all.n * BAR_PX + AXIS_PX;
+	all = bracket_bars(lanes, lanes->fault_s, to_s);
+	for (size_t i = 0; i < timeline->nodes.n && i < MAX_NODES; i++)
+		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], lanes->fault_s, to_s));
 	sheet_paragraph(sheet, 0,
 			timeline->has_fault ? block->text
 					    : "In seconds from the first sign of a change. Each "
 					      "bar shows which master that node named.",
 			STYLE_NOTE_WRAP);
-	chart_put_sized(sheet->ws, make_chart(sheet->book, &all, whole_s), sheet->row, 0,
-			sheet_pixels(sheet, 0, sheet->last), height_px);
-	sheet->row += (lxw_row_t)ceil(height_px / CHART_ROW_PX);
+	put_chart(sheet, &all, whole_s);
 	if (timeline->nodes.n > MAX_NODES)
 		sheet_line(sheet, textf("The first %d of %zu nodes.", MAX_NODES, timeline->nodes.n),
 			   STYLE_NOTE);
+}
+
+static void draw_probes(struct sheet *sheet, const struct section_lanes *lanes)
+{
+	const struct probe_lanes *probes = &lanes->probes;
+	bars all;
+
+	if (!probes->all.n || probes->to_s <= 0)
+		return;
+	all = bracket_bars(lanes, 0, probes->to_s);
+	vec_for (lane, &probes->all)
+		keep_push(&all, probe_bar(lane, probes->to_s));
+	sheet->row++;
+	sheet_line(sheet, "Who would have noticed?", STYLE_SECTION);
+	sheet_paragraph(sheet, 0,
+			textf("The whole trial. Green is fine; from light to dark, orange is slow, "
+			      "partial and failed; violet is an alert; dashed is unknown.%s%s",
+			      probes->left_out ? " " : "",
+			      probes->left_out ? probes->left_out : ""),
+			STYLE_NOTE_WRAP);
+	put_chart(sheet, &all, probes->to_s);
+}
+
+void lanes_draw(struct sheet *sheet, const struct section_block *block)
+{
+	draw_nodes(sheet, block);
+	draw_probes(sheet, block->lanes);
 }
