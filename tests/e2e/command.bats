@@ -170,6 +170,7 @@ master() { get '/_cat/master?h=node' | tr -dc 1-3; }
     cluster_is_green
 }
 
+# bats test_tags=campaign
 @test "a status that reads Elasticsearch's own pid file: the end comes too early, and that is no wrong stop" {
     await cluster_is_green
     service_plan stop

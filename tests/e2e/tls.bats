@@ -241,6 +241,7 @@ behind_fronts() {
     [ "$status" -eq 0 ] || { cat "out-$1" "log-$1" && false; }
 }
 
+# bats test_tags=campaign
 @test "a password in a file, an API key and a bearer token: what they hold is nowhere either" {
     local key=a2V5LW9mLWUyZQ-$RANDOM$RANDOM token=bearer-$RANDOM$RANDOM
     await cluster_is_green
