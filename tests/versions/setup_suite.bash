@@ -1,1 +1,1 @@
-../cli/setup_suite.bash
+../cli/common/setup_suite.bash
