@@ -53,12 +53,12 @@ static void extend_row(struct intervals_row *row, struct interval span)
 static void follow_state(struct intervals *intervals, enum probe_state state, struct interval span,
 			 const char *detail)
 {
-	const struct intervals_row *last = intervals_last(intervals);
+	bool is_first = intervals->n_answers == 0;
 
-	if (!last || last->times.state != state) {
-		struct interval change = {last ? intervals->last_us : TRACK_NEVER, span.hi_us};
+	if (is_first || intervals->rows.v[intervals->last_row].times.state != state) {
+		struct interval change = {is_first ? TRACK_NEVER : intervals->last_us, span.hi_us};
 
-		if (last)
+		if (!is_first)
 			intervals->rows.v[intervals->last_row].times.end = change;
 		intervals->last_row = begin_row(intervals, state, change);
 		intervals->rows.v[intervals->last_row].detail = mem_strdup(detail);
