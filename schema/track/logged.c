@@ -7,6 +7,11 @@ static bool is_still_masterless(const struct trial_applied *applied)
 	return applied->old_master < 0 && applied->new_master < 0;
 }
 
+static bool is_loss_of_master(const struct trial_applied *applied)
+{
+	return applied->old_master >= 0 && applied->new_master < 0;
+}
+
 /* ---- masters ---- */
 
 static struct snapshot view_with_master(const struct trial_rows *rows, int master, int64_t term)
@@ -64,13 +69,10 @@ static struct interval longest_time_without_master(const struct trial_rows *rows
 		node = applied->node;
 		if (!interval_was_seen(lost) || applied->at.hi_us < lost.hi_us)
 			lost = applied->at;
-		/* The loss of a master only begins the gap, so it counts only if a row follows that
-		 * ends one. */
-		if (applied->old_master >= 0 && applied->new_master < 0)
-			continue;
-		if (applied->at.hi_us > found.hi_us)
+		/* The loss of a master only begins the gap. Any other row may end it. */
+		if (!is_loss_of_master(applied) && applied->at.hi_us > found.hi_us)
 			found = applied->at;
-		if (found.hi_us - lost.lo_us > longest.hi_us)
+		if (interval_was_seen(found) && found.hi_us - lost.lo_us > longest.hi_us)
 			longest = gap_length(&(struct master_gap){lost, found});
 	}
 	longest.lo_us = track_max(0, longest.lo_us);
