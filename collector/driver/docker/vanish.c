@@ -229,7 +229,10 @@ static void on_disconnect_step(struct docker_vanish *v, const struct http_answer
 	if (!worked) {
 		add_failure(v, answer, &v->error);
 		v->may_come = answer->result != HTTP_ANSWERED;
-		if (v->step == VANISH_LOOK)
+		/* The volume may be that of an earlier drill, so nothing must remove it. */
+		if (v->step == VANISH_NOTE)
+			forget_networks(v);
+		if (v->step < VANISH_LEAVE)
 			finish_action(v);
 		else
 			send_step(v, VANISH_COMPARE);

@@ -175,6 +175,17 @@ static void without_a_note_nothing_is_cut(void **state)
 	assert_int_equal(fake_engine_asked(engine, C1 "kill"), 0);
 }
 
+/* The volume may list what an earlier drill has left disconnected. */
+static void a_note_that_fails_removes_no_volume(void **state)
+{
+	(void)state;
+	open_nodes("");
+	fake_engine_says(engine, NOTE, 500, "{\"message\":\"busy\"}");
+	act(ACTION_VANISH, "docker: vanish n1: busy");
+	act(ACTION_START, "");
+	assert_int_equal(fake_engine_asked(engine, FORGET), 0);
+}
+
 static void containers_that_cannot_vanish(void **state)
 {
 	static const struct {
@@ -219,6 +230,7 @@ int main(void)
 		TEST(no_start_without_all_networks),
 		TEST(an_address_that_the_network_chose_is_left_to_it),
 		TEST(without_a_note_nothing_is_cut),
+		TEST(a_note_that_fails_removes_no_volume),
 		cmocka_unit_test(containers_that_cannot_vanish),
 	};
 
