@@ -11,6 +11,8 @@ static void on_cut(struct local_node *node, const char *error)
 {
 	struct err err = ERR_INIT;
 
+	if (node->action == ACTION_START && !node->start_wanted)
+		return; /* the cluster is being closed, which has ended this start */
 	node->start_wanted = false;
 	if (node->action == ACTION_START && !error)
 		error = life_start(node, &err) ? err.text : NULL;
@@ -34,10 +36,11 @@ static void start_next_life(struct local_node *node)
 	local_node_acted(node, life_start(node, &err) ? err.text : NULL);
 }
 
-/* If the node already runs, there is nothing to do. */
+/* If the node already runs, there is nothing to do. One that has the rules of a vanish does not
+ * count as running, even if the vanish has failed after them. */
 static void begin_start(struct local_node *node, struct err *err)
 {
-	bool runs = node->launcher && !node->ending && !node->ended;
+	bool runs = node->launcher && !node->ending && !node->ended && node->cut != CUT_ALL;
 
 	if (!runs && node->local->upgrade.dir) {
 		node->home = &node->local->upgrade;
@@ -51,8 +54,12 @@ static void begin_start(struct local_node *node, struct err *err)
 		return;
 	}
 	node->issued_us = node->done_us = clock_us();
-	if (runs || life_start(node, err) == 0)
+	if (node->cut == CUT_ALL) {
+		node->start_wanted = true;
+		start_next_life(node);
+	} else if (runs || life_start(node, err) == 0) {
 		local_node_acted(node, NULL);
+	}
 }
 
 int local_begin(struct driver *driver, int index, enum action action, struct err *err)

@@ -140,15 +140,20 @@ static void a_start_waits_for_the_end_of_the_last_life(void **state)
 	assert_int_not_equal(rig->node->launcher, old);
 }
 
+/* This needs root and iptables, and a network of its own to leave this machine's alone. */
+static void open_rig_with_firewall(struct rig *rig)
+{
+	if (unshare(CLONE_NEWNET) || cut_check(rig->loop, &(struct err)ERR_INIT))
+		skip();
+	open_rig(rig);
+}
+
 static void a_start_after_a_vanish_removes_the_rules_first(void **state)
 {
 	struct rig *rig = *state;
 	pid_t old;
 
-	/* It needs root and iptables, and a network of its own to leave this machine's alone. */
-	if (unshare(CLONE_NEWNET) || cut_check(rig->loop, &(struct err)ERR_INIT))
-		skip();
-	open_rig(rig);
+	open_rig_with_firewall(rig);
 	old = rig->node->launcher;
 	act_and_wait(rig, ACTION_VANISH);
 	assert_int_equal(rig->node->cut, CUT_ALL);
@@ -159,12 +164,33 @@ static void a_start_after_a_vanish_removes_the_rules_first(void **state)
 	assert_int_not_equal(rig->node->launcher, old);
 }
 
+static bool has_ended(void *arg)
+{
+	return ((const struct rig *)arg)->node->launcher == 0;
+}
+
+static void the_rules_also_go_if_the_vanished_server_has_died(void **state)
+{
+	struct rig *rig = *state;
+
+	open_rig_with_firewall(rig);
+	act_and_wait(rig, ACTION_VANISH);
+	life_kill(rig->node);
+	assert_int_equal(loop_wait(rig->loop, has_ended, rig, clock_us() + LIMIT_US, false),
+			 LOOP_DONE);
+	act_and_wait(rig, ACTION_START);
+	assert_string_equal(rig->events.s, "vanish gone start ");
+	assert_int_equal(rig->node->cut, CUT_NONE);
+	assert_true(life_running(rig->node));
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
 {
 	const struct CMUnitTest tests[] = {TEST(a_start_waits_for_the_end_of_the_last_life),
-					   TEST(a_start_after_a_vanish_removes_the_rules_first)};
+					   TEST(a_start_after_a_vanish_removes_the_rules_first),
+					   TEST(the_rules_also_go_if_the_vanished_server_has_died)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
