@@ -24,6 +24,10 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     checks     timeout and tries of the nodes' checks, instead of "10s 3"
     masterless no node knows a master
     moved-NAME the node is up at another address: nobody answers at the one in the plan
+    paused-NAME  the node answers nothing meanwhile, and the others go on without it
+    cut-NAME   these nodes are cut off from the others; the side with most of the voters goes on
+    hung-NAME  its disk hangs: it answers, but the others go on without it if it is master-eligible
+    unnoticed  nobody notices any of these three
     tell       the next node that is asked for its state takes it away
     slow       what follows from a node's going or coming takes half a second, or as many seconds as the file says
     lingers    a node that has fallen silent ends a second later, and cannot be started before
@@ -72,6 +76,7 @@ lock = threading.Lock()
 lives = {name: 1 for name in names}
 started_ms = {}
 up = set(names)
+joined = set(names)  # those of them that the cluster goes on with
 settings = {}
 views = {}
 addresses = {}
@@ -118,8 +123,27 @@ def next_voters(alive):
     return ranked[:max((len(live) - 1) | 1, 3)]
 
 
-def is_gathering(wanted):
-    return 0 < len(up - wanted) < int(said_in("gather", "0") or 0)
+def has_quorum(nodes):
+    return len(nodes.intersection(voters)) * 2 > len(voters)
+
+
+def in_touch(running):
+    """The nodes that the cluster goes on with, once it has noticed what is wrong with the others."""
+    files = set(os.listdir(folder))
+    awake = {name for name in running if f"paused-{name}" not in files}
+    awake -= {name for name in eligible if f"hung-{name}" in files}
+    cut_off = {name for name in awake if f"cut-{name}" in files}
+    return cut_off if has_quorum(cut_off) else awake - cut_off
+
+
+def is_master_silenced():
+    with lock:
+        heard = in_touch(up)
+        return heard != up and master not in heard
+
+
+def is_gathering(heard):
+    return 0 < len(joined - heard) < int(said_in("gather", "0") or 0)
 
 
 def follow():
@@ -127,7 +151,8 @@ def follow():
     global term, version, master, voters
     while os.path.isdir(folder):
         wanted = {name for name in names if has(f"up-{name}")}
-        if wanted != up and not is_gathering(wanted):
+        heard = wanted if has("unnoticed") else in_touch(wanted)
+        if (wanted, heard) != (up, joined) and not is_gathering(heard):
             if has("slow"):
                 time.sleep(float(said_in("slow", "") or 0.5))
             with lock:
@@ -135,18 +160,22 @@ def follow():
                     lives[name] += 1
                     begin_life(name)
                 ended = up - wanted
-                alive = [name for name in names if name in wanted]
+                alive = [name for name in names if name in heard]
                 version += 1
                 electable = [name for name in alive if name in eligible and "voting_only" not in roles[name]]
-                if len(wanted.intersection(voters)) * 2 <= len(voters) or not electable:
+                if not has_quorum(heard) or not electable:
                     master = None
-                elif master not in up & wanted:
+                elif master not in joined & heard:
                     master, term = electable[0], term + 1
                 if master and chooses_voters:
                     voters = next_voters(alive)
                 show(alive)
+                for name in wanted - heard:
+                    views[name] = (None, *views[name][1:])
                 up.clear()
                 up.update(wanted)
+                joined.clear()
+                joined.update(heard)
             for name in ended:
                 pid_file = os.path.join(folder, f"pid-{name}")
                 if has("lingers"):
@@ -247,7 +276,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.wfile.write(data)
 
     def change_settings(self, body):
-        while has("frozen"):
+        while has("frozen") or is_master_silenced():
             time.sleep(0.01)
         for name, value in json.loads(body)["persistent"].items():
             if value is None:
@@ -304,6 +333,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         while has("silent"):
             with open(os.path.join(folder, "asked"), "w", encoding="utf-8"):
                 pass
+            time.sleep(0.02)
+        while has(f"paused-{me}"):
             time.sleep(0.02)
         with lock:
             if me not in up or has(f"moved-{me}"):

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A Docker engine whose containers are the nodes of sim_cluster.py: sim_engine.py FOLDER SOCKET CONTAINER...
 
-A CONTAINER is NAME=NODE[@ADDRESS],SETTING=VALUE,... Stopping and starting it does the same to that node of the cluster in FOLDER; without
+A CONTAINER is NAME=NODE[@ADDRESS],SETTING=VALUE,... Stopping, pausing and starting it does the same to that node of the cluster in FOLDER; without
 NODE, it is a container that has nothing to do with it. Settings are in its environment; one that begins with @ is a label.
 All were started with the cluster. Without an address of its own, one uses the machine's network; with one, it is in the networks bridge and lab, and
 a node whose container is in neither is down. SOCKET.log notes what was done, such as "stop es1". Once that is as many lines as SOCKET.stall says,
@@ -61,6 +61,21 @@ def change(container, running):
         state.update({"Running": running, "StartedAt" if running else "FinishedAt": utc()})
         show(container)
         changed.notify_all()
+        return True
+
+
+def pause(container, paused):
+    """Returns False if the container was like that before."""
+    with changed:
+        if container["State"].get("Paused", False) == paused:
+            return False
+        container["State"]["Paused"] = paused
+        file = os.path.join(folder, f"paused-{container['node']}")
+        if paused:
+            with open(file, "w", encoding="utf-8"):
+                pass
+        else:
+            os.remove(file)
         return True
 
 
@@ -147,6 +162,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             with changed:
                 changed.wait_for(lambda: not container["State"]["Running"])
             return self.answer(200, {"StatusCode": 143})
+        if verb in ("pause", "unpause"):
+            worked = pause(container, verb == "pause")
+            stall(note(f"{verb} {name}"))
+            if worked:
+                return self.answer(204)
+            return self.answer(409, {"message": f"Container {name} is {'already' if verb == 'pause' else 'not'} paused"})
         worked = change(container, verb == "start")
         stall(note(f"{verb} {name}"))
         return self.answer(204 if worked else 304)
