@@ -43,6 +43,9 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
 		   struct err *err)
 {
 	struct plan_cluster *c = &plan->clusters.v[cluster];
+
+	if (watched_check_plan(plan, cluster, err))
+		return err->code;
 	for (size_t i = 0; i < c->hosts.n; i++) {
 		if (watched_is_large(c->hosts.n))
 			log_status("asking node %zu of %zu for its name", i + 1, c->hosts.n);

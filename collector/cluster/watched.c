@@ -7,6 +7,7 @@
 #include "schema/limits.h"
 #include "schema/sql.h"
 #include "schema/track/snapshot.h"
+#include <string.h>
 
 #define ASK_LIMIT_US (10 * US_PER_S)
 #define ROLES_PATH "/_nodes/http?timeout=5s&filter_path=nodes.*.name,nodes.*.roles"
@@ -40,23 +41,33 @@ static size_t count_eligible(const struct plan_host *hosts, size_t n)
 	return n_eligible;
 }
 
-/* Sets is_watched for the master-eligible hosts, and for n_others more. The same list gives the
- * same choice, so a resumed study watches the same nodes. */
-static void choose_hosts(const struct plan_host *hosts, size_t n, size_t n_others, bool *is_watched)
+/* Returns an array that is true for the master-eligible hosts. The caller frees it. */
+static bool *mark_eligible(const struct plan_host *hosts, size_t n)
 {
-	size_t n_eligible = count_eligible(hosts, n), n_candidates = n - n_eligible;
-	size_t n_passed = 0, n_chosen = 0;
+	bool *is_eligible = mem_alloc(n * sizeof *is_eligible);
 
-	if (n_eligible + n_others > TRACK_MAX_NODES)
-		n_others = n_eligible < TRACK_MAX_NODES ? TRACK_MAX_NODES - n_eligible : 0;
+	for (size_t i = 0; i < n; i++)
+		is_eligible[i] = hosts[i].master_eligible;
+	return is_eligible;
+}
+
+/* Sets is_watched for n_others more hosts, as far as there is room. The same list gives the same
+ * choice, so a resumed study watches the same nodes. */
+static void choose_others(bool *is_watched, size_t n, size_t n_others)
+{
+	size_t n_needed = 0, n_passed = 0, n_chosen = 0;
+
+	for (size_t i = 0; i < n; i++)
+		n_needed += is_watched[i];
+	if (n_needed + n_others > TRACK_MAX_NODES)
+		n_others = n_needed < TRACK_MAX_NODES ? TRACK_MAX_NODES - n_needed : 0;
 	for (size_t i = 0; i < n; i++) {
-		is_watched[i] = hosts[i].master_eligible;
-		if (hosts[i].master_eligible)
+		if (is_watched[i])
 			continue;
 		/* Neighbours in a list tend to share a tier or a zone, so take the first of each
 		 * equal part. */
 		is_watched[i] =
-			n_chosen * n_candidates <= n_passed * n_others && n_chosen < n_others;
+			n_chosen * (n - n_needed) <= n_passed * n_others && n_chosen < n_others;
 		n_chosen += is_watched[i];
 		n_passed++;
 	}
@@ -85,8 +96,8 @@ int watched_narrow(struct plan_host *hosts, size_t *n, const struct plan_cluster
 
 	if (!watched_is_large(*n) || check_size(*n, n_eligible, err))
 		return err->code;
-	is_watched = mem_alloc(*n * sizeof *is_watched);
-	choose_hosts(hosts, *n, N_OTHERS, is_watched);
+	is_watched = mark_eligible(hosts, *n);
+	choose_others(is_watched, *n, N_OTHERS);
 	for (size_t i = 0; i < *n && has_room; i++)
 		if (plan_host_named(given, hosts[i].name))
 			is_watched[i] = true;
@@ -135,6 +146,17 @@ static size_t n_others_for(const struct plan *plan, int cluster, size_t n_eligib
 	return n;
 }
 
+void watched_keep(struct plan *plan, int cluster, const bool *is_needed)
+{
+	struct plan_cluster *c = &plan->clusters.v[cluster];
+	size_t n_eligible = count_eligible(c->hosts.v, c->hosts.n);
+	mem_auto bool *is_watched = mem_alloc(c->hosts.n * sizeof *is_watched);
+
+	memcpy(is_watched, is_needed, c->hosts.n * sizeof *is_watched);
+	choose_others(is_watched, c->hosts.n, n_others_for(plan, cluster, n_eligible));
+	c->hosts.n = keep_hosts(c->hosts.v, c->hosts.n, is_watched);
+}
+
 /* ---- what needs every node ------------------------------------------------------------------- */
 
 static bool works_with_watched_nodes(enum plan_target target)
@@ -146,6 +168,7 @@ static bool works_with_watched_nodes(enum plan_target target)
 	case TARGET_HALF:
 	case TARGET_MAJORITY:
 	case TARGET_CASCADE:
+	case TARGET_ZONE:
 	case TARGET_NONE:
 		return true;
 	default:
@@ -185,6 +208,23 @@ static int check_arms(const struct plan *plan, int cluster, size_t n_nodes, stru
 				       n_nodes);
 	}
 	return 0;
+}
+
+int watched_check_plan(const struct plan *plan, int cluster, struct err *err)
+{
+	size_t n_hosts = plan->clusters.v[cluster].hosts.n;
+
+	if (!watched_is_large(n_hosts) || plan_watches_only(plan))
+		return 0;
+	return check_arms(plan, cluster, n_hosts, err);
+}
+
+static bool takes_zone(const struct plan *plan, int cluster)
+{
+	vec_for (arm, &plan->arms)
+		if (arm->cluster == cluster && arm->target == TARGET_ZONE)
+			return true;
+	return false;
 }
 
 /* ---- the members ----------------------------------------------------------------------------- */
@@ -288,14 +328,14 @@ int watched_fit_plan(struct plan *plan, int cluster, struct loop *loop, struct h
 			 check_eligible_are_hosts(c, loop, http, err)))
 		return err->code;
 
-	if (watched_is_large(c->hosts.n)) {
-		mem_auto bool *is_watched = mem_alloc(c->hosts.n * sizeof *is_watched);
+	if (!watched_is_large(c->hosts.n))
+		return 0;
+	if (is_drill && check_hosts_are_members(c, members, err))
+		return err->code;
+	if (!is_drill || !takes_zone(plan, cluster)) {
+		mem_auto bool *is_eligible = mark_eligible(c->hosts.v, c->hosts.n);
 
-		if (is_drill && check_hosts_are_members(c, members, err))
-			return err->code;
-		choose_hosts(c->hosts.v, c->hosts.n, n_others_for(plan, cluster, n_eligible),
-			     is_watched);
-		c->hosts.n = keep_hosts(c->hosts.v, c->hosts.n, is_watched);
+		watched_keep(plan, cluster, is_eligible);
 	}
 	return 0;
 }

@@ -1,4 +1,5 @@
 #include "collector/preflight/zone_check.h"
+#include "collector/cluster/watched.h"
 #include "collector/zones/layout_ask.h"
 #include "collector/zones/zone_loss.h"
 #include "lib/mem.h"
@@ -134,6 +135,117 @@ static void check_unknown_nodes(const struct check *check)
 	add_line(check, verdict, &text);
 }
 
+/* ---- large clusters, of which only some nodes are watched ------------------------------------ */
+
+/* Lists the master-eligible nodes, and those of the zones that the plan may take. */
+static void list_needed_nodes(const struct check *check, layout_names *ret_names)
+{
+	vec_auto layout_names zones = {0};
+
+	vec_for (zone, &check->layout.zones)
+		if (may_take(check, *zone))
+			vec_push(&zones, *zone);
+	vec_for (node, &check->layout.nodes)
+		if (node->is_eligible || (node->zone && layout_names_have(&zones, node->zone)))
+			vec_push(ret_names, node->name);
+}
+
+/* One place is kept for a node that stays up. */
+static bool can_be_watched(const layout_names *needed)
+{
+	return !watched_is_large(needed->n + 1);
+}
+
+void zone_check_choose_hosts(const struct session *session)
+{
+	const struct plan_cluster *cluster = &session->plan->clusters.v[session->cluster];
+	struct driver hosts = {
+		.ops = &driver_none_ops, .plan = session->plan, .loop = session->loop};
+	struct session asking = *session;
+	struct check check = {.plan = session->plan,
+			      .cluster = cluster,
+			      .intent = read_intent(session->plan, session->cluster)};
+	bool is_single_trial = check.intent.is_single_trial;
+	vec_auto layout_names needed = {0};
+	mem_auto bool *is_needed = NULL;
+	struct err ignored = ERR_INIT; /* zone_check asks again, and reports it */
+
+	if (!watched_is_large(cluster->hosts.n))
+		return;
+	asking.driver = &hosts;
+	hosts.ops->open(&hosts, session->cluster, &ignored);
+	layout_ask(&asking, 0, LAYOUT_VOTES, &check.layout, &ignored);
+	hosts.ops->close(&hosts, &ignored);
+
+	/* If there is room, the choice does not depend on the master, so --resume repeats it. */
+	check.intent.is_single_trial = false;
+	list_needed_nodes(&check, &needed);
+	if (!can_be_watched(&needed) && is_single_trial) {
+		check.intent.is_single_trial = true;
+		needed.n = 0;
+		list_needed_nodes(&check, &needed);
+	}
+	if (!can_be_watched(&needed))
+		needed.n = 0;
+	is_needed = mem_alloc(cluster->hosts.n * sizeof *is_needed);
+	for (size_t i = 0; i < cluster->hosts.n; i++)
+		is_needed[i] = cluster->hosts.v[i].master_eligible ||
+			       layout_names_have(&needed, cluster->hosts.v[i].name);
+	watched_keep(session->plan, session->cluster, is_needed);
+	layout_done(&check.layout);
+}
+
+static bool is_a_survivor_watched(const struct check *check, const char *zone)
+{
+	vec_for (host, &check->cluster->hosts) {
+		const struct layout_node *node = layout_node_by_name(&check->layout, host->name);
+
+		if (node && !str_same(node->zone, zone))
+			return true;
+	}
+	return false;
+}
+
+/* Only watched nodes can be stopped. In a small cluster, fitness.c sees to it that all are. */
+static void check_zones_are_watched(const struct check *check)
+{
+	const struct layout_node *master = layout_master(&check->layout);
+	vec_auto layout_names needed = {0}, unwatched = {0};
+	str_auto struct str text = STR_INIT;
+
+	if (!takes_zones(check) || !watched_is_large((size_t)check->cluster->n_nodes))
+		return;
+	list_needed_nodes(check, &needed);
+	vec_for (name, &needed)
+		if (!plan_host_named(check->cluster, *name))
+			vec_push(&unwatched, *name);
+
+	if (unwatched.n && !can_be_watched(&needed)) {
+		str_addf(&text,
+			 "the master-eligible nodes and the %s are %zu nodes, but rejoin has room "
+			 "for "
+			 "%d; %s",
+			 check->intent.is_single_trial ? "master's zone"
+						       : "zones of all that may be master",
+			 needed.n, TRACK_MAX_NODES - 1,
+			 check->intent.is_single_trial ? "choose another target"
+						       : "to take only the present master's zone, "
+							 "set trials: 1 and warmup: 0");
+	} else if (unwatched.n) {
+		str_add(&text,
+			"a zone that the plan may take has nodes that are not watched; add ");
+		layout_add_names(&text, &unwatched);
+		str_addf(&text, " to cluster.sizes.%d.hosts", check->cluster->master_eligible);
+	} else if (master && master->zone && !is_a_survivor_watched(check, master->zone)) {
+		str_addf(&text,
+			 "all watched nodes are in zone %s; add a node of another zone to "
+			 "cluster.sizes.%d.hosts",
+			 master->zone, check->cluster->master_eligible);
+	}
+	if (text.n)
+		add_line(check, READY_WRONG, &text);
+}
+
 /* ---- each zone ------------------------------------------------------------------------------- */
 
 /* The user is to confirm that these nodes go. */
@@ -242,6 +354,7 @@ void zone_check(const struct session *session, ready_lines *lines)
 	}
 	check_named_nodes(&check);
 	if (check.layout.zones.n) {
+		check_zones_are_watched(&check);
 		check_zones(&check);
 		check_unknown_nodes(&check);
 	} else {

@@ -5,6 +5,11 @@
 #include "collector/cluster/session.h"
 #include "collector/preflight/ready_lines.h"
 
+/* If session->cluster still has more than 128 hosts, keeps those that are to be watched: also those
+ * of the zones that the plan may take, if there is room. If there is not, zone_check says so. Call
+ * it before a driver opens the cluster. */
+void zone_check_choose_hosts(const struct session *session);
+
 /* Adds the lines for session->cluster, which must have a master. Also gives the plan's cluster the
  * names of its zones, which the schedule of the target each_zone needs. */
 void zone_check(const struct session *session, ready_lines *lines);

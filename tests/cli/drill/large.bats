@@ -104,6 +104,34 @@ EOF
     [ -z "$(happened stopped)" ]
 }
 
+# zones N: a --set that puts m1 and N data nodes into zone a, and the other nodes into b and c
+zones() {
+    echo "cluster.zones.nodes={a: [m1, $(seq -s , -f d%04g "$1")], b: [m2, $(seq -s , -f d%04g $(($1 + 1)) 136)], c: [m3, d0137]}"
+}
+
+@test "the master's zone is watched and taken, if there is room for it" {
+    large 140
+    drill --set factors.target=zone --set "$(zones 5)"
+    [ "$status" -eq 0 ]
+    [ "$(happened joined | xargs -n 1 | sort | xargs)" = "d0001 d0002 d0003 d0004 d0005 m1" ]
+    [ "$(sqlite3 d.sqlite 'SELECT count(1) FROM node')" -eq 11 ]
+    rejoin-report summary d.sqlite | grep -F 'Without zone a (6 nodes), the cluster had a master'
+    rejoin-report verify d.sqlite
+}
+
+@test "zones that cannot be watched are refused before anything is stopped" {
+    large 140
+    drill --set factors.target=zone --set "$(zones 130)"
+    [[ $status = 3 && $output == *"the master's zone are 133 nodes, but rejoin has room for 127; choose another target"* ]]
+    drill --set factors.target=zone --set "$(zones 5)" --set trials=2
+    [[ $status = 3 && $output == *"are 140 nodes, but rejoin has room for 127; "*"set trials: 1 and warmup: 0"* ]]
+    drill --set factors.target=zone --set "$(zones 2)" --set "$(only m1 m2 m3)"
+    [[ $status = 3 && $output == *"add d0001 and d0002 to cluster.sizes.3.hosts"* ]]
+    drill --set factors.target=each_zone
+    [[ $status = 2 && $output == *"each_zone needs every node to be watched"* ]]
+    [ -z "$(happened stopped)" ]
+}
+
 @test "init, check and watch take one node, and find the size of the cluster" {
     large 140
     export DOCKER_HOST=unix://$sim/no-engine KUBECONFIG=$sim/no-config
