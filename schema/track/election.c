@@ -101,6 +101,23 @@ static bool was_master_replaced(const struct track *t)
 	return false;
 }
 
+/* After the start, a change of master may be due to the healing. So it only says that there was
+ * none until the start. */
+static struct interval unless_after_start(const struct track *t, struct interval at)
+{
+	return track_is_after_start(t, at) ? track_not_until(t, at.lo_us) : at;
+}
+
+/* Returns when the node no longer showed the old master. */
+static struct interval node_detected(const struct track *t, const struct track_node *n)
+{
+	struct interval at = node_event_or_last_answer(n, n->old_master_gone);
+
+	if (t->steps.has_old_election_rules)
+		return at;
+	return interval_was_seen(at) ? unless_after_start(t, at) : track_not_until(t, at.lo_us);
+}
+
 bool election_is_measured(const struct track *t)
 {
 	int old_master = track_master_of(t, t->old_master_view);
@@ -113,31 +130,23 @@ bool election_is_measured(const struct track *t)
 		return false;
 	if (old_master >= 0 && t->nodes[old_master].is_victim)
 		return true;
-	/* A fault on another node should leave the master in office. If it did not, that counts,
-	 * even if it was lost only after the start. */
+	/* A fault on another node should leave the master in office. If it did not, that counts. */
 	track_each_survivor (n, t)
-		if (interval_was_seen(n->old_master_gone))
+		if (interval_was_seen(node_detected(t, n)))
 			return true;
 	return false;
 }
 
 /* ---- when ---- */
 
-/* After the start, a new master may be due to the healing. So it only says that there was none
- * until the start. */
-static struct interval unless_after_start(const struct track *t, struct interval at)
-{
-	return track_is_after_start(t, at) ? track_not_until(t, at.lo_us) : at;
-}
-
 /* Returns when the node first showed the master of `view`. view NULL: any new master. */
 static struct interval node_first_showed(const struct track *t, const struct track_node *n,
 					 const struct snapshot *view)
 {
 	track_each_change (c, t) {
-		if (c->node != n->ordinal)
+		if (c->node != n->ordinal || !track_shows_new_master(t, c->to))
 			continue;
-		if (view ? snapshot_same_master(c->to, view) : track_shows_new_master(t, c->to))
+		if (!view || snapshot_same_master(c->to, view))
 			return unless_after_start(t, c->at);
 	}
 	return track_not_until(t, n->view_sent_us);
@@ -157,7 +166,7 @@ struct interval election_detected(const struct track *t)
 	struct interval first = INTERVAL_NO_EVENT;
 
 	track_each_survivor (n, t)
-		first = interval_first(first, node_event_or_last_answer(n, n->old_master_gone));
+		first = interval_first(first, node_detected(t, n));
 	return first;
 }
 

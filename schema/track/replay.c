@@ -383,6 +383,7 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 {
 	struct replay r = {.rows = rows, .to = to};
 
+	track_steps(to->track)->has_old_election_rules = rows->has_old_election_rules;
 	read_incidents(rows, track_steps(to->track));
 	read_steps(&r);
 	read_rounds(&r);

@@ -37,6 +37,29 @@ int track_master_of(const struct track *t, const struct snapshot *view)
 	return snapshot_master_among(view, t->names, t->n_nodes);
 }
 
+/* view names the old master. */
+static bool has_old_master_won_again(const struct track *t, const struct snapshot *view)
+{
+	int old_master;
+
+	if (t->steps.has_old_election_rules || view->term <= t->old_master_view->term)
+		return false;
+	old_master = track_master_of(t, view);
+	if (old_master >= 0 && t->nodes[old_master].is_victim)
+		return false;
+	track_each_survivor (n, t)
+		if (interval_was_seen(n->old_master_gone))
+			return true;
+	return false;
+}
+
+bool track_shows_new_master(const struct track *t, const struct snapshot *view)
+{
+	if (!view->master_id)
+		return false;
+	return !track_shows_old_master(t, view) || has_old_master_won_again(t, view);
+}
+
 int64_t track_oldest_poll_us(const struct track *t)
 {
 	int64_t oldest_us = INT64_MAX;

@@ -223,12 +223,10 @@ static inline bool track_shows_old_master(const struct track *t, const struct sn
 	return t->old_master_view && snapshot_same_master(view, t->old_master_view);
 }
 
-/* Only another node counts as a new master. The old one in a new term does not, although
- * counts.c counts that term. */
-static inline bool track_shows_new_master(const struct track *t, const struct snapshot *view)
-{
-	return view->master_id && !track_shows_old_master(t, view);
-}
+/* Tells whether the view names another node as master, or the old master after it has won again.
+ * That counts only if the fault left it alone and a survivor was seen to lose it. counts.c counts
+ * every new term. */
+bool track_shows_new_master(const struct track *t, const struct snapshot *view);
 
 /* Tells whether both show the same master in the same term. A master that is elected again begins a
  * new term. */

@@ -30,8 +30,7 @@ struct watch_verdict {
 /* Tells whether master, term, members or voting configuration differ. NULL differs from
  * everything. */
 bool watch_differs(const struct snapshot *a, const struct snapshot *b);
-/* names is indexed by ordinal and must outlive v->track. */
-void watch_judge(const sample_rows *all, int64_t base_us, size_t n_nodes, const char *const *names,
-		 struct watch_verdict *v);
+/* rows must outlive v->track. */
+void watch_judge(const struct trial_rows *rows, struct watch_verdict *v);
 
 #endif

@@ -90,7 +90,7 @@ void watched_read(const struct trial_rows *rows, struct derived *to)
 {
 	struct watch_verdict verdict;
 
-	watch_judge(&rows->samples, rows->base_us, rows->n_nodes, rows->names, &verdict);
+	watch_judge(rows, &verdict);
 	/* Nothing happened, so no master has changed either. */
 	if (!verdict.track)
 		return;

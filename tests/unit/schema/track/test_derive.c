@@ -884,6 +884,120 @@ static void a_watched_master_that_does_not_last_ends_no_gap(void **unused)
 	done(&r);
 }
 
+/* The follower n0 is stopped at 100 ms and started at 201 ms. n1 is master in term 3. */
+static void stop_follower_n0(struct rows *r)
+{
+	const struct state whole = {(int)r->trial.n_nodes, 1, 3, ALL, 0, ALL};
+
+	round_takes(r, 0);
+	step(r, 0, STEP_ENDS, 99)->gone = (struct interval){at(104), at(105)};
+	undo(r, 0, STEP_RETURNS, 200);
+	polls(r, 0, 0, state_make(r->set, &whole));
+	poll(r, 0, 108, NULL);
+	polls(r, 1, 110, office(r, 1, 3));
+}
+
+static void a_surviving_master_that_wins_again_ends_the_election(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_follower_n0(&r);
+	polls(&r, 1, 120, office(&r, -1, 3));
+	polls(&r, 1, 130, office(&r, -1, 3));
+	poll(&r, 1, 140, office(&r, 1, 4));
+	poll(&r, 2, 140, office(&r, -1, 3));
+	poll(&r, 2, 150, office(&r, 1, 4));
+	polls(&r, 1, 205, office(&r, 1, 4));
+	run(&r);
+	expect(&r, METRIC_DETECTION, FAULT, 10, 22, 0);
+	expect(&r, METRIC_REELECTION, FAULT, 30, 42, 0);
+	expect(&r, METRIC_AGREEMENT, FAULT, 40, 52, 0);
+	expect(&r, METRIC_LASTING, FAULT, 40, 52, 0);
+	expect(&r, METRIC_SPREAD, ORIGIN_OWN, 0, 22, -1);
+	assert_int_equal(r.d.new_master, 1);
+	assert_int_equal(r.d.term_after, 4);
+	assert_int_equal(r.d.counts.masters, 1);
+
+	r.trial.has_old_election_rules = true;
+	run(&r);
+	expect(&r, METRIC_REELECTION, FAULT, 101, 0, 1);
+	assert_int_equal(r.d.new_master, -1);
+	done(&r);
+}
+
+static void a_watched_master_that_wins_again_ends_the_election(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	r.trial.fault = "watched";
+	polls(&r, 0, 100, office(&r, 1, 3));
+	polls(&r, 0, 200, office(&r, -1, 3));
+	polls(&r, 0, 300, office(&r, -1, 3));
+	polls(&r, 0, 400, office(&r, 1, 4));
+	run(&r);
+	expect(&r, METRIC_REELECTION, FAULT, 300 - 202, 402 - 100, 0);
+
+	r.trial.has_old_election_rules = true;
+	run(&r);
+	expect(&r, METRIC_REELECTION, FAULT, 400 - 202, 0, 1);
+	done(&r);
+}
+
+static void a_new_term_of_a_master_that_nobody_lost_is_no_election(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_follower_n0(&r);
+	polls(&r, 1, 120, office(&r, 1, 4));
+	run(&r);
+	assert_null(find(&r, METRIC_REELECTION, FAULT));
+	assert_int_equal(r.d.new_master, -1);
+	done(&r);
+}
+
+static void a_master_that_is_lost_after_a_followers_restart_is_a_later_outage(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_follower_n0(&r);
+	polls(&r, 1, 300, office(&r, 1, 3));
+	polls(&r, 1, 310, office(&r, -1, 3));
+	polls(&r, 1, 400, office(&r, -1, 3));
+	polls(&r, 1, 410, office(&r, 2, 4));
+	run(&r);
+	assert_null(find(&r, METRIC_DETECTION, FAULT));
+	assert_null(find(&r, METRIC_REELECTION, FAULT));
+	assert_null(find(&r, METRIC_LASTING, FAULT));
+	expect(&r, METRIC_LATER_OUTAGE, ORIGIN_OWN, 400 - 312, 412 - 300, 0);
+	assert_int_equal(r.d.counts.masters_after, 1);
+
+	r.trial.has_old_election_rules = true;
+	run(&r);
+	expect(&r, METRIC_DETECTION, FAULT, 200, 212, 0);
+	done(&r);
+}
+
+static void a_master_that_is_missed_only_after_its_restart_was_not_detected(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	round_takes(&r, 0);
+	step(&r, 0, STEP_SILENCES, 99);
+	undo(&r, 0, STEP_RETURNS, 200);
+	polls(&r, 0, 0, view(&r, 0, 7, 0));
+	polls(&r, 1, 300, view(&r, 0, 7, 0));
+	polls(&r, 1, 310, view(&r, -1, 7, 0));
+	run(&r);
+	expect(&r, METRIC_DETECTION, FAULT, 101, 0, 1);
+	expect(&r, METRIC_REELECTION, FAULT, 101, 0, 1);
+	done(&r);
+}
+
 static void a_term_that_a_log_shows_as_applied_was_not_deposed(void **unused)
 {
 	struct rows r = make(3);
@@ -965,6 +1079,11 @@ int main(void)
 		cmocka_unit_test(a_handover_whose_exclusion_failed_was_never_done),
 		cmocka_unit_test(victims_are_back_although_a_survivor_is_silent),
 		cmocka_unit_test(a_watched_master_that_does_not_last_ends_no_gap),
+		cmocka_unit_test(a_surviving_master_that_wins_again_ends_the_election),
+		cmocka_unit_test(a_watched_master_that_wins_again_ends_the_election),
+		cmocka_unit_test(a_new_term_of_a_master_that_nobody_lost_is_no_election),
+		cmocka_unit_test(a_master_that_is_lost_after_a_followers_restart_is_a_later_outage),
+		cmocka_unit_test(a_master_that_is_missed_only_after_its_restart_was_not_detected),
 		cmocka_unit_test(a_term_that_a_log_shows_as_applied_was_not_deposed),
 		cmocka_unit_test(a_shutdown_ends_with_the_last_process),
 		cmocka_unit_test(a_boot_counts_from_the_silence_if_nobody_saw_the_end),

@@ -13,6 +13,7 @@ static const char *const names[N] = {"n0", "n1", "n2"};
 struct window {
 	struct snapshot_set *set;
 	sample_rows all;
+	struct trial_rows rows;
 	struct watch_verdict verdict;
 };
 
@@ -46,7 +47,10 @@ static void between(struct window *w, double from_s, double to_s, const struct s
 
 static void judge(struct window *w)
 {
-	watch_judge(&w->all, 0, N, names, &w->verdict);
+	w->rows = (struct trial_rows){.samples = w->all, .n_nodes = N};
+	for (int i = 0; i < N; i++)
+		w->rows.names[i] = names[i];
+	watch_judge(&w->rows, &w->verdict);
 }
 
 static struct window begin(void)
