@@ -9,7 +9,8 @@
 #include "lib/str.h"
 #include "schema/store/view.h"
 
-/* Both add a line of CSV as in RFC 4180, with CRLF. An empty text is "", to tell it from NULL. */
+/* Both add a line of CSV as in RFC 4180, with CRLF. An empty text is "", to tell it from NULL.
+ * Texts of alerts and checks that look like formulas get an apostrophe in front. */
 void rows_csv_head(const struct store_view *view, struct str *ret_line);
 void rows_csv(const struct store_view *view, const struct store_row *row, struct str *ret_line);
 

@@ -41,6 +41,37 @@ def shorten(db):
                 db.execute("UPDATE step SET undoes_step_id = ? WHERE undoes_step_id = ?", (new, old))
 
 
+# Of a probe: kind, period and its intervals. Of these: state, alert, detail, answers, and the four bounds in ms from the fault.
+PROBES = {
+    "search": ("search", 100, [("ok", None, None, 20, None, -1000, 900, 1000),
+                               ("partial", None, "1 of 2 shards failed", 20, 900, 1000, 2900, 3000),
+                               ("ok", None, None, 21, 2900, 3000, 5000, None)]),
+    "alerts": ("alerts", 1000, [("ok", None, None, 7, None, -1000, 5000, None),
+                                ("firing", "=1+1", None, 7, None, -1000, 5000, None),
+                                ("firing", '-Node "down", <b>', None, 2, 2000, 3000, 4000, 5000),
+                                ("firing", "+1", None, 1, 3000, 4000, 4000, 5000),
+                                ("firing", "'quoted", None, 1, 4000, 5000, 5000, None)]),
+    "shop": ("check", 1000, [("ok", None, None, 3, None, -1000, 1000, 2000),
+                             ("failed", None, "@SUM(A1)", 2, 1000, 2000, 3000, 4000),
+                             ("ok", None, None, 2, 3000, 4000, 5000, None)]),
+}
+PROBE_METRICS = [("first_alert", "fault_issued", 2000, 3000), ("search_slow", "", 0, 0), ("search_partial", "", 1900, 2100),
+                 ("search_failed", "", 0, 0), ("check_failed", "", 1000, 3000)]
+
+
+def add_probes(db, trial, fault):
+    for name, (kind, period_ms, intervals) in PROBES.items():
+        sent = sum(interval[3] for interval in intervals if interval[0] != "firing")
+        db.execute("INSERT INTO probe VALUES (?, ?, ?, 'subject', 0, ?, ?, ?, ?, 1, 900)",
+                   (trial, name, kind, period_ms * 1000, fault + 5000000, sent + 1, sent))
+        for number, (state, alert, detail, n_answers, *bounds) in enumerate(intervals, 1):
+            db.execute("INSERT INTO probe_interval VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                       (trial, name, number, state, alert, alert and '{"team":"=search"}', detail, n_answers,
+                        *(None if ms is None else fault + ms * 1000 for ms in bounds)))
+    for metric, origin, lo_ms, hi_ms in PROBE_METRICS:
+        db.execute("INSERT INTO metric VALUES (?, ?, ?, '', ?, ?, 0)", (trial, metric, origin, lo_ms * 1000, hi_ms * 1000))
+
+
 def fill(db):
     """What real drills of today have beside."""
     for trial, study in db.execute("SELECT trial_id, study_id FROM trial").fetchall():
@@ -55,6 +86,7 @@ def fill(db):
         db.execute("INSERT INTO incident (study_id, trial_id, kind, n, detail, at_us) VALUES (?, ?, 'late_poll', 1, 'd', 5)",
                    (study, trial))
         db.execute("INSERT INTO cluster_state VALUES (?, 'before', 'green', 4, 0, 0, '{}')", (trial,))
+        add_probes(db, trial, fault)
     db.execute("UPDATE loss SET cut_off_master = 'a', other_master = 'b'")
     db.execute("UPDATE log_event SET about = coalesce(about, 'x'), n_checks = 9, ago_ms = coalesce(ago_ms, 10)")
     db.execute("INSERT INTO incident (study_id, kind, n, detail, at_us) VALUES (1, 'index_left', 1, 'd', 5)")

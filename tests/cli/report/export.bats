@@ -18,6 +18,25 @@ load ../common/files_common.bash
     python3 "$cli/report/export.py" odd.sqlite out
 }
 
+@test "alerts and checks count from the fault, and their texts are no formulas in CSV" {
+    openssl genpkey -algorithm ed25519 -out seal.key
+    python3 "$cli/../seal/small.py" "$recorded" small.sqlite seal.key
+    rejoin-report export small.sqlite --to out
+    python3 "$cli/report/export.py" small.sqlite out
+    python3 - << 'END'
+import csv
+rows = [r for r in csv.DictReader(open("out/v_probe_interval.csv", encoding="utf-8")) if r["trial_id"] == "1"]
+alerts = [(r["alert"], r["begin_lo_s"], r["begin_hi_s"], r["end_hi_s"]) for r in rows if r["state"] == "firing"]
+assert alerts == [("'=1+1", "", "-1.0", ""), ("'-Node \"down\", <b>", "2.0", "3.0", "5.0"), ("'+1", "3.0", "4.0", "5.0"),
+                  ("''quoted", "4.0", "5.0", "")], alerts
+assert {r["labels"] for r in rows} == {"", '{"team":"=search"}'}
+assert {r["detail"] for r in rows} == {"", "1 of 2 shards failed", "'@SUM(A1)"}
+END
+    rejoin-report archive small.sqlite -o small.tar.gz
+    tar -xOf small.tar.gz --wildcards '*/views/v_probe_interval.csv' | cmp - out/v_probe_interval.csv
+    rejoin-report verify small.tar.gz
+}
+
 @test "what is not UTF-8 becomes U+FFFD, an empty text is told from NULL" {
     make_drill bad.sqlite --sizes 3 --trials 1
     sqlite3 bad.sqlite "UPDATE study SET name = CAST(x'61ff62' AS TEXT);

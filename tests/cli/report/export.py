@@ -55,6 +55,9 @@ def main():
             assert list(thing) == names, view
             assert list(thing.values()) == list(row), (view, thing, row)
             assert [type(v) for v in thing.values()] == [type(v) for v in row], (view, thing, row)
+            if view == "v_probe_interval":
+                line = [got.removeprefix("'") if name in ("alert", "labels", "detail") else got
+                        for name, got in zip(names, line)]
             assert all(same(got, value) for got, value in zip(line, row)), (view, line, row)
             n_values += len(row)
         for suffix in ("csv", "ndjson"):
