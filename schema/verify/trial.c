@@ -107,6 +107,8 @@ static const char *flaw_of_probe(const struct store_row *row)
 
 	if (sent < 0 || skipped < 0 || store_int(row, VERIFY_PROBES_DUE) != sent + skipped)
 		return "the counts do not add up (due = sent + skipped)";
+	if (store_int(row, VERIFY_PROBES_N_ANSWERS) != sent)
+		return "the counts do not add up (sent = the answers of its intervals)";
 	if (!n_intervals)
 		return NULL;
 	if (store_int(row, VERIFY_PROBES_FIRST_NUMBER) != 1 ||
@@ -114,9 +116,6 @@ static const char *flaw_of_probe(const struct store_row *row)
 		return "an interval was removed, added or renumbered";
 	if (store_int(row, VERIFY_PROBES_FEWEST_ANSWERS) < 1)
 		return "an interval has no answers";
-
-	if (store_int(row, VERIFY_PROBES_N_ANSWERS) > sent)
-		return "its intervals have more answers than requests were sent";
 	return NULL;
 }
 

@@ -139,6 +139,15 @@ for key, v in sorted(values.items()):
     [[ $output == *"seal        DOES NOT HOLD: trial 4 (position 2)"* ]]
 }
 
+@test "searches, alerts and checks stay with their trials, beside a recording of an older format" {
+    openssl genpkey -algorithm ed25519 -out seal.key
+    python3 "$cli/../seal/small.py" "$recorded" small.sqlite seal.key
+    rejoin-report merge out.sqlite "$cli/../released/1.3.0.sqlite" small.sqlite
+    python3 "$cli/evidence/merge.py" out.sqlite "$cli/../released/1.3.0.sqlite" small.sqlite
+    rejoin-report verify out.sqlite
+    [ "$(sqlite3 out.sqlite 'SELECT trial_id, count(*) FROM v_probe_interval GROUP BY 1' | xargs)" = '5|11 6|11' ]
+}
+
 @test "a file of which only some studies are taken leaves no gaps" {
     released=$cli/../released
     rejoin-report merge three.sqlite "$released"/1.{0,1,2}.0.sqlite

@@ -33,6 +33,7 @@ read_all() {
     rejoin workbook "$db" -o a.xlsx --raw --trial 3
     rejoin export "$db" --to out
     [ "$(wc -l < out/v_trial.csv)" -eq 5 ]
+    [ "$(cat out/v_probe.csv out/v_probe_interval.csv | wc -l)" -eq 2 ]
     [ "$(wc -l < out/v_sample.csv)" -eq "$(sqlite3 "$db" 'SELECT 1 + count(*) FROM sample')" ]
     rejoin archive "$db" -o a.tar.gz
     says 'a.tar.gz: holds' rejoin verify a.tar.gz
@@ -59,9 +60,15 @@ read_all() {
     read_all "$released/1.2.0.sqlite" 0.135325 1.1.0
 }
 
+@test "what 1.3.0 recorded and archived is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.3.0
+    read_all "$released/1.3.0.sqlite" 0.254495 1.2.0
+    says '1.3.0.tar.gz: the recording holds' rejoin verify "$released/1.3.0.tar.gz"
+}
+
 @test "verify checks the seal, the signature and the sign-offs by the rules of their version" {
     local version
-    for version in 0.1.0 1.0.0 1.1.0 1.2.0; do
+    for version in 0.1.0 1.0.0 1.1.0 1.2.0 1.3.0; do
         cp "$released/$version.sqlite" a.sqlite
         says 'a.sqlite: holds' rejoin verify a.sqlite --head "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')" \
             --head "$(sqlite3 a.sqlite 'SELECT lower(hex(hash)) FROM sign_off')"
@@ -109,24 +116,37 @@ read_all() {
     [ ! -e no.sqlite ]
 }
 
-# as_1_0_0 FROM TO: the same rows in the tables of 1.0.0
-as_1_0_0() {
-    sqlite3 "$released/1.0.0.sqlite" "SELECT sql || ';' FROM sqlite_schema WHERE sql NOT NULL" | sqlite3 "$2"
-    sqlite3 "$2" "PRAGMA user_version = 2; PRAGMA application_id = 0x524A494E"
-    for table in $(sqlite3 "$2" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
-        columns=$(sqlite3 "$2" "SELECT group_concat(name) FROM pragma_table_info('$table')")
-        sqlite3 "$2" "ATTACH '$1' AS new; INSERT INTO main.$table ($columns) SELECT $columns FROM new.$table"
+# as_version VERSION FROM TO: the same rows in the tables of that version
+as_version() {
+    local old=$released/$1.sqlite
+    sqlite3 "$old" "SELECT sql || ';' FROM sqlite_schema WHERE sql NOT NULL" | sqlite3 "$3"
+    sqlite3 "$3" "PRAGMA user_version = $(sqlite3 "$old" 'PRAGMA user_version'); PRAGMA application_id = 0x524A494E"
+    for table in $(sqlite3 "$3" "SELECT name FROM sqlite_schema WHERE type = 'table'"); do
+        columns=$(sqlite3 "$3" "SELECT group_concat(name) FROM pragma_table_info('$table')")
+        sqlite3 "$3" "ATTACH '$2' AS new; INSERT INTO main.$table ($columns) SELECT $columns FROM new.$table"
     done
-    sqlite3 "$2" "UPDATE session SET tool_version = '1.0.0'"
+}
+
+# heal_and_resume FORMAT: of a.sqlite, whose collector was killed
+heal_and_resume() {
+    says 'n1: stop undone' rejoin heal a.sqlite
+    rejoin run "$sim/plan.yml" --yes --db a.sqlite --resume --set trials=2
+    says 'a.sqlite: holds' rejoin verify a.sqlite
+    says 'Both trials recovered' rejoin summary a.sqlite
+    [ "$(sqlite3 a.sqlite 'PRAGMA user_version')" -eq "$1" ]
 }
 
 @test "a recording of 1.0.0 is healed and continued, and keeps its format" {
     sim_start "$BATS_TEST_TMPDIR/sim"
     killed new.sqlite
-    as_1_0_0 new.sqlite a.sqlite
-    says 'n1: stop undone' rejoin heal a.sqlite
-    rejoin run "$sim/plan.yml" --yes --db a.sqlite --resume --set trials=2
-    says 'a.sqlite: holds' rejoin verify a.sqlite
-    says 'Both trials recovered' rejoin summary a.sqlite
-    [ "$(sqlite3 a.sqlite 'PRAGMA user_version')" -eq 2 ]
+    as_version 1.0.0 new.sqlite a.sqlite
+    sqlite3 a.sqlite "UPDATE session SET tool_version = '1.0.0'"
+    heal_and_resume 2
+}
+
+@test "a recording of 1.3.0 is healed and continued, and keeps its format" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    killed new.sqlite
+    as_version 1.3.0 new.sqlite a.sqlite
+    heal_and_resume 10300
 }

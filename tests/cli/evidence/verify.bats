@@ -143,6 +143,33 @@ loosely() {
     verify 1 'study demo is not signed' small.sqlite --key seal.pub
 }
 
+# probes_forged TEXT SQL: the change breaks the seal, and with a new seal verify still says TEXT
+probes_forged() {
+    cp whole.sqlite small.sqlite
+    sqlite3 small.sqlite "PRAGMA ignore_check_constraints = ON; $2"
+    verify 1 'trial 2 (position 2): its rows have changed since they were sealed' small.sqlite
+    python3 "$seal/reseal.py" small.sqlite
+    verify 1 "$1" small.sqlite
+}
+
+@test "searches, alerts and checks are sealed, their counts add up, and their metrics are derived again" {
+    sqlite3 small.sqlite "UPDATE session SET tool_version = '1.4.0'"
+    python3 "$seal/reseal.py" small.sqlite
+    verify 0 'small.sqlite: holds' small.sqlite
+    cp small.sqlite whole.sqlite
+    of='WHERE trial_id = 2 AND'
+    probes_forged 'the metric search_partial does not match' "UPDATE probe_interval SET state = 'ok' $of state = 'partial'"
+    probes_forged 'the metric first_alert does not match' "UPDATE probe_interval SET begin_hi_us = begin_hi_us - 1 $of state = 'firing'"
+    probes_forged 'the number of metrics' "DELETE FROM metric $of metric = 'check_failed'"
+    probes_forged 'probe shop: the counts do not add up (due' "UPDATE probe SET skipped = 0 $of name = 'shop'"
+    probes_forged 'probe shop: the counts do not add up (sent' "DELETE FROM probe_interval $of probe = 'shop' AND number = 3"
+    probes_forged 'probe alerts: an interval was removed' "DELETE FROM probe_interval $of alert = '=1+1'"
+    probes_forged 'probe alerts: an interval has no answers' "UPDATE probe_interval SET n_answers = 0 $of alert = '+1'"
+    probes_forged 'intervals of a probe that does not exist' "DELETE FROM probe $of name = 'shop'"
+    probes_forged 'rows that no trial can have' "UPDATE probe_interval SET begin_lo_us = begin_hi_us + 1 $of alert = '+1'"
+    probes_forged 'rows that no trial can have' "UPDATE probe SET kind = 'check' $of name = 'alerts'"
+}
+
 @test "the re-election that each round of losses says is derived too" {
     sqlite3 small.sqlite "UPDATE loss SET reelection_hi_us = reelection_hi_us + 1 WHERE trial_id = 2"
     again
