@@ -46,6 +46,8 @@ const char *probe_words_labels(const char *labels)
 
 /* ---- times ---- */
 
+#define LEAST_SHOWN_S 0.01
+
 /* The decimals for a time that is known to within error_s. Two digits are enough for people. */
 static int decimals_for(double seconds, double error_s)
 {
@@ -54,54 +56,50 @@ static int decimals_for(double seconds, double error_s)
 	return seconds >= 0.95 || (seconds >= 0.2 && error_s >= 0.025) ? 1 : 2;
 }
 
-static const char *number_text(double seconds, int decimals)
+/* rounding is round, or floor or ceil for a bound that must stay one. */
+static const char *number_text(double seconds, double error_s, double (*rounding)(double))
 {
-	if (decimals == 0)
-		return phrase_integer((uint64_t)round(fmax(0, seconds)));
-	return textf("%.*f", decimals, seconds);
-}
-
-/* Rounds with floor or ceil, so that a bound stays one. */
-static const char *bound_text(double seconds, double (*rounding)(double))
-{
-	int decimals = decimals_for(seconds, 0);
+	int decimals = decimals_for(seconds, error_s);
 	double steps = pow(10, decimals);
-
 	/* 0.29 is 28.999999999999996 hundredths. */
-	return number_text(rounding(round(seconds * steps * 1e6) / 1e6) / steps, decimals);
+	double rounded = rounding(round(fmax(0, seconds) * steps * 1e6) / 1e6) / steps;
+
+	return decimals ? textf("%g", rounded) : phrase_integer((uint64_t)rounded);
 }
 
 const char *probe_words_floor(double seconds)
 {
-	return textf("%s s", bound_text(seconds, floor));
+	return textf("%s s", number_text(seconds, 0, floor));
 }
 
 const char *probe_words_range(const struct probe_range *range)
 {
-	const double least_shown_s = 0.01;
 	const char *least, *most;
 
 	if (!range->n)
 		return NULL;
 	if (isinf(range->hi_s))
 		return textf("at least %s", probe_words_floor(range->lo_s));
-	if (range->hi_s < least_shown_s || (range->is_vague && range->lo_s < least_shown_s))
-		return textf("at most %s s", bound_text(range->hi_s, ceil));
-	if (range->is_vague)
-		return textf("between %s and %s s", probe_words_floor(range->lo_s),
-			     bound_text(range->hi_s, ceil));
-	least = number_text(range->least_s, decimals_for(range->least_s, range->error_s));
-	most = number_text(range->most_s, decimals_for(range->most_s, range->error_s));
+	if (range->is_vague || range->least_s < LEAST_SHOWN_S) {
+		least = number_text(range->lo_s, range->error_s, floor);
+		most = number_text(range->hi_s, range->error_s, ceil);
+		if (range->lo_s < LEAST_SHOWN_S)
+			return textf("at most %s s", most);
+	} else {
+		least = number_text(range->least_s, range->error_s, round);
+		most = number_text(range->most_s, range->error_s, round);
+	}
 	return strcmp(least, most) == 0 ? textf("%s s", most) : textf("%s to %s s", least, most);
 }
 
 const char *probe_words_share(double part_s, double whole_s)
 {
-	const char *whole = number_text(whole_s, decimals_for(whole_s, 0));
+	const char *whole = number_text(whole_s, 0, round);
 
 	if (part_s >= whole_s)
 		return textf("%s s", whole);
-	return textf("%s of %s s", number_text(fmax(part_s, 0.01), decimals_for(part_s, 0)), whole);
+	return textf("%s of %s s", number_text(fmax(part_s, LEAST_SHOWN_S), whole_s / 100, round),
+		     whole);
 }
 
 const char *probe_words_outage_end(const struct model *model)

@@ -11,8 +11,8 @@ const char *probe_words_detail(const char *detail);
 /* "instance=es1, job=elasticsearch", without the alert's name. labels is a JSON object. */
 const char *probe_words_labels(const char *labels);
 
-/* "7 s", "5 to 9 s", "between 20 s and 65 s", "at most 1.2 s" or "at least 12 s". It has no more
- * digits than the probe could measure. NULL: the range has no time. */
+/* "7 s", "5 to 9 s", "at most 1.2 s" or "at least 12 s". It gives the outer bounds if a middle
+ * would mislead, and no more digits than the probe could measure. NULL: the range has no time. */
 const char *probe_words_range(const struct probe_range *range);
 /* A time that must not be overstated: "179 s" for 179.6. */
 const char *probe_words_floor(double seconds);

@@ -56,12 +56,12 @@ static const char *coverage_of(const struct finding_writer *w, const struct prob
 	return textf(" This covers only %s.", trials_text(tally->n_trials, n_all));
 }
 
-/* Returns " (HTTP status 401)", or "" if the recording does not say why. */
+/* Returns " First error: HTTP status 401.", or "" if the recording does not say why. */
 static const char *reason_of(const struct probe_tally *tally, enum probe_state state)
 {
 	const char *detail = probe_words_detail(tally->details[state]);
 
-	return detail && *detail ? textf(" (%s)", detail) : "";
+	return detail && *detail ? textf(" First error: %s.", detail) : "";
 }
 
 /* " for 40 of 180 s in 1 of 3 trials" */
@@ -188,7 +188,7 @@ static void say_unknown_alerts(struct finding_writer *w, const struct probe_tall
 	const struct alert_tally *alerts = &tally->alerts;
 
 	if (tally->gaps.n)
-		add_caution(w, FINDING_PROBE, "The monitoring did not answer%s, so %s%s.",
+		add_caution(w, FINDING_PROBE, "The monitoring did not answer%s, so %s.%s",
 			    gaps_text(w, tally), effect_of_gaps(tally),
 			    reason_of(tally, PROBE_UNKNOWN));
 	if (alerts->n_unresolved)
@@ -251,7 +251,7 @@ static void say_search_results(struct finding_writer *w, const struct probe_tall
 			    slowest,
 			    tally->n_trials == 1
 				    ? ""
-				    : textf(" Results were missing%s.",
+				    : textf(" Results were incomplete%s.",
 					    in_trials(w, &tally->failed, tally->n_trials)));
 		return;
 	}
@@ -266,7 +266,7 @@ static void say_searches(struct finding_writer *w, const struct probe_tally *tal
 	if (probe_tally_n_judged(tally))
 		say_search_results(w, tally);
 	if (tally->gaps.n)
-		add_caution(w, FINDING_PROBE, "Searches could not be tested%s%s.",
+		add_caution(w, FINDING_PROBE, "Searches could not be tested%s.%s",
 			    gaps_text(w, tally), reason_of(tally, PROBE_UNKNOWN));
 }
 
@@ -307,12 +307,12 @@ static void say_check(struct finding_writer *w, const struct probe_tally *tally)
 	const char *check = textf("The check '%s'", probe_words_name(tally->name));
 
 	if (tally->failed.n)
-		add_caution(w, FINDING_PROBE, "%s failed%s%s.", check, when_check_failed(w, tally),
+		add_caution(w, FINDING_PROBE, "%s failed%s.%s", check, when_check_failed(w, tally),
 			    reason_of(tally, PROBE_FAILED));
 	else if (!tally->gaps.n)
 		add_fact(w, FINDING_PROBE, "%s passed %s.", check, when_check_passed(tally));
 	if (tally->gaps.n)
-		add_caution(w, FINDING_PROBE, "%s gave no result%s%s.", check, gaps_text(w, tally),
+		add_caution(w, FINDING_PROBE, "%s gave no result%s.%s", check, gaps_text(w, tally),
 			    reason_of(tally, PROBE_UNKNOWN));
 }
 
@@ -357,6 +357,22 @@ static void say_checks(struct finding_writer *w, const probe_tallies *all)
 			 phrase_count(n_passed, "other check", "other checks"));
 }
 
+/* A trial that did not go as planned has no tally of alerts, but the reader expects a word. */
+static void say_unmeasured_alerts(struct finding_writer *w, const probe_tallies *all)
+{
+	vec_for (tally, all)
+		if (tally->kind == PROBE_ALERTS)
+			return;
+	vec_for (trial, &w->model->trials)
+		vec_for (probe, &trial->probes)
+			if (probe->kind == PROBE_ALERTS && !model_is_extra(trial)) {
+				add_caution(w, FINDING_PROBE,
+					    "No trial that observed alerts could be measured, so "
+					    "there is no time to the first alert.");
+				return;
+			}
+}
+
 void probes_add_findings(struct finding_writer *w)
 {
 	probe_tallies all = probe_tallies_of(w->model, w->grouping, PROBE_ALL_GROUPS);
@@ -364,6 +380,7 @@ void probes_add_findings(struct finding_writer *w)
 	vec_for (tally, &all)
 		if (tally->kind != PROBE_CHECK)
 			say_probe(w, tally);
+	say_unmeasured_alerts(w, &all);
 	say_checks(w, &all);
 }
 

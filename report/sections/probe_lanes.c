@@ -57,14 +57,25 @@ static void add_unobserved_ends(struct probe_lane *lane, const struct model_prob
 		add_span(lane, PROBE_LOOK_UNKNOWN, last_s, probe->observed_s, NULL);
 }
 
+/* A single answer leaves no room for a word in its bar, so the note has its result. */
+static const char *note_of_check(const struct model_probe *probe)
+{
+	if (probe->period_s > 0)
+		return "check";
+	if (probe_has_failed(probe))
+		return "failed at the end";
+	return probe->has_gap ? "no result at the end" : "passed at the end";
+}
+
 static struct probe_lane lane_of_answers(const struct model_probe *probe)
 {
-	struct probe_lane lane = {.name = probe->kind == PROBE_SEARCH ? "searches" : "monitoring"};
+	struct probe_lane lane = {.name = "searches"};
 
-	if (probe->kind == PROBE_CHECK) {
-		lane.name = probe_words_name(probe->name);
-		lane.note = probe->period_s > 0 ? "check" : "check at the end";
-	}
+	if (probe->kind == PROBE_ALERTS)
+		lane = (struct probe_lane){.name = "monitoring", .is_monitoring = true};
+	else if (probe->kind == PROBE_CHECK)
+		lane = (struct probe_lane){.name = probe_words_name(probe->name),
+					   .note = note_of_check(probe)};
 	vec_for (interval, &probe->intervals)
 		if (interval->state != PROBE_FIRING)
 			add_span(&lane, looks[interval->state], middle_s(interval->begin),
@@ -134,6 +145,11 @@ struct probe_lanes probe_lanes_make(const model_probes *probes)
 	return lanes;
 }
 
+const char *probe_lane_word(const struct probe_lane *lane, enum probe_look look)
+{
+	return lane->is_monitoring && look == PROBE_LOOK_OK ? "answers" : probe_look_words[look];
+}
+
 /* ---- fewer spans ---- */
 
 /* Divides the time into slots, gives each the last look that touches it, and joins equal ones. */
@@ -189,6 +205,7 @@ static void add_row(struct section_table *table, const struct model_probe *probe
 	bool is_alert = interval->state == PROBE_FIRING;
 
 	section_cell(table, probe_words_name(is_alert ? interval->alert : probe->name));
+	section_cell(table, is_alert ? "alert" : probe_kind_names[probe->kind]);
 	section_cell(table, probe_state_names[interval->state]);
 	section_number(table, (double)interval->n_answers);
 	add_edge(table, interval->begin);
@@ -205,9 +222,9 @@ void probe_lanes_add_numbers(const model_probes *probes, struct section *to)
 	if (!probes->n)
 		return;
 	table = SECTION_TABLE(to, "What searches, alerts and checks showed",
-			      COL_KEY("probe or alert"), COL(TEXT, "state"), COL(COUNT, "answers"),
-			      COL(SECONDS, "from"), COL(SECONDS, "±"), COL(SECONDS, "to"),
-			      COL(SECONDS, "±"), COL(TEXT, "reason or labels"));
+			      COL_KEY("probe or alert"), COL(TEXT, "kind"), COL(TEXT, "state"),
+			      COL(COUNT, "answers"), COL(SECONDS, "from"), COL(SECONDS, "±"),
+			      COL(SECONDS, "to"), COL(SECONDS, "±"), COL(TEXT, "reason or labels"));
 	vec_for (probe, probes) {
 		for (size_t i = 0; i < probe->intervals.n && i < MOST_ROWS; i++)
 			add_row(table, probe, &probe->intervals.v[i]);

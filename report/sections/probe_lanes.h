@@ -31,8 +31,9 @@ typedef VEC(struct probe_span) probe_spans;
 
 struct probe_lane {
 	const char *name;
-	const char *note;  /* "check", "alert"; NULL: the name says it */
-	probe_spans spans; /* They can overlap, and can have no length. */
+	const char *note;   /* "check", "alert"; NULL: the name says it */
+	bool is_monitoring; /* Its good answers say nothing about the cluster. */
+	probe_spans spans;  /* They can overlap, and can have no length. */
 };
 
 struct probe_lanes {
@@ -42,6 +43,9 @@ struct probe_lanes {
 };
 
 struct probe_lanes probe_lanes_make(const model_probes *probes);
+
+/* What to write into a part of the lane. */
+const char *probe_lane_word(const struct probe_lane *lane, enum probe_look look);
 
 /* Returns at most n_most spans without details, which follow each other from from_s to to_s. A
  * span that is too short to be seen is widened. */

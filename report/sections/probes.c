@@ -227,15 +227,15 @@ void section_probes(const struct report *report, struct section *ret, struct err
 			       COL(SECONDS, "slowest"), COL(TEXT, "slow for"),
 			       COL(TEXT, "partial for"), COL(TEXT, "failed for"),
 			       COL(TEXT, "unknown")));
-	add_rows(&rows, PROBE_CHECK, add_check_row,
-		 SECTION_TABLE(ret, "Checks", COL_GROUP, COL_KEY("check"), COL(COUNT, "runs"),
-			       COL(COUNT, "failed"), COL(TEXT, "in trials"),
-			       COL(TEXT, "failed for"), COL(TEXT, "unknown")));
 	add_rows(&rows, PROBE_ALERTS, add_alerts_row,
 		 SECTION_TABLE(ret, "The first alert", COL_GROUP, COL(TEXT, "trials with one"),
 			       COL(TEXT, "after the fault"), COL(TEXT, outage_head),
 			       COL(TEXT, "unknown")));
 	add_named_alerts(&rows, report->output, ret);
+	add_rows(&rows, PROBE_CHECK, add_check_row,
+		 SECTION_TABLE(ret, "Checks", COL_GROUP, COL_KEY("check"), COL(COUNT, "runs"),
+			       COL(COUNT, "failed"), COL(TEXT, "in trials"),
+			       COL(TEXT, "failed for"), COL(TEXT, "unknown")));
 	if (report->output == IN_TERMINAL)
 		return;
 	section_note(ret, "Counts and unknown times are sums over the trials. Other times go from "

@@ -43,7 +43,7 @@ static void add_span(struct str *out, const struct svg_axis *axis, const struct 
 		 "<rect class=\"m p-%s\" x=\"%.2f%%\" width=\"%.2f%%\" y=\"%d\" height=\"%d\">"
 		 "<title>%s: %s, from %.3f to %.3f s%s%s</title></rect>",
 		 classes[span->look], from, fmax(LEAST_PERCENT, svg_place(axis, span->to_s) - from),
-		 PAGE_LANE_TOP, PAGE_LANE_BAR, lane->name, probe_look_words[span->look],
+		 PAGE_LANE_TOP, PAGE_LANE_BAR, lane->name, probe_lane_word(lane, span->look),
 		 span->from_s, span->to_s, has_detail ? "; " : "", has_detail ? span->detail : "");
 }
 
@@ -66,7 +66,7 @@ void page_probe_words(struct str *out, const struct svg_axis *axis, const struct
 	probe_spans spans = probe_lane_simplify(lane, 0, axis->to, MOST_SPANS);
 
 	vec_for (span, &spans) {
-		const char *word = probe_look_words[span->look];
+		const char *word = probe_lane_word(lane, span->look);
 		double from = svg_place(axis, span->from_s),
 		       room = svg_place(axis, span->to_s) - from;
 		double width = (double)text_width(word) * ROWS_CHAR_PX + 10;

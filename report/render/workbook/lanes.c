@@ -61,7 +61,7 @@ static struct bar probe_bar(const struct probe_lane *lane, double to_s)
 	vec_for (span, &spans)
 		keep_push(&bar.pieces,
 			  (struct piece){.length_s = span->to_s - span->from_s,
-					 .word = probe_look_words[span->look],
+					 .word = probe_lane_word(lane, span->look),
 					 .color = probe_colors[span->look],
 					 .is_dark = span->look == PROBE_LOOK_FAILED,
 					 .is_dashed = span->look == PROBE_LOOK_UNKNOWN});

@@ -62,17 +62,21 @@ gate() {
     gate 6 'first_alert.max<5m' "before observing ended"
 
     given one 'probe(1, "alerts", (21, "unknown", "HTTP status 503"), (60, "ok")); metric(1, "first_alert", 20)'
-    says "The monitoring did not answer for 40 of 180 s, so an alert may have been missed (HTTP status 503)."
+    says "The monitoring did not answer for 40 of 180 s, so an alert may have been missed. First error: HTTP status 503."
     never_says "no alert fired"
     gate 6 'first_alert.max<60s' "unknown for some time"
 
     given one 'probe(1, "alerts", (-1, "unknown", "HTTP status 401"))'
-    says "The monitoring did not answer for 180 s, so nobody knows whether an alert fired (HTTP status 401)."
+    says "The monitoring did not answer for 180 s, so nobody knows whether an alert fired. First error: HTTP status 401."
     gate 6 'first_alert.max<60s'
 
     given one 'probe(1, "alerts"); incident(1, "alerts_unresolved", "NodeDown still fires")'
     says "Alerts of the trial before still fired at the fault"
     never_says "no alert fired"
+
+    given one 'alerted(1, 12); db.execute("UPDATE trial SET outcome = ?", ("disturbed",))'
+    says "No trial that observed alerts could be measured"
+    gate 6 'first_alert.max<60s'
 }
 
 @test "a trial that could not tell keeps the others from passing the gate" {
@@ -120,7 +124,7 @@ for t in 1, 2, 3:
     probe(t, "shop", *[(1, "failed", "HTTP status 503"), (13, "ok")] * (t < 3))
     probe(t, "shop2", *[(5, "unknown"), (14, "ok")] * (t == 3))
     once(t, "pipeline", "ok")'
-    says "The check 'shop' failed for 12 s in 2 of 3 trials (HTTP status 503)."
+    says "The check 'shop' failed for 12 s in 2 of 3 trials. First error: HTTP status 503."
     says "The check 'shop2' gave no result for 10 of 180 s in 1 of 3 trials."
     says "The check 'pipeline' passed after all 3 trials."
     gate 1 'failed_checks=0'
@@ -131,8 +135,14 @@ for t in 1, 2, 3:
     refuses 2 "expected the name of a check" rejoin gate "$db" --require 'failed_checks.=0'
 
     given one 'probe(1, "a", (-1, "failed"), (0, "ok")); probe(1, "b", (170, "failed")); once(1, "c", "failed", "exit 1")'
+    says "The check 'a' failed before the fault."
     says "The check 'b' failed, and was still failing at the end."
-    says "The check 'c' failed after the trial (exit 1)."
+    says "The check 'c' failed after the trial. First error: exit 1."
+}
+
+@test "many checks share sentences" {
+    given one 'for i in range(9): once(1, f"c{i}", "failed" if i < 5 else "ok")'
+    says "The check 'c2' failed after the trial. ! 2 more checks failed or gave no result. * 4 other checks never failed."
 }
 
 @test "a required probe decides the verdict, the gate and the list" {
