@@ -1,6 +1,7 @@
 /* The metrics of searches, alerts and checks, from intervals that are written by hand. Times are
  * milliseconds from the fault. */
 #include "schema/track/observed.h"
+#include "tests/unit/state.h"
 #include "tests/unit/unit.h"
 
 enum { MS = 1000 };
@@ -411,10 +412,11 @@ static void delay_stop(struct trial_case *c, const struct snapshot *view)
 
 static void what_happens_while_a_stop_is_delayed_counts(void **state)
 {
-	static const struct snapshot view = {.term = 1};
+	const struct state whole = {.n_nodes = 1, .term = 1, .listed = 1, .voters = 1};
+	struct snapshot_set *set = snapshot_set_new();
 	struct trial_case *c = *state;
 
-	delay_stop(c, &view);
+	delay_stop(c, state_make(set, &whole));
 	add_answers(c, PROBE_CHECK, "ooo ffoooooo");
 	expect_between(c, METRIC_CHECK_FAILED, 1000, 2500);
 	add_answers(c, PROBE_ALERTS, "ooo oooooooo");
@@ -422,6 +424,7 @@ static void what_happens_while_a_stop_is_delayed_counts(void **state)
 	expect_between(c, METRIC_FIRST_ALERT, 5500 - 3000, 6500 - 2000);
 	add_row(c, PROBE_FIRING, 500, 1500, 7500, NONE);
 	expect_us(c, METRIC_FIRST_ALERT, 0, 1, CENSORED_LEFT);
+	snapshot_set_free(set);
 }
 
 #define CASE(test) cmocka_unit_test_setup_teardown(test, begin_case, end_case)
