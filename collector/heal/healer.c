@@ -3,7 +3,7 @@
 #include "collector/cluster/identify.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
-#include <stdio.h>
+#include "lib/mem.h"
 
 bool open_step_is_undone(const struct open_step *step)
 {
@@ -22,16 +22,35 @@ void healer_print_awaited_node(struct healer *h, int node)
 	h->awaited_node = node;
 }
 
+/* error is NULL if the undo has worked. Only the first undo of a step decides its state. */
+static void finish_undo(struct open_step *step, const char *error)
+{
+	step->is_under_way = false;
+	if (step->state != UNDO_NOT_TRIED)
+		return;
+	step->state = error ? UNDO_FAILED : UNDO_WORKED;
+	step->error = mem_strdup(error);
+}
+
+/* ---- the driver ------------------------------------------------------------------------------ */
+
 static void on_event(void *arg, const struct driver_event *event)
 {
 	struct healer *h = arg;
+	struct open_step *step;
+
 	if (event->kind != DRIVER_ACTED)
 		return;
-	h->action_is_over = true;
-	snprintf(h->action_error, sizeof h->action_error, "%s", event->error ? event->error : "");
+	/* The driver reports the actions on one node in the order in which they were begun. */
+	vec_each (step, &h->steps) {
+		if (step->is_under_way && step->node == event->node) {
+			finish_undo(step, event->error);
+			return;
+		}
+	}
 }
 
-int healer_open_driver(struct healer *h, struct err *err)
+static int open_driver(struct healer *h, struct err *err)
 {
 	identify_processes(h->plan, h->cluster, h->loop, h->http);
 	if (!h->driver && driver_new(h->plan, h->loop, NULL, &h->driver, err))
@@ -54,37 +73,91 @@ void healer_close_driver(struct healer *h)
 	h->is_driver_open = false;
 }
 
-static bool action_is_over(void *arg)
-{
-	return ((struct healer *)arg)->action_is_over;
-}
+/* ---- undoing --------------------------------------------------------------------------------- */
 
-/* Every action has its driver's time limit, so heal sets none. */
-static void await_action(struct healer *h, int node)
-{
-	enum loop_end end =
-		loop_wait(h->loop, action_is_over, h, clock_us() + HEALER_SILENT_WAIT_US, true);
-
-	if (end == LOOP_DEADLINE) {
-		healer_print_awaited_node(h, node);
-		end = loop_wait(h->loop, action_is_over, h, 0, true);
-	}
-	if (end != LOOP_DONE)
-		snprintf(h->action_error, sizeof h->action_error, "interrupted");
-}
-
-const char *healer_undo_step(struct healer *h, const struct open_step *step)
+/* This does not wait. The start of a node may only return once it has a master, and that may take
+ * the other nodes of its zone. */
+static void begin_undo(struct healer *h, struct open_step *step)
 {
 	struct err err = ERR_INIT;
 
-	h->action_is_over = false;
-	h->action_error[0] = '\0';
-	/* An exclusion from voting is a setting of the cluster, so no driver is needed. */
-	if (step->action == ACTION_EXCLUDE)
-		handover_clear(h->http, h->address_book, &err);
-	else if (driver_act(h->driver, step->node, action_rows[step->action].undo, &err) == 0)
-		await_action(h, step->node);
-	if (err.code)
-		snprintf(h->action_error, sizeof h->action_error, "%s", err.text);
-	return h->action_error[0] ? h->action_error : NULL;
+	if (loop_interrupted(h->loop))
+		finish_undo(step, "interrupted");
+	else if (driver_act(h->driver, step->node, action_rows[step->action].undo, &err))
+		finish_undo(step, err.text);
+	else
+		step->is_under_way = true;
+}
+
+static const struct open_step *first_under_way(const struct healer *h)
+{
+	vec_for (step, &h->steps)
+		if (step->is_under_way)
+			return step;
+	return NULL;
+}
+
+static bool undos_are_over(void *healer)
+{
+	return !first_under_way(healer);
+}
+
+/* Every action has its driver's time limit, so heal sets none. */
+static void await_undos(struct healer *h)
+{
+	struct open_step *step;
+
+	if (loop_wait(h->loop, undos_are_over, h, clock_us() + HEALER_SILENT_WAIT_US, true) ==
+	    LOOP_DEADLINE) {
+		healer_print_awaited_node(h, first_under_way(h)->node);
+		loop_wait(h->loop, undos_are_over, h, 0, true);
+	}
+	vec_each (step, &h->steps)
+		if (step->is_under_way)
+			finish_undo(step, "interrupted");
+}
+
+/* An exclusion from voting is a setting of the cluster, so no driver is needed. */
+static void clear_exclusion(const struct healer *h, struct open_step *step)
+{
+	struct err err = ERR_INIT;
+
+	if (loop_interrupted(h->loop))
+		finish_undo(step, "interrupted");
+	else if (handover_clear(h->http, h->address_book, &err))
+		finish_undo(step, err.text);
+	else
+		finish_undo(step, NULL);
+}
+
+void healer_undo_steps(struct healer *h)
+{
+	struct err open_err = ERR_INIT;
+	struct open_step *step;
+
+	open_driver(h, &open_err);
+	vec_each (step, &h->steps) {
+		if (step->action == ACTION_EXCLUDE)
+			continue;
+		if (open_err.code)
+			finish_undo(step, open_err.text);
+		else
+			begin_undo(h, step);
+	}
+	await_undos(h);
+	vec_each (step, &h->steps)
+		if (step->action == ACTION_EXCLUDE)
+			clear_exclusion(h, step);
+}
+
+void healer_undo_again(struct healer *h)
+{
+	struct open_step *step;
+
+	if (!h->is_driver_open)
+		return;
+	vec_each (step, &h->steps)
+		if (open_step_is_undone(step) && step->action != ACTION_EXCLUDE)
+			begin_undo(h, step);
+	await_undos(h);
 }

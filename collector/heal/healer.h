@@ -1,5 +1,5 @@
 /* healer: what heal knows while it undoes the steps of one session, and how it has the driver undo
- * one of them. */
+ * them. */
 #ifndef REJOIN_COLLECTOR_HEAL_HEALER_H
 #define REJOIN_COLLECTOR_HEAL_HEALER_H
 
@@ -20,7 +20,8 @@ struct open_step {
 		UNDO_FAILED,
 		UNDO_NEEDLESS, /* it has failed, but the fault is gone */
 	} state;
-	char *error; /* why the undo has failed; NULL: it has not */
+	char *error;	   /* why the first undo has failed; NULL: it has not */
+	bool is_under_way; /* an undo, with the driver; only for healer.c */
 };
 
 struct healer {
@@ -44,10 +45,6 @@ struct healer {
 	bool any_step, mark_is_gone;
 	struct str left;	  /* what could not be done, in words */
 	struct str *done_options; /* see struct undo_result */
-
-	/* The undo that is under way; only for healer.c: */
-	bool action_is_over;
-	char action_error[1024]; /* "": it has worked */
 };
 
 /* True if the fault is gone. Its node need not be back yet. */
@@ -55,13 +52,13 @@ bool open_step_is_undone(const struct open_step *step);
 
 const struct driver_node *healer_node(const struct healer *h, int node); /* in address_book */
 
-/* Opens the plan's driver for the cluster, whose steps have been read. */
-int healer_open_driver(struct healer *h, struct err *err);
+/* Opens the plan's driver for the cluster, whose steps have been read. Undoes them all, waits for
+ * that, and sets the state of each. After a signal, no further undo begins. */
+void healer_undo_steps(struct healer *h);
+/* Has the driver repeat what was undone, and waits for that. Errors do not matter: the caller
+ * reports what stays missing. */
+void healer_undo_again(struct healer *h);
 void healer_close_driver(struct healer *h); /* harmless if it is not open */
-
-/* Undoes a step and waits for the result. The driver must be open, except for ACTION_EXCLUDE.
- * Returns NULL, or why it has failed. That text is valid until the next undo. */
-const char *healer_undo_step(struct healer *h, const struct open_step *step);
 
 /* Prints "waiting for n1", unless that was the last such line. */
 void healer_print_awaited_node(struct healer *h, int node);

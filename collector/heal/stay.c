@@ -33,52 +33,66 @@ static bool may_still_end_node(const struct healer *h, const struct open_step *s
 	return since_fault_us(h, step->node) < LATE_US && !is_new_process(h, step->node);
 }
 
-/* Looks at the node of an undone step, and fills `verdict` unless that is back. */
-static void judge_node(const struct healer *h, int node, struct stay_verdict *verdict)
+static bool is_back(const struct healer *h, int node, enum presence presence)
 {
-	enum presence presence = presence_of(h->http, h->address_book, node, &verdict->why);
-
-	if (presence == PRESENCE_MEMBER)
-		return;
-	if (presence == PRESENCE_SILENT && is_new_process(h, node))
-		return; /* it is back at another address */
-	verdict->state = STAY_MISSING;
-	verdict->node = node;
-	if (presence == PRESENCE_LOCKED)
-		verdict->advice = "run heal with the present ones; see 'rejoin heal --help'";
-	if (presence == PRESENCE_OUTSIDE)
-		verdict->advice = "see its log and the other nodes";
+	/* A silent node may be back at another address. */
+	return presence == PRESENCE_MEMBER ||
+	       (presence == PRESENCE_SILENT && is_new_process(h, node));
 }
 
-static void judge_nodes(const struct healer *h, struct stay_verdict *verdict)
+static const char *advice_for(enum presence presence)
 {
-	verdict->state = STAY_BACK;
+	if (presence == PRESENCE_LOCKED)
+		return "run heal with the present ones; see 'rejoin heal --help'";
+	return presence == PRESENCE_OUTSIDE ? "see its log and the other nodes" : NULL;
+}
+
+/* Looks at the node of an undone step, and updates its verdict. */
+static void judge_step(const struct healer *h, const struct open_step *step,
+		       struct stay_verdict *verdict)
+{
+	str_auto struct str why = STR_INIT;
+	enum presence presence = presence_of(h->http, h->address_book, step->node, &why);
+	bool is_missing = !is_back(h, step->node, presence);
+	bool may_end = !is_missing && may_still_end_node(h, step);
+
+	if (loop_interrupted(h->loop))
+		return; /* the signal has ended the requests, so they show nothing */
+	str_clear(&verdict->why);
 	verdict->advice = NULL;
-	vec_for (step, &h->steps)
-		if (open_step_is_undone(step) && verdict->state == STAY_BACK)
-			judge_node(h, step->node, verdict);
-	vec_for (step, &h->steps) {
-		if (!open_step_is_undone(step) || verdict->state != STAY_BACK ||
-		    !may_still_end_node(h, step))
-			continue;
+	if (is_missing) {
+		verdict->state = STAY_MISSING;
+		verdict->advice = advice_for(presence);
+		str_add(&verdict->why, why.s);
+	} else if (may_end) {
 		verdict->state = STAY_MAY_END;
-		verdict->node = step->node;
-		str_clear(&verdict->why);
 		/* The caller completes this sentence with what to do. */
 		str_add(&verdict->why,
 			"it may still end, because a stop was under way; if it does");
+	} else if (verdict->state < STAY_BACK) {
+		verdict->state = STAY_BACK;
+		verdict->back_since_us = clock_us();
+	} else if (clock_us() - verdict->back_since_us >= STEADY_US) {
+		verdict->state = STAY_STEADY;
 	}
 }
 
-/* Repeats what was undone. A stop that was under way when the collector died (a command, a call of
- * the container engine) may end the node after it was started again. Errors do not matter: what
- * stays missing is reported. */
-static void undo_again(struct healer *h)
+/* Returns the worst state, and in *ret_node the first node that has it. */
+static enum stay_state judge_steps(const struct healer *h, struct stay_verdict *verdicts,
+				   int *ret_node)
 {
-	vec_for (step, &h->steps)
-		if (h->is_driver_open && open_step_is_undone(step) &&
-		    step->action != ACTION_EXCLUDE)
-			healer_undo_step(h, step);
+	enum stay_state worst = STAY_STEADY;
+
+	for (size_t i = 0; i < h->steps.n; i++) {
+		if (!open_step_is_undone(&h->steps.v[i]))
+			continue;
+		judge_step(h, &h->steps.v[i], &verdicts[i]);
+		if (verdicts[i].state < worst) {
+			worst = verdicts[i].state;
+			*ret_node = h->steps.v[i].node;
+		}
+	}
+	return worst;
 }
 
 /* Says once for whom heal waits, and how long that may take. */
@@ -98,7 +112,18 @@ static void print_wait(struct healer *h, enum stay_state state, int node)
 		 limit.s);
 }
 
-bool stay_await_nodes(struct healer *h, struct stay_verdict *verdict)
+/* Gives a reason to the verdicts that the wait has left undecided. */
+static void explain_undecided(const struct healer *h, struct stay_verdict *verdicts)
+{
+	for (size_t i = 0; i < h->steps.n; i++)
+		if (verdicts[i].state != STAY_STEADY && !verdicts[i].why.n)
+			str_add(&verdicts[i].why,
+				loop_interrupted(h->loop)
+					? "interrupted before it was known to stay"
+					: "it came back too late to see whether it stays");
+}
+
+void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 {
 	/* The limit is for coming back, so STEADY_US is added. */
 	int64_t limit_us = h->plan->limit.rejoin_us + STEADY_US;
@@ -106,37 +131,33 @@ bool stay_await_nodes(struct healer *h, struct stay_verdict *verdict)
 	int64_t changed_us = now_us; /* when `is` became what it is */
 	enum stay_state is = STAY_MISSING, was;
 	bool is_printed = false;
+	int node = -1;
 
 	do {
 		was = is;
-		judge_nodes(h, verdict);
-		is = verdict->state;
+		is = judge_steps(h, verdicts, &node);
+		if (is == STAY_STEADY)
+			return;
 		now_us = clock_us();
 		if (is != was) {
 			changed_us = now_us;
 			is_printed = false;
 		}
-		if (is == STAY_BACK && now_us - changed_us >= STEADY_US)
-			return true;
 		if (is == STAY_MAY_END) /* once it has ended, it needs its time to come back */
 			end_us = now_us + limit_us;
 		if (is != STAY_BACK && !is_printed &&
 		    now_us - changed_us >= HEALER_SILENT_WAIT_US) {
-			print_wait(h, is, verdict->node);
+			print_wait(h, is, node);
 			is_printed = true;
 		}
-		/* Undo at once if a node has gone again, and otherwise from time to time. */
+		/* A stop that was under way when the collector died may end the node after it was
+		 * started again. Undo at once if a node has gone, and otherwise from time to time.
+		 */
 		if (is == STAY_MISSING && (was != STAY_MISSING || now_us >= again_us)) {
-			undo_again(h);
+			healer_undo_again(h);
 			again_us = clock_us() + AGAIN_US;
 		}
 	} while (clock_us() < end_us &&
 		 loop_wait(h->loop, NULL, NULL, clock_us() + PERIOD_US, true) != LOOP_INTERRUPTED);
-	if (is == STAY_BACK) {
-		str_clear(&verdict->why);
-		str_add(&verdict->why, loop_interrupted(h->loop)
-					       ? "interrupted before all nodes were known to stay"
-					       : "it came back too late to see whether it stays");
-	}
-	return false;
+	explain_undecided(h, verdicts);
 }

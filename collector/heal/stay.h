@@ -5,22 +5,24 @@
 
 #include "collector/heal/healer.h"
 
+/* What has become of the node of one step. */
 struct stay_verdict {
+	/* The worst comes first. */
 	enum stay_state {
-		STAY_MISSING, /* a node is not in its cluster */
-		STAY_MAY_END, /* all are, but a stop may still come */
+		STAY_MISSING, /* it is not in its cluster */
+		STAY_MAY_END, /* it is, but a stop may still come */
 		STAY_BACK,
+		STAY_STEADY, /* it has been back for some seconds without a break */
 	} state;
-	/* Unless the state is STAY_BACK: */
-	int node;
+	int64_t back_since_us;
+	/* Unless the state is STAY_STEADY: */
 	struct str why;
 	const char *advice; /* NULL: undo the step by hand */
 };
 
-/* Waits until the nodes are members for some seconds without a break, and no stop can end them any
- * more. Repeats the undos while one is missing. Returns false if that does not happen within
- * limits.rejoin, or after a signal. verdict->why then says why. *verdict must be {0}, and the
- * caller frees its text. */
-bool stay_await_nodes(struct healer *h, struct stay_verdict *verdict);
+/* Waits until the nodes of all undone steps are steady, but not beyond limits.rejoin or a signal.
+ * Repeats the undos while one is missing. verdicts has a zeroed element for each of h->steps, and
+ * the caller frees their texts. */
+void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts);
 
 #endif

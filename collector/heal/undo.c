@@ -1,4 +1,4 @@
-/* heal_cluster tells the story: undo each open step, see whether the faults of those that failed
+/* heal_cluster tells the story: undo the open steps, see whether the faults of those that failed
  * are gone anyway, wait until the nodes stay, record that, and clear up. */
 #include "collector/heal/undo.h"
 #include "collector/cluster/claim.h"
@@ -24,7 +24,7 @@ struct touched_cluster {
 };
 typedef VEC(struct touched_cluster) touched_clusters;
 
-/* ---- undoing -------------------------------------------------------------------------------- */
+/* ---- what is left --------------------------------------------------------------------------- */
 
 /* advice says what the operator should do. */
 static void add_left_step(struct healer *h, const struct open_step *step, const char *why,
@@ -40,22 +40,6 @@ static void add_left_step(struct healer *h, const struct open_step *step, const 
 	if (step->action != ACTION_EXCLUDE &&
 	    !(h->done_options->n && str_ends(h->done_options->s, option.s)))
 		str_add(h->done_options, option.s);
-}
-
-static void undo_each_step(struct healer *h)
-{
-	struct err open_err = ERR_INIT;
-	struct open_step *step;
-
-	healer_open_driver(h, &open_err);
-	vec_each (step, &h->steps) {
-		/* An exclusion can be cleared without the driver. */
-		if (open_err.code && step->action != ACTION_EXCLUDE)
-			step->error = mem_strdup(open_err.text);
-		else
-			step->error = mem_strdup(healer_undo_step(h, step));
-		step->state = step->error ? UNDO_FAILED : UNDO_WORKED;
-	}
 }
 
 /* ---- faults that are gone already ----------------------------------------------------------- */
@@ -112,7 +96,8 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 	out_line("session %" PRId64 ": node %s: %s %s", h->session_id, node->name,
 		 action_rows[step->action].name,
 		 step->state == UNDO_NEEDLESS ? "was undone already" : "undone");
-	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT)
+	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
+	    !loop_interrupted(h->loop))
 		log_warn("node %s is back in its cluster, but does not answer at %s; in the plan, "
 			 "give an address that outlives a restart",
 			 node->name, node->http_url);
@@ -139,22 +124,25 @@ static void warn_of_other_nodes(const struct healer *h, int healed_node)
 /* A step is undone once its node is back. Until then, heal retries it. */
 static void await_nodes_and_record(struct healer *h, struct err *err)
 {
-	struct stay_verdict verdict = {0};
-	bool are_back = stay_await_nodes(h, &verdict);
+	mem_auto struct stay_verdict *verdicts = mem_alloc(h->steps.n * sizeof *verdicts);
 
-	vec_for (step, &h->steps) {
-		if (!open_step_is_undone(step) || err->code)
+	stay_await_nodes(h, verdicts);
+	for (size_t i = 0; i < h->steps.n && !err->code; i++) {
+		const struct open_step *step = &h->steps.v[i];
+		const char *advice = verdicts[i].advice;
+
+		if (!open_step_is_undone(step))
 			continue;
-		if (are_back)
+		if (verdicts[i].state == STAY_STEADY)
 			record_undone_step(h, step, err);
 		else
-			add_left_step(h, step, verdict.why.s,
-				      verdict.advice ? verdict.advice
-						     : action_rows[step->action].by_hand);
+			add_left_step(h, step, verdicts[i].why.s,
+				      advice ? advice : action_rows[step->action].by_hand);
 	}
 	if (!h->left.n)
 		warn_of_other_nodes(h, h->steps.v[0].node);
-	str_done(&verdict.why);
+	for (size_t i = 0; i < h->steps.n; i++)
+		str_done(&verdicts[i].why);
 }
 
 /* ---- one cluster ---------------------------------------------------------------------------- */
@@ -194,7 +182,7 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 	h->awaited_node = -1;
 	if (h->steps.n) {
 		h->any_step = true;
-		undo_each_step(h);
+		healer_undo_steps(h);
 		recheck_failed_undos(h);
 	}
 	if (has_undone_step(h))
