@@ -36,6 +36,14 @@ int extent_most_down(const struct plan *plan, int cluster)
 	return most;
 }
 
+bool extent_takes_zones(const struct plan *plan, int cluster)
+{
+	vec_for (arm, &plan->arms)
+		if (extent_arm_hits(arm, cluster) && plan_target_is_zone(arm->target))
+			return true;
+	return false;
+}
+
 enum master_hit extent_master_hit(const struct plan *plan, int cluster)
 {
 	enum master_hit hit = MASTER_NEVER_HIT;

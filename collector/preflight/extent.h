@@ -7,13 +7,15 @@
 
 /* True if the arm does something to this cluster. */
 bool extent_arm_hits(const struct plan_arm *arm, int cluster);
-/* How many nodes the arm takes down at the same time. */
+/* How many nodes the arm takes down at the same time. The plan does not tell that of a zone, which
+ * counts as one. */
 int extent_count_down(const struct plan_arm *arm, int master_eligible);
 /* False if the arm takes master-eligible nodes only. */
 bool extent_may_take_any(const struct plan_arm *arm, int master_eligible);
 
 /* The most nodes of the cluster that any arm takes down at the same time. */
 int extent_most_down(const struct plan *plan, int cluster);
+bool extent_takes_zones(const struct plan *plan, int cluster);
 
 enum master_hit { MASTER_NEVER_HIT, MASTER_HIT_BY_CHANCE, MASTER_HIT };
 enum master_hit extent_master_hit(const struct plan *plan, int cluster);

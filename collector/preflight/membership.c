@@ -186,7 +186,12 @@ static bool may_be_shut_out(const struct inquiry *inquiry, const char *version)
 
 		n_newer += its_version && compare_versions(its_version, version, n_parts) > 0;
 	}
-	return n_newer > 0 && (int)inquiry->nodes.n - n_newer <= inquiry->n_down;
+	if (!n_newer)
+		return false;
+	/* Upgrades go zone by zone, so one zone may well have all the older nodes. */
+	if (extent_takes_zones(inquiry->session->plan, inquiry->session->cluster))
+		return true;
+	return (int)inquiry->nodes.n - n_newer <= inquiry->n_down;
 }
 
 void membership_check_versions(struct inquiry *inquiry)

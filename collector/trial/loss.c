@@ -212,6 +212,27 @@ void loss_cancel(struct trial *t)
 
 /* ---- after the fault ------------------------------------------------------------------------ */
 
+/* True if the fault ends before the cluster has had limits.reelection to react to it. */
+static bool was_cut_short(const struct trial *t)
+{
+	int64_t lasts_us = t->arm->lasts_us;
+
+	return t->interrupted || (lasts_us && lasts_us < t->session->plan->limit.reelection_us);
+}
+
+/* True if the nodes show what the count of voters has predicted, or have elected a master. Anything
+ * else may be a master whose loss nobody has noticed yet, or an election that is under way. */
+static bool has_settled(const struct trial *t)
+{
+	const struct trial_loss *loss = trial_loss(t);
+
+	if (track_agreed(trial_track(t)) && loss->row.survived == 1)
+		return true;
+	if (trial_fault_action(t) != ACTION_CUT)
+		return loss->row.survived == loss->row.predicted;
+	return (loss->cut_off_go_on ? loss->row.cut_off_master : loss->row.other_master) != NULL;
+}
+
 void loss_end(struct trial *t)
 {
 	const struct track *track = trial_track(t);
@@ -232,6 +253,14 @@ void loss_end(struct trial *t)
 		loss->row.other_master = mem_strdup(track_side_master(track, false));
 		loss->row.survived = loss->row.cut_off_master || loss->row.other_master;
 	}
+	if (has_settled(t))
+		return;
+	if (was_cut_short(t))
+		loss->row.survived = -1;
+	/* Voters whose disks hang still respond, so a master that they have failed stays in office.
+	 */
+	if (trial_fault_action(t) == ACTION_FREEZE && loss->row.survived == 1)
+		loss->row.survived = -1;
 }
 
 void loss_free_all(struct trial *t)

@@ -57,16 +57,29 @@ static bool was_survived(const struct zone_tally *tally)
 static struct finding describe_tally(const struct zone_tally *tally)
 {
 	bool is_bad = tally->n_without_master > 0;
+	size_t n_known = tally->n_with_master + tally->n_without_master;
+	const char *zone = textf("zone %s (%" PRId64 " node%s)", tally->zone, tally->n_nodes,
+				 plural((size_t)tally->n_nodes));
+	struct finding finding = {.severity = is_bad ? FINDING_CAUTION : FINDING_FACT,
+				  .kind = FINDING_RESULT};
 
-	return (struct finding){
-		.severity = is_bad ? FINDING_CAUTION : FINDING_FACT,
-		.kind = FINDING_RESULT,
-		.text = textf("Without zone %s (%" PRId64 " node%s), the cluster had %s master in "
-			      "%zu of %zu trial%s.",
-			      tally->zone, tally->n_nodes, plural((size_t)tally->n_nodes),
-			      is_bad ? "no" : "a",
-			      is_bad ? tally->n_without_master : tally->n_with_master,
-			      tally->n_trials, plural(tally->n_trials))};
+	/* The fault was too short, or a master whose disk hangs has stayed in office. */
+	if (!n_known) {
+		finding.text = textf(
+			"Whether the cluster has a master without %s is not known, because the "
+			"fault ended first.",
+			zone);
+		return finding;
+	}
+	finding.text =
+		textf("Without %s, the cluster had %s master in %zu of %zu trial%s", zone,
+		      is_bad ? "no" : "a", is_bad ? tally->n_without_master : tally->n_with_master,
+		      tally->n_trials, plural(tally->n_trials));
+	if (n_known < tally->n_trials)
+		finding.text = textf("%s; in %zu, the fault ended too early to tell", finding.text,
+				     tally->n_trials - n_known);
+	finding.text = textf("%s.", finding.text);
+	return finding;
 }
 
 /* Adds one sentence for the zones of first's cluster without which there always was a master. Adds
