@@ -19,10 +19,10 @@ int leftovers_resume(struct leftovers *leftovers, struct store *store, int64_t s
 {
 	/* A collector that was killed has left no rows of its last trial. */
 	leftovers->has_had_fault = true;
-	store_for (row, store, SQL_ALERTS_OF_STUDY, err, STORE_INT(study_id)) {
-		remember_alert(leftovers, store_long_text(row, ALERTS_OF_STUDY_ALERT),
-			       store_long_text(row, ALERTS_OF_STUDY_LABELS),
-			       store_int(row, ALERTS_OF_STUDY_WAS_RAISED) != 0);
+	store_for (seen, store, SQL_ALERTS_OF_STUDY, err, STORE_INT(study_id)) {
+		remember_alert(leftovers, store_long_text(seen, ALERTS_OF_STUDY_ALERT),
+			       store_long_text(seen, ALERTS_OF_STUDY_LABELS),
+			       store_int(seen, ALERTS_OF_STUDY_WAS_RAISED) != 0);
 	}
 	return err->code;
 }
