@@ -27,7 +27,8 @@ def at(trial, seconds):
 
 
 def interval(trial, name, state, n, edges, detail=None, alert=None, labels=None):
-    number, = db.execute("SELECT count(*) + 1 FROM probe_interval WHERE trial_id = ? AND probe = ?", (trial, name)).fetchone()
+    number, = db.execute("SELECT count(*) + 1 FROM probe_interval WHERE trial_id = ? AND probe = ?",
+                         (trial, name)).fetchone()
     db.execute("INSERT INTO probe_interval VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                (trial, name, number, state, alert, labels, detail, n, *(at(trial, edge) for edge in edges)))
 
@@ -44,7 +45,8 @@ def probe(trial, name, *changes, first=-1, last=180, every=1, required=False):
     for i, (begin, state, *detail) in enumerate(changes):
         after = changes[i + 1][0] if i + 1 < len(changes) else None
         end = last if after is None else after - step
-        interval(trial, name, state, round((end - begin) / step) + 1, (begin - step if i else None, begin, end, after), *detail)
+        edges = (begin - step if i else None, begin, end, after)
+        interval(trial, name, state, round((end - begin) / step) + 1, edges, *detail)
 
 
 def once(trial, name, *result):
@@ -54,7 +56,8 @@ def once(trial, name, *result):
 def fire(trial, name, begin, end=170, **labels):
     """The alert is first listed at begin; at -1, that is the first answer."""
     text = json.dumps({"alertname": name, **labels}, sort_keys=True, separators=(",", ":"))
-    interval(trial, "alerts", "firing", end - begin + 1, (None if begin == -1 else begin - 1, begin, end, end + 1), None, name, text)
+    edges = (None if begin == -1 else begin - 1, begin, end, end + 1)
+    interval(trial, "alerts", "firing", end - begin + 1, edges, None, name, text)
 
 
 def metric(trial, name, lo, hi=None):
