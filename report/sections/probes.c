@@ -238,7 +238,9 @@ void section_probes(const struct report *report, struct section *ret, struct err
 			       COL(TEXT, "failed for"), COL(TEXT, "unknown")));
 	if (report->output == IN_TERMINAL)
 		return;
-	section_note(ret, "Counts and unknown times are sums over the trials. Other times go from "
-			  "the shortest to the longest, in the trials that have one.");
+	section_note(
+		ret,
+		"Counts, unknown times and quiet times without a fault are sums over the trials. "
+		"Other times go from the shortest to the longest, in the trials that have one.");
 	add_questions(&r->model, ret);
 }
