@@ -179,19 +179,25 @@ static int compare_versions(const char *a, const char *b, int n_parts)
  * version. */
 static bool may_be_shut_out(const struct inquiry *inquiry, const char *version)
 {
-	int n_parts = inquiry_is_opensearch(inquiry) ? 1 : 3, n_newer = 0;
+	int n_parts = inquiry_is_opensearch(inquiry) ? 1 : 3, n_newer = 0, n_others = 0;
+	bool takes_zones = extent_takes_zones(inquiry->session->plan, inquiry->session->cluster);
 
+	/* This runs for each of maybe thousands of nodes, so it ends as early as it can. */
 	vec_for (other, &inquiry->nodes) {
 		const char *its_version = inquiry_text(other->info, "version");
 
-		n_newer += its_version && compare_versions(its_version, version, n_parts) > 0;
+		if (its_version && compare_versions(its_version, version, n_parts) > 0)
+			n_newer++;
+		else
+			n_others++;
+		/* Upgrades go zone by zone, so one zone may well have all the older nodes. */
+		if (takes_zones && n_newer > 0)
+			return true;
+		/* One that is not newer stays up. */
+		if (!takes_zones && n_others > inquiry->n_down)
+			return false;
 	}
-	if (!n_newer)
-		return false;
-	/* Upgrades go zone by zone, so one zone may well have all the older nodes. */
-	if (extent_takes_zones(inquiry->session->plan, inquiry->session->cluster))
-		return true;
-	return (int)inquiry->nodes.n - n_newer <= inquiry->n_down;
+	return n_newer > 0;
 }
 
 void membership_check_versions(struct inquiry *inquiry)
@@ -209,7 +215,8 @@ void membership_check_versions(struct inquiry *inquiry)
 
 		if (!version || !newest)
 			inquiry_report(inquiry, FINDING_UNCHECKED, node, INQUIRY_NOT_TOLD);
-		else if (may_be_shut_out(inquiry, version))
+		else if (compare_versions(version, newest, 3) < 0 &&
+			 may_be_shut_out(inquiry, version))
 			inquiry_report(inquiry, FINDING_RISK, node,
 				       "version %s is older than the %s of the other nodes",
 				       version, newest);
