@@ -175,15 +175,65 @@ static const char *phrase_disk(const struct forecast *forecast)
 	return textf("%s with OpenSearch; with Elasticsearch until the disk works again", range);
 }
 
+/* Returns "12 indices, 300 fields, 12 primary shards and 1 replica", without what is not known. */
+static const char *phrase_state(const struct state_size *state)
+{
+	const struct {
+		int64_t n;
+		const char *one, *many;
+	} counts[] = {{state->n_indices, "index", "indices"},
+		      {state->n_fields, "field", "fields"},
+		      {state->n_primaries, "primary shard", "primary shards"},
+		      {state->n_replicas, "replica", "replicas"}};
+	texts parts = {0};
+
+	for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+		if (counts[i].n != STATE_UNKNOWN)
+			keep_push(&parts, textf("%" PRId64 " %s", counts[i].n,
+						counts[i].n == 1 ? counts[i].one : counts[i].many));
+	return census_join(&parts);
+}
+
+static double seconds_of(int64_t us)
+{
+	return (double)us / US_PER_S;
+}
+
+static double delay_s(struct state_size state)
+{
+	return seconds_of(state_cost_delay_us(&state));
+}
+
+/* Only this time is short enough for the size of the cluster state to matter. */
+static void say_time_after_stop(const struct forecast *forecast)
+{
+	static const char head[] = "its process is stopped or killed";
+	const struct state_size *state = &forecast->options->state;
+	struct model_range stop = model_downtime(&forecast->model, MODEL_STOP);
+	double least_s = seconds_of(stop.least_us), most_s = seconds_of(stop.most_us);
+	bool is_beyond = state_size_is_beyond_study(state);
+
+	if (state_size_is_known(state) && !is_beyond)
+		say(forecast, "%s: %.1f to %.1f s with its %s", head, least_s,
+		    most_s + delay_s(*state), phrase_state(state));
+	else
+		say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
+	say(forecast,
+	    "  on two cores, %d indices added %.1f s, %d fields %.1f s, and %d replicas %.1f s; "
+	    "no more were measured",
+	    STATE_MOST_INDICES, delay_s((struct state_size){.n_indices = STATE_MOST_INDICES}),
+	    STATE_MOST_FIELDS, delay_s((struct state_size){.n_fields = STATE_MOST_FIELDS}),
+	    STATE_MOST_REPLICAS, delay_s((struct state_size){.n_replicas = STATE_MOST_REPLICAS}));
+	if (is_beyond)
+		say(forecast, "  this cluster has %s, so only a drill can tell its time",
+		    phrase_state(state));
+}
+
 static void say_times(const struct forecast *forecast)
 {
 	const struct model_cluster *model = &forecast->model;
-	struct model_range stop = model_downtime(model, MODEL_STOP);
 
-	say(forecast,
-	    "its process is stopped or killed: %.1f to %.1f s with few indices; hundreds can add "
-	    "seconds",
-	    (double)stop.least_us / US_PER_S, (double)stop.most_us / US_PER_S);
+	say_time_after_stop(forecast);
 	say(forecast, "its machine dies or its network fails: %s",
 	    phrase_range(model_downtime(model, MODEL_SILENCE)));
 	say(forecast, "its process hangs: %s", phrase_range(model_downtime(model, MODEL_HANG)));

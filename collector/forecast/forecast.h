@@ -3,18 +3,20 @@
  *
  * Begin with forecast.c, which takes these steps:
  *
- *   tree      reads the text
- *   scan      finds the settings, with the help of setting, landmark and name, and makes scopes
- *   group     decides which scopes are nodes, and reads their roles and settings
- *   census    sorts the groups into clusters, and counts the master-eligible nodes of each
- *   model     works out the times
- *   advice    says what would shorten them
+ *   tree        reads the text
+ *   scan        finds the settings with setting, landmark and name, and makes scopes
+ *   group       decides which scopes are nodes, and reads their roles and settings
+ *   census      sorts the groups into clusters, and counts the master-eligible nodes of each
+ *   model       works out the times
+ *   state_cost  adds what many indices cost
+ *   advice      says what would shorten them
  *
  * All memory of this folder is kept (lib/keep.h). */
 #ifndef REJOIN_COLLECTOR_FORECAST_FORECAST_H
 #define REJOIN_COLLECTOR_FORECAST_FORECAST_H
 
 #include "collector/forecast/scope.h"
+#include "collector/forecast/state_cost.h"
 
 /* Stands above the lines. */
 #define FORECAST_HEAD "if the master fails: time until the cluster works again"
@@ -24,10 +26,11 @@ struct forecast_options {
 	int64_t n_retries;	   /* net.ipv4.tcp_retries2 of every node; -1: not known */
 	int64_t n_master_eligible; /* 0: not known */
 	enum deployment deployment;
+	struct state_size state;
 };
 #define FORECAST_OPTIONS_INIT                                                                      \
 	{                                                                                          \
-		.n_retries = -1                                                                    \
+		.n_retries = -1, .state = STATE_SIZE_UNKNOWN                                       \
 	}
 
 /* Adds the lines for each cluster that the documents describe. ERR_ENV if they describe none, if

@@ -116,7 +116,7 @@ static enum deployment deployment_of(const struct driver *driver)
 							  : DEPLOYMENT_UNKNOWN;
 }
 
-void outlook_tell(const struct session *session, ready_lines *lines)
+void outlook_tell(const struct session *session, const struct state_size *state, ready_lines *lines)
 {
 	const struct plan_cluster *cluster = &session->plan->clusters.v[session->cluster];
 	bool is_alone = session->plan->clusters.n == 1;
@@ -127,6 +127,7 @@ void outlook_tell(const struct session *session, ready_lines *lines)
 	texts forecast = {0};
 
 	options.deployment = deployment_of(session->driver);
+	options.state = *state;
 	if (gather_settings(session, cluster, document, &why) ||
 	    forecast_documents(tree_of_json("the nodes' settings", document), &options, &forecast,
 			       &why)) {

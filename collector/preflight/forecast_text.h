@@ -10,6 +10,7 @@
 
 /* Adds the READY_OUTLOOK lines of session->cluster, or one READY_UNCHECKED line that says why there
  * are none. session->driver is the plan's. The other nodes must have a quorum. */
-void outlook_tell(const struct session *session, ready_lines *lines);
+void outlook_tell(const struct session *session, const struct state_size *state,
+		  ready_lines *lines);
 
 #endif

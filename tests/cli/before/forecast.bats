@@ -9,7 +9,8 @@ load forecast_common.bash
     diff - out << 'END'
 if the master fails: time until the cluster works again
   3 master-eligible nodes, according to cluster.initial_master_nodes (line 3)
-  its process is stopped or killed: 0.3 to 1.5 s with few indices; hundreds can add seconds
+  its process is stopped or killed: 0.3 to 1.5 s with few indices
+    on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s; no more were measured
   its machine dies or its network fails: 52 to 80 s
   its process hangs: 52 to 80 s
   its disk hangs: 70 to 138 s with OpenSearch; with Elasticsearch until the disk works again

@@ -30,7 +30,8 @@ costs_nothing_known() {
     costs "3 master-eligible nodes"
     diff - said << 'END'
   3 master-eligible nodes
-  its process is stopped or killed: 0.3 to 1.5 s with few indices; hundreds can add seconds
+  its process is stopped or killed: 0.3 to 1.5 s with few indices
+    on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s; no more were measured
   its machine dies or its network fails: 92 to 100 s
   its process hangs: 92 to 100 s
   its disk hangs: until the disk works again
