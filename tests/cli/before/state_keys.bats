@@ -40,6 +40,7 @@ refused() {
 @test "no indices are made in a cluster of others" {
     printf '%s\n' 'schema: 3' 'study: {name: s}' 'cluster: {driver: docker, sizes: {3: {hosts: ["http://a:1", "http://b:1", "http://c:1"]}}}' > plan.yml
     for key in indices fields replicas; do
-        refused "factors.$key: not used by driver docker" "factors.$key=1"
+        run rejoin check plan.yml --set "factors.$key=1"
+        [[ $status = 2 && ${lines[0]} == *"factors.$key: not used by driver docker"* ]]
     done
 }
