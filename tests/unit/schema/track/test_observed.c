@@ -65,8 +65,8 @@ static void add_row(struct trial_case *c, enum probe_state state, int64_t begin_
 					     {at(end_lo_ms), at(end_hi_ms)}});
 }
 
-/* Adds a probe that is asked each second. answers has a letter for each, the first at -2.5 s: o(k),
- * s(low), p(artial), f(ailed) or u(nknown). A blank marks the fault for the reader. */
+/* Adds a probe that is asked each second. answers has a letter for each, the first at -2.5 s. It is
+ * the first letter of the state. A blank marks the fault for the reader. */
 static void add_answers(struct trial_case *c, enum probe_kind kind, const char *answers)
 {
 	struct probe_row *probe;
