@@ -14,6 +14,9 @@ static int apply_access(const struct plan_access *a, const char *section, const 
 				  .api_key_file = a->api_key_file,
 				  .bearer_env = a->bearer_env,
 				  .bearer_file = a->bearer_file};
+	/* The servers of probes often have a public CA, and are connected to anew during a trial.
+	 */
+	bool is_for_probe = !str_same(section, "cluster");
 	char *header;
 	if (a->ca_file && auth_check_ca(a->ca_file, err))
 		return err_wrap(err, "%s.tls.ca", section);
@@ -32,6 +35,7 @@ static int apply_access(const struct plan_access *a, const char *section, const 
 							    .key_file = a->key_file,
 							    .pin = a->pin,
 							    .insecure = a->insecure,
+							    .ignores_ca_folder = is_for_probe,
 							    .authorization = header});
 	vec_for (address, &a->addresses)
 		http_add_address(http, address->key, address->value);
