@@ -56,8 +56,8 @@ static struct search_verdict judge_refusal(long status, const json_t *error)
 	return verdict;
 }
 
-/* Skipped shards are among the successful ones. A shard without any copy may be neither successful
- * nor failed, as in Elasticsearch 7. */
+/* Skipped shards are among the successful ones. OpenSearch counts a shard without any copy as
+ * neither successful nor failed. */
 static struct search_verdict judge_shards(const json_t *shards)
 {
 	const json_t *failure = json_array_get(json_object_get(shards, "failures"), 0);

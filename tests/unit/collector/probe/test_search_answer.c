@@ -1,6 +1,7 @@
 #include "collector/probe/search_answer.h"
 #include "lib/mem.h"
 #include "tests/unit/unit.h"
+#include <stdio.h>
 #include <string.h>
 
 #define ALL_SHARDS "'_shards':{'total':3,'successful':3,'failed':0}"
@@ -26,6 +27,42 @@ static struct search_verdict expect(long status, const char *body, enum probe_st
 	assert_string_equal(verdict.detail, detail);
 	assert_int_equal(verdict.state, state);
 	return verdict;
+}
+
+static struct search_verdict expect_case(long status, const char *name, enum probe_state state,
+					 const char *detail)
+{
+	mem_auto char *path = mem_printf("tests/cases/searches/%s.json", name);
+	FILE *file = fopen(path, "r");
+	char body[2048];
+
+	assert_non_null(file);
+	assert_non_null(fgets(body, sizeof body, file));
+	fclose(file);
+	return expect(status, body, state, detail);
+}
+
+static void answers_of_real_nodes_are_told_apart(void **state)
+{
+	expect_case(200, "opensearch-2.19-complete", PROBE_OK, "");
+	expect_case(200, "opensearch-2.19-missing", PROBE_PARTIAL, "1 of 3 shards responded");
+	expect_case(503, "opensearch-2.19-no-shard", PROBE_FAILED,
+		    "HTTP status 503: search_phase_execution_exception");
+	expect_case(200, "elasticsearch-7.17-partial", PROBE_PARTIAL,
+		    "2 of 3 shards responded: no_shard_available_action_exception");
+	expect_case(503, "elasticsearch-7.17-no-shard", PROBE_FAILED,
+		    "HTTP status 503: no_shard_available_action_exception");
+}
+
+static void a_missing_index_is_noticed_also_behind_a_pattern(void **state)
+{
+	struct search_verdict named = expect_case(404, "elasticsearch-7.17-no-index", PROBE_FAILED,
+						  "HTTP status 404: index_not_found_exception");
+	struct search_verdict pattern = expect_case(200, "elasticsearch-7.17-no-match",
+						    PROBE_FAILED, "no index was searched");
+
+	assert_true(named.found_no_index);
+	assert_true(pattern.found_no_index);
 }
 
 static void skipped_shards_are_fine(void **state)
@@ -98,6 +135,8 @@ static void a_long_answer_is_judged_by_its_beginning(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(answers_of_real_nodes_are_told_apart),
+		cmocka_unit_test(a_missing_index_is_noticed_also_behind_a_pattern),
 		cmocka_unit_test(skipped_shards_are_fine),
 		cmocka_unit_test(whatever_is_missing_makes_a_result_partial),
 		cmocka_unit_test(a_result_without_any_shard_has_failed),
