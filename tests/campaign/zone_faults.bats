@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# A zone of simulated nodes with each driver and fault, also when rejoin is interrupted or killed: about two minutes.
-# shellcheck disable=SC2154 # sim_start's and bats's
+# A zone of simulated nodes with each driver and fault, also when rejoin is interrupted or killed: some minutes.
+# shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
 load ../cli/drill/zone_faults.bash
 
 interrupted() {
@@ -99,5 +99,6 @@ loses_quorum() {
     is_down=are_deleted interrupted stop
     : > api.log
     is_down=are_deleted healed stop
+    touch "$sim/held"
     healed kill
 }

@@ -6,13 +6,15 @@ tests=$(realpath "${BASH_SOURCE[0]%/*}/../..")
 load "$tests/cli/common/sim_common.bash"
 
 teardown() {
+    [ -z "${drill_pid:-}" ] || kill -KILL "$drill_pid"
     [ -z "${api_pid:-}" ] || kill "$api_pid"
     sim_end
 }
 
 options=(--yes --db d.sqlite --set pause.hold=100ms --set limits.quorum_loss=100ms --set factors.target=zone)
 
-# The fault kill runs kubectl. This one ends the pod's node, and has its container started again.
+# The fault kill runs kubectl. This one ends the pod's node, and has its container started again, once the file
+# held is gone.
 fake_kubectl() {
     mkdir bin "$sim/restarts"
     cat > bin/kubectl << 'END'
@@ -26,7 +28,7 @@ for script; do :; done
 [ "$script" != true ] || exit 0
 while [ "$2" != -- ]; do shift; done
 rm "$SIM/up-$1"
-(while [ -e "$SIM/pid-$1" ]; do sleep 0.02; done; sleep 2; touch "$SIM/restarts/$$" "$SIM/up-$1") > /dev/null 2>&1 &
+(while [ -e "$SIM/pid-$1" ] || [ -e "$SIM/held" ]; do sleep 0.1; done; sleep 1; touch "$SIM/restarts/$$" "$SIM/up-$1") > /dev/null 2>&1 &
 exit 137
 END
     chmod +x bin/kubectl
@@ -96,14 +98,15 @@ survives() {
 
 # signalled SIGNAL FAULT [OPTION...]: rejoin gets the signal while a zone of two nodes is down.
 signalled() {
-    local pid
     rm -f d.sqlite*
     rejoin run "$sim/plan.yml" "${options[@]}" --set "factors.fault=$2" --set pause.hold=1h "${@:3}" > said 2>&1 3>&- &
-    pid=$!
+    drill_pid=$!
     wait_for "${is_down:-is_zone_down}"
-    kill "-$1" "$pid"
+    kill "-$1" "$drill_pid"
     code=0
-    wait "$pid" 2> /dev/null || code=$?
+    wait "$drill_pid" 2> /dev/null || code=$?
+    drill_pid=
+    rm -f "$sim/held"
     cat said
 }
 is_zone_down() { are_hit 2; }
