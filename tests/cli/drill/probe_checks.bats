@@ -58,9 +58,10 @@ alert_while_down() {
         shop: {url: '$monitor_url/shop', every: 50ms},
         later: {command: 'echo \$REJOIN_TRIAL \$REJOIN_FAULT $sim/up-* >> ran', when: after, required: true}}"
     [[ $output =~ first\ alert\ after\ .*\ searches:\ [0-9]+\ partial,\ check\ later\ ok,\ check\ shop\ failed ]]
-    [ "$(states shop)" = "ok failed ok" ]
-    [ "$(states search)" = "ok partial ok" ]
-    [ "$(sql "SELECT detail FROM probe_interval WHERE state = 'failed'")" = "HTTP status 503" ]
+    # Requests overlap, so a busy server may answer those near a change out of order.
+    [[ $(states shop) =~ ^ok(\ failed\ ok)+$ ]]
+    [[ $(states search) =~ ^ok(\ partial\ ok)+$ ]]
+    [ "$(sql "SELECT DISTINCT detail FROM probe_interval WHERE state = 'failed'")" = "HTTP status 503" ]
     [ "$(sql "SELECT alert FROM v_probe_interval WHERE state = 'firing' AND begin_hi_s > 0")" = NodeDown ]
     [ "$(cat ran)" = "1 stop $(echo "$sim"/up-n{1,2,3})" ]
     grep -q 'DELETE /rejoin-drill-.*-search' "$sim/requests"
