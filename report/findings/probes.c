@@ -238,6 +238,21 @@ static const char *list_bad_searches(const struct probe_tally *tally)
 	return keep_str(&text);
 }
 
+/* Returns " Searches failed in 2 of 3 trials.", or "" if there is only one. */
+static const char *trials_with_bad_searches(const struct finding_writer *w,
+					    const struct probe_tally *tally)
+{
+	const char *what = "failed or were partial";
+
+	if (tally->n_trials == 1)
+		return "";
+	if (!tally->n_answers[PROBE_PARTIAL])
+		what = "failed";
+	else if (!tally->n_answers[PROBE_FAILED])
+		what = "were partial";
+	return textf(" Searches %s%s.", what, in_trials(w, &tally->failed, tally->n_trials));
+}
+
 static void say_search_results(struct finding_writer *w, const struct probe_tally *tally)
 {
 	uint64_t n = (uint64_t)probe_tally_n_judged(tally);
@@ -248,11 +263,7 @@ static void say_search_results(struct finding_writer *w, const struct probe_tall
 	if (tally->failed.n) {
 		add_caution(w, FINDING_PROBE, "Of %s, %s%s.%s",
 			    phrase_count(n, "search", "searches"), list_bad_searches(tally),
-			    slowest,
-			    tally->n_trials == 1
-				    ? ""
-				    : textf(" Results were incomplete%s.",
-					    in_trials(w, &tally->failed, tally->n_trials)));
+			    slowest, trials_with_bad_searches(w, tally));
 		return;
 	}
 	add_fact(w, FINDING_PROBE, "%s %s complete%s%s.",

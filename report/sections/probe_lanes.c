@@ -92,6 +92,8 @@ static struct probe_lane lane_of_alert(const struct model_probe *probe,
 	enum probe_look look =
 		alert->cause == ALERT_AFTER_FAULT ? PROBE_LOOK_FIRING : PROBE_LOOK_OLD;
 
+	if (look == PROBE_LOOK_OLD)
+		lane.note = "alert, not counted";
 	vec_for (interval, &probe->intervals)
 		if (interval->cause == alert->cause && str_same(interval->alert, alert->name))
 			add_span(&lane, look, interval->begin.hi_s, interval->end.lo_s,

@@ -111,7 +111,7 @@ probe(1, "search", (1, "slow"), (4, "partial"), (14, "ok"), last=398)
 probe(2, "search", (1, "failed"), (2, "ok"), last=398)
 probe(3, "search", last=398)'
     says "Of 1,200 searches, 1 failed, 10 were partial and 3 were slow; the slowest took 0.31 s."
-    says "in 2 of 3 trials."
+    says "Searches failed or were partial in 2 of 3 trials."
     gate 1 'partial_searches=0'
     gate 0 'partial_searches<=10'
     gate 1 'failed_searches=0'
