@@ -14,7 +14,7 @@ healed() {
     signalled KILL "$1"
     run -0 rejoin heal d.sqlite
     echo "$output"
-    [ "$(grep -c '^session 1: node [nd][12]: .* undone$' <<< "$output")" -eq 2 ]
+    [ "$(grep -c '^session 1: node [dn][12]: .* undone$' <<< "$output")" -eq 2 ]
     is_healed
 }
 
