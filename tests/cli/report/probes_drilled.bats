@@ -31,6 +31,9 @@ teardown() {
     [[ $ending == *"The check 'shop' failed for "*". First error: HTTP status 503."* ]]
     [[ $ending == *"The check 'later' passed after the trial."* ]]
 
+    rejoin workbook d.sqlite -q -o d.xlsx
+    /usr/bin/python3 -B -W ignore "$BATS_TEST_DIRNAME/workbook.py" d.sqlite d.xlsx
+
     run rejoin gate d.sqlite --format json
     [ "$status" -eq 1 ]
     [ "$(grep -o '"verdict": *"[a-z]*"' <<< "$output" | cut -d'"' -f4 | xargs)" = "pass fail pass fail" ]

@@ -19,9 +19,11 @@ import zipfile
 import openpyxl
 
 SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
-SHEETS += ["Timeline", "Figures", "Trials", "Study", "Clusters", "Method"]
+SHEETS += ["Probes", "Timeline", "Figures", "Trials", "Study", "Clusters", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
 NAMES = {"re-election": "reelection", "lasting master": "lasting", "works again": "usable", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
+NAMES |= {"slow searches": "search_slow", "partial searches": "search_partial", "failed searches": "search_failed"}
+NAMES |= {"failed checks": "check_failed"}
 NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
 SHARE = {"p25": 0.25, "median": 0.5, "p75": 0.75, "p90": 0.9, "p95": 0.95, "p99": 0.99}
 MEASURED = ("recovered", "no_reelection", "no_rejoin")
