@@ -154,6 +154,16 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     [[ $stderr == *"0 documents created, 0 updated, $(rows "${names[@]}") already there, 0 failed"* ]]
 }
 
+@test "each probe and each of its intervals is a document of its own" {
+    serve plain
+    openssl genpkey -algorithm ed25519 -out seal.key
+    python3 "$cli/../seal/small.py" "$recorded" small.sqlite seal.key
+    recorded=small.sqlite
+    export_it --to "$url" --view v_probe --view v_probe_interval
+    [ "$status" -eq 0 ]
+    [[ $stderr == *"28 documents created, 0 updated, 0 already"* ]]
+}
+
 @test "bodies are of bounded size" {
     serve plain
     cp "$recorded" long.sqlite
