@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # probe.alerts: which alerts count, what a monitoring system in trouble is recorded as, and who gets which secret.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's, monitor_start's and bats's
 load ../common/sim_common.bash
 load ../common/monitor_common.bash

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # probe.search: what is asked of which node, how answers are told apart, and what is refused before the fault.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
 load ../common/sim_common.bash
 
