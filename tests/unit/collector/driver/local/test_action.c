@@ -37,7 +37,9 @@ static void make_home(const struct rig *rig)
 	make_file(rig, "bin", NULL);
 	make_file(rig, "lib", NULL);
 	make_file(rig, "config", NULL);
-	make_file(rig, "bin/elasticsearch", "#!/bin/sh\necho $$ > \"$2\"\nexec sleep 300\n");
+	/* No exec: meanwhile, the driver could not read the environment by which it knows a server.
+	 */
+	make_file(rig, "bin/elasticsearch", "#!/bin/sh\necho $$ > \"$2\"\nsleep 300\nexit\n");
 	make_file(rig, "bin/java", "");
 	make_file(rig, "release", "JAVA_VERSION=\"21\"\n");
 	make_file(rig, "lib/elasticsearch-8.19.0.jar", "");
