@@ -19,7 +19,8 @@ groups:
           summary: "{{ $labels.cluster }} has accepted no change for {{ $value | humanizeDuration }}"
 
       # A node reports its own statistics, but asks the master for the health. Without an answer, the health does not
-      # turn red: its metrics disappear.
+      # turn red: its metrics disappear. Newer versions of Elasticsearch, such as 8.19, also ask the master for a part of
+      # the statistics. There, a silent master fires the next rule instead, for healthy nodes too.
       - alert: ElasticsearchMasterSilent
         expr: >
           count by (cluster) (
@@ -39,7 +40,7 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "The node at {{ $labels.instance }} does not respond, or its exporter is down"
+          summary: "No statistics from {{ $labels.instance }}: its node, its exporter or the master does not respond"
 
       # A restart may fall between two scrapes, but it resets the uptime. A pod comes back with another address, so
       # this follows the node's name.

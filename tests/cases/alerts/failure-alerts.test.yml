@@ -67,9 +67,9 @@ tests:
         eval_time: 1m
         exp_alerts:
           - exp_labels: {severity: warning, job: elasticsearch, instance: a}
-            exp_annotations: {summary: "The node at a does not respond, or its exporter is down"}
+            exp_annotations: {summary: "No statistics from a: its node, its exporter or the master does not respond"}
           - exp_labels: {severity: warning, job: elasticsearch, instance: b}
-            exp_annotations: {summary: "The node at b does not respond, or its exporter is down"}
+            exp_annotations: {summary: "No statistics from b: its node, its exporter or the master does not respond"}
 
   - name: the master a is cut off, so first b gets no health, and then a
     interval: 15s
