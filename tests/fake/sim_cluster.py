@@ -260,6 +260,8 @@ class TransportHandler(socketserver.BaseRequestHandler):
 
 class Handler(http.server.BaseHTTPRequestHandler):
     protocol_version = "HTTP/1.1"
+    # Otherwise an answer takes 40 ms, which saves the tests four of five polls.
+    disable_nagle_algorithm = "SIM_PROMPT" in os.environ
 
     def log_message(self, *args):
         pass

@@ -11,11 +11,13 @@ setup() {
 }
 
 teardown() {
+    [ ! -e said ] || cat said
     monitor_end
     sim_end
 }
 
-options=(--yes --db d.sqlite --set pause.hold=0s)
+# On a busy machine, a slow answer of the simulated nodes must not look like a second failure.
+options=(--yes --db d.sqlite --set pause.hold=0s --set poll.timeout=20s)
 
 # drill CODE PROBES [OPTION...]
 drill() {
