@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Would the node come back? check --connect says what would happen, and run refuses it before any fault.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # rejoin check PLAN --connect: what would go wrong is told before anything is done.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # First contact: the options for TLS and credentials, and one attempt that names all that is missing.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What 'rejoin init' makes of clusters as people run them: each of these nodes only describes itself.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # bats's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Drills of containers, with a simulated engine: what is refused before anything is done, and which container is stopped.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/sim_common.bash
 

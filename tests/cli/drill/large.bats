@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Clusters with more nodes than a recording has room for: a few are polled, and the others are known from their answers.
+# bats file_tags=thorough
 # shellcheck disable=SC2154,SC2034 # bats sets output and status; sim_end reads sim_pid
 load ../common/sim_common.bash
 

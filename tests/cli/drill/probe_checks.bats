@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The user's own checks, and the place of searches, alerts and checks in a trial.
+# bats file_tags=thorough
 # shellcheck disable=SC2016,SC2154 # for the inner shell; sim_start's and bats's
 load ../common/sim_common.bash
 load ../common/monitor_common.bash

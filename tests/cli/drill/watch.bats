@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-collector watch on nodes that come and go: what others do becomes a trial, and nothing else is said.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # heal always has a way out: it sees faults that are gone already, and records what an operator has dealt with.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim's and bats's
 bats_require_minimum_version 1.5.0
 load ../common/sim_common.bash

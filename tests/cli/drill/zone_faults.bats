@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Zones that fall silent, short faults, and heal with several nodes. tests/campaign/zone_faults.bats has every driver and fault.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's and bats's
 load zone_faults.bash
 

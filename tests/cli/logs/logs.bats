@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # rejoin logs: past elections, out of logs in every layout, and what these logs do not say.
+# bats file_tags=thorough
 
 load logs_common.bash
 

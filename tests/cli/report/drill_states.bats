@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # What every verb that reads a recording says of drills in different states (drill_states.py). It stands in
 # tests/cases/report/states; "UPDATE=1 bats tests/cli/report/drill_states.bats" writes it anew. proposed_commands.bats runs what they propose.
+# bats file_tags=thorough
 
 setup() {
     cli=${BATS_TEST_DIRNAME%/*}

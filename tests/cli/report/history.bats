@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Many drills: list, --since and --until, and what changed over time.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # report_common.bash
 bats_require_minimum_version 1.5.0
 load report_common.bash
