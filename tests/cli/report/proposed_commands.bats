@@ -166,7 +166,8 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 @test "the disk was full: nobody knows whether the node is back, until heal has looked" {
     [ "$EUID" -eq 0 ] || skip "only root can mount a small file system"
     mkdir small
-    mount -t tmpfs -o size=328k tmpfs small || skip "no tmpfs here"
+    # Room for the empty tables and the first step, but not for the trial. It grows with the schema.
+    mount -t tmpfs -o size=360k tmpfs small || skip "no tmpfs here"
     run env -C small rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2
     cp small/d.sqlite .
     umount small
