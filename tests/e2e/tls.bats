@@ -120,6 +120,7 @@ END
     nothing_stays_done drill.sqlite
 }
 
+# bats test_tags=campaign
 @test "each role in docs/clusters.md is enough for what the page says, and check names what a role lacks" {
     await cluster_is_green
     tls_plan handover
@@ -271,6 +272,7 @@ behind_fronts() {
     in_none_of ../secrets api.sqlite bearer.sqlite made-api made-bearer refused-* out-* log-* plan.yml fronts.yml
 }
 
+# bats test_tags=campaign
 @test "a right pin will do, and unchecked certificates are told of in the report" {
     await cluster_is_green
     tls_plan noop
