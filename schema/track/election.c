@@ -37,14 +37,14 @@ static const struct snapshot *find_agreed_view(const struct track *t)
 
 static void update_agreement(struct track *t)
 {
-	const struct agreement *before = election_current_agreement(t);
+	bool was_agreed = t->is_agreed;
 	struct agreement now = {find_agreed_view(t), INTERVAL_NEVER};
 
 	t->is_agreed = now.view != NULL;
 	if (!t->is_agreed)
 		return;
 	/* Something else has changed in the view, such as a member. */
-	if (before && track_same_office(before->view, now.view))
+	if (was_agreed && track_same_office(election_current_agreement(t)->view, now.view))
 		return;
 	track_each_survivor (n, t)
 		now.at = interval_last(now.at, n->office_since);
