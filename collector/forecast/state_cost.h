@@ -35,7 +35,7 @@ int64_t state_cost_delay_us(const struct state_size *size);
 struct state_recovery {
 	int64_t n_copies; /* on one data node, on average */
 	int64_t us;
-	bool is_extrapolated; /* No node of the study had so many copies. */
+	bool is_extrapolated; /* more copies on a node than the study measured */
 };
 /* Returns how long a data node that comes back needs for its shards, if they are empty. The shards
  * must be known. */

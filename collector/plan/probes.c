@@ -93,8 +93,8 @@ static key_list keys_of(enum probe_kind kind)
 	return keys;
 }
 
-/* Returns the names in a section of the probe ("" for its top), with NULL at the end. There are
- * none if it is no section. */
+/* Returns the names in a section of the probe ("" for its top), with NULL at the end. The list
+ * is empty if there is no such section. */
 static plan_texts names_in(const key_list *keys, const char *section)
 {
 	plan_texts names = {0};

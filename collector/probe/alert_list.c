@@ -51,7 +51,7 @@ static bool key_is(const struct alert_list *list, const char *key)
 	return strcmp(list->key.s, key) == 0;
 }
 
-/* Takes any value. Returns "" if it is no text. */
+/* Reads the next value. Returns "" unless it is a string. */
 static const char *take_word(struct alert_list *list)
 {
 	if (json_cursor_take_text(&list->cursor, MAX_TEXT_BYTES, &list->text))

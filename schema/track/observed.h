@@ -1,7 +1,7 @@
 /* observed: the times that follow from searches, alerts and checks. Pure.
  *
  * Time in which a probe could not tell is never taken as time without an alert or a failure. It
- * widens the interval of a metric, and if nothing is left to say, there is no metric. */
+ * widens the interval of a metric, or leaves the metric out if it has no bound. */
 #ifndef REJOIN_SCHEMA_TRACK_OBSERVED_H
 #define REJOIN_SCHEMA_TRACK_OBSERVED_H
 
