@@ -1,10 +1,10 @@
 /* rejoin: one program with every verb. Under the names rejoin-collector and rejoin-report, it has
  * the verbs of that half only. */
-#include "collector/verbs.h"
+#include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/str.h"
-#include "report/verbs.h"
+#include "report/verbs/verbs.h"
 #include <string.h>
 
 /* Grouped by task, in the order in which a newcomer needs them. */

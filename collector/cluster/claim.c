@@ -1,5 +1,5 @@
 #include "collector/cluster/claim.h"
-#include "collector/cluster/mark.h"
+#include "collector/cluster/api/mark.h"
 #include "schema/sql.h"
 #include <inttypes.h>
 

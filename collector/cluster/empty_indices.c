@@ -1,5 +1,5 @@
 #include "collector/cluster/empty_indices.h"
-#include "collector/cluster/ask.h"
+#include "collector/cluster/api/ask.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"

@@ -3,7 +3,7 @@
 #define REJOIN_COLLECTOR_CLUSTER_IDENTIFY_H
 
 #include "collector/plan/plan.h"
-#include "lib/http.h"
+#include "lib/net/http.h"
 
 /* Asks the host for its name, and fills in name, master_eligible and process. ERR_ENV if it does
  * not answer like a node. */

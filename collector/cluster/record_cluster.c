@@ -1,15 +1,15 @@
 /* Stores what the nodes of the open cluster say about themselves. */
-#include "collector/cluster/ask.h"
+#include "collector/cluster/api/ask.h"
 #include "collector/cluster/identify.h"
-#include "collector/cluster/master_load.h"
+#include "collector/cluster/observe/master_load.h"
 #include "collector/cluster/session.h"
 #include "lib/clock.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/str.h"
-#include "schema/limits.h"
 #include "schema/seal/seal.h"
 #include "schema/sql.h"
+#include "schema/types/limits.h"
 #include <stdlib.h>
 #include <string.h>
 

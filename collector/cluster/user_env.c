@@ -1,15 +1,15 @@
 #include "collector/cluster/user_env.h"
-#include "collector/driver/call.h"
+#include "collector/driver/subprocess.h"
 #include "lib/mem.h"
 #include <stdlib.h>
 
 void user_env_set_study(plan_texts *env, const struct plan *plan)
 {
-	call_set_env(env, "PATH", getenv("PATH"));
-	call_set_env(env, "HOME", getenv("HOME"));
+	subprocess_set_env(env, "PATH", getenv("PATH"));
+	subprocess_set_env(env, "HOME", getenv("HOME"));
 	for (size_t i = 0; i < plan->hooks.env.n; i++)
-		call_pass_variable(env, plan->hooks.env.v[i]);
-	call_set_env(env, "REJOIN_STUDY", plan->study_name);
+		subprocess_pass_variable(env, plan->hooks.env.v[i]);
+	subprocess_set_env(env, "REJOIN_STUDY", plan->study_name);
 }
 
 void user_env_set_trial(plan_texts *env, const struct plan *plan, const struct schedule_slot *slot)
@@ -17,7 +17,7 @@ void user_env_set_trial(plan_texts *env, const struct plan *plan, const struct s
 	const struct plan_arm *arm = &plan->arms.v[slot->arm];
 	mem_auto char *number = mem_printf("%d", (int)slot->position);
 
-	call_set_env(env, "REJOIN_TRIAL", number);
-	call_set_env(env, "REJOIN_CLUSTER", plan->clusters.v[arm->cluster].label);
-	call_set_env(env, "REJOIN_FAULT", fault_names[arm->fault]);
+	subprocess_set_env(env, "REJOIN_TRIAL", number);
+	subprocess_set_env(env, "REJOIN_CLUSTER", plan->clusters.v[arm->cluster].label);
+	subprocess_set_env(env, "REJOIN_FAULT", fault_names[arm->fault]);
 }

@@ -1,4 +1,4 @@
-/* user_env: the environment of the plan's hooks and checks, for call_spec. Free it with
+/* user_env: the environment of the plan's hooks and checks, for subprocess_spec. Free it with
  * vec_free. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_USER_ENV_H
 #define REJOIN_COLLECTOR_CLUSTER_USER_ENV_H

@@ -1,11 +1,11 @@
 #include "collector/drill/check_connect.h"
-#include "collector/cluster/ask.h"
-#include "collector/cluster/credentials.h"
+#include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/credentials.h"
 #include "collector/cluster/identify.h"
+#include "collector/drill/dry_run.h"
 #include "collector/drill/hooks.h"
-#include "collector/drill/rehearsal.h"
 #include "lib/clock.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 
 #define LIMIT_US (10 * US_PER_S)
 
@@ -92,7 +92,7 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 		ready_say(lines, READY_OK, "hooks.guard says yes");
 	hooks_free(hooks);
 	if (driver_ops_by_name(s->plan->driver)->owns_nodes) {
-		rehearsal_ask(s, lines);
+		dry_run_ask(s, lines);
 		return;
 	}
 	if (credentials_apply(s->plan, s->http, ret_refusal) || identify_nodes(s, ret_refusal)) {
@@ -107,7 +107,7 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 	vec_for (cluster, &s->plan->clusters)
 		if (cluster->hosts.n && !loop_interrupted(s->loop))
 			check_rights(s, cluster, lines);
-	rehearsal_ask(s, lines);
+	dry_run_ask(s, lines);
 	s->driver->ops->free(s->driver);
 }
 

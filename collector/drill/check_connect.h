@@ -4,7 +4,7 @@
 #ifndef REJOIN_COLLECTOR_DRILL_CHECK_CONNECT_H
 #define REJOIN_COLLECTOR_DRILL_CHECK_CONNECT_H
 
-#include "collector/preflight/ready.h"
+#include "collector/safety/preflight/ready.h"
 
 /* Checks every cluster of the plan that exists already. Each finding is a line, good or bad. An
  * error is only what prevents the check itself (ERR_INTERRUPTED, ERR_ENV). Call ready_done in any

@@ -26,8 +26,8 @@ static void judge_cluster(struct drill *d, const struct trial *t)
 	}
 	if (!drill_n_slots_after(d, t->slot))
 		return;
-	if (t->mishap.kind)
-		snprintf(reason, size, "the run ends here, because %s", t->mishap.what);
+	if (t->anomaly.kind)
+		snprintf(reason, size, "the run ends here, because %s", t->anomaly.what);
 	else if (t->is_still_recovering)
 		snprintf(reason, size,
 			 "the run ends here, because shards are still recovering; go on with "

@@ -1,21 +1,21 @@
 #include "collector/drill/setup.h"
-#include "collector/cluster/credentials.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/cluster/host.h"
 #include "collector/cluster/identify.h"
 #include "collector/drill/drill.h"
-#include "collector/drill/host.h"
+#include "collector/drill/dry_run.h"
 #include "collector/drill/plan_secrets.h"
-#include "collector/drill/rehearsal.h"
 #include "collector/drill/resume.h"
 #include "collector/drill/study.h"
-#include "collector/heal/heal.h"
-#include "collector/heal/trust.h"
-#include "collector/preflight/confirm.h"
-#include "collector/preflight/ready.h"
+#include "collector/safety/heal/heal.h"
+#include "collector/safety/heal/trust.h"
+#include "collector/safety/preflight/confirm.h"
+#include "collector/safety/preflight/ready.h"
 #include "lib/cli/log.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
-#include "lib/secret.h"
 #include "lib/str.h"
-#include "schema/verify/door.h"
+#include "schema/verify/precheck.h"
 #include "schema/verify/verify.h"
 #include <errno.h>
 #include <stdlib.h>
@@ -58,7 +58,7 @@ static int require_intact(struct store *store, struct err *err)
 {
 	struct verify checked;
 
-	door_check(store, DOOR_EXTEND, &checked, err);
+	precheck_check(store, PRECHECK_EXTEND, &checked, err);
 	verify_done(&checked);
 	return err->code;
 }
@@ -73,7 +73,7 @@ static int reopen_recording(struct drill *d, const struct setup_options *args, s
 	bool heals_first = heal_may_be_needed(args->db);
 	int n_healed;
 
-	if (!heals_first && door_pass(args->db, DOOR_EXTEND, NULL, err))
+	if (!heals_first && precheck_pass(args->db, PRECHECK_EXTEND, NULL, err))
 		return err->code;
 	if (store_open(args->db, STORE_APPEND, &s->store, err) || resume_find(d, err))
 		return err->code;
@@ -98,8 +98,8 @@ static void record_refusal(struct drill *d, const char *db, const char *command_
 	struct verify checked = {0};
 
 	if (s->store)
-		door_check(s->store, DOOR_SIGN, &checked, &ignored);
-	else if (door_pass(db, DOOR_SIGN, NULL, &ignored) == 0)
+		precheck_check(s->store, PRECHECK_SIGN, &checked, &ignored);
+	else if (precheck_pass(db, PRECHECK_SIGN, NULL, &ignored) == 0)
 		store_open(db, STORE_APPEND, &s->store, &ignored);
 	verify_done(&checked);
 	if (!ignored.code)
@@ -156,7 +156,7 @@ static int check_and_confirm(const struct session *s, bool yes, struct err *err)
 		return 0;
 	log_status("checking whether the drill can begin");
 	ready_check(s, s->plan->limit.gate_us, &lines);
-	rehearsal_check_access(s, &lines);
+	dry_run_check_access(s, &lines);
 	if (loop_interrupted(s->loop))
 		err_set(err, ERR_INTERRUPTED, "interrupted");
 	else if (ready_refuse(&lines, err) == 0)

@@ -4,7 +4,7 @@
 #define REJOIN_COLLECTOR_DRILL_SETUP_H
 
 #include "collector/drill/watch.h"
-#include "lib/sign.h"
+#include "lib/crypto/sign.h"
 
 struct setup_options {
 	const char *db; /* NULL: the study's name and ".sqlite" */

@@ -5,7 +5,7 @@
 #include "collector/cluster/session.h"
 #include "collector/drill/hooks.h"
 #include "collector/plan/schedule.h"
-#include "collector/preflight/comeback.h"
+#include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/trial/state.h"
 #include "schema/seal/seal.h"
 
@@ -14,9 +14,9 @@ struct drill {
 	const struct sign_key *sign_key; /* signs the head of the seal; NULL: it stays unsigned */
 	char head[HASH_HEX_SIZE];	 /* of the seal; "": the study was not closed */
 	schedule schedule;
-	bool extends;		   /* resumed with more trials than the study had */
-	struct hooks *hooks;	   /* set during drill_run; NULL: the plan has none */
-	struct comeback *comeback; /* set during drill_run */
+	bool extends;			     /* resumed with more trials than the study had */
+	struct hooks *hooks;		     /* set during drill_run; NULL: the plan has none */
+	struct restart_check *restart_check; /* set during drill_run */
 	size_t n_failed;
 	struct trial_history history;
 	int64_t worst_downtime_us; /* without a master, in one trial */

@@ -1,5 +1,5 @@
 #include "collector/drill/study.h"
-#include "collector/drill/host.h"
+#include "collector/cluster/host.h"
 #include "collector/drill/resume.h"
 #include "lib/mem.h"
 #include "schema/sql.h"

@@ -1,7 +1,7 @@
 /* risk: what would go wrong if a node were stopped now, as far as only its driver can tell.
  *
- * driver_foresee fills a struct risks. The driver only states facts. Whether a drill may go on is
- * decided in collector/preflight. */
+ * driver_assess fills a struct risks. The driver only states facts. Whether a drill may go on is
+ * decided in collector/safety/preflight. */
 #ifndef REJOIN_COLLECTOR_DRIVER_RISK_H
 #define REJOIN_COLLECTOR_DRIVER_RISK_H
 

@@ -6,8 +6,8 @@
 #define REJOIN_COLLECTOR_DRIVER_SERVICE_H
 
 #include "lib/err.h"
-#include "lib/http.h"
-#include "lib/loop.h"
+#include "lib/net/http.h"
+#include "lib/net/loop.h"
 #include "lib/str.h"
 #include <jansson.h>
 

@@ -2,7 +2,7 @@
 #ifndef REJOIN_COLLECTOR_NODELOG_ENTRY_H
 #define REJOIN_COLLECTOR_NODELOG_ENTRY_H
 
-#include "lib/instant.h"
+#include "lib/format/instant.h"
 #include "lib/str.h"
 
 /* Any of them may be NULL. */

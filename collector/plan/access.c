@@ -1,6 +1,6 @@
 #include "collector/plan/access.h"
 #include "collector/plan/write.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include <stdlib.h>
 #include <string.h>

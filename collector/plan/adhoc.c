@@ -1,9 +1,9 @@
 /* Makes a plan from the command line alone: --hosts and what goes with it. */
 #include "collector/plan/adhoc.h"
 #include "collector/plan/impl.h"
-#include "lib/address.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
+#include "lib/net/address.h"
 #include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>

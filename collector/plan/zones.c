@@ -1,5 +1,5 @@
 #include "collector/plan/zones.h"
-#include "collector/plan/value.h"
+#include "collector/plan/parse/value.h"
 #include "lib/mem.h"
 #include <inttypes.h>
 #include <string.h>

@@ -1,6 +1,6 @@
 #include "collector/probe/alert_list.h"
 #include "collector/probe/alert_text.h"
-#include "lib/address.h"
+#include "lib/net/address.h"
 #include "lib/vec.h"
 #include <string.h>
 

@@ -7,8 +7,8 @@
 #ifndef REJOIN_COLLECTOR_PROBE_ALERT_LIST_H
 #define REJOIN_COLLECTOR_PROBE_ALERT_LIST_H
 
-#include "collector/plan/alert_match.h"
-#include "lib/json_cursor.h"
+#include "collector/plan/probes/alert_match.h"
+#include "lib/format/json_cursor.h"
 
 enum alert_source { ALERTS_OF_PROMETHEUS, ALERTS_OF_ALERTMANAGER };
 

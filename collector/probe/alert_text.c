@@ -1,8 +1,8 @@
 #include "collector/probe/alert_text.h"
-#include "lib/hash.h"
-#include "lib/json.h"
+#include "lib/crypto/hash.h"
+#include "lib/format/json.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
-#include "lib/secret.h"
 #include "lib/utf8.h"
 #include <stdlib.h>
 #include <string.h>

@@ -7,7 +7,7 @@
 #ifndef REJOIN_COLLECTOR_PROBE_ALERT_TEXT_H
 #define REJOIN_COLLECTOR_PROBE_ALERT_TEXT_H
 
-#include "collector/plan/alert_match.h"
+#include "collector/plan/probes/alert_match.h"
 #include "lib/str.h"
 
 /* Sorts labels. Replaces ret_name with the alert's name, and ret_labels with canonical JSON. */

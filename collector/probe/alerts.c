@@ -1,6 +1,6 @@
 /* The probe that asks Prometheus or Alertmanager which alerts fire. Any answer but a whole list is
  * PROBE_UNKNOWN with its reason, never a list without alerts. */
-#include "collector/cluster/credentials.h"
+#include "collector/cluster/api/credentials.h"
 #include "collector/probe/alert_list.h"
 #include "collector/probe/kind.h"
 #include "lib/clock.h"

@@ -1,6 +1,6 @@
 /* The kind "check": a URL or a command of the user's. */
-#include "collector/cluster/credentials.h"
-#include "collector/driver/call.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/driver/subprocess.h"
 #include "collector/probe/kind.h"
 #include "lib/mem.h"
 #include <string.h>
@@ -11,8 +11,8 @@ enum { UNAUTHORIZED = 401, FORBIDDEN = 403, EXIT_CANNOT_RUN = 126, EXIT_NOT_FOUN
 struct check_lane {
 	struct probe *probe;
 	int number;
-	struct http_call *request; /* of a URL; NULL until the lane is used */
-	struct call *command;	   /* NULL while none runs */
+	struct http_call *request;  /* of a URL; NULL until the lane is used */
+	struct subprocess *command; /* NULL while none runs */
 };
 
 struct check {
@@ -70,15 +70,15 @@ static int open_url(struct probe *probe, struct check *check, struct err *err)
 
 /* ---- a command ------------------------------------------------------------------------------- */
 
-static void on_command_end(void *arg, struct call_result *result)
+static void on_command_end(void *arg, struct subprocess_result *result)
 {
 	struct check_lane *lane = arg;
-	bool has_not_run = result->end == CALL_EXITED &&
+	bool has_not_run = result->end == SUBPROCESS_EXITED &&
 			   (result->code == EXIT_CANNOT_RUN || result->code == EXIT_NOT_FOUND);
 	const char *why = result->why.s + strlen("sh: ");
 
 	lane->command = NULL;
-	if (call_worked(result))
+	if (subprocess_worked(result))
 		probe_answer(lane->probe, lane->number, PROBE_OK, NULL);
 	else
 		probe_answer(lane->probe, lane->number, has_not_run ? PROBE_UNKNOWN : PROBE_FAILED,
@@ -91,17 +91,17 @@ static void begin_command(struct check_lane *lane)
 	/* The output may hold secrets that rejoin cannot recognize, and reading much of it would
 	 * delay the polls. So only 'check --connect' looks at it. */
 	mem_auto char *script = mem_printf(
-		"%s%s", probe->is_rehearsal ? "" : "exec >/dev/null 2>&1; ", probe->spec->command);
+		"%s%s", probe->is_dry_run ? "" : "exec >/dev/null 2>&1; ", probe->spec->command);
 	char *const argv[] = {(char *)"/bin/sh", (char *)"-c", script, NULL};
-	const struct call_spec spec = {.argv = argv,
-				       .envp = probe->env->v,
-				       .timeout_us = probe->spec->timeout_us,
-				       .ends_its_group = true,
-				       .fn = on_command_end,
-				       .arg = lane};
+	const struct subprocess_spec spec = {.argv = argv,
+					     .envp = probe->env->v,
+					     .timeout_us = probe->spec->timeout_us,
+					     .ends_its_group = true,
+					     .fn = on_command_end,
+					     .arg = lane};
 	struct err err = ERR_INIT;
 
-	if (call_begin(probe->loop, &spec, &lane->command, &err))
+	if (subprocess_begin(probe->loop, &spec, &lane->command, &err))
 		probe_answer(probe, lane->number, PROBE_UNKNOWN, err.text);
 }
 
@@ -134,7 +134,7 @@ static void check_cancel(struct probe *probe, int lane)
 
 	http_call_free(busy->request);
 	busy->request = NULL;
-	call_abandon(busy->command);
+	subprocess_abandon(busy->command);
 	busy->command = NULL;
 }
 

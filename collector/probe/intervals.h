@@ -9,7 +9,7 @@
 #define REJOIN_COLLECTOR_PROBE_INTERVALS_H
 
 #include "lib/vec.h"
-#include "schema/track/rows.h"
+#include "schema/types/rows.h"
 #include <jansson.h>
 
 /* An alert that an answer has listed. */

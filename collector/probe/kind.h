@@ -10,10 +10,10 @@
 
 #include "collector/driver/driver.h"
 #include "collector/plan/plan.h"
-#include "lib/http.h"
-#include "lib/loop.h"
+#include "lib/net/http.h"
+#include "lib/net/loop.h"
 #include "lib/str.h"
-#include "schema/track/words.h"
+#include "schema/types/words.h"
 
 enum {
 	PROBE_MAX_LANES = 64,
@@ -36,8 +36,8 @@ struct probe {
 	/* What to call the index that rejoin makes for a search that names none. The engine removes
 	 * it. NULL in 'check --connect', which changes nothing. */
 	const char *own_index;
-	const plan_texts *env; /* of commands, for call_spec */
-	bool is_rehearsal;     /* nothing is timed or recorded, as in 'check --connect' */
+	const plan_texts *env; /* of commands, for subprocess_spec */
+	bool is_dry_run;       /* nothing is timed or recorded, as in 'check --connect' */
 
 	/* Set by the kind's open: */
 	void *state;

@@ -1,7 +1,7 @@
 #include "collector/probe/prober.h"
 #include "lib/clock.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
-#include "lib/secret.h"
 #include "lib/utf8.h"
 #include <string.h>
 

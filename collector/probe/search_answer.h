@@ -4,8 +4,8 @@
 #ifndef REJOIN_COLLECTOR_PROBE_SEARCH_ANSWER_H
 #define REJOIN_COLLECTOR_PROBE_SEARCH_ANSWER_H
 
-#include "lib/http.h"
-#include "schema/track/words.h"
+#include "lib/net/http.h"
+#include "schema/types/words.h"
 
 /* The parts of an answer that are read, for filter_path. */
 #define SEARCH_ANSWER_PARTS                                                                        \

@@ -1,7 +1,7 @@
 #include "collector/probe/search_index.h"
-#include "collector/cluster/ask.h"
+#include "collector/cluster/api/ask.h"
 #include "lib/clock.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 
 /* A large cluster should not get hundreds of shards for a probe. */
 enum { MAX_SHARDS = 12 };

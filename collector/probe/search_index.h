@@ -7,7 +7,7 @@
 #define REJOIN_COLLECTOR_PROBE_SEARCH_INDEX_H
 
 #include "collector/driver/driver.h"
-#include "lib/http.h"
+#include "lib/net/http.h"
 
 enum { SEARCH_INDEX_N_DOCUMENTS = 100 };
 

@@ -2,7 +2,7 @@
 #include "collector/trial/steps.h"
 #include "collector/trial/target.h"
 #include "lib/clock.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <stdlib.h>

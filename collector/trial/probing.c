@@ -3,7 +3,7 @@
 #include "collector/probe/probes.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
-#include "schema/track/observed.h"
+#include "schema/derive/probe_times.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -73,7 +73,7 @@ static bool has_new_alert(const struct trial *t)
 	/* This is asked after every event, and thousands of alerts may have fired before. */
 	for (size_t i = t->probing.n_rows_before_fault; i < alerts->rows.n; i++)
 		if (alerts->rows.v[i].times.state == PROBE_FIRING &&
-		    observed_alert_cause(&alerts->rows.v[i].times, t->probing.fault_us) ==
+		    probe_times_alert_cause(&alerts->rows.v[i].times, t->probing.fault_us) ==
 			    ALERT_AFTER_FAULT)
 			return true;
 	return false;
@@ -258,16 +258,16 @@ bool probing_needs_time(const struct trial *t)
 	if (!t->probing.fault_us || t->probing.is_finished || t->interrupted || t->err.code)
 		return false;
 	/* The run ends after each of these, and somebody must look at the cluster soon. */
-	if (t->mishap.kind || t->misfire || t->left_worse.n || t->may_end_node >= 0)
+	if (t->anomaly.kind || t->misfire || t->left_worse.n || t->may_end_node >= 0)
 		return false;
 	return trial_is_whole(t, NULL, 0);
 }
 
-static bool has_mishap(void *arg)
+static bool has_anomaly(void *arg)
 {
 	const struct trial *t = arg;
 
-	return t->mishap.kind != MISHAP_NONE;
+	return t->anomaly.kind != ANOMALY_NONE;
 }
 
 /* Returns true once each probe that is repeated has answered a question of this phase. Searches
@@ -289,7 +289,7 @@ static bool recovered_tick(void *arg)
 		    last->times.begin.lo_us != TRACK_NEVER)
 			is_done = false;
 	}
-	return is_done || has_mishap(t);
+	return is_done || has_anomaly(t);
 }
 
 /* Returns true once each check with when: after has ended. */
@@ -304,7 +304,7 @@ static bool after_checks_tick(void *arg)
 		prober_ask_since(p, t->probing.fault_us);
 		is_done &= prober_is_idle(p);
 	}
-	return is_done || has_mishap(t);
+	return is_done || has_anomaly(t);
 }
 
 /* Returns true once every probe that is repeated has its last answer. */
@@ -318,7 +318,7 @@ static bool last_answers_tick(void *arg)
 			prober_ask_since(p, t->probing.ask_since_us);
 		is_done &= prober_is_idle(p);
 	}
-	return is_done || has_mishap(t);
+	return is_done || has_anomaly(t);
 }
 
 /* The wait does not end with the first alert. A slower rule would then fire in the next trial, and
@@ -333,12 +333,12 @@ static int64_t end_of_alerts_us(const struct trial *t, int64_t settled_us)
 	return track_max(t->probing.fault_us + wait_us, settled_us + wait_us / PLAN_LATE_PART);
 }
 
-/* Returns false if a signal or a mishap has ended this wait, or an earlier one. */
+/* Returns false if a signal or an anomaly has ended this wait, or an earlier one. */
 static bool wait_undisturbed(struct trial *t, bool (*done)(void *), int64_t deadline_us)
 {
 	if (!t->interrupted)
 		trial_wait(t, done, deadline_us);
-	return !t->interrupted && !has_mishap(t);
+	return !t->interrupted && !has_anomaly(t);
 }
 
 void probing_finish(struct trial *t)
@@ -349,7 +349,7 @@ void probing_finish(struct trial *t)
 	t->probing.ask_since_us = settled_us;
 	if (!wait_undisturbed(t, recovered_tick, settled_us + t->session->plan->limit.gate_us) ||
 	    !wait_undisturbed(t, after_checks_tick, 0) ||
-	    !wait_undisturbed(t, has_mishap, end_of_alerts_us(t, settled_us)))
+	    !wait_undisturbed(t, has_anomaly, end_of_alerts_us(t, settled_us)))
 		return;
 	/* One more answer of each shows how things stood at the very end. */
 	t->probing.ask_since_us = clock_us();

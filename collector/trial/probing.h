@@ -24,7 +24,7 @@ bool probing_lets_victims_return(void *trial);
 /* True if the trial must go on for the probes, now that it has settled. */
 bool probing_needs_time(const struct trial *trial);
 /* Waits until searches and checks pass again, runs the checks that come after the trial, and waits
- * for late alerts. A signal or a mishap ends this at once. */
+ * for late alerts. A signal or an anomaly ends this at once. */
 void probing_finish(struct trial *trial);
 /* Gives up what is still under way, and judges the required probes. Call it however the trial has
  * ended. */

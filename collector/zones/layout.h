@@ -3,7 +3,7 @@
  * Begin with zone_loss.h, which decides from a layout what the loss of a zone means. This module
  * makes a layout from a cluster's responses, and layout_ask.h gets these. Only that one and
  * same_zones.h, for --resume, are not pure. The zones here are places that fail together;
- * lib/zone.h is about time zones. */
+ * lib/format/timezone.h is about time zones. */
 #ifndef REJOIN_COLLECTOR_ZONES_LAYOUT_H
 #define REJOIN_COLLECTOR_ZONES_LAYOUT_H
 

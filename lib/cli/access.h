@@ -8,8 +8,8 @@
 #ifndef REJOIN_LIB_CLI_ACCESS_H
 #define REJOIN_LIB_CLI_ACCESS_H
 
-#include "lib/auth.h"
 #include "lib/cli/opt.h"
+#include "lib/net/auth.h"
 
 /* A text is NULL if its option was not given. */
 struct access_options {

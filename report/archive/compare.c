@@ -1,7 +1,7 @@
 /* Compares the files of an archive with those that its recording gives. manifest.json says what
  * made them, but a forger can write that, too. So it never decides what is compared, only whether a
  * difference can have an honest cause. */
-#include "lib/text.h"
+#include "lib/format/text.h"
 #include "report/archive/archive.h"
 #include "report/out/interrupt.h"
 #include "schema/sql.h"

@@ -1,7 +1,7 @@
 #include "report/export/client.h"
 #include "lib/clock.h"
-#include "lib/http.h"
 #include "lib/mem.h"
+#include "lib/net/http.h"
 #include "report/out/interrupt.h"
 #include <ctype.h>
 #include <stdio.h>

@@ -2,7 +2,7 @@
  *
  * Integers are written in full, and reals with enough digits to read back the same value. NULL is
  * an empty field in CSV and null in JSON. Invalid UTF-8 becomes U+FFFD. For tables that people
- * read, see lib/table.h. */
+ * read, see lib/format/table.h. */
 #ifndef REJOIN_REPORT_EXPORT_ROWS_H
 #define REJOIN_REPORT_EXPORT_ROWS_H
 

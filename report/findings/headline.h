@@ -2,7 +2,7 @@
 #ifndef REJOIN_REPORT_FINDINGS_HEADLINE_H
 #define REJOIN_REPORT_FINDINGS_HEADLINE_H
 
-#include "report/findings/verdict.h"
+#include "report/findings/writer.h"
 
 /* Sets the text and the advice of the headline. Call this when all findings have been added. */
 void headline_write(struct finding_writer *w, enum verdict verdict);

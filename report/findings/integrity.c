@@ -1,5 +1,5 @@
 #include "report/findings/integrity.h"
-#include "lib/text.h"
+#include "lib/format/text.h"
 #include "schema/verify/verify.h"
 
 /* Hashing the trials of a larger file would take longer than a reader waits without noticing. */

@@ -4,7 +4,7 @@
 #ifndef REJOIN_REPORT_FINDINGS_INTEGRITY_H
 #define REJOIN_REPORT_FINDINGS_INTEGRITY_H
 
-#include "report/model/selection.h"
+#include "report/aggregate/selection.h"
 
 struct integrity {
 	bool is_changed; /* the seal is broken or missing, so no figure can be trusted */

@@ -1,6 +1,6 @@
-#include "report/findings/measurement.h"
+/* measurement: what a reader must know about how the times were taken, and how exact they are. */
 #include "report/findings/proposal.h"
-#include "report/findings/zones.h"
+#include "report/findings/writer.h"
 #include "report/model/incidents.h"
 #include <inttypes.h>
 #include <math.h>

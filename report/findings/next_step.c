@@ -1,7 +1,8 @@
-#include "report/findings/next_step.h"
-#include "report/findings/gate_probes.h"
+/* next_step: the one thing that a reader should do next, if possible with its command. */
 #include "report/findings/proposal.h"
 #include "report/findings/traits.h"
+#include "report/findings/writer.h"
+#include "report/gate/gate_probes.h"
 #include <inttypes.h>
 
 /* Returns the id of the first trial with this outcome; 0: there is none. */

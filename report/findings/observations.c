@@ -1,5 +1,7 @@
-#include "report/findings/observations.h"
+/* observations: what the cluster did in the trials: its longest times, its elections and its
+ * returns. */
 #include "report/findings/traits.h"
+#include "report/findings/writer.h"
 #include <inttypes.h>
 #include <math.h>
 

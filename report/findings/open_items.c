@@ -1,8 +1,8 @@
 #include "report/findings/open_items.h"
 #include "lib/keep.h"
-#include "report/findings/probe_words.h"
+#include "report/aggregate/probe_words.h"
 #include "report/findings/proposal.h"
-#include "schema/fault.h"
+#include "schema/types/fault.h"
 #include <inttypes.h>
 #include <string.h>
 

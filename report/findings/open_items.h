@@ -3,7 +3,7 @@
 #ifndef REJOIN_REPORT_FINDINGS_OPEN_ITEMS_H
 #define REJOIN_REPORT_FINDINGS_OPEN_ITEMS_H
 
-#include "report/findings/gate.h"
+#include "report/gate/gate.h"
 
 enum open_item_kind {
 	OPEN_ITEM_LEFT,	     /* the drill has not brought back every node */

@@ -1,5 +1,7 @@
-#include "report/findings/probes.h"
-#include "report/findings/probe_words.h"
+/* probes: who would have noticed? A sentence for the alerts, the searches and each check, and one
+ * more wherever a probe could not tell. */
+#include "report/aggregate/probe_words.h"
+#include "report/findings/writer.h"
 #include <math.h>
 #include <string.h>
 

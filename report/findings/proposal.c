@@ -1,5 +1,5 @@
 #include "report/findings/proposal.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/keep.h"
 #include "lib/str.h"
 #include <string.h>

@@ -2,7 +2,7 @@
 #ifndef REJOIN_REPORT_FINDINGS_PROPOSAL_H
 #define REJOIN_REPORT_FINDINGS_PROPOSAL_H
 
-#include "report/model/selection.h"
+#include "report/aggregate/selection.h"
 
 /* Returns the recording's path, quoted. */
 const char *proposal_path(const struct recording *recording);

@@ -1,9 +1,9 @@
 #include "report/findings/traits.h"
 #include "lib/keep.h"
 #include "lib/str.h"
-#include "report/findings/compare.h"
-#include "report/model/rounds.h"
-#include "schema/fault.h"
+#include "report/aggregate/rounds.h"
+#include "report/compare/compare.h"
+#include "schema/types/fault.h"
 
 const struct group *traits_slowest_group(const struct recording *r, enum metric metric)
 {

@@ -2,7 +2,7 @@
 #ifndef REJOIN_REPORT_FINDINGS_TRAITS_H
 #define REJOIN_REPORT_FINDINGS_TRAITS_H
 
-#include "report/model/selection.h"
+#include "report/aggregate/selection.h"
 
 /* Returns the group that took longest. NULL: none has the metric, or a trial timed out, so that the
  * longest time is not known. */

@@ -1,4 +1,5 @@
-#include "report/findings/verdict.h"
+/* verdict: has the drill passed? One word for the headline, and the finding that says why. */
+#include "report/findings/writer.h"
 #include <inttypes.h>
 
 static const struct {
@@ -59,8 +60,8 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 					   o->n_lost_writes == 1 ? "write was" : "writes were"));
 	if (o->n_recovered < o->n)
 		add_failed_trials(w, o, &reasons);
-	else if (o->has_mishap) /* It was in a warm-up or an interrupted trial, which do not count.
-				 */
+	else if (o->has_anomaly) /* It was in a warm-up or an interrupted trial, which do not count.
+				  */
 		add_reason(&reasons, "the drill did not go as planned");
 	if (o->probe_failure)
 		add_reason(&reasons, o->probe_failure);

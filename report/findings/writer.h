@@ -33,4 +33,98 @@ const char *writer_study_prefix(const struct finding_writer *w, size_t study);
 const char *writer_upper_first(const char *text);
 const char *writer_lower_first(const char *text);
 
+/* ---- outcomes.c ------------------------------------------------------------------------------ */
+
+struct outcomes {
+	size_t n, n_recovered;
+	size_t n_no_reelection, n_no_rejoin;
+	size_t n_unmeasured;
+	size_t n_disturbed, n_not_begun; /* both are among n_unmeasured */
+	int64_t n_lost_writes;
+	size_t n_missed;	   /* trials that missed the RTO */
+	const char *probe_failure; /* probes_failure_reason */
+	size_t fewest;		   /* trials of the set-up that has the fewest */
+	struct gate gate;	   /* of the plans' requirements */
+	bool has_objective;	   /* an RTO, requirements, or a required probe */
+	bool is_signed;		   /* somebody has accepted or rejected every study */
+	bool has_anomaly;	   /* something was not planned, or the cluster was left worse */
+};
+
+struct outcomes outcomes_count(const struct finding_writer *w);
+
+/* Adds the findings that explain the verdict, and those about clients and the loss of several
+ * nodes. */
+void outcomes_add_findings(struct finding_writer *w, const struct outcomes *o);
+
+/* ---- verdict.c ------------------------------------------------------------------------------- */
+
+/* The first that applies counts. */
+enum verdict {
+	VERDICT_NO_TRIAL, /* none has finished */
+	VERDICT_FAILED,
+	VERDICT_FROM_LOGS,
+	VERDICT_WATCHED,
+	VERDICT_REJECTED_IN_PART,
+	VERDICT_REJECTED,
+	VERDICT_NOT_FINISHED,
+	VERDICT_UNDECIDED,
+	VERDICT_PASSED,
+	VERDICT_NO_OBJECTIVE,
+	N_VERDICTS,
+};
+
+enum verdict verdict_of(const struct finding_writer *w, const struct outcomes *o);
+
+/* Adds the finding, and sets state, tone and sentence of the headline. */
+void verdict_add_finding(struct finding_writer *w, enum verdict verdict, const struct outcomes *o);
+
+/* Turns a verdict that is not bad already into "Not verified". */
+void verdict_withdraw(struct findings *findings);
+
+/* ---- next_step.c ----------------------------------------------------------------------------- */
+
+/* Adds the step that follows from the trials, if there is one. */
+void next_step_add(struct finding_writer *w, const struct outcomes *o);
+/* If nothing else has been proposed and there is no objective, proposes to test against one. */
+void next_step_add_objective(struct finding_writer *w, const struct outcomes *o);
+
+/* ---- observations.c -------------------------------------------------------------------------- */
+
+/* Adds the longest time without a master, as a finding of the given kind, and the slowest rejoin.
+ */
+void observations_add_longest(struct finding_writer *w, enum finding_kind kind);
+/* Adds nodes that also went away, two masters at once, contested elections and unsteady returns. */
+void observations_add_events(struct finding_writer *w);
+
+/* ---- measurement.c --------------------------------------------------------------------------- */
+
+/* Adds what took time that is not the cluster's, such as a collector that stood still. */
+void measurement_add_delays(struct finding_writer *w);
+/* Adds pooling, incidents, unchecked certificates, from when the times count, how many trials are
+ * missing, and the error from polling. */
+void measurement_add_notes(struct finding_writer *w);
+
+/* ---- differences.c --------------------------------------------------------------------------- */
+
+/* Says what w->to->answer has found, and what else may explain it. */
+void differences_add_set_ups(struct finding_writer *w);
+/* Says so if later trials took more or less time than earlier ones. */
+void differences_add_drift(struct finding_writer *w);
+
+/* ---- probes.c -------------------------------------------------------------------------------- */
+
+/* Adds findings of the kind FINDING_PROBE; none if no trial has a probe. */
+void probes_add_findings(struct finding_writer *w);
+
+/* Whether a plan requires a probe, which gives the drill something to pass. */
+bool probes_are_required(const struct model *model);
+/* For the verdict: "the required check 'shop' did not pass in 2 trials". NULL: all passed. */
+const char *probes_failure_reason(const struct model *model);
+
+/* ---- zones.c --------------------------------------------------------------------------------- */
+
+void zones_add_findings(const struct recording *recording, struct findings *findings);
+/* True if these findings speak for incidents of this kind. */
+bool zones_tells(const char *incident_kind);
+
 #endif

@@ -1,4 +1,5 @@
-#include "report/findings/zones.h"
+/* zones: findings about the zones that a drill took, and about the votes that it moved. */
+#include "report/findings/writer.h"
 #include "report/out/phrase.h"
 #include <ctype.h>
 #include <inttypes.h>

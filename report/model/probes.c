@@ -25,7 +25,7 @@ static void add_alert(struct probe_reader *reader, const struct store_row *row,
 {
 	struct model_probe *probe = reader->probe;
 	mem_auto char *name = text_clean(store_text(row, REPORT_PROBE_INTERVALS_ALERT));
-	enum alert_cause cause = observed_alert_cause(firing, reader->fault_us);
+	enum alert_cause cause = probe_times_alert_cause(firing, reader->fault_us);
 	struct interval began = interval_after(firing->begin, reader->fault_us);
 
 	if (!name || store_is_null(row, REPORT_PROBE_INTERVALS_LABELS))
@@ -57,7 +57,7 @@ static void keep_interval(struct probe_reader *reader, const struct store_row *r
 	keep_push(&reader->probe->intervals,
 		  (struct probe_interval){
 			  .state = times->state,
-			  .cause = observed_alert_cause(times, reader->fault_us),
+			  .cause = probe_times_alert_cause(times, reader->fault_us),
 			  .alert = text_column(row, REPORT_PROBE_INTERVALS_ALERT),
 			  .labels = text_column(row, REPORT_PROBE_INTERVALS_LABELS),
 			  .detail = text_column(row, REPORT_PROBE_INTERVALS_DETAIL),
@@ -103,15 +103,16 @@ static void add_totals(struct probe_reader *reader)
 	bool could_tell;
 
 	for (enum probe_state state = PROBE_SLOW; state <= PROBE_FAILED; state++) {
-		observed_total(answers, 1, state, reader->fault_us, &length);
+		probe_times_total(answers, 1, state, reader->fault_us, &length);
 		probe->totals[state] = time_from(length, 0);
 	}
-	could_tell = observed_total(answers, 1, PROBE_UNKNOWN, reader->fault_us, &length);
+	could_tell = probe_times_total(answers, 1, PROBE_UNKNOWN, reader->fault_us, &length);
 	probe->has_gap = !could_tell || length.hi_us > 0;
 	if (answers->period_us)
 		probe->unknown_s = fmin((double)length.hi_us / 1e6, probe->observed_s);
 	probe->answered_until_s =
-		time_from(observed_first_alert(answers, reader->fault_us), reader->fault_us).lo_s;
+		time_from(probe_times_first_alert(answers, reader->fault_us), reader->fault_us)
+			.lo_s;
 }
 
 static struct model_probe read_probe(struct store *store, const struct store_row *of,

@@ -7,7 +7,7 @@
 #define REJOIN_REPORT_MODEL_PROBES_H
 
 #include "report/model/model.h"
-#include "schema/track/observed.h"
+#include "schema/derive/probe_times.h"
 
 /* A time between lo_s and hi_s. hi_s INFINITY: its end was not seen. */
 struct probe_time {

@@ -1,7 +1,7 @@
 /* How the set-ups differ, in page and workbook: what was found, then a chart for each time. The
  * tests behind it are in differences.c. */
-#include "report/findings/answer_words.h"
-#include "report/findings/compare_strata.h"
+#include "report/compare/answer_words.h"
+#include "report/compare/compare_strata.h"
 #include "report/sections/dots.h"
 #include <math.h>
 

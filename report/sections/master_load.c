@@ -1,4 +1,5 @@
-#include "report/sections/master_load.h"
+/* master_load: how hard the new masters had to work, if the plan had probe.master_load. */
+#include "report/sections/sections.h"
 #include "schema/sql.h"
 #include <inttypes.h>
 #include <math.h>

@@ -1,5 +1,5 @@
 #include "report/sections/probe_lanes.h"
-#include "report/findings/probe_words.h"
+#include "report/aggregate/probe_words.h"
 #include "report/out/phrase.h"
 #include "report/sections/section.h"
 #include <math.h>

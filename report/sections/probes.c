@@ -1,6 +1,6 @@
 /* Searches, alerts and checks: a table for each kind with a row for each set-up, and which alerts
  * fired. */
-#include "report/findings/probe_words.h"
+#include "report/aggregate/probe_words.h"
 #include "report/out/phrase.h"
 #include "report/sections/sections.h"
 #include <math.h>

@@ -1,8 +1,8 @@
 /* The first table of a recording that compares set-ups: a row for each, with both times and how
  * they differ from its baseline. The distributions of the two times follow. */
-#include "lib/text.h"
-#include "report/findings/answer_words.h"
-#include "report/findings/compare_strata.h"
+#include "lib/format/text.h"
+#include "report/compare/answer_words.h"
+#include "report/compare/compare_strata.h"
 #include "report/out/phrase.h"
 #include "report/sections/dots.h"
 #include <math.h>

@@ -7,7 +7,7 @@
 #ifndef REJOIN_REPORT_STATS_STATS_H
 #define REJOIN_REPORT_STATS_STATS_H
 
-#include "schema/figure.h"
+#include "schema/types/figure.h"
 #include <stdbool.h>
 #include <stddef.h>
 

@@ -3,7 +3,7 @@
 #include "lib/clock.h"
 #include "schema/seal/seal.h"
 #include "schema/store/impl.h"
-#include "schema/verify/door.h"
+#include "schema/verify/precheck.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>
 
@@ -130,7 +130,7 @@ int seal_close_all(struct store *store, struct err *err)
 		return err->code;
 	if (!n_to_close && !store->later.found_change)
 		return 0;
-	door_check(store, DOOR_SEAL, &v, err);
+	precheck_check(store, PRECHECK_SEAL, &v, err);
 	for (size_t i = 0; i < v.open_studies.n && !err->code; i++)
 		if (!v.open_studies.v[i].has_unended_session)
 			close_study(store, &v.open_studies.v[i], err);

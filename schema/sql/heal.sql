@@ -1,7 +1,7 @@
 -- What the collector reads to clear up after earlier sessions.
 
 -- name: marks_of_session
--- The names of the marks (collector/cluster/mark.h) of this session and the earlier ones of its study, its own first.
+-- The names of the marks (collector/cluster/api/mark.h) of this session and the earlier ones of its study, its own first.
 -- Copies of a recording share their first session, but each begins its later ones at other times.
 SELECT CASE WHEN e.session_id = f.first_id THEN s.uuid ELSE s.uuid || '-' || e.start_utc_us END AS name
 FROM session e

@@ -1,6 +1,6 @@
 /* Derives changes of master and metrics again, for a format whose own cannot be used. */
+#include "schema/derive/derive.h"
 #include "schema/store/impl.h"
-#include "schema/track/derive.h"
 #include "schema/track/snapshot.h"
 
 struct reading {

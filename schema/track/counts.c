@@ -1,6 +1,5 @@
 #include "schema/track/counts.h"
 #include "lib/str.h"
-#include "schema/track/silence.h"
 #include "schema/track/state.h"
 
 /* ---- masters ---- */

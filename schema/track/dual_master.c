@@ -1,5 +1,5 @@
-#include "schema/track/dual_master.h"
-#include "schema/track/silence.h"
+/* dual_master: for how long two nodes named different masters at the same time. */
+#include "schema/track/state.h"
 
 /* A time in which a node names one master. It begins within `begin` and ends within `end`.
  * end.hi_us TRACK_NEVER: the node still named it when last polled. */

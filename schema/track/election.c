@@ -1,4 +1,5 @@
-#include "schema/track/election.h"
+/* election: how the survivors lost the old master and agreed on a new one, in the current round. */
+#include "schema/track/state.h"
 
 /* ---- while answers come ---- */
 

@@ -11,7 +11,7 @@
 #define REJOIN_SCHEMA_TRACK_GAPS_H
 
 #include "lib/vec.h"
-#include "schema/track/interval.h"
+#include "schema/types/interval.h"
 #include <stdbool.h>
 
 #define MASTER_LASTS_US INT64_C(2000000)

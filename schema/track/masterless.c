@@ -1,4 +1,5 @@
-#include "schema/track/masterless.h"
+/* masterless: for how long each survivor had no master, between the fault and the start. */
+#include "schema/track/state.h"
 
 enum masterless_state {
 	NEVER_WITHOUT_MASTER,

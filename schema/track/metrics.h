@@ -3,8 +3,8 @@
 #ifndef REJOIN_SCHEMA_TRACK_METRICS_H
 #define REJOIN_SCHEMA_TRACK_METRICS_H
 
-#include "schema/track/metric_value.h"
 #include "schema/track/track.h"
+#include "schema/types/metric_value.h"
 
 /* Adds every metric that is known by now, censored ones too. Adds none before the fault, and no
  * re-election if the fault hit another node and the master stayed in office. For a noop trial it

@@ -1,4 +1,6 @@
-#include "schema/track/outage.h"
+/* outage: the times since the fault in which the whole cluster had no master. An outage begins when
+ * a survivor answers but no node that answers names a master. It lasts until one does. */
+#include "schema/track/state.h"
 
 const struct track_node *outage_node_with_master(const struct track *t)
 {

@@ -1,6 +1,4 @@
 #include "schema/track/query.h"
-#include "schema/track/election.h"
-#include "schema/track/outage.h"
 #include "schema/track/state.h"
 
 /* ---- one node ---- */

@@ -4,8 +4,8 @@
 #define REJOIN_SCHEMA_TRACK_QUERY_H
 
 #include "lib/vec.h"
-#include "schema/track/interval.h"
 #include "schema/track/snapshot.h"
+#include "schema/types/interval.h"
 
 struct track;
 

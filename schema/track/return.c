@@ -1,4 +1,7 @@
-#include "schema/track/return.h"
+/* return: when the victims were members again, and when the cluster was as redundant as before.
+ * query.h says what counts as back, at track_rejoined; counts.c has its own rule for joins. For a
+ * change of these rules, see derive.c. */
+#include "schema/track/state.h"
 
 static struct fact fact_from_before(bool holds)
 {

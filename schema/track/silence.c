@@ -1,4 +1,6 @@
-#include "schema/track/silence.h"
+/* silence: when a victim stopped answering polls, and when it answered again. It tells this from
+ * the victim's own answers; what the other nodes say of it is in return.c. */
+#include "schema/track/state.h"
 
 /* Tells whether the return counts from the silence of the victims (track_steps.came_back_from). */
 static bool return_counts_from_silence(const struct track *t)

@@ -5,6 +5,7 @@
 
 #include "schema/track/gaps.h"
 #include "schema/track/track.h"
+#include "schema/types/metric_value.h"
 #include <string.h>
 
 /* One poll of a node's cluster state. */
@@ -249,5 +250,110 @@ bool track_side_is_masterless(const struct track *t, enum track_side side);
 
 /* Returns when the oldest of the survivors' last polls was sent. */
 int64_t track_oldest_poll_us(const struct track *t);
+
+/* ---- election.c ------------------------------------------------------------------------------ */
+
+/* Forgets the previous round, and takes the master that the survivors name as the old one. */
+void election_begin_round(struct track *t);
+/* Call this when a node's view has changed since the fault. */
+void election_note_view(struct track *t, struct track_node *n, struct interval at);
+
+/* Returns the agreement that holds now; NULL: none. */
+const struct agreement *election_current_agreement(const struct track *t);
+/* Returns the last agreement before the start; NULL: none. */
+const struct agreement *election_final_agreement(const struct track *t);
+
+/* Tells whether the trial has a re-election to measure. */
+bool election_is_measured(const struct track *t);
+
+/* The events of an election, in their order. If one was not seen, hi_us is TRACK_NEVER, and lo_us
+ * tells until when it had surely not happened. */
+
+/* The first survivor no longer showed the old master. Unlike the others, this also counts after
+ * the start. */
+struct interval election_detected(const struct track *t);
+/* The first survivor showed a new master, even one that no other node saw. */
+struct interval election_any_master_shown(const struct track *t);
+/* The first survivor showed the master that all then agreed on. */
+struct interval election_winner_shown(const struct track *t);
+/* All survivors first showed the same new master. */
+struct interval election_agreed(const struct track *t);
+/* All survivors showed the master that was in office at the start. */
+struct interval election_lasting_agreed(const struct track *t);
+
+/* ---- return.c -------------------------------------------------------------------------------- */
+
+/* Remembers voters and health before the first fault. */
+void return_remember_whole(struct track *t);
+
+/* Since the fault, call one of these for each view, and for each change of health. at is the time
+ * since the node's previous answer. */
+void return_note_view(struct track *t, struct track_node *n, struct interval at);
+void return_note_same_view(struct track *t, struct track_node *n, struct interval at);
+void return_note_health(struct track *t, struct track_node *n, struct interval at);
+
+/* The events of a return. If one was not seen, hi_us is TRACK_NEVER, and lo_us tells until when it
+ * had surely not happened. */
+
+/* After the start, the first node showed a master again. There must be survivors. */
+struct interval return_master_shown(const struct track *t);
+/* The first survivor listed all victims as back. */
+struct interval return_first_listed(const struct track *t);
+/* Every node did, and named the same master. */
+struct interval return_all_rejoined(const struct track *t);
+/* The same, and voters and health were as before the fault. */
+struct interval return_redundant(const struct track *t);
+
+/* ---- silence.c ------------------------------------------------------------------------------- */
+
+/* Call this for every poll of a victim since the fault, before the node is updated. */
+void silence_note_poll(const struct track *t, struct track_node *victim,
+		       const struct state_poll *poll);
+
+/* Returns when the return of the victims begins: with rejoin's start, or with their end if they
+ * came back by themselves. hi_us TRACK_NEVER: it has not begun. */
+struct interval silence_return_begins(const struct track *t);
+
+/* Return when the last victim stopped answering, and when the last one answered again. hi_us
+ * TRACK_NEVER: one of them did not. */
+struct interval silence_all_refused(const struct track *t);
+struct interval silence_all_booted(const struct track *t);
+
+/* Tells whether a victim ended or stopped answering. */
+bool silence_any_was_away(const struct track *t);
+/* Tells whether a victim that came back by itself did so before its old process was known to have
+ * ended. Then nobody knows from when its return counts. */
+bool silence_any_was_back_early(const struct track *t);
+
+/* ---- outage.c -------------------------------------------------------------------------------- */
+
+/* Call this after every poll since the fault. at is the time since that node's last view. */
+void outage_note_poll(struct track *t, struct interval at);
+
+bool outage_is_open(const struct track *t);
+/* Returns a node that shows that there is no outage; NULL: none does. */
+const struct track_node *outage_node_with_master(const struct track *t);
+
+/* Adds the outages that began after the cluster had recovered from the fault. usable_us is when it
+ * accepted a change again, or TRACK_NEVER. */
+void outage_find_later(const struct track *t, int64_t usable_us, master_gaps *ret_outages);
+
+/* ---- unplanned.c ----------------------------------------------------------------------------- */
+
+/* Call this when the observer's view has changed since the fault. */
+void unplanned_note_view(const struct track *t, const struct track_node *observer, int64_t done_us);
+/* Call this after every poll of a survivor since the fault. */
+void unplanned_note_poll(const struct track *t, struct track_node *survivor,
+			 const struct state_poll *poll);
+
+/* ---- masterless.c ---------------------------------------------------------------------------- */
+
+/* Adds one value for each survivor that lost its master. */
+void masterless_add_times(const struct track *t, metric_values *values);
+
+/* ---- dual_master.c --------------------------------------------------------------------------- */
+
+/* lo_us is the time in which they surely did, and hi_us the time in which they may have. */
+struct metric_value dual_master_time(const struct track *t);
 
 #endif

@@ -1,4 +1,6 @@
-#include "schema/track/unplanned.h"
+/* unplanned: finds what a fault was not meant to cause: survivors that drop out, and victims that
+ * restart once more. query.h has the questions, from track_dropped_out on. */
+#include "schema/track/state.h"
 
 /* After a short partition, real masters remove a survivor and take it back within a second. That is
  * part of how the cluster copes with the fault, so only a longer removal counts. */

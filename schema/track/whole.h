@@ -2,7 +2,7 @@
 #ifndef REJOIN_SCHEMA_TRACK_WHOLE_H
 #define REJOIN_SCHEMA_TRACK_WHOLE_H
 
-#include "schema/track/interval.h"
+#include "schema/types/interval.h"
 #include <stddef.h>
 
 struct track;

@@ -1,6 +1,6 @@
 /* Checks each study: the chain of its trials, then its head, signature and sign-offs. */
+#include "lib/format/text.h"
 #include "lib/keep.h"
-#include "lib/text.h"
 #include "schema/sql.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>

@@ -1,5 +1,5 @@
 #include "schema/verify/verify.h"
-#include "lib/text.h"
+#include "lib/format/text.h"
 #include "schema/sql.h"
 #include "schema/store/check.h"
 #include <inttypes.h>

@@ -10,8 +10,8 @@
 #define REJOIN_SCHEMA_VERIFY_VERIFY_H
 
 #include "lib/str.h"
+#include "schema/derive/derive.h"
 #include "schema/seal/seal.h"
-#include "schema/track/derive.h"
 
 enum verify_area {
 	VERIFY_STRUCTURE, /* the file, its schema, foreign keys and row counts */

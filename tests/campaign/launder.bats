@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# No verb launders an edit: 1,000 random cases. tests/cli/evidence/door.bats tries 30.
+# No verb launders an edit: 1,000 random cases. tests/cli/evidence/precheck.bats tries 30.
 
 load ../cli/common/sim_common.bash
 load ../cli/evidence/evidence_common.bash

@@ -3,7 +3,7 @@
 #ifndef REJOIN_TESTS_FAKE_SERVE_H
 #define REJOIN_TESTS_FAKE_SERVE_H
 
-#include "lib/loop.h"
+#include "lib/net/loop.h"
 #include "lib/rng.h"
 #include "tests/fake/cluster.h"
 

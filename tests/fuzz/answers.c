@@ -1,7 +1,7 @@
 #include "tests/fuzz/answers.h"
 #include "lib/clock.h"
-#include "lib/http_impl.h"
 #include "lib/mem.h"
+#include "lib/net/http_impl.h"
 #include "tests/fuzz/fuzz.h"
 
 enum { LOST = 0, TOO_LONG = 999 };

@@ -1,5 +1,5 @@
-/* answers: a server made of the fuzzer's input. Stands in for lib/http_call.c, so that everything
- * that asks over HTTP can be run on any answer, without a network.
+/* answers: a server made of the fuzzer's input. Stands in for lib/net/http_call.c, so that
+ * everything that asks over HTTP can be run on any answer, without a network.
  *
  * The input is a list of answers (see fuzz.h). Each begins with its status in three digits and a
  * space; 000 is a connection that is lost, 999 an answer that is too long. Every request gets the

@@ -1,12 +1,12 @@
 /* Any answers of nodes: as cluster states and healths that are tracked through a trial, and as
  * replies to what a drill asks before and after. */
+#include "collector/cluster/api/mark.h"
+#include "collector/cluster/api/node_api.h"
 #include "collector/cluster/identify.h"
-#include "collector/cluster/mark.h"
-#include "collector/cluster/node_api.h"
 #include "lib/clock.h"
-#include "schema/limits.h"
 #include "schema/track/metrics.h"
 #include "schema/track/track.h"
+#include "schema/types/limits.h"
 #include "tests/fuzz/answers.h"
 #include "tests/fuzz/three_nodes.h"
 

@@ -1,9 +1,9 @@
 /* Any answer of a monitoring system or to a search, then any item of probe.alerts.match and any
  * query: what comes of them is fit for a recording, or is refused in one line. */
-#include "collector/plan/search_request.h"
+#include "collector/plan/probes/search_request.h"
 #include "collector/probe/alert_list.h"
 #include "collector/probe/search_answer.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "tests/fuzz/fuzz.h"
 

@@ -4,8 +4,8 @@
 #define REJOIN_TESTS_FUZZ_THREE_NODES_H
 
 #include "collector/plan/impl.h"
-#include "lib/loop.h"
 #include "lib/mem.h"
+#include "lib/net/loop.h"
 #include "tests/fuzz/fuzz.h"
 
 static struct plan *plan;

@@ -3,7 +3,7 @@
 #define REJOIN_TESTS_UNIT_FAKE_H
 
 #include "collector/driver/driver.h"
-#include "lib/loop.h"
+#include "lib/net/loop.h"
 #include "lib/str.h"
 #include <jansson.h>
 

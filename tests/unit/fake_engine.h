@@ -7,7 +7,7 @@
 #ifndef REJOIN_TESTS_FAKE_ENGINE_H
 #define REJOIN_TESTS_FAKE_ENGINE_H
 
-#include "lib/loop.h"
+#include "lib/net/loop.h"
 #include <stddef.h>
 
 struct fake_engine;

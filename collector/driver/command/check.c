@@ -1,6 +1,6 @@
 #include "collector/driver/command/check.h"
 #include "collector/driver/command/run.h"
-#include "lib/address.h"
+#include "lib/net/address.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -124,7 +124,7 @@ static int ask_pid(struct command_node *node, struct err *err)
 	/* If no command uses {pid}, users may let status print anything, so only a number that
 	 * stands alone is taken for a pid. */
 	bool alone = !(node->command->words & 1U << WORD_PID);
-	struct call_result result;
+	struct subprocess_result result;
 	char *pid = NULL;
 
 	node->was_asked = true;
@@ -143,7 +143,7 @@ static int ask_pid(struct command_node *node, struct err *err)
 	if (node->found_pid == 1) /* no node is pid 1 of its host */
 		node->found_pid = 0;
 	free(pid);
-	call_result_done(&result);
+	subprocess_result_done(&result);
 	return err->code;
 }
 

@@ -7,15 +7,15 @@
 /* What a status call said. STATUS_UNKNOWN: no answer, for example because ssh failed. Then it is
  * asked again. */
 enum command_status { STATUS_RUNS, STATUS_ENDED, STATUS_UNKNOWN };
-enum command_status command_status_of(const struct call_result *result);
+enum command_status command_status_of(const struct subprocess_result *result);
 
 /* Runs a command of the plan for the node. Only TEMPLATE_LOGS uses since_utc_us. */
 int command_call(struct command_node *node, enum command_template which, int64_t since_utc_us,
-		 call_fn *fn, void *arg, struct call **ret_call, struct err *err);
+		 subprocess_fn *fn, void *arg, struct subprocess **ret_call, struct err *err);
 /* The same, but waits for the end. Other calls of the node may go on meanwhile. Call
- * call_result_done afterwards, also on failure. */
+ * subprocess_result_done afterwards, also on failure. */
 int command_ask(struct command_node *node, enum command_template which, int64_t since_utc_us,
-		struct call_result *ret_result, struct err *err);
+		struct subprocess_result *ret_result, struct err *err);
 unsigned command_words_in(const plan_texts *texts); /* bits 1U << word, for each placeholder */
 
 /* Returns the first number in status's output, or NULL. If alone is set, only blanks may surround

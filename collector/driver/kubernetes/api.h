@@ -9,9 +9,9 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_KUBERNETES_API_H
 #define REJOIN_COLLECTOR_DRIVER_KUBERNETES_API_H
 
-#include "collector/driver/call.h"
 #include "collector/driver/kubernetes/pod.h"
 #include "collector/driver/service.h"
+#include "collector/driver/subprocess.h"
 
 struct kube_api {
 	struct service service;
@@ -22,7 +22,7 @@ struct kube_api {
 	/* Why the plan's context cannot be used, if the pod's own account is used instead. */
 	char *no_context;
 	char *folder; /* with the proxy's socket; NULL: no proxy was started */
-	struct call_slot proxy;
+	struct subprocess_slot proxy;
 };
 
 typedef VEC(struct kube_pod) kube_pods;
@@ -60,13 +60,13 @@ int kube_check_rights(struct kube_api *api, const struct kube_pod *pod, struct e
 
 /* kubectl reads its configuration anew each time, and knows a pod only by its name. This begins a
  * kubectl that exits with 0 only if it reaches the pod with this uid. */
-int kube_confirm(struct kube_api *api, const struct kube_pod *pod, call_fn *fn, void *arg,
-		 struct call **ret_call, struct err *err);
+int kube_confirm(struct kube_api *api, const struct kube_pod *pod, subprocess_fn *fn, void *arg,
+		 struct subprocess **ret_call, struct err *err);
 /* ERR_ENV unless kubectl is installed, reaches this very pod, and may run a command in it. */
 int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err *err);
 
 /* Begins `kubectl exec` with a script for sh in the pod's container. */
-int kube_exec(struct kube_api *api, const struct kube_pod *pod, const char *script, call_fn *fn,
-	      void *arg, struct call **ret_call, struct err *err);
+int kube_exec(struct kube_api *api, const struct kube_pod *pod, const char *script,
+	      subprocess_fn *fn, void *arg, struct subprocess **ret_call, struct err *err);
 
 #endif

@@ -1,5 +1,5 @@
 #include "collector/driver/kubernetes/find.h"
-#include "lib/address.h"
+#include "lib/net/address.h"
 #include <arpa/inet.h>
 #include <netdb.h>
 #include <string.h>

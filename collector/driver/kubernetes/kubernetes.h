@@ -1,7 +1,7 @@
 /* driver_kubernetes: private parts of the kubernetes driver. Its nodes are pods, which something
  * replaces when they end.
  *
- * kubernetes.c has the operations. It finds the pods with find.c, asks foresee.c for their risks,
+ * kubernetes.c has the operations. It finds the pods with find.c, asks assess.c for their risks,
  * and acts on them with node.c. All requests go through api.c.
  *
  * A stop deletes the pod, by its uid: never another of that name. A kill ends the JVM in the pod's
@@ -33,7 +33,7 @@ struct kube_node {
 	struct http_call *delete_call;
 	int n_deletes;		       /* how often it was sent */
 	struct loop_timer retry_timer; /* to send it again */
-	struct call *kill;
+	struct subprocess *kill;
 	/* Until then, a failed request may still end the node. 0: there is no such doubt. */
 	int64_t doubt_until_us;
 	int64_t issued_us;   /* of the last stop or kill */

@@ -1,6 +1,6 @@
 #include "collector/driver/kubernetes/node.h"
 #include "lib/clock.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include <string.h>
 
 #define LOOK_US (200 * US_PER_MS)
@@ -234,32 +234,33 @@ static void delete_pod(struct kube_node *node)
 	send_delete(node);
 }
 
-static void on_killed(void *arg, struct call_result *result)
+static void on_killed(void *arg, struct subprocess_result *result)
 {
 	struct kube_node *node = arg;
 	str_auto struct str error = STR_INIT;
 
 	node->kill = NULL;
-	if (result->end == CALL_EXITED && result->code == KILLED) { /* the container is gone */
+	if (result->end == SUBPROCESS_EXITED &&
+	    result->code == KILLED) { /* the container is gone */
 		await_end(node, result->issued_us);
 		report_end(node, result->done_us);
 	} else {
 		str_addf(&error, "kubernetes: kill %s: %s", node->name, result->why.s);
-		if (call_may_go_on(result))
+		if (subprocess_may_go_on(result))
 			await_doubtful_end(node, result->issued_us);
 	}
 	report_action(node, ACTION_KILL, result->issued_us, result->done_us, error.s,
-		      error.n && call_may_go_on(result));
+		      error.n && subprocess_may_go_on(result));
 }
 
 /* kubectl has looked whether it still reaches the pod that was checked. */
-static void on_confirmed(void *arg, struct call_result *result)
+static void on_confirmed(void *arg, struct subprocess_result *result)
 {
 	struct kube_node *node = arg;
 	struct err err = ERR_INIT;
 
 	node->kill = NULL;
-	if (call_worked(result))
+	if (subprocess_worked(result))
 		kube_exec(node->kube->api, &node->pod, kill_script, on_killed, node, &node->kill,
 			  &err);
 	else
@@ -337,7 +338,7 @@ void kube_node_done(struct kube_node *node)
 	http_call_free(node->look_call);
 	http_call_free(node->delete_call);
 	http_call_free(node->log_call);
-	call_abandon(node->kill);
+	subprocess_abandon(node->kill);
 	kube_pod_done(&node->pod);
 	str_done(&node->last_words);
 	free(node->why_not);

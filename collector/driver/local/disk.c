@@ -1,7 +1,7 @@
 #include "collector/driver/local/disk.h"
-#include "collector/driver/call.h"
 #include "collector/driver/local/state.h"
 #include "collector/driver/local/tool.h"
+#include "collector/driver/subprocess.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -66,10 +66,10 @@ static bool is_mounted(const struct local_node *node, const char *data)
 	return stat(node->dir, &above) == 0 && stat(data, &own) == 0 && above.st_dev != own.st_dev;
 }
 
-static void on_end(void *arg, struct call_result *result)
+static void on_end(void *arg, struct subprocess_result *result)
 {
 	struct local_node *node = arg;
-	bool worked = call_worked(result), was_frozen = node->is_disk_frozen;
+	bool worked = subprocess_worked(result), was_frozen = node->is_disk_frozen;
 
 	node->disk_call = NULL;
 	node->issued_us = result->issued_us;
@@ -98,7 +98,7 @@ void disk_abandon(struct local_node *node)
 {
 	if (!node->disk_call)
 		return;
-	call_abandon(node->disk_call);
+	subprocess_abandon(node->disk_call);
 	node->disk_call = NULL;
 	local_node_acted(node, "the cluster is being closed");
 }

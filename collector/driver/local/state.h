@@ -2,11 +2,11 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_LOCAL_STATE_H
 #define REJOIN_COLLECTOR_DRIVER_LOCAL_STATE_H
 
-#include "collector/driver/call.h"
 #include "collector/driver/driver.h"
 #include "collector/driver/local/files.h"
 #include "collector/driver/local/home.h"
 #include "collector/driver/local/machine.h"
+#include "collector/driver/subprocess.h"
 
 #define LOCAL_MAX_NODES 9
 /* A file in every work_dir. It proves that the driver made the folder and may remove it. */
@@ -44,10 +44,10 @@ struct local_node {
 	void (*start_next)(struct local_node *node); /* is called then */
 	enum cut cut;				     /* what firewall rules drop */
 	enum cut cut_wanted;			     /* once cut_call has ended */
-	struct call *cut_call;			     /* is changing the rules; NULL: none */
+	struct subprocess *cut_call;		     /* is changing the rules; NULL: none */
 	/* Gets the end of cut_call. error is NULL if the rules are changed. */
 	void (*on_cut)(struct local_node *node, const char *error);
-	struct call *disk_call; /* freezes or thaws its disk; NULL: none */
+	struct subprocess *disk_call; /* freezes or thaws its disk; NULL: none */
 	bool is_disk_frozen;
 
 	/* Where this life begins in the node's log and output. */

@@ -1,5 +1,5 @@
 #include "collector/driver/local/tool.h"
-#include "collector/driver/call.h"
+#include "collector/driver/subprocess.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/vec.h"
@@ -23,11 +23,12 @@ char *tool_find(const char *name)
 	return NULL;
 }
 
-int tool_begin(struct loop *loop, const char *const *argv, call_fn *fn, void *arg,
-	       struct call **ret_call, struct err *err)
+int tool_begin(struct loop *loop, const char *const *argv, subprocess_fn *fn, void *arg,
+	       struct subprocess **ret_call, struct err *err)
 {
 	mem_auto char *program = tool_find(argv[0]);
-	struct call_spec spec = {.envp = environ, .timeout_us = LIMIT_US, .fn = fn, .arg = arg};
+	struct subprocess_spec spec = {
+		.envp = environ, .timeout_us = LIMIT_US, .fn = fn, .arg = arg};
 	plan_texts texts = {0};
 
 	if (!program)
@@ -37,18 +38,18 @@ int tool_begin(struct loop *loop, const char *const *argv, call_fn *fn, void *ar
 		vec_push(&texts, (char *)*argv);
 	vec_push(&texts, NULL);
 	spec.argv = texts.v;
-	call_begin(loop, &spec, ret_call, err);
+	subprocess_begin(loop, &spec, ret_call, err);
 	vec_done(&texts);
 	return err->code;
 }
 
 int tool_run(struct loop *loop, const char *const *argv, struct err *err)
 {
-	struct call_slot slot = {0};
+	struct subprocess_slot slot = {0};
 
-	if (tool_begin(loop, argv, call_fill_slot, &slot, &slot.call, err) == 0 &&
-	    call_wait(loop, &slot, false, err) == 0 && !call_worked(&slot.result))
+	if (tool_begin(loop, argv, subprocess_fill_slot, &slot, &slot.call, err) == 0 &&
+	    subprocess_wait(loop, &slot, false, err) == 0 && !subprocess_worked(&slot.result))
 		err_set(err, ERR_ENV, "%s", slot.result.why.s);
-	call_result_done(&slot.result);
+	subprocess_result_done(&slot.result);
 	return err->code;
 }

@@ -1,6 +1,6 @@
 /* The lanes of searches, alerts and checks, below those of the nodes. probes.css has the colours.
  */
-#include "lib/text.h"
+#include "lib/format/text.h"
 #include "report/render/page/impl.h"
 #include <math.h>
 

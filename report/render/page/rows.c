@@ -1,7 +1,7 @@
 #include "report/render/page/rows.h"
 #include "lib/clock.h"
+#include "lib/format/text.h"
 #include "lib/mem.h"
-#include "lib/text.h"
 #include "report/out/html.h"
 #include <math.h>
 #include <string.h>

@@ -1,5 +1,5 @@
 /* The member probes of a summary's JSON. summary.schema.json says what its fields mean. */
-#include "report/model/probe_tally.h"
+#include "report/aggregate/probe_tally.h"
 #include "report/render/summary/summary.h"
 
 static json_t *range_of(const struct probe_range *range)

@@ -1,7 +1,7 @@
 /* A timeline as a chart of stacked bars, from the fault on: first a bar for each time that it
  * marks, then one for each node. The n-th series has the n-th piece of every bar. A second chart
  * has the searches, alerts and checks of the whole trial. */
-#include "lib/text.h"
+#include "lib/format/text.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
 

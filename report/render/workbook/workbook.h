@@ -3,7 +3,7 @@
 #define REJOIN_REPORT_RENDER_WORKBOOK_WORKBOOK_H
 
 #include "lib/err.h"
-#include "report/model/selection.h"
+#include "report/aggregate/selection.h"
 
 /* Writes a whole file, or leaves what is at path as it was (output_write). trial: the id of the one
  * whose timeline is shown; 0: a median one. */

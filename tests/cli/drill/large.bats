@@ -57,7 +57,7 @@ drill() {
     [ "$(happened stopped)" = "m1 d0007" ]
 }
 
-@test "a node that is not watched is a mishap if it restarts during a trial" {
+@test "a node that is not watched is an anomaly if it restarts during a trial" {
     large 140
     printf 'stop d0007\nstart d0007\n' > "$sim/with-stop"
     drill --set trials=2

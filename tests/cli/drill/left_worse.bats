@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # After each trial, the cluster is compared with what it was.
 # shellcheck disable=SC2154 # drill's
-load mishap_common.bash
+load anomaly_common.bash
 
 teardown() { cluster_end; }
 
@@ -17,7 +17,7 @@ fails_with() {
 }
 
 @test "a cluster that is left red fails the drill in every report, and both states are recorded" {
-    cluster mishap=red phase=joined
+    cluster anomaly=red phase=joined
     drill --set limits.rejoin=2s
     fails_with 'health went from green to red'
     [ "$(sql 'SELECT moment, health, copies_started FROM cluster_state ORDER BY moment DESC' | xargs)" = \
@@ -32,14 +32,14 @@ fails_with() {
 }
 
 @test "a node that comes back with another version ends the run, also if the cluster state has no versions" {
-    cluster mishap=new_version terse=1
+    cluster anomaly=new_version terse=1
     drill
     fails_with 'n1 came back with version 8.19.4 instead of 8.19.0'
     [ "$(sql "SELECT json_extract(nodes, '$.n1.version') FROM cluster_state ORDER BY moment DESC" | xargs)" = '8.19.0 8.19.4' ]
 }
 
 @test "a plan can allow that" {
-    cluster mishap=new_version
+    cluster anomaly=new_version
     drill --set trials=1 --set 'allow=[upgrade]'
     [ "$code" -eq 0 ]
     grep -F Passed said
@@ -47,25 +47,25 @@ fails_with() {
 
 # bats test_tags=slow
 @test "a node that comes back without its data, or with other roles, ends the run" {
-    cluster mishap=new_id
+    cluster anomaly=new_id
     drill --set 'allow=[upgrade]'
     fails_with 'n1 came back without its data, with the node id id-new instead of id-n1'
     cluster_end
-    cluster mishap=new_roles
+    cluster anomaly=new_roles
     drill --set 'allow=[data_loss]'
     fails_with 'n1 lost the role data'
 }
 
 # bats test_tags=slow
 @test "a cluster that was yellow and has lost a further copy is worse" {
-    cluster mishap=lost_copy yellow=1
+    cluster anomaly=lost_copy yellow=1
     drill --set 'allow=[unassigned_shards]'
     fails_with '1 of 11 shard copies did not come back'
 }
 
 # bats test_tags=slow
 @test "a recovery that makes progress is waited for beyond the limits" {
-    cluster mishap=recovery phase=joined
+    cluster anomaly=recovery phase=joined
     drill --set limits.rejoin=3s --set limits.gate=1s
     [ "$code" -eq 0 ]
     grep -F 'Passed: both trials recovered' said
@@ -73,7 +73,7 @@ fails_with() {
 
 # bats test_tags=slow
 @test "one that does not is no failure, but ends the run and says what to raise" {
-    cluster mishap=stuck_recovery phase=joined
+    cluster anomaly=stuck_recovery phase=joined
     drill
     [ "$code" -eq 1 ]
     [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
@@ -83,7 +83,7 @@ fails_with() {
 
 # bats test_tags=slow
 @test "after --resume the cluster is no longer called worse, but the trial has still failed" {
-    cluster mishap=red phase=joined
+    cluster anomaly=red phase=joined
     drill
     touch mended
     drill --resume

@@ -48,12 +48,12 @@ for view in json.load(open(sys.argv[1], encoding="utf-8"))["resources"]:
 }
 
 @test "no incident is explained that rejoin does not know" {
-    diff <(sed -n '/define INCIDENTS/,/^$/p' schema/track/words.h | grep -oE '"[a-z_]+"' | tr -d '"' | sort) \
+    diff <(sed -n '/define INCIDENTS/,/^$/p' schema/types/words.h | grep -oE '"[a-z_]+"' | tr -d '"' | sort) \
         <(sed -n '/^## Incidents/,$p' schema/README.md | grep -oE '^\* `[a-z_]+`' | grep -oE '[a-z_]+' | sort)
 }
 
 @test "actions and diagnoses are those of the collector" {
-    for table in schema/fault:action_rows collector/trial/diagnose:diagnosis_names; do
+    for table in schema/types/fault:action_rows collector/trial/checks/diagnose:diagnosis_names; do
         words=$(sed -n "/${table#*:}\[N_/,/^};/p" "${table%:*}.c" | grep -oE '= \{?"[a-z_]+"' | grep -oE '[a-z_]+')
         [ -n "$words" ]
         for word in $words; do

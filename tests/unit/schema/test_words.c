@@ -1,6 +1,6 @@
 /* Every word of the vocabulary stands in the documents that explain it, and in the schemas. */
-#include "schema/fault.h"
-#include "schema/track/metric.h"
+#include "schema/types/fault.h"
+#include "schema/types/metric.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -40,7 +40,7 @@ static void metrics_are_explained(void **state)
 	(void)state;
 	look_in("docs/metrics.md", "`", metric_names, N_METRICS);
 	look_in("report/render/summary/summary.schema.json", "\"", metric_names, N_TRIAL_METRICS);
-	look_in("report/model/selection.h", "", metric_names, N_TRIAL_METRICS); /* the help */
+	look_in("report/aggregate/selection.h", "", metric_names, N_TRIAL_METRICS); /* the help */
 }
 
 static void outcomes_are_explained(void **state)

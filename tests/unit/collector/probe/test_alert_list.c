@@ -1,7 +1,7 @@
 #include "collector/probe/alert_list.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
-#include "lib/secret.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <string.h>

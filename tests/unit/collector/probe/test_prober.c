@@ -1,6 +1,6 @@
 #include "collector/probe/prober.h"
 #include "lib/clock.h"
-#include "lib/secret.h"
+#include "lib/format/secret.h"
 #include "tests/unit/unit.h"
 
 /* A kind with three lanes, whose questions the test answers. */

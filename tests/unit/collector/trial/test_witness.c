@@ -1,6 +1,6 @@
 #include "collector/driver/tail.h"
 #include "collector/trial/witness.h"
-#include "lib/deflate.h"
+#include "lib/format/deflate.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <string.h>

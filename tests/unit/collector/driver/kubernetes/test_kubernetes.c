@@ -1,7 +1,7 @@
 /* The kubernetes driver against a fake API, which goes through what the real one says of a pod. */
 #include "collector/driver/kubernetes/kubernetes.h"
 #include "collector/plan/impl.h"
-#include "lib/json.h"
+#include "lib/format/json.h"
 #include "tests/unit/driver_told.h"
 #include "tests/unit/fake_engine.h"
 #include <string.h>
@@ -478,7 +478,7 @@ static void foresees(const char *changes, enum risk_kind kind, enum risk_state s
 	struct risks risks;
 
 	fake_engine_says(api, "GET " POD, 200, text);
-	driver_foresee(driver, 0, &(plan_texts){.v = folders, .n = 1}, &risks);
+	driver_assess(driver, 0, &(plan_texts){.v = folders, .n = 1}, &risks);
 	assert_int_equal(risks.of[kind].state, state);
 	assert_string_equal(risks.of[kind].text ? risks.of[kind].text : "",
 			    expected ? expected : "");

@@ -1,0 +1,46 @@
+#include "collector/cluster/api/handover.h"
+#include "collector/cluster/api/ask.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include <string.h>
+
+#define CLEAR_LIMIT_US (30 * US_PER_S)
+
+int handover_exclude(struct http *http, const struct driver *driver, int node, int64_t timeout_us,
+		     struct err *err)
+{
+	int64_t left_us, deadline_us = clock_us() + timeout_us;
+	const char *name = driver->nodes.v[node].name;
+	char why[512] = "no other node is left to ask";
+	struct ask_answer a = {0};
+	str_auto struct str escaped = STR_INIT;
+	if (strchr(name, ','))
+		return err_set(err, ERR_ENV,
+			       "%s cannot be excluded from voting, because the cluster would take "
+			       "the comma in its name for the end of the name",
+			       name);
+	str_add_escaped(&escaped, name, "");
+	for (int i = 0; i < (int)driver->nodes.n && a.status != 200; i++) {
+		const char *base = driver->nodes.v[i].http_url;
+		mem_auto char *url = NULL;
+
+		left_us = deadline_us - clock_us();
+		if (i == node || left_us < US_PER_MS)
+			continue;
+		url = mem_printf("%s/_cluster/voting_config_exclusions?node_names=%s&timeout=%dms",
+				 base, escaped.s, (int)(left_us / US_PER_MS));
+		ask_once(driver->loop, http, "POST", url, NULL, left_us + US_PER_S, false, &a);
+		snprintf(why, sizeof why, "cannot exclude %s from voting: %s: %s", name, base,
+			 *a.reason ? a.reason : a.why);
+	}
+	str_done(&a.body);
+	return a.status == 200 ? 0 : err_set(err, ERR_ENV, "%s", why);
+}
+
+int handover_clear(struct http *http, const struct driver *driver, struct err *err)
+{
+	return ask_any(http, driver, "DELETE",
+		       "/_cluster/voting_config_exclusions?wait_for_removal=false", NULL,
+		       CLEAR_LIMIT_US, false, NULL, err);
+}

@@ -1,0 +1,161 @@
+#include "collector/cluster/api/mark.h"
+#include "collector/cluster/api/ask.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include <stdlib.h>
+#include <string.h>
+
+#define ASK_LIMIT_US (30 * US_PER_S)
+#define PREFIX "cluster.metadata.rejoin."
+#define SETTINGS "/_cluster/settings?flat_settings=true"
+enum { TRIES = 2 };
+/* The master waits 30 s for the nodes to apply a change, and then answers that some have not. */
+#define WRITE_LIMIT_US (40 * US_PER_S)
+#define REACH_LIMIT_US (8 * US_PER_S)
+#define BLAME_LIMIT_US (3 * US_PER_S)
+
+#define CHANGE " (change "
+enum { MAX_SHOWN = 500 };
+
+/* How much of a mark people need: its end only tells one change from the next. */
+static int shown_length(const char *mark)
+{
+	const char *change = strstr(mark, CHANGE);
+	size_t n = change ? (size_t)(change - mark) : strlen(mark);
+
+	return n < MAX_SHOWN ? (int)n : MAX_SHOWN;
+}
+
+char *mark_body(const char *name, const char *whose, int64_t change)
+{
+	mem_auto char *setting = mem_printf(PREFIX "%s", name);
+	mem_auto char *text =
+		change ? mem_printf("%s" CHANGE "%lld)", whose, (long long)change) : NULL;
+
+	return json_compact(json_pack("{s:{s:s?}}", "persistent", setting, text ? text : whose));
+}
+
+/* From Elasticsearch 9 on, the node that is asked answers this itself. It may lag behind the
+ * master, but not behind a change that every node has applied. */
+static int read_settings(struct http *http, const struct driver *driver, bool interruptible,
+			 json_t **ret_json, struct err *err)
+{
+	return ask_any(http, driver, "GET", SETTINGS, NULL, ASK_LIMIT_US, interruptible, ret_json,
+		       err);
+}
+
+/* ERR_ENV if there is a mark for whose name is_own(name, own) is false. */
+static int refuse_other_marks(struct http *http, const struct driver *driver,
+			      bool (*is_own)(const char *name, const char *own), const char *own,
+			      struct err *err)
+{
+	json_t *json = NULL, *value;
+	const char *setting, *text;
+
+	read_settings(http, driver, true, &json, err);
+	json_object_foreach (json_object_get(json, "persistent"), setting, value) {
+		text = json_is_string(value) ? json_string_value(value) : "";
+		if (!str_starts(setting, PREFIX) || is_own(setting + strlen(PREFIX), own))
+			continue;
+		err_set(err, ERR_ENV,
+			"another drill is marked as running on this cluster: %.*s. If it is "
+			"over, run 'rejoin heal' on its recording, or set the persistent setting "
+			"%s to null at %s",
+			shown_length(text), text, setting, driver->nodes.v[0].http_url);
+	}
+	json_decref(json);
+	return err->code;
+}
+
+static bool is_of_study(const char *name, const char *study_uuid)
+{
+	return *study_uuid && str_starts(name, study_uuid);
+}
+
+int mark_check(struct http *http, const struct driver *driver, const char *study_uuid,
+	       struct err *err)
+{
+	return refuse_other_marks(http, driver, is_of_study, study_uuid, err);
+}
+
+bool mark_blame(struct loop *loop, struct http *http, const char *base_url, struct err *err)
+{
+	json_t *json = ask_json(loop, http, base_url, SETTINGS, BLAME_LIMIT_US), *text;
+	const struct err down = *err;
+	const char *setting, *mark = NULL;
+
+	json_object_foreach (json_object_get(json, "persistent"), setting, text) {
+		if (str_starts(setting, PREFIX))
+			mark = json_string_value(text);
+	}
+	if (mark) {
+		*err = (struct err)ERR_INIT;
+		err_set(err, down.code, "%.450s; a drill is under way or was killed: %.*s",
+			down.text, shown_length(mark), mark);
+	}
+	json_decref(json);
+	return mark;
+}
+
+/* Frees body. Unless ret_everywhere is NULL, it tells whether every node has applied the change. */
+static int write_mark(struct http *http, const struct driver *driver, char *body,
+		      bool interruptible, bool *ret_everywhere, struct err *err)
+{
+	json_auto_t *json = NULL;
+	int code = ask_any(http, driver, "PUT", "/_cluster/settings", body, WRITE_LIMIT_US,
+			   interruptible, &json, err);
+
+	if (ret_everywhere)
+		*ret_everywhere = !json_is_false(json_object_get(json, "acknowledged"));
+	free(body);
+	return code;
+}
+
+int mark_set(struct http *http, const struct driver *driver, const char *name, const char *whose,
+	     struct err *err)
+{
+	struct err ignored = ERR_INIT;
+	bool everywhere = false;
+
+	if (refuse_other_marks(http, driver, str_same, name, err))
+		return err->code;
+	/* Each try writes another text: a change that changes nothing is acknowledged at once. */
+	for (int i = 0; i < TRIES && !everywhere; i++)
+		if (write_mark(http, driver, mark_body(name, whose, i), true, &everywhere, err))
+			return err->code;
+	if (!everywhere)
+		return err_set(
+			err, ERR_ENV,
+			"a node of this cluster has not applied the drill's mark, which is a "
+			"cluster setting; wait until GET /_cluster/pending_tasks is empty");
+	/* of two collectors that start at once, at least the one that writes last sees the other
+	 * here */
+	if (refuse_other_marks(http, driver, str_same, name, err))
+		write_mark(http, driver, mark_body(name, NULL, 0), true, NULL, &ignored);
+	return err->code;
+}
+
+bool mark_reaches_all(struct http *http, const struct driver *driver, const char *name,
+		      const char *whose)
+{
+	mem_auto char *body = mark_body(name, whose, clock_us());
+	struct err err = ERR_INIT;
+	json_auto_t *json = NULL;
+
+	ask_any(http, driver, "PUT", "/_cluster/settings?timeout=5s", body, REACH_LIMIT_US, true,
+		&json, &err);
+	return json_is_true(json_object_get(json, "acknowledged"));
+}
+
+int mark_clear(struct http *http, const struct driver *driver, const char *name, struct err *err)
+{
+	mem_auto char *setting = mem_printf(PREFIX "%s", name);
+	json_auto_t *json = NULL;
+
+	if (read_settings(http, driver, false, &json, err) == 0 &&
+	    json_object_get(json_object_get(json, "persistent"), setting))
+		write_mark(http, driver, mark_body(name, NULL, 0), false, NULL, err);
+	return err->code;
+}

@@ -1,0 +1,50 @@
+/* node_api: the requests that nodes are polled with, and how their answers are read.
+ *
+ * The node that is asked answers every request itself, thanks to local=true. Elasticsearch 9.2 and
+ * later are asked without it: there _cluster/state is always local, and the parameter only causes a
+ * warning. A request forwarded to a dead master would hang, and its time-out would be mistaken for
+ * the outage. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_API_NODE_API_H
+#define REJOIN_COLLECTOR_CLUSTER_API_NODE_API_H
+
+#include "collector/plan/plan.h"
+#include "lib/net/http.h"
+#include "schema/track/track.h"
+#include "schema/types/rows.h"
+#include <jansson.h>
+#include <stddef.h>
+
+/* Path of the state probe. One answer has the master, version, term, members with their ephemeral
+ * ids and the voting configuration. product and version may be NULL if they are not known. The
+ * caller frees it. */
+char *node_api_state_path(const char *product, const char *version);
+/* The same without the members, so its answer is short in a cluster of any size. */
+char *node_api_short_state_path(const char *product, const char *version);
+#define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
+/* The node's own description. */
+#define NODE_API_DESCRIPTION                                                                       \
+	"/_nodes/_local/jvm?filter_path=cluster_name,nodes.*.name,nodes.*.ip,nodes.*.version,"     \
+	"nodes.*.build_type,nodes.*.build_flavor,nodes.*.roles,nodes.*.jvm.version,"               \
+	"nodes.*.jvm.vm_name,nodes.*.jvm.pid,nodes.*.jvm.start_time_in_millis"
+
+/* SAMPLE_OK takes a status of 200 or 201. */
+enum sample_outcome node_api_outcome(const struct http_answer *answer);
+/* Reads the health from the body of an answer. HEALTH_NONE if it has none. */
+enum health node_api_health(const char *body, size_t n);
+
+/* What the answer to NODE_API_DESCRIPTION says. Members are NULL if the node does not tell. */
+struct node_description {
+	char *name;
+	bool master_eligible; /* according to its roles */
+	struct plan_process process;
+};
+/* Tells the product from one node's object in an answer: only Elasticsearch has build_flavor. */
+const char *node_api_product(const json_t *node);
+/* Reads what one node's object says about its process. root is the whole answer. The caller frees
+ * the members with plan_process_done. */
+struct plan_process node_api_process(const json_t *root, const json_t *node);
+int node_description_read(const char *body, size_t n, struct node_description *ret_node,
+			  struct err *err);
+void node_description_done(struct node_description *node);
+
+#endif

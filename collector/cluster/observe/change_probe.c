@@ -1,0 +1,84 @@
+#include "collector/cluster/observe/change_probe.h"
+#include "collector/cluster/api/mark.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include <stdlib.h>
+
+enum { MAX_BYTES = 1 << 16 };
+
+struct change_probe {
+	struct http *http;
+	const struct driver *driver;
+	char *name; /* of the mark */
+	const char *whose;
+	int64_t timeout_us;
+	struct http_call *call;
+	change_rows changes; /* the last one is under way while the call is busy */
+};
+
+struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
+				      const char *name, const char *whose)
+{
+	struct change_probe *p = mem_alloc(sizeof *p);
+
+	*p = (struct change_probe){
+		.http = http, .driver = driver, .name = mem_strdup(name), .whose = whose};
+	return p;
+}
+
+void change_probe_free(struct change_probe *p)
+{
+	if (!p)
+		return;
+	http_call_free(p->call);
+	vec_done(&p->changes);
+	free(p->name);
+	free(p);
+}
+
+void change_probe_begin(struct change_probe *p, int64_t timeout_us)
+{
+	p->timeout_us = timeout_us;
+	p->changes.n = 0;
+}
+
+static void on_answer(void *arg, const struct http_answer *http)
+{
+	struct change_probe *p = arg;
+	struct change_row *change = &p->changes.v[p->changes.n - 1];
+
+	change->sent_us = http->sent_us;
+	change->done_us = http->done_us;
+	change->acked = http->result == HTTP_ANSWERED && http->status == 200;
+}
+
+const struct change_row *change_probe_acked(const struct change_probe *p)
+{
+	const struct change_row *last = p->changes.n ? &p->changes.v[p->changes.n - 1] : NULL;
+
+	return last && last->acked ? last : NULL;
+}
+
+void change_probe_ask(struct change_probe *p, int node)
+{
+	mem_auto char *url = NULL, *body = NULL;
+
+	if (change_probe_acked(p) || (p->call && http_busy(p->call)))
+		return;
+	http_call_free(p->call);
+	url = mem_printf("%s/_cluster/settings?timeout=0s", p->driver->nodes.v[node].http_url);
+	body = mark_body(p->name, p->whose, clock_us());
+	p->call = http_call_new(p->http, url, p->timeout_us, MAX_BYTES, on_answer, p);
+	http_call_set_request(p->call, "PUT", body);
+	vec_push(&p->changes, (struct change_row){.sent_us = clock_us(), .node = node});
+	http_send(p->call);
+}
+
+const change_rows *change_probe_end(struct change_probe *p)
+{
+	if (p->call && http_busy(p->call))
+		p->changes.v[p->changes.n - 1].done_us = clock_us();
+	http_call_free(p->call);
+	p->call = NULL;
+	return &p->changes;
+}

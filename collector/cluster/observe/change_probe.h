@@ -1,0 +1,29 @@
+/* change_probe: finds out when a new master can do its work. Nodes may name a master that cannot
+ * change the cluster state yet, so the probe asks for such a change until one is acknowledged.
+ *
+ * The change gives the drill's own mark (mark.h) another text. The answer comes as soon as the
+ * change is committed, before every node has applied it. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_CHANGE_PROBE_H
+#define REJOIN_COLLECTOR_CLUSTER_OBSERVE_CHANGE_PROBE_H
+
+#include "collector/driver/driver.h"
+#include "lib/net/http.h"
+#include "schema/types/rows.h"
+
+struct change_probe;
+
+/* The texts are those of mark_set. whose must outlive the probe. */
+struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
+				      const char *name, const char *whose);
+void change_probe_free(struct change_probe *probe); /* NULL is fine */
+void change_probe_begin(struct change_probe *probe, int64_t timeout_us);
+/* Asks this node for a change, unless a request is under way or a change was acknowledged
+ * already. */
+void change_probe_ask(struct change_probe *probe, int node);
+/* The request that was acknowledged; NULL: none yet. */
+const struct change_row *change_probe_acked(const struct change_probe *probe);
+/* Gives up a request under way. Returns all requests since change_probe_begin, oldest first; the
+ * list belongs to the probe. */
+const change_rows *change_probe_end(struct change_probe *probe);
+
+#endif

@@ -1,0 +1,76 @@
+/* observe: polls the watched nodes of the open cluster and keeps the answers of one trial.
+ *
+ * Each node has two polls: one for its state, at the pace of the trial's phase, and one for its own
+ * health, at the idle period. Answers go to the trial's track at once and are kept in memory as
+ * samples; nothing is written while a trial runs.
+ *
+ * In a cluster of ten nodes or more, a state poll leaves out the members, and asks for them in a
+ * second request if they are not known (state_cache.h). Both requests make one sample. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_OBSERVE_H
+#define REJOIN_COLLECTOR_CLUSTER_OBSERVE_OBSERVE_H
+
+#include "collector/cluster/api/node_api.h"
+#include "collector/cluster/observe/roster_tracker.h"
+#include "collector/driver/driver.h"
+#include "collector/plan/plan.h"
+#include "lib/net/http.h"
+#include "schema/sql.h"
+#include "schema/track/track.h"
+#include "schema/types/rows.h"
+
+struct master_load;
+struct observe;
+
+enum pace { PACE_IDLE, PACE_FAST, PACE_REJOIN };
+
+struct observe *observe_new(struct loop *loop, struct http *http, const struct plan *plan,
+			    const struct driver *driver);
+/* For a large cluster (watched.h): members that are not polled go to the roll call instead of the
+ * track. Call this before observe_begin. */
+void observe_leave_out_unwatched(struct observe *o);
+void observe_free(struct observe *o); /* NULL is fine */
+
+/* Starts polling at PACE_IDLE, with a new track and no samples. Samples count their time from
+ * base_us. */
+void observe_begin(struct observe *o, int64_t base_us);
+void observe_pace(struct observe *o, enum pace pace);
+/* True once every node has ended a state poll that was due since the last observe_pace. A time-out
+ * counts. */
+bool observe_is_steady(const struct observe *o);
+/* Stops polling and waits for the requests under way, at most for their time-out. */
+void observe_end(struct observe *o);
+
+struct track *observe_track(struct observe *o); /* valid until the next observe_begin */
+struct roster_tracker *observe_roster_tracker(struct observe *o);
+/* The load of the new masters since the fault; NULL: the plan has no probe.master_load. */
+const struct master_load *observe_master_load(const struct observe *o);
+
+struct observe_tally {
+	struct store_poll_count count; /* of state polls, as the samples are; without ids */
+	int64_t bad_answers; /* those of http_error with status 200, but no cluster state */
+	int64_t max_late_us;
+};
+const struct observe_tally *observe_tally(const struct observe *o, int node);
+
+/* The last state polls of a node, if they have all failed in the same way. */
+struct observe_failure {
+	int n; /* 0: the last poll gave a view */
+	enum sample_outcome outcome;
+	long status;		   /* of HTTP; 0: none */
+	int64_t first_us, last_us; /* when they ended */
+};
+const struct observe_failure *observe_failure(const struct observe *o, int node);
+/* True if the node refuses the credentials. */
+static inline bool observe_is_denial(const struct observe_failure *failure)
+{
+	return failure->status == 401 || failure->status == 403;
+}
+
+/* Drops the answers that came before before_us. Returns the number of samples dropped; the tallies
+ * still count them. */
+size_t observe_forget(struct observe *o, int64_t before_us);
+/* All samples since observe_begin, sorted by done_us. Their views may not be stored yet (id 0). */
+const sample_rows *observe_samples(struct observe *o);
+const health_rows *observe_healths(const struct observe *o);
+
+#endif

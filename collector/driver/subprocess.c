@@ -1,0 +1,358 @@
+#include "collector/driver/subprocess.h"
+#include "collector/plan/parse/value.h"
+#include "lib/clock.h"
+#include "lib/format/secret.h"
+#include "lib/mem.h"
+#include "lib/utf8.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+/* LAST_READS limits what is read after the program's end. It is more than a pipe holds, but a
+ * process left behind may go on writing forever. */
+enum { MAX_ERROR_BYTES = 4096, MAX_LINE = 300, READ_BYTES = 65536, LAST_READS = 64 };
+
+/* One of the program's two outputs. */
+struct stream {
+	struct subprocess *call;
+	int fd; /* -1 once it has ended */
+	struct loop_source *source;
+};
+
+struct subprocess {
+	struct loop *loop;
+	subprocess_fn *fn;
+	void *arg;
+	char *program; /* its name, for why */
+	int64_t timeout_us;
+	size_t max_out_bytes;
+	bool ends_its_group;
+	pid_t pid;
+	struct loop_process *process;
+	struct stream out, error_output;
+	struct loop_timer timer;
+	bool timed_out;
+	struct subprocess_result result;
+};
+
+/* Keeps the first bytes of the output, and the last ones of the error output. */
+static void take(struct stream *stream, const char *bytes, size_t n)
+{
+	struct subprocess *call = stream->call;
+	struct str *out = &call->result.out, *last = &call->result.error_output;
+	size_t room = call->max_out_bytes - out->n;
+
+	if (stream == &call->out) {
+		str_add_n(out, bytes, n < room ? n : room);
+		call->result.out_cut |= n > room;
+		return;
+	}
+	str_add_n(last, bytes, n);
+	/* Mask before the cut, which could otherwise leave the second half of a secret. */
+	if (last->n > MAX_ERROR_BYTES)
+		secret_mask_message(last);
+	if (last->n > MAX_ERROR_BYTES) {
+		memmove(last->s, last->s + last->n - MAX_ERROR_BYTES, MAX_ERROR_BYTES + 1);
+		last->n = MAX_ERROR_BYTES;
+	}
+}
+
+static void close_stream(struct stream *stream)
+{
+	if (stream->fd < 0)
+		return;
+	loop_unwatch(stream->call->loop, stream->source);
+	close(stream->fd);
+	stream->fd = -1;
+}
+
+/* Returns false if there is nothing to read, now or ever. */
+static bool read_some(struct stream *stream)
+{
+	char buffer[READ_BYTES];
+	ssize_t n = stream->fd < 0 ? -1 : read(stream->fd, buffer, sizeof buffer);
+
+	if (n > 0)
+		take(stream, buffer, (size_t)n);
+	else if (stream->fd >= 0 && (n == 0 || (errno != EAGAIN && errno != EINTR)))
+		close_stream(stream);
+	return n > 0;
+}
+
+static void on_readable(void *arg, uint32_t events)
+{
+	read_some(arg);
+}
+
+void subprocess_cancel(struct subprocess *call)
+{
+	kill(-call->pid, SIGKILL);
+}
+
+static void on_timeout(void *arg)
+{
+	struct subprocess *call = arg;
+
+	call->timed_out = true;
+	subprocess_cancel(call);
+}
+
+void subprocess_result_done(struct subprocess_result *result)
+{
+	str_done(&result->out);
+	str_done(&result->error_output);
+	str_done(&result->why);
+}
+
+static void call_free(struct subprocess *call)
+{
+	loop_timer_stop(call->loop, &call->timer);
+	loop_process_unwatch(call->loop, call->process);
+	close_stream(&call->out);
+	close_stream(&call->error_output);
+	subprocess_result_done(&call->result);
+	free(call->program);
+	free(call);
+}
+
+static void drain(struct stream *stream)
+{
+	for (int i = 0; i < LAST_READS && read_some(stream); i++)
+		;
+	close_stream(stream);
+}
+
+static void explain(struct subprocess *call)
+{
+	struct subprocess_result *result = &call->result;
+	struct str *why = &result->why;
+	const char *text = result->error_output.s, *end = text + strlen(text), *line;
+
+	while (end > text && strchr(" \t\r\n", end[-1]))
+		end--;
+	for (line = end; line > text && !strchr("\r\n", line[-1]); line--)
+		;
+	str_addf(why, "%s: ", call->program);
+	if (result->end == SUBPROCESS_EXITED) {
+		str_addf(why, "exit %d", result->code);
+	} else if (result->end == SUBPROCESS_SIGNALLED) {
+		str_addf(why, "killed by signal %d (%s)", result->code, strsignal(result->code));
+	} else {
+		str_add(why, "timed out after ");
+		plan_value_add_duration(why, call->timeout_us);
+		str_add(why, " and was stopped");
+	}
+	if (line < end) {
+		str_add(why, ": ");
+		utf8_clean(line, (size_t)(end - line), MAX_LINE, why);
+	}
+}
+
+static void on_end(void *arg, int64_t earliest_us, int64_t now_us)
+{
+	struct subprocess *call = arg;
+	struct subprocess_result *result = &call->result;
+	int status = 0;
+
+	call->process = NULL;
+	/* Until the program is reaped, no other group can have its number. */
+	if (call->ends_its_group)
+		subprocess_cancel(call);
+	waitpid(call->pid, &status, 0);
+	drain(&call->out);
+	drain(&call->error_output);
+	result->done_us = now_us;
+	result->end = call->timed_out	    ? SUBPROCESS_TIMED_OUT
+		      : WIFSIGNALED(status) ? SUBPROCESS_SIGNALLED
+					    : SUBPROCESS_EXITED;
+	result->code = WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status);
+	str_add(&result->error_output, "");
+	secret_mask_message(&result->error_output);
+	explain(call);
+	call->fn(call->arg, result);
+	call_free(call);
+}
+
+void subprocess_abandon(struct subprocess *call)
+{
+	if (!call)
+		return;
+	subprocess_cancel(call);
+	call_free(call);
+}
+
+/* The program inherits neither our blocked signals nor our descriptors, except out_fd and error_fd.
+ * Returns 0 or an errno. */
+static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, pid_t *ret_pid)
+{
+	posix_spawn_file_actions_t files;
+	posix_spawnattr_t attr;
+	sigset_t none, all;
+	int code;
+
+	sigemptyset(&none);
+	sigfillset(&all);
+	posix_spawnattr_init(&attr);
+	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF |
+						POSIX_SPAWN_SETSID);
+	posix_spawnattr_setsigmask(&attr, &none);
+	posix_spawnattr_setsigdefault(&attr, &all);
+	posix_spawn_file_actions_init(&files);
+	posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
+	posix_spawn_file_actions_adddup2(&files, out_fd, 1);
+	posix_spawn_file_actions_adddup2(&files, error_fd, 2);
+	posix_spawn_file_actions_addclosefrom_np(&files, 3);
+	code = posix_spawnp(ret_pid, spec->argv[0], &files, &attr, spec->argv, spec->envp);
+	posix_spawn_file_actions_destroy(&files);
+	posix_spawnattr_destroy(&attr);
+	return code;
+}
+
+/* Only our end of the pipe is non-blocking. The program gets an ordinary pipe. */
+static int open_stream(struct stream *stream, int *ret_their_fd, struct err *err)
+{
+	int fds[2];
+
+	if (pipe2(fds, O_CLOEXEC) != 0)
+		return err_set(err, ERR_ENV, "cannot create a pipe: %s", strerror(errno));
+	fcntl(fds[0], F_SETFL, O_NONBLOCK);
+	stream->fd = fds[0];
+	*ret_their_fd = fds[1];
+	return loop_watch(stream->call->loop, stream->fd, EPOLLIN, on_readable, stream,
+			  &stream->source, err);
+}
+
+static int start(struct subprocess *call, const struct subprocess_spec *spec, struct err *err)
+{
+	int out_fd = -1, error_fd = -1, code;
+
+	if (open_stream(&call->out, &out_fd, err) == 0 &&
+	    open_stream(&call->error_output, &error_fd, err) == 0) {
+		call->result.issued_us = clock_us();
+		code = spawn(spec, out_fd, error_fd, &call->pid);
+		if (code)
+			/* Older Dockers refuse how glibc starts programs. */
+			err_set(err, ERR_ENV, "%s: cannot run: %s%s", call->program, strerror(code),
+				code == EPERM ? " (a container needs Docker 20.10.10 or later)"
+					      : "");
+	}
+	if (out_fd >= 0)
+		close(out_fd);
+	if (error_fd >= 0)
+		close(error_fd);
+	return err->code;
+}
+
+int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
+		     struct subprocess **ret_call, struct err *err)
+{
+	struct subprocess *call = mem_alloc(sizeof *call);
+
+	*call = (struct subprocess){.loop = loop,
+				    .fn = spec->fn,
+				    .arg = spec->arg,
+				    .program = mem_strdup(str_base_name(spec->argv[0])),
+				    .timeout_us = spec->timeout_us,
+				    .max_out_bytes = spec->max_out_bytes,
+				    .ends_its_group = spec->ends_its_group,
+				    .out = {.call = call, .fd = -1},
+				    .error_output = {.call = call, .fd = -1},
+				    .timer = {.fn = on_timeout, .arg = call}};
+	if (start(call, spec, err)) {
+		call_free(call);
+		return err->code;
+	}
+	if (loop_process_watch(loop, call->pid, on_end, call, &call->process, err)) {
+		subprocess_cancel(call);
+		waitpid(call->pid, NULL, 0);
+		call_free(call);
+		return err->code;
+	}
+	if (spec->timeout_us)
+		loop_timer_set(loop, &call->timer, call->result.issued_us + spec->timeout_us);
+	*ret_call = call;
+	return 0;
+}
+
+bool subprocess_worked(const struct subprocess_result *result)
+{
+	return result->end == SUBPROCESS_EXITED && result->code == 0;
+}
+
+bool subprocess_may_go_on(const struct subprocess_result *result)
+{
+	/* What ssh says if it never got as far as running the command. */
+	static const char *const never_begun[] = {"ssh: connect to host",
+						  "ssh: Could not resolve hostname",
+						  "Permission denied (", "Host key verification"};
+	/* What kubectl and systemctl say if they wait no longer. */
+	static const char *const went_on[] = {"timed out", "timeout", "connection lost"};
+	const char *said = result->error_output.s;
+
+	if (result->end != SUBPROCESS_EXITED)
+		return true;
+	for (size_t i = 0; i < sizeof never_begun / sizeof *never_begun; i++)
+		if (result->code == EXIT_SSH && strstr(said, never_begun[i]))
+			return false;
+	for (size_t i = 0; i < sizeof went_on / sizeof *went_on; i++)
+		if (strstr(said, went_on[i]))
+			return true;
+	return result->code == EXIT_SSH;
+}
+
+void subprocess_set_env(plan_texts *env, const char *name, const char *value)
+{
+	char **entry, *text;
+
+	if (!value)
+		return;
+	text = mem_printf("%s=%s", name, value);
+	vec_each (entry, env)
+		if (strncmp(*entry, text, strlen(name) + 1) == 0) {
+			free(*entry);
+			*entry = text;
+			return;
+		}
+	vec_push(env, text);
+	vec_push(env, NULL);
+	env->n--; /* the NULL ends the list, but does not count */
+}
+
+void subprocess_pass_variable(plan_texts *env, const char *name)
+{
+	secret_note_variable(name, getenv(name));
+	subprocess_set_env(env, name, getenv(name));
+}
+
+/* ---- waiting for the end --------------------------------------------------------------------- */
+
+void subprocess_fill_slot(void *arg, struct subprocess_result *result)
+{
+	struct subprocess_slot *slot = arg;
+
+	subprocess_result_done(&slot->result);
+	slot->result = *result;
+	slot->call = NULL;
+	result->out = result->error_output = result->why = (struct str)STR_INIT;
+}
+
+static bool is_over(void *arg)
+{
+	return !((const struct subprocess_slot *)arg)->call;
+}
+
+int subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
+		    struct err *err)
+{
+	if (loop_wait(loop, is_over, slot, 0, interruptible) == LOOP_DONE)
+		return 0;
+	subprocess_abandon(slot->call);
+	slot->call = NULL;
+	return err_set(err, ERR_INTERRUPTED, "interrupted");
+}

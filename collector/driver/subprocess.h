@@ -1,0 +1,79 @@
+/* subprocess: runs one program to its end without blocking the loop.
+ *
+ * Begin with subprocess_begin. The program gets the environment that subprocess_spec gives, default
+ * signals and an empty input. It leads a session of its own. So ^C at the collector's terminal does
+ * not reach it, it cannot ask for a password, and a time-out kills its whole group. If the
+ * collector itself dies, the program goes on. Its output is read and kept up to a limit. A call is
+ * over when the program ends, even if it leaves a process behind that holds the output open. */
+#ifndef REJOIN_COLLECTOR_DRIVER_SUBPROCESS_H
+#define REJOIN_COLLECTOR_DRIVER_SUBPROCESS_H
+
+#include "collector/plan/plan.h"
+#include "lib/err.h"
+#include "lib/net/loop.h"
+#include "lib/str.h"
+
+enum { EXIT_SSH = 255 }; /* ssh itself has failed */
+
+struct subprocess_result {
+	/* Just before the program was started, and just after its end was noticed. */
+	int64_t issued_us, done_us;
+	enum { SUBPROCESS_EXITED, SUBPROCESS_SIGNALLED, SUBPROCESS_TIMED_OUT } end;
+	/* The exit code for SUBPROCESS_EXITED, the signal for SUBPROCESS_SIGNALLED. */
+	int code;
+	struct str out;		 /* the first bytes of its output */
+	bool out_cut;		 /* there was more output */
+	struct str error_output; /* its last bytes, with secrets masked; s is never NULL */
+	/* How it ended, with its last line of error output: "ssh: exit 255: Permission denied". */
+	struct str why;
+};
+bool subprocess_worked(const struct subprocess_result *result); /* true if it exited with 0 */
+/* True if what a failed program began may go on without it: it was killed or has given up waiting,
+ * or its way to another machine was cut. */
+bool subprocess_may_go_on(const struct subprocess_result *result);
+void subprocess_result_done(struct subprocess_result *result);
+/* Gets the result, and may take over its texts by clearing them. */
+typedef void subprocess_fn(void *arg, struct subprocess_result *result);
+
+struct subprocess_spec {
+	/* The program is searched for in PATH. argv and envp may be freed after subprocess_begin.
+	 */
+	char *const *argv;
+	char *const *envp;
+	int64_t timeout_us; /* 0: it may run as long as it likes */
+	size_t max_out_bytes;
+	bool ends_its_group; /* when it has exited, what it left in the background is killed */
+	subprocess_fn *fn;   /* called once, from the loop */
+	void *arg;
+};
+
+struct subprocess;
+/* Starts a program. ERR_ENV if that fails: "ssh: cannot run: No such file or directory". */
+int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
+		     struct subprocess **ret_call, struct err *err);
+/* Kills the program and its group. fn is still called. */
+void subprocess_cancel(struct subprocess *call);
+/* Kills the program and its group, and forgets the call without calling fn. NULL is fine. */
+void subprocess_abandon(struct subprocess *call);
+
+/* Sets a variable in an environment for subprocess_spec, in which NULL follows the last entry. A
+ * value of NULL changes nothing. Free the environment with vec_free. */
+void subprocess_set_env(plan_texts *env, const char *name, const char *value);
+
+/* Passes on a variable of our own environment that the plan names, and notes it for masking. */
+void subprocess_pass_variable(plan_texts *env, const char *name);
+
+/* A place for one call after another. Pass subprocess_fill_slot and the slot to subprocess_begin as
+ * fn and arg, and &slot->call as ret_call. */
+struct subprocess_slot {
+	struct subprocess *call; /* NULL while none is under way */
+	struct subprocess_result
+		result; /* of the last one; call subprocess_result_done at the end */
+};
+void subprocess_fill_slot(void *arg, struct subprocess_result *result);
+/* Waits until the slot's call has ended. If interruptible, a signal ends the call and the wait
+ * (ERR_INTERRUPTED). */
+int subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
+		    struct err *err);
+
+#endif

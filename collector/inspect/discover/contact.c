@@ -1,0 +1,238 @@
+#include "collector/inspect/discover/contact.h"
+#include "collector/inspect/discover/given.h"
+#include "collector/inspect/discover/security.h"
+#include "collector/plan/adhoc.h"
+#include "lib/mem.h"
+#include "lib/net/address.h"
+#include "lib/str.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* What a new installation of each product has. */
+struct defaults {
+	const char *ca, *ca_path, *user, *variable;
+};
+static const struct defaults elasticsearch_defaults = {
+	"http_ca.crt", "/etc/elasticsearch/certs/http_ca.crt", "elastic", "ES_PASSWORD"};
+static const struct defaults opensearch_defaults = {"root-ca.pem", "/etc/opensearch/root-ca.pem",
+						    "admin", "OPENSEARCH_PASSWORD"};
+
+/* ---- the options ----------------------------------------------------------------------------- */
+
+/* Returns the value of --hosts with a scheme for each host. One that a host has stays, unless
+ * replaces is set. */
+static char *hosts_with_scheme(const char *hosts, const char *scheme, bool replaces)
+{
+	struct str text = STR_INIT;
+
+	str_add(&text, "");
+	for (hosts += strspn(hosts, ", \t\n"); *hosts; hosts += strspn(hosts, ", \t\n")) {
+		size_t n = strcspn(hosts, ", \t\n");
+		mem_auto char *host = mem_strndup(hosts, n), *url = adhoc_url_of(host);
+
+		str_add(&text, text.n ? "," : "");
+		if (replaces || !address_has_scheme(host))
+			str_addf(&text, "%s://%s", scheme, address_after_scheme(url));
+		else
+			str_add(&text, host);
+		hosts += n;
+	}
+	return str_take(&text);
+}
+
+int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
+{
+	contact->adhoc = adhoc;
+	contact->typed_hosts = adhoc->hosts;
+	if (access_check(&contact->access, err) ||
+	    access_make_sets(&contact->access, &contact->sets, err))
+		return err->code;
+	vec_for (set, &contact->sets)
+		vec_push(&adhoc->sets, *set);
+	if (adhoc->hosts && access_has_tls(&contact->access)) {
+		contact->hosts = hosts_with_scheme(adhoc->hosts, "https", false);
+		adhoc->hosts = contact->hosts;
+	}
+	return 0;
+}
+
+void contact_done(struct contact *contact)
+{
+	free(contact->hosts);
+	plan_texts_done(&contact->sets);
+}
+
+/* ---- the advice ------------------------------------------------------------------------------ */
+
+static const struct defaults *defaults_of(const struct security *security)
+{
+	return security->is_opensearch ? &opensearch_defaults : &elasticsearch_defaults;
+}
+
+/* Adds "https://, a client certificate and credentials", or nothing if nothing is missing. */
+static void add_needs(struct str *text, const struct security *security)
+{
+	const char *needs[4];
+	size_t n = 0;
+
+	if (security->scheme)
+		needs[n++] = strcmp(security->scheme, "https") == 0 ? "https://" : "http://";
+	if (security->needs_ca)
+		needs[n++] = "the certificate of its CA";
+	if (security->needs_cert)
+		needs[n++] = "a client certificate";
+	if (security->needs_credentials)
+		needs[n++] = "credentials";
+	for (size_t i = 0; i < n; i++) {
+		if (i)
+			str_add(text, i + 1 == n ? " and " : ", ");
+		str_add(text, needs[i]);
+	}
+}
+
+/* Adds the user's command, with the scheme and the options that it lacked. */
+static void add_command(struct str *text, const struct contact *contact,
+			const struct security *security)
+{
+	const struct defaults *defaults = defaults_of(security);
+	const char *hosts = contact->typed_hosts;
+
+	str_add(text, "rejoin");
+	for (int i = 0; i < contact->argc; i++) {
+		const char *word = contact->argv[i], *equals = strchr(word, '=');
+		bool is_hosts = word == hosts || (equals && equals + 1 == hosts);
+		mem_auto char *changed = NULL;
+
+		str_add(text, " ");
+		if (is_hosts && security->scheme) {
+			str_add_n(text, word, (size_t)(hosts - word));
+			changed = hosts_with_scheme(hosts, security->scheme, true);
+			word = changed;
+		}
+		str_add_quoted(text, word, strlen(word));
+	}
+	if (security->needs_ca)
+		str_addf(text, " --ca %s", defaults->ca);
+	if (security->needs_cert)
+		str_add(text, " --cert client.crt --key client.key");
+	if (security->needs_credentials)
+		str_addf(text, " --user %s --password-env %s", defaults->user, defaults->variable);
+}
+
+/* Adds a line that continues the error. */
+#define add_line(err, ...) take_line(err, mem_printf(__VA_ARGS__))
+/* Frees text. */
+static void take_line(struct err *err, char *text)
+{
+	struct err line = ERR_INIT;
+
+	err_set(&line, ERR_ENV, "  %s", text);
+	err_add(err, &line);
+	free(text);
+}
+
+static void add_steps(const struct contact *contact, const struct security *security,
+		      struct err *err)
+{
+	const struct defaults *defaults = defaults_of(security);
+	str_auto struct str command = STR_INIT;
+	bool has_steps = security->needs_ca || security->needs_cert || security->needs_credentials;
+
+	if (security->scheme && !contact->typed_hosts) {
+		add_line(err, "In the plan, change the URLs of the hosts to %s://.",
+			 security->scheme);
+		has_steps = true;
+	}
+	if (security->needs_ca)
+		add_line(err, "Copy the CA certificate from a node to here; by default it is %s.",
+			 defaults->ca_path);
+	if (security->needs_cert)
+		add_line(err, "Save a client certificate and its key as client.crt and client.key "
+			      "(PEM). Credentials may be needed, too.");
+	if (security->needs_credentials)
+		add_line(err, "Export the password of the user %s as %s%s.", defaults->user,
+			 defaults->variable,
+			 security->is_opensearch ? "" : ", or use an API key with --api-key-env");
+	add_command(&command, contact, security);
+	/* A command that the error cuts short must not be pasted. */
+	if (strlen(err->text) + command.n + strlen("\n  Then run:\n    ") >= sizeof err->text) {
+		add_line(err, "'rejoin help %s' lists the options for that.", contact->argv[0]);
+		return;
+	}
+	add_line(err, "%s", has_steps ? "Then run:" : "Run:");
+	add_line(err, "  %s", command.s);
+}
+
+/* Would credentials for this URL cross the network unencrypted, once it has the right scheme? */
+static bool is_exposed(const struct security *security, const char *url)
+{
+	bool is_plain =
+		security->scheme ? str_same(security->scheme, "http") : !address_is_tls(url);
+
+	return is_plain && !address_is_loopback(url);
+}
+
+/* Replaces err by advice. Returns false if it has none. */
+static bool explain_host(const struct contact *contact, const struct plan_access *access,
+			 const char *url, struct err *err)
+{
+	str_auto struct str needs = STR_INIT;
+	struct security security;
+
+	security_detect(access, url, &security);
+	add_needs(&needs, &security);
+	if (!security.why_no_node.code && !needs.n)
+		return false;
+	*err = (struct err)ERR_INIT;
+	if (security.why_no_node.code) {
+		err_set(err, ERR_ENV, "%s: %s", url, security.why_no_node.text);
+	} else if (str_same(security.scheme, "http") && access_has_tls(&contact->access)) {
+		/* The user expects TLS, so do not propose a command that gives it up. */
+		err_set(err, ERR_ENV,
+			"%s: this port does not speak TLS; use http://, without the options for "
+			"TLS",
+			url);
+	} else if (security.needs_credentials && is_exposed(&security, url)) {
+		err_set(err, ERR_ENV,
+			"%s: this cluster wants credentials but has no TLS, so they would cross "
+			"the network unencrypted; enable TLS, or reach the nodes through ssh "
+			"tunnels",
+			url);
+	} else {
+		err_set(err, ERR_ENV, "%s: to connect, you need %s", url, needs.s);
+		add_steps(contact, &security, err);
+	}
+	return true;
+}
+
+/* Returns the host whose URL begins the error, if it has never answered. Else NULL. */
+static const struct plan_host *find_failed_host(const struct plan *plan, const struct err *err)
+{
+	vec_for (cluster, &plan->clusters)
+		vec_for (host, &cluster->hosts) {
+			mem_auto char *prefix = mem_printf("%s: ", host->url);
+
+			if (!host->name && str_starts(err->text, prefix))
+				return host;
+		}
+	return NULL;
+}
+
+bool contact_explain(const struct contact *contact, const struct plan *plan, struct err *err)
+{
+	struct plan *given = NULL;
+	const struct plan_host *host = NULL;
+	bool is_explained;
+
+	if (err->code != ERR_ENV)
+		return false;
+	if (!plan && contact->typed_hosts) {
+		given_read_plan(contact->adhoc, &given, &(struct err)ERR_INIT);
+		plan = given;
+	}
+	if (plan)
+		host = find_failed_host(plan, err);
+	is_explained = host && explain_host(contact, &plan->access, host->url, err);
+	plan_free(given);
+	return is_explained;
+}

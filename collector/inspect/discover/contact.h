@@ -1,0 +1,36 @@
+/* contact: what init, check, run and watch have in common at a user's first contact with a cluster.
+ * It applies the options for TLS and credentials. If the cluster then does not let rejoin in, it
+ * names all that is missing, with the command to run instead.
+ *
+ *	struct contact contact = {.argc = argc, .argv = argv};
+ *	const struct opt opts[] = {..., ACCESS_OPTS(&contact.access), OPT_END};
+ *	... opt_parse(...) ... contact_apply(&contact, &adhoc, err) ...
+ *	... after a failure: contact_explain(&contact, plan, err) ... contact_done(&contact); */
+#ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_CONTACT_H
+#define REJOIN_COLLECTOR_INSPECT_DISCOVER_CONTACT_H
+
+#include "collector/plan/access.h"
+
+struct contact {
+	int argc; /* the verb's command line */
+	char **argv;
+	struct access_options access;
+
+	const struct adhoc *adhoc;
+	const char *typed_hosts; /* the value of --hosts in argv; NULL: a plan names the hosts */
+	char *hosts;		 /* the same with https://, if the options imply that */
+	plan_texts sets;
+};
+
+/* Adds the options to adhoc->sets. With an option for TLS, hosts without a scheme get https://.
+ * adhoc then points into contact. ERR_USAGE if the options do not go together. */
+int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err);
+
+/* If err is about a host that turned rejoin away, asks that host what it demands (security.h), and
+ * replaces err by the advice. Returns false if it has left err as it is. plan is NULL if there is
+ * none yet. */
+bool contact_explain(const struct contact *contact, const struct plan *plan, struct err *err);
+
+void contact_done(struct contact *contact);
+
+#endif

@@ -1,0 +1,23 @@
+/* security: finds out in one go all that a node demands of a client: TLS, trust in its CA, a client
+ * certificate, credentials. A real request only shows the first of these that is missing.
+ *
+ * Some of its requests do not check the server's certificate. So none carries credentials, and what
+ * they bring back is only used for advice. */
+#ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_SECURITY_H
+#define REJOIN_COLLECTOR_INSPECT_DISCOVER_SECURITY_H
+
+#include "collector/plan/plan.h"
+
+/* What the node demands, beyond what the user has given. */
+struct security {
+	const char *scheme; /* "https" or "http" if the URL has the other; else NULL */
+	bool needs_ca, needs_cert, needs_credentials;
+	bool is_opensearch;
+	struct err why_no_node; /* ERR_ENV if something else answers there, such as Kibana */
+};
+
+/* Sends up to three requests to the host and port of url. Whatever they do not show is false. */
+void security_detect(const struct plan_access *access, const char *url,
+		     struct security *ret_security);
+
+#endif

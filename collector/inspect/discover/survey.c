@@ -1,0 +1,373 @@
+#include "collector/inspect/discover/survey.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/cluster/api/mark.h"
+#include "collector/cluster/identify.h"
+#include "collector/cluster/observe/watched.h"
+#include "collector/inspect/discover/containers.h"
+#include "collector/inspect/discover/given.h"
+#include "collector/inspect/discover/guess.h"
+#include "collector/inspect/discover/members.h"
+#include "collector/inspect/discover/pods.h"
+#include "collector/inspect/discover/reach.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include <stdlib.h>
+#include <string.h>
+
+#define LIMIT_US (10 * US_PER_S)
+
+/* Which verb asks. */
+enum survey_use {
+	FOR_INIT, /* the URLs must still work when nodes have been started again */
+	FOR_RUN,
+	FOR_WATCH, /* nodes that are down are left out */
+	FOR_CHECK, /* so are those that cannot be reached from here, but no host of the user */
+};
+
+/* One survey, while it is being made. */
+struct survey_run {
+	enum survey_use use;
+	const struct adhoc *adhoc;
+	struct survey *found;
+	struct reach reach;
+
+	/* The user's hosts: */
+	struct plan_cluster *given;
+	struct err *given_errors; /* for each, why it did not answer */
+	const char *from;	  /* the first that answered */
+
+	/* For each of found->hosts: */
+	bool *is_reached; /* its URL is settled */
+	char **dns_names; /* of its pod; NULL: not known */
+};
+
+/* Will rejoin stop nodes? Then it must reach all of them. */
+static bool is_for_drill(const struct survey_run *run)
+{
+	return run->use == FOR_INIT || run->use == FOR_RUN;
+}
+
+/* ---- 1. the user's hosts --------------------------------------------------------------------- */
+
+/* Fails only if none answers. One that does not may still be a node that answers elsewhere. */
+static int ask_given_hosts(struct survey_run *run, struct err *err)
+{
+	for (size_t i = 0; i < run->given->hosts.n; i++) {
+		struct plan_host *host = &run->given->hosts.v[i];
+		struct err *why = &run->given_errors[i];
+
+		identify_host(host, LIMIT_US, run->reach.loop, run->reach.http, why);
+		if (why->code == ERR_INTERRUPTED)
+			return err_set(err, why->code, "%s", why->text);
+		if (!why->code && !run->from)
+			run->from = host->url;
+	}
+	if (!run->from)
+		return err_set(err, run->given_errors[0].code, "%s", run->given_errors[0].text);
+	return 0;
+}
+
+/* Takes those that respond as the result, with the URLs as they were given. */
+static void keep_responding_hosts(struct survey_run *run)
+{
+	for (size_t i = 0; i < run->given->hosts.n; i++) {
+		struct plan_host *host = &run->given->hosts.v[i];
+		struct err *why = &run->given_errors[i];
+
+		if (why->code) {
+			mark_blame(run->reach.loop, run->reach.http, run->from, why);
+			log_notice("not watched: %s", why->text);
+			run->found->n_given_left_out++;
+			continue;
+		}
+		vec_push(&run->found->hosts, *host);
+		run->found->n_eligible += host->master_eligible;
+		*host = (struct plan_host){0};
+	}
+}
+
+/* ---- 2. the members -------------------------------------------------------------------------- */
+
+static bool is_member_at(const struct survey *found, const char *url)
+{
+	vec_for (host, &found->hosts)
+		if (reach_same_place(url, host->url))
+			return true;
+	return false;
+}
+
+static int list_members(struct survey_run *run, struct err *err)
+{
+	struct err missing = ERR_INIT;
+
+	if (members_list(&run->reach, run->from, run->found, &missing, err))
+		return err->code;
+	/* A host that did not answer is the user's mistake, unless a member says that it is there.
+	 */
+	for (size_t i = 0; i < run->given->hosts.n; i++) {
+		const struct err *why = &run->given_errors[i];
+
+		if (why->code && !is_member_at(run->found, run->given->hosts.v[i].url))
+			return err_set(err, why->code, "%s", why->text);
+	}
+	if (missing.code && is_for_drill(run))
+		return err_set(err, missing.code, "start every node first: %s", missing.text);
+	if (missing.code)
+		log_notice("%s", missing.text);
+	return 0;
+}
+
+/* ---- 3. services, containers or pods --------------------------------------------------------- */
+
+static void find_hosting(struct survey_run *run)
+{
+	struct survey *found = run->found;
+	const struct guess_facts facts = {.signs = &found->signs,
+					  .driver = run->adhoc->driver,
+					  .is_planless_run = run->use == FOR_RUN,
+					  .is_opensearch = str_same(found->product, "opensearch")};
+	struct guess guess = guess_hosting(&facts);
+
+	if (guess.search != SEARCH_NOT &&
+	    containers_find(&run->reach, run->from, guess.search, found, run->is_reached))
+		found->hosting = HOSTING_CONTAINERS;
+	else
+		found->hosting = guess.otherwise;
+	if (found->hosting == HOSTING_PODS && is_for_drill(run))
+		pods_find(&run->reach, found, run->dns_names);
+}
+
+/* ---- 4. a URL for each node ------------------------------------------------------------------ */
+
+/* Gives a pod a URL with a name that it keeps. Returns false if its URL is still to be found. */
+static bool settle_pod_url(const struct survey_run *run, size_t node)
+{
+	struct plan_host *pod = &run->found->hosts.v[node];
+	mem_auto char *published_url = mem_strdup(pod->url);
+	struct err why = ERR_INIT;
+
+	if (reach_pod(&run->reach, pod, run->dns_names[node], &why) == 0)
+		return true;
+	if (!run->found->no_name)
+		run->found->no_name = mem_strdup(why.text);
+	/* A plan gets the name that should work, since it may be run elsewhere. */
+	if (run->use == FOR_INIT)
+		return true;
+	/* The other verbs need the pod at once, so they fall back on its present address. */
+	free(pod->url);
+	pod->url = mem_strdup(published_url);
+	return false;
+}
+
+static int find_url(const struct survey_run *run, size_t node, struct err *err)
+{
+	struct plan_host *host = &run->found->hosts.v[node];
+	struct err why = ERR_INIT;
+
+	if (run->found->hosting == HOSTING_PODS && settle_pod_url(run, node))
+		return 0;
+	if (reach_node(&run->reach, host, &why) == 0)
+		return 0;
+	if (why.code == ERR_INTERRUPTED)
+		return err_set(err, why.code, "%s", why.text);
+	return err_set(err, ERR_ENV,
+		       "node %s cannot be reached from here (%s); list the URLs of all nodes with "
+		       "--hosts URL,URL,...",
+		       host->name, why.text);
+}
+
+/* May the verb go on without a node that it cannot reach? */
+static bool may_leave_out(const struct survey_run *run, const struct plan_host *host)
+{
+	if (is_for_drill(run))
+		return false;
+	/* A node to which credentials may not be sent is not down, so a watch would miss it. */
+	if (run->use == FOR_WATCH)
+		return reach_check(&run->reach, host->url, &(struct err)ERR_INIT) == 0;
+	return true;
+}
+
+static int find_urls(const struct survey_run *run, struct err *err)
+{
+	struct survey *found = run->found;
+
+	for (size_t i = 0; i < found->hosts.n && !loop_interrupted(run->reach.loop); i++) {
+		struct plan_host *host = &found->hosts.v[i];
+		struct err why = ERR_INIT;
+
+		if (run->is_reached[i] || find_url(run, i, &why) == 0)
+			continue;
+		if (!may_leave_out(run, host))
+			return err_set(err, why.code, "%s", why.text);
+		log_notice("not %s: %s", run->use == FOR_WATCH ? "watched" : "asked directly",
+			   why.text);
+		found->n_eligible -= host->master_eligible;
+		free(host->url);
+		host->url = NULL;
+	}
+	return loop_interrupted(run->reach.loop) ? err_set(err, ERR_INTERRUPTED, "interrupted") : 0;
+}
+
+/* ---- the steps in their order ---------------------------------------------------------------- */
+
+static int survey_cluster(struct survey_run *run, struct err *err)
+{
+	struct survey *found = run->found;
+
+	run->given = &run->reach.plan->clusters.v[0];
+	run->given_errors = mem_alloc(run->given->hosts.n * sizeof *run->given_errors);
+	if (ask_given_hosts(run, err))
+		return err->code;
+	/* A watch may begin in an outage, when the cluster cannot list its members. */
+	if (run->use == FOR_WATCH && given_is_list(run->adhoc)) {
+		keep_responding_hosts(run);
+		return 0;
+	}
+	if (list_members(run, err))
+		return err->code;
+	found->n_nodes = found->hosts.n;
+	if (watched_narrow(found->hosts.v, &found->hosts.n, run->given, err))
+		return err->code;
+	run->is_reached = mem_alloc(found->hosts.n * sizeof *run->is_reached);
+	run->dns_names = mem_alloc(found->hosts.n * sizeof *run->dns_names);
+	run->reach.all_given = run->given->hosts.n == found->n_nodes;
+	find_hosting(run);
+	return find_urls(run, err);
+}
+
+static int make_survey(enum survey_use use, const struct adhoc *adhoc, struct survey *ret_found,
+		       struct err *err)
+{
+	struct survey_run run = {.use = use, .adhoc = adhoc, .found = ret_found};
+	struct reach *r = &run.reach;
+
+	*ret_found = (struct survey){0};
+	r->addresses = &ret_found->addresses;
+	if (given_read_plan(adhoc, &r->plan, err) || loop_open(&r->loop, err) ||
+	    loop_catch_signals(r->loop, err) || http_open(r->loop, &r->http, err) ||
+	    credentials_apply(r->plan, r->http, err))
+		goto out;
+	survey_cluster(&run, err);
+out:
+	for (size_t i = 0; run.dns_names && i < ret_found->hosts.n; i++)
+		free(run.dns_names[i]);
+	free(run.dns_names);
+	free(run.is_reached);
+	free(run.given_errors);
+	http_close(r->http);
+	loop_close(r->loop);
+	plan_free(r->plan);
+	return err->code;
+}
+
+void survey_done(struct survey *survey)
+{
+	struct plan_host *host;
+
+	vec_each (host, &survey->hosts)
+		plan_host_done(host);
+	vec_done(&survey->hosts);
+	plan_map_done(&survey->addresses);
+	free(survey->cluster);
+	free(survey->product);
+	free(survey->version);
+	signs_done(&survey->signs);
+	free(survey->container);
+	free(survey->no_container);
+	free(survey->no_api);
+	free(survey->namespace);
+	plan_map_done(&survey->pods);
+	free(survey->no_name);
+	free(survey->urls);
+}
+
+/* ---- for each verb --------------------------------------------------------------------------- */
+
+/* Refuses a cluster that has too few master-eligible nodes to survive the loss of its master. */
+static int check_size(const struct survey *found, const struct adhoc *adhoc, struct err *err)
+{
+	if (found->n_eligible >= 3)
+		return 0;
+	/* With other faults or targets, the checks of the plan decide. */
+	if (adhoc->faults && strstr(adhoc->faults, "noop"))
+		return 0;
+	if (adhoc->targets && strcmp(adhoc->targets, "master") != 0)
+		return 0;
+	vec_for (set, &adhoc->sets)
+		if (str_starts(*set, "allow") || str_starts(*set, "factors"))
+			return 0;
+	if (found->n_eligible == 1)
+		return err_set(err, ERR_USAGE,
+			       "this cluster has one master-eligible node, so no other can take "
+			       "over; a drill needs three");
+	return err_set(err, ERR_USAGE,
+		       "this cluster has two master-eligible nodes, so it cannot elect a master "
+		       "while one is down; a drill needs three, or --set allow=quorum_loss");
+}
+
+/* Puts the nodes that were found in place of the user's hosts. */
+static void fill_in_hosts(struct adhoc *adhoc, struct survey *found)
+{
+	struct str urls = STR_INIT;
+
+	vec_for (host, &found->hosts)
+		if (host->url)
+			str_addf(&urls, "%s%s", urls.n ? "," : "", host->url);
+	found->urls = str_take(&urls);
+	if (found->no_name)
+		log_notice("the pods are listed by IP address, which changes when they restart; "
+			   "their names do not work from here: %s",
+			   found->no_name);
+	adhoc->hosts = found->urls;
+	adhoc->addresses = &found->addresses;
+	adhoc->masters = found->n_eligible;
+}
+
+int survey_for_init(const struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+{
+	if (make_survey(FOR_INIT, adhoc, ret_found, err))
+		return err->code;
+	return check_size(ret_found, adhoc, err);
+}
+
+int survey_for_run(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+{
+	*ret_found = (struct survey){0};
+	if (!given_is_list(adhoc)) {
+		if (make_survey(FOR_RUN, adhoc, ret_found, err) ||
+		    check_size(ret_found, adhoc, err))
+			return err->code;
+		fill_in_hosts(adhoc, ret_found);
+	}
+	/* Services need commands, which only a plan can give. So treat every node that is not a pod
+	 * as a container. */
+	if (!adhoc->driver) {
+		bool are_pods = ret_found->hosting == HOSTING_PODS;
+
+		adhoc->driver = driver_ops_for(are_pods ? HOSTING_PODS : HOSTING_CONTAINERS)->name;
+	}
+	return 0;
+}
+
+int survey_for_watch(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+{
+	int64_t given_masters = adhoc->masters;
+
+	if (make_survey(FOR_WATCH, adhoc, ret_found, err))
+		return err->code;
+	fill_in_hosts(adhoc, ret_found);
+	/* The user's number is only right for all of the user's hosts. */
+	if (given_masters && !ret_found->n_given_left_out)
+		adhoc->masters = given_masters;
+	return 0;
+}
+
+int survey_for_check(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+{
+	if (make_survey(FOR_CHECK, adhoc, ret_found, err))
+		return err->code;
+	fill_in_hosts(adhoc, ret_found);
+	return 0;
+}

@@ -1,0 +1,120 @@
+#include "collector/inspect/forecast/advice.h"
+#include "lib/keep.h"
+#include <inttypes.h>
+
+/* data/studies/failures has the trials behind these values. */
+static const struct model_keep_alive advised = {.idle_s = 2, .interval_s = 2, .n_probes = 5};
+
+/* How a setting is written. The operators and Kubernetes insist on texts, so these have quotes. */
+enum notation { AS_YAML, AS_QUOTED_YAML, AS_LIST_ITEM, AS_NAME_AND_VALUE };
+
+static const struct {
+	const char *place; /* NULL: the server's own file */
+	enum notation notation;
+} deployments[] = {
+	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML},
+	[DEPLOYMENT_CONFIG_MAP] =
+		{"the server's file in the ConfigMap, then restart the pods one by one", AS_YAML},
+	[DEPLOYMENT_CONTAINER] =
+		{"the environment of every node's container, then recreate them one by one",
+		 AS_LIST_ITEM},
+	[DEPLOYMENT_CONTAINER_MAP] =
+		{"the environment of every node's container, then recreate them one by one",
+		 AS_QUOTED_YAML},
+	[DEPLOYMENT_POD] =
+		{"the server's env in every pod, through its StatefulSet, chart or operator",
+		 AS_NAME_AND_VALUE},
+	[DEPLOYMENT_CHART] = {"the server's settings in the chart's values (esConfig, config or "
+			      "extraConfig), which restarts the pods",
+			      AS_YAML},
+	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML},
+	[DEPLOYMENT_OPERATOR] = {"general.additionalConfig, which restarts the pods",
+				 AS_QUOTED_YAML},
+};
+
+static const char *place_of(enum deployment deployment, enum product product)
+{
+	static const char *const files[] = {
+		[PRODUCT_UNKNOWN] = "elasticsearch.yml or opensearch.yml",
+		[PRODUCT_ELASTICSEARCH] = "elasticsearch.yml",
+		[PRODUCT_OPENSEARCH] = "opensearch.yml",
+	};
+
+	if (deployments[deployment].place)
+		return deployments[deployment].place;
+	return textf("%s on every node, then restart them one by one", files[product]);
+}
+
+static void add_line(struct advice *advice, enum deployment deployment, const char *name,
+		     const char *value)
+{
+	enum notation notation = deployments[deployment].notation;
+
+	if (notation == AS_YAML)
+		keep_push(&advice->lines, textf("%s: %s", name, value));
+	else if (notation == AS_QUOTED_YAML)
+		keep_push(&advice->lines, textf("%s: \"%s\"", name, value));
+	else if (notation == AS_LIST_ITEM)
+		keep_push(&advice->lines, textf("- %s=%s", name, value));
+	else
+		keep_push(&advice->lines, textf("- {name: %s, value: \"%s\"}", name, value));
+}
+
+/* What at least one node lacks. */
+struct lacks {
+	bool keep_alive, idle, interval, probes, quiet;
+};
+
+/* Changes the settings as the advice would. A value that is shorter already stays. */
+static void follow_advice(struct model_settings *values, struct lacks *lacks)
+{
+	struct model_keep_alive used = model_keep_alive_of(values);
+
+	lacks->keep_alive |= !values->keeps_alive;
+	lacks->quiet |= values->ping_us > 0;
+	values->keeps_alive = 1;
+	values->ping_us = -1;
+	if (used.idle_s > advised.idle_s) {
+		lacks->idle = true;
+		values->keep_alive.idle_s = advised.idle_s;
+	}
+	if (used.interval_s > advised.interval_s) {
+		lacks->interval = true;
+		values->keep_alive.interval_s = advised.interval_s;
+	}
+	if (used.n_probes > advised.n_probes) {
+		lacks->probes = true;
+		values->keep_alive.n_probes = advised.n_probes;
+	}
+}
+
+bool advice_find(const struct model_cluster *cluster, enum deployment deployment,
+		 enum product product, struct advice *ret_advice)
+{
+	struct model_cluster better = {.is_recent_elasticsearch = cluster->is_recent_elasticsearch};
+	struct lacks lacks = {0};
+
+	vec_for (group, &cluster->groups) {
+		keep_push(&better.groups, *group);
+		follow_advice(&better.groups.v[better.groups.n - 1].settings, &lacks);
+	}
+	*ret_advice = (struct advice){.downtime = model_downtime(&better, MODEL_SILENCE)};
+	/* A restart of every node is not worth less than a third. */
+	if (ret_advice->downtime.most_us > model_downtime(cluster, MODEL_SILENCE).most_us / 3 * 2)
+		return false;
+	ret_advice->deed = textf("set this in %s", place_of(deployment, product));
+	if (lacks.keep_alive)
+		add_line(ret_advice, deployment, "transport.tcp.keep_alive", "true");
+	if (lacks.idle)
+		add_line(ret_advice, deployment, "transport.tcp.keep_idle",
+			 textf("%" PRId64, advised.idle_s));
+	if (lacks.interval)
+		add_line(ret_advice, deployment, "transport.tcp.keep_interval",
+			 textf("%" PRId64, advised.interval_s));
+	if (lacks.probes)
+		add_line(ret_advice, deployment, "transport.tcp.keep_count",
+			 textf("%" PRId64, advised.n_probes));
+	if (lacks.quiet)
+		add_line(ret_advice, deployment, "transport.ping_schedule", "-1");
+	return true;
+}

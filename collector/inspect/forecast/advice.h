@@ -1,0 +1,17 @@
+/* advice: what would shorten the loss of the master's machine, as lines to paste. */
+#ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_ADVICE_H
+#define REJOIN_COLLECTOR_INSPECT_FORECAST_ADVICE_H
+
+#include "collector/inspect/forecast/scope.h"
+
+struct advice {
+	struct model_range downtime; /* of MODEL_SILENCE, once it is followed */
+	const char *deed;	     /* "add this to elasticsearch.yml on every node" */
+	texts lines;		     /* only what some node lacks */
+};
+
+/* Returns false if the cluster would gain little. It must have a successor. */
+bool advice_find(const struct model_cluster *cluster, enum deployment deployment,
+		 enum product product, struct advice *ret_advice);
+
+#endif

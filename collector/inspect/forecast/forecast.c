@@ -1,0 +1,454 @@
+#include "collector/inspect/forecast/forecast.h"
+#include "collector/inspect/forecast/advice.h"
+#include "collector/inspect/forecast/scan.h"
+#include "collector/inspect/forecast/topology.h"
+#include "lib/clock.h"
+#include "lib/keep.h"
+#include <inttypes.h>
+#include <string.h>
+
+#define KNOWN_VERSIONS "the forecast is for Elasticsearch 7 to 9 and OpenSearch 1 to 3"
+enum { MAX_KINDS_OF_NODES = 100 }; /* The model's work grows with their cube. */
+
+/* The forecast of one cluster. */
+struct forecast {
+	const struct forecast_options *options;
+	struct topology *topology;
+	struct model_cluster model;
+	enum product product;
+	const char *indent;
+	texts *lines;
+};
+
+#define say(forecast, ...)                                                                         \
+	keep_push((forecast)->lines, textf("%s%s", (forecast)->indent, textf(__VA_ARGS__)))
+
+/* ---- 1. does the model describe this version? ------------------------------------------------ */
+
+static const struct fact *find_fact_of_era(const struct topology *topology, enum setting_era era)
+{
+	for (size_t i = 0; i < topology->all.n; i++)
+		for (size_t k = 0; k < topology->all.v[i]->facts.n; k++)
+			if (topology->all.v[i]->facts.v[k]->setting->era == era)
+				return topology->all.v[i]->facts.v[k];
+	return NULL;
+}
+
+static int check_versions(const struct topology *topology, struct err *err)
+{
+	const struct fact *old = find_fact_of_era(topology, ERA_BEFORE_7);
+	bool is_new = find_fact_of_era(topology, ERA_SINCE_7) != NULL;
+
+	for (size_t i = 0; i < topology->all.n; i++) {
+		const struct group *group = topology->all.v[i];
+		bool is_opensearch = group->product == PRODUCT_OPENSEARCH;
+
+		/* A low version alone does not tell OpenSearch from an early Elasticsearch. */
+		is_new |=
+			group->major >= 7 || (is_opensearch && group->scope->kind != SCOPE_MEMBER);
+		if (!group->major)
+			continue;
+		if (!is_opensearch && group->major < 7)
+			return tree_fail(group->version, err,
+					 "Elasticsearch %s elects its master in an older "
+					 "way; " KNOWN_VERSIONS,
+					 group->version->text);
+		if (group->major > (is_opensearch ? 3 : 9))
+			return tree_fail(group->version, err,
+					 "version %s is not known; " KNOWN_VERSIONS,
+					 group->version->text);
+	}
+	/* Version 7 still takes the old settings, so they only count if nothing is newer. */
+	if (old && !is_new)
+		return tree_fail(
+			tree_new_text(old->value, old->line, ""), err,
+			"%s: this is a setting of version 6 or older, which elects its master "
+			"in another way; " KNOWN_VERSIONS,
+			old->setting->name);
+	return 0;
+}
+
+/* ---- 2. the cluster as the model sees it ----------------------------------------------------- */
+
+static void add_to_model(struct model_cluster *model, const struct model_group *added)
+{
+	struct model_group *group;
+
+	vec_each (group, &model->groups) {
+		if (group->only_votes == added->only_votes &&
+		    memcmp(&group->settings, &added->settings, sizeof group->settings) == 0) {
+			group->n_nodes += added->n_nodes;
+			return;
+		}
+	}
+	keep_push(&model->groups, *added);
+}
+
+static int make_model(struct forecast *forecast, struct err *err)
+{
+	const struct topology *topology = forecast->topology;
+	int64_t n_groups = (int64_t)topology->masters.n;
+
+	forecast->model.is_recent_elasticsearch = true;
+	for (int64_t i = 0; i < n_groups; i++) {
+		struct group *group = topology->masters.v[i];
+		struct model_group modeled = {.n_nodes = group->n_nodes,
+					      .only_votes = group->only_votes};
+
+		if (group_read_settings(group, err))
+			return err->code;
+		modeled.settings = group->settings;
+		if (forecast->options->n_retries >= 0)
+			modeled.settings.n_retries = forecast->options->n_retries;
+		/* The groups then stand for all nodes, in equal shares. */
+		if (!topology->is_counted) {
+			modeled.n_nodes = (topology->n_masters + n_groups - 1 - i) / n_groups;
+			modeled.only_votes = false;
+		}
+		add_to_model(&forecast->model, &modeled);
+		if (forecast->model.groups.n > MAX_KINDS_OF_NODES)
+			return tree_fail(group->scope->map, err,
+					 "too many master-eligible nodes with different settings");
+		if (!forecast->product)
+			forecast->product = group->product;
+		if (group->major < 8)
+			forecast->model.is_recent_elasticsearch = false;
+	}
+	return 0;
+}
+
+/* ---- 3. who can take over? ------------------------------------------------------------------- */
+
+static void say_nodes(const struct forecast *forecast)
+{
+	const struct topology *topology = forecast->topology;
+
+	if (topology->basis)
+		say(forecast, "%" PRId64 " master-eligible node%s%s", topology->n_masters,
+		    plural((size_t)topology->n_masters), topology->basis);
+	else
+		say(forecast,
+		    "%" PRId64
+		    " master-eligible nodes are assumed, since the file does not say how "
+		    "many; see --master-eligible",
+		    topology->n_masters);
+}
+
+static void say_why_nobody_takes_over(const struct forecast *forecast)
+{
+	int64_t n_masters = forecast->topology->n_masters;
+	const char *why = "";
+
+	if (n_masters == 2)
+		why = "only one of two nodes has a vote, so ";
+	else if (n_masters > 2)
+		why = "the others are voting-only, so ";
+	say(forecast, "%snobody can take over; the cluster is down until the master is back", why);
+	say(forecast,
+	    "advice: it takes three master-eligible nodes, at most one of them voting-only");
+}
+
+/* ---- 4. the times ---------------------------------------------------------------------------- */
+
+static int64_t rounded_up_s(int64_t us)
+{
+	return (us + US_PER_S - 1) / US_PER_S;
+}
+
+static const char *phrase_range(struct model_range range)
+{
+	return textf("%" PRId64 " to %" PRId64 " s", (int64_t)(range.least_us / US_PER_S),
+		     rounded_up_s(range.most_us));
+}
+
+static const char *phrase_disk(const struct forecast *forecast)
+{
+	const char *range = phrase_range(model_downtime(&forecast->model, MODEL_DISK));
+	bool is_kept = forecast->product == PRODUCT_ELASTICSEARCH;
+
+	vec_for (group, &forecast->model.groups)
+		is_kept |= !group->settings.checks_disk;
+	if (is_kept)
+		return "until the disk works again";
+	if (forecast->product == PRODUCT_OPENSEARCH)
+		return range;
+	return textf("%s with OpenSearch; with Elasticsearch until the disk works again", range);
+}
+
+/* Returns "12 indices, 300 fields, 12 primary shards and 1 replica", without what is not known. */
+static const char *phrase_state(const struct state_size *state)
+{
+	const struct {
+		int64_t n;
+		const char *one, *many;
+	} counts[] = {{state->n_indices, "index", "indices"},
+		      {state->n_fields, "field", "fields"},
+		      {state->n_primaries, "primary shard", "primary shards"},
+		      {state->n_replicas, "replica", "replicas"}};
+	texts parts = {0};
+
+	for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+		if (counts[i].n != STATE_UNKNOWN)
+			keep_push(&parts, textf("%" PRId64 " %s", counts[i].n,
+						counts[i].n == 1 ? counts[i].one : counts[i].many));
+	return topology_join(&parts);
+}
+
+static double seconds_of(int64_t us)
+{
+	return (double)us / US_PER_S;
+}
+
+static double delay_s(struct state_size state)
+{
+	return seconds_of(state_cost_delay_us(&state));
+}
+
+/* Only this time is short enough for the size of the cluster state to matter. */
+static void say_time_after_stop(const struct forecast *forecast)
+{
+	static const char head[] = "its process is stopped or killed";
+	const struct state_size *state = &forecast->options->state;
+	struct model_range stop = model_downtime(&forecast->model, MODEL_STOP);
+	double least_s = seconds_of(stop.least_us), most_s = seconds_of(stop.most_us);
+	bool is_beyond = state_size_is_beyond_study(state);
+
+	if (state_size_is_known(state) && !is_beyond)
+		say(forecast, "%s: %.1f to %.1f s with its %s", head, least_s,
+		    most_s + delay_s(*state), phrase_state(state));
+	else
+		say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
+	say(forecast,
+	    "  on two cores, %d indices added %.1f s, %d fields %.1f s, and %d replicas %.1f s; "
+	    "no more were measured",
+	    STATE_MOST_INDICES, delay_s((struct state_size){.n_indices = STATE_MOST_INDICES}),
+	    STATE_MOST_FIELDS, delay_s((struct state_size){.n_fields = STATE_MOST_FIELDS}),
+	    STATE_MOST_REPLICAS, delay_s((struct state_size){.n_replicas = STATE_MOST_REPLICAS}));
+	if (is_beyond)
+		say(forecast, "  this cluster has %s, so only a drill can tell its time",
+		    phrase_state(state));
+}
+
+static void say_times(const struct forecast *forecast)
+{
+	const struct model_cluster *model = &forecast->model;
+
+	say_time_after_stop(forecast);
+	say(forecast, "its machine dies or its network fails: %s",
+	    phrase_range(model_downtime(model, MODEL_SILENCE)));
+	say(forecast, "its process hangs: %s", phrase_range(model_downtime(model, MODEL_HANG)));
+	say(forecast, "its disk hangs: %s", phrase_disk(forecast));
+}
+
+/* ---- 5. what they rest on -------------------------------------------------------------------- */
+
+/* Adds the line unless the cluster has it already. Its lines begin at `first`. */
+static void say_once(const struct forecast *forecast, size_t first, const char *text)
+{
+	for (size_t i = first; i < forecast->lines->n; i++)
+		if (str_same(forecast->lines->v[i] + strlen(forecast->indent), text))
+			return;
+	say(forecast, "%s", text);
+}
+
+static const struct used_setting *find_used(const struct group *group,
+					    const struct setting *setting)
+{
+	vec_for (used, &group->used)
+		if (used->fact->setting == setting)
+			return used;
+	return NULL;
+}
+
+/* Returns "set: NAME: VALUE on n1 and n2 (lines 3 and 9)" for all groups that have this value. */
+static const char *phrase_setting(const groups *masters, const struct used_setting *used)
+{
+	const struct setting *setting = used->fact->setting;
+	const char *where = "";
+	line_numbers lines = {0};
+	texts names = {0};
+
+	for (size_t i = 0; i < masters->n; i++) {
+		const struct used_setting *other = find_used(masters->v[i], setting);
+		const struct scope *scope = masters->v[i]->scope;
+
+		if (!other || !str_same(other->value.text, used->value.text))
+			continue;
+		keep_push(&lines, other->fact->line);
+		keep_push(&names, scope->name ? scope->name : "some nodes");
+	}
+	if (names.n < masters->n)
+		where = textf(", only on %s", topology_join(&names));
+	else if (used->fact->level >= LEVEL_PERSISTENT)
+		where = ", as a cluster setting";
+	else if (!used->fact->line)
+		where = ", on every master-eligible node";
+	return textf("set: %s: %s%s%s", setting->name, used->value.text, where,
+		     topology_cite_lines(&lines));
+}
+
+static void say_settings(const struct forecast *forecast)
+{
+	const groups *masters = &forecast->topology->masters;
+	int64_t n_retries = forecast->options->n_retries;
+	size_t first = forecast->lines->n;
+
+	for (size_t i = 0; i < masters->n; i++)
+		vec_for (used, &masters->v[i]->used)
+			if (n_retries < 0 || !str_same(used->fact->setting->name, SETTING_RETRIES))
+				say_once(forecast, first, phrase_setting(masters, used));
+	if (n_retries >= 0)
+		say(forecast, "set: " SETTING_RETRIES ": %" PRId64 ", according to --tcp-retries",
+		    n_retries);
+	if (forecast->lines->n == first)
+		say(forecast, "set: nothing that changes these times, so the defaults hold");
+}
+
+/* Says what was assumed to count and read the nodes. */
+static void say_assumptions(const struct forecast *forecast)
+{
+	const struct topology *topology = forecast->topology;
+	size_t first = forecast->lines->n;
+	texts files = {0};
+
+	for (size_t i = 0; i < topology->assumptions.n; i++)
+		say(forecast, "assumed: %s", topology->assumptions.v[i]);
+	for (size_t i = 0; i < topology->masters.n; i++) {
+		const struct group *group = topology->masters.v[i];
+
+		for (size_t k = 0; k < group->assumptions.n; k++)
+			say_once(forecast, first, textf("assumed: %s", group->assumptions.v[k]));
+		vec_for (file, &group->scope->other_files)
+			keep_push(&files, file->key);
+	}
+	if (files.n && !topology->all.v[0]->single_node)
+		say(forecast,
+		    "assumed: nothing that matters here is set in %s, which rejoin has not read",
+		    topology_join(&files));
+}
+
+/* Says what the time for a dead machine depends on, although no setting of a server shows it. */
+static void say_network_assumptions(const struct forecast *forecast)
+{
+	const struct setting *retries = setting_at_end_of(SETTING_RETRIES);
+	const groups *masters = &forecast->topology->masters;
+	bool knows_retries = true, relies_on_probes = false;
+
+	for (size_t i = 0; i < masters->n; i++)
+		knows_retries &= find_used(masters->v[i], retries) != NULL;
+	if (!knows_retries && forecast->options->n_retries < 0)
+		say(forecast, "assumed: " SETTING_RETRIES " has Linux's default, %s",
+		    retries->preset);
+	/* A proxy answers the probes itself. */
+	vec_for (group, &forecast->model.groups)
+		relies_on_probes |= model_relies_on_keep_alives(&group->settings);
+	if (relies_on_probes)
+		say(forecast, "assumed: there is no proxy or service mesh between the nodes");
+}
+
+/* ---- 6. what would help ---------------------------------------------------------------------- */
+
+static void say_advice(const struct forecast *forecast)
+{
+	enum deployment deployment = forecast->topology->masters.v[0]->deployment;
+	struct advice advice;
+
+	/* An operator would undo a change of its pods. */
+	if (forecast->options->deployment && deployment != DEPLOYMENT_ECK)
+		deployment = forecast->options->deployment;
+	if (!advice_find(&forecast->model, deployment, forecast->product, &advice))
+		return;
+	say(forecast,
+	    "advice: with keep-alives, a dead machine or network costs %s, unless a proxy is "
+	    "between the nodes",
+	    phrase_range(advice.downtime));
+	say(forecast, "  %s:", advice.deed);
+	for (size_t i = 0; i < advice.lines.n; i++)
+		say(forecast, "    %s", advice.lines.v[i]);
+}
+
+/* ---- the whole ------------------------------------------------------------------------------- */
+
+static int forecast_cluster(struct forecast *forecast, struct err *err)
+{
+	if (check_versions(forecast->topology, err))
+		return err->code;
+	topology_count(forecast->topology, forecast->options->n_master_eligible);
+	if (make_model(forecast, err))
+		return err->code;
+	say_nodes(forecast);
+	if (!model_has_successor(&forecast->model)) {
+		say_why_nobody_takes_over(forecast);
+		say_assumptions(forecast);
+		return 0;
+	}
+	say_times(forecast);
+	say_settings(forecast);
+	say_assumptions(forecast);
+	say_network_assumptions(forecast);
+	say_advice(forecast);
+	return 0;
+}
+
+static int fail_without_settings(const struct tree *documents, struct err *err)
+{
+	const struct tree *first = documents->items.n ? documents->items.v[0].value : documents;
+	const char *kind = tree_text(first, "kind");
+	const char *what = "no settings or nodes of Elasticsearch or OpenSearch found";
+
+	if (!documents->items.n)
+		what = "the file is empty, or has only comments";
+	else if (tree_get(first, "error"))
+		what = "this answer is an error";
+	else if (tree_get(first, "persistent") && !tree_get(first, "defaults"))
+		what = "this answer lacks the nodes' own settings";
+	else if (kind && documents->items.n == 1)
+		what = textf("this %s has no settings or nodes of Elasticsearch or OpenSearch",
+			     kind);
+	return tree_fail(
+		first, err,
+		"%s; give a node's configuration, the compose file, manifest or values that "
+		"run it, or the answer to GET _nodes/settings",
+		what);
+}
+
+int forecast_documents(const struct tree *documents, const struct forecast_options *options,
+		       texts *ret_lines, struct err *err)
+{
+	scopes all_scopes = {0};
+	groups all_groups = {0};
+	topologies clusters;
+
+	if (scan_documents(documents, &all_scopes, err) ||
+	    group_find_all(&all_scopes, &all_groups, err))
+		return err->code;
+	if (!all_groups.n)
+		return fail_without_settings(documents, err);
+	clusters = topology_divide(&all_groups);
+	for (size_t i = 0; i < clusters.n && !err->code; i++) {
+		struct forecast forecast = {.options = options,
+					    .topology = &clusters.v[i],
+					    .indent = "",
+					    .lines = ret_lines};
+
+		if (clusters.n > 1) {
+			say(&forecast, "%s:", topology_name(forecast.topology));
+			forecast.indent = "  ";
+		}
+		forecast_cluster(&forecast, err);
+	}
+	return err->code;
+}
+
+int forecast_text(const char *name, const char *text, size_t n,
+		  const struct forecast_options *options, texts *ret_lines, struct err *err)
+{
+	static const char as_shipped[] = "cluster.name: as shipped";
+	const struct tree *documents = tree_read(name, text, n, err);
+
+	/* The products come with a configuration that has only comments. */
+	if (documents && !documents->items.n &&
+	    memmem(text, n, "cluster.name", strlen("cluster.name")))
+		documents = tree_read(name, as_shipped, strlen(as_shipped), err);
+	return documents ? forecast_documents(documents, options, ret_lines, err) : err->code;
+}

@@ -1,0 +1,150 @@
+#include "collector/inspect/logs/past.h"
+#include "lib/clock.h"
+#include "lib/format/text.h"
+#include <string.h>
+
+const char *const past_cause_names[N_CAUSES] = {
+	[CAUSE_UNKNOWN] = "unknown",	       [CAUSE_NO_QUORUM] = "no quorum",
+	[CAUSE_NEWER_TERM] = "newer election", [CAUSE_STEPPED_DOWN] = "stepped down",
+	[CAUSE_HANDOVER] = "handover",	       [CAUSE_DISCONNECTED] = "disconnected",
+	[CAUSE_LAGGING] = "lagging",	       [CAUSE_CHECKS] = "checks",
+};
+
+const char *const past_detail_names[N_DETAILS] = {
+	[DETAIL_RESTARTED] = "restarted",
+	[DETAIL_KEPT_RUNNING] = "kept running",
+	[DETAIL_UNHEALTHY] = "unhealthy",
+	[DETAIL_REMOVED] = "removed",
+};
+
+const char *const past_trouble_names[N_TROUBLES] = {
+	[TROUBLE_FROZEN] = "frozen",   [TROUBLE_PAUSED] = "garbage collection",
+	[TROUBLE_CRASHED] = "crashed", [TROUBLE_KILLED] = "killed by the kernel",
+	[TROUBLE_STOPPED] = "stopped",
+};
+
+char *past_text(const char *text)
+{
+	mem_auto char *line = mem_strdup(text);
+
+	str_on_one_line(line);
+	return text_clean(line);
+}
+
+const char *past_name(struct past *past, const char *name, size_t n)
+{
+	struct past_name *known, added;
+
+	if (!name)
+		return NULL;
+	vec_each (known, &past->names)
+		if (strlen(known->real) == n && memcmp(known->real, name, n) == 0)
+			return known->shown;
+	added.real = mem_strndup(name, n);
+	added.shown =
+		past->hides_names ? mem_printf("n%zu", past->names.n + 1) : past_text(added.real);
+	vec_push(&past->names, added);
+	return added.shown;
+}
+
+void past_add_warning(struct past *past, char *text)
+{
+	vec_push(&past->warnings, past_text(text));
+	free(text);
+}
+
+double past_seconds_down(int64_t us)
+{
+	const int64_t tenths = us / (US_PER_S / 10);
+
+	return (double)tenths / 10;
+}
+
+char *past_minute(int64_t utc_us, char *buf)
+{
+	clock_second_text(utc_us, buf)[16] = '\0';
+	return buf;
+}
+
+void past_each_node(struct past *past,
+		    void (*follow)(struct past *past, const struct past_event *events, size_t n))
+{
+	const struct past_event *events = past->events.v;
+	size_t first = 0;
+
+	for (size_t i = 1; i <= past->events.n; i++) {
+		if (i < past->events.n && events[i].node == events[first].node)
+			continue;
+		follow(past, &events[first], i - first);
+		first = i;
+	}
+}
+
+int64_t past_skew_us(const struct past *past)
+{
+	return past->clock_error_us < 0 ? PAST_NEAR_US : 2 * past->clock_error_us;
+}
+
+int64_t past_last_line_us(const struct past *past, const char *node, int64_t at_us)
+{
+	int64_t last_us = at_us;
+
+	vec_for (stretch, &past->stretches)
+		if (stretch->node == node && stretch->from_us <= last_us + PAST_GAP_US &&
+		    stretch->to_us > last_us)
+			last_us = stretch->to_us;
+	return last_us;
+}
+
+int past_span(const struct past *past, int64_t *ret_from_us, int64_t *ret_to_us)
+{
+	int64_t from_us = INT64_MAX, to_us = 0;
+	const char *last = NULL;
+	int n_nodes = 0;
+
+	vec_for (stretch, &past->stretches) { /* sorted by node */
+		n_nodes += stretch->node != last;
+		last = stretch->node;
+		from_us = stretch->from_us < from_us ? stretch->from_us : from_us;
+		to_us = stretch->to_us > to_us ? stretch->to_us : to_us;
+	}
+	*ret_from_us = from_us < past->since_us ? past->since_us : from_us;
+	*ret_to_us = to_us > past->until_us ? past->until_us : to_us;
+	return n_nodes;
+}
+
+static void free_names(struct past *past)
+{
+	vec_for (name, &past->names) {
+		free(name->real);
+		free(name->shown);
+	}
+	vec_done(&past->names);
+}
+
+static void free_results(struct past *past)
+{
+	vec_done(&past->exact_outages);
+	vec_done(&past->open_outages);
+	vec_done(&past->lost_contact);
+	vec_done(&past->joining);
+	vec_done(&past->stalls);
+	vec_done(&past->problems);
+	vec_done(&past->deposed);
+	vec_done(&past->left);
+	vec_done(&past->elections);
+	vec_free(&past->warnings);
+}
+
+void past_done(struct past *past)
+{
+	free_names(past);
+	free_results(past);
+	vec_done(&past->events);
+	vec_done(&past->stretches);
+	vec_done(&past->ids);
+	vec_done(&past->copies);
+	vec_done(&past->troubles);
+	vec_done(&past->jumps);
+	vec_done(&past->reigns);
+}

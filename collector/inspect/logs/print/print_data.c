@@ -1,0 +1,266 @@
+#include "collector/inspect/logs/print/print_data.h"
+#include "collector/inspect/logs/print/print_lines.h"
+#include "collector/inspect/logs/problems.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/format/table.h"
+#include <inttypes.h>
+#include <string.h>
+
+/* ---- JSON ---- */
+
+/* Returns a term, or null if it is not known. */
+static json_t *term_json(int64_t term)
+{
+	return term < 0 ? json_null() : json_integer(term);
+}
+
+/* Returns a name out of a table that has none for 0, or null. */
+static json_t *name_json(const char *name)
+{
+	return name ? json_string(name) : json_null();
+}
+
+static json_t *outage_json(const struct past_outage *outage, int64_t length_us)
+{
+	char lost[32], found[32];
+
+	return json_pack("{ss ss ss sI ss? so ss? so ss ss?}", "node", outage->node, "lost",
+			 clock_utc_text(outage->lost_us, lost), "found",
+			 clock_utc_text(outage->found_us, found), "without_master_ms",
+			 (json_int_t)(length_us / US_PER_MS), "old_master", outage->old_master,
+			 "old_term", term_json(outage->old_term), "new_master", outage->new_master,
+			 "term", term_json(outage->term), "cause", past_cause_names[outage->cause],
+			 "detail", past_detail_names[outage->detail]);
+}
+
+static json_t *outages_json(const past_outages *outages)
+{
+	json_t *list = json_array();
+
+	vec_for (outage, outages) {
+		json_t *json = outage_json(outage, outage->found_us - outage->lost_us);
+
+		json_object_set_new(json, "cluster_wide",
+				    json_boolean(outage->proven_until_us == outage->found_us));
+		json_array_append_new(list, json);
+	}
+	return list;
+}
+
+static json_t *stalls_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char from[32], to[32];
+
+	vec_for (stall, &past->stalls)
+		json_array_append_new(
+			list,
+			json_pack("{ss ss? ss ss sI}", "node", stall->node, "waited_for",
+				  stall->waited_for, "from", clock_utc_text(stall->from_us, from),
+				  "to", clock_utc_text(stall->to_us, to), "not_working_at_least_ms",
+				  (json_int_t)(past_stall_us(stall) / US_PER_MS)));
+	return list;
+}
+
+static json_t *problems_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char from[32], to[32];
+
+	vec_for (problem, &past->problems)
+		json_array_append_new(list,
+				      json_pack("{ss ss ss ss}", "node", problem->node, "problem",
+						problem_words[problem->kind].name, "from",
+						clock_utc_text(problem->from_us, from), "to",
+						clock_utc_text(problem->to_us, to)));
+	return list;
+}
+
+static void add_facts(json_t *json, const struct past_election *election)
+{
+	enum past_trouble_kind trouble = election->trouble.kind;
+
+	json_object_set_new(json, "nodes", json_integer(election->n_nodes));
+	json_object_set_new(json, "deposed", json_integer(election->n_deposed));
+	json_object_set_new(json, "was_stopped", json_boolean(trouble == TROUBLE_STOPPED));
+	json_object_set_new(json, "trouble", name_json(past_trouble_names[trouble]));
+	json_object_set_new(json, "problem", name_json(problem_words[election->problem.kind].name));
+	json_object_set_new(json, "not_working_at_least_ms",
+			    json_integer(past_stall_us(&election->stall) / US_PER_MS));
+}
+
+static json_t *elections_json(const struct past *past)
+{
+	json_t *list = json_array();
+
+	vec_for (election, &past->elections) {
+		json_t *json;
+
+		if (election->is_open)
+			continue;
+		json = outage_json(&election->merged, election->length_us);
+		json_object_del(json, "node");
+		json_object_del(json, "found");
+		add_facts(json, election);
+		json_object_set_new(json, "error_ms", json_integer(election->error_us / US_PER_MS));
+		json_array_append_new(list, json);
+	}
+	return list;
+}
+
+static json_t *open_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char from[32], to[32];
+
+	vec_for (election, &past->elections) {
+		const struct past_outage *merged = &election->merged;
+		json_t *json;
+
+		if (!election->is_open)
+			continue;
+		json = json_pack(
+			"{ss ss ss sb sI so ss? so ss? so ss}", "node", merged->node, "from",
+			clock_utc_text(merged->lost_us, from), "to",
+			clock_utc_text(merged->found_us, to), "to_end_of_log", merged->is_last,
+			"at_least_ms", (json_int_t)(merged->least_us / US_PER_MS), "at_most_ms",
+			merged->most_us == INT64_MAX ? json_null()
+						     : json_integer(merged->most_us / US_PER_MS),
+			"old_master", merged->old_master, "old_term", term_json(merged->old_term),
+			"new_master", merged->new_master, "term", term_json(merged->term), "cause",
+			past_cause_names[merged->cause]);
+		add_facts(json, election);
+		json_object_set_new(json, "detail", name_json(past_detail_names[merged->detail]));
+		json_object_set_new(json, "node_at_least_ms",
+				    json_integer(election->node_least_us / US_PER_MS));
+		json_array_append_new(list, json);
+	}
+	return list;
+}
+
+static json_t *deposed_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char at[32];
+
+	vec_for (deposed, &past->deposed)
+		json_array_append_new(list, json_pack("{ss ss sI}", "node", deposed->node, "at",
+						      clock_utc_text(deposed->at_us, at), "term",
+						      (json_int_t)deposed->term));
+	return list;
+}
+
+static json_t *left_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char at[32];
+
+	vec_for (left, &past->left)
+		json_array_append_new(list, json_pack("{ss ss ss ss?}", "node", left->node, "at",
+						      clock_utc_text(left->at_us, at), "cause",
+						      past_cause_names[left->cause], "detail",
+						      past_detail_names[left->detail]));
+	return list;
+}
+
+static json_t *texts_json(char *const *texts, size_t n)
+{
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < n; i++)
+		json_array_append_new(list, json_string(texts[i]));
+	return list;
+}
+
+static json_t *lines_json(const struct past *past)
+{
+	str_auto struct str text = STR_INIT;
+	json_t *list = json_array();
+
+	print_lines(past, &text);
+	for (char *line = text.s, *end; line && (end = strchr(line, '\n')); line = end + 1)
+		json_array_append_new(list, json_stringn(line, (size_t)(end - line)));
+	return list;
+}
+
+/* Moves what is in from to the lists of the same names in json. cluster: its number; 0: there is
+ * only one. */
+static void add_lists(json_t *json, json_t *from, size_t cluster)
+{
+	const char *name;
+	json_t *list, *item;
+	size_t i;
+
+	json_object_foreach (from, name, list) {
+		json_t *to = json_object_get(json, name);
+
+		if (!to)
+			json_object_set_new(json, name, to = json_array());
+		json_array_foreach (list, i, item)
+			if (cluster && json_is_object(item))
+				json_object_set_new(item, "cluster",
+						    json_integer((json_int_t)cluster));
+		json_array_extend(to, list);
+	}
+	json_decref(from);
+}
+
+void print_json(const struct input *input, const struct clusters *clusters, struct str *text)
+{
+	json_t *json = json_pack("{so}", "not_logs", texts_json(input->others.v, input->others.n));
+	mem_auto char *line = NULL;
+
+	for (size_t i = 0; i < clusters->n; i++) {
+		const struct past *past = &clusters->v[i];
+
+		add_lists(json,
+			  json_pack("{so so so so so so so so so so}", "elections",
+				    elections_json(past), "open", open_json(past), "outages",
+				    outages_json(&past->exact_outages), "lost_contact",
+				    outages_json(&past->lost_contact), "joining",
+				    outages_json(&past->joining), "stalls", stalls_json(past),
+				    "problems", problems_json(past), "deposed", deposed_json(past),
+				    "left", left_json(past), "warnings",
+				    texts_json(past->warnings.v, past->warnings.n)),
+			  clusters->n > 1 ? i + 1 : 0);
+		if (past->hides_names)
+			add_lists(json, json_pack("{so}", "lines", lines_json(past)), 0);
+	}
+	line = json_compact(json);
+	str_addf(text, "%s\n", line);
+}
+
+/* ---- CSV ---- */
+
+void print_csv(const struct clusters *clusters, struct str *text)
+{
+	static const char *const heads[] = {
+		"node",	      "lost", "found", "without_master_ms", "old_master", "old_term",
+		"new_master", "term", "cause"};
+	table_auto struct table table = {0};
+	char at[32];
+
+	for (size_t i = 0; i < sizeof heads / sizeof *heads; i++)
+		table_column(&table, heads[i], false);
+	if (clusters->n > 1)
+		table_column(&table, "cluster", false);
+	for (size_t i = 0; i < clusters->n; i++)
+		vec_for (outage, &clusters->v[i].exact_outages) {
+			table_add(&table, outage->node);
+			table_add(&table, clock_utc_text(outage->lost_us, at));
+			table_add(&table, clock_utc_text(outage->found_us, at));
+			table_addf(&table, "%" PRId64, outage->least_us / US_PER_MS);
+			table_add(&table, outage->old_master);
+			if (outage->old_term < 0)
+				table_add(&table, NULL);
+			else
+				table_addf(&table, "%" PRId64, outage->old_term);
+			table_add(&table, outage->new_master);
+			table_addf(&table, "%" PRId64, outage->term);
+			table_add(&table, past_cause_names[outage->cause]);
+			if (clusters->n > 1)
+				table_addf(&table, "%zu", i + 1);
+		}
+	table_print_csv(&table, text);
+}

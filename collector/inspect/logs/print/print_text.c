@@ -1,0 +1,531 @@
+#include "collector/inspect/logs/print/print_text.h"
+#include "collector/inspect/logs/problems.h"
+#include "lib/clock.h"
+#include "lib/format/table.h"
+#include "lib/format/text.h"
+#include "lib/str.h"
+#include <inttypes.h>
+#include <string.h>
+
+static void add_size(struct str *text, int64_t bytes)
+{
+	const double mb = 1e6, gb = 1e9;
+
+	if (bytes < 1000 * 1000)
+		str_addf(text, "%" PRId64 " kB", (bytes + 999) / 1000);
+	else if (bytes < 1000 * 1000 * 1000)
+		str_addf(text, "%.0f MB", (double)bytes / mb);
+	else
+		str_addf(text, "%.1f GB", (double)bytes / gb);
+}
+
+/* ---- the table ---- */
+
+static double to_seconds(int64_t us)
+{
+	return (double)us / (double)US_PER_S;
+}
+
+/* "3 checks failed; garbage collection took 35.2 s; 1 winner deposed" */
+static char *why_text(const struct past_election *election)
+{
+	const struct past_outage *merged = &election->merged;
+	const struct past_trouble *trouble = &election->trouble;
+	struct str text = STR_INIT;
+
+	if (trouble->kind >= TROUBLE_CRASHED)
+		str_addf(&text, "master %s%s", trouble->kind == TROUBLE_CRASHED ? "" : "was ",
+			 past_trouble_names[trouble->kind]);
+	else if (merged->detail == DETAIL_UNHEALTHY)
+		str_add(&text, "master was unhealthy");
+	else if (merged->detail == DETAIL_REMOVED)
+		str_add(&text, "a node was removed");
+	else if (merged->cause == CAUSE_CHECKS && merged->n_checks > 0)
+		str_addf(&text, "%" PRId64 " checks failed", merged->n_checks);
+	else
+		str_add(&text, merged->cause == CAUSE_CHECKS ? "checks failed"
+							     : past_cause_names[merged->cause]);
+	if (trouble->kind == TROUBLE_PAUSED)
+		str_addf(&text, "; garbage collection took %.1f s",
+			 to_seconds(trouble->to_us - trouble->from_us));
+	if (trouble->kind == TROUBLE_FROZEN)
+		str_addf(&text, "; master was frozen for %.1f s",
+			 to_seconds(trouble->to_us - trouble->from_us));
+	if (election->problem.kind)
+		str_addf(&text, "; %s (%s)", problem_words[election->problem.kind].name,
+			 election->problem.node);
+	if (election->n_deposed)
+		str_addf(&text, "; %d winner%s deposed", election->n_deposed,
+			 plural(election->n_deposed));
+	return str_take(&text);
+}
+
+/* "0.9 to 95.8 s", "41.1 s or more", "630.0 s or less" or "unknown" */
+static void add_range(struct str *text, int64_t least_us, int64_t most_us)
+{
+	bool has_least = past_seconds_down(least_us) > 0;
+	double most = most_us == INT64_MAX ? 0 : past_seconds_down(most_us + US_PER_S / 10 - 1);
+
+	if (most_us == INT64_MAX && !has_least)
+		str_add(text, "unknown");
+	else if (most_us == INT64_MAX)
+		str_addf(text, "%.1f s or more", past_seconds_down(least_us));
+	else if (!has_least)
+		str_addf(text, "%.1f s or less", most);
+	else
+		str_addf(text, "%.1f to %.1f s", past_seconds_down(least_us), most);
+}
+
+static void add_length(struct table *table, const struct past_election *election)
+{
+	struct str text = STR_INIT;
+
+	if (election->is_open)
+		add_range(&text, election->merged.least_us, election->merged.most_us);
+	else
+		str_addf(&text, "%.3f s", to_seconds(election->length_us));
+	if (!election->is_open && election->error_us)
+		str_addf(&text, " ± %.3f", to_seconds(election->error_us));
+	table_add_take(table, str_take(&text));
+}
+
+static void add_stall(struct table *table, const struct past_election *election)
+{
+	double least = past_seconds_down(past_stall_us(&election->stall));
+
+	if (least > 0)
+		table_addf(table, "%.1f s or more", least);
+	else
+		table_add(table, "unknown");
+}
+
+static void add_terms(struct table *table, const struct past_outage *merged)
+{
+	if (merged->old_term >= 0 && merged->term >= 0)
+		table_addf(table, "%" PRId64 " to %" PRId64, merged->old_term, merged->term);
+	else if (merged->term >= 0)
+		table_addf(table, "%" PRId64, merged->term);
+	else if (merged->old_term >= 0)
+		table_addf(table, "%" PRId64 " to -", merged->old_term);
+	else
+		table_add(table, NULL);
+}
+
+static void add_row(struct table *table, const struct past_election *election)
+{
+	const struct past_outage *merged = &election->merged;
+	char at[32];
+
+	table_add(table, clock_second_text(merged->lost_us, at));
+	add_stall(table, election);
+	add_length(table, election);
+	table_add(table, merged->old_master);
+	table_add(table, merged->new_master);
+	add_terms(table, merged);
+	table_add_take(table, why_text(election));
+}
+
+static void add_table(const struct past *past, bool is_md, struct str *text)
+{
+	static const char *const heads[] = {
+		"when (UTC)", "not working", "without master", "from", "to", "term", "why"};
+	table_auto struct table table = {0};
+
+	if (!past->elections.n)
+		return;
+	for (size_t i = 0; i < sizeof heads / sizeof *heads; i++)
+		table_column(&table, heads[i], false);
+	vec_for (election, &past->elections)
+		add_row(&table, election);
+	str_add(text, "\n");
+	if (is_md)
+		table_print_md(&table, text);
+	else
+		table_print_within(&table, 0, SIZE_MAX, text);
+}
+
+/* ---- sentences ---- */
+
+static void add_source(const struct past *past, struct str *text)
+{
+	int64_t from_us, to_us;
+	char from[32], to[32];
+	int n_nodes = past_span(past, &from_us, &to_us);
+
+	str_addf(text, "From the logs of %d node%s, %s to %s UTC", n_nodes, plural(n_nodes),
+		 past_minute(from_us, from), past_minute(to_us, to));
+}
+
+/* How long there was no master in all elections. */
+struct total {
+	int64_t least_us, most_us; /* INT64_MAX: no limit */
+	int64_t longest_us, longest_at_us;
+	size_t n_open, n_won, n_stopped;
+};
+
+static struct total total_of(const struct past *past)
+{
+	struct total total = {.longest_us = -1};
+
+	vec_for (election, &past->elections) {
+		const struct past_outage *merged = &election->merged;
+		int64_t least_us = election->is_open ? merged->least_us : election->length_us;
+		int64_t most_us = election->is_open ? merged->most_us : election->length_us;
+
+		total.least_us += least_us;
+		total.most_us =
+			most_us < INT64_MAX - total.most_us ? total.most_us + most_us : INT64_MAX;
+		total.n_open += election->is_open;
+		total.n_won += merged->term >= 0;
+		total.n_stopped += election->trouble.kind == TROUBLE_STOPPED && merged->term >= 0;
+		if (least_us > total.longest_us) {
+			total.longest_us = least_us;
+			total.longest_at_us = merged->lost_us;
+		}
+	}
+	return total;
+}
+
+/* "The cluster did not work for at least 93.2 s in all." */
+static void add_not_working(const struct past *past, struct str *text)
+{
+	int64_t total_us = 0, counted_until_us = 0;
+
+	vec_for (election, &past->elections) {
+		struct past_stall stall = election->stall;
+
+		/* One election may begin while the last still holds up the cluster. */
+		if (stall.from_us < counted_until_us)
+			stall.from_us = counted_until_us;
+		if (stall.to_us <= stall.from_us)
+			continue;
+		total_us += past_stall_us(&stall);
+		counted_until_us = stall.to_us;
+	}
+	if (past_seconds_down(total_us) > 0)
+		str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
+			 past_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
+}
+
+/* "3 elections. Without a master for 41.8 s in all; the longest 31.0 s, on 2026-02-01." */
+static void add_answer(const struct past *past, struct str *text)
+{
+	const struct total total = total_of(past);
+	char day[32];
+
+	if (!past->elections.n) {
+		str_addf(text, "  * No election found%s.\n",
+			 past->warnings.n ? ", but these logs are not complete" : "");
+		return;
+	}
+	str_add(text, "  * ");
+	if (total.n_won)
+		str_addf(text, "%zu election%s. ", total.n_won, plural(total.n_won));
+	if (total.least_us < US_PER_S / 10 && total.most_us == INT64_MAX) {
+		str_add(text, "These logs do not tell how long there was no master.\n");
+	} else {
+		str_add(text, "Without a master for ");
+		if (total.n_open)
+			add_range(text, total.least_us, total.most_us);
+		else
+			str_addf(text, "%.1f s", to_seconds(total.least_us));
+		str_add(text, past->elections.n > 1 ? " in all" : "");
+		if (past->elections.n > 1 && !total.n_open)
+			str_addf(text, "; the longest %.1f s, on %.10s",
+				 to_seconds(total.longest_us),
+				 past_minute(total.longest_at_us, day));
+		str_add(text, ".\n");
+	}
+	if (total.n_stopped)
+		str_addf(text, "  * %zu of them began because the master was stopped.\n",
+			 total.n_stopped);
+}
+
+/* Names the longest time that a node had no master, if that is not proven of the cluster. */
+static void add_unproven(const struct past *past, struct str *text)
+{
+	const struct past_election *longest = NULL;
+	char at[32];
+
+	vec_for (election, &past->elections) {
+		if (election->node_least_us < election->merged.least_us + US_PER_S ||
+		    !election->is_open)
+			continue;
+		/* A warning tells of an outage that lasts to the end of the log. */
+		if (election->merged.is_last)
+			continue;
+		if (!longest || election->node_least_us > longest->node_least_us)
+			longest = election;
+	}
+	if (longest)
+		str_addf(text,
+			 "  * %s itself had no master for at least %.1f s, at %s. The other nodes "
+			 "may have had one; their logs tell.\n",
+			 longest->merged.node, past_seconds_down(longest->node_least_us),
+			 past_minute(longest->merged.lost_us, at));
+}
+
+static void add_stalls(const struct past *past, struct str *text)
+{
+	const struct past_stall *longest = past->stalls.v;
+	char at[32];
+
+	if (!past->stalls.n)
+		return;
+	vec_for (stall, &past->stalls)
+		if (past_stall_us(stall) > past_stall_us(longest))
+			longest = stall;
+	str_add(text, "  * Without an election, the cluster did not work");
+	if (past->stalls.n > 1)
+		str_addf(text, " %zu times; the longest was", past->stalls.n);
+	str_addf(text, " for at least %.1f s, at %s. The master waited for %s.\n",
+		 past_seconds_down(past_stall_us(longest)), past_minute(longest->from_us, at),
+		 longest->waited_for ? longest->waited_for : "other nodes");
+}
+
+/* There must be one. */
+static const struct past_outage *longest_outage(const past_outages *outages)
+{
+	const struct past_outage *longest = outages->v;
+
+	vec_for (outage, outages)
+		if (outage->found_us - outage->lost_us > longest->found_us - longest->lost_us)
+			longest = outage;
+	return longest;
+}
+
+/* " for 20.0 s or more, at 2026-02-01 12:00." */
+static void add_length_and_time(const struct past_outage *outage, struct str *text)
+{
+	int64_t length_us = outage->found_us - outage->lost_us;
+	char at[32];
+
+	if (outage->found)
+		str_addf(text, " for %.1f s", to_seconds(length_us));
+	else
+		str_addf(text, " for %.1f s or more", past_seconds_down(length_us));
+	str_addf(text, ", at %s.", past_minute(outage->lost_us, at));
+}
+
+static void add_lost_contact(const struct past *past, struct str *text)
+{
+	const struct past_outage *longest;
+
+	if (!past->lost_contact.n)
+		return;
+	longest = longest_outage(&past->lost_contact);
+	if (past->lost_contact.n == 1)
+		str_addf(text, "  * Without an election, %s lost contact with its master",
+			 longest->node);
+	else
+		str_addf(text,
+			 "  * Without an election, nodes lost contact with their master %zu times; "
+			 "the longest was %s",
+			 past->lost_contact.n, longest->node);
+	add_length_and_time(longest, text);
+	str_add(text, longest->detail == DETAIL_REMOVED ? " The master had removed it.\n" : "\n");
+}
+
+static void add_joining(const struct past *past, struct str *text)
+{
+	const struct past_outage *longest;
+
+	if (!past->joining.n)
+		return;
+	longest = longest_outage(&past->joining);
+	if (past->joining.n == 1)
+		str_addf(text, "  * After its start, %s waited to join a cluster", longest->node);
+	else
+		str_addf(text,
+			 "  * After their start, nodes waited to join a cluster %zu times; the "
+			 "longest was %s",
+			 past->joining.n, longest->node);
+	add_length_and_time(longest, text);
+	str_add(text, "\n");
+}
+
+/* Returns a node whose connection to the master was closed while both ran on, or NULL. */
+static const char *node_with_reset(const struct past *past)
+{
+	vec_for (left, &past->left)
+		if (left->cause == CAUSE_DISCONNECTED && left->detail == DETAIL_KEPT_RUNNING)
+			return left->node;
+	vec_for (outage, &past->lost_contact)
+		if (outage->cause == CAUSE_DISCONNECTED && outage->found && !outage->is_restart)
+			return outage->node;
+	return NULL;
+}
+
+static void add_resets(const struct past *past, struct str *text)
+{
+	const char *node = node_with_reset(past);
+
+	if (node)
+		str_addf(text,
+			 "  * The connection of %s to its master was closed or reset while both "
+			 "kept running; look at the network, and for a firewall or proxy between "
+			 "them.\n",
+			 node);
+}
+
+/* One sentence for each kind of problem, about the node that had it last. */
+static void add_problems(const struct past *past, struct str *text)
+{
+	for (enum past_problem_kind kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--) {
+		const struct past_problem *last = NULL;
+		char from[32], to[32];
+		size_t n = 0;
+
+		vec_for (problem, &past->problems) {
+			if (problem->kind != kind)
+				continue;
+			n++;
+			if (!last || problem->to_us > last->to_us)
+				last = problem;
+		}
+		if (!last)
+			continue;
+		str_addf(text, "  * %s %s", last->node, problem_words[kind].sentence);
+		if (strcmp(past_minute(last->from_us, from), past_minute(last->to_us, to)) == 0)
+			str_addf(text, ", at %s", from);
+		else
+			str_addf(text, ", from %s to %s", from, to);
+		if (n > 1)
+			str_addf(text, " (the last of %zu cases)", n);
+		str_addf(text, "; %s.\n", problem_words[kind].advice);
+	}
+}
+
+/* How often a node has left for the same reason. */
+struct tally {
+	const char *node;
+	enum past_cause cause;
+	enum past_detail detail;
+	size_t n;
+};
+
+static int by_count(const void *left, const void *right)
+{
+	const struct tally *a = left, *b = right;
+
+	return a->n > b->n ? -1 : a->n < b->n ? 1 : strcmp(a->node, b->node);
+}
+
+/* " (disconnected, kept running)" */
+static void add_why_left(const struct tally *tally, struct str *text)
+{
+	if (tally->detail == DETAIL_UNHEALTHY) {
+		str_add(text, " (health check of its disk failed)");
+		return;
+	}
+	str_addf(text, " (%s",
+		 tally->cause == CAUSE_CHECKS ? "checks failed" : past_cause_names[tally->cause]);
+	if (tally->detail)
+		str_addf(text, ", %s", past_detail_names[tally->detail]);
+	str_add(text, ")");
+}
+
+/* "  * Nodes left the cluster 7 times: d1 5 times (disconnected), d2 2 times (checks failed)." */
+static void add_left(const struct past *past, struct str *text)
+{
+	enum { SHOWN = 5 };
+	VEC(struct tally) tallies = {0};
+	struct tally *tally;
+
+	if (!past->left.n)
+		return;
+	vec_for (left, &past->left) {
+		vec_each (tally, &tallies)
+			if (tally->node == left->node && tally->cause == left->cause &&
+			    tally->detail == left->detail)
+				break;
+		if (!tally || tally == tallies.v + tallies.n) {
+			vec_push(&tallies,
+				 (struct tally){left->node, left->cause, left->detail, 0});
+			tally = &tallies.v[tallies.n - 1];
+		}
+		tally->n++;
+	}
+	vec_sort(&tallies, by_count);
+	str_addf(text, "  * Nodes left the cluster %zu time%s: ", past->left.n,
+		 plural(past->left.n));
+	for (size_t i = 0; i < tallies.n && i < SHOWN; i++) {
+		tally = &tallies.v[i];
+		str_addf(text, "%s%s", i ? ", " : "", tally->node);
+		if (tally->n > 1)
+			str_addf(text, " %zu times", tally->n);
+		add_why_left(tally, text);
+	}
+	str_add(text, tallies.n > SHOWN ? ", ...\n" : ".\n");
+	vec_done(&tallies);
+}
+
+static void add_others(const struct input *input, struct str *text)
+{
+	enum { SHOWN = 3 };
+
+	if (!input->others.n)
+		return;
+	str_addf(text, "  * %zu file%s not the log of a server: ", input->others.n,
+		 input->others.n == 1 ? " is" : "s are");
+	for (size_t i = 0; i < input->others.n && i < SHOWN; i++)
+		str_addf(text, "%s%s", i ? ", " : "", input->others.v[i]);
+	str_add(text, input->others.n > SHOWN ? ", ...\n" : "\n");
+}
+
+static void add_sentences(const struct past *past, struct str *text)
+{
+	char **warning;
+
+	add_answer(past, text);
+	add_not_working(past, text);
+	add_unproven(past, text);
+	add_stalls(past, text);
+	add_lost_contact(past, text);
+	add_joining(past, text);
+	add_left(past, text);
+	add_resets(past, text);
+	add_problems(past, text);
+	vec_each (warning, &past->warnings)
+		str_addf(text, "  ! %s.\n", *warning);
+}
+
+static void print_clusters(const struct input *input, const struct clusters *clusters, bool is_md,
+			   struct str *text)
+{
+	if (clusters->n > 1)
+		str_addf(text, "These are the logs of %zu clusters.\n\n", clusters->n);
+	for (size_t i = 0; i < clusters->n; i++) {
+		str_auto struct str sentences = STR_INIT;
+		const struct past *past = &clusters->v[i];
+
+		if (clusters->n > 1)
+			str_addf(&sentences, "%s%zu: ", i ? "\n" : "", i + 1);
+		add_source(past, &sentences);
+		if (clusters->n > 1) {
+			str_addf(&sentences, " (%s)\n\n", input->files.v[clusters->files[i]]);
+		} else {
+			str_add(&sentences, " (");
+			add_size(&sentences, input->n_bytes);
+			str_add(&sentences, ")\n\n");
+		}
+		add_sentences(past, &sentences);
+		if (i + 1 == clusters->n)
+			add_others(input, &sentences);
+		if (is_md) /* a star begins each item */
+			text_add_escaped(text, sentences.s, "\\`_[]<>");
+		else
+			str_add(text, sentences.s);
+		add_table(past, is_md, text);
+	}
+}
+
+void print_text(const struct input *input, const struct clusters *clusters, struct str *text)
+{
+	print_clusters(input, clusters, false, text);
+}
+
+void print_markdown(const struct input *input, const struct clusters *clusters, struct str *text)
+{
+	print_clusters(input, clusters, true, text);
+}

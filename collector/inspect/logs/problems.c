@@ -1,0 +1,96 @@
+#include "collector/inspect/logs/problems.h"
+
+/* A node checks its disk every two minutes, so a problem is over after a longer silence. */
+#define OVER_US (10 * 60 * US_PER_S)
+/* A problem that ended longer ago than this has not caused an election. */
+#define BEFORE_US (120 * US_PER_S)
+/* An election that takes longer than this was held up by something. */
+#define SLOW_US (10 * US_PER_S)
+
+const struct problem_words problem_words[N_PROBLEMS] = {
+	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
+			       .sentence = "failed the health check of its data folder",
+			       .advice = "look for a full, read-only or broken disk",
+			       .line = "health check of [-] failed",
+			       .signs = {"this node is unhealthy"},
+			       .is_of_disk = true},
+	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
+	[PROBLEM_SLOW_DISK] = {.name = "hanging disk",
+			       .sentence = "had to wait for its disk",
+			       .advice = "a master accepts no changes while its disk hangs",
+			       .is_of_disk = true},
+	[PROBLEM_FULL_DISK] = {.name = "full disk",
+			       .sentence = "had a full disk",
+			       .advice = "free some space",
+			       .line = "No space left on device",
+			       .signs = {"No space left on device", "Disk quota exceeded",
+					 "not enough space on the disk"},
+			       .is_of_disk = true},
+	[PROBLEM_EXPIRED_CERTIFICATE] =
+		{.name = "expired certificate",
+		 .sentence = "saw an expired certificate",
+		 .advice = "a node with one cannot open new connections, so renew it",
+		 .line = "certificate has expired",
+		 .signs = {"CertificateExpiredException", "certificate has expired",
+			   "certificate_expired"}},
+	[PROBLEM_OTHER_CLUSTER] =
+		{.name = "data of another cluster",
+		 .sentence = "saw a join fail because a node has the data of another cluster",
+		 .advice = "find out which cluster has your data before you empty a folder",
+		 .line = "different cluster uuid",
+		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
+};
+
+/* Goes through the n events of one node. */
+static void follow_node(struct past *past, const struct past_event *events, size_t n)
+{
+	struct past_problem lasting[N_PROBLEMS] = {0};
+
+	for (const struct past_event *event = events; event < events + n; event++) {
+		struct past_problem *problem = &lasting[event->problem];
+		int64_t from_us = event->utc_us - event->length_us;
+
+		if (event->kind != PAST_PROBLEM)
+			continue;
+		if (problem->kind && from_us - problem->to_us > OVER_US) {
+			vec_push(&past->problems, *problem);
+			problem->kind = PROBLEM_NONE;
+		}
+		if (!problem->kind)
+			*problem = (struct past_problem){event->problem, event->node, from_us, 0};
+		problem->to_us = event->utc_us;
+	}
+	for (int kind = 0; kind < N_PROBLEMS; kind++)
+		if (lasting[kind].kind)
+			vec_push(&past->problems, lasting[kind]);
+}
+
+void problems_find(struct past *past)
+{
+	past_each_node(past, follow_node);
+}
+
+static bool explains_election(const struct past_problem *problem,
+			      const struct past_election *election)
+{
+	const struct past_outage *merged = &election->merged;
+
+	if (problem->from_us > merged->found_us || problem->to_us < merged->lost_us - BEFORE_US)
+		return false;
+	/* A master gives up if it cannot write. */
+	if (problem->node == merged->old_master && problem_words[problem->kind].is_of_disk)
+		return true;
+	/* Whatever else a node complains of, a quick election was not held up by it. */
+	return merged->found_us - merged->lost_us >= SLOW_US && problem->to_us >= merged->lost_us;
+}
+
+void problems_explain_elections(struct past *past)
+{
+	struct past_election *election;
+
+	vec_each (election, &past->elections)
+		vec_for (problem, &past->problems)
+			if (problem->kind > election->problem.kind &&
+			    explains_election(problem, election))
+				election->problem = *problem;
+}

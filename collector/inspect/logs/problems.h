@@ -1,0 +1,28 @@
+/* problems: what a node logs again and again while it lasts, and what can keep a cluster from
+ * having a master: a full disk, an expired certificate.
+ *
+ * A new one needs a name in past.h, a row in problems.c and its words in scan.c. */
+#ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PROBLEMS_H
+#define REJOIN_COLLECTOR_INSPECT_LOGS_PROBLEMS_H
+
+#include "collector/inspect/logs/past.h"
+
+enum { MOST_PROBLEM_SIGNS = 4 };
+
+struct problem_words {
+	const char *name;     /* in JSON and in the table */
+	const char *sentence; /* follows the name of the node */
+	const char *advice;
+	const char *line; /* a message that tells of it and of nothing else, for print_lines.h */
+	const char *signs[MOST_PROBLEM_SIGNS]; /* a line with one of these tells of it */
+	bool is_of_disk;		       /* it can cost a master its office */
+};
+extern const struct problem_words problem_words[N_PROBLEMS];
+
+/* Joins the events of the same problem and node into past->problems. The events must be sorted by
+ * node and time. */
+void problems_find(struct past *past);
+/* Gives each election the problem that explains it best, if there is one. */
+void problems_explain_elections(struct past *past);
+
+#endif

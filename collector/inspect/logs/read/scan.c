@@ -1,0 +1,333 @@
+#include "collector/inspect/logs/read/scan.h"
+#include "collector/inspect/logs/read/entries.h"
+#include "collector/inspect/logs/read/slice.h"
+#include "lib/format/timezone.h"
+#include <inttypes.h>
+#include <string.h>
+
+#define START_WORD "], build["
+
+/* Words of the lines that tell something, in all versions. The search looks at the beginning of
+ * each, so it is fastest if that is rare in other lines, and if no word is short. */
+static const char *const words[] = {
+	"node changed {previous [",   /* lost, found */
+	"elected-as-",		      /* won; a container may cut the line before the words above */
+	"failed to commit cluster",   /* the winner is deposed */
+	"restarting discovery",	      /* why it was lost */
+	"not discovered",	      /* there is none */
+	"no known master",	      /* the same */
+	"no known cluster-manager",   /* the same */
+	"NotDiscoveredException",     /* a request has failed for want of one */
+	"SERVICE_UNAVAILABLE/2/no",   /* the same */
+	"stopping ...",		      /* the node itself ends */
+	"_master {",		      /* version 6 and older: "new_master {", "detected_master {" */
+	START_WORD,		      /* the node begins: "version[...], pid[...], build[" */
+	"node-left",		      /* the master removes a node */
+	"node-join",		      /* it lets one in */
+	"removed {{",		      /* a node applies a removal */
+	"still waiting for {",	      /* a publication is held up */
+	"leader_check] request_id",   /* below "restarting discovery": a check has timed out */
+	"removed from the cluster",   /* the same: the master has refused it */
+	"health check of [",	      /* a problem: see problems.c */
+	"node is unhealthy",	      /* the same */
+	"No space left on device",    /* the same */
+	"Disk quota exceeded",	      /* the same */
+	"enough space on the disk",   /* the same */
+	"ExpiredException: NotAfter", /* the same */
+	"certificate has expired",    /* the same */
+	"certificate_expired",	      /* the same */
+	"different cluster uuid",     /* the same */
+	"joined a cluster with UUID", /* the same */
+	"collecting in the last [",   /* garbage collection takes long */
+	"] duration [",		      /* the same */
+	"timer thread slept for",     /* the process was frozen */
+	"Killed process ",	      /* the kernel has killed it; syslog and the journal say so */
+	"killed by the OOM killer",   /* the same */
+	NULL,
+};
+enum {
+	N_BELOW = 8,	   /* lines of a stack trace that can say why, or parts of the same line */
+	N_PROBED = 200,	   /* lines to look at for a time */
+	FIRST_BYTES = 120, /* of the first line, to show */
+};
+
+/* ---- blocks of lines ---- */
+
+/* Returns the start of the line with the character at s, but not before start. */
+static const char *line_start(const char *start, const char *s)
+{
+	const char *newline = memrchr(start, '\n', (size_t)(s - start));
+
+	return newline ? newline + 1 : start;
+}
+
+/* Finds the first entry in a block of lines. */
+static bool find_first_entry(struct scan *scan, const char *at, const char *end,
+			     struct entries_head *ret_head)
+{
+	for (int i = 0; at < end && i < N_PROBED; i++) {
+		const char *next = (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
+
+		if (entries_read_head(scan, at, (size_t)(next - at), ret_head))
+			return true;
+		at = next;
+	}
+	return false;
+}
+
+/* Finds the last entry in a block of lines, and moves *end back to its beginning. */
+static bool find_last_entry(struct scan *scan, const char *start, const char **end,
+			    struct entries_head *ret_head)
+{
+	for (int i = 0; *end > start && i < N_PROBED; i++) {
+		const char *next = *end;
+
+		*end = line_start(start, next - 1);
+		if (entries_read_head(scan, *end, (size_t)(next - *end), ret_head))
+			return true;
+	}
+	return false;
+}
+
+/* Notes the last entries of lines that are skipped. An exception belongs to the very last, and a
+ * node that starts asks for the last sign of the process before. */
+static void note_last_entries(struct scan *scan, const char *start, const char *end,
+			      bool is_before_start)
+{
+	struct entries_head heads[N_PROBED];
+	size_t n = 0;
+
+	while (n < N_PROBED && find_last_entry(scan, start, &end, &heads[n])) {
+		n++;
+		/* It is not known yet which of several nodes starts, so look for all. */
+		if (is_before_start && scan_state_is_shared(scan))
+			continue;
+		if (!heads[n - 1].is_preamble)
+			break;
+	}
+	while (n > 0)
+		entries_note_last(scan, &heads[--n]);
+}
+
+/* In a file of several nodes, each has a last line of its own. */
+static void note_last_lines(struct scan *scan, const char *start, const char *end)
+{
+	struct entries_head ignored;
+
+	while (end > start)
+		find_last_entry(scan, start, &end, &ignored);
+}
+
+/* Notes the time that a block covers, from its first and last line alone. Returns false if that
+ * will not do, and every line has to be read. */
+static bool skim_times(struct scan *scan, const char *bytes, size_t n)
+{
+	const char *end = bytes + n;
+	struct entries_head first, last;
+	int64_t from_us, to_us;
+
+	/* An entry of a table or a JSON text may take several lines. */
+	if (scan->lines.table.separator || scan->lines.document.is_on)
+		return false;
+	if (!find_first_entry(scan, bytes, end, &first) ||
+	    !find_last_entry(scan, bytes, &end, &last))
+		return true;
+	scan->n_entries++;
+	from_us = first.utc_us < last.utc_us ? first.utc_us : last.utc_us;
+	to_us = first.utc_us < last.utc_us ? last.utc_us : first.utc_us;
+	/* Days may be missing in between. */
+	if (to_us - from_us > PAST_GAP_US)
+		return false;
+	/* An hour may come twice. */
+	if (scan->lines.clock.is_local && scan->lines.clock.had_no_zone &&
+	    timezone_changes(from_us, to_us))
+		return false;
+	entries_note_time(scan, first.utc_us);
+	entries_note_time(scan, last.utc_us);
+	return true;
+}
+
+/* Returns how much of a block can be read before the next one is there: not the lines at its end
+ * that have one of the words, as what stands below them may be missing. */
+static size_t readable_bytes(const struct scan *scan, const char *bytes, size_t n)
+{
+	const char *end = bytes + n, *tail = end, *word;
+
+	for (int i = 0; i < N_BELOW && tail > bytes; i++)
+		tail = line_start(bytes, tail - 1);
+	word = words_next(&scan->words, tail, end);
+	return word == end ? n : (size_t)(line_start(tail, word) - bytes);
+}
+
+/* Reads the lines that have one of the words, and those below them. */
+static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n)
+{
+	const char *end = bytes + n, *at = bytes, *word;
+
+	while ((word = words_next(&scan->words, at, end)) < end) {
+		const char *line = line_start(at, word);
+		bool is_start =
+			slice_starts((struct log_slice){word, (size_t)(end - word)}, START_WORD);
+
+		note_last_entries(scan, at, line, is_start);
+		at = word;
+		for (int i = 0; i <= N_BELOW && at < end; i++)
+			at = (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
+		entries_read(scan, line, (size_t)(at - line));
+	}
+	note_last_entries(scan, at, end, false);
+}
+
+/* Keeps the first line, and finds out whether the log is a table or a JSON text. */
+static void begin_lines(struct scan *scan, const char *bytes, size_t n)
+{
+	struct lines lines = scan->lines;
+	const char *at = bytes, *end = bytes + n, *newline = memchr(bytes, '\n', n);
+	size_t n_line = newline ? (size_t)(newline - bytes) : n;
+
+	str_add_n(&scan->first_line, bytes, n_line < FIRST_BYTES ? n_line : FIRST_BYTES);
+	while (!lines.has_begun && at < end) {
+		newline = memchr(at, '\n', (size_t)(end - at));
+		str_clear(&scan->text);
+		lines_add(&lines, at, (size_t)(newline + 1 - at), &scan->text);
+		at = newline + 1;
+	}
+	if (lines.table.separator) {
+		scan->lines = lines;
+		return;
+	}
+	scan->lines.document.is_on = lines.document.is_on;
+	lines_end(&lines, &scan->text);
+	scan->lines.has_begun = true;
+}
+
+static void note_levels(struct scan *scan, const char *bytes, size_t n)
+{
+	if (scan->has_info)
+		return;
+	scan->has_info = memmem(bytes, n, "INFO", 4);
+	scan->has_warnings |= memmem(bytes, n, "WARN", 4) || memmem(bytes, n, "ERROR", 5);
+}
+
+size_t scan_add(struct scan *scan, const char *bytes, size_t n, bool is_end)
+{
+	if (!n)
+		return 0;
+	if (!scan->lines.has_begun)
+		begin_lines(scan, bytes, n);
+	if (!is_end)
+		n = readable_bytes(scan, bytes, n);
+	note_levels(scan, bytes, n);
+	if (memchr(bytes, '\0', n))
+		for (size_t i = 0; i < n; i++)
+			scan->n_zeros += !bytes[i];
+	if (n && !skim_times(scan, bytes, n)) {
+		entries_read(scan, bytes, n);
+		return n;
+	}
+	read_lines_with_words(scan, bytes, n);
+	if (is_end && scan_state_is_shared(scan))
+		note_last_lines(scan, bytes, bytes + n);
+	return n;
+}
+
+void scan_begin(struct scan *scan, struct past *past, size_t file, bool is_local)
+{
+	*scan = (struct scan){
+		.past = past,
+		.file = file,
+		.first_event = past->events.n,
+		.first_id = past->ids.n,
+		.lines.clock.is_local = is_local,
+	};
+	words_init(&scan->words, words);
+}
+
+/* ---- the end ---- */
+
+static void warn_of_damage(struct scan *scan)
+{
+	char at[32];
+
+	if (scan->n_cut)
+		past_warn(scan->past,
+			  "%s: lines about masters are cut off ('>'), %" PRId64
+			  " in all; export them with journalctl --no-pager -o cat",
+			  scan->name, scan->n_cut);
+	if (scan->n_broken)
+		past_warn(scan->past,
+			  "%s: a line about a master is cut or has two entries in one at %s, the "
+			  "first of %" PRId64,
+			  scan->name, past_minute(scan->broken_us, at), scan->n_broken);
+	if (scan->lines.clock.set_back_us)
+		past_warn(scan->past,
+			  "%s: the clock goes back to %s, so outages of that night may be missing; "
+			  "set --timezone to the zone of the server",
+			  scan->name, clock_second_text(scan->lines.clock.set_back_us, at));
+	if (scan->lines.clock.has_seconds)
+		past_warn(scan->past, "%s: times without milliseconds, so a length can be 1 s off",
+			  scan->name);
+	if (scan->n_zeros)
+		past_warn(scan->past,
+			  "%s: %" PRId64 " NUL bytes, as a power cut leaves them; lines may be "
+			  "missing there",
+			  scan->name, scan->n_zeros);
+}
+
+/* Exports often begin with the newest line. Numbers the events in the order of time. */
+static void order_events(struct scan *scan)
+{
+	struct past_event *events = scan->past->events.v;
+	size_t first = scan->first_event, n = scan->past->events.n;
+
+	if (n <= first || events[first].utc_us <= events[n - 1].utc_us)
+		return;
+	for (size_t i = first; i < n; i++)
+		events[i].line = scan->n_lines - events[i].line;
+}
+
+static void add_stretches(struct scan *scan)
+{
+	bool is_shared = scan_state_is_shared(scan);
+
+	if (scan->stretch.to_us)
+		vec_push(&scan->earlier_stretches, scan->stretch);
+	vec_for (node, &scan->nodes) {
+		/* A few lines of the others lack their name. */
+		if (node->name == scan->fallback_node && scan->nodes.n > 1)
+			continue;
+		vec_for (of_file, &scan->earlier_stretches) {
+			struct past_stretch stretch = *of_file;
+
+			stretch.node = node->name;
+			stretch.file = scan->file;
+			stretch.is_sparse = scan->has_warnings && !scan->has_info;
+			/* The lines of other nodes do not show that this one still ran. */
+			if (is_shared && stretch.to_us > node->last_line_us)
+				stretch.to_us = node->last_line_us;
+			if (stretch.from_us <= stretch.to_us)
+				vec_push(&scan->past->stretches, stretch);
+		}
+	}
+}
+
+bool scan_end(struct scan *scan, char **ret_first_line)
+{
+	bool is_log = scan->n_entries > 0 && !scan->n_old;
+
+	str_clear(&scan->text);
+	lines_end(&scan->lines, &scan->text);
+	if (is_log) {
+		warn_of_damage(scan);
+		order_events(scan);
+		add_stretches(scan);
+	} else {
+		scan->past->events.n = scan->first_event;
+		scan->past->ids.n = scan->first_id;
+	}
+	*ret_first_line = str_take(&scan->first_line);
+	str_done(&scan->text);
+	vec_done(&scan->earlier_stretches);
+	vec_done(&scan->nodes);
+	return is_log;
+}

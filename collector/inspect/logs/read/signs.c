@@ -1,0 +1,339 @@
+#include "collector/inspect/logs/read/signs.h"
+#include "collector/inspect/logs/problems.h"
+#include "collector/inspect/logs/read/slice.h"
+#include <stdlib.h>
+#include <string.h>
+
+/* ---- lists of nodes ---- */
+
+/* A node in a list, and what the list says of it: "{name}{id}{process}{...} remark". */
+struct member {
+	struct log_slice name, id, process, remark;
+};
+
+/* Takes the next node from a list. Returns false if there is none. */
+static bool take_member(struct log_slice *list, struct member *ret_member)
+{
+	struct log_slice rest = slice_after(*list, "{");
+
+	/* A name may contain braces, but hardly "}{". */
+	if (!slice_has(rest, "}{"))
+		return false;
+	ret_member->name = slice_before(rest, "}{");
+	rest.s += ret_member->name.n + 1;
+	rest.n -= ret_member->name.n + 1;
+	ret_member->id = slice_take_braces(&rest);
+	ret_member->process = slice_take_braces(&rest);
+	while (slice_take_braces(&rest).s)
+		continue;
+	ret_member->remark = slice_before(rest, "{");
+	*list = rest;
+	return true;
+}
+
+static void read_why_left(struct log_slice remark, struct past_event *event)
+{
+	if (slice_has(remark, "disconnected"))
+		event->cause = CAUSE_DISCONNECTED;
+	else if (slice_has(remark, "check"))
+		event->cause = CAUSE_CHECKS;
+	else if (slice_has(remark, "lagging"))
+		event->cause = CAUSE_LAGGING;
+	if (slice_has(remark, "health check failed"))
+		event->detail = DETAIL_UNHEALTHY;
+}
+
+static void read_how_joined(struct log_slice remark, struct past_event *event)
+{
+	if (slice_has(remark, "joining after restart"))
+		event->detail = DETAIL_RESTARTED;
+	else if (slice_has(remark, "joining, removed"))
+		event->detail = DETAIL_KEPT_RUNNING;
+}
+
+static void add_each_member(struct scan *scan, struct log_slice list, const struct past_event *at)
+{
+	struct member member;
+
+	while (take_member(&list, &member)) {
+		struct past_event event = *at;
+
+		event.about = past_name(scan->past, member.name.s, member.name.n);
+		event.process = slice_hash_id(member.process);
+		if (event.kind == PAST_LEFT)
+			read_why_left(member.remark, &event);
+		else if (event.kind == PAST_JOINED)
+			read_how_joined(member.remark, &event);
+		vec_push(&scan->past->events, event);
+	}
+}
+
+void signs_add_members(struct scan *scan, struct log_slice message, const struct past_event *at)
+{
+	bool has_left = at->kind == PAST_LEFT;
+	struct log_slice list = slice_after(message, has_left ? "node-left" : "node-join");
+
+	/* A batch may have tasks of both kinds. */
+	list = slice_before(list, has_left ? "node-join" : "node-left");
+	add_each_member(scan, slice_before(list, "], term: "), at);
+}
+
+/* Reads "removed {{a}{id}..., {b}{id}...}, added {...}, term: 5, version: 20, reason: ...". */
+static void add_removed(struct scan *scan, struct log_slice message, const struct past_event *at)
+{
+	struct log_slice list = slice_before(slice_after(message, "removed {"), ", term: ");
+	struct past_event event = *at;
+
+	event.kind = PAST_REMOVED;
+	event.term = slice_number_after(message, ", term: ");
+	event.version = slice_number_after(message, ", version: ");
+	if (event.version >= 0)
+		add_each_member(scan, slice_before(list, ", added {"), &event);
+}
+
+/* ---- a node without a master ---- */
+
+static bool says_no_master(struct log_slice message)
+{
+	static const char *const starts_with[] = {
+		"master not discovered", "cluster-manager not discovered", "no known master",
+		"no known cluster-manager", "this node is unhealthy"};
+
+	for (size_t i = 0; i < sizeof starts_with / sizeof *starts_with; i++)
+		if (slice_starts(message, starts_with[i]))
+			return true;
+	return false;
+}
+
+static bool has_failed_request(struct log_slice line)
+{
+	return slice_has(line, "NotDiscoveredException") ||
+	       slice_has(line, "SERVICE_UNAVAILABLE/2/no");
+}
+
+static bool is_same_text(struct log_slice a, struct log_slice b)
+{
+	return a.s && b.s && a.n == b.n && memcmp(a.s, b.s, a.n) == 0;
+}
+
+/* Reads "an election requires at least 2 nodes with ids from [a, b, c]", or "... two nodes with ids
+ * [a, b]". Returns how many voters must be absent to block it; 0 if this node is none of them. */
+static int count_blocking_voters(struct log_slice message, struct log_slice own_name)
+{
+	struct log_slice demand = slice_after(message, "an election requires ");
+	struct log_slice ids = slice_before(slice_after(demand, "["), "]");
+	struct log_slice own_id = {NULL, 0};
+	int64_t n_needed = slice_number_after(slice_before(demand, "["), "at least ");
+	struct member member;
+	bool is_voter = false;
+	int n_voters = 0;
+
+	while (!own_id.s && take_member(&demand, &member))
+		if (is_same_text(member.name, own_name))
+			own_id = member.id;
+	for (; ids.n; ids = slice_after(ids, ", ")) {
+		is_voter |= is_same_text(slice_before(ids, ", "), own_id);
+		n_voters++;
+	}
+	if (!is_voter || n_needed > n_voters)
+		return 0;
+	/* Without "at least", it needs all of them. */
+	return n_needed > 0 ? n_voters - (int)n_needed + 1 : 1;
+}
+
+static void read_complaint(struct log_slice message, struct log_slice own_name,
+			   struct past_event *event)
+{
+	struct log_slice accepted = slice_after(message, "last-accepted version");
+
+	event->kind = PAST_WITHOUT;
+	if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
+		event->cause = CAUSE_NO_QUORUM;
+	event->n_blocking = count_blocking_voters(message, own_name);
+	event->version = slice_number_after(accepted, " ");
+	event->accepted_term = slice_number_after(accepted, " in term ");
+	/* The end of the line may be cut off. */
+	if (slice_has(message, "has not previously joined"))
+		event->version = event->accepted_term = 0;
+}
+
+void signs_read_checks(struct log_slice text, struct past_event *gave_up)
+{
+	struct log_slice last_check = slice_after(text, "leader_check] request_id");
+	int64_t n_timed_out = slice_number_after(text, " rejected, [");
+
+	if (slice_has(text, "has been removed from the cluster"))
+		gave_up->detail = DETAIL_REMOVED;
+	if (slice_has(text, "failed health checks") || slice_has(text, "itself as unhealthy")) {
+		gave_up->cause = CAUSE_CHECKS;
+		gave_up->detail = DETAIL_UNHEALTHY;
+	}
+	if (!last_check.n)
+		return;
+	gave_up->length_us = slice_time_after_us(last_check, "timed out after [");
+	/* OpenSearch and Elasticsearch before 7.16 only tell how the last check failed. */
+	gave_up->n_timed_out = n_timed_out >= 0 ? n_timed_out : gave_up->n_checks;
+}
+
+/* ---- other entries ---- */
+
+/* Reads what has held up the node for a second or more. */
+static bool read_pause(struct log_slice message, struct past_event *event)
+{
+	if (slice_starts(message, "[gc]")) {
+		event->kind = PAST_PAUSED;
+		event->length_us = slice_time_after_us(message, "] duration [");
+		if (!event->length_us)
+			event->length_us = slice_time_after_us(message, "overhead, spent [");
+	} else {
+		event->kind = PAST_FROZEN;
+		event->length_us = slice_time_after_us(message, "timer thread slept for [");
+	}
+	return event->length_us >= US_PER_S;
+}
+
+/* Reads "after [10s] publication of cluster state version [18] is still waiting for {a}...". */
+static bool read_waiting(struct scan *scan, struct log_slice message, struct past_event *event)
+{
+	struct log_slice list = slice_after(message, "is still waiting for ");
+	struct member member;
+
+	event->kind = PAST_WAITING;
+	event->length_us = slice_time_after_us(message, "after [");
+	event->version = slice_number_after(message, "cluster state version [");
+	if (slice_has(list, "WAITING_FOR_QUORUM"))
+		event->cause = CAUSE_NO_QUORUM;
+	if (take_member(&list, &member))
+		event->about = past_name(scan->past, member.name.s, member.name.n);
+	return event->length_us && event->version >= 0;
+}
+
+/* Returns the problem that a line tells of. ret_length_us is for how long it had lasted, or 0. */
+static enum past_problem_kind problem_in(struct log_slice line, int64_t *ret_length_us)
+{
+	*ret_length_us = 0;
+	if (slice_starts(line, "health check of [")) {
+		*ret_length_us = slice_time_after_us(line, " took [");
+		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
+	}
+	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
+		for (int i = 0; i < MOST_PROBLEM_SIGNS && problem_words[kind].signs[i]; i++)
+			if (slice_has(line, problem_words[kind].signs[i]))
+				return (enum past_problem_kind)kind;
+	return PROBLEM_NONE;
+}
+
+static void add_problem(struct scan *scan, struct log_slice line, const struct past_event *at)
+{
+	/* A problem can fill a log, so one event in this time has to do. */
+	const int64_t every_us = 10 * US_PER_S;
+	struct past_event event = *at;
+	int64_t *last_us;
+
+	event.kind = PAST_PROBLEM;
+	event.problem = problem_in(line, &event.length_us);
+	if (!event.problem)
+		return;
+	last_us = &scan_state_node(scan, at->node)->problem_us[event.problem];
+	if (llabs(at->utc_us - *last_us) < every_us)
+		return;
+	*last_us = at->utc_us;
+	vec_push(&scan->past->events, event);
+}
+
+static bool says_killed_by_kernel(struct log_slice line)
+{
+	if (slice_has(line, "killed by the OOM killer"))
+		return true;
+	return slice_has(line, "Killed process ") &&
+	       (slice_has(line, "(java)") || slice_has(line, "search"));
+}
+
+/* Reads an entry into event. Returns false if it tells nothing. */
+static bool read_message(struct scan *scan, struct log_slice message, struct log_slice own_name,
+			 struct past_event *event)
+{
+	if (slice_starts(message, "stopping ...")) {
+		event->kind = PAST_STOPPING;
+	} else if (slice_starts(message, "version[") && slice_has(message, "], build[")) {
+		int64_t last_sign_us = scan_state_node(scan, event->node)->last_sign_us;
+
+		event->kind = PAST_STARTED;
+		/* In an export that begins with the newest line, the line before is a later one. */
+		event->before_us = last_sign_us < event->utc_us ? last_sign_us : 0;
+	} else if (slice_starts(message, "failing [") &&
+		   slice_has(message, "failed to commit cluster")) {
+		event->kind = PAST_FAILED;
+		event->version = slice_number_after(message, "commit cluster state version [");
+	} else if (slice_starts(message, "after [") &&
+		   slice_has(message, "is still waiting for ")) {
+		return read_waiting(scan, message, event);
+	} else if (says_killed_by_kernel(message)) {
+		event->kind = PAST_KILLED; /* as print_lines.c writes it */
+	} else if (says_no_master(message)) {
+		read_complaint(message, own_name, event);
+	} else if (has_failed_request(message)) {
+		event->kind = PAST_WITHOUT;
+		event->is_request = true;
+	} else {
+		return read_pause(message, event);
+	}
+	return true;
+}
+
+void signs_add(struct scan *scan, struct log_slice message, struct log_slice own_name,
+	       const struct past_event *at)
+{
+	struct past_event event = *at;
+
+	if (slice_starts(message, "new_master {") || slice_starts(message, "detected_master {") ||
+	    slice_has(message, ", reason: new_master {"))
+		scan->n_old++;
+	add_problem(scan, message, at);
+	if (slice_starts(message, "removed {{"))
+		add_removed(scan, message, at);
+	else if (read_message(scan, message, own_name, &event))
+		vec_push(&scan->past->events, event);
+}
+
+/* ---- lines below an entry ---- */
+
+/* Returns the entry that an exception about checks belongs to, or NULL. Lines of other nodes may
+ * stand in between. */
+static struct past_event *unexplained_gave_up(const struct scan *scan)
+{
+	for (size_t i = scan->past->events.n; i > scan->first_event; i--) {
+		struct past_event *event = &scan->past->events.v[i - 1];
+
+		if (llabs(event->utc_us - scan->last_us) > US_PER_S)
+			break;
+		if (event->kind == PAST_GAVE_UP && !event->detail && !event->length_us)
+			return event;
+	}
+	return NULL;
+}
+
+void signs_add_below(struct scan *scan, struct log_slice line, const struct past_event *at)
+{
+	struct past_event event = *at, *gave_up;
+
+	/* Most are the frames of a stack trace. */
+	if (!at->node || slice_starts(line, "\tat "))
+		return;
+	gave_up = unexplained_gave_up(scan);
+	if (gave_up)
+		signs_read_checks(line, gave_up);
+	add_problem(scan, line, at);
+	if (says_killed_by_kernel(line)) {
+		/* The kernel does not say which node it was. */
+		if (scan->nodes.n > 1)
+			return;
+		event.kind = PAST_KILLED;
+	} else if (has_failed_request(line)) {
+		event.kind = PAST_WITHOUT;
+		event.is_request = true;
+	} else {
+		return;
+	}
+	vec_push(&scan->past->events, event);
+}

@@ -1,0 +1,91 @@
+#include "collector/safety/heal/consent.h"
+#include "collector/safety/heal/trust.h"
+#include "lib/cli/log.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+#include <inttypes.h>
+#include <string.h>
+#include <unistd.h>
+
+static bool is_trusted(const struct open_session *s, const char *touched)
+{
+	const struct trust_entry what = {s->study_uuid, s->plan_json, touched};
+	return trust_has(&what);
+}
+
+/* True if healing would touch anything that this account did not record on this host. */
+static bool touches_untrusted(struct store *store, const struct open_session *s, struct err *err)
+{
+	if (s->ops->owns_nodes)
+		return s->work_dir && access(s->work_dir, F_OK) == 0 && !is_trusted(s, s->work_dir);
+	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
+		if (!is_trusted(s, store_text(row, TOUCHED_BY_SESSION_TOUCHED)))
+			return true;
+	return false;
+}
+
+/* Shows each setting on a line, like 'cluster.command.start: ["ssh", "{host}"]'. Escapes everything
+ * but ASCII, since other characters may look like it. */
+static void print_keys(const char *path, json_t *value)
+{
+	const char *key;
+	json_t *below;
+	if (!json_object_size(value)) {
+		char *text = json_dumps(value, JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
+		log_notice("    %s: %s", path, text);
+		free(text);
+	}
+	json_object_foreach (value, key, below) {
+		mem_auto char *longer = mem_printf("%s.%s", path, key);
+		print_keys(longer, below);
+	}
+}
+
+static int print_what_heal_would_do(struct store *store, const struct open_session *s,
+				    struct err *err)
+{
+	struct plan *plan = NULL;
+	json_t *json;
+
+	if (!s->ops->owns_nodes && plan_from_json(s->plan_json, &plan, err))
+		return err->code;
+	log_notice("This account did not record session %" PRId64
+		   " on this host. To heal it, rejoin would:",
+		   s->session_id);
+	if (s->ops->owns_nodes) {
+		log_notice("  end the processes of %s and delete that folder", s->work_dir);
+		return 0;
+	}
+	/* "in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's mark" */
+	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
+		log_notice("  in cluster %s, undo %sthe drill's mark",
+			   store_text(row, TOUCHED_BY_SESSION_NODES),
+			   store_text(row, TOUCHED_BY_SESSION_OPEN_STEPS));
+	log_notice("  use these settings of the recorded plan:");
+	/* show the plan as it was read, since that is what the driver follows */
+	json = json_loads(plan->json, 0, NULL);
+	print_keys("cluster", json_object_get(json, "cluster"));
+	json_decref(json);
+	plan_free(plan);
+	return err->code;
+}
+
+int consent_get(struct loop *loop, struct store *store, const struct open_session *session,
+		const struct heal_consent *consent, struct err *err)
+{
+	struct err answer = ERR_INIT;
+
+	if (consent->yes &&
+	    (!consent->plan_json || strcmp(consent->plan_json, session->plan_json) == 0))
+		return 0;
+	if (!touches_untrusted(store, session, err))
+		return err->code;
+	if (!isatty(STDIN_FILENO))
+		return err_set(err, ERR_USAGE,
+			       "this recording was not made by this account on this host; run "
+			       "'rejoin heal FILE' in a terminal to see what it would do, or add "
+			       "--yes to do it");
+	if (print_what_heal_would_do(store, session, err) == 0 && log_confirm(loop, &answer))
+		err_set(err, ERR_UNHEALED, "%s", answer.text);
+	return err->code;
+}

@@ -1,0 +1,163 @@
+#include "collector/safety/heal/heal.h"
+#include "collector/safety/heal/open_session.h"
+#include "collector/safety/heal/undo.h"
+#include "lib/cli/out.h"
+#include "lib/clock.h"
+#include "lib/str.h"
+#include "schema/seal/seal.h"
+#include "schema/sql.h"
+#include "schema/store/check.h"
+#include <inttypes.h>
+
+/* Marks all steps of the session as undone. If it never ended, it ends now, and its trials are
+ * aborted. */
+static int close_session(struct store *store, const struct open_session *s, struct err *err)
+{
+	if (store_begin(store, err))
+		return err->code;
+	if (s->never_ended)
+		store_abort_session(store, s->session_id, clock_us(), err);
+	else
+		store_undo_session(store, s->session_id, clock_us(), err);
+	return store_end_transaction(store, err);
+}
+
+/* Removes the session's own nodes, or undoes its steps on others. */
+static int undo_session(struct loop *loop, struct store *store, const struct open_session *s,
+			const struct heal_consent *consent, struct undo_result *ret_result,
+			struct err *err)
+{
+	const char *dir = s->work_dir;
+	struct plan *plan = NULL;
+	int n = 0;
+
+	if (!s->ops)
+		return err_set(err, ERR_UNHEALED, "unknown driver %s; bring its nodes back by hand",
+			       s->driver);
+	if (s->ops->owns_nodes) {
+		if (!dir || s->ops->sweep(loop, dir, &n, err) == 0)
+			out_line("session %" PRId64 ": ended %d process%s, removed %s",
+				 s->session_id, n, n == 1 ? "" : "es", dir ? dir : "nothing");
+		return err->code;
+	}
+	if (plan_from_json(s->plan_json, &plan, err))
+		return err->code;
+	access_override(&plan->access, &consent->access);
+	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
+	if (ret_result->had_only_mark)
+		out_line("session %" PRId64 ": %sthe drill's mark is removed", s->session_id,
+			 consent->by_hand.nodes.n ? "" : "no node was left down; ");
+	plan_free(plan);
+	return err->code;
+}
+
+/* Fails with what undo_session has left and how to get out of that, unless the operator has
+ * declared all of it dealt with. */
+static int undo_session_or_record_by_hand(struct loop *loop, struct store *store,
+					  const struct open_session *s,
+					  const struct heal_consent *consent, struct err *err)
+{
+	struct undo_result result = {0};
+	struct err left = ERR_INIT;
+
+	if (undo_session(loop, store, s, consent, &result, &left) == 0)
+		return 0;
+	/* --done all covers any error, so that even a damaged recording has a way out. */
+	if (by_hand_covers_all(&consent->by_hand) && !loop_interrupted(loop))
+		by_hand_record_rest(store, s->session_id, &consent->by_hand, left.text, err);
+	else if (left.code != ERR_UNHEALED || loop_interrupted(loop))
+		err_set(err, left.code, "%s", left.text);
+	else
+		/* The text is cut, so that the way out fits into the error. */
+		err_set(err, ERR_UNHEALED,
+			"%.880s; or record that you have dealt with it: rejoin heal RECORDING%s",
+			left.text, result.done_options.n ? result.done_options.s : " --done all");
+	str_done(&result.done_options);
+	return err->code;
+}
+
+static int heal_session(struct loop *loop, struct store *store, const struct open_session *s,
+			const struct heal_consent *consent, struct err *err)
+{
+	if (s->ops && consent_get(loop, store, s, consent, err))
+		return err->code;
+	/* Healing changes rows that the seal of the session's study covers. */
+	if (store_begin(store, err) || seal_open_session_again(store, s->session_id, err) ||
+	    store_commit(store, err)) {
+		store_rollback(store);
+		return err->code;
+	}
+	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
+		return err->code;
+	if (undo_session_or_record_by_hand(loop, store, s, consent, err))
+		return err->code;
+	return close_session(store, s, err);
+}
+
+/* Goes on if a session cannot be healed, so that the nodes of the others do not stay down. err gets
+ * the errors of all. */
+static void heal_each(struct loop *loop, struct store *store, const open_sessions *sessions,
+		      const struct heal_consent *consent, struct err *err)
+{
+	const struct open_session *s;
+	str_auto struct str texts = STR_INIT;
+	int code = 0;
+	vec_each (s, sessions) {
+		struct err one = ERR_INIT;
+		if (loop_interrupted(loop))
+			err_set(&one, ERR_UNHEALED, "not started: interrupted");
+		else
+			heal_session(loop, store, s, consent, &one);
+		if (!one.code)
+			continue;
+		str_addf(&texts, "%ssession %lld: %s", texts.n ? "; " : "",
+			 (long long)s->session_id, one.text);
+		/* a node that is down is worse than a file that cannot be written */
+		if (!code || one.code == ERR_UNHEALED)
+			code = one.code;
+	}
+	if (code)
+		err_set(err, code, "%s", texts.s);
+}
+
+/* Seals what a killed collector left unsealed, and the trials that were just aborted. This also
+ * closes the seals that were opened for a healing that failed, whose error comes first. */
+static void seal_after_healing(struct store *store, int n_sessions, struct err *err)
+{
+	struct err seal_err = ERR_INIT;
+
+	if (seal_close_all(store, &seal_err))
+		err_set(err, seal_err.code, "%s%s", n_sessions ? "everything is healed, but " : "",
+			seal_err.text);
+}
+
+bool heal_may_be_needed(const char *path)
+{
+	struct err err = ERR_INIT;
+	struct store *store = NULL;
+	bool has_session = false;
+
+	if (store_open(path, STORE_EXAMINE, &store, &err) == 0)
+		store_for (row, store, SQL_SESSIONS_TO_HEAL, &err)
+			has_session = true;
+	store_close(store, &err);
+	return has_session || err.code;
+}
+
+int heal_sessions(struct loop *loop, struct store *store, const struct heal_consent *consent,
+		  int *ret_n_sessions, struct err *err)
+{
+	open_sessions sessions = {0};
+
+	open_sessions_read(store, &sessions, err);
+	*ret_n_sessions = (int)sessions.n;
+	/* With another schema, the user could be shown something else than is then done. */
+	if (!err->code && sessions.n)
+		store_check_schema(store, err);
+	if (!err->code) {
+		heal_each(loop, store, &sessions, consent, err);
+		seal_after_healing(store, *ret_n_sessions, err);
+	}
+	open_sessions_done(&sessions);
+	return err->code;
+}

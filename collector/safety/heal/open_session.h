@@ -1,0 +1,20 @@
+/* open_session: the sessions of a recording that never ended, or that ended with open steps. */
+#ifndef REJOIN_COLLECTOR_SAFETY_HEAL_OPEN_SESSION_H
+#define REJOIN_COLLECTOR_SAFETY_HEAL_OPEN_SESSION_H
+
+#include "collector/driver/driver.h"
+#include "schema/store/store.h"
+
+struct open_session {
+	int64_t session_id;
+	char *work_dir, *driver, *plan_json, *study_uuid;
+	const struct driver_ops *ops; /* NULL: unknown */
+	bool never_ended;
+};
+typedef VEC(struct open_session) open_sessions;
+
+/* Call open_sessions_done after a failure too. */
+int open_sessions_read(struct store *store, open_sessions *ret_sessions, struct err *err);
+void open_sessions_done(open_sessions *sessions);
+
+#endif

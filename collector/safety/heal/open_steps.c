@@ -1,0 +1,54 @@
+#include "collector/safety/heal/open_steps.h"
+#include "collector/cluster/observe/watched.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+
+static int add_step(struct healer *h, const struct store_row *row, struct err *err)
+{
+	struct open_step step;
+
+	if ((uint64_t)store_int(row, OPEN_STEPS_ORDINAL) >= h->plan->clusters.v[h->cluster].hosts.n)
+		return err_set(err, ERR_ENV, "node %s is not in the recorded plan",
+			       store_text(row, OPEN_STEPS_NAME));
+	step = (struct open_step){.step_id = store_int(row, OPEN_STEPS_STEP_ID),
+				  .node = (int)store_int(row, OPEN_STEPS_ORDINAL),
+				  .action = action_by_name(store_text(row, OPEN_STEPS_ACTION)),
+				  .may_come = store_int(row, OPEN_STEPS_MAY_COME)};
+	if (step.action == N_ACTIONS || action_undoes(step.action))
+		return err_set(err, ERR_ENV, "this version cannot undo a step \"%s\"",
+			       store_text(row, OPEN_STEPS_ACTION));
+	/* The first of the node's steps comes last, so its time stays. */
+	h->plan->clusters.v[h->cluster].hosts.v[step.node].acted_utc_us =
+		store_int(row, OPEN_STEPS_INTENT_UTC_US);
+	vec_push(&h->steps, step);
+	return 0;
+}
+
+int open_steps_read(struct healer *h, int64_t cluster_id, struct err *err)
+{
+	struct plan_cluster *cluster = &h->plan->clusters.v[h->cluster];
+
+	if (watched_recall(cluster, h->store, cluster_id, err))
+		return err->code;
+	store_for (row, h->store, SQL_NODES_OF_CLUSTER, err, STORE_INT(cluster_id)) {
+		size_t i = (size_t)store_int(row, NODES_OF_CLUSTER_ORDINAL);
+
+		if (i >= cluster->hosts.n)
+			continue;
+		free(cluster->hosts.v[i].name);
+		cluster->hosts.v[i].name = mem_strdup(store_text(row, NODES_OF_CLUSTER_NAME));
+		cluster->hosts.v[i].master_eligible =
+			store_int(row, NODES_OF_CLUSTER_MASTER_ELIGIBLE);
+	}
+	store_for (row, h->store, SQL_OPEN_STEPS, err, STORE_INT(h->session_id),
+		   STORE_INT(cluster_id))
+		add_step(h, row, err);
+	return err->code;
+}
+
+void open_steps_done(struct healer *h)
+{
+	vec_for (step, &h->steps)
+		free(step->error);
+	vec_done(&h->steps);
+}

@@ -1,0 +1,31 @@
+/* presence: what a cluster says about one node that heal is to bring back.
+ *
+ * Only that node is judged, since others may be away for reasons of their own. Each function takes
+ * an open driver, of which it uses the nodes' names and URLs, and runs the loop. */
+#ifndef REJOIN_COLLECTOR_SAFETY_HEAL_PRESENCE_H
+#define REJOIN_COLLECTOR_SAFETY_HEAL_PRESENCE_H
+
+#include "collector/driver/driver.h"
+#include "lib/net/http.h"
+
+enum presence {
+	PRESENCE_MEMBER,  /* it responds, has a master, and is with the other nodes */
+	PRESENCE_SILENT,  /* nobody responds at its URL, or only with errors */
+	PRESENCE_LOCKED,  /* it refuses the credentials, so nothing is known */
+	PRESENCE_OUTSIDE, /* it runs, but is not in the cluster */
+};
+
+/* Asks the node. Unless it is a member, replaces ret_why with the reason. */
+enum presence presence_of(struct http *http, const struct driver *driver, int node,
+			  struct str *ret_why);
+
+/* True if the node's process has run for less than age_us. Any node may say so, because they reach
+ * each other over the transport port: a pod comes back at another address, which the recording
+ * does not know. */
+bool presence_is_younger(struct http *http, const struct driver *driver, int node, int64_t age_us);
+
+/* Adds the names of the nodes that this node does not reach: "n2, n3". */
+void presence_add_missing(struct http *http, const struct driver *driver, int node,
+			  struct str *ret_names);
+
+#endif

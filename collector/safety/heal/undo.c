@@ -1,0 +1,249 @@
+/* heal_cluster tells the story: undo the open steps, see whether the faults of those that failed
+ * are gone anyway, wait until the nodes stay, record that, and clear up. */
+#include "collector/safety/heal/undo.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/cluster/claim.h"
+#include "collector/cluster/observe/write_probe.h"
+#include "collector/safety/heal/by_hand.h"
+#include "collector/safety/heal/healer.h"
+#include "collector/safety/heal/open_steps.h"
+#include "collector/safety/heal/presence.h"
+#include "collector/safety/heal/stay.h"
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+#include <inttypes.h>
+#include <string.h>
+
+/* A cluster of the plan that the session may have changed. */
+struct touched_cluster {
+	int64_t cluster_id;
+	int index; /* in plan */
+};
+typedef VEC(struct touched_cluster) touched_clusters;
+
+/* ---- what is left --------------------------------------------------------------------------- */
+
+/* advice says what the operator should do. */
+static void add_left_step(struct healer *h, const struct open_step *step, const char *why,
+			  const char *advice)
+{
+	const char *name = healer_node(h, step->node)->name;
+	str_auto struct str option = STR_INIT;
+
+	str_addf(&h->left, "%snode %s (%s): %s: %s", h->left.n ? "; " : "", name,
+		 action_rows[step->action].name, why, advice);
+	str_add(&option, " --done ");
+	str_add_quoted(&option, name, strlen(name));
+	if (step->action != ACTION_EXCLUDE &&
+	    !(h->done_options->n && str_ends(h->done_options->s, option.s)))
+		str_add(h->done_options, option.s);
+}
+
+/* ---- faults that are gone already ----------------------------------------------------------- */
+
+/* An undo fails if there is nothing to undo, as 'iptables -D' and 'fsfreeze -u' do. */
+static bool fault_is_gone(const struct healer *h, const struct open_step *step)
+{
+	str_auto struct str why = STR_INIT;
+
+	if (step->action == ACTION_EXCLUDE || loop_interrupted(h->loop))
+		return false;
+	/* A node that cannot vote applies changes without waiting for its disk. */
+	if (step->action == ACTION_FREEZE && !healer_node(h, step->node)->master_eligible)
+		return false;
+	/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until
+	 * then, the node looks like a member, but no change reaches it. */
+	if (action_rows[step->action].role == STEP_SILENCES &&
+	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
+		return false;
+	return presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_MEMBER;
+}
+
+/* A step whose undo has failed is left to the operator, unless its fault is gone. */
+static void recheck_failed_undos(struct healer *h)
+{
+	struct open_step *step;
+
+	vec_each (step, &h->steps) {
+		if (step->state != UNDO_FAILED)
+			continue;
+		if (fault_is_gone(h, step))
+			step->state = UNDO_NEEDLESS;
+		else
+			add_left_step(h, step, step->error, action_rows[step->action].by_hand);
+	}
+}
+
+static bool has_undone_step(const struct healer *h)
+{
+	vec_for (step, &h->steps)
+		if (open_step_is_undone(step))
+			return true;
+	return false;
+}
+
+/* ---- recording ------------------------------------------------------------------------------ */
+
+static int record_undone_step(struct healer *h, const struct open_step *step, struct err *err)
+{
+	const struct driver_node *node = healer_node(h, step->node);
+	struct store_undo_step undo = {.step_id = step->step_id, .undone_us = clock_us()};
+	str_auto struct str why = STR_INIT;
+
+	out_line("session %" PRId64 ": node %s: %s %s", h->session_id, node->name,
+		 action_rows[step->action].name,
+		 step->state == UNDO_NEEDLESS ? "was undone already" : "undone");
+	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
+	    !loop_interrupted(h->loop))
+		log_warn("node %s is back in its cluster, but does not answer at %s; in the plan, "
+			 "give an address that outlives a restart",
+			 node->name, node->http_url);
+	if (step->state == UNDO_NEEDLESS)
+		return by_hand_record_found(h->store, h->session_id, step->step_id, step->error,
+					    err);
+	if (store_begin(h->store, err) == 0)
+		store_undo_step(h->store, &undo, err);
+	return store_end_transaction(h->store, err);
+}
+
+static void warn_of_other_nodes(const struct healer *h, int healed_node)
+{
+	str_auto struct str missing = STR_INIT;
+
+	presence_add_missing(h->http, h->address_book, healed_node, &missing);
+	if (missing.n)
+		log_warn(
+			"not in the cluster, although this session has left nothing to undo there: "
+			"%s",
+			missing.s);
+}
+
+/* A step is undone once its node is back. Until then, heal retries it. */
+static void await_nodes_and_record(struct healer *h, struct err *err)
+{
+	mem_auto struct stay_verdict *verdicts = mem_alloc(h->steps.n * sizeof *verdicts);
+
+	stay_await_nodes(h, verdicts);
+	for (size_t i = 0; i < h->steps.n && !err->code; i++) {
+		const struct open_step *step = &h->steps.v[i];
+		const char *advice = verdicts[i].advice;
+
+		if (!open_step_is_undone(step))
+			continue;
+		if (verdicts[i].state == STAY_STEADY)
+			record_undone_step(h, step, err);
+		else
+			add_left_step(h, step, verdicts[i].why.s,
+				      advice ? advice : action_rows[step->action].by_hand);
+	}
+	if (!h->left.n)
+		warn_of_other_nodes(h, h->steps.v[0].node);
+	for (size_t i = 0; i < h->steps.n; i++)
+		str_done(&verdicts[i].why);
+}
+
+/* ---- one cluster ---------------------------------------------------------------------------- */
+
+static void remove_index(struct healer *h, const char *index)
+{
+	struct err why = ERR_INIT;
+
+	if (write_probe_remove_index_of(h->http, h->address_book, index, &why))
+		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", why.text);
+}
+
+/* Removes the indices that rejoin made for its writes and searches. Nobody else would: a resumed
+ * session makes its own. */
+static void remove_indices(struct healer *h, struct err *err)
+{
+	mem_auto char *of_writes = NULL, *of_searches = NULL;
+
+	if (write_probe_index_of(h->store, h->session_id, &of_writes, err) || !of_writes)
+		return;
+	if (h->plan->write_probe_us)
+		remove_index(h, of_writes);
+	of_searches = plan_own_search_index(h->plan, of_writes);
+	if (of_searches)
+		remove_index(h, of_searches);
+}
+
+static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
+{
+	struct err mark_err = ERR_INIT;
+
+	if (open_steps_read(h, cluster_id, err))
+		return;
+	if (!h->plan->clusters.v[h->cluster].hosts.v[0].name)
+		return; /* the cluster was never opened */
+	h->address_book->ops->open(h->address_book, h->cluster, err);
+	h->awaited_node = -1;
+	if (h->steps.n) {
+		h->any_step = true;
+		healer_undo_steps(h);
+		recheck_failed_undos(h);
+	}
+	if (has_undone_step(h))
+		await_nodes_and_record(h, err);
+	if (!err->code)
+		remove_indices(h, err);
+	/* The mark goes even if a node is left down or the store has failed. */
+	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
+		str_addf(&h->left, "%sthe drill's mark: %s", h->left.n ? "; " : "", mark_err.text);
+	else
+		h->mark_is_gone = true;
+	healer_close_driver(h);
+	h->address_book->ops->close(h->address_book, &(struct err)ERR_INIT);
+}
+
+/* ---- all clusters ---------------------------------------------------------------------------- */
+
+static int read_touched_clusters(const struct healer *h, touched_clusters *ret_clusters,
+				 struct err *err)
+{
+	store_for (row, h->store, SQL_CLUSTERS_OF_SESSION, err, STORE_INT(h->session_id)) {
+		int64_t cluster_id = store_int(row, CLUSTERS_OF_SESSION_CLUSTER_ID);
+		const char *label = store_text(row, CLUSTERS_OF_SESSION_LABEL);
+
+		for (size_t i = 0; i < h->plan->clusters.n; i++)
+			if (strcmp(h->plan->clusters.v[i].label, label) == 0)
+				vec_push(ret_clusters,
+					 (struct touched_cluster){cluster_id, (int)i});
+	}
+	return err->code;
+}
+
+int undo_session_steps(struct loop *loop, struct store *store, int64_t session_id,
+		       const char *study_uuid, struct plan *plan, struct undo_result *ret_result,
+		       struct err *err)
+{
+	struct driver address_book = {.ops = &driver_none_ops, .plan = plan, .loop = loop};
+	struct healer h = {.loop = loop,
+			   .store = store,
+			   .plan = plan,
+			   .session_id = session_id,
+			   .address_book = &address_book,
+			   .done_options = &ret_result->done_options};
+	vec_auto touched_clusters clusters = {0};
+
+	/* The names of the index and the mark to remove are made from the uuid. */
+	if (strspn(study_uuid, "0123456789abcdef-") != strlen(study_uuid))
+		return err_set(err, ERR_ENV, "the study's uuid is not valid: %s", study_uuid);
+	if (read_touched_clusters(&h, &clusters, err) == 0 && http_open(loop, &h.http, err) == 0)
+		credentials_apply(plan, h.http, err);
+	for (size_t i = 0; i < clusters.n && !err->code; i++) {
+		h.cluster = clusters.v[i].index;
+		heal_cluster(&h, clusters.v[i].cluster_id, err);
+		open_steps_done(&h);
+	}
+	if (h.driver)
+		h.driver->ops->free(h.driver);
+	http_close(h.http);
+	if (!err->code && h.left.n)
+		err_set(err, ERR_UNHEALED, "%s", h.left.s);
+	ret_result->had_only_mark = !err->code && h.mark_is_gone && !h.any_step;
+	str_done(&h.left);
+	return err->code;
+}

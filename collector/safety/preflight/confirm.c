@@ -1,0 +1,82 @@
+#include "collector/safety/preflight/confirm.h"
+#include "collector/plan/schedule.h"
+#include "lib/cli/log.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include <inttypes.h>
+#include <unistd.h>
+
+static void print_nodes(const struct plan_cluster *cluster)
+{
+	str_auto struct str names = STR_INIT;
+	for (size_t i = 0; i < cluster->hosts.n; i++)
+		str_addf(&names, "%s %s (%s)", i ? "," : "", cluster->hosts.v[i].name,
+			 cluster->hosts.v[i].url);
+	log_notice("  %s:%s", cluster->label, names.s);
+}
+
+/* "the elected master is stopped" */
+static char *what_happens(const struct plan_arm *arm)
+{
+	const char *done = fault_rows[arm->fault].done;
+
+	if (!done)
+		return mem_strdup("nothing is done");
+	if (arm->target == TARGET_MASTER)
+		return mem_printf("the elected master is %s", done);
+	if (arm->target == TARGET_ZONE)
+		return mem_printf("every node of the master's zone is %s", done);
+	if (arm->target == TARGET_EACH_ZONE)
+		return mem_printf("every node of one zone is %s, each zone in turn", done);
+	return mem_printf("target %s is %s", plan_target_names[arm->target], done);
+}
+
+static void print_arms(const struct plan *plan, size_t cluster)
+{
+	for (size_t i = 0; i < plan->arms.n; i++) {
+		const struct plan_arm *arm = &plan->arms.v[i];
+		mem_auto char *what = what_happens(arm);
+		int64_t n;
+
+		if (arm->cluster != (int)cluster)
+			continue;
+		n = (plan->trials + plan->warmup) * plan_round(plan, arm) *
+			    plan_zone_turns(plan, arm) -
+		    arm->n_done;
+		log_notice("    %" PRId64 " time%s: %s%s", n, plural(n), what,
+			   plan_loses_quorum(plan, arm) ? "; the cluster WILL LOSE ITS QUORUM"
+							: "");
+	}
+}
+
+static void print_notice(char *text)
+{
+	log_say(LOG_NOTICE, text);
+}
+
+int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop *loop, bool yes,
+		  struct err *err)
+{
+	vec_auto schedule slots = {0};
+
+	vec_for (line, found)
+		if (line->verdict == READY_WARNING)
+			log_warn("%s", line->text);
+	/* Either all clusters of a plan exist already, or the driver makes all of them. */
+	if (yes || !plan->clusters.v[0].hosts.n)
+		return 0;
+	if (!isatty(STDIN_FILENO))
+		return err_set(err, ERR_USAGE,
+			       "this stops nodes of a cluster that others may be using; to confirm "
+			       "without a terminal, add --yes");
+	log_notice("This will be done to clusters that others may be using:");
+	for (size_t i = 0; i < plan->clusters.n; i++) {
+		print_nodes(&plan->clusters.v[i]);
+		print_arms(plan, i);
+	}
+	ready_print(found, READY_INFO, "During the drill:", print_notice);
+	ready_print(found, READY_UNPROVEN, "Not certain yet:", print_notice);
+	schedule_make(plan, &slots);
+	log_notice("This takes about %.0f min.", schedule_estimate(plan, &slots).minutes);
+	return log_confirm(loop, err);
+}

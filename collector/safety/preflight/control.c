@@ -1,0 +1,58 @@
+#include "collector/safety/preflight/control.h"
+
+static bool has_fault(const struct plan *plan)
+{
+	vec_for (arm, &plan->arms)
+		if (arm->fault != FAULT_NOOP)
+			return true;
+	return false;
+}
+
+/* why_untried is the driver's answer; NULL: it has reached the nodes. */
+static void say_unproven(const char *const *nodes, size_t n, const char *why_untried,
+			 ready_lines *lines)
+{
+	str_auto struct str names = STR_INIT;
+
+	ready_add_list(&names, nodes, n);
+	if (why_untried)
+		ready_say(
+			lines, READY_UNPROVEN,
+			"rejoin has not tried the commands for %s, because %s; the first stop will "
+			"show whether they work, and on the right processes",
+			names.s, why_untried);
+	else
+		ready_say(lines, READY_UNPROVEN,
+			  "rejoin cannot yet prove that it would stop the processes of %s; it will "
+			  "know after the first stop, and then starts again at once what was "
+			  "stopped by mistake",
+			  names.s);
+}
+
+void control_check(struct driver *driver, ready_lines *lines)
+{
+	const struct driver_ops *ops = driver->ops;
+	const char *why_untried = ops->why_untried ? ops->why_untried(driver->plan) : NULL;
+	vec_auto VEC(const char *) unproven = {0};
+
+	if (!ops->check)
+		return;
+	for (int i = 0; i < (int)driver->nodes.n; i++) {
+		const char *name = driver->nodes.v[i].name;
+		str_auto struct str proof = STR_INIT;
+		struct err err = ERR_INIT;
+
+		if (ops->check(driver, i, &proof, &err)) {
+			ready_say(lines, READY_WRONG, "node %s: %s", name, err.text);
+			continue;
+		}
+		if (!why_untried)
+			ready_say(lines, READY_OK,
+				  "node %s can be stopped and started from here%s%s", name,
+				  proof.n ? ": " : "", proof.n ? proof.s : "");
+		if (!proof.n)
+			vec_push(&unproven, name);
+	}
+	if (unproven.n && has_fault(driver->plan))
+		say_unproven(unproven.v, unproven.n, why_untried, lines);
+}

@@ -1,0 +1,136 @@
+#include "collector/safety/preflight/ready.h"
+#include "collector/cluster/identify.h"
+#include "collector/safety/preflight/blast_radius.h"
+#include "collector/safety/preflight/control.h"
+#include "collector/safety/preflight/fitness.h"
+#include "collector/safety/preflight/forecast_text.h"
+#include "collector/safety/preflight/impact.h"
+#include "collector/safety/preflight/own_disk.h"
+#include "collector/safety/preflight/restart/restart_check.h"
+#include "collector/safety/preflight/state_size.h"
+#include "collector/safety/preflight/zone_check.h"
+#include "lib/clock.h"
+
+#define PAUSE_US (500 * US_PER_MS)
+
+/* The checks of one cluster. */
+struct preflight {
+	struct session session; /* with the plan's driver, and the index of the cluster */
+	int64_t deadline_us;	/* until then, ask again if waiting may help */
+	ready_lines *lines;
+	struct fitness fitness; /* as last found */
+	bool has_waited;	/* for the cluster to become fit */
+};
+
+static void say_who_responds(const struct plan_cluster *cluster, ready_lines *lines)
+{
+	str_auto struct str names = STR_INIT;
+
+	for (size_t i = 0; i < cluster->hosts.n; i++)
+		str_addf(&names, "%s%s", i ? ", " : "", cluster->hosts.v[i].name);
+	ready_say(lines, READY_OK, "%zu nodes respond: %s", cluster->hosts.n, names.s);
+}
+
+/* Keeps only the lines of the last attempt. Returns true if they have no obstacle. */
+static bool wait_until_fit(struct preflight *p, const struct session *asking)
+{
+	size_t first = p->lines->n;
+
+	for (;;) {
+		enum ready_verdict worst;
+
+		p->fitness = fitness_check(asking, p->lines);
+		worst = ready_worst_from(p->lines, first);
+		if (worst != READY_NOT_YET)
+			return worst != READY_WRONG;
+		if (clock_us() > p->deadline_us || loop_interrupted(asking->loop))
+			return false;
+		loop_wait(asking->loop, NULL, NULL, clock_us() + PAUSE_US, true);
+		ready_drop_from(p->lines, first);
+		p->has_waited = true;
+	}
+}
+
+/* Makes the checks that only ask the nodes. They get a driver that knows nothing but names and
+ * URLs, so that they also work if the plan's driver does not. */
+static void check_by_asking(struct preflight *p)
+{
+	const struct plan *plan = p->session.plan;
+	struct driver hosts = {.ops = &driver_none_ops, .plan = plan, .loop = p->session.loop};
+	struct session asking = p->session;
+	struct err never = ERR_INIT; /* this driver cannot fail */
+	bool is_fit;
+
+	asking.driver = &hosts;
+	hosts.ops->open(&hosts, asking.cluster, &never);
+	say_who_responds(&plan->clusters.v[asking.cluster], p->lines);
+	is_fit = wait_until_fit(p, &asking);
+	if (p->fitness.has_master && !loop_interrupted(asking.loop))
+		zone_check(&asking, p->lines);
+	if (is_fit && !plan_watches_only(plan))
+		impact_say(&asking, p->lines);
+	if (plan_does(plan, ACTION_FREEZE))
+		own_disk_check(&asking, p->lines);
+	hosts.ops->close(&hosts, &never);
+}
+
+static void check_with_driver(const struct preflight *p)
+{
+	const struct session *s = &p->session;
+	struct state_size state = STATE_SIZE_UNKNOWN;
+	struct err err = ERR_INIT;
+
+	/* Nodes may have been restarted during the wait, and the driver compares their processes.
+	 */
+	if (p->has_waited)
+		identify_processes(s->plan, s->cluster, s->loop, s->http);
+	if (s->driver->ops->open(s->driver, s->cluster, &err))
+		ready_say(p->lines, READY_WRONG, "%s", err.text);
+	control_check(s->driver, p->lines);
+	restart_check_run(s, p->fitness.has_master, p->lines);
+	if (p->fitness.has_master && !loop_interrupted(s->loop))
+		state = state_size_ask(s);
+	if (p->fitness.can_lose_master && !loop_interrupted(s->loop))
+		forecast_text_add(s, &state, p->lines);
+	s->driver->ops->close(s->driver, &err);
+}
+
+void ready_check(const struct session *session, int64_t patience_us, ready_lines *lines)
+{
+	const struct plan *plan = session->plan;
+	int64_t deadline_us = clock_us() + patience_us;
+	bool is_any_hit = false;
+
+	for (int i = 0; i < (int)plan->clusters.n && !loop_interrupted(session->loop); i++) {
+		struct preflight p = {
+			.session = *session, .deadline_us = deadline_us, .lines = lines};
+
+		if (!plan->clusters.v[i].hosts.n)
+			continue; /* the driver will make this cluster */
+		p.session.cluster = i;
+		zone_check_choose_hosts(&p.session);
+		check_by_asking(&p);
+		check_with_driver(&p);
+		if (blast_radius_most_down(plan, i))
+			is_any_hit = true;
+	}
+	if (is_any_hit)
+		restart_check_say_limits(lines);
+}
+
+int ready_refuse(const ready_lines *lines, struct err *err)
+{
+	size_t n_obstacles = ready_count(lines, READY_NOT_YET) + ready_count(lines, READY_WRONG);
+
+	vec_for (line, lines) {
+		if (line->verdict < READY_NOT_YET)
+			continue;
+		if (n_obstacles == 1)
+			return err_set(err, ERR_ENV, "not ready for a drill: %s", line->text);
+		return err_set(
+			err, ERR_ENV,
+			"not ready for a drill: %s ('rejoin check --connect' shows %zu more)",
+			line->text, n_obstacles - 1);
+	}
+	return 0;
+}

@@ -1,0 +1,313 @@
+#include "collector/safety/preflight/restart/restart_check.h"
+#include "collector/safety/preflight/restart/checker.h"
+#include "lib/mem.h"
+
+#define NEVER_ALLOWED N_ALLOWS
+
+struct check {
+	const char *subject; /* for the line that says it was not checked */
+	/* The check is made if the plan has a fault that its scope covers. A risk of a node outside
+	 * the scope is only a warning. */
+	enum scope {
+		SCOPE_ALWAYS,	 /* all nodes, even if the plan only has the fault noop */
+		SCOPE_ANY_NODE,	 /* all nodes, if a fault may hit any */
+		SCOPE_HIT,	 /* the nodes that a fault may hit */
+		SCOPE_RESTARTED, /* those whose process a fault may end */
+	} scope;
+	enum request request; /* without its response, the check cannot be made */
+	void (*run)(struct checker *checker);
+	const char *fine; /* the line if it finds nothing; NULL: none */
+	/* A risk reads "NODE: CAUSE, so CONSEQUENCE; REMEDY, or add allow: [NAME]". */
+	const char *consequence, *remedy;
+	enum plan_allow allow; /* turns the refusal into a warning */
+	bool needs_elasticsearch;
+	bool only_warns; /* because the consequence is far from certain */
+};
+
+/* The worst come first, because run names only the first obstacle. */
+static const struct check checks[] = {
+	{.subject = "pods",
+	 .scope = SCOPE_ANY_NODE,
+	 .run = hosting_check_terminating,
+	 .consequence = "a fault would take away a second node",
+	 .remedy = "wait until that pod is back",
+	 .allow = NEVER_ALLOWED},
+	{.subject = "data folders",
+	 .scope = SCOPE_RESTARTED,
+	 .run = hosting_check_data,
+	 .consequence = "the node's data would be lost",
+	 .remedy = "keep it on a volume",
+	 .allow = ALLOW_DATA_LOSS},
+	{.subject = "transport certificates",
+	 .scope = SCOPE_ANY_NODE,
+	 .request = REQUEST_NODES,
+	 .run = certificates_check,
+	 .consequence = "nodes could not connect again to elect a master or to rejoin",
+	 .remedy = "renew it",
+	 .allow = ALLOW_EXPIRED_CERTIFICATES},
+	{.subject = "voting-only nodes",
+	 .scope = SCOPE_ANY_NODE,
+	 .request = REQUEST_NODES,
+	 .run = membership_check_successor,
+	 .consequence = "no node could take over as master",
+	 .remedy = "take the role voting_only from one of them",
+	 .allow = ALLOW_QUORUM_LOSS},
+	{.subject = "seed hosts",
+	 .scope = SCOPE_RESTARTED,
+	 .request = REQUEST_NODES,
+	 .run = membership_check_seeds,
+	 .fine = "no node lacks seed hosts",
+	 .consequence = "the node would not find its cluster after a restart",
+	 .remedy = "list the master-eligible nodes there",
+	 .allow = ALLOW_MISSING_SEEDS},
+	{.subject = "versions",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_NODES,
+	 .run = membership_check_versions,
+	 .consequence = "the node may not be let in again with that version",
+	 .remedy = "finish the upgrade",
+	 .allow = ALLOW_UPGRADE},
+	{.subject = "pod templates",
+	 .scope = SCOPE_RESTARTED,
+	 .run = hosting_check_template,
+	 .consequence = "a stop would change the node for good",
+	 .remedy = "finish the rollout",
+	 .allow = ALLOW_UPGRADE},
+	{.subject = "cluster blocks",
+	 .scope = SCOPE_ALWAYS,
+	 .request = REQUEST_BLOCKS,
+	 .run = membership_check_read_only,
+	 .consequence = "it accepts no changes, with or without a master",
+	 .remedy = "reset that setting",
+	 .allow = NEVER_ALLOWED},
+	{.subject = "shard allocation",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_SETTINGS,
+	 .run = shards_check_allocation,
+	 .fine = "shard allocation is enabled",
+	 .consequence = "a node that was away would not get its replicas back",
+	 .remedy = "set it to all",
+	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	{.subject = "disk watermarks",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_DISKS,
+	 .run = shards_check_disks,
+	 .fine = "the disks are below the low watermark",
+	 .consequence = "the node would not get its replicas back",
+	 .remedy = "free some space",
+	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	{.subject = "shutdown records",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_SHUTDOWNS,
+	 .needs_elasticsearch = true,
+	 .run = shards_check_shutdowns,
+	 .consequence = "the node would not get its replicas back",
+	 .remedy = "delete the record",
+	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	{.subject = "cordoned machines",
+	 .scope = SCOPE_RESTARTED,
+	 .run = hosting_check_machine,
+	 .consequence = "the pod cannot start again if its volume is tied to that machine",
+	 .remedy = "uncordon it",
+	 .allow = NEVER_ALLOWED,
+	 .only_warns = true},
+	{.subject = "initial master nodes",
+	 .scope = SCOPE_RESTARTED,
+	 .request = REQUEST_NODES,
+	 .run = membership_check_bootstrap,
+	 .allow = NEVER_ALLOWED,
+	 .only_warns = true},
+};
+
+struct restart_check {
+	const struct session *session;
+	json_t *handshakes;
+};
+
+/* ---- from findings to lines ------------------------------------------------------------------ */
+
+static bool is_in_scope(const struct check *check, const struct checker_node *node)
+{
+	if (!node || check->scope == SCOPE_ALWAYS || check->scope == SCOPE_ANY_NODE)
+		return true;
+	return check->scope == SCOPE_HIT ? node->may_be_hit : node->may_be_restarted;
+}
+
+static bool is_allowed(const struct checker *checker, const struct check *check)
+{
+	return check->allow != NEVER_ALLOWED && checker->session->plan->allow[check->allow];
+}
+
+static enum ready_verdict verdict_of(const struct checker *checker, const struct check *check,
+				     const struct finding *finding)
+{
+	static const enum ready_verdict verdicts[] = {[FINDING_FINE] = READY_OK,
+						      [FINDING_UNCHECKED] = READY_UNCHECKED,
+						      [FINDING_ADVICE] = READY_ADVICE,
+						      [FINDING_WARNING] = READY_WARNING};
+
+	if (finding->kind != FINDING_RISK)
+		return verdicts[finding->kind];
+	if (check->only_warns || is_allowed(checker, check) || !is_in_scope(check, finding->node))
+		return READY_WARNING;
+	return READY_WRONG;
+}
+
+static void add_risk(struct str *text, const struct checker *checker, const struct check *check,
+		     const struct finding *finding)
+{
+	bool can_allow = check->allow != NEVER_ALLOWED && !checker->is_planless;
+
+	str_addf(text, "%s, so %s; ", finding->text, check->consequence);
+	if (is_allowed(checker, check)) {
+		str_addf(text, "the plan allows that (%s)", plan_allow_names[check->allow]);
+		return;
+	}
+	str_add(text, finding->remedy ? finding->remedy : check->remedy);
+	if (can_allow && verdict_of(checker, check, finding) == READY_WRONG)
+		str_addf(text, ", or add allow: [%s]", plan_allow_names[check->allow]);
+}
+
+static bool are_same_finding(const struct checker *checker, const struct check *check,
+			     const struct finding *a, const struct finding *b)
+{
+	return a->kind == b->kind && str_same(a->text, b->text) &&
+	       verdict_of(checker, check, a) == verdict_of(checker, check, b);
+}
+
+/* Adds one line for this finding and for the later ones that say the same of other nodes. Adds none
+ * if an earlier finding has said it. */
+static void add_line(const struct checker *checker, const struct check *check,
+		     const struct finding *finding, ready_lines *lines)
+{
+	vec_auto VEC(const char *) names = {0};
+	struct str text = STR_INIT;
+
+	vec_for (other, &checker->findings) {
+		if (!are_same_finding(checker, check, finding, other))
+			continue;
+		if (other < finding)
+			return;
+		if (other->node)
+			vec_push(&names, other->node->name);
+	}
+	if (checker->session->plan->clusters.n > 1)
+		str_addf(&text, "%s: ", checker->cluster->label);
+	if (finding->kind == FINDING_UNCHECKED) {
+		str_add(&text, check->subject);
+		if (names.n && names.n < checker->nodes.n) {
+			str_add(&text, " of ");
+			ready_add_list(&text, names.v, names.n);
+		}
+		str_add(&text, ": ");
+	} else if (names.n) {
+		ready_add_list(&text, names.v, names.n);
+		str_add(&text, ": ");
+	}
+	if (finding->kind == FINDING_RISK)
+		add_risk(&text, checker, check, finding);
+	else
+		str_add(&text, finding->text);
+	ready_take(lines, verdict_of(checker, check, finding), str_take(&text));
+}
+
+/* ---- running the checks ---------------------------------------------------------------------- */
+
+static bool check_applies(const struct checker *checker, const struct check *check)
+{
+	if (check->needs_elasticsearch && checker_is_opensearch(checker))
+		return false;
+	if (check->scope == SCOPE_ALWAYS)
+		return true;
+	vec_for (node, &checker->nodes)
+		if (node->may_be_hit && is_in_scope(check, node))
+			return true;
+	return false;
+}
+
+static void run_check(struct checker *checker, const struct check *check, ready_lines *lines)
+{
+	const char *why_not = NULL;
+
+	if (check->request != REQUEST_NONE)
+		why_not = checker_ask(checker, check->request)->why_not;
+	if (why_not)
+		checker_report(checker, FINDING_UNCHECKED, NULL, "%s", why_not);
+	else
+		check->run(checker);
+	if (!checker->findings.n && check->fine)
+		checker_report(checker, FINDING_FINE, NULL, "%s", check->fine);
+	vec_for (finding, &checker->findings)
+		add_line(checker, check, finding, lines);
+	checker_drop_findings(checker);
+}
+
+static void run_checks(const struct restart_check *restart_check, bool has_master,
+		       ready_lines *lines)
+{
+	const struct session *session = restart_check->session;
+	struct checker checker;
+	struct err err = ERR_INIT;
+
+	if (checker_init(&checker, session, has_master, restart_check->handshakes, &err)) {
+		ready_say(lines, READY_UNCHECKED, "whether a node would come back: %s", err.text);
+		goto out;
+	}
+	if (checker.n_down)
+		hosting_ask_driver(&checker);
+	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
+		if (!loop_interrupted(session->loop) && check_applies(&checker, &checks[i]))
+			run_check(&checker, &checks[i], lines);
+out:
+	checker_done(&checker);
+}
+
+void restart_check_run(const struct session *session, bool has_master, ready_lines *lines)
+{
+	struct restart_check *restart_check = restart_check_new(session);
+
+	run_checks(restart_check, has_master, lines);
+	restart_check_free(restart_check);
+}
+
+void restart_check_say_limits(ready_lines *lines)
+{
+	ready_say(lines, READY_UNCHECKED,
+		  "what only the hosts show: edited configuration files, a newer package or "
+		  "image, plugins, the keystore");
+}
+
+struct restart_check *restart_check_new(const struct session *session)
+{
+	struct restart_check *restart_check = mem_alloc(sizeof *restart_check);
+
+	restart_check->session = session;
+	restart_check->handshakes = json_object();
+	return restart_check;
+}
+
+void restart_check_free(struct restart_check *restart_check)
+{
+	if (restart_check)
+		json_decref(restart_check->handshakes);
+	free(restart_check);
+}
+
+int restart_check_recheck(struct restart_check *restart_check, struct err *err)
+{
+	const struct session *session = restart_check->session;
+	ready_lines lines = {0};
+
+	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
+	if (!session->plan->clusters.v[session->cluster].hosts.n)
+		return 0;
+	run_checks(restart_check, true, &lines);
+	if (loop_interrupted(session->loop))
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	/* The first error wins. */
+	vec_for (line, &lines)
+		if (line->verdict == READY_WRONG)
+			err_set(err, ERR_ENV, "not ready for the next fault: %s", line->text);
+	ready_done(&lines);
+	return err->code;
+}

@@ -1,0 +1,36 @@
+/* restart_check: would a node that is stopped come back as it was? A healthy cluster does not show
+ * that: its certificates may have expired, or its data may not outlive a stop.
+ *
+ * Begin with the table in restart_check.c, which has one row for each check. The checks only read.
+ * One that cannot be made, because the credentials may not or the server lacks the request, is
+ * reported as not checked, and never stands in the way of a drill.
+ *
+ * These checks are repeated before every trial, and nobody waits for them to pass. A check that is
+ * needed only once, or for which a drill should wait, belongs in fitness.c. */
+#ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
+#define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
+
+#include "collector/cluster/session.h"
+#include "collector/safety/preflight/ready_lines.h"
+
+/* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
+ * (identify_clusters). session->driver is the plan's, and has that cluster open. */
+void restart_check_run(const struct session *session, bool has_master, ready_lines *lines);
+/* Adds a line about what no request can show. */
+void restart_check_say_limits(ready_lines *lines);
+
+/* Repeats the checks during a drill. It remembers what it costs something to ask again. */
+struct restart_check;
+struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
+void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
+
+/* Repeats the checks for the session's open cluster. Call it before every trial, when all nodes are
+ * up and nothing is being timed. It runs the loop, so do not call it from a callback. Polls go on
+ * meanwhile, and keep their connections. Does nothing if the plan lists no hosts.
+ *
+ * ERR_ENV: no node may be stopped now. The text is one line with the node, the cause, what would
+ * happen and the remedy.
+ * ERR_INTERRUPTED: a signal came. */
+int restart_check_recheck(struct restart_check *restart_check, struct err *err);
+
+#endif

@@ -1,0 +1,343 @@
+#include "collector/trial/checks/anomaly.h"
+#include "collector/plan/parse/value.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include <stdio.h>
+
+#define PERIOD_US (20 * US_PER_MS)
+/* A node refuses connections or credentials once it has done so for this long. One broken
+ * connection proves nothing. */
+#define REFUSES_US (750 * US_PER_MS)
+/* A node that does not answer at all may only be slow, so it gets longer. */
+#define SILENT_US (5 * US_PER_S)
+/* Nodes that have a quorum elect another master sooner than this. */
+#define ELECTION_US (3 * US_PER_S)
+
+enum { BAD_GATEWAY = 502 };
+
+/* ---- signs ---------------------------------------------------------------------------------- */
+
+static bool keeps_failing(const struct observe_failure *failure)
+{
+	return failure->n >= 2 && failure->last_us - failure->first_us >= REFUSES_US;
+}
+
+bool anomaly_refuses_credentials(const struct trial *t, int node)
+{
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	return keeps_failing(failure) && observe_is_denial(failure);
+}
+
+static bool refuses_connections(const struct trial *t, int node)
+{
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	return keeps_failing(failure) &&
+	       (failure->outcome == SAMPLE_NET_ERROR || failure->status == BAD_GATEWAY);
+}
+
+/* The first election is what the trial measures, so its length alone is no anomaly. */
+static bool has_lost_quorum(const struct trial *t)
+{
+	const struct change_probe *probe = t->session->change_probe;
+	const struct change_row *change = probe ? change_probe_acked(probe) : NULL;
+	const struct track *track = trial_track(t);
+	struct interval length;
+
+	if (trial_takes_quorum(t) || !track_is_in_outage(track))
+		return false;
+	return track_later_outage(track, change ? change->done_us : TRACK_NEVER, &length) &&
+	       length.lo_us >= ELECTION_US;
+}
+
+/* A master removes a node that hangs. Without a master nobody can, so its silence must do. */
+static bool hangs_without_master(const struct trial *t, int node)
+{
+	const struct track *track = trial_track(t);
+	const struct observe_failure *failure = observe_failure(t->session->observe, node);
+
+	if (failure->n && has_lost_quorum(t))
+		return true;
+	if (failure->n < 2 || failure->last_us - track_answered_us(track, node) < SILENT_US)
+		return false;
+	return track_node_with_master(track) < 0;
+}
+
+/* If the side that is cut off has the quorum, it removes the others as planned. */
+static bool removes_survivors(const struct trial *t)
+{
+	return t->losses.n && trial_loss(t)->cut_off_go_on;
+}
+
+bool anomaly_dropped_out(const struct trial *t, const struct track *track, int node)
+{
+	if (!track_dropped_out(track, node))
+		return false;
+	if (removes_survivors(t))
+		return track_restarted_unasked(track, node);
+	return true;
+}
+
+/* ---- what has happened. Each of these adds its words to text, or nothing. -------------------- */
+
+static void describe_lost_nodes(const struct trial *t, struct str *text)
+{
+	const struct track *track = trial_track(t);
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		const char *what;
+
+		if (t->is_victim[i])
+			continue;
+		if (t->ended_unasked[i] || anomaly_dropped_out(t, track, i))
+			what = "also went away";
+		else if (refuses_connections(t, i) || hangs_without_master(t, i))
+			what = "also stopped responding";
+		else
+			continue;
+		str_addf(text, "%s%s %s", text->n ? ", " : "", trial_node(t, i)->name, what);
+	}
+	roster_tracker_add_lost(observe_roster_tracker(t->session->observe), clock_us(),
+				!removes_survivors(t), text);
+	if (text->n && track_is_in_outage(track))
+		str_add(text, ", and the cluster had no master");
+}
+
+static void describe_credentials(const struct trial *t, struct str *text)
+{
+	/* A victim may refuse them while it boots, so only the survivors count. */
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (t->is_victim[i] || !anomaly_refuses_credentials(t, i))
+			continue;
+		str_addf(text, "%s no longer accepted the credentials (HTTP %ld)",
+			 trial_node(t, i)->name, observe_failure(t->session->observe, i)->status);
+		return;
+	}
+}
+
+/* All nodes may answer and still not reach each other. */
+static void describe_lost_quorum(const struct trial *t, struct str *text)
+{
+	if (quorum_is_out_of_reach(&t->quorum))
+		str_add(text, "the remaining nodes could not reach each other to elect a master");
+	else if (has_lost_quorum(t))
+		str_add(text, "the cluster lost its master unexpectedly and did not elect another");
+}
+
+static void describe_crash_loop(const struct trial *t, struct str *text)
+{
+	if (t->fault_may_come)
+		return; /* a stop that comes late may end the new process, too */
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (!t->is_victim[i] || !track_restarted_unasked(trial_track(t), i))
+			continue;
+		str_addf(text, "%s restarted again after it was back", trial_node(t, i)->name);
+		return;
+	}
+}
+
+/* ---- downtime ------------------------------------------------------------------------------- */
+
+/* True while the survivors may still name a master that the fault has taken. */
+static bool awaits_new_master(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	const struct trial_step *step;
+
+	if (t->state > TRIAL_WATCH || !trial_takes_master(t) || trial_loss(t)->cut_off_go_on)
+		return false;
+	if (track_node_with_new_master(track) >= 0)
+		return false;
+	/* A master stays in office until the stop reaches it, for example after a preStop hook. */
+	vec_each_from (step, &t->steps, t->round_first_step)
+		if (step_ends_process(step) && !track_answers(track, step->node))
+			return true;
+	return action_rows[trial_fault_action(t)].role != STEP_ENDS;
+}
+
+static bool is_without_master(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+
+	if (track_is_in_outage(track) || awaits_new_master(t))
+		return true;
+	/* The fault may have left no survivor that could show the outage. */
+	return trial_takes_quorum(t) && track_node_with_master(track) < 0;
+}
+
+static void count_downtime(struct trial *t)
+{
+	int64_t now_us = clock_us();
+
+	if (is_without_master(t))
+		t->downtime_us += now_us - t->downtime_counted_us;
+	t->downtime_counted_us = now_us;
+}
+
+static void describe_downtime(const struct trial *t, struct str *text)
+{
+	int64_t limit_us = t->session->plan->limit.downtime_us;
+
+	if (!limit_us || t->history->downtime_us + t->downtime_us < limit_us)
+		return;
+	str_add(text, "limits.max_downtime was reached: the cluster had no master for ");
+	plan_value_add_duration(text, limit_us);
+	str_add(text, " in all");
+}
+
+/* An election that is given up has timed out. If it did not count as that, the figures would lack
+ * the slowest trials. */
+static enum outcome outcome_at_max_downtime(const struct trial *t)
+{
+	if (t->state > TRIAL_WATCH || t->arm->lasts_us || trial_takes_quorum(t))
+		return OUTCOME_DISTURBED;
+	return OUTCOME_NO_REELECTION;
+}
+
+/* ---- looking -------------------------------------------------------------------------------- */
+
+/* Causes come before what may follow from them. */
+static const struct {
+	enum anomaly_kind kind;
+	void (*describe)(const struct trial *t, struct str *text);
+} rules[] = {
+	{ANOMALY_CREDENTIALS, describe_credentials}, {ANOMALY_LOST_NODE, describe_lost_nodes},
+	{ANOMALY_LOST_QUORUM, describe_lost_quorum}, {ANOMALY_CRASH_LOOP, describe_crash_loop},
+	{ANOMALY_DOWNTIME, describe_downtime},
+};
+
+static void set_anomaly(struct trial *t, enum anomaly_kind kind, const char *what)
+{
+	t->anomaly.kind = kind;
+	t->anomaly.seen_us = clock_us();
+	snprintf(t->anomaly.what, sizeof t->anomaly.what, "%.399s", what);
+}
+
+static void end_trial(struct trial *t, enum anomaly_kind kind, const char *what)
+{
+	set_anomaly(t, kind, what);
+	trial_fail(t, kind == ANOMALY_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
+		   "%s", what);
+	log_status("%s", "");
+	log_info("%s; ending the trial", what);
+}
+
+void anomaly_look(struct trial *t)
+{
+	str_auto struct str what = STR_INIT;
+
+	count_downtime(t);
+	/* After a misfire, it was rejoin that stopped the other node. */
+	if (t->anomaly.kind || t->misfire)
+		return;
+	for (size_t i = 0; i < sizeof rules / sizeof *rules && !what.n; i++) {
+		rules[i].describe(t, &what);
+		if (what.n)
+			end_trial(t, rules[i].kind, what.s);
+	}
+}
+
+bool anomaly_between_trials(struct trial *t)
+{
+	const struct plan_hooks *hooks = &t->session->plan->hooks;
+	const struct condition *left = &t->history->left;
+	/* A hook may restart nodes on purpose. */
+	bool minds_restarts = !hooks->before_trial && !hooks->after_trial;
+	str_auto struct str what = STR_INIT;
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		const char *name = trial_node(t, i)->name;
+
+		if (minds_restarts)
+			condition_add_restart(left, &t->before, name, &what);
+		condition_add_node_changes(left, &t->before, name, (struct condition_leeway){0},
+					   &what);
+	}
+	if (minds_restarts)
+		condition_add_unwatched(left, &t->before, ROSTER_RESTARTED, &what);
+	condition_add_unwatched(left, &t->before, ROSTER_MISSING, &what);
+	if (!what.n)
+		return false;
+	trial_fail(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s", what.s);
+	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->reason);
+	return true;
+}
+
+/* Returns what the driver says of the first survivor that is about to go; NULL if none is. The
+ * caller frees it. */
+static char *describe_leaving_node(const struct trial *t)
+{
+	const plan_texts no_folders = {0};
+	char *what = NULL;
+
+	for (int i = 0; i < trial_n_nodes(t) && !what; i++) {
+		struct risks risks;
+
+		if (t->is_victim[i])
+			continue;
+		driver_assess(t->session->driver, i, &no_folders, &risks);
+		if (risks.of[RISK_TERMINATING].state == RISK_PRESENT)
+			what = mem_strdup(risks.of[RISK_TERMINATING].text);
+		risks_done(&risks);
+	}
+	return what;
+}
+
+bool anomaly_is_ahead(struct trial *t)
+{
+	mem_auto char *what = describe_leaving_node(t);
+
+	if (!what)
+		return false;
+	if (loop_interrupted(t->session->loop)) {
+		/* The signal has ended the driver's request. This wait takes note of it. */
+		trial_wait(t, NULL, clock_us() + PERIOD_US);
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+	} else if (!t->has_fault) {
+		trial_fail(t, OUTCOME_GATE_FAILED, "%s", what);
+		anomaly_at_gate(t);
+	} else if (!t->anomaly.kind) {
+		end_trial(t, ANOMALY_LOST_NODE, what);
+	}
+	return true;
+}
+
+void anomaly_at_gate(struct trial *t)
+{
+	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);
+
+	if (t->history->left.is_read)
+		set_anomaly(t, ANOMALY_BETWEEN_TRIALS, what);
+}
+
+void anomaly_process_ended(struct trial *t, int node)
+{
+	if (t->anomaly_timer.fn) /* before the fault, the gate sees to it */
+		t->ended_unasked[node] = true;
+}
+
+static void on_timer(void *arg)
+{
+	struct trial *t = arg;
+
+	quorum_tick(t);
+	anomaly_look(t);
+	loop_timer_set(t->session->loop, &t->anomaly_timer, clock_us() + PERIOD_US);
+}
+
+void anomaly_begin(struct trial *t)
+{
+	if (t->anomaly_timer.fn)
+		return;
+	t->downtime_counted_us = clock_us();
+	t->anomaly_timer = (struct loop_timer){.fn = on_timer, .arg = t};
+	loop_timer_set(t->session->loop, &t->anomaly_timer, clock_us() + PERIOD_US);
+}
+
+void anomaly_end(struct trial *t)
+{
+	loop_timer_stop(t->session->loop, &t->anomaly_timer);
+	quorum_reset(&t->quorum);
+}

@@ -1,0 +1,38 @@
+/* anomaly: notices, from the fault on, that something happens which the plan did not call for.
+ *
+ * Another node goes, the quorum is lost, a victim restarts once more, the credentials stop working,
+ * or the cluster has been without a master for limits.max_downtime. The first of these sets
+ * trial->anomaly and fails the trial. trial.c then stops nothing more and brings the victims back,
+ * and the drill ends. */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_ANOMALY_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_ANOMALY_H
+
+#include "collector/trial/state.h"
+
+/* Between these two, a timer looks for anomalies and counts trial->downtime_us. Each may be called
+ * more than once. */
+void anomaly_begin(struct trial *trial);
+void anomaly_end(struct trial *trial);
+/* Looks now. Call it before a further node is stopped. */
+void anomaly_look(struct trial *trial);
+/* Before the fault: true, after failing the trial, if a node has restarted or changed since the
+ * last trial. Such a node may go again while the target is down. */
+bool anomaly_between_trials(struct trial *trial);
+/* Before each round of a fault: true, after failing the trial, if the driver knows that a node is
+ * about to go although it still responds. Runs the loop while the driver looks. */
+bool anomaly_is_ahead(struct trial *trial);
+/* The gate has failed. That is an anomaly if an earlier trial of this run left the cluster whole.
+ */
+void anomaly_at_gate(struct trial *trial);
+/* Call this when the driver reports that a node other than a victim has exited. */
+void anomaly_process_ended(struct trial *trial, int node);
+
+/* ---- questions: they change nothing ---- */
+
+/* True if a survivor has left the cluster, and the fault does not explain that. track is the
+ * trial's own, or the one derived from its rows. */
+bool anomaly_dropped_out(const struct trial *trial, const struct track *track, int node);
+/* True if the node keeps refusing the credentials. */
+bool anomaly_refuses_credentials(const struct trial *trial, int node);
+
+#endif

@@ -1,0 +1,48 @@
+/* condition: the state of a cluster as far as a drill must not change it: its health, its shard
+ * copies, and each node's id, version and roles.
+ *
+ * A trial reads it before its fault and at its end, and stores both (table cluster_state). */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_CONDITION_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_CONDITION_H
+
+#include "collector/cluster/session.h"
+#include <jansson.h>
+
+struct condition {
+	bool is_read;
+	enum health health;			       /* HEALTH_NONE: no node told */
+	int64_t n_started, n_recovering, n_unassigned; /* shard copies; -1: no node told */
+	bool is_recovering; /* copies are being recovered, or wait for their turn */
+	/* By name: {"id": ..., "version": ..., "roles": [...]}, each if it is known. NULL: no node
+	 * that answers has a master. */
+	json_t *nodes;
+	json_t *processes;	  /* by name: the ephemeral id; it is not stored */
+	struct roster *unwatched; /* the other members of a large cluster; it is not stored */
+};
+
+/* Asks a node that has a master, and runs the loop until it answers. Signals do not interrupt it.
+ * ret must be {0} or one from an earlier call. */
+void condition_read(const struct session *s, struct condition *ret);
+void condition_done(struct condition *condition);
+
+/* These compare two conditions and add each difference to text, after a semicolon. They are pure.
+ * They skip a value that is unknown in either condition. */
+
+/* Health is worse, or fewer shard copies are in use. */
+void condition_add_lost_shards(const struct condition *before, const struct condition *after,
+			       struct str *text);
+/* The node is another process. */
+void condition_add_restart(const struct condition *before, const struct condition *after,
+			   const char *name, struct str *text);
+/* What the plan says may change in a node. */
+struct condition_leeway {
+	bool may_lose_data, may_upgrade;
+};
+/* The node is missing, or has another id, version or roles. */
+void condition_add_node_changes(const struct condition *before, const struct condition *after,
+				const char *name, struct condition_leeway leeway, struct str *text);
+/* Nodes that are not watched are missing, or are other processes. */
+void condition_add_unwatched(const struct condition *before, const struct condition *after,
+			     enum roster_fate fate, struct str *text);
+
+#endif

@@ -1,0 +1,329 @@
+#include "collector/trial/checks/failure.h"
+#include "lib/str.h"
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+/* Blames the plan instead of the cluster. No further trial would do better. */
+__attribute__((format(printf, 2, 3))) static void fail_run(struct trial *t, const char *reason, ...)
+{
+	va_list ap;
+
+	t->ends_run = true;
+	t->outcome = OUTCOME_INSTRUMENT_ERROR;
+	va_start(ap, reason);
+	vsnprintf(t->reason, sizeof t->reason, reason, ap);
+	va_end(ap);
+}
+
+__attribute__((format(printf, 2, 3))) static void add_to_reason(struct trial *t, const char *text,
+								...)
+{
+	size_t n = strlen(t->reason);
+	va_list ap;
+
+	va_start(ap, text);
+	vsnprintf(t->reason + n, sizeof t->reason - n, text, ap);
+	va_end(ap);
+}
+
+/* ---- the cluster has not recovered ----------------------------------------------------------- */
+
+void failure_no_reelection(struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	const char *why;
+
+	/* A node whose disk hangs still responds, so the master need not remove it. */
+	if (trial_fault_action(t) == ACTION_FREEZE && !trial_takes_master(t) &&
+	    !trial_takes_quorum(t) && track_survivors_master(track) >= 0)
+		return;
+	if (trial_fault_action(t) == ACTION_FREEZE && trial_takes_master(t))
+		why = "the cluster kept a master whose disk hangs";
+	else if (trial_fault_action(t) == ACTION_CUT)
+		why = "the two sides did not settle within limits.reelection, one with a master "
+		      "and one without";
+	else if (trial_takes_quorum(t))
+		why = "the remaining nodes kept naming a master that is gone";
+	else if (trial_takes_master(t) && !track_agreed(track))
+		why = "the remaining nodes did not agree on a master within limits.reelection";
+	else if (!trial_takes_master(t) && !track_victims_removed(track))
+		why = "the remaining nodes kept listing a node that is gone";
+	else
+		return;
+	trial_fail(t, OUTCOME_NO_REELECTION, "%s", why);
+}
+
+static int first_missing_victim(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i] && !track_answers(trial_track(t), i))
+			return i;
+	return t->victim;
+}
+
+void failure_no_rejoin(struct trial *t, int ended_again)
+{
+	struct driver *driver = t->session->driver;
+	str_auto struct str cause = STR_INIT;
+	int node = first_missing_victim(t);
+	const char *what = "was not back within limits.rejoin";
+
+	if (ended_again >= 0) {
+		node = ended_again;
+		what = "exited again after it was started";
+	} else if (t->upgrade_refused) {
+		what = "cannot join";
+	}
+	/* Give the cause in plain words if it is known, else the node's last log lines. */
+	t->diagnosis = diagnose_node(t, node, &cause);
+	if (t->diagnosis == DIAGNOSIS_NONE)
+		driver->ops->explain(driver, node, &cause);
+	while (cause.n && cause.s[cause.n - 1] == '\n')
+		cause.s[--cause.n] = '\0';
+	/* What keeps the node away may also have kept the others from electing a master. */
+	if (t->outcome == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
+		add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
+	trial_fail(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name, what,
+		   cause.n ? ": " : "", cause.n ? cause.s : "");
+}
+
+/* ---- the cluster is not as it was ------------------------------------------------------------ */
+
+static bool is_left_to_heal(const struct trial *t, int node)
+{
+	vec_for (step, &t->steps)
+		if (step->node == node && !step_is_undo(step) && step->undone_us == TRACK_NEVER)
+			return true;
+	return false;
+}
+
+static void add_node_changes(const struct trial *t, int node, struct str *text)
+{
+	const struct session *s = t->session;
+	const char *name = trial_node(t, node)->name;
+	const struct observe_failure *failure = observe_failure(s->observe, node);
+	struct condition_leeway leeway = {0};
+
+	/* What the plan allows, it allows of the nodes that it restarts. */
+	if (t->is_victim[node]) {
+		leeway.may_lose_data = s->plan->allow[ALLOW_DATA_LOSS];
+		leeway.may_upgrade = s->plan->allow[ALLOW_UPGRADE] || s->driver->upgrade;
+	}
+	condition_add_node_changes(&t->before, &t->after, name, leeway, text);
+
+	/* Without a master there is no list of members, so the polls must tell. */
+	if (!t->after.nodes && failure->n && !failure->status)
+		str_addf(text, "%s%s does not respond", text->n ? "; " : "", name);
+}
+
+static void add_lost_shards(struct trial *t)
+{
+	str_auto struct str lost = STR_INIT;
+
+	condition_add_lost_shards(&t->before, &t->after, &lost);
+	if (!lost.n)
+		return;
+	/* While health is yellow, all data can be used and the replicas only need time. */
+	if (t->after.is_recovering && t->after.health > HEALTH_RED) {
+		t->is_still_recovering = true;
+		return;
+	}
+	/* After ^C, nobody has waited for the shards. */
+	if (t->interrupted)
+		return;
+	str_addf(&t->left_worse, "%s%s%s", t->left_worse.n ? "; " : "", lost.s,
+		 t->after.is_recovering ? ", and shards are still recovering" : "");
+}
+
+/* The cluster was whole before the fault. Adds why it is not now, unless that is explained. */
+static void add_not_whole(struct trial *t)
+{
+	char why[256];
+
+	if (t->left_worse.n || t->is_still_recovering || t->moved_node >= 0)
+		return;
+	if (t->anomaly.kind == ANOMALY_CREDENTIALS)
+		return; /* nothing can be seen */
+	if (!trial_is_whole(t, why, sizeof why))
+		str_add(&t->left_worse, why);
+}
+
+void failure_if_left_worse(struct trial *t, bool is_overdue)
+{
+	bool are_victims_back = true;
+
+	/* After a misfire, the open step stands for whatever was stopped instead. */
+	if (trial_missed_victims(t) && is_left_to_heal(t, t->victim))
+		return;
+	/* A victim that is not back has an open step, which says so until heal closes it. */
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (is_left_to_heal(t, i))
+			are_victims_back = false;
+		else
+			add_node_changes(t, i, &t->left_worse);
+	}
+	condition_add_unwatched(&t->before, &t->after, ROSTER_MISSING, &t->left_worse);
+	if (are_victims_back && track_is_in_outage(trial_track(t)))
+		str_addf(&t->left_worse, "%sthere is no master", t->left_worse.n ? "; " : "");
+	if (are_victims_back)
+		add_lost_shards(t);
+	if (are_victims_back && is_overdue)
+		add_not_whole(t);
+	if (!t->left_worse.n)
+		return;
+	if (t->outcome == OUTCOME_RECOVERED)
+		trial_fail(t, OUTCOME_DISTURBED, "afterwards: %s", t->left_worse.s);
+	else
+		add_to_reason(t, "; afterwards: %s", t->left_worse.s);
+}
+
+/* ---- the fault has missed -------------------------------------------------------------------- */
+
+/* The name of the last action of the fault on this node: "stop". */
+static const char *fault_action_name(const struct trial *t, int node)
+{
+	const char *name = "";
+
+	vec_for (step, &t->steps)
+		if (step->node == node && !step_is_undo(step))
+			name = action_rows[step->action].name;
+	return name;
+}
+
+void failure_wrong_process(struct trial *t, int victim)
+{
+	const struct driver_node *node = trial_node(t, victim);
+	str_auto struct str silent = STR_INIT;
+
+	if (t->misfire)
+		return;
+	t->misfire = MISFIRE_ANOTHER;
+	t->fault_may_come = true; /* what was stopped must be seen to stay */
+	fail_run(t,
+		 "the %s command for %s stopped something else: %s still answers at %s as before",
+		 fault_action_name(t, victim), node->name, node->name, node->http_url);
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
+			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);
+	if (silent.n)
+		add_to_reason(t, "; %s fell silent at that moment", silent.s);
+}
+
+void failure_not_silenced(struct trial *t, int victim)
+{
+	if (t->misfire)
+		return;
+	t->misfire = MISFIRE_NOTHING;
+	t->fault_may_come = true;
+	fail_run(t, "the %s command for %s did nothing: the cluster accepted a change from it",
+		 fault_action_name(t, victim), trial_node(t, victim)->name);
+}
+
+void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
+{
+	const struct driver_node *node = trial_node(t, victim);
+
+	if (t->misfire)
+		return;
+	t->misfire = MISFIRE_BALANCER;
+	fail_run(t,
+		 "%s is the address of a load balancer: %s answers there now that %s is stopped; "
+		 "give %s's own address",
+		 node->http_url, who_answers, node->name, node->name);
+}
+
+void failure_if_victim_untouched(struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	const char *action = action_rows[t->steps.v[t->round_first_step].action].name;
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (!t->is_victim[i] || !track_answers(track, i) || track_is_lost(track, i))
+			continue;
+		fail_run(t,
+			 "the %s command for %s did not end it: it still answers at %s as before",
+			 action, trial_node(t, i)->name, trial_node(t, i)->http_url);
+		return;
+	}
+}
+
+/* ---- remarks --------------------------------------------------------------------------------- */
+
+void failure_moved(struct trial *t)
+{
+	const struct driver_node *node = trial_node(t, t->moved_node);
+
+	if (!t->reason[0])
+		add_to_reason(
+			t,
+			"%s is back in the cluster, but does not answer at %s: give an address "
+			"that outlives a restart",
+			node->name, node->http_url);
+}
+
+void failure_not_whole(struct trial *t, const char *why)
+{
+	if (t->moved_node >= 0)
+		t->ends_run = true; /* no later trial could pass the gate */
+	if (!t->reason[0])
+		add_to_reason(t, "afterwards: %s",
+			      t->is_still_recovering ? "shards are still recovering" : why);
+}
+
+/* What to change in the plan, or around it, so that the right node is stopped. */
+static const char *wrong_process_advice(const struct session *s)
+{
+	const struct driver_ops *ops = s->driver->ops;
+	const char *advice = ops->wrong_process_advice ? ops->wrong_process_advice(s->plan) : NULL;
+
+	return advice ? advice : "give each node its own service";
+}
+
+/* What was stopped is known to run again if the start worked, and the cluster is whole. */
+void failure_add_restart(struct trial *t)
+{
+	const char *start_error = NULL;
+	bool all_undone = true, was_started = false;
+
+	vec_for (step, &t->steps) {
+		if (!step_is_undo(step)) {
+			all_undone &= step->undone_us != TRACK_NEVER;
+			continue;
+		}
+		was_started |= !step->was_needless;
+		if (step_failed(step))
+			start_error = step->error;
+	}
+	if (start_error)
+		add_to_reason(t, ". It was not started again: %s", start_error);
+	else if (!all_undone)
+		add_to_reason(t, "%s, but the cluster is not whole",
+			      was_started ? ". It was started again" : "");
+	else
+		add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
+			      wrong_process_advice(t->session));
+}
+
+void failure_add_unseen_victims(struct trial *t)
+{
+	vec_for (undo, &t->steps) {
+		const char *name = trial_node(t, undo->node)->name;
+
+		if (!step_is_undo(undo) || t->steps.v[undo->undoes].undone_us != TRACK_NEVER)
+			continue;
+		if (step_failed(undo))
+			add_to_reason(t, "; %s", undo->error);
+		else if (undo->action != ACTION_INCLUDE)
+			add_to_reason(t,
+				      "; rejoin has undone the fault, but has not seen %s back in "
+				      "the cluster",
+				      name);
+	}
+}
+
+void failure_add_may_end(struct trial *t)
+{
+	add_to_reason(t, "; %s may still end because of that",
+		      trial_node(t, t->may_end_node)->name);
+}

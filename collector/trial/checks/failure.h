@@ -1,0 +1,42 @@
+/* failure: words the reason of a trial that went wrong after its fault. trial.c and proof.c decide
+ * when to call these.
+ *
+ * The first failure counts (trial_fail), with one exception: a fault that missed its victim
+ * explains whatever else has failed, so it replaces the reason and ends the run. */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
+
+#include "collector/trial/state.h"
+
+/* ---- the cluster has not recovered ---- */
+
+/* Call this when limits.reelection is over. Does nothing if the survivors have done their part. */
+void failure_no_reelection(struct trial *trial);
+/* ended_again: the node that ended after its start; -1: none did, so one is missing. */
+void failure_no_rejoin(struct trial *trial, int ended_again);
+
+/* Compares trial->after with trial->before. If the cluster is worse or different, and the plan does
+ * not allow that, sets trial->left_worse and fails the trial. is_overdue: the cluster was not
+ * whole within limits.gate. */
+void failure_if_left_worse(struct trial *trial, bool is_overdue);
+
+/* ---- the fault has missed. The first three set trial->misfire, unless it is set. ---- */
+
+void failure_wrong_process(struct trial *trial, int victim); /* its old process still answers */
+void failure_not_silenced(struct trial *trial, int victim);
+void failure_load_balancer(struct trial *trial, int victim, const char *who_answers);
+/* If a victim still answers and is listed as before, nobody told it to end. */
+void failure_if_victim_untouched(struct trial *trial);
+
+/* ---- remarks: they leave the outcome as it is ---- */
+
+/* These give a reason to a trial that has none. */
+void failure_moved(struct trial *trial); /* about trial->moved_node */
+/* The cluster is not whole after the trial. With a node that has moved, this ends the run. */
+void failure_not_whole(struct trial *trial, const char *why);
+/* These add to the reason. */
+void failure_add_restart(struct trial *trial); /* whether the wrong process was started again */
+void failure_add_unseen_victims(struct trial *trial); /* those that were started in vain */
+void failure_add_may_end(struct trial *trial);	      /* about trial->may_end_node */
+
+#endif

@@ -1,0 +1,488 @@
+/* check: says what a plan would do, and with --connect also what would go wrong. */
+#include "collector/drill/check_connect.h"
+#include "collector/driver/driver.h"
+#include "collector/inspect/discover/contact.h"
+#include "collector/inspect/discover/survey.h"
+#include "collector/plan/parse/value.h"
+#include "collector/plan/plan.h"
+#include "collector/plan/schedule.h"
+#include "collector/probe/prober.h"
+#include "collector/safety/preflight/forecast_text.h"
+#include "collector/safety/preflight/state_size.h"
+#include "collector/verbs/verbs.h"
+#include "lib/cli/out.h"
+#include "lib/clock.h"
+#include "lib/format/secret.h"
+#include "lib/str.h"
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { SHOWN_SLOTS = 10 };
+
+static void print_duration(const char *label, int64_t us)
+{
+	str_auto struct str text = STR_INIT;
+
+	plan_value_add_duration(&text, us);
+	out_print("%s %s", label, text.s);
+}
+
+static void print_record(const struct plan_record *record)
+{
+	for (int i = 0; i < N_STUDY_FACTS; i++)
+		if (record->texts[i])
+			out_line("%-12s %s", study_fact_names[i], record->texts[i]);
+	if (record->rto_us) {
+		print_duration("RTO         ", record->rto_us);
+		out_print("\n");
+	}
+}
+
+static void print_driver(const struct plan *plan)
+{
+	str_auto struct str heap = STR_INIT;
+
+	plan_value_add_size(&heap, plan->heap_bytes);
+	if (plan->home)
+		out_line("driver       %s, %s, heap %s per node", plan->driver, plan->home, heap.s);
+	else
+		out_line("driver       %s%s", plan->driver,
+			 plan->access.insecure ? "; certificates are NOT checked" : "");
+}
+
+static void print_polls_and_limits(const struct plan *plan)
+{
+	print_duration("poll        ", plan->poll.fast_us);
+	print_duration(" until all nodes agree,", plan->poll.rejoin_us);
+	print_duration(" until the cluster has recovered,", plan->poll.idle_us);
+	print_duration(" otherwise; timeout", plan->poll.timeout_us);
+	print_duration("\nlimits       start", plan->limit.start_us);
+	print_duration(", gate", plan->limit.gate_us);
+	print_duration(", re-election", plan->limit.reelection_us);
+	print_duration(", rejoin", plan->limit.rejoin_us);
+	print_duration(", noop", plan->limit.noop_us);
+	if (plan->limit.downtime_us)
+		print_duration("; without a master in total", plan->limit.downtime_us);
+	out_print("\n");
+}
+
+static void print_probe(const struct plan_probe *probe)
+{
+	mem_auto char *subject = prober_subject(probe, "an index of its own");
+
+	if (probe->kind == PROBE_SEARCH)
+		out_print("probe        searches %s", subject);
+	else if (probe->kind == PROBE_ALERTS)
+		out_print("probe        reads the alerts of %s", subject);
+	else
+		out_print("probe        checks %s", probe->name);
+	if (probe->every_us)
+		print_duration(" every", probe->every_us);
+	else
+		out_print(" after each trial");
+	if (probe->kind == PROBE_ALERTS)
+		print_duration(", for", probe->wait_us);
+	if (probe->keep_down_us)
+		print_duration("; until one fires, nodes stay down for up to", probe->keep_down_us);
+	if (probe->required)
+		out_print("; required");
+	if (probe->access.insecure)
+		out_print("; certificates are NOT checked");
+	if (probe->kind == PROBE_CHECK)
+		out_print(": %s", subject);
+	out_print("\n");
+}
+
+static void print_head(const struct plan *plan, bool is_brief)
+{
+	out_line("study        %s", plan->study_name);
+	print_record(&plan->record);
+	out_line("plan         %s, SHA-256 %s", plan->file, plan->sha256);
+	print_driver(plan);
+	if (!is_brief)
+		print_polls_and_limits(plan);
+	if (plan->write_probe_us) {
+		print_duration("probe        writes a document every", plan->write_probe_us);
+		out_print("\n");
+	}
+	vec_for (probe, &plan->probes)
+		print_probe(probe);
+	for (size_t i = 0; i < plan->record.require.n; i++)
+		out_line("%-12s %s", i ? "" : "must show", plan->record.require.v[i]);
+	if (plan->hooks.guard) {
+		mem_auto char *guard = secret_without_url_credentials(plan->hooks.guard);
+
+		out_line("guard        %s", guard);
+	}
+}
+
+static void print_indices(const struct plan_cluster *c)
+{
+	out_print("    %" PRId64 " small indices", c->n_indices);
+	if (c->n_fields)
+		out_print(", each with %" PRId64 " field%s", c->n_fields, plural(c->n_fields));
+	if (c->n_replicas)
+		out_print("%s %" PRId64 " replica%s", c->n_fields ? " and" : ", each with",
+			  c->n_replicas, plural(c->n_replicas));
+	out_print("\n");
+}
+
+static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
+{
+	int voters = plan_voters(c->master_eligible);
+
+	out_print("  %s: %d nodes, ", c->label, c->n_nodes);
+	if (c->master_eligible == c->n_nodes)
+		out_print("all master-eligible");
+	else
+		out_print("the first %d master-eligible, the other %d not", c->master_eligible,
+			  c->n_nodes - c->master_eligible);
+	if (voters < c->master_eligible)
+		out_print("; %d of %d vote (the other can still be elected)", voters,
+			  c->master_eligible);
+	else
+		out_print("; %d voting", voters);
+	out_line(", quorum %d", plan_quorum(voters));
+	vec_for (host, &c->hosts) {
+		const char *address = plan_address(plan, host->url);
+
+		out_line("    %s%s%s", host->url, address ? " at " : "", address ? address : "");
+	}
+	if (c->n_indices)
+		print_indices(c);
+	for (size_t i = 0; i < c->settings.n; i++)
+		out_line("    %s: %s", c->settings.v[i].key, c->settings.v[i].value);
+}
+
+/* Prints what the fault does to which nodes: "kill the master", "stop 2 nodes at once, ...". */
+static void print_deed(const struct plan_arm *arm, int masters)
+{
+	int n = plan_target_count(arm->target, masters);
+	const char *fault =
+		arm->fault == FAULT_DISK ? "freeze the disk of" : fault_names[arm->fault];
+
+	if (arm->target == TARGET_CASCADE)
+		out_print("%s one master after another until none is left", fault);
+	else if (arm->target == TARGET_ROLLING)
+		out_print("%s every node once, the master last", fault);
+	else if (arm->target == TARGET_ROLLING_MASTER_FIRST)
+		out_print("%s every node once, whoever is master first", fault);
+	else if (arm->target == TARGET_ZONE)
+		out_print("%s all nodes of the master's zone at once", fault);
+	else if (arm->target == TARGET_EACH_ZONE)
+		out_print("%s all nodes of a zone at once, each zone in turn", fault);
+	else if (arm->target == TARGET_MASTER || n == 1)
+		out_print("%s %s", fault,
+			  arm->target == TARGET_NON_MASTER ? "a node other than the master"
+			  : arm->target == TARGET_RANDOM   ? "any node"
+							   : "the master");
+	else
+		out_print("%s %d nodes at once, the master and other voters first", fault, n);
+}
+
+static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
+{
+	int masters = plan->clusters.v[arm->cluster].master_eligible;
+	int voters = plan_voters(masters), n = plan_target_count(arm->target, masters);
+	int left = n < voters ? voters - n : 0;
+
+	if (arm->fault == FAULT_NOOP)
+		out_line("; nothing is done, nodes are only watched");
+	else if (plan_target_is_zone(arm->target))
+		out_line("; %s", plan->allow[ALLOW_QUORUM_LOSS]
+					 ? "the quorum MAY BE LOST"
+					 : "refused if the quorum would be lost");
+	else if (fault_rows[arm->fault].action == ACTION_CUT)
+		out_line("; the side with at least %d of %d voters continues", plan_quorum(voters),
+			 voters);
+	else if (arm->target == TARGET_CASCADE)
+		out_line("; in the end, the quorum IS LOST");
+	else
+		out_line("; leaves %d of %d voters, quorum %d %s", left, voters,
+			 plan_quorum(voters), plan_loses_quorum(plan, arm) ? "IS LOST" : "holds");
+}
+
+static void print_arm(const struct plan *plan, size_t i)
+{
+	const struct plan_arm *arm = &plan->arms.v[i];
+	const struct plan_cluster *c = &plan->clusters.v[arm->cluster];
+
+	out_print("  %zu. %s: ", i + 1, c->label);
+	print_deed(arm, c->master_eligible);
+	if (arm->lasts_us)
+		out_print(" for %.6g s", (double)arm->lasts_us / 1e6);
+	if (plan_round(plan, arm) > 1)
+		out_print("; %" PRId64 " round%s of %d trials", plan->trials, plural(plan->trials),
+			  plan_round(plan, arm));
+	else if (arm->target == TARGET_EACH_ZONE)
+		out_print("; %" PRId64 " trial%s of each zone", plan->trials, plural(plan->trials));
+	else
+		out_print("; %" PRId64 " trial%s", plan->trials, plural(plan->trials));
+	if (plan->warmup)
+		out_print(" after %" PRId64 " warm-up%s", plan->warmup, plural(plan->warmup));
+	print_quorum(plan, arm);
+}
+
+static void print_order(const struct plan *plan, const schedule *slots)
+{
+	out_line("order (%s, seed %" PRId64 ", %zu trial%s)",
+		 plan->interleave ? "interleaved" : "set-up after set-up", plan->seed, slots->n,
+		 plural(slots->n));
+	for (size_t i = 0; i < slots->n && i < SHOWN_SLOTS; i++) {
+		const struct schedule_slot *slot = &slots->v[i];
+		const struct plan_arm *arm = &plan->arms.v[slot->arm];
+
+		out_line("  %" PRId64 ". block %" PRId64 ", %s, %s, target %s%s", slot->position,
+			 slot->block, plan->clusters.v[arm->cluster].label, fault_names[arm->fault],
+			 plan_target_names[arm->target], slot->warmup ? ", warm-up" : "");
+	}
+	if (slots->n > SHOWN_SLOTS)
+		out_line("  ... and %zu more", slots->n - SHOWN_SLOTS);
+}
+
+/* Says what the time includes for shards, in the cluster where that is most. */
+static void print_recovery(const struct plan *plan)
+{
+	const struct plan_recovery *longest = &plan->clusters.v[0].recovery;
+
+	vec_for (cluster, &plan->clusters)
+		if (cluster->recovery.us > longest->us)
+			longest = &cluster->recovery;
+	if (!longest->n_copies)
+		return;
+	out_line("             that includes %.0f s a trial for the %" PRId64
+		 " shard cop%s of a node; shards with data take longer",
+		 (double)longest->us / US_PER_S, longest->n_copies,
+		 longest->n_copies == 1 ? "y" : "ies");
+	if (longest->is_extrapolated)
+		out_line(
+			"             this is extrapolated, because nodes with so many copies were "
+			"not measured");
+}
+
+static void print_time(const struct plan *plan, const schedule *slots)
+{
+	struct schedule_time time = schedule_estimate(plan, slots);
+	int64_t n_indices = 0;
+
+	out_print("time         about %.0f min: %zu trial%s of about %.0f s, plus pauses",
+		  time.minutes, time.n_trials, plural(time.n_trials), time.trial_s);
+	if (time.n_starts)
+		out_print(", %" PRId64 " cluster start%s of about %d s", time.n_starts,
+			  plural(time.n_starts), SCHEDULE_START_S);
+	for (size_t i = 0; i < plan->clusters.n; i++)
+		n_indices += plan->clusters.v[i].n_indices;
+	/* Only a running cluster can tell how many zones it has. */
+	vec_for (arm, &plan->arms)
+		if (arm->target == TARGET_EACH_ZONE && !plan->clusters.v[arm->cluster].zones.n) {
+			out_print("; this counts only one zone");
+			break;
+		}
+	out_line("%s", n_indices ? "; creating the indices comes on top" : "");
+	print_recovery(plan);
+}
+
+/* is_brief leaves out what matters less than the findings of --connect. */
+static void print_plan(const struct plan *plan, bool is_brief)
+{
+	vec_auto schedule slots = {0};
+
+	schedule_make(plan, &slots);
+	print_head(plan, is_brief);
+	print_time(plan, &slots);
+	if (!is_brief) {
+		out_print("\nclusters\n");
+		for (size_t i = 0; i < plan->clusters.n; i++)
+			print_cluster(plan, &plan->clusters.v[i]);
+	}
+	out_print("\nset-ups\n");
+	for (size_t i = 0; i < plan->arms.n; i++)
+		print_arm(plan, i);
+	if (!is_brief) {
+		out_print("\n");
+		print_order(plan, &slots);
+	}
+}
+
+/* Prints what the driver lacks on this machine, such as a distribution or Java. Returns false if
+ * that is nothing. */
+static bool print_missing(const struct plan *plan)
+{
+	struct err missing = ERR_INIT;
+	struct driver *driver = NULL;
+	struct loop *loop = NULL;
+
+	if (loop_open(&loop, &missing) ||
+	    driver_new(plan, loop, "/tmp/rejoin-check", &driver, &missing))
+		out_line("missing      %s", missing.text);
+	if (driver)
+		driver->ops->free(driver);
+	loop_close(loop);
+	return missing.code != 0;
+}
+
+/* Prints the lines of a verdict that has no sign, as a paragraph. */
+static void print_paragraph(const ready_lines *lines, enum ready_verdict verdict, const char *head)
+{
+	if (ready_count(lines, verdict))
+		out_print("\n");
+	ready_print(lines, verdict, head, out_take_line);
+}
+
+static void print_findings(const ready_lines *lines, const char *head)
+{
+	if (lines->n)
+		out_print("\n%s\n", head);
+	vec_for (line, lines)
+		if (ready_sign(line->verdict))
+			out_line("  %s %s", ready_sign(line->verdict), line->text);
+	print_paragraph(lines, READY_UNCHECKED, "not checked");
+	print_paragraph(lines, READY_INFO, "during the drill");
+	print_paragraph(lines, READY_FORECAST, FORECAST_TEXT_HEAD);
+}
+
+/* Prints that the cluster is ready, or returns ERR_ENV. */
+static int print_verdict(const struct plan *plan, const ready_lines *lines, struct err *err)
+{
+	size_t n_wrong = ready_count(lines, READY_NOT_YET) + ready_count(lines, READY_WRONG);
+	size_t n_warnings = ready_count(lines, READY_WARNING);
+
+	if (n_wrong)
+		return err_set(err, ERR_ENV,
+			       "not ready: %zu check%s failed, see the lines marked !!", n_wrong,
+			       plural(n_wrong));
+	out_print("\nready: %s", plan_watches_only(plan)
+					 ? "the checks found no obstacle to restarting a node"
+					 : "the drill can begin");
+	/* No stop shows whose disk it is. */
+	if (ready_count(lines, READY_UNPROVEN) && plan_does(plan, ACTION_FREEZE))
+		out_print("; see what is marked ??");
+	else if (ready_count(lines, READY_UNPROVEN))
+		out_print("; its first stop will settle the line marked ??");
+	if (n_warnings)
+		out_print("; see the warning%s marked !",
+			  plural(n_warnings + ready_count(lines, READY_ADVICE)));
+	out_print("\n");
+	return 0;
+}
+
+/* With shows_plan, the plan comes first. Its time depends on what the cluster has told. */
+static int print_connected(struct plan *plan, bool shows_plan, const struct contact *contact,
+			   struct err *err)
+{
+	ready_lines lines = {0};
+	struct err refusal = ERR_INIT;
+
+	if (check_connect(plan, &lines, &refusal, err) == 0) {
+		if (shows_plan)
+			print_plan(plan, true);
+		print_findings(&lines, refusal.code ? "not connected" : "connected");
+		if (contact_explain(contact, plan, &refusal))
+			*err = refusal;
+		else
+			print_verdict(plan, &lines, err);
+	}
+	ready_done(&lines);
+	return err->code;
+}
+
+/* A cluster that rejoin makes itself cannot be asked, so the plan is all there is. */
+static int check_own_clusters(struct plan *plan, bool connects, const struct contact *contact,
+			      struct err *err)
+{
+	state_size_apply_factors(plan);
+	print_plan(plan, false);
+	if (print_missing(plan) && connects)
+		return err_set(err, ERR_ENV, "not ready: see the line that begins with 'missing'");
+	return connects ? print_connected(plan, false, contact, err) : 0;
+}
+
+static int check_plan(const char *file, const struct adhoc *adhoc, bool connects,
+		      const struct contact *contact, struct err *err)
+{
+	struct plan *plan = NULL;
+
+	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err) == 0 &&
+	    plan_can_run(plan, err) == 0) {
+		if (driver_ops_by_name(plan->driver)->owns_nodes)
+			check_own_clusters(plan, connects, contact, err);
+		else if (connects)
+			print_connected(plan, true, contact, err);
+		else
+			print_plan(plan, false);
+	}
+	plan_free(plan);
+	return err->code;
+}
+
+/* Checks a cluster without a plan. The one that is made here cannot act on any node. */
+static int check_hosts(struct adhoc *adhoc, const struct contact *contact, struct err *err)
+{
+	struct survey found = {0};
+	struct plan *plan = NULL;
+
+	if (survey_for_check(adhoc, &found, err)) {
+		contact_explain(contact, NULL, err);
+	} else if (adhoc_plan(adhoc, &plan, err) == 0) {
+		out_line("%s: %zu node%s of %s %s", found.cluster, found.n_nodes,
+			 plural(found.n_nodes), found.product, found.version);
+		print_connected(plan, false, contact, err);
+	}
+	plan_free(plan);
+	survey_done(&found);
+	return err->code;
+}
+
+static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct opt_args args = {0};
+	struct adhoc adhoc = {.driver = "none",
+			      .faults = "watched",
+			      .targets = "none",
+			      .name = "check",
+			      .trials = 1};
+	struct contact contact = {.argc = argc, .argv = argv};
+	bool connects = false;
+	const struct opt opts[] = {
+		OPT_BOOL(0, "connect", &connects, "also check the cluster: what would fail?"),
+		OPT_TEXT(0, "hosts", &adhoc.hosts, "URL,...",
+			 "instead of a plan: check the cluster of this node"),
+		OPT_TEXTS(0, "set", &adhoc.sets, "KEY=VALUE",
+			  "override a key of the plan; may be repeated"),
+		ACCESS_OPTS(&contact.access), OPT_END};
+	int code = opt_parse(verb, opts, argc, argv, &args, err);
+
+	if (!code && !args.n && !adhoc.hosts)
+		code = err_set(
+			err, ERR_USAGE,
+			"missing argument; name a PLAN, or a node with --hosts localhost:9200");
+	if (!code && args.n && adhoc.hosts)
+		code = err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
+			       args.v[0]);
+	if (!code)
+		code = contact_apply(&contact, &adhoc, err);
+	if (!code && adhoc.hosts)
+		code = check_hosts(&adhoc, &contact, err);
+	else if (!code)
+		code = check_plan(args.v[0], &adhoc, connects, &contact, err);
+	contact_done(&contact);
+	vec_done(&adhoc.sets);
+	return code;
+}
+
+const struct opt_verb verb_check = {
+	.name = "check",
+	.args = "PLAN | --hosts URL [--connect] [--set KEY=VALUE]...",
+	.summary = "Shows what a plan would do, and whether a cluster is ready to lose a node.",
+	.text = "Lists clusters, faults, the quorum that each fault leaves, the order of the "
+		"trials and how long they take. --connect checks the cluster itself: nodes, "
+		"health, voters, privileges, and whether a stopped node would come back. With "
+		"--hosts it needs no plan, so use it before any restart or upgrade. Nothing is "
+		"changed; exit code 3 means that something would fail.\n",
+	.example = "rejoin check drill.yml --connect\n"
+		   "rejoin check --hosts localhost:9200 --connect\n",
+	.min_args = 0,
+	.max_args = 1,
+	.run = run,
+};

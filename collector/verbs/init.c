@@ -1,0 +1,474 @@
+/* init: writes a plan for a running cluster, from the address of one of its nodes. */
+#include "collector/inspect/discover/contact.h"
+#include "collector/inspect/discover/survey.h"
+#include "collector/verbs/verbs.h"
+#include "lib/cli/out.h"
+#include "lib/format/json.h"
+#include "lib/mem.h"
+#include "lib/net/address.h"
+#include "lib/str.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <unistd.h>
+
+/* A plan for the cluster that survey has found. */
+struct proposal {
+	const struct survey *found;
+	VEC(struct plan_line) lines;
+	plan_texts todo; /* what the user must still do or check before a drill can work */
+};
+
+/* Adds "key=value", or a key that only gets a comment. comment may be NULL. */
+#define add(p, comment, ...) add_line(p, comment, mem_printf(__VA_ARGS__))
+static void add_line(struct proposal *p, const char *comment, char *set)
+{
+	vec_push(&p->lines, (struct plan_line){.set = set, .comment = mem_strdup(comment)});
+}
+
+#define add_todo(p, ...) vec_push(&(p)->todo, mem_printf(__VA_ARGS__))
+
+/* ---- machines -------------------------------------------------------------------------------- */
+
+/* Returns a text that nodes of one machine have in common: "" for this one. */
+static char *machine_of(const struct plan_host *host)
+{
+	const char *address = host->process.address;
+
+	if (address)
+		return mem_strdup(address_is_own(address) ? "" : address);
+	return address_is_loopback(host->url) ? mem_strdup("") : address_host(host->url);
+}
+
+struct machines {
+	bool all_here;	 /* all nodes are on this machine */
+	bool shared;	 /* two nodes are on one */
+	bool behind_url; /* the URL of a node is this machine's, but the node is not here */
+};
+
+static struct machines compare_machines(const struct survey *found)
+{
+	struct machines result = {.all_here = true};
+	char **names = mem_alloc(found->hosts.n * sizeof *names);
+
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		names[i] = machine_of(&found->hosts.v[i]);
+		result.all_here &= !*names[i];
+		result.behind_url |= *names[i] && address_is_loopback(found->hosts.v[i].url);
+		for (size_t k = 0; k < i; k++)
+			result.shared |= strcmp(names[k], names[i]) == 0;
+	}
+	for (size_t i = 0; i < found->hosts.n; i++)
+		free(names[i]);
+	free(names);
+	return result;
+}
+
+/* ---- services -------------------------------------------------------------------------------- */
+
+/* Stands in the plan for a service that only the user can name. */
+#define UNKNOWN_UNIT "SERVICE"
+
+/* Nothing may be stopped together with a node, so a service that may run more is not used. */
+static char *refuse_unit(struct proposal *p)
+{
+	const struct hosting_signs *signs = &p->found->signs;
+
+	if (signs->other)
+		add_todo(
+			p,
+			"the nodes run in the service %s, and so does %s; in place of the commands "
+			"with " UNKNOWN_UNIT ", write some that stop only the node",
+			signs->unit, signs->other);
+	else
+		add_todo(p,
+			 "the nodes run in the service %s, and perhaps other programs do; if not, "
+			 "write %s in place of " UNKNOWN_UNIT
+			 ", otherwise commands that stop only the node",
+			 signs->unit, signs->unit);
+	return mem_strdup(UNKNOWN_UNIT);
+}
+
+/* Returns the name of each node's service: what is known, else a guess. One service never stands
+ * for two nodes. */
+static char *choose_unit(struct proposal *p, bool is_shared)
+{
+	const struct survey *found = p->found;
+	const struct hosting_signs *signs = &found->signs;
+	bool has_name = signs->unit && strstr(signs->unit, "{node}");
+
+	if (signs->unit && !is_shared && signs->is_proven)
+		return mem_strdup(signs->unit);
+	/* A service that is named after its node is taken to be that node's own. */
+	if (is_shared && has_name && (signs->is_proven || !signs->other))
+		return mem_strdup(signs->unit);
+	if (signs->unit && !signs->is_proven)
+		return refuse_unit(p);
+	if (!signs->services && found->no_container)
+		add_todo(p,
+			 "the nodes do not say whether they are services or containers; this plan "
+			 "is for services. If they are containers: %s",
+			 found->no_container);
+	if (is_shared)
+		add_todo(p,
+			 "several nodes run on one host; if the service of %s is not called %s@%s, "
+			 "correct the plan",
+			 found->hosts.v[0].name, found->product, found->hosts.v[0].name);
+	else if (!signs->packages)
+		add_todo(p,
+			 "these nodes were not installed from a package; if their service is not "
+			 "called %s, correct the plan",
+			 found->product);
+	return mem_printf(is_shared ? "%s@{node}" : "%s", found->product);
+}
+
+static void add_services(struct proposal *p)
+{
+	static const char *const verbs[][2] = {
+		{"stop", "stop"},
+		{"kill", "kill --signal=KILL"},
+		{"start", "start"},
+		{"pause", "kill --signal=STOP"},
+		{"resume", "kill --signal=CONT"},
+	};
+	const struct machines machines = compare_machines(p->found);
+	mem_auto char *unit = choose_unit(p, machines.shared);
+	const char *first = machines.all_here	  ? "sh, -c"
+			    : machines.behind_url ? "ssh, -oBatchMode=yes, \"{node}\""
+						  : "ssh, -oBatchMode=yes, \"{host}\"";
+	bool is_known = str_same(unit, p->found->signs.unit) || strcmp(unit, UNKNOWN_UNIT) == 0;
+	mem_auto char *comment =
+		mem_printf(is_known ? "assumes that sudo asks for no password"
+				    : "assumes that the service is called %s on every "
+				      "host, and that sudo asks for no password",
+			   unit);
+
+	add(p, NULL, "cluster.driver=command");
+	add(p, comment, "cluster.command={}");
+	if (!machines.all_here)
+		add(p, NULL, "cluster.command.env=[SSH_AUTH_SOCK]");
+	add(p, NULL, "cluster.command.timeout=120s");
+	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+		add(p, NULL, "cluster.command.%s=[%s, \"sudo -n systemctl %s %s\"]", verbs[i][0],
+		    first, verbs[i][1], unit);
+	add(p, NULL,
+	    "cluster.command.status=[%s, \"systemctl show --property=MainPID --value %s | grep -vx "
+	    "0\"]",
+	    first, unit);
+}
+
+/* ---- containers and pods --------------------------------------------------------------------- */
+
+/* The engine of this machine does not have the containers, and each answers on a host of its own.
+ */
+static bool are_on_other_hosts(const struct survey *found)
+{
+	const struct machines machines = compare_machines(found);
+
+	return found->no_container && !machines.all_here && !machines.shared &&
+	       !machines.behind_url;
+}
+
+static void add_containers(struct proposal *p)
+{
+	const char *why = p->found->no_container;
+
+	add(p, why ? "the nodes are containers" : "the nodes are containers on this machine",
+	    "cluster.driver=docker");
+	if (why)
+		add_todo(p, "the nodes run in containers that rejoin cannot stop yet: %s", why);
+	if (are_on_other_hosts(p->found))
+		add_todo(p, "if each container has a host of its own, repeat this with --set "
+			    "cluster.driver=command, which stops them through ssh");
+}
+
+/* What only the user can name is called "container-of-es1" and so on. Nothing has that name. */
+static void add_container_commands(struct proposal *p)
+{
+	static const char *const verbs[][2] = {{"stop", "stop"},      {"kill", "kill"},
+					       {"start", "start"},    {"pause", "pause"},
+					       {"resume", "unpause"}, {"status", "top"}};
+	const char *name = p->found->container;
+	bool uses_ssh = are_on_other_hosts(p->found);
+
+	add(p, NULL, "cluster.driver=command");
+	add(p, NULL, "cluster.command.env=[%s]", uses_ssh ? "SSH_AUTH_SOCK" : "DOCKER_HOST");
+	add(p, NULL, "cluster.command.timeout=120s");
+	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0],
+		    uses_ssh ? "ssh, -oBatchMode=yes, \"{host}\", " : "", verbs[i][1],
+		    name ? name : "container-of-{node}");
+	if (!name)
+		add_todo(p, "the names of the containers are unknown; write them in place of "
+			    "container-of-{node}");
+}
+
+static void add_pods(struct proposal *p)
+{
+	const struct survey *found = p->found;
+
+	add(p, "the nodes are pods: a stop deletes one, and Kubernetes replaces it",
+	    "cluster.driver=kubernetes");
+	if (found->namespace)
+		add(p, NULL, "cluster.kubernetes.namespace=%s", found->namespace);
+	vec_for (pod, &found->pods)
+		add(p, NULL, "cluster.kubernetes.pods.%s=%s", pod->key, pod->value);
+	if (found->no_api)
+		add_todo(p, "the nodes are pods that rejoin cannot stop yet: %s", found->no_api);
+}
+
+static void add_pod_commands(struct proposal *p)
+{
+	const struct survey *found = p->found;
+	const char *namespace = found->namespace ? found->namespace : "NAMESPACE";
+	const char *pod = found->pods.n ? "pod-of-{node}" : "{node}";
+
+	add(p, "a deleted pod comes back by itself", "cluster.driver=command");
+	add(p, NULL, "cluster.command.env=[KUBECONFIG]");
+	add(p, NULL, "cluster.command.timeout=150s");
+	add(p, NULL, "cluster.command.stop=[kubectl, --namespace=%s, delete, pod, \"%s\"]",
+	    namespace, pod);
+	add(p, NULL, "cluster.command.start=auto");
+	add(p, NULL,
+	    "cluster.command.logs=[kubectl, --namespace=%s, logs, \"%s\", "
+	    "\"--since-time={since}\"]",
+	    namespace, pod);
+	if (!found->namespace)
+		add_todo(p, "the namespace of the pods is unknown; write it in place of NAMESPACE");
+	if (found->pods.n)
+		add_todo(p, "the pods are not called like their nodes; write their names in place "
+			    "of pod-of-{node}");
+}
+
+/* ---- the whole plan -------------------------------------------------------------------------- */
+
+static void add_hosts(struct proposal *p)
+{
+	const struct survey *found = p->found;
+	const char *comment = "master-eligible nodes; list every node of the cluster below";
+	json_t *urls = json_array();
+	char *hosts;
+
+	for (size_t i = 0; i < found->hosts.n; i++)
+		json_array_append_new(urls, json_string(found->hosts.v[i].url));
+	hosts = json_compact(urls);
+	if (found->hosts.n < found->n_nodes)
+		comment = "master-eligible nodes; list these below, and a few other nodes to watch";
+	add(p, comment, "cluster.sizes.%d={hosts: %s}", found->n_eligible, hosts);
+	for (size_t i = 0; i < found->hosts.n; i++)
+		add(p, found->hosts.v[i].name, "cluster.sizes.%d.hosts.%zu", found->n_eligible, i);
+	if (found->addresses.n)
+		add(p, "the certificates name these hosts, but this machine does not know them",
+		    "cluster.addresses");
+	vec_for (pair, &found->addresses) {
+		mem_auto char *address = json_compact(json_string(pair->value));
+
+		add(p, NULL, "cluster.addresses.%s=%s", pair->key, address);
+	}
+	free(hosts);
+}
+
+/* A pod's node is killed from inside its container, where no signal reaches process 1. */
+static bool can_be_killed(const struct survey *found)
+{
+	vec_for (host, &found->hosts)
+		if (found->hosting == HOSTING_PODS && host->process.pid == 1)
+			return false;
+	return true;
+}
+
+/* driver: which one the user has set; NULL: the one that fits the nodes. */
+static void add_keys(struct proposal *p, const char *driver)
+{
+	static const struct {
+		void (*own)(struct proposal *p);      /* for the driver that fits */
+		void (*commands)(struct proposal *p); /* for driver command */
+	} kinds[] = {[HOSTING_NONE] = {add_services, add_services},
+		     [HOSTING_SERVICES] = {add_services, add_services},
+		     [HOSTING_CONTAINERS] = {add_containers, add_container_commands},
+		     [HOSTING_PODS] = {add_pods, add_pod_commands}};
+	const struct driver_ops *fitting = driver_ops_for(p->found->hosting);
+	const struct driver_ops *wanted = driver ? driver_ops_by_name(driver) : fitting;
+	mem_auto char *name = json_compact(json_string(p->found->cluster));
+
+	add(p, NULL, "schema=3");
+	add(p, NULL, "study.name=%s", name);
+	add(p, "the objective: the cluster works again within this time", "study.rto=30s");
+	if (wanted == fitting)
+		kinds[p->found->hosting].own(p);
+	else if (wanted == &driver_command_ops)
+		kinds[p->found->hosting].commands(p);
+	if (p->found->no_name)
+		add_todo(p,
+			 "the names of the pods do not work from here (%s); run rejoin where they "
+			 "do, in the cluster, or correct them. IP addresses do not help: they "
+			 "change when a pod restarts",
+			 p->found->no_name);
+	add_hosts(p);
+	add(p,
+	    can_be_killed(p->found)
+		    ? "the elected master; [stop, kill] compares both"
+		    : "the elected master; kill does not work: each node is process 1 "
+		      "of its container",
+	    "factors.fault=stop");
+	add(p, "for more later: rejoin run ... --resume --set trials=30", "trials=3");
+	add(p, NULL, "warmup=0");
+	add(p, "total time without a master, over the whole run", "limits.max_downtime=30m");
+}
+
+static void proposal_done(struct proposal *p)
+{
+	struct plan_line *line;
+
+	vec_each (line, &p->lines) {
+		free((char *)line->set);
+		free((char *)line->comment);
+	}
+	vec_done(&p->lines);
+	plan_texts_done(&p->todo);
+}
+
+/* ---- the verb -------------------------------------------------------------------------------- */
+
+struct init_args {
+	const char *out;
+	struct adhoc adhoc;
+};
+
+/* Returns a file name made of the cluster's name. It never looks like an option, a hidden file, or
+ * the configuration of a server. */
+static char *file_name(const char *cluster)
+{
+	static const char usual[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-";
+	static const char *const taken[] = {
+		"elasticsearch", "opensearch",	   "kibana", "opensearch_dashboards",
+		"compose",	 "docker-compose", NULL};
+	struct str name = STR_INIT;
+
+	for (const char *c = cluster; *c && name.n < 60; c++) {
+		bool is_usual = strchr(usual, *c);
+
+		if (is_usual && (name.n || !strchr("-.", *c)))
+			str_add_n(&name, c, 1);
+		else if (!is_usual && name.n && name.s[name.n - 1] != '-')
+			str_add(&name, "-");
+	}
+	if (!name.n)
+		str_add(&name, "cluster");
+	for (size_t i = 0; taken[i]; i++)
+		if (strcasecmp(name.s, taken[i]) == 0)
+			str_add(&name, "-drill");
+	str_add(&name, ".yml");
+	return str_take(&name);
+}
+
+static int write_new(const char *path, const char *text, struct err *err)
+{
+	int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0666);
+	bool failed;
+
+	if (fd < 0 && errno == EEXIST)
+		return err_set(err, ERR_USAGE, "%s already exists; choose another name with -o",
+			       path);
+	if (fd < 0)
+		return err_set(err, ERR_ENV, "cannot write %s: %s", path, strerror(errno));
+	failed = dprintf(fd,
+			 "# Run 'rejoin check' to see what this plan would do, 'rejoin help plan' "
+			 "for "
+			 "all keys.\n%s",
+			 text) < 0;
+	failed |= close(fd) != 0;
+	if (failed)
+		unlink(path);
+	return failed ? err_set(err, ERR_ENV, "cannot write %s", path) : 0;
+}
+
+static void print_proposal(const struct proposal *p, const char *path)
+{
+	const struct survey *s = p->found;
+	static const char *const kinds[] = {[HOSTING_SERVICES] = "services",
+					    [HOSTING_CONTAINERS] = "containers",
+					    [HOSTING_PODS] = "pods"};
+	str_auto struct str quoted = STR_INIT;
+
+	out_line("%s: %zu nodes of %s %s, %d of them master-eligible; %s", path, s->n_nodes,
+		 s->product, s->version, s->n_eligible, kinds[s->hosting]);
+	for (size_t i = 0; i < p->todo.n; i++)
+		out_line("!! %s", p->todo.v[i]);
+	str_add_quoted(&quoted, path, strlen(path));
+	out_line("Next: rejoin check %s --connect", quoted.s);
+}
+
+static int write_plan(struct init_args *args, struct err *err)
+{
+	struct opt_list *sets = &args->adhoc.sets;
+	struct survey found;
+	struct proposal p = {.found = &found};
+	mem_auto char *text = NULL, *name = NULL;
+
+	vec_for (set, sets)
+		if (str_starts(*set, "cluster.command"))
+			args->adhoc.driver = "command";
+	vec_for (set, sets)
+		if (str_starts(*set, "cluster.driver="))
+			args->adhoc.driver = strchr(*set, '=') + 1;
+	if (survey_for_init(&args->adhoc, &found, err) == 0)
+		add_keys(&p, args->adhoc.driver);
+	if (!err->code &&
+	    plan_write(p.lines.v, p.lines.n, "this cluster", sets->v, sets->n, &text, err) == 0) {
+		name = args->out ? mem_strdup(args->out) : file_name(found.cluster);
+		if (write_new(name, text, err) == 0)
+			print_proposal(&p, name);
+	}
+	proposal_done(&p);
+	survey_done(&found);
+	return err->code;
+}
+
+static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct init_args args = {.adhoc = {.name = "init", .trials = 1}};
+	struct contact contact = {.argc = argc, .argv = argv};
+	struct opt_args rest = {0};
+	const struct opt opts[] = {
+		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
+			 "one or more nodes of the cluster"),
+		OPT_TEXT('o', "output", &args.out, "FILE",
+			 "write the plan here (default: the cluster's name with .yml)"),
+		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
+			  "put this key into the plan, e.g. trials=10"),
+		ACCESS_OPTS(&contact.access),
+		OPT_END,
+	};
+	int code = opt_parse(verb, opts, argc, argv, &rest, err);
+
+	if (!code && !args.adhoc.hosts)
+		code = err_set(err, ERR_USAGE, "add --hosts with one node, e.g. localhost:9200");
+	if (!code)
+		code = contact_apply(&contact, &args.adhoc, err);
+	if (!code)
+		code = write_plan(&args, err);
+	contact_explain(&contact, NULL, err);
+	contact_done(&contact);
+	vec_done(&args.adhoc.sets);
+	return code;
+}
+
+const struct opt_verb verb_init = {
+	.name = "init",
+	.args = "--hosts URL [-o PLAN]",
+	.summary = "Writes a plan for a running cluster.",
+	.text = "Finds all nodes of the cluster through one of them, and whether they run as "
+		"containers, pods or services. Nothing in the cluster is changed. If the cluster "
+		"needs TLS or credentials, init prints the command to run instead.\n",
+	.example = "rejoin init --hosts localhost:9200 -o drill.yml\n"
+		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
+		   "--password-env ES_PASSWORD\n",
+	.min_args = 0,
+	.max_args = 0,
+	.run = run,
+};

@@ -1,0 +1,184 @@
+/* logs: reads past elections out of log files. solve.h says which file does what. */
+#include "collector/inspect/logs/print/print_data.h"
+#include "collector/inspect/logs/print/print_lines.h"
+#include "collector/inspect/logs/print/print_text.h"
+#include "collector/inspect/logs/print/record.h"
+#include "collector/inspect/logs/solve/solve.h"
+#include "collector/plan/parse/value.h"
+#include "collector/verbs/verbs.h"
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "lib/cli/when.h"
+#include "lib/format/timezone.h"
+#include "lib/str.h"
+#include <string.h>
+
+static const char *const formats[] = {"text", "json", "csv", "md", NULL};
+
+/* ---- options ---- */
+
+struct asked {
+	struct opt_args paths;
+	struct opt_list nodes;
+	const char *since, *until, *timezone, *clock_error, *format, *db;
+};
+
+static int read_options(const struct asked *asked, struct past *past, struct err *err)
+{
+	past->since_us = 0;
+	past->until_us = INT64_MAX;
+	past->clock_error_us = -1;
+	if (asked->since)
+		when_read("since", asked->since, &past->since_us, err);
+	if (asked->until)
+		when_read("until", asked->until, &past->until_us, err);
+	if (asked->timezone && !timezone_use(asked->timezone))
+		err_set(err, ERR_USAGE,
+			"--timezone: expected +01:00 or a zone that this system knows, such as "
+			"Europe/Berlin, got '%s'",
+			asked->timezone);
+	if (asked->clock_error && !plan_value_duration(asked->clock_error, &past->clock_error_us))
+		err_set(err, ERR_USAGE, "--clock-error: expected a duration such as 50ms, got '%s'",
+			asked->clock_error);
+	if (asked->db && past->hides_names)
+		err_set(err, ERR_USAGE,
+			"--anonymize does not work with --db; save the lines it prints, and read "
+			"that file with --db");
+	if (!asked->paths.n && !asked->nodes.n)
+		err_set(err, ERR_USAGE, "name a log file, a folder, or - for standard input");
+	return err->code;
+}
+
+/* ---- files ---- */
+
+static int read_named_log(struct input *input, const char *named, struct err *err)
+{
+	const char *equals = strchr(named, '=');
+	mem_auto char *node = NULL;
+
+	if (!equals || equals == named || !equals[1])
+		return err_set(err, ERR_USAGE, "--node: expected NAME=FILE, got '%s'", named);
+	node = mem_strndup(named, (size_t)(equals - named));
+	return input_read(input, equals + 1, node, err);
+}
+
+static int read_logs(struct input *input, const struct asked *asked, struct err *err)
+{
+	for (size_t i = 0; i < asked->nodes.n && !err->code; i++)
+		read_named_log(input, asked->nodes.v[i], err);
+	for (size_t i = 0; i < asked->paths.n && !err->code; i++)
+		input_read(input, asked->paths.v[i], NULL, err);
+	if (err->code || input->n_logs)
+		return err->code;
+	/* What could not be read is more likely the log than what could. */
+	if (input->unread.code)
+		return err_set(err, ERR_ENV, "%s", input->unread.text);
+	if (!input->others.n)
+		return err_set(err, ERR_ENV, "%s: it is empty",
+			       asked->paths.n ? asked->paths.v[0] : asked->nodes.v[0]);
+	if (input->too_old)
+		return err_set(err, ERR_ENV,
+			       "%s: written by version 6 or older; rejoin reads Elasticsearch from "
+			       "version 7 on, and OpenSearch",
+			       input->too_old);
+	if (!input->first_line || !*input->first_line || input->past->hides_names)
+		return err_set(err, ERR_ENV, "%s: no line of an Elasticsearch or OpenSearch log",
+			       input->others.v[0]);
+	return err_set(err, ERR_ENV,
+		       "%s: no line of an Elasticsearch or OpenSearch log; it begins with: %s",
+		       input->others.v[0], input->first_line);
+}
+
+/* ---- the verb ---- */
+
+static void print_answer(const struct input *input, const struct clusters *clusters,
+			 const char *format)
+{
+	str_auto struct str text = STR_INIT;
+	bool is_data = strcmp(format, "json") == 0 || strcmp(format, "csv") == 0;
+
+	if (strcmp(format, "json") == 0)
+		print_json(input, clusters, &text);
+	else if (strcmp(format, "csv") == 0)
+		print_csv(clusters, &text);
+	else if (strcmp(format, "md") == 0)
+		print_markdown(input, clusters, &text);
+	else
+		print_text(input, clusters, &text);
+	if (!is_data && input->past->hides_names) {
+		str_add(&text, "\n");
+		for (size_t i = 0; i < clusters->n; i++)
+			print_lines(&clusters->v[i], &text);
+	}
+	out_text(text.s, is_data);
+}
+
+static void print_kept(const struct clusters *clusters, const char *db)
+{
+	size_t n = 0;
+
+	for (size_t i = 0; i < clusters->n; i++)
+		n += clusters->v[i].elections.n;
+	log_info("kept %zu election%s in %s", n, plural(n), db);
+	log_info("Next: rejoin page %s", db);
+}
+
+static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct asked asked = {.format = "text"};
+	struct past past = {0};
+	struct input input = {.past = &past};
+	struct clusters clusters = {0};
+	const struct opt opts[] = {
+		OPT_TEXT(0, "since", &asked.since, "TIME",
+			 "leave out what was before: 30d, 12h or 2026-11-14T03:00"),
+		OPT_TEXT(0, "until", &asked.until, "TIME", "leave out what came later"),
+		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
+			  "read FILE as the log of this node; may be repeated"),
+		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
+			 "time zone of logs that have none (default: UTC)"),
+		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
+			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
+		OPT_TEXT(0, "db", &asked.db, "FILE",
+			 "also keep the elections in a new recording, for all reports"),
+		OPT_CHOICE(0, "format", &asked.format, "FORMAT", formats, "output format"),
+		OPT_BOOL(0, "anonymize", &past.hides_names,
+			 "hide all names, and add the lines about masters"),
+		OPT_END,
+	};
+	int code = opt_parse(verb, opts, argc, argv, &asked.paths, err);
+
+	if (!code)
+		code = read_options(&asked, &past, err);
+	input.is_local = asked.timezone != NULL;
+	if (!code)
+		code = read_logs(&input, &asked, err);
+	if (!code) {
+		solve_clusters(&past, input.files.n, &clusters);
+		print_answer(&input, &clusters, asked.format);
+		code = asked.db ? record_past(&clusters, asked.db, argc, argv, err) : 0;
+		if (asked.db && !code)
+			print_kept(&clusters, asked.db);
+	}
+	clusters_done(&clusters);
+	input_done(&input);
+	past_done(&past);
+	vec_done(&asked.nodes);
+	return code;
+}
+
+const struct opt_verb verb_logs = {
+	.name = "logs",
+	.args = "FILE|FOLDER|-... [OPTION...]",
+	.summary = "Finds past elections in the logs of Elasticsearch or OpenSearch.",
+	.text = "Reads plain and JSON logs, rotated and compressed ones, what journalctl, kubectl "
+		"logs and docker compose logs print, and exports of log collectors. The log of "
+		"one node is enough; those of all nodes tell more. Says which elections may be "
+		"missing. Exit code 3 means that no line was understood.\n",
+	.example = "rejoin logs /var/log/elasticsearch/\n"
+		   "kubectl logs es-0 | rejoin logs -\n"
+		   "rejoin logs es1.log es2.log --since 30d --format json\n",
+	.min_args = 0,
+	.max_args = -1,
+	.run = run_logs,
+};

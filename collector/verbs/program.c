@@ -1,0 +1,23 @@
+#include "collector/plan/plan.h"
+#include "collector/verbs/verbs.h"
+
+static const struct opt_verb *const verbs[] = {
+	&verb_init, &verb_run,	&verb_check,	&verb_watch, &verb_heal,
+	&verb_sign, &verb_logs, &verb_forecast, NULL,
+};
+
+const struct opt_program collector_program = {
+	.name = "rejoin-collector",
+	.summary = "Records failover drills: stops the elected master of a cluster and watches the "
+		   "re-election\n"
+		   "and the rejoin, again and again.",
+	.version = REJOIN_VERSION,
+	.verbs = verbs,
+	.topic = {"plan", plan_doc, "the keys of a plan"},
+	.exit_codes = "0  done\n"
+		      "1  done, but a trial failed, or limits.max_downtime ended the run\n"
+		      "2  the command line or the plan is wrong\n"
+		      "3  the machine, the cluster or a file cannot be used\n"
+		      "4  interrupted; everything is healed\n"
+		      "5  something could not be healed; the message says what to do\n",
+};

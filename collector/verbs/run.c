@@ -1,0 +1,203 @@
+#include "collector/drill/setup.h"
+#include "collector/inspect/discover/contact.h"
+#include "collector/inspect/discover/survey.h"
+#include "collector/verbs/verbs.h"
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "lib/mem.h"
+#include <stdlib.h>
+#include <string.h>
+
+int (*verb_run_result)(const char *path, size_t columns, struct str *ret_text, struct err *err);
+
+struct run_args {
+	const char *plan;   /* a file; NULL: make the plan from adhoc */
+	struct adhoc adhoc; /* its sets apply to a file as well */
+	struct contact contact;
+	const char *progress;
+};
+
+static int check_args(struct run_args *args, const struct opt_args *rest, struct err *err)
+{
+	static const char wrong[] = "%s is only for runs without a plan; use --set %s=...";
+	const struct adhoc *adhoc = &args->adhoc;
+
+	args->plan = rest->n ? rest->v[0] : NULL;
+	if (!args->plan)
+		return adhoc->hosts ? 0
+				    : err_set(err, ERR_USAGE,
+					      "name a PLAN, or use --hosts URL for containers");
+	if (adhoc->driver || adhoc->hosts)
+		return err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
+			       args->plan);
+	/* These options are also keys of the plan. Refuse them, because its values would win. */
+	if (adhoc->trials)
+		return err_set(err, ERR_USAGE, wrong, "--trials", "trials");
+	if (adhoc->faults)
+		return err_set(err, ERR_USAGE, wrong, "--fault", "factors.fault");
+	if (adhoc->targets)
+		return err_set(err, ERR_USAGE, wrong, "--target", "factors.target");
+	return 0;
+}
+
+static void set_defaults(struct adhoc *adhoc)
+{
+	adhoc->name = "drill";
+	if (!adhoc->trials)
+		adhoc->trials = 10;
+	if (!adhoc->faults)
+		adhoc->faults = "stop";
+	if (!adhoc->targets)
+		adhoc->targets = "master";
+}
+
+static int read_once(const struct run_args *args, struct plan **ret_plan, struct err *err)
+{
+	const struct opt_list *sets = &args->adhoc.sets;
+
+	return args->plan ? plan_read(args->plan, sets->v, sets->n, ret_plan, err)
+			  : adhoc_plan(&args->adhoc, ret_plan, err);
+}
+
+/* Reads the plan, with what its driver takes from the environment. args->adhoc.sets then refers to
+ * *ret_set, so free that afterwards. */
+static int read_plan(struct run_args *args, struct plan **ret_plan, char **ret_set, struct err *err)
+{
+	const struct driver_ops *ops;
+
+	if (read_once(args, ret_plan, err))
+		return err->code;
+	ops = driver_ops_by_name((*ret_plan)->driver);
+	*ret_set = ops->implied_setting ? ops->implied_setting(*ret_plan) : NULL;
+	if (!*ret_set)
+		return 0;
+	plan_free(*ret_plan);
+	*ret_plan = NULL;
+	vec_push(&args->adhoc.sets, *ret_set);
+	return read_once(args, ret_plan, err);
+}
+
+/* The drill is over and recorded, so a result that cannot be shown does not change the exit code.
+ */
+static bool make_result(const char *db, size_t columns, struct str *ret_text)
+{
+	struct err err = ERR_INIT;
+
+	if (!verb_run_result || log_is_quiet())
+		return false;
+	if (verb_run_result(db, columns, ret_text, &err))
+		log_warn("cannot show the result: %s", err.text);
+	return !err.code && ret_text->n;
+}
+
+static void print_result(const char *db)
+{
+	str_auto struct str text = STR_INIT;
+
+	if (!make_result(db, out_columns(), &text))
+		return;
+	log_info("%s", "");
+	out_text(text.s, false);
+	if (!out_flush())
+		log_warn("cannot write to standard output");
+	log_info("%s", "");
+}
+
+/* With --progress json, standard output has nothing but JSON. */
+static void log_result(const char *db)
+{
+	str_auto struct str text = STR_INIT;
+
+	if (!make_result(db, 0, &text))
+		return;
+	for (const char *line = text.s; *line;) {
+		int n = (int)strcspn(line, "\n");
+
+		log_info("%.*s", n, line);
+		line += n + (line[n] == '\n');
+	}
+}
+
+static int run_drill(struct run_args *args, struct setup_options *recording, struct err *err)
+{
+	struct survey found = {0};
+	mem_auto char *implied_set = NULL;
+	struct plan *plan = NULL;
+	int code = 0;
+
+	set_defaults(&args->adhoc);
+	if (!args->plan)
+		survey_for_run(&args->adhoc, &found, err);
+	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
+	    plan_can_run(plan, err) == 0)
+		code = setup_and_record(plan, recording, err);
+	contact_explain(&args->contact, plan, err);
+	plan_free(plan);
+	survey_done(&found);
+	return code ? code : err->code;
+}
+
+static const char *const drivers[] = {"docker", "kubernetes", NULL};
+static const char *const formats[] = {"text", "json", NULL};
+
+static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct run_args args = {.contact = {.argc = argc, .argv = argv}, .progress = "text"};
+	struct setup_options recording = {.argc = argc, .argv = argv};
+	struct opt_args rest = {0};
+	const struct opt opts[] = {
+		OPT_TEXT(0, "db", &recording.db, "FILE",
+			 "record into FILE (default: the study's name with .sqlite)"),
+		OPT_BOOL(0, "resume", &recording.resume,
+			 "continue where the recording stopped, in the same order"),
+		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
+			  "override a key of the plan, e.g. trials=10"),
+		OPT_BOOL(0, "yes", &recording.yes,
+			 "stop nodes of a running cluster without asking"),
+		OPT_CHOICE(0, "driver", &args.adhoc.driver, "DRIVER", drivers,
+			   "with --hosts: docker or kubernetes (default: as found)", OPT_ADVANCED),
+		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
+			 "instead of a plan: one node, or all; only for Docker and Kubernetes"),
+		OPT_NUMBER(0, "trials", &args.adhoc.trials, "N", 1, 100000,
+			   "with --hosts: how many trials (default: 10)"),
+		OPT_TEXT(0, "fault", &args.adhoc.faults, "FAULT,...",
+			 "with --hosts: stop, kill or pause (default: stop)", OPT_ADVANCED),
+		OPT_TEXT(0, "target", &args.adhoc.targets, "TARGET,...",
+			 "with --hosts: master, non_master, ... (default: master)", OPT_ADVANCED),
+		OPT_CHOICE(0, "progress", &args.progress, "FORMAT", formats,
+			   "text, or json for one line per phase and trial", OPT_ADVANCED),
+		OPT_TEXT(0, "sign-key", &recording.sign_key, "FILE",
+			 "sign the seal with this Ed25519 key", OPT_ADVANCED),
+		ACCESS_OPTS(&args.contact.access),
+		OPT_END,
+	};
+	int code = opt_parse(verb, opts, argc, argv, &rest, err);
+	if (!code)
+		code = check_args(&args, &rest, err);
+	if (!code)
+		code = contact_apply(&args.contact, &args.adhoc, err);
+	recording.json_progress = strcmp(args.progress, "json") == 0;
+	recording.show_result = recording.json_progress ? log_result : print_result;
+	if (!code)
+		code = run_drill(&args, &recording, err);
+	contact_done(&args.contact);
+	vec_done(&args.adhoc.sets);
+	return code;
+}
+
+const struct opt_verb verb_run = {
+	.name = "run",
+	.args = "PLAN | --hosts URL [--db FILE] [--resume]",
+	.summary = "Runs the drills of a plan and records them.",
+	.text = "Stops the elected master, watches the other nodes agree on a new one, then starts "
+		"the old master again and watches it rejoin. Ends with the result. If you "
+		"interrupt it, it "
+		"heals the cluster first. For all keys of a plan, run 'rejoin help plan'.\n",
+	.example = "rejoin run drill.yml --db drill.sqlite\n"
+		   "rejoin run drill.yml --db drill.sqlite --resume --set trials=30\n"
+		   "rejoin run --hosts localhost:9200 --trials 10\n",
+	.acts = true,
+	.min_args = 0,
+	.max_args = 1,
+	.run = run,
+};

@@ -1,0 +1,165 @@
+#include "lib/format/text.h"
+#include "lib/mem.h"
+#include "lib/str.h"
+#include "lib/utf8.h"
+#include <stdbool.h>
+#include <string.h>
+
+const char *text_add_char(struct str *str, const char *s)
+{
+	uint32_t c = 0;
+	size_t n = utf8_char(s, SIZE_MAX, &c);
+
+	str_add_n(str, n ? s : "\xef\xbf\xbd", n ? n : 3);
+	return s + (n ? n : 1);
+}
+
+void text_add_escaped(struct str *str, const char *s, const char *special)
+{
+	for (; *s; s++)
+		str_addf(str, "%s%c", strchr(special, *s) ? "\\" : "", *s);
+}
+
+void text_add_csv(struct str *str, const char *s)
+{
+	const char *quote = strpbrk(s, ",\"\r\n") ? "\"" : "";
+
+	str_add(str, quote);
+	while (*s) {
+		str_add(str, *s == '"' ? "\"" : "");
+		s = text_add_char(str, s);
+	}
+	str_add(str, quote);
+}
+
+char *text_clean(const char *s)
+{
+	struct str out = STR_INIT;
+
+	if (!s)
+		return NULL;
+	while (*s) {
+		uint32_t c = 0;
+		size_t n = 0;
+
+		/* Nearly all text is printable ASCII, which is copied in one piece. */
+		while (s[n] >= ' ' && s[n] <= '~')
+			n++;
+		if (n) {
+			str_add_n(&out, s, n);
+			s += n;
+			continue;
+		}
+		n = utf8_char(s, SIZE_MAX, &c);
+		if (!n)
+			str_add(&out, "\xef\xbf\xbd");
+		else if (c == '\t' || c == '\n')
+			str_add(&out, " ");
+		else if (!utf8_is_control(c) && c != 0xfffe && c != 0xffff) /* XML forbids both */
+			str_add_n(&out, s, n);
+		s += n ? n : 1;
+	}
+	return str_take(&out);
+}
+
+static size_t width_of(uint32_t c)
+{
+	static const struct {
+		uint32_t first, last;
+	} wide[] = {{0x1100, 0x115f},	{0x2e80, 0xa4cf},   {0xac00, 0xd7a3},  {0xf900, 0xfaff},
+		    {0xfe30, 0xfe6f},	{0xff00, 0xff60},   {0xffe0, 0xffe6},  {0x1f300, 0x1f64f},
+		    {0x1f680, 0x1f6ff}, {0x1f900, 0x1f9ff}, {0x20000, 0x3fffd}};
+
+	if ((c >= 0x300 && c <= 0x36f) || c == 0x200b || c == 0x200d ||
+	    (c >= 0xfe00 && c <= 0xfe0f))
+		return 0;
+	for (size_t i = 0; i < sizeof wide / sizeof *wide; i++)
+		if (c >= wide[i].first && c <= wide[i].last)
+			return 2;
+	return 1;
+}
+
+/* Returns the width of the character at *s, and moves *s to the next one. */
+static size_t take_char(const char **s)
+{
+	uint32_t c = 0;
+	size_t n = utf8_char(*s, SIZE_MAX, &c);
+
+	*s += n ? n : 1;
+	return n ? width_of(c) : 1;
+}
+
+size_t text_width(const char *s)
+{
+	size_t width = 0;
+
+	while (*s)
+		width += take_char(&s);
+	return width;
+}
+
+size_t text_prefix(const char *s, size_t n_chars)
+{
+	const char *p = s;
+
+	while (*p && n_chars--) {
+		p++;
+		while (((unsigned char)*p & 0xc0) == 0x80)
+			p++;
+	}
+	return (size_t)(p - s);
+}
+
+/* Returns how many of the n bytes of word go into a line: all, or up to the last slash that fits,
+ * or as many as fit, but at least one character. */
+static size_t piece_of(const char *word, size_t n, size_t columns)
+{
+	const char *s = word, *after_slash = NULL;
+	size_t width = 0;
+
+	while (s < word + n) {
+		const char *at = s;
+
+		width += take_char(&s);
+		if (at > word && width > columns)
+			return (size_t)((after_slash ? after_slash : at) - word);
+		if (*at == '/')
+			after_slash = s;
+	}
+	return n;
+}
+
+size_t text_room(size_t columns)
+{
+	if (!columns)
+		return TEXT_COLUMNS;
+	return columns < TEXT_LEAST ? TEXT_LEAST : columns;
+}
+
+void text_add_wrapped(struct str *str, size_t columns, const char *mark, const char *text)
+{
+	size_t indent = text_width(mark), column = indent;
+	size_t room = text_room(columns) < TEXT_COLUMNS ? text_room(columns) : TEXT_COLUMNS;
+	bool joined = true; /* the word continues the one before, without a space */
+
+	str_add(str, mark);
+	while (*text) {
+		size_t n = piece_of(text, strcspn(text, " "), room - indent);
+		mem_auto char *word = mem_strndup(text, n);
+		size_t width = text_width(word);
+
+		if (column > indent && (joined || column + 1 + width > room)) {
+			str_addf(str, "\n%*s", (int)indent, "");
+			column = indent;
+		} else if (column > indent) {
+			str_add(str, " ");
+			column++;
+		}
+		str_add(str, word);
+		column += width;
+		text += n;
+		joined = *text && *text != ' ';
+		text += strspn(text, " ");
+	}
+	str_add(str, "\n");
+}

@@ -1,0 +1,288 @@
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/net/address.h"
+#include "lib/net/auth.h"
+#include "lib/net/http_impl.h"
+#include "lib/str.h"
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { MAX_RETRY_AFTER_S = 6 * 60 * 60 };
+
+struct http_call {
+	struct http *http;
+	CURL *easy;
+	struct curl_slist *headers;
+	struct curl_slist *connect_to;
+	int n_moves;  /* of http->moves that connect_to has */
+	CURLU *base;  /* scheme, host and port */
+	char *target; /* path and query, sent as they are */
+	char *method; /* NULL: GET */
+	char *sent;   /* the body of the request; NULL: none */
+	long port;    /* local port of the connection used last */
+	int64_t timeout_us;
+	struct str body; /* of the answer */
+	struct str answer_headers;
+	size_t max_bytes;
+	bool too_long;
+	bool busy;
+	int64_t sent_us;
+	char why[CURL_ERROR_SIZE];
+	struct http_answer answer; /* the last one */
+	http_fn *fn;
+	void *arg;
+};
+
+static size_t on_body(char *data, size_t size, size_t n, void *arg)
+{
+	struct http_call *call = arg;
+	if (call->body.n + size * n > call->max_bytes) {
+		call->too_long = true;
+		return 0;
+	}
+	str_add_n(&call->body, data, size * n);
+	return size * n;
+}
+
+/* Of several entries for a host, libcurl takes the first. */
+static void add_addresses(struct http_call *call, const struct curl_slist *entries)
+{
+	for (; entries; entries = entries->next)
+		call->connect_to = curl_slist_append(call->connect_to, entries->data);
+}
+
+static void prepare(struct http_call *call)
+{
+	const struct http_access *access = &call->http->access;
+
+	curl_slist_free_all(call->connect_to);
+	call->connect_to = NULL;
+	call->n_moves = call->http->moves->n;
+	add_addresses(call, call->http->moves->list);
+	add_addresses(call, call->http->addresses);
+
+	curl_easy_setopt(call->easy, CURLOPT_SSL_VERIFYPEER, access->insecure ? 0L : 1L);
+	curl_easy_setopt(call->easy, CURLOPT_SSL_VERIFYHOST, access->insecure ? 0L : 2L);
+	if (access->ca_file)
+		curl_easy_setopt(call->easy, CURLOPT_CAINFO, access->ca_file);
+	/* Where libcurl knows no file of CAs, the folder is all there is. */
+	if (access->ignores_ca_folder &&
+	    (access->ca_file || curl_version_info(CURLVERSION_NOW)->cainfo))
+		curl_easy_setopt(call->easy, CURLOPT_CAPATH, NULL);
+	if (access->cert_file)
+		curl_easy_setopt(call->easy, CURLOPT_SSLCERT, access->cert_file);
+	if (access->key_file)
+		curl_easy_setopt(call->easy, CURLOPT_SSLKEY, access->key_file);
+	if (access->pin)
+		curl_easy_setopt(call->easy, CURLOPT_PINNEDPUBLICKEY, access->pin);
+	curl_easy_setopt(call->easy, CURLOPT_CONNECT_TO, call->connect_to);
+	if (access->unix_socket)
+		curl_easy_setopt(call->easy, CURLOPT_UNIX_SOCKET_PATH, access->unix_socket);
+	curl_easy_setopt(call->easy, CURLOPT_CURLU, call->base);
+	curl_easy_setopt(call->easy, CURLOPT_REQUEST_TARGET, call->target);
+	curl_easy_setopt(call->easy, CURLOPT_PRIVATE, call);
+	curl_easy_setopt(call->easy, CURLOPT_WRITEFUNCTION, on_body);
+	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
+	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
+	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(call->timeout_us / US_PER_MS));
+	curl_easy_setopt(call->easy, CURLOPT_NOSIGNAL, 1L);
+	/* A pod that is back has a new address. Names are only looked up for new connections. */
+	curl_easy_setopt(call->easy, CURLOPT_DNS_CACHE_TIMEOUT, 0L);
+	/* After a time-out, leave the resolver's thread alone instead of waiting for it. */
+	curl_easy_setopt(call->easy, CURLOPT_QUICK_EXIT, 1L);
+	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETFUNCTION, http_close_socket);
+	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETDATA, call->http);
+	curl_easy_setopt(call->easy, CURLOPT_PROXY, "");
+	curl_easy_setopt(call->easy, CURLOPT_NOPROXY, "*"); /* ignores $no_proxy */
+	curl_easy_setopt(call->easy, CURLOPT_PROTOCOLS_STR, "http,https");
+	curl_easy_setopt(call->easy, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
+	curl_easy_setopt(call->easy, CURLOPT_HTTPHEADER, call->headers);
+	if (call->sent)
+		curl_easy_setopt(call->easy, CURLOPT_POSTFIELDS, call->sent);
+	else
+		curl_easy_setopt(call->easy, CURLOPT_HTTPGET, 1L);
+	curl_easy_setopt(call->easy, CURLOPT_CUSTOMREQUEST, call->method);
+	curl_easy_setopt(call->easy, CURLOPT_USERAGENT, "rejoin/" REJOIN_VERSION);
+}
+
+/* If a call's connection is lost, libcurl may give it an idle one of another call. It does not
+ * count that as a new connection, but the local port differs. */
+static int count_connects(struct http_call *call)
+{
+	long n_connects = 0, port = 0;
+	curl_easy_getinfo(call->easy, CURLINFO_NUM_CONNECTS, &n_connects);
+	curl_easy_getinfo(call->easy, CURLINFO_LOCAL_PORT, &port);
+	if (n_connects == 0 && port > 0 && port != call->port)
+		n_connects = 1;
+	if (port > 0)
+		call->port = port;
+	return (int)n_connects;
+}
+
+static int64_t retry_after_s(const struct http_call *call)
+{
+	curl_off_t seconds = 0;
+
+	curl_easy_getinfo(call->easy, CURLINFO_RETRY_AFTER, &seconds);
+	if (seconds < 0) /* a date that has passed */
+		return 0;
+	return seconds < MAX_RETRY_AFTER_S ? seconds : MAX_RETRY_AFTER_S;
+}
+
+static const char *keep_headers(struct http_call *call)
+{
+	struct str *text = &call->answer_headers;
+	struct curl_header *header = NULL;
+
+	str_clear(text);
+	str_add(text, "");
+	while ((header = curl_easy_nextheader(call->easy, CURLH_HEADER, -1, header))) {
+		for (const char *c = header->name; *c; c++)
+			str_addf(text, "%c", tolower((unsigned char)*c));
+		str_addf(text, ": %s\n", header->value);
+	}
+	return text->s;
+}
+
+void http_call_end(struct http_call *call, CURLcode code)
+{
+	struct http_answer answer = {
+		.done_us = clock_us(), .sent_us = call->sent_us, .headers = ""};
+
+	answer.n_connects = count_connects(call);
+	curl_multi_remove_handle(call->http->multi, call->easy);
+	call->http->n_added--;
+	call->busy = false;
+	answer.why = call->why[0] ? call->why : curl_easy_strerror(code);
+	if (code == CURLE_OPERATION_TIMEDOUT) {
+		answer.result = HTTP_TIMEOUT;
+	} else if (code != CURLE_OK) {
+		answer.result = HTTP_NET_ERROR;
+		answer.too_long = call->too_long;
+		if (call->too_long)
+			answer.why = "the response is too long";
+	} else {
+		answer.result = HTTP_ANSWERED;
+		answer.why = NULL;
+		curl_easy_getinfo(call->easy, CURLINFO_RESPONSE_CODE, &answer.status);
+		answer.retry_after_s = retry_after_s(call);
+		/* Polls have no use for headers, and must stay cheap. */
+		if (answer.status >= 300)
+			answer.headers = keep_headers(call);
+	}
+	/* If a kept-alive connection is lost, libcurl sends the request again. It counts this over
+	 * the life of a handle and fails the sixth time, so reset the handle. */
+	if (answer.n_connects) {
+		curl_easy_reset(call->easy);
+		prepare(call);
+	}
+	answer.body = call->body.s ? call->body.s : "";
+	answer.n = call->body.n;
+	call->answer = answer;
+	if (call->fn)
+		call->fn(call->arg, &answer); /* may free the call */
+}
+
+/* libcurl parses the URL again for each request. With a long path that takes longer than sending
+ * it, so libcurl gets only the base as a URL, and the path as CURLOPT_REQUEST_TARGET. */
+void http_call_set_url(struct http_call *call, const char *url)
+{
+	const char *path = address_path(url);
+	mem_auto char *base = mem_printf("%.*s/", (int)(path - url), url);
+
+	free(call->target);
+	call->target = mem_printf("%s%s", *path == '/' ? "" : "/", path);
+	/* A bad URL fails the request later, with libcurl's message. */
+	curl_url_set(call->base, CURLUPART_URL, base, 0);
+	prepare(call);
+}
+
+struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
+				size_t max_bytes, http_fn *fn, void *arg)
+{
+	struct http_call *call = mem_alloc(sizeof *call);
+	*call = (struct http_call){.http = http,
+				   .timeout_us = timeout_us,
+				   .max_bytes = max_bytes,
+				   .fn = fn,
+				   .arg = arg};
+	call->easy = curl_easy_init();
+	if (!call->easy)
+		abort(); /* it only fails if memory ran out */
+	call->headers = curl_slist_append(NULL, "Accept: application/json");
+	call->headers = curl_slist_append(call->headers, "Content-Type: application/json");
+	if (http->access.authorization) {
+		char *header = mem_printf("Authorization: %s", http->access.authorization);
+
+		call->headers = curl_slist_append(call->headers, header);
+		auth_wipe(header);
+	}
+	call->base = curl_url();
+	if (!call->base)
+		abort();
+	http_call_set_url(call, url);
+	return call;
+}
+
+void http_call_set_request(struct http_call *call, const char *method, const char *body)
+{
+	char *old_method = call->method, *old_body = call->sent;
+	call->method = mem_strdup(method);
+	call->sent = mem_strdup(body);
+	prepare(call);
+	free(old_method);
+	free(old_body);
+}
+
+void http_send(struct http_call *call)
+{
+	struct http *http = call->http;
+	int running;
+
+	if (call->n_moves != http->moves->n)
+		prepare(call);
+	str_clear(&call->body);
+	call->too_long = false;
+	call->why[0] = '\0';
+	call->busy = true;
+	call->sent_us = clock_us();
+	curl_multi_add_handle(http->multi, call->easy);
+	http->n_added++;
+	/* Send it now, not in the next round of the loop, so that sent_us is exact. */
+	curl_multi_socket_action(http->multi, CURL_SOCKET_TIMEOUT, 0, &running);
+	if (running < http->n_added)
+		loop_timer_set(http->loop, &http->reap, call->sent_us);
+}
+
+bool http_busy(const struct http_call *call)
+{
+	return call->busy;
+}
+
+const struct http_answer *http_answer_of(const struct http_call *call)
+{
+	return &call->answer;
+}
+
+void http_call_free(struct http_call *call)
+{
+	if (!call)
+		return;
+	if (call->busy) {
+		curl_multi_remove_handle(call->http->multi, call->easy);
+		call->http->n_added--;
+	}
+	curl_easy_cleanup(call->easy);
+	for (struct curl_slist *h = call->headers; h; h = h->next)
+		explicit_bzero(h->data, strlen(h->data));
+	curl_slist_free_all(call->headers);
+	curl_slist_free_all(call->connect_to);
+	str_done(&call->body);
+	str_done(&call->answer_headers);
+	curl_url_cleanup(call->base);
+	free(call->target);
+	free(call->method);
+	free(call->sent);
+	free(call);
+}

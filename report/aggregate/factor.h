@@ -1,0 +1,28 @@
+/* factor: the factors in which trials can differ (size, fault, target, ...), and their levels as
+ * users type and read them. */
+#ifndef REJOIN_REPORT_AGGREGATE_FACTOR_H
+#define REJOIN_REPORT_AGGREGATE_FACTOR_H
+
+#include "report/model/model.h"
+
+typedef VEC(const char *) factor_names;
+
+/* Lists the built-in factors, then all others that some arm has. The names point into the model. */
+void factor_known(const struct model *model, factor_names *ret);
+
+/* Returns the factor that a user calls word; "size" is master_eligible. If there is none, returns
+ * NULL and sets ERR_USAGE. option begins the message. */
+const char *factor_find(factor_names *known, const char *word, const char *option, struct err *err);
+
+bool factor_has(const factor_names *names, const char *name);
+
+/* A level as text: "4", "stop", "256m"; "-" if the arm has none. */
+const char *factor_level_text(const json_t *level);
+
+/* Implements --where: keeps only the arms that match the comma-separated factor=level. Several
+ * levels of one factor are alternatives, and a level without a factor belongs to the one before it.
+ * A backslash escapes a comma, = or backslash. Returns ERR_USAGE if there is no such factor or
+ * level, or if no arm matches. ret_text is "master-eligible 3 or 4, fault kill". */
+int factor_choose(struct model *model, const char *where, const char **ret_text, struct err *err);
+
+#endif

@@ -1,0 +1,367 @@
+#include "report/aggregate/group.h"
+#include "report/out/phrase.h"
+#include <math.h>
+#include <string.h>
+
+static void add_factor(struct grouping *grouping, const char *name)
+{
+	if (!factor_has(&grouping->names, name))
+		keep_push(&grouping->names, name);
+}
+
+/* An arm that has not run yet has no cluster. That must not make product or version vary. */
+static bool is_open(const struct model_arm *arm, const char *name)
+{
+	return arm->cluster == MODEL_NO_CLUSTER &&
+	       (strcmp(name, "product") == 0 || strcmp(name, "version") == 0);
+}
+
+static bool varies(const struct model *model, const char *name)
+{
+	const struct model_arm *arm, *first = NULL;
+	bool differs = false;
+
+	vec_each (arm, &model->arms) {
+		json_t *a, *b;
+
+		if (is_open(arm, name))
+			continue;
+		first = first ? first : arm;
+		a = model_level(model, first, name);
+		b = model_level(model, arm, name);
+		differs |= (a || b) && !json_equal(a, b);
+		json_decref(a);
+		json_decref(b);
+	}
+	return differs;
+}
+
+static int add_factors(struct grouping *grouping, const char *by, factor_names *known,
+		       struct err *err)
+{
+	char *list = mem_strdup(by), *rest = list, *word;
+
+	while (!err->code && (word = strsep(&rest, ","))) {
+		const char *name = factor_find(known, word, "--by", err);
+
+		if (name)
+			add_factor(grouping, name);
+	}
+	free(list);
+	return err->code;
+}
+
+/* Noop trials measure the noise floor, so they do not belong with real faults. */
+static bool mixes_noop(const struct model *model)
+{
+	size_t n_noop = 0;
+	const struct model_arm *arm;
+
+	vec_each (arm, &model->arms)
+		n_noop += strcmp(arm->fault, fault_names[FAULT_NOOP]) == 0;
+	return n_noop && n_noop < model->arms.n;
+}
+
+static int choose_factors(const struct model *model, struct grouping *grouping, const char *by,
+			  struct err *err)
+{
+	factor_names known;
+	int r = 0;
+
+	factor_known(model, &known);
+	if (model->studies.n > 1 && !model->is_pooled)
+		add_factor(grouping, "study");
+	if (by) {
+		r = add_factors(grouping, by, &known, err);
+	} else {
+		add_factor(grouping, "master_eligible");
+		add_factor(grouping, "fault");
+		/* A cluster's label is made from its size, so it is no factor of its own. */
+		for (size_t i = 0; i < known.n; i++)
+			if (strcmp(known.v[i], "cluster") != 0 &&
+			    !(model->is_pooled && strcmp(known.v[i], "study") == 0) &&
+			    varies(model, known.v[i]))
+				add_factor(grouping, known.v[i]);
+	}
+	if (!r && mixes_noop(model))
+		add_factor(grouping, "fault");
+	return r;
+}
+
+static json_t *key_of(const struct model *model, const struct grouping *grouping,
+		      const struct model_arm *arm)
+{
+	json_t *key = json_object();
+
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		json_t *level = model_level(model, arm, grouping->names.v[i]);
+
+		json_object_set_new(key, grouping->names.v[i], level ? level : json_null());
+	}
+	return key;
+}
+
+/* Below 0: a comes first. Numbers are ordered by value, other levels by first occurrence. */
+static int compare_keys(const struct grouping *grouping, const json_t *a, const json_t *b)
+{
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		const json_t *x = json_object_get(a, grouping->names.v[i]);
+		const json_t *y = json_object_get(b, grouping->names.v[i]);
+		size_t place = 0;
+
+		if (json_equal(x, y))
+			continue;
+		if (json_is_number(x) && json_is_number(y))
+			return json_number_value(x) < json_number_value(y) ? -1 : 1;
+		for (;; place++) {
+			const json_t *z = json_object_get(grouping->groups.v[place].factors,
+							  grouping->names.v[i]);
+
+			if (json_equal(z, x))
+				return -1;
+			if (json_equal(z, y))
+				return 1;
+		}
+	}
+	return 0;
+}
+
+/* Returns the index of each arm's group before sorting; the caller frees it. */
+static size_t *group_arms(const struct model *model, struct grouping *grouping)
+{
+	size_t *group_of = mem_alloc((model->arms.n + 1) * sizeof *group_of);
+
+	for (size_t i = 0; i < model->arms.n; i++) {
+		json_t *key = key_of(model, grouping, &model->arms.v[i]);
+		size_t g = 0;
+
+		while (g < grouping->groups.n && !json_equal(grouping->groups.v[g].factors, key))
+			g++;
+		group_of[i] = g;
+		if (g == grouping->groups.n)
+			keep_push(&grouping->groups, (struct group){.factors = key});
+		else
+			json_decref(key);
+	}
+	return group_of;
+}
+
+/* Sorts into a copy, because compare_keys reads the original order of the groups. */
+static void sort_groups(struct grouping *grouping)
+{
+	size_t n = grouping->groups.n;
+	mem_auto size_t *order = mem_alloc((n + 1) * sizeof *order);
+	mem_auto struct group *sorted = mem_alloc((n + 1) * sizeof *sorted);
+
+	for (size_t i = 0; i < n; i++) {
+		const json_t *key = grouping->groups.v[i].factors;
+		size_t j = i;
+
+		for (;
+		     j && compare_keys(grouping, key, grouping->groups.v[order[j - 1]].factors) < 0;
+		     j--)
+			order[j] = order[j - 1];
+		order[j] = i;
+	}
+	for (size_t i = 0; i < n; i++)
+		sorted[i] = grouping->groups.v[order[i]];
+	if (n)
+		memcpy(grouping->groups.v, sorted, n * sizeof *sorted);
+}
+
+static void count_trial(struct group *group, const struct model_trial *trial, size_t place)
+{
+	enum outcome o = trial->outcome;
+
+	keep_push(&group->trials, place);
+	group->n_of[o]++;
+	if (!outcome_counts(o))
+		return;
+	group->n_trials++;
+	group->n_censored += o == OUTCOME_NO_REELECTION || o == OUTCOME_NO_REJOIN;
+	group->n_failed +=
+		o == OUTCOME_DISTURBED || o == OUTCOME_GATE_FAILED || o == OUTCOME_INSTRUMENT_ERROR;
+	if (trial->lost >= 0) {
+		group->n_acknowledged += trial->acknowledged;
+		group->n_lost += trial->lost;
+	}
+	group->n_false_changes += trial->false_changes > 0 ? trial->false_changes : 0;
+	group->n_elections += model_has_election(trial);
+	group->n_contested += outcome_is_measured(o) && model_is_contested(trial);
+}
+
+void group_collect(const struct model *model, const struct group *group, enum metric metric,
+		   group_trials *ret)
+{
+	ret->n = 0;
+	for (size_t i = 0; i < group->trials.n; i++) {
+		const struct model_value *value =
+			model_counted(&model->trials.v[group->trials.v[i]], metric);
+		struct estimate_trial *last;
+
+		if (!value)
+			continue;
+		vec_push(ret, (struct estimate_trial){.lo = (double)value->lo_us / 1e6,
+						      .place = group->trials.v[i]});
+		last = &ret->v[ret->n - 1];
+		last->censored = value->censored > 0;
+		last->left_censored = value->censored < 0;
+		last->value = last->censored ? last->lo : model_value_s(value);
+		last->hi = last->censored ? last->lo : (double)value->hi_us / 1e6;
+	}
+}
+
+static int by_time(const void *a, const void *b)
+{
+	const struct estimate_trial *x = a, *y = b;
+
+	if (x->censored != y->censored)
+		return x->censored - y->censored;
+	if (!x->censored && (x->value > y->value || x->value < y->value))
+		return x->value > y->value ? 1 : -1;
+	return (x->place > y->place) - (x->place < y->place);
+}
+
+void group_rank(const struct model *model, const struct group *group, enum metric metric,
+		group_trials *ret)
+{
+	group_collect(model, group, metric, ret);
+	vec_sort(ret, by_time);
+}
+
+static void estimate_all(const struct model *model, struct grouping *grouping)
+{
+	vec_auto group_trials trials = {0};
+	struct group *group;
+
+	vec_each (group, &grouping->groups) {
+		for (int m = 0; m < N_METRICS; m++) {
+			group_collect(model, group, m, &trials);
+			estimate_series(trials.v, trials.n, &group->estimates[m]);
+		}
+		group->contested = estimate_share(group->n_contested, group->n_elections);
+		group->failed = estimate_share(group->n_failed, group->n_trials);
+		group->not_recovered =
+			estimate_share(group->n_censored + group->n_failed, group->n_trials);
+	}
+}
+
+int grouping_make(const struct model *model, const char *by, bool include_warmup,
+		  struct grouping *ret, struct err *err)
+{
+	size_t *group_of;
+
+	*ret = (struct grouping){.include_warmup = include_warmup};
+	if (choose_factors(model, ret, by, err))
+		return err->code;
+	group_of = group_arms(model, ret);
+	for (size_t i = 0; i < model->trials.n; i++) {
+		const struct model_trial *trial = &model->trials.v[i];
+
+		if (trial->warmup && !include_warmup)
+			ret->n_warmup++;
+		else
+			count_trial(&ret->groups.v[group_of[trial->arm]], trial, i);
+	}
+	free(group_of);
+	sort_groups(ret);
+	estimate_all(model, ret);
+	return 0;
+}
+
+void group_observed(const struct model *model, const struct group *group, enum metric metric,
+		    group_values *ret_values, size_t *ret_n_censored)
+{
+	vec_auto group_trials trials = {0};
+
+	ret_values->n = 0;
+	*ret_n_censored = 0;
+	group_collect(model, group, metric, &trials);
+	for (size_t i = 0; i < trials.n; i++)
+		if (trials.v[i].censored)
+			++*ret_n_censored;
+		else
+			vec_push(ret_values, trials.v[i].value);
+	stats_sort(ret_values->v, ret_values->n);
+}
+
+const char *group_level_text(const struct grouping *grouping, const struct group *group, size_t i)
+{
+	return factor_level_text(json_object_get(group->factors, grouping->names.v[i]));
+}
+
+/* Whether a level of this factor is clear without the factor's name. */
+static bool is_plain(const char *factor)
+{
+	return strcmp(factor, "file") == 0 || strcmp(factor, "fault") == 0 ||
+	       strcmp(factor, "target") == 0 || strcmp(factor, "study") == 0 ||
+	       strcmp(factor, "product") == 0;
+}
+
+const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
+{
+	const char *name = grouping->names.v[i];
+	const char *level = group_level_text(grouping, group, i);
+
+	if (strcmp(name, "fault") == 0 && strcmp(level, fault_names[FAULT_LOGGED]) == 0)
+		return "from logs";
+	if (strcmp(name, "master_eligible") == 0)
+		return textf("%s master-eligible", level);
+	if (strcmp(name, "pause") == 0 || strcmp(name, "for") == 0)
+		return textf("for %s", level);
+	return is_plain(name) ? level : textf("%s %s", name, level);
+}
+
+/* Logs do not tell how many nodes could vote. */
+static bool is_unknown(const struct group *group, const char *name)
+{
+	return strcmp(name, "master_eligible") == 0 &&
+	       str_same(json_string_value(json_object_get(group->factors, "fault")),
+			fault_names[FAULT_LOGGED]);
+}
+
+const char *group_label(const struct grouping *grouping, const struct group *group,
+			const bool *which)
+{
+	struct str label = STR_INIT;
+
+	for (size_t i = 0; i < grouping->names.n; i++)
+		if ((!which || which[i]) && !is_unknown(group, grouping->names.v[i])) {
+			phrase_comma(&label);
+			str_add(&label, group_level_label(grouping, group, i));
+		}
+	return label.n ? keep_str(&label) : "all";
+}
+
+const char *group_brief_label(const struct grouping *grouping, const struct group *group)
+{
+	mem_auto bool *varies = mem_alloc((grouping->names.n + 1) * sizeof *varies);
+	size_t n = 0;
+
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		varies[i] = grouping_varies(grouping, grouping->names.v[i]);
+		n += varies[i];
+	}
+	return n && n < grouping->names.n ? group_label(grouping, group, varies) : NULL;
+}
+
+bool grouping_varies(const struct grouping *grouping, const char *factor)
+{
+	const json_t *first = json_object_get(grouping->groups.v[0].factors, factor);
+
+	for (size_t i = 1; i < grouping->groups.n; i++)
+		if (!json_equal(first, json_object_get(grouping->groups.v[i].factors, factor)))
+			return true;
+	return false;
+}
+
+void group_count_elections(const struct model *model, const struct group *group,
+			   size_t ret_n[N_ELECTIONS])
+{
+	for (size_t i = 0; i < group->trials.n; i++) {
+		const struct model_trial *t = &model->trials.v[group->trials.v[i]];
+
+		if (model_has_election(t))
+			ret_n[model_election(t)]++;
+	}
+}

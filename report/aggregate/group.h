@@ -1,0 +1,76 @@
+/* group: trials with the same levels of the chosen factors, and their figures. Begin with
+ * grouping_make. */
+#ifndef REJOIN_REPORT_AGGREGATE_GROUP_H
+#define REJOIN_REPORT_AGGREGATE_GROUP_H
+
+#include "report/aggregate/factor.h"
+#include "report/stats/estimate.h"
+
+struct group {
+	json_t *factors; /* object: name -> level, in the order of grouping.names; null if the arm
+			    has no level */
+	VEC(size_t) trials; /* indexes into model.trials */
+	size_t n_trials;    /* those neither aborted nor unfinished */
+	size_t n_of[N_OUTCOMES];
+	size_t n_censored;  /* timed out: no_reelection, no_rejoin */
+	size_t n_failed;    /* measured nothing: disturbed, gate_failed, instrument_error */
+	size_t n_elections; /* measured trials whose number of new terms is known */
+	size_t n_contested; /* of n_elections: more than one new term */
+	int64_t n_acknowledged, n_lost; /* writes, of the trials in which they could be checked */
+	int64_t n_false_changes;	/* changes of master in trials without a fault */
+	struct estimate estimates[N_METRICS];
+	struct estimate_share contested;     /* n_contested of n_elections */
+	struct estimate_share failed;	     /* n_failed of n_trials; reports say "not measured" */
+	struct estimate_share not_recovered; /* n_censored + n_failed of n_trials */
+};
+
+struct grouping {
+	factor_names names;	  /* point into the model */
+	VEC(struct group) groups; /* by level: numbers ascending, texts as in the plan */
+	bool include_warmup;
+	size_t n_warmup; /* warm-up trials left out; 0 with include_warmup */
+};
+
+/* Groups the trials by the comma-separated factors in by; "size" stands for master_eligible. NULL
+ * means size, fault and every other factor that varies. Returns ERR_USAGE if no arm has a factor.
+ *
+ * Some trials are never mixed: several studies are kept apart by the factor study, unless they are
+ * pooled, and noop trials are kept apart from real faults by the factor fault. */
+int grouping_make(const struct model *model, const char *by, bool include_warmup,
+		  struct grouping *ret, struct err *err);
+
+/* Collects the trials of a group that have a value of the metric, in the order of the model.
+ * Overwrites ret, which the caller frees with vec_done. */
+typedef VEC(struct estimate_trial) group_trials;
+void group_collect(const struct model *model, const struct group *group, enum metric metric,
+		   group_trials *ret);
+/* Like group_collect, but by time: the quickest trial comes first, and those that timed out last.
+ */
+void group_rank(const struct model *model, const struct group *group, enum metric metric,
+		group_trials *ret);
+
+/* As group_collect, but gives only the observed values, in seconds and ascending, and how many
+ * trials timed out. */
+typedef VEC(double) group_values;
+void group_observed(const struct model *model, const struct group *group, enum metric metric,
+		    group_values *ret_values, size_t *ret_n_censored);
+
+/* The group's level of factor i, for a column with its own head: "4", "kill", "1g". */
+const char *group_level_text(const struct grouping *grouping, const struct group *group, size_t i);
+/* The same where no head names the factor: "4 master-eligible", "kill", "heap 1g". */
+const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i);
+/* What every report calls the group: "4 master-eligible, kill, heap 1g". which has a flag for each
+ * factor to name; NULL names all. "all" if there is none to name. */
+const char *group_label(const struct grouping *grouping, const struct group *group,
+			const bool *which);
+/* The same without what all groups share: "kill". NULL: they share all or nothing. */
+const char *group_brief_label(const struct grouping *grouping, const struct group *group);
+
+/* Whether the groups have different levels of this factor. */
+bool grouping_varies(const struct grouping *grouping, const char *factor);
+
+/* Adds the group's elections to ret_n, by kind. */
+void group_count_elections(const struct model *model, const struct group *group,
+			   size_t ret_n[N_ELECTIONS]);
+
+#endif

@@ -1,0 +1,366 @@
+#include "report/compare/compare_words.h"
+#include "report/compare/compare_strata.h"
+#include "report/out/phrase.h"
+#include <math.h>
+#include <string.h>
+
+/* "Re-election (stop)", "Lasting master over a round" */
+static const char *title_of(const struct comparisons *c, const struct comparison *comparison)
+{
+	const char *stratum = compare_stratum(c, comparison);
+	const char *title = textf("%s%s", metric_titles[comparison->metric],
+				  comparison->is_over_rounds ? " over a round" : "");
+
+	return *stratum ? textf("%s (%s)", title, stratum) : title;
+}
+
+static bool is_crossing(const struct compare_pair *pair)
+{
+	return pair->verdict == COMPARE_SHOWN && !isnan(pair->values.superiority) &&
+	       !compare_longer(pair);
+}
+
+const char *compare_difference(const struct compare_pair *pair)
+{
+	static const char *const texts[] = {"shown", "not shown", "too few", "equal",
+					    "no trial finished"};
+
+	if (pair->apart && pair->verdict != COMPARE_SHOWN)
+		return textf("%s, no overlap", texts[pair->verdict]);
+	return is_crossing(pair) ? "shown, crossing" : texts[pair->verdict];
+}
+
+/* The shift b - a and its interval (or a - b, if turned), and the unit to write them in. */
+struct shift {
+	double shift_s, lo_s, hi_s;
+	struct phrase_unit unit;
+};
+
+static struct shift shift_of(const struct compare_pair *pair, bool turned)
+{
+	struct shift shift = {pair->shift_s, pair->shift_lo_s, pair->shift_hi_s, {0}};
+	double most = fabs(shift.shift_s);
+
+	if (turned)
+		shift = (struct shift){-pair->shift_s, -pair->shift_hi_s, -pair->shift_lo_s, {0}};
+	if (isfinite(shift.lo_s))
+		most = fmax(most, fmax(fabs(shift.lo_s), fabs(shift.hi_s)));
+	shift.unit = phrase_unit(most);
+	return shift;
+}
+
+/* Readers look whether an interval includes 0, so a limit near 0 gets another digit. */
+static const char *limit_of(struct phrase_unit unit, double limit_s)
+{
+	double steps = fabs(limit_s) * unit.per_s * pow(10, unit.digits);
+
+	if (steps >= 0.05 && steps <= 0.5)
+		unit.digits++;
+	return phrase_number(unit, limit_s, false);
+}
+
+static const char *interval_of(const struct shift *shift)
+{
+	return textf("95 %%: %s to %s", limit_of(shift->unit, shift->lo_s),
+		     limit_of(shift->unit, shift->hi_s));
+}
+
+static const char *median_of(const struct estimate *e, struct phrase_unit unit)
+{
+	double median = e->of[STATS_P50].value;
+
+	return isnan(median)
+		       ? textf("above %s %s", phrase_number(unit, e->last_s, false), unit.name)
+		       : textf("%s %s", phrase_number(unit, median, false), unit.name);
+}
+
+/* "medians 0.230 s and 0.245 s", for pairs without a shift. */
+static const char *medians_of(const struct estimate *a, const struct estimate *b)
+{
+	double most = fmax(a->of[STATS_P50].value, b->of[STATS_P50].value);
+	struct phrase_unit unit;
+
+	if (isnan(a->of[STATS_P50].value) || isnan(b->of[STATS_P50].value))
+		most = fmax(a->last_s, b->last_s);
+	unit = phrase_unit(most);
+	if (unit.digits < 2 || most < 1) /* close medians must look different */
+		unit.digits++;
+	return textf("medians %s and %s", median_of(a, unit), median_of(b, unit));
+}
+
+/* The names and figures of a pair's groups, for the sentence about it. */
+struct pair_words {
+	const char *a, *b, *of; /* "3", "4", " master-eligible nodes" */
+	const struct estimate *of_a, *of_b;
+	const char *unit; /* "trial" */
+	size_t n_pairs;	  /* that were tested together */
+};
+
+/* For groups that cannot be ranked or whose curves cross. */
+static const char *unranked_text(const struct compare_pair *pair, const struct pair_words *words)
+{
+	return textf("%s and %s%s differ%s (%s; %s)", words->a, words->b, words->of,
+		     is_crossing(pair) ? ", but neither is consistently longer" : "",
+		     medians_of(words->of_a, words->of_b), phrase_p(pair->p_of_all));
+}
+
+/* What pair->values describes. A turn has no value of its own. */
+static const char *value_name(const struct compare_pair *pair)
+{
+	if (pair->unit != COMPARE_TURN)
+		return compare_unit_names[pair->unit];
+	return compare_unit_names[pair->is_over_rounds ? COMPARE_ROUND : COMPARE_TRIAL];
+}
+
+static const char *shown_text(const struct compare_pair *pair, const struct pair_words *words)
+{
+	bool turned = compare_longer(pair) < 0;
+	struct pair_words other = {words->b,	words->a,    words->of,	    words->of_b,
+				   words->of_a, words->unit, words->n_pairs};
+	struct shift shift = shift_of(pair, turned);
+	double superiority = pair->values.superiority;
+	const char *by = "", *figures = "", *but = "";
+
+	if (!compare_longer(pair))
+		return unranked_text(pair, words);
+	words = turned ? &other : words; /* b is the longer one */
+	if (isfinite(shift.shift_s))
+		by = textf(" by %s %s", phrase_number(shift.unit, shift.shift_s, false),
+			   shift.unit.name);
+	if (isnan(shift.shift_s))
+		figures = textf("%s; ", medians_of(words->of_b, words->of_a));
+	else if (isfinite(shift.lo_s))
+		figures = textf("%s; ", interval_of(&shift));
+	/* The measurement error alone could explain the difference. */
+	if (pair->values.bound_lo_s <= 0 && pair->values.bound_hi_s >= 0)
+		but = ", which is within the measurement error";
+	if (!isnan(superiority))
+		figures = textf("%slonger in %s %% of %s pairs; ", figures,
+				phrase_percent(turned ? 1 - superiority : superiority),
+				value_name(pair));
+	return textf("longer with %s than with %s%s%s (%s%s)%s", words->b, words->a, words->of, by,
+		     figures, phrase_p(pair->p_of_all), but);
+}
+
+/* The interval may exclude 0 although the corrected p shows no difference, so the sentence then
+ * mentions the correction. */
+static const char *not_shown_text(const struct compare_pair *pair, const struct pair_words *words)
+{
+	struct shift shift = shift_of(pair, false);
+	const char *corrected = "", *figures = medians_of(words->of_a, words->of_b);
+
+	if (pair->p < COMPARE_ALPHA)
+		corrected = " after correction for all comparisons";
+	if (isfinite(shift.shift_s))
+		figures = textf("shift %s %s%s", phrase_number(shift.unit, shift.shift_s, true),
+				shift.unit.name,
+				isfinite(shift.lo_s) ? textf(", %s", interval_of(&shift)) : "");
+	return textf("no significant difference between %s and %s%s%s (%s)", words->a, words->b,
+		     words->of, corrected, figures);
+}
+
+static const char *too_few_text(const struct compare_pair *pair, const struct pair_words *words)
+{
+	bool has_pairs = words->n_pairs > 1 && pair->unit != COMPARE_TURN;
+
+	return textf("too few %ss to compare %s and %s%s (%zu and %zu; %sat least %zu of each are "
+		     "needed)",
+		     words->unit, words->a, words->b, words->of, pair->n_a, pair->n_b,
+		     has_pairs ? textf("with %zu pairs, ", words->n_pairs) : "",
+		     compare_fewest(has_pairs ? words->n_pairs : 1));
+}
+
+/* "3.9 to 4.4 s" */
+static const char *range_of(const struct estimate *e, struct phrase_unit unit)
+{
+	const char *least = phrase_number(unit, e->of[STATS_MIN].value, false);
+
+	if (e->n_censored)
+		return textf("%zu of %zu timed out", e->n_censored, e->n);
+	return textf("%s to %s %s", least, phrase_number(unit, e->last_s, false), unit.name);
+}
+
+const char *compare_apart(const struct comparisons *c, enum metric metric,
+			  const struct compare_pair *pair)
+{
+	size_t longer = pair->apart > 0 ? pair->b : pair->a;
+	size_t shorter = pair->apart > 0 ? pair->a : pair->b;
+	const struct estimate *of_longer = &c->grouping->groups.v[longer].estimates[metric];
+	const struct estimate *of_shorter = &c->grouping->groups.v[shorter].estimates[metric];
+
+	return textf("every trial with %s was slower than every one with %s%s (%s against %s)",
+		     compare_name(c, longer), compare_name(c, shorter), compare_noun(c),
+		     range_of(of_longer, phrase_unit(of_longer->last_s)),
+		     range_of(of_shorter, phrase_unit(of_shorter->last_s)));
+}
+
+/* Why trials that do not overlap show no difference. */
+static const char *doubt_of(const struct compare_pair *pair)
+{
+	size_t n = pair->n_a < pair->n_b ? pair->n_a : pair->n_b;
+	const char *unit = compare_unit_names[pair->unit];
+
+	return textf("with %s of each, a test cannot rule out chance",
+		     phrase_count(n, unit, textf("%ss", unit)));
+}
+
+static const char *result_of(const struct compare_pair *pair, const struct pair_words *words)
+{
+	switch (pair->verdict) {
+	case COMPARE_SHOWN:
+		return shown_text(pair, words);
+	case COMPARE_NOT_SHOWN:
+		return not_shown_text(pair, words);
+	case COMPARE_TOO_FEW:
+		return too_few_text(pair, words);
+	case COMPARE_UNKNOWN:
+		return textf("%s and %s%s: no trial finished within its limit", words->a, words->b,
+			     words->of);
+	case COMPARE_EQUAL:
+		break;
+	}
+	return textf("%s and %s%s: all values are the same", words->a, words->b, words->of);
+}
+
+const char *compare_sentence(const struct comparisons *c, const struct comparison *comparison,
+			     const struct compare_pair *pair)
+{
+	const struct pair_words words = {compare_name(c, pair->a),
+					 compare_name(c, pair->b),
+					 compare_noun(c),
+					 pair->of_a,
+					 pair->of_b,
+					 compare_unit_names[pair->unit],
+					 comparison->n_tested};
+
+	if (pair->apart && pair->verdict != COMPARE_SHOWN)
+		return textf("%s: the trials do not overlap: %s; %s.", title_of(c, comparison),
+			     compare_apart(c, comparison->metric, pair), doubt_of(pair));
+	return textf("%s: %s.", title_of(c, comparison), result_of(pair, &words));
+}
+
+const char *compare_drift(const struct comparisons *c, const struct comparison *comparison,
+			  const struct compare_group *group)
+{
+	const char *label = compare_name(c, group->place),
+		   *stratum = compare_stratum(c, comparison);
+	const char *with = "";
+
+	if (!(group->trend_p_holm < COMPARE_ALPHA))
+		return NULL;
+	if (strcmp(label, "all") != 0)
+		with = textf("with %s%s%s%s, ", label, compare_noun(c), *stratum ? ", " : "",
+			     stratum);
+	return textf("%s: %slater trials took %s (Kendall's tau %+.2f, %s; %zu trials).",
+		     metric_titles[comparison->metric], with,
+		     group->trend.tau > 0 ? "longer" : "less time", group->trend.tau,
+		     phrase_p(group->trend_p_holm), group->n);
+}
+
+const char *compare_order(const struct comparisons *c, enum metric metric)
+{
+	size_t n = 0, n_in_sequence = 0, n_studies = 0;
+	const char *which = "The compared trials ran", *when;
+
+	vec_for (comparison, &c->all)
+		vec_for (pair, &comparison->pairs)
+			if (metric == N_METRICS || comparison->metric == metric) {
+				n++;
+				/* nearly all trials of one group ran after those of the other */
+				n_in_sequence += pair->after < 0.1 || pair->after > 0.9;
+				n_studies += pair->unit == COMPARE_DRILL;
+			}
+	if (n_in_sequence && n_studies)
+		when = "one after the other or at different times";
+	else if (n_in_sequence)
+		when = "one after the other";
+	else if (n_studies)
+		when = "at different times";
+	else
+		return NULL;
+	if (n_in_sequence + n_studies != n)
+		which = textf("In %zu of %zu pairs, the trials ran", n_in_sequence + n_studies, n);
+	return textf("%s %s; a changed machine could look like a difference.", which, when);
+}
+
+const char *compare_too_few(const struct comparisons *c, const struct comparison *comparison)
+{
+	return textf("%s: too few %ss to compare these %zu set-ups; each needs at least %zu.",
+		     title_of(c, comparison), compare_unit_names[comparison->unit],
+		     comparison->groups.n,
+		     compare_fewest(comparison->unit == COMPARE_TURN ? 1 : comparison->n_tested));
+}
+
+/* "all", "3" */
+static const char *how_many(size_t n, size_t n_all)
+{
+	return n == n_all ? "all" : textf("%zu", n);
+}
+
+static void add_reason(struct str *reasons, const char *reason)
+{
+	phrase_comma(reasons);
+	str_add(reasons, reason);
+}
+
+const char *compare_rest(const struct comparisons *c)
+{
+	size_t of[COMPARE_UNKNOWN + 1] = {0}, n = 0;
+	struct str reasons = STR_INIT;
+	const char *other, *why, *unit = "";
+
+	vec_for (comparison, &c->all)
+		vec_for (pair, &comparison->pairs) {
+			if (pair->verdict == COMPARE_TOO_FEW)
+				unit = compare_unit_names[pair->unit];
+			of[pair->verdict]++;
+			n += pair->verdict != COMPARE_SHOWN;
+		}
+	if (!n)
+		return NULL;
+	if (of[COMPARE_TOO_FEW]) {
+		const char *verb = of[COMPARE_TOO_FEW] == 1 && n > 1 ? "has" : "have";
+
+		add_reason(&reasons, textf("%s %s too few %ss", how_many(of[COMPARE_TOO_FEW], n),
+					   verb, unit));
+	}
+	if (of[COMPARE_UNKNOWN])
+		add_reason(&reasons,
+			   textf("in %s no trial finished", how_many(of[COMPARE_UNKNOWN], n)));
+	if (of[COMPARE_EQUAL])
+		add_reason(&reasons,
+			   textf("in %s all values are the same", how_many(of[COMPARE_EQUAL], n)));
+	why = reasons.n ? textf(": %s", keep_str(&reasons)) : "";
+	other = of[COMPARE_SHOWN] ? "other " : "";
+	return n == 1 ? textf("The %spair shows no difference%s.", other, why)
+		      : textf("None of the %s%zu pairs shows a difference%s.", other, n, why);
+}
+
+const char *compare_all_at_once(const struct comparisons *c, const struct comparison *comparison)
+{
+	const char *result = comparison->censored ? "no trial finished" : "all values are the same";
+
+	if (comparison->pairs.n)
+		return NULL;
+	if (!isnan(comparison->p))
+		result = textf("there is %s significant difference (%s %.2f, %s)",
+			       compare_is_shown_of_all(comparison) ? "a" : "no", comparison->test,
+			       comparison->statistic, phrase_p(comparison->p_holm));
+	return textf("%s: across all %zu set-ups, %s; too many to compare in pairs.",
+		     title_of(c, comparison), comparison->groups.n, result);
+}
+
+const char *compare_rest_of_all(const struct comparisons *c)
+{
+	size_t n = 0, n_shown = 0;
+
+	vec_for (comparison, &c->all) {
+		n += !comparison->pairs.n;
+		n_shown += compare_is_shown_of_all(comparison);
+	}
+	if (n == n_shown)
+		return NULL;
+	return textf("Comparing all set-ups at once shows no difference in %zu of %zu cases; there "
+		     "are too many set-ups to compare in pairs.",
+		     n - n_shown, n);
+}

@@ -1,0 +1,40 @@
+/* compare_words: puts the results of comparisons into sentences. */
+#ifndef REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
+#define REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
+
+#include "report/compare/compare.h"
+
+/* "Re-election (stop): no significant difference between 3 and 4 master-eligible nodes (shift +0.05
+ * s, 95 %: -0.10 to 0.21)." */
+const char *compare_sentence(const struct comparisons *comparisons,
+			     const struct comparison *comparison, const struct compare_pair *pair);
+/* "every trial with 5 was slower than every one with 3 master-eligible nodes (15.2 to 19.1 s
+ * against 3.9 to 4.4 s)". pair->apart must not be 0. */
+const char *compare_apart(const struct comparisons *comparisons, enum metric metric,
+			  const struct compare_pair *pair);
+/* "shown", "not shown", "too few", "equal", "no trial finished"; or "shown, crossing" if
+ * neither group is consistently longer. */
+const char *compare_difference(const struct compare_pair *pair);
+/* "Re-election: with 4 master-eligible nodes, later trials took longer (...)." NULL: no drift is
+ * shown. */
+const char *compare_drift(const struct comparisons *comparisons,
+			  const struct comparison *comparison, const struct compare_group *group);
+/* For compare_is_too_few: "Re-election: too few trials to compare these 3 set-ups; each needs at
+ * least 6." */
+const char *compare_too_few(const struct comparisons *comparisons,
+			    const struct comparison *comparison);
+/* Why pairs show no difference: "None of the 200 pairs shows a difference: all have too few
+ * trials." NULL: all pairs show one. */
+const char *compare_rest(const struct comparisons *comparisons);
+/* The test of all groups at once, if there are too many for pairs: "Re-election (stop): across all
+ * 21 set-ups, there is no significant difference (Kruskal-Wallis 4.65, p = 0.10); too many to
+ * compare in pairs." NULL: there are pairs. */
+const char *compare_all_at_once(const struct comparisons *comparisons,
+				const struct comparison *comparison);
+/* In how many cases that test shows no difference. NULL: in none. */
+const char *compare_rest_of_all(const struct comparisons *comparisons);
+/* A warning if groups ran one after the other or in different studies, because the machine may have
+ * changed in between. metric: only its pairs, or all with N_METRICS. NULL: no warning. */
+const char *compare_order(const struct comparisons *comparisons, enum metric metric);
+
+#endif

@@ -1,0 +1,187 @@
+#include "report/compare/conditions.h"
+#include "lib/str.h"
+#include "report/aggregate/factor.h"
+#include "report/out/column.h"
+#include "schema/sql.h"
+#include <string.h>
+
+static bool is_in_list(const char *list, const char *value)
+{
+	size_t n = strlen(value);
+
+	for (const char *p = list; p; p = strstr(p, ", ")) {
+		p += p == list ? 0 : 2;
+		if (strncmp(p, value, n) == 0 && (!p[n] || strncmp(p + n, ", ", 2) == 0))
+			return true;
+	}
+	return false;
+}
+
+/* A new condition gets a place for the value of each side. */
+static struct condition *find_or_add_condition(struct conditions *all, const char *what)
+{
+	struct condition *condition;
+
+	vec_each (condition, &all->all)
+		if (strcmp(condition->what, what) == 0)
+			return condition;
+	keep_push(&all->all, (struct condition){.what = what});
+	condition = &all->all.v[all->all.n - 1];
+	while (condition->values.n < all->labels.n)
+		keep_push(&condition->values, NULL);
+	return condition;
+}
+
+static void add_value(const char **present, const char *value)
+{
+	if (!*present)
+		*present = value;
+	else if (!is_in_list(*present, value))
+		*present = textf("%s, %s", *present, value);
+}
+
+static size_t find_or_add_side(struct conditions *conditions, const char *label)
+{
+	size_t i = 0;
+
+	while (i < conditions->labels.n && strcmp(conditions->labels.v[i], label) != 0)
+		i++;
+	if (i == conditions->labels.n)
+		keep_push(&conditions->labels, label);
+	return i;
+}
+
+static void load_side(const struct condition_side *side, bool is_cluster, struct conditions *to,
+		      struct err *err)
+{
+	size_t place = find_or_add_side(to, side->label);
+
+	store_for (row, side->store, SQL_REPORT_CONDITIONS, err, STORE_INT(side->study_id),
+		   STORE_TEXT(is_cluster ? side->label : "")) {
+		const char *what = text_column(row, REPORT_CONDITIONS_WHAT);
+		const char *value = text_column(row, REPORT_CONDITIONS_VALUE);
+
+		if (what && value)
+			add_value(&find_or_add_condition(to, what)->values.v[place], value);
+	}
+}
+
+static void keep_differences(struct conditions *conditions)
+{
+	struct condition *condition;
+	size_t n_kept = 0;
+
+	vec_each (condition, &conditions->all) {
+		bool differs = false;
+
+		for (size_t i = 0; i < condition->values.n; i++) {
+			const char **value = &condition->values.v[i];
+
+			if (!*value)
+				*value = "-";
+			differs |= strcmp(*value, condition->values.v[0]) != 0;
+		}
+		if (differs)
+			conditions->all.v[n_kept++] = *condition;
+	}
+	conditions->all.n = n_kept;
+}
+
+/* are_clusters: of each side's study, only the cluster with the side's label counts. */
+static int load_sides(const struct condition_side *sides, size_t n, bool are_clusters,
+		      struct conditions *ret, struct err *err)
+{
+	*ret = (struct conditions){0};
+	for (size_t i = 0; i < n; i++)
+		find_or_add_side(ret, sides[i].label);
+	for (size_t i = 0; i < n; i++)
+		load_side(&sides[i], are_clusters, ret, err);
+	if (!err->code)
+		keep_differences(ret);
+	return err->code;
+}
+
+int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
+		    struct err *err)
+{
+	return load_sides(sides, n, false, ret, err);
+}
+
+const char *conditions_name(const struct condition *condition)
+{
+	const char *colon = strstr(condition->what, ": ");
+
+	return colon ? colon + 2 : condition->what;
+}
+
+const char *conditions_setting(const struct condition *condition)
+{
+	if (!str_starts(condition->what, "in force: ") &&
+	    !str_starts(condition->what, "kernel setting: net.ipv4.tcp_"))
+		return NULL;
+	for (size_t i = 0; i < condition->values.n; i++)
+		if (strcmp(condition->values.v[i], "-") == 0 ||
+		    strstr(condition->values.v[i], ", "))
+			return NULL;
+	return conditions_name(condition);
+}
+
+typedef VEC(struct condition_side) side_list;
+
+static void list_clusters(struct store *store, const struct model *model, side_list *ret)
+{
+	vec_for (arm, &model->arms) {
+		const char *label;
+
+		if (arm->cluster == MODEL_NO_CLUSTER)
+			continue;
+		label = model->clusters.v[arm->cluster].label;
+		if (!ret->n || !str_same(ret->v[ret->n - 1].label, label))
+			vec_push(ret,
+				 (struct condition_side){store, model->studies.v[0].id, label});
+	}
+}
+
+/* Whether the clusters have more or fewer nodes only because of their master-eligible ones. */
+static bool have_same_other_nodes(const struct model *model)
+{
+	const struct model_cluster *first = model->clusters.v;
+
+	vec_for (cluster, &model->clusters)
+		if (cluster->n_nodes - cluster->master_eligible !=
+		    first->n_nodes - first->master_eligible)
+			return false;
+	return true;
+}
+
+static void drop_planned(const struct model *model, struct conditions *conditions)
+{
+	factor_names factors;
+	size_t n_kept = 0;
+
+	factor_known(model, &factors);
+	if (have_same_other_nodes(model))
+		keep_push(&factors, "nodes (JVMs)");
+	vec_for (condition, &conditions->all)
+		if (!factor_has(&factors, conditions_name(condition)))
+			conditions->all.v[n_kept++] = *condition;
+	conditions->all.n = n_kept;
+}
+
+int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
+			struct err *err)
+{
+	vec_auto side_list sides = {0};
+
+	*ret = (struct conditions){0};
+	if (model->studies.n == 1)
+		list_clusters(store, model, &sides);
+	else
+		vec_for (study, &model->studies)
+			vec_push(&sides, (struct condition_side){store, study->id, study->label});
+	if (sides.n < 2 || load_sides(sides.v, sides.n, model->studies.n == 1, ret, err))
+		return err->code;
+	if (model->studies.n == 1)
+		drop_planned(model, ret);
+	return 0;
+}

@@ -1,0 +1,40 @@
+/* conditions: the other ways in which compared studies differ: product, version, settings, nodes,
+ * polls, limits, host, kernel settings. Any of them may be the cause of a difference in times. */
+#ifndef REJOIN_REPORT_COMPARE_CONDITIONS_H
+#define REJOIN_REPORT_COMPARE_CONDITIONS_H
+
+#include "lib/err.h"
+#include "lib/vec.h"
+#include "report/model/model.h"
+
+/* One of the compared studies. Studies with the same label form one side of the comparison. */
+struct condition_side {
+	struct store *store;
+	int64_t study_id;
+	const char *label; /* "A" */
+};
+
+struct condition {
+	const char *what; /* "version", "poll.fast", "in force: cluster.election.back_off_time" */
+	VEC(const char *) values; /* of each side: "8.19.0", "3, 4"; "-": not set or not recorded */
+};
+
+struct conditions {
+	VEC(struct condition) all; /* only those that differ, in a fixed order */
+	VEC(const char *) labels;  /* of the sides, as they were given */
+};
+
+int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
+		    struct err *err);
+/* The sides are the model's studies, in their order. If there is only one, they are its clusters,
+ * and what the plan varies on purpose is left out. */
+int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
+			struct err *err);
+
+/* The name of the setting, if the condition is one that decides how long a failover takes and each
+ * side has one known value of it; else NULL. */
+const char *conditions_setting(const struct condition *condition);
+/* What a sentence calls the condition: "net.ipv4.tcp_retries2", "version". */
+const char *conditions_name(const struct condition *condition);
+
+#endif

@@ -1,0 +1,343 @@
+#include "report/gate/gate.h"
+#include "report/aggregate/recorded.h"
+#include "report/compare/compare.h"
+#include "report/gate/gate_probes.h"
+#include "report/out/phrase.h"
+#include "schema/types/interval.h"
+#include <math.h>
+#include <string.h>
+
+const char *const gate_verdict_names[N_GATE_VERDICTS] = {"pass", "fail", "undecided"};
+
+/* These functions return what is known of a value, before it is compared with the limit. */
+
+static struct gate_result make_unknown(size_t n, size_t needs, const char *reason)
+{
+	return (struct gate_result){
+		.value = NAN, .lo = NAN, .hi = NAN, .n = n, .needs = needs, .reason = reason};
+}
+
+static struct gate_result make_result(double value, double lo, double hi, size_t n)
+{
+	return (struct gate_result){.value = value, .lo = lo, .hi = hi, .n = n};
+}
+
+/* Extremes were observed, so only the measurement error makes them uncertain. A trial that timed
+ * out has no upper limit: it may be the longest, or even the shortest if it was given up early. */
+static struct gate_result result_of_extreme(const struct model *model, const struct group *group,
+					    enum metric metric, enum stats_figure figure)
+{
+	const struct estimate *e = &group->estimates[metric];
+	bool max = figure == STATS_MAX;
+	double lo = max ? 0 : INFINITY, hi = lo;
+	vec_auto group_trials trials = {0};
+
+	group_collect(model, group, metric, &trials);
+	vec_for (trial, &trials) {
+		double upper = trial->censored ? INFINITY : trial->hi;
+
+		lo = max ? fmax(lo, trial->lo) : fmin(lo, trial->lo);
+		hi = max ? fmax(hi, upper) : fmin(hi, upper);
+	}
+	return make_result(e->of[figure].value, lo, hi, e->n);
+}
+
+static struct gate_result result_of_quantile(const struct model *model, const struct group *group,
+					     const struct requirement *r)
+{
+	const struct estimate *e = &group->estimates[r->metric];
+	const struct estimate_figure *f = &e->of[r->figure];
+	struct gate_result result = make_result(f->value, f->ci_lo, f->ci_hi, e->n);
+
+	if (f->ci_needs) {
+		result = make_unknown(e->n, f->ci_needs,
+				      textf("an interval for %s needs %zu trials",
+					    stats_names[r->figure], f->ci_needs));
+		result.value = f->value;
+	} else if (e->n_censored == e->n) {
+		/* All trials timed out. Each took at least as long as the first one given up. */
+		result.lo = result_of_extreme(model, group, r->metric, STATS_MIN).lo;
+		result.hi = INFINITY;
+	} else if (isnan(f->ci_lo)) {
+		result.lo = 0; /* too few trials ended for the curve to have limits here */
+		result.hi = INFINITY;
+	} else if (!isnan(f->value)) {
+		result.lo = fmax(0, f->ci_lo - (f->value - f->lo));
+		result.hi = f->ci_hi + (f->hi - f->value);
+	}
+	return result;
+}
+
+static struct gate_result result_of_figure(const struct model *model, const struct group *group,
+					   const struct requirement *r)
+{
+	struct gate_result result;
+
+	if (!group->estimates[r->metric].n)
+		result = make_unknown(0, 0, "no trial measured it");
+	else if (r->figure == STATS_MIN || r->figure == STATS_MAX)
+		result = result_of_extreme(model, group, r->metric, r->figure);
+	else
+		result = result_of_quantile(model, group, r);
+	if (gate_probes_judge(r))
+		gate_probes_widen(model, group, r, &result);
+	return result;
+}
+
+static struct gate_result result_of_number(double value, size_t n)
+{
+	return make_result(value, value, value, n);
+}
+
+/* k of n trials; n is not 0. */
+static struct gate_result result_of_trials(const struct requirement *r, size_t k, size_t n)
+{
+	struct estimate_share share = estimate_share(k, n);
+	struct gate_result result = make_result(share.share, share.lo, share.hi, n);
+
+	if (!r->is_share)
+		return result_of_number((double)k, n);
+	if (!k && requirement_needs(r) > n)
+		result.needs = requirement_needs(r);
+	return result;
+}
+
+/* Writes that could not be checked may all be lost, so they count in hi. */
+static struct gate_result result_of_lost_writes(const struct model *model,
+						const struct group *group)
+{
+	struct gate_result result = result_of_number((double)group->n_lost, group->n_trials);
+	size_t n_probed = 0;
+
+	for (size_t i = 0; i < group->trials.n; i++) {
+		const struct model_trial *trial = &model->trials.v[group->trials.v[i]];
+
+		if (!outcome_counts(trial->outcome))
+			continue;
+		n_probed += trial->acknowledged >= 0;
+		if (trial->acknowledged > 0 && trial->lost < 0)
+			result.hi += (double)trial->acknowledged;
+	}
+	return n_probed ? result : make_unknown(0, 0, "no trial had a write probe");
+}
+
+static double count_incidents(const struct model *model, const struct group *group)
+{
+	double n = 0;
+
+	for (size_t s = 0; s < model->studies.n; s++)
+		for (size_t i = 0; i < group->trials.n; i++)
+			if (model->trials.v[group->trials.v[i]].study == s) {
+				n += model->studies.v[s].n_incidents;
+				break;
+			}
+	return n;
+}
+
+static struct gate_result result_of_count(const struct model *model, const struct group *group,
+					  const struct requirement *r)
+{
+	size_t n = group->n_trials;
+
+	if (!n)
+		return make_unknown(0, 0, "no trials");
+	switch (r->count) {
+	case GATE_FAILED:
+		return result_of_trials(r, group->not_recovered.k, n);
+	case GATE_CENSORED:
+		return result_of_trials(r, group->n_censored, n);
+	case GATE_CONTESTED:
+		if (!group->n_elections)
+			return make_unknown(0, 0, "no election was seen");
+		return result_of_trials(r, group->n_contested, group->n_elections);
+	case GATE_LOST_WRITES:
+		return result_of_lost_writes(model, group);
+	case GATE_N:
+		return result_of_number((double)n, n);
+	case GATE_INCIDENTS:
+		return result_of_number(count_incidents(model, group), n);
+	case GATE_FALSE_CHANGES:
+		return result_of_number((double)group->n_false_changes, n);
+	case GATE_SLOW_SEARCHES:
+	case GATE_PARTIAL_SEARCHES:
+	case GATE_FAILED_SEARCHES:
+	case GATE_FAILED_CHECKS:
+		return gate_probes_count(model, group, r);
+	case N_GATE_COUNTS:
+		break;
+	}
+	return make_unknown(0, 0, "no trial measured it");
+}
+
+static enum gate_verdict verdict_from(bool surely, bool surely_not)
+{
+	if (surely)
+		return GATE_PASS;
+	return surely_not ? GATE_FAIL : GATE_UNDECIDED;
+}
+
+/* If lo and hi are NAN, every comparison is false and the result is GATE_UNDECIDED. */
+static enum gate_verdict verdict_of_result(const struct gate_result *k, const struct requirement *r)
+{
+	switch (r->op) {
+	case GATE_LESS:
+		return verdict_from(k->hi < r->limit, k->lo >= r->limit);
+	case GATE_AT_MOST:
+		return verdict_from(k->hi <= r->limit, k->lo > r->limit);
+	case GATE_MORE:
+		return verdict_from(k->lo > r->limit, k->hi <= r->limit);
+	case GATE_AT_LEAST:
+		return verdict_from(k->lo >= r->limit, k->hi < r->limit);
+	default:
+		return verdict_from(k->lo == r->limit && k->hi == r->limit,
+				    k->lo > r->limit || k->hi < r->limit);
+	}
+}
+
+/* "1 no_rejoin, 1 gate_failed" */
+static const char *failed_text(const struct group *group)
+{
+	struct str text = STR_INIT;
+
+	for (int o = 0; o < N_OUTCOMES; o++)
+		if (o != OUTCOME_RECOVERED && outcome_counts((enum outcome)o) && group->n_of[o]) {
+			phrase_comma(&text);
+			str_addf(&text, "%zu %s", group->n_of[o], outcome_names[o]);
+		}
+	return keep_str(&text);
+}
+
+static const char *reason_of(const struct gate_result *k, const struct model *model,
+			     const struct group *group)
+{
+	const struct requirement *r = k->requirement;
+	const char *of_probes = gate_probes_judge(r) ? gate_probes_reason(model, group, k) : NULL;
+
+	if (of_probes)
+		return of_probes;
+	if (k->verdict == GATE_FAIL && r->is_count && r->count == GATE_FAILED)
+		return failed_text(group);
+	if (k->verdict == GATE_PASS || (k->verdict == GATE_FAIL && k->lo == k->hi))
+		return "";
+	if (k->verdict == GATE_FAIL)
+		return "the whole interval is beyond the limit";
+	if (k->needs)
+		return textf("needs %zu trials without a single case", k->needs);
+	if (r->is_count && r->count == GATE_LOST_WRITES)
+		return "some writes could not be checked";
+	return "the limit is inside the interval";
+}
+
+/* If group is NULL, result must already have a reason. */
+static void add_result(struct gate *gate, const struct requirement *r, size_t place,
+		       const struct model *model, const struct group *group,
+		       struct gate_result result)
+{
+	result.requirement = r;
+	result.group = place;
+	result.verdict = verdict_of_result(&result, r);
+	if (!result.reason && group)
+		result.reason = reason_of(&result, model, group);
+	if (result.verdict != GATE_UNDECIDED)
+		result.needs = 0;
+	gate->n_of[result.verdict]++;
+	keep_push(&gate->results, result);
+}
+
+static bool applies_to_group(const struct requirement *r, const struct model *model,
+			     const struct group *group)
+{
+	bool is_noop = compare_is_noop(model, group);
+
+	/* Without a fault, times are only noise floors, and there should be no election. */
+	if (!r->is_count || r->count == GATE_CONTESTED)
+		return !is_noop;
+	/* After a fault, a change of master is not false. */
+	if (r->count == GATE_FALSE_CHANGES)
+		return is_noop;
+	return true;
+}
+
+struct gate gate_make(const struct recording *recording, const struct requirement *requirements,
+		      size_t n)
+{
+	const struct recording *full = recorded_in_full(recording);
+	const struct model *model = &full->model;
+	struct gate gate = {0};
+
+	for (size_t i = 0; i < n; i++) {
+		const struct requirement *r = &requirements[i];
+		size_t before = gate.results.n;
+
+		for (size_t g = 0; g < full->grouping.groups.n; g++) {
+			const struct group *group = &full->grouping.groups.v[g];
+
+			if (applies_to_group(r, model, group))
+				add_result(&gate, r, g, model, group,
+					   r->is_count ? result_of_count(model, group, r)
+						       : result_of_figure(model, group, r));
+		}
+		if (gate.results.n == before)
+			add_result(&gate, r, GATE_NO_GROUP, model, NULL,
+				   make_unknown(0, 0, "no trial that it applies to"));
+	}
+	return gate;
+}
+
+static bool has_requirement(const gate_requirements *all, const char *text)
+{
+	vec_for (r, all)
+		if (strcmp(r->text, text) == 0)
+			return true;
+	return false;
+}
+
+int gate_planned(const struct model *model, gate_requirements *ret, struct err *err)
+{
+	vec_for (study, &model->studies)
+		vec_for (text, &study->record.require) {
+			struct requirement r;
+
+			if (has_requirement(ret, *text))
+				continue;
+			if (requirement_parse(*text, &r, err) == 0)
+				keep_push(ret, r);
+		}
+	return err->code;
+}
+
+struct gate gate_make_planned(const struct recording *recording)
+{
+	struct err ignored = ERR_INIT;
+	gate_requirements all = {0};
+
+	gate_planned(&recording->model, &all, &ignored);
+	return gate_make(recording, all.v, all.n);
+}
+
+bool gate_holds(const struct gate *gate)
+{
+	return gate->results.n && gate->n_of[GATE_PASS] == gate->results.n;
+}
+
+bool gate_is_vague(const struct gate_result *result)
+{
+	const struct requirement *r = result->requirement;
+
+	return !r->is_count && (r->figure == STATS_MIN || r->figure == STATS_MAX) &&
+	       isfinite(result->hi) && interval_is_vague(result->lo, result->hi);
+}
+
+const char *gate_value_text(const struct requirement *requirement, double value)
+{
+	if (!isfinite(value))
+		return isnan(value) ? "-" : "no limit";
+	if (!requirement->is_count)
+		return textf("%.3f s", value);
+	if (!requirement->is_share)
+		return textf("%.0f", value);
+	/* One digit more than in a sentence, because it is compared with a limit. */
+	if (value >= 0.0005 && value < 0.9995)
+		return textf("%.1f %%", value * 100);
+	return textf("%s %%", phrase_percent(value));
+}

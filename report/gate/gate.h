@@ -1,0 +1,61 @@
+/* gate: does a recording meet its requirements? Each requirement passes, fails or is undecided for
+ * each group of trials.
+ *
+ * A quantile or a share passes if its whole 95 % interval meets the limit, and fails if no part of
+ * it does. The interval of a quantile allows for neighbouring trials that are alike
+ * (estimate_series), and is widened by the measurement error. If the limit lies within the
+ * interval, or if there are too few trials for one, the requirement is undecided. Counts, min and
+ * max are facts about the recording, so their only interval is that of the measurement. Nothing
+ * passes without trials. schema/types/require.h has the kinds of requirement, and parses them. */
+#ifndef REJOIN_REPORT_GATE_GATE_H
+#define REJOIN_REPORT_GATE_GATE_H
+
+#include "lib/str.h"
+#include "report/aggregate/selection.h"
+#include "schema/types/require.h"
+
+enum gate_verdict { GATE_PASS, GATE_FAIL, GATE_UNDECIDED, N_GATE_VERDICTS };
+extern const char *const gate_verdict_names[N_GATE_VERDICTS]; /* "pass", "fail", "undecided" */
+
+#define GATE_NO_GROUP SIZE_MAX
+
+struct gate_result {
+	const struct requirement *requirement;
+	size_t group; /* index into the grouping; GATE_NO_GROUP: it applies to none */
+	enum gate_verdict verdict;
+	size_t n; /* trials (or elections) behind the value */
+	/* In the unit of the requirement's limit. The true value is taken to lie in [lo, hi]; both
+	 * are equal if it is certain. NAN: not known; hi INFINITY: no upper limit. */
+	double value, lo, hi;
+	size_t needs; /* if undecided for want of trials: how many an interval needs, or a share to
+			 pass; else 0 */
+	const char *reason; /* in a few words; empty if it passed, or if a certain value failed */
+};
+
+struct gate {
+	VEC(struct gate_result) results; /* by requirement, then by group */
+	size_t n_of[N_GATE_VERDICTS];
+};
+
+/* requirements must outlive the result. Groups without a fault (noop) are skipped by requirements
+ * about times after a fault or about elections; false_changes skips all other groups. */
+struct gate gate_make(const struct recording *recording, const struct requirement *requirements,
+		      size_t n);
+/* Adds the requirements of all plans (study.require) to ret, each once. Their texts point into the
+ * model. A requirement that cannot be parsed is left out, and the first such error is returned. */
+typedef VEC(struct requirement) gate_requirements;
+int gate_planned(const struct model *model, gate_requirements *ret, struct err *err);
+/* gate_make with the requirements of all plans. */
+struct gate gate_make_planned(const struct recording *recording);
+/* Whether there is at least one result and all of them passed. */
+bool gate_holds(const struct gate *gate);
+
+/* Whether value is a single time, min or max, of which so little is known that its middle would
+ * mislead. Show lo and hi then. */
+bool gate_is_vague(const struct gate_result *result);
+
+/* Returns a value in the unit of the requirement's limit: "4.210 s", "3", "17.0 %"; "-" if it is
+ * not known, "no limit" if it is infinite. */
+const char *gate_value_text(const struct requirement *requirement, double value);
+
+#endif

@@ -1,0 +1,266 @@
+#include "report/verbs/fleet.h"
+#include "lib/clock.h"
+#include "report/findings/about.h"
+#include "report/out/column.h"
+#include "report/out/interrupt.h"
+#include "report/out/phrase.h"
+#include "schema/sql.h"
+#include <math.h>
+#include <string.h>
+
+enum { DAY = 10 }; /* the length of "2026-01-31" */
+
+static struct fleet_row *row_of(struct fleet *fleet, const struct model *model, size_t study)
+{
+	struct fleet_row key = {.name = model->studies.v[study].name, .longest = FLEET_NO_TIME};
+	struct fleet_row *row;
+
+	vec_for (cluster, &model->clusters) {
+		if (cluster->study != study || key.product)
+			continue;
+		key.product = cluster->product;
+		if (cluster->driver && strcmp(cluster->driver, "local") != 0)
+			key.uuid = cluster->uuid;
+	}
+	vec_each (row, &fleet->rows)
+		if (str_same(row->uuid, key.uuid) &&
+		    (key.uuid ||
+		     (strcmp(row->name, key.name) == 0 &&
+		      (!row->product || !key.product || str_same(row->product, key.product)))))
+			return row;
+	keep_push(&fleet->rows, key);
+	return &fleet->rows.v[fleet->rows.n - 1];
+}
+
+/* Tells clusters of the same name apart. */
+static const char *name_of(const struct fleet *fleet, const struct fleet_row *row)
+{
+	vec_for (other, &fleet->rows)
+		if (other != row && strcmp(other->name, row->name) == 0 &&
+		    (row->uuid || (row->product && !other->uuid)))
+			return textf("%s (%.*s)", row->name, row->uuid ? 8 : 20,
+				     row->uuid ? row->uuid : row->product);
+	return row->name;
+}
+
+static void add_findings(struct fleet_row *row, const struct study_record *record)
+{
+	char today[32];
+
+	clock_utc_text(clock_anchor_read().utc_us, today);
+	vec_for (s, &record->sign_offs) {
+		if (!study_is_finding(s) || study_resolution(record, s->finding))
+			continue;
+		row->n_open++;
+		row->n_overdue += s->due && strncmp(s->due, today, DAY) < 0;
+	}
+}
+
+static void add_times(struct fleet_row *row, const struct model *model, size_t study)
+{
+	model_values values = model_study_values(model, study, model_study_subject(model, study));
+
+	vec_for (value, &values) {
+		fleet_take_time(&row->longest, *value);
+		if ((*value)->censored > 0)
+			row->n_timed_out++;
+		else
+			keep_push(&row->times, model_value_s(*value));
+	}
+}
+
+void fleet_add(struct fleet *fleet, const struct recording *recording)
+{
+	const struct model *model = &recording->model;
+	struct open_items open_items = open_items_find(recording);
+
+	for (size_t i = 0; i < model->studies.n; i++) {
+		const struct model_study *study = &model->studies.v[i];
+		struct fleet_row *row = row_of(fleet, model, i);
+		struct rto_counts rto = {0};
+
+		if (study->record.rto_us)
+			rto = study_rto_counts(model, i);
+		row->rto.n += rto.n;
+		row->rto.kept += rto.kept;
+		row->rto.missed += rto.missed;
+		row->n_drills++;
+		row->n_trials += about_count(model, i, false).n_run;
+		add_times(row, model, i);
+		add_findings(row, &study->record);
+		if (row->last_drill && strcmp(study->created, row->last_drill) < 0)
+			continue;
+		row->last_drill = study->created;
+		row->name = study->name;
+		row->wrong = NULL;
+		vec_for (item, &open_items.all)
+			if (item->study == i && item->kind != OPEN_ITEM_MISSING && !row->wrong)
+				row->wrong = item->text;
+	}
+}
+
+static int by_last_drill(const void *a, const void *b)
+{
+	const struct fleet_row *x = a, *y = b;
+
+	return strcmp(x->last_drill, y->last_drill);
+}
+
+static void print_row(const struct fleet *fleet, const struct fleet_row *row, struct table *table,
+		      bool is_data)
+{
+	size_t n = row->times.n, n_all = n + row->n_timed_out;
+	size_t n_open = row->rto.n - row->rto.kept - row->rto.missed;
+	double median_s = NAN;
+
+	stats_sort(row->times.v, n);
+	table_add(table, name_of(fleet, row));
+	table_addf(table, "%.*s", DAY, row->last_drill);
+	table_addf(table, "%zu", row->n_drills);
+	table_addf(table, "%zu", row->n_trials);
+	if (n_all >= STATS_FEW)
+		median_s = stats_quantile(row->times.v, n, n_all, 0.5);
+	fleet_add_time(table, &(struct fleet_time){median_s, median_s, median_s}, is_data);
+	fleet_add_time(table, &row->longest, is_data);
+	if (row->rto.n)
+		table_addf(table, "%zu of %zu%s", row->rto.kept, row->rto.n,
+			   n_open ? textf(", %zu undecided", n_open) : "");
+	else
+		table_add(table, "");
+	if (row->n_overdue)
+		table_addf(table, "%zu open, %zu overdue", row->n_open, row->n_overdue);
+	else if (row->n_open)
+		table_addf(table, "%zu open", row->n_open);
+	else
+		table_add(table, "");
+	table_add(table, row->wrong);
+}
+
+void fleet_take_time(struct fleet_time *longest, const struct model_value *value)
+{
+	double half_s = model_half_width_s(value);
+	double s = value->censored > 0 ? INFINITY : model_value_s(value);
+
+	*longest = (struct fleet_time){fmax(longest->s, s), fmax(longest->lo_s, s - half_s),
+				       fmax(longest->hi_s, s + half_s)};
+}
+
+void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data)
+{
+	if (isnan(time->s))
+		table_add(table, "");
+	else if (isinf(time->s))
+		table_add(table, "timed out");
+	else if (is_data)
+		table_addf(table, "%.3f", time->s);
+	else
+		table_add(table, phrase_between(time->s, time->lo_s, time->hi_s, 3));
+}
+
+void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
+{
+	static const struct {
+		const char *head;
+		bool is_number;
+	} heads[] = {{"cluster", false},	{"last drill", false}, {"drills", true},
+		     {"trials", true},		{"median [s]", true},  {"worst [s]", true},
+		     {"objective kept", false}, {"findings", false},   {"now", false}};
+
+	for (size_t i = 0; i < sizeof heads / sizeof *heads; i++)
+		table_column(table, heads[i].head, heads[i].is_number);
+	vec_sort(&fleet->rows, by_last_drill);
+	vec_for (row, &fleet->rows)
+		print_row(fleet, row, table, is_data);
+}
+
+/* ---- several recordings ---- */
+
+static struct fleet_study *study_of(struct fleet *fleet, const char *uuid)
+{
+	struct fleet_study *study;
+
+	vec_each (study, &fleet->studies)
+		if (strcmp(study->uuid, uuid) == 0)
+			return study;
+	return NULL;
+}
+
+/* Keeps the copy that has more, or else the first. */
+static void compare_copies(struct fleet *fleet, struct fleet_study *kept,
+			   const struct fleet_study *other, const struct opt_args *paths,
+			   const char *name)
+{
+	static const char *const counts[] = {"trials", "sign-offs", "nodes brought back"};
+	size_t i = 0, kept_file = kept->file, other_file = other->file;
+
+	while (i < FLEET_COUNTS && kept->has[i] == other->has[i])
+		i++;
+	if (i == FLEET_COUNTS)
+		return;
+	if (other->has[i] > kept->has[i]) {
+		*kept = *other;
+		other_file = kept_file;
+	}
+	keep_push(&fleet->notes,
+		  textf("study '%s' is taken from %s, which has more %s than %s", name,
+			paths->v[kept->file], counts[i], paths->v[other_file]));
+}
+
+void fleet_choose(struct fleet *fleet, const struct opt_args *paths)
+{
+	for (size_t i = 0; i < paths->n && paths->n > 1; i++) {
+		struct err ignored = ERR_INIT;
+		struct store *store = NULL;
+
+		if (interrupt_open(paths->v[i], STORE_READ, &store, &ignored))
+			continue;
+		store_for (row, store, SQL_REPORT_COPIES, &ignored) {
+			struct fleet_study copy = {text_column(row, REPORT_COPIES_UUID),
+						   i,
+						   {store_int(row, REPORT_COPIES_N_TRIALS),
+						    store_int(row, REPORT_COPIES_N_SIGN_OFFS),
+						    store_int(row, REPORT_COPIES_N_UNDONE)}};
+			struct fleet_study *kept = study_of(fleet, copy.uuid);
+
+			if (kept)
+				compare_copies(fleet, kept, &copy, paths,
+					       text_column(row, REPORT_COPIES_NAME));
+			else
+				keep_push(&fleet->studies, copy);
+		}
+		store_close(store, &ignored);
+	}
+}
+
+/* Leaves out what is taken from another file. */
+static int drop_others(struct fleet *fleet, size_t file, struct recording *recording,
+		       struct err *err)
+{
+	struct model *model = &recording->model;
+	mem_auto bool *keep = mem_alloc((model->arms.n + 1) * sizeof *keep);
+	size_t n_wanted = 0;
+
+	vec_for (study, &model->studies) {
+		const struct fleet_study *taken = study_of(fleet, study->uuid);
+		bool is_wanted = !taken || taken->file == file;
+
+		n_wanted += is_wanted;
+		for (size_t i = 0; i < model->arms.n; i++)
+			if (&model->studies.v[model->arms.v[i].study] == study)
+				keep[i] = is_wanted;
+	}
+	if (n_wanted < model->studies.n) {
+		model_choose(model, keep);
+		grouping_make(model, NULL, false, &recording->grouping, err);
+	}
+	return err->code;
+}
+
+int fleet_open(struct fleet *fleet, const struct opt_args *paths, size_t file,
+	       const struct selection *selection, struct recording *ret, struct err *err)
+{
+	if (recording_open(paths->v[file], selection, ret, err) == 0 &&
+	    drop_others(fleet, file, ret, err))
+		recording_close(ret);
+	return err->code;
+}

@@ -1,0 +1,54 @@
+/* fleet: a row for each cluster, whatever recordings its drills are in. It is known by its uuid.
+ * Nodes that rejoin makes are a new cluster each time, so there the study's name and the product
+ * count. */
+#ifndef REJOIN_REPORT_VERBS_FLEET_H
+#define REJOIN_REPORT_VERBS_FLEET_H
+
+#include "lib/format/table.h"
+#include "report/findings/open_items.h"
+#include <math.h>
+
+/* The longest of some times. s is NAN: there is none; INFINITY: a trial timed out. */
+struct fleet_time {
+	double s, lo_s, hi_s; /* the middle, and what is certain */
+};
+#define FLEET_NO_TIME ((struct fleet_time){NAN, NAN, NAN})
+void fleet_take_time(struct fleet_time *longest, const struct model_value *value);
+/* Adds a cell, as summary shows the time. is_data: a number, for programs. */
+void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data);
+
+struct fleet_row {
+	const char *uuid;	       /* NULL: rejoin made the nodes */
+	const char *product;	       /* NULL: not known */
+	const char *name, *last_drill; /* of the last drill: its study, and "2026-01-31" */
+	const char *wrong;	       /* what is wrong now; NULL: nothing */
+	size_t n_drills, n_trials, n_timed_out;
+	VEC(double) times; /* each drill's subject, in seconds */
+	struct fleet_time longest;
+	struct rto_counts rto;	  /* of the drills that have an objective */
+	size_t n_open, n_overdue; /* findings */
+};
+enum { FLEET_COUNTS = 3 };
+/* A study, and the file that has most of it. */
+struct fleet_study {
+	const char *uuid;
+	size_t file;		   /* index into the paths of fleet_choose */
+	int64_t has[FLEET_COUNTS]; /* trials, then sign-offs, then steps that were undone */
+};
+struct fleet {
+	VEC(struct fleet_row) rows;
+	VEC(struct fleet_study) studies;
+	VEC(const char *) notes; /* for people: which of two copies is taken, if they differ */
+};
+
+/* Chooses a file for each study, because copies and merged recordings repeat them. Whatever cannot
+ * be read is left out. */
+void fleet_choose(struct fleet *fleet, const struct opt_args *paths);
+/* Opens one of these files, without the studies that are taken from others. */
+int fleet_open(struct fleet *fleet, const struct opt_args *paths, size_t file,
+	       const struct selection *selection, struct recording *ret, struct err *err);
+void fleet_add(struct fleet *fleet, const struct recording *recording);
+/* Adds heads and rows. Whatever was drilled longest ago comes first. */
+void fleet_print(struct fleet *fleet, struct table *table, bool is_data);
+
+#endif

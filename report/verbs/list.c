@@ -1,0 +1,248 @@
+/* The verb list: a line for each drill, or for each trial, of any number of recordings. */
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "lib/format/table.h"
+#include "report/findings/about.h"
+#include "report/findings/open_items.h"
+#include "report/out/phrase.h"
+#include "report/verbs/fleet.h"
+#include "report/verbs/verbs.h"
+#include <inttypes.h>
+#include <math.h>
+
+static const char *const formats[] = {"table", "md", "csv", NULL};
+
+struct list {
+	struct selection selection;
+	const char *format;
+	bool with_trials, by_cluster;
+	struct fleet fleet;
+	struct table table;
+	size_t n_files;
+};
+
+static bool is_csv(const struct list *list)
+{
+	return strcmp(list->format, "csv") == 0;
+}
+
+/* ---- a drill ---- */
+
+/* The longest time that the cluster was down. */
+static struct fleet_time worst_of(const struct model *model, size_t study)
+{
+	model_values values = model_study_values(model, study, model_study_subject(model, study));
+	struct fleet_time worst = FLEET_NO_TIME;
+
+	vec_for (value, &values)
+		fleet_take_time(&worst, *value);
+	return worst;
+}
+
+/* "n2 was left stopped", "2 of 30 not recovered", "recovered" */
+static const char *result_of(const struct trial_counts *count, const struct open_items *open_items,
+			     size_t study)
+{
+	size_t n = count->n_run;
+
+	vec_for (item, &open_items->all)
+		if (item->study == study && item->kind != OPEN_ITEM_MISSING)
+			return item->text;
+	if (n > count->n_of[OUTCOME_RECOVERED])
+		return textf("%zu of %zu not recovered", n - count->n_of[OUTCOME_RECOVERED], n);
+	vec_for (item, &open_items->all)
+		if (item->study == study)
+			return item->text;
+	return n ? "recovered" : "no trial";
+}
+
+static void add_cluster(struct table *table, const struct model *model, size_t study)
+{
+	vec_for (cluster, &model->clusters)
+		if (cluster->study == study && cluster->version) {
+			table_addf(table, "%s %s", cluster->product, cluster->version);
+			return;
+		}
+	table_add(table, "");
+}
+
+/* Past elections were kept long after they happened, so the first trial counts. */
+static const char *start_of(const struct model *model, size_t study)
+{
+	const char *first = NULL;
+
+	vec_for (trial, &model->trials)
+		if (trial->study == study && trial->started &&
+		    (!first || strcmp(trial->started, first) < 0))
+			first = trial->started;
+	return first ? first : model->studies.v[study].created;
+}
+
+static void add_drill(struct list *list, const struct recording *r,
+		      const struct open_items *open_items, size_t i)
+{
+	const struct model_study *study = &r->model.studies.v[i];
+	struct trial_counts count = about_count(&r->model, i, false);
+	struct fleet_time worst = worst_of(&r->model, i);
+	struct table *table = &list->table;
+
+	table_addf(table, "%.19s", start_of(&r->model, i));
+	table_add(table, study->name);
+	add_cluster(table, &r->model, i);
+	table_addf(table, "%zu", count.n_run);
+	fleet_add_time(table, &worst, is_csv(list));
+	table_add(table, result_of(&count, open_items, i));
+	if (list->n_files > 1)
+		table_add(table, r->path);
+}
+
+/* ---- a trial ---- */
+
+static void add_time(struct list *list, const struct model_trial *trial, enum metric metric)
+{
+	const struct model_value *value = model_after_fault(trial, metric);
+	struct fleet_time time = FLEET_NO_TIME;
+
+	if (value)
+		fleet_take_time(&time, value);
+	fleet_add_time(&list->table, &time, is_csv(list));
+}
+
+static void add_trial(struct list *list, const struct recording *r, const struct group *group,
+		      const struct model_trial *trial)
+{
+	struct table *table = &list->table;
+
+	table_addf(table, "%.19s", trial->started ? trial->started : "");
+	table_add(table, r->model.studies.v[trial->study].name);
+	table_add(table, group_label(&r->grouping, group, NULL));
+	table_addf(table, "%" PRId64, trial->id);
+	add_time(list, trial, METRIC_LASTING);
+	table_add(table, outcome_names[trial->outcome]);
+	if (list->n_files > 1)
+		table_add(table, r->path);
+	add_time(list, trial, METRIC_USABLE);
+}
+
+/* ---- the verb ---- */
+
+static int add_file(struct list *list, const struct opt_args *paths, size_t file, struct err *err)
+{
+	struct recording r;
+
+	if (fleet_open(&list->fleet, paths, file, &list->selection, &r, err))
+		return err->code;
+	report_warn_if_changed(r.path, r.store);
+	if (list->with_trials) {
+		vec_for (group, &r.grouping.groups)
+			vec_for (place, &group->trials)
+				add_trial(list, &r, group, &r.model.trials.v[*place]);
+	} else if (list->by_cluster) {
+		fleet_add(&list->fleet, &r);
+	} else {
+		struct open_items open_items = open_items_find(&r);
+
+		for (size_t i = 0; i < r.model.studies.n; i++)
+			add_drill(list, &r, &open_items, i);
+	}
+	recording_close(&r);
+	return 0;
+}
+
+static void add_heads(struct list *list)
+{
+	struct table *table = &list->table;
+
+	table_column(table, "started (UTC)", false);
+	table_column(table, "drill", false);
+	table_column(table, list->with_trials ? "set-up" : "cluster", false);
+	table_column(table, list->with_trials ? "trial" : "trials", true);
+	table_column(table, list->with_trials ? "lasting [s]" : "worst [s]", true);
+	table_column(table, "result", false);
+	if (list->n_files > 1)
+		table_column(table, "file", false);
+	if (list->with_trials)
+		table_column(table, "works again [s]", true);
+}
+
+/* Sorts the rows by their first cell, the time. */
+static int by_time(const void *a, const void *b)
+{
+	return strcmp(*(char *const *)a, *(char *const *)b);
+}
+
+static void print(struct list *list)
+{
+	struct table *table = &list->table;
+	str_auto struct str text = STR_INIT;
+
+	if (list->by_cluster)
+		fleet_print(&list->fleet, table, is_csv(list));
+	else if (table->cells.n)
+		qsort(table->cells.v, table->cells.n / table->heads.n,
+		      table->heads.n * sizeof *table->cells.v, by_time);
+	if (is_csv(list))
+		table_print_csv(table, &text);
+	else if (strcmp(list->format, "md") == 0)
+		table_print_md(table, &text);
+	else
+		table_print_within(table, 2, SIZE_MAX, &text);
+	out_text(text.s, format_is_data(list->format));
+}
+
+static int run_list(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct list list = {.format = "table", .selection.skips_log_check = true};
+	const struct opt opts[] = {
+		OPT_BOOL(0, "trials", &list.with_trials, "a line for each trial"),
+		OPT_BOOL(0, "clusters", &list.by_cluster,
+			 "a line for each cluster, least recently drilled first"),
+		OPT_TEXT(0, "since", &list.selection.since, "TIME",
+			 "only what began then or later: 30d or 2026-11-14"),
+		OPT_TEXT(0, "until", &list.selection.until, "TIME", "only what began before"),
+		OPT_TEXT(0, "where", &list.selection.where, "LEVELS",
+			 "only trials with these levels, e.g. size=4,fault=kill"),
+		FORMAT_OPT(formats, &list.format),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	struct err one = ERR_INIT;
+	int code = opt_parse(verb, opts, argc, argv, &args, err);
+
+	list.n_files = args.n;
+	if (!code && list.with_trials && list.by_cluster)
+		code = err_set(err, ERR_USAGE, "use either --trials or --clusters");
+	if (!list.by_cluster)
+		add_heads(&list);
+	if (!code)
+		fleet_choose(&list.fleet, &args);
+	vec_for (note, &list.fleet.notes)
+		log_info("%s", *note);
+	for (size_t i = 0; !code && i < args.n && one.code != ERR_USAGE; i++) {
+		one = (struct err)ERR_INIT;
+		if (add_file(&list, &args, i, &one) && !err->code)
+			*err = one;
+		else if (one.code)
+			log_error("%s", one.text);
+	}
+	if (!code && (!err->code || list.table.cells.n || list.fleet.rows.n))
+		print(&list);
+	table_done(&list.table);
+	return err->code;
+}
+
+const struct opt_verb verb_list = {
+	.name = "list",
+	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
+	.summary = "Lists the drills of recordings, the oldest first.",
+	.text = "Each line has the start, the cluster, the longest time until it worked again, and "
+		"what came of it. If that time was not recorded, it shows the time without a "
+		"lasting master. A recording that cannot be read is named, and the others "
+		"are listed all the same.\n",
+	.example = "rejoin list drills/*.sqlite --since 90d\n"
+		   "rejoin list drills/*.sqlite --clusters\n"
+		   "rejoin list drill.sqlite --trials --format csv\n",
+	.min_args = 1,
+	.max_args = -1,
+	.run = run_list,
+};

@@ -1,0 +1,264 @@
+/* The verb metrics: prints the main figures of a recording in the text format of Prometheus. */
+#include "lib/cli/out.h"
+#include "lib/format/text.h"
+#include "report/compare/compare.h"
+#include "report/findings/integrity.h"
+#include "report/findings/open_items.h"
+#include "report/out/output.h"
+#include "report/verbs/verbs.h"
+#include <ctype.h>
+#include <math.h>
+#include <string.h>
+#include <time.h>
+
+static void add_head(struct str *out, const char *name, const char *help)
+{
+	str_addf(out, "# HELP %s %s\n# TYPE %s gauge\n", name, help, name);
+}
+
+/* Adds ',name="value"', for the first label without the comma. */
+static void add_label(struct str *out, const char *name, const char *value)
+{
+	str_addf(out, "%s%s=\"", out->s[out->n - 1] == '{' ? "" : ",", name);
+	text_add_escaped(out, value, "\\\"");
+	str_add(out, "\"");
+}
+
+static void add_value(struct str *out, double value)
+{
+	if (isnan(value))
+		str_add(out, "} NaN\n");
+	else
+		str_addf(out, "} %.10g\n", value);
+}
+
+/* Drills of one cluster have the same study name, whatever their dates. */
+static void add_cluster(struct str *out, const struct recording *r, const struct group *group)
+{
+	const struct model *model = &r->model;
+	size_t study = group->trials.n ? model->trials.v[group->trials.v[0]].study : 0;
+
+	if (model->studies.n && !json_object_get(group->factors, "cluster"))
+		add_label(out, "cluster", model->studies.v[study].name);
+}
+
+/* Begins a sample: the metric's name, and the group's factors as labels. */
+static void add_group(struct str *out, const char *name, const struct recording *r,
+		      const struct group *group)
+{
+	const struct grouping *grouping = &r->grouping;
+
+	str_addf(out, "%s{", name);
+	add_cluster(out, r, group);
+	if (r->model.studies.n == 1 && !json_object_get(group->factors, "study"))
+		add_label(out, "study", r->model.studies.v[0].label);
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		mem_auto char *label = mem_strdup(grouping->names.v[i]);
+
+		for (char *c = label; *c; c++) /* settings have dots, label names must not */
+			if (!isalnum((unsigned char)*c))
+				*c = '_';
+		add_label(out, label, group_level_text(grouping, group, i));
+	}
+}
+
+static void add_times(struct str *out, const struct recording *r, enum metric metric,
+		      const char *help)
+{
+	const char *name = textf("rejoin_%s_seconds", metric_names[metric]);
+	static const struct {
+		enum stats_figure figure;
+		const char *name;
+	} figures[] = {{STATS_P50, "median"}, {STATS_P95, "p95"}, {STATS_MAX, "worst"}};
+
+	/* These are gauges and not a summary, to which node_exporter would add a count of 0. */
+	add_head(out, name, help);
+	vec_for (group, &r->grouping.groups)
+		for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
+			const struct estimate *e = &group->estimates[metric];
+			double value = e->of[figures[i].figure].value;
+			bool is_few = e->n < STATS_FEW && figures[i].figure != STATS_MAX;
+
+			if (isnan(value) || is_few || compare_is_noop(&r->model, group))
+				continue;
+			add_group(out, name, r, group);
+			add_label(out, "figure", figures[i].name);
+			add_value(out, value);
+		}
+}
+
+static void add_trials(struct str *out, const struct recording *r)
+{
+	static const char name[] = "rejoin_trials";
+
+	add_head(out, name, "Trials by outcome, without warm-ups.");
+	vec_for (group, &r->grouping.groups)
+		for (int o = 0; o < N_OUTCOMES; o++)
+			if (group->n_of[o] || o == OUTCOME_RECOVERED) {
+				add_group(out, name, r, group);
+				add_label(out, "outcome", outcome_names[o]);
+				add_value(out, (double)group->n_of[o]);
+			}
+}
+
+static void add_requirements(struct str *out, const struct recording *r)
+{
+	static const char name[] = "rejoin_requirement_passed";
+	static const double values[N_GATE_VERDICTS] = {
+		[GATE_PASS] = 1, [GATE_FAIL] = 0, [GATE_UNDECIDED] = NAN};
+	struct gate gate = gate_make_planned(r);
+
+	if (gate.results.n)
+		add_head(out, name,
+			 "1: the trials meet study.require, 0: they do not, NaN: too few trials.");
+	vec_for (result, &gate.results) {
+		if (result->group == GATE_NO_GROUP)
+			continue;
+		add_group(out, name, r, &r->grouping.groups.v[result->group]);
+		add_label(out, "require", result->requirement->text);
+		add_value(out, values[result->verdict]);
+	}
+}
+
+static double last_trial(const struct model *model, size_t study)
+{
+	double last = NAN;
+
+	vec_for (trial, &model->trials) {
+		struct tm at = {0};
+
+		if (trial->study == study && outcome_counts(trial->outcome) && trial->started &&
+		    strptime(trial->started, "%Y-%m-%d %H:%M:%S", &at))
+			last = fmax(last, (double)timegm(&at));
+	}
+	return last;
+}
+
+static void add_study(struct str *out, const char *name, const struct model_study *study,
+		      double value)
+{
+	if (isnan(value))
+		return;
+	str_addf(out, "%s{", name);
+	add_label(out, "cluster", study->name);
+	add_label(out, "study", study->label);
+	add_value(out, value);
+}
+
+/* A sample for each study, 0 too, so that an alert can wait for a change. */
+static void add_account(struct str *out, const struct recording *r)
+{
+	static const struct {
+		const char *name, *help;
+		enum open_item_kind kind;
+	} gauges[] = {
+		{"rejoin_nodes_left_down",
+		 "Nodes that a drill has not brought back: run rejoin heal.", OPEN_ITEM_LEFT},
+		{"rejoin_cluster_left_worse",
+		 "1: the drill left the cluster worse than it was, or different.", OPEN_ITEM_WORSE},
+		{"rejoin_result_rejected", "1: the last decision about the result was a rejection.",
+		 OPEN_ITEM_REJECTED},
+		{"rejoin_study_unfinished", "1: planned trials have not been run.",
+		 OPEN_ITEM_MISSING},
+	};
+	struct open_items open_items = open_items_find(r);
+
+	for (size_t g = 0; g < sizeof gauges / sizeof *gauges; g++) {
+		add_head(out, gauges[g].name, gauges[g].help);
+		for (size_t i = 0; i < r->model.studies.n; i++) {
+			const struct open_item *item;
+			size_t n = 0;
+
+			vec_each (item, &open_items.all)
+				if (item->kind == gauges[g].kind && item->study == i)
+					n = item->kind == OPEN_ITEM_LEFT ? item->n : 1;
+			add_study(out, gauges[g].name, &r->model.studies.v[i], (double)n);
+		}
+	}
+}
+
+static void add_seal(struct str *out, const struct recording *r)
+{
+	static const char name[] = "rejoin_recording_changed";
+
+	if (!integrity_of(r).is_changed)
+		return;
+	add_head(out, name, "1: the recording does not match its seal: run rejoin verify.");
+	vec_for (study, &r->model.studies)
+		add_study(out, name, study, 1);
+}
+
+static void add_studies(struct str *out, const struct recording *r)
+{
+	static const char last[] = "rejoin_last_trial_timestamp_seconds";
+	static const char missed[] = "rejoin_objective_missed_trials";
+	const struct model *model = &r->model;
+	const struct model_study *studies = model->studies.v;
+
+	add_head(out, last, "When the last trial began.");
+	for (size_t i = 0; i < model->studies.n; i++)
+		add_study(out, last, &studies[i], last_trial(model, i));
+	add_head(out, missed, "Trials that took longer than study.rto.");
+	for (size_t i = 0; i < model->studies.n; i++)
+		if (studies[i].record.rto_us)
+			add_study(out, missed, &studies[i],
+				  (double)study_rto_counts(model, i).missed);
+}
+
+static int run_on(const char *path, const char *to, const struct selection *selection,
+		  struct err *err)
+{
+	struct recording recording;
+	str_auto struct str text = STR_INIT;
+
+	if ((to && output_check(to, path, err)) || recording_open(path, selection, &recording, err))
+		return err->code;
+	add_times(&text, &recording, METRIC_LASTING,
+		  "Time from the fault until all survivors show the master that lasts.");
+	if (recording.model.has[METRIC_USABLE])
+		add_times(&text, &recording, METRIC_USABLE,
+			  "Time from the fault until the cluster works again.");
+	add_trials(&text, &recording);
+	add_requirements(&text, &recording);
+	add_studies(&text, &recording);
+	add_account(&text, &recording);
+	add_seal(&text, &recording);
+	report_warn_if_changed(path, recording.store);
+	if (to)
+		output_write_text(to, &text, err);
+	else
+		out_text(text.s, true);
+	recording_close(&recording);
+	return err->code;
+}
+
+static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct selection selection = {.skips_log_check = true};
+	const char *to = NULL;
+	const struct opt opts[] = {
+		OUTPUT_OPT("FILE.prom", "metrics", &to),
+		SELECTION_GROUPS(&selection),
+		SELECTION_COUNT(&selection),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	return r ? r : run_on(args.v[0], to, &selection, err);
+}
+
+const struct opt_verb verb_metrics = {
+	.name = "metrics",
+	.args = "RECORDING [-o FILE.prom]",
+	.summary = "Writes the main figures of a recording for Prometheus.",
+	.text = "The file is for the textfile collector of node_exporter, and appears once it is "
+		"complete. It has the times until the cluster works again and until there is a "
+		"lasting master (worst, median from 6 trials on, p95 from 20 on), trials by "
+		"outcome, study.require, and when the last trial "
+		"began.\n",
+	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
+	.min_args = 1,
+	.max_args = 1,
+	.run = run,
+};

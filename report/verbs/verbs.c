@@ -1,0 +1,347 @@
+/* The verbs that show a recording: summary, compare, page, workbook. */
+#include "report/verbs/verbs.h"
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "report/findings/integrity.h"
+#include "report/out/interrupt.h"
+#include "report/out/output.h"
+#include "report/out/phrase.h"
+#include "report/render/compare/report.h"
+#include "report/render/page/page.h"
+#include "report/render/summary/summary.h"
+#include "report/render/workbook/workbook.h"
+#include "report/verbs/fleet.h"
+#include <string.h>
+
+static const char *const formats[] = {"table", "md", "csv", "json", NULL};
+
+void report_warn_if_changed(const char *path, struct store *store)
+{
+	struct integrity integrity = integrity_of(&(struct recording){.store = store});
+
+	/* A check that a signal has cut short says nothing about the recording. */
+	if (integrity.is_changed && !interrupt_seen())
+		log_warn("%s: %s", path, integrity.warning);
+}
+
+/* For --by cluster: a line for each cluster comes first. */
+static void add_clusters(const struct summary *summary, bool is_md, struct str *text)
+{
+	table_auto struct table table = {0};
+	struct fleet fleet = {0};
+
+	fleet_add(&fleet, summary->recording);
+	fleet_print(&fleet, &table, false);
+	if (is_md)
+		table_print_md(&table, text);
+	else
+		table_print_within(&table, 2, SIZE_MAX, text);
+	str_add(text, "\n");
+}
+
+static struct text_out text_out(struct str *to, const char *format)
+{
+	return (struct text_out){.to = to,
+				 .is_markdown = strcmp(format, "md") == 0,
+				 .columns = strcmp(format, "table") == 0 ? out_columns() : 0};
+}
+
+static void print_summary(const struct summary *summary, const char *format, bool full,
+			  struct err *err)
+{
+	const char *by = summary->recording->selection->by;
+	str_auto struct str text = STR_INIT;
+	struct text_out to = text_out(&text, format);
+
+	if (!format_is_data(format) && by && strcmp(by, "cluster") == 0)
+		add_clusters(summary, to.is_markdown, &text);
+	if (strcmp(format, "json") == 0)
+		summary_print_json(summary, &text);
+	else if (strcmp(format, "csv") == 0)
+		summary_print_csv(summary, &text);
+	else
+		summary_print(summary, full, &to, err);
+	if (!err->code)
+		out_text(text.s, format_is_data(format));
+}
+
+static int summarize(const char *path, const struct selection *selection, const char *format,
+		     bool full, struct err *err)
+{
+	bool every = format_is_data(format);
+	struct recording recording;
+	struct findings findings = {0};
+	struct summary summary = {.recording = &recording, .findings = &findings};
+
+	if (recording_open(path, selection, &recording, err))
+		return err->code;
+	for (int m = 0; m < N_METRICS; m++)
+		summary.metrics[m] = recording.metrics[m];
+	for (enum metric m = 0; every && !recording.metrics_asked && m < N_TRIAL_METRICS; m++)
+		summary.metrics[m] |= recording.model.has[m];
+	if (strcmp(format, "csv") != 0)
+		findings = findings_make(&recording);
+	else
+		report_warn_if_changed(path, recording.store);
+	print_summary(&summary, format, full, err);
+	recording_close(&recording);
+	return err->code;
+}
+
+int report_result(const char *path, size_t columns, struct str *ret_text, struct err *err)
+{
+	const struct selection everything = {.skips_log_check = true};
+	struct recording recording;
+
+	if (recording_open(path, &everything, &recording, err))
+		return err->code;
+	summary_print_brief(&recording, &(struct text_out){.to = ret_text, .columns = columns});
+	recording_close(&recording);
+	return 0;
+}
+
+static int run_summary(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	const char *format = "table";
+	bool full = false;
+	struct selection selection = {0};
+	const struct opt opts[] = {
+		OPT_BOOL(0, "full", &full, "show everything"),
+		SELECTION_OPTS(&selection),
+		FORMAT_OPT(formats, &format),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	selection.skips_log_check = !full && strcmp(format, "json") != 0;
+	return r ? r : summarize(args.v[0], &selection, format, full, err);
+}
+
+const struct opt_verb verb_summary = {
+	.name = "summary",
+	.args = "RECORDING [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
+	.summary = "Prints the result of a drill: did it work, and how long was there no master?",
+	.text = "Begins with the headline, the verdict and a table of the set-ups; --full adds the "
+		"findings and figures behind them.\n"
+		"\n"
+		"Warm-ups and aborted trials are not counted. A trial that timed out took longer "
+		"than its limit, by an unknown amount (Kaplan-Meier). Figures that need more "
+		"trials are left out: median, p25, p75, mean and sd need 6, p90 10, p95 20, p99 "
+		"100. In csv and json, p25 and p75 need only 4, sd 2, and median and mean 1. max, "
+		"mean and sd need every trial to finish.\n"
+		"\n" SELECTION_TEXT,
+	.example = "rejoin summary drill.sqlite\n"
+		   "rejoin summary drill.sqlite --where fault=kill --by size --metric spread\n"
+		   "rejoin summary drill.sqlite --format json | jq '.rows[].p95'\n",
+	.min_args = 1,
+	.max_args = 1,
+	.run = run_summary,
+};
+
+static void print_comparison_csv(const struct compare_report *report, struct str *ret_text)
+{
+	for (size_t i = 0; i < (report->is_split ? 1 : report->n_files); i++)
+		report_warn_if_changed(report->recordings[i].path, report->recordings[i].store);
+	compare_print_csv(report, ret_text);
+}
+
+static int run_compare(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	const char *format = "table";
+	struct selection selection = {.skips_log_check = true};
+	const struct opt opts[] = {
+		OPT_TEXT(0, "by", &selection.by, "FACTOR",
+			 "the factor whose levels to compare (default: size)"),
+		SELECTION_WHERE(&selection),
+		SELECTION_METRIC(&selection),
+		OPT_TEXT(0, "since", &selection.since, "TIME",
+			 "compare the drills after TIME with those before: 30d or 2026-11-14"),
+		SELECTION_UNTIL(&selection),
+		SELECTION_ADVANCED(&selection),
+		FORMAT_OPT(formats, &format),
+		OPT_END,
+	};
+	struct compare_report report = {0};
+	str_auto struct str text = STR_INIT;
+	struct text_out to;
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	if (r ||
+	    compare_report_open(args.v, args.n, &selection, format_is_data(format), &report, err))
+		return r ? r : err->code;
+	to = text_out(&text, format);
+	if (strcmp(format, "json") == 0)
+		compare_print_json(&report, &text);
+	else if (strcmp(format, "csv") == 0)
+		print_comparison_csv(&report, &text);
+	else
+		compare_print(&report, &to);
+	out_text(text.s, format_is_data(format));
+	compare_report_close(&report);
+	return 0;
+}
+
+const struct opt_verb verb_compare = {
+	.name = "compare",
+	.args = "RECORDING [RECORDING] [--by FACTOR] [--metric METRICS] [--where LEVELS]",
+	.summary = "Shows whether set-ups differ, by how much, and how many trials it would take "
+		   "to tell.",
+	.text = "Compares the levels of FACTOR (default: size) with everything else the same, or "
+		"two recordings, whose other differences are listed first. With --since, one "
+		"recording: before and after. METRICS: by default usable, lasting and rejoin, in "
+		"csv and json everything that was measured.\n"
+		"\n"
+		"Set-ups that share a cluster are compared trial by trial, others turn by turn; a "
+		"test needs 6 of each. If nothing differs, at most 5 % of the reports show a "
+		"difference.\n\n" SELECTION_TEXT,
+	.example = "rejoin compare drill.sqlite\n"
+		   "rejoin compare drill.sqlite --by fault --where size=3,5\n"
+		   "rejoin compare before.sqlite after.sqlite --metric reelection\n",
+	.min_args = 1,
+	.max_args = COMPARE_MAX_FILES,
+	.run = run_compare,
+};
+
+/* page_write or workbook_write */
+typedef int write_report(const char *path, const struct recording *recording, int64_t trial,
+			 struct err *err);
+
+static int write_file(const char *path, const char *out, const char *ending, write_report *write,
+		      int64_t trial, const struct selection *selection, struct err *err)
+{
+	mem_auto char *to = output_path(out, path, ending, err);
+	struct recording recording;
+
+	if (to && recording_open(path, selection, &recording, err) == 0) {
+		if (write(to, &recording, trial, err) == 0)
+			output_tell(to);
+		recording_close(&recording);
+	}
+	return err->code;
+}
+
+/* Several recordings: a line for each cluster. */
+static int write_clusters(const struct opt_args *paths, const char *out,
+			  const struct selection *selection, struct err *err)
+{
+	mem_auto char *to = output_path(out, "clusters", ".html", err);
+	const char *answer;
+	table_auto struct table table = {0};
+	struct fleet fleet = {0};
+	struct recording recording;
+	size_t n_wrong = 0;
+
+	if (to)
+		fleet_choose(&fleet, paths);
+	vec_for (note, &fleet.notes)
+		log_info("%s", *note);
+	for (size_t i = 0; to && i < paths->n && !err->code; i++)
+		if (fleet_open(&fleet, paths, i, selection, &recording, err) == 0) {
+			fleet_add(&fleet, &recording);
+			recording_close(&recording);
+		}
+	vec_for (row, &fleet.rows)
+		n_wrong += row->wrong || row->n_overdue;
+	answer = n_wrong ? textf("%zu of %zu clusters need attention", n_wrong, fleet.rows.n)
+			 : textf("%s; no drill has left a node down",
+				 phrase_count(fleet.rows.n, "cluster", "clusters"));
+	if (!err->code) {
+		fleet_print(&fleet, &table, false);
+		if (page_write_table(to, "Clusters", answer, &table, err) == 0)
+			output_tell(to);
+	}
+	return err->code;
+}
+
+static int run_page(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	const char *out = NULL;
+	struct selection selection = {0};
+	int64_t trial = 0;
+	const struct opt opts[] = {
+		OUTPUT_OPT("FILE.html", "page", &out),
+		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
+			   "show the timeline of this trial first (default: a median one)",
+			   OPT_ADVANCED),
+		SELECTION_OPTS(&selection),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	if (r)
+		return r;
+	if (args.n > 1)
+		return write_clusters(&args, out, &selection, err);
+	return write_file(args.v[0], out, ".html", page_write, trial, &selection, err);
+}
+
+const struct opt_verb verb_page = {
+	.name = "page",
+	.args = "RECORDING... [-o FILE.html] [--trial N] [--where LEVELS] [--by FACTORS]",
+	.summary = "Writes a recording as a web page: findings, figures, charts, trials.",
+	.text = "The page is a single file that needs no network. It works without scripts, on a "
+		"phone, in dark mode and on paper. --metric selects the times that get charts. The "
+		"same recording under the same name always gives the same bytes. Of several "
+		"recordings, it has a line "
+		"for each cluster.\n"
+		"\n" SELECTION_TEXT,
+	.example = "rejoin page drill.sqlite -o drill.html\n"
+		   "rejoin page drills/*.sqlite -o clusters.html\n",
+	.min_args = 1,
+	.max_args = -1,
+	.run = run_page,
+};
+
+/* Writes drill-raw.xlsx beside drill.xlsx. */
+static int write_raw(const char *path, const char *out, const struct selection *selection,
+		     struct err *err)
+{
+	mem_auto char *to = output_path(out, path, ".xlsx", err);
+	const char *raw = to ? textf("%.*s-raw.xlsx", (int)strlen(to) - 5, to) : NULL;
+
+	if (raw && !output_check(raw, path, err))
+		write_file(path, raw, ".xlsx", workbook_write_raw, 0, selection, err);
+	return err->code;
+}
+
+static int run_workbook(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	struct selection selection = {0};
+	const char *out = NULL;
+	bool raw = false;
+	int64_t trial = 0;
+	const struct opt opts[] = {
+		OUTPUT_OPT("FILE.xlsx", "workbook", &out),
+		OPT_BOOL(0, "raw", &raw,
+			 "also write every poll and every write, into FILE-raw.xlsx"),
+		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
+			   "show the timeline of this trial (default: a median one)", OPT_ADVANCED),
+		SELECTION_OPTS(&selection),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	if (!r && raw)
+		r = write_raw(args.v[0], out, &selection, err);
+	if (!r)
+		r = write_file(args.v[0], out, ".xlsx", workbook_write, trial, &selection, err);
+	return r;
+}
+
+const struct opt_verb verb_workbook = {
+	.name = "workbook",
+	.args = "RECORDING [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
+	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
+	.text = "Every figure of the Summary is a formula over the rows of Trials. The same "
+		"recording under the same name always gives the same bytes.\n"
+		"\n" SELECTION_TEXT,
+	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
+		   "rejoin workbook drill.sqlite -o five.xlsx --where size=5\n",
+	.min_args = 1,
+	.max_args = 1,
+	.run = run_workbook,
+};

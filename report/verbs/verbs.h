@@ -1,0 +1,32 @@
+/* verbs: the verbs of rejoin-report, all of them as a program, and options that several have. */
+#ifndef REJOIN_REPORT_VERBS_VERBS_H
+#define REJOIN_REPORT_VERBS_VERBS_H
+
+#include "lib/cli/opt.h"
+#include "lib/str.h"
+#include <string.h>
+
+/* Entries for a verb's table of options. */
+#define OUTPUT_OPT(file, what, to)                                                                 \
+	OPT_TEXT('o', "output", to, file,                                                          \
+		 "write the " what " here, replacing any file of that name")
+#define FORMAT_OPT(choices, to) OPT_CHOICE(0, "format", to, "FORMAT", choices, "output format")
+
+/* Formats for programs hold everything, those for people only what fits a screen. */
+static inline bool format_is_data(const char *format)
+{
+	return strcmp(format, "json") == 0 || strcmp(format, "csv") == 0;
+}
+
+extern const struct opt_verb verb_summary, verb_compare, verb_gate, verb_workbook, verb_page,
+	verb_verify, verb_archive, verb_merge, verb_export, verb_metrics, verb_list;
+extern const struct opt_program report_program;
+
+/* Adds the headline, the verdict and the table of the summary of the recording at path. */
+int report_result(const char *path, size_t columns, struct str *ret_text, struct err *err);
+
+/* For output that has no place for a warning, such as CSV: says on stderr if the seal is broken. */
+struct store;
+void report_warn_if_changed(const char *path, struct store *store);
+
+#endif

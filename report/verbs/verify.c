@@ -1,0 +1,291 @@
+#include "schema/verify/verify.h"
+#include "lib/cli/out.h"
+#include "report/archive/archive.h"
+#include "report/out/interrupt.h"
+#include "report/verbs/verbs.h"
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+static int check_heads(const struct opt_list *heads, struct err *err)
+{
+	for (size_t i = 0; i < heads->n; i++)
+		if (strlen(heads->v[i]) != HASH_HEX_SIZE - 1 ||
+		    strspn(heads->v[i], "0123456789abcdef") != HASH_HEX_SIZE - 1)
+			return err_set(err, ERR_USAGE,
+				       "--head: expected 64 hexadecimal digits in lower case");
+	return 0;
+}
+
+static int check(const char *path, const struct verify_options *options, struct verify *ret,
+		 struct err *err)
+{
+	struct store *store;
+	struct err ignored = ERR_INIT;
+
+	if (interrupt_open(path, STORE_EXAMINE, &store, err))
+		return err->code;
+	if (store_begin_reading(store, err) == 0)
+		verify_run(store, options, ret, err);
+	store_close(store, &ignored);
+	return err->code;
+}
+
+/* ---- output ---- */
+
+static void print_area(const struct verify *v, enum verify_area area, const char *name,
+		       const char *holds, struct str *out)
+{
+	const struct verify_result *result = &v->areas[area];
+
+	if (!result->n) {
+		str_addf(out, "%-11s %s\n", name, holds);
+		return;
+	}
+	str_addf(out, "%-11s DOES NOT HOLD: %s", name, result->first.s);
+	if (result->n > 1)
+		str_addf(out, " (and %zu more)", result->n - 1);
+	str_add(out, "\n");
+}
+
+static void print(const struct verify *v, struct str *out)
+{
+	char derived[200], sealed[100], counted[100];
+
+	snprintf(counted, sizeof counted,
+		 "holds: %" PRId64 " polls and %" PRId64 " writes accounted for", v->n_samples,
+		 v->n_writes);
+	snprintf(derived, sizeof derived,
+		 "holds: %zu changes of master and %zu metrics of %zu trials recalculated from the "
+		 "samples",
+		 v->n_changes, v->n_metrics, v->n_trials);
+	if (v->n_studies)
+		snprintf(sealed, sizeof sealed, "%s: %zu of %zu trials sealed",
+			 v->n_sealed || !v->n_trials ? "holds" : "none", v->n_sealed, v->n_trials);
+	else
+		snprintf(sealed, sizeof sealed, "none: there is no study");
+	print_area(v, VERIFY_STRUCTURE, "structure", "holds", out);
+	print_area(v, VERIFY_ACCOUNTING, "accounting", counted, out);
+	print_area(v, VERIFY_DERIVED, "derived", derived, out);
+	print_area(v, VERIFY_SEAL, "seal", sealed, out);
+	if (v->areas[VERIFY_SIGNATURE].n)
+		print_area(v, VERIFY_SIGNATURE, "signature", "", out);
+	str_addf(out, "%s%s", v->heads.n ? v->heads.s : "", v->notes.n ? v->notes.s : "");
+}
+
+static bool holds(const struct verify *v)
+{
+	for (int i = 0; i < N_VERIFY_AREAS; i++)
+		if (v->areas[i].n)
+			return false;
+	return true;
+}
+
+static void print_signer_proof(const struct verify *v)
+{
+	if (v->options->public_key)
+		out_line("proved      The owner of your key signed every study as it is now.");
+	else if (v->n_signed)
+		out_line("not proved  Whose signature this is. Pass the signer's public key to "
+			 "--key.");
+}
+
+/* Says what an auditor may conclude from a recording that holds. */
+static void print_proof(const struct verify *v)
+{
+	const struct verify_options *options = v->options;
+	size_t n_unnamed = v->n_studies - v->n_by_head;
+
+	if (!v->n_studies)
+		return;
+	out_line("proved      The results follow from the samples, and nothing was changed by "
+		 "accident.");
+	if (!n_unnamed)
+		out_line(
+			"proved      Nothing that was recorded has changed since you noted the %s.",
+			v->n_studies == 1 ? "head" : "heads");
+	else if (v->n_by_head)
+		out_line("proved      %zu of %zu studies: nothing has changed since you noted the "
+			 "head.",
+			 v->n_by_head, v->n_studies);
+	if (v->n_by_link == v->n_studies)
+		out_line(
+			"proved      No sign-off was changed, removed or added since you noted the "
+			"last one.");
+	print_signer_proof(v);
+	if (n_unnamed && options->public_key)
+		out_line("not proved  That this is the newest signed copy, with all its studies. "
+			 "Pass "
+			 "each head to --head.");
+	else if (n_unnamed)
+		out_line("not proved  That nobody changed %s and computed a new seal. Pass a head "
+			 "noted "
+			 "elsewhere to --head.",
+			 v->n_by_head ? "the other studies" : "the recording");
+	if (v->n_by_link < v->n_studies)
+		out_line("not proved  That no sign-off was removed or forged. Pass the value that "
+			 "the "
+			 "last 'rejoin sign' printed to --head.");
+	if (v->sealed_later)
+		out_line("not proved  That nothing was changed before the later seal was made.");
+	out_line("not proved  When the drill ran. Its times come from the clock of the recording "
+		 "machine.");
+}
+
+static void print_findings(const struct verify *v)
+{
+	str_auto struct str text = STR_INIT;
+
+	print(v, &text);
+	out_text(text.s, false);
+	if (holds(v))
+		print_proof(v);
+}
+
+/* What keeps a recording that holds from a plain "holds"; "" if nothing does. */
+static const char *reservation(const struct verify *v)
+{
+	if (!v->n_studies)
+		return ", but there is no study in it";
+	return v->sealed_later ? ", but it was sealed later, not by the run that recorded it" : "";
+}
+
+/* Prints the last line, and returns the exit code. */
+static int print_verdict(const struct verify *v, const char *path)
+{
+	if (holds(v))
+		out_line("%s: holds%s", path, reservation(v));
+	else
+		out_line("%s: DOES NOT HOLD", path);
+	return !holds(v);
+}
+
+/* ---- checking a recording or an archive ---- */
+
+static int verify_file(const char *path, const struct verify_options *options, struct err *err)
+{
+	struct verify v = {0};
+	int r = check(path, options, &v, err);
+
+	if (!r) {
+		print_findings(&v);
+		r = print_verdict(&v, path);
+	}
+	verify_done(&v);
+	return r;
+}
+
+/* An archive of an earlier release is the only kind that passes with files left uncompared. Any
+ * other could have named another maker just to avoid the comparison. */
+static int print_uncompared(const struct archive_copy *copy, const struct verify *v,
+			    const char *path)
+{
+	out_line("not proved  That %s come%s from the recording. Only %s can make %s again.",
+		 copy->uncompared.s, copy->n_uncompared == 1 ? "s" : "", copy->made_by,
+		 copy->n_uncompared == 1 ? "it" : "them");
+	if (!copy->is_of_earlier_release) {
+		out_line("%s: NOT PROVED; verify it with the program that made it", path);
+		return 1;
+	}
+	out_line("%s: the recording holds%s; its page and workbook are not proved, so make them "
+		 "again from it",
+		 path, reservation(v));
+	return 0;
+}
+
+static int print_archive(const struct archive_copy *copy, const struct verify *v, const char *path)
+{
+	static const char held[] = "archive     names and SHA256SUMS hold; ";
+
+	if (copy->problem) {
+		out_line("archive     DOES NOT HOLD: %s", copy->problem);
+		out_line("%s: DOES NOT HOLD", path);
+		return 1;
+	}
+	if (!holds(v))
+		out_line("%sthe recording does not, so the reports were not made again", held);
+	else if (copy->n_uncompared)
+		out_line("%s%zu files match the recording, %zu could not be compared", held,
+			 copy->n_matching, copy->n_uncompared);
+	else
+		out_line("%spage, workbook, tables, plans and logs match the recording", held);
+	print_findings(v);
+	return copy->n_uncompared ? print_uncompared(copy, v, path) : print_verdict(v, path);
+}
+
+/* Makes reports only from a recording that holds, as an altered one could contain anything. */
+static int verify_archive(const char *path, const struct verify_options *options, struct err *err)
+{
+	struct archive_copy copy = {0};
+	struct verify v = {0};
+	int r;
+
+	if (archive_read(path, &copy, err))
+		return err->code;
+	if (!copy.problem && !check(copy.recording, options, &v, err) && holds(&v))
+		archive_compare(&copy, err);
+	r = err->code ? err->code : print_archive(&copy, &v, path);
+	verify_done(&v);
+	archive_copy_done(&copy);
+	return r;
+}
+
+static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
+{
+	const char *key = NULL;
+	struct verify_options options = {0};
+	vec_auto struct opt_list heads = {0};
+	unsigned char public_key[SIGN_PUBLIC_SIZE];
+	const struct opt opts[] = {
+		OPT_TEXT(0, "key", &key, "FILE",
+			 "every study must be signed with this Ed25519 public key"),
+		OPT_TEXTS(0, "head", &heads, "HEX",
+			  "a study must have this head or last sign-off; may be repeated"),
+		OPT_END,
+	};
+	struct opt_args args = {0};
+	int r = opt_parse(verb, opts, argc, argv, &args, err);
+
+	if (!r)
+		r = check_heads(&heads, err);
+	options.heads = heads.v;
+	options.n_heads = heads.n;
+	if (!r && key) {
+		r = sign_public_read(key, public_key, err);
+		options.public_key = public_key;
+	}
+	if (!r)
+		r = archive_is(args.v[0]) ? verify_archive(args.v[0], &options, err)
+					  : verify_file(args.v[0], &options, err);
+	return r;
+}
+
+const struct opt_verb verb_verify = {
+	.name = "verify",
+	.args = "RECORDING|FILE.tar.gz [--key FILE] [--head HEX]...",
+	.summary = "Checks that a recording is complete and unchanged, and that its figures are "
+		   "right.",
+	.text = "Checks the file and its schema, the counts of polls and writes, and the seal, and "
+		"recalculates\n"
+		"every change of master and every metric from the raw samples. Names the first "
+		"trial that\n"
+		"differs, and how. Exit code 0: everything holds, 1: something does not.\n"
+		"For an archive, it also checks SHA256SUMS, makes every other file again from the "
+		"recording\n"
+		"(which takes as long as archive does) and compares them. It names the files that "
+		"only another\n"
+		"version can make. Unless that is an earlier release, the exit code is then 1.\n"
+		"\n"
+		"Whoever can write the file can also seal it again. To rule that out, note the "
+		"head somewhere else\n"
+		"when the drill is done, or sign it (rejoin run --sign-key). Head and key cover "
+		"every row of their\n"
+		"study except its sign-offs: for these, also note the link printed after the last "
+		"one, and pass it\n"
+		"to --head. The last lines say what was proved, and what was not.\n",
+	.example = "rejoin verify drill.sqlite\n"
+		   "rejoin verify drill.sqlite --key seal.pub\n",
+	.min_args = 1,
+	.max_args = 1,
+	.run = run,
+};

@@ -1,0 +1,123 @@
+#include "schema/derive/client_times.h"
+
+/* ---- the write probe ---- */
+
+static int64_t write_sent_us(const struct trial_rows *rows, const struct write_row *write)
+{
+	return rows->base_us + (write->due_us + write->late_us);
+}
+
+static int64_t write_done_us(const struct trial_rows *rows, const struct write_row *write)
+{
+	return write_sent_us(rows, write) + write->took_us;
+}
+
+/* Returns the time from an acknowledged write, which was applied at some moment in [sent, done],
+ * until to_us. */
+static struct interval time_since_write(const struct trial_rows *rows,
+					const struct write_row *write, int64_t to_us)
+{
+	return (struct interval){to_us - write_done_us(rows, write),
+				 to_us - write_sent_us(rows, write)};
+}
+
+bool client_times_write_gap(const struct trial_rows *rows, int64_t fault_us,
+			    struct metric_value *ret_value)
+{
+	/* Two writes may be this far apart although nothing has happened. */
+	int64_t usual_us = 2 * rows->write_period_us;
+	const struct write_row *last = NULL;
+	struct interval gap, longest = {0, 0}; /* hi_us 0: none yet */
+
+	/* The writes are in the order of done_us. */
+	vec_for (write, &rows->writes) {
+		if (write->outcome != SAMPLE_OK)
+			continue;
+		if (write_done_us(rows, write) > fault_us) {
+			if (!last)
+				return false;
+			gap = time_since_write(rows, last, write_done_us(rows, write));
+			if (longest.hi_us == 0 || gap.lo_us > longest.lo_us)
+				longest = gap;
+		}
+		last = write;
+	}
+	if (!last)
+		return false;
+
+	/* The longest gap may be the one that lasted until writing ended. */
+	gap = time_since_write(rows, last, rows->write_end_us);
+	if (gap.lo_us > longest.lo_us && gap.lo_us > usual_us)
+		*ret_value = metric_value_at_least(METRIC_WRITE_GAP, ORIGIN_OWN, gap.lo_us);
+	else if (longest.hi_us == 0)
+		return false;
+	else if (longest.lo_us < usual_us)
+		*ret_value = metric_value_at_most(METRIC_WRITE_GAP, ORIGIN_OWN, longest.hi_us);
+	else
+		*ret_value = metric_value_between(METRIC_WRITE_GAP, ORIGIN_OWN, longest.lo_us,
+						  longest.hi_us);
+	return true;
+}
+
+static void add_write_gap(const struct trial_rows *rows, struct derived *to)
+{
+	const struct track_steps *steps = track_steps(to->track);
+	struct metric_value gap;
+
+	if (!client_times_write_gap(rows, steps->fault_issued_us, &gap))
+		return;
+	/* Without a fault, it is a noise floor like the other metrics. */
+	if (steps->noop && gap.censored == CENSORED_NOT)
+		gap = metric_value_at_most(METRIC_WRITE_GAP, ORIGIN_OWN, gap.hi_us);
+	vec_push(&to->metrics, gap);
+}
+
+/* ---- the change probe ---- */
+
+/* A node is asked for a change once a poll has shown that it has a new master. Returns by how much
+ * earlier the last request could have been sent, had the polls seen that at once. */
+static int64_t request_delay_us(const struct trial_rows *rows, const struct derived *to)
+{
+	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
+	int64_t fault_us = track_steps(to->track)->fault_issued_us;
+	int64_t earliest_us = last->sent_us;
+
+	vec_for (change, to->changes) {
+		if (change->node != last->node || !change->to->master_id)
+			continue;
+		if (change->at.hi_us > fault_us && change->at.hi_us <= last->sent_us)
+			earliest_us = track_max(change->at.lo_us, fault_us);
+	}
+	/* Until the request before it was refused, the cluster did not work. */
+	if (rows->changes.n > 1)
+		earliest_us = track_max(earliest_us, last[-1].done_us);
+	return track_max(0, last->sent_us - earliest_us);
+}
+
+/* Returns the time until a change was acknowledged. It ends when the answer comes. It could have
+ * been shorter by as much as the stop or the request was delayed. */
+static struct metric_value time_until_usable(const struct trial_rows *rows,
+					     const struct derived *to)
+{
+	const struct track_steps *steps = track_steps(to->track);
+	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
+	int64_t hi_us = last->done_us - steps->fault_issued_us;
+	int64_t lo_us = hi_us - steps->fault_slack_us;
+
+	if (!last->acked)
+		return metric_value_at_least(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us);
+	if (rows->allows_for_late_polls)
+		lo_us -= request_delay_us(rows, to);
+	/* A delayed stop may have reached the node only just before the answer. */
+	if (steps->fault_slack_us && lo_us <= 0)
+		return metric_value_at_most(METRIC_USABLE, ORIGIN_FAULT_ISSUED, hi_us);
+	return metric_value_between(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us, hi_us);
+}
+
+void client_times_add_metrics(const struct trial_rows *rows, struct derived *to)
+{
+	if (rows->write_period_us)
+		add_write_gap(rows, to);
+	if (rows->changes.n)
+		vec_push(&to->metrics, time_until_usable(rows, to));
+}

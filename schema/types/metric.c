@@ -1,0 +1,52 @@
+#include "schema/types/metric.h"
+#include "lib/str.h"
+#include <string.h>
+
+#define NAME(id, name, title, words, origin, since, meaning) name,
+#define TITLE(id, name, title, words, origin, since, meaning) title,
+#define WORDS(id, name, title, words, origin, since, meaning) words,
+#define MEANING(id, name, title, words, origin, since, meaning) meaning,
+#define ORIGIN(id, name, title, words, origin, since, meaning) ORIGIN_##origin,
+const char *const metric_names[N_METRICS + 1] = {METRICS(NAME)};
+const char *const metric_titles[N_METRICS] = {METRICS(TITLE)};
+const char *const metric_words[N_METRICS] = {METRICS(WORDS)};
+const char *const metric_meanings[N_METRICS] = {METRICS(MEANING)};
+#define SINCE(id, name, title, words, origin, since, meaning) since,
+static const char *const since[N_METRICS] = {METRICS(SINCE)};
+static const enum origin origins[N_METRICS] = {METRICS(ORIGIN)};
+
+const char *const origin_names[N_ORIGINS + 1] = {
+	[ORIGIN_OWN] = "",
+	[ORIGIN_FAULT_ISSUED] = "fault_issued",
+	[ORIGIN_FAULT_DONE] = "fault_done",
+	[ORIGIN_HTTP_REFUSED] = "http_refused",
+	[ORIGIN_PROCESS_GONE] = "process_gone",
+	[ORIGIN_START_ISSUED] = "start_issued",
+};
+
+enum origin metric_default_origin(enum metric metric)
+{
+	return origins[metric];
+}
+
+enum origin metric_origin(enum metric metric, enum origin from)
+{
+	enum origin origin = metric_default_origin(metric);
+
+	return origin == ORIGIN_FAULT_ISSUED ? from : origin;
+}
+
+bool metric_is_known_to(enum metric metric, const char *version)
+{
+	return !version || strverscmp(since[metric], version) <= 0;
+}
+
+int metric_by_name(const char *name)
+{
+	return str_find(metric_names, name);
+}
+
+int origin_by_name(const char *name)
+{
+	return str_find(origin_names, name);
+}

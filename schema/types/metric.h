@@ -1,0 +1,76 @@
+/* metric: the times that a trial measures. Code, SQL, reports and documents all use the rows of
+ * METRICS.
+ *
+ * Every value is a duration in microseconds, given as an interval [lo, hi], because every event
+ * happens somewhere between two polls. */
+#ifndef REJOIN_SCHEMA_TYPES_METRIC_H
+#define REJOIN_SCHEMA_TYPES_METRIC_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* The instant that a metric counts from. */
+enum origin {
+	ORIGIN_OWN,	     /* it has a beginning of its own */
+	ORIGIN_FAULT_ISSUED, /* just before the driver's call: what an operator feels. The default
+			      */
+	ORIGIN_FAULT_DONE,   /* the driver's call had returned */
+	ORIGIN_HTTP_REFUSED, /* the victim no longer answered HTTP */
+	ORIGIN_PROCESS_GONE, /* the victim's process had ended */
+	ORIGIN_START_ISSUED, /* just before the driver's call to start it again */
+	N_ORIGINS,
+};
+
+/* Reports use this order, and show the first N_HEADLINE unless asked for others. A row has: id;
+ * name in options, SQL and CSV; the words for people, at the beginning of a sentence and within;
+ * origin; the first version of rejoin that recorded it; and a meaning that continues after
+ * "time". */
+/* clang-format off */
+#define METRICS(ROW) \
+	ROW(LASTING,     "lasting",     "Lasting master",   "lasting master", FAULT_ISSUED, "0.1", "from the fault until all survivors show the master that lasts") \
+	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first survivor shows a new master") \
+	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until a survivor lists the node as a new process") \
+	ROW(REDUNDANCY,  "redundancy",  "Redundancy",       "redundancy", START_ISSUED, "0.1", "from the restart until voters and health are as before the fault") \
+	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until a survivor lists the node as a new process") \
+	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all survivors show the same new master") \
+	ROW(USABLE,      "usable",      "Works again",      "works again", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts a change of its state again") \
+	ROW(DETECTION,   "detection",   "Detection",        "detection", FAULT_ISSUED, "0.1", "from the fault until the first survivor no longer shows the old master") \
+	ROW(SPREAD,      "spread",      "Spread",           "spread", OWN,          "0.1", "from the first survivor that shows the new master until the last one") \
+	ROW(DUAL_MASTER, "dual_master", "Two masters",      "two masters", OWN,          "0.1", "for how long two nodes named different masters at the same time") \
+	ROW(WRITE_GAP,   "write_gap",   "Write gap",        "write gap", OWN,          "0.1", "from the last acknowledged write before the gap until the first one after it") \
+	ROW(BOOT,        "boot",        "Boot",             "boot", START_ISSUED, "0.1", "from the restart until the node responds over HTTP") \
+	ROW(REJOIN_ALL,  "rejoin_all",  "Rejoin of all",    "rejoin of all", START_ISSUED, "0.1", "from the restart until every node lists it and names the same master") \
+	ROW(SHUTDOWN,    "shutdown",    "Shutdown",         "shutdown", FAULT_ISSUED, "0.1", "from the stop command until the process is gone") \
+	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "after a lost quorum: from the restart until a node shows a master again") \
+	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a lasting master during an event of a watch, all gaps added up") \
+	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault; the longest, if there were several") \
+	ROW(FIRST_ALERT, "first_alert", "First alert",      "first alert", FAULT_ISSUED, "1.4", "from the fault until the first alert fires") \
+	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "after the fault in which searches were complete but slow, added up") \
+	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "after the fault in which searches gave partial results, added up") \
+	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "after the fault in which searches failed, added up") \
+	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "after the fault in which at least one check failed, added up") \
+	/* one value per survivor, so it is not among a trial's metrics */ \
+	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "how long one survivor had no master, all gaps added up")
+/* clang-format on */
+
+#define METRIC_ID(id, name, title, words, origin, since, meaning) METRIC_##id,
+enum metric { METRICS(METRIC_ID) N_METRICS, N_TRIAL_METRICS = METRIC_MASTERLESS, N_HEADLINE = 5 };
+
+extern const char *const metric_names[N_METRICS + 1]; /* ends with NULL */
+extern const char *const metric_titles[N_METRICS];    /* "Re-election" */
+extern const char *const metric_words[N_METRICS];     /* "re-election" */
+extern const char *const metric_meanings[N_METRICS];
+extern const char *const origin_names[N_ORIGINS + 1]; /* ORIGIN_OWN: "" */
+
+/* The origin that reports use unless told otherwise. */
+enum origin metric_default_origin(enum metric metric);
+/* The same, but metrics that count from the fault count from the given one of its four origins. */
+enum origin metric_origin(enum metric metric, enum origin from);
+
+/* Tells whether that version of rejoin recorded the metric. NULL: not known, so true. */
+bool metric_is_known_to(enum metric metric, const char *version);
+
+int metric_by_name(const char *name); /* -1: none */
+int origin_by_name(const char *name);
+
+#endif

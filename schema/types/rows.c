@@ -1,0 +1,30 @@
+#include "schema/types/rows.h"
+#include <stdlib.h>
+
+const char *const step_role_names[N_STEP_ROLES + 1] = {
+	[STEP_ENDS] = "ends",	    [STEP_SILENCES] = "silences", [STEP_VOTE] = "vote",
+	[STEP_RETURNS] = "returns", [STEP_NOTHING] = "nothing",
+};
+
+bool trial_can_last(int64_t us)
+{
+	return us >= 0 && us <= INT64_C(1) << 40;
+}
+
+void trial_rows_done(struct trial_rows *rows)
+{
+	for (size_t i = 0; i < rows->n_nodes; i++)
+		free((char *)rows->names[i]);
+	vec_done(&rows->healths);
+	vec_done(&rows->writes);
+	vec_done(&rows->changes);
+	for (size_t i = 0; i < rows->probes.n; i++)
+		vec_done(&rows->probes.v[i].intervals);
+	vec_done(&rows->probes);
+	vec_done(&rows->steps);
+	vec_done(&rows->rounds);
+	vec_done(&rows->elections);
+	vec_done(&rows->applied);
+	free((char *)rows->fault);
+	free((char *)rows->outcome);
+}

@@ -1,0 +1,56 @@
+/* Whether what a failed command began may go on without it. */
+#include "collector/driver/subprocess.h"
+#include "tests/unit/unit.h"
+
+static bool may_go_on(int code, const char *said)
+{
+	const struct subprocess_result result = {
+		.end = SUBPROCESS_EXITED, .code = code, .error_output.s = (char *)said};
+
+	return subprocess_may_go_on(&result);
+}
+
+static void a_command_that_was_killed_may_go_on(void **state)
+{
+	(void)state;
+	assert_true(subprocess_may_go_on(&(struct subprocess_result){.end = SUBPROCESS_TIMED_OUT}));
+	assert_true(subprocess_may_go_on(
+		&(struct subprocess_result){.end = SUBPROCESS_SIGNALLED, .code = 9}));
+}
+
+static void a_command_that_failed_is_over(void **state)
+{
+	(void)state;
+	assert_false(may_go_on(1, ""));
+	assert_false(may_go_on(5, "Failed to stop es.service: Unit es.service not loaded.\n"));
+	assert_false(may_go_on(1, "Error from server (NotFound): pods \"es-0\" not found\n"));
+}
+
+static void a_command_that_waits_no_longer_is_not(void **state)
+{
+	(void)state;
+	assert_true(may_go_on(1, "error: timed out waiting for the condition on pods/es-0\n"));
+	assert_true(may_go_on(1, "Job for es.service failed because a timeout was exceeded.\n"
+				 "See \"systemctl status es.service\" for details.\n"));
+}
+
+static void ssh_may_lose_its_way_before_or_after(void **state)
+{
+	(void)state;
+	assert_true(may_go_on(255, "client_loop: send disconnect: Broken pipe\n"));
+	assert_true(may_go_on(255, ""));
+	assert_false(may_go_on(255, "ssh: connect to host es1 port 22: Connection timed out\n"));
+	assert_false(may_go_on(255, "drill@es1: Permission denied (publickey).\n"));
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_command_that_was_killed_may_go_on),
+		cmocka_unit_test(a_command_that_failed_is_over),
+		cmocka_unit_test(a_command_that_waits_no_longer_is_not),
+		cmocka_unit_test(ssh_may_lose_its_way_before_or_after),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
