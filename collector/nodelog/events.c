@@ -2,7 +2,7 @@
 #include "collector/nodelog/lines.h"
 #include <string.h>
 
-const char *const log_kind_names[N_LOG_KINDS] = {
+const char *const log_event_kind_names[N_LOG_EVENT_KINDS] = {
 	[LOG_ELECTED] = "elected",	   [LOG_APPLIED] = "applied",
 	[LOG_MASTER_LOST] = "master_lost", [LOG_CHECKS_FAILED] = "checks_failed",
 	[LOG_NODE_JOIN] = "node_join",	   [LOG_NODE_LEFT] = "node_left",

@@ -13,16 +13,17 @@
 #include <stddef.h>
 #include <stdint.h>
 
-enum log_kind {
+enum log_event_kind {
 	LOG_ELECTED,	   /* won the election; its state is not committed yet */
 	LOG_APPLIED,	   /* applies a state with a new master; its API shows it next */
 	LOG_MASTER_LOST,   /* gave up its master: disconnected or failed */
 	LOG_CHECKS_FAILED, /* the same, after n_checks failed checks */
 	LOG_NODE_JOIN,	   /* logged by the master: a node joins */
 	LOG_NODE_LEFT,	   /* logged by the master: a node is removed */
-	N_LOG_KINDS
+	N_LOG_EVENT_KINDS
 };
-extern const char *const log_kind_names[N_LOG_KINDS]; /* "elected", ... as in the store */
+extern const char
+	*const log_event_kind_names[N_LOG_EVENT_KINDS]; /* "elected", ... as in the store */
 
 /* A part of the log text, not terminated. s is NULL if there is none. */
 struct log_slice {
@@ -31,7 +32,7 @@ struct log_slice {
 };
 
 struct log_event {
-	enum log_kind kind;
+	enum log_event_kind kind;
 	int64_t utc_us;		     /* as logged, in whole milliseconds; assumed to be UTC */
 	int64_t line;		     /* number in the text, from 1 */
 	int64_t term, state_version; /* -1: not in the line */

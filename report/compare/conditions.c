@@ -18,14 +18,14 @@ static bool is_in_list(const char *list, const char *value)
 }
 
 /* A new condition gets a place for the value of each side. */
-static struct condition *find_or_add_condition(struct conditions *all, const char *what)
+static struct compare_condition *find_or_add_condition(struct conditions *all, const char *what)
 {
-	struct condition *condition;
+	struct compare_condition *condition;
 
 	vec_each (condition, &all->all)
 		if (strcmp(condition->what, what) == 0)
 			return condition;
-	keep_push(&all->all, (struct condition){.what = what});
+	keep_push(&all->all, (struct compare_condition){.what = what});
 	condition = &all->all.v[all->all.n - 1];
 	while (condition->values.n < all->labels.n)
 		keep_push(&condition->values, NULL);
@@ -68,7 +68,7 @@ static void load_side(const struct condition_side *side, bool is_cluster, struct
 
 static void keep_differences(struct conditions *conditions)
 {
-	struct condition *condition;
+	struct compare_condition *condition;
 	size_t n_kept = 0;
 
 	vec_each (condition, &conditions->all) {
@@ -107,14 +107,14 @@ int conditions_load(const struct condition_side *sides, size_t n, struct conditi
 	return load_sides(sides, n, false, ret, err);
 }
 
-const char *conditions_name(const struct condition *condition)
+const char *conditions_name(const struct compare_condition *condition)
 {
 	const char *colon = strstr(condition->what, ": ");
 
 	return colon ? colon + 2 : condition->what;
 }
 
-const char *conditions_setting(const struct condition *condition)
+const char *conditions_setting(const struct compare_condition *condition)
 {
 	if (!str_starts(condition->what, "in force: ") &&
 	    !str_starts(condition->what, "kernel setting: net.ipv4.tcp_"))

@@ -14,14 +14,14 @@ struct condition_side {
 	const char *label; /* "A" */
 };
 
-struct condition {
+struct compare_condition {
 	const char *what; /* "version", "poll.fast", "in force: cluster.election.back_off_time" */
 	VEC(const char *) values; /* of each side: "8.19.0", "3, 4"; "-": not set or not recorded */
 };
 
 struct conditions {
-	VEC(struct condition) all; /* only those that differ, in a fixed order */
-	VEC(const char *) labels;  /* of the sides, as they were given */
+	VEC(struct compare_condition) all; /* only those that differ, in a fixed order */
+	VEC(const char *) labels;	   /* of the sides, as they were given */
 };
 
 int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
@@ -33,8 +33,8 @@ int conditions_of_model(struct store *store, const struct model *model, struct c
 
 /* The name of the setting, if the condition is one that decides how long a failover takes and each
  * side has one known value of it; else NULL. */
-const char *conditions_setting(const struct condition *condition);
+const char *conditions_setting(const struct compare_condition *condition);
 /* What a sentence calls the condition: "net.ipv4.tcp_retries2", "version". */
-const char *conditions_name(const struct condition *condition);
+const char *conditions_name(const struct compare_condition *condition);
 
 #endif

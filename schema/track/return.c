@@ -3,12 +3,12 @@
  * change of these rules, see derive.c. */
 #include "schema/track/state.h"
 
-static struct fact fact_from_before(bool holds)
+static struct track_fact fact_from_before(bool holds)
 {
-	return (struct fact){.holds = holds, .at = INTERVAL_NEVER, .first = INTERVAL_NEVER};
+	return (struct track_fact){.holds = holds, .at = INTERVAL_NEVER, .first = INTERVAL_NEVER};
 }
 
-static void set_fact(struct fact *fact, bool holds, struct interval at)
+static void set_fact(struct track_fact *fact, bool holds, struct interval at)
 {
 	if (holds && !fact->holds)
 		fact->at = at;

@@ -16,7 +16,7 @@ struct state_poll {
 };
 
 /* Something that the last answers show, and since when. */
-struct fact {
+struct track_fact {
 	bool holds;
 	struct interval at;    /* INTERVAL_NEVER: it already held before the fault */
 	struct interval first; /* when it was first seen to hold, since the fault */
@@ -56,9 +56,9 @@ struct track_node {
 	struct interval old_master_gone; /* when it no longer showed the old master */
 
 	/* return.c */
-	struct fact back;      /* it lists all victims as back */
-	struct fact voters_ok; /* as many as before the fault, all live */
-	struct fact health_ok; /* no worse than health_before */
+	struct track_fact back;	     /* it lists all victims as back */
+	struct track_fact voters_ok; /* as many as before the fault, all live */
+	struct track_fact health_ok; /* no worse than health_before */
 	enum health health_before;
 	bool *has_missed; /* by a victim's ordinal: one of this node's views did not list it */
 	bool was_missed;  /* it is a victim, and one of a survivor's views did not list it */
@@ -110,7 +110,7 @@ struct track {
 
 	/* return.c */
 	size_t n_voters_before;
-	struct fact rejoined, redundant;
+	struct track_fact rejoined, redundant;
 
 	/* outage.c */
 	master_gaps outages; /* since the fault */

@@ -88,10 +88,11 @@ static void follow_advice(struct model_settings *values, struct lacks *lacks)
 	}
 }
 
-bool advice_find(const struct model_cluster *cluster, enum deployment deployment,
+bool advice_find(const struct forecast_cluster *cluster, enum deployment deployment,
 		 enum product product, struct advice *ret_advice)
 {
-	struct model_cluster better = {.is_recent_elasticsearch = cluster->is_recent_elasticsearch};
+	struct forecast_cluster better = {.is_recent_elasticsearch =
+						  cluster->is_recent_elasticsearch};
 	struct lacks lacks = {0};
 
 	vec_for (group, &cluster->groups) {

@@ -11,7 +11,7 @@ struct advice {
 };
 
 /* Returns false if the cluster would gain little. It must have a successor. */
-bool advice_find(const struct model_cluster *cluster, enum deployment deployment,
+bool advice_find(const struct forecast_cluster *cluster, enum deployment deployment,
 		 enum product product, struct advice *ret_advice);
 
 #endif

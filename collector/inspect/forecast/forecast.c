@@ -14,7 +14,7 @@ enum { MAX_KINDS_OF_NODES = 100 }; /* The model's work grows with their cube. */
 struct forecast {
 	const struct forecast_options *options;
 	struct topology *topology;
-	struct model_cluster model;
+	struct forecast_cluster model;
 	enum product product;
 	const char *indent;
 	texts *lines;
@@ -40,7 +40,7 @@ static int check_versions(const struct topology *topology, struct err *err)
 	bool is_new = find_fact_of_era(topology, ERA_SINCE_7) != NULL;
 
 	for (size_t i = 0; i < topology->all.n; i++) {
-		const struct group *group = topology->all.v[i];
+		const struct forecast_group *group = topology->all.v[i];
 		bool is_opensearch = group->product == PRODUCT_OPENSEARCH;
 
 		/* A low version alone does not tell OpenSearch from an early Elasticsearch. */
@@ -70,7 +70,7 @@ static int check_versions(const struct topology *topology, struct err *err)
 
 /* ---- 2. the cluster as the model sees it ----------------------------------------------------- */
 
-static void add_to_model(struct model_cluster *model, const struct model_group *added)
+static void add_to_model(struct forecast_cluster *model, const struct model_group *added)
 {
 	struct model_group *group;
 
@@ -91,7 +91,7 @@ static int make_model(struct forecast *forecast, struct err *err)
 
 	forecast->model.is_recent_elasticsearch = true;
 	for (int64_t i = 0; i < n_groups; i++) {
-		struct group *group = topology->masters.v[i];
+		struct forecast_group *group = topology->masters.v[i];
 		struct model_group modeled = {.n_nodes = group->n_nodes,
 					      .only_votes = group->only_votes};
 
@@ -231,7 +231,7 @@ static void say_time_after_stop(const struct forecast *forecast)
 
 static void say_times(const struct forecast *forecast)
 {
-	const struct model_cluster *model = &forecast->model;
+	const struct forecast_cluster *model = &forecast->model;
 
 	say_time_after_stop(forecast);
 	say(forecast, "its machine dies or its network fails: %s",
@@ -251,7 +251,7 @@ static void say_once(const struct forecast *forecast, size_t first, const char *
 	say(forecast, "%s", text);
 }
 
-static const struct used_setting *find_used(const struct group *group,
+static const struct used_setting *find_used(const struct forecast_group *group,
 					    const struct setting *setting)
 {
 	vec_for (used, &group->used)
@@ -314,7 +314,7 @@ static void say_assumptions(const struct forecast *forecast)
 	for (size_t i = 0; i < topology->assumptions.n; i++)
 		say(forecast, "assumed: %s", topology->assumptions.v[i]);
 	for (size_t i = 0; i < topology->masters.n; i++) {
-		const struct group *group = topology->masters.v[i];
+		const struct forecast_group *group = topology->masters.v[i];
 
 		for (size_t k = 0; k < group->assumptions.n; k++)
 			say_once(forecast, first, textf("assumed: %s", group->assumptions.v[k]));
@@ -369,7 +369,7 @@ static void say_advice(const struct forecast *forecast)
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
-static int forecast_cluster(struct forecast *forecast, struct err *err)
+static int forecast_one_cluster(struct forecast *forecast, struct err *err)
 {
 	if (check_versions(forecast->topology, err))
 		return err->code;
@@ -435,7 +435,7 @@ int forecast_documents(const struct tree *documents, const struct forecast_optio
 			say(&forecast, "%s:", topology_name(forecast.topology));
 			forecast.indent = "  ";
 		}
-		forecast_cluster(&forecast, err);
+		forecast_one_cluster(&forecast, err);
 	}
 	return err->code;
 }

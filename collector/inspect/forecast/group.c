@@ -202,7 +202,7 @@ static scopes choose_scopes(const scopes *all)
 
 /* ---- how many nodes, with which roles -------------------------------------------------------- */
 
-static void assume_default(struct group *group, const struct resolved *value, int line)
+static void assume_default(struct forecast_group *group, const struct resolved *value, int line)
 {
 	if (value->defaulted)
 		keep_push(&group->assumptions, textf("the variable %s%s has its default",
@@ -218,7 +218,7 @@ static int fail_for_variable(const struct tree *at, const char *key, const struc
 			 key, value->missing);
 }
 
-static int read_count(struct group *group, struct err *err)
+static int read_count(struct forecast_group *group, struct err *err)
 {
 	const struct scope *scope = group->scope;
 	struct resolved count;
@@ -247,7 +247,7 @@ static int read_count(struct group *group, struct err *err)
 
 /* Returns the fact that decides a setting, with its value. NULL if there is none, or if its value
  * cannot be known; the group then assumes what `otherwise` says. */
-static const struct fact *find_known_fact(struct group *group, const char *name,
+static const struct fact *find_known_fact(struct forecast_group *group, const char *name,
 					  const char *otherwise, const char **ret_text)
 {
 	const struct fact *rival;
@@ -269,7 +269,7 @@ static const struct fact *find_known_fact(struct group *group, const char *name,
 	return fact;
 }
 
-static void set_roles(struct group *group, const char *list)
+static void set_roles(struct forecast_group *group, const char *list)
 {
 	texts roles = scope_split_list(list);
 
@@ -285,7 +285,7 @@ static void set_roles(struct group *group, const char *list)
 #define ARE_ELIGIBLE "the nodes are master-eligible"
 
 /* Reads the key "roles": a list, or a map of switches in which master is on by default. */
-static void read_bare_roles(struct group *group, const struct tree *roles)
+static void read_bare_roles(struct forecast_group *group, const struct tree *roles)
 {
 	struct resolved value = scope_resolve(group->scope, roles);
 	int64_t is_on;
@@ -303,7 +303,7 @@ static void read_bare_roles(struct group *group, const struct tree *roles)
 	}
 }
 
-static void read_roles(struct group *group)
+static void read_roles(struct forecast_group *group)
 {
 	const struct scope *scope = group->scope;
 	const char *text;
@@ -331,7 +331,7 @@ static void read_roles(struct group *group)
 		group->only_votes = is_on;
 }
 
-static void read_cluster(struct group *group)
+static void read_cluster(struct forecast_group *group)
 {
 	const struct fact *fact, *rival;
 	const char *type;
@@ -346,7 +346,7 @@ static void read_cluster(struct group *group)
 
 /* ---- what runs, and where -------------------------------------------------------------------- */
 
-static void read_version(struct group *group, const struct scope *scope)
+static void read_version(struct forecast_group *group, const struct scope *scope)
 {
 	/* Files have versions of their own, and so have the programs that use the cluster. */
 	bool is_believed = is_about_servers(scope) || scope->image == LIKENESS_SIMILAR;
@@ -361,7 +361,7 @@ static void read_version(struct group *group, const struct scope *scope)
 	group->major = strtol(version.text, NULL, 10);
 }
 
-static void read_surroundings(struct group *group)
+static void read_surroundings(struct forecast_group *group)
 {
 	bool is_counted = group->scope->count != NULL, has_defaults = false;
 
@@ -400,7 +400,7 @@ int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 		return tree_fail(chosen.v[MAX_GROUPS]->map, err,
 				 "too many nodes; give only the master-eligible ones");
 	for (size_t i = 0; i < chosen.n; i++) {
-		struct group *group = keep_alloc(sizeof *group);
+		struct forecast_group *group = keep_alloc(sizeof *group);
 
 		group->scope = chosen.v[i];
 		group->facts = scope_facts(group->scope);
@@ -425,7 +425,7 @@ int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 /* ---- settings -------------------------------------------------------------------------------- */
 
 /* Forgets a setting that only stood in for this one, as network.tcp.* does for transport.tcp.*. */
-static void drop_stand_in(struct group *group, const struct setting *setting)
+static void drop_stand_in(struct forecast_group *group, const struct setting *setting)
 {
 	size_t n = 0;
 
@@ -436,7 +436,8 @@ static void drop_stand_in(struct group *group, const struct setting *setting)
 }
 
 /* A server's answer lists every setting, so only those that differ from the default were set. */
-static bool is_worth_naming(const struct group *group, const struct fact *fact, int64_t value)
+static bool is_worth_naming(const struct forecast_group *group, const struct fact *fact,
+			    int64_t value)
 {
 	int64_t preset;
 
@@ -447,7 +448,8 @@ static bool is_worth_naming(const struct group *group, const struct fact *fact, 
 	return !setting_parse(fact->setting, fact->setting->preset, &preset) || value != preset;
 }
 
-static int read_setting(struct group *group, const struct setting *setting, struct err *err)
+static int read_setting(struct forecast_group *group, const struct setting *setting,
+			struct err *err)
 {
 	const struct fact *rival, *fact = scope_decisive_fact(group->scope, setting, &rival);
 	int64_t *member = setting_member(setting, &group->settings);
@@ -478,7 +480,7 @@ static int read_setting(struct group *group, const struct setting *setting, stru
 	return 0;
 }
 
-int group_read_settings(struct group *group, struct err *err)
+int group_read_settings(struct forecast_group *group, struct err *err)
 {
 	setting_fill_defaults(&group->settings);
 	for (const struct setting *setting = settings; setting->name; setting++)

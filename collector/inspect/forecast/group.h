@@ -10,7 +10,7 @@ struct used_setting {
 	struct resolved value;
 };
 
-struct group {
+struct forecast_group {
 	const struct scope *scope;
 	facts facts;	 /* all that hold for it */
 	int64_t n_nodes; /* GROUP_UNCOUNTED if the file does not say */
@@ -29,7 +29,7 @@ struct group {
 	struct model_settings settings;
 	VEC(struct used_setting) used;
 };
-typedef VEC(struct group *) groups;
+typedef VEC(struct forecast_group *) groups;
 enum { GROUP_UNCOUNTED = -1 };
 
 /* Decides which scopes describe servers, attaches the ConfigMaps to them, and adds a group for each
@@ -37,7 +37,7 @@ enum { GROUP_UNCOUNTED = -1 };
 int group_find_all(const scopes *all, groups *ret_groups, struct err *err);
 
 /* ERR_ENV if a server would refuse a value, or if it depends on a variable that is not known. */
-int group_read_settings(struct group *group, struct err *err);
+int group_read_settings(struct forecast_group *group, struct err *err);
 
 /* Returns " (line 7)", or "" for line 0. */
 const char *group_cite_line(int line);

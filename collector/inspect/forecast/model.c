@@ -122,7 +122,7 @@ static int64_t closed_us(const struct model_settings *settings, enum model_loss 
 
 /* One way in which a failure may go. */
 struct course {
-	const struct model_cluster *cluster;
+	const struct forecast_cluster *cluster;
 	enum model_loss loss;
 	enum luck luck;
 	const struct model_group *lost; /* the master was one of these */
@@ -144,7 +144,7 @@ static int64_t missed_us(const struct course *course, const struct model_setting
 
 /* ---- the election ---------------------------------------------------------------------------- */
 
-static int64_t count_nodes(const struct model_cluster *cluster)
+static int64_t count_nodes(const struct forecast_cluster *cluster)
 {
 	int64_t n = 0;
 
@@ -229,7 +229,7 @@ static int64_t works_again_us(const struct course *course, const struct model_se
 
 /* ---- the whole ------------------------------------------------------------------------------- */
 
-bool model_has_successor(const struct model_cluster *cluster)
+bool model_has_successor(const struct forecast_cluster *cluster)
 {
 	int64_t n_candidates = 0;
 
@@ -240,7 +240,7 @@ bool model_has_successor(const struct model_cluster *cluster)
 	return count_nodes(cluster) >= 3 && n_candidates >= 2;
 }
 
-struct model_range model_downtime(const struct model_cluster *cluster, enum model_loss loss)
+struct model_range model_downtime(const struct forecast_cluster *cluster, enum model_loss loss)
 {
 	struct model_range range = {.least_us = NEVER};
 

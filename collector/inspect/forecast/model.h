@@ -51,7 +51,7 @@ struct model_group {
 	bool only_votes; /* these never stay master */
 };
 
-struct model_cluster {
+struct forecast_cluster {
 	VEC(struct model_group) groups;
 	/* Elasticsearch 8 or later, which publishes once more before it acknowledges a change. */
 	bool is_recent_elasticsearch;
@@ -62,11 +62,11 @@ struct model_range {
 };
 
 /* True if a quorum outlives the master, and one of its nodes can become master. */
-bool model_has_successor(const struct model_cluster *cluster);
+bool model_has_successor(const struct forecast_cluster *cluster);
 
 /* Returns the time from the loss until the cluster accepts changes again, whichever node was master
  * and whichever takes over. The cluster must have a successor. */
-struct model_range model_downtime(const struct model_cluster *cluster, enum model_loss loss);
+struct model_range model_downtime(const struct forecast_cluster *cluster, enum model_loss loss);
 
 /* Returns the keep-alives that the kernel applies to the node's connections, if it keeps them
  * alive. */

@@ -55,7 +55,7 @@ const char *topology_cite_lines(const line_numbers *lines)
 /* ---- clusters -------------------------------------------------------------------------------- */
 
 /* What a group does not say, it may have from a file that is not at hand. */
-static bool may_be_one_cluster(const struct group *a, const struct group *b)
+static bool may_be_one_cluster(const struct forecast_group *a, const struct forecast_group *b)
 {
 	if (a->resource != b->resource || a->single_node || b->single_node)
 		return false;
@@ -68,7 +68,7 @@ static bool may_be_one_cluster(const struct group *a, const struct group *b)
 	return !a->cluster_name || !b->cluster_name || str_same(a->cluster_name, b->cluster_name);
 }
 
-static bool may_join(const struct topology *topology, const struct group *group)
+static bool may_join(const struct topology *topology, const struct forecast_group *group)
 {
 	for (size_t i = 0; i < topology->all.n; i++)
 		if (!may_be_one_cluster(topology->all.v[i], group))
@@ -94,7 +94,7 @@ topologies topology_divide(const groups *all)
 
 const char *topology_name(const struct topology *topology)
 {
-	const struct group *first = topology->all.v[0];
+	const struct forecast_group *first = topology->all.v[0];
 	const struct scope *scope = first->resource ? first->resource : first->scope;
 	const char *name = scope->name ? scope->name : scope->key;
 
@@ -119,7 +119,8 @@ static bool is_loopback_without_port(const char *host)
 	return str_same(host, "localhost") || str_same(host, "127.0.0.1") || str_same(host, "::1");
 }
 
-static void add_to_roll(struct roll *roll, const struct group *group, const struct fact *fact)
+static void add_to_roll(struct roll *roll, const struct forecast_group *group,
+			const struct fact *fact)
 {
 	struct resolved value = scope_resolve(group->scope, fact->value);
 	texts listed = scope_split_list(value.text), names = without_repetitions(&listed);
@@ -145,7 +146,7 @@ static struct roll call_roll(const struct topology *topology, enum setting_kind 
 	struct roll roll = {0};
 
 	for (size_t i = 0; i < topology->all.n; i++) {
-		const struct group *group = topology->all.v[i];
+		const struct forecast_group *group = topology->all.v[i];
 
 		for (size_t k = 0; k < group->facts.n; k++)
 			if (group->facts.v[k]->setting->kind == kind)
@@ -169,7 +170,7 @@ static bool sum_counts(struct topology *topology)
 	bool has_all = true;
 
 	for (size_t i = 0; i < topology->masters.n; i++) {
-		const struct group *group = topology->masters.v[i];
+		const struct forecast_group *group = topology->masters.v[i];
 
 		has_all &= group->n_nodes != GROUP_UNCOUNTED;
 		topology->n_masters += group->n_nodes == GROUP_UNCOUNTED ? 1 : group->n_nodes;

@@ -139,7 +139,7 @@ static bool is_allowed(const struct checker *checker, const struct check *check)
 }
 
 static enum ready_verdict verdict_of(const struct checker *checker, const struct check *check,
-				     const struct finding *finding)
+				     const struct checker_finding *finding)
 {
 	static const enum ready_verdict verdicts[] = {[FINDING_FINE] = READY_OK,
 						      [FINDING_UNCHECKED] = READY_UNCHECKED,
@@ -154,7 +154,7 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 }
 
 static void add_risk(struct str *text, const struct checker *checker, const struct check *check,
-		     const struct finding *finding)
+		     const struct checker_finding *finding)
 {
 	bool can_allow = check->allow != NEVER_ALLOWED && !checker->is_planless;
 
@@ -169,7 +169,7 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 }
 
 static bool are_same_finding(const struct checker *checker, const struct check *check,
-			     const struct finding *a, const struct finding *b)
+			     const struct checker_finding *a, const struct checker_finding *b)
 {
 	return a->kind == b->kind && str_same(a->text, b->text) &&
 	       verdict_of(checker, check, a) == verdict_of(checker, check, b);
@@ -178,7 +178,7 @@ static bool are_same_finding(const struct checker *checker, const struct check *
 /* Adds one line for this finding and for the later ones that say the same of other nodes. Adds none
  * if an earlier finding has said it. */
 static void add_line(const struct checker *checker, const struct check *check,
-		     const struct finding *finding, ready_lines *lines)
+		     const struct checker_finding *finding, ready_lines *lines)
 {
 	vec_auto VEC(const char *) names = {0};
 	struct str text = STR_INIT;

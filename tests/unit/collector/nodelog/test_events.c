@@ -52,7 +52,7 @@ static char *told(const char *text, size_t n)
 	vec_each (e, &events) {
 		char utc[32];
 
-		str_addf(&out, "%" PRId64 " %s %s", e->line, log_kind_names[e->kind],
+		str_addf(&out, "%" PRId64 " %s %s", e->line, log_event_kind_names[e->kind],
 			 clock_utc_text(e->utc_us, utc));
 		add_number(&out, "term", e->term);
 		add_number(&out, "version", e->state_version);

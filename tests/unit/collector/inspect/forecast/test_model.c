@@ -40,7 +40,7 @@ static struct model_range downtime(enum model_loss loss, const char *changes)
 {
 	struct model_group group = group_of(3, changes);
 
-	return model_downtime(&(struct model_cluster){.groups = {&group, 1, 1}}, loss);
+	return model_downtime(&(struct forecast_cluster){.groups = {&group, 1, 1}}, loss);
 }
 
 static void assert_range(struct model_range range, int64_t least_s, int64_t most_s)
@@ -127,7 +127,7 @@ static void keep_alives_need_all_their_parts(void **state)
 static void a_quorum_must_miss_the_master(void **state)
 {
 	struct model_group groups[] = {group_of(2, KEEP_ALIVES), group_of(1, "")};
-	struct model_cluster cluster = {.groups = {groups, 2, 2}};
+	struct forecast_cluster cluster = {.groups = {groups, 2, 2}};
 
 	(void)state;
 	/* It is only quick if the node without keep-alives was the master. */
@@ -142,7 +142,7 @@ static void a_quorum_must_miss_the_master(void **state)
 static void it_takes_three_nodes_and_two_candidates(void **state)
 {
 	struct model_group groups[] = {{.n_nodes = 2}, {.n_nodes = 0, .only_votes = true}};
-	struct model_cluster cluster = {.groups = {groups, 2, 2}};
+	struct forecast_cluster cluster = {.groups = {groups, 2, 2}};
 
 	(void)state;
 	assert_false(model_has_successor(&cluster));
