@@ -29,8 +29,7 @@ static const char *sizes_surviving(const struct answer *answer, int64_t losses)
 		if (row->survives == losses && !factor_has(&sizes, size))
 			keep_push(&sizes, size);
 	}
-	for (size_t i = 0; i < sizes.n; i++)
-		str_addf(&text, "%s%s", phrase_joint(i, sizes.n), sizes.v[i]);
+	str_add_list(&text, sizes.v, sizes.n, sizes.n);
 	return sizes.n ? keep_str(&text) : NULL;
 }
 

@@ -96,7 +96,8 @@ static const char *alert_names(const struct finding_writer *w, bool of_controls)
 	if (!n)
 		return "";
 	for (size_t i = 0; i < n && i < MOST_ALERT_NAMES; i++)
-		str_addf(&text, "%s%s", phrase_joint(i, n), probe_words_name(alerts.v[i].name));
+		str_addf(&text, "%s%s", str_list_separator(i, n),
+			 probe_words_name(alerts.v[i].name));
 	if (n > MOST_ALERT_NAMES)
 		str_addf(&text, " and %s more", phrase_integer(n - MOST_ALERT_NAMES));
 	return textf(" Alert%s: %s.", plural(n), keep_str(&text));

@@ -83,11 +83,7 @@ static void add_needs(struct str *text, const struct security *security)
 		needs[n++] = "a client certificate";
 	if (security->needs_credentials)
 		needs[n++] = "credentials";
-	for (size_t i = 0; i < n; i++) {
-		if (i)
-			str_add(text, i + 1 == n ? " and " : ", ");
-		str_add(text, needs[i]);
-	}
+	str_add_list(text, needs, n, n);
 }
 
 /* Adds the user's command, with the scheme and the options that it lacked. */

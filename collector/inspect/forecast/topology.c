@@ -25,17 +25,10 @@ static texts without_repetitions(const texts *items)
 const char *topology_join(const texts *items)
 {
 	texts distinct = without_repetitions(items);
-	size_t n_shown = distinct.n > MAX_LISTED ? MAX_LISTED - 1 : distinct.n;
 	struct str text = STR_INIT;
 
 	str_add(&text, "");
-	for (size_t i = 0; i < n_shown; i++) {
-		if (i)
-			str_add(&text, i + 1 == distinct.n ? " and " : ", ");
-		str_add(&text, distinct.v[i]);
-	}
-	if (n_shown < distinct.n)
-		str_addf(&text, " and %zu more", distinct.n - n_shown);
+	str_add_list(&text, distinct.v, distinct.n, MAX_LISTED);
 	return keep_str(&text);
 }
 

@@ -121,6 +121,23 @@ static void nothing_that_a_terminal_obeys_is_left(void **state)
 		     "\u00dc\u4e2d\U0001f600 caf\xe9 \xe4\xb8");
 }
 
+static void expect_list(size_t n, size_t n_most, const char *expected)
+{
+	static const char *const names[] = {"a", "b", "c", "d"};
+	str_auto struct str list = STR_INIT;
+
+	str_add_list(&list, names, n, n_most);
+	assert_string_equal(list.s, expected);
+}
+
+static void lists_end_with_and(void **state)
+{
+	expect_list(1, 3, "a");
+	expect_list(2, 3, "a and b");
+	expect_list(3, 3, "a, b and c");
+	expect_list(4, 3, "a, b and 2 more");
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -128,6 +145,7 @@ int main(void)
 		cmocka_unit_test(format_longer_than_the_memory),
 		cmocka_unit_test(take_gives_the_text_away),
 		cmocka_unit_test(a_part_of_a_url),
+		cmocka_unit_test(lists_end_with_and),
 		cmocka_unit_test(nearest),
 		cmocka_unit_test(starts),
 		cmocka_unit_test(nothing_that_a_terminal_obeys_is_left),
