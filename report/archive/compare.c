@@ -16,7 +16,8 @@ enum maker {
 	MAKER_THIS_BUILD,
 	MAKER_OTHER_LIBRARIES, /* this version */
 	MAKER_EARLIER_RELEASE,
-	MAKER_UNKNOWN, /* a later version, or one that was never released */
+	/* A later version, one that was never released, or one that is older than the recording. */
+	MAKER_UNKNOWN,
 };
 
 struct comparison {
@@ -71,8 +72,9 @@ static void read_maker(struct comparison *c)
 		c->copy->made_by = text_clean(claim);
 }
 
-/* No release made an archive of what a later one wrote. The seal covers which versions these were.
- */
+/* A release cannot pack a later format. It can pack what a later version wrote in its own format,
+ * but a forger would claim the same to have a changed page excused, so that is not proved. The seal
+ * covers which versions wrote into the recording. */
 static int check_earlier_release(struct comparison *c, struct err *err)
 {
 	struct store *store = NULL;
@@ -87,12 +89,8 @@ static int check_earlier_release(struct comparison *c, struct err *err)
 				"format of its recording",
 				c->version);
 	store_for (row, store, SQL_ARCHIVE_VERSIONS, err)
-		if (strverscmp(store_text(row, 0), REJOIN_VERSION) >= 0)
-			archive_problem(c->copy,
-					ARCHIVE_MANIFEST
-					" names rejoin %s as its maker, but a later "
-					"version has written into its recording",
-					c->version);
+		if (strverscmp(store_text(row, 0), c->version) > 0)
+			c->maker = MAKER_UNKNOWN;
 	store_close(store, err);
 	return err->code;
 }
@@ -243,9 +241,9 @@ int archive_compare(struct archive_copy *copy, struct err *err)
 	struct staged again = {0};
 
 	read_maker(&c);
-	copy->is_of_earlier_release = c.maker == MAKER_EARLIER_RELEASE;
-	if (copy->is_of_earlier_release && check_earlier_release(&c, err))
+	if (c.maker == MAKER_EARLIER_RELEASE && check_earlier_release(&c, err))
 		goto out;
+	copy->is_of_earlier_release = c.maker == MAKER_EARLIER_RELEASE;
 	if (copy->problem || stage_scratch(copy->scratch.temp, &again, err))
 		goto out;
 	c.again = again.temp;

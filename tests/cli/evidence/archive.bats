@@ -170,11 +170,17 @@ with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
     run rejoin-report verify forged.tar.gz
     [ "$status" -eq 1 ]
     [[ $output == *"not proved  That workbook.xlsx comes from the recording"* ]]
-    # What this version has signed was not packed by an earlier one.
-    cp "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" signed.sqlite
-    rejoin-collector sign signed.sqlite --name me --comment seen
-    rejoin-report archive signed.sqlite -o drill.tar.gz
-    forge "manifest.json names rejoin 1.2.0 as its maker, but a later version" change_page_and_claim made_by 'rejoin-report 1.2.0'
+    # An earlier release can pack what this version has signed, but that excuses no page.
+    for maker in 1.2.0 1.4.0; do
+        cp "$BATS_TEST_DIRNAME/../../released/$maker.sqlite" signed.sqlite
+        rejoin-collector sign signed.sqlite --name me --comment seen
+        rejoin-report archive signed.sqlite -o drill.tar.gz
+        unpacked change_page_and_claim made_by "rejoin-report $maker"
+        run rejoin-report verify forged.tar.gz
+        echo "$output"
+        [ "$status" -eq 1 ]
+        [[ ${lines[-1]} == "forged.tar.gz: NOT PROVED"* ]]
+    done
 }
 
 @test "an archive of an earlier release passes, and all but its reports are compared" {

@@ -60,15 +60,40 @@ read_all() {
     read_all "$released/1.2.0.sqlite" 0.135325 1.1.0
 }
 
-@test "what 1.3.0 recorded and archived is the same today" {
+@test "what 1.3.0 recorded is the same today" {
     /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.3.0
     read_all "$released/1.3.0.sqlite" 0.254495 1.2.0
-    says '1.3.0.tar.gz: the recording holds' rejoin verify "$released/1.3.0.tar.gz"
+}
+
+@test "what 1.4.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.4.0
+    read_all "$released/1.4.0.sqlite" 0.0562495 1.3.0
+}
+
+# earlier_versions: those that are kept in tests/released, and all that the changelog has below this one
+earlier_versions() {
+    {
+        basename -s .sqlite "$released"/*.sqlite
+        sed -n 's/^## \([0-9.]*\),.*/\1/p' "$released/../../CHANGELOG.md" | grep -vxFf "$released/../../VERSION"
+    } | sort -uV
+}
+
+@test "the archive of every earlier version holds, whether or not it has a format of its own" {
+    local version
+    for version in $(earlier_versions); do
+        says "$version.tar.gz: the recording holds" rejoin verify "$released/$version.tar.gz"
+    done
+    [ -n "$version" ]
+}
+
+@test "main does not call itself a version that is released" {
+    # Its reports would be compared byte by byte with those in that version's archives.
+    [ ! -e "$released/$(cat "$released/../../VERSION").sqlite" ]
 }
 
 @test "verify checks the seal, the signature and the sign-offs by the rules of their version" {
     local version
-    for version in 0.1.0 1.0.0 1.1.0 1.2.0 1.3.0; do
+    for version in $(earlier_versions); do
         cp "$released/$version.sqlite" a.sqlite
         says 'a.sqlite: holds' rejoin verify a.sqlite --head "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')" \
             --head "$(sqlite3 a.sqlite 'SELECT lower(hex(hash)) FROM sign_off')"
