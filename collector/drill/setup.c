@@ -12,6 +12,7 @@
 #include "collector/safety/preflight/confirm.h"
 #include "collector/safety/preflight/ready.h"
 #include "lib/cli/log.h"
+#include "lib/cli/self.h"
 #include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "lib/str.h"
@@ -19,6 +20,7 @@
 #include "schema/verify/verify.h"
 #include <errno.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/prctl.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -188,6 +190,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	const struct session *s = &d->session;
 	bool is_interrupted = code == ERR_INTERRUPTED;
 	const char *next_verb = "summary";
+	mem_auto char *program = self_command();
+	str_auto struct str db = STR_INIT;
 
 	if (args->show_result && !is_interrupted) {
 		args->show_result(args->db);
@@ -201,7 +205,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 		log_info("sealed%s; head %s", args->sign_key ? " and signed" : "", d->head);
 		log_info("Copy the head to your ticket: it proves later that nothing was changed.");
 	}
-	log_info("Next: rejoin %s %s", next_verb, args->db);
+	str_add_quoted(&db, args->db, strlen(args->db));
+	log_info("Next: %s %s %s", program, next_verb, db.s);
 }
 
 /* Gets ready what the drill needs, and asks the user. ret_key is the caller's, also on failure. */

@@ -3,6 +3,7 @@
 #include "collector/inspect/discover/survey.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/out.h"
+#include "lib/cli/self.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
@@ -393,6 +394,7 @@ static void print_proposal(const struct proposal *p, const char *path)
 	static const char *const kinds[] = {[HOSTING_SERVICES] = "services",
 					    [HOSTING_CONTAINERS] = "containers",
 					    [HOSTING_PODS] = "pods"};
+	mem_auto char *program = self_command();
 	str_auto struct str quoted = STR_INIT;
 
 	out_line("%s: %zu nodes of %s %s, %d of them master-eligible; %s", path, s->n_nodes,
@@ -400,7 +402,7 @@ static void print_proposal(const struct proposal *p, const char *path)
 	for (size_t i = 0; i < p->todo.n; i++)
 		out_line("!! %s", p->todo.v[i]);
 	str_add_quoted(&quoted, path, strlen(path));
-	out_line("Next: rejoin check %s --connect", quoted.s);
+	out_line("Next: %s check %s --connect", program, quoted.s);
 }
 
 static int write_plan(struct init_args *args, struct err *err)

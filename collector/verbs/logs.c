@@ -8,8 +8,10 @@
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
+#include "lib/cli/self.h"
 #include "lib/cli/when.h"
 #include "lib/format/timezone.h"
+#include "lib/mem.h"
 #include "lib/str.h"
 #include <string.h>
 
@@ -115,12 +117,15 @@ static void print_answer(const struct input *input, const struct clusters *clust
 
 static void print_kept(const struct clusters *clusters, const char *db)
 {
+	mem_auto char *program = self_command();
+	str_auto struct str quoted = STR_INIT;
 	size_t n = 0;
 
 	for (size_t i = 0; i < clusters->n; i++)
 		n += clusters->v[i].elections.n;
 	log_info("kept %zu election%s in %s", n, plural(n), db);
-	log_info("Next: rejoin page %s", db);
+	str_add_quoted(&quoted, db, strlen(db));
+	log_info("Next: %s page %s", program, quoted.s);
 }
 
 static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct err *err)

@@ -2,6 +2,7 @@
 #include "collector/inspect/discover/given.h"
 #include "collector/inspect/discover/security.h"
 #include "collector/plan/adhoc.h"
+#include "lib/cli/self.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include "lib/str.h"
@@ -92,8 +93,9 @@ static void add_command(struct str *text, const struct contact *contact,
 {
 	const struct defaults *defaults = defaults_of(security);
 	const char *hosts = contact->typed_hosts;
+	mem_auto char *program = self_command();
 
-	str_add(text, "rejoin");
+	str_add(text, program);
 	for (int i = 0; i < contact->argc; i++) {
 		const char *word = contact->argv[i], *equals = strchr(word, '=');
 		bool is_hosts = word == hosts || (equals && equals + 1 == hosts);

@@ -181,3 +181,21 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     follow
     gate 0
 }
+
+@test "a rejoin that the shell does not find by name proposes its own path, except in files" {
+    mkdir 'my build' other
+    ln -s "$BIN/rejoin" 'my build/rejoin'
+    ln -s /bin/false other/rejoin
+    local path=$PWD/other:$PATH command
+    PATH=$path 'my build/rejoin' run "$sim/plan.yml" --yes --db 'my drill.sqlite' > result 2> said
+    grep -Fx "Next: 'my build/rejoin' workbook 'my drill.sqlite'" said
+    PATH=$path eval "$(sed -n 's/^Next: //p' said)"
+    [ -s 'my drill.xlsx' ]
+    command=$(PATH=$path 'my build/rejoin' summary 'my drill.sqlite' | sed -n 's/^      //p')
+    [[ $command == "'my build/rejoin' run "* ]]
+    PATH=$path 'my build/rejoin' summary 'my drill.sqlite' --format md | grep -F '`rejoin run '
+    PATH=$path 'my build/rejoin' page 'my drill.sqlite' -o page.html
+    run ! grep -F 'my build' <(grep -F -- --resume page.html)
+    # It is the same program that the shell finds.
+    'my build/rejoin' summary 'my drill.sqlite' | grep '^      rejoin run '
+}
