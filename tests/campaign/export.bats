@@ -9,7 +9,7 @@ newest_java() {
     local home version best=0
     for home in $(readlink -f /usr/lib/jvm/*/bin/java | sort -u); do
         version=$("$home" -XX:-UsePerfData -version 2>&1 | sed -n 's/.*version "\([0-9]*\).*/\1/p')
-        if ((version > best && version <= ${2:-99})); then best=$version && JAVA=${home%/bin/java}; fi
+        if ((version > best && version <= ${2:-99})); then best=$version; JAVA=${home%/bin/java}; fi
     done
     ((best >= $1)) || skip "needs Java $1 or newer"
 }

@@ -109,7 +109,6 @@ supervise() {
     done
 }
 
-# bats test_tags=campaign
 @test "a supervisor that is faster than rejoin: the return counts from the end of the old process" {
     await cluster_is_green
     service_plan kill
@@ -135,7 +134,6 @@ supervise() {
 # master: the ordinal, 1 to 3, of the node that is master
 master() { get '/_cat/master?h=node' | tr -dc 1-3; }
 
-# bats test_tags=campaign
 @test "behind a load balancer another node's answers are not taken for those of the stopped one" {
     await cluster_is_green
     service_plan stop
@@ -172,7 +170,6 @@ master() { get '/_cat/master?h=node' | tr -dc 1-3; }
     cluster_is_green
 }
 
-# bats test_tags=campaign
 @test "a status that reads Elasticsearch's own pid file: the end comes too early, and that is no wrong stop" {
     await cluster_is_green
     service_plan stop

@@ -71,9 +71,9 @@ engine_end() {
 container_run() {
     local name=$1 options=() m
     shift
-    while [[ $1 != -- ]]; do options+=("$1") && shift; done
+    while [[ $1 != -- ]]; do options+=("$1"); shift; done
     for m in /usr /bin /lib /lib64 /etc/java-*; do
-        [[ -e $m ]] && options+=(-v "$m:$m:ro")
+        [[ ! -e $m ]] || options+=(-v "$m:$m:ro")
     done
     docker run -d --name "$name" --network host "${options[@]}" rejoin-empty "${@:2}" > /dev/null
 }
@@ -146,11 +146,11 @@ lab_is_idle() {
 lab_end() {
     if [[ -z ${LAB:-} || ! -d $LAB ]]; then return 0; fi
     local pid
-    if ! docker version > /dev/null 2>&1; then engine_end KILL && engine_start; fi
+    if ! docker version > /dev/null 2>&1; then engine_end KILL; engine_start; fi
     docker -H "unix://$LAB/sock" ps -aq | xargs -r docker -H "unix://$LAB/sock" rm -f > /dev/null 2>&1 || true
     engine_end TERM
     PATIENCE_S=10 await lab_is_idle || for pid in $(lab_processes); do kill -KILL "$pid"; done
-    grep -oF "$LAB/" /proc/mounts > /dev/null && awk -v dir="$LAB/" 'index($2, dir) == 1 { print $2 }' /proc/mounts |
+    awk -v dir="$LAB/" 'index($2, dir) == 1 { print $2 }' /proc/mounts |
         sort -r | xargs -r umount
     lab_around > "$LAB.after"
     diff "$LAB/before" "$LAB.after"

@@ -35,7 +35,6 @@ nothing_left() {
     await has_no_jvm_sockets
 }
 
-# bats test_tags=campaign
 @test "stop, kill, start, pause; opened again: the same cluster; nothing left" {
     run "$DRIVE" "$HOME_DIR" "$WORK" 2 open up act:1:stop gone:1 act:1:start up \
         act:2:kill gone:2 act:2:start up act:1:pause act:1:resume close open up close
@@ -82,7 +81,6 @@ nothing_left() {
     nothing_left
 }
 
-# bats test_tags=campaign
 @test "kill -9 of the collector with a paused node: sweep ends it" {
     "$DRIVE" "$HOME_DIR" "$WORK" 1 open up act:1:pause hang > "$BATS_TEST_TMPDIR/out" 3>&- &
     local pid=$!
@@ -110,7 +108,6 @@ nothing_left() {
     nothing_left
 }
 
-# bats test_tags=campaign
 @test "a distribution that the nodes' users cannot reach is copied" {
     [ "$(id -u)" -eq 0 ] || skip "only root's nodes run as other users"
     mkdir -m 700 "$BATS_TEST_TMPDIR/closed"

@@ -39,7 +39,6 @@ ports_show_valid() {
 
 stops() { sql drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'"; }
 
-# bats test_tags=campaign
 @test "certificates that expire during a drill end it before the next stop, and it goes on once they are renewed" {
     local drill code=0 options=(plan.yml --yes --db drill.sqlite --set trials=2)
     service_plan stop

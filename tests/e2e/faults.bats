@@ -61,6 +61,7 @@ cutting_is_possible() {
     # the others only notice by their checks that a machine is gone: two of 2 s
     [ -z "$vanish" ] || [ "$(sql drill.sqlite "SELECT min(lo_us) > 3000000 FROM metric JOIN v_trial USING (trial_id)
         WHERE fault = 'vanish' AND metric = 'reelection' AND origin = 'fault_issued'")" = 1 ]
+    [[ $vanish && $disk ]] || skip "no root, iptables or loop device: the machine's loss or the hanging disk was left out"
 }
 
 @test "partition of the master, and four cut into two and two: one side goes on, all agree after mending" {

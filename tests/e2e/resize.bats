@@ -2,7 +2,6 @@
 # One cluster of real nodes takes each size in turn.
 load common.bash
 
-# bats test_tags=campaign
 @test "a cluster shrinks and grows, and each trial has the nodes and voters of its size" {
     plan stop 1
     run rejoin run plan.yml --db drill.sqlite --set cluster.resize=true --set cluster.nodes=5 \

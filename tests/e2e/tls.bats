@@ -53,11 +53,13 @@ refused() {
     refused "DRILL_PASSWORD" --set cluster.auth.password_env=DRILL_PASSWORD_NOT_SET
     refused "certificate" --set "cluster.tls.ca=$SERVICE_TLS/stranger.pem"
     refused "pin" --set "cluster.tls.pin=sha256//$(pin_of "$SERVICE_TLS/stranger.pem")"
-    sed 's/127.0.0.1:/localhost:/g' plan.yml > named.yml && mv named.yml plan.yml
+    sed 's/127.0.0.1:/localhost:/g' plan.yml > named.yml
+    mv named.yml plan.yml
     refused "name"
     # a password in a file that others may read is refused before anything is asked
     tls_plan noop
-    echo "$SERVICE_PASSWORD" > password && chmod 644 password
+    echo "$SERVICE_PASSWORD" > password
+    chmod 644 password
     sed -i 's|password_env: DRILL_PASSWORD|password_file: password|' plan.yml
     refused "password"
 }
@@ -120,7 +122,6 @@ END
     nothing_stays_done drill.sqlite
 }
 
-# bats test_tags=campaign
 @test "each role in docs/clusters.md is enough for what the page says, and check names what a role lacks" {
     await cluster_is_green
     tls_plan handover
@@ -187,7 +188,8 @@ pem_words() {
 
 # in_none_of SECRETS FILE...: none of the lines of the file SECRETS
 in_none_of() {
-    [ -s "$1" ] && ! grep -q '^$' "$1"
+    [ -s "$1" ]
+    ! grep -q '^$' "$1" || return 1
     run grep -raFl -f "$@"
     echo "$output"
     [ "$status" -eq 1 ]
@@ -206,16 +208,21 @@ cat drill.sqlite* >> "$SEEN/files" 2> /dev/null
 exec "$SERVICE" "$@"
 END
     chmod 755 look
-    mkdir seen && chmod 777 seen
+    mkdir seen
+    chmod 777 seen
     export SEEN=$PWD/seen
     sed -i "s|start: \[$SERVICE,|start: [$PWD/look,|; s|env: \[|env: [SEEN, SERVICE, |" plan.yml
     rejoin-collector run plan.yml --yes --db drill.sqlite --sign-key seal.key > out 2> err || { cat err; false; }
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
     reports drill.sqlite made
-    [ -s seen/cmdline ] && [ -s seen/environ ] && [ -s seen/files ] && [ -s made/logs.txt ]
+    [ -s seen/cmdline ]
+    [ -s seen/environ ]
+    [ -s seen/files ]
+    [ -s made/logs.txt ]
     {
         printf '%s\n' "$SERVICE_PASSWORD"
-        printf 'drill:%s' "$SERVICE_PASSWORD" | base64 -w 0 && echo
+        printf 'drill:%s' "$SERVICE_PASSWORD" | base64 -w 0
+        echo
         pem_words seal.key
         pem_words "$SERVICE_TLS/ca.key"
         pem_words "$SERVICE_TLS/node.key"
@@ -242,13 +249,13 @@ behind_fronts() {
     [ "$status" -eq 0 ] || { cat "out-$1" "log-$1" && false; }
 }
 
-# bats test_tags=campaign
 @test "a password in a file, an API key and a bearer token: what they hold is nowhere either" {
     local key=a2V5LW9mLWUyZQ-$RANDOM$RANDOM token=bearer-$RANDOM$RANDOM
     await cluster_is_green
     tls_plan noop
     unset DRILL_PASSWORD
-    echo "$SERVICE_PASSWORD" > password && chmod 600 password
+    echo "$SERVICE_PASSWORD" > password
+    chmod 600 password
     sed -i 's|password_env: DRILL_PASSWORD|password_file: password|' plan.yml
     rejoin-collector run plan.yml --yes --db file.sqlite > out 2> err || { cat err; false; }
     reports file.sqlite made
@@ -259,7 +266,8 @@ behind_fronts() {
     tls_plan noop
     unset DRILL_PASSWORD
     export DRILL_TOKEN=$token
-    echo "$key" > key && chmod 600 key
+    echo "$key" > key
+    chmod 600 key
     printf '%s\n' "$key" "$token" >> ../secrets
     for auth in "api_key_file: key" "bearer_env: DRILL_TOKEN"; do
         sed -i "s|auth: {.*}|auth: {$auth}|" plan.yml
@@ -272,7 +280,6 @@ behind_fronts() {
     in_none_of ../secrets api.sqlite bearer.sqlite made-api made-bearer refused-* out-* log-* plan.yml fronts.yml
 }
 
-# bats test_tags=campaign
 @test "a right pin will do, and unchecked certificates are told of in the report" {
     await cluster_is_green
     tls_plan noop

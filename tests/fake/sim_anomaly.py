@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """A cluster that has one anomaly during a drill: sim_anomaly.py FOLDER [KEY=VALUE...]
 
-    anomaly  one of ANOMALYS below; default: none
+    anomaly  one of ANOMALIES below; default: none
     phase   when it happens, one of PHASES; default: stop
     nodes   how many there are; default: 3
     other   which of the survivors it happens to, counted from 0; default: the last
@@ -25,7 +25,7 @@ import time
 PHASES = ("baseline", "stop", "elected", "start", "joined", "between")  # between: at the second trial's baseline
 DURING = PHASES[1:5]
 # The phases in which each can happen. Before the fault, only what lasts keeps a drill from beginning.
-ANOMALYS = {
+ANOMALIES = {
     "crash": PHASES,  # another node ends
     "restart": (*DURING, "between"),  # another node ends, and is back at once
     "hang": DURING,  # another node no longer answers, and a master removes it
@@ -40,7 +40,7 @@ ANOMALYS = {
     "no_election": ("stop",),  # there is no master until the target is back
 }
 # Not among those that a seed chooses, because it takes several seconds to notice.
-SLOW_ANOMALYS = {"apart": ("stop",)}  # the survivors respond, but do not reach each other until the target is back
+SLOW_ANOMALIES = {"apart": ("stop",)}  # the survivors respond, but do not reach each other until the target is back
 HARMLESS = {
     "long_election": ("stop",),  # the survivors reach each other, and take long to elect a master
     "slow": DURING,  # another node answers nothing for a while, but stays a member
@@ -55,8 +55,8 @@ folder = sys.argv[1]
 given = dict(word.split("=") for word in sys.argv[2:])
 if "seed" in given:
     dice = random.Random(int(given["seed"]))
-    given["anomaly"] = dice.choice(sorted(ANOMALYS))
-    given.update(phase=dice.choice(ANOMALYS[given["anomaly"]]), nodes=dice.choice((3, 5)), other=dice.randrange(4))
+    given["anomaly"] = dice.choice(sorted(ANOMALIES))
+    given.update(phase=dice.choice(ANOMALIES[given["anomaly"]]), nodes=dice.choice((3, 5)), other=dice.randrange(4))
 names = [f"n{i + 1}" for i in range(int(given.get("nodes", 3)))]
 lock = threading.RLock()
 
@@ -345,7 +345,7 @@ def write_plan(urls):
     os.rename(at("plan.tmp"), at("plan.yml"))
 
 
-if "anomaly" in given and given.get("phase", "stop") not in (ANOMALYS | SLOW_ANOMALYS | HARMLESS)[given["anomaly"]]:
+if "anomaly" in given and given.get("phase", "stop") not in (ANOMALIES | SLOW_ANOMALIES | HARMLESS)[given["anomaly"]]:
     sys.exit(f"{given['anomaly']} cannot happen in that phase")
 cluster = Cluster()
 write_plan([listen(each) for each in cluster.nodes.values()])

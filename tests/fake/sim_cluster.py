@@ -423,7 +423,7 @@ def make_plan(urls):
         "factors": {"fault": "stop"}, "trials": 1, "warmup": 0,
         "limits": {"gate": "60s", "reelection": "60s", "rejoin": "60s"},
         "pause": {"between": "0s", "jitter": "10ms", "hold": "500ms"},
-        "poll": {"fast": "20ms", "rejoin": "50ms", "idle": "100ms"}}, indent=1)
+        "poll": {"fast": "20ms", "rejoin": "50ms", "idle": "100ms", "timeout": "20s"}}, indent=1)
 
 
 def main():

@@ -140,7 +140,8 @@ pasted() {
 @test "heal takes the options, for another folder or another password" {
     cp tls.yml "$sim/plan.yml"
     killed drill.sqlite "${access[@]}"
-    mkdir elsewhere && cd elsewhere
+    mkdir elsewhere
+    cd elsewhere
     export NEW_PASSWORD=$ES_PASSWORD
     unset ES_PASSWORD
     refused 3 "http_ca.crt: No such file" heal ../drill.sqlite

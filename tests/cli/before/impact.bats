@@ -10,7 +10,7 @@ teardown() { sim_end; }
 # told LINE... [-- OPTION...]: these lines, and no others, by check and by run
 told() {
     local lines=()
-    while (($#)) && [[ $1 != -- ]]; do lines+=("  $1") && shift; done
+    while (($#)) && [[ $1 != -- ]]; do lines+=("  $1"); shift; done
     printf '%s\n' "${lines[@]}" > expected
     rejoin check "$sim/plan.yml" --connect "${@:2}" > out
     cat out

@@ -32,7 +32,7 @@ port() { cat "nodes/$1"; }
 # finds TEXT... [-- ARG...]: init with es1's address makes a plan, and prints each TEXT
 finds() {
     local texts=() text
-    while (($#)) && [[ $1 != -- ]]; do texts+=("$1") && shift; done
+    while (($#)) && [[ $1 != -- ]]; do texts+=("$1"); shift; done
     run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:2}"
     echo "$output"
     cat plan.yml
@@ -259,7 +259,8 @@ certificate() {
     refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; take that of this cluster: certs/http_ca.crt" \
         --set cluster.tls.ca=other.pem
     refuses 3 "cluster.tls.ca: other.key: holds no certificate" --set cluster.tls.ca=other.key
-    mkdir expired && cd expired
+    mkdir expired
+    cd expired
     openssl() { # certificate's authority ended in 2024
         [[ $* == *-x509\ * ]] || { command openssl "$@" && return; }
         command openssl req -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key -out ca.csr -subj /CN=ca

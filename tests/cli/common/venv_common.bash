@@ -10,9 +10,9 @@ python_venv() {
     exec 8> "$venv.lock"
     flock 8
     if [ ! -e "$venv/.complete" ]; then
-        { /usr/bin/python3 -m venv "$venv" &&
+        (/usr/bin/python3 -m venv "$venv" &&
             timeout 120 "$venv/bin/pip" install -q --disable-pip-version-check --retries 1 "$@" &&
-            touch "$venv/.complete"; } > "$BATS_TEST_TMPDIR/venv.log" 2>&1 ||
+            touch "$venv/.complete") > "$BATS_TEST_TMPDIR/venv.log" 2>&1 ||
             skip "PyPI does not give $*: $(tail -1 "$BATS_TEST_TMPDIR/venv.log")"
     fi
     exec 8>&-

@@ -40,7 +40,8 @@ await_answers() { wait_for has_requests $(($(wc -l < "$monitor/requests") + 3));
 
 # set_file NAME: gives a file of the monitor what is on standard input, and waits until it has answered so
 set_file() {
-    cat > new && mv new "$monitor/$1"
+    cat > new
+    mv new "$monitor/$1"
     await_answers
 }
 

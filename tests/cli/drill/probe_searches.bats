@@ -36,7 +36,8 @@ has_searches() { (($(n_searches "$2") >= $1)); }
 
 # answer_with MODE [NODE]: until NODE, or any, has got four more searches
 answer_with() {
-    echo "$*" > mode && mv mode "$sim/search"
+    echo "$*" > mode
+    mv mode "$sim/search"
     wait_for has_searches $(($(n_searches "${2:-}") + 4)) "${2:-}"
 }
 

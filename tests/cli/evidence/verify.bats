@@ -89,7 +89,7 @@ loosely() {
         "snapshot_id = 1 << 28 WHERE $ok" "snapshot_id = (SELECT max(snapshot_id) + 1 FROM snapshot) WHERE $bad"; do
         cp whole.sqlite small.sqlite
         loosely sample "UPDATE sample SET $change"
-        cmp -s whole.sqlite small.sqlite && false
+        ! cmp -s whole.sqlite small.sqlite || return 1
         # not by a need of memory either: one altered cell is not worth 7 GB
         [[ $BIN == *san* ]] || ulimit -v 1000000
         run rejoin-report verify small.sqlite

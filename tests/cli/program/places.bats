@@ -31,7 +31,8 @@ no_file() {
 }
 
 @test "a pipe, a folder, a link to either or to nothing, - and what is the recording's own" {
-    mkdir work && cd work
+    mkdir work
+    cd work
     mkfifo pipe
     mkdir folder
     ln -s pipe to-pipe
@@ -40,7 +41,10 @@ no_file() {
     cp "$BATS_FILE_TMPDIR/a.sqlite" a.sqlite
     each_way no_file
     cmp a.sqlite "$BATS_FILE_TMPDIR/a.sqlite"
-    [ -p pipe ] && [ -h to-pipe ] && [ -h to-nothing ] && [ ! -e nothing ]
+    [ -p pipe ]
+    [ -h to-pipe ]
+    [ -h to-nothing ]
+    [ ! -e nothing ]
     [ "$(LC_ALL=C ls -A)" = "$(printf '%s\n' a.sqlite folder pipe to-folder to-nothing to-pipe)" ]
     [ -z "$(ls -A folder)" ]
 }
@@ -57,7 +61,9 @@ device() {
 
 through_link() {
     "$@" link > /dev/null
-    [ -h link ] && [ -s elsewhere/target ] && [ ! -h elsewhere/target ]
+    [ -h link ]
+    [ -s elsewhere/target ]
+    [ ! -h elsewhere/target ]
     [ "$(ls -A elsewhere)" = target ]
     printf old > elsewhere/target
 }

@@ -27,7 +27,8 @@ each_verb() {
     make_drill big.sqlite --samples 200 --trials 12
     sha256sum big.sqlite > sum
     for verb in $(rejoin-report --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
-        rm -rf whole before && mkdir whole before
+        rm -rf whole before
+        mkdir whole before
         writes "$verb" whole
         ((${#command[@]})) || continue
         took_us=${EPOCHREALTIME//[.,]/}
@@ -48,7 +49,8 @@ on_small_disks() {
         cp -r before/. small
         writes "$1" small
         run --separate-stderr "${command[@]}"
-        rm -rf after && cp -r small after
+        rm -rf after
+        cp -r small after
         umount small
         echo "$1 with $size: $status: $stderr"
         if [ "$status" -eq 0 ]; then
@@ -75,7 +77,8 @@ stopped_early() {
     local signal part pid status n_stopped=0
     for signal in KILL TERM; do
         for part in 1 3 5 7; do
-            rm -rf after && cp -r before after
+            rm -rf after
+            cp -r before after
             writes "$1" after
             "${command[@]}" 2> said 3>&- &
             pid=$!

@@ -121,7 +121,7 @@ alike() {
     kill -INT "$pid"
     wait "$pid"
     rejoin summary watched.sqlite >> watched
-    { outputs "$root/README.md" && outputs "$root/docs/clusters.md"; } | alike > shown
+    { outputs "$root/README.md"; outputs "$root/docs/clusters.md"; } | alike > shown
     [ "$(wc -l < shown)" -gt 15 ]
     run grep -vxFf <(cat real watched | alike) shown
     echo "not said: $output"

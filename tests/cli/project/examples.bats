@@ -11,15 +11,17 @@ setup() {
 
 teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
 
-@test "every file is YAML, and alerts.yml and the metrics are what Prometheus accepts" {
+@test "every file is YAML" {
     python3 -c 'import sys, yaml
 for path in sys.argv[1:]:
     assert all(yaml.safe_load_all(open(path, encoding="utf-8"))), path' "$examples"/*.yml
+}
+
+@test "alerts.yml and the metrics are what Prometheus accepts" {
+    promtool --version || skip "promtool is missing"
     rejoin metrics "$examples/../recorded/demo.sqlite" > drill.prom
-    if command -v promtool; then
-        promtool check rules "$examples/alerts.yml"
-        promtool check metrics < drill.prom
-    fi
+    promtool check rules "$examples/alerts.yml"
+    promtool check metrics < drill.prom
 }
 
 @test "compose.yml: the nodes start with the vm.max_map_count that Linux has by default" {

@@ -20,20 +20,36 @@ setup() {
     cp "$BATS_FILE_TMPDIR/again.sqlite" "$tmp/again.sqlite"
 }
 
+# agrees_with_scipy DB JSON [SECOND_DB]: skips the test if SciPy is missing, so call it after the other assertions.
+agrees_with_scipy() {
+    python -c 'import scipy' 2> /dev/null || skip "python3-scipy is missing; make check-all installs it"
+    python tests/cli/report/compare.py "$@"
+}
+
 @test "sizes as table, Markdown, CSV and JSON" {
     expects compare.txt rejoin-report compare "$full"
     expects compare.md rejoin-report compare "$full" --format md
     expects compare.csv rejoin-report compare "$full" --format csv --metric reelection,rejoin,spread
     rejoin-report compare "$full" --format json > "$tmp/json"
-    python tests/cli/report/compare.py "$full" "$tmp/json"
+    agrees_with_scipy "$full" "$tmp/json"
+}
+
+@test "the check against SciPy refuses figures that are false" {
+    rejoin-report compare "$full" --format json > "$tmp/json"
+    agrees_with_scipy "$full" "$tmp/json"
+    for figure in median shift p; do
+        sed -E "s/\"$figure\": -?[0-9][0-9.e+-]*/\"$figure\": 0.123/" "$tmp/json" > "$tmp/false"
+        run python tests/cli/report/compare.py "$full" "$tmp/false"
+        [[ $status -eq 1 && $output == *"AssertionError: ('$figure'"* ]]
+    done
 }
 
 @test "faults make strata; another factor is compared" {
     expects compare-mixed.txt rejoin-report compare "$mixed"
     expects compare-fault.txt rejoin-report compare "$mixed" --by fault --metric reelection
     rejoin-report compare "$mixed" --where size=5 --format json > "$tmp/json"
-    python tests/cli/report/compare.py "$mixed" "$tmp/json"
     grep -q '"chosen": "master-eligible 5"' "$tmp/json"
+    agrees_with_scipy "$mixed" "$tmp/json"
 }
 
 @test "two files: what else differs comes first" {
@@ -53,7 +69,7 @@ setup() {
     [ "$(grep -n 'poll.fast  *-  *20ms' out | cut -d: -f1)" -lt "$(grep -n -m1 '^metric' out | cut -d: -f1)" ]
     rejoin-report compare full.sqlite again.sqlite --format json > files.json
     cd "$OLDPWD"
-    python tests/cli/report/compare.py "$tmp/full.sqlite" "$tmp/files.json" "$tmp/again.sqlite"
+    agrees_with_scipy "$tmp/full.sqlite" "$tmp/files.json" "$tmp/again.sqlite"
 }
 
 @test "two files with other sizes: that is one of the differences" {
@@ -133,7 +149,6 @@ PY
     grep -E ',shown,,trial,' "$tmp/csv"
     rejoin-report compare "$cross" --metric lasting --format json > "$tmp/json"
     grep -F '"longer": null' "$tmp/json"
-    python tests/cli/report/compare.py "$cross" "$tmp/json"
     rejoin-report page "$cross" --metric lasting -o "$tmp/page.html"
     grep -F "$sentence" "$tmp/page.html"
     grep -F '<strong>shown, crossing</strong>' "$tmp/page.html"
@@ -141,6 +156,7 @@ PY
     unzip -p "$tmp/book.xlsx" xl/sharedStrings.xml > "$tmp/strings"
     grep -F "$sentence" "$tmp/strings"
     grep -F 'shown, crossing' "$tmp/strings"
+    agrees_with_scipy "$cross" "$tmp/json"
 }
 
 # Each of these compares something, and is quiet unless told to say so.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Holds `compare --format json` against its schema and, where SciPy is, against SciPy.
+"""Holds `compare --format json` against its schema and against SciPy.
 
     compare.py DB JSON [SECOND_DB]
 """
@@ -132,11 +132,6 @@ def main():
         report = json.load(f)
     with open(SCHEMA, encoding="utf-8") as f:
         validate(report, json.load(f))
-    try:
-        import scipy  # noqa: F401
-    except ImportError:
-        print("python3-scipy is missing: only the schema was checked")
-        return
     n = sum(check(c, dbs) for c in report["comparisons"])
     assert n or not any(c["pairs"] and not c["censored"] for c in report["comparisons"])
     for metric in {c["metric"] for c in report["comparisons"]}:

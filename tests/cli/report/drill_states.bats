@@ -38,7 +38,8 @@ reports() {
 as_expected() {
     reports > said
     if [ -n "${UPDATE:-}" ]; then
-        mkdir -p "$cases" && cp said "$cases/$1.txt"
+        mkdir -p "$cases"
+        cp said "$cases/$1.txt"
     fi
     diff -u "$cases/$1.txt" said
 }

@@ -275,7 +275,8 @@ assert all(len(x["text"].split()) <= 25 for x in f), f'
     for name in one all empty no-study; do
         for format in table md csv json; do
             rejoin-report summary "$BATS_FILE_TMPDIR/$name.sqlite" --format $format > "$tmp/$name.$format" 2> "$tmp/err"
-            [ ! -s "$tmp/err" ] && [ -s "$tmp/$name.$format" ]
+            [ ! -s "$tmp/err" ]
+            [ -s "$tmp/$name.$format" ]
             [ "$(grep -ciE '\bnan\b|\binf\b' "$tmp/$name.$format")" -eq 0 ]
         done
     done

@@ -61,7 +61,8 @@ assert ",recovered,\"\",n" in lines[1] and ",recovered,,n" in lines[2], lines
 }
 
 @test "every bad input is one clear line" {
-    mkdir full && touch full/x file
+    mkdir full
+    touch full/x file
     refused 2 "needs --to" rejoin-report export "$recorded"
     refused 2 "already exists and is not empty" rejoin-report export "$recorded" --to full
     refused 2 "this is a file, not a folder" rejoin-report export "$recorded" --to file

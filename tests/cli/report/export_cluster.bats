@@ -287,7 +287,8 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     [ "$status" -eq 3 ]
     [ "${#stderr_lines[@]}" -eq 1 ]
     there=$(grep -c '^document .* 201 ' log)
-    [ "$there" -gt 0 ] && [ "$there" -lt "$(rows)" ]
+    [ "$there" -gt 0 ]
+    [ "$there" -lt "$(rows)" ]
     [[ $stderr == *"export incomplete ($there documents are there; run the same command to continue): $url: "*"(tried 3 times)" ]]
     kill -USR1 "$server"
     export_it --to "$url"

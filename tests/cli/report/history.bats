@@ -90,7 +90,7 @@ year() {
     cd "$BATS_FILE_TMPDIR"
     sqlite3 part.sqlite "UPDATE trial SET outcome = 'instrument_error' WHERE trial_id = 2;
         UPDATE metric SET lo_us = 99e6, hi_us = 99e6 WHERE metric = 'lasting' AND trial_id = 2"
-    { rejoin list part.sqlite && rejoin list part.sqlite --clusters; } > "$tmp/out"
+    { rejoin list part.sqlite; rejoin list part.sqlite --clusters; } > "$tmp/out"
     [ "$(grep -cE ' [0-9]\.[0-9]{3}' "$tmp/out")" -eq 2 ]
     run ! grep -F 99.000 "$tmp/out"
 }

@@ -174,22 +174,27 @@ END
 
 # bats test_tags=slow
 @test "nothing recorded, one trial, one size, all censored: a sensible page" {
-    drill empty.sqlite --empty && page empty
+    drill empty.sqlite --empty
+    page empty
     has empty 'No trial has finished yet'
-    drill no-study.sqlite --no-study && page no-study
+    drill no-study.sqlite --no-study
+    page no-study
     has no-study '>The recording contains no study</h1>' '<b>Failover drill</b>'
-    drill one.sqlite --trials 1 --warmup 0 --sizes 3 && page one
+    drill one.sqlite --trials 1 --warmup 0 --sizes 3
+    page one
     has one '3 master-eligible' 'Single trials; too few for quartiles'
     has one 'rejoin-collector run three-four-five.yml<' \
         'sqlite 3.40.1, curl 7.88.1<' 'net.ipv4.tcp_retries2 15<' 'both clocks were read within 3 us'
     lacks one 'The slow tail' # of one time
-    drill three.sqlite --trials 3 --warmup 0 && page three
+    drill three.sqlite --trials 3 --warmup 0
+    page three
     lacks three 'class="m point"' # the mark of a difference that is shown
     # no half elections
     sed -n '/How elections went/,/<\/svg>/p' "$tmp/three.html" > "$tmp/terms"
     grep -qF '>2</text>' "$tmp/terms"
     ! grep -F '.5</text>' "$tmp/terms" || false
-    drill limits.sqlite --trials 3 --no-reelection 3 && page limits
+    drill limits.sqlite --trials 3 --no-reelection 3
+    page limits
     has limits 'No trial got there within its limit' '&gt; 119.99' '</b>, first: trial' 'If no trial got there: the first'
     lacks limits '</b>, best: trial'
 }

@@ -291,9 +291,11 @@ END
     refuses 3 "$tmp/text" rejoin-report summary "$tmp/text"
     : > "$tmp/nothing"
     refuses 3 "$tmp/nothing" rejoin-report summary "$tmp/nothing"
-    cp "$full" "$tmp/other" && sql "$tmp/other" "PRAGMA application_id = 7"
+    cp "$full" "$tmp/other"
+    sql "$tmp/other" "PRAGMA application_id = 7"
     refuses 3 "$tmp/other" rejoin-report summary "$tmp/other"
-    cp "$full" "$tmp/newer" && sql "$tmp/newer" "PRAGMA user_version = 990000"
+    cp "$full" "$tmp/newer"
+    sql "$tmp/newer" "PRAGMA user_version = 990000"
     refuses 3 "needs rejoin 99.0.0 or later; this is rejoin" rejoin-report summary "$tmp/newer"
     head -c 20000 "$full" > "$tmp/short"
     refuses 3 "$tmp/short" rejoin-report summary "$tmp/short"
@@ -317,7 +319,8 @@ sql() {
 }
 
 @test "the recording is not changed, a read-only one is fine" {
-    cp "$full" "$tmp/ro.sqlite" && chmod 444 "$tmp/ro.sqlite"
+    cp "$full" "$tmp/ro.sqlite"
+    chmod 444 "$tmp/ro.sqlite"
     before=$(sha256sum < "$tmp/ro.sqlite")
     rejoin-report summary "$tmp/ro.sqlite" > "$tmp/out"
     rejoin-report workbook "$tmp/ro.sqlite" -o "$tmp/a.xlsx"

@@ -19,7 +19,8 @@ expects() {
     [ ! -s "$tmp/err" ]
     sed -i "s|$BATS_FILE_TMPDIR|DIR|g" "$tmp/out"
     if [ -n "${UPDATE:-}" ]; then
-        mkdir -p tests/cases/report && cp "$tmp/out" "$file"
+        mkdir -p tests/cases/report
+        cp "$tmp/out" "$file"
     fi
     diff -u "$file" "$tmp/out"
 }

@@ -235,7 +235,8 @@ old = {"Contested": "set-up", "Timeline": "node", "Master changes": "observer", 
 for name, head in old.items():
     assert any(head in row for row in book[name].iter_rows(values_only=True)), (name, head)
 assert round(book["Master changes"]["I2"].value, 5) == 0.00746, book["Master changes"]["I2"].value
-names = {n.name: n.attr_text for n in book.defined_names.definedName}
+defined = book.defined_names  # a dict since openpyxl 3.1
+names = {n.name: n.attr_text for n in (defined.values() if isinstance(defined, dict) else defined.definedName)}
 for name in ("t_downtime", "t_downtime_pm", "t_group", "t_measured", "t_outcome", "t_terms", "t_lost", "t_lasting", "t_election"):
     assert name in names, name
 def values(name):
