@@ -1,5 +1,5 @@
 # A first look: stop the elected master of a cluster with 3, 4 and 5 master-eligible nodes, three times
-# each. `make demo` runs it. That is too few trials to show a difference; three-four-five.yml has enough.
+# each. `make demo` runs it with two. That is too few to show a difference; three-four-five.yml has enough.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
 schema: 3
 study:

@@ -33,7 +33,7 @@ END
     pkg_config ""
     run make -s BUILD="$BATS_TEST_TMPDIR/build"
     [ "$status" -eq 2 ]
-    [[ $output == *'Missing to build: libcurl4-openssl-dev. Run "make deps".'* ]]
+    [[ $output == *'Missing to build: libcurl. Run "make deps-demo".'* ]]
     pkg_config 8.5.0
     .ci/libraries check
 }

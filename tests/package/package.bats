@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# What users get: the installed files, the package on a bare Debian 12, and the files of a release from a fresh clone. The
+# What users get: the installed files, the package on a bare Debian, and the files of a release from a fresh clone. The
 # drill there is of a simulated cluster; tests/e2e drills real ones.
 # shellcheck disable=SC2154 # what bats' run sets
 load ../e2e/common
@@ -7,7 +7,7 @@ load ../e2e/services # free_ports
 load ../e2e/containers
 
 setup_file() {
-    export ROOT=$PWD BARE=$BATS_FILE_TMPDIR/debian DEBIAN=$PWD/build/dist/debian-12.tar PACKAGE
+    export ROOT=$PWD BARE=$BATS_FILE_TMPDIR/debian DEBIAN=$PWD/build/dist/bare-debian.tar PACKAGE
     ((EUID)) || tests/package/bare-debian "$DEBIAN"
     PACKAGE=$(realpath "$(make_here deb | tail -n 1)")
 }
@@ -59,7 +59,7 @@ package_is_installed() {
     "${there[@]}" apt-get install -q -y --no-install-recommends ./rejoin.deb
 }
 
-@test "the package installs on a bare Debian 12, and a first drill runs there" {
+@test "the package installs on a bare Debian, and a first drill runs there" {
     package_is_installed
     cp "$ROOT"/tests/fake/sim_{cluster.py,service} "$BARE/srv"
     mkdir "$BARE/srv/sim"

@@ -5,7 +5,7 @@ load ../e2e/common
 
 setup_file() {
     ((EUID == 0)) || skip "needs root to make a root folder"
-    export ARCHIVE DEBIAN=$PWD/build/dist/debian-12.tar SOURCES=$PWD
+    export ARCHIVE DEBIAN=$PWD/build/dist/bare-debian.tar SOURCES=$PWD
     tests/package/bare-debian "$DEBIAN"
     ARCHIVE=$(make -s DEVELOPER=1 BUILD="${BIN#"$PWD/"}" portable)
     ARCHIVE=$(realpath "$ARCHIVE")
@@ -65,7 +65,7 @@ gives_first_results() {
     (($(stat -c %s "$ARCHIVE") <= 20000000))
 }
 
-@test "portable archive: first results on a bare Debian 12" {
+@test "portable archive: first results on a bare Debian" {
     tar -C "$root" -xf "$DEBIAN"
     gives_first_results
 }

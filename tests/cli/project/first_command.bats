@@ -1,0 +1,83 @@
+#!/usr/bin/env bats
+# What comes before the first drill: .ci/deps on several kinds of systems, and the build. Stand-ins install nothing.
+# shellcheck disable=SC2016 # the stand-ins' own variables
+bats_require_minimum_version 1.5.0
+
+setup() {
+    root=$(realpath "$BATS_TEST_DIRNAME/../../..")
+    cd "$BATS_TEST_TMPDIR" || exit 1
+    mkdir bin
+    for program in bash sh awk cat cut dirname env grep mktemp rm sed sort tail xargs echo; do
+        ln -s "$(type -P "$program")" bin
+    done
+    stand_in getconf 'echo glibc 2.41'
+}
+
+# stand_in NAME COMMAND
+stand_in() {
+    printf '#!/bin/sh\n%s\n' "$2" > "bin/$1"
+    chmod +x "bin/$1"
+}
+
+deps() { env -u CC PATH="$PWD/bin" "$root/.ci/deps" "$@"; }
+
+like_bare_debian() {
+    stand_in dpkg-query 'echo "installed make, "'
+    stand_in apt-get 'echo "$*" >> asked; echo Unpacking'
+    stand_in sudo 'exec "$@"'
+}
+
+@test "no package has the version of Java, clang or Python in its name" {
+    mapfile -t groups < <(sed -n 's/^why\[\(.*\)\]=.*/\1/p' "$root/.ci/deps")
+    deps --list "${groups[@]}" > names
+    grep -x default-jre-headless names
+    run -1 grep -E -- '-[0-9]+(-|$)|[0-9][.][0-9]' names
+}
+
+@test "a bare Debian gets the missing packages at once, and apt is only shown if it fails" {
+    like_bare_debian
+    run -0 deps build run
+    [[ $output == *"missing to run Elasticsearch: maven default-jre-headless"* && $output != *Unpacking* ]]
+    [[ $(tail -n 1 asked) == *" install "*" gcc pkg-config "*" default-jre-headless "* ]]
+    stand_in apt-get 'echo "E: Unable to locate package maven"; exit 100'
+    run -1 deps run
+    [[ $output == *"E: Unable to locate package maven"*"this system's equivalents: maven "* ]]
+}
+
+@test "a system that is too old gets no packages, and is sent to the portable archive" {
+    like_bare_debian
+    stand_in getconf 'echo glibc 2.35'
+    run -1 deps build run
+    [[ $output == "glibc 2.35 is too old: rejoin needs 2.36 or later"*'"make portable"'* ]]
+    [ ! -e asked ]
+    stand_in getconf 'echo glibc 2.36'
+    deps build run
+    [ -e asked ]
+}
+
+@test "a system without apt is told what is missing, and nothing once it has all" {
+    stand_in gcc true
+    stand_in unzip true
+    stand_in pkg-config '[ "$2" != jansson ] && echo 99'
+    run -1 deps build run
+    [[ $output == "missing to build: jansson"$'\n'*libjansson-dev*"missing to run Elasticsearch: mvn java"$'\n'* ]]
+    stand_in pkg-config 'echo 99'
+    stand_in mvn true
+    stand_in java true
+    run -0 deps build run
+    [ -z "$output" ]
+}
+
+@test "the demo compiles with the job server, and shows a count in place of each file" {
+    cp -r "$root"/{Makefile,VERSION,main.c,.ci,lib,schema,collector,report} .
+    mkdir -p data/plans tests/unit
+    cp "$root/data/plans/README.md" data/plans
+    echo '#!/bin/sh' > .ci/deps
+    mkdir -p build/dist/elasticsearch-0
+    touch build/dist/elasticsearch-0/.complete
+    stand_in cc 'case $* in *" lib/str.c"*) echo "lib/str.c:1: error: no"; exit 1 ;; esac'
+    run -2 env -u MAKEFLAGS make -j2 demo CC="$PWD/bin/cc" ES_VERSION=0
+    [[ $output == *"CC  1 of "*"CC  300 of "*"lib/str.c:1: error: no"* ]]
+    [[ $output != *"jobserver unavailable"* && $output != *"rejoin run"* ]]
+    ((${#lines[@]} < 20))
+}
