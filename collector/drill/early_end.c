@@ -28,6 +28,8 @@ static void judge_cluster(struct drill *d, const struct trial *t)
 		return;
 	if (t->anomaly.kind)
 		snprintf(reason, size, "the run ends here, because %s", t->anomaly.what);
+	else if (t->lost_writes.n && !trial_owns_nodes(t))
+		snprintf(reason, size, "the run ends here, because acknowledged writes were lost");
 	else if (t->is_still_recovering)
 		snprintf(reason, size,
 			 "the run ends here, because shards are still recovering; go on with "

@@ -17,7 +17,6 @@ struct drill {
 	bool extends;			     /* resumed with more trials than the study had */
 	struct hooks *hooks;		     /* set during drill_run; NULL: the plan has none */
 	struct restart_check *restart_check; /* set during drill_run */
-	size_t n_failed;
 	struct trial_history history;
 	int64_t worst_downtime_us; /* without a master, in one trial */
 	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */

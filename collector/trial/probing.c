@@ -133,9 +133,11 @@ static const struct prober *find_failing_required(const struct trial *t)
 	return NULL;
 }
 
-static bool required_ones_pass(void *trial)
+bool probing_required_pass(void *arg)
 {
-	return !find_failing_required(trial);
+	const struct trial *t = arg;
+
+	return !t->session->probes || !find_failing_required(t);
 }
 
 /* Looks only after each answer, because there may be thousands of alerts. */
@@ -178,15 +180,12 @@ static void warn_of_failing_probes(const struct trial *t)
 	}
 }
 
-bool probing_begin(struct trial *t)
+/* limits.gate is for the cluster, so these waits do not count against it. */
+static void begin_probes(struct trial *t)
 {
 	struct probes *probes = t->session->probes;
 	int64_t begun_us = clock_us();
-	const struct prober *failing;
-	str_auto struct str what = STR_INIT;
 
-	if (!probes || t->probing.has_begun)
-		return true;
 	t->probing.has_begun = true;
 	memset(probes->is_victim, 0, sizeof probes->is_victim);
 	user_env_set_trial(&probes->env, t->session->plan, t->slot);
@@ -198,9 +197,22 @@ bool probing_begin(struct trial *t)
 	if (!t->interrupted)
 		wait_for_leftovers(t);
 	if (!t->interrupted)
-		trial_wait(t, required_ones_pass, clock_us() + t->session->plan->limit.gate_us);
-	/* limits.gate is for the cluster. */
+		trial_wait(t, probing_required_pass, clock_us() + t->session->plan->limit.gate_us);
 	t->gate_deadline_us += clock_us() - begun_us;
+}
+
+bool probing_await_ready(struct trial *t)
+{
+	bool is_first = !t->probing.has_begun;
+	const struct prober *failing;
+	str_auto struct str what = STR_INIT;
+
+	if (!t->session->probes)
+		return true;
+	if (is_first)
+		begin_probes(t);
+	else
+		trial_wait(t, probing_required_pass, t->gate_deadline_us);
 
 	if (t->interrupted) {
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
@@ -214,7 +226,8 @@ bool probing_begin(struct trial *t)
 		t->ends_run = trial_owns_nodes(t);
 		return false;
 	}
-	warn_of_failing_probes(t);
+	if (is_first)
+		warn_of_failing_probes(t);
 	return true;
 }
 

@@ -10,9 +10,11 @@
 #include "collector/trial/state.h"
 
 /* Starts the probes, and waits until each has an answer, the required ones pass, and the alerts of
- * earlier trials have resolved. Only the first call of a trial does so. Returns false, after
- * failing the trial, if no fault may follow. */
-bool probing_begin(struct trial *trial);
+ * earlier trials have resolved. Later calls in a trial only wait for the required ones. Returns
+ * false, after failing the trial, if no fault may follow. */
+bool probing_await_ready(struct trial *trial);
+/* True if the last answer of each required probe has passed. For trial_wait, too. */
+bool probing_required_pass(void *trial);
 /* Call this just before each round of the fault, also in a trial without one. */
 void probing_note_fault(struct trial *trial);
 

@@ -50,8 +50,9 @@ void loop_timer_set(struct loop *loop, struct loop_timer *timer, int64_t due_us)
 void loop_timer_stop(struct loop *loop, struct loop_timer *timer);
 
 /* Blocks SIGINT, SIGTERM, SIGHUP and SIGQUIT and reads them through signalfd. The first one makes
- * loop_interrupted true and ends every interruptible wait. Also ignores SIGPIPE and SIGXFSZ: a
- * closed pipe or a size limit then fails the write instead of ending the process. */
+ * loop_interrupted true and ends every interruptible wait. Under nohup, SIGHUP stays ignored. Also
+ * ignores SIGPIPE and SIGXFSZ: a closed pipe or a size limit then fails the write instead of ending
+ * the process. */
 int loop_catch_signals(struct loop *loop, struct err *err);
 int loop_interrupted(const struct loop *loop); /* the signal's number, or 0 */
 void loop_interrupt(struct loop *loop);	       /* as SIGTERM would */

@@ -63,6 +63,9 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 	else if (o->has_anomaly) /* It was in a warm-up or an interrupted trial, which do not count.
 				  */
 		add_reason(&reasons, "the drill did not go as planned");
+	else if (o->n_failed_warmups)
+		add_reason(&reasons, textf("%zu warm-up%s did not go as planned",
+					   o->n_failed_warmups, plural(o->n_failed_warmups)));
 	if (o->probe_failure)
 		add_reason(&reasons, o->probe_failure);
 	if (o->n_missed)

@@ -40,7 +40,8 @@ struct outcomes {
 	size_t n_no_reelection, n_no_rejoin;
 	size_t n_unmeasured;
 	size_t n_disturbed, n_not_begun; /* both are among n_unmeasured */
-	int64_t n_lost_writes;
+	size_t n_failed_warmups;
+	int64_t n_lost_writes;	   /* in warm-ups, too */
 	size_t n_missed;	   /* trials that missed the RTO */
 	const char *probe_failure; /* probes_failure_reason */
 	size_t fewest;		   /* trials of the set-up that has the fewest */

@@ -75,13 +75,21 @@ bool track_is_listed_anew(const struct track *t, int victim)
 	return any_answers;
 }
 
+/* A node that restarts by itself may be back before the last victim has gone. */
+static bool is_still_listed(const struct snapshot *view, const struct track_node *victim)
+{
+	if (!snapshot_member_by_name(view, victim->name))
+		return false;
+	return !snapshot_process(view, victim->name) || track_lists_old_process(view, victim);
+}
+
 bool track_victims_removed(const struct track *t)
 {
 	if (!track_common_master(t, TRACK_SURVIVORS))
 		return false;
 	track_each_survivor (n, t)
 		track_each_victim (victim, t)
-			if (snapshot_member_by_name(n->view, victim->name))
+			if (is_still_listed(n->view, victim))
 				return false;
 	return true;
 }

@@ -52,7 +52,7 @@ cutting_is_possible() {
     [[ $output == *"until the cluster worked again"*"Was the master replaced?"*"0 of 1"*"1 of 1"* ]]
     # a paused process comes back as it was, a stopped one anew
     [ "$(sql drill.sqlite "SELECT group_concat(action) FROM (SELECT action FROM step s JOIN v_trial USING (trial_id)
-        WHERE fault = 'handover' ORDER BY step_id)")" = exclude,stop,include,start ]
+        WHERE fault = 'handover' ORDER BY step_id)")" = exclude,stop,start,include ]
     [ "$(sql drill.sqlite "SELECT group_concat(action) FROM (SELECT action FROM step s JOIN v_trial USING (trial_id)
         WHERE fault = 'pause' ORDER BY step_id)")" = pause,resume,pause,resume ]
     # Elasticsearch keeps a master whose disk hangs, and accepts no changes meanwhile

@@ -366,8 +366,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if has("masterless") and "local" not in self.path:
                 return self.answer({"error": {"type": "master_not_discovered_exception", "reason": None}}, 503)
             return self.answer({"status": said_in("health", "green"), "number_of_nodes": len(view[3]),
-                                "number_of_data_nodes": sum("data" in roles[name] for name, _ in view[3]),
-                                "discovered_master": view[0] is not None})
+                                "number_of_data_nodes": sum("data" in roles[name] for name, _ in view[3])})
         if self.path.startswith("/_nodes/_local"):
             if self.path.startswith("/_nodes/_local/jvm"):
                 with open(os.path.join(folder, "described"), "a", encoding="utf-8") as out:

@@ -52,7 +52,8 @@ static void on_event(void *arg, const struct driver_event *event)
 
 static int open_driver(struct healer *h, struct err *err)
 {
-	identify_processes(h->plan, h->cluster, h->loop, h->http);
+	if (h->has_credentials)
+		identify_processes(h->plan, h->cluster, h->loop, h->http);
 	if (!h->driver && driver_new(h->plan, h->loop, NULL, &h->driver, err))
 		return err->code;
 	if (h->driver->ops->open(h->driver, h->cluster, err))
@@ -145,6 +146,12 @@ void healer_undo_steps(struct healer *h)
 			begin_undo(h, step);
 	}
 	await_undos(h);
+}
+
+void healer_clear_exclusions(struct healer *h)
+{
+	struct open_step *step;
+
 	vec_each (step, &h->steps)
 		if (step->action == ACTION_EXCLUDE)
 			clear_exclusion(h, step);

@@ -28,6 +28,7 @@ struct healer {
 	struct loop *loop;
 	struct store *store;
 	struct http *http;
+	bool has_credentials; /* Without them, the driver still works, but no node is asked. */
 	struct plan *plan;
 	int64_t session_id;
 	struct driver *driver; /* the plan's; NULL until a step needs it */
@@ -52,9 +53,12 @@ bool open_step_is_undone(const struct open_step *step);
 
 const struct driver_node *healer_node(const struct healer *h, int node); /* in address_book */
 
-/* Opens the plan's driver for the cluster, whose steps have been read. Undoes them all, waits for
- * that, and sets the state of each. After a signal, no further undo begins. */
+/* Opens the plan's driver for the cluster, whose steps have been read. Undoes them all except the
+ * exclusions from voting, waits for that, and sets the state of each. After a signal, no further
+ * undo begins. */
 void healer_undo_steps(struct healer *h);
+/* The same for the exclusions. It needs a master, so it comes after the starts. */
+void healer_clear_exclusions(struct healer *h);
 /* Has the driver repeat what was undone, and waits for that. Errors do not matter: the caller
  * reports what stays missing. */
 void healer_undo_again(struct healer *h);

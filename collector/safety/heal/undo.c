@@ -59,6 +59,10 @@ static bool fault_is_gone(const struct healer *h, const struct open_step *step)
 	if (action_rows[step->action].role == STEP_SILENCES &&
 	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
 		return false;
+	/* The side that is cut off may have the quorum, and be a cluster by itself. */
+	if (step->action == ACTION_CUT &&
+	    !presence_reaches_all(h->http, h->address_book, step->node))
+		return false;
 	return presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_MEMBER;
 }
 
@@ -170,21 +174,13 @@ static void remove_indices(struct healer *h, struct err *err)
 		remove_index(h, of_searches);
 }
 
-static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
+/* This is all that needs the cluster's credentials. */
+static void confirm_and_clear_up(struct healer *h, struct err *err)
 {
 	struct err mark_err = ERR_INIT;
 
-	if (open_steps_read(h, cluster_id, err))
-		return;
-	if (!h->plan->clusters.v[h->cluster].hosts.v[0].name)
-		return; /* the cluster was never opened */
-	h->address_book->ops->open(h->address_book, h->cluster, err);
-	h->awaited_node = -1;
-	if (h->steps.n) {
-		h->any_step = true;
-		healer_undo_steps(h);
-		recheck_failed_undos(h);
-	}
+	healer_clear_exclusions(h);
+	recheck_failed_undos(h);
 	if (has_undone_step(h))
 		await_nodes_and_record(h, err);
 	if (!err->code)
@@ -194,6 +190,39 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 		str_addf(&h->left, "%sthe drill's mark: %s", h->left.n ? "; " : "", mark_err.text);
 	else
 		h->mark_is_gone = true;
+}
+
+/* The steps stay open, because nobody has seen their nodes. */
+static void print_unconfirmed_undos(const struct healer *h)
+{
+	vec_for (step, &h->steps) {
+		const char *name = healer_node(h, step->node)->name;
+
+		if (step->state == UNDO_FAILED)
+			log_warn("node %s: %s", name, step->error);
+		else if (step->state == UNDO_WORKED)
+			log_info("node %s: %s done; without credentials, heal cannot see whether "
+				 "the node is back",
+				 name, action_rows[action_rows[step->action].undo].name);
+	}
+}
+
+static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
+{
+	if (open_steps_read(h, cluster_id, err))
+		return;
+	if (!h->plan->clusters.v[h->cluster].hosts.v[0].name)
+		return; /* the cluster was never opened */
+	h->address_book->ops->open(h->address_book, h->cluster, err);
+	h->awaited_node = -1;
+	if (h->steps.n) {
+		h->any_step = true;
+		healer_undo_steps(h);
+	}
+	if (h->has_credentials)
+		confirm_and_clear_up(h, err);
+	else
+		print_unconfirmed_undos(h);
 	healer_close_driver(h);
 	h->address_book->ops->close(h->address_book, &(struct err)ERR_INIT);
 }
@@ -227,12 +256,13 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 			   .address_book = &address_book,
 			   .done_options = &ret_result->done_options};
 	vec_auto touched_clusters clusters = {0};
+	struct err credentials_err = ERR_INIT;
 
 	/* The names of the index and the mark to remove are made from the uuid. */
 	if (strspn(study_uuid, "0123456789abcdef-") != strlen(study_uuid))
 		return err_set(err, ERR_ENV, "the study's uuid is not valid: %s", study_uuid);
 	if (read_touched_clusters(&h, &clusters, err) == 0 && http_open(loop, &h.http, err) == 0)
-		credentials_apply(plan, h.http, err);
+		h.has_credentials = credentials_apply(plan, h.http, &credentials_err) == 0;
 	for (size_t i = 0; i < clusters.n && !err->code; i++) {
 		h.cluster = clusters.v[i].index;
 		heal_cluster(&h, clusters.v[i].cluster_id, err);
@@ -241,6 +271,8 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 	if (h.driver)
 		h.driver->ops->free(h.driver);
 	http_close(h.http);
+	if (!err->code && credentials_err.code)
+		*err = credentials_err;
 	if (!err->code && h.left.n)
 		err_set(err, ERR_UNHEALED, "%s", h.left.s);
 	ret_result->had_only_mark = !err->code && h.mark_is_gone && !h.any_step;

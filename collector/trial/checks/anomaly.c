@@ -1,5 +1,6 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/plan/parse/value.h"
+#include "collector/trial/steps.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -38,18 +39,45 @@ static bool refuses_connections(const struct trial *t, int node)
 	       (failure->outcome == SAMPLE_NET_ERROR || failure->status == BAD_GATEWAY);
 }
 
+/* Notes when the election of this round is over, so that any outage from then on is unplanned. */
+static void note_lasting_master(struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	int master = track_survivors_master(track);
+	int64_t hold_us = t->session->plan->pause.hold_us;
+	bool has_new_master = track_agreed(track) && master >= 0 && !t->is_victim[master];
+
+	/* The quorum may hold after all, if the votes move between the ends of the victims. That is
+	 * only known a while after the last one. */
+	if (trial_takes_quorum(t)) {
+		has_new_master = has_new_master && steps_victims_gone(t);
+		hold_us = track_max(hold_us, ELECTION_US);
+	}
+	if (!has_new_master)
+		t->new_master_since_us = 0;
+	else if (!t->new_master_since_us)
+		t->new_master_since_us = clock_us();
+	else if (t->master_lasted_us == TRACK_NEVER &&
+		 clock_us() - t->new_master_since_us >= hold_us)
+		t->master_lasted_us = clock_us();
+}
+
 /* The first election is what the trial measures, so its length alone is no anomaly. */
 static bool has_lost_quorum(const struct trial *t)
 {
 	const struct change_probe *probe = t->session->change_probe;
 	const struct change_row *change = probe ? change_probe_acked(probe) : NULL;
 	const struct track *track = trial_track(t);
+	int64_t recovered_us = t->master_lasted_us;
 	struct interval length;
 
-	if (trial_takes_quorum(t) || !track_is_in_outage(track))
+	if (!track_is_in_outage(track))
 		return false;
-	return track_later_outage(track, change ? change->done_us : TRACK_NEVER, &length) &&
-	       length.lo_us >= ELECTION_US;
+	if (trial_takes_quorum(t) && recovered_us == TRACK_NEVER)
+		return false;
+	if (change && !trial_takes_quorum(t))
+		recovered_us = change->done_us;
+	return track_later_outage(track, recovered_us, &length) && length.lo_us >= ELECTION_US;
 }
 
 /* A master removes a node that hangs. Without a master nobody can, so its silence must do. */
@@ -229,6 +257,7 @@ void anomaly_look(struct trial *t)
 	str_auto struct str what = STR_INIT;
 
 	count_downtime(t);
+	note_lasting_master(t);
 	/* After a misfire, it was rejoin that stopped the other node. */
 	if (t->anomaly.kind || t->misfire)
 		return;
@@ -285,23 +314,19 @@ static char *describe_leaving_node(const struct trial *t)
 	return what;
 }
 
-bool anomaly_is_ahead(struct trial *t)
+void anomaly_look_ahead(struct trial *t)
 {
 	mem_auto char *what = describe_leaving_node(t);
 
-	if (!what)
-		return false;
-	if (loop_interrupted(t->session->loop)) {
-		/* The signal has ended the driver's request. This wait takes note of it. */
-		trial_wait(t, NULL, clock_us() + PERIOD_US);
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
-	} else if (!t->has_fault) {
+	/* A signal ends the driver's request, which then shows nothing. */
+	if (!what || loop_interrupted(t->session->loop))
+		return;
+	if (!t->has_fault) {
 		trial_fail(t, OUTCOME_GATE_FAILED, "%s", what);
 		anomaly_at_gate(t);
 	} else if (!t->anomaly.kind) {
 		end_trial(t, ANOMALY_LOST_NODE, what);
 	}
-	return true;
 }
 
 void anomaly_at_gate(struct trial *t)
@@ -329,6 +354,8 @@ static void on_timer(void *arg)
 
 void anomaly_begin(struct trial *t)
 {
+	t->new_master_since_us = 0;
+	t->master_lasted_us = TRACK_NEVER;
 	if (t->anomaly_timer.fn)
 		return;
 	t->downtime_counted_us = clock_us();

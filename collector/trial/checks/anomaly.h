@@ -9,18 +9,18 @@
 
 #include "collector/trial/state.h"
 
-/* Between these two, a timer looks for anomalies and counts trial->downtime_us. Each may be called
- * more than once. */
+/* Between these two, a timer looks for anomalies and counts trial->downtime_us. Call the first one
+ * before each round. The second may be called more than once. */
 void anomaly_begin(struct trial *trial);
 void anomaly_end(struct trial *trial);
-/* Looks now. Call it before a further node is stopped. */
+/* Looks now, without waiting for the timer. */
 void anomaly_look(struct trial *trial);
 /* Before the fault: true, after failing the trial, if a node has restarted or changed since the
  * last trial. Such a node may go again while the target is down. */
 bool anomaly_between_trials(struct trial *trial);
-/* Before each round of a fault: true, after failing the trial, if the driver knows that a node is
- * about to go although it still responds. Runs the loop while the driver looks. */
-bool anomaly_is_ahead(struct trial *trial);
+/* Fails the trial if the driver knows that a node is about to go although it still responds. Runs
+ * the loop while the driver looks. */
+void anomaly_look_ahead(struct trial *trial);
 /* The gate has failed. That is an anomaly if an earlier trial of this run left the cluster whole.
  */
 void anomaly_at_gate(struct trial *trial);

@@ -54,6 +54,12 @@ void failure_no_reelection(struct trial *t)
 	trial_fail(t, OUTCOME_NO_REELECTION, "%s", why);
 }
 
+void failure_no_change(struct trial *t)
+{
+	trial_fail(t, OUTCOME_NO_REELECTION, "the cluster did not work again within limits.rejoin");
+	str_add(&t->left_worse, "it accepts no changes");
+}
+
 static int first_missing_victim(const struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
@@ -292,7 +298,7 @@ void failure_add_restart(struct trial *t)
 			continue;
 		}
 		was_started |= !step->was_needless;
-		if (step_failed(step))
+		if (step_failed(step) && !step_has_worked(step))
 			start_error = step->error;
 	}
 	if (start_error)
@@ -312,7 +318,7 @@ void failure_add_unseen_victims(struct trial *t)
 
 		if (!step_is_undo(undo) || t->steps.v[undo->undoes].undone_us != TRACK_NEVER)
 			continue;
-		if (step_failed(undo))
+		if (step_failed(undo) && !step_has_worked(undo))
 			add_to_reason(t, "; %s", undo->error);
 		else if (undo->action != ACTION_INCLUDE)
 			add_to_reason(t,

@@ -12,6 +12,8 @@
 
 /* Call this when limits.reelection is over. Does nothing if the survivors have done their part. */
 void failure_no_reelection(struct trial *trial);
+/* The victims are back after a fault of a given length, but no change was accepted. */
+void failure_no_change(struct trial *trial);
 /* ended_again: the node that ended after its start; -1: none did, so one is missing. */
 void failure_no_rejoin(struct trial *trial, int ended_again);
 

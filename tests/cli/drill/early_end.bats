@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A run that ends early, because its last trial has left the cluster worse.
+# How a run ends: early, without its last pause, or by a hang-up.
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/sim_common.bash
 
@@ -14,4 +14,26 @@ teardown() { sim_end; }
     echo "$output"
     [[ $output == *"the cluster is not as it was"*"no room"* ]]
     [ "$(sqlite3 d.sqlite 'SELECT ended_by FROM session')" = failed ]
+}
+
+@test "a trial that cannot be stored is not called recovered" {
+    echo "CREATE TRIGGER refuse BEFORE UPDATE OF outcome ON trial BEGIN SELECT RAISE(ABORT, 'no room'); END;" > refuse.sql
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --progress json --set "hooks.before_trial=sqlite3 d.sqlite < refuse.sql" \
+        --set "hooks.after_trial=echo \$REJOIN_OUTCOME > told"
+    echo "$output"
+    [ "$status" -eq 3 ]
+    [[ $output == *'"outcome":"aborted"'* && $output != *recovered* ]]
+    [ "$(cat told)" = aborted ]
+    all_up
+}
+
+@test "there is no pause after the last trial" {
+    timeout -s KILL 300 rejoin run "$sim/plan.yml" --yes --db d.sqlite --set pause.between=1h
+}
+
+@test "SIGHUP ends a run, except under nohup" {
+    local hang_up="hooks.before_trial=kill -HUP \$PPID"
+    run env --default-signal=HUP rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "$hang_up"
+    [ "$status" -eq 4 ]
+    nohup rejoin run "$sim/plan.yml" --yes --db nohup.sqlite --set "$hang_up"
 }

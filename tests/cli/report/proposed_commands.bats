@@ -104,7 +104,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 }
 
 @test "the collector stood still: it is said once, and for how long" {
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=1 > /dev/null 2>&1 3>&- &
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=1 --set poll.timeout=1s > /dev/null 2>&1 3>&- &
     pid=$!
     wait_for is_down n1
     kill -STOP "$pid"

@@ -1,0 +1,18 @@
+/* ok_to_stop: may a node be stopped now? Every reason against it is here, and nothing acts on a
+ * node without asking just before: not the first round of a trial, nor a later round of a cascade,
+ * nor the stop that follows a handover. */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
+
+#include "collector/trial/state.h"
+
+enum ok_to_stop {
+	OK_TO_STOP_YES,
+	OK_TO_STOP_NOT_NOW, /* The cluster or a required probe is not ready. That may pass. */
+	OK_TO_STOP_NO,	    /* The trial has failed, or was interrupted. */
+};
+
+/* Runs the loop while the driver looks, and fails the trial if it finds a reason that stays. */
+enum ok_to_stop ok_to_stop_check(struct trial *trial);
+
+#endif
