@@ -1,0 +1,61 @@
+/* Stands in for the clock and for the wait of lib/net/loop.c, through the linker's --wrap. Time
+ * only passes while the loop waits, and by a microsecond whenever it is read. */
+#include "tests/sim/sim.h"
+#include <sys/epoll.h>
+#include <sys/timerfd.h>
+
+#define BOOT_UTC_US (1800000000 * US_PER_S)
+
+static struct loop *running_loop;
+static int64_t due_us; /* of the loop's next timer; 0: it has none */
+
+struct loop *clock_loop(void)
+{
+	return running_loop;
+}
+
+int __real_loop_open(struct loop **ret_loop, struct err *err);
+
+int __wrap_loop_open(struct loop **ret_loop, struct err *err)
+{
+	if (__real_loop_open(ret_loop, err) == 0)
+		running_loop = *ret_loop;
+	return err->code;
+}
+
+/* The real machine is left as it is. */
+bool __wrap_loop_hasten(void)
+{
+	return false;
+}
+
+bool __wrap_loop_stay_awake(struct loop *loop, bool on)
+{
+	return false;
+}
+
+int __wrap_clock_gettime(clockid_t id, struct timespec *ret_time)
+{
+	int64_t us = ++sim->world.now_us + (id == CLOCK_REALTIME ? BOOT_UTC_US : 0);
+
+	*ret_time = (struct timespec){us / US_PER_S, us % US_PER_S * 1000};
+	return 0;
+}
+
+int __wrap_timerfd_settime(int fd, int flags, const struct itimerspec *spec, struct itimerspec *old)
+{
+	if (flags == TFD_TIMER_ABSTIME)
+		due_us = spec->it_value.tv_sec * US_PER_S + spec->it_value.tv_nsec / 1000;
+	return 0;
+}
+
+/* Requests and commands are timers here, so no descriptor is ever ready. */
+int __wrap_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout_ms)
+{
+	if (timeout_ms)
+		world_advance(due_us ? due_us : INT64_MAX / 2);
+	if (sim->has_signal)
+		loop_interrupt(running_loop);
+	sim->has_signal = false;
+	return 0;
+}

@@ -1,0 +1,134 @@
+/* Stands in for collector/driver/subprocess.h, through the linker's --wrap. The commands are those
+ * of scenario.c: "node VERB NAME", which works like systemctl over ssh, the guard, and the check.
+ */
+#include "collector/driver/subprocess.h"
+#include "lib/mem.h"
+#include "tests/sim/sim.h"
+#include <stdlib.h>
+
+#define COMMAND_US (20 * US_PER_MS)
+
+struct subprocess {
+	struct loop_timer timer;
+	struct subprocess_spec spec;
+	struct subprocess_result result;
+};
+
+static bool is_any_of(const char *verb, const char *one, const char *other)
+{
+	return str_same(verb, one) || str_same(verb, other);
+}
+
+/* Returns when the command returns. Most nodes close their ports at once, and the JVM exits later.
+ */
+static int64_t end_process(struct node *n, bool is_killed)
+{
+	int64_t most_us = scenario_random_below(4) ? 500 * US_PER_MS : 20 * US_PER_S;
+
+	n->starts_us = 0;
+	if (!n->is_up)
+		return sim->world.now_us;
+	n->ends_us = sim->world.now_us + 1 + (is_killed ? 0 : scenario_random_below(most_us));
+	return n->ends_us + TICK_US + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
+}
+
+static void act_on_node(struct subprocess *call, const char *verb, int node)
+{
+	struct node *n = &sim->world.nodes[node];
+
+	world_note(verb, node);
+	if (is_any_of(verb, "stop", "kill") || is_any_of(verb, "pause", "cut")) {
+		rules_check_fault();
+		events_note_fault();
+		n->is_taken = true;
+	} else {
+		n->is_taken = false;
+	}
+	if (is_any_of(verb, "stop", "kill"))
+		call->timer.due_us = end_process(n, str_same(verb, "kill")) + COMMAND_US;
+	else if (is_any_of(verb, "pause", "resume"))
+		n->is_paused = str_same(verb, "pause");
+	else if (is_any_of(verb, "cut", "mend"))
+		n->is_cut = str_same(verb, "cut");
+	else if (!n->is_up || n->ends_us) /* A start waits for a stop that is under way. */
+		n->starts_us = sim->world.now_us;
+}
+
+/* Returns the exit code. */
+static int run_node_command(struct subprocess *call, const char *verb, int node)
+{
+	const struct node *n = &sim->world.nodes[node];
+
+	if (events_is_ssh_down()) {
+		str_add(&call->result.error_output, "ssh: connect to host: Connection refused");
+		return EXIT_SSH;
+	}
+	if (!str_same(verb, "status")) {
+		act_on_node(call, verb, node);
+		return 0;
+	}
+	if (n->is_up)
+		str_addf(&call->result.out, "%d\n", world_pid(node));
+	return !n->is_up;
+}
+
+static void on_exit_timer(void *arg)
+{
+	struct subprocess *call = arg;
+
+	call->result.done_us = clock_us();
+	str_addf(&call->result.why, "sh: exit %d", call->result.code);
+	call->spec.fn(call->spec.arg, &call->result);
+	subprocess_result_done(&call->result);
+	free(call);
+}
+
+int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
+			    struct subprocess **ret_call, struct err *err)
+{
+	struct subprocess *call = mem_alloc(sizeof *call);
+	char *const *argv = spec->argv;
+
+	*call = (struct subprocess){.timer = {.fn = on_exit_timer, .arg = call}, .spec = *spec};
+	call->result.issued_us = clock_us();
+	call->timer.due_us = sim->world.now_us + COMMAND_US;
+	str_add(&call->result.error_output, "");
+	if (str_same(argv[0], "node"))
+		call->result.code = run_node_command(call, argv[1], argv[2][1] - '1');
+	else if (str_same(argv[2], "guard"))
+		call->result.code = events_has_lasted(EVENT_GUARD, 0);
+	else
+		call->result.code = events_has_lasted(EVENT_CHECK_FAILS, 0);
+	loop_timer_set(loop, &call->timer, call->timer.due_us);
+	*ret_call = call;
+	return 0;
+}
+
+void __wrap_subprocess_cancel(struct subprocess *call)
+{
+	call->result.end = SUBPROCESS_SIGNALLED;
+}
+
+void __wrap_subprocess_abandon(struct subprocess *call)
+{
+	if (!call)
+		return;
+	loop_timer_stop(clock_loop(), &call->timer);
+	subprocess_result_done(&call->result);
+	free(call);
+}
+
+static bool has_ended(void *arg)
+{
+	const struct subprocess_slot *slot = arg;
+
+	return !slot->call;
+}
+
+/* The commands that are waited for are too short to be interrupted. */
+int __wrap_subprocess_wait(struct loop *loop, struct subprocess_slot *slot, bool interruptible,
+			   struct err *err)
+{
+	loop_wait(loop, has_ended, slot, 0, false);
+	return 0;
+}

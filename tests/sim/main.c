@@ -1,0 +1,173 @@
+/* simulate [--all-occur] FIRST[-LAST]: drills these seeds, and prints each rule that one has
+ * broken. A single seed also tells its story. With --all-occur, it fails unless every fault,
+ * target, event and outcome has occurred. */
+#include "lib/mem.h"
+#include "tests/sim/sim.h"
+#include <ftw.h>
+#include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+enum { MAX_NAMES = 16 };
+
+struct sim *sim;
+
+static const char *const outcomes[] = {"recovered",   "no_reelection",	  "no_rejoin", "disturbed",
+				       "gate_failed", "instrument_error", "aborted",   NULL};
+
+/* Shared by all workers. */
+struct tally {
+	atomic_long next_seed, n_drills, n_refused, n_broken;
+	atomic_long faults[MAX_NAMES], targets[MAX_NAMES], events[N_EVENTS], outcomes[MAX_NAMES];
+};
+
+static void *share(size_t size_bytes)
+{
+	void *memory =
+		mmap(NULL, size_bytes, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+	if (memory == MAP_FAILED) {
+		perror("simulate: mmap");
+		exit(2);
+	}
+	return memory;
+}
+
+/* ---- one worker ---- */
+
+static void count_drill(struct tally *tally)
+{
+	bool is_broken = false;
+
+	tally->n_drills++;
+	tally->faults[str_find(scenario_faults, sim->scenario.fault)]++;
+	tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
+	tally->events[sim->event_us ? sim->scenario.event : EVENT_NONE]++;
+	for (int i = 0; outcomes[i]; i++) {
+		mem_auto char *sql =
+			mem_printf("SELECT count(*) FROM trial WHERE outcome = '%s'", outcomes[i]);
+
+		tally->outcomes[i] += rules_query(sql);
+	}
+	for (int i = 0; i < N_RULES; i++)
+		is_broken |= sim->is_broken[i];
+	tally->n_broken += is_broken;
+}
+
+static int remove_below(const char *path, const struct stat *file, int kind, struct FTW *place)
+{
+	return place->level ? remove(path) : 0;
+}
+
+static void empty_folder(const char *path)
+{
+	nftw(path, remove_below, 8, FTW_DEPTH | FTW_PHYS);
+}
+
+static int work(struct tally *tally, long last_seed, bool tells_story)
+{
+	/* Recordings are synced to disk, which would take longer than the drills. */
+	mem_auto char *folder = mem_printf("%s/rejoin-sim-XXXXXX",
+					   access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
+	long seed;
+
+	if (!mkdtemp(folder) || chdir(folder)) {
+		perror(folder);
+		return 2;
+	}
+	setenv("XDG_STATE_HOME", folder, 1);
+	sim = share(sizeof *sim);
+	while ((seed = tally->next_seed++) <= last_seed) {
+		*sim = (struct sim){.tells_story = tells_story};
+		scenario_choose((uint64_t)seed);
+		if (operator_drill())
+			count_drill(tally);
+		else
+			tally->n_refused++;
+		empty_folder(folder);
+	}
+	rmdir(folder);
+	return 0;
+}
+
+/* ---- all workers ---- */
+
+static bool run_workers(struct tally *tally, long last_seed, bool tells_story)
+{
+	long n_workers = tells_story ? 1 : sysconf(_SC_NPROCESSORS_ONLN);
+	bool have_worked = true;
+	int status;
+
+	for (long i = 0; i < n_workers; i++) {
+		pid_t pid = fork();
+
+		if (pid == 0)
+			exit(work(tally, last_seed, tells_story));
+		have_worked &= pid > 0;
+	}
+	while (wait(&status) > 0)
+		have_worked &= status == 0;
+	return have_worked;
+}
+
+/* Returns how many of the names have never occurred. */
+static int print_counts(const char *title, const char *const *names, size_t n_most,
+			const atomic_long *counts)
+{
+	int n_missing = 0;
+
+	printf("%-9s", title);
+	for (size_t i = 0; i < n_most && names[i]; i++) {
+		printf("%s%s %ld", i ? ", " : "", names[i], (long)counts[i]);
+		n_missing += counts[i] == 0;
+	}
+	printf("\n");
+	return n_missing;
+}
+
+static bool read_seeds(const char *text, long *ret_first, long *ret_last)
+{
+	char *end;
+
+	*ret_first = *ret_last = strtol(text, &end, 10);
+	if (*end == '-')
+		*ret_last = strtol(end + 1, &end, 10);
+	return !*end && *ret_first > 0 && *ret_last >= *ret_first;
+}
+
+int __wrap_main(int argc, char **argv)
+{
+	bool must_all_occur = argc == 3 && strcmp(argv[1], "--all-occur") == 0;
+	struct tally *tally = share(sizeof *tally);
+	long first_seed, last_seed;
+	int n_missing = 0;
+
+	if (argc != (must_all_occur ? 3 : 2) ||
+	    !read_seeds(argv[argc - 1], &first_seed, &last_seed)) {
+		fprintf(stderr, "usage: simulate [--all-occur] FIRST[-LAST]\n");
+		return 2;
+	}
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	tally->next_seed = first_seed;
+	if (!run_workers(tally, last_seed, first_seed == last_seed))
+		return 2;
+
+	if (first_seed != last_seed) {
+		n_missing += print_counts("faults", scenario_faults, MAX_NAMES, tally->faults);
+		n_missing += print_counts("targets", scenario_targets, MAX_NAMES, tally->targets);
+		n_missing += print_counts("events", event_names, N_EVENTS, tally->events);
+		n_missing += print_counts("outcomes", outcomes, MAX_NAMES, tally->outcomes);
+	}
+	printf("drills: %ld; with a broken rule: %ld; plans that rejoin refused: %ld\n",
+	       (long)tally->n_drills, (long)tally->n_broken, (long)tally->n_refused);
+	if (must_all_occur && n_missing) {
+		printf("%d of the faults, targets, events and outcomes never occurred\n",
+		       n_missing);
+		return 1;
+	}
+	return tally->n_broken > 0;
+}

@@ -1,0 +1,182 @@
+/* Stands in for lib/net/http.c and lib/net/http_call.c. A request is a timer. */
+#include "lib/mem.h"
+#include "lib/net/http.h"
+#include "tests/sim/sim.h"
+#include <stdlib.h>
+#include <string.h>
+
+enum { UNAUTHORIZED = 401 };
+
+struct http {
+	bool has_credentials;
+};
+
+struct http_call {
+	struct loop_timer timer;
+	char *url, *method, *request_body;
+	bool has_credentials;
+	int64_t timeout_us;
+	http_fn *fn;
+	void *arg;
+	struct str body;
+	struct http_answer answer;
+};
+
+/* Returns false while the request waits. */
+static bool try_request(struct http_call *call)
+{
+	const char *host = strstr(call->url, "//") + 2;
+	struct http_answer *answer = &call->answer;
+	const struct request request = {.node = host[0] == 'n' ? host[1] - '1' : NO_NODE,
+					.method = call->method ? call->method : "GET",
+					.path = strchr(host, '/'),
+					.body = call->request_body ? call->request_body : "",
+					.waited_us = sim->world.now_us - answer->sent_us};
+	bool is_node = request.node != NO_NODE;
+
+	if (is_node && !world_responds(request.node)) {
+		answer->result = HTTP_NET_ERROR;
+		answer->why = "connection refused";
+		return true;
+	}
+	if (is_node && sim->world.nodes[request.node].is_paused)
+		answer->status = 0;
+	else if (is_node && sim->scenario.needs_password && !call->has_credentials)
+		answer->status = UNAUTHORIZED;
+	else
+		answer->status = answers_respond(&request, &call->body);
+	if (answer->status || request.waited_us < call->timeout_us)
+		return answer->status != 0;
+	answer->result = HTTP_TIMEOUT;
+	answer->why = "timed out";
+	return true;
+}
+
+static void on_timer(void *arg)
+{
+	struct http_call *call = arg;
+
+	str_clear(&call->body);
+	if (!try_request(call)) {
+		loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + TICK_US);
+		return;
+	}
+	str_add(&call->body, "");
+	call->answer.body = call->body.s;
+	call->answer.n = call->body.n;
+	call->answer.done_us = clock_us();
+	if (call->fn)
+		call->fn(call->arg, &call->answer);
+}
+
+void http_send(struct http_call *call)
+{
+	int64_t latency_us = 300 + scenario_random_below(2000);
+
+	call->answer = (struct http_answer){.headers = "", .body = "", .sent_us = clock_us()};
+	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us);
+}
+
+struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
+				size_t max_bytes, http_fn *fn, void *arg)
+{
+	struct http_call *call = mem_alloc(sizeof *call);
+
+	*call = (struct http_call){.timer = {.fn = on_timer, .arg = call},
+				   .url = mem_strdup(url),
+				   .has_credentials = http->has_credentials,
+				   .timeout_us = timeout_us,
+				   .fn = fn,
+				   .arg = arg,
+				   .answer = {.headers = "", .body = ""}};
+	return call;
+}
+
+void http_call_set_url(struct http_call *call, const char *url)
+{
+	free(call->url);
+	call->url = mem_strdup(url);
+}
+
+void http_call_set_request(struct http_call *call, const char *method, const char *body)
+{
+	free(call->method);
+	free(call->request_body);
+	call->method = mem_strdup(method);
+	call->request_body = mem_strdup(body);
+}
+
+void http_call_free(struct http_call *call)
+{
+	if (!call)
+		return;
+	loop_timer_stop(clock_loop(), &call->timer);
+	free(call->url);
+	free(call->method);
+	free(call->request_body);
+	str_done(&call->body);
+	free(call);
+}
+
+bool http_busy(const struct http_call *call)
+{
+	return call->timer.is_set;
+}
+
+const struct http_answer *http_answer_of(const struct http_call *call)
+{
+	return &call->answer;
+}
+
+int http_open(struct loop *loop, struct http **ret_http, struct err *err)
+{
+	*ret_http = mem_alloc(sizeof **ret_http);
+	return 0;
+}
+
+int http_open_like(const struct http *http, struct http **ret_http, struct err *err)
+{
+	*ret_http = mem_alloc(sizeof **ret_http);
+	**ret_http = *http;
+	return 0;
+}
+
+void http_close(struct http *http)
+{
+	free(http);
+}
+
+void http_set_access(struct http *http, const struct http_access *access)
+{
+	http->has_credentials = access->authorization != NULL;
+}
+
+const char *http_auth_scheme(const struct http *http)
+{
+	return http->has_credentials ? "Basic" : NULL;
+}
+
+/* There are no addresses and no certificates. */
+
+void http_add_address(struct http *http, const char *host, const char *address)
+{
+}
+
+void http_move(struct http *http, const char *host, const char *address)
+{
+}
+
+const char *http_own_ca(const struct http *http)
+{
+	return NULL;
+}
+
+const char *http_own_cert(const struct http *http)
+{
+	return NULL;
+}
+
+const char *http_library_version(void)
+{
+	return "simulated";
+}
