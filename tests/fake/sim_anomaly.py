@@ -11,8 +11,7 @@
 
 sim_service stops and starts the nodes, as for sim_cluster.py, and FOLDER/plan.yml is a plan for them. FOLDER/log has a
 line for each stop, start, anomaly and question about certain nodes, with its time on CLOCK_MONOTONIC in
-microseconds. It
-ends when it is killed or FOLDER is gone.
+microseconds. It ends when it is killed or FOLDER is gone.
 """
 import http.server
 import json

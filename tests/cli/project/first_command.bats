@@ -75,9 +75,10 @@ like_bare_debian() {
     echo '#!/bin/sh' > .ci/deps
     mkdir -p build/dist/elasticsearch-0
     touch build/dist/elasticsearch-0/.complete
-    stand_in cc 'case $* in *" lib/str.c"*) echo "lib/str.c:1: error: no"; exit 1 ;; esac'
+    stand_in cc 'case $* in *" -pie "*) echo "ld: error: no" >&2; exit 1 ;; esac'
     run -2 env -u MAKEFLAGS make -j2 demo CC="$PWD/bin/cc" ES_VERSION=0
-    [[ $output == *"CC  1 of "*"CC  300 of "*"lib/str.c:1: error: no"* ]]
+    echo "$output"
+    [[ $output == *"CC  1 of "*"CC  300 of "*"ld: error: no"* ]]
     [[ $output != *"jobserver unavailable"* && $output != *"rejoin run"* ]]
     ((${#lines[@]} < 20))
 }
