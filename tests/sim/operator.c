@@ -12,6 +12,17 @@ enum { EXIT_USAGE = 2, EXIT_UNHEALED = 5 };
 
 int __real_main(int argc, char **argv);
 
+/* A sanitizer's finding must not look like exit code 1 of a verb. */
+const char *__asan_default_options(void)
+{
+	return "exitcode=97";
+}
+
+const char *__ubsan_default_options(void)
+{
+	return "exitcode=97";
+}
+
 /* The story shows both outputs. Otherwise, standard output is kept for the rules. */
 static void become_rejoin(const char *const *argv, bool keeps_output)
 {

@@ -75,8 +75,8 @@ static bool has_lost_quorum(const struct trial *t)
 		return false;
 	if (trial_takes_quorum(t) && recovered_us == TRACK_NEVER)
 		return false;
-	if (change && !trial_takes_quorum(t))
-		recovered_us = change->done_us;
+	if (probe && !trial_takes_quorum(t))
+		recovered_us = change ? change->done_us : TRACK_NEVER;
 	return track_later_outage(track, recovered_us, &length) && length.lo_us >= ELECTION_US;
 }
 
@@ -294,8 +294,8 @@ bool anomaly_between_trials(struct trial *t)
 	return true;
 }
 
-/* Returns what the driver says of the first survivor that is about to go; NULL if none is. The
- * caller frees it. */
+/* Returns what the driver says of the first node that is about to go, although rejoin has not acted
+ * on it; NULL if none is. The caller frees it. */
 static char *describe_leaving_node(const struct trial *t)
 {
 	const plan_texts no_folders = {0};
@@ -304,7 +304,7 @@ static char *describe_leaving_node(const struct trial *t)
 	for (int i = 0; i < trial_n_nodes(t) && !what; i++) {
 		struct risks risks;
 
-		if (t->is_victim[i])
+		if (t->is_victim[i] && t->has_fault)
 			continue;
 		driver_assess(t->session->driver, i, &no_folders, &risks);
 		if (risks.of[RISK_TERMINATING].state == RISK_PRESENT)
