@@ -40,7 +40,7 @@ agrees_with_scipy() {
     for figure in median shift p; do
         sed -E "s/\"$figure\": -?[0-9][0-9.e+-]*/\"$figure\": 0.123/" "$tmp/json" > "$tmp/false"
         run python tests/cli/report/compare.py "$full" "$tmp/false"
-        [[ $status -eq 1 && $output == *"AssertionError: ('$figure'"* ]]
+        [[ $status -eq 1 && $output == *"AssertionError: ('$figure"* ]]
     done
 }
 
