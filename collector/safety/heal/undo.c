@@ -201,9 +201,8 @@ static void print_unconfirmed_undos(const struct healer *h)
 		if (step->state == UNDO_FAILED)
 			log_warn("node %s: %s", name, step->error);
 		else if (step->state == UNDO_WORKED)
-			log_info("node %s: %s done; without credentials, heal cannot see whether "
-				 "the node is back",
-				 name, action_rows[action_rows[step->action].undo].name);
+			log_info("node %s: %s done, but heal cannot ask whether it is back", name,
+				 action_rows[action_rows[step->action].undo].name);
 	}
 }
 

@@ -145,8 +145,9 @@ pasted() {
     export NEW_PASSWORD=$ES_PASSWORD
     unset ES_PASSWORD
     refused 3 "http_ca.crt: No such file" heal ../drill.sqlite
-    is_down n1
-    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD
+    # The start needs neither, but its step stays open until the node was seen.
+    all_up
+    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD | grep 'n1: stop undone'
     all_up
 }
 

@@ -87,7 +87,7 @@ fails_with() {
     drill
     touch mended
     drill --resume
-    [ "$code" -eq 0 ]
+    [ "$code" -eq 1 ]
     [ "$(grep -c 'The cluster was not left' said)" -eq 0 ]
     grep -F 'Trial 1 did not leave the cluster as it was: health went from green to red.' said
     [ "$(gate_code)" -eq 1 ]
