@@ -149,10 +149,12 @@ static bool is_cluster_clean(void)
 
 static bool was_cluster_harmed(void)
 {
-	/* While the plan takes the quorum, no change is expected to be accepted. */
-	if (sim->has_refused_change && !str_same(sim->scenario.target, "majority"))
+	if (sim->has_lost_writes)
 		return true;
-	return sim->has_lost_writes || sim->had_long_outage;
+	/* A plan that takes the quorum expects neither a master nor that changes are accepted. */
+	if (str_same(sim->scenario.target, "majority"))
+		return false;
+	return sim->has_refused_change || sim->had_long_outage;
 }
 
 void rules_check_run(int exit_code, bool is_resumed)

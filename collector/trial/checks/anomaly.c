@@ -1,6 +1,5 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/plan/parse/value.h"
-#include "collector/trial/steps.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -47,12 +46,6 @@ static void note_lasting_master(struct trial *t)
 	int64_t hold_us = t->session->plan->pause.hold_us;
 	bool has_new_master = track_agreed(track) && master >= 0 && !t->is_victim[master];
 
-	/* The quorum may hold after all, if the votes move between the ends of the victims. That is
-	 * only known a while after the last one. */
-	if (trial_takes_quorum(t)) {
-		has_new_master = has_new_master && steps_victims_gone(t);
-		hold_us = track_max(hold_us, ELECTION_US);
-	}
 	if (!has_new_master)
 		t->new_master_since_us = 0;
 	else if (!t->new_master_since_us)
@@ -71,11 +64,9 @@ static bool has_lost_quorum(const struct trial *t)
 	int64_t recovered_us = t->master_lasted_us;
 	struct interval length;
 
-	if (!track_is_in_outage(track))
+	if (trial_takes_quorum(t) || !track_is_in_outage(track))
 		return false;
-	if (trial_takes_quorum(t) && recovered_us == TRACK_NEVER)
-		return false;
-	if (probe && !trial_takes_quorum(t))
+	if (probe)
 		recovered_us = change ? change->done_us : TRACK_NEVER;
 	return track_later_outage(track, recovered_us, &length) && length.lo_us >= ELECTION_US;
 }
