@@ -43,19 +43,16 @@ static void note_lasting_master(struct trial *t)
 {
 	const struct track *track = trial_track(t);
 	int master = track_survivors_master(track);
-	int64_t hold_us = t->session->plan->pause.hold_us;
-	bool has_new_master = track_agreed(track) && master >= 0 && !t->is_victim[master];
 
-	if (!has_new_master)
-		t->new_master_since_us = 0;
-	else if (!t->new_master_since_us)
-		t->new_master_since_us = clock_us();
-	else if (t->master_lasted_us == TRACK_NEVER &&
-		 clock_us() - t->new_master_since_us >= hold_us)
+	if (t->master_lasted_us != TRACK_NEVER || !track_agreed(track))
+		return;
+	if (master < 0 || t->is_victim[master])
+		return;
+	if (clock_us() - track_agreed_since_us(track) >= t->session->plan->pause.hold_us)
 		t->master_lasted_us = clock_us();
 }
 
-/* The first election is what the trial measures, so its length alone is no anomaly. */
+/* The trial measures the first election, so a long one does not count as an anomaly. */
 static bool has_lost_quorum(const struct trial *t)
 {
 	const struct change_probe *probe = t->session->change_probe;
@@ -345,7 +342,6 @@ static void on_timer(void *arg)
 
 void anomaly_begin(struct trial *t)
 {
-	t->new_master_since_us = 0;
 	t->master_lasted_us = TRACK_NEVER;
 	if (t->anomaly_timer.fn)
 		return;
