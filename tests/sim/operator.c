@@ -8,7 +8,7 @@
 
 #define OUTPUT "output.txt"
 #define WHILE_US (60 * US_PER_S) /* until the operator gets to it */
-enum { EXIT_USAGE = 2, EXIT_UNHEALED = 5 };
+#define PASSWORD "sesame-4711"
 
 int __real_main(int argc, char **argv);
 
@@ -88,7 +88,7 @@ static void heal_in_trouble(void)
 	rules_check_heal(exit_code);
 	if (!sim->is_ssh_down && world_nodes_left_to_rejoin())
 		rules_break(RULE_UNDO_COMES_FIRST);
-	setenv(PASSWORD_VARIABLE, "sesame-4711", 1);
+	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	sim->is_ssh_down = false;
 }
 
@@ -118,7 +118,7 @@ bool operator_drill(void)
 {
 	int exit_code;
 
-	setenv(PASSWORD_VARIABLE, "sesame-4711", 1);
+	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	world_begin();
 	events_note_run();
 	exit_code = run(false);

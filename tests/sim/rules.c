@@ -15,7 +15,6 @@
 #define ROUND_US (100 * US_PER_MS)    /* Commands within this time belong to one fault. */
 #define OUTAGE_US (25 * US_PER_S)     /* A fault of a given length takes 20 s at most. */
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
-enum { EXIT_BAD_RESULT = 1, EXIT_UNHEALED = 5 };
 
 static const char *const promises[N_RULES] = {
 	[RULE_ENDS] = "every command ends, with a documented exit code",

@@ -60,17 +60,17 @@ static void choose_event(struct scenario *s)
 
 static void add_factors(struct scenario *s, struct str *plan)
 {
-	bool silences, ends_process;
+	bool silences, ends_process, has_length;
 
 	s->fault = pick(scenario_faults);
 	s->target = pick(scenario_targets);
 	silences = str_same(s->fault, "pause") || str_same(s->fault, "partition");
 	ends_process = str_same(s->fault, "stop") || str_same(s->fault, "kill");
-	s->has_length = silences && one_in(2);
+	has_length = silences && one_in(2);
 	s->restarts_by_itself = ends_process && one_in(5);
 
 	str_addf(plan, "factors: {fault: %s, target: %s", s->fault, s->target);
-	if (s->has_length)
+	if (has_length)
 		str_addf(plan, ", for: %s", PICK("2s", "20s"));
 	str_addf(plan, "}\nwarmup: %s\n", PICK("0", "1"));
 	str_addf(plan, "return: %s\n", PICK("together", "one_by_one"));

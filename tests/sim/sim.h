@@ -25,6 +25,9 @@
 enum { MAX_NODES = 9, MAX_MOMENTS = 256, NO_NODE = -1 };
 #define TICK_US (10 * US_PER_MS) /* The world changes in steps of this length. */
 #define RECORDING "drill.sqlite"
+/* Exit codes of rejoin, then those with which the simulator ends a verb. */
+enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5 };
+enum { EXIT_HANGS = 98, EXIT_KILLED = 99 };
 
 typedef unsigned node_set; /* bit i is node i, which is called n(i + 1) */
 #define NODE_BIT(i) (1U << (i))
@@ -54,7 +57,6 @@ struct scenario {
 	bool restarts_by_itself; /* as a pod does */
 
 	const char *fault, *target;
-	bool has_length; /* factors.for */
 	bool requires_check, needs_password;
 
 	enum event event;
@@ -189,7 +191,6 @@ int64_t rules_query(const char *sql);
 
 /* ---- clock.c ---- */
 
-enum { EXIT_KILLED = 99, EXIT_HANGS = 98 };
 struct loop *clock_loop(void); /* of the running verb */
 
 /* ---- answers.c ---- */
