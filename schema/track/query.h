@@ -40,7 +40,7 @@ struct interval track_served_until(const struct track *t, int victim);
 bool track_is_lost(const struct track *t, int victim);
 /* Every survivor that answers lists the victim as a new process. */
 bool track_is_listed_anew(const struct track *t, int victim);
-/* The survivors name one master and list none of the victims. */
+/* The survivors name one master and list no victim, except as a new process. */
 bool track_victims_removed(const struct track *t);
 /* The same, and the voting configuration has shrunk: all its voters live, or it cannot shrink
  * because fewer than three master-eligible nodes are left

@@ -1,6 +1,6 @@
-/* ok_to_stop: may a node be stopped now? Every reason against it is here, and nothing acts on a
- * node without asking just before: not the first round of a trial, nor a later round of a cascade,
- * nor the stop that follows a handover. */
+/* ok_to_stop: may a node be stopped now? A trial asks this just before its first round, before
+ * each later round of a cascade, and before the stop that follows a handover. What rules out the
+ * whole trial is checked earlier, by the drill and in the baseline. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 
