@@ -1,4 +1,6 @@
 #include "collector/drill/early_end.h"
+#include "lib/mem.h"
+#include "schema/store/failed_trials.h"
 #include <stdio.h>
 
 void early_end_before_trial(struct drill *d)
@@ -13,37 +15,57 @@ void early_end_before_trial(struct drill *d)
 			 (double)d->history.downtime_us / 1e6, (double)d->worst_downtime_us / 1e6);
 }
 
-static void judge_cluster(struct drill *d, const struct trial *t)
+/* Returns why no trial may follow one that has failed in this way; NULL: one may. The caller frees
+ * it. */
+static char *describe_danger(const struct trial *t, const struct failed_trial *failed)
 {
-	char *reason = d->stop_reason;
-	size_t size = sizeof d->stop_reason;
-
-	if (t->left_worse.n) {
-		snprintf(reason, size,
-			 "the run ends here, because the cluster is not as it was: %s",
-			 t->left_worse.s);
-		return;
-	}
-	if (!drill_n_slots_after(d, t->slot))
-		return;
-	if (t->anomaly.kind)
-		snprintf(reason, size, "the run ends here, because %s", t->anomaly.what);
-	else if (t->lost_writes.n && !trial_owns_nodes(t))
-		snprintf(reason, size, "the run ends here, because acknowledged writes were lost");
-	else if (t->is_still_recovering)
-		snprintf(reason, size,
-			 "the run ends here, because shards are still recovering; go on with "
-			 "--resume when they are done, or raise limits.rejoin for a new drill");
+	if (failed->cause == FAILED_LEFT_WORSE)
+		return mem_printf("the cluster is not as it was: %s", failed->detail);
+	if (failed->cause == FAILED_UNPLANNED)
+		return mem_strdup(failed->detail);
 	/* A cluster that rejoin made is started anew instead. */
-	else if (t->outcome == OUTCOME_GATE_FAILED && !trial_owns_nodes(t))
-		snprintf(reason, size,
-			 "the run ends here, because the cluster is not ready: %.900s", t->reason);
+	if (trial_owns_nodes(t))
+		return NULL;
+	if (failed->cause == FAILED_LOST_WRITES)
+		return mem_strdup("acknowledged writes were lost");
+	if (failed->cause == FAILED_OUTCOME && t->outcome == OUTCOME_GATE_FAILED)
+		return mem_printf("the cluster is not ready: %s", failed->detail);
+	if (failed->cause == FAILED_OUTCOME && t->outcome == OUTCOME_NO_REJOIN)
+		return mem_strdup("a node did not come back as planned");
+	return NULL;
+}
+
+static int judge_cluster(struct drill *d, const struct trial *t, struct err *err)
+{
+	/* --resume runs the place of a trial that could not begin again. */
+	bool is_last = !drill_n_slots_after(d, t->slot) && t->outcome != OUTCOME_GATE_FAILED;
+	mem_auto char *danger = NULL;
+	failed_trials all = {0};
+
+	failed_trials_read(d->session.store, d->session.study_id, &all, err);
+	vec_for (failed, &all) {
+		if (danger || failed->trial_id != t->trial_id)
+			continue;
+		if (!is_last || failed->cause == FAILED_LEFT_WORSE)
+			danger = describe_danger(t, failed);
+	}
+	failed_trials_done(&all);
+	if (!danger && !is_last && t->is_still_recovering)
+		danger =
+			mem_strdup("shards are still recovering; go on with --resume when they are "
+				   "done, or raise limits.rejoin for a new drill");
+	if (danger)
+		snprintf(d->stop_reason, sizeof d->stop_reason, "the run ends here, because %.940s",
+			 danger);
+	d->is_study_over = is_last;
+	return err->code;
 }
 
 /* There is no way back to the old version, so a round of an upgrade cannot skip a trial. */
 static void judge_upgrade(struct drill *d, const struct trial *t)
 {
-	d->is_upgrade_refused = t->upgrade_refused;
+	/* A failed upgrade is begun again, unless it can never work. */
+	d->is_study_over = t->upgrade_refused;
 	if (t->upgrade_refused)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
 			 "the two versions cannot join each other, so the run ends here");
@@ -53,9 +75,9 @@ static void judge_upgrade(struct drill *d, const struct trial *t)
 			 t->outcome == OUTCOME_ABORTED ? "was interrupted" : "failed");
 }
 
-void early_end_after_trial(struct drill *d, const struct trial *t)
+int early_end_after_trial(struct drill *d, const struct trial *t, struct err *err)
 {
-	judge_cluster(d, t);
-	if (d->session.driver->upgrade)
+	if (judge_cluster(d, t, err) == 0 && d->session.driver->upgrade)
 		judge_upgrade(d, t); /* its reason replaces any other */
+	return err->code;
 }

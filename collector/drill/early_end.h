@@ -8,7 +8,8 @@
 /* Could the next trial exceed limits.max_downtime? That limit is for one run, so --resume begins to
  * count anew. */
 void early_end_before_trial(struct drill *d);
-/* May another node be stopped after this trial? Also sets d->is_upgrade_refused. */
-void early_end_after_trial(struct drill *d, const struct trial *t);
+/* May another node be stopped after this trial, which is in the recording? Also sets
+ * d->is_study_over. */
+int early_end_after_trial(struct drill *d, const struct trial *t, struct err *err);
 
 #endif

@@ -238,7 +238,7 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	struct err close_err = ERR_INIT;
 	mem_auto char *work_dir = choose_work_dir();
 	mem_auto char *as_typed = host_command_line(args->argc, args->argv);
-	mem_auto char *command_line = secret_without_url_credentials(as_typed);
+	mem_auto char *command_line = secret_without_credentials(as_typed);
 	struct sign_key *key = NULL;
 	bool has_run = false;
 	int code;

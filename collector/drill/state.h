@@ -20,7 +20,7 @@ struct drill {
 	struct trial_history history;
 	int64_t worst_downtime_us; /* without a master, in one trial */
 	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */
-	bool is_upgrade_refused;   /* it can never work */
+	bool is_study_over;	   /* If the run ended now, --resume would have nothing to do. */
 	char stop_reason[1024];	   /* why the run ends early without an error; "": it goes on */
 };
 

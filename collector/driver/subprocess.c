@@ -33,6 +33,7 @@ struct subprocess {
 	int64_t timeout_us;
 	size_t max_out_bytes;
 	bool ends_its_group;
+	int lifeline_fd; /* see open_lifeline; -1: none */
 	pid_t pid;
 	struct loop_process *process;
 	struct stream out, error_output;
@@ -116,6 +117,8 @@ static void call_free(struct subprocess *call)
 	loop_process_unwatch(call->loop, call->process);
 	close_stream(&call->out);
 	close_stream(&call->error_output);
+	if (call->lifeline_fd >= 0)
+		close(call->lifeline_fd);
 	subprocess_result_done(&call->result);
 	free(call->program);
 	free(call);
@@ -187,9 +190,10 @@ void subprocess_abandon(struct subprocess *call)
 	call_free(call);
 }
 
-/* The program inherits neither our blocked signals nor our descriptors, except out_fd and error_fd.
- * Returns 0 or an errno. */
-static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, pid_t *ret_pid)
+/* The program inherits neither our blocked signals nor our descriptors, except these.
+ * lifeline_fd may be -1. Returns 0 or an errno. */
+static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, int lifeline_fd,
+		 pid_t *ret_pid)
 {
 	posix_spawn_file_actions_t files;
 	posix_spawnattr_t attr;
@@ -207,7 +211,9 @@ static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, p
 	posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
 	posix_spawn_file_actions_adddup2(&files, out_fd, 1);
 	posix_spawn_file_actions_adddup2(&files, error_fd, 2);
-	posix_spawn_file_actions_addclosefrom_np(&files, 3);
+	if (lifeline_fd >= 0)
+		posix_spawn_file_actions_adddup2(&files, lifeline_fd, 3);
+	posix_spawn_file_actions_addclosefrom_np(&files, lifeline_fd >= 0 ? 4 : 3);
 	code = posix_spawnp(ret_pid, spec->argv[0], &files, &attr, spec->argv, spec->envp);
 	posix_spawn_file_actions_destroy(&files);
 	posix_spawnattr_destroy(&attr);
@@ -228,14 +234,32 @@ static int open_stream(struct stream *stream, int *ret_their_fd, struct err *err
 			  &stream->source, err);
 }
 
+/* Opens a pipe into which nobody writes. When our end is closed, even by a kill -9, the kernel
+ * sends SIGKILL to the owner of the other end, which the program keeps open. */
+static int open_lifeline(struct subprocess *call, int *ret_their_fd, struct err *err)
+{
+	int fds[2];
+
+	if (pipe2(fds, O_CLOEXEC) != 0)
+		return err_set(err, ERR_ENV, "cannot create a pipe: %s", strerror(errno));
+	fcntl(fds[0], F_SETSIG, SIGKILL);
+	fcntl(fds[0], F_SETFL, O_ASYNC);
+	*ret_their_fd = fds[0];
+	call->lifeline_fd = fds[1];
+	return 0;
+}
+
 static int start(struct subprocess *call, const struct subprocess_spec *spec, struct err *err)
 {
-	int out_fd = -1, error_fd = -1, code;
+	int out_fd = -1, error_fd = -1, lifeline_fd = -1, code;
 
 	if (open_stream(&call->out, &out_fd, err) == 0 &&
-	    open_stream(&call->error_output, &error_fd, err) == 0) {
+	    open_stream(&call->error_output, &error_fd, err) == 0 &&
+	    (!spec->ends_its_group || open_lifeline(call, &lifeline_fd, err) == 0)) {
 		call->result.issued_us = clock_us();
-		code = spawn(spec, out_fd, error_fd, &call->pid);
+		code = spawn(spec, out_fd, error_fd, lifeline_fd, &call->pid);
+		if (!code && lifeline_fd >= 0)
+			fcntl(lifeline_fd, F_SETOWN, -call->pid);
 		if (code)
 			/* Older Dockers refuse how glibc starts programs. */
 			err_set(err, ERR_ENV, "%s: cannot run: %s%s", call->program, strerror(code),
@@ -246,6 +270,8 @@ static int start(struct subprocess *call, const struct subprocess_spec *spec, st
 		close(out_fd);
 	if (error_fd >= 0)
 		close(error_fd);
+	if (lifeline_fd >= 0)
+		close(lifeline_fd);
 	return err->code;
 }
 
@@ -261,6 +287,7 @@ int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 				    .timeout_us = spec->timeout_us,
 				    .max_out_bytes = spec->max_out_bytes,
 				    .ends_its_group = spec->ends_its_group,
+				    .lifeline_fd = -1,
 				    .out = {.call = call, .fd = -1},
 				    .error_output = {.call = call, .fd = -1},
 				    .timer = {.fn = on_timeout, .arg = call}};

@@ -3,8 +3,9 @@
  * Begin with subprocess_begin. The program gets the environment that subprocess_spec gives, default
  * signals and an empty input. It leads a session of its own. So ^C at the collector's terminal does
  * not reach it, it cannot ask for a password, and a time-out kills its whole group. If the
- * collector itself dies, the program goes on. Its output is read and kept up to a limit. A call is
- * over when the program ends, even if it leaves a process behind that holds the output open. */
+ * collector itself dies, the program goes on, unless ends_its_group is set. Its output is read and
+ * kept up to a limit. A call is over when the program ends, even if it leaves a process behind that
+ * holds the output open. */
 #ifndef REJOIN_COLLECTOR_DRIVER_SUBPROCESS_H
 #define REJOIN_COLLECTOR_DRIVER_SUBPROCESS_H
 
@@ -42,8 +43,10 @@ struct subprocess_spec {
 	char *const *envp;
 	int64_t timeout_us; /* 0: it may run as long as it likes */
 	size_t max_out_bytes;
-	bool ends_its_group; /* when it has exited, what it left in the background is killed */
-	subprocess_fn *fn;   /* called once, from the loop */
+	/* When it has exited, what it left in the background is killed. So is all of it, if the
+	 * collector dies. */
+	bool ends_its_group;
+	subprocess_fn *fn; /* called once, from the loop */
 	void *arg;
 };
 

@@ -179,7 +179,7 @@ char *prober_subject(const struct plan_probe *spec, const char *own_index)
 		return mem_strdup(spec->index ? spec->index : own_index);
 	if (spec->kind == PROBE_ALERTS)
 		return mem_strndup(monitoring, strcspn(monitoring, "?#"));
-	return secret_without_url_credentials(spec->url ? spec->url : spec->command);
+	return secret_without_credentials(spec->url ? spec->url : spec->command);
 }
 
 static void store_row(const struct prober *p, size_t i, struct store *store, int64_t trial_id,

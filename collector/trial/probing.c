@@ -457,7 +457,7 @@ void probing_end(struct trial *t)
 	else if (t->interrupted)
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
 	/* Shards may still be recovering, which is no failure by itself. */
-	else if (t->outcome == OUTCOME_RECOVERED && any_is_required(t))
+	else if (!trial_has_failed(t) && any_is_required(t))
 		str_add(&t->probing.failed,
 			"the cluster was not whole, so the probes were not observed to the end");
 }

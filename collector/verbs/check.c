@@ -111,7 +111,7 @@ static void print_head(const struct plan *plan, bool is_brief)
 	for (size_t i = 0; i < plan->record.require.n; i++)
 		out_line("%-12s %s", i ? "" : "must show", plan->record.require.v[i]);
 	if (plan->hooks.guard) {
-		mem_auto char *guard = secret_without_url_credentials(plan->hooks.guard);
+		mem_auto char *guard = secret_without_credentials(plan->hooks.guard);
 
 		out_line("guard        %s", guard);
 	}

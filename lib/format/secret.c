@@ -2,6 +2,7 @@
 #include "lib/mem.h"
 #include "lib/vec.h"
 #include <ctype.h>
+#include <regex.h>
 #include <string.h>
 #include <strings.h>
 
@@ -51,7 +52,7 @@ void secret_note(const char *value)
 /* Masking them notes them, too. The masked copy is not needed. */
 static void note_url_credentials(const char *text)
 {
-	free(secret_without_url_credentials(text));
+	free(secret_without_credentials(text));
 }
 
 void secret_note_variable(const char *name, const char *value)
@@ -124,13 +125,87 @@ static void mask_urls(const char *text, size_t n, bool notes, struct str *ret_ma
 	str_add_n(ret_masked, copied, (size_t)(end - copied));
 }
 
-char *secret_without_url_credentials(const char *text)
+/* ---- commands ---- */
+
+/* Each matches what comes before a secret. The command may be a text or a list, in YAML or JSON. */
+#define GAP "[ =,\"'\\\\]+"
+#define WORD "(password|passwd|token|secret|api[-_]?key)"
+static const struct lead_in {
+	const char *regex;
+	const char *program; /* that must come before it in the same command; NULL: any */
+} lead_ins[] = {
+	{"[ ,\"'](-[a-z]*u|--user|--proxy-user)(" GAP ")?[^ :\"'\\\\\n]*:", "curl"},
+	{"authorization: *(basic|bearer|apikey|token) +", NULL},
+	{"(^|[ \"'])--([a-z]+-)*" WORD GAP, NULL},
+	{"(^|[ \"';(])[a-z_]*" WORD "=[\"'\\\\]*", NULL},
+};
+
+/* In JSON, a command begins after its key. A line that ends with a backslash goes on. */
+static bool is_in_command_of(const char *program, const char *text, const char *at)
+{
+	for (; at > text && !str_starts(at, program); at--)
+		if (str_starts(at, "\":") || strchr("|;&", *at) || (*at == '\n' && at[-1] != '\\'))
+			return false;
+	return str_starts(at, program);
+}
+
+/* Returns 0 if no secret follows, but a variable, a placeholder, a path, the next option, or what
+ * comes after the command in JSON. */
+static size_t secret_length(const char *lead_in, const char *secret)
+{
+	size_t n_unquoted = strcspn(secret, " \t\r\n\"'\\");
+	const char *quote = secret;
+
+	if (strchr("$`{/-,]}", *secret) || str_starts(secret + n_unquoted, "\":"))
+		return 0;
+	while (quote > lead_in && !strchr(" \"'", quote[-1]))
+		quote--;
+	/* A secret in quotes may have blanks. A quote that begins the lead-in is the command's. */
+	if (quote <= lead_in + 1 || quote[-1] == ' ')
+		return n_unquoted;
+	return strcspn(secret, "\"'\\\r\n");
+}
+
+/* Frees text, and returns a copy in which what follows the lead-in is masked. */
+static char *mask_after(char *text, const struct lead_in *lead_in)
 {
 	struct str masked = STR_INIT;
+	const char *rest = text;
+	regmatch_t match;
+	regex_t regex;
 
-	str_add(&masked, "");
-	mask_urls(text, strlen(text), true, &masked);
+	if (regcomp(&regex, lead_in->regex, REG_EXTENDED | REG_ICASE))
+		abort(); /* It only fails if memory runs out. */
+	while (regexec(&regex, rest, 1, &match, 0) == 0) {
+		const char *begin = rest + match.rm_so, *secret = rest + match.rm_eo;
+		size_t n = secret_length(begin, secret);
+
+		str_add_n(&masked, rest, (size_t)match.rm_eo);
+		rest = secret;
+		if (!n || (lead_in->program && !is_in_command_of(lead_in->program, text, begin)))
+			continue;
+		if (!str_starts(secret, MASK))
+			note_line(secret, n, true);
+		str_add(&masked, MASK);
+		rest += n;
+	}
+	str_add(&masked, rest);
+	regfree(&regex);
+	free(text);
 	return str_take(&masked);
+}
+
+char *secret_without_credentials(const char *text)
+{
+	struct str without_urls = STR_INIT;
+	char *masked;
+
+	str_add(&without_urls, "");
+	mask_urls(text, strlen(text), true, &without_urls);
+	masked = str_take(&without_urls);
+	for (size_t i = 0; i < sizeof lead_ins / sizeof *lead_ins; i++)
+		masked = mask_after(masked, &lead_ins[i]);
+	return masked;
 }
 
 /* ---- masking ---- */

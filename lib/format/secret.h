@@ -23,8 +23,10 @@ void secret_mask_message(struct str *text);
  * "org.elasticsearch" stays as it is. A short secret is only masked as a word of its own. */
 void secret_mask_log(struct str *text);
 
-/* Returns a copy of text in which the credentials of URLs are masked, and notes them. The caller
- * frees it. A reference such as $PASSWORD stays, and so does the user of ssh://user@host. */
-char *secret_without_url_credentials(const char *text);
+/* Returns a copy of text in which credentials are masked, and notes them. The caller frees it. They
+ * are those of URLs, of curl -u, of an Authorization header, and the values of options and
+ * variables that are named like --password or API_TOKEN. A reference such as $PASSWORD stays, and
+ * so does the user of ssh://user@host. */
+char *secret_without_credentials(const char *text);
 
 #endif

@@ -17,6 +17,7 @@
 #include <unistd.h>
 
 enum { MAX_EVENTS = 256, HASTY_NICE = -10, ARMED_EXPIRED = -1, LOOK_US = 1000 };
+#define STALL_US US_PER_S
 
 struct loop_source {
 	int fd;
@@ -33,6 +34,8 @@ struct loop {
 	int64_t quiet_us;	   /* the events of this round became ready after this */
 	int64_t wake_us;	   /* just after epoll_wait returned */
 	int64_t armed_us;	   /* what timerfd is set to; 0: disarmed; -1: it has expired */
+	int64_t ran_us;		   /* when the timers were last looked at */
+	int64_t stalled_us;	   /* see loop_stalled_us */
 	struct loop_timer *timers; /* sorted by due_us */
 	/* freed after the round, because events in hand may still point to them */
 	VEC(struct loop_source *) dead;
@@ -71,12 +74,22 @@ static void run_timers(struct loop *loop)
 {
 	int64_t now = clock_us();
 
+	/* A timer may have been set to a time long past, which is no stall. */
+	if (loop->timers && now - loop->timers->due_us >= STALL_US &&
+	    now - loop->ran_us >= STALL_US)
+		loop->stalled_us = now;
+	loop->ran_us = now;
 	while (loop->timers && loop->timers->due_us <= now) {
 		struct loop_timer *timer = loop->timers;
 
 		loop_timer_stop(loop, timer);
 		timer->fn(timer->arg);
 	}
+}
+
+int64_t loop_stalled_us(const struct loop *loop)
+{
+	return loop->stalled_us;
 }
 
 static void arm_timerfd(struct loop *loop)
@@ -339,7 +352,7 @@ int loop_open(struct loop **ret_loop, struct err *err)
 		loop_close(loop);
 		return err->code;
 	}
-	loop->asked_us = loop->quiet_us = loop->wake_us = clock_us();
+	loop->asked_us = loop->quiet_us = loop->wake_us = loop->ran_us = clock_us();
 	*ret_loop = loop;
 	return 0;
 }

@@ -48,6 +48,9 @@ struct loop_timer {
 };
 void loop_timer_set(struct loop *loop, struct loop_timer *timer, int64_t due_us);
 void loop_timer_stop(struct loop *loop, struct loop_timer *timer);
+/* Returns when the loop last went on after it had stood still, so that a timer was a second or more
+ * late; 0: it never has. */
+int64_t loop_stalled_us(const struct loop *loop);
 
 /* Blocks SIGINT, SIGTERM, SIGHUP and SIGQUIT and reads them through signalfd. The first one makes
  * loop_interrupted true and ends every interruptible wait. Under nohup, SIGHUP stays ignored. Also

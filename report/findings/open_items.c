@@ -217,6 +217,60 @@ static const char *reason_for_gate(const struct model *model, const struct open_
 	return reason;
 }
 
+static void add_result(struct gate *gate, const struct requirement *requirement,
+		       enum gate_verdict verdict, size_t n, const char *reason)
+{
+	struct gate_result result = {.requirement = requirement,
+				     .group = GATE_NO_GROUP,
+				     .verdict = verdict,
+				     .value = (double)n,
+				     .lo = (double)n,
+				     .hi = (double)n,
+				     .reason = reason};
+
+	keep_push(&gate->results, result);
+	gate->n_of[verdict]++;
+}
+
+static bool has_requirement_on(const struct gate *gate, enum gate_count count)
+{
+	vec_for (result, &gate->results)
+		if (result->group != GATE_NO_GROUP && result->requirement->is_count &&
+		    result->requirement->count == count)
+			return true;
+	return false;
+}
+
+/* Adds a result that fails if any trial has failed for this cause. A requirement such as failed<=1
+ * says how many may, but it does not look at warm-ups. */
+static void add_failed_trials(const struct model *model, enum fail_cause cause, bool is_required,
+			      const struct requirement *requirement, struct gate *gate)
+{
+	const struct model_trial *first = NULL;
+	size_t n = 0;
+
+	vec_for (trial, &model->trials) {
+		if (!(trial->failed & 1U << cause) || (is_required && !model_is_extra(trial)))
+			continue;
+		if (!model->studies.v[trial->study].gates_failed_trials)
+			continue;
+		/* Such a trial is an open item. */
+		if (cause == FAILED_OUTCOME &&
+		    trial->failed & (1U << FAILED_LEFT_WORSE | 1U << FAILED_UNPLANNED))
+			continue;
+		if (!first)
+			first = trial;
+		n++;
+	}
+	if (first)
+		add_result(gate, requirement, GATE_FAIL, n,
+			   textf("%s %" PRId64 ": %s%s", first->warmup ? "Warm-up trial" : "Trial",
+				 first->id,
+				 cause == FAILED_OUTCOME ? outcome_names[first->outcome]
+							 : "acknowledged writes were lost",
+				 n > 1 ? textf(" (and %zu more)", n - 1) : ""));
+}
+
 void open_items_add_to_gate(const struct open_items *open_items, const struct model *model,
 			    struct gate *gate)
 {
@@ -245,20 +299,17 @@ void open_items_add_to_gate(const struct open_items *open_items, const struct mo
 		[OPEN_ITEM_MISSING] = {{.text = "all planned trials", .is_count = true},
 				       GATE_UNDECIDED},
 	};
+	static const struct requirement recovery = {
+		.text = "every trial recovered", .is_count = true, .op = GATE_EQUAL};
+	static const struct requirement writes = {
+		.text = "no writes lost", .is_count = true, .op = GATE_EQUAL};
+	bool counts_failed =
+		has_requirement_on(gate, GATE_FAILED) || has_requirement_on(gate, GATE_CENSORED);
 
-	vec_for (item, &open_items->all) {
-		double n = (double)item->n;
-		struct gate_result result = {
-			.requirement = &rules[item->kind].requirement,
-			.group = GATE_NO_GROUP,
-			.verdict = rules[item->kind].verdict,
-			.value = n,
-			.lo = n,
-			.hi = n,
-			.reason = reason_for_gate(model, item),
-		};
-
-		keep_push(&gate->results, result);
-		gate->n_of[result.verdict]++;
-	}
+	add_failed_trials(model, FAILED_OUTCOME, counts_failed, &recovery, gate);
+	add_failed_trials(model, FAILED_LOST_WRITES, has_requirement_on(gate, GATE_LOST_WRITES),
+			  &writes, gate);
+	vec_for (item, &open_items->all)
+		add_result(gate, &rules[item->kind].requirement, rules[item->kind].verdict, item->n,
+			   reason_for_gate(model, item));
 }

@@ -40,8 +40,8 @@ bool open_item_is_urgent(const struct open_item *item);
 /* True of the kinds of incident that open items and outcomes.c put into words. */
 bool open_items_cover_incident(const char *incident_kind);
 
-/* Adds a result for each item. A study without all its trials is undecided, and every other item
- * fails. */
+/* Adds a result for each item, and for failed trials that no requirement of the gate counts. A
+ * study without all its trials is undecided, and all else fails. */
 void open_items_add_to_gate(const struct open_items *open_items, const struct model *model,
 			    struct gate *gate);
 

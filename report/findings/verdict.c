@@ -50,7 +50,7 @@ static void add_failed_trials(const struct finding_writer *w, const struct outco
 	add_trials(reasons, o->n_not_begun, o->n, "could not begin");
 }
 
-/* Returns all reasons, with semicolons between them; "": it has not failed. */
+/* Returns all reasons, with semicolons between them. */
 static const char *failure_reasons(const struct finding_writer *w, const struct outcomes *o)
 {
 	struct str reasons = STR_INIT;
@@ -80,9 +80,12 @@ enum verdict verdict_of(const struct finding_writer *w, const struct outcomes *o
 {
 	size_t n_rejected = w->open_items.n_of[OPEN_ITEM_REJECTED];
 
+	for (enum fail_cause cause = 0; cause < N_FAIL_CAUSES; cause++)
+		if (model_has_failed(w->model, cause))
+			return VERDICT_FAILED;
 	if (!o->n)
 		return VERDICT_NO_TRIAL;
-	if (*failure_reasons(w, o))
+	if (o->n_missed || o->gate.n_of[GATE_FAIL])
 		return VERDICT_FAILED;
 
 	/* Nobody planned these events, so there is nothing to pass. */

@@ -61,8 +61,8 @@ void outcomes_add_findings(struct finding_writer *w, const struct outcomes *o);
 
 /* The first that applies counts. */
 enum verdict {
-	VERDICT_NO_TRIAL, /* none has finished */
 	VERDICT_FAILED,
+	VERDICT_NO_TRIAL, /* none has finished */
 	VERDICT_FROM_LOGS,
 	VERDICT_WATCHED,
 	VERDICT_REJECTED_IN_PART,

@@ -1,4 +1,5 @@
 #include "schema/derive/client_times.h"
+#include "schema/derive/stall.h"
 
 /* ---- the write probe ---- */
 
@@ -74,35 +75,47 @@ static void add_write_gap(const struct trial_rows *rows, struct derived *to)
 
 /* ---- the change probe ---- */
 
+/* A request that goes to another node than the one before replaces one that was given up. */
+static const struct change_row *find_first_unrefused(const struct trial_rows *rows)
+{
+	const struct change_row *first = &rows->changes.v[rows->changes.n - 1];
+
+	while (rows->allows_for_stalls && first > rows->changes.v && first[-1].node != first->node)
+		first--;
+	return first;
+}
+
 /* A node is asked for a change once a poll has shown that it has a new master. Returns by how much
  * earlier the last request could have been sent, had the polls seen that at once. */
 static int64_t request_delay_us(const struct trial_rows *rows, const struct derived *to)
 {
-	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
+	const struct change_row *first = find_first_unrefused(rows);
 	int64_t fault_us = track_steps(to->track)->fault_issued_us;
-	int64_t earliest_us = last->sent_us;
+	int64_t earliest_us = first->sent_us;
 
 	vec_for (change, to->changes) {
-		if (change->node != last->node || !change->to->master_id)
+		if (change->node != first->node || !change->to->master_id)
 			continue;
-		if (change->at.hi_us > fault_us && change->at.hi_us <= last->sent_us)
+		if (change->at.hi_us > fault_us && change->at.hi_us <= first->sent_us)
 			earliest_us = track_max(change->at.lo_us, fault_us);
 	}
 	/* Until the request before it was refused, the cluster did not work. */
-	if (rows->changes.n > 1)
-		earliest_us = track_max(earliest_us, last[-1].done_us);
-	return track_max(0, last->sent_us - earliest_us);
+	if (first > rows->changes.v)
+		earliest_us = track_max(earliest_us, stall_earliest_end_us(rows, first[-1].sent_us,
+									   first[-1].done_us));
+	return track_max(0, rows->changes.v[rows->changes.n - 1].sent_us - earliest_us);
 }
 
 /* Returns the time until a change was acknowledged. It ends when the answer comes. It could have
- * been shorter by as much as the stop or the request was delayed. */
+ * been shorter by as much as the stop, the request or the reading of its answer was delayed. */
 static struct metric_value time_until_usable(const struct trial_rows *rows,
 					     const struct derived *to)
 {
 	const struct track_steps *steps = track_steps(to->track);
 	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
 	int64_t hi_us = last->done_us - steps->fault_issued_us;
-	int64_t lo_us = hi_us - steps->fault_slack_us;
+	int64_t lo_us = stall_earliest_end_us(rows, last->sent_us, last->done_us) -
+			steps->fault_issued_us - steps->fault_slack_us;
 
 	if (!last->acked)
 		return metric_value_at_least(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us);

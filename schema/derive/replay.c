@@ -1,4 +1,5 @@
 #include "schema/derive/replay.h"
+#include "schema/derive/stall.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -60,6 +61,8 @@ static void read_steps(struct replay *r)
 				r->undo = step;
 			continue;
 		}
+		if (step->failed && !was_never_issued(step))
+			track_steps(r->to->track)->fault_failed = true;
 		if (!step->failed)
 			r->fault_done_us = track_max(r->fault_done_us, step->done_us);
 		else if (step->role == STEP_VOTE)
@@ -113,11 +116,15 @@ static int64_t end_of_round_us(const struct replay *r, int round)
 
 /* Returns when the process of a step had ended. If the times are those of the call, nobody saw more
  * than its return, so that counts. */
-static struct interval process_end_seen(const struct trial_step_row *step)
+static struct interval process_end_seen(const struct trial_rows *rows,
+					const struct trial_step_row *step)
 {
 	bool is_call = step->gone.lo_us == step->issued_us && step->gone.hi_us == step->done_us;
 
-	return is_call ? interval_point(step->done_us) : step->gone;
+	if (!is_call)
+		return step->gone;
+	return (struct interval){stall_earliest_end_us(rows, step->issued_us, step->done_us),
+				 step->done_us};
 }
 
 static void read_incidents(const struct trial_rows *rows, struct track_steps *steps)
@@ -125,13 +132,14 @@ static void read_incidents(const struct trial_rows *rows, struct track_steps *st
 	steps->moved = rows->has[INCIDENT_MOVED];
 	steps->proxied = rows->has[INCIDENT_PROXY];
 	steps->came_back = rows->has[INCIDENT_CAME_BACK];
+	steps->start_repeated = rows->has[INCIDENT_UNDO_REPEATED];
 	/* The driver reported an end while the process still answered, so its times are useless. */
 	if (rows->has[INCIDENT_END_EARLY])
 		return;
 	vec_for (step, &rows->steps)
 		if (step->role == STEP_ENDS)
 			steps->came_back_from =
-				interval_last(steps->came_back_from, process_end_seen(step));
+				interval_last(steps->came_back_from, process_end_seen(rows, step));
 }
 
 /* ---- events ---- */
@@ -384,6 +392,7 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 	struct replay r = {.rows = rows, .to = to};
 
 	track_steps(to->track)->has_old_election_rules = rows->has_old_election_rules;
+	track_steps(to->track)->has_old_survivor_rules = rows->has_old_survivor_rules;
 	read_incidents(rows, track_steps(to->track));
 	read_steps(&r);
 	read_rounds(&r);

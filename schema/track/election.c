@@ -31,7 +31,8 @@ static const struct snapshot *find_agreed_view(const struct track *t)
 	if (!view || !track_shows_new_master(t, view))
 		return NULL;
 	track_each_survivor (n, t)
-		if (!track_same_office(n->view, view))
+		if (track_speaks_for_side(t, n, TRACK_SURVIVORS) &&
+		    !track_same_office(n->view, view))
 			return NULL;
 	return view;
 }
@@ -39,7 +40,7 @@ static const struct snapshot *find_agreed_view(const struct track *t)
 static void update_agreement(struct track *t)
 {
 	bool was_agreed = t->is_agreed;
-	struct agreement now = {find_agreed_view(t), INTERVAL_NEVER};
+	struct agreement now = {.view = find_agreed_view(t), .at = INTERVAL_NEVER};
 
 	t->is_agreed = now.view != NULL;
 	if (!t->is_agreed)
@@ -47,9 +48,27 @@ static void update_agreement(struct track *t)
 	/* Something else has changed in the view, such as a member. */
 	if (was_agreed && track_same_office(election_current_agreement(t)->view, now.view))
 		return;
-	track_each_survivor (n, t)
-		now.at = interval_last(now.at, n->office_since);
+	/* A survivor that shows something else is silent, and has not stood in the way since. */
+	track_each_survivor (n, t) {
+		bool agrees = n->view && track_same_office(n->view, now.view);
+
+		now.at = interval_last(now.at, agrees ? n->office_since : n->mute_since);
+		now.lacks_survivor |= !agrees;
+	}
 	vec_push(&t->agreements, now);
+}
+
+void election_note_silence(struct track *t)
+{
+	if (t->steps.has_old_survivor_rules)
+		return;
+	/* If the survivor that was left out answers before the start, its word counts after all. */
+	if (t->agreements.n && t->agreements.v[t->agreements.n - 1].lacks_survivor &&
+	    !track_has_start(t)) {
+		t->agreements.n--;
+		t->is_agreed = false;
+	}
+	update_agreement(t);
 }
 
 void election_note_view(struct track *t, struct track_node *n, struct interval at)
@@ -119,6 +138,15 @@ static struct interval node_detected(const struct track *t, const struct track_n
 	return interval_was_seen(at) ? unless_after_start(t, at) : track_not_until(t, at.lo_us);
 }
 
+/* A follower may lose its master for a moment, and find it again. That is no election. */
+static bool has_stayed_in_office(const struct track *t, int old_master)
+{
+	if (old_master < 0 || was_master_replaced(t) || t->nodes[old_master].was_unlisted)
+		return false;
+	return node_answers(&t->nodes[old_master]) &&
+	       !interval_was_seen(node_detected(t, &t->nodes[old_master]));
+}
+
 bool election_is_measured(const struct track *t)
 {
 	int old_master = track_master_of(t, t->old_master_view);
@@ -132,6 +160,8 @@ bool election_is_measured(const struct track *t)
 	if (old_master >= 0 && t->nodes[old_master].is_victim)
 		return true;
 	/* A fault on another node should leave the master in office. If it did not, that counts. */
+	if (!t->steps.has_old_survivor_rules && has_stayed_in_office(t, old_master))
+		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(node_detected(t, n)))
 			return true;

@@ -89,7 +89,8 @@ bool track_victims_removed(const struct track *t)
 		return false;
 	track_each_survivor (n, t)
 		track_each_victim (victim, t)
-			if (is_still_listed(n->view, victim))
+			if (track_speaks_for_side(t, n, TRACK_SURVIVORS) &&
+			    is_still_listed(n->view, victim))
 				return false;
 	return true;
 }
@@ -109,7 +110,7 @@ bool track_voters_shrunk(const struct track *t)
 		return false;
 	/* Every survivor must show it, because the master applies a state later than the others. */
 	track_each_survivor (n, t)
-		if (!is_view_shrunk(n->view))
+		if (track_speaks_for_side(t, n, TRACK_SURVIVORS) && !is_view_shrunk(n->view))
 			return false;
 	return true;
 }
@@ -141,7 +142,7 @@ int track_node_with_master(const struct track *t)
 int track_node_with_new_master(const struct track *t)
 {
 	track_each_survivor (n, t)
-		if (n->view && track_shows_new_master(t, n->view))
+		if (node_answers(n) && track_shows_new_master(t, n->view))
 			return n->ordinal;
 	return -1;
 }

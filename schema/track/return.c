@@ -73,9 +73,19 @@ static bool is_victim_back(const struct track *t, const struct track_node *obser
 		return true;
 	/* A victim always lists itself, so for its views it is enough that a survivor missed it. */
 	if (observer->is_victim)
-		return victim->was_missed || t->steps.stay_alive;
+		return victim->missed_in || t->steps.stay_alive;
 	/* If no survivor ever missed it, the fault was too short for the cluster to remove it. */
-	return t->steps.stay_alive && !victim->was_missed;
+	if (!victim->missed_in)
+		return t->steps.stay_alive;
+	/* The observer may have skipped the states without it. */
+	return !t->steps.has_old_survivor_rules &&
+	       observer->view->version > victim->missed_in->version;
+}
+
+/* a may be NULL. */
+static const struct snapshot *newer_view(const struct snapshot *a, const struct snapshot *b)
+{
+	return a && a->version >= b->version ? a : b;
 }
 
 /* Notes which victims the observer misses, and whether it lists them all as back. */
@@ -91,7 +101,7 @@ static void update_victims_back(const struct track *t, struct track_node *observ
 		if (!member) {
 			observer->has_missed[victim->ordinal] = true;
 			if (!observer->is_victim)
-				victim->was_missed = true;
+				victim->missed_in = newer_view(victim->missed_in, observer->view);
 		} else if (is_victim_back(t, observer, victim, member, at.hi_us)) {
 			n_back++;
 		}
@@ -149,6 +159,9 @@ void return_note_same_view(struct track *t, struct track_node *n, struct interva
 
 void return_note_health(struct track *t, struct track_node *n, struct interval at)
 {
+	/* If it was good before the node fell silent, it may have been ever since. */
+	if (!t->steps.has_old_survivor_rules && n->known_health >= n->health_before)
+		at.lo_us = n->health_ok.at.lo_us;
 	set_fact(&n->health_ok, n->health >= n->health_before, at);
 	update_cluster_facts(t);
 }

@@ -7,12 +7,30 @@ static bool is_on_side(const struct track_node *n, enum track_side side)
 	return n->is_victim == (side == TRACK_VICTIMS);
 }
 
+static bool is_side_silent(const struct track *t, enum track_side side)
+{
+	track_each_node (n, t)
+		if (is_on_side(n, side) && !interval_was_seen(n->mute_since))
+			return false;
+	return true;
+}
+
+bool track_speaks_for_side(const struct track *t, const struct track_node *n, enum track_side side)
+{
+	if (!is_on_side(n, side))
+		return false;
+	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL ||
+	    t->steps.has_old_survivor_rules)
+		return true;
+	return is_side_silent(t, side);
+}
+
 const struct snapshot *track_common_master(const struct track *t, enum track_side side)
 {
 	const struct snapshot *first = NULL;
 
 	track_each_node (n, t) {
-		if (!is_on_side(n, side))
+		if (!track_speaks_for_side(t, n, side))
 			continue;
 		if (!node_names_master(n))
 			return NULL;
@@ -27,7 +45,7 @@ const struct snapshot *track_common_master(const struct track *t, enum track_sid
 bool track_side_is_masterless(const struct track *t, enum track_side side)
 {
 	track_each_node (n, t)
-		if (is_on_side(n, side) && node_names_master(n))
+		if (node_names_master(n) && track_speaks_for_side(t, n, side))
 			return false;
 	return true;
 }

@@ -37,10 +37,12 @@ struct track_node {
 	const struct snapshot *view_before; /* the last one before the first fault */
 	int64_t view_sent_us;		    /* of the last poll that gave a view */
 	int64_t answered_sent_us;	    /* of the last poll that got any HTTP answer */
+	struct interval mute_since; /* its polls keep failing; INTERVAL_NEVER: they do not */
 	/* Since when the view names this master, or none; and since when in this term. Each round
 	 * begins with INTERVAL_NEVER. */
 	struct interval master_since, office_since;
 	enum health health;
+	enum health known_health; /* of the last poll that gave one */
 	int64_t health_sent_us;
 	struct poll_gaps state_gaps, health_gaps;
 	const char *old_ephemeral_id; /* of a victim, before its fault */
@@ -61,7 +63,8 @@ struct track_node {
 	struct track_fact health_ok; /* no worse than health_before */
 	enum health health_before;
 	bool *has_missed; /* by a victim's ordinal: one of this node's views did not list it */
-	bool was_missed;  /* it is a victim, and one of a survivor's views did not list it */
+	/* It is a victim, and this is the newest of the survivors' views that did not list it. */
+	const struct snapshot *missed_in;
 
 	/* unplanned.c */
 	bool dropped_out, restarted_unasked; /* since the fault: see query.h */
@@ -81,6 +84,7 @@ struct view_change {
 struct agreement {
 	const struct snapshot *view; /* the view of one of them */
 	struct interval at;
+	bool lacks_survivor; /* one that is mute */
 };
 
 /* What the survivors showed when the start was issued. */
@@ -243,6 +247,11 @@ int track_master_of(const struct track *t, const struct snapshot *view);
 
 enum track_side { TRACK_SURVIVORS, TRACK_VICTIMS, TRACK_ALL };
 
+/* Tells whether the node is on this side, and its last view counts. Of the survivors or the
+ * victims, one that is too busy to answer polls stays a member, and its last view may be long out
+ * of date. So after some seconds it only counts if none of them answers. */
+bool track_speaks_for_side(const struct track *t, const struct track_node *n, enum track_side side);
+
 /* Returns a view that names the master of a side; NULL if its nodes do not all name the same
  * one. */
 const struct snapshot *track_common_master(const struct track *t, enum track_side side);
@@ -257,6 +266,9 @@ int64_t track_oldest_poll_us(const struct track *t);
 void election_begin_round(struct track *t);
 /* Call this when a node's view has changed since the fault. */
 void election_note_view(struct track *t, struct track_node *n, struct interval at);
+/* Call this when a survivor has become mute since the fault, or answers again; then before it gets
+ * its new view. */
+void election_note_silence(struct track *t);
 
 /* Returns the agreement that holds now; NULL: none. */
 const struct agreement *election_current_agreement(const struct track *t);

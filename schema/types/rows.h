@@ -122,7 +122,9 @@ struct trial_rows {
 	bool is_brief;			   /* a fault of a given length */
 	bool is_one_gap; /* of a watch before 1.2, which had no gaps: see watch_times.c */
 	bool allows_for_late_polls;  /* in "works again"; versions before 1.3 did not */
+	bool allows_for_stalls;	     /* of the collector, too; versions before 1.5 did not */
 	bool has_old_election_rules; /* of versions before 1.4: see track_steps */
+	bool has_old_survivor_rules; /* of versions before 1.5: see track_steps */
 	bool compares_clocks;	     /* times of different nodes can be compared */
 	bool has[N_INCIDENTS];	     /* some tell how the other rows are to be read */
 	bool is_invalid;	     /* some rows are impossible, so nothing can be derived */

@@ -29,6 +29,7 @@
 	ROW(DID_NOT_STOP, "did_not_stop")                                                          \
 	ROW(DELAYED, "stop_delayed")                                                               \
 	ROW(CAME_BACK, "came_back_by_itself")                                                      \
+	ROW(UNDO_REPEATED, "undo_repeated")                                                        \
 	ROW(ALSO_AWAY, "also_went_away")                                                           \
 	ROW(UNPLANNED, "unplanned")                                                                \
 	ROW(END_EARLY, "end_reported_early")                                                       \

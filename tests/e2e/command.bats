@@ -125,8 +125,9 @@ supervise() {
     # On a busy machine, polls are late, and the kill command takes a while.
     [[ $(sql drill.sqlite "SELECT kind, detail FROM incident WHERE kind NOT LIKE '%poll%' AND kind <> 'stop_delayed'") == \
         "came_back_by_itself|n"?": came back before rejoin started it" ]]
-    # from the end that status saw, however long rejoin waited for a lasting master
-    [ "$(sql drill.sqlite "SELECT r.lo_us = a.lo_us AND r.hi_us = a.hi_us FROM metric r JOIN metric a USING (trial_id)
+    # from the end that status saw, however long rejoin waited for a lasting master. After a delayed stop, only
+    # node_away knows that the end came after the node's last answer.
+    [ "$(sql drill.sqlite "SELECT r.lo_us = a.lo_us AND r.hi_us >= a.hi_us FROM metric r JOIN metric a USING (trial_id)
         WHERE r.metric = 'rejoin' AND a.metric = 'node_away' AND a.origin = 'process_gone'")" = 1 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'boot' AND lo_us > 0 AND hi_us IS NOT NULL")" = 1 ]
 }

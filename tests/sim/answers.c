@@ -3,6 +3,7 @@
  */
 #include "tests/sim/sim.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define MASTER_TIMEOUT_US (30 * US_PER_S)
@@ -24,37 +25,48 @@ static void begin_node(struct str *body, int node, int life)
 		 is_eligible ? ",\"master\"" : "");
 }
 
-static void add_ids(struct str *body, const char *key, node_set nodes, bool has_names)
+static void add_ids(struct str *body, const char *key, voter_set nodes, bool has_names)
 {
 	str_addf(body, ",\"%s\":[", key);
-	for (int i = 0; i < sim->scenario.n_nodes; i++) {
+	for (int i = 0; i < sim->scenario.n_eligible; i++) {
 		const char *comma = str_ends(body->s, "[") ? "" : ",";
 
-		if (nodes & NODE_BIT(i) && has_names)
+		if (nodes & VOTER_BIT(i) && has_names)
 			str_addf(body, "%s{\"node_id\":\"id%d\",\"node_name\":\"n%d\"}", comma,
 				 i + 1, i + 1);
-		else if (nodes & NODE_BIT(i))
+		else if (nodes & VOTER_BIT(i))
 			str_addf(body, "%s\"id%d\"", comma, i + 1);
 	}
 	str_add(body, "]");
 }
 
-static void add_state(struct str *body, const struct view *view)
+static void add_members(struct str *body, const struct view *view)
 {
+	str_add(body, "\"nodes\":{");
+	each_node (i) {
+		if (!view->lives[i])
+			continue;
+		begin_node(body, i, view->lives[i]);
+		str_add(body, "}");
+	}
+	str_add(body, "},");
+}
+
+static void add_state(struct str *body, const struct request *request)
+{
+	struct node *n = &sim->world.nodes[request->node];
+	const struct view *view = &n->view;
+
+	n->is_polled |= strstr(request->path, "metadata") != NULL;
 	str_addf(body, "{\"cluster_uuid\":\"sim\",\"version\":%d,\"state_uuid\":\"s%d\",",
 		 view->version, view->version);
 	if (view->master == NO_NODE)
 		str_add(body, "\"master_node\":null,");
 	else
 		str_addf(body, "\"master_node\":\"id%d\",", view->master + 1);
-	str_add(body, "\"nodes\":{");
-	for (int i = 0; i < sim->scenario.n_nodes; i++) {
-		if (!view->lives[i])
-			continue;
-		begin_node(body, i, view->lives[i]);
-		str_add(body, "}");
-	}
-	str_addf(body, "},\"metadata\":{\"cluster_coordination\":{\"term\":%d", view->term);
+	if (strstr(request->path, "nodes"))
+		add_members(body, view);
+	str_addf(body, "\"metadata\":{\"cluster_coordination\":{\"term\":%d", view->term);
 	add_ids(body, "last_committed_config", view->voters, false);
 	add_ids(body, "last_accepted_config", view->voters, false);
 	add_ids(body, "voting_config_exclusions", view->excluded, true);
@@ -66,14 +78,31 @@ static void add_health(struct str *body, const struct view *view)
 	const char *status = "green";
 	int n_listed = 0;
 
-	for (int i = 0; i < sim->scenario.n_nodes; i++)
+	each_node (i)
 		n_listed += view->lives[i] != 0;
 	if (view->master == NO_NODE)
 		status = "red";
-	else if (n_listed < sim->scenario.n_nodes)
+	else if (view->n_unassigned || view->n_initializing)
 		status = "yellow";
-	str_addf(body, "{\"status\":\"%s\",\"number_of_nodes\":%d,\"number_of_data_nodes\":%d}",
-		 status, n_listed, n_listed);
+	str_addf(body,
+		 "{\"status\":\"%s\",\"number_of_nodes\":%d,\"number_of_data_nodes\":%d,"
+		 "\"active_shards\":%d,\"initializing_shards\":%d,\"unassigned_shards\":%d}",
+		 status, n_listed, n_listed, view->n_started, view->n_initializing,
+		 view->n_unassigned);
+}
+
+/* Closes the node's object. */
+static void add_description(struct str *body, int node)
+{
+	int64_t uptime_us = sim->world.now_us - sim->world.nodes[node].started_us;
+
+	str_addf(body, ",\"host\":\"n%d\",\"ip\":\"2001:db8::%d\"", node + 1, node + 1);
+	str_addf(body, ",\"http\":{\"publish_address\":\"n%d:9200\"}", node + 1);
+	str_add(body, ",\"build_flavor\":\"default\",\"build_type\":\"tar\"");
+	str_add(body, ",\"fs\":{\"data\":[{\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}");
+	str_add(body, ",\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
+	str_addf(body, ",\"jvm\":{\"version\":\"21\",\"pid\":%d,\"uptime_in_millis\":%lld}}",
+		 world_pid(node), (long long)(uptime_us / US_PER_MS));
 }
 
 /* A node asks the members that it knows. */
@@ -82,17 +111,13 @@ static void add_nodes(struct str *body, int asked, bool is_local)
 	const struct world *w = &sim->world;
 
 	str_add(body, "{\"cluster_name\":\"sim\",\"nodes\":{");
-	for (int i = 0; i < sim->scenario.n_nodes; i++) {
+	each_node (i) {
 		bool is_known = w->nodes[asked].view.lives[i] == w->nodes[i].life;
 
 		if (i != asked && (is_local || !is_known || !world_reaches(asked, i)))
 			continue;
 		begin_node(body, i, w->nodes[i].life);
-		str_addf(body,
-			 ",\"ip\":\"192.0.2.%d\",\"build_flavor\":\"default\",\"jvm\":{\"version\":"
-			 "\"21\",\"pid\":%d,\"uptime_in_millis\":%lld}}",
-			 i + 1, world_pid(i),
-			 (long long)((w->now_us - w->nodes[i].started_us) / US_PER_MS));
+		add_description(body, i);
 	}
 	str_add(body, "}}");
 }
@@ -111,8 +136,7 @@ static void add_documents(struct str *body, const char *ids)
 
 static void add_alerts(struct str *body)
 {
-	bool fires =
-		world_nodes_left_to_rejoin() && sim->world.now_us > sim->last_fault_us + ALERT_US;
+	bool fires = world_has_taken_node() && sim->world.now_us > sim->last_fault_us + ALERT_US;
 
 	str_addf(body, "{\"status\":\"success\",\"data\":{\"alerts\":[%s]}}",
 		 fires ? "{\"labels\":{\"alertname\":\"NodeDown\"},\"state\":\"firing\"}" : "");
@@ -124,8 +148,9 @@ static bool reaches_master(int node)
 {
 	int master = sim->world.nodes[node].view.master;
 
-	return master != NO_NODE && master == sim->world.state.master &&
-	       world_reaches(node, master);
+	if (master == NO_NODE || master != sim->world.state.master)
+		return false;
+	return world_reaches(node, master) && !sim->world.nodes[master].is_frozen;
 }
 
 /* A change is acknowledged once every member has applied it. */
@@ -133,8 +158,9 @@ static bool reaches_all_members(void)
 {
 	const struct view *state = &sim->world.state;
 
-	for (int i = 0; i < sim->scenario.n_nodes; i++)
-		if (state->lives[i] && !world_reaches(state->master, i))
+	each_node (i)
+		if (state->lives[i] &&
+		    (!world_reaches(state->master, i) || sim->world.nodes[i].is_frozen))
 			return false;
 	return true;
 }
@@ -143,14 +169,16 @@ static bool reaches_all_members(void)
 static int exclude(const struct request *request)
 {
 	struct view *state = &sim->world.state;
-	node_set node = NODE_BIT(strstr(request->path, "node_names=n")[12] - '1');
+	int named = atoi(strstr(request->path, "node_names=n") + strlen("node_names=n")) - 1;
+	/* The servers exclude a node that cannot vote, too. Here it leaves no trace. */
+	voter_set node = named < sim->scenario.n_eligible ? VOTER_BIT(named) : 0;
 
 	if (!(state->excluded & node)) {
-		world_note("exclude", __builtin_ctz(node));
+		world_note("exclude", named);
 		rules_check_fault();
 		events_note_fault();
 		state->excluded |= node;
-		state->version++;
+		world_touch();
 	}
 	return state->voters & node ? WAITS : OK;
 }
@@ -174,6 +202,7 @@ static int change(const struct request *request, struct str *body)
 {
 	struct view *state = &sim->world.state;
 
+	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
 	if (!reaches_master(request->node))
 		return request->waited_us < MASTER_TIMEOUT_US ? WAITS : UNAVAILABLE;
 	if (str_starts(request->path, "/_cluster/settings"))
@@ -185,7 +214,7 @@ static int change(const struct request *request, struct str *body)
 		return exclude(request);
 	world_note("include", NO_NODE);
 	state->excluded = 0;
-	state->version++;
+	world_touch();
 	return OK;
 }
 
@@ -207,7 +236,7 @@ int answers_respond(const struct request *request, struct str *ret_body)
 	else if (!str_same(request->method, "GET"))
 		return change(request, ret_body);
 	else if (str_starts(path, "/_cluster/state"))
-		add_state(ret_body, &w->nodes[request->node].view);
+		add_state(ret_body, request);
 	else if (str_starts(path, "/_cluster/health"))
 		add_health(ret_body, &w->nodes[request->node].view);
 	else if (str_starts(path, "/_cluster/settings"))

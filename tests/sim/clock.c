@@ -49,11 +49,29 @@ int __wrap_timerfd_settime(int fd, int flags, const struct itimerspec *spec, str
 	return 0;
 }
 
+/* Nothing of rejoin runs meanwhile, so not even a signal ends this. */
+static void stand_still(void)
+{
+	int64_t until_us = sim->world.now_us + sim->events[EVENT_STALL].length_us;
+	bool has_signal = false;
+
+	while (sim->world.now_us < until_us) {
+		has_signal |= sim->has_signal;
+		sim->has_signal = false;
+		world_advance(sim->world.now_us + RETRY_US);
+		network_serve();
+	}
+	sim->has_signal |= has_signal;
+	world_note("rejoin goes on", NO_NODE);
+}
+
 /* Requests and commands are timers here, so no descriptor is ever ready. */
 int __wrap_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout_ms)
 {
 	if (timeout_ms)
 		world_advance(due_us ? due_us : INT64_MAX / 2);
+	if (timeout_ms && events_take(EVENT_STALL))
+		stand_still();
 	if (sim->has_signal)
 		loop_interrupt(running_loop);
 	sim->has_signal = false;

@@ -19,6 +19,12 @@ static bool is_any_of(const char *verb, const char *one, const char *other)
 	return str_same(verb, one) || str_same(verb, other);
 }
 
+static bool is_fault(const char *verb)
+{
+	return is_any_of(verb, "stop", "kill") || is_any_of(verb, "pause", "cut") ||
+	       is_any_of(verb, "vanish", "freeze");
+}
+
 /* Returns when the command returns. Most nodes close their ports at once, and the JVM exits later.
  */
 static int64_t end_process(struct node *n, bool is_killed)
@@ -29,7 +35,7 @@ static int64_t end_process(struct node *n, bool is_killed)
 	if (!n->is_up)
 		return sim->world.now_us;
 	n->ends_us = sim->world.now_us + 1 + (is_killed ? 0 : scenario_random_below(most_us));
-	return n->ends_us + TICK_US + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
+	return n->ends_us + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
 }
 
 static void act_on_node(struct subprocess *call, const char *verb, int node)
@@ -37,21 +43,46 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	struct node *n = &sim->world.nodes[node];
 
 	world_note(verb, node);
-	if (is_any_of(verb, "stop", "kill") || is_any_of(verb, "pause", "cut")) {
-		rules_check_fault();
-		events_note_fault();
-		n->is_taken = true;
-	} else {
-		n->is_taken = false;
-	}
-	if (is_any_of(verb, "stop", "kill"))
-		call->timer.due_us = end_process(n, str_same(verb, "kill")) + COMMAND_US;
+	n->is_taken = is_fault(verb);
+	if (!n->is_taken)
+		world_add_moment(MOMENT_UNDO);
+	if (str_same(verb, "vanish"))
+		n->has_vanished = n->is_up;
+	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
+		call->timer.due_us = end_process(n, !str_same(verb, "stop")) + COMMAND_US;
 	else if (is_any_of(verb, "pause", "resume"))
 		n->is_paused = str_same(verb, "pause");
 	else if (is_any_of(verb, "cut", "mend"))
 		n->is_cut = str_same(verb, "cut");
+	else if (is_any_of(verb, "freeze", "thaw"))
+		n->is_frozen = str_same(verb, "freeze");
 	else if (!n->is_up || n->ends_us) /* A start waits for a stop that is under way. */
 		n->starts_us = sim->world.now_us;
+	world_touch();
+}
+
+/* Half of the commands that hang have done their work. */
+static void run_action(struct subprocess *call, const char *verb, int node)
+{
+	struct node *n = &sim->world.nodes[node];
+	bool hangs;
+
+	/* A kill that follows a stop in vain completes that fault. */
+	if (is_fault(verb) && !(n->was_asked_to_end && str_same(verb, "kill")))
+		rules_check_fault();
+	if (is_fault(verb)) {
+		events_note_fault();
+	}
+	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
+	hangs = events_take(EVENT_COMMAND_HANGS);
+	if (hangs ? scenario_random_below(2) : !events_take(EVENT_COMMAND_IDLES))
+		act_on_node(call, verb, node);
+	else
+		world_note("nothing is done to", node);
+	if (!hangs)
+		return;
+	call->timer.due_us = sim->world.now_us + call->spec.timeout_us;
+	call->result.end = SUBPROCESS_TIMED_OUT;
 }
 
 /* Returns the exit code. */
@@ -59,12 +90,12 @@ static int run_node_command(struct subprocess *call, const char *verb, int node)
 {
 	const struct node *n = &sim->world.nodes[node];
 
-	if (events_is_ssh_down()) {
+	if (sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0)) {
 		str_add(&call->result.error_output, "ssh: connect to host: Connection refused");
 		return EXIT_SSH;
 	}
 	if (!str_same(verb, "status")) {
-		act_on_node(call, verb, node);
+		run_action(call, verb, node);
 		return 0;
 	}
 	if (n->is_up)
@@ -77,7 +108,10 @@ static void on_exit_timer(void *arg)
 	struct subprocess *call = arg;
 
 	call->result.done_us = clock_us();
-	str_addf(&call->result.why, "sh: exit %d", call->result.code);
+	if (call->result.end == SUBPROCESS_TIMED_OUT)
+		str_add(&call->result.why, "sh: timed out");
+	else
+		str_addf(&call->result.why, "sh: exit %d", call->result.code);
 	call->spec.fn(call->spec.arg, &call->result);
 	subprocess_result_done(&call->result);
 	free(call);
@@ -90,11 +124,12 @@ int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spe
 	char *const *argv = spec->argv;
 
 	*call = (struct subprocess){.timer = {.fn = on_exit_timer, .arg = call}, .spec = *spec};
+	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
 	call->result.issued_us = clock_us();
 	call->timer.due_us = sim->world.now_us + COMMAND_US;
 	str_add(&call->result.error_output, "");
 	if (str_same(argv[0], "node"))
-		call->result.code = run_node_command(call, argv[1], argv[2][1] - '1');
+		call->result.code = run_node_command(call, argv[1], atoi(argv[2] + 1) - 1);
 	else if (str_same(argv[2], "guard"))
 		call->result.code = events_has_lasted(EVENT_GUARD, 0);
 	else

@@ -1,110 +1,192 @@
-/* What happens besides the plan. Most events only set event_us; the stand-ins then ask for them. */
+/* What happens besides the plan. Most events only begin here; the stand-ins then ask for them. */
 #include "tests/sim/sim.h"
 #include <unistd.h>
 
 /* A master that has been in office for this long has lasted, whatever pause.hold is. */
-#define LASTED_US (4 * US_PER_S)
+#define LASTED_US (6 * US_PER_S)
+
+/* These end by themselves. Those only count as having happened once something has taken them. */
+#define PASSING_EVENTS                                                                             \
+	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
+	 EVENT(BLINK) | EVENT(SSH_FAILS))
+#define TAKEN_EVENTS                                                                               \
+	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
+	 EVENT(COPY_LOST))
 
 const char *const event_names[N_EVENTS] = {
-	[EVENT_NONE] = "none",
 	[EVENT_SIGNAL] = "signal",
 	[EVENT_GUARD] = "guard",
 	[EVENT_KILL] = "kill -9",
+	[EVENT_STALL] = "stall",
+	[EVENT_BLOCKED_OUTPUT] = "blocked output",
+	[EVENT_SLOW_ANSWERS] = "slow answers",
+	[EVENT_APPLICATION] = "application",
+	[EVENT_DEAF_NODE] = "deaf node",
+	[EVENT_BLINK] = "blink",
 	[EVENT_SECOND_CRASH] = "second crash",
 	[EVENT_OUTAGE] = "outage",
 	[EVENT_SSH_FAILS] = "ssh fails",
+	[EVENT_COMMAND_HANGS] = "command hangs",
+	[EVENT_COMMAND_IDLES] = "command idles",
 	[EVENT_SLOW_BOOT] = "slow boot",
+	[EVENT_BOOT_CRASH] = "boot crash",
+	[EVENT_COPY_LOST] = "copy lost",
 	[EVENT_CHECK_FAILS] = "check fails",
 	[EVENT_CHANGES_REFUSED] = "changes refused",
 	[EVENT_WRITES_LOST] = "writes lost",
 };
 
+static void make_due(bool counts_from_fault)
+{
+	for (int i = 0; i < N_EVENTS; i++) {
+		struct event_state *e = &sim->events[i];
+
+		if (sim->scenario.events & 1U << i && e->counts_from_fault == counts_from_fault &&
+		    !e->due_us)
+			e->due_us = sim->world.now_us + e->delay_us;
+	}
+	world_touch();
+}
+
 void events_note_run(void)
 {
-	if (!sim->scenario.counts_from_fault)
-		sim->event_due_us = sim->world.now_us + sim->scenario.event_delay_us;
+	make_due(false);
+	if (scenario_is_watch())
+		make_due(true);
 }
 
 void events_note_fault(void)
 {
-	if (!sim->event_due_us)
-		sim->event_due_us = sim->world.now_us + sim->scenario.event_delay_us;
+	sim->last_fault_us = sim->world.now_us;
+	make_due(true);
 }
 
 bool events_has_lasted(enum event event, int64_t us)
 {
-	if (sim->scenario.event != event || !sim->event_us || sim->is_event_over)
+	const struct event_state *e = &sim->events[event];
+
+	return e->began_us && !e->is_over && world_has_come(e->began_us + us);
+}
+
+bool events_hits(enum event event, int node)
+{
+	return events_has_lasted(event, 0) && sim->events[event].node == node;
+}
+
+static void note_event(enum event event)
+{
+	sim->happened |= 1U << event;
+	world_note(event_names[event], sim->events[event].node);
+}
+
+bool events_take(enum event event)
+{
+	if (!events_has_lasted(event, 0))
 		return false;
-	return sim->world.now_us >= sim->event_us + us;
+	sim->events[event].is_over = true;
+	note_event(event);
+	return true;
 }
 
-bool events_is_ssh_down(void)
+/* Returns a member that rejoin has not touched; NO_NODE: the one that was drawn is none. */
+static int draw_bystander(void)
 {
-	return sim->is_ssh_down ||
-	       (events_has_lasted(EVENT_SSH_FAILS, 0) &&
-		!events_has_lasted(EVENT_SSH_FAILS, sim->scenario.ssh_fails_us));
-}
-
-/* Returns false if it has hit a target, or a node that is away already. */
-static bool crash_a_node(void)
-{
-	int node = (int)scenario_random_below(sim->scenario.n_nodes);
-	struct node *n = &sim->world.nodes[node];
+	const struct scenario *s = &sim->scenario;
+	int node =
+		(int)scenario_random_below(scenario_random_below(2) ? s->n_nodes : s->n_eligible);
+	const struct node *n = &sim->world.nodes[node];
 
 	if (n->is_taken || n->ends_us || !world_is_member(node))
-		return false;
-	if (sim->world.state.excluded & NODE_BIT(node))
-		return false;
-	n->is_up = false;
-	sim->crashed_node = node;
-	world_note("crashed", node);
-	return true;
+		return NO_NODE;
+	if (node < s->n_eligible && sim->world.state.excluded & VOTER_BIT(node))
+		return NO_NODE;
+	return node;
 }
 
 /* An outage before that would be part of the election that the trial measures. */
 static bool has_gone_on_without_targets(void)
 {
 	const struct world *w = &sim->world;
-	node_set targets = world_nodes_left_to_rejoin();
 
-	for (int i = 0; i < sim->scenario.n_nodes; i++)
-		if (targets & NODE_BIT(i) && w->state.lives[i])
+	each_node (i)
+		if (w->nodes[i].is_taken && w->state.lives[i])
 			return false;
-	return targets && w->state.master != NO_NODE &&
-	       w->now_us - w->master_changed_us > LASTED_US;
+	return world_has_taken_node() && w->state.master != NO_NODE &&
+	       world_has_come(w->master_changed_us + LASTED_US);
+}
+
+/* Returns false if the world is not ready for it. */
+static bool prepare_event(enum event event, struct event_state *e)
+{
+	e->node = NO_NODE;
+	if (event == EVENT_OUTAGE)
+		return has_gone_on_without_targets();
+	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK)
+		return true;
+	e->node = draw_bystander();
+	if (e->node != NO_NODE && (event != EVENT_BLINK || e->node != sim->world.state.master))
+		return true;
+	e->due_us = sim->world.now_us + 100 * US_PER_MS;
+	return false;
+}
+
+static void begin_event(enum event event, struct event_state *e)
+{
+	e->began_us = sim->world.now_us;
+	if (!(TAKEN_EVENTS & 1U << event))
+		note_event(event);
+	if (event == EVENT_SECOND_CRASH)
+		sim->world.nodes[e->node].ends_us = sim->world.now_us;
+	sim->has_signal |= event == EVENT_SIGNAL;
+	world_touch();
+	if (event == EVENT_KILL)
+		_exit(EXIT_KILLED);
+}
+
+static bool has_ended(enum event event, const struct event_state *e)
+{
+	if (event == EVENT_OUTAGE)
+		return !world_has_taken_node();
+	return PASSING_EVENTS & 1U << event && world_has_come(e->began_us + e->length_us);
 }
 
 void events_tick(void)
 {
-	enum event event = sim->scenario.event;
+	for (enum event event = 0; event < N_EVENTS; event++) {
+		struct event_state *e = &sim->events[event];
 
-	if (event == EVENT_OUTAGE && sim->event_us && !world_nodes_left_to_rejoin())
-		sim->is_event_over = true;
-	if (event == EVENT_NONE || sim->event_us || sim->is_event_over)
-		return;
-	if (!sim->event_due_us || sim->world.now_us < sim->event_due_us)
-		return;
-	if (event == EVENT_SECOND_CRASH && !crash_a_node())
-		return;
-	if (event == EVENT_OUTAGE && !has_gone_on_without_targets())
-		return;
-
-	sim->event_us = sim->world.now_us;
-	world_note(event_names[event], NO_NODE);
-	sim->has_signal = event == EVENT_SIGNAL;
-	if (event == EVENT_KILL)
-		_exit(EXIT_KILLED);
+		if (!e->due_us || e->is_over)
+			continue;
+		if (e->began_us && has_ended(event, e)) {
+			e->is_over = true;
+			world_note("end of the event", e->node);
+			world_touch();
+		} else if (!e->began_us && world_has_come(e->due_us)) {
+			if (prepare_event(event, e))
+				begin_event(event, e);
+			else
+				world_has_come(e->due_us);
+		}
+	}
 }
 
 void events_end(void)
 {
 	struct world *w = &sim->world;
 
-	if (events_has_lasted(EVENT_SECOND_CRASH, 0) && !w->nodes[sim->crashed_node].is_up)
-		world_start_node(sim->crashed_node);
-	for (int i = 0; i < sim->scenario.n_nodes; i++)
-		if (w->nodes[i].ready_us > w->now_us + sim->scenario.boot_us)
-			w->nodes[i].ready_us = w->now_us + sim->scenario.boot_us;
-	sim->is_event_over = true;
+	for (int i = 0; i < N_EVENTS; i++)
+		sim->events[i].is_over = true;
+	each_node (i) {
+		struct node *n = &w->nodes[i];
+		bool has_crashed = sim->happened & EVENT(SECOND_CRASH) &&
+				   i == sim->events[EVENT_SECOND_CRASH].node;
+
+		if (has_crashed && !n->is_up)
+			world_start_node(i);
+		if (n->ready_us > w->now_us + sim->scenario.boot_us)
+			n->ready_us = w->now_us + sim->scenario.boot_us;
+	}
+	w->n_copies_lost = 0;
 	sim->has_signal = false;
+	world_touch();
 }

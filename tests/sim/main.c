@@ -4,6 +4,7 @@
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <ftw.h>
+#include <sqlite3.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -15,9 +16,6 @@
 enum { MAX_NAMES = 16 };
 
 struct sim *sim;
-
-static const char *const outcomes[] = {"recovered",   "no_reelection",	  "no_rejoin", "disturbed",
-				       "gate_failed", "instrument_error", "aborted",   NULL};
 
 /* Shared by all workers. */
 struct tally {
@@ -41,18 +39,17 @@ static void *share(size_t size_bytes)
 
 static void count_drill(struct tally *tally)
 {
+	long n_of_outcome[MAX_NAMES] = {0};
 	bool is_broken = false;
 
 	tally->n_drills++;
 	tally->faults[str_find(scenario_faults, sim->scenario.fault)]++;
 	tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
-	tally->events[sim->event_us ? sim->scenario.event : EVENT_NONE]++;
-	for (int i = 0; outcomes[i]; i++) {
-		mem_auto char *sql =
-			mem_printf("SELECT count(*) FROM trial WHERE outcome = '%s'", outcomes[i]);
-
-		tally->outcomes[i] += rules_query(sql);
-	}
+	for (int i = 0; i < N_EVENTS; i++)
+		tally->events[i] += sim->happened >> i & 1;
+	evidence_check(n_of_outcome);
+	for (int i = 0; i < MAX_NAMES; i++)
+		tally->outcomes[i] += n_of_outcome[i];
 	for (int i = 0; i < N_RULES; i++)
 		is_broken |= sim->is_broken[i];
 	tally->n_broken += is_broken;
@@ -82,7 +79,8 @@ static int work(struct tally *tally, long last_seed, bool tells_story)
 	setenv("XDG_STATE_HOME", folder, 1);
 	sim = share(sizeof *sim);
 	while ((seed = tally->next_seed++) <= last_seed) {
-		*sim = (struct sim){.tells_story = tells_story};
+		memset(sim, 0, sizeof *sim);
+		sim->tells_story = tells_story;
 		scenario_choose((uint64_t)seed);
 		if (operator_drill())
 			count_drill(tally);
@@ -152,6 +150,7 @@ int __wrap_main(int argc, char **argv)
 		return 2;
 	}
 	setvbuf(stdout, NULL, _IOLBF, 0);
+	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
 	tally->next_seed = first_seed;
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;
@@ -160,7 +159,8 @@ int __wrap_main(int argc, char **argv)
 		n_missing += print_counts("faults", scenario_faults, MAX_NAMES, tally->faults);
 		n_missing += print_counts("targets", scenario_targets, MAX_NAMES, tally->targets);
 		n_missing += print_counts("events", event_names, N_EVENTS, tally->events);
-		n_missing += print_counts("outcomes", outcomes, MAX_NAMES, tally->outcomes);
+		n_missing +=
+			print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
 	}
 	printf("drills: %ld; with a broken rule: %ld; plans that rejoin refused: %ld\n",
 	       (long)tally->n_drills, (long)tally->n_broken, (long)tally->n_refused);

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { UNAUTHORIZED = 401 };
+enum { OK = 200, UNAUTHORIZED = 401 };
 
 struct http {
 	bool has_credentials;
@@ -20,31 +20,45 @@ struct http_call {
 	void *arg;
 	struct str body;
 	struct http_answer answer;
+	bool is_served; /* Its response is on the way, or waits to be read. */
+	bool is_accepted_change;
+	struct http_call *next;
 };
+
+static struct http_call *all_calls;
+
+static int64_t latency_us(void)
+{
+	bool is_slow = events_has_lasted(EVENT_SLOW_ANSWERS, 0);
+
+	return 150 + scenario_random_below(is_slow ? 400 * US_PER_MS : US_PER_MS);
+}
 
 /* Returns false while the request waits. */
 static bool try_request(struct http_call *call)
 {
 	const char *host = strstr(call->url, "//") + 2;
 	struct http_answer *answer = &call->answer;
-	const struct request request = {.node = host[0] == 'n' ? host[1] - '1' : NO_NODE,
+	const struct request request = {.node = host[0] == 'n' ? atoi(host + 1) - 1 : NO_NODE,
 					.method = call->method ? call->method : "GET",
 					.path = strchr(host, '/'),
 					.body = call->request_body ? call->request_body : "",
 					.waited_us = sim->world.now_us - answer->sent_us};
 	bool is_node = request.node != NO_NODE;
 
-	if (is_node && !world_responds(request.node)) {
+	if (is_node && !world_listens(request.node) &&
+	    !sim->world.nodes[request.node].has_vanished) {
 		answer->result = HTTP_NET_ERROR;
 		answer->why = "connection refused";
 		return true;
 	}
-	if (is_node && sim->world.nodes[request.node].is_paused)
+	if (is_node && !world_answers(request.node))
 		answer->status = 0;
 	else if (is_node && sim->scenario.needs_password && !call->has_credentials)
 		answer->status = UNAUTHORIZED;
 	else
 		answer->status = answers_respond(&request, &call->body);
+	call->is_accepted_change = answer->status == OK && strstr(request.path, "timeout=0s");
 	if (answer->status || request.waited_us < call->timeout_us)
 		return answer->status != 0;
 	answer->result = HTTP_TIMEOUT;
@@ -52,15 +66,46 @@ static bool try_request(struct http_call *call)
 	return true;
 }
 
+/* Only slow responses take time on their way back. */
+static void serve(struct http_call *call)
+{
+	int64_t wait_us = RETRY_US;
+
+	str_clear(&call->body);
+	call->is_served = try_request(call);
+	if (call->is_served)
+		wait_us = events_has_lasted(EVENT_SLOW_ANSWERS, 0) ? latency_us() : 0;
+	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + wait_us);
+}
+
+static void note_arrival(struct http_call *call)
+{
+	if (call->is_accepted_change)
+		world_add_moment(MOMENT_ACCEPTED);
+	call->is_accepted_change = false;
+}
+
+void network_serve(void)
+{
+	for (struct http_call *call = all_calls; call; call = call->next) {
+		if (call->timer.is_set && call->timer.due_us <= sim->world.now_us &&
+		    !call->is_served)
+			serve(call);
+		if (call->timer.is_set && call->timer.due_us <= sim->world.now_us)
+			note_arrival(call);
+	}
+}
+
 static void on_timer(void *arg)
 {
 	struct http_call *call = arg;
 
-	str_clear(&call->body);
-	if (!try_request(call)) {
-		loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + TICK_US);
+	if (!call->is_served)
+		serve(call);
+	if (call->timer.is_set && call->timer.due_us > sim->world.now_us)
 		return;
-	}
+	loop_timer_stop(clock_loop(), &call->timer);
+	note_arrival(call);
 	str_add(&call->body, "");
 	call->answer.body = call->body.s;
 	call->answer.n = call->body.n;
@@ -71,10 +116,9 @@ static void on_timer(void *arg)
 
 void http_send(struct http_call *call)
 {
-	int64_t latency_us = 300 + scenario_random_below(2000);
-
+	call->is_served = false;
 	call->answer = (struct http_answer){.headers = "", .body = "", .sent_us = clock_us()};
-	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us);
+	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us());
 }
 
 struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
@@ -88,7 +132,9 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 				   .timeout_us = timeout_us,
 				   .fn = fn,
 				   .arg = arg,
-				   .answer = {.headers = "", .body = ""}};
+				   .answer = {.headers = "", .body = ""},
+				   .next = all_calls};
+	all_calls = call;
 	return call;
 }
 
@@ -108,8 +154,13 @@ void http_call_set_request(struct http_call *call, const char *method, const cha
 
 void http_call_free(struct http_call *call)
 {
+	struct http_call **link = &all_calls;
+
 	if (!call)
 		return;
+	while (*link != call)
+		link = &(*link)->next;
+	*link = call->next;
 	loop_timer_stop(clock_loop(), &call->timer);
 	free(call->url);
 	free(call->method);

@@ -3,10 +3,10 @@
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define OUTPUT "output.txt"
 #define WHILE_US (60 * US_PER_S) /* until the operator gets to it */
 #define PASSWORD "sesame-4711"
 
@@ -23,18 +23,14 @@ const char *__ubsan_default_options(void)
 	return "exitcode=97";
 }
 
-/* The story shows both outputs. Otherwise, standard output is kept for the rules. */
-static void become_rejoin(const char *const *argv, bool keeps_output)
+static void become_rejoin(const char *const *argv)
 {
 	char *words[16] = {0};
 	int argc = 0;
 
 	for (; argv[argc]; argc++)
 		words[argc] = (char *)argv[argc];
-	if (keeps_output && !freopen(OUTPUT, "w", stdout))
-		_exit(EXIT_USAGE);
-	if (!sim->tells_story && !freopen("/dev/null", "w", stderr))
-		_exit(EXIT_USAGE);
+	output_begin();
 	exit(__real_main(argc, words));
 }
 
@@ -47,13 +43,13 @@ static int run_verb(const char *const *argv)
 	world_note(argv[1], NO_NODE);
 	pid = fork();
 	if (pid == 0)
-		become_rejoin(argv, !sim->tells_story || str_same(argv[1], "summary"));
+		become_rejoin(argv);
 	if (pid < 0 || waitpid(pid, &status, 0) < 0 || !WIFEXITED(status)) {
-		rules_break(RULE_ENDS);
+		rules_require(false, RULE_ENDS);
 		return EXIT_HANGS;
 	}
-	if (WEXITSTATUS(status) > EXIT_UNHEALED && WEXITSTATUS(status) != EXIT_KILLED)
-		rules_break(RULE_ENDS);
+	rules_require(WEXITSTATUS(status) <= EXIT_UNDECIDED || WEXITSTATUS(status) == EXIT_KILLED,
+		      RULE_ENDS);
 	if (sim->tells_story)
 		printf("exit code %d\n", WEXITSTATUS(status));
 	return WEXITSTATUS(status);
@@ -62,19 +58,6 @@ static int run_verb(const char *const *argv)
 static void wait_a_while(void)
 {
 	world_advance(sim->world.now_us + WHILE_US);
-}
-
-static void check_summary(int exit_code)
-{
-	char summary[8192] = "";
-	FILE *output = rejoin("summary", RECORDING) ? NULL : fopen(OUTPUT, "r");
-
-	if (output && fread(summary, 1, sizeof summary - 1, output) > 0)
-		rules_check_verdict(exit_code, summary);
-	else
-		rules_break(RULE_ONE_VERDICT);
-	if (output)
-		fclose(output);
 }
 
 /* heal comes from a new shell, which lacks the password, and perhaps the way to the hosts. */
@@ -86,8 +69,7 @@ static void heal_in_trouble(void)
 	unsetenv(PASSWORD_VARIABLE);
 	exit_code = rejoin("heal", RECORDING);
 	rules_check_heal(exit_code);
-	if (!sim->is_ssh_down && world_nodes_left_to_rejoin())
-		rules_break(RULE_UNDO_COMES_FIRST);
+	rules_require(sim->is_ssh_down || !world_has_taken_node(), RULE_UNDO_COMES_FIRST);
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	sim->is_ssh_down = false;
 }
@@ -97,8 +79,7 @@ static void heal(void)
 	int exit_code = rejoin("heal", RECORDING);
 
 	rules_check_heal(exit_code);
-	if (exit_code)
-		rules_break(RULE_NOTHING_LEFT);
+	rules_require(exit_code == 0, RULE_NOTHING_LEFT);
 }
 
 static int run(bool resumes)
@@ -107,11 +88,43 @@ static int run(bool resumes)
 
 	exit_code = resumes ? rejoin("run", "plan.yml", "--yes", "--db", RECORDING, "--resume")
 			    : rejoin("run", "plan.yml", "--yes", "--db", RECORDING);
-	if (exit_code == EXIT_KILLED || access(RECORDING, F_OK))
-		return exit_code;
-	rules_check_run(exit_code, resumes);
-	check_summary(exit_code);
+	if (exit_code != EXIT_KILLED && access(RECORDING, F_OK) == 0)
+		rules_check_run(exit_code, resumes);
 	return exit_code;
+}
+
+static int watch(void)
+{
+	str_auto struct str hosts = STR_INIT;
+	int exit_code;
+
+	scenario_add_hosts(&hosts);
+	exit_code = rejoin("watch", "--hosts", hosts.s, "--db", RECORDING, "--for", "60s",
+			   "--every", "250ms");
+	rules_require(exit_code == 0 || sim->happened & ~HARMLESS_EVENTS, RULE_SOUND_PASSES);
+	return exit_code;
+}
+
+/* run prints the summary's verdict when it ends with 0 or 1. */
+static void check_gate(int run_code)
+{
+	bool has_failed = strstr(sim->output, "Failed:") != NULL;
+
+	if (run_code <= EXIT_BAD_RESULT)
+		rules_check_gate(run_code, has_failed,
+				 rejoin("gate", RECORDING, "--require", "n>=0"));
+}
+
+static int recover(int exit_code)
+{
+	if (exit_code == EXIT_KILLED) {
+		world_advance(sim->world.now_us + scenario_random_below(WHILE_US));
+		if (!scenario_is_watch())
+			heal_in_trouble();
+	}
+	wait_a_while();
+	heal();
+	return scenario_is_watch() ? exit_code : run(true);
 }
 
 bool operator_drill(void)
@@ -121,28 +134,19 @@ bool operator_drill(void)
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	world_begin();
 	events_note_run();
-	exit_code = run(false);
+	exit_code = scenario_is_watch() ? watch() : run(false);
 	if (exit_code == EXIT_USAGE)
 		return false;
 	if (access(RECORDING, F_OK)) {
-		if (!sim->event_us)
-			rules_break(RULE_SOUND_PASSES);
+		rules_require(sim->happened & ~HARMLESS_EVENTS, RULE_SOUND_PASSES);
 		return true;
 	}
 
 	events_end();
-	if (exit_code == EXIT_KILLED) {
-		world_advance(sim->world.now_us + scenario_random_below(WHILE_US));
-		heal_in_trouble();
-	}
-	if (exit_code) {
-		wait_a_while();
-		heal();
-		if (!rules_query("SELECT finished_utc_us FROM study"))
-			run(true);
-	}
-	rules_check_recording();
-	if (rejoin("verify", RECORDING))
-		rules_break(RULE_VERIFIES);
+	if (exit_code)
+		exit_code = recover(exit_code);
+	if (!scenario_is_watch())
+		check_gate(exit_code);
+	rules_require(rejoin("verify", RECORDING) == 0, RULE_VERIFIES);
 	return true;
 }

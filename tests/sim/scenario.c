@@ -1,18 +1,32 @@
-/* What a seed chooses: a cluster, a plan, and one event. */
+/* What a seed chooses: a cluster, a plan, and up to three events. */
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
 
-const char *const scenario_faults[] = {"stop",	   "kill", "pause", "partition",
-				       "handover", "noop", NULL};
-const char *const scenario_targets[] = {"master",  "non_master", "random",    "majority", "cascade",
-					"rolling", "zone",	 "each_zone", NULL};
+/* The last of each is that of a watch. */
+const char *const scenario_faults[] = {"stop", "kill",	   "pause", "partition", "vanish",
+				       "disk", "handover", "noop",  "watched",	 NULL};
+const char *const scenario_targets[] = {
+	"master",  "non_master",	   "random", "2",	  "half", "majority", "cascade",
+	"rolling", "rolling_master_first", "zone",   "each_zone", "none", NULL};
 
-enum { N_ZONES = 3 };
+enum { N_ZONES = 3, MAX_SMALL_NODES = 9, MAX_EVENTS = 3 };
 
 int64_t scenario_random_below(int64_t n)
 {
 	return (int64_t)rng_below(&sim->rng, (uint64_t)n);
+}
+
+bool scenario_is_watch(void)
+{
+	return str_same(sim->scenario.fault, "watched");
+}
+
+/* The hosts have no address, and only network.c knows their names. */
+void scenario_add_hosts(struct str *text)
+{
+	each_node (i)
+		str_addf(text, "%shttps://n%d:9200", i ? "," : "", i + 1);
 }
 
 static bool one_in(int n)
@@ -36,35 +50,73 @@ static const char *pick(const char *const *names)
 }
 #define PICK(...) pick((const char *const[]){__VA_ARGS__, NULL})
 
+/* Large clusters take long, so they are rare. Of more than 128 nodes, rejoin watches only some. */
+static int choose_n_nodes(int n_eligible)
+{
+	if (one_in(100))
+		return 129 + (int)scenario_random_below(MAX_NODES - 128);
+	if (one_in(60))
+		return MAX_SMALL_NODES + 1 + (int)scenario_random_below(one_in(10) ? 119 : 8);
+	return n_eligible + (one_in(4) ? 2 : 0);
+}
+
 static void choose_cluster(struct scenario *s)
 {
-	static const int sizes[] = {3, 3, 4, 5, 5, 7};
+	static const int sizes[] = {3, 3, 3, 4, 5, 5, 7};
 
 	s->n_eligible = sizes[scenario_random_below(sizeof sizes / sizeof *sizes)];
-	s->n_nodes = s->n_eligible + (one_in(4) ? 2 : 0);
+	s->n_nodes = choose_n_nodes(s->n_eligible);
 	s->election_us = random_us(100, 1600);
 	s->boot_us = random_us(2000, 10000);
 	s->removal_us = random_us(3000, 11000);
 	s->own_notice_us = random_us(3000, 11000);
+	s->most_lag_us = one_in(3) ? random_us(0, 900) : 0;
 }
 
-static void choose_event(struct scenario *s)
+static void choose_events(struct scenario *s)
 {
-	s->event = (enum event)(one_in(5) ? EVENT_NONE : scenario_random_below(N_EVENTS));
-	/* Most happens in the first seconds of a fault. */
-	s->counts_from_fault = !one_in(5);
-	s->event_delay_us = random_us(0, one_in(2) ? 4000 : 40000);
-	s->ssh_fails_us = random_us(1000, 20000);
+	for (int64_t n = scenario_random_below(MAX_EVENTS + 1); n > 0; n--) {
+		enum event event = (enum event)scenario_random_below(N_EVENTS);
+		struct event_state *e = &sim->events[event];
+
+		s->events |= 1U << event;
+		/* Most happens in the first seconds of a fault. */
+		e->counts_from_fault = !one_in(5);
+		e->delay_us = random_us(0, one_in(2) ? 4000 : 40000);
+		e->length_us = event == EVENT_BLINK ? random_us(100, 1500) : random_us(1000, 20000);
+	}
 	s->ssh_fails_in_heal = one_in(2);
+}
+
+/* The nodes of a watch come and go by themselves. */
+static void choose_watch(struct scenario *s)
+{
+	s->fault = "watched";
+	s->target = "none";
+	s->restarts_by_itself = true;
+	s->events |= EVENT(SECOND_CRASH);
+	sim->events[EVENT_SECOND_CRASH] = (struct event_state){.delay_us = random_us(0, 40000)};
+}
+
+static void choose_fault(struct scenario *s)
+{
+	do
+		s->fault = pick(scenario_faults);
+	while (scenario_is_watch());
+	do
+		s->target = pick(scenario_targets);
+	while (str_same(s->target, "none"));
+	if (s->n_nodes > MAX_SMALL_NODES)
+		s->target = PICK("master", "non_master", "majority");
 }
 
 static void add_factors(struct scenario *s, struct str *plan)
 {
 	bool silences, ends_process, has_length;
 
-	s->fault = pick(scenario_faults);
-	s->target = pick(scenario_targets);
-	silences = str_same(s->fault, "pause") || str_same(s->fault, "partition");
+	choose_fault(s);
+	silences = str_same(s->fault, "pause") || str_same(s->fault, "partition") ||
+		   str_same(s->fault, "disk");
 	ends_process = str_same(s->fault, "stop") || str_same(s->fault, "kill");
 	has_length = silences && one_in(2);
 	s->restarts_by_itself = ends_process && one_in(5);
@@ -75,31 +127,36 @@ static void add_factors(struct scenario *s, struct str *plan)
 	str_addf(plan, "}\nwarmup: %s\n", PICK("0", "1"));
 	str_addf(plan, "return: %s\n", PICK("together", "one_by_one"));
 	str_addf(plan, "pause: {jitter: %s}\n", one_in(12) ? "90s" : PICK("1s", "1s", "15s"));
-	str_addf(plan, "limits: {%s}\n", PICK("", "max_downtime: 20m"));
+	str_addf(plan, "limits: {%s",
+		 PICK("reelection: 40s, rejoin: 45s, gate: 40s, ", "",
+		      "reelection: 30s, rejoin: 60s, gate: 30s, "));
+	if (one_in(6))
+		s->max_downtime_us = one_in(2) ? 1200 * US_PER_S : TIGHT_DOWNTIME_US;
+	if (s->max_downtime_us)
+		str_addf(plan, "max_downtime: %ds", (int)(s->max_downtime_us / US_PER_S));
+	str_add(plan, "}\n");
 }
 
 /* An event gets the probe that can notice it. */
 static void add_probes(struct scenario *s, struct str *plan)
 {
-	s->requires_check = s->event == EVENT_CHECK_FAILS || one_in(5);
 	str_addf(plan, "probe: {usable: %s", PICK("true", "true", "false"));
 	if (one_in(4))
 		str_add(plan, ", search: 1s");
-	if (s->event == EVENT_WRITES_LOST || one_in(5))
+	if (s->events & EVENT(WRITES_LOST) || one_in(5))
 		str_add(plan, ", write: 500ms");
-	if (s->requires_check)
+	if (s->events & EVENT(CHECK_FAILS) || one_in(5))
 		str_add(plan, ", checks: {shop: {command: shop, every: 1s, required: true}}");
-	if (s->event == EVENT_OUTAGE || one_in(5))
+	if (s->events & EVENT(OUTAGE) || one_in(8))
 		str_add(plan, ", alerts: {prometheus: 'http://monitor:9090', wait: 20s, "
 			      "keep_down: 1m}");
 	str_add(plan, "}\n");
 }
 
-/* The hosts have no address, and only network.c knows their names. */
 static void add_cluster(struct scenario *s, struct str *plan)
 {
-	static const char *const verbs[] = {"stop", "kill", "pause", "resume",
-					    "cut",  "mend", "status"};
+	static const char *const verbs[] = {"stop", "kill",   "pause",	"resume", "cut",
+					    "mend", "vanish", "freeze", "thaw",	  "status"};
 
 	s->needs_password = one_in(3);
 	str_add(plan, "cluster:\n  driver: command\n");
@@ -115,7 +172,7 @@ static void add_cluster(struct scenario *s, struct str *plan)
 			str_addf(plan, "n%d, ", i + 1);
 		str_add(plan, "], ");
 	}
-	str_add(plan, "}}\n  command:\n");
+	str_add(plan, "}}\n  command:\n    timeout: 25s\n");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		str_addf(plan, "    %s: [node, %s, '{node}']\n", verbs[i], verbs[i]);
 	str_addf(plan, "    start: %s\n",
@@ -126,15 +183,20 @@ void scenario_choose(uint64_t seed)
 {
 	struct scenario *s = &sim->scenario;
 	str_auto struct str plan = STR_INIT;
-	FILE *file = fopen("plan.yml", "w");
+	FILE *file;
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
 	choose_cluster(s);
-	choose_event(s);
+	choose_events(s);
+	if (one_in(16)) {
+		choose_watch(s);
+		return;
+	}
+	file = fopen("plan.yml", "w");
 	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 2\nallow: [quorum_loss, "
-		       "unavailable_indices]\n"
-		       "hooks: {guard: guard}\npoll: {fast: 100ms, rejoin: 200ms, idle: 500ms}\n");
+		       "unavailable_indices, shared_disk]\n"
+		       "hooks: {guard: guard}\npoll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);

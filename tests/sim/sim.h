@@ -1,16 +1,18 @@
 /* sim: whole drills on a simulated clock. Begin with main.c.
  *
- * The program's own objects are linked unchanged, except that three files stand in for what is
+ * The program's own objects are linked unchanged, except that four files stand in for what is
  * outside of it. So nothing here opens a socket or starts a command, and a seed repeats exactly.
  *
  *   main.c      runs a range of seeds on all cores, and counts what occurred
- *   operator.c  does what a user does for one seed: run, heal, --resume, verify
- *   scenario.c  chooses the cluster, the plan and the event of a seed
+ *   operator.c  does what a user does for one seed: run or watch, heal, --resume, gate, verify
+ *   scenario.c  chooses the cluster, the plan and the events of a seed
  *   world.c     the cluster as it really is
  *   events.c    what happens to it, or to rejoin, besides the plan
- *   rules.c     compares rejoin with the world
+ *   rules.c     compares what rejoin does with the world
+ *   evidence.c  compares what it has recorded with the world
  *   clock.c     stands in for the clock and for the loop's wait
  *   commands.c  stands in for ssh, hooks and checks
+ *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c
  *
  * Each verb runs in a child process. struct sim is in shared memory, so it outlives a kill -9. */
@@ -22,79 +24,123 @@
 #include "lib/rng.h"
 #include "lib/str.h"
 
-enum { MAX_NODES = 9, MAX_MOMENTS = 256, NO_NODE = -1 };
-#define TICK_US (10 * US_PER_MS) /* The world changes in steps of this length. */
+enum { MAX_NODES = 300, MAX_MOMENTS = 16384, N_KEPT_STATES = 64, NO_NODE = -1 };
+#define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
-enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5 };
+enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
 enum { EXIT_HANGS = 98, EXIT_KILLED = 99 };
 
-typedef unsigned node_set; /* bit i is node i, which is called n(i + 1) */
-#define NODE_BIT(i) (1U << (i))
+/* Node i is called n(i + 1). The first nodes are the master-eligible ones. */
+typedef unsigned voter_set; /* bit i is node i */
+#define VOTER_BIT(i) (1U << (i))
 
 enum event {
-	EVENT_NONE,
 	EVENT_SIGNAL,	       /* ^C */
 	EVENT_GUARD,	       /* hooks.guard says no */
 	EVENT_KILL,	       /* kill -9 of rejoin */
+	EVENT_STALL,	       /* rejoin gets no processor for some seconds */
+	EVENT_BLOCKED_OUTPUT,  /* a pipe is full, or the terminal is stopped */
+	EVENT_SLOW_ANSWERS,    /* but within poll.timeout */
+	EVENT_APPLICATION,     /* creates and deletes indices */
+	EVENT_DEAF_NODE,       /* answers no requests for a while, but stays a member */
+	EVENT_BLINK,	       /* a follower loses its master for a moment */
 	EVENT_SECOND_CRASH,    /* another node ends, and stays down */
 	EVENT_OUTAGE,	       /* the new master is lost, until the targets are back */
 	EVENT_SSH_FAILS,       /* for some seconds */
+	EVENT_COMMAND_HANGS,   /* the next one, until its time-out */
+	EVENT_COMMAND_IDLES,   /* the next one does nothing, and exits with 0 */
 	EVENT_SLOW_BOOT,       /* a start takes longer than limits.rejoin */
+	EVENT_BOOT_CRASH,      /* the next node that starts ends before it joins */
+	EVENT_COPY_LOST,       /* the next node that starts lacks a shard copy */
 	EVENT_CHECK_FAILS,     /* the user's own check */
 	EVENT_CHANGES_REFUSED, /* the master accepts no change of the cluster state */
 	EVENT_WRITES_LOST,
 	N_EVENTS
 };
+typedef unsigned event_set;
+#define EVENT(name) (1U << EVENT_##name)
+/* A drill must pass in spite of these, and after those once it is resumed. */
+#define HARMLESS_EVENTS                                                                            \
+	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION))
+#define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
+#define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 
 /* What a seed has chosen. */
 struct scenario {
 	uint64_t seed;
-	int n_nodes, n_eligible; /* The first nodes are the master-eligible ones. */
+	int n_nodes, n_eligible;
 	int64_t election_us, boot_us;
 	int64_t removal_us;	 /* until the others give up a silent node */
 	int64_t own_notice_us;	 /* until a node that is cut off gives up its master */
+	int64_t most_lag_us;	 /* until a node applies a state */
 	bool restarts_by_itself; /* as a pod does */
 
-	const char *fault, *target;
-	bool requires_check, needs_password;
+	const char *fault, *target; /* "watched" and "none" for rejoin watch */
+	bool needs_password;
+	int64_t max_downtime_us; /* 0: none */
 
-	enum event event;
-	bool counts_from_fault; /* event_delay_us; otherwise from the beginning of the run */
-	int64_t event_delay_us, ssh_fails_us;
+	event_set events;
 	bool ssh_fails_in_heal;
 };
 
 /* A cluster state. */
 struct view {
 	int master, term, version;
-	node_set voters, excluded;
-	int lives[MAX_NODES]; /* which process of each node is a member; 0: none */
+	voter_set voters, excluded;
+	int n_started, n_initializing, n_unassigned; /* shard copies */
+	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
 };
 
 struct node {
-	bool is_up, is_paused, is_cut;
+	bool is_up, is_paused, is_cut, is_frozen;
+	bool has_vanished;	    /* It is down, but has closed no connection. */
 	bool is_taken;		    /* by a command of rejoin, which has not been undone */
+	bool was_asked_to_end;	    /* by the last command, whatever came of it */
+	bool is_polled;		    /* by rejoin, at any time */
+	bool is_answering;	    /* HTTP, at the last tick */
 	int life;		    /* counts its processes */
 	int64_t ready_us;	    /* when its boot is over */
 	int64_t started_us;	    /* of this process */
-	int64_t ends_us, starts_us; /* what a command has set off; 0: nothing */
-	int64_t heard_us;	    /* by the others, last */
+	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
+	int64_t silent_us;	    /* since when the others do not hear it; 0: they do */
+	int64_t lag_us;
 	struct view view;
 };
 
-struct moments {
-	int64_t us[MAX_MOMENTS];
-	int n;
+/* What rejoin times. The first three count for each node that it polls. */
+enum moment_kind {
+	MOMENT_MASTER_LOST,  /* a node no longer shows its master */
+	MOMENT_MASTER_SHOWN, /* a node shows a new one, or the same one again */
+	MOMENT_STATE_SHOWN,  /* a node shows other members, voters or shards */
+	MOMENT_SILENT,	     /* a node no longer answers */
+	MOMENT_ANSWERS,	     /* it does again */
+	MOMENT_EXIT,
+	MOMENT_UNDO,	 /* a command has undone a fault */
+	MOMENT_ACCEPTED, /* the response to a change has come */
+};
+
+struct moment {
+	int64_t us;
+	enum moment_kind kind;
 };
 
 struct world {
-	int64_t now_us, ticked_us;
+	int64_t now_us;
+	int64_t next_us; /* Nothing changes by itself before. */
 	struct node nodes[MAX_NODES];
 	struct view state;
+	struct {
+		struct view state;
+		int64_t us;
+	} published[N_KEPT_STATES]; /* the last ones, in a ring */
+	int n_published;
 	int64_t master_changed_us;
+	int64_t leaderless_us; /* in all, since the first fault: no master could be reached */
+	int n_copies_lost;
 	char settings[2048]; /* as the last PUT left them; empty: there are none */
-	struct moments exits, master_losses, elections, joins;
+	struct moment moments[MAX_MOMENTS];
+	int n_moments;
 };
 
 enum rule {
@@ -105,11 +151,13 @@ enum rule {
 	RULE_NO_STOP_AFTER_SIGNAL,
 	RULE_NO_STOP_UNLESS_WHOLE,
 	RULE_NO_STOP_WHILE_CHECK_FAILS,
-	RULE_NO_STOP_AFTER_LOST_WRITES,
+	RULE_NO_STOP_AFTER_HARM,
+	RULE_WATCH_TOUCHES_NOTHING,
 	RULE_SOUND_PASSES,
 	RULE_HARM_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
+	RULE_CAUSES_HOLD,
 	RULE_VERIFIES,
 	N_RULES
 };
@@ -121,15 +169,23 @@ struct sim {
 	bool tells_story;
 
 	/* events.c */
-	int64_t event_due_us; /* 0: it is not due */
-	int64_t event_us;     /* when it happened; 0: it has not */
-	bool is_event_over;
-	int crashed_node;
+	struct event_state {
+		bool counts_from_fault; /* delay_us; otherwise from the beginning of the run */
+		int64_t delay_us, length_us;
+		int64_t due_us;	  /* 0: it is not due */
+		int64_t began_us; /* 0: it has not */
+		bool is_over;
+		int node; /* that it has hit */
+	} events[N_EVENTS];
+	event_set happened;
+	int64_t last_fault_us; /* 0: there was none */
 	bool has_signal;  /* that the loop has not got yet */
-	bool is_ssh_down; /* whatever the event is */
+	bool is_ssh_down; /* whatever the events are */
+
+	/* output.c */
+	char output[8192]; /* the beginning of the last verb's standard output */
 
 	/* rules.c */
-	int64_t last_fault_us;	 /* 0: there was none */
 	int64_t held_down_us;	 /* since when an unplanned outage has waited for rejoin */
 	bool has_lost_writes;	 /* and rejoin was told so */
 	bool has_refused_change; /* by which rejoin times "works again" */
@@ -138,6 +194,8 @@ struct sim {
 };
 extern struct sim *sim;
 
+#define each_node(i) for (int i = 0; i < sim->scenario.n_nodes; i++)
+
 /* ---- operator.c ---- */
 
 /* Drills the scenario in the present folder. Returns false if rejoin refuses its plan. */
@@ -145,25 +203,34 @@ bool operator_drill(void);
 
 /* ---- scenario.c ---- */
 
+#define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
 extern const char *const scenario_faults[], *const scenario_targets[]; /* end with NULL */
 /* Fills sim->scenario, and writes plan.yml. */
 void scenario_choose(uint64_t seed);
 int64_t scenario_random_below(int64_t n);
+bool scenario_is_watch(void);
+void scenario_add_hosts(struct str *text); /* their URLs, with commas between them */
 
 /* ---- world.c ---- */
 
 void world_begin(void);
 /* Lets time pass. A signal ends that early. */
 void world_advance(int64_t until_us);
+/* Call this after changing the world from outside. */
+void world_touch(void);
+/* Use this for every time at which the world changes by itself: it sleeps until the next one. */
+bool world_has_come(int64_t us);
 /* Adds a line to the story of the seed. */
 void world_note(const char *what, int node);
+void world_add_moment(enum moment_kind kind);
 void world_start_node(int node);
 int world_pid(int node);
-bool world_responds(int node);		   /* to HTTP, unless it is paused */
-bool world_reaches(int from, int to);	   /* over the transport port */
-bool world_is_member(int node);		   /* of the cluster that has a master */
-node_set world_nodes_left_to_rejoin(void); /* those that only an undo brings back */
+bool world_listens(int node);	      /* at its HTTP port */
+bool world_answers(int node);	      /* there, too */
+bool world_reaches(int from, int to); /* over the transport port */
+bool world_is_member(int node);	      /* of the cluster that has a master */
+bool world_has_taken_node(void);      /* one that only an undo brings back */
 
 /* ---- events.c ---- */
 
@@ -171,27 +238,41 @@ extern const char *const event_names[N_EVENTS];
 void events_note_run(void);
 void events_note_fault(void);
 void events_tick(void);
-/* True if this event has lasted for at least us. */
+/* True if this event goes on, and has lasted for at least us. */
 bool events_has_lasted(enum event event, int64_t us);
-bool events_is_ssh_down(void);
+bool events_hits(enum event event, int node);
+/* For an event that happens once: returns true if it is due, and ends it. */
+bool events_take(enum event event);
 /* The operator puts right what was not rejoin's doing. */
 void events_end(void);
 
 /* ---- rules.c ---- */
 
-void rules_break(enum rule rule);
+void rules_require(bool holds, enum rule rule);
 void rules_check_tick(void);
 void rules_check_fault(void); /* A command is about to take a node. */
 void rules_check_run(int exit_code, bool is_resumed);
 void rules_check_heal(int exit_code);
-void rules_check_verdict(int exit_code, const char *summary);
-void rules_check_recording(void);
-/* Returns the first value of the first row; 0 if there is none. */
-int64_t rules_query(const char *sql);
+void rules_check_gate(int run_code, bool has_failed, int gate_code);
+
+/* ---- evidence.c ---- */
+
+extern const char *const evidence_outcomes[]; /* ends with NULL */
+/* Checks the recording's intervals and causes. Adds its trials to n_of_outcome. */
+void evidence_check(long *n_of_outcome);
 
 /* ---- clock.c ---- */
 
 struct loop *clock_loop(void); /* of the running verb */
+
+/* ---- output.c ---- */
+
+void output_begin(void); /* in the process of a verb */
+
+/* ---- network.c ---- */
+
+/* The nodes go on responding while rejoin stands still. */
+void network_serve(void);
 
 /* ---- answers.c ---- */
 

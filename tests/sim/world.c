@@ -1,4 +1,4 @@
-/* The cluster as it really is: processes, the network between them, elections and votes. */
+/* The cluster as it really is: processes, the network between them, elections, votes and shards. */
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <string.h>
@@ -6,28 +6,47 @@
 
 #define LONGEST_DRILL_US (20000 * US_PER_S)
 #define SUPERVISOR_US US_PER_S /* until it starts a node again */
+#define SLOW_BOOT_US (200 * US_PER_S)
+#define APPLICATION_US (700 * US_PER_MS) /* between two of its steps */
+enum { COPIES_PER_NODE = 2 };
 
-#define each_node(i) for (int i = 0; i < sim->scenario.n_nodes; i++)
+/* The nodes that go on together, as the last tick has found them. */
+static bool is_live[MAX_NODES];
 
-static int count(node_set nodes)
+static int count(voter_set nodes)
 {
 	return __builtin_popcount(nodes);
 }
 
-static bool is_quorum(node_set nodes, node_set voters)
+static bool is_quorum(voter_set nodes, voter_set voters)
 {
 	return 2 * count(nodes & voters) > count(voters);
 }
 
-static node_set eligible_nodes(void)
+static voter_set eligible_nodes(void)
 {
-	return NODE_BIT(sim->scenario.n_eligible) - 1;
+	return VOTER_BIT(sim->scenario.n_eligible) - 1;
 }
 
-static void add_moment(struct moments *moments)
+static voter_set eligible_among(const bool *nodes)
 {
-	if (moments->n < MAX_MOMENTS)
-		moments->us[moments->n++] = sim->world.now_us;
+	voter_set set = 0;
+
+	for (int i = 0; i < sim->scenario.n_eligible; i++)
+		if (nodes[i])
+			set |= VOTER_BIT(i);
+	return set;
+}
+
+void world_add_moment(enum moment_kind kind)
+{
+	struct world *w = &sim->world;
+	const struct moment *last = w->n_moments ? &w->moments[w->n_moments - 1] : NULL;
+
+	if (last && last->us == w->now_us && last->kind == kind)
+		return;
+	if (w->n_moments < MAX_MOMENTS)
+		w->moments[w->n_moments++] = (struct moment){w->now_us, kind};
 }
 
 void world_note(const char *what, int node)
@@ -36,6 +55,20 @@ void world_note(const char *what, int node)
 		return;
 	dprintf(STDERR_FILENO, "%9.3f %s", (double)sim->world.now_us / US_PER_S, what);
 	dprintf(STDERR_FILENO, node == NO_NODE ? "\n" : " n%d\n", node + 1);
+}
+
+void world_touch(void)
+{
+	sim->world.next_us = sim->world.now_us;
+}
+
+bool world_has_come(int64_t us)
+{
+	struct world *w = &sim->world;
+
+	if (us > w->now_us && us < w->next_us)
+		w->next_us = us;
+	return us <= w->now_us;
 }
 
 /* ---- questions ---- */
@@ -47,18 +80,24 @@ int world_pid(int node)
 }
 
 /* A node opens its HTTP port before it joins. */
-bool world_responds(int node)
+bool world_listens(int node)
 {
 	const struct node *n = &sim->world.nodes[node];
 
-	return n->is_up && sim->world.now_us > n->ready_us - sim->scenario.boot_us / 4;
+	return n->is_up && world_has_come(n->ready_us - sim->scenario.boot_us / 4);
+}
+
+bool world_answers(int node)
+{
+	return world_listens(node) && !sim->world.nodes[node].is_paused &&
+	       !events_hits(EVENT_DEAF_NODE, node);
 }
 
 bool world_reaches(int from, int to)
 {
 	const struct node *nodes = sim->world.nodes;
 
-	return world_responds(to) && !nodes[to].is_paused && nodes[to].is_cut == nodes[from].is_cut;
+	return world_listens(to) && !nodes[to].is_paused && nodes[to].is_cut == nodes[from].is_cut;
 }
 
 bool world_is_member(int node)
@@ -69,14 +108,12 @@ bool world_is_member(int node)
 	       w->state.lives[node] == w->nodes[node].life;
 }
 
-node_set world_nodes_left_to_rejoin(void)
+bool world_has_taken_node(void)
 {
-	node_set left = 0;
-
 	each_node (i)
 		if (sim->world.nodes[i].is_taken)
-			left |= NODE_BIT(i);
-	return left;
+			return true;
+	return false;
 }
 
 /* ---- processes ---- */
@@ -85,59 +122,84 @@ void world_start_node(int node)
 {
 	struct world *w = &sim->world;
 	struct node *n = &w->nodes[node];
-	int64_t boot_us = sim->scenario.boot_us;
+	int64_t boot_us =
+		events_has_lasted(EVENT_SLOW_BOOT, 0) ? SLOW_BOOT_US : sim->scenario.boot_us;
 
-	if (events_has_lasted(EVENT_SLOW_BOOT, 0))
-		boot_us = 200 * US_PER_S;
 	*n = (struct node){.is_up = true,
 			   .is_cut = n->is_cut,
+			   .is_polled = n->is_polled,
 			   .life = n->life + 1,
 			   .started_us = w->now_us,
 			   .ready_us = w->now_us + boot_us,
-			   .heard_us = w->now_us,
+			   .lag_us = scenario_random_below(sim->scenario.most_lag_us + 1),
 			   .view = {.master = NO_NODE, .voters = w->state.voters}};
-	n->view.lives[node] = n->life;
+	n->view.lives[node] = (unsigned char)n->life;
+	if (events_take(EVENT_BOOT_CRASH))
+		n->ends_us = w->now_us + 1 + scenario_random_below(sim->scenario.boot_us - 1);
+	else if (events_take(EVENT_COPY_LOST))
+		w->n_copies_lost++;
+	world_touch();
+}
+
+static void end_process(int node)
+{
+	struct world *w = &sim->world;
+	struct node *n = &w->nodes[node];
+	bool stays_down = events_hits(EVENT_SECOND_CRASH, node) && !scenario_is_watch();
+
+	world_note("exited", node);
+	world_add_moment(MOMENT_EXIT);
+	n->is_up = false;
+	n->ends_us = 0;
+	if (sim->scenario.restarts_by_itself && !stays_down)
+		n->starts_us = w->now_us + SUPERVISOR_US;
+}
+
+/* A node that cannot vote goes on without its disk. */
+static bool is_silent(int node)
+{
+	const struct node *n = &sim->world.nodes[node];
+
+	return n->is_paused || n->is_cut || n->has_vanished ||
+	       (n->is_frozen && node < sim->scenario.n_eligible);
 }
 
 static void tick_process(int node)
 {
-	struct world *w = &sim->world;
-	struct node *n = &w->nodes[node];
+	struct node *n = &sim->world.nodes[node];
 
-	if (n->ends_us && w->now_us >= n->ends_us) {
-		world_note("exited", node);
-		add_moment(&w->exits);
-		n->is_up = false;
-		n->ends_us = 0;
-		if (sim->scenario.restarts_by_itself)
-			n->starts_us = w->now_us + SUPERVISOR_US;
-	}
-	if (n->starts_us && w->now_us >= n->starts_us && !n->is_up)
+	if (n->ends_us && world_has_come(n->ends_us))
+		end_process(node);
+	if (n->starts_us && !n->is_up && world_has_come(n->starts_us))
 		world_start_node(node);
-	if (!n->is_paused && !n->is_cut)
-		n->heard_us = w->now_us;
+	if (!is_silent(node))
+		n->silent_us = 0;
+	else if (!n->silent_us)
+		n->silent_us = sim->world.now_us;
+	if (n->is_answering != world_answers(node))
+		world_add_moment(n->is_answering ? MOMENT_SILENT : MOMENT_ANSWERS);
+	n->is_answering = world_answers(node);
 }
 
 /* ---- the cluster ---- */
 
-/* Returns the nodes that go on together. A silent node is among them until the others give it up.
+/* A silent node is live until the others give it up. The side that is cut off may have the quorum.
  */
-static node_set find_live_nodes(void)
+static void find_live_nodes(void)
 {
-	const struct world *w = &sim->world;
-	node_set heard = 0, cut_off = 0;
+	bool is_cut_off[MAX_NODES] = {false};
 
 	each_node (i) {
-		const struct node *n = &w->nodes[i];
+		const struct node *n = &sim->world.nodes[i];
+		bool runs = (n->is_up || n->has_vanished) && world_has_come(n->ready_us);
+		bool is_given_up =
+			n->silent_us && world_has_come(n->silent_us + sim->scenario.removal_us);
 
-		if (!n->is_up || w->now_us < n->ready_us)
-			continue;
-		if (w->now_us - n->heard_us <= sim->scenario.removal_us)
-			heard |= NODE_BIT(i);
-		else if (n->is_cut)
-			cut_off |= NODE_BIT(i);
+		is_live[i] = runs && !is_given_up;
+		is_cut_off[i] = runs && is_given_up && n->is_cut;
 	}
-	return is_quorum(cut_off, w->state.voters) ? cut_off : heard;
+	if (is_quorum(eligible_among(is_cut_off), sim->world.state.voters))
+		memcpy(is_live, is_cut_off, sizeof is_live);
 }
 
 static void set_master(int master)
@@ -145,112 +207,217 @@ static void set_master(int master)
 	struct world *w = &sim->world;
 
 	w->state.master = master;
+	w->state.term += master != NO_NODE;
 	w->master_changed_us = w->now_us;
 	world_note(master == NO_NODE ? "no master" : "elected", master);
-	add_moment(master == NO_NODE ? &w->master_losses : &w->elections);
-	if (master == NO_NODE)
-		return;
-	w->state.term++;
-	w->state.version++;
+	world_touch();
 }
 
-static void tick_election(node_set live)
+/* A node that is silent takes no part in an election, unless its whole side is cut off. */
+static voter_set find_electors(voter_set live)
+{
+	voter_set heard = 0, cut_off = 0;
+
+	for (int i = 0; i < sim->scenario.n_eligible; i++) {
+		if (!is_silent(i))
+			heard |= VOTER_BIT(i);
+		else if (sim->world.nodes[i].is_cut)
+			cut_off |= VOTER_BIT(i);
+	}
+	return live & (live & heard ? heard : cut_off);
+}
+
+static void tick_election(voter_set live)
 {
 	const struct world *w = &sim->world;
-	node_set candidates = live & eligible_nodes() & ~w->state.excluded;
-	bool may_lead = is_quorum(live, w->state.voters) && !events_has_lasted(EVENT_OUTAGE, 0);
+	const struct view *state = &w->state;
+	voter_set electors = state->master == NO_NODE ? find_electors(live) : live;
+	voter_set candidates = electors & ~state->excluded;
+	bool may_lead = is_quorum(electors, state->voters) && !events_has_lasted(EVENT_OUTAGE, 0);
 
-	if (w->state.master != NO_NODE) {
+	if (state->master != NO_NODE) {
 		/* A master that has lost its vote hands over. */
-		if (!may_lead || !(candidates & NODE_BIT(w->state.master)))
+		if (!may_lead || !(candidates & VOTER_BIT(state->master)))
 			set_master(NO_NODE);
 		return;
 	}
-	if (may_lead && candidates && w->now_us - w->master_changed_us >= sim->scenario.election_us)
+	if (may_lead && candidates &&
+	    world_has_come(w->master_changed_us + sim->scenario.election_us))
 		set_master(__builtin_ctz(candidates));
 }
 
 /* As the servers do: an odd number, and at least three unless exclusions leave fewer. The master
  * comes first, then live nodes, and among equals those that vote already. */
-static node_set choose_voters(node_set live)
+static voter_set choose_voters(voter_set live)
 {
 	const struct view *state = &sim->world.state;
-	node_set allowed = eligible_nodes() & ~state->excluded, voters = 0;
-	const node_set ranks[] = {NODE_BIT(state->master), live & state->voters, live,
-				  state->voters};
+	voter_set allowed = eligible_nodes() & ~state->excluded, voters = 0;
+	const voter_set ranks[] = {VOTER_BIT(state->master), live & state->voters, live,
+				   state->voters};
 	int n_wanted = (count(live & allowed) - 1) | 1;
 
 	if (n_wanted < 3 && count(state->voters & allowed) >= 3)
 		n_wanted = 3;
 	for (size_t rank = 0; rank < sizeof ranks / sizeof *ranks; rank++)
-		each_node (i)
-			if (ranks[rank] & allowed & NODE_BIT(i) && count(voters) < n_wanted)
-				voters |= NODE_BIT(i);
+		for (int i = 0; i < sim->scenario.n_eligible; i++)
+			if (ranks[rank] & allowed & VOTER_BIT(i) && count(voters) < n_wanted)
+				voters |= VOTER_BIT(i);
 	return is_quorum(live, voters) ? voters : state->voters;
 }
 
-static void tick_members(node_set live)
+/* The application creates an index, lets it start, and deletes it, again and again. */
+static void add_application_shards(struct view *state)
 {
-	struct world *w = &sim->world;
-	struct view next = w->state;
+	int64_t began_us = sim->events[EVENT_APPLICATION].began_us;
+	int64_t step = (sim->world.now_us - began_us) / APPLICATION_US;
 
-	each_node (i) {
-		next.lives[i] = live & NODE_BIT(i) ? w->nodes[i].life : 0;
-		if (next.lives[i] && next.lives[i] != w->state.lives[i]) {
-			world_note("joined", i);
-			add_moment(&w->joins);
-		}
-	}
-	next.voters = choose_voters(live);
-	next.version += memcmp(&next, &w->state, sizeof next) != 0;
-	w->state = next;
+	if (!events_has_lasted(EVENT_APPLICATION, 0))
+		return;
+	world_has_come(began_us + (step + 1) * APPLICATION_US);
+	if (step % 4 == 0)
+		state->n_initializing += COPIES_PER_NODE;
+	else if (step % 4 < 3)
+		state->n_started += COPIES_PER_NODE;
 }
 
-/* A node that has lost its master keeps the members of its last state. One that is cut off notices
- * that by its own checks, sooner or later than the others. */
-static void tick_view(int node, node_set live)
+static void tick_members(voter_set live)
+{
+	struct world *w = &sim->world;
+	struct view *state = &w->state;
+
+	state->n_unassigned = w->n_copies_lost;
+	state->n_initializing = 0;
+	each_node (i) {
+		int life = is_live[i] ? w->nodes[i].life : 0;
+
+		if (life && life != state->lives[i] && w->n_published)
+			world_note("joined", i);
+		state->lives[i] = (unsigned char)life;
+		state->n_unassigned += life ? 0 : COPIES_PER_NODE;
+	}
+	state->n_started = COPIES_PER_NODE * sim->scenario.n_nodes - state->n_unassigned;
+	add_application_shards(state);
+	state->voters = choose_voters(live);
+}
+
+/* ---- what each node shows ---- */
+
+static void publish_if_changed(void)
+{
+	struct world *w = &sim->world;
+	const struct view *last =
+		&w->published[(w->n_published + N_KEPT_STATES - 1) % N_KEPT_STATES].state;
+
+	if (memcmp(last, &w->state, sizeof *last) == 0 ||
+	    (!w->n_published && w->state.master == NO_NODE))
+		return;
+	w->state.version += w->state.master != NO_NODE;
+	w->published[w->n_published % N_KEPT_STATES].state = w->state;
+	w->published[w->n_published++ % N_KEPT_STATES].us = w->now_us;
+}
+
+/* Returns the newest state that the node has had time to apply; NULL: there is none. */
+static const struct view *find_applicable_state(const struct node *n)
+{
+	const struct world *w = &sim->world;
+
+	for (int i = w->n_published - 1; i >= 0 && i >= w->n_published - N_KEPT_STATES; i--)
+		if (world_has_come(w->published[i % N_KEPT_STATES].us + n->lag_us))
+			return &w->published[i % N_KEPT_STATES].state;
+	return NULL;
+}
+
+static void show(struct node *n, const struct view *state)
+{
+	bool has_other_master = state->master != n->view.master || state->term != n->view.term;
+
+	if (n->is_polled && has_other_master && n->view.master != NO_NODE)
+		world_add_moment(MOMENT_MASTER_LOST);
+	if (n->is_polled && has_other_master && state->master != NO_NODE)
+		world_add_moment(MOMENT_MASTER_SHOWN);
+	if (n->is_polled && state->version != n->view.version)
+		world_add_moment(MOMENT_STATE_SHOWN);
+	n->view = *state;
+}
+
+/* A node that has lost its master keeps the members of its last state. */
+static void show_no_master(struct node *n)
+{
+	struct view without = n->view;
+
+	without.master = NO_NODE;
+	show(n, &without);
+}
+
+/* One that is silent notices its loss by its own checks, sooner or later than the others. */
+static void tick_view(int node)
 {
 	struct world *w = &sim->world;
 	struct node *n = &w->nodes[node];
-	int master = w->state.master;
-	bool has_noticed = w->now_us - n->heard_us > sim->scenario.own_notice_us;
+	const struct view *state = find_applicable_state(n);
+	bool is_member = state && state->master != NO_NODE && state->lives[node] == n->life;
+	bool is_on_its_side = is_member && w->nodes[state->master].is_cut == n->is_cut;
 
-	if (master != NO_NODE && live & NODE_BIT(node) && w->nodes[master].is_cut == n->is_cut)
-		n->view = w->state;
-	else if (n->is_cut ? has_noticed : master == NO_NODE || !(live & NODE_BIT(node)))
-		n->view.master = NO_NODE;
+	if (!n->is_up || n->is_paused)
+		return;
+	if (events_hits(EVENT_BLINK, node))
+		show_no_master(n);
+	else if (is_on_its_side && (!n->is_frozen || !n->silent_us))
+		show(n, state);
+	else if (!n->silent_us ? !is_member
+			       : world_has_come(n->silent_us + sim->scenario.own_notice_us))
+		show_no_master(n);
+}
+
+static bool is_leaderless(void)
+{
+	const struct view *state = &sim->world.state;
+
+	return state->master == NO_NODE || is_silent(state->master);
 }
 
 static void tick(void)
 {
-	node_set live;
+	voter_set live;
 
+	sim->world.next_us = LONGEST_DRILL_US;
 	each_node (i)
 		tick_process(i);
-	live = find_live_nodes();
+	find_live_nodes();
+	live = eligible_among(is_live);
 	tick_election(live);
 	if (sim->world.state.master != NO_NODE)
 		tick_members(live);
+	publish_if_changed();
 	each_node (i)
-		tick_view(i, live);
+		tick_view(i);
 	rules_check_tick();
 	events_tick();
+}
+
+static void pass_time(int64_t until_us)
+{
+	struct world *w = &sim->world;
+
+	if (until_us <= w->now_us)
+		return;
+	if (sim->last_fault_us && is_leaderless())
+		w->leaderless_us += until_us - w->now_us;
+	w->now_us = until_us;
 }
 
 void world_advance(int64_t until_us)
 {
 	struct world *w = &sim->world;
 
-	while (w->ticked_us + TICK_US <= until_us && !sim->has_signal) {
-		w->ticked_us += TICK_US;
-		if (w->now_us < w->ticked_us)
-			w->now_us = w->ticked_us;
-		if (w->now_us > LONGEST_DRILL_US)
+	while (w->next_us <= until_us && !sim->has_signal) {
+		pass_time(w->next_us);
+		if (w->now_us >= LONGEST_DRILL_US)
 			_exit(EXIT_HANGS);
 		tick();
 	}
-	if (w->now_us < until_us && !sim->has_signal)
-		w->now_us = until_us;
+	if (!sim->has_signal)
+		pass_time(until_us);
 }
 
 void world_begin(void)

@@ -1,9 +1,11 @@
 #include "collector/cluster/observe/change_probe.h"
+#include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <stdlib.h>
 
+#define CHANGE_URL "%s/_cluster/settings?timeout=0s"
 enum { MAX_BYTES = 1 << 16 };
 
 struct change_probe {
@@ -59,14 +61,19 @@ const struct change_row *change_probe_acked(const struct change_probe *p)
 	return last && last->acked ? last : NULL;
 }
 
+int change_probe_asked_node(const struct change_probe *p)
+{
+	return p->call && http_busy(p->call) ? p->changes.v[p->changes.n - 1].node : -1;
+}
+
 void change_probe_ask(struct change_probe *p, int node)
 {
 	mem_auto char *url = NULL, *body = NULL;
 
-	if (change_probe_acked(p) || (p->call && http_busy(p->call)))
+	if (change_probe_acked(p) || change_probe_asked_node(p) >= 0)
 		return;
 	http_call_free(p->call);
-	url = mem_printf("%s/_cluster/settings?timeout=0s", p->driver->nodes.v[node].http_url);
+	url = mem_printf(CHANGE_URL, p->driver->nodes.v[node].http_url);
 	body = mark_body(p->name, p->whose, clock_us());
 	p->call = http_call_new(p->http, url, p->timeout_us, MAX_BYTES, on_answer, p);
 	http_call_set_request(p->call, "PUT", body);
@@ -76,9 +83,20 @@ void change_probe_ask(struct change_probe *p, int node)
 
 const change_rows *change_probe_end(struct change_probe *p)
 {
-	if (p->call && http_busy(p->call))
+	if (change_probe_asked_node(p) >= 0)
 		p->changes.v[p->changes.n - 1].done_us = clock_us();
 	http_call_free(p->call);
 	p->call = NULL;
 	return &p->changes;
+}
+
+bool change_probe_try(const struct change_probe *p, int node, int64_t timeout_us)
+{
+	mem_auto char *url = mem_printf(CHANGE_URL, p->driver->nodes.v[node].http_url);
+	mem_auto char *body = mark_body(p->name, p->whose, clock_us());
+	struct ask_answer answer = {0};
+
+	ask_once(p->driver->loop, p->http, "PUT", url, body, timeout_us, true, &answer);
+	str_done(&answer.body);
+	return answer.status == 200;
 }

@@ -20,10 +20,15 @@ void change_probe_begin(struct change_probe *probe, int64_t timeout_us);
 /* Asks this node for a change, unless a request is under way or a change was acknowledged
  * already. */
 void change_probe_ask(struct change_probe *probe, int node);
+int change_probe_asked_node(const struct change_probe *probe); /* -1: no request is under way */
 /* The request that was acknowledged; NULL: none yet. */
 const struct change_row *change_probe_acked(const struct change_probe *probe);
 /* Gives up a request under way. Returns all requests since change_probe_begin, oldest first; the
  * list belongs to the probe. */
 const change_rows *change_probe_end(struct change_probe *probe);
+
+/* Asks this node for a change that is not timed, and runs the loop until it has responded. Returns
+ * true if the change was accepted. */
+bool change_probe_try(const struct change_probe *probe, int node, int64_t timeout_us);
 
 #endif

@@ -15,7 +15,7 @@
  *   consent.c       asks the user, unless trust.c knows the recording
  *   open_steps.c    reads what a session has left to undo in a cluster
  *   healer.c        struct healer, and the undos through the driver
- *   stay.c          waits until the nodes are back and stay
+ *   stay.c          repeats them until the nodes are back and stay
  *   presence.c      asks the cluster about one node
  *   by_hand.c       records what somebody else has dealt with */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H

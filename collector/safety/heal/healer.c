@@ -1,13 +1,13 @@
 #include "collector/safety/heal/healer.h"
-#include "collector/cluster/api/handover.h"
 #include "collector/cluster/identify.h"
+#include "collector/plan/parse/value.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 
 bool open_step_is_undone(const struct open_step *step)
 {
-	return step->state == UNDO_WORKED || step->state == UNDO_NEEDLESS;
+	return step->undo.has_worked || step->is_needless;
 }
 
 const struct driver_node *healer_node(const struct healer *h, int node)
@@ -22,14 +22,11 @@ void healer_print_awaited_node(struct healer *h, int node)
 	h->awaited_node = node;
 }
 
-/* error is NULL if the undo has worked. Only the first undo of a step decides its state. */
-static void finish_undo(struct open_step *step, const char *error)
+/* error is NULL if the attempt has worked. */
+static void keep_first_error(struct open_step *step, const char *error)
 {
-	step->is_under_way = false;
-	if (step->state != UNDO_NOT_TRIED)
-		return;
-	step->state = error ? UNDO_FAILED : UNDO_WORKED;
-	step->error = mem_strdup(error);
+	if (!step->error && !step->undo.has_worked)
+		step->error = mem_strdup(error);
 }
 
 /* ---- the driver ------------------------------------------------------------------------------ */
@@ -43,8 +40,10 @@ static void on_event(void *arg, const struct driver_event *event)
 		return;
 	/* The driver reports the actions on one node in the order in which they were begun. */
 	vec_each (step, &h->steps) {
-		if (step->is_under_way && step->node == event->node) {
-			finish_undo(step, event->error);
+		if (step->undo.is_under_way && step->node == event->node &&
+		    step->undo.action == event->action) {
+			keep_first_error(step, event->error);
+			retry_note_result(&step->undo, event);
 			return;
 		}
 	}
@@ -76,59 +75,81 @@ void healer_close_driver(struct healer *h)
 
 /* ---- undoing --------------------------------------------------------------------------------- */
 
-/* This does not wait. The start of a node may only return once it has a master, and that may take
- * the other nodes of its zone. */
-static void begin_undo(struct healer *h, struct open_step *step)
+bool healer_can_attempt(const struct healer *h, const struct open_step *step)
 {
-	struct err err = ERR_INIT;
-
-	if (loop_interrupted(h->loop))
-		finish_undo(step, "interrupted");
-	else if (driver_act(h->driver, step->node, action_rows[step->action].undo, &err))
-		finish_undo(step, err.text);
-	else
-		step->is_under_way = true;
+	/* An exclusion from voting is a setting of the cluster. */
+	return step->action == ACTION_EXCLUDE || h->is_driver_open;
 }
 
-static const struct open_step *first_under_way(const struct healer *h)
+static void tell_of_retries(struct healer *h, const struct open_step *step)
+{
+	str_auto struct str limit = STR_INIT;
+
+	if (h->has_told_of_retries || !step->error || step->undo.has_worked)
+		return;
+	h->has_told_of_retries = true;
+	plan_value_add_duration(&limit, h->plan->limit.rejoin_us);
+	log_info("%s; trying again for up to %s", step->error, limit.s);
+}
+
+/* The start of a node may only return once it has a master, and that may take the other nodes of
+ * its zone. So this must not wait for it. */
+void healer_attempt(struct healer *h, struct open_step *step)
+{
+	struct driver *driver = step->action == ACTION_EXCLUDE ? h->address_book : h->driver;
+	struct err err = ERR_INIT;
+
+	if (loop_interrupted(h->loop) || !healer_can_attempt(h, step))
+		return;
+	tell_of_retries(h, step);
+	if (retry_attempt(&step->undo, driver, h->http, &err))
+		keep_first_error(step, err.text);
+}
+
+/* Returns true once the driver has undone every step that is its own. */
+static bool retry_failed_tick(void *arg)
+{
+	struct healer *h = arg;
+	struct open_step *step;
+	bool all_worked = true;
+
+	vec_each (step, &h->steps) {
+		if (step->action == ACTION_EXCLUDE || step->undo.has_worked)
+			continue;
+		all_worked = false;
+		if (retry_tick(&step->undo, false))
+			healer_attempt(h, step);
+	}
+	return all_worked;
+}
+
+static const struct open_step *find_first_attempt(const struct healer *h)
 {
 	vec_for (step, &h->steps)
-		if (step->is_under_way)
+		if (step->undo.is_under_way && step->undo.n_attempts == 1)
 			return step;
 	return NULL;
 }
 
-static bool undos_are_over(void *healer)
+/* One node's command may hang, so the others do not wait for it. */
+static bool first_attempts_tick(void *healer)
 {
-	return !first_under_way(healer);
+	if (!find_first_attempt(healer))
+		return true;
+	retry_failed_tick(healer);
+	return false;
 }
 
-/* Every action has its driver's time limit, so heal sets none. */
-static void await_undos(struct healer *h)
+/* Nothing else wakes the loop when an attempt is due. */
+static enum loop_end wait_in_slices(struct healer *h, bool (*tick)(void *), int64_t deadline_us)
 {
-	struct open_step *step;
+	enum loop_end end;
 
-	if (loop_wait(h->loop, undos_are_over, h, clock_us() + HEALER_SILENT_WAIT_US, true) ==
-	    LOOP_DEADLINE) {
-		healer_print_awaited_node(h, first_under_way(h)->node);
-		loop_wait(h->loop, undos_are_over, h, 0, true);
-	}
-	vec_each (step, &h->steps)
-		if (step->is_under_way)
-			finish_undo(step, "interrupted");
-}
-
-/* An exclusion from voting is a setting of the cluster, so no driver is needed. */
-static void clear_exclusion(const struct healer *h, struct open_step *step)
-{
-	struct err err = ERR_INIT;
-
-	if (loop_interrupted(h->loop))
-		finish_undo(step, "interrupted");
-	else if (handover_clear(h->http, h->address_book, &err))
-		finish_undo(step, err.text);
-	else
-		finish_undo(step, NULL);
+	do
+		end = loop_wait(h->loop, tick, h,
+				track_min(deadline_us, clock_us() + HEALER_PERIOD_US), true);
+	while (end == LOOP_DEADLINE && clock_us() < deadline_us);
+	return end;
 }
 
 void healer_undo_steps(struct healer *h)
@@ -138,33 +159,21 @@ void healer_undo_steps(struct healer *h)
 
 	open_driver(h, &open_err);
 	vec_each (step, &h->steps) {
-		if (step->action == ACTION_EXCLUDE)
-			continue;
-		if (open_err.code)
-			finish_undo(step, open_err.text);
-		else
-			begin_undo(h, step);
+		if (!healer_can_attempt(h, step))
+			keep_first_error(step, open_err.text);
+		else if (step->action != ACTION_EXCLUDE)
+			healer_attempt(h, step);
 	}
-	await_undos(h);
+	/* Every action has its driver's time limit, so heal sets none. */
+	if (wait_in_slices(h, first_attempts_tick, clock_us() + HEALER_SILENT_WAIT_US) ==
+	    LOOP_DEADLINE) {
+		healer_print_awaited_node(h, find_first_attempt(h)->node);
+		wait_in_slices(h, first_attempts_tick, INT64_MAX);
+	}
 }
 
-void healer_clear_exclusions(struct healer *h)
+void healer_retry_unseen(struct healer *h)
 {
-	struct open_step *step;
-
-	vec_each (step, &h->steps)
-		if (step->action == ACTION_EXCLUDE)
-			clear_exclusion(h, step);
-}
-
-void healer_undo_again(struct healer *h)
-{
-	struct open_step *step;
-
-	if (!h->is_driver_open)
-		return;
-	vec_each (step, &h->steps)
-		if (open_step_is_undone(step) && step->action != ACTION_EXCLUDE)
-			begin_undo(h, step);
-	await_undos(h);
+	if (h->is_driver_open)
+		wait_in_slices(h, retry_failed_tick, clock_us() + h->plan->limit.rejoin_us);
 }

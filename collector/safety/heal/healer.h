@@ -3,10 +3,10 @@
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEALER_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEALER_H
 
-#include "collector/driver/driver.h"
-#include "lib/net/http.h"
+#include "collector/cluster/retry.h"
 #include "schema/store/store.h"
 
+#define HEALER_PERIOD_US (250 * US_PER_MS)
 #define HEALER_SILENT_WAIT_US (2 * US_PER_S) /* a shorter wait is not worth a line */
 
 struct open_step {
@@ -14,14 +14,9 @@ struct open_step {
 	int node;
 	enum action action;
 	bool may_come; /* it may still end the node, as far as the recording knows */
-	enum {
-		UNDO_NOT_TRIED,
-		UNDO_WORKED,
-		UNDO_FAILED,
-		UNDO_NEEDLESS, /* it has failed, but the fault is gone */
-	} state;
-	char *error;	   /* why the first undo has failed; NULL: it has not */
-	bool is_under_way; /* an undo, with the driver; only for healer.c */
+	struct retry undo;
+	bool is_needless; /* The undo has failed, but the fault is gone. */
+	char *error;	  /* why the first attempt has failed; NULL: it has not */
 };
 
 struct healer {
@@ -40,7 +35,8 @@ struct healer {
 	int cluster; /* index in plan */
 	bool is_driver_open;
 	VEC(struct open_step) steps; /* the last one first */
-	int awaited_node;	     /* the one that the user was told of last; -1: none */
+	bool has_told_of_retries;
+	int awaited_node; /* the one that the user was told of last; -1: none */
 
 	/* The result, over all clusters: */
 	bool any_step, mark_is_gone;
@@ -53,15 +49,17 @@ bool open_step_is_undone(const struct open_step *step);
 
 const struct driver_node *healer_node(const struct healer *h, int node); /* in address_book */
 
-/* Opens the plan's driver for the cluster, whose steps have been read. Undoes them all except the
- * exclusions from voting, waits for that, and sets the state of each. After a signal, no further
- * undo begins. */
+/* Opens the plan's driver for the cluster, whose steps have been read. Makes the first attempt to
+ * undo each, except the exclusions from voting, and waits for that. After a signal, no further
+ * attempt begins. */
 void healer_undo_steps(struct healer *h);
-/* The same for the exclusions. It needs a master, so it comes after the starts. */
-void healer_clear_exclusions(struct healer *h);
-/* Has the driver repeat what was undone, and waits for that. Errors do not matter: the caller
- * reports what stays missing. */
-void healer_undo_again(struct healer *h);
+/* Makes another attempt, or the first one for an exclusion. Does not wait for the driver. */
+void healer_attempt(struct healer *h, struct open_step *step);
+/* Without credentials, nothing can be seen. So this only repeats what the driver has failed to do,
+ * for limits.rejoin. */
+void healer_retry_unseen(struct healer *h);
+/* False if only the driver could undo the step, and it could not be opened. */
+bool healer_can_attempt(const struct healer *h, const struct open_step *step);
 void healer_close_driver(struct healer *h); /* harmless if it is not open */
 
 /* Prints "waiting for n1", unless that was the last such line. */

@@ -17,6 +17,7 @@ static int add_step(struct healer *h, const struct store_row *row, struct err *e
 	if (step.action == N_ACTIONS || action_undoes(step.action))
 		return err_set(err, ERR_ENV, "this version cannot undo a step \"%s\"",
 			       store_text(row, OPEN_STEPS_ACTION));
+	step.undo = (struct retry){.node = step.node, .action = action_rows[step.action].undo};
 	/* The first of the node's steps comes last, so its time stays. */
 	h->plan->clusters.v[h->cluster].hosts.v[step.node].acted_utc_us =
 		store_int(row, OPEN_STEPS_INTENT_UTC_US);

@@ -24,6 +24,8 @@ enum presence presence_of(struct http *http, const struct driver *driver, int no
  * does not know. */
 bool presence_is_younger(struct http *http, const struct driver *driver, int node, int64_t age_us);
 
+bool presence_has_master(struct http *http, const struct driver *driver); /* as any node says */
+
 /* True if the node has reached every node of the plan just now. */
 bool presence_reaches_all(struct http *http, const struct driver *driver, int node);
 /* Adds the names of the nodes that this node does not reach: "n2, n3". */

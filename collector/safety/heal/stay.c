@@ -1,12 +1,11 @@
 #include "collector/safety/heal/stay.h"
+#include "collector/cluster/claim.h"
 #include "collector/plan/parse/value.h"
 #include "collector/safety/heal/presence.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 
-#define PERIOD_US (250 * US_PER_MS)
 #define STEADY_US (5 * US_PER_S) /* a node that is back for this long stays */
-#define AGAIN_US (15 * US_PER_S) /* between repeated undos */
 /* A stop that has not ended its node after this time no longer will. */
 #define LATE_US (600 * US_PER_S)
 
@@ -28,7 +27,7 @@ static bool may_still_end_node(const struct healer *h, const struct open_step *s
 	if (!step->may_come)
 		return false;
 	/* This driver's start waits for the old stop, so one that has worked rules it out. */
-	if (step->state == UNDO_WORKED && h->driver->ops->start_awaits & 1U << step->action)
+	if (step->undo.has_worked && h->driver->ops->start_awaits & 1U << step->action)
 		return false;
 	return since_fault_us(h, step->node) < LATE_US && !is_new_process(h, step->node);
 }
@@ -45,6 +44,61 @@ static const char *advice_for(enum presence presence)
 	if (presence == PRESENCE_LOCKED)
 		return "run heal with the present ones; see 'rejoin heal --help'";
 	return presence == PRESENCE_OUTSIDE ? "see its log and the other nodes" : NULL;
+}
+
+/* An undo fails if there is nothing to undo, as 'iptables -D' and 'fsfreeze -u' do. */
+static bool fault_is_gone(const struct healer *h, const struct open_step *step)
+{
+	str_auto struct str why = STR_INIT;
+
+	if (step->action == ACTION_EXCLUDE || loop_interrupted(h->loop))
+		return false;
+	/* A node that cannot vote applies changes without waiting for its disk. */
+	if (step->action == ACTION_FREEZE && !healer_node(h, step->node)->master_eligible)
+		return false;
+	/* The other questions take long, and the next attempt waits for them. */
+	if (presence_of(h->http, h->address_book, step->node, &why) != PRESENCE_MEMBER)
+		return false;
+	/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until
+	 * then, the node looks like a member, but no change reaches it. */
+	if (action_rows[step->action].role == STEP_SILENCES &&
+	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
+		return false;
+	/* The side that is cut off may have the quorum, and be a cluster by itself. */
+	if (step->action == ACTION_CUT &&
+	    !presence_reaches_all(h->http, h->address_book, step->node))
+		return false;
+	return presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_MEMBER;
+}
+
+/* To clear an exclusion takes a master. Without one, the request would hold up the starts that are
+ * still to be made. */
+static bool must_exclusion_wait(const struct healer *h)
+{
+	vec_for (step, &h->steps)
+		if (step->action != ACTION_EXCLUDE && !open_step_is_undone(step) &&
+		    healer_can_attempt(h, step))
+			return !presence_has_master(h->http, h->address_book);
+	return false;
+}
+
+/* Goes on with a step whose undo has not worked yet. */
+static void try_to_undo(struct healer *h, struct open_step *step, struct stay_verdict *verdict)
+{
+	bool is_due = retry_tick(&step->undo, false);
+
+	if (!step->undo.is_under_way && (is_due || !verdict->why.n))
+		step->is_needless = fault_is_gone(h, step);
+	if (step->action == ACTION_EXCLUDE && is_due)
+		is_due = !must_exclusion_wait(h);
+	if (is_due && !step->is_needless)
+		healer_attempt(h, step);
+	str_clear(&verdict->why);
+	if (step->error)
+		str_add(&verdict->why, step->error);
+	else
+		str_add(&verdict->why,
+			loop_interrupted(h->loop) ? "interrupted" : "there is no master");
 }
 
 /* Looks at the node of an undone step, and updates its verdict. */
@@ -77,19 +131,29 @@ static void judge_step(const struct healer *h, const struct open_step *step,
 	}
 }
 
-/* Returns the worst state, and in *ret_node the first node that has it. */
-static enum stay_state judge_steps(const struct healer *h, struct stay_verdict *verdicts,
-				   int *ret_node)
+/* Undoes what is due, and updates the verdicts. Returns the worst state, and in *ret_node the first
+ * node that has it. */
+static enum stay_state tend_steps(struct healer *h, struct stay_verdict *verdicts, int *ret_node)
 {
 	enum stay_state worst = STAY_STEADY;
 
 	for (size_t i = 0; i < h->steps.n; i++) {
-		if (!open_step_is_undone(&h->steps.v[i]))
-			continue;
-		judge_step(h, &h->steps.v[i], &verdicts[i]);
+		struct open_step *step = &h->steps.v[i];
+
+		if (!open_step_is_undone(step))
+			try_to_undo(h, step, &verdicts[i]);
+		if (open_step_is_undone(step)) {
+			judge_step(h, step, &verdicts[i]);
+			/* A stop that was under way when the collector died may end the node after
+			 * it was started again. */
+			if (retry_tick(&step->undo, verdicts[i].state != STAY_MISSING))
+				healer_attempt(h, step);
+		} else if (!healer_can_attempt(h, step)) {
+			continue; /* no wait would help */
+		}
 		if (verdicts[i].state < worst) {
 			worst = verdicts[i].state;
-			*ret_node = h->steps.v[i].node;
+			*ret_node = step->node;
 		}
 	}
 	return worst;
@@ -127,7 +191,7 @@ void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 {
 	/* The limit is for coming back, so STEADY_US is added. */
 	int64_t limit_us = h->plan->limit.rejoin_us + STEADY_US;
-	int64_t now_us = clock_us(), end_us = now_us + limit_us, again_us = now_us + AGAIN_US;
+	int64_t now_us = clock_us(), end_us = now_us + limit_us;
 	int64_t changed_us = now_us; /* when `is` became what it is */
 	enum stay_state is = STAY_MISSING, was;
 	bool is_printed = false;
@@ -135,7 +199,7 @@ void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 
 	do {
 		was = is;
-		is = judge_steps(h, verdicts, &node);
+		is = tend_steps(h, verdicts, &node);
 		if (is == STAY_STEADY)
 			return;
 		now_us = clock_us();
@@ -145,19 +209,14 @@ void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 		}
 		if (is == STAY_MAY_END) /* once it has ended, it needs its time to come back */
 			end_us = now_us + limit_us;
-		if (is != STAY_BACK && !is_printed &&
+		/* Of an undo that fails, the user has been told. */
+		if (is != STAY_BACK && !is_printed && !h->has_told_of_retries &&
 		    now_us - changed_us >= HEALER_SILENT_WAIT_US) {
 			print_wait(h, is, node);
 			is_printed = true;
 		}
-		/* A stop that was under way when the collector died may end the node after it was
-		 * started again. Undo at once if a node has gone, and otherwise from time to time.
-		 */
-		if (is == STAY_MISSING && (was != STAY_MISSING || now_us >= again_us)) {
-			healer_undo_again(h);
-			again_us = clock_us() + AGAIN_US;
-		}
 	} while (clock_us() < end_us &&
-		 loop_wait(h->loop, NULL, NULL, clock_us() + PERIOD_US, true) != LOOP_INTERRUPTED);
+		 loop_wait(h->loop, NULL, NULL, clock_us() + HEALER_PERIOD_US, true) !=
+			 LOOP_INTERRUPTED);
 	explain_undecided(h, verdicts);
 }

@@ -1,5 +1,5 @@
-/* stay: waits until the nodes of the undone steps are back, and stay. A start that has worked does
- * not show that: the node may fail to join, or a stop that was under way may still end it. */
+/* stay: repeats the undos until their nodes are back, and stay. A start that has worked does not
+ * show that: the node may fail to join, or a stop that was under way may still end it. */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_STAY_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_STAY_H
 
@@ -20,9 +20,9 @@ struct stay_verdict {
 	const char *advice; /* NULL: undo the step by hand */
 };
 
-/* Waits until the nodes of all undone steps are steady, but not beyond limits.rejoin or a signal.
- * Repeats the undos while one is missing. verdicts has a zeroed element for each of h->steps, and
- * the caller frees their texts. */
+/* Waits until the nodes of all steps are steady, but not beyond limits.rejoin or a signal.
+ * Meanwhile, it clears the exclusions from voting, and repeats the undos as retry.h decides.
+ * verdicts has a zeroed element for each of h->steps, and the caller frees their texts. */
 void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts);
 
 #endif

@@ -1,5 +1,5 @@
-/* heal_cluster tells the story: undo the open steps, see whether the faults of those that failed
- * are gone anyway, wait until the nodes stay, record that, and clear up. */
+/* heal_cluster tells the story: undo the open steps, repeat that until the nodes are back and stay,
+ * record that, and clear up. */
 #include "collector/safety/heal/undo.h"
 #include "collector/cluster/api/credentials.h"
 #include "collector/cluster/claim.h"
@@ -42,53 +42,6 @@ static void add_left_step(struct healer *h, const struct open_step *step, const 
 		str_add(h->done_options, option.s);
 }
 
-/* ---- faults that are gone already ----------------------------------------------------------- */
-
-/* An undo fails if there is nothing to undo, as 'iptables -D' and 'fsfreeze -u' do. */
-static bool fault_is_gone(const struct healer *h, const struct open_step *step)
-{
-	str_auto struct str why = STR_INIT;
-
-	if (step->action == ACTION_EXCLUDE || loop_interrupted(h->loop))
-		return false;
-	/* A node that cannot vote applies changes without waiting for its disk. */
-	if (step->action == ACTION_FREEZE && !healer_node(h, step->node)->master_eligible)
-		return false;
-	/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until
-	 * then, the node looks like a member, but no change reaches it. */
-	if (action_rows[step->action].role == STEP_SILENCES &&
-	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
-		return false;
-	/* The side that is cut off may have the quorum, and be a cluster by itself. */
-	if (step->action == ACTION_CUT &&
-	    !presence_reaches_all(h->http, h->address_book, step->node))
-		return false;
-	return presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_MEMBER;
-}
-
-/* A step whose undo has failed is left to the operator, unless its fault is gone. */
-static void recheck_failed_undos(struct healer *h)
-{
-	struct open_step *step;
-
-	vec_each (step, &h->steps) {
-		if (step->state != UNDO_FAILED)
-			continue;
-		if (fault_is_gone(h, step))
-			step->state = UNDO_NEEDLESS;
-		else
-			add_left_step(h, step, step->error, action_rows[step->action].by_hand);
-	}
-}
-
-static bool has_undone_step(const struct healer *h)
-{
-	vec_for (step, &h->steps)
-		if (open_step_is_undone(step))
-			return true;
-	return false;
-}
-
 /* ---- recording ------------------------------------------------------------------------------ */
 
 static int record_undone_step(struct healer *h, const struct open_step *step, struct err *err)
@@ -99,13 +52,13 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 
 	out_line("session %" PRId64 ": node %s: %s %s", h->session_id, node->name,
 		 action_rows[step->action].name,
-		 step->state == UNDO_NEEDLESS ? "was undone already" : "undone");
+		 step->is_needless ? "was undone already" : "undone");
 	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
 	    !loop_interrupted(h->loop))
 		log_warn("node %s is back in its cluster, but does not answer at %s; in the plan, "
 			 "give an address that outlives a restart",
 			 node->name, node->http_url);
-	if (step->state == UNDO_NEEDLESS)
+	if (step->is_needless)
 		return by_hand_record_found(h->store, h->session_id, step->step_id, step->error,
 					    err);
 	if (store_begin(h->store, err) == 0)
@@ -135,8 +88,6 @@ static void await_nodes_and_record(struct healer *h, struct err *err)
 		const struct open_step *step = &h->steps.v[i];
 		const char *advice = verdicts[i].advice;
 
-		if (!open_step_is_undone(step))
-			continue;
 		if (verdicts[i].state == STAY_STEADY)
 			record_undone_step(h, step, err);
 		else
@@ -179,9 +130,7 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 {
 	struct err mark_err = ERR_INIT;
 
-	healer_clear_exclusions(h);
-	recheck_failed_undos(h);
-	if (has_undone_step(h))
+	if (h->steps.n)
 		await_nodes_and_record(h, err);
 	if (!err->code)
 		remove_indices(h, err);
@@ -193,16 +142,17 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 }
 
 /* The steps stay open, because nobody has seen their nodes. */
-static void print_unconfirmed_undos(const struct healer *h)
+static void undo_unconfirmed(struct healer *h)
 {
+	healer_retry_unseen(h);
 	vec_for (step, &h->steps) {
 		const char *name = healer_node(h, step->node)->name;
 
-		if (step->state == UNDO_FAILED)
-			log_warn("node %s: %s", name, step->error);
-		else if (step->state == UNDO_WORKED)
+		if (step->undo.has_worked)
 			log_info("node %s: %s done, but heal cannot ask whether it is back", name,
-				 action_rows[action_rows[step->action].undo].name);
+				 action_rows[step->undo.action].name);
+		else if (step->error)
+			log_warn("node %s: %s", name, step->error);
 	}
 }
 
@@ -214,6 +164,7 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 		return; /* the cluster was never opened */
 	h->address_book->ops->open(h->address_book, h->cluster, err);
 	h->awaited_node = -1;
+	log_hold(true);
 	if (h->steps.n) {
 		h->any_step = true;
 		healer_undo_steps(h);
@@ -221,8 +172,9 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 	if (h->has_credentials)
 		confirm_and_clear_up(h, err);
 	else
-		print_unconfirmed_undos(h);
+		undo_unconfirmed(h);
 	healer_close_driver(h);
+	log_hold(false);
 	h->address_book->ops->close(h->address_book, &(struct err)ERR_INIT);
 }
 

@@ -167,9 +167,12 @@ static bool awaits_new_master(const struct trial *t)
 	if (track_node_with_new_master(track) >= 0)
 		return false;
 	/* A master stays in office until the stop reaches it, for example after a preStop hook. */
-	vec_each_from (step, &t->steps, t->round_first_step)
-		if (step_ends_process(step) && !track_answers(track, step->node))
+	vec_each_from (step, &t->steps, t->round_first_step) {
+		bool is_master = t->losses.n > 1 || step->node == t->old_master;
+
+		if (is_master && step_ends_process(step) && !track_answers(track, step->node))
 			return true;
+	}
 	return action_rows[trial_fault_action(t)].role != STEP_ENDS;
 }
 
@@ -187,7 +190,8 @@ static void count_downtime(struct trial *t)
 {
 	int64_t now_us = clock_us();
 
-	if (is_without_master(t))
+	/* Nobody knows how things were while rejoin stood still. */
+	if (is_without_master(t) && loop_stalled_us(t->session->loop) <= t->downtime_counted_us)
 		t->downtime_us += now_us - t->downtime_counted_us;
 	t->downtime_counted_us = now_us;
 }

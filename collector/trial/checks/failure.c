@@ -54,12 +54,6 @@ void failure_no_reelection(struct trial *t)
 	trial_fail(t, OUTCOME_NO_REELECTION, "%s", why);
 }
 
-void failure_no_change(struct trial *t)
-{
-	trial_fail(t, OUTCOME_NO_REELECTION, "the cluster did not work again within limits.rejoin");
-	str_add(&t->left_worse, "it accepts no changes");
-}
-
 static int first_missing_victim(const struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
@@ -178,10 +172,22 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 		add_not_whole(t);
 	if (!t->left_worse.n)
 		return;
-	if (t->outcome == OUTCOME_RECOVERED)
-		trial_fail(t, OUTCOME_DISTURBED, "afterwards: %s", t->left_worse.s);
-	else
+	if (trial_has_failed(t))
 		add_to_reason(t, "; afterwards: %s", t->left_worse.s);
+	else
+		trial_fail(t, OUTCOME_DISTURBED, "afterwards: %s", t->left_worse.s);
+}
+
+void failure_unless_recovered(struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (is_left_to_heal(t, i))
+			trial_fail(t, OUTCOME_NO_REJOIN, "%s was not seen back in the cluster",
+				   trial_node(t, i)->name);
+	if (!t->has_fault)
+		trial_fail(t, OUTCOME_ABORTED, "it could not be stored");
+	if (!trial_has_failed(t))
+		t->outcome = OUTCOME_RECOVERED;
 }
 
 /* ---- the fault has missed -------------------------------------------------------------------- */

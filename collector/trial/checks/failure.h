@@ -12,8 +12,6 @@
 
 /* Call this when limits.reelection is over. Does nothing if the survivors have done their part. */
 void failure_no_reelection(struct trial *trial);
-/* The victims are back after a fault of a given length, but no change was accepted. */
-void failure_no_change(struct trial *trial);
 /* ended_again: the node that ended after its start; -1: none did, so one is missing. */
 void failure_no_rejoin(struct trial *trial, int ended_again);
 
@@ -21,6 +19,9 @@ void failure_no_rejoin(struct trial *trial, int ended_again);
  * not allow that, sets trial->left_worse and fails the trial. is_overdue: the cluster was not
  * whole within limits.gate. */
 void failure_if_left_worse(struct trial *trial, bool is_overdue);
+/* Call this when the phases are over. It is the only way to OUTCOME_RECOVERED: nothing has failed,
+ * a fault was done, and each of its nodes was seen back in a cluster with a master. */
+void failure_unless_recovered(struct trial *trial);
 
 /* ---- the fault has missed. The first three set trial->misfire, unless it is set. ---- */
 

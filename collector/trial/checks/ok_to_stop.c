@@ -1,6 +1,9 @@
 #include "collector/trial/checks/ok_to_stop.h"
 #include "collector/trial/checks/anomaly.h"
 #include "collector/trial/probing.h"
+#include "lib/clock.h"
+
+enum { MAX_STALLS = 3 };
 
 /* The victims were chosen under this master, and in this state of the cluster. */
 static bool is_as_at_baseline(const struct trial *t)
@@ -26,11 +29,25 @@ static bool is_cluster_ready(const struct trial *t)
 	return trial_survivors_answer(t) && master >= 0 && !t->is_victim[master];
 }
 
+/* Whatever rejoin knew before it stood still may no longer be true. Returns false if it keeps
+ * standing still. */
+static bool catch_up(struct trial *t)
+{
+	for (int i = 0; clock_us() < trial_stale_until_us(t); i++)
+		if (i == MAX_STALLS ||
+		    trial_wait(t, NULL, trial_stale_until_us(t)) == LOOP_INTERRUPTED)
+			return false;
+	return true;
+}
+
 enum ok_to_stop ok_to_stop_check(struct trial *t)
 {
-	/* This takes time, so all that may change meanwhile is looked at afterwards. */
+	bool is_up_to_date;
+
+	/* These take time, so all that may change meanwhile is looked at afterwards. */
 	if (!t->reason[0] && t->arm->fault != FAULT_NOOP)
 		anomaly_look_ahead(t);
+	is_up_to_date = !t->reason[0] && catch_up(t);
 
 	/* A wait that has ended for its own reason may have left a signal unnoticed. */
 	trial_note_signal(t);
@@ -41,7 +58,7 @@ enum ok_to_stop ok_to_stop_check(struct trial *t)
 	if (t->reason[0] || t->err.code)
 		return OK_TO_STOP_NO;
 
-	if (!is_cluster_ready(t) || !probing_required_pass(t))
+	if (!is_up_to_date || !is_cluster_ready(t) || !probing_required_pass(t))
 		return OK_TO_STOP_NOT_NOW;
 	return OK_TO_STOP_YES;
 }

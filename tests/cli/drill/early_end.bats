@@ -37,3 +37,23 @@ teardown() { sim_end; }
     [ "$status" -eq 4 ]
     nohup rejoin run "$sim/plan.yml" --yes --db nohup.sqlite --set "$hang_up"
 }
+
+@test "--resume runs a trial again that could not begin, so a rolling restart takes every node" {
+    local drill=(rejoin run "$sim/plan.yml" --yes --db d.sqlite --set factors.target=rolling --set limits.gate=10s
+        --set pause.hold=0s --set "hooks.before_trial=test \$REJOIN_TRIAL != 3 || ! mkdir once || echo red > $sim/health")
+    run "${drill[@]}"
+    echo "$output"
+    [ "$status" -ne 0 ]
+    [ "$(sqlite3 d.sqlite 'SELECT outcome FROM trial WHERE position = 3')" = gate_failed ]
+    rm "$sim/health"
+    run "${drill[@]}" --resume
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [ "$(sqlite3 d.sqlite "SELECT count(DISTINCT victim) FROM v_trial WHERE outcome = 'recovered'")" = 3 ]
+
+    # The gate agrees, unless a requirement says how many trials may fail.
+    run rejoin gate d.sqlite --require 'n>=3'
+    [ "$status" -eq 1 ]
+    [[ $output == *"every trial recovered"*"Trial 3: gate_failed"* ]]
+    rejoin gate d.sqlite --require 'failed<=1'
+}

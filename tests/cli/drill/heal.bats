@@ -16,20 +16,20 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
 @test "a session that cannot be healed is named, and does not keep the nodes of another down" {
     local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it by hand"
     masked+="; or record that you have dealt with it: rejoin heal RECORDING --done n1"
-    killed first.sqlite
+    killed first.sqlite --set limits.rejoin=3s
     # shellcheck disable=SC2154 # sim_start's
     first=$sim first_pid=$sim_pid
     sim=$BATS_TEST_TMPDIR/second
     sim_start "$sim"
-    killed second.sqlite --set study.name=second
+    killed second.sqlite --set study.name=second --set limits.rejoin=3s
     rejoin-report merge both.sqlite first.sqlite second.sqlite
     touch "$first/start-fails" "$sim/start-fails"
-    run rejoin-collector heal both.sqlite
+    run rejoin-collector heal both.sqlite --quiet
     echo "$output"
     [ "$status" -eq 5 ]
     [ "$output" = "rejoin-collector: error: session 1: node $masked; session 2: node $masked" ]
     rm "$sim/start-fails"
-    run --separate-stderr rejoin-collector heal both.sqlite
+    run --separate-stderr rejoin-collector heal both.sqlite --quiet
     kill "$first_pid"
     # shellcheck disable=SC2154 # bats's
     echo "$output" "$stderr"
@@ -42,6 +42,20 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     [ "$(sqlite3 both.sqlite "SELECT ended_by IS NULL FROM session ORDER BY session_id" | paste -sd ' ')" = '1 0' ]
 }
 
+@test "heal repeats a start that fails, also without the password" {
+    touch "$sim/need-auth"
+    SIM_PASSWORD=fig-4711 killed d.sqlite --set 'cluster.auth={user: drill, password_env: SIM_PASSWORD}'
+    touch "$sim/start-fails"
+    rejoin heal d.sqlite 2> said 3>&- &
+    local healer=$!
+    wait_for grep -q 'the unit is masked; trying again for up to 1m' said
+    rm "$sim/start-fails"
+    wait "$healer" || true
+    all_up
+    SIM_PASSWORD=fig-4711 rejoin heal d.sqlite
+    [ "$(n_open d.sqlite)" = 0 ]
+}
+
 @test "a limits.rejoin shorter than what a node has to stay is no reason to be called interrupted" {
     killed d.sqlite --set limits.rejoin=3s --set probe.write=50ms
     index=$(sqlite3 d.sqlite "SELECT 'rejoin-drill-' || substr(uuid, 1, 8) || '-1' FROM study")
@@ -51,7 +65,8 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     run rejoin-collector heal d.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [ "${#lines[@]}" -eq 1 ]
+    [ "${#lines[@]}" -eq 2 ]
+    [ "${lines[0]}" = "start n1: sim_service: exit 1: the unit is masked; trying again for up to 3s" ]
     [[ $output == *"start it by hand; cannot remove index $index: HTTP status 503; or record "* ]]
     rm "$sim/start-fails" "$sim/no-index"
     run rejoin-collector heal d.sqlite

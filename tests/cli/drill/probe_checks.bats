@@ -204,3 +204,12 @@ alert_while_down() {
     [[ $output == *"probe.alerts.auth: "*NOT_SET* ]]
     [ ! -e d.sqlite ]
 }
+
+@test "a check that hangs ends with rejoin, even after kill -9" {
+    begin_drill "checks: {shop: {command: 'echo \$\$ > pid; exec sleep 1000', timeout: 10m}}"
+    wait_for test -s pid
+    kill -KILL "$pid"
+    wait "$pid" || true
+    has_ended() { ! grep -qs '^State:.[^Z]' "/proc/$(cat pid)/status"; }
+    wait_for has_ended || { kill "$(cat pid)" && false; }
+}

@@ -37,7 +37,7 @@ nowhere() {
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=[echo, "https://ops:kiwi-1234@ops.invalid/"]'
     echo "$output"
     [ "$status" -eq 2 ]
-    [[ $output == *'cluster.command.start: a URL contains a password'* && $output != *kiwi* ]]
+    [[ $output == *'cluster.command.start: the command contains a password'* && $output != *kiwi* ]]
     [ ! -e d.sqlite ]
 }
 

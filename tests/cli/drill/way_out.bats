@@ -66,7 +66,7 @@ killed_during() {
 }
 
 @test "naming another node does not close the step" {
-    killed d.sqlite
+    killed d.sqlite --set limits.rejoin=1s
     touch "$sim/start-fails"
     run -5 rejoin heal d.sqlite --done n2
     [ -z "$(by_hand)" ]

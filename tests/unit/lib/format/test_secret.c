@@ -44,11 +44,39 @@ static void urls_lose_their_credentials(void **state)
 	};
 
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		mem_auto char *masked = secret_without_url_credentials(cases[i][0]);
+		mem_auto char *masked = secret_without_credentials(cases[i][0]);
 
 		assert_string_equal(masked, cases[i][1] ? cases[i][1] : cases[i][0]);
 	}
 	assert_masked(secret_mask_message, "bad password k@iwi", "bad password ***");
+}
+
+static void commands_lose_their_credentials(void **state)
+{
+	static const char *const cases[][2] = {
+		{"curl -fsS -u ops:pear1 h; curl -sSu ops:pear2 h",
+		 "curl -fsS -u ops:*** h; curl -sSu ops:*** h"},
+		{"curl --user='ops:pear 3' h", "curl --user='ops:***' h"},
+		{"curl h \\\n -uops:pear4", "curl h \\\n -uops:***"},
+		{"[\"curl\",\"-u\",\"ops:pear5\",\"h\"]", "[\"curl\",\"-u\",\"ops:***\",\"h\"]"},
+		{"\"curl -u \\\"ops:pear 6\\\" h\"", "\"curl -u \\\"ops:***\\\" h\""},
+		{"curl -H 'Authorization: ApiKey cGVhcg==' h",
+		 "curl -H 'Authorization: ApiKey ***' h"},
+		{"wget --http-password=pear7 h", "wget --http-password=*** h"},
+		{"\"PGPASSWORD=pear8 psql --token pear9\"", "\"PGPASSWORD=*** psql --token ***\""},
+		{"curl -u \"ops:$PASSWORD\" -H \"Authorization: Bearer $TOKEN\" h", NULL},
+		{"rejoin run --password-env ES_PASSWORD --api-key-file key", NULL},
+		{"curl h && docker exec -u 1000:1000 es1 true", NULL},
+		{"{\"cut\":\"curl h\",\"stop\":[\"docker\",\"exec\",\"-u\",\"1000:1000\"]}", NULL},
+		{"{\"a\":\"mysql --password\",\"b\":[\"--token\"],\"c\":\"TOKEN=\",\"d\":1}", NULL},
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		mem_auto char *masked = secret_without_credentials(cases[i][0]);
+
+		assert_string_equal(masked, cases[i][1] ? cases[i][1] : cases[i][0]);
+	}
+	assert_masked(secret_mask_message, "bad password pear 3", "bad password ***");
 }
 
 int main(void)
@@ -57,6 +85,7 @@ int main(void)
 		cmocka_unit_test(messages_lose_every_noted_value),
 		cmocka_unit_test(logs_stay_readable),
 		cmocka_unit_test(urls_lose_their_credentials),
+		cmocka_unit_test(commands_lose_their_credentials),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

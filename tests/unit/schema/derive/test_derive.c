@@ -735,6 +735,28 @@ static void works_again_allows_for_late_polls_and_a_delayed_stop(void **unused)
 	done(&r);
 }
 
+static void works_again_allows_for_a_collector_that_stood_still(void **unused)
+{
+	struct rows r = make(3);
+	const struct snapshot *after = view(&r, 1, ~1u, 0);
+
+	polls(&r, 0, 90, view(&r, 0, ALL, 0));
+	step(&r, 0, STEP_ENDS, 99);
+	round_takes(&r, 0);
+	polls(&r, 1, 120, after);
+	polls(&r, 1, 130, after);
+	polls(&r, 1, 140, after);
+	/* After the stall, these are read before the response, which may have come long ago. */
+	polls(&r, 1, 2140, after);
+	vec_push(&r.trial.changes, (struct change_row){at(123), at(2143), 1, true});
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 2043, 2043, 0);
+	r.trial.allows_for_stalls = true;
+	run(&r);
+	expect(&r, METRIC_USABLE, FAULT, 40, 2043, 0);
+	done(&r);
+}
+
 static void acknowledged_write(struct rows *r, int64_t due_ms)
 {
 	vec_push(&r->trial.writes, (struct write_row){.due_us = due_ms * MS, .took_us = MS});
@@ -1072,6 +1094,7 @@ int main(void)
 		cmocka_unit_test(what_was_not_done_is_nothing),
 		cmocka_unit_test(a_loss_that_was_only_watched),
 		cmocka_unit_test(masters_that_end_one_after_another),
+		cmocka_unit_test(works_again_allows_for_a_collector_that_stood_still),
 		cmocka_unit_test(works_again_allows_for_late_polls_and_a_delayed_stop),
 		cmocka_unit_test(a_write_gap_without_a_fault_is_a_floor),
 		cmocka_unit_test(an_election_in_logs),

@@ -1,0 +1,35 @@
+/* retry: repeats an undo until its node is seen back. run and heal share it.
+ *
+ * That the driver reports success proves little: a command may do nothing, the node may crash while
+ * it boots, and a stop that was under way may end it once more. So the caller says whether it has
+ * seen the node, and sets the limit by no longer calling retry_tick. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_RETRY_H
+#define REJOIN_COLLECTOR_CLUSTER_RETRY_H
+
+#include "collector/driver/driver.h"
+#include "lib/net/http.h"
+
+#define RETRY_AFTER_FAILURE_US (2 * US_PER_S)
+
+/* The caller sets node and action, and zeroes the rest. */
+struct retry {
+	int node;
+	enum action action; /* start, resume, mend, thaw or include */
+	int n_attempts;
+	bool is_under_way; /* with the driver */
+	bool has_worked;   /* in any attempt, as far as the driver or the master knows */
+	bool was_repeated; /* A later attempt has worked, and may be why the node is back. */
+	bool was_back;
+	int64_t due_us; /* of the next attempt */
+};
+
+/* Makes an attempt. An include asks the driver's nodes through http, and runs the loop until they
+ * have responded. Any other action is only begun: pass its DRIVER_ACTED to retry_note_result. */
+int retry_attempt(struct retry *retry, struct driver *driver, struct http *http, struct err *err);
+void retry_note_result(struct retry *retry, const struct driver_event *event);
+
+/* Returns true if it is time for retry_attempt: soon after an attempt has failed, now and then
+ * after one has worked, and at once if the node was back and has gone again. */
+bool retry_tick(struct retry *retry, bool is_back);
+
+#endif
