@@ -63,7 +63,10 @@ static bool has_old_master_won_again(const struct track *t, const struct snapsho
 	if (t->steps.has_old_election_rules || view->term <= t->old_master_view->term)
 		return false;
 	old_master = track_master_of(t, view);
-	if (old_master >= 0 && t->nodes[old_master].is_victim)
+	/* A victim that has restarted by itself is as new a master as any other. */
+	if (old_master >= 0 && t->nodes[old_master].is_victim &&
+	    (t->steps.has_old_survivor_rules || t->steps.watched ||
+	     track_lists_old_process(view, &t->nodes[old_master])))
 		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(n->old_master_gone))

@@ -229,8 +229,8 @@ static inline bool track_shows_old_master(const struct track *t, const struct sn
 }
 
 /* Tells whether the view names another node as master, or the old master after it has won again.
- * That counts only if the fault left it alone and a survivor was seen to lose it. counts.c counts
- * every new term. */
+ * That counts only if the fault left it alone or it is a new process, and a survivor was seen to
+ * lose it. counts.c counts every new term. */
 bool track_shows_new_master(const struct track *t, const struct snapshot *view);
 
 /* Tells whether both show the same master in the same term. A master that is elected again begins a

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #define COMMAND_US (20 * US_PER_MS)
+#define LATE_US (20 * US_PER_S) /* after its time-out, until a stop comes after all */
 
 struct subprocess {
 	struct loop_timer timer;
@@ -61,7 +62,7 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	world_touch();
 }
 
-/* Half of the commands that hang have done their work. */
+/* Half of the commands that hang have done their work. Of the stops that have not, half will. */
 static void run_action(struct subprocess *call, const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
@@ -77,12 +78,16 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 	hangs = events_take(EVENT_COMMAND_HANGS);
 	if (hangs ? scenario_random_below(2) : !events_take(EVENT_COMMAND_IDLES))
 		act_on_node(call, verb, node);
+	else if (hangs && str_same(verb, "stop") && scenario_random_below(2))
+		n->late_end_us =
+			sim->world.now_us + call->spec.timeout_us + scenario_random_below(LATE_US);
 	else
 		world_note("nothing is done to", node);
 	if (!hangs)
 		return;
 	call->timer.due_us = sim->world.now_us + call->spec.timeout_us;
 	call->result.end = SUBPROCESS_TIMED_OUT;
+	world_touch();
 }
 
 /* Returns the exit code. */

@@ -180,7 +180,7 @@ static const struct {
 	{"restarted again after it was back", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
 	{"stopped something else", COMMAND_TROUBLES},
 	{"did nothing", EVENT(COMMAND_IDLES)},
-	{"did not end it", EVENT(COMMAND_IDLES)},
+	{"did not end", EVENT(COMMAND_IDLES)},
 	{"exit 255", EVENT(SSH_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
 	{"the driver did not respond", EVENT(COMMAND_HANGS)},

@@ -103,6 +103,7 @@ struct node {
 	int64_t ready_us;	    /* when its boot is over */
 	int64_t started_us;	    /* of this process */
 	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
+	int64_t late_end_us;	    /* of a stop that was given up, and that no start waits for */
 	int64_t silent_us;	    /* since when the others do not hear it; 0: they do */
 	int64_t lag_us;
 	struct view view;
@@ -179,8 +180,8 @@ struct sim {
 	} events[N_EVENTS];
 	event_set happened;
 	int64_t last_fault_us; /* 0: there was none */
-	bool has_signal;  /* that the loop has not got yet */
-	bool is_ssh_down; /* whatever the events are */
+	bool has_signal;       /* that the loop has not got yet */
+	bool is_ssh_down;      /* whatever the events are */
 
 	/* output.c */
 	char output[8192]; /* the beginning of the last verb's standard output */

@@ -168,6 +168,11 @@ static void tick_process(int node)
 {
 	struct node *n = &sim->world.nodes[node];
 
+	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
+		n->late_end_us = 0;
+		n->is_taken = true;
+		end_process(node);
+	}
 	if (n->ends_us && world_has_come(n->ends_us))
 		end_process(node);
 	if (n->starts_us && !n->is_up && world_has_come(n->starts_us))

@@ -29,11 +29,28 @@ __attribute__((format(printf, 2, 3))) static void add_to_reason(struct trial *t,
 
 /* ---- the cluster has not recovered ----------------------------------------------------------- */
 
+/* Returns a victim that still answers, and that the others list as before; -1: none. */
+static int find_untouched_victim(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i] && track_answers(track, i) && !track_is_lost(track, i))
+			return i;
+	return -1;
+}
+
 void failure_no_reelection(struct trial *t)
 {
 	const struct track *track = trial_track(t);
+	int untouched = find_untouched_victim(t);
 	const char *why;
 
+	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS) {
+		trial_fail(t, OUTCOME_NO_REELECTION, "%s did not end within limits.reelection",
+			   trial_node(t, untouched)->name);
+		return;
+	}
 	/* A node whose disk hangs still responds, so the master need not remove it. */
 	if (trial_fault_action(t) == ACTION_FREEZE && !trial_takes_master(t) &&
 	    !trial_takes_quorum(t) && track_survivors_master(track) >= 0)
@@ -247,17 +264,13 @@ void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
 
 void failure_if_victim_untouched(struct trial *t)
 {
-	const struct track *track = trial_track(t);
 	const char *action = action_rows[t->steps.v[t->round_first_step].action].name;
+	int node = find_untouched_victim(t);
 
-	for (int i = 0; i < trial_n_nodes(t); i++) {
-		if (!t->is_victim[i] || !track_answers(track, i) || track_is_lost(track, i))
-			continue;
+	if (node >= 0)
 		fail_run(t,
 			 "the %s command for %s did not end it: it still answers at %s as before",
-			 action, trial_node(t, i)->name, trial_node(t, i)->http_url);
-		return;
-	}
+			 action, trial_node(t, node)->name, trial_node(t, node)->http_url);
 }
 
 /* ---- remarks --------------------------------------------------------------------------------- */

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# How a run ends: early, without its last pause, or by a hang-up.
+# How a run begins, and how it ends: early, without its last pause, or by a hang-up.
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/sim_common.bash
 
@@ -50,10 +50,50 @@ teardown() { sim_end; }
     echo "$output"
     [ "$status" -eq 1 ]
     [ "$(sqlite3 d.sqlite "SELECT count(DISTINCT victim) FROM v_trial WHERE outcome = 'recovered'")" = 3 ]
+}
 
-    # The gate agrees, unless a requirement says how many trials may fail.
-    run rejoin gate d.sqlite --require 'n>=3'
+@test "the gate fails with a trial, unless a requirement says how many may fail" {
+    local drill=(rejoin run "$sim/plan.yml" --yes --db d.sqlite --set limits.gate=10s --set pause.hold=0s
+        --set "hooks.before_trial=if mkdir once; then echo red > $sim/health; fi")
+    run "${drill[@]}"
+    [[ $output == *"0 of 1 planned trials have been run"* ]]
+    rm "$sim/health"
+    run "${drill[@]}" --resume
     [ "$status" -eq 1 ]
-    [[ $output == *"every trial recovered"*"Trial 3: gate_failed"* ]]
+    run rejoin gate d.sqlite --require 'n>=1'
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"every trial recovered"*"Trial 1: gate_failed"* ]]
     rejoin gate d.sqlite --require 'failed<=1'
+}
+
+@test "the question before a drill counts the stops of the warm-ups, too" {
+    run timeout 120 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 80 \
+        rejoin run "$sim/plan.yml" --db d.sqlite --set trials=3 --set warmup=2
+    echo "$output"
+    [ "$status" -eq 4 ]
+    [[ $output == *"    5 times: "* ]]
+}
+
+@test "if the master changes after the target was chosen, the new one is stopped" {
+    # The baseline lasts until a write is acknowledged.
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set probe.write=50ms --set pause.hold=0s \
+        --set "hooks.before_trial=touch $sim/no-index" 3>&- &
+    local pid=$!
+    has_step() { [ "$(sqlite3 -readonly d.sqlite 'SELECT count(*) FROM step' 2> /dev/null)" = 1 ]; }
+    n1_follows_n2() { curl -fsS "$(grep -om 1 'http://127.0.0.1:[0-9]*' "$sim/plan.yml")/_cluster/state" | grep -q '"master_node": "id-n2"'; }
+    n2_leads() { curl -fsS "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | tail -n 1)/_cluster/state" | grep -q '"master_node": "id-n2"'; }
+    wait_for has_step
+    touch "$sim/cut-n1"
+    wait_for n2_leads
+    rm "$sim/cut-n1"
+    wait_for n1_follows_n2
+    # Each of these is taken away by a poll, so rejoin has seen the change by then.
+    for _ in 1 2 3 4 5 6 7 8 9; do
+        touch "$sim/tell"
+        wait_for test ! -e "$sim/tell"
+    done
+    rm "$sim/no-index"
+    wait "$pid"
+    [ "$(sqlite3 d.sqlite 'SELECT victim, old_master FROM v_trial')" = 'n2|n2' ]
 }

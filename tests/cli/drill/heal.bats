@@ -16,12 +16,12 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
 @test "a session that cannot be healed is named, and does not keep the nodes of another down" {
     local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it by hand"
     masked+="; or record that you have dealt with it: rejoin heal RECORDING --done n1"
-    killed first.sqlite --set limits.rejoin=3s
+    killed first.sqlite --set limits.rejoin=2s
     # shellcheck disable=SC2154 # sim_start's
     first=$sim first_pid=$sim_pid
     sim=$BATS_TEST_TMPDIR/second
     sim_start "$sim"
-    killed second.sqlite --set study.name=second --set limits.rejoin=3s
+    killed second.sqlite --set study.name=second --set limits.rejoin=2s
     rejoin-report merge both.sqlite first.sqlite second.sqlite
     touch "$first/start-fails" "$sim/start-fails"
     run rejoin-collector heal both.sqlite --quiet
@@ -190,4 +190,21 @@ is_no_copy_to_heal() {
     all_up
     # another study's drill is not refused
     rejoin-collector run "$sim/plan.yml" --yes --db e.sqlite
+}
+
+@test "a node that has formed a cluster of its own is not back, and its study cannot be archived" {
+    killed d.sqlite --set limits.rejoin=3s
+    run rejoin archive d.sqlite -o d.tar.gz
+    [ "$status" -eq 3 ]
+    [[ $output == *"was interrupted and has no seal yet"* ]]
+
+    # n1 has a master, and reaches these nodes.
+    reaches() { echo '{"n1/_cluster/health": {"number_of_nodes": 1}, "n1/_nodes/stats/jvm": {"nodes": {'"$1"'}}}' > "$sim/responses"; }
+    reaches '"a": {"name": "n1"}'
+    run rejoin heal d.sqlite
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [[ $output == *"does not reach n2, n3"* ]]
+    reaches '"a": {"name": "n1", "jvm": {"uptime_in_millis": 0}}, "b": {"name": "n2"}'
+    rejoin heal d.sqlite
 }

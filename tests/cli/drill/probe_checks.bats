@@ -210,6 +210,5 @@ alert_while_down() {
     wait_for test -s pid
     kill -KILL "$pid"
     wait "$pid" || true
-    has_ended() { ! grep -qs '^State:.[^Z]' "/proc/$(cat pid)/status"; }
-    wait_for has_ended || { kill "$(cat pid)" && false; }
+    wait_for has_ended "$(cat pid)" || { kill "$(cat pid)" && false; }
 }

@@ -131,8 +131,8 @@ balancer() {
         [ "$(sql "SELECT count(*) FROM v_metric WHERE metric IN ('boot', 'rejoin', 'redundancy') AND lo_us > 0 AND hi_us IS NOT NULL")" = 3 ]
         rejoin-report summary d.sqlite --full | tr -s ' \n' ' ' |
             grep -F "In 1 trial, the node came back by itself; its return counts from the end of its old process."
-        # the end of a pod is that of the call which deleted it
-        [ "$start" != auto ] || [ "$(sql "SELECT r.lo_us = a.lo_us AND r.hi_us = a.hi_us FROM metric r JOIN metric a USING (trial_id)
+        # the end of a pod is that of the call which deleted it, which rejoin may have seen late
+        [ "$start" != auto ] || [ "$(sql "SELECT r.lo_us = a.lo_us AND r.hi_us >= a.hi_us FROM metric r JOIN metric a USING (trial_id)
             WHERE r.metric = 'rejoin' AND a.metric = 'node_away' AND a.origin = 'fault_done'")" = 1 ]
         rm d.sqlite
     done
@@ -186,7 +186,7 @@ balancer() {
     changed command.stop "[\"sh\", \"-c\", \"(sleep 8; $service $sim stop n1) > /dev/null 2>&1 &\"]"
     drill --set limits.reelection=2s
     [ "$status" -eq 1 ]
-    [ "$(sql "SELECT outcome FROM trial")" = no_reelection ]
+    [ "$(sql "SELECT outcome, reason FROM trial")" = "no_reelection|n1 did not end within limits.reelection" ]
     all_up
 }
 

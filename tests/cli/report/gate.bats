@@ -84,6 +84,7 @@ verdicts() {
     # 60 trials have no 99th percentile
     grep -qE '^lasting.p99<9s .* 60 +- +- +- +undecided' <<< "$output"
     rejoin-report summary "$tmp/planned.sqlite" > "$tmp/out"
+    grep -qF '  ! Undecided: all 120 trials recovered' "$tmp/out"
     grep -qE '^  ! Undecided: lasting.p99<9s \(needs 299 trials\)\.$' "$tmp/out"
     grep -qE '^  \* Passed: lasting.p95<5s \([0-9.]+ s\)\.$' "$tmp/out"
 }
@@ -152,4 +153,18 @@ END
     refuses 3 'does not match its seal' rejoin-report gate "$tmp/changed.sqlite" --require failed=0
     rejoin-report compare "$tmp/changed.sqlite" > "$tmp/said"
     head -1 "$tmp/said" | grep -F 'Do not rely on these results'
+}
+
+@test "a changed trial is found in any part of a long study, and in a file that is too large for summary to look" {
+    local which
+    for which in min max; do
+        cp "$full" "$tmp/changed.sqlite"
+        sqlite3 "$tmp/changed.sqlite" "CREATE TABLE filler AS SELECT zeroblob(17000000); DROP TABLE filler;
+            UPDATE metric SET lo_us = lo_us - 1 WHERE trial_id = (SELECT $which(trial_id) FROM trial) AND lo_us > 0"
+        [ "$(stat -c %s "$tmp/changed.sqlite")" -gt $((16 << 20)) ]
+        refuses 3 'does not match its seal' rejoin-report gate "$tmp/changed.sqlite" --require failed=0
+        run rejoin-report verify "$tmp/changed.sqlite"
+        [ "$status" -eq 1 ]
+        grep -E '^derived +DOES NOT HOLD' <<< "$output"
+    done
 }

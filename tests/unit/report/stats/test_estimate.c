@@ -323,9 +323,35 @@ static void shares(void **state)
 	assert_true(isnan(s.share) && s.lo == 0 && s.hi == 1);
 }
 
+/* The last third of a series has timed out. Whatever is in their value, they are the longest. */
+static void a_series_ranks_time_outs_last(void **unused)
+{
+	enum { N = 90 };
+	struct estimate_trial trials[N];
+	struct estimate scattered, last;
+
+	for (int i = 0; i < N; i++) {
+		double value = 1 + i * 37 % 60 / 100.0;
+
+		trials[i] = (struct estimate_trial){.value = value, .lo = value, .hi = value};
+	}
+	for (int i = 2 * N / 3; i < N; i++) {
+		trials[i].censored = true;
+		trials[i].lo = 100;
+	}
+	estimate_series(trials, N, &scattered);
+	for (int i = 2 * N / 3; i < N; i++)
+		trials[i].value = 100;
+	estimate_series(trials, N, &last);
+	assert_true(isfinite(last.of[STATS_P50].ci_lo));
+	assert_memory_equal(&scattered.of[STATS_P50].ci_lo, &last.of[STATS_P50].ci_lo,
+			    sizeof(double));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(a_series_ranks_time_outs_last),
 		cmocka_unit_test(no_trial),
 		cmocka_unit_test(one_trial),
 		cmocka_unit_test(median_needs_six),
