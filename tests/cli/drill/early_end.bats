@@ -97,3 +97,22 @@ teardown() { sim_end; }
     wait "$pid"
     [ "$(sqlite3 d.sqlite 'SELECT victim, old_master FROM v_trial')" = 'n2|n2' ]
 }
+
+@test "limits.max_downtime is for all trials together" {
+    # There is no master for 3 s, and then for 8 s.
+    local stop="touch $sim/masterless; rm $sim/up-{node}; if mkdir once; then s=3; else s=8; fi"
+    stop+="; (sleep \$s; rm $sim/masterless) > /dev/null 2>&1 &"
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 --set limits.max_downtime=10s \
+        --set "cluster.command.stop=[sh, -c, '$stop']"
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"limits.max_downtime w"* ]]
+}
+
+@test "no rejoin is waited for if the start has never worked" {
+    touch "$sim/start-fails"
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --progress json --set limits.rejoin=1s --set limits.gate=10s
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [[ $output == *'"phase":"settle"'* && $output != *'"phase":"rejoin"'* ]]
+}
