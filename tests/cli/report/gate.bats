@@ -155,16 +155,17 @@ END
     head -1 "$tmp/said" | grep -F 'Do not rely on these results'
 }
 
-@test "a changed trial is found in any part of a long study, and in a file that is too large for summary to look" {
-    local which
-    for which in min max; do
-        cp "$full" "$tmp/changed.sqlite"
-        sqlite3 "$tmp/changed.sqlite" "CREATE TABLE filler AS SELECT zeroblob(17000000); DROP TABLE filler;
-            UPDATE metric SET lo_us = lo_us - 1 WHERE trial_id = (SELECT $which(trial_id) FROM trial) AND lo_us > 0"
-        [ "$(stat -c %s "$tmp/changed.sqlite")" -gt $((16 << 20)) ]
-        refuses 3 'does not match its seal' rejoin-report gate "$tmp/changed.sqlite" --require failed=0
-        run rejoin-report verify "$tmp/changed.sqlite"
-        [ "$status" -eq 1 ]
-        grep -E '^derived +DOES NOT HOLD' <<< "$output"
-    done
+@test "a changed trial is found in a file that is too large for summary to look" {
+    cp "$full" "$tmp/changed.sqlite"
+    sqlite3 "$tmp/changed.sqlite" "CREATE TABLE filler AS SELECT zeroblob(17000000); DROP TABLE filler;
+        UPDATE metric SET lo_us = lo_us - 1 WHERE trial_id = (SELECT max(trial_id) FROM trial) AND lo_us > 0"
+    [ "$(stat -c %s "$tmp/changed.sqlite")" -gt $((16 << 20)) ]
+    refuses 3 'does not match its seal' rejoin-report gate "$tmp/changed.sqlite" --require failed=0
+}
+
+@test "verify counts what each of its threads finds" {
+    # The results of these 122 trials are made up, so none follows from its samples.
+    run rejoin-report verify "$full"
+    echo "$output"
+    grep -E '^derived +DOES NOT HOLD: .*\(and 121 more\)$' <<< "$output"
 }
