@@ -75,7 +75,7 @@ static void run_timers(struct loop *loop)
 	int64_t now = clock_us();
 
 	/* A timer may have been set to a time long past, which is no stall. */
-	if (loop->timers && now - loop->timers->due_us >= STALL_US &&
+	if (loop->timers && loop->timers->due_us <= now - STALL_US &&
 	    now - loop->ran_us >= STALL_US)
 		loop->stalled_us = now;
 	loop->ran_us = now;

@@ -167,7 +167,8 @@ static void print_wait(struct healer *h, enum stay_state state, int node)
 	str_auto struct str limit = STR_INIT;
 
 	if (state == STAY_MISSING) {
-		healer_print_awaited_node(h, node);
+		if (!h->has_told_of_retries) /* That line has said what heal waits for. */
+			healer_print_awaited_node(h, node);
 		return;
 	}
 	plan_value_add_duration(&limit,
@@ -209,8 +210,7 @@ void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 		}
 		if (is == STAY_MAY_END) /* once it has ended, it needs its time to come back */
 			end_us = now_us + limit_us;
-		/* Of an undo that fails, the user has been told. */
-		if (is != STAY_BACK && !is_printed && !h->has_told_of_retries &&
+		if (is != STAY_BACK && !is_printed &&
 		    now_us - changed_us >= HEALER_SILENT_WAIT_US) {
 			print_wait(h, is, node);
 			is_printed = true;

@@ -1,0 +1,92 @@
+#!/usr/bin/env bats
+# An undo that fails, or that does not bring the node back: run and heal repeat it, and then say what is left.
+# bats file_tags=thorough
+# shellcheck disable=SC2030,SC2031,SC2154 # what a test changes is its own; sim_start's and bats's
+bats_require_minimum_version 1.5.0
+load ../common/sim_common.bash
+
+setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
+teardown() { sim_end; }
+
+n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
+
+@test "a session that cannot be healed is named, and does not keep the nodes of another down" {
+    local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it by hand"
+    masked+="; or record that you have dealt with it: rejoin heal RECORDING --done n1"
+    killed first.sqlite --set limits.rejoin=2s
+    # shellcheck disable=SC2154 # sim_start's
+    first=$sim first_pid=$sim_pid
+    sim=$BATS_TEST_TMPDIR/second
+    sim_start "$sim"
+    killed second.sqlite --set study.name=second --set limits.rejoin=2s
+    rejoin-report merge both.sqlite first.sqlite second.sqlite
+    touch "$first/start-fails" "$sim/start-fails"
+    run rejoin-collector heal both.sqlite --quiet
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [ "$output" = "rejoin-collector: error: session 1: node $masked; session 2: node $masked" ]
+    rm "$sim/start-fails"
+    run --separate-stderr rejoin-collector heal both.sqlite --quiet
+    kill "$first_pid"
+    # shellcheck disable=SC2154 # bats's
+    echo "$output" "$stderr"
+    [ "$status" -eq 5 ]
+    all_up
+    [ "$output" = "session 2: node n1: stop undone" ]
+    [ "$stderr" = "rejoin-collector: error: session 1: node $masked" ]
+    [ "$(n_open both.sqlite)" = 1 ]
+    # the second one is over and done with
+    [ "$(sqlite3 both.sqlite "SELECT ended_by IS NULL FROM session ORDER BY session_id" | paste -sd ' ')" = '1 0' ]
+}
+
+@test "heal repeats a start that fails, also without the password" {
+    touch "$sim/need-auth"
+    SIM_PASSWORD=fig-4711 killed d.sqlite --set 'cluster.auth={user: drill, password_env: SIM_PASSWORD}'
+    touch "$sim/start-fails"
+    rejoin heal d.sqlite 2> said 3>&- &
+    local healer=$!
+    wait_for grep -q 'the unit is masked; trying again for up to 1m' said
+    rm "$sim/start-fails"
+    wait "$healer" || true
+    all_up
+    SIM_PASSWORD=fig-4711 rejoin heal d.sqlite
+    [ "$(n_open d.sqlite)" = 0 ]
+}
+
+@test "a node that has formed a cluster of its own is not back, and its study cannot be archived" {
+    killed d.sqlite --set limits.rejoin=3s
+    run rejoin archive d.sqlite -o d.tar.gz
+    [ "$status" -eq 3 ]
+    [[ $output == *"was interrupted and has no seal yet"* ]]
+
+    # n1 has a master, and reaches these nodes.
+    reaches() { echo '{"n1/_cluster/health": {"number_of_nodes": 1}, "n1/_nodes/stats/jvm": {"nodes": {'"$1"'}}}' > "$sim/responses"; }
+    reaches '"a": {"name": "n1"}'
+    run rejoin heal d.sqlite
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [[ $output == *"does not reach n2, n3"* ]]
+    reaches '"a": {"name": "n1", "jvm": {"uptime_in_millis": 0}}, "b": {"name": "n2"}'
+    rejoin heal d.sqlite
+}
+
+@test "a node that crashes while it boots is started again, and no further node is stopped" {
+    # The first start only makes status say yes once.
+    local start="if mkdir once; then touch booting; else touch $sim/up-{node}; fi"
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 --set "cluster.command.start=[sh, -c, '$start']" \
+        --set "cluster.command.status=[sh, -c, 'rm booting || cat $sim/pid-{node}']"
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"n1 exited again after it was started"* ]]
+    all_up
+    [ "$(n_open d.sqlite)" = 0 ]
+    [ "$(sqlite3 d.sqlite "SELECT outcome, censored FROM trial JOIN metric USING (trial_id) WHERE metric = 'rejoin'")" = 'no_rejoin|1' ]
+}
+
+@test "no rejoin is waited for if the start has never worked" {
+    touch "$sim/start-fails"
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --progress json --set limits.rejoin=1s --set limits.gate=10s
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [[ $output == *'"phase":"settle"'* && $output != *'"phase":"rejoin"'* ]]
+}
