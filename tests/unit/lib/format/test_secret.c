@@ -11,6 +11,16 @@ static void assert_masked(void (*mask)(struct str *), const char *text, const ch
 	assert_string_equal(masked.s, wanted);
 }
 
+/* Each case is a text and the expected result. NULL means that the text stays as it is. */
+static void assert_without_credentials(const char *const cases[][2], size_t count)
+{
+	for (size_t i = 0; i < count; i++) {
+		mem_auto char *masked = secret_without_credentials(cases[i][0]);
+
+		assert_string_equal(masked, cases[i][1] ? cases[i][1] : cases[i][0]);
+	}
+}
+
 static void messages_lose_every_noted_value(void **state)
 {
 	secret_note("plum-4711");
@@ -43,11 +53,7 @@ static void urls_lose_their_credentials(void **state)
 		{"[\"http://es1:9200\",\"ops@host\"] ://", NULL},
 	};
 
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		mem_auto char *masked = secret_without_credentials(cases[i][0]);
-
-		assert_string_equal(masked, cases[i][1] ? cases[i][1] : cases[i][0]);
-	}
+	assert_without_credentials(cases, sizeof cases / sizeof *cases);
 	assert_masked(secret_mask_message, "bad password k@iwi", "bad password ***");
 }
 
@@ -71,11 +77,7 @@ static void commands_lose_their_credentials(void **state)
 		{"{\"a\":\"mysql --password\",\"b\":[\"--token\"],\"c\":\"TOKEN=\",\"d\":1}", NULL},
 	};
 
-	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-		mem_auto char *masked = secret_without_credentials(cases[i][0]);
-
-		assert_string_equal(masked, cases[i][1] ? cases[i][1] : cases[i][0]);
-	}
+	assert_without_credentials(cases, sizeof cases / sizeof *cases);
 	assert_masked(secret_mask_message, "bad password pear 3", "bad password ***");
 }
 
