@@ -74,7 +74,7 @@ static void run_timers(struct loop *loop)
 {
 	int64_t now = clock_us();
 
-	/* A timer may have been set to a time long past, which is no stall. */
+	/* A caller may set a timer to a time long past. Do not count that as a stall. */
 	if (loop->timers && loop->timers->due_us <= now - STALL_US &&
 	    now - loop->ran_us >= STALL_US)
 		loop->stalled_us = now;

@@ -138,7 +138,7 @@ static struct interval node_detected(const struct track *t, const struct track_n
 	return interval_was_seen(at) ? unless_after_start(t, at) : track_not_until(t, at.lo_us);
 }
 
-/* A follower may lose its master for a moment, and find it again. That is no election. */
+/* Do not count an election if a follower loses its master briefly and finds it again. */
 static bool has_stayed_in_office(const struct track *t, int old_master)
 {
 	if (old_master < 0 || was_master_replaced(t) || t->nodes[old_master].was_unlisted)

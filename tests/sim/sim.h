@@ -60,7 +60,7 @@ enum event {
 };
 typedef unsigned event_set;
 #define EVENT(name) (1U << EVENT_##name)
-/* A drill must pass in spite of these, and after those once it is resumed. */
+/* A drill must pass despite HARMLESS_EVENTS. After INTERRUPTIONS, --resume must pass. */
 #define HARMLESS_EVENTS                                                                            \
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION))
 #define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
