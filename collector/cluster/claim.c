@@ -1,5 +1,7 @@
 #include "collector/cluster/claim.h"
+#include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
+#include "lib/clock.h"
 #include "schema/sql.h"
 #include <inttypes.h>
 
@@ -36,6 +38,23 @@ struct change_probe *claim_new_probe(const struct session *s, struct err *err)
 		probe = change_probe_new(s->http, s->driver, names.v[0], s->whose);
 	vec_free(&names);
 	return probe;
+}
+
+bool claim_change(const struct session *s, int node, int64_t timeout_us, bool interruptible)
+{
+	mem_auto char *url = mem_printf("%s" MARK_CHANGE_PATH, s->driver->nodes.v[node].http_url);
+	mem_auto char *body = NULL;
+	struct ask_answer answer = {0};
+	struct err err = ERR_INIT;
+	plan_texts names = {0};
+
+	if (read_mark_names(s->store, s->session_id, &names, &err) == 0) {
+		body = mark_body(names.v[0], s->whose, clock_us());
+		ask_once(s->loop, s->http, "PUT", url, body, timeout_us, interruptible, &answer);
+	}
+	vec_free(&names);
+	str_done(&answer.body);
+	return answer.status == 200;
 }
 
 bool claim_reaches_all(struct http *http, const struct driver *driver, struct store *store,

@@ -1,18 +1,16 @@
 #include "collector/cluster/retry.h"
 #include "collector/cluster/api/handover.h"
+#include "collector/plan/parse/value.h"
+#include "lib/cli/log.h"
 #include "lib/clock.h"
 
 #define AFTER_SUCCESS_US (15 * US_PER_S)
 
-static void end_attempt(struct retry *retry, bool has_worked, bool was_needless)
+static void end_attempt(struct retry *retry, bool has_worked)
 {
 	retry->is_under_way = false;
 	retry->due_us = clock_us() + (has_worked ? AFTER_SUCCESS_US : RETRY_AFTER_FAILURE_US);
-	if (!has_worked)
-		return;
-	retry->has_worked = true;
-	if (retry->n_attempts > 1 && !was_needless)
-		retry->was_repeated = true;
+	retry->has_worked |= has_worked;
 }
 
 int retry_attempt(struct retry *retry, struct driver *driver, struct http *http, struct err *err)
@@ -20,15 +18,25 @@ int retry_attempt(struct retry *retry, struct driver *driver, struct http *http,
 	retry->n_attempts++;
 	retry->is_under_way = true;
 	if (retry->action == ACTION_INCLUDE)
-		end_attempt(retry, handover_clear(http, driver, err) == 0, false);
+		end_attempt(retry, handover_clear(http, driver, err) == 0);
 	else if (driver_act(driver, retry->node, retry->action, err))
-		end_attempt(retry, false, false);
+		end_attempt(retry, false);
 	return err->code;
 }
 
 void retry_note_result(struct retry *retry, const struct driver_event *event)
 {
-	end_attempt(retry, !event->error, event->was_needless);
+	bool may_have_acted = event->error ? event->may_come : !event->was_needless;
+
+	end_attempt(retry, !event->error);
+	if (retry->n_attempts > 1 && may_have_acted)
+		retry->has_repeat_acted = true;
+}
+
+bool retry_was_repeated(const struct retry *retry)
+{
+	/* A command that hangs may have done its work. */
+	return retry->has_repeat_acted || (retry->n_attempts > 1 && retry->is_under_way);
 }
 
 bool retry_tick(struct retry *retry, bool is_back)
@@ -40,4 +48,13 @@ bool retry_tick(struct retry *retry, bool is_back)
 	if (retry->action == ACTION_INCLUDE && retry->has_worked)
 		return false;
 	return !is_back && !retry->is_under_way && clock_us() >= retry->due_us;
+}
+
+void retry_print_limit(const struct plan *plan, const char *error)
+{
+	str_auto struct str limit = STR_INIT;
+
+	plan_value_add_duration(&limit, plan->limit.rejoin_us);
+	log_status("%s", "");
+	log_info("%s; trying again for up to %s", error, limit.s);
 }

@@ -16,9 +16,9 @@ struct retry {
 	int node;
 	enum action action; /* start, resume, mend, thaw or include */
 	int n_attempts;
-	bool is_under_way; /* with the driver */
-	bool has_worked;   /* in any attempt, as far as the driver or the master knows */
-	bool was_repeated; /* A later attempt has worked, and may be why the node is back. */
+	bool is_under_way;     /* with the driver */
+	bool has_worked;       /* in any attempt, as far as the driver or the master knows */
+	bool has_repeat_acted; /* or may have; see retry_was_repeated */
 	bool was_back;
 	int64_t due_us; /* of the next attempt */
 };
@@ -27,9 +27,14 @@ struct retry {
  * have responded. Any other action is only begun: pass its DRIVER_ACTED to retry_note_result. */
 int retry_attempt(struct retry *retry, struct driver *driver, struct http *http, struct err *err);
 void retry_note_result(struct retry *retry, const struct driver_event *event);
+/* True if a later attempt of the driver may be why the node is back. */
+bool retry_was_repeated(const struct retry *retry);
 
 /* Returns true if it is time for retry_attempt: soon after an attempt has failed, now and then
  * after one has worked, and at once if the node was back and has gone again. */
 bool retry_tick(struct retry *retry, bool is_back);
+
+/* Tells the user that an undo has failed, and for how long it is repeated. */
+void retry_print_limit(const struct plan *plan, const char *error);
 
 #endif

@@ -50,7 +50,7 @@ void secret_note(const char *value)
 }
 
 /* Masking them notes them, too. The masked copy is not needed. */
-static void note_url_credentials(const char *text)
+static void note_credentials_within(const char *text)
 {
 	free(secret_without_credentials(text));
 }
@@ -65,7 +65,7 @@ void secret_note_variable(const char *name, const char *value)
 			is_certain = true;
 	note_lines(value, is_certain);
 	if (value)
-		note_url_credentials(value);
+		note_credentials_within(value);
 }
 
 /* ---- URLs ---- */

@@ -132,7 +132,8 @@ static void read_incidents(const struct trial_rows *rows, struct track_steps *st
 	steps->moved = rows->has[INCIDENT_MOVED];
 	steps->proxied = rows->has[INCIDENT_PROXY];
 	steps->came_back = rows->has[INCIDENT_CAME_BACK];
-	steps->start_repeated = rows->has[INCIDENT_UNDO_REPEATED];
+	steps->is_start_in_doubt =
+		rows->has[INCIDENT_UNDO_REPEATED] || rows->has[INCIDENT_UNDO_NOT_SEEN];
 	/* The driver reported an end while the process still answered, so its times are useless. */
 	if (rows->has[INCIDENT_END_EARLY])
 		return;
@@ -392,7 +393,7 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 	struct replay r = {.rows = rows, .to = to};
 
 	track_steps(to->track)->has_old_election_rules = rows->has_old_election_rules;
-	track_steps(to->track)->has_old_survivor_rules = rows->has_old_survivor_rules;
+	track_steps(to->track)->is_before_1_5 = rows->is_before_1_5;
 	read_incidents(rows, track_steps(to->track));
 	read_steps(&r);
 	read_rounds(&r);

@@ -144,7 +144,7 @@ static struct track *feed_track(const struct trial_rows *rows, const struct witn
 	enum { BEFORE_LOSS, NODES_AWAY, NODES_BACK } phase = BEFORE_LOSS;
 
 	track_steps(track)->has_old_election_rules = rows->has_old_election_rules;
-	track_steps(track)->has_old_survivor_rules = rows->has_old_survivor_rules;
+	track_steps(track)->is_before_1_5 = rows->is_before_1_5;
 	vec_for (s, &rows->samples) {
 		int64_t done_us = rows->base_us + s->done_us;
 

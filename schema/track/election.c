@@ -60,7 +60,7 @@ static void update_agreement(struct track *t)
 
 void election_note_silence(struct track *t)
 {
-	if (t->steps.has_old_survivor_rules)
+	if (t->steps.is_before_1_5)
 		return;
 	/* If the survivor that was left out answers before the start, its word counts after all. */
 	if (t->agreements.n && t->agreements.v[t->agreements.n - 1].lacks_survivor &&
@@ -160,7 +160,7 @@ bool election_is_measured(const struct track *t)
 	if (old_master >= 0 && t->nodes[old_master].is_victim)
 		return true;
 	/* A fault on another node should leave the master in office. If it did not, that counts. */
-	if (!t->steps.has_old_survivor_rules && has_stayed_in_office(t, old_master))
+	if (!t->steps.is_before_1_5 && has_stayed_in_office(t, old_master))
 		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(node_detected(t, n)))

@@ -12,6 +12,7 @@ struct masterless_sum {
 	enum masterless_state state;
 	struct interval length; /* of the times that have ended */
 	struct interval lost;	/* WITHOUT_MASTER: since when */
+	int64_t polled_us;	/* Until then, the polls show no further change. */
 };
 
 static void add_time(struct masterless_sum *sum, struct interval lost, struct interval found)
@@ -42,7 +43,7 @@ static void note_view_change(struct masterless_sum *sum, const struct snapshot *
 static struct masterless_sum sum_until_start(const struct track *t, const struct track_node *n)
 {
 	const struct snapshot *view = t->old_master_view;
-	struct masterless_sum sum = {.state = NEVER_WITHOUT_MASTER};
+	struct masterless_sum sum = {.state = NEVER_WITHOUT_MASTER, .polled_us = n->view_sent_us};
 
 	track_each_change (c, t) {
 		struct interval at = interval_after(c->at, t->steps.fault_issued_us);
@@ -50,8 +51,11 @@ static struct masterless_sum sum_until_start(const struct track *t, const struct
 		if (c->node != n->ordinal)
 			continue;
 		/* Later times without a master may be due to the healing. */
-		if (track_is_after_start(t, at))
+		if (track_is_after_start(t, at)) {
+			if (!t->steps.is_before_1_5)
+				sum.polled_us = at.lo_us;
 			break;
+		}
 		note_view_change(&sum, view, c->to, at);
 		view = c->to;
 	}
@@ -67,7 +71,7 @@ void masterless_add_times(const struct track *t, metric_values *values)
 		if (sum.state == NEVER_WITHOUT_MASTER)
 			continue;
 		if (sum.state == WITHOUT_MASTER) {
-			int64_t until_us = track_not_until(t, n->view_sent_us).lo_us;
+			int64_t until_us = track_not_until(t, sum.polled_us).lo_us;
 
 			sum.length.lo_us += track_max(0, until_us - sum.lost.hi_us);
 			sum.length.hi_us = TRACK_NEVER;

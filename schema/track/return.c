@@ -78,8 +78,7 @@ static bool is_victim_back(const struct track *t, const struct track_node *obser
 	if (!victim->missed_in)
 		return t->steps.stay_alive;
 	/* The observer may have skipped the states without it. */
-	return !t->steps.has_old_survivor_rules &&
-	       observer->view->version > victim->missed_in->version;
+	return !t->steps.is_before_1_5 && observer->view->version > victim->missed_in->version;
 }
 
 /* a may be NULL. */
@@ -160,7 +159,7 @@ void return_note_same_view(struct track *t, struct track_node *n, struct interva
 void return_note_health(struct track *t, struct track_node *n, struct interval at)
 {
 	/* If it was good before the node fell silent, it may have been ever since. */
-	if (!t->steps.has_old_survivor_rules && n->known_health >= n->health_before)
+	if (!t->steps.is_before_1_5 && n->known_health >= n->health_before)
 		at.lo_us = n->health_ok.at.lo_us;
 	set_fact(&n->health_ok, n->health >= n->health_before, at);
 	update_cluster_facts(t);
@@ -238,8 +237,18 @@ struct interval return_redundant(const struct track *t)
 
 static struct interval node_showed_master_again(const struct track *t, const struct track_node *n)
 {
+	const struct snapshot *before = n->view_before;
+
 	track_each_change (c, t) {
-		if (c->node != n->ordinal || !c->to->master_id || !track_is_after_start(t, c->at))
+		bool has_kept_master;
+
+		if (c->node != n->ordinal)
+			continue;
+		/* The side that was cut off may have had its master all along. */
+		has_kept_master =
+			before && track_same_office(before, c->to) && !t->steps.is_before_1_5;
+		before = c->to;
+		if (!c->to->master_id || has_kept_master || !track_is_after_start(t, c->at))
 			continue;
 		/* A restarted process cannot have shown a master before it booted. */
 		return (struct interval){track_max(c->at.lo_us, n->booted.lo_us), c->at.hi_us};

@@ -141,10 +141,18 @@ struct interval silence_all_booted(const struct track *t)
 	return all;
 }
 
+static bool was_silenced_by_fault(const struct track *t, const struct track_node *n)
+{
+	if (!interval_was_seen(n->refused))
+		return false;
+	/* One that has answered until after the start has had trouble of its own. */
+	return t->steps.is_before_1_5 || n->refused.lo_us < t->steps.start_issued_us;
+}
+
 bool silence_any_was_away(const struct track *t)
 {
 	track_each_victim (n, t)
-		if (interval_was_seen(n->refused) || interval_was_seen(track_process_end(t, n)))
+		if (was_silenced_by_fault(t, n) || interval_was_seen(track_process_end(t, n)))
 			return true;
 	return false;
 }

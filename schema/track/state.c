@@ -19,8 +19,7 @@ bool track_speaks_for_side(const struct track *t, const struct track_node *n, en
 {
 	if (!is_on_side(n, side))
 		return false;
-	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL ||
-	    t->steps.has_old_survivor_rules)
+	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL || t->steps.is_before_1_5)
 		return true;
 	return is_side_silent(t, side);
 }
@@ -65,7 +64,7 @@ static bool has_old_master_won_again(const struct track *t, const struct snapsho
 	old_master = track_master_of(t, view);
 	/* A victim that has restarted by itself is as new a master as any other. */
 	if (old_master >= 0 && t->nodes[old_master].is_victim &&
-	    (t->steps.has_old_survivor_rules || t->steps.watched ||
+	    (t->steps.is_before_1_5 || t->steps.watched ||
 	     track_lists_old_process(view, &t->nodes[old_master])))
 		return false;
 	track_each_survivor (n, t)

@@ -331,7 +331,7 @@ struct interval silence_return_begins(const struct track *t);
 struct interval silence_all_refused(const struct track *t);
 struct interval silence_all_booted(const struct track *t);
 
-/* Tells whether a victim ended or stopped answering. */
+/* Tells whether a victim ended, or stopped answering before the start. There must be a start. */
 bool silence_any_was_away(const struct track *t);
 /* Tells whether a victim that came back by itself did so before its old process was known to have
  * ended. Then nobody knows from when its return counts. */

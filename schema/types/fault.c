@@ -79,3 +79,8 @@ bool action_undoes(enum action action)
 {
 	return action_rows[action].undo == action && action != ACTION_NOOP;
 }
+
+bool action_leaves_http(enum action action)
+{
+	return action == ACTION_CUT || action == ACTION_FREEZE;
+}

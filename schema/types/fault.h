@@ -41,6 +41,8 @@ extern const struct action_row action_rows[N_ACTIONS];
 enum action action_by_name(const char *name);
 /* True for start, resume, mend, thaw and include. */
 bool action_undoes(enum action action);
+/* True for cut and freeze, after which a node may go on answering as if nothing had happened. */
+bool action_leaves_http(enum action action);
 
 enum fault {
 	FAULT_STOP,

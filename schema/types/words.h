@@ -30,6 +30,7 @@
 	ROW(DELAYED, "stop_delayed")                                                               \
 	ROW(CAME_BACK, "came_back_by_itself")                                                      \
 	ROW(UNDO_REPEATED, "undo_repeated")                                                        \
+	ROW(UNDO_NOT_SEEN, "undo_not_seen")                                                        \
 	ROW(ALSO_AWAY, "also_went_away")                                                           \
 	ROW(UNPLANNED, "unplanned")                                                                \
 	ROW(END_EARLY, "end_reported_early")                                                       \

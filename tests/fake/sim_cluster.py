@@ -142,6 +142,17 @@ def is_master_silenced():
         return heard != up and master not in heard
 
 
+def publish_change():
+    """Returns whether the new state has reached every member."""
+    global version
+    with lock:
+        version += 1
+        reached = joined & in_touch(up)
+        for name in reached:
+            views[name] = (*views[name][:2], version, *views[name][3:])
+        return reached == joined
+
+
 def is_gathering(heard):
     return 0 < len(joined - heard) < int(said_in("gather", "0") or 0)
 
@@ -285,10 +296,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 settings.pop(name, None)
             else:
                 settings[name] = value
+        is_everywhere = publish_change()
         if has("put-hangs"):
             os.remove(os.path.join(folder, "put-hangs"))
             time.sleep(3600)
-        return self.hang_up() if has("cut-put") else self.answer({"acknowledged": True})
+        return self.hang_up() if has("cut-put") else self.answer({"acknowledged": is_everywhere})
 
     def about(self, me):
         return {"cluster_name": "sim", "nodes": {

@@ -194,6 +194,8 @@ static int change_settings(const struct request *request, struct str *body)
 	}
 	snprintf(w->settings, sizeof w->settings, "%s",
 		 strstr(request->body, "null") ? "" : request->body);
+	w->state.n_changes++;
+	world_touch();
 	str_addf(body, "{\"acknowledged\":%s}", reaches_all_members() ? "true" : "false");
 	return OK;
 }

@@ -87,6 +87,7 @@ struct scenario {
 /* A cluster state. */
 struct view {
 	int master, term, version;
+	int n_changes; /* of the settings */
 	voter_set voters, excluded;
 	int n_started, n_initializing, n_unassigned; /* shard copies */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */

@@ -15,6 +15,9 @@
 #include "collector/driver/driver.h"
 #include "lib/net/http.h"
 
+/* A PUT of mark_body here is answered once it is committed, before every node has applied it. */
+#define MARK_CHANGE_PATH "/_cluster/settings?timeout=0s"
+
 /* ERR_ENV if any other mark is there; the text shows it and says how to clear it. After any
  * failure our own mark may be set, since a request without an answer may have been carried out:
  * call mark_clear. */

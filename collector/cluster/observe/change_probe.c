@@ -1,11 +1,9 @@
 #include "collector/cluster/observe/change_probe.h"
-#include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <stdlib.h>
 
-#define CHANGE_URL "%s/_cluster/settings?timeout=0s"
 enum { MAX_BYTES = 1 << 16 };
 
 struct change_probe {
@@ -73,7 +71,7 @@ void change_probe_ask(struct change_probe *p, int node)
 	if (change_probe_acked(p) || change_probe_asked_node(p) >= 0)
 		return;
 	http_call_free(p->call);
-	url = mem_printf(CHANGE_URL, p->driver->nodes.v[node].http_url);
+	url = mem_printf("%s" MARK_CHANGE_PATH, p->driver->nodes.v[node].http_url);
 	body = mark_body(p->name, p->whose, clock_us());
 	p->call = http_call_new(p->http, url, p->timeout_us, MAX_BYTES, on_answer, p);
 	http_call_set_request(p->call, "PUT", body);
@@ -88,15 +86,4 @@ const change_rows *change_probe_end(struct change_probe *p)
 	http_call_free(p->call);
 	p->call = NULL;
 	return &p->changes;
-}
-
-bool change_probe_try(const struct change_probe *p, int node, int64_t timeout_us)
-{
-	mem_auto char *url = mem_printf(CHANGE_URL, p->driver->nodes.v[node].http_url);
-	mem_auto char *body = mark_body(p->name, p->whose, clock_us());
-	struct ask_answer answer = {0};
-
-	ask_once(p->driver->loop, p->http, "PUT", url, body, timeout_us, true, &answer);
-	str_done(&answer.body);
-	return answer.status == 200;
 }

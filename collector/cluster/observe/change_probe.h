@@ -27,8 +27,4 @@ const struct change_row *change_probe_acked(const struct change_probe *probe);
  * list belongs to the probe. */
 const change_rows *change_probe_end(struct change_probe *probe);
 
-/* Asks this node for a change that is not timed, and runs the loop until it has responded. Returns
- * true if the change was accepted. */
-bool change_probe_try(const struct change_probe *probe, int node, int64_t timeout_us);
-
 #endif

@@ -1,6 +1,5 @@
 #include "collector/safety/heal/healer.h"
 #include "collector/cluster/identify.h"
-#include "collector/plan/parse/value.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -49,6 +48,14 @@ static void on_event(void *arg, const struct driver_event *event)
 	}
 }
 
+/* If the fault was a partition, the nodes of the steps were its one side. Other faults ignore this.
+ */
+static void note_side_of_partition(const struct healer *h, struct driver *driver)
+{
+	vec_for (step, &h->steps)
+		driver->nodes.v[step->node].cut_off = true;
+}
+
 static int open_driver(struct healer *h, struct err *err)
 {
 	if (h->has_credentials)
@@ -60,9 +67,7 @@ static int open_driver(struct healer *h, struct err *err)
 	h->is_driver_open = true;
 	h->driver->on_event = on_event;
 	h->driver->arg = h;
-	/* If the fault was a partition, these nodes were its one side. Other faults ignore this. */
-	vec_for (step, &h->steps)
-		h->driver->nodes.v[step->node].cut_off = true;
+	note_side_of_partition(h, h->driver);
 	return 0;
 }
 
@@ -81,17 +86,6 @@ bool healer_can_attempt(const struct healer *h, const struct open_step *step)
 	return step->action == ACTION_EXCLUDE || h->is_driver_open;
 }
 
-static void tell_of_retries(struct healer *h, const struct open_step *step)
-{
-	str_auto struct str limit = STR_INIT;
-
-	if (h->has_told_of_retries || !step->error || step->undo.has_worked)
-		return;
-	h->has_told_of_retries = true;
-	plan_value_add_duration(&limit, h->plan->limit.rejoin_us);
-	log_info("%s; trying again for up to %s", step->error, limit.s);
-}
-
 /* The start of a node may only return once it has a master, and that may take the other nodes of
  * its zone. So this must not wait for it. */
 void healer_attempt(struct healer *h, struct open_step *step)
@@ -101,7 +95,10 @@ void healer_attempt(struct healer *h, struct open_step *step)
 
 	if (loop_interrupted(h->loop) || !healer_can_attempt(h, step))
 		return;
-	tell_of_retries(h, step);
+	if (step->error && !step->undo.has_worked && !h->has_told_of_retries) {
+		retry_print_limit(h->plan, step->error);
+		h->has_told_of_retries = true;
+	}
 	if (retry_attempt(&step->undo, driver, h->http, &err))
 		keep_first_error(step, err.text);
 }
@@ -157,6 +154,7 @@ void healer_undo_steps(struct healer *h)
 	struct err open_err = ERR_INIT;
 	struct open_step *step;
 
+	note_side_of_partition(h, h->address_book);
 	open_driver(h, &open_err);
 	vec_each (step, &h->steps) {
 		if (!healer_can_attempt(h, step))

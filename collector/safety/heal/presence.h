@@ -28,6 +28,8 @@ bool presence_has_master(struct http *http, const struct driver *driver); /* as 
 
 /* True if the node has reached every node of the plan just now. */
 bool presence_reaches_all(struct http *http, const struct driver *driver, int node);
+/* True if it has reached any node that is not cut_off. */
+bool presence_reaches_other_side(struct http *http, const struct driver *driver, int node);
 /* Adds the names of the nodes that this node does not reach: "n2, n3". */
 void presence_add_missing(struct http *http, const struct driver *driver, int node,
 			  struct str *ret_names);

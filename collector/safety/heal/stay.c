@@ -46,6 +46,19 @@ static const char *advice_for(enum presence presence)
 	return presence == PRESENCE_OUTSIDE ? "see its log and the other nodes" : NULL;
 }
 
+/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until then, the
+ * node looks like a member, but no change reaches it. */
+static bool is_reached(const struct healer *h, const struct open_step *step)
+{
+	if (!action_leaves_http(step->action))
+		return true;
+	/* The side that is cut off may have the quorum, and be a cluster by itself. */
+	if (step->action == ACTION_CUT &&
+	    !presence_reaches_other_side(h->http, h->address_book, step->node))
+		return false;
+	return claim_reaches_all(h->http, h->address_book, h->store, h->session_id);
+}
+
 /* An undo fails if there is nothing to undo, as 'iptables -D' and 'fsfreeze -u' do. */
 static bool fault_is_gone(const struct healer *h, const struct open_step *step)
 {
@@ -59,12 +72,9 @@ static bool fault_is_gone(const struct healer *h, const struct open_step *step)
 	/* The other questions take long, and the next attempt waits for them. */
 	if (presence_of(h->http, h->address_book, step->node, &why) != PRESENCE_MEMBER)
 		return false;
-	/* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until
-	 * then, the node looks like a member, but no change reaches it. */
-	if (action_rows[step->action].role == STEP_SILENCES &&
-	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
+	if (!is_reached(h, step))
 		return false;
-	/* The side that is cut off may have the quorum, and be a cluster by itself. */
+	/* A mend that has failed may have done half of its work. */
 	if (step->action == ACTION_CUT &&
 	    !presence_reaches_all(h->http, h->address_book, step->node))
 		return false;
@@ -108,6 +118,8 @@ static void judge_step(const struct healer *h, const struct open_step *step,
 	str_auto struct str why = STR_INIT;
 	enum presence presence = presence_of(h->http, h->address_book, step->node, &why);
 	bool is_missing = !is_back(h, step->node, presence);
+	bool has_come = !is_missing && verdict->state == STAY_MISSING && !step->is_needless;
+	bool is_in_doubt = has_come && !is_reached(h, step);
 	bool may_end = !is_missing && may_still_end_node(h, step);
 
 	if (loop_interrupted(h->loop))
@@ -118,6 +130,8 @@ static void judge_step(const struct healer *h, const struct open_step *step,
 		verdict->state = STAY_MISSING;
 		verdict->advice = advice_for(presence);
 		str_add(&verdict->why, why.s);
+	} else if (is_in_doubt) {
+		str_add(&verdict->why, "a change of the cluster state does not reach every node");
 	} else if (may_end) {
 		verdict->state = STAY_MAY_END;
 		/* The caller completes this sentence with what to do. */

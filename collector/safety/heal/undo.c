@@ -164,6 +164,7 @@ static void heal_cluster(struct healer *h, int64_t cluster_id, struct err *err)
 		return; /* the cluster was never opened */
 	h->address_book->ops->open(h->address_book, h->cluster, err);
 	h->awaited_node = -1;
+	h->has_told_of_retries = false;
 	log_hold(true);
 	if (h->steps.n) {
 		h->any_step = true;

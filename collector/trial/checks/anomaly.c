@@ -166,14 +166,17 @@ static bool awaits_new_master(const struct trial *t)
 		return false;
 	if (track_node_with_new_master(track) >= 0)
 		return false;
-	/* A master stays in office until the stop reaches it, for example after a preStop hook. */
+	/* A master stays in office until the fault reaches it, for example after a preStop hook. */
 	vec_each_from (step, &t->steps, t->round_first_step) {
-		bool is_master = t->losses.n > 1 || step->node == t->old_master;
-
-		if (is_master && step_ends_process(step) && !track_answers(track, step->node))
+		if (t->losses.n == 1 && step->node != t->old_master)
+			continue;
+		if (!track_answers(track, step->node))
+			return true;
+		/* A poll of a paused node only fails when its time is up. */
+		if (action_rows[step->action].role == STEP_SILENCES && step->finished)
 			return true;
 	}
-	return action_rows[trial_fault_action(t)].role != STEP_ENDS;
+	return false;
 }
 
 static bool is_without_master(const struct trial *t)
@@ -202,7 +205,11 @@ static void describe_downtime(const struct trial *t, struct str *text)
 
 	if (!limit_us || t->history->downtime_us + t->downtime_us < limit_us)
 		return;
-	str_add(text, "limits.max_downtime was reached: the cluster had no master for ");
+	str_add(text, "limits.max_downtime was reached: ");
+	/* While the survivors name the old master, only the driver says that it is gone. */
+	str_add(text, track_node_with_master(trial_track(t)) < 0
+			      ? "the cluster had no master for "
+			      : "rejoin has waited for a new master for ");
 	plan_value_add_duration(text, limit_us);
 	str_add(text, " in all");
 }

@@ -90,3 +90,31 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
     [ "$status" -eq 5 ]
     [[ $output == *'"phase":"settle"'* && $output != *'"phase":"rejoin"'* ]]
 }
+
+# short_cut MEND: the options of a drill in which a follower is cut off, and the cluster does not notice
+short_cut() {
+    touch "$sim/unnoticed"
+    cut=(--set 'factors={fault: partition, target: non_master, for: 200ms}' --set trials=2
+        --set "cluster.command.cut=[touch, '$sim/cut-{node}']" --set "cluster.command.mend=[sh, -c, '$1']")
+}
+n_cut() { find "$sim" -name 'cut-*' | wc -l; }
+
+@test "a mend that does nothing is noticed before the cluster notices the cut" {
+    short_cut 'test ! -e mends || rm -f sim/cut-{node}'
+    run -5 rejoin run "$sim/plan.yml" --yes --db d.sqlite "${cut[@]}" --set limits.rejoin=3s --set limits.gate=3s
+    [[ $output == *"no new cluster state reached n"?" within limits.rejoin"* ]]
+    [ "$(n_cut)" = 1 ]
+    [ "$(sqlite3 d.sqlite "SELECT outcome, censored FROM trial JOIN metric USING (trial_id) WHERE metric = 'rejoin'")" = 'no_rejoin|1' ]
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"a change of the cluster state does not reach every node: by hand, remove what cuts it off"* ]]
+    touch mends
+    rejoin heal d.sqlite
+    [ "$(n_cut)" = 0 ]
+    rejoin verify d.sqlite
+}
+
+@test "a mend that works passes, although the cluster has never missed the node" {
+    short_cut 'rm -f sim/cut-{node}'
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite "${cut[@]}"
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM metric WHERE metric = 'rejoin' AND censored <> 1")" = 2 ]
+}
