@@ -45,8 +45,11 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 
 	world_note(verb, node);
 	n->is_taken = is_fault(verb);
-	if (!n->is_taken)
-		world_add_moment(MOMENT_UNDO);
+	if (!n->is_taken && world_is_listed(node))
+		world_add_moment(MOMENT_UNDO, NO_NODE);
+	/* A target that has crashed by itself is started all the same. */
+	if (str_same(verb, "start") && events_hits(EVENT_SECOND_CRASH, node))
+		sim->events[EVENT_SECOND_CRASH].is_over = true;
 	if (str_same(verb, "vanish"))
 		n->has_vanished = n->is_up;
 	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
@@ -62,21 +65,33 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	world_touch();
 }
 
+/* A thaw of a node that cannot vote always works, because nothing in the cluster would show that it
+ * has not. docs/method.md states this limit. */
+static bool take_idle_command(const char *verb, int node)
+{
+	bool idles = sim->next_undo_idles;
+
+	if (str_same(verb, "thaw") && node >= sim->scenario.n_eligible)
+		return false;
+	sim->next_undo_idles = false;
+	return idles || events_take(EVENT_COMMAND_IDLES);
+}
+
 /* Half of the commands that hang have done their work. Of the stops that have not, half will. */
 static void run_action(struct subprocess *call, const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
 	bool hangs;
 
-	/* A kill that follows a stop in vain completes that fault. */
-	if (is_fault(verb) && !(n->was_asked_to_end && str_same(verb, "kill")))
-		rules_check_fault();
 	if (is_fault(verb)) {
+		/* A kill that follows a stop in vain completes that fault. */
+		if (!n->was_asked_to_end || !str_same(verb, "kill"))
+			rules_check_fault();
 		events_note_fault();
 	}
 	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
 	hangs = events_take(EVENT_COMMAND_HANGS);
-	if (hangs ? scenario_random_below(2) : !events_take(EVENT_COMMAND_IDLES))
+	if (hangs ? scenario_random_below(2) : !take_idle_command(verb, node))
 		act_on_node(call, verb, node);
 	else if (hangs && str_same(verb, "stop") && scenario_random_below(2))
 		n->late_end_us =

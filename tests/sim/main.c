@@ -4,7 +4,6 @@
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <ftw.h>
-#include <sqlite3.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -151,6 +150,7 @@ int __wrap_main(int argc, char **argv)
 	}
 	setvbuf(stdout, NULL, _IOLBF, 0);
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
+	sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
 	tally->next_seed = first_seed;
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;

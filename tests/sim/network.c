@@ -81,7 +81,7 @@ static void serve(struct http_call *call)
 static void note_arrival(struct http_call *call)
 {
 	if (call->is_accepted_change)
-		world_add_moment(MOMENT_ACCEPTED);
+		world_add_moment(MOMENT_ACCEPTED, NO_NODE);
 	call->is_accepted_change = false;
 }
 

@@ -115,12 +115,23 @@ static void check_gate(int run_code)
 				 rejoin("gate", RECORDING, "--require", "n>=0"));
 }
 
+/* The cluster may not have noticed the fault yet, and the first command does nothing. */
+static void heal_at_once(void)
+{
+	sim->next_undo_idles = true;
+	rules_check_heal(rejoin("heal", RECORDING));
+	sim->next_undo_idles = false;
+}
+
 static int recover(int exit_code)
 {
-	if (exit_code == EXIT_KILLED) {
+	bool was_drill_killed = exit_code == EXIT_KILLED && !scenario_is_watch();
+
+	if (was_drill_killed && scenario_random_below(3) == 0) {
+		heal_at_once();
+	} else if (was_drill_killed) {
 		world_advance(sim->world.now_us + scenario_random_below(WHILE_US));
-		if (!scenario_is_watch())
-			heal_in_trouble();
+		heal_in_trouble();
 	}
 	wait_a_while();
 	heal();

@@ -8,7 +8,6 @@
 
 #define GUARD_US (3 * US_PER_S)	      /* The guard is asked every 2 s. */
 #define CHECK_US (1500 * US_PER_MS)   /* The check runs every second. */
-#define POLL_US US_PER_S	      /* Nodes are polled every 800 ms or sooner. */
 #define ROUND_US (100 * US_PER_MS)    /* Commands within this time belong to one fault. */
 #define OUTAGE_US (25 * US_PER_S)     /* A fault of a given length takes 20 s at most. */
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
@@ -62,8 +61,9 @@ static bool is_target_held_down(void)
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
-	bool is_unplanned =
-		events_has_lasted(EVENT_SECOND_CRASH, 0) || events_has_lasted(EVENT_OUTAGE, 0);
+	/* Until a change is accepted, an outage is part of the time that the trial measures. */
+	bool is_unplanned = events_has_lasted(EVENT_SECOND_CRASH, 0) ||
+			    (events_has_lasted(EVENT_OUTAGE, 0) && !sim->has_refused_change);
 	bool is_hindered = sim->happened & (COMMAND_TROUBLES | EVENT(STALL));
 
 	if (!is_unplanned || is_hindered || w->state.master != NO_NODE || !is_target_held_down())

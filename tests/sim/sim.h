@@ -9,7 +9,7 @@
  *   world.c     the cluster as it really is
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
- *   evidence.c  compares what it has recorded with the world
+ *   evidence.c  compares what it has recorded with the world; intervals.c does so for the times
  *   clock.c     stands in for the clock and for the loop's wait
  *   commands.c  stands in for ssh, hooks and checks
  *   output.c    stands in for standard output and standard error
@@ -23,9 +23,11 @@
 #include "lib/net/loop.h"
 #include "lib/rng.h"
 #include "lib/str.h"
+#include <sqlite3.h>
 
 enum { MAX_NODES = 300, MAX_MOMENTS = 16384, N_KEPT_STATES = 64, NO_NODE = -1 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
+#define POLL_US US_PER_S	  /* Nodes are polled every 800 ms or sooner. */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
 enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
@@ -110,21 +112,23 @@ struct node {
 	struct view view;
 };
 
-/* What rejoin times. The first three count for each node that it polls. */
+/* What rejoin times. The first four count for each node that it polls and has not taken. */
 enum moment_kind {
 	MOMENT_MASTER_LOST,  /* a node no longer shows its master */
 	MOMENT_MASTER_SHOWN, /* a node shows a new one, or the same one again */
 	MOMENT_STATE_SHOWN,  /* a node shows other members, voters or shards */
+	MOMENT_LISTED,	     /* a node lists another process that it did not */
 	MOMENT_SILENT,	     /* a node no longer answers */
 	MOMENT_ANSWERS,	     /* it does again */
 	MOMENT_EXIT,
-	MOMENT_UNDO,	 /* a command has undone a fault */
+	MOMENT_UNDO,	 /* a command has undone the fault of a node that is still listed */
 	MOMENT_ACCEPTED, /* the response to a change has come */
 };
 
 struct moment {
 	int64_t us;
 	enum moment_kind kind;
+	int node; /* whose master it is about; otherwise NO_NODE */
 };
 
 struct world {
@@ -182,7 +186,8 @@ struct sim {
 	event_set happened;
 	int64_t last_fault_us; /* 0: there was none */
 	bool has_signal;       /* that the loop has not got yet */
-	bool is_ssh_down;      /* whatever the events are */
+	bool next_undo_idles;  /* whatever the events are */
+	bool is_ssh_down;      /* the same */
 
 	/* output.c */
 	char output[8192]; /* the beginning of the last verb's standard output */
@@ -225,13 +230,14 @@ void world_touch(void);
 bool world_has_come(int64_t us);
 /* Adds a line to the story of the seed. */
 void world_note(const char *what, int node);
-void world_add_moment(enum moment_kind kind);
+void world_add_moment(enum moment_kind kind, int node);
 void world_start_node(int node);
 int world_pid(int node);
 bool world_listens(int node);	      /* at its HTTP port */
 bool world_answers(int node);	      /* there, too */
 bool world_reaches(int from, int to); /* over the transport port */
 bool world_is_member(int node);	      /* of the cluster that has a master */
+bool world_is_listed(int node);	      /* as it runs now, by any other node */
 bool world_has_taken_node(void);      /* one that only an undo brings back */
 
 /* ---- events.c ---- */
@@ -262,6 +268,13 @@ void rules_check_gate(int run_code, bool has_failed, int gate_code);
 extern const char *const evidence_outcomes[]; /* ends with NULL */
 /* Checks the recording's intervals and causes. Adds its trials to n_of_outcome. */
 void evidence_check(long *n_of_outcome);
+void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *row, void *arg),
+		       void *arg);
+const char *evidence_text_at(sqlite3_stmt *row, int column); /* "" for NULL */
+
+/* ---- intervals.c ---- */
+
+void intervals_check(sqlite3 *db);
 
 /* ---- clock.c ---- */
 

@@ -38,15 +38,16 @@ static voter_set eligible_among(const bool *nodes)
 	return set;
 }
 
-void world_add_moment(enum moment_kind kind)
+/* Only so many are kept, so they must not pile up in a large cluster. */
+void world_add_moment(enum moment_kind kind, int node)
 {
 	struct world *w = &sim->world;
-	const struct moment *last = w->n_moments ? &w->moments[w->n_moments - 1] : NULL;
 
-	if (last && last->us == w->now_us && last->kind == kind)
-		return;
+	for (int i = w->n_moments - 1; i >= 0 && w->moments[i].us == w->now_us; i--)
+		if (w->moments[i].kind == kind && w->moments[i].node == node)
+			return;
 	if (w->n_moments < MAX_MOMENTS)
-		w->moments[w->n_moments++] = (struct moment){w->now_us, kind};
+		w->moments[w->n_moments++] = (struct moment){w->now_us, kind, node};
 }
 
 void world_note(const char *what, int node)
@@ -108,6 +109,16 @@ bool world_is_member(int node)
 	       w->state.lives[node] == w->nodes[node].life;
 }
 
+bool world_is_listed(int node)
+{
+	const struct node *nodes = sim->world.nodes;
+
+	each_node (i)
+		if (i != node && nodes[node].is_up && nodes[i].view.lives[node] == nodes[node].life)
+			return true;
+	return false;
+}
+
 bool world_has_taken_node(void)
 {
 	each_node (i)
@@ -148,7 +159,7 @@ static void end_process(int node)
 	bool stays_down = events_hits(EVENT_SECOND_CRASH, node) && !scenario_is_watch();
 
 	world_note("exited", node);
-	world_add_moment(MOMENT_EXIT);
+	world_add_moment(MOMENT_EXIT, NO_NODE);
 	n->is_up = false;
 	n->ends_us = 0;
 	if (sim->scenario.restarts_by_itself && !stays_down)
@@ -182,7 +193,7 @@ static void tick_process(int node)
 	else if (!n->silent_us)
 		n->silent_us = sim->world.now_us;
 	if (n->is_answering != world_answers(node))
-		world_add_moment(n->is_answering ? MOMENT_SILENT : MOMENT_ANSWERS);
+		world_add_moment(n->is_answering ? MOMENT_SILENT : MOMENT_ANSWERS, NO_NODE);
 	n->is_answering = world_answers(node);
 }
 
@@ -332,16 +343,44 @@ static const struct view *find_applicable_state(const struct node *n)
 	return NULL;
 }
 
+static bool lists_new_process(const struct view *was, const struct view *is)
+{
+	each_node (i)
+		if (is->lives[i] && is->lives[i] != was->lives[i])
+			return true;
+	return false;
+}
+
+static bool differs_beyond_settings(const struct view *was, const struct view *is)
+{
+	struct view same = *is;
+
+	same.version = was->version;
+	same.n_changes = was->n_changes;
+	return memcmp(was, &same, sizeof same) != 0;
+}
+
+static void note_moments(int node, const struct view *was, const struct view *is)
+{
+	bool has_other_master = is->master != was->master || is->term != was->term;
+
+	if (has_other_master && was->master != NO_NODE)
+		world_add_moment(MOMENT_MASTER_LOST, node);
+	if (has_other_master && is->master != NO_NODE)
+		world_add_moment(MOMENT_MASTER_SHOWN, node);
+	if (is->version == was->version)
+		return;
+	if (differs_beyond_settings(was, is))
+		world_add_moment(MOMENT_STATE_SHOWN, NO_NODE);
+	/* To a node that has just booted, all others are new. */
+	if (was->version && lists_new_process(was, is))
+		world_add_moment(MOMENT_LISTED, NO_NODE);
+}
+
 static void show(struct node *n, const struct view *state)
 {
-	bool has_other_master = state->master != n->view.master || state->term != n->view.term;
-
-	if (n->is_polled && has_other_master && n->view.master != NO_NODE)
-		world_add_moment(MOMENT_MASTER_LOST);
-	if (n->is_polled && has_other_master && state->master != NO_NODE)
-		world_add_moment(MOMENT_MASTER_SHOWN);
-	if (n->is_polled && state->version != n->view.version)
-		world_add_moment(MOMENT_STATE_SHOWN);
+	if (n->is_polled && !n->is_taken)
+		note_moments((int)(n - sim->world.nodes), &n->view, state);
 	n->view = *state;
 }
 

@@ -1,0 +1,249 @@
+/* Compares each time in the recording with the moment at which it really ended. */
+#include "tests/sim/sim.h"
+#include <stdio.h>
+#include <stdlib.h>
+
+#define SLACK_US US_PER_MS /* Each reading of the clock takes a microsecond. */
+#define NEVER (INT64_MAX / 2)
+#define KIND(name) (1U << MOMENT_##name)
+/* With these, masters and members come and go more than once, also between two polls. */
+#define UNSTEADY_EVENTS                                                                            \
+	(EVENT(DEAF_NODE) | EVENT(BLINK) | EVENT(SECOND_CRASH) | EVENT(OUTAGE) |                   \
+	 EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
+
+/* One row of the table metric, with the instants of its trial. */
+struct stored_time {
+	const char *metric;
+	int observer;
+	int64_t lo_us, hi_us; /* hi_us NEVER: "at least" */
+	int64_t base_us, end_us, fault_us, start_us;
+	int64_t origin_us;  /* fault_us or start_us; 0: the metric has its own */
+	int64_t stopped_us; /* It counts from the end of a process, which was over by then; or 0. */
+	bool is_late;	    /* It counts from a stop that was delayed. */
+	int victim;	    /* NO_NODE: there are several, or none */
+};
+
+/* ---- moments ---- */
+
+/* Which master the victim shows does not count. */
+static bool counts(const struct stored_time *time, const struct moment *moment, unsigned kinds)
+{
+	return kinds & 1U << moment->kind &&
+	       (moment->node == NO_NODE || moment->node != time->victim);
+}
+
+static int64_t first_us(const struct stored_time *time, unsigned kinds, int64_t from_us)
+{
+	const struct world *w = &sim->world;
+
+	for (int i = 0; i < w->n_moments; i++)
+		if (counts(time, &w->moments[i], kinds) && w->moments[i].us >= from_us)
+			return w->moments[i].us;
+	return NEVER;
+}
+
+/* Returns from_us if there is none. */
+static int64_t last_us(const struct stored_time *time, unsigned kinds, int64_t from_us,
+		       int64_t until_us)
+{
+	const struct world *w = &sim->world;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= until_us; i++)
+		if (counts(time, &w->moments[i], kinds) && w->moments[i].us > from_us)
+			from_us = w->moments[i].us;
+	return from_us;
+}
+
+static bool has_moment(unsigned kinds, int64_t from_us, int64_t until_us)
+{
+	const struct stored_time of_any_node = {.victim = NO_NODE};
+
+	return first_us(&of_any_node, kinds, from_us - SLACK_US) <= until_us + SLACK_US;
+}
+
+static bool contains(const struct stored_time *time, int64_t true_us)
+{
+	return true_us >= time->lo_us - SLACK_US &&
+	       (time->hi_us == NEVER || true_us <= time->hi_us + SLACK_US);
+}
+
+/* ---- the times of a plain trial ---- */
+
+/* One node was lost, and nothing else has changed the cluster. So it is clear which moment is
+ * meant. In other trials, any of the right kind will do. */
+static bool is_plain(const struct stored_time *time)
+{
+	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
+		return false;
+	return !time->stopped_us && !time->is_late;
+}
+
+static bool ends_with_first(const struct stored_time *time, unsigned kinds)
+{
+	for (unsigned kind = 1; kind <= kinds; kind <<= 1)
+		if (kinds & kind &&
+		    contains(time, first_us(time, kind, time->origin_us) - time->origin_us))
+			return true;
+	return false;
+}
+
+/* The survivors have all shown the new master. */
+static bool ends_with_last_master(const struct stored_time *time, unsigned unused)
+{
+	int64_t shown_us = last_us(time, KIND(MASTER_SHOWN), time->fault_us, time->start_us);
+
+	return time->hi_us == NEVER || contains(time, shown_us - time->fault_us);
+}
+
+static bool is_spread(const struct stored_time *time, unsigned unused)
+{
+	int64_t shown_us = last_us(time, KIND(MASTER_SHOWN), time->fault_us, time->start_us);
+
+	return time->hi_us == NEVER ||
+	       contains(time, shown_us - first_us(time, KIND(MASTER_SHOWN), time->fault_us));
+}
+
+static bool is_time_without_master(const struct stored_time *time, unsigned unused)
+{
+	const struct world *w = &sim->world;
+	int64_t lost_us = 0, sum_us = 0;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= time->start_us; i++) {
+		const struct moment *moment = &w->moments[i];
+
+		if (moment->node != time->observer || moment->us < time->fault_us)
+			continue;
+		if (moment->kind == MOMENT_MASTER_LOST)
+			lost_us = moment->us;
+		if (moment->kind == MOMENT_MASTER_SHOWN && lost_us) {
+			sum_us += moment->us - lost_us;
+			lost_us = 0;
+		}
+	}
+	return contains(time, lost_us ? NEVER : sum_us);
+}
+
+/* ---- all times ---- */
+
+/* With what each time ends, as docs/metrics.md defines it. A node that was only silent may never
+ * have left, and is then back with the undo. Survivors also agree once the last dissenter is
+ * silent. */
+static const struct definition {
+	const char *metric;
+	unsigned ends;
+	bool (*holds_if_plain)(const struct stored_time *time, unsigned ends); /* may be NULL */
+} definitions[] = {
+	{"detection", KIND(MASTER_LOST), ends_with_first},
+	{"reelection", KIND(MASTER_SHOWN), ends_with_first},
+	{"agreement", KIND(MASTER_SHOWN) | KIND(SILENT), ends_with_last_master},
+	{"lasting", KIND(MASTER_SHOWN) | KIND(SILENT), ends_with_last_master},
+	{"spread", 0, is_spread},
+	{"masterless", 0, is_time_without_master},
+	{"usable", KIND(ACCEPTED), ends_with_first},
+	{"shutdown", KIND(EXIT), ends_with_first},
+	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
+	{"recovery", KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
+	{"node_away", KIND(LISTED) | KIND(UNDO), ends_with_first},
+	{"rejoin", KIND(LISTED) | KIND(UNDO), ends_with_first},
+	{"rejoin_all", KIND(LISTED) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
+	{"redundancy", KIND(STATE_SHOWN) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
+};
+
+/* True if the interval holds from any moment of these kinds in its trial. */
+static bool holds_from_moment(const struct stored_time *time, unsigned origins, unsigned ends)
+{
+	const struct world *w = &sim->world;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= time->end_us; i++)
+		if (origins & 1U << w->moments[i].kind && w->moments[i].us >= time->base_us &&
+		    has_moment(ends, w->moments[i].us + time->lo_us,
+			       w->moments[i].us + time->hi_us))
+			return true;
+	return false;
+}
+
+static bool does_time_hold(const struct stored_time *time, const struct definition *definition)
+{
+	unsigned ends = definition->ends;
+
+	if (is_plain(time) && definition->holds_if_plain)
+		return definition->holds_if_plain(time, ends);
+	if (!ends || time->hi_us == NEVER)
+		return true;
+	/* A watch counts from the first sign, and takes a silent node for one that is away. */
+	if (scenario_is_watch())
+		return holds_from_moment(time, KIND(EXIT) | KIND(SILENT) | KIND(MASTER_LOST),
+					 ends | KIND(ANSWERS));
+	/* Of a node that restarts by itself, only the return of its stop tells that it has ended.
+	 */
+	if (time->stopped_us)
+		return has_moment(ends,
+				  last_us(time, KIND(EXIT), time->base_us, time->stopped_us) +
+					  time->lo_us,
+				  time->stopped_us + time->hi_us);
+	/* The time in which a node went on after its stop does not count. */
+	if (time->is_late && holds_from_moment(time, KIND(EXIT), ends))
+		return true;
+	/* What is "at most" may have happened just before, since the last poll. */
+	return has_moment(ends, time->origin_us + (time->lo_us ? time->lo_us : -POLL_US),
+			  time->origin_us + time->hi_us);
+}
+
+/* ---- the recording ---- */
+
+enum { METRIC, OBSERVER, LO, HI, BASE, END, FAULT, START, ORIGIN, STOPPED, IS_LATE, VICTIM };
+static const char times_sql[] =
+	"WITH steps AS (SELECT trial_id, "
+	"  min(issued_us) FILTER (WHERE undoes_step_id IS NULL) AS fault_us, "
+	"  (SELECT issued_us FROM step s WHERE s.trial_id = step.trial_id AND role = 'returns' "
+	"    ORDER BY step_id) AS start_us, "
+	"  max(done_us) FILTER (WHERE role = 'ends') AS stopped_us, "
+	"  iif(count(DISTINCT node_id) = 1, substr(name, 2), 0) AS victim, "
+	"  max(role = 'nothing') AS is_noop FROM step JOIN node USING (node_id) GROUP BY 1), "
+	"late AS (SELECT trial_id FROM incident WHERE kind = 'stop_delayed'), "
+	"back AS (SELECT trial_id FROM incident WHERE kind = 'came_back_by_itself') "
+	"SELECT metric, substr(observer, 2), lo_us, hi_us, base_us, end_us, fault_us, start_us, "
+	"  CASE origin WHEN 'fault_issued' THEN fault_us WHEN 'start_issued' THEN start_us END, "
+	"  iif(origin = 'start_issued' AND trial_id IN back, stopped_us, 0), "
+	"  origin = 'fault_issued' AND trial_id IN late, steps.victim "
+	"FROM metric JOIN trial USING (trial_id) LEFT JOIN steps USING (trial_id) "
+	"WHERE origin IN ('fault_issued', 'start_issued', '') AND is_noop IS NOT 1";
+
+static int64_t instant_at(sqlite3_stmt *row, int column)
+{
+	if (sqlite3_column_type(row, column) == SQLITE_NULL)
+		return NEVER;
+	return sqlite3_column_int64(row, column);
+}
+
+static void check_time(sqlite3_stmt *row, void *unused)
+{
+	const struct stored_time time = {.metric = evidence_text_at(row, METRIC),
+					 .observer = sqlite3_column_int(row, OBSERVER) - 1,
+					 .lo_us = instant_at(row, LO),
+					 .hi_us = instant_at(row, HI),
+					 .base_us = instant_at(row, BASE),
+					 .end_us = instant_at(row, END),
+					 .fault_us = instant_at(row, FAULT),
+					 .start_us = instant_at(row, START),
+					 .origin_us = sqlite3_column_int64(row, ORIGIN),
+					 .stopped_us = sqlite3_column_int64(row, STOPPED),
+					 .is_late = sqlite3_column_int(row, IS_LATE),
+					 .victim = sqlite3_column_int(row, VICTIM) - 1};
+
+	for (size_t i = 0; i < sizeof definitions / sizeof *definitions; i++) {
+		if (!str_same(definitions[i].metric, time.metric) ||
+		    does_time_hold(&time, &definitions[i]))
+			continue;
+		if (sim->tells_story)
+			printf("%s of the trial from %s us on: %s to %s us\n", time.metric,
+			       evidence_text_at(row, BASE), evidence_text_at(row, LO),
+			       evidence_text_at(row, HI));
+		rules_require(false, RULE_INTERVALS_HOLD);
+	}
+}
+
+void intervals_check(sqlite3 *db)
+{
+	evidence_each_row(db, times_sql, check_time, NULL);
+}
