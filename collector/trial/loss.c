@@ -217,6 +217,8 @@ static bool was_cut_short(const struct trial *t)
 {
 	int64_t lasts_us = t->arm->lasts_us;
 
+	if (t->anomaly.kind == ANOMALY_DOWNTIME)
+		return true;
 	return t->interrupted || (lasts_us && lasts_us < t->session->plan->limit.reelection_us);
 }
 

@@ -271,9 +271,7 @@ bool probing_needs_time(const struct trial *t)
 	if (!t->probing.fault_us || t->probing.is_finished || t->interrupted || t->err.code)
 		return false;
 	/* The run ends after each of these, and somebody must look at the cluster soon. */
-	if (t->anomaly.kind || t->misfire || t->left_worse.n || t->may_end_node >= 0)
-		return false;
-	return trial_is_whole(t, NULL, 0);
+	return !t->anomaly.kind && !t->misfire && !t->left_worse.n && t->may_end_node < 0;
 }
 
 static bool has_anomaly(void *arg)

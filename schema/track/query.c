@@ -170,6 +170,9 @@ int track_new_master(const struct track *t, int64_t *ret_term)
 {
 	const struct agreement *final = election_final_agreement(t);
 
+	/* It has not stayed. Of several victims, one may be elected before it ends. */
+	if (t->at_start.is_known && !t->at_start.was_agreed && !t->steps.is_before_1_5)
+		final = NULL;
 	if (ret_term)
 		*ret_term = final ? final->view->term : -1;
 	return final ? track_master_of(t, final->view) : -1;

@@ -66,7 +66,7 @@ struct interval track_reelection(const struct track *t);
 bool track_agreed(const struct track *t);
 /* When the last survivor had begun to show it; TRACK_NEVER: not agreed. */
 int64_t track_agreed_since_us(const struct track *t);
-/* The last master that the survivors agreed on before the start: ordinal, -1: none. ret_term gets
+/* The new master that the survivors agreed on at the start: ordinal, -1: none. ret_term gets
  * its term or -1; it may be NULL. */
 int track_new_master(const struct track *t, int64_t *ret_term);
 /* The name of the master that all victims (or all survivors) name, if it is one of them; else

@@ -220,7 +220,7 @@ static const char *fault_action_name(const struct trial *t, int node)
 	return name;
 }
 
-void failure_wrong_process(struct trial *t, int victim)
+void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 {
 	const struct driver_node *node = trial_node(t, victim);
 	str_auto struct str silent = STR_INIT;
@@ -229,9 +229,10 @@ void failure_wrong_process(struct trial *t, int victim)
 		return;
 	t->misfire = MISFIRE_ANOTHER;
 	t->fault_may_come = true; /* what was stopped must be seen to stay */
-	fail_run(t,
-		 "the %s command for %s stopped something else: %s still answers at %s as before",
-		 fault_action_name(t, victim), node->name, node->name, node->http_url);
+	fail_run(t, "the %s command for %s %s: %s still answers at %s as before",
+		 fault_action_name(t, victim), node->name,
+		 is_end_seen ? "stopped something else" : "did nothing, or hit something else",
+		 node->name, node->http_url);
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
 			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);

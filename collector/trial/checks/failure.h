@@ -25,7 +25,8 @@ void failure_unless_recovered(struct trial *trial);
 
 /* ---- the fault has missed. The first three set trial->misfire, unless it is set. ---- */
 
-void failure_wrong_process(struct trial *trial, int victim); /* its old process still answers */
+/* Its old process still answers. is_end_seen: the driver has seen a process end. */
+void failure_wrong_process(struct trial *trial, int victim, bool is_end_seen);
 void failure_not_silenced(struct trial *trial, int victim);
 void failure_load_balancer(struct trial *trial, int victim, const char *who_answers);
 /* If a victim still answers and is listed as before, nobody told it to end. */

@@ -95,7 +95,7 @@ nothing_was_measured() {
     changed command "{\"stop\": [\"$PWD/kubectl\", \"delete\", \"pod\", \"{node}\"], \"start\": \"auto\"}"
     drill --set trials=3 --set limits.reelection=4s
     [ "$status" -eq 3 ]
-    [[ $output == *"error: the stop command for n1 stopped something else: n1 still answers at ${urls[0]} as before; check kubectl's context and namespace" ]]
+    [[ $output == *"error: the stop command for n1 did nothing, or hit something else: n1 still answers at ${urls[0]} as before; check kubectl's context and namespace" ]]
     [ "$(cat deleted)" = "delete pod n1" ]
     nothing_was_measured
 }
@@ -121,7 +121,7 @@ balancer() {
 @test "a node that others start again counts from its end, with start: auto and with commands" {
     # like kubectl, stop returns when the old process is gone, and the new one comes later
     local stop="$service $sim stop {node}; while $service $sim status {node}; do sleep 0.01; done"
-    stop+="; (sleep 0.3; exec $service $sim start {node}) > /dev/null 2>&1 &"
+    stop+="; (sleep 0.8; exec $service $sim start {node}) > /dev/null 2>&1 &"
     for start in auto "$service $sim start {node}"; do
         changed command.shell true command.stop "\"$stop\"" command.start "\"$start\"" \
             command.status "\"$service $sim status {node}\""
