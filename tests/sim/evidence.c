@@ -36,9 +36,6 @@ void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *ro
 
 /* ---- causes ---- */
 
-#define NODE_AWAY (EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
-#define NO_MASTER (EVENT(OUTAGE) | NODE_AWAY)
-
 /* A trial's reason may only have these words if one of those events has happened before its end.
  * Words that begin with a space follow the name of the node that the event has hit. */
 static const struct {
@@ -65,7 +62,7 @@ static const struct {
 	{"no new cluster state reached", NO_MASTER | EVENT(CHANGES_REFUSED) | EVENT(DEAF_NODE)},
 	{"exited again after it was started", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
 	{"restarted again after it was back", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
-	{"stopped something else", COMMAND_TROUBLES},
+	{"stopped something else", 0},
 	{"did nothing", EVENT(COMMAND_IDLES)},
 	{"did not end", EVENT(COMMAND_IDLES)},
 	{"exit 255", EVENT(SSH_FAILS)},
@@ -130,6 +127,7 @@ void evidence_check(long *n_of_outcome)
 		return;
 	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
 	intervals_check(db);
+	facts_check(db);
 	evidence_each_row(
 		db, "SELECT outcome, reason, iif(outcome = 'aborted', 1e18, end_us) FROM trial",
 		check_trial, n_of_outcome);

@@ -3,7 +3,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define SLACK_US US_PER_MS /* Each reading of the clock takes a microsecond. */
 #define NEVER (INT64_MAX / 2)
 #define KIND(name) (1U << MOMENT_##name)
 /* With these, masters and members come and go more than once, also between two polls. */
@@ -28,8 +27,9 @@ struct stored_time {
 /* Which master the victim shows does not count. */
 static bool counts(const struct stored_time *time, const struct moment *moment, unsigned kinds)
 {
-	return kinds & 1U << moment->kind &&
-	       (moment->node == NO_NODE || moment->node != time->victim);
+	if (moment->kind <= MOMENT_MASTER_SHOWN && moment->node == time->victim)
+		return false;
+	return kinds & 1U << moment->kind;
 }
 
 static int64_t first_us(const struct stored_time *time, unsigned kinds, int64_t from_us)

@@ -69,7 +69,9 @@ static void heal_in_trouble(void)
 	unsetenv(PASSWORD_VARIABLE);
 	exit_code = rejoin("heal", RECORDING);
 	rules_check_heal(exit_code);
-	rules_require(sim->is_ssh_down || !world_has_taken_node(), RULE_UNDO_COMES_FIRST);
+	rules_require(sim->is_ssh_down || sim->scenario.restarts_by_itself ||
+			      !world_has_taken_node(),
+		      RULE_UNDO_COMES_FIRST);
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	sim->is_ssh_down = false;
 }
@@ -100,7 +102,7 @@ static int watch(void)
 
 	scenario_add_hosts(&hosts);
 	exit_code = rejoin("watch", "--hosts", hosts.s, "--db", RECORDING, "--for", "60s",
-			   "--every", "250ms");
+			   "--every", "250ms", "--settle", "5s");
 	rules_require(exit_code == 0 || sim->happened & ~HARMLESS_EVENTS, RULE_SOUND_PASSES);
 	return exit_code;
 }

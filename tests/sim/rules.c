@@ -21,12 +21,15 @@ static const char *const promises[N_RULES] = {
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
+	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
+	[RULE_PLAN_IS_DONE] = "each trial of the plan is run once, and none is left out",
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
 	[RULE_SOUND_PASSES] = "a sound cluster passes",
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
 	[RULE_CAUSES_HOLD] = "every cause that is stated is true",
+	[RULE_FACTS_HOLD] = "masters, losses, steps and incidents are recorded as they were",
 	[RULE_VERIFIES] = "the recording verifies",
 };
 

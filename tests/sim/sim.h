@@ -9,7 +9,8 @@
  *   world.c     the cluster as it really is
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
- *   evidence.c  compares what it has recorded with the world; intervals.c does so for the times
+ *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
+ *               times, and facts.c for the other rows
  *   clock.c     stands in for the clock and for the loop's wait
  *   commands.c  stands in for ssh, hooks and checks
  *   output.c    stands in for standard output and standard error
@@ -28,6 +29,7 @@
 enum { MAX_NODES = 300, MAX_MOMENTS = 16384, N_KEPT_STATES = 64, NO_NODE = -1 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
 #define POLL_US US_PER_S	  /* Nodes are polled every 800 ms or sooner. */
+#define SLACK_US US_PER_MS	  /* Each reading of the clock takes a microsecond. */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
 enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
@@ -67,6 +69,9 @@ typedef unsigned event_set;
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION))
 #define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
+/* These can keep a node away, and those can leave the cluster without a master. */
+#define NODE_AWAY (EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
+#define NO_MASTER (EVENT(OUTAGE) | NODE_AWAY)
 
 /* What a seed has chosen. */
 struct scenario {
@@ -120,6 +125,7 @@ enum moment_kind {
 	MOMENT_LISTED,	     /* a node lists another process that it did not */
 	MOMENT_SILENT,	     /* a node no longer answers */
 	MOMENT_ANSWERS,	     /* it does again */
+	MOMENT_ELECTION,     /* the cluster has this master, or none */
 	MOMENT_EXIT,
 	MOMENT_UNDO,	 /* a command has undone the fault of a node that is still listed */
 	MOMENT_ACCEPTED, /* the response to a change has come */
@@ -128,7 +134,7 @@ enum moment_kind {
 struct moment {
 	int64_t us;
 	enum moment_kind kind;
-	int node; /* whose master it is about; otherwise NO_NODE */
+	int node; /* that shows a master, is elected, or exits; otherwise NO_NODE */
 };
 
 struct world {
@@ -158,12 +164,15 @@ enum rule {
 	RULE_NO_STOP_UNLESS_WHOLE,
 	RULE_NO_STOP_WHILE_CHECK_FAILS,
 	RULE_NO_STOP_AFTER_HARM,
+	RULE_RIGHT_NODE,
+	RULE_PLAN_IS_DONE,
 	RULE_WATCH_TOUCHES_NOTHING,
 	RULE_SOUND_PASSES,
 	RULE_HARM_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
 	RULE_CAUSES_HOLD,
+	RULE_FACTS_HOLD,
 	RULE_VERIFIES,
 	N_RULES
 };
@@ -275,6 +284,10 @@ const char *evidence_text_at(sqlite3_stmt *row, int column); /* "" for NULL */
 /* ---- intervals.c ---- */
 
 void intervals_check(sqlite3 *db);
+
+/* ---- facts.c ---- */
+
+void facts_check(sqlite3 *db);
 
 /* ---- clock.c ---- */
 

@@ -159,7 +159,7 @@ static void end_process(int node)
 	bool stays_down = events_hits(EVENT_SECOND_CRASH, node) && !scenario_is_watch();
 
 	world_note("exited", node);
-	world_add_moment(MOMENT_EXIT, NO_NODE);
+	world_add_moment(MOMENT_EXIT, node);
 	n->is_up = false;
 	n->ends_us = 0;
 	if (sim->scenario.restarts_by_itself && !stays_down)
@@ -225,6 +225,7 @@ static void set_master(int master)
 	w->state.master = master;
 	w->state.term += master != NO_NODE;
 	w->master_changed_us = w->now_us;
+	world_add_moment(MOMENT_ELECTION, master);
 	world_note(master == NO_NODE ? "no master" : "elected", master);
 	world_touch();
 }

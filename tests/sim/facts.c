@@ -1,0 +1,163 @@
+/* Compares the other rows of the recording with what really happened: who was taken, who was
+ * master, what the cluster survived, and the incidents. */
+#include "tests/sim/sim.h"
+#include <stdio.h>
+#include <stdlib.h>
+
+/* ---- the truth, as functions of SQL. They take a node by its name. ---- */
+
+static int node_in(sqlite3_value *name)
+{
+	return atoi((const char *)sqlite3_value_text(name) + 1) - 1;
+}
+
+/* was_master(NAME, US) */
+static void was_master(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	const struct world *w = &sim->world;
+	int master = NO_NODE;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= sqlite3_value_int64(values[1]); i++)
+		if (w->moments[i].kind == MOMENT_ELECTION)
+			master = w->moments[i].node;
+	sqlite3_result_int(result, master == node_in(values[0]));
+}
+
+/* has_exited(NAME, FROM_US, UNTIL_US) */
+static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	const struct world *w = &sim->world;
+	bool found = false;
+
+	for (const struct moment *m = w->moments; m < w->moments + w->n_moments; m++)
+		found |= m->kind == MOMENT_EXIT && m->node == node_in(values[0]) &&
+			 m->us >= sqlite3_value_int64(values[1]) - SLACK_US &&
+			 m->us <= sqlite3_value_int64(values[2]) + SLACK_US;
+	sqlite3_result_int(result, found);
+}
+
+/* ---- what must not be in a recording ---- */
+
+/* The table fault has what was done to each node, and round sums that up for a trial. The times of
+ * the trials in shifted do not count from the command that took the node. */
+static const char tables_sql[] =
+	"WITH fault AS (SELECT trial_id, name, ordinal, action, issued_us FROM step "
+	"  JOIN node USING (node_id) WHERE issued_us AND undoes_step_id IS NULL AND role <> "
+	"'nothing'), "
+	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
+	"  max(was_master(name, issued_us)) AS has_master FROM fault GROUP BY 1), "
+	"done AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
+	"shifted AS (SELECT trial_id FROM incident WHERE kind = 'stop_delayed' "
+	"  UNION SELECT trial_id FROM fault WHERE action = 'exclude'), "
+	"world (target, n_nodes, n_eligible, restarts) AS (VALUES ('%s', %d, %d, %d)) "
+	"SELECT trial_id FROM world, %s";
+
+#define TOOK(targets) "round WHERE target IN (" targets ") AND "
+#define INCIDENT(kind) "incident WHERE kind = '" kind "'"
+#define METRIC(name) "metric WHERE metric = '" name "'"
+
+static const struct falsehood {
+	enum rule rule;
+	event_set unless; /* one of these has happened */
+	const char *sql;  /* finds its trials */
+} falsehoods[] = {
+	/* The master may be lost so shortly before the fault that no poll shows it. */
+	{RULE_RIGHT_NODE, EVENT(SECOND_CRASH),
+	 TOOK("'master', '2', 'half', 'majority', 'zone'") "NOT has_master"},
+	{RULE_RIGHT_NODE, NO_MASTER,
+	 "fault WHERE target = 'cascade' AND NOT was_master(name, issued_us) AND trial_id NOT IN "
+	 "(SELECT trial_id FROM fault WHERE action = 'exclude')"},
+	{RULE_RIGHT_NODE, 0, TOOK("'non_master'") "has_master"},
+	{RULE_RIGHT_NODE, 0,
+	 TOOK("'master', 'non_master', 'random', 'rolling', 'rolling_master_first'") "n_taken > 1"},
+	{RULE_RIGHT_NODE, 0, TOOK("'2'") "n_taken <> 2"},
+	{RULE_RIGHT_NODE, 0, TOOK("'half'") "n_taken <> n_eligible / 2"},
+	{RULE_RIGHT_NODE, 0, TOOK("'majority'") "n_taken <> n_eligible / 2 + 1"},
+	/* Node i is in zone i % 3. */
+	{RULE_RIGHT_NODE, 0,
+	 "fault WHERE target LIKE '%zone' GROUP BY 1 HAVING count(DISTINCT ordinal % 3) > 1 "
+	 "OR count(DISTINCT name) <> (n_nodes + 2 - ordinal % 3) / 3"},
+	{RULE_RIGHT_NODE, 0,
+	 "done JOIN fault USING (trial_id) WHERE target LIKE 'rolling%' "
+	 "AND outcome <> 'instrument_error' "
+	 "GROUP BY (position - 1) / n_nodes, name HAVING count(DISTINCT trial_id) > 1"},
+	{RULE_RIGHT_NODE, ~HARMLESS_EVENTS,
+	 "trial JOIN fault USING (trial_id) WHERE target = 'rolling' AND "
+	 "was_master(name, issued_us) AND position % n_nodes <> 0"},
+
+	{RULE_PLAN_IS_DONE, 0, "done GROUP BY position HAVING count(1) > 1 AND target <> 'none'"},
+	{RULE_PLAN_IS_DONE, 0,
+	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
+	 "AND target <> 'none'"},
+	/* An event of a watch lasts until health has been green for --settle, or the watch ends. */
+	{RULE_PLAN_IS_DONE, 0,
+	 "trial JOIN health_poll USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
+	 "status < 3 AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT max(trial_id) "
+	 "FROM trial)"},
+
+	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
+	 "trial JOIN round USING (trial_id) JOIN node ON node_id = old_master_node_id "
+	 "WHERE NOT was_master(name, fault_us)"},
+	{RULE_FACTS_HOLD, NO_MASTER,
+	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
+	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
+	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
+	{RULE_FACTS_HOLD, NODE_AWAY,
+	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
+	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
+	 "loss WHERE survived < predicted"},
+	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES),
+	 "step JOIN node USING (node_id) WHERE gone_hi_us AND "
+	 "NOT has_exited(name, gone_lo_us, gone_hi_us)"},
+	{RULE_FACTS_HOLD, EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH),
+	 "step WHERE role = 'returns' AND gone_hi_us"},
+
+	{RULE_FACTS_HOLD, 0,
+	 "incident WHERE kind IN ('bad_answer', 'address_changed', 'proxy_answered', 'clock_step', "
+	 "'still_recovering')"},
+	{RULE_FACTS_HOLD, 0,
+	 INCIDENT("stop_delayed") " AND NOT EXISTS (SELECT 1 FROM fault WHERE trial_id = "
+				  "incident.trial_id AND NOT has_exited(name, issued_us, issued_us "
+				  "+ 1000000))"},
+	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
+	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("did_not_stop")},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early")},
+	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
+	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},
+	{RULE_FACTS_HOLD, EVENT(CHECK_FAILS), INCIDENT("probe_failed")},
+	{RULE_FACTS_HOLD, NO_MASTER | EVENT(DEAF_NODE) | EVENT(CHANGES_REFUSED),
+	 INCIDENT("undo_not_seen")},
+
+	{RULE_INTERVALS_HOLD, EVENT(CHECK_FAILS), METRIC("check_failed") " AND lo_us > 0"},
+	/* The alert fires 30 s after the last command of the fault, if a node is still away. */
+	{RULE_INTERVALS_HOLD, COMMAND_TROUBLES,
+	 METRIC("first_alert") " AND hi_us AND 30e6 NOT BETWEEN lo_us - 1000 AND hi_us + 1000 "
+			       "AND target <> 'cascade' AND trial_id NOT IN shifted"},
+};
+
+static void report_falsehood(sqlite3_stmt *row, void *arg)
+{
+	const struct falsehood *falsehood = arg;
+
+	if (sim->tells_story)
+		printf("trial %s: %s\n", evidence_text_at(row, 0), falsehood->sql);
+	rules_require(false, falsehood->rule);
+}
+
+void facts_check(sqlite3 *db)
+{
+	const struct scenario *s = &sim->scenario;
+
+	sqlite3_create_function(db, "was_master", 2, SQLITE_UTF8, NULL, was_master, NULL, NULL);
+	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
+	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++) {
+		str_auto struct str sql = STR_INIT;
+
+		if (sim->happened & falsehoods[i].unless)
+			continue;
+		str_addf(&sql, tables_sql, s->target, s->n_nodes, s->n_eligible,
+			 s->restarts_by_itself, falsehoods[i].sql);
+		evidence_each_row(db, sql.s, report_falsehood, (void *)&falsehoods[i]);
+	}
+}
