@@ -103,6 +103,10 @@ shows() {
     says 0 "ok the transport certificates are valid until $(date -ud '400 days' +%Y-)*"
     responses "{\"/_ssl/certificates\": [$(listed ca.pem 29 ca), $(listed node.pem 400)]}"
     says 0 " ! n1, n2 and n3: a certificate in ca.pem expires in 29 days, on *; renew it"
+    # The authority has an authority of its own.
+    responses "{\"/_ssl/certificates\": [$(listed ca.pem 900 ca | sed 's/"issuer": "CN=ca"/"issuer": "CN=root"/'),
+                $(listed root.pem 29 root), $(listed node.pem 400)]}"
+    says 0 " ! n1, n2 and n3: a certificate in root.pem expires in 29 days, on *; renew it"
     [ ! -e "$sim/handshakes" ]
     responses "{\"/_ssl/certificates\": [$(listed node.pem 400)],
                 \"n3/_ssl/certificates\": [$(listed http.p12 400), $(listed transport.p12 -3)]}"

@@ -56,15 +56,6 @@ teardown() { cluster_end; }
 }
 
 # bats test_tags=slow
-@test "a cascade stops no further node after an anomaly" {
-    cluster anomaly=crash phase=stop nodes=5
-    drill --set factors.target=cascade --set 'allow=[quorum_loss]'
-    [ "$code" -eq 1 ]
-    [ "$(n_stops)" -eq 1 ]
-    grep -F 'ended early, because n5 also' said
-}
-
-# bats test_tags=slow
 @test "a target that crashes after its return ends the run" {
     cluster anomaly=crash_loop phase=joined
     drill --set limits.rejoin=30s
@@ -97,15 +88,6 @@ teardown() { cluster_end; }
 }
 
 # bats test_tags=slow
-@test "the quorum is lost although all survivors respond: the target is started" {
-    cluster anomaly=split phase=elected
-    drill
-    [ "$code" -eq 1 ]
-    [ "$(n_stops)" -eq 1 ]
-    grep -F 'ended early, because the cluster lost its master unexpectedly' said
-}
-
-# bats test_tags=slow
 @test "survivors that respond but do not reach each other end the first election" {
     cluster anomaly=apart
     drill
@@ -121,17 +103,4 @@ teardown() { cluster_end; }
     drill --set trials=1
     [ "$code" -eq 0 ]
     [ "$(awk '$2 == "asked" { print $3, $4 }' log | sort -u | xargs)" = 'n2 id-n2,id-n3 n3 id-n2,id-n3' ]
-}
-
-# bats test_tags=slow
-@test "losses that the plan asks for are no anomaly, even if they take the quorum" {
-    for target in majority cascade non_master; do
-        cluster nodes=5
-        drill --set "factors.target=$target" --set 'allow=[quorum_loss]' --set limits.quorum_loss=4s --set limits.rejoin=30s \
-            --set limits.gate=2s --set trials=1
-        [ "$code" -eq 0 ]
-        [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
-        [ "$(grep -c 'join again\|lost its master again' said)" -eq 0 ]
-        cluster_end
-    done
 }

@@ -24,6 +24,15 @@ hooked() {
     [ "$(cat seen)" = "$(printf 'before 1 stop\nafter 1 recovered\nbefore 2 stop\nafter 2 recovered\nend finished')" ]
 }
 
+@test "either hook may restart a node between two trials" {
+    local restart="rm sim/up-n3; while test -e sim/pid-n3; do sleep 0.02; done; touch sim/up-n3"
+    for hook in before_trial after_trial; do
+        rm -f d.sqlite
+        hooked "$hook=$restart"
+        [ "$status" -eq 0 ]
+    done
+}
+
 @test "a guard ends the drill during a fault: the node is brought back, and the recording says why" {
     touch "$sim/start-waits" # the fault stays open until the guard has spoken
     (wait_for is_down n1 && wait_for start_waits && touch no && wait_for sleep 3 && rm "$sim/start-waits") 3>&- &

@@ -61,10 +61,10 @@ teardown() { sim_end; }
 }
 
 @test "limits.max_downtime is for all trials together" {
-    # There is no master for 3 s, and then for 8 s.
-    local stop="touch $sim/masterless; rm $sim/up-{node}; if mkdir once; then s=3; else s=8; fi"
+    # There is no master for 2 s, for 2 s, and then for 5 s. No two of these reach the limit.
+    local stop="touch $sim/masterless; rm $sim/up-{node}; if mkdir once || mkdir twice; then s=2; else s=5; fi"
     stop+="; (sleep \$s; rm $sim/masterless) > /dev/null 2>&1 &"
-    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 --set limits.max_downtime=10s \
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 --set limits.max_downtime=8s \
         --set "cluster.command.stop=[sh, -c, '$stop']"
     echo "$output"
     [ "$status" -eq 1 ]

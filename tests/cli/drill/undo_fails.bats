@@ -54,6 +54,8 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 }
 
 @test "a node that has formed a cluster of its own is not back, and its study cannot be archived" {
+    sim_end
+    sim_start "$BATS_TEST_TMPDIR/four" "$BATS_TEST_DIRNAME/../../cases/zones/four-eligible.json"
     killed d.sqlite --set limits.rejoin=3s
     run rejoin archive d.sqlite -o d.tar.gz
     [ "$status" -eq 3 ]
@@ -61,12 +63,12 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 
     # n1 has a master, and reaches these nodes.
     reaches() { echo '{"n1/_cluster/health": {"number_of_nodes": 1}, "n1/_nodes/stats/jvm": {"nodes": {'"$1"'}}}' > "$sim/responses"; }
-    reaches '"a": {"name": "n1"}'
+    reaches '"a": {"name": "n1"}, "b": {"name": "n2"}'
     run rejoin heal d.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"does not reach n2, n3"* ]]
-    reaches '"a": {"name": "n1", "jvm": {"uptime_in_millis": 0}}, "b": {"name": "n2"}'
+    [[ $output == *"does not reach n3, n4"* ]]
+    reaches '"a": {"name": "n1", "jvm": {"uptime_in_millis": 0}}, "b": {"name": "n2"}, "c": {"name": "n3"}'
     rejoin heal d.sqlite
 }
 
@@ -117,4 +119,13 @@ n_cut() { find "$sim" -name 'cut-*' | wc -l; }
     short_cut 'rm -f sim/cut-{node}'
     rejoin run "$sim/plan.yml" --yes --db d.sqlite "${cut[@]}"
     [ "$(sqlite3 d.sqlite "SELECT count(*) FROM metric WHERE metric = 'rejoin' AND censored <> 1")" = 2 ]
+}
+
+@test "heal does not trust a mend while the node reaches nobody on the other side" {
+    run ! rejoin run "$sim/plan.yml" --yes --db d.sqlite --set factors.fault=partition --set limits.rejoin=3s \
+        --set "cluster.command.cut=[sh, -c, 'kill -KILL \$PPID']" --set "cluster.command.mend=[sh, -c, ':']"
+    echo '{"n1/_nodes/stats/jvm": {"nodes": {"a": {"name": "n1"}}}}' > "$sim/responses"
+    run -5 rejoin heal d.sqlite
+    rm "$sim/responses"
+    rejoin heal d.sqlite
 }

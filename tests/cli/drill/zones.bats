@@ -85,6 +85,9 @@ END
     layout five-eligible
     drill 3 zone --set trials=2 --set allow=quorum_loss
     [[ $output == *"zone west must not fail"*"scratch"*"add allow: [unavailable_indices]" ]]
+    drill 3 zone --set warmup=1 --set allow=quorum_loss
+    [[ $output == *"zone west must not fail"* ]]
+    rejoin check "$sim/plan.yml" --connect --set factors.target=zone --set allow=quorum_loss
     drill 0 each_zone --set allow=unavailable_indices
     [ "$(taken)" = "[n1,n4] [n2,n5] [n3]" ]
     summary_has "Zones north, south and west were down in turn, and the cluster had a master in 3 of 3 trials."
