@@ -89,6 +89,8 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 			rules_check_fault();
 		events_note_fault();
 	}
+	if (str_same(verb, "start"))
+		rules_check_start();
 	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
 	hangs = events_take(EVENT_COMMAND_HANGS);
 	if (hangs ? scenario_random_below(2) : !take_idle_command(verb, node))

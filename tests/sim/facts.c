@@ -89,10 +89,11 @@ static const struct falsehood {
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none'"},
-	/* An event of a watch lasts until health has been green for --settle, or the watch ends. */
+	/* An event of a watch lasts until no poll has failed or shown red for --settle, or the
+	   watch ends. */
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial JOIN health_poll USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
-	 "status < 3 AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT max(trial_id) "
+	 "status < 2 AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT max(trial_id) "
 	 "FROM trial)"},
 
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),

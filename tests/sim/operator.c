@@ -78,10 +78,14 @@ static void heal_in_trouble(void)
 
 static void heal(void)
 {
+	int64_t begun_us = sim->world.now_us;
 	int exit_code = rejoin("heal", RECORDING);
 
 	rules_check_heal(exit_code);
 	rules_require(exit_code == 0, RULE_NOTHING_LEFT);
+	/* Only a stop that may still come is worth a long wait. */
+	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES,
+		      RULE_ENDS);
 }
 
 static int run(bool resumes)

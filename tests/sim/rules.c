@@ -13,7 +13,7 @@
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
 
 static const char *const promises[N_RULES] = {
-	[RULE_ENDS] = "every command ends, with a documented exit code",
+	[RULE_ENDS] = "every command ends in time, with a documented exit code",
 	[RULE_NOTHING_LEFT] = "no node is left away, and nothing of rejoin stays in the cluster",
 	[RULE_HEAL_TELLS_TRUTH] = "heal only succeeds once every node is back",
 	[RULE_UNDO_COMES_FIRST] = "an undo waits for nothing that it does not need",
@@ -22,7 +22,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
 	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
-	[RULE_PLAN_IS_DONE] = "each trial of the plan is run once, and none is left out",
+	[RULE_PLAN_IS_DONE] = "the plan is carried out: each trial once, and as the plan says",
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
 	[RULE_SOUND_PASSES] = "a sound cluster passes",
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
@@ -118,6 +118,16 @@ void rules_check_fault(void)
 	if (!str_same(sim->scenario.target, "cascade"))
 		rules_require(!sim->world.n_copies_lost, RULE_NO_STOP_AFTER_HARM);
 	rules_require(!has_lost_writes, RULE_NO_STOP_AFTER_HARM);
+}
+
+/* After any event but a harmless one, the cluster may need all its nodes at once. */
+void rules_check_start(void)
+{
+	if (!sim->scenario.returns_one_by_one || sim->happened & ~HARMLESS_EVENTS ||
+	    sim->scenario.max_downtime_us == TIGHT_DOWNTIME_US)
+		return;
+	each_node (i)
+		rules_require(!sim->world.nodes[i].is_up || world_listens(i), RULE_PLAN_IS_DONE);
 }
 
 /* ---- after a command ---- */

@@ -125,7 +125,8 @@ static void add_factors(struct scenario *s, struct str *plan)
 	if (has_length)
 		str_addf(plan, ", for: %s", PICK("2s", "20s"));
 	str_addf(plan, "}\nwarmup: %s\n", PICK("0", "1"));
-	str_addf(plan, "return: %s\n", PICK("together", "one_by_one"));
+	s->returns_one_by_one = str_same(PICK("together", "one_by_one"), "one_by_one");
+	str_addf(plan, "return: %s\n", s->returns_one_by_one ? "one_by_one" : "together");
 	str_addf(plan, "pause: {jitter: %s}\n", one_in(12) ? "90s" : PICK("1s", "1s", "15s"));
 	str_addf(plan, "limits: {%s",
 		 PICK("reelection: 40s, rejoin: 45s, gate: 40s, ", "",

@@ -84,7 +84,7 @@ struct scenario {
 	bool restarts_by_itself; /* as a pod does */
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
-	bool needs_password;
+	bool needs_password, returns_one_by_one;
 	int64_t max_downtime_us; /* 0: none */
 
 	event_set events;
@@ -268,6 +268,7 @@ void events_end(void);
 void rules_require(bool holds, enum rule rule);
 void rules_check_tick(void);
 void rules_check_fault(void); /* A command is about to take a node. */
+void rules_check_start(void); /* A command is about to start one. */
 void rules_check_run(int exit_code, bool is_resumed);
 void rules_check_heal(int exit_code);
 void rules_check_gate(int run_code, bool has_failed, int gate_code);
