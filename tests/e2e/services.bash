@@ -2,14 +2,14 @@
 # first.
 # shellcheck shell=bash
 
-# Starts them. FIRST_PORT + 1..3 are their HTTP ports.
+# services_start [DIST]: starts them, of this folder of build/dist. FIRST_PORT + 1..3 are their HTTP ports.
 services_start() {
     SERVICE=$PWD/tests/e2e/service
     SERVICE_JAVA=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
     SERVICE_DIR=$(mktemp -d /tmp/rejoin-e2e-XXXXXX)
     chmod 755 "$SERVICE_DIR"
     SERVICE_HOME=$SERVICE_DIR/home
-    copy_dist build/dist/elasticsearch-8.19.0 "$SERVICE_HOME"
+    copy_dist "build/dist/${1:-elasticsearch-8.19.0}" "$SERVICE_HOME"
     export SERVICE SERVICE_HOME SERVICE_JAVA SERVICE_DIR
     FIRST_PORT=$(free_ports)
     export FIRST_PORT
