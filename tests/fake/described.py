@@ -28,6 +28,8 @@ import ssl
 import sys
 import threading
 
+import as_server
+
 folder, nodes = sys.argv[1], json.loads(sys.argv[2])
 ports = {}
 
@@ -92,7 +94,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             told = {"persistent": {"cluster.metadata.rejoin.x": "x session 1"} if os.path.exists(f"{folder}/mark") else {}}
         else:
             return self.answer(400, {}, b'{"error": "no handler"}')
-        return self.answer(200, {}, json.dumps(told).encode())
+        return self.answer(200, {}, json.dumps(as_server.filtered(told, self.path)).encode())
 
 
 def listen(name):

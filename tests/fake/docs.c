@@ -60,7 +60,7 @@ static char *change_index(struct docs *docs, bool wanted, unsigned *ret_status)
 	}
 	docs->exists = wanted;
 	docs->numbers.n = 0;
-	return mem_strdup("{\"acknowledged\":true,\"shards_acknowledged\":true}");
+	return mem_strdup("{\"acknowledged\":true}");
 }
 
 char *docs_answer(struct docs *docs, const char *method, const char *url, const char *body,
@@ -77,6 +77,10 @@ char *docs_answer(struct docs *docs, const char *method, const char *url, const 
 	}
 	if (strncmp(rest, "/_mget", 6) == 0)
 		return look_up(docs, body);
+	if (strncmp(rest, "/_doc/", 6) != 0) {
+		*ret_status = 400;
+		return mem_strdup("{\"error\":\"no handler\"}");
+	}
 	vec_push(&docs->numbers, strtoll(strrchr(rest, '/') + 1, NULL, 10));
 	*ret_status = 201;
 	return mem_strdup("{\"result\":\"created\"}");

@@ -22,6 +22,8 @@ import sys
 import threading
 import time
 
+import as_server
+
 PHASES = ("baseline", "stop", "elected", "start", "joined", "between")  # between: at the second trial's baseline
 DURING = PHASES[1:5]
 # The phases in which each can happen. Before the fault, only what lasts keeps a drill from beginning.
@@ -84,6 +86,7 @@ class Node:
     def __init__(self, name):
         self.name, self.id, self.version, self.roles = name, f"id-{name}", "8.19.0", ["data", "master"]
         self.life, self.is_up, self.is_wanted, self.silent_until = 0, False, True, 0.0
+        self.is_booting = False  # It has applied no state since its start.
         self.begin()
 
     def begin(self):
@@ -125,6 +128,8 @@ class Cluster:
             self.master, self.term = live[0], self.term + 1
         self.members = {node.id: self.members[node.id] for node in live if node.id in self.members}
         self.version += 1
+        for node in live:
+            node.is_booting &= node.id not in self.members
         if is_new:
             self.reach("elected")
 
@@ -149,6 +154,7 @@ class Cluster:
     def boot(self, node):
         self.members.pop(node.id, None)
         node.begin()
+        node.is_booting = True
         later(BOOT_S, self.join, node)
 
     def follow(self, node):
@@ -233,22 +239,34 @@ class Cluster:
 
     # ---- what a node says ----
 
+    def has_master(self, node):
+        return self.master and not node.is_booting
+
+    def members_of(self, node):
+        return {node.id: node.member()} if node.is_booting else self.members
+
+    def reached_by(self, node):
+        is_apart = given.get("anomaly") == "apart" and not self.may_elect
+        return [node] if is_apart or node.is_booting else self.live()
+
     def state(self, node):
-        has_joined = self.members.get(node.id, {}).get("ephemeral_id") == node.member()["ephemeral_id"]
-        members = self.members if has_joined else {node.id: node.member()}
+        members = self.members_of(node)
         if "terse" in given:
             members = {key: {name: each[name] for name in ("name", "ephemeral_id")} for key, each in members.items()}
-        voters = [each.id for each in self.nodes.values()]
-        return {"cluster_uuid": "sim", "master_node": self.master.id if self.master and has_joined else None,
-                "version": self.version, "state_uuid": f"s-{self.version}", "nodes": members,
-                "metadata": {"cluster_coordination": {"term": self.term, "last_committed_config": voters,
+        term, version, voters = self.term, self.version, [each.id for each in self.nodes.values()]
+        if node.is_booting:
+            term, version, voters = 0, 0, []
+        return {"cluster_uuid": "sim", "master_node": self.master.id if self.has_master(node) else None,
+                "version": version, "state_uuid": f"s-{version}", "nodes": members,
+                "metadata": {"cluster_coordination": {"term": term, "last_committed_config": voters,
                                                       "last_accepted_config": voters}}}
 
-    def health(self):
+    def health(self, node):
         n_unassigned = self.n_unassigned + len(names) - len(self.members)
         status = "yellow" if n_unassigned or self.n_recovering else "green"
         is_red = self.is_red and not os.path.exists(at("mended"))
-        return {"status": "red" if is_red or not self.master else status, "number_of_nodes": len(self.members),
+        return {"status": "red" if is_red or not self.has_master(node) else status,
+                "number_of_nodes": len(self.members_of(node)),
                 "active_shards": N_COPIES - n_unassigned - self.n_recovering, "unassigned_shards": n_unassigned,
                 "initializing_shards": self.n_recovering}
 
@@ -262,31 +280,32 @@ class Cluster:
     def about_some(self, node, ids):
         """A node asks the others over the transport layer."""
         note(f"asked {node.name} {','.join(ids)}")
-        is_apart = given.get("anomaly") == "apart" and not self.may_elect
-        reached = [each for each in ([node] if is_apart else self.live()) if each.id in ids]
-        return self.about(reached) | {"_nodes": {"failed": len(ids) - len(reached)}}
+        reached = [each for each in self.reached_by(node) if each.id in ids]
+        return self.about(reached) | {"_nodes": {"failed": 0 if node.is_booting else len(ids) - len(reached)}}
 
     def respond(self, node, method, path, body):
         if "/stats/discovery" in path:  # A trial asks for this once it has passed its gate.
             self.reach("between" if self.target and self.target.is_up else "baseline")
         if self.is_locked:
             return 401, {"error": {"reason": "unable to authenticate user [drill]"}}
+        if as_server.is_blocked(path, self.has_master(node), node.is_booting):
+            return 503, as_server.BLOCKED
         if path.startswith("/_cluster/state"):
             return 200, self.state(node)
         if path.startswith("/_cluster/health"):
-            return 200, self.health()
+            return 200, self.health(node)
         if path.startswith("/_nodes/_local"):
             return 200, self.about([node])
         if path.startswith("/_nodes/id-"):
             return 200, self.about_some(node, path.split("/")[2].split(","))
         if path.startswith("/_nodes"):
-            return 200, self.about(self.live())
+            return 200, self.about(self.reached_by(node))
         if not path.startswith("/_cluster/settings"):
             return 400, {"error": "no handler"}
+        if as_server.waits_for_master(path) and not self.has_master(node):
+            return 503, as_server.NO_MASTER
         if method == "GET":
             return 200, {"persistent": self.settings, "transient": {}}
-        if not self.master:
-            return 503, {"error": {"type": "master_not_discovered_exception"}}
         if self.splits:
             later(2 * ELECT_S, self.split)
         changed = self.settings | json.loads(body)["persistent"]
@@ -306,13 +325,18 @@ class Handler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         while time.monotonic() < node.silent_until:
             time.sleep(0.1)
-        with lock:
-            if not node.is_up:
-                self.close_connection = True
-                self.connection.shutdown(socket.SHUT_RDWR)
-                return
-            status, answer = cluster.respond(node, self.command, self.path, body)
-            data = json.dumps(answer).encode()
+        end = time.monotonic() + as_server.MASTER_TIMEOUT_S
+        while True:
+            with lock:
+                if not node.is_up:
+                    self.close_connection = True
+                    self.connection.shutdown(socket.SHUT_RDWR)
+                    return
+                status, answer = cluster.respond(node, self.command, self.path, body)
+                data = json.dumps(as_server.filtered(answer, self.path) if status == 200 else answer).encode()
+            if answer is not as_server.NO_MASTER or time.monotonic() > end:
+                break
+            time.sleep(0.01)
         self.send_response(status)
         self.send_header("Content-Length", str(len(data)))
         self.end_headers()

@@ -16,7 +16,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     java       what every node says is its version of Java, instead of 21
     roles      what every node, asked about itself, says are its roles, instead of "master data"
     surname    what is added to every node's name
-    health     what every node says is the cluster's health, instead of green
+    health     what every node that has a master says is the cluster's health, instead of green
     indices    the nodes that have each index, {"shop": ["n1", "n2"]}; instead of none
     attributes other attributes for some nodes, {"n1": {"zone": "b"}}
     block      what waits while there is no master, instead of write
@@ -56,6 +56,8 @@ import socketserver
 import sys
 import threading
 import time
+
+import as_server
 
 ROLES = {"m": ["master"], "v": ["master", "voting_only"], "d": ["data"]}
 AWARENESS = "cluster.routing.allocation.awareness.attributes"
@@ -170,6 +172,7 @@ def follow():
                 for name in wanted - up:
                     lives[name] += 1
                     begin_life(name)
+                    views[name] = (None, 0, 0, [(name, lives[name])], [])
                 ended = up - wanted
                 alive = [name for name in names if name in heard]
                 version += 1
@@ -180,9 +183,10 @@ def follow():
                     master, term = electable[0], term + 1
                 if master and chooses_voters:
                     voters = next_voters(alive)
-                show(alive)
-                for name in wanted - heard:
+                for name in wanted:
                     views[name] = (None, *views[name][1:])
+                if master:
+                    show(alive)
                 up.clear()
                 up.update(wanted)
                 joined.clear()
@@ -194,6 +198,17 @@ def follow():
                 else:
                     os.remove(pid_file)
         time.sleep(0.005)
+
+
+def view_of(name):
+    """Master, term, version, members and voters. The version is 0 while the node boots."""
+    return (None, *views[name][1:]) if has("masterless") else views[name]
+
+
+def reached_by(me):
+    """The members that answer when this node asks them."""
+    return [name for name, life in views[me][3] if name in up and life == lives[name]
+            and not has(f"paused-{name}") and has(f"cut-{name}") == has(f"cut-{me}")]
 
 
 def state(view):
@@ -282,6 +297,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         self.close_connection = True
 
     def answer(self, body, status=200):
+        if status == 200 and isinstance(body, dict):
+            body = as_server.filtered(body, self.path)
         data = body if isinstance(body, bytes) else json.dumps(body).encode()
         self.send_response(status)
         self.send_header("Content-Length", str(len(data)))
@@ -339,6 +356,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"docs": [{"found": True} for _ in json.loads(body)["ids"]]})
         if "/_bulk" in self.path:
             return self.answer({"errors": False})
+        if "/_doc/" in self.path:
+            return self.answer({"result": "created"}, 201)
         return self.answer({"acknowledged": True})
 
     def handle_request(self):
@@ -353,7 +372,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         with lock:
             if me not in up or has(f"moved-{me}"):
                 return self.hang_up()
-            view = views[me]
+            view = view_of(me)
         if self.command != "GET":
             with open(os.path.join(folder, "requests"), "a", encoding="utf-8") as out:
                 out.write(f"{me} {self.command} {self.path} {body.decode()}\n")
@@ -361,8 +380,19 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"error": {"reason": "missing authentication credentials"}}, 401)
         responses, path = json.loads(said_in("responses", "{}")), self.path.split("?")[0]
         given = responses.get(me + path, responses.get(path)) if self.command == "GET" else None
+        if isinstance(given, int):
+            return self.answer({"error": {"reason": "no"}}, given)
         if given is not None:
-            return self.answer({"error": {"reason": "no"}}, given) if isinstance(given, int) else self.answer(given)
+            return self.answer(json.dumps(given).encode())  # as it is, whatever the filter
+        if as_server.is_blocked(self.path, has_master=view[0], is_booting=view[2] == 0):
+            return self.answer(as_server.BLOCKED, 503)
+        end = time.monotonic() + as_server.MASTER_TIMEOUT_S
+        while as_server.waits_for_master(self.path) and not view_of(me)[0]:
+            if me not in up:
+                return self.hang_up()
+            if time.monotonic() > end:
+                return self.answer(as_server.NO_MASTER, 503)
+            time.sleep(0.01)
         if path == "/_nodes/shutdown":
             return self.answer({"nodes": []})
         if path == "/_cluster/state/blocks":
@@ -373,11 +403,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
             with lock:
                 if has("tell"):
                     os.remove(os.path.join(folder, "tell"))
-            return self.answer(state((None, *view[1:]) if has("masterless") else view))
+            return self.answer(state(view))
         if self.path.startswith("/_cluster/health"):
-            if has("masterless") and "local" not in self.path:
-                return self.answer({"error": {"type": "master_not_discovered_exception", "reason": None}}, 503)
-            return self.answer({"status": said_in("health", "green"), "number_of_nodes": len(view[3]),
+            if not view[0] and "local" not in self.path:
+                return self.answer(as_server.NO_MASTER, 503)
+            return self.answer({"status": said_in("health", "green") if view[0] else "red", "number_of_nodes": len(view[3]),
                                 "number_of_data_nodes": sum("data" in roles[name] for name, _ in view[3])})
         if self.path.startswith("/_nodes/_local"):
             if self.path.startswith("/_nodes/_local/jvm"):
@@ -388,17 +418,17 @@ class Handler(http.server.BaseHTTPRequestHandler):
             mounts = json.loads(said_in("disks", "{}"))
             return self.answer({"nodes": {f"id-{name}": {"name": name, "host": "127.0.0.1", "fs": {"data": [
                 {"mount": mounts.get(name, f"/srv/{name} (/dev/{name})"), "type": "ext4",
-                 "total_in_bytes": 100 << 30, "available_in_bytes": 60 << 30}]}} for name, _ in view[3]}})
+                 "total_in_bytes": 100 << 30, "available_in_bytes": 60 << 30}]}} for name in reached_by(me)}})
         if self.path.startswith("/_nodes/settings"):
-            return self.answer({"nodes": {f"id-{name}": info(name) for name, _ in view[3]}})
+            return self.answer({"nodes": {f"id-{name}": info(name) for name in reached_by(me)}})
         if self.path.startswith("/_nodes/stats/jvm"):
             return self.answer({"nodes": {f"id-{name}": {"name": name + said_in("surname", ""), "jvm": {
-                "uptime_in_millis": time.time_ns() // 10**6 - started_ms[name]}} for name, _ in view[3]}})
+                "uptime_in_millis": time.time_ns() // 10**6 - started_ms[name]}} for name in reached_by(me)}})
         if self.path.startswith("/_nodes/http"):
             return self.answer({"cluster_name": "sim", "nodes": {
                 f"id-{name}": {"name": name, "version": version_shown(), "build_flavor": "default", "host": "127.0.0.1",
-                               "roles": roles[name], "http": {"publish_address": address}}
-                for name, address in addresses.items() if name in up}})
+                               "roles": roles[name], "http": {"publish_address": addresses[name]}}
+                for name in reached_by(me)}})
         if self.path.startswith("/_cluster/settings"):
             if self.command == "PUT":
                 return self.change_settings(body)
@@ -410,11 +440,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 return self.answer(awareness())
             if "fault_detection" in self.path:
                 return self.answer(checks())
-            if "include_defaults" in self.path and "local" not in self.path and view[0] is None:
-                time.sleep(30)  # the node waits for a master
             return self.answer({"persistent": settings, "transient": {}})
         if self.path.startswith("/_cluster/voting_config_exclusions"):
-            return self.answer({})
+            return self.answer(b"")
         if path.endswith("/_search"):
             return self.search(me)
         if self.path.startswith("/rejoin-drill-"):

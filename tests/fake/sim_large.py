@@ -23,6 +23,8 @@ import select
 import socket
 import time
 
+import as_server
+
 ELECTION_S, REMOVAL_S, BOOT_S, JOIN_S = 0.4, 0.05, 0.2, 0.2
 DATA_ROLES = ["data", "data_cold", "data_content", "data_frozen", "data_hot", "data_warm", "ingest", "ml",
               "remote_cluster_client", "transform"]
@@ -73,7 +75,7 @@ class Cluster:
         self.eligible = [self.nodes[name] for name in names[:3]]
         self.members = {name: node.entry for name, node in self.nodes.items()}
         self.master, self.term, self.version = self.eligible[0], 1, 1
-        self.settings, self.waiting_changes = {}, []
+        self.settings, self.waiting_requests = {}, []
         self.timers, self.timer_numbers = [], itertools.count()
         self.n_bytes = 0
         for node in self.nodes.values():
@@ -124,13 +126,15 @@ class Cluster:
             self.version += 1
 
     def elect(self, lost):
+        if sum(node.answers for node in self.eligible) < 2:
+            self.later(ELECTION_S, self.elect, lost)
+            return
         self.master = next(node for node in self.eligible if node is not lost and node.answers)
         self.note("truth", f"elected {self.master.name}")
         self.members.pop(lost.name, None)
         self.term += 1
         self.version += 1
-        while self.waiting_changes:
-            self.change_settings(*self.waiting_changes.pop())
+        self.answer_waiting()
 
     def start(self, node):
         if os.path.exists(self.path(f"pid-{node.name}")):
@@ -148,6 +152,7 @@ class Cluster:
         self.note("truth", f"joined {node.name}")
         self.members[node.name] = node.entry
         self.version += 1
+        self.answer_waiting()
 
     def publish_every(self, seconds):
         self.version += bool(self.master)
@@ -162,40 +167,45 @@ class Cluster:
     def has_joined(self, node):
         return self.members.get(node.name) == node.entry
 
+    def has_master(self, node):
+        return self.master and self.has_joined(node)
+
     def state(self, node, with_members):
         has_joined = self.has_joined(node)
-        voters = [each.id for each in self.eligible]
+        term, version, voters = self.term, self.version, [each.id for each in self.eligible]
+        if not has_joined:
+            term, version, voters = 0, 0, []
         # The state of a node that boots has the uuid of the cluster's, which no collector may rely on.
         head = compact({
-            "cluster_uuid": "sim", "version": self.version, "state_uuid": f"s-{self.version}",
-            "master_node": self.master.id if self.master and has_joined else None,
-            "metadata": {"cluster_coordination": {"term": self.term, "last_committed_config": voters,
+            "cluster_uuid": "sim", "version": version, "state_uuid": f"s-{self.version}",
+            "master_node": self.master.id if self.has_master(node) else None,
+            "metadata": {"cluster_coordination": {"term": term, "last_committed_config": voters,
                                                   "last_accepted_config": voters}}})
         if not with_members:
             return head
         return head[:-1] + ',"nodes":{' + (",".join(self.members.values()) if has_joined else node.entry) + "}}"
 
     def read(self, node, target):
-        """Returns the text of the response, or None."""
+        """Returns the answer, not filtered yet, or None."""
         if target.startswith(("/_cluster/state/routing_table", "/_cluster/state/blocks", "/_nodes/shutdown")):
-            return "{}"
-        if target.startswith("/_cluster/state"):
-            return self.state(node, "nodes." in target)
+            return {}
+        if target.startswith(as_server.WHO_IS_MASTER):
+            return json.loads(self.state(node, False))
         if target.startswith("/_cluster/health"):
-            return compact({"status": "green" if self.master and self.has_joined(node) else "red",
-                            "number_of_pending_tasks": 7 if node is self.master else 0})
+            return {"status": "green" if self.has_master(node) else "red",
+                    "number_of_pending_tasks": 7 if node is self.master else 0}
         if target.startswith("/_cluster/settings"):
-            return compact({"persistent": self.settings, "transient": {}})
+            return {"persistent": self.settings, "transient": {}}
         if target.startswith("/_nodes/_local/stats/jvm"):
-            return compact({"nodes": {node.id: {"jvm": {"mem": {"heap_used_in_bytes": (100 + node.number) << 20}}}}})
+            return {"nodes": {node.id: {"jvm": {"mem": {"heap_used_in_bytes": (100 + node.number) << 20}}}}}
         if target.startswith("/_nodes"):
-            nodes = [node] if "/_local" in target else map(self.nodes.get, self.members)
-            return compact({"cluster_name": "sim", "nodes": {each.id: each.description() for each in nodes}})
+            nodes = [node] if "/_local" in target or not self.has_joined(node) else map(self.nodes.get, self.members)
+            return {"cluster_name": "sim", "nodes": {each.id: each.description() for each in nodes if each.answers}}
         return None
 
-    def send(self, peer, text):
-        body = (text or '{"error":"no handler"}').encode()
-        response = b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (200 if text else 400, len(body), body)
+    def send(self, peer, text, status=200):
+        body = text.encode()
+        response = b"HTTP/1.1 %d X\r\nContent-Length: %d\r\n\r\n%s" % (status, len(body), body)
         self.n_bytes += len(response)
         try:
             peer.sendall(response)
@@ -210,12 +220,23 @@ class Cluster:
 
     def answer(self, peer, node, head, body):
         method, target = head.decode().split(" ", 2)[:2]
-        if method != "PUT":
-            self.send(peer, self.read(node, target) if method == "GET" else None)
-        elif self.master:
+        if as_server.is_blocked(target, self.has_master(node), not self.has_joined(node)):
+            self.send(peer, compact(as_server.BLOCKED), 503)
+        elif as_server.waits_for_master(target) and not self.has_master(node):
+            self.waiting_requests.append((peer, node, head, body))
+        elif "cluster_coordination" in target:  # Polls are too many to be filtered.
+            self.send(peer, self.state(node, "nodes." in target))
+        elif method == "PUT" and target.startswith("/_cluster/settings"):
             self.change_settings(peer, body)
+        elif method == "GET" and (answer := self.read(node, target)) is not None:
+            self.send(peer, compact(as_server.filtered(answer, target)))
         else:
-            self.waiting_changes.append((peer, body))
+            self.send(peer, '{"error":"no handler"}', 400)
+
+    def answer_waiting(self):
+        requests, self.waiting_requests = self.waiting_requests, []
+        for request in requests:
+            self.answer(*request)
 
 
 class Server:

@@ -61,7 +61,7 @@ package_is_installed() {
 
 @test "the package installs on a bare Debian, and a first drill runs there" {
     package_is_installed
-    cp "$ROOT"/tests/fake/sim_{cluster.py,service} "$BARE/srv"
+    cp "$ROOT"/tests/fake/{sim_cluster.py,sim_service,as_server.py} "$BARE/srv"
     mkdir "$BARE/srv/sim"
     python3 "$BARE/srv/sim_cluster.py" "$BARE/srv/sim" 3 > log 2>&1 3>&- &
     await test -e "$BARE/srv/sim/plan.yml"

@@ -44,7 +44,7 @@ make_root_with_a_shell() {
 # Uses the verbs that newcomers begin with.
 gives_first_results() {
     put_into_path
-    cp "$SOURCES"/tests/fake/sim_{cluster.py,service} "$root/srv"
+    cp "$SOURCES"/tests/fake/{sim_cluster.py,sim_service,as_server.py} "$root/srv"
     python3 "$root/srv/sim_cluster.py" "$root/srv/sim" 3 > "$BATS_TEST_TMPDIR/log" 2>&1 3>&- &
     await test -e "$root/srv/sim/plan.yml"
     sed "s|$root||g" "$root/srv/sim/plan.yml" > "$root/srv/first.yml"

@@ -1,6 +1,5 @@
-/* What the nodes and Prometheus respond. Only the fields that rejoin reads are there. Like
- * Elasticsearch, and unlike OpenSearch, a node does not say in its health whether it has a master.
- */
+/* What the nodes and Prometheus respond. Only the fields that rejoin reads are there.
+ * tests/cli/project/answers.bats holds the nodes to what Elasticsearch sends. */
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -9,20 +8,37 @@
 #define MASTER_TIMEOUT_US (30 * US_PER_S)
 #define REFUSAL_US (200 * US_PER_MS)
 #define ALERT_US (30 * US_PER_S) /* the rule's "for" */
-enum { WAITS = 0, OK = 200, BAD_REQUEST = 400, UNAVAILABLE = 503 };
+#define WHO_IS_MASTER "/_cluster/state/master_node?"
+enum { WAITS = 0, OK = 200, CREATED = 201, BAD_REQUEST = 400, UNAVAILABLE = 503 };
 
 /* ---- reading ---- */
 
-/* Leaves the node's object open. */
-static void begin_node(struct str *body, int node, int life)
+static bool is_booting(int node)
 {
-	bool is_eligible = node < sim->scenario.n_eligible;
+	return sim->world.nodes[node].view.version == 0;
+}
 
-	str_addf(body,
-		 "%s\"id%d\":{\"name\":\"n%d\",\"ephemeral_id\":\"e%d-%d\",\"version\":\"8.19.0\","
-		 "\"roles\":[\"data\"%s]",
-		 str_ends(body->s, "{") ? "" : ",", node + 1, node + 1, node + 1, life,
-		 is_eligible ? ",\"master\"" : "");
+static bool asks_for(const struct request *request, const char *field)
+{
+	const char *filter = strstr(request->path, "filter_path=");
+
+	return !filter || strstr(filter, field);
+}
+
+/* Returns what must precede the next member of the open object. */
+static const char *separator(const struct str *body)
+{
+	return str_ends(body->s, "{") ? "" : ",";
+}
+
+/* Adds a member to the open object, unless the request's filter_path lacks this field. */
+#define add_field(body, request, field, format, ...)                                               \
+	(asks_for(request, field) ? str_addf(body, "%s" format, separator(body), ##__VA_ARGS__)    \
+				  : (void)0)
+
+static const char *roles_of(int node)
+{
+	return node < sim->scenario.n_eligible ? "[\"data\",\"master\"]" : "[\"data\"]";
 }
 
 static void add_ids(struct str *body, const char *key, voter_set nodes, bool has_names)
@@ -43,12 +59,12 @@ static void add_ids(struct str *body, const char *key, voter_set nodes, bool has
 static void add_members(struct str *body, const struct view *view)
 {
 	str_add(body, "\"nodes\":{");
-	each_node (i) {
-		if (!view->lives[i])
-			continue;
-		begin_node(body, i, view->lives[i]);
-		str_add(body, "}");
-	}
+	each_node (i)
+		if (view->lives[i])
+			str_addf(body,
+				 "%s\"id%d\":{\"name\":\"n%d\",\"ephemeral_id\":\"e%d-%d\","
+				 "\"version\":\"8.19.0\",\"roles\":%s}",
+				 separator(body), i + 1, i + 1, i + 1, view->lives[i], roles_of(i));
 	str_add(body, "},");
 }
 
@@ -56,25 +72,36 @@ static void add_state(struct str *body, const struct request *request)
 {
 	struct node *n = &sim->world.nodes[request->node];
 	const struct view *view = &n->view;
+	voter_set voters = is_booting(request->node) ? 0 : view->voters;
 
-	n->is_polled |= strstr(request->path, "metadata") != NULL;
-	str_addf(body, "{\"cluster_uuid\":\"sim\",\"version\":%d,\"state_uuid\":\"s%d\",",
-		 view->version, view->version);
 	if (view->master == NO_NODE)
-		str_add(body, "\"master_node\":null,");
+		str_add(body, "{\"cluster_uuid\":\"sim\",\"master_node\":null");
 	else
-		str_addf(body, "\"master_node\":\"id%d\",", view->master + 1);
+		str_addf(body, "{\"cluster_uuid\":\"sim\",\"master_node\":\"id%d\"",
+			 view->master + 1);
+	if (str_starts(request->path, WHO_IS_MASTER)) {
+		str_add(body, "}");
+		return;
+	}
+	n->is_polled = true;
+	str_addf(body, ",\"version\":%d,\"state_uuid\":\"s%d\",", view->version, view->version);
 	if (strstr(request->path, "nodes"))
 		add_members(body, view);
 	str_addf(body, "\"metadata\":{\"cluster_coordination\":{\"term\":%d", view->term);
-	add_ids(body, "last_committed_config", view->voters, false);
-	add_ids(body, "last_accepted_config", view->voters, false);
+	add_ids(body, "last_committed_config", voters, false);
+	add_ids(body, "last_accepted_config", voters, false);
 	add_ids(body, "voting_config_exclusions", view->excluded, true);
 	str_add(body, "}}}");
 }
 
-static void add_health(struct str *body, const struct view *view)
+static void add_count(struct str *body, const struct request *request, const char *field, int n)
 {
+	add_field(body, request, field, "\"%s\":%d", field, n);
+}
+
+static void add_health(struct str *body, const struct request *request)
+{
+	const struct view *view = &sim->world.nodes[request->node].view;
 	const char *status = "green";
 	int n_listed = 0;
 
@@ -84,42 +111,58 @@ static void add_health(struct str *body, const struct view *view)
 		status = "red";
 	else if (view->n_unassigned || view->n_initializing)
 		status = "yellow";
-	str_addf(body,
-		 "{\"status\":\"%s\",\"number_of_nodes\":%d,\"number_of_data_nodes\":%d,"
-		 "\"active_shards\":%d,\"initializing_shards\":%d,\"unassigned_shards\":%d}",
-		 status, n_listed, n_listed, view->n_started, view->n_initializing,
-		 view->n_unassigned);
+	str_add(body, "{");
+	add_field(body, request, "status", "\"status\":\"%s\"", status);
+	add_count(body, request, "number_of_nodes", n_listed);
+	add_count(body, request, "number_of_data_nodes", n_listed);
+	add_count(body, request, "active_shards", view->n_started);
+	add_count(body, request, "initializing_shards", view->n_initializing);
+	add_count(body, request, "unassigned_shards", view->n_unassigned);
+	str_add(body, "}");
 }
 
-/* Closes the node's object. */
-static void add_description(struct str *body, int node)
+static void add_description(struct str *body, const struct request *request, int node)
 {
 	int64_t uptime_us = sim->world.now_us - sim->world.nodes[node].started_us;
 
-	str_addf(body, ",\"host\":\"n%d\",\"ip\":\"2001:db8::%d\"", node + 1, node + 1);
-	str_addf(body, ",\"http\":{\"publish_address\":\"n%d:9200\"}", node + 1);
-	str_add(body, ",\"build_flavor\":\"default\",\"build_type\":\"tar\"");
-	str_add(body, ",\"fs\":{\"data\":[{\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}");
-	str_add(body, ",\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
-	str_addf(body, ",\"jvm\":{\"version\":\"21\",\"pid\":%d,\"uptime_in_millis\":%lld}}",
-		 world_pid(node), (long long)(uptime_us / US_PER_MS));
+	str_addf(body, "%s\"id%d\":{", separator(body), node + 1);
+	add_field(body, request, "*.name", "\"name\":\"n%d\"", node + 1);
+	add_field(body, request, "*.version", "\"version\":\"8.19.0\"");
+	add_field(body, request, "*.roles", "\"roles\":%s", roles_of(node));
+	add_field(body, request, "*.host", "\"host\":\"n%d\"", node + 1);
+	add_field(body, request, "*.ip", "\"ip\":\"2001:db8::%d\"", node + 1);
+	add_field(body, request, "*.http", "\"http\":{\"publish_address\":\"n%d:9200\"}", node + 1);
+	add_field(body, request, "*.build_flavor", "\"build_flavor\":\"default\"");
+	add_field(body, request, "*.build_type", "\"build_type\":\"tar\"");
+	add_field(body, request, "*.fs",
+		  "\"fs\":{\"data\":[{\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}");
+	add_field(body, request, "*.settings.path",
+		  "\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
+	add_field(body, request, "*.jvm", "\"jvm\":{");
+	add_field(body, request, "*.jvm.version", "\"version\":\"21\"");
+	add_field(body, request, "*.jvm.pid", "\"pid\":%d", world_pid(node));
+	add_field(body, request, "*.jvm.uptime", "\"uptime_in_millis\":%lld",
+		  (long long)(uptime_us / US_PER_MS));
+	str_add(body, asks_for(request, "*.jvm") ? "}}" : "}");
 }
 
 /* A node asks the members that it knows. */
-static void add_nodes(struct str *body, int asked, bool is_local)
+static void add_nodes(struct str *body, const struct request *request)
 {
 	const struct world *w = &sim->world;
+	bool is_local = strstr(request->path, "/_local");
+	int asked = request->node;
 
-	str_add(body, "{\"cluster_name\":\"sim\",\"nodes\":{");
+	str_add(body, "{\"nodes\":{");
 	each_node (i) {
 		bool is_known = w->nodes[asked].view.lives[i] == w->nodes[i].life;
 
-		if (i != asked && (is_local || !is_known || !world_reaches(asked, i)))
-			continue;
-		begin_node(body, i, w->nodes[i].life);
-		add_description(body, i);
+		if (i == asked || (!is_local && is_known && world_reaches(asked, i)))
+			add_description(body, request, i);
 	}
-	str_add(body, "}}");
+	str_add(body, "}");
+	add_field(body, request, "cluster_name", "\"cluster_name\":\"sim\"");
+	str_add(body, "}");
 }
 
 static void add_documents(struct str *body, const char *ids)
@@ -150,7 +193,12 @@ static bool reaches_master(int node)
 
 	if (master == NO_NODE || master != sim->world.state.master)
 		return false;
-	return world_reaches(node, master) && !sim->world.nodes[master].is_frozen;
+	return world_reaches(node, master);
+}
+
+static int wait_for_master(const struct request *request)
+{
+	return request->waited_us < MASTER_TIMEOUT_US ? WAITS : UNAVAILABLE;
 }
 
 /* A change is acknowledged once every member has applied it. */
@@ -205,13 +253,12 @@ static int change(const struct request *request, struct str *body)
 	struct view *state = &sim->world.state;
 
 	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
-	if (!reaches_master(request->node))
-		return request->waited_us < MASTER_TIMEOUT_US ? WAITS : UNAVAILABLE;
+	if (!reaches_master(request->node) || sim->world.nodes[state->master].is_frozen)
+		return wait_for_master(request);
 	if (str_starts(request->path, "/_cluster/settings"))
 		return change_settings(request, body);
 	if (!str_starts(request->path, "/_cluster/voting_config_exclusions"))
 		return BAD_REQUEST;
-	str_add(body, "{}");
 	if (str_same(request->method, "POST"))
 		return exclude(request);
 	world_note("include", NO_NODE);
@@ -220,13 +267,43 @@ static int change(const struct request *request, struct str *body)
 	return OK;
 }
 
+/* ---- any request ---- */
+
+static bool is_blocked(const struct request *request)
+{
+	if (strstr(request->path, "/_doc/"))
+		return sim->world.nodes[request->node].view.master == NO_NODE;
+	return is_booting(request->node) &&
+	       (str_starts(request->path, WHO_IS_MASTER) || strstr(request->path, "/_search"));
+}
+
+static int read_settings(const struct request *request, struct str *body)
+{
+	const char *settings = sim->world.settings;
+
+	if (!strstr(request->path, "local=true") && !reaches_master(request->node))
+		return wait_for_master(request);
+	if (asks_for(request, "persistent"))
+		str_add(body, settings[0] ? settings : "{\"persistent\":{}}");
+	else
+		str_add(body, "{}");
+	return OK;
+}
+
+static int refuse(struct str *body)
+{
+	str_add(body, "{\"error\":{\"type\":\"cluster_block_exception\"}}");
+	return UNAVAILABLE;
+}
+
 int answers_respond(const struct request *request, struct str *ret_body)
 {
-	const struct world *w = &sim->world;
 	const char *path = request->path;
 
 	if (request->node == NO_NODE)
 		add_alerts(ret_body);
+	else if (is_blocked(request))
+		return refuse(ret_body);
 	else if (strstr(path, "/_search"))
 		str_add(ret_body, "{\"timed_out\":false,\"_shards\":{\"total\":3,\"successful\":3},"
 				  "\"hits\":{\"total\":{\"value\":100}}}");
@@ -240,12 +317,12 @@ int answers_respond(const struct request *request, struct str *ret_body)
 	else if (str_starts(path, "/_cluster/state"))
 		add_state(ret_body, request);
 	else if (str_starts(path, "/_cluster/health"))
-		add_health(ret_body, &w->nodes[request->node].view);
+		add_health(ret_body, request);
 	else if (str_starts(path, "/_cluster/settings"))
-		str_add(ret_body, w->settings[0] ? w->settings : "{\"persistent\":{}}");
+		return read_settings(request, ret_body);
 	else if (str_starts(path, "/_nodes") && !strstr(path, "/shutdown"))
-		add_nodes(ret_body, request->node, strstr(path, "/_local"));
+		add_nodes(ret_body, request);
 	else
 		return BAD_REQUEST;
-	return OK;
+	return strstr(path, "/_doc/") ? CREATED : OK;
 }
