@@ -1,6 +1,6 @@
 /* simulate [--all-occur] FIRST[-LAST]: drills these seeds, and prints each rule that one has
  * broken. A single seed also tells its story. With --all-occur, it fails unless every fault,
- * target, event and outcome has occurred. */
+ * target, event and outcome has occurred. For simulate --answer, see console.c. */
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <ftw.h>
@@ -143,12 +143,16 @@ int __wrap_main(int argc, char **argv)
 	long first_seed, last_seed;
 	int n_missing = 0;
 
+	setvbuf(stdout, NULL, _IOLBF, 0);
+	if (argc == 2 && strcmp(argv[1], "--answer") == 0) {
+		sim = share(sizeof *sim);
+		return console_serve();
+	}
 	if (argc != (must_all_occur ? 3 : 2) ||
 	    !read_seeds(argv[argc - 1], &first_seed, &last_seed)) {
 		fprintf(stderr, "usage: simulate [--all-occur] FIRST[-LAST]\n");
 		return 2;
 	}
-	setvbuf(stdout, NULL, _IOLBF, 0);
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
 	sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
 	tally->next_seed = first_seed;

@@ -15,6 +15,7 @@
  *   commands.c  stands in for ssh, hooks and checks
  *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c
+ *   console.c   lets a test compare these responses with those of real nodes
  *
  * Each verb runs in a child process. struct sim is in shared memory, so it outlives a kill -9. */
 #ifndef REJOIN_TESTS_SIM_SIM_H
@@ -312,5 +313,9 @@ struct request {
 };
 /* Returns the HTTP status, or 0 while the node keeps the request waiting. */
 int answers_respond(const struct request *request, struct str *ret_body);
+
+/* ---- console.c ---- */
+
+int console_serve(void); /* Returns the exit code. */
 
 #endif
