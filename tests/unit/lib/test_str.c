@@ -26,14 +26,16 @@ static void grows_and_stays_terminated(void **state)
 
 static void format_longer_than_the_memory(void **state)
 {
-	struct str s = STR_INIT;
-
 	(void)state;
-	str_add(&s, "x");
-	str_addf(&s, "%500d|", 1);
-	assert_int_equal(s.n, 502);
-	assert_string_equal(s.s + 500, "1|");
-	str_done(&s);
+	for (int width = 1; width <= 500; width++) {
+		struct str s = STR_INIT;
+
+		str_add(&s, "x");
+		str_addf(&s, "%*d|", width, 1);
+		assert_int_equal(s.n, width + 2);
+		assert_string_equal(s.s + width, "1|");
+		str_done(&s);
+	}
 }
 
 static void take_gives_the_text_away(void **state)
