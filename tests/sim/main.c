@@ -1,6 +1,7 @@
 /* simulate [--all-occur] FIRST[-LAST]: drills these seeds, and prints each rule that one has
  * broken. A single seed also tells its story. With --all-occur, it fails unless every fault,
  * target, event and outcome has occurred. For simulate --answer, see console.c. */
+#include "lib/crypto/hash.h"
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <ftw.h>
@@ -136,6 +137,16 @@ static bool read_seeds(const char *text, long *ret_first, long *ret_last)
 	return !*end && *ret_first > 0 && *ret_last >= *ret_first;
 }
 
+/* What is done here need not be done again by each verb. */
+static void prepare_libraries(void)
+{
+	char hex[HASH_HEX_SIZE];
+
+	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
+	sqlite3_initialize();
+	hash_sha256_hex("", 0, hex);
+}
+
 int __wrap_main(int argc, char **argv)
 {
 	bool must_all_occur = argc == 3 && strcmp(argv[1], "--all-occur") == 0;
@@ -153,8 +164,7 @@ int __wrap_main(int argc, char **argv)
 		fprintf(stderr, "usage: simulate [--all-occur] FIRST[-LAST]\n");
 		return 2;
 	}
-	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
-	sqlite3_config(SQLITE_CONFIG_SINGLETHREAD);
+	prepare_libraries();
 	tally->next_seed = first_seed;
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;

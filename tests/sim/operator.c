@@ -11,6 +11,7 @@
 #define PASSWORD "sesame-4711"
 
 int __real_main(int argc, char **argv);
+__attribute__((weak)) void __lsan_do_leak_check(void); /* NULL without sanitizers */
 
 /* A sanitizer's finding must not look like exit code 1 of a verb. */
 const char *__asan_default_options(void)
@@ -26,12 +27,17 @@ const char *__ubsan_default_options(void)
 static void become_rejoin(const char *const *argv)
 {
 	char *words[16] = {0};
-	int argc = 0;
+	int argc = 0, exit_code;
 
 	for (; argv[argc]; argc++)
 		words[argc] = (char *)argv[argc];
 	output_begin();
-	exit(__real_main(argc, words));
+	exit_code = __real_main(argc, words);
+	/* Only the search for leaks is worth the time that the libraries take to clean up. */
+	if (__lsan_do_leak_check)
+		exit(exit_code);
+	fflush(stdout);
+	_exit(exit_code);
 }
 
 #define rejoin(...) run_verb((const char *const[]){"rejoin", __VA_ARGS__, NULL})
