@@ -6,6 +6,7 @@
     nodes   how many there are; default: 3
     other   which of the survivors it happens to, counted from 0; default: the last
     yellow  1: one shard copy is unassigned from the start
+    alone   the name of a node that reaches no other
     terse   1: the cluster state has no versions and roles, as that of OpenSearch
     seed    chooses anomaly, phase, nodes and other at random, from those that must end a drill
 
@@ -247,7 +248,7 @@ class Cluster:
 
     def reached_by(self, node):
         is_apart = given.get("anomaly") == "apart" and not self.may_elect
-        return [node] if is_apart or node.is_booting else self.live()
+        return [node] if is_apart or node.is_booting or node.name == given.get("alone") else self.live()
 
     def state(self, node):
         members = self.members_of(node)

@@ -103,11 +103,14 @@ static const struct falsehood {
 	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
 	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
 	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
+	/* A node that was only silent may be removed just as the fault ends. */
 	{RULE_FACTS_HOLD, NODE_AWAY,
-	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
+	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1) AND "
+	 "trial_id IN (SELECT trial_id FROM step WHERE role = 'ends')"},
 	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
 	 "loss WHERE survived < predicted"},
-	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES),
+	/* The target may crash between its last poll and its stop. */
+	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES) | EVENT(SECOND_CRASH),
 	 "step JOIN node USING (node_id) WHERE gone_hi_us AND "
 	 "NOT has_exited(name, gone_lo_us, gone_hi_us)"},
 	{RULE_FACTS_HOLD, EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH),

@@ -26,6 +26,7 @@ finds() {
         "ok node n2 can be stopped and started from here: its pid is $(cat "$sim/pid-n2")"
     [[ $output != *"cluster start"* && $output != *"!!"* ]]
     [ "${lines[-1]}" = "ready: the drill can begin" ]
+    grep '_has_privileges .*"cluster:admin/settings/update"]' "$sim/requests"
 }
 
 @test "a status command that does not work, and another drill's mark" {

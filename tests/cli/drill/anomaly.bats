@@ -104,3 +104,11 @@ teardown() { cluster_end; }
     [ "$code" -eq 0 ]
     [ "$(awk '$2 == "asked" { print $3, $4 }' log | sort -u | xargs)" = 'n2 id-n2,id-n3 n3 id-n2,id-n3' ]
 }
+
+# bats test_tags=slow
+@test "one survivor that reaches nobody does not end an election for which the others have a quorum" {
+    cluster anomaly=long_election nodes=5 alone=n5
+    drill --set trials=1
+    [ "$code" -eq 0 ]
+    grep ' asked n5 ' log
+}

@@ -181,6 +181,8 @@ END
 }
 
 @test "a newer template is refused, a cordoned machine is a warning, and a missing right is neither" {
+    run -0 rejoin check pods.yml --connect
+    [[ $output == *"ok no newer pod template is waiting"*"ok no pod is on a cordoned machine"* ]]
     echo n-2 > "$sim/revision"
     touch "$sim/cordoned"
     run -3 rejoin check pods.yml --connect

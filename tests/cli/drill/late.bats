@@ -11,7 +11,7 @@ setup() {
 #!/bin/sh
 # stop FOLDER NODE: like systemctl, it asks for the end, and waits; who kills it does not take that back.
 # FOLDER/comes says after how many seconds the end comes; without that file, it never does.
-echo "$2" >> stops
+(cd "$1" && echo "$2: $(echo pid-*) $(cat pid-* | paste -sd ' ')") >> stops
 [ ! -e "$1/comes" ] || setsid sh -c "sleep $(cat "$1/comes"); rm -f '$1/up-$2'" > /dev/null 2>&1 &
 sleep 60
 END
@@ -28,11 +28,23 @@ teardown() { sim_end; }
 
 n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 
+@test "after a time-out of the stop command, the next node is stopped once this one is a new process" {
+    echo 8 > "$sim/comes"
+    run -1 rejoin run late.yml --yes --db d.sqlite --set trials=2
+    echo "$output"
+    cat stops
+    [[ $output == *"stop n1: stop: timed out after 1s and was stopped; n1 may still end: waiting for up to 1m"* ]]
+    [ "$(sed -n 1p stops)" = "n1: pid-n1 pid-n2 pid-n3 5001001 5002001 5003001" ]
+    [[ $(sed -n 2p stops) == "n2: pid-n1 pid-n2 pid-n3 5001002 5002001 5003001" ]]
+    all_up
+    [ "$(n_open)" = 0 ]
+    rejoin verify d.sqlite
+}
+
 @test "a stop that does not come in time ends the run, and heal waits for it" {
     echo 20 > "$sim/comes"
     run -5 rejoin run late.yml --yes --db d.sqlite --set trials=2 --set limits.rejoin=2s
     echo "$output"
-    [[ $output == *"n1 may still end: waiting for up to 2s"* ]]
     [[ $output == *"error: stop n1: stop: timed out after 1s and was stopped; n1 may still end because of that; 'rejoin heal' waits for that; then continue with 'rejoin run --resume'" ]]
     [ "$(wc -l < stops)" -eq 1 ]
     all_up
@@ -52,6 +64,17 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
     run -0 rejoin heal d.sqlite
     echo "$output"
     [ "$output" = "session 1: node n1: stop undone" ]
+}
+
+@test "a signal does not make heal record a node as back that may still end" {
+    run -5 rejoin run late.yml --yes --db d.sqlite --set limits.rejoin=2s
+    rejoin heal d.sqlite 2> said 3>&- &
+    local healer=$! code=0
+    wait_for grep -q 'may still end it' said
+    kill -TERM "$healer"
+    wait "$healer" || code=$?
+    [ "$code" -eq 5 ]
+    [ "$(n_open)" = 1 ]
 }
 
 @test "a stop command that fails is over: nobody waits for it" {

@@ -70,3 +70,10 @@ teardown() { sim_end; }
     [ "$status" -eq 1 ]
     [[ $output == *"limits.max_downtime w"* ]]
 }
+
+@test "no trial begins if one as long as the worst so far would exceed limits.max_downtime" {
+    local stop="touch $sim/masterless; rm $sim/up-{node}; (sleep 5; rm $sim/masterless) > /dev/null 2>&1 &"
+    run -1 rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 --set limits.max_downtime=8s \
+        --set "cluster.command.stop=[sh, -c, '$stop']"
+    [ "$(sqlite3 d.sqlite 'SELECT count(*) FROM trial')" = 1 ]
+}

@@ -97,6 +97,15 @@ refused() {
     refused "cluster 3-master-eligible: node 3 is n3, but the recording has n9"
 }
 
+@test "a run that is refused leaves a finished study as it was sealed" {
+    record > /dev/null
+    sqlite3 d.sqlite .dump > before
+    touch "$sim/need-auth"
+    run record --resume --set trials=4
+    [ "$status" -eq 3 ]
+    sqlite3 d.sqlite .dump | cmp - before
+}
+
 @test "a mark that the study itself has left on the cluster does not keep it out" {
     record > /dev/null
     curl -fsS -X PUT "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | head -n1)/_cluster/settings" \

@@ -93,6 +93,17 @@ watches_on() { grep -q "still watching" said; }
     grep -E 'UTC: n3 came back, n1 stayed master$' events
 }
 
+@test "a cluster that stays unhealthy is no new event" {
+    rejoin watch --hosts "$hosts" --db d.sqlite --settle 1s --set limits.rejoin=1s 2> said 3>&- &
+    pid=$!
+    wait_for is_watching
+    rm "$sim/up-n3"
+    wait_for grep -q 'the cluster is not healthy' said
+    were_asked 8
+    ends_watch "$pid"
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM incident WHERE kind = 'under_way'")" = 0 ]
+}
+
 # ends_watch PID: as ^C does
 ends_watch() {
     kill -INT "$1"

@@ -114,3 +114,18 @@ killed_during() {
     [ "$mark_after" = "$own_mark" ]
     run ! marks
 }
+
+@test "a node that was dealt with by hand still gets its vote back" {
+    killed d.sqlite --set factors.fault=handover
+    : > "$sim/requests"
+    touch "$sim/up-n1"
+    rejoin heal d.sqlite --done n1
+    grep 'DELETE /_cluster/voting_config_exclusions' "$sim/requests"
+}
+
+@test "a node that responds with 403 is not said to be down" {
+    killed d.sqlite --set limits.rejoin=1s
+    echo '{"/_cluster/health": 403}' > "$sim/responses"
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"it runs, but refuses the credentials"* ]]
+}
