@@ -69,6 +69,7 @@ static void count_joins_and_drops(const struct track *t, const struct track_node
 				  struct track_counts *counts)
 {
 	const struct snapshot *view = observer->view_before;
+	bool has_left[TRACK_MAX_NODES] = {false};
 	int n_joins = 0, n_drops = 0;
 
 	vec_for (c, &t->view_changes) {
@@ -77,12 +78,16 @@ static void count_joins_and_drops(const struct track *t, const struct track_node
 		track_each_victim (victim, t) {
 			const char *old_id = live_process_in(t, view, victim);
 			const char *new_id = live_process_in(t, c->to, victim);
+			/* The first removal is the fault's own, even if it is seen late. */
+			bool is_drop =
+				old_id && (has_left[victim->ordinal] || t->steps.is_before_1_5);
 
+			has_left[victim->ordinal] |= !old_id || !str_same(old_id, new_id);
 			if (!is_after_return(t, c->at) || str_same(old_id, new_id))
 				continue;
 			if (new_id)
 				n_joins++;
-			if (old_id)
+			if (is_drop)
 				n_drops++;
 		}
 		view = c->to;

@@ -89,11 +89,12 @@ static const struct falsehood {
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none'"},
-	/* An event of a watch lasts until no poll has failed or shown red for --settle, or the
+	/* An event of a watch lasts until no poll has failed for --settle, or the
 	   watch ends. */
 	{RULE_PLAN_IS_DONE, 0,
-	 "trial JOIN health_poll USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
-	 "status < 2 AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT max(trial_id) "
+	 "trial JOIN sample USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
+	 "snapshot_id IS NULL AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT "
+	 "max(trial_id) "
 	 "FROM trial)"},
 
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
@@ -103,10 +104,8 @@ static const struct falsehood {
 	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
 	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
 	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
-	/* A node that was only silent may be removed just as the fault ends. */
 	{RULE_FACTS_HOLD, NODE_AWAY,
-	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1) AND "
-	 "trial_id IN (SELECT trial_id FROM step WHERE role = 'ends')"},
+	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
 	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
 	 "loss WHERE survived < predicted"},
 	/* The target may crash between its last poll and its stop. */
