@@ -48,8 +48,7 @@ static void on_event(void *arg, const struct driver_event *event)
 	}
 }
 
-/* If the fault was a partition, the nodes of the steps were its one side. Other faults ignore this.
- */
+/* The nodes of the steps were one side of a partition. Other faults ignore this. */
 static void note_side_of_partition(const struct healer *h, struct driver *driver)
 {
 	vec_for (step, &h->steps)

@@ -15,8 +15,9 @@ struct open_step {
 	enum action action;
 	bool may_come; /* it may still end the node, as far as the recording knows */
 	struct retry undo;
-	bool is_needless; /* The undo has failed, but the fault is gone. */
-	char *error;	  /* why the first attempt has failed; NULL: it has not */
+	int64_t first_version; /* of a cluster state that the node has shown to heal; 0: none yet */
+	bool is_needless;      /* The undo has failed, but the fault is gone. */
+	char *error;	       /* why the first attempt has failed; NULL: it has not */
 };
 
 struct healer {

@@ -25,6 +25,8 @@ enum presence presence_of(struct http *http, const struct driver *driver, int no
 bool presence_is_younger(struct http *http, const struct driver *driver, int node, int64_t age_us);
 
 bool presence_has_master(struct http *http, const struct driver *driver); /* as any node says */
+/* Returns the version of the last cluster state that the node has applied; 0: it does not say. */
+int64_t presence_state_version(struct http *http, const struct driver *driver, int node);
 
 /* True if the node has reached every node of the plan just now. */
 bool presence_reaches_all(struct http *http, const struct driver *driver, int node);

@@ -47,8 +47,8 @@ static const char *advice_for(enum presence presence)
 }
 
 /* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until then, the
- * node looks like a member, but no change reaches it. */
-static bool is_reached(const struct healer *h, const struct open_step *step)
+ * node looks like a member, but no change reaches it. Returns true if one does. */
+static bool try_to_reach(const struct healer *h, struct open_step *step)
 {
 	if (!action_leaves_http(step->action))
 		return true;
@@ -56,11 +56,17 @@ static bool is_reached(const struct healer *h, const struct open_step *step)
 	if (step->action == ACTION_CUT &&
 	    !presence_reaches_other_side(h->http, h->address_book, step->node))
 		return false;
-	return claim_reaches_all(h->http, h->address_book, h->store, h->session_id);
+	if (!step->first_version)
+		step->first_version = presence_state_version(h->http, h->address_book, step->node);
+	if (!step->first_version ||
+	    !claim_reaches_all(h->http, h->address_book, h->store, h->session_id))
+		return false;
+	/* The master may have removed the node, which does not know that yet. */
+	return presence_state_version(h->http, h->address_book, step->node) > step->first_version;
 }
 
 /* An undo fails if there is nothing to undo, as 'iptables -D' and 'fsfreeze -u' do. */
-static bool fault_is_gone(const struct healer *h, const struct open_step *step)
+static bool fault_is_gone(const struct healer *h, struct open_step *step)
 {
 	str_auto struct str why = STR_INIT;
 
@@ -72,7 +78,7 @@ static bool fault_is_gone(const struct healer *h, const struct open_step *step)
 	/* The other questions take long, and the next attempt waits for them. */
 	if (presence_of(h->http, h->address_book, step->node, &why) != PRESENCE_MEMBER)
 		return false;
-	if (!is_reached(h, step))
+	if (!try_to_reach(h, step))
 		return false;
 	/* A mend that has failed may have done half of its work. */
 	if (step->action == ACTION_CUT &&
@@ -112,14 +118,13 @@ static void try_to_undo(struct healer *h, struct open_step *step, struct stay_ve
 }
 
 /* Looks at the node of an undone step, and updates its verdict. */
-static void judge_step(const struct healer *h, const struct open_step *step,
-		       struct stay_verdict *verdict)
+static void judge_step(const struct healer *h, struct open_step *step, struct stay_verdict *verdict)
 {
 	str_auto struct str why = STR_INIT;
 	enum presence presence = presence_of(h->http, h->address_book, step->node, &why);
 	bool is_missing = !is_back(h, step->node, presence);
 	bool has_come = !is_missing && verdict->state == STAY_MISSING && !step->is_needless;
-	bool is_in_doubt = has_come && !is_reached(h, step);
+	bool is_in_doubt = has_come && !try_to_reach(h, step);
 	bool may_end = !is_missing && may_still_end_node(h, step);
 
 	if (loop_interrupted(h->loop))
