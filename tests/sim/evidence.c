@@ -68,6 +68,7 @@ static const struct {
 	{"exit 255", EVENT(SSH_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
 	{"the driver did not respond", EVENT(COMMAND_HANGS)},
+	{"has not returned", EVENT(COMMAND_HANGS)},
 	{"shard copies did not come back", NODE_AWAY | EVENT(COPY_LOST)},
 	{"check shop failed", EVENT(CHECK_FAILS)},
 	{"a required probe failed", EVENT(CHECK_FAILS)},

@@ -116,8 +116,9 @@ static const struct falsehood {
 	 "step WHERE role = 'returns' AND gone_hi_us"},
 
 	{RULE_FACTS_HOLD, 0,
-	 "incident WHERE kind IN ('bad_answer', 'address_changed', 'proxy_answered', 'clock_step', "
-	 "'still_recovering')"},
+	 "incident WHERE kind IN ('bad_answer', 'address_changed', 'proxy_answered', "
+	 "'clock_step')"},
+	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},
 	{RULE_FACTS_HOLD, 0,
 	 INCIDENT("stop_delayed") " AND NOT EXISTS (SELECT 1 FROM fault WHERE trial_id = "
 				  "incident.trial_id AND NOT has_exited(name, issued_us, issued_us "

@@ -181,8 +181,8 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 				  last_us(time, KIND(EXIT), time->base_us, time->stopped_us) +
 					  time->lo_us,
 				  time->stopped_us + time->hi_us);
-	/* The time in which a node went on after its stop does not count. */
-	if (time->is_late && holds_from_moment(time, KIND(EXIT), ends))
+	/* After a delayed stop, times count from the node's last answer. */
+	if (time->is_late && holds_from_moment(time, KIND(EXIT) | KIND(SILENT), ends))
 		return true;
 	/* What is "at most" may have happened just before, since the last poll. */
 	return has_moment(ends, time->origin_us + (time->lo_us ? time->lo_us : -POLL_US),
