@@ -156,6 +156,8 @@ static struct track *feed_track(const struct trial_rows *rows, const struct witn
 			track_steps(track)->start_issued_us = done_us - s->took_us;
 			phase = NODES_BACK;
 		}
+		if (phase == NODES_AWAY && v->lost[s->node] && !s->view)
+			track_steps(track)->silent_until_us = done_us - s->took_us;
 		if (phase == BEFORE_LOSS && s->view && (s->view->master_id || !v->before))
 			v->before = s->view;
 		track_add_sample(track, rows->base_us, s);
