@@ -149,6 +149,12 @@ static const struct definition {
 	{"redundancy", KIND(STATE_SHOWN) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 };
 
+/* What is "at most" may have happened just before its origin, since the last poll. */
+static int64_t least_us(const struct stored_time *time)
+{
+	return time->lo_us ? time->lo_us : -POLL_US;
+}
+
 /* True if the interval holds from any moment of these kinds in its trial. */
 static bool holds_from_moment(const struct stored_time *time, unsigned origins, unsigned ends)
 {
@@ -156,7 +162,7 @@ static bool holds_from_moment(const struct stored_time *time, unsigned origins, 
 
 	for (int i = 0; i < w->n_moments && w->moments[i].us <= time->end_us; i++)
 		if (origins & 1U << w->moments[i].kind && w->moments[i].us >= time->base_us &&
-		    has_moment(ends, w->moments[i].us + time->lo_us,
+		    has_moment(ends, w->moments[i].us + least_us(time),
 			       w->moments[i].us + time->hi_us))
 			return true;
 	return false;
@@ -184,9 +190,7 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 	/* After a delayed stop, times count from the node's last answer. */
 	if (time->is_late && holds_from_moment(time, KIND(EXIT) | KIND(SILENT), ends))
 		return true;
-	/* What is "at most" may have happened just before, since the last poll. */
-	return has_moment(ends, time->origin_us + (time->lo_us ? time->lo_us : -POLL_US),
-			  time->origin_us + time->hi_us);
+	return has_moment(ends, time->origin_us + least_us(time), time->origin_us + time->hi_us);
 }
 
 /* ---- the recording ---- */
