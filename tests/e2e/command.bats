@@ -59,6 +59,23 @@ checks() {
     for node in 1 2 3; do [ "$("$SERVICE" status "n$node")" = "${pids[node - 1]}" ]; done
 }
 
+@test "after a cut that the cluster has not noticed, a mend passes only if it has worked" {
+    may_cut || skip "cutting a node off needs root and iptables"
+    local short=(--yes --set factors.target=non_master --set factors.for=500ms)
+    await cluster_is_green
+    service_plan partition
+    rejoin run plan.yml "${short[@]}" --db works.sqlite
+    # The first mend does nothing.
+    run rejoin run plan.yml "${short[@]}" --db drill.sqlite --set trials=2 --set limits.rejoin=2s \
+        --set "cluster.command.mend=[sh, -c, 'mkdir once || $SERVICE mend {node}']"
+    echo "$output"
+    [ "$status" -eq 1 ]
+    [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = no_rejoin ]
+    [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind = 'left_worse'")" -eq 0 ]
+    [ "$(sql drill.sqlite "$OPEN")" -eq 0 ]
+    await cluster_is_green
+}
+
 @test "a command that fails ends in its own words, and nothing was done" {
     await cluster_is_green
     service_plan stop
