@@ -100,7 +100,8 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
 	 "trial JOIN round USING (trial_id) JOIN node ON node_id = old_master_node_id "
 	 "WHERE NOT was_master(name, fault_us)"},
-	{RULE_FACTS_HOLD, NO_MASTER,
+	/* The only survivor may fall silent before it can show that the new master is lost. */
+	{RULE_FACTS_HOLD, NO_MASTER | EVENT(DEAF_NODE),
 	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
 	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
 	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
