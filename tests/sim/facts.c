@@ -42,8 +42,8 @@ static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **va
  * the trials in shifted do not count from the command that took the node. */
 static const char tables_sql[] =
 	"WITH fault AS (SELECT trial_id, name, ordinal, action, issued_us FROM step "
-	"  JOIN node USING (node_id) WHERE issued_us AND undoes_step_id IS NULL AND role <> "
-	"'nothing'), "
+	"  JOIN node USING (node_id) "
+	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'), "
 	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
 	"  max(was_master(name, issued_us)) AS has_master FROM fault GROUP BY 1), "
 	"done AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
@@ -89,13 +89,11 @@ static const struct falsehood {
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none'"},
-	/* An event of a watch lasts until no poll has failed for --settle, or the
-	   watch ends. */
+	/* An event of a watch lasts until no poll has failed for --settle, or the watch ends. */
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial JOIN sample USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
-	 "snapshot_id IS NULL AND base_us + done_us > end_us - 5e6 AND trial_id < (SELECT "
-	 "max(trial_id) "
-	 "FROM trial)"},
+	 "snapshot_id IS NULL AND base_us + done_us > end_us - 5e6 "
+	 "AND trial_id < (SELECT max(trial_id) FROM trial)"},
 
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
 	 "trial JOIN round USING (trial_id) JOIN node ON node_id = old_master_node_id "
@@ -121,9 +119,8 @@ static const struct falsehood {
 	 "'clock_step')"},
 	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},
 	{RULE_FACTS_HOLD, 0,
-	 INCIDENT("stop_delayed") " AND NOT EXISTS (SELECT 1 FROM fault WHERE trial_id = "
-				  "incident.trial_id AND NOT has_exited(name, issued_us, issued_us "
-				  "+ 1000000))"},
+	 INCIDENT("stop_delayed") " AND trial_id NOT IN (SELECT trial_id FROM fault "
+				  "WHERE NOT has_exited(name, issued_us, issued_us + 1e6))"},
 	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
 	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("did_not_stop")},
