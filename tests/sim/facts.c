@@ -89,10 +89,11 @@ static const struct falsehood {
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none'"},
-	/* An event of a watch lasts until no poll has failed for --settle, or the watch ends. */
+	/* An event of a watch lasts until no poll has failed for --settle, or the watch ends. The
+	 * polls that are under way then may still fail, in the last second of the trial. */
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial JOIN sample USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
-	 "snapshot_id IS NULL AND base_us + done_us > end_us - 5e6 "
+	 "snapshot_id IS NULL AND end_us - base_us - done_us BETWEEN 1.1e6 AND 5e6 "
 	 "AND trial_id < (SELECT max(trial_id) FROM trial)"},
 
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH),
