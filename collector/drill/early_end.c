@@ -54,6 +54,8 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 		danger =
 			mem_strdup("shards are still recovering; go on with --resume when they are "
 				   "done, or raise limits.rejoin for a new drill");
+	if (!danger && !is_last && t->added_copies.n)
+		danger = mem_printf("%s; go on with --resume when they are", t->added_copies.s);
 	if (danger)
 		snprintf(d->stop_reason, sizeof d->stop_reason, "the run ends here, because %.940s",
 			 danger);

@@ -196,11 +196,32 @@ bool open_item_is_urgent(const struct open_item *item)
 	return item->kind == OPEN_ITEM_LEFT || item->kind == OPEN_ITEM_WORSE;
 }
 
+const char *open_items_red_health(const struct model *model)
+{
+	const struct model_incident *first = NULL;
+	size_t n = 0;
+
+	vec_for (study, &model->studies) {
+		vec_for (incident, &study->incident_list) {
+			if (!incident_is(incident->kind, INCIDENT_HEALTH_RED))
+				continue;
+			if (!first)
+				first = incident;
+			n++;
+		}
+	}
+	if (!first)
+		return NULL;
+	return textf("In trial %" PRId64 ", %s%s.", first->trial_id, first->detail,
+		     n > 1 ? textf(" (and in %zu more: see the incidents)", n - 1) : "");
+}
+
 bool open_items_cover_incident(const char *incident_kind)
 {
 	return incident_is(incident_kind, INCIDENT_UNPLANNED) ||
 	       incident_is(incident_kind, INCIDENT_LEFT_WORSE) ||
 	       incident_is(incident_kind, INCIDENT_PROBE_FAILED) ||
+	       incident_is(incident_kind, INCIDENT_HEALTH_RED) ||
 	       incident_is(incident_kind, INCIDENT_STILL_RECOVERING);
 }
 

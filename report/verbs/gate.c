@@ -32,6 +32,7 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	static const char *const heads[] = {"requirement", "set-up", "n",	"value",
 					    "from",	   "to",     "verdict", "reason"};
 	struct integrity integrity = integrity_of(recording);
+	const char *red_health = open_items_red_health(&recording->model);
 	table_auto struct table table = {0};
 
 	table.part_blocks = gate->results.n > recording->grouping.groups.n;
@@ -57,6 +58,8 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	str_addf(ret_text, "\n%s: %zu passed, %zu failed, %zu undecided.\n",
 		 gate_holds(gate) ? "The gate passes" : "The gate does not pass",
 		 gate->n_of[GATE_PASS], gate->n_of[GATE_FAIL], gate->n_of[GATE_UNDECIDED]);
+	if (red_health)
+		text_add_wrapped(ret_text, out_columns(), "", red_health);
 	str_addf(ret_text,
 		 "from, to: 95 %% interval; for quantiles, widened by the measurement error; for "
 		 "counts, min and max,\n"
@@ -94,6 +97,7 @@ static void print_json(const struct recording *recording, const struct gate *gat
 		       struct str *ret_text)
 {
 	struct integrity integrity = integrity_of(recording);
+	const char *red_health = open_items_red_health(&recording->model);
 	json_t *root = json_object(), *results = json_array();
 
 	vec_for (result, &gate->results)
@@ -105,6 +109,8 @@ static void print_json(const struct recording *recording, const struct gate *gat
 				    json_integer((json_int_t)gate->n_of[v]));
 	json_object_set_new(root, "from", json_string(origin_names[recording->model.from]));
 	json_object_set_new(root, "results", results);
+	if (red_health)
+		json_object_set_new(root, "warning", json_string(red_health));
 	json_object_set_new(root, "seal",
 			    json_pack("{sb ss? ss?}", "changed", integrity.is_changed, "warning",
 				      integrity.warning, "checked", integrity.checked));

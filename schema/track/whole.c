@@ -58,11 +58,11 @@ static const char *health_problem(enum health health, enum health least_health)
 {
 	if (health == HEALTH_NONE)
 		return "does not report the cluster's health";
+	if (health >= least_health)
+		return NULL;
 	if (health == HEALTH_RED)
 		return "reports that health is red";
-	if (health < least_health)
-		return "reports that health is yellow: some shards are unassigned";
-	return NULL;
+	return "reports that health is yellow: some shards are unassigned";
 }
 
 /* Returns the first node that shows a problem, and adds that to `problem`; NULL: none does. */

@@ -55,6 +55,7 @@
 	ROW(SEALED_LATER, "sealed_later")                                                          \
 	ROW(CONVERTED, "converted")                                                                \
 	ROW(LEFT_WORSE, "left_worse")                                                              \
+	ROW(HEALTH_RED, "health_red")                                                              \
 	ROW(STILL_RECOVERING, "still_recovering")                                                  \
 	ROW(VOTE_MOVED, "vote_moved")                                                              \
 	ROW(ZONE_AT_RISK, "zone_at_risk")                                                          \

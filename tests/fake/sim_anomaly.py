@@ -7,12 +7,15 @@
     other   which of the survivors it happens to, counted from 0; default: the last
     yellow  1: one shard copy is unassigned from the start
     alone   the name of a node that reaches no other
+    app     what the application does at the first stop: one of APPLICATIONS below; default: nothing
+    starts  for how many seconds a copy is still starting when the cluster has come up
     terse   1: the cluster state has no versions and roles, as that of OpenSearch
     seed    chooses anomaly, phase, nodes and other at random, from those that must end a drill
 
 sim_service stops and starts the nodes, as for sim_cluster.py, and FOLDER/plan.yml is a plan for them. FOLDER/log has a
 line for each stop, start, anomaly and question about certain nodes, with its time on CLOCK_MONOTONIC in
-microseconds. It ends when it is killed or FOLDER is gone.
+microseconds. While FOLDER/no-routing exists, no node shows the routing table. It ends when it is killed or
+FOLDER is gone.
 """
 import http.server
 import json
@@ -50,8 +53,20 @@ HARMLESS = {
     "recovery": ("joined",),  # shard copies recover one after another
     "stuck_recovery": ("joined",),  # the same without progress
     "outage": ("joined",),  # there is no master for a while, although all nodes are up
+    "red_for_a_while": ("elected",),  # health is red until the target is back
+    "late_loss": ("between",),  # a shard copy is lost between two trials
 }
-ELECT_S, BOOT_S, SLOW_S, OUTAGE_S, RECOVER_S, N_COPIES = 0.1, 0.3, 2.5, 1.5, 1.0, 12
+# The states of the copies that an index has afterwards; None deletes it.
+APPLICATIONS = {
+    "creates": ("new", ["STARTED", "STARTED"]),
+    "deletes": ("logs", None),
+    "drops_replica": ("logs", ["STARTED"]),
+    "adds_replica": ("logs", ["STARTED", "STARTED", "UNASSIGNED"]),
+    "creates_yellow": ("new", ["STARTED", "UNASSIGNED"]),
+    "creates_red": ("new", ["UNASSIGNED"]),
+    "creates_slowly": ("new", ["STARTED", "INITIALIZING"]),
+}
+ELECT_S, BOOT_S, SLOW_S, OUTAGE_S, RECOVER_S, N_COPIES = 0.1, 0.3, 2.5, 1.5, 1.0, 10
 LONG_ELECTION_S = 6
 
 folder = sys.argv[1]
@@ -113,7 +128,10 @@ class Cluster:
         self.target, self.has_happened, self.may_elect = None, False, True
         self.is_locked = self.is_red = self.splits = False
         self.n_unassigned, self.n_recovering = int(given.get("yellow", 0)), 0
-        self.settings = {}
+        self.settings, self.indices = {}, {"logs": ["STARTED", "STARTED"]}
+        if "starts" in given:
+            self.n_recovering = 1
+            later(float(given["starts"]), self.recover)
 
     def live(self):
         return [node for node in self.nodes.values() if node.is_up and node.silent_until != float("inf")]
@@ -146,6 +164,7 @@ class Cluster:
         self.members[node.id] = node.member()
         self.settle()
         if node is self.target:
+            self.is_red &= given.get("anomaly") != "red_for_a_while"
             self.reach("joined")
 
     def restart(self, node):
@@ -169,6 +188,8 @@ class Cluster:
             self.may_elect = True
             self.boot(node)
         elif node.is_up:
+            if not self.target and "app" in given:
+                self.indices.update([APPLICATIONS[given["app"]]])
             self.target = self.target or node
             self.lose(node)
         self.reach("start" if is_wanted else "stop")
@@ -208,9 +229,9 @@ class Cluster:
             other.silent_until = time.monotonic() + SLOW_S
         elif anomaly == "password":
             self.is_locked = True
-        elif anomaly == "red":
+        elif anomaly in ("red", "red_for_a_while"):
             self.is_red = True
-        elif anomaly == "lost_copy":
+        elif anomaly in ("lost_copy", "late_loss"):
             self.n_unassigned += 1
         elif anomaly == "new_id":
             self.target.id = "id-new"
@@ -262,14 +283,25 @@ class Cluster:
                 "metadata": {"cluster_coordination": {"term": term, "last_committed_config": voters,
                                                       "last_accepted_config": voters}}}
 
+    def copies(self):
+        """By index, each of one shard. The anomalies happen to shop."""
+        idle = ["UNASSIGNED"] * (self.n_unassigned + len(names) - len(self.members))
+        idle += ["INITIALIZING"] * self.n_recovering
+        others = {name: states for name, states in self.indices.items() if states}
+        return {"shop": ["STARTED"] * (N_COPIES - len(idle)) + idle} | others
+
+    def routing(self):
+        return {"routing_table": {"indices": {name: {"shards": {"0": [{"state": state} for state in states]}}
+                                              for name, states in self.copies().items()}}}
+
     def health(self, node):
-        n_unassigned = self.n_unassigned + len(names) - len(self.members)
-        status = "yellow" if n_unassigned or self.n_recovering else "green"
+        states = sum(self.copies().values(), [])
+        status = "green" if set(states) == {"STARTED"} else "yellow"
         is_red = self.is_red and not os.path.exists(at("mended"))
+        is_red |= any("STARTED" not in each for each in self.copies().values())
         return {"status": "red" if is_red or not self.has_master(node) else status,
-                "number_of_nodes": len(self.members_of(node)),
-                "active_shards": N_COPIES - n_unassigned - self.n_recovering, "unassigned_shards": n_unassigned,
-                "initializing_shards": self.n_recovering}
+                "number_of_nodes": len(self.members_of(node)), "active_shards": states.count("STARTED"),
+                "unassigned_shards": states.count("UNASSIGNED"), "initializing_shards": states.count("INITIALIZING")}
 
     @staticmethod
     def about(nodes):
@@ -291,6 +323,8 @@ class Cluster:
             return 401, {"error": {"reason": "unable to authenticate user [drill]"}}
         if as_server.is_blocked(path, self.has_master(node), node.is_booting):
             return 503, as_server.BLOCKED
+        if path.startswith("/_cluster/state/routing_table"):
+            return (503, as_server.BLOCKED) if os.path.exists(at("no-routing")) else (200, self.routing())
         if path.startswith("/_cluster/state"):
             return 200, self.state(node)
         if path.startswith("/_cluster/health"):
@@ -372,6 +406,7 @@ def write_plan(urls):
 
 if "anomaly" in given and given.get("phase", "stop") not in (ANOMALIES | SLOW_ANOMALIES | HARMLESS)[given["anomaly"]]:
     sys.exit(f"{given['anomaly']} cannot happen in that phase")
+note("ready")
 cluster = Cluster()
 write_plan([listen(each) for each in cluster.nodes.values()])
 while os.path.isdir(folder):

@@ -103,21 +103,22 @@ static void add_health(struct str *body, const struct request *request)
 {
 	const struct view *view = &sim->world.nodes[request->node].view;
 	const char *status = "green";
-	int n_listed = 0;
+	int n_listed = 0, n_of[N_COPY_STATES] = {0};
 
 	each_node (i)
 		n_listed += view->lives[i] != 0;
+	shards_count(view, n_of);
 	if (view->master == NO_NODE)
 		status = "red";
-	else if (view->n_unassigned || view->n_initializing)
+	else if (n_of[COPY_UNASSIGNED] || n_of[COPY_INITIALIZING])
 		status = "yellow";
 	str_add(body, "{");
 	add_field(body, request, "status", "\"status\":\"%s\"", status);
 	add_count(body, request, "number_of_nodes", n_listed);
 	add_count(body, request, "number_of_data_nodes", n_listed);
-	add_count(body, request, "active_shards", view->n_started);
-	add_count(body, request, "initializing_shards", view->n_initializing);
-	add_count(body, request, "unassigned_shards", view->n_unassigned);
+	add_count(body, request, "active_shards", n_of[COPY_STARTED]);
+	add_count(body, request, "initializing_shards", n_of[COPY_INITIALIZING]);
+	add_count(body, request, "unassigned_shards", n_of[COPY_UNASSIGNED]);
 	str_add(body, "}");
 }
 
@@ -290,6 +291,14 @@ static int read_settings(const struct request *request, struct str *body)
 	return OK;
 }
 
+static int read_routing(const struct request *request, struct str *body)
+{
+	if (!reaches_master(request->node))
+		return wait_for_master(request);
+	shards_add_routing(&sim->world.state, body);
+	return OK;
+}
+
 static int refuse(struct str *body)
 {
 	str_add(body, "{\"error\":{\"type\":\"cluster_block_exception\"}}");
@@ -309,9 +318,10 @@ int answers_respond(const struct request *request, struct str *ret_body)
 				  "\"hits\":{\"total\":{\"value\":100}}}");
 	else if (strstr(path, "/_mget"))
 		add_documents(ret_body, request->body);
-	else if (str_starts(path, "/rejoin-drill-") || strstr(path, "/routing_table") ||
-		 strstr(path, "/blocks"))
+	else if (str_starts(path, "/rejoin-drill-") || strstr(path, "/blocks"))
 		str_add(ret_body, "{}");
+	else if (strstr(path, "/routing_table"))
+		return read_routing(request, ret_body);
 	else if (!str_same(request->method, "GET"))
 		return change(request, ret_body);
 	else if (str_starts(path, "/_cluster/state"))

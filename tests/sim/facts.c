@@ -117,7 +117,7 @@ static const struct falsehood {
 
 	{RULE_FACTS_HOLD, 0,
 	 "incident WHERE kind IN ('bad_answer', 'address_changed', 'proxy_answered', "
-	 "'clock_step')"},
+	 "'clock_step', 'health_red')"},
 	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},
 	{RULE_FACTS_HOLD, 0,
 	 INCIDENT("stop_delayed") " AND trial_id NOT IN (SELECT trial_id FROM fault "

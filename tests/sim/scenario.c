@@ -195,9 +195,11 @@ void scenario_choose(uint64_t seed)
 		return;
 	}
 	file = fopen("plan.yml", "w");
-	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 2\nallow: [quorum_loss, "
-		       "unavailable_indices, shared_disk]\n"
-		       "hooks: {guard: guard}\npoll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
+	s->is_always_yellow = one_in(4);
+	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 2\nhooks: {guard: guard}\n"
+		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
+	str_addf(&plan, "allow: [quorum_loss, unavailable_indices, shared_disk%s]\n",
+		 s->is_always_yellow ? ", unassigned_shards" : "");
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);

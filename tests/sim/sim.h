@@ -7,6 +7,7 @@
  *   operator.c  does what a user does for one seed: run or watch, heal, --resume, gate, verify
  *   scenario.c  chooses the cluster, the plan and the events of a seed
  *   world.c     the cluster as it really is
+ *   shards.c    its indices
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
@@ -83,6 +84,7 @@ struct scenario {
 	int64_t own_notice_us;	 /* until a node that is cut off gives up its master */
 	int64_t most_lag_us;	 /* until a node applies a state */
 	bool restarts_by_itself; /* as a pod does */
+	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
 	bool needs_password, returns_one_by_one;
@@ -97,7 +99,8 @@ struct view {
 	int master, term, version;
 	int n_changes; /* of the settings */
 	voter_set voters, excluded;
-	int n_started, n_initializing, n_unassigned; /* shard copies */
+	int n_copies_lost;
+	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
 };
 
@@ -249,6 +252,13 @@ bool world_reaches(int from, int to); /* over the transport port */
 bool world_is_member(int node);	      /* of the cluster that has a master */
 bool world_is_listed(int node);	      /* as it runs now, by any other node */
 bool world_has_taken_node(void);      /* one that only an undo brings back */
+
+/* ---- shards.c ---- */
+
+enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
+/* Adds the number of copies in each state to n_of. */
+void shards_count(const struct view *view, int *n_of);
+void shards_add_routing(const struct view *view, struct str *body);
 
 /* ---- events.c ---- */
 

@@ -1,6 +1,7 @@
 /* The cluster as it really is: processes, the network between them, elections, votes and shards. */
 #include "tests/sim/sim.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -8,7 +9,6 @@
 #define SUPERVISOR_US US_PER_S /* until it starts a node again */
 #define SLOW_BOOT_US (200 * US_PER_S)
 #define APPLICATION_US (700 * US_PER_MS) /* between two of its steps */
-enum { COPIES_PER_NODE = 2 };
 
 /* The nodes that go on together, as the last tick has found them. */
 static bool is_live[MAX_NODES];
@@ -38,7 +38,7 @@ static voter_set eligible_among(const bool *nodes)
 	return set;
 }
 
-/* Only so many are kept, so they must not pile up in a large cluster. */
+/* Nodes that do the same at the same time make one moment. */
 void world_add_moment(enum moment_kind kind, int node)
 {
 	struct world *w = &sim->world;
@@ -46,8 +46,11 @@ void world_add_moment(enum moment_kind kind, int node)
 	for (int i = w->n_moments - 1; i >= 0 && w->moments[i].us == w->now_us; i--)
 		if (w->moments[i].kind == kind && w->moments[i].node == node)
 			return;
-	if (w->n_moments < MAX_MOMENTS)
-		w->moments[w->n_moments++] = (struct moment){w->now_us, kind, node};
+	if (w->n_moments == MAX_MOMENTS) {
+		dprintf(STDERR_FILENO, "simulate: raise MAX_MOMENTS\n");
+		abort();
+	}
+	w->moments[w->n_moments++] = (struct moment){w->now_us, kind, node};
 }
 
 void world_note(const char *what, int node)
@@ -282,19 +285,15 @@ static voter_set choose_voters(voter_set live)
 	return is_quorum(live, voters) ? voters : state->voters;
 }
 
-/* The application creates an index, lets it start, and deletes it, again and again. */
-static void add_application_shards(struct view *state)
+static int application_step(void)
 {
 	int64_t began_us = sim->events[EVENT_APPLICATION].began_us;
-	int64_t step = (sim->world.now_us - began_us) / APPLICATION_US;
+	int64_t step = 1 + (sim->world.now_us - began_us) / APPLICATION_US;
 
 	if (!events_has_lasted(EVENT_APPLICATION, 0))
-		return;
-	world_has_come(began_us + (step + 1) * APPLICATION_US);
-	if (step % 4 == 0)
-		state->n_initializing += COPIES_PER_NODE;
-	else if (step % 4 < 3)
-		state->n_started += COPIES_PER_NODE;
+		return 0;
+	world_has_come(began_us + step * APPLICATION_US);
+	return (int)step;
 }
 
 static void tick_members(voter_set live)
@@ -302,18 +301,15 @@ static void tick_members(voter_set live)
 	struct world *w = &sim->world;
 	struct view *state = &w->state;
 
-	state->n_unassigned = w->n_copies_lost;
-	state->n_initializing = 0;
 	each_node (i) {
 		int life = is_live[i] ? w->nodes[i].life : 0;
 
 		if (life && life != state->lives[i] && w->n_published)
 			world_note("joined", i);
 		state->lives[i] = (unsigned char)life;
-		state->n_unassigned += life ? 0 : COPIES_PER_NODE;
 	}
-	state->n_started = COPIES_PER_NODE * sim->scenario.n_nodes - state->n_unassigned;
-	add_application_shards(state);
+	state->n_copies_lost = w->n_copies_lost;
+	state->application_step = application_step();
 	state->voters = choose_voters(live);
 }
 

@@ -10,6 +10,7 @@
 struct fitness {
 	bool has_master;
 	bool can_lose_master; /* the other voters that are up have a quorum */
+	bool has_starting_shards;
 };
 
 /* Checks session->cluster once. session->driver has it open; only its names and URLs are used. */

@@ -9,6 +9,7 @@
 #include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/safety/preflight/state_size.h"
 #include "collector/safety/preflight/zone_check.h"
+#include "lib/cli/log.h"
 #include "lib/clock.h"
 
 #define PAUSE_US (500 * US_PER_MS)
@@ -34,6 +35,7 @@ static void say_who_responds(const struct plan_cluster *cluster, ready_lines *li
 /* Keeps only the lines of the last attempt. Returns true if they have no obstacle. */
 static bool wait_until_fit(struct preflight *p, const struct session *asking)
 {
+	int64_t shards_deadline_us = clock_us() + asking->plan->limit.gate_us;
 	size_t first = p->lines->n;
 
 	for (;;) {
@@ -43,8 +45,13 @@ static bool wait_until_fit(struct preflight *p, const struct session *asking)
 		worst = ready_worst_from(p->lines, first);
 		if (worst != READY_NOT_YET)
 			return worst != READY_WRONG;
-		if (clock_us() > p->deadline_us || loop_interrupted(asking->loop))
+		if (loop_interrupted(asking->loop))
 			return false;
+		if (clock_us() >
+		    (p->fitness.has_starting_shards ? shards_deadline_us : p->deadline_us))
+			return false;
+		if (p->fitness.has_starting_shards)
+			log_status("waiting for shards to start");
 		loop_wait(asking->loop, NULL, NULL, clock_us() + PAUSE_US, true);
 		ready_drop_from(p->lines, first);
 		p->has_waited = true;

@@ -23,7 +23,8 @@
 #include "collector/safety/preflight/ready_lines.h"
 
 /* Checks every cluster of the plan that exists already. Each finding is a line, good or bad. While
- * the only obstacles are READY_NOT_YET, asks again for patience_us.
+ * the only obstacles are READY_NOT_YET, asks again for patience_us. For shards that are starting,
+ * it waits for limits.gate.
  *
  * session needs plan, loop, http and driver, with no cluster open. The nodes must have been asked
  * for their names (identify_clusters). It ignores the mark of session->study_uuid. */

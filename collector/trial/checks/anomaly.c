@@ -273,8 +273,11 @@ bool anomaly_between_trials(struct trial *t)
 	const struct condition *left = &t->history->left;
 	/* A hook may restart nodes on purpose. */
 	bool minds_restarts = !hooks->before_trial && !hooks->after_trial;
+	const char *lost_index = copies_compare(left->routing, t->before.routing).lost_index;
 	str_auto struct str what = STR_INIT;
 
+	if (lost_index)
+		str_addf(&what, "%s has lost a shard copy", lost_index);
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const char *name = trial_node(t, i)->name;
 

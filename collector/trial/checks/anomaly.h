@@ -16,7 +16,7 @@ void anomaly_end(struct trial *trial);
 /* Looks now, without waiting for the timer. */
 void anomaly_look(struct trial *trial);
 /* Before the fault: true, after failing the trial, if a node has restarted or changed since the
- * last trial. Such a node may go again while the target is down. */
+ * last trial, or a shard copy is gone. Such a node may go again while the target is down. */
 bool anomaly_between_trials(struct trial *trial);
 /* Fails the trial if the driver knows that a node is about to go although it still responds. Runs
  * the loop while the driver looks. */

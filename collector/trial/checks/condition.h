@@ -6,13 +6,14 @@
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_CONDITION_H
 
 #include "collector/cluster/session.h"
-#include <jansson.h>
+#include "collector/trial/checks/copies.h"
 
 struct condition {
 	bool is_read;
 	enum health health;			       /* HEALTH_NONE: no node told */
 	int64_t n_started, n_recovering, n_unassigned; /* shard copies; -1: no node told */
-	bool is_recovering; /* copies are being recovered, or wait for their turn */
+	bool is_fetching; /* the master still looks for the copies that nodes have on disk */
+	json_t *routing;  /* of ROUTING_PATH; NULL: no node told. It is not stored. */
 	/* By name: {"id": ..., "version": ..., "roles": [...]}, each if it is known. NULL: no node
 	 * that answers has a master. */
 	json_t *nodes;
@@ -25,10 +26,15 @@ struct condition {
 void condition_read(const struct session *s, struct condition *ret);
 void condition_done(struct condition *condition);
 
+/* True if copies are being recovered, or wait for their turn. */
+bool condition_is_recovering(const struct condition *condition);
+/* True if a copy may be missing, and no node has told of which shard. */
+bool condition_lacks_routing(const struct condition *condition);
+
 /* These compare two conditions and add each difference to text, after a semicolon. They are pure.
  * They skip a value that is unknown in either condition. */
 
-/* Health is worse, or fewer shard copies are in use. */
+/* Shard copies are no longer in use, or health is worse and added copies do not explain that. */
 void condition_add_lost_shards(const struct condition *before, const struct condition *after,
 			       struct str *text);
 /* The node is another process. */

@@ -136,13 +136,14 @@ static void add_node_changes(const struct trial *t, int node, struct str *text)
 
 static void add_lost_shards(struct trial *t)
 {
+	bool is_recovering = trial_copies_are_returning(t);
 	str_auto struct str lost = STR_INIT;
 
 	condition_add_lost_shards(&t->before, &t->after, &lost);
 	if (!lost.n)
 		return;
 	/* While health is yellow, all data can be used and the replicas only need time. */
-	if (t->after.is_recovering && t->after.health > HEALTH_RED) {
+	if (is_recovering && t->after.health > HEALTH_RED) {
 		t->is_still_recovering = true;
 		return;
 	}
@@ -150,19 +151,26 @@ static void add_lost_shards(struct trial *t)
 	if (t->interrupted)
 		return;
 	str_addf(&t->left_worse, "%s%s%s", t->left_worse.n ? "; " : "", lost.s,
-		 t->after.is_recovering ? ", and shards are still recovering" : "");
+		 is_recovering ? ", and shards are still recovering" : "");
 }
 
 /* The cluster was whole before the fault. Adds why it is not now, unless that is explained. */
 static void add_not_whole(struct trial *t)
 {
+	struct copies_change change = trial_copies_change(t);
 	char why[256];
 
 	if (t->left_worse.n || t->is_still_recovering || t->moved_node >= 0)
 		return;
 	if (t->anomaly.kind == ANOMALY_CREDENTIALS)
 		return; /* nothing can be seen */
-	if (!trial_is_whole(t, why, sizeof why))
+	if (trial_is_whole(t, why, sizeof why))
+		return;
+	if (change.added_index && cluster_is_whole_at(t->session, change.added_health, NULL, 0))
+		str_addf(&t->added_copies,
+			 "health is %s, as copies that were added to %s meanwhile are not in use",
+			 health_names[t->after.health], change.added_index);
+	else
 		str_add(&t->left_worse, why);
 }
 
@@ -292,9 +300,12 @@ void failure_not_whole(struct trial *t, const char *why)
 {
 	if (t->moved_node >= 0)
 		t->ends_run = true; /* no later trial could pass the gate */
+	if (t->is_still_recovering)
+		why = "shards are still recovering";
+	else if (t->added_copies.n)
+		why = t->added_copies.s;
 	if (!t->reason[0])
-		add_to_reason(t, "afterwards: %s",
-			      t->is_still_recovering ? "shards are still recovering" : why);
+		add_to_reason(t, "afterwards: %s", why);
 }
 
 /* What to change in the plan, or around it, so that the right node is stopped. */

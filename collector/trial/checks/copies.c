@@ -1,0 +1,81 @@
+#include "collector/trial/checks/copies.h"
+#include "collector/cluster/api/response.h"
+#include "lib/format/json.h"
+#include "lib/str.h"
+
+struct shard_counts {
+	int64_t n, n_active, n_initializing;
+};
+
+/* copies is NULL if the table lacks the shard. */
+static struct shard_counts count_copies(const json_t *copies)
+{
+	struct shard_counts counts = {0};
+	const json_t *copy;
+	size_t i;
+
+	json_array_foreach (copies, i, copy) {
+		counts.n++;
+		counts.n_active += response_is_copy_active(copy);
+		counts.n_initializing += str_same(json_text_at(copy, "state"), "INITIALIZING");
+	}
+	return counts;
+}
+
+static void note_added_copies(struct copies_change *change, const char *index, enum health health)
+{
+	if (health >= change->added_health)
+		return;
+	change->added_health = health;
+	change->added_index = index;
+}
+
+static void compare_shard(struct copies_change *change, const char *index, struct shard_counts was,
+			  struct shard_counts is)
+{
+	/* The application may have lowered the number of replicas. */
+	int64_t n_lost = track_min(was.n_active, is.n) - is.n_active;
+
+	if (n_lost > 0) {
+		change->n_lost += n_lost;
+		change->is_recovering |= is.n_initializing > 0;
+		if (!change->lost_index)
+			change->lost_index = index;
+	} else if (is.n > was.n && is.n_active < is.n) {
+		note_added_copies(change, index, is.n_active ? HEALTH_YELLOW : HEALTH_RED);
+	}
+}
+
+static int64_t count_active(const json_t *routing)
+{
+	const char *name, *number;
+	json_t *index, *copies;
+	int64_t n = 0;
+
+	json_object_foreach (response_routed_indices(routing), name, index) {
+		json_object_foreach (json_object_get(index, "shards"), number, copies)
+			n += count_copies(copies).n_active;
+	}
+	return n;
+}
+
+struct copies_change copies_compare(const json_t *before, const json_t *after)
+{
+	struct copies_change change = {.n_before = count_active(before),
+				       .added_health = HEALTH_GREEN};
+	const char *name, *number;
+	json_t *index, *copies;
+
+	if (!before)
+		return change;
+	json_object_foreach (response_routed_indices(after), name, index) {
+		const json_t *old_index = json_object_get(response_routed_indices(before), name);
+		const json_t *old_shards = json_object_get(old_index, "shards");
+
+		json_object_foreach (json_object_get(index, "shards"), number, copies)
+			compare_shard(&change, name,
+				      count_copies(json_object_get(old_shards, number)),
+				      count_copies(copies));
+	}
+	return change;
+}

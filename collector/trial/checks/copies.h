@@ -1,0 +1,27 @@
+/* copies: compares the shard copies of two routing tables (ROUTING_PATH), shard by shard. Pure.
+ *
+ * Totals would not do, because the application creates and deletes indices, and changes their
+ * replicas, during a trial. */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_COPIES_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_COPIES_H
+
+#include "schema/track/track.h"
+#include <jansson.h>
+
+/* The names belong to the later table. */
+struct copies_change {
+	int64_t n_before;	/* copies that were in use */
+	int64_t n_lost;		/* those of them that are not, although their shard wants them */
+	const char *lost_index; /* the first one that has such a copy; NULL: none has */
+	bool is_recovering;	/* one of these copies is on its way back */
+
+	/* Copies that the application has added may not be in use yet. This is the health that they
+	 * alone would give the cluster, and the first index that is so bad. */
+	enum health added_health;
+	const char *added_index;
+};
+
+/* If either table is NULL, nothing has changed. */
+struct copies_change copies_compare(const json_t *before, const json_t *after);
+
+#endif

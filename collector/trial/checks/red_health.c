@@ -1,0 +1,71 @@
+#include "collector/trial/checks/red_health.h"
+#include "schema/track/track.h"
+
+/* Returns the index of the first sample that was not done before us. */
+static size_t find_sample(const sample_rows *samples, int64_t us)
+{
+	size_t first = 0, end = samples->n;
+
+	while (first < end) {
+		size_t middle = first + (end - first) / 2;
+
+		if (samples->v[middle].done_us < us)
+			first = middle + 1;
+		else
+			end = middle;
+	}
+	return first;
+}
+
+/* Returns the node's last view from before us; NULL: that poll has failed, or there was none. */
+static const struct snapshot *view_before(const sample_rows *samples, int node, int64_t us)
+{
+	for (size_t i = find_sample(samples, us); i-- > 0;)
+		if (samples->v[i].node == node)
+			return samples->v[i].view;
+	return NULL;
+}
+
+/* The same for its first poll that was sent after us. */
+static const struct snapshot *view_after(const sample_rows *samples, int node, int64_t us)
+{
+	for (size_t i = find_sample(samples, us); i < samples->n; i++) {
+		const struct sample_row *sample = &samples->v[i];
+
+		if (sample->node == node && sample->done_us - sample->took_us >= us)
+			return sample->view;
+	}
+	return NULL;
+}
+
+static bool had_master(const sample_rows *samples, const struct health_row *poll)
+{
+	const struct snapshot *before =
+		view_before(samples, poll->node, poll->done_us - poll->took_us);
+	const struct snapshot *after = view_after(samples, poll->node, poll->done_us);
+
+	if (!before || !after)
+		return false;
+	return before->master_id && after->master_id && before->term == after->term;
+}
+
+int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim)
+{
+	int64_t red_since_us[TRACK_MAX_NODES] = {0}; /* 0: its last poll does not count */
+	int64_t longest_us = 0;
+
+	vec_for (poll, healths) {
+		int64_t *since_us = &red_since_us[poll->node];
+
+		if (is_victim[poll->node] || poll->status == HEALTH_NONE)
+			continue;
+		if (poll->status != HEALTH_RED || !had_master(samples, poll))
+			*since_us = 0;
+		else if (!*since_us)
+			*since_us = poll->done_us;
+		else
+			longest_us =
+				track_max(longest_us, poll->done_us - poll->took_us - *since_us);
+	}
+	return longest_us;
+}

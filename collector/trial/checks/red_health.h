@@ -1,0 +1,16 @@
+/* red_health: finds out whether some data could not be used during a trial, although the cluster
+ * had a master. Pure.
+ *
+ * A node without a master always reports red. So a poll of its health only counts if the node named
+ * the same master, in the same term, just before and just after. */
+#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
+#define REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
+
+#include "schema/types/rows.h"
+
+/* Returns for how long health was red at least, in microseconds; 0: that was not seen. Both lists
+ * are sorted by done_us. Victims, which may be cut off, are not believed. */
+int64_t red_health_us(const sample_rows *samples, const health_rows *healths,
+		      const bool *is_victim);
+
+#endif

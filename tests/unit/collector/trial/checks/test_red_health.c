@@ -1,0 +1,69 @@
+#include "collector/trial/checks/red_health.h"
+#include "schema/track/track.h"
+#include "tests/unit/unit.h"
+
+/* Node 0 is asked for its state and for its health in turn, with 100 us between two answers.
+ * States: 1 or 2 a master in that term, - none, x no answer. Health: r, y, or ? for no answer. */
+static int64_t red_us_of(const char *polls, bool is_victim)
+{
+	static const struct snapshot views[] = {
+		{.term = 1}, {.term = 1, .master_id = "a"}, {.term = 2, .master_id = "a"}};
+	static const uint8_t healths_by_letter[] = {
+		['r'] = HEALTH_RED, ['y'] = HEALTH_YELLOW, ['?'] = HEALTH_NONE};
+	const bool victims[] = {is_victim, false};
+	vec_auto sample_rows samples = {0};
+	vec_auto health_rows healths = {0};
+
+	for (int i = 0; polls[i]; i++) {
+		struct sample_row sample = {.done_us = 100 * (i + 1), .took_us = 10};
+
+		if (i % 2) {
+			vec_push(&healths, (struct health_row){sample.done_us, sample.took_us, 0,
+							       healths_by_letter[(int)polls[i]]});
+			continue;
+		}
+		if (polls[i] != 'x')
+			sample.view = &views[polls[i] == '-' ? 0 : polls[i] - '0'];
+		vec_push(&samples, sample);
+		/* What another node shows must not count for this one. */
+		vec_push(&samples, (struct sample_row){.done_us = sample.done_us + 1,
+						       .view = &views[1],
+						       .node = 1});
+	}
+	return red_health_us(&samples, &healths, victims);
+}
+
+static void red_lasts_from_the_first_answer_to_the_last_request(void **unused)
+{
+	assert_int_equal(red_us_of("1y1r1y1", false), 0);
+	assert_int_equal(red_us_of("1y1r1r1y1", false), 190);
+	assert_int_equal(red_us_of("1r1?1r1", false), 390);
+	assert_int_equal(red_us_of("1r1r1r1y1r1r1", false), 390);
+}
+
+static void red_without_a_master_does_not_count(void **unused)
+{
+	assert_int_equal(red_us_of("-r-r-", false), 0);
+	assert_int_equal(red_us_of("-r1r1", false), 0);
+	assert_int_equal(red_us_of("1r1r-", false), 0);
+	assert_int_equal(red_us_of("1r1r2", false), 0);
+	assert_int_equal(red_us_of("1r1rx", false), 0);
+	assert_int_equal(red_us_of("1r1r", false), 0);
+}
+
+static void a_victim_is_not_believed(void **unused)
+{
+	assert_int_equal(red_us_of("1r1r1", false), 190);
+	assert_int_equal(red_us_of("1r1r1", true), 0);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(red_lasts_from_the_first_answer_to_the_last_request),
+		cmocka_unit_test(red_without_a_master_does_not_count),
+		cmocka_unit_test(a_victim_is_not_believed),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
