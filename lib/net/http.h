@@ -44,6 +44,9 @@ void http_add_address(struct http *http, const char *host, const char *address);
 void http_move(struct http *http, const char *host, const char *address);
 /* Opens another http on the same loop, with the same access and addresses. */
 int http_open_like(const struct http *http, struct http **ret_http, struct err *err);
+/* The same, but for it alone, the host is at this address. */
+int http_open_at(const struct http *http, const char *host, const char *address,
+		 struct http **ret_http, struct err *err);
 void http_close(struct http *http); /* free its calls first */
 
 enum http_result {
@@ -79,6 +82,7 @@ typedef void http_fn(void *arg, const struct http_answer *answer);
 struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
 				size_t max_bytes, http_fn *fn, void *arg);
 void http_call_set_url(struct http_call *call, const char *url); /* from the next request on */
+void http_call_set_timeout(struct http_call *call, int64_t timeout_us); /* the same */
 /* Sets the method and the JSON body (NULL: none) from the next request on. Both are copied. NULL,
  * NULL makes it a GET again. */
 void http_call_set_request(struct http_call *call, const char *method, const char *body);

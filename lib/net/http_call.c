@@ -225,6 +225,12 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 	return call;
 }
 
+void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
+{
+	call->timeout_us = timeout_us;
+	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(timeout_us / US_PER_MS));
+}
+
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
 {
 	char *old_method = call->method, *old_body = call->sent;

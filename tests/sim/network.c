@@ -144,6 +144,11 @@ void http_call_set_url(struct http_call *call, const char *url)
 	call->url = mem_strdup(url);
 }
 
+void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
+{
+	call->timeout_us = timeout_us;
+}
+
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
 {
 	free(call->method);
@@ -215,6 +220,12 @@ void http_add_address(struct http *http, const char *host, const char *address)
 
 void http_move(struct http *http, const char *host, const char *address)
 {
+}
+
+int http_open_at(const struct http *http, const char *host, const char *address,
+		 struct http **ret_http, struct err *err)
+{
+	return http_open_like(http, ret_http, err);
 }
 
 const char *http_own_ca(const struct http *http)

@@ -357,6 +357,11 @@ const struct observe_failure *observe_failure(const struct observe *o, int node)
 	return &o->nodes[node].failure;
 }
 
+bool observe_is_silent(const struct observe *o, int node)
+{
+	return poll_is_silent(o->nodes[node].state);
+}
+
 size_t observe_forget(struct observe *o, int64_t before)
 {
 	int64_t before_us = before - o->base_us;

@@ -60,6 +60,8 @@ struct observe_failure {
 	int64_t first_us, last_us; /* when they ended */
 };
 const struct observe_failure *observe_failure(const struct observe *o, int node);
+/* True if the node is more than slow: it has not answered a patient request (patience.h). */
+bool observe_is_silent(const struct observe *o, int node);
 /* True if the node refuses the credentials. */
 static inline bool observe_is_denial(const struct observe_failure *failure)
 {

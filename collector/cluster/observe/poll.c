@@ -1,4 +1,5 @@
 #include "collector/cluster/observe/poll.h"
+#include "collector/cluster/observe/patience.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <stdlib.h>
@@ -13,6 +14,8 @@ struct poll {
 	int64_t due_us;	 /* slot of the request under way */
 	int64_t slot_us; /* the last slot that came */
 	char *url;
+	struct patience patience;
+	int64_t timeout_us; /* of the request under way */
 	bool is_following_up;
 	struct http_answer first; /* then the answer that did not suffice, without its texts */
 	struct store_poll_count *count;
@@ -25,6 +28,7 @@ static void on_answer(void *arg, const struct http_answer *http)
 	struct poll *poll = arg;
 	struct http_answer whole = *http;
 
+	patience_note_poll(&poll->patience, poll->url, poll->timeout_us, http);
 	if (poll->is_following_up) {
 		whole.sent_us = poll->first.sent_us;
 		whole.n_connects += poll->first.n_connects;
@@ -71,6 +75,8 @@ static void on_slot(void *arg)
 	}
 	poll->due_us = slot_us;
 	poll->count->sent++;
+	poll->timeout_us = poll->patience.timeout_us;
+	http_call_set_timeout(poll->call, poll->timeout_us);
 	http_send(poll->call);
 }
 
@@ -80,6 +86,7 @@ struct poll *poll_new(struct loop *loop, struct http *http, const char *url, int
 	struct poll *poll = mem_alloc(sizeof *poll);
 	*poll = (struct poll){.loop = loop, .count = count, .fn = fn, .arg = arg};
 	poll->url = mem_strdup(url);
+	patience_init(&poll->patience, http, timeout_us);
 	poll->timer = (struct loop_timer){.fn = on_slot, .arg = poll};
 	poll->call = http_call_new(http, url, timeout_us, MAX_BODY_BYTES, on_answer, poll);
 	return poll;
@@ -90,6 +97,7 @@ void poll_free(struct poll *poll)
 	if (!poll)
 		return;
 	poll_stop(poll);
+	patience_stop(&poll->patience);
 	http_call_free(poll->call);
 	free(poll->url);
 	free(poll);
@@ -107,6 +115,11 @@ void poll_pace(struct poll *poll, int64_t first_us, int64_t period_us)
 void poll_stop(struct poll *poll)
 {
 	loop_timer_stop(poll->loop, &poll->timer);
+}
+
+bool poll_is_silent(const struct poll *poll)
+{
+	return poll->patience.is_exhausted;
 }
 
 bool poll_busy(const struct poll *poll)

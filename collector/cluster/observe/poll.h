@@ -2,7 +2,8 @@
  *
  * There is a slot every period. If the last request has ended by then, the next one is sent (a
  * little late if the machine is busy); if not, the slot is skipped. Nothing is caught up, so a slow
- * node never gets a burst and never delays another. Always due = sent + skipped. */
+ * node never gets a burst and never delays another. Always due = sent + skipped. A node that is
+ * slow gets more time: see patience.h. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_POLL_H
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_POLL_H
 
@@ -33,5 +34,7 @@ void poll_follow_up(struct poll *poll, const char *url);
 /* Stops polling. A request under way still ends in fn. */
 void poll_stop(struct poll *poll);
 bool poll_busy(const struct poll *poll);
+/* True if the polls time out, and the node has not answered a patient request, either. */
+bool poll_is_silent(const struct poll *poll);
 
 #endif
