@@ -2,6 +2,7 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/credentials.h"
 #include "collector/cluster/identify.h"
+#include "collector/cluster/locate.h"
 #include "collector/drill/dry_run.h"
 #include "collector/drill/hooks.h"
 #include "lib/clock.h"
@@ -76,6 +77,7 @@ static void check_rights(const struct session *s, const struct plan_cluster *clu
 /* Without a drill, it does not matter how many of the nodes that respond are master-eligible. */
 static int identify_nodes(const struct session *s, struct err *err)
 {
+	locate_nodes(s->plan, s->loop, s->http);
 	if (plan_watches_only(s->plan))
 		return identify_hosts(s->plan, 0, s->loop, s->http, err);
 	return identify_clusters(s->plan, s->loop, s->http, err);

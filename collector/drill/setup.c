@@ -2,6 +2,7 @@
 #include "collector/cluster/api/credentials.h"
 #include "collector/cluster/host.h"
 #include "collector/cluster/identify.h"
+#include "collector/cluster/locate.h"
 #include "collector/drill/drill.h"
 #include "collector/drill/dry_run.h"
 #include "collector/drill/plan_secrets.h"
@@ -86,7 +87,7 @@ static int reopen_recording(struct drill *d, const struct setup_options *args, s
 	if (heal_sessions(s->loop, s->store, &consent, &n_healed, err) ||
 	    seal_close_all(s->store, err) || (heals_first && require_intact(s->store, err)))
 		return err->code;
-	return s->study_id ? 0 : resume_refuse(d, err);
+	return s->study_id ? resume_names(d, err) : resume_refuse(d, err);
 }
 
 /* Records a run that was to continue a study but failed before it could begin. That seals the study
@@ -225,6 +226,7 @@ static int prepare_drill(struct drill *d, const struct setup_options *args, cons
 	 * answer */
 	if (args->resume && reopen_recording(d, args, err))
 		return err->code;
+	locate_nodes(s->plan, s->loop, s->http);
 	if (identify_clusters(s->plan, s->loop, s->http, err) ||
 	    driver_new(s->plan, s->loop, work_dir, &s->driver, err) ||
 	    check_and_confirm(s, args->yes, err))

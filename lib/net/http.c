@@ -258,12 +258,28 @@ void http_move(struct http *http, const char *host, const char *address)
 	http->moves->n++;
 }
 
-int http_open_like(const struct http *http, struct http **ret_http, struct err *err)
+static int open_with_same_access(const struct http *http, struct http **ret_http, struct err *err)
 {
 	if (http_open(http->loop, ret_http, err))
 		return err->code;
 	http_set_access(*ret_http, &http->access);
 	(*ret_http)->has_own_ca = http->has_own_ca;
+	return 0;
+}
+
+int http_open_at(const struct http *http, const char *host, const char *address,
+		 struct http **ret_http, struct err *err)
+{
+	if (open_with_same_access(http, ret_http, err))
+		return err->code;
+	http_add_address(*ret_http, host, address);
+	return 0;
+}
+
+int http_open_like(const struct http *http, struct http **ret_http, struct err *err)
+{
+	if (open_with_same_access(http, ret_http, err))
+		return err->code;
 	drop_moves(*ret_http);
 	(*ret_http)->moves = http->moves;
 	http->moves->n_users++;

@@ -2,6 +2,7 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_DOCKER_CONTAINER_H
 #define REJOIN_COLLECTOR_DRIVER_DOCKER_CONTAINER_H
 
+#include "collector/plan/plan.h"
 #include "lib/vec.h"
 #include <jansson.h>
 #include <stdbool.h>
@@ -26,13 +27,13 @@ struct docker_supervisor {
 
 struct docker_container {
 	char *id, *name;
-	char *hostname;	       /* NULL if it uses the machine's */
-	char *service;	       /* of the compose file; NULL: none */
-	char *project;	       /* the compose project; NULL: none */
-	char *node_name;       /* that its environment or command sets; NULL: none */
-	char *cluster_name;    /* the same */
-	char *network_of;      /* id of the container whose network it uses; NULL: its own */
-	VEC(char *) addresses; /* empty while it is stopped, or uses the machine's */
+	char *hostname;	      /* NULL if it uses the machine's */
+	char *service;	      /* of the compose file; NULL: none */
+	char *project;	      /* the compose project; NULL: none */
+	char *node_name;      /* that its environment or command sets; NULL: none */
+	char *cluster_name;   /* the same */
+	char *network_of;     /* id of the container whose network it uses; NULL: its own */
+	plan_texts addresses; /* empty while it is stopped, or uses the machine's */
 	VEC(struct docker_port) ports; /* published, even while it is stopped */
 	VEC(struct docker_mount) mounts;
 	const struct docker_supervisor *supervisor; /* NULL: none */

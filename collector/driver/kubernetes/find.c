@@ -1,54 +1,12 @@
 #include "collector/driver/kubernetes/find.h"
+#include "collector/driver/follow.h"
 #include "lib/net/address.h"
 #include <arpa/inet.h>
-#include <netdb.h>
 #include <string.h>
 
 enum { SHOWN_PODS = 5, MAX_ADDRESS = 64 };
 
 /* ---- where a URL leads ----------------------------------------------------------------------- */
-
-/* Calls fn for each IP address of the URL's host until it returns true. */
-static bool any_address(const struct plan *plan, const char *url,
-			bool (*fn)(const char *address, void *arg), void *arg)
-{
-	const struct addrinfo want = {.ai_socktype = SOCK_STREAM};
-	const char *given = plan ? plan_address(plan, url) : NULL;
-	mem_auto char *host = given ? mem_strdup(given) : address_host(url);
-	struct addrinfo *found = NULL;
-	bool is_done = false;
-
-	if (getaddrinfo(host, NULL, &want, &found))
-		return false;
-	for (const struct addrinfo *one = found; one && !is_done; one = one->ai_next) {
-		char text[MAX_ADDRESS];
-
-		if (getnameinfo(one->ai_addr, one->ai_addrlen, text, sizeof text, NULL, 0,
-				NI_NUMERICHOST) == 0)
-			is_done = fn(text, arg);
-	}
-	freeaddrinfo(found);
-	return is_done;
-}
-
-static bool is_same(const char *address, void *arg)
-{
-	return strcmp(address, arg) == 0;
-}
-
-int kube_address_behind(const struct plan *plan, const char *url, const struct kube_pod *pod)
-{
-	for (int i = 0; i < (int)pod->addresses.n; i++)
-		if (any_address(plan, url, is_same, pod->addresses.v[i]))
-			return i;
-	return -1;
-}
-
-static bool take_address(const char *address, void *arg)
-{
-	*(char **)arg = mem_strdup(address);
-	return true;
-}
 
 /* Returns the address that the pod or its machine must have: the one that the node gives to other
  * nodes, else the one that its URL leads to. NULL if both are this machine's, as with kubectl
@@ -56,14 +14,17 @@ static bool take_address(const char *address, void *arg)
 static char *address_of(const struct plan_host *host)
 {
 	const char *own = host->process.address;
-	char *found = NULL;
+	plan_texts of_url = {0};
+	char *found;
 
 	if (!host->process.started_utc_us && !own)
 		return NULL;
 	if (own && !address_is_loopback(own))
 		return mem_strdup(own);
 	if (!address_is_loopback(host->url))
-		any_address(NULL, host->url, take_address, &found);
+		follow_resolve(NULL, host->url, &of_url);
+	found = of_url.n ? mem_strdup(of_url.v[0]) : NULL;
+	vec_free(&of_url);
 	return found;
 }
 

@@ -10,7 +10,5 @@ int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_po
 /* Adds how the pod is known to be the running node's. Adds nothing if only its name says so. */
 void kube_prove(const struct plan_kubernetes *plan, const struct plan_host *host,
 		const struct kube_pod *pod, struct str *ret_proof);
-/* Returns the index of the pod's address that the URL leads to; -1: it leads to none. */
-int kube_address_behind(const struct plan *plan, const char *url, const struct kube_pod *pod);
 
 #endif

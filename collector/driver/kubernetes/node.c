@@ -1,4 +1,5 @@
 #include "collector/driver/kubernetes/node.h"
+#include "collector/driver/follow.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include <string.h>
@@ -51,20 +52,6 @@ static void report_end(struct kube_node *node, int64_t done_us)
 	driver_report_gone(driver_of(node), node->index);
 }
 
-static void report_address(struct kube_node *node)
-{
-	struct driver_event event = {.kind = DRIVER_MOVED, .node = node->index};
-	const plan_texts *addresses = &node->pod.addresses;
-
-	node->awaits_address = false;
-	if (node->followed_address < 0 || !driver_of(node)->on_event)
-		return;
-	event.address = addresses->v[0];
-	if (node->followed_address < (int)addresses->n)
-		event.address = addresses->v[node->followed_address];
-	driver_of(node)->on_event(driver_of(node)->arg, &event);
-}
-
 /* pod is what is called like the node's pod now. Takes it over. */
 static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 {
@@ -89,8 +76,11 @@ static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t don
 		node->awaits_start = false;
 		report_action(node, ACTION_START, node->start_us, done_us, NULL, false);
 	}
-	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n)
-		report_address(node);
+	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n) {
+		node->awaits_address = false;
+		follow_report(driver_of(node), node->index, node->followed_address,
+			      &node->pod.addresses);
+	}
 }
 
 static void on_look(void *arg, const struct http_answer *answer)

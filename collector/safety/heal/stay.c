@@ -1,5 +1,6 @@
 #include "collector/safety/heal/stay.h"
 #include "collector/cluster/claim.h"
+#include "collector/cluster/locate.h"
 #include "collector/plan/parse/value.h"
 #include "collector/safety/heal/presence.h"
 #include "lib/cli/log.h"
@@ -30,6 +31,18 @@ static bool may_still_end_node(const struct healer *h, const struct open_step *s
 	if (step->undo.has_worked && h->driver->ops->start_awaits & 1U << step->action)
 		return false;
 	return since_fault_us(h, step->node) < LATE_US && !is_new_process(h, step->node);
+}
+
+/* The node may have come back at another address, and another node may have taken its old one. */
+static enum presence find_presence(const struct healer *h, int node, struct str *ret_why)
+{
+	const struct driver_node *sought = healer_node(h, node);
+
+	if (!h->driver || locate_node(h->plan, h->http, h->driver, sought->host))
+		return presence_of(h->http, h->address_book, node, ret_why);
+	str_addf(ret_why, "node %s is not back in its cluster: another node answers at %s",
+		 sought->name, sought->http_url);
+	return PRESENCE_SILENT;
 }
 
 static bool is_back(const struct healer *h, int node, enum presence presence)
@@ -76,7 +89,7 @@ static bool fault_is_gone(const struct healer *h, struct open_step *step)
 	if (step->action == ACTION_FREEZE && !healer_node(h, step->node)->master_eligible)
 		return false;
 	/* The other questions take long, and the next attempt waits for them. */
-	if (presence_of(h->http, h->address_book, step->node, &why) != PRESENCE_MEMBER)
+	if (find_presence(h, step->node, &why) != PRESENCE_MEMBER)
 		return false;
 	if (!try_to_reach(h, step))
 		return false;
@@ -121,7 +134,7 @@ static void try_to_undo(struct healer *h, struct open_step *step, struct stay_ve
 static void judge_step(const struct healer *h, struct open_step *step, struct stay_verdict *verdict)
 {
 	str_auto struct str why = STR_INIT;
-	enum presence presence = presence_of(h->http, h->address_book, step->node, &why);
+	enum presence presence = find_presence(h, step->node, &why);
 	bool is_missing = !is_back(h, step->node, presence);
 	bool has_come = !is_missing && verdict->state == STAY_MISSING && !step->is_needless;
 	bool is_in_doubt = has_come && !try_to_reach(h, step);

@@ -3,6 +3,7 @@
 #include "collector/safety/heal/undo.h"
 #include "collector/cluster/api/credentials.h"
 #include "collector/cluster/claim.h"
+#include "collector/cluster/locate.h"
 #include "collector/cluster/observe/write_probe.h"
 #include "collector/safety/heal/by_hand.h"
 #include "collector/safety/heal/healer.h"
@@ -55,9 +56,8 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 		 step->is_needless ? "was undone already" : "undone");
 	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
 	    !loop_interrupted(h->loop))
-		log_warn("node %s is back in its cluster, but does not answer at %s; in the plan, "
-			 "give an address that outlives a restart",
-			 node->name, node->http_url);
+		log_warn("node %s is back in its cluster, but does not answer at %s", node->name,
+			 node->http_url);
 	if (step->is_needless)
 		return by_hand_record_found(h->store, h->session_id, step->step_id, step->error,
 					    err);
@@ -130,6 +130,7 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 {
 	struct err mark_err = ERR_INIT;
 
+	locate_nodes(h->plan, h->loop, h->http);
 	if (h->steps.n)
 		await_nodes_and_record(h, err);
 	if (!err->code)
