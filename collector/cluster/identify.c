@@ -2,6 +2,7 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
 #include "collector/cluster/api/node_api.h"
+#include "collector/cluster/observe/patience.h"
 #include "collector/cluster/observe/watched.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -11,7 +12,6 @@
 #include <string.h>
 
 #define ASK_LIMIT_US (10 * US_PER_S)
-#define PROCESS_LIMIT_US (2 * US_PER_S)
 
 int identify_host(struct plan_host *host, int64_t timeout_us, struct loop *loop, struct http *http,
 		  struct err *err)
@@ -76,7 +76,7 @@ void identify_processes(struct plan *plan, int cluster, struct loop *loop, struc
 		struct plan_host seen = {.url = mem_strdup(host->url)};
 		struct err ignored = ERR_INIT;
 		plan_process_done(&host->process);
-		if (identify_host(&seen, PROCESS_LIMIT_US, loop, http, &ignored) == 0 &&
+		if (identify_host(&seen, PATIENCE_US, loop, http, &ignored) == 0 &&
 		    str_same(seen.name, host->name)) {
 			host->process = seen.process;
 			seen.process = (struct plan_process){0};

@@ -129,7 +129,7 @@ static struct interval process_end_seen(const struct trial_rows *rows,
 
 static void read_incidents(const struct trial_rows *rows, struct track_steps *steps)
 {
-	steps->moved = rows->has[INCIDENT_MOVED];
+	steps->moved = rows->has[INCIDENT_MOVED] || rows->has[INCIDENT_NO_RESPONSE];
 	steps->proxied = rows->has[INCIDENT_PROXY];
 	steps->came_back = rows->has[INCIDENT_CAME_BACK];
 	steps->is_start_in_doubt =

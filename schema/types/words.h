@@ -35,6 +35,7 @@
 	ROW(UNPLANNED, "unplanned")                                                                \
 	ROW(END_EARLY, "end_reported_early")                                                       \
 	ROW(MOVED, "address_changed")                                                              \
+	ROW(NO_RESPONSE, "no_response")                                                            \
 	ROW(PROXY, "proxy_answered")                                                               \
 	ROW(UNDER_WAY, "under_way")                                                                \
 	ROW(CHANGED_UNSEEN, "changed_unseen")                                                      \

@@ -54,6 +54,7 @@ HARMLESS = {
     "stuck_recovery": ("joined",),  # the same without progress
     "outage": ("joined",),  # there is no master for a while, although all nodes are up
     "red_for_a_while": ("elected",),  # health is red until the target is back
+    "late_answers": DURING,  # from then on, every node takes LATE_S for each answer
     "late_loss": ("between",),  # a shard copy is lost between two trials
 }
 # The states of the copies that an index has afterwards; None deletes it.
@@ -67,7 +68,7 @@ APPLICATIONS = {
     "creates_slowly": ("new", ["STARTED", "INITIALIZING"]),
 }
 ELECT_S, BOOT_S, SLOW_S, OUTAGE_S, RECOVER_S, N_COPIES = 0.1, 0.3, 2.5, 1.5, 1.0, 10
-LONG_ELECTION_S = 6
+LONG_ELECTION_S, LATE_S = 6, 0.25
 
 folder = sys.argv[1]
 given = dict(word.split("=") for word in sys.argv[2:])
@@ -126,7 +127,7 @@ class Cluster:
         self.members = {node.id: node.member() for node in self.nodes.values()}
         self.master, self.term, self.version = self.nodes["n1"], 1, 1
         self.target, self.has_happened, self.may_elect = None, False, True
-        self.is_locked = self.is_red = self.splits = False
+        self.is_locked = self.is_red = self.splits = self.is_late = False
         self.n_unassigned, self.n_recovering = int(given.get("yellow", 0)), 0
         self.settings, self.indices = {}, {"logs": ["STARTED", "STARTED"]}
         if "starts" in given:
@@ -227,6 +228,8 @@ class Cluster:
             later(5 * ELECT_S, self.settle)
         elif anomaly == "slow":
             other.silent_until = time.monotonic() + SLOW_S
+        elif anomaly == "late_answers":
+            self.is_late = True
         elif anomaly == "password":
             self.is_locked = True
         elif anomaly in ("red", "red_for_a_while"):
@@ -360,6 +363,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         while time.monotonic() < node.silent_until:
             time.sleep(0.1)
+        time.sleep(LATE_S if cluster.is_late else 0)
         end = time.monotonic() + as_server.MASTER_TIMEOUT_S
         while True:
             with lock:

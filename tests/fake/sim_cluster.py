@@ -427,6 +427,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path.startswith("/_nodes/http"):
             return self.answer({"cluster_name": "sim", "nodes": {
                 f"id-{name}": {"name": name, "version": version_shown(), "build_flavor": "default", "host": "127.0.0.1",
+                               "ip": "127.0.0.2" if has(f"moved-{name}") else "127.0.0.1",
                                "roles": roles[name], "http": {"publish_address": addresses[name]}}
                 for name in reached_by(me)}})
         if self.path.startswith("/_cluster/settings"):

@@ -1,4 +1,5 @@
 #include "collector/trial/checks/anomaly.h"
+#include "collector/cluster/observe/patience.h"
 #include "collector/plan/parse/value.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -9,8 +10,6 @@
 /* A node refuses connections or credentials once it has done so for this long. One broken
  * connection proves nothing. */
 #define REFUSES_US (750 * US_PER_MS)
-/* A node that does not answer at all may only be slow, so it gets longer. */
-#define SILENT_US (5 * US_PER_S)
 /* Nodes that have a quorum elect another master sooner than this. */
 #define ELECTION_US (3 * US_PER_S)
 
@@ -74,11 +73,11 @@ static bool hangs_without_master(const struct trial *t, int node)
 	const struct track *track = trial_track(t);
 	const struct observe_failure *failure = observe_failure(t->session->observe, node);
 
-	if (failure->n && has_lost_quorum(t))
-		return true;
-	if (failure->n < 2 || failure->last_us - track_answered_us(track, node) < SILENT_US)
+	if (failure->n < 2 || track_node_with_master(track) >= 0)
 		return false;
-	return track_node_with_master(track) < 0;
+	if (failure->outcome == SAMPLE_TIMEOUT)
+		return observe_is_silent(t->session->observe, node);
+	return failure->last_us - track_answered_us(track, node) >= PATIENCE_US;
 }
 
 /* If the side that is cut off has the quorum, it removes the others as planned. */
@@ -101,6 +100,7 @@ bool anomaly_dropped_out(const struct trial *t, const struct track *track, int n
 static void describe_lost_nodes(const struct trial *t, struct str *text)
 {
 	const struct track *track = trial_track(t);
+	bool may_be_slow = false;
 
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const char *what;
@@ -114,11 +114,14 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 		else
 			continue;
 		str_addf(text, "%s%s %s", text->n ? ", " : "", trial_node(t, i)->name, what);
+		may_be_slow |= trial_times_out(t, i) && !anomaly_dropped_out(t, track, i);
 	}
 	roster_tracker_add_lost(observe_roster_tracker(t->session->observe), clock_us(),
 				!removes_survivors(t), text);
 	if (text->n && track_is_in_outage(track))
 		str_add(text, ", and the cluster had no master");
+	if (may_be_slow)
+		str_add(text, "; if it was only slow, raise poll.timeout");
 }
 
 static void describe_credentials(const struct trial *t, struct str *text)
@@ -133,9 +136,22 @@ static void describe_credentials(const struct trial *t, struct str *text)
 	}
 }
 
+/* True while a survivor's polls time out, and it is not known yet whether it is only slow. */
+static bool awaits_late_answer(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (!t->is_victim[i] && trial_times_out(t, i) &&
+		    !observe_is_silent(t->session->observe, i))
+			return true;
+	return false;
+}
+
 /* All nodes may answer and still not reach each other. */
 static void describe_lost_quorum(const struct trial *t, struct str *text)
 {
+	/* Such a node may have a master, or be the reason why there is none. */
+	if (awaits_late_answer(t))
+		return;
 	if (quorum_is_out_of_reach(&t->quorum))
 		str_add(text, "the remaining nodes could not reach each other to elect a master");
 	else if (has_lost_quorum(t))

@@ -1,4 +1,6 @@
 #include "collector/trial/checks/failure.h"
+#include "collector/cluster/locate.h"
+#include "lib/format/json.h"
 #include "lib/str.h"
 #include <stdarg.h>
 #include <stdio.h>
@@ -131,7 +133,8 @@ static void add_node_changes(const struct trial *t, int node, struct str *text)
 
 	/* Without a master there is no list of members, so the polls must tell. */
 	if (!t->after.nodes && failure->n && !failure->status)
-		str_addf(text, "%s%s does not respond", text->n ? "; " : "", name);
+		str_addf(text, "%s%s does not respond%s", text->n ? "; " : "", name,
+			 trial_times_out(t, node) ? " within poll.timeout" : "");
 }
 
 static void add_lost_shards(struct trial *t)
@@ -160,7 +163,7 @@ static void add_not_whole(struct trial *t)
 	struct copies_change change = trial_copies_change(t);
 	char why[256];
 
-	if (t->left_worse.n || t->is_still_recovering || t->moved_node >= 0)
+	if (t->left_worse.n || t->is_still_recovering || t->silent_node >= 0)
 		return;
 	if (t->anomaly.kind == ANOMALY_CREDENTIALS)
 		return; /* nothing can be seen */
@@ -284,21 +287,34 @@ void failure_if_victim_untouched(struct trial *t)
 
 /* ---- remarks --------------------------------------------------------------------------------- */
 
-void failure_moved(struct trial *t)
+void failure_silent_member(struct trial *t)
 {
-	const struct driver_node *node = trial_node(t, t->moved_node);
+	const struct session *s = t->session;
+	const struct driver_node *node = trial_node(t, t->silent_node);
+	const char *old_address = node->host ? node->host->process.address : NULL;
+	int asked = track_node_with_master(trial_track(t));
+	json_auto_t *addresses =
+		asked < 0 ? NULL
+			  : locate_ask_members(s->loop, s->http, trial_node(t, asked)->http_url);
+	const char *address = json_text_at(addresses, node->name);
 
-	if (!t->reason[0])
+	t->has_moved = address && old_address && !str_same(address, old_address);
+	if (t->reason[0])
+		return;
+	add_to_reason(t, "%s is back in the cluster, but does not answer at %s", node->name,
+		      node->http_url);
+	if (t->has_moved)
 		add_to_reason(
 			t,
-			"%s is back in the cluster, but does not answer at %s: give an address "
-			"that outlives a restart",
-			node->name, node->http_url);
+			"; it has moved from %s to %s, so give an address that outlives a restart",
+			old_address, address);
+	else if (trial_times_out(t, t->silent_node))
+		add_to_reason(t, " in time; if it is only slow, raise poll.timeout");
 }
 
 void failure_not_whole(struct trial *t, const char *why)
 {
-	if (t->moved_node >= 0)
+	if (t->silent_node >= 0)
 		t->ends_run = true; /* no later trial could pass the gate */
 	if (t->is_still_recovering)
 		why = "shards are still recovering";

@@ -35,8 +35,9 @@ void failure_if_victim_untouched(struct trial *trial);
 /* ---- remarks: they leave the outcome as it is ---- */
 
 /* These give a reason to a trial that has none. */
-void failure_moved(struct trial *trial); /* about trial->moved_node */
-/* The cluster is not whole after the trial. With a node that has moved, this ends the run. */
+/* About trial->silent_node. Runs the loop to ask the others for its address, and sets has_moved. */
+void failure_silent_member(struct trial *trial);
+/* The cluster is not whole after the trial. With a silent member, this ends the run. */
 void failure_not_whole(struct trial *trial, const char *why);
 /* These add to the reason. */
 void failure_add_restart(struct trial *trial); /* whether the wrong process was started again */

@@ -50,9 +50,19 @@ teardown() { cluster_end; }
         cluster anomaly=hang "phase=$phase"
         drill --set pause.hold=2s
         [ "$code" -eq 1 ]
-        grep -F 'ended early, because n3 also stopped responding, and the cluster had no master' said
+        grep -F 'ended early, because n3 also stopped responding, and the cluster had no master; if it was only slow, raise poll.timeout.' said
         cluster_end
     done
+}
+
+# bats test_tags=thorough
+@test "nodes that answer later than poll.timeout are neither dead nor moved, and the drill goes on" {
+    cluster anomaly=late_answers phase=stop
+    drill --set poll.timeout=100ms --set limits.rejoin=60s --set limits.gate=60s
+    [ "$code" -eq 0 ]
+    [ "$(n_stops)" -eq 2 ]
+    [ "$(sql 'SELECT sum(timeout) FROM poll_count')" -gt 0 ]
+    [ "$(sql "SELECT count(*) FROM incident WHERE kind IN ('unplanned', 'address_changed', 'no_response')")" -eq 0 ]
 }
 
 # bats test_tags=slow

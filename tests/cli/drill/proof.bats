@@ -150,18 +150,28 @@ balancer() {
         WHERE d.metric = 'dual_master' AND a.metric = 'node_away' AND a.origin = 'fault_issued'")" = 1 ]
 }
 
-@test "a node that is back at another address is back" {
+@test "a node that is back but does not answer is back, and is not said to have moved" {
     balancer "${urls[0]##*:}"
     changed sizes.3.hosts "[\"$address\", \"${urls[1]}\", \"${urls[2]}\"]" command.shell true \
         command.stop "\"kill $(cat balancer.pid); $service $sim stop {node}\"" command.start "\"$service $sim start {node}\"" \
         command.status "\"$service $sim status {node}\""
     drill --set trials=2 --set limits.rejoin=2s --set limits.gate=1s
     [ "$status" -eq 3 ]
-    [[ $output == *"error: n1 is back in the cluster, but does not answer at $address: give an address that outlives a restart" ]]
+    [[ $output == *"error: n1 is back in the cluster, but does not answer at $address" ]]
+    [[ $(incidents) == no_response:* ]]
     [ "$(sql "SELECT group_concat(outcome) FROM trial")" = recovered ]
     [ "$(sql "SELECT count(*) FROM open_step")" = 0 ]
     [ "$(sql "SELECT count(*) FROM v_metric WHERE metric = 'rejoin' AND hi_us IS NOT NULL")" = 1 ]
     [ "$(sql "SELECT count(*) FROM v_metric WHERE metric IN ('boot', 'rejoin_all', 'redundancy')")" = 0 ]
+}
+
+@test "it has moved if the others list it at another address" {
+    changed command.shell true command.stop "\"$service $sim stop {node}\"" \
+        command.start "\"touch $sim/moved-{node}; $service $sim start {node}\"" command.status "\"$service $sim status {node}\""
+    drill --set trials=2 --set limits.rejoin=2s --set limits.gate=1s
+    [ "$status" -eq 3 ]
+    [[ $output == *"; it has moved from 127.0.0.1 to 127.0.0.2, so give an address that outlives a restart" ]]
+    [[ $(incidents) == address_changed:* ]]
 }
 
 @test "a proxy that answers in place of a node that is down: its answers are not the node's" {
