@@ -40,7 +40,8 @@ struct change_probe *claim_new_probe(const struct session *s, struct err *err)
 	return probe;
 }
 
-bool claim_change(const struct session *s, int node, int64_t timeout_us, bool interruptible)
+bool claim_change(const struct session *s, int node, int64_t timeout_us, bool interruptible,
+		  char **ret_refusal)
 {
 	mem_auto char *url = mem_printf("%s" MARK_CHANGE_PATH, s->driver->nodes.v[node].http_url);
 	mem_auto char *body = NULL;
@@ -52,6 +53,7 @@ bool claim_change(const struct session *s, int node, int64_t timeout_us, bool in
 		body = mark_body(names.v[0], s->whose, clock_us());
 		ask_once(s->loop, s->http, "PUT", url, body, timeout_us, interruptible, &answer);
 	}
+	*ret_refusal = ask_refusal(answer.status, answer.body.s, answer.body.n);
 	vec_free(&names);
 	str_done(&answer.body);
 	return answer.status == 200;

@@ -31,6 +31,7 @@ int ask_any(struct http *http, const struct driver *driver, const char *method, 
 	    const char *body, int64_t timeout_us, bool interruptible, json_t **ret_json,
 	    struct err *err);
 
+enum { ASK_REASON_BYTES = 301 };
 /* An answer as it came. */
 struct ask_answer {
 	bool answered; /* true after a failure too; false after a signal */
@@ -40,11 +41,15 @@ struct ask_answer {
 	const char *dashboard; /* "Kibana" or "OpenSearch Dashboards"; NULL: neither answered */
 	bool is_opensearch;    /* its security plugin asks for credentials */
 	struct str body;
-	char reason[301]; /* the node's own, on one line; "": it gave none */
-	char why[256];	  /* the failure, "the cluster has no master", or "HTTP status 500: ..." */
+	char reason[ASK_REASON_BYTES]; /* the node's own, on one line; "": it gave none */
+	char why[256]; /* the failure, "the cluster has no master", or "HTTP status 500: ..." */
 };
 /* True if the node did what it was asked to do. An index that exists already need not be made. */
 bool ask_worked(const struct ask_answer *answer);
+/* If the server has refused a request in a way that no wait will change, returns its status and
+ * reason; otherwise NULL. Credentials that it does not know are no such refusal. The caller frees
+ * the text. */
+char *ask_refusal(long status, const char *body, size_t n);
 /* Sends a request and leaves it to the caller to judge the answer. If interruptible, a signal ends
  * the wait (LOOP_INTERRUPTED). *ret must be {0} or one from an earlier call; the caller frees its
  * body. */

@@ -1,4 +1,5 @@
 #include "collector/cluster/observe/change_probe.h"
+#include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -14,6 +15,7 @@ struct change_probe {
 	int64_t timeout_us;
 	struct http_call *call;
 	change_rows changes; /* the last one is under way while the call is busy */
+	char *refusal;
 };
 
 struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
@@ -32,6 +34,7 @@ void change_probe_free(struct change_probe *p)
 		return;
 	http_call_free(p->call);
 	vec_done(&p->changes);
+	free(p->refusal);
 	free(p->name);
 	free(p);
 }
@@ -40,6 +43,8 @@ void change_probe_begin(struct change_probe *p, int64_t timeout_us)
 {
 	p->timeout_us = timeout_us;
 	p->changes.n = 0;
+	free(p->refusal);
+	p->refusal = NULL;
 }
 
 static void on_answer(void *arg, const struct http_answer *http)
@@ -50,6 +55,12 @@ static void on_answer(void *arg, const struct http_answer *http)
 	change->sent_us = http->sent_us;
 	change->done_us = http->done_us;
 	change->acked = http->result == HTTP_ANSWERED && http->status == 200;
+	p->refusal = ask_refusal(http->status, http->body, http->n);
+}
+
+const char *change_probe_refusal(const struct change_probe *p)
+{
+	return p->refusal;
 }
 
 const struct change_row *change_probe_acked(const struct change_probe *p)
@@ -68,7 +79,7 @@ void change_probe_ask(struct change_probe *p, int node)
 {
 	mem_auto char *url = NULL, *body = NULL;
 
-	if (change_probe_acked(p) || change_probe_asked_node(p) >= 0)
+	if (change_probe_acked(p) || p->refusal || change_probe_asked_node(p) >= 0)
 		return;
 	http_call_free(p->call);
 	url = mem_printf("%s" MARK_CHANGE_PATH, p->driver->nodes.v[node].http_url);

@@ -17,12 +17,14 @@ struct change_probe *change_probe_new(struct http *http, const struct driver *dr
 				      const char *name, const char *whose);
 void change_probe_free(struct change_probe *probe); /* NULL is fine */
 void change_probe_begin(struct change_probe *probe, int64_t timeout_us);
-/* Asks this node for a change, unless a request is under way or a change was acknowledged
- * already. */
+/* Asks this node for a change, unless a request is under way or a change was acknowledged or
+ * refused already. */
 void change_probe_ask(struct change_probe *probe, int node);
 int change_probe_asked_node(const struct change_probe *probe); /* -1: no request is under way */
 /* The request that was acknowledged; NULL: none yet. */
 const struct change_row *change_probe_acked(const struct change_probe *probe);
+/* Why the server has refused the change, as ask_refusal says it; NULL: it has not. */
+const char *change_probe_refusal(const struct change_probe *probe);
 /* Gives up a request under way. Returns all requests since change_probe_begin, oldest first; the
  * list belongs to the probe. */
 const change_rows *change_probe_end(struct change_probe *probe);

@@ -18,17 +18,6 @@ __attribute__((format(printf, 2, 3))) static void fail_run(struct trial *t, cons
 	va_end(ap);
 }
 
-__attribute__((format(printf, 2, 3))) static void add_to_reason(struct trial *t, const char *text,
-								...)
-{
-	size_t n = strlen(t->reason);
-	va_list ap;
-
-	va_start(ap, text);
-	vsnprintf(t->reason + n, sizeof t->reason - n, text, ap);
-	va_end(ap);
-}
-
 /* ---- the cluster has not recovered ----------------------------------------------------------- */
 
 /* Returns a victim that still answers, and that the others list as before; -1: none. */
@@ -102,7 +91,7 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 		cause.s[--cause.n] = '\0';
 	/* What keeps the node away may also have kept the others from electing a master. */
 	if (t->outcome == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
-		add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
+		trial_add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
 	trial_fail(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name, what,
 		   cause.n ? ": " : "", cause.n ? cause.s : "");
 }
@@ -201,7 +190,7 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 	if (!t->left_worse.n)
 		return;
 	if (trial_has_failed(t))
-		add_to_reason(t, "; afterwards: %s", t->left_worse.s);
+		trial_add_to_reason(t, "; afterwards: %s", t->left_worse.s);
 	else
 		trial_fail(t, OUTCOME_DISTURBED, "afterwards: %s", t->left_worse.s);
 }
@@ -248,7 +237,7 @@ void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
 			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);
 	if (silent.n)
-		add_to_reason(t, "; %s fell silent at that moment", silent.s);
+		trial_add_to_reason(t, "; %s fell silent at that moment", silent.s);
 }
 
 void failure_not_silenced(struct trial *t, int victim)
@@ -301,15 +290,15 @@ void failure_silent_member(struct trial *t)
 	t->has_moved = address && old_address && !str_same(address, old_address);
 	if (t->reason[0])
 		return;
-	add_to_reason(t, "%s is back in the cluster, but does not answer at %s", node->name,
-		      node->http_url);
+	trial_add_to_reason(t, "%s is back in the cluster, but does not answer at %s", node->name,
+			    node->http_url);
 	if (t->has_moved)
-		add_to_reason(
+		trial_add_to_reason(
 			t,
 			"; it has moved from %s to %s, so give an address that outlives a restart",
 			old_address, address);
 	else if (trial_times_out(t, t->silent_node))
-		add_to_reason(t, " in time; if it is only slow, raise poll.timeout");
+		trial_add_to_reason(t, " in time; if it is only slow, raise poll.timeout");
 }
 
 void failure_not_whole(struct trial *t, const char *why)
@@ -321,7 +310,7 @@ void failure_not_whole(struct trial *t, const char *why)
 	else if (t->added_copies.n)
 		why = t->added_copies.s;
 	if (!t->reason[0])
-		add_to_reason(t, "afterwards: %s", why);
+		trial_add_to_reason(t, "afterwards: %s", why);
 }
 
 /* What to change in the plan, or around it, so that the right node is stopped. */
@@ -349,13 +338,13 @@ void failure_add_restart(struct trial *t)
 			start_error = step->error;
 	}
 	if (start_error)
-		add_to_reason(t, ". It was not started again: %s", start_error);
+		trial_add_to_reason(t, ". It was not started again: %s", start_error);
 	else if (!all_undone)
-		add_to_reason(t, "%s, but the cluster is not whole",
-			      was_started ? ". It was started again" : "");
+		trial_add_to_reason(t, "%s, but the cluster is not whole",
+				    was_started ? ". It was started again" : "");
 	else
-		add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
-			      wrong_process_advice(t->session));
+		trial_add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
+				    wrong_process_advice(t->session));
 }
 
 void failure_add_unseen_victims(struct trial *t)
@@ -366,17 +355,18 @@ void failure_add_unseen_victims(struct trial *t)
 		if (!step_is_undo(undo) || t->steps.v[undo->undoes].undone_us != TRACK_NEVER)
 			continue;
 		if (step_failed(undo) && !step_has_worked(undo))
-			add_to_reason(t, "; %s", undo->error);
+			trial_add_to_reason(t, "; %s", undo->error);
 		else if (undo->action != ACTION_INCLUDE)
-			add_to_reason(t,
-				      "; rejoin has undone the fault, but has not seen %s back in "
-				      "the cluster",
-				      name);
+			trial_add_to_reason(
+				t,
+				"; rejoin has undone the fault, but has not seen %s back in "
+				"the cluster",
+				name);
 	}
 }
 
 void failure_add_may_end(struct trial *t)
 {
-	add_to_reason(t, "; %s may still end because of that",
-		      trial_node(t, t->may_end_node)->name);
+	trial_add_to_reason(t, "; %s may still end because of that",
+			    trial_node(t, t->may_end_node)->name);
 }
