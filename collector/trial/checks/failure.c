@@ -86,9 +86,9 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	/* Give the cause in plain words if it is known, else the node's last log lines. */
 	t->diagnosis = diagnose_node(t, node, &cause);
 	if (t->diagnosis == DIAGNOSIS_NONE)
-		driver->ops->explain(driver, node, &cause);
-	while (cause.n && cause.s[cause.n - 1] == '\n')
-		cause.s[--cause.n] = '\0';
+		driver->ops->explain(driver, node, &t->explanation);
+	if (t->explanation.n)
+		tail_summarize(t->explanation.s, &cause);
 	/* What keeps the node away may also have kept the others from electing a master. */
 	if (t->outcome == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
 		trial_add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);

@@ -129,3 +129,17 @@ n_cut() { find "$sim" -name 'cut-*' | wc -l; }
     rm "$sim/responses"
     rejoin heal d.sqlite
 }
+
+@test "the log of a node that stays away is shown line by line, and the reason has its newest error" {
+    for i in 1 2 3 4 5; do
+        echo "[$(date -u +%FT%T,000)][WARN ][o.e.d.c.s.Settings] [n1] warning $i: $(printf 'it is deprecated, %.0s' {1..12})"
+    done > node.log
+    echo "[$(date -u +%FT%T,000)][ERROR][o.e.b.Elasticsearch] [n1] the synonyms are gone" >> node.log
+    echo "[$(date -u +%FT%T,000)][INFO ][o.e.n.Node] [n1] closed" >> node.log
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set limits.rejoin=1s --set limits.gate=1s \
+        --set 'cluster.command.start=["true", "{node}"]' --set "cluster.command.logs=[sh, -c, 'cat $PWD/node.log', '{node}']"
+    echo "$output"
+    [ "$(grep -c '^  \[.*\[n1\] ' <<< "$output")" -eq 7 ]
+    [[ $(sqlite3 d.sqlite 'SELECT reason FROM trial') == *"last log lines of n1: ["*"the synonyms are gone"* ]]
+    [ "$(sqlite3 d.sqlite "SELECT instr(reason, char(10)) FROM trial")" -eq 0 ]
+}
