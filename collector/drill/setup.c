@@ -84,7 +84,7 @@ static int reopen_recording(struct drill *d, const struct setup_options *args, s
 	/* heal and seal the earlier sessions before the study goes on, so that trials are sealed in
 	 * order */
 	consent.plan_json = s->plan->json; /* resume_find may have replaced it */
-	if (heal_sessions(s->loop, s->store, &consent, &n_healed, err) ||
+	if (heal_sessions(s->loop, s->store, HEAL_NODES, &consent, &n_healed, err) ||
 	    seal_close_all(s->store, err) || (heals_first && require_intact(s->store, err)))
 		return err->code;
 	return s->study_id ? resume_names(d, err) : resume_refuse(d, err);
@@ -200,8 +200,11 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	}
 	if (s->plan->record.require.n && !is_interrupted)
 		next_verb = "gate";
-	log_info("recorded %zu trial%s in %s%s", s->progress.n_run, plural(s->progress.n_run),
-		 args->db, is_interrupted ? "; everything is healed; continue with --resume" : "");
+	if (s->has_leftovers)
+		next_verb = "heal";
+	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
+		 args->db, is_interrupted && !s->has_leftovers ? "; everything is healed" : "",
+		 is_interrupted ? "; continue with --resume" : "");
 	if (d->head[0]) {
 		log_info("sealed%s; head %s", args->sign_key ? " and signed" : "", d->head);
 		log_info("Copy the head to your ticket: it proves later that nothing was changed.");

@@ -1,6 +1,5 @@
 #include "collector/probe/probes.h"
 #include "collector/cluster/user_env.h"
-#include "lib/clock.h"
 #include "lib/mem.h"
 
 const struct probe_ops *probes_ops_of(enum probe_kind kind)
@@ -69,15 +68,14 @@ int probes_open(struct session *s, struct err *err)
 
 /* Nodes that end with the run take the index with them, so after ^C nobody has to wait for its
  * removal. */
-static void remove_own_index(const struct session *s)
+static void remove_own_index(struct session *s)
 {
 	bool ends_anyway = s->driver->ops->owns_nodes && loop_interrupted(s->loop);
 	struct err why = ERR_INIT;
 
 	if (!ends_anyway &&
 	    write_probe_remove_index_of(s->http, s->driver, s->probes->own_index, &why))
-		store_add_incident(s->store, s->study_id, 0, INCIDENT_INDEX_LEFT, 1, why.text,
-				   clock_us(), &(struct err)ERR_INIT);
+		cluster_note_leftover(s, INCIDENT_INDEX_LEFT, why.text);
 }
 
 void probes_close(struct session *s)

@@ -46,7 +46,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	    check_before_sealing(rest.v[0], err) == 0 &&
 	    store_open(rest.v[0], STORE_APPEND, &store, err) == 0 &&
 	    by_hand_check(store, &consent.by_hand, err) == 0 &&
-	    heal_sessions(loop, store, &consent, &n_sessions, err) == 0 && n_sessions == 0)
+	    heal_sessions(loop, store, HEAL_ALL, &consent, &n_sessions, err) == 0 &&
+	    n_sessions == 0)
 		out_line("nothing to heal");
 	/* The nodes are healed even if nobody can read that, so this is only a warning. */
 	if (!out_flush())
@@ -62,7 +63,9 @@ const struct opt_verb verb_heal = {
 	.args = "RECORDING [--yes] [--done NODE]",
 	.summary = "Undoes whatever an interrupted run left behind.",
 	.text = "Reads from the recording which nodes were stopped or cut off and not brought "
-		"back, and brings them back. Running it twice does no harm.\n\n"
+		"back, and brings them back. It also removes the mark and the indices that a run "
+		"could "
+		"not. Running it twice does no harm.\n\n"
 		"If you have undone a fault yourself, heal sees that. If it cannot, or a node is "
 		"gone for good, record that with --done.\n\n"
 		"This runs commands stored in the recording. Unless your account recorded it on "

@@ -40,7 +40,7 @@ int handover_exclude(struct http *http, const struct driver *driver, int node, i
 
 int handover_clear(struct http *http, const struct driver *driver, struct err *err)
 {
-	return ask_any(http, driver, "DELETE",
-		       "/_cluster/voting_config_exclusions?wait_for_removal=false", NULL,
-		       CLEAR_LIMIT_US, false, NULL, err);
+	ask_any(http, driver, "DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false",
+		NULL, CLEAR_LIMIT_US, false, NULL, err);
+	return err_wrap(err, "cannot clear the exclusion from voting");
 }

@@ -1,5 +1,4 @@
 #include "collector/safety/heal/heal.h"
-#include "collector/safety/heal/open_session.h"
 #include "collector/safety/heal/undo.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
@@ -44,7 +43,9 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 		return err->code;
 	access_override(&plan->access, &consent->access);
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
-	if (ret_result->had_only_mark)
+	if (ret_result->had_only_mark && s->is_closed)
+		out_line("session %" PRId64 ": its mark and its indices are gone", s->session_id);
+	else if (ret_result->had_only_mark)
 		out_line("session %" PRId64 ": %sthe drill's mark is removed", s->session_id,
 			 consent->by_hand.nodes.n ? "" : "no node was left down; ");
 	plan_free(plan);
@@ -81,6 +82,9 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 {
 	if (s->ops && consent_get(loop, store, s, consent, err))
 		return err->code;
+	/* This is not recorded, so the hash in somebody's ticket still holds. */
+	if (s->is_closed)
+		return undo_session(loop, store, s, consent, &(struct undo_result){0}, err);
 	/* Healing changes rows that the seal of the session's study covers. */
 	if (store_begin(store, err) || seal_open_session_again(store, s->session_id, err) ||
 	    store_commit(store, err)) {
@@ -138,18 +142,18 @@ bool heal_may_be_needed(const char *path)
 	bool has_session = false;
 
 	if (store_open(path, STORE_EXAMINE, &store, &err) == 0)
-		store_for (row, store, SQL_SESSIONS_TO_HEAL, &err)
+		store_for (row, store, SQL_SESSIONS_TO_HEAL, &err, STORE_INT(false))
 			has_session = true;
 	store_close(store, &err);
 	return has_session || err.code;
 }
 
-int heal_sessions(struct loop *loop, struct store *store, const struct heal_consent *consent,
-		  int *ret_n_sessions, struct err *err)
+int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
+		  const struct heal_consent *consent, int *ret_n_sessions, struct err *err)
 {
 	open_sessions sessions = {0};
 
-	open_sessions_read(store, &sessions, err);
+	open_sessions_read(store, scope, &sessions, err);
 	*ret_n_sessions = (int)sessions.n;
 	/* With another schema, the user could be shown something else than is then done. */
 	if (!err->code && sessions.n)

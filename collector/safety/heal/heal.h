@@ -22,20 +22,21 @@
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 
 #include "collector/safety/heal/consent.h"
+#include "collector/safety/heal/open_session.h"
 #include "lib/err.h"
 #include "lib/net/loop.h"
 #include "schema/store/store.h"
 
-/* Whether the recording has a session to heal. Leaves the file as it is. Also true if it cannot be
- * read: opening it for healing then says why. */
+/* Whether the recording has a session to heal, with HEAL_NODES. Leaves the file as it is. Also true
+ * if it cannot be read: opening it for healing then says why. */
 bool heal_may_be_needed(const char *path);
 
-/* Heals all sessions that never ended or that ended with open steps, and says on stdout what it
+/* Heals the sessions of open_session.h, and says on stdout what it
  * did. *ret_n_sessions gets their number. Trials without an outcome become aborted. Safe to repeat.
  * ERR_UNHEALED if something is left, with how to do it by hand, or if a signal came before the end.
  *
  * Asks before it heals a session that this account did not record on this host: see consent.h. */
-int heal_sessions(struct loop *loop, struct store *store, const struct heal_consent *consent,
-		  int *ret_n_sessions, struct err *err);
+int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
+		  const struct heal_consent *consent, int *ret_n_sessions, struct err *err);
 
 #endif

@@ -2,9 +2,10 @@
 #include "lib/mem.h"
 #include "schema/sql.h"
 
-int open_sessions_read(struct store *store, open_sessions *ret_sessions, struct err *err)
+int open_sessions_read(struct store *store, enum heal_scope scope, open_sessions *ret_sessions,
+		       struct err *err)
 {
-	store_for (row, store, SQL_SESSIONS_TO_HEAL, err) {
+	store_for (row, store, SQL_SESSIONS_TO_HEAL, err, STORE_INT(scope == HEAL_ALL)) {
 		struct open_session found = {
 			.session_id = store_int(row, SESSIONS_TO_HEAL_SESSION_ID),
 			.work_dir = mem_strdup(store_text(row, SESSIONS_TO_HEAL_WORK_DIR)),
@@ -12,6 +13,7 @@ int open_sessions_read(struct store *store, open_sessions *ret_sessions, struct 
 			.ops = driver_ops_by_name(store_text(row, SESSIONS_TO_HEAL_DRIVER)),
 			.plan_json = mem_strdup(store_text(row, SESSIONS_TO_HEAL_PLAN_JSON)),
 			.never_ended = store_int(row, SESSIONS_TO_HEAL_IS_OPEN),
+			.is_closed = store_int(row, SESSIONS_TO_HEAL_IS_CLOSED),
 			.study_uuid = mem_strdup(store_text(row, SESSIONS_TO_HEAL_UUID))};
 
 		vec_push(ret_sessions, found);

@@ -137,7 +137,7 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 		remove_indices(h, err);
 	/* The mark goes even if a node is left down or the store has failed. */
 	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
-		str_addf(&h->left, "%sthe drill's mark: %s", h->left.n ? "; " : "", mark_err.text);
+		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", mark_err.text);
 	else
 		h->mark_is_gone = true;
 }

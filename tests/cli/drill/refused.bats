@@ -28,3 +28,46 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     run -1 drill --set limits.reelection=2s --set limits.gate=1s
     [ "$(sql 'SELECT outcome FROM trial')" = no_reelection ]
 }
+
+@test "a mark that stays is named, and heal removes it without changing the evidence" {
+    echo '400 null}}' > "$sim/refuses"
+    run -0 drill
+    [[ $output == *"warning: cannot remove the drill's mark, the setting cluster.metadata.rejoin."*"not today; 'rejoin heal' tries again"* ]]
+    [[ $output == *"Next: rejoin heal d.sqlite" ]]
+    head=$(sql 'SELECT lower(hex(head)) FROM study_seal')
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"cannot remove the drill's mark"* ]]
+    rm "$sim/refuses"
+    run -3 rejoin check "$sim/plan.yml" --connect
+    run -0 rejoin heal d.sqlite
+    [ "$output" = "session 1: its mark and its indices are gone" ]
+    rejoin check "$sim/plan.yml" --connect
+    rejoin verify d.sqlite --head "$head"
+}
+
+@test "so is each index that stays, which keeps no drill from going on" {
+    local probes=(--set probe.search=200ms --set probe.write=200ms)
+    echo '403 DELETE /rejoin-drill-' > "$sim/refuses"
+    run -0 drill "${probes[@]}"
+    [ "$(grep -c '^rejoin: warning: cannot remove index rejoin-drill-.*: not today' <<< "$output")" -eq 2 ]
+    drill "${probes[@]}" --resume --set trials=2
+    rm "$sim/refuses" "$sim/requests"
+    rejoin heal d.sqlite
+    [ "$(grep -o 'DELETE /rejoin-drill-[^?]*' "$sim/requests" | sort -u | wc -l)" -eq 4 ]
+}
+
+@test "a drill that has left nothing gives heal nothing to do" {
+    drill --set probe.search=200ms
+    run -0 rejoin heal d.sqlite
+    [ "$output" = "nothing to heal" ]
+}
+
+@test "an exclusion from voting that stays is named, and heal clears it" {
+    echo '403 DELETE /_cluster/voting_config_exclusions' > "$sim/refuses"
+    run -5 drill --set factors.fault=handover --set limits.rejoin=3s --set limits.gate=1s
+    echo "$output"
+    [[ $output == *"error: "*"cannot clear the exclusion from voting: "*"not today"* ]]
+    rm "$sim/refuses"
+    run -0 rejoin heal d.sqlite
+    [ "$output" = "session 1: node n1: exclude undone" ]
+}

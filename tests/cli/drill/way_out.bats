@@ -76,9 +76,9 @@ killed_during() {
     killed d.sqlite
     sim_end
     run -5 rejoin heal d.sqlite --done n1
-    [[ $output == *"the drill's mark: "*"rejoin heal RECORDING --done all" ]]
+    [[ $output == *"cannot remove the drill's mark, "*"rejoin heal RECORDING --done all" ]]
     run -0 rejoin heal d.sqlite --done all
-    [[ $(by_hand) == *"all that heal had left was dealt with (the drill's mark: "* ]]
+    [[ $(by_hand) == *"all that heal had left was dealt with (cannot remove the drill's mark, "* ]]
     is_healed
 }
 
