@@ -43,9 +43,11 @@ lab_is_ready() {
     await cluster_is_green
 }
 
-# Containers go on without it (--live-restore).
+# Containers go on without it (--live-restore). It may only make links and rules in a namespace of the test's own.
 engine_start() {
-    setsid dockerd --data-root "$LAB/data" --exec-root "$LAB/exec" --iptables=false --bridge=none --live-restore \
+    local dockerd=(dockerd --iptables=false)
+    [[ -z ${NAMESPACE:-} ]] || dockerd=(nsenter -t "$NAMESPACE" -n dockerd)
+    setsid "${dockerd[@]}" --data-root "$LAB/data" --exec-root "$LAB/exec" --bridge=none --live-restore \
         -H "$DOCKER_HOST" -p "$LAB/pid" >> "$LAB/log" 2>&1 < /dev/null 3>&- &
     disown
     await docker version || { tail -40 "$LAB/log" && return 1; }
@@ -67,7 +69,7 @@ engine_end() {
     done
 }
 
-# container_run NAME OPTION... -- COMMAND...: with the machine's programs, on its network.
+# container_run NAME OPTION... -- COMMAND...: with the machine's programs, on its network or on LAB_NETWORK.
 container_run() {
     local name=$1 options=() m
     shift
@@ -75,21 +77,37 @@ container_run() {
     for m in /usr /bin /lib /lib64 /etc/java-*; do
         [[ ! -e $m ]] || options+=(-v "$m:$m:ro")
     done
-    docker run -d --name "$name" --network host "${options[@]}" rejoin-empty "${@:2}" > /dev/null
+    docker run -d --name "$name" --network "${LAB_NETWORK:-host}" "${options[@]}" rejoin-empty "${@:2}" > /dev/null
+}
+
+java_home() { dirname "$(dirname "$(readlink -f "$(command -v java)")")"; }
+
+# node_folder_make FOLDER: with all but elasticsearch.yml
+node_folder_make() {
+    mkdir -p "$1"/{config,data,logs,tmp}
+    cp -r "$HOME_8/config/." "$1/config"
+    grep -vE 'UseG1GC|UseConcMarkSweepGC|Xlog:gc|HeapDumpPath|ErrorFile|HeapDumpOnOutOfMemory' \
+        "$HOME_8/config/jvm.options" > "$1/config/jvm.options"
+    printf '%s\n' -XX:+UseSerialGC -Xms256m -Xmx256m -XX:TieredStopAtLevel=1 -Duser.timezone=UTC \
+        >> "$1/config/jvm.options"
+}
+
+# node_run CONTAINER NODE OPTION...: with the folder LAB/NODE
+node_run() {
+    local dir=$LAB/$2
+    chown -R 65534:65534 "$dir" # nobody
+    # Only the driver reads node.name there: nothing turns the environment into settings.
+    container_run "$1" --user 65534:65534 -v "$HOME_8:/es:ro" -v "$dir:/node" -v "$dir/tmp:/tmp" \
+        -e PATH=/usr/bin:/bin -e ES_JAVA_HOME="$(java_home)" -e ES_PATH_CONF=/node/config -e ES_TMPDIR=/tmp \
+        -e CLI_JAVA_OPTS=-XX:TieredStopAtLevel=1 -e "node.name=$2" "${@:3}" -- /es/bin/elasticsearch
 }
 
 # container_make N: es-nodeN with node.name es-nodeN on FIRST_PORT + N.
 container_make() {
-    local node=es-node$1 i seeds='' java
+    local node=es-node$1 i seeds=''
     local dir=$LAB/es-node$1
-    java=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
     for i in 1 2 3; do seeds+="${seeds:+, }127.0.0.1:$((FIRST_PORT + 10 + i))"; done
-    mkdir -p "$dir"/{config,data,logs,tmp}
-    cp -r "$HOME_8/config/." "$dir/config"
-    grep -vE 'UseG1GC|UseConcMarkSweepGC|Xlog:gc|HeapDumpPath|ErrorFile|HeapDumpOnOutOfMemory' \
-        "$HOME_8/config/jvm.options" > "$dir/config/jvm.options"
-    printf '%s\n' -XX:+UseSerialGC -Xms256m -Xmx256m -XX:TieredStopAtLevel=1 -Duser.timezone=UTC \
-        >> "$dir/config/jvm.options"
+    node_folder_make "$dir"
     cat > "$dir/config/elasticsearch.yml" << END
 cluster.name: e2e
 node.name: $node
@@ -107,14 +125,10 @@ xpack.security.enabled: false
 cluster.routing.allocation.disk.threshold_enabled: false
 END
     if [[ -n ${SERVICE_TLS:-} ]]; then
-        secure "$dir/config" "$LAB" "$HOME_8" "$java"
+        secure "$dir/config" "$LAB" "$HOME_8" "$(java_home)"
         echo "http.publish_port: $((FIRST_PORT + 15 + $1))" >> "$dir/config/elasticsearch.yml" # its front's
     fi
-    chown -R 65534:65534 "$dir" # nobody
-    # Only the driver reads node.name there: nothing turns the environment into settings.
-    container_run "$node" --user 65534:65534 -v "$HOME_8:/es:ro" -v "$dir:/node" -v "$dir/tmp:/tmp" \
-        -e PATH=/usr/bin:/bin -e ES_JAVA_HOME="$java" -e ES_PATH_CONF=/node/config -e ES_TMPDIR=/tmp \
-        -e CLI_JAVA_OPTS=-XX:TieredStopAtLevel=1 -e "node.name=$node" -- /es/bin/elasticsearch
+    node_run "$node" "$node"
 }
 
 # container_state N: running, paused, exited

@@ -25,6 +25,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     checks     timeout and tries of the nodes' checks, instead of "10s 3"
     masterless no node knows a master
     moved-NAME the node is up at another address: nobody answers at the one in the plan
+    ip-NAME    the IP address that the node says it has
     paused-NAME  the node answers nothing meanwhile, and the others go on without it
     cut-NAME   these nodes are cut off from the others; the side with most of the voters goes on
     hung-NAME  its disk hangs: it answers, but the others go on without it if it is master-eligible
@@ -101,6 +102,10 @@ def said_in(name, otherwise):
 
 def version_shown():
     return said_in("version", "8.19.0")
+
+
+def ip_of(name):
+    return said_in(f"ip-{name}", "127.0.0.2" if has(f"moved-{name}") else "127.0.0.1")
 
 
 def begin_life(name):
@@ -322,7 +327,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
 
     def about(self, me):
         return {"cluster_name": "sim", "nodes": {
-            f"id-{me}": {"name": me + said_in("surname", ""), "ip": "127.0.0.1", "version": version_shown(),
+            f"id-{me}": {"name": me + said_in("surname", ""), "ip": ip_of(me), "version": version_shown(),
                          "build_flavor": "default", "build_type": "tar",
                          "roles": said_in("roles", " ".join(roles[me])).split(),
                          "jvm": {"version": said_in("java", "21"), "vm_name": "Sim", "pid": pid_of(me),
@@ -431,7 +436,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.path.startswith("/_nodes/http"):
             return self.answer({"cluster_name": "sim", "nodes": {
                 f"id-{name}": {"name": name, "version": version_shown(), "build_flavor": "default", "host": "127.0.0.1",
-                               "ip": "127.0.0.2" if has(f"moved-{name}") else "127.0.0.1",
+                               "ip": ip_of(name),
                                "roles": roles[name], "http": {"publish_address": addresses[name]}}
                 for name in reached_by(me)}})
         if self.path.startswith("/_cluster/settings"):

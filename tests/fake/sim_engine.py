@@ -6,10 +6,15 @@ NODE, it is a container that has nothing to do with it. Settings are in its envi
 All were started with the cluster. Without an address of its own, one uses the machine's network; with one, it is in the networks bridge and lab, and
 a node whose container is in neither is down. SOCKET.log notes what was done, such as "stop es1". Once that is as many lines as SOCKET.stall says,
 no request is answered any more, though it is carried out, until that file is gone.
+
+With the ADDRESS "free", a container gets the lowest free address of 172.18.0.0/24 at each start, as a real one does. Port
+9200 of that address then leads to its node. Use that only in a network namespace whose loopback has these addresses.
 """
 import http.server
 import json
 import os
+import select
+import socket
 import socketserver
 import sys
 import threading
@@ -39,6 +44,54 @@ def make_container(text):
                    "Labels": {key[1:]: value for key, value in settings if key[0] == "@"}}}
 
 
+def address_of(container):
+    return container["NetworkSettings"]["Networks"]["bridge"]["IPAddress"]
+
+
+def hand_out_address(container):
+    taken = {address_of(each) for each in containers.values() if each["addresses"]["bridge"] == "free"}
+    free = (f"172.18.0.{i}" for i in range(2, 255) if f"172.18.0.{i}" not in taken)
+    address = next(free) if container["State"]["Running"] else ""
+    container["NetworkSettings"]["Networks"] = {"bridge": {"IPAddress": address}}
+    if address and container["node"]:
+        with open(os.path.join(folder, f"ip-{container['node']}"), "w", encoding="utf-8") as file:
+            file.write(address)
+
+
+class Bridge(socketserver.BaseRequestHandler):
+    """Passes a connection on to the node whose container has the address that it was made to."""
+
+    def find_port(self):
+        with open(os.path.join(folder, "plan.yml"), encoding="utf-8") as file:
+            urls = json.load(file)["cluster"]["sizes"].popitem()[1]["hosts"]
+        for container in containers.values():
+            if container["node"] and address_of(container) == self.request.getsockname()[0]:
+                return int(urls[int(container["node"][1:]) - 1].rsplit(":", 1)[1])
+        return None
+
+    def handle(self):
+        port = self.find_port()
+        if not port:
+            return
+        with socket.create_connection(("127.0.0.1", port)) as node:
+            other = {node: self.request, self.request: node}
+            while self.find_port() == port:
+                for end in select.select(list(other), [], [], 0.1)[0]:
+                    data = end.recv(1 << 16)
+                    if not data:
+                        return
+                    other[end].sendall(data)
+
+
+def open_bridge():
+    for container in containers.values():
+        hand_out_address(container)
+    socketserver.ThreadingTCPServer.daemon_threads = True
+    socketserver.ThreadingTCPServer.request_queue_size = 64
+    bridge = socketserver.ThreadingTCPServer(("0.0.0.0", 9200), Bridge)
+    threading.Thread(target=bridge.serve_forever, daemon=True).start()
+
+
 def show(container):
     """Whether others reach the node."""
     if not container["node"]:
@@ -59,6 +112,8 @@ def change(container, running):
         if state["Running"] == running:
             return False
         state.update({"Running": running, "StartedAt" if running else "FinishedAt": utc()})
+        if container["addresses"]["bridge"] == "free":
+            hand_out_address(container)
         show(container)
         changed.notify_all()
         return True
@@ -185,5 +240,7 @@ class Server(socketserver.ThreadingUnixStreamServer):
 
 volumes = {}
 containers = dict(map(make_container, sys.argv[3:]))
+if any(container["addresses"]["bridge"] == "free" for container in containers.values()):
+    open_bridge()
 with Server(path, Handler) as server:
     server.serve_forever()
