@@ -237,6 +237,10 @@ static int change_settings(const struct request *request, struct str *body)
 	struct world *w = &sim->world;
 	bool is_timed = strstr(request->path, "timeout=0s") && strstr(request->body, "(change");
 
+	if (events_has_lasted(EVENT_SETTING_ARCHIVED, 0)) {
+		str_add(body, "{\"error\":{\"reason\":\"unknown setting [archived.x]\"}}");
+		return BAD_REQUEST;
+	}
 	if (is_timed && events_has_lasted(EVENT_CHANGES_REFUSED, 0)) {
 		sim->has_refused_change = true;
 		return request->waited_us < REFUSAL_US ? WAITS : UNAVAILABLE;

@@ -8,7 +8,7 @@
 /* These end by themselves. Those only count as having happened once something has taken them. */
 #define PASSING_EVENTS                                                                             \
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
-	 EVENT(BLINK) | EVENT(SSH_FAILS))
+	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST))
@@ -20,6 +20,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_STALL] = "stall",
 	[EVENT_BLOCKED_OUTPUT] = "blocked output",
 	[EVENT_SLOW_ANSWERS] = "slow answers",
+	[EVENT_LATE_ANSWERS] = "late answers",
 	[EVENT_APPLICATION] = "application",
 	[EVENT_DEAF_NODE] = "deaf node",
 	[EVENT_BLINK] = "blink",
@@ -33,6 +34,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_COPY_LOST] = "copy lost",
 	[EVENT_CHECK_FAILS] = "check fails",
 	[EVENT_CHANGES_REFUSED] = "changes refused",
+	[EVENT_SETTING_ARCHIVED] = "setting archived",
 	[EVENT_WRITES_LOST] = "writes lost",
 };
 

@@ -66,6 +66,22 @@ static bool try_request(struct http_call *call)
 	return true;
 }
 
+/* Returns how long it takes until the response has come, or rejoin has given it up. */
+static int64_t delay_response(struct http_call *call)
+{
+	int64_t left_us = call->answer.sent_us + call->timeout_us - sim->world.now_us;
+	int64_t late_us = LATE_ANSWER_US - scenario_random_below(LATE_ANSWER_US / 2);
+
+	if (late_us <= left_us)
+		return late_us;
+	call->answer.result = HTTP_TIMEOUT;
+	call->answer.why = "timed out";
+	call->answer.status = 0;
+	call->is_accepted_change = false;
+	str_clear(&call->body);
+	return left_us > 0 ? left_us : 0;
+}
+
 /* Only slow responses take time on their way back. */
 static void serve(struct http_call *call)
 {
@@ -73,7 +89,9 @@ static void serve(struct http_call *call)
 
 	str_clear(&call->body);
 	call->is_served = try_request(call);
-	if (call->is_served)
+	if (call->answer.status && events_has_lasted(EVENT_LATE_ANSWERS, 0))
+		wait_us = delay_response(call);
+	else if (call->is_served)
 		wait_us = events_has_lasted(EVENT_SLOW_ANSWERS, 0) ? latency_us() : 0;
 	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + wait_us);
 }

@@ -170,6 +170,8 @@ bool operator_drill(void)
 		exit_code = recover(exit_code);
 	if (!scenario_is_watch())
 		check_gate(exit_code);
+	if (sim->world.settings[0] && exit_code == 0)
+		heal();
 	rules_require(rejoin("verify", RECORDING) == 0, RULE_VERIFIES);
 	return true;
 }

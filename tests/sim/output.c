@@ -5,6 +5,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define MARK_STAYS "cannot remove the drill's mark"
+
 int __real_poll(struct pollfd *fds, nfds_t n, int timeout_ms);
 
 int __wrap_poll(struct pollfd *fds, nfds_t n, int timeout_ms)
@@ -20,6 +22,7 @@ static ssize_t write_error(void *cookie, const char *bytes, size_t n)
 {
 	bool waits_for_rejoin = world_has_taken_node() && !sim->scenario.restarts_by_itself;
 
+	sim->has_named_mark |= memmem(bytes, n, MARK_STAYS, strlen(MARK_STAYS)) != NULL;
 	rules_require(!events_has_lasted(EVENT_BLOCKED_OUTPUT, 0) || !waits_for_rejoin,
 		      RULE_UNDO_COMES_FIRST);
 	return sim->tells_story ? write(STDERR_FILENO, bytes, n) : (ssize_t)n;
@@ -36,6 +39,7 @@ static ssize_t write_output(void *cookie, const char *bytes, size_t n)
 void output_begin(void)
 {
 	sim->output[0] = '\0';
+	sim->has_named_mark = false;
 	stdout = fopencookie(NULL, "w", (cookie_io_functions_t){.write = write_output});
 	stderr = fopencookie(NULL, "w", (cookie_io_functions_t){.write = write_error});
 	setvbuf(stderr, NULL, _IONBF, 0);

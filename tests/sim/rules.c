@@ -14,7 +14,8 @@
 
 static const char *const promises[N_RULES] = {
 	[RULE_ENDS] = "every command ends in time, with a documented exit code",
-	[RULE_NOTHING_LEFT] = "no node is left away, and nothing of rejoin stays in the cluster",
+	[RULE_NOTHING_LEFT] =
+		"no node is left away, and nothing of rejoin stays in the cluster unnamed",
 	[RULE_HEAL_TELLS_TRUTH] = "heal only succeeds once every node is back",
 	[RULE_UNDO_COMES_FIRST] = "an undo waits for nothing that it does not need",
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
@@ -84,6 +85,9 @@ void rules_check_tick(void)
 /* Returns how long it may take rejoin to see what a node shows. */
 static int64_t notice_us(void)
 {
+	/* One late answer may be on its way, and the next poll's is late, too. */
+	if (sim->happened & EVENT(LATE_ANSWERS))
+		return POLL_US + 2 * LATE_ANSWER_US;
 	return POLL_US + (sim->happened & EVENT(SLOW_ANSWERS) ? US_PER_S : 0);
 }
 
@@ -160,7 +164,7 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(!world_has_taken_node() || sim->scenario.restarts_by_itself,
 		      RULE_NOTHING_LEFT);
 	rules_require(!sim->world.state.excluded || exit_code == EXIT_UNHEALED, RULE_NOTHING_LEFT);
-	rules_require(exit_code || is_cluster_clean(), RULE_NOTHING_LEFT);
+	rules_require(exit_code || is_cluster_clean() || sim->has_named_mark, RULE_NOTHING_LEFT);
 	rules_require(exit_code || is_resumed || !was_cluster_harmed(), RULE_HARM_FAILS);
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
 }

@@ -28,10 +28,12 @@
 #include "lib/str.h"
 #include <sqlite3.h>
 
-enum { MAX_NODES = 300, MAX_MOMENTS = 16384, N_KEPT_STATES = 64, NO_NODE = -1 };
+enum { MAX_NODES = 300, MAX_MOMENTS = 65536, N_KEPT_STATES = 64, NO_NODE = -1 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
 #define POLL_US US_PER_S	  /* Nodes are polled every 800 ms or sooner. */
-#define SLACK_US US_PER_MS	  /* Each reading of the clock takes a microsecond. */
+#define LATE_ANSWER_US                                                                             \
+	(2 * US_PER_S)	   /* EVENT_LATE_ANSWERS take between half of this and all of it. */
+#define SLACK_US US_PER_MS /* Each reading of the clock takes a microsecond. */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
 enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
@@ -42,25 +44,27 @@ typedef unsigned voter_set; /* bit i is node i */
 #define VOTER_BIT(i) (1U << (i))
 
 enum event {
-	EVENT_SIGNAL,	       /* ^C */
-	EVENT_GUARD,	       /* hooks.guard says no */
-	EVENT_KILL,	       /* kill -9 of rejoin */
-	EVENT_STALL,	       /* rejoin gets no processor for some seconds */
-	EVENT_BLOCKED_OUTPUT,  /* a pipe is full, or the terminal is stopped */
-	EVENT_SLOW_ANSWERS,    /* but within poll.timeout */
-	EVENT_APPLICATION,     /* creates and deletes indices */
-	EVENT_DEAF_NODE,       /* answers no requests for a while, but stays a member */
-	EVENT_BLINK,	       /* a follower loses its master for a moment */
-	EVENT_SECOND_CRASH,    /* another node ends, and stays down */
-	EVENT_OUTAGE,	       /* the new master is lost, until the targets are back */
-	EVENT_SSH_FAILS,       /* for some seconds */
-	EVENT_COMMAND_HANGS,   /* the next one, until its time-out */
-	EVENT_COMMAND_IDLES,   /* the next one does nothing, and exits with 0 */
-	EVENT_SLOW_BOOT,       /* a start takes longer than limits.rejoin */
-	EVENT_BOOT_CRASH,      /* the next node that starts ends before it joins */
-	EVENT_COPY_LOST,       /* the next node that starts lacks a shard copy */
-	EVENT_CHECK_FAILS,     /* the user's own check */
-	EVENT_CHANGES_REFUSED, /* the master accepts no change of the cluster state */
+	EVENT_SIGNAL,		/* ^C */
+	EVENT_GUARD,		/* hooks.guard says no */
+	EVENT_KILL,		/* kill -9 of rejoin */
+	EVENT_STALL,		/* rejoin gets no processor for some seconds */
+	EVENT_BLOCKED_OUTPUT,	/* a pipe is full, or the terminal is stopped */
+	EVENT_SLOW_ANSWERS,	/* but within poll.timeout */
+	EVENT_LATE_ANSWERS,	/* Nodes take longer than poll.timeout. */
+	EVENT_APPLICATION,	/* creates and deletes indices */
+	EVENT_DEAF_NODE,	/* answers no requests for a while, but stays a member */
+	EVENT_BLINK,		/* a follower loses its master for a moment */
+	EVENT_SECOND_CRASH,	/* another node ends, and stays down */
+	EVENT_OUTAGE,		/* the new master is lost, until the targets are back */
+	EVENT_SSH_FAILS,	/* for some seconds */
+	EVENT_COMMAND_HANGS,	/* the next one, until its time-out */
+	EVENT_COMMAND_IDLES,	/* the next one does nothing, and exits with 0 */
+	EVENT_SLOW_BOOT,	/* a start takes longer than limits.rejoin */
+	EVENT_BOOT_CRASH,	/* the next node that starts ends before it joins */
+	EVENT_COPY_LOST,	/* the next node that starts lacks a shard copy */
+	EVENT_CHECK_FAILS,	/* the user's own check */
+	EVENT_CHANGES_REFUSED,	/* the master accepts no change of the cluster state */
+	EVENT_SETTING_ARCHIVED, /* It responds to each change of a setting with status 400. */
 	EVENT_WRITES_LOST,
 	N_EVENTS
 };
@@ -68,7 +72,8 @@ typedef unsigned event_set;
 #define EVENT(name) (1U << EVENT_##name)
 /* A drill must pass despite HARMLESS_EVENTS. After INTERRUPTIONS, --resume must pass. */
 #define HARMLESS_EVENTS                                                                            \
-	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION))
+	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS) |        \
+	 EVENT(APPLICATION))
 #define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 /* These can keep a node away, and those can leave the cluster without a master. */
@@ -203,7 +208,8 @@ struct sim {
 	bool is_ssh_down;      /* the same */
 
 	/* output.c */
-	char output[8192]; /* the beginning of the last verb's standard output */
+	char output[8192];   /* the beginning of the last verb's standard output */
+	bool has_named_mark; /* The last verb has said that its mark stays. */
 
 	/* rules.c */
 	int64_t held_down_us;	 /* since when an unplanned outage has waited for rejoin */
