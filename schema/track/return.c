@@ -40,6 +40,13 @@ void return_remember_whole(struct track *t)
 	}
 }
 
+void return_forget(struct track *t)
+{
+	track_each_node (n, t)
+		n->back = fact_from_before(false);
+	t->rejoined = t->redundant = fact_from_before(false);
+}
+
 /* ---- what one node lists ---- */
 
 /* Unlike track_is_after_start, this includes the instant of the start. */

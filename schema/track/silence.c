@@ -37,12 +37,17 @@ static struct interval since_last_answer(const struct track_node *n, const struc
 	return (struct interval){n->answered_sent_us, poll->done_us};
 }
 
-static void note_served(struct track_node *n, const struct state_poll *poll)
+static void note_served(const struct track *t, struct track_node *n, const struct state_poll *poll)
 {
-	if (is_from_old_process(n, poll))
+	/* The node may only have been slow when its polls timed out, if one is refused later. */
+	bool is_better = n->served_until_timeout && !poll->has_timed_out && !track_has_start(t);
+
+	if (is_from_old_process(n, poll)) {
 		n->served = interval_not_until(poll->sent_us);
-	else if (n->served.lo_us != TRACK_NEVER && !interval_was_seen(n->served))
+	} else if (n->served.lo_us != TRACK_NEVER && (!interval_was_seen(n->served) || is_better)) {
 		n->served.hi_us = poll->done_us;
+		n->served_until_timeout = poll->has_timed_out && !t->steps.is_before_1_5;
+	}
 }
 
 static void note_refused(const struct track *t, struct track_node *n, const struct state_poll *poll)
@@ -57,27 +62,34 @@ static void note_refused(const struct track *t, struct track_node *n, const stru
 	n->refused = since_last_answer(n, poll);
 }
 
-static void note_booted(struct track_node *n, const struct state_poll *poll)
+static void note_booted(const struct track *t, struct track_node *n, const struct state_poll *poll)
 {
 	if (interval_was_seen(n->booted))
 		return;
-	if (poll->is_answered)
-		n->booted.hi_us = poll->done_us;
-	else
-		n->booted.lo_us = poll->sent_us;
+	/* The polls that have timed out before this answer may have found the node up, but slow. */
+	if (poll->is_answered) {
+		n->booted = (struct interval){n->turned_away_us, poll->done_us};
+		return;
+	}
+	n->booted.lo_us = poll->sent_us;
+	if (!poll->has_timed_out || t->steps.is_before_1_5)
+		n->turned_away_us = poll->sent_us;
 }
 
 /* Nobody saw when the old process ended, so only the view tells which process answers. */
-static void note_silent_or_booted_by_view(struct track_node *n, const struct state_poll *poll)
+static void note_silent_or_booted_by_view(const struct track *t, struct track_node *n,
+					  const struct state_poll *poll)
 {
 	bool was_silent = interval_was_seen(n->silent);
 
-	if (was_silent && !is_from_old_process(n, poll))
-		note_booted(n, poll);
-	else if (poll->is_answered) /* The old process is still there. */
+	if (was_silent && !is_from_old_process(n, poll)) {
+		note_booted(t, n, poll);
+	} else if (poll->is_answered) { /* The old process is still there. */
 		n->silent = n->booted = INTERVAL_NEVER;
-	else
+		n->turned_away_us = TRACK_NEVER;
+	} else {
 		n->silent = since_last_answer(n, poll);
+	}
 }
 
 /* An answer before the return begins is the old process's, and one after it the new one's. */
@@ -90,7 +102,7 @@ static void note_silent_or_booted_by_time(const struct track *t, struct track_no
 	if (return_us != TRACK_NEVER && return_us < poll->done_us) {
 		/* A poll that was under way at that instant may have reached either process. */
 		if (poll->sent_us >= return_us)
-			note_booted(n, poll);
+			note_booted(t, n, poll);
 	} else if (poll->is_answered) {
 		n->silent = INTERVAL_NEVER;
 	} else if (!interval_was_seen(n->silent)) {
@@ -101,10 +113,10 @@ static void note_silent_or_booted_by_time(const struct track *t, struct track_no
 void silence_note_poll(const struct track *t, struct track_node *victim,
 		       const struct state_poll *poll)
 {
-	note_served(victim, poll);
+	note_served(t, victim, poll);
 	note_refused(t, victim, poll);
 	if (return_counts_from_silence(t))
-		note_silent_or_booted_by_view(victim, poll);
+		note_silent_or_booted_by_view(t, victim, poll);
 	else
 		note_silent_or_booted_by_time(t, victim, poll);
 }

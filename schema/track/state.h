@@ -13,6 +13,7 @@ struct state_poll {
 	int64_t sent_us, done_us;
 	const struct snapshot *view; /* NULL: it failed */
 	bool is_answered;	     /* there was an HTTP answer, even if it was an error */
+	bool has_timed_out;	     /* Only stored samples tell. */
 };
 
 /* Something that the last answers show, and since when. */
@@ -49,10 +50,13 @@ struct track_node {
 	struct interval process_gone; /* of a victim; read it with track_process_end */
 
 	/* silence.c, for victims only */
-	struct interval served;	 /* its old process answered for the last time */
-	struct interval refused; /* it stopped answering HTTP */
-	struct interval silent;	 /* the same, and it did not answer again before the start */
-	struct interval booted;	 /* it answered again, after the start */
+	struct interval served;	   /* its old process answered for the last time */
+	struct interval refused;   /* it stopped answering HTTP */
+	struct interval silent;	   /* the same, and it did not answer again before the start */
+	struct interval booted;	   /* it answered again, after the start */
+	bool served_until_timeout; /* The end of `served` is that of a poll that timed out. */
+	int64_t turned_away_us; /* a poll sent then, after the start, was refused; TRACK_NEVER: none
+				 */
 
 	/* election.c */
 	struct interval old_master_gone; /* when it no longer showed the old master */
@@ -297,6 +301,7 @@ struct interval election_lasting_agreed(const struct track *t);
 
 /* Remembers voters and health before the first fault. */
 void return_remember_whole(struct track *t);
+void return_forget(struct track *t); /* that the victims were back */
 
 /* Since the fault, call one of these for each view, and for each change of health. at is the time
  * since the node's previous answer. */

@@ -168,10 +168,26 @@ static bool holds_from_moment(const struct stored_time *time, unsigned origins, 
 	return false;
 }
 
+/* To rejoin, a node is silent while its polls time out. A watch then takes it for away, and the
+ * victim of a partition, which has answered all along, gets an "at most" for its boot. */
+static bool is_of_late_answers(const struct stored_time *time)
+{
+	const struct event_state *late = &sim->events[EVENT_LATE_ANSWERS];
+
+	if (!(sim->happened & EVENT(LATE_ANSWERS)))
+		return false;
+	if (scenario_is_watch())
+		return late->began_us < time->end_us &&
+		       late->began_us + late->length_us > time->base_us;
+	return str_same(time->metric, "boot") && time->lo_us == 0;
+}
+
 static bool does_time_hold(const struct stored_time *time, const struct definition *definition)
 {
 	unsigned ends = definition->ends;
 
+	if (is_of_late_answers(time))
+		return true;
 	if (is_plain(time) && definition->holds_if_plain)
 		return definition->holds_if_plain(time, ends);
 	if (!ends || time->hi_us == NEVER)
