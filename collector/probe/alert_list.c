@@ -3,11 +3,19 @@
 #include "lib/net/address.h"
 #include "lib/vec.h"
 #include <string.h>
+#include <strings.h>
 
 /* These bound the time of one step. */
 enum { MAX_STEP_BYTES = 4 << 20, MAX_LABELS = 500, MAX_TEXT_BYTES = 4096 };
 
-enum alert_state { STATE_UNKNOWN, STATE_WAITING, STATE_FIRING, STATE_SUPPRESSED };
+enum alert_state {
+	STATE_UNKNOWN,
+	STATE_WAITING,
+	STATE_FIRING,
+	STATE_SUPPRESSED,
+	/* Grafana then sends an alert of another name, which only its Alertmanager lists. */
+	STATE_NOT_EVALUATED,
+};
 
 static const struct {
 	const char *path;
@@ -30,6 +38,12 @@ static const struct {
 	{"active", ALERTS_OF_ALERTMANAGER, STATE_FIRING},
 	{"suppressed", ALERTS_OF_ALERTMANAGER, STATE_SUPPRESSED},
 	{"unprocessed", ALERTS_OF_ALERTMANAGER, STATE_WAITING},
+	/* These are Grafana's. An alert that is recovering has not been resolved yet. */
+	{"Alerting", ALERTS_OF_PROMETHEUS, STATE_FIRING},
+	{"Recovering", ALERTS_OF_PROMETHEUS, STATE_FIRING},
+	{"Normal", ALERTS_OF_PROMETHEUS, STATE_WAITING},
+	{"NoData", ALERTS_OF_PROMETHEUS, STATE_NOT_EVALUATED},
+	{"Error", ALERTS_OF_PROMETHEUS, STATE_NOT_EVALUATED},
 };
 
 typedef VEC(struct alert_label) alert_labels;
@@ -62,12 +76,14 @@ static const char *take_word(struct alert_list *list)
 
 /* ---- one alert ---- */
 
+/* Grafana may add a reason, as in "Alerting (NoData)". Older versions of Thanos say "FIRING". */
 static enum alert_state take_state(struct alert_list *list)
 {
-	const char *word = take_word(list);
+	const char *text = take_word(list), *reason = strstr(text, " (");
+	mem_auto char *word = mem_strndup(text, reason ? (size_t)(reason - text) : strlen(text));
 
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
-		if (states[i].source == list->source && strcmp(states[i].word, word) == 0)
+		if (states[i].source == list->source && strcasecmp(states[i].word, word) == 0)
 			return states[i].state;
 	return STATE_UNKNOWN;
 }
@@ -132,6 +148,11 @@ static enum alert_list_step judge_alert(struct alert_list *list, enum alert_stat
 			step = ALERT_LIST_FIRING;
 		} else if (state == STATE_SUPPRESSED) {
 			step = ALERT_LIST_SUPPRESSED;
+		} else if (state == STATE_NOT_EVALUATED) {
+			break_list(list, "a rule of Grafana is in the state NoData or Error; to "
+					 "see what it sends then, set "
+					 "probe.alerts.alertmanager to "
+					 "Grafana's " ALERT_LIST_GRAFANA_ALERTMANAGER);
 		} else {
 			break_list(list, "an alert has no state, or one that rejoin does not know");
 		}
@@ -197,7 +218,8 @@ static bool enter_prometheus_list(struct alert_list *list)
 	    !json_cursor_enter_object(cursor))
 		return false;
 	while (next_member(list, cursor)) {
-		if (key_is(list, "alerts")) {
+		/* Thanos Ruler writes the key with a capital. */
+		if (key_is(list, "alerts") || key_is(list, "Alerts")) {
 			/* Go writes a list that was never added to as null. */
 			list->is_list_null = json_cursor_take_null(cursor);
 			return list->is_list_null || json_cursor_enter_array(cursor);

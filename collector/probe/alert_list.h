@@ -10,6 +10,10 @@
 #include "collector/plan/probes/alert_match.h"
 #include "lib/format/json_cursor.h"
 
+/* The path prefixes at which Grafana serves its own alerts. */
+#define ALERT_LIST_GRAFANA_PROMETHEUS "/api/prometheus/grafana"
+#define ALERT_LIST_GRAFANA_ALERTMANAGER "/api/alertmanager/grafana"
+
 enum alert_source { ALERTS_OF_PROMETHEUS, ALERTS_OF_ALERTMANAGER };
 
 enum alert_list_step {

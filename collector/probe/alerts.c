@@ -78,8 +78,10 @@ static const char *explain_status(const struct alerts *alerts, long status)
 		return ", a redirect, which rejoin does not follow; give the URL of the API itself";
 	if (status == 404 || status == 410)
 		return alerts->source == ALERTS_OF_PROMETHEUS
-			       ? "; is this Prometheus, and does the URL have its path prefix?"
-			       : "; is this Alertmanager, and does the URL have its path prefix?";
+			       ? "; is this Prometheus, and does the URL have its path prefix? "
+				 "Grafana's is " ALERT_LIST_GRAFANA_PROMETHEUS
+			       : "; is this Alertmanager, and does the URL have its path prefix? "
+				 "Grafana's is " ALERT_LIST_GRAFANA_ALERTMANAGER;
 	return "";
 }
 

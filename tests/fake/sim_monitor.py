@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Prometheus, Alertmanager and a web shop on one loopback port: sim_monitor.py FOLDER
 
-It answers /api/v1/alerts, /api/v2/alerts and /shop, each also behind any prefix. FOLDER is made before. FOLDER/url gets
-its address once it listens, and FOLDER/requests the path and the Authorization header of each request. It ends when
-it is killed or FOLDER is gone. Files in FOLDER steer it, and may come and go:
+It answers /api/v1/alerts, /api/v2/alerts and /shop, each also behind any prefix. Behind /api/prometheus/grafana it
+answers as Grafana does, and behind /thanos as Thanos Ruler. FOLDER is made before. FOLDER/url gets its address once it
+listens, and FOLDER/requests the path and the Authorization header of each request. It ends when it is killed or FOLDER
+is gone. Files in FOLDER steer it, and may come and go:
 
     alerts     a JSON list: [{"labels": {"alertname": "NodeDown"}, "unless": "/sim/up-n1", "for": 0.2}]
-                 state    firing (the default), pending, silenced or inhibited
+                 state    firing (the default), pending, silenced, inhibited, or one of Grafana's, such as NoData
                  while    the alert needs this file; unless: it needs this file to be missing
                  for      seconds for which it is pending first
                  delay    seconds by which its begin and its end are late
@@ -86,6 +87,19 @@ def prometheus_answer():
          "activeAt": "2026-01-01T00:00:00Z", "value": "1e+00"} for labels, state in listed]}}
 
 
+def thanos_answer():
+    """The key has a capital, and an empty list is null."""
+    return {"status": "success", "data": {"Alerts": prometheus_answer()["data"]["alerts"] or None}}
+
+
+def grafana_answer():
+    """Grafana also lists the rules that are not active."""
+    words = {"firing": "Alerting", "silenced": "Alerting", "inhibited": "Alerting", "pending": "Pending"}
+    return {"status": "success", "data": {"alerts": [
+        {"labels": labels, "annotations": {}, "state": words.get(state, state), "activeAt": "2026-01-01T00:00:00Z",
+         "value": ""} for labels, state in [({"alertname": "Quiet"}, "Normal"), *listed]]}}
+
+
 def alertmanager_answer():
     """Alertmanager never hears of pending alerts."""
     return [{"annotations": {}, "receivers": [{"name": "pager"}], "startsAt": "2026-01-01T00:00:00.000Z",
@@ -138,6 +152,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def alerts(self, path):
         with contextlib.suppress(FileNotFoundError), open(os.path.join(folder, "body"), "rb") as file:
             return file.read()
+        if path.startswith("/api/prometheus/grafana/"):
+            return json.dumps(grafana_answer()).encode()
+        if path.startswith("/thanos/"):
+            return json.dumps(thanos_answer()).encode()
         return json.dumps(prometheus_answer() if "/v1/" in path else alertmanager_answer()).encode()
 
     def do_GET(self):

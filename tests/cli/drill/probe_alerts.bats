@@ -79,6 +79,31 @@ END
     [ "$(sort -u "$monitor/requests")" = '/api/v2/alerts?receiver=pager' ]
 }
 
+# reads_as_prometheus PREFIX
+reads_as_prometheus() {
+    alerts_of_all_states
+    begin_drill --set "probe.alerts.prometheus=$monitor_url$1"
+    await_answers
+    finish_drill
+    [ "$(fired)" = "Down Inhibited Silenced Yellow" ]
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM probe_interval WHERE state = 'unknown'")" = 0 ]
+}
+
+@test "Thanos Ruler is read as Prometheus is" { reads_as_prometheus /thanos; }
+
+@test "Grafana is read as Prometheus is" { reads_as_prometheus /api/prometheus/grafana; }
+
+@test "Grafana: a rule without data and a missing prefix each name the address that works" {
+    local check=(rejoin check "$sim/plan.yml" --connect --set "probe.alerts.prometheus=$monitor_url/api/prometheus/grafana")
+    echo '[{"labels": {"alertname": "Backup"}, "state": "NoData"}]' > "$monitor/alerts"
+    lists_it() { curl -fsS "$monitor_url/api/v1/alerts" | grep -q Backup; }
+    wait_for lists_it
+    "${check[@]}" | grep ' ! probe.alerts: .* NoData or Error; .* /api/alertmanager/grafana$'
+    "${check[@]}" --set probe.alerts.match=Down | grep 'ok probe.alerts: '
+    echo 404 > "$monitor/mode"
+    "${check[@]}" | grep "HTTP status 404; .* Grafana's is /api/prometheus/grafana$"
+}
+
 @test "every answer that is no whole list is unknown, with its reason" {
     declare -A reasons=([down]='Empty reply' [401]='wants credentials' [503]='HTTP status 503' [login]='web page'
         [redirect]='a redirect' [nonsense]='not Prometheus' [cut]='remaining\|missing' [endless]='larger than 16 MiB')

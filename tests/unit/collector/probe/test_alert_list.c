@@ -190,6 +190,51 @@ static void only_a_whole_list_says_that_nothing_fires(void **state)
 	expect_broken(ALERTMANAGER, "[{'labels':{'a':1},'status':{'state':'active'}}]", "not text");
 }
 
+static struct reading read_state(const char *key, const char *state)
+{
+	mem_auto char *text = mem_printf(
+		"{'status':'success','data':{'%s':[{'labels':{'alertname':'A'},'state':'%s'}]}}",
+		key, state);
+
+	return read_text(PROMETHEUS, text);
+}
+
+static void expect_firing(const char *key, const char *state, size_t n)
+{
+	reading_auto reading = read_state(key, state);
+
+	if (reading.why || reading.n_firing != n)
+		fail_msg("%s: %zu fire; %s", state, reading.n_firing,
+			 reading.why ? reading.why : "whole");
+}
+
+static void grafana_has_states_of_its_own(void **state)
+{
+	reading_auto no_data = read_state("alerts", "NoData");
+	reading_auto error = read_state("alerts", "Error");
+	reading_auto longer = read_state("alerts", "Alerting soon");
+
+	expect_firing("alerts", "Alerting", 1);
+	expect_firing("alerts", "Alerting (NoData)", 1);
+	expect_firing("alerts", "Alerting (Error, KeepLast)", 1);
+	expect_firing("alerts", "Recovering", 1);
+	expect_firing("alerts", "Pending", 0);
+	expect_firing("alerts", "Pending (Error)", 0);
+	expect_firing("alerts", "Normal", 0);
+	expect_firing("alerts", "Normal (NoData)", 0);
+	assert_non_null(strstr(no_data.why, "/api/alertmanager/grafana"));
+	assert_string_equal(error.why, no_data.why);
+	assert_non_null(strstr(longer.why, "does not know"));
+}
+
+static void thanos_writes_capitals(void **state)
+{
+	expect_firing("Alerts", "firing", 1);
+	expect_firing("Alerts", "FIRING", 1);
+	expect_firing("Alerts", "PENDING", 0);
+	expect_no_alert(PROMETHEUS, "{'status':'success','data':{'Alerts':null}}");
+}
+
 /* ---- foreign text ---- */
 
 static void labels_are_canonical_and_clean(void **state)
@@ -300,6 +345,8 @@ int main(void)
 		cmocka_unit_test(an_answer_that_is_cut_anywhere_is_broken),
 		cmocka_unit_test(the_list_of_the_other_server_is_broken),
 		cmocka_unit_test(only_a_whole_list_says_that_nothing_fires),
+		cmocka_unit_test(grafana_has_states_of_its_own),
+		cmocka_unit_test(thanos_writes_capitals),
 		cmocka_unit_test(labels_are_canonical_and_clean),
 		cmocka_unit_test(alerts_that_differ_beyond_the_cut_stay_different),
 		cmocka_unit_test(huge_alerts_are_shortened_or_unknown),
