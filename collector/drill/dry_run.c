@@ -1,13 +1,10 @@
 #include "collector/drill/dry_run.h"
-#include "collector/cluster/api/ask.h"
 #include "collector/cluster/user_env.h"
+#include "collector/drill/rights.h"
 #include "collector/probe/probes.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
-
-#define LIMIT_US (10 * US_PER_S)
-#define OWN_INDICES "rejoin-drill-*"
 
 /* One probe, with what it would get from a drill. */
 struct dry_run {
@@ -116,7 +113,7 @@ static void say_answer(const struct prober *p, ready_lines *lines)
 	const struct intervals_row *answer = intervals_last(&p->intervals);
 	enum probe_state state = answer->times.state;
 	mem_auto char *section = plan_probe_section(spec);
-	mem_auto char *subject = prober_subject(spec, OWN_INDICES);
+	mem_auto char *subject = prober_subject(spec, RIGHTS_OWN_INDICES);
 	/* A drill goes on without a probe, unless the plan requires it. */
 	enum ready_verdict verdict =
 		spec->required && state != PROBE_SLOW ? READY_WRONG : READY_WARNING;
@@ -150,49 +147,6 @@ static void ask_probe(const struct session *s, const struct plan_probe *spec,
 	close_dry_run(&r);
 }
 
-/* ---- rejoin's own index ---------------------------------------------------------------------- */
-
-/* Only Elasticsearch with security reports what credentials may do. */
-static void check_own_index(const struct session *s, const struct plan_cluster *cluster,
-			    ready_lines *lines)
-{
-	static const char *const needed[] = {"create_index", "index", "read", "delete_index"};
-	enum { N_NEEDED = sizeof needed / sizeof *needed };
-	mem_auto char *body =
-		json_compact(json_pack("{s:[{s:[s], s:[ssss]}]}", "index", "names", OWN_INDICES,
-				       "privileges", needed[0], needed[1], needed[2], needed[3]));
-	json_auto_t *json = NULL;
-	const json_t *granted;
-	const char *lacking[N_NEEDED];
-	size_t n_lacking = 0;
-	str_auto struct str list = STR_INIT;
-
-	ask(s->loop, s->http, cluster->hosts.v[0].url, "/_security/user/_has_privileges", body,
-	    LIMIT_US, &json, &(struct err)ERR_INIT);
-	granted = json_object_get(json_object_get(json, "index"), OWN_INDICES);
-	for (size_t i = 0; i < N_NEEDED; i++)
-		if (json_is_false(json_object_get(granted, needed[i])))
-			lacking[n_lacking++] = needed[i];
-
-	if (n_lacking) {
-		str_add_list(&list, lacking, n_lacking, N_NEEDED);
-		ready_say(lines, READY_WRONG,
-			  "probe.search: these credentials lack %s on " OWN_INDICES
-			  "; grant that, or search an index of yours with probe.search.index",
-			  list.s);
-		return;
-	}
-	str_add_list(&list, needed, N_NEEDED, N_NEEDED);
-	if (json_object_size(granted))
-		ready_say(lines, READY_OK,
-			  "probe.search: these credentials have %s on " OWN_INDICES, list.s);
-	else
-		ready_say(lines, READY_INFO,
-			  "probe.search creates an index and removes it; with security, that needs "
-			  "%s on " OWN_INDICES,
-			  list.s);
-}
-
 /* ---- all probes ------------------------------------------------------------------------------ */
 
 static void dry_run_search(const struct session *s, const struct plan_probe *spec,
@@ -204,7 +158,7 @@ static void dry_run_search(const struct session *s, const struct plan_probe *spe
 		if (spec->index)
 			ask_probe(s, spec, cluster, lines);
 		else
-			check_own_index(s, cluster, lines);
+			rights_check_search_index(s, cluster, lines);
 		if (s->plan->clusters.n > 1)
 			ready_label_from(lines, first, cluster->label);
 	}

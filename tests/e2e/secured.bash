@@ -1,4 +1,4 @@
-# A secured node: TLS, and a user who has the roles that docs/clusters.md gives to paste. SERVICE_TLS is the folder of
+# A secured node of Elasticsearch: TLS, and a user who has the roles that docs/clusters.md gives to paste. SERVICE_TLS is the folder of
 # ca.pem, node.pem and node.key; SERVICE_USER and SERVICE_PASSWORD are the user's. With the same password, the user
 # narrow has only the first of these roles, and the user reader only the privilege monitor.
 # If the folder has transport.pem and transport.key, the nodes use these among themselves.
@@ -72,6 +72,34 @@ for name, role in [*roles, ("reader", """{"cluster": ["monitor"]}""")]:
         cp "$config/users" "$config/users_roles" "$users"
     fi
     cp "$users/users" "$users/users_roles" "$config"
+}
+
+# install_security_plugin FOLDER: adds OpenSearch's plugin to SERVICE_HOME, with the demo configuration that its packages
+# and images have. It takes the place of secured_start: SERVICE_USER is admin, and SERVICE_TLS has only ca.pem.
+install_security_plugin() {
+    local plugin=$SERVICE_HOME/plugins/opensearch-security
+    SERVICE_TLS=$SERVICE_DIR/tls
+    SERVICE_USER="admin"
+    SERVICE_PASSWORD=Correct-horse-$RANDOM$RANDOM-staple
+    export SERVICE_TLS SERVICE_USER SERVICE_PASSWORD
+    # The installer edits these files, which may be hard links into build/dist.
+    mv "$SERVICE_HOME/config" "$SERVICE_DIR/linked-config"
+    cp -r "$SERVICE_DIR/linked-config" "$SERVICE_HOME/config"
+    cp -r "$1" "$plugin"
+    chmod -R a+rX "$plugin"
+    mv "$plugin/config" "$SERVICE_HOME/config/opensearch-security"
+    env -i PATH="$PATH" OPENSEARCH_JAVA_HOME="$SERVICE_JAVA" OPENSEARCH_INITIAL_ADMIN_PASSWORD="$SERVICE_PASSWORD" \
+        bash "$plugin/tools/install_demo_configuration.sh" -y -i -s
+    mkdir "$SERVICE_TLS"
+    cp "$SERVICE_HOME/config/root-ca.pem" "$SERVICE_TLS/ca.pem"
+}
+
+# secure_opensearch CONFIG HOME: gives a node the demo configuration of HOME. The plugin needs more heap, and keeps
+# a starting node too busy for short timeouts.
+secure_opensearch() {
+    sed -n '/Start OpenSearch Security Demo/,$p' "$2/config/opensearch.yml" >> "$1/opensearch.yml"
+    sed -i '/^cluster.fault_detection/d' "$1/opensearch.yml"
+    sed -i 's/^\(-Xm[sx]\)256m/\1384m/' "$1/jvm.options"
 }
 
 # fronts WORD FIRST TO: of the three nodes at TO and after, at ports FIRST and after: they take "Authorization: WORD", which

@@ -2,7 +2,8 @@
 # first.
 # shellcheck shell=bash
 
-# services_start [DIST]: starts them, of this folder of build/dist. FIRST_PORT + 1..3 are their HTTP ports.
+# services_start [DIST [COMMAND...]]: starts them, of this folder of build/dist. FIRST_PORT + 1..3 are their HTTP ports.
+# The command may first add to SERVICE_HOME, their copy of the folder.
 services_start() {
     SERVICE=$PWD/tests/e2e/service
     SERVICE_JAVA=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
@@ -11,6 +12,7 @@ services_start() {
     SERVICE_HOME=$SERVICE_DIR/home
     copy_dist "build/dist/${1:-elasticsearch-8.19.0}" "$SERVICE_HOME"
     export SERVICE SERVICE_HOME SERVICE_JAVA SERVICE_DIR
+    "${@:2}"
     FIRST_PORT=$(free_ports)
     export FIRST_PORT
     local i seeds=
@@ -106,6 +108,22 @@ pause: {between: 0s, jitter: 100ms}
 poll: {rejoin: 100ms}
 limits: {gate: 300s, reelection: 300s, rejoin: 600s}
 END
+}
+
+# Commands for the plan that init writes: they act on the unit elasticsearch@NODE or opensearch@NODE, as sudo and
+# systemctl would.
+stand_in_for_systemd() {
+    mkdir bin
+    cat > bin/systemctl << END
+#!/bin/sh
+export SERVICE_DIR=$SERVICE_DIR SERVICE_HOME=$SERVICE_HOME SERVICE_JAVA=$SERVICE_JAVA
+for unit; do :; done
+[ "\$1" != show ] || set -- status
+exec "$SERVICE" "\$1" "\${unit#*@}"
+END
+    printf '#!/bin/sh\nshift\nexec "$@"\n' > bin/sudo
+    chmod +x bin/*
+    PATH=$PWD/bin:$PATH
 }
 
 # An option for run: a stop that waits, its intent on disk, while the file SERVICE_DIR/hold is there.

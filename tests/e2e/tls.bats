@@ -82,21 +82,6 @@ refused() {
     refused "http://127.0.0.1:$((FIRST_PORT + 1)): to connect, you need https://, the certificate of its CA and credentials"
 }
 
-# Commands for the plan that init writes: they act on the unit elasticsearch@NODE, as sudo and systemctl would.
-stand_in_for_systemd() {
-    mkdir bin
-    cat > bin/systemctl << END
-#!/bin/sh
-export SERVICE_DIR=$SERVICE_DIR SERVICE_HOME=$SERVICE_HOME SERVICE_JAVA=$SERVICE_JAVA
-for unit; do :; done
-[ "\$1" != show ] || set -- status
-exec "$SERVICE" "\$1" "\${unit#elasticsearch@}"
-END
-    printf '#!/bin/sh\nshift\nexec "$@"\n' > bin/sudo
-    chmod +x bin/*
-    PATH=$PWD/bin:$PATH
-}
-
 @test "from one address to a workbook, as the README has it, with the narrow role" {
     local command
     await cluster_is_green

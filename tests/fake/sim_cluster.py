@@ -14,6 +14,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     frozen     the master's disk hangs: no such change is made while it is there
     need-auth  401 to requests without credentials
     version    what every node says is its version, instead of 8.19.0
+    opensearch a node that is asked about itself has no build_flavor, by which OpenSearch is known
     java       what every node says is its version of Java, instead of 21
     roles      what every node, asked about itself, says are its roles, instead of "master data"
     surname    what is added to every node's name
@@ -328,7 +329,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def about(self, me):
         return {"cluster_name": "sim", "nodes": {
             f"id-{me}": {"name": me + said_in("surname", ""), "ip": ip_of(me), "version": version_shown(),
-                         "build_flavor": "default", "build_type": "tar",
+                         **({} if has("opensearch") else {"build_flavor": "default"}), "build_type": "tar",
                          "roles": said_in("roles", " ".join(roles[me])).split(),
                          "jvm": {"version": said_in("java", "21"), "vm_name": "Sim", "pid": pid_of(me),
                                  "start_time_in_millis": started_ms[me],

@@ -1,0 +1,45 @@
+#!/usr/bin/env bats
+# What check says that a role needs, if the cluster does not report what the credentials may do. On real nodes,
+# tests/e2e/tls.bats and opensearch_security.bats show that these privileges are enough.
+# bats file_tags=thorough
+# shellcheck disable=SC2154 # sim_start's
+load ../common/sim_common.bash
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    export PASSWORD=secret
+    user=(--user drill --password-env PASSWORD)
+}
+
+teardown() { sim_end; }
+
+check() {
+    rejoin check "$sim/plan.yml" --connect "$@" > said
+    cat said
+}
+
+@test "OpenSearch: the names are its own, and only those that the plan needs" {
+    local bulk=indices:data/write/bulk base="cluster_monitor, cluster:admin/settings/update"
+    touch "$sim/opensearch"
+    check "${user[@]}"
+    grep 'the drill needs cluster_monitor and cluster:admin/settings/update$' said
+    check "${user[@]}" --set probe.search=1s
+    grep "the drill needs $base and $bulk\$" said
+    grep 'probe.search .* needs create_index, index, read and indices:admin/delete on rejoin-drill-\*$' said
+    check "${user[@]}" --set probe.write=1s --set factors.fault=handover
+    grep "the drill needs $base, cluster:admin/voting_config/\\*, $bulk and indices:data/read/mget\$" said
+    grep 'probe.write .* indices:admin/delete on ' said
+    [ "$(grep -c 'these credentials have' said)" -eq 0 ]
+}
+
+@test "Elasticsearch: so are its names" {
+    check "${user[@]}" --set probe.search=1s --set probe.write=1s
+    grep 'the drill needs monitor and cluster:admin/settings/update$' said
+    [ "$(grep -c 'needs create_index, index, read and delete_index on ' said)" -eq 2 ]
+}
+
+@test "without credentials, no cluster privileges are named" {
+    check
+    grep '^ready: ' said
+    [ "$(grep -c 'cluster privileges' said)" -eq 0 ]
+}
