@@ -87,6 +87,10 @@ static const char *next_step(const char *url, const struct ask_answer *answer)
 		return "; try https://, or wait if the node is still starting";
 	if (tls && advice_wants_http(answer))
 		return "; try http://";
+	/* OpenSearch's demo certificates name only localhost and node-0.example.com. */
+	if (strstr(why, "certificate subject name"))
+		return "; use a name that the certificate has, or with OpenSearch's demo "
+		       "certificates, --insecure instead of --ca";
 	if (strstr(why, "HTTP/0.9"))
 		return "; is this the port for other nodes? The one for clients is usually 9200";
 	/* A container's port is open before its node is. */

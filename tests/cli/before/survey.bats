@@ -245,6 +245,19 @@ certificate() {
         --set cluster.tls.ca=ca.pem
 }
 
+@test "OpenSearch's demo certificate, which all nodes share: the advice is --insecure, and works" {
+    local demo='"cert": "node-0.example.com.pem", "product": "opensearch", "build": "tar"'
+    local advice="with OpenSearch's demo certificates, --insecure instead of --ca" user=(--user admin --password-env OPENSEARCH_PASSWORD)
+    export OPENSEARCH_PASSWORD=secret
+    certificate node-0.example.com 2> /dev/null
+    nodes "{\"es1\": {$demo}, \"es2\": {\"at\": \"127.0.0.2\", $demo}, \"es3\": {\"at\": \"127.0.0.3\", $demo}}"
+    hosts=https://127.0.0.2:$(port es2) refuses 3 "$advice" --ca ca.pem "${user[@]}"
+    hosts=https://localhost:$(port es1) refuses 3 "$advice" --ca ca.pem "${user[@]}"
+    [ "$(grep -vc '^es1 ' nodes/secrets)" -eq 0 ]
+    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --insecure "${user[@]}"
+    grep -x '  tls: {insecure: true}' plan.yml
+}
+
 @test "an unknown authority, another one, an expired one and a file without one: each names the next step" {
     certificate es1 2> /dev/null
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout other.key -out other.pem -subj /CN=other 2> /dev/null
