@@ -198,6 +198,21 @@ shows() {
     [[ $output == *"warning: n1: the data is in memory"* ]]
 }
 
+@test "archived settings are refused, with the request that removes them" {
+    local so='so it refuses every change of a setting; send PUT /_cluster/settings' all='{"archived.\*": null}'
+    responses '{"/_cluster/settings": {"persistent": {"archived.a.b": "1"}, "transient": {}}}'
+    says 3 "!! the cluster has the setting archived.a.b, $so {\"persistent\": $all}" --set factors.fault=noop
+    run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
+    [[ $status -eq 3 && $output == *'not ready for a drill: the cluster has the setting archived.a.b, '* ]]
+    [ ! -e "$sim/requests" ] || [ "$(grep -c PUT "$sim/requests")" -eq 0 ]
+    responses '{"/_cluster/settings": {"persistent": {}, "transient": {"archived.c": "1"}}}'
+    says 3 "!! the cluster has the setting archived.c, $so {\"transient\": $all}"
+    responses '{"/_cluster/settings": {"persistent": {"archived.a": "1"}, "transient": {"archived.c": ["1"]}}}'
+    says 3 "!! the cluster has the settings archived.a and archived.c, $so {\"persistent\": $all, \"transient\": $all}"
+    responses '{"/_cluster/settings": {"persistent": {"cluster.metadata.archived.a": "archived.b"}}}'
+    is_quiet
+}
+
 @test "shard allocation that was left off" {
     responses '{"/_cluster/settings": {"transient": {"cluster.routing.allocation.enable": "primaries"},
                                        "persistent": {"cluster.routing.allocation.enable": "all"}}}'
