@@ -253,7 +253,9 @@ disk_of_n1() {
     is_quiet
     disk_of_n1 100 13 14000mb
     echo '{"shop": ["n1", "n2"]}' > "$sim/indices"
-    says 0 " ! $full, so any replicas there would be copied to other nodes *"
+    says 3 "!! $full, so *" # n3 has room, but may be of another tier
+    echo '{"shop": ["n2", "n3"], "logs": ["n1"]}' > "$sim/indices"
+    says 0 " ! $full; free some space"
 }
 
 # bats test_tags=slow
