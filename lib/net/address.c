@@ -2,6 +2,7 @@
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <arpa/inet.h>
+#include <ctype.h>
 #include <curl/curl.h>
 #include <ifaddrs.h>
 #include <netdb.h>
@@ -116,6 +117,24 @@ bool address_read_endpoint(const char *text, struct address_endpoint *ret_endpoi
 	snprintf(ret_endpoint->host, sizeof ret_endpoint->host, "%s", host);
 	ret_endpoint->port = *rest == ':' ? strtol(rest + 1, NULL, 10) : 0;
 	return *host != '\0';
+}
+
+void address_normalize_endpoint(struct address_endpoint *endpoint)
+{
+	char *host = endpoint->host;
+	struct in6_addr v6;
+	struct in_addr v4;
+
+	for (char *c = host; *c; c++)
+		*c = (char)tolower((unsigned char)*c);
+	if (inet_aton(host, &v4))
+		inet_ntop(AF_INET, &v4, host, sizeof endpoint->host);
+	if (inet_pton(AF_INET6, host, &v6) != 1)
+		return;
+	if (IN6_IS_ADDR_V4MAPPED(&v6))
+		inet_ntop(AF_INET, &v6.s6_addr[sizeof v6 - sizeof v4], host, sizeof endpoint->host);
+	else
+		inet_ntop(AF_INET6, &v6, host, sizeof endpoint->host);
 }
 
 bool address_endpoint_is_loopback(const struct address_endpoint *endpoint)

@@ -31,6 +31,9 @@ struct address_endpoint {
 };
 /* Reads "10.0.0.1:9300", "[::1]:9300", "es1" or "es1/10.0.0.1:9300". False for NULL. */
 bool address_read_endpoint(const char *text, struct address_endpoint *ret_endpoint);
+/* Rewrites the host so that equal hosts have equal texts: "0:0:0:0:0:0:0:1" becomes "::1", "127.1"
+ * and "::ffff:127.0.0.1" become "127.0.0.1", and names get lower case. It resolves no name. */
+void address_normalize_endpoint(struct address_endpoint *endpoint);
 bool address_endpoint_is_loopback(const struct address_endpoint *endpoint);
 
 /* Is it the number of an IPv4 or IPv6 address, without brackets? */

@@ -8,8 +8,8 @@
  *   own_disk.c       may the disk of each node hang?
  *   control.c        can the driver stop and start each node, and is it the right process?
  *   restart_check.c       would a stopped node come back? A table of checks, repeated before each
- *                    trial. They are in certificates.c, hosting.c, membership.c and shards.c, and
- *                    ask the cluster through checker.c
+ *                    trial. They are in certificates.c, hosting.c, membership.c, seeds.c and
+ *                    shards.c, and ask the cluster through checker.c
  *   state_size.c     how many indices, fields and shard copies does it have?
  *   forecast_text.c  what would a failure of the master cost?
  *   blast_radius.c         which nodes the plan's faults can hit, and how many at once

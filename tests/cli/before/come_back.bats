@@ -73,7 +73,7 @@ shows() {
 
 @test "a healthy cluster passes, and check says what it cannot see" {
     is_quiet
-    grep -qx '  ok no node lacks seed hosts' <<< "$output"
+    grep -qx '  ok the seed hosts lead to master-eligible nodes' <<< "$output"
     grep -qx '  ok all nodes have version 8.19.0' <<< "$output"
     grep -qx '  ok shard allocation is enabled' <<< "$output"
     grep -qx '  ok the disks are below the low watermark' <<< "$output"
@@ -87,7 +87,7 @@ shows() {
                 "/_cluster/state/blocks": 403}'
     says 0 "seed hosts: these credentials may not GET /_nodes/settings,jvm,plugins"
     says 0 "disk watermarks: HTTP status 500 for GET /_nodes/stats/fs"
-    [[ $output != *"ok no node lacks"* && $output != *"ok the disks"* ]]
+    [[ $output != *"ok the seed hosts"* && $output != *"ok the disks"* ]]
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     responses '{}'
     info '{"n2": {"settings": null}}'
@@ -153,9 +153,12 @@ shows() {
     info '{"n1": {"transport_address": "127.0.0.1:9300", "settings": {"discovery": {"seed_hosts": "n1, localhost:9300"}}}}'
     says 3 "!! n1: discovery.seed_hosts names only the node itself, so *"
     info '{"n1": {"transport_address": "127.0.0.1:9301", "settings": {"discovery": {"seed_hosts": ["127.0.0.1"]}}}}'
-    is_quiet
+    says 3 "!! n1: discovery.seed_hosts names only loopback addresses of no master-eligible node, so *"
     info '{"n1": {"settings": {"discovery": null}}, "n2": {"transport_address": "127.0.0.1:9301"}}'
     is_quiet
+    info '{"n1": {"settings": {"discovery": {"seed_hosts": ["192.0.2.51"]}}}}'
+    says 0 " ! n1: discovery.seed_hosts has the transport address of no other master-eligible node, so *"
+    [[ $output != *"ok the seed hosts"* ]]
     info '{"*": {"settings": {"discovery": {"seed_hosts": null, "seed_providers": "file"}}}}'
     is_quiet
     says 0 "seed hosts: they come from discovery.seed_providers"
