@@ -46,12 +46,12 @@ void control_check(struct driver *driver, ready_lines *lines)
 			ready_say(lines, READY_WRONG, "node %s: %s", name, err.text);
 			continue;
 		}
-		if (!why_untried)
-			ready_say(lines, READY_OK,
-				  "node %s can be stopped and started from here%s%s", name,
-				  proof.n ? ": " : "", proof.n ? proof.s : "");
 		if (!proof.n)
 			vec_push(&unproven, name);
+		else if (!why_untried)
+			ready_say(lines, READY_OK,
+				  "node %s can be stopped and started from here: %s", name,
+				  proof.s);
 	}
 	if (unproven.n && has_fault(driver->plan))
 		say_unproven(unproven.v, unproven.n, why_untried, lines);

@@ -277,7 +277,7 @@ static bool report_loss(const struct check *check, const struct zone_loss *loss)
 		return false;
 	zone_loss_describe(loss, &text);
 	if (is_harmless) {
-		add_line(check, READY_OK, &text);
+		add_line(check, loss->depends_on_nodes.n ? READY_ADVICE : READY_OK, &text);
 	} else if (is_target) {
 		str_add(&text, "; the plan allows that");
 		add_line(check, READY_WARNING, &text);

@@ -44,7 +44,17 @@ checks() {
     rm "$sim/up-n3"
     wait_for test ! -e "$sim/pid-n3"
     checks 3
-    [[ $output == *"!! 1 voter is missing from the cluster"* ]]
+    [[ $output == *"!! 1 voter is missing from the cluster"* && $output != *"can be lost"* ]]
+}
+
+@test "a single voter is a warning, whose advice depends on how many nodes could vote" {
+    echo '{"nodes": [["n1", "md", {}], ["n2", "md", {}], ["n3", "md", {}]], "voters": ["n1"]}' > "$BATS_FILE_TMPDIR/layout"
+    cluster "$BATS_FILE_TMPDIR/layout"
+    checks 0
+    [[ $output == *" ! the cluster has no master while its only voter restarts, although 3 nodes are master-eligible"* ]]
+    [[ $output != *"can be lost"* && $output != *"it takes three"* ]]
+    run rejoin check "$sim/plan.yml" --connect
+    [[ $output == *"the cluster has no master while its only voter restarts, although"* && $output != *"can be lost"* ]]
 }
 
 @test "a node that cannot be reached from here is named, and is no obstacle" {

@@ -224,6 +224,14 @@ shows() {
     says 0 " ! the transient setting cluster.routing.allocation.enable is primaries, so no replica is allocated; *"
 }
 
+@test "shard allocation that the file of the next master turns off" {
+    info '{"n2": {"settings": {"cluster": {"routing": {"allocation": {"enable": "none"}}}}}}'
+    says 0 " ! n2: the node setting cluster.routing.allocation.enable is none, so *"
+    [[ $output != *"ok shard allocation"* ]]
+    responses '{"/_cluster/settings": {"persistent": {"cluster.routing.allocation.enable": "all"}}}'
+    says 0 "ok shard allocation is enabled"
+}
+
 # disk_of_n1 TOTAL_GB AVAILABLE_GB [WATERMARK]: the other disks are empty
 disk_of_n1() {
     local empty='{"fs": {"data": [{"total_in_bytes": 1e13, "available_in_bytes": 1e13}]}}' settings=
@@ -330,5 +338,6 @@ disk_of_n1() {
                 "/_nodes/stats/fs": {"nodes": {"id-n1": {"fs": {"data": [{"total_in_bytes": "much"}, 7]}}}},
                 "/_cluster/state/blocks": []}'
     says 0 "transport certificates of n1: no handshake with the transport port (not an IP address with a port)"
-    [[ $output == *"versions: the cluster does not tell"* && $output != *"ok the disks"* ]]
+    [[ $output == *"versions: the cluster does not tell"* && $output == *"voting-only nodes: the cluster does not tell"* ]]
+    [[ $output != *"ok the disks"* ]]
 }

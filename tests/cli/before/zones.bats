@@ -48,8 +48,8 @@ END
 @test "a tiebreaker's zone is not known, until the plan names it" {
     layout tiebreaker
     says << END
-ok zone north may fail if tie is elsewhere: 2 of 3 voters stay, and every shard keeps a copy
-ok zone south may fail if tie is elsewhere: 2 of 3 voters stay, and every shard keeps a copy
+! zone north may fail if tie is elsewhere: 2 of 3 voters stay, and every shard keeps a copy
+! zone south may fail if tie is elsewhere: 2 of 3 voters stay, and every shard keeps a copy
 ! the zone of tie is not known; add it to cluster.zones.nodes
 END
     says --set 'cluster.zones.nodes={south: tie}' << END
