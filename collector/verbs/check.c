@@ -330,7 +330,7 @@ static void print_paragraph(const ready_lines *lines, enum ready_verdict verdict
 	ready_print(lines, verdict, head, out_take_line);
 }
 
-static void print_findings(const ready_lines *lines, const char *head)
+static void print_findings(const struct plan *plan, const ready_lines *lines, const char *head)
 {
 	if (lines->n)
 		out_print("\n%s\n", head);
@@ -338,7 +338,8 @@ static void print_findings(const ready_lines *lines, const char *head)
 		if (ready_sign(line->verdict))
 			out_line("  %s %s", ready_sign(line->verdict), line->text);
 	print_paragraph(lines, READY_UNCHECKED, "not checked");
-	print_paragraph(lines, READY_INFO, "during the drill");
+	print_paragraph(lines, READY_INFO,
+			plan_watches_only(plan) ? "during a restart" : "during the drill");
 	print_paragraph(lines, READY_FORECAST, FORECAST_TEXT_HEAD);
 }
 
@@ -377,7 +378,7 @@ static int print_connected(struct plan *plan, bool shows_plan, const struct cont
 	if (check_connect(plan, &lines, &refusal, err) == 0) {
 		if (shows_plan)
 			print_plan(plan, true);
-		print_findings(&lines, refusal.code ? "not connected" : "connected");
+		print_findings(plan, &lines, refusal.code ? "not connected" : "connected");
 		if (contact_explain(contact, plan, &refusal))
 			*err = refusal;
 		else

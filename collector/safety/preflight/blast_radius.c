@@ -18,6 +18,9 @@ bool blast_radius_may_take_any(const struct plan_arm *arm, int master_eligible)
 {
 	if (plan_target_is_zone(arm->target))
 		return true;
+	/* Without a drill, it is the user who chooses a node. */
+	if (arm->fault == FAULT_WATCHED)
+		return true;
 	return arm->target == TARGET_NON_MASTER || arm->target == TARGET_RANDOM ||
 	       arm->target == TARGET_ROLLING || arm->target == TARGET_ROLLING_MASTER_FIRST ||
 	       blast_radius_count_down(arm, master_eligible) > master_eligible;

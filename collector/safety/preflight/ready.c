@@ -74,7 +74,7 @@ static void check_by_asking(struct preflight *p)
 	is_fit = wait_until_fit(p, &asking);
 	if (p->fitness.has_master && !loop_interrupted(asking.loop))
 		zone_check(&asking, p->lines);
-	if (is_fit && !plan_watches_only(plan))
+	if (is_fit)
 		impact_say(&asking, p->lines);
 	if (plan_does(plan, ACTION_FREEZE))
 		own_disk_check(&asking, p->lines);

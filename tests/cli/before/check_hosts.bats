@@ -29,6 +29,19 @@ checks() {
     [[ $output != *"during the drill"* ]]
 }
 
+@test "it names the indices that the restart of any node takes away" {
+    echo '{"nodes": [["n1", "m", {}], ["n2", "md", {}], ["n3", "md", {}], ["d4", "d", {}]]}' > "$BATS_FILE_TMPDIR/tiers"
+    cluster "$BATS_FILE_TMPDIR/tiers"
+    echo '{"shop": ["d4"], "logs": ["n2", "n3"]}' > "$sim/indices"
+    checks 0
+    [[ $output == *" ! shop has no copy on another node, and cannot be used in full while its node is down"* ]]
+    [[ $output == *$'during a restart\n  1 other index has only one copy left while a node is down\n  writes wait until'* ]]
+    [[ ${lines[-1]} == *"see the warning marked !" ]]
+    echo '{"shop": ["d4", "n2"]}' > "$sim/indices"
+    checks 0
+    [[ $output != *" ! "* ]]
+}
+
 @test "a cluster that is not green is not ready, and no key of a plan is proposed" {
     cluster 3
     echo yellow > "$sim/health"
