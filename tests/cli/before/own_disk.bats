@@ -11,6 +11,9 @@ teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
     disk=(--connect --set factors.fault=disk --set 'cluster.command.freeze=["true"]' --set 'cluster.command.thaw=["true"]')
     run -0 rejoin check "$sim/plan.yml" "${disk[@]}"
     [[ $output == *"?? fault disk: the nodes cannot tell a bind mount from a file system of their own"* ]]
+    echo '{"n2": {"build_type": "tar", "jvm": {"pid": 1}}}' > "$sim/info" # as in OpenSearch's image
+    run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
+    [[ $output == *"!! fault disk: n2's data is in a container's volume"* ]]
     echo '{"n1": "/a (/dev/sdb)", "n2": "/b (/dev/sdb)"}' > "$sim/disks"
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
     [[ $output == *"n1's data also holds the data of n2"* ]]
