@@ -20,11 +20,12 @@ struct risk {
 		RISK_NOT_APPLICABLE, /* this driver, or this plan's faults, cannot have it */
 		RISK_ABSENT,
 		RISK_PRESENT,
-		RISK_UNKNOWN, /* the driver could not look */
+		RISK_POSSIBLE, /* what the driver sees speaks for it; only for RISK_DATA_LOST */
+		RISK_UNKNOWN,  /* the driver could not look */
 	} state;
-	/* For RISK_PRESENT, the fact: "pod shop/es-0 keeps /data in the emptyDir data". For
-	 * RISK_UNKNOWN, the reason, in the same words for all nodes if possible: "this account may
-	 * not get statefulsets". Otherwise NULL. */
+	/* For RISK_PRESENT and RISK_POSSIBLE, the fact: "pod shop/es-0 keeps /data in the emptyDir
+	 * data". For RISK_UNKNOWN, the reason, in the same words for all nodes if possible: "this
+	 * account may not get statefulsets". Otherwise NULL. */
 	char *text;
 	const char *remedy; /* "give it a persistent volume"; static; NULL if there is none */
 };
@@ -37,7 +38,7 @@ struct risks {
 /* Why RISK_DATA_LOST is unknown if a driver gets no data folders. */
 #define RISK_NO_FOLDERS "the nodes do not say where their data is"
 
-/* Sets a risk that is present or unknown. It takes over text. */
+/* Replaces what is known of a risk. It takes over text. */
 void risk_set(struct risk *risk, enum risk_state state, char *text, const char *remedy);
 void risks_done(struct risks *risks);
 

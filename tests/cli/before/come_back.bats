@@ -9,7 +9,10 @@ setup() {
     echo '{"shop": ["n1", "n2", "n3"]}' > "$sim/indices"
 }
 
-teardown() { sim_end; }
+teardown() {
+    [ -z "${api_pid:-}" ] || kill "$api_pid"
+    sim_end
+}
 
 # says STATUS PATTERN [OPTION...]: check --connect exits with STATUS, and one of its lines matches
 says() {
@@ -199,6 +202,53 @@ shows() {
     run rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     [ "$status" -eq 0 ]
     [[ $output == *"warning: n1: the data is in memory"* ]]
+}
+
+# data_on TYPE: the file system of n1's data
+data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {\"data\": [{\"type\": \"$1\"}]}}}}${2:+, $2}}"; }
+
+@test "data that may not outlive a stop needs a copy on a node that stays up" {
+    local memory='n1: the data is in memory (tmpfs)' exposed='and index shop may have no copy on a node that stays up'
+    data_on tmpfs
+    echo '{"shop": ["n1"]}' > "$sim/indices"
+    says 0 " ! $memory, so it is lost when the machine restarts; *"
+    info '{"*": {"build_type": "tar", "jvm": {"pid": 1}}}'
+    refused "$memory, $exposed" data_loss
+    data_on overlay
+    says 3 "!! n1: the data is on no volume, $exposed, so *"
+    data_on ext4
+    says 0 "data folders of n1: only a plan with the driver docker or kubernetes sees the volumes"
+    data_on tmpfs
+    echo '{"shop": ["n1", "n2"], "logs": ["n3"], "rejoin-drill-x": ["n1"]}' > "$sim/indices"
+    says 0 " ! $memory, so it is lost when the container restarts; *"
+    says 3 "!! $memory, $exposed, so *" --set factors.target=majority --set 'allow=[quorum_loss]'
+    data_on tmpfs '"/_cluster/state/routing_table": 403'
+    says 3 "!! $memory, and the cluster does not tell whether it has other copies, so *"
+}
+
+@test "a pod whose data lies beside its volume, or in one that is in memory" {
+    # folder PATH MOUNT TYPE: of every node; the pods have a persistent volume at /srv
+    folder() {
+        local node="{\"fs\": {\"data\": [{\"path\": \"$1\", \"mount\": \"$2\", \"type\": \"$3\"}]}}"
+        responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": $node, \"id-n2\": $node, \"id-n3\": $node}}}"
+    }
+    python3 "$BATS_TEST_DIRNAME/../../fake/sim_kube.py" "$sim" "$PWD/api" 3>&- &
+    api_pid=$!
+    wait_for test -S api
+    python3 - "$sim/plan.yml" "$PWD/api" << 'END'
+import json, sys
+plan = json.load(open(sys.argv[1]))
+plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "kubernetes": {"host": "unix://" + sys.argv[2]}}
+json.dump(plan, open(sys.argv[1], "w"))
+END
+    folder /data '/ (overlay)' overlay
+    says 0 " ! n2: pod logs/n2 has no volume at /data, so a stop may lose its data; *"
+    echo '{"shop": ["n2"]}' > "$sim/indices"
+    refused "n2: pod logs/n2 has no volume at /data, and index shop may have no copy on a node that stays up" data_loss
+    folder /data '/srv (/dev/sdb)' ext4 # a link
+    says 0 "ok the data folders outlive a stop"
+    folder /srv/data '/srv (tmpfs)' tmpfs
+    says 3 "!! n2: the data is in memory (tmpfs), and index shop *"
 }
 
 @test "archived settings are refused, with the request that removes them" {

@@ -164,7 +164,8 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 {
 	bool can_allow = check->allow != NEVER_ALLOWED && !checker->is_planless;
 
-	str_addf(text, "%s, so %s; ", finding->text, check->consequence);
+	str_addf(text, "%s, so %s; ", finding->text,
+		 finding->consequence ? finding->consequence : check->consequence);
 	if (is_allowed(checker, check)) {
 		str_addf(text, "the plan allows that (%s)", plan_allow_names[check->allow]);
 		return;

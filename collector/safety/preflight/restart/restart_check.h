@@ -3,7 +3,7 @@
  *
  * Begin with the table in restart_check.c, which has one row for each check. The checks only read.
  * One that cannot be made, because the credentials may not or the server lacks the request, is
- * reported as not checked, and never stands in the way of a drill.
+ * reported as not checked. It stands in the way of a drill only if data is in doubt: see hosting.c.
  *
  * These checks are repeated before every trial, and nobody waits for them to pass. A check that is
  * needed only once, or for which a drill should wait, belongs in fitness.c. */

@@ -487,6 +487,7 @@ static void foresees(const char *changes, enum risk_kind kind, enum risk_state s
 
 #define MOUNTS(mounts)                                                                             \
 	"{'spec':{'volumes':[{'name':'kept','persistentVolumeClaim':{}},"                          \
+	"{'name':'inline','csi':{}},{'name':'local','hostPath':{}},"                               \
 	"{'name':'brief','emptyDir':{}},{'name':'claim','ephemeral':{}}],"                         \
 	"'containers':[{'name':'elasticsearch','volumeMounts':[" mounts "]}]}}"
 #define AT(name, path) "{'name':'" name "','mountPath':'" path "'}"
@@ -503,8 +504,12 @@ static void the_innermost_mount_decides_whether_data_is_lost(void **state)
 		 RISK_PRESENT, "pod logs/es-1 keeps /es/data in the emptyDir brief");
 	foresees(MOUNTS(AT("claim", "/es")), RISK_DATA_LOST, RISK_PRESENT,
 		 "pod logs/es-1 keeps /es/data in the ephemeral volume claim");
-	foresees(MOUNTS(AT("kept", "/mnt")), RISK_DATA_LOST, RISK_UNKNOWN,
-		 "no volume is mounted at /es/data, which may be a link to one");
+	foresees(MOUNTS(AT("kept", "/mnt")), RISK_DATA_LOST, RISK_POSSIBLE,
+		 "pod logs/es-1 has no volume at /es/data");
+	foresees(MOUNTS(AT("inline", "/es")), RISK_DATA_LOST, RISK_POSSIBLE,
+		 "pod logs/es-1 keeps /es/data in an inline CSI volume");
+	foresees(MOUNTS(AT("local", "/es")), RISK_DATA_LOST, RISK_UNKNOWN,
+		 "a hostPath stays behind if the pod moves to another machine");
 
 	plan->arms.v[0].fault = FAULT_KILL;
 	foresees(MOUNTS(AT("brief", "/es")), RISK_DATA_LOST, RISK_ABSENT, NULL);
