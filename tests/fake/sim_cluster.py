@@ -11,6 +11,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     cut-put    PUT /_cluster/settings is done, and the connection then closed without an answer
     put-hangs  the next one is done, and not answered
     refuses    lines of a status and a text: requests whose method, path and body have that text get this status
+    refusal    the reason that they get, instead of "not today"
     frozen     the master's disk hangs: no such change is made while it is there
     need-auth  401 to requests without credentials
     version    what every node says is its version, instead of 8.19.0
@@ -387,7 +388,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"error": {"reason": "missing authentication credentials"}}, 401)
         for status, text in (line.split(" ", 1) for line in said_in("refuses", "").splitlines()):
             if text in f"{self.command} {self.path} {body.decode()}":
-                return self.answer({"error": {"reason": "not today"}}, int(status))
+                return self.answer({"error": {"reason": said_in("refusal", "not today")}}, int(status))
         responses, path = json.loads(said_in("responses", "{}")), self.path.split("?")[0]
         given = responses.get(me + path, responses.get(path)) if self.command == "GET" else None
         if isinstance(given, int):

@@ -195,5 +195,13 @@ int advice_refuse(const struct http *http, const char *url, const struct ask_ans
 		return err_set(err, ERR_ENV,
 			       "these credentials are not allowed to do this (HTTP 403)%s%.200s",
 			       colon, a->reason);
+	/* The server's own words advise to look for a plugin. */
+	if (str_starts(a->reason, "unknown setting [archived."))
+		return err_set(
+			err, ERR_ENV,
+			"HTTP status %ld: %.*s]; the cluster accepts no change until you send "
+			"PUT /_cluster/settings {\"persistent\": {\"archived.*\": null}, "
+			"\"transient\": {\"archived.*\": null}}",
+			a->status, (int)strcspn(a->reason, "]"), a->reason);
 	return err_set(err, ERR_ENV, "HTTP status %ld%s%s", a->status, colon, a->reason);
 }

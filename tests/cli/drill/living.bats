@@ -103,3 +103,9 @@ teardown() { cluster_end; }
     [[ $output == *"shards are still starting"* ]]
     [[ $output != *unassigned_shards* ]]
 }
+
+@test "check does not call yellow ok, even if the plan accepts it" {
+    cluster yellow=1
+    run -0 rejoin check plan.yml --connect --set 'allow=[unassigned_shards]'
+    [[ $output == *" ! health is yellow; the plan allows that"* ]]
+}

@@ -71,3 +71,10 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     run -0 rejoin heal d.sqlite
     [ "$output" = "session 1: node n1: exclude undone" ]
 }
+
+@test "if an archived setting is why the mark stays, the warning has the request that removes it" {
+    echo '400 null}}' > "$sim/refuses"
+    echo 'unknown setting [archived.x] please check that any required plugins are installed' > "$sim/refusal"
+    run -0 drill
+    [[ $output == *'[archived.x]; the cluster accepts no change until you send PUT '*'{"archived.*": null}'* ]]
+}
