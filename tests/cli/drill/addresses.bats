@@ -78,9 +78,16 @@ by_name() {
 }
 
 @test "a container that takes the address of one that is still down is not taken for it" {
-    by_address
-    drill --set factors.target=majority --set return=one_by_one --set trials=2
-    [ "$(sql "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
+    # No address is free but those of the targets, and the one that is started first has the higher one.
+    engine_does setup start
+    engine_does n1 stop
+    engine_does n3 stop
+    engine_does n3 start
+    engine_does n1 start
+    by_name 5 4 3
+    drill --set factors.target=majority --set return=one_by_one --set trials=1
+    [ "$(addresses)" != '5 4 3' ]
+    [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
     [ "$(sql "SELECT count(*) FROM incident WHERE kind IN ('unplanned', 'address_changed', 'no_response')")" -eq 0 ]
 }
 

@@ -141,6 +141,23 @@ static void refuses(const char *expected)
 	assert_string_equal(err.text, expected);
 }
 
+static void a_pod_that_does_not_answer_is_found_by_its_name(void **state)
+{
+	mem_auto char *moved = pod(1, "u9", "\"10.9.0.9\"", "", RUNNING, 0);
+	const struct plan_host host = {.url = "http://10.9.0.1:9200", .name = "es-1"};
+	plan_texts addresses = {0};
+
+	(void)state;
+	open_nodes();
+	driver->ops->find_addresses(driver, &host, &addresses);
+	assert_int_equal(addresses.n, 0);
+	says_list("pods?fieldSelector=metadata.name=es-1", moved);
+	driver->ops->find_addresses(driver, &host, &addresses);
+	assert_int_equal(addresses.n, 1);
+	assert_string_equal(addresses.v[0], "10.9.0.9");
+	vec_free(&addresses);
+}
+
 /* ---- actions --------------------------------------------------------------------------------- */
 
 static void await_moved(const char *address)
@@ -563,6 +580,7 @@ static void a_cordoned_machine_and_a_terminating_pod_are_seen(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
+		TEST(a_pod_that_does_not_answer_is_found_by_its_name),
 		TEST(a_stop_deletes_this_pod_and_no_other_of_its_name),
 		TEST(a_pod_that_was_replaced_is_left_alone),
 		TEST(a_start_of_a_pod_that_runs_is_needless),
