@@ -36,6 +36,7 @@ struct track_node {
 	bool is_failing;		    /* the last poll gave no view */
 	const struct snapshot *view;	    /* the last one; NULL: none yet */
 	const struct snapshot *view_before; /* the last one before the first fault */
+	const char *process_before;	    /* its own ephemeral id in view_before */
 	int64_t view_sent_us;		    /* of the last poll that gave a view */
 	int64_t answered_sent_us;	    /* of the last poll that got any HTTP answer */
 	struct interval mute_since; /* its polls keep failing; INTERVAL_NEVER: they do not */

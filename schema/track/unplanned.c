@@ -13,13 +13,10 @@ static bool speaks_for_cluster(const struct track_node *n)
 	return !n->is_victim && node_names_master(n);
 }
 
-/* Notes if the view lists the node as a process that nobody asked for. */
-static void note_new_process(struct track_node *n, const struct snapshot *view)
+/* Notes if a view lists the node with an ephemeral id that nobody asked for. id may be NULL. */
+static void note_new_process(struct track_node *n, const char *id)
 {
-	const char *old_id = snapshot_process(n->view_before, n->name);
-	const char *id = snapshot_process(view, n->name);
-
-	if (!old_id || !id || strcmp(old_id, id) == 0)
+	if (!n->process_before || !id || strcmp(n->process_before, id) == 0)
 		return;
 	if (!n->is_victim)
 		n->dropped_out = n->restarted_unasked = true;
@@ -31,13 +28,15 @@ static void note_new_process(struct track_node *n, const struct snapshot *view)
 
 void unplanned_note_view(const struct track *t, const struct track_node *observer, int64_t done_us)
 {
-	track_each_node (n, t)
-		note_new_process(n, observer->view);
+	track_each_node (n, t) {
+		const struct snapshot_member *member =
+			snapshot_member_by_name(observer->view, n->name);
 
-	if (!speaks_for_cluster(observer))
-		return;
-	track_each_survivor (n, t) {
-		if (snapshot_member_by_name(observer->view, n->name))
+		if (member)
+			note_new_process(n, member->ephemeral_id);
+		if (n->is_victim || !speaks_for_cluster(observer))
+			continue;
+		if (member)
 			n->removed_us = TRACK_NEVER;
 		else if (n->removed_us == TRACK_NEVER)
 			n->removed_us = done_us;
