@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """A cluster of hundreds or thousands of nodes, cheap enough to be polled beside the collector: sim_large.py FOLDER N
 
-Three nodes are master-eligible (m1 is the master), and the others (d0001, ...) have the roles of real data nodes. Each
-has a loopback port of its own. It makes FOLDER, and ends when that is gone. FOLDER gets:
+Three nodes are master-eligible unless --eligible says otherwise (m1 is the master), and the others (d0001, ...) have the
+roles of real data nodes. Each has a loopback port of its own. It makes FOLDER, and ends when that is gone. FOLDER gets:
 
     node       the command for plans: node stop|start|pid NAME
     hosts      a line "NAME URL" for each node
@@ -68,11 +68,12 @@ class Node:
 
 
 class Cluster:
-    def __init__(self, folder, n_nodes):
-        names = ["m1", "m2", "m3"] + [f"d{i:04}" for i in range(1, n_nodes - 2)]
+    def __init__(self, folder, n_nodes, n_eligible):
+        names = [f"m{i + 1}" for i in range(n_eligible)] + [f"d{i + 1:04}" for i in range(n_nodes - n_eligible)]
         self.folder = folder
         self.nodes = {name: Node(i, name) for i, name in enumerate(names)}
-        self.eligible = [self.nodes[name] for name in names[:3]]
+        self.eligible = [self.nodes[name] for name in names[:n_eligible]]
+        self.voters = self.eligible[:n_eligible - 1 + n_eligible % 2]  # Their number is odd.
         self.members = {name: node.entry for name, node in self.nodes.items()}
         self.master, self.term, self.version = self.eligible[0], 1, 1
         self.settings, self.waiting_requests = {}, []
@@ -126,7 +127,7 @@ class Cluster:
             self.version += 1
 
     def elect(self, lost):
-        if sum(node.answers for node in self.eligible) < 2:
+        if sum(node.answers for node in self.voters) <= len(self.voters) // 2:
             self.later(ELECTION_S, self.elect, lost)
             return
         self.master = next(node for node in self.eligible if node is not lost and node.answers)
@@ -172,7 +173,7 @@ class Cluster:
 
     def state(self, node, with_members):
         has_joined = self.has_joined(node)
-        term, version, voters = self.term, self.version, [each.id for each in self.eligible]
+        term, version, voters = self.term, self.version, [each.id for each in self.voters]
         if not has_joined:
             term, version, voters = 0, 0, []
         # The state of a node that boots has the uuid of the cluster's, which no collector may rely on.
@@ -286,11 +287,12 @@ class Server:
 
 
 def make_plan(cluster):
+    hosts = [f"http://{node.address}" for node in cluster.nodes.values()]
     return json.dumps({
         "schema": 2, "study": {"name": "sim"}, "trials": 1, "warmup": 0, "factors": {"fault": "stop"},
         "pause": {"between": "0s", "jitter": "100ms", "hold": "200ms"},
         "cluster": {"driver": "command",
-                    "sizes": {3: {"hosts": [f"http://{node.address}" for node in cluster.nodes.values()]}},
+                    "sizes": {len(cluster.eligible): {"hosts": hosts}},
                     "command": {key: [cluster.path("node"), verb, "{node}"]
                                 for key, verb in (("stop", "stop"), ("start", "start"), ("status", "pid"))}}}, indent=1)
 
@@ -300,11 +302,12 @@ def main():
     parser.add_argument("folder")
     parser.add_argument("n", type=int)
     parser.add_argument("--states", type=int, default=0, help="new cluster states a second")
+    parser.add_argument("--eligible", type=int, default=3, help="master-eligible nodes")
     args = parser.parse_args()
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     os.mkdir(args.folder)
-    cluster = Cluster(os.path.abspath(args.folder), args.n)
+    cluster = Cluster(os.path.abspath(args.folder), args.n, args.eligible)
     server = Server(cluster)
     cluster.write("node", COMMAND)
     os.chmod(cluster.path("node"), 0o755)
