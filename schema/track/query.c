@@ -36,6 +36,47 @@ bool track_is_proxied(const struct track *t, int node, int64_t since_us)
 	return got_http_error && !interval_was_seen(n->refused);
 }
 
+/* ---- is a change under way? ---- */
+
+static bool show_same_cluster(const struct snapshot *a, const struct snapshot *b)
+{
+	if (a == b)
+		return true;
+	return track_same_office(a, b) && snapshot_same_members(a, b) && snapshot_same_voters(a, b);
+}
+
+bool track_is_at_rest(const struct track *t)
+{
+	const struct snapshot *last = NULL;
+	int master;
+
+	track_each_node (n, t) {
+		if (!n->view)
+			return false;
+		if (!node_answers(n))
+			continue;
+		if (last && !show_same_cluster(last, n->view))
+			return false;
+		last = n->view;
+	}
+	master = track_master_of(t, last);
+	return master >= 0 && node_answers(&t->nodes[master]);
+}
+
+bool track_has_one_health(const struct track *t)
+{
+	const struct track_node *last = NULL;
+
+	track_each_node (n, t) {
+		if (!node_answers(n))
+			continue;
+		if (last && last->health != n->health)
+			return false;
+		last = n;
+	}
+	return true;
+}
+
 /* ---- did the fault hit? ---- */
 
 struct interval track_served_until(const struct track *t, int victim)
@@ -139,10 +180,17 @@ int track_node_with_master(const struct track *t)
 	return n ? n->ordinal : -1;
 }
 
+bool track_has_new_master(const struct track *t, int node)
+{
+	const struct track_node *n = &t->nodes[node];
+
+	return !n->is_victim && node_answers(n) && track_shows_new_master(t, n->view);
+}
+
 int track_node_with_new_master(const struct track *t)
 {
-	track_each_survivor (n, t)
-		if (node_answers(n) && track_shows_new_master(t, n->view))
+	track_each_node (n, t)
+		if (track_has_new_master(t, n->ordinal))
 			return n->ordinal;
 	return -1;
 }

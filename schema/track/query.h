@@ -29,6 +29,14 @@ int64_t track_answered_us(const struct track *t, int node);
  * answers in place of the node. */
 bool track_is_proxied(const struct track *t, int node, int64_t since_us);
 
+/* ---- is a change under way? ---- */
+
+/* Every node has answered once, and those that still do show the same master, term, members and
+ * voters. That master answers, too. */
+bool track_is_at_rest(const struct track *t);
+/* The nodes that answer all report the same health. */
+bool track_has_one_health(const struct track *t);
+
 /* ---- did the fault hit? ---- */
 
 /* When the victim's old process stopped answering: between its last answer and the end of the next
@@ -58,6 +66,8 @@ int track_survivors_master(const struct track *t);
 bool track_is_masterless(const struct track *t);
 /* A node that answers and names a master, old or new: ordinal, -1: none. */
 int track_node_with_master(const struct track *t);
+/* It is a survivor that answers and shows a new master. */
+bool track_has_new_master(const struct track *t, int node);
 /* A survivor that shows a new master: ordinal, -1: none. */
 int track_node_with_new_master(const struct track *t);
 /* When the first survivor showed a new master in this round; INTERVAL_NEVER: none did. */

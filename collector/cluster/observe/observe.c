@@ -1,6 +1,6 @@
 #include "collector/cluster/observe/observe.h"
 #include "collector/cluster/observe/master_load.h"
-#include "collector/cluster/observe/poll.h"
+#include "collector/cluster/observe/pacer.h"
 #include "collector/cluster/observe/state_cache.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -10,6 +10,11 @@
 /* Up to this many members, asking for them each time costs less than a second request now and
  * then. */
 enum { MAX_MEMBERS_IN_EACH_POLL = 9 };
+
+/* Quick turns (pacer.h). A slow round of 128 state polls takes half a second, which is less than
+ * any time that a node gets before it counts as lost. */
+#define STATE_TURN_US US_PER_MS
+#define HEALTH_TURN_US (2 * US_PER_MS)
 
 struct observed {
 	struct observe *o;
@@ -34,6 +39,8 @@ struct observe {
 	size_t n;
 	struct observed *nodes;
 	const char **names;
+	struct pacer *state_pacer, *health_pacer;
+	int64_t new_master_us; /* since when a survivor shows a new master; 0: none does */
 	struct state_cache *views;
 	struct roster_tracker roster_tracker;
 	struct master_load *master_load;
@@ -160,6 +167,10 @@ static void add_sample(struct observed *node, int64_t due_us, const struct http_
 		note_members(node, view, done_us);
 	track_add_state(o->track, node->ordinal, http->sent_us, done_us, view,
 			http->result == HTTP_ANSWERED);
+	if (track_node_with_new_master(o->track) < 0)
+		o->new_master_us = 0;
+	else if (!o->new_master_us)
+		o->new_master_us = done_us;
 	if (o->master_load)
 		follow_new_master(o);
 	if (due_us >= node->pace_us)
@@ -209,6 +220,8 @@ static void add_node(struct observe *o, int i, struct http *http, const struct d
 		ask_without_members(node);
 	node->health = poll_new(o->loop, o->health_http, health, timeout_us, &node->health_count,
 				on_health, node);
+	pacer_add(o->state_pacer, node->state, asked->master_eligible);
+	pacer_add(o->health_pacer, node->health, asked->master_eligible);
 	o->names[i] = asked->name;
 }
 
@@ -225,6 +238,8 @@ struct observe *observe_new(struct loop *loop, struct http *http, const struct p
 	o->nodes = mem_alloc(o->n * sizeof *o->nodes);
 	o->names = mem_alloc(o->n * sizeof *o->names);
 	o->views = state_cache_new(o->n, o->names);
+	o->state_pacer = pacer_new(loop, STATE_TURN_US, track_is_at_rest);
+	o->health_pacer = pacer_new(loop, HEALTH_TURN_US, track_has_one_health);
 	for (size_t i = 0; i < o->n; i++)
 		add_node(o, (int)i, http, driver);
 	if (plan->master_load_us)
@@ -238,10 +253,18 @@ void observe_leave_out_unwatched(struct observe *o)
 	state_cache_leave_out_unwatched(o->views);
 }
 
+void observe_disable_turns(struct observe *o)
+{
+	pacer_disable_turns(o->state_pacer);
+	pacer_disable_turns(o->health_pacer);
+}
+
 void observe_free(struct observe *o)
 {
 	if (!o)
 		return;
+	pacer_free(o->state_pacer);
+	pacer_free(o->health_pacer);
 	for (size_t i = 0; i < o->n; i++) {
 		poll_free(o->nodes[i].state);
 		poll_free(o->nodes[i].health);
@@ -260,12 +283,6 @@ void observe_free(struct observe *o)
 	free(o);
 }
 
-/* Spread the polls over the period so that nodes are not all asked at once. */
-static int64_t slot_of(const struct observe *o, size_t i, int64_t now_us, int64_t period_us)
-{
-	return now_us + period_us * (int64_t)i / (int64_t)o->n;
-}
-
 void observe_pace(struct observe *o, enum pace pace)
 {
 	const int64_t periods_us[] = {[PACE_IDLE] = o->plan->poll.idle_us,
@@ -276,8 +293,8 @@ void observe_pace(struct observe *o, enum pace pace)
 	for (size_t i = 0; i < o->n; i++) {
 		o->nodes[i].answered_since_pace = false;
 		o->nodes[i].pace_us = now_us;
-		poll_pace(o->nodes[i].state, slot_of(o, i, now_us, period_us), period_us);
 	}
+	pacer_start(o->state_pacer, o->track, now_us, period_us);
 }
 
 void observe_begin(struct observe *o, int64_t base_us)
@@ -295,10 +312,9 @@ void observe_begin(struct observe *o, int64_t base_us)
 	for (size_t i = 0; i < o->n; i++) {
 		memset(&o->nodes[i].tally, 0, sizeof o->nodes[i].tally);
 		o->nodes[i].failure = (struct observe_failure){0};
-		/* halfway to the next node's state poll */
-		poll_pace(o->nodes[i].health,
-			  slot_of(o, i, base_us, idle_us) + idle_us / (2 * (int64_t)o->n), idle_us);
 	}
+	/* halfway to the next node's state poll */
+	pacer_start(o->health_pacer, o->track, base_us + idle_us / (2 * (int64_t)o->n), idle_us);
 	observe_pace(o, PACE_IDLE);
 }
 
@@ -308,6 +324,17 @@ bool observe_is_steady(const struct observe *o)
 		if (!o->nodes[i].answered_since_pace)
 			return false;
 	return true;
+}
+
+int observe_node_with_new_master(const struct observe *o)
+{
+	for (int i = 0; i < (int)o->n; i++)
+		if (pacer_is_key_node(o->state_pacer, i) && track_has_new_master(o->track, i))
+			return i;
+	/* It takes one period to poll the key nodes, and their answers get another. */
+	if (clock_us() - o->new_master_us < 2 * o->plan->poll.fast_us)
+		return -1;
+	return track_node_with_new_master(o->track);
 }
 
 static bool is_idle(void *arg)
@@ -321,10 +348,8 @@ static bool is_idle(void *arg)
 
 void observe_end(struct observe *o)
 {
-	for (size_t i = 0; i < o->n; i++) {
-		poll_stop(o->nodes[i].state);
-		poll_stop(o->nodes[i].health);
-	}
+	pacer_stop(o->state_pacer);
+	pacer_stop(o->health_pacer);
 	loop_stay_awake(o->loop, false);
 	/* this ends by itself: every request has a time-out */
 	loop_wait(o->loop, is_idle, o, 0, false);

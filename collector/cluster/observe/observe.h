@@ -1,7 +1,8 @@
 /* observe: polls the watched nodes of the open cluster and keeps the answers of one trial.
  *
  * Each node has two polls: one for its state, at the pace of the trial's phase, and one for its own
- * health, at the idle period. Answers go to the trial's track at once and are kept in memory as
+ * health, at the idle period. In a cluster of ten nodes or more, most nodes take turns instead
+ * (pacer.h). Answers go to the trial's track at once and are kept in memory as
  * samples; nothing is written while a trial runs.
  *
  * In a cluster of ten nodes or more, a state poll leaves out the members, and asks for them in a
@@ -28,6 +29,8 @@ struct observe *observe_new(struct loop *loop, struct http *http, const struct p
 /* For a large cluster (watched.h): members that are not polled go to the roll call instead of the
  * track. Call this before observe_begin. */
 void observe_leave_out_unwatched(struct observe *o);
+/* Polls every node once a period, however many there are. Call this before observe_begin. */
+void observe_disable_turns(struct observe *o);
 void observe_free(struct observe *o); /* NULL is fine */
 
 /* Starts polling at PACE_IDLE, with a new track and no samples. Samples count their time from
@@ -37,6 +40,9 @@ void observe_pace(struct observe *o, enum pace pace);
 /* True once every node has ended a state poll that was due since the last observe_pace. A time-out
  * counts. */
 bool observe_is_steady(const struct observe *o);
+/* Like track_node_with_new_master, but waits briefly for a key node (pacer.h) to show it. Only of
+ * such a node is it known exactly since when it does. */
+int observe_node_with_new_master(const struct observe *o);
 /* Stops polling and waits for the requests under way, at most for their time-out. */
 void observe_end(struct observe *o);
 

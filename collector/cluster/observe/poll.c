@@ -56,19 +56,10 @@ void poll_set_url(struct poll *poll, const char *url)
 	http_call_set_url(poll->call, url);
 }
 
-static void on_slot(void *arg)
+void poll_once(struct poll *poll, int64_t slot_us)
 {
-	struct poll *poll = arg;
-	int64_t slot_us = poll->timer.due_us;
-	int64_t now_us = clock_us();
 	poll->count->due++;
-	/* slots that passed while the loop was busy: only the newest can still be sent */
-	for (; slot_us + poll->period_us <= now_us; slot_us += poll->period_us) {
-		poll->count->due++;
-		poll->count->skipped++;
-	}
 	poll->slot_us = slot_us;
-	loop_timer_set(poll->loop, &poll->timer, slot_us + poll->period_us);
 	if (http_busy(poll->call)) {
 		poll->count->skipped++;
 		return;
@@ -78,6 +69,21 @@ static void on_slot(void *arg)
 	poll->timeout_us = poll->patience.timeout_us;
 	http_call_set_timeout(poll->call, poll->timeout_us);
 	http_send(poll->call);
+}
+
+static void on_slot(void *arg)
+{
+	struct poll *poll = arg;
+	int64_t slot_us = poll->timer.due_us;
+	int64_t now_us = clock_us();
+
+	/* slots that passed while the loop was busy: only the newest can still be sent */
+	for (; slot_us + poll->period_us <= now_us; slot_us += poll->period_us) {
+		poll->count->due++;
+		poll->count->skipped++;
+	}
+	loop_timer_set(poll->loop, &poll->timer, slot_us + poll->period_us);
+	poll_once(poll, slot_us);
 }
 
 struct poll *poll_new(struct loop *loop, struct http *http, const char *url, int64_t timeout_us,

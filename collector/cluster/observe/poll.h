@@ -25,6 +25,8 @@ void poll_free(struct poll *poll); /* NULL is fine */
 
 /* Replaces the grid: slots are now at first_us, first_us + period_us, ... */
 void poll_pace(struct poll *poll, int64_t first_us, int64_t period_us);
+/* Makes a single slot, for a poll that has no grid. slot_us must not be in the future. */
+void poll_once(struct poll *poll, int64_t slot_us);
 /* Sets the URL from the next slot on. No request may be under way. */
 void poll_set_url(struct poll *poll, const char *url);
 /* Call this from fn if the answer does not suffice. It sends a request to url as a part of the same

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
-# Clusters with more nodes than a recording has room for: a few are polled, and the others are known from their answers.
+# Large clusters. From ten nodes on, most take turns. Of more than 128, a few are polled, and the others are known from
+# their answers.
 # bats file_tags=thorough
 # shellcheck disable=SC2154,SC2034 # bats sets output and status; sim_end reads sim_pid
 load ../common/sim_common.bash
@@ -153,4 +154,35 @@ zones() {
     [ "$status" -eq 0 ]
     [ "$(sqlite3 d.sqlite "SELECT count(1) FROM node; SELECT max(json_array_length(body, '$.members')) FROM snapshot" | paste -s)" = $'12\t12' ]
     rejoin-report verify d.sqlite
+}
+
+# slots NAME: how many polls of the node were due
+slots() { sqlite3 d.sqlite "SELECT sum(due) FROM poll_count JOIN node USING (node_id) WHERE name = '$1'"; }
+
+@test "of 128 nodes, the data nodes take turns, and the times are still about all of them" {
+    large 128 --states 5
+    drill
+    [ "$status" -eq 0 ]
+    [ "$(slots m2)" -gt $((2 * $(slots d0125))) ]
+    [ "$(sqlite3 d.sqlite "SELECT count(DISTINCT node_id) FROM master_change WHERE new_master = 'm2'")" -eq 128 ]
+    [ "$(sqlite3 d.sqlite "SELECT count(1) FROM metric WHERE metric = 'lasting' AND origin = 'fault_issued'
+        AND hi_us + (SELECT min(issued_us) FROM step) =
+            (SELECT max(hi_us) FROM master_change JOIN node USING (node_id) WHERE new_master = 'm2' AND name <> 'm1')")" -eq 1 ]
+    rejoin-report verify d.sqlite
+}
+
+@test "a node that takes turns is an anomaly if it restarts during a trial" {
+    large 40
+    printf 'stop d0007\nstart d0007\n' > "$sim/with-stop"
+    drill --set trials=2
+    [ "$status" -ne 0 ]
+    [[ $(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial') == "disturbed|d0007 also "* ]]
+    has_happened joined m1
+}
+
+@test "a watch takes no turns" {
+    large 40
+    rejoin-collector watch --hosts "$(url_of m1)" --every 20ms --for 1s --db d.sqlite
+    [ "$(slots m2)" -gt 10 ]
+    [ "$(slots m2)" -le $(($(slots d0037) + 2)) ]
 }
