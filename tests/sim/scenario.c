@@ -50,13 +50,14 @@ static const char *pick(const char *const *names)
 }
 #define PICK(...) pick((const char *const[]){__VA_ARGS__, NULL})
 
-/* Large clusters take long, so they are rare. Of more than 128 nodes, rejoin watches only some. */
+/* Large clusters take long, so they are rare. From ten nodes on, most take turns to be polled. Of
+ * more than 128, rejoin watches only some. */
 static int choose_n_nodes(int n_eligible)
 {
 	if (one_in(100))
 		return 129 + (int)scenario_random_below(MAX_NODES - 128);
 	if (one_in(60))
-		return MAX_SMALL_NODES + 1 + (int)scenario_random_below(one_in(10) ? 119 : 8);
+		return MAX_SMALL_NODES + (int)scenario_random_below(one_in(4) ? 120 : 8);
 	return n_eligible + (one_in(4) ? 2 : 0);
 }
 
