@@ -119,7 +119,7 @@ WHERE sample_key BETWEEN ?1 << 42 AND (?1 << 42) + 4398046511103
 ORDER BY sample_key;
 
 -- name: snapshot_body
-SELECT body FROM snapshot WHERE snapshot_id = ?1;
+SELECT whole_body(body) AS body FROM snapshot WHERE snapshot_id = ?1;
 
 -- What a seal of 0.1.0 hashes, where its columns differ from those in seal.sql (schema/seal/hash.c).
 

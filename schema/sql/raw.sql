@@ -24,6 +24,6 @@ ORDER BY p.write_key;
 
 -- name: raw_snapshots
 SELECT s.snapshot_id, coalesce((SELECT label FROM cluster c WHERE c.uuid = s.cluster_uuid LIMIT 1), s.cluster_uuid),
-       s.master_name, s.term, s.version, s.n_members, s.body
+       s.master_name, s.term, s.version, s.n_members, whole_body(s.body) AS body
 FROM snapshot s
 ORDER BY s.snapshot_id;

@@ -1,4 +1,5 @@
 /* Checks samples, and loads snapshots as the samples refer to them. */
+#include "lib/mem.h"
 #include "schema/sql.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>
@@ -22,9 +23,11 @@ static bool same_int(const struct store_row *row, int column, int64_t value)
 /* True if the digest and the other columns match the body. */
 static bool is_of_its_body(const struct store_row *row, const struct snapshot *s)
 {
+	size_t n_stored;
+	const char *stored = store_text_bytes(row, VERIFY_SNAPSHOT_BODY, &n_stored);
 	char digest[HASH_HEX_SIZE];
 
-	hash_sha256_hex(s->body, strlen(s->body), digest);
+	hash_sha256_hex(stored, n_stored, digest);
 	return same_text(row, VERIFY_SNAPSHOT_DIGEST, digest) &&
 	       same_text(row, VERIFY_SNAPSHOT_CLUSTER_UUID, s->cluster_uuid) &&
 	       same_text(row, VERIFY_SNAPSHOT_MASTER_ID, s->master_id) &&
@@ -36,12 +39,19 @@ static bool is_of_its_body(const struct store_row *row, const struct snapshot *s
 }
 
 /* A snapshot can be loaded several times. It is compared with its body only the first time. */
-static void load_view(struct verify *v, struct verify_view *view, const struct store_row *row)
+static void load_view(struct verify *v, struct verify_view *view, const struct store_row *row,
+		      struct err *err)
 {
 	size_t n_body;
 	const char *body = store_text_bytes(row, VERIFY_SNAPSHOT_BODY, &n_body);
+	mem_auto char *whole = store_expand_body(v->store, body, err);
 
-	view->view = body ? snapshot_parse_stored(body, n_body) : NULL;
+	if (err->code)
+		return;
+	if (whole)
+		view->view = snapshot_parse_stored(whole, strlen(whole));
+	else
+		view->view = body ? snapshot_parse_stored(body, n_body) : NULL;
 	if (!view->is_known && (!view->view || !is_of_its_body(row, view->view))) {
 		view->is_wrong = true;
 		verify_fail(v, VERIFY_STRUCTURE,
@@ -64,7 +74,7 @@ static int find_view(struct verify *v, int64_t id, const struct snapshot **ret_v
 	view = &v->views.v[id];
 	if (!view->view && !view->is_none) {
 		store_for (row, v->store, SQL_VERIFY_SNAPSHOT, err, STORE_INT(id))
-			load_view(v, view, row);
+			load_view(v, view, row, err);
 		if (err->code)
 			return err->code;
 		view->is_known = true;
@@ -141,7 +151,7 @@ int verify_views_all(struct verify *v, struct err *err)
 		struct verify_view view = {0};
 
 		store_for (row, v->store, SQL_VERIFY_SNAPSHOT, err, STORE_INT(store_int(id, 0)))
-			load_view(v, &view, row);
+			load_view(v, &view, row, err);
 		snapshot_free(view.view);
 	}
 	return err->code;

@@ -163,12 +163,30 @@ slots() { sqlite3 d.sqlite "SELECT sum(due) FROM poll_count JOIN node USING (nod
     large 128 --states 5
     drill
     [ "$status" -eq 0 ]
+    [ "$(sqlite3 d.sqlite 'SELECT count(1) FROM snapshot WHERE length(body) > 2000')" -eq 1 ]
     [ "$(slots m2)" -gt $((2 * $(slots d0125))) ]
     [ "$(sqlite3 d.sqlite "SELECT count(DISTINCT node_id) FROM master_change WHERE new_master = 'm2'")" -eq 128 ]
     [ "$(sqlite3 d.sqlite "SELECT count(1) FROM metric WHERE metric = 'lasting' AND origin = 'fault_issued'
         AND hi_us + (SELECT min(issued_us) FROM step) =
             (SELECT max(hi_us) FROM master_change JOIN node USING (node_id) WHERE new_master = 'm2' AND name <> 'm1')")" -eq 1 ]
     rejoin-report verify d.sqlite
+}
+
+@test "states that are stored as deltas are reported whole, merged with their base, and sealed with it" {
+    large 20 --states 5
+    drill
+    [ "$(sqlite3 d.sqlite "SELECT count(1) > 5 FROM snapshot WHERE body ->> 'base' IS NOT NULL")" -eq 1 ]
+    rejoin-report workbook d.sqlite --raw -o d.xlsx
+    unzip -p d.xlsx 'xl/*.xml' | grep -F 'd0016, d0017, m2, m3' > /dev/null
+    unzip -p d-raw.xlsx 'xl/*.xml' > cells
+    grep -qF m1-2 cells
+    [ "$(grep -c delta cells)" -eq 0 ]
+
+    rejoin-report merge second.sqlite d.sqlite
+    rejoin-report verify second.sqlite
+    sqlite3 second.sqlite "UPDATE snapshot SET body = replace(body, 'd0005-1', 'd0005-2') WHERE snapshot_id = 1"
+    run rejoin-report verify second.sqlite
+    [ "$status" -eq 1 ]
 }
 
 @test "a node that takes turns is an anomaly if it restarts during a trial" {
