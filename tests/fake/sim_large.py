@@ -29,8 +29,8 @@ ELECTION_S, REMOVAL_S, BOOT_S, JOIN_S = 0.4, 0.05, 0.2, 0.2
 DATA_ROLES = ["data", "data_cold", "data_content", "data_frozen", "data_hot", "data_warm", "ingest", "ml",
               "remote_cluster_client", "transform"]
 COMMAND = """#!/bin/sh
-cd "$(dirname "$0")" || exit 126
-[ "$1" != pid ] || exec cat "pid-$2" 2> /dev/null
+cd "${0%/*}" || exit 126
+[ "$1" != pid ] || { read -r pid < "pid-$2" && echo "$pid" && exit; exit 1; } 2> /dev/null
 [ "$1" != start ] || [ ! -e start-waits ] || exit 1
 echo "$1 $2" > orders
 case $1 in

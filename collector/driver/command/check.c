@@ -30,14 +30,15 @@ static int64_t parent_of(int64_t pid, bool *ret_is_java)
 	return end && sscanf(end, ") %*c %d", &parent) == 1 ? parent : 0;
 }
 
-/* True if the node's JVM is a process of this machine that we can see. The pid of a node in a
+/* Each node is compared with every other, so these are looked up only once. The pid of a node in a
  * container means another process here, hardly ever a JVM. */
-static bool is_here(const struct command_node *node)
+static void locate_node(struct command_node *node)
 {
 	bool is_java = false;
 
 	parent_of(process_of(node)->pid, &is_java);
-	return is_java && address_is_own(process_of(node)->address);
+	node->has_own_address = address_is_own(process_of(node)->address);
+	node->is_here = is_java && node->has_own_address;
 }
 
 /* ---- comparing ------------------------------------------------------------------------------- */
@@ -48,7 +49,7 @@ static bool is_process_of(int64_t pid, const struct command_node *node)
 	int64_t at = process_of(node)->pid;
 	bool ignored;
 
-	if (at && at != pid && !is_here(node))
+	if (at && at != pid && !node->is_here)
 		return false;
 	while (at > 0 && at != pid)
 		at = parent_of(at, &ignored);
@@ -61,7 +62,7 @@ static bool share_host(const struct command_node *a, const struct command_node *
 
 	if (!one || !other)
 		return strcmp(a->host, b->host) == 0;
-	return strcmp(one, other) == 0 || (address_is_own(one) && address_is_own(other));
+	return strcmp(one, other) == 0 || (a->has_own_address && b->has_own_address);
 }
 
 /* Whose process status finds for a node, compared with another node. The last is the clearest. */
@@ -105,7 +106,7 @@ static int prove_process(const struct command_node *node, struct str *ret_proof,
 			       "service, such as elasticsearch@{node}",
 			       clearest == FINDS_SAME ? "the same pid as for" : "the pid of",
 			       rival->name, found);
-	if (!is_own && is_here(node))
+	if (!is_own && node->is_here)
 		return err_set(err, ERR_ENV,
 			       "cluster.command.status prints the pid %lld, but the node's pid is "
 			       "%lld; name the node's own service",
@@ -128,6 +129,7 @@ static int ask_pid(struct command_node *node, struct err *err)
 	char *pid = NULL;
 
 	node->was_asked = true;
+	locate_node(node);
 	if (command_ask(node, TEMPLATE_STATUS, 0, &result, err) == 0) {
 		enum command_status status = command_status_of(&result);
 
@@ -156,8 +158,10 @@ int command_check(struct driver *driver, int index, struct str *ret_proof, struc
 
 	if (!command->plan->status.n)
 		return 0; /* only status could tell */
-	if (ask_pid(node, err))
+	/* The check of another node may have just asked this one. */
+	if ((node->was_checked || !node->found_pid) && ask_pid(node, err))
 		return err->code;
+	node->was_checked = true;
 	vec_each (other, &command->nodes) {
 		struct err unasked = ERR_INIT;
 
