@@ -11,10 +11,9 @@
  * then. */
 enum { MAX_MEMBERS_IN_EACH_POLL = 9 };
 
-/* Quick turns (pacer.h). A slow round of 128 state polls takes half a second, which is less than
- * any time that a node gets before it counts as lost. */
-#define STATE_TURN_US US_PER_MS
-#define HEALTH_TURN_US (2 * US_PER_MS)
+/* Quick turns (pacer.h). With these, 128 nodes cost less than a fifth of a core, and each is still
+ * asked for its state more than once a second. */
+enum { STATE_TURN_US = 1500, HEALTH_TURN_US = 4000 };
 
 struct observed {
 	struct observe *o;
@@ -295,6 +294,9 @@ void observe_pace(struct observe *o, enum pace pace)
 		o->nodes[i].pace_us = now_us;
 	}
 	pacer_start(o->state_pacer, o->track, now_us, period_us);
+	/* The fault waits until every node has answered. */
+	if (pace == PACE_FAST)
+		pacer_hurry(o->state_pacer);
 }
 
 void observe_begin(struct observe *o, int64_t base_us)

@@ -25,7 +25,7 @@ struct pacer {
 	size_t n_key_nodes;
 	struct loop_timer timer; /* due_us is the next turn */
 	size_t last_turn;	 /* an ordinal */
-	size_t n_quick_turns;	 /* that are left of the first round */
+	size_t n_quick_turns;	 /* that are left since pacer_hurry */
 };
 
 /* ---- key nodes ---- */
@@ -161,10 +161,13 @@ void pacer_start(struct pacer *pacer, const struct track *track, int64_t first_u
 	pacer->track = track;
 	pacer->period_us = period_us;
 	update_key_nodes(pacer, first_us);
-	if (!has_turns(pacer))
-		return;
+	if (has_turns(pacer))
+		loop_timer_set(pacer->loop, &pacer->timer, first_us);
+}
+
+void pacer_hurry(struct pacer *pacer)
+{
 	pacer->n_quick_turns = pacer->nodes.n - pacer->n_key_nodes;
-	loop_timer_set(pacer->loop, &pacer->timer, first_us);
 }
 
 void pacer_stop(struct pacer *pacer)

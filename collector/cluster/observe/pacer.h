@@ -2,9 +2,9 @@
  * cluster.
  *
  * Up to nine nodes are all polled once a period. In a larger cluster only the key nodes are: up to
- * five master-eligible survivors and three victims. The others take turns. These are
- * four times as quick while the nodes disagree, and for one round after the period is set. Periods
- * below 20 ms shorten the turns in proportion. No node is polled more than once a period.
+ * five master-eligible survivors and three victims. The others take turns. These are four times as
+ * quick while the nodes disagree. Periods below 20 ms shorten the turns in proportion. No node is
+ * polled more than once a period.
  *
  * Every node still gives its own answers, so the track needs to know nothing of this. Fewer polls
  * only widen its intervals. */
@@ -30,6 +30,8 @@ void pacer_disable_turns(struct pacer *pacer);
  * stop. */
 void pacer_start(struct pacer *pacer, const struct track *track, int64_t first_us,
 		 int64_t period_us);
+/* Makes the turns of the next round quick. */
+void pacer_hurry(struct pacer *pacer);
 /* Requests under way still end. */
 void pacer_stop(struct pacer *pacer);
 

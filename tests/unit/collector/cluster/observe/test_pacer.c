@@ -162,8 +162,7 @@ static void the_others_share_a_fixed_number_of_polls(void **state)
 		assert_in_range(rig->counts[i].due, rig->counts[39].due, rig->counts[39].due + 1);
 		n_turns += rig->counts[i].due;
 	}
-	/* The first round is quick. */
-	assert_true(n_turns <= 37 + n_periods * PERIOD_US / (4 * QUICK_TURN_US));
+	assert_true(n_turns <= 1 + n_periods * PERIOD_US / (4 * QUICK_TURN_US));
 }
 
 static void no_node_is_polled_more_than_once_a_period(void **state)
