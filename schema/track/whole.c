@@ -33,13 +33,16 @@ static void add_view_problem(const struct track *t, const struct snapshot *view,
 			     struct str *why)
 {
 	const struct snapshot *first = t->nodes[0].view;
-	const char *stranger = n_voters ? find_stranger(t, view) : NULL;
+	bool lists_all = lists_every_node(t, view);
+	/* The gate asks after every answer, and the search takes long in a large cluster. */
+	bool may_list_stranger = n_voters && (!lists_all || view->n_members != t->n_nodes);
+	const char *stranger = may_list_stranger ? find_stranger(t, view) : NULL;
 
 	if (stranger)
 		str_addf(why, "lists %s, which is not in the plan", stranger);
 	else if (!view->master_id)
 		str_add(why, "has no master");
-	else if (!lists_every_node(t, view))
+	else if (!lists_all)
 		str_add(why, "does not list every node");
 	else if (n_voters && view->n_voters != n_voters)
 		str_addf(why, "shows %zu voters, not %zu", view->n_voters, n_voters);
