@@ -12,8 +12,8 @@
 enum { MAX_MEMBERS_IN_EACH_POLL = 9 };
 
 /* Quick turns (pacer.h). With these, 128 nodes cost less than a fifth of a core, and each is still
- * asked for its state more than once a second. */
-enum { STATE_TURN_US = 1500, HEALTH_TURN_US = 4000 };
+ * asked for its state about once a second. */
+enum { STATE_TURN_US = 2000, HEALTH_TURN_US = 4000 };
 
 struct observed {
 	struct observe *o;

@@ -3,7 +3,7 @@
 #include "lib/mem.h"
 #include <stdlib.h>
 
-enum { MAX_NODES_WITHOUT_TURNS = 9, MAX_KEY_SURVIVORS = 5, MAX_KEY_VICTIMS = 3 };
+enum { MAX_NODES_WITHOUT_TURNS = 9, MAX_KEY_SURVIVORS = 4, MAX_KEY_VICTIMS = 3 };
 enum { QUICK_TURNS_PER_SLOW = 4 };
 #define USUAL_PERIOD_US (20 * US_PER_MS)
 

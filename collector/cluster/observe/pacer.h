@@ -2,7 +2,7 @@
  * cluster.
  *
  * Up to nine nodes are all polled once a period. In a larger cluster only the key nodes are: up to
- * five master-eligible survivors and three victims. The others take turns. These are four times as
+ * four master-eligible survivors and three victims. The others take turns. These are four times as
  * quick while the nodes disagree. Periods below 20 ms shorten the turns in proportion. No node is
  * polled more than once a period.
  *

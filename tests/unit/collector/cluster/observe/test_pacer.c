@@ -139,10 +139,10 @@ static void victims_become_key_nodes_the_eligible_ones_first(void **state)
 
 	add_nodes(rig, "dddmmmmmmmmd");
 	start(rig);
-	assert_key_nodes(rig, "...kkkkk....");
+	assert_key_nodes(rig, "...kkkk.....");
 	track_begin_fault(rig->track, is_victim);
 	await_more_slots(rig, 11, 1);
-	assert_key_nodes(rig, "kk.kkkkkk...");
+	assert_key_nodes(rig, "kk.kkkkk....");
 	await_more_slots(rig, 0, 2);
 	await_more_slots(rig, 2, 2);
 }
