@@ -219,10 +219,30 @@ static void set_keeps_one_of_each(void **state)
 	snapshot_free(NULL);
 }
 
+static void borrowed_members_give_the_same_body(void **state)
+{
+	json_auto_t *answer = json_loads(real, 0, NULL);
+	struct err err = ERR_INIT;
+	struct snapshot *like = snapshot_of_answer(answer, 7, "digest", &err), *whole, *borrowed;
+
+	(void)state;
+	json_object_set_new(answer, "master_node", json_string(",\"members\":[],\"state_uuid\":"));
+	json_object_set_new(answer, "version", json_integer(7));
+	whole = snapshot_of_answer(answer, 7, "digest", &err);
+	json_object_del(answer, "nodes");
+	borrowed = snapshot_with_members_of(answer, like, &err);
+	snapshot_free(like);
+	assert_string_equal(borrowed->body, whole->body);
+	assert_true(snapshot_same_members(borrowed, whole));
+	snapshot_free(whole);
+	snapshot_free(borrowed);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(reads_what_a_node_answers),
+		cmocka_unit_test(borrowed_members_give_the_same_body),
 		cmocka_unit_test(canonical_body_is_exact_and_is_read_again),
 		cmocka_unit_test(no_master_however_it_is_said),
 		cmocka_unit_test(opensearch_names_and_missing_roles),
