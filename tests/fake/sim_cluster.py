@@ -55,6 +55,7 @@ The file gather in FOLDER then holds back what follows from a node's going, unti
 import http.server
 import json
 import os
+import re
 import socket
 import socketserver
 import sys
@@ -432,9 +433,10 @@ class Handler(http.server.BaseHTTPRequestHandler):
                  "total_in_bytes": 100 << 30, "available_in_bytes": 60 << 30}]}} for name in reached_by(me)}})
         if self.path.startswith("/_nodes/settings"):
             return self.answer({"nodes": {f"id-{name}": info(name) for name in reached_by(me)}})
-        if self.path.startswith("/_nodes/stats/jvm"):
+        if some := re.match("/_nodes/(?:([^/]+)/)?stats/jvm", self.path):
+            names = [name for name in reached_by(me) if some[1] in (None, name + said_in("surname", ""))]
             return self.answer({"nodes": {f"id-{name}": {"name": name + said_in("surname", ""), "jvm": {
-                "uptime_in_millis": time.time_ns() // 10**6 - started_ms[name]}} for name in reached_by(me)}})
+                "uptime_in_millis": time.time_ns() // 10**6 - started_ms[name]}} for name in names}})
         if self.path.startswith("/_nodes/http"):
             return self.answer({"cluster_name": "sim", "nodes": {
                 f"id-{name}": {"name": name, "version": version_shown(), "build_flavor": "default", "host": "127.0.0.1",
