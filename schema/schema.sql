@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10400;  -- the format: the first version of rejoin that reads it, 1.4.0
+PRAGMA user_version = 10500;  -- the format: the first version of rejoin that reads it, 1.5.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -228,7 +228,7 @@ CREATE TABLE snapshot (
     version       INTEGER,                -- version of the cluster state
     state_uuid    TEXT,                   -- id of the cluster state
     n_members     INTEGER NOT NULL,       -- nodes listed
-    body          TEXT NOT NULL           -- canonical JSON (keys sorted, no spaces): cluster_uuid, exclusions, master, members (sorted by id: id, name, ephemeral_id, roles, version), state_uuid, term, version, voters (committed), voters_accepted
+    body          TEXT NOT NULL           -- canonical JSON (keys sorted, no spaces): cluster_uuid, exclusions, master, members (sorted by id: id, name, ephemeral_id, roles, version), state_uuid, term, version, voters (committed), voters_accepted; with ten members or more, it may be a delta from another body (schema/README.md)
 ) STRICT;
 
 -- One poll of one node, in the order of the answers. Packed: 20 to 24 bytes a row on disk.

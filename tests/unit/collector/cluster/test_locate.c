@@ -1,4 +1,5 @@
 #include "collector/cluster/locate.h"
+#include "collector/plan/impl.h"
 #include "tests/unit/unit.h"
 #include <string.h>
 
