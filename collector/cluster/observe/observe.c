@@ -318,6 +318,9 @@ void observe_begin(struct observe *o, int64_t base_us)
 	/* halfway to the next node's state poll */
 	pacer_start(o->health_pacer, o->track, base_us + idle_us / (2 * (int64_t)o->n), idle_us);
 	observe_pace(o, PACE_IDLE);
+	/* The gate waits for both answers of every node. */
+	pacer_hurry(o->state_pacer);
+	pacer_hurry(o->health_pacer);
 }
 
 bool observe_is_steady(const struct observe *o)

@@ -5,6 +5,7 @@
 
 enum { MAX_NODES_WITHOUT_TURNS = 9, MAX_KEY_SURVIVORS = 4, MAX_KEY_VICTIMS = 3 };
 enum { QUICK_TURNS_PER_SLOW = 4 };
+#define HURRIED_TURN_US US_PER_MS
 #define USUAL_PERIOD_US (20 * US_PER_MS)
 
 struct paced_node {
@@ -25,7 +26,7 @@ struct pacer {
 	size_t n_key_nodes;
 	struct loop_timer timer; /* due_us is the next turn */
 	size_t last_turn;	 /* an ordinal */
-	size_t n_quick_turns;	 /* that are left since pacer_hurry */
+	size_t n_hurried_turns;	 /* that are left since pacer_hurry */
 };
 
 /* ---- key nodes ---- */
@@ -90,7 +91,9 @@ static int64_t time_to_next_turn_us(const struct pacer *pacer)
 	int64_t turn_us = pacer->quick_turn_us;
 	int64_t n_turns = (int64_t)(pacer->nodes.n - pacer->n_key_nodes);
 
-	if (!pacer->n_quick_turns && pacer->do_agree(pacer->track))
+	if (pacer->n_hurried_turns > 0)
+		turn_us = HURRIED_TURN_US;
+	else if (pacer->do_agree(pacer->track))
 		turn_us *= QUICK_TURNS_PER_SLOW;
 	/* A plan that polls faster than usual asks for narrower intervals, at a higher cost. */
 	if (pacer->period_us < USUAL_PERIOD_US)
@@ -109,8 +112,8 @@ static void on_turn(void *arg)
 		pacer->last_turn = (pacer->last_turn + 1) % pacer->nodes.n;
 	while (pacer->nodes.v[pacer->last_turn].is_key);
 	poll_once(pacer->nodes.v[pacer->last_turn].poll, due_us);
-	if (pacer->n_quick_turns > 0)
-		pacer->n_quick_turns--;
+	if (pacer->n_hurried_turns > 0)
+		pacer->n_hurried_turns--;
 
 	/* After a delay, the round goes on where it was, so there is no burst and no node is left
 	 * out. */
@@ -167,7 +170,7 @@ void pacer_start(struct pacer *pacer, const struct track *track, int64_t first_u
 
 void pacer_hurry(struct pacer *pacer)
 {
-	pacer->n_quick_turns = pacer->nodes.n - pacer->n_key_nodes;
+	pacer->n_hurried_turns = pacer->nodes.n - pacer->n_key_nodes;
 }
 
 void pacer_stop(struct pacer *pacer)

@@ -30,7 +30,7 @@ void pacer_disable_turns(struct pacer *pacer);
  * stop. */
 void pacer_start(struct pacer *pacer, const struct track *track, int64_t first_us,
 		 int64_t period_us);
-/* Makes the turns of the next round quick. */
+/* Gives the next round a turn every millisecond, because the caller waits for all nodes. */
 void pacer_hurry(struct pacer *pacer);
 /* Requests under way still end. */
 void pacer_stop(struct pacer *pacer);
