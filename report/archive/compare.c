@@ -209,7 +209,8 @@ static int make_again(const struct comparison *c, struct err *err)
 
 	if (link(copy->recording, db))
 		err_set(err, ERR_ENV, "%s: %s", db, strerror(errno));
-	else if (!archive_fill(c->again, &name, &instant_s, err) && strcmp(name, copy->top) != 0)
+	else if (!archive_fill(c->again, &name, &instant_s, err) && *copy->top &&
+		 strcmp(name, copy->top) != 0)
 		archive_problem(copy, "the folder is called %s, but the recording calls it %s",
 				copy->top, name);
 	return err->code;

@@ -3,6 +3,8 @@
 #include "schema/store/impl.h"
 #include <string.h>
 
+#define FIRST_FORMAT_WITH_INTERIM_SEAL 10300
+
 static int compute_hash(struct store *store, int64_t study_id, unsigned char ret_hash[HASH_SIZE],
 			struct err *err)
 {
@@ -60,6 +62,8 @@ int seal_interim_renew(struct store *store, int64_t study_id, struct err *err)
 {
 	unsigned char hash[HASH_SIZE] = {0};
 
+	if (store->format->number < FIRST_FORMAT_WITH_INTERIM_SEAL)
+		return err->code;
 	/* The row says how many incidents are hashed, so it is written before its hash is known. */
 	if (put_row(store, study_id, hash, err) || compute_hash(store, study_id, hash, err))
 		return err->code;

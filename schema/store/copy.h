@@ -11,9 +11,9 @@
 
 #include "schema/store/store.h"
 
-/* Writes one state of the recording into path, as one compact file (VACUUM INTO). The same rows
- * give the same bytes. path must not exist, nor PATH.pages, a temporary copy. After a failure, the
- * caller removes path. */
+/* Writes one state of the recording into path, as one compact file (VACUUM INTO), without added
+ * indexes, views and statistics. The same rows give the same bytes. path must not exist, nor
+ * PATH.pages, a temporary copy. After a failure, the caller removes path. */
 int store_copy_into(struct store *store, const char *path, struct err *err);
 
 /* Opens path, an empty file, to merge into. It is filled without a journal, so give it its final

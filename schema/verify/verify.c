@@ -6,6 +6,7 @@
 #include <pthread.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 void verify_fail(struct verify *v, enum verify_area area, const char *fmt, ...)
 {
@@ -154,12 +155,29 @@ static int check_expected(struct verify *v, struct err *err)
 	return 0;
 }
 
+static int note_additions(struct verify *v, struct err *err)
+{
+	vec_auto store_additions additions = {0};
+
+	store_list_additions(v->store, &additions, err);
+	vec_for (addition, &additions) {
+		mem_auto char *name = text_clean(addition->name);
+		bool is_statistics = strcmp(addition->type, "table") == 0;
+
+		str_addf(&v->notes,
+			 "note        the %s %.100s was added; it changes no row, and is ignored\n",
+			 is_statistics ? "statistics table" : addition->type, name);
+	}
+	return err->code;
+}
+
 static int check_file(struct verify *v, struct err *err)
 {
 	struct structure structure = {0};
 
 	if (begin_structure(v, &structure, err) == 0 && verify_studies(v, err) == 0 &&
-	    check_totals(v, err) == 0 && verify_views_used(v, err) == 0)
+	    check_totals(v, err) == 0 && verify_views_used(v, err) == 0 &&
+	    note_additions(v, err) == 0)
 		check_expected(v, err);
 	return end_structure(v, &structure, err);
 }

@@ -155,11 +155,14 @@ int heal_sessions(struct loop *loop, struct store *store, enum heal_scope scope,
 
 	open_sessions_read(store, scope, &sessions, err);
 	*ret_n_sessions = (int)sessions.n;
-	/* With another schema, the user could be shown something else than is then done. */
+	/* The user must not be shown something else than is then done. */
 	if (!err->code && sessions.n)
-		store_check_schema(store, err);
+		store_check_undo(store, err);
 	if (!err->code) {
+		/* A trigger that somebody has added could refuse or alter what heal writes. */
+		store_enable_triggers(store, false);
 		heal_each(loop, store, &sessions, consent, err);
+		store_enable_triggers(store, true);
 		seal_after_healing(store, *ret_n_sessions, err);
 	}
 	open_sessions_done(&sessions);

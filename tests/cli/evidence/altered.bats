@@ -125,7 +125,7 @@ END
     rejoin-report export a.sqlite --to out
     [ "$(wc -l < out/v_trial.csv)" -eq 10 ]
     rm -r out
-    not_held 'the schema has view V_Trial, which this format does not know'
+    not_held 'the schema lacks view v_trial'
     altered "DROP TABLE node; CREATE VIEW node AS $forever"
     unfit "table node is not rejoin's own" summary compare page workbook export archive
     altered 'CREATE VIEW mine AS SELECT 1; CREATE VIEW v_mine AS SELECT 2'
@@ -144,7 +144,7 @@ stopped() {
 @test "^C ends a query that never ends" {
     altered "CREATE VIEW v_forever AS WITH RECURSIVE x(i) AS (SELECT 1 UNION ALL SELECT i FROM x) SELECT i FROM x WHERE i > 1"
     stopped rejoin-report export a.sqlite --to out
-    refused 3 "the schema has view v_forever" rejoin-report archive a.sqlite -o out
+    rejoin-report archive a.sqlite -o without.tar.gz
     altered "DROP TABLE incident; CREATE VIEW incident AS
         WITH RECURSIVE x(incident_id, study_id, trial_id, kind, n, detail, at_us) AS
             (SELECT 1, 1, 1, 'quiet_polls', 0, '', 0 UNION ALL SELECT * FROM x) SELECT * FROM x"

@@ -1,6 +1,14 @@
 # shellcheck shell=bash disable=SC2154 # sim_common.bash sets sim
 # What the tests of the evidence share. They need sim_common.bash.
 
+# says STATUS TEXT ARGUMENT...
+says() {
+    run rejoin "${@:3}"
+    echo "rejoin ${*:3}: $status: $output"
+    [ "$status" -eq "$1" ]
+    [[ $output == *"$2"* ]]
+}
+
 make_keys() {
     openssl genpkey -algorithm ed25519 -out seal.key
     openssl pkey -in seal.key -pubout -out seal.pub

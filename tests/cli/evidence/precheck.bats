@@ -11,14 +11,6 @@ setup() {
 }
 teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
 
-# says STATUS TEXT ARGUMENT...
-says() {
-    run rejoin "${@:3}"
-    echo "rejoin ${*:3}: $status: $output"
-    [ "$status" -eq "$1" ]
-    [[ $output == *"$2"* ]]
-}
-
 # all_refuse TEXT: every writer but heal refuses d.sqlite, and leaves its bytes alone
 all_refuse() {
     cp d.sqlite before.sqlite
