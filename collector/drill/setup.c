@@ -45,16 +45,31 @@ static char *choose_work_dir(void)
 	return dir;
 }
 
+static bool has_unfinished_study(const char *db)
+{
+	struct err ignored = ERR_INIT;
+	struct store *store = NULL;
+	bool has_unfinished = false;
+
+	if (store_open(db, STORE_EXAMINE, &store, &ignored) == 0)
+		store_for (row, store, SQL_STUDIES_TO_SIGN, &ignored)
+			has_unfinished |= !store_int(row, STUDIES_TO_SIGN_IS_FINISHED);
+	store_close(store, &ignored);
+	return has_unfinished;
+}
+
 static int create_recording(struct session *s, const char *db, struct err *err)
 {
 	struct stat st;
 
-	if (stat(db, &st) == 0 && S_ISREG(st.st_mode) && st.st_size > 0)
+	if (stat(db, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size == 0)
+		return store_open(db, STORE_CREATE, &s->store, err);
+	if (has_unfinished_study(db))
 		return err_set(err, ERR_USAGE,
 			       "%s already exists; continue it with --resume, or record into "
 			       "another file with --db",
 			       db);
-	return store_open(db, STORE_CREATE, &s->store, err);
+	return err_set(err, ERR_USAGE, "%s already exists; record into another file with --db", db);
 }
 
 static int require_intact(struct store *store, struct err *err)
@@ -205,6 +220,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
 		 args->db, is_interrupted && !s->has_leftovers ? "; everything is healed" : "",
 		 is_interrupted ? "; continue with --resume" : "");
+	if (d->was_complete)
+		log_info("the study was complete; for a new drill, use another file with --db");
 	if (d->head[0]) {
 		log_info("sealed%s; head %s", args->sign_key ? " and signed" : "", d->head);
 		log_info("Copy the head to your ticket: it proves later that nothing was changed.");
@@ -229,6 +246,9 @@ static int prepare_drill(struct drill *d, const struct setup_options *args, cons
 	 * answer */
 	if (args->resume && reopen_recording(d, args, err))
 		return err->code;
+	d->was_complete = args->resume && resume_is_complete(d, err);
+	if (err->code || d->was_complete)
+		return err->code;
 	locate_nodes(s->plan, s->loop, s->http);
 	if (identify_clusters(s->plan, s->loop, s->http, err) ||
 	    driver_new(s->plan, s->loop, work_dir, &s->driver, err) ||
@@ -251,7 +271,8 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	loop_hasten();
 	code = prepare_drill(d, args, work_dir, &key, err);
 	if (!code) {
-		code = run_and_close(d, args, command_line, work_dir, err);
+		code = d->was_complete ? drill_leave_complete(d, err)
+				       : run_and_close(d, args, command_line, work_dir, err);
 		has_run = true;
 	} else if (args->resume) {
 		record_refusal(d, args->db, command_line, err);

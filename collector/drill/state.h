@@ -15,6 +15,7 @@ struct drill {
 	char head[HASH_HEX_SIZE];	 /* of the seal; "": the study was not closed */
 	schedule schedule;
 	bool extends;			     /* resumed with more trials than the study had */
+	bool was_complete;		     /* resumed with no trial left to run */
 	struct hooks *hooks;		     /* set during drill_run; NULL: the plan has none */
 	struct restart_check *restart_check; /* set during drill_run */
 	struct trial_history history;

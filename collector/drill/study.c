@@ -1,6 +1,7 @@
 #include "collector/drill/study.h"
 #include "collector/cluster/host.h"
 #include "collector/drill/resume.h"
+#include "lib/cli/log.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <stdio.h>
@@ -51,13 +52,30 @@ static int add_study(struct drill *d, struct err *err)
 	return err->code;
 }
 
+/* Call this before anything that the head of a resumed study covers is changed. */
+static int prepare_new_head(const struct drill *d, struct err *err)
+{
+	const struct session *s = &d->session;
+	struct seal_state state;
+
+	if (seal_read_state(s->store, s->study_id, d->sign_key, &state, err))
+		return err->code;
+	if (state.has_other_signer && d->sign_key)
+		log_warn("the study was signed with another key; its new head is signed only with "
+			 "this one");
+	else if (state.has_other_signer)
+		log_warn("this run gives the study a new head, which its signature does not cover; "
+			 "sign it again with 'rejoin sign --key'");
+	return 0;
+}
+
 /* Call this within a transaction. */
 static int add_session(struct drill *d, const char *command_line, const char *work_dir, bool resume,
 		       struct err *err)
 {
 	struct session *s = &d->session;
 
-	if (!resume && add_study(d, err))
+	if (resume ? prepare_new_head(d, err) : add_study(d, err))
 		return err->code;
 	if (d->extends && store_extend_study(s->store, s->study_id, (int64_t)d->schedule.n, err))
 		return err->code;
@@ -101,7 +119,8 @@ int study_record_refusal(struct drill *d, const char *command_line, const struct
 		store_query_int(s->store, SQL_STUDY_IS_FINISHED, &study, 1, &finished, err);
 	/* A finished study stays as it was closed and signed. */
 	if (!err->code && !finished) {
-		if (store_begin(s->store, err) || host_add_session(s, command_line, NULL, 0, err) ||
+		if (store_begin(s->store, err) || prepare_new_head(d, err) ||
+		    host_add_session(s, command_line, NULL, 0, err) ||
 		    seal_open_again(s->store, s->study_id, err) ||
 		    host_end_session(s, study_ended_by(why->code), why->text, err) ||
 		    store_commit_durable(s->store, err))

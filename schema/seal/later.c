@@ -37,11 +37,13 @@ static bool head_holds(struct store *store, int64_t study_id)
 	return holds;
 }
 
-int seal_open_session_again(struct store *store, int64_t session_id, struct err *err)
+int seal_open_session_again(struct store *store, int64_t session_id, bool *ret_was_signed,
+			    struct err *err)
 {
 	str_auto struct str detail = STR_INIT;
 	int64_t study_id = 0;
 
+	*ret_was_signed = false;
 	if (store_query_int(store, SQL_SEAL_STUDY_OF_SESSION, &STORE_INT(session_id), 1, &study_id,
 			    err))
 		return err->code;
@@ -57,7 +59,8 @@ int seal_open_session_again(struct store *store, int64_t session_id, struct err 
 		str_add(&detail, "opened ");
 		add_verb_and_time(store, &detail);
 		str_addf(&detail, " to bring nodes back; the head before was %s", hex);
-		if (!store_is_null(row, SEAL_HEAD_PUBLIC_KEY))
+		*ret_was_signed = !store_is_null(row, SEAL_HEAD_PUBLIC_KEY);
+		if (*ret_was_signed)
 			str_add(&detail, ", and its signature does not carry over");
 	}
 	if (err->code || !detail.n)

@@ -1,5 +1,6 @@
 #include "collector/safety/heal/heal.h"
 #include "collector/safety/heal/undo.h"
+#include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
 #include "lib/str.h"
@@ -80,17 +81,23 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 static int heal_session(struct loop *loop, struct store *store, const struct open_session *s,
 			const struct heal_consent *consent, struct err *err)
 {
+	bool was_signed = false;
+
 	if (s->ops && consent_get(loop, store, s, consent, err))
 		return err->code;
 	/* This is not recorded, so the hash in somebody's ticket still holds. */
 	if (s->is_closed)
 		return undo_session(loop, store, s, consent, &(struct undo_result){0}, err);
 	/* Healing changes rows that the seal of the session's study covers. */
-	if (store_begin(store, err) || seal_open_session_again(store, s->session_id, err) ||
+	if (store_begin(store, err) ||
+	    seal_open_session_again(store, s->session_id, &was_signed, err) ||
 	    store_commit(store, err)) {
 		store_rollback(store);
 		return err->code;
 	}
+	if (was_signed)
+		log_warn("healing gives the study a new head, which its signature does not cover; "
+			 "sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;
 	if (undo_session_or_record_by_hand(loop, store, s, consent, err))

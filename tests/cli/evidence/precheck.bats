@@ -40,7 +40,7 @@ all_refuse() {
     says 3 'its seal was removed' heal d.sqlite
     cmp d.sqlite before.sqlite
     head=$(sqlite3 true.sqlite 'SELECT lower(hex(head)) FROM study_seal')
-    rejoin run "$sim/plan.yml" --yes --db true.sqlite --resume
+    rejoin run "$sim/plan.yml" --yes --db true.sqlite --resume --set trials=2
     says 0 "UTC; the head before was $head" verify true.sqlite
     [ "${lines[-1]}" = 'true.sqlite: holds' ]
 }
