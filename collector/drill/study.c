@@ -66,7 +66,7 @@ static int prepare_new_head(const struct drill *d, struct err *err)
 	else if (state.has_other_signer)
 		log_warn("this run gives the study a new head, which its signature does not cover; "
 			 "sign it again with 'rejoin sign --key'");
-	return 0;
+	return seal_keep_head(s->store, s->study_id, err);
 }
 
 /* Call this within a transaction. */

@@ -83,7 +83,9 @@ static bool holds(const struct verify *v)
 
 static void print_signer_proof(const struct verify *v)
 {
-	if (v->options->public_key)
+	if (v->n_signed_earlier)
+		out_line("not proved  That the owner of your key has signed what came later.");
+	else if (v->options->public_key)
 		out_line("proved      The owner of your key signed every study as it is now.");
 	else if (v->n_signed)
 		out_line("not proved  Whose signature this is. Pass the signer's public key to "
@@ -112,6 +114,13 @@ static void print_proof(const struct verify *v)
 		out_line(
 			"proved      No sign-off was changed, removed or added since you noted the "
 			"last one.");
+	if (v->n_by_earlier) {
+		out_line("proved      What your genuine value covers is as it was when you noted "
+			 "it.");
+		out_line("not proved  That what came later is unchanged. Pass the newest value to "
+			 "--head.");
+	}
+	n_unnamed -= v->n_by_earlier;
 	print_signer_proof(v);
 	if (n_unnamed && options->public_key)
 		out_line("not proved  That this is the newest signed copy, with all its studies. "
@@ -121,7 +130,7 @@ static void print_proof(const struct verify *v)
 		out_line("not proved  That nobody changed %s and computed a new seal. Pass a head "
 			 "noted "
 			 "elsewhere to --head.",
-			 v->n_by_head ? "the other studies" : "the recording");
+			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
 	if (v->n_by_link < v->n_studies)
 		out_line("not proved  That no sign-off was removed or forged. Pass the value that "
 			 "the "
@@ -138,8 +147,11 @@ static void print_findings(const struct verify *v)
 
 	print(v, &text);
 	out_text(text.s, false);
-	if (holds(v))
-		print_proof(v);
+	if (!holds(v))
+		return;
+	if (v->noted.n)
+		out_text(v->noted.s, false);
+	print_proof(v);
 }
 
 /* What keeps a recording that holds from a plain "holds"; "" if nothing does. */
@@ -150,14 +162,26 @@ static const char *reservation(const struct verify *v)
 	return v->sealed_later ? ", but it was sealed later, not by the run that recorded it" : "";
 }
 
-/* Prints the last line, and returns the exit code. */
+/* Returns false if a value or the key that the caller has noted is not that of the present state.
+ */
+static bool is_as_noted(const struct verify *v)
+{
+	return !v->n_unproved && !v->n_earlier && !v->n_signed_earlier;
+}
+
+/* Prints the last line, and returns the exit code. Scripts learn from 0 that the study has not gone
+ * on. */
 static int print_verdict(const struct verify *v, const char *path)
 {
-	if (holds(v))
-		out_line("%s: holds%s", path, reservation(v));
-	else
+	if (!holds(v))
 		out_line("%s: DOES NOT HOLD", path);
-	return !holds(v);
+	else if (v->n_unproved)
+		out_line("%s: NOT PROVED; your value cannot be checked against this copy", path);
+	else if (!is_as_noted(v))
+		out_line("%s: genuine, but more was recorded later", path);
+	else
+		out_line("%s: holds%s", path, reservation(v));
+	return !holds(v) || !is_as_noted(v);
 }
 
 /* ---- checking a recording or an archive ---- */
@@ -187,6 +211,8 @@ static int print_uncompared(const struct archive_copy *copy, const struct verify
 		out_line("%s: NOT PROVED; verify it with the program that made it", path);
 		return 1;
 	}
+	if (!is_as_noted(v))
+		return print_verdict(v, path);
 	out_line("%s: the recording holds%s; its page and workbook are not proved, so make them "
 		 "again from it",
 		 path, reservation(v));
@@ -282,7 +308,10 @@ const struct opt_verb verb_verify = {
 		"every row of their\n"
 		"study except its sign-offs: for these, also note the link printed after the last "
 		"one, and pass it\n"
-		"to --head. The last lines say what was proved, and what was not.\n",
+		"to --head. The last lines say what was proved, and what was not.\n"
+		"If the study has gone on since you noted a value, verify says that it is genuine, "
+		"what it covers,\n"
+		"and what came later. The exit code is then 1.\n",
 	.example = "rejoin verify drill.sqlite\n"
 		   "rejoin verify drill.sqlite --key seal.pub\n",
 	.min_args = 1,

@@ -65,7 +65,8 @@ int seal_open_session_again(struct store *store, int64_t session_id, bool *ret_w
 	}
 	if (err->code || !detail.n)
 		return err->code;
-	if (store_add_incident(store, study_id, 0, INCIDENT_SEAL_REOPENED, 1, detail.s, TRACK_NEVER,
+	if (seal_keep_head(store, study_id, err) ||
+	    store_add_incident(store, study_id, 0, INCIDENT_SEAL_REOPENED, 1, detail.s, TRACK_NEVER,
 			       err) ||
 	    seal_open_again(store, study_id, err))
 		return err->code;

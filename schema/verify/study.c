@@ -18,7 +18,7 @@ struct study {
 	int64_t id;
 	const char *name;
 	bool is_open, has_unended_session, began_with_interim_seal;
-	bool is_head_expected; /* the caller has named its head */
+	struct verify_history history;
 	struct seal_study *seal;
 	verify_trials trials;
 
@@ -37,9 +37,8 @@ struct study {
 	int64_t n_closed, closed_utc_us;
 
 	/* the chain of the sign-offs read so far */
-	unsigned char link[HASH_SIZE];
+	unsigned char link[HASH_SIZE], link_0_1_0[HASH_SIZE];
 	size_t n_sign_offs, n_other_heads, n_altered;
-	bool last_is_of_head;
 };
 
 /* Copies nothing if the length differs: the target stays all zeros, which matches no hash. */
@@ -159,17 +158,6 @@ static void read_head(struct study *s, const struct store_row *row)
 			"study_seal has a key without a signature, or a signature without a key");
 }
 
-/* hex: a study's head, or the link of its last sign-off. Marks it as found if --head names it. */
-static bool mark_if_expected(struct verify *v, const char *hex)
-{
-	bool is_expected = false;
-
-	for (size_t i = 0; i < v->options->n_heads; i++)
-		if (strcmp(v->options->heads[i], hex) == 0)
-			is_expected = v->heads_found[i] = true;
-	return is_expected;
-}
-
 static int check_head(struct study *s, struct err *err)
 {
 	unsigned char study_hash[HASH_SIZE], head[HASH_SIZE];
@@ -179,7 +167,6 @@ static int check_head(struct study *s, struct err *err)
 		return err->code;
 	seal_head(s->chain, study_hash, s->n_closed, s->closed_utc_us, head);
 	hash_hex(s->head, hex);
-	s->is_head_expected = mark_if_expected(s->v, hex);
 	str_addf(&s->v->heads, "head        %s  %s\n", hex, s->name);
 	if (s->n_sealed < s->n_trials || s->n_closed != s->n_sealed)
 		verify_fail(s->v, VERIFY_SEAL,
@@ -197,7 +184,9 @@ static int check_head(struct study *s, struct err *err)
 
 static void check_signature(struct study *s)
 {
-	const unsigned char *wanted = s->v->options->public_key;
+	/* A key that has signed an earlier head was reported by verify_noted. */
+	const unsigned char *wanted =
+		s->history.is_signed_earlier ? NULL : s->v->options->public_key;
 	unsigned char text[SEAL_SIGNED_SIZE];
 	char hex[HASH_HEX_SIZE];
 
@@ -223,12 +212,19 @@ static void check_signature(struct study *s)
 
 static void read_sign_off(struct study *s, const struct store_row *row)
 {
+	const struct seal_sign_off texts = seal_sign_off_of(row);
+	struct verify_sign_off sign_off = {0};
 	const unsigned char *head;
 
 	s->n_altered += !seal_read_sign_off(s->link, row, &head);
 	s->n_sign_offs++;
-	s->last_is_of_head = head && s->is_closed && memcmp(head, s->head, HASH_SIZE) == 0;
-	s->n_other_heads += !s->last_is_of_head;
+	s->n_other_heads += !head || !s->is_closed || memcmp(head, s->head, HASH_SIZE) != 0;
+	seal_add_sign_off(s->link_0_1_0, &texts, false, head);
+	memcpy(sign_off.link, s->link, HASH_SIZE);
+	memcpy(sign_off.link_0_1_0, s->link_0_1_0, HASH_SIZE);
+	if (head)
+		memcpy(sign_off.head, head, HASH_SIZE);
+	vec_push(&s->history.sign_offs, sign_off);
 }
 
 static void check_sign_offs(struct study *s)
@@ -246,11 +242,6 @@ static void check_sign_offs(struct study *s)
 		hash_hex(s->link, hex);
 		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, this value covers them all\n", hex,
 			 s->name, s->n_sign_offs);
-		/* the link covers the current head only if the last sign-off signed that one */
-		if (s->last_is_of_head && mark_if_expected(s->v, hex)) {
-			s->is_head_expected = true;
-			s->v->n_by_link++;
-		}
 	}
 	if (s->n_other_heads)
 		str_addf(&s->v->notes,
@@ -260,6 +251,14 @@ static void check_sign_offs(struct study *s)
 }
 
 /* ---- a study without a head ---- */
+
+/* If the caller asks about an earlier state, a run that has not ended is only something that came
+ * later. */
+static bool may_be_open(const struct study *s)
+{
+	return s->v->options->allows_open || s->history.is_noted_earlier ||
+	       s->history.is_signed_earlier;
+}
 
 static void check_open(struct study *s, enum seal_interim interim)
 {
@@ -280,7 +279,7 @@ static void check_open(struct study *s, enum seal_interim interim)
 	else if (interim == SEAL_INTERIM_NONE && s->began_with_interim_seal && s->n_trials)
 		verify_fail(s->v, VERIFY_SEAL, "study %s is not sealed: its seal was removed",
 			    s->name);
-	else if (s->v->options->allows_open)
+	else if (may_be_open(s))
 		vec_push(&s->v->open_studies, open);
 	else if (s->is_open || open.is_interrupted)
 		verify_fail(
@@ -303,7 +302,7 @@ static bool misses_trial_seal(const struct study *s)
 	if (s->n_sealed == s->n_trials || s->v->options->depth == VERIFY_HEADS)
 		return false;
 	/* The last trials of an open study get their seals when it is closed. */
-	return s->is_closed || (s->n_sealed && !s->v->options->allows_open);
+	return s->is_closed || (s->n_sealed && !may_be_open(s));
 }
 
 static int check_end(struct study *s, struct err *err)
@@ -345,19 +344,29 @@ static void note_later_seal(struct study *s, const struct store_row *row)
 		s->v->sealed_later = keep(mem_printf("%s was %s", s->name, detail));
 }
 
+static int check_noted(struct study *s, struct err *err)
+{
+	const unsigned char *wanted = s->v->options->public_key;
+
+	s->history.study_id = s->id;
+	s->history.name = s->name;
+	s->history.n_trials = s->n_trials;
+	s->history.head = s->is_closed ? s->head : NULL;
+	s->history.has_wanted_key =
+		wanted && s->has_key && memcmp(wanted, s->key, SIGN_PUBLIC_SIZE) == 0;
+	return verify_noted(s->v, &s->history, err);
+}
+
 static void check_seal(struct study *s, struct err *err)
 {
 	store_for (head, s->v->store, SQL_SEAL_HEAD, err, STORE_INT(s->id))
 		read_head(s, head);
-	if (!err->code)
-		check_end(s, err);
 	store_for (sign_off, s->v->store, SQL_SEAL_SIGN_OFFS, err, STORE_INT(s->id))
 		read_sign_off(s, sign_off);
-	if (!err->code)
+	if (!err->code && !check_noted(s, err) && !check_end(s, err))
 		check_sign_offs(s);
 	store_for (later, s->v->store, SQL_VERIFY_LATER_SEALS, err, STORE_INT(s->id))
 		note_later_seal(s, later);
-	s->v->n_by_head += s->is_head_expected;
 }
 
 static void check_study(struct verify *v, const struct store_row *row, struct err *err)
@@ -375,6 +384,7 @@ static void check_study(struct verify *v, const struct store_row *row, struct er
 
 	seal_begin(uuid, s.chain);
 	seal_begin(uuid, s.link);
+	seal_begin(uuid, s.link_0_1_0);
 	seal_study_open(v->store, s.id, &s.seal, err);
 	if (v->options->depth == VERIFY_HEADS)
 		skip_trials(&s, n_trials, err);
@@ -386,6 +396,7 @@ static void check_study(struct verify *v, const struct store_row *row, struct er
 	vec_for (trial, &s.trials)
 		free(trial->tool_version);
 	vec_done(&s.trials);
+	vec_done(&s.history.sign_offs);
 	seal_study_free(s.seal);
 }
 

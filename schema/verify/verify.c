@@ -134,22 +134,8 @@ static int check_expected(struct verify *v, struct err *err)
 {
 	const struct verify_options *options = v->options;
 
-	for (size_t i = 0; i < options->n_heads; i++) {
-		const struct store_bind head = {STORE_BIND_TEXT, 0, options->heads[i]};
-		int64_t n_later = 0;
-
-		if (v->heads_found[i])
-			continue;
-		if (store_query_int(v->store, SQL_SEAL_SESSIONS_AFTER_HEAD, &head, 1, &n_later,
-				    err))
-			return err->code;
-		verify_fail(
-			v, VERIFY_SEAL,
-			n_later ? "a study was continued after the head %s and has a newer one; "
-				  "ask whoever ran it for that"
-				: "no study has the head %s, or sign-offs that end with this link",
-			options->heads[i]);
-	}
+	if (verify_noted_rest(v, err))
+		return err->code;
 	if (options->public_key && !v->n_studies)
 		verify_fail(v, VERIFY_SIGNATURE, "there is no study, so there is no signed one");
 	return 0;
@@ -219,6 +205,7 @@ void verify_done(struct verify *v)
 		str_done(&v->areas[i].first);
 	str_done(&v->notes);
 	str_done(&v->heads);
+	str_done(&v->noted);
 	vec_done(&v->open_studies);
 	free(v->heads_found);
 }

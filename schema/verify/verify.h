@@ -35,7 +35,7 @@ struct verify_options {
 	int64_t study_id; /* 0: all; only with VERIFY_TRIALS and VERIFY_HEADS */
 	bool allows_open; /* a study without a head is listed in open_studies, and is no failure */
 	const unsigned char *public_key; /* must have signed every study; NULL: any key or none */
-	/* in hex; each must be the head of a study or the link of its last sign-off */
+	/* in hex; each must be a head that a study has or had, or the link of a sign-off */
 	const char *const *heads;
 	size_t n_heads;
 };
@@ -78,6 +78,14 @@ struct verify {
 	bool *heads_found; /* parallel to options->heads */
 	size_t n_by_head;  /* studies whose head, or last sign-off, is one of options->heads */
 	size_t n_by_link;  /* those of them whose last sign-off is */
+	/* Lines to print if every area holds: what each of options->heads covers, and what came
+	 * later. */
+	struct str noted;
+	size_t n_earlier;    /* of options->heads: genuine, but the study has gone on since */
+	size_t n_unproved;   /* of options->heads: only named as an earlier head */
+	size_t n_by_earlier; /* studies of which only an earlier state is among options->heads */
+	size_t n_signed_earlier; /* studies of which options->public_key signed only an earlier head
+				  */
 	VEC(struct verify_open_study) open_studies;
 	/* The first study that once had no head: "NAME was sealed later, by ...". NULL: none. */
 	const char *sealed_later;
@@ -102,6 +110,27 @@ void verify_fail(struct verify *v, enum verify_area area, const char *fmt, ...)
 
 /* study.c: checks every study: its trials, seal, signature and sign-offs. */
 int verify_studies(struct verify *v, struct err *err);
+
+/* noted.c: compares the values and the key that the caller has noted with a study's history. */
+struct verify_sign_off {
+	unsigned char link[HASH_SIZE];
+	unsigned char link_0_1_0[HASH_SIZE]; /* as it was before merge converted the study */
+	unsigned char head[HASH_SIZE];	     /* zeros: it has none */
+};
+struct verify_history {
+	int64_t study_id, n_trials;
+	const char *name;
+	const unsigned char *head; /* NULL: the study is open */
+	bool has_wanted_key;	   /* the head is signed with options->public_key */
+	VEC(struct verify_sign_off) sign_offs;
+
+	/* verify_noted sets these. */
+	bool is_noted_earlier;	/* one of options->heads is genuine, but not the latest */
+	bool is_signed_earlier; /* options->public_key signed an earlier head, but not the latest */
+};
+int verify_noted(struct verify *v, struct verify_history *history, struct err *err);
+/* After all studies: reports each value that belongs to none of them. */
+int verify_noted_rest(struct verify *v, struct err *err);
 
 /* One trial, as it is stored. */
 struct verify_trial {

@@ -155,5 +155,5 @@ print(*(re.search("rejoin run.*[^.]", f["text"])[0] for f in json.load(sys.stdin
     run rejoin verify d.sqlite --head "$head"
     echo "$output"
     [ "$status" -eq 1 ]
-    [[ $output == *"was continued after the head $head"* ]]
+    [[ $output == *"genuine     $head"*'came later  1 trial, 1 run'* ]]
 }

@@ -29,3 +29,51 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
     rejoin "${drill[@]}" --resume --set trials=2 --sign-key seal.key
     says 0 'd.sqlite: holds' verify d.sqlite --key seal.pub --head "$head"
 }
+
+@test "an earlier head, link or signature is genuine, with what it covers and what came later" {
+    rejoin "${drill[@]}" --sign-key seal.key
+    head=$(head_of d.sqlite)
+    link=$(rejoin sign d.sqlite --name B --decision accepted | grep -oE '[0-9a-f]{64}')
+    rejoin sign d.sqlite --name C --comment 'seen'
+    says 0 'came later  2 sign-offs' verify d.sqlite --head "$head"
+    says 1 $'its record, 1 trial, 1 sign-off\ncame later  1 sign-off\n' verify d.sqlite --head "$link"
+    rejoin "${drill[@]}" --resume --set trials=2
+    for option in "--head=$head" "--head=$link" --key=seal.pub; do
+        says 1 'the number of planned trials was 1, and is now 2' verify d.sqlite "$option"
+        [[ $output != *'as it is now'* ]]
+        [ "${lines[-1]}" = 'd.sqlite: genuine, but more was recorded later' ]
+    done
+    run rejoin summary --full d.sqlite
+    [[ $output != *earlier?head* ]]
+}
+
+# forged SQL: f.sqlite is d.sqlite after that, with a new seal
+forged() {
+    cp d.sqlite f.sqlite
+    sqlite3 f.sqlite "$1"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" f.sqlite
+}
+
+@test "what a forger writes about an earlier head does not make it genuine" {
+    rejoin "${drill[@]}"
+    in_format 1.2.0 d.sqlite old.sqlite
+    mv old.sqlite d.sqlite
+    head=$(head_of d.sqlite)
+    rejoin "${drill[@]}" --resume --set trials=2
+    says 1 "genuine     $head" verify d.sqlite --head "$head"
+    kept="UPDATE incident SET detail = %s WHERE kind = 'earlier_head'"
+    # shellcheck disable=SC2059 # kept is the format
+    for sql in "UPDATE study SET ticket = 'other'" "UPDATE trial SET diagnosis = 'other' WHERE trial_id = 1" \
+        "$(printf "$kept" "json_set(detail, '\$.n_trials', 2)")" "$(printf "$kept" "json_set(detail, '\$.n_steps', 'x')")" \
+        "$(printf "$kept" "detail || '}'")"; do
+        forged "$sql"
+        says 1 "no study has the head $head" verify f.sqlite --head "$head"
+        [[ $output != *genuine* ]]
+    done
+    # This is also how a study looks that an earlier release has continued.
+    forged "UPDATE incident SET kind = 'other' WHERE kind = 'earlier_head'"
+    says 1 'f.sqlite: NOT PROVED' verify f.sqlite --head "$head"
+    [[ $output != *genuine* ]]
+    forged "UPDATE node SET version = '9.9.9' WHERE name = 'n1'"
+    says 1 'came later  the version of node n1 was 8.19.0, and is now 9.9.9' verify f.sqlite --head "$head"
+}

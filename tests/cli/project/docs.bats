@@ -130,7 +130,10 @@ alike() {
 
 @test "docs/evidence.md shows what the commands say" {
     {
-        rejoin run plan.yml --yes --db sealed.sqlite
+        rejoin run plan.yml --yes --db sealed.sqlite --set study.name=drill
+        earlier=$(sqlite3 sealed.sqlite 'SELECT lower(hex(head)) FROM study_seal')
+        rejoin run plan.yml --yes --db sealed.sqlite --set study.name=drill --resume --set trials=2
+        rejoin verify sealed.sqlite --head "$earlier" || true
         rejoin sign drill.sqlite --name 'B. Person' --decision accepted
         sqlite3 drill.sqlite 'UPDATE trial SET term_after = term_after + 1 WHERE trial_id = 3'
         rejoin verify drill.sqlite || true
