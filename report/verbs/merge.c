@@ -18,6 +18,7 @@ struct merging {
 	const char *const *path;	 /* of the recording that is open */
 	VEC(struct merge_study) studies; /* by uuid, then in the order of paths */
 	VEC(char *) notes;	     /* lines to print: which copy of a study was taken, and why */
+	VEC(char *) warnings;	     /* the same, if a head or a signature is left out */
 	int64_t n_studies, n_trials; /* copied to the new recording */
 	bool has_converted;	     /* some of them from an older format */
 	struct store *merged;	     /* the new recording */
@@ -98,9 +99,13 @@ static int choose(struct merging *m, struct err *err)
 
 		while (is_pair(m, i) && !err->code) {
 			struct str note = STR_INIT;
+			bool is_loss = false;
 
-			merge_study_choose(&kept, &m->studies.v[++i], &note, err);
-			vec_push(&m->notes, str_take(&note));
+			merge_study_choose(&kept, &m->studies.v[++i], &note, &is_loss, err);
+			if (is_loss)
+				vec_push(&m->warnings, str_take(&note));
+			else
+				vec_push(&m->notes, str_take(&note));
 		}
 		kept->taken = true;
 	}
@@ -163,7 +168,7 @@ static int seal_file(struct merging *m, struct store *store, struct err *err)
 			continue;
 		if (seal_again(m->merged, store, study->id, study->uuid, err))
 			return err->code;
-		vec_push(&m->notes,
+		vec_push(&m->warnings,
 			 mem_printf(
 				 "study '%s' (%.8s) was converted and sealed anew; keep %s, whose "
 				 "own seal and signature are not in the copy",
@@ -199,6 +204,8 @@ static int merge(struct merging *m, const char *out, struct err *err)
 		return err->code;
 	for (size_t i = 0; i < m->notes.n; i++)
 		log_info("%s", m->notes.v[i]);
+	for (size_t i = 0; i < m->warnings.n; i++)
+		log_warn("%s", m->warnings.v[i]);
 	out_line("%s: %" PRId64 " %s, %" PRId64 " %s, from %zu %s", out, m->n_studies,
 		 m->n_studies == 1 ? "study" : "studies", m->n_trials,
 		 m->n_trials == 1 ? "trial" : "trials", m->paths.n,
@@ -221,6 +228,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		merge_study_done(&m.studies.v[i]);
 	vec_done(&m.studies);
 	vec_free(&m.notes);
+	vec_free(&m.warnings);
 	return r;
 }
 

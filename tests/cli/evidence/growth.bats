@@ -77,3 +77,20 @@ forged() {
     forged "UPDATE node SET version = '9.9.9' WHERE name = 'n1'"
     says 1 'came later  the version of node n1 was 8.19.0, and is now 9.9.9' verify f.sqlite --head "$head"
 }
+
+@test "merge takes the copy that went on, and accuses nobody of signing a copy" {
+    rejoin "${drill[@]}" --sign-key seal.key
+    for name in first b c; do
+        cp d.sqlite "$name.sqlite"
+    done
+    rejoin sign b.sqlite --name B --decision accepted
+    rejoin sign c.sqlite --name C --decision accepted
+    says 3 'differ in the sign-offs; each matches its own seal' merge out.sqlite b.sqlite c.sqlite
+    [[ $output != *changed* ]]
+    # This run adds a session, but no trial.
+    echo 25 > "$sim/java"
+    says 3 'the version of Java' "${drill[@]}" --resume --set trials=2
+    says 0 'without the signature in first.sqlite' merge -q out.sqlite first.sqlite d.sqlite
+    [[ $output == *'has more in d.sqlite than in first.sqlite (a later run or heal)'* ]]
+    says 1 'out.sqlite: genuine' verify out.sqlite --head "$(head_of first.sqlite)"
+}
