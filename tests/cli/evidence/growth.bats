@@ -94,3 +94,12 @@ forged() {
     [[ $output == *'has more in d.sqlite than in first.sqlite (a later run or heal)'* ]]
     says 1 'out.sqlite: genuine' verify out.sqlite --head "$(head_of first.sqlite)"
 }
+
+@test "honest actions in any order leave every value genuine, and one edited row never passes" {
+    python3 "$BATS_TEST_DIRNAME/../../seal/honest.py" "$sim" --seeds 1
+}
+
+# bats test_tags=thorough
+@test "the same with more seeds" {
+    python3 "$BATS_TEST_DIRNAME/../../seal/honest.py" "$sim" --seeds 2-4
+}
