@@ -154,6 +154,11 @@ static bool is_watched(const struct model *model, size_t study)
 	return false;
 }
 
+static bool misses_trials(const struct model *model, size_t study)
+{
+	return !model->studies.v[study].is_finished && !is_watched(model, study);
+}
+
 /* The command goes on with the recording that a study was made in, not with one that was merged. */
 static void add_missing(const struct recording *recording, size_t study,
 			struct open_items *open_items)
@@ -163,12 +168,29 @@ static void add_missing(const struct recording *recording, size_t study,
 	size_t n = model_n_run(model, study);
 	bool can_resume = !model->is_running && model->studies.n == 1;
 
-	if (s->is_finished || is_watched(model, study))
+	if (!misses_trials(model, study))
 		return;
 	add_item(open_items, OPEN_ITEM_MISSING, study, n,
 		 textf("%zu of %" PRId64 " planned trials have been run%s", n, s->trials_planned,
 		       model->is_running ? "; the drill is still running" : ""),
 		 can_resume ? proposal_resume(recording, study, 0) : NULL);
+}
+
+/* No version that the study names excuses a missing seal, because only a seal covers that name. */
+static void add_unsealed(const struct model *model, size_t study, struct open_items *open_items)
+{
+	const struct model_study *s = &model->studies.v[study];
+
+	/* A drill that has not ended is undecided already. */
+	if (s->seal == MODEL_SEAL_FINAL || misses_trials(model, study))
+		return;
+	/* A watch is judged while it runs. An interim seal does not cover the end of a study. */
+	if (s->seal == MODEL_SEAL_INTERIM && !s->is_finished)
+		return;
+	add_item(open_items, OPEN_ITEM_UNSEALED, study, 1,
+		 textf("The study %s, so nothing shows that its results are unchanged",
+		       s->seal == MODEL_SEAL_TOO_LATE ? "was only sealed later" : "is not sealed"),
+		 NULL);
 }
 
 struct open_items open_items_find(const struct recording *recording)
@@ -188,6 +210,8 @@ struct open_items open_items_find(const struct recording *recording)
 		add_rejected(model, i, &open_items);
 	for (size_t i = 0; i < model->studies.n; i++)
 		add_missing(recording, i, &open_items);
+	for (size_t i = 0; i < model->studies.n; i++)
+		add_unsealed(model, i, &open_items);
 	return open_items;
 }
 
@@ -319,6 +343,10 @@ void open_items_add_to_gate(const struct open_items *open_items, const struct mo
 			{{.text = "not rejected", .is_count = true, .op = GATE_EQUAL}, GATE_FAIL},
 		[OPEN_ITEM_MISSING] = {{.text = "all planned trials", .is_count = true},
 				       GATE_UNDECIDED},
+		[OPEN_ITEM_UNSEALED] = {{.text = "no study without a seal",
+					 .is_count = true,
+					 .op = GATE_EQUAL},
+					GATE_UNDECIDED},
 	};
 	static const struct requirement recovery = {
 		.text = "every trial recovered", .is_count = true, .op = GATE_EQUAL};

@@ -12,6 +12,7 @@ enum open_item_kind {
 	OPEN_ITEM_PROBE,     /* a required probe did not pass */
 	OPEN_ITEM_REJECTED,  /* somebody rejected the result, and nobody accepted it after that */
 	OPEN_ITEM_MISSING,   /* planned trials have not been run */
+	OPEN_ITEM_UNSEALED,  /* no seal shows that the results are those that were recorded */
 	N_OPEN_ITEM_KINDS
 };
 
@@ -44,7 +45,7 @@ const char *open_items_red_health(const struct model *model);
 bool open_items_cover_incident(const char *incident_kind);
 
 /* Adds a result for each item, and for failed trials that no requirement of the gate counts. A
- * study without all its trials is undecided, and all else fails. */
+ * study without all its trials, or without a seal, is undecided, and all else fails. */
 void open_items_add_to_gate(const struct open_items *open_items, const struct model *model,
 			    struct gate *gate);
 

@@ -100,7 +100,7 @@ enum verdict verdict_of(const struct finding_writer *w, const struct outcomes *o
 							: VERDICT_REJECTED;
 	if (w->open_items.n_of[OPEN_ITEM_MISSING])
 		return VERDICT_NOT_FINISHED;
-	if (o->gate.n_of[GATE_UNDECIDED])
+	if (o->gate.n_of[GATE_UNDECIDED] || w->open_items.n_of[OPEN_ITEM_UNSEALED])
 		return VERDICT_UNDECIDED;
 	return o->has_objective ? VERDICT_PASSED : VERDICT_NO_OBJECTIVE;
 }

@@ -102,6 +102,26 @@ all_refuse() {
     [[ ${lines[0]} == *'Do not rely on these results'* && $output != *Passed* ]]
 }
 
+@test "a study without a seal does not pass, whatever version it names, and heal does not change that" {
+    for release in 1.2.0 1.4.0; do
+        cp "$released/$release.sqlite" d.sqlite
+        chmod u+w d.sqlite
+        says 0 'The gate passes' gate d.sqlite --require 'lasting.max<5s'
+        sqlite3 d.sqlite "DELETE FROM study_seal; UPDATE session SET tool_version = '1.2.0'"
+        cp d.sqlite healed.sqlite
+        sqlite3 d.sqlite 'UPDATE session SET ended_by = NULL'
+        sqlite3 healed.sqlite 'DELETE FROM seal'
+        says 3 'is missing' gate healed.sqlite --require 'lasting.max<5s'
+        rejoin heal healed.sqlite
+        says 6 'The study was only sealed later' gate healed.sqlite --require 'lasting.max<5s' --format json
+        sqlite3 d.sqlite 'DELETE FROM seal'
+        says 6 'The study is not sealed' gate d.sqlite --require 'lasting.max<5s' --format json
+        says 0 'The study is not sealed' summary d.sqlite
+        [[ $output != *Passed* ]]
+        rm d.sqlite* healed.sqlite*
+    done
+}
+
 @test "a cluster state that no longer matches its digest is found by the reports" {
     cp "$released/1.2.0.sqlite" d.sqlite
     sqlite3 d.sqlite "UPDATE snapshot SET master_name = 'n9' WHERE master_name = 'n2'"
