@@ -127,43 +127,174 @@ static void mask_urls(const char *text, size_t n, bool notes, struct str *ret_ma
 
 /* ---- commands ---- */
 
-/* Each matches what comes before a secret. The command may be a text or a list, in YAML or JSON. */
-#define GAP "[ =,\"'\\\\]+"
-#define WORD "(password|passwd|token|secret|api[-_]?key)"
+/* Each matches what comes before a secret. The command may be a text or a list, in YAML or JSON,
+ * and may go on in the next line. */
+#define QUOTES "[\"'\\\\]*"
+#define START "(^|[[:space:],\"';(&|]|\\\\[nt])"
+#define GAP "([[:space:]=,\"'\\\\]|\\\\n)+"
+#define USER "[^[:space:]:\"'\\\\]*:"
+#define WORD "(password|passwd|passphrase|token|secret|(api|access|secret)[-_]?key)"
+#define HEADER START "(-[a-z]*H|--header)" GAP
 static const struct lead_in {
 	const char *regex;
 	const char *program; /* that must come before it in the same command; NULL: any */
+	const char *pipe_to; /* the program that must get the secret through a pipe; NULL: any */
+	const char *ends;    /* more characters that end the secret; NULL: none */
+	bool has_blanks;     /* the secret goes on until the next quote */
+	bool has_case;	     /* -p is a password, but -P a port */
 } lead_ins[] = {
-	{"[ ,\"'](-[a-z]*u|--user|--proxy-user)(" GAP ")?[^ :\"'\\\\\n]*:", "curl"},
-	{"authorization: *(basic|bearer|apikey|token) +", NULL},
-	{"(^|[ \"'])--([a-z]+-)*" WORD GAP, NULL},
-	{"(^|[ \"';(])[a-z_]*" WORD "=[\"'\\\\]*", NULL},
+	/* user:password */
+	{.regex = START "(-[a-z]*u|--user|--proxy-user)(" GAP ")?" USER, .program = "curl"},
+	{.regex = START "-a" GAP USER, .program = "http "},
+	{.regex = START "--(basic-|http-)?auth" GAP USER},
+	{.regex = START "(echo|printf)( +-n| +" QUOTES "%s" QUOTES ")? +" QUOTES USER,
+	 .pipe_to = "base64",
+	 .ends = "|"},
+	{.regex = START "[a-z0-9_]*(auth|creds|credentials)=" QUOTES USER},
+	/* headers, queries and bodies */
+	{.regex = "authorization:[[:space:]]*(basic|bearer|apikey|token)[[:space:]]+"},
+	{.regex = HEADER "[a-z-]*authorization: *([a-z]+[[:space:]]+)?"},
+	{.regex = HEADER "[a-z-]*(" WORD "|-key|-auth): *"},
+	{.regex = HEADER "cookie: *", .has_blanks = true},
+	{.regex = START "(-b|--cookie)" GAP "[a-z0-9_.-]+=", .program = "curl"},
+	{.regex = "[?&]([a-z_-]*" WORD "|pass|pwd|sig)=", .ends = "&"},
+	{.regex = "[\"'][a-z_-]*" WORD "\\\\*[\"'] *: *\\\\*[\"']"},
+	{.regex = "auth=\\([^,()]*, *\\\\*[\"']"},
+	{.regex = "hooks\\.slack\\.com/services/"},
+	/* options and variables */
+	{.regex = START "--?([a-z0-9]+[-.])*" WORD GAP},
+	{.regex = START "--(([a-z]+-)*pass|oauth2-bearer)" GAP},
+	{.regex = START "-?([a-z0-9_.]*" WORD "|([a-z0-9_]*_)?pass|[a-z0-9_]*_pwd?)=" QUOTES},
+	/* short options, which mean something else to other programs */
+	{.regex = START "-p" QUOTES, .program = "mysql", .has_case = true},
+	{.regex = START "-p" QUOTES, .program = "mariadb", .has_case = true},
+	{.regex = START "-p" GAP, .program = "mongosh", .has_case = true},
+	{.regex = START "-a" GAP, .program = "redis-cli", .has_case = true},
+	{.regex = START "-w" GAP, .program = "ldapsearch", .has_case = true},
+	{.regex = START "-P" GAP, .program = "ipmitool", .has_case = true},
+	{.regex = "sshpass" GAP "-p(" GAP ")?", .has_case = true},
 };
 
-/* In JSON, a command begins after its key. A line that ends with a backslash goes on. */
-static bool is_in_command_of(const char *program, const char *text, const char *at)
+/* Whether the command that begins at program goes on until at. In JSON, it ends before the next
+ * key. A line that ends with a backslash goes on. */
+static bool command_reaches(const char *program, const char *at)
 {
-	for (; at > text && !str_starts(at, program); at--)
-		if (str_starts(at, "\":") || strchr("|;&", *at) || (*at == '\n' && at[-1] != '\\'))
+	char quote = '\0';
+
+	for (const char *p = program + 1; p <= at; p++) {
+		if (str_starts(p, "\":") && p[-1] != '\\' && quote != '\'')
 			return false;
-	return str_starts(at, program);
+		if (quote && *p == quote)
+			quote = '\0';
+		else if (quote)
+			continue;
+		else if (strchr("\"'", *p))
+			quote = *p;
+		else if (strchr("|;&", *p) || (*p == '\n' && p[-1] != '\\'))
+			return false;
+	}
+	return true;
 }
 
-/* Returns 0 if no secret follows, but a variable, a placeholder, a path, the next option, or what
- * comes after the command in JSON. */
-static size_t secret_length(const char *lead_in, const char *secret)
+static bool is_in_command_of(const char *program, const char *text, const char *at)
 {
-	size_t n_unquoted = strcspn(secret, " \t\r\n\"'\\");
-	const char *quote = secret;
+	for (const char *p = text; (p = strstr(p, program)) && p < at; p++)
+		if (command_reaches(p, at))
+			return true;
+	return false;
+}
 
-	if (strchr("$`{/-,]}", *secret) || str_starts(secret + n_unquoted, "\":"))
+/* What follows a lead-in may also be a variable, a placeholder, a path, the next option, or what
+ * comes after the command in JSON or YAML. */
+static bool is_literal(const char *value)
+{
+	const char *end = value + strcspn(value, " \t\r\n\"'\\");
+
+	if (strchr("$`{,]}", *value) || str_starts(value, "%s") || str_starts(value, "//"))
+		return false;
+	if (str_starts(end, "\":"))
+		return false;
+	if (*value == '/')
+		return value[-1] == ':';
+	return *value != '-' || strchr(":=", value[-1]);
+}
+
+/* Returns the quote in which the secret stands; NUL: none. One that begins the lead-in is the
+ * command's. */
+static char opening_quote(const char *lead_in, const char *secret)
+{
+	for (const char *p = secret - 1; p > lead_in && *p != ' '; p--)
+		if (strchr("\"'", *p))
+			return *p;
+	return '\0';
+}
+
+/* The text may be JSON, which must stay valid: the secret never includes the end of a string, nor
+ * the backslashes before a quote. */
+static size_t length_in_quotes(const char *secret, char quote)
+{
+	size_t n = 0;
+
+	for (; secret[n] && secret[n] != quote && !strchr("\r\n", secret[n]); n++)
+		if (secret[n] == '"' && secret[n - 1] != '\\' && strchr(",:]}\n", secret[n + 1]))
+			break;
+	while (n && secret[n - 1] == '\\')
+		n--;
+	return n;
+}
+
+/* A backslash belongs to the word if it escapes a sign, as in pa\$s. */
+static size_t length_of_word(const char *secret)
+{
+	size_t n = 0;
+
+	for (;;) {
+		size_t n_backslashes;
+
+		n += strcspn(secret + n, " \t\r\n\"'\\");
+		n_backslashes = strspn(secret + n, "\\");
+		if (!n_backslashes || strchr(" \t\r\n\"'nrt", secret[n + n_backslashes]))
+			return n;
+		n += n_backslashes;
+	}
+}
+
+/* begin: where the lead-in begins. Returns 0 if no secret follows it. */
+static size_t secret_length(const struct lead_in *lead_in, const char *begin, const char *secret)
+{
+	char quote = opening_quote(begin, secret);
+	size_t n;
+
+	if (!is_literal(secret))
 		return 0;
-	while (quote > lead_in && !strchr(" \"'", quote[-1]))
-		quote--;
-	/* A secret in quotes may have blanks. A quote that begins the lead-in is the command's. */
-	if (quote <= lead_in + 1 || quote[-1] == ' ')
-		return n_unquoted;
-	return strcspn(secret, "\"'\\\r\n");
+	if (quote)
+		return length_in_quotes(secret, quote);
+	n = lead_in->has_blanks ? strcspn(secret, "\"'\\\r\n") : length_of_word(secret);
+	if (lead_in->ends && strcspn(secret, lead_in->ends) < n)
+		return strcspn(secret, lead_in->ends);
+	return n;
+}
+
+static bool is_noted(const char *value, size_t n)
+{
+	vec_for (secret, &secrets)
+		if (secret->is_certain && secret->n == n && memcmp(secret->value, value, n) == 0)
+			return true;
+	return false;
+}
+
+/* Whether the n bytes at secret go to the program that the lead-in needs, if it needs one. */
+static bool goes_to_program(const struct lead_in *lead_in, const char *text, const char *begin,
+			    const char *secret, size_t n)
+{
+	const char *after = secret + n + strspn(secret + n, " \"'\\");
+
+	/* YAML can fold a command over several lines. Its JSON, which is masked first, has one. */
+	if (is_noted(secret, n))
+		return true;
+	if (lead_in->pipe_to)
+		return *after == '|' && str_starts(after + strspn(after, "| "), lead_in->pipe_to);
+	return !lead_in->program || is_in_command_of(lead_in->program, text, begin);
 }
 
 /* Frees text, and returns a copy in which what follows the lead-in is masked. */
@@ -174,15 +305,16 @@ static char *mask_after(char *text, const struct lead_in *lead_in)
 	regmatch_t match;
 	regex_t regex;
 
-	if (regcomp(&regex, lead_in->regex, REG_EXTENDED | REG_ICASE))
+	if (regcomp(&regex, lead_in->regex,
+		    lead_in->has_case ? REG_EXTENDED : REG_EXTENDED | REG_ICASE))
 		abort(); /* It only fails if memory runs out. */
 	while (regexec(&regex, rest, 1, &match, 0) == 0) {
 		const char *begin = rest + match.rm_so, *secret = rest + match.rm_eo;
-		size_t n = secret_length(begin, secret);
+		size_t n = secret_length(lead_in, begin, secret);
 
 		str_add_n(&masked, rest, (size_t)match.rm_eo);
 		rest = secret;
-		if (!n || (lead_in->program && !is_in_command_of(lead_in->program, text, begin)))
+		if (!n || !goes_to_program(lead_in, text, begin, secret, n))
 			continue;
 		if (!str_starts(secret, MASK))
 			note_line(secret, n, true);

@@ -24,9 +24,9 @@ void secret_mask_message(struct str *text);
 void secret_mask_log(struct str *text);
 
 /* Returns a copy of text in which credentials are masked, and notes them. The caller frees it. They
- * are those of URLs, of curl -u, of an Authorization header, and the values of options and
- * variables that are named like --password or API_TOKEN. A reference such as $PASSWORD stays, and
- * so does the user of ssh://user@host. */
+ * are those of URLs, and what follows one of the lead_ins of secret.c, such as curl -u, --password
+ * or API_TOKEN=. A reference such as $PASSWORD stays, and so does the user of ssh://user@host. JSON
+ * stays valid. */
 char *secret_without_credentials(const char *text);
 
 #endif

@@ -33,6 +33,30 @@ nowhere() {
     [ "$(sqlite3 d.sqlite 'SELECT plan_sha256 FROM study')  -" = "$(sqlite3 -newline '' d.sqlite 'SELECT plan_json FROM study' | sha256sum)" ]
 }
 
+# bats test_tags=thorough
+@test "a check's password is masked in a command of several lines, too" {
+    python3 - "$sim/plan.yml" > plan.yml << 'END'
+import json, sys
+for key, value in json.load(open(sys.argv[1])).items():
+    print(f"{key}: {json.dumps(value)}")
+END
+    cat >> plan.yml << 'END'
+probe:
+  checks:
+    folded:
+      command: >
+        true curl 'https://shop.invalid/?a=1&b=2'
+        -u
+        ops:quince-1
+    plain:
+      command: PGPASSWORD=quince-2 true mysql -pquince-3
+END
+    run rejoin run plan.yml --yes --db d.sqlite
+    echo "$output"
+    [ "$status" -eq 0 ]
+    nowhere quince
+}
+
 @test "a password in a command that heal would need is refused" {
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=[echo, "https://ops:kiwi-1234@ops.invalid/"]'
     echo "$output"

@@ -1,6 +1,7 @@
 #include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "tests/unit/unit.h"
+#include <jansson.h>
 
 static void assert_masked(void (*mask)(struct str *), const char *text, const char *wanted)
 {
@@ -81,6 +82,84 @@ static void commands_lose_their_credentials(void **state)
 	assert_masked(secret_mask_message, "bad password pear 3", "bad password ***");
 }
 
+/* A plan is recorded as it was written and as JSON, which heal must be able to read. */
+static void assert_in_both_forms(const char *command, const char *wanted)
+{
+	json_auto_t *given = json_pack("{ss ss}", "command", command, "next", "it's here");
+	mem_auto char *json = json_dumps(given, JSON_COMPACT);
+	mem_auto char *masked_json = secret_without_credentials(json);
+	mem_auto char *masked = secret_without_credentials(command);
+	mem_auto char *again = secret_without_credentials(masked);
+	json_auto_t *got = json_loads(masked_json, 0, NULL);
+
+	assert_string_equal(masked, wanted);
+	assert_string_equal(again, wanted);
+	assert_non_null(got);
+	assert_string_equal(json_string_value(json_object_get(got, "command")), wanted);
+	assert_string_equal(json_string_value(json_object_get(got, "next")), "it's here");
+}
+
+static void other_spellings_lose_their_credentials(void **state)
+{
+	/* What comes before the secret, the secret, and what follows it. */
+	static const char *const cases[][3] = {
+		{"curl 'h?a=1&b=2' -H 'Accept: a; q=1' -d '{\"a\":1}' -u ops:", "fig1", " h"},
+		{"curl -u 'ops:", "f\"i\\g 2", "' h"},
+		{"curl -u \"ops:", "fi'g3", "\" h"},
+		{"curl -u ops:", "/fi\\$g4", " h"},
+		{"set -e\nPGPASSWORD=", "fig5", " psql\n"},
+		{"cd /&&MYSQL_PWD=", "fig6", " mysql"},
+		{"ES_PASS='", "fig 7", "' ./check"},
+		{"AWS_SECRET_ACCESS_KEY=", "fig8", " aws s3 ls"},
+		{"ES_AUTH=ops:", "fig9", " ./check"},
+		{"mysql -P3306 -p", "fig10", " shop"},
+		{"redis-cli -p 6379 -a ", "fig11", " ping"},
+		{"sshpass -p ", "fig12", " ssh -p 22 h"},
+		{"ipmitool -p 623 -P ", "fig13", " power status"},
+		{"mongosh -u ops -p ", "fig14", ""},
+		{"ldapsearch -w ", "fig15", ""},
+		{"http -a ops:", "fig16", " h"},
+		{"check --auth ops:", "fig17", ""},
+		{"curl -H 'X-Api-Key: ", "fig18", "' h"},
+		{"curl -H \"PRIVATE-TOKEN: ", "fig19", "\" h"},
+		{"curl -H 'Authorization: GenieKey ", "fig20", "' h"},
+		{"curl -H 'Cookie: ", "a=fig21; b=fig22", "' h"},
+		{"curl -b sid=", "fig23", " h"},
+		{"curl 'h?access_token=", "fig24", "&a=1'"},
+		{"curl -d '{\"user\":\"ops\",\"password\": \"", "fig 25", "\"}' h"},
+		{"curl --oauth2-bearer ", "fig26", " h"},
+		{"java -Des.password=", "fig27", " Check"},
+		{"sqlcmd -password ", "fig28", ""},
+		{"echo -n ops:", "fig29", " | base64"},
+		{"get(h, auth=('ops', '", "fig30", "'))"},
+		{"curl https://hooks.slack.com/services/", "T0/B0/fig31", ""},
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+		mem_auto char *command =
+			mem_printf("%s%s%s", cases[i][0], cases[i][1], cases[i][2]);
+		mem_auto char *wanted = mem_printf("%s***%s", cases[i][0], cases[i][2]);
+
+		assert_in_both_forms(command, wanted);
+	}
+}
+
+static void commands_without_a_secret_stay(void **state)
+{
+	static const char *const commands[] = {
+		"mysql -p shop",
+		"ssh -p 22 -o PasswordAuthentication=no h",
+		"printf 'ops:%s' \"$PW\" | base64",
+		"echo state:up | tee log",
+		"BYPASS=1 USE_AUTH=true OLD_PWD=/srv ./check",
+		"curl -H \"X-Api-Key: $KEY\" \"h?token=$TOKEN\"",
+		"curl 'h?a&b'; docker exec -u root:root es1 true",
+	};
+
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++)
+		assert_in_both_forms(commands[i], commands[i]);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -88,6 +167,8 @@ int main(void)
 		cmocka_unit_test(logs_stay_readable),
 		cmocka_unit_test(urls_lose_their_credentials),
 		cmocka_unit_test(commands_lose_their_credentials),
+		cmocka_unit_test(other_spellings_lose_their_credentials),
+		cmocka_unit_test(commands_without_a_secret_stay),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
