@@ -1,6 +1,7 @@
 #include "schema/verify/verify.h"
 #include "lib/cli/out.h"
 #include "report/archive/archive.h"
+#include "report/findings/synopsis.h"
 #include "report/out/interrupt.h"
 #include "report/verbs/verbs.h"
 #include <inttypes.h>
@@ -141,7 +142,25 @@ static void print_proof(const struct verify *v)
 		 "machine.");
 }
 
-static void print_findings(const struct verify *v)
+/* A reader could take "holds" for "passed", so the drill's own result is shown, too. */
+static void print_synopsis(const char *recording_path)
+{
+	const struct selection everything = {.skips_log_check = true};
+	struct err err = ERR_INIT;
+	struct recording recording;
+	synopsis_lines lines;
+
+	if (recording_open(recording_path, &everything, &recording, &err)) {
+		out_line("result      not known: %s", err.text);
+		return;
+	}
+	lines = synopsis_make(&recording);
+	vec_for (line, &lines)
+		out_line("%-11s %s", line->label, line->text);
+	recording_close(&recording);
+}
+
+static void print_findings(const struct verify *v, const char *recording_path)
 {
 	str_auto struct str text = STR_INIT;
 
@@ -152,6 +171,8 @@ static void print_findings(const struct verify *v)
 	if (v->noted.n)
 		out_text(v->noted.s, false);
 	print_proof(v);
+	if (v->n_studies)
+		print_synopsis(recording_path);
 }
 
 /* What keeps a recording that holds from a plain "holds"; "" if nothing does. */
@@ -192,7 +213,7 @@ static int verify_file(const char *path, const struct verify_options *options, s
 	int r = check(path, options, &v, err);
 
 	if (!r) {
-		print_findings(&v);
+		print_findings(&v, path);
 		r = print_verdict(&v, path);
 	}
 	verify_done(&v);
@@ -235,7 +256,7 @@ static int print_archive(const struct archive_copy *copy, const struct verify *v
 			 copy->n_matching, copy->n_uncompared);
 	else
 		out_line("%spage, workbook, tables, plans and logs match the recording", held);
-	print_findings(v);
+	print_findings(v, copy->recording);
 	return copy->n_uncompared ? print_uncompared(copy, v, path) : print_verdict(v, path);
 }
 
@@ -296,6 +317,7 @@ const struct opt_verb verb_verify = {
 		"every change of master and every metric from the raw samples. Names the first "
 		"trial that\n"
 		"differs, and how. Exit code 0: everything holds, 1: something does not.\n"
+		"A failed drill can hold, too: the lines 'result' and 'decision' say how it went.\n"
 		"For an archive, it also checks SHA256SUMS, makes every other file again from the "
 		"recording\n"
 		"(which takes as long as archive does) and compares them. It names the files that "

@@ -225,3 +225,51 @@ with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
         flock drill.sqlite rejoin-report archive drill.sqlite -o out.tar.gz
     [ ! -e out.tar.gz ]
 }
+
+@test "README and verify tell of a rejection, and no report offers its own hash" {
+    cp "$recorded" d.sqlite
+    chmod u+w d.sqlite
+    rejoin sign d.sqlite --name 'A. Person' --decision accepted
+    rejoin sign d.sqlite --name 'B. Person' --decision rejected --comment 'too slow'
+    rejoin archive d.sqlite
+    tar xzf d.tar.gz --strip-components=1
+    sed '/^IS THIS WHAT WAS RECORDED/q' README.txt | tee start
+    grep -q '^drill  .*elasticsearch' start
+    grep -q '^result  *Rejected, although' start
+    grep -q '^decision  Rejected by B. Person on .*: too slow$' start
+    grep -q '^  *Before that, accepted by A. Person' start
+    grep -q -e '--head HASH_FROM_TICKET' README.txt
+    {
+        cat README.txt page.html
+        python3 -c 'import sys, zipfile; z = zipfile.ZipFile(sys.argv[1]); print([z.read(n) for n in z.namelist()])' workbook.xlsx
+        rejoin summary d.sqlite --full
+    } > reports
+    sqlite3 d.sqlite 'SELECT lower(hex(head)) FROM study_seal UNION SELECT lower(hex(hash)) FROM sign_off' > hashes
+    [ "$(grep -cFf hashes reports)" -eq 0 ]
+    for file in d.sqlite d.tar.gz; do
+        rejoin verify "$file" > said
+        grep -q '^result  *Rejected, although' said
+        grep -q '^decision  *Rejected by B. Person' said
+        [ "$(tail -n 1 said)" = "$file: holds" ]
+    done
+}
+
+@test "README and verify say that a drill has failed" {
+    cp "$recorded" d.sqlite
+    chmod u+w d.sqlite
+    sqlite3 d.sqlite "UPDATE study SET rto_us = 1, ticket = 'CHG-17' || char(10) || 'result    Passed'"
+    python3 "$cli/../seal/reseal.py" d.sqlite
+    rejoin archive d.sqlite
+    tar xzf d.tar.gz --strip-components=1
+    rejoin verify d.tar.gz > said
+    for text in README.txt said; do
+        grep -q '^result  *Failed: the objective was missed' "$text"
+        grep -q '^decision  *Nobody has accepted or rejected' "$text"
+        [ "$(grep -c '^result  *Passed' "$text")" -eq 0 ]
+    done
+}
+
+@test "summary says how to read an archive" {
+    rejoin archive "$recorded" -o d.tar.gz
+    refused 3 "if it is an archive, unpack it" rejoin-report summary d.tar.gz
+}

@@ -1,0 +1,92 @@
+#include "report/findings/synopsis.h"
+#include "lib/format/text.h"
+#include "lib/keep.h"
+#include "report/findings/about.h"
+#include "report/findings/findings.h"
+#include "report/findings/open_items.h"
+#include <string.h>
+
+static void add_line(synopsis_lines *lines, const char *label, const char *text)
+{
+	keep_push(lines, (struct synopsis_line){label, keep(text_clean(text))});
+}
+
+/* Names the study if there are several. */
+static void add_study_line(synopsis_lines *lines, const struct model *model, size_t study,
+			   const char *label, const char *text)
+{
+	if (model->studies.n > 1)
+		text = textf("%s: %s", model->studies.v[study].label, text);
+	add_line(lines, label, text);
+}
+
+static void add_drills(synopsis_lines *lines, const struct model *model)
+{
+	for (size_t i = 0; i < about_n_studies(model); i = about_end(model, i))
+		add_line(lines, "drill",
+			 textf("%s: %s", about_name(model, i), about_study(model, i)));
+	for (size_t i = 0; i < model->studies.n; i++) {
+		const char *ticket = study_fact_text(model, i, STUDY_TICKET);
+
+		if (ticket)
+			add_study_line(lines, model, i, "ticket", ticket);
+	}
+}
+
+static void add_result(synopsis_lines *lines, const struct recording *recording)
+{
+	struct findings findings = findings_make(recording);
+	struct open_items open_items = open_items_find(recording);
+
+	/* The first finding of this kind is the verdict, and later ones give the longest time. */
+	vec_for (finding, &findings.all)
+		if (finding->kind == FINDING_VERDICT)
+			add_line(lines, "result", finding->text);
+	/* A rejection has a line of its own. */
+	vec_for (item, &open_items.all)
+		if (item->kind != OPEN_ITEM_REJECTED)
+			add_study_line(lines, &recording->model, item->study, "result",
+				       textf("%s.", item->text));
+	if (findings.seal_warning)
+		add_line(lines, "warning", findings.seal_warning);
+}
+
+/* The last decision counts, so it comes first. */
+static void add_decisions(synopsis_lines *lines, const struct model *model, size_t study)
+{
+	const struct study_record *record = &model->studies.v[study].record;
+	size_t n_decisions = 0, n_open = study_open_findings(record);
+
+	for (size_t i = record->sign_offs.n; i > 0; i--) {
+		const struct study_sign_off *s = &record->sign_offs.v[i - 1];
+		const char *decision;
+
+		if (str_same(s->decision, "accepted"))
+			decision = n_decisions ? "Before that, accepted" : "Accepted";
+		else if (str_same(s->decision, "rejected"))
+			decision = n_decisions ? "Before that, rejected" : "Rejected";
+		else
+			continue;
+		add_study_line(lines, model, study, "decision",
+			       textf("%s by %s on %.10s%s", decision, s->name, s->signed_utc,
+				     s->comment ? textf(": %s", s->comment) : "."));
+		n_decisions++;
+	}
+	if (!n_decisions)
+		add_study_line(lines, model, study, "decision",
+			       "Nobody has accepted or rejected the result.");
+	if (n_open)
+		add_study_line(lines, model, study, "findings",
+			       textf("%zu %s still open.", n_open, n_open == 1 ? "is" : "are"));
+}
+
+synopsis_lines synopsis_make(const struct recording *recording)
+{
+	synopsis_lines lines = {0};
+
+	add_drills(&lines, &recording->model);
+	add_result(&lines, recording);
+	for (size_t i = 0; i < recording->model.studies.n; i++)
+		add_decisions(&lines, &recording->model, i);
+	return lines;
+}
