@@ -200,9 +200,10 @@ static void say(const struct choice *choice)
 		out_line("study %s: %s by %s", choice->name,
 			 args->decision ? args->decision : "commented", args->name);
 	if (args->key)
-		out_line("study %s: head signed with %s", choice->name, args->key);
+		out_line("study %s: signed with %s", choice->name, args->key);
 	if (choice->link[0])
-		out_line("Note this somewhere else, for rejoin verify --head: %s", choice->link);
+		out_line("Note this hash for the ticket, for rejoin verify --head: %s",
+			 choice->link);
 	if (!choice->finished)
 		out_line("note: only %" PRId64 " of %" PRId64 " planned trials have been run",
 			 choice->n_done, choice->n_planned);
@@ -250,7 +251,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "study", &args.study, "NAME",
 			 "name or uuid of the study, if the file contains several"),
 		OPT_TEXT(0, "key", &args.key, "FILE",
-			 "sign the head of the seal with this Ed25519 key"),
+			 "sign the hash for the ticket with this Ed25519 key"),
 		OPT_END,
 	};
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
@@ -267,10 +268,10 @@ const struct opt_verb verb_sign = {
 	.args = "RECORDING --name NAME [--decision DECISION | --finding TEXT | --resolve N] "
 		"[--comment TEXT]",
 	.summary = "Signs off a recorded study: who vouches for the result, and what they found.",
-	.text = "Records who accepts or rejects the result, when and why, together with the head "
-		"of the seal at that moment. Nothing is ever changed or removed.\n"
+	.text = "Records who accepts or rejects the result, when and why, together with the hash "
+		"for the ticket at that moment. Nothing is ever changed or removed.\n"
 		"A finding has an owner and a number; --resolve adds how it was resolved.\n"
-		"--key signs the head itself, which 'rejoin verify --key' checks. A study that is "
+		"--key signs that hash, which 'rejoin verify --key' checks. A study that is "
 		"already signed with another key is refused.\n"
 		"A recording whose seal is broken or missing is refused, with exit code 3.\n",
 	.example = "rejoin sign drill.sqlite --name 'A. Person' --decision accepted\n"

@@ -106,10 +106,10 @@ static void print_proof(const struct verify *v)
 	if (!n_unnamed)
 		out_line(
 			"proved      Nothing that was recorded has changed since you noted the %s.",
-			v->n_studies == 1 ? "head" : "heads");
+			v->n_studies == 1 ? "hash" : "hashes");
 	else if (v->n_by_head)
 		out_line("proved      %zu of %zu studies: nothing has changed since you noted the "
-			 "head.",
+			 "hash.",
 			 v->n_by_head, v->n_studies);
 	if (v->n_by_link == v->n_studies)
 		out_line(
@@ -126,14 +126,14 @@ static void print_proof(const struct verify *v)
 	if (n_unnamed && options->public_key)
 		out_line("not proved  That this is the newest signed copy, with all its studies. "
 			 "Pass "
-			 "each head to --head.");
+			 "each hash to --head.");
 	else if (n_unnamed)
-		out_line("not proved  That nobody changed %s and computed a new seal. Pass a head "
+		out_line("not proved  That nobody changed %s and computed a new seal. Pass a hash "
 			 "noted "
 			 "elsewhere to --head.",
 			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
 	if (v->n_by_link < v->n_studies)
-		out_line("not proved  That no sign-off was removed or forged. Pass the value that "
+		out_line("not proved  That no sign-off was removed or forged. Pass the hash that "
 			 "the "
 			 "last 'rejoin sign' printed to --head.");
 	if (v->sealed_later)
@@ -287,7 +287,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "key", &key, "FILE",
 			 "every study must be signed with this Ed25519 public key"),
 		OPT_TEXTS(0, "head", &heads, "HEX",
-			  "a study must have this head or last sign-off; may be repeated"),
+			  "the hash for the ticket, as it was noted; may be repeated"),
 		OPT_END,
 	};
 	struct opt_args args = {0};
@@ -325,10 +325,10 @@ const struct opt_verb verb_verify = {
 		"version can make. Unless that is an earlier release, the exit code is then 1.\n"
 		"\n"
 		"Whoever can write the file can also seal it again. To rule that out, note the "
-		"head somewhere else\n"
-		"when the drill is done, or sign it (rejoin run --sign-key). Head and key cover "
+		"hash for the ticket\n"
+		"when the drill is done, or sign it (rejoin run --sign-key). Hash and key cover "
 		"every row of their\n"
-		"study except its sign-offs: for these, also note the link printed after the last "
+		"study except its sign-offs: for these, also note the hash printed after the last "
 		"one, and pass it\n"
 		"to --head. The last lines say what was proved, and what was not.\n"
 		"If the study has gone on since you noted a value, verify says that it is genuine, "

@@ -84,7 +84,7 @@ all_refuse() {
     db=$released/1.2.0.sqlite
     says 0 'not proved  That nobody changed the recording and computed a new seal' verify "$db"
     [[ $output == *'not proved  Whose signature this is'* ]]
-    says 0 'proved      Nothing that was recorded has changed since you noted the head' \
+    says 0 'proved      Nothing that was recorded has changed since you noted the hash' \
         verify "$db" --head "$(sqlite3 "$db" 'SELECT lower(hex(head)) FROM study_seal')"
     [[ $output == *'not proved  That no sign-off was removed'* && $output != *'computed a new seal'* ]]
     says 0 'proved      No sign-off was changed, removed or added' \

@@ -159,7 +159,7 @@ END
     run rejoin-collector sign drill.sqlite --key seal.key
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "study demo: head signed with seal.key" ]
+    [ "$output" = "study demo: signed with seal.key" ]
     [ "$(sql "SELECT count(*) FROM sign_off")" -eq 3 ]
     verified 0 "signed by " --key seal.pub --head "$head"
     verified 1 "is signed with another key" --key other.pub
