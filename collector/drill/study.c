@@ -61,10 +61,10 @@ static int prepare_new_head(const struct drill *d, struct err *err)
 	if (seal_read_state(s->store, s->study_id, d->sign_key, &state, err))
 		return err->code;
 	if (state.has_other_signer && d->sign_key)
-		log_warn("the study was signed with another key; its new head is signed only with "
+		log_warn("the study was signed with another key; its new hash is signed only with "
 			 "this one");
 	else if (state.has_other_signer)
-		log_warn("this run gives the study a new head, which its signature does not cover; "
+		log_warn("this run gives the study a new hash, which its signature does not cover; "
 			 "sign it again with 'rejoin sign --key'");
 	return seal_keep_head(s->store, s->study_id, err);
 }

@@ -116,26 +116,22 @@ static void print_proof(const struct verify *v)
 			"proved      No sign-off was changed, removed or added since you noted the "
 			"last one.");
 	if (v->n_by_earlier) {
-		out_line("proved      What your genuine value covers is as it was when you noted "
-			 "it.");
-		out_line("not proved  That what came later is unchanged. Pass the newest value to "
+		out_line("proved      What your hash covers is as it was when you noted it.");
+		out_line("not proved  That what came later is unchanged. Pass the newest hash to "
 			 "--head.");
 	}
 	n_unnamed -= v->n_by_earlier;
 	print_signer_proof(v);
 	if (n_unnamed && options->public_key)
 		out_line("not proved  That this is the newest signed copy, with all its studies. "
-			 "Pass "
-			 "each hash to --head.");
+			 "Pass each hash to --head.");
 	else if (n_unnamed)
-		out_line("not proved  That nobody changed %s and computed a new seal. Pass a hash "
-			 "noted "
-			 "elsewhere to --head.",
+		out_line("not proved  That nobody changed %s and computed a new seal. "
+			 "Pass a hash noted elsewhere to --head.",
 			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
 	if (v->n_by_link < v->n_studies)
-		out_line("not proved  That no sign-off was removed or forged. Pass the hash that "
-			 "the "
-			 "last 'rejoin sign' printed to --head.");
+		out_line("not proved  That no sign-off was removed or forged. "
+			 "Pass the hash that the last 'rejoin sign' printed to --head.");
 	if (v->sealed_later)
 		out_line("not proved  That nothing was changed before the later seal was made.");
 	out_line("not proved  When the drill ran. Its times come from the clock of the recording "
@@ -331,7 +327,7 @@ const struct opt_verb verb_verify = {
 		"study except its sign-offs: for these, also note the hash printed after the last "
 		"one, and pass it\n"
 		"to --head. The last lines say what was proved, and what was not.\n"
-		"If the study has gone on since you noted a value, verify says that it is genuine, "
+		"If the study has gone on since you noted a hash, verify says that it is genuine, "
 		"what it covers,\n"
 		"and what came later. The exit code is then 1.\n",
 	.example = "rejoin verify drill.sqlite\n"

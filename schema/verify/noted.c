@@ -54,11 +54,11 @@ static void add_growth(const struct noting *n, const char *detail, struct str *l
 		   STORE_INT(n_settings))
 		add_count(list, store_int(row, EARLIER_GROWTH_N),
 			  store_text(row, EARLIER_GROWTH_WHAT));
-	str_addf(
-		list, "%s%s", list->n ? ", " : "",
-		n->history->head
-			? "a new head"
-			: "no new head yet (it is still being recorded, or rejoin heal closes it)");
+	str_add(list, list->n ? ", " : "");
+	if (n->history->head)
+		str_add(list, "a new hash for the ticket");
+	else
+		str_add(list, "no new hash yet (the run goes on, or rejoin heal must close it)");
 }
 
 static void tell_changes(const struct noting *n, const char *detail, struct err *err)
@@ -109,15 +109,13 @@ static void tell_genuine(const struct noting *n, const char *subject,
 static void tell_unproved(struct verify *v, const char *hex)
 {
 	v->n_unproved++;
-	str_addf(
-		&v->noted,
-		"not proved  %s\n"
-		"            The recording names an earlier head for this value, but lacks what is "
-		"needed to compute it again.\n"
-		"            That is normal if rejoin before 1.5.0 continued the study, or if "
-		"merge "
-		"converted it. Verify a copy from that time.\n",
-		hex);
+	str_addf(&v->noted,
+		 "not proved  %s\n"
+		 "            The recording names this as an earlier hash, but lacks what is "
+		 "needed to compute it again.\n"
+		 "            That is normal if rejoin before 1.5.0 continued the study, "
+		 "or if merge converted it. Verify a copy from that time.\n",
+		 hex);
 }
 
 /* ---- values ---- */
@@ -189,7 +187,7 @@ static void take_earlier_signature(const struct noting *n, struct err *err)
 		if (!head->is_signed ||
 		    memcmp(head->key, n->v->options->public_key, SIGN_PUBLIC_SIZE) != 0)
 			continue;
-		tell_genuine(n, "your key's signature of an earlier head", head, 0, err);
+		tell_genuine(n, "your key's signature of an earlier hash", head, 0, err);
 		n->history->is_signed_earlier = true;
 		n->v->n_signed_earlier++;
 		return;
@@ -233,10 +231,8 @@ int verify_noted_rest(struct verify *v, struct err *err)
 		if (is_only_named(v, hex, err))
 			tell_unproved(v, hex);
 		else
-			verify_fail(
-				v, VERIFY_SEAL,
-				"no study has the head %s, or sign-offs that end with this link",
-				hex);
+			verify_fail(v, VERIFY_SEAL, "no study and no sign-off has the hash %s",
+				    hex);
 	}
 	return err->code;
 }

@@ -200,7 +200,7 @@ static void check_signature(struct study *s)
 	hash_hex(s->key, hex);
 	if (!sign_holds(s->key, text, sizeof text, s->signature))
 		verify_fail(s->v, VERIFY_SIGNATURE,
-			    "study %s: the signature does not belong to this head", s->name);
+			    "study %s: the signature does not belong to this hash", s->name);
 	else if (wanted && memcmp(wanted, s->key, SIGN_PUBLIC_SIZE) != 0)
 		verify_fail(s->v, VERIFY_SIGNATURE, "study %s is signed with another key: %s",
 			    s->name, hex);
@@ -240,12 +240,12 @@ static void check_sign_offs(struct study *s)
 			    s->name);
 	} else if (s->n_sign_offs) {
 		hash_hex(s->link, hex);
-		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, this value covers them all\n", hex,
+		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, this hash covers them all\n", hex,
 			 s->name, s->n_sign_offs);
 	}
 	if (s->n_other_heads)
 		str_addf(&s->v->notes,
-			 "note        study %s: %zu of %zu sign-offs refer to an earlier head, "
+			 "note        study %s: %zu of %zu sign-offs refer to an earlier hash, "
 			 "because the study was continued or converted after them\n",
 			 s->name, s->n_other_heads, s->n_sign_offs);
 }
@@ -320,7 +320,7 @@ static int check_end(struct study *s, struct err *err)
 	if (s->is_closed && check_head(s, err))
 		return err->code;
 	if (s->is_closed && interim != SEAL_INTERIM_NONE)
-		verify_fail(s->v, VERIFY_SEAL, "study %s has an interim seal beside its head",
+		verify_fail(s->v, VERIFY_SEAL, "study %s has an interim seal beside its final one",
 			    s->name);
 	if (!s->is_closed && interim != SEAL_INTERIM_BROKEN)
 		check_open(s, interim);

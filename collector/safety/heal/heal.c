@@ -96,7 +96,7 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 		return err->code;
 	}
 	if (was_signed)
-		log_warn("healing gives the study a new head, which its signature does not cover; "
+		log_warn("healing gives the study a new hash, which its signature does not cover; "
 			 "sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;

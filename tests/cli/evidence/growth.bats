@@ -67,7 +67,7 @@ forged() {
         "$(printf "$kept" "json_set(detail, '\$.n_trials', 2)")" "$(printf "$kept" "json_set(detail, '\$.n_steps', 'x')")" \
         "$(printf "$kept" "detail || '}'")"; do
         forged "$sql"
-        says 1 "no study has the head $head" verify f.sqlite --head "$head"
+        says 1 "no study and no sign-off has the hash $head" verify f.sqlite --head "$head"
         [[ $output != *genuine* ]]
     done
     # This is also how a study looks that an earlier release has continued.

@@ -82,7 +82,7 @@ for key, v in sorted(values.items()):
         rm -f longer.sqlite
         # shellcheck disable=SC2086
         run --separate-stderr rejoin-report merge longer.sqlite $order
-        [[ $stderr == *"is longer in a.sqlite (39 trials) than in shorter.sqlite (20); the longer copy is taken; keep shorter.sqlite, because only that file can prove its head" ]]
+        [[ $stderr == *"is longer in a.sqlite (39 trials) than in shorter.sqlite (20); the longer copy is taken; keep shorter.sqlite, because only that file can prove its hash for the ticket" ]]
         python3 "$cli/evidence/merge.py" longer.sqlite a.sqlite
     done
 

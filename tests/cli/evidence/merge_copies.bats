@@ -137,8 +137,8 @@ sql() {
     change_and_differ one.sqlite "UPDATE seal SET chain = x'00' WHERE trial_id = 9" "the copies differ in the seal of trial 9"
     change_and_differ one.sqlite "UPDATE seal SET sealed_utc_us = sealed_utc_us + 1 WHERE trial_id = 1" "the copies differ in the seal of trial 1"
     change_and_differ one.sqlite "DELETE FROM seal WHERE trial_id = 3" "the copies differ in the seal of trial 3"
-    change_and_differ one.sqlite "UPDATE study_seal SET head = zeroblob(32)" "the copies differ in the head"
-    change_and_differ one.sqlite "UPDATE study_seal SET closed_utc_us = closed_utc_us + 1" "the copies differ in the head"
+    change_and_differ one.sqlite "UPDATE study_seal SET head = zeroblob(32)" "the copies differ in the final seal"
+    change_and_differ one.sqlite "UPDATE study_seal SET closed_utc_us = closed_utc_us + 1" "the copies differ in the final seal"
     change_and_differ one.sqlite "UPDATE study_seal SET last_sign_off = zeroblob(32)" "the copies differ in the sign-offs"
     change_and_differ one.sqlite "UPDATE study_seal SET signature = zeroblob(64)" "the copies differ in the signature"
     cp twice.sqlite one.sqlite
@@ -168,15 +168,15 @@ sql() {
     # the head that was there was taken away, and nobody may put another one
     sqlite3 one.sqlite "DELETE FROM study_seal"
     cp plain.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (a head)"
+    taken "has more in two.sqlite than in one.sqlite (a final seal)"
     sqlite3 two.sqlite "UPDATE study_seal SET head = zeroblob(32)"
-    differ "two.sqlite has more (a head), but its seal is broken"
+    differ "two.sqlite has more (a final seal), but its seal is broken"
     # no seals at all, and seals of other rows
     cp plain.sqlite two.sqlite
     sqlite3 one.sqlite "DELETE FROM seal"
-    taken "has more in two.sqlite than in one.sqlite (seals, a head)"
+    taken "has more in two.sqlite than in one.sqlite (seals, a final seal)"
     sqlite3 two.sqlite "UPDATE seal SET hash = zeroblob(32) WHERE trial_id = 9"
-    differ "two.sqlite has more (seals, a head), but its seal is broken"
+    differ "two.sqlite has more (seals, a final seal), but its seal is broken"
     # a longer copy
     cp shorter.sqlite one.sqlite
     cp plain.sqlite two.sqlite

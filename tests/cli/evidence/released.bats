@@ -117,7 +117,7 @@ earlier_versions() {
     cp "$released/1.0.0.sqlite" a.sqlite
     rejoin sign a.sqlite --name 'B. Person' --decision rejected
     says 'nothing to heal' rejoin heal a.sqlite
-    says 'released: 2, this value covers them all' rejoin verify a.sqlite
+    says 'released: 2, this hash covers them all' rejoin verify a.sqlite
 
     cp "$released/0.1.0.sqlite" a.sqlite
     for verb in 'heal a.sqlite' 'sign a.sqlite --name B --comment no'; do

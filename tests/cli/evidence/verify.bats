@@ -139,7 +139,7 @@ loosely() {
     sqlite3 small.sqlite < trigger.sql
     again
     verify 0 'small.sqlite: holds' small.sqlite
-    verify 1 "no study has the head $head" small.sqlite --head "$head"
+    verify 1 "no study and no sign-off has the hash $head" small.sqlite --head "$head"
     verify 1 'study demo is not signed' small.sqlite --key seal.pub
 }
 
@@ -286,18 +286,18 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
             without_triggers "$change"
         fi
         verify 0 'small.sqlite: holds' small.sqlite --key seal.pub --head "$head"
-        verify 1 "no study has the head $link, or sign-offs that end with this link" small.sqlite --key seal.pub --head "$head" --head "$link"
+        verify 1 "no study and no sign-off has the hash $link" small.sqlite --key seal.pub --head "$head" --head "$link"
     done
     # one that was given before there was a head gets none that is not one
     cp whole.sqlite small.sqlite
     forge_sign_off "head = NULL"
-    verify 0 'refer to an earlier head' small.sqlite
+    verify 0 'refer to an earlier hash' small.sqlite
     without_triggers "UPDATE sign_off SET head = x'00' WHERE head IS NULL"
     verify 1 'a sign-off was altered' small.sqlite
     # that link is of the head as it was: a study that was sealed anew has another
     cp whole.sqlite small.sqlite
     again
-    verify 1 "no study has the head $link" small.sqlite --head "$link"
+    verify 1 "no study and no sign-off has the hash $link" small.sqlite --head "$link"
 }
 
 @test "a file without a study: what holds is nothing; a study that was removed is told by its head" {
@@ -311,13 +311,13 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     mapfile -t heads < <(values_of head)
     [ "${#heads[@]}" -eq 2 ]
     verify 0 'both.sqlite: holds' both.sqlite --head "${heads[0]}" --head "${heads[1]}"
-    verify 1 "no study has the head ${heads[1]}" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
+    verify 1 "no study and no sign-off has the hash ${heads[1]}" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
     # all rows of all tables deleted
     without_triggers "PRAGMA foreign_keys = OFF; $(sqlite3 small.sqlite "SELECT 'DELETE FROM ' || name || ';' FROM sqlite_schema WHERE type = 'table'")"
     verify 0 'seal        none: there is no study' small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: holds, but there is no study in it' ]]
     verify 1 'signature   DOES NOT HOLD: there is no study, so there is no signed one' small.sqlite --key seal.pub
-    verify 1 "no study has the head ${heads[0]}" small.sqlite --head "${heads[0]}"
+    verify 1 "no study and no sign-off has the hash ${heads[0]}" small.sqlite --head "${heads[0]}"
 }
 
 @test "an incident of one study's trial, under another study" {
