@@ -146,9 +146,11 @@ json_t *locate_ask_members(struct loop *loop, struct http *http, const char *url
 	json_t *members = json_object(), *node;
 	const char *id;
 
-	json_object_foreach (json_object_get(answer, "nodes"), id, node)
-		json_object_set(members, json_text_or_empty(node, "name"),
-				json_object_get(node, "ip"));
+	json_object_foreach (json_object_get(answer, "nodes"), id, node) {
+		const char *name = json_text_or_empty(node, "name");
+
+		json_object_set(members, name, json_object_get(node, "ip"));
+	}
 	return members;
 }
 
@@ -214,8 +216,10 @@ static void search_by_members(struct search *s)
 		json_object_del(members, *known);
 	if (json_object_size(members) != s->nameless.n)
 		return;
-	json_object_foreach (members, name, address)
-		search_for(s, s->nameless.v[next++], name);
+	json_object_foreach (members, name, address) {
+		search_for(s, s->nameless.v[next], name);
+		next++;
+	}
 }
 
 static bool any_may_have_moved(const struct plan *plan, const struct plan_cluster *cluster)

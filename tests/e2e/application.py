@@ -15,7 +15,8 @@ import time
 WRITES_PER_INDEX, WRITE_PAUSE_S, N_KEPT = 10, 0.2, 3
 
 login = base64.b64encode(f"{sys.argv[2]}:{os.environ['ES_PASSWORD']}".encode()).decode()
-link = http.client.HTTPSConnection("localhost", 9200, timeout=10, context=ssl.create_default_context(cafile=sys.argv[1]))
+tls = ssl.create_default_context(cafile=sys.argv[1])
+link = http.client.HTTPSConnection("localhost", 9200, timeout=10, context=tls)
 
 
 def ask(method, path, body=None):

@@ -2,6 +2,7 @@
 # Real nodes in containers on a bridge network, laid out like Elastic's compose file: TLS with a certificate for each
 # node's name, a password, and a published port only for es01. Its container setup ends and frees its address, so every
 # node that is restarted gets another one. An application uses the cluster all the time.
+# shellcheck disable=SC2154 # what common.bash sets
 bats_require_minimum_version 1.5.0
 load common
 load secured

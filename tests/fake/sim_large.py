@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """A cluster of hundreds or thousands of nodes, cheap enough to be polled beside the collector: sim_large.py FOLDER N
 
-Three nodes are master-eligible unless --eligible says otherwise (m1 is the master), and the others (d0001, ...) have the
-roles of real data nodes. Each has a loopback port of its own. It makes FOLDER, and ends when that is gone. FOLDER gets:
+Three nodes are master-eligible unless --eligible says otherwise (m1 is the master), and the others (d0001, ...) have
+the roles of real data nodes. Each has a loopback port of its own. It makes FOLDER, and ends when that is gone.
+FOLDER gets:
 
     node       the command for plans: node stop|start|pid NAME
     hosts      a line "NAME URL" for each node

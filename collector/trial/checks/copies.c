@@ -72,10 +72,12 @@ struct copies_change copies_compare(const json_t *before, const json_t *after)
 		const json_t *old_index = json_object_get(response_routed_indices(before), name);
 		const json_t *old_shards = json_object_get(old_index, "shards");
 
-		json_object_foreach (json_object_get(index, "shards"), number, copies)
-			compare_shard(&change, name,
-				      count_copies(json_object_get(old_shards, number)),
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
+			json_t *old_copies = json_object_get(old_shards, number);
+
+			compare_shard(&change, name, count_copies(old_copies),
 				      count_copies(copies));
+		}
 	}
 	return change;
 }
