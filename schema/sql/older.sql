@@ -23,7 +23,6 @@ CREATE TEMP VIEW cluster_state (trial_id, moment, health, copies_started, copies
 SELECT 0, '', '', 0, 0, 0, '' WHERE 0;
 CREATE TEMP TRIGGER cluster_state_is_dropped INSTEAD OF INSERT ON cluster_state BEGIN SELECT 1; END;
 CREATE TEMP VIEW interim_seal (study_id, n_incidents, hash) AS SELECT 0, 0, x'' WHERE 0;
-CREATE TEMP TRIGGER interim_seal_is_dropped INSTEAD OF INSERT ON interim_seal BEGIN SELECT 1; END;
 CREATE TEMP TRIGGER interim_seal_is_absent INSTEAD OF DELETE ON interim_seal BEGIN SELECT 1; END;
 
 -- name: read_0_1_0
