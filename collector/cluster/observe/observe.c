@@ -302,6 +302,9 @@ void observe_pace(struct observe *o, enum pace pace)
 void observe_begin(struct observe *o, int64_t base_us)
 {
 	int64_t idle_us = o->plan->poll.idle_us;
+	/* halfway to the next node's state poll */
+	int64_t first_health_us = base_us + idle_us / (2 * (int64_t)o->n);
+
 	track_free(o->track);
 	o->track = track_new(o->n, o->names);
 	/* otherwise the views of all earlier trials would pile up */
@@ -315,8 +318,7 @@ void observe_begin(struct observe *o, int64_t base_us)
 		memset(&o->nodes[i].tally, 0, sizeof o->nodes[i].tally);
 		o->nodes[i].failure = (struct observe_failure){0};
 	}
-	/* halfway to the next node's state poll */
-	pacer_start(o->health_pacer, o->track, base_us + idle_us / (2 * (int64_t)o->n), idle_us);
+	pacer_start(o->health_pacer, o->track, first_health_us, idle_us);
 	observe_pace(o, PACE_IDLE);
 	/* The gate waits for both answers of every node. */
 	pacer_hurry(o->state_pacer);
