@@ -132,6 +132,10 @@ static void print_proof(const struct verify *v)
 	if (v->n_by_link < v->n_studies)
 		out_line("not proved  That no sign-off was removed or forged. "
 			 "Pass the hash that the last 'rejoin sign' printed to --head.");
+	vec_for (study, &v->open_studies)
+		out_line("not proved  The end of study %s: it is still being recorded, or its run "
+			 "was killed. Then rejoin heal seals it.",
+			 study->name);
 	if (v->sealed_later)
 		out_line("not proved  That nothing was changed before the later seal was made.");
 	out_line("not proved  When the drill ran. Its times come from the clock of the recording "
@@ -179,11 +183,10 @@ static const char *reservation(const struct verify *v)
 	return v->sealed_later ? ", but it was sealed later, not by the run that recorded it" : "";
 }
 
-/* Returns false if a value or the key that the caller has noted is not that of the present state.
- */
-static bool is_as_noted(const struct verify *v)
+/* Returns true if every study is finished, and is in the state that the caller has noted. */
+static bool is_final(const struct verify *v)
 {
-	return !v->n_unproved && !v->n_earlier && !v->n_signed_earlier;
+	return !v->n_unproved && !v->n_earlier && !v->n_signed_earlier && !v->open_studies.n;
 }
 
 /* Prints the last line, and returns the exit code. Scripts learn from 0 that the study has not gone
@@ -193,12 +196,14 @@ static int print_verdict(const struct verify *v, const char *path)
 	if (!holds(v))
 		out_line("%s: DOES NOT HOLD", path);
 	else if (v->n_unproved)
-		out_line("%s: NOT PROVED; your value cannot be checked against this copy", path);
-	else if (!is_as_noted(v))
+		out_line("%s: NOT PROVED; your hash cannot be checked against this copy", path);
+	else if (v->n_earlier || v->n_signed_earlier)
 		out_line("%s: genuine, but more was recorded later", path);
+	else if (v->open_studies.n)
+		out_line("%s: not finished, so it has no final seal yet", path);
 	else
 		out_line("%s: holds%s", path, reservation(v));
-	return !holds(v) || !is_as_noted(v);
+	return !holds(v) || !is_final(v);
 }
 
 /* ---- checking a recording or an archive ---- */
@@ -228,7 +233,7 @@ static int print_uncompared(const struct archive_copy *copy, const struct verify
 		out_line("%s: NOT PROVED; verify it with the program that made it", path);
 		return 1;
 	}
-	if (!is_as_noted(v))
+	if (!is_final(v))
 		return print_verdict(v, path);
 	out_line("%s: the recording holds%s; its page and workbook are not proved, so make them "
 		 "again from it",

@@ -252,12 +252,12 @@ static void check_sign_offs(struct study *s)
 
 /* ---- a study without a head ---- */
 
-/* If the caller asks about an earlier state, a run that has not ended is only something that came
- * later. */
-static bool may_be_open(const struct study *s)
+/* A study that matches its interim seal is unfinished, not changed. If the caller asks about an
+ * earlier state, a run that has not ended is only something that came later. */
+static bool may_be_open(const struct study *s, enum seal_interim interim)
 {
-	return s->v->options->allows_open || s->history.is_noted_earlier ||
-	       s->history.is_signed_earlier;
+	return interim == SEAL_INTERIM_HOLDS || s->v->options->allows_open ||
+	       s->history.is_noted_earlier || s->history.is_signed_earlier;
 }
 
 static void check_open(struct study *s, enum seal_interim interim)
@@ -279,7 +279,7 @@ static void check_open(struct study *s, enum seal_interim interim)
 	else if (interim == SEAL_INTERIM_NONE && s->began_with_interim_seal && s->n_trials)
 		verify_fail(s->v, VERIFY_SEAL, "study %s is not sealed: its seal was removed",
 			    s->name);
-	else if (may_be_open(s))
+	else if (may_be_open(s, interim))
 		vec_push(&s->v->open_studies, open);
 	else if (s->is_open || open.is_interrupted)
 		verify_fail(
@@ -297,12 +297,12 @@ static void check_open(struct study *s, enum seal_interim interim)
 
 /* ---- the whole seal ---- */
 
-static bool misses_trial_seal(const struct study *s)
+static bool misses_trial_seal(const struct study *s, enum seal_interim interim)
 {
 	if (s->n_sealed == s->n_trials || s->v->options->depth == VERIFY_HEADS)
 		return false;
 	/* The last trials of an open study get their seals when it is closed. */
-	return s->is_closed || (s->n_sealed && !may_be_open(s));
+	return s->is_closed || (s->n_sealed && !may_be_open(s, interim));
 }
 
 static int check_end(struct study *s, struct err *err)
@@ -313,7 +313,7 @@ static int check_end(struct study *s, struct err *err)
 		return err->code;
 	if (!s->is_closed && interim == SEAL_INTERIM_BROKEN)
 		check_open(s, interim);
-	if (misses_trial_seal(s))
+	if (misses_trial_seal(s, interim))
 		verify_fail(s->v, VERIFY_SEAL,
 			    "trial %" PRId64 " (position %" PRId64 ") is not sealed",
 			    s->unsealed_id, s->unsealed_position);

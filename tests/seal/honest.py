@@ -144,8 +144,10 @@ def latest_values(path):
 
 
 def check_honest(history):
-    done = history.verify()
-    assert not ACCUSATION.search(history.printed + done.stdout), history.printed + done.stdout
+    done, alone = history.verify(), launder.rejoin("verify", history.db)
+    printed = history.printed + done.stdout + alone.stdout
+    assert not ACCUSATION.search(printed), printed
+    assert alone.returncode == (0 if latest_values(history.db) else 1), alone.stdout
     assert re.findall("^genuine +(.*)", done.stdout, re.M) == history.values, done.stdout + done.stderr
     assert done.returncode == (0 if set(history.values) <= latest_values(history.db) else 1), done.stdout
 
