@@ -138,8 +138,8 @@ static void print_proof(const struct verify *v)
 			 study->name);
 	if (v->sealed_later)
 		out_line("not proved  That nothing was changed before the later seal was made.");
-	out_line("not proved  When the drill ran. Its times come from the clock of the recording "
-		 "machine.");
+	out_line("not proved  When the drill ran, that the recording machine was honest, or who "
+		 "really signed off.");
 }
 
 /* A reader could take "holds" for "passed", so the drill's own result is shown, too. */
@@ -334,7 +334,9 @@ const struct opt_verb verb_verify = {
 		"to --head. The last lines say what was proved, and what was not.\n"
 		"If the study has gone on since you noted a hash, verify says that it is genuine, "
 		"what it covers,\n"
-		"and what came later. The exit code is then 1.\n",
+		"and what came later. The exit code is then 1, unless the run's hash is followed "
+		"only "
+		"by sign-offs.\n",
 	.example = "rejoin verify drill.sqlite\n"
 		   "rejoin verify drill.sqlite --key seal.pub\n",
 	.min_args = 1,
