@@ -64,8 +64,7 @@ const struct opt_verb verb_heal = {
 	.summary = "Undoes whatever an interrupted run left behind.",
 	.text = "Reads from the recording which nodes were stopped or cut off and not brought "
 		"back, and brings them back. It also removes the mark and the indices that a run "
-		"could "
-		"not. Running it twice does no harm.\n\n"
+		"could not. Running it twice does no harm.\n\n"
 		"If you have undone a fault yourself, heal sees that. If it cannot, or a node is "
 		"gone for good, record that with --done.\n\n"
 		"This runs commands stored in the recording. Unless your account recorded it on "

@@ -55,7 +55,7 @@ teardown() { cluster_end; }
     done
 }
 
-# bats test_tags=thorough
+# bats test_tags=slow
 @test "nodes that answer later than poll.timeout are neither dead nor moved, and the drill goes on" {
     cluster anomaly=late_answers phase=stop
     drill --set poll.timeout=100ms --set limits.rejoin=60s --set limits.gate=60s

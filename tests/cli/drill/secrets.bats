@@ -26,14 +26,14 @@ nowhere() {
     drill=(rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "hooks.at_end=echo https://ops:kiwi-1234@alerts.invalid/ >> $PWD/called")
     run "${drill[@]}"
     [ "$status" -eq 0 ]
-    "${drill[@]}" --resume
+    "${drill[@]}" --resume --set trials=2
     [ "$(grep -c ops:kiwi-1234@ called)" -eq 2 ]
     nowhere kiwi-1234
     [[ $(sqlite3 d.sqlite 'SELECT plan_json FROM study') == *'https://ops:***@alerts.invalid/'* ]]
     [ "$(sqlite3 d.sqlite 'SELECT plan_sha256 FROM study')  -" = "$(sqlite3 -newline '' d.sqlite 'SELECT plan_json FROM study' | sha256sum)" ]
 }
 
-# bats test_tags=thorough
+# bats test_tags=slow
 @test "a check's password is masked in a command of several lines, too" {
     python3 - "$sim/plan.yml" > plan.yml << 'END'
 import json, sys

@@ -99,7 +99,7 @@ forged() {
     python3 "$BATS_TEST_DIRNAME/../../seal/honest.py" "$sim" --seeds 1
 }
 
-# bats test_tags=thorough
+# bats test_tags=slow
 @test "the same with more seeds" {
     python3 "$BATS_TEST_DIRNAME/../../seal/honest.py" "$sim" --seeds 2-4
 }
