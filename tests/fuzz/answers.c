@@ -72,6 +72,11 @@ void http_call_set_url(struct http_call *call, const char *url)
 	(void)call, (void)url;
 }
 
+void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
+{
+	(void)call, (void)timeout_us;
+}
+
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
 {
 	(void)call, (void)method, (void)body;

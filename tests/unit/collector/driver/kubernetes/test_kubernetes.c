@@ -144,7 +144,8 @@ static void refuses(const char *expected)
 static void a_pod_that_does_not_answer_is_found_by_its_name(void **state)
 {
 	mem_auto char *moved = pod(1, "u9", "\"10.9.0.9\"", "", RUNNING, 0);
-	const struct plan_host host = {.url = "http://10.9.0.1:9200", .name = "es-1"};
+	char url[] = "http://10.9.0.1:9200", name[] = "es-1";
+	const struct plan_host host = {.url = url, .name = name};
 	plan_texts addresses = {0};
 
 	(void)state;
