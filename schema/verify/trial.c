@@ -259,10 +259,11 @@ static void compare_metric(struct row_comparison *c, const struct store_row *row
 
 	c->n++;
 	c->n_known += !value || metric_is_known_to(value->metric, c->t->tool_version);
+	/* A time may be negative, so -1 does not stand for NULL here. */
 	if (!value || store_int(row, VERIFY_METRICS_LO_US) != value->lo_us ||
 	    store_int(row, VERIFY_METRICS_CENSORED) != value->censored ||
-	    (value->censored == 1 ? !store_is_null(row, VERIFY_METRICS_HI_US)
-				  : !same_int(row, VERIFY_METRICS_HI_US, value->hi_us)))
+	    store_int_or(row, VERIFY_METRICS_HI_US, TRACK_NEVER) !=
+		    (value->censored == CENSORED_RIGHT ? TRACK_NEVER : value->hi_us))
 		differ(c, "the metric ", metric);
 }
 

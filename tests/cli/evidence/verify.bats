@@ -152,6 +152,16 @@ probes_forged() {
     verify 1 "$1" small.sqlite
 }
 
+@test "a time of exactly -1 microsecond holds" {
+    # The stop returns 1 µs after the first survivor has shown that it lost the master.
+    shift_us=$(sqlite3 small.sqlite "SELECT hi_us + 1 FROM metric WHERE trial_id = 1 AND metric = 'detection' AND origin = 'fault_done'")
+    sqlite3 small.sqlite "UPDATE step SET done_us = done_us + $shift_us WHERE trial_id = 1 AND action = 'stop';
+        UPDATE metric SET lo_us = lo_us - $shift_us, hi_us = hi_us - $shift_us WHERE trial_id = 1 AND origin = 'fault_done'"
+    again
+    [ "$(sqlite3 small.sqlite 'SELECT count(*) FROM metric WHERE hi_us = -1')" -ge 1 ]
+    verify 0 'small.sqlite: holds' small.sqlite
+}
+
 @test "searches, alerts and checks are sealed, their counts add up, and their metrics are derived again" {
     sqlite3 small.sqlite "UPDATE session SET tool_version = '1.4.0'"
     python3 "$seal/reseal.py" small.sqlite
