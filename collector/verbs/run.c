@@ -8,6 +8,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+enum { FIRST_SCHEMA_WITH_RESULT_ON_STDOUT = 3 };
+
 int (*verb_run_result)(const char *path, size_t columns, struct str *ret_text, struct err *err);
 
 struct run_args {
@@ -103,7 +105,6 @@ static void print_result(const char *db)
 	log_info("%s", "");
 }
 
-/* With --progress json, standard output has nothing but JSON. */
 static void log_result(const char *db)
 {
 	str_auto struct str text = STR_INIT;
@@ -118,6 +119,15 @@ static void log_result(const char *db)
 	}
 }
 
+static bool result_goes_to_stdout(const struct plan *plan, const struct setup_options *recording)
+{
+	/* Standard output then has nothing but JSON. */
+	if (recording->json_progress)
+		return false;
+	/* Scripts that were written for older plans expect nothing there. */
+	return plan->schema >= FIRST_SCHEMA_WITH_RESULT_ON_STDOUT || out_columns() > 0;
+}
+
 static int run_drill(struct run_args *args, struct setup_options *recording, struct err *err)
 {
 	struct survey found = {0};
@@ -129,8 +139,11 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 	if (!args->plan)
 		survey_for_run(&args->adhoc, &found, err);
 	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
-	    plan_can_run(plan, err) == 0)
+	    plan_can_run(plan, err) == 0) {
+		recording->show_result =
+			result_goes_to_stdout(plan, recording) ? print_result : log_result;
 		code = setup_and_record(plan, recording, err);
+	}
 	contact_explain(&args->contact, plan, err);
 	plan_free(plan);
 	survey_done(&found);
@@ -177,7 +190,6 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code)
 		code = contact_apply(&args.contact, &args.adhoc, err);
 	recording.json_progress = strcmp(args.progress, "json") == 0;
-	recording.show_result = recording.json_progress ? log_result : print_result;
 	if (!code)
 		code = run_drill(&args, &recording, err);
 	contact_done(&args.contact);

@@ -19,11 +19,20 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
-    drill -q > said 2>&1
+    drill --set schema=3 -q > said 2>&1
     [ ! -s said ]
-    drill --resume --set trials=2 > result
+    drill --set schema=3 --resume --set trials=2 > result
     [ "$(head -n 1 result)" = "$(headline)" ]
     grep -F 'Both trials recovered' result
+}
+
+@test "a plan of schema 2 leaves standard output empty, unless that is a terminal" {
+    drill --set schema=2 > result 2> said
+    [ ! -s result ]
+    grep -xF "$(headline)" said
+    python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 200 sh -c '"$@" 2> /dev/null' sh \
+        rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set schema=2 --resume > screen
+    grep -F "$(headline)" screen
 }
 
 @test "with --progress json, standard output stays JSON" {
@@ -33,7 +42,7 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
 }
 
 @test "a result that cannot be written does not fail the drill" {
-    drill > /dev/full 2> said
+    drill --set schema=3 > /dev/full 2> said
     grep -F 'warning: cannot write to standard output' said
     grep -x 'recorded 1 trial in drill.sqlite' said
 }
