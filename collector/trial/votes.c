@@ -52,7 +52,7 @@ void votes_compare(struct trial *t)
 	int master = track_master(track);
 	json_auto_t *before_trial = NULL, *before_drill = NULL;
 	vec_auto layout_names before = {0}, now = {0};
-	struct err unknown = ERR_INIT; /* the sentence then says that the zones are not known */
+	struct err ask_err = ERR_INIT;
 	struct layout layout = {0};
 
 	if (!t->losses.n || master < 0)
@@ -70,7 +70,9 @@ void votes_compare(struct trial *t)
 	}
 	/* Nodes that rejoin has made have no zones but those of the plan. */
 	if (!trial_owns_nodes(t) || t->session->plan->zones.nodes.n)
-		layout_ask(t->session, master, LAYOUT_VOTES, &layout, &unknown);
+		layout_ask(t->session, master, LAYOUT_VOTES, &layout, &ask_err);
 	t->votes.endangers_zone = zone_loss_describe_move(&layout, &before, &now, &t->votes.moved);
+	if (ask_err.code)
+		str_add(&t->votes.moved, "; rejoin could not ask what that means for zones");
 	layout_done(&layout);
 }

@@ -45,9 +45,9 @@ void zone_loss_describe_votes(const struct zone_loss *loss, struct str *text);
 bool zone_loss_is_refused(const struct zone_loss *loss, const struct plan *plan,
 			  struct str *ret_why);
 
-/* Adds which votes have moved since `before`, and what follows for the zones. The layout gets the
- * voters `now`; it has no nodes if the cluster could not be asked. Returns true if the loss of a
- * zone would leave no master now, although one would have stayed before. */
+/* Adds which votes have moved since `before`, and what follows for the zones, if any. The layout
+ * gets the voters `now`; it has no nodes if the cluster could not be asked. Returns true if the
+ * loss of a zone would leave no master now, although one would have stayed before. */
 bool zone_loss_describe_move(struct layout *layout, const layout_names *before,
 			     const layout_names *now, struct str *text);
 

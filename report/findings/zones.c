@@ -1,7 +1,6 @@
 /* zones: findings about the zones that a drill took, and about the votes that it moved. */
 #include "report/findings/writer.h"
 #include "report/out/phrase.h"
-#include <ctype.h>
 #include <inttypes.h>
 
 enum { MAX_ZONES_NAMED = 6 }; /* in a sentence */
@@ -173,21 +172,27 @@ static void keep_if_last(last_moves *moves, struct last_move move)
 	vec_push(moves, move);
 }
 
-static struct finding describe_move(const struct model *model, const struct last_move *move)
+static bool endangers_zone(const struct last_move *move)
 {
-	const char *detail = move->incident->detail;
-	size_t cluster = move->arm->cluster;
-	struct finding finding = {
-		.severity = FINDING_FACT,
-		.kind = FINDING_RESULT,
-		.text = textf("%c%s.", toupper((unsigned char)detail[0]), detail + 1)};
+	return incident_is(move->incident->kind, INCIDENT_ZONE_AT_RISK);
+}
 
-	if (incident_is(move->incident->kind, INCIDENT_ZONE_AT_RISK))
-		finding.severity = FINDING_CAUTION;
-	else if (cluster != MODEL_NO_CLUSTER &&
-		 str_same(model->clusters.v[cluster].driver, "local"))
-		finding.kind = FINDING_OTHER; /* that cluster has ended with the run */
-	return finding;
+/* Votes move whenever a voter restarts. That matters only if it has put a zone at risk, or if the
+ * cluster outlives the drill. */
+static bool is_worth_a_finding(const struct model *model, const struct last_move *move)
+{
+	size_t cluster = move->arm->cluster;
+
+	if (endangers_zone(move) || cluster == MODEL_NO_CLUSTER)
+		return true;
+	return !str_same(model->clusters.v[cluster].driver, "local");
+}
+
+static struct finding describe_move(const struct last_move *move)
+{
+	return (struct finding){.severity = endangers_zone(move) ? FINDING_CAUTION : FINDING_FACT,
+				.kind = FINDING_RESULT,
+				.text = textf("%s.", writer_upper_first(move->incident->detail))};
 }
 
 static void say_moved_votes(const struct model *model, zone_findings *found)
@@ -204,7 +209,8 @@ static void say_moved_votes(const struct model *model, zone_findings *found)
 				keep_if_last(&moves, move);
 		}
 	vec_for (move, &moves)
-		add_finding(model, move->arm, describe_move(model, move), found);
+		if (is_worth_a_finding(model, move))
+			add_finding(model, move->arm, describe_move(move), found);
 }
 
 /* ---- their place among the findings ---------------------------------------------------------- */
@@ -234,10 +240,6 @@ void zones_add_findings(const struct recording *recording, struct findings *find
 	say_zones_taken(recording, &found);
 	/* A brief report shows only the first findings, and "Passed" must not stand without these.
 	 */
-	vec_for (finding, &found) {
-		if (finding->kind == FINDING_RESULT)
-			insert_finding(findings, next++, *finding);
-		else
-			keep_push(&findings->all, *finding);
-	}
+	vec_for (finding, &found)
+		insert_finding(findings, next++, *finding);
 }

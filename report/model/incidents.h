@@ -19,5 +19,7 @@ int incidents_load(struct model *model, struct store *store, struct err *err);
 bool incident_is_of_missed_polls(const char *kind);
 /* The same, or polls of a quiet cluster were not kept. */
 bool incident_is_of_polls(const char *kind);
+/* The same, or a vote has moved without harm. Nearly every trial may have these. */
+bool incident_is_routine(const char *kind);
 
 #endif

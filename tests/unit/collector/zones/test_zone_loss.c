@@ -137,7 +137,7 @@ static void a_moved_vote_is_not_called_safe_without_its_zone(void **state)
 	const struct plan plan = {0};
 	struct layout layout = {0};
 
-	expect_move(&layout, "n4", unknown);
+	expect_move(&layout, "n4", "the vote of n3 has moved to n4"); /* it has no zones */
 	layout_init(&layout, &plan, (struct layout_responses){.state = parse(text)});
 	expect_move(&layout, "n4", unknown);
 	expect_move(&layout, "n3", "the votes have moved, and are back with n1, n2 and n3");
