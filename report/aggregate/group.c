@@ -9,11 +9,13 @@ static void add_factor(struct grouping *grouping, const char *name)
 		keep_push(&grouping->names, name);
 }
 
-/* An arm that has not run yet has no cluster. That must not make product or version vary. */
-static bool is_open(const struct model_arm *arm, const char *name)
+/* An arm has no product and no version until its nodes have responded. That must not make these
+ * factors vary. */
+static bool is_open(const struct model *model, const struct model_arm *arm, const char *name)
 {
-	return arm->cluster == MODEL_NO_CLUSTER &&
-	       (strcmp(name, "product") == 0 || strcmp(name, "version") == 0);
+	if (strcmp(name, "product") != 0 && strcmp(name, "version") != 0)
+		return false;
+	return arm->cluster == MODEL_NO_CLUSTER || !model->clusters.v[arm->cluster].version;
 }
 
 static bool varies(const struct model *model, const char *name)
@@ -24,7 +26,7 @@ static bool varies(const struct model *model, const char *name)
 	vec_each (arm, &model->arms) {
 		json_t *a, *b;
 
-		if (is_open(arm, name))
+		if (is_open(model, arm, name))
 			continue;
 		first = first ? first : arm;
 		a = model_level(model, first, name);

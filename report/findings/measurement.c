@@ -1,5 +1,4 @@
 /* measurement: what a reader must know about how the times were taken, and how exact they are. */
-#include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/model/incidents.h"
 #include <inttypes.h>
@@ -152,8 +151,6 @@ static const struct estimate *lasting_times_of(const struct finding_writer *w,
 static void say_trials_needed(struct finding_writer *w)
 {
 	size_t fewest = SIZE_MAX, n_for_p95 = stats_interval_needs(0.95, ESTIMATE_CONFIDENCE);
-	const char *text = textf(
-		"A 95th percentile with an interval needs %zu trials of each set-up", n_for_p95);
 
 	/* Nobody can plan more events of a watch. */
 	if (model_is_watched(w->model))
@@ -172,11 +169,10 @@ static void say_trials_needed(struct finding_writer *w)
 		if (!answer_has_set_ups(&w->to->answer))
 			add_fact(w, FINDING_MEASUREMENT,
 				 "A median needs at least %d trials of each set-up.", STATS_FEW);
-	} else if (w->model->studies.n == 1) {
-		writer_propose(w, FINDING_MEASUREMENT, proposal_resume(w->r, 0, n_for_p95),
-			       "%s:", text);
 	} else {
-		add_fact(w, FINDING_MEASUREMENT, "%s.", text);
+		add_fact(w, FINDING_MEASUREMENT,
+			 "A 95th percentile with an interval needs %zu trials of each set-up.",
+			 n_for_p95);
 	}
 }
 

@@ -62,9 +62,10 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	/* What went wrong comes first, the worst at the top; then more trials; then the sign-off.
 	 */
 	if (o->n_lost_writes)
-		add_fact(w, FINDING_NEXT,
-			 "Next: find out why acknowledged writes were lost before you rely on "
-			 "this cluster.");
+		writer_propose(
+			w, FINDING_NEXT, NULL,
+			"Next: find out why acknowledged writes were lost before you rely on "
+			"this cluster.");
 	else if (trial)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin page %s --trial %" PRId64, path, trial),
@@ -77,16 +78,17 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
 			       "Next, to see searches, alerts and checks on the timeline:");
 	else if (o->n_missed || o->gate.n_of[GATE_FAIL])
-		add_fact(w, FINDING_NEXT,
-			 "Next: look at the slowest trials, change something, and repeat the "
-			 "drill.");
+		writer_propose(w, FINDING_NEXT, NULL,
+			       "Next: look at the slowest trials, change something, and repeat the "
+			       "drill.");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
 			       "Next, drill again to compare the set-ups:");
 	else if (answer_lacks_turns(&w->to->answer))
-		add_fact(w, FINDING_NEXT,
-			 "Next: to compare the set-ups, let them take turns in a new drill with "
-			 "order.interleave: true.");
+		writer_propose(
+			w, FINDING_NEXT, NULL,
+			"Next: to compare the set-ups, let them take turns in a new drill with "
+			"order.interleave: true.");
 	else if (o->fewest < STATS_FEW && !model_is_watched(w->model))
 		propose_more_trials(w);
 	else if (is_ready_to_sign(o))
@@ -95,17 +97,9 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "Next, if you accept the result:");
 }
 
-static bool has_next_step(const struct finding_writer *w)
-{
-	vec_for (finding, &w->to->all)
-		if (finding->kind == FINDING_NEXT)
-			return true;
-	return false;
-}
-
 void next_step_add_objective(struct finding_writer *w, const struct outcomes *o)
 {
-	if (o->has_objective || w->open_items.all.n || has_next_step(w))
+	if (o->has_objective || w->open_items.all.n)
 		return;
 	/* A watch has nothing to pass, and a longest time that is not known cannot be tested. */
 	if (model_is_watched(w->model) || !traits_slowest_group(w->r, METRIC_LASTING))

@@ -91,6 +91,7 @@ static void say_two_masters(struct finding_writer *w)
 			    n, plural(n), phrase_time(longest_s));
 }
 
+/* Gives one count. The table of elections splits it by kind. */
 static void say_contested(struct finding_writer *w)
 {
 	size_t n[N_ELECTIONS] = {0}, n_all = 0, n_contested = 0;
@@ -102,14 +103,11 @@ static void say_contested(struct finding_writer *w)
 			group_count_elections(w->model, group, n);
 		}
 	if (n[ELECTION_SECOND])
-		add_caution(w, FINDING_OTHER,
-			    "In %zu of %zu elections, the first new master did not last.",
-			    n[ELECTION_SECOND], n_all);
-	if (n[ELECTION_DEPOSED])
-		add_fact(w, FINDING_OTHER,
-			 "In %zu of %zu elections, the first winner lost the role before any node "
-			 "followed it.",
-			 n[ELECTION_DEPOSED], n_all);
+		add_caution(
+			w, FINDING_OTHER,
+			"%zu of %zu elections needed more than one new term; in %zu of them, the "
+			"first new master did not last.",
+			n_contested, n_all, n[ELECTION_SECOND]);
 	else if (n_contested)
 		add_fact(w, FINDING_OTHER, "%zu of %zu elections needed more than one new term.",
 			 n_contested, n_all);

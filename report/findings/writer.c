@@ -20,6 +20,9 @@ void writer_propose(struct finding_writer *w, enum finding_kind kind, const char
 	struct finding finding = {.severity = FINDING_FACT, .kind = kind, .command = command};
 	va_list args;
 
+	if (w->has_next_step)
+		return;
+	w->has_next_step = true;
 	va_start(args, fmt);
 	finding.text = keep(mem_vprintf(fmt, args));
 	va_end(args);

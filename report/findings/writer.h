@@ -13,6 +13,7 @@ struct finding_writer {
 	const struct grouping *grouping;
 	struct open_items open_items;
 	struct findings *to;
+	bool has_next_step;
 };
 
 /* Adds a finding. Its kind decides where a report shows it. */
@@ -20,7 +21,8 @@ void writer_add(struct finding_writer *w, enum finding_kind kind, enum finding_s
 		const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 #define add_fact(w, kind, ...) writer_add(w, kind, FINDING_FACT, __VA_ARGS__)
 #define add_caution(w, kind, ...) writer_add(w, kind, FINDING_CAUTION, __VA_ARGS__)
-/* Adds a fact that proposes a command. The text ends with a colon. */
+/* Adds the next step, unless there is one already, so propose the most urgent one first. If it has
+ * a command, the text ends with a colon. */
 void writer_propose(struct finding_writer *w, enum finding_kind kind, const char *command,
 		    const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 /* Adds "In 3 trials, WHAT." unless n is 0. */
@@ -37,7 +39,6 @@ const char *writer_lower_first(const char *text);
 
 struct outcomes {
 	size_t n, n_recovered;
-	size_t n_no_reelection, n_no_rejoin;
 	size_t n_unmeasured;
 	size_t n_disturbed, n_not_begun; /* both are among n_unmeasured */
 	size_t n_failed_warmups;
@@ -56,6 +57,12 @@ struct outcomes outcomes_count(const struct finding_writer *w);
 /* Adds the findings that explain the verdict, and those about clients and the loss of several
  * nodes. */
 void outcomes_add_findings(struct finding_writer *w, const struct outcomes *o);
+
+/* ---- limits.c -------------------------------------------------------------------------------- */
+
+/* Adds the trials that ended without a new master or without their node. Gives the time and the
+ * limit of those that ran out of time. */
+void limits_add_findings(struct finding_writer *w);
 
 /* ---- verdict.c ------------------------------------------------------------------------------- */
 

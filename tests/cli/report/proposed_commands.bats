@@ -23,19 +23,17 @@ for f in json.load(sys.stdin)["findings"]:
     print("! " * (f["severity"] == "caution") + f["text"])'
 }
 
-# follow [N]: runs each command that the summary proposes, or the first N, with the consent that a user gives on a terminal
+# follow: runs the one command that the summary proposes, with the consent that a user gives on a terminal
 follow() {
-    local command commands
-    commands=$(rejoin summary d.sqlite --format json | python3 -c 'import json, sys
-print(*(f["command"] for f in json.load(sys.stdin)["findings"] if "command" in f), sep="\n")' | head -n "${1:-9}")
-    [ -n "$commands" ]
-    while IFS= read -r command; do
-        echo "\$ $command"
-        # in the terminal it stands alone on its line, whatever its length
-        rejoin summary d.sqlite | grep -qxF -- "      $command"
-        [[ $command != "rejoin run "* ]] || command+=" --yes"
-        eval "$command" < /dev/null
-    done <<< "$commands"
+    local command
+    command=$(rejoin summary d.sqlite --format json | python3 -c 'import json, sys
+[command] = [f["command"] for f in json.load(sys.stdin)["findings"] if "command" in f]
+print(command)')
+    echo "\$ $command"
+    # in the terminal it stands alone on its line, whatever its length
+    rejoin summary d.sqlite | grep -qxF -- "      $command"
+    [[ $command != "rejoin run "* ]] || command+=" --yes"
+    eval "$command" < /dev/null
 }
 
 # gate CODE: of what all trials meet
@@ -64,6 +62,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     follow
     all_up
     [ "$(gauge rejoin_nodes_left_down)" = 0 ]
+    follow # only now does it propose to go on
     sentences | grep "every node came back"
     gate 0
 }
@@ -147,7 +146,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     sentences > said
     cat said
     [[ $(sed -n 1p said) == "Passed: all 6 trials recovered, and every node came back." ]]
-    USER=tester follow 1
+    USER=tester follow
     [ "$(sqlite3 d.sqlite "SELECT name || ': ' || decision FROM sign_off")" = "tester: accepted" ]
 }
 
@@ -178,7 +177,8 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     cat said
     [ "$(sed -n 1p said)" = "! n1 may have been left stopped." ]
     gate 1
-    follow
+    follow # heals
+    follow # goes on
     gate 0
 }
 
