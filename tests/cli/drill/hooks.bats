@@ -76,3 +76,17 @@ END
     grep -q '  n2 .*master: n[13]' <<< "$output"
     grep -q '  last: master 0.* s, about 0m' <<< "$output"
 }
+
+@test "a node that is slow to boot is shown as booting, and the result has its time and the limit" {
+    # The start command returns at once, and the node comes up when the test lets it.
+    mkfifo go
+    local start="(read -r line < $PWD/go; $BATS_TEST_DIRNAME/../../fake/sim_service $sim start {node}) > /dev/null 2>&1 &"
+    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 200 rejoin run "$sim/plan.yml" --yes \
+        --db d.sqlite --set limits.rejoin=1s --set "cluster.command.start=[sh, -c, '$start']" > screen 3>&- &
+    pid=$!
+    wait_for grep -qaE '  n1 +booting +for ([2-9]|[0-9]{2})\.' screen
+    echo > go
+    wait "$pid" || true
+    grep -aE 'In 1 trial, the node came back, but only after [0-9.]+ s; limits.rejoin is 1 s\.' screen
+    [ "$(sed -n '/waiting for the node to rejoin/,$p' screen | grep -ac 'stopped by rejoin')" -eq 0 ]
+}
