@@ -1,31 +1,41 @@
 #include "report/aggregate/phases.h"
+#include <math.h>
 
 /* clang-format off */
 const struct phase phases[N_PHASES] = {
-	{"detection",       "from the fault until the first survivor no longer shows the old master", "detection",       -1,                METRIC_DETECTION},
-	{"voting",          "then until the first survivor shows the new master",                     "election",        METRIC_DETECTION,  METRIC_REELECTION},
-	{"announcing",      "then until the last survivor shows it",                                  "agreement",       METRIC_REELECTION, METRIC_AGREEMENT},
-	{"second election", "then until the master that lasts, if that is another one",               "second election", METRIC_AGREEMENT,  METRIC_LASTING},
-	{"first change",    "then until the cluster works again; below 0 if it did so earlier",       NULL,              METRIC_LASTING,    METRIC_USABLE},
-	{"boot",            "from the start command until the node first responds",                   "boot",            -1,                METRIC_BOOT},
-	{"admission",       "then until the first survivor lists it as a new process",                "rejoin",          METRIC_BOOT,       METRIC_REJOIN},
-	{"catching up",     "then until voters and health are as before the fault",                   "redundancy",      METRIC_REJOIN,     METRIC_REDUNDANCY},
+	{"detection",       "from the fault until the first survivor no longer shows the old master", "detection",       -1,                METRIC_DETECTION,  -1},
+	{"voting",          "then until the first survivor shows the new master",                     "election",        METRIC_DETECTION,  METRIC_REELECTION, -1},
+	{"announcing",      "then until the last survivor shows it",                                  "agreement",       METRIC_REELECTION, METRIC_AGREEMENT,  -1},
+	{"second election", "then until the master that lasts, if that is another one",               "second election", METRIC_AGREEMENT,  METRIC_LASTING,    -1},
+	{"first change",    "then until the cluster works again; 0 if it does so already",            NULL,              METRIC_LASTING,    METRIC_USABLE,     -1},
+	/* By default, a node opens its HTTP port only after it has joined. */
+	{"boot",            "from the start command until the node responds or a survivor lists it",  "boot",            -1,                METRIC_BOOT,       METRIC_REJOIN},
+	{"admission",       "then until a survivor lists it as a new process; 0 if one does already", "rejoin",          METRIC_BOOT,       METRIC_REJOIN,     -1},
+	{"catching up",     "then until voters and health are as before the fault",                   "redundancy",      METRIC_REJOIN,     METRIC_REDUNDANCY, -1},
 };
 /* clang-format on */
+
+/* Returns NaN if the trial did not reach the metric, or if that is -1. */
+static double reached_s(const struct model_trial *trial, int metric)
+{
+	const struct model_value *value = metric < 0 ? NULL : model_counted(trial, metric);
+
+	return value && value->censored <= 0 ? model_value_s(value) : NAN;
+}
 
 void phases_collect(const struct model *model, const struct group *group, const struct phase *phase,
 		    group_values *ret)
 {
 	ret->n = 0;
 	for (size_t i = 0; i < group->trials.n; i++) {
-		const struct model_trial *t = &model->trials.v[group->trials.v[i]];
-		const struct model_value *to = model_counted(t, phase->to);
-		const struct model_value *from =
-			phase->from < 0 ? to : model_counted(t, phase->from);
+		const struct model_trial *trial = &model->trials.v[group->trials.v[i]];
+		double from_s = phase->from < 0 ? 0 : reached_s(trial, phase->from);
+		double to_s = reached_s(trial, phase->to);
 
-		if (!to || to->censored > 0 || !from || from->censored > 0)
+		if (isnan(from_s) || isnan(to_s))
 			continue;
-		vec_push(ret, model_value_s(to) - (phase->from < 0 ? 0 : model_value_s(from)));
+		to_s = fmin(to_s, reached_s(trial, phase->or_to));
+		vec_push(ret, fmax(0, to_s - from_s));
 	}
 	stats_sort(ret->v, ret->n);
 }

@@ -1,5 +1,6 @@
 /* phases: where the time of a failover goes. A phase is the difference of two metrics of one trial,
- * so the medians of the phases need not add up to the median of the whole. Pure functions. */
+ * or 0 if its end came first. The medians of the phases need not add up to the median of the whole.
+ * Pure functions. */
 #ifndef REJOIN_REPORT_AGGREGATE_PHASES_H
 #define REJOIN_REPORT_AGGREGATE_PHASES_H
 
@@ -10,6 +11,7 @@ struct phase {
 	const char
 		*old_name; /* until 1.2.0; some were also the names of metrics. NULL: it is newer */
 	int from, to;	   /* metrics; from -1: the phase begins at the origin of to */
+	int or_to;	   /* a metric that ends the phase if it comes before to; -1: none */
 };
 
 /* The first N_PHASES_OUTAGE follow the fault, the others the restart of the node. */
