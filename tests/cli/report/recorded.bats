@@ -75,13 +75,68 @@ setup() {
     grep -F 'The compared trials ran at different times' said.txt
 }
 
-@test "the study of 3, 4 and 5 states what its recordings say" {
-    local study=data/studies/three-four-five name mean error shift_s lo hi
-    for name in resized anew; do
-        xz -dc "$study/recordings/$name.sqlite.xz" > "$BATS_TEST_TMPDIR/$name.sqlite"
-        IFS='|' read -r _ _ mean error < <(sqlite3 "$BATS_TEST_TMPDIR/$name.sqlite" < "$study/first-change.sql" | tail -n 1)
-        grep -F "| $mean ± $error |" "$study/README.md"
-        read -r shift_s lo hi < <(rejoin summary "$BATS_TEST_TMPDIR/$name.sqlite" | awk '/^5 master-eligible  / { print $8, $9, $11; exit }')
-        grep -F "$(printf '| %+.2f (%+.2f to %+.2f) |' "$shift_s" "$lo" "$hi")" "$study/README.md"
+# unpack STUDY NAME...: sets db to a published recording, or to the merge of several
+unpack() {
+    local name files=()
+    for name in "${@:2}"; do
+        files+=("$BATS_TEST_TMPDIR/$name.sqlite")
+        xz -dc "data/studies/$1/recordings/$name.sqlite.xz" > "${files[-1]}"
     done
+    db=${files[0]}
+    ((${#files[@]} > 1)) || return 0
+    db=$BATS_TEST_TMPDIR/$1.sqlite
+    rejoin merge --quiet "$db" "${files[@]}"
+}
+
+# study_has NAME: the rows of the study's two tables that begin with NAME say what $db says of 5 against 3
+study_has() {
+    local study=data/studies/three-four-five rows mean error counts
+    rows=$(grep -F "| $1" "$study/README.md")
+    rejoin summary "$db" --by size --format json | python3 -c 'import json, sys
+found = json.load(sys.stdin)["answer"]["set_ups"][-1]["differences"]
+for metric, digits in ("usable", 2), ("rejoin", 1):
+    text = "| {shift:+.{d}f} ({shift_lo:+.{d}f} to {shift_hi:+.{d}f}) |".format(d=digits, **found[metric])
+    assert text in sys.argv[1], text' "$rows"
+    IFS='|' read -r _ _ mean error < <(sqlite3 "$db" < "$study/first-change.sql" | tail -n 1)
+    grep -F "| $mean ± $error |" <<< "$rows"
+    counts=$(votes_first)
+    grep -F "$counts" <<< "$rows"
+}
+
+# votes_first: the cells for three nodes, and for more
+votes_first() {
+    sqlite3 "$db" < data/studies/three-four-five/votes-first.sql |
+        awk -F '|' '{ n[$1 > 3] += $2; k[$1 > 3] += $3 } END { printf "| %d of %d | %d of %d |", k[0], n[0], k[1], n[1] }'
+}
+
+@test "the study of 3, 4 and 5 states what its recordings say" {
+    unpack three-four-five resized
+    study_has "\`resized\`"
+    unpack three-four-five anew
+    study_has "\`anew\`"
+    unpack failures elections-back-off elections-duration elections-initial
+    study_has "[\`elections-*\`]"
+    unpack state indices fields copies
+    grep -F "| [\`state\`]" data/studies/three-four-five/README.md | grep -F "$(votes_first)"
+}
+
+@test "the study of 3, 4 and 5 has no zones, one count of elections and one next step" {
+    unpack three-four-five resized
+    cd "$BATS_TEST_TMPDIR"
+    rejoin summary "$db" --format json | python3 -c 'import json, sys
+findings = json.load(sys.stdin)["findings"]
+assert sum(" elections" in f["text"] for f in findings) == 1, findings
+assert sum("command" in f or f["text"].startswith("Next") for f in findings) <= 1, findings'
+    rejoin summary "$db" --full > full.txt
+    rejoin workbook "$db" -o study.xlsx
+    python3 -m zipfile -e study.xlsx sheets
+    [ "$(cat full.txt sheets/xl/sharedStrings.xml sheets/xl/worksheets/*.xml | grep -c 'all zones\|measurement: vote')" -eq 0 ]
+}
+
+@test "a node that was listed before it responded has no negative phase" {
+    unpack alerts no-replica
+    [ "$(sqlite3 "$db" "SELECT b.value_s > r.value_s FROM v_metric b, v_metric r WHERE b.metric = 'boot' AND r.metric = 'rejoin'")" = 1 ]
+    rejoin workbook "$db" -o "$BATS_TEST_TMPDIR/drill.xlsx"
+    [ "$(/usr/bin/python3 tests/cli/report/phases.py "$BATS_TEST_TMPDIR/drill.xlsx")" = \
+        "$(sqlite3 "$db" "SELECT printf('%.3f 0.000', value_s) FROM v_metric WHERE metric = 'rejoin'")" ]
 }
