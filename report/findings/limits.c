@@ -8,19 +8,19 @@ enum { N_AWAITED = 3 };
 static const struct limit {
 	enum outcome outcome;
 	const char *key;
-	enum metric awaited[N_AWAITED]; /* the trial waits for all of these */
+	enum metric awaited[N_AWAITED]; /* all are needed; reports lead with the first */
 	const char *late, *never;	/* the time follows these words */
 	const char *otherwise;		/* of a trial that did not fail by this limit */
 } limits[] = {
 	{OUTCOME_NO_REELECTION,
 	 "limits.reelection",
-	 {METRIC_AGREEMENT, METRIC_LASTING, METRIC_USABLE},
+	 {METRIC_USABLE, METRIC_LASTING, METRIC_AGREEMENT},
 	 "a new master was ready only after",
 	 "no new master was ready after",
 	 "no new master lasted in time"},
 	{OUTCOME_NO_REJOIN,
 	 "limits.rejoin",
-	 {METRIC_BOOT, METRIC_REJOIN, METRIC_REJOIN_ALL},
+	 {METRIC_REJOIN, METRIC_BOOT, METRIC_REJOIN_ALL},
 	 "the node came back, but only after",
 	 "the node was still not back after",
 	 "the node did not come back in time"},
@@ -38,20 +38,23 @@ struct misses {
 	double least_s, most_s;
 };
 
-static struct wait wait_of(const struct model_trial *trial, const struct limit *limit)
+/* Returns the longest wait that did not end, or else the first time that is beyond the limit. */
+static struct wait wait_of(const struct model_trial *trial, const struct limit *limit,
+			   double limit_s)
 {
-	struct wait wait = {.has_ended = true};
+	double late_s = 0, open_s = -1;
 
 	for (size_t i = 0; i < N_AWAITED; i++) {
 		const struct model_value *value = model_counted(trial, limit->awaited[i]);
 
 		if (!value)
 			continue;
-		wait.seconds = fmax(wait.seconds, model_least_s(value));
 		if (value->censored > 0)
-			wait.has_ended = false;
+			open_s = fmax(open_s, model_least_s(value));
+		else if (late_s < limit_s)
+			late_s = model_value_s(value);
 	}
-	return wait;
+	return open_s >= 0 ? (struct wait){open_s, false} : (struct wait){late_s, true};
 }
 
 /* The change after a fault of a given length has limits.rejoin, for example. */
@@ -101,7 +104,7 @@ static size_t say_limit(struct finding_writer *w, size_t study, const struct lim
 		if (trial->study != study || trial->outcome != limit->outcome ||
 		    model_is_extra(trial))
 			continue;
-		wait = wait_of(trial, limit);
+		wait = wait_of(trial, limit, limit_s);
 		if (limit_s <= 0 || wait.seconds < limit_s || blames_other_limit(trial, limit))
 			n_others++;
 		else
