@@ -123,14 +123,16 @@ static void say_nodes(const struct forecast *forecast)
 {
 	const struct topology *topology = forecast->topology;
 
+	if (topology->is_guessed && model_has_successor(&forecast->model))
+		say(forecast, "with fewer than three master-eligible nodes, nobody takes over; say "
+			      "how many you have with --master-eligible");
 	if (topology->basis)
 		say(forecast, "%" PRId64 " master-eligible node%s%s", topology->n_masters,
 		    plural((size_t)topology->n_masters), topology->basis);
 	else
 		say(forecast,
 		    "%" PRId64
-		    " master-eligible nodes are assumed, since the file does not say how "
-		    "many; see --master-eligible",
+		    " master-eligible nodes are assumed, since the file does not say how many",
 		    topology->n_masters);
 }
 

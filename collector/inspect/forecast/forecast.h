@@ -19,7 +19,8 @@
 #include "collector/inspect/forecast/state_cost.h"
 
 /* Stands above the lines. */
-#define FORECAST_HEAD "if the master fails: time until the cluster works again"
+#define FORECAST_HEAD                                                                              \
+	"if the master fails: typical time until the cluster works again (it can take longer)"
 
 /* What is known besides the settings. It overrides them. */
 struct forecast_options {

@@ -202,18 +202,21 @@ static void count_by_lists(struct topology *topology, const struct roll *initial
 
 	if (!roll->fact || roll->n < topology->n_masters) {
 		topology->basis = NULL;
+		topology->is_guessed = true;
 		if (topology->n_masters < ASSUMED_MASTERS)
 			topology->n_masters = ASSUMED_MASTERS;
 		return;
 	}
 	topology->n_masters = roll->n;
 	topology->basis = textf(", according to %s", cite_fact(roll->fact));
-	if (roll == seeds)
+	if (roll == seeds) {
+		topology->is_guessed = true;
 		assume(topology, "every seed host is a master-eligible node");
-	else if (roll->n < ASSUMED_MASTERS)
+	} else if (roll->n < ASSUMED_MASTERS) {
 		assume(topology,
 		       "none has joined since the cluster was formed; otherwise say how many "
 		       "there are with --master-eligible");
+	}
 }
 
 /* Says what speaks against the file's own count. */
@@ -228,9 +231,14 @@ static void doubt_count(struct topology *topology, const struct roll *initial,
 	if (initial->fact && initial->n > topology->n_masters)
 		assume(topology, "the file has all master-eligible nodes, though %s names %" PRId64,
 		       cite_fact(initial->fact), initial->n);
-	if (topology->n_masters > 1 && scope_is_unit(first) && !has_discovery)
+	if (topology->n_masters > 1 && scope_is_unit(first) && !has_discovery) {
+		topology->is_guessed = true;
 		assume(topology,
 		       "the nodes find each other, though the file has no discovery.seed_hosts");
+	}
+	/* So far, the groups have only assumed what decides their counts and roles. */
+	for (size_t i = 0; i < topology->masters.n; i++)
+		topology->is_guessed |= topology->masters.v[i]->assumptions.n > 0;
 }
 
 void topology_count(struct topology *topology, int64_t n_given)

@@ -11,6 +11,7 @@ struct topology {
 	int64_t n_masters;
 	bool is_counted;   /* n_masters is the sum of the groups' own counts */
 	const char *basis; /* how it is known: " (lines 3 and 9)"; NULL if it is only assumed */
+	bool is_guessed;   /* There may be fewer than n_masters. */
 	texts assumptions;
 };
 typedef VEC(struct topology) topologies;

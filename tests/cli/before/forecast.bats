@@ -7,7 +7,7 @@ load forecast_common.bash
     printf 'cluster.name: shop\ncluster.publish.timeout: 10s\ncluster.initial_master_nodes: [a, b, c]\n' > elasticsearch.yml
     rejoin forecast elasticsearch.yml > out
     diff - out << 'END'
-if the master fails: time until the cluster works again
+if the master fails: typical time until the cluster works again (it can take longer)
   3 master-eligible nodes, according to cluster.initial_master_nodes (line 3)
   its process is stopped or killed: 0.3 to 1.5 s with few indices
     on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s; no more were measured
@@ -82,6 +82,23 @@ END
     says "3 master-eligible nodes are assumed"
     forecast <<< "node.roles: [data]"
     says "which are not master-eligible"
+}
+
+@test "if the count is a guess, the first line says that nobody may take over" {
+    local pods='{apiVersion: v1, kind: StatefulSet, spec: {replicas: 3, containers: [{image: elasticsearch}]}}'
+    # shellcheck disable=SC2016 # the variables are the file's
+    for text in 'cluster.name: a' 'discovery.seed_hosts: [127.0.0.1, "[::1]"]' 'discovery.seed_hosts: [a, b]' \
+        'discovery.seed_hosts: [a, b, c]' 'esJavaOpts: -Xmx1g' '{nodeGroup: a, replicas: "${N:-3}"}' \
+        '{nodeGroup: a, replicas: 3, roles: "${ROLES}"}' "$pods"; do
+        forecast <<< "$text"
+        [[ $(sed -n 2p out) = "  with fewer than three master-eligible nodes, nobody takes over;"*--master-eligible ]]
+        forecast --master-eligible 3 <<< "$text"
+        omits nobody
+    done
+    for text in 'cluster.initial_master_nodes: [a, b, c]' '{nodeGroup: a, replicas: 3}'; do
+        forecast <<< "$text"
+        omits nobody
+    done
 }
 
 @test "what is set is not advised" {
