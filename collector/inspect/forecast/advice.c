@@ -8,31 +8,39 @@ static const struct model_keep_alive advised = {.idle_s = 2, .interval_s = 2, .n
 /* How a setting is written. The operators and Kubernetes insist on texts, so these have quotes. */
 enum notation { AS_YAML, AS_QUOTED_YAML, AS_LIST_ITEM, AS_NAME_AND_VALUE };
 
+/* Of two keys with the same name, Helm drops the first. */
+#define AMONG_EXTRA_ENVS ", which restarts the pods; if they have extraEnvs, add to that list"
+
 static const struct {
 	const char *place; /* NULL: the server's own file */
 	enum notation notation;
+	const char *key; /* under which the lines stand, if the file may lack it */
 } deployments[] = {
-	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML},
+	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML, NULL},
 	[DEPLOYMENT_CONFIG_MAP] =
-		{"the server's file in the ConfigMap, then restart the pods one by one", AS_YAML},
+		{"the server's file in the ConfigMap, then restart the pods one by one", AS_YAML,
+		 NULL},
 	[DEPLOYMENT_CONTAINER] =
 		{"the environment of every node's container, then recreate them one by one",
-		 AS_LIST_ITEM},
+		 AS_LIST_ITEM, NULL},
 	[DEPLOYMENT_CONTAINER_MAP] =
 		{"the environment of every node's container, then recreate them one by one",
-		 AS_QUOTED_YAML},
+		 AS_QUOTED_YAML, NULL},
 	[DEPLOYMENT_POD] =
 		{"the server's env in every pod, through its StatefulSet, chart or operator",
-		 AS_NAME_AND_VALUE},
-	[DEPLOYMENT_CHART] = {"the server's settings in the chart's values (esConfig, config or "
-			      "extraConfig), which restarts the pods",
-			      AS_YAML},
-	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML},
+		 AS_NAME_AND_VALUE, NULL},
+	[DEPLOYMENT_CHART] = {"the chart's values" AMONG_EXTRA_ENVS, AS_NAME_AND_VALUE,
+			      "extraEnvs"},
+	[DEPLOYMENT_OTHER_CHART] = {"the chart's values, which restarts the pods; the key is "
+				    "Bitnami's, so look up that of any other chart",
+				    AS_YAML, "extraConfig"},
+	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML, NULL},
 	[DEPLOYMENT_OPERATOR] = {"general.additionalConfig, which restarts the pods",
-				 AS_QUOTED_YAML},
+				 AS_QUOTED_YAML, NULL},
 };
 
-static const char *place_of(enum deployment deployment, enum product product)
+static const char *place_of(const struct scope *nodes, enum deployment deployment,
+			    enum product product)
 {
 	static const char *const files[] = {
 		[PRODUCT_UNKNOWN] = "elasticsearch.yml or opensearch.yml",
@@ -40,6 +48,10 @@ static const char *place_of(enum deployment deployment, enum product product)
 		[PRODUCT_OPENSEARCH] = "opensearch.yml",
 	};
 
+	/* The values of a chart may stand inside those of another. */
+	if (deployment == DEPLOYMENT_CHART && *nodes->key)
+		return textf("the chart's values, below %s (line %d)" AMONG_EXTRA_ENVS, nodes->key,
+			     nodes->line);
 	if (deployments[deployment].place)
 		return deployments[deployment].place;
 	return textf("%s on every node, then restart them one by one", files[product]);
@@ -49,15 +61,17 @@ static void add_line(struct advice *advice, enum deployment deployment, const ch
 		     const char *value)
 {
 	enum notation notation = deployments[deployment].notation;
+	const char *line;
 
 	if (notation == AS_YAML)
-		keep_push(&advice->lines, textf("%s: %s", name, value));
+		line = textf("%s: %s", name, value);
 	else if (notation == AS_QUOTED_YAML)
-		keep_push(&advice->lines, textf("%s: \"%s\"", name, value));
+		line = textf("%s: \"%s\"", name, value);
 	else if (notation == AS_LIST_ITEM)
-		keep_push(&advice->lines, textf("- %s=%s", name, value));
+		line = textf("- %s=%s", name, value);
 	else
-		keep_push(&advice->lines, textf("- {name: %s, value: \"%s\"}", name, value));
+		line = textf("- {name: %s, value: \"%s\"}", name, value);
+	keep_push(&advice->lines, textf("%s%s", deployments[deployment].key ? "  " : "", line));
 }
 
 /* What at least one node lacks. */
@@ -88,8 +102,8 @@ static void follow_advice(struct model_settings *values, struct lacks *lacks)
 	}
 }
 
-bool advice_find(const struct forecast_cluster *cluster, enum deployment deployment,
-		 enum product product, struct advice *ret_advice)
+bool advice_find(const struct forecast_cluster *cluster, const struct scope *nodes,
+		 enum deployment deployment, enum product product, struct advice *ret_advice)
 {
 	struct forecast_cluster better = {.is_recent_elasticsearch =
 						  cluster->is_recent_elasticsearch};
@@ -103,7 +117,9 @@ bool advice_find(const struct forecast_cluster *cluster, enum deployment deploym
 	/* A restart of every node is not worth less than a third. */
 	if (ret_advice->downtime.most_us > model_downtime(cluster, MODEL_SILENCE).most_us / 3 * 2)
 		return false;
-	ret_advice->deed = textf("set this in %s", place_of(deployment, product));
+	ret_advice->deed = textf("set this in %s", place_of(nodes, deployment, product));
+	if (deployments[deployment].key)
+		keep_push(&ret_advice->lines, textf("%s:", deployments[deployment].key));
 	if (lacks.keep_alive)
 		add_line(ret_advice, deployment, "transport.tcp.keep_alive", "true");
 	if (lacks.idle)

@@ -10,8 +10,9 @@ struct advice {
 	texts lines;		     /* only what some node lacks */
 };
 
-/* Returns false if the cluster would gain little. It must have a successor. */
-bool advice_find(const struct forecast_cluster *cluster, enum deployment deployment,
-		 enum product product, struct advice *ret_advice);
+/* Returns false if the cluster would gain little. It must have a successor. nodes is the scope of
+ * some of its master-eligible nodes. */
+bool advice_find(const struct forecast_cluster *cluster, const struct scope *nodes,
+		 enum deployment deployment, enum product product, struct advice *ret_advice);
 
 #endif

@@ -306,6 +306,28 @@ static void say_settings(const struct forecast *forecast)
 		say(forecast, "set: nothing that changes these times, so the defaults hold");
 }
 
+/* Names the settings that the file has only where they have no effect. */
+static void say_misplaced(const struct forecast *forecast)
+{
+	const groups *masters = &forecast->topology->masters;
+	line_numbers lines = {0};
+	texts names = {0};
+
+	for (size_t i = 0; i < masters->n; i++) {
+		for (size_t k = 0; k < masters->v[i]->misplaced.n; k++) {
+			const struct fact *fact = masters->v[i]->misplaced.v[k];
+
+			if (find_used(masters->v[i], fact->setting))
+				continue;
+			keep_push(&names, fact->setting->name);
+			keep_push(&lines, fact->line);
+		}
+	}
+	if (names.n)
+		say(forecast, "not counted: %s%s, because settings have no effect there",
+		    topology_join(&names), topology_cite_lines(&lines));
+}
+
 /* Says what was assumed to count and read the nodes. */
 static void say_assumptions(const struct forecast *forecast)
 {
@@ -352,18 +374,21 @@ static void say_network_assumptions(const struct forecast *forecast)
 
 static void say_advice(const struct forecast *forecast)
 {
-	enum deployment deployment = forecast->topology->masters.v[0]->deployment;
+	const struct forecast_group *first = forecast->topology->masters.v[0];
+	enum deployment deployment = first->deployment;
 	struct advice advice;
 
 	/* An operator would undo a change of its pods. */
 	if (forecast->options->deployment && deployment != DEPLOYMENT_ECK)
 		deployment = forecast->options->deployment;
-	if (!advice_find(&forecast->model, deployment, forecast->product, &advice))
+	if (!advice_find(&forecast->model, first->scope, deployment, forecast->product, &advice))
 		return;
 	say(forecast,
 	    "advice: with keep-alives, a dead machine or network costs %s, unless a proxy is "
 	    "between the nodes",
 	    phrase_range(advice.downtime));
+	say(forecast, "  they also apply to remote clusters, so a pause of that length on their "
+		      "link interrupts cross-cluster search and replication");
 	say(forecast, "  %s:", advice.deed);
 	for (size_t i = 0; i < advice.lines.n; i++)
 		say(forecast, "    %s", advice.lines.v[i]);
@@ -386,6 +411,7 @@ static int forecast_one_cluster(struct forecast *forecast, struct err *err)
 	}
 	say_times(forecast);
 	say_settings(forecast);
+	say_misplaced(forecast);
 	say_assumptions(forecast);
 	say_network_assumptions(forecast);
 	say_advice(forecast);

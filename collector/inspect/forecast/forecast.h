@@ -6,7 +6,8 @@
  *   tree        reads the text
  *   scan        finds the settings with setting, manifest and name, and makes scopes
  *   group       decides which scopes are nodes, and reads their roles and settings
- *   topology      sorts the groups into clusters, and counts the master-eligible nodes of each
+ *   place       tells whether a setting stands where it takes effect
+ *   topology    sorts the groups into clusters, and counts the master-eligible nodes of each
  *   model       works out the times
  *   state_cost  adds what many indices cost
  *   advice      says what would shorten them

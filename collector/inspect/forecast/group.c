@@ -1,4 +1,5 @@
 #include "collector/inspect/forecast/group.h"
+#include "collector/inspect/forecast/place.h"
 #include "lib/keep.h"
 #include <string.h>
 
@@ -252,7 +253,7 @@ static const struct fact *find_known_fact(struct forecast_group *group, const ch
 {
 	const struct fact *rival;
 	const struct fact *fact =
-		scope_decisive_fact(group->scope, setting_at_end_of(name), &rival);
+		scope_decisive_fact(group->scope, &group->facts, setting_at_end_of(name), &rival);
 	struct resolved value;
 
 	if (!fact)
@@ -339,7 +340,8 @@ static void read_cluster(struct forecast_group *group)
 	fact = find_known_fact(group, "discovery.type", "the nodes form a cluster", &type);
 	if (fact && str_same(type, "single-node"))
 		group->single_node = fact;
-	fact = scope_decisive_fact(group->scope, setting_at_end_of("cluster.name"), &rival);
+	fact = scope_decisive_fact(group->scope, &group->facts, setting_at_end_of("cluster.name"),
+				   &rival);
 	if (fact && scope_is_unit(group->scope))
 		group->cluster_name = scope_resolve(group->scope, fact->value).text;
 }
@@ -363,19 +365,16 @@ static void read_version(struct forecast_group *group, const struct scope *scope
 
 static void read_surroundings(struct forecast_group *group)
 {
-	bool is_counted = group->scope->count != NULL, has_defaults = false;
+	bool has_defaults = false;
 
+	group->deployment = place_deployment(group->scope);
 	for (const struct scope *scope = group->scope; scope; scope = scope->parent) {
 		read_version(group, scope);
 		if (!group->product)
 			group->product = scope->product;
-		if (!group->deployment)
-			group->deployment = scope->deployment;
 		if (!group->resource && scope->is_cluster)
 			group->resource = scope;
 	}
-	if (!group->deployment && is_counted)
-		group->deployment = DEPLOYMENT_CHART;
 	for (size_t i = 0; i < group->facts.n; i++) {
 		const struct fact *fact = group->facts.v[i];
 
@@ -392,6 +391,20 @@ static void read_surroundings(struct forecast_group *group)
 		group->product = PRODUCT_ELASTICSEARCH;
 }
 
+static void read_facts(struct forecast_group *group)
+{
+	facts all = scope_facts(group->scope);
+
+	for (size_t i = 0; i < all.n; i++) {
+		const struct fact *fact = all.v[i];
+
+		if (setting_is_modeled(fact->setting) && !place_takes_effect(group->scope, fact))
+			keep_push(&group->misplaced, fact);
+		else
+			keep_push(&group->facts, fact);
+	}
+}
+
 int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 {
 	scopes chosen = choose_scopes(all);
@@ -403,7 +416,7 @@ int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 		struct forecast_group *group = keep_alloc(sizeof *group);
 
 		group->scope = chosen.v[i];
-		group->facts = scope_facts(group->scope);
+		read_facts(group);
 		read_roles(group);
 		read_cluster(group);
 		read_surroundings(group);
@@ -451,7 +464,8 @@ static bool is_worth_naming(const struct forecast_group *group, const struct fac
 static int read_setting(struct forecast_group *group, const struct setting *setting,
 			struct err *err)
 {
-	const struct fact *rival, *fact = scope_decisive_fact(group->scope, setting, &rival);
+	const struct fact *rival;
+	const struct fact *fact = scope_decisive_fact(group->scope, &group->facts, setting, &rival);
 	int64_t *member = setting_member(setting, &group->settings);
 	struct resolved value;
 

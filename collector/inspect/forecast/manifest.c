@@ -67,6 +67,16 @@ bool manifest_runs_before(const char *key)
 	return strcasestr(key, "initContainer") != NULL;
 }
 
+bool manifest_is_sidecar(const struct tree *container, const struct position *position)
+{
+	if (!str_same(position->key, "containers") || image_likeness(container) != LIKENESS_OTHER)
+		return false;
+	vec_for (other, &position->outer->items)
+		if (image_likeness(other->value) == LIKENESS_SERVER)
+			return true;
+	return false;
+}
+
 /* ---- where a scope begins -------------------------------------------------------------------- */
 
 static bool is_resource(const struct tree *map)
@@ -278,7 +288,28 @@ static void record_named_version(const struct sighting *seen)
 		str_starts(seen->item->key, "o") ? PRODUCT_OPENSEARCH : PRODUCT_ELASTICSEARCH;
 }
 
-/* Only the charts of the servers have this key. */
+/* If this scope describes servers, they come from Elastic's or OpenSearch's chart. */
+static void record_chart_place(const struct sighting *seen)
+{
+	/* Charts with pools have such keys too. */
+	if (!seen->scope->deployment && !tree_has(seen->map, "master", TREE_MAP))
+		seen->scope->deployment = DEPLOYMENT_CHART;
+}
+
+static void record_chart_files(const struct sighting *seen)
+{
+	if (tree_get(seen->item->value, "opensearch.yml"))
+		record_chart_place(seen);
+}
+
+/* Only Bitnami's charts of the servers have this key. */
+static void record_other_chart_key(const struct sighting *seen)
+{
+	seen->scope->is_server = true;
+	seen->scope->deployment = DEPLOYMENT_OTHER_CHART;
+}
+
+/* Only Elastic's and OpenSearch's charts have this key. */
 static void record_chart_key(const struct sighting *seen)
 {
 	seen->scope->is_server = true;
@@ -296,6 +327,9 @@ static void record_single_node(const struct sighting *seen)
 			    .value = tree_new_text(seen->map, seen->item->line, "single-node"),
 			    .line = seen->item->line,
 			    .level = LEVEL_PLAIN,
+			    .form = FORM_KEY,
+			    .scope = seen->scope,
+			    .keys = "",
 			    .variable = seen->item->key};
 
 	record_chart_key(seen);
@@ -327,7 +361,8 @@ static void record_build_type(const struct sighting *seen)
 
 static void record_config_map(const struct sighting *seen)
 {
-	struct tree_item reference = {tree_text(seen->item->value, "name"), seen->item->line, NULL};
+	struct tree_item reference = {tree_text(seen->item->value, "name"), seen->item->line,
+				      seen->map};
 
 	if (reference.key)
 		keep_push(&seen->scope->config_maps, reference);
@@ -434,7 +469,10 @@ static const struct manifest_key {
 	{"", "masterService", record_chart_key},
 	{"", "minimumMasterNodes", record_chart_key},
 	{"", "clusterHealthCheckParams", record_chart_key},
-	{"", "masterOnly", record_chart_key},
+	{"", "masterOnly", record_other_chart_key},
+	{ANYWHERE, "esConfig", record_chart_place},
+	{"", "extraEnvs", record_chart_place},
+	{"", "config", record_chart_files},
 	{ANYWHERE, "chart", record_chart_name},
 
 	{ANYWHERE, "configMap", record_config_map},

@@ -19,6 +19,8 @@ struct position {
 bool manifest_is_aside(const char *key, const struct tree *value);
 /* True if what is below this key runs before the server, so it can only set the kernel. */
 bool manifest_runs_before(const char *key);
+/* True if this map is a container beside the server's, which can only set the kernel, too. */
+bool manifest_is_sidecar(const struct tree *container, const struct position *position);
 
 /* Returns the scope that begins with this map, or NULL if none does. */
 struct scope *manifest_new_scope(const struct tree *map, const struct position *position);

@@ -23,8 +23,9 @@ struct context {
 	size_t scope_at; /* where in the path the scope begins */
 	size_t file_at;	 /* where the innermost file begins, or the level of an answer */
 	enum level level;
+	enum form form;	  /* of a key here */
 	bool is_answer;	  /* All keys here are a server's own settings. */
-	bool only_kernel; /* This runs before the server. */
+	bool only_kernel; /* This runs before or beside the server. */
 	int depth;
 };
 
@@ -46,11 +47,15 @@ static bool take_step(struct scan *scan, const struct context *context, const st
 
 /* ---- settings -------------------------------------------------------------------------------- */
 
-static void add_fact(const struct context *context, struct fact fact)
+/* n_name is how many bytes at the end of the path are the fact's own name. */
+static void add_fact(const struct scan *scan, const struct context *context, struct fact fact,
+		     size_t n_name)
 {
 	if (context->only_kernel && fact.setting->kind != SETTING_KERNEL)
 		return;
 	fact.level = context->level;
+	fact.scope = context->position.scope;
+	fact.keys = keep(mem_strndup(scan->path.s, scan->path.n - n_name));
 	keep_push(&context->position.scope->facts, fact);
 }
 
@@ -69,7 +74,8 @@ static const struct setting *setting_of_role_variable(const char *key, const cha
 }
 
 /* Returns the setting that a variable's name suggests, or NULL. */
-static const struct setting *setting_of_variable(const char *key, const struct tree *value)
+static const struct setting *setting_of_variable(const char *key, const struct tree *value,
+						 enum product product)
 {
 	const struct setting *setting = strchr(key, '.') ? NULL : setting_respelled_as(key);
 
@@ -78,30 +84,32 @@ static const struct setting *setting_of_variable(const char *key, const struct t
 	if (value->kind == TREE_TEXT && !*value->text)
 		return NULL;
 	/* Many images take roles and seeds from variables of their own. For a timeout, only
-	 * Elastic's way is known to work. */
-	if (setting_is_modeled(setting) && isupper((unsigned char)*key) &&
-	    !str_starts(key, "ES_SETTING_"))
-		return NULL;
-	return setting;
+	 * Elastic's way is known to work, and only in Elastic's image. */
+	if (!setting_is_modeled(setting) || !isupper((unsigned char)*key))
+		return setting;
+	return str_starts(key, "ES_SETTING_") && product != PRODUCT_OPENSEARCH ? setting : NULL;
 }
 
 /* The path ends with the item's key. Returns true if that is a setting. */
 static bool find_setting(const struct scan *scan, const struct context *context,
 			 const struct tree_item *item)
 {
-	struct fact fact = {.value = item->value, .line = item->line};
+	struct fact fact = {.value = item->value, .line = item->line, .form = context->form};
+	size_t n_name = strlen(item->key);
 
 	if (item->value->kind == TREE_MAP)
 		return false;
 	fact.setting = setting_at_end_of(scan->path.s);
 	if (fact.setting) {
 		fact.is_at_top = str_same(scan->path.s + context->file_at, fact.setting->name);
+		n_name = strlen(fact.setting->name);
 	} else if (!context->is_answer) {
-		fact.setting = setting_of_variable(item->key, item->value);
+		fact.setting = setting_of_variable(item->key, item->value,
+						   context->position.scope->product);
 		fact.variable = str_starts(item->key, "ES_SETTING_") ? NULL : item->key;
 	}
 	if (fact.setting)
-		add_fact(context, fact);
+		add_fact(scan, context, fact, n_name);
 	return fact.setting != NULL;
 }
 
@@ -152,7 +160,7 @@ static struct fact read_assignment(const struct tree *text, const char *word, si
 	mem_auto char *copy = mem_strndup(word, n);
 	char *name = str_starts(copy, "-E") ? copy + 2 : copy;
 	const char *value = NULL, *line;
-	struct fact fact = {0};
+	struct fact fact = {.form = FORM_COMMAND};
 
 	for (char *slash = strchr(name, '/'); slash; slash = strchr(slash, '/'))
 		*slash = '.';
@@ -161,7 +169,10 @@ static struct fact read_assignment(const struct tree *text, const char *word, si
 		return fact;
 	if (str_starts(word, "/proc/sys/"))
 		value = value_echoed_to(text->text, word);
-	else if (str_same(name, fact.setting->name) || str_starts(name, "-Des."))
+	else if (str_same(name, fact.setting->name))
+		value = value_after(word + n);
+	/* Only versions before 5 take settings from the JVM, so these have no effect on times. */
+	else if (str_starts(name, "-Des.") && !setting_is_modeled(fact.setting))
 		value = value_after(word + n);
 	line = begin_of_line(text->text, word);
 	if (!value || line[strspn(line, " \t")] == '#')
@@ -201,7 +212,7 @@ static void search_command(struct scan *scan, const struct context *context,
 		if (condition && setting_proves_server(fact.setting))
 			tree_fail(tree_new_text(text, tree_line_at(text, condition), ""), scan->err,
 				  TREE_IS_TEMPLATE);
-		add_fact(context, fact);
+		add_fact(scan, context, fact, 0);
 	}
 }
 
@@ -230,6 +241,7 @@ static void visit_text(struct scan *scan, struct context context, const struct t
 	if (is_configuration_file(key) && !scope->product)
 		scope->product = name_product(key);
 	context.level = LEVEL_FILE;
+	context.form = FORM_KEY_IN_TEXT;
 	context.file_at = scan->path.n;
 	visit_value(scan, context, inside);
 }
@@ -251,6 +263,7 @@ static void enter_level(const struct scan *scan, struct context *context, const 
 	context->level = (enum level)level;
 	context->file_at = scan->path.n;
 	context->is_answer = true;
+	context->form = FORM_ANSWER;
 }
 
 static void visit_pair(struct scan *scan, struct context context, const struct tree_item *item)
@@ -314,6 +327,7 @@ static void visit_map(struct scan *scan, struct context context, const struct tr
 	const struct tree *services = context.position.outer, *base;
 	struct scope *scope = NULL;
 
+	context.only_kernel |= manifest_is_sidecar(map, &context.position);
 	if (!context.is_answer && !context.only_kernel)
 		scope = manifest_new_scope(map, &context.position);
 	if (scope) {
@@ -356,6 +370,9 @@ static void visit_value(struct scan *scan, struct context context, const struct 
 		struct context inner = context;
 
 		inner.position.outer = value;
+		if (!context.is_answer)
+			inner.form =
+				value->kind == TREE_MAP ? FORM_NAME_AND_VALUE : FORM_ASSIGNMENT;
 		visit_pair(scan, inner, &pair);
 		if (!tree_get(value, "valueFrom"))
 			return;
@@ -376,7 +393,8 @@ int scan_documents(const struct tree *documents, scopes *ret_scopes, struct err 
 	vec_for (document, &documents->items) {
 		struct context context = {
 			.position = {.key = "", .outer_key = "", .line = document->value->line},
-			.level = LEVEL_PLAIN};
+			.level = LEVEL_PLAIN,
+			.form = FORM_KEY};
 
 		if (!manifest_is_aside("", document->value))
 			visit_value(&scan, context, document->value);

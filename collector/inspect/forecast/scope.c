@@ -46,27 +46,25 @@ static bool overrides(const struct fact *outer, const struct fact *inner, bool i
 	return is_as_near || outer->level >= LEVEL_PERSISTENT || inner->level == LEVEL_DEFAULTS;
 }
 
-const struct fact *scope_decisive_fact(const struct scope *scope, const struct setting *setting,
-				       const struct fact **ret_rival)
+const struct fact *scope_decisive_fact(const struct scope *scope, const facts *candidates,
+				       const struct setting *setting, const struct fact **ret_rival)
 {
-	const struct scope *source, *best_source = NULL;
 	const struct fact *best = NULL;
 
 	*ret_rival = NULL;
-	for (size_t i = 0; (source = source_of(scope, i)); i++) {
-		vec_for (fact, &source->facts) {
-			if (fact->setting != setting)
-				continue;
-			if (!best || overrides(fact, best, source == best_source)) {
-				best = fact;
-				best_source = source;
-				*ret_rival = NULL;
-			} else if (!*ret_rival && source == best_source &&
-				   fact->level == best->level &&
-				   !str_same(scope_resolve(scope, fact->value).text,
-					     scope_resolve(scope, best->value).text)) {
-				*ret_rival = fact;
-			}
+	for (size_t i = 0; i < candidates->n; i++) {
+		const struct fact *fact = candidates->v[i];
+
+		if (fact->setting != setting)
+			continue;
+		if (!best || overrides(fact, best, fact->scope == best->scope)) {
+			best = fact;
+			*ret_rival = NULL;
+		} else if (!*ret_rival && fact->scope == best->scope &&
+			   fact->level == best->level &&
+			   !str_same(scope_resolve(scope, fact->value).text,
+				     scope_resolve(scope, best->value).text)) {
+			*ret_rival = fact;
 		}
 	}
 	return best;

@@ -15,7 +15,8 @@ enum deployment {
 	DEPLOYMENT_CONTAINER,	  /* in an environment that is a list */
 	DEPLOYMENT_CONTAINER_MAP, /* in one that is a map */
 	DEPLOYMENT_POD,
-	DEPLOYMENT_CHART,
+	DEPLOYMENT_CHART, /* Elastic's or OpenSearch's */
+	DEPLOYMENT_OTHER_CHART,
 	DEPLOYMENT_ECK,
 	DEPLOYMENT_OPERATOR, /* of OpenSearch */
 };
@@ -29,12 +30,26 @@ enum level {
 	LEVEL_TRANSIENT,
 };
 
+/* How a setting is written. Each is a bit, so that they form sets. */
+enum form {
+	FORM_KEY = 1 << 0,	      /* NAME: VALUE */
+	FORM_KEY_IN_TEXT = 1 << 1,    /* the same, in a file inside the file */
+	FORM_ASSIGNMENT = 1 << 2,     /* - NAME=VALUE */
+	FORM_NAME_AND_VALUE = 1 << 3, /* - {name: NAME, value: VALUE} */
+	FORM_COMMAND = 1 << 4,	      /* anywhere in a text */
+	FORM_ANSWER = 1 << 5,	      /* by a server that runs with it */
+};
+
 /* A setting with its value. */
 struct fact {
 	const struct setting *setting;
 	const struct tree *value;
 	int line;
 	enum level level;
+	enum form form;
+	const struct scope *scope; /* in which it stands */
+	const char
+		*keys; /* those before its name, each with a dot: "esConfig.elasticsearch.yml." */
 	const char *variable; /* "es_node_roles": only its name says what it sets; or NULL */
 	bool is_at_top;	      /* nothing stands before the setting's name */
 };
@@ -70,8 +85,9 @@ struct scope {
 	enum deployment deployment;
 
 	VEC(struct fact) facts;
-	VEC(struct tree_item) variables;    /* every text that has a key */
-	VEC(struct tree_item) config_maps;  /* the names of those that it refers to, as keys */
+	VEC(struct tree_item) variables; /* every text that has a key */
+	VEC(struct tree_item)
+	config_maps; /* those that it refers to: name, and the map that does so */
 	VEC(struct tree_item) other_files;  /* that it takes settings from, as keys */
 	VEC(const struct scope *) attached; /* the ConfigMaps that hold for it */
 };
@@ -83,9 +99,11 @@ typedef VEC(const struct fact *) facts;
 /* Returns all facts that hold for the scope, also those that others override. */
 facts scope_facts(const struct scope *scope);
 
-/* Returns the fact that decides a setting for the scope, or NULL. ret_rival gets one that has as
- * much right and another value, or NULL. */
-const struct fact *scope_decisive_fact(const struct scope *scope, const struct setting *setting,
+/* Returns the fact that decides a setting for the scope, or NULL. candidates are some or all of
+ * scope_facts, in that order. ret_rival gets one that has as much right and another value, or
+ * NULL. */
+const struct fact *scope_decisive_fact(const struct scope *scope, const facts *candidates,
+				       const struct setting *setting,
 				       const struct fact **ret_rival);
 
 /* A value with its variables filled in. */

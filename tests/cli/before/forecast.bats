@@ -18,6 +18,7 @@ if the master fails: typical time until the cluster works again (it can take lon
   assumed: all master-eligible nodes have these settings
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
   advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
+    they also apply to remote clusters, so a pause of that length on their link interrupts cross-cluster search and replication
     set this in elasticsearch.yml or opensearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2

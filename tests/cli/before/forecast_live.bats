@@ -38,6 +38,7 @@ costs_nothing_known() {
   set: nothing that changes these times, so the defaults hold
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
   advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
+    they also apply to remote clusters, so a pause of that length on their link interrupts cross-cluster search and replication
     set this in elasticsearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2

@@ -1,0 +1,167 @@
+#include "collector/inspect/forecast/place.h"
+#include "lib/str.h"
+#include <string.h>
+
+#define IN_TEXT (FORM_KEY_IN_TEXT | FORM_COMMAND) /* A file that is a template is no YAML. */
+#define IN_COMMAND (FORM_COMMAND | FORM_ASSIGNMENT)
+#define IN_MAP (FORM_KEY | FORM_KEY_IN_TEXT)
+
+/* The places from which settings reach the server. A deployment without a row is not known well
+ * enough to rule out any. */
+static const struct place {
+	enum deployment deployment;
+	const char *keys; /* the last of those that lead to the setting */
+	unsigned forms;
+} places[] = {
+	{DEPLOYMENT_CONTAINER, "environment.", IN_MAP | FORM_ASSIGNMENT},
+	{DEPLOYMENT_CONTAINER, "command.", IN_COMMAND},
+	{DEPLOYMENT_CONTAINER, "entrypoint.", IN_COMMAND},
+	{DEPLOYMENT_CONTAINER, "content.", IN_TEXT}, /* of a config */
+	{DEPLOYMENT_POD, "containers.env.", FORM_NAME_AND_VALUE},
+	{DEPLOYMENT_POD, "containers.command.", IN_COMMAND},
+	{DEPLOYMENT_POD, "containers.args.", IN_COMMAND},
+	{DEPLOYMENT_CHART, "extraEnvs.", FORM_NAME_AND_VALUE},
+	{DEPLOYMENT_CHART, "esConfig.elasticsearch.yml.", IN_TEXT},
+	{DEPLOYMENT_CHART, "config.opensearch.yml.", IN_TEXT | FORM_KEY},
+	{DEPLOYMENT_ECK, "nodeSets.config.", IN_MAP},
+	{DEPLOYMENT_ECK, "containers.env.", FORM_NAME_AND_VALUE},
+	{DEPLOYMENT_OPERATOR, "general.additionalConfig.", IN_MAP},
+	{DEPLOYMENT_OPERATOR, "nodePools.additionalConfig.", IN_MAP},
+	{DEPLOYMENT_OPERATOR, "nodePools.env.", FORM_NAME_AND_VALUE},
+};
+
+/* ---- kinds of deployment --------------------------------------------------------------------- */
+
+/* Elastic's and OpenSearch's charts have no pools, and call their count "replicas". */
+static enum deployment chart_by_count(const struct scope *nodes)
+{
+	bool is_pool = nodes->kind == SCOPE_PART && name_role(nodes->key) != ROLE_NONE;
+
+	if (is_pool || !tree_get(nodes->map, "replicas"))
+		return DEPLOYMENT_OTHER_CHART;
+	return DEPLOYMENT_CHART;
+}
+
+enum deployment place_deployment(const struct scope *nodes)
+{
+	if (nodes->deployment)
+		return nodes->deployment;
+	if (nodes->count && nodes->kind != SCOPE_MEMBER)
+		return chart_by_count(nodes);
+	return nodes->parent ? place_deployment(nodes->parent) : DEPLOYMENT_UNKNOWN;
+}
+
+/* ---- places ---------------------------------------------------------------------------------- */
+
+static bool stands_below(const struct fact *fact, const char *keys)
+{
+	size_t n_before;
+
+	if (!str_ends(fact->keys, keys))
+		return false;
+	n_before = strlen(fact->keys) - strlen(keys);
+	return n_before == 0 || fact->keys[n_before - 1] == '.';
+}
+
+/* Returns true if a setting such as cluster.name stands below the same keys. */
+static bool has_other_settings(const struct scope *scope, const char *keys)
+{
+	vec_for (fact, &scope->facts)
+		if (!setting_is_modeled(fact->setting) && !fact->variable &&
+		    str_same(fact->keys, keys))
+			return true;
+	return false;
+}
+
+/* A file may be mounted under another name, so what else it sets counts, too. */
+static bool is_in_file_of_server(const struct fact *fact)
+{
+	if (stands_below(fact, "elasticsearch.yml.") || stands_below(fact, "opensearch.yml."))
+		return true;
+	return fact->form == FORM_KEY_IN_TEXT && has_other_settings(fact->scope, fact->keys);
+}
+
+/* A ConfigMap that is mounted makes a file of each key, so only envFrom passes its keys on. */
+static bool is_environment(const struct scope *config_map, const struct scope *nodes)
+{
+	bool is_referred_to = false;
+
+	vec_for (reference, &nodes->config_maps) {
+		if (!str_same(reference->key, config_map->name))
+			continue;
+		if (tree_get(reference->value, "configMapRef"))
+			return true;
+		is_referred_to = true;
+	}
+	if (is_referred_to)
+		return false;
+	vec_for (fact, &config_map->facts)
+		if (is_in_file_of_server(fact))
+			return false;
+	return true;
+}
+
+static bool is_read_from_config_map(const struct scope *nodes, const struct fact *fact)
+{
+	if (str_same(fact->keys, "data.") || str_same(fact->keys, "stringData."))
+		return is_environment(fact->scope, nodes);
+	return is_in_file_of_server(fact) || str_ends(fact->keys, ".sh.");
+}
+
+/* Returns the places' verdict, or true if the deployment has none. */
+static bool is_in_place(enum deployment deployment, const struct fact *fact)
+{
+	bool has_places = false;
+
+	for (size_t i = 0; i < sizeof places / sizeof *places; i++) {
+		if (places[i].deployment != deployment)
+			continue;
+		if ((places[i].forms & fact->form) && stands_below(fact, places[i].keys))
+			return true;
+		has_places = true;
+	}
+	return !has_places;
+}
+
+static bool reaches_server(const struct scope *nodes, const struct fact *fact)
+{
+	enum deployment deployment = place_deployment(nodes);
+
+	if (fact->scope->kind == SCOPE_CONFIG_MAP)
+		return is_read_from_config_map(nodes, fact);
+	/* This is the server's own file, in which other keys would be part of the name. */
+	if (deployment == DEPLOYMENT_UNKNOWN && has_other_settings(fact->scope, ""))
+		return !*fact->keys;
+	/* Values for OpenSearch's chart need no other key, and its config holds files. */
+	if (deployment == DEPLOYMENT_UNKNOWN && str_same(fact->keys, "config."))
+		return has_other_settings(fact->scope, fact->keys);
+	/* A chart does not see the values of the chart around it. */
+	if (deployment == DEPLOYMENT_CHART && fact->scope != nodes)
+		return false;
+	return is_in_place(
+		deployment == DEPLOYMENT_CONTAINER_MAP ? DEPLOYMENT_CONTAINER : deployment, fact);
+}
+
+/* Only a command or a key such as sysctls or Ansible's sysctl sets the kernel. */
+static bool reaches_kernel(const struct scope *nodes, const struct fact *fact)
+{
+	if (is_in_file_of_server(fact))
+		return false;
+	if (fact->form == FORM_COMMAND || strcasestr(fact->keys, "sysctl"))
+		return true;
+	if (stands_below(fact, "command.") || stands_below(fact, "entrypoint.") ||
+	    stands_below(fact, "args."))
+		return true;
+	/* Ansible's variables may have any name. */
+	return place_deployment(nodes) == DEPLOYMENT_UNKNOWN &&
+	       !has_other_settings(fact->scope, fact->keys);
+}
+
+bool place_takes_effect(const struct scope *nodes, const struct fact *fact)
+{
+	if (fact->form == FORM_ANSWER)
+		return true;
+	if (fact->setting->kind == SETTING_KERNEL)
+		return reaches_kernel(nodes, fact);
+	return reaches_server(nodes, fact);
+}
