@@ -23,6 +23,23 @@ const char *const past_trouble_names[N_TROUBLES] = {
 	[TROUBLE_STOPPED] = "stopped",
 };
 
+const char *const past_absence_names[] = {
+	[ABSENT_LEFT] = "left",
+	[ABSENT_STOPPED] = "stopped",
+	[ABSENT_KILLED] = "killed by the kernel",
+	[ABSENT_CRASHED] = "crashed",
+	[ABSENT_FAILED_START] = "failed start",
+	[ABSENT_STARTED] = "started",
+	[ABSENT_NEVER_JOINED] = "never joined",
+};
+
+const char *const past_quorum_names[N_QUORUM_STATES] = {
+	[QUORUM_UNAFFECTED] = "unaffected", [QUORUM_UNKNOWN] = "unknown",
+	[QUORUM_HOLDS] = "holds",	    [QUORUM_NO_SPARE] = "no spare",
+	[QUORUM_MINORITY] = "minority",	    [QUORUM_NONE_LEFT] = "none left",
+	[QUORUM_ONLY_VOTER_GONE] = "lost",
+};
+
 char *past_text(const char *text)
 {
 	mem_auto char *line = mem_strdup(text);
@@ -133,6 +150,7 @@ static void free_results(struct past *past)
 	vec_done(&past->deposed);
 	vec_done(&past->left);
 	vec_done(&past->elections);
+	vec_done(&past->absent);
 	vec_free(&past->warnings);
 }
 
@@ -140,6 +158,7 @@ void past_done(struct past *past)
 {
 	free_names(past);
 	free_results(past);
+	vec_free(&past->errors);
 	vec_done(&past->events);
 	vec_done(&past->stretches);
 	vec_done(&past->ids);

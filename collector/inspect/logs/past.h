@@ -40,13 +40,18 @@ extern const char *const past_detail_names[N_DETAILS];
 /* See problems.h. Sorted by how much they explain, the least first. */
 enum past_problem_kind {
 	PROBLEM_NONE,
+	PROBLEM_FAILED_START,
+	PROBLEM_FATAL_ERROR,
 	PROBLEM_UNHEALTHY,
 	PROBLEM_SLOW_DISK,
 	PROBLEM_FULL_DISK,
+	PROBLEM_UNTRUSTED_CERTIFICATE,
 	PROBLEM_EXPIRED_CERTIFICATE,
 	PROBLEM_OTHER_CLUSTER,
 	N_PROBLEMS
 };
+
+enum past_role { ROLE_UNKNOWN, ROLE_NOT_ELIGIBLE, ROLE_ELIGIBLE };
 
 /* What a line says of the node whose log it is. */
 enum past_kind {
@@ -65,6 +70,8 @@ enum past_kind {
 	PAST_JOINED,   /* as the master, lets another node in */
 	PAST_WAITING,  /* as the master, waits for other nodes to confirm a state */
 	PAST_REMOVED,  /* applies a state from which another node is gone */
+	PAST_ADDED,    /* applies a state in which another node is new to it */
+	PAST_ROLE,     /* says whether a node is master-eligible */
 	PAST_PROBLEM,  /* has one of the problems above */
 };
 
@@ -74,10 +81,11 @@ struct past_event {
 	int64_t utc_us;
 	size_t file, line; /* numbers that tell the order of lines */
 	bool lacks_zone;   /* the line does not tell its time zone */
+	bool lacks_time;   /* the line has no time, so utc_us is that of the entry before */
 
 	int64_t term, version; /* of the cluster state; -1: not in the line */
 	const char *master;    /* FOUND: the new one, WON: the winner; else NULL */
-	/* The previous master, or NULL. LEFT, JOINED, WAITING, REMOVED: the other node. */
+	/* The previous master, or NULL. From LEFT to ROLE: the other node. */
 	const char *about;
 	enum past_cause cause;	 /* LOST, WITHOUT, GAVE_UP, LEFT, WAITING */
 	enum past_detail detail; /* GAVE_UP, LEFT, JOINED */
@@ -92,7 +100,10 @@ struct past_event {
 	bool is_request;       /* WITHOUT: only a request has failed for want of a master */
 	int64_t before_us;     /* STARTED: the last line of the process before; 0: none */
 	uint64_t process;      /* LEFT, JOINED: a hash of the other node's process id; 0: none */
+	int64_t n_votes;       /* WON: how many nodes have joined it; 0 or less: not in the line */
+	enum past_role role;   /* ROLE */
 	enum past_problem_kind problem; /* PROBLEM */
+	const char *error; /* PROBLEM: that with which the server exits, or NULL; see problems.h */
 };
 
 /* A time in which one node had no master. That need not be true of the cluster: see proof.h. If its
@@ -106,6 +117,7 @@ struct past_outage {
 	int64_t proven_until_us; /* the cluster had no master until then; 0: not proven */
 	bool is_last;		 /* it lasts to the end of the log */
 	bool is_restart;	 /* the node was down meanwhile, so its log lacks the loss */
+	bool lacks_start;	 /* joining: the log begins while the node waits */
 	bool stays_down;	 /* its log ends while it is down */
 
 	enum past_cause cause;
@@ -135,8 +147,53 @@ struct past_deposed {
 struct past_left {
 	const char *node;
 	int64_t at_us;
+	int64_t version; /* of the state without it; -1: not known */
 	enum past_cause cause;
 	enum past_detail detail;
+};
+
+/* The first sign that a node is no longer in the cluster. */
+enum past_absence_kind {
+	ABSENT_NOT,
+	ABSENT_LEFT, /* by the log of another node; the rest is by its own */
+	ABSENT_STOPPED,
+	ABSENT_KILLED, /* by the kernel */
+	ABSENT_CRASHED,
+	ABSENT_FAILED_START,
+	ABSENT_STARTED,
+	ABSENT_NEVER_JOINED,
+};
+extern const char *const past_absence_names[];
+
+/* A node is not in the cluster when the logs end. */
+struct past_absence {
+	const char *node;
+	enum past_absence_kind how;
+	int64_t since_us;
+	bool lacks_time;    /* KILLED, CRASHED: since_us is only its last line before that */
+	int64_t started_us; /* when the process began that still runs; 0: the log shows none */
+	int n_failed_starts;
+	enum past_role role;
+	bool is_only_node;  /* the logs name no other, and this one may be master-eligible */
+	bool is_only_voter; /* they prove that no other can be the master */
+};
+
+/* What the absent nodes mean for the quorum. */
+enum past_quorum_state {
+	QUORUM_UNAFFECTED, /* none is master-eligible */
+	QUORUM_UNKNOWN,	   /* the logs lack their roles */
+	QUORUM_HOLDS,
+	QUORUM_NO_SPARE, /* it would be lost with one more node */
+	QUORUM_MINORITY, /* half or fewer are left, and have committed nothing since */
+	QUORUM_NONE_LEFT,
+	QUORUM_ONLY_VOTER_GONE,
+	N_QUORUM_STATES
+};
+extern const char *const past_quorum_names[N_QUORUM_STATES];
+
+struct past_quorum {
+	enum past_quorum_state state;
+	int n_eligible, n_left; /* master-eligible nodes that the logs name; there may be more */
 };
 
 /* A time in which the cluster accepted no change, at least. */
@@ -156,6 +213,9 @@ struct past_problem {
 	enum past_problem_kind kind;
 	const char *node;
 	int64_t from_us, to_us;
+	int n_events;
+	const char *error; /* of the last event that has one, or NULL */
+	bool lacks_time;   /* from_us is only the last line before it */
 };
 
 /* What can cost a node its office. Sorted by how much it explains. */
@@ -232,6 +292,7 @@ struct past {
 	int64_t clock_error_us;	     /* -1: not known */
 	bool hides_names;	     /* show n1, n2, ... instead of names */
 	VEC(struct past_name) names; /* every name once; the events point here */
+	VEC(char *) errors;	     /* the events point here, too */
 	VEC(struct past_event) events;
 	VEC(struct past_stretch) stretches; /* times with lines; solved: by node and time */
 	VEC(struct past_id) ids;	    /* each once for a file */
@@ -248,6 +309,8 @@ struct past {
 	VEC(struct past_deposed) deposed;
 	VEC(struct past_left) left;
 	VEC(struct past_election) elections;
+	VEC(struct past_absence) absent; /* the latest first */
+	struct past_quorum quorum;
 	VEC(char *) warnings;
 };
 

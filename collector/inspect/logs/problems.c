@@ -1,4 +1,6 @@
 #include "collector/inspect/logs/problems.h"
+#include "lib/str.h"
+#include <string.h>
 
 /* A node checks its disk every two minutes, so a problem is over after a longer silence. */
 #define OVER_US (10 * 60 * US_PER_S)
@@ -8,24 +10,50 @@
 #define SLOW_US (10 * US_PER_S)
 
 const struct problem_words problem_words[N_PROBLEMS] = {
+	[PROBLEM_FAILED_START] = {.name = "failed start",
+				  .sentence = "failed to start",
+				  .advice = "look for the error in its log",
+				  .line = "uncaught exception in thread [main]",
+				  .is_exit = true},
+	[PROBLEM_FATAL_ERROR] = {.name = "fatal error",
+				 .sentence = "exited with a fatal error",
+				 .advice = "look for the error in its log",
+				 .line = "fatal error in thread [-], exiting",
+				 .ends_office = true,
+				 .is_exit = true},
 	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
 			       .sentence = "failed the health check of its data folder",
 			       .advice = "look for a full, read-only or broken disk",
 			       .line = "health check of [-] failed",
 			       .signs = {"this node is unhealthy"},
-			       .is_of_disk = true},
+			       .ends_office = true},
 	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
 	[PROBLEM_SLOW_DISK] = {.name = "hanging disk",
 			       .sentence = "had to wait for its disk",
 			       .advice = "a master accepts no changes while its disk hangs",
-			       .is_of_disk = true},
+			       .ends_office = true},
 	[PROBLEM_FULL_DISK] = {.name = "full disk",
 			       .sentence = "had a full disk",
 			       .advice = "free some space",
 			       .line = "No space left on device",
 			       .signs = {"No space left on device", "Disk quota exceeded",
 					 "not enough space on the disk"},
-			       .is_of_disk = true},
+			       .ends_office = true},
+	[PROBLEM_UNTRUSTED_CERTIFICATE] =
+		{.name = "untrusted certificate",
+		 .sentence = "saw a connection between nodes fail because a certificate is not "
+			     "trusted",
+		 .advice = "check the authorities that each node trusts, and the names in the "
+			   "certificates",
+		 .line = "exception caught on transport layer: PKIX path building failed",
+		 .signs = {"PKIX path building failed", "not chain with any of the trust anchors",
+			   "signature check failed", "certificate is not trusted",
+			   "did not trust this server", "fatal alert: certificate_unknown",
+			   "fatal alert: unknown_ca", "fatal alert: bad_certificate",
+			   "No subject alternative", "No name matching",
+			   /* OpenSearch's security plugin does not find it in nodes_dn. */
+			   "non-node certificate", "client authentication no longer supported"},
+		 .is_of_transport = true},
 	[PROBLEM_EXPIRED_CERTIFICATE] =
 		{.name = "expired certificate",
 		 .sentence = "saw an expired certificate",
@@ -40,6 +68,11 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		 .line = "different cluster uuid",
 		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
 };
+
+size_t problems_error_name_length(const char *error)
+{
+	return str_starts(error, PROBLEM_NO_LOCK) ? strlen(PROBLEM_NO_LOCK) : strcspn(error, ":[");
+}
 
 /* Goes through the n events of one node. */
 static void follow_node(struct past *past, const struct past_event *events, size_t n)
@@ -57,8 +90,14 @@ static void follow_node(struct past *past, const struct past_event *events, size
 			problem->kind = PROBLEM_NONE;
 		}
 		if (!problem->kind)
-			*problem = (struct past_problem){event->problem, event->node, from_us, 0};
+			*problem = (struct past_problem){.kind = event->problem,
+							 .node = event->node,
+							 .from_us = from_us,
+							 .lacks_time = event->lacks_time};
 		problem->to_us = event->utc_us;
+		problem->n_events++;
+		if (event->error)
+			problem->error = event->error;
 	}
 	for (int kind = 0; kind < N_PROBLEMS; kind++)
 		if (lasting[kind].kind)
@@ -77,8 +116,8 @@ static bool explains_election(const struct past_problem *problem,
 
 	if (problem->from_us > merged->found_us || problem->to_us < merged->lost_us - BEFORE_US)
 		return false;
-	/* A master gives up if it cannot write. */
-	if (problem->node == merged->old_master && problem_words[problem->kind].is_of_disk)
+	/* A master gives up if it cannot write, and is gone if it exits. */
+	if (problem->node == merged->old_master && problem_words[problem->kind].ends_office)
 		return true;
 	/* Whatever else a node complains of, a quick election was not held up by it. */
 	return merged->found_us - merged->lost_us >= SLOW_US && problem->to_us >= merged->lost_us;

@@ -1,5 +1,5 @@
 /* problems: what a node logs again and again while it lasts, and what can keep a cluster from
- * having a master: a full disk, an expired certificate.
+ * having a master: a full disk, an expired certificate, an error with which it exits.
  *
  * A new one needs a name in past.h, a row in problems.c and its words in scan.c. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PROBLEMS_H
@@ -7,7 +7,7 @@
 
 #include "collector/inspect/logs/past.h"
 
-enum { MOST_PROBLEM_SIGNS = 4 };
+enum { MOST_PROBLEM_SIGNS = 12 };
 
 struct problem_words {
 	const char *name;     /* in JSON and in the table */
@@ -15,9 +15,17 @@ struct problem_words {
 	const char *advice;
 	const char *line; /* a message that tells of it and of nothing else, for print_lines.h */
 	const char *signs[MOST_PROBLEM_SIGNS]; /* a line with one of these tells of it */
-	bool is_of_disk;		       /* it can cost a master its office */
+	bool ends_office;		       /* it can cost a master its office */
+	bool is_of_transport; /* its signs only count in entries about connections between nodes */
+	bool is_exit;	      /* the server exits with an error; fatal.c has the signs */
 };
 extern const struct problem_words problem_words[N_PROBLEMS];
+
+/* The error of an exit begins with a name that reveals nothing of the cluster, and goes on in the
+ * server's words: "IllegalArgumentException: unknown setting [a]". Returns the name's length. */
+size_t problems_error_name_length(const char *error);
+/* The name of the error if the data folder is in use, or not the server's own. */
+#define PROBLEM_NO_LOCK "failed to obtain node locks"
 
 /* Joins the events of the same problem and node into past->problems. The events must be sorted by
  * node and time. */

@@ -7,46 +7,12 @@ setup() {
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
-T=2026-01-01T00
-
-# entry CLASS TIME NODE MESSAGE: a line whose logger matters
-entry() {
-    printf '[%s][INFO ][o.e.%s] [%s] %s\n' "$T:$2" "$1" "$3" "$4"
-}
-
-# answer FILE...: sets $output, after checking that the lines of --anonymize tell the same
-answer() {
-    local sent again
-    sent=$(rejoin logs --anonymize "$@")
-    again=$(grep '^\[' <<< "$sent" | rejoin logs - | grep '^  \*' | sed 's/n[0-9]/n/g')
-    diff <(grep '^  \*' <<< "$sent" | sed 's/n[0-9]/n/g') - <<< "$again"
-    output=$(rejoin logs "$@")
-    echo "$output"
-}
-
-json() {
-    output=$(rejoin logs --format json "$@")
-    echo "$output"
-}
-
 timed_out() { # TIME NODE
     entry c.c.Coordinator "$1" "$2" '[3] consecutive checks of the master node [{a}{id}] were unsuccessful ([0] rejected, [3] timed out), restarting discovery; [last unsuccessful check: [a][internal:coordination/fault_detection/leader_check] request_id [41] timed out after [10000ms]]'
 }
 
 waits() { # TIME NODE LENGTH VERSION LIST
     entry c.c.C.CoordinatorPublication "$1" "$2" "after [$3] publication of cluster state version [$4] is still waiting for $5"
-}
-
-removes() { # TIME NODE MEMBER TERM VERSION
-    entry c.s.MasterService "$1" "$2" "node-left[$3], term: $4, version: $5, delta: removed {x}"
-}
-
-removed() { # TIME NODE OTHER TERM VERSION
-    entry c.s.ClusterApplierService "$1" "$2" "removed {{$3}{id}{process}}, term: $4, version: $5, reason: x"
-}
-
-frames() {
-    for _ in $(seq 20); do printf '\tat a.B.c(B.java:1)\n'; done
 }
 
 # The master a is cut off at 00:00. c wins, and waits twice for a.

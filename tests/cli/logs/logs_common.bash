@@ -23,3 +23,37 @@ won() {
 complains() {
     says "$1" "$2" "master not discovered or elected yet, an election requires at least 2 nodes with ids from [id-a, id-b, id-c], have only discovered non-quorum [{$2}{id-$2}{process}]; node term ${4:-5}, last-accepted version ${3:-10} in term ${4:-5}"
 }
+
+T=2026-01-01T00
+
+# entry CLASS TIME NODE MESSAGE: a line whose logger matters
+entry() {
+    printf '[%s][INFO ][o.e.%s] [%s] %s\n' "$T:$2" "$1" "$3" "$4"
+}
+
+# answer FILE...: sets $output, after checking that the lines of --anonymize tell the same
+answer() {
+    local sent again
+    sent=$(rejoin logs --anonymize "$@")
+    again=$(grep '^\[' <<< "$sent" | rejoin logs - | grep '^  \*' | sed 's/n[0-9]/n/g')
+    diff <(grep '^  \*' <<< "$sent" | sed 's/n[0-9]/n/g') - <<< "$again"
+    output=$(rejoin logs "$@")
+    echo "$output"
+}
+
+json() {
+    output=$(rejoin logs --format json "$@")
+    echo "$output"
+}
+
+removes() { # TIME NODE MEMBER TERM VERSION
+    entry c.s.MasterService "$1" "$2" "node-left[$3], term: $4, version: $5, delta: removed {x}"
+}
+
+removed() { # TIME NODE OTHER TERM VERSION
+    entry c.s.ClusterApplierService "$1" "$2" "removed {{$3}{id}{process}}, term: $4, version: $5, reason: x"
+}
+
+frames() {
+    for _ in $(seq 20); do printf '\tat a.B.c(B.java:1)\n'; done
+}

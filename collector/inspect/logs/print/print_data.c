@@ -1,4 +1,5 @@
 #include "collector/inspect/logs/print/print_data.h"
+#include "collector/inspect/logs/print/ending.h"
 #include "collector/inspect/logs/print/print_lines.h"
 #include "collector/inspect/logs/problems.h"
 #include "lib/clock.h"
@@ -70,10 +71,11 @@ static json_t *problems_json(const struct past *past)
 
 	vec_for (problem, &past->problems)
 		json_array_append_new(list,
-				      json_pack("{ss ss ss ss}", "node", problem->node, "problem",
-						problem_words[problem->kind].name, "from",
-						clock_utc_text(problem->from_us, from), "to",
-						clock_utc_text(problem->to_us, to)));
+				      json_pack("{ss ss ss ss ss?}", "node", problem->node,
+						"problem", problem_words[problem->kind].name,
+						"from", clock_utc_text(problem->from_us, from),
+						"to", clock_utc_text(problem->to_us, to), "error",
+						problem->error));
 	return list;
 }
 
@@ -164,12 +166,53 @@ static json_t *left_json(const struct past *past)
 	return list;
 }
 
+static json_t *absent_json(const struct past *past)
+{
+	json_t *list = json_array();
+	char since[32];
+
+	vec_for (absence, &past->absent) {
+		json_t *is_eligible = absence->role == ROLE_UNKNOWN
+					      ? json_null()
+					      : json_boolean(absence->role == ROLE_ELIGIBLE);
+
+		json_array_append_new(
+			list, json_pack("{ss ss ss si so}", "node", absence->node, "since",
+					clock_utc_text(absence->since_us, since), "how",
+					past_absence_names[absence->how], "failed_starts",
+					absence->n_failed_starts, "master_eligible", is_eligible));
+	}
+	return list;
+}
+
+/* It is a list like all others, so that it can hold several clusters. */
+static json_t *quorum_json(const struct past *past)
+{
+	const struct past_quorum *quorum = &past->quorum;
+
+	if (!past->absent.n)
+		return json_array();
+	return json_pack("[{ss si si}]", "state", past_quorum_names[quorum->state],
+			 "master_eligible", quorum->n_eligible, "remaining", quorum->n_left);
+}
+
 static json_t *texts_json(char *const *texts, size_t n)
 {
 	json_t *list = json_array();
 
 	for (size_t i = 0; i < n; i++)
 		json_array_append_new(list, json_string(texts[i]));
+	return list;
+}
+
+static json_t *warnings_json(const struct past *past)
+{
+	json_t *list = texts_json(past->warnings.v, past->warnings.n);
+	ending_sentences ending = ending_tell(past);
+
+	for (size_t i = 0; i < ending.n; i++)
+		json_array_append_new(list, json_string(ending.v[i]));
+	vec_free(&ending);
 	return list;
 }
 
@@ -215,14 +258,14 @@ void print_json(const struct input *input, const struct clusters *clusters, stru
 		const struct past *past = &clusters->v[i];
 
 		add_lists(json,
-			  json_pack("{so so so so so so so so so so}", "elections",
+			  json_pack("{so so so so so so so so so so so so}", "elections",
 				    elections_json(past), "open", open_json(past), "outages",
 				    outages_json(&past->exact_outages), "lost_contact",
 				    outages_json(&past->lost_contact), "joining",
 				    outages_json(&past->joining), "stalls", stalls_json(past),
 				    "problems", problems_json(past), "deposed", deposed_json(past),
-				    "left", left_json(past), "warnings",
-				    texts_json(past->warnings.v, past->warnings.n)),
+				    "left", left_json(past), "absent", absent_json(past), "quorum",
+				    quorum_json(past), "warnings", warnings_json(past)),
 			  clusters->n > 1 ? i + 1 : 0);
 		if (past->hides_names)
 			add_lists(json, json_pack("{so}", "lines", lines_json(past)), 0);

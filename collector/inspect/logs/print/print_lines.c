@@ -97,6 +97,20 @@ static void add_gave_up(struct str *text, const struct past_event *event)
 		str_add(text, "; this node has been removed from the cluster");
 }
 
+static void add_problem(struct str *text, const struct past_event *event)
+{
+	if (event->problem == PROBLEM_SLOW_DISK)
+		str_addf(text, "health check of [-] took [%" PRId64 "ms]",
+			 event->length_us / US_PER_MS);
+	else if (event->lacks_time)
+		str_add(text, "Terminating due to");
+	else
+		str_add(text, problem_words[event->problem].line);
+	if (event->error)
+		str_addf(text, " %.*s", (int)problems_error_name_length(event->error),
+			 event->error);
+}
+
 static void add_message(struct str *text, const struct past_event *event)
 {
 	switch (event->kind) {
@@ -122,9 +136,15 @@ static void add_message(struct str *text, const struct past_event *event)
 		add_member(text, event);
 		break;
 	case PAST_REMOVED:
-		str_addf(text, "removed {{%s}{-}}", event->about);
+	case PAST_ADDED:
+		str_addf(text, "%s {{%s}{-}}", event->kind == PAST_ADDED ? "added" : "removed",
+			 event->about);
 		add_state(text, event);
 		str_add(text, "reason: -");
+		break;
+	case PAST_ROLE:
+		str_addf(text, "started {%s}{-}{-}{-:-}{%s}", event->about,
+			 event->role == ROLE_ELIGIBLE ? "m" : "d");
 		break;
 	case PAST_WAITING:
 		str_addf(text,
@@ -135,11 +155,7 @@ static void add_message(struct str *text, const struct past_event *event)
 		str_add(text, event->cause == CAUSE_NO_QUORUM ? " [WAITING_FOR_QUORUM]" : " [-]");
 		break;
 	case PAST_PROBLEM:
-		if (event->problem == PROBLEM_SLOW_DISK)
-			str_addf(text, "health check of [-] took [%" PRId64 "ms]",
-				 event->length_us / US_PER_MS);
-		else
-			str_add(text, problem_words[event->problem].line);
+		add_problem(text, event);
 		break;
 	case PAST_FAILED:
 		str_add(text, "failing [-]: failed to commit cluster state");
@@ -153,7 +169,8 @@ static void add_message(struct str *text, const struct past_event *event)
 		add_gave_up(text, event);
 		break;
 	case PAST_WON:
-		str_add(text, "elected-as-master ([-] nodes joined)[]");
+		str_addf(text, "elected-as-master ([%s] nodes joined)[]",
+			 event->n_votes == 1 ? "1" : "-");
 		add_state(text, event);
 		str_add(text, "delta: ");
 		add_change(text, event);
@@ -194,6 +211,8 @@ void print_line(const struct past_event *event, struct str *text)
 		[PAST_JOINED] = "o.e.c.s.MasterService",
 		[PAST_WAITING] = "o.e.c.c.C.CoordinatorPublication",
 		[PAST_REMOVED] = "o.e.c.s.ClusterApplierService",
+		[PAST_ADDED] = "o.e.c.s.ClusterApplierService",
+		[PAST_ROLE] = "o.e.n.Node",
 		[PAST_PROBLEM] = "o.e.n.Node",
 	};
 

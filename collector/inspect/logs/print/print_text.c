@@ -1,4 +1,5 @@
 #include "collector/inspect/logs/print/print_text.h"
+#include "collector/inspect/logs/print/ending.h"
 #include "collector/inspect/logs/problems.h"
 #include "lib/clock.h"
 #include "lib/format/table.h"
@@ -207,6 +208,15 @@ static void add_not_working(const struct past *past, struct str *text)
 			 past_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
 }
 
+static bool may_lack_election(const struct past *past)
+{
+	/* A node that has just started has not yet seen who is the master. */
+	vec_for (absence, &past->absent)
+		if (absence->started_us)
+			return true;
+	return past->warnings.n > 0;
+}
+
 /* "3 elections. Without a master for 41.8 s in all; the longest 31.0 s, on 2026-02-01." */
 static void add_answer(const struct past *past, struct str *text)
 {
@@ -215,7 +225,7 @@ static void add_answer(const struct past *past, struct str *text)
 
 	if (!past->elections.n) {
 		str_addf(text, "  * No election found%s.\n",
-			 past->warnings.n ? ", but these logs are not complete" : "");
+			 may_lack_election(past) ? ", but these logs are not complete" : "");
 		return;
 	}
 	str_add(text, "  * ");
@@ -300,11 +310,12 @@ static void add_length_and_time(const struct past_outage *outage, struct str *te
 	int64_t length_us = outage->found_us - outage->lost_us;
 	char at[32];
 
-	if (outage->found)
+	if (outage->found && !outage->lacks_start)
 		str_addf(text, " for %.1f s", to_seconds(length_us));
 	else
 		str_addf(text, " for %.1f s or more", past_seconds_down(length_us));
-	str_addf(text, ", at %s.", past_minute(outage->lost_us, at));
+	str_addf(text, outage->lacks_start ? ", from %s or earlier." : ", at %s.",
+		 past_minute(outage->lost_us, at));
 }
 
 static void add_lost_contact(const struct past *past, struct str *text)
@@ -334,7 +345,8 @@ static void add_joining(const struct past *past, struct str *text)
 		return;
 	longest = longest_outage(&past->joining);
 	if (past->joining.n == 1)
-		str_addf(text, "  * After its start, %s waited to join a cluster", longest->node);
+		str_addf(text, "  * %s%s waited to join a cluster",
+			 longest->lacks_start ? "" : "After its start, ", longest->node);
 	else
 		str_addf(text,
 			 "  * After their start, nodes waited to join a cluster %zu times; the "
@@ -368,31 +380,62 @@ static void add_resets(const struct past *past, struct str *text)
 			 node);
 }
 
-/* One sentence for each kind of problem, about the node that had it last. */
+/* problem is the last of n_cases. */
+static void add_problem(const struct past_problem *problem, size_t n_cases, struct str *text)
+{
+	const struct problem_words *words = &problem_words[problem->kind];
+	char from[32], to[32];
+
+	str_addf(text, "  * %s %s", problem->node, words->sentence);
+	if (words->is_exit && problem->n_events > 1)
+		str_addf(text, " %d times", problem->n_events);
+	if (strcmp(past_minute(problem->from_us, from), past_minute(problem->to_us, to)) == 0)
+		str_addf(text, ", at %s%s", from, problem->lacks_time ? " or later" : "");
+	else
+		str_addf(text, ", from %s to %s", from, to);
+	if (n_cases > 1)
+		str_addf(text, " (the last of %zu cases)", n_cases);
+	if (problem->error)
+		str_addf(text, "; its log says \"%s\".\n", problem->error);
+	else
+		str_addf(text, "; %s.\n", words->advice);
+}
+
+/* Adds the last problem of a kind. node: whose; NULL: anybody's. */
+static void add_last_problem(const struct past *past, enum past_problem_kind kind, const char *node,
+			     struct str *text)
+{
+	const struct past_problem *last = NULL;
+	size_t n_cases = 0;
+
+	vec_for (problem, &past->problems) {
+		if (problem->kind != kind || (node && problem->node != node))
+			continue;
+		n_cases++;
+		if (!last || problem->to_us > last->to_us)
+			last = problem;
+	}
+	if (last)
+		add_problem(last, n_cases, text);
+}
+
+/* One sentence for each kind of problem. Each node may exit with another error, so that takes one
+ * for each node. */
 static void add_problems(const struct past *past, struct str *text)
 {
 	for (enum past_problem_kind kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--) {
-		const struct past_problem *last = NULL;
-		char from[32], to[32];
-		size_t n = 0;
+		const char *told = NULL;
 
-		vec_for (problem, &past->problems) {
-			if (problem->kind != kind)
-				continue;
-			n++;
-			if (!last || problem->to_us > last->to_us)
-				last = problem;
-		}
-		if (!last)
+		if (!problem_words[kind].is_exit) {
+			add_last_problem(past, kind, NULL, text);
 			continue;
-		str_addf(text, "  * %s %s", last->node, problem_words[kind].sentence);
-		if (strcmp(past_minute(last->from_us, from), past_minute(last->to_us, to)) == 0)
-			str_addf(text, ", at %s", from);
-		else
-			str_addf(text, ", from %s to %s", from, to);
-		if (n > 1)
-			str_addf(text, " (the last of %zu cases)", n);
-		str_addf(text, "; %s.\n", problem_words[kind].advice);
+		}
+		vec_for (problem, &past->problems) { /* sorted by node */
+			if (problem->kind != kind || problem->node == told)
+				continue;
+			told = problem->node;
+			add_last_problem(past, kind, told, text);
+		}
 	}
 }
 
@@ -475,6 +518,7 @@ static void add_others(const struct input *input, struct str *text)
 
 static void add_sentences(const struct past *past, struct str *text)
 {
+	ending_sentences ending = ending_tell(past);
 	char **warning;
 
 	add_answer(past, text);
@@ -488,6 +532,24 @@ static void add_sentences(const struct past *past, struct str *text)
 	add_problems(past, text);
 	vec_each (warning, &past->warnings)
 		str_addf(text, "  ! %s.\n", *warning);
+	vec_each (warning, &ending)
+		str_addf(text, "  ! %s.\n", *warning);
+	vec_free(&ending);
+}
+
+/* Escapes the sentences for Markdown, except for the star that begins an item. */
+static void add_markdown(char *sentences, struct str *text)
+{
+	static const char item[] = "  * ";
+
+	for (char *line = strsep(&sentences, "\n"); sentences; line = strsep(&sentences, "\n")) {
+		if (str_starts(line, item)) {
+			str_add(text, item);
+			line += strlen(item);
+		}
+		text_add_escaped(text, line, "\\`_[]<>*~&");
+		str_add(text, "\n");
+	}
 }
 
 static void print_clusters(const struct input *input, const struct clusters *clusters, bool is_md,
@@ -512,8 +574,8 @@ static void print_clusters(const struct input *input, const struct clusters *clu
 		add_sentences(past, &sentences);
 		if (i + 1 == clusters->n)
 			add_others(input, &sentences);
-		if (is_md) /* a star begins each item */
-			text_add_escaped(text, sentences.s, "\\`_[]<>");
+		if (is_md)
+			add_markdown(sentences.s, text);
 		else
 			str_add(text, sentences.s);
 		add_table(past, is_md, text);

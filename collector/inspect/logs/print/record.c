@@ -1,5 +1,6 @@
 #include "collector/inspect/logs/print/record.h"
 #include "collector/cluster/host.h"
+#include "collector/inspect/logs/print/ending.h"
 #include "collector/inspect/logs/print/print_lines.h"
 #include "collector/nodelog/log_store.h"
 #include "lib/crypto/hash.h"
@@ -53,6 +54,19 @@ static char *plan_text(const struct past *past, const char *command_line)
 			  past_minute(from_us, from), past_minute(to_us, to), command_line);
 }
 
+/* Returns how things stand when the logs end, or NULL if all nodes are back. The caller frees it.
+ */
+static char *remarks_text(const struct past *past)
+{
+	ending_sentences sentences = ending_tell(past);
+	struct str text = STR_INIT;
+
+	for (size_t i = 0; i < sentences.n; i++)
+		str_addf(&text, "%s%s.", i ? " " : "", sentences.v[i]);
+	vec_free(&sentences);
+	return text.s;
+}
+
 static void add_name(struct recorder *r, const char *name)
 {
 	const char **known;
@@ -91,6 +105,7 @@ static int add_study(struct recorder *r, const char *name, const char *command_l
 {
 	mem_auto char *account = host_account();
 	mem_auto char *text = plan_text(r->past, command_line);
+	mem_auto char *remarks = remarks_text(r->past);
 	char sha256[HASH_HEX_SIZE];
 	struct store_study study = {.name = name,
 				    .plan_text = text,
@@ -100,6 +115,7 @@ static int add_study(struct recorder *r, const char *name, const char *command_l
 
 	hash_sha256_hex(study.plan_json, strlen(study.plan_json), sha256);
 	study.texts[STUDY_OPERATOR] = account;
+	study.texts[STUDY_REMARKS] = remarks;
 	store_add_study(r->session.store, &study, &r->session.study_id, err);
 	return err->code;
 }
@@ -151,7 +167,7 @@ static void write_lines(const struct past *past, const struct past_outage *outag
 			continue;
 		if (event->kind == PAST_FOUND && event->utc_us < outage->found_us)
 			str_clear(ret_text);
-		else
+		else if (event->kind != PAST_ROLE && event->kind != PAST_ADDED)
 			print_line(event, ret_text);
 	}
 }

@@ -1,4 +1,5 @@
 #include "collector/inspect/logs/read/entries.h"
+#include "collector/inspect/logs/read/members.h"
 #include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/read/slice.h"
 #include <stdlib.h>
@@ -67,12 +68,14 @@ static void add_event(struct scan *scan, const struct log_event *logged)
 {
 	struct past *past = scan->past;
 	struct past_event event = new_event(scan, node_of(scan, logged->node), logged->utc_us);
+	const struct past_event at = event;
 
 	event.term = logged->term;
 	event.version = logged->state_version;
 	if (logged->kind == LOG_NODE_JOIN || logged->kind == LOG_NODE_LEFT) {
 		event.kind = logged->kind == LOG_NODE_JOIN ? PAST_JOINED : PAST_LEFT;
-		signs_add_members(scan, logged->text, &event);
+		members_add_tasks(scan, logged->text, &event);
+		members_add_roles(scan, logged->text, &at);
 		return;
 	}
 	event.about = past_name(past, logged->about.s, logged->about.n);
@@ -80,6 +83,7 @@ static void add_event(struct scan *scan, const struct log_event *logged)
 	event.cause = cause_of(logged, event.node, event.about);
 	if (logged->kind == LOG_ELECTED) {
 		event.kind = PAST_WON;
+		event.n_votes = slice_number_after(slice_after(logged->text, "elected-as-"), " ([");
 	} else if (logged->kind == LOG_APPLIED) {
 		event.kind = event.master ? PAST_FOUND : PAST_LOST;
 	} else {
@@ -88,6 +92,9 @@ static void add_event(struct scan *scan, const struct log_event *logged)
 		signs_read_checks(logged->text, &event);
 	}
 	vec_push(&past->events, event);
+	if (logged->kind == LOG_APPLIED)
+		members_add_changes(scan, logged->text, &at);
+	members_add_roles(scan, logged->text, &at);
 	note_id(scan, logged->master, logged->text);
 	note_id(scan, logged->about, logged->text);
 }
@@ -114,6 +121,7 @@ void entries_note_last(struct scan *scan, const struct entries_head *head)
 {
 	scan->last_us = head->utc_us;
 	scan->last_node = head->node;
+	scan->is_about_transport = head->is_about_transport;
 	if (!head->is_preamble)
 		scan_state_node(scan, head->node)->last_sign_us = head->utc_us;
 }
@@ -135,14 +143,33 @@ static bool is_preamble(struct log_slice logger)
 	return false;
 }
 
+/* Certificates also fail between a node and its clients, directories and repositories. */
+static bool is_about_transport(struct log_slice logger, struct log_slice message)
+{
+	static const char *const loggers[] = {
+		"NettyTransport",   "Netty4Transport",	      "PeerFinder",
+		"AddressConnector", "NodeConnectionsService", "SecurityRequestHandler"};
+	static const char *const phrases[] = {"transport layer", "TcpChannel", "transport.ssl"};
+
+	for (size_t i = 0; i < sizeof loggers / sizeof *loggers; i++)
+		if (slice_has(logger, loggers[i]))
+			return true;
+	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
+		if (slice_has(message, phrases[i]))
+			return true;
+	return false;
+}
+
 /* Notes that a node has this entry. Returns what is known of it. */
-static struct entries_head note_head(struct scan *scan, const struct log_head *head)
+static struct entries_head note_head(struct scan *scan, const struct log_head *head,
+				     struct log_slice message)
 {
 	struct scan_node *node = scan_state_node(scan, node_of(scan, head->node));
 
 	if (head->utc_us > node->last_line_us)
 		node->last_line_us = head->utc_us;
-	return (struct entries_head){head->utc_us, node->name, is_preamble(head->logger)};
+	return (struct entries_head){head->utc_us, node->name, is_preamble(head->logger),
+				     is_about_transport(head->logger, message)};
 }
 
 /* Other programs write entries that look alike, but not with these packages. Some distributions
@@ -192,11 +219,14 @@ static void read_line(struct scan *scan, struct log_slice line, bool has_event)
 		signs_add_below(scan, line, &at);
 		return;
 	}
-	if (!has_event && !is_server(&head))
+	if (!has_event && !is_server(&head)) {
+		scan->is_about_transport = false;
 		return;
+	}
 	scan->n_entries++;
 	entries_note_time(scan, head.utc_us);
-	entry = note_head(scan, &head);
+	entry = note_head(scan, &head, message);
+	scan->is_about_transport = entry.is_about_transport;
 	if (!has_event)
 		note_broken(scan, line, head.utc_us);
 	at = new_event(scan, entry.node, entry.utc_us);
@@ -290,16 +320,17 @@ void entries_read(struct scan *scan, const char *bytes, size_t n)
 bool entries_read_head(struct scan *scan, const char *line, size_t n, struct entries_head *ret_head)
 {
 	struct lines lines = {.clock = scan->lines.clock, .has_begun = true};
+	struct log_slice message = {NULL, 0};
 	struct log_head head;
 	bool is_entry;
 
 	str_clear(&scan->text);
 	lines_add(&lines, line, n, &scan->text);
-	is_entry = scan->text.n &&
-		   events_parse_head((struct log_slice){scan->text.s, scan->text.n}, &head).s &&
-		   is_server(&head);
+	if (scan->text.n)
+		message = events_parse_head((struct log_slice){scan->text.s, scan->text.n}, &head);
+	is_entry = message.s && is_server(&head);
 	if (is_entry)
-		*ret_head = note_head(scan, &head);
+		*ret_head = note_head(scan, &head, message);
 	scan->lines.clock.had_no_zone = lines.clock.had_no_zone;
 	lines_end(&lines, &scan->text);
 	return is_entry;

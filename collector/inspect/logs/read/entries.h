@@ -7,7 +7,8 @@
 struct entries_head {
 	int64_t utc_us;
 	const char *node;
-	bool is_preamble; /* a new process writes it before it says that it starts */
+	bool is_preamble;	 /* a new process writes it before it says that it starts */
+	bool is_about_transport; /* a connection between nodes, not one of a client */
 };
 
 /* Reads whole lines: gives their events to past, and notes times, nodes and damage in scan. */

@@ -25,6 +25,9 @@ static const char *const words[] = {
 	"node-left",		      /* the master removes a node */
 	"node-join",		      /* it lets one in */
 	"removed {{",		      /* a node applies a removal */
+	" added {{",		      /* or an addition */
+	"\"added {{",		      /* the same, in JSON */
+	"started {",		      /* it tells its roles */
 	"still waiting for {",	      /* a publication is held up */
 	"leader_check] request_id",   /* below "restarting discovery": a check has timed out */
 	"removed from the cluster",   /* the same: the master has refused it */
@@ -38,6 +41,21 @@ static const char *const words[] = {
 	"certificate_expired",	      /* the same */
 	"different cluster uuid",     /* the same */
 	"joined a cluster with UUID", /* the same */
+	"PKIX path ",		      /* the same */
+	"did not trust this",	      /* the same */
+	"is not trusted",	      /* the same */
+	"fatal alert: ",	      /* the same */
+	"No subject alternative",     /* the same */
+	"No name matching",	      /* the same */
+	"non-node certificate",	      /* the same */
+	"no longer supported",	      /* the same */
+	"fatal exception while",      /* the server exits: see fatal.c */
+	"fatal error ",		      /* the same */
+	"uncaught exception in",      /* the same */
+	"node validation exception",  /* the same */
+	"bootstrap checks failed",    /* the same */
+	"Terminating due to",	      /* the same */
+	"exited unexpectedly",	      /* the same */
 	"collecting in the last [",   /* garbage collection takes long */
 	"] duration [",		      /* the same */
 	"timer thread slept for",     /* the process was frozen */
@@ -159,6 +177,28 @@ static size_t readable_bytes(const struct scan *scan, const char *bytes, size_t 
 	return word == end ? n : (size_t)(line_start(tail, word) - bytes);
 }
 
+static const char *next_line(const char *at, const char *end)
+{
+	return (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
+}
+
+/* Returns the end of the N_BELOW lines below a word. If they have another word, it needs as many.
+ */
+static const char *end_of_lines_below(const struct scan *scan, const char *word, const char *end)
+{
+	const char *below_end;
+
+	do {
+		const char *below = next_line(word, end);
+
+		below_end = below;
+		for (int i = 0; i < N_BELOW && below_end < end; i++)
+			below_end = next_line(below_end, end);
+		word = words_next(&scan->words, below, below_end);
+	} while (word < below_end);
+	return below_end;
+}
+
 /* Reads the lines that have one of the words, and those below them. */
 static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n)
 {
@@ -170,9 +210,7 @@ static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n
 			slice_starts((struct log_slice){word, (size_t)(end - word)}, START_WORD);
 
 		note_last_entries(scan, at, line, is_start);
-		at = word;
-		for (int i = 0; i <= N_BELOW && at < end; i++)
-			at = (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
+		at = end_of_lines_below(scan, word, end);
 		entries_read(scan, line, (size_t)(at - line));
 	}
 	note_last_entries(scan, at, end, false);
@@ -329,5 +367,6 @@ bool scan_end(struct scan *scan, char **ret_first_line)
 	str_done(&scan->text);
 	vec_done(&scan->earlier_stretches);
 	vec_done(&scan->nodes);
+	vec_done(&scan->roles);
 	return is_log;
 }

@@ -1,4 +1,4 @@
-/* scan_state: what is known of the file that is being read. scan.c, entries.c and signs.c work on
+/* scan_state: what is known of the file that is being read. The other files of this folder work on
  * it. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_STATE_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_STATE_H
@@ -15,6 +15,12 @@ struct scan_node {
 	int64_t last_line_us; /* the latest of its lines that were looked at */
 	int64_t last_sign_us; /* its last line so far that a running process wrote; 0: none */
 	int64_t problem_us[N_PROBLEMS]; /* when each last made an event */
+	int64_t exit_us; /* when its last process exited with an error; 0: it has not */
+};
+
+struct scan_role {
+	const char *name;
+	enum past_role role;
 };
 
 struct scan {
@@ -31,9 +37,11 @@ struct scan {
 	int64_t broken_us;	     /* when the first broken line was written */
 	int64_t last_us;	     /* time of the last line that was read; 0: none */
 	const char *last_node;	     /* and whose it is */
+	bool is_about_transport;     /* and whether it is about a connection between nodes */
 	struct past_stretch stretch; /* the last times with lines */
 	VEC(struct past_stretch) earlier_stretches; /* those before */
 	VEC(struct scan_node) nodes;		    /* whose lines these are */
+	VEC(struct scan_role) roles;		    /* of the nodes that they name */
 	bool has_info, has_warnings;		    /* levels of its lines */
 	size_t file, n_lines;			    /* the order of events */
 	size_t first_event, first_id;		    /* of this log */

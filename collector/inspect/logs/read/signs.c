@@ -1,95 +1,10 @@
 #include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/problems.h"
+#include "collector/inspect/logs/read/fatal.h"
+#include "collector/inspect/logs/read/members.h"
 #include "collector/inspect/logs/read/slice.h"
 #include <stdlib.h>
 #include <string.h>
-
-/* ---- lists of nodes ---- */
-
-/* A node in a list, and what the list says of it: "{name}{id}{process}{...} remark". */
-struct member {
-	struct log_slice name, id, process, remark;
-};
-
-/* Takes the next node from a list. Returns false if there is none. */
-static bool take_member(struct log_slice *list, struct member *ret_member)
-{
-	struct log_slice rest = slice_after(*list, "{");
-
-	/* A name may contain braces, but hardly "}{". */
-	if (!slice_has(rest, "}{"))
-		return false;
-	ret_member->name = slice_before(rest, "}{");
-	rest.s += ret_member->name.n + 1;
-	rest.n -= ret_member->name.n + 1;
-	ret_member->id = slice_take_braces(&rest);
-	ret_member->process = slice_take_braces(&rest);
-	while (slice_take_braces(&rest).s)
-		continue;
-	ret_member->remark = slice_before(rest, "{");
-	*list = rest;
-	return true;
-}
-
-static void read_why_left(struct log_slice remark, struct past_event *event)
-{
-	if (slice_has(remark, "disconnected"))
-		event->cause = CAUSE_DISCONNECTED;
-	else if (slice_has(remark, "check"))
-		event->cause = CAUSE_CHECKS;
-	else if (slice_has(remark, "lagging"))
-		event->cause = CAUSE_LAGGING;
-	if (slice_has(remark, "health check failed"))
-		event->detail = DETAIL_UNHEALTHY;
-}
-
-static void read_how_joined(struct log_slice remark, struct past_event *event)
-{
-	if (slice_has(remark, "joining after restart"))
-		event->detail = DETAIL_RESTARTED;
-	else if (slice_has(remark, "joining, removed"))
-		event->detail = DETAIL_KEPT_RUNNING;
-}
-
-static void add_each_member(struct scan *scan, struct log_slice list, const struct past_event *at)
-{
-	struct member member;
-
-	while (take_member(&list, &member)) {
-		struct past_event event = *at;
-
-		event.about = past_name(scan->past, member.name.s, member.name.n);
-		event.process = slice_hash_id(member.process);
-		if (event.kind == PAST_LEFT)
-			read_why_left(member.remark, &event);
-		else if (event.kind == PAST_JOINED)
-			read_how_joined(member.remark, &event);
-		vec_push(&scan->past->events, event);
-	}
-}
-
-void signs_add_members(struct scan *scan, struct log_slice message, const struct past_event *at)
-{
-	bool has_left = at->kind == PAST_LEFT;
-	struct log_slice list = slice_after(message, has_left ? "node-left" : "node-join");
-
-	/* A batch may have tasks of both kinds. */
-	list = slice_before(list, has_left ? "node-join" : "node-left");
-	add_each_member(scan, slice_before(list, "], term: "), at);
-}
-
-/* Reads "removed {{a}{id}..., {b}{id}...}, added {...}, term: 5, version: 20, reason: ...". */
-static void add_removed(struct scan *scan, struct log_slice message, const struct past_event *at)
-{
-	struct log_slice list = slice_before(slice_after(message, "removed {"), ", term: ");
-	struct past_event event = *at;
-
-	event.kind = PAST_REMOVED;
-	event.term = slice_number_after(message, ", term: ");
-	event.version = slice_number_after(message, ", version: ");
-	if (event.version >= 0)
-		add_each_member(scan, slice_before(list, ", added {"), &event);
-}
 
 /* ---- a node without a master ---- */
 
@@ -128,7 +43,7 @@ static int count_blocking_voters(struct log_slice message, struct log_slice own_
 	bool is_voter = false;
 	int n_voters = 0;
 
-	while (!own_id.s && take_member(&demand, &member))
+	while (!own_id.s && members_take(&demand, &member))
 		if (is_same_text(member.name, own_name))
 			own_id = member.id;
 	for (; ids.n; ids = slice_after(ids, ", ")) {
@@ -203,23 +118,27 @@ static bool read_waiting(struct scan *scan, struct log_slice message, struct pas
 	event->version = slice_number_after(message, "cluster state version [");
 	if (slice_has(list, "WAITING_FOR_QUORUM"))
 		event->cause = CAUSE_NO_QUORUM;
-	if (take_member(&list, &member))
+	if (members_take(&list, &member))
 		event->about = past_name(scan->past, member.name.s, member.name.n);
 	return event->length_us && event->version >= 0;
 }
 
 /* Returns the problem that a line tells of. ret_length_us is for how long it had lasted, or 0. */
-static enum past_problem_kind problem_in(struct log_slice line, int64_t *ret_length_us)
+static enum past_problem_kind problem_in(const struct scan *scan, struct log_slice line,
+					 int64_t *ret_length_us)
 {
 	*ret_length_us = 0;
 	if (slice_starts(line, "health check of [")) {
 		*ret_length_us = slice_time_after_us(line, " took [");
 		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
 	}
-	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
+	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--) {
+		if (problem_words[kind].is_of_transport && !scan->is_about_transport)
+			continue;
 		for (int i = 0; i < MOST_PROBLEM_SIGNS && problem_words[kind].signs[i]; i++)
 			if (slice_has(line, problem_words[kind].signs[i]))
 				return (enum past_problem_kind)kind;
+	}
 	return PROBLEM_NONE;
 }
 
@@ -231,7 +150,7 @@ static void add_problem(struct scan *scan, struct log_slice line, const struct p
 	int64_t *last_us;
 
 	event.kind = PAST_PROBLEM;
-	event.problem = problem_in(line, &event.length_us);
+	event.problem = problem_in(scan, line, &event.length_us);
 	if (!event.problem)
 		return;
 	last_us = &scan_state_node(scan, at->node)->problem_us[event.problem];
@@ -256,9 +175,11 @@ static bool read_message(struct scan *scan, struct log_slice message, struct log
 	if (slice_starts(message, "stopping ...")) {
 		event->kind = PAST_STOPPING;
 	} else if (slice_starts(message, "version[") && slice_has(message, "], build[")) {
-		int64_t last_sign_us = scan_state_node(scan, event->node)->last_sign_us;
+		struct scan_node *node = scan_state_node(scan, event->node);
+		int64_t last_sign_us = node->last_sign_us;
 
 		event->kind = PAST_STARTED;
+		node->exit_us = 0;
 		/* In an export that begins with the newest line, the line before is a later one. */
 		event->before_us = last_sign_us < event->utc_us ? last_sign_us : 0;
 	} else if (slice_starts(message, "failing [") &&
@@ -284,16 +205,21 @@ static bool read_message(struct scan *scan, struct log_slice message, struct log
 void signs_add(struct scan *scan, struct log_slice message, struct log_slice own_name,
 	       const struct past_event *at)
 {
+	bool is_change = slice_starts(message, "removed {{") || slice_starts(message, "added {{");
 	struct past_event event = *at;
 
 	if (slice_starts(message, "new_master {") || slice_starts(message, "detected_master {") ||
 	    slice_has(message, ", reason: new_master {"))
 		scan->n_old++;
 	add_problem(scan, message, at);
-	if (slice_starts(message, "removed {{"))
-		add_removed(scan, message, at);
+	fatal_add(scan, message, at);
+	if (is_change)
+		members_add_changes(scan, message, at);
 	else if (read_message(scan, message, own_name, &event))
 		vec_push(&scan->past->events, event);
+	/* Other messages may name the nodes of remote clusters. */
+	if (is_change || says_no_master(message) || slice_starts(message, "started {"))
+		members_add_roles(scan, message, at);
 }
 
 /* ---- lines below an entry ---- */
@@ -324,6 +250,7 @@ void signs_add_below(struct scan *scan, struct log_slice line, const struct past
 	if (gave_up)
 		signs_read_checks(line, gave_up);
 	add_problem(scan, line, at);
+	fatal_add_below(scan, line, at);
 	if (says_killed_by_kernel(line)) {
 		/* The kernel does not say which node it was. */
 		if (scan->nodes.n > 1)

@@ -12,9 +12,6 @@
  * master. own_name is the node's name as the line has it. */
 void signs_add(struct scan *scan, struct log_slice message, struct log_slice own_name,
 	       const struct past_event *at);
-/* Adds an event for each node in "node-left[{a}{id}... reason: disconnected, {b}...", or in the
- * same list of "node-join". at->kind says which it is. */
-void signs_add_members(struct scan *scan, struct log_slice message, const struct past_event *at);
 /* Reads into gave_up why the checks of the master have failed, if the text says so. */
 void signs_read_checks(struct log_slice text, struct past_event *gave_up);
 /* Adds what a line without a time says: an exception below an entry, or that the kernel has killed

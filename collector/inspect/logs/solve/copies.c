@@ -63,6 +63,8 @@ static bool is_copy(const struct past_event *event, const struct past_event *kep
 /* Keeps what only the copy says below its entry. */
 static void keep_reason(struct past_event *kept, const struct past_event *copy)
 {
+	if (!kept->error)
+		kept->error = copy->error;
 	if (kept->kind != PAST_GAVE_UP || kept->detail || kept->length_us)
 		return;
 	kept->detail = copy->detail;

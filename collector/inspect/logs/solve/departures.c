@@ -124,7 +124,8 @@ static void follow_master(struct past *past, const struct past_event *events, si
 		if (removal->phase != REMOVAL_FAILED)
 			vec_push(&past->left,
 				 (struct past_left){removal->event->about, removal->event->utc_us,
-						    removal->event->cause, removal->detail});
+						    removal->event->version, removal->event->cause,
+						    removal->detail});
 }
 
 void departures_find(struct past *past)

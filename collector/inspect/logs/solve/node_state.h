@@ -26,8 +26,9 @@ struct node_state {
 	bool saw_loss; /* the outage began with the line of the loss */
 
 	/* From when it goes down until it has a master again: */
-	int64_t down_us, gone_us; /* when it went down, at the earliest and the latest */
+	int64_t down_us, gone_us; /* when it first went down, at the earliest and the latest */
 	int64_t up_us;		  /* when the new process began */
+	bool lacks_start;	  /* the log does not say, so up_us is the latest that can be */
 	bool is_new;		  /* it says that it was never in a cluster */
 	bool has_earlier;	  /* it went down within an outage, or as the master */
 	/* That outage. Its least_us is how long the node has run in it. */
@@ -46,7 +47,8 @@ struct node_state {
 	const struct past_event *gave_up; /* why it gives up its master */
 	const struct past_event *won;	  /* it has won, and is not in office yet */
 	int64_t paused_us, resumed_us;	  /* when it last stood still; 0: never */
-	int64_t killed_us; /* its last line before the kernel killed it; 0: it did not */
+	int64_t died_us; /* its last line before it was killed or crashed; 0: no line says so */
+	enum past_trouble_kind death; /* which of the two */
 };
 
 /* The node runs without a master, and state->outage lasts. */

@@ -262,6 +262,7 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 	state->phase = NODE_SETTLED;
 	state->has_earlier = state->is_new = false;
 	state->gave_up = NULL;
+	state->died_us = 0;
 	state->master = state->last_master = event->master;
 }
 
@@ -373,7 +374,7 @@ static void on_event(struct node_state *state, const struct past_event *event)
 		restarts_on_start(state, event);
 		break;
 	case PAST_KILLED:
-		state->killed_us = event->utc_us;
+		restarts_on_death(state, event, TROUBLE_KILLED);
 		break;
 	case PAST_PAUSED:
 	case PAST_FROZEN:
@@ -382,11 +383,16 @@ static void on_event(struct node_state *state, const struct past_event *event)
 	case PAST_LEFT:
 		on_other_node_left(state, event);
 		break;
+	case PAST_PROBLEM:
+		if (event->problem == PROBLEM_FATAL_ERROR)
+			restarts_on_death(state, event, TROUBLE_CRASHED);
+		break;
 	case PAST_JOINED:
 	case PAST_WAITING:
 	case PAST_REMOVED:
-	case PAST_PROBLEM:
-		break; /* These are for departures.c, stalls.c and problems.c. */
+	case PAST_ADDED:
+	case PAST_ROLE:
+		break; /* These are for departures.c, stalls.c and absent.c. */
 	}
 }
 
@@ -420,10 +426,6 @@ static void on_end_of_log(struct node_state *state)
 		restarts_end_joining(state, NULL);
 	if (node_state_has_outage(state))
 		add_unfinished_outage(state, NULL);
-	else if (state->phase == NODE_STARTED)
-		past_warn(state->past,
-			  "%s was started at %s and found no master before its log ends",
-			  state->node, clock_second_text(state->up_us, at));
 }
 
 /* Goes through the n events of one node. */

@@ -6,7 +6,8 @@
  *   - The node wins an election. A node that has missed a committed state cannot.
  *   - The next state that it applies follows its last. A master would have made more, if only to
  *     remove this node.
- *   - Too few voters have a master at the same time to form a quorum. */
+ *   - Too few voters have a master at the same time to form a quorum. That is also so if the only
+ *     voter is down: see restarts.c. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_PROOF_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_PROOF_H
 

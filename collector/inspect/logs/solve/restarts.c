@@ -1,4 +1,5 @@
 #include "collector/inspect/logs/solve/restarts.h"
+#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/solve/proof.h"
 #include <inttypes.h>
 
@@ -9,6 +10,11 @@ static void go_down(struct node_state *state, int64_t down_us, int64_t gone_us)
 {
 	if (state->phase == NODE_DOWN)
 		return;
+	/* A start that ends without a master does not change since when the node is away. */
+	if (state->phase != NODE_STARTED) {
+		state->down_us = down_us;
+		state->gone_us = gone_us;
+	}
 	if (state->phase == NODE_STARTED_SEEKING && state->is_new)
 		restarts_end_joining(state, NULL);
 	node_state_add_reign(state, down_us);
@@ -24,8 +30,6 @@ static void go_down(struct node_state *state, int64_t down_us, int64_t gone_us)
 	}
 	state->phase = NODE_DOWN;
 	state->master = NULL;
-	state->down_us = down_us;
-	state->gone_us = gone_us;
 }
 
 void restarts_on_stop(struct node_state *state, const struct past_event *event)
@@ -40,18 +44,29 @@ void restarts_on_start(struct node_state *state, const struct past_event *event)
 	int64_t last_sign_us =
 		event->before_us > state->last_event_us ? event->before_us : state->last_event_us;
 
-	if (state->killed_us)
-		last_sign_us = state->killed_us;
+	if (state->died_us)
+		last_sign_us = state->died_us;
 	/* A process ran before this one, and nobody has stopped it, unless that is in missing days.
 	 */
 	if (last_sign_us && state->phase != NODE_DOWN &&
 	    (event->before_us || event->utc_us - last_sign_us < PAST_GAP_US))
-		node_state_add_trouble(state, state->killed_us ? TROUBLE_KILLED : TROUBLE_CRASHED,
+		node_state_add_trouble(state, state->died_us ? state->death : TROUBLE_CRASHED,
 				       last_sign_us, event->utc_us);
 	go_down(state, last_sign_us ? last_sign_us : event->utc_us, event->utc_us);
 	state->phase = NODE_STARTED;
 	state->up_us = event->utc_us;
-	state->killed_us = 0;
+	state->lacks_start = false;
+	state->died_us = 0;
+}
+
+void restarts_on_death(struct node_state *state, const struct past_event *event,
+		       enum past_trouble_kind death)
+{
+	/* The launcher also reports a process that the kernel has killed. */
+	if (state->died_us && state->death > death)
+		return;
+	state->died_us = event->utc_us;
+	state->death = death;
 }
 
 void restarts_on_new_node(struct node_state *state, const struct past_event *event)
@@ -60,18 +75,56 @@ void restarts_on_new_node(struct node_state *state, const struct past_event *eve
 	if (state->phase == NODE_SEEKING && state->term < 0 && !state->saw_loss) {
 		state->phase = NODE_STARTED_SEEKING;
 		state->down_us = state->gone_us = state->up_us = state->outage.lost_us;
+		state->lacks_start = true;
 	}
-	if (!node_state_is_starting(state))
+	if (!node_state_is_starting(state)) {
 		restarts_on_start(state, event);
+		state->lacks_start = true;
+	}
 	state->is_new = true;
+}
+
+/* The node's starts have come to nothing, and the logs name nobody who could have taken over. So
+ * its outage lasts to its last line. */
+static void extend_outage_over_starts(struct node_state *state, const struct past_absence *absence)
+{
+	struct past_outage *outage = &state->earlier;
+	int64_t from_us;
+
+	go_down(state, absence->since_us, absence->since_us);
+	if (!state->has_earlier) {
+		*outage = node_state_new_outage(state, absence->since_us);
+		outage->is_restart = state->has_earlier = true;
+	}
+	from_us = state->gone_us > outage->found_us ? state->gone_us : outage->found_us;
+	outage->found_us = past_last_line_us(state->past, state->node, from_us);
+	outage->least_us += outage->found_us - from_us;
+	outage->is_last = true;
+	if (absence->is_only_voter)
+		outage->proven_until_us = outage->found_us;
+}
+
+static bool is_down_without_successor(const struct node_state *state,
+				      const struct past_absence *absence)
+{
+	if (!absence || node_state_is_seeking(state))
+		return false;
+	/* Without a start, the log ends as soon as the node is down, and shows no length. */
+	if (absence->is_only_voter)
+		return absence->n_failed_starts || state->up_us >= absence->since_us;
+	return absence->is_only_node && absence->n_failed_starts;
 }
 
 void restarts_on_end_of_log(struct node_state *state)
 {
-	if (state->killed_us) {
-		node_state_add_trouble(state, TROUBLE_KILLED, state->killed_us, state->killed_us);
-		go_down(state, state->killed_us, state->killed_us);
+	const struct past_absence *absence = absent_node(state->past, state->node);
+
+	if (state->died_us) {
+		node_state_add_trouble(state, state->death, state->died_us, state->died_us);
+		go_down(state, state->died_us, state->died_us);
 	}
+	if (is_down_without_successor(state, absence))
+		extend_outage_over_starts(state, absence);
 	state->earlier.stays_down = state->phase == NODE_DOWN;
 }
 
@@ -83,6 +136,7 @@ void restarts_end_joining(struct node_state *state, const struct past_event *fou
 	const int64_t slow_us = 10 * US_PER_S;
 	struct past_outage wait = state->outage;
 
+	wait.lacks_start = state->lacks_start;
 	if (found) {
 		node_state_end_outage(&wait, found);
 		wait.proven_until_us = 0;

@@ -11,10 +11,12 @@
 /* The node is being stopped, or a new process begins. */
 void restarts_on_stop(struct node_state *state, const struct past_event *event);
 void restarts_on_start(struct node_state *state, const struct past_event *event);
-/* The node says that it was never in a cluster. So it has just started, even if its log lacks that.
- */
+/* The process was killed or has crashed, at this event or some time after it. */
+void restarts_on_death(struct node_state *state, const struct past_event *event,
+		       enum past_trouble_kind death);
+/* The node says that it was never in a cluster. So it has started, even if its log lacks when. */
 void restarts_on_new_node(struct node_state *state, const struct past_event *event);
-/* The log ends. Notes it if the kernel has killed the node, and nobody has started it again. */
+/* The log ends. Notes it if the node has died and was not started again, or if it cannot start. */
 void restarts_on_end_of_log(struct node_state *state);
 /* The new process was only waiting to be let in. found: the master that did so, or NULL. It is
  * NODE_STARTED afterwards. */

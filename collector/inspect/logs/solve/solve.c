@@ -1,5 +1,6 @@
 #include "collector/inspect/logs/solve/solve.h"
 #include "collector/inspect/logs/problems.h"
+#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/solve/copies.h"
 #include "collector/inspect/logs/solve/departures.h"
 #include "collector/inspect/logs/solve/elections.h"
@@ -67,8 +68,9 @@ void solve_past(struct past *past)
 	/* First, what each node saw by itself. */
 	copies_drop(past);
 	vec_sort(&past->stretches, by_start);
-	outages_find(past);
 	departures_find(past);
+	absent_find(past); /* The absence of the only voter is an outage. */
+	outages_find(past);
 	problems_find(past);
 	vec_sort(&past->exact_outages, by_loss);
 	vec_sort(&past->open_outages, by_loss);

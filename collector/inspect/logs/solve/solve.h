@@ -8,7 +8,9 @@
  *   scan.c        chooses the few lines of a file that are worth reading, with words.c
  *   entries.c     reads them; collector/nodelog knows the layouts and the changes of master
  *   signs.c       knows all other messages, with slice.c
- *   scan_state.c  what these three know of the file
+ *   members.c     the part of that which lists nodes
+ *   fatal.c       the part in which a server exits with an error
+ *   scan_state.c  what these know of the file
  *
  * Solving, from events to elections. It is pure, and its memory grows with the events only:
  *   solve.c       the steps in their order; read it first
@@ -18,6 +20,7 @@
  *   restarts.c    the part of that in which the node goes down and comes back
  *   node_state.c  what these two know of the node
  *   departures.c  finds which other nodes left the cluster
+ *   absent.c      finds which nodes are not back when the logs end
  *   problems.c    finds full disks, expired certificates and the like
  *   elections.c   joins the outages of all nodes into elections
  *   stalls.c      finds how long the cluster did not work
@@ -27,6 +30,7 @@
  * Printing:
  *   print_text.c   for people
  *   print_data.c   JSON and CSV
+ *   ending.c       the sentences about nodes that are not back
  *   record.c       a recording, for --db
  *   print_lines.c  events as log lines again, for --anonymize and --db */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_SOLVE_H
