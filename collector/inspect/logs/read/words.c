@@ -8,7 +8,10 @@ enum { LANES = 4, LANE_BYTES = 8192, HEAD_BYTES = 4 };
 
 static size_t pair_at(const char *s)
 {
-	return (size_t)(uint8_t)s[0] << 8 | (uint8_t)s[1];
+	uint16_t pair;
+
+	memcpy(&pair, s, sizeof pair);
+	return pair;
 }
 
 /* Returns 16 bits that depend on the next HEAD_BYTES. */
@@ -60,8 +63,11 @@ static inline bool step_lane(const struct words *words, const char **at, const c
 	const char *here = *at;
 	uint8_t skip = words->skip[pair_at(here + words->shortest - 2)];
 
-	*at += skip ? skip : 1;
-	return !skip && words->is_head[head_hash(here)] && is_word(words, here, end);
+	*at += skip;
+	if (skip)
+		return false;
+	*at += 1;
+	return words->is_head[head_hash(here)] && is_word(words, here, end);
 }
 
 /* Returns true if a word begins in the next LANES * LANE_BYTES. */
