@@ -1,6 +1,6 @@
 /* Stands in for the clock and for the wait of lib/net/loop.c, through the linker's --wrap. Time
- * only passes while the loop waits, and by a microsecond whenever it is read. */
-#include "tests/sim/sim.h"
+ * only passes while the loop waits, and by a microsecond whenever a seed reads it. */
+#include "tests/sim/script.h"
 #include <sys/epoll.h>
 #include <sys/timerfd.h>
 
@@ -36,8 +36,13 @@ bool __wrap_loop_stay_awake(struct loop *loop, bool on)
 
 int __wrap_clock_gettime(clockid_t id, struct timespec *ret_time)
 {
-	int64_t us = ++sim->world.now_us + (id == CLOCK_REALTIME ? BOOT_UTC_US : 0);
+	int64_t us;
 
+	if (!script)
+		sim->world.now_us++;
+	us = sim->world.now_us + (id == CLOCK_REALTIME ? BOOT_UTC_US : 0);
+	if (script && id == CLOCK_REALTIME)
+		us += script->clock_step_us;
 	*ret_time = (struct timespec){us / US_PER_S, us % US_PER_S * 1000};
 	return 0;
 }

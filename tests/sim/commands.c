@@ -3,8 +3,9 @@
  */
 #include "collector/driver/subprocess.h"
 #include "lib/mem.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdlib.h>
+#include <string.h>
 
 #define COMMAND_US (20 * US_PER_MS)
 #define LATE_US (20 * US_PER_S) /* after its time-out, until a stop comes after all */
@@ -35,6 +36,10 @@ static int64_t end_process(struct node *n, bool is_killed)
 	n->starts_us = 0;
 	if (!n->is_up)
 		return sim->world.now_us;
+	if (script) {
+		n->ends_us = sim->world.now_us + (is_killed ? US_PER_MS : script->exit_us);
+		return n->ends_us;
+	}
 	n->ends_us = sim->world.now_us + 1 + (is_killed ? 0 : scenario_random_below(most_us));
 	return n->ends_us + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
 }
@@ -63,6 +68,12 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	else if (!n->is_up || n->ends_us) /* A start waits for a stop that is under way. */
 		n->starts_us = sim->world.now_us;
 	world_touch();
+}
+
+void commands_act_by_hand(const char *verb, int node)
+{
+	act_on_node(&(struct subprocess){0}, verb, node);
+	sim->world.nodes[node].is_taken = false;
 }
 
 /* A thaw of a node that cannot vote always works, because nothing in the cluster would show that it
@@ -116,6 +127,8 @@ static int run_node_command(struct subprocess *call, const char *verb, int node)
 		str_add(&call->result.error_output, "ssh: connect to host: Connection refused");
 		return EXIT_SSH;
 	}
+	if (str_same(verb, "logs"))
+		return 0;
 	if (!str_same(verb, "status")) {
 		run_action(call, verb, node);
 		return 0;
@@ -123,6 +136,79 @@ static int run_node_command(struct subprocess *call, const char *verb, int node)
 	if (n->is_up)
 		str_addf(&call->result.out, "%d\n", world_pid(node));
 	return !n->is_up;
+}
+
+/* ---- commands that a script has changed ---- */
+
+/* Returns false if the command works as usual. */
+static bool run_overridden(struct subprocess *call, const char *name, int node)
+{
+	const char *how = overrides_of_command(name, node);
+	mem_auto char *note = mem_printf("%s %s", name, how);
+
+	if (str_same(how, "works"))
+		return false;
+	if (str_starts(how, "prints ")) {
+		for (const char *at = how + strlen("prints "); *at; at++)
+			str_add_n(&call->result.out, *at == '|' ? "\n" : at, 1);
+		str_add(&call->result.out, "\n");
+		return true;
+	}
+	if (str_starts(how, "hits n")) {
+		act_on_node(call, name, atoi(how + strlen("hits n")) - 1);
+		return true;
+	}
+	if (node != NO_NODE && !is_any_of(name, "status", "logs"))
+		world_note(note, node);
+	if (str_starts(how, "works and"))
+		act_on_node(call, name, node);
+	call->result.code = str_ends(how, "fails");
+	if (str_ends(how, "hangs")) {
+		call->timer.due_us = sim->world.now_us + call->spec.timeout_us;
+		call->result.end = SUBPROCESS_TIMED_OUT;
+	}
+	return true;
+}
+
+/* The story shows the shell commands that begin with "hook", and what they are told. */
+static void note_hook(const struct subprocess_spec *spec)
+{
+	str_auto struct str note = STR_INIT;
+
+	if (!str_starts(spec->argv[2], "hook"))
+		return;
+	str_add(&note, spec->argv[2]);
+	for (char *const *variable = spec->envp; variable && *variable; variable++)
+		if (str_starts(*variable, "REJOIN_"))
+			str_addf(&note, " %s", *variable + strlen("REJOIN_"));
+	world_note(note.s, NO_NODE);
+}
+
+static bool run_in_script(struct subprocess *call)
+{
+	char *const *argv = call->spec.argv;
+
+	script->n_commands++;
+	if (str_same(argv[0], "node"))
+		return run_overridden(call, argv[1], atoi(argv[2] + 1) - 1);
+	note_hook(&call->spec);
+	return run_overridden(call, argv[2], NO_NODE);
+}
+
+/* ---- subprocess.h ---- */
+
+static void run_command(struct subprocess *call)
+{
+	char *const *argv = call->spec.argv;
+
+	if (script && run_in_script(call))
+		return;
+	if (str_same(argv[0], "node"))
+		call->result.code = run_node_command(call, argv[1], atoi(argv[2] + 1) - 1);
+	else if (str_same(argv[2], "guard"))
+		call->result.code = events_has_lasted(EVENT_GUARD, 0);
+	else
+		call->result.code = events_has_lasted(EVENT_CHECK_FAILS, 0);
 }
 
 static void on_exit_timer(void *arg)
@@ -143,19 +229,13 @@ int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spe
 			    struct subprocess **ret_call, struct err *err)
 {
 	struct subprocess *call = mem_alloc(sizeof *call);
-	char *const *argv = spec->argv;
 
 	*call = (struct subprocess){.timer = {.fn = on_exit_timer, .arg = call}, .spec = *spec};
 	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
 	call->result.issued_us = clock_us();
 	call->timer.due_us = sim->world.now_us + COMMAND_US;
 	str_add(&call->result.error_output, "");
-	if (str_same(argv[0], "node"))
-		call->result.code = run_node_command(call, argv[1], atoi(argv[2] + 1) - 1);
-	else if (str_same(argv[2], "guard"))
-		call->result.code = events_has_lasted(EVENT_GUARD, 0);
-	else
-		call->result.code = events_has_lasted(EVENT_CHECK_FAILS, 0);
+	run_command(call);
 	loop_timer_set(loop, &call->timer, call->timer.due_us);
 	*ret_call = call;
 	return 0;

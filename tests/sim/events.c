@@ -1,5 +1,5 @@
 /* What happens besides the plan. Most events only begin here; the stand-ins then ask for them. */
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <unistd.h>
 
 /* A master that has been in office for this long has lasted, whatever pause.hold is. */
@@ -120,9 +120,12 @@ static bool has_gone_on_without_targets(void)
 /* Returns false if the world is not ready for it. */
 static bool prepare_event(enum event event, struct event_state *e)
 {
-	e->node = NO_NODE;
+	if (!script)
+		e->node = NO_NODE;
 	if (event == EVENT_OUTAGE)
 		return has_gone_on_without_targets();
+	if (script)
+		return true; /* It has named the node. */
 	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK)
 		return true;
 	e->node = draw_bystander();

@@ -1,9 +1,10 @@
 /* simulate [--all-occur] FIRST[-LAST]: drills these seeds, and prints each rule that one has
  * broken. A single seed also tells its story. With --all-occur, it fails unless every fault,
- * target, event and outcome has occurred. For simulate --answer, see console.c. */
+ * target, event and outcome has occurred. For simulate --answer, see console.c, and for
+ * simulate --script, script.c. */
 #include "lib/crypto/hash.h"
 #include "lib/mem.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <ftw.h>
 #include <stdatomic.h>
 #include <stdio.h>
@@ -60,23 +61,43 @@ static int remove_below(const char *path, const struct stat *file, int kind, str
 	return place->level ? remove(path) : 0;
 }
 
-static void empty_folder(const char *path)
+void main_empty_folder(const char *path)
 {
 	nftw(path, remove_below, 8, FTW_DEPTH | FTW_PHYS);
 }
 
-static int work(struct tally *tally, long last_seed, bool tells_story)
+/* Returns the name of the folder, which the caller frees. */
+static char *enter_new_folder(void)
 {
 	/* Recordings are synced to disk, which would take longer than the drills. */
-	mem_auto char *folder = mem_printf("%s/rejoin-sim-XXXXXX",
-					   access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
-	long seed;
+	char *folder = mem_printf("%s/rejoin-sim-XXXXXX",
+				  access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp");
 
 	if (!mkdtemp(folder) || chdir(folder)) {
 		perror(folder);
-		return 2;
+		exit(2);
 	}
 	setenv("XDG_STATE_HOME", folder, 1);
+	return folder;
+}
+
+static int run_script(void)
+{
+	mem_auto char *folder = enter_new_folder();
+
+	sim = share(sizeof *sim);
+	script = share(sizeof *script);
+	script_run(stdin);
+	main_empty_folder(folder);
+	rmdir(folder);
+	return 0;
+}
+
+static int work(struct tally *tally, long last_seed, bool tells_story)
+{
+	mem_auto char *folder = enter_new_folder();
+	long seed;
+
 	sim = share(sizeof *sim);
 	while ((seed = tally->next_seed++) <= last_seed) {
 		memset(sim, 0, sizeof *sim);
@@ -86,7 +107,7 @@ static int work(struct tally *tally, long last_seed, bool tells_story)
 			count_drill(tally);
 		else
 			tally->n_refused++;
-		empty_folder(folder);
+		main_empty_folder(folder);
 	}
 	rmdir(folder);
 	return 0;
@@ -159,12 +180,14 @@ int __wrap_main(int argc, char **argv)
 		sim = share(sizeof *sim);
 		return console_serve();
 	}
+	prepare_libraries();
+	if (argc == 2 && strcmp(argv[1], "--script") == 0)
+		return run_script();
 	if (argc != (must_all_occur ? 3 : 2) ||
 	    !read_seeds(argv[argc - 1], &first_seed, &last_seed)) {
 		fprintf(stderr, "usage: simulate [--all-occur] FIRST[-LAST]\n");
 		return 2;
 	}
-	prepare_libraries();
 	tally->next_seed = first_seed;
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;

@@ -1,11 +1,11 @@
 /* Stands in for lib/net/http.c and lib/net/http_call.c. A request is a timer. */
 #include "lib/mem.h"
 #include "lib/net/http.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdlib.h>
 #include <string.h>
 
-enum { OK = 200, UNAUTHORIZED = 401 };
+enum { OK = 200, UNAUTHORIZED = 401, BAD_GATEWAY = 502 };
 
 struct http {
 	bool has_credentials;
@@ -31,6 +31,8 @@ static int64_t latency_us(void)
 {
 	bool is_slow = events_has_lasted(EVENT_SLOW_ANSWERS, 0);
 
+	if (script)
+		return is_slow ? 200 * US_PER_MS : US_PER_MS;
 	return 150 + scenario_random_below(is_slow ? 400 * US_PER_MS : US_PER_MS);
 }
 
@@ -46,6 +48,11 @@ static bool try_request(struct http_call *call)
 					.waited_us = sim->world.now_us - answer->sent_us};
 	bool is_node = request.node != NO_NODE;
 
+	/* A proxy answers for a node that is down. */
+	if (script && is_node && overrides_apply(&request, 0, &call->body) == BAD_GATEWAY) {
+		answer->status = BAD_GATEWAY;
+		return true;
+	}
 	if (is_node && !world_listens(request.node) &&
 	    !sim->world.nodes[request.node].has_vanished) {
 		answer->result = HTTP_NET_ERROR;
@@ -58,6 +65,8 @@ static bool try_request(struct http_call *call)
 		answer->status = UNAUTHORIZED;
 	else
 		answer->status = answers_respond(&request, &call->body);
+	if (script && (!is_node || world_answers(request.node)))
+		answer->status = overrides_apply(&request, (int)answer->status, &call->body);
 	call->is_accepted_change = answer->status == OK && strstr(request.path, "timeout=0s");
 	if (answer->status || request.waited_us < call->timeout_us)
 		return answer->status != 0;
@@ -134,6 +143,8 @@ static void on_timer(void *arg)
 
 void http_send(struct http_call *call)
 {
+	if (script)
+		script->n_requests++;
 	call->is_served = false;
 	call->answer = (struct http_answer){.headers = "", .body = "", .sent_us = clock_us()};
 	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us());

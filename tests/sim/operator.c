@@ -1,6 +1,6 @@
 /* What a user does for one seed: runs the drill, puts right what has gone wrong, heals, resumes,
  * and checks the recording. */
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,7 +8,6 @@
 #include <unistd.h>
 
 #define WHILE_US (60 * US_PER_S) /* until the operator gets to it */
-#define PASSWORD "sesame-4711"
 
 int __real_main(int argc, char **argv);
 __attribute__((weak)) void __lsan_do_leak_check(void); /* NULL without sanitizers */
@@ -26,7 +25,7 @@ const char *__ubsan_default_options(void)
 
 static void become_rejoin(const char *const *argv)
 {
-	char *words[16] = {0};
+	char *words[48] = {0};
 	int argc = 0, exit_code;
 
 	for (; argv[argc]; argc++)
@@ -40,8 +39,8 @@ static void become_rejoin(const char *const *argv)
 	_exit(exit_code);
 }
 
-#define rejoin(...) run_verb((const char *const[]){"rejoin", __VA_ARGS__, NULL})
-static int run_verb(const char *const *argv)
+#define rejoin(...) operator_run((const char *const[]){"rejoin", __VA_ARGS__, NULL})
+int operator_run(const char *const *argv)
 {
 	int status = 0;
 	pid_t pid;
@@ -56,7 +55,7 @@ static int run_verb(const char *const *argv)
 	}
 	rules_require(WEXITSTATUS(status) <= EXIT_UNDECIDED || WEXITSTATUS(status) == EXIT_KILLED,
 		      RULE_ENDS);
-	if (sim->tells_story)
+	if (sim->tells_story && !script)
 		printf("exit code %d\n", WEXITSTATUS(status));
 	return WEXITSTATUS(status);
 }

@@ -1,7 +1,7 @@
 /* Compares what rejoin does with what really happened. The rules come from its promises, not from
  * its code. Where rejoin needs time to notice something, the allowance follows from the plan's
  * periods. */
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <inttypes.h>
 #include <stdio.h>
 #include <unistd.h>
@@ -40,6 +40,8 @@ void rules_require(bool holds, enum rule rule)
 	str_auto struct str what = STR_INIT;
 
 	if (holds || sim->is_broken[rule])
+		return;
+	if (script && rule != RULE_ENDS && rule != RULE_VERIFIES && rule != RULE_INTERVALS_HOLD)
 		return;
 	sim->is_broken[rule] = true;
 	str_addf(&what, "%s, %s", s->fault, s->target);

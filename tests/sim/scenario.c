@@ -1,5 +1,5 @@
 /* What a seed chooses: a cluster, a plan, and up to three events. */
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -14,7 +14,7 @@ enum { N_ZONES = 3, MAX_SMALL_NODES = 9, MAX_EVENTS = 3 };
 
 int64_t scenario_random_below(int64_t n)
 {
-	return (int64_t)rng_below(&sim->rng, (uint64_t)n);
+	return script ? n / 2 : (int64_t)rng_below(&sim->rng, (uint64_t)n);
 }
 
 bool scenario_is_watch(void)
@@ -155,37 +155,65 @@ static void add_probes(struct scenario *s, struct str *plan)
 	str_add(plan, "}\n");
 }
 
-static void add_cluster(struct scenario *s, struct str *plan)
+static void add_zones(const struct scenario *s, struct str *plan)
 {
-	static const char *const verbs[] = {"stop", "kill",   "pause",	"resume", "cut",
-					    "mend", "vanish", "freeze", "thaw",	  "status"};
-
-	s->needs_password = one_in(3);
-	str_add(plan, "cluster:\n  driver: command\n");
-	if (s->needs_password)
-		str_add(plan, "  auth: {user: drill, password_env: " PASSWORD_VARIABLE "}\n");
-	str_addf(plan, "  sizes: {%d: {hosts: [", s->n_eligible);
-	for (int i = 0; i < s->n_nodes; i++)
-		str_addf(plan, "'https://n%d:9200', ", i + 1);
-	str_add(plan, "]}}\n  zones: {nodes: {");
+	str_add(plan, "  zones: {nodes: {");
 	for (int zone = 0; zone < N_ZONES; zone++) {
 		str_addf(plan, "%c: [", 'a' + zone);
 		for (int i = zone; i < s->n_nodes; i += N_ZONES)
 			str_addf(plan, "n%d, ", i + 1);
 		str_add(plan, "], ");
 	}
-	str_add(plan, "}}\n  command:\n    timeout: 25s\n");
+	str_add(plan, "}}\n");
+}
+
+static void add_cluster(struct scenario *s, struct str *plan)
+{
+	static const char *const verbs[] = {"stop", "kill",   "pause",	"resume", "cut",
+					    "mend", "vanish", "freeze", "thaw",	  "status"};
+
+	str_add(plan, "cluster:\n  driver: command\n");
+	if (s->needs_password)
+		str_add(plan, "  auth: {user: drill, password_env: " PASSWORD_VARIABLE "}\n");
+	str_addf(plan, "  sizes: {%d: {hosts: [", s->n_eligible);
+	for (int i = 0; i < s->n_nodes; i++)
+		str_addf(plan, "'https://n%d:9200', ", i + 1);
+	str_add(plan, "]}}\n");
+	if (!s->plan_lacks_zones)
+		add_zones(s, plan);
+	str_add(plan, "  command:\n    timeout: 25s\n");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		str_addf(plan, "    %s: [node, %s, '{node}']\n", verbs[i], verbs[i]);
+		if (!s->plan_lacks_status || !str_same(verbs[i], "status"))
+			str_addf(plan, "    %s: [node, %s, '{node}']\n", verbs[i], verbs[i]);
 	str_addf(plan, "    start: %s\n",
 		 s->restarts_by_itself ? "auto" : "[node, start, '{node}']");
+}
+
+static void write_plan(const struct str *plan)
+{
+	FILE *file = fopen("plan.yml", "w");
+
+	if (!file || fputs(plan->s, file) < 0 || fclose(file)) {
+		perror("simulate: plan.yml");
+		exit(2);
+	}
+}
+
+void scenario_write_plain_plan(void)
+{
+	str_auto struct str plan = STR_INIT;
+
+	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 1\nwarmup: 0\npause: {jitter: 0s}\n"
+		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n"
+		       "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
+	add_cluster(&sim->scenario, &plan);
+	write_plan(&plan);
 }
 
 void scenario_choose(uint64_t seed)
 {
 	struct scenario *s = &sim->scenario;
 	str_auto struct str plan = STR_INIT;
-	FILE *file;
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
@@ -195,7 +223,6 @@ void scenario_choose(uint64_t seed)
 		choose_watch(s);
 		return;
 	}
-	file = fopen("plan.yml", "w");
 	s->is_always_yellow = one_in(4);
 	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 2\nhooks: {guard: guard}\n"
 		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
@@ -204,11 +231,9 @@ void scenario_choose(uint64_t seed)
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);
+	s->needs_password = one_in(3);
 	add_cluster(s, &plan);
-	if (!file || fputs(plan.s, file) < 0 || fclose(file)) {
-		perror("simulate: plan.yml");
-		exit(2);
-	}
+	write_plan(&plan);
 	if (sim->tells_story)
 		fputs(plan.s, stdout);
 }

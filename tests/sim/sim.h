@@ -17,6 +17,7 @@
  *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c
  *   console.c   lets a test compare these responses with those of real nodes
+ *   script.h    runs drills that are written down, and tells what happens in them
  *
  * Each verb runs in a child process. struct sim is in shared memory, so it outlives a kill -9. */
 #ifndef REJOIN_TESTS_SIM_SIM_H
@@ -27,6 +28,7 @@
 #include "lib/rng.h"
 #include "lib/str.h"
 #include <sqlite3.h>
+#include <stdio.h>
 
 enum { MAX_NODES = 300, MAX_MOMENTS = 65536, N_KEPT_STATES = 64, NO_NODE = -1 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
@@ -93,7 +95,8 @@ struct scenario {
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
 	bool needs_password, returns_one_by_one;
-	int64_t max_downtime_us; /* 0: none */
+	bool plan_lacks_status, plan_lacks_zones; /* only in a script */
+	int64_t max_downtime_us;		  /* 0: none */
 
 	event_set events;
 	bool ssh_fails_in_heal;
@@ -208,7 +211,7 @@ struct sim {
 	bool is_ssh_down;      /* the same */
 
 	/* output.c */
-	char output[8192];   /* the beginning of the last verb's standard output */
+	char output[16384];  /* the beginning of the last verb's standard output */
 	bool has_named_mark; /* The last verb has said that its mark stays. */
 
 	/* rules.c */
@@ -222,8 +225,14 @@ extern struct sim *sim;
 
 #define each_node(i) for (int i = 0; i < sim->scenario.n_nodes; i++)
 
+/* ---- main.c ---- */
+
+void main_empty_folder(const char *path);
+
 /* ---- operator.c ---- */
 
+/* Runs a verb in a process of its own, and returns its exit code. argv ends with NULL. */
+int operator_run(const char *const *argv);
 /* Drills the scenario in the present folder. Returns false if rejoin refuses its plan. */
 bool operator_drill(void);
 
@@ -231,10 +240,13 @@ bool operator_drill(void);
 
 #define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
+#define PASSWORD "sesame-4711"
 extern const char *const scenario_faults[], *const scenario_targets[]; /* end with NULL */
 /* Fills sim->scenario, and writes plan.yml. */
 void scenario_choose(uint64_t seed);
-int64_t scenario_random_below(int64_t n);
+/* Writes a plan.yml for sim->scenario with one trial, in which the master is stopped. */
+void scenario_write_plain_plan(void);
+int64_t scenario_random_below(int64_t n); /* In a script, it returns n / 2. */
 bool scenario_is_watch(void);
 void scenario_add_hosts(struct str *text); /* their URLs, with commas between them */
 
@@ -310,6 +322,11 @@ void facts_check(sqlite3 *db);
 /* ---- clock.c ---- */
 
 struct loop *clock_loop(void); /* of the running verb */
+
+/* ---- commands.c ---- */
+
+/* Somebody else than rejoin runs "node VERB". */
+void commands_act_by_hand(const char *verb, int node);
 
 /* ---- output.c ---- */
 

@@ -1,5 +1,5 @@
 /* The cluster as it really is: processes, the network between them, elections, votes and shards. */
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -55,10 +55,14 @@ void world_add_moment(enum moment_kind kind, int node)
 
 void world_note(const char *what, int node)
 {
+	int fd = script ? STDOUT_FILENO : STDERR_FILENO;
+
+	if (script)
+		script_note(what);
 	if (!sim->tells_story)
 		return;
-	dprintf(STDERR_FILENO, "%9.3f %s", (double)sim->world.now_us / US_PER_S, what);
-	dprintf(STDERR_FILENO, node == NO_NODE ? "\n" : " n%d\n", node + 1);
+	dprintf(fd, "%9.3f %s", (double)sim->world.now_us / US_PER_S, what);
+	dprintf(fd, node == NO_NODE ? "\n" : " n%d\n", node + 1);
 }
 
 void world_touch(void)
@@ -147,6 +151,8 @@ void world_start_node(int node)
 			   .ready_us = w->now_us + boot_us,
 			   .lag_us = scenario_random_below(sim->scenario.most_lag_us + 1),
 			   .view = {.master = NO_NODE, .voters = w->state.voters}};
+	if (script)
+		n->lag_us = sim->scenario.most_lag_us * (node % 3) / 2;
 	n->view.lives[node] = (unsigned char)n->life;
 	if (events_take(EVENT_BOOT_CRASH))
 		n->ends_us = w->now_us + 1 + scenario_random_below(sim->scenario.boot_us - 1);
@@ -433,6 +439,8 @@ static void tick(void)
 	each_node (i)
 		tick_view(i);
 	rules_check_tick();
+	if (script)
+		script_tick();
 	events_tick();
 }
 

@@ -1,0 +1,446 @@
+/* simulate --script: runs the commands of a script, which are its lines that begin with "$ ". It
+ * keeps comments and empty lines, and replaces all others with what happens now. */
+#include "tests/sim/script.h"
+#include "lib/mem.h"
+#include <stdlib.h>
+#include <string.h>
+
+enum { MAX_WORDS = 40 };
+
+struct script *script;
+
+/* What the case has shown so far. Later commands only print what differs. */
+static struct str first_check, last_recording;
+static int n_overrides_of_first_check;
+static bool is_recording_altered;
+
+static void fail(const char *what, const char *word)
+{
+	fprintf(stderr, "simulate: %s '%s'\n", what, word ? word : "");
+	exit(2);
+}
+
+/* ---- words ---- */
+
+/* Takes the first word off the line. Single quotes keep its spaces. NULL: there is none. */
+static char *take_word(char **line)
+{
+	if (!*line)
+		return NULL;
+	*line += strspn(*line, " ");
+	if (!**line)
+		return NULL;
+	if (**line != '\'')
+		return strsep(line, " ");
+	++*line;
+	return strsep(line, "'");
+}
+
+static char *need_word(char **line)
+{
+	char *word = take_word(line);
+
+	if (!word)
+		fail("a word is missing", NULL);
+	return word;
+}
+
+/* Takes a word such as n2, if the line begins with one. */
+static int take_node(char **line)
+{
+	if (!*line)
+		return NO_NODE;
+	*line += strspn(*line, " ");
+	if (**line != 'n' || atoi(*line + 1) < 1)
+		return NO_NODE;
+	return atoi(take_word(line) + 1) - 1;
+}
+
+static int64_t us_of(const char *seconds)
+{
+	return (int64_t)(atof(seconds) * 1000 + 0.5) * US_PER_MS;
+}
+
+/* ---- the cluster ---- */
+
+static void end_events(char *line)
+{
+	events_end();
+	script->n_overrides = script->n_delayed = 0;
+	script->failing_sql[0] = '\0';
+}
+
+static void note_true(sqlite3_stmt *row, void *flag)
+{
+	*(bool *)flag = true;
+}
+
+/* The rules of seeds expect generous limits, and know no overrides. These two hold all the same. */
+static void end_case(void)
+{
+	bool is_unsealed = false;
+	sqlite3 *db = NULL;
+
+	if (!last_recording.n || is_recording_altered)
+		return;
+	sim->tells_story = false;
+	script->shown = SHOWN_NOTHING;
+	end_events(NULL);
+	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
+	evidence_each_row(db, "SELECT 1 FROM session WHERE ended_by IS NULL", note_true,
+			  &is_unsealed);
+	if (!script->is_beyond_rules)
+		intervals_check(db);
+	sqlite3_close(db);
+	if (!is_unsealed)
+		rules_require(operator_run((const char *[]){"rejoin", "verify", RECORDING, NULL}) ==
+				      0,
+			      RULE_VERIFIES);
+}
+
+static void set_property(struct scenario *s, const char *key, const char *value)
+{
+	if (str_same(key, "nodes"))
+		s->n_nodes = atoi(value);
+	else if (str_same(key, "eligible"))
+		s->n_eligible = atoi(value);
+	else if (str_same(key, "election"))
+		s->election_us = us_of(value);
+	else if (str_same(key, "boot"))
+		s->boot_us = us_of(value);
+	else if (str_same(key, "exit"))
+		script->exit_us = us_of(value);
+	else if (str_same(key, "removal"))
+		s->removal_us = us_of(value);
+	else if (str_same(key, "lag"))
+		s->most_lag_us = us_of(value);
+	else if (str_same(key, "supervised"))
+		s->restarts_by_itself = true;
+	else if (str_same(key, "yellow"))
+		s->is_always_yellow = true;
+	else if (str_same(key, "password"))
+		s->needs_password = true;
+	else if (str_same(key, "no_status"))
+		s->plan_lacks_status = true;
+	else if (str_same(key, "no_zones"))
+		s->plan_lacks_zones = true;
+	else if (str_same(key, "pods"))
+		script->has_pods = true;
+	else if (str_same(key, "owned"))
+		script->is_owned = true;
+	else if (str_same(key, "upgraded"))
+		script->is_upgraded = true;
+	else
+		fail("a cluster has no property", key);
+}
+
+static void begin_case(char *line)
+{
+	struct scenario *s = &sim->scenario;
+	char *word;
+
+	end_case();
+	main_empty_folder(".");
+	memset(sim, 0, sizeof *sim);
+	*script = (struct script){.exit_us = 250 * US_PER_MS};
+	str_clear(&first_check);
+	str_clear(&last_recording);
+	is_recording_altered = false;
+	*s = (struct scenario){.n_nodes = 3,
+			       .election_us = 700 * US_PER_MS,
+			       .boot_us = 3 * US_PER_S,
+			       .removal_us = 4 * US_PER_S,
+			       .own_notice_us = 5 * US_PER_S,
+			       .fault = "stop",
+			       .target = "master"};
+	while ((word = take_word(&line))) {
+		const char *key = strsep(&word, "=");
+
+		set_property(s, key, word ? word : "");
+	}
+	if (!s->n_eligible)
+		s->n_eligible = s->n_nodes;
+	scenario_write_plain_plan();
+	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
+	world_begin();
+	sim->tells_story = true;
+}
+
+/* ---- what happens to it ---- */
+
+static void begin_event(char *line)
+{
+	const char *name = need_word(&line);
+	int node = take_node(&line);
+	const char *length = take_word(&line);
+
+	for (int i = 0; i < N_EVENTS; i++) {
+		if (!str_same(event_names[i], name))
+			continue;
+		sim->events[i] = (struct event_state){.due_us = sim->world.now_us,
+						      .length_us = length ? us_of(length) : 0,
+						      .node = node};
+		return;
+	}
+	fail("there is no event", name);
+}
+
+static void change_node(char *line)
+{
+	int node = take_node(&line);
+	const char *verb = need_word(&line);
+
+	if (node == NO_NODE || node >= sim->scenario.n_nodes)
+		fail("expected a node before", verb);
+	script->is_beyond_rules = true;
+	commands_act_by_hand(verb, node);
+}
+
+static void add_override(int node, const char *subject, const char *value)
+{
+	if (!value || script->n_overrides == MAX_OVERRIDES)
+		fail("cannot override", subject);
+	script->is_beyond_rules = true;
+	overrides_add(node, subject, value);
+}
+
+static void change_answer(char *line)
+{
+	int node = take_node(&line);
+	const char *path = need_word(&line);
+
+	add_override(node, path, line);
+}
+
+static void change_command(char *line)
+{
+	const char *name = need_word(&line);
+	int node = take_node(&line);
+
+	add_override(node, name, line);
+}
+
+static void break_store(char *line)
+{
+	script->is_beyond_rules = true;
+	snprintf(script->failing_sql, sizeof script->failing_sql, "%s", line ? line : "");
+}
+
+static void set_clock(char *line)
+{
+	script->clock_step_us += us_of(need_word(&line));
+}
+
+static void delay_command(char *line)
+{
+	struct delayed_command *delayed;
+
+	if (script->n_delayed == MAX_DELAYED)
+		fail("too many commands wait, such as", line);
+	delayed = &script->delayed[script->n_delayed++];
+	delayed->delay_us = us_of(need_word(&line));
+	snprintf(delayed->note, sizeof delayed->note, "%s", need_word(&line));
+	snprintf(delayed->line, sizeof delayed->line, "%s", line ? line : "");
+}
+
+/* ---- what the operator does ---- */
+
+static void let_time_pass(char *line)
+{
+	world_advance(sim->world.now_us + us_of(need_word(&line)));
+}
+
+static void type_answer(char *line)
+{
+	snprintf(script->typed, sizeof script->typed, "%s", need_word(&line));
+}
+
+static void set_variable(char *line)
+{
+	const char *name = need_word(&line), *value = take_word(&line);
+
+	script->is_beyond_rules = true;
+	if (value)
+		setenv(name, value, 1);
+	else
+		unsetenv(name);
+}
+
+static void remove_file(char *line)
+{
+	if (remove(line))
+		fail("cannot remove", line);
+}
+
+static void alter_recording(char *line)
+{
+	sqlite3 *db = NULL;
+
+	is_recording_altered = true;
+	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READWRITE, NULL);
+	if (sqlite3_exec(db, line, NULL, NULL, NULL))
+		fail(sqlite3_errmsg(db), line);
+	sqlite3_close(db);
+}
+
+/* Runs rejoin with these words, and then those of the line. KEY=VALUE stands for --set KEY=VALUE.
+ */
+static int run_verb(const char *first_words, char *line, enum shown shown)
+{
+	mem_auto char *words = mem_printf("rejoin %s %s", first_words, line ? line : "");
+	const char *argv[MAX_WORDS + 1] = {0};
+	char *rest = words;
+	int argc = 0, exit_code;
+
+	for (char *word; argc < MAX_WORDS - 1 && (word = take_word(&rest));) {
+		if (strchr(word, '='))
+			argv[argc++] = "--set";
+		argv[argc++] = word;
+	}
+	script->shown = shown;
+	script->n_requests = script->n_commands = 0;
+	exit_code = operator_run(argv);
+	script->typed[0] = '\0';
+	return exit_code;
+}
+
+static void print_exit(int exit_code, int64_t us)
+{
+	printf("%9.3f exit code %d; requests: %d; commands: %d\n", (double)us / US_PER_S, exit_code,
+	       script->n_requests, script->n_commands);
+}
+
+static void run_recording_verb(const char *first_words, char *line, enum shown shown)
+{
+	int exit_code = run_verb(first_words, line, shown);
+	struct str recording = STR_INIT;
+
+	print_exit(exit_code, sim->world.now_us);
+	transcript_describe_recording(&recording);
+	transcript_print_new_lines("  ", recording.s, last_recording.n ? last_recording.s : "");
+	str_done(&last_recording);
+	last_recording = recording;
+}
+
+static void run_drill(char *line)
+{
+	mem_auto char *words =
+		mem_printf("run plan.yml --db " RECORDING "%s", script->typed[0] ? "" : " --yes");
+
+	run_recording_verb(words, line, SHOWN_MESSAGES);
+}
+
+static void run_watch(char *line)
+{
+	sim->scenario.fault = "watched";
+	sim->scenario.target = "none";
+	run_recording_verb("watch --hosts https://n1:9200 --db " RECORDING, line, SHOWN_MESSAGES);
+}
+
+static void run_heal(char *line)
+{
+	run_recording_verb("heal " RECORDING, line, SHOWN_ALL);
+}
+
+/* The first check of a case is printed whole. Later ones are compared with it, and then forget the
+ * overrides that have come since. */
+static void run_check(char *line)
+{
+	bool has_plan = !line || !strstr(line, "--hosts");
+	str_auto struct str findings = STR_INIT;
+	int64_t begun_us = sim->world.now_us;
+	int exit_code;
+
+	sim->tells_story = false;
+	exit_code = run_verb(has_plan ? "check plan.yml --connect" : "check --connect", line,
+			     SHOWN_NOTHING);
+	sim->tells_story = true;
+	transcript_describe_check(&findings);
+	if (first_check.n) {
+		transcript_print_new_lines("- ", first_check.s, findings.s);
+		transcript_print_new_lines("+ ", findings.s, first_check.s);
+		script->n_overrides = n_overrides_of_first_check;
+	} else {
+		transcript_print_new_lines("  ", findings.s, "");
+		str_add(&first_check, findings.s);
+		n_overrides_of_first_check = script->n_overrides;
+	}
+	print_exit(exit_code, sim->world.now_us - begun_us);
+}
+
+/* ---- the script ---- */
+
+static const struct {
+	const char *name;
+	void (*run)(char *line); /* gets what follows the name; NULL: nothing does */
+} commands[] = {
+	{"cluster", begin_case},  {"event", begin_event},    {"repair", end_events},
+	{"node", change_node},	  {"answer", change_answer}, {"command", change_command},
+	{"after", delay_command}, {"wait", let_time_pass},   {"type", type_answer},
+	{"env", set_variable},	  {"remove", remove_file},   {"sql", alter_recording},
+	{"run", run_drill},	  {"watch", run_watch},	     {"heal", run_heal},
+	{"check", run_check},	  {"store", break_store},    {"clock", set_clock},
+};
+
+static void run_command(char *line)
+{
+	const char *name = need_word(&line);
+
+	for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+		if (!str_same(commands[i].name, name))
+			continue;
+		commands[i].run(line);
+		world_touch();
+		return;
+	}
+	fail("there is no command", name);
+}
+
+void script_note(const char *what)
+{
+	for (int i = 0; i < script->n_delayed; i++) {
+		struct delayed_command *delayed = &script->delayed[i];
+
+		if (!str_same(delayed->note, what))
+			continue;
+		delayed->note[0] = '\0';
+		delayed->due_us = sim->world.now_us + delayed->delay_us;
+		world_touch();
+	}
+}
+
+void script_tick(void)
+{
+	for (int i = 0; i < script->n_delayed; i++) {
+		struct delayed_command *delayed = &script->delayed[i];
+		mem_auto char *line = NULL;
+
+		if (delayed->note[0] || !delayed->line[0] || !world_has_come(delayed->due_us))
+			continue;
+		line = mem_strdup(delayed->line);
+		delayed->line[0] = '\0';
+		run_command(line);
+	}
+}
+
+void script_run(FILE *file)
+{
+	str_auto struct str text = STR_INIT;
+	char block[BUFSIZ], *rest;
+
+	/* A verb that exits would move the position of the file, which it shares. */
+	for (size_t n; (n = fread(block, 1, sizeof block, file));)
+		str_add_n(&text, block, n);
+	rest = text.s;
+	while (rest && *rest) {
+		char *line = strsep(&rest, "\n");
+
+		if (!*line || *line == '#' || *line == '$')
+			puts(line);
+		if (*line == '$')
+			run_command(line + 1);
+	}
+	end_case();
+	str_done(&first_check);
+	str_done(&last_recording);
+}
