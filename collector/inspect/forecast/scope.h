@@ -48,10 +48,9 @@ struct fact {
 	enum level level;
 	enum form form;
 	const struct scope *scope; /* in which it stands */
-	const char
-		*keys; /* those before its name, each with a dot: "esConfig.elasticsearch.yml." */
-	const char *variable; /* "es_node_roles": only its name says what it sets; or NULL */
-	bool is_at_top;	      /* nothing stands before the setting's name */
+	const char *keys;	   /* before its name, each with a dot: "config.opensearch.yml." */
+	const char *variable;	   /* "es_node_roles": only its name says what it sets; or NULL */
+	bool is_at_top;		   /* nothing stands before the setting's name */
 };
 
 struct scope {
@@ -85,9 +84,8 @@ struct scope {
 	enum deployment deployment;
 
 	VEC(struct fact) facts;
-	VEC(struct tree_item) variables; /* every text that has a key */
-	VEC(struct tree_item)
-	config_maps; /* those that it refers to: name, and the map that does so */
+	VEC(struct tree_item) variables;    /* every text that has a key */
+	VEC(struct tree_item) config_maps;  /* each by its name, with the map that refers to it */
 	VEC(struct tree_item) other_files;  /* that it takes settings from, as keys */
 	VEC(const struct scope *) attached; /* the ConfigMaps that hold for it */
 };

@@ -122,6 +122,11 @@ write_only_node() {
     [[ $output == *"p4 left"*"p5, p6 and p7 have been absent since 2026-01-01 00:01:00 or earlier."* ]]
 }
 
+@test "a real log names three master-eligible nodes" {
+    json "$BATS_TEST_DIRNAME/../../cases/logs/opensearch-2.19.1/failover.log"
+    [[ $output == *'"node":"n2"'*'"quorum":[{"master_eligible":3,"remaining":2,'* ]]
+}
+
 @test "if the only node cannot start, that is an outage" {
     write_only_node
     { fails 11:00 a; fails 50:00 a; } >> a.log
@@ -146,6 +151,10 @@ write_only_node() {
     { grep -v stopping a.log; says $T:55:00,000 a "$START"; changed $T:56:00,000 a '' a 2; } > crashed.log
     json crashed.log
     [[ $output == *'"absent":[]'*'"at_least_ms":2700000,"at_most_ms":3360000'* ]]
+    # --until ends the logs while it is down, but the outage keeps its end.
+    { cat a.log; says $T:55:00,000 a "$START"; changed $T:56:00,000 a '' a 2; says $T:59:00,000 a x; } > back.log
+    json back.log --until 2026-01-01T00:30
+    [[ $output == *'"failed_starts":1'*'"without_master_ms":2760000'*'"open":[]'* ]]
 }
 
 @test "a second process that fails beside a running node is no absence" {
@@ -156,7 +165,10 @@ write_only_node() {
         json $file
         [[ $output == *'"absent":[]'*'"at_least_ms":0'*'"problem":"failed start"'* ]]
     done
-    { cat a.log; sed 1,2d locked.log; } > owner.log
+    sed 1,2d locked.log > never-ran.log
+    ending never-ran.log
+    [[ $output == *"a has been away since 2026-01-01 00:11:00 or earlier"* ]]
+    cat a.log never-ran.log > owner.log
     ending owner.log
     [[ $output == *'says "failed to obtain node locks, tried [/secret]"'*"so the cluster is down"* ]]
 }

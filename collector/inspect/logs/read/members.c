@@ -139,10 +139,13 @@ void members_add_roles(struct scan *scan, struct log_slice message, const struct
 	struct member member;
 
 	event.kind = PAST_ROLE;
+	/* What follows only repeats nodes, inside other braces. */
+	message = slice_before(message, ", term: ");
 	while (members_take(&message, &member)) {
 		struct log_slice name = without_openings(member.name);
 
-		if (!member.role)
+		/* A brace may belong to the name or to something around it. */
+		if (!member.role || slice_has(name, "{"))
 			continue;
 		event.about = past_name(scan->past, name.s, name.n);
 		event.role = member.role;

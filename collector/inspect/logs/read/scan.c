@@ -182,8 +182,7 @@ static const char *next_line(const char *at, const char *end)
 	return (const char *)memchr(at, '\n', (size_t)(end - at)) + 1;
 }
 
-/* Returns the end of the N_BELOW lines below a word. If they have another word, it needs as many.
- */
+/* Returns the end of the N_BELOW lines below a word, and below any word in these. */
 static const char *end_of_lines_below(const struct scan *scan, const char *word, const char *end)
 {
 	const char *below_end;

@@ -1,5 +1,4 @@
-/* scan_state: what is known of the file that is being read. The other files of this folder work on
- * it. */
+/* scan_state: what is known of the file that is being read. All readers of lines work on it. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_STATE_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_STATE_H
 

@@ -50,8 +50,7 @@ static int by_name(const void *left, const void *right)
 	return 0;
 }
 
-/* Returns the node of this name, and adds it if it is new. The pointer holds until the next call.
- */
+/* Adds the node if it is new. The pointer holds until the next call. */
 static struct node *node_named(nodes *all, const char *name)
 {
 	struct node added = {.name = name}, *node = NULL;
@@ -156,12 +155,13 @@ static void note_own_absence(struct past_absence *absence, const struct past_eve
 
 /* Returns true if the process that failed may have been a second one, beside a node that runs.
  * failure is the last start or failed start in the node's log. */
-static bool may_run_on(const struct past *past, const struct past_absence *absence,
+static bool may_run_on(const struct past *past, const struct node *node,
 		       const struct past_event *failure)
 {
-	if (failure->problem != PROBLEM_FAILED_START || absence->how != ABSENT_FAILED_START)
+	if (failure->problem != PROBLEM_FAILED_START || node->absence.how != ABSENT_FAILED_START)
 		return false;
-	if (failure->error && str_starts(failure->error, PROBLEM_NO_LOCK))
+	/* It was in the cluster, no line shows its end, and something holds its lock. */
+	if (node->present.utc_us && failure->error && str_starts(failure->error, PROBLEM_NO_LOCK))
 		return true;
 	return past_last_line_us(past, failure->node, failure->utc_us) > failure->utc_us + EXIT_US;
 }
@@ -182,7 +182,7 @@ static void follow_own_log(const struct past *past, const struct past_event *eve
 		else if (event->utc_us >= node->present.utc_us)
 			note_own_absence(&node->absence, event);
 	}
-	if (may_run_on(past, &node->absence, last_start))
+	if (may_run_on(past, node, last_start))
 		node->absence = (struct past_absence){0};
 }
 

@@ -38,6 +38,7 @@ struct node_state {
 	const char *master;	  /* NULL: none, or not known */
 	const char *last_master;  /* stays when it is lost; NULL: not known */
 	int64_t term, term_us;	  /* the last term with a master, and when; -1: not known */
+	int64_t found_us;	  /* when it last found one; 0: never */
 	size_t term_file;	  /* the log that has it */
 	int64_t term_before_fall; /* the last line had a lower term than this one; 0: it had not */
 	int64_t fell_us; /* when the term fell and rose again, as if there were two clusters */

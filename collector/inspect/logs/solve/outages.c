@@ -263,6 +263,7 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 	state->has_earlier = state->is_new = false;
 	state->gave_up = NULL;
 	state->died_us = 0;
+	state->found_us = event->utc_us;
 	state->master = state->last_master = event->master;
 }
 

@@ -109,6 +109,9 @@ static bool is_down_without_successor(const struct node_state *state,
 {
 	if (!absence || node_state_is_seeking(state))
 		return false;
+	/* It came back after --until. */
+	if (state->found_us > absence->since_us)
+		return false;
 	/* Without a start, the log ends as soon as the node is down, and shows no length. */
 	if (absence->is_only_voter)
 		return absence->n_failed_starts || state->up_us >= absence->since_us;
