@@ -10,24 +10,24 @@
  * enough to rule out any. */
 static const struct place {
 	enum deployment deployment;
-	const char *keys; /* the last of those that lead to the setting */
 	unsigned forms;
+	const char *keys; /* the last of those that lead to the setting */
 } places[] = {
-	{DEPLOYMENT_CONTAINER, "environment.", IN_MAP | FORM_ASSIGNMENT},
-	{DEPLOYMENT_CONTAINER, "command.", IN_COMMAND},
-	{DEPLOYMENT_CONTAINER, "entrypoint.", IN_COMMAND},
-	{DEPLOYMENT_CONTAINER, "content.", IN_TEXT}, /* of a config */
-	{DEPLOYMENT_POD, "containers.env.", FORM_NAME_AND_VALUE},
-	{DEPLOYMENT_POD, "containers.command.", IN_COMMAND},
-	{DEPLOYMENT_POD, "containers.args.", IN_COMMAND},
-	{DEPLOYMENT_CHART, "extraEnvs.", FORM_NAME_AND_VALUE},
-	{DEPLOYMENT_CHART, "esConfig.elasticsearch.yml.", IN_TEXT},
-	{DEPLOYMENT_CHART, "config.opensearch.yml.", IN_TEXT | FORM_KEY},
-	{DEPLOYMENT_ECK, "nodeSets.config.", IN_MAP},
-	{DEPLOYMENT_ECK, "containers.env.", FORM_NAME_AND_VALUE},
-	{DEPLOYMENT_OPERATOR, "general.additionalConfig.", IN_MAP},
-	{DEPLOYMENT_OPERATOR, "nodePools.additionalConfig.", IN_MAP},
-	{DEPLOYMENT_OPERATOR, "nodePools.env.", FORM_NAME_AND_VALUE},
+	{DEPLOYMENT_CONTAINER, IN_MAP | FORM_ASSIGNMENT, "environment."},
+	{DEPLOYMENT_CONTAINER, IN_COMMAND, "command."},
+	{DEPLOYMENT_CONTAINER, IN_COMMAND, "entrypoint."},
+	{DEPLOYMENT_CONTAINER, IN_TEXT, "content."}, /* of a config */
+	{DEPLOYMENT_POD, FORM_NAME_AND_VALUE, "containers.env."},
+	{DEPLOYMENT_POD, IN_COMMAND, "containers.command."},
+	{DEPLOYMENT_POD, IN_COMMAND, "containers.args."},
+	{DEPLOYMENT_CHART, FORM_NAME_AND_VALUE, "extraEnvs."},
+	{DEPLOYMENT_CHART, IN_TEXT, "esConfig.elasticsearch.yml."},
+	{DEPLOYMENT_CHART, IN_TEXT | FORM_KEY, "config.opensearch.yml."},
+	{DEPLOYMENT_ECK, IN_MAP, "nodeSets.config."},
+	{DEPLOYMENT_ECK, FORM_NAME_AND_VALUE, "containers.env."},
+	{DEPLOYMENT_OPERATOR, IN_MAP, "general.additionalConfig."},
+	{DEPLOYMENT_OPERATOR, IN_MAP, "nodePools.additionalConfig."},
+	{DEPLOYMENT_OPERATOR, FORM_NAME_AND_VALUE, "nodePools.env."},
 };
 
 /* ---- kinds of deployment --------------------------------------------------------------------- */

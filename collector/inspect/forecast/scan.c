@@ -154,6 +154,14 @@ static const char *value_echoed_to(const char *text, const char *file)
 	return keep(mem_strndup(begin, (size_t)(end - begin)));
 }
 
+static bool is_option_for(const char *name, const struct setting *setting)
+{
+	/* Only versions before 5 take settings from the JVM, so these have no effect on times. */
+	if (str_starts(name, "-Des."))
+		return !setting_is_modeled(setting);
+	return str_same(name, setting->name);
+}
+
 /* Reads the word of n bytes at `word`. Returns a fact without a value if it sets nothing. */
 static struct fact read_assignment(const struct tree *text, const char *word, size_t n)
 {
@@ -169,10 +177,7 @@ static struct fact read_assignment(const struct tree *text, const char *word, si
 		return fact;
 	if (str_starts(word, "/proc/sys/"))
 		value = value_echoed_to(text->text, word);
-	else if (str_same(name, fact.setting->name))
-		value = value_after(word + n);
-	/* Only versions before 5 take settings from the JVM, so these have no effect on times. */
-	else if (str_starts(name, "-Des.") && !setting_is_modeled(fact.setting))
+	else if (is_option_for(name, fact.setting))
 		value = value_after(word + n);
 	line = begin_of_line(text->text, word);
 	if (!value || line[strspn(line, " \t")] == '#')

@@ -139,12 +139,16 @@ static void free_names(struct past *past)
 	vec_done(&past->names);
 }
 
-static void free_results(struct past *past)
+static void free_outages(struct past *past)
 {
 	vec_done(&past->exact_outages);
 	vec_done(&past->open_outages);
 	vec_done(&past->lost_contact);
 	vec_done(&past->joining);
+}
+
+static void free_results(struct past *past)
+{
 	vec_done(&past->stalls);
 	vec_done(&past->problems);
 	vec_done(&past->deposed);
@@ -157,6 +161,7 @@ static void free_results(struct past *past)
 void past_done(struct past *past)
 {
 	free_names(past);
+	free_outages(past);
 	free_results(past);
 	vec_free(&past->errors);
 	vec_done(&past->events);

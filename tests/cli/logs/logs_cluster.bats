@@ -7,6 +7,8 @@ setup() {
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
+T=2026-01-01T00
+
 timed_out() { # TIME NODE
     entry c.c.Coordinator "$1" "$2" '[3] consecutive checks of the master node [{a}{id}] were unsuccessful ([0] rejected, [3] timed out), restarting discovery; [last unsuccessful check: [a][internal:coordination/fault_detection/leader_check] request_id [41] timed out after [10000ms]]'
 }

@@ -24,9 +24,7 @@ complains() {
     says "$1" "$2" "master not discovered or elected yet, an election requires at least 2 nodes with ids from [id-a, id-b, id-c], have only discovered non-quorum [{$2}{id-$2}{process}]; node term ${4:-5}, last-accepted version ${3:-10} in term ${4:-5}"
 }
 
-T=2026-01-01T00
-
-# entry CLASS TIME NODE MESSAGE: a line whose logger matters
+# entry CLASS TIME NODE MESSAGE: a line whose logger matters; T is the date and hour
 entry() {
     printf '[%s][INFO ][o.e.%s] [%s] %s\n' "$T:$2" "$1" "$3" "$4"
 }

@@ -8,6 +8,7 @@ setup() {
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
+T=2026-01-01T00
 START='version[9], pid[1], build[x]'
 UNKNOWN='java.lang.IllegalArgumentException: unknown setting [node.secret]'
 
@@ -182,7 +183,7 @@ write_only_node() {
       echo 'uncaught exception in thread [main]'; } > uncaught.log
     printf '%s\n' '{"timestamp": "2026-01-01T00:00:04,000Z", "component": "o.o.b.X", "node.name": "a", "message": "uncaught exception in thread [main]", ' \
         "\"stacktrace\": [\"org.opensearch.bootstrap.StartupException: $UNKNOWN\"," '"at a.B.c(B.java:1)"] }' > broken.json
-    echo '{"@timestamp":"2026-01-01T00:00:04.000Z","message":"fatal exception while booting Elasticsearch","log.logger":"org.elasticsearch.bootstrap.Elasticsearch","elasticsearch.node.name":"a","error.stack_trace":"'"$UNKNOWN"'\n\tat a.B.c"}' > ecs.json
+    printf '%s\n' '{"@timestamp":"2026-01-01T00:00:04.000Z","message":"fatal exception while booting Elasticsearch","log.logger":"org.elasticsearch.bootstrap.Elasticsearch","elasticsearch.node.name":"a","error.stack_trace":"'"$UNKNOWN"'\n\tat a.B.c"}' > ecs.json
     # The entry is the last of the lines that are read below another.
     { says $T:00:00,000 a "$START"; for _ in {1..7}; do says $T:00:01,000 a x; done; fails 00:04 a | sed 1d; } > eighth.log
     for file in console.log uncaught.log broken.json ecs.json eighth.log; do

@@ -321,7 +321,7 @@ bool entries_read_head(struct scan *scan, const char *line, size_t n, struct ent
 {
 	struct lines lines = {.clock = scan->lines.clock, .has_begun = true};
 	struct log_slice message = {NULL, 0};
-	struct log_head head;
+	struct log_head head = {0};
 	bool is_entry;
 
 	str_clear(&scan->text);
