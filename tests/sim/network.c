@@ -48,6 +48,8 @@ static bool try_request(struct http_call *call)
 					.waited_us = sim->world.now_us - answer->sent_us};
 	bool is_node = request.node != NO_NODE;
 
+	if (script && script->shows_requests)
+		transcript_add_request(&request);
 	/* A proxy answers for a node that is down. */
 	if (script && is_node && overrides_apply(&request, 0, &call->body) == BAD_GATEWAY) {
 		answer->status = BAD_GATEWAY;

@@ -112,14 +112,29 @@ int overrides_apply(const struct request *request, int status, struct str *body)
 
 /* ---- the recording ---- */
 
+static bool must_fail(const char *sql)
+{
+	return script->failing_sql[0] && sql && strstr(sql, script->failing_sql);
+}
+
 int __real_sqlite3_step(sqlite3_stmt *statement);
 
 int __wrap_sqlite3_step(sqlite3_stmt *statement)
 {
-	if (script && script->failing_sql[0] && statement &&
-	    strstr(sqlite3_sql(statement), script->failing_sql))
+	if (script && must_fail(sqlite3_sql(statement)))
 		return SQLITE_FULL;
 	return __real_sqlite3_step(statement);
+}
+
+int __real_sqlite3_exec(sqlite3 *db, const char *sql, sqlite3_callback fn, void *arg,
+			char **ret_error);
+
+int __wrap_sqlite3_exec(sqlite3 *db, const char *sql, sqlite3_callback fn, void *arg,
+			char **ret_error)
+{
+	if (script && must_fail(sql))
+		return SQLITE_FULL;
+	return __real_sqlite3_exec(db, sql, fn, arg, ret_error);
 }
 
 /* ---- transport ports, at 192.0.2.N or 127.0.0.N ---- */

@@ -130,6 +130,10 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->is_owned = true;
 	else if (str_same(key, "upgraded"))
 		script->is_upgraded = true;
+	else if (str_same(key, "show_status"))
+		script->shows_status = true;
+	else if (str_same(key, "show_requests"))
+		script->shows_requests = true;
 	else
 		fail("a cluster has no property", key);
 }

@@ -33,6 +33,7 @@ struct script {
 	int64_t exit_us;		      /* from a stop to the end of the process */
 	int64_t clock_step_us;		      /* by which the wall clock was set */
 	bool has_pods, is_owned, is_upgraded; /* see traits.c */
+	bool shows_status, shows_requests;
 	bool is_beyond_rules; /* Something has happened that the rules do not know of. */
 	char typed[16];	      /* at the terminal; empty: there is no terminal */
 	enum shown { SHOWN_ALL, SHOWN_MESSAGES, SHOWN_NOTHING } shown; /* of the running verb */
@@ -57,6 +58,7 @@ const char *overrides_of_command(const char *name, int node);
 
 /* ---- transcript.c ---- */
 
+void transcript_add_request(const struct request *request);
 void transcript_add_output(const char *bytes, size_t n, bool is_error);
 /* Prints the lines of text that `other` lacks, each after the prefix. */
 void transcript_print_new_lines(const char *prefix, const char *text, const char *other);

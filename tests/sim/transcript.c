@@ -2,6 +2,8 @@
 #include "collector/trial/progress.h"
 #include "lib/mem.h"
 #include "tests/sim/script.h"
+#include <stdarg.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -28,6 +30,21 @@ void __wrap_progress_trial(const struct trial *trial, const metric_values *value
 {
 	if (!script)
 		__real_progress_trial(trial, values);
+}
+
+/* No verb has a terminal for its messages, so the real function would show nothing. */
+__attribute__((format(printf, 1, 2))) void __wrap_log_status(const char *format, ...)
+{
+	va_list args;
+	char *text;
+
+	if (!script || !script->shows_status)
+		return;
+	va_start(args, format);
+	text = mem_vprintf(format, args);
+	va_end(args);
+	dprintf(STDOUT_FILENO, "%9s | [%s]\n", "", text);
+	free(text);
 }
 
 /* The uuid of a study is random. */
@@ -69,6 +86,23 @@ static void print_line(char *line)
 		dprintf(STDOUT_FILENO, "%9s | Next: rejoin%s\n", "", strchr(program, ' '));
 	else
 		dprintf(STDOUT_FILENO, "%9s | %s\n", "", line);
+}
+
+/* Shows each request of a verb once, without its query. Most bodies have the drill's mark. */
+void transcript_add_request(const struct request *request)
+{
+	static struct str shown;
+	bool asks_for_privileges = str_starts(request->path, "/_security");
+	mem_auto char *line = mem_printf("%9s > n%d %s %.*s%s%s\n", "", request->node + 1,
+					 request->method, (int)strcspn(request->path, "?"),
+					 request->path, asks_for_privileges ? " " : "",
+					 asks_for_privileges ? request->body : "");
+
+	hide_what_varies(line);
+	if (shown.n && strstr(shown.s, line))
+		return;
+	str_add(&shown, line);
+	dprintf(STDOUT_FILENO, "%s", line);
 }
 
 void transcript_add_output(const char *bytes, size_t n, bool is_error)

@@ -3,6 +3,7 @@
 #include "lib/mem.h"
 #include "lib/str.h"
 #include "schema/track/counts.h"
+#include "schema/track/gaps.h"
 #include "schema/track/metrics.h"
 #include "schema/track/track.h"
 #include "tests/unit/unit.h"
@@ -290,6 +291,51 @@ static void add_events(const struct track *t, struct str *text)
 	str_add(text, "\n");
 }
 
+/* Lists when each node fell silent, or began to name another master or term. */
+static void list_namings(const struct lanes *lanes, naming_changes *ret_changes)
+{
+	for (int node = N_NODES - 1; node >= 0; node--) {
+		struct naming_change last = {.master = -2};
+
+		for (size_t column = 0; lanes->steps[column]; column++) {
+			char state = lanes->states[node][column];
+			const struct snapshot *view = lanes->views[(int)state];
+			struct naming_change now = {
+				.node = node,
+				.at = {column_us(column) - 500 * MS, column_us(column)},
+				.is_silent = !view,
+				.master = snapshot_master_among(view, names, N_NODES),
+				.term = view ? view->term : -1};
+
+			if (state == '.' || (now.master == last.master && now.term == last.term))
+				continue;
+			vec_push(ret_changes, now);
+			last = now;
+		}
+	}
+}
+
+static void add_gaps(const struct lanes *lanes, struct str *text)
+{
+	int64_t end_us = column_us(strlen(lanes->steps));
+	vec_auto naming_changes changes = {0};
+	vec_auto master_gaps gaps = {0}, absences = {0};
+	str_auto struct str line = STR_INIT;
+
+	list_namings(lanes, &changes);
+	gaps_find(&changes, end_us, &gaps);
+	gaps_find_absences(&changes, end_us, &absences);
+	str_add(&line, "  in a watch:");
+	vec_for (gap, &gaps)
+		add_interval(&line, "gap", gap_length(gap));
+	vec_for (absence, &absences)
+		add_interval(&line,
+			     absence == gaps_longest(&absences) ? "longest absence" : "absence",
+			     gap_length(absence));
+	if (!str_ends(line.s, ":"))
+		str_addf(text, "%s\n", line.s);
+}
+
 /* Adds each reason only once. */
 static void note_why_not_whole(const struct track *t, struct str *reasons)
 {
@@ -326,6 +372,7 @@ static void describe_trial(const struct lanes *lanes, struct str *text)
 	str_addf(text, "%s\n", reasons.s);
 	add_events(t, text);
 	add_metrics(t, text);
+	add_gaps(lanes, text);
 	track_free(t);
 }
 

@@ -1,5 +1,7 @@
+#include "lib/mem.h"
 #include "lib/vec.h"
 #include "schema/track/snapshot.h"
+#include "schema/types/limits.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <string.h>
@@ -196,6 +198,73 @@ static void names_and_ids_of_more_than_1000_bytes_are_refused(void **state)
 	}
 }
 
+static void numbers_are_read_up_to_their_limits(void **state)
+{
+	static const struct {
+		long long version;
+		bool is_read;
+	} rows[] = {{-1, false}, {0, true}, {LIMIT_INT - 1, true}, {LIMIT_INT, false}};
+
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		mem_auto char *body = mem_printf("{\"version\":%lld}", rows[i].version);
+		struct snapshot *s = snapshot_parse(body, strlen(body), &(struct err)ERR_INIT);
+
+		assert_int_equal(s != NULL, rows[i].is_read);
+		if (s) {
+			assert_int_equal(s->version, rows[i].version);
+			assert_int_equal(s->term, -1);
+		}
+		snapshot_free(s);
+	}
+}
+
+#define STORED(members, rest) "{\"members\":" members ",\"voters\":[\"a\"]" rest "}"
+#define UNWATCHED(fields) STORED("[]", ",\"unwatched\":{" fields "}")
+
+static void a_stored_body_must_be_canonical(void **state)
+{
+	static const struct {
+		const char *body;
+		long long n_listed; /* -1: it is refused */
+	} rows[] = {
+		{STORED("[{\"id\":\"a\",\"name\":\"n\",\"roles\":null}]", ""), 1},
+		{STORED("[{\"id\":\"a\",\"name\":\"n\",\"roles\":[\"data\"]}]", ""), 1},
+		{STORED("[{\"id\":\"a\",\"name\":\"n\",\"roles\":[1]}]", ""), -1},
+		{STORED("[{\"id\":\"a\",\"name\":\"n\",\"roles\":\"data\"}]", ""), -1},
+		{STORED("[{\"id\":\"a\",\"roles\":null}]", ""), -1},
+		{STORED("[{\"name\":\"n\",\"roles\":null}]", ""), -1},
+		{STORED("{}", ""), -1},
+		{"{\"members\":[],\"voters\":[1]}", -1},
+		{"{\"members\":[]}", -1},
+		{UNWATCHED("\"n\":0,\"digest\":\"d\""), -1},
+		{UNWATCHED("\"n\":1,\"digest\":\"d\""), 1},
+		{UNWATCHED("\"n\":2147483647,\"digest\":\"d\""), INT32_MAX},
+		{UNWATCHED("\"n\":2147483648,\"digest\":\"d\""), -1},
+		{UNWATCHED("\"n\":1"), -1},
+	};
+
+	for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+		struct snapshot *s = snapshot_parse_stored(rows[i].body, strlen(rows[i].body));
+
+		assert_int_equal(s ? (long long)snapshot_n_listed(s) : -1, rows[i].n_listed);
+		snapshot_free(s);
+	}
+}
+
+static void exclusions_of_one_id_are_sorted_by_name(void **state)
+{
+	struct snapshot *s = parse("{\"metadata\":{\"cluster_coordination\":{"
+				   "\"voting_config_exclusions\":["
+				   "{\"node_id\":\"_absent_\",\"node_name\":\"b\"},"
+				   "{\"node_id\":\"_absent_\",\"node_name\":\"a\"},"
+				   "{\"node_id\":\"Z\",\"node_name\":\"c\"}]}}}");
+
+	assert_non_null(strstr(s->body, "[{\"id\":\"Z\",\"name\":\"c\"},"
+					"{\"id\":\"_absent_\",\"name\":\"a\"},"
+					"{\"id\":\"_absent_\",\"name\":\"b\"}]"));
+	snapshot_free(s);
+}
+
 static void set_keeps_one_of_each(void **state)
 {
 	struct snapshot_set *set = snapshot_set_new();
@@ -249,6 +318,9 @@ int main(void)
 		cmocka_unit_test(a_master_that_is_no_member_goes_by_its_id),
 		cmocka_unit_test(what_is_no_cluster_state_is_refused),
 		cmocka_unit_test(names_and_ids_of_more_than_1000_bytes_are_refused),
+		cmocka_unit_test(numbers_are_read_up_to_their_limits),
+		cmocka_unit_test(a_stored_body_must_be_canonical),
+		cmocka_unit_test(exclusions_of_one_id_are_sorted_by_name),
 		cmocka_unit_test(set_keeps_one_of_each),
 	};
 

@@ -106,6 +106,42 @@ static void without_xdg_it_is_in_the_home_folder(void **state)
 	free(path);
 }
 
+static void a_relative_xdg_folder_is_ignored(void **state)
+{
+	struct err err = ERR_INIT;
+	mem_auto char *path = list_path(".local/state/");
+	mem_auto char *parent = mem_printf("%s/.local", folder);
+	struct stat file;
+
+	setenv("XDG_STATE_HOME", "state", 1);
+	setenv("HOME", folder, 1);
+	assert_int_equal(chdir(folder), 0);
+	assert_int_equal(trust_add(&session, &err), 0);
+	assert_int_equal(chdir("/"), 0);
+	assert_int_equal(stat(path, &file), 0);
+	assert_int_equal(file.st_mode & 0777, 0600);
+	assert_int_equal(stat(parent, &file), 0);
+	assert_int_equal(file.st_mode & 0777, 0700);
+}
+
+static void only_a_whole_hash_in_a_regular_file_counts(void **state)
+{
+	struct err err = ERR_INIT;
+	mem_auto char *path = list_path("");
+	struct stat file;
+
+	assert_int_equal(trust_add(&session, &err), 0);
+	assert_int_equal(stat(path, &file), 0);
+	assert_int_equal(truncate(path, file.st_size - 1), 0);
+	assert_true(trust_has(&session));
+	assert_int_equal(truncate(path, file.st_size - 2), 0);
+	assert_false(trust_has(&session));
+	assert_int_equal(unlink(path), 0);
+	assert_int_equal(mkfifo(path, 0600), 0);
+	assert_int_equal(trust_add(&session, &err), ERR_ENV);
+	assert_non_null(strstr(err.text, "Operation not permitted"));
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -115,6 +151,8 @@ int main(void)
 		TEST(a_list_that_others_can_write_counts_for_nothing),
 		TEST(a_home_that_cannot_be_written),
 		TEST(without_xdg_it_is_in_the_home_folder),
+		TEST(a_relative_xdg_folder_is_ignored),
+		TEST(only_a_whole_hash_in_a_regular_file_counts),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
