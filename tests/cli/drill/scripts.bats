@@ -1,6 +1,5 @@
 #!/usr/bin/env bats
 # Drills on the simulated clock do just what tests/cases/drills says. "UPDATE=1 make test T=scripts" writes that anew.
-# bats file_tags=thorough
 
 # has_transcript NAME
 has_transcript() {
@@ -13,22 +12,31 @@ has_transcript() {
     diff -u -F '^# ' "$script" "$transcript"
 }
 
+# bats test_tags=slow
 @test "each fault and each target" { has_transcript faults; }
 
+# bats test_tags=slow
 @test "troubles of the cluster and of the collector" { has_transcript troubles; }
 
+# bats test_tags=slow
 @test "commands and hooks that go wrong" { has_transcript commands; }
 
+# bats test_tags=slow
 @test "probes" { has_transcript probes; }
 
+# bats test_tags=slow
 @test "logs and counters" { has_transcript logs; }
 
+# bats test_tags=slow
 @test "pods, and nodes that rejoin has made" { has_transcript drivers; }
 
+# bats test_tags=slow
 @test "runs that end early, and go on" { has_transcript sessions; }
 
+# bats test_tags=slow
 @test "heal" { has_transcript heal; }
 
+# bats test_tags=slow
 @test "watch" { has_transcript watch; }
 
 @test "check: is the cluster ready?" { has_transcript ready; }
