@@ -25,7 +25,8 @@ struct lanes {
 
 /* ---- views ---- */
 
-/* processes has a digit for each node, or a dash if it is not listed. voters lists ordinals. */
+/* processes has a digit for each node, a dash if it is not listed, or a question mark if it has no
+ * ephemeral id. voters lists ordinals. */
 static const struct snapshot *make_view(struct snapshot_set *set, char master, int term,
 					int version, const char *processes, const char *voters)
 {
@@ -37,12 +38,15 @@ static const struct snapshot *make_view(struct snapshot_set *set, char master, i
 	if (master != '-')
 		str_addf(&json, "\"master_node\":\"id%c\",", master);
 	str_add(&json, "\"nodes\":{");
-	for (int i = 0; processes[i]; i++)
-		if (processes[i] != '-')
-			str_addf(&json,
-				 "%s\"id%d\":{\"name\":\"n%d\",\"ephemeral_id\":\"e%d-%c\","
-				 "\"roles\":[\"master\"]}",
-				 str_ends(json.s, "{") ? "" : ",", i, i, i, processes[i]);
+	for (int i = 0; processes[i]; i++) {
+		if (processes[i] == '-')
+			continue;
+		str_addf(&json, "%s\"id%d\":{\"name\":\"n%d\",\"roles\":[\"master\"]",
+			 str_ends(json.s, "{") ? "" : ",", i, i);
+		if (processes[i] != '?')
+			str_addf(&json, ",\"ephemeral_id\":\"e%d-%c\"", i, processes[i]);
+		str_add(&json, "}");
+	}
 	str_addf(&json, "},\"metadata\":{\"cluster_coordination\":{\"term\":%d,", term);
 	str_add(&json, "\"last_committed_config\":[");
 	for (int i = 0; voters[i]; i++)
