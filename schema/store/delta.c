@@ -1,6 +1,12 @@
-#include "schema/store/delta.h"
+/* delta: stores the body of a snapshot as its difference from another one.
+ *
+ * The members are nearly all of a large cluster's state, and hardly change from one state to the
+ * next. A delta is {"base":DIGEST,"delta":BODY}. In the lists of BODY, [first, n] stands for n
+ * items of the same list in the base. The base is the snapshot with that digest, and is never a
+ * delta itself. Everything outside the store sees whole bodies. */
 #include "lib/format/json.h"
 #include "lib/str.h"
+#include "schema/store/impl.h"
 #include <string.h>
 
 #define PREFIX "{\"base\":\""

@@ -1,6 +1,5 @@
-/* Writes snapshots, and reads the bodies that are stored as deltas (delta.h). */
+/* Writes snapshots, and reads the bodies that are stored as deltas (delta.c). */
 #include "lib/mem.h"
-#include "schema/store/delta.h"
 #include "schema/store/impl.h"
 #include <string.h>
 

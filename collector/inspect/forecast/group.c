@@ -1,5 +1,5 @@
 #include "collector/inspect/forecast/group.h"
-#include "collector/inspect/forecast/place.h"
+#include "collector/inspect/forecast/scope.h"
 #include "lib/keep.h"
 #include <string.h>
 

@@ -1,4 +1,6 @@
-#include "collector/inspect/forecast/place.h"
+/* place: where in each kind of file a setting takes effect. scan.c finds a setting wherever it
+ * stands, but only some keys of a chart, a pod or a service reach the server or its kernel. */
+#include "collector/inspect/forecast/scope.h"
 #include "lib/str.h"
 #include <string.h>
 

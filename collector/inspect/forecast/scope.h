@@ -117,4 +117,13 @@ typedef VEC(const char *) texts;
 /* Splits "a,b", "a b" or "['a', 'b']". */
 texts scope_split_list(const char *text);
 
+/* ---- place.c --------------------------------------------------------------------------------- */
+
+/* Returns how the nodes of a scope are deployed, according to it and the scopes around it. */
+enum deployment place_deployment(const struct scope *nodes);
+
+/* Returns true if a modeled setting that holds for these nodes stands where it takes effect, or if
+ * the kind of file does not tell. */
+bool place_takes_effect(const struct scope *nodes, const struct fact *fact);
+
 #endif

@@ -1,5 +1,6 @@
-#include "collector/inspect/logs/read/fatal.h"
+/* fatal: reads the errors with which a server exits, while it starts or later. */
 #include "collector/inspect/logs/problems.h"
+#include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/read/slice.h"
 #include "lib/format/secret.h"
 #include <ctype.h>

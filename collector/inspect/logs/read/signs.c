@@ -1,6 +1,5 @@
 #include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/problems.h"
-#include "collector/inspect/logs/read/fatal.h"
 #include "collector/inspect/logs/read/members.h"
 #include "collector/inspect/logs/read/slice.h"
 #include <stdlib.h>

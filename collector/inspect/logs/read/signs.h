@@ -18,4 +18,11 @@ void signs_read_checks(struct log_slice text, struct past_event *gave_up);
  * the node, which stands in the same journal. */
 void signs_add_below(struct scan *scan, struct log_slice line, const struct past_event *at);
 
+/* ---- fatal.c --------------------------------------------------------------------------------- */
+
+/* Adds a problem if the server exits with this entry. */
+void fatal_add(struct scan *scan, struct log_slice message, const struct past_event *at);
+/* Reads a line without a time: the error below such an entry, or the last words of the JVM. */
+void fatal_add_below(struct scan *scan, struct log_slice line, const struct past_event *at);
+
 #endif

@@ -1,6 +1,6 @@
 #include "lib/mem.h"
 #include "lib/str.h"
-#include "schema/store/delta.h"
+#include "schema/store/impl.h"
 #include "tests/unit/unit.h"
 #include <string.h>
 
