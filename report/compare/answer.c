@@ -5,10 +5,6 @@
 #include <math.h>
 #include <string.h>
 
-/* How the metrics share the 5 %. All others together get what is left. */
-#define WEIGHT_OF_SUBJECT 0.9
-#define WEIGHT_OF_REJOIN 0.08
-
 /* ---- what is compared ----------------------------------------------------------------------- */
 
 static bool has_varying_factor(const struct grouping *grouping)
@@ -93,30 +89,41 @@ static void choose_set_ups(const struct recording *recording,
 
 /* ---- the comparisons ------------------------------------------------------------------------ */
 
-static bool is_asked(const struct answer *answer, const struct answer_question *question,
-		     enum metric metric)
+static void set_times(const struct model *model, enum metric ret[N_ANSWER_TIMES])
 {
-	return question->metrics ? question->metrics[metric] : answer->model->has[metric];
+	ret[ANSWER_REELECTION] = METRIC_REELECTION;
+	ret[ANSWER_SUBJECT] = model_subject(model);
+	ret[ANSWER_REJOIN] = METRIC_REJOIN;
 }
 
-static bool is_time_of_rows(const struct answer *answer, enum metric metric)
+metric_list answer_detail_metrics(const struct recording *recording)
 {
-	return metric == answer->metrics[ANSWER_SUBJECT] ||
-	       metric == answer->metrics[ANSWER_REJOIN];
+	metric_list list = {0};
+
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (recording->metrics[m])
+			keep_push(&list, m);
+	return list;
 }
 
-static void add_comparisons(struct answer *answer, const struct answer_question *question,
-			    const char *by)
+metric_list answer_main_metrics(const struct recording *recording)
+{
+	enum metric times[N_ANSWER_TIMES];
+	metric_list list = {0};
+
+	if (recording->metrics_asked)
+		return answer_detail_metrics(recording);
+	set_times(&recording->model, times);
+	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
+		keep_push(&list, times[t]);
+	return list;
+}
+
+static void add_factor(struct answer *answer, const char *by)
 {
 	struct comparisons of;
 
 	compare_init(&of, answer->model, answer->grouping, by);
-	if (question->shown)
-		for (enum metric m = 0; m < N_METRICS; m++)
-			of.is_hidden[m] = !question->shown[m] && !is_time_of_rows(answer, m);
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (is_asked(answer, question, m))
-			compare_add(&of, m);
 	keep_push(&answer->of, of);
 }
 
@@ -128,14 +135,27 @@ static bool is_compared(const struct answer *answer, size_t factor)
 	return false;
 }
 
-static void add_other_factors(struct answer *answer, const struct answer_question *question)
+static void add_other_factors(struct answer *answer)
 {
 	for (size_t i = 0; i < answer->grouping->names.n; i++) {
 		const char *name = answer->grouping->names.v[i];
 
 		if (answer->of.v[0].varies[i] && !is_compared(answer, i) && !names_study(name))
-			add_comparisons(answer, question, name);
+			add_factor(answer, name);
 	}
+}
+
+static void compare_metrics(struct answer *answer, const struct answer_question *question)
+{
+	bool is_asked[N_METRICS] = {false};
+
+	vec_for (metric, question->metrics)
+		is_asked[*metric] = true;
+	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
+		is_asked[answer->metrics[t]] = true;
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (is_asked[m])
+			compare_add(answer->of.v, answer->of.n, m);
 }
 
 /* A factor may vary and still have nothing to compare, such as a fault beside "noop". */
@@ -150,82 +170,16 @@ static void drop_empty_comparisons(struct answer *answer, const struct answer_qu
 	answer->of.n = n;
 }
 
-/* Returns how much of the 5 % a metric gets, compared with the others. */
-static double weight_of_metric(const struct answer *answer, const struct answer_question *question,
-			       enum metric metric)
-{
-	size_t n_others = 0;
-
-	/* Whoever names metrics cares for each of them. */
-	if (question->metrics)
-		return 1;
-	if (metric == answer->metrics[ANSWER_SUBJECT])
-		return WEIGHT_OF_SUBJECT;
-	if (metric == answer->metrics[ANSWER_REJOIN])
-		return WEIGHT_OF_REJOIN;
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (is_asked(answer, question, m) && !is_time_of_rows(answer, m))
-			n_others++;
-	if (!n_others)
-		return 0;
-	return (1 - WEIGHT_OF_SUBJECT - WEIGHT_OF_REJOIN) / (double)n_others;
-}
-
-static void correct_together(struct answer *answer, const struct answer_question *question)
-{
-	double weights[N_METRICS] = {0};
-
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		weights[m] = weight_of_metric(answer, question, m);
-	compare_together(answer->of.v, answer->of.n, weights);
-}
-
 /* ---- the rows ------------------------------------------------------------------------------- */
 
-static void judge_difference(const struct compare_pair *pair, struct answer_difference *to)
-{
-	if (pair->verdict == COMPARE_SHOWN) {
-		int longer = compare_longer(pair);
-
-		to->verdict = ANSWER_SHOWN;
-		to->text = longer > 0 ? "longer" : longer < 0 ? "shorter" : "differs";
-	} else if (pair->apart) {
-		to->verdict = ANSWER_APART;
-		to->text = pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
-	} else if (pair->verdict == COMPARE_TOO_FEW) {
-		to->verdict = ANSWER_TOO_FEW;
-		to->text = textf("too few %ss", compare_unit_names[pair->unit]);
-	} else {
-		to->verdict = ANSWER_NOT_SHOWN;
-		to->text = "not significant";
-	}
-}
-
-struct answer_difference answer_difference_of(const struct compare_pair *pair)
-{
-	struct answer_difference ret = {.shift_s = pair->shift_s,
-					.lo_s = NAN,
-					.hi_s = NAN,
-					.unit = pair->unit,
-					.n = pair->n_a < pair->n_b ? pair->n_a : pair->n_b,
-					.pair = pair};
-
-	if (compare_has_interval(pair)) {
-		ret.lo_s = pair->shift_lo_s;
-		ret.hi_s = pair->shift_hi_s;
-	}
-	judge_difference(pair, &ret);
-	return ret;
-}
-
-static struct answer_difference find_difference(const struct comparisons *of, enum metric metric,
-						size_t baseline, size_t group)
+static const struct compare_pair *find_pair(const struct comparisons *of, enum metric metric,
+					    size_t baseline, size_t group)
 {
 	vec_for (comparison, &of->all)
 		vec_for (pair, &comparison->pairs)
 			if (comparison->metric == metric && pair->a == baseline && pair->b == group)
-				return answer_difference_of(pair);
-	return (struct answer_difference){.shift_s = NAN, .lo_s = NAN, .hi_s = NAN, .text = ""};
+				return pair;
+	return NULL;
 }
 
 static size_t place_of(const struct answer *answer, const struct answer_row *row)
@@ -253,7 +207,7 @@ static void add_row(struct answer *answer, size_t place)
 		}
 	}
 	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
-		row.differences[t] = find_difference(of, answer->metrics[t], baseline, place);
+		row.pairs[t] = find_pair(of, answer->metrics[t], baseline, place);
 	keep_push(&answer->rows, row);
 }
 
@@ -279,7 +233,8 @@ static void add_rows(struct answer *answer)
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err)
 {
-	*ret = (struct answer){.metrics = {model_subject(&recording->model), METRIC_REJOIN}};
+	*ret = (struct answer){0};
+	set_times(&recording->model, ret->metrics);
 	if (recording->store && !question->is_of_two)
 		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
 	choose_set_ups(recording, question, ret, err);
@@ -288,11 +243,11 @@ int answer_ask(const struct recording *recording, const struct answer_question *
 	/* There is nothing to compare. */
 	if (!question->by && !has_varying_factor(ret->grouping))
 		return 0;
-	add_comparisons(ret, question, question->by);
+	add_factor(ret, question->by);
 	if (!question->is_of_two)
-		add_other_factors(ret, question);
+		add_other_factors(ret);
+	compare_metrics(ret, question);
 	drop_empty_comparisons(ret, question);
-	correct_together(ret, question);
 	add_rows(ret);
 	return 0;
 }
@@ -301,12 +256,109 @@ struct answer answer_make(const struct recording *recording)
 {
 	/* Only a damaged file can fail here, and then nothing is compared. */
 	struct err ignored = ERR_INIT;
+	metric_list metrics = answer_detail_metrics(recording);
 	struct answer answer;
 
-	answer_ask(recording, &(struct answer_question){.shown = recording->metrics}, &answer,
-		   &ignored);
+	answer_ask(recording, &(struct answer_question){.metrics = &metrics}, &answer, &ignored);
 	return answer;
 }
+
+/* ---- which pairs are mentioned -------------------------------------------------------------- */
+
+enum { MAX_NAMED = 2 }; /* differences in one sentence */
+
+/* How much a pair has to tell, from the least to the most. */
+enum rank { RANK_NOTHING, RANK_TOO_FEW, RANK_NOT_SHOWN, RANK_APART, RANK_SHOWN };
+
+static enum rank rank_of(const struct compare_pair *pair)
+{
+	if (pair->verdict == COMPARE_SHOWN)
+		return RANK_SHOWN;
+	if (pair->apart)
+		return RANK_APART;
+	if (pair->verdict == COMPARE_NOT_SHOWN)
+		return RANK_NOT_SHOWN;
+	return pair->verdict == COMPARE_TOO_FEW ? RANK_TOO_FEW : RANK_NOTHING;
+}
+
+/* If trials timed out, the difference may have any size. */
+static double shift_size_s(const struct compare_pair *pair)
+{
+	return isnan(pair->shift_s) ? INFINITY : fabs(pair->shift_s);
+}
+
+static bool tells_more(const struct compare_pair *pair, const struct compare_pair *other)
+{
+	if (rank_of(pair) != rank_of(other))
+		return rank_of(pair) > rank_of(other);
+	return shift_size_s(pair) > shift_size_s(other);
+}
+
+static bool is_row_before(const struct answer *answer, const struct answer_row *row,
+			  const struct answer_row *other)
+{
+	/* A planner asks what the size costs that survives the most. */
+	if (compare_is_of_sizes(answer->of.v) && row->survives != other->survives)
+		return row->survives > other->survives;
+	return tells_more(row->pairs[ANSWER_SUBJECT], other->pairs[ANSWER_SUBJECT]);
+}
+
+const struct compare_pair *answer_main_pair(const struct answer *answer)
+{
+	const struct answer_row *chosen = NULL;
+
+	vec_for (row, &answer->rows)
+		if (row->pairs[ANSWER_SUBJECT] && (!chosen || is_row_before(answer, row, chosen)))
+			chosen = row;
+	return chosen ? chosen->pairs[ANSWER_SUBJECT] : NULL;
+}
+
+/* Of pairs that differ, those with the baseline come first, because the first table has them. */
+static int priority_of(const struct comparison *comparison, const struct compare_pair *pair)
+{
+	bool has_baseline = pair->a == comparison->groups.v[0].place;
+
+	return 2 * (int)rank_of(pair) + (rank_of(pair) >= RANK_APART && has_baseline);
+}
+
+static void put_greatest_first(struct answer_choice *choice)
+{
+	const struct compare_pair **pairs = choice->pairs.v;
+
+	for (size_t i = 1; i < choice->pairs.n; i++)
+		if (tells_more(pairs[i], pairs[0])) {
+			const struct compare_pair *greater = pairs[i];
+
+			pairs[i] = pairs[0];
+			pairs[0] = greater;
+		}
+}
+
+struct answer_choice answer_choose(const struct comparisons *of, enum metric metric)
+{
+	struct answer_choice choice = {.of = of, .metric = metric};
+	int best = 2 * RANK_TOO_FEW;
+
+	vec_for (comparison, &of->all)
+		vec_for (pair, &comparison->pairs) {
+			int priority = priority_of(comparison, pair);
+
+			if (comparison->metric != metric || priority < best)
+				continue;
+			if (priority > best)
+				choice.pairs.n = 0;
+			best = priority;
+			keep_push(&choice.pairs, pair);
+		}
+	choice.n_named = choice.pairs.n;
+	if (choice.pairs.n > (best / 2 == RANK_SHOWN ? MAX_NAMED : 1)) {
+		put_greatest_first(&choice);
+		choice.n_named = 1;
+	}
+	return choice;
+}
+
+/* ---- too few turns -------------------------------------------------------------------------- */
 
 size_t answer_trials_for_test(const struct answer *answer)
 {
@@ -316,12 +368,14 @@ size_t answer_trials_for_test(const struct answer *answer)
 	if (answer->model->studies.n != 1 || study->order != MODEL_IN_ROUNDS)
 		return 0;
 	vec_for (row, &answer->rows) {
-		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
-		size_t each = d->unit == COMPARE_TURN ? (size_t)study->turn_length : 1, trials;
+		const struct compare_pair *pair = row->pairs[ANSWER_SUBJECT];
+		size_t each, trials;
 
-		if (!d->pair || d->n >= COMPARE_UNITS_NEEDED)
+		if (!pair || compare_n_units(pair) >= COMPARE_UNITS_NEEDED)
 			continue;
-		trials = (size_t)study->trials_each + (COMPARE_UNITS_NEEDED - d->n) * each;
+		each = pair->unit == COMPARE_TURN ? (size_t)study->turn_length : 1;
+		trials = (size_t)study->trials_each +
+			 (COMPARE_UNITS_NEEDED - compare_n_units(pair)) * each;
 		most = trials > most ? trials : most;
 	}
 	return most;
@@ -331,8 +385,5 @@ bool answer_lacks_turns(const struct answer *answer)
 {
 	if (answer->model->studies.n != 1 || answer->model->studies.v->order != MODEL_IN_SEQUENCE)
 		return false;
-	vec_for (row, &answer->rows)
-		if (row->differences[ANSWER_SUBJECT].pair)
-			return true;
-	return false;
+	return answer_main_pair(answer) != NULL;
 }

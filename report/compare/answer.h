@@ -5,9 +5,11 @@
  * study varies, a set-up has its trials of all studies that had the same settings. Each factor that
  * varies is compared: first the size, then the others.
  *
- * Readers take a report for one answer, so all its tests share the 5 %: if no set-ups differ, that
- * is the probability that any difference is shown. Most of it goes to the time that the trials are
- * about, and most of the rest to the rejoin. */
+ * Each time has its own 5 %: if no set-ups differ in it, that is the probability that any
+ * difference is shown for it. So a pair has the same verdict in every report, whatever else that
+ * shows.
+ *
+ * This file also chooses the pairs that sentences mention. compare_words.h words them. */
 #ifndef REJOIN_REPORT_COMPARE_ANSWER_H
 #define REJOIN_REPORT_COMPARE_ANSWER_H
 
@@ -15,30 +17,8 @@
 #include "report/compare/compare.h"
 #include "report/compare/conditions.h"
 
-/* The two times of a row. answer.metrics has their metrics. */
-enum answer_time { ANSWER_SUBJECT, ANSWER_REJOIN, N_ANSWER_TIMES };
-
-enum answer_verdict {
-	ANSWER_NONE,	  /* the baseline itself, or one of the two has no such time */
-	ANSWER_SHOWN,	  /* there is a difference */
-	ANSWER_NOT_SHOWN, /* there may be one, as large as the interval allows */
-	ANSWER_APART,	  /* no test decides, but the trials of the two do not overlap */
-	ANSWER_TOO_FEW,	  /* too few turns, drills or trials for a test */
-};
-
-/* How much longer a set-up takes than its baseline. */
-struct answer_difference {
-	enum answer_verdict verdict;
-	double shift_s;	   /* NAN: trials timed out */
-	double lo_s, hi_s; /* the 95 % interval, which includes 0 if the turns are too few; both
-			      NAN: there is none */
-	enum compare_unit unit;
-	size_t n; /* units of the set-up or of its baseline, whichever has fewer */
-	/* For a cell: "longer", "shorter", "differs", "not significant", "longer in every trial",
-	 * "shorter in every trial", "too few turns". "" if the verdict is ANSWER_NONE. */
-	const char *text;
-	const struct compare_pair *pair; /* a is the baseline; NULL: ANSWER_NONE */
-};
+/* The times of a row, in the order in which they happen. answer.metrics has their metrics. */
+enum answer_time { ANSWER_REELECTION, ANSWER_SUBJECT, ANSWER_REJOIN, N_ANSWER_TIMES };
 
 struct answer_row {
 	const struct group *group; /* of answer.grouping; its estimates have the figures */
@@ -48,15 +28,17 @@ struct answer_row {
 	size_t baseline;
 	int64_t master_eligible; /* 0: not known, or the group has several sizes */
 	int64_t survives;	 /* lost master-eligible nodes that leave a quorum; -1: not known */
-	struct answer_difference differences[N_ANSWER_TIMES];
+	/* a is the baseline. NULL: this is the baseline, or one of the two has no such time. */
+	const struct compare_pair *pairs[N_ANSWER_TIMES];
 };
 
 struct answer {
 	const struct model *model; /* the recording's, or a pooled copy of it */
 	const struct grouping *grouping;
-	/* METRIC_USABLE, or METRIC_LASTING if a study lacks it (model_subject); METRIC_REJOIN. */
+	/* The subject is METRIC_USABLE, or METRIC_LASTING if a study lacks that (model_subject). */
 	enum metric metrics[N_ANSWER_TIMES];
-	/* One for each factor that varies, with all metrics. The rows are about the first. */
+	/* One for each factor that varies, with the metrics asked for. The rows are about the
+	 * first. */
 	VEC(struct comparisons) of;
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
@@ -68,24 +50,39 @@ struct answer {
 /* recording must have been opened by recording_open, and must outlive the result. */
 struct answer answer_make(const struct recording *recording);
 
-/* What the verb compare can ask instead. answer_make sets only shown. */
+/* What the verb compare can ask instead. answer_make sets only metrics. */
 struct answer_question {
 	const char *by; /* the factors to compare first, as for compare_init */
-	const bool
-		*metrics; /* a flag for each; only these are compared, and share the 5 % evenly */
+	/* What to compare besides the times of the rows. */
+	const metric_list *metrics;
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
-	/* A flag for each metric that is shown besides those of the rows. NULL: all are. */
-	const bool *shown;
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err);
 
-/* The difference of any pair: how much longer b takes than a. */
-struct answer_difference answer_difference_of(const struct compare_pair *pair);
+/* The times that a report is about: those of --metric, or else those of the rows. */
+metric_list answer_main_metrics(const struct recording *recording);
+/* The same with the times that only the details of a report have. */
+metric_list answer_detail_metrics(const struct recording *recording);
+
+/* The pair that the advice is about. NULL: no two set-ups have the subject. */
+const struct compare_pair *answer_main_pair(const struct answer *answer);
+
+/* What one sentence says of one factor and one time. */
+struct answer_choice {
+	const struct comparisons *of;
+	enum metric metric;
+	/* The pairs that tell most, all alike: a difference is shown; or else their trials do not
+	 * overlap; or else none is shown; or else they have too few units. Empty: none of that. */
+	VEC(const struct compare_pair *) pairs;
+	size_t n_named; /* So many of the first fit into a sentence. */
+};
+
+struct answer_choice answer_choose(const struct comparisons *of, enum metric metric);
 
 /* To how many trials of each set-up the drill must be extended for a test of each row. 0: it has
  * enough, or more trials would not help. */

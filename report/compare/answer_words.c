@@ -1,7 +1,7 @@
 #include "report/compare/answer_words.h"
 #include "report/compare/compare_strata.h"
+#include "report/compare/compare_words.h"
 #include "report/out/phrase.h"
-#include <math.h>
 
 static bool compares_sizes(const struct answer *answer)
 {
@@ -59,117 +59,6 @@ static const char *losses_sentence(const struct answer *answer)
 	return keep_str(&text);
 }
 
-/* How much a row has to tell. Of sizes, it is what more nodes can cost; otherwise a difference
- * matters in either direction. INFINITY: the trials set no limit. */
-static double weight_of(const struct answer *answer, const struct answer_difference *d)
-{
-	if (d->verdict == ANSWER_SHOWN || d->verdict == ANSWER_APART)
-		return isnan(d->shift_s) ? INFINITY : fabs(d->shift_s);
-	if (isnan(d->hi_s))
-		return INFINITY;
-	return compares_sizes(answer) ? d->hi_s : fmax(d->hi_s, -d->lo_s);
-}
-
-static bool tells_more(const struct answer *answer, const struct answer_row *row,
-		       const struct answer_row *other)
-{
-	/* An open question comes before a limit, which would not hold for it. */
-	static const int ranks[] = {[ANSWER_NONE] = 0,
-				    [ANSWER_NOT_SHOWN] = 1,
-				    [ANSWER_TOO_FEW] = 2,
-				    [ANSWER_APART] = 3,
-				    [ANSWER_SHOWN] = 4};
-	const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
-	const struct answer_difference *of_other = &other->differences[ANSWER_SUBJECT];
-
-	/* A planner asks what the size costs that survives the most. */
-	if (compares_sizes(answer) && row->survives != other->survives)
-		return row->survives > other->survives;
-	if (d->verdict != of_other->verdict)
-		return ranks[d->verdict] > ranks[of_other->verdict];
-	return weight_of(answer, d) > weight_of(answer, of_other);
-}
-
-/* The row that the advice is about. NULL: none has a difference. */
-static const struct answer_row *main_row(const struct answer *answer)
-{
-	const struct answer_row *chosen = NULL;
-
-	vec_for (row, &answer->rows)
-		if (row->differences[ANSWER_SUBJECT].pair &&
-		    (!chosen || tells_more(answer, row, chosen)))
-			chosen = row;
-	return chosen;
-}
-
-/* The parts of a sentence about a row. */
-struct row_words {
-	const char *with, *than; /* "5", "3" */
-	const char *what;	 /* "the cluster works again" */
-	const char *in;		 /* " (kill)", if other factors vary too */
-};
-
-static struct row_words words_of(const struct answer *answer, const struct compare_pair *pair)
-{
-	const struct comparisons *of = &answer->of.v[0];
-	const char *stratum = compare_stratum_of(of, pair->a);
-	const char *noun = compares_sizes(answer) ? "" : compare_noun(of);
-	bool is_usable = answer->metrics[ANSWER_SUBJECT] == METRIC_USABLE;
-	const char *what = is_usable ? "the cluster works again" : "a lasting master takes over";
-
-	return (struct row_words){textf("%s%s", compare_name(of, pair->b), noun),
-				  compare_name(of, pair->a), what,
-				  *stratum ? textf(" (%s)", stratum) : ""};
-}
-
-static const char *over_what(const struct compare_pair *pair)
-{
-	return pair->is_over_rounds ? ", summed over a rolling restart" : "";
-}
-
-static const char *shown_sentence(const struct answer_difference *d, const struct row_words *words)
-{
-	int longer = compare_longer(d->pair);
-	const char *by = isnan(d->shift_s) ? "" : textf(" %s", phrase_time(fabs(d->shift_s)));
-
-	if (!longer)
-		return textf("The times with %s and with %s differ, but neither is consistently "
-			     "longer%s.",
-			     words->with, words->than, words->in);
-	return textf("With %s, %s%s %s than with %s%s%s.", words->with, words->what, by,
-		     longer > 0 ? "later" : "sooner", words->than, over_what(d->pair), words->in);
-}
-
-static const char *apart_sentence(const struct answer_difference *d, const struct row_words *words)
-{
-	return textf(
-		"With %s, %s %s than with %s in every trial%s, but the %ss are too few to rule "
-		"out chance.",
-		words->with, words->what, d->pair->apart > 0 ? "later" : "sooner", words->than,
-		words->in, compare_unit_names[d->unit]);
-}
-
-static const char *open_sentence(const struct answer *answer, const struct answer_difference *d,
-				 const struct row_words *words)
-{
-	double most_s = weight_of(answer, d);
-	const char *lead = "There is no significant difference";
-
-	if (d->verdict == ANSWER_TOO_FEW)
-		lead = textf("There are too few %ss to show a difference in time",
-			     compare_unit_names[d->unit]);
-	if (isinf(most_s))
-		return textf("%s between %s and %s%s.", lead, words->than, words->with, words->in);
-	if (!compares_sizes(answer))
-		return textf("%s; one of up to %s is possible.", lead, phrase_bound(most_s));
-	if (d->verdict == ANSWER_TOO_FEW)
-		return textf("%s; %s may be up to %s slower than %s.", lead, words->with,
-			     phrase_bound(most_s), words->than);
-	return textf("With %s, %s %s later than with %s%s.", words->with, words->what,
-		     most_s > 0 ? textf("at most %s", phrase_bound(most_s)) : "no", words->than,
-		     over_what(d->pair));
-}
-
 static bool has_too_many_set_ups(const struct answer *answer)
 {
 	vec_for (comparison, &answer->of.v[0].all)
@@ -180,24 +69,16 @@ static bool has_too_many_set_ups(const struct answer *answer)
 
 static const char *time_sentence(const struct answer *answer)
 {
-	const struct answer_row *row = main_row(answer);
-	const struct answer_difference *d;
-	struct row_words words;
+	const struct compare_pair *pair = answer_main_pair(answer);
+	enum metric subject = answer->metrics[ANSWER_SUBJECT];
 
-	if (!row && has_too_many_set_ups(answer))
+	if (pair)
+		return compare_headline(answer->of.v, subject, pair);
+	if (has_too_many_set_ups(answer))
 		return textf("There are too many set-ups to compare in pairs; choose up to %d with "
 			     "--where.",
 			     COMPARE_MAX_GROUPS);
-	if (!row)
-		return textf("No two set-ups have a time for \"%s\" to compare.",
-			     metric_words[answer->metrics[ANSWER_SUBJECT]]);
-	d = &row->differences[ANSWER_SUBJECT];
-	words = words_of(answer, d->pair);
-	if (d->verdict == ANSWER_SHOWN)
-		return shown_sentence(d, &words);
-	if (d->verdict == ANSWER_APART)
-		return apart_sentence(d, &words);
-	return open_sentence(answer, d, &words);
+	return textf("No two set-ups have a time for \"%s\" to compare.", metric_words[subject]);
 }
 
 const char *answer_advice(const struct answer *answer)
@@ -209,17 +90,18 @@ const char *answer_advice(const struct answer *answer)
 	return textf("%s %s", losses_sentence(answer), time_sentence(answer));
 }
 
-/* Each interval stands by itself, but the tests share the 5 %. */
-static const char *note_on_intervals(const struct answer *answer)
+/* "A comparison needs 6 turns of each set-up, not 2; that takes 12 trials of each." */
+static const char *too_few_note(const struct answer *answer, const struct compare_pair *pair)
 {
-	vec_for (row, &answer->rows) {
-		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
+	size_t n_trials = answer_trials_for_test(answer);
+	const char *needs =
+		textf("A comparison needs %d %ss of each set-up, not %zu", COMPARE_UNITS_NEEDED,
+		      compare_unit_names[pair->unit], compare_n_units(pair));
 
-		if (d->verdict == ANSWER_NOT_SHOWN && (d->lo_s > 0 || d->hi_s < 0))
-			return " With so many comparisons, an interval can exclude 0 by chance, so "
-			       "that alone is not significant.";
-	}
-	return "";
+	if (pair->unit != COMPARE_TURN)
+		return textf("%s.", needs);
+	return textf("%s%s. A turn is the trials that one set-up runs in a row.", needs,
+		     n_trials ? textf("; that takes %zu trials of each", n_trials) : "");
 }
 
 const char *answer_method(const struct answer *answer)
@@ -227,29 +109,29 @@ const char *answer_method(const struct answer *answer)
 	static const char *const reasons[] = {
 		[COMPARE_TRIAL] = "which ran in a random order",
 		[COMPARE_ROUND] = "each with the sum of its times",
-		[COMPARE_TURN] = "paired by round, because trials in a row are alike",
+		[COMPARE_TURN] = "because trials in a row are alike",
 		[COMPARE_DRILL] = "each with its median, because trials of one drill are alike",
 	};
-	const struct answer_difference *fewest = NULL;
+	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
 	const char *unit;
 
 	vec_for (row, &answer->rows) {
-		const struct answer_difference *d = &row->differences[ANSWER_SUBJECT];
+		const struct compare_pair *pair = row->pairs[ANSWER_SUBJECT];
 
-		if (!d->pair)
+		if (!pair)
 			continue;
-		all_alike &= d->pair->n_a == d->pair->n_b && (!fewest || d->n == fewest->n);
-		if (!fewest || d->n < fewest->n)
-			fewest = d;
+		all_alike &= pair->n_a == pair->n_b && (!fewest || pair->n_a == fewest->n_a);
+		if (!fewest || compare_n_units(pair) < compare_n_units(fewest))
+			fewest = pair;
 	}
 	if (!fewest)
 		return NULL;
+	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
+		return too_few_note(answer, fewest);
 	unit = compare_unit_names[fewest->unit];
-	return textf("Differences count %s%s of each set-up, %s.%s%s", all_alike ? "" : "at least ",
-		     phrase_count(fewest->n, unit, textf("%ss", unit)), reasons[fewest->unit],
-		     fewest->n < COMPARE_UNITS_NEEDED
-			     ? textf(" A test needs %d.", COMPARE_UNITS_NEEDED)
-			     : "",
-		     note_on_intervals(answer));
+	return textf("The tests count %s%zu %ss of each set-up, %s. Each time is tested by itself, "
+		     "at 5 %%.",
+		     all_alike ? "" : "at least ", compare_n_units(fewest), unit,
+		     reasons[fewest->unit]);
 }

@@ -4,7 +4,8 @@
  * 1. compare_init chooses the factors and the strata (compare_strata.h).
  * 2. For each metric, compare_add finds what counts (compare_units.h), and tests each pair
  *    (compare_pair.h).
- * 3. compare_together corrects all tests for their number.
+ * 3. It corrects the tests of that metric for their number, and gives each pair its verdict and the
+ *    interval that belongs to it (compare_verdict.c). No other metric has a part in this.
  *
  * compare_words.h puts the results into sentences.
  *
@@ -42,6 +43,8 @@ enum {
 	COMPARE_APART_RATIO = 2,
 };
 
+typedef VEC(enum metric) metric_list;
+
 /* A difference or a drift is shown if its p, after Holm's correction, is below this. */
 #define COMPARE_ALPHA 0.05
 #define COMPARE_POWER 0.8
@@ -69,7 +72,7 @@ struct compare_group {
 };
 
 enum compare_verdict {
-	COMPARE_SHOWN,	   /* a difference: p_of_all is below COMPARE_ALPHA */
+	COMPARE_SHOWN,	   /* a difference: p_holm is below COMPARE_ALPHA */
 	COMPARE_NOT_SHOWN, /* which does not mean that there is none */
 	COMPARE_TOO_FEW, /* fewer than COMPARE_UNITS_NEEDED in a group, or too few for any result to
 			    show a difference: even the least possible p would not be enough */
@@ -101,13 +104,15 @@ struct compare_pair {
 	int apart; /* 1: every trial of b took longer than every one of a; -1: the opposite; else 0
 		    */
 	enum compare_test test;
-	/* b - a, with its 95 % interval. NAN: censored, or (the interval) too few units. */
-	double shift_s, shift_lo_s, shift_hi_s;
+	double shift_s; /* b - a; NAN: censored. People get compare_shift_s. */
+	/* The shifts that the test does not reject at its level, so 0 is outside exactly if a
+	 * difference is shown. NAN: censored, or too few units. */
+	double shift_lo_s, shift_hi_s;
+	double level;	  /* the pair's part of COMPARE_ALPHA */
 	double statistic; /* of the test: u of (a, b), chi-square, t or z */
 	double excess;	  /* if censored: events of b less those expected; below 0: b is longer */
 	double p;	  /* NAN: too few turns, or all values are equal */
-	double p_holm;	  /* corrected over the pairs of this metric */
-	double p_of_all; /* corrected over all factors and metrics, once compare_together has run */
+	double p_holm;	  /* corrected over the pairs of this metric, of all factors */
 	bool exact;
 	size_t n_ended; /* values of both groups that did not time out */
 	/* Units of each group that would show the effect seen, with 80 % power and the 5 % shared
@@ -132,7 +137,6 @@ struct comparison {
 	bool is_protected;
 	size_t n_tested; /* pairs of this metric that have a p, and so share the 5 % */
 	bool censored;
-	bool is_hidden;	  /* see comparisons */
 	const char *test; /* that of the pair if there is one; "Kruskal-Wallis", "log-rank" */
 	double statistic, p;
 	double p_holm; /* corrected like that of pairs, if there are too many to make any */
@@ -149,32 +153,34 @@ struct comparisons {
 	const struct grouping *grouping;
 	/* A flag for each factor of the grouping. Those not compared make the strata. */
 	bool *is_compared;
-	bool *is_joined; /* compared though not asked for */
-	bool *varies;	 /* has more than one level */
-	size_t *strata;	 /* for each group: the first group of its stratum */
-	/* Metrics that no report shows. They take their share of the 5 %, so they are tested, but
-	 * their pairs need no shifts. May be set before compare_add. */
-	bool is_hidden[N_METRICS];
-	VEC(struct comparison) all;   /* by metric, then by stratum */
+	bool *is_joined;	      /* compared though not asked for */
+	bool *varies;		      /* has more than one level */
+	size_t *strata;		      /* for each group: the first group of its stratum */
+	VEC(struct comparison) all;   /* metric by metric, then by stratum */
 	VEC(struct comparison) alone; /* strata with one group: no pair and no test, but a trend */
 };
 
-/* Compares the groups of each stratum that have the metric. The result goes into all, or into alone
- * if only one group has it. */
-void compare_add(struct comparisons *comparisons, enum metric metric);
+/* Compares the groups of each stratum that have the metric, for n factors of one grouping. A result
+ * goes into all, or into alone if only one group has the metric. The tests share the 5 %. */
+void compare_add(struct comparisons *factors, size_t n, enum metric metric);
 /* The same without pairs and tests, for compare_drift. */
 void compare_add_trends(struct comparisons *comparisons, enum metric metric);
 
-/* Corrects the tests of n comparisons of one grouping together, so that they share the 5 % by
- * Holm's weighted method, and renews their verdicts. weights has one for each metric, which its
- * tests share evenly. */
-void compare_together(struct comparisons *all, size_t n, const double weights[N_METRICS]);
+/* A copy with only these metrics, in this order, for a report that shows no others. */
+struct comparisons compare_select(const struct comparisons *comparisons,
+				  const metric_list *metrics);
 
-/* A copy with only some metrics, for a report that shows no others. It has a flag for each. */
-struct comparisons compare_select(const struct comparisons *comparisons, const bool *metrics);
-
-/* Whether reports give the interval of the shift. Of too few trials or drills they do not. */
-bool compare_has_interval(const struct compare_pair *pair);
+/* The shift that reports for people give. NAN: it is not known, or the units are too few for it to
+ * mean anything. */
+double compare_shift_s(const struct compare_pair *pair);
+/* The units of the group that has fewer. */
+size_t compare_n_units(const struct compare_pair *pair);
+/* Whether there is more to say of the pair than that its units are too few. */
+bool compare_has_result(const struct compare_pair *pair);
+/* Whether a test shows a difference, or the trials do not overlap. */
+bool compare_is_different(const struct compare_pair *pair);
+/* Whether no test shows a difference, but the trials do not overlap. */
+bool compare_is_only_apart(const struct compare_pair *pair);
 
 /* Returns which group takes longer: 1 is b, -1 is a. 0: no difference is shown, the trials cannot
  * be ranked, or the curves cross, so that the ranks and the log-rank test disagree. */

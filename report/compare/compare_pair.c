@@ -80,12 +80,12 @@ static struct stats_mann_whitney mann_whitney(const group_values *a, const group
 	return ranks;
 }
 
-static struct stats_shift shift_of(const group_values *a, const group_values *b)
+static struct stats_shift shift_of(const group_values *a, const group_values *b, double confidence)
 {
 	struct stats_shift shift;
 
 	stats_shift(&(struct stats_sample){a->v, a->n}, &(struct stats_sample){b->v, b->n},
-		    1 - COMPARE_ALPHA, &shift);
+		    confidence, &shift);
 	return shift;
 }
 
@@ -172,8 +172,6 @@ static void describe_values(const struct sample *a, const struct sample *b,
 		ret->superiority = can_rank(a, b) ? ranks.superiority : NAN;
 		return;
 	}
-	if (comparison->is_hidden)
-		return;
 	ret->shift_s = median_difference(&a->sorted, &b->sorted);
 	ret->bound_lo_s = median_difference(&a->upper, &b->lower);
 	ret->bound_hi_s = median_difference(&a->lower, &b->upper);
@@ -190,15 +188,11 @@ static void test_independent(const struct sample *a, const struct sample *b, boo
 		pair->p = test.p;
 	} else {
 		struct stats_mann_whitney ranks = mann_whitney(&a->sorted, &b->sorted);
-		struct stats_shift shift = shift_of(&a->sorted, &b->sorted);
 
 		pair->test = COMPARE_MANN_WHITNEY;
 		pair->statistic = ranks.u;
 		pair->p = ranks.p;
 		pair->exact = ranks.exact;
-		pair->shift_s = shift.shift;
-		pair->shift_lo_s = shift.lo;
-		pair->shift_hi_s = shift.hi;
 	}
 }
 
@@ -219,43 +213,42 @@ static struct stats_blocked_sample sort_side(const struct compare_side *side, do
 	return (struct stats_blocked_sample){ret->v, ret->n};
 }
 
-/* Too few turns show no difference, so their interval only says what is left open, and includes 0.
- * Ranks give none here. */
-static void bound_few_turns(const struct stats_blocked_sample *a,
-			    const struct stats_blocked_sample *b, size_t n_turns,
-			    struct compare_pair *pair)
+static double shortest_limit_s(const struct compare_side *sides, size_t n)
 {
-	struct stats_blocks means;
+	double limit_s = INFINITY;
 
-	if (n_turns < 2 || isnan(pair->shift_s))
-		return;
-	stats_blocks_means(a, b, n_turns, 1 - COMPARE_ALPHA, &means);
-	pair->shift_lo_s = fmin(means.lo, fmin(pair->shift_s, 0));
-	pair->shift_hi_s = fmax(means.hi, fmax(pair->shift_s, 0));
+	for (size_t i = 0; i < n; i++)
+		vec_for (value, &sides[i].values)
+			if (value->censored)
+				limit_s = fmin(limit_s, value->value);
+	return limit_s;
 }
 
-static void test_blocks(const struct compare_layout *layout, double limit_s, bool is_hidden,
-			struct compare_pair *pair)
+/* confidence is that of stats_blocks. */
+static struct stats_blocks compare_blocks(const struct compare_layout *layout, double confidence)
 {
+	double limit_s = fmin(shortest_limit_s(&layout->a, 1), shortest_limit_s(&layout->b, 1));
 	vec_auto blocked_values of_a = {0}, of_b = {0};
 	struct stats_blocked_sample a = sort_side(&layout->a, limit_s, &of_a);
 	struct stats_blocked_sample b = sort_side(&layout->b, limit_s, &of_b);
+	struct stats_blocks result;
+
+	stats_blocks(layout->unit == COMPARE_TURN ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b,
+		     layout->n_blocks, confidence, &result);
+	return result;
+}
+
+static void test_blocks(const struct compare_layout *layout, struct compare_pair *pair)
+{
 	bool in_turns = layout->unit == COMPARE_TURN;
 	struct stats_blocks result;
 
 	pair->test = in_turns ? COMPARE_PAIRED_T : COMPARE_VAN_ELTEREN;
-	if (in_turns && layout->n_blocks < COMPARE_UNITS_NEEDED) {
-		pair->shift_s = pair->values.shift_s;
-		bound_few_turns(&a, &b, layout->n_blocks, pair);
+	if (in_turns && layout->n_blocks < COMPARE_UNITS_NEEDED)
 		return;
-	}
-	stats_blocks(in_turns ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b, layout->n_blocks,
-		     is_hidden ? 0 : 1 - COMPARE_ALPHA, &result);
+	result = compare_blocks(layout, 0);
 	pair->statistic = result.statistic;
 	pair->p = result.p;
-	pair->shift_s = result.shift;
-	pair->shift_lo_s = result.lo;
-	pair->shift_hi_s = result.hi;
 }
 
 static const struct estimate *estimate_of(const group_trials *values)
@@ -273,7 +266,7 @@ static void test_samples(const struct compare_layout *layout, const struct sampl
 	pair->n_ended = a->n + b->n - a->n_censored - b->n_censored;
 	pair->excess = pair->values.excess;
 	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
-		test_blocks(layout, fmin(a->limit_s, b->limit_s), comparison->is_hidden, pair);
+		test_blocks(layout, pair);
 	else
 		test_independent(a, b, comparison->censored, pair);
 }
@@ -317,6 +310,7 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 				    .statistic = NAN,
 				    .excess = NAN,
 				    .p = NAN,
+				    .p_holm = NAN,
 				    .after = NAN};
 	struct compare_layout layout;
 
@@ -415,17 +409,6 @@ static bool has_three_in_turns(const struct comparison *comparison)
 	return comparison->groups.n == 3;
 }
 
-static double shortest_limit_s(const struct compare_side *sides, size_t n)
-{
-	double limit_s = INFINITY;
-
-	for (size_t i = 0; i < n; i++)
-		vec_for (value, &sides[i].values)
-			if (value->censored)
-				limit_s = fmin(limit_s, value->value);
-	return limit_s;
-}
-
 /* Tests three groups at once, if they have enough rounds in common. That protects their pairs. */
 static void test_three_in_turns(const struct comparisons *c, struct comparison *comparison)
 {
@@ -475,4 +458,44 @@ void compare_pairs_test(const struct comparisons *c, struct comparison *comparis
 	comparison->statistic = pair->statistic;
 	comparison->p = pair->p;
 	comparison->df = pair->test == COMPARE_LOG_RANK && !isnan(pair->p) ? 1 : 0;
+}
+
+static struct stats_shift shift_of_layout(const struct compare_layout *layout,
+					  const struct compare_pair *pair)
+{
+	struct stats_shift shift;
+	struct sample a, b;
+
+	if (pair->test != COMPARE_MANN_WHITNEY) {
+		struct stats_blocks result = compare_blocks(layout, 1 - pair->level);
+
+		return (struct stats_shift){
+			.shift = result.shift, .lo = result.lo, .hi = result.hi};
+	}
+	sample_init(&a, &layout->a.values);
+	sample_init(&b, &layout->b.values);
+	shift = shift_of(&a.sorted, &b.sorted, 1 - pair->level);
+	sample_done(&a);
+	sample_done(&b);
+	return shift;
+}
+
+void compare_pair_estimate(const struct comparisons *c, const struct comparison *comparison,
+			   struct compare_pair *pair)
+{
+	const struct group *groups = c->grouping->groups.v;
+	bool is_decided = pair->verdict == COMPARE_SHOWN || pair->verdict == COMPARE_NOT_SHOWN;
+	struct compare_layout layout;
+	struct stats_shift shift;
+
+	pair->shift_s = pair->values.shift_s;
+	if (!is_decided || pair->test == COMPARE_LOG_RANK)
+		return;
+	compare_layout_init(&layout, c->model, &groups[pair->a], &groups[pair->b],
+			    comparison->metric);
+	shift = shift_of_layout(&layout, pair);
+	compare_layout_done(&layout);
+	pair->shift_s = shift.shift;
+	pair->shift_lo_s = shift.lo;
+	pair->shift_hi_s = shift.hi;
 }

@@ -4,12 +4,26 @@
 #include <math.h>
 #include <string.h>
 
+enum { MAX_LEVELS = 5 }; /* that a sentence names */
+
+/* " (kill)", if other factors vary too. */
+static const char *stratum_of(const struct comparisons *c, const struct compare_pair *pair)
+{
+	const char *stratum = compare_stratum_of(c, pair->a);
+
+	return *stratum ? textf(" (%s)", stratum) : "";
+}
+
+static const char *time_title(enum metric metric, bool is_over_rounds)
+{
+	return textf("%s%s", metric_titles[metric], is_over_rounds ? " over a round" : "");
+}
+
 /* "Re-election (stop)", "Lasting master over a round" */
 static const char *title_of(const struct comparisons *c, const struct comparison *comparison)
 {
 	const char *stratum = compare_stratum(c, comparison);
-	const char *title = textf("%s%s", metric_titles[comparison->metric],
-				  comparison->is_over_rounds ? " over a round" : "");
+	const char *title = time_title(comparison->metric, comparison->is_over_rounds);
 
 	return *stratum ? textf("%s (%s)", title, stratum) : title;
 }
@@ -25,9 +39,24 @@ const char *compare_difference(const struct compare_pair *pair)
 	static const char *const texts[] = {"shown", "not shown", "too few", "equal",
 					    "no trial finished"};
 
-	if (pair->apart && pair->verdict != COMPARE_SHOWN)
+	if (compare_is_only_apart(pair))
 		return textf("%s, no overlap", texts[pair->verdict]);
 	return is_crossing(pair) ? "shown, crossing" : texts[pair->verdict];
+}
+
+const char *compare_verdict_word(const struct compare_pair *pair)
+{
+	int longer = compare_longer(pair);
+
+	if (longer)
+		return longer > 0 ? "longer" : "shorter";
+	if (pair->verdict == COMPARE_SHOWN)
+		return "differs";
+	if (pair->apart)
+		return pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
+	if (pair->verdict == COMPARE_TOO_FEW)
+		return textf("too few %ss", compare_unit_names[pair->unit]);
+	return "not significant";
 }
 
 /* The shift b - a and its interval (or a - b, if turned), and the unit to write them in. */
@@ -49,20 +78,17 @@ static struct shift shift_of(const struct compare_pair *pair, bool turned)
 	return shift;
 }
 
-/* Readers look whether an interval includes 0, so a limit near 0 gets another digit. */
+/* Readers look whether an interval includes 0, so a limit near 0 gets more digits. */
 static const char *limit_of(struct phrase_unit unit, double limit_s)
 {
-	double steps = fabs(limit_s) * unit.per_s * pow(10, unit.digits);
-
-	if (steps >= 0.05 && steps <= 0.5)
-		unit.digits++;
+	unit.digits = phrase_digits(limit_s * unit.per_s, unit.digits);
 	return phrase_number(unit, limit_s, false);
 }
 
 static const char *interval_of(const struct shift *shift)
 {
-	return textf("95 %%: %s to %s", limit_of(shift->unit, shift->lo_s),
-		     limit_of(shift->unit, shift->hi_s));
+	return textf("95 %%: %s to %s %s", limit_of(shift->unit, shift->lo_s),
+		     limit_of(shift->unit, shift->hi_s), shift->unit.name);
 }
 
 static const char *median_of(const struct estimate *e, struct phrase_unit unit)
@@ -101,34 +127,46 @@ static const char *unranked_text(const struct compare_pair *pair, const struct p
 {
 	return textf("%s and %s%s differ%s (%s; %s)", words->a, words->b, words->of,
 		     is_crossing(pair) ? ", but neither is consistently longer" : "",
-		     medians_of(words->of_a, words->of_b), phrase_p(pair->p_of_all));
+		     medians_of(words->of_a, words->of_b), phrase_p(pair->p_holm));
 }
 
-/* What pair->values describes. A turn has no value of its own. */
-static const char *value_name(const struct compare_pair *pair)
+const char *compare_value_name(const struct compare_pair *pair)
 {
 	if (pair->unit != COMPARE_TURN)
 		return compare_unit_names[pair->unit];
 	return compare_unit_names[pair->is_over_rounds ? COMPARE_ROUND : COMPARE_TRIAL];
 }
 
-static const char *shown_text(const struct compare_pair *pair, const struct pair_words *words)
+/* "0.23 s longer with 5 than with 3", of a pair that has a longer group. */
+static const char *longer_text(const struct comparisons *c, const struct compare_pair *pair)
 {
 	bool turned = compare_longer(pair) < 0;
-	struct pair_words other = {words->b,	words->a,    words->of,	    words->of_b,
-				   words->of_a, words->unit, words->n_pairs};
+
+	return textf("%slonger with %s than with %s",
+		     isnan(pair->shift_s) ? "" : textf("%s ", phrase_time(fabs(pair->shift_s))),
+		     compare_name(c, turned ? pair->a : pair->b),
+		     compare_name(c, turned ? pair->b : pair->a));
+}
+
+/* A shift holds for most trials, not for each. */
+static const char *typically(const struct compare_pair *pair)
+{
+	return isnan(pair->shift_s) ? "" : "typically ";
+}
+
+static const char *shown_text(const struct comparisons *c, const struct compare_pair *pair,
+			      const struct pair_words *words)
+{
+	bool turned = compare_longer(pair) < 0;
 	struct shift shift = shift_of(pair, turned);
 	double superiority = pair->values.superiority;
-	const char *by = "", *figures = "", *but = "";
+	const char *figures = "", *but = "";
 
 	if (!compare_longer(pair))
 		return unranked_text(pair, words);
-	words = turned ? &other : words; /* b is the longer one */
-	if (isfinite(shift.shift_s))
-		by = textf(" by %s %s", phrase_number(shift.unit, shift.shift_s, false),
-			   shift.unit.name);
 	if (isnan(shift.shift_s))
-		figures = textf("%s; ", medians_of(words->of_b, words->of_a));
+		figures = textf("%s; ", turned ? medians_of(words->of_a, words->of_b)
+					       : medians_of(words->of_b, words->of_a));
 	else if (isfinite(shift.lo_s))
 		figures = textf("%s; ", interval_of(&shift));
 	/* The measurement error alone could explain the difference. */
@@ -137,26 +175,22 @@ static const char *shown_text(const struct compare_pair *pair, const struct pair
 	if (!isnan(superiority))
 		figures = textf("%slonger in %s %% of %s pairs; ", figures,
 				phrase_percent(turned ? 1 - superiority : superiority),
-				value_name(pair));
-	return textf("longer with %s than with %s%s%s (%s%s)%s", words->b, words->a, words->of, by,
-		     figures, phrase_p(pair->p_of_all), but);
+				compare_value_name(pair));
+	return textf("%s%s%s (%s%s)%s", typically(pair), longer_text(c, pair), words->of, figures,
+		     phrase_p(pair->p_holm), but);
 }
 
-/* The interval may exclude 0 although the corrected p shows no difference, so the sentence then
- * mentions the correction. */
 static const char *not_shown_text(const struct compare_pair *pair, const struct pair_words *words)
 {
 	struct shift shift = shift_of(pair, false);
-	const char *corrected = "", *figures = medians_of(words->of_a, words->of_b);
+	const char *figures = medians_of(words->of_a, words->of_b);
 
-	if (pair->p < COMPARE_ALPHA)
-		corrected = " after correction for all comparisons";
 	if (isfinite(shift.shift_s))
 		figures = textf("shift %s %s%s", phrase_number(shift.unit, shift.shift_s, true),
 				shift.unit.name,
 				isfinite(shift.lo_s) ? textf(", %s", interval_of(&shift)) : "");
-	return textf("no significant difference between %s and %s%s%s (%s)", words->a, words->b,
-		     words->of, corrected, figures);
+	return textf("no significant difference between %s and %s%s (%s)", words->a, words->b,
+		     words->of, figures);
 }
 
 static const char *too_few_text(const struct compare_pair *pair, const struct pair_words *words)
@@ -180,8 +214,10 @@ static const char *range_of(const struct estimate *e, struct phrase_unit unit)
 	return textf("%s to %s %s", least, phrase_number(unit, e->last_s, false), unit.name);
 }
 
-const char *compare_apart(const struct comparisons *c, enum metric metric,
-			  const struct compare_pair *pair)
+/* "every trial with 5 was slower than every one with 3 master-eligible nodes (15.2 to 19.1 s
+ * against 3.9 to 4.4 s)" */
+static const char *apart_text(const struct comparisons *c, enum metric metric,
+			      const struct compare_pair *pair)
 {
 	size_t longer = pair->apart > 0 ? pair->b : pair->a;
 	size_t shorter = pair->apart > 0 ? pair->a : pair->b;
@@ -197,18 +233,18 @@ const char *compare_apart(const struct comparisons *c, enum metric metric,
 /* Why trials that do not overlap show no difference. */
 static const char *doubt_of(const struct compare_pair *pair)
 {
-	size_t n = pair->n_a < pair->n_b ? pair->n_a : pair->n_b;
 	const char *unit = compare_unit_names[pair->unit];
 
 	return textf("with %s of each, a test cannot rule out chance",
-		     phrase_count(n, unit, textf("%ss", unit)));
+		     phrase_count(compare_n_units(pair), unit, textf("%ss", unit)));
 }
 
-static const char *result_of(const struct compare_pair *pair, const struct pair_words *words)
+static const char *result_of(const struct comparisons *c, const struct compare_pair *pair,
+			     const struct pair_words *words)
 {
 	switch (pair->verdict) {
 	case COMPARE_SHOWN:
-		return shown_text(pair, words);
+		return shown_text(c, pair, words);
 	case COMPARE_NOT_SHOWN:
 		return not_shown_text(pair, words);
 	case COMPARE_TOO_FEW:
@@ -233,11 +269,133 @@ const char *compare_sentence(const struct comparisons *c, const struct compariso
 					 compare_unit_names[pair->unit],
 					 comparison->n_tested};
 
-	if (pair->apart && pair->verdict != COMPARE_SHOWN)
+	if (compare_is_only_apart(pair))
 		return textf("%s: the trials do not overlap: %s; %s.", title_of(c, comparison),
-			     compare_apart(c, comparison->metric, pair), doubt_of(pair));
-	return textf("%s: %s.", title_of(c, comparison), result_of(pair, &words));
+			     apart_text(c, comparison->metric, pair), doubt_of(pair));
+	return textf("%s: %s.", title_of(c, comparison), result_of(c, pair, &words));
 }
+
+/* ---- the headline ---- */
+
+const char *compare_headline(const struct comparisons *c, enum metric metric,
+			     const struct compare_pair *pair)
+{
+	bool is_usable = metric == METRIC_USABLE;
+	const char *who = is_usable ? "the cluster" : "a lasting master";
+	const char *does = is_usable ? "works again" : "takes over";
+	/* Of sizes, the sentence before it has the noun. */
+	const char *with = textf("%s%s", compare_name(c, pair->b),
+				 compare_is_of_sizes(c) ? "" : compare_noun(c));
+	const char *than = compare_name(c, pair->a), *in = stratum_of(c, pair);
+	const char *unit = compare_unit_names[pair->unit];
+	int longer = compare_longer(pair);
+
+	if (longer)
+		return textf(
+			"With %s, %s %s%s %s%s than with %s%s%s.", with, who, typically(pair), does,
+			isnan(pair->shift_s) ? "" : textf("%s ", phrase_time(fabs(pair->shift_s))),
+			longer > 0 ? "later" : "sooner", than,
+			pair->is_over_rounds ? ", summed over a rolling restart" : "", in);
+	if (pair->verdict == COMPARE_SHOWN)
+		return textf("The times with %s and with %s differ, but neither is consistently "
+			     "longer%s.",
+			     with, than, in);
+	if (pair->apart)
+		return textf("With %s, %s %s %s than with %s in every trial%s, but the %ss are too "
+			     "few to rule out chance.",
+			     with, who, does, pair->apart > 0 ? "later" : "sooner", than, in, unit);
+	if (pair->verdict == COMPARE_TOO_FEW)
+		return textf("There are too few %ss to say which is faster.", unit);
+	return textf("The time until %s %s shows no significant difference between %s and %s%s.",
+		     who, does, than, with, in);
+}
+
+/* ---- one sentence for a time ---- */
+
+/* "3, 4 and 5 master-eligible nodes", "12 levels of heap" */
+static const char *levels_text(const struct answer_choice *choice)
+{
+	const struct comparisons *c = choice->of;
+	mem_auto bool *is_chosen = mem_alloc(c->grouping->groups.n * sizeof *is_chosen);
+	struct str text = STR_INIT;
+	factor_names names = {0};
+
+	vec_for (pair, &choice->pairs)
+		is_chosen[(*pair)->a] = is_chosen[(*pair)->b] = true;
+	for (size_t g = 0; g < c->grouping->groups.n; g++)
+		if (is_chosen[g] && !factor_has(&names, compare_name(c, g)))
+			keep_push(&names, compare_name(c, g));
+	if (names.n > MAX_LEVELS)
+		return textf("%zu levels of %s", names.n, compare_factors(c));
+	str_add_list(&text, names.v, names.n, names.n);
+	str_add(&text, compare_noun(c));
+	return keep_str(&text);
+}
+
+/* How large a difference can be that none of the pairs shows. "": the trials set no limit. */
+static const char *possible_text(const struct answer_choice *choice)
+{
+	double most_s = 0;
+
+	vec_for (pair, &choice->pairs) {
+		if (isnan((*pair)->shift_lo_s))
+			return "";
+		most_s = fmax(most_s, fmax(-(*pair)->shift_lo_s, (*pair)->shift_hi_s));
+	}
+	return textf("; if there is one, it is typically below %s", phrase_bound(most_s));
+}
+
+/* "typically 0.12 s longer with 4 than with 3, and 0.23 s longer with 5 than with 3" */
+static const char *differences_text(const struct answer_choice *choice)
+{
+	const struct comparisons *c = choice->of;
+	size_t n_more = choice->pairs.n - choice->n_named;
+	struct str text = STR_INIT;
+
+	for (size_t i = 0; i < choice->n_named; i++) {
+		const struct compare_pair *pair = choice->pairs.v[i];
+		const char *noun = i + 1 == choice->n_named ? compare_noun(c) : "";
+
+		str_add(&text, i ? ", and " : "");
+		if (!i || isnan(choice->pairs.v[i - 1]->shift_s))
+			str_add(&text, typically(pair));
+		if (compare_longer(pair))
+			str_addf(&text, "%s%s", longer_text(c, pair), noun);
+		else
+			str_addf(&text, "%s and %s%s differ, but neither is consistently longer",
+				 compare_name(c, pair->a), compare_name(c, pair->b), noun);
+		str_add(&text, stratum_of(c, pair));
+	}
+	if (n_more)
+		str_addf(&text, "; %zu more pairs differ", n_more);
+	return keep_str(&text);
+}
+
+const char *compare_time_sentence(const struct answer_choice *choice)
+{
+	const struct compare_pair *pair = choice->pairs.v[0];
+	const char *title = time_title(choice->metric, pair->is_over_rounds);
+
+	if (pair->verdict == COMPARE_SHOWN)
+		return textf("%s: %s.", title, differences_text(choice));
+	if (pair->apart)
+		return textf("%s%s: %s.", metric_titles[choice->metric],
+			     stratum_of(choice->of, pair),
+			     apart_text(choice->of, choice->metric, pair));
+	if (pair->verdict == COMPARE_TOO_FEW)
+		return textf("There are too few %ss to compare %s.", compare_unit_names[pair->unit],
+			     levels_text(choice));
+	return textf("%s: no significant difference between %s%s.", title, levels_text(choice),
+		     possible_text(choice));
+}
+
+const char *compare_apart_doubt(const struct compare_pair *pair)
+{
+	return textf("These trials do not overlap, but the %ss are too few to rule out chance.",
+		     compare_unit_names[pair->unit]);
+}
+
+/* ---- all pairs together ---- */
 
 const char *compare_drift(const struct comparisons *c, const struct comparison *comparison,
 			  const struct compare_group *group)

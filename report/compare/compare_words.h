@@ -1,19 +1,29 @@
-/* compare_words: puts the results of comparisons into sentences. */
+/* compare_words: puts the results of comparisons into sentences. No other file words a pair. */
 #ifndef REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
 #define REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
 
-#include "report/compare/compare.h"
+#include "report/compare/answer.h"
 
 /* "Re-election (stop): no significant difference between 3 and 4 master-eligible nodes (shift +0.05
- * s, 95 %: -0.10 to 0.21)." */
+ * s, 95 %: -0.10 to 0.21 s)." */
 const char *compare_sentence(const struct comparisons *comparisons,
 			     const struct comparison *comparison, const struct compare_pair *pair);
-/* "every trial with 5 was slower than every one with 3 master-eligible nodes (15.2 to 19.1 s
- * against 3.9 to 4.4 s)". pair->apart must not be 0. */
-const char *compare_apart(const struct comparisons *comparisons, enum metric metric,
-			  const struct compare_pair *pair);
-/* "shown", "not shown", "too few", "equal", "no trial finished"; or "shown, crossing" if
- * neither group is consistently longer. */
+/* "With 5, the cluster typically works again 0.23 s later than with 3." metric is the subject. */
+const char *compare_headline(const struct comparisons *comparisons, enum metric metric,
+			     const struct compare_pair *pair);
+/* "Rejoin: typically 0.38 s longer with 5 than with 3 master-eligible nodes." The choice must have
+ * a pair. */
+const char *compare_time_sentence(const struct answer_choice *choice);
+/* What must follow that sentence if compare_is_only_apart. */
+const char *compare_apart_doubt(const struct compare_pair *pair);
+/* What pair->values and the shift are of: "trial", "round" or "drill". A turn has no value of its
+ * own. */
+const char *compare_value_name(const struct compare_pair *pair);
+/* For a cell beside b: "longer", "shorter", "differs", "not significant", "longer in every trial",
+ * "shorter in every trial", "too few turns". */
+const char *compare_verdict_word(const struct compare_pair *pair);
+/* For the table of all tests: "shown", "not shown", "too few", "equal", "no trial finished"; or
+ * "shown, crossing" if neither group is consistently longer. */
 const char *compare_difference(const struct compare_pair *pair);
 /* "Re-election: with 4 master-eligible nodes, later trials took longer (...)." NULL: no drift is
  * shown. */

@@ -6,5 +6,7 @@
 
 /* Sets the text and the advice of the headline. Call this when all findings have been added. */
 void headline_write(struct finding_writer *w, enum verdict verdict);
+/* Whether the headline will give the longest time. The verdict must be among the findings. */
+bool headline_is_longest_time(const struct finding_writer *w, enum verdict verdict);
 
 #endif

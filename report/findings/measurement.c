@@ -148,34 +148,6 @@ static const struct estimate *lasting_times_of(const struct finding_writer *w,
 	return e->n && !compare_is_noop(w->model, group) ? e : NULL;
 }
 
-static void say_trials_needed(struct finding_writer *w)
-{
-	size_t fewest = SIZE_MAX, n_for_p95 = stats_interval_needs(0.95, ESTIMATE_CONFIDENCE);
-
-	/* Nobody can plan more events of a watch. */
-	if (model_is_watched(w->model))
-		return;
-	vec_for (group, &w->grouping->groups) {
-		const struct estimate *e = lasting_times_of(w, group);
-
-		if (e && e->n < fewest)
-			fewest = e->n;
-	}
-	if (fewest >= n_for_p95)
-		return;
-
-	if (fewest < STATS_FEW) {
-		/* A comparison shows such medians, and says below them what they are worth. */
-		if (!answer_has_set_ups(&w->to->answer))
-			add_fact(w, FINDING_MEASUREMENT,
-				 "A median needs at least %d trials of each set-up.", STATS_FEW);
-	} else {
-		add_fact(w, FINDING_MEASUREMENT,
-			 "A 95th percentile with an interval needs %zu trials of each set-up.",
-			 n_for_p95);
-	}
-}
-
 static void say_polling_error(struct finding_writer *w)
 {
 	double half_s = NAN;
@@ -199,6 +171,5 @@ void measurement_add_notes(struct finding_writer *w)
 	say_incidents(w);
 	say_insecure(w);
 	say_origin(w);
-	say_trials_needed(w);
 	say_polling_error(w);
 }

@@ -17,28 +17,39 @@ static const char *label_of(const struct grouping *grouping, const struct group 
 	return group_label(grouping, group, varies);
 }
 
-static void say_longest(struct finding_writer *w, enum finding_kind kind, enum metric metric,
-			const char *what)
+/* Returns the words before the time. */
+static const char *longest_words(const struct finding_writer *w, enum metric metric)
+{
+	size_t n = 0;
+
+	vec_for (group, &w->grouping->groups)
+		n += group->estimates[metric].n;
+	switch (metric) {
+	case METRIC_REELECTION:
+		return n == 1 ? "The re-election took" : "The slowest re-election took";
+	case METRIC_REJOIN:
+		return n == 1 ? "The rejoin took" : "The slowest rejoin took";
+	case METRIC_USABLE:
+		return "The longest time until the cluster worked again was";
+	default:
+		return textf("The longest time %s was", traits_lasting_words(w->model));
+	}
+}
+
+void observations_add_longest(struct finding_writer *w, enum metric metric, enum finding_kind kind)
 {
 	const struct group *slowest = traits_slowest_group(w->r, metric);
 	const struct estimate_figure *max;
 	const char *where = "";
 
-	if (!slowest)
+	/* Of rolling restarts, the headline gives the sum of a whole round instead. */
+	if (!slowest || (metric == model_subject(w->model) && traits_is_rolling(w->model)))
 		return;
 	max = &slowest->estimates[metric].of[STATS_MAX];
 	if (w->grouping->groups.n > 1)
 		where = textf(" (%s)", label_of(w->grouping, slowest));
-	add_fact(w, kind, "%s %s%s.", what, phrase_range(max->lo, max->hi), where);
-}
-
-void observations_add_longest(struct finding_writer *w, enum finding_kind kind)
-{
-	/* Of rolling restarts, the headline gives the sum of a whole round instead. */
-	if (!traits_is_rolling(w->model))
-		say_longest(w, kind, METRIC_LASTING,
-			    textf("The longest time %s was", traits_lasting_words(w->model)));
-	say_longest(w, FINDING_OTHER, METRIC_REJOIN, "The slowest node was back after");
+	add_fact(w, kind, "%s %s%s.", longest_words(w, metric), phrase_range(max->lo, max->hi),
+		 where);
 }
 
 /* ---- events ---- */

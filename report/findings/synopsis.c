@@ -38,9 +38,8 @@ static void add_result(synopsis_lines *lines, const struct recording *recording)
 	struct findings findings = findings_make(recording);
 	struct open_items open_items = open_items_find(recording);
 
-	/* The first finding of this kind is the verdict, and later ones give the longest time. */
 	vec_for (finding, &findings.all)
-		if (finding->kind == FINDING_VERDICT)
+		if (finding->kind == FINDING_VERDICT || finding->kind == FINDING_HEADLINE)
 			add_line(lines, "result", finding->text);
 	/* A rejection has a line of its own. */
 	vec_for (item, &open_items.all)

@@ -98,9 +98,8 @@ void next_step_add_objective(struct finding_writer *w, const struct outcomes *o)
 
 /* ---- observations.c -------------------------------------------------------------------------- */
 
-/* Adds the longest time without a master, as a finding of the given kind, and the slowest rejoin.
- */
-void observations_add_longest(struct finding_writer *w, enum finding_kind kind);
+/* Adds the longest time of one of the answer's metrics, as a finding of the given kind. */
+void observations_add_longest(struct finding_writer *w, enum metric metric, enum finding_kind kind);
 /* Adds nodes that also went away, two masters at once, contested elections and unsteady returns. */
 void observations_add_events(struct finding_writer *w);
 
@@ -108,14 +107,17 @@ void observations_add_events(struct finding_writer *w);
 
 /* Adds what took time that is not the cluster's, such as a collector that stood still. */
 void measurement_add_delays(struct finding_writer *w);
-/* Adds pooling, incidents, unchecked certificates, from when the times count, how many trials are
- * missing, and the error from polling. */
+/* Adds pooling, incidents, unchecked certificates, from when the times count, and the error from
+ * polling. */
 void measurement_add_notes(struct finding_writer *w);
 
 /* ---- differences.c --------------------------------------------------------------------------- */
 
-/* Says what w->to->answer has found, and what else may explain it. */
-void differences_add_set_ups(struct finding_writer *w);
+/* Says how the set-ups of w->to->answer differ in this time. Returns false if there is nothing to
+ * say, for example with too few turns. */
+bool differences_add_time(struct finding_writer *w, enum metric metric);
+/* Says what else may explain those differences. */
+void differences_add_doubts(struct finding_writer *w);
 /* Says so if later trials took more or less time than earlier ones. */
 void differences_add_drift(struct finding_writer *w);
 

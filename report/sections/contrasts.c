@@ -1,7 +1,8 @@
-/* How the set-ups differ, in page and workbook: what was found, then a chart for each time. The
+/* How the set-ups differ: what else may explain that, then a chart for each time. The
  * tests behind it are in differences.c. */
 #include "report/compare/answer_words.h"
 #include "report/compare/compare_strata.h"
+#include "report/compare/compare_words.h"
 #include "report/sections/dots.h"
 #include <math.h>
 
@@ -20,15 +21,13 @@ static const char *pair_name(const struct comparisons *all, const struct compari
 static struct section_shift shift_of(const struct comparisons *all, const struct comparison *c,
 				     const struct compare_pair *pair)
 {
-	struct answer_difference difference = answer_difference_of(pair);
-
 	return (struct section_shift){
 		.name = pair_name(all, c, pair),
-		.value = difference.shift_s,
-		.lo = difference.lo_s,
-		.hi = difference.hi_s,
-		.difference = difference.text,
-		.is_shown = difference.verdict == ANSWER_SHOWN,
+		.value = compare_shift_s(pair),
+		.lo = pair->shift_lo_s,
+		.hi = pair->shift_hi_s,
+		.difference = compare_verdict_word(pair),
+		.is_shown = pair->verdict == COMPARE_SHOWN,
 	};
 }
 
@@ -44,7 +43,7 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 			vec_for (pair, &c->pairs) {
 				struct section_shift shift;
 
-				if (c->metric != metric)
+				if (c->metric != metric || !compare_has_result(pair))
 					continue;
 				shift = shift_of(all, c, pair);
 				/* The page has only a chart, the workbook also a table. */
@@ -62,18 +61,21 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 
 void section_tests(const struct report *report, struct section *ret, struct err *err)
 {
+	metric_list metrics = answer_detail_metrics(report->recording);
 	struct comparisons shown;
 
 	if (!report->findings->answer.of.n)
 		return;
-	shown = compare_select(report->findings->answer.of.v, report->recording->metrics);
+	shown = compare_select(report->findings->answer.of.v, &metrics);
 	section_differences(&shown, ret);
 }
 
 static bool is_in_first_table(const struct answer *answer, enum metric metric)
 {
-	return metric == answer->metrics[ANSWER_SUBJECT] ||
-	       metric == answer->metrics[ANSWER_REJOIN];
+	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
+		if (metric == answer->metrics[time])
+			return true;
+	return false;
 }
 
 /* The page folds the other times and the tests. The workbook has them on a hidden sheet. */
@@ -94,17 +96,18 @@ static void add_details(const struct report *report, struct section *to, struct 
 
 void section_contrasts(const struct report *report, struct section *ret, struct err *err)
 {
-	const struct recording *r = report->recording;
 	const struct answer *answer = &report->findings->answer;
+	metric_list metrics = answer_main_metrics(report->recording);
 
+	if (report->output == IN_TERMINAL) {
+		section_against_baseline(report, ret);
+		return;
+	}
 	section_findings_of(report->findings, FINDING_DIFFERENCE, ret);
 	if (!answer->of.n)
 		return;
-	for (enum answer_time time = 0; !r->metrics_asked && time < N_ANSWER_TIMES; time++)
-		add_shifts(report, answer->metrics[time], ret);
-	for (enum metric m = 0; r->metrics_asked && m < N_TRIAL_METRICS; m++)
-		if (r->metrics[m])
-			add_shifts(report, m, ret);
+	vec_for (metric, &metrics)
+		add_shifts(report, *metric, ret);
 	if (report->output == IN_WORKBOOK)
 		section_put(ret, BLOCK_NOTE, answer_method(answer));
 	add_details(report, ret, err);

@@ -25,45 +25,27 @@ static void add_spread(const struct recording *r, enum metric metric, struct sec
 	section_chart(to, BLOCK_SPREAD)->spread = spread;
 }
 
-/* Adds a dot for each trial, unless the report begins with them, and folds the distribution. */
-static void add_metric(const struct report *report, enum metric metric, struct section *to)
-{
-	const struct recording *r = report->recording;
-
-	if (!r->model.has[metric])
-		return;
-	if (metric != section_first_metric(r) && !section_compares(report))
-		section_times(report, metric, to);
-	section_begin(to, PART_FOLDED, textf("%s: distribution", metric_titles[metric]));
-	add_spread(r, metric, to);
-	section_end(to, PART_FOLDED);
-}
-
-/* The workbook has these sheets whatever --metric says. */
-static bool is_asked(const struct report *report, enum metric metric)
-{
-	return report->output == IN_WORKBOOK || !report->recording->metrics_asked ||
-	       report->recording->metrics[metric];
-}
-
 void section_distributions(const struct report *report, struct section *ret, struct err *err)
 {
 	struct report compared = section_compared(report);
+	metric_list metrics = answer_main_metrics(report->recording);
 
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-		add_spread(compared.recording, report->findings->answer.metrics[time], ret);
+	vec_for (metric, &metrics) {
+		if (!compared.recording->model.has[*metric])
+			continue;
+		section_title(ret, "%s", metric_titles[*metric]);
+		add_spread(compared.recording, *metric, ret);
+	}
 }
 
 void section_lasting(const struct report *report, struct section *ret, struct err *err)
 {
-	if (is_asked(report, METRIC_LASTING))
-		add_spread(report->recording, METRIC_LASTING, ret);
+	add_spread(report->recording, METRIC_LASTING, ret);
 }
 
 void section_rejoin(const struct report *report, struct section *ret, struct err *err)
 {
-	if (is_asked(report, METRIC_REJOIN))
-		add_metric(report, METRIC_REJOIN, ret);
+	add_spread(report->recording, METRIC_REJOIN, ret);
 }
 
 void section_reelection(const struct report *report, struct section *ret, struct err *err)
@@ -76,6 +58,6 @@ void section_metrics(const struct report *report, struct section *ret, struct er
 	const struct recording *r = report->recording;
 
 	for (enum metric m = 0; r->metrics_asked && m < N_TRIAL_METRICS; m++)
-		if (m != METRIC_LASTING && m != METRIC_REJOIN && r->metrics[m])
-			add_metric(report, m, ret);
+		if (r->metrics[m] && r->model.has[m] && m != section_first_metric(r))
+			section_times(report, m, ret);
 }

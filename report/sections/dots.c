@@ -57,33 +57,39 @@ static double objective_of(const struct model *model, enum metric metric)
 	return rto_us ? (double)rto_us / 1e6 : NAN;
 }
 
-/* Says what is drawn: "In seconds, from ... . One dot is one trial; the line marks the median." */
-static const char *describe(const struct section_dots *dots, const struct report *report,
-			    enum metric metric)
+/* "In seconds, from the fault until ..." */
+static const char *meaning_of(const struct section_dots *dots, const struct model *model,
+			      enum metric metric)
 {
-	const struct recording *r = report->recording;
+	bool has_other_origin = model->from != ORIGIN_FAULT_ISSUED &&
+				metric_default_origin(metric) == ORIGIN_FAULT_ISSUED;
+
+	return textf("In seconds, %s%s.%s", model_meaning(model, metric),
+		     has_other_origin ? textf("; counted from %s", origin_names[model->from]) : "",
+		     dots->is_log ? " The axis is logarithmic." : "");
+}
+
+/* "One dot is one trial; the line marks the median." */
+static const char *key_of(const struct section_dots *dots, const struct report *report)
+{
 	bool has_shares = false, has_median = false;
-	const char *from = r->model.from == ORIGIN_FAULT_ISSUED ||
-					   metric_default_origin(metric) != ORIGIN_FAULT_ISSUED
-				   ? NULL
-				   : origin_names[r->model.from];
 
 	vec_for (row, &dots->rows) {
 		has_shares |= row->dots.n && row->dots.v[0].n > 1;
 		has_median |= !isnan(row->median);
 	}
-	return textf(
-		"In seconds, %s%s%s. One dot is one trial%s%s.%s", model_meaning(&r->model, metric),
-		from ? "; counted from " : "", from ? from : "",
-		has_shares ? textf(", or 2 %% of them if there are over %zu", most_dots(report))
-			   : "",
-		has_median ? "; the line marks the median" : "",
-		dots->is_log ? " The axis is logarithmic." : "");
+	return textf("One dot is one trial%s%s.",
+		     has_shares
+			     ? textf(", or 2 %% of them if there are over %zu", most_dots(report))
+			     : "",
+		     has_median ? "; the line marks the median" : "");
 }
 
 const char *dots_title(enum metric metric)
 {
 	switch (metric) {
+	case METRIC_REELECTION:
+		return "Time to re-election";
 	case METRIC_LASTING:
 		return "Time without a lasting master";
 	case METRIC_USABLE:
@@ -116,6 +122,7 @@ void dots_add(struct section_table *table, const struct report *report, enum met
 	dots->objective = objective_of(&r->model, metric);
 	dots->is_log = spread.log;
 	dots->title = dots_title(metric);
-	dots->text = describe(dots, report, metric);
+	dots->text = meaning_of(dots, &r->model, metric);
+	dots->key = key_of(dots, report);
 	table->dots = dots;
 }

@@ -1,29 +1,45 @@
-/* The first table of a recording that compares set-ups: a row for each, with both times and how
- * they differ from its baseline. The distributions of the two times follow. */
+/* The first table of a drill: a row for each set-up, with its three times. If set-ups are compared,
+ * it also says how each differs from its baseline. A sentence and a chart for each time follow. */
 #include "lib/format/text.h"
 #include "report/compare/answer_words.h"
 #include "report/compare/compare_strata.h"
+#include "report/compare/compare_words.h"
 #include "report/out/phrase.h"
 #include "report/sections/dots.h"
+#include "schema/types/fault.h"
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
-enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 6 };
+enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 4 };
 enum { LONG_LABEL = 24 }; /* With a longer one, a terminal gets a column for each factor. */
 enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 
-/* What the table shows of one of the two times. */
-struct time_columns {
-	enum metric metric;
-	bool has_worst;	     /* some set-up has too few trials for a p95 */
-	bool has_intervals;  /* each difference has one, so a narrow table can do without words */
-	bool has_difference; /* some set-up is known to differ */
+/* What the table is made from, and which of its columns it needs. */
+struct layout {
+	const struct answer *answer;
+	const struct grouping *grouping;
+	VEC(struct answer_row) rows; /* those of the answer, if it compares set-ups */
+	unsigned output;
+	bool is_by_factor;	/* each factor has a column */
+	bool has_failures;	/* some trial did not recover */
+	enum stats_figure tail; /* the p95, or the worst time if a set-up has too few trials */
+	bool has_verdicts;	/* some pair has more to say than that its turns are too few */
 };
 
-bool section_compares(const struct report *report)
+bool section_has_three_times(const struct report *report)
 {
-	return answer_has_set_ups(&report->findings->answer) && !report->recording->metrics_asked;
+	const struct recording *r = report->recording;
+
+	if (r->metrics_asked || model_is_watched(&r->model) ||
+	    model_has_fault(&r->model, FAULT_LOGGED))
+		return false;
+	vec_for (group, &r->grouping.groups)
+		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
+			if (group->estimates[report->findings->answer.metrics[time]].n &&
+			    !compare_is_noop(&r->model, group))
+				return true;
+	return false;
 }
 
 struct report section_compared(const struct report *report)
@@ -42,124 +58,105 @@ struct report section_compared(const struct report *report)
 	return compared;
 }
 
-static size_t group_of(const struct answer *answer, const struct answer_row *row)
+/* ---- the layout ---- */
+
+static size_t group_of(const struct layout *layout, const struct answer_row *row)
 {
-	return (size_t)(row->group - answer->grouping->groups.v);
+	return (size_t)(row->group - layout->grouping->groups.v);
 }
 
-static bool is_baseline(const struct answer *answer, const struct answer_row *row)
+static bool is_baseline(const struct layout *layout, const struct answer_row *row)
 {
-	return row == &answer->rows.v[row->baseline];
+	return row == &layout->rows.v[row->baseline];
 }
+
+/* If nothing is compared, each group is a row, and its own baseline. */
+static void add_rows(const struct recording *compared, struct layout *layout)
+{
+	vec_for (row, &layout->answer->rows)
+		keep_push(&layout->rows, *row);
+	if (layout->rows.n)
+		return;
+	vec_for (group, &layout->grouping->groups) {
+		struct answer_row row = {.group = group,
+					 .label = group_brief_label(layout->grouping, group),
+					 .baseline = layout->rows.n,
+					 .survives = -1};
+
+		if (!row.label)
+			row.label = group_label(layout->grouping, group, NULL);
+		if (!compare_is_noop(&compared->model, group))
+			keep_push(&layout->rows, row);
+	}
+}
+
+static struct layout layout_of(const struct report *compared)
+{
+	struct layout layout = {.answer = &compared->findings->answer,
+				.output = compared->output,
+				.tail = STATS_P95};
+	bool has_long_label = false;
+
+	layout.grouping =
+		layout.answer->rows.n ? layout.answer->grouping : &compared->recording->grouping;
+	add_rows(compared->recording, &layout);
+	vec_for (row, &layout.rows) {
+		layout.has_failures |= row->group->not_recovered.k > 0;
+		has_long_label |= text_width(row->label) > LONG_LABEL;
+		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
+			const struct estimate *estimate =
+				&row->group->estimates[layout.answer->metrics[time]];
+			const struct compare_pair *pair = row->pairs[time];
+
+			if (estimate->n && estimate->of[STATS_P95].needs)
+				layout.tail = STATS_MAX;
+			layout.has_verdicts |= pair && compare_has_result(pair);
+		}
+	}
+	layout.is_by_factor = layout.output == IN_TERMINAL && layout.answer->rows.n &&
+			      (layout.has_failures || has_long_label);
+	return layout;
+}
+
+/* ---- the heads ---- */
 
 /* "against 3", if all baselines have that level. */
-static const char *difference_head(const struct answer *answer)
+static const char *difference_head(const struct layout *layout)
 {
-	const char *first = compare_label(answer->of.v, group_of(answer, answer->rows.v));
+	const struct comparisons *of = layout->answer->of.v;
+	const char *first = compare_label(of, group_of(layout, layout->rows.v));
 
-	vec_for (row, &answer->rows)
-		if (is_baseline(answer, row) &&
-		    !str_same(first, compare_label(answer->of.v, group_of(answer, row))))
+	vec_for (row, &layout->rows)
+		if (is_baseline(layout, row) &&
+		    !str_same(first, compare_label(of, group_of(layout, row))))
 			return "against baseline";
 	return text_width(first) <= LONG_LEVEL ? textf("against %s", first) : "against baseline";
 }
 
-static bool is_known_to_differ(const struct answer_difference *difference)
+static struct section_column optional(struct section_column column)
 {
-	return difference->verdict == ANSWER_SHOWN || difference->verdict == ANSWER_APART;
+	column.is_optional = true;
+	return column;
 }
 
-static struct time_columns choose_columns(const struct answer *answer, enum answer_time time)
+/* A terminal has no room for the differences here, and gets a table of them with --full. */
+static void add_time_heads(const struct layout *layout, enum metric metric,
+			   struct section_column ret[N_COLUMNS_OF_TIME])
 {
-	struct time_columns chosen = {.metric = answer->metrics[time], .has_intervals = true};
-
-	vec_for (row, &answer->rows) {
-		const struct estimate *estimate = &row->group->estimates[chosen.metric];
-
-		if (estimate->n && estimate->of[STATS_P95].needs)
-			chosen.has_worst = true;
-		if (!is_baseline(answer, row) && !isfinite(row->differences[time].lo_s))
-			chosen.has_intervals = false;
-		if (is_known_to_differ(&row->differences[time]))
-			chosen.has_difference = true;
-	}
-	return chosen;
-}
-
-/* Returns how many columns it added. A terminal has room for only one difference. */
-static size_t add_time_heads(const struct answer *answer, enum answer_time time,
-			     const struct time_columns *chosen, struct section_column *ret)
-{
-	enum { WIDE = IN_PAGE | IN_WORKBOOK };
-	unsigned numbers = time == ANSWER_SUBJECT ? 0 : WIDE;
-	unsigned words = chosen->has_difference ? WIDE : IN_WORKBOOK;
+	const char *against = layout->has_verdicts ? difference_head(layout) : "";
 	const struct section_column columns[N_COLUMNS_OF_TIME] = {
 		COL(SECONDS, "median"),
-		COL(SECONDS, "p95"),
-		COL(SECONDS, "worst"),
-		COL_IN(numbers, SHIFT, difference_head(answer)),
-		COL_IN(numbers, SHIFT_INTERVAL, "95 % interval"),
-		COL_IN(chosen->has_intervals ? words : numbers, TEXT, "difference"),
+		COL(SECONDS, layout->tail == STATS_MAX ? "worst" : "p95"),
+		optional((struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, SHIFT, against)),
+		optional((struct section_column)COL_IN(IN_WORKBOOK, TEXT, "difference")),
 	};
 	struct section_span *span = keep_alloc(sizeof *span);
 
-	*span = (struct section_span){dots_title(chosen->metric), metric_words[chosen->metric]};
+	*span = (struct section_span){metric_titles[metric], metric_words[metric]};
 	for (size_t i = 0; i < N_COLUMNS_OF_TIME; i++) {
 		ret[i] = columns[i];
 		ret[i].span = span;
 	}
-	return N_COLUMNS_OF_TIME;
-}
-
-static void add_time_cells(struct section_table *table, const struct answer *answer,
-			   const struct answer_row *row, enum answer_time time,
-			   const struct time_columns *chosen)
-{
-	const struct answer_difference *difference = &row->differences[time];
-	struct section_figure figure = {group_of(answer, row), chosen->metric, STATS_P95,
-					FIGURE_VALUE};
-
-	section_any_median(table, answer->grouping, figure.group, figure.metric);
-	section_figure(table, answer->grouping, figure);
-	figure.figure = STATS_MAX;
-	if (chosen->has_worst)
-		section_figure(table, answer->grouping, figure);
-	else
-		section_cell(table, NULL);
-	section_number(table, difference->shift_s);
-	section_interval(table, difference->lo_s, difference->hi_s);
-	if (is_baseline(answer, row) && row->group->estimates[chosen->metric].n)
-		section_cell(table, "baseline");
-	else
-		section_cell(table, difference->text);
-	if (is_known_to_differ(difference))
-		section_mark(table);
-}
-
-static void add_name(struct section_table *table, const struct answer *answer,
-		     const struct answer_row *row)
-{
-	section_group(table, answer->grouping, group_of(answer, row));
-	table->cells.v[table->cells.n - 1].text = row->label;
-}
-
-static bool has_failures(const struct answer *answer)
-{
-	vec_for (row, &answer->rows)
-		if (row->group->not_recovered.k)
-			return true;
-	return false;
-}
-
-/* Whether a terminal lacks the room for the labels. */
-static bool is_crowded(const struct answer *answer)
-{
-	if (has_failures(answer))
-		return true;
-	vec_for (row, &answer->rows)
-		if (text_width(row->label) > LONG_LABEL)
-			return true;
-	return false;
 }
 
 /* The dot or hyphen that is nearest to the middle of the name. NULL: it has none. */
@@ -191,40 +188,19 @@ static struct section_column factor_column(const char *factor)
 }
 
 /* Returns how many columns name a set-up. */
-static size_t add_key_heads(const struct answer *answer, bool is_by_factor,
-			    struct section_column *ret)
+static size_t add_key_heads(const struct layout *layout, struct section_column *ret)
 {
 	size_t n = 0;
 
 	/* The head differs from "set-up", by which programs find the table of section_times. */
 	ret[n++] = (struct section_column)COL_KEY("set-ups");
-	if (!is_by_factor)
+	if (!layout->is_by_factor)
 		return n;
 	ret[0].only = IN_PAGE | IN_WORKBOOK;
-	for (size_t i = 0; i < answer->grouping->names.n; i++)
-		if (answer->of.v[0].varies[i])
-			ret[n++] = factor_column(answer->grouping->names.v[i]);
+	for (size_t i = 0; i < layout->grouping->names.n; i++)
+		if (layout->answer->of.v[0].varies[i])
+			ret[n++] = factor_column(layout->grouping->names.v[i]);
 	return n;
-}
-
-static void add_row(struct section_table *table, const struct answer *answer,
-		    const struct answer_row *row, bool is_by_factor,
-		    const struct time_columns *chosen)
-{
-	add_name(table, answer, row);
-	for (size_t i = 0; is_by_factor && i < answer->grouping->names.n; i++)
-		if (answer->of.v[0].varies[i])
-			section_cell(table, group_level_text(answer->grouping, row->group, i));
-	section_number(table, row->survives < 0 ? NAN : (double)row->survives);
-	section_count(table, row->group->n_trials, TRIALS_ENDED);
-	if (has_failures(answer))
-		section_count(table, row->group->not_recovered.k, TRIALS_NOT_RECOVERED);
-	else
-		section_cell(table, NULL);
-	if (row->group->not_recovered.k)
-		section_mark(table);
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-		add_time_cells(table, answer, row, time, &chosen[time]);
 }
 
 /* In a terminal, the head takes two lines, so that the column stays narrow. */
@@ -234,43 +210,112 @@ static struct section_column two_line_column(enum section_kind kind, const char 
 	struct section_span *span;
 
 	if (!is_terminal)
-		return (struct section_column){textf("%s %s", first, second), kind, false, 0, NULL};
+		return (struct section_column){.head = textf("%s %s", first, second), .kind = kind};
 	span = keep_alloc(sizeof *span);
 	span->title = span->brief = first;
-	return (struct section_column){second, kind, false, 0, span};
+	return (struct section_column){.head = second, .kind = kind, .span = span};
 }
 
-static void add_table(const struct answer *answer, bool is_terminal, struct section *to)
+/* ---- the table ---- */
+
+static void add_name(struct section_table *table, const struct layout *layout,
+		     const struct answer_row *row)
 {
-	bool is_by_factor = is_terminal && is_crowded(answer);
-	size_t most = 1 + answer->grouping->names.n + N_COUNT_COLUMNS +
+	section_group(table, layout->grouping, group_of(layout, row));
+	table->cells.v[table->cells.n - 1].text = row->label;
+}
+
+static void add_verdict(struct section_table *table, const struct compare_pair *pair)
+{
+	section_cell(table, compare_verdict_word(pair));
+	if (compare_is_different(pair))
+		section_mark(table);
+}
+
+/* The page has no column for the verdict. It marks the shift, or has the words in its place. */
+static void add_shift(struct section_table *table, const struct layout *layout,
+		      const struct compare_pair *pair)
+{
+	double shift_s = pair ? compare_shift_s(pair) : NAN;
+
+	if (pair && layout->output == IN_PAGE && isnan(shift_s)) {
+		add_verdict(table, pair);
+		return;
+	}
+	section_number(table, shift_s);
+	if (pair && layout->output == IN_PAGE && pair->verdict == COMPARE_SHOWN)
+		section_mark(table);
+}
+
+static void add_time_cells(struct section_table *table, const struct layout *layout,
+			   const struct answer_row *row, enum answer_time time)
+{
+	enum metric metric = layout->answer->metrics[time];
+	const struct compare_pair *pair = layout->has_verdicts ? row->pairs[time] : NULL;
+	size_t group = group_of(layout, row);
+
+	section_any_median(table, layout->grouping, group, metric);
+	section_figure(table, layout->grouping,
+		       (struct section_figure){group, metric, layout->tail, FIGURE_VALUE});
+	add_shift(table, layout, pair);
+	if (pair)
+		add_verdict(table, pair);
+	else if (layout->has_verdicts && is_baseline(layout, row) &&
+		 row->group->estimates[metric].n)
+		section_cell(table, "baseline");
+	else
+		section_cell(table, NULL);
+}
+
+static void add_row(struct section_table *table, const struct layout *layout,
+		    const struct answer_row *row)
+{
+	add_name(table, layout, row);
+	for (size_t i = 0; layout->is_by_factor && i < layout->grouping->names.n; i++)
+		if (layout->answer->of.v[0].varies[i])
+			section_cell(table, group_level_text(layout->grouping, row->group, i));
+	section_number(table, row->survives < 0 ? NAN : (double)row->survives);
+	section_count(table, row->group->n_trials, TRIALS_ENDED);
+	if (layout->has_failures)
+		section_count(table, row->group->not_recovered.k, TRIALS_NOT_RECOVERED);
+	else
+		section_cell(table, NULL);
+	if (row->group->not_recovered.k)
+		section_mark(table);
+	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
+		add_time_cells(table, layout, row, time);
+}
+
+static void add_table(const struct layout *layout, struct section *to)
+{
+	size_t most = 1 + layout->grouping->names.n + N_COUNT_COLUMNS +
 		      (size_t)N_ANSWER_TIMES * N_COLUMNS_OF_TIME;
 	struct section_column *columns = keep_alloc(most * sizeof *columns);
-	struct time_columns chosen[N_ANSWER_TIMES];
 	struct section_table *table;
-	size_t n = add_key_heads(answer, is_by_factor, columns);
+	size_t n = add_key_heads(layout, columns);
+	bool is_terminal = layout->output == IN_TERMINAL;
 
-	columns[n++] = two_line_column(SECTION_NODES, is_terminal ? "survives" : "survives the",
-				       "loss of", is_terminal);
-	columns[n++] = (struct section_column)COL(COUNT, "trials");
+	columns[n++] = optional(two_line_column(
+		SECTION_NODES, is_terminal ? "survives" : "survives the", "loss of", is_terminal));
+	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
 	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
-		chosen[time] = choose_columns(answer, time);
-		n += add_time_heads(answer, time, &chosen[time], columns + n);
-	}
-	table = section_table(to, "The set-ups side by side", columns, n);
-	vec_for (row, &answer->rows)
-		add_row(table, answer, row, is_by_factor, chosen);
+	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++, n += N_COLUMNS_OF_TIME)
+		add_time_heads(layout, layout->answer->metrics[time], columns + n);
+	table = section_table(to, "The times of each set-up", columns, n);
+	vec_for (row, &layout->rows)
+		add_row(table, layout, row);
 }
 
-/* Says what the figures of few trials are worth. NULL: there are enough. */
-static const char *few_trials_note(const struct answer *answer)
+/* ---- below the table ---- */
+
+/* Says what the figures of few trials are worth. NULL: there are enough, or only one. */
+static const char *few_trials_note(const struct layout *layout)
 {
 	size_t fewest = SIZE_MAX, needs = 0;
 
-	vec_for (row, &answer->rows) {
+	vec_for (row, &layout->rows) {
 		const struct estimate *estimate =
-			&row->group->estimates[answer->metrics[ANSWER_SUBJECT]];
+			&row->group->estimates[layout->answer->metrics[ANSWER_SUBJECT]];
 
 		if (!estimate->n || estimate->n >= fewest)
 			continue;
@@ -281,12 +326,39 @@ static const char *few_trials_note(const struct answer *answer)
 		return textf(
 			"The median of only %s can be far from the true one, and a p95 needs %zu.",
 			phrase_count(fewest, "trial", "trials"), needs);
-	return needs ? textf("A p95 needs %zu trials of each set-up.", needs) : NULL;
+	return needs ? textf("A p95 needs %zu trials%s.", needs,
+			     layout->rows.n > 1 ? " of each set-up" : "")
+		     : NULL;
 }
 
-static void add_note(const struct answer *answer, struct section *to)
+/* Says what the shifts are. head is that of their column, or NULL if only sentences have them.
+ * Returns NULL if there are none. */
+static const char *shift_note(const struct layout *layout, const char *head)
 {
-	const char *parts[] = {answer_method(answer), few_trials_note(answer)};
+	vec_for (row, &layout->rows)
+		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
+			const struct compare_pair *pair = row->pairs[time];
+
+			if (!pair || isnan(compare_shift_s(pair)))
+				continue;
+			if (!head && pair->verdict == COMPARE_SHOWN)
+				return "A typical difference is not that of the two medians.";
+			if (head)
+				return textf(
+					"\"%s\" is the typical difference between two %ss, not "
+					"the difference of the two medians%s.",
+					head, compare_value_name(pair),
+					layout->output == IN_PAGE ? "; it is bold if significant"
+								  : "");
+		}
+	return NULL;
+}
+
+static void add_note(const struct layout *layout, struct section *to)
+{
+	bool has_column = layout->has_verdicts && layout->output != IN_TERMINAL;
+	const char *parts[] = {shift_note(layout, has_column ? difference_head(layout) : NULL),
+			       answer_method(layout->answer), few_trials_note(layout)};
 	struct str text = STR_INIT;
 
 	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
@@ -297,35 +369,80 @@ static void add_note(const struct answer *answer, struct section *to)
 }
 
 /* The page shows the worst time beside the dots. */
-static const struct section_table *dots_table(const struct report *compared, enum metric metric)
+static struct section_table *dots_table(const struct report *compared, const struct layout *layout,
+					enum metric metric)
 {
-	const struct answer *answer = &compared->findings->answer;
 	struct section unused = {0};
 	struct section_table *table =
 		SECTION_TABLE(&unused, dots_title(metric), COL_GROUP, COL(SECONDS, "worst"));
 
-	vec_for (row, &answer->rows) {
-		add_name(table, answer, row);
-		section_figure(table, answer->grouping,
-			       (struct section_figure){group_of(answer, row), metric, STATS_MAX,
+	vec_for (row, &layout->rows) {
+		add_name(table, layout, row);
+		section_figure(table, layout->grouping,
+			       (struct section_figure){group_of(layout, row), metric, STATS_MAX,
 						       FIGURE_VALUE});
 	}
 	dots_add(table, compared, metric, 1);
 	return table;
 }
 
+static void add_charts(const struct report *compared, const struct layout *layout,
+		       struct section *to)
+{
+	struct section_charts *charts = keep_alloc(sizeof *charts);
+	const char *key = "";
+
+	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
+		enum metric metric = layout->answer->metrics[time];
+		struct section_table *table;
+
+		if (!compared->recording->model.has[metric])
+			continue;
+		table = dots_table(compared, layout, metric);
+		if (str_same(table->dots->key, key))
+			table->dots->key = "";
+		else
+			key = table->dots->key;
+		charts->tables[charts->n++] = table;
+	}
+	section_chart(to, BLOCK_DOTS)->charts = charts;
+}
+
 void section_set_ups(const struct report *report, struct section *ret)
 {
-	const struct answer *answer = &report->findings->answer;
 	struct report compared = section_compared(report);
-	struct section_pair *pair = keep_alloc(sizeof *pair);
+	struct layout layout = layout_of(&compared);
 
-	add_table(answer, report->output == IN_TERMINAL, ret);
-	add_note(answer, ret);
-	if (report->output == IN_TERMINAL)
+	add_table(&layout, ret);
+	add_note(&layout, ret);
+	section_findings_of(report->findings, FINDING_TIME, ret);
+	if (report->output == IN_WORKBOOK ||
+	    (report->output == IN_PAGE && !section_is_single(report->recording)))
+		add_charts(&compared, &layout, ret);
+}
+
+void section_against_baseline(const struct report *report, struct section *ret)
+{
+	struct report compared = section_compared(report);
+	struct layout layout = layout_of(&compared);
+	struct section_table *table;
+
+	if (!layout.has_verdicts)
 		return;
+	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
+			      COL(SHIFT, difference_head(&layout)),
+			      COL(SHIFT_INTERVAL, "95 % interval"), COL(TEXT, "difference"));
 	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-		if (answer->model->has[answer->metrics[time]])
-			pair->tables[pair->n++] = dots_table(&compared, answer->metrics[time]);
-	section_chart(ret, BLOCK_DOTS)->pair = pair;
+		vec_for (row, &layout.rows) {
+			const struct compare_pair *pair = row->pairs[time];
+
+			if (!pair || pair->verdict == COMPARE_TOO_FEW)
+				continue;
+			section_cell(table, metric_words[layout.answer->metrics[time]]);
+			section_cell(table, row->label);
+			section_number(table, compare_shift_s(pair));
+			section_interval(table, pair->shift_lo_s, pair->shift_hi_s);
+			add_verdict(table, pair);
+		}
+	section_put(ret, BLOCK_NOTE, shift_note(&layout, difference_head(&layout)));
 }

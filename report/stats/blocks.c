@@ -363,38 +363,3 @@ void stats_blocks_all(const struct stats_blocked_sample *samples, size_t n, size
 	f = between / df / fmax(error / df_error, LEAST_RANK_VARIANCE / 2);
 	*ret = (struct stats_blocks){f, stats_f_sf(f, df, df_error), NAN, NAN, NAN};
 }
-
-/* The variance that the mean of the values would have if they were independent. */
-static double variance_of_mean(const struct stats_blocked_sample *sample)
-{
-	double n = (double)sample->n, mean = 0, squares = 0;
-
-	for (size_t i = 0; i < sample->n; i++)
-		mean += sample->sorted[i].value / n;
-	for (size_t i = 0; i < sample->n; i++)
-		squares += (sample->sorted[i].value - mean) * (sample->sorted[i].value - mean);
-	return squares / (n - 1) / n;
-}
-
-void stats_blocks_means(const struct stats_blocked_sample *x, const struct stats_blocked_sample *y,
-			size_t n_blocks, double confidence, struct stats_blocks *ret)
-{
-	mem_auto struct block *blocks = mem_alloc(n_blocks * sizeof *blocks);
-	double variance, mean, half_width;
-
-	for (size_t i = 0; i < x->n; i++) {
-		blocks[x->sorted[i].block].n_x++;
-		blocks[x->sorted[i].block].sum_x += x->sorted[i].value;
-	}
-	for (size_t i = 0; i < y->n; i++) {
-		blocks[y->sorted[i].block].n_y++;
-		blocks[y->sorted[i].block].sum_y += y->sorted[i].value;
-	}
-	mean = mean_difference(blocks, n_blocks, &variance);
-	half_width = stats_student_quantile((1 + confidence) / 2, (double)n_blocks - 1) *
-		     sqrt(variance / (double)n_blocks);
-	/* Two or three differences can be nearly equal by luck. */
-	half_width = fmax(half_width, stats_normal_quantile((1 + confidence) / 2) *
-					      sqrt(variance_of_mean(x) + variance_of_mean(y)));
-	*ret = (struct stats_blocks){NAN, NAN, mean, mean - half_width, mean + half_width};
-}

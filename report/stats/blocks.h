@@ -53,10 +53,4 @@ void stats_blocks(enum stats_design design, const struct stats_blocked_sample *x
 void stats_blocks_all(const struct stats_blocked_sample *samples, size_t n, size_t n_blocks,
 		      struct stats_blocks *ret);
 
-/* Student's interval for the mean of the blocks' differences between the means of y and x. It
- * assumes that they are normal, but needs only two blocks. It is never narrower than it would be
- * for independent values. Sets shift, lo and hi. */
-void stats_blocks_means(const struct stats_blocked_sample *x, const struct stats_blocked_sample *y,
-			size_t n_blocks, double confidence, struct stats_blocks *ret);
-
 #endif

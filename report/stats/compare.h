@@ -85,9 +85,6 @@ size_t stats_trials_needed_logrank(double log_hazard_ratio, double p_ended, doub
 /* Holm's correction (1979) for n tests made together: afterwards each p can be compared with the
  * level by itself. Works in place and in any order. A NAN stays, and does not count as a test. */
 void stats_holm(double *p, size_t n);
-/* The same if the tests share the level in proportion to their weights, which are above 0. No p may
- * be NAN. */
-void stats_holm_weighted(double *p, const double *weights, size_t n);
 
 /* Did trials get longer or shorter during the run? values are in the order in which they were run.
  *

@@ -190,12 +190,12 @@ const struct opt_verb verb_compare = {
 		   "to tell.",
 	.text = "Compares the levels of FACTOR (default: size) with everything else the same, or "
 		"two recordings, whose other differences are listed first. With --since, one "
-		"recording: before and after. METRICS: by default usable, lasting and rejoin, in "
-		"csv and json everything that was measured.\n"
+		"recording: before and after. METRICS: by default reelection, usable and rejoin, "
+		"in csv and json everything that was measured.\n"
 		"\n"
 		"Set-ups that share a cluster are compared trial by trial, others turn by turn; a "
-		"test needs 6 of each. If nothing differs, at most 5 % of the reports show a "
-		"difference.\n\n" SELECTION_TEXT,
+		"test needs 6 of each. Each metric is tested by itself: if nothing differs in it, "
+		"at most 5 % of the reports show a difference.\n\n" SELECTION_TEXT,
 	.example = "rejoin compare drill.sqlite\n"
 		   "rejoin compare drill.sqlite --by fault --where size=3,5\n"
 		   "rejoin compare before.sqlite after.sqlite --metric reelection\n",

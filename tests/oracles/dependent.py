@@ -37,17 +37,57 @@ def holds_the_turn(x, x_rounds, y, y_rounds, shift, level):
     return before >= level - 1e-9 and after <= level + 1e-9
 
 
-def check_turns(tested, p, x, x_rounds, y, y_rounds):
-    """Holds a pair of `compare --format json` against paired_t. Returns (what, ours, theirs) for each figure."""
+def check_turns(pair, x, x_rounds, y, y_rounds):
+    """Holds a pair of `compare --format json` against paired_t. Returns (what, ours, theirs) for each figure.
+    Its interval is checked if check_correction has given it a level."""
+    tested, p, alpha = pair["tested"], pair["p"], pair.get("level")
     if tested["n_a"] < 6:
         return [("p of too few turns", p, None)]
     t, their_p, n = paired_t(x, x_rounds, y, y_rounds)
     figures = [("turns", tested["n_a"], n), ("t", tested["statistic"], t), ("p", p, their_p)]
-    critical = stats.t.ppf(0.975, n - 1)
-    for name, level in (("shift", 0), ("shift_lo", critical), ("shift_hi", -critical)):
-        if tested[name]:
+    levels = {"shift": 0}
+    if alpha:
+        levels.update(shift_lo=stats.t.ppf(1 - alpha / 2, n - 1), shift_hi=stats.t.ppf(alpha / 2, n - 1))
+    no_time = [-np.median(x), np.median(y)]  # an interval ends there at the latest, or just beside 0
+    for name, level in levels.items():
+        if tested[name] and not np.isclose(tested[name], no_time + [1e-6, -1e-6], atol=1e-12).any():
             figures.append((name + " is where t turns", 1,
                             int(holds_the_turn(x, x_rounds, y, y_rounds, tested[name], level))))
+    return figures
+
+
+def step_down(comparisons, alpha):
+    """Holm's method, as report/README.md has it, on all comparisons of one metric from `compare --format json`.
+    Returns (pair, whether it shows a difference, its level) for each pair that has a p."""
+    tests = []  # the p of all its pairs together, and those pairs
+    for c in comparisons:
+        if c["test"] == "F of ranks by round":
+            tests.append((c["p"], c["pairs"]))
+        else:
+            tests += [(0, [pair]) for pair in c["pairs"] if pair["p"] is not None]
+    left, share = tests, alpha
+    while left:
+        share = alpha / sum(len(pairs) for _, pairs in left)
+        first = min(left, key=lambda test: max(test[0], *(pair["p"] for pair in test[1])) / len(test[1]))
+        if max(first[0], *(pair["p"] for pair in first[1])) >= share * len(first[1]):
+            break
+        left = [test for test in left if test is not first]
+    found = []
+    for p, pairs in tests:
+        whole = min(alpha, share * len(pairs))
+        found += [(pair, max(p, pair["p"]) < whole, whole if p < whole else share) for pair in pairs]
+    return found
+
+
+def check_correction(comparisons):
+    """Each p_holm is the level from which on step_down shows its difference. Returns (what, ours, theirs) as
+    check_turns does, and gives each pair the member "level"."""
+    figures = []
+    for i, (pair, _, level) in enumerate(step_down(comparisons, 0.05)):
+        pair["level"] = level
+        if 1e-300 < pair["p_holm"] < 1:
+            shown = [step_down(comparisons, pair["p_holm"] * factor)[i][1] for factor in (1 - 1e-9, 1 + 1e-9)]
+            figures.append(("p_holm is where the verdict turns", 1, int(shown == [False, True])))
     return figures
 
 

@@ -23,7 +23,7 @@ import dependent
 import reference
 
 HERE = os.path.dirname(os.path.abspath(__file__))
-DRILL = os.path.join(HERE, "..", "cli", "make-drill.py")
+DRILL = os.path.join(HERE, "..", "cli", "common", "make-drill.py")
 ORDERS = {"p25": 0.25, "p50": 0.5, "p75": 0.75, "p90": 0.9, "p95": 0.95, "p99": 0.99}
 NEEDS = dict(zip(("min", "p25", "p50", "p75", "p90", "p95", "p99", "max"), reference.NEEDS))
 
@@ -60,8 +60,8 @@ class Recording:
         self.build, self.path, self.words = build, path, words
         self.db = sqlite3.connect("file:%s?mode=ro" % path, uri=True)
 
-    def report(self, verb):
-        out = subprocess.run([self.build + "/rejoin-report", verb, self.path, "--format", "json", "--pool"],
+    def report(self, verb, *options):
+        out = subprocess.run([self.build + "/rejoin-report", verb, self.path, "--format", "json", "--pool", *options],
                              stdout=subprocess.PIPE, check=True)
         return json.loads(out.stdout)
 
@@ -120,45 +120,46 @@ def check_summary(count, recording):
 
 
 def check_pairs(count, what, comparison, groups):
-    ps = []
     for pair in comparison["pairs"]:
         (x, x_marks, x_rounds), (y, y_marks, y_rounds) = groups[pair["a"]], groups[pair["b"]]
         label = "%s %s-%s " % (what, pair["a"], pair["b"])
         if pair["tested"]["unit"] == "turn":
-            for name, *both in dependent.check_turns(pair["tested"], pair["p"], np.where(x_marks, np.inf, x), x_rounds,
+            for name, *both in dependent.check_turns(pair, np.where(x_marks, np.inf, x), x_rounds,
                                                      np.where(y_marks, np.inf, y), y_rounds):
                 count.same(label + name, *both)
-            ps.append(math.nan if pair["p"] is None else pair["p"])
         elif comparison["censored"]:
             test = reference.logrank_by_lifelines([x, x_marks, y, y_marks])
             if test is None:
-                return []
+                return
             count.same(label + "statistic", pair["statistic"], test[0])
             count.same(label + "p", pair["p"], test[2])
-            ps.append(test[2])
         else:
             theirs = reference.pair([], [x, y])
-            for name, i in (("statistic", 0), ("p", 1), ("superiority", 2), ("shift", 4), ("shift_lo", 5),
-                            ("shift_hi", 6)):
+            for name, i in (("statistic", 0), ("p", 1), ("superiority", 2), ("shift", 4)):
                 count.same(label + name, pair[name], float(theirs[i]))
-            ps.append(theirs[1])
-    return ps
+            if pair.get("level") == 0.05 and pair["verdict"] != "too_few":
+                count.same(label + "shift_lo", pair["shift_lo"], max(float(theirs[5]), -np.median(x)))
+                count.same(label + "shift_hi", pair["shift_hi"], min(float(theirs[6]), np.median(y)))
 
 
-def check_holm(count, comparisons, ps):
-    """All pairs of a metric are corrected together."""
-    pairs = [pair for c in comparisons for pair in c["pairs"]]
-    if len(ps) == len(pairs) and all(math.isfinite(p) for p in ps):
-        for pair, p in zip(pairs, reference.holm([], [ps])):
-            count.same("%s %s-%s p_holm" % (comparisons[0]["metric"], pair["a"], pair["b"]), pair["p_holm"], p)
+def all_comparisons(recording):
+    """Those of each factor that varies."""
+    first = recording.report("compare")
+    comparisons = first["comparisons"]
+    for factor in {name for c in comparisons for name in c["stratum"]}:
+        if len({str(c["stratum"][factor]) for c in comparisons}) > 1:
+            comparisons = comparisons + recording.report("compare", "--by", factor)["comparisons"]
+    return comparisons
 
 
 def check_compare(count, recording):
-    all_of, ps = {}, {}
-    for c in recording.report("compare")["comparisons"]:
+    comparisons = all_comparisons(recording)
+    for metric in {c["metric"] for c in comparisons}:
+        for name, *both in dependent.check_correction([c for c in comparisons if c["metric"] == metric]):
+            count.same("%s: %s (%s)" % (metric, name, " ".join(recording.words)), *both)
+    for c in comparisons:
         groups = {g["label"]: recording.times(c["metric"], c["origin"] or None, g["factors"]) for g in c["groups"]}
         what = "compare %s %s (%s)" % (c["metric"], c["stratum"], " ".join(recording.words))
-        all_of.setdefault(c["metric"], []).append(c)
         units = {pair["tested"]["unit"] for pair in c["pairs"]}
         if units - {"trial", "turn"} or (c["censored"] and not reference.has_lifelines()):
             continue
@@ -176,9 +177,7 @@ def check_compare(count, recording):
         if test:
             count.same(what + " statistic", c["statistic"], test[0])
             count.same(what + " p", c["p"], test[2])
-        ps.setdefault(c["metric"], []).extend(check_pairs(count, what, c, groups))
-    for metric, comparisons in all_of.items():
-        check_holm(count, comparisons, ps.get(metric, []))
+        check_pairs(count, what, c, groups)
 
 
 def main():

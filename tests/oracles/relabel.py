@@ -2,8 +2,9 @@
 """relabel.py [--replays N] [--seed N] [--quick] BUILD: how often do reports on real trials claim what is not so?
 
 Deals out the trials of one cluster size of data/studies/masterless as "3", "4" and "5", in the turns of a plan, so
-that no difference exists. Prints the share of reports that claim one, for each layout of turns. Then adds 0.15 s to one
-set-up and prints how often that is found. Exit 1 if more than 5 % are false or the power is missed, beyond chance.
+that no difference exists. Prints the share of reports that claim one, for each time and each layout of turns. Then
+makes one set-up slower and prints how often that is found. Exit 1 if more than 5 % are false or the power is missed,
+beyond chance.
 """
 
 import argparse
@@ -26,17 +27,18 @@ from concurrent.futures import ProcessPoolExecutor
 from sentences import HERE, MS, S, Drill, Recordings, sizes
 
 PUBLISHED = os.path.join(HERE, "../../data/studies/masterless/published")
-ORIGINS = {"lasting": "fault_issued", "rejoin": "start_issued"}
+ORIGINS = {"reelection": "fault_issued", "lasting": "fault_issued", "rejoin": "start_issued"}
 START = 3  # trials that the start of a cluster takes
-LATE_S = 0.15
-CLAIM = re.compile("longer with|a different time with")
+TITLES = {"reelection": "Re-election", "lasting": "Lasting master", "rejoin": "Rejoin"}
+CLAIM = re.compile("longer with|differ, but")
 
 # Turns, trials in each, and where a turn comes from: on from the one before it, or from any start of a cluster.
 LAYOUTS = [(2, 5, "series"), (2, 5, "starts"), (2, 3, "series"), (1, 10, "series"), (10, 1, "series"), (6, 2, "series"),
            (10, 2, "series"), (10, 2, "starts"), (6, 5, "series"), (2, 30, "series")]
 QUICK = [(2, 5, "starts"), (10, 2, "series")]
-# Set-ups, turns of two, and the share of replays that must find LATE_S.
-POWERS = [(("3", "5"), 10, 0.75), (("3", "4", "5"), 10, 0.7), (("3", "4", "5"), 11, 0.78)]
+# Set-ups, turns of two, the time that is longer with 5, by how many seconds, and the share of replays that find it.
+POWERS = [(("3", "5"), 10, "lasting", 0.15, 0.75), (("3", "4", "5"), 11, "rejoin", 1, 0.45),
+          (("3", "4", "5"), 10, "lasting", 0.15, 0.7), (("3", "4", "5"), 11, "lasting", 0.15, 0.77)]
 
 
 def read_view(name):
@@ -45,7 +47,7 @@ def read_view(name):
 
 
 def real_trials():
-    """Returns the 900 counted trials in their order: size, sitting, turn, and the two times."""
+    """Returns the 900 counted trials in their order: size, sitting, turn, and the three times."""
     trials = {row["trial_id"]: dict(size=row["master_eligible"], sitting=row["study_uuid"], turn=row["block"])
               for row in read_view("v_trial") if row["warmup"] == "0"}
     for row in read_view("v_metric"):
@@ -80,7 +82,8 @@ def deal(rng, trials, names, n_turns, each, source):
     return turns
 
 
-def write(path, turns, late_s):
+def write(path, turns, late):
+    """late has the seconds that 5 takes longer, by metric."""
     db = sqlite3.connect(path, isolation_level=None)
     db.executescript("PRAGMA journal_mode = OFF; PRAGMA synchronous = OFF; BEGIN")
     names = sorted({name for name, _, _ in turns})
@@ -96,19 +99,19 @@ def write(path, turns, late_s):
                               position=position, block=number, warmup=0, base_us=base, end_us=base + 20 * S,
                               outcome="recovered", victim_node_id=nodes[0][0], old_master_node_id=nodes[0][0],
                               term_before=5, term_after=6, masters=1)
-            late = late_s if name == "5" else 0
-            drill.metric(trial, "lasting", ORIGINS["lasting"], int((times["lasting"] + late) * S), 20 * MS)
-            drill.metric(trial, "rejoin", ORIGINS["rejoin"], int(times["rejoin"] * S), 100 * MS)
+            for metric, origin in ORIGINS.items():
+                seconds = times[metric] + (late.get(metric, 0) if name == "5" else 0)
+                drill.metric(trial, metric, origin, int(seconds * S), (100 if metric == "rejoin" else 20) * MS)
     db.execute("COMMIT")
     db.close()
 
 
 def replay(job):
     """Returns the JSON of the summary and of compare for these turns."""
-    recordings, turns, late_s = job
+    recordings, turns, late = job
     path = os.path.join(recordings.folder, "%d.sqlite" % os.getpid())
     shutil.copy(recordings.empty, path)
-    write(path, turns, late_s)
+    write(path, turns, late)
     return [json.loads(subprocess.run([recordings.build + "/rejoin-report", verb, path, "--format", "json"],
                                       stdout=subprocess.PIPE, check=True).stdout) for verb in ("summary", "compare")]
 
@@ -116,14 +119,16 @@ def replay(job):
 def claims(job):
     summary, compare = replay(job)
     found = {c["metric"]: any(pair["verdict"] == "shown" for pair in c["pairs"]) for c in compare["comparisons"]}
-    found["summary"] = any(CLAIM.search(finding["text"]) for finding in summary["findings"])
-    assert found["summary"] == (found["lasting"] or found["rejoin"]), "summary and compare disagree"
-    found["apart"] = any("do not overlap" in finding["text"] for finding in summary["findings"])
+    for metric, title in TITLES.items():
+        said = " ".join(finding["text"] for finding in summary["findings"] if finding["text"].startswith(title + ":"))
+        assert bool(CLAIM.search(said)) == found[metric], "summary and compare disagree"
+        found[metric] |= "every trial with" in said
     return found
 
 
 def finds(job):
-    difference = replay(job)[0]["answer"]["set_ups"][-1]["differences"]["lasting"]
+    [metric] = job[2]
+    difference = replay(job)[0]["answer"]["set_ups"][-1]["differences"][metric]
     return difference["verdict"] == "shown" and difference["shift"] > 0
 
 
@@ -135,25 +140,24 @@ def chance(share, n):
 def check_claims(pool, recordings, rng, trials, layouts, n):
     of_size = [[trial for trial in trials if trial["size"] == size] for size in "345"]
     holds = True
-    print("No difference exists. Share of %d reports that claim one:" % n)
-    print("turns x trials  from    summary  compare, lasting  compare, rejoin  says that trials do not overlap")
+    print("No difference exists. Share of %d reports that claim one, or that trials do not overlap:" % n)
+    print("turns x trials  from    " + "".join("%12s" % metric for metric in ORIGINS))
     for n_turns, each, source in layouts:
-        jobs = [(recordings, deal(rng, of_size[i % 3], "345", n_turns, each, source), 0) for i in range(n)]
+        jobs = [(recordings, deal(rng, of_size[i % 3], "345", n_turns, each, source), {}) for i in range(n)]
         count = collections.Counter(key for found in pool.map(claims, jobs) for key in found if found[key])
-        shares = [100 * count[key] / n for key in ("summary", "lasting", "rejoin", "apart")]
-        print("%5d x %-6d  %-6s  %5.1f %%  %14.1f %%  %13.1f %%  %29.1f %%" % (n_turns, each, source, *shares),
-              flush=True)
-        holds &= (count["summary"] + count["apart"]) / n <= 0.05 + chance(0.05, n)
+        print("%5d x %-6d  %-6s  " % (n_turns, each, source) +
+              "".join("%10.1f %%" % (100 * count[metric] / n) for metric in ORIGINS), flush=True)
+        holds &= all(count[metric] / n <= 0.05 + chance(0.05, n) for metric in ORIGINS)
     return holds
 
 
 def check_power(pool, recordings, rng, trials, powers, n):
     series, holds = without_sizes(trials), True
-    for names, n_turns, least in powers:
-        jobs = [(recordings, deal(rng, series, names, n_turns, 2, "series"), LATE_S) for _ in range(n)]
+    for names, n_turns, metric, late_s, least in powers:
+        jobs = [(recordings, deal(rng, series, names, n_turns, 2, "series"), {metric: late_s}) for _ in range(n)]
         share = sum(pool.map(finds, jobs)) / n
-        print("%d set-ups, %d turns of two: %.0f %% of the reports find that 5 takes %.2f s longer than 3"
-              % (len(names), n_turns, 100 * share, LATE_S), flush=True)
+        print("%d set-ups, %d turns of two: %.0f %% of the reports find that %s takes %.2f s longer with 5 than with 3"
+              % (len(names), n_turns, 100 * share, metric, late_s), flush=True)
         holds &= share >= least - chance(least, n)
     return holds
 
@@ -163,7 +167,7 @@ def check_medians(recordings, trials):
     missed = []
     for sitting in sorted({trial["sitting"] for trial in trials}):
         turns = [(t["size"], int(t["turn"]), [t]) for t in trials if t["sitting"] == sitting]
-        for row in replay((recordings, turns, 0))[0]["rows"]:
+        for row in replay((recordings, turns, {}))[0]["rows"]:
             if row["metric"] in ORIGINS:
                 size = str(row["factors"]["master_eligible"])
                 median = statistics.median(t[row["metric"]] for t in trials if t["size"] == size)
@@ -183,7 +187,7 @@ def main():
     with tempfile.TemporaryDirectory(prefix="rejoin-relabel-") as folder, ProcessPoolExecutor(2) as pool:
         recordings = Recordings(args.build, folder)
         holds = [check_claims(pool, recordings, rng, trials, QUICK if args.quick else LAYOUTS, args.replays),
-                 check_power(pool, recordings, rng, trials, POWERS[:1] if args.quick else POWERS, args.replays),
+                 check_power(pool, recordings, rng, trials, POWERS[:2] if args.quick else POWERS, args.replays),
                  check_medians(recordings, trials)]
     print("%d passed, %d failed, 0 skipped" % (holds.count(True), holds.count(False)))
     return int(not all(holds))

@@ -2,8 +2,8 @@
 """sentences.py [--recordings N] [--seed N] BUILD: do the reports claim only what is so?
 
 Simulates recordings of which the truth is known, and reads what BUILD/rejoin-report says of them. At most 5 % of the
-answers may claim a difference that does not exist, and none may leave out a large one. A summary is one answer, however
-many factors it compares; compare gives one for each metric. As many reports may warn of a drift that there was not.
+answers may claim a difference that does not exist, and none may leave out a large one. A report gives one answer for each
+time, however many factors it compares. As many reports may warn of a drift that there was not.
 Ends with the counts; exit 1 if chance does not explain them. The same seed makes the same recordings.
 """
 
@@ -33,7 +33,7 @@ DAY = 86_400 * S
 
 DRIFT = "later trials took"
 CLAIMS = re.compile(
-    r"(?:[^.!*]|\.\d)*(?:longer with|a different time with| differ(?: \(|, but)|a significant difference|later trials took"
+    r"(?:[^.!*]|\.\d)*(?:longer with| differ(?: \(|, but)|a significant difference|later trials took"
     r"|a lasting master takes (?:longer|less time):)(?:[^.]|\.\d)*\."
 )
 
@@ -184,11 +184,11 @@ class Recordings:
         return texts
 
 
-def false_claims(report, text, must):
+def false_claims(text, must):
     """Returns a false claim for each answer that has one, and the warnings of a drift."""
     claims = [claim.group().strip() for claim in CLAIMS.finditer(text)]
     claims = [claim for claim in claims if not must or must not in claim]
-    wrong = {report == "summary" or c.split()[0]: c for c in claims if DRIFT not in c}
+    wrong = {c.split()[0]: c for c in claims if DRIFT not in c}
     return list(wrong.values()), [claim for claim in claims if DRIFT in claim]
 
 
@@ -211,8 +211,8 @@ def main():
             seeds = ["%d.%d" % (args.seed, i) for i in range(args.recordings)]
             texts = list(pool.map(lambda seed: recordings.read(kind, seed, reports), seeds))
             for i, report in enumerate(reports):
-                n = len(texts) * (1 if report == "summary" else 2)
-                found = [false_claims(report, text[i], must) for text in texts]
+                n = 2 * len(texts)
+                found = [false_claims(text[i], must) for text in texts]
                 wrong = [claim for of in found for claim in of[0]]
                 drifts = sum(bool(of[1]) for of in found)
                 denied = sum(bool(must) and must not in text[i] for text in texts)

@@ -34,12 +34,12 @@ static void add_row(struct str *out, const struct section_shift *shift,
 		    const struct rows_axis *axis)
 {
 	struct section_cell by = {.number = shift->value, .upper = NAN};
+	struct section_cell interval = {.number = shift->lo, .upper = shift->hi};
 
 	rows_name(out, shift->name, NULL);
 	draw(out, shift, axis);
 	rows_number(out, "main", BY, section_cell_text(&by, SECTION_SHIFT));
-	rows_number(out, "", INTERVAL,
-		    has_interval(shift) ? textf("%+.3f to %+.3f", shift->lo, shift->hi) : "");
+	rows_number(out, "", INTERVAL, section_cell_text(&interval, SECTION_SHIFT_INTERVAL));
 	rows_end(out);
 }
 

@@ -148,7 +148,7 @@ static lxw_chart *make_chart(struct book *book, const bars *all, double whole_s)
 	chart_set_series_gap(chart, 35);
 	chart_axis_set_reverse(chart->y_axis); /* the first bar on top */
 	chart_axis_set_label_position(chart->x_axis, LXW_CHART_AXIS_LABEL_POSITION_HIGH);
-	chart_time_axis(chart->x_axis, 0, whole_s);
+	chart_time_axis(chart->x_axis, 0, whole_s, CHART_STEPS);
 	chart_axis_set_max(chart->x_axis, whole_s);
 	return chart;
 }

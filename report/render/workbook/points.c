@@ -1,5 +1,6 @@
 /* The hidden sheets from which the charts of dots, differences and timelines are drawn. */
 #include "report/render/workbook/sheet.h"
+#include "report/sections/dots.h"
 #include <math.h>
 
 #define FIRST_SHEET "Chart data"
@@ -9,10 +10,10 @@ enum { COL_GROUP_NUMBER, COL_WHAT, COL_X, COL_Y, COL_CHART, N_COLS };
 
 void points_add(struct book *book, struct chart_point point)
 {
-	const struct chart_points *first = &book->first_points;
-	bool is_first = first->all.n ? first->all.v[0].chart == point.chart : point.group > 0;
+	enum metric first = section_first_metric(book->report.recording);
 
-	if (is_first)
+	/* Programs find only the time of the headline on the first sheet. */
+	if (first < N_TRIAL_METRICS && str_same(point.chart, dots_title(first)))
 		vec_push(&book->first_points.all, point);
 	else
 		vec_push(&book->other_points.all, point);

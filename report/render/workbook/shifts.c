@@ -76,7 +76,7 @@ static lxw_chart *make_chart(struct book *book, const struct section_shifts *shi
 		return NULL;
 	chart = chart_new_rows(book->workbook, shifts->rows.n);
 	chart_time_axis(chart->x_axis, from_s - 0.03 * (to_s - from_s),
-			to_s + 0.03 * (to_s - from_s));
+			to_s + 0.03 * (to_s - from_s), CHART_STEPS);
 	add_point(book, shifts, "no difference", 0, 0);
 	add_point(book, shifts, "no difference", 0, -(double)shifts->rows.n);
 	chart_as_line(points_series(book, chart, "no difference", false), STYLE_INK, 0.75F);

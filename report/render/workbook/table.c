@@ -285,7 +285,7 @@ void table_write(struct sheet *sheet, const struct section_table *table)
 
 	sheet_line(sheet, has_dots ? table->dots->title : table->caption, STYLE_SECTION);
 	if (has_dots)
-		sheet_line(sheet, table->dots->text, STYLE_NOTE);
+		sheet_line(sheet, textf("%s %s", table->dots->text, table->dots->key), STYLE_NOTE);
 	head_row = sheet->row;
 	add_cells(sheet, table);
 	if (table->is_list)

@@ -83,13 +83,13 @@ alike() {
 }
 
 @test "the figures that docs/reports.md shows are those of the recordings" {
-    xz -dc "$root/data/studies/masterless/recordings/core-1.sqlite.xz" > study.sqlite
+    xz -dc "$root/data/studies/three-four-five/recordings/resized.sqlite.xz" > study.sqlite
     xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
     {
         rejoin summary study.sqlite
         rejoin summary alerts.sqlite
         rejoin compare study.sqlite --by size
-        rejoin gate study.sqlite --where size=3 --require 'lasting.p95<5s' --require 'lasting.p99<5s' --require failed=0 || true
+        rejoin gate study.sqlite --where size=3 --require 'usable.p50<5s' --require 'usable.p95<5s' || true
     } | sed 's/\xc2\xa0/ /g' > real # no-break spaces
     outputs "$root/docs/reports.md" > shown
     [ "$(wc -l < shown)" -gt 10 ]

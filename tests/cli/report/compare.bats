@@ -40,7 +40,7 @@ agrees_with_scipy() {
     for figure in median shift p; do
         sed -E "s/\"$figure\": -?[0-9][0-9.e+-]*/\"$figure\": 0.123/" "$tmp/json" > "$tmp/false"
         run python tests/cli/report/compare.py "$full" "$tmp/false"
-        [[ $status -eq 1 && $output == *"AssertionError: ('$figure"* ]]
+        [[ $status -eq 1 && $output =~ AssertionError:\ (\(\'$figure|\{.*\'$figure\':\ 0.123) ]]
     done
 }
 
@@ -141,10 +141,10 @@ PY
     local sentence='Lasting master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
     for verb in compare summary; do
         rejoin-report $verb "$cross" --metric lasting | tr -s ' \n' ' ' > "$tmp/$verb"
-        [ "$(grep -c 'longer with' "$tmp/$verb")" -eq 0 ]
+        [ "$(grep -cE 'Lasting master: [^:]*longer with' "$tmp/$verb")" -eq 0 ]
     done
     grep -F "$sentence" "$tmp/compare"
-    grep -F 'takes a different time with 3 than with 5 master-eligible nodes, but neither is consistently longer.' "$tmp/summary"
+    grep -F 'Lasting master: 3 and 5 master-eligible nodes differ, but neither is consistently longer.' "$tmp/summary"
     rejoin-report compare "$cross" --metric lasting --format csv | tr -d '\r' > "$tmp/csv"
     grep -E ',shown,,trial,' "$tmp/csv"
     rejoin-report compare "$cross" --metric lasting --format json > "$tmp/json"
@@ -166,16 +166,16 @@ PY
     drill pairless.sqlite --sizes "$(seq -s, 7)" --heap "$heaps" --nodes 7 --trials 6 --warmup 0 --seed 3
     rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" | grep -F \
-        'Comparing all set-ups at once shows no difference in 14 of 14 cases; there are too many set-ups to compare in pairs.'
+        'Comparing all set-ups at once shows no difference in 21 of 21 cases; there are too many set-ups to compare in pairs.'
     grep -A1 '^compared' "$tmp/out" | grep -x '' # an empty line after the head
     [ "$(grep -c '^b - a' "$tmp/out")" -eq 0 ]   # notes only of columns that are there
     rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap --format md > "$tmp/md"
-    grep -F -- '- Comparing all set-ups at once shows no difference in 14 of 14 cases' "$tmp/md"
+    grep -F -- '- Comparing all set-ups at once shows no difference in 21 of 21 cases' "$tmp/md"
     rejoin-report page "$BATS_FILE_TMPDIR/pairless.sqlite" --where size=3 -o "$tmp/page.html"
     grep -F 'too many to compare in pairs' "$tmp/page.html"
     drill few.sqlite --sizes 3,4 --heap "$heaps" --trials 3 --warmup 0
     rejoin-report compare "$BATS_FILE_TMPDIR/few.sqlite" > "$tmp/out"
-    grep -F 'None of the 42 pairs shows a difference: all have too few turns.' "$tmp/out"
+    grep -F 'None of the 63 pairs shows a difference: all have too few turns.' "$tmp/out"
 }
 
 @test "where no two of several can be told apart, that is one sentence a block" {
@@ -183,7 +183,7 @@ PY
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" > "$tmp/out"
     grep -xF '  * Lasting master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
     grep -xF '  * Rejoin: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
-    [ "$(grep -c 'too few turns to compare' "$tmp/out")" -eq 2 ]
+    [ "$(grep -c 'too few turns to compare' "$tmp/out")" -eq 3 ]
     # programs get the sentence of each pair
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" --format json > "$tmp/json"
     grep -qF 'too few turns to compare 3 and 4 master-eligible nodes' "$tmp/json"

@@ -9,6 +9,12 @@ import os
 import sqlite3
 import sys
 
+import numpy
+from scipy import stats
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../oracles"))
+import dependent
+
 SCHEMA = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../../report/render/compare/compare.schema.json")
 TYPES = {
     "object": dict,
@@ -67,12 +73,6 @@ def near(what, got, want):
 
 
 def check(comparison, dbs):
-    import numpy
-    from scipy import stats
-
-    sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../oracles"))
-    import dependent
-
     groups = {}
     for g in comparison["groups"]:
         db = dbs[g["factors"].get("file", "A")]
@@ -105,7 +105,7 @@ def check(comparison, dbs):
         if pair["tested"]["unit"] == "trial":
             near("p", pair["p"], test.pvalue)
         elif pair["tested"]["unit"] == "turn":
-            for figure in dependent.check_turns(pair["tested"], pair["p"], a, rounds[pair["a"]], b, rounds[pair["b"]]):
+            for figure in dependent.check_turns(pair, a, rounds[pair["a"]], b, rounds[pair["b"]]):
                 near(*figure)
         near("superiority", pair["superiority"], 1 - test.statistic / (len(a) * len(b)))
         near("shift", pair["shift"], numpy.median(numpy.subtract.outer(b, a)))
@@ -114,15 +114,15 @@ def check(comparison, dbs):
     return len(comparison["pairs"])
 
 
-def holm(pairs):
-    """All pairs of a metric."""
-    least, ordered = 0, sorted(pairs, key=lambda pair: pair["p"])
-    for i, pair in enumerate(ordered):
-        least = max(least, min(1, pair["p"] * (len(ordered) - i)))
-        near("p_holm", pair["p_holm"], least)
+def check_verdicts(comparisons, is_only_factor):
+    """All comparisons of a metric. The pairs of other factors share the 5 % too, but the report does not have them."""
+    for pair in (pair for c in comparisons for pair in c["pairs"] if pair["p"] is not None):
+        assert pair["p_of_all"] == pair["p_holm"] >= pair["p"] - 1e-12, pair
         if pair["verdict"] in ("shown", "not_shown"):
-            assert (pair["verdict"] == "shown") == (pair["p_of_all"] < 0.05), pair
-            assert pair["p_of_all"] >= pair["p"], pair
+            assert (pair["verdict"] == "shown") == (pair["p_holm"] < 0.05), pair
+    if is_only_factor:
+        for figure in dependent.check_correction(comparisons):
+            near(*figure)
 
 
 def main():
@@ -132,11 +132,11 @@ def main():
         report = json.load(f)
     with open(SCHEMA, encoding="utf-8") as f:
         validate(report, json.load(f))
+    is_only_factor = dbs["B"] or len({str(c["stratum"]) for c in report["comparisons"]}) == 1
+    for metric in {c["metric"] for c in report["comparisons"]}:
+        check_verdicts([c for c in report["comparisons"] if c["metric"] == metric], is_only_factor)
     n = sum(check(c, dbs) for c in report["comparisons"])
     assert n or not any(c["pairs"] and not c["censored"] for c in report["comparisons"])
-    for metric in {c["metric"] for c in report["comparisons"]}:
-        pairs = [pair for c in report["comparisons"] if c["metric"] == metric for pair in c["pairs"]]
-        holm([pair for pair in pairs if pair["p"] is not None])
 
 
 main()

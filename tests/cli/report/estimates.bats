@@ -280,8 +280,8 @@ assert all(len(x["text"].split()) <= 25 for x in f), f'
             [ "$(grep -ciE '\bnan\b|\binf\b' "$tmp/$name.$format")" -eq 0 ]
         done
     done
-    grep -qE '^3 master-eligible, stop +1 +[0-9.]+ +[0-9.]+ +1$' "$tmp/one.table"
-    grep -qE '^3 master-eligible, stop +8 +> 1.*≥ 1.* 0$' "$tmp/all.table"
+    grep -qE '^3 master-eligible, stop +1( +[0-9.]+){6}$' "$tmp/one.table"
+    grep -qE '^3 master-eligible, stop +8 +> 1.*≥ 1' "$tmp/all.table"
     grep -qF 'No trial has finished yet' "$tmp/empty.table"
     grep -qF 'The recording contains no study.' "$tmp/no-study.table"
     [ "$(wc -l < "$tmp/no-study.csv")" -eq 1 ]

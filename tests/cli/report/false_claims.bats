@@ -15,6 +15,16 @@ words() { "$@" | tr -s ' \n' ' '; }
     python tests/oracles/relabel.py --quick --replays 24 --seed 1 "$(dirname "$(command -v rejoin-report)")"
 }
 
+@test "summary, compare, page and workbook give each pair one answer" {
+    python tests/cli/report/same_answer.py --simulated 4 data/studies/three-four-five/recordings/resized.sqlite.xz \
+        data/studies/failures/recordings/{ways-elasticsearch-8,elections-duration}.sqlite.xz
+}
+
+# bats test_tags=slow
+@test "so they do in all published recordings, and in 40 simulated ones" {
+    python tests/cli/report/same_answer.py --simulated 40 data/studies/*/recordings/*.sqlite.xz
+}
+
 @test "a kernel setting is named and keeps drills from being pooled; trials that do not overlap are called so" {
     unpack machine-retries-3
     unpack machine-retries-5
@@ -50,6 +60,6 @@ for options in ([], ["--pool"]):
     answers.append([row["differences"]["lasting"] for row in ask("summary", *options)["answer"]["set_ups"][1:]])
     answers.append(ask("compare", *options)["comparisons"][0]["pairs"][:2])
 found = {tuple((d["verdict"], round(d["shift_lo"], 2), round(d["shift_hi"], 2)) for d in answer) for answer in answers}
-assert found == {(("not_shown", -0.03, 0.05), ("not_shown", 0, 0.13))}, found
+assert found == {(("not_shown", -0.04, 0.06), ("not_shown", -0.02, 0.15))}, found
 END
 }

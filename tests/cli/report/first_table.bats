@@ -32,10 +32,10 @@ check() {
 assert [row[:3] for row in sheet_rows] == [["3 master-eligible", 1, 20], ["4 master-eligible", 1, 20], ["5 master-eligible", 2, 20]], sheet_rows
 for sheet_row, page_row, text_row in zip(sheet_rows, page_rows, text_rows, strict=True):
     assert figures(sheet_row) == figures(page_row), (sheet_row, page_row)
-    assert len(figures(text_row)) >= 4 and set(figures(text_row)) <= set(figures(page_row)), (text_row, page_row)
+    assert len(figures(text_row)) == 6 and set(figures(text_row)) <= set(figures(page_row)), (text_row, page_row)
 assert text.startswith(headline[:40]) and page_headline == headline, (headline, page_headline)
 assert not headline.startswith("In 60 trials") and "In 60 trials, at most" in text, headline
-assert len(book["Summary"]._charts) == 2
+assert len(book["Summary"]._charts) == 3
 END
 }
 
@@ -45,10 +45,41 @@ END
     check << 'END'
 many = openpyxl.load_workbook(sys.argv[1][:-1] + "many.xlsx")
 assert visible(book) == visible(many) and len(visible(book)) <= 10, visible(book)
-assert sheet_heads.count("median") == 2 and sheet_heads.count("worst") == 2 and "p95" not in sheet_heads, sheet_heads
-assert len(sheet_rows) == 3 and all(len(figures(row)) >= 4 for row in sheet_rows), sheet_rows
+assert sheet_heads.count("median") == 3 and sheet_heads.count("worst") == 3 and "p95" not in sheet_heads, sheet_heads
+for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
+    assert [len(figures(row)) for row in rows] == [6, 6, 6], rows
+assert headline.endswith("There are too few turns to say which is faster.") and "interval" not in text, text
+assert "A comparison needs 6 turns of each set-up, not 1; that takes 18 trials of each." in " ".join(text.split())
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 assert "a p95 needs 20" in " ".join(text.split()).lower()
+END
+}
+
+@test "the study's first sheet has the three times in their order, each with one sentence, and fits 80 columns" {
+    xz -dc data/studies/three-four-five/recordings/resized.sqlite.xz > "$tmp/study.sqlite"
+    reports "$tmp/study.sqlite"
+    check << 'END'
+said = [cell.value for cell in book["Summary"]["A"] if re.match("(Re-election|Works again|Rejoin):", str(cell.value))]
+assert [sentence.split(":")[0] for sentence in said] == ["Re-election", "Works again", "Rejoin"], said
+assert said[1] == ("Works again: typically 0.12 s longer with 4 than with 3, and 0.23 s longer with 5 than with 3 "
+                   "master-eligible nodes.")
+assert all(sentence in " ".join(text.split()) and plain(page).count(sentence) == 1 for sentence in said)
+assert "lasting master" not in text.lower()
+charts = sorted((chart.anchor._from.col, chart.anchor.to.col, chart.anchor.to.colOff) for chart in book["Summary"]._charts)
+for (_, end, offset), (start, _, _) in zip(charts, charts[1:]):
+    width_px = 7 * next(d.width for d in book["Summary"].column_dimensions.values() if d.min <= end + 1 <= d.max)
+    assert end < start and width_px - offset / 9525 >= 30, charts
+END
+    python3 tests/cli/common/on_pty.py 80 rejoin summary "$tmp/study.sqlite" > "$tmp/narrow"
+    grep -E '^5 master-eligible +24( +[0-9.]+){6}$' "$tmp/narrow"
+    [ "$(grep -v '^      ' "$tmp/narrow" | sed 's/\x1b\[[0-9;]*m//g' | wc -L)" -le 80 ]
+}
+
+@test "--metric chooses the distributions" {
+    reports "$BATS_FILE_TMPDIR/drills.sqlite" --metric detection
+    check << 'END'
+assert [cell.value.split(":")[0] for cell in book["Distributions"]["A"][1:] if ":" in str(cell.value)] == ["Detection"]
+assert re.findall("<h3>(.*?)</h3>", re.search('<section id="spread".*?</section>', page, re.S)[0]) == ["Detection"]
 END
 }
 
@@ -57,7 +88,7 @@ END
     reports "$tmp/sweep.sqlite"
     check << 'END'
 assert [row[0] for row in sheet_rows] == [row[0] for row in page_rows] == ["heap 256m", "heap 1g"], sheet_rows
-assert sheet_rows[0].count("baseline") == 2 and "baseline" not in sheet_rows[1], sheet_rows
+assert sheet_rows[0].count("baseline") == 3 and "baseline" not in sheet_rows[1], sheet_rows
 END
 }
 
@@ -65,7 +96,10 @@ END
     python tests/cli/common/make-drill.py "$tmp/one.sqlite" --sizes 3 --trials 6
     reports "$tmp/one.sqlite"
     check << 'END'
-assert headline.startswith("In 6 trials, at most") and not sheet_rows and not page_rows, headline
+assert headline.startswith("In 6 trials, at most"), headline
+assert len(sheet_rows) == 1 and len(figures(sheet_rows[0])) == 6 and figures(page_rows[0]) == figures(sheet_rows[0])
+assert len(book["Summary"]._charts) == 3 and len(book["Distributions"]._charts) == 6
+assert "The slowest re-election took" in text and "The slowest rejoin took" in text
 assert "Differences" not in book.sheetnames
 END
     python tests/cli/common/make-drill.py "$tmp/failed.sqlite" --sizes 3,5 --trials 6 --censored 1

@@ -69,7 +69,7 @@ lacks() {
     drill failed.sqlite --trials 6 --failed 1 --sizes 3
     page failed
     has failed '>1 of 6 trials could not begin</h1>' '<span class="state bad">Failed</span>' \
-        '<td role="cell" class="nr beyond" data-h="recovered">5 of 6</td>'
+        '<td class="nr wide">6</td><td class="nr"><strong>1</strong></td>'
     [ "$(grep -o '<section id="[a-z]*"' "$tmp/failed.html" | head -1)" = '<section id="verdict"' ]
     drill killed.sqlite --trials 6 --sizes 3 --state killed
     page killed
@@ -81,11 +81,11 @@ lacks() {
     sqlite3 "$BATS_FILE_TMPDIR/dots.sqlite" "UPDATE study SET rto_us = 30000000"
     page dots
     sed -n '/<header>/,/<\/header>/p' "$tmp/dots.html" > "$tmp/header"
-    [ "$(grep -o '<circle class="m t' "$tmp/header" | wc -l)" -eq 80 ] # of both times
+    [ "$(grep -o '<circle class="m t' "$tmp/header" | wc -l)" -eq 120 ] # of three times
     grep -qF '>objective: 30 s</text>' "$tmp/header"
     drill hundreds.sqlite --sizes 3 --trials 230 --warmup 0
     page hundreds
-    sed -n '/<header>/,/<\/header>/p' "$tmp/hundreds.html" > "$tmp/header"
+    sed -n '/<b>Time to rejoin/,/<\/header>/p' "$tmp/hundreds.html" > "$tmp/header"
     [ "$(grep -o '<circle class="m t' "$tmp/header" | wc -l)" -eq 50 ]
     # they stand for all trials, and the last for the longest
     longest=$(grep -o 'class="nr main" data-h="worst">[0-9.]*' "$tmp/header" | grep -o '[0-9.]*$')
@@ -150,7 +150,7 @@ END
 @test "what is chosen shows, and nothing else is counted" {
     page full --where size=4,fault=kill --metric detection,rejoin --from fault_done
     has full 'Only trials with' 'counted from fault_done' '>4 master-eligible' '<b>Detection</b>'
-    lacks full '>3 master-eligible' '>5 master-eligible' 'id="lasting"'
+    lacks full '>3 master-eligible' '>5 master-eligible' '<h3>Lasting master</h3>'
     page full --by fault --include-warmup
     has full '>kill<' '6 warm-ups included'
     refuses 2 "unknown factor 'sizes'; did you mean 'size'?" rejoin-report page "$full" -o "$tmp/a.html" --by sizes

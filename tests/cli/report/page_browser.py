@@ -141,26 +141,26 @@ class Look:
     def pointer(self):
         self.move("#verdict circle")
         self.expect("a trial at the pointer", re.fullmatch(r"trial \d+: \d+\.\d{3} s", " ".join(self.tips())), self.tips())
-        self.js("location.hash = '#lasting'")
-        self.move("#lasting .plot:nth-child(1) svg", 0.9)
+        self.js("location.hash = '#spread'")
+        self.move("#spread .plot:nth-child(1) svg", 0.9)
         tip = " ".join(self.tips())
         self.expect("curve at the pointer", re.search(r"within \d+\.\d{3} s\n.+: \d+\.\d %", tip), repr(tip))
         for kind in (".box",):
-            self.move(f"#lasting {kind}")
+            self.move(f"#spread {kind}")
             self.expect(f"{kind} at the pointer", self.tips() and self.tips()[0], self.tips())
         self.move("h1")
         self.expect("values go away", not self.tips(), self.tips())
 
     def keyboard(self):
         self.driver.get(self.url)
-        self.js("document.querySelector('#lasting > details').open = true")
+        self.js("document.querySelector('#spread > details').open = true")
         body = self.driver.switch_to.active_element
         body.send_keys(Keys.TAB)
         self.expect("first stop", self.js("return document.activeElement.className") == "skip")
         seen = []
         for _ in range(100):
             self.driver.switch_to.active_element.send_keys(Keys.TAB)
-            if self.js("return document.activeElement.matches('#lasting .plot')"):
+            if self.js("return document.activeElement.matches('#spread .plot')"):
                 seen.append(self.tips())
                 before = self.tips()
                 self.driver.switch_to.active_element.send_keys(Keys.ARROW_RIGHT)
@@ -204,6 +204,8 @@ class Look:
             self.js("document.querySelectorAll('details').forEach(d => { d.removeAttribute('name'); d.open = true; })")
             wide = self.js("return document.documentElement.scrollWidth")
             self.expect(f"sideways scroll at {width} px:", wide <= width, wide)
+            cut = self.js("return [...document.querySelectorAll('.spanned')].some(t => t.scrollWidth > t.clientWidth)")
+            self.expect(f"the first table is cut at {width} px", not cut)
             over = self.js("""
                 var bad = [];
                 document.querySelectorAll('.plot svg text, .chart svg text').forEach(t => {

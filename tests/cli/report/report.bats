@@ -196,7 +196,7 @@ for key, want in (("min_s", min(diffs)), ("median_s", statistics.median(diffs)),
 
 @test "summary as table, Markdown, CSV and JSON" {
     expects table.txt rejoin-report summary "$full"
-    [ "$(wc -l < tests/cases/report/table.txt)" -le 25 ]
+    [ "$(wc -l < tests/cases/report/table.txt)" -le 30 ]
     expects full.txt rejoin-report summary "$full" --full
     expects table.md rejoin-report summary "$full" --format md
     expects table.csv rejoin-report summary "$full" --format csv

@@ -95,7 +95,7 @@ PY
 import openpyxl, sys
 book = openpyxl.load_workbook(sys.argv[1])
 words = [r[4] for r in book["Differences"].iter_rows(values_only=True) if " against " in str(r[0])]
-assert len(words) == 6 and not {"shown", "longer", "shorter"} & set(words), words
+assert not words, words
 assert any("to compare the set-ups" in str(r[0]) for r in book["Summary"].iter_rows(values_only=True)), "nothing says why"
 PY
 }

@@ -206,17 +206,20 @@ class Check:
         return out
 
     def compared(self):
-        """The first table of a comparison: the medians of both times, in the order of the set-ups with a fault."""
+        """The first table: the medians of the three times, in the order of the set-ups with a fault."""
         rows = list(self.book["Summary"].iter_rows(values_only=True))
         at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
         if at is None:
             return
-        medians = [i for i, head in enumerate(rows[at]) if head == "median"]
+        titles = {"Re-election": "reelection", "Works again": "usable", "Lasting master": "lasting", "Rejoin": "rejoin"}
+        medians = {i: titles[rows[at - 1][i].removesuffix("\u00a0[s]")] for i, head in enumerate(rows[at]) if head == "median"}
+        self.same("the times, in their order", list(medians.values()),
+                  [metric for metric in ("reelection", self.subject(), "rejoin") if metric in medians.values()])
         faulted = [trials for _, trials in sorted(self.drawn_groups().items())
                    if not self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")]
         body = [row for row in rows[at + 1 :] if row[rows[at].index("trials")]]
         for row, trials in zip(body, faulted):
-            for column, metric in zip(medians, (self.subject(), "rejoin")):
+            for column, metric in medians.items():
                 times = self.values(trials, metric)
                 if times and not any(is_censored for _, is_censored in times):
                     self.shown(f"{row[0]}: median of {metric}", row[column], statistics.median(t for t, _ in times))

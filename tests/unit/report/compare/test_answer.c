@@ -1,5 +1,6 @@
 #include "report/compare/answer.h"
 #include "report/compare/answer_words.h"
+#include "report/compare/compare_words.h"
 #include "tests/unit/model_rig.h"
 #include "tests/unit/unit.h"
 #include <math.h>
@@ -49,12 +50,12 @@ static struct answer ask(struct recording *r)
 	return answer_make(r);
 }
 
-static const struct answer_difference *difference_of(struct answer answer)
+static const struct compare_pair *difference_of(struct answer answer)
 {
 	assert_int_equal(answer.rows.n, 2);
 	assert_int_equal(answer.rows.v[1].baseline, 0);
-	assert_int_equal(answer.rows.v[0].differences[ANSWER_SUBJECT].verdict, ANSWER_NONE);
-	return &answer.rows.v[1].differences[ANSWER_SUBJECT];
+	assert_null(answer.rows.v[0].pairs[ANSWER_SUBJECT]);
+	return answer.rows.v[1].pairs[ANSWER_SUBJECT];
 }
 
 static struct answer ask_one(const struct drill *drill)
@@ -68,20 +69,20 @@ static struct answer ask_one(const struct drill *drill)
 static void no_difference_has_a_limit(void **state)
 {
 	struct answer answer = ask_one(&sizes);
-	const struct answer_difference *d = difference_of(answer);
+	const struct compare_pair *d = difference_of(answer);
 
 	(void)state;
-	assert_int_equal(d->verdict, ANSWER_NOT_SHOWN);
+	assert_int_equal(d->verdict, COMPARE_NOT_SHOWN);
 	assert_int_equal(d->unit, COMPARE_TURN);
-	assert_int_equal(d->n, 10);
-	assert_true(d->lo_s <= 0 && d->hi_s >= 0 && d->hi_s < 0.06);
-	assert_non_null(
-		strstr(answer_advice(&answer),
-		       "5 master-eligible nodes survive two losses at once, 3 only one. With "
-		       "5, a lasting master takes over at most "));
+	assert_int_equal(d->n_a, 10);
+	assert_true(d->shift_lo_s <= 0 && d->shift_hi_s >= 0 && d->shift_hi_s < 0.06);
+	assert_string_equal(answer_advice(&answer),
+			    "5 master-eligible nodes survive two losses at once, 3 only one. The "
+			    "time until a lasting master takes over shows no significant "
+			    "difference between 3 and 5.");
 	assert_string_equal(answer_method(&answer),
-			    "Differences count 10 turns of each set-up, paired "
-			    "by round, because trials in a row are alike.");
+			    "The tests count 10 turns of each set-up, because trials in a row are "
+			    "alike. Each time is tested by itself, at 5 %.");
 }
 
 static void a_difference_is_shown(void **state)
@@ -92,31 +93,32 @@ static void a_difference_is_shown(void **state)
 	(void)state;
 	drill.late_s = -0.5;
 	answer = ask_one(&drill);
-	assert_int_equal(difference_of(answer)->verdict, ANSWER_SHOWN);
-	assert_string_equal(difference_of(answer)->text, "shorter");
-	assert_non_null(strstr(answer_advice(&answer), "takes over 0.50 s sooner than with 3."));
+	assert_int_equal(difference_of(answer)->verdict, COMPARE_SHOWN);
+	assert_string_equal(compare_verdict_word(difference_of(answer)), "shorter");
+	assert_non_null(
+		strstr(answer_advice(&answer), "typically takes over 0.50 s sooner than with 3."));
 }
 
 /* However many trials two turns have, they are two. */
 static void few_turns(void **state)
 {
 	struct drill drill = sizes;
-	const struct answer_difference *d;
+	const struct compare_pair *d;
 
 	(void)state;
 	drill.n_rounds = 2;
 	drill.n_each = 30;
 	drill.late_s = 0.05;
 	d = difference_of(ask_one(&drill));
-	assert_int_equal(d->verdict, ANSWER_TOO_FEW);
-	assert_true(d->lo_s <= 0 && d->hi_s > 0.05);
+	assert_int_equal(d->verdict, COMPARE_TOO_FEW);
+	assert_true(isnan(compare_shift_s(d)) && isnan(d->shift_lo_s) && isnan(d->shift_hi_s));
 	drill.late_s = 0.5;
-	assert_int_equal(difference_of(ask_one(&drill))->verdict, ANSWER_APART);
+	assert_true(compare_is_only_apart(difference_of(ask_one(&drill))));
 	/* Few trials must be far apart. */
 	drill.n_each = 2;
-	assert_int_equal(difference_of(ask_one(&drill))->verdict, ANSWER_TOO_FEW);
+	assert_false(compare_is_only_apart(difference_of(ask_one(&drill))));
 	drill.late_s = 5;
-	assert_int_equal(difference_of(ask_one(&drill))->verdict, ANSWER_APART);
+	assert_true(compare_is_only_apart(difference_of(ask_one(&drill))));
 }
 
 static size_t trials_needed_after(int n_rounds, int n_each, int64_t turn_length)
@@ -161,14 +163,14 @@ static void what_counts(void **state)
 	assert_int_equal(difference_of(ask_one(&drill))->unit, COMPARE_TRIAL);
 	drill.order = MODEL_IN_SEQUENCE;
 	assert_int_equal(difference_of(ask_one(&drill))->unit, COMPARE_TURN);
-	assert_int_equal(difference_of(ask_one(&drill))->n, 1);
+	assert_int_equal(difference_of(ask_one(&drill))->n_a, 1);
 
 	drill = faults;
 	drill.faults[1] = "stop";
 	drill.factors[0] = "{\"cluster.publish.timeout\": \"30s\"}";
 	drill.factors[1] = "{\"cluster.publish.timeout\": \"5s\"}";
 	assert_int_equal(difference_of(ask_one(&drill))->unit, COMPARE_TURN);
-	assert_int_equal(difference_of(ask_one(&drill))->n, 2);
+	assert_int_equal(difference_of(ask_one(&drill))->n_a, 2);
 }
 
 /* The days differ by much more than the set-ups. Further drills must add to the answer. */
@@ -183,14 +185,14 @@ static void several_drills(void **state)
 
 		drill.late_s = 0.2;
 		for (size_t n = 1; n <= 7; n++) {
-			const struct answer_difference *d;
+			const struct compare_pair *d;
 
 			drill.base_s = (double)(n * n);
 			add_drill(&r, &drill);
 			d = difference_of(ask(&r));
-			assert_int_equal(d->verdict, ANSWER_SHOWN);
-			assert_int_equal(d->n, 10 * n);
-			assert_true(d->lo_s > 0.1 && d->hi_s < 0.3);
+			assert_int_equal(d->verdict, COMPARE_SHOWN);
+			assert_int_equal(d->n_a, 10 * n);
+			assert_true(d->shift_lo_s > 0.1 && d->shift_hi_s < 0.3);
 		}
 	}
 }

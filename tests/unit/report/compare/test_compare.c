@@ -30,7 +30,7 @@ static void compare(struct fixture *f, const char *by, const char *compared, enu
 
 	assert_int_equal(grouping_make(&f->model, by, false, &f->grouping, &err), 0);
 	compare_init(&f->of, &f->model, &f->grouping, compared);
-	compare_add(&f->of, metric);
+	compare_add(&f->of, 1, metric);
 }
 
 static size_t arm(struct fixture *f, int64_t size, const char *fault, const char *more)
@@ -100,16 +100,16 @@ static void three_sizes(void **state)
 	near(p->values.superiority, 36.0 / 64);
 	near(p->shift_s, 0.5);
 	check_sentence(&f, 0, 0,
-		       "Re-election: longer with 4 than with 3 master-eligible nodes by 10.0 s (95 "
-		       "%: 7.0 to 13.0; longer in 100 % of trial pairs; p < 0.001).");
+		       "Re-election: typically 10.0 s longer with 4 than with 3 master-eligible "
+		       "nodes (95 %: 7.0 to 13.0 s; longer in 100 % of trial pairs; p < 0.001).");
 	check_sentence(
 		&f, 0, 1,
 		"Re-election: no significant difference between 3 and 5 master-eligible nodes "
-		"(shift +0.50 s, 95 %: -2.50 to 3.50).");
+		"(shift +0.50 s, 95 %: -2.50 to 3.50 s).");
 	/* turned: the first of the pair is the longer one */
 	check_sentence(&f, 0, 2,
-		       "Re-election: longer with 4 than with 5 master-eligible nodes by 9.5 s (95 "
-		       "%: 6.5 to 12.5; longer in 100 % of trial pairs; p < 0.001).");
+		       "Re-election: typically 9.50 s longer with 4 than with 5 master-eligible "
+		       "nodes (95 %: 6.5 to 12.5 s; longer in 100 % of trial pairs; p < 0.001).");
 }
 
 /* Faults make strata; a level that a stratum lacks is not compared there. */
@@ -145,14 +145,15 @@ static void another_factor(void **state)
 	ADD(&f, 4, "kill", one);
 	compare(&f, NULL, "fault", METRIC_REELECTION);
 	assert_int_equal(f.of.all.n, 2);
-	check_sentence(&f, 0, 0,
-		       "Re-election (3 master-eligible): longer with kill than with stop by 10.0 s "
-		       "(95 %: 7.0 to 13.0; longer in 100 % of trial pairs; p < 0.001).");
+	check_sentence(
+		&f, 0, 0,
+		"Re-election (3 master-eligible): typically 10.0 s longer with kill than with stop "
+		"(95 %: 7.0 to 13.0 s; longer in 100 % of trial pairs; p < 0.001).");
 	check_sentence(
 		&f, 1, 0,
 		"Re-election (4 master-eligible): no significant difference between stop and "
 		"kill (shift "
-		"0.00 s, 95 %: -3.00 to 3.00).");
+		"0.00 s, 95 %: -3.00 to 3.00 s).");
 }
 
 /* One size: what else varies is compared. What goes with it joins. */
@@ -185,7 +186,7 @@ static void nothing_to_compare(void **state)
 	assert_int_equal(f.of.all.n, 0);
 	/* nobody has this one */
 	compare_init(&f.of, &f.model, &f.grouping, "fault");
-	compare_add(&f.of, METRIC_SPREAD);
+	compare_add(&f.of, 1, METRIC_SPREAD);
 	assert_int_equal(f.of.all.n, 0);
 }
 
@@ -405,10 +406,11 @@ static void within_measurement(void **state)
 	}
 	compare(&f, NULL, NULL, METRIC_REELECTION);
 	near(f.of.all.v[0].pairs.v[0].after, 36.0 / 64); /* interleaved */
-	check_sentence(&f, 0, 0,
-		       "Re-election: longer with 4 than with 3 master-eligible nodes by 1.0 ms (95 "
-		       "%: 1.0 to 1.0; longer in 100 % of trial pairs; p < 0.001), which is within "
-		       "the measurement error.");
+	check_sentence(
+		&f, 0, 0,
+		"Re-election: typically 1.0 ms longer with 4 than with 3 master-eligible nodes (95 "
+		"%: 1.0 to 1.0 ms; longer in 100 % of trial pairs; p < 0.001), which is within "
+		"the measurement error.");
 }
 
 static void drift(void **state)
@@ -521,8 +523,8 @@ static void drills(void **state)
 	near(p->p, 2.0 / 924);
 	near(p->of_a->of[STATS_P50].value, 3);
 	check_sentence(&f, 0, 0,
-		       "Re-election: longer with 4 than with 3 master-eligible nodes by 6.00 s (95 "
-		       "%: 3.00 to 9.00; longer in 100 % of drill pairs; p = 0.002).");
+		       "Re-election: typically 6.00 s longer with 4 than with 3 master-eligible "
+		       "nodes (95 %: 3.00 to 9.00 s; longer in 100 % of drill pairs; p = 0.002).");
 }
 
 /* Two nodes, restarted one after the other: a round counts as one, with the sum of its times. */

@@ -88,17 +88,6 @@ static void shuffled_in_drills(void **state)
 	assert_true(result.lo < 0 && result.hi > result.shift);
 }
 
-static void weighted_holm(void **state)
-{
-	double p[] = {0.03, 0.004, 0.5};
-
-	(void)state;
-	stats_holm_weighted(p, (const double[]){0.9, 0.08, 0.02}, 3);
-	near(p[0], 0.03 / 0.9);
-	near(p[1], 0.03 / 0.9); /* 0.004 * 0.1 / 0.08 is less, but it comes second */
-	near(p[2], 0.5);
-}
-
 /* The same 60 values, once mixed and once in the order of a machine that gets slower. */
 static void series(void **state)
 {
@@ -131,7 +120,6 @@ int main(void)
 		cmocka_unit_test(turns),
 		cmocka_unit_test(turns_without_a_shift),
 		cmocka_unit_test(shuffled_in_drills),
-		cmocka_unit_test(weighted_holm),
 		cmocka_unit_test(series),
 	};
 
