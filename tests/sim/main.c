@@ -4,8 +4,10 @@
  * simulate --script, script.c. */
 #include "lib/crypto/hash.h"
 #include "lib/mem.h"
+#include "schema/store/check.h"
 #include "tests/sim/script.h"
 #include <ftw.h>
+#include <malloc.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -93,12 +95,25 @@ static int run_script(void)
 	return 0;
 }
 
+/* The first check of a recording reads the schema that it should have. The verbs inherit that. */
+static void prepare_checks(void)
+{
+	struct err err = ERR_INIT;
+	struct store *store = NULL;
+
+	if (store_open(RECORDING, STORE_CREATE, &store, &err) == 0)
+		store_list_additions(store, &(store_additions){0}, &err);
+	store_close(store, &err);
+	main_empty_folder(".");
+}
+
 static int work(struct tally *tally, long last_seed, bool tells_story)
 {
 	mem_auto char *folder = enter_new_folder();
 	long seed;
 
 	sim = share(sizeof *sim);
+	prepare_checks();
 	while ((seed = tally->next_seed++) <= last_seed) {
 		memset(sim, 0, sizeof *sim);
 		sim->tells_story = tells_story;
@@ -163,6 +178,10 @@ static void prepare_libraries(void)
 {
 	char hex[HASH_HEX_SIZE];
 
+	/* Each verb would grow and shrink its heap again and again. */
+	mallopt(M_MXFAST, 0);
+	mallopt(M_TOP_PAD, 8 << 20);
+	mallopt(M_TRIM_THRESHOLD, 128 << 20);
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
 	sqlite3_initialize();
 	hash_sha256_hex("", 0, hex);
