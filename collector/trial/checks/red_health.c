@@ -1,5 +1,6 @@
 #include "collector/trial/checks/red_health.h"
 #include "schema/track/track.h"
+#include <string.h>
 
 /* Returns the index of the first sample that was not done before us. */
 static size_t find_sample(const sample_rows *samples, int64_t us)
@@ -49,17 +50,38 @@ static bool had_master(const sample_rows *samples, const struct health_row *poll
 	return before->master_id && after->master_id && before->term == after->term;
 }
 
+/* last has what each node has said last. */
+static bool is_contradicted(const uint8_t *last, int node)
+{
+	bool has_other = false;
+
+	for (int i = 0; i < TRACK_MAX_NODES; i++) {
+		if (i == node || last[i] == HEALTH_NONE)
+			continue;
+		if (last[i] == HEALTH_RED)
+			return false;
+		has_other = true;
+	}
+	return has_other;
+}
+
 int64_t red_health_us(const sample_rows *samples, const health_rows *healths, const bool *is_victim)
 {
 	int64_t red_since_us[TRACK_MAX_NODES] = {0}; /* 0: its last poll does not count */
+	uint8_t last[TRACK_MAX_NODES];
 	int64_t longest_us = 0;
 
+	memset(last, HEALTH_NONE, sizeof last);
 	vec_for (poll, healths) {
 		int64_t *since_us = &red_since_us[poll->node];
 
-		if (is_victim[poll->node] || poll->status == HEALTH_NONE)
+		if (is_victim[poll->node])
 			continue;
-		if (poll->status != HEALTH_RED || !had_master(samples, poll))
+		last[poll->node] = poll->status;
+		if (poll->status == HEALTH_NONE)
+			continue;
+		if (poll->status != HEALTH_RED || is_contradicted(last, poll->node) ||
+		    !had_master(samples, poll))
 			*since_us = 0;
 		else if (!*since_us)
 			*since_us = poll->done_us;

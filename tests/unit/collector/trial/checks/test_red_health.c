@@ -3,8 +3,9 @@
 #include "tests/unit/unit.h"
 
 /* Node 0 is asked for its state and for its health in turn, with 100 us between two answers.
- * States: 1 or 2 a master in that term, - none, x no answer. Health: r, y, or ? for no answer. */
-static int64_t red_us_of(const char *polls, bool is_victim)
+ * States: 1 or 2 a master in that term, - none, x no answer. Health: r, y, or ? for no answer. Node
+ * 1 always reports the health of_other. */
+static int64_t red_us_beside(const char *polls, bool is_victim, char of_other)
 {
 	static const struct snapshot views[] = {
 		{.term = 1}, {.term = 1, .master_id = "a"}, {.term = 2, .master_id = "a"}};
@@ -18,6 +19,9 @@ static int64_t red_us_of(const char *polls, bool is_victim)
 		struct sample_row sample = {.done_us = 100 * (i + 1), .took_us = 10};
 
 		if (i % 2) {
+			vec_push(&healths,
+				 (struct health_row){sample.done_us - 1, sample.took_us, 1,
+						     healths_by_letter[(int)of_other]});
 			vec_push(&healths, (struct health_row){sample.done_us, sample.took_us, 0,
 							       healths_by_letter[(int)polls[i]]});
 			continue;
@@ -31,6 +35,18 @@ static int64_t red_us_of(const char *polls, bool is_victim)
 						       .node = 1});
 	}
 	return red_health_us(&samples, &healths, victims);
+}
+
+static int64_t red_us_of(const char *polls, bool is_victim)
+{
+	return red_us_beside(polls, is_victim, '?');
+}
+
+/* It may have lost its master, and found it again, between two polls of its state. */
+static void a_node_that_is_red_alone_is_not_believed(void **unused)
+{
+	assert_int_equal(red_us_beside("1r1r1", false, 'y'), 0);
+	assert_int_equal(red_us_beside("1r1r1", false, 'r'), 190);
 }
 
 static void red_lasts_from_the_first_answer_to_the_last_request(void **unused)
@@ -63,6 +79,7 @@ int main(void)
 		cmocka_unit_test(red_lasts_from_the_first_answer_to_the_last_request),
 		cmocka_unit_test(red_without_a_master_does_not_count),
 		cmocka_unit_test(a_victim_is_not_believed),
+		cmocka_unit_test(a_node_that_is_red_alone_is_not_believed),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
