@@ -171,6 +171,13 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
 }
 
+/* The master has crashed before rejoin touched any node, and has no successor yet. */
+static bool has_crash_taken_master(void)
+{
+	return sim->happened & EVENT(SECOND_CRASH) && sim->world.state.master == NO_NODE &&
+	       !sim->last_fault_us;
+}
+
 void rules_check_heal(int exit_code)
 {
 	if (exit_code || scenario_is_watch())
@@ -180,7 +187,9 @@ void rules_check_heal(int exit_code)
 		if (sim->happened & EVENT(SECOND_CRASH) &&
 		    i == sim->events[EVENT_SECOND_CRASH].node)
 			continue;
-		rules_require(!sim->world.nodes[i].is_taken && world_is_member(i),
+		/* If that crash has cost the master, nobody is a member until the next election. */
+		rules_require(!sim->world.nodes[i].is_taken &&
+				      (world_is_member(i) || has_crash_taken_master()),
 			      RULE_HEAL_TELLS_TRUTH);
 	}
 	rules_require(is_cluster_clean(), RULE_NOTHING_LEFT);
