@@ -164,6 +164,7 @@ void transcript_describe_check(struct str *ret_text)
 
 /* Each row becomes a line: its first column, then the name and value of each other one that is not
  * NULL. */
+/* clang-format off */
 static const char *const queries[] = {
 	"SELECT 'study', trials_planned AS planned, s(finished_utc_us - 18e14) AS finished, "
 	"iif(operator IS NULL, 'nobody', NULL) AS operator, ticket "
@@ -173,27 +174,13 @@ static const char *const queries[] = {
 	"s(base_us, end_us) AS during, "
 	"nullif(s(start_utc_us - 18e14, end_utc_us - 18e14), s(base_us, end_us)) AS wall_clock, "
 	"diagnosis, reason FROM trial",
-	"SELECT " OF_TRIAL "'victim ' || " NAME("victim_node_id") ", " NAME(
-		"old_master_node_id") " AS old_master, " NAME("new_master_node_id") " AS "
-										    "new_master, "
-										    "term_before "
-										    "|| '..' || "
-										    "ifnull(term_"
-										    "after, '') AS "
-										    "terms, "
-										    "masters, "
-										    "deposed, "
-										    "masters_after,"
-										    " "
-										    "joins, drops "
-										    "FROM trial "
-										    "WHERE "
-										    "victim_node_"
-										    "id",
-	"SELECT " OF_TRIAL
-	"action || ' ' || " NAME("step.node_id") ", s(issued_us, done_us) AS call, "
-						 "s(gone_lo_us, gone_hi_us) AS gone, s(undone_us) "
-						 "AS undone, error FROM step",
+	"SELECT " OF_TRIAL "'victim ' || " NAME("victim_node_id") ", "
+	NAME("old_master_node_id") " AS old_master, " NAME("new_master_node_id") " AS new_master, "
+	"term_before || '..' || ifnull(term_after, '') AS terms, masters, deposed, masters_after, "
+	"joins, drops FROM trial WHERE victim_node_id",
+	"SELECT " OF_TRIAL "action || ' ' || " NAME("step.node_id") ", "
+	"s(issued_us, done_us) AS call, s(gone_lo_us, gone_hi_us) AS gone, s(undone_us) AS undone, "
+	"error FROM step",
 	"SELECT " OF_TRIAL "'loss ' || round, taken, n_lost, voters_before AS voters, "
 	"nullif(left_out, '[]') AS left_out, predicted, worst, survived, voters_after AS after, "
 	"s(reelection_lo_us, reelection_hi_us) AS reelection, cut_off_master, other_master "
@@ -211,9 +198,8 @@ static const char *const queries[] = {
 	"SELECT " OF_TRIAL "'writes', due, sent, ok, found, lost, s(end_us) AS until "
 	"FROM write_count",
 	"SELECT " OF_TRIAL "'counter ' || name, value FROM discovery_stat",
-	"SELECT " OF_TRIAL
-	"'log of ' || " NAME("log_event.node_id") ", line, kind, term, "
-						  "s(lo_us, hi_us) AS written FROM log_event",
+	"SELECT " OF_TRIAL "'log of ' || " NAME("log_event.node_id") ", line, kind, term, "
+	"s(lo_us, hi_us) AS written FROM log_event",
 	"SELECT " OF_TRIAL "'probe ' || name, required, due, sent, s(end_us) AS until FROM probe",
 	"SELECT " OF_TRIAL "probe || ' ' || state, alert, s(begin_lo_us, begin_hi_us) AS began, "
 	"s(end_lo_us, end_hi_us) AS ended, detail FROM probe_interval",
@@ -227,6 +213,7 @@ static const char *const queries[] = {
 	"iif(kind IN ('earlier_head', 'seal_reopened', 'sealed_later'), NULL, "
 	"substr(detail, max(1, instr(detail, 'declared at')))) AS detail FROM incident",
 };
+/* clang-format on */
 
 /* s(US) and s(FROM_US, UNTIL_US) are times in seconds. They are NULL if all arguments are. */
 static void seconds(sqlite3_context *result, int n_values, sqlite3_value **values)

@@ -265,6 +265,7 @@ certificate() {
     export hosts
     hosts=https://localhost:$(port es1)
     run rejoin init --hosts "$hosts" -o plan.yml
+    echo "$output"
     [ "$status" -eq 3 ]
     [[ ${lines[0]} == *"$hosts: to connect, you need the certificate of its CA" && ${lines[1]} == *certs/http_ca.crt* ]]
     [ "${lines[-1]}" = "    rejoin init --hosts $hosts -o plan.yml --ca http_ca.crt" ]
