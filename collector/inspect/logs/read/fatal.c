@@ -49,6 +49,8 @@ static struct log_slice exception_in(struct log_slice line)
 	struct log_slice class;
 	size_t begin = 0, end;
 
+	if (!line.n)
+		return line;
 	while (begin < line.n && (line.s[begin] == ' ' || line.s[begin] == ':'))
 		begin++;
 	for (end = begin; end < line.n; end++) {
