@@ -245,6 +245,7 @@ struct interval return_redundant(const struct track *t)
 static struct interval node_showed_master_again(const struct track *t, const struct track_node *n)
 {
 	const struct snapshot *before = n->view_before;
+	struct interval shown = INTERVAL_NEVER;
 
 	track_each_change (c, t) {
 		bool has_kept_master;
@@ -255,11 +256,21 @@ static struct interval node_showed_master_again(const struct track *t, const str
 		has_kept_master =
 			before && track_same_office(before, c->to) && !t->steps.is_before_1_5;
 		before = c->to;
+		if (!c->to->master_id)
+			shown.hi_us = TRACK_NEVER;
 		if (!c->to->master_id || has_kept_master || !track_is_after_start(t, c->at))
 			continue;
 		/* A restarted process cannot have shown a master before it booted. */
-		return (struct interval){track_max(c->at.lo_us, n->booted.lo_us), c->at.hi_us};
+		if (!interval_is_known(shown))
+			shown.lo_us = track_max(c->at.lo_us, n->booted.lo_us);
+		shown.hi_us = c->at.hi_us;
+		/* The late answer to a poll from before the start may show a master that was gone
+		 * by then. It ends the interval only if the node goes on showing that master. */
+		if (was_start_issued_by(t, c->sent_us) || t->steps.is_before_1_5)
+			return shown;
 	}
+	if (interval_is_known(shown))
+		return shown;
 	/* A victim's last answer may be its old process's, which says nothing about the return. */
 	return n->is_victim ? INTERVAL_NO_EVENT : interval_not_until(n->view_sent_us);
 }

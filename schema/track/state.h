@@ -83,6 +83,7 @@ struct view_change {
 	int node;
 	struct interval at;
 	const struct snapshot *to;
+	int64_t sent_us; /* of the poll that showed it */
 };
 
 /* All survivors began to show the same new master in the same term. */
