@@ -134,6 +134,15 @@ static const char *nodes_back_clause(const struct finding_writer *w)
 	return w->open_items.n_of[OPEN_ITEM_LEFT] ? "" : ", and every node came back";
 }
 
+static bool was_found_unhealthy(const struct model *model)
+{
+	vec_for (study, &model->studies)
+		vec_for (incident, &study->incident_list)
+			if (incident_is(incident->kind, INCIDENT_UNDER_WAY))
+				return true;
+	return false;
+}
+
 /* Of a watch, only the windows count in which something happened. */
 static const char *watched_sentence(const struct finding_writer *w)
 {
@@ -142,6 +151,8 @@ static const char *watched_sentence(const struct finding_writer *w)
 	vec_for (trial, &w->model->trials)
 		if (model_is_event(w->model, trial) && outcome_counts(trial->outcome))
 			n++;
+	if (!n && was_found_unhealthy(w->model))
+		return "The cluster was not healthy for a while, and recovered.";
 	if (!n)
 		return "Nothing happened while rejoin watched.";
 	return textf("The cluster recovered from %s%s.", phrase_all(n, "event", "events"),
