@@ -16,7 +16,7 @@ struct reach {
 	struct loop *loop;
 	struct http *http;
 	struct plan *plan;	  /* the user's hosts, with the names of those that answer */
-	bool all_given;		  /* there are as many of them as nodes */
+	bool all_given;		  /* one of them leads to each node */
 	plan_settings *addresses; /* gets what a URL needs of cluster.addresses */
 };
 

@@ -212,6 +212,17 @@ static int find_urls(const struct survey_run *run, struct err *err)
 
 /* ---- the steps in their order ---------------------------------------------------------------- */
 
+/* Two URLs may lead to the same node, so it is not enough to count them. */
+static bool has_url_of_each_node(const struct survey_run *run)
+{
+	if (run->given->hosts.n < run->found->n_nodes)
+		return false;
+	vec_for (host, &run->found->hosts)
+		if (!plan_host_named(run->given, host->name))
+			return false;
+	return true;
+}
+
 static int survey_cluster(struct survey_run *run, struct err *err)
 {
 	struct survey *found = run->found;
@@ -232,7 +243,7 @@ static int survey_cluster(struct survey_run *run, struct err *err)
 		return err->code;
 	run->is_reached = mem_alloc(found->hosts.n * sizeof *run->is_reached);
 	run->dns_names = mem_alloc(found->hosts.n * sizeof *run->dns_names);
-	run->reach.all_given = run->given->hosts.n == found->n_nodes;
+	run->reach.all_given = has_url_of_each_node(run);
 	find_hosting(run);
 	return find_urls(run, err);
 }

@@ -9,7 +9,10 @@ setup() {
     first=$(sed -n 's|.*"http://\(127.0.0.1:[0-9]*\)".*|\1|p' "$sim/plan.yml" | head -n1)
 }
 
-teardown() { sim_end; }
+teardown() {
+    [ ! -e balancer.pid ] || kill "$(cat balancer.pid)"
+    sim_end
+}
 
 @test "one address becomes a plan of all nodes, which check accepts" {
     run rejoin init --hosts "$first"
@@ -74,6 +77,18 @@ END
     [ "$status" -eq 3 ]
     [[ $output == *"node n2 cannot be reached from here (http://127.0.0.1:"*"); list the URLs of all nodes"* ]]
     [ ! -e sim.yml ]
+}
+
+@test "the given URLs are kept only if one leads to each node" {
+    mapfile -t urls < <(grep -oE 'http://[0-9.:]+' "$sim/plan.yml")
+    "$BATS_TEST_DIRNAME/../../fake/balancer.py" "${urls[0]##*:}" > balancer.port 3>&- &
+    echo $! > balancer.pid
+    wait_for test -s balancer.port
+    balancer=http://127.0.0.1:$(cat balancer.port)
+    rejoin init --hosts "$balancer,${urls[1]},${urls[2]}" -o each.yml
+    grep -F "\"$balancer\"" each.yml
+    rejoin init --hosts "$balancer,${urls[0]},${urls[1]}" -o twice.yml
+    grep -F "\"${urls[0]}\"" twice.yml
 }
 
 @test "watch finds the other nodes too" {
