@@ -283,3 +283,32 @@ struct interval return_master_shown(const struct track *t)
 		first = interval_first(first, node_showed_master_again(t, n));
 	return first;
 }
+
+/* Counts the voters of `view` that survived, and may have had a master when the start came. */
+static size_t count_voters_in_doubt(const struct track *t, const struct snapshot *view)
+{
+	size_t n_voters = 0;
+
+	track_each_node (n, t) {
+		const struct snapshot_member *member = snapshot_member_by_name(view, n->name);
+
+		if (n->is_victim || !member || !snapshot_is_voter(view, member->id))
+			continue;
+		if (!was_start_issued_by(t, node_showed_master_again(t, n).lo_us))
+			n_voters++;
+	}
+	return n_voters;
+}
+
+bool return_began_without_master(const struct track *t)
+{
+	const struct snapshot *view = t->old_master_view;
+
+	if (!t->at_start.was_masterless || !track_has_survivors(t))
+		return false;
+	if (t->steps.is_before_1_5 || !view)
+		return true;
+	/* The last answers before the start may be old, and a majority may have elected a master
+	 * since. */
+	return 2 * count_voters_in_doubt(t, view) <= view->n_voters;
+}

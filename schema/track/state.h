@@ -311,6 +311,9 @@ void return_note_view(struct track *t, struct track_node *n, struct interval at)
 void return_note_same_view(struct track *t, struct track_node *n, struct interval at);
 void return_note_health(struct track *t, struct track_node *n, struct interval at);
 
+/* Tells whether the survivors are known to have had no master when the start came. */
+bool return_began_without_master(const struct track *t);
+
 /* The events of a return. If one was not seen, hi_us is TRACK_NEVER, and lo_us tells until when it
  * had surely not happened. */
 
