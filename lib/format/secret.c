@@ -297,18 +297,30 @@ static bool goes_to_program(const struct lead_in *lead_in, const char *text, con
 	return !lead_in->program || is_in_command_of(lead_in->program, text, begin);
 }
 
+/* Compiles the expression when it is first needed, and keeps it until the program ends. */
+static const regex_t *regex_of(const struct lead_in *lead_in)
+{
+	static struct {
+		regex_t regex;
+		bool is_compiled;
+	} kept[sizeof lead_ins / sizeof *lead_ins];
+	ptrdiff_t i = lead_in - lead_ins;
+	int flags = lead_in->has_case ? REG_EXTENDED : REG_EXTENDED | REG_ICASE;
+
+	if (!kept[i].is_compiled && regcomp(&kept[i].regex, lead_in->regex, flags))
+		abort(); /* It only fails if memory runs out. */
+	kept[i].is_compiled = true;
+	return &kept[i].regex;
+}
+
 /* Frees text, and returns a copy in which what follows the lead-in is masked. */
 static char *mask_after(char *text, const struct lead_in *lead_in)
 {
 	struct str masked = STR_INIT;
 	const char *rest = text;
 	regmatch_t match;
-	regex_t regex;
 
-	if (regcomp(&regex, lead_in->regex,
-		    lead_in->has_case ? REG_EXTENDED : REG_EXTENDED | REG_ICASE))
-		abort(); /* It only fails if memory runs out. */
-	while (regexec(&regex, rest, 1, &match, 0) == 0) {
+	while (regexec(regex_of(lead_in), rest, 1, &match, 0) == 0) {
 		const char *begin = rest + match.rm_so, *secret = rest + match.rm_eo;
 		size_t n = secret_length(lead_in, begin, secret);
 
@@ -322,7 +334,6 @@ static char *mask_after(char *text, const struct lead_in *lead_in)
 		rest += n;
 	}
 	str_add(&masked, rest);
-	regfree(&regex);
 	free(text);
 	return str_take(&masked);
 }

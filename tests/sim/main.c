@@ -3,6 +3,7 @@
  * target, event and outcome has occurred. For simulate --answer, see console.c, and for
  * simulate --script, script.c. */
 #include "lib/crypto/hash.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "schema/store/check.h"
 #include "tests/sim/script.h"
@@ -185,6 +186,7 @@ static void prepare_libraries(void)
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
 	sqlite3_initialize();
 	hash_sha256_hex("", 0, hex);
+	free(secret_without_credentials("")); /* It compiles its expressions. */
 }
 
 int __wrap_main(int argc, char **argv)
