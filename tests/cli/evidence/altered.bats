@@ -126,7 +126,7 @@ END
     [ "$(wc -l < out/v_trial.csv)" -eq 10 ]
     rm -r out
     not_held 'the schema lacks view v_trial'
-    altered "DROP TABLE node; CREATE VIEW node AS $forever"
+    altered "DROP TABLE node; CREATE VIEW Node AS $forever"
     unfit "table node is not rejoin's own" summary compare page workbook export archive
     altered 'CREATE VIEW mine AS SELECT 1; CREATE VIEW v_mine AS SELECT 2'
     rejoin-report summary a.sqlite
