@@ -1,5 +1,5 @@
 # 3, 4 or 5 master-eligible nodes? Each size gets eleven turns of two trials. `make study` runs it, and
-# docs/three-four-five.md explains the result. For a narrower answer, add --set trials=100.
+# docs/choose-a-size.md explains the result. For a narrower answer, add --set trials=100.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
 schema: 3
 study:
@@ -17,6 +17,6 @@ factors:
   master_eligible: [3, 4, 5]
   fault: stop
 trials: 22
-warmup: 1 # the first election of new processes takes nearly twice as long
+warmup: 1 # the first failover of new processes is slower
 pause: {between: 0s, jitter: 500ms}
 poll: {fast: 20ms, rejoin: 100ms}
