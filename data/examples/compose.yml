@@ -1,4 +1,4 @@
-# Three nodes to try rejoin on. The commands of README.md and docs/clusters.md work with them as they are.
+# Three nodes to try rejoin on. The commands of README.md and docs/drill.md work with them as they are.
 #   docker compose -f data/examples/compose.yml up -d --wait    # Compose 1: docker-compose, without --wait
 #   docker compose -f data/examples/compose.yml down            # removes them again
 # data/plans/docker.yml is a plan for them too.
@@ -12,7 +12,7 @@ x-settings: &settings
   cluster.name: my-cluster # so that init writes my-cluster.yml
   cluster.initial_master_nodes: es01,es02,es03
   discovery.seed_hosts: es01,es02,es03
-  # With these three, the loss of a machine costs seconds instead of a minute and a half: see docs/forecast.md.
+  # With these three, the loss of a machine costs seconds instead of a minute and a half: see docs/tune.md.
   transport.tcp.keep_idle: "2"
   transport.tcp.keep_interval: "2"
   transport.tcp.keep_count: "5"

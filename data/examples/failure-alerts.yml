@@ -1,5 +1,5 @@
 # Rules for Prometheus that notice a failed node or master of Elasticsearch or OpenSearch. Add them to the rules that you
-# have. docs/alerts.md has what they noticed in drills, and how soon. They need:
+# have. data/studies/alerts has what they noticed in drills, and how soon. They need:
 #   * elasticsearch_exporter beside each node, in the job "elasticsearch", scraped at least once a minute
 #   * change-probe, which lies beside this file. The exporter cannot tell that a cluster accepts no changes.
 groups:

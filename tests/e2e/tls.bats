@@ -107,7 +107,7 @@ refused() {
     nothing_stays_done drill.sqlite
 }
 
-@test "each role in docs/clusters.md is enough for what the page says, and check names what a role lacks" {
+@test "each role in docs/drill.md is enough for what the page says, and check names what a role lacks" {
     await cluster_is_green
     tls_plan handover
     rejoin check plan.yml --connect
@@ -121,7 +121,7 @@ refused() {
     nothing_stays_done handover.sqlite
 }
 
-@test "the role in docs/clusters.md may ask which indices have one copy" {
+@test "the role in docs/drill.md may ask which indices have one copy" {
     local index=https://127.0.0.1:$((FIRST_PORT + 1))/rejoin-drill-shop
     ask() { curl -fsS --cacert "$SERVICE_TLS/ca.pem" -u "$SERVICE_USER:$SERVICE_PASSWORD" -H 'Content-Type: application/json' "$@"; }
     await cluster_is_green

@@ -5,7 +5,7 @@
 
 The recordings are finished studies of PLAN, whose cluster is running. An edit is one of tamper.py or a change of the
 schema. Often a cover-up follows, which makes the recording look as if its collector had been killed. No edit computes a
-hash: whoever does that is only found by a head or key from elsewhere (docs/evidence.md).
+hash: whoever does that is only found by a head or key from elsewhere (schema/SEAL.md).
 """
 
 import argparse

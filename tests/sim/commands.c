@@ -77,7 +77,7 @@ void commands_act_by_hand(const char *verb, int node)
 }
 
 /* A thaw of a node that cannot vote always works, because nothing in the cluster would show that it
- * has not. docs/method.md states this limit. */
+ * has not. docs/metrics.md states this limit. */
 static bool take_idle_command(const char *verb, int node)
 {
 	bool idles = sim->next_undo_idles;

@@ -1,5 +1,5 @@
 /* model: how long a cluster accepts no changes after its master has failed, worked out from the
- * settings of its master-eligible nodes. Pure. docs/forecast.md explains the steps, and
+ * settings of its master-eligible nodes. Pure. docs/tune.md explains the steps, and
  * tests/bench/README.md says how well they fit. */
 #ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_MODEL_H
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_MODEL_H

@@ -82,7 +82,7 @@ alike() {
         s/\(perhaps only 0\)/(± 0)/' # a time that is short beside its error, as simulated ones are
 }
 
-@test "the figures that docs/reports.md shows are those of the recordings" {
+@test "the figures that the pages on reports, gates and alerts show are those of the recordings" {
     xz -dc "$root/data/studies/three-four-five/recordings/resized.sqlite.xz" > study.sqlite
     xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
     {
@@ -91,14 +91,14 @@ alike() {
         rejoin compare study.sqlite --by size
         rejoin gate study.sqlite --where size=3 --require 'usable.p50<5s' --require 'usable.p95<5s' || true
     } | sed 's/\xc2\xa0/ /g' > real # no-break spaces
-    outputs "$root/docs/reports.md" > shown
+    for page in reports automate alerts; do outputs "$root/docs/$page.md"; done > shown
     [ "$(wc -l < shown)" -gt 10 ]
     run grep -vxFf real shown
     echo "$output"
     [ -z "$output" ]
 }
 
-@test "README.md and docs/clusters.md show what the commands say" {
+@test "README.md and docs/drill.md show what the commands say" {
     killed killed.sqlite
     echo '{"shop": ["n1"], "logs": ["n1", "n2"], "web": ["n2", "n3"]}' > "$sim/indices"
     {
@@ -121,7 +121,7 @@ alike() {
     kill -INT "$pid"
     wait "$pid"
     rejoin summary watched.sqlite >> watched
-    { outputs "$root/README.md"; outputs "$root/docs/clusters.md"; } | alike > shown
+    { outputs "$root/README.md"; outputs "$root/docs/drill.md"; } | alike > shown
     [ "$(wc -l < shown)" -gt 15 ]
     run grep -vxFf <(cat real watched | alike) shown
     echo "not said: $output"

@@ -9,7 +9,7 @@
 
 /* A row for each outage of each node. */
 void print_csv(const struct clusters *clusters, struct str *text);
-/* Everything, as docs/logs.md lists it. */
+/* Everything, as report/README.md lists it. */
 void print_json(const struct input *input, const struct clusters *clusters, struct str *text);
 
 #endif
