@@ -69,9 +69,12 @@ made_for_test() {
     [ "$n" -gt 30 ]
 }
 
-# outputs PAGE: the lines that the page shows as the output of commands. Blocks of commands or of a plan are left out.
+# outputs PAGE: the lines that the page shows as the output of commands. Blocks of commands or of a plan are left out,
+# and so are fenced blocks.
 outputs() {
-    awk '!/^    / { is_inside = 0; next }
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    awk '/^```/ { is_fenced = !is_fenced }
+        is_fenced || !/^    / { is_inside = 0; next }
         !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl) |[a-z_]+:$)/ }
         is_output { print substr($0, 5) }' "$1"
 }
