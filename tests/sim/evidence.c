@@ -99,6 +99,10 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	bool has_waited =
 		strstr(reason, "waited for a new master") && sim->happened & COMMAND_TROUBLES;
 
+	/* A watch ends when it is told to, so it cannot wait for a node that is only slow. */
+	if (scenario_is_watch() && strstr(reason, "does not respond within poll.timeout") &&
+	    is_explained(reason, end_us, "", EVENT(LATE_ANSWERS)))
+		return true;
 	if (strstr(reason, "max_downtime") && !s->max_downtime_us)
 		return false;
 	if (strstr(reason, "max_downtime") && most_downtime_us < s->max_downtime_us && !has_waited)
