@@ -76,6 +76,7 @@ write_only_node() {
     rejoin verify past.sqlite
     rejoin page past.sqlite -o page.html
     grep -q 'a was stopped at 2026-01-01 00:10:00, and is not back' page.html
+    rejoin summary past.sqlite | grep -F '! a was stopped at 2026-01-01 00:10:00, and is not back'
 }
 
 @test "any log can show that a node is back" {
