@@ -3,6 +3,7 @@
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
+#include "lib/cli/wrap.h"
 #include "lib/str.h"
 #include "report/verbs/verbs.h"
 #include <string.h>
@@ -48,6 +49,11 @@ static const struct opt_program *program_with(const char *verb)
 			if (strcmp((*v)->name, verb) == 0)
 				return programs[i];
 	return NULL;
+}
+
+static bool is_verb(const char *word)
+{
+	return program_with(word) != NULL;
 }
 
 static const struct opt_program *program_with_topic(const char *topic)
@@ -132,6 +138,7 @@ int main(int argc, char **argv)
 	const char *name = str_base_name(argc > 0 ? argv[0] : "rejoin");
 
 	verb_run_result = report_result;
+	wrap_init(is_verb);
 	for (size_t i = 0; i < N_PROGRAMS; i++)
 		if (strcmp(name, programs[i]->name) == 0)
 			return opt_main(programs[i], argc, argv);

@@ -469,7 +469,8 @@ const struct opt_verb verb_init = {
 		"needs TLS or credentials, init prints the command to run instead.\n",
 	.example = "rejoin init --hosts localhost:9200 -o drill.yml\n"
 		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
-		   "--password-env ES_PASSWORD\n",
+		   "\\\n"
+		   "    --password-env ES_PASSWORD\n",
 	.min_args = 0,
 	.max_args = 0,
 	.run = run,

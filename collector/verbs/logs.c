@@ -112,7 +112,7 @@ static void print_answer(const struct input *input, const struct clusters *clust
 		for (size_t i = 0; i < clusters->n; i++)
 			print_lines(&clusters->v[i], &text);
 	}
-	out_text(text.s, is_data);
+	out_in_format(text.s, format);
 }
 
 static void print_kept(const struct clusters *clusters, const char *db)

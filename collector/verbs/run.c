@@ -99,7 +99,7 @@ static void print_result(const char *db)
 	if (!make_result(db, out_columns(), &text))
 		return;
 	log_info("%s", "");
-	out_text(text.s, false);
+	out_text(text.s);
 	if (!out_flush())
 		log_warn("cannot write to standard output");
 	log_info("%s", "");

@@ -170,7 +170,8 @@ const struct opt_verb verb_export = {
 	.example = "rejoin export drill.sqlite --to drill-export\n"
 		   "rejoin export drill.sqlite --to figures --view v_trial --view v_metric\n"
 		   "rejoin export drill.sqlite --to https://es.example.com:9200 "
-		   "--api-key-env ES_KEY\n",
+		   "\\\n"
+		   "    --api-key-env ES_KEY\n",
 	.min_args = 1,
 	.max_args = 1,
 	.run = run,

@@ -60,11 +60,10 @@ static void print_table(const struct recording *recording, const struct gate *ga
 		 gate->n_of[GATE_PASS], gate->n_of[GATE_FAIL], gate->n_of[GATE_UNDECIDED]);
 	if (red_health)
 		text_add_wrapped(ret_text, out_columns(), "", red_health);
-	str_addf(ret_text,
-		 "from, to: 95 %% interval; for quantiles, widened by the measurement error; for "
-		 "counts, min and max,\n"
-		 "the recorded value.\n"
-		 "Times after a fault are counted from %s.\n",
+	text_add_wrapped(ret_text, out_columns(), "",
+			 "from, to: 95 % interval; for quantiles, widened by the measurement "
+			 "error; for counts, min and max, the recorded value.");
+	str_addf(ret_text, "Times after a fault are counted from %s.\n",
 		 model_from_text(&recording->model));
 	if (integrity.warning)
 		text_add_wrapped(ret_text, out_columns(), "", integrity.warning);
@@ -206,7 +205,7 @@ static int print(const struct request *request, const struct recording *recordin
 	else
 		print_table(recording, gate, strcmp(request->format, "md") == 0, &text);
 	if (!err->code)
-		out_text(text.s, format_is_data(request->format));
+		out_in_format(text.s, request->format);
 	return err->code;
 }
 

@@ -186,8 +186,8 @@ static void print(struct list *list)
 	else if (strcmp(list->format, "md") == 0)
 		table_print_md(table, &text);
 	else
-		table_print_within(table, 2, SIZE_MAX, &text);
-	out_text(text.s, format_is_data(list->format));
+		table_print_within(table, 2, out_table_width(), &text);
+	out_in_format(text.s, list->format);
 }
 
 static int run_list(const struct opt_verb *verb, int argc, char **argv, struct err *err)

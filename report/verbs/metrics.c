@@ -227,7 +227,7 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 	if (to)
 		output_write_text(to, &text, err);
 	else
-		out_text(text.s, true);
+		out_in_format(text.s, "prometheus");
 	recording_close(&recording);
 	return err->code;
 }

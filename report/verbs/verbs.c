@@ -35,7 +35,7 @@ static void add_clusters(const struct summary *summary, bool is_md, struct str *
 	if (is_md)
 		table_print_md(&table, text);
 	else
-		table_print_within(&table, 2, SIZE_MAX, text);
+		table_print_within(&table, 2, out_table_width(), text);
 	str_add(text, "\n");
 }
 
@@ -62,7 +62,7 @@ static void print_summary(const struct summary *summary, const char *format, boo
 	else
 		summary_print(summary, full, &to, err);
 	if (!err->code)
-		out_text(text.s, format_is_data(format));
+		out_in_format(text.s, format);
 }
 
 static int summarize(const char *path, const struct selection *selection, const char *format,
@@ -178,7 +178,7 @@ static int run_compare(const struct opt_verb *verb, int argc, char **argv, struc
 		print_comparison_csv(&report, &text);
 	else
 		compare_print(&report, &to);
-	out_text(text.s, format_is_data(format));
+	out_in_format(text.s, format);
 	compare_report_close(&report);
 	return 0;
 }

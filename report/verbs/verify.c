@@ -165,11 +165,11 @@ static void print_findings(const struct verify *v, const char *recording_path)
 	str_auto struct str text = STR_INIT;
 
 	print(v, &text);
-	out_text(text.s, false);
+	out_text(text.s);
 	if (!holds(v))
 		return;
 	if (v->noted.n)
-		out_text(v->noted.s, false);
+		out_text(v->noted.s);
 	print_proof(v);
 	if (v->n_studies)
 		print_synopsis(recording_path);

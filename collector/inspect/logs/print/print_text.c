@@ -1,6 +1,7 @@
 #include "collector/inspect/logs/print/print_text.h"
 #include "collector/inspect/logs/print/ending.h"
 #include "collector/inspect/logs/problems.h"
+#include "lib/cli/out.h"
 #include "lib/clock.h"
 #include "lib/format/table.h"
 #include "lib/format/text.h"
@@ -142,7 +143,7 @@ static void add_table(const struct past *past, bool is_md, struct str *text)
 	if (is_md)
 		table_print_md(&table, text);
 	else
-		table_print_within(&table, 0, SIZE_MAX, text);
+		table_print_within(&table, 1, out_table_width(), text);
 }
 
 /* ---- sentences ---- */

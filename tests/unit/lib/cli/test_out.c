@@ -10,7 +10,7 @@ static void lines_and_texts(void **state)
 	capture_begin(&c, stdout);
 	out_line("node %s", "n1\nnode n2\033[2J");
 	out_print("%s:\t%s\n", "a", "b\nc\033[2J\rx");
-	out_text("y\r\n\a", false);
+	out_text("y\r\n\a");
 	assert_string_equal(capture_end(&c), "node n1?node n2?[2J\na:\tb\nc?[2J?x\ny\r\n?");
 }
 
@@ -20,7 +20,7 @@ static void a_program_gets_every_byte(void **state)
 
 	(void)state;
 	capture_begin(&c, stdout);
-	out_text("a\033[2J,\xc2\x9b\xff\r\n", true);
+	out_in_format("a\033[2J,\xc2\x9b\xff\r\n", "csv");
 	assert_string_equal(capture_end(&c), "a\033[2J,\xc2\x9b\xff\r\n");
 }
 
