@@ -27,7 +27,7 @@ _rejoin() {
     elif [[ $before == --where && $word == *=* ]]; then # zsh does not part them
         words=$(_rejoin_levels "${word%%=*}" | sed "s|^|${word%%=*}=|")
     elif [[ $before == --metric ]]; then
-        words=$(rejoin help selection | sed -n '/^METRICS: /,/\.$/p' | tr -d ',.' | sed 's/^METRICS: //')
+        words=$(rejoin help selection | sed -n 's/^  \([a-z_]\{1,\}\)  .*/\1/p')
     elif [[ $before == --by ]]; then
         words=$factors
     elif [[ $before == --where ]]; then

@@ -467,7 +467,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		code = check_hosts(&adhoc, &contact, err);
 	else if (!code)
 		code = check_plan(args.v[0], &adhoc, connects, &contact, err);
-	contact_done(&contact);
+	contact_done(&contact, err);
 	vec_done(&adhoc.sets);
 	return code;
 }

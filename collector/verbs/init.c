@@ -455,7 +455,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code)
 		code = write_plan(&args, err);
 	contact_explain(&contact, NULL, err);
-	contact_done(&contact);
+	contact_done(&contact, err);
 	vec_done(&args.adhoc.sets);
 	return code;
 }

@@ -1,10 +1,16 @@
 #include "collector/plan/plan.h"
 #include "collector/verbs/verbs.h"
+#include "lib/cli/out.h"
 
 static const struct opt_verb *const verbs[] = {
 	&verb_init, &verb_run,	&verb_check,	&verb_watch, &verb_heal,
 	&verb_sign, &verb_logs, &verb_forecast, NULL,
 };
+
+static void print_plan_topic(void)
+{
+	out_text(plan_doc);
+}
 
 const struct opt_program collector_program = {
 	.name = "rejoin-collector",
@@ -13,7 +19,7 @@ const struct opt_program collector_program = {
 		   "and the rejoin, again and again.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"plan", plan_doc, "the keys of a plan"},
+	.topic = {"plan", print_plan_topic, "the keys of a plan"},
 	.exit_codes = "0  done\n"
 		      "1  done, but a trial failed, or limits.max_downtime ended the run\n"
 		      "2  the command line or the plan is wrong\n"

@@ -192,7 +192,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	recording.json_progress = strcmp(args.progress, "json") == 0;
 	if (!code)
 		code = run_drill(&args, &recording, err);
-	contact_done(&args.contact);
+	contact_done(&args.contact, err);
 	vec_done(&args.adhoc.sets);
 	return code;
 }

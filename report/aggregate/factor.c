@@ -42,7 +42,7 @@ const char *factor_find(factor_names *known, const char *word, const char *optio
 			return known->v[i];
 	keep_push(known, "size");
 	keep_push(known, NULL);
-	err_unknown(err, "factor", word, known->v, "");
+	err_unknown(err, "factor", word, known->v, "; see 'rejoin help selection'");
 	err_wrap(err, "%s", option);
 	return NULL;
 }

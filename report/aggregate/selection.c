@@ -9,15 +9,27 @@
 #include "schema/sql.h"
 #include <string.h>
 
+const char *selection_metric_called(const char *words)
+{
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (strcasecmp(words, metric_words[m]) == 0 && !str_same(words, metric_names[m]))
+			return metric_names[m];
+	return NULL;
+}
+
 static int choose_metric(struct recording *recording, const char *word, struct err *err)
 {
 	int metric = metric_by_name(word);
+	const char *meant = selection_metric_called(word);
 
 	if (metric == METRIC_MASTERLESS)
 		return err_set(err, ERR_USAGE, "--metric: '%s' is measured per node", word);
+	if (meant)
+		return err_set(err, ERR_USAGE, "--metric: in options, '%s' is called '%s'", word,
+			       meant);
 	if (metric < 0) {
 		err_unknown(err, "metric", word, metric_names,
-			    "; 'rejoin help summary' lists them");
+			    "; 'rejoin help selection' lists them");
 		return err_wrap(err, "--metric");
 	}
 	recording->metrics[metric] = true;

@@ -44,22 +44,9 @@ struct selection {
 /* For the help of a verb that has these options. */
 #define SELECTION_TEXT "For the levels, factors and metrics, run 'rejoin help selection'.\n"
 
-/* What 'rejoin help selection' prints. Completion reads the paragraph about metrics. */
-/* clang-format off */
-#define SELECTION_TOPIC \
-	"Reports select and group trials with --where, --by, --metric and --from.\n" \
-	"\n" \
-	"LEVELS: factor=level, separated by commas; size=3,4 or size=3,size=4 selects trials with either.\n" \
-	"\n" \
-	"FACTORS: size (master-eligible nodes), fault, target, study, cluster, product, version, or\n" \
-	"any other factor of the plan. Default: size, fault and whatever else varies.\n" \
-	"\n" \
-	"METRICS: lasting, reelection, rejoin, redundancy, node_away, agreement, usable,\n" \
-	"detection, spread, dual_master, write_gap, boot, rejoin_all, shutdown, recovery, gaps,\n" \
-	"later_outage, first_alert, search_slow, search_partial, search_failed, check_failed.\n" \
-	"\n" \
-	"INSTANT: fault_issued (default), fault_done, http_refused, process_gone.\n"
-/* clang-format on */
+/* Returns the name in options of the metric that reports call so: "usable" for "Works again". NULL
+ * if there is none, or if words is that name already. */
+const char *selection_metric_called(const char *words);
 
 struct recording {
 	const char *path; /* for the commands that reports propose */

@@ -142,6 +142,16 @@ int archive_write(const char *path, const char *db, struct err *err)
 
 /* ---- the verb ---- */
 
+/* archive_write would report this as a failure to write the archive. */
+static int check_is_recording(const char *path, struct err *err)
+{
+	struct store *store = NULL;
+
+	if (interrupt_open(path, STORE_READ, &store, err) == 0)
+		store_close(store, err);
+	return err->code;
+}
+
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
 	const char *out = NULL;
@@ -156,7 +166,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (r)
 		return r;
 	to = output_path(out, args.v[0], ".tar.gz", err);
-	if (to && archive_write(to, args.v[0], err) == 0)
+	if (to && check_is_recording(args.v[0], err) == 0 && archive_write(to, args.v[0], err) == 0)
 		output_tell(to);
 	return err->code;
 }

@@ -169,6 +169,16 @@ struct request {
 	struct opt_list texts;
 };
 
+static int parse_option(const char *text, struct requirement *ret, struct err *err)
+{
+	const char *words = textf("%.*s", (int)strcspn(text, ".<>="), text);
+	const char *meant = selection_metric_called(words);
+
+	if (meant)
+		return err_set(err, ERR_USAGE, "in options, '%s' is called '%s'", words, meant);
+	return requirement_parse(text, ret, err);
+}
+
 /* Collects the requirements of the command line or, if it has none, of the plans. */
 static int collect(const struct request *request, const struct model *model, gate_requirements *ret,
 		   struct err *err)
@@ -176,16 +186,18 @@ static int collect(const struct request *request, const struct model *model, gat
 	struct requirement r;
 
 	for (size_t i = 0; i < request->texts.n; i++) {
-		if (requirement_parse(request->texts.v[i], &r, err))
+		if (parse_option(request->texts.v[i], &r, err))
 			return err_wrap(err, "--require");
 		keep_push(ret, r);
 	}
 	if (!request->texts.n && gate_planned(model, ret, err))
 		return err_wrap(err, "study.require");
+	/* Any number of trials can decide a maximum, whereas a p95 needs 59. */
 	if (!ret->n)
 		return err_set(err, ERR_USAGE,
 			       "the plan has no study.require; add --require, e.g. --require "
-			       "'lasting.p95<5s'");
+			       "'%s.max<30s'",
+			       metric_names[model_subject(model)]);
 	return 0;
 }
 
@@ -268,7 +280,7 @@ const struct opt_verb verb_gate = {
 	.args = "RECORDING [--require REQUIREMENT]... [--by FACTORS] [--junit FILE]",
 	.summary = "Checks a recording against requirements: passed, failed or undecided.",
 	.text = "REQUIREMENT: METRIC.FIGURE or COUNT, then < <= > >= or =, then a number, e.g. "
-		"lasting.max<30s. FIGURE: min, p25, median, p75, p90, p95, p99 or max, with a "
+		"usable.max<30s. FIGURE: min, p25, median, p75, p90, p95, p99 or max, with a "
 		"unit: ms, s or m. A trial that timed out counts as longer than any limit. COUNT: "
 		"failed (trials that did not recover), censored (those of them that timed out), "
 		"contested, lost_writes, n, incidents, false_changes. The first three can also be "
@@ -281,8 +293,9 @@ const struct opt_verb verb_gate = {
 		"Without --require, the requirements of the plan apply (study.require). Undecided: "
 		"the limit is inside the 95 % interval, or there are too few trials for one. Exit "
 		"code 0 if all pass, 1 if one fails, 6 if none fails but one is undecided; JUnit "
-		"counts undecided as failed.\n",
-	.example = "rejoin gate drill.sqlite --require 'reelection.p95<5s' --by size\n"
+		"counts undecided as failed.\n"
+		"\n" SELECTION_TEXT,
+	.example = "rejoin gate drill.sqlite --require 'usable.max<30s' --by size\n"
 		   "rejoin gate drill.sqlite --require 'failed=0' --require 'contested<=20%'\n",
 	.min_args = 1,
 	.max_args = 1,

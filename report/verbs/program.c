@@ -1,3 +1,6 @@
+#include "lib/cli/out.h"
+#include "lib/format/text.h"
+#include "lib/keep.h"
 #include "report/aggregate/selection.h"
 #include "report/out/interrupt.h"
 #include "report/verbs/verbs.h"
@@ -7,13 +10,40 @@ static const struct opt_verb *const verbs[] = {
 	&verb_archive, &verb_merge,   &verb_export, &verb_metrics,  &verb_list, NULL,
 };
 
+/* Completion takes the metrics from the lines that begin with two spaces and a name. */
+static void print_selection_topic(void)
+{
+	str_auto struct str text = STR_INIT;
+	size_t columns = out_columns();
+
+	text_add_wrapped(
+		&text, columns, "",
+		"Reports select and group trials with --where, --by, --metric and --from.");
+	str_add(&text, "\n");
+	text_add_wrapped(&text, columns, "",
+			 "LEVELS: factor=level, separated by commas; size=3,4 or size=3,size=4 "
+			 "selects trials with either.");
+	str_add(&text, "\n");
+	text_add_wrapped(&text, columns, "",
+			 "FACTORS: size (master-eligible nodes), fault, target, study, cluster, "
+			 "product, version, or any other factor of the plan. Default: size, fault "
+			 "and whatever else varies.");
+	str_add(&text, "\nMETRICS: the name in options, then the name in reports.\n");
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		text_add_wrapped(&text, columns, textf("  %-14s  ", metric_names[m]),
+				 textf("%s: time %s", metric_words[m], metric_meanings[m]));
+	str_add(&text,
+		"\nINSTANT: fault_issued (default), fault_done, http_refused, process_gone.\n");
+	out_text(text.s);
+}
+
 const struct opt_program report_program = {
 	.name = "rejoin-report",
 	.summary = "Turns the recordings of failover drills into reports, figures and data for "
 		   "other tools.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"selection", SELECTION_TOPIC, "levels, factors and metrics"},
+	.topic = {"selection", print_selection_topic, "levels, factors and metrics"},
 	.exit_codes = "0  done\n"
 		      "1  done, but a gate or a verification failed, or documents were rejected\n"
 		      "2  the command line is wrong\n"

@@ -6,6 +6,7 @@
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include "lib/str.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -57,8 +58,47 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
 	return 0;
 }
 
-void contact_done(struct contact *contact)
+/* Replaces key where the error names it, but not a longer key, nor one that is being set. */
+static void replace_key(struct err *err, const char *key, const char *option)
 {
+	const char *at = strstr(err->text, key);
+	mem_auto char *text = NULL;
+
+	if (!at || !strchr(":; ", at[strlen(key)]))
+		return;
+	text = mem_printf("%.*s%s%s", (int)(at - err->text), err->text, option, at + strlen(key));
+	snprintf(err->text, sizeof err->text, "%s", text);
+}
+
+/* Returns NULL if the command line has no credentials. */
+static const char *credential_options(const struct auth *auth)
+{
+	if (auth->user)
+		return auth->password_env ? "--user and --password-env"
+					  : "--user and --password-file";
+	if (auth->api_key_env || auth->api_key_file)
+		return auth->api_key_env ? "--api-key-env" : "--api-key-file";
+	if (auth->bearer_env || auth->bearer_file)
+		return auth->bearer_env ? "--bearer-env" : "--bearer-file";
+	return NULL;
+}
+
+/* The options have become keys of a plan, which the user has never seen. */
+static void name_options(const struct contact *contact, struct err *err)
+{
+	const char *credentials = credential_options(&contact->access.auth);
+
+	if (contact->access.ca_file)
+		replace_key(err, "cluster.tls.ca", "--ca");
+	if (credentials)
+		replace_key(err, "cluster.auth", credentials);
+	else if (str_starts(err->text, "--hosts: "))
+		replace_key(err, "cluster.auth", "--user and --password-env");
+}
+
+void contact_done(struct contact *contact, struct err *err)
+{
+	name_options(contact, err);
 	free(contact->hosts);
 	plan_texts_done(&contact->sets);
 }

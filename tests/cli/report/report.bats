@@ -144,7 +144,7 @@ END
 assert [r["n"] for r in json.load(sys.stdin)["rows"] if r["metric"] == "recovery"] == [6]' < "$tmp/json"
     rejoin-report page "$db" -o "$tmp/page.html" --metric recovery
     grep -q 'Recovery \[s\]' "$tmp/page.html"
-    rejoin-report help selection | tr '\n' ' ' | grep -q 'shutdown, recovery'
+    rejoin-report help selection | grep -q '^  recovery  '
 }
 
 @test "no figures of what no trial measured: no empty tables, but a line" {

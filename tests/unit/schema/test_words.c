@@ -40,7 +40,6 @@ static void metrics_are_explained(void **state)
 	(void)state;
 	look_in("docs/metrics.md", "`", metric_names, N_METRICS);
 	look_in("report/render/summary/summary.schema.json", "\"", metric_names, N_TRIAL_METRICS);
-	look_in("report/aggregate/selection.h", "", metric_names, N_TRIAL_METRICS); /* the help */
 }
 
 static void outcomes_are_explained(void **state)
