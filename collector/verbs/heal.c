@@ -61,10 +61,10 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_heal = {
 	.name = "heal",
 	.args = "RECORDING [--yes] [--done NODE]",
-	.summary = "Undoes whatever an interrupted run left behind.",
+	.summary = "Undoes whatever an interrupted drill left behind.",
 	.text = "Reads from the recording which nodes were stopped or cut off and not brought "
-		"back, and brings them back. It also removes the mark and the indices that a run "
-		"could not. Running it twice does no harm.\n\n"
+		"back, and brings them back. It also removes the mark and the indices that the "
+		"drill could not. Running it twice does no harm.\n\n"
 		"If you have undone a fault yourself, heal sees that. If it cannot, or a node is "
 		"gone for good, record that with --done.\n\n"
 		"This runs commands stored in the recording. Unless your account recorded it on "

@@ -21,7 +21,7 @@ const struct opt_program collector_program = {
 	.verbs = verbs,
 	.topic = {"plan", print_plan_topic, "the keys of a plan"},
 	.exit_codes = "0  done\n"
-		      "1  done, but a trial failed, or limits.max_downtime ended the run\n"
+		      "1  done, but a trial failed, or limits.max_downtime ended the drill\n"
 		      "2  the command line or the plan is wrong\n"
 		      "3  the machine, the cluster or a file cannot be used\n"
 		      "4  interrupted; everything is healed\n"

@@ -160,7 +160,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct opt_args rest = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "db", &recording.db, "FILE",
-			 "record into FILE (default: the study's name with .sqlite)"),
+			 "record into FILE (default: the drill's name with .sqlite)"),
 		OPT_BOOL(0, "resume", &recording.resume,
 			 "continue where the recording stopped, in the same order"),
 		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
@@ -180,7 +180,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_CHOICE(0, "progress", &args.progress, "FORMAT", formats,
 			   "text, or json for one line per phase and trial", OPT_ADVANCED),
 		OPT_TEXT(0, "sign-key", &recording.sign_key, "FILE",
-			 "sign the seal with this Ed25519 key", OPT_ADVANCED),
+			 "sign the hash for the ticket with this Ed25519 key", OPT_ADVANCED),
 		ACCESS_OPTS(&args.contact.access),
 		OPT_END,
 	};
@@ -200,7 +200,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_run = {
 	.name = "run",
 	.args = "PLAN | --hosts URL [--db FILE] [--resume]",
-	.summary = "Runs the drills of a plan and records them.",
+	.summary = "Runs a drill from a plan and records it.",
 	.text = "Stops the elected master, watches the other nodes agree on a new one, then starts "
 		"the old master again and watches it rejoin. Ends with the result. If you "
 		"interrupt it, it "

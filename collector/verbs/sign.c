@@ -249,7 +249,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_NUMBER(0, "resolve", &args.resolve, "N", 1, 1000000,
 			   "mark finding N as resolved; --comment says how"),
 		OPT_TEXT(0, "study", &args.study, "NAME",
-			 "name or uuid of the study, if the file contains several"),
+			 "name or uuid of the drill, if the recording has several"),
 		OPT_TEXT(0, "key", &args.key, "FILE",
 			 "sign the hash for the ticket with this Ed25519 key"),
 		OPT_END,
@@ -267,13 +267,13 @@ const struct opt_verb verb_sign = {
 	.name = "sign",
 	.args = "RECORDING --name NAME [--decision DECISION | --finding TEXT | --resolve N] "
 		"[--comment TEXT]",
-	.summary = "Signs off a recorded study: who vouches for the result, and what they found.",
+	.summary = "Signs off a drill: who vouches for the result, and what they found.",
 	.text = "Records who accepts or rejects the result, when and why, together with the hash "
 		"for the ticket at that moment. Nothing is ever changed or removed.\n"
 		"A finding has an owner and a number; --resolve adds how it was resolved.\n"
-		"--key signs that hash, which 'rejoin verify --key' checks. A study that is "
+		"--key signs that hash, which 'rejoin verify --key' checks. A drill that is "
 		"already signed with another key is refused.\n"
-		"A recording whose seal is broken or missing is refused, with exit code 3.\n",
+		"A recording that was altered, or has no hash yet, is refused with exit code 3.\n",
 	.example = "rejoin sign drill.sqlite --name 'A. Person' --decision accepted\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --comment 'see CHG-17'\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --finding 'm2 boots in 40 s' \\\n"

@@ -37,7 +37,7 @@ struct selection {
 /* clang-format off */
 #define SELECTION_ADVANCED(s) \
 	OPT_TEXT(0, "from", &(s)->from, "INSTANT", "count times from this moment of the fault", OPT_ADVANCED), \
-	OPT_BOOL(0, "pool", &(s)->pool, "combine several drills of the same set-ups", OPT_ADVANCED), \
+	OPT_BOOL(0, "pool", &(s)->pool, "combine several drills of the same plan", OPT_ADVANCED), \
 	OPT_BOOL(0, "include-warmup", &(s)->include_warmup, "count warm-up trials too", OPT_ADVANCED)
 /* clang-format on */
 

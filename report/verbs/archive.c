@@ -180,7 +180,7 @@ const struct opt_verb verb_archive = {
 		"as CSV, the nodes' logs, plans, a manifest, SHA256SUMS for 'sha256sum -c', and a "
 		"README.txt for whoever opens it. The same recording always gives the same bytes, "
 		"so 'rejoin verify FILE.tar.gz' can make every file again and compare. A recording "
-		"whose seal is broken or missing is refused, with exit code 3.\n",
+		"that was altered, or has no hash yet, is refused with exit code 3.\n",
 	.example = "rejoin archive drill.sqlite -o drill.tar.gz\n",
 	.min_args = 1,
 	.max_args = 1,

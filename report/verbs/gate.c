@@ -254,7 +254,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct request request = {.format = "table", .selection.skips_log_check = true};
 	const struct opt opts[] = {
 		OPT_TEXTS(0, "require", &request.texts, "REQUIREMENT",
-			  "what every set-up must meet"),
+			  "what every group of trials must meet"),
 		SELECTION_GROUPS(&request.selection),
 		SELECTION_COUNT(&request.selection),
 		OPT_TEXT(0, "junit", &request.junit, "FILE",

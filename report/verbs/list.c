@@ -236,9 +236,10 @@ const struct opt_verb verb_list = {
 	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
 	.summary = "Lists the drills of recordings, the oldest first.",
 	.text = "Each line has the start, the cluster, the longest time until it worked again, and "
-		"what came of it. If that time was not recorded, it shows the time without a "
-		"lasting master. A recording that cannot be read is named, and the others "
-		"are listed all the same.\n",
+		"what came of it. If that time was not recorded, it shows the metric 'lasting'. A "
+		"recording that cannot be read is named, and the others "
+		"are listed all the same.\n"
+		"\n" SELECTION_TEXT,
 	.example = "rejoin list drills/*.sqlite --since 90d\n"
 		   "rejoin list drills/*.sqlite --clusters\n"
 		   "rejoin list drill.sqlite --trials --format csv\n",

@@ -235,14 +235,15 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_merge = {
 	.name = "merge",
 	.args = "OUT RECORDING...",
-	.summary = "Combines the studies of several recordings in one file.",
+	.summary = "Combines the drills of several recordings in one file.",
 	.text = "OUT must not exist yet, and appears once it is complete; the recordings stay "
-		"unchanged. Seals, signatures and sign-offs stay valid in OUT. If several files "
-		"contain the same study, the most complete copy is taken, provided that its seal "
-		"is intact. If two copies differ, or each has something that the other lacks, "
+		"unchanged. Hashes for the ticket, signatures and sign-offs stay valid in OUT. If "
+		"several files "
+		"contain the same drill, the most complete copy is taken, provided that it is "
+		"unaltered. If two copies differ, or each has something that the other lacks, "
 		"nothing is merged. The signature of a shorter copy is left out, and a message "
-		"says so. A recording whose seal is broken or missing is refused, with exit code "
-		"3.\n",
+		"says so. A recording that was altered, or has no hash yet, is refused with exit "
+		"code 3.\n",
 	.example = "rejoin merge all.sqlite monday.sqlite tuesday.sqlite\n"
 		   "rejoin summary all.sqlite --by study,size\n",
 	.min_args = 2,

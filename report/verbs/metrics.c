@@ -253,10 +253,10 @@ const struct opt_verb verb_metrics = {
 	.args = "RECORDING [-o FILE.prom]",
 	.summary = "Writes the main figures of a recording for Prometheus.",
 	.text = "The file is for the textfile collector of node_exporter, and appears once it is "
-		"complete. It has the times until the cluster works again and until there is a "
-		"lasting master (worst, median from 6 trials on, p95 from 20 on), trials by "
-		"outcome, study.require, and when the last trial "
-		"began.\n",
+		"complete. It has the metrics 'usable' and 'lasting' (worst, median from 6 trials "
+		"on, p95 from 20 on), trials by "
+		"outcome, study.require, and when the last trial began.\n"
+		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,
 	.max_args = 1,

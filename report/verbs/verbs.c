@@ -122,7 +122,7 @@ const struct opt_verb verb_summary = {
 	.name = "summary",
 	.args = "RECORDING [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
 	.summary = "Prints the result of a drill: did it work, and how long was there no master?",
-	.text = "Begins with the headline, the verdict and a table of the set-ups; --full adds the "
+	.text = "Begins with the headline, the verdict and a table of the times; --full adds the "
 		"findings and figures behind them.\n"
 		"\n"
 		"Warm-ups and aborted trials are not counted. A trial that timed out took longer "
@@ -186,15 +186,16 @@ static int run_compare(const struct opt_verb *verb, int argc, char **argv, struc
 const struct opt_verb verb_compare = {
 	.name = "compare",
 	.args = "RECORDING [RECORDING] [--by FACTOR] [--metric METRICS] [--where LEVELS]",
-	.summary = "Shows whether set-ups differ, by how much, and how many trials it would take "
-		   "to tell.",
+	.summary = "Shows whether the times differ, by how much, and how many trials it takes to "
+		   "tell.",
 	.text = "Compares the levels of FACTOR (default: size) with everything else the same, or "
 		"two recordings, whose other differences are listed first. With --since, one "
 		"recording: before and after. METRICS: by default reelection, usable and rejoin, "
 		"in csv and json everything that was measured.\n"
 		"\n"
-		"Set-ups that share a cluster are compared trial by trial, others turn by turn; a "
-		"test needs 6 of each. Each metric is tested by itself: if nothing differs in it, "
+		"A test needs 6 independent trials on each side. If the sides have different "
+		"clusters, consecutive trials count as one. Each metric is tested by itself: if "
+		"nothing differs in it, "
 		"at most 5 % of the reports show a difference.\n\n" SELECTION_TEXT,
 	.example = "rejoin compare drill.sqlite\n"
 		   "rejoin compare drill.sqlite --by fault --where size=3,5\n"

@@ -286,7 +286,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	unsigned char public_key[SIGN_PUBLIC_SIZE];
 	const struct opt opts[] = {
 		OPT_TEXT(0, "key", &key, "FILE",
-			 "every study must be signed with this Ed25519 public key"),
+			 "every drill must be signed with this Ed25519 public key"),
 		OPT_TEXTS(0, "head", &heads, "HEX",
 			  "the hash for the ticket, as it was noted; may be repeated"),
 		OPT_END,
@@ -313,30 +313,26 @@ const struct opt_verb verb_verify = {
 	.args = "RECORDING|FILE.tar.gz [--key FILE] [--head HEX]...",
 	.summary = "Checks that a recording is complete and unchanged, and that its figures are "
 		   "right.",
-	.text = "Checks the file and its schema, the counts of polls and writes, and the seal, and "
-		"recalculates\n"
-		"every change of master and every metric from the raw samples. Names the first "
-		"trial that\n"
-		"differs, and how. Exit code 0: everything holds, 1: something does not.\n"
-		"A failed drill can hold, too: the lines 'result' and 'decision' say how it went.\n"
-		"For an archive, it also checks SHA256SUMS, makes every other file again from the "
-		"recording\n"
-		"(which takes as long as archive does) and compares them. It names the files that "
-		"only another\n"
-		"version can make. Unless that is an earlier release, the exit code is then 1.\n"
+	.text = "Checks the file and its schema, the counts of polls and writes, and the hash, and "
+		"recalculates every change of master and every metric from the raw samples. Names "
+		"the first trial that differs, and how. Exit code 0: everything holds, 1: "
+		"something does not. A failed drill can hold, too: the lines 'result' and "
+		"'decision' say how it went.\n"
 		"\n"
-		"Whoever can write the file can also seal it again. To rule that out, note the "
-		"hash for the ticket\n"
-		"when the drill is done, or sign it (rejoin run --sign-key). Hash and key cover "
-		"every row of their\n"
-		"study except its sign-offs: for these, also note the hash printed after the last "
-		"one, and pass it\n"
-		"to --head. The last lines say what was proved, and what was not.\n"
-		"If the study has gone on since you noted a hash, verify says that it is genuine, "
-		"what it covers,\n"
-		"and what came later. The exit code is then 1, unless the run's hash is followed "
-		"only "
-		"by sign-offs.\n",
+		"For an archive, it also checks SHA256SUMS, makes every other file again from the "
+		"recording (which takes as long as archive does) and compares them. It names the "
+		"files that only another version can make. Unless that is an earlier release, the "
+		"exit code is then 1.\n"
+		"\n"
+		"Whoever can write the file can also compute a new hash. To rule that out, note "
+		"the hash for the ticket when the drill is done, or sign it with 'rejoin run "
+		"--sign-key'. Hash and key cover every row of their drill except its sign-offs: "
+		"for these, also note the hash printed after the last one, and pass it to --head. "
+		"The last lines say what was proved, and what was not.\n"
+		"\n"
+		"If the drill has gone on since you noted a hash, verify says that it is genuine, "
+		"what it covers, and what came later. The exit code is then 1, unless the drill's "
+		"hash is followed only by sign-offs.\n",
 	.example = "rejoin verify drill.sqlite\n"
 		   "rejoin verify drill.sqlite --key seal.pub\n",
 	.min_args = 1,

@@ -24,3 +24,15 @@ helps() {
     run rejoin-collector --version
     [ "$output" = "rejoin-collector $(cat "$BATS_TEST_DIRNAME/../../../VERSION")" ]
 }
+
+@test "help needs no second word for a drill or its hash, and none of the method" {
+    for verb in '' $(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p'); do
+        rejoin help ${verb:+"$verb"}
+    done > "$BATS_TEST_TMPDIR/help"
+    grep -q 'hash for the ticket' "$BATS_TEST_TMPDIR/help"
+    # Options, keys, factors and files keep their names.
+    sed -E 's/--head|--study|--by study|study\.require|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
+    run grep -iwE 'study|studies|sitting|session|seals?|head|link|turns?|rounds?|set-ups?|lasting master' "$BATS_TEST_TMPDIR/words"
+    echo "$output"
+    [ "$status" -eq 1 ]
+}
