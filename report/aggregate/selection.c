@@ -25,8 +25,8 @@ static int choose_metric(struct recording *recording, const char *word, struct e
 	if (metric == METRIC_MASTERLESS)
 		return err_set(err, ERR_USAGE, "--metric: '%s' is measured per node", word);
 	if (meant)
-		return err_set(err, ERR_USAGE, "--metric: in options, '%s' is called '%s'", word,
-			       meant);
+		return err_set(err, ERR_USAGE, "--metric: unknown metric '%s'; did you mean '%s'?",
+			       word, meant);
 	if (metric < 0) {
 		err_unknown(err, "metric", word, metric_names,
 			    "; 'rejoin help selection' lists them");

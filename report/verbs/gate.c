@@ -175,7 +175,8 @@ static int parse_option(const char *text, struct requirement *ret, struct err *e
 	const char *meant = selection_metric_called(words);
 
 	if (meant)
-		return err_set(err, ERR_USAGE, "in options, '%s' is called '%s'", words, meant);
+		return err_set(err, ERR_USAGE, "unknown metric '%s'; did you mean '%s'?", words,
+			       meant);
 	return requirement_parse(text, ret, err);
 }
 

@@ -25,8 +25,9 @@ load ../common/files_common.bash
 }
 
 @test "the name of a time in reports leads to its name in options" {
-    refused 2 "--metric: in options, 'works again' is called 'usable'" rejoin summary "$recorded" --metric 'works again'
-    refused 2 "--require: in options, 'Works again' is called 'usable'" \
+    refused 2 "--metric: unknown metric 'works again'; did you mean 'usable'?" \
+        rejoin summary "$recorded" --metric 'works again'
+    refused 2 "--require: unknown metric 'Works again'; did you mean 'usable'?" \
         rejoin gate "$recorded" --require 'Works again.max<5s'
     rejoin help selection | grep -E '^  usable +works again: time from the fault until'
 }
