@@ -75,10 +75,10 @@ static const char *time_sentence(const struct answer *answer)
 	if (pair)
 		return compare_headline(answer->of.v, subject, pair);
 	if (has_too_many_set_ups(answer))
-		return textf("There are too many set-ups to compare in pairs; choose up to %d with "
+		return textf("There are too many rows to compare in pairs; choose up to %d with "
 			     "--where.",
 			     COMPARE_MAX_GROUPS);
-	return textf("No two set-ups have a time for \"%s\" to compare.", metric_words[subject]);
+	return textf("No two rows have a time for \"%s\" to compare.", metric_words[subject]);
 }
 
 const char *answer_advice(const struct answer *answer)
@@ -90,18 +90,18 @@ const char *answer_advice(const struct answer *answer)
 	return textf("%s %s", losses_sentence(answer), time_sentence(answer));
 }
 
-/* "A comparison needs 6 turns of each set-up, not 2; that takes 12 trials of each." */
+/* "A comparison needs 6 independent trials on each side, not 2; that takes 12 trials each." */
 static const char *too_few_note(const struct answer *answer, const struct compare_pair *pair)
 {
 	size_t n_trials = answer_trials_for_test(answer);
 	const char *needs =
-		textf("A comparison needs %d %ss of each set-up, not %zu", COMPARE_UNITS_NEEDED,
-		      compare_unit_names[pair->unit], compare_n_units(pair));
+		textf("A comparison needs %d %s on each side, not %zu", COMPARE_UNITS_NEEDED,
+		      compare_counted_name(pair), compare_n_units(pair));
 
 	if (pair->unit != COMPARE_TURN)
 		return textf("%s.", needs);
-	return textf("%s%s. A turn is the trials that one set-up runs in a row.", needs,
-		     n_trials ? textf("; that takes %zu trials of each", n_trials) : "");
+	return textf("%s%s. Consecutive trials are alike, so they count as one.", needs,
+		     n_trials ? textf("; that takes %zu trials each", n_trials) : "");
 }
 
 const char *answer_method(const struct answer *answer)
@@ -109,12 +109,11 @@ const char *answer_method(const struct answer *answer)
 	static const char *const reasons[] = {
 		[COMPARE_TRIAL] = "which ran in a random order",
 		[COMPARE_ROUND] = "each with the sum of its times",
-		[COMPARE_TURN] = "because trials in a row are alike",
+		[COMPARE_TURN] = "because consecutive trials are alike and count as one",
 		[COMPARE_DRILL] = "each with its median, because trials of one drill are alike",
 	};
 	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
-	const char *unit;
 
 	vec_for (row, &answer->rows) {
 		const struct compare_pair *pair = row->pairs[ANSWER_SUBJECT];
@@ -129,9 +128,8 @@ const char *answer_method(const struct answer *answer)
 		return NULL;
 	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
 		return too_few_note(answer, fewest);
-	unit = compare_unit_names[fewest->unit];
-	return textf("The tests count %s%zu %ss of each set-up, %s. Each time is tested by itself, "
+	return textf("The tests count %s%zu %s on each side, %s. Each time is tested by itself, "
 		     "at 5 %%.",
-		     all_alike ? "" : "at least ", compare_n_units(fewest), unit,
-		     reasons[fewest->unit]);
+		     all_alike ? "" : "at least ", compare_n_units(fewest),
+		     compare_counted_name(fewest), reasons[fewest->unit]);
 }

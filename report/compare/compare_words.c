@@ -137,6 +137,12 @@ const char *compare_value_name(const struct compare_pair *pair)
 	return compare_unit_names[pair->is_over_rounds ? COMPARE_ROUND : COMPARE_TRIAL];
 }
 
+const char *compare_counted_name(const struct compare_pair *pair)
+{
+	return textf("%s%ss", pair->unit == COMPARE_TURN ? "independent " : "",
+		     compare_value_name(pair));
+}
+
 /* "0.23 s longer with 5 than with 3", of a pair that has a longer group. */
 static const char *longer_text(const struct comparisons *c, const struct compare_pair *pair)
 {
@@ -287,7 +293,7 @@ const char *compare_headline(const struct comparisons *c, enum metric metric,
 	const char *with = textf("%s%s", compare_name(c, pair->b),
 				 compare_is_of_sizes(c) ? "" : compare_noun(c));
 	const char *than = compare_name(c, pair->a), *in = stratum_of(c, pair);
-	const char *unit = compare_unit_names[pair->unit];
+	const char *counted = compare_counted_name(pair);
 	int longer = compare_longer(pair);
 
 	if (longer)
@@ -301,11 +307,12 @@ const char *compare_headline(const struct comparisons *c, enum metric metric,
 			     "longer%s.",
 			     with, than, in);
 	if (pair->apart)
-		return textf("With %s, %s %s %s than with %s in every trial%s, but the %ss are too "
-			     "few to rule out chance.",
-			     with, who, does, pair->apart > 0 ? "later" : "sooner", than, in, unit);
+		return textf("With %s, %s %s %s than with %s in every trial%s, but there are too "
+			     "few %s to rule out chance.",
+			     with, who, does, pair->apart > 0 ? "later" : "sooner", than, in,
+			     counted);
 	if (pair->verdict == COMPARE_TOO_FEW)
-		return textf("There are too few %ss to say which is faster.", unit);
+		return textf("There are too few %s to say which is faster.", counted);
 	return textf("The time until %s %s shows no significant difference between %s and %s%s.",
 		     who, does, than, with, in);
 }
@@ -383,7 +390,7 @@ const char *compare_time_sentence(const struct answer_choice *choice)
 			     stratum_of(choice->of, pair),
 			     apart_text(choice->of, choice->metric, pair));
 	if (pair->verdict == COMPARE_TOO_FEW)
-		return textf("There are too few %ss to compare %s.", compare_unit_names[pair->unit],
+		return textf("There are too few %s to compare %s.", compare_counted_name(pair),
 			     levels_text(choice));
 	return textf("%s: no significant difference between %s%s.", title, levels_text(choice),
 		     possible_text(choice));
@@ -391,8 +398,8 @@ const char *compare_time_sentence(const struct answer_choice *choice)
 
 const char *compare_apart_doubt(const struct compare_pair *pair)
 {
-	return textf("These trials do not overlap, but the %ss are too few to rule out chance.",
-		     compare_unit_names[pair->unit]);
+	return textf("These trials do not overlap, but there are too few %s to rule out chance.",
+		     compare_counted_name(pair));
 }
 
 /* ---- all pairs together ---- */

@@ -19,6 +19,8 @@ const char *compare_apart_doubt(const struct compare_pair *pair);
 /* What pair->values and the shift are of: "trial", "round" or "drill". A turn has no value of its
  * own. */
 const char *compare_value_name(const struct compare_pair *pair);
+/* What the test counts, for readers who do not know what a turn is: "independent trials". */
+const char *compare_counted_name(const struct compare_pair *pair);
 /* For a cell beside b: "longer", "shorter", "differs", "not significant", "longer in every trial",
  * "shorter in every trial", "too few turns". */
 const char *compare_verdict_word(const struct compare_pair *pair);

@@ -32,7 +32,7 @@ static void propose_more_trials(struct finding_writer *w)
 		return;
 	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW),
 		       "Next, drill again %s:",
-		       w->grouping->groups.n > 1 ? "to compare the set-ups" : "for a median");
+		       w->grouping->groups.n > 1 ? "for a comparison" : "for a median");
 }
 
 /* Then the slowest trials would not show why the drill has failed. */
@@ -83,11 +83,11 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "drill.");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
-			       "Next, drill again to compare the set-ups:");
+			       "Next, drill again for a comparison:");
 	else if (answer_lacks_turns(&w->to->answer))
 		writer_propose(
 			w, FINDING_NEXT, NULL,
-			"Next: to compare the set-ups, let them take turns in a new drill with "
+			"Next: for a comparison, let the trials alternate in a new drill with "
 			"order.interleave: true.");
 	else if (o->fewest < STATS_FEW && !model_is_watched(w->model))
 		propose_more_trials(w);

@@ -301,7 +301,7 @@ static void add_table(const struct layout *layout, struct section *to)
 	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
 	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++, n += N_COLUMNS_OF_TIME)
 		add_time_heads(layout, layout->answer->metrics[time], columns + n);
-	table = section_table(to, "The times of each set-up", columns, n);
+	table = section_table(to, "The times of the trials", columns, n);
 	vec_for (row, &layout->rows)
 		add_row(table, layout, row);
 }
@@ -327,7 +327,7 @@ static const char *few_trials_note(const struct layout *layout)
 			"The median of only %s can be far from the true one, and a p95 needs %zu.",
 			phrase_count(fewest, "trial", "trials"), needs);
 	return needs ? textf("A p95 needs %zu trials%s.", needs,
-			     layout->rows.n > 1 ? " of each set-up" : "")
+			     layout->rows.n > 1 ? " in each row" : "")
 		     : NULL;
 }
 

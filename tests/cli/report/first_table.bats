@@ -48,8 +48,8 @@ assert visible(book) == visible(many) and len(visible(book)) <= 10, visible(book
 assert sheet_heads.count("median") == 3 and sheet_heads.count("worst") == 3 and "p95" not in sheet_heads, sheet_heads
 for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
     assert [len(figures(row)) for row in rows] == [6, 6, 6], rows
-assert headline.endswith("There are too few turns to say which is faster.") and "interval" not in text, text
-assert "A comparison needs 6 turns of each set-up, not 1; that takes 18 trials of each." in " ".join(text.split())
+assert headline.endswith("There are too few independent trials to say which is faster.") and "interval" not in text, text
+assert "A comparison needs 6 independent trials on each side, not 1; that takes 18 trials each." in " ".join(text.split())
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 assert "a p95 needs 20" in " ".join(text.split()).lower()
 END
@@ -165,4 +165,20 @@ END
     rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" -q -o "$tmp/a.xlsx"
     unzip -p "$tmp/a.xlsx" xl/worksheets/sheet1.xml | grep -qF 't_compared=3'
     python tests/cli/report/recalculate.py "$tmp/a.xlsx" "$tmp"
+}
+
+@test "the first sheet needs no word of the method, with few trials or with many" {
+    xz -dc data/studies/three-four-five/recordings/resized.sqlite.xz > "$tmp/many.sqlite"
+    for recording in data/recorded/demo.sqlite "$tmp/many.sqlite"; do
+        rejoin workbook "$recording" -o "$tmp/first.xlsx"
+        /usr/bin/python3 -W ignore - "$tmp/first.xlsx" << 'END'
+import re, sys, openpyxl
+sheet = openpyxl.load_workbook(sys.argv[1], data_only=True).worksheets[0]
+rows = [row for i, row in enumerate(sheet.iter_rows(values_only=True), 1) if not sheet.row_dimensions[i].hidden]
+# Programs find the table by its first head.
+text = " ".join(cell for row in rows for cell in row if isinstance(cell, str) and cell != "set-ups")
+assert "independent trials" in text, text
+assert not re.findall(r"(?i)\b(turns?|rounds?|set-ups?|lasting master|sitting|session|seal)\b", text), text
+END
+    done
 }

@@ -22,7 +22,7 @@ setup() {
 
     timeout 60 rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
     grep -F 'across all 200 set-ups' "$tmp/out"
-    grep -F 'There are too many set-ups to compare in pairs; choose up to 20 with --where.' "$tmp/out"
+    grep -F 'There are too many rows to compare in pairs; choose up to 20 with --where.' "$tmp/out"
 
     timeout 60 rejoin-report page "$many" -o "$tmp/many.html"
     grep -qF 'Only the first 12 of 25 set-ups have charts' "$tmp/many.html"

@@ -96,7 +96,7 @@ import openpyxl, sys
 book = openpyxl.load_workbook(sys.argv[1])
 words = [r[4] for r in book["Differences"].iter_rows(values_only=True) if " against " in str(r[0])]
 assert not words, words
-assert any("to compare the set-ups" in str(r[0]) for r in book["Summary"].iter_rows(values_only=True)), "nothing says why"
+assert any("for a comparison" in str(r[0]) for r in book["Summary"].iter_rows(values_only=True)), "nothing says why"
 PY
 }
 

@@ -80,9 +80,10 @@ static void no_difference_has_a_limit(void **state)
 			    "5 master-eligible nodes survive two losses at once, 3 only one. The "
 			    "time until a lasting master takes over shows no significant "
 			    "difference between 3 and 5.");
-	assert_string_equal(answer_method(&answer),
-			    "The tests count 10 turns of each set-up, because trials in a row are "
-			    "alike. Each time is tested by itself, at 5 %.");
+	assert_string_equal(
+		answer_method(&answer),
+		"The tests count 10 independent trials on each side, because consecutive trials "
+		"are alike and count as one. Each time is tested by itself, at 5 %.");
 }
 
 static void a_difference_is_shown(void **state)
