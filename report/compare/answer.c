@@ -314,11 +314,9 @@ const struct compare_pair *answer_main_pair(const struct answer *answer)
 }
 
 /* Of pairs that differ, those with the baseline come first, because the first table has them. */
-static int priority_of(const struct comparison *comparison, const struct compare_pair *pair)
+static bool is_preferred(const struct comparison *comparison, const struct compare_pair *pair)
 {
-	bool has_baseline = pair->a == comparison->groups.v[0].place;
-
-	return 2 * (int)rank_of(pair) + (rank_of(pair) >= RANK_APART && has_baseline);
+	return rank_of(pair) >= RANK_APART && pair->a == comparison->groups.v[0].place;
 }
 
 static void put_greatest_first(struct answer_choice *choice)
@@ -337,21 +335,26 @@ static void put_greatest_first(struct answer_choice *choice)
 struct answer_choice answer_choose(const struct comparisons *of, enum metric metric)
 {
 	struct answer_choice choice = {.of = of, .metric = metric};
-	int best = 2 * RANK_TOO_FEW;
+	enum rank best = RANK_TOO_FEW;
+	bool has_preferred = false;
 
 	vec_for (comparison, &of->all)
 		vec_for (pair, &comparison->pairs) {
-			int priority = priority_of(comparison, pair);
+			enum rank rank = rank_of(pair);
+			bool preferred = is_preferred(comparison, pair);
 
-			if (comparison->metric != metric || priority < best)
+			if (comparison->metric != metric || rank < best)
 				continue;
-			if (priority > best)
+			if (rank == best && has_preferred && !preferred)
+				continue;
+			if (rank > best || preferred != has_preferred)
 				choice.pairs.n = 0;
-			best = priority;
+			best = rank;
+			has_preferred = preferred;
 			keep_push(&choice.pairs, pair);
 		}
 	choice.n_named = choice.pairs.n;
-	if (choice.pairs.n > (best / 2 == RANK_SHOWN ? MAX_NAMED : 1)) {
+	if (choice.pairs.n > (best == RANK_SHOWN ? MAX_NAMED : 1)) {
 		put_greatest_first(&choice);
 		choice.n_named = 1;
 	}

@@ -79,7 +79,7 @@ struct answer_choice {
 	/* The pairs that tell most, all alike: a difference is shown; or else their trials do not
 	 * overlap; or else none is shown; or else they have too few units. Empty: none of that. */
 	VEC(const struct compare_pair *) pairs;
-	size_t n_named; /* So many of the first fit into a sentence. */
+	size_t n_named; /* The sentence names only the first n_named pairs. */
 };
 
 struct answer_choice answer_choose(const struct comparisons *of, enum metric metric);

@@ -491,6 +491,7 @@ void compare_pair_estimate(const struct comparisons *c, const struct comparison 
 	pair->shift_s = pair->values.shift_s;
 	if (!is_decided || pair->test == COMPARE_LOG_RANK)
 		return;
+	/* The level is known only after all pairs were tested, and their samples are not kept. */
 	compare_layout_init(&layout, c->model, &groups[pair->a], &groups[pair->b],
 			    comparison->metric);
 	shift = shift_of_layout(&layout, pair);

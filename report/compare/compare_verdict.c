@@ -90,7 +90,8 @@ static enum compare_verdict verdict_of_pair(const struct compare_pair *pair)
 		return COMPARE_TOO_FEW;
 	if (pair->p_holm < COMPARE_ALPHA)
 		return COMPARE_SHOWN;
-	/* Among so many pairs, even trials that do not overlap would show nothing. */
+	/* The level is shared by all pairs, and may be below the least p that these trials can
+	 * give. */
 	if (pair->unit != COMPARE_TURN && compare_least_p(pair->n_a, pair->n_b) >= pair->level)
 		return COMPARE_TOO_FEW;
 	return COMPARE_NOT_SHOWN;
@@ -126,7 +127,7 @@ static size_t units_needed(const struct compare_pair *pair, size_t n_pairs)
 	} else {
 		n = stats_trials_needed(pair->values.superiority, alpha, COMPARE_POWER);
 	}
-	/* If so many units have shown nothing, the estimate is wrong. */
+	/* The pair already has n units and shows no difference, so the estimate is too low. */
 	if (pair->verdict == COMPARE_NOT_SHOWN && n <= compare_n_units(pair))
 		return 0;
 	return n && n < fewest ? fewest : n;

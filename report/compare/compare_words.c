@@ -7,9 +7,9 @@
 enum { MAX_LEVELS = 5 }; /* that a sentence names */
 
 /* " (kill)", if other factors vary too. */
-static const char *stratum_of(const struct comparisons *c, const struct compare_pair *pair)
+static const char *stratum_suffix(const struct comparisons *c, size_t place)
 {
-	const char *stratum = compare_stratum_of(c, pair->a);
+	const char *stratum = compare_stratum_of(c, place);
 
 	return *stratum ? textf(" (%s)", stratum) : "";
 }
@@ -22,10 +22,8 @@ static const char *time_title(enum metric metric, bool is_over_rounds)
 /* "Re-election (stop)", "Lasting master over a round" */
 static const char *title_of(const struct comparisons *c, const struct comparison *comparison)
 {
-	const char *stratum = compare_stratum(c, comparison);
-	const char *title = time_title(comparison->metric, comparison->is_over_rounds);
-
-	return *stratum ? textf("%s (%s)", title, stratum) : title;
+	return textf("%s%s", time_title(comparison->metric, comparison->is_over_rounds),
+		     stratum_suffix(c, comparison->groups.v[0].place));
 }
 
 static bool is_crossing(const struct compare_pair *pair)
@@ -292,7 +290,7 @@ const char *compare_headline(const struct comparisons *c, enum metric metric,
 	/* Of sizes, the sentence before it has the noun. */
 	const char *with = textf("%s%s", compare_name(c, pair->b),
 				 compare_is_of_sizes(c) ? "" : compare_noun(c));
-	const char *than = compare_name(c, pair->a), *in = stratum_of(c, pair);
+	const char *than = compare_name(c, pair->a), *in = stratum_suffix(c, pair->a);
 	const char *counted = compare_counted_name(pair);
 	int longer = compare_longer(pair);
 
@@ -371,7 +369,7 @@ static const char *differences_text(const struct answer_choice *choice)
 		else
 			str_addf(&text, "%s and %s%s differ, but neither is consistently longer",
 				 compare_name(c, pair->a), compare_name(c, pair->b), noun);
-		str_add(&text, stratum_of(c, pair));
+		str_add(&text, stratum_suffix(c, pair->a));
 	}
 	if (n_more)
 		str_addf(&text, "; %zu more pairs differ", n_more);
@@ -387,7 +385,7 @@ const char *compare_time_sentence(const struct answer_choice *choice)
 		return textf("%s: %s.", title, differences_text(choice));
 	if (pair->apart)
 		return textf("%s%s: %s.", metric_titles[choice->metric],
-			     stratum_of(choice->of, pair),
+			     stratum_suffix(choice->of, pair->a),
 			     apart_text(choice->of, choice->metric, pair));
 	if (pair->verdict == COMPARE_TOO_FEW)
 		return textf("There are too few %s to compare %s.", compare_counted_name(pair),

@@ -4,7 +4,8 @@
 #include "lib/str.h"
 #include <string.h>
 
-#define IN_TEXT (FORM_KEY_IN_TEXT | FORM_COMMAND) /* A file that is a template is no YAML. */
+/* A file inside the file may be a template, which cannot be parsed as YAML. */
+#define IN_TEXT (FORM_KEY_IN_TEXT | FORM_COMMAND)
 #define IN_COMMAND (FORM_COMMAND | FORM_ASSIGNMENT)
 #define IN_MAP (FORM_KEY | FORM_KEY_IN_TEXT)
 
