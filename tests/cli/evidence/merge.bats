@@ -197,7 +197,7 @@ END
     rejoin-report summary all.sqlite --pool --full > full.txt
     grep '2 drills are counted together\.$' full.txt
     # the turns of both drills count together
-    grep -F 'The tests count 60 independent trials on each side' full.txt
+    tr '\n' ' ' < full.txt | grep -F 'The tests count 60 independent trials on each side'
     # their defaults have changed
     sqlite3 all.sqlite "UPDATE session SET kernel = 'Linux 7' WHERE study_id = 2;
         UPDATE study SET plan_json = json_set(plan_json, '$.poll.fast', iif(study_id = 1, '5ms', '20ms'),
