@@ -27,27 +27,26 @@ static const struct snapshot *view_before(const sample_rows *samples, int node, 
 	return NULL;
 }
 
-/* The same for its first poll that was sent after us. */
-static const struct snapshot *view_after(const sample_rows *samples, int node, int64_t us)
-{
-	for (size_t i = find_sample(samples, us); i < samples->n; i++) {
-		const struct sample_row *sample = &samples->v[i];
-
-		if (sample->node == node && sample->done_us - sample->took_us >= us)
-			return sample->view;
-	}
-	return NULL;
-}
-
+/* Looks at the node's views from the last before this poll to the first after it. A slow poll
+ * overlaps with several. */
 static bool had_master(const sample_rows *samples, const struct health_row *poll)
 {
-	const struct snapshot *before =
-		view_before(samples, poll->node, poll->done_us - poll->took_us);
-	const struct snapshot *after = view_after(samples, poll->node, poll->done_us);
+	int64_t sent_us = poll->done_us - poll->took_us;
+	const struct snapshot *before = view_before(samples, poll->node, sent_us);
 
-	if (!before || !after)
+	if (!before || !before->master_id)
 		return false;
-	return before->master_id && after->master_id && before->term == after->term;
+	for (size_t i = find_sample(samples, sent_us); i < samples->n; i++) {
+		const struct sample_row *sample = &samples->v[i];
+
+		if (sample->node != poll->node)
+			continue;
+		if (!sample->view || !sample->view->master_id || sample->view->term != before->term)
+			return false;
+		if (sample->done_us - sample->took_us >= poll->done_us)
+			return true;
+	}
+	return false;
 }
 
 /* last has what each node has said last. */

@@ -2,9 +2,9 @@
  * had a master. Pure.
  *
  * A node without a master always reports red. So a poll of its health only counts if the node named
- * the same master, in the same term, just before and just after. A node can also lose its master
- * and find it again between two polls. So if other nodes answer, one of them must report red too.
- */
+ * the same master, in the same term, from just before it until just after. A node can also lose
+ * its master and find it again between two polls. So if other nodes answer, one of them must report
+ * red too. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
 

@@ -67,6 +67,25 @@ static void red_without_a_master_does_not_count(void **unused)
 	assert_int_equal(red_us_of("1r1r", false), 0);
 }
 
+static void a_view_during_a_slow_poll_counts_too(void **unused)
+{
+	static const struct snapshot with = {.master_id = "a"}, without = {0};
+	const bool victims[] = {false};
+
+	for (int has_master = 0; has_master <= 1; has_master++) {
+		struct sample_row views[] = {
+			{.done_us = 100, .view = &with},
+			{.done_us = 250, .view = has_master ? &with : &without},
+			{.done_us = 400, .view = &with},
+			{.done_us = 600, .view = &with}};
+		struct health_row reds[] = {{300, 100, 0, HEALTH_RED}, {500, 10, 0, HEALTH_RED}};
+
+		assert_int_equal(red_health_us(&(sample_rows){.v = views, .n = 4},
+					       &(health_rows){.v = reds, .n = 2}, victims),
+				 has_master ? 190 : 0);
+	}
+}
+
 static void a_victim_is_not_believed(void **unused)
 {
 	assert_int_equal(red_us_of("1r1r1", false), 190);
@@ -78,6 +97,7 @@ int main(void)
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(red_lasts_from_the_first_answer_to_the_last_request),
 		cmocka_unit_test(red_without_a_master_does_not_count),
+		cmocka_unit_test(a_view_during_a_slow_poll_counts_too),
 		cmocka_unit_test(a_victim_is_not_believed),
 		cmocka_unit_test(a_node_that_is_red_alone_is_not_believed),
 	};
