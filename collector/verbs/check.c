@@ -482,7 +482,7 @@ const struct opt_verb verb_check = {
 		"--hosts it needs no plan, so use it before any restart or upgrade. Nothing is "
 		"changed; exit code 3 means that something would fail.\n",
 	.example = "rejoin check drill.yml --connect\n"
-		   "rejoin check --hosts localhost:9200 --connect\n",
+		   "rejoin check --hosts localhost:9200\n",
 	.min_args = 0,
 	.max_args = 1,
 	.run = run,

@@ -97,7 +97,7 @@ static int refuse_name(struct requirement_reader *r, const char *from, const cha
 		names[n++] = gate_count_names[i];
 	return refuse_word(
 		r, from, word, names,
-		"a metric (reelection.p95) or a count (failed, censored, contested, "
+		"a metric (usable.max) or a count (failed, censored, contested, "
 		"lost_writes, n, incidents, false_changes, slow_searches, partial_searches, "
 		"failed_searches, failed_checks)");
 }

@@ -64,7 +64,7 @@ static void refuse(void **state)
 	(void)state;
 	refused("reelecton.p95<5s", "character 1: 'reelecton': did you mean 'reelection'?");
 	refused("failedd=0", "did you mean 'failed'?");
-	refused("", "character 1: expected a metric (reelection.p95) or a count");
+	refused("", "character 1: expected a metric (usable.max) or a count");
 	refused("reelection<5s", "character 11: add a figure");
 	refused("reelection.p42<5s", "character 12: expected a figure (min, p25,");
 	refused("reelection.sd<5s", "character 12: mean and sd");
