@@ -69,7 +69,8 @@ def differs(ours, theirs, size):
         return 0
     if math.isinf(ours) or math.isinf(theirs):
         return math.inf
-    return abs(ours - theirs) / max(size, abs(theirs), 1e-290)
+    # SciPy's tails underflow to 0 long before a double does.
+    return abs(ours - theirs) / max(size, abs(theirs), 1e-250)
 
 
 class Score:
