@@ -160,8 +160,8 @@ struct search {
 	struct loop *loop;
 	struct http *http;
 	struct driver *driver; /* NULL until it is needed */
-	const char *answering_url;
-	plan_texts names;			/* of the nodes that have answered */
+	json_t *members;       /* as a node at one of the plan's URLs lists them; NULL: none does */
+	plan_texts names;      /* of the nodes that have answered */
 	VEC(const struct plan_host *) nameless; /* nobody answers there, and no name is known */
 };
 
@@ -187,36 +187,51 @@ static char *expected_name(const struct plan *plan, const struct plan_host *host
 	return mem_strdup(url_host);
 }
 
+static void ask_for_members(struct search *s, const struct plan_cluster *cluster)
+{
+	vec_for (host, &cluster->hosts) {
+		if (json_object_size(s->members) || loop_interrupted(s->loop))
+			return;
+		json_decref(s->members);
+		s->members = locate_ask_members(s->loop, s->http, host->url);
+	}
+}
+
+/* Another cluster may have nodes of the same names. Only a recording tells the two apart, so
+ * without one, the node must be a member of the cluster that answers where the plan says. */
+static bool may_search_for(const struct search *s, const struct plan_host *host, const char *name)
+{
+	return host->name || json_object_get(s->members, name);
+}
+
 static void search_by_url(struct search *s, const struct plan_host *host)
 {
 	mem_auto char *expected = expected_name(s->plan, host);
 	char *name = ask_name(s->loop, s->http, host->url);
 
-	if (expected && !str_same(name, expected) && search_for(s, host, expected)) {
+	if (expected && !str_same(name, expected) && may_search_for(s, host, expected) &&
+	    search_for(s, host, expected)) {
 		free(name);
 		name = mem_strdup(expected);
 	}
-	if (name) {
+	if (name)
 		vec_push(&s->names, name);
-		s->answering_url = host->url;
-	} else if (!host->name && may_have_moved(s->plan, host->url)) {
+	else if (!host->name && may_have_moved(s->plan, host->url))
 		vec_push(&s->nameless, host);
-	}
 }
 
 /* If as many members lack a URL as URLs lack a node, it does not matter which gets which. */
 static void search_by_members(struct search *s)
 {
-	json_auto_t *members = locate_ask_members(s->loop, s->http, s->answering_url);
 	const char *name;
 	json_t *address;
 	size_t next = 0;
 
 	vec_for (known, &s->names)
-		json_object_del(members, *known);
-	if (json_object_size(members) != s->nameless.n)
+		json_object_del(s->members, *known);
+	if (json_object_size(s->members) != s->nameless.n)
 		return;
-	json_object_foreach (members, name, address) {
+	json_object_foreach (s->members, name, address) {
 		search_for(s, s->nameless.v[next], name);
 		next++;
 	}
@@ -230,6 +245,14 @@ static bool any_may_have_moved(const struct plan *plan, const struct plan_cluste
 	return false;
 }
 
+static bool lacks_name(const struct plan_cluster *cluster)
+{
+	vec_for (host, &cluster->hosts)
+		if (!host->name)
+			return true;
+	return false;
+}
+
 void locate_nodes(struct plan *plan, struct loop *loop, struct http *http)
 {
 	if (!driver_follows_nodes(plan))
@@ -239,13 +262,16 @@ void locate_nodes(struct plan *plan, struct loop *loop, struct http *http)
 
 		if (!any_may_have_moved(plan, cluster))
 			continue;
+		if (lacks_name(cluster))
+			ask_for_members(&s, cluster);
 		vec_for (host, &cluster->hosts)
 			if (!loop_interrupted(loop))
 				search_by_url(&s, host);
-		if (s.nameless.n && s.answering_url && !loop_interrupted(loop))
+		if (s.nameless.n && !loop_interrupted(loop))
 			search_by_members(&s);
 		if (s.driver)
 			s.driver->ops->free(s.driver);
+		json_decref(s.members);
 		vec_free(&s.names);
 		vec_done(&s.nameless);
 	}

@@ -67,6 +67,16 @@ by_name() {
     done
 }
 
+@test "if no address of a new drill responds, nodes of the same names are not taken for its own" {
+    by_name 21 22 23
+    run -3 drill
+    [[ $output != *" is at "* ]]
+    run ! grep -s '^stop n' engine.log
+    by_name 21 22 5
+    run -0 drill --set trials=1
+    [[ $output == *"n1 is at 172.18.0.3 now"* ]]
+}
+
 @test "--resume accepts the addresses that a new init has written" {
     by_name 3 4 5
     drill --set trials=1
