@@ -27,6 +27,7 @@
 	ROW(BAD_ANSWER, "bad_answer")                                                              \
 	ROW(QUIET_POLLS, "quiet_polls")                                                            \
 	ROW(DID_NOT_STOP, "did_not_stop")                                                          \
+	ROW(CASCADE_ENDED, "cascade_ended_early")                                                  \
 	ROW(DELAYED, "stop_delayed")                                                               \
 	ROW(CAME_BACK, "came_back_by_itself")                                                      \
 	ROW(UNDO_REPEATED, "undo_repeated")                                                        \

@@ -32,7 +32,8 @@ bool condition_is_recovering(const struct condition *condition);
 bool condition_lacks_routing(const struct condition *condition);
 
 /* These compare two conditions and add each difference to text, after a semicolon. They are pure.
- * They skip a value that is unknown in either condition. */
+ * They skip a value that is unknown in either condition, unless a copy may be missing: see
+ * condition_lacks_routing. */
 
 /* Shard copies are no longer in use, or health is worse and added copies do not explain that. */
 void condition_add_lost_shards(const struct condition *before, const struct condition *after,

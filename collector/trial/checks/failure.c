@@ -1,7 +1,9 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/locate.h"
+#include "collector/trial/steps.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
+#include <signal.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -37,7 +39,9 @@ void failure_no_reelection(struct trial *t)
 	int untouched = find_untouched_victim(t);
 	const char *why;
 
-	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS) {
+	/* Survivors without a master also go on listing a process that has ended. */
+	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
+	    !steps_victims_gone(t)) {
 		trial_fail(t, OUTCOME_NO_REELECTION, "%s did not end within limits.reelection",
 			   trial_node(t, untouched)->name);
 		return;
@@ -139,9 +143,15 @@ static void add_lost_shards(struct trial *t)
 		t->is_still_recovering = true;
 		return;
 	}
-	/* After ^C, nobody has waited for the shards. */
-	if (t->interrupted)
+	/* After ^C, nobody has waited for the shards, so they may still come. After ^Z, the next
+	 * trial would take their loss for granted. */
+	if (t->interrupted) {
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		trial_add_to_reason(t, "; until then, %s", lost.s);
+		if (loop_interrupted(t->session->loop) == SIGTSTP)
+			t->ends_run = true;
 		return;
+	}
 	str_addf(&t->left_worse, "%s%s%s", t->left_worse.n ? "; " : "", lost.s,
 		 is_recovering ? ", and shards are still recovering" : "");
 }

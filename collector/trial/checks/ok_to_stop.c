@@ -62,3 +62,12 @@ enum ok_to_stop ok_to_stop_check(struct trial *t)
 		return OK_TO_STOP_NOT_NOW;
 	return OK_TO_STOP_YES;
 }
+
+const char *ok_to_stop_why_not_now(struct trial *t)
+{
+	if (clock_us() < trial_stale_until_us(t))
+		return "rejoin kept stalling";
+	if (!probing_required_pass(t))
+		return "a required probe failed";
+	return "a node did not respond";
+}

@@ -14,5 +14,7 @@ enum ok_to_stop {
 
 /* Runs the loop while the driver looks, and fails the trial if it finds a reason that stays. */
 enum ok_to_stop ok_to_stop_check(struct trial *trial);
+/* After OK_TO_STOP_NOT_NOW in a trial whose fault has begun: "a required probe failed". */
+const char *ok_to_stop_why_not_now(struct trial *trial);
 
 #endif
