@@ -78,6 +78,21 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	return err->code;
 }
 
+/* Removes a mark or an index that a closed session has left. This is not recorded, so the hash in
+ * somebody's ticket still holds. */
+static int clear_up_after(struct loop *loop, struct store *store, const struct open_session *s,
+			  const struct heal_consent *consent, struct err *err)
+{
+	struct err left = ERR_INIT;
+
+	if (undo_session(loop, store, s, consent, &(struct undo_result){0}, &left) == 0)
+		return 0;
+	if (!by_hand_covers_all(&consent->by_hand) || loop_interrupted(loop))
+		return err_set(err, left.code, "%s", left.text);
+	log_warn("session %lld: %s", (long long)s->session_id, left.text);
+	return 0;
+}
+
 static int heal_session(struct loop *loop, struct store *store, const struct open_session *s,
 			const struct heal_consent *consent, struct err *err)
 {
@@ -85,9 +100,8 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 
 	if (s->ops && consent_get(loop, store, s, consent, err))
 		return err->code;
-	/* This is not recorded, so the hash in somebody's ticket still holds. */
 	if (s->is_closed)
-		return undo_session(loop, store, s, consent, &(struct undo_result){0}, err);
+		return clear_up_after(loop, store, s, consent, err);
 	/* Healing changes rows that the seal of the session's study covers. */
 	if (store_begin(store, err) ||
 	    seal_open_session_again(store, s->session_id, &was_signed, err) ||

@@ -153,7 +153,8 @@ static void undo_unconfirmed(struct healer *h)
 			log_info("node %s: %s done, but heal cannot ask whether it is back", name,
 				 action_rows[step->undo.action].name);
 		else if (step->error)
-			log_warn("node %s: %s", name, step->error);
+			str_addf(&h->left, "%snode %s: %s", h->left.n ? "; " : "", name,
+				 step->error);
 	}
 }
 
@@ -224,10 +225,11 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 	if (h.driver)
 		h.driver->ops->free(h.driver);
 	http_close(h.http);
+	if (!err->code && h.left.n)
+		err_set(err, ERR_UNHEALED, "%s%s%s", h.left.s, credentials_err.code ? "; " : "",
+			credentials_err.text);
 	if (!err->code && credentials_err.code)
 		*err = credentials_err;
-	if (!err->code && h.left.n)
-		err_set(err, ERR_UNHEALED, "%s", h.left.s);
 	ret_result->had_only_mark = !err->code && h.mark_is_gone && !h.any_step;
 	str_done(&h.left);
 	return err->code;
