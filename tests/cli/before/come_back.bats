@@ -258,6 +258,8 @@ END
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
     [[ $status -eq 3 && $output == *'not ready for a drill: the cluster has the setting archived.a.b, '* ]]
     [ ! -e "$sim/requests" ] || [ "$(grep -c PUT "$sim/requests")" -eq 0 ]
+    run rejoin check --hosts "$(grep -oE -m1 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1)"
+    [[ $status -eq 0 && $output == *' ! the cluster has the setting archived.a.b, '* ]]
     responses '{"/_cluster/settings": {"persistent": {}, "transient": {"archived.c": "1"}}}'
     says 3 "!! the cluster has the setting archived.c, $so {\"transient\": $all}"
     responses '{"/_cluster/settings": {"persistent": {"archived.a": "1"}, "transient": {"archived.c": ["1"]}}}'

@@ -21,7 +21,8 @@ struct check {
 	const char *consequence, *remedy;
 	enum plan_allow allow; /* turns the refusal into a warning */
 	bool needs_elasticsearch;
-	bool only_warns; /* because the consequence is far from certain */
+	bool is_of_drills; /* Without a plan it only warns, as a restart by hand would work. */
+	bool only_warns;   /* because the consequence is far from certain */
 };
 
 /* The worst come first, because run names only the first obstacle. */
@@ -85,7 +86,8 @@ static const struct check checks[] = {
 	 .request = REQUEST_STORED,
 	 .run = membership_check_archived,
 	 .consequence = "it refuses every change of a setting",
-	 .allow = NEVER_ALLOWED},
+	 .allow = NEVER_ALLOWED,
+	 .is_of_drills = true},
 	{.subject = "shard allocation",
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_SETTINGS,
@@ -154,6 +156,8 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 
 	if (finding->kind != FINDING_RISK)
 		return verdicts[finding->kind];
+	if (check->is_of_drills && checker->is_planless)
+		return READY_WARNING;
 	if (check->only_warns || is_allowed(checker, check) || !is_in_scope(check, finding->node))
 		return READY_WARNING;
 	return READY_WRONG;
