@@ -132,7 +132,10 @@ static void mask_urls(const char *text, size_t n, bool notes, struct str *ret_ma
 #define QUOTES "[\"'\\\\]*"
 #define START "(^|[[:space:],\"';(&|]|\\\\[nt])"
 #define GAP "([[:space:]=,\"'\\\\]|\\\\n)+"
-#define USER "[^[:space:]:\"'\\\\]*:"
+#define QUOTE "\\\\*[\"']"
+#define NAME "[^[:space:]:\"'\\\\]*"
+#define USER NAME ":(" QUOTE ")?"
+#define CURL_USER START "(-[a-z]*u|--user|--proxy-user)"
 #define WORD "(password|passwd|passphrase|token|secret|(api|access|secret)[-_]?key)"
 #define HEADER START "(-[a-z]*H|--header)" GAP
 static const struct lead_in {
@@ -141,20 +144,25 @@ static const struct lead_in {
 	const char *pipe_to; /* the program that must get the secret through a pipe; NULL: any */
 	const char *ends;    /* more characters that end the secret; NULL: none */
 	bool has_blanks;     /* the secret goes on until the next quote */
+	bool has_user;	     /* it ends with USER */
+	bool is_never_path;  /* so a secret may begin with a slash */
 	bool has_case;	     /* -p is a password, but -P a port */
 } lead_ins[] = {
 	/* user:password */
-	{.regex = START "(-[a-z]*u|--user|--proxy-user)(" GAP ")?" USER, .program = "curl"},
-	{.regex = START "-a" GAP USER, .program = "http "},
-	{.regex = START "--(basic-|http-)?auth" GAP USER},
+	{.regex = CURL_USER "(" GAP ")?" USER, .program = "curl", .has_user = true},
+	{.regex = CURL_USER "[ =]+" QUOTE NAME QUOTE USER, .program = "curl", .has_user = true},
+	{.regex = START "-a" GAP USER, .program = "http ", .has_user = true},
+	{.regex = START "--(basic-|http-)?auth" GAP USER, .has_user = true},
 	{.regex = START "(echo|printf)( +-n| +" QUOTES "%s" QUOTES ")? +" QUOTES USER,
 	 .pipe_to = "base64",
-	 .ends = "|"},
-	{.regex = START "[a-z0-9_]*(auth|creds|credentials)=" QUOTES USER},
+	 .ends = "|",
+	 .has_user = true},
+	{.regex = START "[a-z0-9_]*(auth|creds|credentials)=" QUOTES USER, .has_user = true},
 	/* headers, queries and bodies */
-	{.regex = "authorization:[[:space:]]*(basic|bearer|apikey|token)[[:space:]]+"},
-	{.regex = HEADER "[a-z-]*authorization: *([a-z]+[[:space:]]+)?"},
-	{.regex = HEADER "[a-z-]*(" WORD "|-key|-auth): *"},
+	{.regex = "authorization:[[:space:]]*(basic|bearer|apikey|token)[[:space:]]+",
+	 .is_never_path = true},
+	{.regex = HEADER "[a-z-]*authorization: *([a-z]+[[:space:]]+)?", .is_never_path = true},
+	{.regex = HEADER "[a-z-]*(" WORD "|-key|-auth): *", .is_never_path = true},
 	{.regex = HEADER "cookie: *", .has_blanks = true},
 	{.regex = START "(-b|--cookie)" GAP "[a-z0-9_.-]+=", .program = "curl"},
 	{.regex = "[?&]([a-z_-]*" WORD "|pass|pwd|sig)=", .ends = "&"},
@@ -190,6 +198,8 @@ static bool command_reaches(const char *program, const char *at)
 			continue;
 		else if (strchr("\"'", *p))
 			quote = *p;
+		else if (*p == '&' && p[-1] == '>')
+			continue; /* 2>&1 */
 		else if (strchr("|;&", *p) || (*p == '\n' && p[-1] != '\\'))
 			return false;
 	}
@@ -206,7 +216,7 @@ static bool is_in_command_of(const char *program, const char *text, const char *
 
 /* What follows a lead-in may also be a variable, a placeholder, a path, the next option, or what
  * comes after the command in JSON or YAML. */
-static bool is_literal(const char *value)
+static bool is_literal(const struct lead_in *lead_in, const char *value)
 {
 	const char *end = value + strcspn(value, " \t\r\n\"'\\");
 
@@ -215,17 +225,32 @@ static bool is_literal(const char *value)
 	if (str_starts(end, "\":"))
 		return false;
 	if (*value == '/')
-		return value[-1] == ':';
+		return value[-1] == ':' || lead_in->is_never_path;
 	return *value != '-' || strchr(":=", value[-1]);
 }
 
-/* Returns the quote in which the secret stands; NUL: none. One that begins the lead-in is the
- * command's. */
-static char opening_quote(const char *lead_in, const char *secret)
+/* Tells whether the same quote, escaped or not, stands before it in this word. */
+static bool closes_quote(const char *lead_in, const char *quote)
 {
-	for (const char *p = secret - 1; p > lead_in && *p != ' '; p--)
-		if (strchr("\"'", *p))
-			return *p;
+	bool is_escaped = quote[-1] == '\\', is_open = false;
+
+	for (const char *p = quote - 1; p > lead_in && !strchr(" ,", *p); p--)
+		if (*p == *quote && (p[-1] == '\\') == is_escaped)
+			is_open = !is_open;
+	return is_open;
+}
+
+/* Returns the quote in which the secret stands; NUL: none. One that begins the lead-in is the
+ * command's, and one may close a user's name, as in "ops":password. */
+static char opening_quote(const struct lead_in *lead_in, const char *begin, const char *secret)
+{
+	for (const char *p = secret - 1; p > begin && *p != ' '; p--) {
+		if (!strchr("\"'", *p))
+			continue;
+		if (lead_in->has_user && closes_quote(begin, p))
+			break;
+		return *p;
+	}
 	return '\0';
 }
 
@@ -259,13 +284,21 @@ static size_t length_of_word(const char *secret)
 	}
 }
 
+/* Options such as --no-password and --ask-pass take no value. */
+static bool is_switch(const char *lead_in)
+{
+	const char *option = lead_in + (*lead_in != '-');
+
+	return str_starts(option, "--no-") || str_starts(option, "--ask-");
+}
+
 /* begin: where the lead-in begins. Returns 0 if no secret follows it. */
 static size_t secret_length(const struct lead_in *lead_in, const char *begin, const char *secret)
 {
-	char quote = opening_quote(begin, secret);
+	char quote = opening_quote(lead_in, begin, secret);
 	size_t n;
 
-	if (!is_literal(secret))
+	if (!is_literal(lead_in, secret) || is_switch(begin))
 		return 0;
 	if (quote)
 		return length_in_quotes(secret, quote);
