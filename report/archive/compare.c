@@ -5,6 +5,7 @@
 #include "report/archive/archive.h"
 #include "report/out/interrupt.h"
 #include "schema/sql.h"
+#include "schema/store/check.h"
 #include <errno.h>
 #include <jansson.h>
 #include <string.h>
@@ -201,6 +202,20 @@ static void compare_file(struct comparison *c, const struct archive_file *ours)
 
 /* ---- all files ---- */
 
+/* rejoin packs none. An added view would be exported like its own, and so vouch for any table. */
+static int check_additions(struct archive_copy *copy, struct err *err)
+{
+	vec_auto store_additions additions = {0};
+	struct store *store = NULL;
+
+	if (!interrupt_open(copy->recording, STORE_READ, &store, err) &&
+	    !store_list_additions(store, &additions, err) && additions.n)
+		archive_problem(copy, "the %s %s was added to its recording", additions.v[0].type,
+				additions.v[0].name);
+	store_close(store, err);
+	return err->code;
+}
+
 static int make_again(const struct comparison *c, struct err *err)
 {
 	struct archive_copy *copy = c->copy;
@@ -245,6 +260,8 @@ int archive_compare(struct archive_copy *copy, struct err *err)
 	if (c.maker == MAKER_EARLIER_RELEASE && check_earlier_release(&c, err))
 		goto out;
 	copy->is_of_earlier_release = c.maker == MAKER_EARLIER_RELEASE;
+	if (copy->problem || check_additions(copy, err))
+		goto out;
 	if (copy->problem || stage_scratch(copy->scratch.temp, &again, err))
 		goto out;
 	c.again = again.temp;

@@ -183,6 +183,13 @@ with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
     done
 }
 
+add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' AS verdict" && list_again; }
+
+@test "a view that was added to an archive's recording vouches for no table" {
+    rejoin archive "$BATS_TEST_DIRNAME/../../released/1.4.0.sqlite" -o drill.tar.gz
+    forge "the view v_result was added to its recording" add_view
+}
+
 @test "an archive of an earlier release passes, and all but its reports are compared" {
     cp "$BATS_TEST_DIRNAME/../../released/1.2.0.tar.gz" drill.tar.gz
     run rejoin-report verify drill.tar.gz
