@@ -288,14 +288,29 @@ static bool has_requirement_on(const struct gate *gate, enum gate_count count)
 
 /* Adds a result that fails if any trial has failed for this cause. A requirement such as failed<=1
  * says how many may, but it does not look at warm-ups. */
-static void add_failed_trials(const struct model *model, enum fail_cause cause, bool is_required,
+/* Tells whether one of the user's requirements counts this failure. */
+static bool is_counted(const struct gate *gate, const struct model_trial *trial,
+		       enum fail_cause cause)
+{
+	bool has_timed_out =
+		trial->outcome == OUTCOME_NO_REELECTION || trial->outcome == OUTCOME_NO_REJOIN;
+
+	if (model_is_extra(trial))
+		return false;
+	if (cause == FAILED_LOST_WRITES)
+		return has_requirement_on(gate, GATE_LOST_WRITES);
+	return has_requirement_on(gate, GATE_FAILED) ||
+	       (has_timed_out && has_requirement_on(gate, GATE_CENSORED));
+}
+
+static void add_failed_trials(const struct model *model, enum fail_cause cause,
 			      const struct requirement *requirement, struct gate *gate)
 {
 	const struct model_trial *first = NULL;
 	size_t n = 0;
 
 	vec_for (trial, &model->trials) {
-		if (!(trial->failed & 1U << cause) || (is_required && !model_is_extra(trial)))
+		if (!(trial->failed & 1U << cause) || is_counted(gate, trial, cause))
 			continue;
 		if (!model->studies.v[trial->study].gates_failed_trials)
 			continue;
@@ -352,12 +367,9 @@ void open_items_add_to_gate(const struct open_items *open_items, const struct mo
 		.text = "every trial recovered", .is_count = true, .op = GATE_EQUAL};
 	static const struct requirement writes = {
 		.text = "no writes lost", .is_count = true, .op = GATE_EQUAL};
-	bool counts_failed =
-		has_requirement_on(gate, GATE_FAILED) || has_requirement_on(gate, GATE_CENSORED);
 
-	add_failed_trials(model, FAILED_OUTCOME, counts_failed, &recovery, gate);
-	add_failed_trials(model, FAILED_LOST_WRITES, has_requirement_on(gate, GATE_LOST_WRITES),
-			  &writes, gate);
+	add_failed_trials(model, FAILED_OUTCOME, &recovery, gate);
+	add_failed_trials(model, FAILED_LOST_WRITES, &writes, gate);
 	vec_for (item, &open_items->all)
 		add_result(gate, &rules[item->kind].requirement, rules[item->kind].verdict, item->n,
 			   reason_for_gate(model, item));

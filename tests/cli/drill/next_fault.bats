@@ -35,6 +35,8 @@ teardown() { sim_end; }
     [ "$status" -eq 1 ]
     [[ $output == *"every trial recovered"*"Trial 1: gate_failed"* ]]
     rejoin gate d.sqlite --require 'failed<=1'
+    run rejoin gate d.sqlite --require censored=0 # That trial has not timed out.
+    [ "$status" -eq 1 ]
 }
 
 @test "if the master changes after the target was chosen, the new one is stopped" {
