@@ -62,7 +62,7 @@ write_only_node() {
     write_failover
     ending a.log b.log c.log
     [[ $output == *"! a was stopped at 2026-01-01 00:10:00, and is not back when these logs end."* ]]
-    [[ $output == *"! Of the 3 master-eligible nodes that these logs name, 2 are left, so the cluster cannot lose another."* ]]
+    [[ $output == *"! Of the 3 master-eligible nodes that these logs name, 2 are left, so unless there are more, the cluster cannot lose another."* ]]
     ending c.log
     [[ $output == *"! a left the cluster at 2026-01-01 00:10:01, and is not back"*"cannot lose another."* ]]
     { fails 11:00 a; fails 16:00 a; } >> a.log
@@ -77,6 +77,29 @@ write_only_node() {
     rejoin page past.sqlite -o page.html
     grep -q 'a was stopped at 2026-01-01 00:10:00, and is not back' page.html
     rejoin summary past.sqlite | grep -F '! a was stopped at 2026-01-01 00:10:00, and is not back'
+}
+
+@test "a cluster that has removed a node is not called down" {
+    { removes 10:00,000 a "$(member c)" 5 12; removed 10:00,100 a c 5 12; } > a.log
+    { added 00:01,000 b 10 "$(member c)"; removed 10:00,100 b c 5 12; } > b.log
+    ending a.log b.log
+    [[ $output == *"Of the 2 master-eligible nodes that these logs name, 1 is left, so unless"* ]]
+    ending b.log
+    [[ $output == *"These logs do not say how many master-eligible nodes are left"* ]]
+}
+
+@test "the console's report of an exit is no crash if the node was stopped, or goes on" {
+    local heap='Terminating due to java.lang.OutOfMemoryError: Java heap space'
+    { changed $T:00:00,000 a '' a 5; says $T:05:00,000 a x; frames; echo "$heap"; } > a.log
+    answer a.log
+    [[ $output == *"fatal error"* ]]
+    says $T:07:00,000 a x >> a.log
+    answer a.log
+    [[ $output != *"fatal error"* && $output != *"not back"* ]]
+    { changed $T:00:00,000 a '' a 5; says $T:05:00,000 a 'stopping ...'; frames
+      echo 'ERROR: Elasticsearch exited unexpectedly, with exit code 143'; } > a.log
+    answer a.log
+    [[ $output != *"fatal error"* && $output == *"a was stopped"* ]]
 }
 
 @test "any log can show that a node is back" {

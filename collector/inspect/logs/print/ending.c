@@ -105,7 +105,8 @@ static char *quorum_sentence(const struct past *past)
 	case QUORUM_HOLDS:
 		return count_sentence(quorum, "which is enough for a quorum");
 	case QUORUM_NO_SPARE:
-		return count_sentence(quorum, "so the cluster cannot lose another");
+		return count_sentence(quorum,
+				      "so unless there are more, the cluster cannot lose another");
 	case QUORUM_MINORITY:
 		return count_sentence(quorum, "which may be too few for a quorum");
 	case QUORUM_NONE_LEFT:
@@ -118,6 +119,10 @@ static char *quorum_sentence(const struct past *past)
 	case N_QUORUM_STATES:
 		break;
 	}
+	if (quorum->n_left < quorum->n_eligible)
+		return mem_strdup(
+			"These logs do not say how many master-eligible nodes are left, so the "
+			"quorum may be at risk");
 	return mem_strdup("These logs do not say whether an absent node is master-eligible, so the "
 			  "quorum may be at risk");
 }

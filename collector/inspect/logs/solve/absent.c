@@ -90,6 +90,8 @@ static void note_nodes(const struct past *past, const struct past_event *event, 
 		node->won_alone = event->n_votes == 1;
 	if (event->kind == PAST_FOUND)
 		note_presence(past, node, event);
+	if (event->kind == PAST_LEFT || event->kind == PAST_JOINED)
+		note_role(node, ROLE_ELIGIBLE, event->utc_us);
 	if (event->kind == PAST_REMOVED || event->kind == PAST_ADDED)
 		node->applied = moment_of(event);
 	if (event->master) {
@@ -106,6 +108,51 @@ static void note_nodes(const struct past *past, const struct past_event *event, 
 		note_role(node, ROLE_ELIGIBLE, event->utc_us);
 	else if (event->kind == PAST_JOINED || event->kind == PAST_ADDED)
 		note_presence(past, node, event);
+}
+
+/* ---- exits that were none ---- */
+
+static bool is_start(const struct past_event *event)
+{
+	return event->kind == PAST_STARTED || event->problem == PROBLEM_FAILED_START;
+}
+
+/* The launcher also complains of the exit code after a stop. */
+static bool follows_stop(const struct past *past, const struct past_event *exit)
+{
+	for (const struct past_event *e = exit; e > past->events.v && e[-1].node == exit->node;
+	     e--) {
+		if (e[-1].kind == PAST_STOPPING)
+			return exit->utc_us - e[-1].utc_us <= EXIT_US;
+		if (is_start(&e[-1]))
+			break;
+	}
+	return false;
+}
+
+/* The line may be of another program that writes to the same journal. */
+static bool is_outlived(const struct past *past, const struct past_event *exit)
+{
+	const struct past_event *end = past->events.v + past->events.n;
+
+	for (const struct past_event *e = exit + 1; e < end && e->node == exit->node; e++)
+		if (is_start(e))
+			return false;
+	return past_last_line_us(past, exit->node, exit->utc_us) > exit->utc_us + EXIT_US;
+}
+
+void absent_drop_false_exits(struct past *past)
+{
+	size_t n_kept = 0;
+
+	/* Moving events down only repeats some of those that follows_stop has passed already. */
+	vec_for (event, &past->events) {
+		bool is_from_console = event->problem == PROBLEM_FATAL_ERROR && event->lacks_time;
+
+		if (!is_from_console || !(follows_stop(past, event) || is_outlived(past, event)))
+			past->events.v[n_kept++] = *event;
+	}
+	past->events.n = n_kept;
 }
 
 /* ---- which of them are gone ---- */
@@ -262,8 +309,10 @@ static enum past_quorum_state quorum_state(const struct past *past)
 	}
 	if (quorum->n_left == quorum->n_eligible)
 		return has_unknown_role ? QUORUM_UNKNOWN : QUORUM_UNAFFECTED;
+	/* If a state was committed, there is a master that the logs do not name. */
 	if (!quorum->n_left)
-		return QUORUM_NONE_LEFT;
+		return has_applied_state_since(past, last_loss_us) ? QUORUM_UNKNOWN
+								   : QUORUM_NONE_LEFT;
 	/* Nodes that left long ago have no vote any more, so a minority may still be a quorum. */
 	if (2 * quorum->n_left <= quorum->n_eligible &&
 	    !has_applied_state_since(past, last_loss_us))

@@ -13,4 +13,8 @@ void absent_find(struct past *past);
 /* Returns NULL if the node is not absent. */
 const struct past_absence *absent_node(const struct past *past, const char *node);
 
+/* Drops the console's reports of an exit if the node was being stopped, or went on without a start.
+ * Call it first; the events must be sorted by node and time. */
+void absent_drop_false_exits(struct past *past);
+
 #endif

@@ -68,6 +68,7 @@ void solve_past(struct past *past)
 	/* First, what each node saw by itself. */
 	copies_drop(past);
 	vec_sort(&past->stretches, by_start);
+	absent_drop_false_exits(past);
 	departures_find(past);
 	absent_find(past); /* The absence of the only voter is an outage. */
 	outages_find(past);
