@@ -10,7 +10,6 @@
 #define WHILE_US (60 * US_PER_S) /* until the operator gets to it */
 
 int __real_main(int argc, char **argv);
-__attribute__((weak)) void __lsan_do_leak_check(void); /* NULL without sanitizers */
 
 /* A sanitizer's finding must not look like exit code 1 of a verb. */
 const char *__asan_default_options(void)

@@ -16,6 +16,7 @@
  *   commands.c  stands in for ssh, hooks and checks
  *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c
+ *   memory.c    gives SQLite a quicker allocator
  *   console.c   lets a test compare these responses with those of real nodes
  *   script.h    runs drills that are written down, and tells what happens in them
  *
@@ -222,6 +223,7 @@ struct sim {
 	bool is_broken[N_RULES];
 };
 extern struct sim *sim;
+__attribute__((weak)) void __lsan_do_leak_check(void); /* NULL without sanitizers */
 
 #define each_node(i) for (int i = 0; i < sim->scenario.n_nodes; i++)
 
@@ -346,6 +348,10 @@ struct request {
 };
 /* Returns the HTTP status, or 0 while the node keeps the request waiting. */
 int answers_respond(const struct request *request, struct str *ret_body);
+
+/* ---- memory.c ---- */
+
+void memory_serve_sqlite(void); /* before SQLite is initialized */
 
 /* ---- console.c ---- */
 
