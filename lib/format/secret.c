@@ -183,6 +183,14 @@ static const struct lead_in {
 	{.regex = "sshpass" GAP "-p(" GAP ")?", .has_case = true},
 };
 
+/* p is outside of quotes, and not the first character of its text. */
+static bool ends_command(const char *p)
+{
+	if (*p == '&')
+		return p[-1] != '>'; /* as in 2>&1 */
+	return strchr("|;", *p) || (*p == '\n' && p[-1] != '\\');
+}
+
 /* Whether the command that begins at program goes on until at. In JSON, it ends before the next
  * key. A line that ends with a backslash goes on. */
 static bool command_reaches(const char *program, const char *at)
@@ -198,9 +206,7 @@ static bool command_reaches(const char *program, const char *at)
 			continue;
 		else if (strchr("\"'", *p))
 			quote = *p;
-		else if (*p == '&' && p[-1] == '>')
-			continue; /* 2>&1 */
-		else if (strchr("|;&", *p) || (*p == '\n' && p[-1] != '\\'))
+		else if (ends_command(p))
 			return false;
 	}
 	return true;
