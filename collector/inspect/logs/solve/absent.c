@@ -220,7 +220,7 @@ static void follow_own_log(const struct past *past, const struct past_event *eve
 	const struct past_event *last_start = events;
 
 	for (const struct past_event *event = events; event < events + n; event++) {
-		if (event->kind == PAST_STARTED || event->problem == PROBLEM_FAILED_START)
+		if (is_start(event))
 			last_start = event;
 		if (event->utc_us >= past->until_us)
 			continue;
