@@ -286,8 +286,6 @@ static bool has_requirement_on(const struct gate *gate, enum gate_count count)
 	return false;
 }
 
-/* Adds a result that fails if any trial has failed for this cause. A requirement such as failed<=1
- * says how many may, but it does not look at warm-ups. */
 /* Tells whether one of the user's requirements counts this failure. */
 static bool is_counted(const struct gate *gate, const struct model_trial *trial,
 		       enum fail_cause cause)
@@ -303,6 +301,8 @@ static bool is_counted(const struct gate *gate, const struct model_trial *trial,
 	       (has_timed_out && has_requirement_on(gate, GATE_CENSORED));
 }
 
+/* Adds a result that fails if any trial has failed for this cause. A requirement such as failed<=1
+ * says how many may, but it does not look at warm-ups. */
 static void add_failed_trials(const struct model *model, enum fail_cause cause,
 			      const struct requirement *requirement, struct gate *gate)
 {
