@@ -230,6 +230,8 @@ static bool is_literal(const struct lead_in *lead_in, const char *value)
 		return false;
 	if (str_starts(end, "\":"))
 		return false;
+	if (lead_in->has_user)
+		return true;
 	if (*value == '/')
 		return value[-1] == ':' || lead_in->is_never_path;
 	return *value != '-' || strchr(":=", value[-1]);
