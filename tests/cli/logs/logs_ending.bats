@@ -96,6 +96,10 @@ write_only_node() {
     says $T:07:00,000 a x >> a.log
     answer a.log
     [[ $output != *"fatal error"* && $output != *"not back"* ]]
+    # A log with only warnings would not show a restart.
+    sed -i 's/INFO /WARN /' a.log
+    answer a.log
+    [[ $output == *"fatal error"* ]]
     { changed $T:00:00,000 a '' a 5; says $T:05:00,000 a 'stopping ...'; frames
       echo 'ERROR: Elasticsearch exited unexpectedly, with exit code 143'; } > a.log
     answer a.log

@@ -130,11 +130,23 @@ static bool follows_stop(const struct past *past, const struct past_event *exit)
 	return false;
 }
 
+static bool is_in_sparse_log(const struct past *past, const struct past_event *event)
+{
+	vec_for (stretch, &past->stretches)
+		if (stretch->node == event->node && stretch->file == event->file &&
+		    stretch->is_sparse)
+			return true;
+	return false;
+}
+
 /* The line may be of another program that writes to the same journal. */
 static bool is_outlived(const struct past *past, const struct past_event *exit)
 {
 	const struct past_event *end = past->events.v + past->events.n;
 
+	/* A log with only warnings does not show the start after a crash. */
+	if (is_in_sparse_log(past, exit))
+		return false;
 	for (const struct past_event *e = exit + 1; e < end && e->node == exit->node; e++)
 		if (is_start(e))
 			return false;
