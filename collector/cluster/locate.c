@@ -227,6 +227,10 @@ static void search_by_members(struct search *s)
 	json_t *address;
 	size_t next = 0;
 
+	/* A few addresses may have gone to nodes of another cluster, which would name their peers.
+	 */
+	if (s->names.n <= s->nameless.n)
+		return;
 	vec_for (known, &s->names)
 		json_object_del(s->members, *known);
 	if (json_object_size(s->members) != s->nameless.n)

@@ -77,6 +77,16 @@ by_name() {
     [[ $output == *"n1 is at 172.18.0.3 now"* ]]
 }
 
+@test "a plan with bare addresses leads to other members only if most of its addresses respond" {
+    plan 'sizes: {3: {hosts: ["http://172.18.0.21:9200", "http://172.18.0.22:9200", "http://172.18.0.5:9200"]}}'
+    run -3 drill
+    [[ $output != *" is at "* ]]
+    run ! grep -s '^stop n' engine.log
+    sed -i 's/172.18.0.22/172.18.0.4/' plan.yml
+    run -0 drill --set trials=1
+    [[ $output == *"n1 is at 172.18.0.3 now"* ]]
+}
+
 @test "--resume accepts the addresses that a new init has written" {
     by_name 3 4 5
     drill --set trials=1
