@@ -28,6 +28,16 @@ example_commands() {
     grep -A 1 'rejoin gate$' rejoin.1.txt | grep -F 'a requirement is not met'
 }
 
+@test "the page of each verb has every option of its help" {
+    local page verb
+    for page in rejoin-*.1.txt; do
+        verb=${page#rejoin-}
+        rejoin help "${verb%.1.txt}" | sed -nE '/^Options:$/,/^Examples:$/s/^  (-., |    )(--[a-z-]+).*/\2/p' > wanted
+        [ -s wanted ]
+        sed -nE '/^OPTIONS$/,/^EXAMPLES$/s/^ {7}(-., )?(--[a-z-]+).*/\2/p' "$page" | diff wanted -
+    done
+}
+
 @test "the examples of each verb are the commands of its help, each on its own line" {
     local page verb
     for page in rejoin-*.1.txt; do
