@@ -247,6 +247,10 @@ static int print_archive(const struct archive_copy *copy, const struct verify *v
 
 	if (copy->problem) {
 		out_line("archive     DOES NOT HOLD: %s", copy->problem);
+		/* Without options, the recording was not even read. */
+		if (v->options && holds(v))
+			out_line("recording   It passed its own checks. Unpack the archive, and "
+				 "verify recording.sqlite for details.");
 		out_line("%s: DOES NOT HOLD", path);
 		return 1;
 	}
@@ -328,13 +332,14 @@ const struct opt_verb verb_verify = {
 		"the hash for the ticket when the drill is done, or sign it with 'rejoin run "
 		"--sign-key'. Hash and key cover every row of their drill except its sign-offs: "
 		"for these, also note the hash printed after the last one, and pass it to --head. "
-		"The last lines say what was proved, and what was not.\n"
+		"If everything holds, it lists what was proved, and what was not.\n"
 		"\n"
 		"If the drill has gone on since you noted a hash, verify says that it is genuine, "
 		"what it covers, and what came later. The exit code is then 1, unless the drill's "
 		"hash is followed only by sign-offs.\n",
 	.example = "rejoin verify drill.sqlite\n"
-		   "rejoin verify drill.sqlite --key seal.pub\n",
+		   "rejoin verify drill.sqlite --key seal.pub\n"
+		   "rejoin verify drill.tar.gz --head HASH_FROM_THE_TICKET\n",
 	.min_args = 1,
 	.max_args = 1,
 	.run = run,

@@ -231,7 +231,9 @@ int verify_noted_rest(struct verify *v, struct err *err)
 		if (is_only_named(v, hex, err))
 			tell_unproved(v, hex);
 		else
-			verify_fail(v, VERIFY_SEAL, "no study and no sign-off has the hash %s",
+			verify_fail(v, VERIFY_SEAL,
+				    "no study and no sign-off has the hash %s; either that is not "
+				    "this drill's hash, or the drill or a sign-off was changed",
 				    hex);
 	}
 	return err->code;
