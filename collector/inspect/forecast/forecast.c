@@ -215,11 +215,12 @@ static void say_time_after_stop(const struct forecast *forecast)
 	double least_s = seconds_of(stop.least_us), most_s = seconds_of(stop.most_us);
 	bool is_beyond = state_size_is_beyond_study(state);
 
-	if (state_size_is_known(state) && !is_beyond)
+	if (state_size_is_known(state) && !is_beyond) {
 		say(forecast, "%s: %.1f to %.1f s with its %s", head, least_s,
 		    most_s + delay_s(*state), phrase_state(state));
-	else
-		say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
+		return;
+	}
+	say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
 	say(forecast,
 	    "  on two cores, %d indices added %.1f s, %d fields %.1f s, and %d replicas %.1f s; "
 	    "no more were measured",
@@ -262,7 +263,8 @@ static const struct used_setting *find_used(const struct forecast_group *group,
 	return NULL;
 }
 
-/* Returns "set: NAME: VALUE on n1 and n2 (lines 3 and 9)" for all groups that have this value. */
+/* Returns "already set: NAME: VALUE on n1 and n2 (lines 3 and 9)" for all groups that have this
+ * value. */
 static const char *phrase_setting(const groups *masters, const struct used_setting *used)
 {
 	const struct setting *setting = used->fact->setting;
@@ -285,7 +287,7 @@ static const char *phrase_setting(const groups *masters, const struct used_setti
 		where = ", as a cluster setting";
 	else if (!used->fact->line)
 		where = ", on every master-eligible node";
-	return textf("set: %s: %s%s%s", setting->name, used->value.text, where,
+	return textf("already set: %s: %s%s%s", setting->name, used->value.text, where,
 		     topology_cite_lines(&lines));
 }
 
@@ -300,10 +302,12 @@ static void say_settings(const struct forecast *forecast)
 			if (n_retries < 0 || !str_same(used->fact->setting->name, SETTING_RETRIES))
 				say_once(forecast, first, phrase_setting(masters, used));
 	if (n_retries >= 0)
-		say(forecast, "set: " SETTING_RETRIES ": %" PRId64 ", according to --tcp-retries",
+		say(forecast,
+		    "already set: " SETTING_RETRIES ": %" PRId64 ", according to --tcp-retries",
 		    n_retries);
 	if (forecast->lines->n == first)
-		say(forecast, "set: nothing that changes these times, so the defaults hold");
+		say(forecast,
+		    "already set: nothing that changes these times, so the defaults hold");
 }
 
 /* Names the settings that the file has only where they have no effect. */

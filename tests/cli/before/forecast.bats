@@ -14,7 +14,7 @@ if the master fails: typical time until the cluster works again (it can take lon
   its machine dies or its network fails: 52 to 80 s
   its process hangs: 52 to 80 s
   its disk hangs: 70 to 138 s with OpenSearch; with Elasticsearch until the disk works again
-  set: cluster.publish.timeout: 10s (line 2)
+  already set: cluster.publish.timeout: 10s (line 2)
   assumed: all master-eligible nodes have these settings
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
   advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes

@@ -35,7 +35,7 @@ costs_nothing_known() {
   its machine dies or its network fails: 92 to 100 s
   its process hangs: 92 to 100 s
   its disk hangs: until the disk works again
-  set: nothing that changes these times, so the defaults hold
+  already set: nothing that changes these times, so the defaults hold
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
   advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
     they also apply to remote clusters, so a pause of that length on their link interrupts cross-cluster search and replication

@@ -9,7 +9,7 @@ omits() { ! grep -F -- "$1" out; }
 @test "a cluster within the study gets a time of its own" {
     check_with 100 100 "$(stats 100 30000)" --set factors.target=random
     says "killed: 0.3 to 3.1 s with its 100 indices, 30000 fields, 100 primary shards and 100 replicas"
-    says "no more were measured"
+    omits "no more were measured"
     says "of about 37 s, plus pauses"
     says "that includes 17 s a trial for the 40 shard copies of a node"
     omits extrapolated
