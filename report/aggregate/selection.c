@@ -23,7 +23,10 @@ static int choose_metric(struct recording *recording, const char *word, struct e
 	const char *meant = selection_metric_called(word);
 
 	if (metric == METRIC_MASTERLESS)
-		return err_set(err, ERR_USAGE, "--metric: '%s' is measured per node", word);
+		return err_set(
+			err, ERR_USAGE,
+			"--metric: '%s' is measured per node; for the cluster, use 'reelection'",
+			word);
 	if (meant)
 		return err_set(err, ERR_USAGE, "--metric: unknown metric '%s'; did you mean '%s'?",
 			       word, meant);

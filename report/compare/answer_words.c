@@ -90,18 +90,18 @@ const char *answer_advice(const struct answer *answer)
 	return textf("%s %s", losses_sentence(answer), time_sentence(answer));
 }
 
-/* "A comparison needs 6 independent trials on each side, not 2; that takes 12 trials each." */
+/* "A comparison needs 6 drills on each side, not 2." */
 static const char *too_few_note(const struct answer *answer, const struct compare_pair *pair)
 {
 	size_t n_trials = answer_trials_for_test(answer);
-	const char *needs =
-		textf("A comparison needs %d %s on each side, not %zu", COMPARE_UNITS_NEEDED,
-		      compare_counted_name(pair), compare_n_units(pair));
+	const char *needs = textf("A comparison needs %d %s on each side", COMPARE_UNITS_NEEDED,
+				  compare_counted_name(pair));
 
 	if (pair->unit != COMPARE_TURN)
-		return textf("%s.", needs);
-	return textf("%s%s. Consecutive trials are alike, so they count as one.", needs,
-		     n_trials ? textf("; that takes %zu trials each", n_trials) : "");
+		return textf("%s, not %zu.", needs, compare_n_units(pair));
+	return textf("%s. Consecutive trials are alike and count as one, which leaves %zu.%s",
+		     needs, compare_n_units(pair),
+		     n_trials ? textf(" Run %zu trials each to get enough.", n_trials) : "");
 }
 
 const char *answer_method(const struct answer *answer)

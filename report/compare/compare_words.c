@@ -53,7 +53,7 @@ const char *compare_verdict_word(const struct compare_pair *pair)
 	if (pair->apart)
 		return pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
 	if (pair->verdict == COMPARE_TOO_FEW)
-		return textf("too few %ss", compare_unit_names[pair->unit]);
+		return "too few to test";
 	return "not significant";
 }
 

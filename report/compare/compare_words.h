@@ -22,7 +22,7 @@ const char *compare_value_name(const struct compare_pair *pair);
 /* What the test counts, for readers who do not know what a turn is: "independent trials". */
 const char *compare_counted_name(const struct compare_pair *pair);
 /* For a cell beside b: "longer", "shorter", "differs", "not significant", "longer in every trial",
- * "shorter in every trial", "too few turns". */
+ * "shorter in every trial", "too few to test". */
 const char *compare_verdict_word(const struct compare_pair *pair);
 /* For the table of all tests: "shown", "not shown", "too few", "equal", "no trial finished"; or
  * "shown, crossing" if neither group is consistently longer. */

@@ -46,7 +46,7 @@ static bool have_only_probes_failed(const struct gate *gate)
 
 static bool is_ready_to_sign(const struct outcomes *o)
 {
-	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED] && !o->is_signed;
+	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED];
 }
 
 void next_step_add(struct finding_writer *w, const struct outcomes *o)
@@ -81,6 +81,8 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next: look at the slowest trials, change something, and repeat the "
 			       "drill.");
+	else if (o->is_signed)
+		return; /* More trials would change what somebody has signed off. */
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
 			       "Next, drill again for a comparison:");

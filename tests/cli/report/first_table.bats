@@ -49,7 +49,7 @@ assert sheet_heads.count("median") == 3 and sheet_heads.count("worst") == 3 and 
 for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
     assert [len(figures(row)) for row in rows] == [6, 6, 6], rows
 assert headline.endswith("There are too few independent trials to say which is faster.") and "interval" not in text, text
-assert "A comparison needs 6 independent trials on each side, not 1; that takes 18 trials each." in " ".join(text.split())
+assert "count as one, which leaves 1. Run 18 trials each to get enough." in " ".join(text.split())
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 assert "a p95 needs 20" in " ".join(text.split()).lower()
 END
@@ -167,6 +167,14 @@ END
     python tests/cli/report/recalculate.py "$tmp/a.xlsx" "$tmp"
 }
 
+@test "more trials are not proposed for a drill that was signed off" {
+    cp data/recorded/demo.sqlite "$tmp/signed.sqlite"
+    rejoin summary "$tmp/signed.sqlite" | grep -F 'Next, drill again'
+    rejoin sign "$tmp/signed.sqlite" --name 'A. Person' --decision accepted
+    rejoin summary "$tmp/signed.sqlite" > "$tmp/said"
+    [ "$(grep -c 'Next' "$tmp/said")" -eq 0 ]
+}
+
 @test "the first sheet needs no word of the method, with few trials or with many" {
     xz -dc data/studies/three-four-five/recordings/resized.sqlite.xz > "$tmp/many.sqlite"
     for recording in data/recorded/demo.sqlite "$tmp/many.sqlite"; do
@@ -175,8 +183,7 @@ END
 import re, sys, openpyxl
 sheet = openpyxl.load_workbook(sys.argv[1], data_only=True).worksheets[0]
 rows = [row for i, row in enumerate(sheet.iter_rows(values_only=True), 1) if not sheet.row_dimensions[i].hidden]
-# Programs find the table by its first head.
-text = " ".join(cell for row in rows for cell in row if isinstance(cell, str) and cell != "set-ups")
+text = " ".join(cell for row in rows for cell in row if isinstance(cell, str))
 assert "independent trials" in text, text
 assert not re.findall(r"(?i)\b(turns?|rounds?|set-ups?|lasting master|sitting|session|seal)\b", text), text
 END

@@ -52,7 +52,7 @@ def said_by_json(pair):
     elif pair["apart"]:
         verdict = {"b": "longer", "a": "shorter"}[pair["apart"]] + " in every trial"
     else:
-        verdict = f"too few {tested['unit']}s" if pair["verdict"] == "too_few" else "not significant"
+        verdict = "too few to test" if pair["verdict"] == "too_few" else "not significant"
     if pair["verdict"] == "too_few":
         assert tested["shift_lo"] is None and pair["shift_lo"] is None, pair
         return Said(None, None, None, verdict)
@@ -214,7 +214,7 @@ def main():
         found = list(pool.map(check_source, args.recordings + list(range(args.simulated))))
     counts = collections.Counter(verdict for verdicts in found for verdict in verdicts)
     print(f"{sum(map(bool, found))} of {len(found)} recordings compare set-ups: {dict(counts)}")
-    assert {"longer", "not significant", "too few turns"} <= set(counts), counts
+    assert {"longer", "not significant", "too few to test"} <= set(counts), counts
 
 
 if __name__ == "__main__":
