@@ -225,8 +225,10 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	if (d->head[0]) {
 		log_info("sealed%s; hash for the ticket: --head %s",
 			 args->sign_key ? " and signed" : "", d->head);
-		log_info("Copy the hash to your ticket: it proves later that nothing was changed.");
 	}
+	/* --resume would replace it. */
+	if (d->head[0] && !is_interrupted)
+		log_info("Copy the hash to your ticket: it proves later that nothing was changed.");
 	str_add_quoted(&db, args->db, strlen(args->db));
 	log_info("Next: %s %s %s", program, next_verb, db.s);
 }

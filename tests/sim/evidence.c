@@ -61,6 +61,7 @@ static const struct {
 	{"it has moved", 0},
 	{"did not work again", NO_MASTER | EVENT(CHANGES_REFUSED)},
 	{"was not back within", NO_MASTER | EVENT(DEAF_NODE)},
+	{"the cluster had no master at the end", NO_MASTER | EVENT(DEAF_NODE)},
 	{"no new cluster state reached",
 	 NO_MASTER | EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED) | EVENT(DEAF_NODE)},
 	{"exited again after it was started", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},

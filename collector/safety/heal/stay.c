@@ -212,12 +212,15 @@ static void print_wait(struct healer *h, enum stay_state state, int node)
 /* Gives a reason to the verdicts that the wait has left undecided. */
 static void explain_undecided(const struct healer *h, struct stay_verdict *verdicts)
 {
-	for (size_t i = 0; i < h->steps.n; i++)
-		if (verdicts[i].state != STAY_STEADY && !verdicts[i].why.n)
-			str_add(&verdicts[i].why,
-				loop_interrupted(h->loop)
-					? "interrupted before it was known to stay"
-					: "it came back too late to see whether it stays");
+	for (size_t i = 0; i < h->steps.n; i++) {
+		if (verdicts[i].state == STAY_STEADY || verdicts[i].why.n)
+			continue;
+		str_add(&verdicts[i].why,
+			loop_interrupted(h->loop)
+				? "interrupted before it was known to stay"
+				: "it came back too late to see whether it stays");
+		verdicts[i].advice = "run 'rejoin heal' again";
+	}
 }
 
 void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)

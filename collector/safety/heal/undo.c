@@ -153,8 +153,7 @@ static void undo_unconfirmed(struct healer *h)
 			log_info("node %s: %s done, but heal cannot ask whether it is back", name,
 				 action_rows[step->undo.action].name);
 		else if (step->error)
-			str_addf(&h->left, "%snode %s: %s", h->left.n ? "; " : "", name,
-				 step->error);
+			add_left_step(h, step, step->error, action_rows[step->action].by_hand);
 	}
 }
 

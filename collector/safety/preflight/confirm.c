@@ -28,6 +28,8 @@ static char *what_happens(const struct plan_arm *arm)
 		return mem_printf("every node of the master's zone is %s", done);
 	if (arm->target == TARGET_EACH_ZONE)
 		return mem_printf("every node of one zone is %s, each zone in turn", done);
+	if (arm->target == TARGET_ROLLING || arm->target == TARGET_ROLLING_MASTER_FIRST)
+		return mem_printf("one node is %s, each node in turn", done);
 	return mem_printf("target %s is %s", plan_target_names[arm->target], done);
 }
 
@@ -43,6 +45,8 @@ static void print_arms(const struct plan *plan, size_t cluster)
 		n = (plan->trials + plan->warmup) * plan_round(plan, arm) *
 			    plan_zone_turns(plan, arm) -
 		    arm->n_done;
+		if (n <= 0)
+			continue;
 		log_notice("    %" PRId64 " time%s: %s%s", n, plural(n), what,
 			   plan_loses_quorum(plan, arm) ? "; the cluster WILL LOSE ITS QUORUM"
 							: "");

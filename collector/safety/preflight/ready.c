@@ -29,7 +29,8 @@ static void say_who_responds(const struct plan_cluster *cluster, ready_lines *li
 
 	for (size_t i = 0; i < cluster->hosts.n; i++)
 		str_addf(&names, "%s%s", i ? ", " : "", cluster->hosts.v[i].name);
-	ready_say(lines, READY_OK, "%zu nodes respond: %s", cluster->hosts.n, names.s);
+	ready_say(lines, READY_OK, "%zu %s: %s", cluster->hosts.n,
+		  cluster->hosts.n == 1 ? "node responds" : "nodes respond", names.s);
 }
 
 /* Keeps only the lines of the last attempt. Returns true if they have no obstacle. */

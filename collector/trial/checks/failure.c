@@ -86,6 +86,8 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 		what = "exited again after it was started";
 	} else if (t->upgrade_refused) {
 		what = "cannot join";
+	} else if (track_answers(trial_track(t), node) && track_is_in_outage(trial_track(t))) {
+		what = "runs, but the cluster had no master at the end of limits.rejoin";
 	}
 	/* Give the cause in plain words if it is known, else the node's last log lines. */
 	t->diagnosis = diagnose_node(t, node, &cause);
@@ -147,9 +149,11 @@ static void add_lost_shards(struct trial *t)
 	 * trial would take their loss for granted. */
 	if (t->interrupted) {
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
-		trial_add_to_reason(t, "; until then, %s", lost.s);
-		if (loop_interrupted(t->session->loop) == SIGTSTP)
-			t->ends_run = true;
+		trial_add_to_reason(t, "; %s, %s",
+				    t->outcome == OUTCOME_ABORTED ? "until then"
+								  : "until it was interrupted",
+				    lost.s);
+		t->is_interrupted_without_copies = true;
 		return;
 	}
 	str_addf(&t->left_worse, "%s%s%s", t->left_worse.n ? "; " : "", lost.s,
@@ -343,15 +347,15 @@ void failure_add_restart(struct trial *t)
 			all_undone &= step->undone_us != TRACK_NEVER;
 			continue;
 		}
-		was_started |= !step->was_needless;
+		was_started |= step->action == ACTION_START && !step->was_needless;
 		if (step_failed(step) && !step_has_worked(step))
 			start_error = step->error;
 	}
 	if (start_error)
 		trial_add_to_reason(t, ". It was not started again: %s", start_error);
 	else if (!all_undone)
-		trial_add_to_reason(t, "%s, but the cluster is not whole",
-				    was_started ? ". It was started again" : "");
+		trial_add_to_reason(t, "%s the cluster is not whole",
+				    was_started ? ". It was started again, but" : ";");
 	else
 		trial_add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
 				    wrong_process_advice(t->session));

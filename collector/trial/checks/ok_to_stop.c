@@ -69,5 +69,7 @@ const char *ok_to_stop_why_not_now(struct trial *t)
 		return "rejoin kept stalling";
 	if (!probing_required_pass(t))
 		return "a required probe failed";
-	return "a node did not respond";
+	if (!trial_survivors_answer(t))
+		return "a node did not respond";
+	return "the remaining nodes had no master";
 }

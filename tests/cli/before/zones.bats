@@ -62,7 +62,7 @@ END
     layout four-eligible
     says << END
 ok zone north may fail: 2 of 3 voters stay, and every shard keeps a copy
-! zone north is safe only until the votes move: it has 2 of 4 master-eligible nodes, and one restart can give it most of the 3 votes
+! zone north is safe only until the votes move: it has 2 of 4 master-eligible nodes, and one restart can give it most of the votes
 ok zone south may fail: 2 of 3 voters stay, and every shard keeps a copy
 ok zone west may fail: 2 of 3 voters stay, and every shard keeps a copy
 END
