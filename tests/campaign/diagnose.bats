@@ -39,9 +39,8 @@ all_up_but() {
     done
 }
 
-# fails_of CAUSE WORDS: the node that was stopped does not come back, for that
-fails_of() {
-    local node
+# drill_with CAUSE: the node that was stopped does not come back, for that
+drill_with() {
     all_up_but nobody
     await cluster_is_green
     service_plan stop
@@ -49,9 +48,10 @@ fails_of() {
     run rejoin-collector run plan.yml --yes --db drill.sqlite --set limits.rejoin=60s --set limits.gate=10s
     echo "$status $output"
     [ "$status" -eq 5 ]
-    [[ $(sql drill.sqlite "SELECT outcome || ' ' || coalesce(diagnosis, 'none') FROM trial") == "no_rejoin $1" ]]
-    [[ $(sql drill.sqlite "SELECT reason FROM trial") == *"$2"* ]]
-    [[ $(rejoin-report summary drill.sqlite --format json) == *'"no_rejoin": 1'* ]]
+}
+
+repair_and_heal() {
+    local node
     node=$(sql drill.sqlite "SELECT victim FROM v_trial")
     ! "$SERVICE" status "$node" || "$SERVICE" stop "$node"
     is_down() { ! "$SERVICE" status "$node"; }
@@ -62,6 +62,15 @@ fails_of() {
     echo "$status $output"
     [ "$status" -eq 0 ]
     await cluster_is_green
+}
+
+# fails_of CAUSE WORDS
+fails_of() {
+    drill_with "$1"
+    [[ $(sql drill.sqlite "SELECT outcome || ' ' || coalesce(diagnosis, 'none') FROM trial") == "no_rejoin $1" ]]
+    [[ $(sql drill.sqlite "SELECT reason FROM trial") == *"$2"* ]]
+    [[ $(rejoin-report summary drill.sqlite --format json) == *'"no_rejoin": 1'* ]]
+    repair_and_heal
 }
 
 @test "another cluster.name" { fails_of cluster_name cluster.name; }
@@ -78,7 +87,12 @@ fails_of() {
 
 @test "a bootstrap check that fails" { fails_of bootstrap_check "bootstrap check"; }
 
-@test "too few of the others are left for a quorum" { fails_of no_quorum "for a quorum"; }
+@test "if the others die while a node starts, that node is not blamed" {
+    drill_with no_quorum
+    [ "$(sql drill.sqlite "SELECT outcome || ' ' || coalesce(diagnosis, 'none') FROM trial")" = "disturbed none" ]
+    [[ $(sql drill.sqlite "SELECT reason FROM trial") == *" also "* ]]
+    repair_and_heal
+}
 
 @test "a disk that is full" {
     ((EUID == 0)) || skip "no small file system: no root"

@@ -32,7 +32,8 @@ recover() {
     [ "$(sql drill.sqlite "SELECT count(DISTINCT value) FROM effective_setting WHERE name = 'cluster.election.duration'")" -eq 2 ]
     run rejoin-report summary drill.sqlite
     echo "$output"
-    [[ $output == *" 500ms "* && $output == *" 1s "* ]]
+    grep -qw 500ms <<< "$output"
+    grep -qw 1s <<< "$output"
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_trial WHERE target = 'non_master' AND victim = old_master")" -eq 0 ]
     # a re-election is measured exactly where the master was taken
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_trial t WHERE (victim = old_master) <> EXISTS

@@ -16,7 +16,7 @@ make_keys() {
 
 # in_format VERSION FROM TO: the same study, as that release would have recorded it
 in_format() {
-    local released=$BATS_TEST_DIRNAME/../../released/$1.sqlite
+    local released=${BASH_SOURCE[0]%/*}/../../released/$1.sqlite
     {
         sqlite3 "$released" "SELECT sql || ';' FROM sqlite_schema WHERE sql NOT NULL"
         echo "PRAGMA user_version = $(sqlite3 "$released" 'PRAGMA user_version'); PRAGMA application_id = 0x524A494E;"
@@ -24,7 +24,7 @@ in_format() {
             group_concat(c.name), t.name) FROM sqlite_schema t, pragma_table_info(t.name) c WHERE t.type = 'table' GROUP BY t.name" |
             sed "1i ATTACH '$2' AS new;"
     } | sqlite3 -bail -cmd 'PRAGMA synchronous = OFF' "$3"
-    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" "$3"
+    python3 "${BASH_SOURCE[0]%/*}/../../seal/reseal.py" "$3"
 }
 
 # launder OPTION...: tests/seal/launder.py on a signed drill of the simulated cluster, in this format and that of 1.2.0
@@ -33,5 +33,5 @@ launder() {
     rejoin run "$sim/plan.yml" --yes --db new.sqlite --sign-key seal.key
     rejoin sign new.sqlite --name 'A. Person' --decision rejected
     in_format 1.2.0 new.sqlite old.sqlite
-    python3 "$BATS_TEST_DIRNAME/../../seal/launder.py" "$sim/plan.yml" seal.key new.sqlite old.sqlite "$@"
+    python3 "${BASH_SOURCE[0]%/*}/../../seal/launder.py" "$sim/plan.yml" seal.key new.sqlite old.sqlite "$@"
 }
