@@ -59,10 +59,12 @@ is_audited() { get "/security-auditlog-*/_count?q=audit_category:$1" | grep '"co
     rejoin check drill.yml --connect | tee checked
     grep '^ready: the drill can begin' checked
     # check names all that the roles have.
-    for privilege in $(get /_plugins/_security/api/roles | python3 -c 'import json, sys
+    privileges=$(get /_plugins/_security/api/roles | python3 -c 'import json, sys
 roles = json.load(sys.stdin)
 for role in roles["rejoin"], roles["rejoin_more"]:
-    print(*role["cluster_permissions"], *(a for i in role["index_permissions"] for a in i["allowed_actions"]))'); do
+    print(*role["cluster_permissions"], *(a for i in role["index_permissions"] for a in i["allowed_actions"]))')
+    [ -n "$privileges" ]
+    for privilege in $privileges; do
         grep -F " $privilege" <(grep ' needs ' checked)
     done
 

@@ -134,10 +134,10 @@ def check_pairs(count, what, comparison, groups):
             count.same(label + "statistic", pair["statistic"], test[0])
             count.same(label + "p", pair["p"], test[2])
         else:
-            theirs = reference.pair([], [x, y])
+            theirs = reference.pair([], [x, y], 1 - (pair.get("level") or 0.05))
             for name, i in (("statistic", 0), ("p", 1), ("superiority", 2), ("shift", 4)):
                 count.same(label + name, pair[name], float(theirs[i]))
-            if pair.get("level") == 0.05 and pair["verdict"] != "too_few":
+            if pair["verdict"] != "too_few":
                 count.same(label + "shift_lo", pair["shift_lo"], max(float(theirs[5]), -np.median(x)))
                 count.same(label + "shift_hi", pair["shift_hi"], min(float(theirs[6]), np.median(y)))
 

@@ -22,9 +22,9 @@ def reached(times, heights, level, last):
     return (times[i] + (times[end] if end < len(times) else last)) / 2
 
 
-def exact_place(n_x, n_y):
+def exact_place(n_x, n_y, confidence=0.95):
     """Quantile of u, from all sizes of its support by SciPy's exact p-values of each u."""
-    tail = (1 - 0.95) / 2  # as the program has it: a little more than 1 / 40, which 1 value against 39 meets exactly
+    tail = (1 - confidence) / 2  # as the program has it: a little more than 1 / 40, which 1 value against 39 meets exactly
     counts = np.zeros(n_x * n_y + 1, dtype=object)
     counts[0] = 1
     table = [counts] + [np.zeros_like(counts) for _ in range(n_x)]

@@ -90,7 +90,7 @@ def kruskal(_, arrays):
     return [h.statistic, len(arrays) - 1, h.pvalue]
 
 
-def pair(_, arrays):
+def pair(_, arrays, confidence=0.95):
     x, y = arrays
     n_x, n_y = len(x), len(y)
     n = n_x + n_y
@@ -101,11 +101,11 @@ def pair(_, arrays):
     d = np.sort(np.subtract.outer(y, x).ravel())
     coverage = NAN
     if exact:
-        c, coverage = exact_place(n_x, n_y)
+        c, coverage = exact_place(n_x, n_y, confidence)
     else:
         t = counts.astype(float)
         sd = math.sqrt(max(0, n_x * n_y / 12 * (n + 1 - (t**3 - t).sum() / (n * (n - 1)))))
-        c = max(0, math.floor(n_x * n_y / 2 + special.ndtri(0.025) * sd + 0.5))
+        c = max(0, math.floor(n_x * n_y / 2 + special.ndtri((1 - confidence) / 2) * sd + 0.5))
     return [r.statistic, p, 1 - r.statistic / (n_x * n_y), exact, np.median(d), d[c - 1] if c else NAN,
             d[-c] if c else NAN, coverage]
 

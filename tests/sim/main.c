@@ -230,5 +230,10 @@ int __wrap_main(int argc, char **argv)
 		       n_missing);
 		return 1;
 	}
+	/* Refused plans test nothing. The scenarios make about one in twenty. */
+	if (must_all_occur && tally->n_refused > tally->n_drills / 8) {
+		printf("rejoin refused too many plans\n");
+		return 1;
+	}
 	return tally->n_broken > 0;
 }

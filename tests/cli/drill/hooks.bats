@@ -7,7 +7,10 @@ load ../common/sim_common.bash
 # "slow" where a time must be there to be shown
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 
-teardown() { sim_end; }
+teardown() {
+    [ ! -p go ] || : <> go # It frees a start command that still waits.
+    sim_end
+}
 
 # hooked HOOK=COMMAND...: a drill of two trials
 hooked() {

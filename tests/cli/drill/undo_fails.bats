@@ -6,7 +6,10 @@ bats_require_minimum_version 1.5.0
 load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
-teardown() { sim_end; }
+teardown() {
+    [ -z "${first_pid:-}" ] || kill "$first_pid"
+    sim_end
+}
 
 n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 
@@ -27,7 +30,6 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
     [ "$output" = "rejoin-collector: error: session 1: node $masked; session 2: node $masked" ]
     rm "$sim/start-fails"
     run --separate-stderr rejoin-collector heal both.sqlite --quiet
-    kill "$first_pid"
     # shellcheck disable=SC2154 # bats's
     echo "$output" "$stderr"
     [ "$status" -eq 5 ]

@@ -44,6 +44,7 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
         [ "${lines[-1]}" = 'd.sqlite: genuine, but more was recorded later' ]
     done
     run rejoin summary --full d.sqlite
+    [ "$status" -eq 0 ]
     [[ $output != *earlier?head* ]]
 }
 
