@@ -46,13 +46,14 @@ static bool have_only_probes_failed(const struct gate *gate)
 
 static bool is_ready_to_sign(const struct outcomes *o)
 {
-	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED];
+	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED] && !o->is_signed;
 }
 
 void next_step_add(struct finding_writer *w, const struct outcomes *o)
 {
 	int64_t trial = unrecovered_trial(w);
 	size_t n_for_test = answer_trials_for_test(&w->to->answer);
+	bool lacks_median = o->fewest < STATS_FEW && !model_is_watched(w->model);
 	const char *path = proposal_path(w->r);
 
 	/* If something is wrong with the study itself, its open item says what mends that. */
@@ -81,8 +82,10 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next: look at the slowest trials, change something, and repeat the "
 			       "drill.");
-	else if (o->is_signed)
-		return; /* More trials would change what somebody has signed off. */
+	else if (o->is_signed && (n_for_test || lacks_median))
+		/* More trials would change what somebody has signed off. */
+		writer_propose(w, FINDING_NEXT, textf("rejoin verify %s", path),
+			       "Next, to check that nothing was changed:");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
 			       "Next, drill again for a comparison:");
@@ -91,7 +94,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			w, FINDING_NEXT, NULL,
 			"Next: for a comparison, let the trials alternate in a new drill with "
 			"order.interleave: true.");
-	else if (o->fewest < STATS_FEW && !model_is_watched(w->model))
+	else if (lacks_median)
 		propose_more_trials(w);
 	else if (is_ready_to_sign(o))
 		writer_propose(w, FINDING_NEXT,

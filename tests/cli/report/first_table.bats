@@ -172,7 +172,8 @@ END
     rejoin summary "$tmp/signed.sqlite" | grep -F 'Next, drill again'
     rejoin sign "$tmp/signed.sqlite" --name 'A. Person' --decision accepted
     rejoin summary "$tmp/signed.sqlite" > "$tmp/said"
-    [ "$(grep -c 'Next' "$tmp/said")" -eq 0 ]
+    [ "$(grep -c 'Next' "$tmp/said")" -eq 1 ]
+    grep -F 'Next, to check that nothing was changed:' "$tmp/said"
 }
 
 @test "the first sheet needs no word of the method, with few trials or with many" {
