@@ -234,7 +234,8 @@ static bool is_literal(const struct lead_in *lead_in, const char *value)
 		return true;
 	if (*value == '/')
 		return value[-1] == ':' || lead_in->is_never_path;
-	return *value != '-' || strchr(":=", value[-1]);
+	/* Only an option can be followed by the next one. */
+	return *value != '-' || strchr(":=", value[-1]) || !str_ends(lead_in->regex, GAP);
 }
 
 /* Tells whether the same quote, escaped or not, stands before it in this word. */

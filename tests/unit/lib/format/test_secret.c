@@ -115,6 +115,8 @@ static void other_spellings_lose_their_credentials(void **state)
 		{"curl -u 'ops:'", "fig39", " h"},
 		{"curl -u ops:'", "-fig40", "' h"},
 		{"curl -u ops:\"", "/fig41", "\" h"},
+		{"PGPASSWORD='", "-fig42", "' psql"},
+		{"curl -H 'X-Api-Key: ", "-fig43", "' h"},
 		{"curl h 2>&1 -u ops:", "fig35", ""},
 		{"curl -H 'Authorization: Basic ", "/fig36==", "' h"},
 		{"set -e\nPGPASSWORD=", "fig5", " psql\n"},
