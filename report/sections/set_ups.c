@@ -193,7 +193,7 @@ static size_t add_key_heads(const struct layout *layout, struct section_column *
 	size_t n = 0;
 
 	/* The head differs from "set-up", by which programs find the table of section_times. */
-	ret[n++] = (struct section_column)COL_KEY("scenario");
+	ret[n++] = (struct section_column)COL_KEY("set-ups");
 	if (!layout->is_by_factor)
 		return n;
 	ret[0].only = IN_PAGE | IN_WORKBOOK;

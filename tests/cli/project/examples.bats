@@ -39,7 +39,7 @@ runs_job() {
     cat said
     [ "$status" -eq "$2" ]
     all_up
-    grep -qF "| scenario |" drill.md
+    grep -qF "| set-ups |" drill.md
 }
 
 # job_reports FILE: the job has the exit code of a drill that fails, and of a gate that does, and always a JUnit file

@@ -26,7 +26,7 @@ def plain(markup):
 
 def table_of_sheet(rows):
     for at, row in enumerate(rows):
-        if row[0] == "scenario":
+        if row[0] == "set-ups":
             body = []
             for below in rows[at + 1:]:
                 if below[row.index("trials")] is None:

@@ -208,7 +208,7 @@ class Check:
     def compared(self):
         """The first table: the medians of the three times, in the order of the set-ups with a fault."""
         rows = list(self.book["Summary"].iter_rows(values_only=True))
-        at = next((i for i, row in enumerate(rows) if row[0] == "scenario"), None)
+        at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
         if at is None:
             return
         titles = {"Re-election": "reelection", "Works again": "usable", "Lasting master": "lasting", "Rejoin": "rejoin"}
