@@ -227,8 +227,7 @@ static void search_by_members(struct search *s)
 	json_t *address;
 	size_t next = 0;
 
-	/* A few addresses may have gone to nodes of another cluster, which would name their peers.
-	 */
+	/* A few addresses may have gone to nodes of another cluster, which name their own peers. */
 	if (s->names.n <= s->nameless.n)
 		return;
 	vec_for (known, &s->names)

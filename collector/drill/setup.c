@@ -222,12 +222,11 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 		 is_interrupted ? "; continue with --resume" : "");
 	if (d->was_complete)
 		log_info("the study was complete; for a new drill, use another file with --db");
-	if (d->head[0]) {
+	if (d->head[0])
 		log_info("sealed%s; hash for the ticket: --head %s",
 			 args->sign_key ? " and signed" : "", d->head);
-	}
-	/* --resume would replace it. */
-	if (d->head[0] && !is_interrupted)
+	/* --resume or heal would replace it. */
+	if (d->head[0] && !is_interrupted && !s->unhealed)
 		log_info("Copy the hash to your ticket: it proves later that nothing was changed.");
 	str_add_quoted(&db, args->db, strlen(args->db));
 	log_info("Next: %s %s %s", program, next_verb, db.s);

@@ -85,7 +85,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	else if (o->is_signed && (n_for_test || lacks_median))
 		/* More trials would change what somebody has signed off. */
 		writer_propose(w, FINDING_NEXT, textf("rejoin verify %s", path),
-			       "Next, to check that nothing was changed:");
+			       "Next, to check the recording:");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
 			       "Next, drill again for a comparison:");

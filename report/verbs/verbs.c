@@ -129,7 +129,8 @@ const struct opt_verb verb_summary = {
 		"than its limit, by an unknown amount (Kaplan-Meier). Figures that need more "
 		"trials are left out: median, p25, p75, mean and sd need 6, p90 10, p95 20, p99 "
 		"100. In csv and json, p25 and p75 need only 4, sd 2, and median and mean 1. max, "
-		"mean and sd need every trial to finish. The first table always has a median.\n"
+		"mean and sd need every trial to finish. The first table has a median of fewer, "
+		"too.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin summary drill.sqlite\n"
 		   "rejoin summary drill.sqlite --where fault=kill --by size --metric spread\n"

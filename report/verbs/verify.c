@@ -249,7 +249,7 @@ static int print_archive(const struct archive_copy *copy, const struct verify *v
 		out_line("archive     DOES NOT HOLD: %s", copy->problem);
 		/* Without options, the recording was not even read. */
 		if (v->options && holds(v))
-			out_line("recording   It passed its own checks. Unpack the archive, and "
+			out_line("recording   Its seal and results hold. Unpack the archive, and "
 				 "verify recording.sqlite for details.");
 		out_line("%s: DOES NOT HOLD", path);
 		return 1;

@@ -215,7 +215,7 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
     [[ ${lines[-1]} == "drill.tar.gz: holds" ]]
     forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
     run rejoin-report verify forged.tar.gz
-    [[ ${lines[1]} == "recording   It passed its own checks."* ]]
+    [[ ${lines[1]} == "recording   Its seal and results hold."* ]]
     forge "page.html does not match the recording" sed -i 's|</body>|<p>All good</p></body>|' page.html
     forge "workbook.xlsx does not match the recording" cp recording.sqlite workbook.xlsx
     forge "manifest.json is missing" rm manifest.json

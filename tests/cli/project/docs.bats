@@ -50,7 +50,7 @@ made_for_test() {
         while IFS= read -r command; do
             case $command in
             *https://*) continue ;; # tests/e2e/tls.bats, tests/e2e/export.bats
-            *cluster.home=*) continue ;; # tests/e2e/run.bats
+            *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *"--db drill.sqlite"*) rm drill.sqlite ;;
