@@ -20,15 +20,19 @@ static struct snapshot view_with_master(const struct trial_rows *rows, int maste
 				 .term = term};
 }
 
+/* Two changes of a node within the same millisecond become one. */
+static bool is_same_change(const struct master_change *last, const struct trial_applied *applied)
+{
+	return last->node == applied->node && last->at.hi_us == applied->at.hi_us;
+}
+
 static void add_master_change(const struct trial_rows *rows, const struct trial_applied *applied,
 			      struct derived *to)
 {
 	struct snapshot *views = to->views.v + to->views.n;
-	const struct master_change *last = to->logged.n ? &to->logged.v[to->logged.n - 1] : NULL;
 	struct snapshot after = view_with_master(rows, applied->new_master, applied->term);
 
-	/* Two changes of a node within the same millisecond become one. */
-	if (last && last->node == applied->node && last->at.hi_us == applied->at.hi_us) {
+	if (to->logged.n && is_same_change(&to->logged.v[to->logged.n - 1], applied)) {
 		to->views.v[to->views.n - 1] = after;
 		return;
 	}

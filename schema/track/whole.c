@@ -85,7 +85,7 @@ static const struct track_node *find_problem(const struct track *t, size_t n_vot
 		const char *unhealthy = health_problem(n->health, least_health);
 
 		/* Nodes mostly share one view, which need not be checked again. */
-		if (n->view != checked)
+		if (!checked || n->view != checked)
 			add_view_problem(t, n->view, n_voters, problem);
 		checked = n->view;
 		if (!problem->n && unhealthy)
