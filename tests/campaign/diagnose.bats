@@ -23,6 +23,14 @@ teardown_file() {
     services_end
 }
 
+# After a failure, a node may still run with what was broken. The next test starts it again.
+teardown() {
+    local node
+    [[ ! $BATS_TEST_COMPLETED ]] || return 0
+    for node in n1 n2 n3; do "$SERVICE" kill "$node" || true; done
+    await no_services
+}
+
 lone_is_up() {
     curl -fsS "http://127.0.0.1:$((FIRST_PORT + 9))/_cluster/health" | grep -q '"number_of_nodes":1'
 }

@@ -14,7 +14,8 @@ healed() {
     signalled KILL "$1"
     run -0 rejoin heal d.sqlite
     echo "$output"
-    [ "$(grep -c '^session 1: node [dn][12]: .* undone$' <<< "$output")" -eq 2 ]
+    # A pod may be replaced before heal begins.
+    [ "$(grep -cE '^session 1: node [dn][12]: .* undone( already)?$' <<< "$output")" -eq 2 ]
     is_healed
 }
 

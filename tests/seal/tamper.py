@@ -114,6 +114,12 @@ def word_table(db, table, change):
     return was
 
 
+def without_types(sql):
+    """The table takes any value in any column. A CHECK may say IS NOT NULL, which stays."""
+    sql = re.sub(r"\) STRICT(, )?", ") ", sql)
+    return re.sub(r"(?<! IS) NOT NULL", "", sql).replace(" TEXT", " BLOB")
+
+
 def remove(db, rng, table):
     where, key = pick(db, rng, table)
     db.execute(f"DELETE FROM {table} WHERE {where}", key)
@@ -195,8 +201,7 @@ def attempt_once(task, seed):
         db = connect(path)
         strict = None
         if task[0] == "retype":
-            strict = word_table(db, task[1], lambda sql: re.sub(r"\) STRICT(, )?", ") ", sql)
-                                .replace(" NOT NULL", "").replace(" TEXT", " BLOB"))
+            strict = word_table(db, task[1], without_types)
         triggers = db.execute("SELECT name, sql FROM sqlite_schema WHERE type = 'trigger'").fetchall()
         db.execute("BEGIN")
         for name, _ in triggers:

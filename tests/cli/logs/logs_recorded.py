@@ -103,15 +103,19 @@ def check_changes(trial, found):
             yield "%s found no master in term %d, but polls saw %s" % key
         elif logged[key] * 1000 > seen_us:
             yield "%s found its master of term %d, %s, later than polls saw it" % key
-    if trial.row["deposed"] not in (None, len(found["deposed"])):
-        yield "%d deposed winners, but the recording has %d" % (len(found["deposed"]), trial.row["deposed"])
+    # The recording counts from the fault on.
+    n_deposed = sum(winner["term"] > (trial.row["term_before"] or 0) for winner in found["deposed"])
+    if trial.row["deposed"] not in (None, n_deposed):
+        yield "%d deposed winners, but the recording has %d" % (n_deposed, trial.row["deposed"])
 
 
 def survivors_new_masters(trial):
-    """Whoever was stopped has no log of that time, so only the others count."""
+    """Whoever was stopped has no log of that time, so only the others count. An election before the fault may
+    have begun before the trial's logs do."""
     victims = {row[0] for row in trial.query("SELECT node_id FROM step WHERE trial_id = ? AND role = 'ends'")}
     victims.add(trial.row["victim_node_id"])
-    return [change for change in trial.changes if change["new_master"] and change["node_id"] not in victims]
+    return [change for change in trial.changes
+            if change["new_master"] and change["node_id"] not in victims and change["hi_us"] > (trial.fault_us or 0)]
 
 
 def check_bounds(trial, found):
