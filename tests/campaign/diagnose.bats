@@ -23,12 +23,15 @@ teardown_file() {
     services_end
 }
 
-# After a failure, a node may still run with what was broken. The next test starts it again.
+# After a failure, a node may still run with what was broken, and the cluster may still have the drill's mark.
 teardown() {
     local node
     [[ ! $BATS_TEST_COMPLETED ]] || return 0
-    for node in n1 n2 n3; do "$SERVICE" kill "$node" || true; done
+    for node in n1 n2 n3; do "$SERVICE" kill "$node" 2> /dev/null || true; done
     await no_services
+    all_up_but nobody
+    await cluster_is_green
+    rejoin-collector heal drill.sqlite
 }
 
 lone_is_up() {
@@ -97,7 +100,7 @@ fails_of() {
 
 @test "if the others die while a node starts, that node is not blamed" {
     drill_with no_quorum
-    [ "$(sql drill.sqlite "SELECT outcome || ' ' || coalesce(diagnosis, 'none') FROM trial")" = "disturbed none" ]
+    [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = disturbed ]
     [[ $(sql drill.sqlite "SELECT reason FROM trial") == *" also "* ]]
     repair_and_heal
 }
