@@ -170,25 +170,41 @@ class Study:
             yield link
 
 
+def require(holds, otherwise):
+    """Unlike assert, this is not turned off by PYTHONOPTIMIZE."""
+    if not holds:
+        sys.exit(f"{sys.argv[1]}: {otherwise}")
+
+
+def check_study(db, study_id):
+    """Returns the number of sealed trials."""
+    study = Study(db, study_id)
+    chain, n_sealed = study.begin(), 0
+    for trial, ordinal, h, chain, at in study.seals():
+        stored = db.execute("SELECT hash, chain FROM seal WHERE trial_id = ?", (trial,)).fetchone()
+        require(stored == (h, chain), f"trial {trial} differs from its seal")
+        n_sealed += 1
+    closing = db.execute("SELECT head, n_trials, closed_utc_us, last_sign_off FROM study_seal WHERE study_id = ?",
+                         (study_id,)).fetchone()
+    require(closing, f"study {study_id} has no head")
+    head, n, closed, last = closing
+    n_trials = len(study.places["trial"])
+    require(n == n_sealed == n_trials,
+            f"study {study_id} was closed with {n} trials, but {n_trials} exist, {n_sealed} of them sealed")
+    require(head == study.head(chain, n, closed), f"study {study_id} differs from its head")
+    links = list(study.sign_off_links())
+    stored = [r[0] for r in db.execute("SELECT hash FROM sign_off WHERE study_id = ? ORDER BY sign_off_id", (study_id,))]
+    require(stored == links and last == (links[-1] if links else None),
+            f"the sign-offs of study {study_id} differ from their links")
+    return n_sealed
+
+
 def main():
     db = sqlite3.connect(f"file:{sys.argv[1]}?mode=ro", uri=True)
-    n_sealed = 0
-    for (study_id,) in db.execute("SELECT study_id FROM study").fetchall():
-        study = Study(db, study_id)
-        chain = study.begin()
-        for trial, ordinal, h, chain, at in study.seals():
-            stored = db.execute("SELECT hash, chain FROM seal WHERE trial_id = ?", (trial,)).fetchone()
-            assert stored == (h, chain), f"trial {trial}: stored {stored[0].hex()}, computed {h.hex()}"
-            n_sealed += 1
-        head, n, closed, last = db.execute(
-            "SELECT head, n_trials, closed_utc_us, last_sign_off FROM study_seal WHERE study_id = ?",
-            (study_id,)).fetchone()
-        assert head == study.head(chain, n, closed), "the head differs"
-        links = list(study.sign_off_links())
-        assert [r[0] for r in db.execute("SELECT hash FROM sign_off WHERE study_id = ? ORDER BY sign_off_id",
-                                         (study_id,))] == links
-        assert last == (links[-1] if links else None)
-    assert n_sealed > 0, "nothing is sealed"
+    for snapshot, digest, body in db.execute("SELECT snapshot_id, digest, CAST(body AS BLOB) FROM snapshot"):
+        require(digest == sha(body).hex(), f"snapshot {snapshot} differs from its digest")
+    n_sealed = sum(check_study(db, study_id) for (study_id,) in db.execute("SELECT study_id FROM study").fetchall())
+    require(n_sealed > 0, "nothing is sealed")
 
 
 if __name__ == "__main__":
