@@ -100,7 +100,7 @@ fails_of() {
 
 @test "if the others die while a node starts, that node is not blamed" {
     drill_with no_quorum
-    [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = disturbed ]
+    [ "$(sql drill.sqlite "SELECT outcome || ' ' || coalesce(diagnosis, 'no_quorum') FROM trial")" = "disturbed no_quorum" ]
     [[ $(sql drill.sqlite "SELECT reason FROM trial") == *" also "* ]]
     repair_and_heal
 }

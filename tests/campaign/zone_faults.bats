@@ -10,12 +10,12 @@ interrupted() {
     is_healed
 }
 
+# healed FAULT [PATTERN]: what heal says about each node ends with the pattern
 healed() {
     signalled KILL "$1"
     run -0 rejoin heal d.sqlite
     echo "$output"
-    # A pod may be replaced before heal begins.
-    [ "$(grep -cE '^session 1: node [dn][12]: .* undone( already)?$' <<< "$output")" -eq 2 ]
+    [ "$(grep -cE "^session 1: node [dn][12]: .* ${2:-undone}\$" <<< "$output")" -eq 2 ]
     is_healed
 }
 
@@ -99,7 +99,8 @@ loses_quorum() {
     are_deleted() { [ "$(wc -l < api.log)" -eq 2 ]; } 2> /dev/null
     is_down=are_deleted interrupted stop
     : > api.log
-    is_down=are_deleted healed stop
+    # A pod may be replaced before heal begins.
+    is_down=are_deleted healed stop 'undone( already)?'
     touch "$sim/held"
-    healed kill
+    healed kill 'undone( already)?'
 }
