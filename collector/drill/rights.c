@@ -66,6 +66,18 @@ static json_t *ask_privileges(const struct session *s, const struct plan_cluster
 	return json;
 }
 
+/* Returns how many privileges a part of that response grants. */
+static size_t count_granted(json_t *privileges)
+{
+	const char *name;
+	const json_t *value;
+	size_t n = 0;
+
+	json_object_foreach (privileges, name, value)
+		n += json_is_true(value);
+	return n;
+}
+
 /* ---- rejoin's own indices -------------------------------------------------------------------- */
 
 static void say_index_needs(const char *probe, const struct plan_cluster *cluster,
@@ -90,7 +102,7 @@ void rights_check_search_index(const struct session *s, const struct plan_cluste
 					   json_pack("{s:[{s:[s], s:[ssss]}]}", "index", "names",
 						     RIGHTS_OWN_INDICES, "privileges", needed[0],
 						     needed[1], needed[2], needed[3]));
-	const json_t *granted = json_object_get(json_object_get(json, "index"), RIGHTS_OWN_INDICES);
+	json_t *granted = json_object_get(json_object_get(json, "index"), RIGHTS_OWN_INDICES);
 	const char *lacking[N_INDEX_RIGHTS];
 	size_t n_lacking = 0;
 	str_auto struct str list = STR_INIT;
@@ -105,7 +117,7 @@ void rights_check_search_index(const struct session *s, const struct plan_cluste
 			  "probe.search: these credentials lack %s on " RIGHTS_OWN_INDICES
 			  "; grant that, or search an index of yours with probe.search.index",
 			  list.s);
-	} else if (json_object_size(granted)) {
+	} else if (count_granted(granted) >= N_INDEX_RIGHTS) {
 		str_add_list(&list, needed, N_INDEX_RIGHTS, N_INDEX_RIGHTS);
 		ready_say(lines, READY_OK,
 			  "probe.search: these credentials have %s on " RIGHTS_OWN_INDICES, list.s);
@@ -172,12 +184,14 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 {
 	json_t *actions = json_array();
 	json_auto_t *json = NULL;
-	const json_t *granted;
+	json_t *granted;
 	const char *lacking = NULL;
+	size_t n_asked;
 
 	for (size_t i = 0; i < N_RIGHTS; i++)
 		if (rights[i].elasticsearch && is_needed(s->plan, rights[i].use))
 			json_array_append_new(actions, json_string(rights[i].action));
+	n_asked = json_array_size(actions);
 	json = ask_privileges(s, cluster, json_pack("{s:o}", "cluster", actions));
 	granted = json_object_get(json, "cluster");
 	for (size_t i = 0; i < N_RIGHTS; i++) {
@@ -191,11 +205,11 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 	}
 	if (plan_watches_only(s->plan))
 		return;
-	if (!json_object_size(granted))
-		say_cluster_needs(s->plan, cluster, lines);
-	else if (!lacking)
+	if (count_granted(granted) >= n_asked)
 		ready_say(lines, READY_OK,
 			  "these credentials have the cluster privileges that the drill needs");
+	else if (!lacking)
+		say_cluster_needs(s->plan, cluster, lines);
 	if (s->plan->write_probe_us)
 		say_index_needs("probe.write", cluster, lines);
 }
