@@ -12,7 +12,7 @@ another one of its name takes its place. SOCKET.log, or $KUBE_LOG, notes each de
     cordoned   the machine takes no pods
     narrow     the account may get neither StatefulSets nor machines
     busy       the next deletion gets 429, and removes this file
-    timeout    a deletion gets 504, and is carried out a second later
+    timeout    a deletion gets 504 and makes FOLDER/timed-out; it is carried out after as many seconds as this file says
     restarts   a folder with a file for each time that a container was started again
 """
 import copy
@@ -167,7 +167,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             os.remove(os.path.join(folder, "busy"))
             return self.answer(*status(429, "TooManyRequests", "Too many requests, please try again later."))
         if has("timeout"):
-            threading.Timer(1, delete_late, (name, body)).start()
+            threading.Timer(float(read("timeout", "")), delete_late, (name, body)).start()
+            open(os.path.join(folder, "timed-out"), "w", encoding="utf-8").close()
             return self.answer(*status(504, "Timeout", "Timeout: request did not complete within the allotted timeout"))
         with lock:
             return self.answer(*delete(name, body))

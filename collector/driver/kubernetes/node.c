@@ -166,14 +166,13 @@ static void await_doubtful_end(struct kube_node *node, int64_t issued_us)
 	node->doubt_until_us = issued_us + DOUBT_US;
 }
 
-void kube_node_recall(struct kube_node *node, int64_t acted_utc_us)
+void kube_node_recall(struct kube_node *node, const struct plan_host *host)
 {
-	int64_t ago_us = clock_anchor_read().utc_us - acted_utc_us;
-	bool is_old_process =
-		node->pod.is_running && node->pod.started_utc_us < acted_utc_us - CLOCK_ERROR_US;
+	bool is_old_process = node->pod.is_running &&
+			      node->pod.started_utc_us < host->acted_utc_us - CLOCK_ERROR_US;
 
-	if (is_old_process && ago_us >= 0 && ago_us < DOUBT_US)
-		await_doubtful_end(node, clock_us() - ago_us);
+	if (is_old_process && clock_us() - host->acted_us < DOUBT_US)
+		await_doubtful_end(node, host->acted_us);
 }
 
 static void send_delete(void *arg)

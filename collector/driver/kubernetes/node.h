@@ -10,8 +10,8 @@ int kube_check_stop(const struct kube_node *node, struct err *err);
 /* ERR_ENV if the node's container is not known. Also if the node is process 1 of it, as in
  * OpenSearch's images: no KILL from inside reaches that one. */
 int kube_check_kill(const struct kube_node *node, struct err *err);
-/* For heal: the drill acted on the node at this time, and its request may still be under way. */
-void kube_node_recall(struct kube_node *node, int64_t acted_utc_us);
+/* For heal: the drill has acted on the node, and its request may still be under way. */
+void kube_node_recall(struct kube_node *node, const struct plan_host *host);
 void kube_node_done(struct kube_node *node);
 
 #endif

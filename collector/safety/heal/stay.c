@@ -13,8 +13,7 @@
 /* How long ago the drill acted on the node for the first time. */
 static int64_t since_fault_us(const struct healer *h, int node)
 {
-	return clock_anchor_read().utc_us -
-	       h->plan->clusters.v[h->cluster].hosts.v[node].acted_utc_us;
+	return clock_us() - h->plan->clusters.v[h->cluster].hosts.v[node].acted_us;
 }
 
 static bool is_new_process(const struct healer *h, int node)

@@ -126,7 +126,7 @@ END
 }
 
 @test "after a 504, rejoin waits for the deletion that follows" {
-    touch "$sim/timeout"
+    echo 1 > "$sim/timeout"
     echo 7 > "$sim/hook"
     before=$(cat "$sim/pid-n1")
     run ! rejoin run pods.yml --yes --db d.sqlite --set limits.rejoin=40s
@@ -134,6 +134,20 @@ END
     [ "$(cat api.log)" = "delete n1" ]
     all_up
     [ "$(cat "$sim/pid-n1")" != "$before" ]
+}
+
+@test "heal waits for that deletion too, even if the clock has been set back since" {
+    echo 12 > "$sim/timeout"
+    rejoin run pods.yml --yes --db d.sqlite > /dev/null 2>&1 3>&- &
+    pid=$!
+    wait_for test -e "$sim/timed-out"
+    kill -KILL "$pid"
+    wait "$pid" 2> /dev/null || true
+    sqlite3 d.sqlite "UPDATE step SET intent_us = intent_us + 3600000000"
+    run -0 timeout 120 rejoin heal d.sqlite
+    echo "$output"
+    [ "$(cat "$sim/pid-n1")" = 5001002 ]
+    all_up
 }
 
 @test "a pod that would come back under another name is not deleted, but may be killed" {

@@ -85,3 +85,15 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
     [ "$(n_open)" = 0 ]
     all_up
 }
+
+@test "heal waits no longer for a stop if the clock has been set back since" {
+    echo 20 > "$sim/comes"
+    run -5 rejoin run late.yml --yes --db d.sqlite --set limits.rejoin=2s
+    sqlite3 d.sqlite "UPDATE step SET intent_us = intent_us + 3600000000"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" d.sqlite
+    run -0 timeout 120 rejoin heal d.sqlite
+    echo "$output"
+    [[ $output == *"waiting for n1: a stop was under way, and may still end it within 10m"* ]]
+    [[ $output == *"session 1: node n1: stop undone" ]]
+    [ "$(cat "$sim/pid-n1")" = 5001002 ]
+}
