@@ -32,10 +32,13 @@ SCHEMA_EDITS = ["CREATE TABLE extra (x);", "DROP TRIGGER sign_off_stays;", "DROP
 # heal follows these, so a random change would send it to an address or folder that is not the test's.
 FOLLOWED_BY_HEAL = {"plan_json", "http_url", "work_dir"}
 VERBS = ["heal", "resume", "refused resume", "sign", "sign with key", "merge", "archive"]
+# heal may wait 10 minutes for a stop, and then for the node. A verb that takes longer hangs.
+LONGEST_VERB_S = 900
 
 
 def rejoin(*words):
-    done = subprocess.run(["rejoin", *words], stdin=subprocess.DEVNULL, capture_output=True, errors="replace")
+    done = subprocess.run(["rejoin", *words], stdin=subprocess.DEVNULL, capture_output=True, errors="replace",
+                          timeout=LONGEST_VERB_S)
     assert done.returncode in range(6), (words, done.returncode, done.stderr)
     return done
 
@@ -131,6 +134,7 @@ def main():
     parser.add_argument("--cases", type=int, default=30)
     parser.add_argument("--seed", type=int, default=1)
     args = parser.parse_args()
+    print(f"seed {args.seed}", flush=True)
     rng, tally, laundered = random.Random(args.seed), collections.Counter(), []
     edits = {sealed: edits_of(sealed) for sealed in args.sealed}
     for sealed in args.sealed:
@@ -140,7 +144,7 @@ def main():
         story = try_case(sealed, edits[sealed], rng, args, tally)
         if story:
             laundered.append(story)
-    print(f"seed {args.seed}: {dict(tally)}: {len(laundered)} laundered", *laundered, sep="\n")
+    print(f"{dict(tally)}: {len(laundered)} laundered", *laundered, sep="\n")
     sys.exit(bool(laundered))
 
 
