@@ -3,8 +3,8 @@
 
 Random data, new at each run: with and without ties, with none, some and only censored trials, from one
 trial to twenty thousand, from nanoseconds to days. Every number that BUILD/oracle gives has to agree to
-1e-9 relative (differences near 0: of what they are differences of), but for the place of a mode, which is
-stated to within h/16. --seed repeats a run. --quick: a tenth of the cases, SciPy alone. What is not installed is said and
+1e-9 relative (differences near 0: of what they are differences of; a small p-value: of its logarithm), but for the
+place of a mode, which is stated to within h/16. --seed repeats a run. --quick: a tenth of the cases, SciPy alone. What is not installed is said and
 counted as skipped; SciPy must be there. Ends with the counts; exit 1 where a case differs.
 """
 
@@ -24,7 +24,10 @@ import reference
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 TOLERANCE = 1e-9
+# lifelines loses digits of its covariance if one group has nearly all trials. R does not, so it holds us to TOLERANCE.
+TOLERANCE_OF = {("logrank", "lifelines"): 1e-7}
 SHOWN = 5
+P_VALUE_AT = {"kruskal": 2, "logrank": 2, "pair": 1, "trend": 2}
 
 
 def write(case):
@@ -45,9 +48,12 @@ def ask(command, lines):
     return answers
 
 
-def size_of(case, i):
-    """What number i is small against where it is a difference; 0: a probability, or a number as it is."""
+def size_of(case, i, theirs):
+    """What an error of number i is small against; 0: the number itself."""
     kind, _, arrays = case
+    # A tail magnifies the rounding error of its statistic by about -log(p): a hundredfold at 1e-43.
+    if i == P_VALUE_AT.get(kind) and theirs is not None and theirs > 0:
+        return -theirs * math.log(theirs)
     if kind == "logrank" and i == 3:
         return sum(map(len, arrays)) / 2
     if kind in ("kruskal", "logrank"):
@@ -74,7 +80,8 @@ def differs(ours, theirs, size):
 
 
 class Score:
-    def __init__(self):
+    def __init__(self, tolerance):
+        self.tolerance = tolerance
         self.n = self.n_numbers = self.n_failed = 0
         self.worst = 0.0
 
@@ -85,10 +92,10 @@ class Score:
         if len(ours) != len(theirs):
             self.n_failed += 1
             return False
-        worst = max((differs(a, b, size_of(case, i)) for i, (a, b) in enumerate(zip(ours, theirs))), default=0)
+        worst = max((differs(a, b, size_of(case, i, b)) for i, (a, b) in enumerate(zip(ours, theirs))), default=0)
         self.worst = max(self.worst, worst)
-        self.n_failed += worst > TOLERANCE
-        return worst <= TOLERANCE
+        self.n_failed += worst > self.tolerance
+        return worst <= self.tolerance
 
 
 class Table:
@@ -98,7 +105,8 @@ class Table:
     def add(self, who, case, line, ours, theirs):
         if theirs is None:
             return
-        score = self.scores.setdefault((case[0], who), Score())
+        key = case[0], who
+        score = self.scores.setdefault(key, Score(TOLERANCE_OF.get(key, TOLERANCE)))
         if score.add(case, ours, theirs) or self.shown >= SHOWN:
             return
         self.shown += 1
