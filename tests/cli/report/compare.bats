@@ -107,7 +107,7 @@ PY
     rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" > "$tmp/out"
     grep -F 'There is nothing to compare' "$tmp/out"
     rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" --format json > "$tmp/json"
-    python tests/cli/report/compare.py "$BATS_FILE_TMPDIR/empty.sqlite" "$tmp/json"
+    agrees_with_scipy "$BATS_FILE_TMPDIR/empty.sqlite" "$tmp/json"
 }
 
 @test "a drift and a run one after the other are told" {
