@@ -203,8 +203,12 @@ def main():
     db = sqlite3.connect(f"file:{sys.argv[1]}?mode=ro", uri=True)
     for snapshot, digest, body in db.execute("SELECT snapshot_id, digest, CAST(body AS BLOB) FROM snapshot"):
         require(digest == sha(body).hex(), f"snapshot {snapshot} differs from its digest")
-    n_sealed = sum(check_study(db, study_id) for (study_id,) in db.execute("SELECT study_id FROM study").fetchall())
+    studies = {study_id for (study_id,) in db.execute("SELECT study_id FROM study")}
+    n_sealed = sum(check_study(db, study_id) for study_id in sorted(studies))
     require(n_sealed > 0, "nothing is sealed")
+    # Auditors compare the rows of this table with their ticket, so each one must have been checked.
+    n_heads = db.execute("SELECT count(*) FROM study_seal").fetchone()[0]
+    require(n_heads == len(studies), "it has more heads than studies")
 
 
 if __name__ == "__main__":
