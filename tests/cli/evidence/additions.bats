@@ -39,7 +39,7 @@ schema_of() { sqlite3 "$1" 'SELECT type, name FROM sqlite_schema ORDER BY 1, 2';
 
 # false_index TABLE COLUMN: adds an index of that column that lacks the rows
 false_index() {
-    sqlite3 d.sqlite "CREATE INDEX mine ON $1 ($2) WHERE 0; PRAGMA writable_schema = ON;
+    edit_freely d.sqlite "CREATE INDEX mine ON $1 ($2) WHERE 0; PRAGMA writable_schema = ON;
         UPDATE sqlite_schema SET sql = replace(sql, ' WHERE 0', '') WHERE name = 'mine'"
 }
 

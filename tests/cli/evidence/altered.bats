@@ -3,12 +3,13 @@
 # bats file_tags=thorough
 # shellcheck disable=SC2030,SC2031,SC2154 # run sets status and output, setup sets recorded
 load ../common/files_common.bash
+load evidence_common.bash
 
 # altered SQL: makes a.sqlite, the recorded drill changed by SQL
 altered() {
     cp "$recorded" a.sqlite
     chmod 644 a.sqlite
-    sqlite3 -bail a.sqlite "PRAGMA ignore_check_constraints = ON; $1"
+    edit_freely a.sqlite "PRAGMA ignore_check_constraints = ON; $1"
 }
 
 # unfit TEXT [VERB]...: each of these reports (summary if none is named) refuses a.sqlite with TEXT and leaves no file

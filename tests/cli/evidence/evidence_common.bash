@@ -9,6 +9,11 @@ says() {
     [[ $output == *"$2"* ]]
 }
 
+# edit_freely DB SQL: the SQL may use PRAGMA writable_schema, which newer sqlite3 shells ignore by default
+edit_freely() {
+    sqlite3 -bail -cmd '.dbconfig defensive off' "$@" > /dev/null
+}
+
 make_keys() {
     openssl genpkey -algorithm ed25519 -out seal.key
     openssl pkey -in seal.key -pubout -out seal.pub

@@ -2,6 +2,8 @@
 # rejoin-report verify: a recording holds, or the first thing that does not is named.
 # bats file_tags=thorough
 
+load evidence_common.bash
+
 setup_file() {
     seal=$BATS_TEST_DIRNAME/../../seal
     demo=$(realpath "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite")
@@ -61,6 +63,8 @@ script_finds() {
     script_finds "trial 2 differs from its seal" "UPDATE trial SET term_after = 99 WHERE trial_id = 2"
     script_finds "study 1 differs from its head" "UPDATE study SET name = 'other'"
     script_finds "study 1 has no head" "DELETE FROM study_seal"
+    script_finds "it has more heads than studies" "
+        INSERT INTO study_seal (study_id, head, n_trials, closed_utc_us) SELECT 99, head, 2, 0 FROM study_seal"
     script_finds "study 1 was closed with 2 trials, but 3 exist, 2 of them sealed" "
         CREATE TEMP TABLE added AS SELECT * FROM trial WHERE trial_id = 2;
         UPDATE added SET trial_id = 3, position = 3;
@@ -95,7 +99,7 @@ script_finds() {
 
 # loosely TABLE SQL: with STRICT and NOT NULL taken off the table, and put back
 loosely() {
-    sqlite3 -bail small.sqlite "PRAGMA ignore_check_constraints = ON; PRAGMA writable_schema = ON;
+    edit_freely small.sqlite "PRAGMA ignore_check_constraints = ON; PRAGMA writable_schema = ON;
         CREATE TEMP TABLE was AS SELECT sql FROM sqlite_schema WHERE name = '$1';
         UPDATE sqlite_schema SET sql = replace(replace(replace(sql, ') STRICT, ', ') '), ') STRICT', ')'), ' NOT NULL', '') WHERE name = '$1'; PRAGMA writable_schema = RESET; $2;
         PRAGMA writable_schema = ON; UPDATE sqlite_schema SET sql = (SELECT sql FROM was) WHERE name = '$1'"
