@@ -203,10 +203,22 @@ static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
 			 plan_quorum(voters), plan_loses_quorum(plan, arm) ? "IS LOST" : "holds");
 }
 
-static void print_arm(const struct plan *plan, size_t i)
+/* Warm-ups are repeated after each start or resize of a cluster, so only the schedule knows how
+ * many there are. */
+static size_t count_warmups(const schedule *slots, int arm)
+{
+	size_t n = 0;
+
+	vec_for (slot, slots)
+		n += slot->warmup && slot->arm == arm;
+	return n;
+}
+
+static void print_arm(const struct plan *plan, const schedule *slots, size_t i)
 {
 	const struct plan_arm *arm = &plan->arms.v[i];
 	const struct plan_cluster *c = &plan->clusters.v[arm->cluster];
+	size_t n_warmups = count_warmups(slots, (int)i);
 
 	out_print("  %zu. %s: ", i + 1, c->label);
 	print_deed(arm, c->master_eligible);
@@ -219,8 +231,8 @@ static void print_arm(const struct plan *plan, size_t i)
 		out_print("; %" PRId64 " trial%s of each zone", plan->trials, plural(plan->trials));
 	else
 		out_print("; %" PRId64 " trial%s", plan->trials, plural(plan->trials));
-	if (plan->warmup)
-		out_print(" after %" PRId64 " warm-up%s", plan->warmup, plural(plan->warmup));
+	if (n_warmups)
+		out_print(" and %zu warm-up%s", n_warmups, plural(n_warmups));
 	print_quorum(plan, arm);
 }
 
@@ -298,7 +310,7 @@ static void print_plan(const struct plan *plan, bool is_brief)
 	}
 	out_print("\nset-ups\n");
 	for (size_t i = 0; i < plan->arms.n; i++)
-		print_arm(plan, i);
+		print_arm(plan, &slots, i);
 	if (!is_brief) {
 		out_print("\n");
 		print_order(plan, &slots);

@@ -25,7 +25,16 @@ setup() {
     [[ $output == *": 1 trial of about 20 s"* ]]
     [[ $output == *"seed 1, 1 trial)"* ]]
     run rejoin-collector check data/plans/kubectl.yml --set warmup=2
-    [[ $output == *"10 trials after 2 warm-ups;"* ]]
+    [[ $output == *"10 trials and 2 warm-ups;"* ]]
+}
+
+@test "the trials and warm-ups of all set-ups add up to the total" {
+    run rejoin-collector check data/plans/three-four-five.yml
+    total=$(grep -oE '[0-9]+ trials and [0-9]+ warm-up' <<< "$output" | awk '{ n += $1 + $4 } END { print n }')
+    [[ $output == *" min: $total trials of about "* ]]
+    run rejoin-collector check data/plans/rolling.yml --set trials=2 --set warmup=1
+    [[ $output =~ "2 rounds of "([0-9]+)" trials and "([0-9]+)" warm-ups" ]]
+    [ "${BASH_REMATCH[2]}" -eq "${BASH_REMATCH[1]}" ]
 }
 
 @test "the same plan shows the same, another seed another hash" {
