@@ -218,7 +218,7 @@ static void print_arm(const struct plan *plan, const schedule *slots, size_t i)
 {
 	const struct plan_arm *arm = &plan->arms.v[i];
 	const struct plan_cluster *c = &plan->clusters.v[arm->cluster];
-	size_t n_warmups = count_warmups(slots, (int)i);
+	size_t n_warmups = count_warmups(slots, (int)i) / (size_t)plan_zone_turns(plan, arm);
 
 	out_print("  %zu. %s: ", i + 1, c->label);
 	print_deed(arm, c->master_eligible);
@@ -227,12 +227,12 @@ static void print_arm(const struct plan *plan, const schedule *slots, size_t i)
 	if (plan_round(plan, arm) > 1)
 		out_print("; %" PRId64 " round%s of %d trials", plan->trials, plural(plan->trials),
 			  plan_round(plan, arm));
-	else if (arm->target == TARGET_EACH_ZONE)
-		out_print("; %" PRId64 " trial%s of each zone", plan->trials, plural(plan->trials));
 	else
 		out_print("; %" PRId64 " trial%s", plan->trials, plural(plan->trials));
 	if (n_warmups)
 		out_print(" and %zu warm-up%s", n_warmups, plural(n_warmups));
+	if (arm->target == TARGET_EACH_ZONE)
+		out_print(" of each zone");
 	print_quorum(plan, arm);
 }
 

@@ -35,6 +35,8 @@ setup() {
     run rejoin-collector check data/plans/rolling.yml --set trials=2 --set warmup=1
     [[ $output =~ "2 rounds of "([0-9]+)" trials and "([0-9]+)" warm-ups" ]]
     [ "${BASH_REMATCH[2]}" -eq "${BASH_REMATCH[1]}" ]
+    run rejoin-collector check data/plans/ssh-systemctl.yml --set factors.target=each_zone --set trials=2 --set warmup=1
+    [[ $output == *"; 2 trials and 1 warm-up of each zone;"* ]]
 }
 
 @test "the same plan shows the same, another seed another hash" {
