@@ -3,7 +3,8 @@
 
 It presents FOLDER/node.pem, which also holds the key. While FOLDER/clients.pem is there, it demands a client
 certificate that this CA has signed. Like Elasticsearch, it hangs up on a plain request. FOLDER/fronts gets its ports,
-one a line, and FOLDER/secrets a line for each request with credentials. It ends when it is killed.
+one a line, and FOLDER/secrets a line for each request with credentials. FOLDER/handshake-delay may hold the seconds
+that each handshake takes. It ends when it is killed.
 """
 import contextlib
 import os
@@ -12,6 +13,7 @@ import socket
 import ssl
 import sys
 import threading
+import time
 
 folder = sys.argv[1]
 
@@ -23,6 +25,11 @@ def make_context():
         context.load_verify_locations(f"{folder}/clients.pem")
         context.verify_mode = ssl.CERT_REQUIRED
     return context
+
+
+def delay_handshake():
+    with contextlib.suppress(FileNotFoundError), open(f"{folder}/handshake-delay", encoding="utf-8") as delay:
+        time.sleep(float(delay.read()))
 
 
 def relay(client, node):
@@ -43,6 +50,7 @@ def serve(plain, port):
         if plain.recv(1, socket.MSG_PEEK) != b"\x16":
             plain.recv(65536)
             return
+        delay_handshake()
         try:
             client = make_context().wrap_socket(plain.dup(), server_side=True)
         except ssl.SSLError:

@@ -7,7 +7,9 @@
 #include "lib/net/address.h"
 #include <string.h>
 
-#define LIMIT_US (3 * US_PER_S)
+#define PLAIN_LIMIT_US (3 * US_PER_S)
+/* This includes loading the system's CA certificates, which takes seconds on a busy machine. */
+#define TLS_LIMIT_US (10 * US_PER_S)
 
 struct visit {
 	const struct plan_access *access;
@@ -22,9 +24,10 @@ static void send_request(const struct visit *visit, const char *scheme,
 {
 	mem_auto char *url = mem_printf("%s://%s%s", scheme, address_after_scheme(visit->url),
 					NODE_API_DESCRIPTION);
+	int64_t limit_us = address_is_tls(url) ? TLS_LIMIT_US : PLAIN_LIMIT_US;
 
 	http_set_access(visit->http, how);
-	ask_once(visit->loop, visit->http, "GET", url, NULL, LIMIT_US, true, ret_answer);
+	ask_once(visit->loop, visit->http, "GET", url, NULL, limit_us, true, ret_answer);
 }
 
 static void judge_answer(const struct visit *visit, const struct ask_answer *answer)

@@ -75,6 +75,13 @@ pasted() {
     [ "${lines[-1]}" = "    rejoin run --hosts https://${hosts//,/,https://} --yes ${access[*]}" ]
 }
 
+@test "a slow TLS handshake gets the whole advice, and one that hangs only a hint" {
+    echo 3.5 > handshake-delay
+    refused 3 "you need https:// and credentials" init --hosts "http://${hosts%%,*}" --ca http_ca.crt
+    echo 3600 > handshake-delay
+    refused 3 "try https://, or wait if the node is still starting" init --hosts "${hosts%%,*}"
+}
+
 @test "only what is missing is named, and credentials never go to a server that is not trusted" {
     refused 3 "you need the certificate of its CA" init --hosts "https://${hosts//,/,https://}" --api-key-env ES_PASSWORD
     [[ ${lines[-1]} == *"--api-key-env ES_PASSWORD --ca http_ca.crt" ]]
