@@ -46,6 +46,23 @@ END
     [ -z "$(ls "$BATS_TEST_TMPDIR/root/usr/share/man/man1")" ]
 }
 
+@test "make install: another one that begins meanwhile does not empty a manual page" {
+    local install="make -s DEVELOPER=1 BUILD=${BIN#"$PWD/"} install" tmp=$BATS_TEST_TMPDIR
+    # While the first page is written, a second installation gets as far as opening that page.
+    cat > "$tmp/bin/scdoc" << END
+#!/bin/sh
+[ -z "\$IS_SECOND" ] || exit 1
+[ -e "$tmp/second" ] || IS_SECOND=1 $install PREFIX="$tmp/second" < /dev/null >&2
+exec /usr/bin/scdoc
+END
+    chmod +x "$tmp/bin/scdoc"
+    mkdir "$tmp/scratch"
+    TMPDIR=$tmp/scratch $install PREFIX="$tmp/first"
+    [ -d "$tmp/second/share/man" ]
+    [ -s "$tmp/first/share/man/man1/rejoin.1" ]
+    [ -z "$(ls -A "$tmp/scratch")" ]
+}
+
 @test "make release-check: the tag is the one of this version, and the version has a date" {
     run make -s release-check TAG=v0.0.1
     [ "$status" -eq 2 ]
