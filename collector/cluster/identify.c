@@ -5,13 +5,10 @@
 #include "collector/cluster/observe/patience.h"
 #include "collector/cluster/observe/watched.h"
 #include "lib/cli/log.h"
-#include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <stdlib.h>
 #include <string.h>
-
-#define ASK_LIMIT_US (10 * US_PER_S)
 
 int identify_host(struct plan_host *host, int64_t timeout_us, struct loop *loop, struct http *http,
 		  struct err *err)
@@ -49,7 +46,7 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
 	for (size_t i = 0; i < c->hosts.n; i++) {
 		if (watched_is_large(c->hosts.n))
 			log_status("asking node %zu of %zu for its name", i + 1, c->hosts.n);
-		if (identify_host(&c->hosts.v[i], ASK_LIMIT_US, loop, http, err)) {
+		if (identify_host(&c->hosts.v[i], IDENTIFY_LIMIT_US, loop, http, err)) {
 			/* A drill may have stopped this node. The others know whose it is. */
 			for (size_t k = 0; k < c->hosts.n && err->code == ERR_ENV; k++)
 				if (k != i && mark_blame(loop, http, c->hosts.v[k].url, err))

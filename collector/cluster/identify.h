@@ -3,7 +3,11 @@
 #define REJOIN_COLLECTOR_CLUSTER_IDENTIFY_H
 
 #include "collector/plan/plan.h"
+#include "lib/clock.h"
 #include "lib/net/http.h"
+
+/* How long a node may take to respond at a URL that the user gave. */
+#define IDENTIFY_LIMIT_US (10 * US_PER_S)
 
 /* Asks the host for its name, and fills in name, master_eligible and process. ERR_ENV if it does
  * not answer like a node. */

@@ -4,7 +4,8 @@
 It presents FOLDER/node.pem, which also holds the key. While FOLDER/clients.pem is there, it demands a client
 certificate that this CA has signed. Like Elasticsearch, it hangs up on a plain request. FOLDER/fronts gets its ports,
 one a line, and FOLDER/secrets a line for each request with credentials. FOLDER/handshake-delay may hold the seconds
-that each handshake takes. It ends when it is killed.
+that each handshake takes, and FOLDER/request-delay-PORT the delay of each request to a port in FOLDER/fronts.
+It ends when it is killed.
 """
 import contextlib
 import os
@@ -27,8 +28,8 @@ def make_context():
     return context
 
 
-def delay_handshake():
-    with contextlib.suppress(FileNotFoundError), open(f"{folder}/handshake-delay", encoding="utf-8") as delay:
+def delay_by(name):
+    with contextlib.suppress(FileNotFoundError), open(f"{folder}/{name}", encoding="utf-8") as delay:
         time.sleep(float(delay.read()))
 
 
@@ -41,6 +42,8 @@ def relay(client, node):
         if source is client and b"\nauthorization:" in data.lower():
             with open(f"{folder}/secrets", "a", encoding="utf-8") as out:
                 out.write("sent\n")
+        if source is client:
+            delay_by(f"request-delay-{client.getsockname()[1]}")
         (node if source is client else client).sendall(data)
 
 
@@ -50,7 +53,7 @@ def serve(plain, port):
         if plain.recv(1, socket.MSG_PEEK) != b"\x16":
             plain.recv(65536)
             return
-        delay_handshake()
+        delay_by("handshake-delay")
         try:
             client = make_context().wrap_socket(plain.dup(), server_side=True)
         except ssl.SSLError:

@@ -10,7 +10,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define LIMIT_US (3 * US_PER_S)
+/* Discovered addresses are often unreachable, and the waits add up. */
+#define DISCOVERED_LIMIT_US (3 * US_PER_S)
 
 /* ---- where a URL leads ----------------------------------------------------------------------- */
 
@@ -44,6 +45,13 @@ bool reach_same_place(const char *url, const char *other)
 
 /* ---- asking ---------------------------------------------------------------------------------- */
 
+static const char *given_url(const struct reach *r, const char *name)
+{
+	const struct plan_host *host = plan_host_named(&r->plan->clusters.v[0], name);
+
+	return host ? host->url : NULL;
+}
+
 int reach_check(const struct reach *r, const char *url, struct err *err)
 {
 	return plan_access_has_credentials(&r->plan->access) ? auth_check_url(url, err) : 0;
@@ -52,9 +60,11 @@ int reach_check(const struct reach *r, const char *url, struct err *err)
 int reach_adopt_url(const struct reach *r, const char *url, struct plan_host *host, struct err *err)
 {
 	struct plan_host asked = {.url = mem_strdup(url)};
+	bool is_given = str_same(url, given_url(r, host->name));
+	int64_t limit_us = is_given ? IDENTIFY_LIMIT_US : DISCOVERED_LIMIT_US;
 
 	if (reach_check(r, url, err) == 0 &&
-	    identify_host(&asked, LIMIT_US, r->loop, r->http, err) == 0 &&
+	    identify_host(&asked, limit_us, r->loop, r->http, err) == 0 &&
 	    strcmp(asked.name, host->name) != 0)
 		err_set(err, ERR_ENV, "%s: this is node %s", url, asked.name);
 	if (err->code) {
@@ -137,13 +147,6 @@ static bool try_address(const struct reach *r, struct plan_host *host, struct er
 }
 
 /* ---- finding a URL --------------------------------------------------------------------------- */
-
-static const char *given_url(const struct reach *r, const char *name)
-{
-	const struct plan_host *host = plan_host_named(&r->plan->clusters.v[0], name);
-
-	return host ? host->url : NULL;
-}
 
 int reach_node(const struct reach *r, struct plan_host *host, struct err *err)
 {

@@ -10,13 +10,10 @@
 #include "collector/inspect/discover/pods.h"
 #include "collector/inspect/discover/reach.h"
 #include "lib/cli/log.h"
-#include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <stdlib.h>
 #include <string.h>
-
-#define LIMIT_US (10 * US_PER_S)
 
 /* Which verb asks. */
 enum survey_use {
@@ -58,7 +55,7 @@ static int ask_given_hosts(struct survey_run *run, struct err *err)
 		struct plan_host *host = &run->given->hosts.v[i];
 		struct err *why = &run->given_errors[i];
 
-		identify_host(host, LIMIT_US, run->reach.loop, run->reach.http, why);
+		identify_host(host, IDENTIFY_LIMIT_US, run->reach.loop, run->reach.http, why);
 		if (why->code == ERR_INTERRUPTED)
 			return err_set(err, why->code, "%s", why->text);
 		if (!why->code && !run->from)

@@ -82,6 +82,12 @@ pasted() {
     refused 3 "try https://, or wait if the node is still starting" init --hosts "${hosts%%,*}"
 }
 
+@test "a node that takes over 3 s to respond is reached if it is listed in --hosts" {
+    echo 3.5 > "request-delay-${hosts##*:}"
+    rejoin init --hosts "$hosts" "${access[@]}" -o slow.yml
+    grep -F "https://${hosts##*,}" slow.yml
+}
+
 @test "only what is missing is named, and credentials never go to a server that is not trusted" {
     refused 3 "you need the certificate of its CA" init --hosts "https://${hosts//,/,https://}" --api-key-env ES_PASSWORD
     [[ ${lines[-1]} == *"--api-key-env ES_PASSWORD --ca http_ca.crt" ]]
