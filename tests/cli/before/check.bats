@@ -37,6 +37,9 @@ setup() {
     [ "${BASH_REMATCH[2]}" -eq "${BASH_REMATCH[1]}" ]
     run rejoin-collector check data/plans/ssh-systemctl.yml --set factors.target=each_zone --set trials=2 --set warmup=1
     [[ $output == *"; 2 trials and 1 warm-up of each zone;"* ]]
+    run rejoin-collector check data/plans/demo.yml --set factors.target=each_zone --set trials=2 --set warmup=1 \
+        --set cluster.resize=false --set factors.master_eligible=5 --set 'cluster.zones.nodes={a: [n1, n2], b: [n3, n4], c: n5}'
+    [[ $output == *"; 2 trials and 1 warm-up of each zone"* && $output == *" min: 9 trials of about "* ]]
 }
 
 @test "the same plan shows the same, another seed another hash" {
