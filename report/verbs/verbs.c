@@ -197,7 +197,8 @@ const struct opt_verb verb_compare = {
 		"A test needs 6 independent trials on each side. If the sides have different "
 		"clusters, consecutive trials count as one. Each metric is tested by itself: if "
 		"nothing differs in it, "
-		"at most 5 % of the reports show a difference.\n\n" SELECTION_TEXT,
+		"at most 5 % of the reports show a difference. With --pool, the risk is higher if "
+		"a cluster has good and bad days.\n\n" SELECTION_TEXT,
 	.example = "rejoin compare drill.sqlite\n"
 		   "rejoin compare drill.sqlite --by fault --where size=3,5\n"
 		   "rejoin compare before.sqlite after.sqlite --metric reelection\n",
