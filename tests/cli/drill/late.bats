@@ -10,7 +10,7 @@ setup() {
     cat > stop << 'END'
 #!/bin/sh
 # stop FOLDER NODE: like systemctl, it asks for the end, and waits; who kills it does not take that back.
-# FOLDER/comes says after how many seconds the end comes; without that file, it never does.
+# FOLDER/comes says after how many seconds the end comes; without that file, the test decides.
 (cd "$1" && echo "$2: $(echo pid-*) $(cat pid-* | paste -sd ' ')") >> stops
 [ ! -e "$1/comes" ] || setsid sh -c "sleep $(cat "$1/comes"); rm -f '$1/up-$2'" > /dev/null 2>&1 &
 sleep 60
@@ -28,6 +28,17 @@ teardown() { sim_end; }
 
 n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 
+# heal_with_late_stop: runs heal, and ends n1 once heal says that it waits for that
+heal_with_late_stop() {
+    timeout 120 rejoin heal d.sqlite > said 2>&1 3>&- &
+    local healer=$! code=0
+    wait_for grep -qs 'may still end it' said
+    rm "$sim/up-n1"
+    wait "$healer" || code=$?
+    cat said
+    return "$code"
+}
+
 @test "after a time-out of the stop command, the next node is stopped once this one is a new process" {
     echo 8 > "$sim/comes"
     run -1 rejoin run late.yml --yes --db d.sqlite --set trials=2
@@ -42,13 +53,12 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 }
 
 @test "a stop that does not come in time ends the run, and heal waits for it" {
-    echo 20 > "$sim/comes"
     run -5 rejoin run late.yml --yes --db d.sqlite --set trials=2 --set limits.rejoin=2s
     echo "$output"
     [[ $output == *"error: stop n1: stop: timed out after 1s and was stopped; n1 may still end because of that; 'rejoin heal' waits for that; then continue with 'rejoin run --resume'" ]]
     [ "$(wc -l < stops)" -eq 1 ]
     all_up
-    run -0 rejoin heal d.sqlite
+    run -0 heal_with_late_stop
     echo "$output"
     [[ $output == *"waiting for n1: a stop was under way, and may still end it within 10m"* ]]
     [[ $output == *"session 1: node n1: stop undone" ]]
@@ -87,11 +97,10 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 }
 
 @test "heal waits no longer for a stop if the clock has been set back since" {
-    echo 20 > "$sim/comes"
     run -5 rejoin run late.yml --yes --db d.sqlite --set limits.rejoin=2s
     sqlite3 d.sqlite "UPDATE step SET intent_us = intent_us + 3600000000"
     python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" d.sqlite
-    run -0 timeout 120 rejoin heal d.sqlite
+    run -0 heal_with_late_stop
     echo "$output"
     [[ $output == *"waiting for n1: a stop was under way, and may still end it within 10m"* ]]
     [[ $output == *"session 1: node n1: stop undone" ]]
