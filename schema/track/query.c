@@ -173,6 +173,14 @@ bool track_is_masterless(const struct track *t)
 	return track_side_is_masterless(t, TRACK_SURVIVORS);
 }
 
+bool track_survivor_names_master(const struct track *t)
+{
+	track_each_survivor (n, t)
+		if (node_names_master(n))
+			return true;
+	return false;
+}
+
 int track_node_with_master(const struct track *t)
 {
 	const struct track_node *n = outage_node_with_master(t);

@@ -64,6 +64,8 @@ int track_master(const struct track *t);
 int track_survivors_master(const struct track *t);
 /* No survivor shows a master. */
 bool track_is_masterless(const struct track *t);
+/* The last view of any survivor names a master, even if that survivor has fallen silent since. */
+bool track_survivor_names_master(const struct track *t);
 /* A node that answers and names a master, old or new: ordinal, -1: none. */
 int track_node_with_master(const struct track *t);
 /* It is a survivor that answers and shows a new master. */
@@ -106,8 +108,9 @@ int track_lost_survivor(const struct track *t);
 /* A survivor that has left the cluster at some time since the fault: a survivor with a master
  * did not list it while it was silent, or for 3 s. Or it is a new process. */
 bool track_dropped_out(const struct track *t, int node);
-/* The same, or it was silent while any node did not list it, even one that was booting. Before 1.3
- * that was enough for the incident also_went_away, so verify accepts it. */
+/* The same, or it was silent while any node did not list it, even one that was booting (before
+ * 1.3), or the 3 s included a time without a master (before 1.5). That was enough for the incident
+ * also_went_away, so verify accepts it. */
 bool track_went_away(const struct track *t, int node);
 /* A survivor that is a new process, or a victim that is one for the second time. */
 bool track_restarted_unasked(const struct track *t, int node);

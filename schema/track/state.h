@@ -73,8 +73,9 @@ struct track_node {
 
 	/* unplanned.c */
 	bool dropped_out, restarted_unasked; /* since the fault: see query.h */
-	bool was_unlisted;		     /* it was silent while any node did not list it */
-	int64_t removed_us; /* since when a master does not list it; TRACK_NEVER: it does */
+	bool was_unlisted;		     /* older rules say that it went away: see query.h */
+	int64_t unlisted_us; /* since when no master has listed it; TRACK_NEVER: one does */
+	int64_t removed_us;  /* the same, but a time without a master resets it */
 	const char *new_ephemeral_id; /* of a victim's first new process */
 };
 

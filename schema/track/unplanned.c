@@ -28,18 +28,26 @@ static void note_new_process(struct track_node *n, const char *id)
 
 void unplanned_note_view(const struct track *t, const struct track_node *observer, int64_t done_us)
 {
+	bool has_master = track_survivor_names_master(t);
+
 	track_each_node (n, t) {
 		const struct snapshot_member *member =
 			snapshot_member_by_name(observer->view, n->name);
 
 		if (member)
 			note_new_process(n, member->ephemeral_id);
+		if (!has_master) /* There is no master that it could join. */
+			n->removed_us = TRACK_NEVER;
 		if (n->is_victim || !speaks_for_cluster(observer))
 			continue;
-		if (member)
-			n->removed_us = TRACK_NEVER;
-		else if (n->removed_us == TRACK_NEVER)
+		if (member) {
+			n->removed_us = n->unlisted_us = TRACK_NEVER;
+			continue;
+		}
+		if (n->removed_us == TRACK_NEVER)
 			n->removed_us = done_us;
+		if (n->unlisted_us == TRACK_NEVER)
+			n->unlisted_us = done_us;
 	}
 }
 
@@ -54,6 +62,11 @@ static void note_silent_survivor(const struct track *t, struct track_node *survi
 	}
 }
 
+static bool is_long_absence(int64_t since_us, int64_t now_us)
+{
+	return since_us != TRACK_NEVER && now_us - since_us >= REMOVED_US;
+}
+
 void unplanned_note_poll(const struct track *t, struct track_node *survivor,
 			 const struct state_poll *poll)
 {
@@ -61,7 +74,8 @@ void unplanned_note_poll(const struct track *t, struct track_node *survivor,
 		return;
 	if (!poll->is_answered)
 		note_silent_survivor(t, survivor);
-	if (survivor->removed_us != TRACK_NEVER &&
-	    poll->done_us - survivor->removed_us >= REMOVED_US)
+	if (is_long_absence(survivor->unlisted_us, poll->done_us))
+		survivor->was_unlisted = true;
+	if (is_long_absence(survivor->removed_us, poll->done_us))
 		survivor->dropped_out = true;
 }

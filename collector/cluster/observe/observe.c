@@ -166,6 +166,8 @@ static void add_sample(struct observed *node, int64_t due_us, const struct http_
 		note_members(node, view, done_us);
 	track_add_state(o->track, node->ordinal, http->sent_us, done_us, view,
 			http->result == HTTP_ANSWERED);
+	if (!track_survivor_names_master(o->track))
+		roster_tracker_note_no_master(&o->roster_tracker, done_us);
 	if (track_node_with_new_master(o->track) < 0)
 		o->new_master_us = 0;
 	else if (!o->new_master_us)

@@ -11,6 +11,7 @@ void roster_tracker_begin_trial(struct roster_tracker *call)
 	roster_set(&call->before, NULL);
 	free(call->absences);
 	call->absences = NULL;
+	call->is_masterless = false;
 	call->term = call->version = -1;
 }
 
@@ -42,7 +43,7 @@ static void update_absences(struct roster_tracker *call, int64_t done_us)
 
 		absence->was_long = is_long(absence, done_us);
 		absence->has_restarted |= fate == ROSTER_RESTARTED;
-		if (fate != ROSTER_MISSING)
+		if (fate != ROSTER_MISSING || call->is_masterless)
 			absence->since_us = 0;
 		else if (!absence->since_us)
 			absence->since_us = done_us;
@@ -64,8 +65,9 @@ void roster_tracker_add(struct roster_tracker *call, const struct snapshot *view
 		return;
 	call->term = view->term;
 	call->version = view->version;
-	if (roster == call->now)
+	if (roster == call->now && !call->is_masterless)
 		return;
+	call->is_masterless = false;
 
 	if (has_fault && !call->before && call->now) {
 		call->before = roster_ref(call->now);
@@ -76,6 +78,14 @@ void roster_tracker_add(struct roster_tracker *call, const struct snapshot *view
 	roster_add_fate(call->expected, call->now, ROSTER_MISSING, &call->missing);
 	if (call->before)
 		update_absences(call, done_us);
+}
+
+void roster_tracker_note_no_master(struct roster_tracker *call, int64_t done_us)
+{
+	if (!call->before || call->is_masterless)
+		return;
+	call->is_masterless = true;
+	update_absences(call, done_us);
 }
 
 void roster_tracker_add_lost(const struct roster_tracker *call, int64_t now_us, bool counts_absence,

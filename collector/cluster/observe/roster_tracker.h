@@ -19,9 +19,10 @@ struct roster_tracker {
 
 	struct roster *before; /* the fault; NULL until the roster changes after a fault */
 	struct absence {
-		int64_t since_us; /* 0: it is listed */
+		int64_t since_us; /* 0: it is listed, or there is no master */
 		bool was_long, has_restarted;
 	} * absences; /* by member of before */
+	bool is_masterless;
 };
 
 void roster_tracker_done(struct roster_tracker *call);
@@ -33,6 +34,9 @@ void roster_tracker_expect_present(struct roster_tracker *call);
 /* Feeds a survivor's view and its roster, which came at done_us. */
 void roster_tracker_add(struct roster_tracker *call, const struct snapshot *view,
 			struct roster *roster, bool has_fault, int64_t done_us);
+/* Call this when no survivor names a master. A missing node cannot join then, so its 3 s begin
+ * again with the next master. */
+void roster_tracker_note_no_master(struct roster_tracker *call, int64_t done_us);
 
 /* Adds "d1 also went away", after ", " unless text is empty, for the nodes that have restarted
  * since the fault. If counts_absence, also for those that the master did not list for 3 s. */

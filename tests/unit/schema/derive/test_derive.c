@@ -369,6 +369,32 @@ static void a_survivor_that_answers_drops_out_only_if_it_stays_out(void **unused
 	done(&r);
 }
 
+static void a_survivor_does_not_stay_out_while_there_is_no_master(void **unused)
+{
+	struct rows r = make(3);
+
+	(void)unused;
+	stop_n0(&r);
+	/* A master is elected without n2, and steps down before n2 has joined. */
+	poll(&r, 2, 290, view(&r, -1, 7, 1));
+	poll(&r, 1, 300, view(&r, 1, 3, 1));
+	poll(&r, 1, 500, view(&r, -1, 3, 1));
+	poll(&r, 2, 4000, view(&r, -1, 7, 1));
+	run(&r);
+	assert_false(track_dropped_out(r.d.track, 2));
+	assert_true(track_went_away(r.d.track, 2)); /* as older recordings have it */
+
+	/* It has the full time to join the next one. */
+	poll(&r, 1, 5000, view(&r, 0, 3, 1));
+	poll(&r, 2, 7999, view(&r, -1, 7, 1));
+	run(&r);
+	assert_false(track_dropped_out(r.d.track, 2));
+	poll(&r, 2, 8000, view(&r, -1, 7, 1));
+	run(&r);
+	assert_true(track_dropped_out(r.d.track, 2));
+	done(&r);
+}
+
 static void the_longest_outage_after_the_recovery_is_a_metric(void **unused)
 {
 	struct rows r = make(3);
@@ -1081,6 +1107,7 @@ int main(void)
 		cmocka_unit_test(a_survivor_that_goes_away),
 		cmocka_unit_test(a_slow_survivor_has_not_dropped_out),
 		cmocka_unit_test(a_survivor_that_answers_drops_out_only_if_it_stays_out),
+		cmocka_unit_test(a_survivor_does_not_stay_out_while_there_is_no_master),
 		cmocka_unit_test(the_longest_outage_after_the_recovery_is_a_metric),
 		cmocka_unit_test(a_node_that_is_back_at_another_address),
 		cmocka_unit_test(what_hit_something_else_is_no_fault),

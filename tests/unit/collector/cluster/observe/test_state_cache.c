@@ -139,6 +139,29 @@ static void a_node_has_gone_away_after_three_seconds_or_a_restart(void **state)
 	state_cache_free(views);
 }
 
+static void a_node_does_not_stay_out_while_there_is_no_master(void **state)
+{
+	struct state_cache *views = state_cache_new(2, names);
+	struct roster_tracker call = {0};
+
+	(void)state;
+	state_cache_leave_out_unwatched(views);
+	roster_tracker_begin_trial(&call);
+	call_roll(&call, views, 1, WATCHED "," NODE("c", "1"), 1);
+	call_roll(&call, views, 2, WATCHED, 2);
+	roster_tracker_note_no_master(&call, 3 * US_PER_S);
+	assert_lost(&call, 9, "");
+
+	/* It has the full time to join the next one. */
+	call_roll(&call, views, 3, WATCHED, 10);
+	assert_lost(&call, 12, "");
+	assert_lost(&call, 13, "c also went away");
+	roster_tracker_note_no_master(&call, 13 * US_PER_S);
+	assert_lost(&call, 14, "c also went away");
+	roster_tracker_done(&call);
+	state_cache_free(views);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
@@ -147,6 +170,7 @@ int main(void)
 		cmocka_unit_test(a_snapshot_shows_that_unwatched_nodes_have_changed),
 		cmocka_unit_test(members_are_found_whatever_their_names_contain),
 		cmocka_unit_test(a_node_has_gone_away_after_three_seconds_or_a_restart),
+		cmocka_unit_test(a_node_does_not_stay_out_while_there_is_no_master),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
