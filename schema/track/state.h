@@ -3,6 +3,7 @@
 #ifndef REJOIN_SCHEMA_TRACK_STATE_H
 #define REJOIN_SCHEMA_TRACK_STATE_H
 
+#include "schema/track/absence.h"
 #include "schema/track/gaps.h"
 #include "schema/track/track.h"
 #include "schema/types/metric_value.h"
@@ -74,9 +75,9 @@ struct track_node {
 	/* unplanned.c */
 	bool dropped_out, restarted_unasked; /* since the fault: see query.h */
 	bool was_unlisted;		     /* older rules say that it went away: see query.h */
-	int64_t unlisted_us; /* since when no master has listed it; TRACK_NEVER: one does */
-	int64_t removed_us;  /* the same, but a time without a master resets it */
-	const char *new_ephemeral_id; /* of a victim's first new process */
+	struct absence_timer unlisted;	     /* from when no master lists it, until one does */
+	struct absence_timer removed;	     /* the same, but a time without a master ends it */
+	const char *new_ephemeral_id;	     /* of a victim's first new process */
 };
 
 /* One node's view changed after the fault. */

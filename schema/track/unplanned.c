@@ -2,10 +2,6 @@
  * restart once more. query.h has the questions, from track_dropped_out on. */
 #include "schema/track/state.h"
 
-/* After a short partition, real masters remove a survivor and take it back within a second. That is
- * part of how the cluster copes with the fault, so only a longer removal counts. */
-#define REMOVED_US INT64_C(3000000)
-
 /* Tells whether the node's word on who is a member counts. A victim that is cut off loses the
  * survivors as planned, and a node that boots lists only itself. */
 static bool speaks_for_cluster(const struct track_node *n)
@@ -37,17 +33,11 @@ void unplanned_note_view(const struct track *t, const struct track_node *observe
 		if (member)
 			note_new_process(n, member->ephemeral_id);
 		if (!has_master) /* There is no master that it could join. */
-			n->removed_us = TRACK_NEVER;
+			absence_note(&n->removed, false, done_us);
 		if (n->is_victim || !speaks_for_cluster(observer))
 			continue;
-		if (member) {
-			n->removed_us = n->unlisted_us = TRACK_NEVER;
-			continue;
-		}
-		if (n->removed_us == TRACK_NEVER)
-			n->removed_us = done_us;
-		if (n->unlisted_us == TRACK_NEVER)
-			n->unlisted_us = done_us;
+		absence_note(&n->removed, !member, done_us);
+		absence_note(&n->unlisted, !member, done_us);
 	}
 }
 
@@ -62,11 +52,6 @@ static void note_silent_survivor(const struct track *t, struct track_node *survi
 	}
 }
 
-static bool is_long_absence(int64_t since_us, int64_t now_us)
-{
-	return since_us != TRACK_NEVER && now_us - since_us >= REMOVED_US;
-}
-
 void unplanned_note_poll(const struct track *t, struct track_node *survivor,
 			 const struct state_poll *poll)
 {
@@ -74,8 +59,8 @@ void unplanned_note_poll(const struct track *t, struct track_node *survivor,
 		return;
 	if (!poll->is_answered)
 		note_silent_survivor(t, survivor);
-	if (is_long_absence(survivor->unlisted_us, poll->done_us))
+	if (absence_is_long(&survivor->unlisted, poll->done_us))
 		survivor->was_unlisted = true;
-	if (is_long_absence(survivor->removed_us, poll->done_us))
+	if (absence_is_long(&survivor->removed, poll->done_us))
 		survivor->dropped_out = true;
 }

@@ -12,7 +12,8 @@ FOLDER gets:
     load       a line "MICROSECONDS BYTES" ten times a second: how much was sent until then
 
 Times are on CLOCK_MONOTONIC. If FOLDER/with-stop has a line such as "stop d0007", that follows the next stop of a
-master. If FOLDER/start-waits is there, nodes are not started.
+master. If FOLDER/start-waits is there, nodes are not started. If FOLDER/steps-down names a node, the
+next master steps down before that node has joined it, and the election after that is slow.
 """
 import argparse
 import heapq
@@ -27,6 +28,7 @@ import time
 import as_server
 
 ELECTION_S, REMOVAL_S, BOOT_S, JOIN_S = 0.4, 0.05, 0.2, 0.2
+STEP_DOWN_S, SLOW_ELECTION_S = 0.5, 4
 DATA_ROLES = ["data", "data_cold", "data_content", "data_frozen", "data_hot", "data_warm", "ingest", "ml",
               "remote_cluster_client", "transform"]
 COMMAND = """#!/bin/sh
@@ -136,7 +138,19 @@ class Cluster:
         self.members.pop(lost.name, None)
         self.term += 1
         self.version += 1
-        self.answer_waiting()
+        if os.path.exists(self.path("steps-down")):
+            with open(self.path("steps-down"), encoding="utf-8") as name:
+                late = self.nodes[name.read().strip()]
+            os.remove(self.path("steps-down"))
+            del self.members[late.name]
+            self.later(STEP_DOWN_S, self.step_down, lost, late)
+        else:
+            self.answer_waiting()
+
+    def step_down(self, lost, late):
+        self.master = None
+        self.later(SLOW_ELECTION_S, self.elect, lost)
+        self.join(late)
 
     def start(self, node):
         if os.path.exists(self.path(f"pid-{node.name}")):

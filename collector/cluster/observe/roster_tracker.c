@@ -1,16 +1,12 @@
 #include "collector/cluster/observe/roster_tracker.h"
-#include "lib/clock.h"
 #include "lib/mem.h"
 #include <stdlib.h>
-
-/* After a short partition, real masters remove a survivor and take it back within a second. */
-#define REMOVED_US (3 * US_PER_S)
 
 void roster_tracker_begin_trial(struct roster_tracker *call)
 {
 	roster_set(&call->before, NULL);
-	free(call->absences);
-	call->absences = NULL;
+	free(call->nodes);
+	call->nodes = NULL;
 	call->is_masterless = false;
 	call->term = call->version = -1;
 }
@@ -30,23 +26,21 @@ void roster_tracker_expect_present(struct roster_tracker *call)
 	str_clear(&call->missing);
 }
 
-static bool is_long(const struct absence *absence, int64_t now_us)
+static bool has_stayed_out(const struct unwatched_node *node, int64_t now_us)
 {
-	return absence->was_long || (absence->since_us && now_us - absence->since_us >= REMOVED_US);
+	return node->has_stayed_out || absence_is_long(&node->removed, now_us);
 }
 
 static void update_absences(struct roster_tracker *call, int64_t done_us)
 {
 	for (size_t i = 0; i < call->before->n; i++) {
 		enum roster_fate fate = roster_fate_of(&call->before->members[i], call->now);
-		struct absence *absence = &call->absences[i];
+		struct unwatched_node *node = &call->nodes[i];
 
-		absence->was_long = is_long(absence, done_us);
-		absence->has_restarted |= fate == ROSTER_RESTARTED;
-		if (fate != ROSTER_MISSING || call->is_masterless)
-			absence->since_us = 0;
-		else if (!absence->since_us)
-			absence->since_us = done_us;
+		node->has_stayed_out = has_stayed_out(node, done_us);
+		node->has_restarted |= fate == ROSTER_RESTARTED;
+		absence_note(&node->removed, fate == ROSTER_MISSING && !call->is_masterless,
+			     done_us);
 	}
 }
 
@@ -71,7 +65,7 @@ void roster_tracker_add(struct roster_tracker *call, const struct snapshot *view
 
 	if (has_fault && !call->before && call->now) {
 		call->before = roster_ref(call->now);
-		call->absences = mem_alloc(call->before->n * sizeof *call->absences);
+		call->nodes = mem_alloc(call->before->n * sizeof *call->nodes);
 	}
 	roster_set(&call->now, roster);
 	str_clear(&call->missing);
@@ -95,9 +89,9 @@ void roster_tracker_add_lost(const struct roster_tracker *call, int64_t now_us, 
 	size_t n = 0;
 
 	for (size_t i = 0; call->before && i < call->before->n; i++) {
-		const struct absence *absence = &call->absences[i];
+		const struct unwatched_node *node = &call->nodes[i];
 
-		if (!absence->has_restarted && !(counts_absence && is_long(absence, now_us)))
+		if (!node->has_restarted && !(counts_absence && has_stayed_out(node, now_us)))
 			continue;
 		if (n < 2)
 			names[n] = call->before->members[i].name;

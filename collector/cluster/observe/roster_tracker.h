@@ -8,6 +8,7 @@
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_ROSTER_TRACKER_H
 
 #include "collector/cluster/observe/roster.h"
+#include "schema/track/absence.h"
 #include "schema/track/snapshot.h"
 
 struct roster_tracker {
@@ -18,10 +19,10 @@ struct roster_tracker {
 	struct str missing;	 /* "d1 is missing"; empty: none of the expected is */
 
 	struct roster *before; /* the fault; NULL until the roster changes after a fault */
-	struct absence {
-		int64_t since_us; /* 0: it is listed, or there is no master */
-		bool was_long, has_restarted;
-	} * absences; /* by member of before */
+	struct unwatched_node {
+		struct absence_timer removed; /* A time without a master ends it. */
+		bool has_stayed_out, has_restarted;
+	} * nodes; /* by member of before */
 	bool is_masterless;
 };
 

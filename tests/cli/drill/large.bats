@@ -67,6 +67,17 @@ drill() {
     has_happened joined m1
 }
 
+@test "a node that is not watched is not blamed while there is no master that it could join" {
+    large 140
+    echo d0007 > "$sim/steps-down"
+    drill --set pause.hold=3s --set probe.usable=false
+    [ "$status" -eq 0 ]
+    [ "$(happened elected)" = "m2 m2" ]
+    has_happened joined d0007
+    [ -z "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE detail LIKE '%d0007%'")" ]
+    rejoin-report verify d.sqlite
+}
+
 @test "the gate waits for a node that is not watched" {
     large 140
     drill --set "hooks.before_trial=$sim/node stop d0009 && sleep 0.2" --set limits.gate=1s
