@@ -27,6 +27,7 @@ teardown_file() {
 teardown() {
     local node
     [[ ! $BATS_TEST_COMPLETED ]] || return 0
+    keep_recordings
     for node in n1 n2 n3; do "$SERVICE" kill "$node" 2> /dev/null || true; done
     await no_services
     all_up_but nobody

@@ -131,6 +131,26 @@ recordings_hold() {
     done
 }
 
+# Bats deletes the test's folder, and a failure on real nodes may never repeat.
+keep_recordings() {
+    local folder=$E2E/../../build/check-logs/${BATS_TEST_FILENAME##*/tests/}-$BATS_TEST_NUMBER
+    [[ $(find "$work" -name '*.sqlite') ]] || return 0
+    rm -rf "$folder"
+    mkdir -p "$folder"
+    (cd "$work" && find . -type f -name '*.sqlite*' -exec cp --parents -t "$folder" {} +) || return 0
+    echo "The recordings are in $(realpath "$folder")"
+}
+
+# For a teardown: checks the recordings of a test that has passed, and keeps those of any failure.
+check_or_keep_recordings() {
+    if [[ ${BATS_TEST_COMPLETED-} != 1 ]]; then
+        keep_recordings
+    elif ! recordings_hold; then
+        keep_recordings
+        return 1
+    fi
+}
+
 teardown() {
     local pid
     for pid in $(servers); do
@@ -138,5 +158,5 @@ teardown() {
     done
     await has_no_servers
     remove_jvm_sockets
-    [[ ${BATS_TEST_COMPLETED-} != 1 ]] || recordings_hold
+    check_or_keep_recordings
 }
