@@ -36,6 +36,9 @@ add_user() {
 
 is_audited() { get "/security-auditlog-*/_count?q=audit_category:$1" | grep '"count":[1-9]'; }
 
+# Reads the nodes' logs, because the audit log also has MISSING_PRIVILEGES for a missing shard, even for the user admin.
+refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2e*.log*; }
+
 @test "from one address to verify, as the README has it, with the documented roles" {
     local command
     [ -n "${SERVICE_DIR-}" ] || skip "OpenSearch or its security plugin was not fetched: make dist-versions"
@@ -83,6 +86,13 @@ for role in roles["rejoin"], roles["rejoin_more"]:
     grep -F security-auditlog indices
     [ "$(grep -c rejoin-drill indices)" -eq 0 ]
     await is_audited SSL_EXCEPTION
-    run is_audited MISSING_PRIVILEGES
+    run refused_requests
+    echo "$output"
     [ "$status" -eq 1 ]
+
+    # The logs do show both kinds of refusal.
+    SERVICE_USER=drill run get /_snapshot
+    SERVICE_USER=drill run get '/security-auditlog-*/_count'
+    refused_requests | grep 'No cluster-level'
+    refused_requests | grep 'No index-level'
 }
