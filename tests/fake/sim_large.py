@@ -117,10 +117,16 @@ class Cluster:
             return
         self.master = None
         self.later(ELECTION_S, self.elect, node)
-        if os.path.exists(self.path("with-stop")):
-            with open(self.path("with-stop"), encoding="utf-8") as orders:
-                self.obey(orders.read())
-            os.remove(self.path("with-stop"))
+        if orders := self.read_once("with-stop"):
+            self.obey(orders)
+
+    def read_once(self, name):
+        """Returns the text of a file and removes it, or None if there is no such file."""
+        if not os.path.exists(self.path(name)):
+            return None
+        with open(self.path(name), encoding="utf-8") as file:
+            os.remove(file.name)
+            return file.read()
 
     def remove(self, node, entry):
         if not self.master:
@@ -138,10 +144,8 @@ class Cluster:
         self.members.pop(lost.name, None)
         self.term += 1
         self.version += 1
-        if os.path.exists(self.path("steps-down")):
-            with open(self.path("steps-down"), encoding="utf-8") as name:
-                late = self.nodes[name.read().strip()]
-            os.remove(self.path("steps-down"))
+        if name := self.read_once("steps-down"):
+            late = self.nodes[name.strip()]
             del self.members[late.name]
             self.later(STEP_DOWN_S, self.step_down, lost, late)
         else:
