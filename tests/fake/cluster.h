@@ -66,6 +66,7 @@ struct change {
 	json_t *view;		   /* the keys of the view that change; NULL: none */
 	bool sets_mode, sets_drop; /* which members of behaviour are set */
 	int64_t forget;		   /* a document that the index loses; 0: none */
+	int64_t n_unreadable;	   /* is added to that of struct docs */
 	struct behaviour behaviour;
 };
 

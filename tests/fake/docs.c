@@ -34,16 +34,30 @@ static char *dump(json_t *taken)
 	return text;
 }
 
-static char *look_up(const struct docs *docs, const char *body)
+/* Returns the error that each document of this _mget gets, or NULL. */
+static const char *next_read_error(struct docs *docs)
 {
+	if (!docs->exists)
+		return "index_not_found_exception";
+	if (!docs->n_unreadable)
+		return NULL;
+	docs->n_unreadable--;
+	return "no_shard_available_action_exception";
+}
+
+static char *look_up(struct docs *docs, const char *body)
+{
+	const char *error = next_read_error(docs);
 	json_t *asked = json_loads(body, 0, NULL), *found = json_array(), *id;
 	size_t i;
 
 	json_array_foreach (json_object_get(asked, "ids"), i, id) {
 		int64_t number = strtoll(json_string_value(id), NULL, 10);
+		bool is_there = find(docs, number) < docs->numbers.n;
+		json_t *doc = error ? json_pack("{s:O,s:{s:s}}", "_id", id, "error", "type", error)
+				    : json_pack("{s:O,s:b}", "_id", id, "found", is_there);
 
-		json_array_append_new(found, json_pack("{s:O,s:b}", "_id", id, "found",
-						       find(docs, number) < docs->numbers.n));
+		json_array_append_new(found, doc);
 	}
 	json_decref(asked);
 	return dump(json_pack("{s:o}", "docs", found));
@@ -71,12 +85,12 @@ char *docs_answer(struct docs *docs, const char *method, const char *url, const 
 	*ret_status = 200;
 	if (!rest)
 		return change_index(docs, strcmp(method, "DELETE") != 0, ret_status);
+	if (strncmp(rest, "/_mget", 6) == 0)
+		return look_up(docs, body);
 	if (!docs->exists) {
 		*ret_status = 404;
 		return mem_strdup("{\"error\":{\"type\":\"index_not_found_exception\"}}");
 	}
-	if (strncmp(rest, "/_mget", 6) == 0)
-		return look_up(docs, body);
 	if (strncmp(rest, "/_doc/", 6) != 0) {
 		*ret_status = 400;
 		return mem_strdup("{\"error\":\"no handler\"}");

@@ -2,6 +2,7 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/node_api.h"
 #include "lib/clock.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <inttypes.h>
@@ -239,6 +240,14 @@ int write_probe_remove_index(struct write_probe *w, struct err *err)
 
 typedef VEC(int64_t) numbers;
 
+/* If a shard is unavailable or the user may not read it, each document has an error, with status
+ * 200. The documents may still be there, unless the whole index is gone. */
+static bool is_conclusive(const json_t *doc)
+{
+	return json_is_boolean(json_object_get(doc, "found")) ||
+	       str_same(json_text_at(doc, "error.type"), "index_not_found_exception");
+}
+
 /* Adds to missing the documents that the answer does not show as found. Returns false if it does
  * not answer for all of them. */
 static bool read_missing(const struct ask_answer *a, const int64_t *wanted, size_t n,
@@ -246,11 +255,16 @@ static bool read_missing(const struct ask_answer *a, const int64_t *wanted, size
 {
 	json_auto_t *root = json_loadb(a->body.s, a->body.n, 0, NULL);
 	json_t *docs = json_object_get(root, "docs");
-	bool whole = a->status == 200 && json_array_size(docs) == n;
-	for (size_t i = 0; whole && i < n; i++)
+
+	if (a->status != 200 || json_array_size(docs) != n)
+		return false;
+	for (size_t i = 0; i < n; i++)
+		if (!is_conclusive(json_array_get(docs, i)))
+			return false;
+	for (size_t i = 0; i < n; i++)
 		if (!json_is_true(json_object_get(json_array_get(docs, i), "found")))
 			vec_push(missing, wanted[i]);
-	return whole;
+	return true;
 }
 
 static bool look_for_some(struct write_probe *w, const int64_t *wanted, size_t n, numbers *missing)
@@ -264,10 +278,13 @@ static bool look_for_some(struct write_probe *w, const int64_t *wanted, size_t n
 		str_addf(&body, "%s\"%" PRId64 "\"", i ? "," : "", wanted[i]);
 	str_add(&body, "]}");
 	for (size_t i = 0; !told && i < w->n * N_TRIES; i++) {
+		/* Every node has failed, but the shard may be back soon. */
+		if (i && i % w->n == 0)
+			loop_wait(w->driver->loop, NULL, NULL, clock_us() + US_PER_S, false);
 		/* refresh, and no real-time read: see what a search would see */
 		ask_about(w, i % w->n, "POST",
 			  "/_mget?refresh=true&realtime=false&_source=false"
-			  "&filter_path=docs._id,docs.found",
+			  "&filter_path=docs._id,docs.found,docs.error.type",
 			  body.s, 10 * US_PER_S, false, &a);
 		told = read_missing(&a, wanted, n, missing);
 	}
@@ -288,24 +305,28 @@ static bool look_for(struct write_probe *w, const numbers *wanted, numbers *miss
 
 void write_probe_find_lost(struct write_probe *w, struct str *ret_lost)
 {
-	vec_auto numbers wanted = {0}, missing = {0}, lost = {0};
-	bool told;
+	vec_auto numbers wanted = {0}, missing = {0}, still_missing = {0};
+	const numbers *lost = &missing;
+	bool has_read_all;
 
 	vec_for (write, &w->writes)
 		if (write->outcome == SAMPLE_OK)
 			vec_push(&wanted, write->number);
-	told = look_for(w, &wanted, &missing);
+	has_read_all = look_for(w, &wanted, &missing);
 	/* look again after a second: a late document is not a lost one */
-	if (told && missing.n) {
+	if (missing.n) {
 		loop_wait(w->driver->loop, NULL, NULL, clock_us() + US_PER_S, false);
-		told = look_for(w, &missing, &lost);
+		if (look_for(w, &missing, &still_missing))
+			lost = &still_missing;
 	}
-	if (told) {
-		w->count.lost = (int64_t)lost.n;
-		w->count.found = w->count.ok - w->count.lost;
-		for (size_t i = 0; i < lost.n && i < MAX_SHOWN; i++)
-			str_addf(ret_lost, "%s%" PRId64, i ? ", " : "", lost.v[i]);
-		if (lost.n > MAX_SHOWN)
-			str_addf(ret_lost, " and %zu more", lost.n - MAX_SHOWN);
-	}
+	/* A loss that was seen counts, even if a later request failed. */
+	if (!has_read_all && !lost->n)
+		return;
+
+	w->count.lost = (int64_t)lost->n;
+	w->count.found = w->count.ok - w->count.lost;
+	for (size_t i = 0; i < lost->n && i < MAX_SHOWN; i++)
+		str_addf(ret_lost, "%s%" PRId64, i ? ", " : "", lost->v[i]);
+	if (lost->n > MAX_SHOWN)
+		str_addf(ret_lost, " and %zu more", lost->n - MAX_SHOWN);
 }

@@ -49,7 +49,7 @@ write_probe_writes(const struct write_probe
 const struct store_write_count *write_probe_count(const struct write_probe *w);
 
 /* Looks for every acknowledged document and sets found and lost of the count. They stay -1 if no
- * node answers. ret_lost gets the first of the lost numbers, as text. */
+ * node can read them. ret_lost gets the first of the lost numbers, as text. */
 void write_probe_find_lost(struct write_probe *w, struct str *ret_lost);
 
 #endif

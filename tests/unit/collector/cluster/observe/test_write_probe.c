@@ -155,6 +155,32 @@ static void a_lost_document_is_named(void **state)
 	str_done(&lost);
 }
 
+static void unreadable_documents_are_lost_only_with_their_index(void **state)
+{
+	struct rig *rig = *state;
+	const struct store_write_count *count = write_probe_count(rig->w);
+	str_auto struct str lost = STR_INIT;
+	struct err err = ERR_INIT;
+
+	make_index(rig);
+	write_probe_begin(rig->w, clock_us());
+	await_more(rig, &count->ok, 3);
+	write_probe_end(rig->w);
+
+	fake_say(&rig->fake, "now n1 unreadable 9", 1); /* three tries on each node */
+	write_probe_find_lost(rig->w, &lost);
+	assert_int_equal(count->lost, -1);
+	assert_int_equal(lost.n, 0);
+
+	fake_say(&rig->fake, "now n1 unreadable 8", 1);
+	write_probe_find_lost(rig->w, &lost);
+	assert_int_equal(count->found, count->ok);
+
+	assert_int_equal(write_probe_remove_index(rig->w, &err), 0);
+	write_probe_find_lost(rig->w, &lost);
+	assert_int_equal(count->lost, count->ok);
+}
+
 static void nobody_can_tell(void **state)
 {
 	struct rig *rig = *state;
@@ -276,6 +302,7 @@ int main(void)
 		WRITER_TEST(writes_go_round_and_are_found),
 		WRITER_TEST(failures_are_told_apart),
 		WRITER_TEST(a_lost_document_is_named),
+		WRITER_TEST(unreadable_documents_are_lost_only_with_their_index),
 		WRITER_TEST(nobody_can_tell),
 		WRITER_TEST(the_index_is_removed),
 		WRITER_TEST(numbers_are_never_used_again),
