@@ -70,6 +70,11 @@ read_all() {
     read_all "$released/1.4.0.sqlite" 0.0562495 1.3.0
 }
 
+@test "what 1.5.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.5.0
+    read_all "$released/1.5.0.sqlite" 0.067139 1.4.0
+}
+
 # earlier_versions: those that are kept in tests/released, and all that the changelog has below this one
 earlier_versions() {
     {
