@@ -68,10 +68,32 @@ like_bare_debian() {
     [ -z "$output" ]
 }
 
-@test "the demo compiles with the job server, and shows a count in place of each file" {
+copy_sources() {
     cp -r "$root"/{Makefile,VERSION,main.c,.ci,lib,schema,collector,report} .
     mkdir -p data/plans tests/unit
     cp "$root/data/plans/README.md" data/plans
+}
+
+@test "builds with and without DEVELOPER=1 share their objects, but no warning gets past DEVELOPER=1" {
+    copy_sources
+    local make=(env -u MAKEFLAGS -u DEVELOPER -u SANITIZE -u COVERAGE make BUILD=build CCACHE= build/obj/lib/rng.o)
+    run -0 "${make[@]}"
+    [[ $output == *"CC  lib/rng.c"* ]]
+    run -0 "${make[@]}" DEVELOPER=1
+    [[ $output != *"CC  "* ]]
+
+    echo 'static int unused;' >> lib/rng.c
+    run -0 "${make[@]}"
+    [[ $output == *"warning: "*unused* ]]
+    run -0 "${make[@]}"
+    [[ $output != *"CC  "* ]]
+    run -2 "${make[@]}" DEVELOPER=1
+    run -2 "${make[@]}" DEVELOPER=1
+    [[ $output == *"error: "*unused* ]]
+}
+
+@test "the demo compiles with the job server, and shows a count in place of each file" {
+    copy_sources
     echo '#!/bin/sh' > .ci/deps
     mkdir -p build/dist/elasticsearch-0
     touch build/dist/elasticsearch-0/.complete

@@ -1,0 +1,157 @@
+# Which checks exist, how each one runs, and what it reads. tests/run builds the programs, then asks for these groups.
+#
+# Each check is a file in build/passed/, which tests/run-test writes if it passes. With make -B, all of them run. Without
+# it, a check is left out if it has passed since its inputs last changed.
+
+MAKEFLAGS += --no-builtin-rules
+.SECONDEXPANSION:
+P := build/passed
+PLAIN := build
+SANITIZED := build/check-san
+
+# A failed check leaves no file, and tests/run counts it. So make goes on with the others.
+run = tests/run-test $(1) $(@:$(P)/%=%) $(2) || true
+test = $(call run,,$(1))
+tap = $(call run,--tap,$(1))
+# bats BUILD,ARGUMENTS: the tests find the programs in PATH, and their folder in BIN
+bats = $(call tap,env BIN='$(CURDIR)/$(1)' PATH='$(CURDIR)/$(1)':"$$PATH" bats --tap --timing $(2))
+
+# -- the checks
+
+# Large files tend to take longest, so they begin first.
+CLI := $(shell ls -S tests/cli/*/*.bats)
+ALL_SLOW := $(shell grep -l '^\# bats file_tags=slow' $(CLI))
+ANY_SLOW := $(shell grep -l '^\# bats .*_tags=slow' $(CLI))
+THOROUGH := $(shell grep -l '^\# bats file_tags=thorough' $(CLI))
+UNIT := $(patsubst %.c,%,$(shell find tests/unit -name 'test_*.c' | sort))
+FIRST_DRILL := tests/e2e/run.bats
+# The files of a folder share a cluster, so one call of bats runs them.
+SUITES := $(patsubst %/,%,$(wildcard tests/e2e/*/))
+E2E := $(filter-out %/__pycache__,$(SUITES)) $(shell ls -S tests/e2e/*.bats)
+VERSIONS := $(wildcard tests/versions/*.bats)
+
+# checks KIND,FILES: their files in build/passed/
+checks = $(patsubst tests/%,$(P)/$(1)/%,$(2))
+
+quick-lint: $(addprefix $(P)/lint/,links codespell layering assertions clang-format flake8 mypy shellcheck-sourced)
+slow-lint: $(addprefix $(P)/lint/,shellcheck cppcheck cppcheck-tests)
+tidy: $(P)/lint/clang-tidy
+first-drill: $(call checks,real,$(FIRST_DRILL))
+plain: $(P)/simulator/1-200 $(call checks,plain,$(filter-out $(ALL_SLOW) $(THOROUGH),$(CLI)) $(UNIT))
+static: $(P)/lint/paths $(P)/oracles/check $(P)/oracles/sentences
+calibration: $(P)/calibration/calibrate $(P)/calibration/lasting
+seeds: $(P)/simulator/201-2000
+slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
+sanitized: $(P)/sanitized/simulator/2001-2200 $(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
+fuzz: $(P)/fuzz/all
+e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E)))
+versions: $(call checks,real,$(VERSIONS))
+installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
+package: $(call checks,real,$(wildcard tests/package/*.bats))
+diagnoses: $(P)/real/campaign/diagnose.bats
+campaign: $(P)/simulator/1-20000 $(call checks,real,$(filter-out %/diagnose.bats,$(wildcard tests/campaign/*.bats)))
+
+# A group tells tests/run which checks it has, so that those that were left out can be counted.
+GROUPS := quick-lint slow-lint tidy first-drill plain static calibration seeds slow sanitized fuzz e2e versions \
+	installed package diagnoses campaign
+.PHONY: $(GROUPS) FORCE
+$(GROUPS):
+	printf '%s\n' $^ >> "$$RESULTS/wanted"
+
+$(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/real/package/%: export TIME_LIMIT ?= 2h
+
+# -- their inputs
+
+# build/inputs/NAME has the checksums of what the command NAME prints. It only changes if they do.
+I := build/inputs
+files := find . \( -path ./build -o -name .git -o -name __pycache__ \) -prune -o -type f
+checksums := -print0 | sort -z | xargs -0 sha256sum
+is_c := \( -name '*.[ch]' ! -path './tests/e2e/*' \)
+is_page := \( -name '*.md' ! -name SEAL.md \)
+is_expected := \( -path './tests/cases/drills/*' -o -path './tests/cases/track/*' -o -path './tests/cases/report/*' \)
+
+sources = $(files) $(is_c) $(checksums)
+pages = $(files) $(is_page) $(checksums)
+bats-files = $(files) -name '*.bats' $(checksums)
+# Every check depends on all other files: helpers, fakes, recordings, plans, the Makefile, and so on.
+common = $(files) ! $(is_c) ! $(is_page) ! $(is_expected) ! -name '*.bats' $(checksums)
+plain-programs = cd $(PLAIN) && sha256sum rejoin fake-node simulate
+sanitized-programs = cd $(SANITIZED) && sha256sum rejoin fake-node simulate
+roles = sed -n '/^PUT .*_security/,/^```/p' docs/drill.md
+
+INPUTS := sources pages bats-files common plain-programs sanitized-programs roles
+$(addprefix $(I)/,$(INPUTS)): FORCE
+	mkdir -p $(@D)
+	($($(@F))) > $@.$$$$ && if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
+
+# Only these tests read pages, or expected outputs. If you make another test read one, add it here.
+cli = $(foreach kind,plain sanitized slow,$(addprefix $(P)/$(kind)/cli/,$(1)))
+unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
+$(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
+$(call cli,before/contact.bats): docs/drill.md
+$(call cli,evidence/released.bats): CHANGELOG.md
+$(call cli,program/man.bats): docs/reference.md
+$(call cli,project/tools.bats): data/README.md
+$(call cli,report/estimates.bats): docs/reports.md report/README.md
+$(call cli,report/recorded.bats): $(wildcard data/studies/*/README.md)
+$(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
+$(call unit,collector/plan/test_plan): data/plans/README.md
+$(call checks,real,$(E2E)): $(I)/roles
+$(call cli,drill/scripts.bats): $(wildcard tests/cases/drills/*.txt)
+$(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
+$(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)
+
+# -- how they run
+
+OF_PLAIN := $(I)/common $(I)/plain-programs
+OF_SANITIZED := $(I)/common $(I)/sanitized-programs
+
+$(P)/plain/unit/%: $(PLAIN)/tests/% $(PLAIN)/fake-node $(I)/common
+	$(call tap,env CMOCKA_MESSAGE_OUTPUT=TAP $<)
+$(P)/sanitized/unit/%: $(SANITIZED)/tests/% $(SANITIZED)/fake-node $(I)/common
+	$(call tap,env CMOCKA_MESSAGE_OUTPUT=TAP $<)
+$(P)/plain/%.bats: tests/%.bats $(OF_PLAIN)
+	$(call bats,$(PLAIN),--filter-tags '!slow' $<)
+$(P)/sanitized/%.bats: tests/%.bats $(OF_SANITIZED)
+	$(call bats,$(SANITIZED),--filter-tags '!slow' $<)
+$(P)/slow/cli/%.bats: tests/cli/%.bats $(OF_PLAIN)
+	$(call bats,$(PLAIN),--filter-tags slow $<)
+$(P)/slow/bench/%.bats: tests/bench/%.bats $(OF_PLAIN) $(I)/sources
+	$(call bats,$(PLAIN),$<)
+$(P)/installed/%.bats: tests/%.bats $(OF_PLAIN)
+	$(call bats,$(PLAIN),--filter-tags '!slow' $<)
+$(P)/real/%: tests/% $$(wildcard tests/$$*/*.bats) $(OF_PLAIN)
+	$(call bats,$(PLAIN),$<)
+$(P)/simulator/%: $(OF_PLAIN)
+	$(call test,$(PLAIN)/simulate --all-occur $*)
+$(P)/sanitized/simulator/%: $(OF_SANITIZED)
+	$(call test,$(SANITIZED)/simulate --all-occur $*)
+$(P)/calibration/%: $(PLAIN)/bench/% $(OF_PLAIN)
+	$(call tap,$< --tap)
+$(P)/fuzz/all: $(OF_SANITIZED) $(I)/sources
+	$(call tap,tests/fuzz/run $(SANITIZED) 20 1)
+$(P)/oracles/check: $(OF_PLAIN) $(PLAIN)/oracle
+	$(call test,/usr/bin/python3 tests/oracles/check.py --quick $(PLAIN))
+$(P)/oracles/sentences: $(OF_PLAIN)
+	$(call test,/usr/bin/python3 tests/oracles/sentences.py $(PLAIN))
+
+$(addprefix $(P)/lint/,links codespell paths): FORCE
+$(addprefix $(P)/lint/,layering clang-format cppcheck cppcheck-tests clang-tidy): $(I)/sources
+$(addprefix $(P)/lint/,assertions shellcheck): $(I)/bats-files
+$(P)/lint/%: $(I)/common
+	$(call test,$(lint-$*))
+
+lint-links := tests/lint/links
+lint-codespell := codespell -q 3 -L ser,iif,nmae,sise,evry,keep-alives \
+	--skip './build,./.git,*.sqlite,*.xlsx,*.json,*.ndjson,*.csv,*.log'
+lint-paths := tests/lint/paths $(PLAIN)/rejoin
+lint-layering := tests/lint/layering
+lint-assertions := tests/lint/assertions
+lint-clang-format := sh -c "find lib schema collector report tests -name '*.[ch]' -print0 | xargs -0 clang-format --dry-run -Werror"
+lint-flake8 := tests/lint/newer python
+lint-mypy := tests/lint/newer types
+lint-shellcheck := sh -c "grep -rIlZE '^\#!.*\b(ba)?sh|^\#!.*\bbats' .ci data tests | xargs -0 shellcheck -x"
+lint-shellcheck-sourced := tests/lint/newer shell
+lint-cppcheck := make -s cppcheck
+lint-cppcheck-tests := tests/lint/newer c
+lint-clang-tidy := make -s tidy
