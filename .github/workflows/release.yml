@@ -5,6 +5,8 @@ on:
 env:
   TAG: ${{ github.ref_name }}
 jobs:
+  check:
+    uses: ./.github/workflows/check.yml
   build:
     strategy:
       matrix: {runner: [ubuntu-24.04, ubuntu-24.04-arm]}
@@ -23,7 +25,7 @@ jobs:
       - uses: actions/upload-artifact@v7
         with: {name: "${{ matrix.runner }}", path: build/release}
   publish:
-    needs: build
+    needs: [check, build]
     runs-on: ubuntu-24.04
     permissions: {contents: write}
     steps:
