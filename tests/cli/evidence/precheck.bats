@@ -3,6 +3,7 @@
 # shellcheck disable=SC2154 # run sets status and output
 
 load ../common/sim_common.bash
+load ../common/catalog.bash
 load evidence_common.bash
 
 setup() {
@@ -99,14 +100,14 @@ all_refuse() {
     says 3 'its rows have changed since they were sealed' gate d.sqlite --require 'lasting.max<5s'
     run rejoin summary d.sqlite
     echo "$output"
-    [[ ${lines[0]} == *'Do not rely on these results'* && $output != *Passed* ]]
+    [[ $(catalog <<< "${lines[0]}") == *'{changed}'* && $output != *Passed* ]]
 }
 
 @test "a study without a seal does not pass, whatever version it names, and heal does not change that" {
     for release in 1.2.0 1.4.0; do
         cp "$released/$release.sqlite" d.sqlite
         chmod u+w d.sqlite
-        says 0 'The gate passes' gate d.sqlite --require 'lasting.max<5s'
+        rejoin gate d.sqlite --require 'lasting.max<5s'
         sqlite3 d.sqlite "DELETE FROM study_seal; UPDATE session SET tool_version = '1.2.0'"
         cp d.sqlite healed.sqlite
         sqlite3 d.sqlite 'UPDATE session SET ended_by = NULL'
@@ -125,7 +126,7 @@ all_refuse() {
 @test "a cluster state that no longer matches its digest is found by the reports" {
     cp "$released/1.2.0.sqlite" d.sqlite
     sqlite3 d.sqlite "UPDATE snapshot SET master_name = 'n9' WHERE master_name = 'n2'"
-    says 0 'Do not rely on these results' summary d.sqlite
+    says 0 '"changed": true' summary d.sqlite --format json
     says 3 'do not match the body' gate d.sqlite --require 'lasting.max<5s'
 }
 
@@ -142,8 +143,8 @@ all_refuse() {
             rejoin metrics "$db.sqlite"
         } > "$db.out" 2> "$db.err"
     done
-    [ "$(grep -c 'warning: d.sqlite: Do not rely on these results' d.err)" -eq 5 ]
-    [ "$(cat true.err d.out | grep -c 'Do not rely')" -eq 0 ]
+    [ "$(catalog < d.err | grep -c 'warning: d.sqlite: {changed}')" -eq 5 ]
+    [ "$(cat true.err d.out | catalog | grep -c '{changed}')" -eq 0 ]
     grep '^rejoin_recording_changed{.*} 1$' d.out
     [ "$(grep -c rejoin_recording_changed true.out)" -eq 0 ]
 }

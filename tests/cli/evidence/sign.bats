@@ -1,6 +1,8 @@
 #!/usr/bin/env bats
 # rejoin-collector sign: sign-offs are added to a recording, shown by the reports, and never changed.
 
+load ../common/catalog.bash
+
 setup() {
     cli=${BATS_TEST_DIRNAME%/*}
     cd "$BATS_TEST_TMPDIR" || exit 1
@@ -144,7 +146,7 @@ END
     run rejoin-collector sign drill.sqlite --name me --decision accepted --study "$uuid"
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ ${lines[2]} == "note: only "*" of 99 planned trials have been run" ]]
+    [[ $(catalog <<< "${lines[2]}") == "note: only {unfinished: "*", 99}" ]]
     [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
 }
 

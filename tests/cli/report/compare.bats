@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-report compare on synthetic drills. What is expected stands in tests/cases/report;
-# "UPDATE=1 bats tests/cli/report/compare.bats" writes it anew.
+# "UPDATE=1 make test T=compare" writes it anew.
 
 load report_common.bash
 
@@ -16,7 +16,6 @@ setup() {
     full=$BATS_FILE_TMPDIR/full.sqlite
     mixed=$BATS_FILE_TMPDIR/mixed.sqlite
     tmp=$BATS_TEST_TMPDIR
-    two_studies='The compared trials ran at different times; a changed machine could look like a difference.'
     cp "$BATS_FILE_TMPDIR/again.sqlite" "$tmp/again.sqlite"
 }
 
@@ -61,10 +60,7 @@ agrees_with_scipy() {
         DELETE FROM metric WHERE trial_id % 7 = 0"
     cp "$full" "$tmp/full.sqlite"
     cd "$tmp"
-    expects=$OLDPWD/tests/cases/report
-    rejoin-report compare full.sqlite again.sqlite --metric reelection > out
-    [ -z "${UPDATE:-}" ] || cp out "$expects/compare-files.txt"
-    diff -u "$expects/compare-files.txt" out
+    expects compare-files.txt rejoin-report compare full.sqlite again.sqlite --metric reelection
     # the differences stand before the first figure
     [ "$(grep -n 'poll.fast  *-  *20ms' out | cut -d: -f1)" -lt "$(grep -n -m1 '^metric' out | cut -d: -f1)" ]
     rejoin-report compare full.sqlite again.sqlite --format json > files.json
@@ -77,8 +73,8 @@ agrees_with_scipy() {
     drill five.sqlite --sizes 5 --trials 8 --seed 9
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" "$BATS_FILE_TMPDIR/five.sqlite" > "$tmp/out"
     grep -F 'The master_eligible also differs between the files, so its effect cannot be separated from theirs: A 3, B 5.' "$tmp/out"
-    grep -F 'too few drills to compare A and B (1 and 1; at least 6 of each are needed).' "$tmp/out"
-    tr -s ' \n' ' ' < "$tmp/out" | grep -F "$two_studies"
+    catalog 100 < "$tmp/out" | grep -F '{too_few_drills} A and B (1 and 1; {n_needed: 6}).'
+    catalog 100 < "$tmp/out" | grep -F '{different_times}'
 }
 
 @test "studies of one file are compared with what differs" {
@@ -88,24 +84,23 @@ agrees_with_scipy() {
     grep -E '^version +8.19.0 +9.2.0$' "$tmp/out"
     grep -E '^lasting master +three-four-five' "$tmp/out"
     # a day apart: alike in all that is recorded is not alike
-    tr -s ' \n' ' ' < "$tmp/out" | grep -F "$two_studies"
+    catalog 100 < "$tmp/out" | grep -F '{different_times}'
     rejoin-report page "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/page.html"
-    grep -F "<b>Caution</b> $two_studies" "$tmp/page.html"
+    catalog < "$tmp/page.html" | grep -F '<b>Caution</b> {different_times}'
     rejoin-report workbook "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/book.xlsx"
-    python - "$tmp/book.xlsx" "$two_studies" << 'PY'
+    python - "$tmp/book.xlsx" << 'PY' | catalog | grep -F '{different_times}'
 import openpyxl, sys
-lines = [r[0] for r in openpyxl.load_workbook(sys.argv[1])["Compare"].iter_rows(values_only=True)]
-assert any(sys.argv[2] in str(line) for line in lines), lines
+print(*(r[0] for r in openpyxl.load_workbook(sys.argv[1])["Compare"].iter_rows(values_only=True)), sep="\n")
 PY
 }
 
 @test "nothing to compare is said" {
     drill one.sqlite --sizes 3 --trials 3
     rejoin-report compare "$BATS_FILE_TMPDIR/one.sqlite" > "$tmp/out"
-    grep -F 'There is nothing to compare' "$tmp/out"
+    catalog 100 < "$tmp/out" | grep -F '{nothing_to_compare}'
     drill empty.sqlite --empty
     rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" > "$tmp/out"
-    grep -F 'There is nothing to compare' "$tmp/out"
+    catalog 100 < "$tmp/out" | grep -F '{nothing_to_compare}'
     rejoin-report compare "$BATS_FILE_TMPDIR/empty.sqlite" --format json > "$tmp/json"
     agrees_with_scipy "$BATS_FILE_TMPDIR/empty.sqlite" "$tmp/json"
 }

@@ -1,7 +1,10 @@
 #!/usr/bin/env bats
 # What every verb that reads a recording says of drills in different states (drill_states.py). It stands in
-# tests/cases/report/states; "UPDATE=1 bats tests/cli/report/drill_states.bats" writes it anew. proposed_commands.bats runs what they propose.
+# tests/cases/report/states; "UPDATE=1 make test T=drill_states" writes it anew.
+# proposed_commands.bats runs what they propose.
 # bats file_tags=thorough
+
+load ../common/catalog.bash
 
 setup() {
     cli=${BATS_TEST_DIRNAME%/*}
@@ -20,10 +23,13 @@ says() {
     echo
 }
 
-reports() {
+wrapped_reports() {
     says rejoin summary drill.sqlite
     says rejoin compare drill.sqlite
     says rejoin gate drill.sqlite --require failed=0 --require 'lasting.max<30s'
+}
+
+other_reports() {
     says rejoin metrics drill.sqlite | grep -v '^#'
     echo "\$ rejoin page drill.sqlite -o page.html"
     rejoin page drill.sqlite -o page.html > written
@@ -34,13 +40,17 @@ reports() {
     /usr/bin/python3 "$cli/report/shown.py" book.xlsx
 }
 
-# as_expected NAME: of drill.sqlite
+# as_expected NAME [BASE]: of drill.sqlite. With BASE, the file has only the differences from that of BASE.
 as_expected() {
-    reports > said
-    if [ -n "${UPDATE:-}" ]; then
-        mkdir -p "$cases"
-        cp said "$cases/$1.txt"
+    wrapped_reports > wrapped
+    other_reports > other
+    { catalog 100 < wrapped && catalog < other; } > whole
+    if (($# == 1)); then
+        cp whole said
+    else
+        diff -U1 "$cases/$2.txt" whole | sed '1,2d; s/^@@.*/.../' > said
     fi
+    [ -z "${UPDATE:-}" ] || cp said "$cases/$1.txt"
     diff -u "$cases/$1.txt" said
 }
 
@@ -61,17 +71,17 @@ as_expected() {
 
 @test "ended by a full disk" {
     drill drill.sqlite --trials 6 --state full-disk
-    as_expected full-disk
+    as_expected full-disk killed
 }
 
 @test "rejected" {
     drill drill.sqlite --trials 6 --state rejected
-    as_expected rejected
+    as_expected rejected finished
 }
 
 @test "disturbed: the collector stood still" {
     drill drill.sqlite --trials 6 --state disturbed
-    as_expected disturbed
+    as_expected disturbed finished
 }
 
 @test "watched" {

@@ -178,7 +178,7 @@ END
     rejoin-report summary "$BATS_FILE_TMPDIR/beyond.sqlite" --metric rejoin > "$tmp/out"
     cat "$tmp/out"
     grep -qE '^rejoin +3 master-eligible, stop +8 +5 .* > 17' "$tmp/out"
-    grep -qF "n ≥ 20: needs 20 trials with this time" "$tmp/out"
+    catalog 100 < "$tmp/out" | grep -F '{times_legend'
     drill few.sqlite --trials 3 --sizes 3 --warmup 0
     rejoin-report summary "$BATS_FILE_TMPDIR/few.sqlite" --metric rejoin > "$tmp/out"
     # their times themselves, and no quantile of them
@@ -256,9 +256,9 @@ END
 
 @test "findings come first, in the table, in Markdown and in JSON" {
     rejoin-report summary "$full" > "$tmp/out"
-    grep -qF '  ! Failed: 3 of 36 trials did not recover.' "$tmp/out"
+    catalog < "$tmp/out" | grep -F '  ! Failed: {not_recovered: 3, 36}.'
     [ "$(grep -n '^  \* ' "$tmp/out" | head -1 | cut -d: -f1)" -lt "$(grep -n ' median ' "$tmp/out" | head -1 | cut -d: -f1)" ]
-    rejoin-report summary "$full" --format md | grep -qF -- '- **Caution:** Failed: 3 of 36 trials'
+    rejoin-report summary "$full" --format md | catalog | grep -F -- '- **Caution:** Failed: {not_recovered: 3, 36}'
     rejoin-report summary "$full" --format json | python -c '
 import json, sys
 f = json.load(sys.stdin)["findings"]
@@ -282,7 +282,7 @@ assert all(len(x["text"].split()) <= 25 for x in f), f'
     done
     grep -qE '^3 master-eligible, stop +1( +[0-9.]+){6}$' "$tmp/one.table"
     grep -qE '^3 master-eligible, stop +8 +> 1.*≥ 1' "$tmp/all.table"
-    grep -qF 'No trial has finished yet' "$tmp/empty.table"
-    grep -qF 'The recording contains no study.' "$tmp/no-study.table"
+    catalog < "$tmp/empty.table" | grep -F '{no_trial}'
+    catalog < "$tmp/no-study.table" | grep -F '{no_study}'
     [ "$(wc -l < "$tmp/no-study.csv")" -eq 1 ]
 }

@@ -51,8 +51,8 @@ for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
 assert headline.endswith("There are too few independent trials to say which is faster.") and "interval" not in text, text
 assert "count as one, which leaves 1. Run 18 trials each to get enough." in " ".join(text.split())
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
-assert "a p95 needs 20" in " ".join(text.split()).lower()
 END
+    catalog 100 < "$tmp/a.txt" | grep -F '{few_trials: 3 trials, 20}'
 }
 
 @test "the study's first sheet has the three times in their order, each with one sentence, and fits 80 columns" {
@@ -96,18 +96,22 @@ END
     python tests/cli/common/make-drill.py "$tmp/one.sqlite" --sizes 3 --trials 6
     reports "$tmp/one.sqlite"
     check << 'END'
-assert headline.startswith("In 6 trials, at most"), headline
+assert headline == text.split("\n")[0], headline
 assert len(sheet_rows) == 1 and len(figures(sheet_rows[0])) == 6 and figures(page_rows[0]) == figures(sheet_rows[0])
 assert len(book["Summary"]._charts) == 3 and len(book["Distributions"]._charts) == 6
-assert "The slowest re-election took" in text and "The slowest rejoin took" in text
 assert "Differences" not in book.sheetnames
 END
+    catalog 100 < "$tmp/a.txt" > "$tmp/named"
+    grep -F '{slowest: re-election, ' "$tmp/named"
+    grep -F '{slowest: rejoin, ' "$tmp/named"
+    head -1 "$tmp/named" | grep -F '{slowest_failover: 6 trials, '
     python tests/cli/common/make-drill.py "$tmp/failed.sqlite" --sizes 3,5 --trials 6 --censored 1
     reports "$tmp/failed.sqlite"
     check << 'END'
-assert headline == page_headline == text.split("\n")[0] == "2 of 12 trials did not recover", headline
+assert headline == page_headline == text.split("\n")[0], headline
 assert [row[sheet_heads.index("not recovered")] for row in sheet_rows] == [1, 1], sheet_rows
 END
+    catalog < "$tmp/a.txt" | head -1 | grep -Fx '{not_recovered: 2, 12}'
 }
 
 @test "the headline has the table's figure, and an error that reaches both ends of it" {
@@ -115,9 +119,9 @@ END
     sqlite3 "$tmp/one.sqlite" "UPDATE metric SET lo_us = 1215000, hi_us = 1261000 WHERE metric = 'lasting'"
     python3 tests/seal/reseal.py "$tmp/one.sqlite"
     reports "$tmp/one.sqlite"
-    grep -Fx 'In 1 trial, at most 1.24 s without a lasting master (± 0.03 s)' "$tmp/a.txt"
+    catalog < "$tmp/a.txt" | grep -Fx '{slowest_failover: 1 trial, 1.24, 0.03}'
     grep -F ' 1.238 ' "$tmp/a.txt"
-    grep -F 'at most <span class="nb">1.24 s</span> without' "$tmp/a.html"
+    grep -E '<h1.*<span class="nb">1.24 s</span>.*</h1>' "$tmp/a.html"
 }
 
 @test "a changed recording begins with a warning, and has not passed" {
@@ -169,7 +173,7 @@ END
 
 @test "more trials are not proposed for a drill that was signed off" {
     cp data/recorded/demo.sqlite "$tmp/signed.sqlite"
-    rejoin summary "$tmp/signed.sqlite" | grep -F 'Next, drill again'
+    rejoin summary "$tmp/signed.sqlite" | grep -F -- '--resume'
     rejoin sign "$tmp/signed.sqlite" --name 'A. Person' --decision accepted
     rejoin summary "$tmp/signed.sqlite" > "$tmp/said"
     [ "$(grep -c 'Next' "$tmp/said")" -eq 1 ]

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# rejoin-report gate on synthetic drills. "UPDATE=1 bats tests/cli/report/gate.bats" writes tests/cases/report anew.
+# rejoin-report gate on synthetic drills. "UPDATE=1 make test T=gate" writes tests/cases/report anew.
 
 load report_common.bash
 
@@ -80,7 +80,7 @@ verdicts() {
     run rejoin-report gate "$tmp/planned.sqlite"
     echo "$output"
     [ "$status" -eq 6 ]
-    [[ $output == *" passed, 0 failed, "*" undecided."* ]]
+    catalog <<< "$output" | grep -E '^\{gate_fails: [0-9]+, 0, [1-9]'
     # 60 trials have no 99th percentile
     grep -qE '^lasting.p99<9s .* 60 +- +- +- +undecided' <<< "$output"
     rejoin-report summary "$tmp/planned.sqlite" > "$tmp/out"
@@ -98,7 +98,7 @@ verdicts() {
         run rejoin-report gate "$tmp/part.sqlite" --require 'n>=1' $chosen
         echo "$output"
         [ "$status" -eq 6 ]
-        [[ $output == *"all planned trials "*" of 999 planned trials have been run"* ]]
+        catalog <<< "$output" | grep -E '^all planned trials .*\{unfinished: [0-9]+, 999\}'
     done
 }
 
@@ -108,7 +108,7 @@ verdicts() {
     for name in empty no-study; do
         run rejoin-report gate "$BATS_FILE_TMPDIR/$name.sqlite" --require failed=0 --require 'n>=0'
         [ "$status" -eq 6 ]
-        [[ $output == *' 0 passed, 0 failed, '* ]]
+        catalog <<< "$output" | grep -F '{gate_fails: 0, 0, '
     done
 }
 
@@ -152,7 +152,7 @@ END
     sqlite3 "$tmp/changed.sqlite" "UPDATE study SET operator = 'somebody else'"
     refuses 3 'does not match its seal' rejoin-report gate "$tmp/changed.sqlite" --require failed=0
     rejoin-report compare "$tmp/changed.sqlite" > "$tmp/said"
-    head -1 "$tmp/said" | grep -F 'Do not rely on these results'
+    catalog 100 < "$tmp/said" | head -1 | grep -F '{changed}'
 }
 
 @test "a changed trial is found in a file that is too large for summary to look" {

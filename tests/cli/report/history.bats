@@ -71,12 +71,12 @@ year() {
     for order in "first.sqlite second.sqlite" "second.sqlite first.sqlite"; do
         # shellcheck disable=SC2086
         rejoin list $order > "$tmp/out" 2> "$tmp/said"
-        [ "$(grep -c 'B rejected the result on .* second.sqlite$' "$tmp/out")" -eq 1 ]
+        [ "$(catalog < "$tmp/out" | grep -c 'B {rejected} .* second.sqlite$')" -eq 1 ]
         [ "$(wc -l < "$tmp/out")" -eq 2 ]
         grep -E "^study '.*' is taken from second.sqlite, which has more sign-offs than first.sqlite$" "$tmp/said"
         # shellcheck disable=SC2086
         rejoin page $order -o clusters.html
-        grep -F 'B rejected the result on ' clusters.html
+        catalog < clusters.html | grep -F 'B {rejected} '
     done
     # the same file twice, or equal copies: once, and nothing to say
     cp first.sqlite third.sqlite

@@ -27,9 +27,10 @@ page() {
     /usr/bin/python3 tests/cli/report/page_check.py "$out"
 }
 
-# text_of NAME: the page, without the elements that keep a number and its unit on one line.
+# text_of NAME: the page, without the elements that keep a number and its unit on one line, and with the names
+# of the catalog's sentences.
 text_of() {
-    sed -E 's|<span class="nb">([^<]*)</span>|\1|g' "$tmp/$1.html"
+    sed -E 's|<span class="nb">([^<]*)</span>|\1|g' "$tmp/$1.html" | catalog
 }
 
 # has NAME TEXT...: the page holds each.
@@ -51,8 +52,8 @@ lacks() {
 
 @test "a page is whole in itself, and says what was drilled" {
     page full
-    has full '<b>three-four-five</b>' '>6 of 72 trials did not recover</h1>' 'elasticsearch 8.19.0; 5 nodes, of which 3, 4 or 5 are master-eligible' \
-        'One poll was late or skipped' 'fault_issued, just before the call' '6 warm-ups left out' \
+    has full '<b>three-four-five</b>' '>{not_recovered: 6, 72}</h1>' 'elasticsearch 8.19.0; {some_eligible: 5, 3, 4 or 5}' \
+        '{late_poll}' '{fault_issued}' '6 warm-ups left out' \
         'Share within a time (95 % band)' 'The slow tail' 'Where the time goes' 'From the fault to the lasting master' \
         'against 3' 'without a lasting master</text>' 'the median and the worst trial of each set-up'
 }
@@ -68,12 +69,12 @@ lacks() {
 @test "the verdict comes first, and its trials are all that ended" {
     drill failed.sqlite --trials 6 --failed 1 --sizes 3
     page failed
-    has failed '>1 of 6 trials could not begin</h1>' '<span class="state bad">Failed</span>' \
+    has failed '>{not_begun: 1, 6}</h1>' '<span class="state bad">Failed</span>' \
         '<td class="nr wide">6</td><td class="nr"><strong>1</strong></td>'
     [ "$(grep -o '<section id="[a-z]*"' "$tmp/failed.html" | head -1)" = '<section id="verdict"' ]
     drill killed.sqlite --trials 6 --sizes 3 --state killed
     page killed
-    has killed '>n2 was left stopped</h1>' '<span class="state bad">Act now</span>' '<pre class="command">rejoin heal '
+    has killed '>n2 {left_stopped}</h1>' '<span class="state bad">Act now</span>' '<pre class="command">rejoin heal '
 }
 
 @test "one dot for each trial, or for 2 % of them; the objective is a line" {
@@ -97,7 +98,7 @@ lacks() {
     drill noop.sqlite --faults noop --sizes 3 --trials 6 --warmup 0
     page noop
     has noop '>No master change in 6 trials without a fault</h1>' 'In seconds; no node was touched.'
-    lacks noop 'without a lasting master</text>' 'One dot is one trial'
+    lacks noop 'without a lasting master</text>' '{dots}'
 }
 
 @test "a time that is not well known: the timeline says the same as the headline" {
@@ -111,7 +112,7 @@ lacks() {
     drill days.sqlite --sizes 3 --trials 3 --warmup 0 --state watched
     sqlite3 "$BATS_FILE_TMPDIR/days.sqlite" "UPDATE trial SET start_utc_us = start_utc_us + 86400000000"
     page days
-    text_of days | grep -E '>No lasting master for [0-9.]+ s on 2026-01-02 at 00:[0-9:]{5} UTC</h1>'
+    text_of days | grep -E '>\{watched_outage: [0-9.]+\} on 2026-01-02 at 00:[0-9:]{5} UTC</h1>'
 }
 
 @test "the figures are those of summary" {
@@ -176,10 +177,10 @@ END
 @test "nothing recorded, one trial, one size, all censored: a sensible page" {
     drill empty.sqlite --empty
     page empty
-    has empty 'No trial has finished yet'
+    has empty '{no_trial}'
     drill no-study.sqlite --no-study
     page no-study
-    has no-study '>The recording contains no study</h1>' '<b>Failover drill</b>'
+    has no-study '>{no_study}</h1>' '<b>Failover drill</b>'
     drill one.sqlite --trials 1 --warmup 0 --sizes 3
     page one
     has one '3 master-eligible' 'Single trials; too few for quartiles'

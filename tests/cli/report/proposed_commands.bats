@@ -3,6 +3,7 @@
 # bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's; what a test changes is its own
 load ../common/sim_common.bash
+load ../common/catalog.bash
 
 bats_require_minimum_version 1.5.0 # run !
 
@@ -16,11 +17,11 @@ run_trials() {
     rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials="$1" "${@:2}"
 }
 
-# sentences: each on a line; cautions begin with "! "
+# sentences: each on a line, those of the catalog by their names; cautions begin with "! "
 sentences() {
     rejoin summary d.sqlite --format json | python3 -c 'import json, sys
 for f in json.load(sys.stdin)["findings"]:
-    print("! " * (f["severity"] == "caution") + f["text"])'
+    print("! " * (f["severity"] == "caution") + f["text"])' | catalog
 }
 
 # follow: runs the one command that the summary proposes, with the consent that a user gives on a terminal
@@ -52,18 +53,18 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     killed d.sqlite --set trials=2
     sentences > said
     cat said
-    [ "$(sed -n 1p said)" = "! n1 was left stopped." ]
-    [ "$(sed -n 2p said)" = "Next, to bring every node back: rejoin heal d.sqlite" ]
-    run ! grep -i "passed\|every node came back" said
+    [ "$(sed -n 1p said)" = "! n1 {left_stopped}." ]
+    [ "$(sed -n 2p said)" = "{next_heal} rejoin heal d.sqlite" ]
+    run ! grep -i "passed\|{nodes_back}" said
     gate 1
-    grep "n1 was left stopped" gate.txt
-    grep "n1 was left stopped.*</failure>" gate.xml
+    catalog < gate.txt | grep "n1 {left_stopped}"
+    catalog < gate.xml | grep "n1 {left_stopped}.*</failure>"
     [ "$(gauge rejoin_nodes_left_down)" = 1 ]
     follow
     all_up
     [ "$(gauge rejoin_nodes_left_down)" = 0 ]
     follow # only now does it propose to go on
-    sentences | grep "every node came back"
+    sentences | grep "{nodes_back}"
     gate 0
 }
 
@@ -77,8 +78,8 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     all_up
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "! "[012]" of 3 planned trials have been run." ]]
-    [[ $(sed -n 2p said) == "Next, to go on with the drill: rejoin run "*" --resume --db "* ]]
+    [[ $(sed -n 1p said) == "! {unfinished: "[012]", 3}." ]]
+    [[ $(sed -n 2p said) == "{next_resume} rejoin run "*" --resume --db "* ]]
     gate 6
     [ "$(gauge rejoin_study_unfinished)" = 1 ]
     follow
@@ -86,7 +87,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     # the trial that was cut off counts nowhere
     sentences > said
     run ! grep "survived the loss of 0" said
-    grep "All 3 trials recovered" said
+    grep "{all_recovered: 3}" said
 }
 
 @test "rejected: the decision comes first, until somebody accepts the result" {
@@ -94,7 +95,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     rejoin sign d.sqlite --name 'A. Person' --decision rejected --comment 'wrong cluster'
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "! A. Person rejected the result on "*": wrong cluster." ]]
+    [[ $(sed -n 1p said) == "! A. Person {rejected} "*": wrong cluster." ]]
     run ! grep Passed said
     gate 1
     [ "$(gauge rejoin_result_rejected)" = 1 ]
@@ -112,7 +113,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     wait "$pid"
     sentences > said
     cat said
-    [ "$(grep -cE '^! The collector stood still for ([3-9]|[0-9]{2})\.[0-9]+ s in trial 1 \(host busy or process stopped\)' said)" -eq 1 ]
+    [ "$(grep -cE '^! \{stood_still: ([3-9]|[0-9]{2})\.[0-9]+, 1\}' said)" -eq 1 ]
     run ! grep "polls were late or skipped" said
     rejoin summary d.sqlite --full > full
     grep "^stood_still" full
@@ -134,8 +135,8 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     wait "$pid" || true
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "! 0 of 2 planned trials have been run." ]]
-    run ! grep -i "passed\|recovered" said
+    [[ $(sed -n 1p said) == "! {unfinished: 0, 2}." ]]
+    run ! grep -i "passed\|recovered\|{so_far" said
     gate 6
     follow
     gate 0
@@ -145,7 +146,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     run_trials 6 --set study.rto=30s
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "Passed: all 6 trials recovered, and every node came back." ]]
+    [[ $(sed -n 1p said) == "Passed: all 6 trials recovered{nodes_back}." ]]
     USER=tester follow
     [ "$(sqlite3 d.sqlite "SELECT name || ': ' || decision FROM sign_off")" = "tester: accepted" ]
 }
@@ -157,7 +158,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     rejoin merge d.sqlite whole.sqlite cut.sqlite
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "! sim ("*"): n1 was left stopped." ]]
+    [[ $(sed -n 1p said) == "! sim ("*"): n1 {left_stopped}." ]]
     gate 1
     follow
 }
@@ -175,7 +176,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     [[ $output == *"no space left on the device"* ]]
     sentences > said
     cat said
-    [ "$(sed -n 1p said)" = "! n1 may have been left stopped." ]
+    [ "$(sed -n 1p said)" = "! n1 {maybe_left_stopped}." ]
     gate 1
     follow # heals
     follow # goes on

@@ -1,6 +1,8 @@
 #!/usr/bin/env bats
 # The recorded drill in data/: what a newcomer opens first. Reports never change it.
 
+load ../common/catalog.bash
+
 setup() {
     cd "$BATS_TEST_DIRNAME/../../.." || exit 1
     db=data/recorded/demo.sqlite
@@ -72,7 +74,7 @@ setup() {
     rejoin-report summary both.sqlite > said.txt
     grep -F 'These trials do not overlap' said.txt
     grep -F 'The drills also differ in net.ipv4.tcp_retries2.' said.txt
-    grep -F 'The compared trials ran at different times' said.txt
+    catalog 100 < said.txt | grep -F '{different_times}'
 }
 
 # unpack STUDY NAME...: sets db to a published recording, or to the merge of several

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-report: summary and workbook on synthetic drills (make-drill.py). What is expected stands in
-# tests/cases/report; "UPDATE=1 bats tests/cli/report/report.bats" writes it anew.
+# tests/cases/report; "UPDATE=1 make test T=report" writes it anew.
 
 load report_common.bash
 
@@ -86,7 +86,7 @@ END
         UPDATE metric SET metric = 'usable' WHERE metric = 'node_away'"
     rejoin-report page "$db" -o "$tmp/pauses.html"
     [ "$(grep -cE 'no trial had a lasting master|A clean election takes' "$tmp/pauses.html")" -eq 0 ]
-    grep -F 'One dot is one trial.' "$tmp/pauses.html"
+    catalog < "$tmp/pauses.html" | grep -F '{dots}.'
 }
 
 @test "long names of set-ups leave out what all of them share" {
@@ -196,7 +196,7 @@ for key, want in (("min_s", min(diffs)), ("median_s", statistics.median(diffs)),
 
 @test "summary as table, Markdown, CSV and JSON" {
     expects table.txt rejoin-report summary "$full"
-    [ "$(wc -l < tests/cases/report/table.txt)" -le 30 ]
+    [ "$(wc -l < "$tmp/out")" -le 30 ]
     expects full.txt rejoin-report summary "$full" --full
     expects table.md rejoin-report summary "$full" --format md
     expects table.csv rejoin-report summary "$full" --format csv
@@ -232,8 +232,10 @@ for key, want in (("min_s", min(diffs)), ("median_s", statistics.median(diffs)),
         --lost-writes 3 --logs --nodes 5
     rejoin-report summary "$BATS_FILE_TMPDIR/wide.sqlite" --metric lasting,rejoin > "$tmp/wide.txt"
     rejoin-report summary "$BATS_FILE_TMPDIR/wide.sqlite" --metric lasting,rejoin --format md > "$tmp/wide.md"
+    rejoin-report summary "$full" | sed "s|$BATS_FILE_TMPDIR|DIR|" > "$tmp/table.txt"
+    rejoin-report summary "$mixed" | sed "s|$BATS_FILE_TMPDIR|DIR|" > "$tmp/mixed.txt"
     # characters, not bytes
-    python - "$tmp/wide.md" tests/cases/report/table.txt tests/cases/report/mixed.txt "$tmp/wide.txt" << 'END'
+    python - "$tmp/wide.md" "$tmp/table.txt" "$tmp/mixed.txt" "$tmp/wide.txt" << 'END'
 import re, sys
 for name in sys.argv[2:]:
     lines = open(name, encoding="utf-8").read().split("\n")
@@ -339,4 +341,11 @@ sql() {
         cmp "$tmp/a.xlsx" "$tmp/b.xlsx"
         python tests/cli/report/workbook.py "$BATS_FILE_TMPDIR/$name.sqlite" "$tmp/a.xlsx"
     done
+}
+
+@test "each sentence of the catalog is still printed" {
+    # Otherwise UPDATE=1 would copy a reworded sentence into every expected file that had its name.
+    echo "no expected file has these sentences; change or remove their lines in tests/cases/report/catalog.txt:"
+    grep -o '^[a-z]\w*' tests/cases/report/catalog.txt | sort > "$tmp/listed"
+    grep -rhoP '\{\K\w+(?=[:}])' --exclude=catalog.txt tests/cases/report | sort -u | diff "$tmp/listed" -
 }

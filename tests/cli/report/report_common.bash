@@ -1,5 +1,7 @@
 # What the tests of rejoin-report share. Sourced with tmp set to a folder of the test's own.
 
+load ../common/catalog.bash
+
 # jsonschema, openpyxl and SciPy are Debian's: another python3 earlier in PATH does not have them.
 python() {
     /usr/bin/python3 "$@"
@@ -11,18 +13,16 @@ drill() {
 }
 
 # expects NAME COMMAND...: stdout is tests/cases/report/NAME, exit code 0, stderr empty. Commands that it proposes
-# name the recording, whose folder becomes DIR.
+# name the recording, whose folder becomes DIR. The file has the sentences of the catalog by their names.
 expects() {
-    local file=tests/cases/report/$1
+    local file=$BATS_TEST_DIRNAME/../../cases/report/$1 columns=0
+    [[ $1 != *.txt ]] || columns=100
     shift
     "$@" > "$tmp/out" 2> "$tmp/err" || { cat "$tmp/err"; return 1; }
     [ ! -s "$tmp/err" ]
-    sed -i "s|$BATS_FILE_TMPDIR|DIR|g" "$tmp/out"
-    if [ -n "${UPDATE:-}" ]; then
-        mkdir -p tests/cases/report
-        cp "$tmp/out" "$file"
-    fi
-    diff -u "$file" "$tmp/out"
+    sed "s|$BATS_FILE_TMPDIR|DIR|g" "$tmp/out" | catalog "$columns" > "$tmp/named"
+    [ -z "${UPDATE:-}" ] || cp "$tmp/named" "$file"
+    diff -u "$file" "$tmp/named"
 }
 
 # refuses CODE WORDS COMMAND...: that exit code, nothing on stdout, one line on stderr with WORDS.

@@ -1,0 +1,4 @@
+# shellcheck shell=bash
+# catalog [COLUMNS]: a filter that puts {NAME: VALUES} in place of the sentences of tests/cases/report/catalog.txt.
+# Text for the terminal is wrapped, so give its width.
+catalog() { python3 "${BASH_SOURCE[0]%/*}/catalog.py" "$@"; }
