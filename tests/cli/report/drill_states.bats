@@ -44,7 +44,8 @@ other_reports() {
 as_expected() {
     wrapped_reports > wrapped
     other_reports > other
-    { catalog 100 < wrapped && catalog < other; } > whole
+    catalog 100 < wrapped > whole
+    catalog < other >> whole
     if (($# == 1)); then
         cp whole said
     else
