@@ -11,7 +11,7 @@ python_venv() {
     flock 8
     if [ ! -e "$venv/.complete" ]; then
         (/usr/bin/python3 -m venv "$venv" &&
-            timeout 120 "$venv/bin/pip" install -q --disable-pip-version-check --retries 1 "$@" &&
+            "$venv/bin/pip" install -q --disable-pip-version-check --retries 1 "$@" &&
             touch "$venv/.complete") > "$BATS_TEST_TMPDIR/venv.log" 2>&1 ||
             skip "PyPI does not give $*: $(tail -1 "$BATS_TEST_TMPDIR/venv.log")"
     fi

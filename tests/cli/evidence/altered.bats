@@ -133,12 +133,16 @@ END
     rejoin-report summary a.sqlite
 }
 
-# stopped COMMAND...: ^C after a second ends COMMAND with exit code 4, and it leaves no file
+# stopped COMMAND...: ^C after a second of CPU time ends COMMAND with exit code 4, and it leaves no file
 stopped() {
-    run timeout --foreground --preserve-status -k 60 -s INT 1 "$@"
-    echo "$*: $status $output"
+    local status=0 stat
+    "$@" > said 2>&1 3>&- &
+    while read -ra stat < /proc/$!/stat && ((stat[13] + stat[14] < 100)); do sleep 0.1; done # user and system, in 10 ms
+    kill -INT $!
+    wait $! || status=$?
+    echo "$*: $status $(cat said)"
     [ "$status" -eq 4 ]
-    [[ $output == *interrupted* ]]
+    grep -q interrupted said
     [ -z "$(compgen -G 'out*')" ]
 }
 

@@ -41,8 +41,8 @@ load ../common/files_common.bash
     mkdir there
     cp a.sqlite there/b.sqlite
     rejoin-report archive a.sqlite -o one.tar.gz
-    sleep 1.1
-    (umask 077 && TZ=Asia/Tokyo rejoin-report archive there/b.sqlite -o there/two.tgz)
+    sleep 1.1 # so that a timestamp would differ
+    (umask 077 && TZ=JST-9 rejoin-report archive there/b.sqlite -o there/two.tgz)
     cmp one.tar.gz there/two.tgz
     [ "$(tar tzvf one.tar.gz --numeric-owner | awk '{ print $1, $2 }' | sort -u)" = "-rw-r--r-- 0/0" ]
     # neither name nor time in gzip's header

@@ -1,7 +1,9 @@
 #!/usr/bin/env bats
 # rejoin-report verify: a recording holds, or the first thing that does not is named.
 # bats file_tags=thorough
+# shellcheck disable=SC2154 # sim_start sets sim
 
+load ../common/sim_common.bash
 load evidence_common.bash
 
 setup_file() {
@@ -20,6 +22,8 @@ setup() {
     cp seal.* "$BATS_TEST_TMPDIR"
     cd "$BATS_TEST_TMPDIR" || return 1
 }
+
+teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
 
 # verify STATUS TEXT ARGUMENT...
 verify() {
@@ -452,12 +456,13 @@ archive_of() {
 @test "sealing killed at any moment leaves a whole file, and heal seals it" {
     local i pid n_cut=0
     python3 "$BATS_TEST_DIRNAME/../common/make-drill.py" big.sqlite --trials 8 --samples 1000 --unsealed
-    for i in $(seq 1 12); do
+    # On a busy machine, it can take more attempts until one is in time.
+    for ((i = 0; i < 12 || n_cut == 0; i++)); do
         rm -f cut.sqlite*
         cp big.sqlite cut.sqlite
         rejoin-collector heal cut.sqlite > heal.log 2>&1 &
         pid=$!
-        read -rt "0.0$((i * 7 + 10))" <> <(:) || true
+        read -rt "0.0$((i % 12 * 7 + 17))" <> <(:) || true
         kill -KILL "$pid" 2> /dev/null || true
         wait "$pid" 2> /dev/null || true
         [ "$(sqlite3 cut.sqlite 'PRAGMA integrity_check')" = ok ]
@@ -473,40 +478,39 @@ archive_of() {
         run rejoin-report verify cut.sqlite
         [[ $output == *'seal        holds: 27 of 27 trials sealed'* ]]
     done
-    [ "$n_cut" -gt 0 ]
 }
 
-# said PATTERN: waits until the watch has
-said() {
-    for _ in {1..1200}; do ! grep -q "$1" watch.log || return 0; sleep 0.1; done
-    cat watch.log && return 1
+# polled: waits until the nodes have been asked for their state 12 more times
+polled() {
+    for _ in {1..12}; do
+        touch "$sim/tell"
+        wait_for test ! -e "$sim/tell"
+    done
 }
 
 # bats test_tags=slow
 @test "what a watch recorded holds too: quiet windows, and one in which a master was lost" {
-    mkfifo in
-    printf 'nodes n1 n2 n3\nnow * master n1 term 1 version 5\n' > script
-    fake-node script < in > out &
-    exec 7> in
-    until [ -s out ]; do kill -0 $!; done
-    hosts=$(python3 -c 'import json
-print(",".join(f"http://127.0.0.1:{p}" for p in json.loads(open("out").readline())["ports"].values()))')
-    rejoin-collector watch --hosts "$hosts" --db watch.sqlite --settle 1s --every 50ms > watch.log 2>&1 &
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    hosts=$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | paste -sd,)
+    rejoin-collector watch --hosts "$hosts" --db watch.sqlite --settle 1s --every 50ms > watch.log 2>&1 3>&- &
     watch=$!
-    said '^watching'
-    sleep 1
-    printf 'now n1 refuse\nnow n2 master none\nnow n3 master none\n' >&7
-    said '^something is happening'
-    sleep 2 # all have been asked
-    printf 'now %s master n2 term 2 version 6 members n2,n3 voters n2,n3\n' n2 n3 >&7
-    sleep 2.5
-    printf 'now * ok master n2 term 2 version 7 members n1,n2,n3 voters n1,n2,n3\n' >&7
-    said 'still watching'
+    wait_for grep -q '^watching' watch.log
+    polled
+    touch "$sim/masterless"
+    rm "$sim/up-n1"
+    wait_for grep -q '^something is happening' watch.log
+    polled
+    rm "$sim/masterless"
+    polled
+    touch "$sim/up-n1"
+    wait_for grep -q 'still watching' watch.log
     kill -INT "$watch"
     wait "$watch"
-    exec 7>&-
+    n_changes=$(sqlite3 watch.sqlite 'SELECT count(*) FROM master_change')
+    n_metrics=$(sqlite3 watch.sqlite 'SELECT count(*) FROM metric')
+    [ "$n_changes" -ge 4 ] # Each survivor lost its master, and got another.
     verify 0 'watch.sqlite: holds' watch.sqlite
-    [[ $output == *'5 changes of master and 15 metrics of 2 trials recalculated'* ]]
+    [[ $output == *"$n_changes changes of master and $n_metrics metrics of 2 trials recalculated"* ]]
     [ "$(sqlite3 watch.sqlite "SELECT count(*) FROM metric WHERE metric = 'reelection' AND censored = 0")" -gt 0 ]
     sqlite3 watch.sqlite "UPDATE metric SET lo_us = lo_us + 1 WHERE metric = 'reelection' AND origin = 'fault_issued'"
     verify 1 'derived     DOES NOT HOLD: trial 1 (position 1): the metric reelection' watch.sqlite

@@ -29,12 +29,18 @@ latin1=$'caf\xe9'
 
 @test "a pipe that nobody writes to is not waited for; one that a shell fills is read" {
     mkfifo pipe
-    refused 2 "pipe:1:1: the plan is empty" timeout 10 rejoin-collector check pipe
-    refused 3 "cluster.tls.ca: pipe: not a regular file" timeout 10 rejoin-collector watch \
+    refused 2 "pipe:1:1: the plan is empty" rejoin-collector check pipe
+    refused 3 "cluster.tls.ca: pipe: not a regular file" rejoin-collector watch \
         --hosts https://127.0.0.1:1 --set cluster.tls.ca=pipe
     make_drill a.sqlite --trials 2
-    refused 3 "--ca: pipe: not a regular file" timeout 10 rejoin-report export a.sqlite --to https://127.0.0.1:1 --ca pipe
-    rejoin-collector check <(sleep 0.2; cat "$cli/../../data/plans/demo.yml") > said
+    refused 3 "--ca: pipe: not a regular file" rejoin-report export a.sqlite --to https://127.0.0.1:1 --ca pipe
+    exec 7<> pipe
+    rejoin-collector check pipe > said 3>&- 7>&- &
+    # Write only once it has opened the pipe and sleeps.
+    until [[ $(readlink /proc/$!/fd/*) == */pipe* ]] && grep -q '^State:.S' /proc/$!/status; do kill -0 $!; done
+    cat "$cli/../../data/plans/demo.yml" >&7
+    exec 7>&-
+    wait $!
     grep -q '^study  *demo' said
 }
 

@@ -98,7 +98,8 @@ stopped_early() {
             fi
         done
     done
-    [ "$n_stopped" -gt 0 ]
+    # If the machine was busier when the time was taken, all signals may have come too late.
+    ((n_stopped > 0)) || took_us=$((took_us / 2)) stopped_early "$1"
 }
 
 @test "killed or interrupted at any moment" {

@@ -218,9 +218,13 @@ assert row["n"] == 40 and row["max"] == 99'
 }
 
 @test "the same bytes whatever the locale, the time zone or the terminal's width" {
+    local elsewhere=(env LOCPATH="$tmp" LC_ALL=de_DE.UTF-8 TZ=JST-9 COLUMNS=40)
+    localedef -i de_DE -f UTF-8 "$tmp/de_DE.UTF-8"
+    [ "$("${elsewhere[@]}" date -d @0 '+%A %H')" = "Donnerstag 09" ]
+    [ "$("${elsewhere[@]}" printf %.1f 1)" = 1,0 ]
     for format in table md csv json; do
         rejoin-report summary "$full" --format $format > "$tmp/a"
-        LC_ALL=de_DE.UTF-8 TZ=Asia/Tokyo COLUMNS=40 rejoin-report summary "$full" --format $format > "$tmp/b"
+        "${elsewhere[@]}" rejoin-report summary "$full" --format $format > "$tmp/b"
         cmp "$tmp/a" "$tmp/b"
     done
 }

@@ -269,13 +269,11 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     rejoin-report export "$recorded" --to "$url" 2> err 3>&- &
     exporter=$!
     for _ in {1..1200}; do ! grep -q '^POST' log 2> /dev/null || break; sleep 0.1; done
-    begun=$SECONDS
     kill -INT "$exporter"
     code=0
     wait "$exporter" || code=$?
     cat err
     [ "$code" -eq 4 ]
-    [ $((SECONDS - begun)) -lt 20 ]
     [ "$(wc -l < err)" -eq 1 ]
     grep -q 'interrupted' err
     [ "$(grep -c '^POST' log)" -eq 1 ]

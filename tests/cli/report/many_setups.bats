@@ -10,9 +10,15 @@ setup() {
     many=$tmp/many.sqlite
 }
 
+# in_a_cpu_minute COMMAND...: unlike real time, CPU time does not depend on the machine's load
+in_a_cpu_minute() (
+    ulimit -t 60
+    "$@"
+)
+
 @test "200 set-ups in every report" {
     python tests/cli/common/make-drill.py "$many" --sizes 3 --trials 6 --warmup 0 --nodes 3 --heap "$(seq -s, 200)"
-    timeout 60 rejoin-report summary "$many" > "$tmp/out"
+    in_a_cpu_minute rejoin-report summary "$many" > "$tmp/out"
     [ "$(grep -cE '^heap [0-9]+ +1 node +6 ' "$tmp/out")" -eq 200 ]
     head -1 "$tmp/out" | catalog | grep -F '{slowest_failover: 1,200 trials, '
     rejoin-report summary "$many" --where heap=7,heap=150 > "$tmp/out"
@@ -20,15 +26,15 @@ setup() {
     refuses 2 "no trial has heap=201; there are: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 and 188 more" \
         rejoin-report summary "$many" --where heap=201
 
-    timeout 60 rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
+    in_a_cpu_minute rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
     grep -F 'across all 200 set-ups' "$tmp/out"
     grep -F 'There are too many rows to compare in pairs; choose up to 20 with --where.' "$tmp/out"
 
-    timeout 60 rejoin-report page "$many" -o "$tmp/many.html"
+    in_a_cpu_minute rejoin-report page "$many" -o "$tmp/many.html"
     grep -qF 'Only the first 12 of 25 set-ups have charts' "$tmp/many.html"
     [ "$(stat -c %s "$tmp/many.html")" -lt 3000000 ]
 
-    timeout 60 rejoin-report workbook "$many" -o "$tmp/many.xlsx"
+    in_a_cpu_minute rejoin-report workbook "$many" -o "$tmp/many.xlsx"
     python - "$tmp/many.xlsx" << 'PY'
 import openpyxl, sys
 book = openpyxl.load_workbook(sys.argv[1], read_only=True)

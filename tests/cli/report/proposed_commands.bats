@@ -45,8 +45,6 @@ gate() {
     [ "$status" -eq "$1" ]
 }
 
-one_is_done() { [ "$(sqlite3 -readonly d.sqlite 'SELECT count(outcome) FROM trial' 2> /dev/null || echo 0)" -ge 1 ]; }
-
 gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 
 @test "killed with a node down: it has not passed until heal has brought the node back" {
@@ -69,11 +67,12 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 }
 
 @test "interrupted: it says how many trials are missing, and goes on" {
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 > /dev/null 2>&1 3>&- &
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 \
+        --set "hooks.after_trial=test -e once || touch once $sim/start-waits" > /dev/null 2>&1 3>&- &
     pid=$!
-    wait_for one_is_done
-    wait_for is_down n1
+    wait_for test -s "$sim/waits-n2" # in the second trial
     kill -TERM "$pid"
+    rm "$sim/start-waits"
     wait "$pid" || true
     all_up
     sentences > said
@@ -104,12 +103,14 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 }
 
 @test "the collector stood still: it is said once, and for how long" {
+    touch "$sim/start-waits"
     rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=1 --set poll.timeout=1s > /dev/null 2>&1 3>&- &
     pid=$!
-    wait_for is_down n1
+    wait_for start_waits
     kill -STOP "$pid"
-    sleep 3
+    sleep 3 # the length of the stall
     kill -CONT "$pid"
+    rm "$sim/start-waits"
     wait "$pid"
     sentences > said
     cat said
@@ -128,10 +129,12 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 }
 
 @test "no trial at all: it says so, and begins" {
+    touch "$sim/start-waits" # No trial can finish before the signal.
     rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 > /dev/null 2>&1 3>&- &
     pid=$!
     wait_for test -e d.sqlite
     kill -TERM "$pid"
+    rm "$sim/start-waits"
     wait "$pid" || true
     sentences > said
     cat said

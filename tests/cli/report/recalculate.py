@@ -26,7 +26,7 @@ def recalculate(xlsx, folder):
     out = folder / "recalculated"
     profile = f"-env:UserInstallation=file://{user.parent.resolve()}"
     command = ["soffice", profile, "--headless", "--convert-to", "xlsx", "--outdir", str(out), str(xlsx)]
-    subprocess.run(command, check=True, capture_output=True, timeout=240)
+    subprocess.run(command, check=True, capture_output=True)
     return out / xlsx.name
 
 

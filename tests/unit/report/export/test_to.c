@@ -1,6 +1,7 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "report/export/to.h"
+#include "report/out/interrupt.h"
 #include "tests/unit/unit.h"
 #include <signal.h>
 #include <spawn.h>
@@ -103,10 +104,29 @@ static void a_busy_cluster_is_asked_six_times(void **state)
 		 " (status 503, tried 6 times)");
 }
 
+static void interrupt(int number)
+{
+	raise(SIGINT);
+}
+
+/* The pause would take weeks. This test comes last, because the signal is never forgotten. */
+static void a_signal_ends_a_pause(void **state)
+{
+	struct err err = ERR_INIT;
+
+	serve("plain");
+	interrupt_catch();
+	signal(SIGALRM, interrupt);
+	alarm(1);
+	assert_int_equal(client_pause(client, 32, 0, &err), ERR_INTERRUPTED);
+	stop();
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_busy_cluster_is_asked_six_times),
+		cmocka_unit_test(a_signal_ends_a_pause),
 	};
 
 	return cmocka_run_group_tests_name("to", tests, set_up, tear_down);
