@@ -438,6 +438,29 @@ static void assert_same_lines(char *is, char *expected)
 	}
 }
 
+static void every_trial_has_a_title_of_its_own(void **state)
+{
+	str_auto struct str text = STR_INIT;
+	vec_auto VEC(const char *) titles = {0};
+	const char *previous = "";
+
+	read_cases(&text);
+	for (char *rest = text.s; rest;) {
+		const char *line = strsep(&rest, "\n");
+
+		if (str_starts(line, "$ n0")) {
+			if (!str_starts(previous, "# "))
+				fail_msg(CASES ": '%s' has no title", line);
+			vec_for (title, &titles)
+				if (str_same(*title, previous))
+					fail_msg(CASES ": two trials are called '%s'", previous);
+			vec_push(&titles, previous);
+		}
+		previous = line;
+	}
+	assert_true(titles.n > 0);
+}
+
 static void every_trial_has_its_results(void **state)
 {
 	str_auto struct str expected = STR_INIT, is = STR_INIT;
@@ -469,7 +492,8 @@ static void every_trial_has_its_results(void **state)
 
 int main(void)
 {
-	const struct CMUnitTest tests[] = {cmocka_unit_test(every_trial_has_its_results)};
+	const struct CMUnitTest tests[] = {cmocka_unit_test(every_trial_has_a_title_of_its_own),
+					   cmocka_unit_test(every_trial_has_its_results)};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
 }
