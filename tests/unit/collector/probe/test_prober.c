@@ -46,7 +46,9 @@ static int set_up(void **state)
 		return -1;
 	n_cancelled = 0;
 	prober_begin(&prober);
-	loop_wait(probe.loop, has_skipped, &prober, 0, false);
+	if (loop_wait(probe.loop, has_skipped, &prober, clock_us() + 30 * US_PER_S, false) !=
+	    LOOP_DONE)
+		return -1;
 	*state = &prober;
 	return 0;
 }

@@ -117,18 +117,27 @@ static void a_host_that_moved_is_found_at_once(void **state)
 	assert_int_equal(ask(), HTTP_ANSWERED);
 }
 
+static void await_resolver(bool is_resolving)
+{
+	int64_t end_us = clock_us() + 30 * US_PER_S;
+
+	while ((n_resolving > 0) != is_resolving) {
+		assert_true(clock_us() < end_us);
+		usleep(1000);
+	}
+}
+
 /* A request that times out must not hold up the loop, and with it the polls of all other nodes,
  * until the resolver gives up. */
 static void a_slow_resolver_holds_nothing_up(void **state)
 {
 	(void)state;
-	make_call(500 * US_PER_MS); /* a busy machine needs some time to start a thread */
+	make_call(50 * US_PER_MS);
 	is_slow = true;
 	assert_int_equal(ask(), HTTP_TIMEOUT);
-	assert_true(n_resolving > 0);
+	await_resolver(true); /* On a busy machine, its thread may not even have started. */
 	is_slow = false;
-	while (n_resolving > 0)
-		usleep(1000);
+	await_resolver(false);
 	make_call(30 * US_PER_S);
 	assert_int_equal(ask(), HTTP_ANSWERED);
 }

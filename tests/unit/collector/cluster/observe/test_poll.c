@@ -113,6 +113,16 @@ static bool is_idle(void *arg)
 	return true;
 }
 
+static bool are_all_busy(void *arg)
+{
+	const struct rig *rig = arg;
+
+	for (int i = 0; i < N_NODES; i++)
+		if (!poll_busy(rig->polls[i]))
+			return false;
+	return true;
+}
+
 static void await(struct rig *rig, bool (*done)(void *))
 {
 	assert_int_equal(loop_wait(rig->loop, done, rig, clock_us() + 30 * US_PER_S, false),
@@ -254,8 +264,7 @@ static void freed_while_asking(void **state)
 
 	fake_say(&rig->fake, "now * hang", N_NODES);
 	start(rig);
-	loop_wait(rig->loop, NULL, NULL, clock_us() + 3 * US_PER_MS, false);
-	assert_true(poll_busy(rig->polls[0]));
+	await(rig, are_all_busy);
 	for (int i = 0; i < N_NODES; i++) {
 		poll_free(rig->polls[i]);
 		rig->polls[i] = NULL;

@@ -32,7 +32,7 @@ static int set_up(void **state)
 	fake_start(&rig->fake, rig->loop, "seed 5\n", "n1 n2 n3");
 	rig->driver.loop = rig->loop;
 	rig->plan.write_probe_us = 4 * US_PER_MS;
-	rig->plan.poll.timeout_us = 60 * US_PER_MS;
+	rig->plan.poll.timeout_us = 60 * US_PER_S; /* No write times out, even on a busy machine. */
 	fake_nodes(&rig->fake, &rig->driver, N_NODES);
 	rig->w = write_probe_new(rig->http, &rig->plan, &rig->driver, "rejoin-drill-1-1",
 				 &rig->next_number);
@@ -90,25 +90,40 @@ static void assert_adds_up(const struct rig *rig)
 	assert_int_equal(c->ok, n_ok);
 }
 
+static bool has_each_node_written(void *arg)
+{
+	const struct rig *rig = arg;
+	int n_writes[N_NODES] = {0};
+
+	vec_for (write, write_probe_writes(rig->w))
+		n_writes[write->node] += write->outcome == SAMPLE_OK;
+	for (int i = 0; i < N_NODES; i++)
+		if (n_writes[i] < 30)
+			return false;
+	return true;
+}
+
 static void writes_go_round_and_are_found(void **state)
 {
 	struct rig *rig = *state;
 	struct str lost = STR_INIT;
 	const write_rows *all = write_probe_writes(rig->w);
-	int64_t n_at[N_NODES] = {0};
 
 	make_index(rig);
 	make_index(rig); /* there already: taken */
 	write_probe_begin(rig->w, clock_us());
 	assert_int_equal(write_probe_count(rig->w)->ok, 0);
-	/* On a busy machine, a slow node misses some of its turns. That evens out over many. */
-	await_more(rig, &write_probe_count(rig->w)->ok, 150);
+	assert_int_equal(
+		loop_wait(rig->loop, has_each_node_written, rig, clock_us() + 30 * US_PER_S, false),
+		LOOP_DONE);
 	write_probe_end(rig->w);
 	assert_adds_up(rig);
-	for (size_t i = 0; i < all->n; i++)
-		n_at[all->v[i].node]++;
-	for (int i = 0; i < N_NODES; i++)
-		assert_true(n_at[i] >= 30);
+	/* A busy machine skips slots, but each slot belongs to the next node. */
+	vec_for (write, all) {
+		int64_t n_slots = (write->due_us - all->v[0].due_us) / rig->plan.write_probe_us;
+
+		assert_int_equal((write->node - all->v[0].node - n_slots) % N_NODES, 0);
+	}
 	write_probe_find_lost(rig->w, &lost);
 	assert_int_equal(write_probe_count(rig->w)->found, write_probe_count(rig->w)->ok);
 	assert_int_equal(write_probe_count(rig->w)->lost, 0);
@@ -119,8 +134,13 @@ static void writes_go_round_and_are_found(void **state)
 static void failures_are_told_apart(void **state)
 {
 	struct rig *rig = *state;
-	const struct store_write_count *c = write_probe_count(rig->w);
+	const struct store_write_count *c;
 
+	write_probe_free(rig->w);
+	rig->plan.poll.timeout_us = 60 * US_PER_MS; /* for the node that hangs */
+	rig->w = write_probe_new(rig->http, &rig->plan, &rig->driver, "rejoin-drill-1-1",
+				 &rig->next_number);
+	c = write_probe_count(rig->w);
 	make_index(rig);
 	write_probe_begin(rig->w, clock_us());
 	await_more(rig, &c->ok, 3);
