@@ -11,7 +11,7 @@ struct script *script;
 
 /* What the case has shown so far. Later commands only print what differs. */
 static struct str first_check, last_recording;
-static int n_overrides_of_first_check;
+static int n_overrides_of_first_check, n_requests_of_first_check;
 static bool is_recording_altered;
 
 static void fail(const char *what, const char *word)
@@ -134,6 +134,10 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->shows_status = true;
 	else if (str_same(key, "show_requests"))
 		script->shows_requests = true;
+	else if (str_same(key, "show_counts"))
+		script->shows_counts = true;
+	else if (str_same(key, "exact"))
+		script->shows_counts = script->shows_exact_times = true;
 	else
 		fail("a cluster has no property", key);
 }
@@ -167,6 +171,7 @@ static void begin_case(char *line)
 	scenario_write_plain_plan();
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	world_begin();
+	script->begun_us = script->last_line_us = sim->world.now_us;
 	sim->tells_story = true;
 }
 
@@ -308,10 +313,16 @@ static int run_verb(const char *first_words, char *line, enum shown shown)
 	return exit_code;
 }
 
-static void print_exit(int exit_code, int64_t us)
+static void print_exit(int exit_code, int n_more_requests)
 {
-	printf("%9.3f exit code %d; requests: %d; commands: %d\n", (double)us / US_PER_S, exit_code,
-	       script->n_requests, script->n_commands);
+	str_auto struct str line = STR_INIT;
+
+	str_addf(&line, "exit code %d; commands: %d", exit_code, script->n_commands);
+	if (script->shows_counts)
+		str_addf(&line, "; requests: %d", script->n_requests);
+	else if (n_more_requests)
+		str_addf(&line, "; requests: %+d", n_more_requests);
+	transcript_add_line(line.s, NO_NODE);
 }
 
 static void run_recording_verb(const char *first_words, char *line, enum shown shown)
@@ -319,7 +330,7 @@ static void run_recording_verb(const char *first_words, char *line, enum shown s
 	int exit_code = run_verb(first_words, line, shown);
 	struct str recording = STR_INIT;
 
-	print_exit(exit_code, sim->world.now_us);
+	print_exit(exit_code, 0);
 	transcript_describe_recording(&recording);
 	transcript_print_new_lines("  ", recording.s, last_recording.n ? last_recording.s : "");
 	str_done(&last_recording);
@@ -352,9 +363,9 @@ static void run_check(char *line)
 {
 	bool has_plan = !line || !strstr(line, "--hosts");
 	str_auto struct str findings = STR_INIT;
-	int64_t begun_us = sim->world.now_us;
 	int exit_code;
 
+	script->last_line_us = sim->world.now_us;
 	sim->tells_story = false;
 	exit_code = run_verb(has_plan ? "check plan.yml --connect" : "check --connect", line,
 			     SHOWN_NOTHING);
@@ -368,8 +379,9 @@ static void run_check(char *line)
 		transcript_print_new_lines("  ", findings.s, "");
 		str_add(&first_check, findings.s);
 		n_overrides_of_first_check = script->n_overrides;
+		n_requests_of_first_check = script->n_requests;
 	}
-	print_exit(exit_code, sim->world.now_us - begun_us);
+	print_exit(exit_code, script->n_requests - n_requests_of_first_check);
 }
 
 /* ---- the script ---- */

@@ -1,14 +1,15 @@
 /* script: drills that are written down, instead of chosen by a seed. tests/cases/drills/README.md
  * describes their commands. Begin with script.c.
  *
- * Nothing is random in a script, and reading the clock takes no time. So its transcript only
- * changes if rejoin does something else, or at another time. */
+ * Nothing is random in a script, and reading the clock takes no time. Times are relative and
+ * rounded, so a transcript only changes if rejoin does something else, or takes noticeably longer.
+ */
 #ifndef REJOIN_TESTS_SIM_SCRIPT_H
 #define REJOIN_TESTS_SIM_SCRIPT_H
 
 #include "tests/sim/sim.h"
 
-enum { MAX_LINE_BYTES = 2048, MAX_OVERRIDES = 32, MAX_DELAYED = 16 };
+enum { MAX_LINE_BYTES = 2048, MAX_OVERRIDES = 32, MAX_DELAYED = 16, MAX_TRIALS = 64 };
 
 /* What a node answers, or what a command does, instead of the usual. */
 struct override {
@@ -33,11 +34,14 @@ struct script {
 	int64_t exit_us;		      /* from a stop to the end of the process */
 	int64_t clock_step_us;		      /* by which the wall clock was set */
 	bool has_pods, is_owned, is_upgraded; /* see traits.c */
-	bool shows_status, shows_requests;
+	bool shows_status, shows_requests, shows_counts, shows_exact_times;
 	bool is_beyond_rules; /* Something has happened that the rules do not know of. */
 	char typed[16];	      /* at the terminal; empty: there is no terminal */
 	enum shown { SHOWN_ALL, SHOWN_MESSAGES, SHOWN_NOTHING } shown; /* of the running verb */
 	int n_requests, n_commands;				       /* of the running verb */
+	int64_t begun_us;					       /* the case */
+	int64_t last_line_us;	      /* the last line of the story */
+	int64_t fault_us[MAX_TRIALS]; /* by trial_id: its first phase fault; 0: it had none */
 };
 extern struct script *script; /* NULL: a seed is drilled */
 
@@ -58,6 +62,8 @@ const char *overrides_of_command(const char *name, int node);
 
 /* ---- transcript.c ---- */
 
+/* Prints the time since the last line of the story, and then the text. */
+void transcript_add_line(const char *text, int node);
 void transcript_add_request(const struct request *request);
 void transcript_add_output(const char *bytes, size_t n, bool is_error);
 /* Prints the lines of text that `other` lacks, each after the prefix. */

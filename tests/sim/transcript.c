@@ -7,6 +7,48 @@
 #include <string.h>
 #include <unistd.h>
 
+/* ---- times ---- */
+
+#define TENTH_US (100 * US_PER_MS)
+/* Many times are multiples of 50 ms. If they were rounded at the half, a shift of 1 ms would change
+ * them all. Few times lie near this point. */
+#define ROUNDED_UP_FROM_US 48600
+
+/* Returns seconds, rounded to a tenth. */
+static double round_time(int64_t us)
+{
+	int64_t n_tenths = (llabs(us) + TENTH_US - ROUNDED_UP_FROM_US) / TENTH_US;
+
+	return (double)(us < 0 ? -n_tenths : n_tenths) / 10;
+}
+
+void transcript_add_line(const char *text, int node)
+{
+	dprintf(STDOUT_FILENO, "%+9.1f %s", round_time(sim->world.now_us - script->last_line_us),
+		text);
+	dprintf(STDOUT_FILENO, node == NO_NODE ? "\n" : " n%d\n", node + 1);
+	script->last_line_us = sim->world.now_us;
+}
+
+/* A fault follows a poll at once, and the cluster's times are multiples of the polls' periods. This
+ * delay keeps polls and events apart, so that a shift of 1 ms does not change their order. */
+#define FAULT_DELAY_US 4500
+
+static void place_first_fault(const struct trial *trial)
+{
+	if (trial->trial_id >= MAX_TRIALS) {
+		dprintf(STDERR_FILENO, "simulate: raise MAX_TRIALS\n");
+		abort();
+	}
+	/* A case may remove its recording, so an id can occur again. */
+	if (trial->state == TRIAL_GATE)
+		script->fault_us[trial->trial_id] = 0;
+	if (trial->state != TRIAL_FAULT || script->fault_us[trial->trial_id])
+		return;
+	world_advance(sim->world.now_us + FAULT_DELAY_US);
+	script->fault_us[trial->trial_id] = sim->world.now_us;
+}
+
 /* ---- output ---- */
 
 void __real_progress_phase(struct trial *trial);
@@ -20,8 +62,10 @@ void __wrap_progress_phase(struct trial *trial)
 		[TRIAL_HEAL] = "phase heal",	 [TRIAL_REJOIN] = "phase rejoin",
 		[TRIAL_SETTLE] = "phase settle", [TRIAL_PROBE] = "phase probe"};
 
-	if (script)
+	if (script) {
+		place_first_fault(trial);
 		world_note(notes[trial->state], NO_NODE);
+	}
 	__real_progress_phase(trial);
 }
 
@@ -161,25 +205,35 @@ void transcript_describe_check(struct str *ret_text)
 
 #define NAME(id) "(SELECT name FROM node n WHERE n.node_id = " id ")"
 #define OF_TRIAL "'trial ' || trial_id || ': ' || "
+/* Instants of a row that has a trial_id. */
+#define AT(us) us " - origin(trial_id)"
+#define SPAN(from_us, until_us) AT(from_us) ", " AT(until_us)
+#define METRIC_LINES(format)                                                                       \
+	"group_concat(trim(metric || ' ' || observer) || ' ' || " format "(lo_us, hi_us), ', ') "  \
+	"FROM (SELECT * FROM metric WHERE origin IN ('fault_issued', 'start_issued', '') "         \
+	"ORDER BY metric, observer) GROUP BY trial_id, origin"
 
 /* Each row becomes a line: its first column, then the name and value of each other one that is not
  * NULL. */
 /* clang-format off */
 static const char *const queries[] = {
-	"SELECT 'study', trials_planned AS planned, s(finished_utc_us - 18e14) AS finished, "
+	"SELECT 'study', trials_planned AS planned, "
+	"s(finished_utc_us - 18e14 - origin((SELECT max(trial_id) FROM trial))) AS finished, "
 	"iif(operator IS NULL, 'nobody', NULL) AS operator, ticket "
 	"FROM study",
 	"SELECT 'session ' || session_id, trials, ended_by, reason FROM session",
 	"SELECT " OF_TRIAL "ifnull(outcome, 'open'), position, nullif(warmup, 0) AS warmup, "
-	"s(base_us, end_us) AS during, "
-	"nullif(s(start_utc_us - 18e14, end_utc_us - 18e14), s(base_us, end_us)) AS wall_clock, "
+	"s(" SPAN("base_us", "end_us") ") AS during, "
+	"nullif(nullif(exact(start_utc_us - 18e14 - base_us, end_utc_us - 18e14 - end_us), '0..0'), "
+	"iif(end_us IS NULL, '0..', NULL)) AS wall_clock_ahead, "
 	"diagnosis, reason FROM trial",
 	"SELECT " OF_TRIAL "'victim ' || " NAME("victim_node_id") ", "
 	NAME("old_master_node_id") " AS old_master, " NAME("new_master_node_id") " AS new_master, "
 	"term_before || '..' || ifnull(term_after, '') AS terms, masters, deposed, masters_after, "
 	"joins, drops FROM trial WHERE victim_node_id",
 	"SELECT " OF_TRIAL "action || ' ' || " NAME("step.node_id") ", "
-	"s(issued_us, done_us) AS call, s(gone_lo_us, gone_hi_us) AS gone, s(undone_us) AS undone, "
+	"s(" SPAN("issued_us", "done_us") ") AS call, "
+	"s(" SPAN("gone_lo_us", "gone_hi_us") ") AS gone, s(" AT("undone_us") ") AS undone, "
 	"error FROM step",
 	"SELECT " OF_TRIAL "'loss ' || round, taken, n_lost, voters_before AS voters, "
 	"nullif(left_out, '[]') AS left_out, predicted, worst, survived, voters_after AS after, "
@@ -191,41 +245,76 @@ static const char *const queries[] = {
 	"(SELECT count(1) FROM json_each(nodes))) || "
 	"ifnull(', n1 in zone ' || (nodes ->> '$.n1.zone'), ''), '; ') "
 	"FROM (SELECT * FROM cluster_state ORDER BY moment DESC) GROUP BY trial_id",
-	"SELECT " OF_TRIAL "'polls', sum(due) AS due, sum(ok) AS ok, sum(health) AS health "
-	"FROM poll_count GROUP BY trial_id",
-	"SELECT " OF_TRIAL "'changes', count(1) AS asked, s(min(sent_us), max(done_us)) AS during, "
+	"SELECT " OF_TRIAL "'changes', count(1) AS asked, "
+	"s(" SPAN("min(sent_us)", "max(done_us)") ") AS during, "
 	"sum(acked) AS accepted FROM change_probe GROUP BY trial_id",
-	"SELECT " OF_TRIAL "'writes', due, sent, ok, found, lost, s(end_us) AS until "
+	"SELECT " OF_TRIAL "'writes', due, sent, ok, found, lost, s(" AT("end_us") ") AS until "
 	"FROM write_count",
 	"SELECT " OF_TRIAL "'counter ' || name, value FROM discovery_stat",
 	"SELECT " OF_TRIAL "'log of ' || " NAME("log_event.node_id") ", line, kind, term, "
-	"s(lo_us, hi_us) AS written FROM log_event",
-	"SELECT " OF_TRIAL "'probe ' || name, required, due, sent, s(end_us) AS until FROM probe",
-	"SELECT " OF_TRIAL "probe || ' ' || state, alert, s(begin_lo_us, begin_hi_us) AS began, "
-	"s(end_lo_us, end_hi_us) AS ended, detail FROM probe_interval",
-	"SELECT " OF_TRIAL
-	"group_concat(trim(metric || ' ' || observer) || ' ' || s(lo_us, hi_us), "
-	"', ') FROM (SELECT * FROM metric WHERE origin IN ('fault_issued', 'start_issued', '') "
-	"ORDER BY metric, observer) GROUP BY trial_id, origin",
+	"s(" SPAN("lo_us", "hi_us") ") AS written FROM log_event",
+	"SELECT " OF_TRIAL "'probe ' || name, required, due, sent, s(" AT("end_us") ") AS until "
+	"FROM probe",
+	"SELECT " OF_TRIAL "probe || ' ' || state, alert, "
+	"s(" SPAN("begin_lo_us", "begin_hi_us") ") AS began, "
+	"s(" SPAN("end_lo_us", "end_hi_us") ") AS ended, detail FROM probe_interval",
+	"SELECT " OF_TRIAL METRIC_LINES("s"),
 	/* Seals have their own tests. What is declared by hand begins with the name of the account.
 	 */
-	"SELECT ifnull(" OF_TRIAL "'', '') || 'incident ' || kind, n, s(at_us) AS at, "
+	"SELECT ifnull(" OF_TRIAL "'', '') || 'incident ' || kind, n, "
+	"s(" AT("at_us") ") AS at, "
 	"iif(kind IN ('earlier_head', 'seal_reopened', 'sealed_later'), NULL, "
 	"substr(detail, max(1, instr(detail, 'declared at')))) AS detail FROM incident",
+	NULL
+};
+
+static const char *const count_queries[] = {
+	"SELECT " OF_TRIAL "'polls', sum(due) AS due, sum(ok) AS ok, sum(health) AS health "
+	"FROM poll_count GROUP BY trial_id",
+	NULL
+};
+
+/* Each of these lines may change with any request before the fault, so there are few. */
+static const char *const exact_queries[] = {
+	"SELECT " OF_TRIAL "'exactly', exact(" SPAN("base_us", "end_us") ") AS during, "
+	"(SELECT group_concat(action || ' ' || exact(" SPAN("issued_us", "done_us") ") || "
+	"ifnull(' gone ' || exact(" SPAN("gone_lo_us", "gone_hi_us") "), '') || "
+	"ifnull(' undone ' || exact(" AT("undone_us") "), ''), '; ') "
+	"FROM step WHERE trial_id = trial.trial_id) AS steps, "
+	"(SELECT exact(" SPAN("min(sent_us)", "max(done_us)") ") "
+	"FROM change_probe WHERE trial_id = trial.trial_id) AS changes, "
+	"(SELECT exact(reelection_lo_us, reelection_hi_us) "
+	"FROM loss WHERE trial_id = trial.trial_id) AS reelection FROM trial",
+	"SELECT " OF_TRIAL "'exactly, ' || " METRIC_LINES("exact"),
+	NULL
 };
 /* clang-format on */
 
-/* s(US) and s(FROM_US, UNTIL_US) are times in seconds. They are NULL if all arguments are. */
+/* origin(TRIAL_ID) is when the trial's first fault really began. Without one, it is the beginning
+ * of the case. */
+static void origin(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	int trial_id = sqlite3_value_int(values[0]);
+	int64_t fault_us = trial_id < MAX_TRIALS ? script->fault_us[trial_id] : 0;
+
+	sqlite3_result_int64(result, fault_us ? fault_us : script->begun_us);
+}
+
+/* s(US) and s(FROM_US, UNTIL_US) are rounded times in seconds. They are NULL if all arguments are.
+ * exact() is the same without rounding. */
 static void seconds(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
+	const bool *is_exact = sqlite3_user_data(result);
 	str_auto struct str text = STR_INIT;
 	bool is_known = false;
 
 	for (int i = 0; i < n_values; i++) {
+		int64_t us = sqlite3_value_int64(values[i]);
+
 		str_add(&text, i ? ".." : "");
 		if (sqlite3_value_type(values[i]) == SQLITE_NULL)
 			continue;
-		str_addf(&text, "%.10g", sqlite3_value_double(values[i]) / US_PER_S);
+		str_addf(&text, "%.10g", *is_exact ? (double)us / US_PER_S : round_time(us));
 		is_known = true;
 	}
 	if (is_known)
@@ -242,6 +331,12 @@ static void describe_row(sqlite3_stmt *row, void *text)
 	str_add(text, "\n");
 }
 
+static void describe_rows(sqlite3 *db, const char *const *statements, struct str *text)
+{
+	for (; *statements; statements++)
+		evidence_each_row(db, *statements, describe_row, text);
+}
+
 void transcript_describe_recording(struct str *ret_text)
 {
 	sqlite3 *db = NULL;
@@ -250,9 +345,14 @@ void transcript_describe_recording(struct str *ret_text)
 	if (access(RECORDING, F_OK))
 		return;
 	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
-	sqlite3_create_function(db, "s", -1, SQLITE_UTF8, NULL, seconds, NULL, NULL);
-	for (size_t i = 0; i < sizeof queries / sizeof *queries; i++)
-		evidence_each_row(db, queries[i], describe_row, ret_text);
+	sqlite3_create_function(db, "s", -1, SQLITE_UTF8, &(bool){false}, seconds, NULL, NULL);
+	sqlite3_create_function(db, "exact", -1, SQLITE_UTF8, &(bool){true}, seconds, NULL, NULL);
+	sqlite3_create_function(db, "origin", 1, SQLITE_UTF8, NULL, origin, NULL, NULL);
+	describe_rows(db, queries, ret_text);
+	if (script->shows_counts)
+		describe_rows(db, count_queries, ret_text);
+	if (script->shows_exact_times)
+		describe_rows(db, exact_queries, ret_text);
 	sqlite3_close(db);
 	hide_what_varies(ret_text->s);
 	ret_text->n = strlen(ret_text->s);

@@ -55,14 +55,16 @@ void world_add_moment(enum moment_kind kind, int node)
 
 void world_note(const char *what, int node)
 {
-	int fd = script ? STDOUT_FILENO : STDERR_FILENO;
-
 	if (script)
 		script_note(what);
 	if (!sim->tells_story)
 		return;
-	dprintf(fd, "%9.3f %s", (double)sim->world.now_us / US_PER_S, what);
-	dprintf(fd, node == NO_NODE ? "\n" : " n%d\n", node + 1);
+	if (script) {
+		transcript_add_line(what, node);
+		return;
+	}
+	dprintf(STDERR_FILENO, "%9.3f %s", (double)sim->world.now_us / US_PER_S, what);
+	dprintf(STDERR_FILENO, node == NO_NODE ? "\n" : " n%d\n", node + 1);
 }
 
 void world_touch(void)

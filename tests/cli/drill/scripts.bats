@@ -1,10 +1,16 @@
 #!/usr/bin/env bats
 # Drills on the simulated clock do just what tests/cases/drills says. "UPDATE=1 make test T=scripts" writes that anew.
 
+setup() {
+    cases=$BATS_TEST_DIRNAME/../../cases/drills
+    cd "$BATS_TEST_TMPDIR" || return 1
+}
+
 # has_transcript NAME
 has_transcript() {
-    local script=$BATS_TEST_DIRNAME/../../cases/drills/$1.txt transcript=$BATS_TEST_TMPDIR/transcript
-    "$BIN/simulate" --script < "$script" > "$transcript"
+    local script=$cases/$1.txt transcript=$1.txt
+    "$BIN/simulate" --script < "$script" > whole
+    sed -E -f "$cases/messages.sed" whole > "$transcript"
     run grep -B 40 ' breaks: ' "$transcript"
     echo "$output"
     [ "$status" -eq 1 ]
@@ -38,6 +44,12 @@ has_transcript() {
 
 # bats test_tags=slow
 @test "watch" { has_transcript watch; }
+
+# Otherwise UPDATE=1 would copy a reworded message into every case.
+@test "a message that many cases have stands in messages.sed" {
+    grep -h '^ *| [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
+    [ "$(awk 'NR == 1 { print $1 }' most)" -lt 10 ]
+}
 
 @test "check: is the cluster ready?" { has_transcript ready; }
 
