@@ -162,6 +162,8 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 		world_note(note, node);
 	if (str_starts(how, "works and"))
 		act_on_node(call, name, node);
+	if (str_starts(how, "works and takes "))
+		call->timer.due_us = sim->world.now_us + atoi(strrchr(how, ' ')) * US_PER_S;
 	call->result.code = str_ends(how, "fails");
 	if (str_ends(how, "hangs")) {
 		call->timer.due_us = sim->world.now_us + call->spec.timeout_us;

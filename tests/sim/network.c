@@ -47,16 +47,17 @@ static bool try_request(struct http_call *call)
 					.body = call->request_body ? call->request_body : "",
 					.waited_us = sim->world.now_us - answer->sent_us};
 	bool is_node = request.node != NO_NODE;
+	int given_status = script && is_node ? overrides_apply(&request, 0, &call->body) : 0;
 
 	if (script && script->shows_requests)
 		transcript_add_request(&request);
 	/* A proxy answers for a node that is down. */
-	if (script && is_node && overrides_apply(&request, 0, &call->body) == BAD_GATEWAY) {
+	if (given_status == BAD_GATEWAY) {
 		answer->status = BAD_GATEWAY;
 		return true;
 	}
-	if (is_node && !world_listens(request.node) &&
-	    !sim->world.nodes[request.node].has_vanished) {
+	if (given_status == STATUS_REFUSED || (is_node && !world_listens(request.node) &&
+					       !sim->world.nodes[request.node].has_vanished)) {
 		answer->result = HTTP_NET_ERROR;
 		answer->why = "connection refused";
 		return true;

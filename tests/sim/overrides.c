@@ -91,16 +91,27 @@ static void patch_body(struct str *body, const char *patch_text)
 	str_add(body, text);
 }
 
+static bool is_for_request(const struct override *override, const struct request *request)
+{
+	const char *path = override->subject;
+
+	if (str_starts(path, request->method))
+		path += strlen(request->method) + strlen(" ");
+	return is_for_node(override, request->node) && path[0] == '/' &&
+	       str_starts(request->path, path);
+}
+
 int overrides_apply(const struct request *request, int status, struct str *body)
 {
 	for (int i = 0; i < script->n_overrides; i++) {
 		const struct override *override = &script->overrides[i];
 		char first = override->value[0];
 
-		if (!is_for_node(override, request->node) || override->subject[0] != '/' ||
-		    !str_starts(request->path, override->subject))
+		if (!is_for_request(override, request))
 			continue;
-		if (first != '{' && first != '[') {
+		if (str_same(override->value, "refused")) {
+			status = STATUS_REFUSED;
+		} else if (first != '{' && first != '[') {
 			status = atoi(override->value);
 		} else if (status == OK || status == BAD_REQUEST) {
 			patch_body(body, override->value);

@@ -292,6 +292,15 @@ static void alter_recording(char *line)
 	sqlite3_close(db);
 }
 
+static void print_rows(char *line)
+{
+	mem_auto char *sql = mem_printf("SELECT %s", line);
+	str_auto struct str rows = STR_INIT;
+
+	transcript_describe_query(sql, &rows);
+	transcript_print_new_lines("  ", rows.s, "");
+}
+
 /* Runs rejoin with these words, and then those of the line. KEY=VALUE stands for --set KEY=VALUE.
  */
 static int run_verb(const char *first_words, char *line, enum shown shown)
@@ -302,7 +311,7 @@ static int run_verb(const char *first_words, char *line, enum shown shown)
 	int argc = 0, exit_code;
 
 	for (char *word; argc < MAX_WORDS - 1 && (word = take_word(&rest));) {
-		if (strchr(word, '='))
+		if (strchr(word, '=') && !str_same(argv[argc - 1], "--require"))
 			argv[argc++] = "--set";
 		argv[argc++] = word;
 	}
@@ -384,6 +393,53 @@ static void run_check(char *line)
 	print_exit(exit_code, script->n_requests - n_requests_of_first_check);
 }
 
+/* ---- reports ---- */
+
+/* Their wording has its own tests, so the transcript only has errors and the exit code. */
+static void run_report(char *line)
+{
+	mem_auto char *words = mem_printf("%s " RECORDING, need_word(&line));
+	int exit_code;
+
+	sim->tells_story = false;
+	exit_code = run_verb(words, line, SHOWN_MESSAGES);
+	sim->tells_story = true;
+	printf("  exit code %d\n", exit_code);
+}
+
+/* Reports wrap their lines, so any run of spaces and line breaks counts as one space. */
+static bool output_has(const char *text)
+{
+	str_auto struct str output = STR_INIT;
+
+	str_add(&output, " ");
+	for (const char *at = sim->output; *at; at++) {
+		if (*at != ' ' && *at != '\n')
+			str_add_n(&output, at, 1);
+		else if (!str_ends(output.s, " "))
+			str_add(&output, " ");
+	}
+	return strstr(output.s, text) != NULL;
+}
+
+/* These end the script, so that UPDATE=1 cannot approve their failure. */
+
+static void demand_text(char *line)
+{
+	if (line && output_has(line))
+		return;
+	fputs(sim->output, stderr);
+	fail("this output should have", line);
+}
+
+static void forbid_text(char *line)
+{
+	if (line && sim->output[0] && !output_has(line))
+		return;
+	fputs(sim->output, stderr);
+	fail("this output should lack", line);
+}
+
 /* ---- the script ---- */
 
 static const struct {
@@ -396,6 +452,8 @@ static const struct {
 	{"env", set_variable},	  {"remove", remove_file},   {"sql", alter_recording},
 	{"run", run_drill},	  {"watch", run_watch},	     {"heal", run_heal},
 	{"check", run_check},	  {"store", break_store},    {"clock", set_clock},
+	{"select", print_rows},	  {"report", run_report},    {"has", demand_text},
+	{"lacks", forbid_text},
 };
 
 static void run_command(char *line)

@@ -10,11 +10,12 @@
 #include "tests/sim/sim.h"
 
 enum { MAX_LINE_BYTES = 2048, MAX_OVERRIDES = 32, MAX_DELAYED = 16, MAX_TRIALS = 64 };
+enum { STATUS_REFUSED = -1 }; /* of an override: the connection is refused */
 
 /* What a node answers, or what a command does, instead of the usual. */
 struct override {
 	int node;	  /* NO_NODE: any */
-	char subject[80]; /* the beginning of a path, or the name of a command */
+	char subject[80]; /* "[METHOD ]PATH", of which a beginning is enough, or a command */
 	char value[MAX_LINE_BYTES];
 };
 
@@ -71,5 +72,7 @@ void transcript_print_new_lines(const char *prefix, const char *text, const char
 /* Adds what the last check has found. */
 void transcript_describe_check(struct str *ret_text);
 void transcript_describe_recording(struct str *ret_text);
+/* Adds the rows of a query. It may use the functions s() and origin() of transcript.c. */
+void transcript_describe_query(const char *sql, struct str *ret_text);
 
 #endif

@@ -337,17 +337,35 @@ static void describe_rows(sqlite3 *db, const char *const *statements, struct str
 		evidence_each_row(db, *statements, describe_row, text);
 }
 
+static sqlite3 *open_recording(void)
+{
+	static bool no = false, yes = true;
+	sqlite3 *db = NULL;
+
+	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
+	sqlite3_create_function(db, "s", -1, SQLITE_UTF8, &no, seconds, NULL, NULL);
+	sqlite3_create_function(db, "exact", -1, SQLITE_UTF8, &yes, seconds, NULL, NULL);
+	sqlite3_create_function(db, "origin", 1, SQLITE_UTF8, NULL, origin, NULL, NULL);
+	return db;
+}
+
+void transcript_describe_query(const char *sql, struct str *ret_text)
+{
+	sqlite3 *db = open_recording();
+
+	str_add(ret_text, "");
+	evidence_each_row(db, sql, describe_row, ret_text);
+	sqlite3_close(db);
+}
+
 void transcript_describe_recording(struct str *ret_text)
 {
-	sqlite3 *db = NULL;
+	sqlite3 *db;
 
 	str_add(ret_text, "");
 	if (access(RECORDING, F_OK))
 		return;
-	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
-	sqlite3_create_function(db, "s", -1, SQLITE_UTF8, &(bool){false}, seconds, NULL, NULL);
-	sqlite3_create_function(db, "exact", -1, SQLITE_UTF8, &(bool){true}, seconds, NULL, NULL);
-	sqlite3_create_function(db, "origin", 1, SQLITE_UTF8, NULL, origin, NULL, NULL);
+	db = open_recording();
 	describe_rows(db, queries, ret_text);
 	if (script->shows_counts)
 		describe_rows(db, count_queries, ret_text);
