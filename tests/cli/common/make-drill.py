@@ -371,7 +371,7 @@ def main():
         os.remove(args.out)
     db = sqlite3.connect(args.out)
     with open(SCHEMA, encoding="utf-8") as f:
-        db.executescript(f.read())
+        db.executescript(f"PRAGMA synchronous = OFF; BEGIN; {f.read()} COMMIT;")
     db.execute("PRAGMA foreign_keys = ON")
     drill = Drill(db, args)
     if args.samples:
