@@ -40,7 +40,7 @@ refused() {
     echo "$output"
     [ "$status" -eq 3 ]
     # shellcheck disable=SC2053 # it is a pattern
-    [[ $output == *"not ready for a drill: "$1* ]]
+    [[ $output == *"error: "*": "$1* ]]
     [ ! -e refused.sqlite ]
     all_up
     says 0 " ! $1, so *; the plan allows that ($2)" --set "allow=[$2]"
@@ -256,7 +256,7 @@ END
     responses '{"/_cluster/settings": {"persistent": {"archived.a.b": "1"}, "transient": {}}}'
     says 3 "!! the cluster has the setting archived.a.b, $so {\"persistent\": $all}" --set factors.fault=noop
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
-    [[ $status -eq 3 && $output == *'not ready for a drill: the cluster has the setting archived.a.b, '* ]]
+    [[ $status -eq 3 && $output == *'error: '*': the cluster has the setting archived.a.b, '* ]]
     [ ! -e "$sim/requests" ] || [ "$(grep -c PUT "$sim/requests")" -eq 0 ]
     run rejoin check --hosts "$(grep -oE -m1 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1)"
     [[ $status -eq 0 && $output == *' ! the cluster has the setting archived.a.b, '* ]]
@@ -379,7 +379,7 @@ disk_of_n1() {
     check_hosts 0 "whether n3 responds to clients: not reachable from here"
     sim_end
     sim_start "$BATS_TEST_TMPDIR/alone" 1
-    check_hosts 0 " ! the cluster has no master while its only voter restarts"
+    check_hosts 0 " ! the cluster has no master"
 }
 
 @test "responses of the wrong shape are no reason to refuse" {

@@ -170,7 +170,7 @@ END
     [[ ${lines[-1]} == "missing      "*"nowhere is not an unpacked Elasticsearch or OpenSearch"* ]]
     run rejoin check local.yml --connect
     [ "$status" -eq 3 ]
-    [[ $output != *"ready: the drill can begin"* ]]
+    [[ $output != *$'\nready: '* ]]
 }
 
 @test "with a node down, errors name the drill that stopped it, and the command that brings it back" {

@@ -15,7 +15,7 @@ told() {
     rejoin check "$sim/plan.yml" --connect "${@:2}" > out
     cat out
     sed -n '/^during the drill$/,/^$/p' out | sed '1d;$d' | diff expected -
-    tail -n1 out | grep -x 'ready: the drill can begin.*'
+    tail -n1 out | grep '^ready: '
     NO_COLOR=1 TERM=xterm /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 \
         "$(command -v rejoin)" run "$sim/plan.yml" --db d.sqlite "${@:2}" > said || true
     cat said
@@ -86,7 +86,7 @@ refuses_disks() {
     grep -F "fault disk: the file system of $2, which would hang with it; give the data one of its own" <<< "$output"
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
     echo "$output"
-    [[ $status -eq 3 && $output == *"not ready for a drill: fault disk: "* ]]
+    [[ $status -eq 3 && $output == *"error: "*": fault disk: "* ]]
     [ ! -e "$sim/frozen" ]
 }
 

@@ -53,9 +53,10 @@ END
     rejoin init --hosts "$first" --set trials=1 --set 'factors.fault=[stop, kill]' --set 'cluster.command.env=[SIM, SERVICE]'
     grep -F 'pause: [sh, -c, "sudo -n systemctl kill --signal=STOP elasticsearch@{node}"]' sim.yml
     rejoin check sim.yml --connect | tee said
-    grep -F 'ok node n1 can be stopped and started from here: its pid is ' said
+    grep "^  ok node n1 .* $(cat "$sim/pid-n1")$" said
     rejoin run sim.yml --yes --db d.sqlite
-    rejoin summary d.sqlite | grep -F 'both trials recovered'
+    rejoin gate d.sqlite --require failed=0
+    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
     all_up
 }
 

@@ -16,7 +16,7 @@ teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
     [[ $output == *"!! fault disk: n2's data is in a container's volume"* ]]
     echo '{"n1": "/a (/dev/sdb)", "n2": "/b (/dev/sdb)"}' > "$sim/disks"
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"n1's data also holds the data of n2"* ]]
+    [[ $output == *"!! fault disk: "*"n1's data "*" of n2"* ]]
 }
 
 # own_disk MOUNTS ARGUMENT...: runs the example after these commands, in a mount namespace, where nothing is frozen

@@ -4,6 +4,7 @@
 
 load ../common/sim_common.bash
 load evidence_common.bash
+load causes.bash
 
 setup() {
     sim_start "$BATS_TEST_TMPDIR/sim"
@@ -68,7 +69,7 @@ forged() {
         "$(printf "$kept" "json_set(detail, '\$.n_trials', 2)")" "$(printf "$kept" "json_set(detail, '\$.n_steps', 'x')")" \
         "$(printf "$kept" "detail || '}'")"; do
         forged "$sql"
-        says 1 "no study and no sign-off has the hash $head" verify f.sqlite --head "$head"
+        says 1 "$UNKNOWN_HASH $head" verify f.sqlite --head "$head"
         [[ $output != *genuine* ]]
     done
     # This is also how a study looks that an earlier release has continued.

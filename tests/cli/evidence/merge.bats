@@ -4,6 +4,7 @@
 # bats file_tags=slow
 
 load ../common/files_common.bash
+load causes.bash
 
 # figures DB: a line each, in an order that does not depend on that of the studies.
 figures() {
@@ -172,7 +173,7 @@ for key, v in sorted(values.items()):
     cp a.sqlite c.sqlite
     sqlite3 c.sqlite "UPDATE study SET uuid = 'other'; UPDATE snapshot SET body = '{\"x\":1}'"
     python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" c.sqlite
-    refused 3 "snapshot 1: the digest or the columns do not match the body" rejoin-report merge out.sqlite a.sqlite c.sqlite
+    refused 3 "snapshot 1: $BAD_SNAPSHOT" rejoin-report merge out.sqlite a.sqlite c.sqlite
     [ "$(ls -d ./*.sqlite*)" = "$(printf './%s\n' a.sqlite b.sqlite c.sqlite text.sqlite)" ]
 }
 

@@ -5,6 +5,7 @@
 # shellcheck disable=SC2154 # run sets stderr
 
 load ../common/files_common.bash
+load causes.bash
 
 unsign='UPDATE study_seal SET public_key = NULL, signature = NULL'
 
@@ -201,7 +202,7 @@ for end in ("", "-wal"):
         # shellcheck disable=SC2086
         run rejoin-report $verb killed/cut.sqlite
         echo "$output"
-        [ "$status" -le 1 ] || [[ $verb == archive* && $output == *"was interrupted and has no seal yet"* ]]
+        [ "$status" -le 1 ] || [[ $verb == archive* && $output == *"$NO_SEAL_YET"* ]]
         [ "$(sha256sum killed/*.sqlite killed/*-wal)" = "$before" ]
         [ -z "$(find killed -type f ! -name '*.sqlite' ! -name '*.sqlite-wal' ! -name '*.sqlite-shm')" ]
     done

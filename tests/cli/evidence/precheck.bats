@@ -5,6 +5,7 @@
 load ../common/sim_common.bash
 load ../common/catalog.bash
 load evidence_common.bash
+load causes.bash
 
 setup() {
     released=$BATS_TEST_DIRNAME/../../released
@@ -35,10 +36,10 @@ all_refuse() {
     rejoin run "$sim/plan.yml" --yes --db true.sqlite
     cp true.sqlite d.sqlite
     sqlite3 d.sqlite "UPDATE study SET approver = 'Somebody Else'"
-    all_refuse 'has changed since it was sealed'
+    all_refuse "$STUDY_CHANGED"
     sqlite3 d.sqlite 'DELETE FROM study_seal'
-    all_refuse 'its seal was removed'
-    says 3 'its seal was removed' heal d.sqlite
+    all_refuse "$SEAL_REMOVED"
+    says 3 "$SEAL_REMOVED" heal d.sqlite
     cmp d.sqlite before.sqlite
     head=$(sqlite3 true.sqlite 'SELECT lower(hex(head)) FROM study_seal')
     rejoin run "$sim/plan.yml" --yes --db true.sqlite --resume --set trials=2
@@ -50,7 +51,7 @@ all_refuse() {
     sim_start "$BATS_TEST_TMPDIR/sim"
     killed d.sqlite
     sqlite3 d.sqlite '.backup true.sqlite'
-    says 3 "was interrupted and has no seal yet; run 'rejoin heal' first" sign d.sqlite --name me --comment x
+    says 3 "$NO_SEAL_YET; run 'rejoin heal' first" sign d.sqlite --name me --comment x
     sqlite3 d.sqlite "UPDATE study SET approver = 'Somebody Else'"
     says 3 'no longer matches its interim seal' run "$sim/plan.yml" --yes --db d.sqlite --resume
     all_up
@@ -95,9 +96,10 @@ all_refuse() {
 
 @test "gate refuses changed figures, and the summary warns first" {
     cp "$released/1.2.0.sqlite" d.sqlite
-    says 0 'match the seal' gate d.sqlite --require 'lasting.max<5s'
+    rejoin gate d.sqlite --require 'lasting.max<5s' > said
+    catalog 100 < said | grep -F '{seal_matches}'
     sqlite3 d.sqlite 'UPDATE metric SET lo_us = lo_us / 4, hi_us = hi_us / 4'
-    says 3 'its rows have changed since they were sealed' gate d.sqlite --require 'lasting.max<5s'
+    says 3 "$TRIAL_CHANGED" gate d.sqlite --require 'lasting.max<5s'
     run rejoin summary d.sqlite
     echo "$output"
     [[ $(catalog <<< "${lines[0]}") == *'{changed}'* && $output != *Passed* ]]
@@ -127,7 +129,7 @@ all_refuse() {
     cp "$released/1.2.0.sqlite" d.sqlite
     sqlite3 d.sqlite "UPDATE snapshot SET master_name = 'n9' WHERE master_name = 'n2'"
     says 0 '"changed": true' summary d.sqlite --format json
-    says 3 'do not match the body' gate d.sqlite --require 'lasting.max<5s'
+    says 3 "$BAD_SNAPSHOT" gate d.sqlite --require 'lasting.max<5s'
 }
 
 @test "output for programs comes with a warning if the recording was changed" {
@@ -160,7 +162,8 @@ all_refuse() {
     says 3 'node n1: the list of roles is ' "${resume[@]}"
     [[ $output == *ingest*'but the recording has'* ]]
     rm "$sim/roles"
-    says 0 'recorded 1 trial' "${resume[@]}"
+    rejoin "${resume[@]}"
+    [ "$(sqlite3 d.sqlite "SELECT count(outcome) FROM trial")" -eq 2 ]
     says 0 'd.sqlite: holds' verify d.sqlite
 }
 
@@ -182,7 +185,8 @@ put_setting() {
     put_setting cluster.election.duration '"1s"'
     says 3 'cluster.election.duration is 1s, but the recording has no value' "${resume[@]}"
     put_setting cluster.election.duration null
-    says 0 'recorded 1 trial' "${resume[@]}"
+    rejoin "${resume[@]}"
+    [ "$(sqlite3 d.sqlite "SELECT count(outcome) FROM trial")" -eq 2 ]
 }
 
 @test "a report is only written through a symbolic link that -o names" {

@@ -2,6 +2,7 @@
 # rejoin-collector sign: sign-offs are added to a recording, shown by the reports, and never changed.
 
 load ../common/catalog.bash
+load causes.bash
 
 setup() {
     cli=${BATS_TEST_DIRNAME%/*}
@@ -164,7 +165,7 @@ END
     [ "$output" = "study demo: signed with seal.key" ]
     [ "$(sql "SELECT count(*) FROM sign_off")" -eq 3 ]
     verified 0 "signed by " --key seal.pub --head "$head"
-    verified 1 "is signed with another key" --key other.pub
+    verified 1 "$OTHER_KEY" --key other.pub
 
     # once more changes nothing, another key nothing either, and leaves no sign-off
     before=$(sql .dump)

@@ -5,6 +5,7 @@
 
 load ../common/sim_common.bash
 load evidence_common.bash
+load causes.bash
 
 setup_file() {
     seal=$BATS_TEST_DIRNAME/../../seal
@@ -98,7 +99,7 @@ script_finds() {
 @test "the first trial that differs is named, and how" {
     sqlite3 small.sqlite "UPDATE sample SET took_us = took_us + 1 WHERE sample_key =
         (SELECT sample_key FROM sample WHERE trial_id = 2 AND outcome = 0 ORDER BY 1 LIMIT 1 OFFSET 40)"
-    verify 1 'trial 2 (position 2): its rows have changed since they were sealed' small.sqlite
+    verify 1 "trial 2 (position 2): $TRIAL_CHANGED" small.sqlite
 }
 
 # loosely TABLE SQL: with STRICT and NOT NULL taken off the table, and put back
@@ -127,7 +128,7 @@ loosely() {
         run rejoin-report verify small.sqlite
         echo "$change: $output"
         [ "$status" -eq 1 ]
-        [[ $output == *'trial 1 (position 1): its rows have changed since they were sealed'* ]]
+        [[ $output == *"trial 1 (position 1): $TRIAL_CHANGED"* ]]
         [[ $output == *'derived     DOES NOT HOLD: trial 1 (position 1)'* ]]
         again
         verify 1 'derived     DOES NOT HOLD: trial 1 (position 1)' small.sqlite
@@ -171,7 +172,7 @@ loosely() {
     sqlite3 small.sqlite < trigger.sql
     again
     verify 0 'small.sqlite: holds' small.sqlite
-    verify 1 "no study and no sign-off has the hash $head" small.sqlite --head "$head"
+    verify 1 "$UNKNOWN_HASH $head" small.sqlite --head "$head"
     verify 1 'study demo is not signed' small.sqlite --key seal.pub
 }
 
@@ -179,7 +180,7 @@ loosely() {
 probes_forged() {
     cp whole.sqlite small.sqlite
     sqlite3 small.sqlite "PRAGMA ignore_check_constraints = ON; $2"
-    verify 1 'trial 2 (position 2): its rows have changed since they were sealed' small.sqlite
+    verify 1 "trial 2 (position 2): $TRIAL_CHANGED" small.sqlite
     python3 "$seal/reseal.py" small.sqlite
     verify 1 "$1" small.sqlite
 }
@@ -219,7 +220,7 @@ probes_forged() {
     cp small.sqlite whole.sqlite
     # taken that is no list of nodes
     sqlite3 small.sqlite "UPDATE loss SET taken = '{x' WHERE trial_id = 2"
-    verify 1 'trial 2 (position 2): its rows have changed since they were sealed' small.sqlite
+    verify 1 "trial 2 (position 2): $TRIAL_CHANGED" small.sqlite
     [[ $output == *'derived     DOES NOT HOLD: trial 2 (position 2): it has rows that no trial can have'* ]]
     cp whole.sqlite small.sqlite
     sqlite3 small.sqlite "UPDATE loss SET reelection_lo_us = NULL, reelection_hi_us = NULL WHERE trial_id = 2"
@@ -231,7 +232,7 @@ probes_forged() {
     sqlite3 small.sqlite "DROP TRIGGER sign_off_is_kept; DELETE FROM sign_off; DELETE FROM seal; DELETE FROM study_seal"
     sqlite3 :memory: ".read $BATS_TEST_DIRNAME/../../../schema/schema.sql" \
         "SELECT sql FROM sqlite_schema WHERE name = 'sign_off_is_kept'" | sqlite3 small.sqlite
-    verify 1 'seal        DOES NOT HOLD: study demo is not sealed: its seal was removed' small.sqlite
+    verify 1 "seal        DOES NOT HOLD: study demo is not sealed: $SEAL_REMOVED" small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: DOES NOT HOLD' ]]
 }
 
@@ -261,7 +262,7 @@ without_triggers() {
         cp whole.sqlite small.sqlite
         sqlite3 small.sqlite "UPDATE snapshot SET $column = $column || char(0) || 'x'
             WHERE snapshot_id = (SELECT max(snapshot_id) FROM snapshot WHERE $column IS NOT NULL)"
-        verify 1 'the digest or the columns do not match the body' small.sqlite
+        verify 1 "$BAD_SNAPSHOT" small.sqlite
     done
     for column in name decision comment account host tool_version; do
         cp whole.sqlite small.sqlite
@@ -279,7 +280,7 @@ without_triggers() {
 
 @test "names do not forge verify's own lines, nor reach the terminal" {
     sqlite3 small.sqlite "UPDATE study SET name = 'demo' || char(10) || 'signed by   00112233  demo' || char(27) || '[2J'"
-    verify 1 'has changed since it was sealed' small.sqlite
+    verify 1 "$STUDY_CHANGED" small.sqlite
     again
     run rejoin-report verify small.sqlite
     echo "$output" | cat -v
@@ -328,7 +329,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
             without_triggers "$change"
         fi
         verify 0 'small.sqlite: holds' small.sqlite --key seal.pub --head "$head"
-        verify 1 "no study and no sign-off has the hash $link" small.sqlite --key seal.pub --head "$head" --head "$link"
+        verify 1 "$UNKNOWN_HASH $link" small.sqlite --key seal.pub --head "$head" --head "$link"
     done
     # one that was given before there was a head gets none that is not one
     cp whole.sqlite small.sqlite
@@ -339,7 +340,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     # that link is of the head as it was: a study that was sealed anew has another
     cp whole.sqlite small.sqlite
     again
-    verify 1 "no study and no sign-off has the hash $link" small.sqlite --head "$link"
+    verify 1 "$UNKNOWN_HASH $link" small.sqlite --head "$link"
 }
 
 @test "a file without a study: what holds is nothing; a study that was removed is told by its head" {
@@ -353,13 +354,13 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     mapfile -t heads < <(values_of head)
     [ "${#heads[@]}" -eq 2 ]
     verify 0 'both.sqlite: holds' both.sqlite --head "${heads[0]}" --head "${heads[1]}"
-    verify 1 "no study and no sign-off has the hash ${heads[1]}" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
+    verify 1 "$UNKNOWN_HASH ${heads[1]}" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
     # all rows of all tables deleted
     without_triggers "PRAGMA foreign_keys = OFF; $(sqlite3 small.sqlite "SELECT 'DELETE FROM ' || name || ';' FROM sqlite_schema WHERE type = 'table'")"
     verify 0 'seal        none: there is no study' small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: holds, but there is no study in it' ]]
     verify 1 'signature   DOES NOT HOLD: there is no study, so there is no signed one' small.sqlite --key seal.pub
-    verify 1 "no study and no sign-off has the hash ${heads[0]}" small.sqlite --head "${heads[0]}"
+    verify 1 "$UNKNOWN_HASH ${heads[0]}" small.sqlite --head "${heads[0]}"
 }
 
 @test "an incident of one study's trial, under another study" {
@@ -402,7 +403,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
 @test "another key, a key file that is none, a head that is none" {
     openssl genpkey -algorithm ed25519 -out other.key
     openssl pkey -in other.key -pubout -out other.pub
-    verify 1 'is signed with another key' small.sqlite --key other.pub
+    verify 1 "$OTHER_KEY" small.sqlite --key other.pub
     verify 3 'other.key: not an Ed25519 public key in PEM format' small.sqlite --key other.key
     verify 3 'none.pub: No such file' small.sqlite --key none.pub
     verify 2 '64 hexadecimal digits' small.sqlite --head 12ab
@@ -439,7 +440,7 @@ archive_of() {
         [[ $output == *'cannot be archived, because it was changed'* ]]
         [ -z "$(compgen -G 'hostile.tar.gz*')" ]
         archive_of hostile.sqlite forged.tar.gz
-        verify 1 'its rows have changed since they were sealed' forged.tar.gz
+        verify 1 "$TRIAL_CHANGED" forged.tar.gz
         [[ $output == *'the recording does not, so the reports were not made again'* ]]
     done
     # sealed anew by whoever can write it

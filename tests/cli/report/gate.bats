@@ -84,7 +84,7 @@ verdicts() {
     # 60 trials have no 99th percentile
     grep -qE '^lasting.p99<9s .* 60 +- +- +- +undecided' <<< "$output"
     rejoin-report summary "$tmp/planned.sqlite" > "$tmp/out"
-    grep -qF '  ! Undecided: all 120 trials recovered' "$tmp/out"
+    catalog < "$tmp/out" | grep -F '  ! Undecided: {all_recovered_lower: 120}'
     grep -qE '^  ! Undecided: lasting.p99<9s \(needs 299 trials\)\.$' "$tmp/out"
     grep -qE '^  \* Passed: lasting.p95<5s \([0-9.]+ s\)\.$' "$tmp/out"
 }

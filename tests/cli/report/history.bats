@@ -23,7 +23,7 @@ year() {
     echo "$output"
     [ "$status" -eq 3 ]
     [ "$(grep -c '^2026-01-0' <<< "$output")" -eq 6 ]
-    [[ $output == *"nothing.sqlite: no such file"* && $output == *"left stopped"*other.sqlite* ]]
+    [[ $output == *"nothing.sqlite: no such file"* && $(catalog <<< "$output") == *"{left_stopped}"*other.sqlite* ]]
     rejoin list year.sqlite --since 2026-01-03 --until 2026-01-05 > some
     [ "$(grep -c '^2026-01-0[34]' some)" -eq 2 ]
     [ "$(wc -l < some)" -eq 3 ]
@@ -37,11 +37,11 @@ year() {
     run rejoin list year.sqlite other.sqlite --clusters
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ ${lines[1]} == "three-four-five "*2026-01-01*" 1 "*"n1 was left stopped" ]]
+    [[ $(catalog <<< "${lines[1]}") == "three-four-five "*2026-01-01*" 1 "*"n1 {left_stopped}" ]]
     [[ ${lines[2]} == "year "*2026-01-05*" 5 "*" 40 "* ]]
     rejoin page year.sqlite other.sqlite -o clusters.html
     grep -F '<h1>1 of 2 clusters need attention</h1>' clusters.html
-    grep -F 'n1 was left stopped' clusters.html
+    catalog < clusters.html | grep -F 'n1 {left_stopped}'
     rejoin summary year.sqlite --by cluster > "$tmp/out"
     sed -n 2p "$tmp/out" | grep -E '^year +2026-01-05 +5 +40 '
     run rejoin list year.sqlite --clusters --trials

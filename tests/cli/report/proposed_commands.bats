@@ -149,7 +149,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     run_trials 6 --set study.rto=30s
     sentences > said
     cat said
-    [[ $(sed -n 1p said) == "Passed: all 6 trials recovered{nodes_back}." ]]
+    [[ $(sed -n 1p said) == "Passed: {all_recovered_lower: 6}{nodes_back}." ]]
     USER=tester follow
     [ "$(sqlite3 d.sqlite "SELECT name || ': ' || decision FROM sign_off")" = "tester: accepted" ]
 }

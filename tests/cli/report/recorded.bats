@@ -13,7 +13,7 @@ setup() {
     run rejoin-report summary "$db"
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"Passed: all 9 trials recovered"* ]]
+    catalog <<< "$output" | grep -F 'Passed: {all_recovered_lower: 9}'
     rejoin-report summary "$db" --format json > "$BATS_TEST_TMPDIR/json"
     rejoin-report summary "$db" --format csv > "$BATS_TEST_TMPDIR/csv"
     /usr/bin/python3 tests/cli/report/summary.py "$db" "$BATS_TEST_TMPDIR/json" "$BATS_TEST_TMPDIR/csv"
