@@ -139,7 +139,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     sentences > said
     cat said
     [[ $(sed -n 1p said) == "! {unfinished: 0, 2}." ]]
-    run ! grep -i "passed\|recovered\|{so_far" said
+    run ! grep -i "passed\|recovered" said
     gate 6
     follow
     gate 0

@@ -22,7 +22,7 @@ def page(path):
 def workbook(path):
     import openpyxl  # only Debian's python3 has it
 
-    book = openpyxl.load_workbook(path)
+    book = openpyxl.load_workbook(path, read_only=True)
     print("sheets:", ", ".join(s.title for s in book if s.sheet_state == "visible"))
     for row in book.worksheets[0].iter_rows():
         cells = [str(c.value) for c in row if c.value is not None]
