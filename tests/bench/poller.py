@@ -26,7 +26,7 @@ PATH = (
 class Host(threading.Thread):
     def __init__(self, port, first_ns, period_ns, end_ns):
         super().__init__()
-        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=1)
+        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=60)
         self.due_ns, self.period_ns, self.end_ns = first_ns, period_ns, end_ns
         self.samples, self.skipped, self.views = [], 0, []
 

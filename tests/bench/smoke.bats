@@ -1,0 +1,77 @@
+#!/usr/bin/env bats
+# Runs each benchmark that needs no real node on a tiny input, so that none breaks unnoticed. No figure is judged.
+# It needs `make all tests`, and the group bench of .ci/deps.
+
+bats_require_minimum_version 1.5.0
+
+NUMBER=' +[0-9]+(\.[0-9]+)?'
+
+# The benchmarks leave their tables beside the programs, so they get a folder of their own.
+setup() {
+    build=$BATS_TEST_TMPDIR/build
+    mkdir -p "$build/bench"
+    ln -s "$BIN"/{rejoin,rejoin-report} "$build"
+    ln -s "$BIN"/bench/{big,ingest,poller,scan,seal,server} "$build/bench"
+}
+
+# prints PATTERN: a line of the output matches this extended regular expression
+prints() {
+    grep -Eq -- "$1" <<< "$output"
+}
+
+@test "run measures polls, the store and the seal" {
+    run -0 "$BATS_TEST_DIRNAME/run" --duration 1 --rounds 1 --samples 2000 "$build"
+    prints "^ratio +CPU of a poll to Python's$NUMBER"
+    prints "^50 at 20 ms +lateness p99, ms$NUMBER"
+    prints "^store +samples a second$NUMBER"
+    prints "^seal +seal to the bare hash$NUMBER"
+    [ -s "$build/bench.tsv" ]
+}
+
+@test "probes measures the polls with each kind of probe" {
+    run -0 "$BATS_TEST_DIRNAME/probes" --duration 2 --rounds 1 "$build"
+    prints "^no probes$NUMBER ms"
+    prints "^5,000 alerts$NUMBER ms"
+}
+
+@test "large measures drills of two sizes" {
+    run -0 "$BATS_TEST_DIRNAME/large" --no-fail --trials 2 --rounds 1 "$build" 3 301
+    prints "^3 nodes +processor seconds$NUMBER"
+    prints "^301 nodes +to that of 3 nodes$NUMBER"
+    prints "^301 nodes +works again: most off the truth, ms$NUMBER"
+    [ -s "$build/bench-large.tsv" ]
+}
+
+@test "report measures the reports, verify and merge" {
+    "$BIN/bench/big" "$build/bench/big.sqlite" 5
+    run -0 "$BATS_TEST_DIRNAME/report" --rounds 1 --files 2 "$build"
+    for verb in summary workbook page; do
+        prints "^$verb +pandas' seconds to ours$NUMBER"
+    done
+    prints "^verify +seconds to a bare scan's$NUMBER"
+    prints "^merge +seconds to the bare copy's$NUMBER"
+    [ -s "$build/bench-report.tsv" ]
+}
+
+@test "logs measures both layouts" {
+    run -0 "$BATS_TEST_DIRNAME/logs" --mb 1 "$build"
+    prints "^plain +rejoin logs$NUMBER MB/s"
+    prints "^JSON +rejoin logs$NUMBER MB/s"
+}
+
+@test "anomaly measures the reaction to each second failure" {
+    run -0 "$BATS_TEST_DIRNAME/anomaly" "$build" 1
+    for failure in 'crash, 3' 'crash, 5' 'hang, 3' 'password, 3'; do
+        prints "^$failure nodes$NUMBER,$NUMBER$NUMBER,$NUMBER"
+    done
+}
+
+@test "calibrate finds the true instant of every change in its interval" {
+    run -0 "$BIN/bench/calibrate" --tap
+    prints '^ok 7 - calibrate: broken$'
+}
+
+@test "lasting finds the true instant of every lasting master in its interval" {
+    run -0 "$BIN/bench/lasting" --tap
+    prints ' 20 of 20 intervals hold the truth'
+}
