@@ -7,11 +7,9 @@ node that is up takes over where the master goes, and a majority has a master. F
 is written into it as plan.yml. It ends when it is killed or FOLDER is gone. Requests other than GET are noted in
 FOLDER/requests, and each node that is asked who it is in FOLDER/described. Files in FOLDER steer it, and may come and go:
 
-    silent     no request is answered while it is there; the first makes FOLDER/asked
     cut-put    PUT /_cluster/settings is done, and the connection then closed without an answer
     put-hangs  the next one is done, and not answered
     refuses    lines of a status and a text: requests whose method, path and body have that text get this status
-    refusal    the reason that they get, instead of "not today"
     frozen     the master's disk hangs: no such change is made while it is there
     need-auth  401 to requests without credentials
     version    what every node says is its version, instead of 8.19.0
@@ -34,7 +32,6 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     unnoticed  nobody notices any of these three
     tell       the next node that is asked for its state takes it away
     slow       what follows from a node's going or coming takes half a second, or as many seconds as the file says
-    lingers    a node that has fallen silent ends a second later, and cannot be started before
     no-index   the body of this file, with 503, is what an index is answered with
     search     how searches are answered while a node is down, by all nodes ("partial") or by one ("hang n2"): partial,
                missing (only the count of shards shows it), timed-out, slow, hang, reset, or an HTTP status
@@ -201,11 +198,7 @@ def follow():
                 joined.clear()
                 joined.update(heard)
             for name in ended:
-                pid_file = os.path.join(folder, f"pid-{name}")
-                if has("lingers"):
-                    threading.Timer(1, os.remove, [pid_file]).start()
-                else:
-                    os.remove(pid_file)
+                os.remove(os.path.join(folder, f"pid-{name}"))
         time.sleep(0.005)
 
 
@@ -372,10 +365,6 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def handle_request(self):
         me = self.server.node
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-        while has("silent"):
-            with open(os.path.join(folder, "asked"), "w", encoding="utf-8"):
-                pass
-            time.sleep(0.02)
         while has(f"paused-{me}"):
             time.sleep(0.02)
         with lock:
@@ -389,7 +378,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"error": {"reason": "missing authentication credentials"}}, 401)
         for status, text in (line.split(" ", 1) for line in said_in("refuses", "").splitlines()):
             if text in f"{self.command} {self.path} {body.decode()}":
-                return self.answer({"error": {"reason": said_in("refusal", "not today")}}, int(status))
+                return self.answer({"error": {"reason": "not today"}}, int(status))
         responses, path = json.loads(said_in("responses", "{}")), self.path.split("?")[0]
         given = responses.get(me + path, responses.get(path)) if self.command == "GET" else None
         if isinstance(given, int):

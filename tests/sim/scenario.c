@@ -183,7 +183,7 @@ static void add_cluster(struct scenario *s, struct str *plan)
 		add_zones(s, plan);
 	str_add(plan, "  command:\n    timeout: 25s\n");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		if (!s->plan_lacks_status || !str_same(verbs[i], "status"))
+		if (!str_same(verbs[i], s->missing_command))
 			str_addf(plan, "    %s: [node, %s, '{node}']\n", verbs[i], verbs[i]);
 	str_addf(plan, "    start: %s\n",
 		 s->restarts_by_itself ? "auto" : "[node, start, '{node}']");

@@ -121,7 +121,9 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 	else if (str_same(key, "password"))
 		s->needs_password = true;
 	else if (str_same(key, "no_status"))
-		s->plan_lacks_status = true;
+		s->missing_command = "status";
+	else if (str_same(key, "no_kill"))
+		s->missing_command = "kill";
 	else if (str_same(key, "no_zones"))
 		s->plan_lacks_zones = true;
 	else if (str_same(key, "pods"))

@@ -96,8 +96,9 @@ struct scenario {
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
 	bool needs_password, returns_one_by_one;
-	bool plan_lacks_status, plan_lacks_zones; /* only in a script */
-	int64_t max_downtime_us;		  /* 0: none */
+	const char *missing_command; /* of the plan; NULL: none. Only in a script. */
+	bool plan_lacks_zones;	     /* only in a script */
+	int64_t max_downtime_us;     /* 0: none */
 
 	event_set events;
 	bool ssh_fails_in_heal;

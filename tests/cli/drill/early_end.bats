@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# How a run begins, and how it ends: early, without its last pause, or by a hang-up.
+# How a run ends early: by a recording that cannot be written, or by a hang-up.
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/sim_common.bash
 
@@ -27,21 +27,9 @@ teardown() { sim_end; }
     all_up
 }
 
-@test "there is no pause after the last trial" {
-    timeout -s KILL 300 rejoin run "$sim/plan.yml" --yes --db d.sqlite --set pause.between=1h
-}
-
 @test "SIGHUP ends a run, except under nohup" {
     local hang_up="hooks.before_trial=kill -HUP \$PPID"
     run env --default-signal=HUP rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "$hang_up"
     [ "$status" -eq 4 ]
     nohup rejoin run "$sim/plan.yml" --yes --db nohup.sqlite --set "$hang_up"
-}
-
-@test "the question before a drill counts the stops of the warm-ups, too" {
-    run timeout 120 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 80 \
-        rejoin run "$sim/plan.yml" --db d.sqlite --set trials=3 --set warmup=2
-    echo "$output"
-    [ "$status" -eq 4 ]
-    [[ $output == *"    5 times: "* ]]
 }

@@ -27,34 +27,16 @@ hooked() {
     [ "$(cat seen)" = "$(printf 'before 1 stop\nafter 1 recovered\nbefore 2 stop\nafter 2 recovered\nend finished')" ]
 }
 
-@test "either hook may restart a node between two trials" {
-    local restart="rm sim/up-n3; while test -e sim/pid-n3; do sleep 0.02; done; touch sim/up-n3"
-    for hook in before_trial after_trial; do
-        rm -f d.sqlite
-        hooked "$hook=$restart"
-        [ "$status" -eq 0 ]
-    done
-}
-
-@test "a guard ends the drill during a fault: the node is brought back, and the recording says why" {
-    touch "$sim/start-waits" # the fault stays open until the guard has spoken
-    (wait_for is_down n1 && wait_for start_waits && touch no && wait_for sleep 3 && rm "$sim/start-waits") 3>&- &
-    hooked "guard=test ! -e $PWD/no || { echo incident 42 >&2; exit 1; }"
-    [ "$status" -eq 4 ]
-    [[ $output == *"hooks.guard said no: sh: exit 1: incident 42"* ]]
-    all_up
-    [[ $(sqlite3 d.sqlite "SELECT ended_by, reason FROM session") == "interrupted|hooks.guard said no: "* ]]
-    rejoin verify d.sqlite
-}
-
 @test "a guard that says no at first, and a hook that fails before a trial: nothing is done to a node" {
-    hooked guard=false
+    hooked 'guard=echo incident 42 >&2; exit 1'
     [ "$status" -eq 4 ]
+    [ "$(sqlite3 d.sqlite 'SELECT ended_by FROM session')" = interrupted ]
+    [[ $(sqlite3 d.sqlite 'SELECT reason FROM session') == *": incident 42" && $output == *": incident 42"* ]]
     [ "$(sqlite3 d.sqlite 'SELECT count(*) FROM step')" -eq 0 ]
     rm d.sqlite
     hooked "before_trial=exit 7"
     [ "$status" -eq 3 ]
-    [[ $output == *"hooks.before_trial: sh: exit 7"* ]]
+    [[ $(sqlite3 d.sqlite 'SELECT reason FROM session') == *"exit 7" ]]
     [ "$(sqlite3 d.sqlite 'SELECT count(*) FROM step')" -eq 0 ]
 }
 

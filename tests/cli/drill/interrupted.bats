@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Signals before and beside a run: at the question, while nodes are asked, and in heal.
+# Signals before and beside a run: at the question, while the mark is set, and in heal.
 # bats file_tags=thorough
 load ../common/sim_common.bash
 
@@ -8,10 +8,7 @@ setup() {
     sim_start "$sim"
 }
 
-teardown() {
-    rm -f "$sim/silent"
-    sim_end
-}
+teardown() { sim_end; }
 
 # at_question ANSWER: the run's exit code and what it says
 at_question() {
@@ -46,14 +43,7 @@ in_time() {
     ((got == $2)) && ((SECONDS - begun < 9))
 }
 
-was_asked() { [ -e "$sim/asked" ]; }
 put_hangs() { [ ! -e "$sim/put-hangs" ]; }
-
-@test "nodes that do not answer when they are asked for their names do not keep ^C waiting" {
-    touch "$sim/silent"
-    in_time was_asked 4 rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite
-    [ "$(cat said)" = "rejoin-collector: error: interrupted" ]
-}
 
 @test "^C while the mark is set: exit 4, and it does not stay" {
     touch "$sim/put-hangs"

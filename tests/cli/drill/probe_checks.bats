@@ -71,12 +71,6 @@ alert_while_down() {
     rejoin verify d.sqlite
 }
 
-@test "a plan without probes has no rows of them, and no phase for them" {
-    drill 0 "" --progress json
-    [[ $output == *'"phase":"settle"'* && $output != *'"phase":"probe"'* ]]
-    [ "$(sql 'SELECT count(*) FROM probe')" -eq 0 ]
-}
-
 @test "required probes fail the run, and the trial's times still count" {
     drill 1 "alerts: {$alerts, wait: 100ms, required: true}, checks: {
         hangs: {command: 'sleep 1000 & echo \$! > hung; wait', when: after, timeout: 300ms, required: true},
@@ -113,18 +107,6 @@ alert_while_down() {
     [ "$(states alerts)" = unknown ]
 }
 
-@test "the next fault waits until the alert of the last one has resolved" {
-    echo '[{"labels": {"alertname": "Late"}, "while": "'"$PWD"'/fires"}]' > "$monitor/alerts"
-    begin_drill "alerts: {$alerts, wait: 2s}" --set trials=2 --set 'hooks.after_trial=touch fires; sleep 0.3'
-    wait_for grep -q 'until the alert Late has resolved' said
-    all_up
-    rm fires
-    wait_for grep -q '"phase":"probe","trial":2' phases
-    interrupt_drill
-    [ "$(sql "SELECT trial_id, end_hi_s < 0 FROM v_probe_interval WHERE alert = 'Late'")" = "2|1" ]
-    [ -z "$(incident alerts_unresolved)" ]
-}
-
 @test "after --resume, an alert of the last trial that still fires does not become 'no alert'" {
     alert_while_down ', "keep": 1000'
     drill 0 "alerts: {$alerts, wait: 200ms, keep_down: 500ms}"
@@ -143,23 +125,6 @@ alert_while_down() {
     [ "$(sql 'SELECT outcome FROM trial')" = aborted ]
     [ "$(states hangs)" = "ok unknown" ]
     rejoin verify d.sqlite
-}
-
-@test "a node that fails during the wait for alerts ends the trial, and the cluster is compared again" {
-    begin_drill "alerts: {$alerts, wait: 1h}"
-    wait_for grep -q '"phase":"probe"' phases
-    rm "$sim/up-n3"
-    wait_for grep -q 'ending the trial' said
-    touch "$sim/up-n3"
-    wait "$pid" || true
-    cat said
-    [ "$(sql 'SELECT outcome FROM trial')" = disturbed ]
-    [[ $(grep -o '"phase":"[a-z]*"' phases | tail -2 | tr -d '\n') == '"phase":"probe""phase":"settle"' ]]
-}
-
-@test "a control trial waits for no alert, and requires none" {
-    drill 0 "alerts: {$alerts, wait: 1h, keep_down: 1h, required: true}" --set factors.fault=noop --set limits.noop=100ms
-    [ "$(states alerts)" = ok ]
 }
 
 @test "heal removes the index of the searches, and neither it nor a report runs a check" {

@@ -38,13 +38,6 @@ whole() {
     rejoin-report verify d.sqlite
 }
 
-@test "interrupted: it goes on with the trials that are left" {
-    interrupted TERM
-    [ "$status" -eq 4 ]
-    record --resume
-    whole
-}
-
 @test "killed: it heals first, then goes on" {
     interrupted KILL
     record --resume

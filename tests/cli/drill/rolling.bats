@@ -35,16 +35,6 @@ turns() {
     [[ $turns == x*x* ]]
 }
 
-@test "an interrupted round goes on with the nodes that had no turn" {
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set warmup=0 --set trials=1 --set factors.target=rolling > /dev/null 2>&1 3>&- &
-    pid=$!
-    wait_for is_down n3
-    kill -TERM "$pid"
-    wait "$pid" || true
-    record --set trials=1 --set factors.target=rolling --resume
-    [ "$(turns)" = "n2 n3 xn1" ]
-}
-
 @test "a plan says what a round is" {
     run rejoin check "$sim/plan.yml" --set factors.target=rolling --set trials=4
     [[ $output == *"stop every node once, the master last; 4 rounds of 3 trials"* ]]

@@ -18,31 +18,31 @@ has_transcript() {
     diff -u -F '^# ' "$script" "$transcript"
 }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "each fault and each target" { has_transcript faults; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "troubles of the cluster and of the collector" { has_transcript troubles; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "commands and hooks that go wrong" { has_transcript commands; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "probes" { has_transcript probes; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "logs and counters" { has_transcript logs; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "pods, and nodes that rejoin has made" { has_transcript drivers; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "runs that end early, and go on" { has_transcript sessions; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "heal" { has_transcript heal; }
 
-# bats test_tags=slow
+# bats test_tags=thorough
 @test "watch" { has_transcript watch; }
 
 # Otherwise UPDATE=1 would copy a reworded message into every case.

@@ -48,61 +48,7 @@ is_watching() { grep -q watching said; }
     run ! grep "call that caused it" full
 }
 
-@test "of two masters that go one after another, each time without one counts for itself" {
-    rejoin watch --hosts "$hosts" --db d.sqlite --settle 8s 2> said 3>&- &
-    pid=$!
-    wait_for is_watching
-    rm "$sim/up-n1"
-    sleep 3
-    touch "$sim/up-n1"
-    sleep 3
-    rm "$sim/up-n2"
-    sleep 3
-    touch "$sim/up-n2"
-    wait_for has_trials 1
-    ends_watch "$pid"
-    sqlite3 d.sqlite "SELECT metric, origin, lo_us, hi_us FROM metric WHERE metric IN ('lasting', 'gaps')"
-    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM metric l JOIN metric g USING (trial_id) WHERE l.metric = 'lasting' AND g.metric = 'gaps'
-        AND l.hi_us < 3000000 AND g.hi_us > l.hi_us")" = 1 ]
-    rejoin summary d.sqlite > shown
-    cat shown
-    grep -E '^No lasting master for [0-9.]+ m?s at [0-9:]{8} UTC, [0-9.]+ m?s in all' shown
-    rejoin page d.sqlite -o page.html
-}
-
 watches_on() { grep -q "still watching" said; }
-
-# A window that begins with a broken cluster is over when it is whole: then that was what happened.
-@test "a node that is away for longer than limits.rejoin: its coming back is a trial too, and verify holds" {
-    rejoin-collector watch --hosts "$hosts" --db d.sqlite --settle 1s --set limits.rejoin=5s 2> said 3>&- &
-    pid=$!
-    wait_for is_watching
-    rm "$sim/up-n3"
-    wait_for has_trials 1
-    were_asked 8
-    touch "$sim/up-n3"
-    wait_for watches_on
-    kill -TERM "$pid"
-    wait "$pid" || true
-    cat said
-    [ "$(sqlite3 d.sqlite "SELECT outcome, reason IS NULL, old_master FROM v_trial WHERE position = 2")" = "recovered|1|n1" ]
-    rejoin-report verify d.sqlite
-    rejoin-report summary d.sqlite > events
-    cat events
-    grep -E 'UTC: n3 went away, n1 stayed master$' events
-    grep -E 'UTC: n3 came back, n1 stayed master$' events
-}
-
-@test "a cluster that stays unhealthy is no new event" {
-    rejoin watch --hosts "$hosts" --db d.sqlite --settle 1s --set limits.rejoin=1s 2> said 3>&- &
-    pid=$!
-    wait_for is_watching
-    rm "$sim/up-n3"
-    wait_for grep -q 'the cluster is not healthy' said
-    were_asked 8
-    ends_watch "$pid"
-    [ "$(sqlite3 d.sqlite "SELECT count(*) FROM incident WHERE kind = 'under_way'")" = 0 ]
-}
 
 # ends_watch PID: as ^C does
 ends_watch() {

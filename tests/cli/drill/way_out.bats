@@ -40,14 +40,6 @@ killed_during() {
     is_healed
 }
 
-@test "a node that responds is not thawed as long as the cluster accepts no change" {
-    killed_during disk freeze thaw
-    touch "$sim/cut-put"
-    run -5 rejoin heal d.sqlite
-    [[ $output == *"thaw its file system by hand"* ]]
-    [ "$(sql 'SELECT count(*) FROM open_step')" = 1 ]
-}
-
 @test "a node that is gone for good is recorded as dealt with, and is not started" {
     killed d.sqlite
     run -2 rejoin heal d.sqlite --done n9
@@ -65,39 +57,6 @@ killed_during() {
     run ! grep -F 'left stopped' said
 }
 
-@test "naming another node does not close the step" {
-    killed d.sqlite --set limits.rejoin=1s
-    touch "$sim/start-fails"
-    run -5 rejoin heal d.sqlite --done n2
-    [ -z "$(by_hand)" ]
-}
-
-@test "a cluster that is gone altogether takes --done all" {
-    killed d.sqlite
-    sim_end
-    run -5 rejoin heal d.sqlite --done n1
-    [[ $output == *"cannot remove the drill's mark, "*"rejoin heal RECORDING --done all" ]]
-    run -0 rejoin heal d.sqlite --done all
-    [[ $(by_hand) == *"all that heal had left was dealt with (cannot remove the drill's mark, "* ]]
-    is_healed
-}
-
-@test "another node that is missing is named, and does not keep the step open" {
-    killed d.sqlite --set limits.rejoin=5s
-    rm "$sim/up-n3"
-    run -0 --separate-stderr rejoin heal d.sqlite
-    [ "$output" = "session 1: node n1: stop undone" ]
-    [[ $stderr == *"not in the cluster, although this session has left nothing to undo there: n3"* ]]
-}
-
-@test "a node that refuses the credentials is not said to be down" {
-    killed d.sqlite --set limits.rejoin=1s
-    touch "$sim/need-auth"
-    run -5 rejoin heal d.sqlite
-    [[ $output == *"node n1 (stop): it runs, but refuses the credentials"* && $output != *"start it by hand"* ]]
-    all_up
-}
-
 @test "of two copies of a recording, only one drills at a time" {
     rejoin run "$sim/plan.yml" --yes --db d.sqlite
     cp d.sqlite copy.sqlite
@@ -113,19 +72,4 @@ killed_during() {
     [[ $status -eq 3 && $output == *"another drill is marked as running"*"rejoin heal $PWD/d.sqlite"* ]]
     [ "$mark_after" = "$own_mark" ]
     run ! marks
-}
-
-@test "a node that was dealt with by hand still gets its vote back" {
-    killed d.sqlite --set factors.fault=handover
-    : > "$sim/requests"
-    touch "$sim/up-n1"
-    rejoin heal d.sqlite --done n1
-    grep 'DELETE /_cluster/voting_config_exclusions' "$sim/requests"
-}
-
-@test "a node that responds with 403 is not said to be down" {
-    killed d.sqlite --set limits.rejoin=1s
-    echo '{"/_cluster/health": 403}' > "$sim/responses"
-    run -5 rejoin heal d.sqlite
-    [[ $output == *"it runs, but refuses the credentials"* ]]
 }

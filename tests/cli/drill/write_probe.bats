@@ -20,18 +20,6 @@ teardown() { sim_end; }
     [ "$(sqlite3 d.sqlite "SELECT acknowledged_writes > 0 AND lost_writes = 0 FROM v_trial")" = 1 ]
 }
 
-@test "writes that cannot be read back are reported as unknown" {
-    echo '403 /_mget' > "$sim/refuses"
-    run rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set probe.write=20ms
-    echo "$output"
-    [ "$status" -eq 0 ]
-    rejoin-report summary d.sqlite | tee summary
-    grep -F '! In 1 trial, the writes could not be read back' summary
-    run rejoin-report gate d.sqlite --require lost_writes=0
-    echo "$output"
-    [ "$status" -eq 6 ]
-}
-
 @test "a page instead of an answer is one line, and every node is asked" {
     printf '<html>\n<body>\n<h1>Bad gateway</h1>\n</body>\n</html>\n' > "$sim/no-index"
     run rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set probe.write=20ms
