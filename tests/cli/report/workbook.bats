@@ -1,6 +1,8 @@
 #!/usr/bin/env bats
 # rejoin-report workbook: formulas as LibreOffice calculates them, --where.
 
+load report_common.bash
+
 setup_file() {
     cd "$BATS_TEST_DIRNAME/../../.." || exit 1
     python tests/cli/common/make-drill.py "$BATS_FILE_TMPDIR/a.sqlite" --sizes 3,4 --faults stop,kill --trials 21 \
@@ -11,11 +13,6 @@ setup() {
     cd "$BATS_TEST_DIRNAME/../../.." || exit 1
     db=$BATS_FILE_TMPDIR/a.sqlite
     tmp=$BATS_TEST_TMPDIR
-}
-
-# openpyxl is Debian's: another python3 earlier in PATH does not have it.
-python() {
-    /usr/bin/python3 "$@"
 }
 
 # bats test_tags=slow

@@ -247,13 +247,16 @@ class Check:
     def check_formulas(self):
         """Each has a value, and every figure of the headline is one."""
         for sheet in self.formulas:
+            values = self.book[sheet.title]
             for row in sheet.iter_rows():
                 for cell in row:
-                    value = self.book[sheet.title][cell.coordinate].value
+                    if cell.data_type not in ("e", "f"):
+                        continue
+                    value = values[cell.coordinate].value
                     # the one text that is calculated: what lies beyond a curve's end
                     beyond = str(cell.value).startswith('="> "&FIXED(') and re.fullmatch(r"> \d+\.\d{3}", str(value))
                     number = isinstance(value, (int, float)) or beyond
-                    if cell.data_type == "e" or (cell.data_type == "f" and not number):
+                    if cell.data_type == "e" or not number:
                         self.same(f"{sheet.title}!{cell.coordinate}", value, "a value")
         traced = False
         for row in self.formulas["Summary"].iter_rows():
