@@ -5,6 +5,7 @@ It answers as Kubernetes 1.34 does, event by event: a deleted pod first only has
 another one of its name takes its place. SOCKET.log, or $KUBE_LOG, notes each deletion. Files in FOLDER steer it, and may come and go:
 
     hook       a deleted pod goes on for as many seconds as this file says before its node is asked to end
+    held       and after that, for as long as this file is there
     pending    the pod that takes its place finds no machine
     forbidden  the account may not delete pods
     twist      JSON that is merged into a pod, by its name or "*": {"n3": {"metadata": {"deletionTimestamp": "..."}}}
@@ -79,6 +80,8 @@ def replace(name, life):
     if os.path.exists(hook):
         with open(hook, encoding="utf-8") as file:
             time.sleep(float(file.read()))
+    while has("held"):
+        time.sleep(0.02)
     os.remove(os.path.join(folder, f"up-{name}"))
     with lock:
         pods[name]["status"].update({"phase": "Failed"})

@@ -8,7 +8,7 @@ FOLDER gets:
     node       the command for plans: node stop|start|pid NAME
     hosts      a line "NAME URL" for each node
     plan.yml   a plan that lists every node; it is written last
-    truth      a line "MICROSECONDS WHAT NAME" for each node that stopped, started, joined or was elected
+    truth      a line "MICROSECONDS WHAT NAME" for each node that stopped, started, joined, or was removed or elected
     load       a line "MICROSECONDS BYTES" ten times a second: how much was sent until then
 
 Times are on CLOCK_MONOTONIC. If FOLDER/with-stop has a line such as "stop d0007", that follows the next stop of a
@@ -132,6 +132,7 @@ class Cluster:
         if not self.master:
             self.later(REMOVAL_S, self.remove, node, entry)
         elif self.members.get(node.name) == entry:
+            self.note("truth", f"removed {node.name}")
             del self.members[node.name]
             self.version += 1
 

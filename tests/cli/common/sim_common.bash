@@ -28,6 +28,15 @@ wait_for() {
     done
 }
 
+# were_asked N: waits until the nodes have got so many more requests for their state
+were_asked() {
+    local i
+    for ((i = 0; i < $1; i++)); do
+        touch "$sim/tell"
+        wait_for test ! -e "$sim/tell"
+    done
+}
+
 is_down() { [ ! -e "$sim/up-$1" ]; }
 # A start that start-waits holds is under way; and that of n1, or of the node given, has ended, however it did
 start_waits() { [ -s "$sim/waits-n1" ]; }

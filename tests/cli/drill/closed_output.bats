@@ -26,8 +26,6 @@ all_ended_well() {
     all_up
 }
 
-is_stopping() { [ "$(sqlite3 d.sqlite "SELECT count(*) FROM step WHERE action = 'stop'" 2> /dev/null)" = 1 ]; }
-
 @test "a run whose output is read to its first line alone ends with its own exit code" {
     set +o pipefail
     rejoin-collector run "$sim/plan.yml" --yes --set trials=2 --db d.sqlite 2>&1 | head -n1
@@ -59,14 +57,15 @@ is_stopping() { [ "$(sqlite3 d.sqlite "SELECT count(*) FROM step WHERE action = 
 }
 
 @test "no file and no connection gets the number of a closed standard stream" {
-    echo 1 > "$sim/stop-takes"
+    touch "$sim/start-waits"
     python3 -c 'import os, sys; os.closerange(0, 3); os.execvp(sys.argv[1], sys.argv[1:])' \
         rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite 3>&- &
     pid=$!
-    wait_for is_stopping
+    wait_for start_waits
     for fd in 0 1 2; do
         [ "$(readlink "/proc/$pid/fd/$fd")" = /dev/null ]
     done
+    rm "$sim/start-waits"
     wait "$pid"
     all_ended_well d.sqlite recovered 1
 }

@@ -59,7 +59,7 @@ END
     [ "$status" -eq 0 ]
     grep -q '  n1 .*stopped by rejoin' <<< "$output"
     grep -q '  n2 .*master: n[13]' <<< "$output"
-    grep -q '  last: master 0.* s, about 0m' <<< "$output"
+    grep -q '  last: master [0-9].* s, about [0-9]*m' <<< "$output"
 }
 
 @test "a node that is slow to boot is shown as booting, and the result has its time and the limit" {

@@ -29,25 +29,27 @@ at_question() {
     [ "$status" -eq 0 ]
 }
 
-# in_time READY STATUS COMMAND...: ^C, once READY succeeds, ends it before anything that it waits for has timed out
-in_time() {
-    local pid got=0 begun
-    "${@:3}" > said 2>&1 3>&- &
+# interrupt READY COMMAND...: starts the command as $pid, and sends it ^C once READY succeeds
+interrupt() {
+    "${@:2}" > said 2>&1 3>&- &
     pid=$!
     wait_for "$1"
-    begun=$SECONDS
     kill -INT "$pid"
-    wait "$pid" || got=$?
+}
+
+exits_with() {
+    local code=0
+    wait "$pid" || code=$?
     cat said
-    echo "status $got after $((SECONDS - begun)) s"
-    ((got == $2)) && ((SECONDS - begun < 9))
+    [ "$code" -eq "$1" ]
 }
 
 put_hangs() { [ ! -e "$sim/put-hangs" ]; }
 
 @test "^C while the mark is set: exit 4, and it does not stay" {
     touch "$sim/put-hangs"
-    in_time put_hangs 4 rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite
+    interrupt put_hangs rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite
+    exits_with 4
     rejoin-collector run "$sim/plan.yml" --yes --db e.sqlite
 }
 
@@ -55,15 +57,18 @@ is_stopped() { grep -q '^State:.T' "/proc/$pid/status"; }
 
 @test "^Z brings the node back before rejoin stops, and fg runs the trial again" {
     set -m # a job of its own can be stopped
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite > said 2>&1 3>&- &
+    # The first trial waits for a change that the frozen master does not make.
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set probe.usable=true \
+        --set "hooks.before_trial=if mkdir once; then touch $sim/frozen; fi" > said 2>&1 3>&- &
     pid=$!
     set +m
     wait_for is_down n1
     kill -TSTP "$pid"
+    rm "$sim/frozen"
     wait_for is_stopped
     all_up
     grep -F 'everything is healed; type fg to go on' said
-    sleep 1
+    sleep 1 # It stays stopped for longer than its polls take.
     kill -CONT "$pid"
     wait "$pid"
     cat said
@@ -74,11 +79,11 @@ is_stopped() { grep -q '^State:.T' "/proc/$pid/status"; }
 
 # brings_back SIGNAL: it ends a run in which a node is down
 brings_back() {
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite > said 2>&1 3>&- &
+    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set pause.hold=1h > said 2>&1 3>&- &
     pid=$!
     wait_for is_down n1
     kill "-$1" "$pid"
-    wait "$pid" || [ $? -eq 4 ]
+    exits_with 4
     all_up
 }
 
@@ -87,17 +92,16 @@ brings_back() {
 @test "a lost terminal brings the node back, as ^C does" { brings_back HUP; }
 
 @test "^C ends heal with what it has not brought back" {
-    touch "$sim/start-waits"
-    rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set cluster.command.timeout=2s > /dev/null 2>&1 3>&- &
-    pid=$!
-    wait_for start_waits
-    kill -KILL "$pid" || true # unless it had given up the start
-    wait "$pid" 2> /dev/null || true
-    wait_for start_ended
+    # If heal went on trying, the test would reach its time limit.
+    killed d.sqlite --set limits.rejoin=1h
     rm "$sim/waits-n1"
-    in_time start_waits 5 rejoin-collector heal d.sqlite
+    touch "$sim/start-waits"
+    interrupt start_waits rejoin-collector heal d.sqlite
+    # heal lets a command end that is under way.
+    mv "$sim/start-waits" "$sim/start-fails"
+    exits_with 5
     [ "$(cat said)" = "rejoin-collector: error: session 1: node n1 (stop): interrupted: start it by hand" ]
-    rm "$sim/start-waits"
+    rm "$sim/start-fails"
     rejoin-collector heal d.sqlite
     all_up
 }

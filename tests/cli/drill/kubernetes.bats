@@ -33,13 +33,23 @@ teardown() {
 }
 
 @test "the time of a preStop hook does not count, and the summary says so" {
-    echo 4 > "$sim/hook"
-    rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set limits.max_downtime=6s --set limits.reelection=3s --set probe.usable=true
+    echo 0 > "$sim/hook"
+    rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set probe.usable=true --set "hooks.before_trial=touch $sim/held" 3>&- &
+    pid=$!
+    for node in n1 n2; do
+        wait_for grep -qs "delete $node" api.log
+        sleep 2 # The hook takes at least so long, and the node is seen to answer until its end.
+        were_asked 9
+        rm "$sim/held"
+    done
+    wait "$pid"
     rejoin summary d.sqlite | tee said
-    grep -E '! A stop was delayed by up to [34]\.[0-9]+ s in 2 trials, so times count from when the node began to end' said
+    grep -E '! A stop was delayed by up to [0-9.]+ s in 2 trials, so times count from when the node began to end' said
     sqlite3 -readonly d.sqlite 'SELECT detail FROM incident' | grep 'after it was asked to stop, in its preStop hook'
-    [ "$(sqlite3 -readonly d.sqlite "SELECT max(hi_us - lo_us) < 3e6 FROM metric WHERE metric = 'rejoin'")" = 1 ]
-    [ "$(sqlite3 -readonly d.sqlite "SELECT count(*), max(hi_us) < 3e6 FROM metric WHERE metric IN ('lasting', 'usable', 'reelection') AND origin = 'fault_issued'")" = '6|1' ]
+    # Each time fits between the deletion and the node's return, even without the hook.
+    [ "$(sqlite3 -readonly d.sqlite "SELECT count(*) FROM metric JOIN step USING (trial_id) WHERE action = 'stop'
+        AND (metric, origin) IN (VALUES ('lasting', 'fault_issued'), ('usable', 'fault_issued'), ('reelection', 'fault_issued'), ('rejoin', 'start_issued'))
+        AND hi_us < undone_us - issued_us - 1.9e6")" = 8 ]
     rejoin verify d.sqlite
 }
 
@@ -63,7 +73,7 @@ echo "$1 $2 $3 $4 $5" >> kills
 printf %s "$script" > script
 rm "$SIM/up-$5"
 mkdir -p "$SIM/restarts"
-(sleep 0.5; touch "$SIM/restarts/$$" "$SIM/up-$5") > /dev/null 2>&1 &
+(while [ -e "$SIM/pid-$5" ]; do sleep 0.02; done; sleep 0.5; touch "$SIM/restarts/$$" "$SIM/up-$5") > /dev/null 2>&1 &
 [ ! -e after-kill ] || . ./after-kill
 exit 137
 END
@@ -186,8 +196,8 @@ END
 # bats test_tags=slow
 @test "nor in the next round of a cascade" {
     echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
-    echo 2 > "$sim/hook"
-    (wait_for test -e api.log && cp ending "$sim/twist") 3>&- &
+    touch "$sim/held"
+    (wait_for test -e api.log && cp ending "$sim/twist" && rm "$sim/held") 3>&- &
     run -1 rejoin run pods.yml --yes --db d.sqlite --set factors.target=cascade --set 'allow=[quorum_loss]'
     [[ $output == *"pod logs/n3 is terminating; ending the trial"* ]]
     [ "$(cat api.log)" = "delete n1" ]
@@ -224,15 +234,19 @@ END
 }
 
 @test "heal waits for a pod that was asked to end when rejoin was killed" {
-    echo 6 > "$sim/hook"
+    touch "$sim/held"
     rejoin run pods.yml --yes --db d.sqlite > /dev/null 2>&1 3>&- &
     pid=$!
     wait_for test -s api.log
     kill -KILL "$pid"
     wait "$pid" 2> /dev/null || true
-    run -0 rejoin heal d.sqlite
-    echo "$output"
-    [ "$output" = $'waiting for n1\nsession 1: node n1: stop undone' ]
+    rejoin heal d.sqlite > said 2>&1 3>&- &
+    pid=$!
+    wait_for grep -q 'waiting for n1' said
+    rm "$sim/held"
+    wait "$pid"
+    cat said
+    [ "$(cat said)" = $'waiting for n1\nsession 1: node n1: stop undone' ]
     [ "$(cat "$sim/pid-n1")" = 5001002 ]
     all_up
 }

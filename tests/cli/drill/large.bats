@@ -80,7 +80,7 @@ drill() {
 
 @test "the gate waits for a node that is not watched" {
     large 140
-    drill --set "hooks.before_trial=$sim/node stop d0009 && sleep 0.2" --set limits.gate=1s
+    drill --set "hooks.before_trial=$sim/node stop d0009 && until grep -q removed.d0009 $sim/truth; do sleep 0.02; done" --set limits.gate=1s
     [ "$status" -ne 0 ]
     [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "gate_failed|d0009 is missing" ]
     [ "$(happened stopped)" = d0009 ]

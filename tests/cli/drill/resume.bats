@@ -17,18 +17,17 @@ record() {
 
 sql() { sqlite3 d.sqlite "$1"; }
 
-# The first trial is done, the second is cut off.
+# interrupted SIGNAL: the first trial is done, and the second is cut off while n2 is down
 interrupted() {
+    touch "$sim/start-waits-n2"
     rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set trials=3 --set probe.write=50ms > /dev/null 2>&1 3>&- &
     pid=$!
-    wait_for is_done
-    wait_for is_down n1
+    wait_for test -s "$sim/waits-n2"
     kill "-$1" "$pid"
-    status=0
-    wait "$pid" || status=$?
+    [ "$1" != KILL ] || wait_for start_ended n2
+    rm "$sim/start-waits-n2"
+    wait "$pid" || true
 }
-
-is_done() { [ "$(sqlite3 -readonly d.sqlite 'SELECT count(*) FROM trial WHERE outcome IS NOT NULL' 2> /dev/null || echo 0)" -ge 1 ]; }
 
 whole() {
     [ "$(sql 'SELECT count(*) FROM cluster')" = 1 ]

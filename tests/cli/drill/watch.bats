@@ -15,14 +15,6 @@ teardown() { sim_end; }
 
 n_trials() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM trial WHERE outcome IS NOT NULL" 2> /dev/null || echo 0; }
 has_trials() { [ "$(n_trials)" -ge "$1" ]; }
-# were_asked N: so many requests for a state came from now on
-were_asked() {
-    for ((i = 0; i < $1; i++)); do
-        touch "$sim/tell"
-        wait_for is_told
-    done
-}
-is_told() { [ ! -e "$sim/tell" ]; }
 is_watching() { grep -q watching said; }
 
 @test "a master that goes and comes back is a trial; of what was seen nothing is called unseen" {
