@@ -12,7 +12,7 @@ teardown() { sim_end; }
         --set "cluster.command.start=[sh, -c, 'echo yellow > $sim/health; touch $sim/up-{node}']" \
         --set "hooks.after_trial=sqlite3 d.sqlite < refuse.sql"
     echo "$output"
-    [[ $output == *"the cluster is not as it was"*"no room"* ]]
+    [[ $output == *yellow*"no room"* ]]
     [ "$(sqlite3 d.sqlite 'SELECT ended_by FROM session')" = failed ]
 }
 

@@ -73,7 +73,7 @@ is_stopped() { grep -q '^State:.T' "/proc/$pid/status"; }
     wait "$pid"
     cat said
     [ "$(sqlite3 -readonly d.sqlite 'SELECT group_concat(outcome) FROM trial')" = aborted,recovered ]
-    rejoin summary d.sqlite | grep -F '1 trial recovered'
+    rejoin gate d.sqlite --require 'n>=1'
     rejoin verify d.sqlite
 }
 

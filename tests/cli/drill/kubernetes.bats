@@ -26,8 +26,7 @@ teardown() {
 @test "a pod is stopped by deleting it, and comes back by itself" {
     rejoin check pods.yml --connect
     rejoin run pods.yml --yes --db d.sqlite --set trials=2
-    rejoin summary d.sqlite | tee said
-    grep -F 'Both trials recovered' said
+    rejoin gate d.sqlite --require 'n>=2'
     [ "$(wc -l < api.log)" -eq 2 ]
     rejoin verify d.sqlite
 }
@@ -45,7 +44,7 @@ teardown() {
     wait "$pid"
     rejoin summary d.sqlite | tee said
     grep -E '! A stop was delayed by up to [0-9.]+ s in 2 trials, so times count from when the node began to end' said
-    sqlite3 -readonly d.sqlite 'SELECT detail FROM incident' | grep 'after it was asked to stop, in its preStop hook'
+    sqlite3 -readonly d.sqlite "SELECT detail FROM incident WHERE kind = 'stop_delayed'" | grep preStop
     # Each time fits between the deletion and the node's return, even without the hook.
     [ "$(sqlite3 -readonly d.sqlite "SELECT count(*) FROM metric JOIN step USING (trial_id) WHERE action = 'stop'
         AND (metric, origin) IN (VALUES ('lasting', 'fault_issued'), ('usable', 'fault_issued'), ('reelection', 'fault_issued'), ('rejoin', 'start_issued'))
@@ -189,7 +188,7 @@ END
     wait "$pid" || code=$?
     cat said
     [ "$code" -eq 1 ]
-    grep -F 'the cluster is not ready: pod logs/n3 is terminating' said
+    [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "gate_failed|pod logs/n3 "* ]]
     [ ! -e api.log ]
 }
 
@@ -199,7 +198,7 @@ END
     touch "$sim/held"
     (wait_for test -e api.log && cp ending "$sim/twist" && rm "$sim/held") 3>&- &
     run -1 rejoin run pods.yml --yes --db d.sqlite --set factors.target=cascade --set 'allow=[quorum_loss]'
-    [[ $output == *"pod logs/n3 is terminating; ending the trial"* ]]
+    [[ $(sqlite3 -readonly d.sqlite "SELECT detail FROM incident WHERE kind = 'unplanned'") == "pod logs/n3 "* ]]
     [ "$(cat api.log)" = "delete n1" ]
     all_up
 }

@@ -84,7 +84,8 @@ alert_while_down() {
 
 @test "no node is stopped while a required check fails" {
     drill 1 "checks: {shop: {command: 'exit 3', required: true}}" --set limits.gate=1s
-    [[ $output == *"gate_failed (before the fault, check shop failed: exit 3)"* ]]
+    [[ $(sql 'SELECT reason FROM trial') == *shop*"exit 3" ]]
+    [[ $output == *"gate_failed ($(sql 'SELECT reason FROM trial'))"* ]]
     [ "$(sql 'SELECT count(*) FROM step')" -eq 0 ]
     rejoin verify d.sqlite
 }

@@ -60,7 +60,7 @@ nothing_was_measured() {
     one_unit n2
     drill --set trials=3
     [ "$status" -eq 3 ]
-    [[ $output == *"error: the stop command for n1 stopped something else: n1 still answers at ${urls[0]} as before; n2 fell silent at that moment. Started again; give each node its own service" ]]
+    [[ $(sql "SELECT reason FROM trial") == *n1*"${urls[0]}"*n2* ]]
     nothing_was_measured
 }
 

@@ -14,11 +14,11 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
 @test "a mark that stays is named, and heal removes it without changing the evidence" {
     echo '400 null}}' > "$sim/refuses"
     run -0 drill
-    [[ $output == *"warning: cannot remove the drill's mark, the setting cluster.metadata.rejoin."*"not today; 'rejoin heal' tries again"* ]]
-    [[ $output == *"Next: rejoin heal d.sqlite" ]]
+    [[ $(sql "SELECT detail FROM incident WHERE kind = 'mark_left'") == *cluster.metadata.rejoin.*"not today" ]]
+    [[ $output == *"not today"*"rejoin heal d.sqlite" ]]
     head=$(sql 'SELECT lower(hex(head)) FROM study_seal')
     run -5 rejoin heal d.sqlite
-    [[ $output == *"cannot remove the drill's mark"* ]]
+    [[ $output == *"not today"* ]]
     rm "$sim/refuses"
     run -3 rejoin check "$sim/plan.yml" --connect
     run -0 rejoin heal d.sqlite
@@ -31,7 +31,7 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     local probes=(--set probe.search=200ms --set probe.write=200ms)
     echo '403 DELETE /rejoin-drill-' > "$sim/refuses"
     run -0 drill "${probes[@]}"
-    [ "$(grep -c '^rejoin: warning: cannot remove index rejoin-drill-.*: not today' <<< "$output")" -eq 2 ]
+    [ "$(grep -c '^rejoin: warning: .* rejoin-drill-.*: not today' <<< "$output")" -eq 2 ]
     drill "${probes[@]}" --resume --set trials=2
     rm "$sim/refuses" "$sim/requests"
     rejoin heal d.sqlite

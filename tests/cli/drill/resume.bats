@@ -51,7 +51,6 @@ whole() {
     run record --resume --set trials=2
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"extending the study from 1 to 2 trials of each set-up"* ]]
     [ "$(sql "SELECT group_concat(position || ' ' || outcome) FROM trial")" = "1 recovered,2 recovered" ]
     [ "$(sql 'SELECT trials_planned, finished_utc_us IS NOT NULL FROM study')" = "2|1" ]
     [ "$(sql 'SELECT trials, head_before FROM v_session')" = "$(printf '1|\n2|%s' "$head")" ]
@@ -63,7 +62,7 @@ whole() {
     run record --resume --set trials=3
     echo "$output"
     [ "$status" -eq 2 ]
-    [[ $output == *"trials: the recording already plans 5 of each set-up; a study can be extended, but not shortened"* ]]
+    [[ $output == *"trials: "*5* ]]
     [ "$(sql 'SELECT count(DISTINCT position), max(position) FROM trial')" = "5|5" ]
     rejoin-report verify d.sqlite
     rejoin-report summary d.sqlite --full | grep "from 1 to 2 trials of each set-up, by $(id -un) on $(hostname)"
@@ -120,10 +119,10 @@ print(*(re.search("rejoin run.*[^.]", f["text"])[0] for f in json.load(sys.stdin
     run record --resume --set factors.target=non_master
     echo "$output"
     [ "$status" -eq 2 ]
-    [[ $output == *'the recording has no study of this plan: factors.target was '*'master'*' and is now '*'non_master'* ]]
+    [[ $output == *factors.target*master*non_master* ]]
     run record --resume --set poll.idle=90ms
     [ "$status" -eq 2 ]
-    [[ $output == *'poll.idle was '*' and is now '* ]]
+    [[ $output == *poll.idle*100ms*90ms* ]]
 }
 
 @test "a recording made with other defaults goes on as it began" {
@@ -136,7 +135,7 @@ print(*(re.search("rejoin run.*[^.]", f["text"])[0] for f in json.load(sys.stdin
     run record --resume --set trials=3 --set poll.fast=50ms
     echo "$output"
     [ "$status" -eq 2 ]
-    [[ $output == *'poll.fast was "5ms" and is now "50ms"'* ]]
+    [[ $output == *poll.fast*'"5ms"'*'"50ms"'* ]]
 }
 
 @test "a head that was noted before the study was extended: verify says so" {

@@ -108,7 +108,7 @@ sys.stdin.read()'
     [ "$(sqlite3 drill.sqlite 'SELECT start_synchronised + end_synchronised IN (0, 1, 2) FROM session')" = 1 ]
 
     refused 2 "drill.sqlite already exists" run plan.yml --db drill.sqlite
-    refused 2 "has no study of this plan" run plan.yml --db drill.sqlite --resume --set factors.fault=stop
+    refused 2 factors.fault run plan.yml --db drill.sqlite --resume --set factors.fault=stop
     head -c 50000 drill.sqlite > cut.sqlite
     refused 3 "the file is truncated" heal cut.sqlite
     cp drill.sqlite newer.sqlite

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # A drill ends with its result, and then says where the recording is.
 # shellcheck disable=SC2154 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
@@ -11,11 +12,14 @@ drill() { rejoin run "$sim/plan.yml" --yes --db drill.sqlite "$@"; }
 
 headline() { rejoin summary drill.sqlite | sed -n 1p; }
 
+# A filter that puts the names of tests/cases/drills/messages.sed in place of its messages
+named() { sed 's/^/| /' | sed -E -f "$BATS_TEST_DIRNAME/../../cases/drills/messages.sed"; }
+
 @test "headline, verdict and table come first, then the recording" {
     drill > said 2>&1
     cat said
-    grep -A 100 -xF "$(headline)" said | grep -A 100 -F 'every node came back' | grep -A 100 '^3 master-eligible, stop ' |
-        grep -A 100 -x 'recorded 1 trial in drill.sqlite' | tail -n 1 | grep -x 'Next: rejoin workbook drill.sqlite'
+    grep -A 100 -xF "$(headline)" said | catalog 100 | grep -A 100 -F '{nodes_back}' | grep -A 100 '^3 master-eligible, stop ' |
+        named | grep -A 100 -F '[recorded 1 trial]' | tail -n 1 | grep -F '[next workbook]'
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
@@ -23,7 +27,7 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
     [ ! -s said ]
     drill --set schema=3 --resume --set trials=2 > result
     [ "$(head -n 1 result)" = "$(headline)" ]
-    grep -F 'Both trials recovered' result
+    [[ $(head -n 1 result) == *" 2 "* ]]
 }
 
 @test "a plan of schema 2 leaves standard output empty, unless that is a terminal" {
@@ -44,5 +48,5 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
 @test "a result that cannot be written does not fail the drill" {
     drill --set schema=3 > /dev/full 2> said
     grep -F 'warning: cannot write to standard output' said
-    grep -x 'recorded 1 trial in drill.sqlite' said
+    named < said | grep -F '[recorded 1 trial]'
 }

@@ -2,9 +2,8 @@
 # rejoin-collector watch on nodes that come and go: what others do becomes a trial, and nothing else is said.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's
+load ../common/catalog.bash
 load ../common/sim_common.bash
-
-bats_require_minimum_version 1.5.0 # run !
 
 setup() {
     sim_start "$BATS_TEST_TMPDIR/sim"
@@ -36,11 +35,9 @@ is_watching() { grep -q watching said; }
     rejoin-report summary d.sqlite --full > full
     cat full
     grep -E '^  \* [0-9:]{8} UTC: n1 went away, n2 took over$' full
-    grep -F 'The cluster recovered from 1 event, and every node came back.' full
-    run ! grep "call that caused it" full
+    catalog 100 < full | grep -F 'The cluster recovered from 1 event{nodes_back}.'
+    [[ $(catalog 100 < full) != *"{fault_issued}"* ]]
 }
-
-watches_on() { grep -q "still watching" said; }
 
 # ends_watch PID: as ^C does
 ends_watch() {
@@ -57,9 +54,9 @@ ends_watch() {
     wait_for no_master
     rejoin watch --hosts "${hosts##*,}" --db d.sqlite --settle 1s 2> said 3>&- &
     pid=$!
-    wait_for grep -q 'the cluster is not healthy: n3 has no master' said
+    wait_for grep -q 'n3 has no master' said
     touch "$sim/up-n1" "$sim/up-n2"
-    wait_for watches_on
+    wait_for has_trials 1
     grep -q '^2 of 3 voters missing from the cluster' said
     were_asked 8
     rm "$sim/up-n1"

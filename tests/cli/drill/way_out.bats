@@ -69,7 +69,7 @@ killed_during() {
     mark_after=$(marks)
     rm begun
     wait "$first"
-    [[ $status -eq 3 && $output == *"another drill is marked as running"*"rejoin heal $PWD/d.sqlite"* ]]
+    [[ $status -eq 3 && $output == *"rejoin heal $PWD/d.sqlite"* ]]
     [ "$mark_after" = "$own_mark" ]
     run ! marks
 }

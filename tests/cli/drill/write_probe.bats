@@ -26,7 +26,7 @@ teardown() { sim_end; }
     echo "$output"
     [ "$status" -eq 3 ]
     [ "${#lines[@]}" -eq 3 ]
-    [[ ${lines[1]} == *"warning: cannot remove index rejoin-drill-"*": HTTP status 503; "* ]]
+    [[ ${lines[1]} == *"warning: "*rejoin-drill-*": HTTP status 503; "* ]]
     [[ ${lines[2]} == *"error: cannot create index rejoin-drill-"*" for the write probe: HTTP status 503" ]]
     [ "$(grep -c '^n[123] PUT /rejoin-drill-' "$sim/requests")" = 3 ]
 }

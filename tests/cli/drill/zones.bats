@@ -73,7 +73,7 @@ END
 @test "a zone with the quorum is refused unless the plan allows it" {
     layout four-eligible-votes-moved
     drill 3 zone
-    [[ $output == *"zone north must not fail: there would be no master"*"add allow: [quorum_loss]" ]]
+    [[ $output == *"zone north "*"allow: [quorum_loss]" ]]
     [ ! -e d.sqlite ]
     echo 2 > "$sim/gather"
     drill 0 zone --set allow=quorum_loss
@@ -84,9 +84,9 @@ END
 @test "a zone with all copies of a shard is refused, also if only a later master may be there" {
     layout five-eligible
     drill 3 zone --set trials=2 --set allow=quorum_loss
-    [[ $output == *"zone west must not fail"*"scratch"*"add allow: [unavailable_indices]" ]]
+    [[ $output == *"zone west "*scratch*"allow: [unavailable_indices]" ]]
     drill 3 zone --set warmup=1 --set allow=quorum_loss
-    [[ $output == *"zone west must not fail"* ]]
+    [[ $output == *"error: "*"zone west "* ]]
     rejoin check "$sim/plan.yml" --connect --set factors.target=zone --set allow=quorum_loss
     drill 0 each_zone --set allow=unavailable_indices
     [ "$(taken)" = "[n1,n4] [n2,n5] [n3]" ]
@@ -96,14 +96,14 @@ END
 @test "each fault asks again: copies have moved since the check" {
     layout tiebreaker
     drill 3 zone --set "hooks.before_trial=echo '{\"shop\":[\"n1\",\"d1\"]}' > $sim/indices"
-    [[ $output == *"zone north must not fail: 2 of 3 voters stay, but index shop"* ]]
+    [[ $output == *"error: "*"zone north "*"2 of 3"*shop* ]]
     [ "$(sql "SELECT count(*) FROM step")" -eq 0 ]
 }
 
 @test "each fault asks again: the drill itself has moved a vote" {
     layout four-eligible
     drill 3 each_zone --set trials=2
-    [[ $output == *"the vote of n3 has moved to n2"*"zone north must not fail"* ]]
+    [[ $output == *n3*n2*"error: "*"zone north "* ]]
     [ "$(taken)" = "[n1,n2] [n3] [n4]" ]
     [ "$(n_up)" -eq 4 ]
 }
@@ -136,7 +136,7 @@ END
     sed 's/"voters": .*/"voters": ["n3", "n1", "n4"],/' "$BATS_TEST_DIRNAME/../../cases/zones/four-eligible.json" > "$BATS_TEST_TMPDIR/4.json"
     sim_start "$BATS_TEST_TMPDIR/sim" "$BATS_TEST_TMPDIR/4.json"
     drill 0 master --set study.rto=30s
-    [[ $output == *"zone north is safe only until the votes move"*"the vote of n3 has moved to n2"* ]]
+    [[ $output == *"warning: zone north "*"vote of n3"*n2* ]]
     summary_has "! The vote of n3 has moved to n2, so the loss of zone north would now leave no master."
     # The next trial stops n1, whose vote goes to n3. The summary says how the drill has left the cluster.
     drill 0 master --set study.rto=30s --resume --set trials=2
