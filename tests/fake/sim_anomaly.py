@@ -5,17 +5,11 @@
     phase   when it happens, one of PHASES; default: stop
     nodes   how many there are; default: 3
     other   which of the survivors it happens to, counted from 0; default: the last
-    yellow  1: one shard copy is unassigned from the start
-    alone   the name of a node that reaches no other
-    app     what the application does at the first stop: one of APPLICATIONS below; default: nothing
-    starts  for how many seconds a copy is still starting when the cluster has come up
-    terse   1: the cluster state has no versions and roles, as that of OpenSearch
     seed    chooses anomaly, phase, nodes and other at random, from those that must end a drill
 
 sim_service stops and starts the nodes, as for sim_cluster.py, and FOLDER/plan.yml is a plan for them. FOLDER/log has a
-line for each stop, start, anomaly and question about certain nodes, with its time on CLOCK_MONOTONIC in
-microseconds. While FOLDER/no-routing exists, no node shows the routing table. It ends when it is killed or
-FOLDER is gone.
+line for each stop, start and anomaly, with its time on CLOCK_MONOTONIC in
+microseconds. It ends when it is killed or FOLDER is gone.
 """
 import http.server
 import json
@@ -36,7 +30,7 @@ ANOMALIES = {
     "restart": (*DURING, "between"),  # another node ends, and is back at once
     "hang": DURING,  # another node no longer answers, and a master removes it
     "password": PHASES,  # every request gets status 401
-    "red": PHASES,  # health is red until FOLDER/mended exists
+    "red": PHASES,  # health is red
     "lost_copy": DURING,  # a shard copy stays unassigned
     "new_id": PHASES[1:4],  # these three happen to the target
     "new_version": PHASES[1:4],
@@ -47,28 +41,7 @@ ANOMALIES = {
 }
 # Not among those that a seed chooses, because it takes several seconds to notice.
 SLOW_ANOMALIES = {"apart": ("stop",)}  # the survivors respond, but do not reach each other until the target is back
-HARMLESS = {
-    "long_election": ("stop",),  # the survivors reach each other, and take long to elect a master
-    "slow": DURING,  # another node answers nothing for a while, but stays a member
-    "recovery": ("joined",),  # shard copies recover one after another
-    "stuck_recovery": ("joined",),  # the same without progress
-    "outage": ("joined",),  # there is no master for a while, although all nodes are up
-    "red_for_a_while": ("elected",),  # health is red until the target is back
-    "late_answers": DURING,  # from then on, every node takes LATE_S for each answer
-    "late_loss": ("between",),  # a shard copy is lost between two trials
-}
-# The states of the copies that an index has afterwards; None deletes it.
-APPLICATIONS = {
-    "creates": ("new", ["STARTED", "STARTED"]),
-    "deletes": ("logs", None),
-    "drops_replica": ("logs", ["STARTED"]),
-    "adds_replica": ("logs", ["STARTED", "STARTED", "UNASSIGNED"]),
-    "creates_yellow": ("new", ["STARTED", "UNASSIGNED"]),
-    "creates_red": ("new", ["UNASSIGNED"]),
-    "creates_slowly": ("new", ["STARTED", "INITIALIZING"]),
-}
-ELECT_S, BOOT_S, SLOW_S, OUTAGE_S, RECOVER_S, N_COPIES = 0.1, 0.3, 2.5, 1.5, 1.0, 10
-LONG_ELECTION_S, LATE_S = 6, 0.25
+ELECT_S, BOOT_S, OUTAGE_S, N_COPIES = 0.1, 0.3, 1.5, 10
 
 folder = sys.argv[1]
 given = dict(word.split("=") for word in sys.argv[2:])
@@ -127,12 +100,9 @@ class Cluster:
         self.members = {node.id: node.member() for node in self.nodes.values()}
         self.master, self.term, self.version = self.nodes["n1"], 1, 1
         self.target, self.has_happened, self.may_elect = None, False, True
-        self.is_locked = self.is_red = self.splits = self.is_late = False
-        self.n_unassigned, self.n_recovering = int(given.get("yellow", 0)), 0
-        self.settings, self.indices = {}, {"logs": ["STARTED", "STARTED"]}
-        if "starts" in given:
-            self.n_recovering = 1
-            later(float(given["starts"]), self.recover)
+        self.is_locked = self.is_red = self.splits = False
+        self.n_unassigned, self.n_recovering = 0, 0
+        self.settings = {}
 
     def live(self):
         return [node for node in self.nodes.values() if node.is_up and node.silent_until != float("inf")]
@@ -165,7 +135,6 @@ class Cluster:
         self.members[node.id] = node.member()
         self.settle()
         if node is self.target:
-            self.is_red &= given.get("anomaly") != "red_for_a_while"
             self.reach("joined")
 
     def restart(self, node):
@@ -189,25 +158,17 @@ class Cluster:
             self.may_elect = True
             self.boot(node)
         elif node.is_up:
-            if not self.target and "app" in given:
-                self.indices.update([APPLICATIONS[given["app"]]])
             self.target = self.target or node
             self.lose(node)
         self.reach("start" if is_wanted else "stop")
 
     def recover(self):
-        self.n_recovering -= 1
-        if self.n_recovering:
-            later(RECOVER_S, self.recover)
+        self.n_recovering = 0
 
     def split(self):
         self.splits = False
         if not self.target.is_up:
             self.master, self.may_elect = None, False
-
-    def end_outage(self):
-        self.may_elect, self.n_recovering = True, 0
-        self.settle()
 
     def reach(self, phase):
         if self.has_happened or "anomaly" not in given or phase != given.get("phase", "stop"):
@@ -226,15 +187,11 @@ class Cluster:
         elif anomaly == "hang":
             other.silent_until = float("inf")
             later(5 * ELECT_S, self.settle)
-        elif anomaly == "slow":
-            other.silent_until = time.monotonic() + SLOW_S
-        elif anomaly == "late_answers":
-            self.is_late = True
         elif anomaly == "password":
             self.is_locked = True
-        elif anomaly in ("red", "red_for_a_while"):
+        elif anomaly == "red":
             self.is_red = True
-        elif anomaly in ("lost_copy", "late_loss"):
+        elif anomaly == "lost_copy":
             self.n_unassigned += 1
         elif anomaly == "new_id":
             self.target.id = "id-new"
@@ -250,17 +207,6 @@ class Cluster:
             self.splits = True
         elif anomaly in ("no_election", "apart"):
             self.may_elect = False
-        elif anomaly == "long_election":
-            self.may_elect = False
-            later(LONG_ELECTION_S, self.end_outage)
-        elif anomaly == "recovery":
-            self.n_recovering = 6
-            later(RECOVER_S, self.recover)
-        elif anomaly == "stuck_recovery":
-            self.n_recovering = 1
-        elif anomaly == "outage":
-            self.master, self.may_elect = None, False
-            later(OUTAGE_S, self.end_outage)
 
     # ---- what a node says ----
 
@@ -272,12 +218,10 @@ class Cluster:
 
     def reached_by(self, node):
         is_apart = given.get("anomaly") == "apart" and not self.may_elect
-        return [node] if is_apart or node.is_booting or node.name == given.get("alone") else self.live()
+        return [node] if is_apart or node.is_booting else self.live()
 
     def state(self, node):
         members = self.members_of(node)
-        if "terse" in given:
-            members = {key: {name: each[name] for name in ("name", "ephemeral_id")} for key, each in members.items()}
         term, version, voters = self.term, self.version, [each.id for each in self.nodes.values()]
         if node.is_booting:
             term, version, voters = 0, 0, []
@@ -287,22 +231,18 @@ class Cluster:
                                                       "last_accepted_config": voters}}}
 
     def copies(self):
-        """By index, each of one shard. The anomalies happen to shop."""
+        """The states of the copies of the only shard."""
         idle = ["UNASSIGNED"] * (self.n_unassigned + len(names) - len(self.members))
         idle += ["INITIALIZING"] * self.n_recovering
-        others = {name: states for name, states in self.indices.items() if states}
-        return {"shop": ["STARTED"] * (N_COPIES - len(idle)) + idle} | others
+        return ["STARTED"] * (N_COPIES - len(idle)) + idle
 
     def routing(self):
-        return {"routing_table": {"indices": {name: {"shards": {"0": [{"state": state} for state in states]}}
-                                              for name, states in self.copies().items()}}}
+        return {"routing_table": {"indices": {"shop": {"shards": {"0": [{"state": state} for state in self.copies()]}}}}}
 
     def health(self, node):
-        states = sum(self.copies().values(), [])
+        states = self.copies()
         status = "green" if set(states) == {"STARTED"} else "yellow"
-        is_red = self.is_red and not os.path.exists(at("mended"))
-        is_red |= any("STARTED" not in each for each in self.copies().values())
-        return {"status": "red" if is_red or not self.has_master(node) else status,
+        return {"status": "red" if self.is_red or not self.has_master(node) else status,
                 "number_of_nodes": len(self.members_of(node)), "active_shards": states.count("STARTED"),
                 "unassigned_shards": states.count("UNASSIGNED"), "initializing_shards": states.count("INITIALIZING")}
 
@@ -315,7 +255,6 @@ class Cluster:
 
     def about_some(self, node, ids):
         """A node asks the others over the transport layer."""
-        note(f"asked {node.name} {','.join(ids)}")
         reached = [each for each in self.reached_by(node) if each.id in ids]
         return self.about(reached) | {"_nodes": {"failed": 0 if node.is_booting else len(ids) - len(reached)}}
 
@@ -327,7 +266,7 @@ class Cluster:
         if as_server.is_blocked(path, self.has_master(node), node.is_booting):
             return 503, as_server.BLOCKED
         if path.startswith("/_cluster/state/routing_table"):
-            return (503, as_server.BLOCKED) if os.path.exists(at("no-routing")) else (200, self.routing())
+            return 200, self.routing()
         if path.startswith("/_cluster/state"):
             return 200, self.state(node)
         if path.startswith("/_cluster/health"):
@@ -363,7 +302,6 @@ class Handler(http.server.BaseHTTPRequestHandler):
         body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
         while time.monotonic() < node.silent_until:
             time.sleep(0.1)
-        time.sleep(LATE_S if cluster.is_late else 0)
         end = time.monotonic() + as_server.MASTER_TIMEOUT_S
         while True:
             with lock:
@@ -408,7 +346,7 @@ def write_plan(urls):
     os.rename(at("plan.tmp"), at("plan.yml"))
 
 
-if "anomaly" in given and given.get("phase", "stop") not in (ANOMALIES | SLOW_ANOMALIES | HARMLESS)[given["anomaly"]]:
+if "anomaly" in given and given.get("phase", "stop") not in (ANOMALIES | SLOW_ANOMALIES)[given["anomaly"]]:
     sys.exit(f"{given['anomaly']} cannot happen in that phase")
 note("ready")
 cluster = Cluster()
