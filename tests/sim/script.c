@@ -12,6 +12,7 @@ struct script *script;
 /* What the case has shown so far. Later commands only print what differs. */
 static struct str first_check, last_recording;
 static int n_overrides_of_first_check, n_requests_of_first_check;
+static int64_t first_check_took_us;
 static bool is_recording_altered;
 
 static void fail(const char *what, const char *word)
@@ -374,9 +375,9 @@ static void run_check(char *line)
 {
 	bool has_plan = !line || !strstr(line, "--hosts");
 	str_auto struct str findings = STR_INIT;
+	int64_t begun_us = sim->world.now_us;
 	int exit_code;
 
-	script->last_line_us = sim->world.now_us;
 	sim->tells_story = false;
 	exit_code = run_verb(has_plan ? "check plan.yml --connect" : "check --connect", line,
 			     SHOWN_NOTHING);
@@ -386,11 +387,14 @@ static void run_check(char *line)
 		transcript_print_new_lines("- ", first_check.s, findings.s);
 		transcript_print_new_lines("+ ", findings.s, first_check.s);
 		script->n_overrides = n_overrides_of_first_check;
+		script->last_line_us = begun_us + first_check_took_us;
 	} else {
 		transcript_print_new_lines("  ", findings.s, "");
 		str_add(&first_check, findings.s);
 		n_overrides_of_first_check = script->n_overrides;
 		n_requests_of_first_check = script->n_requests;
+		first_check_took_us = sim->world.now_us - begun_us;
+		script->last_line_us = begun_us;
 	}
 	print_exit(exit_code, script->n_requests - n_requests_of_first_check);
 }
