@@ -1,7 +1,5 @@
--- What older formats lack (schema/store/format.c). A column that came later needs no more than a temporary view, which
--- queries find before the file's own table:
---
---   CREATE TEMP VIEW trial AS SELECT *, NULL AS note FROM main.trial;
+-- What older formats lack (schema/store/format.c). An empty temporary view stands in for a table that came later.
+-- A view could also supply a later column, but nothing can be inserted through it, so the file could not be continued.
 
 -- name: open
 -- Which program made the file, and in which format. 0.1.0 and 1.0.0 both called theirs 2, but 0.1.0 counted in nanoseconds.
