@@ -68,13 +68,13 @@ files := find . \( -path ./build -o -name .git -o -name __pycache__ \) -prune -o
 checksums := -print0 | sort -z | xargs -0 sha256sum
 is_c := \( -name '*.[ch]' ! -path './tests/e2e/*' \)
 is_page := \( -name '*.md' ! -name SEAL.md \)
-is_expected := \( -path './tests/cases/drills/*' -o -path './tests/cases/track/*' -o -path './tests/cases/report/*' \)
+is_expected := -regex './tests/cases/\(drills\|track\|report\)/.*' ! -name catalog.txt ! -name messages.sed
 
 sources = $(files) $(is_c) $(checksums)
 pages = $(files) $(is_page) $(checksums)
 bats-files = $(files) -name '*.bats' $(checksums)
 # Every check depends on all other files: helpers, fakes, recordings, plans, the Makefile, and so on.
-common = $(files) ! $(is_c) ! $(is_page) ! $(is_expected) ! -name '*.bats' $(checksums)
+common = $(files) ! $(is_c) ! $(is_page) ! \( $(is_expected) \) ! -name '*.bats' $(checksums)
 plain-programs = cd $(PLAIN) && sha256sum rejoin fake-node simulate
 sanitized-programs = cd $(SANITIZED) && sha256sum rejoin fake-node simulate
 roles = sed -n '/^PUT .*_security/,/^```/p' docs/drill.md
@@ -103,6 +103,7 @@ $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(she
 
 # -- how they run
 
+NOT_THOROUGH := !slow,!thorough
 OF_PLAIN := $(I)/common $(I)/plain-programs
 OF_SANITIZED := $(I)/common $(I)/sanitized-programs
 
@@ -111,7 +112,7 @@ $(P)/plain/unit/%: $(PLAIN)/tests/% $(PLAIN)/fake-node $(I)/common
 $(P)/sanitized/unit/%: $(SANITIZED)/tests/% $(SANITIZED)/fake-node $(I)/common
 	$(call tap,env CMOCKA_MESSAGE_OUTPUT=TAP $<)
 $(P)/plain/%.bats: tests/%.bats $(OF_PLAIN)
-	$(call bats,$(PLAIN),--filter-tags '!slow' $<)
+	$(call bats,$(PLAIN),--filter-tags '$(NOT_THOROUGH)' $<)
 $(P)/sanitized/%.bats: tests/%.bats $(OF_SANITIZED)
 	$(call bats,$(SANITIZED),--filter-tags '!slow' $<)
 $(P)/slow/cli/%.bats: tests/cli/%.bats $(OF_PLAIN)

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # Runs each benchmark that needs no real node on a tiny input, so that none breaks unnoticed. No figure is judged.
-# It needs `make all tests`, and the group bench of .ci/deps.
+# It needs the group bench of .ci/deps. tests/checks.mk runs calibrate and lasting by themselves.
 
 bats_require_minimum_version 1.5.0
 
@@ -64,14 +64,4 @@ prints() {
     for failure in 'crash, 3' 'crash, 5' 'hang, 3' 'password, 3'; do
         prints "^$failure nodes$NUMBER,$NUMBER$NUMBER,$NUMBER"
     done
-}
-
-@test "calibrate finds the true instant of every change in its interval" {
-    run -0 "$BIN/bench/calibrate" --tap
-    prints '^ok 7 - calibrate: broken$'
-}
-
-@test "lasting finds the true instant of every lasting master in its interval" {
-    run -0 "$BIN/bench/lasting" --tap
-    prints ' 20 of 20 intervals hold the truth'
 }
