@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-report export --to http://...: into one real node of each product and version. The default version is that of
-# tests/e2e/export.bats.
+# tests/e2e/http/export.bats.
 load ../e2e/common.bash
 load ../e2e/services.bash # free_ports, copy_dist
 

@@ -1,5 +1,4 @@
-# Three real nodes that are not the collector's own: services that run from a file's first test to its last. Load common
-# first.
+# Three real nodes that are not the collector's own: services that outlast a test. Load common first.
 # shellcheck shell=bash
 
 # services_start [DIST [COMMAND...]]: starts them, of this folder of build/dist. FIRST_PORT + 1..3 are their HTTP ports.
@@ -50,9 +49,9 @@ free_ports() {
 # get PATH of the first, as whoever may
 get() {
     if [[ -n ${SERVICE_TLS:-} ]]; then
-        curl -fsS --cacert "$SERVICE_TLS/ca.pem" -u "$SERVICE_USER:$SERVICE_PASSWORD" "https://127.0.0.1:$((FIRST_PORT + 1))$1"
+        curl -fsS -m 120 --cacert "$SERVICE_TLS/ca.pem" -u "$SERVICE_USER:$SERVICE_PASSWORD" "https://127.0.0.1:$((FIRST_PORT + 1))$1"
     else
-        curl -fsS "http://127.0.0.1:$((FIRST_PORT + 1))$1"
+        curl -fsS -m 120 "http://127.0.0.1:$((FIRST_PORT + 1))$1"
     fi
 }
 
@@ -68,12 +67,16 @@ no_services() {
     [[ -z $(services) ]]
 }
 
-services_end() {
+services_kill() {
     local i pid
     for i in 1 2 3; do "$SERVICE" mend "n$i"; done
     for pid in $(services); do kill -KILL "$pid" 2> /dev/null || true; done
     await no_services
     remove_jvm_sockets
+}
+
+services_end() {
+    services_kill
     rm -rf "$SERVICE_DIR"
 }
 

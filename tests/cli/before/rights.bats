@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
 # What check says that a role needs, if the cluster does not report what the credentials may do. On real nodes,
-# tests/e2e/tls.bats and opensearch_security.bats show that these privileges are enough.
+# tests/e2e/https/tls.bats and opensearch_security.bats show that these privileges are enough.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's
 load ../common/sim_common.bash

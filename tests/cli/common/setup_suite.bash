@@ -1,8 +1,10 @@
 # shellcheck shell=bash
-setup_suite() {
+set_environment() {
     # Tests expect a decimal point, English messages and the order of bytes.
     export LC_ALL=C.UTF-8
     unset LANGUAGE
     # What the collector notes of its runs (collector/safety/heal/trust.h) stays out of the user's home folder.
     export XDG_STATE_HOME=$BATS_SUITE_TMPDIR/state
 }
+
+setup_suite() { set_environment; }

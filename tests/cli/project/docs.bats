@@ -49,7 +49,7 @@ made_for_test() {
         [[ $page != */reports.md ]] || python3 "$root/tests/cli/common/make-drill.py" study.sqlite --faults stop,kill --trials 60
         while IFS= read -r command; do
             case $command in
-            *https://*) continue ;; # tests/e2e/tls.bats, tests/e2e/export.bats
+            *https://*) continue ;; # tests/e2e/https/tls.bats, tests/e2e/http/export.bats
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl

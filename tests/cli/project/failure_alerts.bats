@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# data/examples: the rules that notice failures, and their probe. tests/e2e/alerts.bats has them on real nodes.
+# data/examples: the rules that notice failures, and their probe. tests/e2e/http/alerts.bats has them on real nodes.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # sim is sim_start's
 load ../common/sim_common.bash

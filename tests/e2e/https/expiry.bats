@@ -3,19 +3,11 @@
 # stay open, but after one more stop no node could take over.
 
 # shellcheck disable=SC2030,SC2031 # what bats' run sets
-load common
-load services
-load secured
+load ../shared
 
-setup_file() {
-    secured_start
-    (cd "$SERVICE_TLS" && sign transport 20240101000000Z 20440101000000Z IP:127.0.0.1) >> "$SERVICE_TLS/log" 2>&1
-    services_start
-}
-
-teardown_file() {
-    services_end
-    rm -rf "$SERVICE_TLS"
+teardown() {
+    [[ ${BATS_TEST_COMPLETED-} == 1 ]] || install_certificate 20440101000000Z
+    release_cluster
 }
 
 # install_certificate END: the nodes reload the file within seconds

@@ -3,23 +3,15 @@
 # everything that is left behind.
 
 # shellcheck disable=SC2030,SC2031 # what bats' run sets
-load common
-load services
-load secured
+load ../shared
+load ../secured
 
 setup_file() {
-    secured_start
     (
         cd "$SERVICE_TLS" || exit
         sign expired 20240101000000Z 20240201000000Z IP:127.0.0.1
         openssl req -x509 -newkey rsa:2048 -nodes -keyout stranger.key -subj /CN=stranger -days 2 -out stranger.pem
     ) >> "$SERVICE_TLS/log" 2>&1
-    services_start
-}
-
-teardown_file() {
-    services_end
-    rm -rf "$SERVICE_TLS"
 }
 
 # Named in the plan as any shell of an operator would.
@@ -47,7 +39,6 @@ refused() {
 }
 
 @test "a wrong password, an unknown authority, a wrong name, a wrong pin: each one clear line" {
-    await cluster_is_green
     tls_plan noop
     DRILL_PASSWORD=wrong refused "the user name or the password was rejected (HTTP 401)"
     refused "DRILL_PASSWORD" --set cluster.auth.password_env=DRILL_PASSWORD_NOT_SET
@@ -84,7 +75,6 @@ refused() {
 
 @test "from one address to a workbook, as the README has it, with the narrow role" {
     local command
-    await cluster_is_green
     stand_in_for_systemd
     export DOCKER_HOST=unix:///nonexistent
     run rejoin init --hosts "127.0.0.1:$((FIRST_PORT + 1))" -o drill.yml
@@ -108,7 +98,6 @@ refused() {
 }
 
 @test "each role in docs/drill.md is enough for what the page says, and check names what a role lacks" {
-    await cluster_is_green
     tls_plan handover
     rejoin check plan.yml --connect
     run rejoin check plan.yml --connect --user narrow --password-env DRILL_PASSWORD
@@ -124,7 +113,6 @@ refused() {
 @test "the role in docs/drill.md may ask which indices have one copy" {
     local index=https://127.0.0.1:$((FIRST_PORT + 1))/rejoin-drill-shop
     ask() { curl -fsS --cacert "$SERVICE_TLS/ca.pem" -u "$SERVICE_USER:$SERVICE_PASSWORD" -H 'Content-Type: application/json' "$@"; }
-    await cluster_is_green
     ask -X PUT "$index" -d '{"settings": {"number_of_replicas": 0}}'
     await cluster_is_green
     tls_plan stop
@@ -181,7 +169,6 @@ in_none_of() {
 }
 
 @test "a drill through TLS: the secrets are nowhere, neither while it runs nor afterwards" {
-    await cluster_is_green
     tls_plan stop
     openssl genpkey -algorithm ed25519 -out seal.key
     # looks about while a node is down: whose command line, environment or file holds it?
@@ -236,7 +223,6 @@ behind_fronts() {
 
 @test "a password in a file, an API key and a bearer token: what they hold is nowhere either" {
     local key=a2V5LW9mLWUyZQ-$RANDOM$RANDOM token=bearer-$RANDOM$RANDOM
-    await cluster_is_green
     tls_plan noop
     unset DRILL_PASSWORD
     echo "$SERVICE_PASSWORD" > password
@@ -266,7 +252,6 @@ behind_fronts() {
 }
 
 @test "a right pin will do, and unchecked certificates are told of in the report" {
-    await cluster_is_green
     tls_plan noop
     run rejoin-collector run plan.yml --yes --db pin.sqlite --set "cluster.tls.pin=sha256//$(pin_of "$SERVICE_TLS/node.pem")"
     echo "$output"

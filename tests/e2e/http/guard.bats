@@ -3,18 +3,11 @@
 # collector dies.
 
 # shellcheck disable=SC2030,SC2031 # what bats' run sets
-load common
-load services
-
-setup_file() { services_start; }
-
-teardown_file() { services_end; }
+load ../shared
 
 teardown() {
-    local code=0
-    check_or_keep_recordings || code=1
-    umount disk 2> /dev/null || true
-    return $code
+    umount -l disk 2> /dev/null || true
+    release_cluster
 }
 
 put() {
@@ -36,7 +29,6 @@ refused() {
 }
 
 @test "the gate: another uuid, a node that the plan does not name, a shard that is not assigned" {
-    await cluster_is_green
     service_plan noop
     refused "the uuid is " --set 'cluster.sizes.3.uuid=AAAAAAAAAAAAAAAAAAAAAA'
 
@@ -57,7 +49,6 @@ refused() {
 }
 
 @test "two collectors on one cluster exclude each other, and the first goes on" {
-    await cluster_is_green
     service_plan stop
     touch "$SERVICE_DIR/hold"
     rejoin-collector run plan.yml --yes --db first.sqlite --set "$(held_stop)" 3>&- &
@@ -82,7 +73,6 @@ refused() {
 }
 
 @test "a full disk while a node is down: the node is brought back, and heal closes what could not be recorded" {
-    await cluster_is_green
     mkdir disk
     mount -t tmpfs -o size=4m rejoin-test disk 2> /dev/null || skip "no small file system: no root"
     service_plan stop
@@ -111,5 +101,4 @@ refused() {
     umount disk
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = aborted ]
     nothing_stays_done drill.sqlite
-    await cluster_is_green
 }

@@ -1,12 +1,11 @@
 #!/usr/bin/env bats
 # Searches, alerts and checks on real nodes, with Debian's Prometheus, Alertmanager and exporters, and the rules of
 # data/examples. The faults that take minutes are drilled in data/studies/alerts.
-load common.bash
-load services.bash
+load ../shared
 
-# serve NAME COMMAND...: services_end ends it with the nodes
+# serve NAME COMMAND...: runs until teardown_file
 serve() {
-    REJOIN_RUN=$SERVICE_DIR/ "${@:2}" > "$SERVICE_DIR/$1.log" 2>&1 < /dev/null 3>&- &
+    REJOIN_RUN=$SERVICE_DIR/monitoring "${@:2}" > "$SERVICE_DIR/$1.log" 2>&1 < /dev/null 3>&- &
     disown
 }
 
@@ -35,12 +34,18 @@ EOF
 }
 
 setup_file() {
-    services_start
     export EXAMPLES=$PWD/data/examples PROMETHEUS=127.0.0.1:$((FIRST_PORT + 7)) ALERTMANAGER=127.0.0.1:$((FIRST_PORT + 8))
     monitoring_start
 }
 
-teardown_file() { services_end; }
+monitors() { has_variable "^REJOIN_RUN=$SERVICE_DIR/monitoring$"; }
+
+has_no_monitors() { [[ -z $(monitors) ]]; }
+
+teardown_file() {
+    monitors | xargs -r kill -KILL
+    await has_no_monitors
+}
 
 has_result() { curl -fsS --data-urlencode "query=$1" "http://$PROMETHEUS/api/v1/query" | grep -q '"value"'; }
 

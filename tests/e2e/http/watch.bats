@@ -1,12 +1,7 @@
 #!/usr/bin/env bats
 # What others do to a cluster, recorded by somebody who does nothing to it.
 
-load common.bash
-load services.bash
-
-setup_file() { services_start; }
-
-teardown_file() { services_end; }
+load ../shared
 
 # watch ARGS...: in the background; its pid in $watcher
 watch() {
@@ -104,7 +99,6 @@ untouched() {
 
 @test "a watch that ends by itself while a node is missing says so" {
     local status=0
-    await cluster_is_green
     watch --for 20s
     kill -KILL "$("$SERVICE" status n3)" # a stop may take as long as the watch
     wait "$watcher" || status=$?
@@ -139,7 +133,6 @@ untouched() {
     echo "$output"
     [ "$status" -eq 3 ]
     [ ! -e w.sqlite ]
-    await cluster_is_green
     run rejoin-collector watch --masters 2 --db w.sqlite --hosts \
         "http://127.0.0.1:$((FIRST_PORT + 1)),http://127.0.0.1:$((FIRST_PORT + 2)),http://127.0.0.1:$((FIRST_PORT + 3))"
     echo "$output"

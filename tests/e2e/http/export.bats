@@ -1,18 +1,9 @@
 #!/usr/bin/env bats
 # rejoin-report export --to http://...: into a real cluster.
 # shellcheck disable=SC2030,SC2031 # each test has its own
-load common.bash
-load services.bash
+load ../shared
 
-setup_file() {
-    services_start
-}
-
-teardown_file() {
-    services_end
-}
-
-recorded=$BATS_TEST_DIRNAME/../cases/recorded/demo.sqlite
+recorded=$E2E/../cases/recorded/demo.sqlite
 url() { echo "http://127.0.0.1:$((FIRST_PORT + 1))"; }
 
 # export_all URL: the views that are exported when none is named, and the samples; instead of the shell it is called in
@@ -22,7 +13,8 @@ export_all() {
 }
 
 teardown() {
-    [ -z "${proxy:-}" ] || kill "$proxy"
+    forget
+    release_cluster
 }
 
 forget() {
@@ -34,22 +26,21 @@ forget() {
 @test "counts and figures are the recording's; a repeat changes nothing" {
     rejoin-report export "$recorded" --to "$(url)"
     rejoin-report export "$recorded" --to "$(url)" --view v_sample
-    python3 "$BATS_TEST_DIRNAME/export_equals_sql.py" "$recorded" "$(url)" > first
+    python3 "$E2E/export_equals_sql.py" "$recorded" "$(url)" > first
     run rejoin-report export "$recorded" --to "$(url)"
     echo "$output"
     [ "$status" -eq 0 ]
     [[ $output == *"0 documents created, 0 updated, "*" already there, 0 failed"* ]]
-    python3 "$BATS_TEST_DIRNAME/export_equals_sql.py" "$recorded" "$(url)" > second
+    python3 "$E2E/export_equals_sql.py" "$recorded" "$(url)" > second
     cat first
     cmp first second
 }
 
 # cut_short SIGNAL STATUS: in the middle of an export, half a _bulk request done
 cut_short() {
-    local before exporter status=0
+    local before proxy exporter status=0
     before=$(sha256sum < "$recorded")
-    forget
-    python3 "$BATS_TEST_DIRNAME/hold_proxy.py" "$(url)" port held 3>&- &
+    python3 "$E2E/hold_proxy.py" "$(url)" port held 3>&- &
     proxy=$!
     await test -e port
     export_all "http://127.0.0.1:$(cat port)" > cut.log 2>&1 3>&- &
@@ -58,7 +49,6 @@ cut_short() {
     kill "-$1" "$exporter"
     wait "$exporter" || status=$?
     kill "$proxy"
-    proxy=
     cat cut.log
     echo "$1: status $status"
     [ "$status" -eq "$2" ]
@@ -72,7 +62,7 @@ cut_short() {
     [[ $output =~ ([0-9]+)\ documents\ created,\ 0\ updated,\ ([0-9]+)\ already ]]
     [ "${BASH_REMATCH[1]}" -gt 0 ]
     [ "${BASH_REMATCH[2]}" -gt 0 ]
-    python3 "$BATS_TEST_DIRNAME/export_equals_sql.py" "$recorded" "$(url)"
+    python3 "$E2E/export_equals_sql.py" "$recorded" "$(url)"
 }
 
 @test "killed in the middle: the recording is untouched, a repeat completes and every document is at version 1" {
@@ -85,10 +75,9 @@ cut_short() {
 }
 
 @test "a row that changes later raises the version of its document alone" {
-    forget
-    cp "$recorded" later.sqlite
-    sqlite3 later.sqlite "UPDATE trial SET reason = 'not known yet' WHERE trial_id = 2"
-    rejoin-report export later.sqlite --to "$(url)"
+    cp "$recorded" later.db # Teardown would verify a file *.sqlite, and this one breaks its seal.
+    sqlite3 later.db "UPDATE trial SET reason = 'not known yet' WHERE trial_id = 2"
+    rejoin-report export later.db --to "$(url)"
     run rejoin-report export "$recorded" --to "$(url)"
     echo "$output"
     [ "$status" -eq 0 ]

@@ -3,15 +3,9 @@
 # start.
 # shellcheck disable=SC2030,SC2031 # what bats' run sets
 
-load common
-load services
-
-setup_file() { services_start; }
-
-teardown_file() { services_end; }
+load ../shared
 
 @test "stop, kill and pause through commands: every trial recovers, and the logs bear witness" {
-    await cluster_is_green
     service_plan "[stop, kill, pause]"
     run rejoin-collector run plan.yml --yes --db drill.sqlite
     echo "$output"
@@ -25,7 +19,6 @@ teardown_file() { services_end; }
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'shutdown' AND fault = 'pause'")" -eq 0 ]
     [ "$(sql drill.sqlite "SELECT count(DISTINCT trial_id) FROM log_event WHERE kind = 'applied'")" -eq 3 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind LIKE 'log_%'")" -eq 0 ]
-    await cluster_is_green
 }
 
 # checks STATUS TEMPLATE LINE...: check exits with STATUS and shows the lines, with TEMPLATE as the command that tells the state
@@ -38,7 +31,6 @@ checks() {
 }
 
 @test "check proves whose process a service is, and refuses one service for two nodes" {
-    await cluster_is_green
     service_plan "[stop, kill]"
     local node pids=() ready="can be stopped and started from here: its pid is"
     for node in n1 n2 n3; do pids+=("$("$SERVICE" status "$node")"); done
@@ -62,7 +54,6 @@ checks() {
 @test "after a cut that the cluster has not noticed, a mend passes only if it has worked" {
     may_cut || skip "cutting a node off needs root and iptables"
     local short=(--yes --set factors.target=non_master --set factors.for=500ms)
-    await cluster_is_green
     service_plan partition
     rejoin run plan.yml "${short[@]}" --db works.sqlite
     # The first mend does nothing.
@@ -73,11 +64,9 @@ checks() {
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = no_rejoin ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind = 'left_worse'")" -eq 0 ]
     [ "$(sql drill.sqlite "$OPEN")" -eq 0 ]
-    await cluster_is_green
 }
 
 @test "a command that fails ends in its own words, and nothing was done" {
-    await cluster_is_green
     service_plan stop
     run rejoin-collector run plan.yml --yes --db drill.sqlite \
         --set 'cluster.command.stop=[sh, -c, "echo ssh: Could not resolve hostname es1 >&2; exit 255"]'
@@ -89,11 +78,9 @@ checks() {
     echo "$output"
     [ "$status" -eq 0 ]
     [ "$(sql drill.sqlite "$OPEN")" -eq 0 ]
-    await cluster_is_green
 }
 
 @test "kill -9 of the collector with a node down: heal starts it, and a command that is still under way may too" {
-    await cluster_is_green
     service_plan stop
     touch "$SERVICE_DIR/hold"
     # shellcheck disable=SC2016 # for the inner shell
@@ -127,7 +114,6 @@ supervise() {
 }
 
 @test "a supervisor that is faster than rejoin: the return counts from the end of the old process" {
-    await cluster_is_green
     service_plan kill
     touch "$SERVICE_DIR/supervised"
     supervise 3>&- &
@@ -153,7 +139,6 @@ supervise() {
 master() { get '/_cat/master?h=node' | tr -dc 1-3; }
 
 @test "behind a load balancer another node's answers are not taken for those of the stopped one" {
-    await cluster_is_green
     service_plan stop
     local first other ports=()
     first=$(master)
@@ -173,7 +158,6 @@ master() { get '/_cat/master?h=node' | tr -dc 1-3; }
 }
 
 @test "one service for all nodes: the node that was stopped in place of the master is started again" {
-    await cluster_is_green
     service_plan stop
     local first wrong
     first=$(master) wrong=n$(($(master) % 3 + 1))
@@ -189,7 +173,6 @@ master() { get '/_cat/master?h=node' | tr -dc 1-3; }
 }
 
 @test "a status that reads Elasticsearch's own pid file: the end comes too early, and that is no wrong stop" {
-    await cluster_is_green
     service_plan stop
     run rejoin-collector run plan.yml --yes --db drill.sqlite --set "cluster.command.status=[test, -e, '$SERVICE_DIR/{node}/pid']"
     echo "$output"

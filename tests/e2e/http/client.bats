@@ -1,15 +1,6 @@
 #!/usr/bin/env bats
 # The client's view and the control arm, on one real cluster.
-load common.bash
-
-# The indices of the cluster, again and again, while the nodes are there.
-watch_indices() {
-    local url
-    while sleep 0.2; do
-        [ -n "${url:-}" ] || url=$(sql drill.sqlite "SELECT http_url FROM node WHERE ordinal = 1" 2> /dev/null) || true
-        [ -z "${url:-}" ] || curl -s -m 2 -w ' %{http_code}\n' "$url/_cat/indices?h=index" >> indices.log || true
-    done
-}
+load ../shared
 
 # Of the trial with a fault: is the recorded figure what its writes say?
 LONGEST_GAP="WITH acked AS (
@@ -27,14 +18,12 @@ SELECT CASE m.censored WHEN 1 THEN m.lo_us >= g.lo_us -- none was acknowledged i
 FROM gap g JOIN v_metric m ON m.metric = 'write_gap' AND m.fault = 'stop'"
 
 @test "write probe and noop: nothing acknowledged is lost, nothing invented, nothing left" {
-    plan '[noop, stop]' 1 'probe: {write: 20ms}'
-    watch_indices 3>&- &
-    watcher=$!
-    run rejoin-collector run plan.yml --db drill.sqlite --set limits.noop=4s
-    kill "$watcher"
+    service_plan '[noop, stop]'
+    run rejoin-collector run plan.yml --yes --db drill.sqlite --set probe.write=20ms --set limits.noop=4s \
+        --set "hooks.after_trial=curl -fsS 'http://127.0.0.1:$((FIRST_PORT + 1))/_cat/indices?h=index' >> $PWD/indices.log"
     echo "$output"
     [ "$status" -eq 0 ]
-    nothing_is_left
+    nothing_stays_done drill.sqlite
     [ "$(sql drill.sqlite "SELECT group_concat(fault || ':' || outcome, ' ') FROM (SELECT * FROM v_trial ORDER BY fault)")" \
         = 'noop:recovered stop:recovered' ]
 
@@ -57,7 +46,8 @@ FROM gap g JOIN v_metric m ON m.metric = 'write_gap' AND m.fault = 'stop'"
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_write")" -eq "$(sql drill.sqlite "SELECT sum(sent) FROM write_count")" ]
     [ "$(sql drill.sqlite "SELECT (sum(pgsize) - 8192) / (SELECT count(*) FROM write_probe) FROM dbstat WHERE name = 'write_probe'")" -le 24 ]
 
-    # the index was there, and its removal was acknowledged: it is not only lost with its nodes
+    # the index was there, and is gone
     grep -q '^rejoin-drill-' indices.log
+    [ -z "$(get /_cat/indices)" ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('index_left', 'lost_writes', 'writes_not_looked_for')")" -eq 0 ]
 }
