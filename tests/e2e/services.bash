@@ -129,12 +129,6 @@ END
     PATH=$PWD/bin:$PATH
 }
 
-# An option for run: a stop that waits, its intent on disk, while the file SERVICE_DIR/hold is there.
-held_stop() {
-    # shellcheck disable=SC2016 # for the inner shell
-    echo 'cluster.command.stop=[sh, -c, "while [ -e $SERVICE_DIR/hold ]; do sleep 0.1; done; exec $0 stop {node}", '"$SERVICE]"
-}
-
 may_cut() {
     ((EUID == 0)) && iptables -S OUTPUT > /dev/null 2>&1
 }
@@ -144,7 +138,11 @@ nothing_stays_done() {
     [[ $(get '/_cluster/state/metadata?filter_path=metadata.cluster_coordination.voting_config_exclusions') != *node_name* ]]
     ! iptables -S 2> /dev/null | grep -- "svc-.*-${SERVICE_DIR##*-}" || return 1
     [ "$(sql "$1" "$OPEN")" -eq 0 ]
-    # nobody is stopped, as by SIGSTOP
+    nobody_is_paused
+}
+
+nobody_is_paused() {
+    local pid
     for pid in $(services); do ! grep '^State:.T' "/proc/$pid/status" || return 1; done
 }
 

@@ -12,7 +12,7 @@ cluster_is_clean() {
 
 replace_cluster() {
     local node
-    rm -f "$SERVICE_DIR"/{hold,crash}
+    rm -f "$SERVICE_DIR/crash"
     services_kill
     rm -rf "$SERVICE_DIR"/n?/data/*
     for node in n1 n2 n3; do "$SERVICE" start "$node"; done

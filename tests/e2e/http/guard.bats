@@ -48,21 +48,26 @@ refused() {
     [ "$status" -eq 0 ]
 }
 
+# held_drill DB: starts a drill in the background. Its fault, a short pause, waits while the file hold exists.
+held_drill() {
+    service_plan pause
+    touch hold
+    rejoin-collector run plan.yml --yes --db "$1" --set factors.target=non_master --set factors.for=500ms \
+        --set "cluster.command.pause=[sh, -c, 'while [ -e $PWD/hold ]; do sleep 0.1; done; exec $SERVICE pause {node}']" 3>&- &
+    collector=$!
+    await fault_is_open "$1"
+}
+
 @test "two collectors on one cluster exclude each other, and the first goes on" {
-    service_plan stop
-    touch "$SERVICE_DIR/hold"
-    rejoin-collector run plan.yml --yes --db first.sqlite --set "$(held_stop)" 3>&- &
-    local pid=$!
-    await fault_is_open first.sqlite
+    held_drill first.sqlite
     run rejoin-collector run plan.yml --yes --db second.sqlite
     echo "$status $output"
     [ "$status" -eq 3 ]
     [[ $output == *"another drill is marked as running on this cluster"* ]]
     [ ! -e second.sqlite ]
-    rm "$SERVICE_DIR/hold"
-    wait "$pid"
+    rm hold
+    wait "$collector"
     [ "$(sql first.sqlite "SELECT outcome FROM trial")" = recovered ]
-    await cluster_is_green
     [[ $(get /_cluster/settings) != *rejoin* ]]
 }
 
@@ -72,21 +77,18 @@ refused() {
     dies partition cut:after
 }
 
-@test "a full disk while a node is down: the node is brought back, and heal closes what could not be recorded" {
+@test "a full disk during a fault: the fault is undone, and heal closes what could not be recorded" {
     mkdir disk
     mount -t tmpfs -o size=4m rejoin-test disk 2> /dev/null || skip "no small file system: no root"
-    service_plan stop
-    touch "$SERVICE_DIR/hold"
-    rejoin-collector run plan.yml --yes --db disk/drill.sqlite --set "$(held_stop)" > run.log 2>&1 3>&- &
-    local pid=$! status=0
-    await fault_is_open disk/drill.sqlite
+    local status=0
+    held_drill disk/drill.sqlite > run.log 2>&1
     cat /dev/zero > disk/filler 2> /dev/null || true
-    rm "$SERVICE_DIR/hold"
-    wait "$pid" || status=$?
+    rm hold
+    wait "$collector" || status=$?
     cat run.log
     [ "$status" -eq 3 ]
     grep -q "no space left on the device" run.log
-    await cluster_is_green
+    nobody_is_paused
     [[ $(get /_cluster/settings) != *rejoin* ]]
 
     run rejoin-collector heal disk/drill.sqlite

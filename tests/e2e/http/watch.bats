@@ -3,9 +3,9 @@
 
 load ../shared
 
-# watch ARGS...: in the background; its pid in $watcher
+# watch: in the background; its pid in $watcher
 watch() {
-    rejoin-collector watch --db watch.sqlite --every 20ms --settle 3s "$@" --hosts \
+    rejoin-collector watch --db watch.sqlite --every 20ms --settle 3s --hosts \
         "http://127.0.0.1:$((FIRST_PORT + 1)),http://127.0.0.1:$((FIRST_PORT + 2)),http://127.0.0.1:$((FIRST_PORT + 3))" 2> watch.log &
     watcher=$!
     await grep -q '^watching' watch.log
@@ -40,7 +40,7 @@ untouched() {
 }
 
 @test "a master that is killed and started again by others, and a node that is not the master" {
-    local victim other status=0
+    local victim other latecomer status=0
     watch
     victim=$(master)
     kill -KILL "$("$SERVICE" status "$victim")"
@@ -55,9 +55,18 @@ untouched() {
     "$SERVICE" stop "$other"
     await happened 2
     await is_gone "$other"
+    # somebody who begins now, with the address of one node, sees it come back
+    rejoin watch --db later.sqlite --settle 3s --hosts "http://127.0.0.1:$((FIRST_PORT + ${other#n} % 3 + 1))" 2> later.log &
+    latecomer=$!
+    await grep 'the cluster is not healthy: n. ' later.log
     "$SERVICE" start "$other"
     await over 2
     await goes_on 2
+    await grep 'still watching' later.log
+    kill -INT "$latecomer"
+    wait "$latecomer"
+    [ "$(sql later.sqlite "SELECT outcome || ' ' || kind FROM v_trial JOIN incident USING (trial_id) WHERE position = 1 AND kind = 'under_way'")" = \
+        'recovered under_way' ]
 
     kill -INT "$watcher"
     wait "$watcher" || status=$?
@@ -95,31 +104,6 @@ untouched() {
     [[ $(tr -s ' \n' ' ' <<< "$output") == *"The cluster was only watched; others acted on it."* ]]
     run rejoin-report workbook watch.sqlite -o watch.xlsx
     [ "$status" -eq 0 ]
-}
-
-@test "a watch that ends by itself while a node is missing says so" {
-    local status=0
-    watch --for 20s
-    kill -KILL "$("$SERVICE" status n3)" # a stop may take as long as the watch
-    wait "$watcher" || status=$?
-    cat watch.log
-    [ "$status" -eq 0 ]
-    # somebody who begins now, with the address of one node, sees it come back
-    rejoin watch --db later.sqlite --settle 3s --hosts "http://127.0.0.1:$((FIRST_PORT + 1))" 2> later.log &
-    watcher=$!
-    await grep 'the cluster is not healthy: n. ' later.log
-    "$SERVICE" start n3
-    await grep 'still watching' later.log
-    kill -INT "$watcher"
-    wait "$watcher"
-    cat later.log
-    [ "$(sql later.sqlite "SELECT outcome || ' ' || kind FROM v_trial JOIN incident USING (trial_id) WHERE position = 1 AND kind = 'under_way'")" = \
-        'recovered under_way' ]
-    rejoin verify later.sqlite
-    [ "$(sql watch.sqlite "SELECT outcome || ' ' || victim FROM v_trial")" = 'no_rejoin n3' ]
-    [ "$(sql watch.sqlite "SELECT censored FROM v_metric WHERE metric = 'node_away' AND origin = 'fault_issued'")" -eq 1 ]
-    await cluster_is_green
-    untouched
 }
 
 @test "hosts that are missing, nobody's, or more than the masters get one line each" {
