@@ -119,8 +119,6 @@ path.logs: /node/logs
 discovery.seed_hosts: [$seeds]
 cluster.initial_master_nodes: [es-node1, es-node2, es-node3]
 discovery.initial_state_timeout: 0s
-cluster.fault_detection.leader_check: {interval: 500ms, timeout: 3s, retry_count: 2}
-cluster.fault_detection.follower_check: {interval: 500ms, timeout: 3s, retry_count: 2}
 xpack.security.enabled: false
 cluster.routing.allocation.disk.threshold_enabled: false
 END

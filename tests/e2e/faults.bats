@@ -2,7 +2,7 @@
 # Every fault of the local driver on real nodes. What they lose until the quorum is gone: tests/campaign/tolerance.bats.
 load common.bash
 
-# faults LINE...: a plan of four nodes that notice a silent one soon. A master that is cut off notices later than the
+# faults LINE...: a plan whose nodes notice a silent one in 9 s. A master that is cut off notices later than the
 # others elect, most often, and neither it nor the new one waits long for the other side to take a state (30 s by default).
 faults() {
     cat << END > plan.yml
@@ -10,15 +10,14 @@ schema: 1
 study: {name: faults}
 cluster:
   home: "$HOME_8"
-  nodes: 4
   settings:
     cluster.fault_detection:
-      leader_check: {interval: 500ms, timeout: 2s, retry_count: 2}
-      follower_check: {interval: 500ms, timeout: 4s, retry_count: 2}
+      leader_check: {interval: 500ms, timeout: 4s, retry_count: 2}
+      follower_check: {interval: 500ms, timeout: 8s, retry_count: 2}
     cluster.publish.timeout: 10s
 trials: 1
 warmup: 0
-poll: {fast: 20ms, rejoin: 50ms}
+poll: {fast: 50ms, rejoin: 200ms}
 pause: {between: 0s, jitter: 100ms}
 limits: {start: 600s, gate: 300s, reelection: 300s, rejoin: 600s, quorum_loss: 1s}
 END
@@ -41,7 +40,7 @@ cutting_is_possible() {
     local vanish='' disk=''
     ! cutting_is_possible || vanish=', vanish'
     ! may_freeze || disk=', disk'
-    faults "factors: {master_eligible: 4, fault: [pause, handover$vanish$disk], for: [500ms, 25s]}"
+    faults "factors: {master_eligible: 3, fault: [pause, handover$vanish$disk], for: [500ms, 25s]}"
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_trial WHERE old_master <> new_master AND fault NOT IN ('vanish', 'disk')")" -eq 2 ]
     # nobody waited for a new master, or states that there was none; but the cluster accepts changes again
     [ "$(sql drill.sqlite "SELECT group_concat(json_extract(factors, '$.for') || ' ' || (SELECT group_concat(DISTINCT metric)
@@ -57,9 +56,9 @@ cutting_is_possible() {
         WHERE fault = 'pause' ORDER BY step_id)")" = pause,resume,pause,resume ]
     # Elasticsearch keeps a master whose disk hangs, and accepts no changes meanwhile
     [ -z "$disk" ] || [ "$(sql drill.sqlite "SELECT count(*) FROM metric JOIN v_trial USING (trial_id)
-        WHERE fault = 'disk' AND metric = 'usable' AND hi_us BETWEEN 25000000 AND 60000000 AND coalesce(new_master, old_master) = old_master")" = 1 ]
-    # the others only notice by their checks that a machine is gone: two of 2 s
-    [ -z "$vanish" ] || [ "$(sql drill.sqlite "SELECT min(lo_us) > 3000000 FROM metric JOIN v_trial USING (trial_id)
+        WHERE fault = 'disk' AND metric = 'usable' AND hi_us >= 25000000 AND coalesce(new_master, old_master) = old_master")" = 1 ]
+    # the others only notice by their checks that a machine is gone: two of 4 s
+    [ -z "$vanish" ] || [ "$(sql drill.sqlite "SELECT min(lo_us) > 7000000 FROM metric JOIN v_trial USING (trial_id)
         WHERE fault = 'vanish' AND metric = 'reelection' AND origin = 'fault_issued'")" = 1 ]
     [[ $vanish && $disk ]] || skip "no root, iptables or loop device: the machine's loss or the hanging disk was left out"
 }

@@ -94,11 +94,9 @@ install_security_plugin() {
     cp "$SERVICE_HOME/config/root-ca.pem" "$SERVICE_TLS/ca.pem"
 }
 
-# secure_opensearch CONFIG HOME: gives a node the demo configuration of HOME. The plugin needs more heap, and keeps
-# a starting node too busy for short timeouts.
+# secure_opensearch CONFIG HOME: gives a node the demo configuration of HOME. The plugin needs more heap.
 secure_opensearch() {
     sed -n '/Start OpenSearch Security Demo/,$p' "$2/config/opensearch.yml" >> "$1/opensearch.yml"
-    sed -i '/^cluster.fault_detection/d' "$1/opensearch.yml"
     sed -i 's/^\(-Xm[sx]\)256m/\1384m/' "$1/jvm.options"
 }
 

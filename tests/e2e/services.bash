@@ -108,7 +108,7 @@ factors: {fault: $1}
 trials: 1
 warmup: 0
 pause: {between: 0s, jitter: 100ms}
-poll: {rejoin: 100ms}
+poll: {fast: 50ms, rejoin: 200ms}
 limits: {gate: 300s, reelection: 300s, rejoin: 600s}
 END
 }

@@ -26,7 +26,7 @@ setup() {
 }
 
 teardown() {
-    jobs -p | xargs -r kill -KILL
+    kill_jobs
     [[ -z ${LAB:-} ]] || lab_end
 }
 

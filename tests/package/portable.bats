@@ -17,7 +17,7 @@ setup() {
 }
 
 teardown() {
-    jobs -p | xargs -r kill -KILL
+    kill_jobs
 }
 
 # there COMMAND...: runs it in the root, as somebody who is not root. Nothing that it starts outlives it.

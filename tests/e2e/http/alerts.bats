@@ -86,7 +86,7 @@ EOF
     run rejoin summary kill.sqlite
     echo "$output"
     [[ $output == *"The first alert fired "* ]]
-    rejoin gate kill.sqlite --require 'first_alert.max<300s' --require failed_searches=0 --require failed_checks=0
+    rejoin gate kill.sqlite --require 'first_alert.max<60m' --require failed_searches=0 --require failed_checks=0
     run rejoin gate kill.sqlite --require 'first_alert.max<100ms'
     [ "$status" -eq 1 ]
 

@@ -47,7 +47,7 @@ stops() { sql drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'"; }
     await is_held_or_over
     cat said
     [ -e second ]
-    install_certificate "$(date -ud '8 seconds' +%Y%m%d%H%M%SZ)"
+    install_certificate 20240201000000Z
     await ports_show_valid 0
     touch go
     wait "$drill" || code=$?
