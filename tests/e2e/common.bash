@@ -158,12 +158,16 @@ check_or_keep_recordings() {
     fi
 }
 
-teardown() {
+end_servers() {
     local pid
     for pid in $(servers); do
         kill -KILL "$pid" 2> /dev/null || true
     done
     await has_no_servers
     remove_jvm_sockets
+}
+
+teardown() {
+    end_servers
     check_or_keep_recordings
 }

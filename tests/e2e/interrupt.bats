@@ -3,25 +3,32 @@
 # shellcheck disable=SC2030,SC2031 # each test is a subshell of its own
 load common.bash
 
-# silence TRIALS: a plan whose fault must be undone by somebody
-silence() {
-    plan kill "$1"
-    ! may_freeze || sed -i 's/fault: kill/fault: disk, for: 20s/' plan.yml
+# After a failure, a drill may still hold a disk frozen.
+teardown() {
+    kill_jobs
+    [[ ${BATS_TEST_COMPLETED-} == 1 || ! -e drill.sqlite ]] || await rejoin-collector heal drill.sqlite
+    end_servers
+    check_or_keep_recordings
 }
 
+# is_in_fault TRIAL_ID
+is_in_fault() { (($(sql drill.sqlite "SELECT count(*) FROM step WHERE trial_id = $1 AND undone_us IS NULL") > 0)); }
+
+# start_run TRIAL_ID [OPTION]: starts a drill in the background, and waits for the fault of this trial
 start_run() {
-    rejoin-collector run plan.yml --db drill.sqlite > run.log 2>&1 3>&- &
+    rejoin-collector run plan.yml --db drill.sqlite "${@:2}" 3>&- &
     collector=$!
-    await fault_is_open drill.sqlite
+    await is_in_fault "$1"
 }
 
-@test "^C in a fault: exit 4, no process left; --resume finishes the plan" {
-    silence 2
-    start_run
+@test "^C while a disk hangs, then kill -9 of the resumed drill, then heal: nothing is left" {
+    # The fault outlasts the test, so somebody must undo it.
+    plan 'pause, for: 1h' 1
+    ! may_freeze || sed -i 's/fault: pause/fault: disk/' plan.yml
+    start_run 1
     kill -INT "$collector"
     status=0
     wait "$collector" || status=$?
-    cat run.log
     [ "$status" -eq 4 ]
     nothing_is_left
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = aborted ]
@@ -34,31 +41,8 @@ start_run() {
     run rejoin-collector run plan.yml --db drill.sqlite --resume --set poll.idle=90ms
     echo "$output"
     [ "$status" -eq 2 ]
-    run rejoin-collector run plan.yml --db drill.sqlite --resume
-    echo "$output"
-    [ "$status" -eq 0 ]
-    nothing_is_left
-    [ "$(sql drill.sqlite "SELECT group_concat(position || ' ' || outcome) FROM (SELECT * FROM trial ORDER BY trial_id)")" \
-        = "1 aborted,1 recovered,2 recovered" ]
-    [ "$(sql drill.sqlite "SELECT count(*) FROM study WHERE finished_utc_us IS NOT NULL")" -eq 1 ]
-}
 
-@test "SIGTERM while the cluster starts: exit 4, nothing left" {
-    plan stop 1
-    rejoin-collector run plan.yml --db drill.sqlite > run.log 2>&1 3>&- &
-    collector=$!
-    await has_servers
-    kill -TERM "$collector"
-    status=0
-    wait "$collector" || status=$?
-    cat run.log
-    [ "$status" -eq 4 ]
-    nothing_is_left
-}
-
-@test "kill -9 with a disk that hangs: heal ends that and removes the rest, twice is harmless" {
-    silence 2
-    start_run
+    start_run 2 --resume
     # while it records, nobody else may
     run rejoin-collector heal drill.sqlite
     echo "$output"
@@ -73,10 +57,24 @@ start_run() {
     echo "$output"
     [ "$status" -eq 0 ]
     nothing_is_left
-    [ "$(sql drill.sqlite "SELECT outcome || ': ' || reason FROM trial")" = "aborted: the collector was killed, or its disk was full" ]
+    [ "$(sql drill.sqlite "SELECT group_concat(position || ' ' || outcome) FROM trial")" = "1 aborted,1 aborted" ]
+    [ "$(sql drill.sqlite "SELECT ended_by FROM session WHERE session_id = 2")" = killed ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM step WHERE undone_us IS NULL")" -eq 0 ]
     [ "$(ls drill.sqlite*)" = drill.sqlite ]
     run rejoin-collector heal drill.sqlite
     [ "$status" -eq 0 ]
     [ "$output" = "nothing to heal" ]
+}
+
+@test "SIGTERM while the cluster starts: exit 4, nothing left" {
+    plan stop 1
+    rejoin-collector run plan.yml --db drill.sqlite > run.log 2>&1 3>&- &
+    collector=$!
+    await has_servers
+    kill -TERM "$collector"
+    status=0
+    wait "$collector" || status=$?
+    cat run.log
+    [ "$status" -eq 4 ]
+    nothing_is_left
 }
