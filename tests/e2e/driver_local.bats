@@ -1,7 +1,9 @@
 #!/usr/bin/env bats
-# The local driver alone, on real nodes.
+# What the local driver needs of the real launcher and server. Its faults are drilled in run.bats and faults.bats, and
+# tests/unit/collector/driver/local/test_action.c tests the order of its actions with a stub.
 
 load common
+load services # copy_dist
 
 setup_file() {
     export HOME_DIR=$PWD/build/dist/elasticsearch-8.19.0
@@ -35,25 +37,6 @@ nothing_left() {
     await has_no_jvm_sockets
 }
 
-@test "stop, kill, start, pause; opened again: the same cluster; nothing left" {
-    run "$DRIVE" "$HOME_DIR" "$WORK" 2 open up act:1:stop gone:1 act:1:start up \
-        act:2:kill gone:2 act:2:start up act:1:pause act:1:resume close open up close
-    echo "$output"
-    [ "$status" -eq 0 ]
-    [ "$(grep -c '^up after' <<< "$output")" -eq 4 ]
-    [[ $output == *"acted n1 pause in "* ]]
-    nothing_left
-}
-
-@test "a start that follows a kill at once waits for the end of the old life; of a node that runs it is harmless" {
-    run "$DRIVE" "$HOME_DIR" "$WORK" 1 open up act:1:kill act:1:start gone:1 up act:1:start up close
-    echo "$output"
-    [ "$status" -eq 0 ]
-    # nothing is to be done for the second start: the node runs
-    [ "$(grep -c '^acted n1 start' <<< "$output")" -eq 2 ]
-    nothing_left
-}
-
 @test "closed in the middle of the start" {
     run "$DRIVE" "$HOME_DIR" "$WORK" 2 open close
     [ "$status" -eq 0 ]
@@ -68,23 +51,14 @@ nothing_left() {
     nothing_left
 }
 
-@test "kill -9 of the collector ends the nodes" {
-    "$DRIVE" "$HOME_DIR" "$WORK" 2 open up hang > "$BATS_TEST_TMPDIR/out" 3>&- &
-    local pid=$!
-    await grep -q '^up after' "$BATS_TEST_TMPDIR/out"
-    [ "$(alive | wc -l)" -eq 4 ]
-    kill -9 "$pid"
-    none_alive() { [ -z "$(alive)" ]; }
-    await none_alive
-    run "$DRIVE" --sweep "$WORK"
-    [ "$output" = "swept 0" ]
-    nothing_left
-}
-
-@test "kill -9 of the collector with a paused node: sweep ends it" {
-    "$DRIVE" "$HOME_DIR" "$WORK" 1 open up act:1:pause hang > "$BATS_TEST_TMPDIR/out" 3>&- &
+@test "kill -9 of the collector ends a running node, and sweep a paused one; a closed distribution is copied" {
+    # Root's nodes run as other users, who cannot reach this folder.
+    mkdir -m 700 "$BATS_TEST_TMPDIR/closed"
+    copy_dist "$HOME_DIR" "$BATS_TEST_TMPDIR/closed/home"
+    "$DRIVE" "$BATS_TEST_TMPDIR/closed/home" "$WORK" 2 open up act:1:pause hang > "$BATS_TEST_TMPDIR/out" 3>&- &
     local pid=$!
     await grep -q '^acted n1 pause' "$BATS_TEST_TMPDIR/out"
+    [ "$(alive | wc -l)" -eq 4 ]
     kill -9 "$pid"
     one_alive() { [ "$(alive | wc -l)" -eq 1 ]; }
     await one_alive
@@ -93,27 +67,19 @@ nothing_left() {
     nothing_left
 }
 
-@test "as an ordinary user" {
-    [ "$(id -u)" -eq 0 ] || skip "this is the ordinary user already"
-    local place=$WORK-user # bats' own folder is closed to others
+@test "as an ordinary user: a cluster that is opened again is the same, and a node can be stopped" {
+    local place=$WORK-user as=() # bats' own folder is closed to others
     mkdir "$place"
     cp -r "$HOME_DIR" "$place/home"
     cp "$DRIVE" "$place/drive"
-    chown -R 65534:65534 "$place"
-    run setpriv --reuid 65534 --regid 65534 --clear-groups env HOME="$place" \
-        "$place/drive" "$place/home" "$WORK" 1 open up act:1:stop gone:1
+    if ((EUID == 0)); then
+        chown -R 65534:65534 "$place"
+        as=(setpriv --reuid 65534 --regid 65534 --clear-groups)
+    fi
+    run "${as[@]}" env HOME="$place" "$place/drive" "$place/home" "$WORK" 1 open up close open up act:1:stop gone:1
     echo "$output"
     rmdir /tmp/hsperfdata_nobody 2> /dev/null || true # every Java of a user with a name makes one
     [ "$status" -eq 0 ]
-    nothing_left
-}
-
-@test "a distribution that the nodes' users cannot reach is copied" {
-    [ "$(id -u)" -eq 0 ] || skip "only root's nodes run as other users"
-    mkdir -m 700 "$BATS_TEST_TMPDIR/closed"
-    cp -r "$HOME_DIR" "$BATS_TEST_TMPDIR/closed/home"
-    run "$DRIVE" "$BATS_TEST_TMPDIR/closed/home" "$WORK" 1 open up
-    echo "$output"
-    [ "$status" -eq 0 ]
+    [ "$(grep -c '^up after' <<< "$output")" -eq 2 ]
     nothing_left
 }

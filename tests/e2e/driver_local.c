@@ -1,6 +1,6 @@
 /* The local driver on real nodes, told what to do by its arguments:
  *   driver_local HOME WORK_DIR N_NODES COMMAND...
- * commands: open, up (all answer), act:NODE:ACTION, gone:NODE, explain:NODE, close, hang (until
+ * commands: open, up (all joined), act:NODE:ACTION, gone:NODE, explain:NODE, close, hang (until
  * killed), free. driver_local --sweep WORK_DIR Every event is a line on stdout with its durations
  * in ms. */
 #include "collector/driver/driver.h"
@@ -76,7 +76,7 @@ static bool all_up(struct bench *bench)
 	char want[64];
 	size_t n = bench->driver->nodes.n;
 
-	snprintf(want, sizeof want, "\"number_of_nodes\":%zu", n);
+	snprintf(want, sizeof want, "\"green\",\"timed_out\":false,\"number_of_nodes\":%zu", n);
 	for (size_t i = 0; i < n; i++)
 		if (!says(&bench->driver->nodes.v[i], "/_cluster/health?local=true", want))
 			return false;

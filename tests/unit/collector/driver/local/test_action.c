@@ -142,6 +142,33 @@ static void a_start_waits_for_the_end_of_the_last_life(void **state)
 	assert_int_not_equal(rig->node->launcher, old);
 }
 
+static void a_start_may_follow_a_kill_at_once(void **state)
+{
+	struct rig *rig = *state;
+	pid_t old;
+
+	open_rig(rig);
+	old = rig->node->launcher;
+	assert_int_equal(driver_act(rig->driver, 0, ACTION_KILL, &(struct err)ERR_INIT), 0);
+	act_and_wait(rig, ACTION_START);
+	assert_string_equal(rig->events.s, "kill gone start ");
+	assert_true(life_running(rig->node));
+	assert_int_not_equal(rig->node->launcher, old);
+}
+
+static void a_start_of_a_running_node_changes_nothing(void **state)
+{
+	struct rig *rig = *state;
+	pid_t old;
+
+	open_rig(rig);
+	old = rig->node->launcher;
+	act_and_wait(rig, ACTION_START);
+	assert_string_equal(rig->events.s, "start ");
+	assert_true(life_running(rig->node));
+	assert_int_equal(rig->node->launcher, old);
+}
+
 /* This needs root and iptables, and a network of its own to leave this machine's alone. */
 static void open_rig_with_firewall(struct rig *rig)
 {
@@ -191,6 +218,8 @@ static void the_rules_also_go_if_the_vanished_server_has_died(void **state)
 int main(void)
 {
 	const struct CMUnitTest tests[] = {TEST(a_start_waits_for_the_end_of_the_last_life),
+					   TEST(a_start_may_follow_a_kill_at_once),
+					   TEST(a_start_of_a_running_node_changes_nothing),
 					   TEST(a_start_after_a_vanish_removes_the_rules_first),
 					   TEST(the_rules_also_go_if_the_vanished_server_has_died)};
 
