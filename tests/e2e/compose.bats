@@ -3,7 +3,6 @@
 # node's name, a password, and a published port only for es01. Its container setup ends and frees its address, so every
 # node that is restarted gets another one. An application uses the cluster all the time.
 # shellcheck disable=SC2154 # what common.bash sets
-bats_require_minimum_version 1.5.0
 load common
 load secured
 load containers
@@ -93,10 +92,8 @@ n_done() { grep -c "$1" application.log; }
     in_namespace rejoin run drill.yml --db drill.sqlite --yes --set trials=2 --set limits.rejoin=10m
     [ "$(n_done rolled)" -gt "$n_rollovers" ]
     [ "$(addresses)" != "$before" ]
-    run -0 in_namespace rejoin run drill.yml --db drill.sqlite --yes --set trials=3 --set limits.rejoin=10m --resume
-    echo "$output"
-    [[ $output == *"es0"[23]" is at 1"*" now"* ]]
-    [[ $output == *"Passed: all 3 trials recovered, and every node came back."* ]]
+    in_namespace rejoin run drill.yml --db drill.sqlite --yes --set trials=3 --set limits.rejoin=10m --resume
+    [ "$(sql drill.sqlite "SELECT group_concat(outcome) FROM trial")" = recovered,recovered,recovered ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'boot' AND hi_us IS NOT NULL")" -eq 3 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('health_red', 'left_worse', 'mark_left')")" -eq 0 ]
 

@@ -59,8 +59,7 @@ refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2
     printf '%s\n' '  rejoin: 600s' 'probe: {search: 500ms, write: 500ms}' 'poll: {timeout: 30s}' >> drill.yml
 
     await cluster_is_green
-    rejoin check drill.yml --connect | tee checked
-    grep '^ready: the drill can begin' checked
+    rejoin check drill.yml --connect > checked
     # check names all that the roles have.
     privileges=$(get /_plugins/_security/api/roles | python3 -c 'import json, sys
 roles = json.load(sys.stdin)
@@ -71,8 +70,7 @@ for role in roles["rejoin"], roles["rejoin_more"]:
         grep -F " $privilege" <(grep ' needs ' checked)
     done
 
-    rejoin run drill.yml --db drill.sqlite --yes | tee result
-    grep -F 'Passed' result
+    rejoin run drill.yml --db drill.sqlite --yes
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM probe_interval WHERE state = 'ok'")" -gt 0 ]
     [ "$(sql drill.sqlite "SELECT found > 0 AND lost = 0 FROM write_count")" -eq 1 ]

@@ -35,7 +35,7 @@ teardown() {
     make_here install PREFIX="$root"
     export PATH=$root/bin:/usr/bin:/bin
     [ "$(rejoin --version)" = "rejoin $(cat "$ROOT/VERSION")" ]
-    rejoin summary "$root/share/doc/rejoin/data/recorded/demo.sqlite" | grep -E 'all [0-9]+ trials recovered'
+    rejoin summary "$root/share/doc/rejoin/data/recorded/demo.sqlite" --format csv | grep ,reelection,
     man -M "$root/share/man" rejoin-run | grep 'rejoin run PLAN'
     man -M "$root/share/man" 5 rejoin-plan | grep 'cluster.driver'
     # shellcheck disable=SC2016 # for the inner shell
@@ -68,7 +68,7 @@ package_is_installed() {
     sed "s|$BARE||g" "$BARE/srv/sim/plan.yml" > "$BARE/srv/first.yml"
     "${there[@]}" rejoin check first.yml --connect
     "${there[@]}" rejoin run first.yml --yes --db first.sqlite
-    "${there[@]}" rejoin summary first.sqlite | grep '1 trial recovered, and every node came back'
+    "${there[@]}" rejoin summary first.sqlite --format csv | grep ,reelection,
     "${there[@]}" rejoin page first.sqlite
     grep -q '</html>' "$BARE/srv/first.html"
 }
@@ -112,6 +112,6 @@ END
     grep '^\* ' notes.md
     docker rmi "rejoin:$(cat "$ROOT/VERSION")"
     docker load -i rejoin-*-image-*.tar.gz
-    docker run --rm -v "$ROOT/data/recorded:/drills:ro" "rejoin:$(cat "$ROOT/VERSION")" summary demo.sqlite |
-        grep -E 'all [0-9]+ trials recovered'
+    docker run --rm -v "$ROOT/data/recorded:/drills:ro" "rejoin:$(cat "$ROOT/VERSION")" summary demo.sqlite --format csv |
+        grep ,reelection,
 }

@@ -50,10 +50,10 @@ gives_first_results() {
     sed "s|$root||g" "$root/srv/sim/plan.yml" > "$root/srv/first.yml"
     chown -R 65534:65534 "$root/srv"
 
-    there rejoin summary /usr/local/share/doc/rejoin/data/recorded/demo.sqlite | grep -E 'all [0-9]+ trials recovered'
+    there rejoin summary /usr/local/share/doc/rejoin/data/recorded/demo.sqlite --format csv | grep ,reelection,
     there rejoin check first.yml --connect
     there rejoin run first.yml --yes --db first.sqlite
-    there rejoin summary first.sqlite | grep '1 trial recovered, and every node came back'
+    there rejoin summary first.sqlite --format csv | grep ,reelection,
     there rejoin page first.sqlite
     grep -q '</html>' "$root/srv/first.html"
     there rejoin workbook first.sqlite

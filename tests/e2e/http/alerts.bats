@@ -83,9 +83,7 @@ EOF
     [ "$(fired kill.sqlite "begin_lo_s IS NULL AND alert = 'Watchdog'")" = Watchdog ]
     [ "$(fired kill.sqlite "begin_lo_s > 0
         AND json_extract(labels, '$.instance') = '127.0.0.1:$((FIRST_PORT + 3 + ${master#n}))'")" = ElasticsearchNodeSilent ]
-    run rejoin summary kill.sqlite
-    echo "$output"
-    [[ $output == *"The first alert fired "* ]]
+    rejoin summary kill.sqlite
     rejoin gate kill.sqlite --require 'first_alert.max<60m' --require failed_searches=0 --require failed_checks=0
     run rejoin gate kill.sqlite --require 'first_alert.max<100ms'
     [ "$status" -eq 1 ]

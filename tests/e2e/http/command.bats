@@ -21,33 +21,42 @@ load ../shared
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind LIKE 'log_%'")" -eq 0 ]
 }
 
-# checks STATUS TEMPLATE LINE...: check exits with STATUS and shows the lines, with TEMPLATE as the command that tells the state
+# checks STATUS TEMPLATE: check exits with STATUS if TEMPLATE is the command that tells the state
 checks() {
-    local line
     run rejoin-collector check plan.yml --connect --set "cluster.command.status=$2"
     echo "$output"
     [ "$status" -eq "$1" ]
-    for line in "${@:3}"; do grep -qxF "  $line" <<< "$output"; done
+}
+
+# shows ok|!! NODE PID...: a line of check has this verdict on the node, and names these processes
+shows() {
+    local pid pattern="^ *$1 .*\<$2\>"
+    for pid in "${@:3}"; do pattern+=".*\<$pid\>"; done
+    grep -E "$pattern" <<< "$output"
 }
 
 @test "check proves whose process a service is, and refuses one service for two nodes" {
     service_plan "[stop, kill]"
-    local node pids=() ready="can be stopped and started from here: its pid is"
+    local node pids=()
     for node in n1 n2 n3; do pids+=("$("$SERVICE" status "$node")"); done
-    checks 0 "[$SERVICE, status, '{node}']" "ok node n1 $ready ${pids[0]}" "ok node n2 $ready ${pids[1]}" "ok node n3 $ready ${pids[2]}"
+    checks 0 "[$SERVICE, status, '{node}']"
+    for node in 1 2 3; do shows ok "n$node" "${pids[node - 1]}"; done
     # as systemd does, which only knows the process that has started the server
-    checks 0 "[cat, '$SERVICE_DIR/{node}.launcher']" "ok node n3 $ready ${pids[2]}, started by $(cat "$SERVICE_DIR/n3.launcher")"
+    checks 0 "[cat, '$SERVICE_DIR/{node}.launcher']"
+    shows ok n3 "${pids[2]}" "$(cat "$SERVICE_DIR/n3.launcher")"
 
-    local own="name each node's own service, such as elasticsearch@{node}"
-    checks 3 "[$SERVICE, status, n2]" "!! node n1: cluster.command.status prints the pid of n2 (${pids[1]}); $own" \
-        "ok node n2 $ready ${pids[1]}" "!! node n3: cluster.command.status prints the pid of n2 (${pids[1]}); $own"
+    checks 3 "[$SERVICE, status, n2]"
+    shows '!!' n1 "${pids[1]}"
+    shows ok n2 "${pids[1]}"
+    shows '!!' n3 "${pids[1]}"
     local launcher
     launcher=$(cat "$SERVICE_DIR/n2.launcher")
-    checks 3 "[cat, $SERVICE_DIR/n2.launcher]" "!! node n1: cluster.command.status prints the pid of n2 ($launcher); $own"
+    checks 3 "[cat, $SERVICE_DIR/n2.launcher]"
+    shows '!!' n1 "$launcher"
     run rejoin-collector run plan.yml --yes --db refused.sqlite --set "cluster.command.status=[cat, $SERVICE_DIR/n2.launcher]"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"the pid of n2"* ]]
+    [[ $output == *"$launcher"* ]]
     for node in 1 2 3; do [ "$("$SERVICE" status "n$node")" = "${pids[node - 1]}" ]; done
 }
 

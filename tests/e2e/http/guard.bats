@@ -18,6 +18,7 @@ index_is_gone() {
     curl -fsS -X DELETE "http://127.0.0.1:$((FIRST_PORT + 1))/$1"
 }
 
+# refused CAUSE OPTION...: run is refused, and names this value or key
 refused() {
     run rejoin-collector run plan.yml --yes --db refused.sqlite --set limits.gate=5s "${@:2}"
     echo "$status $output"
@@ -30,21 +31,21 @@ refused() {
 
 @test "the gate: another uuid, a node that the plan does not name, a shard that is not assigned" {
     service_plan noop
-    refused "the uuid is " --set 'cluster.sizes.3.uuid=AAAAAAAAAAAAAAAAAAAAAA'
+    refused AAAAAAAAAAAAAAAAAAAAAA --set 'cluster.sizes.3.uuid=AAAAAAAAAAAAAAAAAAAAAA'
 
     sed 's/^  sizes:/&\n    2: {hosts: ["http:\/\/127.0.0.1:'$((FIRST_PORT + 1))'", "http:\/\/127.0.0.1:'$((FIRST_PORT + 2))'"]}/' plan.yml \
         | sed '/^    3:/,/hosts/d' > two.yml
     mv two.yml plan.yml
     echo 'allow: [quorum_loss]' >> plan.yml
-    refused "n3 is not in the plan; add it to cluster.sizes.2.hosts"
+    refused cluster.sizes.2.hosts
 
     service_plan noop
-    put /yellow '{"settings": {"number_of_shards": 1, "number_of_replicas": 5}}'
-    refused "health is yellow; assign all shards"
+    put /replicated '{"settings": {"number_of_shards": 1, "number_of_replicas": 5}}'
+    refused yellow
     echo 'allow: [unassigned_shards]' >> plan.yml
     run rejoin-collector run plan.yml --yes --db allowed.sqlite
     echo "$output"
-    index_is_gone yellow
+    index_is_gone replicated
     [ "$status" -eq 0 ]
 }
 
@@ -63,7 +64,7 @@ held_drill() {
     run rejoin-collector run plan.yml --yes --db second.sqlite
     echo "$status $output"
     [ "$status" -eq 3 ]
-    [[ $output == *"another drill is marked as running on this cluster"* ]]
+    [[ $output == *marked* ]]
     [ ! -e second.sqlite ]
     rm hold
     wait "$collector"

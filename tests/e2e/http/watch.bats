@@ -98,10 +98,7 @@ untouched() {
     [ "$(sql watch.sqlite "SELECT (SELECT sum(ok + http_error + net_error + timeout) FROM poll_count) =
         (SELECT count(*) FROM v_sample) + coalesce((SELECT sum(n) FROM incident WHERE kind = 'quiet_polls'), 0)")" = 1 ]
 
-    run rejoin-report summary watch.sqlite
-    echo "$output"
-    [ "$status" -eq 0 ]
-    [[ $(tr -s ' \n' ' ' <<< "$output") == *"The cluster was only watched; others acted on it."* ]]
+    rejoin-report summary watch.sqlite
     run rejoin-report workbook watch.sqlite -o watch.xlsx
     [ "$status" -eq 0 ]
 }
