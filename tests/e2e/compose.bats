@@ -77,7 +77,7 @@ n_done() { grep -c "$1" application.log; }
 
 @test "the README's commands, from init to verify, while nodes change their addresses and indices come and go" {
     [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
-    local before n_rollovers
+    local before n_rollovers options=(--db drill.sqlite --yes --set limits.rejoin=10m --set poll.rejoin=200ms)
     before=$(addresses)
     # The variable lets teardown find it.
     REJOIN_RUN=$work/ exec_in_namespace python3 "$E2E/application.py" "$SERVICE_TLS/ca.pem" application > application.log 3>&- &
@@ -89,10 +89,10 @@ n_done() { grep -c "$1" application.log; }
     in_namespace rejoin check drill.yml --connect
     n_rollovers=$(n_done rolled)
     # Two different nodes are stopped, so at least one has no published port.
-    in_namespace rejoin run drill.yml --db drill.sqlite --yes --set trials=2 --set limits.rejoin=10m
+    in_namespace rejoin run drill.yml "${options[@]}" --set trials=2
     [ "$(n_done rolled)" -gt "$n_rollovers" ]
     [ "$(addresses)" != "$before" ]
-    in_namespace rejoin run drill.yml --db drill.sqlite --yes --set trials=3 --set limits.rejoin=10m --resume
+    in_namespace rejoin run drill.yml "${options[@]}" --set trials=3 --resume
     [ "$(sql drill.sqlite "SELECT group_concat(outcome) FROM trial")" = recovered,recovered,recovered ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'boot' AND hi_us IS NOT NULL")" -eq 3 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('health_red', 'left_worse', 'mark_left')")" -eq 0 ]

@@ -56,7 +56,7 @@ refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2
     bash -c "${command/--user admin/--user drill}"
     # If this test itself runs in a service, init leaves the name of the nodes' service to the user.
     sed -i 's/ SERVICE/ opensearch@{node}/; s/^  fault: stop/  fault: handover/; s/^trials: 3/trials: 1/' drill.yml
-    printf '%s\n' '  rejoin: 600s' 'probe: {search: 500ms, write: 500ms}' 'poll: {timeout: 30s}' >> drill.yml
+    printf '%s\n' '  rejoin: 600s' 'probe: {search: 500ms, write: 500ms}' 'poll: {timeout: 30s, rejoin: 200ms}' >> drill.yml
 
     await cluster_is_green
     rejoin check drill.yml --connect > checked

@@ -109,7 +109,7 @@ trials: 1
 warmup: 0
 pause: {between: 0s, jitter: 100ms}
 poll: {fast: 50ms, rejoin: 200ms}
-limits: {gate: 300s, reelection: 300s, rejoin: 600s}
+limits: {gate: 300s, reelection: 300s, rejoin: 600s, noop: 1s}
 END
 }
 

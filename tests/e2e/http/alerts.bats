@@ -96,7 +96,7 @@ probe:
   search: {every: 200ms, timeout: 60s}
   alerts: {prometheus: "http://$PROMETHEUS", match: [Watchdog, ElasticsearchNotMonitored], timeout: 60s, wait: 2s}
 EOF
-    rejoin run plan.yml --yes --db noop.sqlite --set limits.noop=1s
+    rejoin run plan.yml --yes --db noop.sqlite
     sql noop.sqlite "SELECT * FROM v_probe_interval"
     [ "$(fired noop.sqlite 1)" = Watchdog ]
     rejoin gate noop.sqlite --require partial_searches=0 --require failed_searches=0
