@@ -12,6 +12,7 @@
 #include "collector/safety/heal/trust.h"
 #include "collector/safety/preflight/confirm.h"
 #include "collector/safety/preflight/ready.h"
+#include "collector/trial/progress.h"
 #include "lib/cli/log.h"
 #include "lib/cli/self.h"
 #include "lib/format/secret.h"
@@ -222,9 +223,11 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 		 is_interrupted ? "; continue with --resume" : "");
 	if (d->was_complete)
 		log_info("the study was complete; for a new drill, use another file with --db");
-	if (d->head[0])
+	if (d->head[0]) {
 		log_info("sealed%s; hash for the ticket: --head %s",
 			 args->sign_key ? " and signed" : "", d->head);
+		progress_sealed(s, d->head);
+	}
 	/* --resume or heal would replace it. */
 	if (d->head[0] && !is_interrupted && !s->unhealed)
 		log_info("Copy the hash to your ticket: it proves later that nothing was changed.");

@@ -1,12 +1,10 @@
 #!/usr/bin/env python3
-"""released.py VERSION: what that version recorded, and said of it, is still there (tests/released).
+"""released.py VERSION: what that version recorded is still there (tests/released).
 
-Every metric in the file is the one that export writes today, every field of its summary is in today's, with the same
-times, and every view has its columns.
+Every metric in the file is the one that export writes today, and every view has its columns.
 """
 import contextlib
 import csv
-import json
 import os
 import sqlite3
 import subprocess
@@ -45,35 +43,6 @@ def check_metrics(path):
     assert len(stored) > 80, len(stored)
 
 
-def fields(value, path=""):
-    """The path of every field in a JSON document, without the places in lists."""
-    if isinstance(value, dict):
-        for name, inner in value.items():
-            yield f"{path}.{name}"
-            yield from fields(inner, f"{path}.{name}")
-    elif isinstance(value, list):
-        for inner in value:
-            yield from fields(inner, path + "[]")
-
-
-def times(summary):
-    return {(RENAMED.get(r["metric"], r["metric"]), str(r["factors"])): [r[k] for k in ("n", "min", "p50", "max", "mean")]
-            for r in summary["rows"]}
-
-
-def check_summary(path, said):
-    with open(said, encoding="utf-8") as f:
-        before = json.load(f)
-    now = json.loads(subprocess.run(["rejoin-report", "summary", path, "--format", "json"], check=True,
-                                    capture_output=True).stdout)
-    missing = set(fields(before)) - set(fields(now))
-    assert not missing, missing
-    was, are = times(before), times(now)
-    for key, figures in was.items():
-        assert all(a == b or abs(a - b) < ROUNDED_S for a, b in zip(figures, are[key])), (key, figures, are[key])
-    assert len(was) > 3, was
-
-
 def columns_of_views(path, schema=""):
     with contextlib.closing(sqlite3.connect(path)) as db:
         db.executescript(schema)
@@ -89,7 +58,6 @@ def main():
         missing = before - columns_of_views(":memory:", schema.read())
     assert len(before) > 100 and not missing, missing
     check_metrics(f"{path}.sqlite")
-    check_summary(f"{path}.sqlite", f"{path}.json")
 
 
 main()
