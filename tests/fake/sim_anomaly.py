@@ -237,7 +237,8 @@ class Cluster:
         return ["STARTED"] * (N_COPIES - len(idle)) + idle
 
     def routing(self):
-        return {"routing_table": {"indices": {"shop": {"shards": {"0": [{"state": state} for state in self.copies()]}}}}}
+        copies = [{"state": state} for state in self.copies()]
+        return {"routing_table": {"indices": {"shop": {"shards": {"0": copies}}}}}
 
     def health(self, node):
         states = self.copies()
