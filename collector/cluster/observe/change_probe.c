@@ -6,6 +6,7 @@
 #include <stdlib.h>
 
 enum { MAX_BYTES = 1 << 16 };
+#define RETRY_PERIOD_US (20 * US_PER_MS)
 
 struct change_probe {
 	struct http *http;
@@ -80,6 +81,9 @@ void change_probe_ask(struct change_probe *p, int node)
 	mem_auto char *url = NULL, *body = NULL;
 
 	if (change_probe_acked(p) || p->refusal || change_probe_asked_node(p) >= 0)
+		return;
+	/* An overloaded master fails a request at once, and must not get a flood of them. */
+	if (p->changes.n && clock_us() < p->changes.v[p->changes.n - 1].sent_us + RETRY_PERIOD_US)
 		return;
 	http_call_free(p->call);
 	url = mem_printf("%s" MARK_CHANGE_PATH, p->driver->nodes.v[node].http_url);

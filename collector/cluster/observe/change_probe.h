@@ -17,8 +17,8 @@ struct change_probe *change_probe_new(struct http *http, const struct driver *dr
 				      const char *name, const char *whose);
 void change_probe_free(struct change_probe *probe); /* NULL is fine */
 void change_probe_begin(struct change_probe *probe, int64_t timeout_us);
-/* Asks this node for a change, unless a request is under way or a change was acknowledged or
- * refused already. */
+/* Asks this node for a change, unless a request is under way, the last one was sent less than
+ * 20 ms ago, or a change was acknowledged or refused already. */
 void change_probe_ask(struct change_probe *probe, int node);
 int change_probe_asked_node(const struct change_probe *probe); /* -1: no request is under way */
 /* The request that was acknowledged; NULL: none yet. */
