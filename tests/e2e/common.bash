@@ -49,11 +49,9 @@ await() {
     done
 }
 
-# kill_jobs: kills what the test has left in the background. With a time limit, the first job is the timer of bats.
+# kill_jobs: kills what the test has left in the background
 kill_jobs() {
-    local pids
-    pids=$(jobs -rp | tail -n +$((${BATS_TEST_TIMEOUT:-0} ? 2 : 1)))
-    xargs -r kill -KILL <<< "$pids" 2> /dev/null || true
+    jobs -rp | xargs -r kill -KILL 2> /dev/null || true
 }
 
 fault_is_open() {
