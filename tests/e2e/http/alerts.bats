@@ -78,6 +78,9 @@ EOF
     nothing_stays_done kill.sqlite
     [[ $(get /_cat/indices) != *rejoin* ]]
     grep -q '^elasticsearch_change_accepted_timestamp_seconds{cluster="e2e"} [0-9]' change-probe-e2e.prom
+    # The cluster is shared, and change-probe leaves its setting there.
+    curl -fsS -X PUT -H 'Content-Type: application/json' "http://127.0.0.1:$((FIRST_PORT + 1))/_cluster/settings" \
+        -d '{"persistent": {"cluster.metadata.change_probe": null}}'
 
     master=$(sql kill.sqlite "SELECT old_master FROM v_trial")
     [ "$(fired kill.sqlite "begin_lo_s IS NULL AND alert = 'Watchdog'")" = Watchdog ]
