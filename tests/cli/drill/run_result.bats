@@ -39,9 +39,11 @@ named() { sed 's/^/| /' | sed -E -f "$BATS_TEST_DIRNAME/../../cases/drills/messa
     grep -F "$(headline)" screen
 }
 
-@test "with --progress json, standard output stays JSON" {
+@test "with --progress json, standard output stays JSON, and ends with the audit hash" {
     drill --progress json > progress 2> said
     python3 -c 'import json, sys; assert [json.loads(line) for line in sys.stdin]' < progress
+    hash=$(sqlite3 drill.sqlite 'SELECT lower(hex(head)) FROM study_seal')
+    [ "$(tail -n 1 progress)" = "{\"audit_hash\":\"$hash\",\"event\":\"sealed\"}" ]
     grep -xF "$(headline)" said
 }
 
