@@ -1,5 +1,9 @@
 # The messages that many cases have. This file owns their wording, and the transcripts only have the name in brackets.
-# If you reword one, change it here.
+# So do other tests, with the filter `messages` of tests/cli/common/catalog.bash. If you reword one, change it here.
+
+# Commands stay as they are.
+/^\$ /b
+
 s/\| checking ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [checking \1 of \2]/
 s/\| starting ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [starting \1 of \2]/
 s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite$/| [recorded \1]/
@@ -18,8 +22,79 @@ s/reason the collector was killed, or its disk was full$/reason [killed]/
 s/polls skipped because the last request was still running$/[skipped]/
 s/came back before rejoin started it$/[by itself]/
 s/rejoin had to repeat what brings it back$/[repeated]/
+s/\| Terminated: ending$/| [signal, ending]/
+
+# Why a run is refused, or a trial fails
+s/not ready for a drill:/[not ready]/
+s/not ready for the next fault:/[no next fault]/
+s/the cluster is not ready:/[unready]/
+s/the cluster was no longer ready:/[no longer ready]/
+s/not done, because the cluster changed before the fault/[not done]/
+s/the remaining nodes did not agree on a master within limits\.reelection/[no agreement]/
+s/(n[0-9]+) was not back within limits\.rejoin/[not back \1]/
+s/(n[0-9]+) exited again after it was started/[exited again \1]/
+s/(n[0-9]+) does not respond within poll\.timeout/[poll timeout \1]/
+s/the cluster lost its master unexpectedly and did not elect another/[master lost]/
+s/the driver did not respond/[driver silent]/
+s/([0-9]+ of [0-9]+) shard copies did not come back/[copies lost \1]/
+s/cannot remove the drill's mark, the setting/[mark left]/
+s/cannot clear the exclusion from voting/[exclusion left]/
+s/; trying again for up to ([0-9]+s)$/ [retrying \1]/
+s/the log of (n[0-9]+) was not read \(cluster\.command\.logs\)/[log unread \1]/
+s/these credentials are not allowed to do this \(HTTP 403\)/[forbidden]/
+s/; 'rejoin heal' tries again/ [heal retries]/
+s/went on for ([0-9.]+) s after it was asked to stop/[lingered for \1 s]/
+
+# check, and run before its first fault
+s/about ([0-9]+) min: (1 trial|[0-9]+ trials) of about ([0-9]+) s, plus pauses$/[\1 min, \2 of \3 s]/
+s/ok ([0-9]+) nodes respond:/ok [responding \1]/
+s/ok health is green$/ok [green]/
+s/ok ([0-9]+ of [0-9]+) voters can be lost at a time:/ok [spare voters \1]/
+s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
+s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
+s/ok the data folders outlive a stop$/ok [data folders]/
+s/ok the seed hosts lead to master-eligible nodes$/ok [seed hosts]/
+s/ok all nodes have version ([0-9.]+)$/ok [version \1]/
+s/ok shard allocation is enabled$/ok [allocation]/
+s/ok the disks are below the low watermark$/ok [disks]/
+s/what only the hosts show: edited configuration files, a newer package or image, plugins, the keystore$/[hosts only]/
+s/the cluster does not tell$/[unknown]/
+s/what a failure of the master would cost:/[no forecast]/
+s/if the master fails: typical time until the cluster works again \(it can take longer\)$/[forecast]/
+s/(n[0-9]+) does not show its settings$/[no settings \1]/
+s/; the plan allows that \(([a-z_]+)\)$/ [allowed \1]/
+s/health is red; repair the cluster first/[red]/
+s/health is yellow, and shards are still starting; wait until GET \/_cat\/recovery\?active_only lists none/[shards starting]/
+s/the cluster is read-only \(([a-z_.]+)\), so it accepts no changes, with or without a master; reset that setting/[read-only \1]/
+s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
+s/are not in the plan; add them to (cluster\.sizes\.[0-9]+\.hosts)/are [not in \1]/
+s/rejoin has not tried the commands for (.+), because the plan has no cluster\.command\.status; the first stop will show whether they work, and on the right processes$/[untried \1]/
+
+# Zones
+s/zone (\w+) may fail: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe, \2]/
+s/zone (\w+) may fail if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
+s/zone (\w+) is not needed for a master: ([0-9]+ of [0-9]+) voters stay$/[zone \1 not needed, \2]/
+s/zone (\w+) must not fail: ([0-9]+ of [0-9]+) voters stay, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
+s/zone (\w+) must not fail: there would be no master, because only (1 of [0-9]+) voters stays/[zone \1 has quorum, \2]/
+s/zone (\w+) is safe only until the votes move: it has ([0-9]+ of [0-9]+) master-eligible nodes, and one restart can give it most of the votes$/[zone \1 may get quorum, eligible \2]/
+s/the zone of (\w+) is not known; add it to cluster\.zones\.nodes/[no zone \1]/
+s/the nodes name no zones; set cluster\.zones\.attribute or cluster\.zones\.nodes$/[no zones]/
+s/which zone may fail:/[zones unchecked]/
+s/which indices a zone's loss affects:/[indices unchecked]/
+
+# What the users of the cluster will notice
+s/a fault of zone (\w+) hits (.+) at once$/[zone \1 hits \2]/
+s/has no copy on another node, and cannot be used in full while its node is down$/has [no replica]/
+s/have no copy on another node, and cannot be used in full while their node is down$/have [no replica]/
+s/cannot be used in full while ([0-9]+) nodes are down, if these hold all copies$/[at risk, \1 down]/
+s/only one copy left while a node is down$/[last copy]/
+s/only one copy left while nodes are down$/[last copy, several down]/
+s/writes wait until there is a new master/[writes wait]/
+s/rejoin does not start the nodes again; their supervisor must do so$/[supervisor starts]/
+s/a node stays down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
 
 # heal
+s/\| nothing to heal$/| [nothing left]/
 s/\| session ([0-9]+): node (n[0-9]+): ([a-z]+) undone$/| [undone \3 \2, session \1]/
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 

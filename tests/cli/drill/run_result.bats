@@ -12,14 +12,11 @@ drill() { rejoin run "$sim/plan.yml" --yes --db drill.sqlite "$@"; }
 
 headline() { rejoin summary drill.sqlite | sed -n 1p; }
 
-# A filter that puts the names of tests/cases/drills/messages.sed in place of its messages
-named() { sed 's/^/| /' | sed -E -f "$BATS_TEST_DIRNAME/../../cases/drills/messages.sed"; }
-
 @test "headline, verdict and table come first, then the recording" {
     drill > said 2>&1
     cat said
     grep -A 100 -xF "$(headline)" said | catalog 100 | grep -A 100 -F '{nodes_back}' | grep -A 100 '^3 master-eligible, stop ' |
-        named | grep -A 100 -F '[recorded 1 trial]' | tail -n 1 | grep -F '[next workbook]'
+        messages | grep -A 100 -F '[recorded 1 trial]' | tail -n 1 | grep -F '[next workbook]'
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
@@ -50,5 +47,5 @@ named() { sed 's/^/| /' | sed -E -f "$BATS_TEST_DIRNAME/../../cases/drills/messa
 @test "a result that cannot be written does not fail the drill" {
     drill --set schema=3 > /dev/full 2> said
     grep -F 'warning: cannot write to standard output' said
-    named < said | grep -F '[recorded 1 trial]'
+    messages < said | grep -F '[recorded 1 trial]'
 }

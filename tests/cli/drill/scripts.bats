@@ -47,7 +47,7 @@ has_transcript() {
 
 # Otherwise UPDATE=1 would copy a reworded message into every case.
 @test "a message that many cases have stands in messages.sed" {
-    grep -h '^ *| [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
+    grep -hE '^[-+ ]*(\||ok|!!?|\?\?) [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
     [ "$(awk 'NR == 1 { print $1 }' most)" -lt 10 ]
 }
 
