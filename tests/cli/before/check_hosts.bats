@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # rejoin check --hosts: the checks of a cluster, without a plan and without a way to stop its nodes.
-# shellcheck disable=SC2154 # sim_start's and bats's
+# shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 teardown() { sim_end; }
@@ -46,10 +47,11 @@ checks() {
     cluster 3
     echo yellow > "$sim/health"
     checks 3
-    [[ $output == *"!! health is yellow; assign all shards first"* ]]
+    grep '^  !! .*yellow' <<< "$output"
+    [[ $output != *"allow:"* ]]
     echo red > "$sim/health"
     checks 3
-    [[ $output == *"!! health is red; repair the cluster first"* ]]
+    messages <<< "$output" | grep -Fx '  !! [red]'
 }
 
 @test "a cluster that lacks a voter is not ready" {
@@ -57,17 +59,21 @@ checks() {
     rm "$sim/up-n3"
     wait_for test ! -e "$sim/pid-n3"
     checks 3
-    [[ $output == *"!! 1 voter is missing from the cluster"* && $output != *"can be lost"* ]]
+    [[ $output == *"!! 1 voter "* && $(messages <<< "$output") != *"[spare voters "* ]]
+}
+
+warns_of_one_voter() {
+    grep '^   ! .*only voter.* 3 nodes ' <<< "$output"
+    [[ $output != *three* && $(messages <<< "$output") != *"[spare voters "* ]]
 }
 
 @test "a single voter is a warning, whose advice depends on how many nodes could vote" {
     echo '{"nodes": [["n1", "md", {}], ["n2", "md", {}], ["n3", "md", {}]], "voters": ["n1"]}' > "$BATS_FILE_TMPDIR/layout"
     cluster "$BATS_FILE_TMPDIR/layout"
     checks 0
-    [[ $output == *" ! the cluster has no master while its only voter restarts, although 3 nodes are master-eligible"* ]]
-    [[ $output != *"can be lost"* && $output != *"it takes three"* ]]
+    warns_of_one_voter
     run rejoin check "$sim/plan.yml" --connect
-    [[ $output == *"the cluster has no master while its only voter restarts, although"* && $output != *"can be lost"* ]]
+    warns_of_one_voter
 }
 
 @test "a node that cannot be reached from here is named, and is no obstacle" {
@@ -75,6 +81,7 @@ checks() {
     touch "$sim/moved-n2"
     checks 0
     [[ $output == *"not asked directly: node n2 cannot be reached from here"* && $output != *"in the plan"* ]]
+    sed -n '/^not checked$/,/^$/p' <<< "$output" | grep ' n2 .*clients'
 }
 
 @test "it needs either a plan or hosts, and hosts that respond" {

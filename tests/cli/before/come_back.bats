@@ -1,7 +1,9 @@
 #!/usr/bin/env bats
 # Would the node come back? check --connect says what would happen, and run refuses it before any fault.
+# The wording and the rare cases are in come_back.txt and certificates.txt of tests/cases/drills.
 # bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 setup() {
@@ -14,28 +16,30 @@ teardown() {
     sim_end
 }
 
-# says STATUS PATTERN [OPTION...]: check --connect exits with STATUS, and one of its lines matches
+# says STATUS PATTERN [OPTION...]: check --connect exits with STATUS, and one of its lines matches. A message of
+# messages.sed has its name there, and in $output.
 says() {
     local line
     run rejoin check "$sim/plan.yml" --connect "${@:3}"
+    output=$(messages <<< "$output")
     echo "$output"
     [ "$status" -eq "$1" ]
-    for line in "${lines[@]}"; do
+    while IFS= read -r line; do
         # shellcheck disable=SC2053 # it is a pattern
         [[ $line != "  "$2 ]] || return 0
-    done
+    done <<< "$output"
     return 1
 }
 
 # is_quiet [OPTION...]: the cluster is ready, without a warning
 is_quiet() {
-    says 0 "ok health is green" "$@"
+    says 0 "ok \[green\]" "$@"
     [[ $output != *" ! "* ]]
 }
 
 # refused CAUSE ALLOW: by check and by run, unless the plan allows it
 refused() {
-    says 3 "!! $1, so *; *, or add allow: \[$2\]"
+    says 3 "!! $1*allow: \[$2\]"
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
     echo "$output"
     [ "$status" -eq 3 ]
@@ -43,7 +47,7 @@ refused() {
     [[ $output == *"error: "*": "$1* ]]
     [ ! -e refused.sqlite ]
     all_up
-    says 0 " ! $1, so *; the plan allows that ($2)" --set "allow=[$2]"
+    says 0 " ! $1* \[allowed $2\]" --set "allow=[$2]"
 }
 
 info() { echo "$1" > "$sim/info"; }
@@ -76,11 +80,8 @@ shows() {
 
 @test "a healthy cluster passes, and check says what it cannot see" {
     is_quiet
-    grep -qx '  ok the seed hosts lead to master-eligible nodes' <<< "$output"
-    grep -qx '  ok all nodes have version 8.19.0' <<< "$output"
-    grep -qx '  ok shard allocation is enabled' <<< "$output"
-    grep -qx '  ok the disks are below the low watermark' <<< "$output"
-    grep -v 'which zone may fail' <<< "$output" | grep -A1 -x 'not checked' | grep -q 'what only the hosts show'
+    [[ $output == *"ok [seed hosts]"*"ok [version 8.19.0]"*"ok [allocation]"*"ok [disks]"* ]]
+    grep -vF '[zones unchecked]' <<< "$output" | grep -A1 -x 'not checked' | grep -qF '[hosts only]'
     [ ! -e "$sim/handshakes" ]
 }
 
@@ -88,13 +89,13 @@ shows() {
 @test "what the credentials may not ask, or the server does not tell, is not checked and stops no drill" {
     responses '{"/_nodes/settings,jvm,plugins": 403, "/_nodes/stats/fs": 500, "/_nodes/shutdown": 400,
                 "/_cluster/state/blocks": 403}'
-    says 0 "seed hosts: these credentials may not GET /_nodes/settings,jvm,plugins"
-    says 0 "disk watermarks: HTTP status 500 for GET /_nodes/stats/fs"
-    [[ $output != *"ok the seed hosts"* && $output != *"ok the disks"* ]]
+    says 0 "seed hosts: *credentials* GET /_nodes/settings,jvm,plugins"
+    says 0 "disk watermarks: * 500 * GET /_nodes/stats/fs"
+    [[ $output != *"ok [seed hosts]"* && $output != *"ok [disks]"* ]]
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     responses '{}'
     info '{"n2": {"settings": null}}'
-    says 0 "seed hosts of n2: the cluster does not tell"
+    says 0 "seed hosts of n2: \[unknown\]"
 }
 
 # bats test_tags=slow
@@ -103,68 +104,60 @@ shows() {
     responses "{\"/_ssl/certificates\": [$(listed ca.pem -9 ca), $(listed ca.pem 900 ca), $(listed ca.pem -9 other),
                 $(listed node.pem 400)]}"
     is_quiet
-    says 0 "ok the transport certificates are valid until $(date -ud '400 days' +%Y-)*"
+    says 0 "ok \[certificates $(date -ud '400 days' +%Y-)*"
     responses "{\"/_ssl/certificates\": [$(listed ca.pem 29 ca), $(listed node.pem 400)]}"
-    says 0 " ! n1, n2 and n3: a certificate in ca.pem expires in 29 days, on *; renew it"
+    says 0 " ! n1, n2 and n3: * ca.pem * 29 days*"
     # The authority has an authority of its own.
     responses "{\"/_ssl/certificates\": [$(listed ca.pem 900 ca | sed 's/"issuer": "CN=ca"/"issuer": "CN=root"/'),
                 $(listed root.pem 29 root), $(listed node.pem 400)]}"
-    says 0 " ! n1, n2 and n3: a certificate in root.pem expires in 29 days, on *; renew it"
+    says 0 " ! n1, n2 and n3: * root.pem * 29 days*"
     [ ! -e "$sim/handshakes" ]
     responses "{\"/_ssl/certificates\": [$(listed node.pem 400)],
                 \"n3/_ssl/certificates\": [$(listed http.p12 400), $(listed transport.p12 -3)]}"
-    refused "n3: the transport certificate expired on * UTC" expired_certificates
-    says 0 "ok health is green" --set factors.fault=noop
+    refused "n3: *certificate expired" expired_certificates
+    says 0 "ok \[green\]" --set factors.fault=noop
 }
 
 # bats test_tags=slow
 @test "an expired certificate that is not the one for transport is a warning" {
     info "$TLS"
     responses "{\"/_ssl/certificates\": [$(listed http.p12 -3), $(listed nodes.p12 400)]}"
-    says 0 " ! n1, n2 and n3: a certificate in http.p12 expired on *"
+    says 0 " ! n1, n2 and n3: * http.p12 expired *"
     # The names of these files say nothing, so the transport port decides.
     responses "{\"/_ssl/certificates\": [$(listed a.p12 -3), $(listed b.p12 400)]}"
     shows 400 n1 n3
     shows -3 n2
-    says 3 "!! n2: the transport certificate expired on *"
-    says 3 " ! n1 and n3: a certificate in a.p12 expired on *"
+    says 3 "!! n2: *certificate expired *"
+    says 3 " ! n1 and n3: * a.p12 expired *"
 }
 
 @test "certificates that only the transport port shows" {
     info "$OPENSEARCH"
     responses '{"/_ssl/certificates": 400}'
-    says 0 "transport certificates: *no handshake with the transport port (*)"
+    says 0 "transport certificates: *handshake* (*)"
     shows 9 n1 n2 n3
-    says 0 " ! n1, n2 and n3: the transport certificate expires in 9 days, on *"
+    says 0 " ! n1, n2 and n3: *certificate * 9 days*"
     shows -3 n2 n3
-    refused "n2 and n3: the transport certificate expired on *" expired_certificates
-}
-
-@test "a certificate that could expire during a trial is refused" {
-    info "$TLS"
-    responses "{\"/_ssl/certificates\": [$(listed node.pem '50 minutes 0')]}"
-    says 0 " ! n1, n2 and n3: a certificate in node.pem expires on * UTC; renew it"
-    says 3 "!! n1, n2 and n3: the transport certificate expires on * UTC, perhaps during a trial, so *" \
-        --set limits.rejoin=1h
+    refused "n2 and n3: *certificate expired" expired_certificates
 }
 
 # bats test_tags=slow
 @test "a node that does not know where the others are" {
     info '{"n1": {"settings": {"discovery": null}}}'
-    refused "n1: discovery.seed_hosts is not set" missing_seeds
+    refused "n1: discovery.seed_hosts *not set" missing_seeds
     # These addresses are only compared, since the nodes use no TLS.
     info '{"n1": {"transport_address": "127.0.0.1:9300", "settings": {"discovery": {"seed_hosts": "n1, localhost:9300"}}}}'
-    says 3 "!! n1: discovery.seed_hosts names only the node itself, so *"
+    says 3 "!! n1: discovery.seed_hosts *itself, so *"
     info '{"n1": {"transport_address": "127.0.0.1:9301", "settings": {"discovery": {"seed_hosts": ["127.0.0.1"]}}}}'
-    says 3 "!! n1: discovery.seed_hosts names only loopback addresses of no master-eligible node, so *"
+    says 3 "!! n1: discovery.seed_hosts *only loopback*"
     info '{"n1": {"settings": {"discovery": null}}, "n2": {"transport_address": "127.0.0.1:9301"}}'
     is_quiet
     info '{"n1": {"settings": {"discovery": {"seed_hosts": ["192.0.2.51"]}}}}'
-    says 0 " ! n1: discovery.seed_hosts has the transport address of no other master-eligible node, so *"
-    [[ $output != *"ok the seed hosts"* ]]
+    says 0 " ! n1: discovery.seed_hosts *transport address*"
+    [[ $output != *"ok [seed hosts]"* ]]
     info '{"*": {"settings": {"discovery": {"seed_hosts": null, "seed_providers": "file"}}}}'
     is_quiet
-    says 0 "seed hosts: they come from discovery.seed_providers"
+    says 0 "seed hosts: *discovery.seed_providers"
     # A node that is paused keeps what it knows.
     info '{"n1": {"settings": {"discovery": null}}}'
     is_quiet --set factors.fault=pause --set 'cluster.command.pause=[echo, "{node}"]' \
@@ -174,7 +167,7 @@ shows() {
 # bats test_tags=slow
 @test "initial master nodes that are still set are advice, which run does not repeat" {
     info '{"*": {"settings": {"cluster": {"initial_master_nodes": ["n1"]}}}}'
-    says 0 " ! n1, n2 and n3: cluster.initial_master_nodes is still set, so *"
+    says 0 " ! n1, n2 and n3: cluster.initial_master_nodes *"
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite > said 2>&1
     run grep initial_master_nodes said
     [ "$status" -eq 1 ]
@@ -183,47 +176,46 @@ shows() {
 # bats test_tags=slow
 @test "an upgrade that is half done, and nobody to take over" {
     info '{"*": {"version": "8.19.10"}, "n2": {"version": "8.19.9"}}'
-    refused "n2: version 8.19.9 is older than the 8.19.10 of the other nodes" upgrade
+    refused "n2: * 8.19.9 * 8.19.10 " upgrade
     info '{"n1": {"version": "9.2.0"}}'
-    says 0 " ! n2 and n3: version 8.19.0 is older than the 9.2.0 of other nodes, so *"
+    says 0 " ! n2 and n3: * 8.19.0 * 9.2.0 *replicas*"
     info '{"n3": {"roles": ["master", "voting_only"]}}'
     is_quiet
     info '{"*": {"roles": ["master", "voting_only"]}, "n1": {"roles": ["master"]}}'
-    refused "n1: all other master-eligible nodes are voting-only" quorum_loss
+    refused "n1: *voting-only" quorum_loss
     is_quiet --set factors.target=non_master
 }
 
 # bats test_tags=slow
 @test "a cluster that is read-only, and data in memory" {
     responses '{"/_cluster/state/blocks": {"blocks": {"global": {"6": {"description": "cluster read-only (api)"}}}}}'
-    says 3 "!! the cluster is read-only (cluster.blocks.read_only), so *; reset that setting" --set factors.fault=noop
+    says 3 "!! \[read-only cluster.blocks.read_only\]" --set factors.fault=noop
     responses '{"/_nodes/stats/fs": {"nodes": {"id-n1": {"fs": {"data": [{"type": "tmpfs"}]}}}}}'
-    says 0 " ! n1: the data is in memory (tmpfs), so it is lost when the machine restarts; *"
+    says 0 " ! n1: *tmpfs*machine*"
     run rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     [ "$status" -eq 0 ]
-    [[ $output == *"warning: n1: the data is in memory"* ]]
+    [[ $output == *"warning: n1: "*tmpfs* ]]
 }
 
 # data_on TYPE: the file system of n1's data
 data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {\"data\": [{\"type\": \"$1\"}]}}}}${2:+, $2}}"; }
 
 @test "data that may not outlive a stop needs a copy on a node that stays up" {
-    local memory='n1: the data is in memory (tmpfs)' exposed='and index shop may have no copy on a node that stays up'
     data_on tmpfs
     echo '{"shop": ["n1"]}' > "$sim/indices"
-    says 0 " ! $memory, so it is lost when the machine restarts; *"
+    says 0 " ! n1: *tmpfs*machine*"
     info '{"*": {"build_type": "tar", "jvm": {"pid": 1}}}'
-    refused "$memory, $exposed" data_loss
+    refused "n1: *tmpfs* shop " data_loss
     data_on overlay
-    says 3 "!! n1: the data is on no volume, $exposed, so *"
+    says 3 "!! n1: *no volume* shop *"
     data_on ext4
-    says 0 "data folders of n1: only a plan with the driver docker or kubernetes sees the volumes"
+    says 0 "data folders of n1: *docker or kubernetes*"
     data_on tmpfs
     echo '{"shop": ["n1", "n2"], "logs": ["n3"], "rejoin-drill-x": ["n1"]}' > "$sim/indices"
-    says 0 " ! $memory, so it is lost when the container restarts; *"
-    says 3 "!! $memory, $exposed, so *" --set factors.target=majority --set 'allow=[quorum_loss]'
+    says 0 " ! n1: *tmpfs*container*"
+    says 3 "!! n1: *tmpfs* shop *" --set factors.target=majority --set 'allow=[quorum_loss]'
     data_on tmpfs '"/_cluster/state/routing_table": 403'
-    says 3 "!! $memory, and the cluster does not tell whether it has other copies, so *"
+    says 3 "!! n1: *tmpfs*other copies*"
 }
 
 @test "a pod whose data lies beside its volume, or in one that is in memory" {
@@ -242,28 +234,29 @@ plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "k
 json.dump(plan, open(sys.argv[1], "w"))
 END
     folder /data '/ (overlay)' overlay
-    says 0 " ! n2: pod logs/n2 has no volume at /data, so a stop may lose its data; *"
+    says 0 " ! n2: pod logs/n2 has no volume at /data, so *"
     echo '{"shop": ["n2"]}' > "$sim/indices"
-    refused "n2: pod logs/n2 has no volume at /data, and index shop may have no copy on a node that stays up" data_loss
+    refused "n2: pod logs/n2 * /data, * shop " data_loss
     folder /data '/srv (/dev/sdb)' ext4 # a link
-    says 0 "ok the data folders outlive a stop"
+    says 0 "ok \[data folders\]"
     folder /srv/data '/srv (tmpfs)' tmpfs
-    says 3 "!! n2: the data is in memory (tmpfs), and index shop *"
+    says 3 "!! n2: *tmpfs* shop *"
 }
 
 @test "archived settings are refused, with the request that removes them" {
-    local so='so it refuses every change of a setting; send PUT /_cluster/settings' all='{"archived.\*": null}'
+    local put='PUT /_cluster/settings' all='{"archived.\*": null}'
     responses '{"/_cluster/settings": {"persistent": {"archived.a.b": "1"}, "transient": {}}}'
-    says 3 "!! the cluster has the setting archived.a.b, $so {\"persistent\": $all}" --set factors.fault=noop
+    says 3 "!! * archived.a.b, * $put {\"persistent\": $all}" --set factors.fault=noop
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
-    [[ $status -eq 3 && $output == *'error: '*': the cluster has the setting archived.a.b, '* ]]
+    [[ $status -eq 3 && $output == *'error: '*' archived.a.b, '* ]]
     [ ! -e "$sim/requests" ] || [ "$(grep -c PUT "$sim/requests")" -eq 0 ]
     run rejoin check --hosts "$(grep -oE -m1 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1)"
-    [[ $status -eq 0 && $output == *' ! the cluster has the setting archived.a.b, '* ]]
+    [ "$status" -eq 0 ]
+    grep '^   ! .* archived\.a\.b, ' <<< "$output"
     responses '{"/_cluster/settings": {"persistent": {}, "transient": {"archived.c": "1"}}}'
-    says 3 "!! the cluster has the setting archived.c, $so {\"transient\": $all}"
+    says 3 "!! * archived.c, * $put {\"transient\": $all}"
     responses '{"/_cluster/settings": {"persistent": {"archived.a": "1"}, "transient": {"archived.c": ["1"]}}}'
-    says 3 "!! the cluster has the settings archived.a and archived.c, $so {\"persistent\": $all, \"transient\": $all}"
+    says 3 "!! * archived.a and archived.c, * $put {\"persistent\": $all, \"transient\": $all}"
     responses '{"/_cluster/settings": {"persistent": {"cluster.metadata.archived.a": "archived.b"}}}'
     is_quiet
 }
@@ -271,17 +264,9 @@ END
 @test "shard allocation that was left off" {
     responses '{"/_cluster/settings": {"transient": {"cluster.routing.allocation.enable": "primaries"},
                                        "persistent": {"cluster.routing.allocation.enable": "all"}}}'
-    refused "the transient setting cluster.routing.allocation.enable is primaries" unassigned_shards
+    refused "*transient* cluster.routing.allocation.enable * primaries" unassigned_shards
     echo '{"shop": ["n1"]}' > "$sim/indices"
-    says 0 " ! the transient setting cluster.routing.allocation.enable is primaries, so no replica is allocated; *"
-}
-
-@test "shard allocation that the file of the next master turns off" {
-    info '{"n2": {"settings": {"cluster": {"routing": {"allocation": {"enable": "none"}}}}}}'
-    says 0 " ! n2: the node setting cluster.routing.allocation.enable is none, so *"
-    [[ $output != *"ok shard allocation"* ]]
-    responses '{"/_cluster/settings": {"persistent": {"cluster.routing.allocation.enable": "all"}}}'
-    says 0 "ok shard allocation is enabled"
+    says 0 " ! *transient* cluster.routing.allocation.enable * primaries, *no replica*"
 }
 
 # disk_of_n1 TOTAL_GB AVAILABLE_GB [WATERMARK]: the other disks are empty
@@ -295,38 +280,32 @@ disk_of_n1() {
         {\"total_in_bytes\": $(($1 << 30)), \"free_in_bytes\": $(($1 << 30)), \"available_in_bytes\": $(($2 << 30))}]}}}}$settings}"
 }
 
-@test "without the routing table, it says that replicas were not checked" {
-    responses '{"/_cluster/settings": {"transient": {"cluster.routing.allocation.enable": "none"}},
-                "/_cluster/state/routing_table": 403}'
-    says 0 "shard allocation: these credentials may not GET /_cluster/state/routing_table"
-}
-
 # bats test_tags=slow
 @test "a disk above the low watermark" {
-    local full="n1: the disk is 87 % full and above the low watermark"
+    local full="n1: * 87 % *watermark"
     disk_of_n1 100 13
     refused "$full" unassigned_shards
     disk_of_n1 10000 1300 # more than the headroom
     is_quiet
     disk_of_n1 10000 1300 0.85
-    says 3 "!! $full, so *"
+    says 3 "!! $full*"
     disk_of_n1 100 13 12gb
     is_quiet
     THRESHOLD=false disk_of_n1 100 13 85%
     is_quiet
     disk_of_n1 100 13 14000mb
     echo '{"shop": ["n1", "n2"]}' > "$sim/indices"
-    says 3 "!! $full, so *" # n3 has room, but may be of another tier
+    says 3 "!! $full*" # n3 has room, but may be of another tier
     echo '{"shop": ["n2", "n3"], "logs": ["n1"]}' > "$sim/indices"
-    says 0 " ! $full; free some space"
+    says 0 " ! $full; *"
 }
 
 # bats test_tags=slow
 @test "shutdown records that were left behind" {
     responses '{"/_nodes/shutdown": {"nodes": [{"node_id": "id-n1", "type": "RESTART"}]}}'
-    says 0 " ! n1: there is a shutdown record of type RESTART; *DELETE /_nodes/id-n1/shutdown"
+    says 0 " ! n1: * RESTART; *DELETE /_nodes/id-n1/shutdown"
     responses '{"/_nodes/shutdown": {"nodes": [{"node_id": "id-n2", "type": "REMOVE"}]}}'
-    refused "n2: there is a shutdown record of type REMOVE (/_nodes/id-n2/shutdown)" unassigned_shards
+    refused "n2: * REMOVE (/_nodes/id-n2/shutdown)" unassigned_shards
 }
 
 @test "the checks are repeated before every fault" {
@@ -334,7 +313,7 @@ disk_of_n1() {
     run rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set trials=3 --set "hooks.after_trial=cp $PWD/later $sim/info"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"not ready for the next fault: n3: discovery.seed_hosts is not set, so "* ]]
+    messages <<< "$output" | grep -F '[no next fault] n3: discovery.seed_hosts '
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'")" -eq 1 ]
     all_up
     rm "$sim/info"
@@ -359,29 +338,6 @@ disk_of_n1() {
     [ "$(handshakes)" = "n1 n1 n1 n2 n2 n3 n3" ]
 }
 
-@test "without a plan: no word of allow, and what only concerns a restart by hand" {
-    # check_hosts STATUS LINE
-    check_hosts() {
-        run rejoin check --hosts "$(grep -om1 '127.0.0.1:[0-9]*' "$sim/plan.yml")" --connect
-        echo "$output"
-        [ "$status" -eq "$1" ]
-        [[ $output == *"  $2"* && $output != *"add allow"* && $output != *"during the drill"* ]]
-    }
-    info '{"n2": {"settings": {"discovery": null}}}'
-    check_hosts 3 "!! n2: discovery.seed_hosts is not set, so the node would not find its cluster after a restart; list"
-    info '{"*": {"roles": ["master", "voting_only"]}, "n1": {"roles": ["master"]}}'
-    check_hosts 3 "!! n1: all other master-eligible nodes are voting-only"
-    info '{}'
-    responses '{"/_cluster/settings": {"persistent": {"cluster.routing.allocation.enable": "primaries"}}}'
-    check_hosts 0 " ! the persistent setting cluster.routing.allocation.enable is primaries; reset it after the restart"
-    responses '{}'
-    touch "$sim/moved-n3"
-    check_hosts 0 "whether n3 responds to clients: not reachable from here"
-    sim_end
-    sim_start "$BATS_TEST_TMPDIR/alone" 1
-    check_hosts 0 " ! the cluster has no master"
-}
-
 @test "responses of the wrong shape are no reason to refuse" {
     info '{"*": {"version": 8, "roles": "master", "transport_address": "[", "plugins": [1, {"name": "opensearch-security"}]},
            "n1": {"transport_address": "n1:99999999999999999999", "settings": {"transport": {"port": "-9--99999999999999999999"},
@@ -389,7 +345,7 @@ disk_of_n1() {
     responses '{"/_ssl/certificates": [1, {"has_private_key": true, "expiry": "soon"}], "/_nodes/shutdown": {"nodes": [{}]},
                 "/_nodes/stats/fs": {"nodes": {"id-n1": {"fs": {"data": [{"total_in_bytes": "much"}, 7]}}}},
                 "/_cluster/state/blocks": []}'
-    says 0 "transport certificates of n1: no handshake with the transport port (not an IP address with a port)"
-    [[ $output == *"versions: the cluster does not tell"* && $output == *"voting-only nodes: the cluster does not tell"* ]]
-    [[ $output != *"ok the disks"* ]]
+    says 0 "transport certificates of n1: *handshake* (not an IP address with a port)"
+    [[ $output == *"versions: [unknown]"* && $output == *"voting-only nodes: [unknown]"* ]]
+    [[ $output != *"ok [disks]"* ]]
 }

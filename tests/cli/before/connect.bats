@@ -2,11 +2,22 @@
 # rejoin check PLAN --connect: what would go wrong is told before anything is done.
 # bats file_tags=thorough
 # shellcheck disable=SC2154,SC2030,SC2031 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 
 teardown() { sim_end; }
+
+# has_line LINE: the output has it. * stands for any text, and a message of messages.sed has its name.
+has_line() {
+    local line pattern=${1//\[/\\[}
+    while IFS= read -r line; do
+        # shellcheck disable=SC2053 # it is a pattern
+        [[ $line != ${pattern//\?/\\?} ]] || return 0
+    done < <(messages <<< "$output")
+    return 1
+}
 
 # finds STATUS LINE...: each line is there
 finds() {
@@ -16,14 +27,14 @@ finds() {
     echo "$output"
     [ "$status" -eq "$status_wanted" ]
     for line; do
-        grep -qxF -- "  $line" <<< "$output"
+        has_line "  $line"
     done
     [ ! -s "$sim/requests" ] || ! grep -v _has_privileges "$sim/requests" # it only asks
 }
 
 @test "a cluster that is fit" {
-    finds 0 "ok 3 nodes respond: n1, n2, n3" "ok health is green" "ok 1 of 3 voters can be lost at a time: n1, n2, n3" \
-        "ok node n2 can be stopped and started from here: its pid is $(cat "$sim/pid-n2")"
+    finds 0 "ok [responding 3] n1, n2, n3" "ok [green]" "ok [spare voters 1 of 3] n1, n2, n3" \
+        "ok [controls n2, pid $(cat "$sim/pid-n2")]"
     [[ $output != *"cluster start"* && $output != *"!!"* ]]
     [ "${lines[-1]}" = "ready: the drill can begin" ]
     grep '_has_privileges .*"cluster:admin/settings/update"]' "$sim/requests"
@@ -41,7 +52,7 @@ END
     curl -fsS -X PUT "$first/_cluster/settings" \
         -d '{"persistent": {"cluster.metadata.rejoin.x": "x session 1 on elsewhere"}}' > /dev/null
     rm "$sim/requests"
-    finds 3 "!! another drill is marked as running on this cluster: x session 1 on elsewhere. If it is over, run 'rejoin heal' on its recording, or set the persistent setting cluster.metadata.rejoin.x to null at $first" \
+    finds 3 "!! *: x session 1 on elsewhere. *'rejoin heal'* cluster.metadata.rejoin.x * $first" \
         "!! node n1: status: sh: exit 255: no route to host"
     [[ ${lines[-1]} == *"not ready: 4 checks failed, see the lines marked !!" ]]
 }
@@ -51,7 +62,7 @@ refused() {
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite "${@:2}"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"not ready for a drill: $1"* ]]
+    has_line "*error: [not ready] $1*"
     all_up
     [ ! -s "$sim/requests" ] || ! grep -v _has_privileges "$sim/requests"
     [ ! -e refused.sqlite ]
@@ -63,8 +74,7 @@ refused() {
     local pid own="name each node's own service, such as elasticsearch@{node}"
     pid=$(cat "$sim/pid-n2")
     cp "$sim/pid-n2" "$sim/pid-n1"
-    finds 3 "!! node n1: cluster.command.status prints the pid of n2 ($pid); $own" \
-        "ok node n2 can be stopped and started from here: its pid is $pid"
+    finds 3 "!! node n1: cluster.command.status prints the pid of n2 ($pid); $own" "ok [controls n2, pid $pid]"
     refused "node n1: cluster.command.status prints the pid of n2 ($pid); $own"
     run rejoin run "$sim/plan.yml" --yes --db drill.sqlite --resume --set trials=2
     echo "$output"
@@ -88,7 +98,7 @@ END
 
 @test "nodes that the plan leaves out are named" {
     lists_only_n1
-    local rest="are not in the plan; add them to cluster.sizes.1.hosts"
+    local rest="are [not in cluster.sizes.1.hosts]"
     finds 3 "!! n2 and n3 $rest"
     refused "n2 and n3 $rest"
     sim_end
@@ -104,7 +114,7 @@ plan = json.load(open(sys.argv[1]))
 plan["cluster"]["sizes"]["3"]["uuid"] = "another"
 json.dump(plan, open(sys.argv[1], "w"))
 END
-    finds 3 "!! cluster 3-master-eligible: the uuid is sim, but the plan expects another"
+    finds 3 "!! cluster 3-master-eligible: *uuid* sim, * another"
 }
 
 @test "what cannot be proven before the first stop is said" {
@@ -114,17 +124,18 @@ plan = json.load(open(sys.argv[1]))
 del plan["cluster"]["command"]["status"]
 json.dump(plan, open(sys.argv[1], "w"))
 END
-    finds 0 "?? rejoin has not tried the commands for n1, n2 and n3, because the plan has no cluster.command.status; the first stop will show whether they work, and on the right processes"
-    [[ $output != *"can be stopped"* && ${lines[-1]} == "ready: the drill can begin; its first stop will settle the line marked ??" ]]
+    finds 0 "?? [untried n1, n2 and n3]"
+    [[ $(messages <<< "$output") != *"[controls "* ]]
+    [[ ${lines[-1]} == "ready: the drill can begin; its first stop will settle the line marked ??" ]]
     rejoin check "$sim/plan.yml" --connect --set factors.fault=noop > out
     run grep -F '??' out
     [ "$status" -eq 1 ]
 }
 
 @test "a cluster that is not green: check says so, and run waits for it as long as limits.gate allows" {
-    local yellow="health is yellow; assign all shards, or add allow: [unassigned_shards]"
+    local yellow="*yellow*allow: [unassigned_shards]"
     echo yellow > "$sim/health"
-    finds 3 "!! $yellow" "ok node n1 can be stopped and started from here: its pid is $(cat "$sim/pid-n1")"
+    finds 3 "!! $yellow" "ok [controls n1, pid $(cat "$sim/pid-n1")]"
     refused "$yellow" --set limits.gate=1s
     touch "$sim/tell"
     rejoin-collector run "$sim/plan.yml" --yes --db drill.sqlite > said 2>&1 3>&- &
@@ -137,9 +148,9 @@ END
 
 @test "a cluster without a master is called that, once" {
     touch "$sim/masterless"
-    finds 3 "!! the cluster has no master, says n1"
+    finds 3 "!! *no master* n1"
     [[ ${lines[-1]} == *"not ready: 1 check failed, see the lines marked !!" ]]
-    refused "the cluster has no master, says n1" --set limits.gate=1s
+    refused "*no master* n1" --set limits.gate=1s
 }
 
 @test "each node is asked who it is for the checks, and once more right before the drill" {
@@ -156,7 +167,7 @@ END
     echo "$output"
     [ "$status" -eq 3 ]
     [[ $output == *"must show    lasting.max<30s"* ]]
-    [[ $output == *"!! hooks.guard says no: sh: exit 1: closed"* ]]
+    [[ $output == *"!! hooks.guard "*": sh: exit 1: closed"* ]]
 }
 
 @test "nodes that do not answer, and a distribution that is not there" {
@@ -167,7 +178,7 @@ END
     echo 'cluster: {home: nowhere, nodes: 3}' > local.yml
     run rejoin check local.yml
     [ "$status" -eq 0 ]
-    [[ ${lines[-1]} == "missing      "*"nowhere is not an unpacked Elasticsearch or OpenSearch"* ]]
+    [[ ${lines[-1]} == "missing      "*"nowhere "*"cluster.home"* ]]
     run rejoin check local.yml --connect
     [ "$status" -eq 3 ]
     [[ $output != *$'\nready: '* ]]
@@ -176,7 +187,7 @@ END
 @test "with a node down, errors name the drill that stopped it, and the command that brings it back" {
     local whose
     killed drill.sqlite
-    whose="a drill is under way or was killed: sim of $(id -un) on $(hostname), pid $pid, since "
+    whose=": sim of $(id -un) on $(hostname), pid $pid, since "
     run rejoin run "$sim/plan.yml" --yes --db other.sqlite
     echo "$output"
     [ "$status" -eq 3 ]
@@ -184,7 +195,7 @@ END
     run rejoin init --hosts "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | tail -n1)" -o new.yml
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"start every node first: 1 of 3 voters missing from the cluster; $whose"*": rejoin heal $PWD/drill.sqlite" ]]
+    [[ $output == *"start every node first: 1 of 3 voters missing from the cluster; "*"$whose"*": rejoin heal $PWD/drill.sqlite" ]]
     rejoin heal drill.sqlite
     all_up
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # rejoin check PLAN --connect says what the failures of the master would cost. Nothing is done for that.
 # shellcheck disable=SC2154 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
@@ -67,11 +68,11 @@ END
 @test "nothing is said that is not known" {
     echo 10.0.0 > "$sim/version"
     costs_nothing_known
-    grep "what a failure of the master would cost: .*version 10.0.0 is not known" out
+    messages < out | grep '\[no forecast] .*version 10.0.0 is not known'
     rm "$sim/version"
     echo soon 3 > "$sim/checks"
     costs_nothing_known
-    grep "what a failure of the master would cost: .*leader_check.timeout: expected .* got 'soon'" out
+    messages < out | grep "\[no forecast] .*leader_check.timeout: expected .* got 'soon'"
     rm "$sim/checks"
     touch "$sim/masterless"
     costs_nothing_known

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # Before the first stop, check --connect and the question of run say what the users of the cluster will notice.
 # shellcheck disable=SC2030,SC2031,SC2154 # sim_start's and bats's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
@@ -14,31 +15,30 @@ told() {
     printf '%s\n' "${lines[@]}" > expected
     rejoin check "$sim/plan.yml" --connect "${@:2}" > out
     cat out
-    sed -n '/^during the drill$/,/^$/p' out | sed '1d;$d' | diff expected -
+    sed -n '/^during the drill$/,/^$/p' out | sed '1d;$d' | messages | diff expected -
     tail -n1 out | grep '^ready: '
     NO_COLOR=1 TERM=xterm /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 \
         "$(command -v rejoin)" run "$sim/plan.yml" --db d.sqlite "${@:2}" > said || true
     cat said
-    sed 's/\r\x1b\[K//g; s/\r$//' said | sed -n '/^During the drill:$/,/^[NT]/p' | sed '1d;$d' | diff expected -
+    sed 's/\r\x1b\[K//g; s/\r$//' said | sed -n '/^During the drill:$/,/^[NT]/p' | sed '1d;$d' | messages | diff expected -
     [ ! -e d.sqlite ]
 }
 
 @test "indices with one copy, and those that have one left; writes that wait" {
-    told "writes wait until there is a new master"
+    told "[writes wait]"
     echo '{"shop": ["n1"], "logs": ["n1", "n2"], ".ds-web-2026.12.21-000001": ["n1", "n3"]}' > "$sim/indices"
-    told "shop has no copy on another node, and cannot be used in full while its node is down" \
-        "2 other indices have only one copy left while a node is down" "writes wait until there is a new master"
+    told "shop has [no replica]" "2 other indices have [last copy]" "[writes wait]"
     echo '{"shop": ["n1"], "logs": ["n1", "n2", "n3"]}' > "$sim/indices"
-    told "shop cannot be used in full while 2 nodes are down, if these hold all copies" \
-        "1 other index has only one copy left while nodes are down" "writes wait until there is a new master" \
+    told "shop [at risk, 2 down]" \
+        "1 other index has [last copy, several down]" "[writes wait]" \
         -- --set factors.target=majority --set 'allow=[quorum_loss]'
 }
 
 @test "what does not wait is not said to" {
     echo '{"logs": ["n1", "n2"]}' > "$sim/indices"
-    told "1 index has only one copy left while a node is down" -- --set factors.target=non_master
+    told "1 index has [last copy]" -- --set factors.target=non_master
     echo metadata_write > "$sim/block"
-    told "1 index has only one copy left while a node is down"
+    told "1 index has [last copy]"
     rejoin check "$sim/plan.yml" --connect --set factors.fault=noop > out
     run grep -A9 'during the drill' out
     [ "$status" -eq 1 ]
@@ -48,16 +48,13 @@ told() {
     python3 -c 'import json
 print(json.dumps({".security-7": ["n1"], **{f"i{n}": ["n1"] for n in range(5000)},
     **{f".ds-web-2026.12.{n}-0000{n}": ["n2"] for n in range(10, 30)}}))' > "$sim/indices"
-    told "web, i0, i1 and 4999 more indices have no copy on another node, and cannot be used in full while their node is down" \
-        "writes wait until there is a new master"
+    told "web, i0, i1 and 4999 more indices have [no replica]" "[writes wait]"
     echo '{".security-7": ["n1"], ".kibana": ["n1", "n2"]}' > "$sim/indices"
-    told "1 hidden index has no copy on another node, and cannot be used in full while its node is down" \
-        "writes wait until there is a new master"
+    told "1 hidden index has [no replica]" "[writes wait]"
 }
 
 @test "nodes that others start again" {
-    told "writes wait until there is a new master" "rejoin does not start the nodes again; their supervisor must do so" \
-        -- --set cluster.command.start=auto
+    told "[writes wait]" "[supervisor starts]" -- --set cluster.command.start=auto
 }
 
 @test "several clusters are told apart" {
@@ -71,19 +68,18 @@ plan["cluster"]["sizes"].update(other["cluster"]["sizes"])
 del plan["cluster"]["command"]["status"]
 json.dump(plan, open(sys.argv[1], "w"))
 END
-    told "5-master-eligible: shop has no copy on another node, and cannot be used in full while its node is down" \
-        "5-master-eligible: writes wait until there is a new master" \
-        "3-master-eligible: writes wait until there is a new master" || { kill "$three_pid" && false; }
+    told "5-master-eligible: shop has [no replica]" "5-master-eligible: [writes wait]" \
+        "3-master-eligible: [writes wait]" || { kill "$three_pid" && false; }
     kill "$three_pid"
 }
 
-# refuses_disks DISKS LINE: check and run refuse to let them hang, and name the cause
+# refuses_disks DISKS PATTERN: check and run refuse to let them hang, and name the cause
 refuses_disks() {
     echo "$1" > "$sim/disks"
     run rejoin check "$sim/plan.yml" --connect "${disk[@]}"
     echo "$output"
     [ "$status" -eq 3 ]
-    grep -F "fault disk: the file system of $2, which would hang with it; give the data one of its own" <<< "$output"
+    grep "^  !! fault disk: .*$2" <<< "$output"
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
     echo "$output"
     [[ $status -eq 3 && $output == *"error: "*": fault disk: "* ]]
@@ -93,10 +89,10 @@ refuses_disks() {
 @test "a disk hangs only if nothing but the node's data is on it" {
     disk=(--set factors.fault=disk --set factors.for=100ms --set "cluster.command.freeze=[touch, $sim/frozen]"
         --set "cluster.command.thaw=[rm, -f, $sim/frozen]")
-    refuses_disks '{"n1": "/ (/dev/sda1)"}' "n1's data also holds the server's program"
-    refuses_disks '{"n2": "/var (/dev/sda2)"}' "n2's data also holds its log"
-    refuses_disks '{"n1": "/data (/dev/sdb)", "n3": "/data (/dev/sdb)"}' "n1's data also holds the data of n3"
-    refuses_disks '{"n3": "/home (/dev/sdc)"}' "n3's data also holds what other programs keep there"
+    refuses_disks '{"n1": "/ (/dev/sda1)"}' "n1.*server's program"
+    refuses_disks '{"n2": "/var (/dev/sda2)"}' 'n2.* log'
+    refuses_disks '{"n1": "/data (/dev/sdb)", "n3": "/data (/dev/sdb)"}' 'n1.*n3'
+    refuses_disks '{"n3": "/home (/dev/sdc)"}' 'n3.*other programs'
     rm "$sim/disks"
     rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
     [ ! -e "$sim/frozen" ]

@@ -10,10 +10,10 @@ teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
     sim_start "$BATS_TEST_TMPDIR/sim"
     disk=(--connect --set factors.fault=disk --set 'cluster.command.freeze=["true"]' --set 'cluster.command.thaw=["true"]')
     run -0 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"?? fault disk: the nodes cannot tell a bind mount from a file system of their own"* ]]
+    [[ $output == *"?? fault disk: "*"bind mount"* ]]
     echo '{"n2": {"build_type": "tar", "jvm": {"pid": 1}}}' > "$sim/info" # as in OpenSearch's image
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"!! fault disk: n2's data is in a container's volume"* ]]
+    [[ $output == *"!! fault disk: n2"*container*"allow: [shared_disk]"* ]]
     echo '{"n1": "/a (/dev/sdb)", "n2": "/b (/dev/sdb)"}' > "$sim/disks"
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
     [[ $output == *"!! fault disk: "*"n1's data "*" of n2"* ]]

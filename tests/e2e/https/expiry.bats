@@ -3,6 +3,7 @@
 # stay open, but after one more stop no node could take over.
 
 # shellcheck disable=SC2030,SC2031 # what bats' run sets
+load ../../cli/common/catalog.bash
 load ../shared
 
 teardown() {
@@ -37,7 +38,7 @@ stops() { sql drill.sqlite "SELECT count(*) FROM step WHERE action = 'stop'"; }
     sed -i "s/http:/https:/g; s|^  command:|  auth: {user: drill, password_env: SERVICE_PASSWORD}\n  tls: {ca: $SERVICE_TLS/ca.pem}\n&|" plan.yml
     rejoin-collector check plan.yml --connect > said
     grep 'ca.pem.*expire' said # the authority of these tests lasts two days
-    [ "$(grep -v 'which zone may fail' said | grep -A1 -x 'not checked' | grep -c 'what only the hosts show')" -eq 1 ]
+    [ "$(messages < said | grep -vF '[zones unchecked]' | grep -A1 -x 'not checked' | grep -cF '[hosts only]')" -eq 1 ]
 
     # The second trial waits until the certificates have expired.
     echo "cd $PWD; test -e first || exec touch first; touch second; until test -e go; do sleep 0.1; done" > hold

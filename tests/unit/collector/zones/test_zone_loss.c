@@ -60,8 +60,8 @@ static const char cluster[] =
 	"'4': {'name': 'n4'}},"
 	"'metadata': {'cluster_coordination': {'last_committed_config': [%s]}}}";
 
-static void expect_loss(const char *voters, const char *roles, const char *shards,
-			const char *expected)
+/* The whole sentences are in tests/cases/drills. */
+static void expect_loss(const char *voters, const char *roles, const char *shards, const char *part)
 {
 	mem_auto char *state = mem_printf(cluster, voters);
 	mem_auto char *routing = mem_printf("{'routing_table': {'indices': {%s}}}", shards);
@@ -77,7 +77,8 @@ static void expect_loss(const char *voters, const char *roles, const char *shard
 	assert_string_equal(layout_master(&layout)->name, "n1");
 	loss = zone_loss_of(&layout, "a");
 	zone_loss_describe(&loss, &text);
-	assert_string_equal(text.s, expected);
+	if (!strstr(text.s, part))
+		fail_msg("'%s' lacks '%s'", text.s, part);
 	zone_loss_done(&loss);
 	layout_done(&layout);
 }
@@ -88,16 +89,12 @@ static void a_quorum_is_not_always_enough(void **state)
 		"'1', '2', '3'",
 		"{'nodes': {'1': {'roles': ['master']}, '2': {'roles': ['master', 'voting_only']},"
 		"'3': {'roles': ['master', 'voting_only']}}}",
-		"",
-		"zone a must not fail: there would be no master, because only voting-only nodes "
-		"stay");
+		"", "no master, because only voting-only nodes stay");
 }
 
 static void a_voter_that_has_left_does_not_stay(void **state)
 {
-	expect_loss(
-		"'1', '2', '5'", NULL, "",
-		"zone a must not fail: there would be no master, because only 1 of 3 voters stays");
+	expect_loss("'1', '2', '5'", NULL, "", "because only 1 of 3 ");
 }
 
 #define INDEX(name, state, node)                                                                   \
@@ -111,12 +108,9 @@ static void only_usable_copies_count(void **state)
 			    "new", "INITIALIZING", "2") "," INDEX("moving", "RELOCATING",
 								  "2") "," INDEX("rejoin-drill-1",
 										 "UNASSIGNED", ""),
-		    "zone a must not fail: 2 of 3 voters stay, but indices new and .security would "
-		    "lose all copies of a shard");
-	expect_loss(
-		"'1', '2', '3'", NULL, INDEX("shop", "STARTED", "4"),
-		"zone a may fail if n4 is elsewhere: 2 of 3 voters stay, and every shard keeps a "
-		"copy");
+		    "2 of 3 voters stay, but indices new and .security would");
+	expect_loss("'1', '2', '3'", NULL, INDEX("shop", "STARTED", "4"),
+		    "if n4 is elsewhere: 2 of 3 ");
 }
 
 static void expect_move(struct layout *layout, const char *third_voter, const char *expected)
