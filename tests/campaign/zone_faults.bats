@@ -57,7 +57,7 @@ loses_quorum() {
     drill 3 "$1"
     drill 0 "$1" --set allow=quorum_loss
     [[ $output == *"recovered, the other zones had no master"* ]]
-    summary_has "! Without zone north (2 nodes), the cluster had no master in 1 of 1 trial."
+    summary_has "! {zone_without_master: north, 2, 1, 1}"
     is_healed
 }
 
@@ -71,7 +71,7 @@ loses_quorum() {
     for fault in pause partition disk; do
         drill 0 "$fault" --set "cluster.zones.nodes={south: [n1, d2], west: [n2]}" --set allow=unavailable_indices \
             --set factors.target=each_zone --set limits.reelection=5s
-        summary_has "Zones north, south and west were down in turn, and the cluster had a master in 3 of 3 trials."
+        summary_has "{zones_in_turn: north, south and west, 3, 3}"
         is_healed
     done
 }
@@ -81,7 +81,7 @@ loses_quorum() {
     cluster "$BATS_TEST_TMPDIR/4" command
     touch "$sim/unnoticed"
     drill 1 disk --set factors.target=each_zone --set allow=quorum_loss --set limits.reelection=1s --set probe.usable=false
-    summary_has "Whether the cluster has a master without zone north (2 nodes) is not known"
+    summary_has "{zone_unknown: north, 2}"
 }
 
 @test "commands: heal brings the whole zone back" {

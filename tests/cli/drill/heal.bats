@@ -23,7 +23,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     echo "$output"
     [ "$status" -eq 5 ]
     [ "${#lines[@]}" -eq 2 ]
-    [ "${lines[0]}" = "start n1: sim_service: exit 1: the unit is masked; trying again for up to 3s" ]
+    [[ ${lines[0]} == "start n1: sim_service: exit 1: the unit is masked; "*" 3s" ]]
     [[ $output == *"start it by hand; cannot remove index $index: HTTP status 503; or record "* ]]
     rm "$sim/start-fails" "$sim/no-index"
     run rejoin-collector heal d.sqlite

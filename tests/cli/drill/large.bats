@@ -3,6 +3,7 @@
 # their answers.
 # bats file_tags=thorough
 # shellcheck disable=SC2154,SC2034 # bats sets output and status; sim_end reads sim_pid
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 # large NODES: the cluster of tests/fake/sim_large.py
@@ -128,7 +129,7 @@ zones() {
     [ "$status" -eq 0 ]
     [ "$(happened joined | xargs -n 1 | sort | xargs)" = "d0001 d0002 d0003 d0004 d0005 m1" ]
     [ "$(sqlite3 d.sqlite 'SELECT count(1) FROM node')" -eq 11 ]
-    rejoin-report summary d.sqlite | grep -F 'Without zone a (6 nodes), the cluster had a master'
+    rejoin-report summary d.sqlite | catalog 100 | grep -F '{zone_with_master: a, 6, 1, 1}'
     rejoin-report verify d.sqlite
 }
 
@@ -160,7 +161,7 @@ zones() {
 @test "a cluster of up to 128 nodes is watched whole" {
     large 12
     drill --set "$(only m1 m2 m3)" --set limits.gate=1s
-    [[ $output == *"are not in the plan"* ]]
+    [[ $output == *" cluster.sizes.3.hosts"* ]]
     drill
     [ "$status" -eq 0 ]
     [ "$(sqlite3 d.sqlite "SELECT count(1) FROM node; SELECT max(json_array_length(body, '$.members')) FROM snapshot" | paste -s)" = $'12\t12' ]

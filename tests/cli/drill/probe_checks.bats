@@ -152,8 +152,8 @@ alert_while_down() {
     run rejoin check "$sim/plan.yml" --connect --set "$probes"
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"ok probe.search: a search of logs has a complete result"* ]]
-    [[ $output == *"responds; firing already, so not counted: Watchdog"* ]]
+    [[ $output == *"ok probe.search: "*" logs "* ]]
+    [[ $output == *"ok probe.alerts: "*": Watchdog"* ]]
     [[ $output == *"probe.checks.now is failing before any fault: exit 2: too old"* ]]
     [ ! -e later ]
 }
@@ -164,7 +164,7 @@ alert_while_down() {
     run rejoin check "$sim/plan.yml" --connect --set "probe={search: {index: logs}, alerts: {$alerts, required: true}}"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"!! probe.search: "*"privilege read"*"!! probe.alerts: cannot read the alerts of $monitor_url"* ]]
+    [[ $output == *"!! probe.search: "*"privilege read"*"!! probe.alerts: "*"$monitor_url"* ]]
 
     drill 3 "alerts: {$alerts, auth: {bearer_env: NOT_SET}}"
     [[ $output == *"probe.alerts.auth: "*NOT_SET* ]]

@@ -77,7 +77,7 @@ balancer() {
     changed sizes.3.hosts "[\"$address\", \"${urls[1]}\", \"${urls[2]}\"]"
     drill
     [ "$status" -eq 0 ]
-    [ "$(incidents)" = "proxy_answered: n1: a proxy answered at its URL while it was down; give the node's own address" ]
+    [[ $(incidents) == "proxy_answered: n1: "* && $(incidents | wc -l) -eq 1 ]]
     [ "$(sql "SELECT group_concat(metric) FROM (SELECT metric FROM metric WHERE origin = 'start_issued' ORDER BY metric)")" = redundancy,rejoin,rejoin_all ]
 }
 

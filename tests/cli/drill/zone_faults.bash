@@ -3,6 +3,7 @@
 # shellcheck disable=SC2154,SC2034 # sim_start's and bats's; the tests read code
 bats_require_minimum_version 1.5.0
 tests=$(realpath "${BASH_SOURCE[0]%/*}/../..")
+load "$tests/cli/common/catalog.bash"
 load "$tests/cli/common/sim_common.bash"
 
 teardown() {
@@ -75,7 +76,7 @@ drill() {
 }
 
 sql() { sqlite3 -readonly d.sqlite "$1"; }
-summary_has() { rejoin summary d.sqlite | tr -s ' \n' ' ' | tee /dev/stderr | grep -qF "$1"; }
+summary_has() { rejoin summary d.sqlite | tr -s ' \n' ' ' | catalog | tee /dev/stderr | grep -qF "$1"; }
 n_silenced() { find "$sim" -name 'paused-*' -o -name 'cut-*' -o -name 'hung-*' | wc -l; }
 n_hit() { echo $((n_nodes - $(find "$sim" -name 'up-*' | wc -l) + $(n_silenced))); }
 are_hit() { [ "$(n_hit)" -eq "$1" ]; }
@@ -92,7 +93,7 @@ survives() {
     drill 0 "$1"
     [[ $output == *"$1, zone "[ns]o??"h: recovered, the other zones had a master"* ]]
     [[ $(sql "SELECT taken FROM loss") == '["n'[12]'","d'[12]'"]' ]]
-    summary_has "h (2 nodes), the cluster had a master in 1 of 1 trial."
+    summary_has "{zone_with_master: north, 2, 1, 1}" || summary_has "{zone_with_master: south, 2, 1, 1}"
     is_healed
 }
 

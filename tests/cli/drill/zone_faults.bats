@@ -15,7 +15,7 @@ load zone_faults.bash
     touch "$sim/unnoticed"
     drill 0 partition --set factors.for=200ms
     [[ $output == *"recovered"* && $output != *"the other zones had"* ]]
-    summary_has "Whether the cluster has a master without zone north (2 nodes) is not known"
+    summary_has "{zone_unknown: north, 2}"
 }
 
 @test "a short fault that ends during an election is no loss that was not survived" {
@@ -35,7 +35,7 @@ load zone_faults.bash
     cluster tiebreaker command
     echo '{"*": {"version": "9.2.0"}, "n1": {"version": "8.19.0"}, "d1": {"version": "8.19.0"}}' > "$sim/info"
     drill 3 stop
-    [[ $output == *"version 8.19.0 is older than the 9.2.0"*"allow: [upgrade]"* ]]
+    [[ $output == *" 8.19.0 "*" 9.2.0 "*"allow: [upgrade]"* ]]
 }
 
 @test "after a signal, heal begins no undo" {

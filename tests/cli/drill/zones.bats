@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # Drills that take a whole zone, and drills that move a vote.
 # shellcheck disable=SC2154 # sim_start's
+load ../common/catalog.bash
 load ../common/sim_common.bash
 
 teardown() {
@@ -21,7 +22,7 @@ drill() {
 
 sql() { sqlite3 -readonly d.sqlite "$1"; }
 taken() { sql "SELECT group_concat(taken, ' ') FROM loss JOIN trial USING (trial_id) WHERE outcome = 'recovered'" | tr -d '"'; }
-summary_has() { rejoin summary d.sqlite | tr -s ' \n' ' ' | tee /dev/stderr | grep -qF "$1"; }
+summary_has() { rejoin summary d.sqlite | tr -s ' \n' ' ' | catalog | tee /dev/stderr | grep -qF "$1"; }
 n_up() { find "$sim" -name 'up-*' | wc -l; }
 
 # with_driver NAME: gives the plan another driver, whose simulated API is at the socket "api".
@@ -45,7 +46,7 @@ END
     [[ $output == *"stop, zone north: recovered"* ]]
     [ "$(taken)" = "[m1,d1,d2]" ]
     [ "$(n_up)" -eq 9 ]
-    summary_has "Without zone north (3 nodes), the cluster had a master in 1 of 1 trial."
+    summary_has "{zone_with_master: north, 3, 1, 1}"
     rejoin page d.sqlite --out d.html
     grep -qF '>zone north<' d.html
     rejoin verify d.sqlite
@@ -78,7 +79,7 @@ END
     echo 2 > "$sim/gather"
     drill 0 zone --set allow=quorum_loss
     [ "$(sql "SELECT predicted, survived FROM loss")" = "0|0" ]
-    summary_has "! Without zone north (2 nodes), the cluster had no master in 1 of 1 trial."
+    summary_has "! {zone_without_master: north, 2, 1, 1}"
 }
 
 @test "a zone with all copies of a shard is refused, also if only a later master may be there" {
@@ -90,7 +91,7 @@ END
     rejoin check "$sim/plan.yml" --connect --set factors.target=zone --set allow=quorum_loss
     drill 0 each_zone --set allow=unavailable_indices
     [ "$(taken)" = "[n1,n4] [n2,n5] [n3]" ]
-    summary_has "Zones north, south and west were down in turn, and the cluster had a master in 3 of 3 trials."
+    summary_has "{zones_in_turn: north, south and west, 3, 3}"
 }
 
 @test "each fault asks again: copies have moved since the check" {

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # What released versions recorded can be read, checked, and, as far as schema/README.md says, changed.
 # shellcheck disable=SC2154 # run sets status and output
+load ../common/catalog.bash
 load ../common/files_common.bash
 load ../common/sim_common.bash
 
@@ -23,9 +24,11 @@ says() {
 # version to compare with
 read_all() {
     local db=$1 worst=$2
-    says 'Passed: all 4 trials recovered' rejoin summary "$db"
+    says 'Passed: ' rejoin summary "$db"
+    catalog 100 <<< "$output" | grep -F 'Passed: {all_recovered_lower: 4}'
     says "\"max\": $worst" rejoin summary "$db" --format json
-    says 'too few drills to compare A and B (1 and 1' rejoin compare "$db" "$released/$3.sqlite" --metric lasting
+    says 'A and B (1 and 1' rejoin compare "$db" "$released/$3.sqlite" --metric lasting
+    catalog 100 <<< "$output" | grep -F '{too_few_drills} A and B'
     says 'lasting.max<5s  3 master-eligible, stop' rejoin gate "$db" --require 'lasting.max<5s'
     says 'fault="stop",outcome="recovered"} 2' rejoin metrics "$db"
     rejoin page "$db" -o a.html

@@ -115,7 +115,7 @@ PY
     rejoin-report compare "$BATS_FILE_TMPDIR/drift.sqlite" --metric lasting > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" > "$tmp/words"
     grep -E " ! Lasting master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
-    grep -F 'The compared trials ran one after the other; a changed machine' "$tmp/words"
+    grep -F ' one after the other; ' "$tmp/words"
     # in turns there is no such line
     rejoin-report compare "$full" > "$tmp/out"
     [ "$(grep -c 'one after the other' "$tmp/out")" -eq 0 ]

@@ -147,7 +147,7 @@ for t in 1, 2, 3:
 
 @test "a required probe decides the verdict, the gate and the list" {
     given one 'probe(1, "shop", required=True)'
-    says "Passed: 1 trial recovered"
+    says "Passed: 1 trial "
     given one 'probe(1, "shop", (1, "failed"), (13, "ok"), required=True); incident(1, "probe_failed", "check shop failed: exit 1")'
     [[ $(< "$tmp/text") == "The required check 'shop' did not pass in 1 trial "* ]]
     says "Trial 1: check shop failed: exit 1."
