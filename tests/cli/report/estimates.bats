@@ -218,7 +218,8 @@ assert row["n"] == 40 and row["max"] == 99'
 }
 
 @test "the same bytes whatever the locale, the time zone or the terminal's width" {
-    local elsewhere=(env LOCPATH="$tmp" LC_ALL=de_DE.UTF-8 TZ=JST-9 COLUMNS=40)
+    # glibc leaks a copy of LOCPATH.
+    local elsewhere=(env LOCPATH="$tmp" LSAN_OPTIONS=detect_leaks=0 LC_ALL=de_DE.UTF-8 TZ=JST-9 COLUMNS=40)
     localedef -i de_DE -f UTF-8 "$tmp/de_DE.UTF-8"
     [ "$("${elsewhere[@]}" date -d @0 '+%A %H')" = "Donnerstag 09" ]
     [ "$("${elsewhere[@]}" printf %.1f 1)" = 1,0 ]
