@@ -18,8 +18,9 @@ bats = $(call tap,env BIN='$(CURDIR)/$(1)' PATH='$(CURDIR)/$(1)':"$$PATH" bats -
 
 # -- the checks
 
-# Large files tend to take longest, so they begin first.
-CLI := $(shell ls -S tests/cli/*/*.bats)
+# The longest tests must begin first, or a core idles at the end. Apart from these, large files tend to take longest.
+LONGEST := $(wildcard $(addprefix tests/cli/,drill/scripts.bats evidence/old_programs.bats report/false_claims.bats))
+CLI := $(LONGEST) $(filter-out $(LONGEST),$(shell ls -S tests/cli/*/*.bats))
 ALL_SLOW := $(shell grep -l '^\# bats file_tags=slow' $(CLI))
 ANY_SLOW := $(shell grep -l '^\# bats .*_tags=slow' $(CLI))
 THOROUGH := $(shell grep -l '^\# bats file_tags=thorough' $(CLI))
