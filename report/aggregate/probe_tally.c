@@ -136,7 +136,7 @@ static void add_answers(struct probe_tally *tally, size_t group, const struct mo
 		tally->is_required = true;
 	tally->slowest_s = fmax(tally->slowest_s, probe->slowest_s);
 	for (enum probe_state state = 0; state < N_PROBE_STATES; state++) {
-		tally->n_answers[state] += probe->n_answers[state];
+		store_int_add(&tally->n_answers[state], probe->n_answers[state]);
 		if (!tally->details[state])
 			tally->details[state] = probe->details[state];
 		if (probe->period_s > 0 && probe->totals[state].lo_s > 0)

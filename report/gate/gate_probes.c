@@ -62,7 +62,7 @@ static void cover_trial(struct coverage *coverage, const struct model_trial *tri
 			continue;
 		is_observed = true;
 		has_gap |= probe->has_gap;
-		coverage->n_answers += probe->n_answers[question_of(r)->state];
+		store_int_add(&coverage->n_answers, probe->n_answers[question_of(r)->state]);
 	}
 	coverage->n_trials++;
 	coverage->n_unobserved += !is_observed;

@@ -46,7 +46,8 @@ static void add_answers(struct probe_reader *reader, const struct store_row *row
 	struct model_probe *probe = reader->probe;
 
 	vec_push(&reader->answers.intervals, *answers);
-	probe->n_answers[answers->state] += store_int(row, REPORT_PROBE_INTERVALS_N_ANSWERS);
+	store_int_add(&probe->n_answers[answers->state],
+		      store_int(row, REPORT_PROBE_INTERVALS_N_ANSWERS));
 	if (!probe->details[answers->state])
 		probe->details[answers->state] = text_column(row, REPORT_PROBE_INTERVALS_DETAIL);
 }

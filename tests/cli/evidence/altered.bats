@@ -73,6 +73,17 @@ not_held() {
     done
 }
 
+@test "the largest counts of searches overflow no sum" {
+    make_drill a.sqlite --sizes 3 --trials 10
+    python3 -B "$cli/report/add_probes.py" a.sqlite << 'END'
+for trial in range(1, 12):
+    probe(trial, "search", *((t, "failed" if t % 2 else "ok") for t in range(1, 21)))
+db.execute("UPDATE probe_interval SET n_answers = (1 << 60) - 1")
+END
+    rejoin summary a.sqlite --full
+    run -1 rejoin gate a.sqlite --require failed_searches=0
+}
+
 @test "a seed may be any number" {
     altered 'UPDATE study SET seed = 9223372036854775807'
     rejoin-report summary a.sqlite
