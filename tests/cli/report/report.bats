@@ -347,5 +347,8 @@ sql() {
     # Otherwise UPDATE=1 would copy a reworded sentence into every expected file that had its name.
     echo "no expected file has these sentences; change or remove their lines in tests/cases/report/catalog.txt:"
     grep -o '^[a-z]\w*' tests/cases/report/catalog.txt | sort > "$tmp/listed"
-    grep -rhoP '\{\K\w+(?=[:}])' --exclude=catalog.txt tests/cases/report | sort -u | diff "$tmp/listed" -
+    {
+        grep -rhoP '\{\K\w+(?=[:}])' --exclude=catalog.txt tests/cases/report
+        grep -hoP 'summary_has "[^{]*\{\K\w+(?=:)' tests/cli/drill/zone*.bats # Only a drill gives the findings on zones.
+    } | sort -u | diff "$tmp/listed" -
 }
