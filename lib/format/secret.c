@@ -55,15 +55,20 @@ static void note_credentials_within(const char *text)
 	free(secret_without_credentials(text));
 }
 
-void secret_note_variable(const char *name, const char *value)
+/* text is the name of a variable or an option, or a line that may have one. */
+static bool suggests_secret(const char *text)
 {
 	static const char *const signs[] = {"PASS", "PW", "SECRET", "TOKEN", "KEY", "CRED", "AUTH"};
-	bool is_certain = false;
 
 	for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
-		if (strcasestr(name, signs[i]))
-			is_certain = true;
-	note_lines(value, is_certain);
+		if (strcasestr(text, signs[i]))
+			return true;
+	return false;
+}
+
+void secret_note_variable(const char *name, const char *value)
+{
+	note_lines(value, suggests_secret(name));
 	if (value)
 		note_credentials_within(value);
 }
@@ -147,6 +152,7 @@ static const struct lead_in {
 	bool has_user;	     /* it ends with USER */
 	bool is_never_path;  /* so a secret may begin with a slash */
 	bool has_case;	     /* -p is a password, but -P a port */
+	bool is_in_logs;     /* it also means a secret there, and not only in a command */
 } lead_ins[] = {
 	/* user:password */
 	{.regex = CURL_USER "(" GAP ")?" USER, .program = "curl", .has_user = true},
@@ -160,19 +166,21 @@ static const struct lead_in {
 	{.regex = START "[a-z0-9_]*(auth|creds|credentials)=" QUOTES USER, .has_user = true},
 	/* headers, queries and bodies */
 	{.regex = "authorization:[[:space:]]*(basic|bearer|apikey|token)[[:space:]]+",
-	 .is_never_path = true},
+	 .is_never_path = true,
+	 .is_in_logs = true},
 	{.regex = HEADER "[a-z-]*authorization: *([a-z]+[[:space:]]+)?", .is_never_path = true},
 	{.regex = HEADER "[a-z-]*(" WORD "|-key|-auth): *", .is_never_path = true},
 	{.regex = HEADER "cookie: *", .has_blanks = true},
 	{.regex = START "(-b|--cookie)" GAP "[a-z0-9_.-]+=", .program = "curl"},
-	{.regex = "[?&]([a-z_-]*" WORD "|pass|pwd|sig)=", .ends = "&"},
-	{.regex = "[\"'][a-z_-]*" WORD "\\\\*[\"'] *: *\\\\*[\"']"},
+	{.regex = "[?&]([a-z_-]*" WORD "|pass|pwd|sig)=", .ends = "&", .is_in_logs = true},
+	{.regex = "[\"'][a-z_-]*" WORD "\\\\*[\"'] *: *\\\\*[\"']", .is_in_logs = true},
 	{.regex = "auth=\\([^,()]*, *\\\\*[\"']"},
 	{.regex = "hooks\\.slack\\.com/services/"},
 	/* options and variables */
 	{.regex = START "--?([a-z0-9]+[-.])*" WORD GAP},
 	{.regex = START "--(([a-z]+-)*pass|oauth2-bearer)" GAP},
-	{.regex = START "-?([a-z0-9_.]*" WORD "|([a-z0-9_]*_)?pass|[a-z0-9_]*_pwd?)=" QUOTES},
+	{.regex = START "-?([a-z0-9_.]*" WORD "|([a-z0-9_]*_)?pass|[a-z0-9_]*_pwd?)=" QUOTES,
+	 .is_in_logs = true},
 	/* short options, which mean something else to other programs */
 	{.regex = START "-p" QUOTES, .program = "mysql", .has_case = true},
 	{.regex = START "-p" QUOTES, .program = "mariadb", .has_case = true},
@@ -356,7 +364,7 @@ static const regex_t *regex_of(const struct lead_in *lead_in)
 }
 
 /* Frees text, and returns a copy in which what follows the lead-in is masked. */
-static char *mask_after(char *text, const struct lead_in *lead_in)
+static char *mask_after(char *text, const struct lead_in *lead_in, bool notes)
 {
 	struct str masked = STR_INIT;
 	const char *rest = text;
@@ -370,7 +378,9 @@ static char *mask_after(char *text, const struct lead_in *lead_in)
 		rest = secret;
 		if (!n || !goes_to_program(lead_in, text, begin, secret, n))
 			continue;
-		if (!str_starts(secret, MASK))
+		if (str_starts(secret, MASK) && !notes)
+			continue;
+		if (notes && !str_starts(secret, MASK))
 			note_line(secret, n, true);
 		str_add(&masked, MASK);
 		rest += n;
@@ -389,8 +399,82 @@ char *secret_without_credentials(const char *text)
 	mask_urls(text, strlen(text), true, &without_urls);
 	masked = str_take(&without_urls);
 	for (size_t i = 0; i < sizeof lead_ins / sizeof *lead_ins; i++)
-		masked = mask_after(masked, &lead_ins[i]);
+		masked = mask_after(masked, &lead_ins[i], true);
 	return masked;
+}
+
+/* ---- logs ---- */
+
+/* value follows the = of an option. In a list, it may have blanks, so it goes on until the next
+ * option. The comma or bracket that follows it stays. */
+static size_t length_of_option_value(const char *value)
+{
+	const char *next = strstr(value, " -");
+	size_t n = next ? (size_t)(next - value) : strcspn(value, "\r\n");
+
+	return n && strchr(",]", value[n - 1]) ? n - 1 : n;
+}
+
+/* Masks the values of options such as -Djavax.net.ssl.keyStorePassword=... and
+ * -javaagent:apm.jar=secret_token=..., which a JVM logs at each start. Frees line. */
+static char *mask_options(char *line)
+{
+	struct str masked = STR_INIT;
+	const char *copied = line, *option = NULL;
+
+	for (const char *p = line; *p; p++) {
+		mem_auto char *name = NULL;
+		size_t n;
+
+		if (*p == ' ')
+			option = NULL;
+		else if (*p == '-' && !option && (p == line || strchr(" [\"'", p[-1])))
+			option = p;
+		if (*p != '=' || !option)
+			continue;
+		name = mem_strndup(option, (size_t)(p - option));
+		option = p;
+		if (!suggests_secret(name) || str_starts(p, "=true,") || str_starts(p, "=false,"))
+			continue;
+		n = length_of_option_value(p + 1);
+		str_add_n(&masked, copied, (size_t)(p + 1 - copied));
+		str_add(&masked, n ? MASK : "");
+		p += n;
+		copied = p + 1;
+	}
+	str_add(&masked, copied);
+	free(line);
+	return str_take(&masked);
+}
+
+/* Masks what looks like a secret, although rejoin was never told of it. Nothing is noted, because
+ * a log could make the list grow without end. The expressions are slow, so few lines get to them.
+ */
+static void mask_unknown_secrets(struct str *text)
+{
+	struct str masked = STR_INIT;
+
+	for (size_t at = 0, n; at < text->n; at += n) {
+		char *line;
+
+		n = strcspn(text->s + at, "\n");
+		if (!n) { /* a line break, or a NUL */
+			n = 1;
+			str_add_n(&masked, text->s + at, n);
+			continue;
+		}
+		line = mem_strndup(text->s + at, n);
+		if (suggests_secret(line)) {
+			line = mask_options(line);
+			for (size_t i = 0; i < sizeof lead_ins / sizeof *lead_ins; i++)
+				if (lead_ins[i].is_in_logs)
+					line = mask_after(line, &lead_ins[i], false);
+		}
+		str_add(&masked, line);
+		free(line);
+	}
+	str_done(text);
+	*text = masked;
 }
 
 /* ---- masking ---- */
@@ -446,6 +530,8 @@ static void mask_text(struct str *text, bool is_log)
 		return;
 	if (secrets.n)
 		mask_noted(text, is_log);
+	if (is_log)
+		mask_unknown_secrets(text);
 	mask_urls(text->s, text->n, false, &masked);
 	str_done(text);
 	*text = masked;

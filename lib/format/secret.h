@@ -20,7 +20,8 @@ void secret_note_variable(const char *name, const char *value);
 /* For the error output of a program: masks all that was noted, and credentials in URLs. */
 void secret_mask_message(struct str *text);
 /* For a node's log, which must stay readable to programs: with the password "elastic",
- * "org.elasticsearch" stays as it is. A short secret is only masked as a word of its own. */
+ * "org.elasticsearch" stays as it is. A short secret is only masked as a word of its own. It also
+ * masks the values of options and variables whose names suggest a secret. */
 void secret_mask_log(struct str *text);
 
 /* Returns a copy of text in which credentials are masked, and notes them. The caller frees it. They

@@ -34,6 +34,30 @@ static void messages_lose_every_noted_value(void **state)
 	assert_masked(secret_mask_message, "", "");
 }
 
+static void logs_lose_secrets_that_were_never_noted(void **state)
+{
+	static const char *const cases[][2] = {
+		{"JVM arguments [-Xms1g, -Djavax.net.ssl.keyStorePassword=a b,c], -Xmx1g]\nnext\n",
+		 "JVM arguments [-Xms1g, -Djavax.net.ssl.keyStorePassword=***, -Xmx1g]\nnext\n"},
+		{"JVM arguments [-Dmy-agent.license_key=quince]",
+		 "JVM arguments [-Dmy-agent.license_key=***]"},
+		{"[-javaagent:/apm.jar=service=es;secret_token=quince, -Dx=1]",
+		 "[-javaagent:/apm.jar=service=es;secret_token=***, -Dx=1]"},
+		{"Picked up JAVA_TOOL_OPTIONS: -Dhttps.proxyPassword=quince -Xss1m",
+		 "Picked up JAVA_TOOL_OPTIONS: -Dhttps.proxyPassword=*** -Xss1m"},
+		{"+ ELASTIC_PASSWORD=quince", "+ ELASTIC_PASSWORD=***"},
+		{"GET https://mail/send?token=quince&to=ops",
+		 "GET https://mail/send?token=***&to=ops"},
+		{"[-Dio.netty.noKeySetOptimization=true, -Des.path.home=/es]", NULL},
+		{"added {{n1}{id}{rack_key=a},{n2}{id}}, password expired - for user", NULL},
+	};
+
+	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++)
+		assert_masked(secret_mask_log, cases[i][0],
+			      cases[i][1] ? cases[i][1] : cases[i][0]);
+	assert_masked(secret_mask_message, "quince", "quince");
+}
+
 static void logs_stay_readable(void **state)
 {
 	secret_note("elastic");
@@ -183,6 +207,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(messages_lose_every_noted_value),
+		cmocka_unit_test(logs_lose_secrets_that_were_never_noted),
 		cmocka_unit_test(logs_stay_readable),
 		cmocka_unit_test(urls_lose_their_credentials),
 		cmocka_unit_test(commands_lose_their_credentials),
