@@ -28,13 +28,13 @@ static void lead_url_to(struct plan *plan, struct http *http, const char *url, c
 	http_move(http, host, address);
 }
 
-void locate_follow(struct plan *plan, struct http *http, const struct plan_host *host,
+bool locate_follow(struct plan *plan, struct http *http, const struct plan_host *host,
 		   const char *address)
 {
 	mem_auto char *old_address = where_url_leads(plan, host->url);
 
 	if (str_same(old_address, address))
-		return;
+		return false;
 	/* The address may be that of a node that is still down. This one must not answer for it. */
 	vec_for (cluster, &plan->clusters) {
 		vec_for (other, &cluster->hosts) {
@@ -45,6 +45,7 @@ void locate_follow(struct plan *plan, struct http *http, const struct plan_host 
 		}
 	}
 	lead_url_to(plan, http, host->url, address);
+	return true;
 }
 
 /* ---- one node -------------------------------------------------------------------------------- */

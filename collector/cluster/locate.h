@@ -10,8 +10,8 @@
 #include "collector/driver/driver.h"
 #include "lib/net/http.h"
 
-/* Makes the URL of this host of the plan lead to address. */
-void locate_follow(struct plan *plan, struct http *http, const struct plan_host *host,
+/* Makes the URL of this host of the plan lead to address. Returns false if it did already. */
+bool locate_follow(struct plan *plan, struct http *http, const struct plan_host *host,
 		   const char *address);
 
 /* Looks for each node of the plan that does not answer at its URL, and tells the user of those that

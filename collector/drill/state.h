@@ -5,7 +5,6 @@
 #include "collector/cluster/session.h"
 #include "collector/drill/hooks.h"
 #include "collector/plan/schedule.h"
-#include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/trial/state.h"
 #include "schema/seal/seal.h"
 
@@ -14,10 +13,9 @@ struct drill {
 	const struct sign_key *sign_key; /* signs the head of the seal; NULL: it stays unsigned */
 	char head[HASH_HEX_SIZE];	 /* of the seal; "": the study was not closed */
 	schedule schedule;
-	bool extends;			     /* resumed with more trials than the study had */
-	bool was_complete;		     /* resumed with no trial left to run */
-	struct hooks *hooks;		     /* set during drill_run; NULL: the plan has none */
-	struct restart_check *restart_check; /* set during drill_run */
+	bool extends;	     /* resumed with more trials than the study had */
+	bool was_complete;   /* resumed with no trial left to run */
+	struct hooks *hooks; /* set during drill_run; NULL: the plan has none */
 	struct trial_history history;
 	int64_t worst_downtime_us; /* without a master, in one trial */
 	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */

@@ -1,7 +1,9 @@
 #include "collector/driver/follow.h"
+#include "lib/clock.h"
 #include "lib/net/address.h"
 #include <netdb.h>
 
+#define LEAST_BOOT_US US_PER_S
 enum { MAX_ADDRESS = 64 };
 
 void follow_resolve(const struct plan *plan, const char *url, plan_texts *ret_addresses)
@@ -38,9 +40,12 @@ int follow_find_address(const struct plan *plan, const char *url, const plan_tex
 	return found;
 }
 
-void follow_report(struct driver *driver, int node, int followed, const plan_texts *addresses)
+void follow_report(struct driver *driver, int node, int followed, const plan_texts *addresses,
+		   int64_t since_us)
 {
-	struct driver_event event = {.kind = DRIVER_MOVED, .node = node};
+	struct driver_event event = {.kind = DRIVER_MOVED,
+				     .node = node,
+				     .is_late = clock_us() - since_us > LEAST_BOOT_US};
 
 	if (followed < 0 || !driver->on_event)
 		return;

@@ -10,7 +10,9 @@ void follow_resolve(const struct plan *plan, const char *url, plan_texts *ret_ad
  * to none of them. */
 int follow_find_address(const struct plan *plan, const char *url, const plan_texts *addresses);
 /* Reports DRIVER_MOVED, unless followed is -1. followed is what follow_find_address has returned
- * for the node's earlier addresses. There must be at least one now. */
-void follow_report(struct driver *driver, int node, int followed, const plan_texts *addresses);
+ * for the node's earlier addresses. There must be at least one now. The node did not run there
+ * before since_us. */
+void follow_report(struct driver *driver, int node, int followed, const plan_texts *addresses,
+		   int64_t since_us);
 
 #endif

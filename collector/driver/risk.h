@@ -11,7 +11,11 @@ enum risk_kind {
 	RISK_DATA_LOST,	   /* a data folder does not outlive the stop: an emptyDir, a tmpfs */
 	RISK_NEW_TEMPLATE, /* the node would come back from a newer pod template */
 	RISK_NO_MACHINE,   /* its pod might find no machine, since its own is cordoned */
-	RISK_TERMINATING,  /* its pod is terminating or was replaced, whatever the node says */
+	RISK_CANNOT_START, /* its container would exit at the next start */
+	/* The platform's present state, whatever the node itself says: */
+	RISK_TERMINATING, /* its pod or container is going or gone, or cannot be read */
+	RISK_REPLACED,	  /* somebody else has put another one in its place */
+	RISK_NOT_READY,	  /* it was Ready or healthy, and is not now, so clients do not get to it */
 	N_RISKS
 };
 
@@ -20,11 +24,14 @@ struct risk {
 		RISK_NOT_APPLICABLE, /* this driver, or this plan's faults, cannot have it */
 		RISK_ABSENT,
 		RISK_PRESENT,
-		RISK_POSSIBLE, /* what the driver sees speaks for it; only for RISK_DATA_LOST */
-		RISK_UNKNOWN,  /* the driver could not look */
+		/* What the driver sees speaks for RISK_DATA_LOST. For RISK_NOT_READY, the node was
+		 * never seen ready, but has started so recently that it may still become so. */
+		RISK_POSSIBLE,
+		RISK_UNKNOWN, /* the driver may not look, or cannot tell */
+		RISK_UNREAD,  /* the platform has failed to respond, which may pass */
 	} state;
 	/* For RISK_PRESENT and RISK_POSSIBLE, the fact: "pod shop/es-0 keeps /data in the emptyDir
-	 * data". For RISK_UNKNOWN, the reason, in the same words for all nodes if possible: "this
+	 * data". For the last two, the reason, in the same words for all nodes if possible: "this
 	 * account may not get statefulsets". Otherwise NULL. */
 	char *text;
 	const char *remedy; /* "give it a persistent volume"; static; NULL if there is none */
@@ -37,6 +44,10 @@ struct risks {
 
 /* Why RISK_DATA_LOST is unknown if a driver gets no data folders. */
 #define RISK_NO_FOLDERS "the nodes do not say where their data is"
+
+/* The entrypoint of Elastic's image enrolls the node at every start if this variable is set. A node
+ * that has data then exits. */
+#define RISK_ENROLLMENT_VARIABLE "ENROLLMENT_TOKEN"
 
 /* Replaces what is known of a risk. It takes over text. */
 void risk_set(struct risk *risk, enum risk_state state, char *text, const char *remedy);

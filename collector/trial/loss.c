@@ -251,9 +251,14 @@ void loss_end(struct trial *t)
 
 	/* The cluster has survived a partition if either side went on. */
 	if (trial_fault_action(t) == ACTION_CUT) {
-		loss->row.cut_off_master = mem_strdup(track_side_master(track, true));
+		bool is_hidden = track_victims_are_silent(track);
+
+		if (!is_hidden)
+			loss->row.cut_off_master = mem_strdup(track_side_master(track, true));
 		loss->row.other_master = mem_strdup(track_side_master(track, false));
 		loss->row.survived = loss->row.cut_off_master || loss->row.other_master;
+		if (is_hidden && loss->cut_off_go_on && !loss->row.survived)
+			loss->row.survived = -1;
 	}
 	if (has_settled(t))
 		return;

@@ -1,5 +1,6 @@
 # Elasticsearch as a service on hosts that ssh reaches without a password. What sudo must allow there:
 # systemctl stop, start and kill of elasticsearch, iptables, and cat of the log.
+# Let ssh share one connection for each host: docs/platforms.md has the lines for ~/.ssh/config.
 #   rejoin check data/plans/ssh-systemctl.yml     shows what would be done
 schema: 3
 study:

@@ -74,6 +74,13 @@ struct http_answer {
 	bool too_long;	 /* NET_ERROR: more than max_bytes; body holds the beginning */
 };
 
+/* True if a request that failed with this status may work a moment later. 0 stands for no answer.
+ */
+static inline bool http_may_pass(long status)
+{
+	return status == 0 || status == 408 || status == 429 || (status >= 500 && status != 501);
+}
+
 struct http_call;
 typedef void http_fn(void *arg, const struct http_answer *answer);
 
@@ -83,6 +90,8 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 				size_t max_bytes, http_fn *fn, void *arg);
 void http_call_set_url(struct http_call *call, const char *url); /* from the next request on */
 void http_call_set_timeout(struct http_call *call, int64_t timeout_us); /* the same */
+/* Leaves out the header Authorization from the next request on. The call must be idle. */
+void http_call_omit_credentials(struct http_call *call);
 /* Sets the method and the JSON body (NULL: none) from the next request on. Both are copied. NULL,
  * NULL makes it a GET again. */
 void http_call_set_request(struct http_call *call, const char *method, const char *body);

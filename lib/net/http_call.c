@@ -198,6 +198,19 @@ void http_call_set_url(struct http_call *call, const char *url)
 	prepare(call);
 }
 
+static void free_headers(struct http_call *call)
+{
+	for (struct curl_slist *h = call->headers; h; h = h->next)
+		explicit_bzero(h->data, strlen(h->data));
+	curl_slist_free_all(call->headers);
+}
+
+static void set_plain_headers(struct http_call *call)
+{
+	call->headers = curl_slist_append(NULL, "Accept: application/json");
+	call->headers = curl_slist_append(call->headers, "Content-Type: application/json");
+}
+
 struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
 				size_t max_bytes, http_fn *fn, void *arg)
 {
@@ -210,8 +223,7 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 	call->easy = curl_easy_init();
 	if (!call->easy)
 		abort(); /* it only fails if memory ran out */
-	call->headers = curl_slist_append(NULL, "Accept: application/json");
-	call->headers = curl_slist_append(call->headers, "Content-Type: application/json");
+	set_plain_headers(call);
 	if (http->access.authorization) {
 		char *header = mem_printf("Authorization: %s", http->access.authorization);
 
@@ -229,6 +241,13 @@ void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
 {
 	call->timeout_us = timeout_us;
 	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(timeout_us / US_PER_MS));
+}
+
+void http_call_omit_credentials(struct http_call *call)
+{
+	free_headers(call);
+	set_plain_headers(call);
+	prepare(call);
 }
 
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
@@ -280,9 +299,7 @@ void http_call_free(struct http_call *call)
 		call->http->n_added--;
 	}
 	curl_easy_cleanup(call->easy);
-	for (struct curl_slist *h = call->headers; h; h = h->next)
-		explicit_bzero(h->data, strlen(h->data));
-	curl_slist_free_all(call->headers);
+	free_headers(call);
 	curl_slist_free_all(call->connect_to);
 	str_done(&call->body);
 	str_done(&call->answer_headers);

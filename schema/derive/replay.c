@@ -1,5 +1,7 @@
 #include "schema/derive/replay.h"
+#include "schema/derive/arrival.h"
 #include "schema/derive/stall.h"
+#include "schema/types/fault.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -227,13 +229,44 @@ static void note_state_before(struct replay *r, const bool *is_victim)
 		to->old_ephemeral_id = snapshot_process(view, r->rows->names[target]);
 }
 
-/* Returns when the times of a round begin: with its first step, or when the first of its nodes
- * stopped answering, if the stop was delayed. */
+/* Returns when the command of a round reached the master, or else the first of its nodes. */
+static struct interval arrival_of_round(const struct replay *r, int round)
+{
+	int master = r->to->old_master;
+	bool takes_master = master >= 0 && r->round_of[master] == round;
+	struct interval first = INTERVAL_NO_EVENT;
+
+	vec_for (step, &r->rows->steps) {
+		struct interval arrival;
+
+		if (!is_issued_fault(step) || r->round_of[step->node] != round)
+			continue;
+		if (takes_master && step->node != master)
+			continue;
+		/* The exclusion of a master is a request, and begins the election. */
+		if (step->role == STEP_VOTE && (takes_master || round > 0))
+			return interval_point(step->issued_us);
+		if (step->role == STEP_VOTE)
+			continue;
+		arrival = arrival_of_step(r->rows, r->to->track, step);
+		if (!interval_was_seen(first))
+			first = arrival;
+		first.lo_us = track_min(first.lo_us, arrival.lo_us);
+		first.hi_us = track_min(first.hi_us, arrival.hi_us);
+	}
+	return interval_was_seen(first) ? first
+					: interval_point(first_step_of_round(r, round)->issued_us);
+}
+
+/* Returns when the times of a round begin: with its first step, with the arrival of its command, or
+ * when the first of its nodes stopped answering, if the stop was delayed. */
 static struct interval begin_of_round(const struct replay *r, int round)
 {
 	int64_t issued_us = first_step_of_round(r, round)->issued_us;
 	struct interval first = INTERVAL_NO_EVENT;
 
+	if (r->rows->counts_from_arrival)
+		return arrival_of_round(r, round);
 	if (!r->rows->has[INCIDENT_DELAYED])
 		return interval_point(issued_us);
 	for (size_t i = 0; i < r->rows->n_nodes; i++) {
@@ -358,6 +391,8 @@ static void apply_event(struct replay *r, const struct event *event)
 		break;
 	case EVENT_START:
 		track_steps(track)->start_issued_us = event->at_us;
+		if (r->rows->counts_from_arrival && fault_silences(r->rows->fault))
+			track_steps(track)->undo_arrived_us = track_max(0, r->undo->done_us);
 		break;
 	case EVENT_NOOP_END:
 		track_steps(track)->noop_end_us = event->at_us;
@@ -376,7 +411,7 @@ static void apply_events_before(struct replay *r, int64_t done_us)
 	}
 }
 
-/* The times of a stop that was delayed count from when it reached the node. */
+/* The times of a command, or of a stop that was delayed, count from when it reached the node. */
 static void delay_fault(struct replay *r)
 {
 	struct track_steps *steps = track_steps(r->to->track);
@@ -410,6 +445,8 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 		return;
 
 	track_steps(to->track)->fault_done_us = r.fault_done_us;
-	if (rows->has[INCIDENT_DELAYED] && first_step_of_round(&r, 0))
+	if (r.noop || !first_step_of_round(&r, 0))
+		return;
+	if (rows->counts_from_arrival || rows->has[INCIDENT_DELAYED])
 		delay_fault(&r);
 }

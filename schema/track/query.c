@@ -248,10 +248,19 @@ const char *track_side_master(const struct track *t, bool of_victims)
 	return t->names[master];
 }
 
+bool track_victims_are_silent(const struct track *t)
+{
+	return track_side_is_silent(t, TRACK_VICTIMS);
+}
+
 bool track_is_partitioned(const struct track *t, bool victims_go_on)
 {
 	enum track_side other_side = victims_go_on ? TRACK_SURVIVORS : TRACK_VICTIMS;
 
+	/* The cut may hide the victims from the polls, too. Then only the survivors can tell. */
+	if (track_victims_are_silent(t))
+		return victims_go_on ? track_side_is_masterless(t, TRACK_SURVIVORS)
+				     : track_side_master(t, false) != NULL;
 	return track_side_master(t, victims_go_on) && track_side_is_masterless(t, other_side);
 }
 

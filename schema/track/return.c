@@ -94,9 +94,16 @@ static const struct snapshot *newer_view(const struct snapshot *a, const struct 
 	return a && a->version >= b->version ? a : b;
 }
 
+/* A victim that seemed to stay listed was removed while its undo was on the way. */
+static void forget_first_return(struct track *t)
+{
+	track_each_node (n, t)
+		n->back.first = INTERVAL_NEVER;
+	t->rejoined.first = t->redundant.first = INTERVAL_NEVER;
+}
+
 /* Notes which victims the observer misses, and whether it lists them all as back. */
-static void update_victims_back(const struct track *t, struct track_node *observer,
-				struct interval at)
+static void update_victims_back(struct track *t, struct track_node *observer, struct interval at)
 {
 	size_t n_back = 0;
 
@@ -105,6 +112,9 @@ static void update_victims_back(const struct track *t, struct track_node *observ
 			snapshot_member_by_name(observer->view, victim->name);
 
 		if (!member) {
+			if (!observer->is_victim && !victim->missed_in &&
+			    at.lo_us < t->steps.undo_arrived_us)
+				forget_first_return(t);
 			observer->has_missed[victim->ordinal] = true;
 			if (!observer->is_victim)
 				victim->missed_in = newer_view(victim->missed_in, observer->view);

@@ -7,7 +7,7 @@ static bool is_on_side(const struct track_node *n, enum track_side side)
 	return n->is_victim == (side == TRACK_VICTIMS);
 }
 
-static bool is_side_silent(const struct track *t, enum track_side side)
+bool track_side_is_silent(const struct track *t, enum track_side side)
 {
 	track_each_node (n, t)
 		if (is_on_side(n, side) && !interval_was_seen(n->mute_since))
@@ -21,7 +21,7 @@ bool track_speaks_for_side(const struct track *t, const struct track_node *n, en
 		return false;
 	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL || t->steps.is_before_1_5)
 		return true;
-	return is_side_silent(t, side);
+	return track_side_is_silent(t, side);
 }
 
 const struct snapshot *track_common_master(const struct track *t, enum track_side side)

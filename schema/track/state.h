@@ -264,6 +264,7 @@ bool track_speaks_for_side(const struct track *t, const struct track_node *n, en
  * one. */
 const struct snapshot *track_common_master(const struct track *t, enum track_side side);
 bool track_side_is_masterless(const struct track *t, enum track_side side);
+bool track_side_is_silent(const struct track *t, enum track_side side); /* all of it, for 3 s */
 
 /* Returns when the oldest of the survivors' last polls was sent. */
 int64_t track_oldest_poll_us(const struct track *t);

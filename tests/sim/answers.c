@@ -7,7 +7,6 @@
 
 #define MASTER_TIMEOUT_US (30 * US_PER_S)
 #define REFUSAL_US (200 * US_PER_MS)
-#define ALERT_US (30 * US_PER_S) /* the rule's "for" */
 #define WHO_IS_MASTER "/_cluster/state/master_node?"
 enum { WAITS = 0, OK = 200, CREATED = 201, BAD_REQUEST = 400, UNAVAILABLE = 503 };
 
@@ -38,6 +37,8 @@ static const char *separator(const struct str *body)
 
 static const char *roles_of(int node)
 {
+	if (!world_holds_data(node))
+		return "[\"master\"]";
 	return node < sim->scenario.n_eligible ? "[\"data\",\"master\"]" : "[\"data\"]";
 }
 
@@ -125,23 +126,33 @@ static void add_health(struct str *body, const struct request *request)
 static void add_description(struct str *body, const struct request *request, int node)
 {
 	int64_t uptime_us = sim->world.now_us - sim->world.nodes[node].started_us;
+	bool is_contained = sim->scenario.platform != PLATFORM_SSH;
 
 	str_addf(body, "%s\"id%d\":{", separator(body), node + 1);
 	add_field(body, request, "*.name", "\"name\":\"n%d\"", node + 1);
 	add_field(body, request, "*.version", "\"version\":\"8.19.0\"");
 	add_field(body, request, "*.roles", "\"roles\":%s", roles_of(node));
 	add_field(body, request, "*.host", "\"host\":\"n%d\"", node + 1);
-	add_field(body, request, "*.ip", "\"ip\":\"2001:db8::%d\"", node + 1);
+	if (is_contained)
+		add_field(body, request, "*.ip", "\"ip\":\"%s\"", platform_address(node));
+	else
+		add_field(body, request, "*.ip", "\"ip\":\"2001:db8::%d\"", node + 1);
 	add_field(body, request, "*.http", "\"http\":{\"publish_address\":\"n%d:9200\"}", node + 1);
 	add_field(body, request, "*.build_flavor", "\"build_flavor\":\"default\"");
-	add_field(body, request, "*.build_type", "\"build_type\":\"tar\"");
+	add_field(body, request, "*.build_type", "\"build_type\":\"%s\"",
+		  is_contained ? "docker" : "tar");
 	add_field(body, request, "*.fs",
-		  "\"fs\":{\"data\":[{\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}");
+		  "\"fs\":{\"data\":[{%s\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}",
+		  is_contained ? "\"path\":\"/srv/es/data\"," : "");
 	add_field(body, request, "*.settings.path",
 		  "\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
 	add_field(body, request, "*.jvm", "\"jvm\":{");
 	add_field(body, request, "*.jvm.version", "\"version\":\"21\"");
 	add_field(body, request, "*.jvm.pid", "\"pid\":%d", world_pid(node));
+	if (is_contained)
+		add_field(
+			body, request, "*.jvm.start", "\"start_time_in_millis\":%lld",
+			(long long)((BOOT_UTC_US + sim->world.nodes[node].started_us) / US_PER_MS));
 	add_field(body, request, "*.jvm.uptime", "\"uptime_in_millis\":%lld",
 		  (long long)(uptime_us / US_PER_MS));
 	str_add(body, asks_for(request, "*.jvm") ? "}}" : "}");
@@ -180,7 +191,7 @@ static void add_documents(struct str *body, const char *ids)
 
 static void add_alerts(struct str *body)
 {
-	bool fires = world_has_taken_node() && sim->world.now_us > sim->last_fault_us + ALERT_US;
+	bool fires = sim->world.is_alert_firing;
 
 	str_addf(body, "{\"status\":\"success\",\"data\":{\"alerts\":[%s]}}",
 		 fires ? "{\"labels\":{\"alertname\":\"NodeDown\"},\"state\":\"firing\"}" : "");
@@ -224,7 +235,7 @@ static int exclude(const struct request *request)
 
 	if (!(state->excluded & node)) {
 		world_note("exclude", named);
-		rules_check_fault();
+		rules_check_fault(named);
 		events_note_fault();
 		state->excluded |= node;
 		world_touch();
@@ -288,7 +299,11 @@ static int read_settings(const struct request *request, struct str *body)
 
 	if (!strstr(request->path, "local=true") && !reaches_master(request->node))
 		return wait_for_master(request);
-	if (asks_for(request, "persistent"))
+	if (events_has_lasted(EVENT_ALLOCATION_OFF, 0) &&
+	    strstr(request->path, "allocation.enable,"))
+		str_add(body, "{\"persistent\":{\"cluster\":{\"routing\":{\"allocation\":"
+			      "{\"enable\":\"none\"}}}}}");
+	else if (asks_for(request, "persistent"))
 		str_add(body, settings[0] ? settings : "{\"persistent\":{}}");
 	else
 		str_add(body, "{}");
@@ -328,6 +343,11 @@ int answers_respond(const struct request *request, struct str *ret_body)
 		return read_routing(request, ret_body);
 	else if (!str_same(request->method, "GET"))
 		return change(request, ret_body);
+	else if (str_starts(path, "/_cluster/state/customs"))
+		str_add(ret_body,
+			events_has_lasted(EVENT_SNAPSHOT, 0)
+				? "{\"snapshots\":{\"snapshots\":[{\"state\":\"STARTED\"}]}}"
+				: "{}");
 	else if (str_starts(path, "/_cluster/state"))
 		add_state(ret_body, request);
 	else if (str_starts(path, "/_cluster/health"))

@@ -4,8 +4,6 @@
 #include <sys/epoll.h>
 #include <sys/timerfd.h>
 
-#define BOOT_UTC_US (1800000000 * US_PER_S)
-
 static struct loop *running_loop;
 static int64_t due_us; /* of the loop's next timer; 0: it has none */
 
@@ -67,6 +65,7 @@ static void stand_still(void)
 		network_serve();
 	}
 	sim->has_signal |= has_signal;
+	sim->stalled_us = sim->world.now_us;
 	world_note("rejoin goes on", NO_NODE);
 }
 

@@ -1,6 +1,6 @@
 /* Stands in for collector/driver/subprocess.h, through the linker's --wrap. The commands are those
- * of scenario.c: "node VERB NAME", which works like systemctl over ssh, the guard, and the check.
- */
+ * of scenario.c: "node VERB NAME", which works like systemctl over ssh, the hooks, and the check.
+ * kubectl is in kube.c. */
 #include "collector/driver/subprocess.h"
 #include "lib/mem.h"
 #include "tests/sim/script.h"
@@ -8,12 +8,16 @@
 #include <string.h>
 
 #define COMMAND_US (20 * US_PER_MS)
-#define LATE_US (20 * US_PER_S) /* after its time-out, until a stop comes after all */
+#define LATE_US (20 * US_PER_S)	   /* after its time-out, until a stop comes after all */
+#define NO_ROUTE_US (3 * US_PER_S) /* until ssh gives up on a machine that is off */
+#define LOGIN_WINDOW_US (30 * US_PER_S)
 
 struct subprocess {
 	struct loop_timer timer;
 	struct subprocess_spec spec;
 	struct subprocess_result result;
+	char verb[16]; /* of a command that is still logging in; otherwise empty */
+	int node;
 };
 
 static bool is_any_of(const char *verb, const char *one, const char *other)
@@ -21,7 +25,7 @@ static bool is_any_of(const char *verb, const char *one, const char *other)
 	return str_same(verb, one) || str_same(verb, other);
 }
 
-static bool is_fault(const char *verb)
+bool commands_is_fault(const char *verb)
 {
 	return is_any_of(verb, "stop", "kill") || is_any_of(verb, "pause", "cut") ||
 	       is_any_of(verb, "vanish", "freeze");
@@ -44,21 +48,27 @@ static int64_t end_process(struct node *n, bool is_killed)
 	return n->ends_us + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
 }
 
-static void act_on_node(struct subprocess *call, const char *verb, int node)
+int64_t commands_act(const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
+	struct host *host = &sim->world.hosts[node];
+	int64_t done_us = sim->world.now_us;
 
 	world_note(verb, node);
-	n->is_taken = is_fault(verb);
+	n->is_taken = commands_is_fault(verb);
+	if (n->is_taken && !is_any_of(verb, "stop", "kill"))
+		world_add_moment(MOMENT_FAULT, node);
+	if (str_same(verb, "resume") && n->is_paused)
+		host->resumed_us = sim->world.now_us;
 	if (!n->is_taken && world_is_listed(node))
 		world_add_moment(MOMENT_UNDO, NO_NODE);
 	/* A target that has crashed by itself is started all the same. */
 	if (str_same(verb, "start") && events_hits(EVENT_SECOND_CRASH, node))
 		sim->events[EVENT_SECOND_CRASH].is_over = true;
 	if (str_same(verb, "vanish"))
-		n->has_vanished = n->is_up;
+		n->has_vanished = host->is_off = n->is_up;
 	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
-		call->timer.due_us = end_process(n, !str_same(verb, "stop")) + COMMAND_US;
+		done_us = end_process(n, !str_same(verb, "stop"));
 	else if (is_any_of(verb, "pause", "resume"))
 		n->is_paused = str_same(verb, "pause");
 	else if (is_any_of(verb, "cut", "mend"))
@@ -68,12 +78,32 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	else if (!n->is_up || n->ends_us) /* A start waits for a stop that is under way. */
 		n->starts_us = sim->world.now_us;
 	world_touch();
+	return done_us;
+}
+
+static void act_on_node(struct subprocess *call, const char *verb, int node)
+{
+	call->timer.due_us = commands_act(verb, node) + COMMAND_US;
 }
 
 void commands_act_by_hand(const char *verb, int node)
 {
-	act_on_node(&(struct subprocess){0}, verb, node);
+	commands_act(verb, node);
 	sim->world.nodes[node].is_taken = false;
+}
+
+void commands_note_decision(const char *verb, int node)
+{
+	struct node *n = &sim->world.nodes[node];
+
+	/* A kill that follows a stop in vain completes that fault. */
+	if (commands_is_fault(verb) && (!n->was_asked_to_end || !str_same(verb, "kill")))
+		rules_check_fault(node);
+	if (commands_is_fault(verb))
+		events_note_fault();
+	else
+		rules_check_undo(verb);
+	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
 }
 
 /* A thaw of a node that cannot vote always works, because nothing in the cluster would show that it
@@ -88,29 +118,27 @@ static bool take_idle_command(const char *verb, int node)
 	return idles || events_take(EVENT_COMMAND_IDLES);
 }
 
+/* The command has reached its node all the same. */
+static void do_nothing(const char *verb, int node)
+{
+	world_note("nothing is done to", node);
+	if (commands_is_fault(verb))
+		world_add_moment(MOMENT_FAULT, node);
+}
+
 /* Half of the commands that hang have done their work. Of the stops that have not, half will. */
 static void run_action(struct subprocess *call, const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
-	bool hangs;
+	bool hangs = events_take(EVENT_COMMAND_HANGS);
 
-	if (is_fault(verb)) {
-		/* A kill that follows a stop in vain completes that fault. */
-		if (!n->was_asked_to_end || !str_same(verb, "kill"))
-			rules_check_fault();
-		events_note_fault();
-	}
-	if (str_same(verb, "start"))
-		rules_check_start();
-	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
-	hangs = events_take(EVENT_COMMAND_HANGS);
 	if (hangs ? scenario_random_below(2) : !take_idle_command(verb, node))
 		act_on_node(call, verb, node);
 	else if (hangs && str_same(verb, "stop") && scenario_random_below(2))
 		n->late_end_us =
 			sim->world.now_us + call->spec.timeout_us + scenario_random_below(LATE_US);
 	else
-		world_note("nothing is done to", node);
+		do_nothing(verb, node);
 	if (!hangs)
 		return;
 	call->timer.due_us = sim->world.now_us + call->spec.timeout_us;
@@ -119,16 +147,15 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 }
 
 /* Returns the exit code. */
-static int run_node_command(struct subprocess *call, const char *verb, int node)
+static int run_on_node(struct subprocess *call, const char *verb, int node)
 {
 	const struct node *n = &sim->world.nodes[node];
 
-	if (sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0)) {
-		str_add(&call->result.error_output, "ssh: connect to host: Connection refused");
-		return EXIT_SSH;
-	}
-	if (str_same(verb, "logs"))
+	if (str_same(verb, "logs")) {
+		if (!script)
+			platform_add_log(node, &call->result.out);
 		return 0;
+	}
 	if (!str_same(verb, "status")) {
 		run_action(call, verb, node);
 		return 0;
@@ -136,6 +163,77 @@ static int run_node_command(struct subprocess *call, const char *verb, int node)
 	if (n->is_up)
 		str_addf(&call->result.out, "%d\n", world_pid(node));
 	return !n->is_up;
+}
+
+/* The sixth login within the window is refused, and one that is refused counts too. */
+static bool is_login_refused(int node)
+{
+	struct host *host = &sim->world.hosts[node];
+	int64_t *oldest_us = &host->logins_us[host->n_logins++ % MAX_LOGINS];
+	bool is_refused = *oldest_us && sim->world.now_us - *oldest_us < LOGIN_WINDOW_US;
+
+	*oldest_us = sim->world.now_us;
+	if (!is_refused || !sim->scenario.limits_logins)
+		return false;
+	events_count_as(EVENT_SSH_FAILS);
+	return true;
+}
+
+/* A machine that is off is started through its hypervisor. */
+static void log_in(struct subprocess *call, const char *verb, int node)
+{
+	bool is_off = sim->world.hosts[node].is_off;
+	const char *failure = NULL;
+
+	if (sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0) ||
+	    (!is_off && is_login_refused(node))) {
+		failure = "Connection refused";
+	} else if (is_off && !str_same(verb, "start")) {
+		failure = "No route to host";
+		call->timer.due_us = sim->world.now_us + NO_ROUTE_US;
+	}
+	if (failure) {
+		str_addf(&call->result.error_output, "ssh: connect to host: %s", failure);
+		call->result.code = EXIT_SSH;
+		return;
+	}
+	if (!is_any_of(verb, "status", "logs"))
+		commands_note_decision(verb, node);
+	if (!sim->scenario.login_us) {
+		call->result.code = run_on_node(call, verb, node);
+		return;
+	}
+	snprintf(call->verb, sizeof call->verb, "%s", verb);
+	call->node = node;
+	call->timer.due_us = sim->world.now_us + sim->scenario.login_us;
+}
+
+/* ---- hooks ---- */
+
+static bool has_variable(const struct subprocess *call, const char *entry)
+{
+	for (char *const *variable = call->spec.envp; *variable; variable++)
+		if (str_same(*variable, entry))
+			return true;
+	return false;
+}
+
+/* It does not wait for the node's return, nor even for a pod's end. */
+static void restart_node(const struct subprocess *call)
+{
+	int node = (int)scenario_random_below(sim->scenario.n_nodes);
+
+	if (!has_variable(call, "REJOIN_TRIAL=1") ||
+	    !has_variable(call, "REJOIN_OUTCOME=recovered"))
+		return;
+	world_note("a hook restarts", node);
+	sim->restarted_by_hook = node + 1;
+	if (sim->scenario.platform == PLATFORM_KUBERNETES) {
+		kube_delete_pod(node, US_PER_MS);
+		return;
+	}
+	world_end_node(node, US_PER_MS);
+	sim->world.nodes[node].starts_us = sim->world.now_us + COMMAND_US / 2;
 }
 
 /* ---- commands that a script has changed ---- */
@@ -186,6 +284,12 @@ static void note_hook(const struct subprocess_spec *spec)
 	world_note(note.s, NO_NODE);
 }
 
+static bool is_kubectl(const struct subprocess *call)
+{
+	return sim->scenario.platform == PLATFORM_KUBERNETES &&
+	       str_same(call->spec.argv[0], "kubectl");
+}
+
 static bool run_in_script(struct subprocess *call)
 {
 	char *const *argv = call->spec.argv;
@@ -193,6 +297,8 @@ static bool run_in_script(struct subprocess *call)
 	script->n_commands++;
 	if (str_same(argv[0], "node"))
 		return run_overridden(call, argv[1], atoi(argv[2] + 1) - 1);
+	if (is_kubectl(call))
+		return false;
 	note_hook(&call->spec);
 	return run_overridden(call, argv[2], NO_NODE);
 }
@@ -206,7 +312,13 @@ static void run_command(struct subprocess *call)
 	if (script && run_in_script(call))
 		return;
 	if (str_same(argv[0], "node"))
-		call->result.code = run_node_command(call, argv[1], atoi(argv[2] + 1) - 1);
+		log_in(call, argv[1], atoi(argv[2] + 1) - 1);
+	else if (is_kubectl(call))
+		call->result.code = kube_run_kubectl(argv, &call->result.out);
+	else if (str_same(argv[2], "silence"))
+		call->timer.due_us += sim->scenario.hook_us;
+	else if (str_same(argv[2], "restart"))
+		restart_node(call);
 	else if (str_same(argv[2], "guard"))
 		call->result.code = events_has_lasted(EVENT_GUARD, 0);
 	else
@@ -217,6 +329,13 @@ static void on_exit_timer(void *arg)
 {
 	struct subprocess *call = arg;
 
+	if (call->verb[0] && call->result.end != SUBPROCESS_SIGNALLED) {
+		call->timer.due_us = sim->world.now_us + COMMAND_US;
+		call->result.code = run_on_node(call, call->verb, call->node);
+		call->verb[0] = '\0';
+		loop_timer_set(clock_loop(), &call->timer, call->timer.due_us);
+		return;
+	}
 	call->result.done_us = clock_us();
 	if (call->result.end == SUBPROCESS_TIMED_OUT)
 		str_add(&call->result.why, "sh: timed out");

@@ -1,4 +1,5 @@
 /* What happens besides the plan. Most events only begin here; the stand-ins then ask for them. */
+#include "collector/trial/checks/ok_to_stop.h"
 #include "tests/sim/script.h"
 #include <unistd.h>
 
@@ -8,10 +9,11 @@
 /* These end by themselves. Those only count as having happened once something has taken them. */
 #define PASSING_EVENTS                                                                             \
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
-	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS))
+	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
+	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
-	 EVENT(COPY_LOST))
+	 EVENT(COPY_LOST) | EVENT(NEVER_READY))
 
 const char *const event_names[N_EVENTS] = {
 	[EVENT_SIGNAL] = "signal",
@@ -36,6 +38,12 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_CHANGES_REFUSED] = "changes refused",
 	[EVENT_SETTING_ARCHIVED] = "setting archived",
 	[EVENT_WRITES_LOST] = "writes lost",
+	[EVENT_API_UNREADABLE] = "API unreadable",
+	[EVENT_SNAPSHOT] = "snapshot",
+	[EVENT_ALLOCATION_OFF] = "allocation off",
+	[EVENT_ELECTION] = "election",
+	[EVENT_USER_LOOKUP] = "user lookup",
+	[EVENT_NEVER_READY] = "never ready",
 };
 
 static void make_due(bool counts_from_fault)
@@ -44,7 +52,7 @@ static void make_due(bool counts_from_fault)
 		struct event_state *e = &sim->events[i];
 
 		if (sim->scenario.events & 1U << i && e->counts_from_fault == counts_from_fault &&
-		    !e->due_us)
+		    !e->due_us && !e->n_aims_left)
 			e->due_us = sim->world.now_us + e->delay_us;
 	}
 	world_touch();
@@ -61,6 +69,45 @@ void events_note_fault(void)
 {
 	sim->last_fault_us = sim->world.now_us;
 	make_due(true);
+}
+
+void events_note_aim(int aim)
+{
+	for (int i = 0; i < N_EVENTS; i++) {
+		struct event_state *e = &sim->events[i];
+
+		if (e->n_aims_left && e->aim == aim && --e->n_aims_left == 0)
+			e->due_us = sim->world.now_us + e->delay_us;
+	}
+	world_touch();
+}
+
+bool __real_loss_prepare(struct trial *trial);
+enum ok_to_stop __real_ok_to_stop_check(struct trial *trial);
+
+/* This comes just before ok_to_stop_check, whose window is short. */
+bool __wrap_loss_prepare(struct trial *trial)
+{
+	events_note_aim(AIM_INTENT);
+	return __real_loss_prepare(trial);
+}
+
+enum ok_to_stop __wrap_ok_to_stop_check(struct trial *trial)
+{
+	enum ok_to_stop answer = __real_ok_to_stop_check(trial);
+
+	sim->n_answers[answer]++;
+	return answer;
+}
+
+void events_count_as(enum event event)
+{
+	struct event_state *e = &sim->events[event];
+
+	if (sim->happened & 1U << event)
+		return;
+	sim->happened |= 1U << event;
+	*e = (struct event_state){.began_us = sim->world.now_us, .is_over = true, .node = NO_NODE};
 }
 
 bool events_has_lasted(enum event event, int64_t us)
@@ -142,6 +189,8 @@ static void begin_event(enum event event, struct event_state *e)
 		note_event(event);
 	if (event == EVENT_SECOND_CRASH)
 		sim->world.nodes[e->node].ends_us = sim->world.now_us;
+	if (event == EVENT_ELECTION)
+		world_depose_master();
 	sim->has_signal |= event == EVENT_SIGNAL;
 	world_touch();
 	if (event == EVENT_KILL)
@@ -186,6 +235,7 @@ void events_end(void)
 		bool has_crashed = sim->happened & EVENT(SECOND_CRASH) &&
 				   i == sim->events[EVENT_SECOND_CRASH].node;
 
+		w->hosts[i].is_never_ready = false;
 		if (has_crashed && !n->is_up)
 			world_start_node(i);
 		if (n->ready_us > w->now_us + sim->scenario.boot_us)

@@ -1,4 +1,5 @@
 /* Reads the recording, and compares the causes that it states with what really happened. */
+#include "lib/format/deflate.h"
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <stdio.h>
@@ -76,6 +77,12 @@ static const struct {
 	{"shard copies did not come back", NODE_AWAY | EVENT(COPY_LOST)},
 	{"check shop failed", EVENT(CHECK_FAILS)},
 	{"a required probe failed", EVENT(CHECK_FAILS)},
+	{"a snapshot is running", EVENT(SNAPSHOT)},
+	{"allocation.enable", EVENT(ALLOCATION_OFF)},
+	{"is not Ready", NODE_AWAY | EVENT(NEVER_READY)},
+	{"is not healthy", NODE_AWAY | EVENT(NEVER_READY)},
+	{"cannot be read", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
+	{"but not by this drill", COMMAND_TROUBLES},
 };
 
 static bool is_explained(const char *reason, int64_t end_us, const char *words, event_set events)
@@ -128,6 +135,32 @@ static void check_trial(sqlite3_stmt *row, void *arg)
 	rules_require(is_true, RULE_CAUSES_HOLD);
 }
 
+/* ---- secrets ---- */
+
+static void check_log(sqlite3_stmt *row, void *unused)
+{
+	str_auto struct str lines = STR_INIT;
+	const void *packed = sqlite3_column_blob(row, 0);
+
+	rules_require(deflate_unpack(packed, (size_t)sqlite3_column_bytes(row, 0),
+				     (size_t)sqlite3_column_int64(row, 1), &lines,
+				     &(struct err)ERR_INIT) == 0,
+		      RULE_VERIFIES);
+	rules_check_text(lines.s ? lines.s : "", lines.n);
+}
+
+static void check_secrets(sqlite3 *db)
+{
+	sqlite3_int64 n = 0;
+	unsigned char *bytes = sqlite3_serialize(db, "main", &n, 0);
+
+	rules_require(bytes != NULL, RULE_VERIFIES);
+	if (bytes)
+		rules_check_text(bytes, (size_t)n);
+	sqlite3_free(bytes);
+	evidence_each_row(db, "SELECT lines, n_bytes FROM log_chunk", check_log, NULL);
+}
+
 void evidence_check(long *n_of_outcome)
 {
 	sqlite3 *db = NULL;
@@ -137,6 +170,7 @@ void evidence_check(long *n_of_outcome)
 	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
 	intervals_check(db);
 	facts_check(db);
+	check_secrets(db);
 	evidence_each_row(
 		db, "SELECT outcome, reason, iif(outcome = 'aborted', 1e18, end_us) FROM trial",
 		check_trial, n_of_outcome);

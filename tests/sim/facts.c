@@ -23,6 +23,17 @@ static void was_master(sqlite3_context *result, int n_values, sqlite3_value **va
 	sqlite3_result_int(result, master == node_in(values[0]));
 }
 
+/* term_at(US) */
+static void term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	const struct world *w = &sim->world;
+	int term = 0;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= sqlite3_value_int64(values[0]); i++)
+		term += w->moments[i].kind == MOMENT_ELECTION && w->moments[i].node != NO_NODE;
+	sqlite3_result_int(result, term);
+}
+
 /* has_exited(NAME, FROM_US, UNTIL_US) */
 static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
@@ -38,8 +49,8 @@ static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **va
 
 /* ---- what must not be in a recording ---- */
 
-/* The table fault has what was done to each node, and round sums that up for a trial. The times of
- * the trials in shifted do not count from the command that took the node. */
+/* The table fault has what was done to each node, and round sums that up for a trial. The table gap
+ * has the time before each trial in which its run did not poll. */
 static const char tables_sql[] =
 	"WITH fault AS (SELECT trial_id, name, ordinal, action, issued_us FROM step "
 	"  JOIN node USING (node_id) "
@@ -47,9 +58,12 @@ static const char tables_sql[] =
 	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
 	"  max(was_master(name, issued_us)) AS has_master FROM fault GROUP BY 1), "
 	"done AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
-	"shifted AS (SELECT trial_id FROM incident WHERE kind = 'stop_delayed' "
-	"  UNION SELECT trial_id FROM fault WHERE action = 'exclude'), "
-	"world (target, n_nodes, n_eligible, restarts) AS (VALUES ('%s', %d, %d, %d)) "
+	"gap AS (SELECT trial_id, base_us, "
+	"  lag(end_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS since_us, "
+	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
+	"  FROM trial), "
+	"world (target, n_nodes, n_eligible, restarts, has_hooks) AS "
+	"  (VALUES ('%s', %d, %d, %d, %d)) "
 	"SELECT trial_id FROM world, %s";
 
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
@@ -116,11 +130,14 @@ static const struct falsehood {
 	 "step WHERE role = 'returns' AND gone_hi_us"},
 
 	{RULE_FACTS_HOLD, 0,
-	 "incident WHERE kind IN ('bad_answer', 'address_changed', 'proxy_answered', "
+	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', "
 	 "'clock_step', 'health_red')"},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(API_UNREADABLE) | EVENT(STALL),
+	 INCIDENT("address_changed")},
 	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},
 	{RULE_FACTS_HOLD, 0,
-	 INCIDENT("stop_delayed") " AND trial_id NOT IN (SELECT trial_id FROM fault "
+	 INCIDENT("stop_delayed") " AND NOT has_hooks AND trial_id NOT IN (SELECT trial_id FROM "
+				  "fault "
 				  "WHERE NOT has_exited(name, issued_us, issued_us + 1e6))"},
 	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
 	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
@@ -134,10 +151,18 @@ static const struct falsehood {
 	 INCIDENT("undo_not_seen")},
 
 	{RULE_INTERVALS_HOLD, EVENT(CHECK_FAILS), METRIC("check_failed") " AND lo_us > 0"},
-	/* The alert fires 30 s after the last command of the fault, if a node is still away. */
-	{RULE_INTERVALS_HOLD, COMMAND_TROUBLES,
-	 METRIC("first_alert") " AND hi_us AND 30e6 NOT BETWEEN lo_us - 1000 AND hi_us + 1000 "
-			       "AND target <> 'cascade' AND trial_id NOT IN shifted"},
+
+	/* The nodes may show an election up to a second after it. */
+	{RULE_ELECTIONS_RECORDED, 0,
+	 "gap JOIN done USING (trial_id) WHERE target <> 'none' AND since_us AND NOT is_noted AND "
+	 "term_at(gap.base_us - 1e6) > term_at(since_us)"},
+	/* Of elections that follow each other between two polls, the term tells. */
+	{RULE_ELECTIONS_RECORDED, EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP),
+	 "done WHERE term_at(end_us - 6e6) > term_at(base_us + 6e6) AND term_at(end_us - 6e6) > "
+	 "(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id)"},
+	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(DEAF_NODE),
+	 "gap WHERE target <> 'none' AND since_us AND is_noted AND "
+	 "term_at(base_us + 20e6) = term_at(since_us - 6e6)"},
 };
 
 static void report_falsehood(sqlite3_stmt *row, void *arg)
@@ -154,6 +179,7 @@ void facts_check(sqlite3 *db)
 	const struct scenario *s = &sim->scenario;
 
 	sqlite3_create_function(db, "was_master", 2, SQLITE_UTF8, NULL, was_master, NULL, NULL);
+	sqlite3_create_function(db, "term_at", 1, SQLITE_UTF8, NULL, term_at, NULL, NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
 	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++) {
 		str_auto struct str sql = STR_INIT;
@@ -161,7 +187,7 @@ void facts_check(sqlite3 *db)
 		if (sim->happened & falsehoods[i].unless)
 			continue;
 		str_addf(&sql, tables_sql, s->target, s->n_nodes, s->n_eligible,
-			 s->restarts_by_itself, falsehoods[i].sql);
+			 s->restarts_by_itself, s->pre_stop_us > 0, falsehoods[i].sql);
 		evidence_each_row(db, sql.s, report_falsehood, (void *)&falsehoods[i]);
 	}
 }

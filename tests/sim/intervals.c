@@ -19,6 +19,7 @@ struct stored_time {
 	int64_t origin_us;  /* fault_us or start_us; 0: the metric has its own */
 	int64_t stopped_us; /* It counts from the end of a process, which was over by then; or 0. */
 	bool is_late;	    /* It counts from a stop that was delayed. */
+	bool is_of_arrival; /* It counts from when a command has reached its node. */
 	int victim;	    /* NO_NODE: there are several, or none */
 };
 
@@ -141,6 +142,7 @@ static const struct definition {
 	{"masterless", 0, is_time_without_master},
 	{"usable", KIND(ACCEPTED), ends_with_first},
 	{"shutdown", KIND(EXIT), ends_with_first},
+	{"first_alert", KIND(ALERT), ends_with_first},
 	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
 	{"recovery", KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 	{"node_away", KIND(LISTED) | KIND(UNDO), ends_with_first},
@@ -174,7 +176,7 @@ static bool is_of_late_answers(const struct stored_time *time)
 {
 	const struct event_state *late = &sim->events[EVENT_LATE_ANSWERS];
 
-	if (!(sim->happened & EVENT(LATE_ANSWERS)))
+	if (!(sim->happened & (EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP))))
 		return false;
 	if (scenario_is_watch())
 		return late->began_us < time->end_us &&
@@ -196,13 +198,16 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 	if (scenario_is_watch())
 		return holds_from_moment(time, KIND(EXIT) | KIND(SILENT) | KIND(MASTER_LOST),
 					 ends | KIND(ANSWERS));
-	/* Of a node that restarts by itself, only the return of its stop tells that it has ended.
+	/* Of a node that restarts by itself, only the driver tells that it has ended.
 	 */
 	if (time->stopped_us)
 		return has_moment(ends,
 				  last_us(time, KIND(EXIT), time->base_us, time->stopped_us) +
 					  time->lo_us,
 				  time->stopped_us + time->hi_us);
+	if (time->is_of_arrival &&
+	    holds_from_moment(time, KIND(FAULT) | KIND(SILENT) | KIND(MASTER_LOST), ends))
+		return true;
 	/* After a delayed stop, times count from the node's last answer. */
 	if (time->is_late && holds_from_moment(time, KIND(EXIT) | KIND(SILENT), ends))
 		return true;
@@ -211,13 +216,29 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 
 /* ---- the recording ---- */
 
-enum { METRIC, OBSERVER, LO, HI, BASE, END, FAULT, START, ORIGIN, STOPPED, IS_LATE, VICTIM };
+enum {
+	METRIC,
+	OBSERVER,
+	LO,
+	HI,
+	BASE,
+	END,
+	FAULT,
+	START,
+	ORIGIN,
+	STOPPED,
+	IS_LATE,
+	VICTIM,
+	IS_OF_COMMAND
+};
 static const char times_sql[] =
 	"WITH steps AS (SELECT trial_id, "
-	"  min(issued_us) FILTER (WHERE undoes_step_id IS NULL) AS fault_us, "
+	"  (SELECT issued_us FROM step s WHERE s.trial_id = step.trial_id AND issued_us "
+	"    ORDER BY step_id) AS fault_us, "
 	"  (SELECT issued_us FROM step s WHERE s.trial_id = step.trial_id AND role = 'returns' "
 	"    ORDER BY step_id) AS start_us, "
-	"  max(done_us) FILTER (WHERE role = 'ends') AS stopped_us, "
+	"  max(max(done_us, coalesce(gone_hi_us, 0))) FILTER (WHERE role = 'ends') "
+	"    AS stopped_us, "
 	"  iif(count(DISTINCT node_id) = 1, substr(name, 2), 0) AS victim, "
 	"  max(role = 'nothing') AS is_noop FROM step JOIN node USING (node_id) GROUP BY 1), "
 	"late AS (SELECT trial_id FROM incident WHERE kind = 'stop_delayed'), "
@@ -225,8 +246,10 @@ static const char times_sql[] =
 	"SELECT metric, substr(observer, 2), lo_us, hi_us, base_us, end_us, fault_us, start_us, "
 	"  CASE origin WHEN 'fault_issued' THEN fault_us WHEN 'start_issued' THEN start_us END, "
 	"  iif(origin = 'start_issued' AND trial_id IN back, stopped_us, 0), "
-	"  origin = 'fault_issued' AND trial_id IN late, steps.victim "
-	"FROM metric JOIN trial USING (trial_id) LEFT JOIN steps USING (trial_id) "
+	"  origin = 'fault_issued' AND trial_id IN late, steps.victim, "
+	"  origin = 'fault_issued' AND driver = 'command' "
+	"FROM metric JOIN trial USING (trial_id) JOIN cluster USING (cluster_id) "
+	"LEFT JOIN steps USING (trial_id) "
 	"WHERE origin IN ('fault_issued', 'start_issued', '') AND is_noop IS NOT 1";
 
 static int64_t instant_at(sqlite3_stmt *row, int column)
@@ -236,21 +259,39 @@ static int64_t instant_at(sqlite3_stmt *row, int column)
 	return sqlite3_column_int64(row, column);
 }
 
+/* The time that a command needs to reach its node is no part of a failover. But if the survivors
+ * lose their master before, as in a handover, the fault had begun with the call. */
+static void count_from_arrival(struct stored_time *time)
+{
+	int64_t arrival_us = first_us(time, KIND(FAULT), time->fault_us);
+
+	time->is_of_arrival = true;
+	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
+		return;
+	if (arrival_us > time->end_us ||
+	    first_us(time, KIND(ELECTION), time->fault_us) < arrival_us)
+		return;
+	time->origin_us = time->fault_us = arrival_us;
+	time->is_late = false;
+}
+
 static void check_time(sqlite3_stmt *row, void *unused)
 {
-	const struct stored_time time = {.metric = evidence_text_at(row, METRIC),
-					 .observer = sqlite3_column_int(row, OBSERVER) - 1,
-					 .lo_us = instant_at(row, LO),
-					 .hi_us = instant_at(row, HI),
-					 .base_us = instant_at(row, BASE),
-					 .end_us = instant_at(row, END),
-					 .fault_us = instant_at(row, FAULT),
-					 .start_us = instant_at(row, START),
-					 .origin_us = sqlite3_column_int64(row, ORIGIN),
-					 .stopped_us = sqlite3_column_int64(row, STOPPED),
-					 .is_late = sqlite3_column_int(row, IS_LATE),
-					 .victim = sqlite3_column_int(row, VICTIM) - 1};
+	struct stored_time time = {.metric = evidence_text_at(row, METRIC),
+				   .observer = sqlite3_column_int(row, OBSERVER) - 1,
+				   .lo_us = instant_at(row, LO),
+				   .hi_us = instant_at(row, HI),
+				   .base_us = instant_at(row, BASE),
+				   .end_us = instant_at(row, END),
+				   .fault_us = instant_at(row, FAULT),
+				   .start_us = instant_at(row, START),
+				   .origin_us = sqlite3_column_int64(row, ORIGIN),
+				   .stopped_us = sqlite3_column_int64(row, STOPPED),
+				   .is_late = sqlite3_column_int(row, IS_LATE),
+				   .victim = sqlite3_column_int(row, VICTIM) - 1};
 
+	if (sqlite3_column_int(row, IS_OF_COMMAND))
+		count_from_arrival(&time);
 	for (size_t i = 0; i < sizeof definitions / sizeof *definitions; i++) {
 		if (!str_same(definitions[i].metric, time.metric) ||
 		    does_time_hold(&time, &definitions[i]))

@@ -21,9 +21,13 @@ enum { MAX_NAMES = 16 };
 
 struct sim *sim;
 
+/* What ok_to_stop_check has answered. */
+static const char *const answer_names[] = {"yes", "not now", "no", NULL};
+
 /* Shared by all workers. */
 struct tally {
 	atomic_long next_seed, n_drills, n_refused, n_broken;
+	atomic_long drivers[MAX_NAMES], answers[MAX_NAMES];
 	atomic_long faults[MAX_NAMES], targets[MAX_NAMES], events[N_EVENTS], outcomes[MAX_NAMES];
 };
 
@@ -48,6 +52,11 @@ static void count_drill(struct tally *tally)
 
 	tally->n_drills++;
 	tally->faults[str_find(scenario_faults, sim->scenario.fault)]++;
+	if (sim->scenario.other_fault)
+		tally->faults[str_find(scenario_faults, sim->scenario.other_fault)]++;
+	tally->drivers[sim->scenario.platform] += !scenario_is_watch();
+	for (size_t i = 0; answer_names[i]; i++)
+		tally->answers[i] += sim->n_answers[i];
 	tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
 	for (int i = 0; i < N_EVENTS; i++)
 		tally->events[i] += sim->happened >> i & 1;
@@ -217,9 +226,11 @@ int __wrap_main(int argc, char **argv)
 		return 2;
 
 	if (first_seed != last_seed) {
+		n_missing += print_counts("drivers", scenario_drivers, MAX_NAMES, tally->drivers);
 		n_missing += print_counts("faults", scenario_faults, MAX_NAMES, tally->faults);
 		n_missing += print_counts("targets", scenario_targets, MAX_NAMES, tally->targets);
 		n_missing += print_counts("events", event_names, N_EVENTS, tally->events);
+		n_missing += print_counts("may stop", answer_names, MAX_NAMES, tally->answers);
 		n_missing +=
 			print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
 	}

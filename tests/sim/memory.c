@@ -3,7 +3,9 @@
 #include "tests/sim/sim.h"
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 
+enum { HUGE_PAGE_BYTES = 2 << 20 };
 enum { STEP_BYTES = 16, MOST_SMALL_BYTES = 1024, CHUNK_BYTES = 64 << 10 };
 
 struct block {
@@ -13,6 +15,9 @@ struct block {
 
 static _Thread_local struct block *free_blocks[MOST_SMALL_BYTES / STEP_BYTES + 1];
 
+static _Thread_local char *chunk;
+static _Thread_local size_t left_bytes;
+
 static int round_up(int size_bytes)
 {
 	return (size_bytes + STEP_BYTES - 1) / STEP_BYTES * STEP_BYTES;
@@ -20,8 +25,6 @@ static int round_up(int size_bytes)
 
 static struct block *cut_from_chunk(size_t size_bytes)
 {
-	static _Thread_local char *chunk;
-	static _Thread_local size_t left_bytes;
 
 	if (left_bytes < size_bytes) {
 		chunk = malloc(CHUNK_BYTES);
@@ -94,4 +97,14 @@ void memory_serve_sqlite(void)
 						    round_up, begin,   end,    NULL};
 
 	sqlite3_config(SQLITE_CONFIG_MALLOC, &methods);
+}
+
+/* A new process would copy or fault in each small page that it writes to. */
+void memory_begin_verb(void)
+{
+	memset(free_blocks, 0, sizeof free_blocks);
+	chunk = aligned_alloc(HUGE_PAGE_BYTES, 2 * HUGE_PAGE_BYTES);
+	left_bytes = chunk ? 2 * HUGE_PAGE_BYTES : 0;
+	if (chunk)
+		madvise(chunk, left_bytes, MADV_HUGEPAGE);
 }

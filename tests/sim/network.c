@@ -1,20 +1,34 @@
 /* Stands in for lib/net/http.c and lib/net/http_call.c. A request is a timer. */
 #include "lib/mem.h"
+#include "lib/net/address.h"
 #include "lib/net/http.h"
 #include "tests/sim/script.h"
+#include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { OK = 200, UNAUTHORIZED = 401, BAD_GATEWAY = 502 };
 
+#define LONG_RETRY_US (200 * US_PER_MS)
+#define MAX_ADDRESS 32
+
+/* Where the host of a URL is now. */
+struct move {
+	char host[MAX_ADDRESS], address[MAX_ADDRESS];
+};
+
 struct http {
 	bool has_credentials;
+	bool is_of_api;
+	struct move own_move; /* of http_open_at */
 };
 
 struct http_call {
 	struct loop_timer timer;
 	char *url, *method, *request_body;
-	bool has_credentials;
+	struct http way; /* as it was when the call was made */
+	int progress;	 /* of struct request */
+	bool waits_long;
 	int64_t timeout_us;
 	http_fn *fn;
 	void *arg;
@@ -26,14 +40,82 @@ struct http_call {
 };
 
 static struct http_call *all_calls;
+static struct move moves[MAX_PLATFORM_NODES];
 
-static int64_t latency_us(void)
+static int64_t latency_us(const struct http_call *call)
 {
-	bool is_slow = events_has_lasted(EVENT_SLOW_ANSWERS, 0);
+	bool is_slow = events_has_lasted(EVENT_SLOW_ANSWERS, 0) && !call->way.is_of_api;
 
 	if (script)
 		return is_slow ? 200 * US_PER_MS : US_PER_MS;
+	/* A node that stays listed counts as back when its undo is sent, so an API must be quick.
+	 */
+	if (call->way.is_of_api)
+		return 150 + scenario_random_below(SLACK_US / 2);
 	return 150 + scenario_random_below(is_slow ? 400 * US_PER_MS : US_PER_MS);
+}
+
+static bool refuse_connection(struct http_call *call)
+{
+	call->answer.result = HTTP_NET_ERROR;
+	call->answer.why = "connection refused";
+	return true;
+}
+
+/* Returns false if the call goes on. */
+static bool finish_or_time_out(struct http_call *call, const struct request *request)
+{
+	if (call->answer.status || !call->timeout_us || request->waited_us < call->timeout_us)
+		return call->answer.status != 0;
+	call->answer.result = HTTP_TIMEOUT;
+	call->answer.why = "timed out";
+	return true;
+}
+
+/* A request that is under way outlives a bad moment of the API. */
+static bool try_api(struct http_call *call, const struct request *request)
+{
+	int status = call->progress ? 0 : platform_failure(str_same(request->method, "GET"));
+
+	if (!status && sim->scenario.platform == PLATFORM_DOCKER)
+		status = engine_respond(request, &call->body);
+	else if (!status)
+		status = kube_respond(request, &call->body);
+	if (status == STATUS_REFUSED)
+		return refuse_connection(call);
+	call->waits_long = status == STATUS_WAITS_LONG;
+	call->answer.status = call->waits_long ? 0 : status;
+	return finish_or_time_out(call, request);
+}
+
+/* Returns the node that a host is meant for, and tells whether it is there. A host is a name such
+ * as n1, or an address. */
+static int find_node(const struct http_call *call, const char *host, bool *ret_is_there)
+{
+	mem_auto char *name = mem_strndup(host, strcspn(host, ":"));
+	const char *address = name;
+
+	*ret_is_there = true;
+	if (!isdigit((unsigned char)host[0]))
+		return host[0] == 'n' ? atoi(host + 1) - 1 : NO_NODE;
+	for (int i = 0; i < MAX_PLATFORM_NODES; i++)
+		if (str_same(moves[i].host, name))
+			address = moves[i].address;
+	if (str_same(call->way.own_move.host, name))
+		address = call->way.own_move.address;
+	return platform_node_at(address, ret_is_there);
+}
+
+static int refuse_stranger(struct str *body)
+{
+	str_add(body, "{\"error\":{\"type\":\"security_exception\"}}");
+	return UNAUTHORIZED;
+}
+
+static bool waits_for_user(const struct http_call *call)
+{
+	return call->way.has_credentials && events_has_lasted(EVENT_USER_LOOKUP, 0) &&
+	       world_has_silent_member();
 }
 
 /* Returns false while the request waits. */
@@ -41,41 +123,39 @@ static bool try_request(struct http_call *call)
 {
 	const char *host = strstr(call->url, "//") + 2;
 	struct http_answer *answer = &call->answer;
-	const struct request request = {.node = host[0] == 'n' ? atoi(host + 1) - 1 : NO_NODE,
+	bool is_there;
+	const struct request request = {.node = find_node(call, host, &is_there),
 					.method = call->method ? call->method : "GET",
 					.path = strchr(host, '/'),
 					.body = call->request_body ? call->request_body : "",
-					.waited_us = sim->world.now_us - answer->sent_us};
+					.waited_us = sim->world.now_us - answer->sent_us,
+					.progress = &call->progress};
 	bool is_node = request.node != NO_NODE;
 	int given_status = script && is_node ? overrides_apply(&request, 0, &call->body) : 0;
 
 	if (script && script->shows_requests)
 		transcript_add_request(&request);
+	if (call->way.is_of_api)
+		return try_api(call, &request);
 	/* A proxy answers for a node that is down. */
 	if (given_status == BAD_GATEWAY) {
 		answer->status = BAD_GATEWAY;
 		return true;
 	}
-	if (given_status == STATUS_REFUSED || (is_node && !world_listens(request.node) &&
-					       !sim->world.nodes[request.node].has_vanished)) {
-		answer->result = HTTP_NET_ERROR;
-		answer->why = "connection refused";
-		return true;
-	}
-	if (is_node && !world_answers(request.node))
+	if (given_status == STATUS_REFUSED || !is_there)
+		return refuse_connection(call);
+	if (is_node && !world_listens(request.node) && !sim->world.nodes[request.node].has_vanished)
+		return refuse_connection(call);
+	if (is_node && (!world_answers(request.node) || waits_for_user(call)))
 		answer->status = 0;
-	else if (is_node && sim->scenario.needs_password && !call->has_credentials)
-		answer->status = UNAUTHORIZED;
+	else if (is_node && sim->scenario.needs_password && !call->way.has_credentials)
+		answer->status = refuse_stranger(&call->body);
 	else
 		answer->status = answers_respond(&request, &call->body);
 	if (script && (!is_node || world_answers(request.node)))
 		answer->status = overrides_apply(&request, (int)answer->status, &call->body);
 	call->is_accepted_change = answer->status == OK && strstr(request.path, "timeout=0s");
-	if (answer->status || request.waited_us < call->timeout_us)
-		return answer->status != 0;
-	answer->result = HTTP_TIMEOUT;
-	answer->why = "timed out";
-	return true;
+	return finish_or_time_out(call, &request);
 }
 
 /* Returns how long it takes until the response has come, or rejoin has given it up. */
@@ -101,10 +181,14 @@ static void serve(struct http_call *call)
 
 	str_clear(&call->body);
 	call->is_served = try_request(call);
-	if (call->answer.status && events_has_lasted(EVENT_LATE_ANSWERS, 0))
+	if (call->way.is_of_api && call->is_served)
+		wait_us = 0;
+	else if (call->waits_long)
+		wait_us = LONG_RETRY_US;
+	else if (call->answer.status && events_has_lasted(EVENT_LATE_ANSWERS, 0))
 		wait_us = delay_response(call);
 	else if (call->is_served)
-		wait_us = events_has_lasted(EVENT_SLOW_ANSWERS, 0) ? latency_us() : 0;
+		wait_us = events_has_lasted(EVENT_SLOW_ANSWERS, 0) ? latency_us(call) : 0;
 	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + wait_us);
 }
 
@@ -149,8 +233,9 @@ void http_send(struct http_call *call)
 	if (script)
 		script->n_requests++;
 	call->is_served = false;
+	call->progress = 0;
 	call->answer = (struct http_answer){.headers = "", .body = "", .sent_us = clock_us()};
-	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us());
+	loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + latency_us(call));
 }
 
 struct http_call *http_call_new(struct http *http, const char *url, int64_t timeout_us,
@@ -160,7 +245,7 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 
 	*call = (struct http_call){.timer = {.fn = on_timer, .arg = call},
 				   .url = mem_strdup(url),
-				   .has_credentials = http->has_credentials,
+				   .way = *http,
 				   .timeout_us = timeout_us,
 				   .fn = fn,
 				   .arg = arg,
@@ -179,6 +264,11 @@ void http_call_set_url(struct http_call *call, const char *url)
 void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
 {
 	call->timeout_us = timeout_us;
+}
+
+void http_call_omit_credentials(struct http_call *call)
+{
+	call->way.has_credentials = false;
 }
 
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
@@ -237,6 +327,7 @@ void http_close(struct http *http)
 void http_set_access(struct http *http, const struct http_access *access)
 {
 	http->has_credentials = access->authorization != NULL;
+	http->is_of_api = access->unix_socket != NULL;
 }
 
 const char *http_auth_scheme(const struct http *http)
@@ -244,21 +335,43 @@ const char *http_auth_scheme(const struct http *http)
 	return http->has_credentials ? "Basic" : NULL;
 }
 
-/* There are no addresses and no certificates. */
+static void set_move(struct move *move, const char *host, const char *address)
+{
+	snprintf(move->host, sizeof move->host, "%s", host);
+	snprintf(move->address, sizeof move->address, "%s", address);
+}
+
+/* Each verb has one cluster, so all its calls share the moves. */
+void http_move(struct http *http, const char *host, const char *address)
+{
+	struct move *move = moves;
+
+	while (move->host[0] && !str_same(move->host, host))
+		move++;
+	set_move(move, host, address);
+}
 
 void http_add_address(struct http *http, const char *host, const char *address)
 {
-}
-
-void http_move(struct http *http, const char *host, const char *address)
-{
+	if (sim->scenario.platform != PLATFORM_SSH)
+		http_move(http, host, address);
 }
 
 int http_open_at(const struct http *http, const char *host, const char *address,
 		 struct http **ret_http, struct err *err)
 {
-	return http_open_like(http, ret_http, err);
+	http_open_like(http, ret_http, err);
+	set_move(&(*ret_http)->own_move, host, address);
+	return 0;
 }
+
+/* The addresses of the real machine are none of the simulated one. */
+bool __wrap_address_is_own(const char *address)
+{
+	return address && address_is_loopback(address);
+}
+
+/* There are no certificates. */
 
 const char *http_own_ca(const struct http *http)
 {

@@ -10,6 +10,7 @@
 #define WHILE_US (60 * US_PER_S) /* until the operator gets to it */
 
 int __real_main(int argc, char **argv);
+__attribute__((weak)) void __gcov_dump(void); /* NULL unless coverage is measured */
 
 /* A sanitizer's finding must not look like exit code 1 of a verb. */
 const char *__asan_default_options(void)
@@ -29,12 +30,16 @@ static void become_rejoin(const char *const *argv)
 
 	for (; argv[argc]; argc++)
 		words[argc] = (char *)argv[argc];
+	if (!__lsan_do_leak_check)
+		memory_begin_verb();
 	output_begin();
 	exit_code = __real_main(argc, words);
 	/* Only the search for leaks is worth the time that the libraries take to clean up. */
 	if (__lsan_do_leak_check)
 		exit(exit_code);
 	fflush(stdout);
+	if (__gcov_dump)
+		__gcov_dump();
 	_exit(exit_code);
 }
 
@@ -45,6 +50,7 @@ int operator_run(const char *const *argv)
 	pid_t pid;
 
 	world_note(argv[1], NO_NODE);
+	rules_note_verb();
 	pid = fork();
 	if (pid == 0)
 		become_rejoin(argv);
@@ -115,10 +121,12 @@ static int watch(void)
 	return exit_code;
 }
 
-/* run prints the summary's verdict when it ends with 0 or 1. */
+/* run prints the summary's verdict when it ends with 0 or 1. Neither its exit code nor this gate
+ * judges the objective. */
 static void check_gate(int run_code)
 {
-	bool has_failed = strstr(sim->output, "Failed:") != NULL;
+	bool has_failed =
+		strstr(sim->output, "Failed:") && !strstr(sim->output, "Failed: the objective");
 
 	if (run_code <= EXIT_BAD_RESULT)
 		rules_check_gate(run_code, has_failed,
@@ -159,7 +167,8 @@ bool operator_drill(void)
 	if (exit_code == EXIT_USAGE)
 		return false;
 	if (access(RECORDING, F_OK)) {
-		rules_require(sim->happened & ~HARMLESS_EVENTS, RULE_SOUND_PASSES);
+		rules_require(sim->happened & ~HARMLESS_EVENTS || sim->scenario.is_enrolled,
+			      RULE_SOUND_PASSES);
 		return true;
 	}
 

@@ -25,6 +25,7 @@ static ssize_t write_any(const char *bytes, size_t n, bool is_error)
 	sim->has_named_mark |= memmem(bytes, n, MARK_STAYS, strlen(MARK_STAYS)) != NULL;
 	rules_require(!events_has_lasted(EVENT_BLOCKED_OUTPUT, 0) || !waits_for_rejoin,
 		      RULE_UNDO_COMES_FIRST);
+	rules_check_text(bytes, n);
 	if (script)
 		transcript_add_output(bytes, n, is_error);
 	else if (sim->tells_story)

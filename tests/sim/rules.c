@@ -4,13 +4,19 @@
 #include "tests/sim/script.h"
 #include <inttypes.h>
 #include <stdio.h>
+#include <string.h>
 #include <unistd.h>
 
-#define GUARD_US (3 * US_PER_S)	      /* The guard is asked every 2 s. */
+#define FRESH_US (200 * US_PER_MS)    /* from the last question to the stop */
 #define CHECK_US (1500 * US_PER_MS)   /* The check runs every second. */
 #define ROUND_US (100 * US_PER_MS)    /* Commands within this time belong to one fault. */
 #define OUTAGE_US (25 * US_PER_S)     /* A fault of a given length takes 20 s at most. */
 #define LONG_OUTAGE_US (5 * US_PER_S) /* No election takes that long. */
+/* rejoin waits for pause.hold, for limits.quorum_loss, and for 3 s of silence, but for no more. */
+#define IDLE_US (12 * US_PER_S)
+/* These keep rejoin from seeing the cluster in time. */
+#define BLINDING_EVENTS                                                                            \
+	(EVENT(STALL) | EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP) | EVENT(API_UNREADABLE))
 
 static const char *const promises[N_RULES] = {
 	[RULE_ENDS] = "every command ends in time, with a documented exit code",
@@ -18,8 +24,12 @@ static const char *const promises[N_RULES] = {
 		"no node is left away, and nothing of rejoin stays in the cluster unnamed",
 	[RULE_HEAL_TELLS_TRUTH] = "heal only succeeds once every node is back",
 	[RULE_UNDO_COMES_FIRST] = "an undo waits for nothing that it does not need",
+	[RULE_AWAY_NO_LONGER] = "a node is away no longer than the plan needs",
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
+	[RULE_NO_STOP_UNLESS_READY] = "nothing is stopped before clients can use the last node",
+	[RULE_NO_STOP_THAT_HARMS] =
+		"nothing is stopped that would spoil a snapshot, or not come back",
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
 	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
@@ -31,6 +41,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
 	[RULE_CAUSES_HOLD] = "every cause that is stated is true",
 	[RULE_FACTS_HOLD] = "masters, losses, steps and incidents are recorded as they were",
+	[RULE_ELECTIONS_RECORDED] = "every election is recorded",
+	[RULE_NO_SECRET] = "no secret is printed or stored",
 	[RULE_VERIFIES] = "the recording verifies",
 };
 
@@ -44,7 +56,10 @@ void rules_require(bool holds, enum rule rule)
 	if (script && rule != RULE_ENDS && rule != RULE_VERIFIES && rule != RULE_INTERVALS_HOLD)
 		return;
 	sim->is_broken[rule] = true;
-	str_addf(&what, "%s, %s", s->fault, s->target);
+	str_addf(&what, "%s, %s", scenario_drivers[s->platform], s->fault);
+	if (s->other_fault)
+		str_addf(&what, " and %s", s->other_fault);
+	str_addf(&what, ", %s", s->target);
 	for (int i = 0; i < N_EVENTS; i++)
 		if (sim->happened & 1U << i)
 			str_addf(&what, ", %s", event_names[i]);
@@ -64,6 +79,37 @@ static bool is_target_held_down(void)
 	return false;
 }
 
+/* True if rejoin, and nothing else, decides when the targets come back. */
+static bool is_undo_up_to_rejoin(void)
+{
+	return !sim->scenario.restarts_by_itself &&
+	       !(sim->happened &
+		 (BLINDING_EVENTS | COMMAND_TROUBLES | EVENT(KILL) | EVENT(DEAF_NODE)));
+}
+
+void rules_note_verb(void)
+{
+	sim->leaderless_before_us = sim->world.leaderless_us;
+}
+
+/* Each trial's polls see the loss a little late. The undo needs two logins. */
+static void check_max_downtime(void)
+{
+	const struct scenario *s = &sim->scenario;
+	const struct world *w = &sim->world;
+	int64_t used_us = w->leaderless_us - sim->leaderless_before_us;
+	bool is_overdue = s->max_downtime_us && used_us > s->max_downtime_us + IDLE_US / 2 &&
+			  w->state.master == NO_NODE;
+
+	if (!is_overdue || !is_target_held_down() || !is_undo_up_to_rejoin())
+		sim->overdue_us = 0;
+	else if (!sim->overdue_us)
+		sim->overdue_us = w->now_us;
+	if (sim->overdue_us)
+		rules_require(!world_has_come(sim->overdue_us + IDLE_US / 2 + 3 * s->login_us),
+			      RULE_AWAY_NO_LONGER);
+}
+
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
@@ -79,6 +125,7 @@ void rules_check_tick(void)
 	if (sim->held_down_us)
 		rules_require(!world_has_come(sim->held_down_us + OUTAGE_US),
 			      RULE_UNDO_COMES_FIRST);
+	check_max_downtime();
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
 		sim->had_long_outage |= events_has_lasted(EVENT_OUTAGE, LONG_OUTAGE_US);
@@ -111,13 +158,53 @@ static bool is_another_node_away(void)
 	return false;
 }
 
-void rules_check_fault(void)
+/* True if this event began so long ago that rejoin's last questions must have found it. These take
+ * longer while the nodes are slow. */
+static bool was_there_to_be_found(enum event event)
+{
+	bool are_nodes_slow = sim->happened & (EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS));
+
+	return events_has_lasted(event, are_nodes_slow ? 8 * LATE_ANSWER_US : FRESH_US);
+}
+
+/* A cascade means to take several nodes, and so does one round. */
+static void check_readiness(void)
+{
+	if (str_same(sim->scenario.target, "cascade") || world_has_taken_node() ||
+	    sim->world.state.excluded || sim->happened & EVENT(SECOND_CRASH))
+		return;
+	each_node (i)
+		rules_require(!platform_was_ready(i) || platform_is_ready(i),
+			      RULE_NO_STOP_UNLESS_READY);
+}
+
+static void check_harm(int node)
+{
+	const struct scenario *s = &sim->scenario;
+	bool allows_unassigned = s->is_always_yellow;
+
+	rules_require(!was_there_to_be_found(EVENT_SNAPSHOT) || !world_holds_data(node),
+		      RULE_NO_STOP_THAT_HARMS);
+	/* Without a master, as during a handover, nobody can tell the settings. */
+	if (!allows_unassigned && !sim->world.state.excluded)
+		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF),
+			      RULE_NO_STOP_THAT_HARMS);
+	rules_require(!s->is_enrolled || scenario_has_fault("pause"), RULE_NO_STOP_THAT_HARMS);
+}
+
+void rules_check_fault(int node)
 {
 	bool has_lost_writes = sim->has_lost_writes && events_has_lasted(EVENT_WRITES_LOST, 0);
 
+	/* A fault through an API may take several requests, and rejoin may stall between them. */
+	if (sim->scenario.platform != PLATFORM_SSH && sim->stalled_us &&
+	    sim->world.now_us - sim->stalled_us < ROUND_US)
+		return;
 	rules_require(!events_has_lasted(EVENT_SIGNAL, ROUND_US), RULE_NO_STOP_AFTER_SIGNAL);
-	rules_require(!events_has_lasted(EVENT_GUARD, GUARD_US), RULE_NO_STOP_AFTER_SIGNAL);
+	rules_require(!events_has_lasted(EVENT_GUARD, FRESH_US), RULE_NO_STOP_AFTER_SIGNAL);
 	rules_require(!is_another_node_away(), RULE_NO_STOP_UNLESS_WHOLE);
+	check_readiness();
+	check_harm(node);
 	rules_require(!events_has_lasted(EVENT_CHECK_FAILS, CHECK_US),
 		      RULE_NO_STOP_WHILE_CHECK_FAILS);
 	/* A node of a cascade may restart by itself, and has not joined yet. */
@@ -126,14 +213,48 @@ void rules_check_fault(void)
 	rules_require(!has_lost_writes, RULE_NO_STOP_AFTER_HARM);
 }
 
-/* After any event but a harmless one, the cluster may need all its nodes at once. */
-void rules_check_start(void)
+/* Returns when something last happened for which rejoin may have to wait. */
+static int64_t last_change_us(void)
 {
-	if (!sim->scenario.returns_one_by_one || sim->happened & ~HARMLESS_EVENTS ||
-	    sim->scenario.max_downtime_us == TIGHT_DOWNTIME_US)
+	const struct world *w = &sim->world;
+
+	for (int i = w->n_moments - 1; i >= 0; i--)
+		if (w->moments[i].kind != MOMENT_ACCEPTED && w->moments[i].kind != MOMENT_ALERT)
+			return w->moments[i].us;
+	return 0;
+}
+
+/* The master need not remove a node whose disk hangs, and rejoin gives it limits.reelection. */
+static void check_length_of_fault(void)
+{
+	const struct scenario *s = &sim->scenario;
+	int64_t now_us = sim->world.now_us, logins_us = 3 * s->login_us;
+
+	if (!is_undo_up_to_rejoin() || !world_has_taken_node())
+		return;
+	if (s->lasts_us && !s->returns_one_by_one)
+		rules_require(now_us - sim->last_fault_us < s->lasts_us + logins_us + POLL_US / 2,
+			      RULE_AWAY_NO_LONGER);
+	if (!s->lasts_us && !s->keeps_down && !scenario_has_fault("disk") &&
+	    !(sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS)))
+		rules_require(now_us - last_change_us() < IDLE_US + logins_us, RULE_AWAY_NO_LONGER);
+}
+
+void rules_check_undo(const char *verb)
+{
+	check_length_of_fault();
+	/* After any event but a harmless one, the cluster may need all its nodes at once. */
+	if (!str_same(verb, "start") || !sim->scenario.returns_one_by_one ||
+	    sim->happened & ~HARMLESS_EVENTS || sim->scenario.max_downtime_us == TIGHT_DOWNTIME_US)
 		return;
 	each_node (i)
 		rules_require(!sim->world.nodes[i].is_up || world_listens(i), RULE_PLAN_IS_DONE);
+}
+
+void rules_check_text(const void *bytes, size_t n)
+{
+	rules_require(!memmem(bytes, n, PASSWORD, strlen(PASSWORD)), RULE_NO_SECRET);
+	rules_require(!memmem(bytes, n, JVM_PASSWORD, strlen(JVM_PASSWORD)), RULE_NO_SECRET);
 }
 
 /* ---- after a command ---- */
@@ -147,6 +268,8 @@ static bool was_cluster_harmed(void)
 {
 	if (sim->has_lost_writes || sim->world.n_copies_lost)
 		return true;
+	if (sim->happened & EVENT(NEVER_READY) && !sim->restarted_by_hook)
+		return true;
 	if (sim->has_refused_change && events_has_lasted(EVENT_CHANGES_REFUSED, 0))
 		return true;
 	/* A plan that takes the quorum expects no master. */
@@ -158,7 +281,8 @@ static bool must_pass(bool is_resumed)
 {
 	event_set allowed = HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS : 0);
 
-	return !(sim->happened & ~allowed) && sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
+	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled &&
+	       sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
 }
 
 void rules_check_run(int exit_code, bool is_resumed)
@@ -169,6 +293,10 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code || is_cluster_clean() || sim->has_named_mark, RULE_NOTHING_LEFT);
 	rules_require(exit_code || is_resumed || !was_cluster_harmed(), RULE_HARM_FAILS);
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
+	/* Its objective leaves no room for the login. */
+	if (sim->scenario.has_tight_objective && !sim->happened)
+		rules_require(!strstr(sim->output, "Failed:") || !must_pass(is_resumed),
+			      RULE_SOUND_PASSES);
 }
 
 /* The master has crashed before rejoin touched any node, and has no successor yet. */
@@ -183,6 +311,8 @@ void rules_check_heal(int exit_code)
 	if (exit_code || scenario_is_watch())
 		return;
 	each_node (i) {
+		if (i + 1 == sim->restarted_by_hook && !sim->world.nodes[i].is_taken)
+			continue;
 		/* The operator has only just started it. */
 		if (sim->happened & EVENT(SECOND_CRASH) &&
 		    i == sim->events[EVENT_SECOND_CRASH].node)

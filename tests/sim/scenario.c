@@ -1,8 +1,9 @@
-/* What a seed chooses: a cluster, a plan, and up to three events. */
+/* What a seed chooses: a platform, a cluster, a plan, and up to three events. */
 #include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
 
+const char *const scenario_drivers[] = {"command", "docker", "kubernetes", NULL};
 /* The last of each is that of a watch. */
 const char *const scenario_faults[] = {"stop", "kill",	   "pause", "partition", "vanish",
 				       "disk", "handover", "noop",  "watched",	 NULL};
@@ -20,6 +21,11 @@ int64_t scenario_random_below(int64_t n)
 bool scenario_is_watch(void)
 {
 	return str_same(sim->scenario.fault, "watched");
+}
+
+bool scenario_has_fault(const char *name)
+{
+	return str_same(sim->scenario.fault, name) || str_same(sim->scenario.other_fault, name);
 }
 
 /* The hosts have no address, and only network.c knows their names. */
@@ -67,6 +73,9 @@ static void choose_cluster(struct scenario *s)
 
 	s->n_eligible = sizes[scenario_random_below(sizeof sizes / sizeof *sizes)];
 	s->n_nodes = choose_n_nodes(s->n_eligible);
+	if (s->platform != PLATFORM_SSH && s->n_nodes > MAX_PLATFORM_NODES)
+		s->n_nodes = MAX_PLATFORM_NODES;
+	s->has_dedicated_masters = s->n_nodes > s->n_eligible && one_in(2);
 	s->election_us = random_us(100, 1600);
 	s->boot_us = random_us(2000, 10000);
 	s->removal_us = random_us(3000, 11000);
@@ -74,17 +83,71 @@ static void choose_cluster(struct scenario *s)
 	s->most_lag_us = one_in(3) ? random_us(0, 900) : 0;
 }
 
+static void choose_platform(struct scenario *s)
+{
+	if (s->platform == PLATFORM_SSH) {
+		s->login_us = one_in(2) ? random_us(20, 2600) : 0;
+		s->limits_logins = one_in(12);
+		s->cut_hides_node = one_in(3);
+		return;
+	}
+	s->probing_us = one_in(3) ? 0 : random_us(500, one_in(3) ? 25000 : 5000);
+	s->has_broken_probe = s->probing_us && one_in(10);
+	s->moves_nodes = one_in(2);
+	s->is_enrolled = one_in(50);
+	if (s->platform == PLATFORM_DOCKER)
+		return;
+	s->pre_stop_us = one_in(3) ? random_us(1000, 5000) : 0;
+	s->back_off_us = one_in(3) ? random_us(1000, 10000) : 0;
+}
+
+/* Returns the event that takes the place of one that cannot happen on this platform. */
+static enum event fit_event(const struct scenario *s, enum event event)
+{
+	bool needs_api = event == EVENT_API_UNREADABLE || event == EVENT_NEVER_READY;
+
+	if (s->platform == PLATFORM_SSH)
+		return needs_api ? EVENT_COMMAND_IDLES : event;
+	/* An API does not report what it has not done. */
+	if (event == EVENT_COMMAND_IDLES || event == EVENT_NEVER_READY)
+		return s->probing_us ? EVENT_NEVER_READY : EVENT_BOOT_CRASH;
+	/* A vanish itself has to read. */
+	return event == EVENT_API_UNREADABLE && scenario_has_fault("vanish") ? EVENT_SSH_FAILS
+									     : event;
+}
+
+/* Half of the events aim at the beginning of a phase, and a third of these at the moments before a
+ * stop. Of the others, most happen in the first seconds of a fault. */
+static void choose_time(enum event event, struct event_state *e)
+{
+	*e = (struct event_state){.counts_from_fault = !one_in(5) || event == EVENT_API_UNREADABLE,
+				  .delay_us = random_us(0, one_in(2) ? 4000 : 40000)};
+	if (event == EVENT_ELECTION) {
+		*e = (struct event_state){.aim = AIM_TRIAL_END, .n_aims_left = 1};
+		e->delay_us = random_us(0, 300);
+	} else if (!scenario_is_watch() && one_in(2)) {
+		e->aim = one_in(3) ? AIM_INTENT : (int)scenario_random_below(N_AIMS);
+		e->n_aims_left = 1 + (int)scenario_random_below(2);
+		e->delay_us = one_in(2) ? 0 : random_us(0, 400);
+	}
+	e->length_us = event == EVENT_BLINK ? random_us(100, 1500) : random_us(1000, 20000);
+}
+
+static bool takes_turns(const struct scenario *s)
+{
+	return str_starts(s->target, "rolling") || str_same(s->target, "each_zone");
+}
+
 static void choose_events(struct scenario *s)
 {
 	for (int64_t n = scenario_random_below(MAX_EVENTS + 1); n > 0; n--) {
-		enum event event = (enum event)scenario_random_below(N_EVENTS);
-		struct event_state *e = &sim->events[event];
+		enum event event = fit_event(s, (enum event)scenario_random_below(N_EVENTS));
 
+		/* The order of a round depends on who was master when it began. */
+		if (event == EVENT_ELECTION && (takes_turns(s) || scenario_is_watch()))
+			continue;
 		s->events |= 1U << event;
-		/* Most happens in the first seconds of a fault. */
-		e->counts_from_fault = !one_in(5);
-		e->delay_us = random_us(0, one_in(2) ? 4000 : 40000);
-		e->length_us = event == EVENT_BLINK ? random_us(100, 1500) : random_us(1000, 20000);
+		choose_time(event, &sim->events[event]);
 	}
 	s->ssh_fails_in_heal = one_in(2);
 }
@@ -95,40 +158,101 @@ static void choose_watch(struct scenario *s)
 	s->fault = "watched";
 	s->target = "none";
 	s->restarts_by_itself = true;
+	choose_events(s);
 	s->events |= EVENT(SECOND_CRASH);
 	sim->events[EVENT_SECOND_CRASH] = (struct event_state){.delay_us = random_us(0, 40000)};
 }
 
+static const char *pick_fault(const struct scenario *s)
+{
+	if (s->platform == PLATFORM_KUBERNETES)
+		return PICK("stop", "kill", "stop", "kill", "handover", "noop");
+	if (s->platform == PLATFORM_DOCKER)
+		return PICK("stop", "kill", "pause", "vanish", "pause", "vanish", "handover",
+			    "noop");
+	return PICK("stop", "kill", "pause", "partition", "partition", "vanish", "disk", "disk",
+		    "handover", "noop");
+}
+
+static bool silences(const char *fault)
+{
+	return str_same(fault, "pause") || str_same(fault, "partition") || str_same(fault, "disk");
+}
+
+static bool ends_at_once(const char *fault)
+{
+	return str_same(fault, "stop") || str_same(fault, "kill");
+}
+
 static void choose_fault(struct scenario *s)
 {
-	do
-		s->fault = pick(scenario_faults);
-	while (scenario_is_watch());
+	s->fault = pick_fault(s);
 	do
 		s->target = pick(scenario_targets);
 	while (str_same(s->target, "none"));
 	if (s->n_nodes > MAX_SMALL_NODES)
 		s->target = PICK("master", "non_master", "majority");
+	if (!takes_turns(s) && s->n_nodes <= MAX_SMALL_NODES && one_in(3))
+		s->other_fault = pick_fault(s);
+	if (str_same(s->other_fault, s->fault))
+		s->other_fault = NULL;
+
+	if (silences(s->fault) && !s->other_fault && one_in(2))
+		s->lasts_us = atoi(PICK("2000", "20000", "300")) * US_PER_MS;
+	s->restarts_by_itself = s->platform == PLATFORM_KUBERNETES;
+	if (s->platform == PLATFORM_SSH && ends_at_once(s->fault) && !s->other_fault)
+		s->restarts_by_itself = one_in(5);
+}
+
+/* A tight objective is the true failover, plus what the polls may add. */
+static void add_objective(struct scenario *s, struct str *plan)
+{
+	int64_t rto_us = s->election_us + s->most_lag_us + POLL_US;
+
+	s->has_tight_objective = s->platform == PLATFORM_SSH && ends_at_once(s->fault) &&
+				 !s->other_fault && str_same(s->target, "master");
+	if (!s->has_tight_objective)
+		rto_us = one_in(4) ? US_PER_S : 600 * US_PER_S;
+	str_addf(plan, "study: {rto: %dms}\n", (int)(rto_us / US_PER_MS));
+}
+
+static void add_hooks(struct scenario *s, struct str *plan)
+{
+	s->hook_us = one_in(4) ? random_us(10, 7000) : 0;
+	s->hook_restarts_node = !takes_turns(s) && !s->is_enrolled && one_in(6);
+	/* A trial without a fault stops nothing, so it does not compare the shard copies. */
+	if (scenario_has_fault("noop") && s->events & EVENT(COPY_LOST))
+		s->hook_restarts_node = false;
+	str_addf(plan, "hooks: {guard: guard%s%s}\n", s->hook_us ? ", before_trial: silence" : "",
+		 s->hook_restarts_node ? ", after_trial: restart" : "");
+}
+
+/* The second trial shows what one leaves to the next, and further ones mostly take time. A round
+ * has a trial for each node. */
+static void add_trials(const struct scenario *s, struct str *plan)
+{
+	bool has_several_anyway = takes_turns(s) || s->other_fault;
+	bool has_warm_up = one_in(has_several_anyway ? 12 : 3);
+	bool has_two = has_several_anyway ? one_in(4) : !has_warm_up || one_in(4);
+
+	str_addf(plan, "trials: %d\nwarmup: %d\n", has_two ? 2 : 1, has_warm_up);
 }
 
 static void add_factors(struct scenario *s, struct str *plan)
 {
-	bool silences, ends_process, has_length;
-
-	choose_fault(s);
-	silences = str_same(s->fault, "pause") || str_same(s->fault, "partition") ||
-		   str_same(s->fault, "disk");
-	ends_process = str_same(s->fault, "stop") || str_same(s->fault, "kill");
-	has_length = silences && one_in(2);
-	s->restarts_by_itself = ends_process && one_in(5);
-
-	str_addf(plan, "factors: {fault: %s, target: %s", s->fault, s->target);
-	if (has_length)
-		str_addf(plan, ", for: %s", PICK("2s", "20s"));
-	str_addf(plan, "}\nwarmup: %s\n", PICK("0", "1"));
+	str_addf(plan, "factors: {target: %s, fault: [%s", s->target, s->fault);
+	if (s->other_fault)
+		str_addf(plan, ", %s", s->other_fault);
+	str_add(plan, "]");
+	if (s->lasts_us)
+		str_addf(plan, ", for: %dms", (int)(s->lasts_us / US_PER_MS));
+	str_add(plan, "}\n");
+	add_trials(s, plan);
 	s->returns_one_by_one = str_same(PICK("together", "one_by_one"), "one_by_one");
 	str_addf(plan, "return: %s\n", s->returns_one_by_one ? "one_by_one" : "together");
-	str_addf(plan, "pause: {jitter: %s}\n", one_in(12) ? "90s" : PICK("1s", "1s", "15s"));
+	str_addf(plan, "pause: {between: %s, jitter: %s}\n",
+		 s->events & EVENT(ELECTION) ? "5s" : PICK("1s", "0s"),
+		 one_in(12) ? "90s" : PICK("1s", "1s", "1s", "15s"));
 	str_addf(plan, "limits: {%s",
 		 PICK("reelection: 40s, rejoin: 45s, gate: 40s, ", "",
 		      "reelection: 30s, rejoin: 60s, gate: 30s, "));
@@ -149,7 +273,8 @@ static void add_probes(struct scenario *s, struct str *plan)
 		str_add(plan, ", write: 500ms");
 	if (s->events & EVENT(CHECK_FAILS) || one_in(5))
 		str_add(plan, ", checks: {shop: {command: shop, every: 1s, required: true}}");
-	if (s->events & EVENT(OUTAGE) || one_in(8))
+	s->keeps_down = s->events & EVENT(OUTAGE) || one_in(8);
+	if (s->keeps_down)
 		str_add(plan, ", alerts: {prometheus: 'http://monitor:9090', wait: 20s, "
 			      "keep_down: 1m}");
 	str_add(plan, "}\n");
@@ -167,26 +292,51 @@ static void add_zones(const struct scenario *s, struct str *plan)
 	str_add(plan, "}}\n");
 }
 
-static void add_cluster(struct scenario *s, struct str *plan)
+static void add_commands(const struct scenario *s, struct str *plan)
 {
 	static const char *const verbs[] = {"stop", "kill",   "pause",	"resume", "cut",
 					    "mend", "vanish", "freeze", "thaw",	  "status"};
 
-	str_add(plan, "cluster:\n  driver: command\n");
-	if (s->needs_password)
-		str_add(plan, "  auth: {user: drill, password_env: " PASSWORD_VARIABLE "}\n");
-	str_addf(plan, "  sizes: {%d: {hosts: [", s->n_eligible);
-	for (int i = 0; i < s->n_nodes; i++)
-		str_addf(plan, "'https://n%d:9200', ", i + 1);
-	str_add(plan, "]}}\n");
-	if (!s->plan_lacks_zones)
-		add_zones(s, plan);
 	str_add(plan, "  command:\n    timeout: 25s\n");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		if (!str_same(verbs[i], s->missing_command))
 			str_addf(plan, "    %s: [node, %s, '{node}']\n", verbs[i], verbs[i]);
+	if (!script && one_in(3))
+		str_add(plan, "    logs: [node, logs, '{node}']\n");
 	str_addf(plan, "    start: %s\n",
 		 s->restarts_by_itself ? "auto" : "[node, start, '{node}']");
+}
+
+/* No socket is there, and network.c opens none. */
+static void add_api(const struct scenario *s, struct str *plan)
+{
+	str_addf(plan, "  %s:\n    host: unix:///nonexistent/api\n", scenario_drivers[s->platform]);
+	if (s->platform == PLATFORM_KUBERNETES && one_in(2))
+		str_add(plan, "    namespace: shop\n    pods: {n1: n1}\n");
+	if (s->platform == PLATFORM_DOCKER && one_in(2))
+		str_add(plan, "    label: com.docker.compose.project=shop\n    stop_timeout: 10s\n"
+			      "    containers: {n1: shop-es1-1}\n");
+}
+
+static void add_cluster(struct scenario *s, struct str *plan)
+{
+	str_addf(plan, "cluster:\n  driver: %s\n", scenario_drivers[s->platform]);
+	if (s->needs_password)
+		str_add(plan, "  auth: {user: drill, password_env: " PASSWORD_VARIABLE "}\n");
+	str_addf(plan, "  sizes: {%d: {hosts: [", s->n_eligible);
+	for (int i = 0; i < s->n_nodes; i++) {
+		if (s->platform == PLATFORM_SSH)
+			str_addf(plan, "'https://n%d:9200', ", i + 1);
+		else
+			str_addf(plan, "'https://%s:9200', ", platform_address(i));
+	}
+	str_add(plan, "]}}\n");
+	if (!s->plan_lacks_zones)
+		add_zones(s, plan);
+	if (s->platform == PLATFORM_SSH)
+		add_commands(s, plan);
+	else
+		add_api(s, plan);
 }
 
 static void write_plan(const struct str *plan)
@@ -217,21 +367,29 @@ void scenario_choose(uint64_t seed)
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
-	choose_cluster(s);
-	choose_events(s);
-	if (one_in(16)) {
+	s->platform = (enum platform)(seed % N_PLATFORMS);
+	if (one_in(20)) {
+		s->platform = PLATFORM_SSH; /* A watch has no driver. */
+		choose_cluster(s);
 		choose_watch(s);
 		return;
 	}
+	choose_cluster(s);
+	choose_platform(s);
+	choose_fault(s);
+	choose_events(s);
 	s->is_always_yellow = one_in(4);
-	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 2\nhooks: {guard: guard}\n"
-		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
+	str_add(&plan, "schema: 3\n");
+	str_addf(&plan, "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms%s}\n",
+		 s->lasts_us && one_in(2) ? ", timeout: 6s" : "");
+	add_objective(s, &plan);
+	add_hooks(s, &plan);
 	str_addf(&plan, "allow: [quorum_loss, unavailable_indices, shared_disk%s]\n",
 		 s->is_always_yellow ? ", unassigned_shards" : "");
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);
-	s->needs_password = one_in(3);
+	s->needs_password = s->events & EVENT(USER_LOOKUP) || one_in(3);
 	add_cluster(s, &plan);
 	write_plan(&plan);
 	if (sim->tells_story)

@@ -115,6 +115,28 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->removal_us = us_of(value);
 	else if (str_same(key, "lag"))
 		s->most_lag_us = us_of(value);
+	else if (str_same(key, "driver") && str_find(scenario_drivers, value) >= 0)
+		s->platform = (enum platform)str_find(scenario_drivers, value);
+	else if (str_same(key, "login"))
+		s->login_us = us_of(value);
+	else if (str_same(key, "limited_logins"))
+		s->limits_logins = true;
+	else if (str_same(key, "probing"))
+		s->probing_us = us_of(value);
+	else if (str_same(key, "broken_probe"))
+		s->has_broken_probe = true;
+	else if (str_same(key, "pre_stop"))
+		s->pre_stop_us = us_of(value);
+	else if (str_same(key, "back_off"))
+		s->back_off_us = us_of(value);
+	else if (str_same(key, "moves"))
+		s->moves_nodes = true;
+	else if (str_same(key, "enrolled"))
+		s->is_enrolled = true;
+	else if (str_same(key, "dedicated"))
+		s->has_dedicated_masters = true;
+	else if (str_same(key, "cut_hides"))
+		s->cut_hides_node = true;
 	else if (str_same(key, "supervised"))
 		s->restarts_by_itself = true;
 	else if (str_same(key, "yellow"))
@@ -171,6 +193,7 @@ static void begin_case(char *line)
 	}
 	if (!s->n_eligible)
 		s->n_eligible = s->n_nodes;
+	s->restarts_by_itself |= s->platform == PLATFORM_KUBERNETES;
 	scenario_write_plain_plan();
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	world_begin();

@@ -10,7 +10,6 @@
 #include "tests/sim/sim.h"
 
 enum { MAX_LINE_BYTES = 2048, MAX_OVERRIDES = 32, MAX_DELAYED = 16, MAX_TRIALS = 64 };
-enum { STATUS_REFUSED = -1 }; /* of an override: the connection is refused */
 
 /* What a node answers, or what a command does, instead of the usual. */
 struct override {

@@ -54,8 +54,12 @@ static void add_shard(const char *index, int shard, enum copy replica, void *bod
 	if (shard == 0)
 		str_addf(body, "%s\"%s\":{\"shards\":{", str_same(index, "shop") ? "" : "}},",
 			 index);
-	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"}]", shard ? "," : "",
+	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"", shard ? "," : "",
 		 shard, states[replica]);
+	/* Only then does it matter where the replicas are. */
+	if (events_has_lasted(EVENT_ALLOCATION_OFF, 0) && replica == COPY_STARTED)
+		str_addf(body, ",\"node\":\"id%d\"", shard + 1);
+	str_add(body, "}]");
 }
 
 void shards_add_routing(const struct view *view, struct str *body)

@@ -8,14 +8,16 @@
  *   scenario.c  chooses the cluster, the plan and the events of a seed
  *   world.c     the cluster as it really is
  *   shards.c    its indices
+ *   platform.c  what Docker and Kubernetes know of a node: its address, readiness and log
+ *   engine.c    the API of Docker, and kube.c that of Kubernetes
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
  *               times, and facts.c for the other rows
  *   clock.c     stands in for the clock and for the loop's wait
- *   commands.c  stands in for ssh, hooks and checks
+ *   commands.c  stands in for ssh, kubectl, hooks and checks
  *   output.c    stands in for standard output and standard error
- *   network.c   stands in for lib/net/http.h, with the responses of answers.c
+ *   network.c   stands in for lib/net/http.h, with the responses of answers.c and the APIs
  *   memory.c    gives SQLite a quicker allocator
  *   console.c   lets a test compare these responses with those of real nodes
  *   script.h    runs drills that are written down, and tells what happens in them
@@ -32,11 +34,14 @@
 #include <stdio.h>
 
 enum { MAX_NODES = 300, MAX_MOMENTS = 65536, N_KEPT_STATES = 64, NO_NODE = -1 };
+enum { MAX_PLATFORM_NODES = 16, MAX_LOGINS = 5 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
 #define POLL_US US_PER_S	  /* Nodes are polled every 800 ms or sooner. */
 #define LATE_ANSWER_US                                                                             \
-	(2 * US_PER_S)	   /* EVENT_LATE_ANSWERS take between half of this and all of it. */
-#define SLACK_US US_PER_MS /* Each reading of the clock takes a microsecond. */
+	(2 * US_PER_S)	       /* EVENT_LATE_ANSWERS take between half of this and all of it. */
+#define SLACK_US US_PER_MS     /* Each reading of the clock takes a microsecond. */
+#define SUPERVISOR_US US_PER_S /* until it starts a node again */
+#define BOOT_UTC_US (1800000000 * US_PER_S) /* the wall clock at the world's beginning */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
 enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
@@ -59,7 +64,7 @@ enum event {
 	EVENT_BLINK,		/* a follower loses its master for a moment */
 	EVENT_SECOND_CRASH,	/* another node ends, and stays down */
 	EVENT_OUTAGE,		/* the new master is lost, until the targets are back */
-	EVENT_SSH_FAILS,	/* for some seconds */
+	EVENT_SSH_FAILS,	/* for some seconds, or else the API of the platform does */
 	EVENT_COMMAND_HANGS,	/* the next one, until its time-out */
 	EVENT_COMMAND_IDLES,	/* the next one does nothing, and exits with 0 */
 	EVENT_SLOW_BOOT,	/* a start takes longer than limits.rejoin */
@@ -69,6 +74,12 @@ enum event {
 	EVENT_CHANGES_REFUSED,	/* the master accepts no change of the cluster state */
 	EVENT_SETTING_ARCHIVED, /* It responds to each change of a setting with status 400. */
 	EVENT_WRITES_LOST,
+	EVENT_API_UNREADABLE, /* The platform's API has a bad moment, which only hits reads. */
+	EVENT_SNAPSHOT,
+	EVENT_ALLOCATION_OFF,
+	EVENT_ELECTION,	   /* The master steps down between two trials. */
+	EVENT_USER_LOOKUP, /* Requests with credentials wait while a silent node is a member. */
+	EVENT_NEVER_READY, /* the next node that starts, as its platform sees it */
 	N_EVENTS
 };
 typedef unsigned event_set;
@@ -76,16 +87,23 @@ typedef unsigned event_set;
 /* A drill must pass despite HARMLESS_EVENTS. After INTERRUPTIONS, --resume must pass. */
 #define HARMLESS_EVENTS                                                                            \
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS) |        \
-	 EVENT(APPLICATION))
-#define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
+	 EVENT(APPLICATION) | EVENT(API_UNREADABLE) | EVENT(SNAPSHOT) | EVENT(ELECTION) |          \
+	 EVENT(USER_LOOKUP))
+#define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 /* These can keep a node away, and those can leave the cluster without a master. */
 #define NODE_AWAY (EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
 #define NO_MASTER (EVENT(OUTAGE) | NODE_AWAY)
 
+enum platform { PLATFORM_SSH, PLATFORM_DOCKER, PLATFORM_KUBERNETES, N_PLATFORMS };
+
+/* The moments at which an event can be aimed. The first are those of enum trial_state. */
+enum { AIM_NONE = -1, N_PHASES = 8, AIM_INTENT = N_PHASES, AIM_TRIAL_END, N_AIMS };
+
 /* What a seed has chosen. */
 struct scenario {
 	uint64_t seed;
+	enum platform platform;
 	int n_nodes, n_eligible;
 	int64_t election_us, boot_us;
 	int64_t removal_us;	 /* until the others give up a silent node */
@@ -93,8 +111,25 @@ struct scenario {
 	int64_t most_lag_us;	 /* until a node applies a state */
 	bool restarts_by_itself; /* as a pod does */
 	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
+	bool has_dedicated_masters;
+	bool cut_hides_node; /* from rejoin, too */
+
+	int64_t login_us;   /* until a command reaches its node through ssh */
+	bool limits_logins; /* as "ufw limit ssh" does */
+	int64_t probing_us; /* from the end of a boot until the node is ready; 0: it has no probe */
+	int64_t pre_stop_us;   /* of a pod; 0: it has no hook */
+	int64_t back_off_us;   /* before a container in a pod is started again */
+	bool moves_nodes;      /* Each start gives another address. */
+	bool has_broken_probe; /* The last node is never ready. */
+	bool is_enrolled;      /* No container can start again. */
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
+	const char *other_fault;    /* of the same plan; NULL: none */
+	int64_t lasts_us;	    /* factors.for; 0: none */
+	int64_t hook_us;	    /* hooks.before_trial takes this long; 0: there is none */
+	bool hook_restarts_node;    /* after the first trial */
+	bool has_tight_objective;   /* which a sound cluster only just meets */
+	bool keeps_down;	    /* for alerts */
 	bool needs_password, returns_one_by_one;
 	const char *missing_command; /* of the plan; NULL: none. Only in a script. */
 	bool plan_lacks_zones;	     /* only in a script */
@@ -131,6 +166,21 @@ struct node {
 	struct view view;
 };
 
+/* What outlives the process of a node. */
+struct host {
+	int n_moves;		       /* to another address */
+	int64_t exited_us;	       /* its last process; 0: none has */
+	int64_t resumed_us;	       /* after its last pause */
+	bool is_never_ready;	       /* since EVENT_NEVER_READY */
+	bool is_off;		       /* The machine does not respond to ssh. */
+	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
+	int n_logins;
+	int n_pods, n_restarts; /* Kubernetes: pods before this one, and restarts in it */
+	bool is_deleted;	/* Kubernetes: its pod */
+	bool lacks_network;	/* Docker */
+	char note[256]; /* Docker: the volume that a vanish has made; empty: there is none */
+};
+
 /* What rejoin times. The first four count for each node that it polls and has not taken. */
 enum moment_kind {
 	MOMENT_MASTER_LOST,  /* a node no longer shows its master */
@@ -143,6 +193,8 @@ enum moment_kind {
 	MOMENT_EXIT,
 	MOMENT_UNDO,	 /* a command has undone the fault of a node that is still listed */
 	MOMENT_ACCEPTED, /* the response to a change has come */
+	MOMENT_FAULT,	 /* a fault of rejoin takes effect on this node */
+	MOMENT_ALERT,	 /* it begins to fire */
 };
 
 struct moment {
@@ -155,6 +207,7 @@ struct world {
 	int64_t now_us;
 	int64_t next_us; /* Nothing changes by itself before. */
 	struct node nodes[MAX_NODES];
+	struct host hosts[MAX_NODES];
 	struct view state;
 	struct {
 		struct view state;
@@ -164,6 +217,7 @@ struct world {
 	int64_t master_changed_us;
 	int64_t leaderless_us; /* in all, since the first fault: no master could be reached */
 	int n_copies_lost;
+	bool is_alert_firing;
 	char settings[2048]; /* as the last PUT left them; empty: there are none */
 	struct moment moments[MAX_MOMENTS];
 	int n_moments;
@@ -174,8 +228,11 @@ enum rule {
 	RULE_NOTHING_LEFT,
 	RULE_HEAL_TELLS_TRUTH,
 	RULE_UNDO_COMES_FIRST,
+	RULE_AWAY_NO_LONGER,
 	RULE_NO_STOP_AFTER_SIGNAL,
 	RULE_NO_STOP_UNLESS_WHOLE,
+	RULE_NO_STOP_UNLESS_READY,
+	RULE_NO_STOP_THAT_HARMS,
 	RULE_NO_STOP_WHILE_CHECK_FAILS,
 	RULE_NO_STOP_AFTER_HARM,
 	RULE_RIGHT_NODE,
@@ -187,6 +244,8 @@ enum rule {
 	RULE_INTERVALS_HOLD,
 	RULE_CAUSES_HOLD,
 	RULE_FACTS_HOLD,
+	RULE_ELECTIONS_RECORDED,
+	RULE_NO_SECRET,
 	RULE_VERIFIES,
 	N_RULES
 };
@@ -200,6 +259,9 @@ struct sim {
 	/* events.c */
 	struct event_state {
 		bool counts_from_fault; /* delay_us; otherwise from the beginning of the run */
+		/* Unless n_aims_left is 0, it counts from that occurrence of this moment instead.
+		 */
+		int aim, n_aims_left;
 		int64_t delay_us, length_us;
 		int64_t due_us;	  /* 0: it is not due */
 		int64_t began_us; /* 0: it has not */
@@ -211,14 +273,19 @@ struct sim {
 	bool has_signal;       /* that the loop has not got yet */
 	bool next_undo_idles;  /* whatever the events are */
 	bool is_ssh_down;      /* the same */
+	int64_t stalled_us;    /* until then, rejoin has stood still */
+	int restarted_by_hook; /* the node's number plus one; 0: none */
+	long n_answers[3];     /* of ok_to_stop_check, by enum ok_to_stop */
 
 	/* output.c */
 	char output[16384];  /* the beginning of the last verb's standard output */
 	bool has_named_mark; /* The last verb has said that its mark stays. */
 
 	/* rules.c */
-	int64_t held_down_us;	 /* since when an unplanned outage has waited for rejoin */
-	bool has_lost_writes;	 /* and rejoin was told so */
+	int64_t held_down_us;	      /* since when an unplanned outage has waited for rejoin */
+	int64_t leaderless_before_us; /* when the running verb began */
+	int64_t overdue_us;   /* since when limits.max_downtime has been exceeded; 0: it is not */
+	bool has_lost_writes; /* and rejoin was told so */
 	bool has_refused_change; /* by which rejoin times "works again" */
 	bool had_long_outage;
 	bool is_broken[N_RULES];
@@ -244,6 +311,8 @@ bool operator_drill(void);
 #define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
 #define PASSWORD "sesame-4711"
+#define JVM_PASSWORD "trusty-0815" /* which only the nodes know, and log */
+extern const char *const scenario_drivers[];
 extern const char *const scenario_faults[], *const scenario_targets[]; /* end with NULL */
 /* Fills sim->scenario, and writes plan.yml. */
 void scenario_choose(uint64_t seed);
@@ -251,6 +320,7 @@ void scenario_choose(uint64_t seed);
 void scenario_write_plain_plan(void);
 int64_t scenario_random_below(int64_t n); /* In a script, it returns n / 2. */
 bool scenario_is_watch(void);
+bool scenario_has_fault(const char *name);
 void scenario_add_hosts(struct str *text); /* their URLs, with commas between them */
 
 /* ---- world.c ---- */
@@ -266,7 +336,12 @@ bool world_has_come(int64_t us);
 void world_note(const char *what, int node);
 void world_add_moment(enum moment_kind kind, int node);
 void world_start_node(int node);
+/* Ends the node's process after this time, unless it ends sooner. */
+void world_end_node(int node, int64_t delay_us);
+void world_depose_master(void);
 int world_pid(int node);
+bool world_holds_data(int node);
+bool world_has_silent_member(void);
 bool world_listens(int node);	      /* at its HTTP port */
 bool world_answers(int node);	      /* there, too */
 bool world_reaches(int from, int to); /* over the transport port */
@@ -281,11 +356,50 @@ enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 void shards_count(const struct view *view, int *n_of);
 void shards_add_routing(const struct view *view, struct str *body);
 
+/* ---- platform.c ---- */
+
+/* The world calls these when a process has ended, and before the next one starts. The first returns
+ * how long a supervisor waits. */
+int64_t platform_note_exit(int node);
+void platform_note_start(int node);
+/* These return static texts, each valid until its next call. */
+const char *platform_address(int node);
+const char *platform_time(int64_t us); /* as in RFC 3339 */
+/* Returns the node that has or had this address, and tells whether it has it now. */
+int platform_node_at(const char *address, bool *ret_is_there);
+bool platform_is_ready(int node);
+bool platform_was_ready(int node); /* before the drill */
+void platform_add_log(int node, struct str *text);
+/* Returns the status with which the API fails now; 0: it does not. */
+int platform_failure(bool is_read);
+/* An API is asked to begin or undo a fault. Returns false if that request is lost. ret_hangs: the
+ * API gives no clear response, whatever it has done. */
+bool platform_take_request(const char *verb, int node, bool *ret_hangs);
+
+/* ---- engine.c and kube.c ---- */
+
+struct request {
+	int node; /* NO_NODE: it goes to Prometheus, or to an API */
+	const char *method, *path, *body;
+	int64_t waited_us;
+	int *progress; /* for the API's use while the request waits; 0 at first */
+};
+enum { STATUS_WAITS = 0, STATUS_WAITS_LONG = -2 }; /* The latter need not look again soon. */
+enum { STATUS_REFUSED = -1 };			   /* The connection is. */
+/* Each returns the HTTP status, or one of the above. */
+int engine_respond(const struct request *request, struct str *ret_body);
+int kube_respond(const struct request *request, struct str *ret_body);
+int kube_run_kubectl(char *const *argv, struct str *ret_out); /* Returns the exit code. */
+void kube_delete_pod(int node, int64_t exit_us);
+
 /* ---- events.c ---- */
 
 extern const char *const event_names[N_EVENTS];
 void events_note_run(void);
 void events_note_fault(void);
+void events_note_aim(int aim);
+/* Something that the scenario has caused counts as this event from now on. */
+void events_count_as(enum event event);
 void events_tick(void);
 /* True if this event goes on, and has lasted for at least us. */
 bool events_has_lasted(enum event event, int64_t us);
@@ -299,8 +413,10 @@ void events_end(void);
 
 void rules_require(bool holds, enum rule rule);
 void rules_check_tick(void);
-void rules_check_fault(void); /* A command is about to take a node. */
-void rules_check_start(void); /* A command is about to start one. */
+void rules_note_verb(void);
+void rules_check_fault(int node); /* rejoin is about to take it. */
+void rules_check_undo(const char *verb);
+void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */
 void rules_check_run(int exit_code, bool is_resumed);
 void rules_check_heal(int exit_code);
 void rules_check_gate(int run_code, bool has_failed, int gate_code);
@@ -330,6 +446,11 @@ struct loop *clock_loop(void); /* of the running verb */
 
 /* Somebody else than rejoin runs "node VERB". */
 void commands_act_by_hand(const char *verb, int node);
+/* Does that for rejoin. Returns when a command would return. */
+int64_t commands_act(const char *verb, int node);
+/* rejoin has decided on this action, which may reach the node later. */
+void commands_note_decision(const char *verb, int node);
+bool commands_is_fault(const char *verb);
 
 /* ---- output.c ---- */
 
@@ -342,17 +463,13 @@ void network_serve(void);
 
 /* ---- answers.c ---- */
 
-struct request {
-	int node; /* NO_NODE: it goes to Prometheus */
-	const char *method, *path, *body;
-	int64_t waited_us;
-};
 /* Returns the HTTP status, or 0 while the node keeps the request waiting. */
 int answers_respond(const struct request *request, struct str *ret_body);
 
 /* ---- memory.c ---- */
 
 void memory_serve_sqlite(void); /* before SQLite is initialized */
+void memory_begin_verb(void);	/* in its process, and only after memory_serve_sqlite */
 
 /* ---- console.c ---- */
 

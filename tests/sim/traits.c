@@ -31,10 +31,13 @@ static int close_own_cluster(struct driver *driver, struct err *err)
 
 static enum risk_state read_risk(const char *name, int node)
 {
-	static const char *const states[] = {
-		[RISK_NOT_APPLICABLE] = "none", [RISK_ABSENT] = "works",
-		[RISK_PRESENT] = "present",	[RISK_POSSIBLE] = "possible",
-		[RISK_UNKNOWN] = "unknown",	NULL};
+	static const char *const states[] = {[RISK_NOT_APPLICABLE] = "none",
+					     [RISK_ABSENT] = "works",
+					     [RISK_PRESENT] = "present",
+					     [RISK_POSSIBLE] = "possible",
+					     [RISK_UNKNOWN] = "unknown",
+					     [RISK_UNREAD] = "unread",
+					     NULL};
 
 	return (enum risk_state)str_find(states, overrides_of_command(name, node));
 }
@@ -43,11 +46,13 @@ static enum risk_state read_risk(const char *name, int node)
 static void assess_pod(struct driver *driver, int node, const plan_texts *data_folders,
 		       struct risks *ret_risks)
 {
-	static const char *const names[N_RISKS] = {[RISK_DATA_LOST] = "data_lost",
-						   [RISK_NEW_TEMPLATE] = "new_template",
-						   [RISK_NO_MACHINE] = "no_machine",
-						   [RISK_TERMINATING] = "terminating"};
-	bool is_on_volume = data_folders->n == 1 && str_same(data_folders->v[0], "/volume");
+	static const char *const names[N_RISKS] = {
+		[RISK_DATA_LOST] = "data_lost",	    [RISK_NEW_TEMPLATE] = "new_template",
+		[RISK_NO_MACHINE] = "no_machine",   [RISK_CANNOT_START] = "cannot_start",
+		[RISK_TERMINATING] = "terminating", [RISK_REPLACED] = "replaced",
+		[RISK_NOT_READY] = "not_ready"};
+	bool is_on_volume =
+		data_folders && data_folders->n == 1 && str_same(data_folders->v[0], "/volume");
 
 	for (enum risk_kind kind = 0; kind < N_RISKS; kind++) {
 		enum risk_state state = read_risk(names[kind], node);
@@ -72,6 +77,8 @@ int __wrap_driver_new(const struct plan *plan, struct loop *loop, const char *wo
 		return err_set(err, ERR_ENV, "the driver cannot be used");
 	if (__real_driver_new(plan, loop, work_dir, ret_driver, err) || !script)
 		return err->code;
+	if (sim->scenario.platform != PLATFORM_SSH)
+		return 0;
 	command_ops = (*ret_driver)->ops;
 	ops = *command_ops;
 	ops.open = open_cluster;

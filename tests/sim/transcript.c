@@ -62,6 +62,7 @@ void __wrap_progress_phase(struct trial *trial)
 		[TRIAL_HEAL] = "phase heal",	 [TRIAL_REJOIN] = "phase rejoin",
 		[TRIAL_SETTLE] = "phase settle", [TRIAL_PROBE] = "phase probe"};
 
+	events_note_aim((int)trial->state);
 	if (script) {
 		place_first_fault(trial);
 		world_note(notes[trial->state], NO_NODE);
@@ -72,6 +73,7 @@ void __wrap_progress_phase(struct trial *trial)
 /* The line of a trial only repeats the recording. */
 void __wrap_progress_trial(const struct trial *trial, const metric_values *values)
 {
+	events_note_aim(AIM_TRIAL_END);
 	if (!script)
 		__real_progress_trial(trial, values);
 }

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #define LONGEST_DRILL_US (20000 * US_PER_S)
-#define SUPERVISOR_US US_PER_S /* until it starts a node again */
+#define ALERT_US (30 * US_PER_S) /* the "for" of its rule */
 #define SLOW_BOOT_US (200 * US_PER_S)
 #define APPLICATION_US (700 * US_PER_MS) /* between two of its steps */
 
@@ -89,6 +89,11 @@ int world_pid(int node)
 	return 5000000 + 1000 * node + sim->world.nodes[node].life;
 }
 
+bool world_holds_data(int node)
+{
+	return !sim->scenario.has_dedicated_masters || node >= sim->scenario.n_eligible;
+}
+
 /* A node opens its HTTP port before it joins. */
 bool world_listens(int node)
 {
@@ -99,8 +104,11 @@ bool world_listens(int node)
 
 bool world_answers(int node)
 {
-	return world_listens(node) && !sim->world.nodes[node].is_paused &&
-	       !events_hits(EVENT_DEAF_NODE, node);
+	const struct node *n = &sim->world.nodes[node];
+
+	if (n->has_vanished || (n->is_cut && sim->scenario.cut_hides_node))
+		return false;
+	return world_listens(node) && !n->is_paused && !events_hits(EVENT_DEAF_NODE, node);
 }
 
 bool world_reaches(int from, int to)
@@ -128,6 +136,14 @@ bool world_is_listed(int node)
 	return false;
 }
 
+bool world_has_silent_member(void)
+{
+	each_node (i)
+		if (sim->world.nodes[i].silent_us && sim->world.state.lives[i])
+			return true;
+	return false;
+}
+
 bool world_has_taken_node(void)
 {
 	each_node (i)
@@ -145,6 +161,7 @@ void world_start_node(int node)
 	int64_t boot_us =
 		events_has_lasted(EVENT_SLOW_BOOT, 0) ? SLOW_BOOT_US : sim->scenario.boot_us;
 
+	platform_note_start(node);
 	*n = (struct node){.is_up = true,
 			   .is_cut = n->is_cut,
 			   .is_polled = n->is_polled,
@@ -163,18 +180,30 @@ void world_start_node(int node)
 	world_touch();
 }
 
+void world_end_node(int node, int64_t delay_us)
+{
+	struct node *n = &sim->world.nodes[node];
+
+	if (!n->ends_us || n->ends_us > sim->world.now_us + delay_us)
+		n->ends_us = sim->world.now_us + delay_us;
+	world_touch();
+}
+
 static void end_process(int node)
 {
 	struct world *w = &sim->world;
 	struct node *n = &w->nodes[node];
 	bool stays_down = events_hits(EVENT_SECOND_CRASH, node) && !scenario_is_watch();
+	int64_t restart_us = platform_note_exit(node);
 
 	world_note("exited", node);
 	world_add_moment(MOMENT_EXIT, node);
+	if (n->is_taken && !n->has_vanished)
+		world_add_moment(MOMENT_FAULT, node);
 	n->is_up = false;
 	n->ends_us = 0;
 	if (sim->scenario.restarts_by_itself && !stays_down)
-		n->starts_us = w->now_us + SUPERVISOR_US;
+		n->starts_us = w->now_us + restart_us;
 }
 
 /* A node that cannot vote goes on without its disk. */
@@ -193,6 +222,7 @@ static void tick_process(int node)
 	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
 		n->late_end_us = 0;
 		n->is_taken = true;
+		sim->world.hosts[node].is_deleted = sim->scenario.platform == PLATFORM_KUBERNETES;
 		end_process(node);
 	}
 	if (n->ends_us && world_has_come(n->ends_us))
@@ -239,6 +269,12 @@ static void set_master(int master)
 	world_add_moment(MOMENT_ELECTION, master);
 	world_note(master == NO_NODE ? "no master" : "elected", master);
 	world_touch();
+}
+
+void world_depose_master(void)
+{
+	if (sim->world.state.master != NO_NODE)
+		set_master(NO_NODE);
 }
 
 /* A node that is silent takes no part in an election, unless its whole side is cut off. */
@@ -425,6 +461,15 @@ static bool is_leaderless(void)
 	return state->master == NO_NODE || is_silent(state->master);
 }
 
+static void tick_alert(void)
+{
+	bool fires = world_has_taken_node() && world_has_come(sim->last_fault_us + ALERT_US);
+
+	if (fires && !sim->world.is_alert_firing)
+		world_add_moment(MOMENT_ALERT, NO_NODE);
+	sim->world.is_alert_firing = fires;
+}
+
 static void tick(void)
 {
 	voter_set live;
@@ -440,6 +485,7 @@ static void tick(void)
 	publish_if_changed();
 	each_node (i)
 		tick_view(i);
+	tick_alert();
 	rules_check_tick();
 	if (script)
 		script_tick();

@@ -20,6 +20,9 @@
 char *node_api_state_path(const char *product, const char *version);
 /* The same without the members, so its answer is short in a cluster of any size. */
 char *node_api_short_state_path(const char *product, const char *version);
+/* The path that lists the running snapshots. Unlike GET /_snapshot/_status, it needs no master, and
+ * only the privilege monitor. The caller frees it. */
+char *node_api_snapshots_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */
 #define NODE_API_DESCRIPTION                                                                       \

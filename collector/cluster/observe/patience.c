@@ -1,8 +1,9 @@
 #include "collector/cluster/observe/patience.h"
 #include "schema/track/track.h"
+#include <string.h>
 
 #define LONGEST_POLL_US (2 * PATIENCE_US)
-enum { MAX_BYTES = 16 << 20, MARGIN = 3 };
+enum { MAX_BYTES = 16 << 20, MARGIN = 3, OK = 200 };
 
 void patience_init(struct patience *p, struct http *http, int64_t timeout_us)
 {
@@ -22,22 +23,57 @@ static void fit_timeout(struct patience *p, const struct http_answer *answer)
 	p->timeout_us = track_max(p->usual_us, track_min(wanted_us, LONGEST_POLL_US));
 }
 
+/* The call has timed out, or has not been sent. A node that stays silent is asked only once. */
+static void note_exhausted(struct patience *p)
+{
+	if (p->is_exhausted || !http_auth_scheme(p->http)) {
+		p->is_exhausted = true;
+		return;
+	}
+	p->is_anonymous = true;
+	http_call_omit_credentials(p->call);
+	http_call_set_timeout(p->call, track_min(p->usual_us, PATIENCE_US));
+	http_send(p->call);
+}
+
+/* A proxy may refuse a request without credentials although its node hangs. */
+static bool is_from_node(const struct http_answer *answer)
+{
+	if (answer->result != HTTP_ANSWERED)
+		return false;
+	return answer->status == OK || strstr(answer->body, "security_exception") ||
+	       strstr(answer->headers, "OpenSearch");
+}
+
 static void on_answer(void *arg, const struct http_answer *answer)
 {
 	struct patience *p = arg;
 
-	p->is_exhausted = answer->result == HTTP_TIMEOUT;
+	if (p->is_anonymous) {
+		p->is_exhausted = !is_from_node(answer);
+		return;
+	}
+	if (answer->result == HTTP_TIMEOUT) {
+		note_exhausted(p);
+		return;
+	}
+	p->is_exhausted = false;
 	if (answer->result == HTTP_ANSWERED)
 		fit_timeout(p, answer);
 }
 
-static void ask_again(struct patience *p, const char *url)
+/* timeout_us is that of the poll that has timed out. */
+static void ask_again(struct patience *p, const char *url, int64_t timeout_us)
 {
 	if (p->call && http_busy(p->call))
 		return;
 	patience_stop(p);
+	p->is_anonymous = false;
 	p->call = http_call_new(p->http, url, PATIENCE_US, MAX_BYTES, on_answer, p);
-	http_send(p->call);
+	if (timeout_us >= PATIENCE_US)
+		note_exhausted(p);
+	else
+		http_send(p->call);
 }
 
 void patience_note_poll(struct patience *p, const char *url, int64_t timeout_us,
@@ -54,7 +90,5 @@ void patience_note_poll(struct patience *p, const char *url, int64_t timeout_us,
 	if (timeout_us < p->timeout_us)
 		return;
 	p->timeout_us = p->usual_us;
-	p->is_exhausted |= timeout_us >= PATIENCE_US;
-	if (p->usual_us < PATIENCE_US)
-		ask_again(p, url);
+	ask_again(p, url, timeout_us);
 }

@@ -3,7 +3,11 @@
  * After a poll has timed out, the same request is sent once more beside the polls, and may take
  * PATIENCE_US. It is no sample. If it is answered, the polls get three times as long as it took,
  * until the node is quick again. So a silent node is polled as often as ever, and its return is
- * seen at once. */
+ * seen at once.
+ *
+ * A node that has to look up the user again may wait for a silent node that has the security index.
+ * So before it counts as silent, it is asked without credentials. Its own 401 shows that it runs.
+ */
 #ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_PATIENCE_H
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_PATIENCE_H
 
@@ -17,6 +21,7 @@ struct patience {
 	int64_t usual_us;   /* poll.timeout */
 	int64_t timeout_us; /* for the next poll */
 	struct http_call *call;
+	bool is_anonymous; /* That call has no credentials. */
 	bool is_exhausted; /* The node has not answered in PATIENCE_US, and not since. */
 };
 

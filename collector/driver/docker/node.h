@@ -16,6 +16,9 @@ bool docker_node_can_request(enum action action);
 void docker_node_request(struct docker_node *node, enum action action);
 /* The container was killed, as the engine's answer says. */
 void docker_node_killed(struct docker_node *node, const struct http_answer *answer);
+/* Returns what the engine says of the container now; NULL after a failure. Runs the loop.
+ * ret_status may be NULL. */
+json_t *docker_node_inspect(const struct docker_node *node, long *ret_status, struct err *err);
 void docker_node_done(struct docker_node *node);
 
 #endif

@@ -38,9 +38,11 @@ struct kube_node {
 	int64_t doubt_until_us;
 	int64_t issued_us;   /* of the last stop or kill */
 	bool awaits_end;     /* of the node, after that */
+	bool is_deleted;     /* by that request, so a restart of its container is not that end */
 	bool awaits_start;   /* a start is under way */
 	int64_t start_us;    /* when it began */
 	bool awaits_address; /* of the new pod */
+	int64_t looked_us;   /* when the API last told of the pod */
 	struct http_call *look_call;
 	struct loop_timer timer;
 
@@ -52,6 +54,7 @@ struct kube_node {
 struct kube {
 	struct driver base;
 	struct kube_api *api;
+	int64_t opened_us;	     /* the cluster */
 	VEC(struct kube_node) nodes; /* in the order of base.nodes */
 };
 

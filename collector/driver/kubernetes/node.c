@@ -56,8 +56,9 @@ static void report_end(struct kube_node *node, int64_t done_us)
 static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t done_us)
 {
 	bool is_new = !str_same(pod->uid, node->pod.uid);
+	bool has_restarted = !node->is_deleted && pod->restarts > node->pod.restarts;
 
-	if (node->awaits_end && (is_new || pod->restarts > node->pod.restarts || !pod->is_running))
+	if (node->awaits_end && (is_new || has_restarted || !pod->is_running))
 		report_end(node, done_us);
 	if (pod->is_going) /* the request has come after all */
 		node->doubt_until_us = 0;
@@ -79,8 +80,31 @@ static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t don
 	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n) {
 		node->awaits_address = false;
 		follow_report(driver_of(node), node->index, node->followed_address,
-			      &node->pod.addresses);
+			      &node->pod.addresses, node->looked_us);
 	}
+}
+
+static bool have_same_address(const struct kube_pod *a, const struct kube_pod *b)
+{
+	return a->addresses.n && b->addresses.n && str_same(a->addresses.v[0], b->addresses.v[0]);
+}
+
+bool kube_node_adopt(struct kube_node *node, const json_t *json)
+{
+	struct driver *driver = driver_of(node);
+	struct kube_pod pod;
+	bool is_expected;
+
+	kube_pod_read(json, &pod);
+	is_expected = str_same(pod.uid, node->pod.uid) || is_awaited(node) ||
+		      plan_hooks_may_restart(driver->plan);
+	if (is_expected) {
+		node->awaits_address |= !have_same_address(&pod, &node->pod);
+		driver->nodes.v[node->index].has_hook = pod.has_hook;
+		follow_pod(node, &pod, clock_us());
+	}
+	kube_pod_done(&pod);
+	return is_expected;
 }
 
 static void on_look(void *arg, const struct http_answer *answer)
@@ -98,6 +122,8 @@ static void on_look(void *arg, const struct http_answer *answer)
 		follow_pod(node, &pod, answer->done_us);
 	else if (answer->status == NOT_FOUND && node->awaits_end)
 		report_end(node, answer->done_us);
+	if (!http_may_pass(answer->status))
+		node->looked_us = answer->done_us;
 	kube_pod_done(&pod);
 	if (node->awaits_start && answer->done_us > limit_us) {
 		str_auto struct str why = STR_INIT;
@@ -179,6 +205,15 @@ static void send_delete(void *arg)
 {
 	struct kube_node *node = arg;
 
+	/* The API has refused the last request, so nothing was done that a signal would come too
+	 * late for. */
+	if (node->n_deletes && loop_interrupted(driver_of(node)->loop)) {
+		mem_auto char *error = mem_printf(
+			"kubernetes: stop %s: interrupted while the API was busy", node->name);
+
+		report_action(node, ACTION_STOP, clock_us(), clock_us(), error, false);
+		return;
+	}
 	node->n_deletes++;
 	http_send(node->delete_call);
 }
@@ -300,11 +335,13 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 	case ACTION_STOP:
 		if (kube_check_stop(node, err))
 			return err->code;
+		node->is_deleted = true;
 		delete_pod(node);
 		return 0;
 	case ACTION_KILL:
 		if (kube_check_kill(node, err))
 			return err->code;
+		node->is_deleted = false;
 		follow_log(node);
 		return kube_confirm(node->kube->api, &node->pod, on_confirmed, node, &node->kill,
 				    err);

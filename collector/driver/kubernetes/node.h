@@ -12,6 +12,9 @@ int kube_check_stop(const struct kube_node *node, struct err *err);
 int kube_check_kill(const struct kube_node *node, struct err *err);
 /* For heal: the drill has acted on the node, and its request may still be under way. */
 void kube_node_recall(struct kube_node *node, const struct plan_host *host);
+/* json is the pod that has the name of the node's pod now. Goes on with that one, and follows it to
+ * its address. Returns false if it is another pod, which neither the drill nor a hook explains. */
+bool kube_node_adopt(struct kube_node *node, const json_t *json);
 void kube_node_done(struct kube_node *node);
 
 #endif

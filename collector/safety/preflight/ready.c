@@ -13,6 +13,7 @@
 #include "lib/clock.h"
 
 #define PAUSE_US (500 * US_PER_MS)
+#define RESTART_PAUSE_US (2 * US_PER_S) /* The restart checks ask every node. */
 
 /* The checks of one cluster. */
 struct preflight {
@@ -82,6 +83,27 @@ static void check_by_asking(struct preflight *p)
 	hosts.ops->close(&hosts, &never);
 }
 
+/* Keeps only the lines of the last attempt. After an earlier obstacle, waiting would not help. */
+static void wait_until_restartable(const struct preflight *p)
+{
+	const struct session *s = &p->session;
+	bool may_wait = ready_worst_from(p->lines, 0) < READY_NOT_YET;
+	size_t first = p->lines->n;
+
+	for (;;) {
+		restart_check_run(s, p->fitness.has_master, p->lines);
+		if (!may_wait || ready_worst_from(p->lines, first) != READY_NOT_YET)
+			return;
+		if (clock_us() > p->deadline_us || loop_interrupted(s->loop))
+			return;
+		vec_for (line, p->lines)
+			if (line->verdict == READY_NOT_YET)
+				log_status("waiting: %s", line->text);
+		loop_wait(s->loop, NULL, NULL, clock_us() + RESTART_PAUSE_US, true);
+		ready_drop_from(p->lines, first);
+	}
+}
+
 static void check_with_driver(const struct preflight *p)
 {
 	const struct session *s = &p->session;
@@ -95,7 +117,7 @@ static void check_with_driver(const struct preflight *p)
 	if (s->driver->ops->open(s->driver, s->cluster, &err))
 		ready_say(p->lines, READY_WRONG, "%s", err.text);
 	control_check(s->driver, p->lines);
-	restart_check_run(s, p->fitness.has_master, p->lines);
+	wait_until_restartable(p);
 	if (p->fitness.has_master && !loop_interrupted(s->loop))
 		state = state_size_ask(s);
 	if (p->fitness.can_lose_master && !loop_interrupted(s->loop))

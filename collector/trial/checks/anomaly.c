@@ -285,10 +285,8 @@ void anomaly_look(struct trial *t)
 
 bool anomaly_between_trials(struct trial *t)
 {
-	const struct plan_hooks *hooks = &t->session->plan->hooks;
 	const struct condition *left = &t->history->left;
-	/* A hook may restart nodes on purpose. */
-	bool minds_restarts = !hooks->before_trial && !hooks->after_trial;
+	bool minds_restarts = !plan_hooks_may_restart(t->session->plan);
 	const char *lost_index = copies_compare(left->routing, t->before.routing).lost_index;
 	str_auto struct str what = STR_INIT;
 
@@ -310,41 +308,6 @@ bool anomaly_between_trials(struct trial *t)
 	trial_fail(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s", what.s);
 	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->reason);
 	return true;
-}
-
-/* Returns what the driver says of the first node that is about to go, although rejoin has not acted
- * on it; NULL if none is. The caller frees it. */
-static char *describe_leaving_node(const struct trial *t)
-{
-	const plan_texts no_folders = {0};
-	char *what = NULL;
-
-	for (int i = 0; i < trial_n_nodes(t) && !what; i++) {
-		struct risks risks;
-
-		if (t->is_victim[i] && t->has_fault)
-			continue;
-		driver_assess(t->session->driver, i, &no_folders, &risks);
-		if (risks.of[RISK_TERMINATING].state == RISK_PRESENT)
-			what = mem_strdup(risks.of[RISK_TERMINATING].text);
-		risks_done(&risks);
-	}
-	return what;
-}
-
-void anomaly_look_ahead(struct trial *t)
-{
-	mem_auto char *what = describe_leaving_node(t);
-
-	/* A signal ends the driver's request, which then shows nothing. */
-	if (!what || loop_interrupted(t->session->loop))
-		return;
-	if (!t->has_fault) {
-		trial_fail(t, OUTCOME_GATE_FAILED, "%s", what);
-		anomaly_at_gate(t);
-	} else if (!t->anomaly.kind) {
-		end_trial(t, ANOMALY_LOST_NODE, what);
-	}
 }
 
 void anomaly_at_gate(struct trial *t)

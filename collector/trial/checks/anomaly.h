@@ -18,9 +18,6 @@ void anomaly_look(struct trial *trial);
 /* Before the fault: true, after failing the trial, if a node has restarted or changed since the
  * last trial, or a shard copy is gone. Such a node may go again while the target is down. */
 bool anomaly_between_trials(struct trial *trial);
-/* Fails the trial if the driver knows that a node is about to go although it still responds. Runs
- * the loop while the driver looks. */
-void anomaly_look_ahead(struct trial *trial);
 /* The gate has failed. That is an anomaly if an earlier trial of this run left the cluster whole.
  */
 void anomaly_at_gate(struct trial *trial);

@@ -1,9 +1,95 @@
 #include "collector/trial/checks/ok_to_stop.h"
+#include "collector/plan/parse/value.h"
+#include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/trial/checks/anomaly.h"
+#include "collector/trial/checks/guard.h"
 #include "collector/trial/probing.h"
+#include "lib/cli/log.h"
 #include "lib/clock.h"
 
+#define ASK_AGAIN_US US_PER_S
+#define CHANGE_PROBE_US US_PER_MS
 enum { MAX_STALLS = 3 };
+
+/* ---- obstacles ------------------------------------------------------------------------------- */
+
+static bool is_over(const struct trial *t)
+{
+	return t->reason[0] || t->err.code;
+}
+
+/* A wait that has ended for its own reason may have left a signal unnoticed. */
+static void fail_if_interrupted(struct trial *t)
+{
+	trial_note_signal(t);
+	if (t->interrupted)
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+}
+
+static void refuse_fault(struct trial *t)
+{
+	trial_fail(t, OUTCOME_ABORTED, "not ready for the next fault: %s", t->obstacle.text.s);
+	t->is_refused = t->ends_run = true;
+}
+
+/* True between a handover's exclusion and its stop. The election is under way then. */
+static bool is_handing_over(const struct trial *t)
+{
+	return t->state == TRIAL_FAULT;
+}
+
+/* Sets trial->obstacle. A cascade only ends early, so nothing refuses its next round. */
+static void look_for_obstacle(struct trial *t)
+{
+	enum ready_verdict verdict;
+
+	str_clear(&t->obstacle.text);
+	t->obstacle.asked_us = clock_us();
+	verdict =
+		restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
+				      !is_handing_over(t), &t->obstacle.text);
+	fail_if_interrupted(t);
+	if (verdict == READY_WRONG && t->state != TRIAL_WATCH && !is_over(t))
+		refuse_fault(t);
+}
+
+/* Lets some time pass before the next look, or refuses the fault. limits.gate is for the cluster,
+ * so an obstacle gets that time once more. */
+static void wait_for_obstacle(struct trial *t)
+{
+	int64_t limit_us = t->session->plan->limit.gate_us, spent_us;
+
+	if (t->obstacle.waited_us >= limit_us) {
+		refuse_fault(t);
+		return;
+	}
+	if (!t->obstacle.waited_us) {
+		str_auto struct str limit = STR_INIT;
+
+		plan_value_add_duration(&limit, limit_us);
+		log_status("%s", "");
+		log_info("waiting for up to %s: %s", limit.s, t->obstacle.text.s);
+	}
+	trial_wait(t, NULL, clock_us() + ASK_AGAIN_US);
+	fail_if_interrupted(t);
+	spent_us = clock_us() - t->obstacle.asked_us;
+	t->obstacle.waited_us += spent_us;
+	t->gate_deadline_us += spent_us;
+}
+
+bool ok_to_stop_await_no_obstacle(struct trial *t)
+{
+	look_for_obstacle(t);
+	/* An obstacle may only follow from what is wrong with the cluster. */
+	while (t->obstacle.text.n && !is_over(t) && trial_is_whole(t, NULL, 0)) {
+		wait_for_obstacle(t);
+		if (!is_over(t))
+			look_for_obstacle(t);
+	}
+	return !is_over(t);
+}
+
+/* ---- what the polls show --------------------------------------------------------------------- */
 
 /* The victims were chosen under this master, and in this state of the cluster. */
 static bool is_as_at_baseline(const struct trial *t)
@@ -22,11 +108,10 @@ static bool is_cluster_ready(const struct trial *t)
 
 	if (!t->has_fault)
 		return is_as_at_baseline(t);
-	/* A handover has just begun an election, and its node has no vote any more. */
-	if (t->state == TRIAL_FAULT)
-		return true;
 	/* A survivor that is silent may be about to go. */
-	return trial_survivors_answer(t) && master >= 0 && !t->is_victim[master];
+	if (!trial_survivors_answer(t))
+		return false;
+	return is_handing_over(t) || (master >= 0 && !t->is_victim[master]);
 }
 
 /* Whatever rejoin knew before it stood still may no longer be true. Returns false if it keeps
@@ -40,31 +125,83 @@ static bool catch_up(struct trial *t)
 	return true;
 }
 
+/* ---- the whole question ---------------------------------------------------------------------- */
+
+static bool has_guard_answered(void *arg)
+{
+	const struct trial *t = arg;
+
+	return t->anomaly.kind || guard_has_answered(t->session->guard);
+}
+
+/* Returns false if rejoin has stood still, so that the answers may be old. */
+static bool ask_others(struct trial *t)
+{
+	for (int i = 0; i < MAX_STALLS; i++) {
+		if (is_over(t) || !catch_up(t))
+			return false;
+		look_for_obstacle(t);
+		if (is_over(t) || t->obstacle.text.n)
+			return true;
+		guard_ask_now(t->session->guard);
+		/* It may have to answer two questions, each within its time-out. */
+		trial_wait(t, has_guard_answered, clock_us() + 3 * HOOK_TIMEOUT_US);
+		if (clock_us() >= trial_stale_until_us(t))
+			return true;
+	}
+	return false;
+}
+
+/* The election that a handover has begun is being timed while its stop waits. */
+static void on_change_probe_timer(void *arg)
+{
+	struct trial *t = arg;
+
+	trial_send_change_probe(t);
+	loop_timer_set(t->session->loop, &t->obstacle.timer, clock_us() + CHANGE_PROBE_US);
+}
+
 enum ok_to_stop ok_to_stop_check(struct trial *t)
 {
-	bool is_up_to_date;
+	bool is_up_to_date = ask_others(t);
 
-	/* These take time, so all that may change meanwhile is looked at afterwards. */
-	if (!t->reason[0] && t->arm->fault != FAULT_NOOP)
-		anomaly_look_ahead(t);
-	is_up_to_date = !t->reason[0] && catch_up(t);
-
-	/* A wait that has ended for its own reason may have left a signal unnoticed. */
-	trial_note_signal(t);
-	if (t->interrupted)
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+	/* This uses up the obstacle's time even if it is gone whenever the gate looks. */
+	if (t->obstacle.text.n && !t->has_fault && !is_over(t) && trial_is_whole(t, NULL, 0))
+		wait_for_obstacle(t);
+	fail_if_interrupted(t);
 	if (t->has_fault)
 		anomaly_look(t);
-	if (t->reason[0] || t->err.code)
+	if (is_over(t))
 		return OK_TO_STOP_NO;
-
-	if (!is_up_to_date || !is_cluster_ready(t) || !probing_required_pass(t))
+	if (!is_up_to_date || t->obstacle.text.n)
+		return OK_TO_STOP_NOT_NOW;
+	if (!is_cluster_ready(t) || !probing_required_pass(t))
 		return OK_TO_STOP_NOT_NOW;
 	return OK_TO_STOP_YES;
 }
 
+enum ok_to_stop ok_to_stop_await(struct trial *t)
+{
+	enum ok_to_stop answer;
+
+	t->obstacle.timer = (struct loop_timer){.fn = on_change_probe_timer, .arg = t};
+	on_change_probe_timer(t);
+	while ((answer = ok_to_stop_check(t)) == OK_TO_STOP_NOT_NOW) {
+		/* A node that is silent may only be slow. If it is not, an anomaly follows. */
+		if (!t->obstacle.text.n && !trial_survivors_answer(t))
+			str_add(&t->obstacle.text, ok_to_stop_why_not_now(t));
+		if (!t->obstacle.text.n)
+			break;
+		wait_for_obstacle(t);
+	}
+	loop_timer_stop(t->session->loop, &t->obstacle.timer);
+	return answer;
+}
+
 const char *ok_to_stop_why_not_now(struct trial *t)
 {
+	if (t->obstacle.text.n)
+		return t->obstacle.text.s;
 	if (clock_us() < trial_stale_until_us(t))
 		return "rejoin kept stalling";
 	if (!probing_required_pass(t))

@@ -1,6 +1,12 @@
-/* ok_to_stop: may a node be stopped now? A trial asks this just before its first round, before
- * each later round of a cascade, and before the stop that follows a handover. What rules out the
- * whole trial is checked earlier, by the drill and in the baseline. */
+/* ok_to_stop: may a node be stopped now? This is the only judge. A trial asks it just before its
+ * first round, before each later round of a cascade, and before the stop that follows a handover.
+ *
+ * Each time it asks afresh: the restart checks, which include the platform's present state and
+ * snapshots, then hooks.guard, and last the polls and the required probes, which take no time.
+ *
+ * An obstacle is what speaks against a stop although the polls show a sound cluster, such as a
+ * snapshot, or an API that does not respond. It never fails a trial. If it will not pass, or has
+ * not within limits.gate, the fault is refused: the trial is aborted, and the run ends. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 
@@ -8,12 +14,18 @@
 
 enum ok_to_stop {
 	OK_TO_STOP_YES,
-	OK_TO_STOP_NOT_NOW, /* The cluster or a required probe is not ready. That may pass. */
-	OK_TO_STOP_NO,	    /* The trial has failed, or was interrupted. */
+	OK_TO_STOP_NOT_NOW, /* There is an obstacle, or the cluster or a probe is not ready. */
+	OK_TO_STOP_NO,	    /* The trial has failed, was interrupted, or is refused. */
 };
 
-/* Runs the loop while the driver looks, and fails the trial if it finds a reason that stays. */
+/* Runs the loop while it asks. Act on a yes at once. */
 enum ok_to_stop ok_to_stop_check(struct trial *trial);
+/* The same, but it waits for obstacles to pass. Use it only while no node is down. */
+enum ok_to_stop ok_to_stop_await(struct trial *trial);
+/* For the gate: waits for obstacles to pass, so that the trial does not prepare its fault in vain.
+ * Returns false for OK_TO_STOP_NO. While the cluster is not whole, it leaves trial->obstacle as it
+ * is, and returns at once. */
+bool ok_to_stop_await_no_obstacle(struct trial *trial);
 /* After OK_TO_STOP_NOT_NOW in a trial whose fault has begun: "a required probe failed". */
 const char *ok_to_stop_why_not_now(struct trial *trial);
 

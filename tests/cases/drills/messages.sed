@@ -93,6 +93,8 @@ s/writes wait until there is a new master/[writes wait]/
 s/rejoin does not start the nodes again; their supervisor must do so$/[supervisor starts]/
 s/a node stays down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
 
+s/the log does not mention a master that the node showed$/[log silent]/
+
 # heal
 s/\| nothing to heal$/| [nothing left]/
 s/\| session ([0-9]+): node (n[0-9]+): ([a-z]+) undone$/| [undone \3 \2, session \1]/

@@ -37,6 +37,9 @@ has_transcript() {
 @test "pods, and nodes that rejoin has made" { has_transcript drivers; }
 
 # bats test_tags=thorough
+@test "Docker, Kubernetes, ssh, and what else a stop must wait for" { has_transcript platforms; }
+
+# bats test_tags=thorough
 @test "runs that end early, and go on" { has_transcript sessions; }
 
 # bats test_tags=thorough

@@ -12,8 +12,8 @@ load ../shared
     [ "$status" -eq 0 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 3 ]
     [ "$(sql drill.sqlite "$OPEN")" -eq 0 ]
-    # stop and kill end a process, when two calls of status tell; a pause does not
-    [ "$(sql drill.sqlite "SELECT group_concat(m.lo_us = max(0, s.gone_lo_us - s.issued_us) AND m.hi_us = s.gone_hi_us - s.issued_us)
+    # stop and kill end a process, when two calls of status tell; a pause does not. The command's way does not count.
+    [ "$(sql drill.sqlite "SELECT group_concat(m.lo_us <= max(0, s.gone_lo_us - s.issued_us) AND m.hi_us BETWEEN 1 AND s.gone_hi_us - s.issued_us)
         FROM v_step s LEFT JOIN v_metric m ON m.trial_id = s.trial_id AND m.metric = 'shutdown' AND m.origin = 'fault_issued'
         WHERE s.action IN ('stop', 'kill')")" = 1,1 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'shutdown' AND fault = 'pause'")" -eq 0 ]

@@ -105,3 +105,22 @@ held_drill() {
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = aborted ]
     nothing_stays_done drill.sqlite
 }
+
+no_snapshot_runs() { [[ $(get /_snapshot/_status) == '{"snapshots":[]}' ]]; }
+
+@test "no node is stopped while a snapshot runs" {
+    local repository=http://127.0.0.1:$((FIRST_PORT + 1))/_snapshot/slow
+    service_plan stop
+    put /shop '{"settings": {"number_of_replicas": 1}}'
+    put '/shop/_doc/1?refresh' '{"n": 1}'
+    await cluster_is_green
+    put /_snapshot/slow '{"type": "fs", "settings": {"location": "slow", "max_snapshot_bytes_per_sec": "20b"}}'
+    put /_snapshot/slow/backup '{}'
+    refused partial_snapshots --set limits.gate=2s
+    rejoin check plan.yml --connect --set 'allow=[partial_snapshots]'
+    curl -fsS -X DELETE "$repository/backup"
+    await no_snapshot_runs
+    rejoin check plan.yml --connect
+    curl -fsS -X DELETE "$repository"
+    index_is_gone shop
+}

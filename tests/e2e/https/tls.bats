@@ -89,6 +89,7 @@ refused() {
     sed -i 's/ SERVICE/ elasticsearch@{node}/' drill.yml
     rejoin check drill.yml --connect > checked
     grep '^ *ok .*privileges' checked
+    [ "$(grep -c '^ *snapshots: ' checked)" -eq 0 ] # among what was not checked
     rejoin run drill.yml --db drill.sqlite --yes --set trials=1 --set limits.rejoin=600s --set poll.rejoin=200ms > result
     grep -F "$(rejoin summary drill.sqlite | head -n 1)" result
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]

@@ -23,15 +23,33 @@ struct check {
 	bool needs_elasticsearch;
 	bool is_of_drills; /* Without a plan it only warns, as a restart by hand would work. */
 	bool only_warns;   /* because the consequence is far from certain */
+	bool may_pass;	   /* by itself, so a drill waits for that */
+	/* It is also made between the stops of one trial. The others would take long, or would
+	 * find what the fault itself has caused. */
+	bool is_made_during_fault;
 };
 
 /* The worst come first, because run names only the first obstacle. */
 static const struct check checks[] = {
-	{.subject = "pods",
-	 .scope = SCOPE_ANY_NODE,
+	{.subject = "pods and containers",
+	 .scope = SCOPE_ALWAYS,
 	 .run = hosting_check_terminating,
 	 .consequence = "a fault would take away a second node",
-	 .remedy = "wait until that pod is back",
+	 .remedy = "wait until it is back",
+	 .allow = NEVER_ALLOWED,
+	 .may_pass = true,
+	 .is_made_during_fault = true},
+	{.subject = "pods and containers",
+	 .scope = SCOPE_ANY_NODE,
+	 .run = hosting_check_replaced,
+	 .consequence = "a fault could take away a second node",
+	 .remedy = "find out why, then continue with --resume",
+	 .allow = NEVER_ALLOWED,
+	 .is_made_during_fault = true},
+	{.subject = "enrollment",
+	 .scope = SCOPE_RESTARTED,
+	 .run = hosting_check_start,
+	 .consequence = "the node would try to enroll again at its next start, and exit",
 	 .allow = NEVER_ALLOWED},
 	{.subject = "data folders",
 	 .scope = SCOPE_RESTARTED,
@@ -80,7 +98,8 @@ static const struct check checks[] = {
 	 .run = membership_check_read_only,
 	 .consequence = "it accepts no changes, with or without a master",
 	 .remedy = "reset that setting",
-	 .allow = NEVER_ALLOWED},
+	 .allow = NEVER_ALLOWED,
+	 .is_made_during_fault = true},
 	{.subject = "archived settings",
 	 .scope = SCOPE_ALWAYS,
 	 .request = REQUEST_STORED,
@@ -95,7 +114,8 @@ static const struct check checks[] = {
 	 .fine = "shard allocation is enabled",
 	 .consequence = "a node that was away would not get its replicas back",
 	 .remedy = "set it to all",
-	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .is_made_during_fault = true},
 	{.subject = "disk watermarks",
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_DISKS,
@@ -125,11 +145,29 @@ static const struct check checks[] = {
 	 .run = membership_check_bootstrap,
 	 .allow = NEVER_ALLOWED,
 	 .only_warns = true},
+	{.subject = "readiness",
+	 .scope = SCOPE_ANY_NODE,
+	 .run = hosting_check_ready,
+	 .consequence = "clients would lose a second node",
+	 .remedy = "find out why its probe fails",
+	 .allow = NEVER_ALLOWED,
+	 .may_pass = true},
+	/* One can begin at any time, so this is asked last. */
+	{.subject = "snapshots",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_SNAPSHOTS,
+	 .run = shards_check_snapshots,
+	 .consequence = "the loss of a node with data would leave it partial",
+	 .remedy = "wait until it has finished",
+	 .allow = ALLOW_PARTIAL_SNAPSHOTS,
+	 .is_of_drills = true,
+	 .may_pass = true,
+	 .is_made_during_fault = true},
 };
 
 struct restart_check {
 	const struct session *session;
-	json_t *handshakes;
+	struct checker_memory memory;
 };
 
 /* ---- from findings to lines ------------------------------------------------------------------ */
@@ -160,7 +198,7 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 		return READY_WARNING;
 	if (check->only_warns || is_allowed(checker, check) || !is_in_scope(check, finding->node))
 		return READY_WARNING;
-	return READY_WRONG;
+	return check->may_pass ? READY_NOT_YET : READY_WRONG;
 }
 
 static void add_risk(struct str *text, const struct checker *checker, const struct check *check,
@@ -175,7 +213,7 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 		return;
 	}
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
-	if (can_allow && verdict_of(checker, check, finding) == READY_WRONG)
+	if (can_allow && verdict_of(checker, check, finding) >= READY_NOT_YET)
 		str_addf(text, ", or add allow: [%s]", plan_allow_names[check->allow]);
 }
 
@@ -228,6 +266,8 @@ static bool check_applies(const struct checker *checker, const struct check *che
 {
 	if (check->needs_elasticsearch && checker_is_opensearch(checker))
 		return false;
+	if (checker->moment.is_taken && !check->is_made_during_fault)
+		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;
 	vec_for (node, &checker->nodes)
@@ -253,22 +293,35 @@ static void run_check(struct checker *checker, const struct check *check, ready_
 	checker_drop_findings(checker);
 }
 
-static void run_checks(const struct restart_check *restart_check, bool has_master,
+/* In a drill, the pass ends at a request that may work later, because each further one might take
+ * as long to fail. */
+static bool must_stop_asking(const struct checker *checker)
+{
+	if (loop_interrupted(checker->session->loop))
+		return true;
+	return checker->moment.is_in_drill && checker->unread;
+}
+
+static void run_checks(struct restart_check *restart_check, struct restart_moment moment,
 		       ready_lines *lines)
 {
-	const struct session *session = restart_check->session;
+	size_t first = lines->n;
 	struct checker checker;
 	struct err err = ERR_INIT;
 
-	if (checker_init(&checker, session, has_master, restart_check->handshakes, &err)) {
+	if (checker_init(&checker, restart_check->session, moment, &restart_check->memory, &err)) {
 		ready_say(lines, READY_UNCHECKED, "whether a node would come back: %s", err.text);
 		goto out;
 	}
-	if (checker.n_down)
-		hosting_ask_driver(&checker);
+	hosting_ask_driver(&checker);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
-		if (!loop_interrupted(session->loop) && check_applies(&checker, &checks[i]))
+		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);
+	/* What was found without that response may be wrong. */
+	if (moment.is_in_drill && checker.unread) {
+		ready_drop_from(lines, first);
+		ready_say(lines, READY_NOT_YET, "%s", checker.unread);
+	}
 out:
 	checker_done(&checker);
 }
@@ -277,7 +330,7 @@ void restart_check_run(const struct session *session, bool has_master, ready_lin
 {
 	struct restart_check *restart_check = restart_check_new(session);
 
-	run_checks(restart_check, has_master, lines);
+	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines);
 	restart_check_free(restart_check);
 }
 
@@ -293,32 +346,33 @@ struct restart_check *restart_check_new(const struct session *session)
 	struct restart_check *restart_check = mem_alloc(sizeof *restart_check);
 
 	restart_check->session = session;
-	restart_check->handshakes = json_object();
+	restart_check->memory.handshakes = json_object();
 	return restart_check;
 }
 
 void restart_check_free(struct restart_check *restart_check)
 {
 	if (restart_check)
-		json_decref(restart_check->handshakes);
+		json_decref(restart_check->memory.handshakes);
 	free(restart_check);
 }
 
-int restart_check_recheck(struct restart_check *restart_check, struct err *err)
+enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
+					 bool has_master, struct str *ret_obstacle)
 {
 	const struct session *session = restart_check->session;
+	const struct restart_moment moment = {
+		.has_master = has_master, .is_in_drill = true, .is_taken = is_taken};
 	ready_lines lines = {0};
+	enum ready_verdict worst;
 
 	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
-	if (!session->plan->clusters.v[session->cluster].hosts.n)
-		return 0;
-	run_checks(restart_check, true, &lines);
-	if (loop_interrupted(session->loop))
-		err_set(err, ERR_INTERRUPTED, "interrupted");
-	/* The first error wins. */
+	if (session->plan->clusters.v[session->cluster].hosts.n)
+		run_checks(restart_check, moment, &lines);
+	worst = ready_worst_from(&lines, 0);
 	vec_for (line, &lines)
-		if (line->verdict == READY_WRONG)
-			err_set(err, ERR_ENV, "not ready for the next fault: %s", line->text);
+		if (line->verdict == worst && worst >= READY_NOT_YET && !ret_obstacle->n)
+			str_add(ret_obstacle, line->text);
 	ready_done(&lines);
-	return err->code;
+	return worst >= READY_NOT_YET ? worst : READY_OK;
 }

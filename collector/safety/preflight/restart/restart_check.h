@@ -5,13 +5,20 @@
  * One that cannot be made, because the credentials may not or the server lacks the request, is
  * reported as not checked. It stands in the way of a drill only if data is in doubt: see hosting.c.
  *
- * These checks are repeated before every trial, and nobody waits for them to pass. A check that is
- * needed only once, or for which a drill should wait, belongs in fitness.c. */
+ * These checks are repeated before every stop. A check that is needed only once belongs in
+ * fitness.c. */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 #define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 
 #include "collector/cluster/session.h"
 #include "collector/safety/preflight/ready_lines.h"
+
+/* When a pass of the checks is made. */
+struct restart_moment {
+	bool has_master;
+	bool is_in_drill;     /* A request that fails but may work later is an obstacle then. */
+	const bool *is_taken; /* by node, while a fault is under way; otherwise NULL */
+};
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
  * (identify_clusters). session->driver is the plan's, and has that cluster open. */
@@ -24,13 +31,13 @@ struct restart_check;
 struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
 void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
 
-/* Repeats the checks for the session's open cluster. Call it before every trial, when all nodes are
- * up and nothing is being timed. It runs the loop, so do not call it from a callback. Polls go on
- * meanwhile, and keep their connections. Does nothing if the plan lists no hosts.
+/* Repeats the checks for the session's open cluster, for ok_to_stop.h. It runs the loop until a
+ * signal comes, so do not call it from a callback. Polls go on meanwhile, and keep their
+ * connections. Finds nothing if the plan lists no hosts.
  *
- * ERR_ENV: no node may be stopped now. The text is one line with the node, the cause, what would
- * happen and the remedy.
- * ERR_INTERRUPTED: a signal came. */
-int restart_check_recheck(struct restart_check *restart_check, struct err *err);
+ * Returns READY_OK, READY_NOT_YET or READY_WRONG. With the last two, the empty ret_obstacle gets
+ * one line with the node, the cause, what would happen and the remedy. */
+enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
+					 bool has_master, struct str *ret_obstacle);
 
 #endif

@@ -572,8 +572,20 @@ static void a_cordoned_machine_and_a_terminating_pod_are_seen(void **state)
 	foresees("{}", RISK_TERMINATING, RISK_ABSENT, NULL);
 	foresees("{'metadata':{'deletionTimestamp':'2027-01-01T01:00:00Z'}}", RISK_TERMINATING,
 		 RISK_PRESENT, "pod logs/es-1 is terminating");
-	foresees("{'metadata':{'uid':'u9'}}", RISK_TERMINATING, RISK_PRESENT,
+	foresees("{'metadata':{'uid':'u9'}}", RISK_REPLACED, RISK_PRESENT,
 		 "pod logs/es-1 was replaced, but not by this drill");
+}
+
+#define READY(status) "{'status':{'conditions':[{'type':'Ready','status':'" status "'}]}}"
+
+static void only_a_pod_that_was_ready_must_be_ready(void **state)
+{
+	(void)state;
+	open_nodes();
+	((struct kube *)driver)->opened_us -= 60 * US_PER_S; /* Its probes have had their time. */
+	foresees(READY("False"), RISK_NOT_READY, RISK_NOT_APPLICABLE, NULL);
+	foresees(READY("True"), RISK_NOT_READY, RISK_ABSENT, NULL);
+	foresees(READY("False"), RISK_NOT_READY, RISK_PRESENT, "pod logs/es-1 is not Ready");
 }
 
 #define TEST(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
@@ -604,6 +616,7 @@ int main(void)
 		TEST(the_innermost_mount_decides_whether_data_is_lost),
 		TEST(a_template_waits_unless_a_partition_holds_the_pod_back),
 		TEST(a_cordoned_machine_and_a_terminating_pod_are_seen),
+		TEST(only_a_pod_that_was_ready_must_be_ready),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

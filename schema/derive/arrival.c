@@ -1,0 +1,94 @@
+#include "schema/derive/arrival.h"
+#include "schema/types/fault.h"
+
+/* Returns when the last poll was sent that the node answered before until_us; TRACK_NEVER: none. */
+static int64_t last_answer_us(const struct trial_rows *rows, int node, int64_t until_us)
+{
+	int64_t sent_us = TRACK_NEVER;
+
+	vec_for (sample, &rows->samples) {
+		if (rows->base_us + sample->done_us > until_us)
+			break;
+		if (sample->node == node && sample->view)
+			sent_us = rows->base_us + sample->done_us - sample->took_us;
+	}
+	return sent_us;
+}
+
+/* Returns when the old process stopped answering. The track only knows that if it answered at least
+ * once after the call. */
+static struct interval served_until(const struct trial_rows *rows, const struct track *track,
+				    const struct trial_step_row *step)
+{
+	struct interval served = track_served_until(track, step->node);
+
+	if (served.lo_us != TRACK_NEVER)
+		return served;
+	vec_for (sample, &rows->samples)
+		if (sample->node == step->node && rows->base_us + sample->done_us > step->issued_us)
+			return (struct interval){step->issued_us, rows->base_us + sample->done_us};
+	return served;
+}
+
+/* True if the poll of a survivor has timed out while the command ran. */
+static bool is_other_node_slow(const struct trial_rows *rows, const struct track *track,
+			       const struct trial_step_row *step)
+{
+	vec_for (sample, &rows->samples) {
+		int64_t done_us = rows->base_us + sample->done_us;
+
+		if (done_us < step->issued_us || done_us - sample->took_us > step->done_us)
+			continue;
+		if (sample->outcome == SAMPLE_TIMEOUT && !track_is_victim(track, sample->node))
+			return true;
+	}
+	return false;
+}
+
+/* What the node's own answers and the command's return show. */
+static struct interval arrival_at_node(const struct trial_rows *rows, const struct track *track,
+				       const struct trial_step_row *step, enum action action)
+{
+	struct interval arrival = served_until(rows, track, step);
+
+	if (action_leaves_http(action))
+		return (struct interval){step->issued_us, step->done_us};
+	/* A paused node answers its last poll once it is resumed. And while other nodes are slow, a
+	 * poll that times out does not show that the node has vanished. */
+	if (action == ACTION_PAUSE ||
+	    (action == ACTION_VANISH && is_other_node_slow(rows, track, step)))
+		return (struct interval){last_answer_us(rows, step->node, step->done_us),
+					 step->done_us};
+	/* A stop may return before the node begins to end. Otherwise its return may come sooner
+	 * than the next poll fails. */
+	if (interval_was_seen(arrival) && step->done_us >= arrival.lo_us)
+		arrival.hi_us = track_min(arrival.hi_us, step->done_us);
+	return arrival;
+}
+
+struct interval arrival_of_step(const struct trial_rows *rows, const struct track *track,
+				const struct trial_step_row *step)
+{
+	enum fault fault = fault_by_name(rows->fault);
+	struct interval arrival;
+
+	if (fault == N_FAULTS || fault_rows[fault].action == ACTION_NOOP)
+		return interval_point(step->issued_us);
+	if (step->failed || step->done_us == TRACK_NEVER)
+		return interval_point(step->issued_us);
+	arrival = arrival_at_node(rows, track, step, fault_rows[fault].action);
+	if (!interval_was_seen(arrival))
+		return interval_point(step->issued_us);
+
+	/* The command may make the node step down while it still answers. */
+	vec_for (change, track_master_changes(track)) {
+		if (change->at.hi_us <= step->issued_us)
+			continue;
+		arrival.lo_us = track_min(arrival.lo_us, change->at.lo_us);
+		arrival.hi_us = track_min(arrival.hi_us, change->at.hi_us);
+		break;
+	}
+	arrival.lo_us = track_max(arrival.lo_us, step->issued_us);
+	arrival.hi_us = track_max(arrival.hi_us, arrival.lo_us);
+	return arrival;
+}
