@@ -126,6 +126,12 @@ static char *choose_unit(struct proposal *p, bool is_shared)
 	return mem_printf(is_shared ? "%s@{node}" : "%s", found->product);
 }
 
+/* The commands for a host share one login, because a firewall may limit logins, and each takes
+ * time. The keep-alives end that connection if the machine dies. ~/.ssh need not exist. */
+#define SSH                                                                                        \
+	"ssh, -oBatchMode=yes, -oConnectTimeout=10, -oServerAliveInterval=5, "                     \
+	"-oControlMaster=auto, -oControlPersist=5m, -oControlPath=~/.rejoin-ssh-%C, "
+
 static void add_services(struct proposal *p)
 {
 	static const char *const verbs[][2] = {
@@ -138,8 +144,8 @@ static void add_services(struct proposal *p)
 	const struct machines machines = compare_machines(p->found);
 	mem_auto char *unit = choose_unit(p, machines.shared);
 	const char *first = machines.all_here	  ? "sh, -c"
-			    : machines.behind_url ? "ssh, -oBatchMode=yes, \"{node}\""
-						  : "ssh, -oBatchMode=yes, \"{host}\"";
+			    : machines.behind_url ? SSH "\"{node}\""
+						  : SSH "\"{host}\"";
 	bool is_known = str_same(unit, p->found->signs.unit) || strcmp(unit, UNKNOWN_UNIT) == 0;
 	mem_auto char *comment =
 		mem_printf(is_known ? "assumes that sudo asks for no password"
@@ -200,7 +206,7 @@ static void add_container_commands(struct proposal *p)
 	add(p, NULL, "cluster.command.timeout=120s");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0],
-		    uses_ssh ? "ssh, -oBatchMode=yes, \"{host}\", " : "", verbs[i][1],
+		    uses_ssh ? SSH "\"{host}\", " : "", verbs[i][1],
 		    name ? name : "container-of-{node}");
 	if (!name)
 		add_todo(p, "the names of the containers are unknown; write them in place of "

@@ -2,6 +2,7 @@
 # What 'rejoin init' makes of clusters as people run them: each of these nodes only describes itself.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # bats's
+load ../common/ssh
 load ../common/sim_common.bash
 
 setup() {
@@ -59,7 +60,7 @@ refuses() {
     finds "3 of them master-eligible; services"
     [[ $output != *'!!'* ]]
     # the URLs lead to this machine, as tunnels do, but the nodes are elsewhere
-    grep -F 'stop: [ssh, -oBatchMode=yes, "{node}", "sudo -n systemctl stop elasticsearch-search"]' plan.yml
+    grep -F "stop: [$SSH_OF_INIT"', "{node}", "sudo -n systemctl stop elasticsearch-search"]' plan.yml
 }
 
 @test "a service that may run more than the node is never stopped" {
@@ -68,7 +69,7 @@ refuses() {
         nodes "{\"es1\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.1\"},
                 \"es2\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.2\"}, \"es3\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.3\"}}"
         finds "!! the nodes run in the service $unit, and perhaps other programs do; if not, write $unit in place of SERVICE,"
-        grep -F 'stop: [ssh, -oBatchMode=yes, "{node}", "sudo -n systemctl stop SERVICE"]' plan.yml
+        grep -F "stop: [$SSH_OF_INIT"', "{node}", "sudo -n systemctl stop SERVICE"]' plan.yml
         [ "$(grep -c "systemctl.*$unit" plan.yml)" -eq 0 ]
         kill "$nodes_pid"
         wait "$nodes_pid" || true
@@ -367,7 +368,7 @@ END
     finds "--set cluster.driver=command, which stops them through ssh" -- "${names[@]}"
     rm plan.yml
     finds "; containers" -- "${names[@]}" --set cluster.driver=command
-    grep -F 'stop: [ssh, -oBatchMode=yes, "{host}", docker, stop, "container-of-{node}"]' plan.yml
+    grep -F "stop: [$SSH_OF_INIT"', "{host}", docker, stop, "container-of-{node}"]' plan.yml
 }
 
 @test "addresses that were given for each node are kept" {
