@@ -229,19 +229,18 @@ static void note_state_before(struct replay *r, const bool *is_victim)
 		to->old_ephemeral_id = snapshot_process(view, r->rows->names[target]);
 }
 
-/* Returns when the command of a round reached the master, or else the first of its nodes. */
+/* Returns when the commands of a round reached their nodes: from the first one until the master, if
+ * that is among them. */
 static struct interval arrival_of_round(const struct replay *r, int round)
 {
 	int master = r->to->old_master;
 	bool takes_master = master >= 0 && r->round_of[master] == round;
-	struct interval first = INTERVAL_NO_EVENT;
+	struct interval all = {INT64_MAX, INT64_MAX};
 
 	vec_for (step, &r->rows->steps) {
 		struct interval arrival;
 
 		if (!is_issued_fault(step) || r->round_of[step->node] != round)
-			continue;
-		if (takes_master && step->node != master)
 			continue;
 		/* The exclusion of a master is a request, and begins the election. */
 		if (step->role == STEP_VOTE && (takes_master || round > 0))
@@ -249,13 +248,13 @@ static struct interval arrival_of_round(const struct replay *r, int round)
 		if (step->role == STEP_VOTE)
 			continue;
 		arrival = arrival_of_step(r->rows, r->to->track, step);
-		if (!interval_was_seen(first))
-			first = arrival;
-		first.lo_us = track_min(first.lo_us, arrival.lo_us);
-		first.hi_us = track_min(first.hi_us, arrival.hi_us);
+		all.lo_us = track_min(all.lo_us, arrival.lo_us);
+		if (!takes_master || step->node == master)
+			all.hi_us = track_min(all.hi_us, arrival.hi_us);
 	}
-	return interval_was_seen(first) ? first
-					: interval_point(first_step_of_round(r, round)->issued_us);
+	if (all.hi_us == INT64_MAX)
+		return interval_point(first_step_of_round(r, round)->issued_us);
+	return all;
 }
 
 /* Returns when the times of a round begin: with its first step, with the arrival of its command, or

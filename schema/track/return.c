@@ -100,6 +100,7 @@ static void forget_first_return(struct track *t)
 	track_each_node (n, t)
 		n->back.first = INTERVAL_NEVER;
 	t->rejoined.first = t->redundant.first = INTERVAL_NEVER;
+	t->was_removed_during_undo = true;
 }
 
 /* Notes which victims the observer misses, and whether it lists them all as back. */

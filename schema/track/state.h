@@ -123,6 +123,7 @@ struct track {
 	/* return.c */
 	size_t n_voters_before;
 	struct track_fact rejoined, redundant;
+	bool was_removed_during_undo; /* a victim that had seemed to stay listed */
 
 	/* outage.c */
 	master_gaps outages; /* since the fault */

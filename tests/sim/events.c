@@ -152,7 +152,8 @@ static int draw_bystander(void)
 	return node;
 }
 
-/* An outage before that would be part of the election that the trial measures. */
+/* An outage before that would be part of the election that the trial measures. The
+ * requests for several targets arrive one after another. */
 static bool has_gone_on_without_targets(void)
 {
 	const struct world *w = &sim->world;
@@ -161,7 +162,8 @@ static bool has_gone_on_without_targets(void)
 		if (w->nodes[i].is_taken && w->state.lives[i])
 			return false;
 	return world_has_taken_node() && w->state.master != NO_NODE &&
-	       world_has_come(w->master_changed_us + LASTED_US);
+	       world_has_come(w->master_changed_us + LASTED_US) &&
+	       world_has_come(sim->last_fault_us + US_PER_S);
 }
 
 /* Returns false if the world is not ready for it. */

@@ -88,6 +88,12 @@ static bool ends_with_first(const struct stored_time *time, unsigned kinds)
 	return false;
 }
 
+/* An alert may fire and resolve between two questions. */
+static bool ends_with_alert(const struct stored_time *time, unsigned kinds)
+{
+	return time->hi_us == NEVER || ends_with_first(time, kinds);
+}
+
 /* The survivors have all shown the new master. */
 static bool ends_with_last_master(const struct stored_time *time, unsigned unused)
 {
@@ -142,7 +148,7 @@ static const struct definition {
 	{"masterless", 0, is_time_without_master},
 	{"usable", KIND(ACCEPTED), ends_with_first},
 	{"shutdown", KIND(EXIT), ends_with_first},
-	{"first_alert", KIND(ALERT), ends_with_first},
+	{"first_alert", KIND(ALERT), ends_with_alert},
 	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
 	{"recovery", KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 	{"node_away", KIND(LISTED) | KIND(UNDO), ends_with_first},

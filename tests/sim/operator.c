@@ -90,11 +90,13 @@ static void heal(void)
 {
 	int64_t begun_us = sim->world.now_us;
 	int exit_code = rejoin("heal", RECORDING);
+	bool was_login_cut_off = sim->happened & EVENT(KILL) && sim->scenario.login_us;
 
 	rules_check_heal(exit_code);
 	rules_require(exit_code == 0, RULE_NOTHING_LEFT);
 	/* Only a stop that may still come is worth a long wait. */
-	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES,
+	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES ||
+			      was_login_cut_off,
 		      RULE_ENDS);
 }
 

@@ -13,7 +13,8 @@ void patience_init(struct patience *p, struct http *http, int64_t timeout_us)
 void patience_stop(struct patience *p)
 {
 	http_call_free(p->call);
-	p->call = NULL;
+	http_call_free(p->anonymous_call);
+	p->call = p->anonymous_call = NULL;
 }
 
 static void fit_timeout(struct patience *p, const struct http_answer *answer)
@@ -23,17 +24,9 @@ static void fit_timeout(struct patience *p, const struct http_answer *answer)
 	p->timeout_us = track_max(p->usual_us, track_min(wanted_us, LONGEST_POLL_US));
 }
 
-/* The call has timed out, or has not been sent. A node that stays silent is asked only once. */
-static void note_exhausted(struct patience *p)
+static bool is_busy(const struct http_call *call)
 {
-	if (p->is_exhausted || !http_auth_scheme(p->http)) {
-		p->is_exhausted = true;
-		return;
-	}
-	p->is_anonymous = true;
-	http_call_omit_credentials(p->call);
-	http_call_set_timeout(p->call, track_min(p->usual_us, PATIENCE_US));
-	http_send(p->call);
+	return call && http_busy(call);
 }
 
 /* A proxy may refuse a request without credentials although its node hangs. */
@@ -45,35 +38,45 @@ static bool is_from_node(const struct http_answer *answer)
 	       strstr(answer->headers, "OpenSearch");
 }
 
-static void on_answer(void *arg, const struct http_answer *answer)
+/* A node is silent if no request has shown that it runs. */
+static void note_result(struct patience *p, bool shows_life)
 {
-	struct patience *p = arg;
-
-	if (p->is_anonymous) {
-		p->is_exhausted = !is_from_node(answer);
-		return;
-	}
-	if (answer->result == HTTP_TIMEOUT) {
-		note_exhausted(p);
-		return;
-	}
-	p->is_exhausted = false;
-	if (answer->result == HTTP_ANSWERED)
-		fit_timeout(p, answer);
+	p->has_shown_life |= shows_life;
+	if (p->has_shown_life || (!is_busy(p->call) && !is_busy(p->anonymous_call)))
+		p->is_exhausted = !p->has_shown_life;
 }
 
-/* timeout_us is that of the poll that has timed out. */
+static void on_answer(void *arg, const struct http_answer *answer)
+{
+	note_result(arg, answer->result != HTTP_TIMEOUT);
+	if (answer->result == HTTP_ANSWERED)
+		fit_timeout(arg, answer);
+}
+
+static void on_anonymous_answer(void *arg, const struct http_answer *answer)
+{
+	note_result(arg, is_from_node(answer));
+}
+
+/* timeout_us is that of the poll that has timed out. A request without credentials may appear in an
+ * audit log, so a node that stays silent gets only one. */
 static void ask_again(struct patience *p, const char *url, int64_t timeout_us)
 {
-	if (p->call && http_busy(p->call))
+	if (is_busy(p->call) || is_busy(p->anonymous_call))
 		return;
 	patience_stop(p);
-	p->is_anonymous = false;
-	p->call = http_call_new(p->http, url, PATIENCE_US, MAX_BYTES, on_answer, p);
-	if (timeout_us >= PATIENCE_US)
-		note_exhausted(p);
-	else
+	p->has_shown_life = false;
+	if (timeout_us < PATIENCE_US) {
+		p->call = http_call_new(p->http, url, PATIENCE_US, MAX_BYTES, on_answer, p);
 		http_send(p->call);
+	}
+	if (http_auth_scheme(p->http) && !p->is_exhausted) {
+		p->anonymous_call =
+			http_call_new(p->http, url, PATIENCE_US, MAX_BYTES, on_anonymous_answer, p);
+		http_call_omit_credentials(p->anonymous_call);
+		http_send(p->anonymous_call);
+	}
+	note_result(p, false);
 }
 
 void patience_note_poll(struct patience *p, const char *url, int64_t timeout_us,

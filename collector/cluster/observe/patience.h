@@ -6,7 +6,7 @@
  * seen at once.
  *
  * A node that has to look up the user again may wait for a silent node that has the security index.
- * So before it counts as silent, it is asked without credentials. Its own 401 shows that it runs.
+ * So it is also asked without credentials. Its own 401 shows that it runs.
  */
 #ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_PATIENCE_H
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_PATIENCE_H
@@ -20,13 +20,13 @@ struct patience {
 	struct http *http;
 	int64_t usual_us;   /* poll.timeout */
 	int64_t timeout_us; /* for the next poll */
-	struct http_call *call;
-	bool is_anonymous; /* That call has no credentials. */
-	bool is_exhausted; /* The node has not answered in PATIENCE_US, and not since. */
+	struct http_call *call, *anonymous_call;
+	bool has_shown_life; /* in response to one of these */
+	bool is_exhausted;   /* The node has not answered in PATIENCE_US, and not since. */
 };
 
 void patience_init(struct patience *patience, struct http *http, int64_t timeout_us);
-/* Ends the request, if one is under way. The struct can still be used. */
+/* Ends the requests that are under way. The struct can still be used. */
 void patience_stop(struct patience *patience);
 /* Call this with the result of each poll of url, and the timeout that it had. */
 void patience_note_poll(struct patience *patience, const char *url, int64_t timeout_us,

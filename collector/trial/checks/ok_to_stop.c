@@ -6,6 +6,7 @@
 #include "collector/trial/probing.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
+#include <string.h>
 
 #define ASK_AGAIN_US US_PER_S
 #define CHANGE_PROBE_US US_PER_MS
@@ -53,6 +54,14 @@ static void look_for_obstacle(struct trial *t)
 		refuse_fault(t);
 }
 
+/* The remedy follows the last semicolon. It only helps once the fault is refused. */
+static int n_before_remedy(const struct trial *t)
+{
+	const char *text = t->obstacle.text.s, *semicolon = strrchr(text, ';');
+
+	return (int)(semicolon ? (size_t)(semicolon - text) : t->obstacle.text.n);
+}
+
 /* Lets some time pass before the next look, or refuses the fault. limits.gate is for the cluster,
  * so an obstacle gets that time once more. */
 static void wait_for_obstacle(struct trial *t)
@@ -68,7 +77,8 @@ static void wait_for_obstacle(struct trial *t)
 
 		plan_value_add_duration(&limit, limit_us);
 		log_status("%s", "");
-		log_info("waiting for up to %s: %s", limit.s, t->obstacle.text.s);
+		log_info("waiting for up to %s: %.*s", limit.s, n_before_remedy(t),
+			 t->obstacle.text.s);
 	}
 	trial_wait(t, NULL, clock_us() + ASK_AGAIN_US);
 	fail_if_interrupted(t);
