@@ -161,6 +161,26 @@ static void check_secrets(sqlite3 *db)
 	evidence_each_row(db, "SELECT lines, n_bytes FROM log_chunk", check_log, NULL);
 }
 
+static void note_if_untouched(sqlite3_stmt *row, void *ret_is_untouched)
+{
+	if (!sim->world.nodes[sqlite3_column_int(row, 0) - 1].is_taken)
+		*(bool *)ret_is_untouched = true;
+}
+
+bool evidence_has_fault_on_its_way(void)
+{
+	bool is_untouched = false;
+	sqlite3 *db = NULL;
+
+	if (sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK)
+		evidence_each_row(db,
+				  "SELECT substr(name, 2) FROM step JOIN node USING (node_id) "
+				  "WHERE role = 'ends' AND done_us IS NULL AND undone_us IS NULL",
+				  note_if_untouched, &is_untouched);
+	sqlite3_close(db);
+	return is_untouched;
+}
+
 void evidence_check(long *n_of_outcome)
 {
 	sqlite3 *db = NULL;

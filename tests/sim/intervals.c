@@ -150,17 +150,25 @@ static const struct definition {
 	{"shutdown", KIND(EXIT), ends_with_first},
 	{"first_alert", KIND(ALERT), ends_with_alert},
 	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
-	{"recovery", KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
+	{"recovery", KIND(MASTER_SHOWN) | KIND(VICTIM_SHOWS) | KIND(UNDO), NULL},
 	{"node_away", KIND(LISTED) | KIND(UNDO), ends_with_first},
 	{"rejoin", KIND(LISTED) | KIND(UNDO), ends_with_first},
 	{"rejoin_all", KIND(LISTED) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 	{"redundancy", KIND(STATE_SHOWN) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 };
 
-/* What is "at most" may have happened just before its origin, since the last poll. */
+/* What is "at most" may have happened just before its origin, since the last poll that was
+ * answered in time. */
 static int64_t least_us(const struct stored_time *time)
 {
-	return time->lo_us ? time->lo_us : -POLL_US;
+	int64_t late_us = sim->events[EVENT_LATE_ANSWERS].began_us - time->origin_us;
+
+	if (time->lo_us)
+		return time->lo_us;
+	if (sim->happened & EVENT(LATE_ANSWERS) && late_us < 0 &&
+	    late_us + sim->events[EVENT_LATE_ANSWERS].length_us > 0)
+		return late_us - POLL_US;
+	return -POLL_US;
 }
 
 /* True if the interval holds from any moment of these kinds in its trial. */

@@ -90,13 +90,12 @@ static void heal(void)
 {
 	int64_t begun_us = sim->world.now_us;
 	int exit_code = rejoin("heal", RECORDING);
-	bool was_login_cut_off = sim->happened & EVENT(KILL) && sim->scenario.login_us;
 
 	rules_check_heal(exit_code);
 	rules_require(exit_code == 0, RULE_NOTHING_LEFT);
 	/* Only a stop that may still come is worth a long wait. */
 	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES ||
-			      was_login_cut_off,
+			      sim->was_fault_cut_off,
 		      RULE_ENDS);
 }
 
@@ -106,7 +105,9 @@ static int run(bool resumes)
 
 	exit_code = resumes ? rejoin("run", "plan.yml", "--yes", "--db", RECORDING, "--resume")
 			    : rejoin("run", "plan.yml", "--yes", "--db", RECORDING);
-	if (exit_code != EXIT_KILLED && access(RECORDING, F_OK) == 0)
+	if (exit_code == EXIT_KILLED)
+		sim->was_fault_cut_off |= evidence_has_fault_on_its_way();
+	else if (access(RECORDING, F_OK) == 0)
 		rules_check_run(exit_code, resumes);
 	return exit_code;
 }

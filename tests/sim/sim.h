@@ -187,6 +187,7 @@ enum moment_kind {
 	MOMENT_MASTER_SHOWN, /* a node shows a new one, or the same one again */
 	MOMENT_STATE_SHOWN,  /* a node shows other members, voters or shards */
 	MOMENT_LISTED,	     /* a node lists another process that it did not */
+	MOMENT_VICTIM_SHOWS, /* a node that rejoin has taken shows a master */
 	MOMENT_SILENT,	     /* a node no longer answers */
 	MOMENT_ANSWERS,	     /* it does again */
 	MOMENT_ELECTION,     /* the cluster has this master, or none */
@@ -278,8 +279,9 @@ struct sim {
 	long n_answers[3];     /* of ok_to_stop_check, by enum ok_to_stop */
 
 	/* output.c */
-	char output[16384];  /* the beginning of the last verb's standard output */
-	bool has_named_mark; /* The last verb has said that its mark stays. */
+	char output[16384];	/* the beginning of the last verb's standard output */
+	bool has_named_mark;	/* The last verb has said that its mark stays. */
+	bool was_fault_cut_off; /* by kill -9, so heal cannot know whether it will still come */
 
 	/* rules.c */
 	int64_t held_down_us;	      /* since when an unplanned outage has waited for rejoin */
@@ -426,6 +428,8 @@ void rules_check_gate(int run_code, bool has_failed, int gate_code);
 extern const char *const evidence_outcomes[]; /* ends with NULL */
 /* Checks the recording's intervals and causes. Adds its trials to n_of_outcome. */
 void evidence_check(long *n_of_outcome);
+/* True if the recording has a stop or kill that has not reached its node. */
+bool evidence_has_fault_on_its_way(void);
 void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *row, void *arg),
 		       void *arg);
 const char *evidence_text_at(sqlite3_stmt *row, int column); /* "" for NULL */

@@ -422,6 +422,8 @@ static void show(struct node *n, const struct view *state)
 {
 	if (n->is_polled && !n->is_taken)
 		note_moments((int)(n - sim->world.nodes), &n->view, state);
+	else if (n->is_polled && state->master != NO_NODE && state->master != n->view.master)
+		world_add_moment(MOMENT_VICTIM_SHOWS, NO_NODE);
 	n->view = *state;
 }
 

@@ -21,10 +21,12 @@ start_hosts() {
 echo >> $PWD/commands
 PATH=$PATH exec sh -c "\$SSH_ORIGINAL_COMMAND"
 END
+    # With HOME, the login shell reads none of the user's files.
     cat > host << END
 #!/bin/sh
 echo "\$1" >> $PWD/logins
-exec $sshd -i -f /dev/null -h $PWD/host-key -oStrictModes=no -oAuthorizedKeysFile=$PWD/key.pub -oForceCommand=$PWD/shell
+exec $sshd -i -f /dev/null -h $PWD/host-key -oStrictModes=no -oAuthorizedKeysFile=$PWD/key.pub \\
+    -oSetEnv=HOME=$PWD -oForceCommand=$PWD/shell
 END
     # The first ControlPath counts, so the socket is not in the user's home.
     cat > bin/ssh << END
