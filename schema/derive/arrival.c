@@ -51,6 +51,10 @@ static struct interval arrival_at_node(const struct trial_rows *rows, const stru
 {
 	struct interval arrival = served_until(rows, track, step);
 
+	/* A command that has failed or was given up may have ended the node all the same. */
+	if (step->failed || step->done_us == TRACK_NEVER)
+		return action_rows[action].role == STEP_ENDS ? track_served_until(track, step->node)
+							     : INTERVAL_NEVER;
 	if (action_leaves_http(action))
 		return (struct interval){step->issued_us, step->done_us};
 	/* A paused node answers its last poll once it is resumed. And while other nodes are slow, a
@@ -73,8 +77,6 @@ struct interval arrival_of_step(const struct trial_rows *rows, const struct trac
 	struct interval arrival;
 
 	if (fault == N_FAULTS || fault_rows[fault].action == ACTION_NOOP)
-		return interval_point(step->issued_us);
-	if (step->failed || step->done_us == TRACK_NEVER)
 		return interval_point(step->issued_us);
 	arrival = arrival_at_node(rows, track, step, fault_rows[fault].action);
 	if (!interval_was_seen(arrival))

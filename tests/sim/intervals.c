@@ -190,12 +190,12 @@ static bool is_of_late_answers(const struct stored_time *time)
 {
 	const struct event_state *late = &sim->events[EVENT_LATE_ANSWERS];
 
-	if (!(sim->happened & (EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP))))
-		return false;
 	if (scenario_is_watch())
-		return late->began_us < time->end_us &&
+		return sim->happened & (EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP)) &&
+		       late->began_us < time->end_us &&
 		       late->began_us + late->length_us > time->base_us;
-	return str_same(time->metric, "boot") && time->lo_us == 0;
+	return sim->happened & (EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP) | EVENT(DEAF_NODE)) &&
+	       str_same(time->metric, "boot") && time->lo_us == 0;
 }
 
 static bool does_time_hold(const struct stored_time *time, const struct definition *definition)
