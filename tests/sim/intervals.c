@@ -225,6 +225,10 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 	/* After a delayed stop, times count from the node's last answer. */
 	if (time->is_late && holds_from_moment(time, KIND(EXIT) | KIND(SILENT), ends))
 		return true;
+	/* What is "at most" may then have happened during the delay. */
+	if (time->is_late && !time->lo_us &&
+	    has_moment(ends, time->fault_us, first_us(time, KIND(EXIT), time->fault_us)))
+		return true;
 	return has_moment(ends, time->origin_us + least_us(time), time->origin_us + time->hi_us);
 }
 

@@ -79,8 +79,10 @@ static void heal_in_trouble(void)
 	unsetenv(PASSWORD_VARIABLE);
 	exit_code = rejoin("heal", RECORDING);
 	rules_check_heal(exit_code);
+	/* Docker cannot start a container that is still stopping, and heal has said that it failed.
+	 */
 	rules_require(sim->is_ssh_down || sim->scenario.restarts_by_itself ||
-			      !world_has_taken_node(),
+			      !world_has_held_node(),
 		      RULE_UNDO_COMES_FIRST);
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	sim->is_ssh_down = false;

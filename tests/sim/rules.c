@@ -70,15 +70,6 @@ void rules_require(bool holds, enum rule rule)
 
 /* ---- while rejoin runs ---- */
 
-/* A node whose stop is under way cannot be started yet. */
-static bool is_target_held_down(void)
-{
-	each_node (i)
-		if (sim->world.nodes[i].is_taken && !sim->world.nodes[i].ends_us)
-			return true;
-	return false;
-}
-
 /* True if rejoin, and nothing else, decides when the targets come back. */
 static bool is_undo_up_to_rejoin(void)
 {
@@ -101,7 +92,7 @@ static void check_max_downtime(void)
 	bool is_overdue = s->max_downtime_us && used_us > s->max_downtime_us + IDLE_US / 2 &&
 			  w->state.master == NO_NODE;
 
-	if (!is_overdue || !is_target_held_down() || !is_undo_up_to_rejoin())
+	if (!is_overdue || !world_has_held_node() || !is_undo_up_to_rejoin())
 		sim->overdue_us = 0;
 	else if (!sim->overdue_us)
 		sim->overdue_us = w->now_us;
@@ -118,7 +109,7 @@ void rules_check_tick(void)
 			    (events_has_lasted(EVENT_OUTAGE, 0) && !sim->has_refused_change);
 	bool is_hindered = sim->happened & (COMMAND_TROUBLES | EVENT(STALL));
 
-	if (!is_unplanned || is_hindered || w->state.master != NO_NODE || !is_target_held_down())
+	if (!is_unplanned || is_hindered || w->state.master != NO_NODE || !world_has_held_node())
 		sim->held_down_us = 0;
 	else if (!sim->held_down_us)
 		sim->held_down_us = w->now_us;

@@ -349,6 +349,7 @@ bool world_answers(int node);	      /* there, too */
 bool world_reaches(int from, int to); /* over the transport port */
 bool world_is_member(int node);	      /* of the cluster that has a master */
 bool world_is_listed(int node);	      /* as it runs now, by any other node */
+bool world_has_held_node(void);	      /* a taken one that is not still ending */
 bool world_has_taken_node(void);      /* one that only an undo brings back */
 
 /* ---- shards.c ---- */

@@ -152,6 +152,14 @@ bool world_has_taken_node(void)
 	return false;
 }
 
+bool world_has_held_node(void)
+{
+	each_node (i)
+		if (sim->world.nodes[i].is_taken && !sim->world.nodes[i].ends_us)
+			return true;
+	return false;
+}
+
 /* ---- processes ---- */
 
 void world_start_node(int node)
