@@ -77,6 +77,10 @@ void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
 	(void)call, (void)timeout_us;
 }
 
+void http_call_omit_credentials(struct http_call *call)
+{
+}
+
 void http_call_set_request(struct http_call *call, const char *method, const char *body)
 {
 	(void)call, (void)method, (void)body;
