@@ -310,6 +310,12 @@ bool anomaly_between_trials(struct trial *t)
 	return true;
 }
 
+void anomaly_node_is_leaving(struct trial *t, const char *what)
+{
+	if (!t->anomaly.kind)
+		end_trial(t, ANOMALY_LOST_NODE, what);
+}
+
 void anomaly_at_gate(struct trial *t)
 {
 	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);

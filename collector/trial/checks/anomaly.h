@@ -21,6 +21,8 @@ bool anomaly_between_trials(struct trial *trial);
 /* The gate has failed. That is an anomaly if an earlier trial of this run left the cluster whole.
  */
 void anomaly_at_gate(struct trial *trial);
+/* Call this when the platform is seen to take away a node other than a victim. */
+void anomaly_node_is_leaving(struct trial *trial, const char *what);
 /* Call this when the driver reports that a node other than a victim has exited. */
 void anomaly_process_ended(struct trial *trial, int node);
 

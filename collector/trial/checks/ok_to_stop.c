@@ -43,6 +43,7 @@ static bool is_handing_over(const struct trial *t)
 static void look_for_obstacle(struct trial *t)
 {
 	enum ready_verdict verdict;
+	const char *leaving_node;
 
 	str_clear(&t->obstacle.text);
 	t->obstacle.asked_us = clock_us();
@@ -50,7 +51,12 @@ static void look_for_obstacle(struct trial *t)
 		restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
 				      !is_handing_over(t), &t->obstacle.text);
 	fail_if_interrupted(t);
-	if (verdict == READY_WRONG && t->state != TRIAL_WATCH && !is_over(t))
+	if (is_over(t))
+		return;
+	leaving_node = restart_check_leaving_node(t->session->restart_check);
+	if (t->state == TRIAL_WATCH && leaving_node)
+		anomaly_node_is_leaving(t, leaving_node);
+	else if (t->state != TRIAL_WATCH && verdict == READY_WRONG)
 		refuse_fault(t);
 }
 

@@ -178,7 +178,7 @@ END
 # bats test_tags=slow
 @test "nor if it begins to terminate while the trial waits at its gate" {
     echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
-    rejoin run pods.yml --yes --db d.sqlite --progress json --set trials=2 --set limits.gate=2m \
+    rejoin run pods.yml --yes --db d.sqlite --progress json --set trials=2 --set limits.gate=20s \
         --set "hooks.before_trial=echo yellow > $sim/health" > phases 2> said 3>&- &
     pid=$!
     wait_for grep -q '"gate"' phases
@@ -187,8 +187,8 @@ END
     code=0
     wait "$pid" || code=$?
     cat said
-    [ "$code" -eq 1 ]
-    [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "gate_failed|pod logs/n3 "* ]]
+    [ "$code" -eq 3 ]
+    [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "aborted|"*"pod logs/n3 is terminating"* ]]
     [ ! -e api.log ]
 }
 

@@ -168,6 +168,7 @@ static const struct check checks[] = {
 struct restart_check {
 	const struct session *session;
 	struct checker_memory memory;
+	struct str leaving_node; /* see restart_check_leaving_node */
 };
 
 /* ---- from findings to lines ------------------------------------------------------------------ */
@@ -314,6 +315,7 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 		goto out;
 	}
 	hosting_ask_driver(&checker);
+	hosting_describe_leaving_node(&checker, &restart_check->leaving_node);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);
@@ -352,9 +354,16 @@ struct restart_check *restart_check_new(const struct session *session)
 
 void restart_check_free(struct restart_check *restart_check)
 {
-	if (restart_check)
-		json_decref(restart_check->memory.handshakes);
+	if (!restart_check)
+		return;
+	json_decref(restart_check->memory.handshakes);
+	str_done(&restart_check->leaving_node);
 	free(restart_check);
+}
+
+const char *restart_check_leaving_node(const struct restart_check *restart_check)
+{
+	return restart_check->leaving_node.n ? restart_check->leaving_node.s : NULL;
 }
 
 enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
@@ -366,6 +375,7 @@ enum ready_verdict restart_check_recheck(struct restart_check *restart_check, co
 	ready_lines lines = {0};
 	enum ready_verdict worst;
 
+	str_clear(&restart_check->leaving_node);
 	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
 	if (session->plan->clusters.v[session->cluster].hosts.n)
 		run_checks(restart_check, moment, &lines);

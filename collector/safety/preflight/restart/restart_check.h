@@ -39,5 +39,8 @@ void restart_check_free(struct restart_check *restart_check);		/* NULL is fine *
  * one line with the node, the cause, what would happen and the remedy. */
 enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
 					 bool has_master, struct str *ret_obstacle);
+/* If the last recheck has seen a pod or container go that the fault has not taken, returns what it
+ * saw; otherwise NULL. */
+const char *restart_check_leaving_node(const struct restart_check *restart_check);
 
 #endif
