@@ -6,7 +6,7 @@ source tests/e2e/services.bash
 
 setup_suite() {
     set_environment
-    services_start elasticsearch-8.19.0
+    SERVICE_SNAPSHOTS=1 services_start elasticsearch-8.19.0
 }
 
 teardown_suite() { services_end; }
