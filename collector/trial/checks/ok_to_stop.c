@@ -39,7 +39,7 @@ static bool is_handing_over(const struct trial *t)
 	return t->state == TRIAL_FAULT;
 }
 
-/* Sets trial->obstacle. A cascade only ends early, so nothing refuses its next round. */
+/* Sets trial->obstacle. A cascade's next round is never refused: the cascade ends instead. */
 static void look_for_obstacle(struct trial *t)
 {
 	enum ready_verdict verdict;

@@ -6,7 +6,8 @@
  *
  * An obstacle is what speaks against a stop although the polls show a sound cluster, such as a
  * snapshot, or an API that does not respond. It never fails a trial. If it will not pass, or has
- * not within limits.gate, the fault is refused: the trial is aborted, and the run ends. */
+ * not within limits.gate, the fault is refused: the trial is aborted, and the run ends.
+ * A pod or container that is seen to go during a cascade is no obstacle, but an anomaly. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 
