@@ -56,6 +56,8 @@ size_t made_trial(struct model *model, size_t arm, enum metric metric, double se
 		.witness_s = NAN,
 	};
 
+	for (int amount = 0; amount < N_AMOUNTS; amount++)
+		trial.amounts[amount] = -1;
 	trial.values[metric] = (struct model_value){
 		.lo_us = llround((censored ? limit_s : seconds - width_s / 2) * 1e6),
 		.hi_us = llround((censored ? limit_s : seconds + width_s / 2) * 1e6),
