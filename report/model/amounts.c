@@ -9,7 +9,7 @@ int amounts_load(struct model *model, struct store *store, struct err *err)
 		for (int amount = 0; amount < N_AMOUNTS; amount++)
 			trial->amounts[amount] = -1;
 		store_for (row, store, SQL_REPORT_AMOUNTS, err, STORE_INT(trial->id))
-			trial->has_shards = store_int(row, REPORT_AMOUNTS_HAS_SHARDS);
+			trial->has_shards = store_int(row, 0);
 	}
 	return err->code;
 }
