@@ -428,6 +428,7 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 
 	track_steps(to->track)->has_old_election_rules = rows->has_old_election_rules;
 	track_steps(to->track)->is_before_1_5 = rows->is_before_1_5;
+	track_steps(to->track)->is_before_1_6 = rows->is_before_1_6;
 	read_incidents(rows, track_steps(to->track));
 	read_steps(&r);
 	read_rounds(&r);

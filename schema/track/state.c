@@ -54,6 +54,25 @@ int track_master_of(const struct track *t, const struct snapshot *view)
 	return snapshot_master_among(view, t->names, t->n_nodes);
 }
 
+/* A victim that has restarted by itself is as new a master as any other. */
+static bool names_restarted_victim(const struct track *t, const struct snapshot *view)
+{
+	int master = track_master_of(t, view);
+
+	if (master < 0 || t->steps.is_before_1_5 || t->steps.watched)
+		return false;
+	return t->nodes[master].is_victim && !track_lists_old_process(view, &t->nodes[master]);
+}
+
+bool track_shows_old_master(const struct track *t, const struct snapshot *view)
+{
+	if (!t->old_master_view || !snapshot_same_master(view, t->old_master_view))
+		return false;
+	if (t->steps.is_before_1_6 || view->term <= t->old_master_view->term)
+		return true;
+	return !names_restarted_victim(t, view);
+}
+
 /* view names the old master. */
 static bool has_old_master_won_again(const struct track *t, const struct snapshot *view)
 {
@@ -62,10 +81,7 @@ static bool has_old_master_won_again(const struct track *t, const struct snapsho
 	if (t->steps.has_old_election_rules || view->term <= t->old_master_view->term)
 		return false;
 	old_master = track_master_of(t, view);
-	/* A victim that has restarted by itself is as new a master as any other. */
-	if (old_master >= 0 && t->nodes[old_master].is_victim &&
-	    (t->steps.is_before_1_5 || t->steps.watched ||
-	     track_lists_old_process(view, &t->nodes[old_master])))
+	if (old_master >= 0 && t->nodes[old_master].is_victim && !names_restarted_victim(t, view))
 		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(n->old_master_gone))

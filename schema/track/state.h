@@ -232,10 +232,9 @@ static inline bool track_lists_old_process(const struct snapshot *view,
 	return !victim->old_ephemeral_id || strcmp(id, victim->old_ephemeral_id) == 0;
 }
 
-static inline bool track_shows_old_master(const struct track *t, const struct snapshot *view)
-{
-	return t->old_master_view && snapshot_same_master(view, t->old_master_view);
-}
+/* A victim that has restarted and won again is not the old master, even if no poll has shown the
+ * time in between. */
+bool track_shows_old_master(const struct track *t, const struct snapshot *view);
 
 /* Tells whether the view names another node as master, or the old master after it has won again.
  * That counts only if the fault left it alone or it is a new process, and a survivor was seen to

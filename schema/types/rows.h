@@ -125,6 +125,7 @@ struct trial_rows {
 	bool allows_for_stalls;	     /* of the collector, too; versions before 1.5 did not */
 	bool has_old_election_rules; /* of versions before 1.4: see track_steps */
 	bool is_before_1_5;	     /* see track_steps */
+	bool is_before_1_6;	     /* the same */
 	bool counts_from_arrival;    /* of a command at its node: see arrival.h */
 	bool compares_clocks;	     /* times of different nodes can be compared */
 	bool has[N_INCIDENTS];	     /* some tell how the other rows are to be read */
