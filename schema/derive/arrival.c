@@ -15,19 +15,25 @@ static int64_t last_answer_us(const struct trial_rows *rows, int node, int64_t u
 	return sent_us;
 }
 
-/* Returns when the old process stopped answering. The track only knows that if it answered at least
- * once after the call. */
+/* Returns when the old process stopped answering, for a command that has worked. The track only
+ * knows that if it answered at least once after the call. Otherwise the node may have been slow
+ * already, so a poll that times out only counts if it was to vanish. */
 static struct interval served_until(const struct trial_rows *rows, const struct track *track,
-				    const struct trial_step_row *step)
+				    const struct trial_step_row *step, enum action action)
 {
 	struct interval served = track_served_until(track, step->node);
 
 	if (served.lo_us != TRACK_NEVER)
 		return served;
-	vec_for (sample, &rows->samples)
-		if (sample->node == step->node && rows->base_us + sample->done_us > step->issued_us)
-			return (struct interval){step->issued_us, rows->base_us + sample->done_us};
-	return served;
+	vec_for (sample, &rows->samples) {
+		int64_t done_us = rows->base_us + sample->done_us;
+
+		if (sample->node != step->node || done_us <= step->issued_us)
+			continue;
+		if (sample->outcome != SAMPLE_TIMEOUT || action == ACTION_VANISH)
+			return (struct interval){step->issued_us, done_us};
+	}
+	return (struct interval){step->issued_us, step->done_us};
 }
 
 /* True if the poll of a survivor has timed out while the command ran. */
@@ -49,7 +55,7 @@ static bool is_other_node_slow(const struct trial_rows *rows, const struct track
 static struct interval arrival_at_node(const struct trial_rows *rows, const struct track *track,
 				       const struct trial_step_row *step, enum action action)
 {
-	struct interval arrival = served_until(rows, track, step);
+	struct interval arrival = served_until(rows, track, step, action);
 
 	/* A command that has failed or was given up may have ended the node all the same. */
 	if (step->failed || step->done_us == TRACK_NEVER)

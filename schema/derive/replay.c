@@ -31,8 +31,8 @@ struct replay {
 
 	/* what the steps say */
 	bool noop, stay_alive;
-	int64_t fault_done_us;
-	const struct trial_step_row *undo; /* the first step that undoes another; NULL: none */
+	int64_t fault_done_us, undo_done_us; /* of the last step */
+	const struct trial_step_row *undo;   /* the first step that undoes another; NULL: none */
 };
 
 /* The step was intended but never carried out: the cluster changed, or the collector died. */
@@ -59,8 +59,11 @@ static void read_steps(struct replay *r)
 			r->noop = true;
 		if (step->undoes) {
 			/* A vote that is given back brings no node back, so it is not the start. */
-			if (!r->undo && step->role != STEP_VOTE)
+			if (step->role == STEP_VOTE)
+				continue;
+			if (!r->undo)
 				r->undo = step;
+			r->undo_done_us = track_max(r->undo_done_us, step->done_us);
 			continue;
 		}
 		if (step->failed && !was_never_issued(step))
@@ -391,7 +394,7 @@ static void apply_event(struct replay *r, const struct event *event)
 	case EVENT_START:
 		track_steps(track)->start_issued_us = event->at_us;
 		if (r->rows->counts_from_arrival && fault_silences(r->rows->fault))
-			track_steps(track)->undo_arrived_us = track_max(0, r->undo->done_us);
+			track_steps(track)->undo_arrived_us = r->undo_done_us;
 		break;
 	case EVENT_NOOP_END:
 		track_steps(track)->noop_end_us = event->at_us;
