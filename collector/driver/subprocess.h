@@ -50,6 +50,10 @@ struct subprocess_spec {
 	void *arg;
 };
 
+/* The argv that lets the shell run a script. It lives until the end of its block. */
+#define SUBPROCESS_SHELL(script)                                                                   \
+	((char *const[]){(char *)"/bin/sh", (char *)"-c", (char *)(script), NULL})
+
 struct subprocess;
 /* Starts a program. ERR_ENV if that fails: "ssh: cannot run: No such file or directory". */
 int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,

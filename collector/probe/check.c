@@ -92,8 +92,7 @@ static void begin_command(struct check_lane *lane)
 	 * delay the polls. So only 'check --connect' looks at it. */
 	mem_auto char *script = mem_printf(
 		"%s%s", probe->is_dry_run ? "" : "exec >/dev/null 2>&1; ", probe->spec->command);
-	char *const argv[] = {(char *)"/bin/sh", (char *)"-c", script, NULL};
-	const struct subprocess_spec spec = {.argv = argv,
+	const struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(script),
 					     .envp = probe->env->v,
 					     .timeout_us = probe->spec->timeout_us,
 					     .ends_its_group = true,

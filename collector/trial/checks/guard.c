@@ -40,8 +40,7 @@ static void on_answer(void *arg, struct subprocess_result *result)
 static void begin_question(void *arg)
 {
 	struct guard *guard = arg;
-	char *const argv[] = {(char *)"/bin/sh", (char *)"-c", (char *)guard->command, NULL};
-	const struct subprocess_spec spec = {.argv = argv,
+	const struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(guard->command),
 					     .envp = guard->env->v,
 					     .timeout_us = HOOK_TIMEOUT_US,
 					     .fn = on_answer,
