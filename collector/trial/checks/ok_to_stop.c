@@ -14,11 +14,6 @@ enum { MAX_STALLS = 3 };
 
 /* ---- obstacles ------------------------------------------------------------------------------- */
 
-static bool is_over(const struct trial *t)
-{
-	return t->reason[0] || t->err.code;
-}
-
 /* A wait that has ended for its own reason may have left a signal unnoticed. */
 static void fail_if_interrupted(struct trial *t)
 {
@@ -51,7 +46,7 @@ static void look_for_obstacle(struct trial *t)
 		restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
 				      !is_handing_over(t), &t->obstacle.text);
 	fail_if_interrupted(t);
-	if (is_over(t))
+	if (trial_is_over(t))
 		return;
 	leaving_node = restart_check_leaving_node(t->session->restart_check);
 	if (t->state == TRIAL_WATCH && leaving_node)
@@ -97,12 +92,12 @@ bool ok_to_stop_await_no_obstacle(struct trial *t)
 {
 	look_for_obstacle(t);
 	/* An obstacle may only follow from what is wrong with the cluster. */
-	while (t->obstacle.text.n && !is_over(t) && trial_is_whole(t, NULL, 0)) {
+	while (t->obstacle.text.n && !trial_is_over(t) && trial_is_whole(t, NULL, 0)) {
 		wait_for_obstacle(t);
-		if (!is_over(t))
+		if (!trial_is_over(t))
 			look_for_obstacle(t);
 	}
-	return !is_over(t);
+	return !trial_is_over(t);
 }
 
 /* ---- what the polls show --------------------------------------------------------------------- */
@@ -154,10 +149,10 @@ static bool has_guard_answered(void *arg)
 static bool ask_others(struct trial *t)
 {
 	for (int i = 0; i < MAX_STALLS; i++) {
-		if (is_over(t) || !catch_up(t))
+		if (trial_is_over(t) || !catch_up(t))
 			return false;
 		look_for_obstacle(t);
-		if (is_over(t) || t->obstacle.text.n)
+		if (trial_is_over(t) || t->obstacle.text.n)
 			return true;
 		guard_ask_now(t->session->guard);
 		/* It may have to answer two questions, each within its time-out. */
@@ -182,12 +177,12 @@ enum ok_to_stop ok_to_stop_check(struct trial *t)
 	bool is_up_to_date = ask_others(t);
 
 	/* This uses up the obstacle's time even if it is gone whenever the gate looks. */
-	if (t->obstacle.text.n && !t->has_fault && !is_over(t) && trial_is_whole(t, NULL, 0))
+	if (t->obstacle.text.n && !t->has_fault && !trial_is_over(t) && trial_is_whole(t, NULL, 0))
 		wait_for_obstacle(t);
 	fail_if_interrupted(t);
 	if (t->has_fault)
 		anomaly_look(t);
-	if (is_over(t))
+	if (trial_is_over(t))
 		return OK_TO_STOP_NO;
 	if (!is_up_to_date || t->obstacle.text.n)
 		return OK_TO_STOP_NOT_NOW;
