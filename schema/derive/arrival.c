@@ -55,7 +55,7 @@ static bool is_other_node_slow(const struct trial_rows *rows, const struct track
 static struct interval arrival_at_node(const struct trial_rows *rows, const struct track *track,
 				       const struct trial_step_row *step, enum action action)
 {
-	struct interval arrival = served_until(rows, track, step, action);
+	struct interval arrival;
 
 	/* A command that has failed or was given up may have ended the node all the same. */
 	if (step->failed || step->done_us == TRACK_NEVER)
@@ -69,6 +69,7 @@ static struct interval arrival_at_node(const struct trial_rows *rows, const stru
 	    (action == ACTION_VANISH && is_other_node_slow(rows, track, step)))
 		return (struct interval){last_answer_us(rows, step->node, step->done_us),
 					 step->done_us};
+	arrival = served_until(rows, track, step, action);
 	/* A stop may return before the node begins to end. Otherwise its return may come sooner
 	 * than the next poll fails. */
 	if (interval_was_seen(arrival) && step->done_us >= arrival.lo_us)
