@@ -37,22 +37,22 @@ static bool is_handing_over(const struct trial *t)
 /* Sets trial->obstacle. A cascade's next round is never refused: the cascade ends instead. */
 static void look_for_obstacle(struct trial *t)
 {
-	enum ready_verdict verdict;
-	const char *leaving_node;
+	struct restart_result found;
 
-	str_clear(&t->obstacle.text);
 	t->obstacle.asked_us = clock_us();
-	verdict =
-		restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
-				      !is_handing_over(t), &t->obstacle.text);
+	found = restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
+				      !is_handing_over(t));
+	str_done(&t->obstacle.text);
+	t->obstacle.text = found.obstacle;
 	fail_if_interrupted(t);
 	if (trial_is_over(t))
-		return;
-	leaving_node = restart_check_leaving_node(t->session->restart_check);
-	if (t->state == TRIAL_WATCH && leaving_node)
-		anomaly_node_is_leaving(t, leaving_node);
-	else if (t->state != TRIAL_WATCH && verdict == READY_WRONG)
+		goto out;
+	if (t->state == TRIAL_WATCH && found.leaving_node.n)
+		anomaly_node_is_leaving(t, found.leaving_node.s);
+	else if (t->state != TRIAL_WATCH && found.verdict == READY_WRONG)
 		refuse_fault(t);
+out:
+	str_done(&found.leaving_node);
 }
 
 /* The remedy follows the last semicolon. It only helps once the fault is refused. */

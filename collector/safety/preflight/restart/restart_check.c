@@ -168,7 +168,6 @@ static const struct check checks[] = {
 struct restart_check {
 	const struct session *session;
 	struct checker_memory memory;
-	struct str leaving_node; /* see restart_check_leaving_node */
 };
 
 /* ---- from findings to lines ------------------------------------------------------------------ */
@@ -303,8 +302,9 @@ static bool must_stop_asking(const struct checker *checker)
 	return checker->moment.is_in_drill && checker->unread;
 }
 
+/* Notes a node that leaves in ret_result, which may be NULL. */
 static void run_checks(struct restart_check *restart_check, struct restart_moment moment,
-		       ready_lines *lines)
+		       ready_lines *lines, struct restart_result *ret_result)
 {
 	size_t first = lines->n;
 	struct checker checker;
@@ -315,7 +315,8 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 		goto out;
 	}
 	hosting_ask_driver(&checker);
-	hosting_describe_leaving_node(&checker, &restart_check->leaving_node);
+	if (ret_result)
+		hosting_describe_leaving_node(&checker, &ret_result->leaving_node);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);
@@ -332,7 +333,7 @@ void restart_check_run(const struct session *session, bool has_master, ready_lin
 {
 	struct restart_check *restart_check = restart_check_new(session);
 
-	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines);
+	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines, NULL);
 	restart_check_free(restart_check);
 }
 
@@ -354,35 +355,30 @@ struct restart_check *restart_check_new(const struct session *session)
 
 void restart_check_free(struct restart_check *restart_check)
 {
-	if (!restart_check)
-		return;
-	json_decref(restart_check->memory.handshakes);
-	str_done(&restart_check->leaving_node);
+	if (restart_check)
+		json_decref(restart_check->memory.handshakes);
 	free(restart_check);
 }
 
-const char *restart_check_leaving_node(const struct restart_check *restart_check)
-{
-	return restart_check->leaving_node.n ? restart_check->leaving_node.s : NULL;
-}
-
-enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
-					 bool has_master, struct str *ret_obstacle)
+struct restart_result restart_check_recheck(struct restart_check *restart_check,
+					    const bool *is_taken, bool has_master)
 {
 	const struct session *session = restart_check->session;
 	const struct restart_moment moment = {
 		.has_master = has_master, .is_in_drill = true, .is_taken = is_taken};
 	ready_lines lines = {0};
-	enum ready_verdict worst;
+	struct restart_result result = {.verdict = READY_OK};
 
-	str_clear(&restart_check->leaving_node);
 	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
 	if (session->plan->clusters.v[session->cluster].hosts.n)
-		run_checks(restart_check, moment, &lines);
-	worst = ready_worst_from(&lines, 0);
-	vec_for (line, &lines)
-		if (line->verdict == worst && worst >= READY_NOT_YET && !ret_obstacle->n)
-			str_add(ret_obstacle, line->text);
+		run_checks(restart_check, moment, &lines, &result);
+	vec_for (line, &lines) {
+		if (line->verdict < READY_NOT_YET || line->verdict <= result.verdict)
+			continue;
+		result.verdict = line->verdict;
+		str_clear(&result.obstacle);
+		str_add(&result.obstacle, line->text);
+	}
 	ready_done(&lines);
-	return worst >= READY_NOT_YET ? worst : READY_OK;
+	return result;
 }

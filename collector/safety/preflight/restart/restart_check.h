@@ -31,16 +31,21 @@ struct restart_check;
 struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
 void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
 
+/* What a recheck has found. The caller frees its texts. */
+struct restart_result {
+	enum ready_verdict verdict; /* READY_OK, READY_NOT_YET or READY_WRONG */
+	/* With the last two, one line with the node, the cause, what would happen and the remedy.
+	 */
+	struct str obstacle;
+	/* What shows that a pod or container goes which the fault has not taken; empty: none does.
+	 */
+	struct str leaving_node;
+};
+
 /* Repeats the checks for the session's open cluster, for ok_to_stop.h. It runs the loop until a
  * signal comes, so do not call it from a callback. Polls go on meanwhile, and keep their
- * connections. Finds nothing if the plan lists no hosts.
- *
- * Returns READY_OK, READY_NOT_YET or READY_WRONG. With the last two, the empty ret_obstacle gets
- * one line with the node, the cause, what would happen and the remedy. */
-enum ready_verdict restart_check_recheck(struct restart_check *restart_check, const bool *is_taken,
-					 bool has_master, struct str *ret_obstacle);
-/* If the last recheck has seen a pod or container go that the fault has not taken, returns what it
- * saw; otherwise NULL. */
-const char *restart_check_leaving_node(const struct restart_check *restart_check);
+ * connections. Finds nothing if the plan lists no hosts. */
+struct restart_result restart_check_recheck(struct restart_check *restart_check,
+					    const bool *is_taken, bool has_master);
 
 #endif
