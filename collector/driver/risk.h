@@ -13,7 +13,8 @@ enum risk_kind {
 	RISK_NO_MACHINE,   /* its pod might find no machine, since its own is cordoned */
 	RISK_CANNOT_START, /* its container would exit at the next start */
 	/* The platform's present state, whatever the node itself says: */
-	RISK_TERMINATING, /* its pod or container is going or gone, or cannot be read */
+	RISK_TERMINATING, /* its pod is going or gone, or its pod or container cannot be read */
+	RISK_NOT_RUNNING, /* its container has exited, or was removed */
 	RISK_REPLACED,	  /* somebody else has put another one in its place */
 	RISK_NOT_READY,	  /* it was Ready or healthy, and is not now, so clients do not get to it */
 	N_RISKS

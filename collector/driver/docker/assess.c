@@ -67,8 +67,10 @@ static void assess_state(struct docker_node *node, struct risks *ret_risks)
 	json_auto_t *json = docker_node_inspect(node, &status, &err);
 
 	if (status == NOT_FOUND) {
-		risk_set(&ret_risks->of[RISK_REPLACED], RISK_PRESENT,
-			 mem_printf("container %s was removed, but not by this drill", name), NULL);
+		char *text = mem_printf("container %s was removed, but not by this drill", name);
+
+		risk_set(&ret_risks->of[RISK_NOT_RUNNING], RISK_PRESENT, mem_strdup(text), NULL);
+		risk_set(&ret_risks->of[RISK_REPLACED], RISK_PRESENT, text, NULL);
 		return;
 	}
 	if (err.code) {
@@ -82,7 +84,7 @@ static void assess_state(struct docker_node *node, struct risks *ret_risks)
 	if (now.running)
 		follow_restart(node, &now);
 	else
-		risk_set(&ret_risks->of[RISK_TERMINATING], RISK_PRESENT,
+		risk_set(&ret_risks->of[RISK_NOT_RUNNING], RISK_PRESENT,
 			 mem_printf("container %s is not running", name), NULL);
 	assess_health(node, &now, ret_risks);
 	docker_container_done(&now);

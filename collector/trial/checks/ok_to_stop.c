@@ -22,10 +22,28 @@ static void fail_if_interrupted(struct trial *t)
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
 }
 
-static void refuse_fault(struct trial *t)
+static void refuse_fault(struct trial *t, const char *why)
 {
-	trial_fail(t, OUTCOME_ABORTED, "not ready for the next fault: %s", t->obstacle.text.s);
+	trial_fail(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
 	t->is_refused = t->ends_run = true;
+}
+
+void ok_to_stop_give_up(struct trial *t, const char *why)
+{
+	if (t->obstacle.had_deleted_pod)
+		refuse_fault(t, why);
+	else
+		trial_fail(t, OUTCOME_GATE_FAILED, "%s", why);
+}
+
+static void give_up_at_obstacle(struct trial *t)
+{
+	if (!t->obstacle.leaving_node.n || t->obstacle.had_deleted_pod) {
+		refuse_fault(t, t->obstacle.text.s);
+		return;
+	}
+	trial_fail(t, OUTCOME_GATE_FAILED, "%s", t->obstacle.leaving_node.s);
+	anomaly_at_gate(t);
 }
 
 /* True between a handover's exclusion and its stop. The election is under way then. */
@@ -37,22 +55,25 @@ static bool is_handing_over(const struct trial *t)
 /* Sets trial->obstacle. A cascade's next round is never refused: the cascade ends instead. */
 static void look_for_obstacle(struct trial *t)
 {
+	bool is_first_look = !t->obstacle.asked_us;
 	struct restart_result found;
 
 	t->obstacle.asked_us = clock_us();
 	found = restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
 				      !is_handing_over(t));
 	str_done(&t->obstacle.text);
+	str_done(&t->obstacle.leaving_node);
 	t->obstacle.text = found.obstacle;
+	t->obstacle.leaving_node = found.leaving_node;
+	if (is_first_look)
+		t->obstacle.had_deleted_pod = found.is_deleted_pod;
 	fail_if_interrupted(t);
 	if (trial_is_over(t))
-		goto out;
-	if (t->state == TRIAL_WATCH && found.leaving_node.n)
+		return;
+	if (t->has_fault && found.leaving_node.n)
 		anomaly_node_is_leaving(t, found.leaving_node.s);
 	else if (t->state != TRIAL_WATCH && found.verdict == READY_WRONG)
-		refuse_fault(t);
-out:
-	str_done(&found.leaving_node);
+		give_up_at_obstacle(t);
 }
 
 /* The remedy follows the last semicolon. It only helps once the fault is refused. */
@@ -70,7 +91,7 @@ static void wait_for_obstacle(struct trial *t)
 	int64_t limit_us = t->session->plan->limit.gate_us, spent_us;
 
 	if (t->obstacle.waited_us >= limit_us) {
-		refuse_fault(t);
+		give_up_at_obstacle(t);
 		return;
 	}
 	if (!t->obstacle.waited_us) {

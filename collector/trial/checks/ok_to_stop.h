@@ -7,7 +7,10 @@
  * An obstacle is what speaks against a stop although the polls show a sound cluster, such as a
  * snapshot, or an API that does not respond. It never fails a trial. If it will not pass, or has
  * not within limits.gate, the fault is refused: the trial is aborted, and the run ends.
- * A pod or container that is seen to go during a cascade is no obstacle, but an anomaly. */
+ *
+ * A pod or container that is seen to go is a fault of the cluster. It fails the gate instead, and
+ * is an anomaly once the fault has begun. Only a pod that was deleted before the trial is an
+ * obstacle like any other. Scripts tell these cases apart by the exit code. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_OK_TO_STOP_H
 
@@ -27,6 +30,8 @@ enum ok_to_stop ok_to_stop_await(struct trial *trial);
  * Returns false for OK_TO_STOP_NO. While the cluster is not whole, it leaves trial->obstacle as it
  * is, and returns at once. */
 bool ok_to_stop_await_no_obstacle(struct trial *trial);
+/* The cluster was not whole within limits.gate. Fails the gate, or refuses the fault. */
+void ok_to_stop_give_up(struct trial *trial, const char *why);
 /* After OK_TO_STOP_NOT_NOW in a trial whose fault has begun: "a required probe failed". */
 const char *ok_to_stop_why_not_now(struct trial *trial);
 

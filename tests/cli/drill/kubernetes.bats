@@ -187,8 +187,8 @@ END
     code=0
     wait "$pid" || code=$?
     cat said
-    [ "$code" -eq 3 ]
-    [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "aborted|"*"pod logs/n3 is terminating"* ]]
+    [ "$code" -eq 1 ]
+    [[ $(sqlite3 -readonly d.sqlite 'SELECT outcome, reason FROM trial') == "gate_failed|"*"pod logs/n3 is terminating"* ]]
     [ ! -e api.log ]
 }
 

@@ -316,7 +316,7 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 	}
 	hosting_ask_driver(&checker);
 	if (ret_result)
-		hosting_describe_leaving_node(&checker, &ret_result->leaving_node);
+		hosting_find_leaving_node(&checker, ret_result);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);

@@ -40,6 +40,7 @@ struct restart_result {
 	/* What shows that a pod or container goes which the fault has not taken; empty: none does.
 	 */
 	struct str leaving_node;
+	bool is_deleted_pod; /* Otherwise that node's container does not run. */
 };
 
 /* Repeats the checks for the session's open cluster, for ok_to_stop.h. It runs the loop until a
