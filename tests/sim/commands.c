@@ -258,7 +258,7 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 	}
 	if (node != NO_NODE && !is_any_of(name, "status", "logs"))
 		world_note(note, node);
-	if (str_starts(how, "works and"))
+	if (str_starts(how, "works and") && node != NO_NODE)
 		act_on_node(call, name, node);
 	if (str_starts(how, "works and takes "))
 		call->timer.due_us = sim->world.now_us + atoi(strrchr(how, ' ')) * US_PER_S;

@@ -170,14 +170,20 @@ static bool has_guard_answered(void *arg)
 static bool ask_others(struct trial *t)
 {
 	for (int i = 0; i < MAX_STALLS; i++) {
+		int64_t asked_us;
+
 		if (trial_is_over(t) || !catch_up(t))
 			return false;
 		look_for_obstacle(t);
 		if (trial_is_over(t) || t->obstacle.text.n)
 			return true;
+		asked_us = clock_us();
 		guard_ask_now(t->session->guard);
 		/* It may have to answer two questions, each within its time-out. */
 		trial_wait(t, has_guard_answered, clock_us() + 3 * HOOK_TIMEOUT_US);
+		/* While a slow guard was asked, a snapshot may have begun, for example. */
+		if (clock_us() - asked_us > ASK_AGAIN_US && !t->interrupted && !trial_is_over(t))
+			look_for_obstacle(t);
 		if (clock_us() >= trial_stale_until_us(t))
 			return true;
 	}
