@@ -20,6 +20,8 @@
 char *node_api_state_path(const char *product, const char *version);
 /* The same without the members, so its answer is short in a cluster of any size. */
 char *node_api_short_state_path(const char *product, const char *version);
+/* The same with only the master. */
+char *node_api_master_path(const char *product, const char *version);
 /* The path that lists the running snapshots. Unlike GET /_snapshot/_status, it needs no master, and
  * only the privilege monitor. The caller frees it. */
 char *node_api_snapshots_path(const char *product, const char *version);
