@@ -15,6 +15,7 @@ another one of its name takes its place. SOCKET.log, or $KUBE_LOG, notes each de
     busy       the next deletion gets 429, and removes this file
     timeout    a deletion gets 504 and makes FOLDER/timed-out; it is carried out after as many seconds as this file says
     restarts   a folder with a file for each time that a container was started again
+    seen-NAME  is made whenever that pod has been read
 """
 import copy
 import http.server
@@ -160,7 +161,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if name and name[0] in pods:
                 container = pods[name[0]]["status"]["containerStatuses"][0]
                 container["restartCount"] = len(os.listdir(folder + "/restarts")) if has("restarts") else 0
-                return self.answer(200, shown(name[0]))
+                pod = shown(name[0])
+                open(os.path.join(folder, "seen-" + name[0]), "w", encoding="utf-8").close()
+                return self.answer(200, pod)
         return self.answer(*status(404, "NotFound", "not found"))
 
     def do_DELETE(self):

@@ -179,9 +179,10 @@ END
 @test "nor if it begins to terminate while the trial waits at its gate" {
     echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
     rejoin run pods.yml --yes --db d.sqlite --progress json --set trials=2 --set limits.gate=20s \
-        --set "hooks.before_trial=echo yellow > $sim/health" > phases 2> said 3>&- &
+        --set "hooks.before_trial=echo yellow > $sim/health; rm $sim/seen-n3" > phases 2> said 3>&- &
     pid=$!
     wait_for grep -q '"gate"' phases
+    wait_for test -e "$sim/seen-n3"
     cp ending "$sim/twist"
     rm "$sim/health"
     code=0
