@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10500;  -- the format: the first version of rejoin that reads it, 1.5.0
+PRAGMA user_version = 10600;  -- the format: the first version of rejoin that reads it, 1.6.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -207,7 +207,23 @@ CREATE TABLE cluster_state (
     PRIMARY KEY (trial_id, moment)
 ) STRICT, WITHOUT ROWID;
 
--- Settings in force, as the nodes report them: those that matter for elections, and those that the plan sets.
+-- How much data the cluster held before a trial's fault, and what it recovered from then until the trial's end. The
+-- indices of rejoin's probes do not count. A trial that ended before its fault has no row, and neither has a watch.
+CREATE TABLE amount (
+    trial_id      INTEGER PRIMARY KEY REFERENCES trial,  -- the trial
+    documents     INTEGER,                -- in the primary shards; NULL: not recorded
+    shards        INTEGER,                -- primaries and replicas in use; NULL: not recorded
+    held_bytes    INTEGER,                -- size of all these copies on disk; NULL: not recorded
+    shards_reused INTEGER,                -- copies that were recovered without receiving a file; NULL: not recorded
+    reused_bytes  INTEGER,                -- their size before the fault, plus the files that the other recoveries did not need to receive; NULL: not recorded
+    shards_copied INTEGER,                -- copies that received files, on any node; NULL: not recorded
+    copied_bytes  INTEGER,                -- size of these files; NULL: not recorded
+    exact         INTEGER CHECK (exact IN (0, 1)),  -- 0: the last four figures may lack recoveries, or include some that the trial did not cause; NULL: they were not recorded
+    note          TEXT                    -- why figures were not recorded, or are not exact; NULL: all are there, and exact
+) STRICT;
+
+-- Settings in force, as the nodes report them: those that matter for elections, recovery and allocation, and those that
+-- the plan sets.
 CREATE TABLE effective_setting (
     cluster_id    INTEGER NOT NULL REFERENCES cluster,  -- the cluster
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node that says so
@@ -770,6 +786,24 @@ SELECT c.trial_id,
        c.nodes,
        s.uuid AS study_uuid
 FROM cluster_state c
+JOIN trial t USING (trial_id)
+JOIN study s USING (study_id);
+
+-- The data that each trial's cluster held, reused and copied.
+CREATE VIEW v_amount AS
+SELECT a.trial_id,
+       s.name AS study,
+       a.documents,
+       a.shards,
+       a.held_bytes,
+       a.shards_reused,
+       a.reused_bytes,
+       a.shards_copied,
+       a.copied_bytes,
+       a.exact,
+       a.note,
+       s.uuid AS study_uuid
+FROM amount a
 JOIN trial t USING (trial_id)
 JOIN study s USING (study_id);
 

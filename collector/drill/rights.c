@@ -1,6 +1,7 @@
 #include "collector/drill/rights.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/plan/access.h"
+#include "collector/trial/amounts.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
@@ -163,7 +164,7 @@ static void say_cluster_needs(const struct plan *plan, const struct plan_cluster
 	size_t n = 0;
 	str_auto struct str list = STR_INIT;
 
-	if (!plan_access_has_credentials(&plan->access) && !plan->access.cert_file)
+	if (!plan_access_has_role(&plan->access))
 		return;
 	for (const struct right *right = rights; right < rights + N_RIGHTS; right++) {
 		const char *name =
@@ -210,6 +211,10 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 			  "these credentials have the cluster privileges that the drill needs");
 	else if (!lacking)
 		say_cluster_needs(s->plan, cluster, lines);
+	if (is_opensearch(cluster) && plan_access_has_role(&s->plan->access))
+		ready_say(lines, READY_INFO,
+			  "to record what is copied, the role needs %s on all indices",
+			  amounts_privilege("opensearch"));
 	if (s->plan->write_probe_us)
 		say_index_needs("probe.write", cluster, lines);
 }

@@ -112,3 +112,8 @@ bool plan_access_has_credentials(const struct plan_access *access)
 	return access->user || access->api_key_env || access->api_key_file || access->bearer_env ||
 	       access->bearer_file;
 }
+
+bool plan_access_has_role(const struct plan_access *access)
+{
+	return plan_access_has_credentials(access) || access->cert_file;
+}

@@ -18,5 +18,7 @@ void access_override(struct plan_access *access, const struct access_options *op
 
 /* True if the plan names a user, an API key or a token. */
 bool plan_access_has_credentials(const struct plan_access *access);
+/* The same, or it has a client certificate. */
+bool plan_access_has_role(const struct plan_access *access);
 
 #endif

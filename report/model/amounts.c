@@ -1,15 +1,18 @@
 #include "report/model/amounts.h"
 #include "schema/sql.h"
 
+_Static_assert((int)REPORT_AMOUNTS_HAS_SHARDS == (int)N_AMOUNTS, "each amount has a column");
+
 int amounts_load(struct model *model, struct store *store, struct err *err)
 {
 	struct model_trial *trial;
 
 	vec_each (trial, &model->trials) {
-		for (int amount = 0; amount < N_AMOUNTS; amount++)
-			trial->amounts[amount] = -1;
-		store_for (row, store, SQL_REPORT_AMOUNTS, err, STORE_INT(trial->id))
-			trial->has_shards = store_int(row, 0);
+		store_for (row, store, SQL_REPORT_AMOUNTS, err, STORE_INT(trial->id)) {
+			for (int amount = 0; amount < N_AMOUNTS; amount++)
+				trial->amounts[amount] = store_int_or(row, amount, -1);
+			trial->has_shards = store_int(row, REPORT_AMOUNTS_HAS_SHARDS);
+		}
 	}
 	return err->code;
 }

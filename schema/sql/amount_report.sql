@@ -1,7 +1,10 @@
 -- What reports read of the data that a cluster held and copied.
 
 -- name: report_amounts
--- Of trial ?1.
-SELECT coalesce(copies_started, 0) > 0 AS has_shards
-FROM cluster_state
-WHERE trial_id = ?1 AND moment = 'before';
+-- Of trial ?1. The first columns are in the order of enum amount. Figures that are not exact are left out.
+SELECT a.documents, a.shards, a.held_bytes,
+       iif(a.exact, a.shards_reused, NULL) AS shards_reused, iif(a.exact, a.reused_bytes, NULL) AS reused_bytes,
+       iif(a.exact, a.shards_copied, NULL) AS shards_copied, iif(a.exact, a.copied_bytes, NULL) AS copied_bytes,
+       coalesce(a.shards, (SELECT copies_started FROM cluster_state WHERE trial_id = ?1 AND moment = 'before'), 0) > 0 AS has_shards
+FROM (SELECT 1)
+LEFT JOIN amount a ON a.trial_id = ?1;

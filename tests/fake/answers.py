@@ -28,7 +28,8 @@ UNKNOWN_REQUEST = (400, 501)
 
 TYPES = {dict: "an object", list: "a list", str: "a text", bool: "a boolean", int: "a number", float: "a number",
          type(None): "null"}
-KEYED_BY_NAME = (".nodes", ".routing_table.indices", ".routing_table.indices.*.shards")
+KEYED_BY_NAME = (".nodes", ".routing_table.indices", ".routing_table.indices.*.shards",
+                 ".nodes.*.indices.shards", ".nodes.*.indices.shards.*[]", ".metadata.indices")
 
 
 def amount(n):

@@ -225,6 +225,30 @@ def state(view):
                                                   "last_accepted_config": ids}}}
 
 
+def copies():
+    """Yields index, shard, node, and whether the copy is the primary."""
+    for index, about in routing_table()["routing_table"]["indices"].items():
+        for shard, placed in about["shards"].items():
+            for i, copy in enumerate(placed):
+                yield index, shard, copy["node"].removeprefix("id-"), i == 0
+
+
+def shard_stats(name):
+    """Each copy has 1,000 documents in 1 MB."""
+    shards = {}
+    for index, shard, node, is_primary in copies():
+        if node == name:
+            shards.setdefault(index, []).append({shard: {"routing": {"state": "STARTED", "primary": is_primary},
+                                                         "docs": {"count": 1000}, "store": {"size_in_bytes": 10**6}}})
+    return {"name": name, "indices": {"docs": {"count": 1000 * sum(map(len, shards.values()))}, "shards": shards}}
+
+
+def recoveries():
+    """A node that starts reuses its copies."""
+    return [{"i": index, "s": shard, "tnode": node, "start_millis": str(started_ms[node]), "ty": "peer", "st": "done",
+             "br": "0", "b": "0", "tb": "0"} for index, shard, node, _ in copies() if node in up]
+
+
 def routing_table():
     indices = {name: [nodes] for name, nodes in json.loads(said_in("indices", "{}")).items()}
     return {"routing_table": {"indices": {
@@ -415,6 +439,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 with open(os.path.join(folder, "described"), "a", encoding="utf-8") as out:
                     out.write(f"{me}\n")
             return self.answer(self.about(me))
+        if self.path.startswith("/_nodes/stats/indices"):
+            return self.answer({"_nodes": {"failed": 0},
+                                "nodes": {f"id-{name}": shard_stats(name) for name in reached_by(me)}})
+        if path == "/_cat/recovery":
+            return self.answer(json.dumps(recoveries()).encode())
         if self.path.startswith("/_nodes/stats/fs"):
             mounts = json.loads(said_in("disks", "{}"))
             return self.answer({"nodes": {f"id-{name}": {"name": name, "host": "127.0.0.1", "fs": {"data": [

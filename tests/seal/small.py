@@ -86,6 +86,7 @@ def fill(db):
         db.execute("INSERT INTO incident (study_id, trial_id, kind, n, detail, at_us) VALUES (?, ?, 'late_poll', 1, 'd', 5)",
                    (study, trial))
         db.execute("INSERT INTO cluster_state VALUES (?, 'before', 'green', 4, 0, 0, '{}')", (trial,))
+        db.execute("INSERT INTO amount VALUES (?, 1000, 4, 8000000, 1, 2000000, 1, 1500000, 1, 'note')", (trial,))
         add_probes(db, trial, fault)
     db.execute("UPDATE loss SET cut_off_master = 'a', other_master = 'b'")
     db.execute("UPDATE log_event SET about = coalesce(about, 'x'), n_checks = 9, ago_ms = coalesce(ago_ms, 10)")

@@ -348,12 +348,19 @@ int answers_respond(const struct request *request, struct str *ret_body)
 			events_has_lasted(EVENT_SNAPSHOT, 0)
 				? "{\"snapshots\":{\"snapshots\":[{\"state\":\"STARTED\"}]}}"
 				: "{}");
+	else if (str_starts(path, "/_cluster/state/metadata?"))
+		str_add(ret_body, "{\"cluster_uuid\":\"sim\","
+				  "\"metadata\":{\"indices\":{\"shop\":{\"state\":\"open\"}}}}");
 	else if (str_starts(path, "/_cluster/state"))
 		add_state(ret_body, request);
 	else if (str_starts(path, "/_cluster/health"))
 		add_health(ret_body, request);
 	else if (str_starts(path, "/_cluster/settings"))
 		return read_settings(request, ret_body);
+	else if (str_starts(path, "/_nodes/stats/indices"))
+		shards_add_stats(&sim->world.nodes[request->node].view, ret_body);
+	else if (str_starts(path, "/_cat/recovery"))
+		shards_add_recoveries(&sim->world.nodes[request->node].view, ret_body);
 	else if (str_starts(path, "/_nodes") && !strstr(path, "/shutdown"))
 		add_nodes(ret_body, request);
 	else

@@ -129,6 +129,13 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH),
 	 "step WHERE role = 'returns' AND gone_hi_us"},
 
+	/* shards.c says what a node holds, and which nodes get their replica copied. */
+	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS),
+	 "done LEFT JOIN amount USING (trial_id) WHERE target <> 'none' AND outcome = 'recovered' "
+	 "AND (documents, shards_reused, copied_bytes, exact) IS NOT (SELECT 1000 * n_nodes, "
+	 "total(ordinal % 2 = 0), 1e6 * total(ordinal % 2), 1 FROM node WHERE node_id IN "
+	 "(SELECT node_id FROM step WHERE trial_id = done.trial_id AND role = 'ends'))"},
+
 	{RULE_FACTS_HOLD, 0,
 	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', "
 	 "'clock_step', 'health_red')"},

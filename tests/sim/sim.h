@@ -358,6 +358,8 @@ enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 /* Adds the number of copies in each state to n_of. */
 void shards_count(const struct view *view, int *n_of);
 void shards_add_routing(const struct view *view, struct str *body);
+void shards_add_stats(const struct view *view, struct str *body);
+void shards_add_recoveries(const struct view *view, struct str *body);
 
 /* ---- platform.c ---- */
 

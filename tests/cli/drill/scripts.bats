@@ -48,6 +48,9 @@ has_transcript() {
 # bats test_tags=thorough
 @test "watch" { has_transcript watch; }
 
+# bats test_tags=thorough
+@test "what a cluster held and copied" { has_transcript amounts; }
+
 # Otherwise UPDATE=1 would copy a reworded message into every case.
 @test "a message that many cases have stands in messages.sed" {
     grep -hE '^[-+ ]*(\||ok|!!?|\?\?) [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most

@@ -36,7 +36,7 @@ read_all() {
     rejoin workbook "$db" -o a.xlsx --raw --trial 3
     rejoin export "$db" --to out
     [ "$(wc -l < out/v_trial.csv)" -eq 5 ]
-    [ "$(cat out/v_probe.csv out/v_probe_interval.csv | wc -l)" -eq 2 ]
+    [ "$(cat out/v_probe.csv out/v_probe_interval.csv out/v_amount.csv | wc -l)" -eq 3 ]
     [ "$(wc -l < out/v_sample.csv)" -eq "$(sqlite3 "$db" 'SELECT 1 + count(*) FROM sample')" ]
     rejoin archive "$db" -o a.tar.gz
     says 'a.tar.gz: holds' rejoin verify a.tar.gz
@@ -175,6 +175,26 @@ heal_and_resume() {
     as_version 1.0.0 new.sqlite a.sqlite
     sqlite3 a.sqlite "UPDATE session SET tool_version = '1.0.0'"
     heal_and_resume 2
+}
+
+@test "a recording of 1.5.0 is healed and continued without amounts of data, which a merged copy gets" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    echo '{"shop": ["n1", "n2", "n3"]}' > "$sim/indices"
+    killed new.sqlite
+    as_version 1.5.0 new.sqlite a.sqlite
+    heal_and_resume 10500
+    rejoin export a.sqlite --to out --view v_amount
+    [ "$(wc -l < out/v_amount.csv)" -eq 1 ]
+
+    rejoin merge b.sqlite a.sqlite
+    rejoin run "$sim/plan.yml" --yes --db b.sqlite --resume --set trials=3
+    rejoin merge c.sqlite "$released/1.5.0.sqlite" b.sqlite
+    says 'c.sqlite: holds' rejoin verify c.sqlite
+    [ "$(sqlite3 c.sqlite 'SELECT position, documents, shards, held_bytes, shards_reused, copied_bytes, exact
+        FROM v_amount JOIN trial USING (trial_id)')" = '3|1000|3|3000000|1|0|1' ]
+    sqlite3 c.sqlite 'UPDATE amount SET copied_bytes = 1'
+    run rejoin verify c.sqlite
+    [[ $output == *"seal        DOES NOT HOLD: "* ]]
 }
 
 @test "a recording of 1.3.0 is healed and continued, and keeps its format" {

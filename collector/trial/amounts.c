@@ -1,0 +1,308 @@
+#include "collector/trial/amounts.h"
+#include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/response.h"
+#include "collector/cluster/observe/patience.h"
+#include "collector/plan/access.h"
+#include "lib/cli/log.h"
+#include "lib/mem.h"
+#include <string.h>
+
+#define READ_AGAIN_US (500 * US_PER_MS)
+/* A busy master may take seconds to decide on the next move. */
+#define QUIET_US (5 * US_PER_S)
+#define NO_PRIVILEGE "the role lacks the index privilege %s"
+enum { MAX_TIMEOUTS = 2, FORBIDDEN = 403 };
+
+/* ---- asking ---------------------------------------------------------------------------------- */
+
+static void set_note(struct trial *t, const char *note)
+{
+	str_clear(&t->amounts_note);
+	str_add(&t->amounts_note, note);
+}
+
+/* The master is the first to know where the copies are. -1: no node has one. */
+static int node_to_ask(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	int master = track_survivors_master(track);
+
+	return master >= 0 && track_answers(track, master) ? master : track_node_with_master(track);
+}
+
+/* Each time-out delays the drill, so a cluster that is too slow is left alone. */
+static void count_timeout(struct session *s)
+{
+	if (++s->n_amount_timeouts == MAX_TIMEOUTS)
+		log_warn(
+			"the cluster is too slow to report its shards, so what it holds and copies "
+			"is no longer recorded");
+}
+
+/* Returns NULL after a failure, which the note then explains. */
+static json_t *ask_cluster(struct trial *t, const char *path, long *ret_status)
+{
+	struct session *s = t->session;
+	int64_t timeout_us = track_max(s->plan->poll.timeout_us, PATIENCE_US);
+	int64_t asked_us = clock_us();
+	int node = node_to_ask(t);
+	struct ask_answer answer = {0};
+	mem_auto char *url = NULL;
+	json_t *json = NULL;
+
+	*ret_status = 0;
+	if (node < 0) {
+		set_note(t, "no node had a master");
+		return NULL;
+	}
+	url = mem_printf("%s%s", trial_node(t, node)->http_url, path);
+	ask_once(s->loop, s->http, "GET", url, NULL, timeout_us, false, &answer);
+	*ret_status = answer.status;
+	if (answer.status == 200)
+		json = json_loadb(answer.body.s, answer.body.n, 0, NULL);
+	str_done(&answer.body);
+	if (json)
+		return json;
+
+	/* The server's own reason is left out, because it may name the user and the roles. */
+	str_clear(&t->amounts_note);
+	str_addf(&t->amounts_note, "GET %.*s: ", (int)strcspn(path, "?"), path);
+	if (answer.status == 200)
+		str_add(&t->amounts_note, "the response is incomplete, or not JSON");
+	else if (answer.status)
+		str_addf(&t->amounts_note, "HTTP status %ld", answer.status);
+	else
+		str_add(&t->amounts_note, answer.why);
+	if (clock_us() - asked_us >= timeout_us)
+		count_timeout(s);
+	return NULL;
+}
+
+/* ---- before the fault ------------------------------------------------------------------------ */
+
+const char *amounts_privilege(const char *product)
+{
+	return str_same(product, "opensearch") ? "indices:monitor/recovery" : "monitor";
+}
+
+static void give_up_recoveries(struct trial *t)
+{
+	const char *privilege = amounts_privilege(trial_node(t, 0)->product);
+
+	if (!t->session->may_not_read_recoveries)
+		log_warn("what the cluster copies is not recorded, because " NO_PRIVILEGE
+			 "; grant it on all indices",
+			 privilege);
+	t->session->may_not_read_recoveries = true;
+	recoveries_forget(&t->recoveries);
+	str_clear(&t->amounts_note);
+	str_addf(&t->amounts_note, NO_PRIVILEGE, privilege);
+}
+
+static bool read_copies(struct trial *t)
+{
+	long status;
+	json_auto_t *response = ask_cluster(t, RECOVERIES_COPIES_PATH, &status);
+
+	if (recoveries_set_copies(&t->recoveries, response))
+		return true;
+	if (response)
+		set_note(t, "not every node reported its shards");
+	return false;
+}
+
+/* Without shards, there is nothing to ask. */
+static json_t *ask_for_list(struct trial *t, long *ret_status)
+{
+	*ret_status = 0;
+	if (!t->recoveries.n_copies)
+		return json_array();
+	return ask_cluster(t, RECOVERIES_LIST_PATH, ret_status);
+}
+
+/* Returns true if the cluster has responded, but has left out an index. */
+static bool read_copies_and_old_recoveries(struct trial *t)
+{
+	json_auto_t *list = NULL;
+	long status;
+
+	if (!read_copies(t))
+		return false;
+	if (t->session->may_not_read_recoveries) {
+		give_up_recoveries(t);
+		return false;
+	}
+	list = ask_for_list(t, &status);
+	if (recoveries_set_old(&t->recoveries, list))
+		return recoveries_unlisted_index(&t->recoveries) != NULL;
+	if (status == FORBIDDEN)
+		give_up_recoveries(t);
+	else if (list)
+		set_note(t, "the response is not a list of recoveries");
+	return false;
+}
+
+void amounts_read_before(struct trial *t)
+{
+	int64_t begun_us = clock_us();
+	bool lacks_index;
+
+	recoveries_done(&t->recoveries);
+	str_clear(&t->amounts_note);
+	if (!store_keeps_amounts(t->session->store))
+		return;
+	if (t->session->n_amount_timeouts >= MAX_TIMEOUTS) {
+		set_note(t, "the cluster was too slow to report its shards in earlier trials");
+		return;
+	}
+	lacks_index = read_copies_and_old_recoveries(t);
+	/* It may have been deleted between the two requests. */
+	if (lacks_index)
+		lacks_index = read_copies_and_old_recoveries(t);
+	if (lacks_index && plan_access_has_role(&t->session->plan->access)) {
+		give_up_recoveries(t);
+	} else if (lacks_index) {
+		set_note(t, "the cluster did not list the recoveries of every index");
+		recoveries_forget(&t->recoveries);
+	}
+	t->gate_deadline_us += clock_us() - begun_us;
+}
+
+/* ---- after the fault ------------------------------------------------------------------------- */
+
+/* After anything unplanned, the recoveries are not those of the fault, and the run must end. */
+static bool is_back_as_planned(const struct trial *t)
+{
+	if (t->anomaly.kind || t->misfire || t->interrupted)
+		return false;
+	return t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
+}
+
+void amounts_read_recoveries(struct trial *t)
+{
+	json_auto_t *list = NULL;
+	long status;
+
+	if (!t->recoveries.old || !is_back_as_planned(t))
+		return;
+	list = ask_for_list(t, &status);
+	if (recoveries_add(&t->recoveries, list))
+		return;
+	if (list)
+		set_note(t, "the response is not a list of recoveries");
+	recoveries_forget(&t->recoveries);
+}
+
+/* True if a survivor showed green health while it did not list a victim. The victim's copies had
+ * then been rebuilt on other nodes. */
+static bool was_green_without_victim(const struct trial *t)
+{
+	struct observe *observe = t->session->observe;
+	int64_t from_us[TRACK_MAX_NODES] = {0}, until_us[TRACK_MAX_NODES] = {0};
+
+	vec_for (sample, observe_samples(observe)) {
+		if (!sample->view || !sample->view->master_id || t->is_victim[sample->node])
+			continue;
+		if (snapshot_member_by_name(sample->view, trial_node(t, t->victim)->name))
+			continue;
+		if (!from_us[sample->node])
+			from_us[sample->node] = sample->done_us;
+		until_us[sample->node] = sample->done_us - sample->took_us;
+	}
+	vec_for (poll, observe_healths(observe))
+		if (poll->status == HEALTH_GREEN && poll->done_us <= until_us[poll->node] &&
+		    poll->done_us - poll->took_us >= from_us[poll->node])
+			return true;
+	return false;
+}
+
+/* Returns why the figures of a cluster that has come to rest are not exact; NULL: they are. */
+static const char *find_doubt(const struct trial *t)
+{
+	const struct recoveries *r = &t->recoveries;
+
+	if (r->was_moving)
+		return "shards were already moving before the fault";
+	if (recoveries_have_unfinished(r))
+		return "the end of a recovery was not seen";
+	if (recoveries_lack_copies(r, response_routed_indices(t->after.routing)))
+		return "the cluster listed fewer shard copies than before the fault";
+	if (!recoveries_may_hide_detour(r))
+		return NULL;
+	if (recoveries_have_moved(r) || was_green_without_victim(t))
+		return "copies may have been rebuilt on other nodes and moved back unseen";
+	return NULL;
+}
+
+/* If every copy has returned to its node, the cluster is as balanced as before. */
+static bool may_still_move(const struct trial *t, int64_t active_us)
+{
+	if (t->recoveries.is_running)
+		return true;
+	return recoveries_have_moved(&t->recoveries) && clock_us() - active_us < QUIET_US;
+}
+
+bool amounts_await_moves(struct trial *t)
+{
+	struct recoveries *r = &t->recoveries;
+	int64_t active_us = clock_us();
+	int64_t deadline_us = active_us + t->session->plan->limit.gate_us + QUIET_US;
+	bool has_waited = false;
+
+	while (r->old && is_back_as_planned(t)) {
+		size_t n_seen = json_object_size(r->seen);
+		bool was_running = r->is_running;
+		int64_t asked_us = clock_us();
+
+		amounts_read_recoveries(t);
+		if (!r->old)
+			return has_waited;
+		if (was_running || json_object_size(r->seen) > n_seen)
+			active_us = clock_us();
+		if (!may_still_move(t, active_us)) {
+			set_note(t, find_doubt(t) ? find_doubt(t) : "");
+			t->session->n_amount_timeouts = 0;
+			return has_waited;
+		}
+		/* If copies are missing, the trial has already waited for as long as it may. */
+		if (clock_us() >= deadline_us || trial_copies_change(t).n_lost) {
+			set_note(t, "shards were still moving when rejoin stopped waiting");
+			return has_waited;
+		}
+		/* A long list leaves the cluster at rest for at least half of the time. */
+		trial_wait(t, NULL, clock_us() + track_max(READ_AGAIN_US, clock_us() - asked_us));
+		has_waited = true;
+	}
+	if (r->old)
+		recoveries_forget(r);
+	return has_waited;
+}
+
+/* ---- recording ------------------------------------------------------------------------------- */
+
+void amounts_record(struct trial *t)
+{
+	int64_t amounts[N_AMOUNTS];
+	struct store_amount row = {.trial_id = t->trial_id, .exact = -1};
+
+	if (!t->has_fault || (!t->recoveries.copies && !t->amounts_note.n))
+		return;
+	recoveries_sum(&t->recoveries, amounts);
+	row.documents = amounts[AMOUNT_DOCUMENTS];
+	row.shards = amounts[AMOUNT_SHARDS];
+	row.held_bytes = amounts[AMOUNT_HELD_BYTES];
+	row.shards_reused = amounts[AMOUNT_REUSED];
+	row.reused_bytes = amounts[AMOUNT_REUSED_BYTES];
+	row.shards_copied = amounts[AMOUNT_COPIED];
+	row.copied_bytes = amounts[AMOUNT_COPIED_BYTES];
+	if (row.shards_copied >= 0)
+		row.exact = !t->amounts_note.n;
+	else if (!t->amounts_note.n)
+		set_note(t, "the trial did not end as planned");
+	row.note = t->amounts_note.n ? t->amounts_note.s : NULL;
+	store_add_amount(t->session->store, &row, &t->err);
+	if (row.exact == 0)
+		trial_incident(t, INCIDENT_COPYING_INEXACT, 1, -1,
+			       "%s; %.1f MB were seen to be copied", row.note,
+			       (double)row.copied_bytes / 1e6);
+}
