@@ -229,7 +229,7 @@ CREATE TABLE effective_setting (
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node that says so
     name          TEXT NOT NULL,          -- of the setting
     value         TEXT NOT NULL,          -- in force
-    source        TEXT NOT NULL CHECK (source IN ('node', 'persistent', 'transient', 'default')),  -- node (its configuration), persistent, transient, default
+    source        TEXT NOT NULL CHECK (source IN ('node', 'persistent', 'transient', 'index', 'default')),  -- node (its configuration), persistent, transient, index, default
     PRIMARY KEY (cluster_id, node_id, name)
 ) STRICT, WITHOUT ROWID;
 

@@ -1,8 +1,10 @@
 /* Stores what the nodes of the open cluster say about themselves. */
 #include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/node_api.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/master_load.h"
 #include "collector/cluster/session.h"
+#include "collector/cluster/tuning.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
@@ -10,6 +12,7 @@
 #include "schema/seal/seal.h"
 #include "schema/sql.h"
 #include "schema/types/limits.h"
+#include "schema/types/setting_names.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -233,24 +236,30 @@ int cluster_record_master_load(struct session *s, int64_t trial_id, struct err *
 
 #define ASK_LIMIT_US (30 * US_PER_S)
 
-/* What bears on elections, detection and discovery. */
-static const char *const prefixes[] = {"cluster.election.",
-				       "cluster.fault_detection.",
-				       "discovery.",
-				       "cluster.publish.",
-				       "cluster.auto_shrink_voting_configuration",
-				       "cluster.join.",
-				       "cluster.follower_lag."};
+/* Each restart by hand turns this off and on again. The checks before a stop see to it. */
+#define ALLOCATION_SWITCH "cluster.routing.allocation.enable"
 
-static bool is_wanted(const struct session *s, const char *name)
+/* Further nodes get no row for the default of a tuning setting, unless it is a new value. */
+enum { NODES_WITH_ALL_DEFAULTS = 10 };
+
+/* Every version has recorded these. */
+static bool is_basic(const struct session *s, const char *name)
 {
-	const plan_settings *settings = &s->plan->clusters.v[s->cluster].settings;
-	for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-		if (str_starts(name, prefixes[i]))
+	vec_for (planned, &s->plan->clusters.v[s->cluster].settings)
+		if (strcmp(planned->key, name) == 0)
 			return true;
-	for (size_t i = 0; i < settings->n; i++)
-		if (strcmp(settings->v[i].key, name) == 0)
-			return true;
+	return setting_is_of_elections(name);
+}
+
+/* A setting has one row for all trials, so a study that has begun without the tuning settings does
+ * not get them later. */
+static bool keeps_tuning(const struct session *s, struct err *err)
+{
+	if (!store_keeps_amounts(s->store))
+		return false;
+	store_for (row, s->store, SQL_BEGUN_WITHOUT_SETTING, err, STORE_INT(s->study_id),
+		   STORE_TEXT(SETTING_DELAY))
+		return !store_int(row, 0);
 	return false;
 }
 
@@ -265,7 +274,9 @@ static void add_settings(const struct session *s, json_t *settings, const char *
 	json_object_foreach (settings, name, value) {
 		mem_auto char *text = NULL;
 
-		if (!is_wanted(s, name) || json_object_get(in_force, name))
+		if (!is_basic(s, name) && !tuning_has_setting(name))
+			continue;
+		if (json_object_get(in_force, name))
 			continue;
 		text = json_is_string(value) ? mem_strdup(json_string_value(value))
 					     : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
@@ -292,6 +303,7 @@ static int find_changed_setting(const struct session *s, int node, json_t *in_fo
 {
 	int64_t node_id = s->clusters[s->cluster].node_ids.v[node], was_known = 0;
 	json_auto_t *added = json_copy(in_force);
+	bool has_tuning = keeps_tuning(s, err);
 	const char *name;
 	json_t *setting;
 
@@ -299,18 +311,31 @@ static int find_changed_setting(const struct session *s, int node, json_t *in_fo
 		const char *recorded_name = store_text(row, RECORDED_SETTINGS_NAME);
 		const char *now = value_of(json_object_get(in_force, recorded_name));
 
+		json_object_del(added, recorded_name);
+		if (str_same(recorded_name, ALLOCATION_SWITCH))
+			continue;
+		/* It always has a value, so it could not be read. */
+		if (!now && str_same(recorded_name, SETTING_DELAY))
+			continue;
 		check_unchanged(s, node, recorded_name, now ? now : "not set",
 				store_text(row, RECORDED_SETTINGS_VALUE), ret_change);
-		json_object_del(added, recorded_name);
 	}
 	if (store_query_int(s->store, SQL_SETTINGS_WERE_KNOWN, &STORE_INT(node_id), 1, &was_known,
 			    err) ||
 	    !was_known)
 		return err->code;
-	/* A default without a row is one that the version that began the study did not record. */
-	json_object_foreach (added, name, setting)
-		if (!str_same(source_of(setting), "default"))
+	json_object_foreach (added, name, setting) {
+		/* Not every default has a row, and an earlier version may have recorded fewer. */
+		if (str_same(source_of(setting), "default"))
+			continue;
+		/* It always has a value, so it could not be read for the earlier trials. */
+		if (str_same(name, SETTING_DELAY))
+			continue;
+		if (str_same(name, ALLOCATION_SWITCH))
+			continue;
+		if (has_tuning || is_basic(s, name))
 			check_unchanged(s, node, name, value_of(setting), "no value", ret_change);
+	}
 	return 0;
 }
 
@@ -330,9 +355,21 @@ static int check_settings(struct session *s, int node, json_t *in_force, struct 
 	return err_set(err, change.code, "%s", change.text);
 }
 
+static bool repeats_default(const struct session *s, int node,
+			    const struct store_effective_setting *setting, struct err *err)
+{
+	if (node < NODES_WITH_ALL_DEFAULTS || !str_same(setting->source, "default"))
+		return false;
+	store_for (row, s->store, SQL_HAS_SETTING, err, STORE_INT(setting->cluster_id),
+		   STORE_TEXT(setting->name), STORE_TEXT(setting->value))
+		return store_int(row, 0);
+	return false;
+}
+
 static int store_settings(struct session *s, int node, json_t *in_force, struct err *err)
 {
 	const struct session_cluster *cluster = &s->clusters[s->cluster];
+	bool has_tuning = keeps_tuning(s, err);
 	const char *name;
 	json_t *setting;
 
@@ -343,6 +380,8 @@ static int store_settings(struct session *s, int node, json_t *in_force, struct 
 							    .value = value_of(setting),
 							    .source = source_of(setting)};
 
+		if (!is_basic(s, name) && (!has_tuning || repeats_default(s, node, &row, err)))
+			continue;
 		if (store_add_effective_setting(s->store, &row, err))
 			break;
 	}
@@ -359,6 +398,24 @@ static char *settings_path(const struct driver_node *n)
 
 	return mem_printf("/_cluster/settings?include_defaults=true&flat_settings=true%s",
 			  needs_local ? "&local=true" : "");
+}
+
+/* If the node does not tell, the setting is not recorded. */
+static void add_delays(const struct session *s, int node, json_t *in_force, struct err *ret_unasked)
+{
+	const struct driver_node *n = &s->driver->nodes.v[node];
+	mem_auto char *path = node_api_delays_path(n->product, n->version), *delays = NULL;
+	json_auto_t *state = NULL;
+	struct err why = ERR_INIT;
+	bool is_set = false;
+
+	if (ask(s->loop, s->http, n->http_url, path, NULL, ASK_LIMIT_US, &state, &why) ==
+	    ERR_INTERRUPTED)
+		*ret_unasked = why;
+	delays = tuning_list_delays(state, &is_set);
+	if (delays)
+		json_object_set_new(in_force, SETTING_DELAY,
+				    json_pack("[ss]", delays, is_set ? "index" : "default"));
 }
 
 static int ask_settings(struct session *s, int node, struct err *err)
@@ -379,6 +436,8 @@ static int ask_settings(struct session *s, int node, struct err *err)
 		add_settings(s, json_object_get(json_object_iter_value(first), "settings"), "node",
 			     in_force);
 	add_settings(s, json_object_get(all, "defaults"), "default", in_force);
+	if (node == 0 && !unasked.code && keeps_tuning(s, err))
+		add_delays(s, node, in_force, &unasked);
 	if (unasked.code == ERR_INTERRUPTED)
 		return err_set(err, unasked.code, "%s", unasked.text);
 	if (unasked.code)

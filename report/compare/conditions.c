@@ -3,7 +3,10 @@
 #include "report/aggregate/factor.h"
 #include "report/out/column.h"
 #include "schema/sql.h"
+#include "schema/types/setting_names.h"
 #include <string.h>
+
+#define IN_FORCE "in force: "
 
 static bool is_in_list(const char *list, const char *value)
 {
@@ -51,18 +54,50 @@ static size_t find_or_add_side(struct conditions *conditions, const char *label)
 	return i;
 }
 
-static void load_side(const struct condition_side *side, bool is_cluster, struct conditions *to,
-		      struct err *err)
+/* Returns an object that has the name of each setting in force as a key. */
+static json_t *load_side(const struct condition_side *side, bool is_cluster, struct conditions *to,
+			 struct err *err)
 {
 	size_t place = find_or_add_side(to, side->label);
+	json_t *in_force = json_object();
 
 	store_for (row, side->store, SQL_REPORT_CONDITIONS, err, STORE_INT(side->study_id),
 		   STORE_TEXT(is_cluster ? side->label : "")) {
 		const char *what = text_column(row, REPORT_CONDITIONS_WHAT);
 		const char *value = text_column(row, REPORT_CONDITIONS_VALUE);
+		struct compare_condition *condition;
 
-		if (what && value)
-			add_value(&find_or_add_condition(to, what)->values.v[place], value);
+		if (!what || !value)
+			continue;
+		condition = find_or_add_condition(to, what);
+		add_value(&condition->values.v[place], value);
+		condition->is_set |= store_int(row, REPORT_CONDITIONS_IS_SET) != 0;
+		if (str_starts(what, IN_FORCE))
+			json_object_set_new(in_force, conditions_name(condition), json_true());
+	}
+	return in_force;
+}
+
+/* Tells for each setting that a study lacks whether it was not set, or not recorded. */
+static void fill_in_settings(const char *label, const json_t *in_force, struct conditions *to)
+{
+	size_t place = find_or_add_side(to, label);
+	bool has_tuning = json_object_get(in_force, SETTING_DELAY) != NULL;
+	struct compare_condition *condition;
+
+	if (!has_tuning && !factor_has(&to->without_tuning, label))
+		keep_push(&to->without_tuning, label);
+	vec_each (condition, &to->all) {
+		const char *name = conditions_name(condition);
+
+		if (!str_starts(condition->what, IN_FORCE) || json_object_get(in_force, name))
+			continue;
+		if (!has_tuning && !setting_is_of_elections(name))
+			condition->lacks_record = true;
+		else if (condition->is_set && json_object_size(in_force))
+			add_value(&condition->values.v[place], "not set");
+		else /* Its version does not have this default, or its nodes told nothing. */
+			add_value(&condition->values.v[place], "-");
 	}
 }
 
@@ -72,14 +107,21 @@ static void keep_differences(struct conditions *conditions)
 	size_t n_kept = 0;
 
 	vec_each (condition, &conditions->all) {
+		const char *first = NULL;
 		bool differs = false;
 
 		for (size_t i = 0; i < condition->values.n; i++) {
 			const char **value = &condition->values.v[i];
 
+			if (!*value && condition->lacks_record) {
+				*value = CONDITIONS_NOT_RECORDED;
+				continue;
+			}
 			if (!*value)
 				*value = "-";
-			differs |= strcmp(*value, condition->values.v[0]) != 0;
+			if (!first)
+				first = *value;
+			differs |= strcmp(*value, first) != 0;
 		}
 		if (differs)
 			conditions->all.v[n_kept++] = *condition;
@@ -91,14 +133,19 @@ static void keep_differences(struct conditions *conditions)
 static int load_sides(const struct condition_side *sides, size_t n, bool are_clusters,
 		      struct conditions *ret, struct err *err)
 {
+	json_auto_t *in_force = json_array();
+
 	*ret = (struct conditions){0};
 	for (size_t i = 0; i < n; i++)
 		find_or_add_side(ret, sides[i].label);
 	for (size_t i = 0; i < n; i++)
-		load_side(&sides[i], are_clusters, ret, err);
-	if (!err->code)
-		keep_differences(ret);
-	return err->code;
+		json_array_append_new(in_force, load_side(&sides[i], are_clusters, ret, err));
+	if (err->code)
+		return err->code;
+	for (size_t i = 0; i < n; i++)
+		fill_in_settings(sides[i].label, json_array_get(in_force, i), ret);
+	keep_differences(ret);
+	return 0;
 }
 
 int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
@@ -114,14 +161,24 @@ const char *conditions_name(const struct compare_condition *condition)
 	return colon ? colon + 2 : condition->what;
 }
 
+bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other)
+{
+	const char *a = condition->values.v[side], *b = condition->values.v[other];
+
+	if (str_same(a, CONDITIONS_NOT_RECORDED) || str_same(b, CONDITIONS_NOT_RECORDED))
+		return false;
+	return !str_same(a, b);
+}
+
 const char *conditions_setting(const struct compare_condition *condition)
 {
-	if (!str_starts(condition->what, "in force: ") &&
+	if (!str_starts(condition->what, IN_FORCE) &&
 	    !str_starts(condition->what, "kernel setting: net.ipv4.tcp_"))
 		return NULL;
+	if (condition->lacks_record)
+		return NULL;
 	for (size_t i = 0; i < condition->values.n; i++)
-		if (strcmp(condition->values.v[i], "-") == 0 ||
-		    strstr(condition->values.v[i], ", "))
+		if (is_in_list(condition->values.v[i], "-"))
 			return NULL;
 	return conditions_name(condition);
 }

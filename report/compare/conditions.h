@@ -5,6 +5,7 @@
 
 #include "lib/err.h"
 #include "lib/vec.h"
+#include "report/aggregate/factor.h"
 #include "report/model/model.h"
 
 /* One of the compared studies. Studies with the same label form one side of the comparison. */
@@ -14,14 +15,22 @@ struct condition_side {
 	const char *label; /* "A" */
 };
 
+#define CONDITIONS_NOT_RECORDED "not recorded"
+
 struct compare_condition {
 	const char *what; /* "version", "poll.fast", "in force: cluster.election.back_off_time" */
-	VEC(const char *) values; /* of each side: "8.19.0", "3, 4"; "-": not set or not recorded */
+	/* Of each side: "8.19.0", "3, 4", or "-" if it has none. A setting in force may also be
+	 * "not set", or CONDITIONS_NOT_RECORDED, which is neither a difference nor the same. */
+	VEC(const char *) values;
+	bool is_set;	   /* a setting in force that is not a default in some study */
+	bool lacks_record; /* a setting in force that some study has not recorded */
 };
 
 struct conditions {
 	VEC(struct compare_condition) all; /* only those that differ, in a fixed order */
 	VEC(const char *) labels;	   /* of the sides, as they were given */
+	factor_names
+		without_tuning; /* labels of the sides that have not recorded the tuning settings */
 };
 
 int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
@@ -31,9 +40,11 @@ int conditions_load(const struct condition_side *sides, size_t n, struct conditi
 int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
 			struct err *err);
 
-/* The name of the setting, if the condition is one that decides how long a failover takes and each
- * side has one known value of it; else NULL. */
+/* The name of the setting, if the condition is one that decides how long a failover or a
+ * recovery takes, and is known on every side; else NULL. */
 const char *conditions_setting(const struct compare_condition *condition);
+/* True if these two sides are known to have different values. */
+bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other);
 /* What a sentence calls the condition: "net.ipv4.tcp_retries2", "version". */
 const char *conditions_name(const struct compare_condition *condition);
 

@@ -25,6 +25,9 @@ char *node_api_master_path(const char *product, const char *version);
 /* The path that lists the running snapshots. Unlike GET /_snapshot/_status, it needs no master, and
  * only the privilege monitor. The caller frees it. */
 char *node_api_snapshots_path(const char *product, const char *version);
+/* The path that shows each index's delay before its copies are rebuilt on other nodes. Unlike GET
+ * /_settings, it needs no privileges on indices. The caller frees it. */
+char *node_api_delays_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */
 #define NODE_API_DESCRIPTION                                                                       \

@@ -1,0 +1,19 @@
+/* tuning: the settings that people tune besides those of elections. Pure. See also
+ * schema/types/setting_names.h. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_TUNING_H
+#define REJOIN_COLLECTOR_CLUSTER_TUNING_H
+
+#include <jansson.h>
+#include <stdbool.h>
+
+/* True if the forecast depends on this setting, or if it is one of recovery or allocation. Filters
+ * that name nodes or addresses are left out, because operators change them all the time. */
+bool tuning_has_setting(const char *name);
+
+/* Takes the response to node_api_delays_path. Returns the distinct values of SETTING_DELAY in the
+ * users' open indices, the shortest first: "0ms, 1m". Without such an index, that is the default.
+ * NULL: the response does not tell. The caller frees the text. *ret_is_set becomes true if an index
+ * has a value of its own. */
+char *tuning_list_delays(const json_t *state, bool *ret_is_set);
+
+#endif

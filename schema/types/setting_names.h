@@ -1,0 +1,17 @@
+/* setting_names: which settings a recording has in the table effective_setting.
+ *
+ * Every version records those of elections. Since 1.6.0, there are also the tuning settings: those
+ * of TCP, disk checks, recovery and allocation. A study has them if it has SETTING_DELAY. In any
+ * other study, a tuning setting without a row was not recorded, and may have had any value. */
+#ifndef REJOIN_SCHEMA_TYPES_SETTING_NAMES_H
+#define REJOIN_SCHEMA_TYPES_SETTING_NAMES_H
+
+#include <stdbool.h>
+
+/* Only the first node has this row. It lists the indices' distinct values: "0ms, 1m". */
+#define SETTING_DELAY "index.unassigned.node_left.delayed_timeout"
+
+/* True if it affects elections, fault detection or discovery. SQL has this function, too. */
+bool setting_is_of_elections(const char *name);
+
+#endif
