@@ -216,8 +216,21 @@ static bool was_green_without_victim(const struct trial *t)
 	return false;
 }
 
+/* The application may have deleted an index, which only a routing table that is newer than the list
+ * can show. */
+static bool lacks_copies(struct trial *t)
+{
+	json_auto_t *routing = NULL;
+	long status;
+
+	if (!recoveries_lack_copies(&t->recoveries, response_routed_indices(t->after.routing)))
+		return false;
+	routing = ask_cluster(t, ROUTING_PATH, &status);
+	return recoveries_lack_copies(&t->recoveries, response_routed_indices(routing));
+}
+
 /* Returns why the figures of a cluster that has come to rest are not exact; NULL: they are. */
-static const char *find_doubt(const struct trial *t)
+static const char *find_doubt(struct trial *t)
 {
 	const struct recoveries *r = &t->recoveries;
 
@@ -225,7 +238,7 @@ static const char *find_doubt(const struct trial *t)
 		return "shards were already moving before the fault";
 	if (recoveries_have_unfinished(r))
 		return "the end of a recovery was not seen";
-	if (recoveries_lack_copies(r, response_routed_indices(t->after.routing)))
+	if (lacks_copies(t))
 		return "the cluster listed fewer shard copies than before the fault";
 	if (!recoveries_may_hide_detour(r))
 		return NULL;
@@ -260,7 +273,9 @@ bool amounts_await_moves(struct trial *t)
 		if (was_running || json_object_size(r->seen) > n_seen)
 			active_us = clock_us();
 		if (!may_still_move(t, active_us)) {
-			set_note(t, find_doubt(t) ? find_doubt(t) : "");
+			const char *doubt = find_doubt(t);
+
+			set_note(t, doubt ? doubt : "");
 			t->session->n_amount_timeouts = 0;
 			return has_waited;
 		}
