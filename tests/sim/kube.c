@@ -139,7 +139,7 @@ static int read_log(const struct request *request, int node, struct str *body)
 
 /* ---- acting ---- */
 
-/* A pod whose container is down is replaced at once. */
+/* A pod whose container is down is replaced at once, even if it has crashed for good. */
 void kube_delete_pod(int node, int64_t exit_us)
 {
 	struct node *n = &sim->world.nodes[node];
@@ -148,6 +148,8 @@ void kube_delete_pod(int node, int64_t exit_us)
 	if (n->is_up) {
 		world_end_node(node, sim->scenario.pre_stop_us + exit_us);
 	} else {
+		if (events_hits(EVENT_SECOND_CRASH, node))
+			sim->events[EVENT_SECOND_CRASH].is_over = true;
 		sim->world.hosts[node].exited_us = sim->world.now_us;
 		n->starts_us = sim->world.now_us + SUPERVISOR_US;
 		world_touch();
