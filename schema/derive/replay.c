@@ -361,6 +361,8 @@ static void add_process_end(struct replay *r, const struct trial_step_row *step)
 	/* The process outlived its reported end, so that is only a lower bound. */
 	if (r->rows->has[INCIDENT_END_EARLY])
 		end = interval_not_until(step->gone.hi_us);
+	if (!r->rows->is_before_1_6 && end.lo_us <= step->issued_us)
+		track_steps(r->to->track)->is_end_from_call = true;
 	track_add_process_end(r->to->track, step->node, end);
 	if (interval_was_seen(end))
 		note_last_process_end(r, end.hi_us);
