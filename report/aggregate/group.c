@@ -231,6 +231,24 @@ void group_rank(const struct model *model, const struct group *group, enum metri
 	vec_sort(ret, by_time);
 }
 
+static struct group_amount amount_of(const struct model *model, const struct group *group,
+				     enum amount amount)
+{
+	vec_auto group_values values = {0};
+
+	vec_for (place, &group->trials) {
+		const struct model_trial *trial = &model->trials.v[*place];
+
+		if (trial->amounts[amount] >= 0 && outcome_counts(trial->outcome))
+			vec_push(&values, (double)trial->amounts[amount]);
+	}
+	if (!values.n)
+		return (struct group_amount){0, NAN, NAN};
+	stats_sort(values.v, values.n);
+	return (struct group_amount){values.n, stats_quantile(values.v, values.n, values.n, 0.5),
+				     values.v[values.n - 1]};
+}
+
 static void estimate_all(const struct model *model, struct grouping *grouping)
 {
 	vec_auto group_trials trials = {0};
@@ -241,6 +259,8 @@ static void estimate_all(const struct model *model, struct grouping *grouping)
 			group_collect(model, group, m, &trials);
 			estimate_series(trials.v, trials.n, &group->estimates[m]);
 		}
+		for (enum amount a = 0; a < N_AMOUNTS; a++)
+			group->amounts[a] = amount_of(model, group, a);
 		group->contested = estimate_share(group->n_contested, group->n_elections);
 		group->failed = estimate_share(group->n_failed, group->n_trials);
 		group->not_recovered =
@@ -297,7 +317,7 @@ static bool is_plain(const char *factor)
 {
 	return strcmp(factor, "file") == 0 || strcmp(factor, "fault") == 0 ||
 	       strcmp(factor, "target") == 0 || strcmp(factor, "study") == 0 ||
-	       strcmp(factor, "product") == 0;
+	       strcmp(factor, "product") == 0 || strcmp(factor, "name") == 0;
 }
 
 const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
@@ -309,6 +329,10 @@ const char *group_level_label(const struct grouping *grouping, const struct grou
 		return "from logs";
 	if (strcmp(name, "master_eligible") == 0)
 		return textf("%s master-eligible", level);
+	if (strcmp(name, "documents") == 0)
+		return phrase_count(
+			(uint64_t)json_integer_value(json_object_get(group->factors, name)),
+			"document", "documents");
 	if (strcmp(name, "pause") == 0 || strcmp(name, "for") == 0)
 		return textf("for %s", level);
 	return is_plain(name) ? level : textf("%s %s", name, level);

@@ -6,6 +6,12 @@
 #include "report/aggregate/factor.h"
 #include "report/stats/estimate.h"
 
+/* An amount over the trials that have recorded it. NAN: none has. */
+struct group_amount {
+	size_t n;
+	double median, max;
+};
+
 struct group {
 	json_t *factors; /* object: name -> level, in the order of grouping.names; null if the arm
 			    has no level */
@@ -19,6 +25,7 @@ struct group {
 	int64_t n_acknowledged, n_lost; /* writes, of the trials in which they could be checked */
 	int64_t n_false_changes;	/* changes of master in trials without a fault */
 	struct estimate estimates[N_METRICS];
+	struct group_amount amounts[N_AMOUNTS];
 	struct estimate_share contested;     /* n_contested of n_elections */
 	struct estimate_share failed;	     /* n_failed of n_trials; reports say "not measured" */
 	struct estimate_share not_recovered; /* n_censored + n_failed of n_trials */

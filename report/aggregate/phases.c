@@ -7,7 +7,7 @@ const struct phase phases[N_PHASES] = {
 	{"voting",          "then until the first survivor shows the new master",                     "election",        METRIC_DETECTION,  METRIC_REELECTION, -1},
 	{"announcing",      "then until the last survivor shows it",                                  "agreement",       METRIC_REELECTION, METRIC_AGREEMENT,  -1},
 	{"second election", "then until the master that lasts, if that is another one",               "second election", METRIC_AGREEMENT,  METRIC_LASTING,    -1},
-	{"first change",    "then until the cluster works again; 0 if it does so already",            NULL,              METRIC_LASTING,    METRIC_USABLE,     -1},
+	{"first change",    "then until the cluster accepts changes; 0 if it does already",           NULL,              METRIC_LASTING,    METRIC_USABLE,     -1},
 	/* By default, a node opens its HTTP port only after it has joined. */
 	{"boot",            "from the start command until the node responds or a survivor lists it",  "boot",            -1,                METRIC_BOOT,       METRIC_REJOIN},
 	{"admission",       "then until a survivor lists it as a new process; 0 if one does already", "rejoin",          METRIC_BOOT,       METRIC_REJOIN,     -1},

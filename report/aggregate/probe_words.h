@@ -18,7 +18,7 @@ const char *probe_words_range(const struct probe_range *range);
 const char *probe_words_floor(double seconds);
 /* "40 of 180 s", or "180 s" if nothing is left. */
 const char *probe_words_share(double part_s, double whole_s);
-/* "the cluster worked again", or what else ends the outage in this recording. */
+/* "the failover ended", or what else ends the outage in this recording. */
 const char *probe_words_outage_end(const struct model *model);
 
 #endif

@@ -12,14 +12,14 @@
 const char *selection_metric_called(const char *words)
 {
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (strcasecmp(words, metric_words[m]) == 0 && !str_same(words, metric_names[m]))
+		if (strcasecmp(words, metric_words[m]) == 0 && metric_by_option(words) < 0)
 			return metric_names[m];
 	return NULL;
 }
 
 static int choose_metric(struct recording *recording, const char *word, struct err *err)
 {
-	int metric = metric_by_name(word);
+	int metric = metric_by_option(word);
 	const char *meant = selection_metric_called(word);
 
 	if (metric == METRIC_MASTERLESS)

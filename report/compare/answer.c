@@ -1,6 +1,7 @@
 #include "report/compare/answer.h"
 #include "lib/str.h"
 #include "report/compare/compare_strata.h"
+#include "report/compare/drill_factors.h"
 #include "schema/types/fault.h"
 #include <math.h>
 #include <string.h>
@@ -36,64 +37,63 @@ static struct grouping *group_by(const struct model *model, const char *only, co
 	return grouping;
 }
 
-/* Drills with different settings do not repeat the same set-up, so each such setting becomes a
- * factor of the pooled model. */
-static void add_settings_as_factors(const struct conditions *conditions, struct model *pooled)
+/* Drills that are alike repeat their set-ups, so their trials are grouped without regard to the
+ * drill. If that leaves only one set-up, the drills themselves are compared. Returns the factors to
+ * compare first; NULL: as compare_init chooses. */
+static const char *choose_set_ups(const struct recording *recording,
+				  const struct answer_question *question, struct answer *answer,
+				  struct err *err)
 {
-	const struct model recorded = *pooled;
-
-	memset(&pooled->arms, 0, sizeof pooled->arms);
-	vec_for (arm, &recorded.arms) {
-		struct model_arm copy = *arm;
-
-		copy.factors = json_copy(arm->factors);
-		vec_for (condition, &conditions->all) {
-			const char *setting = conditions_setting(condition);
-
-			if (setting && !json_object_get(arm->factors, setting))
-				json_object_set_new(copy.factors, setting,
-						    json_string(condition->values.v[arm->study]));
-		}
-		keep_push(&pooled->arms, copy);
-	}
-}
-
-/* Several drills are repetitions of their set-ups, so their trials are grouped without regard to
- * the drill. If that leaves only one set-up, the drills themselves are compared. */
-static void choose_set_ups(const struct recording *recording,
-			   const struct answer_question *question, struct answer *answer,
-			   struct err *err)
-{
-	const char *only = recording->selection ? recording->selection->by : NULL;
+	const char *only = recording->selection ? recording->selection->by : NULL,
+		   *by = question->by;
 	bool include_warmup = recording->grouping.include_warmup;
 	const struct model *model = &recording->model;
 
-	if (model->studies.n > 1 && !model->is_pooled && !names_study(only) &&
-	    !names_study(question->by)) {
+	if (model->studies.n > 1 && !model->is_pooled && !names_study(only) && !names_study(by)) {
 		struct model *pooled = keep_alloc(sizeof *pooled);
+		const char *added = NULL;
+		bool do_plans_vary;
 
 		*pooled = *model;
 		pooled->is_pooled = true;
-		if (has_varying_factor(group_by(pooled, only, question->by, include_warmup, err))) {
-			if (answer->conditions.labels.n == model->studies.n)
-				add_settings_as_factors(&answer->conditions, pooled);
+		do_plans_vary =
+			has_varying_factor(group_by(pooled, only, NULL, include_warmup, err));
+		if (!question->is_of_two)
+			added = drill_factors_add(pooled, &answer->conditions, do_plans_vary);
+		if (has_varying_factor(group_by(pooled, only, by, include_warmup, err)))
 			model = pooled;
-		}
+		/* Each kind of drill is compared with the first, however much differs in it. */
+		if (!by && !only && !do_plans_vary)
+			by = added;
 	}
 	answer->model = model;
 	if (model == &recording->model && !question->by && !question->is_of_two)
 		answer->grouping = &recording->grouping;
 	else
 		answer->grouping = group_by(model, only, question->by, include_warmup, err);
+	return by;
 }
 
 /* ---- the comparisons ------------------------------------------------------------------------ */
 
-static void set_times(const struct model *model, enum metric ret[N_ANSWER_TIMES])
+static bool has_shards(const struct model *model)
 {
-	ret[ANSWER_REELECTION] = METRIC_REELECTION;
-	ret[ANSWER_SUBJECT] = model_subject(model);
-	ret[ANSWER_REJOIN] = METRIC_REJOIN;
+	vec_for (trial, &model->trials)
+		if (trial->has_shards)
+			return true;
+	return false;
+}
+
+metric_list answer_usual_metrics(const struct model *model)
+{
+	metric_list list = {0};
+
+	keep_push(&list, METRIC_REELECTION);
+	keep_push(&list, model_subject(model));
+	keep_push(&list, METRIC_REJOIN);
+	if (model->has[METRIC_REDUNDANCY] && has_shards(model))
+		keep_push(&list, METRIC_REDUNDANCY);
+	return list;
 }
 
 metric_list answer_detail_metrics(const struct recording *recording)
@@ -108,15 +108,20 @@ metric_list answer_detail_metrics(const struct recording *recording)
 
 metric_list answer_main_metrics(const struct recording *recording)
 {
-	enum metric times[N_ANSWER_TIMES];
-	metric_list list = {0};
+	return recording->metrics_asked ? answer_detail_metrics(recording)
+					: answer_usual_metrics(&recording->model);
+}
 
-	if (recording->metrics_asked)
-		return answer_detail_metrics(recording);
-	set_times(&recording->model, times);
-	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
-		keep_push(&list, times[t]);
-	return list;
+static enum metric subject_of(const struct recording *recording)
+{
+	enum metric usual = model_subject(&recording->model);
+
+	if (!recording->metrics_asked || recording->metrics[usual])
+		return usual;
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (recording->metrics[m] && recording->model.has[m])
+			return m;
+	return usual;
 }
 
 static void add_factor(struct answer *answer, const char *by)
@@ -147,12 +152,13 @@ static void add_other_factors(struct answer *answer)
 
 static void compare_metrics(struct answer *answer, const struct answer_question *question)
 {
+	metric_list usual = answer_usual_metrics(answer->model);
 	bool is_asked[N_METRICS] = {false};
 
 	vec_for (metric, question->metrics)
 		is_asked[*metric] = true;
-	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
-		is_asked[answer->metrics[t]] = true;
+	vec_for (metric, &usual)
+		is_asked[*metric] = true;
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		if (is_asked[m])
 			compare_add(answer->of.v, answer->of.n, m);
@@ -206,8 +212,8 @@ static void add_row(struct answer *answer, size_t place)
 			break;
 		}
 	}
-	for (enum answer_time t = 0; t < N_ANSWER_TIMES; t++)
-		row.pairs[t] = find_pair(of, answer->metrics[t], baseline, place);
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		row.pairs[m] = find_pair(of, m, baseline, place);
 	keep_push(&answer->rows, row);
 }
 
@@ -223,7 +229,10 @@ bool answer_is_of_drills(const struct answer *answer)
 
 static void add_rows(struct answer *answer)
 {
-	if (!answer->of.n || answer_is_of_drills(answer))
+	bool is_before_and_after =
+		answer->model->studies.n == 2 && !model_is_watched(answer->model);
+
+	if (!answer->of.n || (answer_is_of_drills(answer) && !is_before_and_after))
 		return;
 	for (size_t g = 0; g < answer->grouping->groups.n; g++)
 		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
@@ -233,17 +242,19 @@ static void add_rows(struct answer *answer)
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err)
 {
-	*ret = (struct answer){0};
-	set_times(&recording->model, ret->metrics);
+	const char *by;
+
+	*ret = (struct answer){.times = answer_main_metrics(recording),
+			       .subject = subject_of(recording)};
 	if (recording->store && !question->is_of_two)
 		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
-	choose_set_ups(recording, question, ret, err);
+	by = choose_set_ups(recording, question, ret, err);
 	if (err->code)
 		return err->code;
 	/* There is nothing to compare. */
 	if (!question->by && !has_varying_factor(ret->grouping))
 		return 0;
-	add_factor(ret, question->by);
+	add_factor(ret, by);
 	if (!question->is_of_two)
 		add_other_factors(ret);
 	compare_metrics(ret, question);
@@ -268,7 +279,7 @@ struct answer answer_make(const struct recording *recording)
 enum { MAX_NAMED = 2 }; /* differences in one sentence */
 
 /* How much a pair has to tell, from the least to the most. */
-enum rank { RANK_NOTHING, RANK_TOO_FEW, RANK_NOT_SHOWN, RANK_APART, RANK_SHOWN };
+enum rank { RANK_NOTHING, RANK_NOT_SHOWN, RANK_APART, RANK_SHOWN };
 
 static enum rank rank_of(const struct compare_pair *pair)
 {
@@ -276,9 +287,7 @@ static enum rank rank_of(const struct compare_pair *pair)
 		return RANK_SHOWN;
 	if (pair->apart)
 		return RANK_APART;
-	if (pair->verdict == COMPARE_NOT_SHOWN)
-		return RANK_NOT_SHOWN;
-	return pair->verdict == COMPARE_TOO_FEW ? RANK_TOO_FEW : RANK_NOTHING;
+	return pair->verdict == COMPARE_NOT_SHOWN ? RANK_NOT_SHOWN : RANK_NOTHING;
 }
 
 /* If trials timed out, the difference may have any size. */
@@ -294,23 +303,12 @@ static bool tells_more(const struct compare_pair *pair, const struct compare_pai
 	return shift_size_s(pair) > shift_size_s(other);
 }
 
-static bool is_row_before(const struct answer *answer, const struct answer_row *row,
-			  const struct answer_row *other)
+bool answer_has_pairs(const struct answer *answer)
 {
-	/* A planner asks what the size costs that survives the most. */
-	if (compare_is_of_sizes(answer->of.v) && row->survives != other->survives)
-		return row->survives > other->survives;
-	return tells_more(row->pairs[ANSWER_SUBJECT], other->pairs[ANSWER_SUBJECT]);
-}
-
-const struct compare_pair *answer_main_pair(const struct answer *answer)
-{
-	const struct answer_row *chosen = NULL;
-
 	vec_for (row, &answer->rows)
-		if (row->pairs[ANSWER_SUBJECT] && (!chosen || is_row_before(answer, row, chosen)))
-			chosen = row;
-	return chosen ? chosen->pairs[ANSWER_SUBJECT] : NULL;
+		if (row->pairs[answer->subject])
+			return true;
+	return false;
 }
 
 /* Of pairs that differ, those with the baseline come first, because the first table has them. */
@@ -335,7 +333,7 @@ static void put_greatest_first(struct answer_choice *choice)
 struct answer_choice answer_choose(const struct comparisons *of, enum metric metric)
 {
 	struct answer_choice choice = {.of = of, .metric = metric};
-	enum rank best = RANK_TOO_FEW;
+	enum rank best = RANK_NOT_SHOWN;
 	bool has_preferred = false;
 
 	vec_for (comparison, &of->all)
@@ -371,7 +369,7 @@ size_t answer_trials_for_test(const struct answer *answer)
 	if (answer->model->studies.n != 1 || study->order != MODEL_IN_ROUNDS)
 		return 0;
 	vec_for (row, &answer->rows) {
-		const struct compare_pair *pair = row->pairs[ANSWER_SUBJECT];
+		const struct compare_pair *pair = row->pairs[answer->subject];
 		size_t each, trials;
 
 		if (!pair || compare_n_units(pair) >= COMPARE_UNITS_NEEDED)
@@ -388,5 +386,5 @@ bool answer_lacks_turns(const struct answer *answer)
 {
 	if (answer->model->studies.n != 1 || answer->model->studies.v->order != MODEL_IN_SEQUENCE)
 		return false;
-	return answer_main_pair(answer) != NULL;
+	return answer_has_pairs(answer);
 }

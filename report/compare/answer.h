@@ -1,9 +1,9 @@
 /* answer: decides what a recording compares, and gives each set-up's difference from its baseline.
  * Summary, compare, page and workbook all begin with answer_make, so they cannot disagree.
  *
- * The set-ups are the recording's groups. If it has several studies, and some factor other than the
- * study varies, a set-up has its trials of all studies that had the same settings. Each factor that
- * varies is compared: first the size, then the others.
+ * The set-ups are the recording's groups. If it has several drills, a set-up has its trials of all
+ * drills that are alike (drill_factors.h). Each factor that varies is compared: first the size,
+ * then the others.
  *
  * Each time has its own 5 %: if no set-ups differ in it, that is the probability that any
  * difference is shown for it. So a pair has the same verdict in every report, whatever else that
@@ -17,8 +17,7 @@
 #include "report/compare/compare.h"
 #include "report/compare/conditions.h"
 
-/* The times of a row, in the order in which they happen. answer.metrics has their metrics. */
-enum answer_time { ANSWER_REELECTION, ANSWER_SUBJECT, ANSWER_REJOIN, N_ANSWER_TIMES };
+enum { ANSWER_MAX_TIMES = 4 }; /* in a row of the first table */
 
 struct answer_row {
 	const struct group *group; /* of answer.grouping; its estimates have the figures */
@@ -28,15 +27,17 @@ struct answer_row {
 	size_t baseline;
 	int64_t master_eligible; /* 0: not known, or the group has several sizes */
 	int64_t survives;	 /* lost master-eligible nodes that leave a quorum; -1: not known */
-	/* a is the baseline. NULL: this is the baseline, or one of the two has no such time. */
-	const struct compare_pair *pairs[N_ANSWER_TIMES];
+	/* By metric; a is the baseline. NULL: this is the baseline, one of the two has no such
+	 * time, or it was not compared. */
+	const struct compare_pair *pairs[N_TRIAL_METRICS];
 };
 
 struct answer {
 	const struct model *model; /* the recording's, or a pooled copy of it */
 	const struct grouping *grouping;
-	/* The subject is METRIC_USABLE, or METRIC_LASTING if a study lacks that (model_subject). */
-	enum metric metrics[N_ANSWER_TIMES];
+	metric_list times; /* answer_main_metrics */
+	/* The one that matters most: model_subject, unless --metric leaves that out. */
+	enum metric subject;
 	/* One for each factor that varies, with the metrics asked for. The rows are about the
 	 * first. */
 	VEC(struct comparisons) of;
@@ -53,7 +54,7 @@ struct answer answer_make(const struct recording *recording);
 /* What the verb compare can ask instead. answer_make sets only metrics. */
 struct answer_question {
 	const char *by; /* the factors to compare first, as for compare_init */
-	/* What to compare besides the times of the rows. */
+	/* What to compare besides the main and the usual times. */
 	const metric_list *metrics;
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
@@ -64,20 +65,23 @@ struct answer_question {
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err);
 
-/* The times that a report is about: those of --metric, or else those of the rows. */
+/* The times of a failover, in the order in which they end: re-election, model_subject, rejoin, and
+ * the time to green if the cluster has shards. */
+metric_list answer_usual_metrics(const struct model *model);
+/* The times that a report is about: those of --metric, or else the usual ones. */
 metric_list answer_main_metrics(const struct recording *recording);
 /* The same with the times that only the details of a report have. */
 metric_list answer_detail_metrics(const struct recording *recording);
 
-/* The pair that the advice is about. NULL: no two set-ups have the subject. */
-const struct compare_pair *answer_main_pair(const struct answer *answer);
+/* Whether some row was compared with its baseline. Of very many set-ups, none is. */
+bool answer_has_pairs(const struct answer *answer);
 
 /* What one sentence says of one factor and one time. */
 struct answer_choice {
 	const struct comparisons *of;
 	enum metric metric;
 	/* The pairs that tell most, all alike: a difference is shown; or else their trials do not
-	 * overlap; or else none is shown; or else they have too few units. Empty: none of that. */
+	 * overlap; or else none is shown. Empty: none of that. */
 	VEC(const struct compare_pair *) pairs;
 	size_t n_named; /* The sentence names only the first n_named pairs. */
 };
@@ -94,7 +98,8 @@ bool answer_lacks_turns(const struct answer *answer);
 /* Whether there are set-ups to choose between. Elections found in logs are none: nobody knows the
  * size of their cluster. */
 bool answer_has_set_ups(const struct answer *answer);
-/* Whether drills of one set-up are compared with each other. Then there are no rows. */
+/* Whether drills of one set-up are compared with each other. Then there are no rows, unless they
+ * are two. */
 bool answer_is_of_drills(const struct answer *answer);
 
 #endif

@@ -6,8 +6,7 @@
 
 enum { MAX_LEVELS = 5 }; /* that a sentence names */
 
-/* " (kill)", if other factors vary too. */
-static const char *stratum_suffix(const struct comparisons *c, size_t place)
+const char *compare_stratum_suffix(const struct comparisons *c, size_t place)
 {
 	const char *stratum = compare_stratum_of(c, place);
 
@@ -23,7 +22,7 @@ static const char *time_title(enum metric metric, bool is_over_rounds)
 static const char *title_of(const struct comparisons *c, const struct comparison *comparison)
 {
 	return textf("%s%s", time_title(comparison->metric, comparison->is_over_rounds),
-		     stratum_suffix(c, comparison->groups.v[0].place));
+		     compare_stratum_suffix(c, comparison->groups.v[0].place));
 }
 
 static bool is_crossing(const struct compare_pair *pair)
@@ -279,46 +278,9 @@ const char *compare_sentence(const struct comparisons *c, const struct compariso
 	return textf("%s: %s.", title_of(c, comparison), result_of(c, pair, &words));
 }
 
-/* ---- the headline ---- */
-
-const char *compare_headline(const struct comparisons *c, enum metric metric,
-			     const struct compare_pair *pair)
-{
-	bool is_usable = metric == METRIC_USABLE;
-	const char *who = is_usable ? "the cluster" : "a lasting master";
-	const char *does = is_usable ? "works again" : "takes over";
-	/* Of sizes, the sentence before it has the noun. */
-	const char *with = textf("%s%s", compare_name(c, pair->b),
-				 compare_is_of_sizes(c) ? "" : compare_noun(c));
-	const char *than = compare_name(c, pair->a), *in = stratum_suffix(c, pair->a);
-	const char *counted = compare_counted_name(pair);
-	int longer = compare_longer(pair);
-
-	if (longer)
-		return textf(
-			"With %s, %s %s%s %s%s than with %s%s%s.", with, who, typically(pair), does,
-			isnan(pair->shift_s) ? "" : textf("%s ", phrase_time(fabs(pair->shift_s))),
-			longer > 0 ? "later" : "sooner", than,
-			pair->is_over_rounds ? ", summed over a rolling restart" : "", in);
-	if (pair->verdict == COMPARE_SHOWN)
-		return textf("The times with %s and with %s differ, but neither is consistently "
-			     "longer%s.",
-			     with, than, in);
-	if (pair->apart)
-		return textf("With %s, %s %s %s than with %s in every trial%s, but there are too "
-			     "few %s to rule out chance.",
-			     with, who, does, pair->apart > 0 ? "later" : "sooner", than, in,
-			     counted);
-	if (pair->verdict == COMPARE_TOO_FEW)
-		return textf("There are too few %s to say which is faster.", counted);
-	return textf("The time until %s %s shows no significant difference between %s and %s%s.",
-		     who, does, than, with, in);
-}
-
 /* ---- one sentence for a time ---- */
 
-/* "3, 4 and 5 master-eligible nodes", "12 levels of heap" */
-static const char *levels_text(const struct answer_choice *choice)
+const char *compare_levels_text(const struct answer_choice *choice)
 {
 	const struct comparisons *c = choice->of;
 	mem_auto bool *is_chosen = mem_alloc(c->grouping->groups.n * sizeof *is_chosen);
@@ -369,7 +331,7 @@ static const char *differences_text(const struct answer_choice *choice)
 		else
 			str_addf(&text, "%s and %s%s differ, but neither is consistently longer",
 				 compare_name(c, pair->a), compare_name(c, pair->b), noun);
-		str_add(&text, stratum_suffix(c, pair->a));
+		str_add(&text, compare_stratum_suffix(c, pair->a));
 	}
 	if (n_more)
 		str_addf(&text, "; %zu more pairs differ", n_more);
@@ -385,19 +347,11 @@ const char *compare_time_sentence(const struct answer_choice *choice)
 		return textf("%s: %s.", title, differences_text(choice));
 	if (pair->apart)
 		return textf("%s%s: %s.", metric_titles[choice->metric],
-			     stratum_suffix(choice->of, pair->a),
+			     compare_stratum_suffix(choice->of, pair->a),
 			     apart_text(choice->of, choice->metric, pair));
-	if (pair->verdict == COMPARE_TOO_FEW)
-		return textf("There are too few %s to compare %s.", compare_counted_name(pair),
-			     levels_text(choice));
-	return textf("%s: no significant difference between %s%s.", title, levels_text(choice),
-		     possible_text(choice));
-}
 
-const char *compare_apart_doubt(const struct compare_pair *pair)
-{
-	return textf("These trials do not overlap, but there are too few %s to rule out chance.",
-		     compare_counted_name(pair));
+	return textf("%s: no significant difference between %s%s.", title,
+		     compare_levels_text(choice), possible_text(choice));
 }
 
 /* ---- all pairs together ---- */

@@ -1,4 +1,5 @@
-/* compare_words: puts the results of comparisons into sentences. No other file words a pair. */
+/* compare_words: puts the results of comparisons into sentences. findings/advice.h words the
+ * one that a report begins with. */
 #ifndef REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
 #define REJOIN_REPORT_COMPARE_COMPARE_WORDS_H
 
@@ -8,14 +9,13 @@
  * s, 95 %: -0.10 to 0.21 s)." */
 const char *compare_sentence(const struct comparisons *comparisons,
 			     const struct comparison *comparison, const struct compare_pair *pair);
-/* "With 5, the cluster typically works again 0.23 s later than with 3." metric is the subject. */
-const char *compare_headline(const struct comparisons *comparisons, enum metric metric,
-			     const struct compare_pair *pair);
 /* "Rejoin: typically 0.38 s longer with 5 than with 3 master-eligible nodes." The choice must have
  * a pair. */
 const char *compare_time_sentence(const struct answer_choice *choice);
-/* What must follow that sentence if compare_is_only_apart. */
-const char *compare_apart_doubt(const struct compare_pair *pair);
+/* "3, 4 and 5 master-eligible nodes", "12 levels of heap" */
+const char *compare_levels_text(const struct answer_choice *choice);
+/* " (kill)", if other factors vary too; else "". */
+const char *compare_stratum_suffix(const struct comparisons *comparisons, size_t group);
 /* What pair->values and the shift are of: "trial", "round" or "drill". A turn has no value of its
  * own. */
 const char *compare_value_name(const struct compare_pair *pair);

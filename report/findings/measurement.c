@@ -41,11 +41,11 @@ static void say_delay(struct finding_writer *w, const struct delay *delay)
 				longest = incident;
 		}
 	if (n == 1)
-		add_caution(w, FINDING_OTHER, "%s %s in trial %" PRId64 "%s.", delay->what,
-			    phrase_time(longest->length_s), longest->trial_id, delay->so);
+		add_fact(w, FINDING_OTHER, "%s %s in trial %" PRId64 "%s.", delay->what,
+			 phrase_time(longest->length_s), longest->trial_id, delay->so);
 	else if (n)
-		add_caution(w, FINDING_OTHER, "%s up to %s in %zu trials%s.", delay->what,
-			    phrase_time(longest->length_s), n, delay->so);
+		add_fact(w, FINDING_OTHER, "%s up to %s in %zu trials%s.", delay->what,
+			 phrase_time(longest->length_s), n, delay->so);
 }
 
 void measurement_add_delays(struct finding_writer *w)
@@ -127,16 +127,16 @@ static void say_insecure(struct finding_writer *w)
 static void say_origin(struct finding_writer *w)
 {
 	if (w->model->from != ORIGIN_FAULT_ISSUED)
-		add_caution(w, FINDING_MEASUREMENT, "Times after a fault are counted from %s.",
-			    model_from_text(w->model));
+		add_fact(w, FINDING_OTHER, "Times after a fault are counted from %s.",
+			 model_from_text(w->model));
 	else if (model_is_logged(w->model))
-		add_caution(w, FINDING_MEASUREMENT,
-			    "Times are from the nodes' logs. They count from when a node missed "
-			    "its master, not from what made it fail.");
+		add_fact(w, FINDING_OTHER,
+			 "Times are from the nodes' logs. They count from when a node missed "
+			 "its master, not from what made it fail.");
 	else if (model_has_fault(w->model, FAULT_WATCHED))
-		add_caution(w, FINDING_MEASUREMENT,
-			    "The cluster was only watched, so times are counted from the first "
-			    "sign of a change.");
+		add_fact(w, FINDING_OTHER,
+			 "The cluster was only watched, so times are counted from the first "
+			 "sign of a change.");
 }
 
 /* Returns the times of a group that count; NULL: it has none, or had no fault. */

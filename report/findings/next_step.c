@@ -1,6 +1,5 @@
 /* next_step: the one thing that a reader should do next, if possible with its command. */
 #include "report/findings/proposal.h"
-#include "report/findings/traits.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
 #include <inttypes.h>
@@ -82,6 +81,9 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next: look at the slowest trials, change something, and repeat the "
 			       "drill.");
+	else if (w->r->files.n)
+		/* Each file is continued, signed and verified by itself. */
+		return;
 	else if (o->is_signed && (n_for_test || lacks_median))
 		/* More trials would change what somebody has signed off. */
 		writer_propose(w, FINDING_NEXT, textf("rejoin verify %s", path),
@@ -100,17 +102,4 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin sign %s --name \"$USER\" --decision accepted", path),
 			       "Next, if you accept the result:");
-}
-
-void next_step_add_objective(struct finding_writer *w, const struct outcomes *o)
-{
-	if (o->has_objective || w->open_items.all.n)
-		return;
-	/* A watch has nothing to pass, and a longest time that is not known cannot be tested. */
-	if (model_is_watched(w->model) || !traits_slowest_group(w->r, METRIC_LASTING))
-		return;
-	writer_propose(w, FINDING_NEXT,
-		       textf("rejoin gate %s --require '%s.max<30s'", proposal_path(w->r),
-			     metric_names[model_subject(w->model)]),
-		       "Next, to test it against an objective of 30 s:");
 }

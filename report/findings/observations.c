@@ -1,5 +1,4 @@
-/* observations: what the cluster did in the trials: its longest times, its elections and its
- * returns. */
+/* observations: what the cluster did in the trials: its longest times and its returns. */
 #include "report/findings/traits.h"
 #include "report/findings/writer.h"
 #include <inttypes.h>
@@ -29,10 +28,10 @@ static const char *longest_words(const struct finding_writer *w, enum metric met
 		return n == 1 ? "The re-election took" : "The slowest re-election took";
 	case METRIC_REJOIN:
 		return n == 1 ? "The rejoin took" : "The slowest rejoin took";
-	case METRIC_USABLE:
-		return "The longest time until the cluster worked again was";
-	default:
+	case METRIC_LASTING:
 		return textf("The longest time %s was", traits_lasting_words(w->model));
+	default:
+		return textf("The longest %s was", phrase_metric(metric));
 	}
 }
 
@@ -50,6 +49,17 @@ void observations_add_longest(struct finding_writer *w, enum metric metric, enum
 		where = textf(" (%s)", label_of(w->grouping, slowest));
 	add_fact(w, kind, "%s %s%s.", longest_words(w, metric), phrase_range(max->lo, max->hi),
 		 where);
+}
+
+void observations_add_yellow(struct finding_writer *w)
+{
+	size_t n = 0;
+
+	vec_for (trial, &w->model->trials)
+		n += trial->was_yellow && model_after_fault(trial, METRIC_REDUNDANCY);
+	writer_add_count(
+		w, FINDING_TIME, FINDING_FACT, n,
+		"the cluster was yellow before the fault, so \"green\" means yellow again");
 }
 
 /* ---- events ---- */
@@ -85,6 +95,7 @@ static void say_two_masters(struct finding_writer *w)
 {
 	vec_auto group_trials trials = {0};
 	double longest_s = 0;
+	bool is_expected = true;
 	size_t n = 0;
 
 	vec_for (group, &w->grouping->groups) {
@@ -93,37 +104,18 @@ static void say_two_masters(struct finding_writer *w)
 			if (trial->lo > 0) {
 				n++;
 				longest_s = fmax(longest_s, trial->hi);
+				is_expected &= fault_silences(
+					w->model->arms.v[w->model->trials.v[trial->place].arm]
+						.fault);
 			}
 	}
+	/* A master that is cut off or frozen always takes a while to notice that it was replaced.
+	 */
 	if (n)
-		add_caution(w, FINDING_OTHER,
-			    "In %zu trial%s, two nodes named different masters at the same time, "
-			    "for up to %s.",
-			    n, plural(n), phrase_time(longest_s));
-}
-
-/* Gives one count. The table of elections splits it by kind. */
-static void say_contested(struct finding_writer *w)
-{
-	size_t n[N_ELECTIONS] = {0}, n_all = 0, n_contested = 0;
-
-	vec_for (group, &w->grouping->groups)
-		if (group->estimates[METRIC_LASTING].n && !compare_is_noop(w->model, group)) {
-			n_all += group->n_elections;
-			n_contested += group->n_contested;
-			group_count_elections(w->model, group, n);
-		}
-	if (n[ELECTION_SECOND])
-		add_caution(
-			w, FINDING_OTHER,
-			"%zu of %zu elections needed more than one new term; in %zu of them, the "
-			"first new master did not last.",
-			n_contested, n_all, n[ELECTION_SECOND]);
-	else if (n_contested)
-		add_fact(w, FINDING_OTHER, "%zu of %zu elections needed more than one new term.",
-			 n_contested, n_all);
-	else if (n_all > 1)
-		add_fact(w, FINDING_OTHER, "None of the %zu elections was contested.", n_all);
+		writer_add(w, FINDING_OTHER, is_expected ? FINDING_FACT : FINDING_CAUTION,
+			   "In %zu trial%s, two nodes named different masters at the same time, "
+			   "for up to %s.",
+			   n, plural(n), phrase_time(longest_s));
 }
 
 /* A restarted node should join once, not be dropped again, and not cause a change of master. */
@@ -150,6 +142,6 @@ void observations_add_events(struct finding_writer *w)
 {
 	say_also_away(w);
 	say_two_masters(w);
-	say_contested(w);
+
 	say_returns(w);
 }

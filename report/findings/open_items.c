@@ -29,7 +29,7 @@ static const char *state_after(const char *name)
 static void add_left(const struct recording *recording, size_t study, struct open_items *open_items)
 {
 	const struct model_study *s = &recording->model.studies.v[study];
-	const char *path = proposal_path(recording);
+	const char *path = proposal_file(recording, study);
 	struct str text = STR_INIT;
 
 	if (!s->left.n || recording->model.is_running)

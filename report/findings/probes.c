@@ -103,7 +103,7 @@ static const char *alert_names(const struct finding_writer *w, bool of_controls)
 	return textf(" Alert%s: %s.", plural(n), keep_str(&text));
 }
 
-/* "7 s after the cluster worked again, and 100 s after the fault" */
+/* "7 s after the failover ended, and 100 s after the fault" */
 static const char *when_alerts_fired(const struct model *model, const struct alert_tally *alerts)
 {
 	const char *outage_end = probe_words_outage_end(model);
@@ -145,7 +145,7 @@ static void say_first_alert(struct finding_writer *w, const struct probe_tally *
 	else if (silent->n)
 		add_caution(w, FINDING_PROBE, "In %s%s, %s.", trials_text(silent->n, n),
 			    silent->n < n ? set_ups_of(w, silent) : "",
-			    writer_lower_first(no_alert_text(alerts, alerts->silent_s)));
+			    phrase_lower_first(no_alert_text(alerts, alerts->silent_s)));
 	if (!fired->n)
 		return;
 	add_fact(w, FINDING_PROBE, "%s first alert fired %s.%s",
@@ -182,7 +182,7 @@ static const char *effect_of_gaps(const struct probe_tally *tally)
 static const char *lead_with_trials(size_t n, size_t n_all, const char *sentence)
 {
 	if (n_all == 1)
-		return writer_upper_first(sentence);
+		return phrase_upper_first(sentence);
 	return textf("In %s, %s", trials_text(n, n_all), sentence);
 }
 
@@ -270,7 +270,7 @@ static void say_search_results(struct finding_writer *w, const struct probe_tall
 		return;
 	}
 	add_fact(w, FINDING_PROBE, "%s %s complete%s%s.",
-		 writer_upper_first(phrase_all(n, "search", "searches")), n == 1 ? "was" : "were",
+		 phrase_upper_first(phrase_all(n, "search", "searches")), n == 1 ? "was" : "were",
 		 tally->n_answers[PROBE_SLOW] ? textf(", but %s", list_bad_searches(tally)) : "",
 		 slowest);
 }

@@ -48,6 +48,15 @@ static void add_words(struct str *text, const json_t *words, bool drops_trials)
 	}
 }
 
+static const char *file_of(const struct recording *recording, size_t study)
+{
+	const struct model *model = &recording->model;
+
+	return study < model->studies.n && model->studies.v[study].path
+		       ? model->studies.v[study].path
+		       : recording->path;
+}
+
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials)
 {
 	const struct model *model = &recording->model;
@@ -68,18 +77,32 @@ const char *proposal_resume(const struct recording *recording, size_t study, siz
 	}
 	str_add(&text, " --resume");
 	/* Without --db, a drill is recorded under the name of its study. */
-	if (!s || strcmp(recording->path, textf("%s.sqlite", s->name)) != 0)
-		str_addf(&text, " --db %s", proposal_path(recording));
+	if (!s || strcmp(file_of(recording, study), textf("%s.sqlite", s->name)) != 0)
+		str_addf(&text, " --db %s", proposal_file(recording, study));
 	if (n_trials)
 		str_addf(&text, " --set trials=%zu", n_trials);
 	json_decref(words);
 	return keep_str(&text);
 }
 
+static const char *quoted(const char *path)
+{
+	struct str text = STR_INIT;
+
+	str_add_quoted(&text, path, strlen(path));
+	return keep_str(&text);
+}
+
+const char *proposal_file(const struct recording *recording, size_t study)
+{
+	return quoted(file_of(recording, study));
+}
+
 const char *proposal_path(const struct recording *recording)
 {
-	struct str path = STR_INIT;
+	struct str paths = STR_INIT;
 
-	str_add_quoted(&path, recording->path, strlen(recording->path));
-	return keep_str(&path);
+	vec_for (file, &recording->files)
+		str_addf(&paths, "%s%s", paths.n ? " " : "", quoted(*file));
+	return paths.n ? keep_str(&paths) : quoted(recording->path);
 }

@@ -4,8 +4,10 @@
 
 #include "report/aggregate/selection.h"
 
-/* Returns the recording's path, quoted. */
+/* Returns the recording's path, quoted; of several files, all their paths. */
 const char *proposal_path(const struct recording *recording);
+/* The same for a command that takes only the file of this study. */
+const char *proposal_file(const struct recording *recording, size_t study);
 /* Returns the command that goes on with a study in this file, wherever it was recorded. n_trials:
  * how many trials of each set-up it has then; 0: as many as are planned. */
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials);

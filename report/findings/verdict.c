@@ -16,7 +16,7 @@ static const struct {
 	[VERDICT_NOT_FINISHED] = {"Not finished", HEADLINE_PLAIN, "So far,"},
 	[VERDICT_UNDECIDED] = {"Undecided", HEADLINE_PLAIN, "Undecided:"},
 	[VERDICT_PASSED] = {"Passed", HEADLINE_GOOD, "Passed:"},
-	[VERDICT_NO_OBJECTIVE] = {"No objective set", HEADLINE_PLAIN, NULL},
+	[VERDICT_NO_OBJECTIVE] = {NULL, HEADLINE_PLAIN, NULL},
 };
 
 /* ---- why it has failed ---- */
@@ -198,7 +198,7 @@ void verdict_add_finding(struct finding_writer *w, enum verdict verdict, const s
 	case VERDICT_NO_OBJECTIVE:
 		sentence = recovered_sentence(w, o);
 		add_fact(w, FINDING_VERDICT, "%s No objective was set.",
-			 writer_upper_first(sentence));
+			 phrase_upper_first(sentence));
 		break;
 	default:
 		sentence = recovered_sentence(w, o);
@@ -209,7 +209,7 @@ void verdict_add_finding(struct finding_writer *w, enum verdict verdict, const s
 	}
 	headline->state = verdicts[verdict].state;
 	headline->tone = verdicts[verdict].tone;
-	headline->sentence = writer_upper_first(sentence);
+	headline->sentence = phrase_upper_first(sentence);
 }
 
 void verdict_withdraw(struct findings *findings)
@@ -217,7 +217,7 @@ void verdict_withdraw(struct findings *findings)
 	struct headline *headline = &findings->headline;
 	struct finding *finding;
 
-	if (!headline->state || headline->tone == HEADLINE_BAD)
+	if (!headline->sentence || headline->tone == HEADLINE_BAD)
 		return;
 	headline->state = "Not verified";
 	headline->tone = HEADLINE_BAD;
@@ -225,7 +225,7 @@ void verdict_withdraw(struct findings *findings)
 		if (finding->kind != FINDING_VERDICT)
 			continue;
 		finding->severity = FINDING_CAUTION;
-		finding->text = textf("Not verified: %s", writer_lower_first(headline->sentence));
+		finding->text = textf("Not verified: %s", phrase_lower_first(headline->sentence));
 		return;
 	}
 }

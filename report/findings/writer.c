@@ -1,5 +1,4 @@
 #include "report/findings/writer.h"
-#include <ctype.h>
 #include <stdarg.h>
 
 void writer_add(struct finding_writer *w, enum finding_kind kind, enum finding_severity severity,
@@ -41,14 +40,4 @@ const char *writer_study_prefix(const struct finding_writer *w, size_t study)
 	if (w->model->studies.n == 1)
 		return "";
 	return textf("%s: ", w->model->studies.v[study].label);
-}
-
-const char *writer_upper_first(const char *text)
-{
-	return textf("%c%s", toupper((unsigned char)*text), text + 1);
-}
-
-const char *writer_lower_first(const char *text)
-{
-	return textf("%c%s", tolower((unsigned char)*text), text + 1);
 }

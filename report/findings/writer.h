@@ -31,9 +31,6 @@ void writer_add_count(struct finding_writer *w, enum finding_kind kind,
 
 /* Returns "LABEL: " to begin a sentence about one of several studies; "" if there is only one. */
 const char *writer_study_prefix(const struct finding_writer *w, size_t study);
-/* Return a copy that begins with a capital letter, or with a small one. */
-const char *writer_upper_first(const char *text);
-const char *writer_lower_first(const char *text);
 
 /* ---- outcomes.c ------------------------------------------------------------------------------ */
 
@@ -93,14 +90,14 @@ void verdict_withdraw(struct findings *findings);
 
 /* Adds the step that follows from the trials, if there is one. */
 void next_step_add(struct finding_writer *w, const struct outcomes *o);
-/* If nothing else has been proposed and there is no objective, proposes to test against one. */
-void next_step_add_objective(struct finding_writer *w, const struct outcomes *o);
 
 /* ---- observations.c -------------------------------------------------------------------------- */
 
 /* Adds the longest time of one of the answer's metrics, as a finding of the given kind. */
 void observations_add_longest(struct finding_writer *w, enum metric metric, enum finding_kind kind);
-/* Adds nodes that also went away, two masters at once, contested elections and unsteady returns. */
+/* Says so if the time to green did not end with green health. */
+void observations_add_yellow(struct finding_writer *w);
+/* Adds nodes that also went away, two masters at once, and unsteady returns. */
 void observations_add_events(struct finding_writer *w);
 
 /* ---- measurement.c --------------------------------------------------------------------------- */
@@ -113,9 +110,8 @@ void measurement_add_notes(struct finding_writer *w);
 
 /* ---- differences.c --------------------------------------------------------------------------- */
 
-/* Says how the set-ups of w->to->answer differ in this time. Returns false if there is nothing to
- * say, for example with too few turns. */
-bool differences_add_time(struct finding_writer *w, enum metric metric);
+/* Says how the set-ups of w->to->answer differ in this time, if they do. */
+void differences_add_time(struct finding_writer *w, enum metric metric);
 /* Says what else may explain those differences. */
 void differences_add_doubts(struct finding_writer *w);
 /* Says so if later trials took more or less time than earlier ones. */

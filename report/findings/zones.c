@@ -192,7 +192,7 @@ static struct finding describe_move(const struct last_move *move)
 {
 	return (struct finding){.severity = endangers_zone(move) ? FINDING_CAUTION : FINDING_FACT,
 				.kind = FINDING_RESULT,
-				.text = textf("%s.", writer_upper_first(move->incident->detail))};
+				.text = textf("%s.", phrase_upper_first(move->incident->detail))};
 }
 
 static void say_moved_votes(const struct model *model, zone_findings *found)

@@ -12,6 +12,7 @@ int amounts_load(struct model *model, struct store *store, struct err *err)
 			for (int amount = 0; amount < N_AMOUNTS; amount++)
 				trial->amounts[amount] = store_int_or(row, amount, -1);
 			trial->has_shards = store_int(row, REPORT_AMOUNTS_HAS_SHARDS);
+			trial->was_yellow = store_int(row, REPORT_AMOUNTS_WAS_YELLOW);
 		}
 	}
 	return err->code;

@@ -4,7 +4,7 @@
 
 #include "report/model/model.h"
 
-/* Fills amounts and has_shards of the trials, which must have been loaded. */
+/* Fills amounts, has_shards and was_yellow of the trials, which must have been loaded. */
 int amounts_load(struct model *model, struct store *store, struct err *err);
 
 #endif

@@ -52,7 +52,7 @@ static bool add_medians(const struct breakdown *breakdown, struct section *to)
 	table->is_folded = true;
 	keep_push(&table->bars,
 		  (struct section_bars){ends_at_usable(breakdown)
-						? "From the fault until the cluster works again"
+						? "From the fault to the end of the failover"
 						: "From the fault to the lasting master",
 					"median\u00a0[s]", 1, N_PHASES_OUTAGE});
 	keep_push(&table->bars,

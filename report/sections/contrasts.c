@@ -1,6 +1,5 @@
 /* How the set-ups differ: what else may explain that, then a chart for each time. The
  * tests behind it are in differences.c. */
-#include "report/compare/answer_words.h"
 #include "report/compare/compare_strata.h"
 #include "report/compare/compare_words.h"
 #include "report/sections/dots.h"
@@ -59,6 +58,51 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 	return n > 0;
 }
 
+/* "A comparison needs 6 drills on each side, not 2." */
+static const char *too_few_note(const struct answer *answer, const struct compare_pair *pair)
+{
+	size_t n_trials = answer_trials_for_test(answer);
+	const char *needs = textf("A comparison needs %d %s on each side", COMPARE_UNITS_NEEDED,
+				  compare_counted_name(pair));
+
+	if (pair->unit != COMPARE_TURN)
+		return textf("%s, not %zu.", needs, compare_n_units(pair));
+	return textf("%s. Consecutive trials are alike and count as one, which leaves %zu.%s",
+		     needs, compare_n_units(pair),
+		     n_trials ? textf(" Run %zu trials each to get enough.", n_trials) : "");
+}
+
+/* How the rows were compared, or what a comparison needs. NULL: no row has a pair. */
+static const char *method_note(const struct answer *answer)
+{
+	static const char *const reasons[] = {
+		[COMPARE_TRIAL] = "which ran in a random order",
+		[COMPARE_ROUND] = "each with the sum of its times",
+		[COMPARE_TURN] = "because consecutive trials are alike and count as one",
+		[COMPARE_DRILL] = "each with its median, because trials of one drill are alike",
+	};
+	const struct compare_pair *fewest = NULL;
+	bool all_alike = true;
+
+	vec_for (row, &answer->rows) {
+		const struct compare_pair *pair = row->pairs[answer->subject];
+
+		if (!pair)
+			continue;
+		all_alike &= pair->n_a == pair->n_b && (!fewest || pair->n_a == fewest->n_a);
+		if (!fewest || compare_n_units(pair) < compare_n_units(fewest))
+			fewest = pair;
+	}
+	if (!fewest)
+		return NULL;
+	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
+		return too_few_note(answer, fewest);
+	return textf("The tests count %s%zu %s on each side, %s. Each time is tested by itself, "
+		     "at 5 %%.",
+		     all_alike ? "" : "at least ", compare_n_units(fewest),
+		     compare_counted_name(fewest), reasons[fewest->unit]);
+}
+
 void section_tests(const struct report *report, struct section *ret, struct err *err)
 {
 	metric_list metrics = answer_detail_metrics(report->recording);
@@ -67,13 +111,13 @@ void section_tests(const struct report *report, struct section *ret, struct err 
 	if (!report->findings->answer.of.n)
 		return;
 	shown = compare_select(report->findings->answer.of.v, &metrics);
-	section_differences(&shown, ret);
+	section_differences(&shown, report->output, ret);
 }
 
 static bool is_in_first_table(const struct answer *answer, enum metric metric)
 {
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-		if (metric == answer->metrics[time])
+	vec_for (time, &answer->times)
+		if (metric == *time)
 			return true;
 	return false;
 }
@@ -97,7 +141,6 @@ static void add_details(const struct report *report, struct section *to, struct 
 void section_contrasts(const struct report *report, struct section *ret, struct err *err)
 {
 	const struct answer *answer = &report->findings->answer;
-	metric_list metrics = answer_main_metrics(report->recording);
 
 	if (report->output == IN_TERMINAL) {
 		section_against_baseline(report, ret);
@@ -106,9 +149,8 @@ void section_contrasts(const struct report *report, struct section *ret, struct 
 	section_findings_of(report->findings, FINDING_DIFFERENCE, ret);
 	if (!answer->of.n)
 		return;
-	vec_for (metric, &metrics)
+	vec_for (metric, &answer->times)
 		add_shifts(report, *metric, ret);
-	if (report->output == IN_WORKBOOK)
-		section_put(ret, BLOCK_NOTE, answer_method(answer));
+	section_put(ret, BLOCK_NOTE, method_note(answer));
 	add_details(report, ret, err);
 }

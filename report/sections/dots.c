@@ -1,4 +1,5 @@
 #include "report/sections/dots.h"
+#include "report/out/phrase.h"
 #include "report/sections/spread.h"
 #include <math.h>
 
@@ -87,18 +88,7 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 
 const char *dots_title(enum metric metric)
 {
-	switch (metric) {
-	case METRIC_REELECTION:
-		return "Time to re-election";
-	case METRIC_LASTING:
-		return "Time without a lasting master";
-	case METRIC_USABLE:
-		return "Time until the cluster works again";
-	case METRIC_REJOIN:
-		return "Time to rejoin";
-	default:
-		return metric_titles[metric];
-	}
+	return phrase_upper_first(phrase_metric(metric));
 }
 
 void dots_add(struct section_table *table, const struct report *report, enum metric metric,

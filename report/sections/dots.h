@@ -4,7 +4,7 @@
 
 #include "report/sections/sections.h"
 
-/* What charts and headings call a metric: "Time until the cluster works again". */
+/* What charts and headings call a metric: "Failover time". */
 const char *dots_title(enum metric metric);
 
 /* Each row of the table must begin with a set-up of the report's recording (section_group). main is

@@ -1,7 +1,7 @@
-/* The first table of a drill: a row for each set-up, with its three times. If set-ups are compared,
- * it also says how each differs from its baseline. A sentence and a chart for each time follow. */
+/* The first table of a drill: a row for each set-up, with its times. If set-ups are compared, it
+ * also says how each differs from its baseline. A chart for each time follows. */
 #include "lib/format/text.h"
-#include "report/compare/answer_words.h"
+
 #include "report/compare/compare_strata.h"
 #include "report/compare/compare_words.h"
 #include "report/out/phrase.h"
@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 4 };
+enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 3 };
 enum { LONG_LABEL = 24 }; /* With a longer one, a terminal gets a column for each factor. */
 enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 
@@ -22,22 +22,24 @@ struct layout {
 	VEC(struct answer_row) rows; /* those of the answer, if it compares set-ups */
 	unsigned output;
 	bool is_by_factor;	/* each factor has a column */
+	bool has_sizes;		/* the number of master-eligible nodes varies */
 	bool has_failures;	/* some trial did not recover */
 	enum stats_figure tail; /* the p95, or the worst time if a set-up has too few trials */
-	bool has_verdicts;	/* some pair has more to say than that its turns are too few */
+	bool has_verdicts;	/* some pair had enough trials for a test */
 };
 
-bool section_has_three_times(const struct report *report)
+bool section_begins_with_set_ups(const struct report *report)
 {
 	const struct recording *r = report->recording;
+	const struct answer *answer = &report->findings->answer;
 
-	if (r->metrics_asked || model_is_watched(&r->model) ||
-	    model_has_fault(&r->model, FAULT_LOGGED))
+	if (model_is_watched(&r->model) || model_has_fault(&r->model, FAULT_LOGGED))
+		return false;
+	if (r->metrics_asked && (!answer->rows.n || answer->times.n > ANSWER_MAX_TIMES))
 		return false;
 	vec_for (group, &r->grouping.groups)
-		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-			if (group->estimates[report->findings->answer.metrics[time]].n &&
-			    !compare_is_noop(&r->model, group))
+		vec_for (metric, &answer->times)
+			if (group->estimates[*metric].n && !compare_is_noop(&r->model, group))
 				return true;
 	return false;
 }
@@ -99,18 +101,18 @@ static struct layout layout_of(const struct report *compared)
 
 	layout.grouping =
 		layout.answer->rows.n ? layout.answer->grouping : &compared->recording->grouping;
+	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible");
 	add_rows(compared->recording, &layout);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
 		has_long_label |= text_width(row->label) > LONG_LABEL;
-		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
-			const struct estimate *estimate =
-				&row->group->estimates[layout.answer->metrics[time]];
-			const struct compare_pair *pair = row->pairs[time];
+		vec_for (metric, &layout.answer->times) {
+			const struct estimate *estimate = &row->group->estimates[*metric];
+			const struct compare_pair *pair = row->pairs[*metric];
 
 			if (estimate->n && estimate->of[STATS_P95].needs)
 				layout.tail = STATS_MAX;
-			layout.has_verdicts |= pair && compare_has_result(pair);
+			layout.has_verdicts |= pair && pair->verdict != COMPARE_TOO_FEW;
 		}
 	}
 	layout.is_by_factor = layout.output == IN_TERMINAL && layout.answer->rows.n &&
@@ -139,7 +141,23 @@ static struct section_column optional(struct section_column column)
 	return column;
 }
 
-/* A terminal has no room for the differences here, and gets a table of them with --full. */
+/* As many digits as the polls can tell: the last one has the magnitude of the measurement error. */
+static int digits_of(const struct layout *layout, enum metric metric)
+{
+	double error_s = 0, longest_s = 0;
+
+	vec_for (row, &layout->rows) {
+		const struct estimate *estimate = &row->group->estimates[metric];
+
+		error_s = fmax(error_s, estimate_half_width(estimate, STATS_P50));
+		longest_s = fmax(longest_s, estimate->last_s);
+	}
+	if (error_s >= 0.1 || longest_s >= 100)
+		return 1;
+	return error_s >= 0.01 || longest_s >= 0.1 ? 2 : SECTION_DIGITS;
+}
+
+/* A terminal has no room for the differences here, and gets sentences instead. */
 static void add_time_heads(const struct layout *layout, enum metric metric,
 			   struct section_column ret[N_COLUMNS_OF_TIME])
 {
@@ -148,15 +166,18 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 		COL(SECONDS, "median"),
 		COL(SECONDS, layout->tail == STATS_MAX ? "worst" : "p95"),
 		optional((struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, SHIFT, against)),
-		optional((struct section_column)COL_IN(IN_WORKBOOK, TEXT, "difference")),
 	};
 	struct section_span *span = keep_alloc(sizeof *span);
 
-	*span = (struct section_span){metric_titles[metric], metric_words[metric]};
+	*span = (struct section_span){metric_titles[metric], metric_brief(metric)};
 	for (size_t i = 0; i < N_COLUMNS_OF_TIME; i++) {
 		ret[i] = columns[i];
 		ret[i].span = span;
+		ret[i].digits = digits_of(layout, metric);
 	}
+	/* A phone has no room for eight figures, and shows the worst time beside the dots. */
+	if (layout->output == IN_PAGE && layout->answer->times.n == ANSWER_MAX_TIMES)
+		ret[1].is_optional = true;
 }
 
 /* The dot or hyphen that is nearest to the middle of the name. NULL: it has none. */
@@ -232,39 +253,26 @@ static void add_verdict(struct section_table *table, const struct compare_pair *
 		section_mark(table);
 }
 
-/* The page has no column for the verdict. It marks the shift, or has the words in its place. */
-static void add_shift(struct section_table *table, const struct layout *layout,
-		      const struct compare_pair *pair)
+/* A shift is only given if a test shows it. Otherwise the words stand in its place. */
+static void add_shift(struct section_table *table, const struct compare_pair *pair)
 {
-	double shift_s = pair ? compare_shift_s(pair) : NAN;
-
-	if (pair && layout->output == IN_PAGE && isnan(shift_s)) {
-		add_verdict(table, pair);
-		return;
-	}
-	section_number(table, shift_s);
-	if (pair && layout->output == IN_PAGE && pair->verdict == COMPARE_SHOWN)
-		section_mark(table);
+	if (!pair)
+		section_cell(table, NULL);
+	else if (compare_longer(pair) && !isnan(pair->shift_s))
+		section_number(table, pair->shift_s);
+	else
+		section_cell(table, compare_verdict_word(pair));
 }
 
 static void add_time_cells(struct section_table *table, const struct layout *layout,
-			   const struct answer_row *row, enum answer_time time)
+			   const struct answer_row *row, enum metric metric)
 {
-	enum metric metric = layout->answer->metrics[time];
-	const struct compare_pair *pair = layout->has_verdicts ? row->pairs[time] : NULL;
 	size_t group = group_of(layout, row);
 
 	section_any_median(table, layout->grouping, group, metric);
 	section_figure(table, layout->grouping,
 		       (struct section_figure){group, metric, layout->tail, FIGURE_VALUE});
-	add_shift(table, layout, pair);
-	if (pair)
-		add_verdict(table, pair);
-	else if (layout->has_verdicts && is_baseline(layout, row) &&
-		 row->group->estimates[metric].n)
-		section_cell(table, "baseline");
-	else
-		section_cell(table, NULL);
+	add_shift(table, layout->has_verdicts ? row->pairs[metric] : NULL);
 }
 
 static void add_row(struct section_table *table, const struct layout *layout,
@@ -274,7 +282,8 @@ static void add_row(struct section_table *table, const struct layout *layout,
 	for (size_t i = 0; layout->is_by_factor && i < layout->grouping->names.n; i++)
 		if (layout->answer->of.v[0].varies[i])
 			section_cell(table, group_level_text(layout->grouping, row->group, i));
-	section_number(table, row->survives < 0 ? NAN : (double)row->survives);
+	section_number(table,
+		       layout->has_sizes && row->survives >= 0 ? (double)row->survives : NAN);
 	section_count(table, row->group->n_trials, TRIALS_ENDED);
 	if (layout->has_failures)
 		section_count(table, row->group->not_recovered.k, TRIALS_NOT_RECOVERED);
@@ -282,91 +291,33 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		section_cell(table, NULL);
 	if (row->group->not_recovered.k)
 		section_mark(table);
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
-		add_time_cells(table, layout, row, time);
+	vec_for (metric, &layout->answer->times)
+		add_time_cells(table, layout, row, *metric);
 }
 
 static void add_table(const struct layout *layout, struct section *to)
 {
 	size_t most = 1 + layout->grouping->names.n + N_COUNT_COLUMNS +
-		      (size_t)N_ANSWER_TIMES * N_COLUMNS_OF_TIME;
+		      layout->answer->times.n * N_COLUMNS_OF_TIME;
 	struct section_column *columns = keep_alloc(most * sizeof *columns);
 	struct section_table *table;
 	size_t n = add_key_heads(layout, columns);
 	bool is_terminal = layout->output == IN_TERMINAL;
 
-	columns[n++] = optional(two_line_column(
-		SECTION_NODES, is_terminal ? "survives" : "survives the", "loss of", is_terminal));
+	columns[n++] = optional(
+		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
 	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
 	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++, n += N_COLUMNS_OF_TIME)
-		add_time_heads(layout, layout->answer->metrics[time], columns + n);
+	vec_for (metric, &layout->answer->times) {
+		add_time_heads(layout, *metric, columns + n);
+		n += N_COLUMNS_OF_TIME;
+	}
 	table = section_table(to, "The times of the trials", columns, n);
 	vec_for (row, &layout->rows)
 		add_row(table, layout, row);
 }
 
 /* ---- below the table ---- */
-
-/* Says what the figures of few trials are worth. NULL: there are enough, or only one. */
-static const char *few_trials_note(const struct layout *layout)
-{
-	size_t fewest = SIZE_MAX, needs = 0;
-
-	vec_for (row, &layout->rows) {
-		const struct estimate *estimate =
-			&row->group->estimates[layout->answer->metrics[ANSWER_SUBJECT]];
-
-		if (!estimate->n || estimate->n >= fewest)
-			continue;
-		fewest = estimate->n;
-		needs = estimate->of[STATS_P95].needs;
-	}
-	if (fewest < STATS_FEW)
-		return textf(
-			"The median of only %s can be far from the true one, and a p95 needs %zu.",
-			phrase_count(fewest, "trial", "trials"), needs);
-	return needs ? textf("A p95 needs %zu trials%s.", needs,
-			     layout->rows.n > 1 ? " in each row" : "")
-		     : NULL;
-}
-
-/* Says what the shifts are. head is that of their column, or NULL if only sentences have them.
- * Returns NULL if there are none. */
-static const char *shift_note(const struct layout *layout, const char *head)
-{
-	vec_for (row, &layout->rows)
-		for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
-			const struct compare_pair *pair = row->pairs[time];
-
-			if (!pair || isnan(compare_shift_s(pair)))
-				continue;
-			if (!head && pair->verdict == COMPARE_SHOWN)
-				return "A typical difference is not that of the two medians.";
-			if (head)
-				return textf(
-					"\"%s\" is the typical difference between two %ss, not "
-					"the difference of the two medians%s.",
-					head, compare_value_name(pair),
-					layout->output == IN_PAGE ? "; it is bold if significant"
-								  : "");
-		}
-	return NULL;
-}
-
-static void add_note(const struct layout *layout, struct section *to)
-{
-	bool has_column = layout->has_verdicts && layout->output != IN_TERMINAL;
-	const char *parts[] = {shift_note(layout, has_column ? difference_head(layout) : NULL),
-			       answer_method(layout->answer), few_trials_note(layout)};
-	struct str text = STR_INIT;
-
-	for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-		if (parts[i])
-			str_addf(&text, "%s%s", text.n ? " " : "", parts[i]);
-	if (text.n)
-		section_put(to, BLOCK_NOTE, keep_str(&text));
-}
 
 /* The page shows the worst time beside the dots. */
 static struct section_table *dots_table(const struct report *compared, const struct layout *layout,
@@ -376,6 +327,7 @@ static struct section_table *dots_table(const struct report *compared, const str
 	struct section_table *table =
 		SECTION_TABLE(&unused, dots_title(metric), COL_GROUP, COL(SECONDS, "worst"));
 
+	table->columns[1].digits = digits_of(layout, metric);
 	vec_for (row, &layout->rows) {
 		add_name(table, layout, row);
 		section_figure(table, layout->grouping,
@@ -392,13 +344,12 @@ static void add_charts(const struct report *compared, const struct layout *layou
 	struct section_charts *charts = keep_alloc(sizeof *charts);
 	const char *key = "";
 
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++) {
-		enum metric metric = layout->answer->metrics[time];
+	vec_for (metric, &layout->answer->times) {
 		struct section_table *table;
 
-		if (!compared->recording->model.has[metric])
+		if (!compared->recording->model.has[*metric])
 			continue;
-		table = dots_table(compared, layout, metric);
+		table = dots_table(compared, layout, *metric);
 		if (str_same(table->dots->key, key))
 			table->dots->key = "";
 		else
@@ -414,8 +365,10 @@ void section_set_ups(const struct report *report, struct section *ret)
 	struct layout layout = layout_of(&compared);
 
 	add_table(&layout, ret);
-	add_note(&layout, ret);
+	if (report->output == IN_TERMINAL)
+		section_findings_of(report->findings, FINDING_SHIFT, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
+	section_amounts(layout.rows.v, layout.rows.n, ret);
 	if (report->output == IN_WORKBOOK ||
 	    (report->output == IN_PAGE && !section_is_single(report->recording)))
 		add_charts(&compared, &layout, ret);
@@ -432,17 +385,17 @@ void section_against_baseline(const struct report *report, struct section *ret)
 	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
 			      COL(SHIFT, difference_head(&layout)),
 			      COL(SHIFT_INTERVAL, "95 % interval"), COL(TEXT, "difference"));
-	for (enum answer_time time = 0; time < N_ANSWER_TIMES; time++)
+	vec_for (metric, &layout.answer->times)
 		vec_for (row, &layout.rows) {
-			const struct compare_pair *pair = row->pairs[time];
+			const struct compare_pair *pair = row->pairs[*metric];
 
 			if (!pair || pair->verdict == COMPARE_TOO_FEW)
 				continue;
-			section_cell(table, metric_words[layout.answer->metrics[time]]);
+			section_cell(table, metric_words[*metric]);
 			section_cell(table, row->label);
 			section_number(table, compare_shift_s(pair));
 			section_interval(table, pair->shift_lo_s, pair->shift_hi_s);
 			add_verdict(table, pair);
 		}
-	section_put(ret, BLOCK_NOTE, shift_note(&layout, difference_head(&layout)));
+	section_note(ret, "Differences are Hodges-Lehmann estimates, not those of the medians.");
 }

@@ -38,6 +38,7 @@ const struct subject_sheet subject_sheets[] = {
 	{"Probes",         "Who would have noticed?",         section_probes,        VISIBLE},
 	{"Timeline",       "Timeline",                        section_failover,      VISIBLE},
 	{"Figures",        "Figures",                         section_figures,       VISIBLE},
+	{"Data",           NULL,                              section_data,          VISIBLE},
 	{"Trials",         "Trials",                          section_trials,        VISIBLE},
 	{"Study",          "For the record",                  section_study,         VISIBLE},
 	{"Clusters",       "Clusters, nodes and measurement", section_clusters,      VISIBLE},

@@ -162,7 +162,7 @@ static void add_heads(struct list *list)
 	if (list->n_files > 1)
 		table_column(table, "file", false);
 	if (list->with_trials)
-		table_column(table, "works again [s]", true);
+		table_column(table, is_csv(list) ? "works again [s]" : "failover [s]", true);
 }
 
 /* Sorts the rows by their first cell, the time. */
@@ -235,7 +235,7 @@ const struct opt_verb verb_list = {
 	.name = "list",
 	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
 	.summary = "Lists the drills of recordings, the oldest first.",
-	.text = "Each line has the start, the cluster, the longest time until it worked again, and "
+	.text = "Each line has the start, the cluster, the longest failover time, and "
 		"what came of it. If that time was not recorded, it shows the metric 'lasting'. A "
 		"recording that cannot be read is named, and the others "
 		"are listed all the same.\n"

@@ -28,7 +28,9 @@ static void print_selection_topic(void)
 			 "FACTORS: size (master-eligible nodes), fault, target, study, cluster, "
 			 "product, version, or any other factor of the plan. Default: size, fault "
 			 "and whatever else varies.");
-	str_add(&text, "\nMETRICS: the name in options, then the name in reports.\n");
+	str_add(&text,
+		"\nMETRICS: the name in options, then the name in reports. Options also accept\n"
+		"failover and green.\n");
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		text_add_wrapped(&text, columns, textf("  %-14s  ", metric_names[m]),
 				 textf("%s: time %s", metric_words[m], metric_meanings[m]));

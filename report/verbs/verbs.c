@@ -11,9 +11,14 @@
 #include "report/render/summary/summary.h"
 #include "report/render/workbook/workbook.h"
 #include "report/verbs/fleet.h"
+#include "report/verbs/joined.h"
 #include <string.h>
 
 static const char *const formats[] = {"table", "md", "csv", "json", NULL};
+
+#define SEVERAL_TEXT                                                                               \
+	"Several recordings are compared, with a row for each setting, version or amount of data " \
+	"in which their drills differ.\n"
 
 void report_warn_if_changed(const char *path, struct store *store)
 {
@@ -65,15 +70,15 @@ static void print_summary(const struct summary *summary, const char *format, boo
 		out_in_format(text.s, format);
 }
 
-static int summarize(const char *path, const struct selection *selection, const char *format,
-		     bool full, struct err *err)
+static int summarize(const struct opt_args *paths, const struct selection *selection,
+		     const char *format, bool full, struct err *err)
 {
 	bool every = format_is_data(format);
 	struct recording recording;
 	struct findings findings = {0};
 	struct summary summary = {.recording = &recording, .findings = &findings};
 
-	if (recording_open(path, selection, &recording, err))
+	if (joined_open(paths, selection, &recording, err))
 		return err->code;
 	for (int m = 0; m < N_METRICS; m++)
 		summary.metrics[m] = recording.metrics[m];
@@ -82,7 +87,7 @@ static int summarize(const char *path, const struct selection *selection, const 
 	if (strcmp(format, "csv") != 0)
 		findings = findings_make(&recording);
 	else
-		report_warn_if_changed(path, recording.store);
+		report_warn_if_changed(recording.path, recording.store);
 	print_summary(&summary, format, full, err);
 	recording_close(&recording);
 	return err->code;
@@ -115,16 +120,15 @@ static int run_summary(const struct opt_verb *verb, int argc, char **argv, struc
 	int r = opt_parse(verb, opts, argc, argv, &args, err);
 
 	selection.skips_log_check = !full && strcmp(format, "json") != 0;
-	return r ? r : summarize(args.v[0], &selection, format, full, err);
+	return r ? r : summarize(&args, &selection, format, full, err);
 }
 
 const struct opt_verb verb_summary = {
 	.name = "summary",
-	.args = "RECORDING [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
+	.args = "RECORDING... [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
 	.summary = "Prints the result of a drill: did it work, and how long was there no master?",
 	.text = "Begins with the headline, the verdict and a table of the times; --full adds the "
-		"findings and figures behind them.\n"
-		"\n"
+		"findings and figures behind them. " SEVERAL_TEXT "\n"
 		"Warm-ups and aborted trials are not counted. A trial that timed out took longer "
 		"than its limit, by an unknown amount (Kaplan-Meier). Figures that need more "
 		"trials are left out: median, p25, p75, mean and sd need 6, p90 10, p95 20, p99 "
@@ -133,10 +137,11 @@ const struct opt_verb verb_summary = {
 		"too.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin summary drill.sqlite\n"
+		   "rejoin summary before.sqlite after.sqlite\n"
 		   "rejoin summary drill.sqlite --where fault=kill --by size --metric spread\n"
 		   "rejoin summary drill.sqlite --format json | jq '.rows[].p95'\n",
 	.min_args = 1,
-	.max_args = 1,
+	.max_args = -1,
 	.run = run_summary,
 };
 
@@ -191,7 +196,8 @@ const struct opt_verb verb_compare = {
 		   "tell.",
 	.text = "Compares the levels of FACTOR (default: size) with everything else the same, or "
 		"two recordings, whose other differences are listed first. With --since, one "
-		"recording: before and after. METRICS: by default reelection, usable and rejoin, "
+		"recording: before and after. METRICS: by default reelection, failover, rejoin and "
+		"green, "
 		"in csv and json everything that was measured.\n"
 		"\n"
 		"A test needs 6 independent trials on each side. If the sides have different "
@@ -211,51 +217,98 @@ const struct opt_verb verb_compare = {
 typedef int write_report(const char *path, const struct recording *recording, int64_t trial,
 			 struct err *err);
 
-static int write_file(const char *path, const char *out, const char *ending, write_report *write,
+/* Where a report goes. Unless out says so, it is named after its recording, or else gets the name
+ * for several. The caller frees it. */
+static char *report_path(const struct opt_args *paths, const char *out, const char *for_several,
+			 const char *ending, struct err *err)
+{
+	mem_auto char *to = output_path(out, paths->n > 1 ? for_several : paths->v[0], ending, err);
+
+	vec_for (path, paths)
+		if (to && output_check(to, *path, err))
+			return NULL;
+	return to ? mem_strdup(to) : NULL;
+}
+
+static int write_file(const struct opt_args *paths, const char *to, write_report *write,
 		      int64_t trial, const struct selection *selection, struct err *err)
 {
-	mem_auto char *to = output_path(out, path, ending, err);
 	struct recording recording;
 
-	if (to && recording_open(path, selection, &recording, err) == 0) {
-		if (write(to, &recording, trial, err) == 0)
-			output_tell(to);
-		recording_close(&recording);
-	}
+	if (joined_open(paths, selection, &recording, err))
+		return err->code;
+	if (write(to, &recording, trial, err) == 0)
+		output_tell(to);
+	recording_close(&recording);
 	return err->code;
 }
 
-/* Several recordings: a line for each cluster. */
-static int write_clusters(const struct opt_args *paths, const char *out,
-			  const struct selection *selection, struct err *err)
+static int load_fleet(const struct opt_args *paths, const struct selection *selection,
+		      struct fleet *ret, struct err *err)
 {
-	mem_auto char *to = output_path(out, "clusters", ".html", err);
-	const char *answer;
-	table_auto struct table table = {0};
-	struct fleet fleet = {0};
+	const struct selection of_times = {.where = selection->where,
+					   .from = selection->from,
+					   .since = selection->since,
+					   .until = selection->until,
+					   .include_warmup = selection->include_warmup,
+					   .skips_log_check = true};
 	struct recording recording;
-	size_t n_wrong = 0;
 
-	if (to)
-		fleet_choose(&fleet, paths);
-	vec_for (note, &fleet.notes)
-		log_info("%s", *note);
-	for (size_t i = 0; to && i < paths->n && !err->code; i++)
-		if (fleet_open(&fleet, paths, i, selection, &recording, err) == 0) {
-			fleet_add(&fleet, &recording);
+	fleet_choose(ret, paths);
+	for (size_t i = 0; i < paths->n && !err->code; i++)
+		if (fleet_open(ret, paths, i, &of_times, &recording, err) == 0) {
+			fleet_add(ret, &recording);
 			recording_close(&recording);
 		}
-	vec_for (row, &fleet.rows)
-		n_wrong += row->wrong || row->n_overdue;
-	answer = n_wrong ? textf("%zu of %zu clusters need attention", n_wrong, fleet.rows.n)
-			 : textf("%s; no drill has left a node down",
-				 phrase_count(fleet.rows.n, "cluster", "clusters"));
-	if (!err->code) {
-		fleet_print(&fleet, &table, false);
-		if (page_write_table(to, "Clusters", answer, &table, err) == 0)
-			output_tell(to);
-	}
 	return err->code;
+}
+
+/* Whether the files are a collection to keep an eye on, and not a study to compare. */
+static bool is_collection(const struct fleet *fleet, size_t n_files)
+{
+	size_t n_own_clusters = 0;
+
+	/* Only a collection has copies of a study. */
+	if (fleet->studies.n < 2 || fleet->notes.n)
+		return true;
+	vec_for (row, &fleet->rows)
+		n_own_clusters += row->uuid != NULL;
+	return n_files > 2 && n_own_clusters > 1;
+}
+
+/* A page with a line for each cluster. */
+static int write_clusters(struct fleet *fleet, const char *to, struct err *err)
+{
+	table_auto struct table table = {0};
+	const char *answer;
+	size_t n_wrong = 0;
+
+	vec_for (note, &fleet->notes)
+		log_info("%s", *note);
+	vec_for (row, &fleet->rows)
+		n_wrong += row->wrong || row->n_overdue;
+	answer = n_wrong ? textf("%zu of %zu clusters need attention", n_wrong, fleet->rows.n)
+			 : textf("%s; no drill has left a node down",
+				 phrase_count(fleet->rows.n, "cluster", "clusters"));
+	fleet_print(fleet, &table, false);
+	if (page_write_table(to, "Clusters", answer, &table, err) == 0)
+		output_tell(to);
+	return err->code;
+}
+
+static int write_page(const struct opt_args *paths, const char *out, int64_t trial,
+		      const struct selection *selection, struct err *err)
+{
+	mem_auto char *to = report_path(paths, out, "clusters", ".html", err);
+	bool is_by_cluster = str_same(selection->by, "cluster");
+	bool may_be_collection = paths->n > 1 && (is_by_cluster || (!selection->by && !trial));
+	struct fleet fleet = {0};
+
+	if (!to || (may_be_collection && load_fleet(paths, selection, &fleet, err)))
+		return err->code;
+	if (may_be_collection && (is_by_cluster || is_collection(&fleet, paths->n)))
+		return write_clusters(&fleet, to, err);
+	return write_file(paths, to, page_write, trial, selection, err);
 }
 
 static int run_page(const struct opt_verb *verb, int argc, char **argv, struct err *err)
@@ -274,11 +327,7 @@ static int run_page(const struct opt_verb *verb, int argc, char **argv, struct e
 	struct opt_args args = {0};
 	int r = opt_parse(verb, opts, argc, argv, &args, err);
 
-	if (r)
-		return r;
-	if (args.n > 1)
-		return write_clusters(&args, out, &selection, err);
-	return write_file(args.v[0], out, ".html", page_write, trial, &selection, err);
+	return r ? r : write_page(&args, out, trial, &selection, err);
 }
 
 const struct opt_verb verb_page = {
@@ -287,27 +336,32 @@ const struct opt_verb verb_page = {
 	.summary = "Writes a recording as a web page: findings, figures, charts, trials.",
 	.text = "The page is a single file that needs no network. It works without scripts, on a "
 		"phone, in dark mode and on paper. --metric selects the times that get charts. The "
-		"same recording under the same name always gives the same bytes. Of several "
-		"recordings, it has a line "
-		"for each cluster.\n"
+		"same recording under the same name always gives the same bytes. " SEVERAL_TEXT "\n"
+		"With --by cluster, or with more than two recordings that are of several clusters, "
+		"the page has a line for each cluster instead. Either is called clusters.html by "
+		"default.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin page drill.sqlite -o drill.html\n"
-		   "rejoin page drills/*.sqlite -o clusters.html\n",
+		   "rejoin page before.sqlite after.sqlite -o change.html\n"
+		   "rejoin page drills/*.sqlite --by cluster\n",
 	.min_args = 1,
 	.max_args = -1,
 	.run = run_page,
 };
 
-/* Writes drill-raw.xlsx beside drill.xlsx. */
-static int write_raw(const char *path, const char *out, const struct selection *selection,
-		     struct err *err)
+/* With raw, also writes drill-raw.xlsx beside drill.xlsx. */
+static int write_workbook(const struct opt_args *paths, const char *out, int64_t trial, bool raw,
+			  const struct selection *selection, struct err *err)
 {
-	mem_auto char *to = output_path(out, path, ".xlsx", err);
-	const char *raw = to ? textf("%.*s-raw.xlsx", (int)strlen(to) - 5, to) : NULL;
+	mem_auto char *to = report_path(paths, out, "comparison", ".xlsx", err);
+	mem_auto char *raw_to = NULL;
 
-	if (raw && !output_check(raw, path, err))
-		write_file(path, raw, ".xlsx", workbook_write_raw, 0, selection, err);
-	return err->code;
+	if (to && raw)
+		raw_to = report_path(paths, textf("%.*s-raw.xlsx", (int)strlen(to) - 5, to),
+				     "comparison", ".xlsx", err);
+	if (raw_to)
+		write_file(paths, raw_to, workbook_write_raw, 0, selection, err);
+	return err->code ? err->code : write_file(paths, to, workbook_write, trial, selection, err);
 }
 
 static int run_workbook(const struct opt_verb *verb, int argc, char **argv, struct err *err)
@@ -328,23 +382,22 @@ static int run_workbook(const struct opt_verb *verb, int argc, char **argv, stru
 	struct opt_args args = {0};
 	int r = opt_parse(verb, opts, argc, argv, &args, err);
 
-	if (!r && raw)
-		r = write_raw(args.v[0], out, &selection, err);
-	if (!r)
-		r = write_file(args.v[0], out, ".xlsx", workbook_write, trial, &selection, err);
-	return r;
+	return r ? r : write_workbook(&args, out, trial, raw, &selection, err);
 }
 
 const struct opt_verb verb_workbook = {
 	.name = "workbook",
-	.args = "RECORDING [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
+	.args = "RECORDING... [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
 	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
-	.text = "Every figure of the Summary is a formula over the rows of Trials. The same "
-		"recording under the same name always gives the same bytes.\n"
+	.text = "The times in the Summary are formulas over the rows of Trials. The sheet Data is "
+		"for your own pivot tables and charts. The same recording under the same name "
+		"always gives the same bytes. " SEVERAL_TEXT
+		"Their workbook is called comparison.xlsx by default.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
+		   "rejoin workbook before.sqlite after.sqlite\n"
 		   "rejoin workbook drill.sqlite -o five.xlsx --where size=5\n",
 	.min_args = 1,
-	.max_args = 1,
+	.max_args = -1,
 	.run = run_workbook,
 };

@@ -15,6 +15,14 @@ const char *const metric_meanings[N_METRICS] = {METRICS(MEANING)};
 static const char *const since[N_METRICS] = {METRICS(SINCE)};
 static const enum origin origins[N_METRICS] = {METRICS(ORIGIN)};
 
+/* The metrics that people call otherwise than programs do. */
+static const struct {
+	const char *alias, *in_sheets;
+} other_words[N_METRICS] = {
+	[METRIC_USABLE] = {"failover", "works again"},
+	[METRIC_REDUNDANCY] = {"green", "redundancy"},
+};
+
 const char *const origin_names[N_ORIGINS + 1] = {
 	[ORIGIN_OWN] = "",
 	[ORIGIN_FAULT_ISSUED] = "fault_issued",
@@ -39,6 +47,24 @@ enum origin metric_origin(enum metric metric, enum origin from)
 bool metric_is_known_to(enum metric metric, const char *version)
 {
 	return !version || strverscmp(since[metric], version) <= 0;
+}
+
+const char *metric_brief(enum metric metric)
+{
+	return other_words[metric].alias ? other_words[metric].alias : metric_words[metric];
+}
+
+const char *metric_sheet_words(enum metric metric)
+{
+	return other_words[metric].in_sheets ? other_words[metric].in_sheets : metric_words[metric];
+}
+
+int metric_by_option(const char *word)
+{
+	for (int metric = 0; metric < N_METRICS; metric++)
+		if (str_same(word, other_words[metric].alias))
+			return metric;
+	return metric_by_name(word);
 }
 
 int metric_by_name(const char *name)

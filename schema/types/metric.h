@@ -30,10 +30,10 @@ enum origin {
 	ROW(LASTING,     "lasting",     "Lasting master",   "lasting master", FAULT_ISSUED, "0.1", "from the fault until all survivors show the master that lasts") \
 	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first survivor shows a new master") \
 	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until a survivor lists the node as a new process") \
-	ROW(REDUNDANCY,  "redundancy",  "Redundancy",       "redundancy", START_ISSUED, "0.1", "from the restart until voters and health are as before the fault") \
+	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until voters and health are as before the fault") \
 	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until a survivor lists the node as a new process") \
 	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all survivors show the same new master") \
-	ROW(USABLE,      "usable",      "Works again",      "works again", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts a change of its state again") \
+	ROW(USABLE,      "usable",      "Failover",         "failover", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts a change of its state again") \
 	ROW(DETECTION,   "detection",   "Detection",        "detection", FAULT_ISSUED, "0.1", "from the fault until the first survivor no longer shows the old master") \
 	ROW(SPREAD,      "spread",      "Spread",           "spread", OWN,          "0.1", "from the first survivor that shows the new master until the last one") \
 	ROW(DUAL_MASTER, "dual_master", "Two masters",      "two masters", OWN,          "0.1", "for how long two nodes named different masters at the same time") \
@@ -70,7 +70,14 @@ enum origin metric_origin(enum metric metric, enum origin from);
 /* Tells whether that version of rejoin recorded the metric. NULL: not known, so true. */
 bool metric_is_known_to(enum metric metric, const char *version);
 
+/* The same as metric_words, but short enough for a narrow column: "green". */
+const char *metric_brief(enum metric metric);
+/* What the sheets that programs read call it. These words never change. */
+const char *metric_sheet_words(enum metric metric);
+
 int metric_by_name(const char *name); /* -1: none */
+/* The same for what users type, which may also be "failover" or "green". */
+int metric_by_option(const char *word);
 int origin_by_name(const char *name);
 
 #endif

@@ -105,7 +105,7 @@ static int refuse_name(struct requirement_reader *r, const char *from, const cha
 static int read_name(struct requirement_reader *r, struct requirement *ret)
 {
 	const char *from = r->at, *word = read_word(r);
-	int metric = metric_by_name(word), count = str_find(gate_count_names, word);
+	int metric = metric_by_option(word), count = str_find(gate_count_names, word);
 
 	if (metric == METRIC_MASTERLESS)
 		return refuse(r, from, "'masterless' is measured per node and cannot be required");

@@ -48,7 +48,7 @@ cutting_is_possible() {
         FROM trial t JOIN arm USING (arm_id) WHERE fault = 'pause' AND json_extract(factors, '$.for') = '500ms'")" = '500ms usable' ]
     run rejoin summary drill.sqlite --where fault=pause
     echo "$output"
-    [[ $output == *"until the cluster worked again"*"Was the master replaced?"*"0 of 1"*"1 of 1"* ]]
+    [[ $output == *"ailover"*"Was the master replaced?"*"0 of 1"*"1 of 1"* ]]
     # a paused process comes back as it was, a stopped one anew
     [ "$(sql drill.sqlite "SELECT group_concat(action) FROM (SELECT action FROM step s JOIN v_trial USING (trial_id)
         WHERE fault = 'handover' ORDER BY step_id)")" = exclude,stop,start,include ]

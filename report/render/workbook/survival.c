@@ -95,7 +95,7 @@ static void write_step(struct sheet *sheet, const struct trace_curve *c,
 	size_t left = step->n_at_risk - step->n_events;
 	size_t next = i + 1 < curve->n ? curve->v[i + 1].n_at_risk : 0;
 
-	sheet_text(sheet, METRIC, metric_words[c->metric], STYLE_TEXT);
+	sheet_text(sheet, METRIC, metric_sheet_words(c->metric), STYLE_TEXT);
 	sheet_number(sheet, GROUP, (double)c->group + 1, STYLE_WHOLE);
 	sheet_number(sheet, TIME, step->time, STYLE_SECONDS);
 	if (i && limits)
@@ -117,7 +117,7 @@ static void write_level(struct sheet *sheet, const struct trace_curve *c,
 {
 	double n = (double)curve->n_trials;
 
-	sheet_text(sheet, METRIC, metric_words[c->metric], STYLE_TEXT);
+	sheet_text(sheet, METRIC, metric_sheet_words(c->metric), STYLE_TEXT);
 	sheet_number(sheet, GROUP, (double)c->group + 1, STYLE_WHOLE);
 	sheet_text(sheet, TIME, "none finished", STYLE_NEEDS);
 	sheet_number(sheet, AT_RISK, n, STYLE_WHOLE);

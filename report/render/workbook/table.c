@@ -4,15 +4,23 @@
 #include <string.h>
 
 #define AIR 0.25 /* The rows of a table with spans are higher by this much of a line. */
-enum { WIDE = 56, MAX_BARS = 40 };
+enum { MAX_BARS = 40 };
+enum { WIDE = 56, WIDE_BESIDE_SPANS = 38 }; /* where texts wrap, in characters */
 
 static const enum style styles[] = {
-	[SECTION_TEXT] = STYLE_TEXT,	[SECTION_CODE] = STYLE_TEXT,
-	[SECTION_COUNT] = STYLE_WHOLE,	[SECTION_SECONDS] = STYLE_SECONDS,
-	[SECTION_SHIFT] = STYLE_SIGNED, [SECTION_INTERVAL] = STYLE_SIGNED,
-	[SECTION_SHARE] = STYLE_SHARE,	[SECTION_SHARES] = STYLE_SHARE,
-	[SECTION_NODES] = STYLE_NODES,	[SECTION_SHIFT_INTERVAL] = STYLE_SIGNED_FROM,
-	[SECTION_P] = STYLE_P,		[SECTION_NUMBER] = STYLE_NUMBER,
+	[SECTION_TEXT] = STYLE_TEXT,
+	[SECTION_CODE] = STYLE_TEXT,
+	[SECTION_COUNT] = STYLE_WHOLE,
+	[SECTION_SECONDS] = STYLE_SECONDS,
+	[SECTION_SHIFT] = STYLE_SIGNED,
+	[SECTION_INTERVAL] = STYLE_SIGNED,
+	[SECTION_SHARE] = STYLE_SHARE,
+	[SECTION_SHARES] = STYLE_SHARE,
+	[SECTION_FAILURES] = STYLE_FAILURES,
+	[SECTION_SIZE] = STYLE_SIZE,
+	[SECTION_SHIFT_INTERVAL] = STYLE_SIGNED_FROM,
+	[SECTION_P] = STYLE_P,
+	[SECTION_NUMBER] = STYLE_NUMBER,
 };
 
 static enum style style_of(const struct section_table *table, size_t i)
@@ -28,8 +36,8 @@ static enum style style_of(const struct section_table *table, size_t i)
 	if (table->columns[column].span && cell->from == FROM_FIGURE &&
 	    cell->figure.figure == STATS_P50)
 		return STYLE_MAIN;
-	if (table->columns[column].span && kind == SECTION_TEXT)
-		return STYLE_FAINT;
+	if (table->columns[column].span && kind == SECTION_SHIFT && cell->text)
+		return STYLE_NEEDS;
 	if (cell->from == FROM_FIGURE)
 		return STYLE_SECONDS;
 	return !cell->text ? styles[kind] : column ? STYLE_TEXT : STYLE_KEY;
@@ -161,7 +169,8 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 	for (size_t c = 0; c < table->n_columns; c++) {
 		const struct section_cell *cell = &table->cells.v[first + c];
 		enum section_kind kind = table->columns[c].kind;
-		enum style style = style_of(table, first + c);
+		enum style style =
+			style_with_digits(style_of(table, first + c), section_digits(cell->digits));
 
 		if (!section_has_column(table, c, IN_WORKBOOK))
 			continue;
@@ -176,7 +185,8 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 			continue;
 		}
 		if (cell->text)
-			sheet_fitted(sheet, col++, cell->text, WIDE, style);
+			sheet_fitted(sheet, col++, cell->text,
+				     section_has_spans(table) ? WIDE_BESIDE_SPANS : WIDE, style);
 		else if (cell->from && calculated)
 			trace_number(sheet, col++, cell, group, style);
 		else

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """catalog.py [COLUMNS]: copies standard input, with a name in place of each sentence of tests/cases/report/catalog.txt.
 
-"A p95 needs 20 trials" becomes "{p95_needs: 20}". If the text was wrapped to COLUMNS, a paragraph that has such a
+"All 20 trials recovered" becomes "{all_recovered: 20}". If the text was wrapped to COLUMNS, a paragraph that has such a
 sentence is put on one line, so that the output does not depend on the sentence's length.
 """
 import os

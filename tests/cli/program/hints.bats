@@ -25,11 +25,12 @@ load ../common/files_common.bash
 }
 
 @test "the name of a time in reports leads to its name in options" {
-    refused 2 "--metric: unknown metric 'works again'; did you mean 'usable'?" \
-        rejoin summary "$recorded" --metric 'works again'
-    refused 2 "--require: unknown metric 'Works again'; did you mean 'usable'?" \
-        rejoin gate "$recorded" --require 'Works again.max<5s'
-    rejoin help selection | grep -E '^  usable +works again: time from the fault until'
+    refused 2 "--metric: unknown metric 'time to green'; did you mean 'redundancy'?" \
+        rejoin summary "$recorded" --metric 'time to green'
+    refused 2 "--require: unknown metric 'Lasting master'; did you mean 'lasting'?" \
+        rejoin gate "$recorded" --require 'Lasting master.max<5s'
+    rejoin help selection | grep -E '^  usable +failover: time from the fault until'
+    [ "$(rejoin summary "$recorded" --metric failover,green)" = "$(rejoin summary "$recorded" --metric usable,redundancy)" ]
 }
 
 @test "the help that an error names has what the error promises" {

@@ -54,6 +54,8 @@ made_for_test() {
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *"--db drill.sqlite"*) rm drill.sqlite ;;
+            "rejoin run drill.yml --db before.sqlite") rm before.sqlite after.sqlite && cp plan.yml drill.yml ;;
+            *"-o drill.yml"*) rm -f drill.yml ;;
             "rejoin init "* | "rejoin run "* | "rejoin merge "*) rm -f sim.yml sim.sqlite all.sqlite ;;
             esac
             status=0
@@ -83,7 +85,7 @@ outputs() {
 # alike: makes hashes, numbers, times and the names of nodes alike, and drops the times of watched events, which not all have
 alike() {
     sed -E 's/\b[0-9a-f]{32,}([.]{3})?/HASH/g; s/\b(es|n)[0-9]+\b/NODE/g; s/[0-9]+([.][0-9]+)?( m?s\b)?/0/g; /watched: /s/recovered, .*/recovered/
-        s/\(perhaps only 0\)/(± 0)/' # a time that is short beside its error, as simulated ones are
+        s/\(perhaps only 0\)/(± 0)/; s/: at most 0/: 0/' # a time that is short beside its error, as simulated ones are
 }
 
 @test "the figures that the pages on reports, gates and alerts show are those of the recordings" {

@@ -86,7 +86,7 @@ agrees_with_scipy() {
     # a day apart: alike in all that is recorded is not alike
     catalog 100 < "$tmp/out" | grep -F '{different_times}'
     rejoin-report page "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/page.html"
-    catalog < "$tmp/page.html" | grep -F '<b>Caution</b> {different_times}'
+    catalog < "$tmp/page.html" | grep -F '<p>{different_times}'
     rejoin-report workbook "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/book.xlsx"
     python - "$tmp/book.xlsx" << 'PY' | catalog | grep -F '{different_times}'
 import openpyxl, sys
@@ -114,7 +114,7 @@ PY
         UPDATE trial SET position = position + 1000 WHERE arm_id = 2"
     rejoin-report compare "$BATS_FILE_TMPDIR/drift.sqlite" --metric lasting > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" > "$tmp/words"
-    grep -E " ! Lasting master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
+    grep -E " \* Lasting master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
     grep -F ' one after the other; ' "$tmp/words"
     # in turns there is no such line
     rejoin-report compare "$full" > "$tmp/out"

@@ -65,7 +65,7 @@ print(sum(g["trials"] for g in json.load(sys.stdin)["groups"]))')
 @test "--where: every output says what was chosen, and of how many trials" {
     rejoin-report summary "$faults" --where size=4,fault=kill --full > "$tmp/out"
     tr '\n' ' ' < "$tmp/out" | grep -F '48 recorded, 48 planned, 8 selected: 6 recovered; 2 warm-ups left out'
-    grep -qF '! Only trials with master-eligible 4, fault kill.' "$tmp/out"
+    grep -qF '* Only trials with master-eligible 4, fault kill.' "$tmp/out"
     rejoin-report summary "$faults" --where size=4,fault=kill --format md | grep -qF 'Only trials with master-eligible 4, fault kill'
     rejoin-report summary "$faults" --where size=4,size=3 --format json | grep -qF '"where": "master-eligible 4 or 3"'
     rejoin-report summary "$faults" --format json | grep -qF '"where": null'

@@ -44,27 +44,32 @@ END
     reports tests/cases/recorded/demo.sqlite
     check << 'END'
 many = openpyxl.load_workbook(sys.argv[1][:-1] + "many.xlsx")
-assert visible(book) == visible(many) and len(visible(book)) <= 10, visible(book)
+assert visible(book) == visible(many) and len(visible(book)) <= 11, visible(book)
 assert sheet_heads.count("median") == 3 and sheet_heads.count("worst") == 3 and "p95" not in sheet_heads, sheet_heads
 for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
     assert [len(figures(row)) for row in rows] == [6, 6, 6], rows
-assert headline.endswith("There are too few independent trials to say which is faster.") and "interval" not in text, text
-assert "count as one, which leaves 1. Run 18 trials each to get enough." in " ".join(text.split())
+assert "longer" not in headline and "interval" not in text and "--set trials=18" in text, text
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 END
-    catalog 100 < "$tmp/a.txt" | grep -F '{few_trials: 3 trials, 20}'
+    grep -F 'Only more trials can tell which size is faster.' "$tmp/a.txt"
 }
 
-@test "the study's first sheet has the three times in their order, each with one sentence, and fits 80 columns" {
+@test "the study's first sheet gives advice, repeats no figure of its table, warns of nothing, and fits 80 columns" {
     xz -dc data/studies/three-four-five/recordings/resized.sqlite.xz > "$tmp/study.sqlite"
     reports "$tmp/study.sqlite"
     check << 'END'
-said = [cell.value for cell in book["Summary"]["A"] if re.match("(Re-election|Works again|Rejoin):", str(cell.value))]
-assert [sentence.split(":")[0] for sentence in said] == ["Re-election", "Works again", "Rejoin"], said
-assert said[1] == ("Works again: typically 0.12 s longer with 4 than with 3, and 0.23 s longer with 5 than with 3 "
-                   "master-eligible nodes.")
-assert all(sentence in " ".join(text.split()) and plain(page).count(sentence) == 1 for sentence in said)
-assert "lasting master" not in text.lower()
+assert headline == page_headline == ("Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; "
+                                     "a failover then takes 0.23 s longer."), headline
+shifts = [[row[i] for i, head in enumerate(sheet_heads) if head == "against 3"] for row in sheet_rows]
+assert [round(shift, 2) if isinstance(shift, float) else shift for shift in shifts[2]] == [0.1, 0.23, "not significant"], shifts
+assert "tolerates (calculated)" in sheet_heads, sheet_heads
+assert not re.search("!|typically|objective|term|poll|green", sheet_text), sheet_text
+assert "  ! " not in text and "Caution" not in page and "lasting master" not in text.lower()
+assert "Failover: typically 0.12 s longer with 4 than with 3" in text  # A terminal has no column for it.
+assert any("polls were late" in str(cell.value) for cell in book["Clusters"]["A"])
+formats = {cell.number_format for row in book["Summary"].iter_rows() for cell in row
+           if isinstance(cell.value, float) and not book["Summary"].row_dimensions[cell.row].hidden}
+assert formats == {"#,##0.00", "+#,##0.00;-#,##0.00;0.00"}, formats
 charts = sorted((chart.anchor._from.col, chart.anchor.to.col, chart.anchor.to.colOff) for chart in book["Summary"]._charts)
 for (_, end, offset), (start, _, _) in zip(charts, charts[1:]):
     width_px = 7 * next(d.width for d in book["Summary"].column_dimensions.values() if d.min <= end + 1 <= d.max)
@@ -73,6 +78,22 @@ END
     python3 tests/cli/common/on_pty.py 80 rejoin summary "$tmp/study.sqlite" > "$tmp/narrow"
     grep -E '^5 master-eligible +24( +[0-9.]+){6}$' "$tmp/narrow"
     [ "$(grep -v '^      ' "$tmp/narrow" | sed 's/\x1b\[[0-9;]*m//g' | wc -L)" -le 80 ]
+}
+
+@test "a cluster with shards gets the time to green, and the sentences follow --metric" {
+    xz -dc data/studies/state/recordings/indices.sqlite.xz > "$tmp/study.sqlite"
+    reports "$tmp/study.sqlite"
+    python -W ignore tests/cli/report/workbook.py "$tmp/study.sqlite" "$tmp/a.xlsx"
+    check << 'END'
+assert sheet_heads.count("median") == 4 and "Time to green" in sheet_text and "green [s]" in text.replace("\u00a0", " ")
+assert len(book["Summary"]._charts) == 4 and "<b>Time to green" in page[:page.index("</header>")]
+assert headline.startswith("With indices 0, the median time to green was 24.1 s shorter than with 600"), headline
+END
+    reports "$tmp/study.sqlite" --metric reelection
+    check << 'END'
+assert sheet_heads.count("median") == 1 and "median re-election time was 1.06 s shorter" in headline, headline
+assert "Longest re-election time of 18 trials: 4.79 s" in text and not re.search("green|Slowest", text), text
+END
 }
 
 @test "--metric chooses the distributions" {
@@ -88,7 +109,8 @@ END
     reports "$tmp/sweep.sqlite"
     check << 'END'
 assert [row[0] for row in sheet_rows] == [row[0] for row in page_rows] == ["heap 256m", "heap 1g"], sheet_rows
-assert sheet_rows[0].count("baseline") == 3 and "baseline" not in sheet_rows[1], sheet_rows
+assert sheet_heads.count("against 256m") == 3 and sheet_rows[1].count("not significant") == 3, sheet_rows
+assert not any("tolerates" in str(head) for head in sheet_heads), sheet_heads
 END
 }
 
@@ -102,8 +124,6 @@ assert len(book["Summary"]._charts) == 3 and len(book["Distributions"]._charts) 
 assert "Differences" not in book.sheetnames
 END
     catalog 100 < "$tmp/a.txt" > "$tmp/named"
-    grep -F '{slowest: re-election, ' "$tmp/named"
-    grep -F '{slowest: rejoin, ' "$tmp/named"
     head -1 "$tmp/named" | grep -F '{slowest_failover: 6 trials, '
     python tests/cli/common/make-drill.py "$tmp/failed.sqlite" --sizes 3,5 --trials 6 --censored 1
     reports "$tmp/failed.sqlite"
@@ -120,7 +140,7 @@ END
     python3 tests/seal/reseal.py "$tmp/one.sqlite"
     reports "$tmp/one.sqlite"
     catalog < "$tmp/a.txt" | grep -Fx '{slowest_failover: 1 trial, 1.24, 0.03}'
-    grep -F ' 1.238 ' "$tmp/a.txt"
+    grep -E ' 1\.24 +1\.24 ' "$tmp/a.txt"
     grep -E '<h1.*<span class="nb">1.24 s</span>.*</h1>' "$tmp/a.html"
 }
 
@@ -139,14 +159,14 @@ assert "Not verified" in said and "Passed" not in said and "Passed" not in text 
 END
 }
 
-@test "timeline and phases end when the cluster works again, as the headline does" {
+@test "timeline and phases end with the failover, as the headline does" {
     xz -dc data/studies/failures/recordings/machine-publish.sqlite.xz > "$tmp/machine.sqlite"
     rejoin page "$tmp/machine.sqlite" --trial 3 -q -o "$tmp/a.html"
     rejoin workbook "$tmp/machine.sqlite" --trial 3 -q -o "$tmp/a.xlsx"
-    grep -qF '>55.1 s until the cluster worked again</text>' "$tmp/a.html"
+    grep -qF '>55.1 s of failover</text>' "$tmp/a.html"
     grep -qF '>38.8 s without a lasting master</text>' "$tmp/a.html"
-    grep -qF 'From the fault until the cluster works again' "$tmp/a.html"
-    unzip -p "$tmp/a.xlsx" 'xl/charts/chart*.xml' | grep -qF '55.1 s until the cluster worked again'
+    grep -qF 'From the fault to the end of the failover' "$tmp/a.html"
+    unzip -p "$tmp/a.xlsx" 'xl/charts/chart*.xml' | grep -qF '55.1 s of failover'
 }
 
 @test "no visible phase has the name of another time, and programs still find the old names" {
@@ -190,8 +210,8 @@ sheet = openpyxl.load_workbook(sys.argv[1], data_only=True).worksheets[0]
 rows = [row for i, row in enumerate(sheet.iter_rows(values_only=True), 1) if not sheet.row_dimensions[i].hidden]
 # Programs find the table by its first head.
 text = " ".join(cell for row in rows for cell in row if isinstance(cell, str) and cell != "set-ups")
-assert "independent trials" in text, text
-assert not re.findall(r"(?i)\b(turns?|rounds?|set-ups?|lasting master|sitting|session|seal)\b", text), text
+assert "master-eligible" in text, text
+assert not re.findall(r"(?i)\b(independent|turns?|rounds?|set-ups?|lasting master|sitting|session|seal)\b", text), text
 END
     done
 }

@@ -15,9 +15,9 @@ def visible(workbook):
 
 
 def figures(row):
-    """The times of a row, rounded to three decimals and without their signs."""
-    cells = [f"{cell:.3f}" if isinstance(cell, float) else str(cell) for cell in row[1:]]
-    return [abs(float(x)) for cell in cells for x in re.findall(r"\d+\.\d{3}", cell)]
+    """The times of a row, rounded to two decimals and without their signs."""
+    cells = [f"{cell:.2f}" if isinstance(cell, float) else str(cell) for cell in row[1:]]
+    return [abs(float(x)) for cell in cells for x in re.findall(r"\d+\.\d\d", cell)]
 
 
 def plain(markup):
@@ -52,4 +52,6 @@ headline = " ".join(cell.value for cell in book["Summary"]["A"] if cell.value an
 page_headline = plain(re.search(r"<h1.*?</h1>", page, re.S)[0])
 sheet_heads, sheet_rows = table_of_sheet([list(row) for row in book["Summary"].iter_rows(values_only=True)])
 page_rows = table_of_page(page)
-text_rows = [re.split(r"  +", line) for line in text.split("\n") if re.search(r"\d nodes? +\d", line)]
+sheet_text = " ".join(cell.value for row in book["Summary"].iter_rows() for cell in row
+                      if isinstance(cell.value, str) and not book["Summary"].row_dimensions[cell.row].hidden)
+text_rows = [re.split(r"  +", line) for line in text.split("\n") if re.search(r"\d failures? +\d", line)]

@@ -39,7 +39,7 @@ year() {
     [ "$status" -eq 0 ]
     [[ $(catalog <<< "${lines[1]}") == "three-four-five "*2026-01-01*" 1 "*"n1 {left_stopped}" ]]
     [[ ${lines[2]} == "year "*2026-01-05*" 5 "*" 40 "* ]]
-    rejoin page year.sqlite other.sqlite -o clusters.html
+    rejoin page year.sqlite other.sqlite --by cluster
     grep -F '<h1>1 of 2 clusters need attention</h1>' clusters.html
     catalog < clusters.html | grep -F 'n1 {left_stopped}'
     rejoin summary year.sqlite --by cluster > "$tmp/out"
@@ -111,7 +111,7 @@ year() {
     cd "$BATS_FILE_TMPDIR"
     sqlite3 rough.sqlite "UPDATE study SET rto_us = 500000;
         UPDATE metric SET lo_us = 0, hi_us = 1e6, censored = -1 WHERE metric = 'lasting'"
-    rejoin summary rough.sqlite | grep -E ' ≤ 1\.000 '
+    rejoin summary rough.sqlite | grep -E ' ≤ 1\.0 '
     rejoin list rough.sqlite | grep -E ' ≤ 1\.000 +recovered$'
     rejoin list rough.sqlite --format csv | grep -F ',0.500,recovered'
     rejoin list rough.sqlite --clusters | grep -E ' ≤ 1\.000 +0 of 2, 2 undecided$'
@@ -138,9 +138,9 @@ year() {
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 7)"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -F 'Since 2026-01-07, a lasting master takes longer: ' "$tmp/out"
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a lasting master is longer: '
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
-    grep -F 'Since 2026-01-07, a lasting master takes longer: ' "$tmp/page.html"
+    grep -F 'Since 2026-01-07, the time without a lasting master is longer: ' "$tmp/page.html"
     [ "$(grep -o '2026-01-[01][0-9]: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]
     # the same change, seen by five drills
     year

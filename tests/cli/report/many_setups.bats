@@ -19,10 +19,10 @@ in_a_cpu_minute() (
 @test "200 set-ups in every report" {
     python tests/cli/common/make-drill.py "$many" --sizes 3 --trials 6 --warmup 0 --nodes 3 --heap "$(seq -s, 200)"
     in_a_cpu_minute rejoin-report summary "$many" > "$tmp/out"
-    [ "$(grep -cE '^heap [0-9]+ +1 node +6 ' "$tmp/out")" -eq 200 ]
+    [ "$(grep -cE '^heap [0-9]+ +6 ' "$tmp/out")" -eq 200 ]
     head -1 "$tmp/out" | catalog | grep -F '{slowest_failover: 1,200 trials, '
     rejoin-report summary "$many" --where heap=7,heap=150 > "$tmp/out"
-    [ "$(grep -cE '^heap (7|150) +1 node +6 ' "$tmp/out")" -eq 2 ]
+    [ "$(grep -cE '^heap (7|150) +6 ' "$tmp/out")" -eq 2 ]
     refuses 2 "no trial has heap=201; there are: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12 and 188 more" \
         rejoin-report summary "$many" --where heap=201
 

@@ -86,12 +86,13 @@ lacks() {
     grep -qF '>objective: 30 s</text>' "$tmp/header"
     drill hundreds.sqlite --sizes 3 --trials 230 --warmup 0
     page hundreds
-    sed -n '/<b>Time to rejoin/,/<\/header>/p' "$tmp/hundreds.html" > "$tmp/header"
+    sed -n '/<b>Rejoin time/,/<\/header>/p' "$tmp/hundreds.html" > "$tmp/header"
     [ "$(grep -o '<circle class="m t' "$tmp/header" | wc -l)" -eq 50 ]
     # they stand for all trials, and the last for the longest
     longest=$(grep -o 'class="nr main" data-h="worst">[0-9.]*' "$tmp/header" | grep -o '[0-9.]*$')
     [ "$(grep -oE '<title>[0-9]+ trials' "$tmp/header" | awk -F '[> ]' '{ n += $2 } END { print n }')" -eq 230 ]
-    grep -o '<title>[^<]*' "$tmp/header" | tail -1 | grep -qF ": $longest s"
+    last=$(grep -o '<title>[^<]*' "$tmp/header" | tail -1 | grep -oE '[0-9.]+ s$')
+    awk -v a="${last% s}" -v b="$longest" 'BEGIN { exit !(a - b < 0.0055 && b - a < 0.0055) }'
 }
 
 @test "without a fault: no time without a master, but who was master" {
@@ -129,7 +130,7 @@ seen = 0
 for row in json.load(open(sys.argv[2]))["rows"]:
     label = f"{row['factors']['master_eligible']} master-eligible, {row['factors']['fault']}"
     mine = [r for r in rows if r[:2] == [row["metric"].replace("reelection", "re-election").replace("_", " "), label]]
-    if row["metric"] in ("lasting", "usable", "dual_master", "rejoin_all"): # other words
+    if row["metric"] in ("lasting", "usable", "redundancy", "dual_master", "rejoin_all"): # other words
         continue
     assert len(mine) == 1, (row, rows)
     cells = dict(zip(heads, mine[0]))

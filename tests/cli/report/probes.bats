@@ -42,14 +42,14 @@ gate() {
 
 @test "one trial: the first alert comes after, before or with the end of the outage, or during one without an end" {
     given one 'alerted(1, 100); outage(1, 92.4, 92.6)'
-    says "The first alert fired 7 s after the cluster worked again, and 100 s after the fault. Alert: NodeDown."
+    says "The first alert fired 7 s after the failover ended, and 100 s after the fault. Alert: NodeDown."
     gate 1 'first_alert.max<60s'
     gate 0 'first_alert.max<2m'
     given one 'alerted(1, 25); outage(1, 92.4, 92.6)'
-    says "The first alert fired 68 s before the cluster worked again"
+    says "The first alert fired 68 s before the failover ended"
     rejoin summary "$db" --from fault_done | grep -F "The first alert fired 25 s after the fault. "
     given one 'alerted(1, 93); outage(1, 92.4, 92.6)'
-    says "93 s after the fault, about when the cluster worked again."
+    says "93 s after the fault, about when the failover ended."
     given one 'alerted(1, 25); outage(1, 120)'
     says "25 s after the fault, during the outage."
 }

@@ -60,7 +60,7 @@ setup() {
     xz -dc data/studies/failures/recordings/short-retries-3.sqlite.xz > "$BATS_TEST_TMPDIR/short.sqlite"
     run rejoin summary "$BATS_TEST_TMPDIR/short.sqlite"
     echo "$output"
-    grep -Fx '  * In 30 trials, at most 8.04 s until the cluster worked again.' <<< "$output"
+    grep -Fx '  * Slowest of 30 failovers: 8.04 s.' <<< "$output"
     grep -E 'for 2500ms +0 of 6 +1 of 6$' <<< "$output"
     grep -E 'for 5s +5 of 6 +1 of 6$' <<< "$output"
 }
@@ -72,9 +72,9 @@ setup() {
     cd "$BATS_TEST_TMPDIR"
     rejoin-report merge --quiet both.sqlite 3.sqlite 5.sqlite
     rejoin-report summary both.sqlite > said.txt
-    grep -F 'These trials do not overlap' said.txt
-    grep -F 'The drills also differ in net.ipv4.tcp_retries2.' said.txt
-    catalog 100 < said.txt | grep -F '{different_times}'
+    head -1 said.txt | grep -F 'With net.ipv4.tcp_retries2 3, the median failover time was '
+    grep -F 'Rejoin: every trial with net.ipv4.tcp_retries2 5 was slower' said.txt
+    catalog 100 < said.txt | grep -F '{only_repeated_drills}'
 }
 
 # unpack STUDY NAME...: sets db to a published recording, or to the merge of several
@@ -122,12 +122,12 @@ votes_first() {
     grep -F "| [\`state\`]" data/studies/three-four-five/README.md | grep -F "$(votes_first)"
 }
 
-@test "the study of 3, 4 and 5 has no zones, one count of elections and one next step" {
+@test "the study of 3, 4 and 5 has no zones, no warning and at most one next step" {
     unpack three-four-five resized
     cd "$BATS_TEST_TMPDIR"
     rejoin summary "$db" --format json | python3 -c 'import json, sys
 findings = json.load(sys.stdin)["findings"]
-assert sum(" elections" in f["text"] for f in findings) == 1, findings
+assert {f["severity"] for f in findings} == {"fact"}, findings
 assert sum("command" in f or f["text"].startswith("Next") for f in findings) <= 1, findings'
     rejoin summary "$db" --full > full.txt
     rejoin workbook "$db" -o study.xlsx

@@ -43,7 +43,7 @@ END
         INSERT INTO incident (study_id, trial_id, kind, n, detail) VALUES (1, 3, 'clock_step', 1, 'x')"
     rejoin-report summary "$tmp/demo.sqlite" > "$tmp/out"
     [ "$(grep -c clock "$tmp/out")" -eq 1 ]
-    grep -F "! The host's clock was set by 3.00 s in trial 3, so the nodes' logs could not be compared." "$tmp/out"
+    grep -F "* The host's clock was set by 3.00 s in trial 3, so the nodes' logs could not be compared." "$tmp/out"
 }
 
 @test "an upgrade whose versions do not go together: the headline says so, whatever the words of the reason" {
@@ -92,12 +92,12 @@ END
 @test "long names of set-ups leave out what all of them share" {
     drill long.sqlite --sizes 3 --heap 1g,2g --trials 2 --warmup 0
     db=$BATS_FILE_TMPDIR/long.sqlite
-    rejoin-report summary "$db" | grep -E '^heap 1g +1 node +2 '
-    rejoin-report summary "$db" --metric lasting | grep -E '^3 master-eligible, stop, heap 1g +2 '
+    rejoin-report summary "$db" | grep -E '^heap 1g +2 '
+    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^3 master-eligible, stop, heap 1g +2 '
     sqlite3 "$db" "UPDATE arm SET factors = json_remove(json_set(factors, '$.\"cluster.fault_detection.leader_check.timeout\"',
         factors ->> 'heap'), '$.heap')"
-    rejoin-report summary "$db" | grep -E '^1g +1 node +2 '
-    rejoin-report summary "$db" --metric lasting | grep -E '^cluster.fault_detection.leader_check.timeout 1g +2 '
+    rejoin-report summary "$db" | grep -E '^1g +2 '
+    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^cluster.fault_detection.leader_check.timeout 1g +2 '
 }
 
 @test "losses survived: the worst choice counts, luck is told apart" {

@@ -1,7 +1,7 @@
 """same_answer.py [--simulated N] [RECORDING.xz...]: one pair has one answer.
 
-Makes summary, compare, page and workbook of each recording, and of N synthetic ones. For each pair and each of the
-three times, they must give the same figures and the same verdict, whichever other times were asked for. No interval
+Makes summary, compare, page and workbook of each recording, and of N synthetic ones. For each pair and each time of
+the first table, they must give the same figures and the same verdict, whichever other times were asked for. No interval
 may contradict its verdict or imply a negative time, and too few turns have no difference.
 """
 
@@ -21,12 +21,14 @@ from concurrent.futures import ProcessPoolExecutor
 from xml.etree import ElementTree
 
 MAKE_DRILL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../common/make-drill.py")
-WORDS = {"reelection": "re-election", "usable": "works again", "lasting": "lasting master", "rejoin": "rejoin"}
+WORDS = {"reelection": "re-election", "usable": "failover", "lasting": "lasting master", "rejoin": "rejoin"}
+WORDS["redundancy"] = "time to green"
 TITLES = {
-    "Time to re-election": "reelection",
-    "Time until the cluster works again": "usable",
+    "Re-election time": "reelection",
+    "Failover time": "usable",
     "Time without a lasting master": "lasting",
-    "Time to rejoin": "rejoin",
+    "Rejoin time": "rejoin",
+    "Time to green": "redundancy",
 }
 NUMBER = r"([-+]?\d+\.\d+)"
 

@@ -32,7 +32,7 @@ trials = list(book["Trials"].iter_rows(min_row=4, values_only=True))
 size, fault = trials[0].index("master-eligible"), trials[0].index("fault")
 assert len(trials) > 20 and all(r[size] == 4 and r[fault] == "kill" for r in trials[1:])
 said = [str(r[0]) for r in book["Summary"].iter_rows(values_only=True)]
-assert "Time to rejoin" in said and not any("Time without a lasting" in s for s in said), said
+assert "Rejoin time" in said and not any("Time without a lasting" in s for s in said), said
 END
 }
 
@@ -242,7 +242,7 @@ assert values("t_downtime") == values("t_node_away") and any(values("t_downtime"
 PY
 }
 
-@test "list, workbook and objective count until the cluster works again, as the summary does" {
+@test "list, workbook and objective count the failover time, as the summary does" {
     local db=$BATS_TEST_TMPDIR/silent.sqlite
     xz -dc data/studies/failures/recordings/silent-elasticsearch-8.sqlite.xz > "$db"
     sqlite3 "$db" "UPDATE study SET rto_us = 97000000, plan_json = json_set(plan_json, '$.schema', 2)"

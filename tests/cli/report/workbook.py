@@ -19,9 +19,9 @@ import zipfile
 import openpyxl
 
 SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
-SHEETS += ["Probes", "Timeline", "Figures", "Trials", "Study", "Clusters", "Method"]
+SHEETS += ["Probes", "Timeline", "Figures", "Data", "Trials", "Study", "Clusters", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
-NAMES = {"re-election": "reelection", "lasting master": "lasting", "works again": "usable", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
+NAMES = {"re-election": "reelection", "lasting master": "lasting", "failover": "usable", "time to green": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
 NAMES |= {"slow searches": "search_slow", "partial searches": "search_partial", "failed searches": "search_failed"}
 NAMES |= {"failed checks": "check_failed"}
 NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
@@ -211,10 +211,11 @@ class Check:
         at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
         if at is None:
             return
-        titles = {"Re-election": "reelection", "Works again": "usable", "Lasting master": "lasting", "Rejoin": "rejoin"}
+        titles = {"Re-election": "reelection", "Failover": "usable", "Lasting master": "lasting", "Rejoin": "rejoin"}
+        titles["Time to green"] = "redundancy"
         medians = {i: titles[rows[at - 1][i].removesuffix("\u00a0[s]")] for i, head in enumerate(rows[at]) if head == "median"}
         self.same("the times, in their order", list(medians.values()),
-                  [metric for metric in ("reelection", self.subject(), "rejoin") if metric in medians.values()])
+                  [metric for metric in ("reelection", self.subject(), "rejoin", "redundancy") if metric in medians.values()])
         faulted = [trials for _, trials in sorted(self.drawn_groups().items())
                    if not self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")]
         body = [row for row in rows[at + 1 :] if row[rows[at].index("trials")]]

@@ -1,5 +1,4 @@
 #include "report/compare/answer.h"
-#include "report/compare/answer_words.h"
 #include "report/compare/compare_words.h"
 #include "tests/unit/model_rig.h"
 #include "tests/unit/unit.h"
@@ -54,8 +53,8 @@ static const struct compare_pair *difference_of(struct answer answer)
 {
 	assert_int_equal(answer.rows.n, 2);
 	assert_int_equal(answer.rows.v[1].baseline, 0);
-	assert_null(answer.rows.v[0].pairs[ANSWER_SUBJECT]);
-	return answer.rows.v[1].pairs[ANSWER_SUBJECT];
+	assert_null(answer.rows.v[0].pairs[answer.subject]);
+	return answer.rows.v[1].pairs[answer.subject];
 }
 
 static struct answer ask_one(const struct drill *drill)
@@ -76,14 +75,6 @@ static void no_difference_has_a_limit(void **state)
 	assert_int_equal(d->unit, COMPARE_TURN);
 	assert_int_equal(d->n_a, 10);
 	assert_true(d->shift_lo_s <= 0 && d->shift_hi_s >= 0 && d->shift_hi_s < 0.06);
-	assert_string_equal(answer_advice(&answer),
-			    "5 master-eligible nodes survive two losses at once, 3 only one. The "
-			    "time until a lasting master takes over shows no significant "
-			    "difference between 3 and 5.");
-	assert_string_equal(
-		answer_method(&answer),
-		"The tests count 10 independent trials on each side, because consecutive trials "
-		"are alike and count as one. Each time is tested by itself, at 5 %.");
 }
 
 static void a_difference_is_shown(void **state)
@@ -96,8 +87,6 @@ static void a_difference_is_shown(void **state)
 	answer = ask_one(&drill);
 	assert_int_equal(difference_of(answer)->verdict, COMPARE_SHOWN);
 	assert_string_equal(compare_verdict_word(difference_of(answer)), "shorter");
-	assert_non_null(
-		strstr(answer_advice(&answer), "typically takes over 0.50 s sooner than with 3."));
 }
 
 /* However many trials two turns have, they are two. */

@@ -1,0 +1,24 @@
+/* advice: what a report that compares set-ups begins with. It answers the study's own question:
+ * which value of a setting was faster, or else which size to use, or else which fault took longer.
+ */
+#ifndef REJOIN_REPORT_FINDINGS_ADVICE_H
+#define REJOIN_REPORT_FINDINGS_ADVICE_H
+
+#include "report/compare/answer.h"
+
+struct advice {
+	/* "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; a failover then
+	 * takes 0.23 s longer." NULL: the answer has no rows. */
+	const char *text;
+	/* "Only repeated drills can rule out chance." NULL: the trials were enough for a test. */
+	const char *doubt;
+	/* The pair whose difference is all that the text says of a time; NULL: there is none. */
+	const struct compare_pair *pair;
+};
+
+/* answer must be that of the recording. */
+struct advice advice_make(const struct recording *recording, const struct answer *answer);
+/* "Only more trials can WHAT." NULL: there is no pair, or a test has decided it. */
+const char *advice_doubt(const struct compare_pair *pair, const char *what);
+
+#endif

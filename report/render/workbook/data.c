@@ -1,0 +1,215 @@
+/* The sheet Data: a plain table for pivot tables and charts. It has its heads in the first row, and
+ * a row for each trial that counts. A column holds either numbers or texts. */
+#include "report/render/workbook/sheet.h"
+#include <math.h>
+#include <strings.h>
+
+enum { NAME_CHARS = 40 };
+
+struct data {
+	struct sheet sheet;
+	const struct model *model; /* has the factors in which drills differ */
+	const struct grouping *grouping;
+	factor_names factors, heads;
+	bool has_amount[N_AMOUNTS], has_time_outs;
+	bool is_head; /* the current row holds the heads */
+	lxw_col_t col;
+};
+
+/* What all trials of an arm have in common. */
+struct arm_cells {
+	const char *set_up;
+	json_t *levels; /* an array, in the order of data.factors */
+};
+
+/* ---- cells ---- */
+
+/* Excel does not tell capitals from small letters in heads. */
+static bool has_head(const struct data *data, const char *head)
+{
+	vec_for (other, &data->heads)
+		if (strcasecmp(*other, head) == 0)
+			return true;
+	return false;
+}
+
+/* A plan may call a factor anything, so a head that is taken gets a number. */
+static void write_head(struct data *data, const char *title, double width, enum style style)
+{
+	const char *head = title;
+
+	for (int n = 2; has_head(data, head); n++)
+		head = textf("%s %d", title, n);
+	keep_push(&data->heads, head);
+	sheet_head(&data->sheet, data->col, head, width, style);
+}
+
+/* These write the next cell: in the first row its head, else the value. */
+
+static void write_number(struct data *data, const char *head, double value, enum style style)
+{
+	if (data->is_head)
+		write_head(data, head, 12, style);
+	else if (isfinite(value))
+		sheet_number(&data->sheet, data->col, value, style);
+	data->col++;
+}
+
+static void write_count(struct data *data, const char *head, int64_t n)
+{
+	write_number(data, head, n < 0 ? NAN : (double)n, STYLE_WHOLE);
+}
+
+static void write_text(struct data *data, const char *head, const char *text)
+{
+	if (data->is_head)
+		write_head(data, head, 14, STYLE_TEXT);
+	else if (text && *text)
+		sheet_fitted(&data->sheet, data->col, text, NAME_CHARS, STYLE_TEXT);
+	data->col++;
+}
+
+/* ---- a row ---- */
+
+static void write_factors(struct data *data, const struct arm_cells *arm)
+{
+	write_text(data, "set-up", arm->set_up);
+	for (size_t i = 0; i < data->factors.n; i++) {
+		const char *name = data->factors.v[i];
+		const char *head = str_same(name, "master_eligible") ? "master-eligible" : name;
+		const json_t *level = json_array_get(arm->levels, i);
+
+		if (json_is_number(level))
+			write_number(data, head, json_number_value(level), STYLE_GENERAL);
+		else
+			write_text(data, head, json_string_value(level));
+	}
+}
+
+/* A time that timed out is no number, so its cell stays empty, and a text gives its lower limit. */
+static void write_times(struct data *data, const struct model_trial *trial)
+{
+	str_auto struct str timed_out = STR_INIT;
+
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++) {
+		const struct model_value *value = model_counted(trial, m);
+		bool is_limit = value && value->censored > 0;
+
+		if (!data->model->has[m])
+			continue;
+		write_number(data, data->is_head ? textf("%s [s]", metric_words[m]) : NULL,
+			     value && !is_limit ? model_value_s(value) : NAN, STYLE_SECONDS);
+		if (is_limit)
+			str_addf(&timed_out, "%s%s > %.1f s", timed_out.n ? ", " : "",
+				 metric_words[m], floor(model_least_s(value) * 10) / 10);
+	}
+	if (data->has_time_outs)
+		write_text(data, "timed out", timed_out.s);
+}
+
+static void write_amounts(struct data *data, const struct model_trial *trial)
+{
+	for (enum amount a = 0; a < N_AMOUNTS; a++) {
+		if (!data->has_amount[a])
+			continue;
+		if (amount_is_bytes[a])
+			write_number(data,
+				     data->is_head ? textf("%s [MB]", amount_titles[a]) : NULL,
+				     trial->amounts[a] < 0 ? NAN : (double)trial->amounts[a] / 1e6,
+				     STYLE_SIZE);
+		else
+			write_count(data, amount_titles[a], trial->amounts[a]);
+	}
+}
+
+static void write_row(struct data *data, const struct model_trial *trial,
+		      const struct arm_cells *arm)
+{
+	data->col = 0;
+	write_count(data, "trial", trial->id);
+	write_text(data, "outcome", outcome_names[trial->outcome]);
+	write_factors(data, arm);
+	write_times(data, trial);
+	write_amounts(data, trial);
+	if (data->model->has_writes)
+		write_count(data, "lost writes", trial->lost);
+	write_count(data, "new terms", trial->terms);
+	write_text(data, "node", trial->victim);
+	write_text(data, "started [UTC]", trial->started);
+	sheet_end_row(&data->sheet);
+}
+
+/* ---- which rows and columns there are ---- */
+
+/* A cluster's label only repeats other factors, and "documents" is among the amounts. */
+static void choose_factors(struct data *data)
+{
+	factor_names known;
+
+	factor_known(data->model, &known);
+	vec_for (name, &known)
+		if (!str_same(*name, "cluster") && !str_same(*name, amount_names[AMOUNT_DOCUMENTS]))
+			keep_push(&data->factors, *name);
+}
+
+static void note_columns_of(struct data *data, const struct model_trial *trial)
+{
+	for (enum amount a = 0; a < N_AMOUNTS; a++)
+		data->has_amount[a] |= trial->amounts[a] >= 0;
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		data->has_time_outs |= model_counted(trial, m) && trial->values[m].censored > 0;
+}
+
+static struct arm_cells cells_of_arm(const struct data *data, const struct model_arm *arm,
+				     const struct group *group)
+{
+	const char *brief = group_brief_label(data->grouping, group);
+	struct arm_cells cells = {brief ? brief : group_label(data->grouping, group, NULL),
+				  json_array()};
+
+	vec_for (name, &data->factors) {
+		json_auto_t *level = model_level(data->model, arm, *name);
+
+		if (json_is_number(level))
+			json_array_append(cells.levels, level);
+		else
+			json_array_append_new(cells.levels,
+					      json_string(level ? factor_level_text(level) : ""));
+	}
+	return cells;
+}
+
+void sheet_data(struct book *book, const char *name)
+{
+	static const struct model_trial no_trial;
+	const struct recording *compared = section_compared(&book->report).recording;
+	struct data data = {.model = &compared->model, .grouping = &compared->grouping};
+	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
+	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);
+
+	choose_factors(&data);
+	vec_for (group, &data.grouping->groups)
+		vec_for (place, &group->trials) {
+			const struct model_trial *trial = &data.model->trials.v[*place];
+
+			counts[*place] = outcome_counts(trial->outcome);
+			note_columns_of(&data, trial);
+			if (!arms[trial->arm].levels)
+				arms[trial->arm] =
+					cells_of_arm(&data, &data.model->arms.v[trial->arm], group);
+		}
+
+	sheet_open(&data.sheet, book, name, NULL, true);
+	sheet_height(&data.sheet, 2 * style_scale(STYLE_HEAD));
+	data.is_head = true;
+	write_row(&data, &no_trial, &(struct arm_cells){0});
+	data.is_head = false;
+	for (size_t i = 0; i < data.model->trials.n; i++)
+		if (counts[i])
+			write_row(&data, &data.model->trials.v[i],
+				  &arms[data.model->trials.v[i].arm]);
+	sheet_is_table(&data.sheet, 0, data.col, 1);
+	sheet_fit(&data.sheet);
+	for (size_t i = 0; i < data.model->arms.n; i++)
+		json_decref(arms[i].levels);
+}

@@ -1,0 +1,94 @@
+#include "report/verbs/joined.h"
+#include "lib/cli/log.h"
+#include "report/findings/integrity.h"
+#include "report/merge/files.h"
+#include "report/out/interrupt.h"
+#include "report/out/output.h"
+#include <stdlib.h>
+
+/* What holds for all the files together. */
+struct sources {
+	struct store_verdict seal; /* of the first that was changed, or else of the first */
+	bool is_running;
+};
+
+static void add_source(struct sources *all, const char *path, struct store *store)
+{
+	const struct store_verdict *seal = store_verdict(store);
+
+	integrity_of(&(struct recording){.store = store});
+	if (!all->seal.checked || (seal->change && !all->seal.change))
+		all->seal.checked = seal->checked;
+	if (seal->change && !all->seal.change)
+		all->seal.change = textf("%s: %s", path, seal->change);
+	if (!all->seal.sealed_later)
+		all->seal.sealed_later = seal->sealed_later;
+	all->is_running |= store_is_recorded(store);
+}
+
+static int check_sources(const struct merging *m, struct sources *ret, struct err *err)
+{
+	vec_for (path, &m->paths) {
+		struct store *store = NULL;
+
+		if (err->code || !merge_takes_from(m, path))
+			continue;
+		if (interrupt_open(*path, STORE_READ, &store, err) == 0)
+			add_source(ret, *path, store);
+		store_close(store, err);
+	}
+	return err->code ? err->code : interrupt_check(err);
+}
+
+/* The merged file is removed as soon as it is open. */
+static int open_merged(struct merging *m, const struct selection *selection, struct recording *ret,
+		       struct err *err)
+{
+	const char *tmpdir = getenv("TMPDIR"), *path;
+	struct staged scratch;
+
+	if (!tmpdir || !*tmpdir)
+		tmpdir = "/tmp";
+	if (stage_scratch(textf("%s/rejoin", tmpdir), &scratch, err)) {
+		stage_done(&scratch);
+		return err_wrap(err, "cannot join the recordings in %s (TMPDIR)", tmpdir);
+	}
+	path = textf("%s/joined.sqlite", scratch.temp);
+	if (merge_write(m, path, err) == 0)
+		recording_open(path, selection, ret, err);
+	stage_done(&scratch);
+	return err->code;
+}
+
+static void note_files(const struct merging *m, struct recording *recording)
+{
+	struct model_study *study;
+
+	recording->path = m->paths.v[0];
+	recording->files = m->paths;
+	vec_each (study, &recording->model.studies)
+		vec_for (source, &m->studies)
+			if (source->taken && str_same(source->uuid, study->uuid))
+				study->path = *source->path;
+}
+
+int joined_open(const struct opt_args *paths, const struct selection *selection,
+		struct recording *ret, struct err *err)
+{
+	struct merging m = {.paths = *paths};
+	struct sources sources = {0};
+
+	if (paths->n == 1)
+		return recording_open(paths->v[0], selection, ret, err);
+	if (merge_choose(&m, err) || check_sources(&m, &sources, err) ||
+	    open_merged(&m, selection, ret, err))
+		goto out;
+	vec_for (note, &m.notes)
+		log_info("%s", *note);
+	*store_verdict(ret->store) = sources.seal;
+	ret->model.is_running = sources.is_running;
+	note_files(&m, ret);
+out:
+	merge_done(&m);
+	return err->code;
+}

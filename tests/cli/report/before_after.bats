@@ -1,0 +1,156 @@
+#!/usr/bin/env bats
+# summary, page and workbook of several recordings, and the sheet Data.
+load report_common.bash
+
+setup() {
+    root=$BATS_TEST_DIRNAME/../../..
+    tmp=$BATS_TEST_TMPDIR
+    cd "$tmp" || exit 1
+    export TMPDIR=$tmp/scratch
+    mkdir "$TMPDIR"
+}
+
+# own FILE SEED TIMEOUT [LATE_S [OPTION...]]: a drill of one's own cluster with this cluster.publish.timeout
+own() {
+    python "$root/tests/cli/common/make-drill.py" "$1" --sizes 3 --trials 3 --warmup 0 --seed "$2" "${@:5}"
+    sqlite3 "$1" "UPDATE cluster SET driver = 'command', uuid = '${UUID:-shop}';
+        DELETE FROM effective_setting;
+        INSERT INTO effective_setting SELECT cluster_id, node_id, 'cluster.publish.timeout', '$3', 'node' FROM node;
+        UPDATE metric SET lo_us = lo_us + ${4:-0} * 1000000, hi_us = hi_us + ${4:-0} * 1000000 WHERE metric = 'lasting'"
+    python3 "$root/tests/seal/reseal.py" "$1"
+}
+
+words() { "$@" | tr -s ' \n' ' '; }
+
+@test "two drills stand side by side, named after the setting, as in their merged file" {
+    own before.sqlite 1 30s 50
+    own after.sqlite 2 5s
+    rejoin summary before.sqlite after.sqlite | tee two.txt
+    grep -E '^With cluster.publish.timeout 5s, the median time without a lasting master was (49|50)\.[0-9] s' two.txt
+    [ "$(grep -cE '^(30s|5s) +3( +[0-9.]+){6}$' two.txt)" -eq 2 ]
+    [ "$(grep -c chance two.txt)" -eq 1 ]
+    catalog < two.txt | grep -F '{only_repeated_drills}'
+
+    rejoin merge all.sqlite before.sqlite after.sqlite
+    rejoin summary all.sqlite | diff - two.txt
+    rejoin page before.sqlite after.sqlite -o two.html
+    rejoin page all.sqlite
+    diff <(grep -v 'rejoin verify' all.html) <(grep -v 'rejoin verify' two.html)
+    grep -F 'rejoin verify after.sqlite --head' two.html
+    rejoin workbook before.sqlite after.sqlite
+    python -W ignore "$root/tests/cli/report/workbook.py" all.sqlite comparison.xlsx
+    unzip -p comparison.xlsx xl/sharedStrings.xml | grep -F '>cluster.publish.timeout 30s<'
+    [ -z "$(ls -A "$TMPDIR")" ]
+}
+
+@test "six drills on each side are tested" {
+    for i in 1 2 3 4 5 6; do
+        own "before-$i.sqlite" "$i" 30s 50
+        own "after-$i.sqlite" "1$i" 5s
+    done
+    words rejoin summary before-?.sqlite after-?.sqlite | tee said
+    grep -E '^With cluster.publish.timeout 5s, the time without a lasting master is (49|50)\.[0-9] s shorter than with 30s\.' said
+    grep -E ' 30s 18 .* 5s 18 ' said
+    [ "$(grep -c chance said)" -eq 0 ]
+    rejoin page before-?.sqlite after-?.sqlite
+    grep -F 'class="advice">With cluster.publish.timeout 5s' clusters.html
+}
+
+@test "real drills are named after their versions, whatever their formats" {
+    xz -dc "$root/data/studies/failures/recordings/ways-elasticsearch-8.sqlite.xz" > 8.sqlite
+    xz -dc "$root/data/studies/failures/recordings/ways-elasticsearch-9.sqlite.xz" > 9.sqlite
+    [ "$(rejoin summary 8.sqlite 9.sqlite --where fault=kill | grep -cE '^version (8.19.0|9.2.0) +10 ')" -eq 2 ]
+    rejoin workbook "$root"/tests/released/{0.1.0,1.5.0}.sqlite
+    rejoin summary "$root"/tests/released/{0.1.0,1.5.0}.sqlite > old.txt
+    [ "$(catalog < old.txt | grep -c '{changed}')" -eq 0 ]
+}
+
+@test "what is wrong with one file names that file" {
+    own before.sqlite 1 30s
+    own 'left down.sqlite' 2 5s 0 --state killed
+    rejoin summary before.sqlite 'left down.sqlite' | grep -F "rejoin heal 'left down.sqlite'"
+    own changed.sqlite 3 5s
+    sqlite3 changed.sqlite "UPDATE study SET approver = 'somebody else'"
+    rejoin summary before.sqlite changed.sqlite | catalog 100 | grep -F '{changed} (changed.sqlite: '
+    refuses 3 'nothing.sqlite: no such file' rejoin workbook before.sqlite nothing.sqlite
+    cp changed.sqlite precious.xlsx
+    refuses 2 precious.xlsx rejoin workbook before.sqlite precious.xlsx -o precious.xlsx
+    cmp changed.sqlite precious.xlsx
+    TMPDIR=$tmp/none refuses 3 '(TMPDIR)' rejoin summary before.sqlite changed.sqlite
+    [ ! -e comparison.xlsx ]
+    [ -z "$(ls -A "$TMPDIR")" ]
+}
+
+@test "a collection of several clusters keeps its page with a line for each" {
+    own a.sqlite 1 30s
+    own b.sqlite 2 30s
+    UUID=logs own c.sqlite 3 30s
+    rejoin page [abc].sqlite
+    grep -F '<h1>2 clusters; no drill has left a node down</h1>' clusters.html
+    rejoin page [ab].sqlite --by cluster
+    grep -F '<h1>1 cluster; no drill has left a node down</h1>' clusters.html
+}
+
+@test "Data is a plain table of the trials that count, with their factors" {
+    xz -dc "$root/data/studies/state/recordings/indices.sqlite.xz" > indices.sqlite
+    python "$root/tests/cli/common/make-drill.py" odd.sqlite --sizes 3 --trials 4 --heap 256m,1g --censored 1 --aborted 1
+    sqlite3 odd.sqlite "UPDATE arm SET factors = json_set(factors, '\$.Trial', '=1+1')"
+    rejoin workbook indices.sqlite
+    rejoin workbook odd.sqlite
+    python -W ignore - << 'END'
+import sqlite3, openpyxl
+for name, factor, levels in ("indices", "indices", {0, 150, 600}), ("odd", "heap", {"256m", "1g"}):
+    sheet = openpyxl.load_workbook(f"{name}.xlsx")["Data"]
+    heads, *rows = sheet.iter_rows(values_only=True)
+    assert len({head.lower() for head in heads}) == len(heads), heads
+    assert not any(cell.data_type == "f" for row in sheet.iter_rows() for cell in row)
+    trials = [dict(zip(heads, row)) for row in rows]
+    assert {trial[factor] for trial in trials} == levels, trials
+    wanted = sqlite3.connect(f"{name}.sqlite").execute("""
+        SELECT t.trial_id, t.outcome, iif(censored = 1, NULL, value_s), censored = 1
+        FROM trial t JOIN v_metric m ON m.trial_id = t.trial_id AND metric = 'rejoin'
+        WHERE NOT t.warmup AND t.outcome <> 'aborted' ORDER BY t.position""").fetchall()
+    assert len(trials) == len(wanted) > 7, (trials, wanted)
+    for trial, (number, outcome, rejoin_s, timed_out) in zip(trials, wanted):
+        assert (trial["trial"], trial["outcome"]) == (number, outcome), trial
+        assert trial["rejoin [s]"] is None if timed_out else abs(trial["rejoin [s]"] - rejoin_s) < 1e-6, trial
+        assert ("rejoin > " in (trial.get("timed out") or "")) == timed_out, trial
+END
+}
+
+# holds FILE DOCUMENTS COPIED_MB...: gives the drill's trials these amounts; "-" is not exact
+holds() {
+    local trial=0 mb
+    for mb in "${@:3}"; do
+        trial=$((trial + 1))
+        sqlite3 "$1" "INSERT INTO amount VALUES ($trial, $2, 12, $2 * 300, 3, 1000, 1, ${mb/-/7} * 1000000, '$mb' <> '-', NULL);
+            INSERT INTO cluster_state (trial_id, moment, health) VALUES ($trial, 'before', '${HEALTH:-green}')"
+    done
+    python3 "$root/tests/seal/reseal.py" "$1"
+}
+
+@test "reports show what was held and copied, and no figure that was not recorded" {
+    own old.sqlite 1 30s
+    own small.sqlite 2 30s
+    own large.sqlite 3 30s
+    holds small.sqlite 20000 0 0 2
+    HEALTH=yellow holds large.sqlite 300000 31 - 41
+    rejoin summary small.sqlite large.sqlite | tee said
+    grep -E '^20,000 documents +20000 +6\.0 +3\.0 +1\.0 +0\.0 +2\.0$' said
+    grep -E '^300,000 documents +300000 +90\.0 +3\.0 +1\.0 +36\.0 +41\.0$' said
+    words cat said | grep -F 'A trial typically copied 36.0 MB with 300,000 documents, and nothing with 20,000 documents.'
+    grep -F 'What was copied is not known for 1 of 6 trials' said
+    grep -F 'In 3 trials, the cluster was yellow before the fault' said
+    rejoin page small.sqlite large.sqlite -o both.html
+    grep -F '>Copied per trial' both.html
+    rejoin workbook old.sqlite large.sqlite
+    python -W ignore - << 'END'
+import openpyxl
+book = openpyxl.load_workbook("comparison.xlsx", data_only=True)
+heads, *rows = book["Data"].iter_rows(values_only=True)
+assert [row[heads.index("copied [MB]")] for row in rows] == [None, None, None, 31, None, 41], rows
+assert [row[heads.index("documents")] for row in rows] == 3 * [None] + 3 * [300000], rows
+assert any(row[1:7] == (300000, 90, 3, 1, 36, 41) for row in book["Summary"].iter_rows(values_only=True))
+END
+    [ "$(rejoin summary old.sqlite | grep -c 'held\|copied\|green')" -eq 0 ]
+}

@@ -1,0 +1,261 @@
+/* advice: which size to use, which level is faster, and how the rows of several drills are named.
+ */
+#include "report/findings/advice.h"
+#include "tests/unit/model_rig.h"
+#include "tests/unit/unit.h"
+#include <math.h>
+
+enum { N_ROUNDS = 8 };
+
+/* What a set-up is, and how its trials go. */
+struct set_up {
+	int64_t size;
+	double failover_s, green_s;
+	const char *factors; /* NULL: none */
+	enum { RECOVERS, TIMES_OUT, LOSES_QUORUM, LOSES_WRITES } first_trial;
+	int64_t documents, copied_bytes;
+};
+
+static void set_value(struct model *model, struct model_trial *trial, enum metric metric, double s)
+{
+	trial->values[metric] = (struct model_value){.lo_us = llround(s * 1e6) - 1000,
+						     .hi_us = llround(s * 1e6) + 1000,
+						     .present = true};
+	model->has[metric] = true;
+}
+
+static void add_trial(struct model *model, size_t arm, const struct set_up *set_up, int round)
+{
+	double noise_s = (double)(model->trials.n * 7 % 11) / 1000;
+	bool times_out = round == 1 && set_up->first_trial == TIMES_OUT;
+	size_t place = made_trial(model, arm, METRIC_USABLE,
+				  times_out ? INFINITY : set_up->failover_s + noise_s, 0.002, 120);
+	struct model_trial *trial = &model->trials.v[place];
+
+	trial->block = round;
+	trial->has_shards = set_up->green_s > 0;
+	if (trial->has_shards)
+		set_value(model, trial, METRIC_REDUNDANCY, set_up->green_s + noise_s);
+	if (round == 1 && set_up->first_trial == LOSES_QUORUM)
+		set_value(model, trial, METRIC_RECOVERY, 5);
+	if (round == 1 && set_up->first_trial == LOSES_WRITES)
+		trial->failed = 1U << FAILED_LOST_WRITES;
+	if (set_up->documents) {
+		trial->amounts[AMOUNT_DOCUMENTS] = set_up->documents;
+		trial->amounts[AMOUNT_COPIED_BYTES] = set_up->copied_bytes;
+	}
+}
+
+/* Each set-up has a cluster of its own, and one trial in each round. */
+static void add_drill(struct model *model, const char *name, const struct set_up *set_ups, size_t n,
+		      int n_rounds)
+{
+	size_t study = made_study(model, name), first_arm = model->arms.n;
+
+	model->from = ORIGIN_FAULT_ISSUED;
+	model->studies.v[study].label = textf("%s (%zu)", name, study);
+	model->studies.v[study].order = MODEL_IN_ROUNDS;
+	model->studies.v[study].counts_usable = true;
+	for (size_t i = 0; i < n; i++)
+		made_arm(model, study, made_cluster(model, study, set_ups[i].size), "stop",
+			 set_ups[i].factors ? set_ups[i].factors : "{}");
+	for (int round = 1; round <= n_rounds; round++)
+		for (size_t i = 0; i < n; i++)
+			add_trial(model, first_arm + i, &set_ups[i], round);
+}
+
+#define SET_UPS(...)                                                                               \
+	(const struct set_up[]){__VA_ARGS__},                                                      \
+		sizeof((const struct set_up[]){__VA_ARGS__}) / sizeof(struct set_up)
+
+static struct answer answer_of(struct recording *recording)
+{
+	struct err err = ERR_INIT;
+
+	assert_int_equal(grouping_make(&recording->model, NULL, false, &recording->grouping, &err),
+			 0);
+	return answer_make(recording);
+}
+
+static struct advice advice_of(struct recording *recording)
+{
+	struct answer answer = answer_of(recording);
+
+	return advice_make(recording, &answer);
+}
+
+static struct recording *study_of(const struct set_up *set_ups, size_t n, int n_rounds)
+{
+	struct recording *recording = keep_alloc(sizeof *recording);
+
+	add_drill(&recording->model, "study", set_ups, n, n_rounds);
+	return recording;
+}
+
+static const char *advice_text(const struct set_up *set_ups, size_t n)
+{
+	return advice_of(study_of(set_ups, n, N_ROUNDS)).text;
+}
+
+static void the_smallest_size_of_each_tolerance(void **state)
+{
+	(void)state;
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1}, {.size = 4, .failover_s = 1.2},
+				    {.size = 5, .failover_s = 1.5})),
+		"Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; a failover "
+		"then takes 0.50 s longer.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 5, .failover_s = 1}, {.size = 7, .failover_s = 1})),
+		"Use 5 master-eligible nodes. Use 7 to tolerate three failures at once; the "
+		"failover time shows no significant difference.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 2, .failover_s = 1}, {.size = 3, .failover_s = 1},
+				    {.size = 4, .failover_s = 0.5})),
+		"Use 3 master-eligible nodes. With 4, the cluster tolerates no more failures at "
+		"once; the failover time is then 0.50 s shorter.");
+}
+
+static void no_size_that_failed(void **state)
+{
+	(void)state;
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
+				    {.size = 5, .failover_s = 1})),
+		"Use 5 master-eligible nodes. With 3, the drill failed.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1},
+				    {.size = 5, .failover_s = 1, .first_trial = LOSES_WRITES})),
+		"Use 3 master-eligible nodes. With 5, the drill failed.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = LOSES_QUORUM},
+				    {.size = 4, .failover_s = 1, .first_trial = LOSES_QUORUM},
+				    {.size = 5, .failover_s = 1})),
+		"Use 5 master-eligible nodes. With 3 or 4, the cluster lost its quorum.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
+				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
+		"No size can be advised from this drill.");
+}
+
+static void no_size_that_missed_what_the_plan_asks(void **state)
+{
+	static const char without_5[] = "Use 3 master-eligible nodes. With 5, the drill failed.";
+	struct recording *recording = study_of(
+		SET_UPS({.size = 3, .failover_s = 1}, {.size = 5, .failover_s = 3}), N_ROUNDS);
+	struct study_record *record = &recording->model.studies.v[0].record;
+
+	(void)state;
+	record->rto_of = METRIC_USABLE;
+	record->rto_us = 2000000;
+	assert_string_equal(advice_of(recording).text, without_5);
+	record->rto_us = 4000000;
+	assert_string_not_equal(advice_of(recording).text, without_5);
+	keep_push(&record->require, "failover.max<2s");
+	assert_string_equal(advice_of(recording).text, without_5);
+}
+
+static void few_trials_give_no_cost(void **state)
+{
+	struct advice advice = advice_of(
+		study_of(SET_UPS({.size = 3, .failover_s = 1}, {.size = 5, .failover_s = 1.5}), 2));
+
+	(void)state;
+	assert_string_equal(advice.text,
+			    "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once.");
+	assert_string_equal(advice.doubt, "Only more trials can tell which size is faster.");
+}
+
+#define SLOW "{\"throttle\": \"40mb\"}"
+#define FAST "{\"throttle\": \"200mb\"}"
+
+static void a_setting_is_judged_by_the_time_that_it_changes(void **state)
+{
+	(void)state;
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
+				    {.size = 3, .failover_s = 1, .green_s = 10, .factors = FAST})),
+		"With throttle 200mb, the time to green is 20.0 s shorter than with 40mb.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
+				    {.size = 3, .failover_s = 1, .green_s = 30, .factors = FAST})),
+		"There is no significant difference in any time between throttle 40mb and throttle "
+		"200mb.");
+	/* The sizes are then only the cases in which it was tried. */
+	assert_string_equal(advice_text(SET_UPS({.size = 3, .failover_s = 1, .factors = SLOW},
+						{.size = 3, .failover_s = 2, .factors = FAST},
+						{.size = 5, .failover_s = 1, .factors = SLOW},
+						{.size = 5, .failover_s = 4, .factors = FAST})),
+			    "With throttle 40mb, the failover time is 3.00 s shorter than with "
+			    "200mb (5 master-eligible).");
+}
+
+static void add_own_drill(struct recording *recording, const char *name, int64_t documents,
+			  double green_s)
+{
+	add_drill(&recording->model, name,
+		  SET_UPS({.size = 3,
+			   .failover_s = 1,
+			   .green_s = green_s,
+			   .documents = documents,
+			   .copied_bytes = documents * 100}),
+		  3);
+}
+
+static void rows_are_named_after_the_amount_of_data(void **state)
+{
+	struct recording recording = {0};
+	struct advice advice;
+
+	(void)state;
+	add_own_drill(&recording, "shop", 30000, 10);
+	add_own_drill(&recording, "shop", 301234, 20);
+	advice = advice_of(&recording);
+	assert_string_equal(advice.text,
+			    "With 30,000 documents, the median time to green was 10.0 s shorter "
+			    "than with 300,000 documents. A trial typically copied 30.1 MB with "
+			    "300,000 documents, and 3.0 MB with 30,000 documents.");
+	assert_string_equal(advice.doubt, "Only repeated drills can rule out chance.");
+
+	/* A cluster that grows a little is still the same set-up, and six drills allow a test. */
+	for (int i = 1; i < 6; i++) {
+		add_own_drill(&recording, "shop", 30000 + i * 100, 10 + i * 0.1);
+		add_own_drill(&recording, "shop", 301234 + i * 500, 20 + i * 0.1);
+	}
+	assert_int_equal(answer_of(&recording).rows.n, 2);
+	assert_int_equal(answer_of(&recording).rows.v[1].pairs[METRIC_REDUNDANCY]->verdict,
+			 COMPARE_SHOWN);
+	assert_null(advice_of(&recording).doubt);
+}
+
+static void rows_are_named_after_the_drills(void **state)
+{
+	static const char *const names[] = {"idle-1", "idle-2", "busy 2026-01-30",
+					    "busy 2026-01-31"};
+	struct recording recording = {0};
+	struct answer answer;
+
+	(void)state;
+	for (size_t i = 0; i < 4; i++)
+		add_own_drill(&recording, names[i], 30000, 10);
+	answer = answer_of(&recording);
+	assert_int_equal(answer.rows.n, 2);
+	assert_string_equal(answer.rows.v[0].label, "idle");
+	assert_string_equal(answer.rows.v[1].label, "busy");
+	assert_int_equal(answer.rows.v[1].group->n_trials, 6);
+}
+
+int main(void)
+{
+	const struct CMUnitTest tests[] = {
+		cmocka_unit_test(the_smallest_size_of_each_tolerance),
+		cmocka_unit_test(no_size_that_failed),
+		cmocka_unit_test(no_size_that_missed_what_the_plan_asks),
+		cmocka_unit_test(few_trials_give_no_cost),
+		cmocka_unit_test(a_setting_is_judged_by_the_time_that_it_changes),
+		cmocka_unit_test(rows_are_named_after_the_amount_of_data),
+		cmocka_unit_test(rows_are_named_after_the_drills),
+	};
+
+	return cmocka_run_group_tests(tests, NULL, NULL);
+}
