@@ -46,31 +46,13 @@ static json_t *levels_of(const struct compare_condition *condition)
 	return levels;
 }
 
-static bool do_versions_differ(const struct conditions *conditions)
-{
-	vec_for (condition, &conditions->all)
-		if (str_same(condition->what, "version"))
-			return true;
-	return false;
-}
-
-static bool is_unset_somewhere(const struct compare_condition *condition)
-{
-	vec_for (value, &condition->values)
-		if (str_same(*value, "not set"))
-			return true;
-	return false;
-}
-
 static void add_settings(struct drills *drills, const struct conditions *conditions)
 {
 	vec_for (condition, &conditions->all) {
 		const char *setting = conditions_setting(condition);
 
-		/* Settings come and go with the versions, so the version is the better name. */
-		if (!setting || (do_versions_differ(conditions) && is_unset_somewhere(condition)))
-			continue;
-		json_object_set_new(drills->levels, setting, levels_of(condition));
+		if (setting)
+			json_object_set_new(drills->levels, setting, levels_of(condition));
 	}
 }
 
