@@ -68,6 +68,7 @@ static const char tables_sql[] =
 
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
 #define INCIDENT(kind) "incident WHERE kind = '" kind "'"
+#define WAS_MOVING "note LIKE 'shards were already moving%'"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -132,9 +133,13 @@ static const struct falsehood {
 	/* shards.c says what a node holds, and which nodes get their replica copied. */
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS),
 	 "done LEFT JOIN amount USING (trial_id) WHERE target <> 'none' AND outcome = 'recovered' "
-	 "AND (documents, shards_reused, copied_bytes, exact) IS NOT (SELECT 1000 * n_nodes, "
+	 "AND (documents, shards_reused, copied_bytes, exact OR " WAS_MOVING ") IS NOT "
+	 "(SELECT 1000 * n_nodes, "
 	 "total(ordinal % 2 = 0), 1e6 * total(ordinal % 2), 1 FROM node WHERE node_id IN "
 	 "(SELECT node_id FROM step WHERE trial_id = done.trial_id AND role = 'ends'))"},
+	/* The replica of a new index may really be on its way when the trial begins. */
+	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(APPLICATION),
+	 "amount WHERE " WAS_MOVING},
 
 	{RULE_FACTS_HOLD, 0,
 	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', "
