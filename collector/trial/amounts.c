@@ -203,6 +203,9 @@ static bool was_green_without_victim(const struct trial *t)
 	vec_for (sample, observe_samples(observe)) {
 		if (!sample->view || !sample->view->master_id || t->is_victim[sample->node])
 			continue;
+		/* A hook may have restarted the victim while the gate waited. */
+		if (t->base_us + sample->done_us < t->steps.v[0].issued_us)
+			continue;
 		if (snapshot_member_by_name(sample->view, trial_node(t, t->victim)->name))
 			continue;
 		if (!from_us[sample->node])
