@@ -74,6 +74,7 @@ for role in roles["rejoin"], roles["rejoin_more"]:
     [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM probe_interval WHERE state = 'ok'")" -gt 0 ]
     [ "$(sql drill.sqlite "SELECT found > 0 AND lost = 0 FROM write_count")" -eq 1 ]
+    [ "$(sql drill.sqlite "SELECT shards > 0 AND shards_reused + shards_copied > 0 FROM v_amount")" -eq 1 ]
     rejoin workbook drill.sqlite
     unzip -tq drill.xlsx
     rejoin archive drill.sqlite
