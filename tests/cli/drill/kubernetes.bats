@@ -43,7 +43,7 @@ teardown() {
     done
     wait "$pid"
     rejoin summary d.sqlite | tee said
-    grep -E '! A stop was delayed by up to [0-9.]+ s in 2 trials, so times count from when the node began to end' said
+    grep -E '\* A stop was delayed by up to [0-9.]+ s in 2 trials, so times count from when the node began to end' said
     sqlite3 -readonly d.sqlite "SELECT detail FROM incident WHERE kind = 'stop_delayed'" | grep preStop
     # Each time fits between the deletion and the node's return, even without the hook.
     [ "$(sqlite3 -readonly d.sqlite "SELECT count(*) FROM metric JOIN step USING (trial_id) WHERE action = 'stop'
