@@ -33,6 +33,35 @@ void factor_known(const struct model *model, factor_names *ret)
 		}
 }
 
+/* An arm has no product and no version until its nodes have responded. That must not make these
+ * factors vary. */
+static bool is_open(const struct model *model, const struct model_arm *arm, const char *name)
+{
+	if (strcmp(name, "product") != 0 && strcmp(name, "version") != 0)
+		return false;
+	return arm->cluster == MODEL_NO_CLUSTER || !model->clusters.v[arm->cluster].version;
+}
+
+bool factor_varies(const struct model *model, const char *name)
+{
+	const struct model_arm *arm, *first = NULL;
+	bool differs = false;
+
+	vec_each (arm, &model->arms) {
+		json_t *a, *b;
+
+		if (is_open(model, arm, name))
+			continue;
+		first = first ? first : arm;
+		a = model_level(model, first, name);
+		b = model_level(model, arm, name);
+		differs |= (a || b) && !json_equal(a, b);
+		json_decref(a);
+		json_decref(b);
+	}
+	return differs;
+}
+
 const char *factor_find(factor_names *known, const char *word, const char *option, struct err *err)
 {
 	const char *name = strcmp(word, "size") == 0 ? "master_eligible" : word;

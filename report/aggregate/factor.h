@@ -15,6 +15,8 @@ void factor_known(const struct model *model, factor_names *ret);
 const char *factor_find(factor_names *known, const char *word, const char *option, struct err *err);
 
 bool factor_has(const factor_names *names, const char *name);
+/* Whether the arms have different levels of this factor. */
+bool factor_varies(const struct model *model, const char *name);
 
 /* A level as text: "4", "stop", "256m"; "-" if the arm has none. */
 const char *factor_level_text(const json_t *level);

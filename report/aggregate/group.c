@@ -9,35 +9,6 @@ static void add_factor(struct grouping *grouping, const char *name)
 		keep_push(&grouping->names, name);
 }
 
-/* An arm has no product and no version until its nodes have responded. That must not make these
- * factors vary. */
-static bool is_open(const struct model *model, const struct model_arm *arm, const char *name)
-{
-	if (strcmp(name, "product") != 0 && strcmp(name, "version") != 0)
-		return false;
-	return arm->cluster == MODEL_NO_CLUSTER || !model->clusters.v[arm->cluster].version;
-}
-
-static bool varies(const struct model *model, const char *name)
-{
-	const struct model_arm *arm, *first = NULL;
-	bool differs = false;
-
-	vec_each (arm, &model->arms) {
-		json_t *a, *b;
-
-		if (is_open(model, arm, name))
-			continue;
-		first = first ? first : arm;
-		a = model_level(model, first, name);
-		b = model_level(model, arm, name);
-		differs |= (a || b) && !json_equal(a, b);
-		json_decref(a);
-		json_decref(b);
-	}
-	return differs;
-}
-
 static int add_factors(struct grouping *grouping, const char *by, factor_names *known,
 		       struct err *err)
 {
@@ -82,7 +53,7 @@ static int choose_factors(const struct model *model, struct grouping *grouping, 
 		for (size_t i = 0; i < known.n; i++)
 			if (strcmp(known.v[i], "cluster") != 0 &&
 			    !(model->is_pooled && strcmp(known.v[i], "study") == 0) &&
-			    varies(model, known.v[i]))
+			    factor_varies(model, known.v[i]))
 				add_factor(grouping, known.v[i]);
 	}
 	if (!r && mixes_noop(model))

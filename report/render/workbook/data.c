@@ -141,14 +141,27 @@ static void write_row(struct data *data, const struct model_trial *trial,
 
 /* ---- which rows and columns there are ---- */
 
-/* A cluster's label only repeats other factors, and "documents" is among the amounts. */
+/* What rejoin knows of every arm, such as the product, only gets a column if it varies. */
+static bool is_factor_of_study(const struct model *model, const char *name)
+{
+	if (str_same(name, "master_eligible") || str_same(name, "fault"))
+		return true;
+	/* A cluster's label only repeats other factors, and the documents are among the amounts. */
+	if (str_same(name, "cluster") || str_same(name, amount_names[AMOUNT_DOCUMENTS]))
+		return false;
+	vec_for (arm, &model->arms)
+		if (json_object_get(arm->factors, name))
+			return true;
+	return factor_varies(model, name);
+}
+
 static void choose_factors(struct data *data)
 {
 	factor_names known;
 
 	factor_known(data->model, &known);
 	vec_for (name, &known)
-		if (!str_same(*name, "cluster") && !str_same(*name, amount_names[AMOUNT_DOCUMENTS]))
+		if (is_factor_of_study(data->model, *name))
 			keep_push(&data->factors, *name);
 }
 

@@ -35,8 +35,10 @@ static bool is_wanted(const struct book *book, enum metric metric)
 {
 	enum { MANY = 5000 };
 
-	return book->model->trials.n <= MANY || book->report.recording->metrics[metric] ||
-	       metric == METRIC_LASTING || metric == METRIC_REJOIN;
+	vec_for (time, &book->report.findings->answer.times)
+		if (*time == metric)
+			return true;
+	return book->model->trials.n <= MANY || metric == METRIC_LASTING || metric == METRIC_REJOIN;
 }
 
 void survival_prepare(struct book *book)
