@@ -84,6 +84,20 @@ static void keep_heavier(const struct answer *answer, struct contrast *best, str
 		*best = other;
 }
 
+/* NULL: the rows are not named after their drills. */
+static const char *name_of_drills(const struct comparisons *of, size_t group)
+{
+	return json_string_value(json_object_get(of->grouping->groups.v[group].factors, "name"));
+}
+
+/* Nobody knows what else a name stands for, so such rows are only held against the first. */
+static bool can_tell_of(const struct comparisons *of, size_t a, size_t b)
+{
+	if (of->strata[a] != of->strata[b])
+		return false;
+	return !name_of_drills(of, a) || a == of->strata[a] || b == of->strata[b];
+}
+
 static struct contrast heaviest_contrast(const struct answer *answer, const struct comparisons *of)
 {
 	struct comparisons of_times = compare_select(of, &answer->times);
@@ -91,8 +105,9 @@ static struct contrast heaviest_contrast(const struct answer *answer, const stru
 
 	vec_for (comparison, &of_times.all)
 		vec_for (pair, &comparison->pairs)
-			keep_heavier(answer, &best,
-				     (struct contrast){of, comparison->metric, pair});
+			if (can_tell_of(of, pair->a, pair->b))
+				keep_heavier(answer, &best,
+					     (struct contrast){of, comparison->metric, pair});
 	return best;
 }
 
@@ -137,12 +152,43 @@ const char *advice_doubt(const struct compare_pair *pair, const char *what)
 
 /* ---- which level is faster ---- */
 
-/* What a sentence calls a group after it has named another one: "30s" after "timeout 5s". */
-static const char *short_name(const struct comparisons *of, size_t group)
-{
-	const char *name = compare_name(of, group), *label = compare_label(of, group);
+/* What a sentence calls two set-ups: "timeout 5s" and "30s". */
+struct names {
+	const char *first, *second;
+};
 
-	return strchr(name, ',') || !str_ends(name, label) ? name : label;
+static bool does_level_differ(const struct comparisons *of, size_t factor, size_t a, size_t b)
+{
+	const struct group *groups = of->grouping->groups.v;
+
+	return !str_same(group_level_text(of->grouping, &groups[a], factor),
+			 group_level_text(of->grouping, &groups[b], factor));
+}
+
+/* Names only what differs between the two. The names of drills come last, as they tell least. */
+static struct names names_of(const struct comparisons *of, size_t first, size_t second)
+{
+	const struct grouping *grouping = of->grouping;
+	bool *which = keep_alloc(grouping->names.n + 1);
+	size_t n = 0, last = 0;
+	const char *label, *level;
+
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		which[i] = does_level_differ(of, i, first, second) &&
+			   !str_same(grouping->names.v[i], "name");
+		n += which[i];
+		last = which[i] ? i : last;
+	}
+	if (!n)
+		return (struct names){textf("\"%s\"", name_of_drills(of, first)),
+				      textf("\"%s\"", name_of_drills(of, second))};
+	if (*compare_noun(of))
+		return (struct names){textf("%s%s", compare_name(of, first), compare_noun(of)),
+				      compare_name(of, second)};
+	label = group_label(grouping, &grouping->groups.v[second], which);
+	level = group_level_text(grouping, &grouping->groups.v[second], last);
+	return (struct names){group_label(grouping, &grouping->groups.v[first], which),
+			      n == 1 && str_ends(label, level) ? level : label};
 }
 
 /* "With cluster.publish.timeout 5s, the failover time is 50.1 s shorter than with 30s." */
@@ -153,9 +199,10 @@ static const char *faster_sentence(const struct answer *answer, const struct con
 	int longer = longer_side(contrast);
 	size_t first = longer < 0 ? pair->b : pair->a, second = longer < 0 ? pair->a : pair->b;
 	const char *time = phrase_metric(contrast->metric);
-	const char *with = textf("%s%s", compare_name(of, first), compare_noun(of));
-	const char *than = textf("%s%s%s", short_name(of, second), rounds_text(pair),
-				 compare_stratum_suffix(of, first));
+	struct names names = names_of(of, first, second);
+	const char *with = names.first;
+	const char *than =
+		textf("%s%s%s", names.second, rounds_text(pair), compare_stratum_suffix(of, first));
 
 	if (weight_of(answer, contrast) == WEIGHT_NOT_SHOWN) {
 		struct answer_choice choice = answer_choose(of, contrast->metric);
@@ -185,19 +232,20 @@ static const char *faster_sentence(const struct answer *answer, const struct con
 #define MORE_COPIED_RATIO 2
 #define MORE_COPIED_BYTES 1e6
 
-/* " A trial copied 64.0 MB with 0ms, and nothing with 1m (medians)." "": they copied about as much.
- */
+/* "With timeout 0ms, a trial typically copied 64.0 MB; with 1m, nothing." NULL: all set-ups copied
+ * about as much. */
 static const char *copied_sentence(const struct comparisons *of)
 {
 	double most_bytes = 0, least_bytes = 0;
 	size_t most = 0, least = 0;
+	struct names names;
 
 	for (size_t a = 0; a < of->grouping->groups.n; a++)
 		for (size_t b = 0; b < of->grouping->groups.n; b++) {
 			const struct group *groups = of->grouping->groups.v;
 			double a_bytes, b_bytes;
 
-			if (of->strata[a] != of->strata[b])
+			if (!can_tell_of(of, a, b))
 				continue;
 			a_bytes = groups[a].amounts[AMOUNT_COPIED_BYTES].median;
 			b_bytes = groups[b].amounts[AMOUNT_COPIED_BYTES].median;
@@ -209,11 +257,17 @@ static const char *copied_sentence(const struct comparisons *of)
 			least_bytes = b_bytes;
 		}
 	if (most_bytes < fmax(MORE_COPIED_RATIO * least_bytes, least_bytes + MORE_COPIED_BYTES))
-		return "";
-	return textf(" A trial typically copied %s with %s, and %s with %s%s.",
-		     phrase_bytes(most_bytes), compare_name(of, most),
-		     least_bytes > 0 ? phrase_bytes(least_bytes) : "nothing", short_name(of, least),
+		return NULL;
+	names = names_of(of, most, least);
+	return textf("With %s, a trial typically copied %s; with %s, %s%s.", names.first,
+		     phrase_bytes(most_bytes), names.second,
+		     least_bytes > 0 ? phrase_bytes(least_bytes) : "nothing",
 		     compare_stratum_suffix(of, most));
+}
+
+static bool is_clear(const struct contrast *contrast)
+{
+	return compare_is_different(contrast->pair) || are_trials_in_order(&contrast->pair->trials);
 }
 
 static bool has_too_many_set_ups(const struct comparisons *of, enum metric metric)
@@ -227,11 +281,17 @@ static bool has_too_many_set_ups(const struct comparisons *of, enum metric metri
 static struct advice advise_level(const struct answer *answer, const struct comparisons *of)
 {
 	struct contrast contrast = heaviest_contrast(answer, of);
+	const char *copied = copied_sentence(of),
+		   *doubt = advice_doubt(contrast.pair, "rule out chance");
 
+	/* Times that may be noise would distract from what was copied. */
+	if (copied && contrast.pair && !is_clear(&contrast))
+		return (struct advice){.text = copied, .doubt = doubt};
+	if (copied && contrast.pair)
+		return (struct advice){textf("%s %s", faster_sentence(answer, &contrast), copied),
+				       doubt, contrast.pair};
 	if (contrast.pair)
-		return (struct advice){
-			textf("%s%s", faster_sentence(answer, &contrast), copied_sentence(of)),
-			advice_doubt(contrast.pair, "rule out chance"), contrast.pair};
+		return (struct advice){faster_sentence(answer, &contrast), doubt, contrast.pair};
 	if (has_too_many_set_ups(of, answer->subject))
 		return (struct advice){.text = textf("There are too many rows to compare in pairs; "
 						     "choose up to %d with --where.",

@@ -239,11 +239,32 @@ static struct section_column two_line_column(enum section_kind kind, const char 
 
 /* ---- the table ---- */
 
+/* Keeps only the last two parts of a setting whose name would fill the column by itself:
+ * "node_left.delayed_timeout 1m". */
+static const char *short_label(const struct grouping *grouping, const char *label)
+{
+	enum { LONG_SETTING = 36 };
+
+	vec_for (name, &grouping->names) {
+		const char *at = strstr(label, *name), *last = strrchr(*name, '.');
+		const char *before = last ? memrchr(*name, '.', (size_t)(last - *name)) : NULL;
+
+		if (at && before && strlen(*name) > LONG_SETTING)
+			label = textf("%.*s%s", (int)(at - label), label,
+				      at + (before + 1 - *name));
+	}
+	return label;
+}
+
 static void add_name(struct section_table *table, const struct layout *layout,
 		     const struct answer_row *row)
 {
+	struct section_cell *cell;
+
 	section_group(table, layout->grouping, group_of(layout, row));
-	table->cells.v[table->cells.n - 1].text = row->label;
+	cell = &table->cells.v[table->cells.n - 1];
+	cell->text = short_label(layout->grouping, row->label);
+	cell->brief = NULL;
 }
 
 static void add_verdict(struct section_table *table, const struct compare_pair *pair)
@@ -295,7 +316,7 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		add_time_cells(table, layout, row, *metric);
 }
 
-static void add_table(const struct layout *layout, struct section *to)
+static const struct section_table *add_table(const struct layout *layout, struct section *to)
 {
 	size_t most = 1 + layout->grouping->names.n + N_COUNT_COLUMNS +
 		      layout->answer->times.n * N_COLUMNS_OF_TIME;
@@ -315,6 +336,7 @@ static void add_table(const struct layout *layout, struct section *to)
 	table = section_table(to, "The times of the trials", columns, n);
 	vec_for (row, &layout->rows)
 		add_row(table, layout, row);
+	return table;
 }
 
 /* ---- below the table ---- */
@@ -363,12 +385,13 @@ void section_set_ups(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
 	struct layout layout = layout_of(&compared);
+	const struct section_table *table = add_table(&layout, ret);
 
-	add_table(&layout, ret);
+	section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_SHIFT, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
-	section_amounts(layout.rows.v, layout.rows.n, ret);
+
 	if (report->output == IN_WORKBOOK ||
 	    (report->output == IN_PAGE && !section_is_single(report->recording)))
 		add_charts(&compared, &layout, ret);

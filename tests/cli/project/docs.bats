@@ -28,6 +28,7 @@ recordings() {
     local name
     mkdir -p drills
     for name in study drill before monday my-cluster drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
+    for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
 }
 
 # commands PAGE: one a line, with what was broken at its end joined
@@ -78,7 +79,7 @@ outputs() {
     # shellcheck disable=SC2016 # backticks are Markdown's
     awk '/^```/ { is_fenced = !is_fenced }
         is_fenced || !/^    / { is_inside = 0; next }
-        !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl) |[a-z_]+:$)/ }
+        !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl|sudo) |[a-z_]+:$)/ }
         is_output { print substr($0, 5) }' "$1"
 }
 
@@ -88,16 +89,18 @@ alike() {
         s/\(perhaps only 0\)/(± 0)/; s/: at most 0/: 0/' # a time that is short beside its error, as simulated ones are
 }
 
-@test "the figures that the pages on reports, gates and alerts show are those of the recordings" {
+@test "the figures that the pages on reports, gates, alerts and tuning show are those of the recordings" {
+    recordings
     xz -dc "$root/data/studies/three-four-five/recordings/resized.sqlite.xz" > study.sqlite
     xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
     {
         rejoin summary study.sqlite
         rejoin summary alerts.sqlite
+        rejoin summary idle.sqlite writes.sqlite no-delay.sqlite
         rejoin compare study.sqlite --by size
         rejoin gate study.sqlite --where size=3 --require 'usable.p50<5s' --require 'usable.p95<5s' || true
     } | sed 's/\xc2\xa0/ /g' > real # no-break spaces
-    for page in reports automate alerts; do outputs "$root/docs/$page.md"; done > shown
+    for page in reports automate alerts tune; do outputs "$root/docs/$page.md"; done > shown
     [ "$(wc -l < shown)" -gt 10 ]
     run grep -vxFf real shown
     echo "$output"

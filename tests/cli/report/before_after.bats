@@ -65,6 +65,13 @@ words() { "$@" | tr -s ' \n' ' '; }
     [ "$(catalog < old.txt | grep -c '{changed}')" -eq 0 ]
 }
 
+@test "the published study says what its setting copies, and keeps its drills apart" {
+    for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
+    words rejoin summary idle.sqlite writes.sqlite no-delay.sqlite | tee said
+    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB; with 1m, nothing\. index' said
+    grep -E ' idle 1m 300000 [0-9.]+ 4 0 0.0 0.0 steady writes 1m .* idle, no delay 0ms 300000 [0-9.]+ 0 8 109.2 109.2 ' said
+}
+
 @test "what is wrong with one file names that file" {
     own before.sqlite 1 30s
     own 'left down.sqlite' 2 5s 0 --state killed
@@ -136,13 +143,13 @@ holds() {
     holds small.sqlite 20000 0 0 2
     HEALTH=yellow holds large.sqlite 300000 31 - 41
     rejoin summary small.sqlite large.sqlite | tee said
-    grep -E '^20,000 documents +20000 +6\.0 +3\.0 +1\.0 +0\.0 +2\.0$' said
-    grep -E '^300,000 documents +300000 +90\.0 +3\.0 +1\.0 +36\.0 +41\.0$' said
-    words cat said | grep -F 'A trial typically copied 36.0 MB with 300,000 documents, and nothing with 20,000 documents.'
+    grep -E '^20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
+    grep -E '^300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
+    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB; with 20,000 documents, nothing.'
     grep -F 'What was copied is not known for 1 of 6 trials' said
     grep -F 'In 3 trials, the cluster was yellow before the fault' said
     rejoin page small.sqlite large.sqlite -o both.html
-    grep -F '>Copied per trial' both.html
+    grep -F '>Shard copies<' both.html
     rejoin workbook old.sqlite large.sqlite
     python -W ignore - << 'END'
 import openpyxl
