@@ -37,6 +37,15 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     [ "$(n_open d.sqlite)" = 0 ]
 }
 
+@test "a cluster with more master-eligible nodes than a local one can have is healed, too" {
+    sim_end
+    sim_start "$BATS_TEST_TMPDIR/eleven" 11
+    killed d.sqlite
+    rejoin-collector heal d.sqlite
+    [ -e "$sim/up-n1" ]
+    [ "$(n_open d.sqlite)" = 0 ]
+}
+
 @test "in a merged file sessions have other numbers: the index of the write probe is found all the same" {
     /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/make-drill.py" first.sqlite --trials 1
     killed d.sqlite --set study.name=second --set probe.write=50ms

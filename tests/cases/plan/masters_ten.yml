@@ -1,0 +1,5 @@
+schema: 1
+study: {name: s}
+cluster: {home: h, nodes: 5}
+factors: {master_eligible: 10, fault: stop}
+trials: 3
