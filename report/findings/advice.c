@@ -146,8 +146,10 @@ const char *advice_doubt(const struct compare_pair *pair, const char *what)
 {
 	if (!pair || (pair->verdict != COMPARE_TOO_FEW && !compare_is_only_apart(pair)))
 		return NULL;
-	return textf("Only %s can %s.",
-		     pair->unit == COMPARE_DRILL ? "repeated drills" : "more trials", what);
+	if (pair->unit != COMPARE_DRILL)
+		return textf("Only more trials can %s.", what);
+	return textf("%sOnly repeated drills can %s.",
+		     pair->n_a == 1 && pair->n_b == 1 ? "Each row is a single drill. " : "", what);
 }
 
 /* ---- which level is faster ---- */
@@ -232,8 +234,8 @@ static const char *faster_sentence(const struct answer *answer, const struct con
 #define MORE_COPIED_RATIO 2
 #define MORE_COPIED_BYTES 1e6
 
-/* "With timeout 0ms, a trial typically copied 64.0 MB; with 1m, nothing." NULL: all set-ups copied
- * about as much. */
+/* "With timeout 0ms, a trial typically copied 64.0 MB of shard files; with 1m, none." NULL: all
+ * set-ups copied about as much. */
 static const char *copied_sentence(const struct comparisons *of)
 {
 	double most_bytes = 0, least_bytes = 0;
@@ -259,9 +261,9 @@ static const char *copied_sentence(const struct comparisons *of)
 	if (most_bytes < fmax(MORE_COPIED_RATIO * least_bytes, least_bytes + MORE_COPIED_BYTES))
 		return NULL;
 	names = names_of(of, most, least);
-	return textf("With %s, a trial typically copied %s; with %s, %s%s.", names.first,
-		     phrase_bytes(most_bytes), names.second,
-		     least_bytes > 0 ? phrase_bytes(least_bytes) : "nothing",
+	return textf("With %s, a trial typically copied %s of shard files; with %s, %s%s.",
+		     names.first, phrase_bytes(most_bytes), names.second,
+		     least_bytes > 0 ? phrase_bytes(least_bytes) : "none",
 		     compare_stratum_suffix(of, most));
 }
 

@@ -285,6 +285,17 @@ static void add_shift(struct section_table *table, const struct compare_pair *pa
 		section_cell(table, compare_verdict_word(pair));
 }
 
+/* The page has no room for a column in which nothing differs. */
+static bool has_shift_column(const struct layout *layout, enum metric metric)
+{
+	if (!layout->has_verdicts || layout->output != IN_PAGE)
+		return layout->has_verdicts;
+	vec_for (row, &layout->rows)
+		if (row->pairs[metric] && compare_is_different(row->pairs[metric]))
+			return true;
+	return false;
+}
+
 static void add_time_cells(struct section_table *table, const struct layout *layout,
 			   const struct answer_row *row, enum metric metric)
 {
@@ -293,7 +304,7 @@ static void add_time_cells(struct section_table *table, const struct layout *lay
 	section_any_median(table, layout->grouping, group, metric);
 	section_figure(table, layout->grouping,
 		       (struct section_figure){group, metric, layout->tail, FIGURE_VALUE});
-	add_shift(table, layout->has_verdicts ? row->pairs[metric] : NULL);
+	add_shift(table, has_shift_column(layout, metric) ? row->pairs[metric] : NULL);
 }
 
 static void add_row(struct section_table *table, const struct layout *layout,
@@ -387,6 +398,11 @@ void section_set_ups(const struct report *report, struct section *ret)
 	struct layout layout = layout_of(&compared);
 	const struct section_table *table = add_table(&layout, ret);
 
+	if (layout.has_verdicts && report->output == IN_WORKBOOK)
+		section_note(
+			ret,
+			"%s: the typical difference between two trials, not between the medians.",
+			difference_head(&layout));
 	section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_SHIFT, ret);

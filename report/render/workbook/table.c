@@ -5,7 +5,7 @@
 
 #define AIR 0.25 /* The rows of a table with spans are higher by this much of a line. */
 enum { MAX_BARS = 40 };
-enum { WIDE = 56, WIDE_BESIDE_SPANS = 38 }; /* where texts wrap, in characters */
+enum { WIDE = 56, WIDE_BESIDE_SPANS = 46 }; /* where texts wrap, in characters */
 
 static const enum style styles[] = {
 	[SECTION_TEXT] = STYLE_TEXT,

@@ -68,7 +68,7 @@ words() { "$@" | tr -s ' \n' ' '; }
 @test "the published study says what its setting copies, and keeps its drills apart" {
     for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
     words rejoin summary idle.sqlite writes.sqlite no-delay.sqlite | tee said
-    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB; with 1m, nothing\. index' said
+    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB of shard files; with 1m, none\. index' said
     grep -E ' idle 1m 300000 [0-9.]+ 4 0 0.0 0.0 steady writes 1m .* idle, no delay 0ms 300000 [0-9.]+ 0 8 109.2 109.2 ' said
 }
 
@@ -145,7 +145,7 @@ holds() {
     rejoin summary small.sqlite large.sqlite | tee said
     grep -E '^20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
     grep -E '^300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
-    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB; with 20,000 documents, nothing.'
+    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB of shard files; with 20,000 documents, none.'
     grep -F 'What was copied is not known for 1 of 6 trials' said
     grep -F 'In 3 trials, the cluster was yellow before the fault' said
     rejoin page small.sqlite large.sqlite -o both.html

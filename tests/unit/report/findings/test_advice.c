@@ -211,11 +211,14 @@ static void rows_are_named_after_the_amount_of_data(void **state)
 	add_own_drill(&recording, "shop", 30000, 10);
 	add_own_drill(&recording, "shop", 301234, 20);
 	advice = advice_of(&recording);
-	assert_string_equal(advice.text,
-			    "With 30,000 documents, the median time to green was 10.0 s shorter "
-			    "than with 300,000 documents. With 300,000 documents, a trial "
-			    "typically copied 30.1 MB; with 30,000 documents, 3.0 MB.");
-	assert_string_equal(advice.doubt, "Only repeated drills can rule out chance.");
+	assert_string_equal(
+		advice.text,
+		"With 30,000 documents, the median time to green was 10.0 s shorter than with "
+		"300,000 documents. With 300,000 documents, a trial typically copied 30.1 MB of "
+		"shard files; with 30,000 documents, 3.0 MB.");
+	assert_string_equal(
+		advice.doubt,
+		"Each row is a single drill. Only repeated drills can rule out chance.");
 
 	/* A cluster that grows a little is still the same set-up, and six drills allow a test. */
 	for (int i = 1; i < 6; i++) {
