@@ -245,7 +245,8 @@ int answer_ask(const struct recording *recording, const struct answer_question *
 	const char *by;
 
 	*ret = (struct answer){.times = answer_main_metrics(recording),
-			       .subject = subject_of(recording)};
+			       .subject = subject_of(recording),
+			       .is_factor_asked = question->by != NULL};
 	if (recording->store && !question->is_of_two)
 		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
 	by = choose_set_ups(recording, question, ret, err);

@@ -41,6 +41,7 @@ struct answer {
 	/* One for each factor that varies, with the metrics asked for. The rows are about the
 	 * first. */
 	VEC(struct comparisons) of;
+	bool is_factor_asked; /* The user has chosen the first. */
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
 	VEC(struct answer_row) rows;

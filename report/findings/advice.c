@@ -520,9 +520,12 @@ static const struct comparisons *comparisons_of_setting(const struct answer *ans
 	return NULL;
 }
 
-static bool do_sizes_vary(const struct answer *answer)
+static bool compares_sizes(const struct comparisons *of)
 {
-	return grouping_varies(answer->grouping, "master_eligible");
+	for (size_t i = 0; i < of->grouping->names.n; i++)
+		if (str_same(of->grouping->names.v[i], "master_eligible"))
+			return of->is_compared[i] && !of->is_joined[i] && of->varies[i];
+	return false;
 }
 
 struct advice advice_make(const struct recording *recording, const struct answer *answer)
@@ -532,9 +535,9 @@ struct advice advice_make(const struct recording *recording, const struct answer
 
 	if (!answer->rows.n)
 		return (struct advice){0};
-	if (of_setting)
+	if (of_setting && !answer->is_factor_asked)
 		return advise_level(answer, of_setting);
-	if (!do_sizes_vary(answer))
+	if (!compares_sizes(answer->of.v))
 		return advise_level(answer, answer->of.v);
 	sizes = sizes_of(recording, answer);
 	if (!next_size(&sizes, 0))

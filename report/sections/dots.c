@@ -88,7 +88,10 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 
 const char *dots_title(enum metric metric)
 {
-	return phrase_upper_first(phrase_metric(metric));
+	if (metric == METRIC_REELECTION || metric == METRIC_LASTING || metric == METRIC_USABLE ||
+	    metric == METRIC_REJOIN)
+		return phrase_upper_first(phrase_metric(metric));
+	return metric_titles[metric];
 }
 
 void dots_add(struct section_table *table, const struct report *report, enum metric metric,

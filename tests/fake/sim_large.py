@@ -220,8 +220,8 @@ class Cluster:
         if target.startswith("/_nodes/_local/stats/jvm"):
             return {"nodes": {node.id: {"jvm": {"mem": {"heap_used_in_bytes": (100 + node.number) << 20}}}}}
         if target.startswith("/_nodes/stats/indices"):
-            return {"_nodes": {"failed": 0}, "nodes": {self.nodes[name].id: {"name": name, "indices": {"docs": {"count": 0}}}
-                                                       for name in self.members}}
+            nodes = {self.nodes[name].id: {"name": name, "indices": {"docs": {"count": 0}}} for name in self.members}
+            return {"_nodes": {"failed": 0}, "nodes": nodes}
         if target.startswith("/_nodes"):
             nodes = [node] if "/_local" in target or not self.has_joined(node) else map(self.nodes.get, self.members)
             return {"cluster_name": "sim", "nodes": {each.id: each.description() for each in nodes if each.answers}}

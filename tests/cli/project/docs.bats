@@ -55,7 +55,7 @@ made_for_test() {
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *"--db drill.sqlite"*) rm drill.sqlite ;;
-            "rejoin run drill.yml --db before.sqlite") rm before.sqlite after.sqlite && cp plan.yml drill.yml ;;
+            "rejoin run drill.yml --db before.sqlite") rm before.sqlite after.sqlite; cp plan.yml drill.yml ;;
             *"-o drill.yml"*) rm -f drill.yml ;;
             "rejoin init "* | "rejoin run "* | "rejoin merge "*) rm -f sim.yml sim.sqlite all.sqlite ;;
             esac

@@ -89,6 +89,7 @@ assert sheet_heads.count("median") == 4 and "Time to green" in sheet_text and "g
 assert len(book["Summary"]._charts) == 4 and "<b>Time to green" in page[:page.index("</header>")]
 assert headline.startswith("With indices 0, the median time to green was 24.1 s shorter than with 600"), headline
 END
+    rejoin compare "$tmp/study.sqlite" --by size | grep -F '* Use 3 master-eligible nodes.'
     reports "$tmp/study.sqlite" --metric reelection
     check << 'END'
 assert sheet_heads.count("median") == 1 and "median re-election time was 1.06 s shorter" in headline, headline
