@@ -51,6 +51,12 @@ static void note_lasting_master(struct trial *t)
 		t->master_lasted_us = clock_us();
 }
 
+/* The votes may have moved to the survivors while a victim was slow to end. */
+static bool is_outage_planned(const struct trial *t)
+{
+	return trial_takes_quorum(t) && trial_loss(t)->row.survived != 1;
+}
+
 /* The trial measures the first election, so a long one does not count as an anomaly. */
 static bool has_lost_quorum(const struct trial *t)
 {
@@ -60,7 +66,7 @@ static bool has_lost_quorum(const struct trial *t)
 	int64_t recovered_us = t->master_lasted_us;
 	struct interval length;
 
-	if (trial_takes_quorum(t) || !track_is_in_outage(track))
+	if (is_outage_planned(t) || !track_is_in_outage(track))
 		return false;
 	if (probe)
 		recovered_us = change ? change->done_us : TRACK_NEVER;
