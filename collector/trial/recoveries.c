@@ -347,6 +347,7 @@ void recoveries_sum(const struct recoveries *r, int64_t ret_amounts[N_AMOUNTS])
 	ret_amounts[AMOUNT_DOCUMENTS] = r->n_documents;
 	ret_amounts[AMOUNT_SHARDS] = r->n_copies;
 	ret_amounts[AMOUNT_HELD_BYTES] = r->held_bytes;
-	json_object_foreach (r->seen, key, row)
+	json_object_foreach (r->seen, key, row) {
 		add_recovery(r, row, ret_amounts);
+	}
 }

@@ -15,7 +15,7 @@ const char *compare_time_sentence(const struct answer_choice *choice);
 /* "3, 4 and 5 master-eligible nodes", "12 levels of heap" */
 const char *compare_levels_text(const struct answer_choice *choice);
 /* " (kill)", if other factors vary too; else "". */
-const char *compare_stratum_suffix(const struct comparisons *comparisons, size_t group);
+const char *compare_stratum_suffix(const struct comparisons *comparisons, size_t place);
 /* What pair->values and the shift are of: "trial", "round" or "drill". A turn has no value of its
  * own. */
 const char *compare_value_name(const struct compare_pair *pair);

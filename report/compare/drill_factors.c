@@ -210,8 +210,9 @@ const char *drill_factors_add(struct model *pooled, const struct conditions *con
 	if (!do_plans_vary)
 		add_names(&drills);
 	give_arms_levels(&drills);
-	json_object_foreach (drills.levels, factor, levels)
+	json_object_foreach (drills.levels, factor, levels) {
 		str_addf(&added, "%s%s", added.n ? "," : "", factor);
+	}
 	json_decref(drills.levels);
 	return added.n ? keep_str(&added) : NULL;
 }

@@ -426,7 +426,7 @@ static const char *cost_clause(const struct answer *answer, const struct contras
 
 	if (weight == WEIGHT_NOT_SHOWN)
 		return textf("; the %s shows no significant difference", time);
-	if (weight < WEIGHT_APART || !longer_side(contrast))
+	if (!contrast->pair || weight < WEIGHT_APART || !longer_side(contrast))
 		return "";
 	longer = longer_side(contrast);
 	suffix = textf("%s%s", rounds_text(contrast->pair),

@@ -48,13 +48,18 @@ static void add_words(struct str *text, const json_t *words, bool drops_trials)
 	}
 }
 
-static const char *file_of(const struct recording *recording, size_t study)
+static const char *quoted(const char *path)
 {
-	const struct model *model = &recording->model;
+	struct str text = STR_INIT;
 
-	return study < model->studies.n && model->studies.v[study].path
-		       ? model->studies.v[study].path
-		       : recording->path;
+	str_add_quoted(&text, path, strlen(path));
+	return keep_str(&text);
+}
+
+/* study may be NULL. */
+static const char *file_of(const struct recording *recording, const struct model_study *study)
+{
+	return study && study->path ? study->path : recording->path;
 }
 
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials)
@@ -77,25 +82,17 @@ const char *proposal_resume(const struct recording *recording, size_t study, siz
 	}
 	str_add(&text, " --resume");
 	/* Without --db, a drill is recorded under the name of its study. */
-	if (!s || strcmp(file_of(recording, study), textf("%s.sqlite", s->name)) != 0)
-		str_addf(&text, " --db %s", proposal_file(recording, study));
+	if (!s || strcmp(file_of(recording, s), textf("%s.sqlite", s->name)) != 0)
+		str_addf(&text, " --db %s", quoted(file_of(recording, s)));
 	if (n_trials)
 		str_addf(&text, " --set trials=%zu", n_trials);
 	json_decref(words);
 	return keep_str(&text);
 }
 
-static const char *quoted(const char *path)
-{
-	struct str text = STR_INIT;
-
-	str_add_quoted(&text, path, strlen(path));
-	return keep_str(&text);
-}
-
 const char *proposal_file(const struct recording *recording, size_t study)
 {
-	return quoted(file_of(recording, study));
+	return quoted(file_of(recording, &recording->model.studies.v[study]));
 }
 
 const char *proposal_path(const struct recording *recording)

@@ -38,8 +38,8 @@ bool section_begins_with_set_ups(const struct report *report)
 	if (r->metrics_asked && (!answer->rows.n || answer->times.n > ANSWER_MAX_TIMES))
 		return false;
 	vec_for (group, &r->grouping.groups)
-		vec_for (metric, &answer->times)
-			if (group->estimates[*metric].n && !compare_is_noop(&r->model, group))
+		vec_for (time, &answer->times)
+			if (group->estimates[*time].n && !compare_is_noop(&r->model, group))
 				return true;
 	return false;
 }
@@ -106,9 +106,9 @@ static struct layout layout_of(const struct report *compared)
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
 		has_long_label |= text_width(row->label) > LONG_LABEL;
-		vec_for (metric, &layout.answer->times) {
-			const struct estimate *estimate = &row->group->estimates[*metric];
-			const struct compare_pair *pair = row->pairs[*metric];
+		vec_for (time, &layout.answer->times) {
+			const struct estimate *estimate = &row->group->estimates[*time];
+			const struct compare_pair *pair = row->pairs[*time];
 
 			if (estimate->n && estimate->of[STATS_P95].needs)
 				layout.tail = STATS_MAX;
@@ -323,8 +323,8 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		section_cell(table, NULL);
 	if (row->group->not_recovered.k)
 		section_mark(table);
-	vec_for (metric, &layout->answer->times)
-		add_time_cells(table, layout, row, *metric);
+	vec_for (time, &layout->answer->times)
+		add_time_cells(table, layout, row, *time);
 }
 
 static const struct section_table *add_table(const struct layout *layout, struct section *to)
@@ -340,8 +340,8 @@ static const struct section_table *add_table(const struct layout *layout, struct
 		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
 	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
 	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
-	vec_for (metric, &layout->answer->times) {
-		add_time_heads(layout, *metric, columns + n);
+	vec_for (time, &layout->answer->times) {
+		add_time_heads(layout, *time, columns + n);
 		n += N_COLUMNS_OF_TIME;
 	}
 	table = section_table(to, "The times of the trials", columns, n);
@@ -377,12 +377,12 @@ static void add_charts(const struct report *compared, const struct layout *layou
 	struct section_charts *charts = keep_alloc(sizeof *charts);
 	const char *key = "";
 
-	vec_for (metric, &layout->answer->times) {
+	vec_for (time, &layout->answer->times) {
 		struct section_table *table;
 
-		if (!compared->recording->model.has[*metric])
+		if (!compared->recording->model.has[*time])
 			continue;
-		table = dots_table(compared, layout, *metric);
+		table = dots_table(compared, layout, *time);
 		if (str_same(table->dots->key, key))
 			table->dots->key = "";
 		else
@@ -424,13 +424,13 @@ void section_against_baseline(const struct report *report, struct section *ret)
 	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
 			      COL(SHIFT, difference_head(&layout)),
 			      COL(SHIFT_INTERVAL, "95 % interval"), COL(TEXT, "difference"));
-	vec_for (metric, &layout.answer->times)
+	vec_for (time, &layout.answer->times)
 		vec_for (row, &layout.rows) {
-			const struct compare_pair *pair = row->pairs[*metric];
+			const struct compare_pair *pair = row->pairs[*time];
 
 			if (!pair || pair->verdict == COMPARE_TOO_FEW)
 				continue;
-			section_cell(table, metric_words[*metric]);
+			section_cell(table, metric_words[*time]);
 			section_cell(table, row->label);
 			section_number(table, compare_shift_s(pair));
 			section_interval(table, pair->shift_lo_s, pair->shift_hi_s);
