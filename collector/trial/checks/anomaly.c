@@ -92,6 +92,20 @@ static bool removes_survivors(const struct trial *t)
 	return t->losses.n && trial_loss(t)->cut_off_go_on;
 }
 
+/* True if the side that is cut off should have a master, but has none without this victim. A cut
+ * may itself refuse rejoin's connections, but then it hides the other victims, too. */
+static bool is_missed_by_its_side(const struct trial *t, int victim)
+{
+	if (!removes_survivors(t) || !refuses_connections(t, victim))
+		return false;
+	if (!track_is_in_outage(trial_track(t)) || t->downtime_us < ELECTION_US)
+		return false;
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i] && track_answers(trial_track(t), i))
+			return true;
+	return false;
+}
+
 bool anomaly_dropped_out(const struct trial *t, const struct track *track, int node)
 {
 	if (!track_dropped_out(track, node))
@@ -111,7 +125,7 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const char *what;
 
-		if (t->is_victim[i])
+		if (t->is_victim[i] && !is_missed_by_its_side(t, i))
 			continue;
 		if (t->ended_unasked[i] || anomaly_dropped_out(t, track, i))
 			what = "also went away";
