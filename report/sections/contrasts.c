@@ -144,6 +144,7 @@ void section_contrasts(const struct report *report, struct section *ret, struct 
 
 	if (report->output == IN_TERMINAL) {
 		section_against_baseline(report, ret);
+		section_put(ret, BLOCK_NOTE, method_note(answer));
 		return;
 	}
 	section_findings_of(report->findings, FINDING_DIFFERENCE, ret);

@@ -34,7 +34,7 @@ DAY = 86_400 * S
 DRIFT = "later trials took"
 CLAIMS = re.compile(
     r"(?:[^.!*]|\.\d)*(?:longer with| differ(?: \(|, but)|a significant difference|later trials took"
-    r"|a lasting master takes (?:longer|less time):)(?:[^.]|\.\d)*\."
+    r"| differs between| is (?:then )?(?:[\d.]+ m?s )?(?:longer|shorter)\b(?! in)| then takes )(?:[^.]|\.\d)*\."
 )
 
 
@@ -142,15 +142,15 @@ def broken(drill, rng):
     drill(rng, sizes("3", "5"), lambda setup, _: 200 * (setup[0] == "5")).drill(0, 40, 5)
 
 
-# What is simulated, the reports that are read, and what they must say.
+# What is simulated, the reports that are read, and a regular expression for what they must say.
 KINDS = [
     (alike, ["summary", "compare --by heap"], None),
-    (one_factor, ["summary"], "longer with heap 4g than with heap 1g"),
+    (one_factor, ["summary"], r"longer with heap 4g than with heap 1g|With heap 1g, .* is \S+ s shorter than with 4g"),
     (varying, ["summary", "compare --pool"], None),
-    (slower, ["summary"], "Since 2026-01-07, a lasting master takes longer: "),
+    (slower, ["summary"], "Since 2026-01-07, the time without a lasting master is longer: "),
     (slower, ["compare --since 2026-01-07"], "longer with B than with A"),
     (upgrades, ["summary"], None),
-    (orders, ["summary"], "longer with rolling_master_first than with rolling"),
+    (orders, ["summary"], r"With rolling, .* is \S+ s shorter than with rolling_master_first"),
     (failing, ["summary", "compare"], None),
     (broken, ["summary"], "longer with 5 than with 3"),
 ]
@@ -187,8 +187,8 @@ class Recordings:
 def false_claims(text, must):
     """Returns a false claim for each answer that has one, and the warnings of a drift."""
     claims = [claim.group().strip() for claim in CLAIMS.finditer(text)]
-    claims = [claim for claim in claims if not must or must not in claim]
-    wrong = {c.split()[0]: c for c in claims if DRIFT not in c}
+    claims = [claim for claim in claims if not must or not re.search(must, claim)]
+    wrong = {"rejoin" in c.lower(): c for c in claims if DRIFT not in c}
     return list(wrong.values()), [claim for claim in claims if DRIFT in claim]
 
 
@@ -215,7 +215,7 @@ def main():
                 found = [false_claims(text[i], must) for text in texts]
                 wrong = [claim for of in found for claim in of[0]]
                 drifts = sum(bool(of[1]) for of in found)
-                denied = sum(bool(must) and must not in text[i] for text in texts)
+                denied = sum(bool(must) and not re.search(must, text[i]) for text in texts)
                 print("%-10s  %-26s  false: %3d of %4d answers, %2d drifts%s" % (
                     kind.__name__, report, len(wrong), n, drifts,
                     "; %d leave out the difference" % denied if must else ""), flush=True)
