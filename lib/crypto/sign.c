@@ -1,6 +1,9 @@
 #include "lib/crypto/sign.h"
 #include "lib/file.h"
+#include "lib/format/text.h"
+#include "lib/keep.h"
 #include "lib/mem.h"
+#include <errno.h>
 #include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
@@ -40,33 +43,26 @@ static EVP_PKEY *parse(const char *text, int n, bool is_private, bool *ret_encry
 	return pkey;
 }
 
-static int read_key(const char *path, bool is_private, EVP_PKEY **ret_pkey, struct err *err)
+/* Returns the length of the text, or a negative code. */
+static int read_text(const char *path, bool is_private, char ret_text[MAX_KEY_FILE + 1],
+		     struct err *err)
 {
-	char text[MAX_KEY_FILE];
-	bool encrypted = false;
 	struct stat st;
+	ssize_t n = 0;
 	int fd = file_open(path, is_private, &st, err);
 
 	if (fd < 0)
 		return err->code;
-	if (st.st_size == 0 || st.st_size > MAX_KEY_FILE) {
+	if (st.st_size == 0 || st.st_size > MAX_KEY_FILE)
 		err_set(err, ERR_ENV, "%s: not an Ed25519 key in PEM format", path);
-	} else if (is_private && st.st_uid != geteuid()) {
+	else if (is_private && st.st_uid != geteuid())
 		err_set(err, ERR_ENV, "%s: belongs to another user", path);
-	} else {
-		ssize_t n = read(fd, text, sizeof text);
-
-		*ret_pkey = n > 0 ? parse(text, (int)n, is_private, &encrypted) : NULL;
-		explicit_bzero(text, sizeof text);
-		if (!*ret_pkey && encrypted)
-			err_set(err, ERR_ENV,
-				"%s: the key is encrypted; use one without a passphrase", path);
-		else if (!*ret_pkey)
-			err_set(err, ERR_ENV, "%s: not an Ed25519 %s key in PEM format", path,
-				is_private ? "private" : "public");
-	}
+	else if ((n = read(fd, ret_text, MAX_KEY_FILE)) < 0)
+		err_set(err, ERR_ENV, "%s: %s", path, strerror(errno));
+	else
+		ret_text[n] = '\0';
 	close(fd);
-	return err->code;
+	return err->code ? err->code : (int)n;
 }
 
 static void must(int done)
@@ -77,11 +73,21 @@ static void must(int done)
 
 int sign_key_read(const char *path, struct sign_key **ret_key, struct err *err)
 {
-	EVP_PKEY *pkey = NULL;
+	char text[MAX_KEY_FILE + 1];
+	int n = read_text(path, true, text, err);
+	bool is_encrypted;
+	EVP_PKEY *pkey;
 
 	*ret_key = NULL;
-	if (read_key(path, true, &pkey, err))
-		return err->code;
+	if (n < 0)
+		return n;
+	pkey = parse(text, n, true, &is_encrypted);
+	explicit_bzero(text, sizeof text);
+	if (!pkey && is_encrypted)
+		return err_set(err, ERR_ENV,
+			       "%s: the key is encrypted; use one without a passphrase", path);
+	if (!pkey)
+		return err_set(err, ERR_ENV, "%s: not an Ed25519 private key in PEM format", path);
 	*ret_key = mem_alloc(sizeof **ret_key);
 	(*ret_key)->pkey = pkey;
 	return 0;
@@ -107,15 +113,53 @@ void sign_key_public(const struct sign_key *key, unsigned char ret_public[SIGN_P
 	get_public(key->pkey, ret_public);
 }
 
-int sign_public_read(const char *path, unsigned char ret_public[SIGN_PUBLIC_SIZE], struct err *err)
+/* Returns where the next public key of any algorithm begins; end if there is none. */
+static const char *find_public(const char *text, const char *end)
 {
-	EVP_PKEY *pkey = NULL;
+	static const char begin[] = "-----BEGIN ";
 
-	if (read_key(path, false, &pkey, err))
-		return err->code;
-	get_public(pkey, ret_public);
-	EVP_PKEY_free(pkey);
-	return 0;
+	while ((text = memmem(text, (size_t)(end - text), begin, strlen(begin)))) {
+		mem_auto char *line = mem_strndup(text, strcspn(text, "\n"));
+
+		if (strstr(line, "PUBLIC KEY"))
+			return text;
+		text++;
+	}
+	return end;
+}
+
+int sign_public_read(const char *path, sign_publics *keys, struct err *err)
+{
+	char text[MAX_KEY_FILE + 1];
+	int n = read_text(path, false, text, err);
+	const char *end, *block;
+
+	if (n < 0)
+		return n;
+	end = text + n;
+	block = find_public(text, end);
+	if (block == end)
+		err_set(err, ERR_ENV, "%s: not an Ed25519 public key in PEM format", path);
+	for (int number = 1; block < end && !err->code; number++) {
+		const char *next = find_public(block + 1, end);
+		struct sign_public key = {.name = keep(text_clean(path))};
+		bool is_encrypted;
+		EVP_PKEY *pkey = parse(block, (int)(next - block), false, &is_encrypted);
+
+		if (number > 1 || next < end)
+			key.name = textf("key %d in %s", number, key.name);
+		if (pkey) {
+			get_public(pkey, key.bytes);
+			vec_push(keys, key);
+		} else {
+			err_set(err, ERR_ENV, "%s: not an Ed25519 public key in PEM format",
+				key.name);
+		}
+		EVP_PKEY_free(pkey);
+		block = next;
+	}
+	explicit_bzero(text, sizeof text); /* It may be a private key by mistake. */
+	return err->code;
 }
 
 void sign_make(const struct sign_key *key, const void *data, size_t size_bytes,

@@ -8,6 +8,7 @@
 #define REJOIN_LIB_CRYPTO_SIGN_H
 
 #include "lib/err.h"
+#include "lib/vec.h"
 #include <stdbool.h>
 #include <stddef.h>
 
@@ -22,8 +23,14 @@ int sign_key_read(const char *path, struct sign_key **ret_key, struct err *err);
 void sign_key_free(struct sign_key *key); /* wipes it; NULL is fine */
 void sign_key_public(const struct sign_key *key, unsigned char ret_public[SIGN_PUBLIC_SIZE]);
 
-/* Reads a public key. ERR_ENV, one line that names the file, if it is not one. */
-int sign_public_read(const char *path, unsigned char ret_public[SIGN_PUBLIC_SIZE], struct err *err);
+struct sign_public {
+	unsigned char bytes[SIGN_PUBLIC_SIZE];
+	const char *name; /* "seal.pub" or "key 2 in all.pub"; kept, and safe to print */
+};
+typedef VEC(struct sign_public) sign_publics;
+/* Adds every public key in the file to keys. ERR_ENV, one line that names the file, if it has none,
+ * or one that is damaged or not an Ed25519 key. */
+int sign_public_read(const char *path, sign_publics *keys, struct err *err);
 
 void sign_make(const struct sign_key *key, const void *data, size_t size_bytes,
 	       unsigned char ret_signature[SIGN_SIZE]);

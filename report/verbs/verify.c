@@ -84,11 +84,17 @@ static bool holds(const struct verify *v)
 
 static void print_signer_proof(const struct verify *v)
 {
+	size_t n_keys = v->options->keys.n;
+
+	if (n_keys > 1)
+		vec_for (signer, &v->signers)
+			out_line("proved      The owner of %s signed study %s as it is now.",
+				 signer->key, signer->study);
 	if (v->n_signed_earlier)
 		out_line("not proved  That the owner of your key has signed what came later.");
-	else if (v->options->public_key)
+	else if (n_keys == 1)
 		out_line("proved      The owner of your key signed every study as it is now.");
-	else if (v->n_signed)
+	else if (!n_keys && v->n_signed)
 		out_line("not proved  Whose signature this is. Pass the signer's public key to "
 			 "--key.");
 }
@@ -122,7 +128,7 @@ static void print_proof(const struct verify *v)
 	}
 	n_unnamed -= v->n_by_earlier;
 	print_signer_proof(v);
-	if (n_unnamed && options->public_key)
+	if (n_unnamed && options->keys.n)
 		out_line("not proved  That this is the newest signed copy, with all its studies. "
 			 "Pass each hash to --head.");
 	else if (n_unnamed)
@@ -284,13 +290,12 @@ static int verify_archive(const char *path, const struct verify_options *options
 
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
-	const char *key = NULL;
 	struct verify_options options = {0};
-	vec_auto struct opt_list heads = {0};
-	unsigned char public_key[SIGN_PUBLIC_SIZE];
+	vec_auto struct opt_list heads = {0}, key_files = {0};
 	const struct opt opts[] = {
-		OPT_TEXT(0, "key", &key, "FILE",
-			 "every drill must be signed with this Ed25519 public key"),
+		OPT_TEXTS(0, "key", &key_files, "FILE",
+			  "every drill must be signed with one of these Ed25519 public keys; may "
+			  "be repeated"),
 		OPT_TEXTS(0, "head", &heads, "HEX",
 			  "the hash for the ticket, as it was noted; may be repeated"),
 		OPT_END,
@@ -302,19 +307,18 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		r = check_heads(&heads, err);
 	options.heads = heads.v;
 	options.n_heads = heads.n;
-	if (!r && key) {
-		r = sign_public_read(key, public_key, err);
-		options.public_key = public_key;
-	}
+	for (size_t i = 0; !r && i < key_files.n; i++)
+		r = sign_public_read(key_files.v[i], &options.keys, err);
 	if (!r)
 		r = archive_is(args.v[0]) ? verify_archive(args.v[0], &options, err)
 					  : verify_file(args.v[0], &options, err);
+	vec_done(&options.keys);
 	return r;
 }
 
 const struct opt_verb verb_verify = {
 	.name = "verify",
-	.args = "RECORDING|FILE.tar.gz [--key FILE] [--head HEX]...",
+	.args = "RECORDING|FILE.tar.gz [--key FILE]... [--head HEX]...",
 	.summary = "Checks that a recording is complete and unchanged, and that its figures are "
 		   "right.",
 	.text = "Checks the file and its schema, the counts of polls and writes, and the hash, and "

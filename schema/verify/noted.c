@@ -1,7 +1,8 @@
-/* Compares what the caller has noted, heads, links of sign-offs and a key, with all that a study
+/* Compares what the caller has noted, heads, links of sign-offs and keys, with all that a study
  * has been. A value is genuine only if it was computed again from the rows. That the recording
  * names it proves nothing, because a forger can write the same. */
 #include "lib/format/text.h"
+#include "lib/keep.h"
 #include "schema/sql.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>
@@ -179,15 +180,27 @@ static bool take_link(struct noting *n, const char *hex, struct err *err)
 	return false;
 }
 
+const struct sign_public *verify_find_key(const struct verify *v,
+					  const unsigned char bytes[SIGN_PUBLIC_SIZE])
+{
+	vec_for (key, &v->options->keys)
+		if (memcmp(key->bytes, bytes, SIGN_PUBLIC_SIZE) == 0)
+			return key;
+	return NULL;
+}
+
 static void take_earlier_signature(const struct noting *n, struct err *err)
 {
 	for (size_t i = n->heads.n; i-- > 0;) {
 		const struct seal_earlier *head = &n->heads.v[i];
+		const struct sign_public *key = verify_find_key(n->v, head->key);
+		const char *subject = "your key's signature of an earlier hash";
 
-		if (!head->is_signed ||
-		    memcmp(head->key, n->v->options->public_key, SIGN_PUBLIC_SIZE) != 0)
+		if (!head->is_signed || !key)
 			continue;
-		tell_genuine(n, "your key's signature of an earlier hash", head, 0, err);
+		if (n->v->options->keys.n > 1)
+			subject = textf("%s (%s)", subject, key->name);
+		tell_genuine(n, subject, head, 0, err);
 		n->history->is_signed_earlier = true;
 		n->v->n_signed_earlier++;
 		return;
@@ -197,7 +210,7 @@ static void take_earlier_signature(const struct noting *n, struct err *err)
 int verify_noted(struct verify *v, struct verify_history *history, struct err *err)
 {
 	const struct verify_options *options = v->options;
-	bool lacks_key = options->public_key && !history->has_wanted_key;
+	bool lacks_key = options->keys.n && !history->key;
 	struct noting n = {.v = v, .history = history};
 
 	if (!options->n_heads && !lacks_key)

@@ -16,7 +16,7 @@
 struct study {
 	struct verify *v;
 	int64_t id;
-	const char *name;
+	const char *name, *uuid;
 	bool is_open, has_unended_session, began_with_interim_seal;
 	struct verify_history history;
 	struct seal_study *seal;
@@ -185,13 +185,12 @@ static int check_head(struct study *s, struct err *err)
 static void check_signature(struct study *s)
 {
 	/* A key that has signed an earlier head was reported by verify_noted. */
-	const unsigned char *wanted =
-		s->history.is_signed_earlier ? NULL : s->v->options->public_key;
+	bool needs_key = s->v->options->keys.n && !s->history.is_signed_earlier;
 	unsigned char text[SEAL_SIGNED_SIZE];
 	char hex[HASH_HEX_SIZE];
 
 	if (!s->has_key) {
-		if (wanted)
+		if (needs_key)
 			verify_fail(s->v, VERIFY_SIGNATURE, "study %s is not signed", s->name);
 		return;
 	}
@@ -201,11 +200,15 @@ static void check_signature(struct study *s)
 	if (!sign_holds(s->key, text, sizeof text, s->signature))
 		verify_fail(s->v, VERIFY_SIGNATURE,
 			    "study %s: the signature does not belong to this hash", s->name);
-	else if (wanted && memcmp(wanted, s->key, SIGN_PUBLIC_SIZE) != 0)
+	else if (needs_key && !s->history.key)
 		verify_fail(s->v, VERIFY_SIGNATURE, "study %s is signed with another key: %s",
 			    s->name, hex);
 	else
 		str_addf(&s->v->heads, "signed by   %s  %s\n", hex, s->name);
+	if (s->history.key)
+		vec_push(&s->v->signers,
+			 (struct verify_signer){.key = s->history.key->name,
+						.study = textf("%s (%.8s)", s->name, s->uuid)});
 }
 
 /* ---- sign-offs ---- */
@@ -346,14 +349,11 @@ static void note_later_seal(struct study *s, const struct store_row *row)
 
 static int check_noted(struct study *s, struct err *err)
 {
-	const unsigned char *wanted = s->v->options->public_key;
-
 	s->history.study_id = s->id;
 	s->history.name = s->name;
 	s->history.n_trials = s->n_trials;
 	s->history.head = s->is_closed ? s->head : NULL;
-	s->history.has_wanted_key =
-		wanted && s->has_key && memcmp(wanted, s->key, SIGN_PUBLIC_SIZE) == 0;
+	s->history.key = s->has_key ? verify_find_key(s->v, s->key) : NULL;
 	return verify_noted(s->v, &s->history, err);
 }
 
@@ -377,6 +377,7 @@ static void check_study(struct verify *v, const struct store_row *row, struct er
 	struct study s = {.v = v,
 			  .id = store_int(row, VERIFY_STUDIES_STUDY_ID),
 			  .name = keep(text_clean(store_text(row, VERIFY_STUDIES_NAME))),
+			  .uuid = keep(text_clean(uuid)),
 			  .is_open = store_int(row, VERIFY_STUDIES_IS_OPEN),
 			  .has_unended_session = store_int(row, VERIFY_STUDIES_HAS_UNENDED_SESSION),
 			  .began_with_interim_seal =

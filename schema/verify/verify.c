@@ -129,14 +129,14 @@ static int check_totals(struct verify *v, struct err *err)
 	return err->code;
 }
 
-/* Checks the heads and the key that the caller expects. */
+/* Checks the heads and the keys that the caller expects. */
 static int check_expected(struct verify *v, struct err *err)
 {
 	const struct verify_options *options = v->options;
 
 	if (verify_noted_rest(v, err))
 		return err->code;
-	if (options->public_key && !v->n_studies)
+	if (options->keys.n && !v->n_studies)
 		verify_fail(v, VERIFY_SIGNATURE, "there is no study, so there is no signed one");
 	return 0;
 }
@@ -207,5 +207,6 @@ void verify_done(struct verify *v)
 	str_done(&v->heads);
 	str_done(&v->noted);
 	vec_done(&v->open_studies);
+	vec_done(&v->signers);
 	free(v->heads_found);
 }

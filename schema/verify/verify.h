@@ -32,9 +32,9 @@ enum verify_depth {
 
 struct verify_options {
 	enum verify_depth depth;
-	int64_t study_id; /* 0: all; only with VERIFY_TRIALS and VERIFY_HEADS */
-	bool allows_open; /* a study without a head is listed in open_studies, and is no failure */
-	const unsigned char *public_key; /* must have signed every study; NULL: any key or none */
+	int64_t study_id;  /* 0: all; only with VERIFY_TRIALS and VERIFY_HEADS */
+	bool allows_open;  /* a study without a head is listed in open_studies, and is no failure */
+	sign_publics keys; /* one of them must have signed each study; empty: any key or none */
 	/* in hex; each must be a head that a study has or had, or the link of a sign-off */
 	const char *const *heads;
 	size_t n_heads;
@@ -64,6 +64,11 @@ struct verify_open_study {
 	bool is_interrupted;
 };
 
+/* A study whose present head was signed with one of options->keys. */
+struct verify_signer {
+	const char *key, *study; /* their names; safe to print */
+};
+
 struct verify {
 	struct store *store;
 	const struct verify_options *options;
@@ -84,8 +89,8 @@ struct verify {
 	size_t n_earlier;    /* of options->heads: genuine, but the study has gone on since */
 	size_t n_unproved;   /* of options->heads: only named as an earlier head */
 	size_t n_by_earlier; /* studies of which only an earlier state is among options->heads */
-	size_t n_signed_earlier; /* studies of which options->public_key signed only an earlier head
-				  */
+	size_t n_signed_earlier; /* studies of which options->keys signed only an earlier head */
+	VEC(struct verify_signer) signers;
 	VEC(struct verify_open_study) open_studies;
 	/* The first study that once had no head: "NAME was sealed later, by ...". NULL: none. */
 	const char *sealed_later;
@@ -111,7 +116,10 @@ void verify_fail(struct verify *v, enum verify_area area, const char *fmt, ...)
 /* study.c: checks every study: its trials, seal, signature and sign-offs. */
 int verify_studies(struct verify *v, struct err *err);
 
-/* noted.c: compares the values and the key that the caller has noted with a study's history. */
+/* noted.c: compares the caller's values and keys with a study's history. */
+/* Returns the one of options->keys that has these bytes; NULL if there is none. */
+const struct sign_public *verify_find_key(const struct verify *v,
+					  const unsigned char bytes[SIGN_PUBLIC_SIZE]);
 struct verify_sign_off {
 	unsigned char link[HASH_SIZE];
 	unsigned char link_0_1_0[HASH_SIZE]; /* as it was before merge converted the study */
@@ -120,13 +128,13 @@ struct verify_sign_off {
 struct verify_history {
 	int64_t study_id, n_trials;
 	const char *name;
-	const unsigned char *head; /* NULL: the study is open */
-	bool has_wanted_key;	   /* the head is signed with options->public_key */
+	const unsigned char *head;     /* NULL: the study is open */
+	const struct sign_public *key; /* the one of options->keys that the head names, or NULL */
 	VEC(struct verify_sign_off) sign_offs;
 
 	/* verify_noted sets these. */
 	bool is_noted_earlier;	/* one of options->heads is genuine, but not the latest */
-	bool is_signed_earlier; /* options->public_key signed an earlier head, but not the latest */
+	bool is_signed_earlier; /* options->keys signed an earlier head, but not the latest */
 };
 int verify_noted(struct verify *v, struct verify_history *history, struct err *err);
 /* After all studies: reports each value that belongs to none of them. */

@@ -44,6 +44,9 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
         [[ $output != *'as it is now'* ]]
         [ "${lines[-1]}" = 'd.sqlite: genuine, but more was recorded later' ]
     done
+    openssl genpkey -algorithm ed25519 | openssl pkey -pubout -out other.pub
+    says 1 'signature of an earlier hash (seal.pub)' verify d.sqlite --key other.pub --key seal.pub
+    [[ $output != *'as it is now'* ]]
     run rejoin summary --full d.sqlite
     [ "$status" -eq 0 ]
     [[ $output != *earlier?head* ]]

@@ -186,3 +186,28 @@ END
     refused 3 "--key: none.key" drill.sqlite --key none.key
     refused 3 "--key: seal.pub" drill.sqlite --key seal.pub
 }
+
+@test "drills that were signed with different keys hold with all of those keys" {
+    local name first second
+    rm drill.sqlite
+    rejoin-report merge drill.sqlite "$cli"/../released/1.[45].0.sqlite
+    sql "UPDATE study_seal SET public_key = NULL, signature = NULL"
+    for name in old new foreign; do
+        make_key "$name"
+    done
+    first=$(sql "SELECT uuid FROM study WHERE study_id = 1")
+    second=$(sql "SELECT uuid FROM study WHERE study_id = 2")
+    rejoin-collector sign drill.sqlite --study "$first" --key old.key
+    verified 1 "is not signed" --key old.pub --key new.pub
+    rejoin-collector sign drill.sqlite --study "$second" --key new.key
+    verified 0 "drill.sqlite: holds" --key new.pub --key foreign.pub --key old.pub
+    [[ $output == *"The owner of old.pub signed study "*" (${first:0:8}) as it is now."* ]]
+    [[ $output == *"The owner of new.pub signed study "*" (${second:0:8}) as it is now."* ]]
+    [[ $output != *foreign.pub* && $output != *"every study"* && $output != *"Whose signature"* ]]
+    cat old.pub new.pub > both.pub
+    verified 0 "The owner of key 2 in both.pub signed study" --key both.pub
+    verified 1 "$OTHER_KEY" --key old.pub --key foreign.pub
+    [[ $output != *"proved "* ]]
+    sql "UPDATE study_seal SET signature = zeroblob(64) WHERE study_id = 2"
+    verified 1 "the signature does not belong to this hash" --key both.pub
+}

@@ -85,7 +85,7 @@ static void refused(const char *wanted)
 static void files_that_are_no_key(void **state)
 {
 	struct err err = ERR_INIT;
-	unsigned char half[SIGN_PUBLIC_SIZE];
+	sign_publics keys = {0};
 
 	(void)state;
 	write_file(private_pem, 0640);
@@ -103,7 +103,7 @@ static void files_that_are_no_key(void **state)
 		   0600);
 	refused("not an Ed25519 private key");
 	write_file(private_pem, 0600);
-	assert_int_equal(sign_public_read(path, half, &err), ERR_ENV);
+	assert_int_equal(sign_public_read(path, &keys, &err), ERR_ENV);
 	assert_non_null(strstr(err.text, "not an Ed25519 public key"));
 	unlink(path);
 	refused("No such file");
@@ -112,18 +112,34 @@ static void files_that_are_no_key(void **state)
 	rmdir(path);
 }
 
-static void a_public_key(void **state)
+#define PUBLIC_PEM(text) "-----BEGIN PUBLIC KEY-----\n" text "\n-----END PUBLIC KEY-----\n"
+#define ED25519 PUBLIC_PEM("MCowBQYDK2VwAyEAPUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=")
+#define X25519 PUBLIC_PEM("MCowBQYDK2VuAyEAPUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=")
+
+static void public_keys(void **state)
 {
+	static const char *const bad_second[] = {ED25519 X25519 ED25519,
+						 ED25519 PUBLIC_PEM("MCow") ED25519,
+						 ED25519 "-----BEGIN PUBLIC KEY-----\n"};
 	struct err err = ERR_INIT;
-	unsigned char half[SIGN_PUBLIC_SIZE];
+	vec_auto sign_publics keys = {0};
 
 	(void)state;
-	write_file("-----BEGIN PUBLIC KEY-----\n"
-		   "MCowBQYDK2VwAyEAPUAXw+hDiVqStwqnTRt+vJyYLM8uxJaMwM1V8Sr0Zgw=\n"
-		   "-----END PUBLIC KEY-----\n",
-		   0644);
-	assert_int_equal(sign_public_read(path, half, &err), 0);
-	assert_memory_equal(half, public_key, sizeof half);
+	write_file(ED25519, 0644);
+	assert_int_equal(sign_public_read(path, &keys, &err), 0);
+	write_file("2026\n" ED25519 "2027\n" ED25519, 0644);
+	assert_int_equal(sign_public_read(path, &keys, &err), 0);
+	assert_int_equal(keys.n, 3);
+	vec_for (key, &keys)
+		assert_memory_equal(key->bytes, public_key, sizeof public_key);
+	assert_string_equal(keys.v[0].name, path);
+	assert_non_null(strstr(keys.v[1].name, "key 1 in "));
+	for (size_t i = 0; i < sizeof bad_second / sizeof *bad_second; i++) {
+		err = (struct err)ERR_INIT;
+		write_file(bad_second[i], 0644);
+		assert_int_equal(sign_public_read(path, &keys, &err), ERR_ENV);
+		assert_non_null(strstr(err.text, "key 2 in "));
+	}
 	unlink(path);
 }
 
@@ -131,7 +147,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(published_vector), cmocka_unit_test(every_bit_counts),
-		cmocka_unit_test(a_public_key), cmocka_unit_test(files_that_are_no_key)};
+		cmocka_unit_test(public_keys), cmocka_unit_test(files_that_are_no_key)};
 	int fd = mkstemp(path);
 
 	if (fd < 0)
