@@ -6,6 +6,7 @@
 #include "lib/cli/out.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
+#include "lib/keep.h"
 #include "lib/mem.h"
 #include "lib/vec.h"
 #include "schema/seal/seal.h"
@@ -18,6 +19,7 @@
 #include <unistd.h>
 
 enum { NAME_MAX_BYTES = 100, COMMENT_MAX_BYTES = 4000 };
+enum { UUID_DIGITS = 8 }; /* that reports show */
 
 struct sign_args {
 	const char *db, *name, *comment, *decision, *study, *key;
@@ -106,34 +108,68 @@ struct choice {
 	char link[HASH_HEX_SIZE]; /* seal link of the last sign-off */
 };
 
+/* Besides name and uuid, this accepts the labels by which reports tell apart studies of the same
+ * name: "drill (2026-01-31)", "drill (2026-01-31 12:00)" and "drill (1e2b7443)". */
+static bool is_name_of_study(const char *wanted, const struct store_row *row)
+{
+	const char *name = store_text(row, STUDIES_TO_SIGN_NAME);
+	const char *uuid = store_text(row, STUDIES_TO_SIGN_UUID);
+	const char *created = store_text(row, STUDIES_TO_SIGN_CREATED);
+	mem_auto char *by_day = mem_printf("%s (%.10s)", name, created);
+	mem_auto char *by_minute = mem_printf("%s (%s)", name, created);
+	mem_auto char *by_uuid = mem_printf("%s (%.*s)", name, UUID_DIGITS, uuid);
+	const char *const labels[] = {name, uuid, by_day, by_minute, by_uuid, NULL};
+
+	if (strlen(wanted) >= UUID_DIGITS && str_starts(uuid, wanted))
+		return true;
+	return str_find(labels, wanted) >= 0;
+}
+
+static int refuse_choice(struct store *store, const struct choice *choice, struct err *err)
+{
+	enum { MOST_LISTED = 10 };
+	const struct sign_args *args = choice->args;
+	vec_auto VEC(const char *) studies = {0};
+	str_auto struct str list = STR_INIT;
+
+	store_for (row, store, SQL_STUDIES_TO_SIGN, err) {
+		if (args->study && choice->n && !is_name_of_study(args->study, row))
+			continue;
+		vec_push(&studies,
+			 textf("%.*s (%s, %s)", UUID_DIGITS, store_text(row, STUDIES_TO_SIGN_UUID),
+			       store_text(row, STUDIES_TO_SIGN_NAME),
+			       store_text(row, STUDIES_TO_SIGN_CREATED)));
+	}
+	if (!studies.n)
+		return err_set(err, ERR_ENV, "%s contains no study", args->db);
+	str_add_list(&list, studies.v, studies.n, MOST_LISTED);
+	if (!args->study)
+		return err_set(err, ERR_USAGE,
+			       "%s contains several studies; choose one with --study UUID: %s",
+			       args->db, list.s);
+	return err_set(err, ERR_USAGE,
+		       "--study %s: %s has %s study with that name or uuid; it has %s", args->study,
+		       args->db, choice->n ? "more than one" : "no", list.s);
+}
+
 static int choose(struct store *store, struct choice *choice, struct err *err)
 {
 	const struct sign_args *args = choice->args;
 
 	store_for (row, store, SQL_STUDIES_TO_SIGN, err) {
-		const char *name = store_text(row, STUDIES_TO_SIGN_NAME);
-
-		if (args->study && strcmp(args->study, name) != 0 &&
-		    strcmp(args->study, store_text(row, STUDIES_TO_SIGN_UUID)) != 0)
+		if (args->study && !is_name_of_study(args->study, row))
 			continue;
 		free(choice->name);
 		choice->n++;
 		choice->study_id = store_int(row, STUDIES_TO_SIGN_STUDY_ID);
-		choice->name = mem_strdup(name);
+		choice->name = mem_strdup(store_text(row, STUDIES_TO_SIGN_NAME));
 		choice->finished = store_int(row, STUDIES_TO_SIGN_IS_FINISHED);
 		choice->n_done = store_int(row, STUDIES_TO_SIGN_N_TRIALS);
 		choice->n_planned = store_int(row, STUDIES_TO_SIGN_TRIALS_PLANNED);
 	}
 	if (err->code || choice->n == 1)
 		return err->code;
-	if (args->study)
-		return err_set(err, ERR_USAGE, "--study %s: %s has %s study with that name or uuid",
-			       args->study, args->db, choice->n ? "more than one" : "no");
-	if (!choice->n)
-		return err_set(err, ERR_ENV, "%s contains no study", args->db);
-	return err_set(err, ERR_USAGE,
-		       "%s contains several studies; choose one with --study NAME or UUID",
-		       args->db);
+	return refuse_choice(store, choice, err);
 }
 
 /* Sets the number of the finding to add or resolve. 0 if there is none. */
@@ -249,7 +285,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_NUMBER(0, "resolve", &args.resolve, "N", 1, 1000000,
 			   "mark finding N as resolved; --comment says how"),
 		OPT_TEXT(0, "study", &args.study, "NAME",
-			 "name or uuid of the drill, if the recording has several"),
+			 "name or first 8 digits of the uuid, if there are several drills"),
 		OPT_TEXT(0, "key", &args.key, "FILE",
 			 "sign the hash for the ticket with this Ed25519 key"),
 		OPT_END,

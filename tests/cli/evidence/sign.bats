@@ -140,7 +140,7 @@ END
     "$cli/common/make-drill.py" drill.sqlite --trials 2 --studies 2
     run rejoin-collector sign drill.sqlite --name me --decision accepted
     [ "$status" -eq 2 ]
-    [[ $output == *"contains several studies; choose one with --study NAME or UUID" ]]
+    [[ $output == *"contains several studies; choose one with --study UUID: "*" and "* ]]
     uuid=$(sql "SELECT uuid FROM study WHERE study_id = 2")
     sql "UPDATE study SET finished_utc_us = NULL, trials_planned = 99"
     python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" drill.sqlite
@@ -149,6 +149,28 @@ END
     [ "$status" -eq 0 ]
     [[ $(catalog <<< "${lines[2]}") == "note: only {unfinished: "*", 99}" ]]
     [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
+}
+
+@test "a study is chosen as reports name it, and otherwise the choices are listed" {
+    local later choices uuid label
+    "$cli/common/make-drill.py" drill.sqlite --trials 1 --sizes 3 --studies 2
+    cp drill.sqlite two.sqlite
+    uuid=$(sql "SELECT uuid FROM study WHERE study_id = 2")
+    choices="it has $(sql "SELECT substr(uuid, 1, 8) FROM study WHERE study_id = 1") (three-four-five, 2026-01-01 00:00)"
+    choices+=" and ${uuid:0:8} (three-four-five, 2026-01-02 00:00)"
+    refused 2 "more than one study with that name or uuid; $choices" drill.sqlite --name me --comment x --study three-four-five
+    refused 2 "no study with that name or uuid; $choices" drill.sqlite --name me --comment x --study "${uuid:0:7}"
+    rejoin-collector sign drill.sqlite --name me --comment x --study "${uuid:0:8}"
+    [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
+    # Reports tell the two apart by day, by minute, and by uuid.
+    for later in 86400 60 0; do
+        cp two.sqlite drill.sqlite
+        sql "UPDATE study SET created_utc_us = (SELECT min(created_utc_us) FROM study) + $later * 1000000 WHERE study_id = 2"
+        python3 "$cli/../seal/reseal.py" drill.sqlite
+        label=$(rejoin-report summary drill.sqlite --format json | grep -o 'three-four-five ([^)]*)' | sed -n 2p)
+        rejoin-collector sign drill.sqlite --name me --comment x --study "$label"
+        [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
+    done
 }
 
 @test "a key signs the head, and verify knows it; with a name there is a sign-off too" {
