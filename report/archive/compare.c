@@ -27,6 +27,8 @@ struct comparison {
 	json_t *manifest;  /* the archive's */
 	const char *version;
 	enum maker maker;
+	struct store
+		*store; /* the recording; open only if the maker claims to be an earlier release */
 	bool is_converted; /* each release works out the results of such a recording in its own way
 			    */
 	struct archive_files theirs, ours;
@@ -78,21 +80,18 @@ static void read_maker(struct comparison *c)
  * covers which versions wrote into the recording. */
 static int check_earlier_release(struct comparison *c, struct err *err)
 {
-	struct store *store = NULL;
-
-	if (interrupt_open(c->copy->recording, STORE_READ, &store, err))
+	if (interrupt_open(c->copy->recording, STORE_READ, &c->store, err))
 		return err->code;
-	c->is_converted = store_is_converted(store);
-	if (strverscmp(store_format_version(store), c->version) > 0)
+	c->is_converted = store_is_converted(c->store);
+	if (strverscmp(store_format_version(c->store), c->version) > 0)
 		archive_problem(c->copy,
 				ARCHIVE_MANIFEST
 				" names rejoin %s as its maker, which cannot read the "
 				"format of its recording",
 				c->version);
-	store_for (row, store, SQL_ARCHIVE_VERSIONS, err)
+	store_for (row, c->store, SQL_ARCHIVE_VERSIONS, err)
 		if (strverscmp(store_text(row, 0), c->version) > 0)
 			c->maker = MAKER_UNKNOWN;
-	store_close(store, err);
 	return err->code;
 }
 
@@ -129,6 +128,18 @@ static bool manifest_matches(const struct comparison *c)
 	return json_equal(ours, c->manifest);
 }
 
+/* A release exports at least the columns that the view has in the recording that it packs. */
+static size_t least_columns(const struct comparison *c, const char *table)
+{
+	mem_auto char *view = str_stem(table);
+	struct err err = ERR_INIT;
+	int64_t n = 0;
+
+	if (store_query_int(c->store, SQL_ARCHIVE_VIEW_COLUMNS, &STORE_TEXT(view), 1, &n, &err))
+		return SIZE_MAX;
+	return (size_t)n;
+}
+
 /* For a file whose bytes differ: whether it says the same. */
 static bool has_same_content(const struct comparison *c, const char *name)
 {
@@ -140,8 +151,8 @@ static bool has_same_content(const struct comparison *c, const char *name)
 		return manifest_matches(c);
 	if (strcmp(name, ARCHIVE_WORKBOOK) == 0)
 		return archive_same_zip(theirs, ours);
-	return c->maker != MAKER_OTHER_LIBRARIES && is_table(name) &&
-	       archive_is_older_csv(theirs, ours);
+	return c->maker == MAKER_EARLIER_RELEASE && is_table(name) &&
+	       archive_is_older_csv(theirs, ours, least_columns(c, name));
 }
 
 /* Whether the maker that the archive names can have written the file differently. */
@@ -173,14 +184,19 @@ static void add_uncompared(struct archive_copy *copy, const char *name)
 	copy->n_uncompared++;
 }
 
-/* Another version may not know a view of this one. */
+/* Later versions only add files, so only an earlier release can lack one. */
 static bool may_be_missing(const struct comparison *c, const char *name)
 {
+	const struct archive_file *readme = archive_files_find(&c->theirs, ARCHIVE_README);
 	mem_auto char *view = str_stem(name);
 
-	if (c->maker == MAKER_EARLIER_RELEASE)
-		return is_table(name) && !store_release_has_view(c->version, view);
-	return c->maker == MAKER_UNKNOWN && is_table(name);
+	if (!store_is_earlier_release(c->version))
+		return false;
+	/* The README names its maker, so no earlier release wrote the same one. */
+	if (readme &&
+	    str_same(readme->sha256, archive_files_find(&c->ours, ARCHIVE_README)->sha256))
+		return false;
+	return is_table(name) && !store_release_has_view(c->version, view);
 }
 
 static void compare_file(struct comparison *c, const struct archive_file *ours)
@@ -272,6 +288,7 @@ out:
 	archive_files_done(&c.ours);
 	archive_files_done(&c.theirs);
 	json_decref(c.manifest);
+	store_close(c.store, err);
 	stage_done(&again);
 	return err->code;
 }

@@ -89,12 +89,12 @@ static size_t read_record(FILE *file, size_t max_fields, struct str *ret_text)
 	return n_fields;
 }
 
-static bool same_records(FILE *older, FILE *newer)
+static bool same_records(FILE *older, FILE *newer, size_t n_least)
 {
 	str_auto struct str theirs = STR_INIT, ours = STR_INIT;
 	size_t n_columns = read_record(older, SIZE_MAX, &theirs);
 
-	if (!n_columns)
+	if (!n_columns || n_columns < n_least)
 		return false;
 	do {
 		if (!read_record(newer, n_columns, &ours))
@@ -105,10 +105,10 @@ static bool same_records(FILE *older, FILE *newer)
 	return read_record(newer, n_columns, &ours) == 0;
 }
 
-bool archive_is_older_csv(const char *older, const char *newer)
+bool archive_is_older_csv(const char *older, const char *newer, size_t n_least)
 {
 	FILE *a = fopen(older, "re"), *b = fopen(newer, "re");
-	bool is_same = a && b && same_records(a, b);
+	bool is_same = a && b && same_records(a, b, n_least);
 
 	if (a)
 		fclose(a);

@@ -112,8 +112,9 @@ unpacked() {
 # The manifest's list of files, as they are now.
 list_again() {
     python3 -c '
-import hashlib, json
+import hashlib, json, os
 manifest = json.load(open("manifest.json"))
+manifest["files"] = [file for file in manifest["files"] if os.path.exists(file["path"])]
 for file in manifest["files"]:
     content = open(file["path"], "rb").read()
     file.update(bytes=len(content), sha256=hashlib.sha256(content).hexdigest())
@@ -181,6 +182,27 @@ with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
         [ "$status" -eq 1 ]
         [[ ${lines[-1]} == "forged.tar.gz: NOT PROVED"* ]]
     done
+}
+
+remove_and_claim() { rm "$1" && claim made_by "rejoin-report $2"; }
+cut_columns_and_claim() { sed -i 's/,.*/\r/' views/v_trial.csv && claim made_by "rejoin-report $1"; }
+
+@test "no maker that an archive names excuses a missing file or missing columns" {
+    local file
+    rejoin-report archive "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" -o drill.tar.gz
+    for file in README.txt page.html workbook.xlsx views/{datapackage.json,v_incident.csv} \
+        "$(tar tzf drill.tar.gz | grep -o 'plans/.*yml')"; do
+        forge "$file is missing" remove_and_claim "$file" 9.0.0
+    done
+    # 1.2.0 had no such table, but all other files show that this version made the archive.
+    forge "views/v_probe.csv is missing" remove_and_claim views/v_probe.csv 1.2.0
+    unpacked cut_columns_and_claim 9.0.0
+    run rejoin-report verify forged.tar.gz
+    [ "$status" -eq 1 ]
+    [[ $output == *"not proved  That views/v_trial.csv comes from the recording"* ]]
+    cp "$BATS_TEST_DIRNAME/../../released/1.2.0.tar.gz" drill.tar.gz
+    forge "page.html is missing" remove_and_claim page.html 1.2.0
+    forge "views/v_trial.csv does not match the recording" cut_columns_and_claim 1.2.0
 }
 
 add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' AS verdict" && list_again; }
