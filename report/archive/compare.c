@@ -150,7 +150,7 @@ static bool has_same_content(const struct comparison *c, const char *name)
 	if (strcmp(name, ARCHIVE_MANIFEST) == 0)
 		return manifest_matches(c);
 	if (strcmp(name, ARCHIVE_WORKBOOK) == 0)
-		return archive_same_zip(theirs, ours);
+		return archive_same_workbook(theirs, ours);
 	return c->maker == MAKER_EARLIER_RELEASE && is_table(name) &&
 	       archive_is_older_csv(theirs, ours, least_columns(c, name));
 }

@@ -138,15 +138,44 @@ claim() {
     list_again
 }
 change_page_and_claim() { sed -i 's|</body>|<p>All good</p></body>|' page.html && claim "$@"; }
-pack_workbook_again() {
+# edit_workbook ENTRY PATTERN REPLACEMENT...: also packs it in another way, and claims other libraries
+edit_workbook() {
     python3 -c '
-import zipfile
+import re, sys, zipfile
 with zipfile.ZipFile("workbook.xlsx") as old:
-    entries = [(name, old.read(name)) for name in old.namelist()]
+    entries = {name: old.read(name).decode() for name in old.namelist()}
+for name, pattern, replacement in zip(*[iter(sys.argv[1:])] * 3):
+    edited = re.sub(pattern, replacement, entries["xl/" + name])
+    assert edited != entries["xl/" + name], pattern
+    entries["xl/" + name] = edited
 with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
-    for name, content in entries:
-        new.writestr(name, content + b" " * ("'"$1"'" in name))'
+    for name, content in entries.items():
+        new.writestr(name, content)' "$@"
     claim made_with 'zlib 9'
+}
+
+workbook_differs() {
+    unpacked edit_workbook "$@"
+    run rejoin-report verify forged.tar.gz
+    echo "$*: $output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"not proved  That workbook.xlsx comes from the recording"* ]]
+}
+
+@test "a workbook that other libraries wrote holds, unless its content differs" {
+    local sheet=worksheets/sheet1.xml
+    rejoin-report archive "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" -o drill.tar.gz
+    # libxlsxwriter 1.1.4 and 1.2.1 differ in the first of these, unless the alignment is set.
+    unpacked edit_workbook styles.xml ' horizontal="left"( (vertical="top" )?indent=)' '\1' \
+        "$sheet" '<c (r="\w+") (s="\d+")' '<c \2  \1 ' workbook.xml '<(sheet) ([^>]*)/>' '<\1 \2></\1>'
+    run rejoin-report verify forged.tar.gz
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ "${lines[-1]}" = "forged.tar.gz: holds" ]
+    workbook_differs "$sheet" '<v>' '<v>1'
+    workbook_differs "$sheet" '<row r="1"' '<row r="1" hidden="1"'
+    workbook_differs styles.xml '"#,##0.000"' '";;;"'
+    workbook_differs styles.xml 'horizontal="left"( (vertical="top" )?indent=)' 'horizontal="fill"\1'
 }
 
 # bats test_tags=slow
@@ -163,14 +192,6 @@ with zipfile.ZipFile("workbook.xlsx", "w", zipfile.ZIP_STORED) as new:
         [[ ${lines[-1]} == "forged.tar.gz: NOT PROVED"* ]]
         [[ $output != *$'\e'* ]]
     done
-    # Another zlib gives other bytes, but the same cells.
-    unpacked pack_workbook_again none
-    run rejoin-report verify forged.tar.gz
-    [ "${lines[-1]}" = "forged.tar.gz: holds" ]
-    unpacked pack_workbook_again sheet1.xml
-    run rejoin-report verify forged.tar.gz
-    [ "$status" -eq 1 ]
-    [[ $output == *"not proved  That workbook.xlsx comes from the recording"* ]]
     # An earlier release can pack what this version has signed, but that excuses no page.
     for maker in 1.2.0 1.4.0; do
         cp "$BATS_TEST_DIRNAME/../../released/$maker.sqlite" signed.sqlite
