@@ -173,17 +173,6 @@ static bool may_differ(const struct comparison *c, const char *name)
 	return false;
 }
 
-static void add_uncompared(struct archive_copy *copy, const char *name)
-{
-	enum { MOST_NAMED = 6 };
-
-	if (copy->n_uncompared < MOST_NAMED)
-		str_addf(&copy->uncompared, "%s%s", copy->n_uncompared ? ", " : "", name);
-	else if (copy->n_uncompared == MOST_NAMED)
-		str_add(&copy->uncompared, " and more");
-	copy->n_uncompared++;
-}
-
 /* Later versions only add files, so only an earlier release can lack one. */
 static bool may_be_missing(const struct comparison *c, const char *name)
 {
@@ -210,7 +199,7 @@ static void compare_file(struct comparison *c, const struct archive_file *ours)
 	} else if (strcmp(theirs->sha256, ours->sha256) == 0 || has_same_content(c, name)) {
 		c->copy->n_matching++;
 	} else if (may_differ(c, name)) {
-		add_uncompared(c->copy, name);
+		archive_names_add(&c->copy->uncompared, name);
 	} else {
 		archive_problem(c->copy, "%s does not match the recording", name);
 	}
@@ -234,16 +223,13 @@ static int check_additions(struct archive_copy *copy, struct err *err)
 
 static int make_again(const struct comparison *c, struct err *err)
 {
-	struct archive_copy *copy = c->copy;
 	mem_auto char *db = our_path(c, ARCHIVE_RECORDING), *name = NULL;
 	int64_t instant_s;
 
-	if (link(copy->recording, db))
+	if (link(c->copy->recording, db))
 		err_set(err, ERR_ENV, "%s: %s", db, strerror(errno));
-	else if (!archive_fill(c->again, &name, &instant_s, err) && *copy->top &&
-		 strcmp(name, copy->top) != 0)
-		archive_problem(copy, "the folder is called %s, but the recording calls it %s",
-				copy->top, name);
+	else
+		archive_fill(c->again, &name, &instant_s, err);
 	return err->code;
 }
 
@@ -260,7 +246,7 @@ static void compare_files(struct comparison *c)
 		    archive_files_find(&c->ours, file->path))
 			continue;
 		if (c->maker == MAKER_UNKNOWN && is_table(file->path))
-			add_uncompared(c->copy, file->path);
+			archive_names_add(&c->copy->uncompared, file->path);
 		else
 			archive_problem(c->copy, "%s does not come from the recording", file->path);
 	}

@@ -233,8 +233,8 @@ static int print_uncompared(const struct archive_copy *copy, const struct verify
 			    const char *path)
 {
 	out_line("not proved  That %s come%s from the recording. Only %s can make %s again.",
-		 copy->uncompared.s, copy->n_uncompared == 1 ? "s" : "", copy->made_by,
-		 copy->n_uncompared == 1 ? "it" : "them");
+		 copy->uncompared.text.s, copy->uncompared.n == 1 ? "s" : "", copy->made_by,
+		 copy->uncompared.n == 1 ? "it" : "them");
 	if (!copy->is_of_earlier_release) {
 		out_line("%s: NOT PROVED; verify it with the program that made it", path);
 		return 1;
@@ -262,13 +262,16 @@ static int print_archive(const struct archive_copy *copy, const struct verify *v
 	}
 	if (!holds(v))
 		out_line("%sthe recording does not, so the reports were not made again", held);
-	else if (copy->n_uncompared)
+	else if (copy->uncompared.n)
 		out_line("%s%zu files match the recording, %zu could not be compared", held,
-			 copy->n_matching, copy->n_uncompared);
+			 copy->n_matching, copy->uncompared.n);
 	else
 		out_line("%spage, workbook, tables, plans and logs match the recording", held);
+	if (copy->ignored.n)
+		out_line("note        Ignored %zu file%s of the kind that a desktop adds: %s",
+			 copy->ignored.n, plural(copy->ignored.n), copy->ignored.text.s);
 	print_findings(v, copy->recording);
-	return copy->n_uncompared ? print_uncompared(copy, v, path) : print_verdict(v, path);
+	return copy->uncompared.n ? print_uncompared(copy, v, path) : print_verdict(v, path);
 }
 
 /* Makes reports only from a recording that holds, as an altered one could contain anything. */
@@ -286,6 +289,27 @@ static int verify_archive(const char *path, const struct verify_options *options
 	verify_done(&v);
 	archive_copy_done(&copy);
 	return r;
+}
+
+static int verify_path(const char *path, const struct verify_options *options, struct err *err)
+{
+	switch (archive_packing(path)) {
+	case ARCHIVE_IS_TAR:
+		return verify_archive(path, options, err);
+	case ARCHIVE_IS_ZIP:
+		return err_set(err, ERR_ENV,
+			       "%s: is a zip file; if it holds an archive, unpack it, and pack the "
+			       "folder with 'tar -czf drill.tar.gz -C FOLDER .'",
+			       path);
+	case ARCHIVE_IS_FOLDER:
+		return err_set(err, ERR_ENV,
+			       "%s: is a folder, not a recording; if it is an unpacked archive, "
+			       "pack it with 'tar -czf drill.tar.gz -C FOLDER .'",
+			       path);
+	case ARCHIVE_IS_NONE:
+		break;
+	}
+	return verify_file(path, options, err);
 }
 
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
@@ -310,8 +334,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	for (size_t i = 0; !r && i < key_files.n; i++)
 		r = sign_public_read(key_files.v[i], &options.keys, err);
 	if (!r)
-		r = archive_is(args.v[0]) ? verify_archive(args.v[0], &options, err)
-					  : verify_file(args.v[0], &options, err);
+		r = verify_path(args.v[0], &options, err);
 	vec_done(&options.keys);
 	return r;
 }

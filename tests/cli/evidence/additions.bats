@@ -75,3 +75,20 @@ false_index() {
     tar -czf more.tar.gz -C in "$top"
     says 1 'approved/ does not belong in an archive' verify more.tar.gz
 }
+
+@test "a desktop's files are named and a folder may be renamed, but no other file may be added" {
+    local top='Prüfung 2026 (copy)'
+    mkdir -p "in/$top" "in/__MACOSX/$top"
+    tar -xzf "$released/1.4.0.tar.gz" -C "in/$top" --strip-components=1
+    touch "in/._$top" "in/__MACOSX/$top/._page.html" "in/$top"/{.DS_Store,views/Thumbs.db,Desktop.ini,.directory} \
+        "in/$top"/{\~\$workbook.xlsx,'views/.~lock.v_trial.csv#',page.html:Zone.Identifier}
+    tar --format=pax --sort=name -czf desktop.tar.gz -C in .
+    says 0 "note        Ignored 9 files of the kind that a desktop adds: ._Pr" verify desktop.tar.gz
+    [[ ${lines[-1]} == "desktop.tar.gz: the recording holds"* ]]
+    touch "in/$top/result.txt"
+    tar -cf more.tar -C "in/$top" .
+    says 1 'result.txt does not belong in an archive' verify more.tar
+    python3 -m zipfile -c desktop.zip in/__MACOSX
+    says 3 "desktop.zip: is a zip file; if it holds an archive, unpack it" verify desktop.zip
+    says 3 "pack it with 'tar -czf drill.tar.gz -C FOLDER .'" verify "in/$top"
+}
