@@ -1,6 +1,5 @@
 #include "lib/crypto/sign.h"
 #include "lib/file.h"
-#include "lib/format/text.h"
 #include "lib/keep.h"
 #include "lib/mem.h"
 #include <errno.h>
@@ -132,17 +131,19 @@ int sign_public_read(const char *path, sign_publics *keys, struct err *err)
 {
 	char text[MAX_KEY_FILE + 1];
 	int n = read_text(path, false, text, err);
+	mem_auto char *shown = mem_strdup(path);
 	const char *end, *block;
 
 	if (n < 0)
 		return n;
+	str_on_one_line(shown);
 	end = text + n;
 	block = find_public(text, end);
 	if (block == end)
 		err_set(err, ERR_ENV, "%s: not an Ed25519 public key in PEM format", path);
 	for (int number = 1; block < end && !err->code; number++) {
 		const char *next = find_public(block + 1, end);
-		struct sign_public key = {.name = keep(text_clean(path))};
+		struct sign_public key = {.name = keep_copy(shown)};
 		bool is_encrypted;
 		EVP_PKEY *pkey = parse(block, (int)(next - block), false, &is_encrypted);
 
