@@ -155,9 +155,18 @@ static bool has_same_content(const struct comparison *c, const char *name)
 	       archive_is_older_csv(theirs, ours, least_columns(c, name));
 }
 
+/* Whether this is the script, and the maker that the archive names packed none. */
+static bool is_later_script(const struct comparison *c, const char *name)
+{
+	return strcmp(name, ARCHIVE_SCRIPT) == 0 &&
+	       strverscmp(c->version, ARCHIVE_FIRST_WITH_SCRIPT) < 0;
+}
+
 /* Whether the maker that the archive names can have written the file differently. */
 static bool may_differ(const struct comparison *c, const char *name)
 {
+	if (is_later_script(c, name))
+		return false;
 	switch (c->maker) {
 	case MAKER_THIS_BUILD:
 		return false;
@@ -185,6 +194,8 @@ static bool may_be_missing(const struct comparison *c, const char *name)
 	if (readme &&
 	    str_same(readme->sha256, archive_files_find(&c->ours, ARCHIVE_README)->sha256))
 		return false;
+	if (is_later_script(c, name))
+		return true;
 	return is_table(name) && !store_release_has_view(c->version, view);
 }
 

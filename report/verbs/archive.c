@@ -177,8 +177,9 @@ const struct opt_verb verb_archive = {
 	.summary = "Packs a recording and everything made from it into one file, to keep or to "
 		   "hand in.",
 	.text = "The archive contains a compact copy of the recording, page, workbook, every view "
-		"as CSV, the nodes' logs, plans, a manifest, SHA256SUMS for 'sha256sum -c', and a "
-		"README.txt for whoever opens it. The same recording always gives the same bytes, "
+		"as CSV, the nodes' logs, plans, a manifest, SHA256SUMS for 'sha256sum -c', a "
+		"README.txt for whoever opens it, and audit.py, which checks it without rejoin. "
+		"The same recording always gives the same bytes, "
 		"so 'rejoin verify FILE.tar.gz' can make every file again and compare. A recording "
 		"that was altered, or has no hash yet, is refused with exit code 3.\n",
 	.example = "rejoin archive drill.sqlite -o drill.tar.gz\n",

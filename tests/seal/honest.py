@@ -6,6 +6,7 @@
 SIM_FOLDER is that of a running tests/fake/sim_cluster.py. After each action, all values must be genuine, and nobody may
 have been accused. One row of a copy is edited, as tamper.py does, and the same actions go on with that copy.
 It must never pass, and no value may be genuine once a row that it covers has changed, even under a new seal.
+The same holds for the script for auditors.
 """
 
 import argparse
@@ -21,6 +22,7 @@ import tempfile
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import canonical  # noqa: E402
 import launder  # noqa: E402
 import reseal  # noqa: E402
 import tamper  # noqa: E402
@@ -134,6 +136,11 @@ class History:
     def verify(self, path=None):
         return launder.rejoin("verify", path or self.db, *(f"--head={value}" for value in self.values))
 
+    def audit(self, path=None):
+        """The script refuses a recording with a -wal file, so it gets a copy."""
+        code, lines = canonical.check(path or self.copy_to(self.next_name()), list(map(bytes.fromhex, self.values)))
+        return code, "\n".join(lines)
+
 
 def latest_values(path):
     db = sqlite3.connect(path)
@@ -150,6 +157,10 @@ def check_honest(history):
     assert alone.returncode == (0 if latest_values(history.db) else 1), alone.stdout
     assert re.findall("^genuine +(.*)", done.stdout, re.M) == history.values, done.stdout + done.stderr
     assert done.returncode == (0 if set(history.values) <= latest_values(history.db) else 1), done.stdout
+    code, said = history.audit()
+    assert re.findall("^hash +(.*)", said, re.M) == history.values, said
+    is_latest = history.values[-1] in latest_values(history.db)
+    assert code == (canonical.VERIFIED if is_latest else canonical.PARTLY_VERIFIED), said
 
 
 def check_forgery(history, forgery):
@@ -160,6 +171,7 @@ def check_forgery(history, forgery):
     db.close()
     done = history.verify(path)
     assert done.returncode == 1 and "genuine" not in done.stdout, f"{forgery}\n{done.stdout}"
+    assert history.audit(path)[0] == canonical.NOT_VERIFIED, forgery
 
 
 def check_edited(history, actions, rng):
@@ -184,6 +196,7 @@ def check_edited(history, actions, rng):
         assert not launder.holds_plainly(history.db), f"{story}, then {action}"
     done = history.verify()
     assert done.returncode != 0, f"{story}\n{done.stdout}"
+    assert history.audit()[0] != canonical.VERIFIED, story
 
 
 def try_seed(sim, seed, n_actions, folder):

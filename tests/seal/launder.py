@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Edits sealed recordings at random, runs up to three verbs on each, and fails if verify ever ends in a plain "holds".
+"""Edits sealed recordings at random, runs up to three verbs on each, and fails if verify ever ends in a plain "holds",
+or if the script for auditors accepts a changed row.
 
     launder.py PLAN KEY SEALED.sqlite... [--cases 30] [--seed 1]
 
@@ -77,9 +78,8 @@ def edits_of(path):
     return edits + [("schema", sql) for sql in SCHEMA_EDITS] * 3 + [("change", "study", "approver", "TEXT")] * 20
 
 
-def edit(path, rng, edits):
+def edit(path, rng, task):
     """Returns what was done, or None if the file would not have it."""
-    task = rng.choice(edits)
     cover_up = rng.choice(["", NO_HEAD, NO_SEALS] if FOLLOWED_BY_HEAL & set(task) else COVER_UPS)
     db = tamper.connect(path)
     try:
@@ -107,13 +107,16 @@ def check_untouched(sealed, args):
             worked, db = run_verb(verb, db, args)
             assert worked == (verb != "refused resume"), f"{sealed}: {verb} of the untouched recording"
         assert holds_plainly(db), f"{sealed}: the untouched recording does not hold"
+        assert tamper.script_accepts(db, tamper.latest_hash(sealed)), f"{sealed}: the script refuses it"
 
 
 def try_case(sealed, edits, rng, args, tally):
     """Returns the story of a laundering, or None."""
     with tempfile.TemporaryDirectory() as folder:
         db = shutil.copy(sealed, folder)
-        story = edit(db, rng, edits)
+        task, ticket = rng.choice(edits), tamper.latest_hash(db)
+        is_hashed = task[0] != "schema" and task[1:3] not in tamper.NOT_HASHED
+        story = edit(db, rng, task)
         if story is None:
             return None
         tally["cases"] += 1
@@ -121,7 +124,7 @@ def try_case(sealed, edits, rng, args, tally):
             worked, db = run_verb(verb, db, args)
             tally["verbs that worked" if worked else "verbs that refused"] += 1
             story += f", {verb}"
-            if holds_plainly(db):
+            if holds_plainly(db) or (is_hashed and tamper.script_accepts(db, ticket)):
                 return f"{sealed}: {story}"
     return None
 

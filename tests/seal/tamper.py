@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tampers with a sealed recording, over and over, and asks whether verify finds it.
+"""Tampers with a sealed recording, over and over, and asks whether verify and the script for auditors find it.
 
     tamper.py SEALED.sqlite [--more N] [--seed 1]
 
@@ -20,7 +20,25 @@ import subprocess
 import sys
 import tempfile
 
-SEALED = None
+sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import canonical  # noqa: E402
+
+SEALED = TICKET = None
+# No hash covers these, so only verify finds a change in them.
+NOT_HASHED = {("study_seal", "public_key"), ("study_seal", "signature"),
+              *(("snapshot", name) for name in "cluster_uuid master_id master_name term version state_uuid n_members".split())}
+
+
+def latest_hash(path):
+    db = sqlite3.connect(path)
+    latest, = db.execute("SELECT coalesce(last_sign_off, head) FROM study_seal").fetchone()
+    db.close()
+    return latest
+
+
+def script_accepts(path, ticket):
+    code, lines = canonical.check(path, [ticket])
+    return code in (canonical.VERIFIED, canonical.PARTLY_VERIFIED) and "a drill has no hash" not in lines[-1]
 
 
 def connect(path):
@@ -217,17 +235,20 @@ def attempt_once(task, seed):
             word_table(db, task[1], lambda _: strict)
         db.close()
         run = subprocess.run(["rejoin-report", "verify", path], capture_output=True, text=True)
+        if task[1:3] not in NOT_HASHED and script_accepts(path, TICKET):
+            return task, f"{done}, by the script", 0, ""
         return task, done, run.returncode, run.stdout + run.stderr
 
 
 def main():
-    global SEALED
+    global SEALED, TICKET
     p = argparse.ArgumentParser()
     p.add_argument("db")
     p.add_argument("--more", type=int, default=0)
     p.add_argument("--seed", type=int, default=1)
     args = p.parse_args()
-    SEALED = args.db
+    SEALED, TICKET = args.db, latest_hash(args.db)
+    assert script_accepts(SEALED, TICKET)
     rng = random.Random(args.seed)
     db = connect(args.db)
     each, odd, empty = [], [], []

@@ -21,6 +21,7 @@ load ../common/files_common.bash
             <(sqlite3 recording.sqlite ".mode quote" "SELECT $columns FROM $table ORDER BY $columns")
     done
     python3 "$cli/evidence/archive.py"
+    cmp audit.py "$cli/../../report/archive/audit.py"
     rejoin-report export "$recorded" --to ../export
     for csv in views/*.csv; do
         cmp "$csv" "../export/${csv#views/}"
@@ -243,6 +244,7 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
     forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
     forge "views/v_metric.csv does not match the recording" sed -i 3d views/v_metric.csv
     forge "views/v_sign_off.csv is missing" rm views/v_sign_off.csv
+    forge "audit.py does not match the recording" sh -c 'echo "print(1)" > audit.py'
     forge "plans/" sh -c 'echo "# approved" | tee -a plans/*.yml'
     forge "manifest.json does not match the recording" sed -i 's/"sign_offs": 1/"sign_offs": 2/' manifest.json
 }
@@ -262,6 +264,8 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
     forge "page.html does not match the recording" sed -i 's|</body>|<p>All good</p></body>|' page.html
     forge "workbook.xlsx does not match the recording" cp recording.sqlite workbook.xlsx
     forge "manifest.json is missing" rm manifest.json
+    forge "audit.py does not match the recording" sed -i 's/if not holds:/if False:/' audit.py
+    forge "audit.py is missing" rm audit.py
     # with folders as entries, which no archive has
     tar czf changed.tar.gz rejoin-*/*
     run rejoin-report verify changed.tar.gz

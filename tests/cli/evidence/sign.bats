@@ -94,7 +94,7 @@ END
     rejoin-report summary drill.sqlite --full > one.txt
     grep -q '1 sign-off finding is still open' one.txt
     grep -q 'resolved by B. Person, 20..-..-..: a new disk' one.txt
-    python3 "$cli/../seal/canonical.py" drill.sqlite
+    python3 "$cli/../seal/canonical.py" drill.sqlite "$(sqlite3 drill.sqlite 'SELECT hex(last_sign_off) FROM study_seal')"
     # a stored owner, date or number that is changed is found
     for change in "owner = 'C'" "due = '2028-01-31'" "finding = 3"; do
         cp drill.sqlite changed.sqlite

@@ -79,7 +79,7 @@ outputs() {
     # shellcheck disable=SC2016 # backticks are Markdown's
     awk '/^```/ { is_fenced = !is_fenced }
         is_fenced || !/^    / { is_inside = 0; next }
-        !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl|sudo) |[a-z_]+:$)/ }
+        !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl|sudo|py|python3) |[a-z_]+:$)/ }
         is_output { print substr($0, 5) }' "$1"
 }
 
@@ -139,11 +139,14 @@ alike() {
 
 @test "docs/evidence.md shows what the commands say" {
     {
-        rejoin run plan.yml --yes --db sealed.sqlite --set study.name=drill
+        record=(--set study.name=drill --set study.ticket=CHG-17 --set study.rto=30s --set schema=3)
+        rejoin run plan.yml --yes --db sealed.sqlite "${record[@]}"
         earlier=$(sqlite3 sealed.sqlite 'SELECT lower(hex(head)) FROM study_seal')
-        rejoin run plan.yml --yes --db sealed.sqlite --set study.name=drill --resume --set trials=2
+        rejoin run plan.yml --yes --db sealed.sqlite "${record[@]}" --resume --set trials=2
         rejoin verify sealed.sqlite --head "$earlier" || true
-        rejoin sign drill.sqlite --name 'B. Person' --decision accepted
+        rejoin sign sealed.sqlite --name 'B. Person' --decision accepted
+        rejoin archive sealed.sqlite
+        python3 "$root/report/archive/audit.py" sealed.tar.gz "$(sqlite3 sealed.sqlite 'SELECT hex(last_sign_off) FROM study_seal')"
         sqlite3 drill.sqlite 'UPDATE trial SET term_after = term_after + 1 WHERE trial_id = 3'
         rejoin verify drill.sqlite || true
     } > real 2>&1
