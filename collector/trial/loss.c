@@ -235,6 +235,17 @@ static bool has_settled(const struct trial *t)
 	return (loss->cut_off_go_on ? loss->row.cut_off_master : loss->row.other_master) != NULL;
 }
 
+/* A cut may hide its nodes from rejoin, too. Their last views are then from before it. */
+static bool is_cut_off_side_hidden(const struct trial *t)
+{
+	if (track_victims_are_silent(trial_track(t)))
+		return true;
+	vec_for (step, &t->steps)
+		if (track_answered_us(trial_track(t), step->node) >= step->done_us)
+			return false;
+	return true;
+}
+
 void loss_end(struct trial *t)
 {
 	const struct track *track = trial_track(t);
@@ -251,7 +262,7 @@ void loss_end(struct trial *t)
 
 	/* The cluster has survived a partition if either side went on. */
 	if (trial_fault_action(t) == ACTION_CUT) {
-		bool is_hidden = track_victims_are_silent(track);
+		bool is_hidden = is_cut_off_side_hidden(t);
 
 		if (!is_hidden)
 			loss->row.cut_off_master = mem_strdup(track_side_master(track, true));
@@ -264,9 +275,11 @@ void loss_end(struct trial *t)
 		return;
 	if (was_cut_short(t))
 		loss->row.survived = -1;
+	if (loss->row.survived != 1)
+		return;
 	/* Voters whose disks hang still respond, so a master that they have failed stays in office.
-	 */
-	if (trial_fault_action(t) == ACTION_FREEZE && loss->row.survived == 1)
+	 * The side of a partition that lacks the quorum names its master until it notices. */
+	if (trial_fault_action(t) == ACTION_FREEZE || trial_fault_action(t) == ACTION_CUT)
 		loss->row.survived = -1;
 }
 

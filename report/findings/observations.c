@@ -90,6 +90,40 @@ static void say_also_away(struct finding_writer *w)
 			    n_trials, plural(n_trials));
 }
 
+/* Says in how many trials a partition had this result, and names the nodes of the last. */
+static void say_splits(struct finding_writer *w, enum split_result result)
+{
+	static const char *const words[N_SPLIT_RESULTS] = {
+		[SPLIT_OTHERS_KEPT] = "the nodes that were not cut off kept their master",
+		[SPLIT_OTHERS_ELECTED] = "the nodes that were not cut off elected a master",
+		[SPLIT_CUT_OFF_KEPT] = "the nodes that were cut off kept their master",
+		[SPLIT_CUT_OFF_ELECTED] = "the nodes that were cut off elected a master",
+		[SPLIT_CUT_OFF_UNSEEN] =
+			"the nodes that were cut off had the quorum, but the polls "
+			"did not show whether they had a master"};
+	/* Where the quorum was cut off, this explains why there is no failover time. */
+	enum finding_kind kind = result >= SPLIT_CUT_OFF_KEPT ? FINDING_RESULT : FINDING_OTHER;
+	const char *last = NULL;
+	bool is_same = true;
+	size_t n = 0;
+
+	vec_for (trial, &w->model->trials) {
+		if (trial->split != result || !outcome_is_measured(trial->outcome) ||
+		    model_is_extra(trial))
+			continue;
+		if (n++ && !str_same(last, trial->split_text))
+			is_same = false;
+		last = trial->split_text;
+	}
+	if (!last)
+		writer_add_count(w, kind, FINDING_CAUTION, n, words[result]);
+	else if (is_same)
+		writer_add_count(w, kind, FINDING_FACT, n, textf("%s during the partition", last));
+	else
+		writer_add_count(w, kind, FINDING_FACT, n,
+				 textf("%s; in the last, %s", words[result], last));
+}
+
 /* Counts only trials in which the polls prove an overlap: their lower limit is above 0. */
 static void say_two_masters(struct finding_writer *w)
 {
@@ -141,7 +175,8 @@ static void say_returns(struct finding_writer *w)
 void observations_add_events(struct finding_writer *w)
 {
 	say_also_away(w);
+	for (enum split_result result = SPLIT_OTHERS_KEPT; result < N_SPLIT_RESULTS; result++)
+		say_splits(w, result);
 	say_two_masters(w);
-
 	say_returns(w);
 }

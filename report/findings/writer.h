@@ -97,7 +97,8 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o);
 void observations_add_longest(struct finding_writer *w, enum metric metric, enum finding_kind kind);
 /* Says so if the time to green did not end with green health. */
 void observations_add_yellow(struct finding_writer *w);
-/* Adds nodes that also went away, two masters at once, and unsteady returns. */
+/* Adds nodes that also went away, the sides of partitions, two masters at once, and unsteady
+ * returns. */
 void observations_add_events(struct finding_writer *w);
 
 /* ---- measurement.c --------------------------------------------------------------------------- */

@@ -72,6 +72,17 @@ static void add_later_outage(const struct trial_rows *rows, struct derived *to)
 			 metric_value_of_length(METRIC_LATER_OUTAGE, ORIGIN_OWN, length));
 }
 
+/* If the side that is cut off goes on, the survivors are not meant to get a master. */
+static void drop_times_of_survivors_master(metric_values *values)
+{
+	size_t n_kept = 0;
+
+	vec_for (value, values)
+		if (!metric_awaits_survivors_master(value->metric))
+			values->v[n_kept++] = *value;
+	values->n = n_kept;
+}
+
 /* Takes the master that all nodes name in their last answers as the new one. */
 static void note_master_at_end(struct derived *to)
 {
@@ -91,6 +102,8 @@ static void derive_drilled(const struct trial_rows *rows, struct derived *to)
 	client_times_add_metrics(rows, to);
 	probe_times_add_metrics(rows, to);
 	add_later_outage(rows, to);
+	if (track_cut_off_side_may_lead(to->track))
+		drop_times_of_survivors_master(&to->metrics);
 	if (track_steps(to->track)->noop)
 		note_master_at_end(to);
 	else

@@ -309,6 +309,8 @@ static void note_first_fault(struct replay *r, size_t round, const bool *is_vict
 	steps->fault_issued_us = first_step_of_round(r, (int)round)->issued_us;
 	steps->noop = r->noop;
 	steps->stay_alive = !r->noop && r->stay_alive;
+	steps->is_partition =
+		fault_by_name(r->rows->fault) == FAULT_PARTITION && !r->rows->is_before_1_6;
 	steps->brief = r->rows->is_brief;
 	steps->none_lasted = outcome_by_name(r->rows->outcome) == OUTCOME_NO_REELECTION;
 	r->to->has_fault = true;

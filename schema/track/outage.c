@@ -85,8 +85,8 @@ static int64_t recovered_us(const struct track *t, int64_t usable_us)
 		return t->steps.start_issued_us;
 	if (usable_us != TRACK_NEVER)
 		return usable_us;
-	/* A fault on another node should cause no outage at all. */
-	if (old_master >= 0 && !t->nodes[old_master].is_victim)
+	/* A fault on other nodes should cause no outage at all, unless they must elect a master. */
+	if (old_master >= 0 && !t->nodes[old_master].is_victim && !track_is_quorum_cut_off(t))
 		return t->steps.fault_issued_us;
 	return t->steps.start_issued_us;
 }

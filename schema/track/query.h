@@ -87,6 +87,9 @@ const char *track_side_master(const struct track *t, bool of_victims);
 /* For a partition: one side goes on (the victims, or the survivors). Its nodes name one of
  * themselves as master, and those of the other side name none. */
 bool track_is_partitioned(const struct track *t, bool victims_go_on);
+/* A partition has cut off the quorum, and the polls do not rule out that it had a master at the
+ * start. They cannot if the cut hides it. */
+bool track_cut_off_side_may_lead(const struct track *t);
 /* True if no victim has answered for 3 s, so that their last views mean nothing. */
 bool track_victims_are_silent(const struct track *t);
 /* Every time that a node named another master than before, or none; also before the fault. */

@@ -301,9 +301,7 @@ static size_t count_voters_in_doubt(const struct track *t, const struct snapshot
 	size_t n_voters = 0;
 
 	track_each_node (n, t) {
-		const struct snapshot_member *member = snapshot_member_by_name(view, n->name);
-
-		if (n->is_victim || !member || !snapshot_is_voter(view, member->id))
+		if (n->is_victim || !node_is_voter(n, view))
 			continue;
 		if (!was_start_issued_by(t, node_showed_master_again(t, n).lo_us))
 			n_voters++;
@@ -322,4 +320,35 @@ bool return_began_without_master(const struct track *t)
 	/* The last answers before the start may be old, and a majority may have elected a master
 	 * since. */
 	return 2 * count_voters_in_doubt(t, view) <= view->n_voters;
+}
+
+/* Tells whether the victim's polls show that it had no master when the start came. */
+static bool was_masterless_at_start(const struct track *t, const struct track_node *victim)
+{
+	const struct snapshot *view = victim->view_before;
+	int64_t unchanged_us = victim->view_sent_us;
+
+	track_each_change (c, t) {
+		if (c->node != victim->ordinal)
+			continue;
+		if (!track_is_after_start(t, c->at)) {
+			view = c->to;
+		} else if (c->to->master_id) {
+			unchanged_us = c->at.lo_us;
+			break;
+		}
+	}
+	return view && !view->master_id && was_start_issued_by(t, unchanged_us);
+}
+
+bool track_cut_off_side_may_lead(const struct track *t)
+{
+	size_t n_voters = 0;
+
+	/* If one cut comes before another, the votes may move to the survivors in between. */
+	if (!track_is_quorum_cut_off(t) || track_new_master(t, NULL) >= 0)
+		return false;
+	track_each_victim (n, t)
+		n_voters += node_is_voter(n, t->old_master_view) && !was_masterless_at_start(t, n);
+	return 2 * n_voters > t->old_master_view->n_voters;
 }

@@ -96,6 +96,17 @@ bool track_shows_new_master(const struct track *t, const struct snapshot *view)
 	return !track_shows_old_master(t, view) || has_old_master_won_again(t, view);
 }
 
+bool track_is_quorum_cut_off(const struct track *t)
+{
+	size_t n_voters = 0;
+
+	if (!t->steps.is_partition || !t->old_master_view)
+		return false;
+	track_each_victim (n, t)
+		n_voters += node_is_voter(n, t->old_master_view);
+	return 2 * n_voters > t->old_master_view->n_voters;
+}
+
 int64_t track_oldest_poll_us(const struct track *t)
 {
 	int64_t oldest_us = INT64_MAX;

@@ -251,6 +251,14 @@ static inline bool track_same_office(const struct snapshot *a, const struct snap
 /* Returns the ordinal of the master that a view names; -1: none. view may be NULL. */
 int track_master_of(const struct track *t, const struct snapshot *view);
 
+/* view must not be NULL. */
+static inline bool node_is_voter(const struct track_node *n, const struct snapshot *view)
+{
+	const struct snapshot_member *member = snapshot_member_by_name(view, n->name);
+
+	return member && snapshot_is_voter(view, member->id);
+}
+
 /* ---- several nodes ---- */
 
 enum track_side { TRACK_SURVIVORS, TRACK_VICTIMS, TRACK_ALL };
@@ -265,6 +273,9 @@ bool track_speaks_for_side(const struct track *t, const struct track_node *n, en
 const struct snapshot *track_common_master(const struct track *t, enum track_side side);
 bool track_side_is_masterless(const struct track *t, enum track_side side);
 bool track_side_is_silent(const struct track *t, enum track_side side); /* all of it, for 3 s */
+
+/* Tells whether a partition has cut off most of those that voted before it. */
+bool track_is_quorum_cut_off(const struct track *t);
 
 /* Returns when the oldest of the survivors' last polls was sent. */
 int64_t track_oldest_poll_us(const struct track *t);

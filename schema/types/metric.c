@@ -49,6 +49,21 @@ bool metric_is_known_to(enum metric metric, const char *version)
 	return !version || strverscmp(since[metric], version) <= 0;
 }
 
+bool metric_awaits_survivors_master(enum metric metric)
+{
+	switch (metric) {
+	case METRIC_REELECTION:
+	case METRIC_AGREEMENT:
+	case METRIC_SPREAD:
+	case METRIC_LASTING:
+	case METRIC_USABLE:
+	case METRIC_RECOVERY:
+		return true;
+	default:
+		return false;
+	}
+}
+
 const char *metric_brief(enum metric metric)
 {
 	return other_words[metric].alias ? other_words[metric].alias : metric_words[metric];

@@ -70,6 +70,10 @@ enum origin metric_origin(enum metric metric, enum origin from);
 /* Tells whether that version of rejoin recorded the metric. NULL: not known, so true. */
 bool metric_is_known_to(enum metric metric, const char *version);
 
+/* Tells whether the metric times how the survivors get a working master again. It means nothing if
+ * the cluster goes on without them, on the other side of a partition. */
+bool metric_awaits_survivors_master(enum metric metric);
+
 /* The same as metric_words, but short enough for a narrow column: "green". */
 const char *metric_brief(enum metric metric);
 /* What the sheets that programs read call it. These words never change. */

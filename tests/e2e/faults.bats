@@ -76,4 +76,6 @@ cutting_is_possible() {
     [ "$(sql drill.sqlite "SELECT cut_off_master IN (SELECT value FROM json_each(taken)) AND other_master IS NULL AND survived
             AND EXISTS (SELECT 1 FROM json_each(taken) WHERE value = old_master)
         FROM loss JOIN v_trial USING (trial_id) WHERE target = 'half'")" = 1 ]
+    [ "$(sql drill.sqlite "SELECT count(*) FROM metric WHERE metric = 'recovery'")" = 0 ]
+    rejoin summary drill.sqlite | grep "the side of .* during the partition"
 }

@@ -1,5 +1,6 @@
 /* Compares the other rows of the recording with what really happened: who was taken, who was
  * master, what the cluster survived, and the incidents. */
+#include "schema/store/split.h"
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -47,10 +48,28 @@ static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **va
 	sqlite3_result_int(result, found);
 }
 
+/* ---- what rejoin says of a partition ---- */
+
+/* split_text(TRIAL_ID); "" if it names no side. The user data is where the open store is kept. */
+static void split_text(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	struct store **store = sqlite3_user_data(result);
+	struct split split = {0};
+	struct err err = ERR_INIT;
+
+	if (*store || store_open(RECORDING, STORE_READ, store, &err) == 0)
+		split_read(*store, sqlite3_value_int64(values[0]), &split, &err);
+	rules_require(!err.code, RULE_VERIFIES);
+	sqlite3_result_text(result, split.text ? split.text : "", -1, SQLITE_TRANSIENT);
+	free(split.text);
+}
+
 /* ---- what must not be in a recording ---- */
 
 /* The table fault has what was done to each node, and round sums that up for a trial. The table gap
- * has the time before each trial in which its run did not poll. */
+ * has the time before each trial in which its run did not poll. The table split has a row for each
+ * node of a measured partition, with when that ended, and whether rejoin names the node as master.
+ */
 static const char tables_sql[] =
 	"WITH fault AS (SELECT trial_id, name, ordinal, action, issued_us FROM step "
 	"  JOIN node USING (node_id) "
@@ -62,8 +81,14 @@ static const char tables_sql[] =
 	"  lag(end_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS since_us, "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
 	"  FROM trial), "
-	"world (target, n_nodes, n_eligible, restarts, has_hooks) AS "
-	"  (VALUES ('%s', %d, %d, %d, %d)) "
+	"mended AS (SELECT trial_id, cluster_id, outcome, min(issued_us) AS mend_us, "
+	"  split_text(trial_id) AS said FROM trial JOIN step USING (trial_id) WHERE "
+	"  action = 'mend' AND outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1), "
+	"split AS (SELECT *, said LIKE '%% ' || name AS is_named, "
+	"  (trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
+	"  FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)), "
+	"world (target, n_nodes, n_eligible, restarts, has_hooks, hides, is_timed) AS "
+	"  (VALUES ('%s', %d, %d, %d, %d, %d, %d)) "
 	"SELECT trial_id FROM world, %s";
 
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
@@ -123,6 +148,20 @@ static const struct falsehood {
 	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
 	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
 	 "loss WHERE survived < predicted"},
+	/* A master that is cut off with the quorum stays one, so no survivor is to get another. */
+	{RULE_FACTS_HOLD, NO_MASTER,
+	 "split JOIN metric USING (trial_id) WHERE is_cut AND was_master(name, mend_us) AND "
+	 "(metric = 'recovery' OR metric = 'lasting' AND censored > 0 AND NOT is_timed)"},
+	/* The nodes may show an election up to a second after it. */
+	{RULE_FACTS_HOLD, NO_MASTER,
+	 "split WHERE is_named AND NOT was_master(name, mend_us) AND "
+	 "NOT was_master(name, mend_us - 1.5e6)"},
+	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(LATE_ANSWERS) | EVENT(DEAF_NODE),
+	 "split WHERE said LIKE '% kept %' AND term_at(mend_us - 1.5e6) > term_at(fault_us)"},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES, "split WHERE is_named AND is_cut AND hides"},
+	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP),
+	 "split WHERE said = '' AND outcome = 'recovered' AND NOT is_timed AND "
+	 "was_master(name, mend_us) AND NOT (is_cut AND hides)"},
 	/* The target may crash between its last poll and its stop. */
 	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES) | EVENT(SECOND_CRASH),
 	 "step JOIN node USING (node_id) WHERE gone_hi_us AND "
@@ -189,7 +228,9 @@ static void report_falsehood(sqlite3_stmt *row, void *arg)
 void facts_check(sqlite3 *db)
 {
 	const struct scenario *s = &sim->scenario;
+	struct store *store = NULL;
 
+	sqlite3_create_function(db, "split_text", 1, SQLITE_UTF8, &store, split_text, NULL, NULL);
 	sqlite3_create_function(db, "was_master", 2, SQLITE_UTF8, NULL, was_master, NULL, NULL);
 	sqlite3_create_function(db, "term_at", 1, SQLITE_UTF8, NULL, term_at, NULL, NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
@@ -199,7 +240,9 @@ void facts_check(sqlite3 *db)
 		if (sim->happened & falsehoods[i].unless)
 			continue;
 		str_addf(&sql, tables_sql, s->target, s->n_nodes, s->n_eligible,
-			 s->restarts_by_itself, s->pre_stop_us > 0, falsehoods[i].sql);
+			 s->restarts_by_itself, s->pre_stop_us > 0, s->cut_hides_node,
+			 s->lasts_us > 0, falsehoods[i].sql);
 		evidence_each_row(db, sql.s, report_falsehood, (void *)&falsehoods[i]);
 	}
+	store_close(store, &(struct err)ERR_INIT);
 }
