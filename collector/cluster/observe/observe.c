@@ -140,6 +140,22 @@ static void follow_new_master(struct observe *o)
 		master_load_follow(o->master_load, master);
 }
 
+static bool is_sample_before(const struct sample_row *a, const struct sample_row *b)
+{
+	return a->done_us != b->done_us ? a->done_us < b->done_us : a->node < b->node;
+}
+
+/* Keeps the samples sorted. They arrive almost in order, so few have to move. */
+static void insert_sample(sample_rows *samples, struct sample_row sample)
+{
+	size_t i = samples->n;
+
+	vec_push(samples, sample);
+	for (; i > 0 && is_sample_before(&sample, &samples->v[i - 1]); i--)
+		samples->v[i] = samples->v[i - 1];
+	samples->v[i] = sample;
+}
+
 static void add_sample(struct observed *node, int64_t due_us, const struct http_answer *http,
 		       const struct snapshot *view)
 {
@@ -157,7 +173,7 @@ static void add_sample(struct observed *node, int64_t due_us, const struct http_
 		node->tally.bad_answers++;
 	}
 	sample.outcome = (uint8_t)outcome;
-	vec_push(&o->samples, sample);
+	insert_sample(&o->samples, sample);
 	count(&node->tally.count, outcome, http->n_connects);
 	note_failure(&node->failure, outcome, http->status, done_us);
 	if (http->sent_us - due_us > node->tally.max_late_us)
@@ -414,17 +430,8 @@ size_t observe_forget(struct observe *o, int64_t before)
 	return n_dropped;
 }
 
-static int by_done(const void *a, const void *b)
-{
-	const struct sample_row *x = a, *y = b;
-	if (x->done_us != y->done_us)
-		return x->done_us < y->done_us ? -1 : 1;
-	return (int)x->node - (int)y->node;
-}
-
 const sample_rows *observe_samples(struct observe *o)
 {
-	vec_sort(&o->samples, by_done);
 	return &o->samples;
 }
 
