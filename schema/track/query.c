@@ -23,6 +23,19 @@ bool track_answers(const struct track *t, int node)
 	return node_answers(&t->nodes[node]);
 }
 
+bool track_is_member(const struct track *t, int node)
+{
+	const struct track_node *n = &t->nodes[node];
+	int master = node_answers(n) ? track_master_of(t, n->view) : -1;
+	const char *listed, *own;
+
+	if (master < 0 || !node_answers(&t->nodes[master]))
+		return false;
+	listed = snapshot_process(t->nodes[master].view, n->name);
+	own = snapshot_process(n->view, n->name);
+	return listed && own && strcmp(listed, own) == 0;
+}
+
 int64_t track_answered_us(const struct track *t, int node)
 {
 	return t->nodes[node].view_sent_us;

@@ -23,6 +23,8 @@ enum health track_health(const struct track *t, int node);	    /* of its last po
 bool track_is_victim(const struct track *t, int node);
 /* Its last poll gave a view. */
 bool track_answers(const struct track *t, int node);
+/* It answers and names a master, which answers too and lists this process of the node. */
+bool track_is_member(const struct track *t, int node);
 /* When the last poll that gave a view was sent; TRACK_NEVER: none. */
 int64_t track_answered_us(const struct track *t, int node);
 /* A poll sent after since_us got an HTTP error, and none was refused since the fault. So something

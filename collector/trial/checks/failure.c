@@ -1,5 +1,6 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/locate.h"
+#include "collector/trial/checks/reach.h"
 #include "collector/trial/steps.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
@@ -66,12 +67,24 @@ void failure_no_reelection(struct trial *t)
 	trial_fail(t, OUTCOME_NO_REELECTION, "%s", why);
 }
 
+/* Steps are only closed once all victims are back, so they do not tell which one is missing. */
+static bool is_victim_missing(const struct trial *t, int node)
+{
+	if (!t->is_victim[node])
+		return false;
+	return !track_is_member(trial_track(t), node) || reach_is_in_doubt(t, node);
+}
+
+/* One that is silent comes first, because the others may be waiting for it. -1: none is missing. */
 static int first_missing_victim(const struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (t->is_victim[i] && !track_answers(trial_track(t), i))
 			return i;
-	return t->victim;
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (is_victim_missing(t, i))
+			return i;
+	return -1;
 }
 
 void failure_no_rejoin(struct trial *t, int ended_again)
@@ -81,6 +94,8 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	int node = first_missing_victim(t);
 	const char *what = "was not back within limits.rejoin";
 
+	if (node < 0)
+		node = t->victim;
 	if (ended_again >= 0) {
 		node = ended_again;
 		what = "exited again after it was started";
@@ -363,14 +378,20 @@ void failure_add_restart(struct trial *t)
 
 void failure_add_unseen_victims(struct trial *t)
 {
+	bool is_any_missing = first_missing_victim(t) >= 0;
+
 	vec_for (undo, &t->steps) {
 		const char *name = trial_node(t, undo->node)->name;
 
 		if (!step_is_undo(undo) || t->steps.v[undo->undoes].undone_us != TRACK_NEVER)
 			continue;
-		if (step_failed(undo) && !step_has_worked(undo))
+		if (step_failed(undo) && !step_has_worked(undo)) {
 			trial_add_to_reason(t, "; %s", undo->error);
-		else if (undo->action != ACTION_INCLUDE)
+			continue;
+		}
+		if (is_any_missing && !is_victim_missing(t, undo->node))
+			continue;
+		if (undo->action != ACTION_INCLUDE)
 			trial_add_to_reason(
 				t,
 				"; rejoin has undone the fault, but has not seen %s back in "
