@@ -350,13 +350,17 @@ struct restart_check *restart_check_new(const struct session *session)
 
 	restart_check->session = session;
 	restart_check->memory.handshakes = json_object();
+	restart_check->memory.has_worked =
+		mem_alloc(session->plan->clusters.n * sizeof *restart_check->memory.has_worked);
 	return restart_check;
 }
 
 void restart_check_free(struct restart_check *restart_check)
 {
-	if (restart_check)
-		json_decref(restart_check->memory.handshakes);
+	if (!restart_check)
+		return;
+	json_decref(restart_check->memory.handshakes);
+	free(restart_check->memory.has_worked);
 	free(restart_check);
 }
 
