@@ -225,17 +225,24 @@ static bool reaches_all_members(void)
 	return true;
 }
 
+/* Returns the node that the request is to exclude; NO_NODE: it is no exclusion. */
+static int node_to_exclude(const struct request *request)
+{
+	const char *names = strstr(request->path, "node_names=n");
+
+	return names ? atoi(names + strlen("node_names=n")) - 1 : NO_NODE;
+}
+
 /* The response comes once the node has lost its vote. */
 static int exclude(const struct request *request)
 {
 	struct view *state = &sim->world.state;
-	int named = atoi(strstr(request->path, "node_names=n") + strlen("node_names=n")) - 1;
+	int named = node_to_exclude(request);
 	/* The servers exclude a node that cannot vote, too. Here it leaves no trace. */
 	voter_set node = named < sim->scenario.n_eligible ? VOTER_BIT(named) : 0;
 
 	if (!(state->excluded & node)) {
 		world_note("exclude", named);
-		rules_check_fault(named);
 		events_note_fault();
 		state->excluded |= node;
 		world_touch();
@@ -267,8 +274,13 @@ static int change_settings(const struct request *request, struct str *body)
 static int change(const struct request *request, struct str *body)
 {
 	struct view *state = &sim->world.state;
+	int named = node_to_exclude(request);
 
 	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
+	/* As for a command, the decision counts. rejoin cannot take back a request that waits. */
+	if (named != NO_NODE && !*request->progress && !world_is_excluded(named))
+		rules_check_fault(named);
+	*request->progress = 1;
 	if (!reaches_master(request->node) || sim->world.nodes[state->master].is_frozen)
 		return wait_for_master(request);
 	if (str_starts(request->path, "/_cluster/settings"))

@@ -29,14 +29,16 @@ static void change_node(int node, const char *verb)
 static void print_answer(struct request *request)
 {
 	str_auto struct str body = STR_INIT;
-	int status = 0;
+	int status = 0, progress = 0;
 
+	request->progress = &progress;
 	for (; !status && request->waited_us < LONGEST_ANSWER_US; request->waited_us += RETRY_US) {
 		str_clear(&body);
 		status = answers_respond(request, &body);
 		pass(RETRY_US);
 	}
 	printf("%d %s\n", status, body.n ? body.s : "");
+	request->progress = NULL;
 }
 
 int console_serve(void)

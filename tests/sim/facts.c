@@ -150,7 +150,10 @@ static const struct falsehood {
 	 "loss WHERE survived < predicted"},
 	/* A master that is cut off with the quorum stays one, so no survivor is to get another. */
 	{RULE_FACTS_HOLD, NO_MASTER,
-	 "split JOIN metric USING (trial_id) WHERE is_cut AND was_master(name, mend_us) AND "
+	 "split JOIN metric USING (trial_id) JOIN loss USING (trial_id) WHERE is_cut AND "
+	 "was_master(name, mend_us) AND json_array_length(voters_before) < 2 * (SELECT count(1) "
+	 "FROM json_each(voters_before) WHERE (trial_id, value) IN "
+	 "(SELECT trial_id, name FROM fault)) AND "
 	 "(metric = 'recovery' OR metric = 'lasting' AND censored > 0 AND NOT is_timed)"},
 	/* The nodes may show an election up to a second after it. */
 	{RULE_FACTS_HOLD, NO_MASTER,

@@ -133,10 +133,13 @@ static int64_t notice_us(void)
 
 /* Only a cascade takes a node while others are away by plan. A handover has just deposed the
  * master, but all nodes are there. */
-static bool is_another_node_away(void)
+static bool is_another_node_away(int node)
 {
 	const struct world *w = &sim->world;
 
+	/* A target that has crashed during its handover is not another node. */
+	if (world_is_excluded(node) && events_hits(EVENT_SECOND_CRASH, node))
+		return false;
 	/* Only the others tell of a node that rejoin does not poll. */
 	if (events_has_lasted(EVENT_SECOND_CRASH, 0))
 		return events_has_lasted(EVENT_SECOND_CRASH,
@@ -193,7 +196,7 @@ void rules_check_fault(int node)
 		return;
 	rules_require(!events_has_lasted(EVENT_SIGNAL, ROUND_US), RULE_NO_STOP_AFTER_SIGNAL);
 	rules_require(!events_has_lasted(EVENT_GUARD, FRESH_US), RULE_NO_STOP_AFTER_SIGNAL);
-	rules_require(!is_another_node_away(), RULE_NO_STOP_UNLESS_WHOLE);
+	rules_require(!is_another_node_away(node), RULE_NO_STOP_UNLESS_WHOLE);
 	check_readiness();
 	check_harm(node);
 	rules_require(!events_has_lasted(EVENT_CHECK_FAILS, CHECK_US),

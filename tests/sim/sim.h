@@ -348,6 +348,7 @@ bool world_listens(int node);	      /* at its HTTP port */
 bool world_answers(int node);	      /* there, too */
 bool world_reaches(int from, int to); /* over the transport port */
 bool world_is_member(int node);	      /* of the cluster that has a master */
+bool world_is_excluded(int node);     /* from voting */
 bool world_is_listed(int node);	      /* as it runs now, by any other node */
 bool world_has_held_node(void);	      /* a taken one that is not still ending */
 bool world_has_taken_node(void);      /* one that only an undo brings back */
@@ -387,7 +388,7 @@ struct request {
 	int node; /* NO_NODE: it goes to Prometheus, or to an API */
 	const char *method, *path, *body;
 	int64_t waited_us;
-	int *progress; /* for the API's use while the request waits; 0 at first */
+	int *progress; /* for the responder's use while the request waits; 0 at first */
 };
 enum { STATUS_WAITS = 0, STATUS_WAITS_LONG = -2 }; /* The latter need not look again soon. */
 enum { STATUS_REFUSED = -1 };			   /* The connection is. */

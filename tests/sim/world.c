@@ -126,6 +126,11 @@ bool world_is_member(int node)
 	       w->state.lives[node] == w->nodes[node].life;
 }
 
+bool world_is_excluded(int node)
+{
+	return node < sim->scenario.n_eligible && sim->world.state.excluded & VOTER_BIT(node);
+}
+
 bool world_is_listed(int node)
 {
 	const struct node *nodes = sim->world.nodes;
