@@ -103,8 +103,9 @@ def check_changes(trial, found):
             yield "%s found no master in term %d, but polls saw %s" % key
         elif logged[key] * 1000 > seen_us:
             yield "%s found its master of term %d, %s, later than polls saw it" % key
-    # The recording counts from the fault on.
-    n_deposed = sum(winner["term"] > (trial.row["term_before"] or 0) for winner in found["deposed"])
+    # The recording counts from the fault until the new master's term. Another election may follow when the node is back.
+    first, last = trial.row["term_before"] or 0, trial.row["term_after"] or float("inf")
+    n_deposed = sum(first < winner["term"] < last for winner in found["deposed"])
     if trial.row["deposed"] not in (None, n_deposed):
         yield "%d deposed winners, but the recording has %d" % (n_deposed, trial.row["deposed"])
 
