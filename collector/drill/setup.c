@@ -210,10 +210,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	mem_auto char *program = self_command();
 	str_auto struct str db = STR_INIT;
 
-	if (args->show_result && !is_interrupted) {
-		args->show_result(args->db);
+	if (args->conclude && !is_interrupted)
 		next_verb = "workbook";
-	}
 	if (s->plan->record.require.n && !is_interrupted)
 		next_verb = "gate";
 	if (s->has_leftovers)
@@ -290,6 +288,8 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	http_close(s->http);
 	loop_close(s->loop);
 	free(s->whose);
+	if (has_run && code >= 0 && args->conclude)
+		code = args->conclude(s->plan, args, s->study_uuid, code);
 	if (has_run && (code >= 0 || code == ERR_INTERRUPTED))
 		print_ending(d, args, code);
 	return code;

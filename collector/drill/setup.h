@@ -15,11 +15,13 @@ struct setup_options {
 	int argc;	      /* the command line, for the record */
 	char **argv;
 	const struct watch_options *watch; /* NULL: run the plan's trials */
-	/* Called once the recording is closed, before the lines that say where it is; or NULL. */
-	void (*show_result)(const char *db);
+	/* Called once the recording is closed, before the lines that say where it is; or NULL. It
+	 * gets the uuid of the study and the 0 or 1 of drill_run, and returns the exit code. */
+	int (*conclude)(const struct plan *plan, const struct setup_options *options,
+			const char *uuid, int code);
 };
 
-/* Returns 0, 1 (see drill_run), or the err_code of the worst error. */
+/* Returns the exit code (see drill_run and conclude), or the err_code of the worst error. */
 int setup_and_record(struct plan *plan, const struct setup_options *args, struct err *err);
 
 /* Reads the key from path; does nothing if path is NULL. option is the option that named the file,

@@ -109,6 +109,8 @@ static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
 	const struct session *s = t->session;
 	const struct snapshot *view = present_view(t);
 	int master = track_survivors_master(trial_track(t));
+	int round_size = plan_round(s->plan, &s->plan->arms.v[t->slot->arm]);
+	int64_t round_position = t->slot->position - t->slot->turn;
 
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const struct driver_node *node = trial_node(t, i);
@@ -124,12 +126,12 @@ static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
 		};
 	}
 	/* A rolling restart takes each node once. The store knows which have had their turn, also
-	 * before a --resume. */
-	if (!t->slot->turn)
+	 * before a --resume, which may repeat a turn in the middle of its round. */
+	if (round_size == 1)
 		return;
 	store_for (row, s->store, SQL_TURNS_OF_ROUND, &t->err, STORE_INT(s->study_id),
-		   STORE_INT(t->slot->position - t->slot->turn), STORE_INT(t->slot->position),
-		   STORE_INT(s->clusters[s->cluster].cluster_id))
+		   STORE_INT(round_position), STORE_INT(round_position + round_size),
+		   STORE_INT(s->clusters[s->cluster].cluster_id), STORE_INT(t->slot->position))
 		if (store_int(row, TURNS_OF_ROUND_ORDINAL) < TRACK_MAX_NODES)
 			ret_nodes[store_int(row, TURNS_OF_ROUND_ORDINAL)].had_turn = true;
 }

@@ -28,14 +28,18 @@ static void print_duration(const char *label, int64_t us)
 	out_print("%s %s", label, text.s);
 }
 
-static void print_record(const struct plan_record *record)
+static void print_record(const struct plan *plan)
 {
+	const struct plan_record *record = &plan->record;
+	bool judges_failover = plan->schema > 1 && plan->usable;
+
 	for (int i = 0; i < N_STUDY_FACTS; i++)
 		if (record->texts[i])
 			out_line("%-12s %s", study_fact_names[i], record->texts[i]);
 	if (record->rto_us) {
 		print_duration("RTO         ", record->rto_us);
-		out_print("\n");
+		out_print(" %s\n",
+			  judges_failover ? "for each failover" : "until there is a stable master");
 	}
 }
 
@@ -97,7 +101,7 @@ static void print_probe(const struct plan_probe *probe)
 static void print_head(const struct plan *plan, bool is_brief)
 {
 	out_line("study        %s", plan->study_name);
-	print_record(&plan->record);
+	print_record(plan);
 	out_line("plan         %s, SHA-256 %s", plan->file, plan->sha256);
 	print_driver(plan);
 	if (!is_brief)
@@ -418,6 +422,7 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 
 	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
+		verb_warn_of_objective(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
 			check_own_clusters(plan, connects, contact, err);
 		else if (connects)

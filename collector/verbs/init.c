@@ -301,7 +301,7 @@ static void add_keys(struct proposal *p, const char *driver)
 	const struct driver_ops *wanted = driver ? driver_ops_by_name(driver) : fitting;
 	mem_auto char *name = json_compact(json_string(p->found->cluster));
 
-	add(p, NULL, "schema=3");
+	add(p, NULL, "schema=4");
 	add(p, NULL, "study.name=%s", name);
 	add(p, "the objective: the cluster works again within this time", "study.rto=30s");
 	if (wanted == fitting)

@@ -5,12 +5,15 @@
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/mem.h"
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 enum { FIRST_SCHEMA_WITH_RESULT_ON_STDOUT = 3 };
+enum { EXIT_FAILED = 1, EXIT_INCONCLUSIVE = 3 };
 
-int (*verb_run_result)(const char *path, size_t columns, struct str *ret_text, struct err *err);
+int (*verb_run_result)(const char *path, const char *uuid, size_t columns, struct str *ret_text,
+		       enum verdict *ret_verdict, struct err *err);
 
 struct run_args {
 	const char *plan;   /* a file; NULL: make the plan from adhoc */
@@ -79,39 +82,18 @@ static int read_plan(struct run_args *args, struct plan **ret_plan, char **ret_s
 	return read_once(args, ret_plan, err);
 }
 
-/* The drill is over and recorded, so a result that cannot be shown does not change the exit code.
- */
-static bool make_result(const char *db, size_t columns, struct str *ret_text)
+static void print_result(const char *text)
 {
-	struct err err = ERR_INIT;
-
-	if (!verb_run_result || log_is_quiet())
-		return false;
-	if (verb_run_result(db, columns, ret_text, &err))
-		log_warn("cannot show the result: %s", err.text);
-	return !err.code && ret_text->n;
-}
-
-static void print_result(const char *db)
-{
-	str_auto struct str text = STR_INIT;
-
-	if (!make_result(db, out_columns(), &text))
-		return;
 	log_info("%s", "");
-	out_text(text.s);
+	out_text(text);
 	if (!out_flush())
 		log_warn("cannot write to standard output");
 	log_info("%s", "");
 }
 
-static void log_result(const char *db)
+static void log_result(const char *text)
 {
-	str_auto struct str text = STR_INIT;
-
-	if (!make_result(db, 0, &text))
-		return;
-	for (const char *line = text.s; *line;) {
+	for (const char *line = text; *line;) {
 		int n = (int)strcspn(line, "\n");
 
 		log_info("%.*s", n, line);
@@ -128,6 +110,63 @@ static bool result_goes_to_stdout(const struct plan *plan, const struct setup_op
 	return plan->schema >= FIRST_SCHEMA_WITH_RESULT_ON_STDOUT || out_columns() > 0;
 }
 
+static int exit_code_of_verdict(enum verdict verdict, int code)
+{
+	if (verdict_is_failure(verdict))
+		return EXIT_FAILED;
+	if (verdict == VERDICT_INCONCLUSIVE)
+		return EXIT_INCONCLUSIVE;
+	/* A drill that had to end early keeps its code. */
+	return verdict == VERDICT_NOT_FINISHED || verdict == VERDICT_NOT_VERIFIED ? code : 0;
+}
+
+static void say_objective_is_ignored(const struct plan *plan, enum verdict verdict)
+{
+	mem_auto char *text = mem_printf(
+		"the exit code ignores the objective, because the plan has schema %" PRId64
+		"; use 'rejoin gate', or schema %d for a new drill",
+		plan->schema, FIRST_SCHEMA_WITH_VERDICT);
+
+	if (verdict == VERDICT_OBJECTIVE_MISSED)
+		log_warn("%s", text);
+	else if (plan->record.rto_us || plan->record.require.n)
+		log_info("%s", text);
+}
+
+/* Shows the result of a drill that is over and recorded, and returns the exit code. */
+static int conclude_drill(const struct plan *plan, const struct setup_options *recording,
+			  const char *uuid, int code)
+{
+	bool follows_verdict = plan->schema >= FIRST_SCHEMA_WITH_VERDICT;
+	bool is_for_stdout = result_goes_to_stdout(plan, recording);
+	str_auto struct str text = STR_INIT;
+	struct err err = ERR_INIT;
+	enum verdict verdict;
+
+	if (verb_run_result(recording->db, uuid, is_for_stdout ? out_columns() : 0, &text, &verdict,
+			    &err)) {
+		log_warn("cannot show the result: %s", err.text);
+		return follows_verdict && !code ? EXIT_INCONCLUSIVE : code;
+	}
+	if (text.n && !log_is_quiet() && is_for_stdout)
+		print_result(text.s);
+	else if (text.n)
+		log_result(text.s);
+	if (follows_verdict)
+		return exit_code_of_verdict(verdict, code);
+	if (!code)
+		say_objective_is_ignored(plan, verdict);
+	return code;
+}
+
+void verb_warn_of_objective(const struct plan *plan)
+{
+	if (plan->record.rto_us && plan->schema == 1)
+		log_warn("%s: study.rto limits the time until there is a stable master, because "
+			 "schema is 1 or missing; to judge the failover time, set 'schema: %d'",
+			 plan->file, FIRST_SCHEMA_WITH_VERDICT);
+}
+
 static int run_drill(struct run_args *args, struct setup_options *recording, struct err *err)
 {
 	struct survey found = {0};
@@ -140,8 +179,8 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 		survey_for_run(&args->adhoc, &found, err);
 	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
-		recording->show_result =
-			result_goes_to_stdout(plan, recording) ? print_result : log_result;
+		verb_warn_of_objective(plan);
+		recording->conclude = conclude_drill;
 		code = setup_and_record(plan, recording, err);
 	}
 	contact_explain(&args->contact, plan, err);

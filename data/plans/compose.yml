@@ -1,7 +1,7 @@
 # The services of a compose file, each called like its node, with their HTTP ports on this machine.
 # Run it in the folder of the compose file. It needs Compose 2, which is called "docker compose". (Without compose the docker driver needs no commands at all.)
 #   rejoin check data/plans/compose.yml     shows what would be done
-schema: 3
+schema: 4
 study:
   name: compose
   objective: How long are we without a master when its container stops, dies or hangs?

@@ -1,7 +1,7 @@
 # A first look: stop the elected master of a cluster with 3, 4 and 5 master-eligible nodes, three times
 # each. `make demo` runs it with two. That is too few to show a difference; three-four-five.yml has enough.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
-schema: 3
+schema: 4
 study:
   name: demo
   objective: How long is a cluster of 3, 4 or 5 master-eligible nodes without a master?

@@ -1,6 +1,6 @@
 # Containers that are called as their nodes are, with their HTTP ports on this machine.
 #   rejoin check data/plans/docker.yml     shows what would be done
-schema: 3
+schema: 4
 study:
   name: docker
   objective: How long are we without a master when its container stops, dies or hangs?

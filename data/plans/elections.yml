@@ -1,6 +1,6 @@
 # Does the first new master stay? With five master-eligible nodes a second election follows now and then, and
 # winners are deposed before anybody sees them. `make elections` runs it: about 20 minutes, on a quiet machine.
-schema: 3
+schema: 4
 study:
   name: elections
   objective: How often is the first new master of five not the last?

@@ -1,7 +1,7 @@
 # Pods of a StatefulSet, each called like its node: one that is deleted comes back by itself. Run it where
 # the pods' own names resolve, in the cluster or through a VPN: a port-forward dies with its pod.
 #   rejoin check data/plans/kubectl.yml     shows what would be done
-schema: 3
+schema: 4
 study:
   name: kubectl
   objective: How long are we without a master when its pod is deleted, and when its JVM is killed?

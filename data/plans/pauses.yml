@@ -1,6 +1,6 @@
 # How long may the master hang before it is replaced, and when does the cluster accept changes again? A pause stands
 # for a long garbage collection, a frozen virtual machine or a slow disk.
-schema: 3
+schema: 4
 study:
   name: pauses
   objective: Does a shorter leader check help when the master hangs?

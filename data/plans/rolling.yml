@@ -1,5 +1,5 @@
 # What does a rolling restart cost, and should the master go last? Each trial restarts every node once.
-schema: 3
+schema: 4
 study:
   name: rolling
   objective: Does the order of a rolling restart matter?

@@ -2,7 +2,7 @@
 # systemctl stop, start and kill of elasticsearch, iptables, and cat of the log.
 # Let ssh share one connection for each host: docs/platforms.md has the lines for ~/.ssh/config.
 #   rejoin check data/plans/ssh-systemctl.yml     shows what would be done
-schema: 3
+schema: 4
 study:
   name: ssh-systemctl
   objective: How long are we without a master when its service stops, dies, hangs or is cut off?

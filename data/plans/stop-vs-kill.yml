@@ -1,6 +1,6 @@
 # On one cluster of three: how much of the time without a master is the JVM's own shutdown?
 # SIGTERM closes the HTTP port first and the transport last; SIGKILL closes everything at once.
-schema: 3
+schema: 4
 study:
   name: stop-vs-kill
   objective: Is a killed master replaced faster than one that is stopped?

@@ -1,7 +1,7 @@
 # 3, 4 or 5 master-eligible nodes? Each size gets eleven turns of two trials. `make study` runs it, and
 # docs/choose-a-size.md explains the result. For a narrower answer, add --set trials=100.
 # Without a clone of rejoin, unpack an Elasticsearch and add --set cluster.home=FOLDER.
-schema: 3
+schema: 4
 study:
   name: three-four-five
   objective: Do more master-eligible nodes make re-election or rejoin faster or slower?

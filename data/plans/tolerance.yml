@@ -1,6 +1,6 @@
 # Which losses does each size survive? Nodes killed at once (the master alone, half of the master-eligible
 # nodes, most of them) and one after another until there is no master. On a small machine ten minutes.
-schema: 3
+schema: 4
 study:
   name: tolerance
   objective: How many of 2, 3, 4 or 5 master-eligible nodes can be lost, at once and one after another?

@@ -1,6 +1,6 @@
 # Can the old and the new version elect and join each other, and what does the upgrade cost? Each trial takes a new
 # cluster, stops every node once, and starts it again with the new version.
-schema: 3
+schema: 4
 study:
   name: upgrade
   objective: What does the upgrade from 8.19 to 9.2 cost?

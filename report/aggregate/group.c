@@ -112,7 +112,8 @@ static size_t *group_arms(const struct model *model, struct grouping *grouping)
 			g++;
 		group_of[i] = g;
 		if (g == grouping->groups.n)
-			keep_push(&grouping->groups, (struct group){.factors = key});
+			keep_push(&grouping->groups,
+				  (struct group){.factors = key, .study = model->arms.v[i].study});
 		else
 			json_decref(key);
 	}
@@ -152,8 +153,7 @@ static void count_trial(struct group *group, const struct model_trial *trial, si
 		return;
 	group->n_trials++;
 	group->n_censored += o == OUTCOME_NO_REELECTION || o == OUTCOME_NO_REJOIN;
-	group->n_failed +=
-		o == OUTCOME_DISTURBED || o == OUTCOME_GATE_FAILED || o == OUTCOME_INSTRUMENT_ERROR;
+	group->n_failed += o == OUTCOME_DISTURBED || outcome_is_inconclusive(o);
 	if (trial->lost >= 0) {
 		group->n_acknowledged += trial->acknowledged;
 		group->n_lost += trial->lost;

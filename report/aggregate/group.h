@@ -15,6 +15,7 @@ struct group_amount {
 struct group {
 	json_t *factors; /* object: name -> level, in the order of grouping.names; null if the arm
 			    has no level */
+	size_t study;	 /* index into model.studies; of pooled studies, the first */
 	VEC(size_t) trials; /* indexes into model.trials */
 	size_t n_trials;    /* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];

@@ -181,7 +181,7 @@ static struct names names_of(const struct comparisons *of, size_t first, size_t 
 		n += which[i];
 		last = which[i] ? i : last;
 	}
-	if (!n)
+	if (!n && name_of_drills(of, first))
 		return (struct names){textf("\"%s\"", name_of_drills(of, first)),
 				      textf("\"%s\"", name_of_drills(of, second))};
 	if (*compare_noun(of))
@@ -315,9 +315,15 @@ typedef VEC(struct size) size_list;
 
 static enum size_result result_of_trial(const struct model *model, const struct model_trial *trial)
 {
-	if (trial->failed || study_has_missed_rto(model, trial))
+	unsigned failed = trial->failed;
+
+	/* A command that did not work says nothing about the size. */
+	if (trial->outcome == OUTCOME_INSTRUMENT_ERROR)
+		failed &= ~(1U << FAILED_OUTCOME);
+	if (failed || study_has_missed_rto(model, trial))
 		return SIZE_FAILED;
-	if (model_is_extra(trial) || !outcome_counts(trial->outcome))
+	if (model_is_extra(trial) || !outcome_counts(trial->outcome) ||
+	    trial->outcome == OUTCOME_INSTRUMENT_ERROR)
 		return SIZE_NOT_DRILLED;
 	if (trial->outcome != OUTCOME_RECOVERED)
 		return SIZE_FAILED;

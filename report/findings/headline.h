@@ -5,8 +5,8 @@
 #include "report/findings/writer.h"
 
 /* Sets the text and the advice of the headline. Call this when all findings have been added. */
-void headline_write(struct finding_writer *w, enum verdict verdict);
+void headline_write(struct finding_writer *w);
 /* Whether the headline will give the longest time. The verdict must be among the findings. */
-bool headline_is_longest_time(const struct finding_writer *w, enum verdict verdict);
+bool headline_is_longest_time(const struct finding_writer *w);
 
 #endif

@@ -43,11 +43,6 @@ static bool have_only_probes_failed(const struct gate *gate)
 	return gate->n_of[GATE_FAIL] > 0;
 }
 
-static bool is_ready_to_sign(const struct outcomes *o)
-{
-	return o->has_objective && !o->gate.n_of[GATE_UNDECIDED] && !o->is_signed;
-}
-
 void next_step_add(struct finding_writer *w, const struct outcomes *o)
 {
 	int64_t trial = unrecovered_trial(w);
@@ -70,6 +65,9 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin page %s --trial %" PRId64, path, trial),
 			       "Next: find out why trial %" PRId64 " did not recover:", trial);
+	else if (o->n_instrument_errors && w->model->studies.n == 1)
+		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, 0),
+			       "Next, fix the cause, and repeat what could not be measured:");
 	else if (o->n_unmeasured)
 		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
 			       "Next: find out why %zu trial%s could not be measured:",
@@ -98,7 +96,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			"order.interleave: true.");
 	else if (lacks_median)
 		propose_more_trials(w);
-	else if (is_ready_to_sign(o))
+	else if (w->to->verdicts.worst == VERDICT_PASSED && !o->is_signed)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin sign %s --name \"$USER\" --decision accepted", path),
 			       "Next, if you accept the result:");

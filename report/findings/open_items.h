@@ -1,9 +1,10 @@
 /* open_items: what is wrong with the studies of a recording now, whatever their trials measured,
- * and the command that mends it. Reports begin with it, and the gate and the metrics follow it. */
+ * and the command that mends it. Reports begin with it, and the verdict and the metrics follow it.
+ */
 #ifndef REJOIN_REPORT_FINDINGS_OPEN_ITEMS_H
 #define REJOIN_REPORT_FINDINGS_OPEN_ITEMS_H
 
-#include "report/gate/gate.h"
+#include "report/aggregate/selection.h"
 
 enum open_item_kind {
 	OPEN_ITEM_LEFT,	     /* the drill has not brought back every node */
@@ -43,10 +44,5 @@ bool open_item_is_urgent(const struct open_item *item);
 const char *open_items_red_health(const struct model *model);
 /* True of the kinds of incident that open items and outcomes.c put into words. */
 bool open_items_cover_incident(const char *incident_kind);
-
-/* Adds a result for each item, and for failed trials that no requirement of the gate counts. A
- * study without all its trials, or without a seal, is undecided, and all else fails. */
-void open_items_add_to_gate(const struct open_items *open_items, const struct model *model,
-			    struct gate *gate);
 
 #endif

@@ -400,15 +400,6 @@ void probes_add_findings(struct finding_writer *w)
 
 /* ---- required probes ---- */
 
-bool probes_are_required(const struct model *model)
-{
-	vec_for (trial, &model->trials)
-		vec_for (probe, &trial->probes)
-			if (probe->is_required)
-				return true;
-	return false;
-}
-
 /* The collector has decided that a probe of the trial did not pass. This only finds its name. */
 static bool may_have_failed(const struct model_probe *probe)
 {

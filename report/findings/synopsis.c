@@ -35,16 +35,20 @@ static void add_drills(synopsis_lines *lines, const struct model *model)
 
 static void add_result(synopsis_lines *lines, const struct recording *recording)
 {
+	const struct model *model = &recording->model;
 	struct findings findings = findings_make(recording);
 	struct open_items open_items = open_items_find(recording);
 
 	vec_for (finding, &findings.all)
 		if (finding->kind == FINDING_VERDICT || finding->kind == FINDING_HEADLINE)
 			add_line(lines, "result", finding->text);
+	for (size_t i = 0; i < model->studies.n && model->studies.n > 1; i++)
+		add_study_line(lines, model, i, "verdict",
+			       verdict_rows[findings.verdicts.of_study[i]].words);
 	/* A rejection has a line of its own. */
 	vec_for (item, &open_items.all)
 		if (item->kind != OPEN_ITEM_REJECTED)
-			add_study_line(lines, &recording->model, item->study, "result",
+			add_study_line(lines, model, item->study, "result",
 				       textf("%s.", item->text));
 	if (findings.seal_warning)
 		add_line(lines, "warning", findings.seal_warning);

@@ -1,231 +1,335 @@
-/* verdict: has the drill passed? One word for the headline, and the finding that says why. */
-#include "report/findings/writer.h"
+#include "report/findings/verdict.h"
+#include "report/findings/about.h"
+#include "report/findings/integrity.h"
+#include "report/findings/open_items.h"
+#include "report/model/probes.h"
 #include <inttypes.h>
 
-static const struct {
-	const char *state;
-	enum headline_tone tone;
-	const char *lead; /* how the finding begins if all trials recovered */
-} verdicts[N_VERDICTS] = {
-	[VERDICT_FAILED] = {"Failed", HEADLINE_BAD, NULL},
-	[VERDICT_FROM_LOGS] = {"From logs", HEADLINE_PLAIN, NULL},
-	[VERDICT_WATCHED] = {"Watched", HEADLINE_PLAIN, NULL},
-	[VERDICT_REJECTED_IN_PART] = {"Rejected in part", HEADLINE_BAD,
-				      "Rejected in part, although"},
-	[VERDICT_REJECTED] = {"Rejected", HEADLINE_BAD, "Rejected, although"},
-	[VERDICT_NOT_FINISHED] = {"Not finished", HEADLINE_PLAIN, "So far,"},
-	[VERDICT_UNDECIDED] = {"Undecided", HEADLINE_PLAIN, "Undecided:"},
-	[VERDICT_PASSED] = {"Passed", HEADLINE_GOOD, "Passed:"},
-	[VERDICT_NO_OBJECTIVE] = {NULL, HEADLINE_PLAIN, NULL},
+/* Who asks. The gate has fewer checks where programs rely on its earlier exit codes. */
+enum purpose { FOR_VERDICT, FOR_GATE_OF_PLANS, FOR_GATE_OF_OPTIONS };
+
+struct judge {
+	const struct model *model;
+	enum purpose purpose;
+	struct gate checks; /* the requirements come first */
+	enum verdict *of_study;
 };
 
-/* ---- why it has failed ---- */
+/* ---- checks ---- */
 
-static void add_reason(struct str *reasons, const char *reason)
+/* Such a gate ignores the objective, and has no third result beside passed and failed trials. */
+static bool is_gate_of_requirements(const struct judge *judge, size_t study)
 {
-	if (reasons->n)
-		str_add(reasons, "; ");
-	str_add(reasons, reason);
+	const struct model_study *s = &judge->model->studies.v[study];
+
+	if (judge->purpose == FOR_GATE_OF_PLANS)
+		return s->plan_schema < FIRST_SCHEMA_WITH_VERDICT && s->record.require.n;
+	return judge->purpose == FOR_GATE_OF_OPTIONS;
 }
 
-/* Adds "1 of 3 trials WHAT" unless n is 0. */
-static void add_trials(struct str *reasons, size_t n, size_t n_all, const char *what)
+static void lower_verdict(struct judge *judge, size_t study, enum verdict verdict)
 {
-	if (n)
-		add_reason(reasons, textf("%zu of %zu trial%s %s", n, n_all, plural(n_all), what));
+	if (verdict < judge->of_study[study])
+		judge->of_study[study] = verdict;
 }
 
-static void add_failed_trials(const struct finding_writer *w, const struct outcomes *o,
-			      struct str *reasons)
+static enum gate_verdict gate_verdict_of(const struct judge *judge, size_t study,
+					 enum verdict verdict)
 {
-	size_t n = o->n - o->n_recovered;
-
-	if (model_is_logged(w->model)) {
-		add_reason(reasons, textf("%zu of %zu outage%s %s no end in the logs", n, o->n,
-					  plural(o->n), n == 1 ? "has" : "have"));
-		return;
-	}
-	add_trials(reasons, n - o->n_disturbed - o->n_not_begun, o->n, "did not recover");
-	add_trials(reasons, o->n_disturbed, o->n, "did not go as planned");
-	add_trials(reasons, o->n_not_begun, o->n, "could not begin");
+	if (verdict_is_failure(verdict) || verdict == VERDICT_REJECTED)
+		return GATE_FAIL;
+	if (verdict == VERDICT_INCONCLUSIVE && is_gate_of_requirements(judge, study))
+		return GATE_FAIL;
+	return verdict == VERDICT_PASSED ? GATE_PASS : GATE_UNDECIDED;
 }
 
-/* Returns all reasons, with semicolons between them. */
-static const char *failure_reasons(const struct finding_writer *w, const struct outcomes *o)
-{
-	struct str reasons = STR_INIT;
+/* A check that counts something of which there should be nothing. */
+struct check {
+	const char *text;
+	enum verdict verdict;
+	size_t n;
+	const char *reason; /* empty if there is nothing to add */
+};
 
-	if (o->n_lost_writes)
-		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
-					   o->n_lost_writes == 1 ? "write was" : "writes were"));
-	if (o->n_recovered < o->n)
-		add_failed_trials(w, o, &reasons);
-	else if (o->has_anomaly) /* It was in a warm-up or an interrupted trial, which do not count.
-				  */
-		add_reason(&reasons, "the drill did not go as planned");
-	else if (o->n_failed_warmups)
-		add_reason(&reasons, textf("%zu warm-up%s did not go as planned",
-					   o->n_failed_warmups, plural(o->n_failed_warmups)));
-	if (o->probe_failure)
-		add_reason(&reasons, o->probe_failure);
-	if (o->n_missed)
-		add_reason(&reasons, textf("the objective was missed in %zu trial%s", o->n_missed,
-					   plural(o->n_missed)));
-	if (o->gate.n_of[GATE_FAIL])
-		add_reason(&reasons, "a requirement was not met");
-	return keep_str(&reasons);
+/* Returns its result, which is valid until the next check is added. */
+static struct gate_result *add_check(struct judge *judge, size_t study, struct check check)
+{
+	const struct model *model = judge->model;
+	struct requirement *requirement = keep_alloc(sizeof *requirement);
+	struct gate_result result = {.requirement = requirement,
+				     .study = study,
+				     .group = GATE_NO_GROUP,
+				     .verdict = gate_verdict_of(judge, study, check.verdict),
+				     .value = (double)check.n,
+				     .lo = (double)check.n,
+				     .hi = (double)check.n,
+				     .reason = check.reason};
+
+	*requirement = (struct requirement){.text = check.text, .is_count = true, .op = GATE_EQUAL};
+	if (model->studies.n > 1)
+		result.reason = textf("%s%s%s", model->studies.v[study].label,
+				      *check.reason ? ": " : "", check.reason);
+	keep_push(&judge->checks.results, result);
+	judge->checks.n_of[result.verdict]++;
+	if (check.verdict != VERDICT_PASSED)
+		lower_verdict(judge, study, check.verdict);
+	return &judge->checks.results.v[judge->checks.results.n - 1];
 }
 
-enum verdict verdict_of(const struct finding_writer *w, const struct outcomes *o)
+/* ---- requirements and objective ---- */
+
+static bool is_of_study(const struct gate_result *result, size_t study)
 {
-	size_t n_rejected = w->open_items.n_of[OPEN_ITEM_REJECTED];
-
-	for (enum fail_cause cause = 0; cause < N_FAIL_CAUSES; cause++)
-		if (model_has_failed(w->model, cause))
-			return VERDICT_FAILED;
-	if (!o->n)
-		return VERDICT_NO_TRIAL;
-	if (o->n_missed || o->gate.n_of[GATE_FAIL])
-		return VERDICT_FAILED;
-
-	/* Nobody planned these events, so there is nothing to pass. */
-	if (model_is_logged(w->model))
-		return VERDICT_FROM_LOGS;
-	if (model_is_watched(w->model))
-		return VERDICT_WATCHED;
-
-	/* A rejected or unfinished study has not passed, although all its trials recovered. */
-	if (n_rejected)
-		return n_rejected < w->model->studies.n ? VERDICT_REJECTED_IN_PART
-							: VERDICT_REJECTED;
-	if (w->open_items.n_of[OPEN_ITEM_MISSING])
-		return VERDICT_NOT_FINISHED;
-	if (o->gate.n_of[GATE_UNDECIDED] || w->open_items.n_of[OPEN_ITEM_UNSEALED])
-		return VERDICT_UNDECIDED;
-	return o->has_objective ? VERDICT_PASSED : VERDICT_NO_OBJECTIVE;
+	return result->study == study || result->study == GATE_ALL_STUDIES;
 }
 
-/* ---- the sentence on which it rests ---- */
-
-/* "11 elections. There was no master for 41.8 s in all." */
-static const char *logged_sentence(const struct model *model, size_t n)
+static bool is_on_count(const struct gate_result *result, enum gate_count count)
 {
-	double all_s = 0;
-	bool is_open = false;
+	return result->group != GATE_NO_GROUP && result->requirement->is_count &&
+	       result->requirement->count == count;
+}
 
-	vec_for (trial, &model->trials) {
-		const struct model_value *lasting = &trial->values[METRIC_LASTING];
-
-		if (!lasting->present)
+static void check_requirements(struct judge *judge, size_t study)
+{
+	vec_for (result, &judge->checks.results) {
+		if (!is_of_study(result, study) || result->verdict == GATE_PASS)
 			continue;
-		all_s += model_least_s(lasting);
-		if (lasting->censored > 0)
-			is_open = true;
+		if (result->verdict == GATE_UNDECIDED)
+			lower_verdict(judge, study, VERDICT_UNDECIDED);
+		/* This count includes trials that rejoin could not measure. If the cluster is to
+		 * blame for one, check_trials finds that. */
+		else if (is_on_count(result, GATE_FAILED) && result->value > 0)
+			lower_verdict(judge, study, VERDICT_INCONCLUSIVE);
+		else
+			lower_verdict(judge, study, VERDICT_OBJECTIVE_MISSED);
 	}
-	if (is_open && all_s == 0)
-		return textf("%zu election%s. The logs do not tell how long there was no master.",
-			     n, plural(n));
-	return textf("%zu election%s. There was no master for %s%s%s.", n, plural(n),
-		     phrase_time(all_s), is_open ? " or more" : "", n > 1 ? " in all" : "");
 }
 
-static const char *nodes_back_clause(const struct finding_writer *w)
+static void check_objective(struct judge *judge, size_t study)
 {
-	return w->open_items.n_of[OPEN_ITEM_LEFT] ? "" : ", and every node came back";
+	struct rto_counts counts = study_rto_counts(judge->model, study);
+	struct check check = {"objective met", VERDICT_PASSED, counts.missed,
+			      study_rto_text(judge->model, study)};
+	struct gate_result *result;
+
+	if (counts.missed)
+		check.verdict = VERDICT_OBJECTIVE_MISSED;
+	else if (!counts.n || counts.kept < counts.n)
+		check.verdict = VERDICT_UNDECIDED;
+	result = add_check(judge, study, check);
+	result->n = counts.n;
+	result->hi = (double)(counts.n - counts.kept);
 }
 
-static bool was_found_unhealthy(const struct model *model)
+/* ---- failed trials ---- */
+
+static bool counts_failure(const struct gate_result *result, const struct model_trial *trial,
+			   enum fail_cause cause)
 {
-	vec_for (study, &model->studies)
-		vec_for (incident, &study->incident_list)
-			if (incident_is(incident->kind, INCIDENT_UNDER_WAY))
+	bool has_timed_out =
+		trial->outcome == OUTCOME_NO_REELECTION || trial->outcome == OUTCOME_NO_REJOIN;
+
+	if (cause == FAILED_LOST_WRITES)
+		return is_on_count(result, GATE_LOST_WRITES);
+	return is_on_count(result, GATE_FAILED) ||
+	       (has_timed_out && is_on_count(result, GATE_CENSORED));
+}
+
+/* A requirement such as failed<=1 says how many trials may fail. Returns true if this failure is
+ * left to such a requirement. */
+static bool is_left_to_requirement(const struct judge *judge, const struct model_trial *trial,
+				   enum fail_cause cause)
+{
+	bool is_for_verdict = judge->purpose == FOR_VERDICT, is_counted = false;
+
+	/* Requirements count neither warm-ups nor aborted trials. */
+	if (model_is_extra(trial) || !outcome_counts(trial->outcome))
+		return false;
+	if (is_for_verdict &&
+	    judge->model->studies.v[trial->study].plan_schema < FIRST_SCHEMA_WITH_VERDICT)
+		return false;
+	vec_for (result, &judge->checks.results) {
+		if (!is_of_study(result, trial->study) || !counts_failure(result, trial, cause))
+			continue;
+		/* Too many have failed, so the trials decide who is to blame. */
+		if (is_for_verdict && result->verdict == GATE_FAIL)
+			return false;
+		is_counted = true;
+	}
+	return is_counted;
+}
+
+static enum verdict verdict_of_failure(const struct model_trial *trial, enum fail_cause cause)
+{
+	return cause == FAILED_OUTCOME && outcome_is_inconclusive(trial->outcome)
+		       ? VERDICT_INCONCLUSIVE
+		       : VERDICT_CLUSTER_FAILED;
+}
+
+/* Adds a check if any trial has failed for this cause, and names the first of the worst. */
+static void check_trials(struct judge *judge, size_t study, enum fail_cause cause, const char *text)
+{
+	struct check check = {.text = text, .verdict = VERDICT_PASSED};
+	const struct model_trial *worst = NULL;
+
+	vec_for (trial, &judge->model->trials) {
+		if (trial->study != study || !(trial->failed & 1U << cause))
+			continue;
+		if (is_left_to_requirement(judge, trial, cause))
+			continue;
+		/* Such a trial is an open item. */
+		if (cause == FAILED_OUTCOME &&
+		    trial->failed & (1U << FAILED_LEFT_WORSE | 1U << FAILED_UNPLANNED))
+			continue;
+		check.n++;
+		if (verdict_of_failure(trial, cause) < check.verdict) {
+			check.verdict = verdict_of_failure(trial, cause);
+			worst = trial;
+		}
+	}
+	if (!worst)
+		return;
+	check.reason =
+		textf("%s %" PRId64 ": %s%s", worst->warmup ? "Warm-up trial" : "Trial", worst->id,
+		      cause == FAILED_OUTCOME ? outcome_names[worst->outcome]
+					      : "acknowledged writes were lost",
+		      check.n > 1 ? textf(" (and %zu more)", check.n - 1) : "");
+	add_check(judge, study, check);
+}
+
+/* ---- open items ---- */
+
+static void check_open_item(struct judge *judge, const struct open_item *item)
+{
+	static const struct check checks[N_OPEN_ITEM_KINDS] = {
+		[OPEN_ITEM_LEFT] = {.text = "no node left down", .verdict = VERDICT_NODE_LEFT_DOWN},
+		[OPEN_ITEM_WORSE] = {.text = "cluster left as it was",
+				     .verdict = VERDICT_CLUSTER_FAILED},
+		[OPEN_ITEM_UNPLANNED] = {.text = "nothing unplanned",
+					 .verdict = VERDICT_CLUSTER_FAILED},
+		[OPEN_ITEM_PROBE] = {.text = "required probes pass",
+				     .verdict = VERDICT_OBJECTIVE_MISSED},
+		[OPEN_ITEM_REJECTED] = {.text = "not rejected", .verdict = VERDICT_REJECTED},
+		[OPEN_ITEM_MISSING] = {.text = "all planned trials",
+				       .verdict = VERDICT_NOT_FINISHED},
+		[OPEN_ITEM_UNSEALED] = {.text = "no study without a seal",
+					.verdict = VERDICT_UNDECIDED},
+	};
+	struct check check = checks[item->kind];
+
+	check.n = item->n;
+	check.reason = item->next ? textf("%s; next: %s", item->text, item->next) : item->text;
+	add_check(judge, item->study, check);
+}
+
+/* ---- a drill ---- */
+
+static bool has_objective(const struct model *model, size_t study)
+{
+	const struct study_record *record = &model->studies.v[study].record;
+
+	if (record->rto_us || record->require.n)
+		return true;
+	vec_for (trial, &model->trials)
+		vec_for (probe, &trial->probes)
+			if (trial->study == study && probe->is_required)
 				return true;
 	return false;
 }
 
-/* Of a watch, only the windows count in which something happened. */
-static const char *watched_sentence(const struct finding_writer *w)
+/* The verdict if every check passes. Nobody has planned what rejoin only watched or read in logs,
+ * so that passes nothing. */
+static enum verdict best_verdict(const struct model *model, size_t study)
 {
-	size_t n = 0;
-
-	vec_for (trial, &w->model->trials)
-		if (model_is_event(w->model, trial) && outcome_counts(trial->outcome))
-			n++;
-	if (!n && was_found_unhealthy(w->model))
-		return "The cluster was not healthy for a while, and recovered.";
-	if (!n)
-		return "Nothing happened while rejoin watched.";
-	return textf("The cluster recovered from %s%s.", phrase_all(n, "event", "events"),
-		     nodes_back_clause(w));
+	vec_for (arm, &model->arms)
+		if (arm->study == study && fault_is_of_others(arm->fault))
+			return fault_by_name(arm->fault) == FAULT_WATCHED ? VERDICT_WATCHED
+									  : VERDICT_FROM_LOGS;
+	return has_objective(model, study) ? VERDICT_PASSED : VERDICT_RECOVERED;
 }
 
-static const char *recovered_sentence(const struct finding_writer *w, const struct outcomes *o)
+/* Nothing passes without a trial. */
+static void check_has_trials(struct judge *judge, size_t study)
 {
-	return textf("%s recovered%s.", phrase_all(o->n, "trial", "trials"), nodes_back_clause(w));
-}
+	struct check check = {"at least one trial", VERDICT_PASSED, 0, ""};
 
-static void say_no_trial(struct finding_writer *w)
-{
-	if (model_is_logged(w->model))
-		add_fact(w, FINDING_VERDICT, "No election was found in the logs.");
-	else if (w->model->studies.n)
-		add_caution(w, FINDING_VERDICT, "No trial has finished yet.");
-	else
-		add_caution(w, FINDING_VERDICT, "The recording contains no study.");
-}
-
-void verdict_add_finding(struct finding_writer *w, enum verdict verdict, const struct outcomes *o)
-{
-	struct headline *headline = &w->to->headline;
-	const char *sentence;
-
-	switch (verdict) {
-	case VERDICT_NO_TRIAL:
-		say_no_trial(w);
+	if (judge->model->studies.v[study].order == MODEL_UNPLANNED)
 		return;
-	case VERDICT_FAILED:
-		sentence = textf("%s.", failure_reasons(w, o));
-		add_caution(w, FINDING_VERDICT, "Failed: %s", sentence);
-		break;
-	case VERDICT_FROM_LOGS:
-		sentence = logged_sentence(w->model, o->n);
-		add_fact(w, FINDING_VERDICT, "%s", sentence);
-		break;
-	case VERDICT_WATCHED:
-		sentence = watched_sentence(w);
-		add_fact(w, FINDING_VERDICT, "%s", sentence);
-		break;
-	case VERDICT_NO_OBJECTIVE:
-		sentence = recovered_sentence(w, o);
-		add_fact(w, FINDING_VERDICT, "%s No objective was set.",
-			 phrase_upper_first(sentence));
-		break;
-	default:
-		sentence = recovered_sentence(w, o);
-		writer_add(w, FINDING_VERDICT,
-			   o->gate.n_of[GATE_UNDECIDED] ? FINDING_CAUTION : FINDING_FACT, "%s %s",
-			   verdicts[verdict].lead, sentence);
-		break;
-	}
-	headline->state = verdicts[verdict].state;
-	headline->tone = verdicts[verdict].tone;
-	headline->sentence = phrase_upper_first(sentence);
+	check.n = about_count(judge->model, study, false).n_run;
+	if (!check.n)
+		check.verdict = VERDICT_UNDECIDED;
+	add_check(judge, study, check)->n = check.n;
 }
 
-void verdict_withdraw(struct findings *findings)
+static void check_study(struct judge *judge, size_t study)
 {
-	struct headline *headline = &findings->headline;
-	struct finding *finding;
+	const struct model_study *s = &judge->model->studies.v[study];
 
-	if (!headline->sentence || headline->tone == HEADLINE_BAD)
-		return;
-	headline->state = "Not verified";
-	headline->tone = HEADLINE_BAD;
-	vec_each (finding, &findings->all) {
-		if (finding->kind != FINDING_VERDICT)
-			continue;
-		finding->severity = FINDING_CAUTION;
-		finding->text = textf("Not verified: %s", phrase_lower_first(headline->sentence));
+	judge->of_study[study] = best_verdict(judge->model, study);
+	check_requirements(judge, study);
+	if (!is_gate_of_requirements(judge, study)) {
+		check_has_trials(judge, study);
+		if (s->record.rto_us)
+			check_objective(judge, study);
+	} else if (!s->gates_failed_trials) {
 		return;
 	}
+	check_trials(judge, study, FAILED_OUTCOME, "every trial recovered");
+	check_trials(judge, study, FAILED_LOST_WRITES, "no writes lost");
+}
+
+static struct judge judge_all(const struct recording *recording, enum purpose purpose,
+			      const struct gate *requirements)
+{
+	const struct model *model = &recording->model;
+	struct open_items open_items = open_items_find(recording);
+	struct judge judge = {.model = model, .purpose = purpose};
+
+	judge.of_study = keep_alloc((model->studies.n + 1) * sizeof *judge.of_study);
+	vec_for (result, &requirements->results) {
+		keep_push(&judge.checks.results, *result);
+		judge.checks.n_of[result->verdict]++;
+	}
+	for (size_t study = 0; study < model->studies.n; study++)
+		check_study(&judge, study);
+	vec_for (item, &open_items.all)
+		check_open_item(&judge, item);
+	return judge;
+}
+
+struct verdicts verdicts_make(const struct recording *recording)
+{
+	size_t n_studies = recording->model.studies.n;
+	struct verdicts verdicts = {.requirements = gate_make_planned(recording),
+				    .worst = VERDICT_NOT_FINISHED};
+	struct judge judge = judge_all(recording, FOR_VERDICT, &verdicts.requirements);
+	bool is_changed = integrity_of(recording).is_changed;
+
+	verdicts.of_study = judge.of_study;
+	for (size_t study = 0; study < n_studies; study++) {
+		/* A recording that was changed has not passed, whatever its rows say. */
+		if (is_changed)
+			lower_verdict(&judge, study, VERDICT_NOT_VERIFIED);
+		if (study == 0 || judge.of_study[study] < verdicts.worst)
+			verdicts.worst = judge.of_study[study];
+	}
+	return verdicts;
+}
+
+bool verdicts_have_objective(const struct model *model)
+{
+	for (size_t study = 0; study < model->studies.n; study++)
+		if (has_objective(model, study))
+			return true;
+	return false;
+}
+
+struct gate verdicts_make_gate(const struct recording *recording, const struct requirement *asked,
+			       size_t n)
+{
+	struct gate requirements =
+		n ? gate_make(recording, asked, n) : gate_make_planned(recording);
+
+	return judge_all(recording, n ? FOR_GATE_OF_OPTIONS : FOR_GATE_OF_PLANS, &requirements)
+		.checks;
 }

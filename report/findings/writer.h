@@ -37,16 +37,15 @@ const char *writer_study_prefix(const struct finding_writer *w, size_t study);
 struct outcomes {
 	size_t n, n_recovered;
 	size_t n_unmeasured;
-	size_t n_disturbed, n_not_begun; /* both are among n_unmeasured */
-	size_t n_failed_warmups;
-	int64_t n_lost_writes;	   /* in warm-ups, too */
-	size_t n_missed;	   /* trials that missed the RTO */
-	const char *probe_failure; /* probes_failure_reason */
-	size_t fewest;		   /* trials of the set-up that has the fewest */
-	struct gate gate;	   /* of the plans' requirements */
-	bool has_objective;	   /* an RTO, requirements, or a required probe */
-	bool is_signed;		   /* somebody has accepted or rejected every study */
-	bool has_anomaly;	   /* something was not planned, or the cluster was left worse */
+	size_t n_disturbed, n_not_begun, n_instrument_errors; /* together, n_unmeasured */
+	size_t n_failed_warmups, n_inconclusive_warmups;      /* none is among both */
+	int64_t n_lost_writes;				      /* in warm-ups, too */
+	size_t n_missed;				      /* trials that missed the RTO */
+	const char *probe_failure;			      /* probes_failure_reason */
+	size_t fewest;	  /* trials of the set-up that has the fewest */
+	struct gate gate; /* of the plans' requirements */
+	bool is_signed;	  /* somebody has accepted or rejected every study */
+	bool has_anomaly; /* something was not planned, or the cluster was left worse */
 };
 
 struct outcomes outcomes_count(const struct finding_writer *w);
@@ -61,30 +60,10 @@ void outcomes_add_findings(struct finding_writer *w, const struct outcomes *o);
  * limit of those that ran out of time. */
 void limits_add_findings(struct finding_writer *w);
 
-/* ---- verdict.c ------------------------------------------------------------------------------- */
+/* ---- verdict_words.c ------------------------------------------------------------------------- */
 
-/* The first that applies counts. */
-enum verdict {
-	VERDICT_FAILED,
-	VERDICT_NO_TRIAL, /* none has finished */
-	VERDICT_FROM_LOGS,
-	VERDICT_WATCHED,
-	VERDICT_REJECTED_IN_PART,
-	VERDICT_REJECTED,
-	VERDICT_NOT_FINISHED,
-	VERDICT_UNDECIDED,
-	VERDICT_PASSED,
-	VERDICT_NO_OBJECTIVE,
-	N_VERDICTS,
-};
-
-enum verdict verdict_of(const struct finding_writer *w, const struct outcomes *o);
-
-/* Adds the finding, and sets state, tone and sentence of the headline. */
-void verdict_add_finding(struct finding_writer *w, enum verdict verdict, const struct outcomes *o);
-
-/* Turns a verdict that is not bad already into "Not verified". */
-void verdict_withdraw(struct findings *findings);
+/* Adds the findings, and sets state, tone and sentence of the headline. */
+void verdict_add_findings(struct finding_writer *w, const struct outcomes *o);
 
 /* ---- next_step.c ----------------------------------------------------------------------------- */
 
@@ -123,8 +102,6 @@ void differences_add_drift(struct finding_writer *w);
 /* Adds findings of the kind FINDING_PROBE; none if no trial has a probe. */
 void probes_add_findings(struct finding_writer *w);
 
-/* Whether a plan requires a probe, which gives the drill something to pass. */
-bool probes_are_required(const struct model *model);
 /* For the verdict: "the required check 'shop' did not pass in 2 trials". NULL: all passed. */
 const char *probes_failure_reason(const struct model *model);
 

@@ -229,11 +229,12 @@ static const char *reason_of(const struct gate_result *k, const struct model *mo
 }
 
 /* If group is NULL, result must already have a reason. */
-static void add_result(struct gate *gate, const struct requirement *r, size_t place,
+static void add_result(struct gate *gate, const struct requirement *r, size_t study, size_t place,
 		       const struct model *model, const struct group *group,
 		       struct gate_result result)
 {
 	result.requirement = r;
+	result.study = study;
 	result.group = place;
 	result.verdict = verdict_of_result(&result, r);
 	if (!result.reason && group)
@@ -258,61 +259,91 @@ static bool applies_to_group(const struct requirement *r, const struct model *mo
 	return true;
 }
 
+/* Adds the results of a requirement for the groups of one study, or of GATE_ALL_STUDIES. */
+static void add_results(struct gate *gate, const struct recording *full,
+			const struct requirement *r, size_t study)
+{
+	const struct model *model = &full->model;
+	size_t first = gate->results.n;
+
+	for (size_t g = 0; g < full->grouping.groups.n; g++) {
+		const struct group *group = &full->grouping.groups.v[g];
+
+		if (study != GATE_ALL_STUDIES && group->study != study)
+			continue;
+		if (applies_to_group(r, model, group))
+			add_result(gate, r, study, g, model, group,
+				   r->is_count ? result_of_count(model, group, r)
+					       : result_of_figure(model, group, r));
+	}
+	if (gate->results.n == first)
+		add_result(gate, r, study, GATE_NO_GROUP, model, NULL,
+			   make_unknown(0, 0, "no trial that it applies to"));
+}
+
 struct gate gate_make(const struct recording *recording, const struct requirement *requirements,
 		      size_t n)
 {
 	const struct recording *full = recorded_in_full(recording);
-	const struct model *model = &full->model;
 	struct gate gate = {0};
 
-	for (size_t i = 0; i < n; i++) {
-		const struct requirement *r = &requirements[i];
-		size_t before = gate.results.n;
-
-		for (size_t g = 0; g < full->grouping.groups.n; g++) {
-			const struct group *group = &full->grouping.groups.v[g];
-
-			if (applies_to_group(r, model, group))
-				add_result(&gate, r, g, model, group,
-					   r->is_count ? result_of_count(model, group, r)
-						       : result_of_figure(model, group, r));
-		}
-		if (gate.results.n == before)
-			add_result(&gate, r, GATE_NO_GROUP, model, NULL,
-				   make_unknown(0, 0, "no trial that it applies to"));
-	}
+	for (size_t i = 0; i < n; i++)
+		add_results(&gate, full, &requirements[i], GATE_ALL_STUDIES);
 	return gate;
 }
 
-static bool has_requirement(const gate_requirements *all, const char *text)
+static bool is_required_by(const struct model_study *study, const char *text)
 {
-	vec_for (r, all)
-		if (strcmp(r->text, text) == 0)
+	vec_for (other, &study->record.require)
+		if (strcmp(*other, text) == 0)
 			return true;
 	return false;
 }
 
-int gate_planned(const struct model *model, gate_requirements *ret, struct err *err)
+static bool has_requirement(const struct gate *gate, const char *text)
 {
-	vec_for (study, &model->studies)
-		vec_for (text, &study->record.require) {
-			struct requirement r;
+	vec_for (result, &gate->results)
+		if (strcmp(result->requirement->text, text) == 0)
+			return true;
+	return false;
+}
 
-			if (has_requirement(ret, *text))
-				continue;
-			if (requirement_parse(*text, &r, err) == 0)
-				keep_push(ret, r);
-		}
-	return err->code;
+static void add_planned(struct gate *gate, const struct recording *full, const char *text)
+{
+	const struct model *model = &full->model;
+	struct requirement *r = keep_alloc(sizeof *r);
+	struct err err = ERR_INIT;
+
+	if (requirement_parse(text, r, &err))
+		*r = (struct requirement){.text = text};
+	for (size_t i = 0; i < model->studies.n; i++) {
+		size_t study = model->is_pooled ? GATE_ALL_STUDIES : i;
+
+		if (!is_required_by(&model->studies.v[i], text))
+			continue;
+		if (err.code)
+			add_result(gate, r, study, GATE_NO_GROUP, model, NULL,
+				   make_unknown(0, 0, "this version of rejoin cannot read it"));
+		else
+			add_results(gate, full, r, study);
+		if (model->is_pooled)
+			return;
+	}
 }
 
 struct gate gate_make_planned(const struct recording *recording)
 {
-	struct err ignored = ERR_INIT;
-	gate_requirements all = {0};
+	const struct recording *full = NULL; /* It takes time, and most plans require nothing. */
+	struct gate gate = {0};
 
-	gate_planned(&recording->model, &all, &ignored);
-	return gate_make(recording, all.v, all.n);
+	vec_for (study, &recording->model.studies)
+		vec_for (text, &study->record.require) {
+			if (!full)
+				full = recorded_in_full(recording);
+			if (!has_requirement(&gate, *text))
+				add_planned(&gate, full, *text);
+		}
+	return gate;
 }
 
 bool gate_holds(const struct gate *gate)

@@ -18,9 +18,11 @@ enum gate_verdict { GATE_PASS, GATE_FAIL, GATE_UNDECIDED, N_GATE_VERDICTS };
 extern const char *const gate_verdict_names[N_GATE_VERDICTS]; /* "pass", "fail", "undecided" */
 
 #define GATE_NO_GROUP SIZE_MAX
+#define GATE_ALL_STUDIES SIZE_MAX
 
 struct gate_result {
 	const struct requirement *requirement;
+	size_t study; /* index into model.studies; GATE_ALL_STUDIES: not of a single one */
 	size_t group; /* index into the grouping; GATE_NO_GROUP: it applies to none */
 	enum gate_verdict verdict;
 	size_t n; /* trials (or elections) behind the value */
@@ -41,11 +43,8 @@ struct gate {
  * about times after a fault or about elections; false_changes skips all other groups. */
 struct gate gate_make(const struct recording *recording, const struct requirement *requirements,
 		      size_t n);
-/* Adds the requirements of all plans (study.require) to ret, each once. Their texts point into the
- * model. A requirement that cannot be parsed is left out, and the first such error is returned. */
-typedef VEC(struct requirement) gate_requirements;
-int gate_planned(const struct model *model, gate_requirements *ret, struct err *err);
-/* gate_make with the requirements of all plans. */
+/* Holds each study to the requirements of its own plan (study.require), and pooled studies to those
+ * of all their plans. A requirement that this version cannot parse is undecided. */
 struct gate gate_make_planned(const struct recording *recording);
 /* Whether there is at least one result and all of them passed. */
 bool gate_holds(const struct gate *gate);

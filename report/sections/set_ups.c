@@ -23,7 +23,8 @@ struct layout {
 	unsigned output;
 	bool is_by_factor;	/* each factor has a column */
 	bool has_sizes;		/* the number of master-eligible nodes varies */
-	bool has_failures;	/* some trial did not recover */
+	bool has_failures;	/* some trial did not recover, or was not measured */
+	bool has_time_outs;	/* of these, some did not recover */
 	enum stats_figure tail; /* the p95, or the worst time if a set-up has too few trials */
 	bool has_verdicts;	/* some pair had enough trials for a test */
 };
@@ -105,6 +106,7 @@ static struct layout layout_of(const struct report *compared)
 	add_rows(compared->recording, &layout);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
+		layout.has_time_outs |= row->group->n_censored > 0;
 		has_long_label |= text_width(row->label) > LONG_LABEL;
 		vec_for (time, &layout.answer->times) {
 			const struct estimate *estimate = &row->group->estimates[*time];
@@ -339,7 +341,9 @@ static const struct section_table *add_table(const struct layout *layout, struct
 	columns[n++] = optional(
 		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
 	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
-	columns[n++] = two_line_column(SECTION_COUNT, "not", "recovered", is_terminal);
+	columns[n++] =
+		two_line_column(SECTION_COUNT, "not",
+				layout->has_time_outs ? "recovered" : "measured", is_terminal);
 	vec_for (time, &layout->answer->times) {
 		add_time_heads(layout, *time, columns + n);
 		n += N_COLUMNS_OF_TIME;

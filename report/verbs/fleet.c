@@ -73,6 +73,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 {
 	const struct model *model = &recording->model;
 	struct open_items open_items = open_items_find(recording);
+	struct verdicts verdicts = verdicts_make(recording);
 
 	for (size_t i = 0; i < model->studies.n; i++) {
 		const struct model_study *study = &model->studies.v[i];
@@ -92,6 +93,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 			continue;
 		row->last_drill = study->created;
 		row->name = study->name;
+		row->verdict = verdicts.of_study[i];
 		row->wrong = NULL;
 		vec_for (item, &open_items.all)
 			if (item->study == i && item->kind != OPEN_ITEM_MISSING && !row->wrong)
@@ -134,6 +136,7 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 	else
 		table_add(table, "");
 	table_add(table, row->wrong);
+	fleet_add_verdict(table, row->verdict, is_data);
 }
 
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value)
@@ -157,6 +160,11 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 		table_add(table, phrase_between(time->s, time->lo_s, time->hi_s, 3));
 }
 
+void fleet_add_verdict(struct table *table, enum verdict verdict, bool is_data)
+{
+	table_add(table, is_data ? verdict_rows[verdict].name : verdict_rows[verdict].words);
+}
+
 void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
 {
 	static const struct {
@@ -164,7 +172,8 @@ void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
 		bool is_number;
 	} heads[] = {{"cluster", false},	{"last drill", false}, {"drills", true},
 		     {"trials", true},		{"median [s]", true},  {"worst [s]", true},
-		     {"objective kept", false}, {"findings", false},   {"now", false}};
+		     {"objective kept", false}, {"findings", false},   {"now", false},
+		     {"last verdict", false}};
 
 	for (size_t i = 0; i < sizeof heads / sizeof *heads; i++)
 		table_column(table, heads[i].head, heads[i].is_number);

@@ -6,6 +6,7 @@
 
 #include "lib/format/table.h"
 #include "report/findings/open_items.h"
+#include "report/findings/verdict.h"
 #include <math.h>
 
 /* The longest of some times. s is NAN: there is none; INFINITY: a trial timed out. */
@@ -16,12 +17,15 @@ struct fleet_time {
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value);
 /* Adds a cell, as summary shows the time. is_data: a number, for programs. */
 void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data);
+/* Adds a cell with the words of a verdict, or with its name for programs. */
+void fleet_add_verdict(struct table *table, enum verdict verdict, bool is_data);
 
 struct fleet_row {
 	const char *uuid;	       /* NULL: rejoin made the nodes */
 	const char *product;	       /* NULL: not known */
 	const char *name, *last_drill; /* of the last drill: its study, and "2026-01-31" */
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
+	enum verdict verdict;	       /* of the last drill */
 	size_t n_drills, n_trials, n_timed_out;
 	VEC(double) times; /* each drill's subject, in seconds */
 	struct fleet_time longest;

@@ -4,6 +4,7 @@
 #include "lib/format/text.h"
 #include "report/findings/integrity.h"
 #include "report/findings/open_items.h"
+#include "report/findings/verdict.h"
 #include "report/out/html.h"
 #include "report/out/output.h"
 #include "report/verbs/verbs.h"
@@ -24,6 +25,20 @@ static const char *group_text(const struct recording *recording, const struct ga
 static const char *value_text(const struct gate_result *result)
 {
 	return gate_value_text(result->requirement, gate_is_vague(result) ? NAN : result->value);
+}
+
+/* The gate may judge less than the verdict does, so a reader is told both. */
+static void print_verdicts(const struct recording *recording, const struct gate *gate,
+			   struct str *ret_text)
+{
+	const struct model *model = &recording->model;
+	struct verdicts verdicts = verdicts_make(recording);
+
+	for (size_t i = 0; i < model->studies.n; i++)
+		str_addf(ret_text, "Verdict of %s: %s.\n", model->studies.v[i].label,
+			 verdict_rows[verdicts.of_study[i]].words);
+	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)
+		str_add(ret_text, "The exit code follows the table above, not the verdict.\n");
 }
 
 static void print_table(const struct recording *recording, const struct gate *gate, bool is_md,
@@ -58,6 +73,7 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	str_addf(ret_text, "\n%s: %zu passed, %zu failed, %zu undecided.\n",
 		 gate_holds(gate) ? "The gate passes" : "The gate does not pass",
 		 gate->n_of[GATE_PASS], gate->n_of[GATE_FAIL], gate->n_of[GATE_UNDECIDED]);
+	print_verdicts(recording, gate, ret_text);
 	if (red_health)
 		text_add_wrapped(ret_text, out_columns(), "", red_health);
 	text_add_wrapped(ret_text, out_columns(), "",
@@ -91,6 +107,21 @@ static json_t *result_of(const struct recording *recording, const struct gate_re
 			 "reason", result->reason);
 }
 
+static json_t *studies_of(const struct recording *recording)
+{
+	struct verdicts verdicts = verdicts_make(recording);
+	json_t *list = json_array();
+
+	for (size_t i = 0; i < recording->model.studies.n; i++) {
+		const struct model_study *study = &recording->model.studies.v[i];
+
+		json_array_append_new(list, json_pack("{ss ss ss}", "uuid", study->uuid, "label",
+						      study->label, "drill_verdict",
+						      verdict_rows[verdicts.of_study[i]].name));
+	}
+	return list;
+}
+
 /* The format is described in report/README.md. */
 static void print_json(const struct recording *recording, const struct gate *gate,
 		       struct str *ret_text)
@@ -108,6 +139,7 @@ static void print_json(const struct recording *recording, const struct gate *gat
 				    json_integer((json_int_t)gate->n_of[v]));
 	json_object_set_new(root, "from", json_string(origin_names[recording->model.from]));
 	json_object_set_new(root, "results", results);
+	json_object_set_new(root, "studies", studies_of(recording));
 	if (red_health)
 		json_object_set_new(root, "warning", json_string(red_health));
 	json_object_set_new(root, "seal",
@@ -180,8 +212,11 @@ static int parse_option(const char *text, struct requirement *ret, struct err *e
 	return requirement_parse(text, ret, err);
 }
 
-/* Collects the requirements of the command line or, if it has none, of the plans. */
-static int collect(const struct request *request, const struct model *model, gate_requirements *ret,
+typedef VEC(struct requirement) requirement_list;
+
+/* Collects the requirements of the command line. Without any, a plan must have something to pass.
+ */
+static int collect(const struct request *request, const struct model *model, requirement_list *ret,
 		   struct err *err)
 {
 	struct requirement r;
@@ -191,12 +226,11 @@ static int collect(const struct request *request, const struct model *model, gat
 			return err_wrap(err, "--require");
 		keep_push(ret, r);
 	}
-	if (!request->texts.n && gate_planned(model, ret, err))
-		return err_wrap(err, "study.require");
 	/* Any number of trials can decide a maximum, whereas a p95 needs 59. */
-	if (!ret->n)
+	if (!ret->n && !verdicts_have_objective(model))
 		return err_set(err, ERR_USAGE,
-			       "the plan has no study.require; add --require, e.g. --require "
+			       "the plan has neither study.rto nor study.require; add --require, "
+			       "e.g. --require "
 			       "'%s.max<30s'",
 			       metric_names[model_subject(model)]);
 	return 0;
@@ -227,8 +261,7 @@ enum { HOLDS, FAILED, UNDECIDED = 6 }; /* exit codes */
 static int check(const struct request *request, struct err *err)
 {
 	struct recording recording = {0};
-	gate_requirements all = {0};
-	struct open_items open_items;
+	requirement_list all = {0};
 	struct gate gate;
 	int r;
 
@@ -238,9 +271,7 @@ static int check(const struct request *request, struct err *err)
 	if (!r)
 		r = integrity_require(&recording, err);
 	if (!r) {
-		open_items = open_items_find(&recording);
-		gate = gate_make(&recording, all.v, all.n);
-		open_items_add_to_gate(&open_items, &recording.model, &gate);
+		gate = verdicts_make_gate(&recording, all.v, all.n);
 		r = print(request, &recording, &gate, err);
 		if (!r)
 			r = gate_holds(&gate) ? HOLDS : gate.n_of[GATE_FAIL] ? FAILED : UNDECIDED;
@@ -279,7 +310,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_gate = {
 	.name = "gate",
 	.args = "RECORDING [--require REQUIREMENT]... [--by FACTORS] [--junit FILE]",
-	.summary = "Checks a recording against requirements: passed, failed or undecided.",
+	.summary = "Checks a recording against its objective or requirements: passed, failed or "
+		   "undecided.",
 	.text = "REQUIREMENT: METRIC.FIGURE or COUNT, then < <= > >= or =, then a number, e.g. "
 		"usable.max<30s. FIGURE: min, p25, median, p75, p90, p95, p99 or max, with a "
 		"unit: ms, s or m. A trial that timed out counts as longer than any limit. COUNT: "
@@ -291,7 +323,9 @@ const struct opt_verb verb_gate = {
 		"failed_searches and failed_checks, or failed_checks.NAME for one check. What a "
 		"trial did not observe, or could not tell, is undecided.\n"
 		"\n"
-		"Without --require, the requirements of the plan apply (study.require). Undecided: "
+		"Without --require, each drill is held to its own plan: to study.require, and to "
+		"the objective study.rto. A plan with study.require needs schema 4 for its "
+		"objective to count here. Undecided: "
 		"the limit is inside the 95 % interval, or there are too few trials for one. Exit "
 		"code 0 if all pass, 1 if one fails, 6 if none fails but one is undecided; JUnit "
 		"counts undecided as failed.\n"

@@ -39,17 +39,20 @@ static struct fleet_time worst_of(const struct model *model, size_t study)
 	return worst;
 }
 
-/* "n2 was left stopped", "2 of 30 not recovered", "recovered" */
+/* What became of the nodes and trials: "n2 was left stopped", "2 of 30 not recovered", "recovered".
+ * Programs read this column, so the verdict has another one. */
 static const char *result_of(const struct trial_counts *count, const struct open_items *open_items,
 			     size_t study)
 {
-	size_t n = count->n_run;
+	size_t n = count->n_run, n_unrecovered = n - count->n_of[OUTCOME_RECOVERED];
 
 	vec_for (item, &open_items->all)
 		if (item->study == study && item->kind != OPEN_ITEM_MISSING)
 			return item->text;
-	if (n > count->n_of[OUTCOME_RECOVERED])
-		return textf("%zu of %zu not recovered", n - count->n_of[OUTCOME_RECOVERED], n);
+	if (n_unrecovered)
+		return textf("%zu of %zu not %s", n_unrecovered, n,
+			     n_unrecovered == count->n_of[OUTCOME_INSTRUMENT_ERROR] ? "measured"
+										    : "recovered");
 	vec_for (item, &open_items->all)
 		if (item->study == study)
 			return item->text;
@@ -79,7 +82,7 @@ static const char *start_of(const struct model *model, size_t study)
 }
 
 static void add_drill(struct list *list, const struct recording *r,
-		      const struct open_items *open_items, size_t i)
+		      const struct open_items *open_items, size_t i, enum verdict verdict)
 {
 	const struct model_study *study = &r->model.studies.v[i];
 	struct trial_counts count = about_count(&r->model, i, false);
@@ -94,6 +97,7 @@ static void add_drill(struct list *list, const struct recording *r,
 	table_add(table, result_of(&count, open_items, i));
 	if (list->n_files > 1)
 		table_add(table, r->path);
+	fleet_add_verdict(table, verdict, is_csv(list));
 }
 
 /* ---- a trial ---- */
@@ -141,9 +145,10 @@ static int add_file(struct list *list, const struct opt_args *paths, size_t file
 		fleet_add(&list->fleet, &r);
 	} else {
 		struct open_items open_items = open_items_find(&r);
+		struct verdicts verdicts = verdicts_make(&r);
 
 		for (size_t i = 0; i < r.model.studies.n; i++)
-			add_drill(list, &r, &open_items, i);
+			add_drill(list, &r, &open_items, i, verdicts.of_study[i]);
 	}
 	recording_close(&r);
 	return 0;
@@ -163,6 +168,8 @@ static void add_heads(struct list *list)
 		table_column(table, "file", false);
 	if (list->with_trials)
 		table_column(table, is_csv(list) ? "works again [s]" : "failover [s]", true);
+	else
+		table_column(table, "verdict", false);
 }
 
 /* Sorts the rows by their first cell, the time. */
@@ -235,8 +242,9 @@ const struct opt_verb verb_list = {
 	.name = "list",
 	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
 	.summary = "Lists the drills of recordings, the oldest first.",
-	.text = "Each line has the start, the cluster, the longest failover time, and "
-		"what came of it. If that time was not recorded, it shows the metric 'lasting'. A "
+	.text = "Each line has the start, the cluster, the longest failover time, what "
+		"became of the trials, and the verdict. If that time was not recorded, it shows "
+		"the metric 'lasting'. A "
 		"recording that cannot be read is named, and the others "
 		"are listed all the same.\n"
 		"\n" SELECTION_TEXT,

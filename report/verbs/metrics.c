@@ -4,6 +4,7 @@
 #include "report/compare/compare.h"
 #include "report/findings/integrity.h"
 #include "report/findings/open_items.h"
+#include "report/findings/verdict.h"
 #include "report/out/output.h"
 #include "report/verbs/verbs.h"
 #include <ctype.h>
@@ -101,17 +102,16 @@ static void add_trials(struct str *out, const struct recording *r)
 			}
 }
 
-static void add_requirements(struct str *out, const struct recording *r)
+static void add_requirements(struct str *out, const struct recording *r, const struct gate *gate)
 {
 	static const char name[] = "rejoin_requirement_passed";
 	static const double values[N_GATE_VERDICTS] = {
 		[GATE_PASS] = 1, [GATE_FAIL] = 0, [GATE_UNDECIDED] = NAN};
-	struct gate gate = gate_make_planned(r);
 
-	if (gate.results.n)
+	if (gate->results.n)
 		add_head(out, name,
 			 "1: the trials meet study.require, 0: they do not, NaN: too few trials.");
-	vec_for (result, &gate.results) {
+	vec_for (result, &gate->results) {
 		if (result->group == GATE_NO_GROUP)
 			continue;
 		add_group(out, name, r, &r->grouping.groups.v[result->group]);
@@ -134,14 +134,19 @@ static double last_trial(const struct model *model, size_t study)
 	return last;
 }
 
+static void begin_study(struct str *out, const char *name, const struct model_study *study)
+{
+	str_addf(out, "%s{", name);
+	add_label(out, "cluster", study->name);
+	add_label(out, "study", study->label);
+}
+
 static void add_study(struct str *out, const char *name, const struct model_study *study,
 		      double value)
 {
 	if (isnan(value))
 		return;
-	str_addf(out, "%s{", name);
-	add_label(out, "cluster", study->name);
-	add_label(out, "study", study->label);
+	begin_study(out, name, study);
 	add_value(out, value);
 }
 
@@ -177,6 +182,19 @@ static void add_account(struct str *out, const struct recording *r)
 	}
 }
 
+static void add_verdicts(struct str *out, const struct model *model,
+			 const struct verdicts *verdicts)
+{
+	static const char name[] = "rejoin_verdict";
+
+	add_head(out, name, "Always 1; the label verdict has the result of the drill.");
+	for (size_t i = 0; i < model->studies.n; i++) {
+		begin_study(out, name, &model->studies.v[i]);
+		add_label(out, "verdict", verdict_rows[verdicts->of_study[i]].name);
+		add_value(out, 1);
+	}
+}
+
 static void add_seal(struct str *out, const struct recording *r)
 {
 	static const char name[] = "rejoin_recording_changed";
@@ -209,17 +227,20 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 		  struct err *err)
 {
 	struct recording recording;
+	struct verdicts verdicts;
 	str_auto struct str text = STR_INIT;
 
 	if ((to && output_check(to, path, err)) || recording_open(path, selection, &recording, err))
 		return err->code;
+	verdicts = verdicts_make(&recording);
 	add_times(&text, &recording, METRIC_LASTING,
 		  "Time from the fault until all survivors show the master that lasts.");
 	if (recording.model.has[METRIC_USABLE])
 		add_times(&text, &recording, METRIC_USABLE,
 			  "Time from the fault until the cluster works again.");
 	add_trials(&text, &recording);
-	add_requirements(&text, &recording);
+	add_requirements(&text, &recording, &verdicts.requirements);
+	add_verdicts(&text, &recording.model, &verdicts);
 	add_studies(&text, &recording);
 	add_account(&text, &recording);
 	add_seal(&text, &recording);
@@ -255,7 +276,7 @@ const struct opt_verb verb_metrics = {
 	.text = "The file is for the textfile collector of node_exporter, and appears once it is "
 		"complete. It has the metrics 'usable' and 'lasting' (worst, median from 6 trials "
 		"on, p95 from 20 on), trials by "
-		"outcome, study.require, and when the last trial began.\n"
+		"outcome, study.require, the verdict, and when the last trial began.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,

@@ -93,13 +93,20 @@ static int summarize(const struct opt_args *paths, const struct selection *selec
 	return err->code;
 }
 
-int report_result(const char *path, size_t columns, struct str *ret_text, struct err *err)
+int report_result(const char *path, const char *uuid, size_t columns, struct str *ret_text,
+		  enum verdict *ret_verdict, struct err *err)
 {
 	const struct selection everything = {.skips_log_check = true};
 	struct recording recording;
+	struct verdicts verdicts;
 
 	if (recording_open(path, &everything, &recording, err))
 		return err->code;
+	verdicts = verdicts_make(&recording);
+	*ret_verdict = verdicts.worst;
+	for (size_t i = 0; i < recording.model.studies.n; i++)
+		if (str_same(recording.model.studies.v[i].uuid, uuid))
+			*ret_verdict = verdicts.of_study[i];
 	summary_print_brief(&recording, &(struct text_out){.to = ret_text, .columns = columns});
 	recording_close(&recording);
 	return 0;

@@ -4,6 +4,7 @@
 
 #include "lib/cli/opt.h"
 #include "lib/str.h"
+#include "schema/types/verdict.h"
 #include <string.h>
 
 /* Entries for a verb's table of options. */
@@ -22,8 +23,10 @@ extern const struct opt_verb verb_summary, verb_compare, verb_gate, verb_workboo
 	verb_verify, verb_archive, verb_merge, verb_export, verb_metrics, verb_list;
 extern const struct opt_program report_program;
 
-/* Adds the headline, the verdict and the table of the summary of the recording at path. */
-int report_result(const char *path, size_t columns, struct str *ret_text, struct err *err);
+/* Adds the headline, the verdict and the table of the summary of the recording at path. Gives
+ * the verdict of the study with this uuid, too. */
+int report_result(const char *path, const char *uuid, size_t columns, struct str *ret_text,
+		  enum verdict *ret_verdict, struct err *err);
 
 /* For output that has no place for a warning, such as CSV: says on stderr if the seal is broken. */
 struct store;

@@ -1,8 +1,10 @@
-/* failed_trials: which trials of a study have failed, and why. This is the one verdict on them: the
- * exit code of run, its early end, the reports and the gate all read it from the recording.
+/* failed_trials: which trials of a study have failed, and why. The early end of a run, its exit
+ * code and the drill's verdict all read that from the recording.
  *
  * Warm-ups count, because they stop real nodes. An aborted trial has only failed by what it had
- * shown until then. Whether the times meet an objective is for the reports to say. */
+ * shown until then. A trial that rejoin could not carry out or measure is no failure once --resume
+ * has repeated it; for gate_failed, that holds from schema 4 on, so that older plans keep their
+ * exit codes. Whether the times meet an objective is for the reports to say. */
 #ifndef REJOIN_SCHEMA_STORE_FAILED_TRIALS_H
 #define REJOIN_SCHEMA_STORE_FAILED_TRIALS_H
 

@@ -31,6 +31,11 @@ bool outcome_is_measured(enum outcome outcome)
 	       outcome == OUTCOME_NO_REJOIN;
 }
 
+bool outcome_is_inconclusive(enum outcome outcome)
+{
+	return outcome == OUTCOME_GATE_FAILED || outcome == OUTCOME_INSTRUMENT_ERROR;
+}
+
 bool incident_is(const char *kind, enum incident incident)
 {
 	return strcmp(kind, incident_names[incident]) == 0;

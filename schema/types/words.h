@@ -121,6 +121,8 @@ enum outcome outcome_by_name(const char *name);
 bool outcome_counts(enum outcome outcome);
 /* Whether such a trial measured something and counts in figures. */
 bool outcome_is_measured(enum outcome outcome);
+/* Whether rejoin could not carry out or measure the trial. --resume repeats such a trial. */
+bool outcome_is_inconclusive(enum outcome outcome);
 
 bool incident_is(const char *kind, enum incident incident);
 

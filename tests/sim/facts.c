@@ -76,7 +76,10 @@ static const char tables_sql[] =
 	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'), "
 	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
 	"  max(was_master(name, issued_us)) AS has_master FROM fault GROUP BY 1), "
-	"done AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
+	"ended AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
+	/* --resume also repeats a trial that rejoin could not measure. */
+	"done AS (SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
+	"  trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)), "
 	"gap AS (SELECT trial_id, base_us, "
 	"  lag(end_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS since_us, "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "

@@ -1,7 +1,8 @@
-/* simulate [--all-occur] FIRST[-LAST]: drills these seeds, and prints each rule that one has
- * broken. A single seed also tells its story. With --all-occur, it fails unless every fault,
- * target, event and outcome has occurred. For simulate --answer, see console.c, and for
- * simulate --script, script.c. */
+/* simulate [--all-occur | --keep FOLDER] FIRST[-LAST]: drills these seeds, and prints each rule
+ * that one has broken. A single seed also tells its story. With --all-occur, it fails unless every
+ * fault, target, event and outcome has occurred. --keep copies each recording into a folder, which
+ * must be given as an absolute path. For simulate --answer, see console.c, and for simulate
+ * --script, script.c. */
 #include "lib/crypto/hash.h"
 #include "lib/format/secret.h"
 #include "lib/mem.h"
@@ -26,6 +27,7 @@ static const char *const answer_names[] = {"yes", "not now", "no", NULL};
 
 /* Shared by all workers. */
 struct tally {
+	const char *folder_to_keep; /* NULL: none */
 	atomic_long next_seed, n_drills, n_refused, n_broken;
 	atomic_long drivers[MAX_NAMES], answers[MAX_NAMES];
 	atomic_long faults[MAX_NAMES], targets[MAX_NAMES], events[N_EVENTS], outcomes[MAX_NAMES];
@@ -117,6 +119,21 @@ static void prepare_checks(void)
 	main_empty_folder(".");
 }
 
+static void keep_recording(const char *folder, long seed)
+{
+	char *copy = sqlite3_mprintf("VACUUM INTO '%q/seed-%ld.sqlite'", folder, seed);
+	sqlite3 *db = NULL;
+
+	/* A drill that was refused has none. */
+	if (sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READWRITE, NULL) == SQLITE_OK &&
+	    sqlite3_exec(db, copy, NULL, NULL, NULL)) {
+		fprintf(stderr, "simulate: %s: %s\n", copy, sqlite3_errmsg(db));
+		exit(2);
+	}
+	sqlite3_close(db);
+	sqlite3_free(copy);
+}
+
 static int work(struct tally *tally, long last_seed, bool tells_story)
 {
 	mem_auto char *folder = enter_new_folder();
@@ -132,6 +149,8 @@ static int work(struct tally *tally, long last_seed, bool tells_story)
 			count_drill(tally);
 		else
 			tally->n_refused++;
+		if (tally->folder_to_keep)
+			keep_recording(tally->folder_to_keep, seed);
 		main_empty_folder(folder);
 	}
 	rmdir(folder);
@@ -216,9 +235,11 @@ int __wrap_main(int argc, char **argv)
 	prepare_libraries();
 	if (argc == 2 && strcmp(argv[1], "--script") == 0)
 		return run_script();
-	if (argc != (must_all_occur ? 3 : 2) ||
+	if (argc == 4 && strcmp(argv[1], "--keep") == 0)
+		tally->folder_to_keep = argv[2];
+	if ((argc != 2 && !must_all_occur && !tally->folder_to_keep) ||
 	    !read_seeds(argv[argc - 1], &first_seed, &last_seed)) {
-		fprintf(stderr, "usage: simulate [--all-occur] FIRST[-LAST]\n");
+		fprintf(stderr, "usage: simulate [--all-occur | --keep FOLDER] FIRST[-LAST]\n");
 		return 2;
 	}
 	tally->next_seed = first_seed;

@@ -131,7 +131,8 @@ static int watch(void)
 static void check_gate(int run_code)
 {
 	bool has_failed =
-		strstr(sim->output, "Failed:") && !strstr(sim->output, "Failed: the objective");
+		strstr(sim->output, "Inconclusive:") ||
+		(strstr(sim->output, "Failed:") && !strstr(sim->output, "Failed: the objective"));
 
 	if (run_code <= EXIT_BAD_RESULT)
 		rules_check_gate(run_code, has_failed,

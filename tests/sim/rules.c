@@ -287,6 +287,10 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code || is_cluster_clean() || sim->has_named_mark, RULE_NOTHING_LEFT);
 	rules_require(exit_code || is_resumed || !was_cluster_harmed(), RULE_HARM_FAILS);
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
+	/* A command that did not get through is not the cluster's failure. */
+	if (!(sim->happened & ~(HARMLESS_EVENTS | EVENT(SSH_FAILS))) &&
+	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)
+		rules_require(!strstr(sim->output, "did not recover"), RULE_SOUND_PASSES);
 	/* Its objective leaves no room for the login. */
 	if (sim->scenario.has_tight_objective && !sim->happened)
 		rules_require(!strstr(sim->output, "Failed:") || !must_pass(is_resumed),

@@ -4,6 +4,10 @@
 # Commands stay as they are.
 /^\$ /b
 
+# Most cases have an older plan and meet its objective. run_result.bats tests this line.
+/\| the exit code ignores the objective, /d
+s/\| rejoin: warning: the exit code ignores the objective, because the plan has schema ([0-9]); use 'rejoin gate', or schema 4 for a new drill$/| [schema \1 ignores objective]/
+
 s/\| checking ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [checking \1 of \2]/
 s/\| starting ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [starting \1 of \2]/
 s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite$/| [recorded \1]/

@@ -1,4 +1,4 @@
-schema: 4
+schema: 5
 study: {name: s}
 cluster: {home: h, nodes: 5}
 factors: {master_eligible: [3, 5], fault: stop}

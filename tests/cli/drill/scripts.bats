@@ -45,6 +45,8 @@ has_transcript() {
 # bats test_tags=thorough
 @test "heal" { has_transcript heal; }
 
+@test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
+
 # bats test_tags=thorough
 @test "watch" { has_transcript watch; }
 

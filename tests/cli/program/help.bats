@@ -31,7 +31,7 @@ helps() {
     done > "$BATS_TEST_TMPDIR/help"
     grep -q 'hash for the ticket' "$BATS_TEST_TMPDIR/help"
     # Options, keys, factors and files keep their names.
-    sed -E 's/--head|--study|--by study|study\.require|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
+    sed -E 's/--head|--study|--by study|study\.(require|rto)|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
     run grep -iwE 'study|studies|sitting|session|seals?|head|link|turns?|rounds?|set-ups?|lasting master' "$BATS_TEST_TMPDIR/words"
     echo "$output"
     [ "$status" -eq 1 ]

@@ -137,7 +137,7 @@ END
 }
 
 @test "wrong use gets one line" {
-    refuses 2 "the plan has no study.require; add --require" rejoin-report gate "$full"
+    refuses 2 "the plan has neither study.rto nor study.require; add --require" rejoin-report gate "$full"
     refuses 2 "--require: 'reelecton.p95<5s': character 1: 'reelecton': did you mean 'reelection'?" \
         rejoin-report gate "$full" --require failed=0 --require 'reelecton.p95<5s'
     refuses 2 "character 17: expected a unit (ms, s, m)" rejoin-report gate "$full" --require 'reelection.p95<5'

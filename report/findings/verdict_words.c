@@ -1,0 +1,223 @@
+/* Puts the verdict into words: its state for the headline, and the finding that says why. */
+#include "report/findings/writer.h"
+#include <inttypes.h>
+
+/* ---- why it has failed ---- */
+
+static void add_reason(struct str *reasons, const char *reason)
+{
+	if (reasons->n)
+		str_add(reasons, "; ");
+	str_add(reasons, reason);
+}
+
+/* Adds "1 of 3 trials WHAT" unless n is 0. */
+static void add_trials(struct str *reasons, size_t n, size_t n_all, const char *what)
+{
+	if (n)
+		add_reason(reasons, textf("%zu of %zu trial%s %s", n, n_all, plural(n_all), what));
+}
+
+static void add_failed_trials(const struct finding_writer *w, const struct outcomes *o,
+			      struct str *reasons)
+{
+	size_t n = o->n - o->n_recovered;
+
+	if (model_is_logged(w->model)) {
+		add_reason(reasons, textf("%zu of %zu outage%s %s no end in the logs", n, o->n,
+					  plural(o->n), n == 1 ? "has" : "have"));
+		return;
+	}
+	add_trials(reasons, n - o->n_unmeasured, o->n, "did not recover");
+	add_trials(reasons, o->n_disturbed, o->n, "did not go as planned");
+	add_trials(reasons, o->n_not_begun, o->n, "could not begin");
+	add_trials(reasons, o->n_instrument_errors, o->n, "could not be measured");
+}
+
+/* Returns all reasons, with semicolons between them. */
+static const char *failure_reasons(const struct finding_writer *w, const struct outcomes *o)
+{
+	struct str reasons = STR_INIT;
+
+	if (w->open_items.n_of[OPEN_ITEM_LEFT])
+		add_reason(&reasons, "not every node was brought back");
+	if (o->n_lost_writes)
+		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
+					   o->n_lost_writes == 1 ? "write was" : "writes were"));
+	if (o->n_recovered < o->n)
+		add_failed_trials(w, o, &reasons);
+	else if (o->has_anomaly) /* It was in a warm-up or an interrupted trial, which do not count.
+				  */
+		add_reason(&reasons, "the drill did not go as planned");
+	else if (o->n_failed_warmups)
+		add_reason(&reasons, textf("%zu warm-up%s did not go as planned",
+					   o->n_failed_warmups, plural(o->n_failed_warmups)));
+	if (o->n_inconclusive_warmups)
+		add_reason(&reasons,
+			   textf("%s could not be carried out",
+				 phrase_count(o->n_inconclusive_warmups, "warm-up", "warm-ups")));
+	if (o->probe_failure)
+		add_reason(&reasons, o->probe_failure);
+	if (o->n_missed)
+		add_reason(&reasons, textf("the objective was missed in %zu trial%s", o->n_missed,
+					   plural(o->n_missed)));
+	/* Otherwise, it has only counted trials that rejoin could not measure. */
+	if (o->gate.n_of[GATE_FAIL] && verdict_is_failure(w->to->verdicts.worst))
+		add_reason(&reasons, "a requirement was not met");
+	return keep_str(&reasons);
+}
+
+/* ---- the sentence on which it rests ---- */
+
+/* "11 elections. There was no master for 41.8 s in all." */
+static const char *logged_sentence(const struct model *model, size_t n)
+{
+	double all_s = 0;
+	bool is_open = false;
+
+	vec_for (trial, &model->trials) {
+		const struct model_value *lasting = &trial->values[METRIC_LASTING];
+
+		if (!lasting->present)
+			continue;
+		all_s += model_least_s(lasting);
+		if (lasting->censored > 0)
+			is_open = true;
+	}
+	if (is_open && all_s == 0)
+		return textf("%zu election%s. The logs do not tell how long there was no master.",
+			     n, plural(n));
+	return textf("%zu election%s. There was no master for %s%s%s.", n, plural(n),
+		     phrase_time(all_s), is_open ? " or more" : "", n > 1 ? " in all" : "");
+}
+
+static bool was_found_unhealthy(const struct model *model)
+{
+	vec_for (study, &model->studies)
+		vec_for (incident, &study->incident_list)
+			if (incident_is(incident->kind, INCIDENT_UNDER_WAY))
+				return true;
+	return false;
+}
+
+/* Of a watch, only the windows count in which something happened. */
+static const char *watched_sentence(const struct finding_writer *w)
+{
+	size_t n = 0;
+
+	vec_for (trial, &w->model->trials)
+		if (model_is_event(w->model, trial) && outcome_counts(trial->outcome))
+			n++;
+	if (!n && was_found_unhealthy(w->model))
+		return "The cluster was not healthy for a while, and recovered.";
+	if (!n)
+		return "Nothing happened while rejoin watched.";
+	return textf("The cluster recovered from %s, and every node came back.",
+		     phrase_all(n, "event", "events"));
+}
+
+static const char *recovered_sentence(const struct finding_writer *w, const struct outcomes *o)
+{
+	if (model_is_logged(w->model))
+		return logged_sentence(w->model, o->n);
+	if (model_is_watched(w->model))
+		return watched_sentence(w);
+	/* A requirement such as failed<=1 has allowed for the others. */
+	if (o->n_recovered < o->n)
+		return textf("%zu of %s recovered.", o->n_recovered,
+			     phrase_count(o->n, "trial", "trials"));
+	return textf("%s recovered, and every node came back.",
+		     phrase_all(o->n, "trial", "trials"));
+}
+
+static void say_no_trial(struct finding_writer *w)
+{
+	if (model_is_logged(w->model))
+		add_fact(w, FINDING_VERDICT, "No election was found in the logs.");
+	else if (w->model->studies.n)
+		add_caution(w, FINDING_VERDICT, "No trial has finished yet.");
+	else
+		add_caution(w, FINDING_VERDICT, "The recording contains no study.");
+}
+
+/* ---- the findings ---- */
+
+static const char *state_of(const struct finding_writer *w)
+{
+	enum verdict verdict = w->to->verdicts.worst;
+
+	if (verdict_is_failure(verdict))
+		return "Failed";
+	if (verdict == VERDICT_REJECTED &&
+	    w->open_items.n_of[OPEN_ITEM_REJECTED] < w->model->studies.n)
+		return "Rejected in part";
+	return verdict == VERDICT_RECOVERED ? NULL : verdict_rows[verdict].words;
+}
+
+static enum headline_tone tone_of(enum verdict verdict)
+{
+	if (verdict <= VERDICT_NOT_VERIFIED)
+		return HEADLINE_BAD;
+	return verdict == VERDICT_PASSED ? HEADLINE_GOOD : HEADLINE_PLAIN;
+}
+
+static void say_verdict(struct finding_writer *w, const struct outcomes *o)
+{
+	enum verdict verdict = w->to->verdicts.worst;
+	bool is_trouble = verdict_is_trouble(verdict);
+	const char *state = state_of(w);
+	const char *sentence = phrase_upper_first(is_trouble ? textf("%s.", failure_reasons(w, o))
+							     : recovered_sentence(w, o));
+	const char *clause = phrase_lower_first(sentence);
+	enum finding_severity severity = FINDING_FACT;
+
+	if (is_trouble || verdict == VERDICT_NOT_VERIFIED || o->gate.n_of[GATE_UNDECIDED])
+		severity = FINDING_CAUTION;
+	if (verdict == VERDICT_WATCHED || verdict == VERDICT_FROM_LOGS)
+		add_fact(w, FINDING_VERDICT, "%s", sentence);
+	else if (verdict == VERDICT_RECOVERED)
+		add_fact(w, FINDING_VERDICT, "%s No objective was set.", sentence);
+	else if (verdict == VERDICT_REJECTED)
+		writer_add(w, FINDING_VERDICT, severity, "%s, although %s", state, clause);
+	else if (verdict == VERDICT_NOT_FINISHED)
+		writer_add(w, FINDING_VERDICT, severity, "So far, %s", clause);
+	else
+		writer_add(w, FINDING_VERDICT, severity, "%s: %s", state, clause);
+	w->to->headline.state = state;
+	w->to->headline.tone = tone_of(verdict);
+	w->to->headline.sentence = sentence;
+}
+
+/* Names the drills that have this verdict, unless all or none have it. */
+static void say_drills_with(struct finding_writer *w, enum verdict verdict)
+{
+	enum { MOST_NAMED = 3 };
+	struct str names = STR_INIT;
+	size_t n = 0;
+
+	for (size_t study = 0; study < w->model->studies.n; study++) {
+		if (w->to->verdicts.of_study[study] != verdict)
+			continue;
+		n++;
+		if (n > MOST_NAMED)
+			continue;
+		phrase_comma(&names);
+		str_add(&names, w->model->studies.v[study].label);
+	}
+	if (n > MOST_NAMED)
+		str_addf(&names, " and %zu more", n - MOST_NAMED);
+	if (n && n < w->model->studies.n)
+		add_fact(w, FINDING_RESULT, "Verdict of %s: %s.", names.s,
+			 verdict_rows[verdict].words);
+	str_done(&names);
+}
+
+void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
+{
+	if (o->n || verdict_is_trouble(w->to->verdicts.worst))
+		say_verdict(w, o);
+	else
+		say_no_trial(w);
+	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
+		say_drills_with(w, verdict);
+}

@@ -1,0 +1,39 @@
+/* verdict: the results that a drill can have. report/findings/verdict.h decides which one it has.
+ */
+#ifndef REJOIN_SCHEMA_TYPES_VERDICT_H
+#define REJOIN_SCHEMA_TYPES_VERDICT_H
+
+#include <stdbool.h>
+
+/* From this version of the plan format on, the exit codes of run and gate follow the verdict. */
+enum { FIRST_SCHEMA_WITH_VERDICT = 4 };
+
+/* The first that applies counts, also among several drills. docs/reports.md explains each. */
+enum verdict {
+	VERDICT_CLUSTER_FAILED,
+	VERDICT_NODE_LEFT_DOWN,
+	VERDICT_OBJECTIVE_MISSED,
+	VERDICT_INCONCLUSIVE, /* rejoin could not carry out or measure a trial */
+	VERDICT_REJECTED,
+	VERDICT_NOT_VERIFIED, /* the recording does not match its seal */
+	VERDICT_NOT_FINISHED,
+	VERDICT_UNDECIDED,
+	VERDICT_PASSED,
+	VERDICT_RECOVERED, /* there is no objective to pass */
+	VERDICT_WATCHED,
+	VERDICT_FROM_LOGS,
+	N_VERDICTS,
+};
+
+struct verdict_row {
+	const char *name;  /* for programs */
+	const char *words; /* for people */
+};
+extern const struct verdict_row verdict_rows[N_VERDICTS];
+
+/* True of the verdicts that reports call "Failed". */
+bool verdict_is_failure(enum verdict verdict);
+/* True if something went wrong in the drill itself, whether the cluster or rejoin is to blame. */
+bool verdict_is_trouble(enum verdict verdict);
+
+#endif

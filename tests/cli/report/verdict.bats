@@ -1,0 +1,64 @@
+#!/usr/bin/env bats
+# Every verb gives a drill the same verdict, and holds it to its own plan. tests/cases/drills/verdicts.txt has the
+# exit codes of run.
+
+setup() { cd "$BATS_TEST_TMPDIR" || return 1; }
+
+# drill NAME ARGUMENT...: a simulated drill with these arguments of run, in NAME.sqlite
+drill() {
+    printf '$ cluster\n$ run order.seed=1 study.name=%s %s\n$ sql VACUUM INTO %s\n' "$1" "${*:2}" "'$PWD/$1.sqlite'" |
+        simulate --script > "$1.txt"
+}
+
+verdicts() { rejoin metrics "$1" | grep -oP '^rejoin_verdict.*verdict="\K\w+' | xargs; }
+
+# bats test_tags=slow
+@test "all verbs agree on each drill, also after a merge" {
+    simulate --keep "$PWD" 1-12
+    drill passed study.rto=30s
+    drill missed study.rto=100ms
+    drill required 'study.require=[usable.max<100ms]' schema=4
+    drill rejected
+    rejoin sign rejected.sqlite --name 'A. Person' --decision rejected
+    "$BATS_TEST_DIRNAME/verdicts.py" --archives 1 ./*.sqlite > counts
+    cat counts
+    for verdict in cluster_failed objective_missed passed rejected; do
+        grep "^$verdict " counts
+    done
+}
+
+@test "merged drills keep their own requirements; only --require applies to all" {
+    drill spring 'study.require=[usable.max<60s]' study.rto=1m 'factors.fault=pause'
+    drill autumn 'study.require=[usable.max<3s]'
+    rejoin merge year.sqlite spring.sqlite autumn.sqlite
+    [ "$(verdicts year.sqlite)" = "passed passed" ]
+    rejoin gate year.sqlite > table
+    [ "$(grep -oP '^usable\S+ +\w+' table | xargs)" = "usable.max<60s spring usable.max<3s autumn" ]
+    [ "$(rejoin metrics year.sqlite | grep -c '^rejoin_requirement_passed.* 1$')" -eq 2 ]
+    run rejoin gate year.sqlite --require 'usable.max<3s'
+    [ "$status" -eq 1 ]
+}
+
+@test "a summary of drills with different verdicts names them" {
+    drill spring study.rto=30s
+    drill autumn study.rto=100ms
+    rejoin summary spring.sqlite autumn.sqlite | tr -s '\n ' ' ' > said
+    grep -F 'Verdict of autumn: Failed (objective).' said
+    grep -F 'Verdict of spring: Passed.' said
+}
+
+@test "a changed recording has not passed" {
+    drill changed study.rto=100ms
+    sqlite3 changed.sqlite 'UPDATE study SET rto_us = 30000000'
+    [ "$(verdicts changed.sqlite)" = not_verified ]
+    rejoin list changed.sqlite --format csv | grep ',not_verified'
+}
+
+@test "an objective that lies within a trial's interval is undecided" {
+    drill probe
+    middle=$(sqlite3 probe.sqlite "SELECT (lo_us + hi_us) / 2000 FROM metric WHERE metric = 'usable' AND origin = 'fault_issued'")
+    drill close "study.rto=${middle}ms"
+    [ "$(verdicts close.sqlite)" = undecided ]
+    run rejoin gate close.sqlite
+    [ "$status" -eq 6 ]
+}
