@@ -97,10 +97,7 @@ static void say_splits(struct finding_writer *w, enum split_result result)
 		[SPLIT_OTHERS_KEPT] = "the nodes that were not cut off kept their master",
 		[SPLIT_OTHERS_ELECTED] = "the nodes that were not cut off elected a master",
 		[SPLIT_CUT_OFF_KEPT] = "the nodes that were cut off kept their master",
-		[SPLIT_CUT_OFF_ELECTED] = "the nodes that were cut off elected a master",
-		[SPLIT_CUT_OFF_UNSEEN] =
-			"the nodes that were cut off had the quorum, but the polls "
-			"did not show whether they had a master"};
+		[SPLIT_CUT_OFF_ELECTED] = "the nodes that were cut off elected a master"};
 	/* Where the quorum was cut off, this explains why there is no failover time. */
 	enum finding_kind kind = result >= SPLIT_CUT_OFF_KEPT ? FINDING_RESULT : FINDING_OTHER;
 	const char *last = NULL;
@@ -115,8 +112,12 @@ static void say_splits(struct finding_writer *w, enum split_result result)
 			is_same = false;
 		last = trial->split_text;
 	}
-	if (!last)
-		writer_add_count(w, kind, FINDING_CAUTION, n, words[result]);
+	if (!n)
+		return;
+	if (result == SPLIT_CUT_OFF_UNSEEN)
+		writer_add_count(w, kind, FINDING_CAUTION, n,
+				 "the nodes that were cut off had the quorum, but the polls did "
+				 "not show whether they had a master");
 	else if (is_same)
 		writer_add_count(w, kind, FINDING_FACT, n, textf("%s during the partition", last));
 	else

@@ -92,6 +92,15 @@ static bool removes_survivors(const struct trial *t)
 	return t->losses.n && trial_loss(t)->cut_off_go_on;
 }
 
+/* True if the cut hides the side that has the quorum, so that it may have a master unseen. */
+static bool is_quorum_hidden(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i] && track_answers(trial_track(t), i))
+			return false;
+	return removes_survivors(t);
+}
+
 /* True if the side that is cut off should have a master, but has none without this victim. A cut
  * may itself refuse rejoin's connections, but then it hides the other victims, too. */
 static bool is_missed_by_its_side(const struct trial *t, int victim)
@@ -100,10 +109,7 @@ static bool is_missed_by_its_side(const struct trial *t, int victim)
 		return false;
 	if (!track_is_in_outage(trial_track(t)) || t->downtime_us < ELECTION_US)
 		return false;
-	for (int i = 0; i < trial_n_nodes(t); i++)
-		if (t->is_victim[i] && track_answers(trial_track(t), i))
-			return true;
-	return false;
+	return !is_quorum_hidden(t);
 }
 
 bool anomaly_dropped_out(const struct trial *t, const struct track *track, int node)
@@ -138,7 +144,7 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 	}
 	roster_tracker_add_lost(observe_roster_tracker(t->session->observe), clock_us(),
 				!removes_survivors(t), text);
-	if (text->n && track_is_in_outage(track))
+	if (text->n && track_is_in_outage(track) && !is_quorum_hidden(t))
 		str_add(text, ", and the cluster had no master");
 	if (may_be_slow)
 		str_add(text, "; if it was only slow, raise poll.timeout");
@@ -243,9 +249,12 @@ static void describe_downtime(const struct trial *t, struct str *text)
 		return;
 	str_add(text, "limits.max_downtime was reached: ");
 	/* While the survivors name the old master, only the driver says that it is gone. */
-	str_add(text, track_node_with_master(trial_track(t)) < 0
-			      ? "the cluster had no master for "
-			      : "rejoin has waited for a new master for ");
+	if (track_node_with_master(trial_track(t)) >= 0)
+		str_add(text, "rejoin has waited for a new master for ");
+	else if (is_quorum_hidden(t))
+		str_add(text, "rejoin has seen no master for ");
+	else
+		str_add(text, "the cluster had no master for ");
 	plan_value_add_duration(text, limit_us);
 	str_add(text, " in all");
 }
