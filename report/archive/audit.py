@@ -15,7 +15,7 @@ Exit codes:
     0  verified
     1  not verified: the recording was changed, or the hash does not prove it
     2  no hash, or a wrong argument
-    3  the file cannot be read
+    3  the file cannot be read, or the check was interrupted
     4  partly verified: your hash does not cover all, or README.txt disagrees
 """
 
@@ -696,7 +696,7 @@ def copy_from_archive(path: str, copy: str) -> bytes:
             require(room >= 0, "the archive unpacks to more than any that rejoin writes")
             content = tar.extractfile(member) if member.isfile() else None
             require(content, f"{quoted(member.name)} in the archive is not an ordinary file")
-            if not content or not name.startswith((RECORDING, README.lower())):
+            if not content or not name.startswith((RECORDING, README.lower())) or name.endswith(":zone.identifier"):
                 continue
             require(name not in names, f"the archive has {quoted(name)} twice")
             require(name == RECORDING or not name.startswith(RECORDING) or not member.size,
@@ -881,20 +881,29 @@ def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[i
     return VERIFIED, report.lines + ["VERIFIED: the recording is unchanged, so you can trust the verdict above."]
 
 
-def check(path: str, wanted: List[bytes]) -> Tuple[int, List[str]]:
-    """Returns the exit code and the lines to print."""
+def check_copy(path: str, copy: str, wanted: List[bytes]) -> Tuple[int, List[str]]:
     try:
-        with tempfile.TemporaryDirectory(prefix="rejoin-audit-") as folder:
-            copy = os.path.join(folder, RECORDING)
-            readme = copy_evidence(path, copy)
-            with contextlib.closing(open_copy(copy)) as db:
-                return audit(db, readme, wanted)
+        readme = copy_evidence(path, copy)
+        with contextlib.closing(open_copy(copy)) as db:
+            return audit(db, readme, wanted)
     except Stop as stop:
         return stop.code, [str(stop)]
     except (OSError, EOFError, zlib.error, tarfile.TarError, sqlite3.Error) as error:
         return UNREADABLE, [f"Cannot read {quoted(path, 200)}, so nothing is proved: {quoted(error)}"]
     except Exception:  # A forged file can have a value of any type in any place.
         return NOT_VERIFIED, ["NOT VERIFIED: the recording has values that rejoin does not write. Do not trust it."]
+
+
+def check(path: str, wanted: List[bytes]) -> Tuple[int, List[str]]:
+    """Returns the exit code and the lines to print."""
+    try:
+        folder = tempfile.mkdtemp(prefix="rejoin-audit-")
+    except OSError:
+        return UNREADABLE, ["Cannot make a temporary folder, so nothing is proved. Set TMPDIR to a writable one."]
+    try:
+        return check_copy(path, os.path.join(folder, RECORDING), wanted)
+    finally:
+        shutil.rmtree(folder, ignore_errors=True)  # On Windows, a virus scanner may still have the copy open.
 
 
 # ---- The command line ----
@@ -959,4 +968,5 @@ if __name__ == "__main__":
     try:
         sys.exit(main(sys.argv[1:]))
     except (KeyboardInterrupt, EOFError, OSError):
-        sys.exit("Stopped before the end, so nothing is proved.")
+        print("Stopped before the end, so nothing is proved.", file=sys.stderr)
+        sys.exit(UNREADABLE)

@@ -159,6 +159,8 @@ def check_honest(history):
     assert done.returncode == (0 if set(history.values) <= latest_values(history.db) else 1), done.stdout
     code, said = history.audit()
     assert re.findall("^hash +(.*)", said, re.M) == history.values, said
+    n_covered = [int(n or 0) for n in re.findall(r"^covers .*: its record(?:, (\d+) trial)?", done.stdout, re.M)]
+    assert list(map(int, re.findall(r"^covers +The plan, (\d+) trial", said, re.M))) == n_covered, said
     is_latest = history.values[-1] in latest_values(history.db)
     assert code == (canonical.VERIFIED if is_latest else canonical.PARTLY_VERIFIED), said
 

@@ -95,6 +95,11 @@ db.commit()'
     [ "$(grep -c ^verdict <<< "$output")" -eq 1 ]
     audit 0 'verdict Rejected' both.sqlite "$ticket" "$(latest other.sqlite)" "$head"
     audit 1 'does not match' drill.sqlite "$ticket" "$other"
+    rejoin archive both.sqlite
+    tar xzf both.tar.gz -C unpacked --strip-components=1
+    audit 0 VERIFIED unpacked "$ticket" "$(latest other.sqlite)"
+    sed -i 's/: Rejected$/: Passed/' unpacked/README.txt
+    audit 4 'README.txt gives another result' unpacked "$ticket" "$(latest other.sqlite)"
 }
 
 @test "it reads the archives of all releases since 1.0.0" {
@@ -130,7 +135,8 @@ db.commit()'
     audit 3 'A -wal file beside the recording' unpacked "$ticket"
     tar czf wal.tar.gz unpacked
     audit 1 '"recording.sqlite-wal", which can change its recording' wal.tar.gz "$ticket"
-    tar cf first.tar unpacked/recording.sqlite
+    echo '[ZoneTransfer]' > unpacked/recording.sqlite:Zone.Identifier
+    tar cf first.tar unpacked/recording.sqlite unpacked/recording.sqlite:Zone.Identifier
     audit 0 VERIFIED first.tar "$ticket"
     tar cf second.tar --transform 's|.*|../Recording.sqlite|' changed.sqlite
     cat first.tar second.tar | gzip > twice.tar.gz
@@ -190,4 +196,14 @@ db.commit()'
 
 @test "its columns are those of schema/SEAL.md, and it knows the present format" {
     python3 "$BATS_TEST_DIRNAME/auditor.py" columns
+}
+
+# tests/campaign/auditor.bats has all published recordings.
+@test "its verdict is that of list, for released and published recordings" {
+    python3 "$BATS_TEST_DIRNAME/auditor.py" verdicts "$root"/tests/released/[1-9]*.sqlite \
+        "$root"/data/studies/{alerts,copying,zones}/recordings/*.xz
+}
+
+@test "its verdict is that of list, for random outcomes, objectives and requirements" {
+    python3 "$BATS_TEST_DIRNAME/auditor.py" random 100
 }

@@ -106,8 +106,8 @@ def random_drill(seed):
     db.execute("PRAGMA synchronous = OFF")
     plan = {"schema": rng.choice([1, 3, 4, 4]), "probe": {"usable": True},
             "study": {"require": rng.sample(REQUIREMENTS, rng.choice([0, 0, 1, 1, 2]))}}
-    db.execute("UPDATE study SET plan_json = ?, rto_us = ?",
-               (json.dumps(plan), rng.choice([None, None, 400000, 60000000, 60000000])))
+    db.execute("UPDATE study SET uuid = ?, plan_json = ?, rto_us = ?",
+               (f"{seed:08}", json.dumps(plan), rng.choice([None, None, 400000, 60000000, 60000000])))
     db.execute("UPDATE session SET tool_version = ?", (rng.choice(["1.1.0", "1.6.0", "1.6.0"]),))
     db.execute("UPDATE cluster SET driver = ?", (rng.choice(["local", "command", "command"]),))
     for edit in rng.choices(EDITS, k=rng.choice([0, 1, 1, 2, 3])):
