@@ -131,7 +131,7 @@ SIGN_OFF = ("sign_off_id", "name decision comment finding owner due signed_utc_u
 REQUIRED_TABLES = {*TRIAL_SECTIONS, *STUDY_SECTIONS, "sign_off", "seal", "study_seal"}
 KNOWN_TABLES = {*REQUIRED_TABLES, *OPTIONAL_SECTIONS, "interim_seal"}
 NUMBERED_TABLES = "study session cluster node arm trial step snapshot incident sign_off".split()
-JUDGED_TABLES = "trial metric incident write_count probe".split()
+JUDGED_TABLES = "trial loss metric incident write_count probe".split()
 
 OF_CLUSTERS = "cluster_id IN (SELECT cluster_id FROM cluster WHERE study_id = :study)"
 OF_STUDY = {"node": OF_CLUSTERS, "effective_setting": OF_CLUSTERS,
@@ -446,6 +446,8 @@ ORIGINS = ("", "fault_issued", "start_issued")  # Each time counts from one of t
 TIMES = {name: name for name in """lasting reelection rejoin redundancy node_away agreement usable detection spread
     write_gap boot rejoin_all shutdown recovery""".split()}
 TIMES.update(failover="usable", green="redundancy")
+# These mean nothing if a partition has cut off the quorum, but rejoin before 1.6.0 stored them.
+TIMES_OF_SURVIVORS = "reelection agreement spread lasting usable recovery".split()
 
 
 class Verdict(NamedTuple):
@@ -460,6 +462,13 @@ class Trial:
         self.rows, self.arm, self.position, self.outcome = rows, row["arm_id"], row["position"], row["outcome"]
         self.is_warmup, self.is_noop = row["warmup"], record["arm"][self.arm - 1]["fault"] == "noop"
         self.n_lost = sum(writes["lost"] or 0 for writes in rows["write_count"])
+        self.is_quorum_cut_off = self.has_kept_master = False
+        if record["arm"][self.arm - 1]["fault"] == "partition" and rows["loss"] and row["old_master_node_id"]:
+            loss, master = rows["loss"][0], record["node"][row["old_master_node_id"] - 1]["name"]
+            voters = set(json.loads(loss["voters_before"]))
+            self.is_quorum_cut_off = (2 * len(voters & set(json.loads(loss["taken"]))) > len(voters)
+                                      and loss["survived"] != 0 and loss["other_master"] in (None, master))
+            self.has_kept_master = loss["cut_off_master"] == master
 
     def has_ended(self) -> bool:
         return self.outcome not in (None, "aborted")
@@ -472,6 +481,8 @@ class Trial:
 
     def time_us(self, metric: str) -> Optional[Tuple[float, float]]:
         """Returns the least and the most that it can have been."""
+        if self.is_quorum_cut_off and metric in TIMES_OF_SURVIVORS:
+            return None
         for row in self.rows["metric"]:
             if row["metric"] == metric and not row["observer"] and row["origin"] in ORIGINS:
                 return row["lo_us"], math.inf if row["censored"] > 0 else row["hi_us"]
@@ -570,6 +581,8 @@ def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Finding
         first = trial.time_us("usable" if is_failover else "lasting") if trial.is_measured() else None
         times = [time for time in (first, trial.time_us("later_outage")) if time and trial.counts()]
         is_missed = any(lo > rto_us for lo, _ in times)
+        if trial.is_measured() and trial.is_quorum_cut_off and not trial.has_kept_master:
+            times.append((0, math.inf))  # The other side has failed over, or may have, but nothing timed that.
         # A trial that was cut short can miss the objective, but it cannot meet it.
         if is_missed or (times and trial.outcome in ("recovered", *TIMED_OUT)):
             n += 1
@@ -577,8 +590,10 @@ def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Finding
             n_met += all(hi <= rto_us for _, hi in times)
     if n_missed:
         yield "objective_missed", f"{n_missed} of {count(n, 'measured trial')} missed the objective, {objective}"
+    elif not n:
+        yield "passed", f"no trial had a failover that could miss the objective, {objective}"
     else:
-        name = "passed" if 0 < n == n_met else "undecided"
+        name = "passed" if n == n_met else "undecided"
         yield name, f"{n_met} of {count(n, 'measured trial')} met the objective, {objective}"
 
 

@@ -105,6 +105,7 @@ static void check_requirements(struct judge *judge, size_t study)
 	}
 }
 
+/* A trial in which the master stayed in office has no failover time, and misses nothing. */
 static void check_objective(struct judge *judge, size_t study)
 {
 	struct rto_counts counts = study_rto_counts(judge->model, study);
@@ -114,7 +115,7 @@ static void check_objective(struct judge *judge, size_t study)
 
 	if (counts.missed)
 		check.verdict = VERDICT_OBJECTIVE_MISSED;
-	else if (!counts.n || counts.kept < counts.n)
+	else if (counts.kept < counts.n)
 		check.verdict = VERDICT_UNDECIDED;
 	result = add_check(judge, study, check);
 	result->n = counts.n;

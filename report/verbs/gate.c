@@ -79,8 +79,9 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	text_add_wrapped(ret_text, out_columns(), "",
 			 "from, to: 95 % interval; for quantiles, widened by the measurement "
 			 "error; for counts, min and max, the recorded value.");
-	str_addf(ret_text, "Times after a fault are counted from %s.\n",
-		 model_from_text(&recording->model));
+	text_add_wrapped(ret_text, out_columns(), "",
+			 textf("Times after a fault are counted from %s.",
+			       model_from_text(&recording->model)));
 	if (integrity.warning)
 		text_add_wrapped(ret_text, out_columns(), "", integrity.warning);
 	text_add_wrapped(ret_text, out_columns(), "", integrity.checked);

@@ -54,6 +54,22 @@ verdicts() { rejoin metrics "$1" | grep -oP '^rejoin_verdict.*verdict="\K\w+' | 
     rejoin list changed.sqlite --format csv | grep ',not_verified'
 }
 
+# script_says NAME: the verdict of the script for auditors
+script_says() {
+    python3 "$BATS_TEST_DIRNAME/../../../report/archive/audit.py" "$1.sqlite" \
+        "$(sqlite3 "$1.sqlite" 'SELECT hex(head) FROM study_seal')" | grep -oP '^verdict +\K\w+'
+}
+
+@test "a drill whose master stays meets the objective, unless a failover went untimed" {
+    drill follower factors.target=non_master
+    drill kept factors.fault=partition factors.target=majority 'allow=[quorum_loss]'
+    drill elected factors.fault=partition factors.target=each_zone 'allow=[quorum_loss,unavailable_indices]' \
+        "'cluster.zones.nodes={a: [n2, n3], b: [n1]}'"
+    rejoin merge all.sqlite follower.sqlite kept.sqlite elected.sqlite
+    [ "$(verdicts all.sqlite)" = "passed passed undecided" ]
+    [ "$(script_says follower) $(script_says kept) $(script_says elected)" = "Passed Passed Undecided" ]
+}
+
 @test "an objective that lies within a trial's interval is undecided" {
     drill probe
     middle=$(sqlite3 probe.sqlite "SELECT (lo_us + hi_us) / 2000 FROM metric WHERE metric = 'usable' AND origin = 'fault_issued'")

@@ -61,7 +61,8 @@ def verdicts_of(path, archives):
     verdicts = [study["verdict"] for study in studies]
     gate = json.loads(rejoin("gate", path, "--require", "n>=0", "--format", "json", codes=(0, 1, 6)).stdout)
     assert [study["drill_verdict"] for study in gate["studies"]] == verdicts, path
-    assert re.findall(r'^rejoin_verdict\{.*verdict="(\w+)"\} 1$', rejoin("metrics", path).stdout, re.M) == verdicts, path
+    metrics = rejoin("metrics", path).stdout
+    assert re.findall(r'^rejoin_verdict\{.*verdict="(\w+)"\} 1$', metrics, re.M) == verdicts, path
     listed = csv.DictReader(io.StringIO(rejoin("list", path, "--format", "csv").stdout))
     assert sorted(row["verdict"] for row in listed) == sorted(verdicts), path
     check_synopsis(rejoin("verify", path, codes=(0, 1)).stdout, verdicts, f"verify {path}")
