@@ -797,7 +797,7 @@ def add_decision(report: Report, sign_offs: List[Row]) -> None:
         report.add("decision", f"{last['decision'].capitalize()} on {date(last['signed_utc_us'])} by "
                                f"{quoted(last['name'])}.")
     else:
-        report.add("decision", "None that your hash covers.")
+        report.add("decision", "Your hash covers no acceptance or rejection.")
     n_open = sum(1 if row["owner"] else -1 for row in sign_offs if row["finding"])
     if n_open:
         report.add("findings", f"{n_open} still open.")

@@ -84,7 +84,7 @@ db.commit()'
 @test "it says what a hash covers, and judges nothing else" {
     head=$(sqlite3 drill.sqlite 'SELECT hex(head) FROM study_seal')
     audit 4 'covers The plan, 4 trials and 0 sign-offs. verdict Failed' drill.tar.gz "$head"
-    [[ $output == *'decision    None that your hash covers.'* ]]
+    [[ $output == *'decision    Your hash covers no acceptance or rejection.'* ]]
     cp "$root/tests/released/1.4.0.sqlite" other.sqlite
     other=$(latest other.sqlite)
     rejoin sign other.sqlite --name 'C. Person' --decision rejected
