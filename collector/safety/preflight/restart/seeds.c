@@ -63,11 +63,12 @@ typedef VEC(struct member) members;
 /* A connection to any of these hosts goes to loopback. */
 static void normalize(struct address_endpoint *at)
 {
-	static const char *const v4[] = {"localhost",  "localhost.", "localhost.localdomain",
-					 "localhost4", "0.0.0.0",    "_local_",
-					 NULL};
+	static const char *const v4[] = {
+		"localhost", "localhost.localdomain", "localhost4", "0.0.0.0", "_local_", NULL};
 	static const char *const v6[] = {"localhost6", "ip6-localhost", "ip6-loopback", "::", NULL};
 
+	if (str_ends(at->host, "."))
+		at->host[strlen(at->host) - 1] = '\0';
 	address_normalize_endpoint(at);
 	if (str_find(v4, at->host) >= 0)
 		snprintf(at->host, sizeof at->host, "127.0.0.1");
@@ -121,26 +122,62 @@ static bool is_published_by(const struct member *member, const struct address_en
 	       strcasecmp(seed->host, member->published_name) == 0;
 }
 
-static bool is_itself(const struct member *own, const struct address_endpoint *seed)
-{
-	if (is_published_by(own, seed))
-		return true;
-	return seed->port == own->transport.port && strcasecmp(seed->host, own->node->name) == 0;
-}
-
 static bool share_machine(const struct member *a, const struct member *b)
 {
 	return str_same(a->transport.host, b->transport.host) ||
 	       (is_loopback(&a->transport) && is_loopback(&b->transport));
 }
 
-/* For a loopback address that no member publishes. A node may listen on more addresses than the one
- * that it publishes, so only the port tells who it could be. */
-static enum seed_kind judge_loopback(const members *all, const struct member *own,
-				     const struct address_endpoint *seed)
-{
-	enum seed_kind kind = SEED_LOOPBACK;
+/* How well a host fits a name. The last is the best. */
+enum name_fit {
+	FIT_NONE,
+	FIT_LESS_DOMAIN, /* the host es1 and the name es1.example.com */
+	FIT_MORE_DOMAIN, /* the host es1.example.com and the name es1 */
+	FIT_SAME,
+};
 
+static enum name_fit fit_name(const char *host, const char *name)
+{
+	size_t n_host = strlen(host), n_name = name ? strlen(name) : 0;
+
+	if (!n_name || address_is_ip(host) || address_is_ip(name))
+		return FIT_NONE;
+	if (strncasecmp(host, name, n_host < n_name ? n_host : n_name) != 0)
+		return FIT_NONE;
+	if (n_host > n_name)
+		return host[n_name] == '.' ? FIT_MORE_DOMAIN : FIT_NONE;
+	if (n_host < n_name)
+		return name[n_host] == '.' ? FIT_LESS_DOMAIN : FIT_NONE;
+	return FIT_SAME;
+}
+
+static enum name_fit fit_member(const char *host, const struct member *member)
+{
+	enum name_fit by_name = fit_name(host, member->node->name);
+	enum name_fit by_host = fit_name(host, member->published_name);
+
+	return by_name > by_host ? by_name : by_host;
+}
+
+/* A name is not the node's own if it fits a node of another machine just as well. */
+static bool is_own_name(const members *all, const struct member *own, const char *host)
+{
+	enum name_fit own_fit = fit_member(host, own);
+
+	if (own_fit == FIT_NONE)
+		return false;
+	vec_for (other, all)
+		if (!share_machine(own, other) && fit_member(host, other) >= own_fit)
+			return false;
+	return true;
+}
+
+/* For a seed that leads to the node's own machine, but that no member publishes. A node may listen
+ * on more addresses than the one that it publishes, so only the port tells who it could be. Returns
+ * kind if no master-eligible node has that port. */
+static enum seed_kind judge_own_machine(const members *all, const struct member *own,
+					const struct address_endpoint *seed, enum seed_kind kind)
+{
 	if (seed->port == own->transport.port)
 		return SEED_ITSELF;
 	vec_for (other, all) {
@@ -168,7 +205,7 @@ static bool is_only_for_http(const members *all, long port)
 static enum seed_kind judge_address(const members *all, const struct member *own,
 				    const struct address_endpoint *seed)
 {
-	if (is_itself(own, seed))
+	if (is_published_by(own, seed))
 		return SEED_ITSELF;
 	vec_for (other, all)
 		if (is_published_by(other, seed))
@@ -177,7 +214,12 @@ static enum seed_kind judge_address(const members *all, const struct member *own
 		if (is_same_address(seed, &other->http))
 			return SEED_HTTP;
 	if (is_loopback(seed))
-		return judge_loopback(all, own, seed);
+		return judge_own_machine(all, own, seed, SEED_LOOPBACK);
+	if (is_own_name(all, own, seed->host)) {
+		enum seed_kind kind = judge_own_machine(all, own, seed, SEED_ITSELF);
+
+		return kind == SEED_SAME_MACHINE ? SEED_NAME : kind;
+	}
 	if (address_is_ip(seed->host) || is_only_for_http(all, seed->port))
 		return SEED_STRANGE;
 	return SEED_NAME;
