@@ -326,7 +326,7 @@ END
     finds services -- --set study.rto=10s --set trials=7 --set 'cluster.command.stop=[halt, "{node}"]' --set poll.fast=20ms \
         --set 'study.objective=How long, and why?'
     [ "$(grep -c rto: plan.yml)" -eq 1 ]
-    rejoin check plan.yml --set trials=7 | grep -x 'RTO          10s'
+    rejoin check plan.yml --set trials=7 | grep -x 'RTO          10s for each failover'
     rejoin check plan.yml | grep -x 'objective    How long, and why?'
     grep -x 'trials: 7' plan.yml
     grep -x '    stop: \[halt, "{node}"\]' plan.yml

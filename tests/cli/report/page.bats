@@ -69,7 +69,7 @@ lacks() {
 @test "the verdict comes first, and its trials are all that ended" {
     drill failed.sqlite --trials 6 --failed 1 --sizes 3
     page failed
-    has failed '>{not_begun: 1, 6}</h1>' '<span class="state bad">Failed</span>' \
+    has failed '>{not_begun: 1, 6}</h1>' '<span class="state bad">Inconclusive</span>' \
         '<td class="nr wide">6</td><td class="nr"><strong>1</strong></td>'
     [ "$(grep -o '<section id="[a-z]*"' "$tmp/failed.html" | head -1)" = '<section id="verdict"' ]
     drill killed.sqlite --trials 6 --sizes 3 --state killed
