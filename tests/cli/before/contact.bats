@@ -66,7 +66,7 @@ pasted() {
     pasted
     grep -x '  tls: {ca: http_ca.crt}' 'my plan.yml'
     grep -x '  auth: {user: elastic, password_env: ES_PASSWORD}' 'my plan.yml'
-    grep -x 'schema: 3' 'my plan.yml'
+    grep -x 'schema: 4' 'my plan.yml'
     refused 3 "$all" check "--hosts=$hosts" --connect
     pasted | grep '^ready: '
     refused 3 "$all" watch --hosts "$hosts" --for 1s --db watch.sqlite

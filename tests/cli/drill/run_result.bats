@@ -44,13 +44,13 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
     grep -xF "$(headline)" said
 }
 
-@test "an older plan says that its exit code ignores the objective, and schema 4 does not ignore it" {
+# tests/cases/drills/verdicts.txt has the drills that miss their objective.
+@test "only an older plan says that its exit code ignores the objective" {
     drill --set schema=3 --set study.rto=1m 2> said
     grep '^the exit code ignores the objective, because the plan has schema 3; ' said
     rm drill.sqlite
-    run drill --set schema=4 --set study.rto=1ms -q
-    [ "$status" -eq 1 ]
-    [ -z "$output" ]
+    drill --set schema=4 --set study.rto=1m 2> said
+    [ "$(grep -c 'ignores the objective' said)" -eq 0 ]
 }
 
 @test "a result that cannot be written does not fail the drill" {

@@ -37,7 +37,7 @@ year() {
     run rejoin list year.sqlite other.sqlite --clusters
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $(catalog <<< "${lines[1]}") == "three-four-five "*2026-01-01*" 1 "*"n1 {left_stopped}" ]]
+    [[ $(catalog <<< "${lines[1]}") == "three-four-five "*2026-01-01*" 1 "*"n1 {left_stopped}"*" Failed (node left down)" ]]
     [[ ${lines[2]} == "year "*2026-01-05*" 5 "*" 40 "* ]]
     rejoin page year.sqlite other.sqlite --by cluster
     grep -F '<h1>1 of 2 clusters need attention</h1>' clusters.html
@@ -71,7 +71,7 @@ year() {
     for order in "first.sqlite second.sqlite" "second.sqlite first.sqlite"; do
         # shellcheck disable=SC2086
         rejoin list $order > "$tmp/out" 2> "$tmp/said"
-        [ "$(catalog < "$tmp/out" | grep -c 'B {rejected} .* second.sqlite$')" -eq 1 ]
+        [ "$(catalog < "$tmp/out" | grep -c 'B {rejected} .* second.sqlite  *Rejected$')" -eq 1 ]
         [ "$(wc -l < "$tmp/out")" -eq 2 ]
         grep -E "^study '.*' is taken from second.sqlite, which has more sign-offs than first.sqlite$" "$tmp/said"
         # shellcheck disable=SC2086
@@ -99,10 +99,10 @@ year() {
     drill control.sqlite --sizes 3 --trials 4 --faults stop,noop --aborted 1
     cd "$BATS_FILE_TMPDIR"
     sqlite3 control.sqlite "UPDATE study SET rto_us = 5000000"
-    rejoin list control.sqlite | grep -E ' 8 +[0-9.]+ +recovered$'
+    rejoin list control.sqlite | grep -E ' 8 +[0-9.]+ +recovered '
     # without a fault there was nothing to wait for
     [ "$(rejoin list control.sqlite --trials | grep -cE 'noop +[0-9]+ +recovered$')" -eq 4 ]
-    rejoin list control.sqlite --clusters | grep -E ' 8 +[0-9.]+ +4 of 4$'
+    rejoin list control.sqlite --clusters | grep -E ' 8 +[0-9.]+ +4 of 4 '
     rejoin summary control.sqlite | grep -F 'met in 4 of 4 trials'
 }
 
@@ -112,9 +112,9 @@ year() {
     sqlite3 rough.sqlite "UPDATE study SET rto_us = 500000;
         UPDATE metric SET lo_us = 0, hi_us = 1e6, censored = -1 WHERE metric = 'lasting'"
     rejoin summary rough.sqlite | grep -E ' ≤ 1\.0 '
-    rejoin list rough.sqlite | grep -E ' ≤ 1\.000 +recovered$'
+    rejoin list rough.sqlite | grep -E ' ≤ 1\.000 +recovered '
     rejoin list rough.sqlite --format csv | grep -F ',0.500,recovered'
-    rejoin list rough.sqlite --clusters | grep -E ' ≤ 1\.000 +0 of 2, 2 undecided$'
+    rejoin list rough.sqlite --clusters | grep -E ' ≤ 1\.000 +0 of 2, 2 undecided '
 }
 
 @test "--since and --until select trials everywhere" {
