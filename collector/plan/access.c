@@ -55,22 +55,23 @@ static int add_credentials(const struct auth *auth, plan_texts *sets, struct err
 
 int access_make_sets(const struct access_options *options, plan_texts *ret_sets, struct err *err)
 {
-	const struct given files[] = {
+	const struct given texts[] = {
 		{"--ca", "cluster.tls.ca", options->ca_file},
 		{"--cert", "cluster.tls.cert", options->cert_file},
 		{"--key", "cluster.tls.key",
 		 options->key_file ? options->key_file : options->cert_file},
+		{"--server-name", "cluster.tls.server_name", options->server_name},
 	};
 
-	for (size_t i = 0; i < sizeof files / sizeof *files; i++) {
+	for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
 		struct str set = STR_INIT;
 
-		if (!files[i].value)
+		if (!texts[i].value)
 			continue;
-		if (check_given(&files[i], err))
+		if (check_given(&texts[i], err))
 			return err->code;
-		str_addf(&set, "%s=", files[i].key);
-		plan_add_text(&set, files[i].value, false);
+		str_addf(&set, "%s=", texts[i].key);
+		plan_add_text(&set, texts[i].value, false);
 		vec_push(ret_sets, str_take(&set));
 	}
 	if (options->insecure)
@@ -101,6 +102,8 @@ void access_override(struct plan_access *access, const struct access_options *op
 		replace_text(&access->ca_file, options->ca_file);
 		access->insecure = options->insecure;
 	}
+	if (options->server_name)
+		replace_text(&access->server_name, options->server_name);
 	if (options->cert_file) {
 		replace_text(&access->cert_file, options->cert_file);
 		replace_text(&access->key_file, options->key_file);

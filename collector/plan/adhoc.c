@@ -83,8 +83,8 @@ static char *make_json(const struct adhoc *adhoc, json_t *hosts)
 	return text;
 }
 
-/* Returns the user's sets, and behind them the addresses that were found: a map that the user gives
- * would replace them. */
+/* Returns the user's sets, and behind them the name and addresses that were found: a map that the
+ * user gives would replace them. */
 static plan_texts all_sets(const struct adhoc *adhoc)
 {
 	plan_texts all = {0};
@@ -97,6 +97,8 @@ static plan_texts all_sets(const struct adhoc *adhoc)
 
 		vec_push(&all, mem_printf("cluster.addresses.%s=%s", pair->key, address));
 	}
+	if (adhoc->server_name)
+		vec_push(&all, mem_printf("cluster.tls.server_name=\"%s\"", adhoc->server_name));
 	return all;
 }
 

@@ -440,9 +440,10 @@ static int check_hosts(struct adhoc *adhoc, const struct contact *contact, struc
 	struct survey found = {0};
 	struct plan *plan = NULL;
 
-	if (survey_for_check(adhoc, &found, err)) {
+	if (survey_for_check(contact, adhoc, &found, err)) {
 		contact_explain(contact, NULL, err);
 	} else if (adhoc_plan(adhoc, &plan, err) == 0) {
+		plan->clusters.v[0].has_only_endpoint = found.has_only_endpoint;
 		out_line("%s: %zu node%s of %s %s", found.cluster, found.n_nodes,
 			 plural(found.n_nodes), found.product, found.version);
 		print_connected(plan, false, contact, err);

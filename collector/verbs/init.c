@@ -1,5 +1,6 @@
 /* init: writes a plan for a running cluster, from the address of one of its nodes. */
 #include "collector/inspect/discover/contact.h"
+#include "collector/inspect/discover/login.h"
 #include "collector/inspect/discover/survey.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/out.h"
@@ -20,7 +21,8 @@
 struct proposal {
 	const struct survey *found;
 	VEC(struct plan_line) lines;
-	plan_texts todo; /* what the user must still do or check before a drill can work */
+	bool logs_in_by_address; /* so cluster.addresses must have that of each host */
+	plan_texts todo;	 /* what the user must still do or check before a drill can work */
 };
 
 /* Adds "key=value", or a key that only gets a comment. comment may be NULL. */
@@ -132,6 +134,20 @@ static char *choose_unit(struct proposal *p, bool is_shared)
 	"ssh, -oBatchMode=yes, -oConnectTimeout=10, -oServerAliveInterval=5, "                     \
 	"-oControlMaster=auto, -oControlPersist=5m, -oControlPath=~/.rejoin-ssh-%C, "
 
+/* Returns the beginning of a command that runs on a node's machine. */
+static const char *choose_login(struct proposal *p, const struct machines *machines)
+{
+	const struct survey *found = p->found;
+	enum login_by by = LOGIN_BY_NODE;
+
+	if (machines->all_here)
+		return "sh, -c";
+	if (!machines->behind_url)
+		by = login_choose(found->hosts.v, found->hosts.n, &found->addresses);
+	p->logs_in_by_address = by == LOGIN_BY_ADDRESS;
+	return by == LOGIN_BY_NODE ? SSH "\"{node}\"" : SSH "\"{host}\"";
+}
+
 static void add_services(struct proposal *p)
 {
 	static const char *const verbs[][2] = {
@@ -143,9 +159,7 @@ static void add_services(struct proposal *p)
 	};
 	const struct machines machines = compare_machines(p->found);
 	mem_auto char *unit = choose_unit(p, machines.shared);
-	const char *first = machines.all_here	  ? "sh, -c"
-			    : machines.behind_url ? SSH "\"{node}\""
-						  : SSH "\"{host}\"";
+	const char *first = choose_login(p, &machines);
 	bool is_known = str_same(unit, p->found->signs.unit) || strcmp(unit, UNKNOWN_UNIT) == 0;
 	mem_auto char *comment =
 		mem_printf(is_known ? "assumes that sudo asks for no password"
@@ -164,6 +178,11 @@ static void add_services(struct proposal *p)
 	add(p, NULL,
 	    "cluster.command.status=[%s, \"systemctl show --property=MainPID --value %s | grep -vx "
 	    "0\"]",
+	    first, unit);
+	/* journalctl reads times in RFC 3339 only since systemd 254. */
+	add(p, "the journal tells why a node did not start",
+	    "cluster.command.logs=[%s, \"sudo -n journalctl --quiet --output=cat --unit=%s "
+	    "--since=@$(date -d {since} +%%s)\"]",
 	    first, unit);
 }
 
@@ -185,6 +204,8 @@ static void add_containers(struct proposal *p)
 
 	add(p, why ? "the nodes are containers" : "the nodes are containers on this machine",
 	    "cluster.driver=docker");
+	vec_for (pair, &p->found->containers)
+		add(p, NULL, "cluster.docker.containers.%s=%s", pair->key, pair->value);
 	if (why)
 		add_todo(p, "the nodes run in containers that rejoin cannot stop yet: %s", why);
 	if (are_on_other_hosts(p->found))
@@ -199,15 +220,17 @@ static void add_container_commands(struct proposal *p)
 					       {"start", "start"},    {"pause", "pause"},
 					       {"resume", "unpause"}, {"status", "top"}};
 	const char *name = p->found->container;
+	const struct machines machines = compare_machines(p->found);
 	bool uses_ssh = are_on_other_hosts(p->found);
+	mem_auto char *login =
+		uses_ssh ? mem_printf("%s, ", choose_login(p, &machines)) : mem_strdup("");
 
 	add(p, NULL, "cluster.driver=command");
 	add(p, NULL, "cluster.command.env=[%s]", uses_ssh ? "SSH_AUTH_SOCK" : "DOCKER_HOST");
 	add(p, NULL, "cluster.command.timeout=120s");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0],
-		    uses_ssh ? SSH "\"{host}\", " : "", verbs[i][1],
-		    name ? name : "container-of-{node}");
+		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0], login,
+		    verbs[i][1], name ? name : "container-of-{node}");
 	if (!name)
 		add_todo(p, "the names of the containers are unknown; write them in place of "
 			    "container-of-{node}");
@@ -248,9 +271,34 @@ static void add_pod_commands(struct proposal *p)
 	if (found->pods.n)
 		add_todo(p, "the pods are not called like their nodes; write their names in place "
 			    "of pod-of-{node}");
+	if (found->has_pod_addresses)
+		add_todo(p, "the pods are listed by IP address, and your own commands do not "
+			    "follow them to a new one; run init where their names resolve, or use "
+			    "the driver kubernetes");
 }
 
 /* ---- the whole plan -------------------------------------------------------------------------- */
+
+static bool has_key(const plan_settings *map, const char *key)
+{
+	vec_for (pair, map)
+		if (str_same(pair->key, key))
+			return true;
+	return false;
+}
+
+/* {host} stands for what cluster.addresses has for the host of a URL. */
+static void add_login_addresses(struct proposal *p)
+{
+	if (!p->found->addresses.n)
+		add(p, "ssh knows these hosts only by their addresses", "cluster.addresses");
+	vec_for (host, &p->found->hosts) {
+		mem_auto char *name = address_host(host->url);
+
+		if (!address_is_ip(name) && !has_key(&p->found->addresses, name))
+			add(p, NULL, "cluster.addresses.%s=\"%s\"", name, host->process.address);
+	}
+}
 
 static void add_hosts(struct proposal *p)
 {
@@ -275,6 +323,11 @@ static void add_hosts(struct proposal *p)
 
 		add(p, NULL, "cluster.addresses.%s=%s", pair->key, address);
 	}
+	if (p->logs_in_by_address)
+		add_login_addresses(p);
+	if (found->server_name)
+		add(p, "the nodes' certificates have this name instead of their own",
+		    "cluster.tls.server_name=\"%s\"", found->server_name);
 	free(hosts);
 }
 
@@ -308,12 +361,6 @@ static void add_keys(struct proposal *p, const char *driver)
 		kinds[p->found->hosting].own(p);
 	else if (wanted == &driver_command_ops)
 		kinds[p->found->hosting].commands(p);
-	if (p->found->no_name)
-		add_todo(p,
-			 "the names of the pods do not work from here (%s); run rejoin where they "
-			 "do, in the cluster, or correct them. IP addresses do not help: they "
-			 "change when a pod restarts",
-			 p->found->no_name);
 	add_hosts(p);
 	add(p,
 	    can_be_killed(p->found)
@@ -411,7 +458,7 @@ static void print_proposal(const struct proposal *p, const char *path)
 	out_line("Next: %s check %s --connect", program, quoted.s);
 }
 
-static int write_plan(struct init_args *args, struct err *err)
+static int write_plan(const struct contact *contact, struct init_args *args, struct err *err)
 {
 	struct opt_list *sets = &args->adhoc.sets;
 	struct survey found;
@@ -424,7 +471,7 @@ static int write_plan(struct init_args *args, struct err *err)
 	vec_for (set, sets)
 		if (str_starts(*set, "cluster.driver="))
 			args->adhoc.driver = strchr(*set, '=') + 1;
-	if (survey_for_init(&args->adhoc, &found, err) == 0)
+	if (survey_for_init(contact, &args->adhoc, &found, err) == 0)
 		add_keys(&p, args->adhoc.driver);
 	if (!err->code &&
 	    plan_write(p.lines.v, p.lines.n, "this cluster", sets->v, sets->n, &text, err) == 0) {
@@ -459,7 +506,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code)
 		code = contact_apply(&contact, &args.adhoc, err);
 	if (!code)
-		code = write_plan(&args, err);
+		code = write_plan(&contact, &args, err);
 	contact_explain(&contact, NULL, err);
 	contact_done(&contact, err);
 	vec_done(&args.adhoc.sets);

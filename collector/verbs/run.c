@@ -176,7 +176,7 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 
 	set_defaults(&args->adhoc);
 	if (!args->plan)
-		survey_for_run(&args->adhoc, &found, err);
+		survey_for_run(&args->contact, &args->adhoc, &found, err);
 	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
 		verb_warn_of_objective(plan);

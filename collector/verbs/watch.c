@@ -81,7 +81,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 
 	if (!code && check_args(&args, err) == 0 &&
 	    contact_apply(&contact, &args.adhoc, err) == 0 &&
-	    survey_for_watch(&args.adhoc, &found, err) == 0 &&
+	    survey_for_watch(&contact, &args.adhoc, &found, err) == 0 &&
 	    adhoc_plan(&args.adhoc, &plan, err) == 0)
 		code = setup_and_record(plan, &recording, err);
 	contact_explain(&contact, plan, err);

@@ -1,4 +1,5 @@
 #include "lib/cli/access.h"
+#include "lib/net/address.h"
 
 static int count_secrets(const struct auth *auth)
 {
@@ -21,6 +22,10 @@ int access_check(const struct access_options *access, struct err *err)
 			"--user must be used together with --password-env or --password-file");
 	if (access->ca_file && access->insecure)
 		return err_set(err, ERR_USAGE, "--ca and --insecure cannot be combined");
+	if (access->server_name && !address_is_name(access->server_name))
+		return err_set(err, ERR_USAGE,
+			       "--server-name: expected a host name without a port, got '%s'",
+			       access->server_name);
 	if (access->key_file && !access->cert_file)
 		return err_set(err, ERR_USAGE,
 			       "--key is the key of a client certificate; add --cert FILE, or use "
@@ -35,5 +40,6 @@ bool access_has_credentials(const struct access_options *access)
 
 bool access_has_tls(const struct access_options *access)
 {
-	return access->ca_file || access->cert_file || access->key_file || access->insecure;
+	return access->ca_file || access->cert_file || access->key_file || access->server_name ||
+	       access->insecure;
 }

@@ -15,6 +15,7 @@
 struct access_options {
 	struct auth auth;
 	const char *ca_file, *cert_file, *key_file;
+	const char *server_name;
 	bool insecure;
 };
 
@@ -31,6 +32,7 @@ struct access_options {
 	OPT_TEXT(0, "api-key-file", &(a)->auth.api_key_file, "FILE", "read an API key from such a file", OPT_ADVANCED), \
 	OPT_TEXT(0, "bearer-env", &(a)->auth.bearer_env, "VAR", "read a bearer token from this environment variable", OPT_ADVANCED), \
 	OPT_TEXT(0, "bearer-file", &(a)->auth.bearer_file, "FILE", "read a bearer token from a file that only you can read", OPT_ADVANCED), \
+	OPT_TEXT(0, "server-name", &(a)->server_name, "NAME", "check certificates against this name instead of each host's", OPT_ADVANCED), \
 	OPT_BOOL(0, "insecure", &(a)->insecure, "do not check the servers' certificates", OPT_ADVANCED)
 /* clang-format on */
 

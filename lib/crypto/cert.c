@@ -1,8 +1,10 @@
 #include "lib/crypto/cert.h"
 #include "lib/clock.h"
+#include "lib/mem.h"
+#include "lib/str.h"
 #include <openssl/err.h>
 #include <openssl/pem.h>
-#include <stdbool.h>
+#include <openssl/x509v3.h>
 #include <time.h>
 
 static int64_t end_of(const X509 *cert)
@@ -65,4 +67,74 @@ int cert_check_key(const char *cert_path, const char *key_path, struct err *err)
 	BIO_free(cert_in);
 	ERR_clear_error();
 	return err->code;
+}
+
+/* ---- names ----------------------------------------------------------------------------------- */
+
+static X509 *parse_pem(const char *pem)
+{
+	BIO *in = BIO_new_mem_buf(pem, -1);
+	X509 *cert = in ? PEM_read_bio_X509(in, NULL, NULL, NULL) : NULL;
+
+	BIO_free(in);
+	ERR_clear_error();
+	return cert;
+}
+
+bool cert_is_for_host(const char *pem, const char *host)
+{
+	X509 *cert = parse_pem(pem);
+	bool is_for_host = cert && (X509_check_ip_asc(cert, host, 0) == 1 ||
+				    X509_check_host(cert, host, 0, 0, NULL) == 1);
+
+	X509_free(cert);
+	ERR_clear_error();
+	return is_for_host;
+}
+
+/* Says how well a name tells the servers of one cluster from others. Higher is better. */
+static int rank_name(const char *name)
+{
+	if (str_starts(name, "localhost"))
+		return 1;
+	return str_starts(name, "*.") ? 2 : 3;
+}
+
+static void keep_better_name(char **best, const ASN1_STRING *text)
+{
+	char *name = mem_strndup((const char *)ASN1_STRING_get0_data(text),
+				 (size_t)ASN1_STRING_length(text));
+
+	if (*best && rank_name(name) <= rank_name(*best)) {
+		free(name);
+		return;
+	}
+	free(*best);
+	*best = name;
+}
+
+char *cert_choose_name(const char *pem)
+{
+	X509 *cert = parse_pem(pem);
+	GENERAL_NAMES *names =
+		cert ? X509_get_ext_d2i(cert, NID_subject_alt_name, NULL, NULL) : NULL;
+	mem_auto char *best = NULL;
+	char common[256];
+
+	for (int i = 0; i < sk_GENERAL_NAME_num(names); i++) {
+		const GENERAL_NAME *one = sk_GENERAL_NAME_value(names, i);
+
+		if (one->type == GEN_DNS)
+			keep_better_name(&best, one->d.dNSName);
+	}
+	/* The common name only counts if there are no alternative names. */
+	if (cert && !names &&
+	    X509_NAME_get_text_by_NID(X509_get_subject_name(cert), NID_commonName, common,
+				      sizeof common) > 0)
+		best = mem_strdup(common);
+	GENERAL_NAMES_free(names);
+	X509_free(cert);
+	ERR_clear_error();
+	/* A wildcard stands for any label. */
+	return best && str_starts(best, "*.") ? mem_printf("node%s", best + 1) : mem_strdup(best);
 }

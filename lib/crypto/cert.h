@@ -1,8 +1,9 @@
-/* cert: the certificates in a file that somebody trusts, by libcrypto. */
+/* cert: reads certificates, by libcrypto. It verifies no signature. */
 #ifndef REJOIN_LIB_CRYPTO_CERT_H
 #define REJOIN_LIB_CRYPTO_CERT_H
 
 #include "lib/err.h"
+#include <stdbool.h>
 #include <stdint.h>
 
 /* Reads a PEM file. ret_end_utc_us is when the last of its certificates expires. ERR_ENV if the
@@ -12,5 +13,11 @@ int cert_read_end(const char *path, int64_t *ret_end_utc_us, struct err *err);
 /* Returns ERR_ENV unless the PEM file key_path holds the unencrypted private key of the first
  * certificate in cert_path. The text does not name key_path. */
 int cert_check_key(const char *cert_path, const char *key_path, struct err *err);
+
+/* Is the certificate in the text pem valid for this host name or IP address? */
+bool cert_is_for_host(const char *pem, const char *host);
+/* Returns a host name for which it is valid, or NULL. That is localhost only if there is no other.
+ * The name is as the certificate has it, so check it before use. The caller frees it. */
+char *cert_choose_name(const char *pem);
 
 #endif

@@ -146,6 +146,15 @@ bool address_endpoint_is_loopback(const struct address_endpoint *endpoint)
 
 /* ---- IP addresses ---------------------------------------------------------------------------- */
 
+bool address_is_name(const char *host)
+{
+	static const char letters[] =
+		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
+
+	return host[0] && !strchr(".-", host[0]) && !host[strspn(host, letters)] &&
+	       !address_is_ip(host);
+}
+
 bool address_is_ip(const char *host)
 {
 	unsigned char address[sizeof(struct in6_addr)];

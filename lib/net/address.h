@@ -36,6 +36,8 @@ bool address_read_endpoint(const char *text, struct address_endpoint *ret_endpoi
 void address_normalize_endpoint(struct address_endpoint *endpoint);
 bool address_endpoint_is_loopback(const struct address_endpoint *endpoint);
 
+/* Can it be a host name? It has letters, digits and ".-_", and begins with neither dot nor dash. */
+bool address_is_name(const char *host);
 /* Is it the number of an IPv4 or IPv6 address, without brackets? */
 bool address_is_ip(const char *host);
 

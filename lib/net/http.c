@@ -170,6 +170,7 @@ static void drop_access(struct http_access *access)
 	free((char *)access->cert_file);
 	free((char *)access->key_file);
 	free((char *)access->pin);
+	free((char *)access->server_name);
 	free((char *)access->unix_socket);
 	auth_wipe((char *)access->authorization);
 }
@@ -205,9 +206,22 @@ void http_set_access(struct http *http, const struct http_access *access)
 					    .key_file = mem_strdup(access->key_file),
 					    .pin = mem_strdup(access->pin),
 					    .unix_socket = mem_strdup(access->unix_socket),
+					    .server_name = mem_strdup(access->server_name),
+					    .keeps_certificate = access->keeps_certificate,
 					    .insecure = access->insecure,
 					    .ignores_ca_folder = access->ignores_ca_folder,
 					    .authorization = mem_strdup(access->authorization)};
+}
+
+void http_set_server_name(struct http *http, const char *name)
+{
+	free((char *)http->access.server_name);
+	http->access.server_name = mem_strdup(name);
+}
+
+const char *http_server_name(const struct http *http)
+{
+	return http->access.server_name;
 }
 
 const char *http_own_ca(const struct http *http)

@@ -17,10 +17,14 @@ int http_open(struct loop *loop, struct http **ret_http, struct err *err);
 
 /* How to reach the servers. http_set_access copies the texts. */
 struct http_access {
-	const char *ca_file;	   /* PEM; NULL: the system's */
-	const char *cert_file;	   /* PEM, a client certificate; NULL: none */
-	const char *key_file;	   /* PEM, its private key; NULL: cert_file has it */
-	const char *pin;	   /* of the server's public key, "sha256//BASE64"; NULL: any */
+	const char *ca_file;   /* PEM; NULL: the system's */
+	const char *cert_file; /* PEM, a client certificate; NULL: none */
+	const char *key_file;  /* PEM, its private key; NULL: cert_file has it */
+	const char *pin;       /* of the server's public key, "sha256//BASE64"; NULL: any */
+	/* The name that every server's certificate must have; NULL: the host of its URL. Requests
+	 * still go where the URL says. */
+	const char *server_name;
+	bool keeps_certificate;	   /* for http_answer, which makes each new connection slower */
 	bool insecure;		   /* neither certificate nor host name is checked */
 	const char *authorization; /* value of that header: a secret, wiped when http is closed */
 	const char *unix_socket;   /* all calls use it; NULL: TCP */
@@ -31,9 +35,12 @@ struct http_access {
 };
 /* Applies to calls made from now on. */
 void http_set_access(struct http *http, const struct http_access *access);
+/* Changes only server_name, which may be NULL. Applies to calls made from now on. */
+void http_set_server_name(struct http *http, const char *name);
 /* Which access was set, to explain a failure. NULL: none. */
-const char *http_own_ca(const struct http *http);      /* ca_file; not the system's */
-const char *http_own_cert(const struct http *http);    /* cert_file */
+const char *http_own_ca(const struct http *http);   /* ca_file; not the system's */
+const char *http_own_cert(const struct http *http); /* cert_file */
+const char *http_server_name(const struct http *http);
 const char *http_auth_scheme(const struct http *http); /* "Basic", "ApiKey" or "Bearer" */
 /* Connects to address whenever a URL has this host, as if /etc/hosts said so. address is an IP
  * address or another name. Certificates must still name the host. Applies to calls made from now
@@ -71,7 +78,10 @@ struct http_answer {
 	 * still that of the first attempt. */
 	int n_connects;
 	const char *why; /* NET_ERROR, TIMEOUT: the reason in words */
-	bool too_long;	 /* NET_ERROR: more than max_bytes; body holds the beginning */
+	/* PEM, if keeps_certificate is set and the request has made a TLS connection; else NULL.
+	 * Valid as long as body. */
+	const char *certificate;
+	bool too_long; /* NET_ERROR: more than max_bytes; body holds the beginning */
 };
 
 /* True if a request that failed with this status may work a moment later. 0 stands for no answer.

@@ -7,6 +7,7 @@
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 enum { MAX_RETRY_AFTER_S = 6 * 60 * 60 };
 
@@ -15,12 +16,14 @@ struct http_call {
 	CURL *easy;
 	struct curl_slist *headers;
 	struct curl_slist *connect_to;
-	int n_moves;  /* of http->moves that connect_to has */
-	CURLU *base;  /* scheme, host and port */
-	char *target; /* path and query, sent as they are */
-	char *method; /* NULL: GET */
-	char *sent;   /* the body of the request; NULL: none */
-	long port;    /* local port of the connection used last */
+	int n_moves;	   /* of http->moves that connect_to has */
+	CURLU *base;	   /* scheme, host and port */
+	char *host;	   /* of the URL, if base has the server name in its place; else NULL */
+	char *certificate; /* of the last answer */
+	char *target;	   /* path and query, sent as they are */
+	char *method;	   /* NULL: GET */
+	char *sent;	   /* the body of the request; NULL: none */
+	long port;	   /* local port of the connection used last */
 	int64_t timeout_us;
 	struct str body; /* of the answer */
 	struct str answer_headers;
@@ -52,6 +55,22 @@ static void add_addresses(struct http_call *call, const struct curl_slist *entri
 		call->connect_to = curl_slist_append(call->connect_to, entries->data);
 }
 
+/* libcurl checks a certificate against the host of base. So that is the server name, and this
+ * entry leads it to wherever the URL's own host is. */
+static void lead_server_name_to_host(struct http_call *call)
+{
+	mem_auto char *own = mem_printf("%s::", call->host), *entry = NULL;
+	const struct curl_slist *known = call->connect_to;
+
+	while (known && strncasecmp(known->data, own, strlen(own)) != 0)
+		known = known->next;
+	/* An empty host matches every URL. */
+	entry = known ? mem_printf("::%s", known->data + strlen(own))
+		      : mem_printf("::%s:", call->host);
+	curl_slist_free_all(call->connect_to);
+	call->connect_to = curl_slist_append(NULL, entry);
+}
+
 static void prepare(struct http_call *call)
 {
 	const struct http_access *access = &call->http->access;
@@ -61,6 +80,8 @@ static void prepare(struct http_call *call)
 	call->n_moves = call->http->moves->n;
 	add_addresses(call, call->http->moves->list);
 	add_addresses(call, call->http->addresses);
+	if (call->host)
+		lead_server_name_to_host(call);
 
 	curl_easy_setopt(call->easy, CURLOPT_SSL_VERIFYPEER, access->insecure ? 0L : 1L);
 	curl_easy_setopt(call->easy, CURLOPT_SSL_VERIFYHOST, access->insecure ? 0L : 2L);
@@ -76,6 +97,8 @@ static void prepare(struct http_call *call)
 		curl_easy_setopt(call->easy, CURLOPT_SSLKEY, access->key_file);
 	if (access->pin)
 		curl_easy_setopt(call->easy, CURLOPT_PINNEDPUBLICKEY, access->pin);
+	if (access->keeps_certificate)
+		curl_easy_setopt(call->easy, CURLOPT_CERTINFO, 1L);
 	curl_easy_setopt(call->easy, CURLOPT_CONNECT_TO, call->connect_to);
 	if (access->unix_socket)
 		curl_easy_setopt(call->easy, CURLOPT_UNIX_SOCKET_PATH, access->unix_socket);
@@ -145,12 +168,28 @@ static const char *keep_headers(struct http_call *call)
 	return text->s;
 }
 
+static const char *keep_certificate(struct http_call *call)
+{
+	struct curl_certinfo *chain = NULL;
+
+	free(call->certificate);
+	call->certificate = NULL;
+	if (curl_easy_getinfo(call->easy, CURLINFO_CERTINFO, &chain) || chain->num_of_certs < 1)
+		return NULL;
+	for (const struct curl_slist *field = chain->certinfo[0]; field; field = field->next)
+		if (!call->certificate && str_starts(field->data, "Cert:"))
+			call->certificate = mem_strdup(field->data + strlen("Cert:"));
+	return call->certificate;
+}
+
 void http_call_end(struct http_call *call, CURLcode code)
 {
 	struct http_answer answer = {
 		.done_us = clock_us(), .sent_us = call->sent_us, .headers = ""};
 
 	answer.n_connects = count_connects(call);
+	if (call->http->access.keeps_certificate)
+		answer.certificate = keep_certificate(call);
 	curl_multi_remove_handle(call->http->multi, call->easy);
 	call->http->n_added--;
 	call->busy = false;
@@ -184,6 +223,24 @@ void http_call_end(struct http_call *call, CURLcode code)
 		call->fn(call->arg, &answer); /* may free the call */
 }
 
+/* Puts the server name into base, and keeps the host that was there. */
+static void apply_server_name(struct http_call *call)
+{
+	const char *name = call->http->access.server_name;
+	char *scheme = NULL, *host = NULL;
+
+	free(call->host);
+	call->host = NULL;
+	if (!name)
+		return;
+	curl_url_get(call->base, CURLUPART_SCHEME, &scheme, 0);
+	curl_url_get(call->base, CURLUPART_HOST, &host, 0);
+	if (str_same(scheme, "https") && curl_url_set(call->base, CURLUPART_HOST, name, 0) == 0)
+		call->host = mem_strdup(host);
+	curl_free(scheme);
+	curl_free(host);
+}
+
 /* libcurl parses the URL again for each request. With a long path that takes longer than sending
  * it, so libcurl gets only the base as a URL, and the path as CURLOPT_REQUEST_TARGET. */
 void http_call_set_url(struct http_call *call, const char *url)
@@ -194,7 +251,8 @@ void http_call_set_url(struct http_call *call, const char *url)
 	free(call->target);
 	call->target = mem_printf("%s%s", *path == '/' ? "" : "/", path);
 	/* A bad URL fails the request later, with libcurl's message. */
-	curl_url_set(call->base, CURLUPART_URL, base, 0);
+	if (curl_url_set(call->base, CURLUPART_URL, base, 0) == 0)
+		apply_server_name(call);
 	prepare(call);
 }
 
@@ -304,6 +362,8 @@ void http_call_free(struct http_call *call)
 	str_done(&call->body);
 	str_done(&call->answer_headers);
 	curl_url_cleanup(call->base);
+	free(call->host);
+	free(call->certificate);
 	free(call->target);
 	free(call->method);
 	free(call->sent);

@@ -24,6 +24,7 @@ static int set_access(struct client *client, const struct access_options *given,
 	struct http_access how = {.ca_file = given->ca_file,
 				  .cert_file = given->cert_file,
 				  .key_file = given->key_file,
+				  .server_name = given->server_name,
 				  .insecure = given->insecure};
 	char *header = NULL;
 

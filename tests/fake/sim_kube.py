@@ -151,10 +151,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer(200, {"kind": "StatefulSet", "status": {"updateRevision": read("revision", "n-1")}})
         if self.path == "/api/v1/nodes/worker":
             return self.answer(200, {"kind": "Node", "spec": {"unschedulable": has("cordoned")}})
-        selected = re.search(r"fieldSelector=metadata\.name=([^&]+)", self.path)
+        selected = re.search(r"fieldSelector=(metadata|status)\.(name|podIP)=([^&]+)", self.path)
         with lock:
             if selected:
-                return self.answer(200, {"kind": "PodList", "items": [shown(name) for name in pods if name == selected[1]]})
+                items = [pod for pod in map(shown, pods) if pod[selected[1]].get(selected[2]) == selected[3]]
+                return self.answer(200, {"kind": "PodList", "items": items})
             name = self.path.split("?")[0].split("/")[6:]
             if name[1:] == ["log"]:
                 return self.answer(200, b"")

@@ -373,6 +373,15 @@ bool __wrap_address_is_own(const char *address)
 
 /* There are no certificates. */
 
+void http_set_server_name(struct http *http, const char *name)
+{
+}
+
+const char *http_server_name(const struct http *http)
+{
+	return NULL;
+}
+
 const char *http_own_ca(const struct http *http)
 {
 	return NULL;

@@ -34,6 +34,17 @@ bool advice_wants_http(const struct ask_answer *answer)
 	return strstr(answer->why, "wrong version number");
 }
 
+bool advice_is_for_other_name(const char *why)
+{
+	return strstr(why, "certificate subject name");
+}
+
+bool advice_is_unreachable(const char *why)
+{
+	return strstr(why, "Failed to connect") || strstr(why, "timed out") ||
+	       strstr(why, "imeout");
+}
+
 static int refuse_cert(const char *cert, const char *why, struct err *err)
 {
 	const char *alert = strstr(why, "alert ");
@@ -87,10 +98,8 @@ static const char *next_step(const char *url, const struct ask_answer *answer)
 		return "; try https://, or wait if the node is still starting";
 	if (tls && advice_wants_http(answer))
 		return "; try http://";
-	/* OpenSearch's demo certificates name only localhost and node-0.example.com. */
-	if (strstr(why, "certificate subject name"))
-		return "; use a name that the certificate has, or with OpenSearch's demo "
-		       "certificates, --insecure instead of --ca";
+	if (advice_is_for_other_name(why))
+		return "; use a name that the certificate has, in the URL or with --server-name";
 	if (strstr(why, "HTTP/0.9"))
 		return "; is this the port for other nodes? The one for clients is usually 9200";
 	/* A container's port is open before its node is. */
@@ -111,6 +120,11 @@ static int refuse_silence(const struct http *http, const char *url, const struct
 		return refuse_untrusted(http_own_ca(http), err);
 	if (strstr(why, "certificate has expired"))
 		return refuse_expired(http_own_ca(http), err);
+	if (advice_is_for_other_name(why) && http_server_name(http))
+		return err_set(err, ERR_ENV,
+			       "the node's certificate does not name %s; give the node one that "
+			       "does, or change cluster.tls.server_name",
+			       http_server_name(http));
 	return err_set(err, ERR_ENV, "%s%s", why, next_step(url, answer));
 }
 
@@ -190,7 +204,8 @@ int advice_refuse(const struct http *http, const char *url, const struct ask_ans
 	if (a->status == 403 && strstr(a->reason, "es:ESHttp"))
 		return err_set(err, ERR_ENV,
 			       "this is Amazon's managed service (HTTP 403), whose nodes cannot be "
-			       "reached one by one, so rejoin cannot drill it");
+			       "stopped from here; 'rejoin check --hosts' works if its access "
+			       "policy lets you in without signed requests");
 	if (a->status == 403)
 		return err_set(err, ERR_ENV,
 			       "these credentials are not allowed to do this (HTTP 403)%s%.200s",

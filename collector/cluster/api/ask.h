@@ -41,6 +41,7 @@ struct ask_answer {
 	const char *dashboard; /* "Kibana" or "OpenSearch Dashboards"; NULL: neither answered */
 	bool is_opensearch;    /* its security plugin asks for credentials */
 	struct str body;
+	struct str certificate;	       /* of the server, in PEM, if http keeps it */
 	char reason[ASK_REASON_BYTES]; /* the node's own, on one line; "": it gave none */
 	char why[256]; /* the failure, "the cluster has no master", or "HTTP status 500: ..." */
 };
@@ -52,7 +53,7 @@ bool ask_worked(const struct ask_answer *answer);
 char *ask_refusal(long status, const char *body, size_t n);
 /* Sends a request and leaves it to the caller to judge the answer. If interruptible, a signal ends
  * the wait (LOOP_INTERRUPTED). *ret must be {0} or one from an earlier call; the caller frees its
- * body. */
+ * body, and its certificate if http keeps that. */
 enum loop_end ask_once(struct loop *loop, struct http *http, const char *method, const char *url,
 		       const char *body, int64_t timeout_us, bool interruptible,
 		       struct ask_answer *ret);

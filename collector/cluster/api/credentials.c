@@ -34,6 +34,7 @@ static int apply_access(const struct plan_access *a, const char *section, const 
 							    .cert_file = a->cert_file,
 							    .key_file = a->key_file,
 							    .pin = a->pin,
+							    .server_name = a->server_name,
 							    .insecure = a->insecure,
 							    .ignores_ca_folder = is_for_probe,
 							    .authorization = header});

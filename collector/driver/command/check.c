@@ -120,6 +120,53 @@ static int prove_process(const struct command_node *node, struct str *ret_proof,
 
 /* ---- asking status --------------------------------------------------------------------------- */
 
+/* Returns the host of a status command that begins with ssh and its -o options, or NULL. */
+static const char *ssh_destination(const struct command_node *node)
+{
+	const plan_texts *words = &node->command->plan->status;
+
+	for (size_t i = 1; i < words->n && str_same(words->v[0], "ssh"); i++) {
+		if (str_same(words->v[i], "{node}"))
+			return node->name;
+		if (str_same(words->v[i], "{host}"))
+			return node->host;
+		if (!str_starts(words->v[i], "-o"))
+			break;
+	}
+	return NULL;
+}
+
+static void add_ssh_advice(struct str *text, const char *host, const char *address, const char *why)
+{
+	if (strstr(why, "Host key verification failed"))
+		str_addf(text, "; check the host key, and accept it with 'ssh %s true'", host);
+	else if (strstr(why, "Permission denied"))
+		str_addf(text,
+			 "; ssh must log in without a prompt, so install your key with "
+			 "'ssh-copy-id %s'",
+			 host);
+	else if (strstr(why, "Could not resolve hostname") && address)
+		str_addf(text, "; add the lines 'Host %s' and 'HostName %s' to ~/.ssh/config", host,
+			 address);
+}
+
+static void refuse_status(const struct command_node *node, const struct subprocess_result *result,
+			  struct err *err)
+{
+	const char *host = ssh_destination(node);
+	str_auto struct str text = STR_INIT, command = STR_INIT;
+
+	if (command_status_of(result) == STATUS_ENDED)
+		str_addf(&text, "status reports that it is not running (%s)", result->why.s);
+	else
+		str_addf(&text, "status: %.*s", (int)result->why.n - str_ends(result->why.s, "."),
+			 result->why.s);
+	if (host && result->code == EXIT_SSH)
+		add_ssh_advice(&text, host, process_of(node)->address, result->why.s);
+	command_describe(node, TEMPLATE_STATUS, &command);
+	err_set(err, ERR_ENV, "%s; the command was: %s", text.s, command.s);
+}
+
 static int ask_pid(struct command_node *node, struct err *err)
 {
 	/* If no command uses {pid}, users may let status print anything, so only a number that
@@ -133,11 +180,8 @@ static int ask_pid(struct command_node *node, struct err *err)
 	if (command_ask(node, TEMPLATE_STATUS, 0, &result, err) == 0) {
 		enum command_status status = command_status_of(&result);
 
-		if (status == STATUS_UNKNOWN)
-			err_set(err, ERR_ENV, "status: %s", result.why.s);
-		else if (status == STATUS_ENDED)
-			err_set(err, ERR_ENV, "status reports that it is not running (%s)",
-				result.why.s);
+		if (status != STATUS_RUNS)
+			refuse_status(node, &result, err);
 		else
 			pid = command_find_pid(&result.out, alone);
 	}

@@ -16,6 +16,9 @@ int command_call(struct command_node *node, enum command_template which, int64_t
  * subprocess_result_done afterwards, also on failure. */
 int command_ask(struct command_node *node, enum command_template which, int64_t since_utc_us,
 		struct subprocess_result *ret_result, struct err *err);
+/* Adds the command for the node as one would type it, with secrets masked. */
+void command_describe(const struct command_node *node, enum command_template which,
+		      struct str *ret_text);
 unsigned command_words_in(const plan_texts *texts); /* bits 1U << word, for each placeholder */
 
 /* Returns the first number in status's output, or NULL. If alone is set, only blanks may surround

@@ -1,8 +1,9 @@
 #include "collector/inspect/discover/contact.h"
+#include "collector/driver/follow.h"
 #include "collector/inspect/discover/given.h"
+#include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/security.h"
 #include "collector/plan/adhoc.h"
-#include "lib/cli/self.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include "lib/str.h"
@@ -46,6 +47,7 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
 {
 	contact->adhoc = adhoc;
 	contact->typed_hosts = adhoc->hosts;
+	contact->n_typed_sets = adhoc->sets.n;
 	if (access_check(&contact->access, err) ||
 	    access_make_sets(&contact->access, &contact->sets, err))
 		return err->code;
@@ -90,6 +92,8 @@ static void name_options(const struct contact *contact, struct err *err)
 
 	if (contact->access.ca_file)
 		replace_key(err, "cluster.tls.ca", "--ca");
+	if (contact->access.server_name)
+		replace_key(err, "cluster.tls.server_name", "--server-name");
 	if (credentials)
 		replace_key(err, "cluster.auth", credentials);
 	else if (str_starts(err->text, "--hosts: "))
@@ -113,13 +117,15 @@ static const struct defaults *defaults_of(const struct security *security)
 /* Adds "https://, a client certificate and credentials", or nothing if nothing is missing. */
 static void add_needs(struct str *text, const struct security *security)
 {
-	const char *needs[4];
+	const char *needs[5];
 	size_t n = 0;
 
 	if (security->scheme)
 		needs[n++] = strcmp(security->scheme, "https") == 0 ? "https://" : "http://";
 	if (security->needs_ca)
 		needs[n++] = "the certificate of its CA";
+	if (*security->server_name)
+		needs[n++] = "the name in its certificate";
 	if (security->needs_cert)
 		needs[n++] = "a client certificate";
 	if (security->needs_credentials)
@@ -127,99 +133,105 @@ static void add_needs(struct str *text, const struct security *security)
 	str_add_list(text, needs, n, n);
 }
 
-/* Adds the user's command, with the scheme and the options that it lacked. */
-static void add_command(struct str *text, const struct contact *contact,
-			const struct security *security)
+/* Adds the steps and options for all that is missing, except the scheme. */
+static void add_access(struct remedy *remedy, const struct security *security)
 {
 	const struct defaults *defaults = defaults_of(security);
-	const char *hosts = contact->typed_hosts;
-	mem_auto char *program = self_command();
 
-	str_add(text, program);
-	for (int i = 0; i < contact->argc; i++) {
-		const char *word = contact->argv[i], *equals = strchr(word, '=');
-		bool is_hosts = word == hosts || (equals && equals + 1 == hosts);
-		mem_auto char *changed = NULL;
-
-		str_add(text, " ");
-		if (is_hosts && security->scheme) {
-			str_add_n(text, word, (size_t)(hosts - word));
-			changed = hosts_with_scheme(hosts, security->scheme, true);
-			word = changed;
-		}
-		str_add_quoted(text, word, strlen(word));
+	if (security->needs_ca) {
+		remedy_add_step(remedy,
+				"Copy the CA certificate from a node to here; by default it is %s.",
+				defaults->ca_path);
+		str_addf(&remedy->options, " --ca %s", defaults->ca);
 	}
-	if (security->needs_ca)
-		str_addf(text, " --ca %s", defaults->ca);
-	if (security->needs_cert)
-		str_add(text, " --cert client.crt --key client.key");
-	if (security->needs_credentials)
-		str_addf(text, " --user %s --password-env %s", defaults->user, defaults->variable);
+	if (*security->server_name) {
+		remedy_add_step(remedy,
+				"The node's certificate is for %s. Make sure that this name "
+				"belongs to your cluster.",
+				security->server_name);
+		str_addf(&remedy->options, " --server-name %s", security->server_name);
+	}
+	if (security->needs_cert) {
+		remedy_add_step(
+			remedy,
+			"Save a client certificate and its key as client.crt and client.key "
+			"(PEM). Credentials may be needed, too.");
+		str_add(&remedy->options, " --cert client.crt --key client.key");
+	}
+	if (security->needs_credentials) {
+		remedy_add_step(remedy, "Export the password of the user %s as %s%s.",
+				defaults->user, defaults->variable,
+				security->is_opensearch ? ""
+							: ", or use an API key with --api-key-env");
+		str_addf(&remedy->options, " --user %s --password-env %s", defaults->user,
+			 defaults->variable);
+	}
 }
 
-/* Adds a line that continues the error. */
-#define add_line(err, ...) take_line(err, mem_printf(__VA_ARGS__))
-/* Frees text. */
-static void take_line(struct err *err, char *text)
+static void append_needs(const struct contact *contact, const struct security *security,
+			 struct err *err)
 {
-	struct err line = ERR_INIT;
+	struct remedy remedy = {.contact = contact};
+	mem_auto char *otherwise =
+		mem_printf("'rejoin help %s' lists the options for that.", contact->argv[0]);
 
-	err_set(&line, ERR_ENV, "  %s", text);
-	err_add(err, &line);
-	free(text);
+	if (security->scheme && contact->typed_hosts) {
+		mem_auto char *hosts =
+			hosts_with_scheme(contact->typed_hosts, security->scheme, true);
+
+		remedy_add_host(&remedy, hosts);
+	} else if (security->scheme) {
+		remedy_add_step(&remedy, "In the plan, change the URLs of the hosts to %s://.",
+				security->scheme);
+	}
+	add_access(&remedy, security);
+	remedy_append(&remedy, otherwise, err);
 }
 
-static void add_steps(const struct contact *contact, const struct security *security,
-		      struct err *err)
+/* Credentials may go to a port of this machine without TLS. */
+static void append_tunnels(const struct contact *contact, const struct plan *plan,
+			   const struct security *security, struct err *err)
 {
-	const struct defaults *defaults = defaults_of(security);
-	str_auto struct str command = STR_INIT;
-	bool has_steps = security->needs_ca || security->needs_cert || security->needs_credentials;
+	static const char otherwise[] = "Forward a port of this machine to each node, as with 'ssh "
+					"-L', and use these ports as the hosts.";
+	struct remedy remedy = {.contact = contact};
 
-	if (security->scheme && !contact->typed_hosts) {
-		add_line(err, "In the plan, change the URLs of the hosts to %s://.",
-			 security->scheme);
-		has_steps = true;
-	}
-	if (security->needs_ca)
-		add_line(err, "Copy the CA certificate from a node to here; by default it is %s.",
-			 defaults->ca_path);
-	if (security->needs_cert)
-		add_line(err, "Save a client certificate and its key as client.crt and client.key "
-			      "(PEM). Credentials may be needed, too.");
-	if (security->needs_credentials)
-		add_line(err, "Export the password of the user %s as %s%s.", defaults->user,
-			 defaults->variable,
-			 security->is_opensearch ? "" : ", or use an API key with --api-key-env");
-	add_command(&command, contact, security);
-	/* A command that the error cuts short must not be pasted. */
-	if (strlen(err->text) + command.n + strlen("\n  Then run:\n    ") >= sizeof err->text) {
-		add_line(err, "'rejoin help %s' lists the options for that.", contact->argv[0]);
+	if (!contact->typed_hosts) {
+		remedy_append_line(err, otherwise);
 		return;
 	}
-	add_line(err, "%s", has_steps ? "Then run:" : "Run:");
-	add_line(err, "  %s", command.s);
-}
+	remedy_add_step(&remedy,
+			"Forward a port of this machine to each host that you have named:");
+	vec_for (host, &plan->clusters.v[0].hosts) {
+		mem_auto char *name = address_host(host->url);
+		mem_auto char *url = mem_printf("http://%s", address_after_scheme(host->url));
+		plan_texts addresses = {0};
 
-/* Would credentials for this URL cross the network unencrypted, once it has the right scheme? */
-static bool is_exposed(const struct security *security, const char *url)
-{
-	bool is_plain =
-		security->scheme ? str_same(security->scheme, "http") : !address_is_tls(url);
-
-	return is_plain && !address_is_loopback(url);
+		/* On its own machine, the name may stand for a loopback address. */
+		follow_resolve(plan, url, &addresses);
+		if (address_is_loopback(url))
+			remedy_add_host(&remedy, url);
+		else
+			remedy_add_tunnel(&remedy, url, name, addresses.n ? addresses.v[0] : name);
+		vec_free(&addresses);
+	}
+	add_access(&remedy, security);
+	remedy_append(&remedy, otherwise, err);
 }
 
 /* Replaces err by advice. Returns false if it has none. */
-static bool explain_host(const struct contact *contact, const struct plan_access *access,
-			 const char *url, struct err *err)
+static bool explain_host(const struct contact *contact, const struct plan *plan, const char *url,
+			 struct err *err)
 {
 	str_auto struct str needs = STR_INIT;
 	struct security security;
+	bool needs_tunnels;
 
-	security_detect(access, url, &security);
+	security_detect(&plan->access, url, &security);
 	add_needs(&needs, &security);
-	if (!security.why_no_node.code && !needs.n)
+	needs_tunnels = security.is_plain && !address_is_loopback(url) &&
+			(security.needs_credentials || plan_access_has_credentials(&plan->access));
+	if (!security.why_no_node.code && !needs.n && !needs_tunnels)
 		return false;
 	*err = (struct err)ERR_INIT;
 	if (security.why_no_node.code) {
@@ -230,15 +242,15 @@ static bool explain_host(const struct contact *contact, const struct plan_access
 			"%s: this port does not speak TLS; use http://, without the options for "
 			"TLS",
 			url);
-	} else if (security.needs_credentials && is_exposed(&security, url)) {
+	} else if (needs_tunnels) {
 		err_set(err, ERR_ENV,
-			"%s: this cluster wants credentials but has no TLS, so they would cross "
-			"the network unencrypted; enable TLS, or reach the nodes through ssh "
-			"tunnels",
+			"%s: this cluster has no TLS, so credentials would cross the network "
+			"unencrypted",
 			url);
+		append_tunnels(contact, plan, &security, err);
 	} else {
 		err_set(err, ERR_ENV, "%s: to connect, you need %s", url, needs.s);
-		add_steps(contact, &security, err);
+		append_needs(contact, &security, err);
 	}
 	return true;
 }
@@ -270,7 +282,7 @@ bool contact_explain(const struct contact *contact, const struct plan *plan, str
 	}
 	if (plan)
 		host = find_failed_host(plan, err);
-	is_explained = host && explain_host(contact, &plan->access, host->url, err);
+	is_explained = host && explain_host(contact, plan, host->url, err);
 	plan_free(given);
 	return is_explained;
 }

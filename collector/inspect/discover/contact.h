@@ -20,6 +20,7 @@ struct contact {
 	const struct adhoc *adhoc;
 	const char *typed_hosts; /* the value of --hosts in argv; NULL: a plan names the hosts */
 	char *hosts;		 /* the same with https://, if the options imply that */
+	size_t n_typed_sets;	 /* adhoc->sets begins with these */
 	plan_texts sets;
 };
 

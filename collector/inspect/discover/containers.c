@@ -5,21 +5,14 @@
 #include <string.h>
 
 /* From outside, a container answers at the port that it publishes on the engine's machine. */
-static bool try_published_ports(const struct reach *r, const char *from,
-				const struct docker_engine *engine,
-				const struct docker_container *container, struct plan_host *host)
+static void add_port_urls(const struct reach *r, const struct docker_engine *engine,
+			  const struct docker_container *container, plan_texts *urls)
 {
-	const char *scheme = address_is_tls(from) ? "https" : "http";
+	const char *scheme = address_is_tls(r->from) ? "https" : "http";
 	const char *machine = engine->host ? engine->host : "localhost";
 
-	vec_for (port, &container->ports) {
-		mem_auto char *url = mem_printf("%s://%s:%d", scheme, machine, port->number);
-		struct err ignored = ERR_INIT;
-
-		if (reach_adopt_url(r, url, host, &ignored) == 0)
-			return true;
-	}
-	return false;
+	vec_for (port, &container->ports)
+		vec_push(urls, mem_printf("%s://%s:%d", scheme, machine, port->number));
 }
 
 static void check_place(const struct docker_engine *engine, const struct plan_host *host,
@@ -50,13 +43,46 @@ static void set_name_pattern(struct survey *found, const struct docker_container
 	}
 }
 
+/* The driver refuses containers that it knows only by their addresses, which they lose when they
+ * stop. So name them, as the plan will. Returns false if there are none. */
+static bool name_containers(const struct reach *r, struct survey *found,
+			    struct docker_container *containers)
+{
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		const char *node = found->hosts.v[i].name, *name = containers[i].name;
+
+		if (containers[i].loses_signs) {
+			vec_push(&found->containers,
+				 (struct plan_setting){mem_strdup(node), mem_strdup(name)});
+			vec_push(&r->plan->docker.containers,
+				 (struct plan_setting){mem_strdup(node), mem_strdup(name)});
+		}
+		docker_container_done(&containers[i]);
+		containers[i] = (struct docker_container){0};
+	}
+	return found->containers.n > 0;
+}
+
+static int find_containers(const struct reach *r, struct docker_engine *engine,
+			   struct survey *found, struct docker_container *ret_containers,
+			   struct err *err)
+{
+	const struct plan_docker *plan = &r->plan->docker;
+	struct err first = ERR_INIT;
+
+	if (docker_find(engine, plan, found->hosts.v, found->hosts.n, ret_containers, &first) == 0)
+		return 0;
+	if (!name_containers(r, found, ret_containers))
+		return err_set(err, first.code, "%s", first.text);
+	return docker_find(engine, plan, found->hosts.v, found->hosts.n, ret_containers, err);
+}
+
 static int match_containers(const struct reach *r, struct docker_engine *engine,
-			    enum container_search search, const struct survey *found,
+			    enum container_search search, struct survey *found,
 			    struct docker_container *ret_containers, struct err *err)
 {
 	if (docker_engine_connect(engine, err) ||
-	    docker_find(engine, &r->plan->docker, found->hosts.v, found->hosts.n, ret_containers,
-			err))
+	    find_containers(r, engine, found, ret_containers, err))
 		return err->code;
 	if (search == SEARCH_BY_PLACE)
 		for (size_t i = 0; i < found->hosts.n; i++)
@@ -64,8 +90,8 @@ static int match_containers(const struct reach *r, struct docker_engine *engine,
 	return err->code;
 }
 
-bool containers_find(const struct reach *r, const char *from, enum container_search search,
-		     struct survey *found, bool *ret_reached)
+bool containers_find(const struct reach *r, enum container_search search, struct survey *found,
+		     struct reach_node *nodes)
 {
 	mem_auto struct docker_container *containers =
 		mem_alloc(found->hosts.n * sizeof *containers);
@@ -78,11 +104,8 @@ bool containers_find(const struct reach *r, const char *from, enum container_sea
 		goto out;
 	}
 	set_name_pattern(found, containers);
-	if (r->all_given)
-		goto out; /* the user's URLs come first */
 	for (size_t i = 0; i < found->hosts.n; i++)
-		ret_reached[i] =
-			try_published_ports(r, from, engine, &containers[i], &found->hosts.v[i]);
+		add_port_urls(r, engine, &containers[i], &nodes[i].port_urls);
 out:
 	for (size_t i = 0; i < found->hosts.n; i++)
 		docker_container_done(&containers[i]);

@@ -6,12 +6,10 @@
 #include "collector/inspect/discover/reach.h"
 #include "collector/inspect/discover/survey.h"
 
-/* Returns true if there is a container for each node, and sets found->container. Otherwise
- * found->no_container says why not.
- *
- * A node that answers at a port which its container publishes gets that URL, with the scheme of
- * `from`. ret_reached, which has an element for each node, is then true for it. */
-bool containers_find(const struct reach *r, const char *from, enum container_search search,
-		     struct survey *found, bool *ret_reached);
+/* Returns true if there is a container for each node, and sets found->container and
+ * found->containers. Otherwise found->no_container says why not. nodes has an element for each
+ * node, which gets the URLs of the ports that its container publishes. */
+bool containers_find(const struct reach *r, enum container_search search, struct survey *found,
+		     struct reach_node *nodes);
 
 #endif

@@ -1,6 +1,7 @@
 #include "collector/inspect/discover/pods.h"
 #include "collector/driver/kubernetes/find.h"
 #include "lib/mem.h"
+#include "lib/net/address.h"
 #include <string.h>
 
 static void add_pod(struct survey *found, const struct plan_host *host, const struct kube_pod *pod,
@@ -17,7 +18,21 @@ static void add_pod(struct survey *found, const struct plan_host *host, const st
 			 (struct plan_setting){mem_strdup(host->name), mem_strdup(pod->name)});
 }
 
-void pods_find(const struct reach *r, struct survey *found, char **ret_dns_names)
+/* The charts of Elastic and OpenSearch publish addresses, and call the pod es-0 "es-0.es-headless".
+ */
+void pods_guess_names(const struct survey *found, struct reach_node *nodes)
+{
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		const char *pod = found->hosts.v[i].name, *dash = strrchr(pod, '-');
+		mem_auto char *published = address_host(found->hosts.v[i].url);
+
+		if (dash && address_is_name(pod) && address_is_ip(published))
+			nodes[i].pod_name =
+				mem_printf("%s.%.*s-headless", pod, (int)(dash - pod), pod);
+	}
+}
+
+void pods_find(const struct reach *r, struct survey *found, struct reach_node *nodes)
 {
 	struct kube_api *api = NULL;
 	struct err why = ERR_INIT;
@@ -29,7 +44,10 @@ void pods_find(const struct reach *r, struct survey *found, char **ret_dns_names
 
 		if (kube_find(api, &found->hosts.v[i], &pod, &why) == 0) {
 			add_pod(found, &found->hosts.v[i], &pod, i == 0);
-			ret_dns_names[i] = mem_strdup(pod.host);
+			if (pod.host) {
+				free(nodes[i].pod_name);
+				nodes[i].pod_name = mem_strdup(pod.host);
+			}
 		}
 		kube_pod_done(&pod);
 	}

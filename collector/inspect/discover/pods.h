@@ -5,9 +5,13 @@
 #include "collector/inspect/discover/reach.h"
 #include "collector/inspect/discover/survey.h"
 
-/* Sets found->namespace and found->pods, from the pods up to the first failure, and found->no_api
- * if there is one. ret_dns_names has an element for each node, which gets the name of its pod in
- * DNS if it has one. The caller frees these. */
-void pods_find(const struct reach *r, struct survey *found, char **ret_dns_names);
+/* For both, nodes has an element for each node. */
+
+/* Gives the nodes the pod_name that they probably have, without asking Kubernetes. */
+void pods_guess_names(const struct survey *found, struct reach_node *nodes);
+
+/* Sets found->namespace, found->pods and each pod_name, from the pods up to the first failure, and
+ * found->no_api if there is one. */
+void pods_find(const struct reach *r, struct survey *found, struct reach_node *nodes);
 
 #endif

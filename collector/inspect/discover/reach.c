@@ -1,5 +1,8 @@
 #include "collector/inspect/discover/reach.h"
+#include "collector/cluster/api/advice.h"
 #include "collector/cluster/identify.h"
+#include "collector/driver/follow.h"
+#include "collector/inspect/discover/security.h"
 #include "collector/plan/access.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -15,189 +18,360 @@
 
 /* ---- where a URL leads ----------------------------------------------------------------------- */
 
-static struct addrinfo *resolve_url(const char *url)
+/* Returns a URL with the scheme and port of `like`. The caller frees it. */
+static char *url_with_host(const char *like, const char *host)
 {
-	const struct addrinfo want = {.ai_socktype = SOCK_STREAM};
-	struct addrinfo *found = NULL;
-	mem_auto char *host = address_host(url);
-	mem_auto char *port = mem_printf("%d", address_port(url));
+	return mem_printf(strchr(host, ':') ? "%s://[%s]:%d" : "%s://%s:%d",
+			  address_is_tls(like) ? "https" : "http", host, address_port(like));
+}
 
-	if (getaddrinfo(host, port, &want, &found))
-		found = NULL;
-	return found;
+static bool is_same_machine(const char *url, const char *other)
+{
+	plan_texts addresses = {0};
+	bool is_same;
+
+	follow_resolve(NULL, url, &addresses);
+	is_same = follow_find_address(NULL, other, &addresses) >= 0;
+	vec_free(&addresses);
+	return is_same;
 }
 
 bool reach_same_place(const char *url, const char *other)
 {
-	struct addrinfo *a = resolve_url(url), *b = resolve_url(other);
-	bool same = strcmp(url, other) == 0;
+	if (str_same(url, other))
+		return true;
+	return address_port(url) == address_port(other) && is_same_machine(url, other);
+}
 
-	for (const struct addrinfo *x = a; x; x = x->ai_next)
-		for (const struct addrinfo *y = b; y; y = y->ai_next)
-			same |= x->ai_addrlen == y->ai_addrlen &&
-				memcmp(x->ai_addr, y->ai_addr, x->ai_addrlen) == 0;
-	if (a)
-		freeaddrinfo(a);
-	if (b)
-		freeaddrinfo(b);
-	return same;
+bool reach_is_name_of(const char *name, const struct plan_host *node)
+{
+	const char *address = node->process.address;
+	mem_auto char *url = url_with_host(node->url, name);
+	mem_auto char *address_url = address ? url_with_host(node->url, address) : NULL;
+
+	return (address && is_same_machine(url, address_url)) || is_same_machine(url, node->url);
+}
+
+/* Returns the name that DNS or /etc/hosts has for an IP address, or NULL. The caller frees it. */
+static char *name_of_address(const char *address)
+{
+	const struct addrinfo want = {.ai_flags = AI_NUMERICHOST, .ai_socktype = SOCK_STREAM};
+	struct addrinfo *found = NULL;
+	char name[NI_MAXHOST];
+	bool has_name;
+
+	if (getaddrinfo(address, NULL, &want, &found))
+		return NULL;
+	has_name = getnameinfo(found->ai_addr, found->ai_addrlen, name, sizeof name, NULL, 0,
+			       NI_NAMEREQD) == 0;
+	freeaddrinfo(found);
+	return has_name ? mem_strdup(name) : NULL;
+}
+
+/* ---- the ways to a node ---------------------------------------------------------------------- */
+
+enum way_kind {
+	WAY_DIRECT,	  /* to the node's own address */
+	WAY_PUBLISHED,	  /* a name that the node publishes, and that leads elsewhere or nowhere */
+	WAY_OTHER,	  /* such as a forwarded port */
+	WAY_MAYBE_SHARED, /* a URL of the user that may be that of a load balancer */
+};
+
+struct way {
+	enum way_kind kind;
+	char *url;
+	char *address; /* of its host; NULL: this machine resolves that */
+};
+
+/* The search for one node. */
+struct search {
+	const struct reach *r;
+	const struct reach_node *nodes; /* all of them */
+	size_t n_nodes;
+	const struct reach_node *node;
+	const char *given; /* the user's URL at which it has answered; NULL: none */
+	VEC(struct way) ways;
+};
+
+static void add_way(struct search *s, enum way_kind kind, const char *url, const char *address)
+{
+	vec_for (way, &s->ways)
+		if (str_same(way->url, url) && str_same(way->address, address))
+			return;
+	vec_push(&s->ways, (struct way){kind, mem_strdup(url), mem_strdup(address)});
+}
+
+static void add_host(struct search *s, enum way_kind kind, const char *host, const char *address)
+{
+	mem_auto char *url = url_with_host(s->node->listed->url, host);
+
+	add_way(s, kind, url, address);
+}
+
+/* A name that is only a guess must resolve to the node's address. name may be NULL. */
+static void add_guess(struct search *s, const char *name)
+{
+	if (name && address_is_name(name) && reach_is_name_of(name, s->node->listed))
+		add_host(s, WAY_DIRECT, name, NULL);
+}
+
+/* Returns what follows the node's name in the URL's host: "" or ".example.com". Returns NULL if the
+ * host is not named after the node. The caller frees it. */
+static char *domain_after_node(const char *url, const char *node)
+{
+	mem_auto char *host = address_host(url);
+
+	if (!str_starts(host, node) || !strchr(".", host[strlen(node)]))
+		return NULL;
+	return mem_strdup(host + strlen(node));
+}
+
+/* Has the user meant the given URL for this node alone? */
+static bool is_given_for_node(const struct search *s)
+{
+	mem_auto char *domain = domain_after_node(s->given, s->node->listed->name);
+
+	if (s->r->all_given || domain)
+		return true;
+	/* For pods, the name in cluster.addresses is usually that of their Service. */
+	return s->r->hosting != HOSTING_PODS && plan_address(s->r->plan, s->given);
+}
+
+/* The name of a headless Service, or one for round-robin DNS, also leads to other nodes. */
+static bool is_given_name_of_node(const struct search *s)
+{
+	mem_auto char *host = address_host(s->given);
+
+	if (address_is_ip(host) || !reach_same_place(s->given, s->node->listed->url))
+		return false;
+	for (size_t i = 0; i < s->n_nodes; i++)
+		if (&s->nodes[i] != s->node && reach_same_place(s->given, s->nodes[i].listed->url))
+			return false;
+	return true;
+}
+
+/* If the user calls the node es1 "es1.example.com", then es2 is likely in that domain, too. */
+static void add_names_like_given(struct search *s)
+{
+	vec_for (host, &s->r->plan->clusters.v[0].hosts) {
+		mem_auto char *domain =
+			host->name ? domain_after_node(host->url, host->name) : NULL;
+		mem_auto char *name =
+			domain ? mem_printf("%s%s", s->node->listed->name, domain) : NULL;
+
+		add_guess(s, name);
+	}
+}
+
+/* published is the host of the URL that the node publishes, and address its IP address or NULL. */
+static void add_names(struct search *s, const char *published, const char *address)
+{
+	const struct plan_host *listed = s->node->listed;
+	bool is_remote = address && !address_is_loopback(address) && !str_same(address, "::1");
+
+	if (is_remote)
+		add_names_like_given(s);
+	if (!address_is_ip(published))
+		add_way(s, WAY_PUBLISHED, listed->url, NULL);
+	if (s->node->pod_name)
+		add_host(s, WAY_OTHER, s->node->pod_name, NULL);
+	if (is_remote)
+		add_guess(s, listed->name);
+	/* The name of a container's or pod's address changes with that address. */
+	if (is_remote && s->r->hosting == HOSTING_SERVICES) {
+		mem_auto char *machine = name_of_address(address);
+
+		add_guess(s, machine);
+	}
+}
+
+/* A certificate may have a name that this machine cannot resolve. */
+static void add_name_at_address(struct search *s, const char *name, const char *address)
+{
+	if (address_is_tls(s->node->listed->url) && address_is_name(name) &&
+	    !address_is_loopback(name))
+		add_host(s, WAY_DIRECT, name, address);
+}
+
+static void add_address(struct search *s, const char *published, const char *address)
+{
+	const struct plan_host *listed = s->node->listed;
+
+	/* Without TLS, nothing proves that the address is the name's, so no credentials go there.
+	 */
+	if (!address_is_ip(published) && !address_is_tls(listed->url) &&
+	    plan_access_has_credentials(&s->r->plan->access))
+		return;
+	add_name_at_address(s, published, address);
+	add_host(s, WAY_DIRECT, address, NULL);
+	add_name_at_address(s, listed->name, address);
+}
+
+/* Lists the ways in the order in which they are tried. */
+static void list_ways(struct search *s)
+{
+	const struct plan_host *listed = s->node->listed;
+	mem_auto char *published = address_host(listed->url);
+	const char *address = address_is_ip(published) ? published : listed->process.address;
+
+	if (s->given && is_given_for_node(s))
+		add_way(s, WAY_OTHER, s->given, NULL);
+	vec_for (url, &s->node->port_urls)
+		add_way(s, WAY_OTHER, *url, NULL);
+	if (s->given && is_given_name_of_node(s))
+		add_way(s, WAY_DIRECT, s->given, NULL);
+	add_names(s, published, address);
+	if (address)
+		add_address(s, published, address);
+	if (s->given)
+		add_way(s, WAY_MAYBE_SHARED, s->given, NULL);
 }
 
 /* ---- asking ---------------------------------------------------------------------------------- */
-
-static const char *given_url(const struct reach *r, const char *name)
-{
-	const struct plan_host *host = plan_host_named(&r->plan->clusters.v[0], name);
-
-	return host ? host->url : NULL;
-}
 
 int reach_check(const struct reach *r, const char *url, struct err *err)
 {
 	return plan_access_has_credentials(&r->plan->access) ? auth_check_url(url, err) : 0;
 }
 
-int reach_adopt_url(const struct reach *r, const char *url, struct plan_host *host, struct err *err)
+/* Asks on a new connection who is there. ERR_ENV unless that is the node. Call plan_host_done after
+ * a failure too. */
+static int ask_way(const struct search *s, const struct way *way, struct plan_host *ret_host,
+		   struct err *err)
 {
-	struct plan_host asked = {.url = mem_strdup(url)};
-	bool is_given = str_same(url, given_url(r, host->name));
-	int64_t limit_us = is_given ? IDENTIFY_LIMIT_US : DISCOVERED_LIMIT_US;
+	const struct reach *r = s->r;
+	int64_t limit_us = str_same(way->url, s->given) ? IDENTIFY_LIMIT_US : DISCOVERED_LIMIT_US;
+	mem_auto char *host = address_host(way->url);
+	struct http *http = NULL;
 
-	if (reach_check(r, url, err) == 0 &&
-	    identify_host(&asked, limit_us, r->loop, r->http, err) == 0 &&
-	    strcmp(asked.name, host->name) != 0)
-		err_set(err, ERR_ENV, "%s: this is node %s", url, asked.name);
-	if (err->code) {
-		plan_host_done(&asked);
-	} else {
-		plan_host_done(host);
-		*host = asked;
-	}
+	*ret_host = (struct plan_host){.url = mem_strdup(way->url)};
+	if (reach_check(r, way->url, err) || http_open_like(r->http, &http, err))
+		return err->code;
+	if (way->address)
+		http_add_address(http, host, way->address);
+	if (identify_host(ret_host, limit_us, r->loop, http, err) == 0 &&
+	    !str_same(ret_host->name, s->node->listed->name))
+		err_set(err, ERR_ENV, "%s: this is node %s", way->url, ret_host->name);
+	http_close(http);
 	return err->code;
 }
 
-/* Returns false after a failure. The first one stays in err. */
-static bool try_url(const struct reach *r, const char *url, struct plan_host *host, struct err *err)
+static int try_way(const struct search *s, const struct way *way, struct reach_result *result,
+		   struct err *err)
 {
-	struct err why = ERR_INIT;
+	/* A load balancer does not pick the same node twice in a row. */
+	int n_asks = way->kind == WAY_MAYBE_SHARED ? 2 : 1;
 
-	if (err->code == ERR_INTERRUPTED)
-		return false;
-	if (reach_adopt_url(r, url, host, &why) == 0) {
-		*err = (struct err)ERR_INIT;
-		return true;
+	for (int i = 0; i < n_asks && !err->code; i++) {
+		reach_result_done(result);
+		ask_way(s, way, &result->host, err);
 	}
-	if (why.code == ERR_INTERRUPTED)
-		*err = why;
-	err_set(err, why.code, "%s", why.text);
+	if (err->code)
+		reach_result_done(result);
+	else
+		result->address = mem_strdup(way->address);
+	return err->code;
+}
+
+/* Of several failures, the user needs to hear of a certificate, or else of the node's address. */
+static bool tells_more(const struct way *way, const struct err *why, const struct err *known)
+{
+	if (advice_is_for_other_name(known->text))
+		return false;
+	return advice_is_for_other_name(why->text) || way->kind == WAY_DIRECT ||
+	       way->kind == WAY_PUBLISHED;
+}
+
+static void try_ways(const struct search *s, struct reach_result *result)
+{
+	bool is_address_dead = false;
+	struct err known = ERR_INIT;
+
+	vec_for (way, &s->ways) {
+		struct err why = ERR_INIT;
+
+		if (way->kind == WAY_DIRECT && is_address_dead)
+			continue;
+		if (try_way(s, way, result, &why) == 0 || loop_interrupted(s->r->loop))
+			return;
+		if (!known.code || tells_more(way, &why, &known))
+			known = why;
+		/* Another name for that address would only wait just as long. */
+		if (way->kind == WAY_DIRECT && advice_is_unreachable(why.text))
+			is_address_dead = true;
+	}
+	result->why = known;
+}
+
+void reach_result_done(struct reach_result *result)
+{
+	plan_host_done(&result->host);
+	free(result->address);
+	*result = (struct reach_result){0};
+}
+
+/* ---- all nodes ------------------------------------------------------------------------------- */
+
+/* Returns how many nodes were reached. */
+static size_t try_nodes(const struct reach *r, const struct reach_node *nodes, size_t n,
+			struct reach_result *ret_results)
+{
+	size_t n_reached = 0;
+
+	for (size_t i = 0; i < n && !loop_interrupted(r->loop); i++) {
+		const struct plan_host *given =
+			plan_host_named(&r->plan->clusters.v[0], nodes[i].listed->name);
+		struct search s = {.r = r,
+				   .nodes = nodes,
+				   .n_nodes = n,
+				   .node = &nodes[i],
+				   .given = given ? given->url : NULL};
+
+		list_ways(&s);
+		try_ways(&s, &ret_results[i]);
+		vec_for (way, &s.ways) {
+			free(way->url);
+			free(way->address);
+		}
+		vec_done(&s.ways);
+		if (ret_results[i].host.url)
+			n_reached++;
+		else if (nodes[i].is_needed)
+			break;
+	}
+	return n_reached;
+}
+
+static bool has_other_name(const struct reach_result *results, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (advice_is_for_other_name(results[i].why.text))
+			return true;
 	return false;
 }
 
-/* Tries a name that this machine cannot resolve, together with the address. If that works, the pair
- * is added to r->addresses. */
-static bool try_name(const struct reach *r, const char *name, const char *address,
-		     struct plan_host *host, struct err *err)
+char *reach_nodes(const struct reach *r, const struct reach_node *nodes, size_t n,
+		  struct reach_result *ret_results)
 {
-	static const char letters[] =
-		"abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789.-_";
-	struct plan_setting pair;
-	struct reach attempt = *r; /* the name may lead elsewhere if this fails */
-	mem_auto char *url = NULL;
-	bool ok;
+	size_t n_reached = try_nodes(r, nodes, n, ret_results);
+	mem_auto struct reach_result *results = NULL;
+	mem_auto char *name = NULL;
+	bool is_better;
 
-	if (!name[0] || name[strspn(name, letters)] || address_is_loopback(name) ||
-	    http_open_like(r->http, &attempt.http, err))
-		return false;
-	http_add_address(attempt.http, name, address);
-	url = mem_printf("https://%s:%d", name, address_port(host->url));
-	pair = (struct plan_setting){mem_strdup(name), mem_strdup(address)};
-	ok = try_url(&attempt, url, host, err); /* replaces the texts of host */
-	if (ok) {
-		http_add_address(r->http, pair.key, pair.value);
-		vec_push(r->addresses, pair);
-	} else {
-		free(pair.key);
-		free(pair.value);
+	if (!has_other_name(ret_results, n) || r->plan->access.server_name ||
+	    loop_interrupted(r->loop))
+		return NULL;
+	/* The user has trusted the certificate at r->from, and so whoever can prove its name. */
+	name = security_trusted_name(&r->plan->access, r->from);
+	if (!name)
+		return NULL;
+	results = mem_alloc(n * sizeof *results);
+	http_set_server_name(r->http, name);
+	is_better = try_nodes(r, nodes, n, results) > n_reached;
+	for (size_t i = 0; i < n; i++) {
+		reach_result_done(is_better ? &ret_results[i] : &results[i]);
+		if (is_better)
+			ret_results[i] = results[i];
 	}
-	http_close(attempt.http);
-	return ok;
-}
-
-/* Tries what may be wrong with the node's own address: its certificate names the node only, or this
- * machine cannot resolve its name. */
-static bool try_address(const struct reach *r, struct plan_host *host, struct err *err)
-{
-	mem_auto char *own = address_host(host->url), *url = NULL;
-	const char *address = host->process.address;
-	bool ok = false;
-
-	if (address_is_ip(own) && address_is_tls(host->url)) {
-		ok = try_name(r, host->name, own, host, err);
-	} else if (!address_is_ip(own) && address && address_is_tls(host->url)) {
-		ok = try_name(r, own, address, host, err);
-	} else if (!address_is_ip(own) && address &&
-		   !plan_access_has_credentials(&r->plan->access)) {
-		/* Without TLS, nothing proves that the address is the name's, so no credentials go
-		 * there. */
-		url = mem_printf(strchr(address, ':') ? "http://[%s]:%d" : "http://%s:%d", address,
-				 address_port(host->url));
-		ok = try_url(r, url, host, err);
-	}
-	return ok;
-}
-
-/* ---- finding a URL --------------------------------------------------------------------------- */
-
-int reach_node(const struct reach *r, struct plan_host *host, struct err *err)
-{
-	const char *given = given_url(r, host->name);
-
-	/* Of two words for one place, people know the one that they gave. */
-	if (given &&
-	    (r->all_given || plan_address(r->plan, given) || reach_same_place(given, host->url)) &&
-	    try_url(r, given, host, err))
-		return 0;
-	if (try_url(r, host->url, host, err) || try_address(r, host, err))
-		return 0;
-	/* The user's URL comes last, because it may be that of a load balancer. */
-	if (given && try_url(r, given, host, err))
-		return 0;
-	return err->code;
-}
-
-/* Returns the user's URL for a pod if that will outlive the pod, as far as one can tell: the user
- * has listed all nodes, or the URL has the pod's name. Otherwise NULL. */
-static const char *lasting_given_url(const struct reach *r, const char *pod)
-{
-	const char *given = given_url(r, pod);
-	mem_auto char *host = given ? address_host(given) : NULL;
-
-	return given && (r->all_given || str_starts(host, pod)) ? given : NULL;
-}
-
-/* The charts of Elastic and OpenSearch call the pod es-0 "es-0.es-headless". */
-static char *name_in_charts(const char *pod)
-{
-	const char *dash = strrchr(pod, '-');
-	size_t n = dash ? (size_t)(dash - pod) : strlen(pod);
-
-	return mem_printf("%s.%.*s-headless", pod, (int)n, pod);
-}
-
-int reach_pod(const struct reach *r, struct plan_host *host, const char *name, struct err *err)
-{
-	const char *given = lasting_given_url(r, host->name);
-	mem_auto char *published = address_host(host->url);
-
-	if (given && try_url(r, given, host, err))
-		return 0;
-	if (address_is_ip(published)) {
-		mem_auto char *guess = name_in_charts(host->name);
-		char *url = mem_printf("%s://%s:%d", address_is_tls(host->url) ? "https" : "http",
-				       name ? name : guess, address_port(host->url));
-
-		free(host->url);
-		host->url = url;
-	}
-	return try_url(r, host->url, host, err) ? 0 : err->code;
+	return is_better ? mem_strdup(name) : NULL;
 }

@@ -1,43 +1,51 @@
-/* reach: finds a URL at which a node itself answers from here.
+/* reach: finds a URL at which each node itself answers from here, on a host, in a container or in a
+ * pod. It tries the ways of list_ways in their order: names first, because they outlive addresses
+ * and are what certificates and ssh know, and then the node's address.
  *
- * The user may have given the address of a load balancer, behind which other nodes answer once a
- * node is stopped. So the address that the node publishes comes first, unless the user gave one for
- * each node. A URL only counts if a node of the right name answers there. Credentials go nowhere
- * without auth_check_url.
- *
- * A container whose published port answers does not get here: see containers.h. */
+ * A URL only counts if a node of the right name answers there. Credentials go nowhere without
+ * auth_check_url, and to no server whose certificate was not accepted. */
 #ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_REACH_H
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_REACH_H
 
-#include "collector/plan/plan.h"
+#include "collector/driver/driver.h"
 #include "lib/net/http.h"
 
 struct reach {
 	struct loop *loop;
 	struct http *http;
-	struct plan *plan;	  /* the user's hosts, with the names of those that answer */
-	bool all_given;		  /* one of them leads to each node */
-	plan_settings *addresses; /* gets what a URL needs of cluster.addresses */
+	struct plan *plan; /* the user's hosts, with the names of those that answer */
+	const char *from;  /* the first of them that answered */
+	bool all_given;	   /* one of them leads to each node */
+	enum hosting hosting;
 };
+
+/* What is known of a node before it is asked. */
+struct reach_node {
+	const struct plan_host *listed; /* with the URL that it publishes */
+	plan_texts port_urls;		/* of the ports that its container publishes */
+	char *pod_name;			/* in DNS; NULL: not known */
+	bool is_needed;			/* if it is not reached, the nodes after it are not tried */
+};
+
+struct reach_result {
+	struct plan_host host; /* what answered; its url is NULL if the node was not reached */
+	char *address;	       /* that the URL needs in cluster.addresses; NULL: none */
+	struct err why;	       /* it was not reached; no error if it was not tried */
+};
+
+/* Fills in a result for each of the n nodes. If their certificates do not name them, but have a
+ * name of the certificate at r->from, returns that name for cluster.tls.server_name, and the caller
+ * frees it. Otherwise returns NULL. */
+char *reach_nodes(const struct reach *r, const struct reach_node *nodes, size_t n,
+		  struct reach_result *ret_results);
+void reach_result_done(struct reach_result *result);
 
 /* ERR_ENV if credentials for this URL would cross the network unencrypted. */
 int reach_check(const struct reach *r, const char *url, struct err *err);
 
-/* Asks the node at url for its name, and if that is host->name, replaces *host by what
- * identify_host has found there. Otherwise ERR_ENV. */
-int reach_adopt_url(const struct reach *r, const char *url, struct plan_host *host,
-		    struct err *err);
-
-/* Finds a URL for the host and puts it into host->url. Before, that is the URL that the node
- * publishes. ERR_ENV says why that one does not work. */
-int reach_node(const struct reach *r, struct plan_host *host, struct err *err);
-
-/* The same for a pod. Its IP address changes whenever it starts, so only names count. name is the
- * one that Kubernetes gives it; NULL: not known. On failure, host->url has that name, or else the
- * one that the charts of Elastic and OpenSearch give a pod. */
-int reach_pod(const struct reach *r, struct plan_host *host, const char *name, struct err *err);
-
 /* Do both URLs lead to the same address and port? */
 bool reach_same_place(const char *url, const char *other);
+/* Does the host name resolve to the node's own address, or to that of its URL? */
+bool reach_is_name_of(const char *name, const struct plan_host *node);
 
 #endif

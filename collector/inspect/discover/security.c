@@ -3,8 +3,10 @@
 #include "collector/cluster/api/node_api.h"
 #include "collector/plan/access.h"
 #include "lib/clock.h"
+#include "lib/crypto/cert.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include <stdio.h>
 #include <string.h>
 
 #define PLAIN_LIMIT_US (3 * US_PER_S)
@@ -18,6 +20,46 @@ struct visit {
 	struct http *http;
 	struct security *security;
 };
+
+static bool visit_open(struct visit *visit)
+{
+	struct err ignored = ERR_INIT;
+
+	if (loop_open(&visit->loop, &ignored) || loop_catch_signals(visit->loop, &ignored) ||
+	    http_open(visit->loop, &visit->http, &ignored))
+		return false;
+	vec_for (address, &visit->access->addresses)
+		http_add_address(visit->http, address->key, address->value);
+	return true;
+}
+
+static void visit_close(const struct visit *visit)
+{
+	http_close(visit->http);
+	loop_close(visit->loop);
+}
+
+/* Returns all that the user has given for TLS, without the credentials. */
+static struct http_access tls_as_given(const struct plan_access *access)
+{
+	return (struct http_access){.ca_file = access->ca_file,
+				    .cert_file = access->cert_file,
+				    .key_file = access->key_file,
+				    .pin = access->pin,
+				    .server_name = access->server_name,
+				    .keeps_certificate = true,
+				    .insecure = access->insecure};
+}
+
+/* Returns a host name in the certificate that came with the answer, or NULL. The caller frees it.
+ */
+static char *name_in_certificate(const struct ask_answer *answer)
+{
+	mem_auto char *name =
+		answer->certificate.n ? cert_choose_name(answer->certificate.s) : NULL;
+
+	return name && address_is_name(name) ? mem_strdup(name) : NULL;
+}
 
 static void send_request(const struct visit *visit, const char *scheme,
 			 const struct http_access *how, struct ask_answer *ret_answer)
@@ -49,21 +91,29 @@ static bool try_http(const struct visit *visit)
 
 	send_request(visit, "http", &(struct http_access){0}, &answer);
 	is_served = answer.status && !advice_wants_https(&answer);
+	visit->security->is_plain = is_served;
 	if (is_served)
 		judge_answer(visit, &answer);
 	str_done(&answer.body);
 	return is_served;
 }
 
+static void judge_certificate(const struct visit *visit, const struct ask_answer *answer)
+{
+	mem_auto char *host = address_host(visit->url), *name = name_in_certificate(answer);
+
+	if (visit->access->insecure || visit->access->server_name)
+		return;
+	if (name && !cert_is_for_host(answer->certificate.s, host))
+		snprintf(visit->security->server_name, sizeof visit->security->server_name, "%s",
+			 name);
+}
+
 /* Returns false if the port does not speak TLS. */
 static bool try_https(const struct visit *visit)
 {
 	const struct plan_access *access = visit->access;
-	const struct http_access as_given = {.ca_file = access->ca_file,
-					     .cert_file = access->cert_file,
-					     .key_file = access->key_file,
-					     .pin = access->pin,
-					     .insecure = access->insecure};
+	const struct http_access as_given = tls_as_given(access);
 	struct ask_answer answer = {0};
 	bool is_untrusted, speaks_tls;
 
@@ -73,11 +123,17 @@ static bool try_https(const struct visit *visit)
 	/* Look behind a certificate that is not accepted. Such a server does not get the client's.
 	 */
 	if (!answer.status && strstr(answer.why, "certificate") && !advice_wants_cert(&answer))
-		send_request(visit, "https", &(struct http_access){.insecure = true}, &answer);
+		send_request(visit, "https",
+			     &(struct http_access){.keeps_certificate = true, .insecure = true},
+			     &answer);
 	visit->security->needs_cert = advice_wants_cert(&answer) && !access->cert_file;
 	speaks_tls = is_untrusted || answer.status || advice_wants_cert(&answer);
+	/* Another name is no cure for a certificate that the user's CA did not sign. */
+	if (!is_untrusted || !access->ca_file)
+		judge_certificate(visit, &answer);
 	judge_answer(visit, &answer);
 	str_done(&answer.body);
+	str_done(&answer.certificate);
 	return speaks_tls;
 }
 
@@ -93,14 +149,9 @@ void security_detect(const struct plan_access *access, const char *url,
 		     struct security *ret_security)
 {
 	struct visit visit = {.access = access, .url = url, .security = ret_security};
-	struct err ignored = ERR_INIT;
 
 	*ret_security = (struct security){0};
-	if (loop_open(&visit.loop, &ignored) == 0 &&
-	    loop_catch_signals(visit.loop, &ignored) == 0 &&
-	    http_open(visit.loop, &visit.http, &ignored) == 0) {
-		vec_for (address, &access->addresses)
-			http_add_address(visit.http, address->key, address->value);
+	if (visit_open(&visit)) {
 		if (address_is_tls(url)) {
 			if (!try_https(&visit) && try_http(&visit))
 				ret_security->scheme = "http";
@@ -113,6 +164,25 @@ void security_detect(const struct plan_access *access, const char *url,
 			"this is probably the port for other nodes; the one for clients is usually "
 			"9200. If it is the right one, it wants https:// and a client certificate "
 			"(--cert)");
-	http_close(visit.http);
-	loop_close(visit.loop);
+	visit_close(&visit);
+}
+
+char *security_trusted_name(const struct plan_access *access, const char *url)
+{
+	const struct http_access as_given = tls_as_given(access);
+	struct visit visit = {.access = access, .url = url};
+	struct ask_answer answer = {0};
+	mem_auto char *host = address_host(url);
+	char *name = NULL;
+
+	if (address_is_name(host) && !address_is_loopback(host))
+		return mem_strdup(host);
+	if (visit_open(&visit))
+		send_request(&visit, "https", &as_given, &answer);
+	if (answer.status)
+		name = name_in_certificate(&answer);
+	str_done(&answer.body);
+	str_done(&answer.certificate);
+	visit_close(&visit);
+	return name;
 }

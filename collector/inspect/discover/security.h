@@ -1,5 +1,6 @@
-/* security: finds out in one go all that a node demands of a client: TLS, trust in its CA, a client
- * certificate, credentials. A real request only shows the first of these that is missing.
+/* security: finds out in one go all that a node demands of a client: TLS, trust in its CA, another
+ * name, a client certificate, credentials. A real request only shows the first of these that is
+ * missing.
  *
  * Some of its requests do not check the server's certificate. So none carries credentials, and what
  * they bring back is only used for advice. */
@@ -11,7 +12,10 @@
 /* What the node demands, beyond what the user has given. */
 struct security {
 	const char *scheme; /* "https" or "http" if the URL has the other; else NULL */
+	bool is_plain;	    /* it serves HTTP without TLS */
 	bool needs_ca, needs_cert, needs_credentials;
+	/* A name that its certificate has, if that lacks the host of the URL; else "". */
+	char server_name[256];
 	bool is_opensearch;
 	struct err why_no_node; /* ERR_ENV if something else answers there, such as Kibana */
 };
@@ -19,5 +23,9 @@ struct security {
 /* Sends up to three requests to the host and port of url. Whatever they do not show is false. */
 void security_detect(const struct plan_access *access, const char *url,
 		     struct security *ret_security);
+
+/* For a node that has answered at url, with TLS. Returns a name in its certificate: the URL's own
+ * host, unless that is localhost or an address. NULL if there is none. The caller frees it. */
+char *security_trusted_name(const struct plan_access *access, const char *url);
 
 #endif

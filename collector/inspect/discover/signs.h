@@ -5,7 +5,7 @@
 
 #include "collector/inspect/discover/reach.h"
 
-/* Each of the first six is true if it is true of any node. */
+/* Each of the first seven is true if it is true of any node. */
 struct hosting_signs {
 	bool pods;	       /* a Kubernetes operator says so */
 	bool maybe_pods;       /* called like pods */
@@ -13,6 +13,7 @@ struct hosting_signs {
 	bool maybe_containers; /* or services of a host with control groups v1 */
 	bool services;
 	bool packages; /* they were installed from a package */
+	bool managed;  /* they have the attributes of Elastic Cloud */
 	char *unit;    /* in which every node runs: "elasticsearch", "es@{node}"; NULL: not known */
 	bool is_proven; /* that unit is called like the product, or runs nothing but the node */
 	char *other;	/* a program that runs there, too; NULL: none is known */

@@ -9,15 +9,17 @@
 #include "collector/inspect/discover/members.h"
 #include "collector/inspect/discover/pods.h"
 #include "collector/inspect/discover/reach.h"
+#include "collector/inspect/discover/unreached.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
+#include "lib/net/address.h"
 #include "lib/str.h"
 #include <stdlib.h>
 #include <string.h>
 
 /* Which verb asks. */
 enum survey_use {
-	FOR_INIT, /* the URLs must still work when nodes have been started again */
+	FOR_INIT,
 	FOR_RUN,
 	FOR_WATCH, /* nodes that are down are left out */
 	FOR_CHECK, /* so are those that cannot be reached from here, but no host of the user */
@@ -26,6 +28,7 @@ enum survey_use {
 /* One survey, while it is being made. */
 struct survey_run {
 	enum survey_use use;
+	const struct contact *contact;
 	const struct adhoc *adhoc;
 	struct survey *found;
 	struct reach reach;
@@ -33,11 +36,10 @@ struct survey_run {
 	/* The user's hosts: */
 	struct plan_cluster *given;
 	struct err *given_errors; /* for each, why it did not answer */
-	const char *from;	  /* the first that answered */
 
 	/* For each of found->hosts: */
-	bool *is_reached; /* its URL is settled */
-	char **dns_names; /* of its pod; NULL: not known */
+	struct reach_node *nodes;
+	struct reach_result *results;
 };
 
 /* Will rejoin stop nodes? Then it must reach all of them. */
@@ -58,10 +60,10 @@ static int ask_given_hosts(struct survey_run *run, struct err *err)
 		identify_host(host, IDENTIFY_LIMIT_US, run->reach.loop, run->reach.http, why);
 		if (why->code == ERR_INTERRUPTED)
 			return err_set(err, why->code, "%s", why->text);
-		if (!why->code && !run->from)
-			run->from = host->url;
+		if (!why->code && !run->reach.from)
+			run->reach.from = host->url;
 	}
-	if (!run->from)
+	if (!run->reach.from)
 		return err_set(err, run->given_errors[0].code, "%s", run->given_errors[0].text);
 	return 0;
 }
@@ -74,7 +76,7 @@ static void keep_responding_hosts(struct survey_run *run)
 		struct err *why = &run->given_errors[i];
 
 		if (why->code) {
-			mark_blame(run->reach.loop, run->reach.http, run->from, why);
+			mark_blame(run->reach.loop, run->reach.http, run->reach.from, why);
 			log_notice("not watched: %s", why->text);
 			run->found->n_given_left_out++;
 			continue;
@@ -90,7 +92,7 @@ static void keep_responding_hosts(struct survey_run *run)
 static bool is_member_at(const struct survey *found, const char *url)
 {
 	vec_for (host, &found->hosts)
-		if (reach_same_place(url, host->url))
+		if (host->url && reach_same_place(url, host->url))
 			return true;
 	return false;
 }
@@ -99,7 +101,7 @@ static int list_members(struct survey_run *run, struct err *err)
 {
 	struct err missing = ERR_INIT;
 
-	if (members_list(&run->reach, run->from, run->found, &missing, err))
+	if (members_list(&run->reach, run->found, &missing, err))
 		return err->code;
 	/* A host that did not answer is the user's mistake, unless a member says that it is there.
 	 */
@@ -128,51 +130,30 @@ static void find_hosting(struct survey_run *run)
 	struct guess guess = guess_hosting(&facts);
 
 	if (guess.search != SEARCH_NOT &&
-	    containers_find(&run->reach, run->from, guess.search, found, run->is_reached))
+	    containers_find(&run->reach, guess.search, found, run->nodes))
 		found->hosting = HOSTING_CONTAINERS;
 	else
 		found->hosting = guess.otherwise;
+	run->reach.hosting = found->hosting;
+	if (found->hosting == HOSTING_PODS)
+		pods_guess_names(found, run->nodes);
 	if (found->hosting == HOSTING_PODS && is_for_drill(run))
-		pods_find(&run->reach, found, run->dns_names);
+		pods_find(&run->reach, found, run->nodes);
 }
 
 /* ---- 4. a URL for each node ------------------------------------------------------------------ */
 
-/* Gives a pod a URL with a name that it keeps. Returns false if its URL is still to be found. */
-static bool settle_pod_url(const struct survey_run *run, size_t node)
+/* Only check has use for a cluster whose nodes cannot be told apart. */
+static int settle_for_endpoint(const struct survey_run *run, struct err *err)
 {
-	struct plan_host *pod = &run->found->hosts.v[node];
-	mem_auto char *published_url = mem_strdup(pod->url);
-	struct err why = ERR_INIT;
+	struct survey *found = run->found;
 
-	if (reach_pod(&run->reach, pod, run->dns_names[node], &why) == 0)
-		return true;
-	if (!run->found->no_name)
-		run->found->no_name = mem_strdup(why.text);
-	/* A plan gets the name that should work, since it may be run elsewhere. */
-	if (run->use == FOR_INIT)
-		return true;
-	/* The other verbs need the pod at once, so they fall back on its present address. */
-	free(pod->url);
-	pod->url = mem_strdup(published_url);
-	return false;
-}
-
-static int find_url(const struct survey_run *run, size_t node, struct err *err)
-{
-	struct plan_host *host = &run->found->hosts.v[node];
-	struct err why = ERR_INIT;
-
-	if (run->found->hosting == HOSTING_PODS && settle_pod_url(run, node))
-		return 0;
-	if (reach_node(&run->reach, host, &why) == 0)
-		return 0;
-	if (why.code == ERR_INTERRUPTED)
-		return err_set(err, why.code, "%s", why.text);
-	return err_set(err, ERR_ENV,
-		       "node %s cannot be reached from here (%s); list the URLs of all nodes with "
-		       "--hosts URL,URL,...",
-		       host->name, why.text);
+	if (run->use != FOR_CHECK)
+		return unreached_refuse_managed(run->contact, err);
+	found->has_only_endpoint = true;
+	found->urls = mem_strdup(run->reach.from);
+	found->n_eligible = 0;
+	return 0;
 }
 
 /* May the verb go on without a node that it cannot reach? */
@@ -186,25 +167,63 @@ static bool may_leave_out(const struct survey_run *run, const struct plan_host *
 	return true;
 }
 
+static void leave_out(const struct survey_run *run, struct plan_host *host, const struct err *why)
+{
+	mem_auto char *what = unreached_describe(host, why);
+
+	log_notice("not %s: %s", run->use == FOR_WATCH ? "watched" : "asked directly", what);
+	run->found->n_eligible -= host->master_eligible;
+	free(host->url);
+	host->url = NULL;
+}
+
+/* Replaces what the cluster has listed of a node by what the node has said at its URL. */
+static void adopt_result(const struct survey_run *run, struct plan_host *host,
+			 struct reach_result *result)
+{
+	struct survey *found = run->found;
+	mem_auto char *url_host = address_host(result->host.url);
+
+	if (result->address)
+		vec_push(&found->addresses,
+			 (struct plan_setting){mem_strdup(url_host), mem_strdup(result->address)});
+	if (found->hosting == HOSTING_PODS &&
+	    (result->address || str_same(url_host, host->process.address)))
+		found->has_pod_addresses = true;
+	plan_host_done(host);
+	*host = result->host;
+	result->host = (struct plan_host){0};
+}
+
 static int find_urls(const struct survey_run *run, struct err *err)
 {
 	struct survey *found = run->found;
+	struct reach_result *results = run->results;
+	size_t n = found->hosts.n, n_reached = 0;
 
-	for (size_t i = 0; i < found->hosts.n && !loop_interrupted(run->reach.loop); i++) {
-		struct plan_host *host = &found->hosts.v[i];
-		struct err why = ERR_INIT;
+	found->server_name = reach_nodes(&run->reach, run->nodes, n, results);
+	if (loop_interrupted(run->reach.loop))
+		return err_set(err, ERR_INTERRUPTED, "interrupted");
+	for (size_t i = 0; i < n; i++)
+		n_reached += results[i].host.url != NULL;
+	if (n_reached < n && found->signs.managed)
+		return settle_for_endpoint(run, err);
+	if (!n_reached && run->use == FOR_CHECK)
+		return settle_for_endpoint(run, err);
+	for (size_t i = 0; i < n; i++) {
+		const struct plan_host *host = &found->hosts.v[i];
 
-		if (run->is_reached[i] || find_url(run, i, &why) == 0)
-			continue;
-		if (!may_leave_out(run, host))
-			return err_set(err, why.code, "%s", why.text);
-		log_notice("not %s: %s", run->use == FOR_WATCH ? "watched" : "asked directly",
-			   why.text);
-		found->n_eligible -= host->master_eligible;
-		free(host->url);
-		host->url = NULL;
+		if (results[i].why.code && (!n_reached || run->nodes[i].is_needed))
+			return unreached_refuse(run->contact, &run->reach, found, host,
+						&results[i].why, err);
 	}
-	return loop_interrupted(run->reach.loop) ? err_set(err, ERR_INTERRUPTED, "interrupted") : 0;
+	for (size_t i = 0; i < n; i++) {
+		if (results[i].host.url)
+			adopt_result(run, &found->hosts.v[i], &results[i]);
+		else
+			leave_out(run, &found->hosts.v[i], &results[i].why);
+	}
+	return 0;
 }
 
 /* ---- the steps in their order ---------------------------------------------------------------- */
@@ -218,6 +237,14 @@ static bool has_url_of_each_node(const struct survey_run *run)
 		if (!plan_host_named(run->given, host->name))
 			return false;
 	return true;
+}
+
+static bool has_any_url(const struct survey *found)
+{
+	vec_for (host, &found->hosts)
+		if (host->url)
+			return true;
+	return false;
 }
 
 static int survey_cluster(struct survey_run *run, struct err *err)
@@ -238,31 +265,48 @@ static int survey_cluster(struct survey_run *run, struct err *err)
 	found->n_nodes = found->hosts.n;
 	if (watched_narrow(found->hosts.v, &found->hosts.n, run->given, err))
 		return err->code;
-	run->is_reached = mem_alloc(found->hosts.n * sizeof *run->is_reached);
-	run->dns_names = mem_alloc(found->hosts.n * sizeof *run->dns_names);
+	/* Managed services, such as Amazon's, hide the addresses of all their nodes. */
+	if (!has_any_url(found))
+		return settle_for_endpoint(run, err);
+	vec_for (host, &found->hosts)
+		if (!host->url)
+			return err_set(err, ERR_ENV,
+				       "node %s does not report its HTTP address; wait until it "
+				       "has started",
+				       host->name);
+	run->nodes = mem_alloc(found->hosts.n * sizeof *run->nodes);
+	run->results = mem_alloc(found->hosts.n * sizeof *run->results);
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		run->nodes[i].listed = &found->hosts.v[i];
+		run->nodes[i].is_needed =
+			found->signs.managed || !may_leave_out(run, &found->hosts.v[i]);
+	}
 	run->reach.all_given = has_url_of_each_node(run);
 	find_hosting(run);
 	return find_urls(run, err);
 }
 
-static int make_survey(enum survey_use use, const struct adhoc *adhoc, struct survey *ret_found,
-		       struct err *err)
+static int make_survey(enum survey_use use, const struct contact *contact,
+		       const struct adhoc *adhoc, struct survey *ret_found, struct err *err)
 {
-	struct survey_run run = {.use = use, .adhoc = adhoc, .found = ret_found};
+	struct survey_run run = {
+		.use = use, .contact = contact, .adhoc = adhoc, .found = ret_found};
 	struct reach *r = &run.reach;
 
 	*ret_found = (struct survey){0};
-	r->addresses = &ret_found->addresses;
 	if (given_read_plan(adhoc, &r->plan, err) || loop_open(&r->loop, err) ||
 	    loop_catch_signals(r->loop, err) || http_open(r->loop, &r->http, err) ||
 	    credentials_apply(r->plan, r->http, err))
 		goto out;
 	survey_cluster(&run, err);
 out:
-	for (size_t i = 0; run.dns_names && i < ret_found->hosts.n; i++)
-		free(run.dns_names[i]);
-	free(run.dns_names);
-	free(run.is_reached);
+	for (size_t i = 0; run.nodes && i < ret_found->hosts.n; i++) {
+		plan_texts_done(&run.nodes[i].port_urls);
+		free(run.nodes[i].pod_name);
+		reach_result_done(&run.results[i]);
+	}
+	free(run.nodes);
+	free(run.results);
 	free(run.given_errors);
 	http_close(r->http);
 	loop_close(r->loop);
@@ -287,7 +331,8 @@ void survey_done(struct survey *survey)
 	free(survey->no_api);
 	free(survey->namespace);
 	plan_map_done(&survey->pods);
-	free(survey->no_name);
+	plan_map_done(&survey->containers);
+	free(survey->server_name);
 	free(survey->urls);
 }
 
@@ -321,30 +366,30 @@ static void fill_in_hosts(struct adhoc *adhoc, struct survey *found)
 	struct str urls = STR_INIT;
 
 	vec_for (host, &found->hosts)
-		if (host->url)
+		if (host->url && !found->has_only_endpoint)
 			str_addf(&urls, "%s%s", urls.n ? "," : "", host->url);
-	found->urls = str_take(&urls);
-	if (found->no_name)
-		log_notice("the pods are listed by IP address, which changes when they restart; "
-			   "their names do not work from here: %s",
-			   found->no_name);
+	if (urls.n)
+		found->urls = str_take(&urls);
 	adhoc->hosts = found->urls;
 	adhoc->addresses = &found->addresses;
+	adhoc->server_name = found->server_name;
 	adhoc->masters = found->n_eligible;
 }
 
-int survey_for_init(const struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+int survey_for_init(const struct contact *contact, const struct adhoc *adhoc,
+		    struct survey *ret_found, struct err *err)
 {
-	if (make_survey(FOR_INIT, adhoc, ret_found, err))
+	if (make_survey(FOR_INIT, contact, adhoc, ret_found, err))
 		return err->code;
 	return check_size(ret_found, adhoc, err);
 }
 
-int survey_for_run(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+int survey_for_run(const struct contact *contact, struct adhoc *adhoc, struct survey *ret_found,
+		   struct err *err)
 {
 	*ret_found = (struct survey){0};
 	if (!given_is_list(adhoc)) {
-		if (make_survey(FOR_RUN, adhoc, ret_found, err) ||
+		if (make_survey(FOR_RUN, contact, adhoc, ret_found, err) ||
 		    check_size(ret_found, adhoc, err))
 			return err->code;
 		fill_in_hosts(adhoc, ret_found);
@@ -359,22 +404,28 @@ int survey_for_run(struct adhoc *adhoc, struct survey *ret_found, struct err *er
 	return 0;
 }
 
-int survey_for_watch(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+int survey_for_watch(const struct contact *contact, struct adhoc *adhoc, struct survey *ret_found,
+		     struct err *err)
 {
 	int64_t given_masters = adhoc->masters;
 
-	if (make_survey(FOR_WATCH, adhoc, ret_found, err))
+	if (make_survey(FOR_WATCH, contact, adhoc, ret_found, err))
 		return err->code;
 	fill_in_hosts(adhoc, ret_found);
+	/* Only the driver of a drill follows a pod to its next address. */
+	if (ret_found->has_pod_addresses)
+		log_notice("the pods are listed by IP address, which changes when they restart; to "
+			   "keep watching them, run rejoin where their names resolve");
 	/* The user's number is only right for all of the user's hosts. */
 	if (given_masters && !ret_found->n_given_left_out)
 		adhoc->masters = given_masters;
 	return 0;
 }
 
-int survey_for_check(struct adhoc *adhoc, struct survey *ret_found, struct err *err)
+int survey_for_check(const struct contact *contact, struct adhoc *adhoc, struct survey *ret_found,
+		     struct err *err)
 {
-	if (make_survey(FOR_CHECK, adhoc, ret_found, err))
+	if (make_survey(FOR_CHECK, contact, adhoc, ret_found, err))
 		return err->code;
 	fill_in_hosts(adhoc, ret_found);
 	return 0;

@@ -28,6 +28,10 @@ static void say_who_responds(const struct plan_cluster *cluster, ready_lines *li
 {
 	str_auto struct str names = STR_INIT;
 
+	if (cluster->has_only_endpoint) {
+		ready_say(lines, READY_OK, "the endpoint %s responds", cluster->hosts.v[0].url);
+		return;
+	}
 	for (size_t i = 0; i < cluster->hosts.n; i++)
 		str_addf(&names, "%s%s", i ? ", " : "", cluster->hosts.v[i].name);
 	ready_say(lines, READY_OK, "%zu %s: %s", cluster->hosts.n,

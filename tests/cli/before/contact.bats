@@ -15,7 +15,9 @@ setup_file() {
     new_key http_ca
     new_key node "${signed[@]}" -addext subjectAltName=DNS:localhost,IP:127.0.0.1
     new_key client "${signed[@]}"
+    new_key service "${signed[@]}" -addext subjectAltName=DNS:search
     new_key stranger
+    cat service.key service.crt > service.pem
     cat node.key node.crt > node.pem
 }
 
@@ -148,6 +150,21 @@ pasted() {
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 1 ]
     run grep -c -e correct-horse -e "$(sed -n 2p client.key)" drill.sqlite
     [ "$output" = 0 ]
+}
+
+@test "a server name is recorded, and holds for probes, heal and --resume" {
+    cp service.pem node.pem
+    cp tls.yml "$sim/plan.yml"
+    refused 3 "you need the name in its certificate" check tls.yml --connect "${access[@]}"
+    [ ! -e secrets ]
+    pasted | grep '^ready: '
+    access+=(--server-name search --set probe.write=100ms --set probe.search=100ms)
+    killed drill.sqlite "${access[@]}"
+    rejoin heal drill.sqlite | grep 'n1: stop undone'
+    rejoin run "$sim/plan.yml" --yes --db drill.sqlite --resume "${access[@]}"
+    [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 1 ]
+    [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM probe_interval WHERE state = 'ok'")" -gt 0 ]
+    refused 2 "--server-name: expected a host name without a port" check tls.yml --server-name search:9200
 }
 
 @test "heal takes the options, for another folder or another password" {

@@ -137,6 +137,15 @@ engine() {
     grep -F 'systemctl stop elasticsearch' plan.yml
 }
 
+@test "containers that are known only by their addresses are named in the plan" {
+    local each='"build": "docker"'
+    nodes "{\"es1\": {$each, \"at\": \"127.0.0.11\"}, \"es2\": {$each, \"at\": \"127.0.0.12\"}, \"es3\": {$each, \"at\": \"127.0.0.13\"}}"
+    engine a=es1@127.0.0.11 b=es2@127.0.0.12 c=es3@127.0.0.13
+    hosts=127.0.0.11:$(port es1) finds "; containers"
+    [[ $output != *'!!'* ]]
+    grep -F 'containers: {es1: a, es2: b, es3: c}' plan.yml
+}
+
 @test "services that were unpacked, with control groups v1: a plan for services, which says that it is unknown" {
     local each='"build": "tar", "group": "/"'
     nodes "{\"es1\": {$each}, \"es2\": {$each}, \"es3\": {$each}}"
@@ -145,14 +154,15 @@ engine() {
     grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
 }
 
-@test "pods of the charts get names, and never their addresses" {
+@test "pods whose names do not resolve get their addresses, which only the driver kubernetes follows" {
     local pod='"build": "docker"'
     nodes "{\"es-0\": {$pod, \"at\": \"127.0.0.10\"}, \"es-1\": {$pod, \"at\": \"127.0.0.11\"}, \"es-2\": {$pod, \"at\": \"127.0.0.12\"}}"
-    hosts=127.0.0.10:$(port es-0) finds "; pods" '!! the names of the pods do not work from here' 'run rejoin where they do'
-    grep -F "\"http://es-1.es-headless:$(port es-1)\"" plan.yml
-    [ "$(grep -c 127.0.0 plan.yml)" -eq 0 ]
+    hosts=127.0.0.10:$(port es-0) finds "; pods"
+    [[ $output != *"IP address"* ]]
+    grep -F "\"http://127.0.0.11:$(port es-1)\"" plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
-    # whoever needs the pods at once gets the addresses, and is warned
+    rm plan.yml
+    hosts=127.0.0.10:$(port es-0) finds '!! the pods are listed by IP address' -- --set cluster.driver=command
     rejoin-collector watch --hosts "127.0.0.10:$(port es-0)" > said 2>&1 3>&- &
     wait_for grep -q 'the pods are listed by IP address, which changes when they restart' said
     kill -INT $! || true # it may have ended: these nodes only describe themselves
@@ -185,6 +195,11 @@ engine() {
 @test "a node that answers for another is not taken for it" {
     nodes '{"es1": {}, "es2": {"answers": "es3"}, "es3": {}}'
     refuses 3 "node es2 cannot be reached from here (http://127.0.0.1:$(port es2): this is node es3)"
+}
+
+@test "one node without an HTTP address does not make a managed service" {
+    nodes '{"es1": {}, "es2": {"publish": null}, "es3": {}}'
+    refuses 3 "node es2 does not report its HTTP address; wait until it has started"
 }
 
 @test "a node that is down is missed, and the drill that may have stopped it is named" {
@@ -246,16 +261,15 @@ certificate() {
         --set cluster.tls.ca=ca.pem
 }
 
-@test "OpenSearch's demo certificate, which all nodes share: the advice is --insecure, and works" {
+@test "a certificate that all nodes share is checked against its name, unless the user gives --insecure" {
     local demo='"cert": "node-0.example.com.pem", "product": "opensearch", "build": "tar"'
-    local advice="with OpenSearch's demo certificates, --insecure instead of --ca" user=(--user admin --password-env OPENSEARCH_PASSWORD)
-    export OPENSEARCH_PASSWORD=secret
     certificate node-0.example.com 2> /dev/null
-    nodes "{\"es1\": {$demo}, \"es2\": {\"at\": \"127.0.0.2\", $demo}, \"es3\": {\"at\": \"127.0.0.3\", $demo}}"
-    hosts=https://127.0.0.2:$(port es2) refuses 3 "$advice" --ca ca.pem "${user[@]}"
-    hosts=https://localhost:$(port es1) refuses 3 "$advice" --ca ca.pem "${user[@]}"
-    [ "$(grep -vc '^es1 ' nodes/secrets)" -eq 0 ]
-    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --insecure "${user[@]}"
+    nodes "{\"es1\": {$demo}, \"es2\": {\"at\": \"127.0.0.2\", $demo}, \"es3\": {\"at\": \"::1\", $demo}}"
+    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --ca ca.pem
+    grep -F 'server_name: "node-0.example.com"' plan.yml
+    grep -F "\"https://[::1]:$(port es3)\"" plan.yml
+    rm plan.yml
+    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --insecure
     grep -x '  tls: {insecure: true}' plan.yml
 }
 
@@ -315,8 +329,6 @@ certificate() {
 [503, {}, "{\"error\": {\"reason\": \"blocked by: [SERVICE_UNAVAILABLE/2/no cluster-manager];\"}}"]|the cluster has no master
 [503, {}, "{\"error\": {\"reason\": \"blocked by: [SERVICE_UNAVAILABLE/1/state not recovered / initialized];\"}}"]|the cluster is still starting
 END
-    nodes '{"es1": {"publish": null}}'
-    refuses 3 "node es1 does not report its HTTP address. Managed services hide it"
 }
 
 # --- what the user sets

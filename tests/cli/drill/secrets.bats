@@ -57,6 +57,12 @@ END
     nowhere quince
 }
 
+@test "check masks a password in the command that failed" {
+    run rejoin check "$sim/plan.yml" --connect --set 'cluster.command.status=["false", curl, -u, "ops:kiwi-1234", --password, "kiwi 5678"]'
+    echo "$output"
+    [[ $output != *kiwi* && $output != *5678* && $output == *"the command was: false curl -u "* ]]
+}
+
 @test "a password in a command that heal would need is refused" {
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set 'cluster.command.start=[echo, "https://ops:kiwi-1234@ops.invalid/"]'
     echo "$output"

@@ -333,6 +333,9 @@ unsafe() {
     # the right authority, but somebody else's name
     serve plain elsewhere.pem elsewhere.key
     unsafe "" --ca elsewhere.pem
+    unsafe "" --ca elsewhere.pem --server-name other.example.com
+    export_it --to "$url" --ca elsewhere.pem --server-name es.example.com
+    [ "$status" -eq 0 ]
     export_it --to "$url" --insecure
     [ "$status" -eq 0 ]
 }

@@ -1,0 +1,37 @@
+/* remedy: what follows an error at a user's first contact with a cluster: the steps to take, and
+ * then the user's own command with what it lacked. */
+#ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_REMEDY_H
+#define REJOIN_COLLECTOR_INSPECT_DISCOVER_REMEDY_H
+
+#include "collector/inspect/discover/contact.h"
+#include "lib/str.h"
+
+struct remedy {
+	const struct contact *contact;
+	plan_texts steps;   /* one line each */
+	struct str hosts;   /* the new value of --hosts; empty: it stays */
+	struct str options; /* to add, each with a blank before it */
+	int last_port;	    /* that remedy_forward_port has returned */
+};
+
+void remedy_add_step(struct remedy *remedy, const char *fmt, ...)
+	__attribute__((format(printf, 2, 3)));
+void remedy_add_host(struct remedy *remedy, const char *url);
+/* Adds a host at a port of this machine that the user has not named yet, and returns that port.
+ * The host has the scheme of url. */
+int remedy_forward_port(struct remedy *remedy, const char *url);
+/* The same, and adds the step that forwards it: an ssh tunnel that logs in to `machine`, and ends
+ * at `address` and the port of url. */
+void remedy_add_tunnel(struct remedy *remedy, const char *url, const char *machine,
+		       const char *address);
+
+/* Adds the steps and the command to err. A command that is cut short must not be pasted, so if they
+ * do not fit, it adds the sentence `otherwise` instead. Frees what the remedy holds. */
+void remedy_append(struct remedy *remedy, const char *otherwise, struct err *err);
+
+/* Adds a line to err with the command that checks the user's hosts, if it fits. */
+void remedy_append_check(const struct contact *contact, struct err *err);
+/* Adds a line that continues the error. */
+void remedy_append_line(struct err *err, const char *text);
+
+#endif

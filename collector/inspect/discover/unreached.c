@@ -1,0 +1,165 @@
+#include "collector/inspect/discover/unreached.h"
+#include "collector/cluster/api/advice.h"
+#include "collector/inspect/discover/login.h"
+#include "collector/inspect/discover/remedy.h"
+#include "collector/inspect/discover/security.h"
+#include "lib/mem.h"
+#include "lib/net/address.h"
+#include <string.h>
+
+char *unreached_describe(const struct plan_host *node, const struct err *why)
+{
+	const char *advice = strstr(why->text, "; ");
+	size_t n = advice ? (size_t)(advice - why->text) : strlen(why->text);
+
+	return mem_printf("node %s cannot be reached from here (%.*s)", node->name, (int)n,
+			  why->text);
+}
+
+int unreached_refuse_managed(const struct contact *contact, struct err *err)
+{
+	err_set(err, ERR_ENV,
+		"this is a managed service behind one endpoint, so its nodes cannot be stopped "
+		"from here, or watched one by one");
+	remedy_append_line(
+		err,
+		"'rejoin logs' still finds past elections in the logs that the service gives you.");
+	remedy_append_line(err, "You can also check whether the cluster is ready to lose a node:");
+	remedy_append_check(contact, err);
+	return err->code;
+}
+
+/* ---- a port of this machine for each node ---------------------------------------------------- */
+
+static const char *pod_of(const struct survey *found, const struct plan_host *node)
+{
+	vec_for (pair, &found->pods)
+		if (str_same(pair->key, node->name))
+			return pair->value;
+	return node->name;
+}
+
+static void add_kubectl_option(struct str *options, const char *name, const char *value)
+{
+	if (!value)
+		return;
+	str_addf(options, " --%s ", name);
+	str_add_quoted(options, value, strlen(value));
+}
+
+/* kubectl exits when its pod is deleted, so it runs in a loop. */
+static void add_port_forwards(struct remedy *remedy, const struct reach *r,
+			      const struct survey *found)
+{
+	str_auto struct str options = STR_INIT;
+
+	str_add(&options, "");
+	add_kubectl_option(&options, "context", r->plan->kubernetes.context);
+	add_kubectl_option(&options, "namespace", found->namespace);
+	remedy_add_step(remedy,
+			"Unless you can run rejoin inside Kubernetes, forward a port to each pod:");
+	remedy_add_step(
+		remedy,
+		"  forward() { while :; do kubectl%s port-forward \"$@\"; sleep 0.2; done & }",
+		options.s);
+	vec_for (node, &found->hosts) {
+		const char *pod = pod_of(found, node);
+		str_auto struct str quoted = STR_INIT;
+
+		str_add_quoted(&quoted, pod, strlen(pod));
+		remedy_add_step(remedy, "  forward %s %d:%d", quoted.s,
+				remedy_forward_port(remedy, node->url), address_port(node->url));
+	}
+}
+
+/* Each tunnel ends on its node's own machine, so nothing crosses the network outside of it. */
+static void add_tunnels(struct remedy *remedy, const struct reach *r, const struct survey *found)
+{
+	remedy_add_step(remedy, "Open an ssh tunnel to each node:");
+	vec_for (node, &found->hosts) {
+		const struct plan_host *given =
+			plan_host_named(&r->plan->clusters.v[0], node->name);
+		mem_auto char *published = address_host(node->url);
+		bool has_address = !address_is_ip(published) && node->process.address;
+
+		if (given && address_is_loopback(given->url))
+			remedy_add_host(remedy, given->url);
+		else
+			remedy_add_tunnel(remedy, node->url,
+					  login_has_node_name(node) ? node->name : published,
+					  has_address ? node->process.address : published);
+	}
+}
+
+/* The certificates need not name localhost. */
+static void add_server_name(struct remedy *remedy, const struct reach *r,
+			    const struct survey *found)
+{
+	const struct plan_access *access = &r->plan->access;
+	mem_auto char *name = NULL;
+
+	if (!address_is_tls(r->from) || access->server_name || access->insecure)
+		return;
+	/* Pods share a certificate, and hosts usually do not. */
+	if (found->hosting == HOSTING_PODS)
+		name = security_trusted_name(access, r->from);
+	if (name)
+		str_addf(&remedy->options, " --server-name %s", name);
+}
+
+static void append_forwarding(const struct contact *contact, const struct reach *r,
+			      const struct survey *found, struct err *err)
+{
+	struct remedy remedy = {.contact = contact};
+
+	if (found->hosting == HOSTING_PODS)
+		add_port_forwards(&remedy, r, found);
+	else
+		add_tunnels(&remedy, r, found);
+	add_server_name(&remedy, r, found);
+	remedy_append(
+		&remedy,
+		"Forward a port of this machine to each node, and list these ports with --hosts.",
+		err);
+}
+
+/* ---- the cause ------------------------------------------------------------------------------- */
+
+/* The node was reached, but it and rejoin do not accept each other. */
+static bool is_about_access(const struct err *why)
+{
+	return strstr(why->text, "certificate") || strstr(why->text, "(HTTP 40");
+}
+
+int unreached_refuse(const struct contact *contact, const struct reach *r,
+		     const struct survey *found, const struct plan_host *node,
+		     const struct err *why, struct err *err)
+{
+	mem_auto char *what = unreached_describe(node, why);
+	const char *address = node->process.address;
+
+	if (advice_is_for_other_name(why->text) && !r->plan->access.server_name)
+		return err_set(err, ERR_ENV,
+			       "%s; list the URLs of all nodes with --hosts, by the names that "
+			       "their certificates have",
+			       what);
+	if (is_about_access(why))
+		return err_set(err, ERR_ENV, "node %s: %s", node->name, why->text);
+	if (found->hosting == HOSTING_CONTAINERS && !found->no_container)
+		return err_set(err, ERR_ENV,
+			       "%s; publish the HTTP port of each container on this machine, as "
+			       "with 'ports: [\"127.0.0.1:9201:9200\"]' in a compose file, and run "
+			       "this command again",
+			       what);
+	/* No tunnel leads to an address that only means something on the node's machine. */
+	if (found->hosting != HOSTING_PODS && address && address_is_loopback(address))
+		return err_set(err, ERR_ENV,
+			       "%s; list the URLs of all nodes with --hosts URL,URL,...", what);
+	err_set(err, ERR_ENV, "%s", what);
+	/* Not every managed service can be recognized. */
+	if (reach_check(r, node->url, &(struct err)ERR_INIT) == 0 && !found->namespace)
+		remedy_append_line(err, "If this is a managed service, its nodes cannot be stopped "
+					"from here, but 'rejoin check --hosts' works.");
+	append_forwarding(contact, r, found, err);
+	return err->code;
+}
