@@ -16,3 +16,7 @@
     # most recordings have logs; those of other hosts have none
     [ "$(grep -c ': [1-9][0-9]* trials' checked)" -gt $((n / 2)) ]
 }
+
+@test "no answer contradicts 1,000 simulated clusters" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/../cli/logs/logs_simulated.py" 1 1000
+}

@@ -34,10 +34,13 @@ const char *const past_absence_names[] = {
 };
 
 const char *const past_quorum_names[N_QUORUM_STATES] = {
-	[QUORUM_UNAFFECTED] = "unaffected", [QUORUM_UNKNOWN] = "unknown",
-	[QUORUM_HOLDS] = "holds",	    [QUORUM_NO_SPARE] = "no spare",
-	[QUORUM_MINORITY] = "minority",	    [QUORUM_NONE_LEFT] = "none left",
-	[QUORUM_ONLY_VOTER_GONE] = "lost",
+	[QUORUM_UNAFFECTED] = "unaffected",
+	[QUORUM_UNKNOWN] = "unknown",
+	[QUORUM_HOLDS] = "holds",
+	[QUORUM_NO_SPARE] = "no spare",
+	[QUORUM_MINORITY] = "minority",
+	[QUORUM_NONE_LEFT] = "none left",
+	[QUORUM_LOST] = "lost",
 };
 
 char *past_text(const char *text)
@@ -83,17 +86,21 @@ char *past_minute(int64_t utc_us, char *buf)
 	return buf;
 }
 
+size_t past_count_events_of_node(const struct past *past, size_t first)
+{
+	size_t end = first;
+
+	while (end < past->events.n && past->events.v[end].node == past->events.v[first].node)
+		end++;
+	return end - first;
+}
+
 void past_each_node(struct past *past,
 		    void (*follow)(struct past *past, const struct past_event *events, size_t n))
 {
-	const struct past_event *events = past->events.v;
-	size_t first = 0;
-
-	for (size_t i = 1; i <= past->events.n; i++) {
-		if (i < past->events.n && events[i].node == events[first].node)
-			continue;
-		follow(past, &events[first], i - first);
-		first = i;
+	for (size_t first = 0, n; first < past->events.n; first += n) {
+		n = past_count_events_of_node(past, first);
+		follow(past, &past->events.v[first], n);
 	}
 }
 
@@ -155,6 +162,7 @@ static void free_results(struct past *past)
 	vec_done(&past->left);
 	vec_done(&past->elections);
 	vec_done(&past->absent);
+	vec_done(&past->eligible);
 	vec_free(&past->warnings);
 }
 

@@ -42,12 +42,14 @@ enum past_problem_kind {
 	PROBLEM_NONE,
 	PROBLEM_FAILED_START,
 	PROBLEM_FATAL_ERROR,
+	PROBLEM_NO_SEEDS,
 	PROBLEM_UNHEALTHY,
 	PROBLEM_SLOW_DISK,
 	PROBLEM_FULL_DISK,
 	PROBLEM_UNTRUSTED_CERTIFICATE,
 	PROBLEM_EXPIRED_CERTIFICATE,
 	PROBLEM_OTHER_CLUSTER,
+	PROBLEM_CLUSTER_NAME,
 	N_PROBLEMS
 };
 
@@ -97,14 +99,29 @@ struct past_event {
 	int64_t n_timed_out;   /* GAVE_UP: those of them that timed out */
 	int64_t accepted_term; /* WITHOUT: the term of version; 0: it was never in a cluster */
 	int n_blocking;	       /* WITHOUT: absent voters that block an election; 0: it is none */
+	uint32_t voters;       /* WITHOUT: a hash of the ids of all voters */
 	bool is_request;       /* WITHOUT: only a request has failed for want of a master */
 	int64_t before_us;     /* STARTED: the last line of the process before; 0: none */
 	uint64_t process;      /* LEFT, JOINED: a hash of the other node's process id; 0: none */
 	int64_t n_votes;       /* WON: how many nodes have joined it; 0 or less: not in the line */
-	enum past_role role;   /* ROLE */
+	enum past_role role;   /* REMOVED, ADDED, ROLE: that of the other node */
 	enum past_problem_kind problem; /* PROBLEM */
-	const char *error; /* PROBLEM: that with which the server exits, or NULL; see problems.h */
+	const char *error; /* PROBLEM: the server's own words, or NULL; see problems.h */
 };
+
+/* The node applies a state, which a master must have committed. */
+static inline bool past_is_applied(const struct past_event *event)
+{
+	return event->kind == PAST_FOUND || event->kind == PAST_REMOVED ||
+	       event->kind == PAST_ADDED;
+}
+
+/* The master is the first of a new cluster, if the node knows of no earlier one. */
+static inline bool past_is_first_master(const struct past_event *found)
+{
+	/* A winner that was deposed may have used up the first version. */
+	return found->term == 1 || found->version <= 2;
+}
 
 /* A time in which one node had no master. That need not be true of the cluster: see proof.h. If its
  * log lacks the loss or the next master, an end is open: lost_us and found_us are then the first
@@ -118,7 +135,7 @@ struct past_outage {
 	bool is_last;		 /* it lasts to the end of the log */
 	bool is_restart;	 /* the node was down meanwhile, so its log lacks the loss */
 	bool lacks_start;	 /* joining: the log begins while the node waits */
-	bool stays_down;	 /* its log ends while it is down */
+	bool is_by_voters;	 /* it is of the whole cluster, and voters.h has proven it */
 
 	enum past_cause cause;
 	enum past_detail detail;
@@ -174,19 +191,17 @@ struct past_absence {
 	int64_t started_us; /* when the process began that still runs; 0: the log shows none */
 	int n_failed_starts;
 	enum past_role role;
-	bool is_only_node;  /* the logs name no other, and this one may be master-eligible */
-	bool is_only_voter; /* they prove that no other can be the master */
 };
 
 /* What the absent nodes mean for the quorum. */
 enum past_quorum_state {
 	QUORUM_UNAFFECTED, /* none is master-eligible */
-	QUORUM_UNKNOWN,	   /* the logs lack their roles */
+	QUORUM_UNKNOWN,	   /* no log shows what is left */
 	QUORUM_HOLDS,
-	QUORUM_NO_SPARE, /* it would be lost with one more node */
-	QUORUM_MINORITY, /* half or fewer are left, and have committed nothing since */
-	QUORUM_NONE_LEFT,
-	QUORUM_ONLY_VOTER_GONE,
+	QUORUM_NO_SPARE,  /* it would be lost with one more node */
+	QUORUM_MINORITY,  /* half or fewer are left, and have committed nothing since */
+	QUORUM_NONE_LEFT, /* it is lost, and each of several nodes is absent */
+	QUORUM_LOST,	  /* voters.h has proven that there is no master */
 	N_QUORUM_STATES
 };
 extern const char *const past_quorum_names[N_QUORUM_STATES];
@@ -194,6 +209,7 @@ extern const char *const past_quorum_names[N_QUORUM_STATES];
 struct past_quorum {
 	enum past_quorum_state state;
 	int n_eligible, n_left; /* master-eligible nodes that the logs name; there may be more */
+	bool names_all;		/* the quorum is lost, and a log shows that there are no more */
 };
 
 /* A time in which the cluster accepted no change, at least. */
@@ -310,6 +326,7 @@ struct past {
 	VEC(struct past_left) left;
 	VEC(struct past_election) elections;
 	VEC(struct past_absence) absent; /* the latest first */
+	VEC(const char *) eligible;	 /* the nodes that are known to be master-eligible */
 	struct past_quorum quorum;
 	VEC(char *) warnings;
 };
@@ -324,6 +341,12 @@ struct past {
 /* Lines of two nodes about the same moment can be this far apart, because their clocks differ, and
  * because one notices it later. So --clock-error replaces it only where a length is computed. */
 #define PAST_NEAR_US (5 * US_PER_S)
+/* Threads write their lines in a slightly different order than things happened. */
+#define PAST_DISORDER_US US_PER_S
+/* A node without a master says so every 10 s, so a longer silence means that it had one. */
+#define PAST_SILENCE_US (60 * US_PER_S)
+/* A process that is stopped or cannot start writes its last line within this time. */
+#define PAST_EXIT_US (60 * US_PER_S)
 /* Lines this far apart mean that some are missing. */
 #define PAST_GAP_US (24 * 3600 * US_PER_S)
 
@@ -334,6 +357,8 @@ char *past_text(const char *text);
 const char *past_name(struct past *past, const char *name, size_t n);
 #define past_warn(past, ...) past_add_warning(past, mem_printf(__VA_ARGS__))
 void past_add_warning(struct past *past, char *text); /* frees text */
+/* Returns how many events from this index on are of the same node. */
+size_t past_count_events_of_node(const struct past *past, size_t first);
 /* Calls follow with the n events of each node in turn. They must be sorted by node and time. */
 void past_each_node(struct past *past,
 		    void (*follow)(struct past *past, const struct past_event *events, size_t n));

@@ -21,6 +21,11 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 				 .line = "fatal error in thread [-], exiting",
 				 .ends_office = true,
 				 .is_exit = true},
+	[PROBLEM_NO_SEEDS] = {.name = "no seed hosts",
+			      .sentence = "had no address at which to look for other nodes",
+			      .advice = "check discovery.seed_hosts, and whether its names resolve",
+			      .line = "master was not discovered using [] from hosts providers",
+			      .signs = {"using [] from hosts providers"}},
 	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
 			       .sentence = "failed the health check of its data folder",
 			       .advice = "look for a full, read-only or broken disk",
@@ -67,6 +72,13 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		 .advice = "find out which cluster has your data before you empty a folder",
 		 .line = "different cluster uuid",
 		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
+	[PROBLEM_CLUSTER_NAME] =
+		{.name = "different cluster.name",
+		 .sentence = "refused to connect to a node with a different cluster.name",
+		 .advice = "give all nodes of the cluster the same one",
+		 .line = "handshake failed, mismatched cluster name",
+		 /* The second is that of Elasticsearch 7.0 to 7.3. */
+		 .signs = {"does not match local cluster name", "mismatched cluster name"}},
 };
 
 size_t problems_error_name_length(const char *error)

@@ -486,7 +486,11 @@ END
     [[ $output == *"1 election. Without a master for 625.0 to 630.0 s."* ]]
     run rejoin logs --clock-error 50ms a.log b.log
     [[ $output == *"for 629.9 to 630.0 s."* ]]
+    # The winner of the next term has missed no master. Another node may have.
     run rejoin logs b.log
+    [[ $output == *"1 election. Without a master for 625.0 to 630.0 s."* ]]
+    sed 's/\[b\]/[c]/' b.log > c.log
+    run rejoin logs c.log
     [[ $output == *"1 election. Without a master for 630.0 s or less."* ]]
 }
 

@@ -78,15 +78,18 @@ write_cut() {
         { changed $T:00:00,000 $node c '' 5; complains $T:05:00,000 $node; } > $node.log
     done
     answer a.log b.log
-    [[ $output == *"Without a master for 300.0 s or more."*"did not work for at least 300.0 s."* ]]
+    [[ $output == *"Without a master for 295.0 s or more."*"did not work for at least 295.0 s."* ]]
+    [[ $output == *"! The cluster had no master from 2026-01-01 00:00:00 to the end of these logs, 295.0 s or more."* ]]
     # or if the master is down
     { changed 2025-12-31T23:00:00,000 c '' c 5; says $T:00:00,000 c 'stopping ...'; } > c.log
-    json a.log c.log
-    [[ $output == *'"at_least_ms":300000'* ]]
+    json a.log c.log --clock-error 0ms
+    [[ $output == *'"at_least_ms":300000'*'"state":"lost"'* ]]
     # two of five are too few, and a node without a vote does not count
     cat a.log b.log | sed 's/at least 2/at least 3/; s/id-c]/id-c, id-d, id-e]/' > five.log
     cat a.log b.log | sed 's/id-b, /id-d, /' > no-vote.log
-    for file in five.log no-vote.log; do
+    # nor does one that knows other voters
+    { cat a.log; sed 's/id-c]/id-d]/' b.log; } > stale.log
+    for file in five.log no-vote.log stale.log; do
         json $file
         [[ $output == *'"at_least_ms":0'*'"node_at_least_ms":300000'* ]]
     done
@@ -108,6 +111,10 @@ write_cut() {
         json $file
         [[ $output == *'"elections":[]'*'"open":[]'* ]]
     done
+    # it only boots
+    sed '1a'"$(says $T:01:39,000 a 'no known master node, scheduling a retry')" quick.log > boots.log
+    json boots.log
+    [[ $output == *'"joining":[]'* ]]
     # it still waits
     head -2 first.log > waits.log
     answer waits.log
@@ -183,6 +190,9 @@ write_cut() {
     [[ $output == *"did not work 2 times; the longest was for at least 40.5 s, at 2026-01-01 00:00. The master waited for d."* ]]
     json a.log
     [[ $output == *'"stalls":[{'*'"not_working_at_least_ms":40500'*'"waited_for":"d"'* ]]
+    { changed $T:20:00,000 a a '' 5; changed $T:20:02,000 a '' a 6; } >> a.log
+    answer a.log
+    [[ $output == *"did not work for at least 52.5 s in all."* ]]
 }
 
 @test "a reset connection is told from a restart" {
@@ -237,4 +247,20 @@ write_cut() {
     below 00:00,000 b 'X: This node previously joined a cluster with UUID [x] and is now trying to join a different cluster' >> uuid.log
     json uuid.log
     [[ $output == *'"node":"a","problem":"data of another cluster"'*'"node":"b","problem":"data of another cluster"'* ]]
+}
+
+@test "a different cluster.name and seed hosts without an address are named" {
+    local names='remote cluster name [secret] does not match local cluster name [other]'
+    { entry d.HandshakingTransportAddressConnector 00:00,000 a 'handshake failed for [connectToRemoteMasterNode[192.0.2.1:9300]]'
+      echo "java.lang.IllegalStateException: handshake with [{b}{id}] failed: $names"; } > below.log
+    entry d.PeerFinder 00:00,000 a "address [192.0.2.1:9300], node [unknown] discovery result: handshake with [{b}{id}] failed: $names" > within.log
+    for file in below.log within.log; do
+        answer $file
+        [[ $output == *"a refused to connect to a node with a different cluster.name, at 2026-01-01 00:00; its log says \"$names\"."* ]]
+        run rejoin logs --anonymize $file
+        [[ $output == *"a different cluster.name"* && $output != *secret* ]]
+    done
+    complains $T:00:00,000 a | sed 's/; node term/; discovery will continue using [] from hosts providers&/' > seeds.log
+    answer seeds.log
+    [[ $output == *"a had no address at which to look for other nodes, at 2026-01-01 00:00; check discovery.seed_hosts"* ]]
 }

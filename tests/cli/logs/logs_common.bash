@@ -55,3 +55,7 @@ removed() { # TIME NODE OTHER TERM VERSION
 frames() {
     for _ in $(seq 20); do printf '\tat a.B.c(B.java:1)\n'; done
 }
+
+member() { # NAME [ROLES]
+    echo "{$1}{id-$1}{process-$1}{192.0.2.1}{192.0.2.1:9300}{${2:-dim}}{8.19.0}"
+}

@@ -22,10 +22,6 @@ ending() {
     answer "$@"
 }
 
-member() { # NAME [ROLES]
-    echo "{$1}{id-$1}{process-$1}{192.0.2.1}{192.0.2.1:9300}{${2:-dim}}{8.19.0}"
-}
-
 added() { # TIME NODE VERSION LIST
     entry c.s.ClusterApplierService "$1" "$2" "added {$4}, term: 6, version: $3, reason: x"
 }
@@ -175,7 +171,7 @@ write_only_node() {
     # Without its election, the log does not prove that it was alone.
     sed 1,3d a.log > loop.log
     json loop.log
-    [[ $output == *'"at_least_ms":0'*'"node_at_least_ms":2340900'*"unless there are others, the cluster is down"* ]]
+    [[ $output == *'"open":[]'*'"state":"unknown"'*"2 starts failed"* ]]
     # When it crashed is not known, only that it was down at its first start.
     { grep -v stopping a.log; says $T:55:00,000 a "$START"; changed $T:56:00,000 a '' a 2; } > crashed.log
     json crashed.log

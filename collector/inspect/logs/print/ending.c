@@ -79,12 +79,12 @@ static char *others_sentence(const struct past *past, size_t first)
 	return str_take(&text);
 }
 
-static const char *only_voter(const struct past *past)
+static bool has_unknown_role(const struct past *past)
 {
 	vec_for (absence, &past->absent)
-		if (absence->is_only_voter)
-			return absence->node;
-	return NULL;
+		if (absence->role == ROLE_UNKNOWN)
+			return true;
+	return false;
 }
 
 static char *count_sentence(const struct past_quorum *quorum, const char *meaning)
@@ -110,16 +110,19 @@ static char *quorum_sentence(const struct past *past)
 	case QUORUM_MINORITY:
 		return count_sentence(quorum, "which may be too few for a quorum");
 	case QUORUM_NONE_LEFT:
-		return mem_strdup("These logs name no master-eligible node that is left; unless "
-				  "there are others, the cluster is down");
-	case QUORUM_ONLY_VOTER_GONE:
-		return mem_printf("%s is the only master-eligible node, so the cluster is down",
-				  only_voter(past));
+		return mem_strdup("No master-eligible node is left, so the cluster is down");
+	case QUORUM_LOST:
+		if (quorum->names_all && quorum->n_eligible == 1)
+			return mem_printf(
+				"%s is the only master-eligible node, so the cluster is down",
+				past->eligible.v[0]);
+		return mem_strdup("Half or more of the voters are down or have no master, so the "
+				  "cluster is down");
 	case QUORUM_UNKNOWN:
 	case N_QUORUM_STATES:
 		break;
 	}
-	if (quorum->n_left < quorum->n_eligible)
+	if (quorum->n_left < quorum->n_eligible || !has_unknown_role(past))
 		return mem_strdup(
 			"These logs do not say how many master-eligible nodes are left, so the "
 			"quorum may be at risk");

@@ -69,7 +69,7 @@ static void add_complaint(struct str *text, const struct past_event *event)
 		str_addf(text, "; an election requires at least %d nodes with ids from [own",
 			 event->n_blocking);
 		for (int i = 1; i < 2 * event->n_blocking - 1; i++)
-			str_add(text, ", -");
+			str_addf(text, ", %08" PRIx32, i == 1 ? event->voters : 0);
 		str_addf(text, "], have discovered [{%s}{own}]", event->node);
 	}
 	if (event->accepted_term >= 0)
@@ -137,8 +137,8 @@ static void add_message(struct str *text, const struct past_event *event)
 		break;
 	case PAST_REMOVED:
 	case PAST_ADDED:
-		str_addf(text, "%s {{%s}{-}}", event->kind == PAST_ADDED ? "added" : "removed",
-			 event->about);
+		str_addf(text, "%s {{%s}{-}%s}", event->kind == PAST_ADDED ? "added" : "removed",
+			 event->about, event->role == ROLE_NOT_ELIGIBLE ? "{-}{-:-}{d}" : "");
 		add_state(text, event);
 		str_add(text, "reason: -");
 		break;

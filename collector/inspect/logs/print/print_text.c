@@ -204,9 +204,14 @@ static void add_not_working(const struct past *past, struct str *text)
 		total_us += past_stall_us(&stall);
 		counted_until_us = stall.to_us;
 	}
-	if (past_seconds_down(total_us) > 0)
-		str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
-			 past_seconds_down(total_us), past->elections.n > 1 ? " in all" : "");
+	/* If there are only stalls without an election, add_stalls tells of them. */
+	if (past_seconds_down(total_us) <= 0)
+		return;
+	vec_for (stall, &past->stalls)
+		total_us += past_stall_us(stall);
+	str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
+		 past_seconds_down(total_us),
+		 past->elections.n + past->stalls.n > 1 ? " in all" : "");
 }
 
 static bool may_lack_election(const struct past *past)
@@ -260,7 +265,7 @@ static void add_unproven(const struct past *past, struct str *text)
 
 	vec_for (election, &past->elections) {
 		if (election->node_least_us < election->merged.least_us + US_PER_S ||
-		    !election->is_open)
+		    !election->is_open || election->merged.is_by_voters)
 			continue;
 		/* A warning tells of an outage that lasts to the end of the log. */
 		if (election->merged.is_last)

@@ -77,6 +77,7 @@ static void add_each_member(struct scan *scan, struct log_slice list, const stru
 		struct past_event event = *at;
 
 		event.about = past_name(scan->past, member.name.s, member.name.n);
+		event.role = member.role;
 		event.process = slice_hash_id(member.process);
 		if (event.kind == PAST_LEFT)
 			read_why_left(member.remark, &event);

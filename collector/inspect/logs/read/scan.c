@@ -41,6 +41,8 @@ static const char *const words[] = {
 	"certificate_expired",	      /* the same */
 	"different cluster uuid",     /* the same */
 	"joined a cluster with UUID", /* the same */
+	"match local cluster name",   /* the same */
+	"mismatched cluster name",    /* the same */
 	"PKIX path ",		      /* the same */
 	"did not trust this",	      /* the same */
 	"is not trusted",	      /* the same */

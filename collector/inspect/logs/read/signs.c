@@ -31,8 +31,9 @@ static bool is_same_text(struct log_slice a, struct log_slice b)
 }
 
 /* Reads "an election requires at least 2 nodes with ids from [a, b, c]", or "... two nodes with ids
- * [a, b]". Returns how many voters must be absent to block it; 0 if this node is none of them. */
-static int count_blocking_voters(struct log_slice message, struct log_slice own_name)
+ * [a, b]". It only counts if this node is one of these voters. */
+static void read_voters(struct log_slice message, struct log_slice own_name,
+			struct past_event *event)
 {
 	struct log_slice demand = slice_after(message, "an election requires ");
 	struct log_slice ids = slice_before(slice_after(demand, "["), "]");
@@ -47,12 +48,14 @@ static int count_blocking_voters(struct log_slice message, struct log_slice own_
 			own_id = member.id;
 	for (; ids.n; ids = slice_after(ids, ", ")) {
 		is_voter |= is_same_text(slice_before(ids, ", "), own_id);
+		/* Each node lists them in another order. */
+		event->voters ^= (uint32_t)slice_hash_id(slice_before(ids, ", "));
 		n_voters++;
 	}
 	if (!is_voter || n_needed > n_voters)
-		return 0;
+		return;
 	/* Without "at least", it needs all of them. */
-	return n_needed > 0 ? n_voters - (int)n_needed + 1 : 1;
+	event->n_blocking = n_needed > 0 ? n_voters - (int)n_needed + 1 : 1;
 }
 
 static void read_complaint(struct log_slice message, struct log_slice own_name,
@@ -63,7 +66,7 @@ static void read_complaint(struct log_slice message, struct log_slice own_name,
 	event->kind = PAST_WITHOUT;
 	if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
 		event->cause = CAUSE_NO_QUORUM;
-	event->n_blocking = count_blocking_voters(message, own_name);
+	read_voters(message, own_name, event);
 	event->version = slice_number_after(accepted, " ");
 	event->accepted_term = slice_number_after(accepted, " in term ");
 	/* The end of the line may be cut off. */
@@ -141,6 +144,22 @@ static enum past_problem_kind problem_in(const struct scan *scan, struct log_sli
 	return PROBLEM_NONE;
 }
 
+/* Returns the words of the line that have both names, or NULL. They live as long as past. */
+static const char *cluster_names_in(struct past *past, struct log_slice line)
+{
+	enum { MOST_BYTES = 200 };
+	struct log_slice remote = slice_before(slice_after(line, "remote cluster name ["), "]");
+	struct log_slice local = slice_before(slice_after(line, "local cluster name ["), "]");
+	mem_auto char *words = NULL;
+
+	if (past->hides_names || !remote.n || !local.n || remote.n + local.n > MOST_BYTES)
+		return NULL;
+	words = mem_printf("remote cluster name [%.*s] does not match local cluster name [%.*s]",
+			   (int)remote.n, remote.s, (int)local.n, local.s);
+	vec_push(&past->errors, past_text(words));
+	return past->errors.v[past->errors.n - 1];
+}
+
 static void add_problem(struct scan *scan, struct log_slice line, const struct past_event *at)
 {
 	/* A problem can fill a log, so one event in this time has to do. */
@@ -156,6 +175,8 @@ static void add_problem(struct scan *scan, struct log_slice line, const struct p
 	if (llabs(at->utc_us - *last_us) < every_us)
 		return;
 	*last_us = at->utc_us;
+	if (event.problem == PROBLEM_CLUSTER_NAME)
+		event.error = cluster_names_in(scan->past, line);
 	vec_push(&scan->past->events, event);
 }
 

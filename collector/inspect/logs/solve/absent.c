@@ -4,9 +4,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* A process that cannot start writes its last line within this time of the error. */
-#define EXIT_US (60 * US_PER_S)
-
 /* When something happened. */
 struct moment {
 	int64_t utc_us;	 /* 0: never */
@@ -18,7 +15,6 @@ struct node {
 	const char *name;
 	enum past_role role;
 	int64_t role_us;	     /* when that was said */
-	bool won_alone;		     /* its own vote was enough in the last election that it won */
 	struct moment present;	     /* the last sign that it was in the cluster */
 	struct moment applied;	     /* the last change of members that it applied itself */
 	struct past_absence absence; /* since then; how is ABSENT_NOT if there is none */
@@ -86,8 +82,6 @@ static void note_nodes(const struct past *past, const struct past_event *event, 
 {
 	struct node *node = node_named(all, event->node);
 
-	if (event->kind == PAST_WON)
-		node->won_alone = event->n_votes == 1;
 	if (event->kind == PAST_FOUND)
 		note_presence(past, node, event);
 	if (event->kind == PAST_LEFT || event->kind == PAST_JOINED)
@@ -123,7 +117,7 @@ static bool follows_stop(const struct past *past, const struct past_event *exit)
 	for (const struct past_event *e = exit; e > past->events.v && e[-1].node == exit->node;
 	     e--) {
 		if (e[-1].kind == PAST_STOPPING)
-			return exit->utc_us - e[-1].utc_us <= EXIT_US;
+			return exit->utc_us - e[-1].utc_us <= PAST_EXIT_US;
 		if (is_start(&e[-1]))
 			break;
 	}
@@ -150,7 +144,7 @@ static bool is_outlived(const struct past *past, const struct past_event *exit)
 	for (const struct past_event *e = exit + 1; e < end && e->node == exit->node; e++)
 		if (is_start(e))
 			return false;
-	return past_last_line_us(past, exit->node, exit->utc_us) > exit->utc_us + EXIT_US;
+	return past_last_line_us(past, exit->node, exit->utc_us) > exit->utc_us + PAST_EXIT_US;
 }
 
 void absent_drop_false_exits(struct past *past)
@@ -222,7 +216,18 @@ static bool may_run_on(const struct past *past, const struct node *node,
 	/* It was in the cluster, no line shows its end, and something holds its lock. */
 	if (node->present.utc_us && failure->error && str_starts(failure->error, PROBLEM_NO_LOCK))
 		return true;
-	return past_last_line_us(past, failure->node, failure->utc_us) > failure->utc_us + EXIT_US;
+	return past_last_line_us(past, failure->node, failure->utc_us) >
+	       failure->utc_us + PAST_EXIT_US;
+}
+
+/* Returns true if a log shows the node in the cluster after this event of its own. version is that
+ * of the last state that it had applied by then. */
+static bool is_shown_back(const struct node *node, const struct past_event *event, int64_t version)
+{
+	/* A clock that is ahead makes an earlier state look like a later one. */
+	if (node->present.version >= 0 && node->present.version <= version)
+		return false;
+	return event->utc_us < node->present.utc_us;
 }
 
 /* Goes through the n events of one node. */
@@ -230,15 +235,18 @@ static void follow_own_log(const struct past *past, const struct past_event *eve
 			   struct node *node)
 {
 	const struct past_event *last_start = events;
+	int64_t version = -1;
 
 	for (const struct past_event *event = events; event < events + n; event++) {
 		if (is_start(event))
 			last_start = event;
 		if (event->utc_us >= past->until_us)
 			continue;
+		if (past_is_applied(event))
+			version = event->version;
 		if (event->kind == PAST_FOUND)
 			node->absence = (struct past_absence){0};
-		else if (event->utc_us >= node->present.utc_us)
+		else if (!is_shown_back(node, event, version))
 			note_own_absence(&node->absence, event);
 	}
 	if (may_run_on(past, node, last_start))
@@ -247,15 +255,11 @@ static void follow_own_log(const struct past *past, const struct past_event *eve
 
 static void follow_own_logs(const struct past *past, nodes *all)
 {
-	const struct past_event *events = past->events.v;
-	size_t first = 0;
+	for (size_t first = 0, n; first < past->events.n; first += n) {
+		const struct past_event *events = &past->events.v[first];
 
-	for (size_t i = 1; i <= past->events.n; i++) {
-		if (i < past->events.n && events[i].node == events[first].node)
-			continue;
-		follow_own_log(past, &events[first], i - first,
-			       node_named(all, events[first].node));
-		first = i;
+		n = past_count_events_of_node(past, first);
+		follow_own_log(past, events, n, node_named(all, events->node));
 	}
 }
 
@@ -276,60 +280,6 @@ static void follow_removals(const struct past *past, nodes *all)
 	vec_for (event, &past->events)
 		if (event->kind == PAST_REMOVED)
 			note_removal(past, node_named(all, event->about), moment_of(event));
-}
-
-/* ---- the quorum ---- */
-
-/* It takes a quorum to commit a state. */
-static bool has_applied_state_since(const struct past *past, int64_t since_us)
-{
-	vec_for (event, &past->events) {
-		if (event->utc_us < since_us || event->utc_us >= past->until_us)
-			continue;
-		if (event->kind == PAST_FOUND || event->kind == PAST_REMOVED ||
-		    event->kind == PAST_ADDED)
-			return true;
-	}
-	return false;
-}
-
-/* Returns true if the logs prove that no node but this one can be the master. */
-static bool is_only_voter(const nodes *all, const struct node *node)
-{
-	if (!node->won_alone)
-		return false;
-	vec_for (other, all)
-		if (other != node && other->role != ROLE_NOT_ELIGIBLE)
-			return false;
-	return true;
-}
-
-static enum past_quorum_state quorum_state(const struct past *past)
-{
-	const struct past_quorum *quorum = &past->quorum;
-	bool has_unknown_role = false;
-	int64_t last_loss_us = 0;
-
-	vec_for (absence, &past->absent) {
-		if (absence->is_only_voter)
-			return QUORUM_ONLY_VOTER_GONE;
-		if (absence->is_only_node)
-			return QUORUM_NONE_LEFT;
-		has_unknown_role |= absence->role == ROLE_UNKNOWN;
-		if (absence->role == ROLE_ELIGIBLE && absence->since_us > last_loss_us)
-			last_loss_us = absence->since_us;
-	}
-	if (quorum->n_left == quorum->n_eligible)
-		return has_unknown_role ? QUORUM_UNKNOWN : QUORUM_UNAFFECTED;
-	/* If a state was committed, there is a master that the logs do not name. */
-	if (!quorum->n_left)
-		return has_applied_state_since(past, last_loss_us) ? QUORUM_UNKNOWN
-								   : QUORUM_NONE_LEFT;
-	/* Nodes that left long ago have no vote any more, so a minority may still be a quorum. */
-	if (2 * quorum->n_left <= quorum->n_eligible &&
-	    !has_applied_state_since(past, last_loss_us))
-		return QUORUM_MINORITY;
-	return quorum->n_left < 3 ? QUORUM_NO_SPARE : QUORUM_HOLDS;
 }
 
 /* ---- all of it ---- */
@@ -355,19 +305,26 @@ void absent_find(struct past *past)
 	vec_for (node, &all) {
 		struct past_absence absence = node->absence;
 
-		past->quorum.n_eligible += node->role == ROLE_ELIGIBLE;
+		if (node->role == ROLE_ELIGIBLE)
+			vec_push(&past->eligible, node->name);
 		if (!absence.how) {
 			past->quorum.n_left += node->role == ROLE_ELIGIBLE;
 			continue;
 		}
 		absence.node = node->name;
 		absence.role = node->role;
-		absence.is_only_node = all.n == 1 && node->role != ROLE_NOT_ELIGIBLE;
-		absence.is_only_voter = is_only_voter(&all, node);
 		vec_push(&past->absent, absence);
 	}
 	vec_sort(&past->absent, by_latest);
-	past->quorum.state = quorum_state(past);
+	past->quorum.n_eligible = (int)past->eligible.n;
+}
+
+bool absent_is_eligible(const struct past *past, const char *node)
+{
+	vec_for (name, &past->eligible)
+		if (*name == node)
+			return true;
+	return false;
 }
 
 const struct past_absence *absent_node(const struct past *past, const char *node)

@@ -45,6 +45,7 @@ static int by_time(const void *left, const void *right)
 	PAST_COMPARE(a->utc_us, b->utc_us);
 	PAST_COMPARE(a->file, b->file);
 	PAST_COMPARE(a->line, b->line);
+	PAST_COMPARE(a->kind, b->kind);
 	return 0;
 }
 

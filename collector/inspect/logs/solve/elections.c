@@ -67,10 +67,12 @@ static struct past_outage as_of_cluster(const struct past_outage *outage)
 /* Returns true if both tell of the same change of master, as far as they know its terms. */
 static bool is_same_change(const struct past_outage *a, const struct past_outage *b)
 {
-	if (a->lost_us - b->lost_us > PAST_GAP_US || b->lost_us - a->lost_us > PAST_GAP_US)
+	if (a->lost_us - b->found_us > PAST_GAP_US || b->lost_us - a->found_us > PAST_GAP_US)
 		return false;
 	if (a->term >= 0 && b->term >= 0)
 		return a->term == b->term && a->new_master == b->new_master;
+	if (a->term >= 0 && b->old_term >= a->term)
+		return false;
 	if (a->old_term >= 0 && b->old_term >= 0)
 		return a->old_term == b->old_term;
 	return a->lost_us <= b->found_us + PAST_NEAR_US && b->lost_us <= a->found_us + PAST_NEAR_US;
@@ -106,6 +108,8 @@ static void assign_election(struct past *past, struct past_outage *outage)
 			merged->term = outage->term;
 			merged->new_master = outage->new_master;
 		}
+		if (outage->is_by_voters && outage->found_us > merged->found_us)
+			merged->found_us = outage->found_us;
 		outage->election = i - 1;
 		return;
 	}
@@ -213,14 +217,31 @@ static void add_open_outage(struct past *past, const struct past_outage *outage)
 	merged->is_last &= outage->is_last;
 }
 
-/* No log may prove much by itself, but those of enough voters together do. */
-static void join_voters(const struct past *past, struct past_election *election)
+/* Adds what the voters prove together. That also tells best when the outage began and ended. */
+static void add_outage_by_voters(struct past *past, const struct past_outage *outage)
 {
-	size_t index = (size_t)(election - past->elections.v);
-	int64_t least_us = election->is_open ? proof_least_by_voters_us(past, index) : 0;
+	struct past_election *election = &past->elections.v[outage->election];
+	struct past_outage *merged = &election->merged;
 
-	if (least_us > election->merged.least_us && least_us < election->merged.most_us)
-		election->merged.least_us = least_us;
+	if (election->n_nodes && !election->is_open)
+		return;
+	election->is_open = true;
+	election->n_nodes += !election->n_nodes;
+	if (outage->least_us > merged->least_us) {
+		merged->least_us = outage->least_us;
+		merged->lost_us = outage->lost_us;
+		merged->found_us = outage->found_us;
+		merged->is_last = outage->is_last;
+		merged->is_by_voters = true;
+	}
+	if (merged->old_term < outage->old_term) {
+		merged->old_term = outage->old_term;
+		merged->old_master = outage->old_master;
+	}
+	if (merged->most_us < merged->least_us)
+		merged->most_us = INT64_MAX;
+	if (outage->most_us < merged->most_us && outage->most_us >= merged->least_us)
+		merged->most_us = outage->most_us;
 }
 
 /* ---- what else is known of it ---- */
@@ -253,27 +274,6 @@ static void find_trouble(const struct past *past, struct past_election *election
 		if (trouble->kind > worst->kind ||
 		    (trouble->kind == worst->kind && length_us > worst->to_us - worst->from_us))
 			*worst = *trouble;
-	}
-}
-
-/* If the log of the old master says when it went down, and that of the next one when it took
- * office, there was none in between. */
-static void join_ends_of_two_logs(const struct past *past, struct past_election *election)
-{
-	struct past_outage *merged = &election->merged;
-	const struct past_trouble *trouble = &election->trouble;
-	int64_t error_us = past_skew_us(past);
-
-	if (!election->is_open || trouble->kind < TROUBLE_CRASHED || merged->old_term < 0 ||
-	    trouble->term != merged->old_term || merged->term != merged->old_term + 1)
-		return;
-	vec_for (event, &past->events) {
-		int64_t least_us = event->utc_us - trouble->to_us - error_us;
-
-		if (event->kind == PAST_FOUND && event->term == merged->term &&
-		    event->node == event->master && event->node == merged->new_master &&
-		    least_us > merged->least_us && least_us <= merged->most_us)
-			merged->least_us = least_us;
 	}
 }
 
@@ -318,10 +318,34 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 	else if (outage->is_last && (election->is_open || is_straggler))
 		past_warn(past, "%s had no master from %s to the end of its log, %.1f s or more%s",
 			  outage->node, from, past_seconds_down(outage->least_us), others);
-	else if (election->is_open)
+	else if (election->is_open && election->merged.term < 0)
 		past_warn(past, "%s %s at %s, and its log does not say who came next", outage->node,
 			  outage->is_restart ? "was the master and went down" : "had no master",
 			  from);
+}
+
+static void warn_of_open_ends(struct past *past)
+{
+	const struct past_outage *last = NULL;
+	char from[32];
+
+	vec_for (election, &past->elections)
+		if (election->merged.is_by_voters && election->merged.is_last)
+			last = &election->merged;
+	vec_for (outage, &past->open_outages) {
+		/* The warning below covers these. */
+		if (last &&
+		    (outage->is_last || &past->elections.v[outage->election].merged == last))
+			continue;
+		if (!outage->is_by_voters)
+			warn_of_open_outage(past, outage);
+	}
+	if (last)
+		past_warn(past,
+			  "The cluster had no master from %s to the end of these logs, %.1f s or "
+			  "more",
+			  clock_second_text(last->lost_us, from),
+			  past_seconds_down(last->least_us));
 }
 
 void elections_find(struct past *past)
@@ -335,16 +359,17 @@ void elections_find(struct past *past)
 	vec_for (outage, &past->exact_outages)
 		add_exact_outage(past, outage);
 	vec_for (outage, &past->open_outages)
-		add_open_outage(past, outage);
+		if (!outage->is_by_voters)
+			add_open_outage(past, outage);
 	vec_for (outage, &past->exact_outages)
 		if (is_late(outage))
 			add_open_outage(past, outage);
+	vec_for (outage, &past->open_outages)
+		if (outage->is_by_voters)
+			add_outage_by_voters(past, outage);
 	vec_each (election, &past->elections) {
 		find_trouble(past, election);
-		join_ends_of_two_logs(past, election);
-		join_voters(past, election);
 		election->n_deposed = count_deposed(past, election, &first_deposed);
 	}
-	vec_for (outage, &past->open_outages)
-		warn_of_open_outage(past, outage);
+	warn_of_open_ends(past);
 }

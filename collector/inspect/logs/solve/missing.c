@@ -70,6 +70,24 @@ static bool kept_term(const struct past *past, const struct past_stretch *gap)
 	return before >= 0 && before == after;
 }
 
+/* Returns true if the cluster was off in all of that time. */
+static bool was_off(const past_outages *outages, const struct past_stretch *gap)
+{
+	vec_for (outage, outages)
+		if (outage->is_by_voters &&
+		    outage->least_us >= gap->to_us - gap->from_us - PAST_EXIT_US &&
+		    outage->lost_us < gap->to_us && outage->found_us > gap->from_us)
+			return true;
+	return false;
+}
+
+static bool may_lack_election(const struct past *past, const struct past_stretch *gap)
+{
+	if (gap->to_us - gap->from_us <= PAST_GAP_US || kept_term(past, gap))
+		return false;
+	return !was_off(&past->exact_outages, gap) && !was_off(&past->open_outages, gap);
+}
+
 /* Returns another node that has lines in all of that time, or NULL. */
 static const char *node_with_lines_during(const struct past *past, const struct past_stretch *gap)
 {
@@ -116,7 +134,7 @@ static void warn_of_missing_days(struct past *past)
 			gap.from_us = past->since_us;
 		if (gap.to_us > past->until_us)
 			gap.to_us = past->until_us;
-		if (gap.to_us - gap.from_us > PAST_GAP_US && !kept_term(past, &gap)) {
+		if (may_lack_election(past, &gap)) {
 			n++;
 			if (gap.to_us - gap.from_us > longest.to_us - longest.from_us)
 				longest = gap;

@@ -26,11 +26,11 @@ struct node_state {
 	bool saw_loss; /* the outage began with the line of the loss */
 
 	/* From when it goes down until it has a master again: */
-	int64_t down_us, gone_us; /* when it first went down, at the earliest and the latest */
-	int64_t up_us;		  /* when the new process began */
-	bool lacks_start;	  /* the log does not say, so up_us is the latest that can be */
-	bool is_new;		  /* it says that it was never in a cluster */
-	bool has_earlier;	  /* it went down within an outage, or as the master */
+	int64_t down_us;  /* when it first went down, at the earliest */
+	int64_t up_us;	  /* when the new process began */
+	bool lacks_start; /* the log does not say, so up_us is the latest that can be */
+	bool is_new;	  /* it says that it was never in a cluster */
+	bool has_earlier; /* it went down within an outage, or as the master */
 	/* That outage. Its least_us is how long the node has run in it. */
 	struct past_outage earlier;
 
@@ -38,7 +38,6 @@ struct node_state {
 	const char *master;	  /* NULL: none, or not known */
 	const char *last_master;  /* stays when it is lost; NULL: not known */
 	int64_t term, term_us;	  /* the last term with a master, and when; -1: not known */
-	int64_t found_us;	  /* when it last found one; 0: never */
 	size_t term_file;	  /* the log that has it */
 	int64_t term_before_fall; /* the last line had a lower term than this one; 0: it had not */
 	int64_t fell_us; /* when the term fell and rose again, as if there were two clusters */
@@ -80,8 +79,7 @@ static inline bool node_state_has_outage(const struct node_state *state)
 static inline bool node_state_is_first_master(const struct node_state *state,
 					      const struct past_event *found)
 {
-	/* A winner that was deposed may have used up the first version. */
-	return state->term < 0 && (found->term == 1 || found->version <= 2);
+	return state->term < 0 && past_is_first_master(found);
 }
 
 /* Returns an outage of the node that begins and ends at at_us, after its last master and term. */

@@ -3,11 +3,6 @@
 #include "collector/inspect/logs/solve/node_state.h"
 #include "collector/inspect/logs/solve/restarts.h"
 
-/* Threads write their lines in a slightly different order than things happened. */
-#define DISORDER_US US_PER_S
-/* A node without a master says so every 10 s, so a longer silence means that it had one. */
-#define SILENCE_US (60 * US_PER_S)
-
 /* ---- terms ---- */
 
 /* Takes the term of an event. Notices if it falls and rises again within one file. */
@@ -85,7 +80,7 @@ static void begin_seeking(struct node_state *state, const struct past_event *eve
 /* A line shows the node without a master. */
 static void on_no_master(struct node_state *state, const struct past_event *event)
 {
-	int64_t silence_us = event->is_request ? 10 * SILENCE_US : SILENCE_US;
+	int64_t silence_us = event->is_request ? 10 * PAST_SILENCE_US : PAST_SILENCE_US;
 
 	if (event->kind == PAST_WITHOUT && event->accepted_term == 0)
 		restarts_on_new_node(state, event);
@@ -97,7 +92,7 @@ static void on_no_master(struct node_state *state, const struct past_event *even
 		add_unfinished_outage(state, NULL);
 	if (!node_state_is_seeking(state)) {
 		/* The line is late: the node has just found a master. */
-		if (state->master && event->utc_us < state->term_us + DISORDER_US)
+		if (state->master && event->utc_us < state->term_us + PAST_DISORDER_US)
 			return;
 		begin_seeking(state, event);
 	}
@@ -130,7 +125,7 @@ static const struct past_event *reason_of_loss(const struct node_state *state,
 
 	if (!gave_up || gave_up->about != loss->about)
 		return NULL;
-	return loss->utc_us - gave_up->utc_us > SILENCE_US ? NULL : gave_up;
+	return loss->utc_us - gave_up->utc_us > PAST_SILENCE_US ? NULL : gave_up;
 }
 
 static void on_master_lost(struct node_state *state, const struct past_event *event)
@@ -146,7 +141,8 @@ static void on_master_lost(struct node_state *state, const struct past_event *ev
 	if (state->phase == NODE_DOWN)
 		return;
 	/* The master in between is not in the log. */
-	if (node_state_is_seeking(state) && event->utc_us - state->outage.lost_us > DISORDER_US)
+	if (node_state_is_seeking(state) &&
+	    event->utc_us - state->outage.lost_us > PAST_DISORDER_US)
 		add_unfinished_outage(state, NULL);
 
 	state->outage = node_state_new_outage(state, event->utc_us);
@@ -175,7 +171,7 @@ static bool stood_still_as_master(const struct node_state *state, const struct p
 		return false;
 	if (!state->paused_us || state->paused_us >= outage->lost_us)
 		return false;
-	return state->resumed_us > outage->lost_us - SILENCE_US;
+	return state->resumed_us > outage->lost_us - PAST_SILENCE_US;
 }
 
 /* The log lacks the loss, but a complaint shows that this master was already in office. */
@@ -263,7 +259,6 @@ static void on_master_found(struct node_state *state, const struct past_event *e
 	state->has_earlier = state->is_new = false;
 	state->gave_up = NULL;
 	state->died_us = 0;
-	state->found_us = event->utc_us;
 	state->master = state->last_master = event->master;
 }
 
@@ -403,7 +398,7 @@ static void extend_outage_to_last_line(struct node_state *state)
 	struct past_outage *outage = &state->outage;
 	int64_t last_us = past_last_line_us(state->past, state->node, outage->found_us);
 
-	outage->is_last = last_us - outage->found_us < SILENCE_US;
+	outage->is_last = last_us - outage->found_us < PAST_SILENCE_US;
 	if (outage->is_last)
 		outage->found_us = last_us;
 }

@@ -1,13 +1,13 @@
 /* proof: tells what the outage of a node proves of the cluster.
  *
  * A node that starts, is cut off or is dropped has no master, while the others may have one. Its
- * log reads the same as if there were none. Only three things tell these cases apart:
+ * log reads the same as if there were none. Only two things in it tell these cases apart:
  *
  *   - The node wins an election. A node that has missed a committed state cannot.
  *   - The next state that it applies follows its last. A master would have made more, if only to
  *     remove this node.
- *   - Too few voters have a master at the same time to form a quorum. That is also so if the only
- *     voter is down: see restarts.c. */
+ *
+ * voters.h looks at the logs of all nodes together, and at the time in which they were down. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_PROOF_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_PROOF_H
 
@@ -17,7 +17,5 @@
 bool proof_covers_outage(const struct past_outage *outage, const struct past_event *found);
 /* Returns for how long the cluster had no master, at least, as far as this node's log proves. */
 int64_t proof_least_us(const struct past_outage *outage);
-/* Returns the same for the open outages of an election together; 0 if they are too few. */
-int64_t proof_least_by_voters_us(const struct past *past, size_t election);
 
 #endif

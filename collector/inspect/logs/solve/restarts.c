@@ -1,20 +1,17 @@
 #include "collector/inspect/logs/solve/restarts.h"
-#include "collector/inspect/logs/solve/absent.h"
 #include "collector/inspect/logs/solve/proof.h"
 #include <inttypes.h>
 
 /* ---- the node goes down ---- */
 
-/* The node went down between down_us and gone_us. */
-static void go_down(struct node_state *state, int64_t down_us, int64_t gone_us)
+/* The node went down at down_us or later. */
+static void go_down(struct node_state *state, int64_t down_us)
 {
 	if (state->phase == NODE_DOWN)
 		return;
 	/* A start that ends without a master does not change since when the node is away. */
-	if (state->phase != NODE_STARTED) {
+	if (!node_state_is_starting(state))
 		state->down_us = down_us;
-		state->gone_us = gone_us;
-	}
 	if (state->phase == NODE_STARTED_SEEKING && state->is_new)
 		restarts_end_joining(state, NULL);
 	node_state_add_reign(state, down_us);
@@ -35,7 +32,7 @@ static void go_down(struct node_state *state, int64_t down_us, int64_t gone_us)
 void restarts_on_stop(struct node_state *state, const struct past_event *event)
 {
 	node_state_add_trouble(state, TROUBLE_STOPPED, event->utc_us, event->utc_us);
-	go_down(state, event->utc_us, event->utc_us);
+	go_down(state, event->utc_us);
 }
 
 void restarts_on_start(struct node_state *state, const struct past_event *event)
@@ -52,7 +49,7 @@ void restarts_on_start(struct node_state *state, const struct past_event *event)
 	    (event->before_us || event->utc_us - last_sign_us < PAST_GAP_US))
 		node_state_add_trouble(state, state->died_us ? state->death : TROUBLE_CRASHED,
 				       last_sign_us, event->utc_us);
-	go_down(state, last_sign_us ? last_sign_us : event->utc_us, event->utc_us);
+	go_down(state, last_sign_us ? last_sign_us : event->utc_us);
 	state->phase = NODE_STARTED;
 	state->up_us = event->utc_us;
 	state->lacks_start = false;
@@ -74,7 +71,7 @@ void restarts_on_new_node(struct node_state *state, const struct past_event *eve
 	/* The log begins while it waits, with lines that did not say so. */
 	if (state->phase == NODE_SEEKING && state->term < 0 && !state->saw_loss) {
 		state->phase = NODE_STARTED_SEEKING;
-		state->down_us = state->gone_us = state->up_us = state->outage.lost_us;
+		state->down_us = state->up_us = state->outage.lost_us;
 		state->lacks_start = true;
 	}
 	if (!node_state_is_starting(state)) {
@@ -84,59 +81,18 @@ void restarts_on_new_node(struct node_state *state, const struct past_event *eve
 	state->is_new = true;
 }
 
-/* The node's starts have come to nothing, and the logs name nobody who could have taken over. So
- * its outage lasts to its last line. */
-static void extend_outage_over_starts(struct node_state *state, const struct past_absence *absence)
-{
-	struct past_outage *outage = &state->earlier;
-	int64_t from_us;
-
-	go_down(state, absence->since_us, absence->since_us);
-	if (!state->has_earlier) {
-		*outage = node_state_new_outage(state, absence->since_us);
-		outage->is_restart = state->has_earlier = true;
-	}
-	from_us = state->gone_us > outage->found_us ? state->gone_us : outage->found_us;
-	outage->found_us = past_last_line_us(state->past, state->node, from_us);
-	outage->least_us += outage->found_us - from_us;
-	outage->is_last = true;
-	if (absence->is_only_voter)
-		outage->proven_until_us = outage->found_us;
-}
-
-static bool is_down_without_successor(const struct node_state *state,
-				      const struct past_absence *absence)
-{
-	if (!absence || node_state_is_seeking(state))
-		return false;
-	/* It came back after --until. */
-	if (state->found_us > absence->since_us)
-		return false;
-	/* Without a start, the log ends as soon as the node is down, and shows no length. */
-	if (absence->is_only_voter)
-		return absence->n_failed_starts || state->up_us >= absence->since_us;
-	return absence->is_only_node && absence->n_failed_starts;
-}
-
 void restarts_on_end_of_log(struct node_state *state)
 {
-	const struct past_absence *absence = absent_node(state->past, state->node);
-
-	if (state->died_us) {
-		node_state_add_trouble(state, state->death, state->died_us, state->died_us);
-		go_down(state, state->died_us, state->died_us);
-	}
-	if (is_down_without_successor(state, absence))
-		extend_outage_over_starts(state, absence);
-	state->earlier.stays_down = state->phase == NODE_DOWN;
+	if (!state->died_us)
+		return;
+	node_state_add_trouble(state, state->death, state->died_us, state->died_us);
+	go_down(state, state->died_us);
 }
 
 /* ---- it waits to be let in ---- */
 
 void restarts_end_joining(struct node_state *state, const struct past_event *found)
 {
-	/* After this time, a node begins to complain. */
-	const int64_t slow_us = 10 * US_PER_S;
 	struct past_outage wait = state->outage;
 
 	wait.lacks_start = state->lacks_start;
@@ -144,9 +100,15 @@ void restarts_end_joining(struct node_state *state, const struct past_event *fou
 		node_state_end_outage(&wait, found);
 		wait.proven_until_us = 0;
 	}
-	if (wait.found_us - wait.lost_us >= slow_us)
+	/* A node complains after it has sought a master for 10 s. Without that, it only booted. */
+	if (wait.complaint && wait.found_us - wait.lost_us >= 10 * US_PER_S)
 		vec_push(&state->past->joining, wait);
 	state->phase = NODE_STARTED;
+}
+
+static bool is_next_term(const struct node_state *state, const struct past_event *found)
+{
+	return found->term == state->term + 1;
 }
 
 /* Returns true if the wait of a new process is part of an outage, and not only its own absence. */
@@ -156,15 +118,12 @@ static bool has_waited_in_outage(const struct node_state *state, const struct pa
 		return false;
 	if (found->term == state->term)
 		return false;
-	return state->has_earlier || proof_covers_outage(&state->outage, found);
+	if (state->has_earlier && is_next_term(state, found))
+		return true;
+	return proof_covers_outage(&state->outage, found);
 }
 
 /* ---- it has a master again ---- */
-
-static bool is_next_term(const struct node_state *state, const struct past_event *found)
-{
-	return found->term == state->term + 1;
-}
 
 /* A term only falls if the node has forgotten its cluster. */
 static void warn_of_new_cluster(struct node_state *state, const struct past_event *found)
@@ -192,19 +151,15 @@ static void add_unseen_outage(struct node_state *state, const struct past_event 
 static void add_outage_with_restart(struct node_state *state, const struct past_event *found,
 				    bool has_end)
 {
-	int64_t lost_us = state->has_earlier ? state->earlier.lost_us : state->down_us;
 	struct past_outage outage = node_state_whole_outage(state);
-	int64_t least_us = outage.least_us, most_us = INT64_MAX;
+	int64_t lost_us = outage.lost_us < state->down_us ? outage.lost_us : state->down_us;
+	int64_t most_us = INT64_MAX;
 
 	if (has_end)
 		node_state_end_outage(&outage, found);
 	if (is_next_term(state, found) && state->term >= 0)
 		most_us = found->utc_us - lost_us;
-	/* If a master has succeeded itself, there was none in between. */
-	if (is_next_term(state, found) && outage.old_master == state->node &&
-	    found->master == state->node)
-		least_us = found->utc_us - (lost_us < state->down_us ? lost_us : state->gone_us);
-	node_state_add_outage(state, outage, least_us, most_us);
+	node_state_add_outage(state, outage, outage.least_us, most_us);
 }
 
 bool restarts_on_master_found(struct node_state *state, const struct past_event *found)

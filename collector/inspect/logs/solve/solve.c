@@ -7,6 +7,7 @@
 #include "collector/inspect/logs/solve/missing.h"
 #include "collector/inspect/logs/solve/outages.h"
 #include "collector/inspect/logs/solve/stalls.h"
+#include "collector/inspect/logs/solve/voters.h"
 #include <string.h>
 
 static int by_loss(const void *left, const void *right)
@@ -70,8 +71,9 @@ void solve_past(struct past *past)
 	vec_sort(&past->stretches, by_start);
 	absent_drop_false_exits(past);
 	departures_find(past);
-	absent_find(past); /* The absence of the only voter is an outage. */
+	absent_find(past);
 	outages_find(past);
+	voters_find(past);
 	problems_find(past);
 	vec_sort(&past->exact_outages, by_loss);
 	vec_sort(&past->open_outages, by_loss);

@@ -21,6 +21,8 @@
  *   node_state.c  what these two know of the node
  *   departures.c  finds which other nodes left the cluster
  *   absent.c      finds which nodes are not back when the logs end
+ *   periods.c     tells when each node followed a master, sought one or was down
+ *   voters.c      finds from that when too few voters were left for a master
  *   problems.c    finds full disks, expired certificates and the like
  *   elections.c   joins the outages of all nodes into elections
  *   stalls.c      finds how long the cluster did not work
