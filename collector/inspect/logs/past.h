@@ -249,7 +249,7 @@ extern const char *const past_trouble_names[N_TROUBLES];
 struct past_trouble {
 	enum past_trouble_kind kind;
 	const char *node;
-	int64_t term; /* in which the node was master; -1: not known */
+	int64_t term; /* of the master that the node had or was; -1: not known */
 	int64_t from_us, to_us;
 };
 

@@ -300,6 +300,11 @@ END
     { changed 2025-12-31T00:00:00,000 b '' b 4; echo "$stopping"; changed 2026-01-01T08:00:00,000 b '' b 5; } > b.log
     run rejoin logs a.log b.log
     [[ $output == *"5 to 6  disconnected"* ]]
+    # it was stopped as a follower, shortly before it became master
+    { changed 2025-12-31T00:00:00,000 b '' c 4; says 2025-12-31T23:59:30,000 b 'stopping ...'
+      says 2025-12-31T23:59:40,000 b 'version[9], pid[1], build[x]'; changed 2025-12-31T23:59:50,000 b '' b 5; } > b.log
+    run rejoin logs a.log b.log
+    [[ $output == *"5 to 6  disconnected"* ]]
     # its log does not say when it became master
     echo "${stopping/07:/00:}" > b.log
     run rejoin logs a.log b.log

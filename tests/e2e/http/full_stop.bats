@@ -8,10 +8,13 @@ now_ms() { date +%s%3N; }
 is_gone() { ! "$SERVICE" status "$1"; }
 
 @test "logs tells how long a cluster had no master after all its nodes were stopped" {
-    local node since stopping_ms gone_ms starting_ms back_ms least_ms most_ms
+    local node master since stopping_ms gone_ms starting_ms back_ms least_ms most_ms
     since=$(date -u +%Y-%m-%dT%H:%M:%S)
+    master=$(get '/_cat/master?h=node' | tr -d ' \n')
     stopping_ms=$(now_ms)
-    for node in n1 n2 n3; do "$SERVICE" stop $node; done
+    # The master goes last, so that the others do not begin an election while they stop.
+    for node in n1 n2 n3; do [[ $node == "$master" ]] || "$SERVICE" stop $node; done
+    "$SERVICE" stop "$master"
     for node in n1 n2 n3; do await is_gone $node; done
     gone_ms=$(now_ms)
     for node in n1 n2 n3; do "$SERVICE" start $node; done

@@ -58,7 +58,7 @@ void node_state_add_outage(struct node_state *state, struct past_outage outage, 
 void node_state_add_trouble(struct node_state *state, enum past_trouble_kind kind, int64_t from_us,
 			    int64_t to_us)
 {
-	int64_t term = state->master == state->node ? state->term : -1;
+	int64_t term = state->master ? state->term : -1;
 
 	vec_push(&state->past->troubles,
 		 (struct past_trouble){kind, state->node, term, from_us, to_us});
