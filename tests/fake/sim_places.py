@@ -5,7 +5,7 @@ Run it in a network namespace in which 10.77.0.0/24 is local. Node number i has 
 listens on its port 9200 if that is local. SCENARIO is JSON, and all its keys are optional:
 
     network   "10.77.0"
-    cert      PEM file with a key and a certificate, for all ports
+    cert      PEM file with a key and a certificate, for all ports; {name} stands for the node's
     node      what every node says of itself besides, with {name} and {ip} filled in; null removes a member
     also      more places, {"127.0.0.1:9200": "n1"}; with null instead of a name, the nodes take turns to answer there
 
@@ -82,7 +82,7 @@ def listen(place, name):
     server.node = name
     if "cert" in scenario:
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        context.load_cert_chain(scenario["cert"])
+        context.load_cert_chain(scenario["cert"].format(name=name))
         server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     threading.Thread(target=server.serve_forever, daemon=True).start()
 

@@ -1,6 +1,7 @@
 #include "collector/inspect/discover/contact.h"
 #include "collector/driver/follow.h"
 #include "collector/inspect/discover/given.h"
+#include "collector/inspect/discover/reach.h"
 #include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/security.h"
 #include "collector/plan/adhoc.h"
@@ -134,7 +135,7 @@ static void add_needs(struct str *text, const struct security *security)
 }
 
 /* Adds the steps and options for all that is missing, except the scheme. */
-static void add_access(struct remedy *remedy, const struct security *security)
+static void add_access(struct remedy *remedy, const struct security *security, bool is_name_in_url)
 {
 	const struct defaults *defaults = defaults_of(security);
 
@@ -144,7 +145,7 @@ static void add_access(struct remedy *remedy, const struct security *security)
 				defaults->ca_path);
 		str_addf(&remedy->options, " --ca %s", defaults->ca);
 	}
-	if (*security->server_name) {
+	if (*security->server_name && !is_name_in_url) {
 		remedy_add_step(remedy,
 				"The node's certificate is for %s. Make sure that this name "
 				"belongs to your cluster.",
@@ -168,14 +169,30 @@ static void add_access(struct remedy *remedy, const struct security *security)
 	}
 }
 
-static void append_needs(const struct contact *contact, const struct security *security,
-			 struct err *err)
+/* Returns the URL with the name of its certificate, if that leads to the same place; else NULL.
+ * Unlike --server-name, this also works if each node has a name of its own. The caller frees it. */
+static char *url_with_server_name(const struct contact *contact, const char *url,
+				  const struct security *security)
+{
+	mem_auto char *named =
+		mem_printf("https://%s:%d", security->server_name, address_port(url));
+
+	if (!*security->server_name || !contact->typed_hosts || strchr(contact->typed_hosts, ','))
+		return NULL;
+	return reach_same_place(named, url) ? mem_strdup(named) : NULL;
+}
+
+static void append_needs(const struct contact *contact, const char *url,
+			 const struct security *security, struct err *err)
 {
 	struct remedy remedy = {.contact = contact};
 	mem_auto char *otherwise =
 		mem_printf("'rejoin help %s' lists the options for that.", contact->argv[0]);
+	mem_auto char *named_url = url_with_server_name(contact, url, security);
 
-	if (security->scheme && contact->typed_hosts) {
+	if (named_url) {
+		remedy_add_host(&remedy, named_url);
+	} else if (security->scheme && contact->typed_hosts) {
 		mem_auto char *hosts =
 			hosts_with_scheme(contact->typed_hosts, security->scheme, true);
 
@@ -184,7 +201,7 @@ static void append_needs(const struct contact *contact, const struct security *s
 		remedy_add_step(&remedy, "In the plan, change the URLs of the hosts to %s://.",
 				security->scheme);
 	}
-	add_access(&remedy, security);
+	add_access(&remedy, security, named_url != NULL);
 	remedy_append(&remedy, otherwise, err);
 }
 
@@ -215,7 +232,7 @@ static void append_tunnels(const struct contact *contact, const struct plan *pla
 			remedy_add_tunnel(&remedy, url, name, addresses.n ? addresses.v[0] : name);
 		vec_free(&addresses);
 	}
-	add_access(&remedy, security);
+	add_access(&remedy, security, false);
 	remedy_append(&remedy, otherwise, err);
 }
 
@@ -250,7 +267,7 @@ static bool explain_host(const struct contact *contact, const struct plan *plan,
 		append_tunnels(contact, plan, &security, err);
 	} else {
 		err_set(err, ERR_ENV, "%s: to connect, you need %s", url, needs.s);
-		append_needs(contact, &security, err);
+		append_needs(contact, url, &security, err);
 	}
 	return true;
 }

@@ -85,6 +85,9 @@ static void add_command(struct str *text, const struct remedy *remedy)
 		const char *word = contact->argv[i], *equals = strchr(word, '=');
 		bool is_hosts = word == hosts || (equals && equals + 1 == hosts);
 
+		if (remedy->omits_server_name &&
+		    (word == contact->access.server_name || str_starts(word, "--server-name")))
+			continue;
 		if (is_hosts && remedy->hosts.n) {
 			str_addf(text, " %.*s", (int)(hosts - word), word);
 			str_add_quoted(text, remedy->hosts.s, remedy->hosts.n);

@@ -8,10 +8,11 @@
 
 struct remedy {
 	const struct contact *contact;
-	plan_texts steps;   /* one line each */
-	struct str hosts;   /* the new value of --hosts; empty: it stays */
-	struct str options; /* to add, each with a blank before it */
-	int last_port;	    /* that remedy_forward_port has returned */
+	plan_texts steps;	/* one line each */
+	struct str hosts;	/* the new value of --hosts; empty: it stays */
+	struct str options;	/* to add, each with a blank before it */
+	bool omits_server_name; /* the option, which the user has given */
+	int last_port;		/* that remedy_forward_port has returned */
 };
 
 void remedy_add_step(struct remedy *remedy, const char *fmt, ...)

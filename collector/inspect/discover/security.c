@@ -7,6 +7,7 @@
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define PLAIN_LIMIT_US (3 * US_PER_S)
@@ -167,22 +168,45 @@ void security_detect(const struct plan_access *access, const char *url,
 	visit_close(&visit);
 }
 
-char *security_trusted_name(const struct plan_access *access, const char *url)
+/* Sets only the certificate of *ret_answer, and only if `access` trusts it. The caller frees it. */
+static void fetch_certificate(const struct plan_access *access, const char *url,
+			      struct ask_answer *ret_answer)
 {
 	const struct http_access as_given = tls_as_given(access);
 	struct visit visit = {.access = access, .url = url};
-	struct ask_answer answer = {0};
-	mem_auto char *host = address_host(url);
-	char *name = NULL;
 
-	if (address_is_name(host) && !address_is_loopback(host))
-		return mem_strdup(host);
+	*ret_answer = (struct ask_answer){0};
 	if (visit_open(&visit))
-		send_request(&visit, "https", &as_given, &answer);
-	if (answer.status)
-		name = name_in_certificate(&answer);
-	str_done(&answer.body);
-	str_done(&answer.certificate);
+		send_request(&visit, "https", &as_given, ret_answer);
+	if (!ret_answer->status)
+		str_clear(&ret_answer->certificate);
+	str_done(&ret_answer->body);
 	visit_close(&visit);
+}
+
+char *security_trusted_name(const struct plan_access *access, const char *url)
+{
+	struct ask_answer answer;
+	char *name = address_host(url);
+
+	if (address_is_name(name) && !address_is_loopback(name))
+		return name;
+	free(name);
+	fetch_certificate(access, url, &answer);
+	name = name_in_certificate(&answer);
+	str_done(&answer.certificate);
 	return name;
+}
+
+bool security_allows_localhost(const struct plan_access *access, const char *url)
+{
+	struct ask_answer answer;
+	bool is_named;
+
+	if (!address_is_tls(url) || access->server_name || access->insecure)
+		return true;
+	fetch_certificate(access, url, &answer);
+	is_named = answer.certificate.n && cert_is_for_host(answer.certificate.s, "localhost");
+	str_done(&answer.certificate);
+	return is_named;
 }

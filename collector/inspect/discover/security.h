@@ -27,5 +27,7 @@ void security_detect(const struct plan_access *access, const char *url,
 /* For a node that has answered at url, with TLS. Returns a name in its certificate: the URL's own
  * host, unless that is localhost or an address. NULL if there is none. The caller frees it. */
 char *security_trusted_name(const struct plan_access *access, const char *url);
+/* Would that node also be accepted at a port of localhost that is forwarded to it? */
+bool security_allows_localhost(const struct plan_access *access, const char *url);
 
 #endif

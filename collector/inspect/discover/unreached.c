@@ -91,36 +91,61 @@ static void add_tunnels(struct remedy *remedy, const struct reach *r, const stru
 	}
 }
 
-/* The certificates need not name localhost. */
-static void add_server_name(struct remedy *remedy, const struct reach *r,
-			    const struct survey *found)
-{
-	const struct plan_access *access = &r->plan->access;
-	mem_auto char *name = NULL;
-
-	if (!address_is_tls(r->from) || access->server_name || access->insecure)
-		return;
-	/* Pods share a certificate, and hosts usually do not. */
-	if (found->hosting == HOSTING_PODS)
-		name = security_trusted_name(access, r->from);
-	if (name)
-		str_addf(&remedy->options, " --server-name %s", name);
-}
-
 static void append_forwarding(const struct contact *contact, const struct reach *r,
 			      const struct survey *found, struct err *err)
 {
 	struct remedy remedy = {.contact = contact};
+	mem_auto char *name = NULL;
 
+	/* Pods share a certificate, and hosts usually do not. */
+	if (!security_allows_localhost(&r->plan->access, r->from)) {
+		if (found->hosting == HOSTING_PODS)
+			name = security_trusted_name(&r->plan->access, r->from);
+		if (!name) {
+			remedy_append_line(err, "Run rejoin on a machine that reaches every node, "
+						"or list a URL for each node with --hosts.");
+			return;
+		}
+		str_addf(&remedy.options, " --server-name %s", name);
+	}
 	if (found->hosting == HOSTING_PODS)
 		add_port_forwards(&remedy, r, found);
 	else
 		add_tunnels(&remedy, r, found);
-	add_server_name(&remedy, r, found);
 	remedy_append(
 		&remedy,
 		"Forward a port of this machine to each node, and list these ports with --hosts.",
 		err);
+}
+
+/* ---- a certificate for each node ------------------------------------------------------------- */
+
+/* Has the user given a node's address, and the name of that one node as --server-name? */
+static bool is_server_name_of_one_node(const struct contact *contact, const struct reach *r)
+{
+	const struct plan_cluster *given = &r->plan->clusters.v[0];
+	const char *name = contact->access.server_name;
+	mem_auto char *host = address_host(r->from);
+
+	return name && given->hosts.n == 1 && address_is_ip(host) &&
+	       !address_is_loopback(r->from) && str_starts(name, given->hosts.v[0].name);
+}
+
+static int refuse_server_name(const struct contact *contact, const struct reach *r,
+			      const struct plan_host *node, struct err *err)
+{
+	const char *name = contact->access.server_name;
+	struct remedy remedy = {.contact = contact, .omits_server_name = true};
+	mem_auto char *address = address_host(r->from);
+
+	err_set(err, ERR_ENV,
+		"the certificate of node %s does not name %s, so each node probably has a name of "
+		"its own",
+		node->name, name);
+	str_addf(&remedy.hosts, "https://%s:%d", name, address_port(r->from));
+	str_addf(&remedy.options, " --set 'cluster.addresses={%s: \"%s\"}'", name, address);
+	remedy_append(&remedy, "Put that name into the URL instead of --server-name.", err);
+	return err->code;
 }
 
 /* ---- the cause ------------------------------------------------------------------------------- */
@@ -143,6 +168,9 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 			       "%s; list the URLs of all nodes with --hosts, by the names that "
 			       "their certificates have",
 			       what);
+	if (strstr(why->text, "certificate does not name") &&
+	    is_server_name_of_one_node(contact, r))
+		return refuse_server_name(contact, r, node, err);
 	if (is_about_access(why))
 		return err_set(err, ERR_ENV, "node %s: %s", node->name, why->text);
 	if (found->hosting == HOSTING_CONTAINERS && !found->no_container)

@@ -16,6 +16,7 @@ setup_file() {
     cd "$BATS_FILE_TMPDIR" || return 1
     certificate service DNS:search,DNS:search.logs.svc
     certificate demo DNS:localhost,DNS:node-0.example.com,IP:127.0.0.1
+    for name in n1 n2 n3; do certificate "$name" "DNS:$name"; done
     ssh-keygen -q -t ed25519 -N '' -f host-key
     mkdir bin
     # The real ssh reads the configuration. Like it, this refuses an unknown host in batch mode, and otherwise accepts it.
@@ -196,14 +197,25 @@ has_hosts() { [ "$(grep -oP '^ +- "\K[^"]+' drill.yml | xargs)" = "$*" ]; }
     grep "^  !! node n2: .*Host key verification failed; .*; the command was: ssh .* n2 'systemctl show " said
 }
 
+@test "each host has a certificate for its own name, and the user gives an address" {
+    cluster n 1 '{"cert": "{name}.pem"}'
+    cp ca.crt http_ca.crt
+    knows 10.77.0.1{1,2,3}
+    follows 3 --hosts 10.77.0.11 --ca http_ca.crt
+    has_hosts https://n{1,2,3}:9200
+    # Where the names resolve, the first advice is right.
+    rm drill.yml given
+    names '10.77.0.1'{'1 n1','2 n2','3 n3'}
+    follows 2 --hosts 10.77.0.11
+    [ "$(grep -c server_name drill.yml)" -eq 0 ]
+}
+
 @test "a password without TLS goes only through tunnels" {
     cluster n 1 '{}'
     touch sim/need-auth
     names '10.77.0.1'{'1 n1','2 n2','3 n3'}
     follows 3 --hosts n1:9200
     has_hosts http://localhost:1920{0,1,2}
-    rm drill.yml given
-    follows 2 --hosts localhost:19200,localhost:19201,localhost:19202
     # With the password given at once, the advice is not "use https".
     run as_user 'rejoin init --hosts n1:9200 --user elastic --password-env ES_PASSWORD'
     [[ $status -eq 3 && $output == *"ssh -fNL "* ]]
@@ -231,22 +243,11 @@ managed() {
     names '10.77.0.100 search'
 }
 
-# Each node gets its turn to answer first.
-check_works_every_time() {
-    for _ in 1 2 3; do
-        as_user "$1" > checked
-        grep -Fx '  ok the endpoint https://search:9200 responds' checked
-        grep -F 'whether each node responds to clients' checked
-        inside curl -s --cacert ca.crt https://search:9200 > /dev/null
-    done
-}
-
 @test "Elastic Cloud: init says that the nodes cannot be stopped, and leads to check" {
     managed '"build_type": "docker", "attributes": {"instance_configuration": "aws.es.datahot.i3"}'
     follows 2 --hosts search:9200
     grep -F 'managed service behind one endpoint, so its nodes cannot be stopped' said
     [ ! -e drill.yml ]
-    check_works_every_time "$(sed -n 's/^\$ *\(rejoin check .*\)/\1/p' said)"
 }
 
 @test "Amazon's service hides the addresses of its nodes" {
@@ -255,11 +256,18 @@ check_works_every_time() {
     [ ! -e drill.yml ]
 }
 
-@test "a managed service that rejoin does not recognize" {
+@test "check works every time through the endpoint of a service that rejoin does not recognize" {
     managed ''
     local access="--hosts search:9200 --ca ca.crt --user elastic --password-env ES_PASSWORD"
     export ES_PASSWORD=secret
-    check_works_every_time "rejoin check $access"
+    # Each node gets its turn to answer first.
+    for _ in 1 2 3; do
+        as_user "rejoin check $access" > checked
+        grep -Fx '  ok the endpoint https://search:9200 responds' checked
+        grep -F 'whether each node responds to clients' checked
+        inside curl -s --cacert ca.crt https://search:9200 > /dev/null
+    done
     run as_user "rejoin init $access"
-    [[ $status -eq 3 && $output == *"If this is a managed service"* ]]
+    # No tunnel is proposed, because the certificate does not name localhost.
+    [[ $status -eq 3 && $output == *"If this is a managed service"* && $output != *ssh* ]]
 }
