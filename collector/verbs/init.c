@@ -1,6 +1,7 @@
 /* init: writes a plan for a running cluster, from the address of one of its nodes. */
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/login.h"
+#include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/survey.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/out.h"
@@ -208,9 +209,6 @@ static void add_containers(struct proposal *p)
 		add(p, NULL, "cluster.docker.containers.%s=%s", pair->key, pair->value);
 	if (why)
 		add_todo(p, "the nodes run in containers that rejoin cannot stop yet: %s", why);
-	if (are_on_other_hosts(p->found))
-		add_todo(p, "if each container has a host of its own, repeat this with --set "
-			    "cluster.driver=command, which stops them through ssh");
 }
 
 /* What only the user can name is called "container-of-es1" and so on. Nothing has that name. */
@@ -458,6 +456,31 @@ static void print_proposal(const struct proposal *p, const char *path)
 	out_line("Next: %s check %s --connect", program, quoted.s);
 }
 
+/* check would refuse a plan whose driver cannot find the nodes. Whoever names a driver gets the
+ * plan all the same, perhaps to use it on another machine. */
+static int check_driver(const struct contact *contact, const struct survey *found, struct err *err)
+{
+	bool are_pods = found->hosting == HOSTING_PODS;
+	const char *why = are_pods ? found->no_api : found->no_container;
+	struct remedy remedy = {.contact = contact};
+
+	if (contact->adhoc->driver || !why || (!are_pods && found->hosting != HOSTING_CONTAINERS))
+		return 0;
+	if (!are_pods && are_on_other_hosts(found)) {
+		err_set(err, ERR_ENV,
+			"the nodes are containers on other hosts, so rejoin must stop them through "
+			"ssh");
+		str_add(&remedy.options, " --set cluster.driver=command");
+		remedy_append(&remedy, "Add --set cluster.driver=command.", err);
+		return err->code;
+	}
+	return err_set(
+		err, ERR_ENV,
+		"the nodes are %s that rejoin cannot stop yet: %s. To write the plan anyway, "
+		"add --set cluster.driver=%s",
+		are_pods ? "pods" : "containers", why, driver_ops_for(found->hosting)->name);
+}
+
 static int write_plan(const struct contact *contact, struct init_args *args, struct err *err)
 {
 	struct opt_list *sets = &args->adhoc.sets;
@@ -471,7 +494,8 @@ static int write_plan(const struct contact *contact, struct init_args *args, str
 	vec_for (set, sets)
 		if (str_starts(*set, "cluster.driver="))
 			args->adhoc.driver = strchr(*set, '=') + 1;
-	if (survey_for_init(contact, &args->adhoc, &found, err) == 0)
+	if (survey_for_init(contact, &args->adhoc, &found, err) == 0 &&
+	    check_driver(contact, &found, err) == 0)
 		add_keys(&p, args->adhoc.driver);
 	if (!err->code &&
 	    plan_write(p.lines.v, p.lines.n, "this cluster", sets->v, sets->n, &text, err) == 0) {

@@ -102,7 +102,9 @@ refuses() {
 
 @test "containers are no services, even where no engine answers" {
     nodes '{"es1": {"build": "docker"}, "es2": {"build": "docker"}, "es3": {"build": "docker"}}'
-    finds "; containers" '!! the nodes run in containers that rejoin cannot stop yet: docker: ' /nonexistent
+    refuses 3 'the nodes are containers that rejoin cannot stop yet: docker: the engine at unix:///nonexistent'
+    [[ $output == *'add --set cluster.driver=docker' ]]
+    finds "; containers" '!! the nodes run in containers that rejoin cannot stop yet: docker: ' -- --set cluster.driver=docker
     grep -F 'driver: docker' plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
 }
@@ -110,7 +112,7 @@ refuses() {
 @test "process 1 runs in a container, whatever its image is made of" {
     local image='"product": "opensearch", "build": "rpm", "group": "/", "pid": 1' # OpenSearch's own says "tar"
     nodes "{\"es1\": {$image}, \"es2\": {$image}, \"es3\": {$image}}"
-    finds "; containers" "cannot stop yet"
+    refuses 3 "the nodes are containers that rejoin cannot stop yet"
 }
 
 # engine CONTAINER...: see sim_engine.py
@@ -157,7 +159,8 @@ engine() {
 @test "pods whose names do not resolve get their addresses, which only the driver kubernetes follows" {
     local pod='"build": "docker"'
     nodes "{\"es-0\": {$pod, \"at\": \"127.0.0.10\"}, \"es-1\": {$pod, \"at\": \"127.0.0.11\"}, \"es-2\": {$pod, \"at\": \"127.0.0.12\"}}"
-    hosts=127.0.0.10:$(port es-0) finds "; pods"
+    hosts=127.0.0.10:$(port es-0) refuses 3 "the nodes are pods that rejoin cannot stop yet: "
+    hosts=127.0.0.10:$(port es-0) finds "; pods" -- --set cluster.driver=kubernetes
     [[ $output != *"IP address"* ]]
     grep -F "\"http://127.0.0.11:$(port es-1)\"" plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
@@ -172,7 +175,7 @@ engine() {
 @test "the plan for pods of OpenSearch says that they cannot be killed" {
     local pod='"product": "opensearch", "build": "tar", "group": "/", "pid": 1'
     nodes "{\"os-0\": {$pod, \"at\": \"127.0.0.10\"}, \"os-1\": {$pod, \"at\": \"127.0.0.11\"}, \"os-2\": {$pod, \"at\": \"127.0.0.12\"}}"
-    hosts=127.0.0.10:$(port os-0) finds "; pods"
+    hosts=127.0.0.10:$(port os-0) finds "; pods" -- --set cluster.driver=kubernetes
     grep -F 'fault: stop # the elected master; kill does not work: each node is process 1 of its container' plan.yml
 }
 
@@ -377,8 +380,8 @@ END
     nodes "{\"es1\": {$image, \"ip\": \"10.9.0.1\"}, \"es2\": {$image, \"ip\": \"10.9.0.2\"}, \"es3\": {$image, \"ip\": \"10.9.0.3\"}}"
     local hosts
     hosts=es1:$(port es1),es2:$(port es2),es3:$(port es3)
-    finds "--set cluster.driver=command, which stops them through ssh" -- "${names[@]}"
-    rm plan.yml
+    run rejoin init --hosts "$hosts" -o plan.yml "${names[@]}"
+    [[ $status -eq 3 && ${lines[-1]} == "    rejoin init "*" --set cluster.driver=command" ]]
     finds "; containers" -- "${names[@]}" --set cluster.driver=command
     grep -F "stop: [$SSH_OF_INIT"', "{host}", docker, stop, "container-of-{node}"]' plan.yml
 }
