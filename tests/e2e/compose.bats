@@ -95,7 +95,12 @@ n_done() { grep -c "$1" application.log; }
     in_namespace rejoin run drill.yml "${options[@]}" --set trials=3 --resume
     [ "$(sql drill.sqlite "SELECT group_concat(outcome) FROM trial")" = recovered,recovered,recovered ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM v_metric WHERE metric = 'boot' AND hi_us IS NOT NULL")" -eq 3 ]
-    [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('health_red', 'left_worse', 'mark_left')")" -eq 0 ]
+    [ "$(sql drill.sqlite "SELECT count(*) FROM incident WHERE kind IN ('left_worse', 'mark_left')")" -eq 0 ]
+    # Each new index is red for a moment, which is no incident. But if the stop catches one before it has a replica, health
+    # really is red until the node is back.
+    [ "$(sql drill.sqlite "SELECT count(*) FROM incident i WHERE kind = 'health_red' AND
+        2e6 * CAST(substr(detail, instr(detail, 'at least ') + 9) AS REAL) <
+        (SELECT min(lo_us) FROM metric m WHERE m.trial_id = i.trial_id AND metric = 'node_away')")" -eq 0 ]
 
     rejoin workbook drill.sqlite
     rejoin archive drill.sqlite
