@@ -9,8 +9,8 @@
 /* What later checks need to know, besides the lines. */
 struct fitness {
 	bool has_master;
-	bool can_lose_master; /* the other voters that are up have a quorum */
-	bool has_starting_shards;
+	bool can_lose_master;	 /* the other voters that are up have a quorum */
+	bool is_health_changing; /* as it does for each new index, so waiting may help */
 };
 
 /* Checks session->cluster once. session->driver has it open; only its names and URLs are used. */

@@ -54,9 +54,9 @@ static bool wait_until_fit(struct preflight *p, const struct session *asking)
 		if (loop_interrupted(asking->loop))
 			return false;
 		if (clock_us() >
-		    (p->fitness.has_starting_shards ? shards_deadline_us : p->deadline_us))
+		    (p->fitness.is_health_changing ? shards_deadline_us : p->deadline_us))
 			return false;
-		if (p->fitness.has_starting_shards)
+		if (p->fitness.is_health_changing)
 			log_status("waiting for shards to start");
 		loop_wait(asking->loop, NULL, NULL, clock_us() + PAUSE_US, true);
 		ready_drop_from(p->lines, first);
