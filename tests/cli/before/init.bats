@@ -112,7 +112,6 @@ END
     for verb in $(rejoin | sed -n 's/^  \([a-z]*\)  *.*/\1/p'); do
         rejoin help "$verb" > /dev/null
     done
-    rejoin help plan | grep -qF 'how many trials of each set-up count'
     run rejoin summery
     [ "$status" -eq 2 ]
     [[ $output == *"unknown verb 'summery'; did you mean 'summary'?" ]]

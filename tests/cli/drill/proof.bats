@@ -83,7 +83,7 @@ balancer() {
 
 @test "the vanish command of data/plans/README.md: the machine takes the ssh connection with it" {
     local vanish
-    vanish=$(grep -o "\[sh, -c, 'timeout.*\]" "$BATS_TEST_DIRNAME/../../../data/plans/README.md")
+    vanish=$(sed -n '/^    vanish: /,/]$/{ s/vanish://; p }' "$BATS_TEST_DIRNAME/../../../data/plans/README.md" | tr -d '\n')
     mkdir bin
     # shellcheck disable=SC2016 # for the script
     printf '#!/bin/sh\nrm "%s/up-$1"\nexec sleep 1000\n' "$sim" > bin/ssh

@@ -20,6 +20,24 @@ helps() {
     done
 }
 
+@test "help plan is plain text of 80 columns, with every key and an example that is a valid plan" {
+    local readme=$BATS_TEST_DIRNAME/../../../data/plans/README.md
+    cd "$BATS_TEST_TMPDIR"
+    rejoin help plan > shown
+    run grep -E '.{81}|`|\]\(|\*\*|^ *[#|]' shown
+    echo "$output"
+    [ "$status" -eq 1 ]
+    # shellcheck disable=SC2016 # backticks are markup
+    sed -n 's/^| `\([^`]*\)` .*/  \1/p' "$readme" > keys
+    [ -s keys ]
+    grep -xFf keys shown | diff keys -
+    grep -A 3 -x '  trials' shown | grep -x '      default: 10'
+    # The last paragraph is not lost.
+    [ "$(tail -n 1 shown | tr -d "'" | awk '{ print $NF }')" = "$(tail -n 1 "$readme" | tr -d '`' | awk '{ print $NF }')" ]
+    sed -n '/^    schema:/,/^$/p' shown > plan.yml
+    rejoin check plan.yml
+}
+
 @test "version" {
     run rejoin-collector --version
     [ "$output" = "rejoin-collector $(cat "$BATS_TEST_DIRNAME/../../../VERSION")" ]
