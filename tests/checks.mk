@@ -89,7 +89,6 @@ $(addprefix $(I)/,$(INPUTS)): FORCE
 cli = $(foreach kind,plain sanitized slow,$(addprefix $(P)/$(kind)/cli/,$(1)))
 unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
 $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
-$(call cli,before/contact.bats): docs/drill.md
 $(call cli,evidence/released.bats): CHANGELOG.md
 $(call cli,program/man.bats): docs/reference.md
 $(call cli,project/tools.bats): data/README.md

@@ -64,7 +64,7 @@ pasted() {
     local all="to connect, you need https://, the certificate of its CA and credentials"
     refused 3 "$all" init --hosts "$hosts" -o 'my plan.yml'
     [ ! -e secrets ]
-    [[ $output == *"$(sed -n '/^error: http/,/Then run:/{ s/.*:9200: //; p }' "$BATS_TEST_DIRNAME/../../../docs/drill.md" | grep . || echo none)"* ]]
+    [[ $output == *"Copy the CA certificate "*/etc/elasticsearch/certs/http_ca.crt*"Export the password "*ES_PASSWORD* ]]
     pasted
     grep -x '  tls: {ca: http_ca.crt}' 'my plan.yml'
     grep -x '  auth: {user: elastic, password_env: ES_PASSWORD}' 'my plan.yml'

@@ -12,8 +12,6 @@ setup() {
     mapfile -t hosts < <(sed -n 's|.*"http://\(127.0.0.1:[0-9]*\)".*|\1|p' "$sim/plan.yml")
     host=${hosts[0]}
     recordings
-    cp "$root/tests/released/0.1.0.sqlite" old.sqlite
-    for name in after tuesday; do python3 "$root/tests/cli/common/make-drill.py" "$name.sqlite" --trials 6; done
     cp "$sim/plan.yml" plan.yml
     cp "$sim/plan.yml" my-cluster.yml
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -keyout ca.key -out ca.pem -subj /CN=ca 2> /dev/null
@@ -22,24 +20,28 @@ setup() {
     echo 'cluster.name: my-cluster' | tee elasticsearch.yml > settings.json
 }
 
-teardown() { sim_end; }
+teardown() {
+    [ -z "${engine_pid:-}" ] || kill "$engine_pid"
+    sim_end
+}
 
 recordings() {
     local name
     mkdir -p drills
-    for name in study drill before monday my-cluster drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
+    for name in study drill drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
     for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
+    xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
 }
 
 # commands PAGE: one a line, with what was broken at its end joined
 commands() {
     # shellcheck disable=SC2016 # backticks are Markdown's
-    sed -n 's/^    //p; /^```/,/^```/p' "$1" | sed -e ':a' -e '/\\$/N; s/\\\n *//; ta' | grep -E '^(rejoin|openssl) '
+    sed -n '/^```sh/,/^```$/p; /^```console/,/^```$/s/^\$ //p' "$1" | sed -e ':a' -e '/\\$/N; s/\\\n *//; ta' | grep -E '^(rejoin|openssl) '
 }
 
 # made_for_test COMMAND: with this test's cluster in place of the reader's
 made_for_test() {
-    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s|/etc/elasticsearch/||; s/^(rejoin run .*)/\1 --yes/; s/--head [0-9a-f]+\.\.\./--head $head/" <<< "$1"
+    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s|/etc/elasticsearch/||; s/^(rejoin run .*)/\1 --yes/; s/--head HASH/--head $head/; s/--for 2h/--for 1s/" <<< "$1"
 }
 
 @test "the commands of README.md and docs/" {
@@ -54,10 +56,10 @@ made_for_test() {
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
+            *--resume*) ;;
             *"--db drill.sqlite"*) rm drill.sqlite ;;
-            "rejoin run drill.yml --db before.sqlite") rm before.sqlite after.sqlite; cp plan.yml drill.yml ;;
-            *"-o drill.yml"*) rm -f drill.yml ;;
-            "rejoin init "* | "rejoin run "* | "rejoin merge "*) rm -f sim.yml sim.sqlite all.sqlite ;;
+            "rejoin init "*) rm -f drill.yml sim.yml ;;
+            "rejoin run drill.yml"*) cp plan.yml drill.yml ;;
             esac
             status=0
             bash -c "$(made_for_test "$command")" > out 2>&1 || status=$?
@@ -73,54 +75,91 @@ made_for_test() {
     [ "$n" -gt 30 ]
 }
 
-# outputs PAGE: the lines that the page shows as the output of commands. Blocks of commands or of a plan are left out,
-# and so are fenced blocks.
+# outputs PAGE...: the lines that the pages show as the output of commands
 outputs() {
     # shellcheck disable=SC2016 # backticks are Markdown's
-    awk '/^```/ { is_fenced = !is_fenced }
-        is_fenced || !/^    / { is_inside = 0; next }
-        !is_inside { is_inside = 1; is_output = !/^    ((for|rejoin|make|docker|xz|openssl|sudo|py|python3) |[a-z_]+:$)/ }
-        is_output { print substr($0, 5) }' "$1"
+    sed -n '/^```console/,/^```$/{ /^```/d; /^\$ /d; /./p }' "${@/#/$root/}"
 }
 
-# alike: makes hashes, numbers, times and the names of nodes alike, and drops the times of watched events, which not all have
-alike() {
-    sed -E 's/\b[0-9a-f]{32,}([.]{3})?/HASH/g; s/\b(es|n)[0-9]+\b/NODE/g; s/[0-9]+([.][0-9]+)?( m?s\b)?/0/g; /watched: /s/recovered, .*/recovered/
-        s/\(perhaps only 0\)/(± 0)/; s/: at most 0/: 0/' # a time that is short beside its error, as simulated ones are
+# alike: makes hashes, numbers and the names of hosts and clusters alike
+alike() { sed -E 's/\b[0-9a-f]{32,}/HASH/g; s/localhost/127.0.0.1/g; s/\bsim\b/my-cluster/g; s/[0-9]+([.][0-9]+)*/0/g; s/trials/trial/g'; }
+
+# without_times: drops the measured times, whose form depends on the machine's load
+without_times() {
+    sed -E 's/(: recovered)[, ].*/\1/; /left$|^Slowest of|longest failover|failover \[s\]|median +worst|^3 master-eligible, stop/d'
 }
 
-@test "the figures that the pages on reports, gates, alerts and tuning show are those of the recordings" {
-    recordings
+# are_said FILE: each line on stdin is in FILE, wherever its lines are broken
+are_said() {
+    local said line n=0 n_missing=0
+    said=$(sed 's/\xc2\xa0/ /g' "$1" | tr -s '\n ' ' ') # no-break spaces
+    while read -r line; do
+        n=$((n + 1))
+        [[ $said != *"$line"* ]] || continue
+        echo "not said: $line"
+        n_missing=$((n_missing + 1))
+    done < <(tr -s ' ')
+    ((n > 0 && n_missing == 0))
+}
+
+# on_terminal ARGUMENT...: runs rejoin as the pages show it
+on_terminal() {
+    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes 100 "$(command -v rejoin)" "$@" |
+        sed 's/\r\x1b\[K/\n/g'
+}
+
+@test "the pages show the figures of the published recordings" {
+    local pages=(README.md docs/{reports,automate,alerts,tune}.md) page command
     xz -dc "$root/data/studies/three-four-five/recordings/resized.sqlite.xz" > study.sqlite
-    xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
-    {
-        rejoin summary study.sqlite
-        rejoin summary alerts.sqlite
-        rejoin summary idle.sqlite writes.sqlite no-delay.sqlite
-        rejoin compare study.sqlite --by size
-        rejoin gate study.sqlite --where size=3 --require 'usable.p50<5s' --require 'usable.p95<5s' || true
-    } | sed 's/\xc2\xa0/ /g' > real # no-break spaces
-    for page in reports automate alerts tune; do outputs "$root/docs/$page.md"; done > shown
-    [ "$(wc -l < shown)" -gt 10 ]
-    run grep -vxFf real shown
-    echo "$output"
-    [ -z "$output" ]
+    printf 'cluster.name: my-cluster\ncluster.initial_master_nodes: [n1, n2, n3]\n' > elasticsearch.yml
+    for page in "${pages[@]}"; do
+        while IFS= read -r command; do
+            NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 100 bash -c "${command/\/etc\/elasticsearch\//}"
+        done < <(sed -n 's/^\$ //p' "$root/$page")
+    done > real
+    outputs "${pages[@]}" | grep -v 'KiB$' | are_said real # the size of a file depends on the libraries
 }
 
-@test "README.md and docs/drill.md show what the commands say" {
+@test "docs/logs.md shows the elections in the logs of a published recording" {
+    local log
+    xz -dc "$root/data/studies/zones/recordings/1-1-1.sqlite.xz" > logged.sqlite
+    rejoin archive logged.sqlite
+    tar -xzf logged.tar.gz
+    mkdir es
+    for log in rejoin-*/logs/*/*.log; do cat "$log" >> "es/${log##*-}"; done
+    on_terminal logs es > real
+    outputs docs/logs.md | are_said real
+}
+
+@test "docs/choose-a-size.md shows what check says about zones" {
+    sim_end
+    sim_start "$BATS_TEST_TMPDIR/zones" "$root/tests/cases/zones/no-awareness.json"
+    rejoin check "$sim/plan.yml" --connect > real
+    outputs docs/choose-a-size.md | are_said real
+}
+
+@test "docs/drill.md and docs/evidence.md show what the commands say" {
+    rm drill.sqlite
     killed killed.sqlite
-    echo '{"shop": ["n1"], "logs": ["n1", "n2"], "web": ["n2", "n3"]}' > "$sim/indices"
+    rejoin heal killed.sqlite > real
+
+    echo '{"*": {"build_type": "docker"}}' > "$sim/info"
+    echo '{"shop": ["n1", "n2"], "logs": ["n2", "n3"]}' > "$sim/indices"
+    export DOCKER_HOST=unix://$PWD/engine
+    python3 "$root/tests/fake/sim_engine.py" "$sim" engine es1=n1,node.name=n1 es2=n2,node.name=n2 es3=n3,node.name=n3 > engine.said 2>&1 3>&- &
+    engine_pid=$!
+    wait_for test -S engine
     {
-        rejoin heal killed.sqlite
-        rejoin init --hosts "$host" | sed 's/sim.yml/my-cluster.yml/'
-        rejoin check plan.yml --connect
-        NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes 100 "$(command -v rejoin)" run plan.yml --set trials=3 --set study.rto=30s |
-            sed 's/\r\x1b\[K/\n/g'
-        rejoin summary sim.sqlite
-        cp "$sim/pid-n2" "$sim/pid-n3"
-        rejoin check plan.yml --connect || true
-    } > real
-    rejoin watch --hosts "$host" --db watched.sqlite --settle 1s 2> watched 3>&- &
+        on_terminal init --hosts "$host" -o drill.yml
+        on_terminal check drill.yml --connect
+        on_terminal run drill.yml --db drill.sqlite
+        on_terminal verify drill.sqlite --head "$(sqlite3 drill.sqlite 'SELECT lower(hex(head)) FROM study_seal')"
+        on_terminal sign drill.sqlite --name 'B. Person' --decision accepted
+        on_terminal archive drill.sqlite
+        python3 "$root/report/archive/audit.py" drill.tar.gz "$(sqlite3 drill.sqlite 'SELECT hex(last_sign_off) FROM study_seal')"
+    } >> real
+
+    rejoin watch --hosts "$host" --db upgrade.sqlite --settle 1s > watched 2>&1 3>&- &
     pid=$!
     wait_for grep -q 'watching' watched
     rm "$sim/up-n1"
@@ -129,31 +168,6 @@ alike() {
     wait_for grep -q 'still watching' watched
     kill -INT "$pid"
     wait "$pid"
-    rejoin summary watched.sqlite >> watched
-    { outputs "$root/README.md"; outputs "$root/docs/drill.md"; } | alike > shown
-    [ "$(wc -l < shown)" -gt 15 ]
-    run grep -vxFf <(cat real watched | alike) shown
-    echo "not said: $output"
-    [ -z "$output" ]
-}
-
-@test "docs/evidence.md shows what the commands say" {
-    {
-        record=(--set study.name=drill --set study.ticket=CHG-17 --set study.rto=30s --set schema=3)
-        rejoin run plan.yml --yes --db sealed.sqlite "${record[@]}"
-        earlier=$(sqlite3 sealed.sqlite 'SELECT lower(hex(head)) FROM study_seal')
-        rejoin run plan.yml --yes --db sealed.sqlite "${record[@]}" --resume --set trials=2
-        rejoin verify sealed.sqlite --head "$earlier" || true
-        rejoin sign sealed.sqlite --name 'B. Person' --decision accepted
-        rejoin archive sealed.sqlite
-        python3 "$root/report/archive/audit.py" sealed.tar.gz "$(sqlite3 sealed.sqlite 'SELECT hex(last_sign_off) FROM study_seal')"
-        sqlite3 drill.sqlite 'UPDATE trial SET term_after = term_after + 1 WHERE trial_id = 3'
-        rejoin verify drill.sqlite || true
-    } > real 2>&1
-    cat real
-    outputs "$root/docs/evidence.md" | alike > shown
-    [ "$(wc -l < shown)" -ge 4 ]
-    run grep -vxFf <(alike < real) shown
-    echo "not said: $output"
-    [ -z "$output" ]
+    cat real watched | alike > said
+    outputs docs/drill.md docs/evidence.md | without_times | alike | are_said said
 }
