@@ -25,7 +25,7 @@ example_commands() {
 
 @test "rejoin(1) has every exit code" {
     for code in 0 1 2 3 4 5 6; do grep -E "^ +$code\$" rejoin.1.txt; done
-    grep -A 1 'rejoin gate$' rejoin.1.txt | grep -F 'a requirement or the objective is not met'
+    grep -A 1 'rejoin gate$' rejoin.1.txt | grep -F 'A requirement or the RTO was not met'
 }
 
 @test "the page of each verb has every option of its help" {
