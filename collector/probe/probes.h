@@ -1,12 +1,13 @@
-/* probes: all searches, alerts and checks of a drill. Begin here.
+/* probes: runs the searches, alert queries and checks of a drill. Begin with this file.
  *
- *   probes     the plan's probes, opened for the cluster that is open
- *   prober     one of them: when it asks, and its rows in the recording
- *   intervals  its answers as intervals; pure
- *   leftovers  which alerts an earlier trial raised
- *   kind.h     how a kind asks: search.c, alerts.c, check.c
+ *   probes     opens the plan's probes for the current cluster
+ *   prober     schedules the requests of one probe, and writes its rows to the recording
+ *   intervals  turns a probe's responses into intervals, without I/O
+ *   leftovers  tracks the alerts that an earlier trial raised
+ *   kind.h     is the interface that search.c, alerts.c and check.c implement
  *
- * collector/trial/probing.h says when in a trial they run, and what is waited for. */
+ * collector/trial/probing.h explains when probes run during a trial, and what the trial waits
+ * for. */
 #ifndef REJOIN_COLLECTOR_PROBE_PROBES_H
 #define REJOIN_COLLECTOR_PROBE_PROBES_H
 

@@ -1,4 +1,4 @@
-/* verbs: the verbs of rejoin-collector, and all of them as a program. */
+/* verbs: declares the verbs of rejoin-collector, and the program that combines them. */
 #ifndef REJOIN_COLLECTOR_VERBS_VERBS_H
 #define REJOIN_COLLECTOR_VERBS_VERBS_H
 

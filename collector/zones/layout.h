@@ -1,9 +1,9 @@
-/* layout: which node of a cluster is in which zone, who votes, and where the shard copies are.
+/* layout: records the zone of each node, the voting configuration, and where the shard copies are.
  *
- * Begin with zone_loss.h, which decides from a layout what the loss of a zone means. This module
- * makes a layout from a cluster's responses, and layout_ask.h gets these. Only that one and
- * same_zones.h, for --resume, are not pure. The zones here are places that fail together;
- * lib/format/timezone.h is about time zones. */
+ * Begin with zone_loss.h, which predicts from a layout what happens if a zone fails. This module
+ * builds a layout from a cluster's responses, which layout_ask.h fetches. Only layout_ask.h and
+ * same_zones.h, which serves --resume, do I/O. Zones in this folder are failure domains; for time
+ * zones, see lib/format/timezone.h. */
 #ifndef REJOIN_COLLECTOR_ZONES_LAYOUT_H
 #define REJOIN_COLLECTOR_ZONES_LAYOUT_H
 

@@ -1,5 +1,5 @@
-/* group: trials with the same levels of the chosen factors, and their figures. Begin with
- * grouping_make. */
+/* group: groups trials by the values of the chosen factors, and computes each group's statistics.
+ * Begin with grouping_make. */
 #ifndef REJOIN_REPORT_AGGREGATE_GROUP_H
 #define REJOIN_REPORT_AGGREGATE_GROUP_H
 

@@ -1,15 +1,16 @@
-/* answer: decides what a recording compares, and gives each set-up's difference from its baseline.
- * Summary, compare, page and workbook all begin with answer_make, so they cannot disagree.
+/* answer: decides what a recording compares, and computes each set-up's difference from its
+ * baseline. Summary, compare, page and workbook all call answer_make, so they cannot disagree.
  *
- * The set-ups are the recording's groups. If it has several drills, a set-up has its trials of all
- * drills that are alike (drill_factors.h). Each factor that varies is compared: first the size,
- * then the others.
+ * The set-ups are the recording's groups. If the recording has several drills, a set-up includes
+ * its trials from all comparable drills (drill_factors.h). Every factor that varies is compared,
+ * starting with the cluster size.
  *
- * Each time has its own 5 %: if no set-ups differ in it, that is the probability that any
- * difference is shown for it. So a pair has the same verdict in every report, whatever else that
- * shows.
+ * The significance level is 5% per metric. That is the probability of reporting any difference in a
+ * metric in which the set-ups do not differ. A pair therefore gets the same verdict in every
+ * report, whichever other metrics the report shows.
  *
- * This file also chooses the pairs that sentences mention. compare_words.h words them. */
+ * This module also chooses the pairs that findings mention. compare_words.h writes the
+ * sentences. */
 #ifndef REJOIN_REPORT_COMPARE_ANSWER_H
 #define REJOIN_REPORT_COMPARE_ANSWER_H
 

@@ -1,12 +1,12 @@
-/* gate: does a recording meet its requirements? Each requirement passes, fails or is undecided for
- * each group of trials.
+/* gate: evaluates a recording against its requirements. For each group of trials, a requirement
+ * passes, fails or is undecided.
  *
- * A quantile or a share passes if its whole 95 % interval meets the limit, and fails if no part of
- * it does. The interval of a quantile allows for neighbouring trials that are alike
- * (estimate_series), and is widened by the measurement error. If the limit lies within the
- * interval, or if there are too few trials for one, the requirement is undecided. Counts, min and
- * max are facts about the recording, so their only interval is that of the measurement. Nothing
- * passes without trials. schema/types/require.h has the kinds of requirement, and parses them. */
+ * A quantile or a share passes if its whole 95% confidence interval meets the limit, and fails if
+ * none of it does. It is undecided if the limit lies inside the interval, or if there are too few
+ * trials to compute one. A quantile's interval accounts for correlation between consecutive trials
+ * (estimate_series), and is widened by the measurement error. Counts, min and max are not
+ * estimates, so only the measurement error applies to them. No requirement passes without trials.
+ * schema/types/require.h defines and parses the kinds of requirement. */
 #ifndef REJOIN_REPORT_GATE_GATE_H
 #define REJOIN_REPORT_GATE_GATE_H
 

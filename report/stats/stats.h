@@ -1,9 +1,9 @@
-/* stats: figures of a sample of durations, how far they can be trusted, which values are outliers,
- * and the classes of a histogram. Nothing is assumed about the distribution. Pure functions.
+/* stats: computes the statistics of a sample of durations, with their confidence intervals,
+ * outliers and histogram bins. The functions are pure, and assume no particular distribution.
  *
- * A right-censored trial timed out, so its duration is only known to be longer. Here it counts as
- * longer than every observed one. A figure is NAN if it would depend on such a duration or need
- * more trials than there are; reports leave it blank. */
+ * A right-censored trial timed out, so only a lower bound of its duration is known. It is ranked
+ * above every observed duration. A statistic is NAN if it would depend on such a duration, or if
+ * there are too few trials. Reports leave it blank. */
 #ifndef REJOIN_REPORT_STATS_STATS_H
 #define REJOIN_REPORT_STATS_STATS_H
 

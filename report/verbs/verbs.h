@@ -1,4 +1,5 @@
-/* verbs: the verbs of rejoin-report, all of them as a program, and options that several have. */
+/* verbs: declares the verbs of rejoin-report, the program that combines them, and the options that
+ * several verbs share. */
 #ifndef REJOIN_REPORT_VERBS_VERBS_H
 #define REJOIN_REPORT_VERBS_VERBS_H
 

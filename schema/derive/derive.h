@@ -1,16 +1,17 @@
-/* derive: computes what a trial's rows say: every change of master, every metric, and who was
- * master before and after. Pure.
+/* derive: computes a trial's results from its stored rows: every master change, every metric, and
+ * the masters before and after. It does no I/O.
  *
- * Nothing else computes these. The collector calls derive when a trial's rows are stored. verify
- * calls it again, and the results must be equal. An event in the same microsecond as an answer
- * counts as later.
+ * No other code computes these results. The collector calls derive after it has stored a trial's
+ * rows. verify calls it again, and demands identical results. If an event and a response fall in
+ * the same microsecond, the event counts as the later one.
  *
- * A trial has one of three sources, and derive.c gives it to the file for that:
+ * derive.c dispatches on the source of the trial:
  *
- *   a drill   replay.c feeds the rows to a track; client_times.c adds the times of writes and
- * changes, probe_times.c those of searches, alerts and checks a watch   watch_times.c, with
- * watch_judge.c (what happened?) and watch_gaps.c (when was there no master?) logs log_times.c,
- * which needs no track */
+ *   a drill  replay.c feeds the rows to a track. client_times.c adds the times of writes and
+ *            cluster state updates, and probe_times.c those of searches, alerts and checks.
+ *   a watch  watch_times.c computes the times. watch_judge.c decides what happened, and
+ *            watch_gaps.c finds the periods without a master.
+ *   logs     log_times.c computes the times, without a track. */
 #ifndef REJOIN_SCHEMA_DERIVE_DERIVE_H
 #define REJOIN_SCHEMA_DERIVE_DERIVE_H
 

@@ -1,8 +1,7 @@
-/* words: the vocabulary of recordings. The collector writes these words, reports read them, and
- * each has one row here. Metrics have theirs in metric.h, faults and actions in
- * schema/types/fault.h.
+/* words: defines the enumerated values in recordings, with one row for each. The collector writes
+ * them, and reports read them. Metrics are defined in metric.h, and faults and actions in fault.h.
  *
- * tests/unit/schema/test_words.c looks for every word in the documents that must explain it. */
+ * tests/unit/schema/test_words.c checks that the documentation mentions every value. */
 #ifndef REJOIN_SCHEMA_TYPES_WORDS_H
 #define REJOIN_SCHEMA_TYPES_WORDS_H
 

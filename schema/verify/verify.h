@@ -1,11 +1,11 @@
-/* verify: checks that a recording holds: the structure of the file, the counts of its polls and
- * writes, every master change and metric, and the seal. Start with verify_run.
+/* verify: checks a recording's integrity: the structure of the file, the counts of polls and
+ * writes, every master change and metric, and the seal. Begin with verify_run.
  *
- * Master changes and metrics are derived again from the raw samples, by the same code that the
- * collector uses. All cores take part.
+ * It derives the master changes and metrics again from the raw samples, with the same code as the
+ * collector, and on all cores.
  *
- * A check that fails is a result, not an error. Each area keeps the text of its first failure and
- * counts them all. */
+ * A failed check is a result, not an error. Each area counts its failures, and keeps the message of
+ * the first one. */
 #ifndef REJOIN_SCHEMA_VERIFY_VERIFY_H
 #define REJOIN_SCHEMA_VERIFY_VERIFY_H
 

@@ -1,9 +1,9 @@
-/* node_api: the requests that nodes are polled with, and how their answers are read.
+/* node_api: builds the requests that poll the nodes, and parses their responses.
  *
- * The node that is asked answers every request itself, thanks to local=true. Elasticsearch 9.2 and
- * later are asked without it: there _cluster/state is always local, and the parameter only causes a
- * warning. A request forwarded to a dead master would hang, and its time-out would be mistaken for
- * the outage. */
+ * Every request has local=true, so that the polled node responds itself. A request that was
+ * forwarded to a dead master would hang, and rejoin would mistake its timeout for the outage. The
+ * parameter is omitted for Elasticsearch 9.2 and later, where _cluster/state is always local and
+ * the parameter only causes a deprecation warning. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_API_NODE_API_H
 #define REJOIN_COLLECTOR_CLUSTER_API_NODE_API_H
 

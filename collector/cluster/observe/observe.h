@@ -1,12 +1,12 @@
-/* observe: polls the watched nodes of the open cluster and keeps the answers of one trial.
+/* observe: polls the watched nodes of the open cluster, and keeps the responses of one trial.
  *
- * Each node has two polls: one for its state, at the pace of the trial's phase, and one for its own
- * health, at the idle period. In a cluster of ten nodes or more, most nodes take turns instead
- * (pacer.h). Answers go to the trial's track at once and are kept in memory as
- * samples; nothing is written while a trial runs.
+ * Each node is polled for its cluster state at the interval of the current phase, and for its
+ * health at the idle interval. Each response goes to the trial's track at once, and is kept in
+ * memory as a sample. Nothing is written to disk while a trial runs.
  *
- * In a cluster of ten nodes or more, a state poll leaves out the members, and asks for them in a
- * second request if they are not known (state_cache.h). Both requests make one sample. */
+ * Clusters of ten or more nodes are polled more cheaply. Most nodes are polled in rotation
+ * (pacer.h). A state poll omits the list of members, and a second request fetches that list only if
+ * it is not cached (state_cache.h). The two requests count as one sample. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_OBSERVE_H
 #define REJOIN_COLLECTOR_CLUSTER_OBSERVE_OBSERVE_H
 

@@ -1,18 +1,18 @@
-/* driver_kubernetes: private parts of the kubernetes driver. Its nodes are pods, which something
- * replaces when they end.
+/* driver_kubernetes: the private parts of the kubernetes driver, which controls pods that a
+ * controller replaces when they terminate.
  *
- * kubernetes.c has the operations. It finds the pods with find.c, asks assess.c for their risks,
- * and acts on them with node.c. All requests go through api.c.
+ * kubernetes.c has the table of operations. It finds the pods with find.c, assesses their risks
+ * with assess.c, and acts on them with node.c. All requests go through api.c.
  *
- * A stop deletes the pod, by its uid: never another of that name. A kill ends the JVM in the pod's
- * container. A start does nothing but wait until a pod that was asked to end is replaced.
+ * A stop deletes the pod by its UID, so it cannot hit a later pod with the same name. A kill kills
+ * the JVM in the pod's container. A start only waits until the terminating pod has been replaced.
  *
- * From a stop or kill on, the driver looks at the pod until it runs again, and tells where it is
- * then. Kubernetes notes an end up to a second late. So a node ended between the request and the
- * first look that says so.
+ * After a stop or kill, the driver polls the pod until it is running again, and then reports its
+ * address. Kubernetes records a termination up to a second late. So the node exited between the
+ * request and the first poll that shows the termination.
  *
- * A request that has failed may still take effect, as after any 5xx. The driver then looks at the
- * pod, too, and a start waits until the pod is replaced or the request can no longer come. */
+ * A failed request may still take effect, for example after a 5xx status. The driver then polls the
+ * pod too, and a start waits until the pod is replaced or the request can no longer take effect. */
 #ifndef REJOIN_COLLECTOR_DRIVER_KUBERNETES_KUBERNETES_H
 #define REJOIN_COLLECTOR_DRIVER_KUBERNETES_KUBERNETES_H
 

@@ -1,19 +1,20 @@
-/* survey: finds all nodes of a running cluster by asking one or a few of them. For a user's first
- * contact with a cluster: it changes nothing there and records nothing.
+/* survey: discovers all nodes of a running cluster from the addresses of one or a few. It serves a
+ * user's first contact with a cluster, so it changes nothing and records nothing.
  *
- * Read survey_cluster in survey.c first. It uses these files in this order, and none calls it:
+ * Begin with survey_cluster in survey.c. It uses these files in this order, and none of them calls
+ * back into it:
  *
- *   given.c       makes a plan of the user's hosts, with the way to them
+ *   given.c       builds a plan from the hosts and connection options that the user gave
  *   members.c     lists the nodes
- *   signs.c       reads what they say of where they run
- *   guess.c       concludes from that: services, containers or pods?
- *   containers.c  looks for their containers, or pods.c for their pods
- *   reach.c       finds a URL at which each node answers from here
- *   unreached.c   says what to do if there is none
+ *   signs.c       collects what the nodes report about their environment
+ *   guess.c       infers whether the nodes are services, containers or pods
+ *   containers.c  finds their containers, and pods.c finds their pods
+ *   reach.c       finds a URL at which each node is reachable from this machine
+ *   unreached.c   tells the user what to do about unreachable nodes
  *
- * The verbs also use contact.c, before a survey and after a failure. If the cluster has not let
- * rejoin in, it finds out with security.c what is missing. remedy.c prints the next steps,
- * and login.c tells init how ssh knows the nodes' machines. */
+ * The verbs also call contact.c, before a survey and after a failure. If the cluster rejected the
+ * connection, security.c finds out which certificate or credentials are missing, and remedy.c
+ * prints the next steps. login.c tells init under which names ssh knows the nodes' hosts. */
 #ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 

@@ -1,18 +1,19 @@
-/* forecast: what the failures of a master would cost, worked out from settings. It asks nobody and
- * prints nothing. The verb gives it a file, and check --connect what the nodes have answered.
+/* forecast: estimates from a cluster's settings how much downtime each kind of master failure would
+ * cause. It sends no requests and prints nothing. The verb forecast passes it a file, and check
+ * --connect passes it the nodes' responses.
  *
- * Begin with forecast.c, which takes these steps:
+ * Begin with forecast.c, which calls these modules in order:
  *
- *   tree        reads the text
- *   scan        finds the settings with setting, manifest and name, and makes scopes
+ *   tree        parses the text
+ *   scan        finds the settings and their scopes, using setting, manifest and name
  *   group       decides which scopes are nodes, and reads their roles and settings
- *   place       tells whether a setting stands where it takes effect
- *   topology    sorts the groups into clusters, and counts the master-eligible nodes of each
- *   model       works out the times
- *   state_cost  adds what many indices cost
- *   advice      says what would shorten them
+ *   place       checks whether a setting is in a place where it takes effect
+ *   topology    assigns the groups to clusters, and counts their master-eligible nodes
+ *   model       computes the times
+ *   state_cost  adds the cost of a large cluster state
+ *   advice      recommends settings that shorten the times
  *
- * All memory of this folder is kept (lib/keep.h). */
+ * Memory in this folder is never freed (lib/keep.h). */
 #ifndef REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 #define REJOIN_COLLECTOR_INSPECT_FORECAST_FORECAST_H
 

@@ -1,8 +1,8 @@
-/* past: what the logs of a cluster tell. Reading fills in the events, solving adds the results, and
- * printing shows them. solve.h says which file does what.
+/* past: the data that `rejoin logs` extracts from a cluster's logs. The code in read/ fills in the
+ * events, solve/ adds the results, and print/ shows them. solve.h lists all the files.
  *
- * Instants are UTC, by the clock of the node whose log has them. Names point into past.names, so
- * equal names are equal pointers. */
+ * Instants are in UTC, according to the clock of the node that logged them. Names are interned in
+ * past.names, so they can be compared as pointers. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PAST_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_PAST_H
 

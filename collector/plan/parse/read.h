@@ -1,5 +1,5 @@
-/* read: what the readers of a plan's text and of its keys both say. impl.h declares their
- * functions. */
+/* read: what the YAML parser and the reader of the keys share for their error messages. The
+ * functions of both are declared in impl.h. */
 #ifndef REJOIN_COLLECTOR_PLAN_PARSE_READ_H
 #define REJOIN_COLLECTOR_PLAN_PARSE_READ_H
 

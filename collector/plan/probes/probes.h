@@ -1,8 +1,8 @@
-/* probes: the keys below probe.search, probe.alerts and probe.checks, which fill plan.probes.
+/* probes: reads the keys under probe.search, probe.alerts and probe.checks into plan.probes.
  *
- * plan_keys has one row for each of the three. Their own keys are in plan_probe_keys, because a
- * plan may have any number of checks, and because their defaults only apply to a probe that the
- * plan names. */
+ * plan_keys has only one row for each of these three sections. The keys inside them are in
+ * plan_probe_keys, because a plan can have any number of checks, and because their defaults apply
+ * only to probes that the plan enables. */
 #ifndef REJOIN_COLLECTOR_PLAN_PROBES_PROBES_H
 #define REJOIN_COLLECTOR_PLAN_PROBES_PROBES_H
 

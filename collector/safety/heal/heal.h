@@ -1,23 +1,23 @@
-/* heal: puts right what a dead collector left behind. The collector records every step before it
+/* heal: cleans up after a collector that was killed. The collector records every step before it
  * takes it, so heal knows what to undo.
  *
- * Nodes that the driver owns end with their session: heal removes their processes, rules and
- * folder. Other nodes are brought back by undoing all open steps at once. Then the
- * write probe's index and the drill's mark are removed.
+ * The nodes of a local cluster do not outlive their session, so heal only removes their processes,
+ * firewall rules and directory. For other clusters, it undoes all open steps at once to bring the
+ * nodes back. It then removes the write probe's index and the drill's marker.
  *
- * There is always a way out. If an undo fails, heal looks whether the fault is gone anyway. What it
- * can neither undo nor see, an operator can declare dealt with: see by_hand.h.
+ * heal never leaves the user stuck. If an undo fails, it checks whether the fault is gone anyway.
+ * If it can neither undo a fault nor verify that, an operator can declare it resolved (by_hand.h).
  *
- * heal.c goes through the sessions, and undo.c through the steps of one. Read them in this order.
- * The other files never call these two:
+ * Read heal.c first, which iterates over the sessions, and then undo.c, which iterates over the
+ * steps of one session. The other files never call back into these two:
  *
- *   open_session.c  lists the sessions to heal
- *   consent.c       asks the user, unless trust.c knows the recording
- *   open_steps.c    reads what a session has left to undo in a cluster
- *   healer.c        struct healer, and the undos through the driver
- *   stay.c          repeats them until the nodes are back and stay
+ *   open_session.c  lists the sessions that need healing
+ *   consent.c       asks the user for confirmation, unless trust.c knows the recording
+ *   open_steps.c    reads the steps that a session has not undone in a cluster
+ *   healer.c        implements struct healer, and sends the undo actions to the driver
+ *   stay.c          retries them until the nodes are back and stay up
  *   presence.c      asks the cluster about one node
- *   by_hand.c       records what somebody else has dealt with */
+ *   by_hand.c       records faults that somebody else has resolved */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 

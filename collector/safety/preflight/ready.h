@@ -1,21 +1,21 @@
-/* ready: may a drill begin on clusters that others run? run asks this before it changes anything,
- * and check --connect shows the answers. Nothing in this folder changes a cluster or needs a store.
+/* ready: decides whether a drill may begin on an existing cluster. run calls it before it changes
+ * anything, and check --connect prints its results. Nothing in this folder changes a cluster or
+ * needs a store.
  *
- * ready.c has the order of the checks. Read it first. It uses these files, and none calls it:
+ * Begin with ready.c, which runs the checks in order. It uses these files, and none of them calls
+ * back into it:
  *
- *   fitness.c        is the cluster fit now? Its master, health, members and votes
- *   impact.c         what would its users notice of the drill?
- *   own_disk.c       may the disk of each node hang?
- *   control.c        can the driver stop and start each node, and is it the right process?
- *   restart_check.c       would a stopped node come back? A table of checks, repeated before each
- *                    trial. They are in certificates.c, hosting.c, membership.c, seeds.c and
- *                    shards.c, and ask the cluster through checker.c
- *   state_size.c     how many indices, fields and shard copies does it have?
- *   forecast_text.c  what would a failure of the master cost?
- *   blast_radius.c         which nodes the plan's faults can hit, and how many at once
- *   ready_lines.c    the lines in which all checks say what they have found
+ *   fitness.c        checks the cluster's master, health, members and voting configuration
+ *   impact.c         determines how the drill would affect the cluster's users
+ *   own_disk.c       checks that each node's disk can be frozen safely
+ *   control.c        checks that the driver can stop and start the right process for each node
+ *   restart_check.c  checks that a stopped node would come back; see restart/restart_check.h
+ *   state_size.c     counts the indices, fields and shard copies
+ *   forecast_text.c  describes the downtime that a master failure would cause
+ *   blast_radius.c   determines which nodes the faults can hit, and how many at once
+ *   ready_lines.c    collects the result lines of all checks
  *
- * Afterwards, run shows the lines and asks the user with confirm.c. */
+ * Afterwards, run prints these lines and asks the user for confirmation with confirm.c. */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_READY_H
 #define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_READY_H
 

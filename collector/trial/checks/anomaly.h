@@ -1,9 +1,9 @@
-/* anomaly: notices, from the fault on, that something happens which the plan did not call for.
+/* anomaly: detects unplanned events after the fault.
  *
- * Another node goes, the quorum is lost, a victim restarts once more, the credentials stop working,
- * or the cluster has been without a master for limits.max_downtime. The first of these sets
- * trial->anomaly and fails the trial. trial.c then stops nothing more and brings the victims back,
- * and the drill ends. */
+ * Examples are that another node fails, the quorum is lost, a victim restarts a second time, the
+ * credentials stop working, or the downtime reaches limits.max_downtime. The first such event sets
+ * trial->anomaly and fails the trial. trial.c then stops no further nodes and brings the victims
+ * back, and the drill stops. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_ANOMALY_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_ANOMALY_H
 

@@ -1,5 +1,5 @@
-/* print_text: writes for people what was found: of each cluster the answer, what is missing, and a
- * table of the elections. */
+/* print_text: prints the results for people. Each cluster gets a conclusion, warnings about missing
+ * logs, and a table of its elections. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PRINT_PRINT_TEXT_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_PRINT_PRINT_TEXT_H
 

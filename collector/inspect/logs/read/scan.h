@@ -1,10 +1,10 @@
-/* scan: finds what one log says about masters.
+/* scan: extracts the events about masters from one log.
  *
- * A year of logs has a few lines about masters among millions of others. So scan looks for the
- * words of these lines first, and reads only them, what stands below them, and now and then a line
- * that tells the time. It reads every line where days seem to be missing or clocks were changed.
+ * A year of logs has only a few relevant lines among millions. So scan first searches for keywords,
+ * and parses only the matching lines, their continuation lines, and an occasional line for its
+ * timestamp. It parses every line where days seem to be missing or the clock was changed.
  *
- * Pure: bytes in, events out. Keeps one block of lines at a time. */
+ * It does no I/O, and keeps only one block of lines in memory. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_READ_SCAN_H
 

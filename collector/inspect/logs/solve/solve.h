@@ -1,40 +1,40 @@
-/* solve: turns the events of log files into elections. Begin with solve_clusters.
+/* solve: reconstructs elections from the events in log files. Begin with solve_clusters.
  *
- * `rejoin logs` reads, solves and prints, as run_logs in logs.c shows. past.h has what these three
- * hand on to each other. No file calls back into one that calls it.
+ * `rejoin logs` has three stages, which run_logs in logs.c calls in order. They pass their data on
+ * in the structs of past.h. No file calls back into its caller.
  *
- * Reading, from bytes to events:
- *   input.c       opens files, folders and archives
- *   scan.c        chooses the few lines of a file that are worth reading, with words.c
- *   entries.c     reads them; collector/nodelog knows the layouts and the changes of master
- *   signs.c       knows all other messages, with slice.c
- *   members.c     the part of that which lists nodes
- *   fatal.c       the part in which a server exits with an error
- *   scan_state.c  what these know of the file
+ * Reading turns bytes into events:
+ *   input.c       opens files, directories and archives
+ *   scan.c        selects the few lines that are worth parsing, with words.c
+ *   entries.c     parses them; collector/nodelog knows the formats and the master changes
+ *   signs.c       recognizes all other messages, with slice.c
+ *   members.c     handles the messages that list nodes
+ *   fatal.c       handles the messages of a server that exits with an error
+ *   scan_state.c  holds the state of the file that is being read
  *
- * Solving, from events to elections. It is pure, and its memory grows with the events only:
- *   solve.c       the steps in their order; read it first
- *   copies.c      drops lines that several files have
- *   clusters.c    tells which files are of the same cluster
- *   outages.c     follows each node through its log, and finds when it had no master
- *   restarts.c    the part of that in which the node goes down and comes back
- *   node_state.c  what these two know of the node
+ * Solving turns events into elections. It does no I/O, and its memory depends only on the events:
+ *   solve.c       runs the steps in order; read it first
+ *   copies.c      drops lines that appear in several files
+ *   clusters.c    determines which files belong to the same cluster
+ *   outages.c     finds the periods in which each node had no master
+ *   restarts.c    handles the periods in which a node restarts
+ *   node_state.c  holds the state of a node for the previous two files
  *   departures.c  finds which other nodes left the cluster
- *   absent.c      finds which nodes are not back when the logs end
- *   periods.c     tells when each node followed a master, sought one or was down
- *   voters.c      finds from that when too few voters were left for a master
- *   problems.c    finds full disks, expired certificates and the like
- *   elections.c   joins the outages of all nodes into elections
- *   stalls.c      finds how long the cluster did not work
- *   proof.c       tells what the outage of one node proves of the cluster
- *   missing.c     warns of what the logs lack
+ *   absent.c      finds the nodes that have not returned by the end of the logs
+ *   periods.c     determines when each node had a master, was looking for one, or was down
+ *   voters.c      derives when too few voters were left for a quorum
+ *   problems.c    finds full disks, expired certificates and similar causes
+ *   elections.c   combines the outages of all nodes into elections
+ *   stalls.c      computes the cluster's downtime
+ *   proof.c       decides what one node's outage proves about the whole cluster
+ *   missing.c     warns about gaps in the logs
  *
- * Printing:
- *   print_text.c   for people
- *   print_data.c   JSON and CSV
- *   ending.c       the sentences about nodes that are not back
- *   record.c       a recording, for --db
- *   print_lines.c  events as log lines again, for --anonymize and --db */
+ * Printing shows the results:
+ *   print_text.c   prints text for people
+ *   print_data.c   prints JSON and CSV
+ *   ending.c       writes the sentences about nodes that have not returned
+ *   record.c       writes a recording, for --db
+ *   print_lines.c  turns events back into log lines, for --anonymize and --db */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_SOLVE_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_SOLVE_SOLVE_H
 

@@ -1,12 +1,12 @@
-/* restart_check: would a node that is stopped come back as it was? A healthy cluster does not show
- * that: its certificates may have expired, or its data may not outlive a stop.
+/* restart_check: checks that a stopped node would come back unchanged. Green health does not prove
+ * that, because the node's certificates may have expired, or it may lose its data on a stop.
  *
- * Begin with the table in restart_check.c, which has one row for each check. The checks only read.
- * One that cannot be made, because the credentials may not or the server lacks the request, is
- * reported as not checked. It stands in the way of a drill only if data is in doubt: see hosting.c.
+ * Begin with the table in restart_check.c, which has one row per check. The checks are in
+ * certificates.c, hosting.c, membership.c, seeds.c and shards.c, and they query the cluster through
+ * checker.c without changing it. If a check is impossible because a privilege or an API is missing,
+ * it is reported as not checked. That blocks a drill only if data is at risk (see hosting.c).
  *
- * These checks are repeated before every stop. A check that is needed only once belongs in
- * fitness.c. */
+ * These checks run before every stop. A check that is needed only once belongs in fitness.c. */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 #define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 
