@@ -24,6 +24,7 @@ struct proposal {
 	VEC(struct plan_line) lines;
 	bool logs_in_by_address; /* so cluster.addresses must have that of each host */
 	plan_texts todo;	 /* what the user must still do or check before a drill can work */
+	char *gap;		 /* why check would refuse this plan as it is; NULL: it need not */
 };
 
 /* Adds "key=value", or a key that only gets a comment. comment may be NULL. */
@@ -34,6 +35,15 @@ static void add_line(struct proposal *p, const char *comment, char *set)
 }
 
 #define add_todo(p, ...) vec_push(&(p)->todo, mem_printf(__VA_ARGS__))
+
+/* Notes why check would refuse the plan, and takes over `why`. edit is what the user must change in
+ * the plan; NULL: `why` says what to do. */
+static void add_gap(struct proposal *p, char *why, const char *edit)
+{
+	add_todo(p, "%s%s%s", why, edit ? "; " : "", edit ? edit : "");
+	free(p->gap);
+	p->gap = why;
+}
 
 /* ---- machines -------------------------------------------------------------------------------- */
 
@@ -82,17 +92,18 @@ static char *refuse_unit(struct proposal *p)
 	const struct hosting_signs *signs = &p->found->signs;
 
 	if (signs->other)
-		add_todo(
-			p,
-			"the nodes run in the service %s, and so does %s; in place of the commands "
-			"with " UNKNOWN_UNIT ", write some that stop only the node",
-			signs->unit, signs->other);
+		add_gap(p,
+			mem_printf("the nodes run in the service %s, and so does %s", signs->unit,
+				   signs->other),
+			"replace the commands that contain " UNKNOWN_UNIT
+			" with commands that stop only the node");
 	else
-		add_todo(p,
-			 "the nodes run in the service %s, and perhaps other programs do; if not, "
-			 "write %s in place of " UNKNOWN_UNIT
-			 ", otherwise commands that stop only the node",
-			 signs->unit, signs->unit);
+		add_gap(p,
+			mem_printf("the nodes run in the service %s, which may also run other "
+				   "programs",
+				   signs->unit),
+			"if it runs only the node, replace " UNKNOWN_UNIT
+			" in the plan with its name");
 	return mem_strdup(UNKNOWN_UNIT);
 }
 
@@ -208,7 +219,9 @@ static void add_containers(struct proposal *p)
 	vec_for (pair, &p->found->containers)
 		add(p, NULL, "cluster.docker.containers.%s=%s", pair->key, pair->value);
 	if (why)
-		add_todo(p, "the nodes run in containers that rejoin cannot stop yet: %s", why);
+		add_gap(p,
+			mem_printf("the nodes are containers that rejoin cannot stop yet: %s", why),
+			NULL);
 }
 
 /* What only the user can name is called "container-of-es1" and so on. Nothing has that name. */
@@ -245,7 +258,10 @@ static void add_pods(struct proposal *p)
 	vec_for (pod, &found->pods)
 		add(p, NULL, "cluster.kubernetes.pods.%s=%s", pod->key, pod->value);
 	if (found->no_api)
-		add_todo(p, "the nodes are pods that rejoin cannot stop yet: %s", found->no_api);
+		add_gap(p,
+			mem_printf("the nodes are pods that rejoin cannot stop yet: %s",
+				   found->no_api),
+			NULL);
 }
 
 static void add_pod_commands(struct proposal *p)
@@ -354,7 +370,7 @@ static void add_keys(struct proposal *p, const char *driver)
 
 	add(p, NULL, "schema=4");
 	add(p, NULL, "study.name=%s", name);
-	add(p, "the objective: the cluster works again within this time", "study.rto=30s");
+	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
 	if (wanted == fitting)
 		kinds[p->found->hosting].own(p);
 	else if (wanted == &driver_command_ops)
@@ -368,7 +384,7 @@ static void add_keys(struct proposal *p, const char *driver)
 	    "factors.fault=stop");
 	add(p, "for more later: rejoin run ... --resume --set trials=30", "trials=3");
 	add(p, NULL, "warmup=0");
-	add(p, "total time without a master, over the whole run", "limits.max_downtime=30m");
+	add(p, "total downtime that the whole run may cause", "limits.max_downtime=30m");
 }
 
 static void proposal_done(struct proposal *p)
@@ -381,6 +397,7 @@ static void proposal_done(struct proposal *p)
 	}
 	vec_done(&p->lines);
 	plan_texts_done(&p->todo);
+	free(p->gap);
 }
 
 /* ---- the verb -------------------------------------------------------------------------------- */
@@ -456,29 +473,21 @@ static void print_proposal(const struct proposal *p, const char *path)
 	out_line("Next: %s check %s --connect", program, quoted.s);
 }
 
-/* check would refuse a plan whose driver cannot find the nodes. Whoever names a driver gets the
- * plan all the same, perhaps to use it on another machine. */
-static int check_driver(const struct contact *contact, const struct survey *found, struct err *err)
+static int refuse_gap(const struct contact *contact, const struct proposal *p, struct err *err)
 {
-	bool are_pods = found->hosting == HOSTING_PODS;
-	const char *why = are_pods ? found->no_api : found->no_container;
 	struct remedy remedy = {.contact = contact};
 
-	if (contact->adhoc->driver || !why || (!are_pods && found->hosting != HOSTING_CONTAINERS))
-		return 0;
-	if (!are_pods && are_on_other_hosts(found)) {
-		err_set(err, ERR_ENV,
-			"the nodes are containers on other hosts, so rejoin must stop them through "
-			"ssh");
-		str_add(&remedy.options, " --set cluster.driver=command");
-		remedy_append(&remedy, "Add --set cluster.driver=command.", err);
-		return err->code;
-	}
-	return err_set(
-		err, ERR_ENV,
-		"the nodes are %s that rejoin cannot stop yet: %s. To write the plan anyway, "
-		"add --set cluster.driver=%s",
-		are_pods ? "pods" : "containers", why, driver_ops_for(found->hosting)->name);
+	if (p->found->hosting != HOSTING_CONTAINERS || !are_on_other_hosts(p->found))
+		return err_set(
+			err, ERR_ENV,
+			"%s. To write a draft of the plan anyway, add --set cluster.driver=%s",
+			p->gap, driver_ops_for(p->found->hosting)->name);
+	err_set(err, ERR_ENV,
+		"the nodes are containers on other hosts, so rejoin must stop them through ssh, "
+		"and you must name them in the plan");
+	str_add(&remedy.options, " --set cluster.driver=command");
+	remedy_append(&remedy, "Add --set cluster.driver=command.", err);
+	return err->code;
 }
 
 static int write_plan(const struct contact *contact, struct init_args *args, struct err *err)
@@ -494,9 +503,11 @@ static int write_plan(const struct contact *contact, struct init_args *args, str
 	vec_for (set, sets)
 		if (str_starts(*set, "cluster.driver="))
 			args->adhoc.driver = strchr(*set, '=') + 1;
-	if (survey_for_init(contact, &args->adhoc, &found, err) == 0 &&
-	    check_driver(contact, &found, err) == 0)
+	if (survey_for_init(contact, &args->adhoc, &found, err) == 0)
 		add_keys(&p, args->adhoc.driver);
+	/* Whoever names a driver gets the plan anyway, to complete it or use it elsewhere. */
+	if (p.gap && !args->adhoc.driver)
+		refuse_gap(contact, &p, err);
 	if (!err->code &&
 	    plan_write(p.lines.v, p.lines.n, "this cluster", sets->v, sets->n, &text, err) == 0) {
 		name = args->out ? mem_strdup(args->out) : file_name(found.cluster);
@@ -511,7 +522,7 @@ static int write_plan(const struct contact *contact, struct init_args *args, str
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
 	struct init_args args = {.adhoc = {.name = "init", .trials = 1}};
-	struct contact contact = {.argc = argc, .argv = argv};
+	struct contact contact = {.argc = argc, .argv = argv, .needs_every_node = true};
 	struct opt_args rest = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",

@@ -100,12 +100,12 @@ static int rank_name(const char *name)
 	return str_starts(name, "*.") ? 2 : 3;
 }
 
-static void keep_better_name(char **best, const ASN1_STRING *text)
+static void keep_better_name(char **best, const ASN1_STRING *text, const char *part)
 {
 	char *name = mem_strndup((const char *)ASN1_STRING_get0_data(text),
 				 (size_t)ASN1_STRING_length(text));
 
-	if (*best && rank_name(name) <= rank_name(*best)) {
+	if (!strstr(name, part) || (*best && rank_name(name) <= rank_name(*best))) {
 		free(name);
 		return;
 	}
@@ -113,7 +113,7 @@ static void keep_better_name(char **best, const ASN1_STRING *text)
 	*best = name;
 }
 
-char *cert_choose_name(const char *pem)
+char *cert_choose_name(const char *pem, const char *part)
 {
 	X509 *cert = parse_pem(pem);
 	GENERAL_NAMES *names =
@@ -125,12 +125,13 @@ char *cert_choose_name(const char *pem)
 		const GENERAL_NAME *one = sk_GENERAL_NAME_value(names, i);
 
 		if (one->type == GEN_DNS)
-			keep_better_name(&best, one->d.dNSName);
+			keep_better_name(&best, one->d.dNSName, part);
 	}
 	/* The common name only counts if there are no alternative names. */
 	if (cert && !names &&
 	    X509_NAME_get_text_by_NID(X509_get_subject_name(cert), NID_commonName, common,
-				      sizeof common) > 0)
+				      sizeof common) > 0 &&
+	    strstr(common, part))
 		best = mem_strdup(common);
 	GENERAL_NAMES_free(names);
 	X509_free(cert);

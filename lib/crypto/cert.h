@@ -16,8 +16,9 @@ int cert_check_key(const char *cert_path, const char *key_path, struct err *err)
 
 /* Is the certificate in the text pem valid for this host name or IP address? */
 bool cert_is_for_host(const char *pem, const char *host);
-/* Returns a host name for which it is valid, or NULL. That is localhost only if there is no other.
- * The name is as the certificate has it, so check it before use. The caller frees it. */
-char *cert_choose_name(const char *pem);
+/* Returns a host name for which the certificate is valid, and which contains `part`; NULL if there
+ * is none. It prefers other names to localhost. The name is foreign text, so check it before use.
+ * The caller frees it. */
+char *cert_choose_name(const char *pem, const char *part);
 
 #endif

@@ -53,8 +53,8 @@ refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2
     await is_audited FAILED_LOGIN
     cp "$SERVICE_TLS/ca.pem" root-ca.pem
     export OPENSEARCH_PASSWORD=$SERVICE_PASSWORD
-    bash -c "${command/--user admin/--user drill}"
-    # If this test itself runs in a service, init leaves the name of the nodes' service to the user.
+    # If this test itself runs in a service, init only writes a draft, which leaves the nodes' service to the user.
+    bash -c "${command/--user admin/--user drill} --set cluster.driver=command"
     sed -i 's/ SERVICE/ opensearch@{node}/; s/^  fault: stop/  fault: handover/; s/^trials: 3/trials: 1/' drill.yml
     printf '%s\n' '  rejoin: 600s' 'probe: {search: 500ms, write: 500ms}' 'poll: {timeout: 30s, rejoin: 200ms}' >> drill.yml
 

@@ -11,7 +11,7 @@ another one of its name takes its place. SOCKET.log, or $KUBE_LOG, notes each de
     twist      JSON that is merged into a pod, by its name or "*": {"n3": {"metadata": {"deletionTimestamp": "..."}}}
     revision   the revision of the StatefulSet's template, if it is not that of the pods
     cordoned   the machine takes no pods
-    narrow     the account may get neither StatefulSets nor machines
+    narrow     the account may not get StatefulSets, machines or EndpointSlices
     busy       the next deletion gets 429, and removes this file
     timeout    a deletion gets 504 and makes FOLDER/timed-out; it is carried out after as many seconds as this file says
     restarts   a folder with a file for each time that a container was started again
@@ -124,6 +124,16 @@ def shown(name):
     return merge(merge(copy.deepcopy(pods[name]), twist.get("*", {})), twist.get(name, {}))
 
 
+def endpoint_slices(query):
+    """The Service search in the namespace logs has all pods, in no particular order."""
+    if has("narrow"):
+        return status(403, "Forbidden", "endpointslices.discovery.k8s.io is forbidden")
+    one = {"addressType": "IPv4", "ports": [{"name": "transport", "port": 9300}, {"name": "http", "port": 9200}],
+           "endpoints": [{"targetRef": {"kind": "Pod", "name": name, "namespace": "logs"}} for name in reversed(pods)]}
+    is_known = query.endswith("/logs/endpointslices?labelSelector=kubernetes.io/service-name=search")
+    return 200, {"kind": "EndpointSliceList", "items": [one] if is_known else []}
+
+
 def delete_late(name, body):
     with lock:
         delete(name, body)
@@ -151,6 +161,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer(200, {"kind": "StatefulSet", "status": {"updateRevision": read("revision", "n-1")}})
         if self.path == "/api/v1/nodes/worker":
             return self.answer(200, {"kind": "Node", "spec": {"unschedulable": has("cordoned")}})
+        if "/endpointslices?" in self.path:
+            return self.answer(*endpoint_slices(self.path))
         selected = re.search(r"fieldSelector=(metadata|status)\.(name|podIP)=([^&]+)", self.path)
         with lock:
             if selected:

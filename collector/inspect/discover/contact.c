@@ -4,6 +4,7 @@
 #include "collector/inspect/discover/reach.h"
 #include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/security.h"
+#include "collector/inspect/discover/service_pods.h"
 #include "collector/plan/adhoc.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
@@ -182,7 +183,16 @@ static char *url_with_server_name(const struct contact *contact, const char *url
 	return reach_same_place(named, url) ? mem_strdup(named) : NULL;
 }
 
-static void append_needs(const struct contact *contact, const char *url,
+/* Has the user given one port of this machine that leads to a Service of Kubernetes? */
+static bool is_forwarded_service(const struct contact *contact, const char *url,
+				 const struct security *security)
+{
+	if (!contact->typed_hosts || strchr(contact->typed_hosts, ','))
+		return false;
+	return *security->service_name && address_is_loopback(url);
+}
+
+static void append_needs(const struct contact *contact, const struct plan *plan, const char *url,
 			 const struct security *security, struct err *err)
 {
 	struct remedy remedy = {.contact = contact};
@@ -190,6 +200,13 @@ static void append_needs(const struct contact *contact, const char *url,
 		mem_printf("'rejoin help %s' lists the options for that.", contact->argv[0]);
 	mem_auto char *named_url = url_with_server_name(contact, url, security);
 
+	if (contact->needs_every_node && is_forwarded_service(contact, url, security))
+		service_pods_forward(&plan->kubernetes, security->service_name, &remedy);
+	if (remedy.hosts.n) {
+		add_access(&remedy, security, false);
+		remedy_append(&remedy, otherwise, err);
+		return;
+	}
 	if (named_url) {
 		remedy_add_host(&remedy, named_url);
 	} else if (security->scheme && contact->typed_hosts) {
@@ -267,7 +284,7 @@ static bool explain_host(const struct contact *contact, const struct plan *plan,
 		append_tunnels(contact, plan, &security, err);
 	} else {
 		err_set(err, ERR_ENV, "%s: to connect, you need %s", url, needs.s);
-		append_needs(contact, url, &security, err);
+		append_needs(contact, plan, url, &security, err);
 	}
 	return true;
 }

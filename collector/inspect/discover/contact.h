@@ -16,6 +16,7 @@ struct contact {
 	int argc; /* the verb's command line */
 	char **argv;
 	struct access_options access;
+	bool needs_every_node; /* so one forwarded port of a Service will not be enough */
 
 	const struct adhoc *adhoc;
 	const char *typed_hosts; /* the value of --hosts in argv; NULL: a plan names the hosts */

@@ -44,7 +44,7 @@ void remedy_add_host(struct remedy *remedy, const char *url)
 	str_addf(&remedy->hosts, "%s%s", remedy->hosts.n ? "," : "", url);
 }
 
-int remedy_forward_port(struct remedy *remedy, const char *url)
+static int add_forwarded_host(struct remedy *remedy, const char *url)
 {
 	char port[16];
 	mem_auto char *forwarded = NULL;
@@ -64,12 +64,45 @@ void remedy_add_tunnel(struct remedy *remedy, const char *url, const char *machi
 {
 	mem_auto char *ends =
 		mem_printf(strchr(address, ':') ? "%d:[%s]:%d" : "%d:%s:%d",
-			   remedy_forward_port(remedy, url), address, address_port(url));
+			   add_forwarded_host(remedy, url), address, address_port(url));
 	str_auto struct str words = STR_INIT;
 
 	add_word(&words, ends);
 	add_word(&words, machine);
 	remedy_add_step(remedy, "  ssh -fNL%s", words.s);
+}
+
+static void add_kubectl_option(struct str *options, const char *name, const char *value)
+{
+	if (!value)
+		return;
+	str_addf(options, " --%s", name);
+	add_word(options, value);
+}
+
+/* kubectl exits when its pod is deleted, so it runs in a loop. */
+void remedy_begin_pod_forwards(struct remedy *remedy, const char *context, const char *namespace)
+{
+	str_auto struct str options = STR_INIT;
+
+	str_add(&options, "");
+	add_kubectl_option(&options, "context", context);
+	add_kubectl_option(&options, "namespace", namespace);
+	remedy_add_step(remedy,
+			"Unless you can run rejoin inside Kubernetes, forward a port to each pod:");
+	remedy_add_step(
+		remedy,
+		"  forward() { while :; do kubectl%s port-forward \"$@\"; sleep 0.2; done & }",
+		options.s);
+}
+
+void remedy_forward_pod(struct remedy *remedy, const char *url, const char *pod)
+{
+	str_auto struct str word = STR_INIT;
+
+	add_word(&word, pod);
+	remedy_add_step(remedy, "  forward%s %d:%d", word.s, add_forwarded_host(remedy, url),
+			address_port(url));
 }
 
 /* ---- commands -------------------------------------------------------------------------------- */

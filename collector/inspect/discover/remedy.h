@@ -12,19 +12,22 @@ struct remedy {
 	struct str hosts;	/* the new value of --hosts; empty: it stays */
 	struct str options;	/* to add, each with a blank before it */
 	bool omits_server_name; /* the option, which the user has given */
-	int last_port;		/* that remedy_forward_port has returned */
+	int last_port;		/* that was last forwarded */
 };
 
 void remedy_add_step(struct remedy *remedy, const char *fmt, ...)
 	__attribute__((format(printf, 2, 3)));
 void remedy_add_host(struct remedy *remedy, const char *url);
-/* Adds a host at a port of this machine that the user has not named yet, and returns that port.
- * The host has the scheme of url. */
-int remedy_forward_port(struct remedy *remedy, const char *url);
-/* The same, and adds the step that forwards it: an ssh tunnel that logs in to `machine`, and ends
- * at `address` and the port of url. */
+/* Adds a host with the scheme of url, at a port of this machine that the user has not named yet.
+ * Also adds the step that forwards it: an ssh tunnel that logs in to `machine`, and ends at
+ * `address` and the port of url. */
 void remedy_add_tunnel(struct remedy *remedy, const char *url, const char *machine,
 		       const char *address);
+
+/* Adds the step that defines the shell function `forward`, for pods of this context and namespace.
+ * Both may be NULL. Then call remedy_forward_pod for each pod, with a URL that has its port. */
+void remedy_begin_pod_forwards(struct remedy *remedy, const char *context, const char *namespace);
+void remedy_forward_pod(struct remedy *remedy, const char *url, const char *pod);
 
 /* Adds the steps and the command to err. A command that is cut short must not be pasted, so if they
  * do not fit, it adds the sentence `otherwise` instead. Frees what the remedy holds. */

@@ -52,12 +52,12 @@ static struct http_access tls_as_given(const struct plan_access *access)
 				    .insecure = access->insecure};
 }
 
-/* Returns a host name in the certificate that came with the answer, or NULL. The caller frees it.
- */
-static char *name_in_certificate(const struct ask_answer *answer)
+/* Returns a host name in the answer's certificate that contains `part`, or NULL. The caller frees
+ * it. */
+static char *name_in_certificate(const struct ask_answer *answer, const char *part)
 {
 	mem_auto char *name =
-		answer->certificate.n ? cert_choose_name(answer->certificate.s) : NULL;
+		answer->certificate.n ? cert_choose_name(answer->certificate.s, part) : NULL;
 
 	return name && address_is_name(name) ? mem_strdup(name) : NULL;
 }
@@ -101,8 +101,12 @@ static bool try_http(const struct visit *visit)
 
 static void judge_certificate(const struct visit *visit, const struct ask_answer *answer)
 {
-	mem_auto char *host = address_host(visit->url), *name = name_in_certificate(answer);
+	mem_auto char *host = address_host(visit->url), *name = name_in_certificate(answer, "");
+	mem_auto char *service = name_in_certificate(answer, ".svc");
 
+	if (service)
+		snprintf(visit->security->service_name, sizeof visit->security->service_name, "%s",
+			 service);
 	if (visit->access->insecure || visit->access->server_name)
 		return;
 	if (name && !cert_is_for_host(answer->certificate.s, host))
@@ -193,7 +197,7 @@ char *security_trusted_name(const struct plan_access *access, const char *url)
 		return name;
 	free(name);
 	fetch_certificate(access, url, &answer);
-	name = name_in_certificate(&answer);
+	name = name_in_certificate(&answer, "");
 	str_done(&answer.certificate);
 	return name;
 }

@@ -16,6 +16,8 @@ struct security {
 	bool needs_ca, needs_cert, needs_credentials;
 	/* A name that its certificate has, if that lacks the host of the URL; else "". */
 	char server_name[256];
+	/* Its name for a Service of Kubernetes, such as "search.logs.svc"; else "". */
+	char service_name[256];
 	bool is_opensearch;
 	struct err why_no_node; /* ERR_ENV if something else answers there, such as Kibana */
 };

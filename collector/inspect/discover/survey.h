@@ -13,8 +13,9 @@
  *   unreached.c   tells the user what to do about unreachable nodes
  *
  * The verbs also call contact.c, before a survey and after a failure. If the cluster rejected the
- * connection, security.c finds out which certificate or credentials are missing, and remedy.c
- * prints the next steps. login.c tells init under which names ssh knows the nodes' hosts. */
+ * connection, security.c finds out which certificate or credentials are missing, service_pods.c
+ * which ports must be forwarded, and remedy.c prints the next steps. login.c tells init under which
+ * names ssh knows the nodes' hosts. */
 #ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 

@@ -39,37 +39,12 @@ static const char *pod_of(const struct survey *found, const struct plan_host *no
 	return node->name;
 }
 
-static void add_kubectl_option(struct str *options, const char *name, const char *value)
-{
-	if (!value)
-		return;
-	str_addf(options, " --%s ", name);
-	str_add_quoted(options, value, strlen(value));
-}
-
-/* kubectl exits when its pod is deleted, so it runs in a loop. */
 static void add_port_forwards(struct remedy *remedy, const struct reach *r,
 			      const struct survey *found)
 {
-	str_auto struct str options = STR_INIT;
-
-	str_add(&options, "");
-	add_kubectl_option(&options, "context", r->plan->kubernetes.context);
-	add_kubectl_option(&options, "namespace", found->namespace);
-	remedy_add_step(remedy,
-			"Unless you can run rejoin inside Kubernetes, forward a port to each pod:");
-	remedy_add_step(
-		remedy,
-		"  forward() { while :; do kubectl%s port-forward \"$@\"; sleep 0.2; done & }",
-		options.s);
-	vec_for (node, &found->hosts) {
-		const char *pod = pod_of(found, node);
-		str_auto struct str quoted = STR_INIT;
-
-		str_add_quoted(&quoted, pod, strlen(pod));
-		remedy_add_step(remedy, "  forward %s %d:%d", quoted.s,
-				remedy_forward_port(remedy, node->url), address_port(node->url));
-	}
+	remedy_begin_pod_forwards(remedy, r->plan->kubernetes.context, found->namespace);
+	vec_for (node, &found->hosts)
+		remedy_forward_pod(remedy, node->url, pod_of(found, node));
 }
 
 /* Each tunnel ends on its node's own machine, so nothing crosses the network outside of it. */

@@ -153,11 +153,20 @@ has_hosts() { [ "$(grep -oP '^ +- "\K[^"]+' drill.yml | xargs)" = "$*" ]; }
 
 @test "Elastic's chart, from a laptop: each pod gets a forwarded port" {
     pods 10.88.0 '"cert": "service.pem", "node": {"build_type": "docker"}, "also": {"127.0.0.1:9200": "es-0"}'
-    follows 3 --hosts localhost:9200 "${api[@]}"
+    follows 2 --hosts localhost:9200 "${api[@]}"
     has_hosts https://localhost:1920{0,1,2}
-    # Whoever has forwarded all ports beforehand needs one run less.
+    grep -Fx '    forward es-0 19200:9200' said
+    # Whoever has forwarded all ports beforehand is not told to do it again.
     rm drill.yml given
     follows 2 --hosts localhost:19200,localhost:19201,localhost:19202 "${api[@]}"
+    [ "$(grep -c 'forward()' said)" -eq 1 ]
+}
+
+@test "Elastic's chart, from a laptop: if the Service cannot be read, the cluster lists the pods in a further run" {
+    pods 10.88.0 '"cert": "service.pem", "node": {"build_type": "docker"}, "also": {"127.0.0.1:9200": "es-0"}'
+    touch sim/narrow
+    follows 3 --hosts localhost:9200 "${api[@]}"
+    has_hosts https://localhost:1920{0,1,2}
 }
 
 @test "OpenSearch's operator: the pods publish names that only they resolve" {

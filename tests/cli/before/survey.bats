@@ -68,7 +68,10 @@ refuses() {
     for unit in supervisor actions.runner.acme-elasticsearch.es1 search; do
         nodes "{\"es1\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.1\"},
                 \"es2\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.2\"}, \"es3\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.3\"}}"
-        finds "!! the nodes run in the service $unit, and perhaps other programs do; if not, write $unit in place of SERVICE,"
+        refuses 3 "the nodes run in the service $unit, which may also run other programs. To write a draft"
+        [[ $output == *'add --set cluster.driver=command' ]]
+        finds "!! the nodes run in the service $unit, which may also run other programs; if it runs only the node, replace SERVICE" \
+            -- --set cluster.driver=command
         grep -F "stop: [$SSH_OF_INIT"', "{node}", "sudo -n systemctl stop SERVICE"]' plan.yml
         [ "$(grep -c "systemctl.*$unit" plan.yml)" -eq 0 ]
         kill "$nodes_pid"
@@ -104,7 +107,7 @@ refuses() {
     nodes '{"es1": {"build": "docker"}, "es2": {"build": "docker"}, "es3": {"build": "docker"}}'
     refuses 3 'the nodes are containers that rejoin cannot stop yet: docker: the engine at unix:///nonexistent'
     [[ $output == *'add --set cluster.driver=docker' ]]
-    finds "; containers" '!! the nodes run in containers that rejoin cannot stop yet: docker: ' -- --set cluster.driver=docker
+    finds "; containers" '!! the nodes are containers that rejoin cannot stop yet: docker: ' -- --set cluster.driver=docker
     grep -F 'driver: docker' plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
 }

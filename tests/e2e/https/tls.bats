@@ -84,8 +84,8 @@ refused() {
     command=${lines[-1]}
     cp "$SERVICE_TLS/ca.pem" http_ca.crt
     export ES_PASSWORD=$SERVICE_PASSWORD
-    bash -c "${command/--user elastic/--user narrow}"
-    # If this test itself runs in a service, init leaves the name of the nodes' service to the user.
+    # If this test itself runs in a service, init only writes a draft, which leaves the nodes' service to the user.
+    bash -c "${command/--user elastic/--user narrow} --set cluster.driver=command"
     sed -i 's/ SERVICE/ elasticsearch@{node}/' drill.yml
     rejoin check drill.yml --connect > checked
     grep '^ *ok .*privileges' checked
