@@ -16,7 +16,7 @@ static const struct {
 	{"init", "write a plan for a running cluster"},
 	{"check", "show what a plan would do, and whether the cluster is ready"},
 	{"run", "run a drill from a plan and record it"},
-	{"heal", "undo whatever an interrupted drill left behind"},
+	{"heal", "restore the nodes after an interrupted drill"},
 	{"Read the result", NULL},
 	{"summary", "print the result"},
 	{"workbook", "write a spreadsheet"},
@@ -24,17 +24,17 @@ static const struct {
 	{"compare", "show whether sizes, faults, settings or two recordings differ"},
 	{"Without a drill", NULL},
 	{"logs", "find past elections in log files"},
-	{"forecast", "say how long a failure would last, from a file of settings"},
-	{"watch", "record what happens to a cluster, without touching it"},
+	{"forecast", "predict the downtime of a failover from the cluster's settings"},
+	{"watch", "record what happens to a cluster, without changing it"},
 	{"Evidence", NULL},
-	{"archive", "pack everything for long-term storage"},
+	{"archive", "pack a drill and its reports for long-term storage"},
 	{"verify", "check that nothing was altered"},
 	{"sign", "sign off a result, or add findings to it"},
 	{"Automation", NULL},
 	{"gate", "check requirements; exit 0 only if all are met"},
 	{"list", "list the drills of one or more recordings"},
 	{"merge", "combine several recordings into one"},
-	{"export", "write the data for other tools or into a search engine"},
+	{"export", "export the data as CSV and JSON, or to a search cluster"},
 	{"metrics", "write metrics for Prometheus"},
 };
 
@@ -66,7 +66,7 @@ static const struct opt_program *program_with_topic(const char *topic)
 
 static void list_verbs(void)
 {
-	out_line("usage: rejoin VERB [ARGUMENT...] [OPTION...]");
+	out_line("usage: rejoin COMMAND [ARGUMENT...] [OPTION...]");
 	out_print("\n");
 	out_line("Failover drills for Elasticsearch and OpenSearch.");
 	out_print("\nYour first drill\n"
@@ -82,7 +82,7 @@ static void list_verbs(void)
 			out_line("%s", lines[i].verb);
 		}
 	out_print("\n");
-	out_line("Run 'rejoin help VERB' for more about a verb.");
+	out_line("Run 'rejoin help COMMAND' for help on a command.");
 	for (size_t i = 0; i < N_PROGRAMS; i++)
 		out_line("Run 'rejoin help %s' for %s.", programs[i]->topic.name,
 			 programs[i]->topic.about);
@@ -99,12 +99,12 @@ static int refuse(const char *name)
 				names[n++] = (*v)->name;
 	nearest = str_nearest(name, names);
 	if (str_starts(name, "report"))
-		log_error("unknown verb '%s'; the reports are 'summary', 'workbook' and 'page'",
+		log_error("unknown command '%s'; the reports are 'summary', 'workbook' and 'page'",
 			  name);
 	else if (nearest)
-		log_error("unknown verb '%s'; did you mean '%s'?", name, nearest);
+		log_error("unknown command '%s'; did you mean '%s'?", name, nearest);
 	else
-		log_error("unknown verb '%s'; run 'rejoin' to list them", name);
+		log_error("unknown command '%s'; run 'rejoin' to list them", name);
 	return 2;
 }
 
@@ -124,7 +124,7 @@ static int run_any(int argc, char **argv)
 		argv[0] = (char *)"rejoin";
 		return opt_main(program, argc, argv);
 	}
-	if (strcmp(word, "--version") == 0)
+	if (strcmp(word, "--version") == 0 || strcmp(word, "version") == 0)
 		out_line("rejoin %s", REJOIN_VERSION);
 	else if (is_help && argc < 3)
 		list_verbs();

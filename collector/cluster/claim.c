@@ -66,7 +66,7 @@ bool claim_reaches_all(struct http *http, const struct driver *driver, struct st
 	plan_texts names = {0};
 	bool has_reached = read_mark_names(store, session_id, &names, &err) == 0 &&
 			   mark_reaches_all(http, driver, names.v[0],
-					    "'rejoin heal' is ending an interrupted drill");
+					    "'rejoin heal' is cleaning up an interrupted drill");
 
 	vec_free(&names);
 	return has_reached;

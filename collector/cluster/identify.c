@@ -57,7 +57,7 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
 			if (strcmp(c->hosts.v[k].name, c->hosts.v[i].name) == 0)
 				return err_set(err, ERR_ENV,
 					       "%s and %s are both called %s; list each node once, "
-					       "and give each node a name of its own",
+					       "and give each node a unique name",
 					       c->hosts.v[k].url, c->hosts.v[i].url,
 					       c->hosts.v[i].name);
 	}

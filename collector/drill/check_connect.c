@@ -21,9 +21,9 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 	struct err err = ERR_INIT, guard_err = ERR_INIT;
 
 	if (hooks_ask_guard(hooks, &guard_err))
-		ready_say(lines, READY_WRONG, "hooks.guard says no: %s", guard_err.text);
+		ready_say(lines, READY_WRONG, "hooks.guard failed: %s", guard_err.text);
 	else if (s->plan->hooks.guard)
-		ready_say(lines, READY_OK, "hooks.guard says yes");
+		ready_say(lines, READY_OK, "hooks.guard passed");
 	hooks_free(hooks);
 	if (driver_ops_by_name(s->plan->driver)->owns_nodes) {
 		dry_run_ask(s, lines);

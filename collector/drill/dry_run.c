@@ -100,7 +100,8 @@ static void say_firing(const struct intervals *answer, const char *url, ready_li
 		json_object_set_new(seen, alert->name, json_true());
 		vec_push(&names, alert->name);
 	}
-	str_add(&text, names.n ? "; firing already, so not counted: " : ", and no alert is firing");
+	str_add(&text, names.n ? "; these are already firing, and will not count: "
+			       : ", and no alert is firing");
 	str_add_list(&text, names.v, names.n, MAX_NAMES);
 	if (remark)
 		str_addf(&text, "; %s", remark);
@@ -122,7 +123,7 @@ static void say_answer(const struct prober *p, ready_lines *lines)
 	if (state == PROBE_OK && spec->kind == PROBE_ALERTS)
 		say_firing(&p->intervals, subject, lines);
 	else if (state == PROBE_OK && spec->kind == PROBE_SEARCH)
-		ready_say(lines, READY_OK, "%s: a search of %s has a complete result", section,
+		ready_say(lines, READY_OK, "%s: a search of %s returns a complete result", section,
 			  subject);
 	else if (state == PROBE_OK)
 		ready_say(lines, READY_OK, "%s passes", section);
@@ -185,7 +186,7 @@ void dry_run_ask(const struct session *s, ready_lines *lines)
 		if (!spec->every_us)
 			say_not_asked(s, spec, "it runs only after a trial", lines);
 		else if (!first->hosts.n && spec->kind != PROBE_ALERTS)
-			say_not_asked(s, spec, "the nodes do not run yet", lines);
+			say_not_asked(s, spec, "the nodes are not running yet", lines);
 		else if (spec->kind == PROBE_SEARCH)
 			dry_run_search(s, spec, lines);
 		else

@@ -10,8 +10,8 @@ void early_end_before_trial(struct drill *d)
 	/* Another trial may be as bad as the worst so far. */
 	if (max_us && d->history.downtime_us + d->worst_downtime_us > max_us)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "limits.max_downtime would be exceeded: %.1f s without a master "
-			 "so far, up to %.1f s at a time; the run ends here",
+			 "limits.max_downtime would be exceeded: %.1f s without a master so far, "
+			 "up to %.1f s at a time; stopping the drill",
 			 (double)d->history.downtime_us / 1e6, (double)d->worst_downtime_us / 1e6);
 }
 
@@ -51,14 +51,13 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	}
 	failed_trials_done(&all);
 	if (!danger && !is_last && t->is_still_recovering)
-		danger =
-			mem_strdup("shards are still recovering; go on with --resume when they are "
-				   "done, or raise limits.rejoin for a new drill");
+		danger = mem_strdup("shards are still recovering; continue with --resume when they "
+				    "are done, or raise limits.rejoin for a new drill");
 	if (!danger && !is_last && t->added_copies.n)
-		danger = mem_printf("%s; go on with --resume when they are", t->added_copies.s);
+		danger = mem_printf("%s; continue with --resume when they are", t->added_copies.s);
 	if (danger)
-		snprintf(d->stop_reason, sizeof d->stop_reason, "the run ends here, because %.940s",
-			 danger);
+		snprintf(d->stop_reason, sizeof d->stop_reason,
+			 "stopping the drill, because %.940s", danger);
 	d->is_study_over = is_last;
 	return err->code;
 }
@@ -70,10 +69,10 @@ static void judge_upgrade(struct drill *d, const struct trial *t)
 	d->is_study_over = t->upgrade_refused;
 	if (t->upgrade_refused)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "the two versions cannot join each other, so the run ends here");
+			 "the two versions cannot join each other, so the drill stops here");
 	else if (t->outcome != OUTCOME_RECOVERED)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "the upgrade %s, so the run ends here; --resume begins its round again",
+			 "the upgrade %s, so the drill stops here; --resume begins its round again",
 			 t->outcome == OUTCOME_ABORTED ? "was interrupted" : "failed");
 }
 

@@ -27,7 +27,7 @@ static const struct right {
 	{"cluster:monitor/nodes/stats", TO_READ, "monitor", "cluster_monitor",
 	 "to read the nodes' statistics"},
 	{"cluster:admin/settings/update", TO_DRILL, "cluster:admin/settings/update",
-	 "cluster:admin/settings/update", "to mark the cluster during a drill"},
+	 "cluster:admin/settings/update", "to lock out other drills"},
 	{"cluster:admin/voting_config/add_exclusions", TO_HAND_OVER,
 	 "cluster:admin/voting_config/*", "cluster:admin/voting_config/*",
 	 "for the fault handover"},

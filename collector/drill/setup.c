@@ -173,7 +173,7 @@ static int check_and_confirm(const struct session *s, bool yes, struct err *err)
 	ready_lines lines = {0};
 	if (plan_watches_only(s->plan))
 		return 0;
-	log_status("checking whether the drill can begin");
+	log_status("checking whether the drill can start");
 	ready_check(s, s->plan->limit.gate_us, &lines);
 	dry_run_check_access(s, &lines);
 	if (loop_interrupted(s->loop))
@@ -217,18 +217,22 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 	if (s->has_leftovers)
 		next_verb = "heal";
 	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
-		 args->db, is_interrupted && !s->has_leftovers ? "; everything is healed" : "",
+		 args->db, is_interrupted && !s->has_leftovers ? "; all nodes are restored" : "",
 		 is_interrupted ? "; continue with --resume" : "");
 	if (d->was_complete)
-		log_info("the study was complete; for a new drill, use another file with --db");
+		log_info("this drill is already complete; for a new one, use another file with "
+			 "--db");
 	if (d->head[0]) {
-		log_info("sealed%s; hash for the ticket: --head %s",
-			 args->sign_key ? " and signed" : "", d->head);
+		/* Scripts read the hash from this line, so it changes only for a terminal. */
+		log_info("sealed%s; %s %s", args->sign_key ? " and signed" : "",
+			 log_is_terminal() ? "audit hash:" : "hash for the ticket: --head",
+			 d->head);
 		progress_sealed(s, d->head);
 	}
 	/* --resume or heal would replace it. */
 	if (d->head[0] && !is_interrupted && !s->unhealed)
-		log_info("Copy the hash to your ticket: it proves later that nothing was changed.");
+		log_info("Save this hash in your ticket, so that you can prove later that the "
+			 "recording is unchanged.");
 	str_add_quoted(&db, args->db, strlen(args->db));
 	log_info("Next: %s %s %s", program, next_verb, db.s);
 }

@@ -44,7 +44,7 @@ struct risks {
 };
 
 /* Why RISK_DATA_LOST is unknown if a driver gets no data folders. */
-#define RISK_NO_FOLDERS "the nodes do not say where their data is"
+#define RISK_NO_FOLDERS "the nodes do not report their data paths"
 
 /* The entrypoint of Elastic's image enrolls the node at every start if this variable is set. A node
  * that has data then exits. */

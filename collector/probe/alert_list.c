@@ -268,7 +268,7 @@ static const char *why_broken(const struct alert_list *list)
 	if (list->begin == list->end)
 		return "the response is empty";
 	if (!list->is_in_list && cursor->at < cursor->end && *cursor->at == '<')
-		return "the response is a web page; does a login page stand before the API?";
+		return "the response is a web page; is there a login page in front of the API?";
 	if (cursor->is_broken && cursor->at == list->end)
 		return "the response is cut off";
 	if (cursor->is_broken && cursor->at == cursor->end)

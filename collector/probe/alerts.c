@@ -71,7 +71,7 @@ static void read_slice(void *arg)
 static const char *explain_status(const struct alerts *alerts, long status)
 {
 	if (status == 401 && !http_auth_scheme(alerts->http))
-		return "; the server wants credentials, so set " SECTION ".auth";
+		return "; the server requires credentials, so set " SECTION ".auth";
 	if (status == 401 || status == 403)
 		return "; the server refuses access, so check " SECTION ".auth";
 	if (status / 100 == 3)

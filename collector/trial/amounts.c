@@ -34,9 +34,8 @@ static int node_to_ask(const struct trial *t)
 static void count_timeout(struct session *s)
 {
 	if (++s->n_amount_timeouts == MAX_TIMEOUTS)
-		log_warn(
-			"the cluster is too slow to report its shards, so what it holds and copies "
-			"is no longer recorded");
+		log_warn("the cluster is too slow to report its shards, so its size and the amount "
+			 "copied are no longer recorded");
 }
 
 /* Returns NULL after a failure, which the note then explains. */
@@ -90,7 +89,7 @@ static void give_up_recoveries(struct trial *t)
 	const char *privilege = amounts_privilege(trial_node(t, 0)->product);
 
 	if (!t->session->may_not_read_recoveries)
-		log_warn("what the cluster copies is not recorded, because " NO_PRIVILEGE
+		log_warn("the amount of copied data is not recorded, because " NO_PRIVILEGE
 			 "; grant it on all indices",
 			 privilege);
 	t->session->may_not_read_recoveries = true;

@@ -104,7 +104,7 @@ static void add_failure(struct str *text, const struct prober *p, const struct i
 		str_add(text, "a search had a partial result");
 	else if (spec->kind == PROBE_SEARCH)
 		str_add(text,
-			state == PROBE_FAILED ? "a search failed" : "a search could not tell");
+			state == PROBE_FAILED ? "a search failed" : "a search had no clear result");
 	else
 		str_addf(text, "check %s %s", spec->name,
 			 state == PROBE_FAILED ? "failed" : "could not tell");
@@ -457,7 +457,7 @@ void probing_end(struct trial *t)
 	/* Shards may still be recovering, which is no failure by itself. */
 	else if (!trial_has_failed(t) && any_is_required(t))
 		str_add(&t->probing.failed,
-			"the cluster was not whole, so the probes were not observed to the end");
+			"the cluster was not healthy, so the probes were not observed to the end");
 }
 
 /* ---- results --------------------------------------------------------------------------------- */

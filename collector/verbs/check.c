@@ -192,7 +192,7 @@ static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
 	int left = n < voters ? voters - n : 0;
 
 	if (arm->fault == FAULT_NOOP)
-		out_line("; nothing is done, nodes are only watched");
+		out_line("; no fault, the nodes are only watched");
 	else if (plan_target_is_zone(arm->target))
 		out_line("; %s", plan->allow[ALLOW_QUORUM_LOSS]
 					 ? "the quorum MAY BE LOST"
@@ -203,7 +203,7 @@ static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
 	else if (arm->target == TARGET_CASCADE)
 		out_line("; in the end, the quorum IS LOST");
 	else
-		out_line("; leaves %d of %d voters, quorum %d %s", left, voters,
+		out_line("; leaves %d of %d voters, so the quorum of %d %s", left, voters,
 			 plan_quorum(voters), plan_loses_quorum(plan, arm) ? "IS LOST" : "holds");
 }
 
@@ -356,7 +356,11 @@ static void print_findings(const struct plan *plan, const ready_lines *lines, co
 	print_paragraph(lines, READY_UNCHECKED, "not checked");
 	print_paragraph(lines, READY_INFO,
 			plan_watches_only(plan) ? "during a restart" : "during the drill");
-	print_paragraph(lines, READY_FORECAST, FORECAST_TEXT_HEAD);
+	if (plan_watches_only(plan))
+		print_paragraph(lines, READY_FORECAST, FORECAST_HEAD);
+	else
+		print_paragraph(lines, READY_FORECAST,
+				"forecast ('rejoin check --hosts URL' has the details)");
 }
 
 /* Prints that the cluster is ready, or returns ERR_ENV. */
@@ -370,13 +374,13 @@ static int print_verdict(const struct plan *plan, const ready_lines *lines, stru
 			       "not ready: %zu check%s failed, see the lines marked !!", n_wrong,
 			       plural(n_wrong));
 	out_print("\nready: %s", plan_watches_only(plan)
-					 ? "the checks found no obstacle to restarting a node"
-					 : "the drill can begin");
+					 ? "the checks found no problem with restarting a node"
+					 : "the drill can start");
 	/* No stop shows whose disk it is. */
 	if (ready_count(lines, READY_UNPROVEN) && plan_does(plan, ACTION_FREEZE))
 		out_print("; see what is marked ??");
 	else if (ready_count(lines, READY_UNPROVEN))
-		out_print("; its first stop will settle the line marked ??");
+		out_print("; the first stop will confirm the line marked ??");
 	if (n_warnings)
 		out_print("; see the warning%s marked !",
 			  plural(n_warnings + ready_count(lines, READY_ADVICE)));
@@ -464,9 +468,9 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct contact contact = {.argc = argc, .argv = argv};
 	bool connects = false;
 	const struct opt opts[] = {
-		OPT_BOOL(0, "connect", &connects, "also check the cluster: what would fail?"),
+		OPT_BOOL(0, "connect", &connects, "also check whether the cluster is ready"),
 		OPT_TEXT(0, "hosts", &adhoc.hosts, "URL,...",
-			 "instead of a plan: check the cluster of this node"),
+			 "check the cluster of this node, without a plan"),
 		OPT_TEXTS(0, "set", &adhoc.sets, "KEY=VALUE",
 			  "override a key of the plan; may be repeated"),
 		ACCESS_OPTS(&contact.access), OPT_END};
@@ -494,11 +498,12 @@ const struct opt_verb verb_check = {
 	.name = "check",
 	.args = "PLAN | --hosts URL [--connect] [--set KEY=VALUE]...",
 	.summary = "Shows what a plan would do, and whether a cluster is ready to lose a node.",
-	.text = "Lists clusters, faults, the quorum that each fault leaves, the order of the "
-		"trials and how long they take. --connect checks the cluster itself: nodes, "
+	.text = "Lists the clusters and faults, the quorum that each fault leaves, the order of "
+		"the trials, and their duration. --connect checks the cluster itself: nodes, "
 		"health, voters, privileges, and whether a stopped node would come back. With "
-		"--hosts it needs no plan, so use it before any restart or upgrade. Nothing is "
-		"changed; exit code 3 means that something would fail.\n",
+		"--hosts it needs no plan, so you can use it before any restart or upgrade; it "
+		"then also prints the full forecast. It changes nothing, and exits with 3 if a "
+		"check fails.\n",
 	.example = "rejoin check drill.yml --connect\n"
 		   "rejoin check --hosts localhost:9200\n",
 	.min_args = 0,

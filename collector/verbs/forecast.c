@@ -23,7 +23,7 @@ static int forecast_file(const char *file, const struct forecast_options *option
 		err_set(err, ERR_ENV, "%s: cannot read the settings: %s", name, strerror(errno));
 	else if (n > MAX_BYTES)
 		err_set(err, ERR_ENV,
-			"%s: larger than %d MiB; give only the part about the servers", name,
+			"%s: larger than %d MiB; pass only the part about the servers", name,
 			MAX_MIB);
 	else
 		forecast_text(name, text, n, options, ret_lines, err);
@@ -57,13 +57,14 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_forecast = {
 	.name = "forecast",
 	.args = "FILE [--master-eligible N] [--tcp-retries N]",
-	.summary = "Says how long a cluster would be down if its master failed.",
-	.text = "FILE has the cluster's settings, so nothing is asked or touched. It is an "
-		"elasticsearch.yml or opensearch.yml, a compose file, Kubernetes manifests, a "
-		"chart's values, Ansible's variables, or the saved answer to GET _nodes/settings "
-		"or GET _cluster/settings?include_defaults=true; - is standard input. The forecast "
-		"names the settings that it used, what it assumed, and what would help. 'rejoin "
-		"check --connect' says the same about a running cluster.\n",
+	.summary = "Predicts how long a cluster would be down if its master failed.",
+	.text = "Reads the cluster's settings from FILE, and does not connect to the cluster. FILE "
+		"can be an elasticsearch.yml or opensearch.yml, a Compose file, Kubernetes "
+		"manifests, Helm values, Ansible variables, or the saved response to GET "
+		"_nodes/settings or GET _cluster/settings?include_defaults=true; - is standard "
+		"input. The forecast names the settings that it used, what it assumed, and what "
+		"would help. 'rejoin check --hosts' makes the same forecast for a running "
+		"cluster.\n",
 	.example = "rejoin forecast /etc/elasticsearch/elasticsearch.yml\n"
 		   "rejoin forecast compose.yml\n"
 		   "helm get manifest search | rejoin forecast -\n",

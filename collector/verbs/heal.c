@@ -27,9 +27,9 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct heal_consent consent = {0};
 	const struct opt opts[] = {
 		OPT_BOOL(0, "yes", &consent.yes, "heal someone else's recording without asking"),
-		OPT_TEXTS(
-			0, "done", &consent.by_hand.nodes, "NODE",
-			"record that you have dealt with this node yourself; 'all' for everything"),
+		OPT_TEXTS(0, "done", &consent.by_hand.nodes, "NODE",
+			  "record that you have taken care of this node yourself; 'all' for "
+			  "everything"),
 		OPT_TEXT(0, "note", &consent.by_hand.note, "TEXT", "what you did, for the record"),
 		ACCESS_OPTS(&consent.access),
 		OPT_END,
@@ -61,12 +61,14 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_heal = {
 	.name = "heal",
 	.args = "RECORDING [--yes] [--done NODE]",
-	.summary = "Undoes whatever an interrupted drill left behind.",
-	.text = "Reads from the recording which nodes were stopped or cut off and not brought "
-		"back, and brings them back. It also removes the mark and the indices that the "
-		"drill could not. Running it twice does no harm.\n\n"
-		"If you have undone a fault yourself, heal sees that. If it cannot, or a node is "
-		"gone for good, record that with --done.\n\n"
+	.summary = "Restores the nodes and cleans up after an interrupted drill.",
+	.text = "Restarts or reconnects every node that the drill left stopped or partitioned. It "
+		"also removes the lock and the test indices that the drill left in the cluster. It "
+		"is safe to run it more than once.\n"
+		"\n"
+		"heal notices if you have already restored a node yourself. If it cannot tell, or "
+		"if a node is gone permanently, record that with --done.\n"
+		"\n"
 		"This runs commands stored in the recording. Unless your account recorded it on "
 		"this host, heal shows them first and asks you.\n",
 	.example = "rejoin heal drill.sqlite\n"

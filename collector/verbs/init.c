@@ -243,8 +243,8 @@ static void add_container_commands(struct proposal *p)
 		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0], login,
 		    verbs[i][1], name ? name : "container-of-{node}");
 	if (!name)
-		add_todo(p, "the names of the containers are unknown; write them in place of "
-			    "container-of-{node}");
+		add_todo(p, "the names of the containers are unknown; replace container-of-{node} "
+			    "in the plan with them");
 }
 
 static void add_pods(struct proposal *p)
@@ -281,10 +281,11 @@ static void add_pod_commands(struct proposal *p)
 	    "\"--since-time={since}\"]",
 	    namespace, pod);
 	if (!found->namespace)
-		add_todo(p, "the namespace of the pods is unknown; write it in place of NAMESPACE");
+		add_todo(p, "the namespace of the pods is unknown; replace NAMESPACE in the plan "
+			    "with it");
 	if (found->pods.n)
-		add_todo(p, "the pods are not called like their nodes; write their names in place "
-			    "of pod-of-{node}");
+		add_todo(p, "the pods are not named after their nodes; replace pod-of-{node} in "
+			    "the plan with their names");
 	if (found->has_pod_addresses)
 		add_todo(p, "the pods are listed by IP address, and your own commands do not "
 			    "follow them to a new one; run init where their names resolve, or use "
@@ -382,7 +383,7 @@ static void add_keys(struct proposal *p, const char *driver)
 		    : "the elected master; kill does not work: each node is process 1 "
 		      "of its container",
 	    "factors.fault=stop");
-	add(p, "for more later: rejoin run ... --resume --set trials=30", "trials=3");
+	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
 	add(p, NULL, "warmup=0");
 	add(p, "total downtime that the whole run may cause", "limits.max_downtime=30m");
 }

@@ -136,8 +136,8 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 	struct clusters clusters = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "since", &asked.since, "TIME",
-			 "leave out what was before: 30d, 12h or 2026-11-14T03:00"),
-		OPT_TEXT(0, "until", &asked.until, "TIME", "leave out what came later"),
+			 "ignore lines before this time, e.g. 30d, 12h or 2026-11-14T03:00"),
+		OPT_TEXT(0, "until", &asked.until, "TIME", "ignore lines after this time"),
 		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
 			  "read FILE as the log of this node; may be repeated"),
 		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
@@ -145,10 +145,10 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
 			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &asked.db, "FILE",
-			 "also keep the elections in a new recording, for all reports"),
+			 "also save the elections in a new recording, for use with the reports"),
 		OPT_CHOICE(0, "format", &asked.format, "FORMAT", formats, "output format"),
 		OPT_BOOL(0, "anonymize", &past.hides_names,
-			 "hide all names, and add the lines about masters"),
+			 "replace all names, and append the log lines about masters"),
 		OPT_END,
 	};
 	int code = opt_parse(verb, opts, argc, argv, &asked.paths, err);
@@ -176,10 +176,11 @@ const struct opt_verb verb_logs = {
 	.name = "logs",
 	.args = "FILE|FOLDER|-... [OPTION...]",
 	.summary = "Finds past elections in the logs of Elasticsearch or OpenSearch.",
-	.text = "Reads plain and JSON logs, rotated and compressed ones, what journalctl, kubectl "
-		"logs and docker compose logs print, and exports of log collectors. The log of "
-		"one node is enough; those of all nodes tell more. Says which elections may be "
-		"missing. Exit code 3 means that no line was understood.\n",
+	.text = "Reads plain and JSON logs, rotated and compressed ones, the output of journalctl, "
+		"kubectl logs and docker compose logs, and exports from log collectors. One node's "
+		"log is enough, but the result is more complete with the logs of all nodes. It "
+		"warns if elections may be missing, and exits with 3 if it cannot parse any "
+		"line.\n",
 	.example = "rejoin logs /var/log/elasticsearch/\n"
 		   "kubectl logs es-0 | rejoin logs -\n"
 		   "rejoin logs es1.log es2.log --since 30d --format json\n",

@@ -24,6 +24,6 @@ const struct opt_program collector_program = {
 		      "1  done, but a trial failed, or limits.max_downtime ended the drill\n"
 		      "2  the command line or the plan is wrong\n"
 		      "3  the machine, the cluster or a file cannot be used\n"
-		      "4  interrupted; everything is healed\n"
-		      "5  something could not be healed; the message says what to do\n",
+		      "4  interrupted; all nodes are restored\n"
+		      "5  a node could not be restored; the message says what to do\n",
 };

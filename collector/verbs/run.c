@@ -200,16 +200,16 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	const struct opt opts[] = {
 		OPT_TEXT(0, "db", &recording.db, "FILE",
 			 "record into FILE (default: the drill's name with .sqlite)"),
-		OPT_BOOL(0, "resume", &recording.resume,
-			 "continue where the recording stopped, in the same order"),
+		OPT_BOOL(0, "resume", &recording.resume, "continue the drill in the recording"),
 		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
 			  "override a key of the plan, e.g. trials=10"),
 		OPT_BOOL(0, "yes", &recording.yes,
 			 "stop nodes of a running cluster without asking"),
 		OPT_CHOICE(0, "driver", &args.adhoc.driver, "DRIVER", drivers,
-			   "with --hosts: docker or kubernetes (default: as found)", OPT_ADVANCED),
+			   "with --hosts: docker or kubernetes (default: detected)", OPT_ADVANCED),
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
-			 "instead of a plan: one node, or all; only for Docker and Kubernetes"),
+			 "drill the cluster of these nodes without a plan (Docker and Kubernetes "
+			 "only)"),
 		OPT_NUMBER(0, "trials", &args.adhoc.trials, "N", 1, 100000,
 			   "with --hosts: how many trials (default: 10)"),
 		OPT_TEXT(0, "fault", &args.adhoc.faults, "FAULT,...",
@@ -219,7 +219,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_CHOICE(0, "progress", &args.progress, "FORMAT", formats,
 			   "text, or json for one line per phase and trial", OPT_ADVANCED),
 		OPT_TEXT(0, "sign-key", &recording.sign_key, "FILE",
-			 "sign the hash for the ticket with this Ed25519 key", OPT_ADVANCED),
+			 "sign the audit hash with this Ed25519 key", OPT_ADVANCED),
 		ACCESS_OPTS(&args.contact.access),
 		OPT_END,
 	};
@@ -241,9 +241,9 @@ const struct opt_verb verb_run = {
 	.args = "PLAN | --hosts URL [--db FILE] [--resume]",
 	.summary = "Runs a drill from a plan and records it.",
 	.text = "Stops the elected master, watches the other nodes agree on a new one, then starts "
-		"the old master again and watches it rejoin. Ends with the result. If you "
-		"interrupt it, it "
-		"heals the cluster first. For all keys of a plan, run 'rejoin help plan'.\n",
+		"the old master again and watches it rejoin. It prints the result at the end. If "
+		"you interrupt it, it restores all nodes before it exits. For all keys of a plan, "
+		"run 'rejoin help plan'.\n",
 	.example = "rejoin run drill.yml --db drill.sqlite\n"
 		   "rejoin run drill.yml --db drill.sqlite --resume --set trials=30\n"
 		   "rejoin run --hosts localhost:9200 --trials 10\n",

@@ -67,7 +67,7 @@ static int check_finding(const struct sign_args *args, struct err *err)
 			       args->owner ? "--owner" : "--due");
 	if (args->finding && !args->owner)
 		return err_set(err, ERR_USAGE,
-			       "--finding needs --owner, the person who will deal with it");
+			       "--finding needs --owner, the person who is responsible for it");
 	if (args->resolve && !args->comment)
 		return err_set(err, ERR_USAGE,
 			       "--resolve needs --comment, which says how it was resolved");
@@ -237,11 +237,14 @@ static void say(const struct choice *choice)
 			 args->decision ? args->decision : "commented", args->name);
 	if (args->key)
 		out_line("study %s: signed with %s", choice->name, args->key);
+	/* Scripts read the hash from this line, so it changes only for a terminal. */
 	if (choice->link[0])
-		out_line("Note this hash for the ticket, for rejoin verify --head: %s",
+		out_line("%s: %s",
+			 out_columns() ? "Save the new audit hash in your ticket"
+				       : "Note this hash for the ticket, for rejoin verify --head",
 			 choice->link);
 	if (!choice->finished)
-		out_line("note: only %" PRId64 " of %" PRId64 " planned trials have been run",
+		out_line("note: only %" PRId64 " of %" PRId64 " planned trials are complete",
 			 choice->n_done, choice->n_planned);
 }
 
@@ -279,15 +282,14 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "comment", &args.comment, "TEXT",
 			 "the reason, or what readers should know"),
 		OPT_TEXT(0, "finding", &args.finding, "TEXT",
-			 "something that needs to be dealt with; needs --owner"),
-		OPT_TEXT(0, "owner", &args.owner, "NAME", "who deals with the finding"),
+			 "a problem that somebody must follow up; needs --owner"),
+		OPT_TEXT(0, "owner", &args.owner, "NAME", "who is responsible for the finding"),
 		OPT_TEXT(0, "due", &args.due, "DATE", "when it must be resolved, e.g. 2027-01-31"),
 		OPT_NUMBER(0, "resolve", &args.resolve, "N", 1, 1000000,
 			   "mark finding N as resolved; --comment says how"),
 		OPT_TEXT(0, "study", &args.study, "NAME",
 			 "name or first 8 digits of the uuid, if there are several drills"),
-		OPT_TEXT(0, "key", &args.key, "FILE",
-			 "sign the hash for the ticket with this Ed25519 key"),
+		OPT_TEXT(0, "key", &args.key, "FILE", "sign the audit hash with this Ed25519 key"),
 		OPT_END,
 	};
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
@@ -303,13 +305,14 @@ const struct opt_verb verb_sign = {
 	.name = "sign",
 	.args = "RECORDING --name NAME [--decision DECISION | --finding TEXT | --resolve N] "
 		"[--comment TEXT]",
-	.summary = "Signs off a drill: who vouches for the result, and what they found.",
-	.text = "Records who accepts or rejects the result, when and why, together with the hash "
-		"for the ticket at that moment. Nothing is ever changed or removed.\n"
+	.summary = "Signs off a drill: accepts or rejects its result, or adds findings to it.",
+	.text = "Records who accepts or rejects the result, when and why, together with the "
+		"current audit hash. A sign-off can never be changed or removed.\n"
 		"A finding has an owner and a number; --resolve adds how it was resolved.\n"
 		"--key signs that hash, which 'rejoin verify --key' checks. A drill that is "
 		"already signed with another key is refused.\n"
-		"A recording that was altered, or has no hash yet, is refused with exit code 3.\n",
+		"A recording that was altered, or is not sealed yet, is refused with exit code "
+		"3.\n",
 	.example = "rejoin sign drill.sqlite --name 'A. Person' --decision accepted\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --comment 'see CHG-17'\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --finding 'm2 boots in 40 s' \\\n"

@@ -31,7 +31,8 @@ int cert_read_end(const char *path, int64_t *ret_end_utc_us, struct err *err)
 	}
 	BIO_free(in);
 	ERR_clear_error(); /* the end of the file counts as one */
-	return n ? 0 : err_set(err, ERR_ENV, "holds no certificate; expected a file in PEM format");
+	return n ? 0
+		 : err_set(err, ERR_ENV, "contains no certificate; expected a file in PEM format");
 }
 
 /* Without this callback, libcrypto would ask for the passphrase on the terminal. */
@@ -57,7 +58,7 @@ int cert_check_key(const char *cert_path, const char *key_path, struct err *err)
 			"pkey'");
 	else if (!key)
 		err_set(err, ERR_ENV,
-			"holds no private key; name the key's PEM file with --key or "
+			"contains no private key; pass the key's PEM file with --key or "
 			"cluster.tls.key");
 	else if (!cert || X509_check_private_key(cert, key) != 1)
 		err_set(err, ERR_ENV, "this is not the key of the certificate in %s", cert_path);

@@ -28,11 +28,11 @@ int deflate_unpack(const void *packed, size_t packed_bytes, size_t size_bytes, s
 	mem_auto char *data = NULL;
 
 	if (!is_possible(packed_bytes, size_bytes))
-		return err_set(err, ERR_ENV, "packed data is damaged");
+		return err_set(err, ERR_ENV, "compressed data is damaged");
 	/* + 1: zlib refuses an empty buffer */
 	data = mem_alloc(size_bytes + 1);
 	if (uncompress((Bytef *)data, &n, packed, packed_bytes) != Z_OK || n != size_bytes)
-		return err_set(err, ERR_ENV, "packed data is damaged");
+		return err_set(err, ERR_ENV, "compressed data is damaged");
 	str_add_n(ret_data, data, n);
 	return 0;
 }

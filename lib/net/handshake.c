@@ -78,7 +78,7 @@ static void on_socket(void *arg, uint32_t events)
 	else if (wanted == SSL_ERROR_WANT_WRITE)
 		loop_rewatch(handshake->loop, handshake->source, EPOLLOUT);
 	else
-		finish(handshake, "no TLS certificate was shown");
+		finish(handshake, "no TLS certificate was presented");
 }
 
 static int connect_socket(struct handshake *handshake, const char *ip, const char *port,

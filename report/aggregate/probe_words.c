@@ -105,5 +105,5 @@ const char *probe_words_share(double part_s, double whole_s)
 const char *probe_words_outage_end(const struct model *model)
 {
 	return model_subject(model) == METRIC_USABLE ? "the failover ended"
-						     : "the cluster had a lasting master";
+						     : "the cluster had a stable master";
 }

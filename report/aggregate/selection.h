@@ -28,17 +28,18 @@ struct selection {
 				     "one row for each combination of these factors")
 #define SELECTION_WHERE(s)                                                                         \
 	OPT_TEXT(0, "where", &(s)->where, "LEVELS",                                                \
-		 "only trials with these levels, e.g. size=4,fault=kill")
+		 "only trials with these values, e.g. size=4,fault=kill")
 #define SELECTION_METRIC(s) OPT_TEXT(0, "metric", &(s)->metrics, "METRICS", "only these metrics")
 #define SELECTION_COUNT(s)                                                                         \
-	OPT_TEXT(0, "since", &(s)->since, "TIME", "only trials from then on: 30d or 2026-11-14"),  \
+	OPT_TEXT(0, "since", &(s)->since, "TIME",                                                  \
+		 "only trials since this time, e.g. 30d or 2026-11-14"),                           \
 		SELECTION_UNTIL(s), SELECTION_ADVANCED(s)
-#define SELECTION_UNTIL(s) OPT_TEXT(0, "until", &(s)->until, "TIME", "only trials before that")
+#define SELECTION_UNTIL(s) OPT_TEXT(0, "until", &(s)->until, "TIME", "only trials before this time")
 /* clang-format off */
 #define SELECTION_ADVANCED(s) \
-	OPT_TEXT(0, "from", &(s)->from, "INSTANT", "count times from this moment of the fault", OPT_ADVANCED), \
+	OPT_TEXT(0, "from", &(s)->from, "INSTANT", "measure times from this point of the fault", OPT_ADVANCED), \
 	OPT_BOOL(0, "pool", &(s)->pool, "combine several drills of the same plan", OPT_ADVANCED), \
-	OPT_BOOL(0, "include-warmup", &(s)->include_warmup, "count warm-up trials too", OPT_ADVANCED)
+	OPT_BOOL(0, "include-warmup", &(s)->include_warmup, "include warm-up trials", OPT_ADVANCED)
 /* clang-format on */
 
 /* For the help of a verb that has these options. */

@@ -60,8 +60,8 @@ static void read_maker(struct comparison *c)
 		return;
 	}
 	if (!by || !str_starts(by, PROGRAM)) {
-		archive_problem(c->copy,
-				ARCHIVE_MANIFEST " does not say which rejoin-report made it");
+		archive_problem(c->copy, ARCHIVE_MANIFEST
+				" does not say which version of rejoin created it");
 		return;
 	}
 	c->version = by + strlen(PROGRAM);
@@ -85,9 +85,8 @@ static int check_earlier_release(struct comparison *c, struct err *err)
 	c->is_converted = store_is_converted(c->store);
 	if (strverscmp(store_format_version(c->store), c->version) > 0)
 		archive_problem(c->copy,
-				ARCHIVE_MANIFEST
-				" names rejoin %s as its maker, which cannot read the "
-				"format of its recording",
+				ARCHIVE_MANIFEST " names rejoin %s as its creator, but that "
+						 "version cannot read its recording",
 				c->version);
 	store_for (row, c->store, SQL_ARCHIVE_VERSIONS, err)
 		if (strverscmp(store_text(row, 0), c->version) > 0)
@@ -259,7 +258,8 @@ static void compare_files(struct comparison *c)
 		if (c->maker == MAKER_UNKNOWN && is_table(file->path))
 			archive_names_add(&c->copy->uncompared, file->path);
 		else
-			archive_problem(c->copy, "%s does not come from the recording", file->path);
+			archive_problem(c->copy, "%s was not generated from the recording",
+					file->path);
 	}
 	compare_file(c, manifest);
 }

@@ -31,14 +31,15 @@ static bool is_crossing(const struct compare_pair *pair)
 	       !compare_longer(pair);
 }
 
-const char *compare_difference(const struct compare_pair *pair)
+const char *compare_difference(const struct compare_pair *pair, bool is_for_programs)
 {
-	static const char *const texts[] = {"shown", "not shown", "too few", "equal",
-					    "no trial finished"};
+	const char *yes = is_for_programs ? "shown" : "significant";
+	const char *const texts[] = {yes, textf("not %s", yes), "too few", "equal",
+				     "no trial finished"};
 
 	if (compare_is_only_apart(pair))
 		return textf("%s, no overlap", texts[pair->verdict]);
-	return is_crossing(pair) ? "shown, crossing" : texts[pair->verdict];
+	return is_crossing(pair) ? textf("%s, crossing", yes) : texts[pair->verdict];
 }
 
 const char *compare_verdict_word(const struct compare_pair *pair)
@@ -84,7 +85,7 @@ static const char *limit_of(struct phrase_unit unit, double limit_s)
 
 static const char *interval_of(const struct shift *shift)
 {
-	return textf("95 %%: %s to %s %s", limit_of(shift->unit, shift->lo_s),
+	return textf("95%% CI: %s to %s %s", limit_of(shift->unit, shift->lo_s),
 		     limit_of(shift->unit, shift->hi_s), shift->unit.name);
 }
 
@@ -176,7 +177,7 @@ static const char *shown_text(const struct comparisons *c, const struct compare_
 	if (pair->values.bound_lo_s <= 0 && pair->values.bound_hi_s >= 0)
 		but = ", which is within the measurement error";
 	if (!isnan(superiority))
-		figures = textf("%slonger in %s %% of %s pairs; ", figures,
+		figures = textf("%slonger in %s%% of %s pairs; ", figures,
 				phrase_percent(turned ? 1 - superiority : superiority),
 				compare_value_name(pair));
 	return textf("%s%s%s (%s%s)%s", typically(pair), longer_text(c, pair), words->of, figures,
@@ -397,7 +398,8 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 		return NULL;
 	if (n_in_sequence + n_studies != n)
 		which = textf("In %zu of %zu pairs, the trials ran", n_in_sequence + n_studies, n);
-	return textf("%s %s; a changed machine could look like a difference.", which, when);
+	return textf("%s %s, so changes in the speed of the machine could look like a difference.",
+		     which, when);
 }
 
 const char *compare_too_few(const struct comparisons *c, const struct comparison *comparison)

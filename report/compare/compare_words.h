@@ -6,7 +6,7 @@
 #include "report/compare/answer.h"
 
 /* "Re-election (stop): no significant difference between 3 and 4 master-eligible nodes (shift +0.05
- * s, 95 %: -0.10 to 0.21 s)." */
+ * s, 95%: -0.10 to 0.21 s)." */
 const char *compare_sentence(const struct comparisons *comparisons,
 			     const struct comparison *comparison, const struct compare_pair *pair);
 /* "Rejoin: typically 0.38 s longer with 5 than with 3 master-eligible nodes." The choice must have
@@ -24,9 +24,10 @@ const char *compare_counted_name(const struct compare_pair *pair);
 /* For a cell beside b: "longer", "shorter", "differs", "not significant", "longer in every trial",
  * "shorter in every trial", "too few to test". */
 const char *compare_verdict_word(const struct compare_pair *pair);
-/* For the table of all tests: "shown", "not shown", "too few", "equal", "no trial finished"; or
- * "shown, crossing" if neither group is consistently longer. */
-const char *compare_difference(const struct compare_pair *pair);
+/* For the table of all tests: "significant", "not significant", "too few", "equal", "no trial
+ * finished"; or "significant, crossing" if neither group is consistently longer. The hidden sheet
+ * that programs read has always said "shown" instead. */
+const char *compare_difference(const struct compare_pair *pair, bool is_for_programs);
 /* "Re-election: with 4 master-eligible nodes, later trials took longer (...)." NULL: no drift is
  * shown. */
 const char *compare_drift(const struct comparisons *comparisons,

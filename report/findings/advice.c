@@ -147,8 +147,8 @@ const char *advice_doubt(const struct compare_pair *pair, const char *what)
 	if (!pair || (pair->verdict != COMPARE_TOO_FEW && !compare_is_only_apart(pair)))
 		return NULL;
 	if (pair->unit != COMPARE_DRILL)
-		return textf("Only more trials can %s.", what);
-	return textf("%sOnly repeated drills can %s.",
+		return textf("It would take more trials to %s.", what);
+	return textf("%sYou would need to repeat the drills to %s.",
 		     pair->n_a == 1 && pair->n_b == 1 ? "Each row is a single drill. " : "", what);
 }
 
@@ -299,7 +299,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 						     "choose up to %d with --where.",
 						     COMPARE_MAX_GROUPS)};
 	return (struct advice){
-		.text = textf("No two rows have a %s to compare.", phrase_metric(answer->subject))};
+		.text = textf("Fewer than two rows have a %s, so there is nothing to compare.",
+			      phrase_metric(answer->subject))};
 }
 
 /* ---- which size to use ---- */
@@ -493,7 +494,8 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	if (no_gain) {
 		contrast = contrast_of_sizes(answer, advised, no_gain);
 		str_addf(&text,
-			 " With %" PRId64 ", the cluster tolerates no more failures at once%s.",
+			 " With %" PRId64
+			 ", the cluster does not tolerate any more simultaneous failures%s.",
 			 no_gain->master_eligible, cost_clause(answer, &contrast));
 	}
 	if (sizes_text(sizes, SIZE_LOST_QUORUM))
@@ -547,6 +549,7 @@ struct advice advice_make(const struct recording *recording, const struct answer
 		return advise_level(answer, answer->of.v);
 	sizes = sizes_of(recording, answer);
 	if (!next_size(&sizes, 0))
-		return (struct advice){.text = "No size can be advised from this drill."};
+		return (struct advice){
+			.text = "This drill does not support a recommendation for any size."};
 	return advise_size(answer, &sizes);
 }

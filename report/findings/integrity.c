@@ -25,8 +25,8 @@ static const char *what_was_checked(const struct verify *v)
 		return "The study record and sign-offs match the seal. The trials were not "
 		       "checked; "
 		       "'rejoin verify' does that.";
-	return "The study record, trials and sign-offs match the seal. 'rejoin verify' also works "
-	       "out the results again.";
+	return "The study record, trials and sign-offs match the seal. Run 'rejoin verify' to also "
+	       "recalculate the results.";
 }
 
 static void check_recording(const struct recording *recording, enum verify_depth depth)

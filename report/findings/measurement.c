@@ -11,12 +11,12 @@
 static const struct delay {
 	const char *kind, *what, *so;
 } delays[] = {
-	{INCIDENT_STOOD_STILL, "The collector stood still for",
-	 " (host busy or process stopped), so times are less exact"},
-	{INCIDENT_CLOCK_STEP, "The host's clock was set by",
+	{INCIDENT_STOOD_STILL, "rejoin was stalled for",
+	 " (the host was busy, or the process was suspended), so the times are less precise"},
+	{INCIDENT_CLOCK_STEP, "The host's clock jumped by",
 	 ", so the nodes' logs could not be compared"},
 	{INCIDENT_STOP_DELAYED, "A stop was delayed by",
-	 ", so times count from when the node began to end"},
+	 ", so times are measured from when the node began to shut down"},
 };
 
 static bool is_delay(const char *kind)
@@ -64,10 +64,10 @@ static void say_pooled(struct finding_writer *w)
 	if (!w->model->is_pooled)
 		return;
 	if (differences)
-		add_fact(w, FINDING_OTHER, "%zu drills are counted together. They differ in %s.", n,
+		add_fact(w, FINDING_OTHER, "%zu drills are pooled. They differ in %s.", n,
 			 differences);
 	else
-		add_fact(w, FINDING_OTHER, "%zu drills are counted together.", n);
+		add_fact(w, FINDING_OTHER, "%zu drills are pooled.", n);
 }
 
 /* Whether an incident of this kind stands in the list of those that no sentence explains. */
@@ -79,6 +79,21 @@ static bool is_listed_by_name(const char *kind)
 	/* These have findings of their own. */
 	return !is_delay(kind) && !open_items_cover_incident(kind) && !zones_tells(kind) &&
 	       !incident_is(kind, INCIDENT_ALSO_AWAY);
+}
+
+/* Adds "the node's log could not be read (3 times)". */
+static void add_incident(struct str *text, const char *kind, int64_t n)
+{
+	const char *meaning = incident_meaning(kind), *end;
+
+	if (!meaning)
+		meaning = incident_words(kind);
+	end = strstr(meaning, ". ");
+	if (!end)
+		end = meaning + strlen(meaning) - str_ends(meaning, ".");
+	str_addf(text, "%s%.*s", text->n ? "; " : "", (int)(end - meaning), meaning);
+	if (n > 1)
+		str_addf(text, " (%" PRId64 " times)", n);
 }
 
 static void say_incidents(struct finding_writer *w)
@@ -93,22 +108,23 @@ static void say_incidents(struct finding_writer *w)
 			} else if (incident_is(incident->kind, INCIDENT_CAME_BACK)) {
 				n_came_back += (size_t)incident->n;
 			} else if (is_listed_by_name(incident->kind)) {
-				phrase_comma(&others);
-				str_addf(&others, "%s %" PRId64, incident->kind, incident->n);
+				add_incident(&others, incident->kind, incident->n);
 			}
 		}
 	if (others.n)
 		add_caution(w, FINDING_MEASUREMENT, "Measurement incidents: %s.",
 			    keep_str(&others));
 	writer_add_count(w, FINDING_MEASUREMENT, FINDING_FACT, n_came_back,
-			 "the node came back by itself; its return counts from the end of its old "
-			 "process");
+			 "the node restarted by itself, so its rejoin time is measured from the "
+			 "exit of its old process");
 	if (n_polls == 1)
 		add_fact(w, FINDING_MEASUREMENT,
-			 "One poll was late or skipped; the measurement error accounts for it.");
+			 "One poll was late or skipped; the stated measurement error includes "
+			 "this.");
 	else if (n_polls)
 		add_fact(w, FINDING_MEASUREMENT,
-			 "%s polls were late or skipped; the measurement error accounts for them.",
+			 "%s polls were late or skipped; the stated measurement error includes "
+			 "this.",
 			 phrase_integer(n_polls));
 }
 
@@ -120,23 +136,23 @@ static void say_insecure(struct finding_writer *w)
 		insecure |= cluster->insecure;
 	if (insecure)
 		add_caution(w, FINDING_MEASUREMENT,
-			    "Certificates were not checked, so it is not proven that the right "
-			    "nodes responded.");
+			    "Certificates were not verified, so the identity of the nodes is not "
+			    "proven.");
 }
 
 static void say_origin(struct finding_writer *w)
 {
 	if (w->model->from != ORIGIN_FAULT_ISSUED)
-		add_fact(w, FINDING_OTHER, "Times after a fault are counted from %s.",
+		add_fact(w, FINDING_OTHER, "Times after a fault are measured from %s.",
 			 model_from_text(w->model));
 	else if (model_is_logged(w->model))
 		add_fact(w, FINDING_OTHER,
-			 "Times are from the nodes' logs. They count from when a node missed "
-			 "its master, not from what made it fail.");
+			 "The times come from the nodes' logs. They start when a node noticed that "
+			 "the master was gone, which can be later than the failure.");
 	else if (model_has_fault(w->model, FAULT_WATCHED))
 		add_fact(w, FINDING_OTHER,
-			 "The cluster was only watched, so times are counted from the first "
-			 "sign of a change.");
+			 "The cluster was only watched, so times are measured from the first "
+			 "symptom.");
 }
 
 /* Returns the times of a group that count; NULL: it has none, or had no fault. */
@@ -161,7 +177,8 @@ static void say_polling_error(struct finding_writer *w)
 			half_s = fmax(half_s, estimate_half_width(e, STATS_P50));
 	}
 	if (isfinite(half_s))
-		add_fact(w, FINDING_MEASUREMENT, "Polling limits the accuracy of a median to ± %s.",
+		add_fact(w, FINDING_MEASUREMENT,
+			 "The poll interval limits the precision of a median to ± %s.",
 			 phrase_time(half_s));
 }
 

@@ -29,9 +29,8 @@ static void propose_more_trials(struct finding_writer *w)
 	/* A merged recording cannot be resumed. */
 	if (w->model->studies.n != 1)
 		return;
-	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW),
-		       "Next, drill again %s:",
-		       w->grouping->groups.n > 1 ? "for a comparison" : "for a median");
+	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW), "Next, add trials %s:",
+		       w->grouping->groups.n > 1 ? "for a comparison" : "to get a reliable median");
 }
 
 /* Then the slowest trials would not show why the drill has failed. */
@@ -66,8 +65,9 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       textf("rejoin page %s --trial %" PRId64, path, trial),
 			       "Next: find out why trial %" PRId64 " did not recover:", trial);
 	else if (o->n_instrument_errors && w->model->studies.n == 1)
-		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, 0),
-			       "Next, fix the cause, and repeat what could not be measured:");
+		writer_propose(
+			w, FINDING_NEXT, proposal_resume(w->r, 0, 0),
+			"Next, fix the cause, and repeat the trials that could not be measured:");
 	else if (o->n_unmeasured)
 		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
 			       "Next: find out why %zu trial%s could not be measured:",
@@ -88,12 +88,11 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "Next, to check the recording:");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
-			       "Next, drill again for a comparison:");
+			       "Next, add trials for a comparison:");
 	else if (answer_lacks_turns(&w->to->answer))
-		writer_propose(
-			w, FINDING_NEXT, NULL,
-			"Next: for a comparison, let the trials alternate in a new drill with "
-			"order.interleave: true.");
+		writer_propose(w, FINDING_NEXT, NULL,
+			       "Next: to compare the set-ups, run a new drill with "
+			       "order.interleave: true, so that their trials alternate.");
 	else if (lacks_median)
 		propose_more_trials(w);
 	else if (w->to->verdicts.worst == VERDICT_PASSED && !o->is_signed)

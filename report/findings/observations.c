@@ -86,7 +86,7 @@ static void say_also_away(struct finding_writer *w)
 		add_caution(w, FINDING_OTHER, "In trial %" PRId64 ", %s.", last->trial_id,
 			    last->detail);
 	else if (n)
-		add_caution(w, FINDING_OTHER, "In %zu trial%s, other nodes also went away.",
+		add_caution(w, FINDING_OTHER, "In %zu trial%s, other nodes also went down.",
 			    n_trials, plural(n_trials));
 }
 
@@ -148,7 +148,7 @@ static void say_two_masters(struct finding_writer *w)
 	 */
 	if (n)
 		writer_add(w, FINDING_OTHER, is_expected ? FINDING_FACT : FINDING_CAUTION,
-			   "In %zu trial%s, two nodes named different masters at the same time, "
+			   "In %zu trial%s, two nodes reported different masters at the same time, "
 			   "for up to %s.",
 			   n, plural(n), phrase_time(longest_s));
 }
@@ -170,7 +170,7 @@ static void say_returns(struct finding_writer *w)
 	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_masters,
 			 "the master changed again after the node was back");
 	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_again,
-			 "the node that was back was dropped and had to join again");
+			 "the restarted node was dropped from the cluster and had to join again");
 }
 
 void observations_add_events(struct finding_writer *w)

@@ -169,7 +169,7 @@ static void add_missing(const struct recording *recording, size_t study,
 	if (!misses_trials(model, study))
 		return;
 	add_item(open_items, OPEN_ITEM_MISSING, study, n,
-		 textf("%zu of %" PRId64 " planned trials have been run%s", n, s->trials_planned,
+		 textf("%zu of %" PRId64 " planned trials are complete%s", n, s->trials_planned,
 		       model->is_running ? "; the drill is still running" : ""),
 		 can_resume ? proposal_resume(recording, study, 0) : NULL);
 }

@@ -170,7 +170,7 @@ static const char *effect_of_gaps(const struct probe_tally *tally)
 	size_t n_alerted = alerts->first.n + alerts->n_false_alarms;
 
 	if (!probe_tally_n_judged(tally))
-		return "nobody knows whether an alert fired";
+		return "it is unknown whether an alert fired";
 	if (!tally->n_hiding_gaps)
 		return "later alerts may have been missed";
 	if (n_alerted == tally->n_trials)
@@ -191,14 +191,14 @@ static void say_unknown_alerts(struct finding_writer *w, const struct probe_tall
 	const struct alert_tally *alerts = &tally->alerts;
 
 	if (tally->gaps.n)
-		add_caution(w, FINDING_PROBE, "The monitoring did not answer%s, so %s.%s",
+		add_caution(w, FINDING_PROBE, "The monitoring system did not respond%s, so %s.%s",
 			    gaps_text(w, tally), effect_of_gaps(tally),
 			    reason_of(tally, PROBE_UNKNOWN));
 	if (alerts->n_unresolved)
 		add_caution(w, FINDING_PROBE, "%s",
 			    lead_with_trials(alerts->n_unresolved, tally->n_trials,
-					     "alerts of the trial before still fired at the fault, "
-					     "so they could not fire again."));
+					     "alerts from the previous trial were still firing at "
+					     "the fault, so they could not fire again."));
 	if (alerts->n_unclear)
 		add_caution(w, FINDING_PROBE, "%s",
 			    lead_with_trials(alerts->n_unclear, tally->n_trials,
@@ -215,7 +215,8 @@ static void say_alerts(struct finding_writer *w, const struct probe_tally *tally
 	say_unknown_alerts(w, tally);
 	if (w->to->all.n == first)
 		add_caution(w, FINDING_PROBE,
-			    "No alert was seen, but the recording does not show that none fired.");
+			    "No alert was seen, but the recording has gaps in which one may have "
+			    "fired.");
 }
 
 /* ---- searches ---- */

@@ -25,10 +25,10 @@ const struct group *traits_slowest_group(const struct recording *r, enum metric 
 const char *traits_lasting_words(const struct model *model)
 {
 	if (model->from != ORIGIN_FAULT_ISSUED)
-		return textf("from %s to a lasting master", origin_names[model->from]);
+		return textf("from %s to a stable master", origin_names[model->from]);
 	if (traits_may_hold_gaps(model))
-		return "from the first sign of a change to a lasting master";
-	return "without a lasting master";
+		return "from the first symptom to a stable master";
+	return "without a stable master";
 }
 
 bool traits_may_hold_gaps(const struct model *model)

@@ -85,7 +85,7 @@ static const char *logged_sentence(const struct model *model, size_t n)
 			is_open = true;
 	}
 	if (is_open && all_s == 0)
-		return textf("%zu election%s. The logs do not tell how long there was no master.",
+		return textf("%zu election%s. The logs do not show how long there was no master.",
 			     n, plural(n));
 	return textf("%zu election%s. There was no master for %s%s%s.", n, plural(n),
 		     phrase_time(all_s), is_open ? " or more" : "", n > 1 ? " in all" : "");
@@ -111,7 +111,7 @@ static const char *watched_sentence(const struct finding_writer *w)
 	if (!n && was_found_unhealthy(w->model))
 		return "The cluster was not healthy for a while, and recovered.";
 	if (!n)
-		return "Nothing happened while rejoin watched.";
+		return "Nothing happened while rejoin was watching.";
 	return textf("The cluster recovered from %s, and every node came back.",
 		     phrase_all(n, "event", "events"));
 }

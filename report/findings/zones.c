@@ -65,10 +65,9 @@ static struct finding describe_tally(const struct zone_tally *tally)
 
 	/* The fault was too short, or a master whose disk hangs has stayed in office. */
 	if (!n_known) {
-		finding.text = textf(
-			"Whether the cluster has a master without %s is not known, because the "
-			"fault ended first.",
-			zone);
+		finding.text = textf("It is not known whether the cluster can keep a master "
+				     "without %s, because the fault was over too soon.",
+				     zone);
 		return finding;
 	}
 	finding.text =

@@ -51,7 +51,7 @@ static struct gate_result result_of_quantile(const struct model *model, const st
 
 	if (f->ci_needs) {
 		result = make_unknown(e->n, f->ci_needs,
-				      textf("an interval for %s needs %zu trials",
+				      textf("a confidence interval for %s needs %zu trials",
 					    stats_names[r->figure], f->ci_needs));
 		result.value = f->value;
 	} else if (e->n_censored == e->n) {
@@ -220,12 +220,12 @@ static const char *reason_of(const struct gate_result *k, const struct model *mo
 	if (k->verdict == GATE_PASS || (k->verdict == GATE_FAIL && k->lo == k->hi))
 		return "";
 	if (k->verdict == GATE_FAIL)
-		return "the whole interval is beyond the limit";
+		return "the whole confidence interval violates the limit";
 	if (k->needs)
-		return textf("needs %zu trials without a single case", k->needs);
+		return textf("needs %zu trials without a single occurrence", k->needs);
 	if (r->is_count && r->count == GATE_LOST_WRITES)
 		return "some writes could not be checked";
-	return "the limit is inside the interval";
+	return "the limit is inside the uncertainty of the result";
 }
 
 /* If group is NULL, result must already have a reason. */
@@ -369,6 +369,6 @@ const char *gate_value_text(const struct requirement *requirement, double value)
 		return textf("%.0f", value);
 	/* One digit more than in a sentence, because it is compared with a limit. */
 	if (value >= 0.0005 && value < 0.9995)
-		return textf("%.1f %%", value * 100);
-	return textf("%s %%", phrase_percent(value));
+		return textf("%.1f%%", value * 100);
+	return textf("%s%%", phrase_percent(value));
 }

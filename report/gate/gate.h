@@ -53,7 +53,7 @@ bool gate_holds(const struct gate *gate);
  * mislead. Show lo and hi then. */
 bool gate_is_vague(const struct gate_result *result);
 
-/* Returns a value in the unit of the requirement's limit: "4.210 s", "3", "17.0 %"; "-" if it is
+/* Returns a value in the unit of the requirement's limit: "4.210 s", "3", "17.0%"; "-" if it is
  * not known, "no limit" if it is infinite. */
 const char *gate_value_text(const struct requirement *requirement, double value);
 

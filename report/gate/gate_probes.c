@@ -153,12 +153,12 @@ const char *gate_probes_reason(const struct model *model, const struct group *gr
 		return textf("%s did not observe %s",
 			     phrase_count(coverage.n_unobserved, "trial", "trials"), subject_of(r));
 	if (!r->is_count && r->metric == METRIC_FIRST_ALERT && model->from != ORIGIN_FAULT_ISSUED)
-		return "it counts only from fault_issued";
+		return "it cannot be measured from the point that --from selects";
 	if (coverage.n_with_gaps)
-		return in_trials("unknown for some time", coverage.n_with_gaps);
+		return in_trials("unknown during part of a trial", coverage.n_with_gaps);
 	if (coverage.n_without_value)
 		return in_trials("unknown", coverage.n_without_value);
 	if (coverage.n_silent)
-		return in_trials("no alert was seen before observing ended", coverage.n_silent);
+		return in_trials("no alert had fired when the trial finished", coverage.n_silent);
 	return NULL;
 }

@@ -15,6 +15,11 @@
 /* Fills the incidents of the studies, which must have been loaded. */
 int incidents_load(struct model *model, struct store *store, struct err *err);
 
+/* Returns the name of a kind for people: "skipped polls". */
+const char *incident_words(const char *kind);
+/* Returns what the reference says about a kind, or NULL if it does not list it. */
+const char *incident_meaning(const char *kind);
+
 /* Tells whether a poll was late or left out. The reported measurement error accounts for that. */
 bool incident_is_of_missed_polls(const char *kind);
 /* The same, or polls of a quiet cluster were not kept. */

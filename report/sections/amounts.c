@@ -78,7 +78,7 @@ void section_amounts(const struct section_table *first, const struct answer_row 
 	columns[n++] = column_below(&copies_span, SECTION_COUNT, "copied");
 	columns[n++] = column_below(copied_span, SECTION_SIZE, "median");
 	columns[n++] = column_below(copied_span, SECTION_SIZE, "max");
-	table = section_table(ret, "What the cluster held, and what a trial copied", columns, n);
+	table = section_table(ret, "Data in the cluster, and data copied per trial", columns, n);
 	for (size_t i = 0; i < n_rows; i++)
 		add_row(table, first, i, rows[i].group->amounts, &held, &copied);
 	say_missing(rows, n_rows, ret);

@@ -53,7 +53,7 @@ static bool add_medians(const struct breakdown *breakdown, struct section *to)
 	keep_push(&table->bars,
 		  (struct section_bars){ends_at_usable(breakdown)
 						? "From the fault to the end of the failover"
-						: "From the fault to the lasting master",
+						: "From the fault to the stable master",
 					"median\u00a0[s]", 1, N_PHASES_OUTAGE});
 	keep_push(&table->bars,
 		  (struct section_bars){"From the restart until the cluster has recovered",
@@ -123,9 +123,9 @@ static bool add_phases(const struct breakdown *breakdown, struct section *to)
 		return false;
 	}
 	section_note(to,
-		     "Medians of the trials in which both ends of a phase were observed. They "
-		     "need not add up to the median of the total.%s",
-		     is_rough ? " Of so few trials, they can be far from the true ones." : "");
+		     "Medians of the trials in which both ends of a phase were observed. They do "
+		     "not necessarily add up to the median of the total.%s",
+		     is_rough ? " With so few trials, they are only rough estimates." : "");
 	return true;
 }
 

@@ -67,9 +67,11 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 
 	if (pair->unit != COMPARE_TURN)
 		return textf("%s, not %zu.", needs, compare_n_units(pair));
-	return textf("%s. Consecutive trials are alike and count as one, which leaves %zu.%s",
+	return textf("%s. Consecutive trials of one set-up are not independent, so this drill has "
+		     "only %zu.%s",
 		     needs, compare_n_units(pair),
-		     n_trials ? textf(" Run %zu trials each to get enough.", n_trials) : "");
+		     n_trials ? textf(" Run %zu trials of each set-up to get enough.", n_trials)
+			      : "");
 }
 
 /* How the rows were compared, or what a comparison needs. NULL: no row has a pair. */
@@ -78,8 +80,9 @@ static const char *method_note(const struct answer *answer)
 	static const char *const reasons[] = {
 		[COMPARE_TRIAL] = "which ran in a random order",
 		[COMPARE_ROUND] = "each with the sum of its times",
-		[COMPARE_TURN] = "because consecutive trials are alike and count as one",
-		[COMPARE_DRILL] = "each with its median, because trials of one drill are alike",
+		[COMPARE_TURN] = "because consecutive trials are not independent",
+		[COMPARE_DRILL] =
+			"each with its median, because the trials of one drill are not independent",
 	};
 	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
@@ -97,8 +100,8 @@ static const char *method_note(const struct answer *answer)
 		return NULL;
 	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
 		return too_few_note(answer, fewest);
-	return textf("The tests count %s%zu %s on each side, %s. Each time is tested by itself, "
-		     "at 5 %%.",
+	return textf("The tests count %s%zu %s on each side, %s. The significance level is 5%% per "
+		     "metric.",
 		     all_alike ? "" : "at least ", compare_n_units(fewest),
 		     compare_counted_name(fewest), reasons[fewest->unit]);
 }

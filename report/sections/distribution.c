@@ -12,7 +12,7 @@ static void add_meaning(const struct model *model, enum metric metric, struct se
 	else if (metric_default_origin(metric) != ORIGIN_FAULT_ISSUED)
 		section_text(to, "Time %s.", meaning);
 	else
-		section_text(to, "Time %s; counted from %s.", meaning, model_from_text(model));
+		section_text(to, "Time %s; measured from %s.", meaning, model_from_text(model));
 }
 
 static void add_spread(const struct recording *r, enum metric metric, struct section *to)

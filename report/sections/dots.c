@@ -66,7 +66,7 @@ static const char *meaning_of(const struct section_dots *dots, const struct mode
 				metric_default_origin(metric) == ORIGIN_FAULT_ISSUED;
 
 	return textf("In seconds, %s%s.%s", model_meaning(model, metric),
-		     has_other_origin ? textf("; counted from %s", origin_names[model->from]) : "",
+		     has_other_origin ? textf("; measured from %s", origin_names[model->from]) : "",
 		     dots->is_log ? " The axis is logarithmic." : "");
 }
 
@@ -80,9 +80,8 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 		has_median |= !isnan(row->median);
 	}
 	return textf("One dot is one trial%s%s.",
-		     has_shares
-			     ? textf(", or 2 %% of them if there are over %zu", most_dots(report))
-			     : "",
+		     has_shares ? textf(", or 2%% of them if there are over %zu", most_dots(report))
+				: "",
 		     has_median ? "; the line marks the median" : "");
 }
 

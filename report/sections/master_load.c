@@ -105,10 +105,9 @@ void section_master_load(const struct report *report, struct section *ret, struc
 	}
 	if (!table)
 		return;
-	section_note(ret,
-		     "Each trial has a peak of heap use and of pending tasks, from the election "
-		     "to its end. Heap use includes garbage. A peak between two readings is "
-		     "not seen.");
+	section_note(ret, "These are the peaks of heap usage and pending tasks between the "
+			  "election and the end of each trial. Heap usage includes uncollected "
+			  "garbage. A peak between two readings is missed.");
 	if (n_missed)
 		section_caution(ret,
 				"%" PRId64 " reading%s failed or came too late, so the peaks may "

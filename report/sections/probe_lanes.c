@@ -233,7 +233,7 @@ void probe_lanes_add_numbers(const model_probes *probes, struct section *to)
 		if (probe->intervals.n > MOST_ROWS)
 			n_left_out += probe->intervals.n - MOST_ROWS;
 	}
-	section_note(to, "A time without ± is that of the first or last answer.%s",
+	section_note(to, "A time without ± is the time of the first or last response.%s",
 		     n_left_out ? textf(" %s left out; the view v_probe_interval has all.",
 					phrase_count(n_left_out, "row is", "rows are"))
 				: "");

@@ -405,7 +405,7 @@ void section_set_ups(const struct report *report, struct section *ret)
 	if (layout.has_verdicts && report->output == IN_WORKBOOK)
 		section_note(
 			ret,
-			"%s: the typical difference between two trials, not between the medians.",
+			"%s: the typical difference between two trials (Hodges-Lehmann estimate).",
 			difference_head(&layout));
 	section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
@@ -426,8 +426,8 @@ void section_against_baseline(const struct report *report, struct section *ret)
 	if (!layout.has_verdicts)
 		return;
 	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
-			      COL(SHIFT, difference_head(&layout)),
-			      COL(SHIFT_INTERVAL, "95 % interval"), COL(TEXT, "difference"));
+			      COL(SHIFT, difference_head(&layout)), COL(SHIFT_INTERVAL, "95% CI"),
+			      COL(TEXT, "difference"));
 	vec_for (time, &layout.answer->times)
 		vec_for (row, &layout.rows) {
 			const struct compare_pair *pair = row->pairs[*time];
@@ -440,5 +440,5 @@ void section_against_baseline(const struct report *report, struct section *ret)
 			section_interval(table, pair->shift_lo_s, pair->shift_hi_s);
 			add_verdict(table, pair);
 		}
-	section_note(ret, "Differences are Hodges-Lehmann estimates, not those of the medians.");
+	section_note(ret, "Differences are Hodges-Lehmann estimates.");
 }

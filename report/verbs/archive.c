@@ -102,7 +102,7 @@ static int copy_recording(const char *db, const char *folder, struct err *err)
 
 	if (!interrupt_open(db, STORE_READ, &store, err) && store_is_recorded(store))
 		err_set(err, ERR_ENV,
-			"%s: the drill is still running; archive it when it has ended", db);
+			"%s: the drill is still running; archive it when it has finished", db);
 	if (!err->code)
 		precheck_check(store, PRECHECK_PACK, &checked, err);
 	verify_done(&checked);
@@ -174,14 +174,14 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_archive = {
 	.name = "archive",
 	.args = "RECORDING [-o FILE.tar.gz]",
-	.summary = "Packs a recording and everything made from it into one file, to keep or to "
-		   "hand in.",
-	.text = "The archive contains a compact copy of the recording, page, workbook, every view "
-		"as CSV, the nodes' logs, plans, a manifest, SHA256SUMS for 'sha256sum -c', a "
-		"README.txt for whoever opens it, and audit.py, which checks it without rejoin. "
-		"The same recording always gives the same bytes, "
-		"so 'rejoin verify FILE.tar.gz' can make every file again and compare. A recording "
-		"that was altered, or has no hash yet, is refused with exit code 3.\n",
+	.summary =
+		"Packs a recording and its reports into one file, for storage or for an auditor.",
+	.text = "The archive contains the recording, the web page, the workbook, every view as "
+		"CSV, the nodes' logs, the plan, a manifest, SHA256SUMS and a README.txt. It also "
+		"has the script audit.py, which verifies it without rejoin. Archives are "
+		"reproducible, so 'rejoin verify FILE.tar.gz' can regenerate every file and "
+		"compare it. A recording that was altered, or is not sealed yet, is refused with "
+		"exit code 3.\n",
 	.example = "rejoin archive drill.sqlite -o drill.tar.gz\n",
 	.min_args = 1,
 	.max_args = 1,

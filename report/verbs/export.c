@@ -156,17 +156,16 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 const struct opt_verb verb_export = {
 	.name = "export",
 	.args = "RECORDING --to DIR|URL [--view NAME]...",
-	.summary =
-		"Writes a recording for other tools: as CSV and NDJSON, or into a search engine.",
+	.summary = "Exports a recording as CSV and NDJSON, or to Elasticsearch or OpenSearch.",
 	.text = "Each view becomes VIEW.csv and VIEW.ndjson; datapackage.json has the types, units "
 		"and meanings of all columns. In CSV, an empty field is NULL and \"\" is an empty "
-		"text. The folder appears once it is complete.\n"
+		"text. The folder is created only if the export succeeds.\n"
 		"\n"
-		"In Elasticsearch or OpenSearch, each row becomes a document of rejoin-trial, "
-		"rejoin-metric, ... v_sample and v_write need --view. Trials that have not "
-		"finished are left out. Running it again only updates documents whose rows "
-		"changed, and continues an export that was cut short. Exit code 1: some documents "
-		"were rejected.\n",
+		"In Elasticsearch or OpenSearch, each view goes to its own index, such as "
+		"rejoin-trial or rejoin-metric. The large views v_sample and v_write are exported "
+		"only if --view names them. Unfinished trials are skipped. It is safe to repeat an "
+		"export, or to resume an interrupted one. The exit code is 1 if the cluster "
+		"rejected documents.\n",
 	.example = "rejoin export drill.sqlite --to drill-export\n"
 		   "rejoin export drill.sqlite --to figures --view v_trial --view v_metric\n"
 		   "rejoin export drill.sqlite --to https://es.example.com:9200 "

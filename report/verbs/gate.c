@@ -38,7 +38,8 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 		str_addf(ret_text, "Verdict of %s: %s.\n", model->studies.v[i].label,
 			 verdict_rows[verdicts.of_study[i]].words);
 	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)
-		str_add(ret_text, "The exit code follows the table above, not the verdict.\n");
+		str_add(ret_text, "The exit code depends only on the requirements above, not on "
+				  "the verdict.\n");
 }
 
 static void print_table(const struct recording *recording, const struct gate *gate, bool is_md,
@@ -76,11 +77,12 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	print_verdicts(recording, gate, ret_text);
 	if (red_health)
 		text_add_wrapped(ret_text, out_columns(), "", red_health);
+	text_add_wrapped(
+		ret_text, out_columns(), "",
+		"\"from\" and \"to\" are the 95% confidence interval, including the measurement "
+		"error. For counts, minima and maxima, they are the bounds of the recorded value.");
 	text_add_wrapped(ret_text, out_columns(), "",
-			 "from, to: 95 % interval; for quantiles, widened by the measurement "
-			 "error; for counts, min and max, the recorded value.");
-	text_add_wrapped(ret_text, out_columns(), "",
-			 textf("Times after a fault are counted from %s.",
+			 textf("Times after a fault are measured from %s.",
 			       model_from_text(&recording->model)));
 	if (integrity.warning)
 		text_add_wrapped(ret_text, out_columns(), "", integrity.warning);
@@ -287,7 +289,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct request request = {.format = "table", .selection.skips_log_check = true};
 	const struct opt opts[] = {
 		OPT_TEXTS(0, "require", &request.texts, "REQUIREMENT",
-			  "what every group of trials must meet"),
+			  "a requirement that every set-up must meet; may be repeated"),
 		SELECTION_GROUPS(&request.selection),
 		SELECTION_COUNT(&request.selection),
 		OPT_TEXT(0, "junit", &request.junit, "FILE",
@@ -313,25 +315,25 @@ const struct opt_verb verb_gate = {
 	.args = "RECORDING [--require REQUIREMENT]... [--by FACTORS] [--junit FILE]",
 	.summary = "Checks a recording against its objective or requirements: passed, failed or "
 		   "undecided.",
-	.text = "REQUIREMENT: METRIC.FIGURE or COUNT, then < <= > >= or =, then a number, e.g. "
-		"usable.max<30s. FIGURE: min, p25, median, p75, p90, p95, p99 or max, with a "
-		"unit: ms, s or m. A trial that timed out counts as longer than any limit. COUNT: "
-		"failed (trials that did not recover), censored (those of them that timed out), "
-		"contested, lost_writes, n, incidents, false_changes. The first three can also be "
-		"a share, with %.\n"
+	.text = "A REQUIREMENT compares a statistic or a count with a limit, using <, <=, >, >= or "
+		"=, as in failover.max<30s. The statistics of a metric are min, p25, median, p75, "
+		"p90, p95, p99 and max, and their limits need a unit: ms, s or m. A trial that "
+		"timed out counts as longer than any limit. The counts are failed (trials that did "
+		"not recover), censored (failed trials that timed out), contested, lost_writes, n, "
+		"incidents and false_changes. The limit for the first three may be a percentage.\n"
 		"\n"
-		"Of probes: first_alert.max<60s, and the counts slow_searches, partial_searches, "
-		"failed_searches and failed_checks, or failed_checks.NAME for one check. What a "
-		"trial did not observe, or could not tell, is undecided.\n"
+		"Probes add metrics such as first_alert, and the counts slow_searches, "
+		"partial_searches, failed_searches and failed_checks, or failed_checks.NAME for "
+		"one check. If probe data is missing, the result is undecided.\n"
 		"\n"
-		"Without --require, each drill is held to its own plan: to study.require, and to "
-		"the objective study.rto. A plan with study.require needs schema 4 for its "
-		"objective to count here. Undecided: "
-		"the limit is inside the 95 % interval, or there are too few trials for one. Exit "
-		"code 0 if all pass, 1 if one fails, 6 if none fails but one is undecided; JUnit "
-		"counts undecided as failed.\n"
+		"Without --require, each drill is judged by study.require and study.rto in its own "
+		"plan. If a plan older than schema 4 has both, only study.require counts. A "
+		"requirement is undecided if its limit is inside the 95% confidence interval, or "
+		"if there are too few trials. The exit code is 0 if all requirements pass, 1 if "
+		"one fails, and 6 if one is undecided. The JUnit file reports undecided "
+		"requirements as failures.\n"
 		"\n" SELECTION_TEXT,
-	.example = "rejoin gate drill.sqlite --require 'usable.max<30s' --by size\n"
+	.example = "rejoin gate drill.sqlite --require 'failover.max<30s' --by size\n"
 		   "rejoin gate drill.sqlite --require 'failed=0' --require 'contested<=20%'\n",
 	.min_args = 1,
 	.max_args = 1,

@@ -205,10 +205,10 @@ static int run_list(const struct opt_verb *verb, int argc, char **argv, struct e
 		OPT_BOOL(0, "clusters", &list.by_cluster,
 			 "a line for each cluster, least recently drilled first"),
 		OPT_TEXT(0, "since", &list.selection.since, "TIME",
-			 "only what began then or later: 30d or 2026-11-14"),
-		OPT_TEXT(0, "until", &list.selection.until, "TIME", "only what began before"),
+			 "only drills since this time, e.g. 30d or 2026-11-14"),
+		OPT_TEXT(0, "until", &list.selection.until, "TIME", "only drills before this time"),
 		OPT_TEXT(0, "where", &list.selection.where, "LEVELS",
-			 "only trials with these levels, e.g. size=4,fault=kill"),
+			 "only trials with these values, e.g. size=4,fault=kill"),
 		FORMAT_OPT(formats, &list.format),
 		OPT_END,
 	};
@@ -242,11 +242,10 @@ const struct opt_verb verb_list = {
 	.name = "list",
 	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
 	.summary = "Lists the drills of recordings, the oldest first.",
-	.text = "Each line has the start, the cluster, the longest failover time, what "
-		"became of the trials, and the verdict. If that time was not recorded, it shows "
-		"the metric 'lasting'. A "
-		"recording that cannot be read is named, and the others "
-		"are listed all the same.\n"
+	.text = "Each line shows the start time, the cluster, the longest failover time, the "
+		"outcome of the trials, and the verdict. If a recording has no failover times, it "
+		"shows the time until there was a stable master. A recording that cannot be read "
+		"is reported and skipped.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin list drills/*.sqlite --since 90d\n"
 		   "rejoin list drills/*.sqlite --clusters\n"

@@ -61,14 +61,12 @@ const struct opt_verb verb_merge = {
 	.name = "merge",
 	.args = "OUT RECORDING...",
 	.summary = "Combines the drills of several recordings in one file.",
-	.text = "OUT must not exist yet, and appears once it is complete; the recordings stay "
-		"unchanged. Hashes for the ticket, signatures and sign-offs stay valid in OUT. If "
-		"several files "
-		"contain the same drill, the most complete copy is taken, provided that it is "
-		"unaltered. If two copies differ, or each has something that the other lacks, "
-		"nothing is merged. The signature of a shorter copy is left out, and a message "
-		"says so. A recording that was altered, or has no hash yet, is refused with exit "
-		"code 3.\n",
+	.text = "OUT must not exist yet, and the input files are not changed. Audit hashes, "
+		"signatures and sign-offs stay valid in OUT. If several files contain the same "
+		"drill, the most complete copy is used, provided that it is unaltered. If two "
+		"copies conflict, nothing is merged. The signature of a shorter copy is dropped, "
+		"with a warning. A recording that was altered, or is not sealed yet, is refused "
+		"with exit code 3.\n",
 	.example = "rejoin merge all.sqlite monday.sqlite tuesday.sqlite\n"
 		   "rejoin summary all.sqlite --by study,size\n",
 	.min_args = 2,

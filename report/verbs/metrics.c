@@ -234,10 +234,10 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 		return err->code;
 	verdicts = verdicts_make(&recording);
 	add_times(&text, &recording, METRIC_LASTING,
-		  "Time from the fault until all survivors show the master that lasts.");
+		  "Time from the fault until all surviving nodes report a stable master.");
 	if (recording.model.has[METRIC_USABLE])
 		add_times(&text, &recording, METRIC_USABLE,
-			  "Time from the fault until the cluster works again.");
+			  "Failover time: from the fault until the cluster accepts updates again.");
 	add_trials(&text, &recording);
 	add_requirements(&text, &recording, &verdicts.requirements);
 	add_verdicts(&text, &recording.model, &verdicts);
@@ -273,10 +273,11 @@ const struct opt_verb verb_metrics = {
 	.name = "metrics",
 	.args = "RECORDING [-o FILE.prom]",
 	.summary = "Writes the main figures of a recording for Prometheus.",
-	.text = "The file is for the textfile collector of node_exporter, and appears once it is "
-		"complete. It has the metrics 'usable' and 'lasting' (worst, median from 6 trials "
-		"on, p95 from 20 on), trials by "
-		"outcome, study.require, the verdict, and when the last trial began.\n"
+	.text = "The file is for node_exporter's textfile collector, and is replaced atomically. "
+		"It contains the failover time and the time until there is a stable master: their "
+		"maximum, their median if there are 6 or more trials, and their p95 if there are "
+		"20 or more. It also has the number of trials by outcome, the result of "
+		"study.require, the verdict, and the start time of the last trial.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,

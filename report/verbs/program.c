@@ -21,13 +21,13 @@ static void print_selection_topic(void)
 		"Reports select and group trials with --where, --by, --metric and --from.");
 	str_add(&text, "\n");
 	text_add_wrapped(&text, columns, "",
-			 "LEVELS: factor=level, separated by commas; size=3,4 or size=3,size=4 "
-			 "selects trials with either.");
+			 "LEVELS is a comma-separated list of factor=value. For example, size=3,4 "
+			 "selects the trials with either size.");
 	str_add(&text, "\n");
 	text_add_wrapped(&text, columns, "",
-			 "FACTORS: size (master-eligible nodes), fault, target, study, cluster, "
-			 "product, version, or any other factor of the plan. Default: size, fault "
-			 "and whatever else varies.");
+			 "FACTORS can be size (the number of master-eligible nodes), fault, "
+			 "target, study, cluster, product, version, or any other factor of the "
+			 "plan. The default is size, fault and all other factors that vary.");
 	str_add(&text,
 		"\nMETRICS: the name in options, then the name in reports. Options also accept\n"
 		"failover and green.\n");

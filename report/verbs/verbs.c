@@ -17,8 +17,8 @@
 static const char *const formats[] = {"table", "md", "csv", "json", NULL};
 
 #define SEVERAL_TEXT                                                                               \
-	"Several recordings are compared, with a row for each setting, version or amount of data " \
-	"in which their drills differ.\n"
+	"If you pass several recordings, they are compared, with one row for each setting, "       \
+	"version or amount of data.\n"
 
 void report_warn_if_changed(const char *path, struct store *store)
 {
@@ -133,15 +133,15 @@ static int run_summary(const struct opt_verb *verb, int argc, char **argv, struc
 const struct opt_verb verb_summary = {
 	.name = "summary",
 	.args = "RECORDING... [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
-	.summary = "Prints the result of a drill: did it work, and how long was there no master?",
-	.text = "Begins with the headline, the verdict and a table of the times; --full adds the "
-		"findings and figures behind them. " SEVERAL_TEXT "\n"
-		"Warm-ups and aborted trials are not counted. A trial that timed out took longer "
-		"than its limit, by an unknown amount (Kaplan-Meier). Figures that need more "
-		"trials are left out: median, p25, p75, mean and sd need 6, p90 10, p95 20, p99 "
-		"100. In csv and json, p25 and p75 need only 4, sd 2, and median and mean 1. max, "
-		"mean and sd need every trial to finish. The first table has a median of fewer, "
-		"too.\n"
+	.summary = "Prints the result of a drill: its verdict, and how long the failovers took.",
+	.text = "The summary has the main result, the verdict and a table of the times. --full "
+		"adds all findings and statistics. " SEVERAL_TEXT "\n"
+		"Warm-ups and aborted trials are not counted. Trials that timed out are included "
+		"by the Kaplan-Meier method, and max, mean and sd are then omitted. A statistic is "
+		"shown only if there are enough trials: the median, p25, p75, mean and sd need 6, "
+		"p90 needs 10, p95 needs 20, and p99 needs 100. The first table always shows the "
+		"median. In CSV and JSON, p25 and p75 need only 4 trials, sd needs 2, and the "
+		"median and mean need 1.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin summary drill.sqlite\n"
 		   "rejoin summary before.sqlite after.sqlite\n"
@@ -164,8 +164,7 @@ static int run_compare(const struct opt_verb *verb, int argc, char **argv, struc
 	const char *format = "table";
 	struct selection selection = {.skips_log_check = true};
 	const struct opt opts[] = {
-		OPT_TEXT(0, "by", &selection.by, "FACTOR",
-			 "the factor whose levels to compare (default: size)"),
+		OPT_TEXT(0, "by", &selection.by, "FACTOR", "the factor to compare (default: size)"),
 		SELECTION_WHERE(&selection),
 		SELECTION_METRIC(&selection),
 		OPT_TEXT(0, "since", &selection.since, "TIME",
@@ -199,19 +198,18 @@ static int run_compare(const struct opt_verb *verb, int argc, char **argv, struc
 const struct opt_verb verb_compare = {
 	.name = "compare",
 	.args = "RECORDING [RECORDING] [--by FACTOR] [--metric METRICS] [--where LEVELS]",
-	.summary = "Shows whether the times differ, by how much, and how many trials it takes to "
-		   "tell.",
-	.text = "Compares the levels of FACTOR (default: size) with everything else the same, or "
-		"two recordings, whose other differences are listed first. With --since, one "
-		"recording: before and after. METRICS: by default reelection, failover, rejoin and "
-		"green, "
-		"in csv and json everything that was measured.\n"
+	.summary = "Tests whether the times of set-ups differ significantly, and by how much.",
+	.text = "Compares set-ups that differ only in FACTOR (default: size). With two recordings, "
+		"it compares these, and first lists everything that differs between them. With "
+		"--since, it compares the later drills of one recording with the earlier ones. The "
+		"default METRICS are reelection, failover, rejoin and green; CSV and JSON include "
+		"all metrics.\n"
 		"\n"
-		"A test needs 6 independent trials on each side. If the sides have different "
-		"clusters, consecutive trials count as one. Each metric is tested by itself: if "
-		"nothing differs in it, "
-		"at most 5 % of the reports show a difference. With --pool, the risk is higher if "
-		"a cluster has good and bad days.\n\n" SELECTION_TEXT,
+		"A test needs 6 independent trials on each side. If the set-ups need separate "
+		"clusters, consecutive trials count as one. The significance level is 5% per "
+		"metric. With --pool, false positives are more likely if the cluster's speed "
+		"varies from day to day.\n"
+		"\n" SELECTION_TEXT,
 	.example = "rejoin compare drill.sqlite\n"
 		   "rejoin compare drill.sqlite --by fault --where size=3,5\n"
 		   "rejoin compare before.sqlite after.sqlite --metric reelection\n",
@@ -342,11 +340,11 @@ const struct opt_verb verb_page = {
 	.args = "RECORDING... [-o FILE.html] [--trial N] [--where LEVELS] [--by FACTORS]",
 	.summary = "Writes a recording as a web page: findings, figures, charts, trials.",
 	.text = "The page is a single file that needs no network. It works without scripts, on a "
-		"phone, in dark mode and on paper. --metric selects the times that get charts. The "
-		"same recording under the same name always gives the same bytes. " SEVERAL_TEXT "\n"
-		"With --by cluster, or with more than two recordings that are of several clusters, "
-		"the page has a line for each cluster instead. Either is called clusters.html by "
-		"default.\n"
+		"phone, in dark mode and on paper. --metric selects the metrics to chart. The "
+		"output is reproducible. " SEVERAL_TEXT "\n"
+		"With --by cluster, or with more than two recordings of different clusters, the "
+		"page is an overview with one line for each cluster. Its default name is "
+		"clusters.html.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin page drill.sqlite -o drill.html\n"
 		   "rejoin page before.sqlite after.sqlite -o change.html\n"
@@ -397,10 +395,8 @@ const struct opt_verb verb_workbook = {
 	.args = "RECORDING... [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
 	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
 	.text = "The times in the Summary are formulas over the rows of Trials. The sheet Data is "
-		"for your own pivot tables and charts. The same recording under the same name "
-		"always gives the same bytes. " SEVERAL_TEXT
-		"Their workbook is called comparison.xlsx by default.\n"
-		"\n" SELECTION_TEXT,
+		"for your own pivot tables and charts. The output is reproducible. " SEVERAL_TEXT
+		"The default name of such a workbook is comparison.xlsx.\n\n" SELECTION_TEXT,
 	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
 		   "rejoin workbook before.sqlite after.sqlite\n"
 		   "rejoin workbook drill.sqlite -o five.xlsx --where size=5\n",

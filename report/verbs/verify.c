@@ -54,18 +54,19 @@ static void print(const struct verify *v, struct str *out)
 	char derived[200], sealed[100], counted[100];
 
 	snprintf(counted, sizeof counted,
-		 "holds: %" PRId64 " polls and %" PRId64 " writes accounted for", v->n_samples,
+		 "verified: %" PRId64 " polls and %" PRId64 " writes accounted for", v->n_samples,
 		 v->n_writes);
 	snprintf(derived, sizeof derived,
-		 "holds: %zu changes of master and %zu metrics of %zu trials recalculated from the "
-		 "samples",
+		 "verified: %zu changes of master and %zu metrics of %zu trials recalculated from "
+		 "the samples",
 		 v->n_changes, v->n_metrics, v->n_trials);
 	if (v->n_studies)
 		snprintf(sealed, sizeof sealed, "%s: %zu of %zu trials sealed",
-			 v->n_sealed || !v->n_trials ? "holds" : "none", v->n_sealed, v->n_trials);
+			 v->n_sealed || !v->n_trials ? "verified" : "none", v->n_sealed,
+			 v->n_trials);
 	else
 		snprintf(sealed, sizeof sealed, "none: there is no study");
-	print_area(v, VERIFY_STRUCTURE, "structure", "holds", out);
+	print_area(v, VERIFY_STRUCTURE, "structure", "verified", out);
 	print_area(v, VERIFY_ACCOUNTING, "accounting", counted, out);
 	print_area(v, VERIFY_DERIVED, "derived", derived, out);
 	print_area(v, VERIFY_SEAL, "seal", sealed, out);
@@ -91,7 +92,7 @@ static void print_signer_proof(const struct verify *v)
 			out_line("proved      The owner of %s signed study %s as it is now.",
 				 signer->key, signer->study);
 	if (v->n_signed_earlier)
-		out_line("not proved  That the owner of your key has signed what came later.");
+		out_line("not proved  That the owner of your key has signed the later additions.");
 	else if (n_keys == 1)
 		out_line("proved      The owner of your key signed every study as it is now.");
 	else if (!n_keys && v->n_signed)
@@ -122,9 +123,10 @@ static void print_proof(const struct verify *v)
 			"proved      No sign-off was changed, removed or added since you noted the "
 			"last one.");
 	if (v->n_by_earlier) {
-		out_line("proved      What your hash covers is as it was when you noted it.");
-		out_line("not proved  That what came later is unchanged. Pass the newest hash to "
-			 "--head.");
+		out_line("proved      The part that your hash covers has not changed since you "
+			 "noted the hash.");
+		out_line("not proved  That the later additions are unchanged. Pass the newest hash "
+			 "to --head.");
 	}
 	n_unnamed -= v->n_by_earlier;
 	print_signer_proof(v);
@@ -132,15 +134,15 @@ static void print_proof(const struct verify *v)
 		out_line("not proved  That this is the newest signed copy, with all its studies. "
 			 "Pass each hash to --head.");
 	else if (n_unnamed)
-		out_line("not proved  That nobody changed %s and computed a new seal. "
-			 "Pass a hash noted elsewhere to --head.",
+		out_line("not proved  That nobody changed %s and computed a new seal. Pass the "
+			 "audit hash from your ticket to --head.",
 			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
 	if (v->n_by_link < v->n_studies)
 		out_line("not proved  That no sign-off was removed or forged. "
 			 "Pass the hash that the last 'rejoin sign' printed to --head.");
 	vec_for (study, &v->open_studies)
-		out_line("not proved  The end of study %s: it is still being recorded, or its run "
-			 "was killed. Then rejoin heal seals it.",
+		out_line("not proved  The end of study %s: it is still being recorded, or rejoin "
+			 "was killed. In that case, 'rejoin heal' seals it.",
 			 study->name);
 	if (v->sealed_later)
 		out_line("not proved  That nothing was changed before the later seal was made.");
@@ -232,7 +234,7 @@ static int verify_file(const char *path, const struct verify_options *options, s
 static int print_uncompared(const struct archive_copy *copy, const struct verify *v,
 			    const char *path)
 {
-	out_line("not proved  That %s come%s from the recording. Only %s can make %s again.",
+	out_line("not proved  That %s come%s from the recording. Only %s can regenerate %s.",
 		 copy->uncompared.text.s, copy->uncompared.n == 1 ? "s" : "", copy->made_by,
 		 copy->uncompared.n == 1 ? "it" : "them");
 	if (!copy->is_of_earlier_release) {
@@ -241,8 +243,8 @@ static int print_uncompared(const struct archive_copy *copy, const struct verify
 	}
 	if (!is_final(v))
 		return print_verdict(v, path);
-	out_line("%s: the recording holds%s; its page and workbook are not proved, so make them "
-		 "again from it",
+	out_line("%s: the recording holds%s; its page and workbook are not proved, so regenerate "
+		 "them from the recording",
 		 path, reservation(v));
 	return 0;
 }
@@ -261,14 +263,14 @@ static int print_archive(const struct archive_copy *copy, const struct verify *v
 		return 1;
 	}
 	if (!holds(v))
-		out_line("%sthe recording does not, so the reports were not made again", held);
+		out_line("%sthe recording does not, so the reports were not compared", held);
 	else if (copy->uncompared.n)
 		out_line("%s%zu files match the recording, %zu could not be compared", held,
 			 copy->n_matching, copy->uncompared.n);
 	else
 		out_line("%spage, workbook, tables, plans and logs match the recording", held);
 	if (copy->ignored.n)
-		out_line("note        Ignored %zu file%s of the kind that a desktop adds: %s",
+		out_line("note        Ignored %zu file%s that a file manager has added: %s",
 			 copy->ignored.n, plural(copy->ignored.n), copy->ignored.text.s);
 	print_findings(v, copy->recording);
 	return copy->uncompared.n ? print_uncompared(copy, v, path) : print_verdict(v, path);
@@ -321,7 +323,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 			  "every drill must be signed with one of these Ed25519 public keys; may "
 			  "be repeated"),
 		OPT_TEXTS(0, "head", &heads, "HEX",
-			  "the hash for the ticket, as it was noted; may be repeated"),
+			  "the audit hash from your ticket; may be repeated"),
 		OPT_END,
 	};
 	struct opt_args args = {0};
@@ -344,26 +346,25 @@ const struct opt_verb verb_verify = {
 	.args = "RECORDING|FILE.tar.gz [--key FILE]... [--head HEX]...",
 	.summary = "Checks that a recording is complete and unchanged, and that its figures are "
 		   "right.",
-	.text = "Checks the file and its schema, the counts of polls and writes, and the hash, and "
-		"recalculates every change of master and every metric from the raw samples. Names "
-		"the first trial that differs, and how. Exit code 0: everything holds, 1: "
-		"something does not. A failed drill can hold, too: the lines 'result' and "
-		"'decision' say how it went.\n"
+	.text = "Checks the file, its schema, the counts of polls and writes, and the seal, and "
+		"recalculates every change of master and every metric from the raw samples. If "
+		"something differs, it names the first affected trial, and exits with 1. "
+		"Verification does not depend on whether the drill passed; the lines 'result' and "
+		"'decision' tell you that.\n"
 		"\n"
-		"For an archive, it also checks SHA256SUMS, makes every other file again from the "
-		"recording (which takes as long as archive does) and compares them. It names the "
-		"files that only another version can make. Unless that is an earlier release, the "
-		"exit code is then 1.\n"
+		"For an archive, it also checks SHA256SUMS, regenerates all other files from the "
+		"recording, and compares them. It lists the files that only another version of "
+		"rejoin can regenerate, and then exits with 1 unless that version is an earlier "
+		"release.\n"
 		"\n"
-		"Whoever can write the file can also compute a new hash. To rule that out, note "
-		"the hash for the ticket when the drill is done, or sign it with 'rejoin run "
-		"--sign-key'. Hash and key cover every row of their drill except its sign-offs: "
-		"for these, also note the hash printed after the last one, and pass it to --head. "
-		"If everything holds, it lists what was proved, and what was not.\n"
+		"Anybody who can write to the file can also compute a new seal. To rule that out, "
+		"keep the audit hash that 'run' prints and pass it to --head, or sign the drill "
+		"with 'rejoin run --sign-key'. Neither covers sign-offs, so also keep the hash "
+		"that the last 'sign' prints. The output lists what was proved and what was not.\n"
 		"\n"
-		"If the drill has gone on since you noted a hash, verify says that it is genuine, "
-		"what it covers, and what came later. The exit code is then 1, unless the drill's "
-		"hash is followed only by sign-offs.\n",
+		"If the drill was continued after you noted a hash, verify says which part the "
+		"hash covers and what was added later. It then exits with 1, unless only sign-offs "
+		"were added.\n",
 	.example = "rejoin verify drill.sqlite\n"
 		   "rejoin verify drill.sqlite --key seal.pub\n"
 		   "rejoin verify drill.tar.gz --head HASH_FROM_THE_TICKET\n",

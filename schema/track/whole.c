@@ -48,9 +48,9 @@ static void add_view_problem(const struct track *t, const struct snapshot *view,
 		str_addf(why, "shows %zu voter%s, not %zu", view->n_voters, plural(view->n_voters),
 			 n_voters);
 	else if (snapshot_live_voters(view) != view->n_voters)
-		str_add(why, "counts a voter that is gone");
+		str_add(why, "lists a voter that has left the cluster");
 	else if (!track_same_office(view, first))
-		str_add(why, "names a different master or term");
+		str_add(why, "reports a different master or term");
 	else if (!snapshot_same_members(view, first))
 		str_add(why, "lists different node processes");
 	else if (!snapshot_same_voters(view, first))

@@ -12,8 +12,8 @@
 	ROW(DOCUMENTS,    "documents",     "documents",           false, "documents in the primary shards before the fault") \
 	ROW(SHARDS,       "shards",        "shard copies",        false, "primaries and replicas in use before the fault") \
 	ROW(HELD_BYTES,   "held_bytes",    "held",                true,  "size of all shard copies on disk before the fault") \
-	ROW(REUSED,       "shards_reused", "shard copies reused", false, "shard copies that were recovered from their node's own disk") \
-	ROW(REUSED_BYTES, "reused_bytes",  "reused",              true,  "size of what the recoveries found on their node's own disk") \
+	ROW(REUSED,       "shards_reused", "shard copies reused", false, "shard copies that recovered from their node's own disk") \
+	ROW(REUSED_BYTES, "reused_bytes",  "reused",              true,  "size of the files that the recoveries reused from disk") \
 	ROW(COPIED,       "shards_copied", "shard copies copied", false, "shard copies whose files were sent from another node") \
 	ROW(COPIED_BYTES, "copied_bytes",  "copied",              true,  "size of the files that were sent")
 /* clang-format on */

@@ -1,17 +1,17 @@
 #include "schema/types/fault.h"
 #include <string.h>
 
-#define START_IT "start it by hand"
+#define START_IT "start it manually"
 
 /* clang-format off */
 const struct action_row action_rows[N_ACTIONS] = {
 	[ACTION_STOP]    = {"stop",    STEP_ENDS,     ACTION_START,   START_IT, "stopped"},
 	[ACTION_KILL]    = {"kill",    STEP_ENDS,     ACTION_START,   START_IT, "stopped"},
-	[ACTION_PAUSE]   = {"pause",   STEP_SILENCES, ACTION_RESUME,  "resume it by hand", "paused"},
-	[ACTION_CUT]     = {"cut",     STEP_SILENCES, ACTION_MEND,    "by hand, remove what cuts it off", "cut off from the others"},
+	[ACTION_PAUSE]   = {"pause",   STEP_SILENCES, ACTION_RESUME,  "resume it manually", "paused"},
+	[ACTION_CUT]     = {"cut",     STEP_SILENCES, ACTION_MEND,    "remove the network partition manually", "cut off from the others"},
 	[ACTION_VANISH]  = {"vanish",  STEP_ENDS,     ACTION_START,   START_IT, "switched off"},
-	[ACTION_FREEZE]  = {"freeze",  STEP_SILENCES, ACTION_THAW,    "thaw its file system by hand: fsfreeze -u FOLDER", "without its disk"},
-	[ACTION_EXCLUDE] = {"exclude", STEP_VOTE,     ACTION_INCLUDE, "by hand: DELETE /_cluster/voting_config_exclusions?wait_for_removal=false", "without a vote"},
+	[ACTION_FREEZE]  = {"freeze",  STEP_SILENCES, ACTION_THAW,    "unfreeze its file system manually: fsfreeze -u FOLDER", "without its disk"},
+	[ACTION_EXCLUDE] = {"exclude", STEP_VOTE,     ACTION_INCLUDE, "manually: DELETE /_cluster/voting_config_exclusions?wait_for_removal=false", "without a vote"},
 	[ACTION_NOOP]    = {"noop",    STEP_NOTHING,  ACTION_NOOP,    NULL, NULL},
 
 	[ACTION_START]   = {"start",   STEP_RETURNS,  ACTION_START,   NULL, NULL},
@@ -28,8 +28,8 @@ const struct action_row action_rows[N_ACTIONS] = {
 	ROW(FAULT_PAUSE,     "pause",     ACTION_PAUSE, "paused", "resumed") \
 	ROW(FAULT_PARTITION, "partition", ACTION_CUT,   "cut off", "reconnected") \
 	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "switched off with its machine", "started again") \
-	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "left with a disk that hangs", "given back its disk") \
-	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "made to hand over and stopped", "started again") \
+	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "given a hanging disk", "given back its disk") \
+	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "stopped after a handover", "started again") \
 	ROW(FAULT_NOOP,      "noop",      ACTION_NOOP,  NULL, NULL) \
 	ROW(FAULT_WATCHED,   "watched",   ACTION_NOOP,  NULL, NULL)
 #define FAULTS(ROW) \

@@ -19,6 +19,7 @@ static const enum origin origins[N_METRICS] = {METRICS(ORIGIN)};
 static const struct {
 	const char *alias, *in_sheets;
 } other_words[N_METRICS] = {
+	[METRIC_LASTING] = {NULL, "lasting master"},
 	[METRIC_USABLE] = {"failover", "works again"},
 	[METRIC_REDUNDANCY] = {"green", "redundancy"},
 };

@@ -27,30 +27,30 @@ enum origin {
  * "time". */
 /* clang-format off */
 #define METRICS(ROW) \
-	ROW(LASTING,     "lasting",     "Lasting master",   "lasting master", FAULT_ISSUED, "0.1", "from the fault until all survivors show the master that lasts") \
-	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first survivor shows a new master") \
-	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until a survivor lists the node as a new process") \
-	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until voters and health are as before the fault") \
-	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until a survivor lists the node as a new process") \
-	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all survivors show the same new master") \
-	ROW(USABLE,      "usable",      "Failover",         "failover", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts a change of its state again") \
-	ROW(DETECTION,   "detection",   "Detection",        "detection", FAULT_ISSUED, "0.1", "from the fault until the first survivor no longer shows the old master") \
-	ROW(SPREAD,      "spread",      "Spread",           "spread", OWN,          "0.1", "from the first survivor that shows the new master until the last one") \
-	ROW(DUAL_MASTER, "dual_master", "Two masters",      "two masters", OWN,          "0.1", "for how long two nodes named different masters at the same time") \
+	ROW(LASTING,     "lasting",     "Stable master",   "stable master", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report a stable master") \
+	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first surviving node reports a new master") \
+	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until the restarted node is a cluster member again") \
+	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until health and the number of voters are back to normal") \
+	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until the restarted node is a cluster member again") \
+	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report the same new master") \
+	ROW(USABLE,      "usable",      "Failover",         "failover", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts cluster-state updates again") \
+	ROW(DETECTION,   "detection",   "Detection",        "detection", FAULT_ISSUED, "0.1", "from the fault until the first surviving node notices that the master is gone") \
+	ROW(SPREAD,      "spread",      "Spread",           "spread", OWN,          "0.1", "between the first and the last surviving node reporting the new master") \
+	ROW(DUAL_MASTER, "dual_master", "Two masters",      "two masters", OWN,          "0.1", "during which two nodes reported different masters") \
 	ROW(WRITE_GAP,   "write_gap",   "Write gap",        "write gap", OWN,          "0.1", "from the last acknowledged write before the gap until the first one after it") \
 	ROW(BOOT,        "boot",        "Boot",             "boot", START_ISSUED, "0.1", "from the restart until the node responds over HTTP") \
-	ROW(REJOIN_ALL,  "rejoin_all",  "Rejoin of all",    "rejoin of all", START_ISSUED, "0.1", "from the restart until every node lists it and names the same master") \
-	ROW(SHUTDOWN,    "shutdown",    "Shutdown",         "shutdown", FAULT_ISSUED, "0.1", "from the stop command until the process is gone") \
-	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "after a lost quorum: from the restart until a node shows a master again") \
-	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a lasting master during an event of a watch, all gaps added up") \
+	ROW(REJOIN_ALL,  "rejoin_all",  "Rejoin of all",    "rejoin of all", START_ISSUED, "0.1", "from the restart until all nodes list the restarted node and report the same master") \
+	ROW(SHUTDOWN,    "shutdown",    "Shutdown",         "shutdown", FAULT_ISSUED, "0.1", "from the stop command until the process has exited") \
+	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "from the restart until there is a master again, after the quorum was lost") \
+	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a stable master during a watched event, in total") \
 	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault; the longest, if there were several") \
 	ROW(FIRST_ALERT, "first_alert", "First alert",      "first alert", FAULT_ISSUED, "1.4", "from the fault until the first alert fires") \
-	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "after the fault in which searches were complete but slow, added up") \
-	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "after the fault in which searches gave partial results, added up") \
-	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "after the fault in which searches failed, added up") \
-	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "after the fault in which at least one check failed, added up") \
+	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "after the fault in which searches were complete but slow, in total") \
+	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "after the fault in which searches returned partial results, in total") \
+	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "after the fault in which searches failed, in total") \
+	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "after the fault in which at least one check failed, in total") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
-	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "how long one survivor had no master, all gaps added up")
+	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "for which one surviving node had no master, in total")
 /* clang-format on */
 
 #define METRIC_ID(id, name, title, words, origin, since, meaning) METRIC_##id,

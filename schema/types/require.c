@@ -67,9 +67,9 @@ static int read_figure(struct requirement_reader *r, struct requirement *ret)
 	int figure = strcmp(word, "median") == 0 ? STATS_P50 : str_find(stats_names, word);
 
 	if (figure >= N_BOUNDED_STATS)
-		return refuse(
-			r, from,
-			"mean and sd have no reliable interval for such times; use a quantile");
+		return refuse(r, from,
+			      "mean and sd have no reliable confidence interval for these times; "
+			      "use a percentile");
 	if (figure < 0)
 		return refuse_word(r, from, word, NULL,
 				   "a figure (min, p25, median, p75, p90, p95, p99, max)");
@@ -95,11 +95,10 @@ static int refuse_name(struct requirement_reader *r, const char *from, const cha
 			names[n++] = metric_names[i];
 	for (int i = 0; i < N_GATE_COUNTS; i++)
 		names[n++] = gate_count_names[i];
-	return refuse_word(
-		r, from, word, names,
-		"a metric (usable.max) or a count (failed, censored, contested, "
-		"lost_writes, n, incidents, false_changes, slow_searches, partial_searches, "
-		"failed_searches, failed_checks)");
+	return refuse_word(r, from, word, names,
+			   "a metric (failover.max) or a count (failed, censored, contested, "
+			   "lost_writes, n, incidents, false_changes, slow_searches, "
+			   "partial_searches, failed_searches, failed_checks)");
 }
 
 static int read_name(struct requirement_reader *r, struct requirement *ret)
@@ -110,7 +109,7 @@ static int read_name(struct requirement_reader *r, struct requirement *ret)
 	if (metric == METRIC_MASTERLESS)
 		return refuse(r, from, "'masterless' is measured per node and cannot be required");
 	if (metric >= 0 && *r->at != '.')
-		return refuse(r, r->at, "add a figure, e.g. .p50, .p95 or .max");
+		return refuse(r, r->at, "add a statistic, e.g. .p50, .p95 or .max");
 	if (metric < 0 && count < 0)
 		return refuse_name(r, from, word);
 	ret->is_count = metric < 0;
@@ -153,21 +152,21 @@ static int read_share(struct requirement_reader *r, struct requirement *ret)
 	ret->limit /= 100;
 	if (ret->count > GATE_CONTESTED)
 		return refuse(r, from,
-			      "only failed, censored and contested can be given as a share");
+			      "only failed, censored and contested can be given as a percentage");
 	if (ret->limit > 1)
-		return refuse(r, from, "a share must be between 0 % and 100 %");
+		return refuse(r, from, "a percentage must be between 0% and 100%");
 	if (ret->op == GATE_EQUAL)
-		return refuse(
-			r, from,
-			"a share is never known exactly; use <, <=, >, >=, or a number without %");
+		return refuse(r, from,
+			      "a percentage is never known exactly; use <, <=, >, >=, or a number "
+			      "without %");
 	if (below && ret->limit <= 0)
 		return refuse(r, from,
-			      "no number of trials can prove a share of 0 %; allow more, or use a "
+			      "no number of trials can prove a rate of 0%; allow more, or use a "
 			      "number without %");
 	if (above && ret->limit >= 1)
 		return refuse(r, from,
-			      "no number of trials can prove a share of 100 %; require less, or "
-			      "use a number without %");
+			      "no number of trials can prove a rate of 100%; require less, or use "
+			      "a number without %");
 	return 0;
 }
 

@@ -57,9 +57,10 @@ static void add_growth(const struct noting *n, const char *detail, struct str *l
 			  store_text(row, EARLIER_GROWTH_WHAT));
 	str_add(list, list->n ? ", " : "");
 	if (n->history->head)
-		str_add(list, "a new hash for the ticket");
+		str_add(list, "a new audit hash");
 	else
-		str_add(list, "no new hash yet (the run goes on, or rejoin heal must close it)");
+		str_add(list, "no new hash yet (the drill is still running, or 'rejoin heal' must "
+			      "seal it)");
 }
 
 static void tell_changes(const struct noting *n, const char *detail, struct err *err)
@@ -112,10 +113,10 @@ static void tell_unproved(struct verify *v, const char *hex)
 	v->n_unproved++;
 	str_addf(&v->noted,
 		 "not proved  %s\n"
-		 "            The recording names this as an earlier hash, but lacks what is "
-		 "needed to compute it again.\n"
-		 "            That is normal if rejoin before 1.5.0 continued the study, "
-		 "or if merge converted it. Verify a copy from that time.\n",
+		 "            The recording lists this as an earlier hash, but lacks the data to "
+		 "recompute it.\n"
+		 "            That is normal if rejoin before 1.5.0 continued the study, or if "
+		 "merge converted it. Verify a copy from that time.\n",
 		 hex);
 }
 

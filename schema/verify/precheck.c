@@ -66,7 +66,7 @@ int precheck_pass(const char *path, enum precheck_purpose purpose, bool (*stop)(
 	if (stop)
 		store_stop_when(store, stop);
 	if (purpose != PRECHECK_MERGE && store_is_recorded(store))
-		err_set(err, ERR_ENV, "%s: another collector is recording into it", path);
+		err_set(err, ERR_ENV, "%s: another rejoin process is recording into it", path);
 	else if (store_begin_reading(store, err) == 0)
 		precheck_check(store, purpose, &v, err);
 	verify_done(&v);

@@ -285,16 +285,15 @@ static void check_open(struct study *s, enum seal_interim interim)
 	else if (may_be_open(s, interim))
 		vec_push(&s->v->open_studies, open);
 	else if (s->is_open || open.is_interrupted)
-		verify_fail(
-			s->v, VERIFY_SEAL,
-			"study %s is not closed: it is still being recorded, or its collector was "
-			"killed (rejoin heal closes it)",
-			s->name);
+		verify_fail(s->v, VERIFY_SEAL,
+			    "study %s is not closed: it is still being recorded, or rejoin was "
+			    "killed ('rejoin heal' seals it)",
+			    s->name);
 	else
 		verify_fail(
 			s->v, VERIFY_SEAL,
-			"study %s is not sealed: its seal was removed, or the collector was killed "
-			"at the end (rejoin heal seals what is there, and notes that)",
+			"study %s is not sealed: its seal was removed, or rejoin was killed at the "
+			"end of the drill ('rejoin heal' seals it again, and records that it did)",
 			s->name);
 }
 
@@ -323,8 +322,8 @@ static int check_end(struct study *s, struct err *err)
 	if (s->is_closed && check_head(s, err))
 		return err->code;
 	if (s->is_closed && interim != SEAL_INTERIM_NONE)
-		verify_fail(s->v, VERIFY_SEAL, "study %s has an interim seal beside its final one",
-			    s->name);
+		verify_fail(s->v, VERIFY_SEAL,
+			    "study %s has an interim seal in addition to its final one", s->name);
 	if (!s->is_closed && interim != SEAL_INTERIM_BROKEN)
 		check_open(s, interim);
 	if (s->n_later)

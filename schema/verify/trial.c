@@ -357,8 +357,7 @@ int verify_trial(struct verify *v, const struct verify_trial *t, struct err *err
 		return 0;
 	if (t->rows->is_invalid) {
 		verify_fail(v, VERIFY_DERIVED,
-			    "trial %" PRId64 " (position %" PRId64
-			    "): it has rows that no trial can have",
+			    "trial %" PRId64 " (position %" PRId64 "): it contains invalid rows",
 			    t->trial_id, t->position);
 		return 0;
 	}

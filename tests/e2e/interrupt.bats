@@ -47,7 +47,7 @@ start_run() {
     run rejoin-collector heal drill.sqlite
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ "$output" == *"another collector"* ]]
+    [[ "$output" == *"another rejoin process"* ]]
     kill -KILL "$collector"
     wait "$collector" || true
     # readable as it is

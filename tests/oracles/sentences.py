@@ -147,7 +147,7 @@ KINDS = [
     (alike, ["summary", "compare --by heap"], None),
     (one_factor, ["summary"], r"longer with heap 4g than with heap 1g|With heap 1g, .* is \S+ s shorter than with 4g"),
     (varying, ["summary", "compare --pool"], None),
-    (slower, ["summary"], "Since 2026-01-07, the time without a lasting master is longer: "),
+    (slower, ["summary"], "Since 2026-01-07, the time without a stable master is longer: "),
     (slower, ["compare --since 2026-01-07"], "longer with B than with A"),
     (upgrades, ["summary"], None),
     (orders, ["summary"], r"With rolling, .* is \S+ s shorter than with rolling_master_first"),
@@ -193,7 +193,7 @@ def false_claims(text, must):
 
 
 def too_many(k, n):
-    """Whether chance hardly explains k of n, if 5 % are false: k is more than three standard deviations above."""
+    """Whether chance hardly explains k of n, if 5% are false: k is more than three standard deviations above."""
     return k > 0.05 * n + 3 * math.sqrt(0.05 * 0.95 * n)
 
 

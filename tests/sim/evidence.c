@@ -45,22 +45,22 @@ static const struct {
 } causes[] = {
 	{"interrupted", EVENT(SIGNAL) | EVENT(GUARD)},
 	{"the collector was killed", EVENT(KILL)},
-	{" also went away", EVENT(SECOND_CRASH)},
+	{" also went down", EVENT(SECOND_CRASH)},
 	{" also stopped responding", EVENT(SECOND_CRASH) | EVENT(DEAF_NODE)},
 	{"does not respond", NODE_AWAY | EVENT(DEAF_NODE)},
 	{"is missing", NODE_AWAY},
 	{"lost its master unexpectedly", NO_MASTER},
 	{"could not reach each other", NO_MASTER},
 	{"did not agree on a master", NO_MASTER},
-	{"no new master lasted", NO_MASTER},
+	{"no new master stayed", NO_MASTER},
 	{"did not settle", NO_MASTER},
-	{"kept naming a master", 0},
+	{"kept reporting a master", 0},
 	{"kept listing a node", NO_MASTER},
 	{"kept a master whose disk hangs", COMMAND_TROUBLES},
-	{"no changes", NO_MASTER | EVENT(CHANGES_REFUSED)},
+	{"no updates", NO_MASTER | EVENT(CHANGES_REFUSED)},
 	{"refused to change", EVENT(SETTING_ARCHIVED)},
 	{"it has moved", 0},
-	{"did not work again", NO_MASTER | EVENT(CHANGES_REFUSED)},
+	{"failover did not finish", NO_MASTER | EVENT(CHANGES_REFUSED)},
 	{"was not back within", NO_MASTER | EVENT(DEAF_NODE)},
 	{"the cluster had no master at the end", NO_MASTER | EVENT(DEAF_NODE)},
 	{"no new cluster state reached",
@@ -69,7 +69,9 @@ static const struct {
 	{"restarted again after it was back", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
 	{"stopped something else", 0},
 	{"did nothing", EVENT(COMMAND_IDLES)},
-	{"did not end", EVENT(COMMAND_IDLES)},
+	{"had no effect", EVENT(COMMAND_IDLES)},
+	{"did not stop it", EVENT(COMMAND_IDLES)},
+	{"did not exit within", EVENT(COMMAND_IDLES)},
 	{"exit 255", EVENT(SSH_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
 	{"the driver did not respond", EVENT(COMMAND_HANGS)},
@@ -106,9 +108,11 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	/* rejoin also waits for a new master if its command has left the old one in office. */
 	bool has_waited =
 		strstr(reason, "waited for a new master") && sim->happened & COMMAND_TROUBLES;
+	bool is_told_to_stop =
+		scenario_is_watch() || sim->happened & (EVENT(SIGNAL) | EVENT(GUARD));
 
-	/* A watch ends when it is told to, so it cannot wait for a node that is only slow. */
-	if (scenario_is_watch() && strstr(reason, "does not respond within poll.timeout") &&
+	/* A watch or drill that is told to stop cannot wait for a node that is only slow. */
+	if (is_told_to_stop && strstr(reason, "does not respond within poll.timeout") &&
 	    is_explained(reason, end_us, "", EVENT(LATE_ANSWERS)))
 		return true;
 	if (strstr(reason, "max_downtime") && !s->max_downtime_us)

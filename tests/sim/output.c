@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define MARK_STAYS "cannot remove the drill's mark"
+#define MARK_STAYS "cannot remove the drill's lock"
 
 int __real_poll(struct pollfd *fds, nfds_t n, int timeout_ms);
 

@@ -123,7 +123,7 @@ static void print_line(char *line)
 {
 	const char *program = str_starts(line, "Next: ") ? line + strlen("Next: ") : NULL;
 
-	if (str_starts(line, "sealed; hash") || str_starts(line, "Copy the hash"))
+	if (str_starts(line, "sealed; hash") || str_starts(line, "Save this hash"))
 		return;
 	hide_what_varies(line);
 	if (program && strrchr(program, '/'))
@@ -198,7 +198,8 @@ void transcript_describe_check(struct str *ret_text)
 		if (is_heading)
 			is_shown = str_same(line, "connected") || str_same(line, "not checked") ||
 				   str_same(line, "during the drill");
-		if (is_shown || str_starts(line, "time ") || str_starts(line, "if the master"))
+		if (is_shown || str_starts(line, "time ") || str_starts(line, "typical downtime") ||
+		    str_starts(line, "forecast "))
 			str_addf(ret_text, "%s\n", line);
 	}
 }

@@ -51,11 +51,10 @@ static int refuse_cert(const char *cert, const char *why, struct err *err)
 	int n = (int)strcspn(alert, ",");
 
 	if (!cert)
-		return err_set(
-			err, ERR_ENV,
-			"the node probably wants a client certificate (TLS %.*s); add --cert "
-			"FILE --key FILE",
-			n, alert);
+		return err_set(err, ERR_ENV,
+			       "the node probably requires a client certificate (TLS %.*s); add "
+			       "--cert FILE --key FILE",
+			       n, alert);
 	return err_set(err, ERR_ENV,
 		       "the node rejected the client certificate %s (TLS %.*s); use one that is "
 		       "valid, and signed by a CA that the node trusts",
@@ -70,8 +69,8 @@ static int refuse_untrusted(const char *ca, struct err *err)
 			       "certificate; add --ca FILE, where FILE is a copy "
 			       "of " WHERE_CA_IS);
 	return err_set(err, ERR_ENV,
-		       "the CA in cluster.tls.ca (%s) did not sign the node's certificate; take "
-		       "that of this cluster: " WHERE_CA_IS,
+		       "the CA in cluster.tls.ca (%s) did not sign the node's certificate; use "
+		       "this cluster's CA certificate: " WHERE_CA_IS,
 		       ca);
 }
 
@@ -101,7 +100,7 @@ static const char *next_step(const char *url, const struct ask_answer *answer)
 	if (advice_is_for_other_name(why))
 		return "; use a name that the certificate has, in the URL or with --server-name";
 	if (strstr(why, "HTTP/0.9"))
-		return "; is this the port for other nodes? The one for clients is usually 9200";
+		return "; is this the transport port? The HTTP port is usually 9200";
 	/* A container's port is open before its node is. */
 	if (strstr(why, "reset by peer") || strstr(why, "Empty reply") ||
 	    strstr(why, "SSL_ERROR_SYSCALL") || strstr(why, "unexpected eof"))
@@ -168,7 +167,7 @@ static int refuse_credentials(const char *scheme, struct err *err)
 {
 	if (!scheme)
 		return err_set(err, ERR_ENV,
-			       "this cluster wants credentials (HTTP 401); add --user NAME "
+			       "this cluster requires credentials (HTTP 401); add --user NAME "
 			       "--password-env VARIABLE, or --api-key-env VARIABLE");
 	return err_set(err, ERR_ENV, "%s rejected (HTTP 401); check cluster.auth",
 		       strcmp(scheme, "Basic") == 0    ? "the user name or the password was"

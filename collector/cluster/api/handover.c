@@ -17,8 +17,8 @@ int handover_exclude(struct http *http, const struct driver *driver, int node, i
 	str_auto struct str escaped = STR_INIT;
 	if (strchr(name, ','))
 		return err_set(err, ERR_ENV,
-			       "%s cannot be excluded from voting, because the cluster would take "
-			       "the comma in its name for the end of the name",
+			       "%s cannot be excluded from voting, because the API does not "
+			       "support node names that contain a comma",
 			       name);
 	str_add_escaped(&escaped, name, "");
 	for (int i = 0; i < (int)driver->nodes.n && a.status != 200; i++) {

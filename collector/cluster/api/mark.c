@@ -60,9 +60,8 @@ static int refuse_other_marks(struct http *http, const struct driver *driver,
 		if (!str_starts(setting, PREFIX) || is_own(setting + strlen(PREFIX), own))
 			continue;
 		err_set(err, ERR_ENV,
-			"another drill is marked as running on this cluster: %.*s. If it is "
-			"over, run 'rejoin heal' on its recording, or set the persistent setting "
-			"%s to null at %s",
+			"another drill has locked this cluster: %.*s. If it is over, run 'rejoin "
+			"heal' on its recording, or set the persistent setting %s to null at %s",
 			shown_length(text), text, setting, driver->nodes.v[0].http_url);
 	}
 	json_decref(json);
@@ -92,8 +91,8 @@ bool mark_blame(struct loop *loop, struct http *http, const char *base_url, stru
 	}
 	if (mark) {
 		*err = (struct err)ERR_INIT;
-		err_set(err, down.code, "%.450s; a drill is under way or was killed: %.*s",
-			down.text, shown_length(mark), mark);
+		err_set(err, down.code, "%.450s; a drill is running or was killed: %.*s", down.text,
+			shown_length(mark), mark);
 	}
 	json_decref(json);
 	return mark;
@@ -128,8 +127,8 @@ int mark_set(struct http *http, const struct driver *driver, const char *name, c
 	if (!everywhere)
 		return err_set(
 			err, ERR_ENV,
-			"a node of this cluster has not applied the drill's mark, which is a "
-			"cluster setting; wait until GET /_cluster/pending_tasks is empty");
+			"a node of this cluster has not applied the cluster setting that locks out "
+			"other drills; wait until GET /_cluster/pending_tasks is empty");
 	/* of two collectors that start at once, at least the one that writes last sees the other
 	 * here */
 	if (refuse_other_marks(http, driver, str_same, name, err))
@@ -157,5 +156,5 @@ int mark_clear(struct http *http, const struct driver *driver, const char *name,
 	if (read_settings(http, driver, false, &json, err) == 0 &&
 	    json_object_get(json_object_get(json, "persistent"), setting))
 		write_mark(http, driver, mark_body(name, NULL, 0), false, NULL, err);
-	return err_wrap(err, "cannot remove the drill's mark, the setting %s", setting);
+	return err_wrap(err, "cannot remove the drill's lock, the setting %s", setting);
 }

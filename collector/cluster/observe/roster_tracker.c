@@ -102,5 +102,5 @@ void roster_tracker_add_lost(const struct roster_tracker *call, int64_t now_us, 
 	if (text->n)
 		str_add(text, ", ");
 	roster_add_names(names, n, text);
-	str_add(text, " also went away");
+	str_add(text, " also went down");
 }

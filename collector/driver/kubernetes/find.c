@@ -111,7 +111,8 @@ static bool pod_fits(const struct search *search, const struct kube_pod *pod, st
 		return false;
 	/* Another Kubernetes gives the same addresses to other pods. */
 	if (!has_name && !pod->runs_server) {
-		str_add(ret_why, "has another name, and shows no sign of a server");
+		str_add(ret_why,
+			"has another name, and does not appear to run Elasticsearch or OpenSearch");
 		return false;
 	}
 	return true;
@@ -203,8 +204,8 @@ static int fail_search(const struct search *search, struct err *err)
 	if (search->address)
 		return err_set(err, ERR_ENV,
 			       "kubernetes: no pod has %s, the address of node %s, or is called "
-			       "%s; set cluster.kubernetes.context if this is the wrong "
-			       "Kubernetes, or else cluster.kubernetes.pods: {%s: POD}",
+			       "%s; set cluster.kubernetes.context if this is the wrong Kubernetes "
+			       "cluster, or else cluster.kubernetes.pods: {%s: POD}",
 			       search->address, node, search->name, node);
 	return err_set(err, ERR_ENV,
 		       "kubernetes: no pod is called %s; name it in cluster.kubernetes.pods: "

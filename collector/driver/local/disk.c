@@ -142,7 +142,7 @@ int disk_unmount_all(struct loop *loop, const char *work_dir, struct err *err)
 		struct err why = ERR_INIT;
 
 		if (TOOL(loop, &why, "umount", *at))
-			err_set(err, ERR_UNHEALED, "%s is still mounted; unmount it by hand: %s",
+			err_set(err, ERR_UNHEALED, "%s is still mounted; unmount it manually: %s",
 				*at, why.text);
 	}
 	vec_free(&found);

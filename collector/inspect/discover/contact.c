@@ -142,7 +142,8 @@ static void add_access(struct remedy *remedy, const struct security *security, b
 
 	if (security->needs_ca) {
 		remedy_add_step(remedy,
-				"Copy the CA certificate from a node to here; by default it is %s.",
+				"Copy the CA certificate from a node to this directory; by default "
+				"it is %s.",
 				defaults->ca_path);
 		str_addf(&remedy->options, " --ca %s", defaults->ca);
 	}

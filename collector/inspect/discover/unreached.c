@@ -20,7 +20,7 @@ int unreached_refuse_managed(const struct contact *contact, struct err *err)
 {
 	err_set(err, ERR_ENV,
 		"this is a managed service behind one endpoint, so its nodes cannot be stopped "
-		"from here, or watched one by one");
+		"from here, or polled individually");
 	remedy_append_line(
 		err,
 		"'rejoin logs' still finds past elections in the logs that the service gives you.");
@@ -114,8 +114,8 @@ static int refuse_server_name(const struct contact *contact, const struct reach 
 	mem_auto char *address = address_host(r->from);
 
 	err_set(err, ERR_ENV,
-		"the certificate of node %s does not name %s, so each node probably has a name of "
-		"its own",
+		"the certificate of node %s does not name %s, so each node probably has its own "
+		"certificate",
 		node->name, name);
 	str_addf(&remedy.hosts, "https://%s:%d", name, address_port(r->from));
 	str_addf(&remedy.options, " --set 'cluster.addresses={%s: \"%s\"}'", name, address);

@@ -50,8 +50,8 @@ static int check_versions(const struct topology *topology, struct err *err)
 			continue;
 		if (!is_opensearch && group->major < 7)
 			return tree_fail(group->version, err,
-					 "Elasticsearch %s elects its master in an older "
-					 "way; " KNOWN_VERSIONS,
+					 "Elasticsearch %s uses an older election "
+					 "algorithm; " KNOWN_VERSIONS,
 					 group->version->text);
 		if (group->major > (is_opensearch ? 3 : 9))
 			return tree_fail(group->version, err,
@@ -60,11 +60,10 @@ static int check_versions(const struct topology *topology, struct err *err)
 	}
 	/* Version 7 still takes the old settings, so they only count if nothing is newer. */
 	if (old && !is_new)
-		return tree_fail(
-			tree_new_text(old->value, old->line, ""), err,
-			"%s: this is a setting of version 6 or older, which elects its master "
-			"in another way; " KNOWN_VERSIONS,
-			old->setting->name);
+		return tree_fail(tree_new_text(old->value, old->line, ""), err,
+				 "%s: this is a setting of version 6 or older, which uses a "
+				 "different election algorithm; " KNOWN_VERSIONS,
+				 old->setting->name);
 	return 0;
 }
 
@@ -124,15 +123,16 @@ static void say_nodes(const struct forecast *forecast)
 	const struct topology *topology = forecast->topology;
 
 	if (topology->is_guessed && model_has_successor(&forecast->model))
-		say(forecast, "with fewer than three master-eligible nodes, nobody takes over; say "
-			      "how many you have with --master-eligible");
+		say(forecast,
+		    "the file does not list the master-eligible nodes; if there are fewer than "
+		    "three, no node can take over, so pass their number with --master-eligible");
 	if (topology->basis)
 		say(forecast, "%" PRId64 " master-eligible node%s%s", topology->n_masters,
 		    plural((size_t)topology->n_masters), topology->basis);
 	else
 		say(forecast,
-		    "%" PRId64
-		    " master-eligible nodes are assumed, since the file does not say how many",
+		    "%" PRId64 " master-eligible nodes are assumed, because the file does not give "
+		    "their number",
 		    topology->n_masters);
 }
 
@@ -145,9 +145,9 @@ static void say_why_nobody_takes_over(const struct forecast *forecast)
 		why = "only one of two nodes has a vote, so ";
 	else if (n_masters > 2)
 		why = "the others are voting-only, so ";
-	say(forecast, "%snobody can take over; the cluster is down until the master is back", why);
+	say(forecast, "%sno node can take over; the cluster is down until the master is back", why);
 	say(forecast,
-	    "advice: it takes three master-eligible nodes, at most one of them voting-only");
+	    "advice: use three master-eligible nodes, of which at most one is voting-only");
 }
 
 /* ---- 4. the times ---------------------------------------------------------------------------- */
@@ -171,10 +171,10 @@ static const char *phrase_disk(const struct forecast *forecast)
 	vec_for (group, &forecast->model.groups)
 		is_kept |= !group->settings.checks_disk;
 	if (is_kept)
-		return "until the disk works again";
+		return "until the disk recovers";
 	if (forecast->product == PRODUCT_OPENSEARCH)
 		return range;
-	return textf("%s with OpenSearch; with Elasticsearch until the disk works again", range);
+	return textf("%s with OpenSearch; with Elasticsearch until the disk recovers", range);
 }
 
 /* Returns "12 indices, 300 fields, 12 primary shards and 1 replica", without what is not known. */
@@ -222,14 +222,34 @@ static void say_time_after_stop(const struct forecast *forecast)
 	}
 	say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
 	say(forecast,
-	    "  on two cores, %d indices added %.1f s, %d fields %.1f s, and %d replicas %.1f s; "
-	    "no more were measured",
+	    "  in our tests on two cores, %d indices added %.1f s, %d fields %.1f s, and %d "
+	    "replicas %.1f s",
 	    STATE_MOST_INDICES, delay_s((struct state_size){.n_indices = STATE_MOST_INDICES}),
 	    STATE_MOST_FIELDS, delay_s((struct state_size){.n_fields = STATE_MOST_FIELDS}),
 	    STATE_MOST_REPLICAS, delay_s((struct state_size){.n_replicas = STATE_MOST_REPLICAS}));
 	if (is_beyond)
-		say(forecast, "  this cluster has %s, so only a drill can tell its time",
+		say(forecast,
+		    "  this cluster has %s, which is more than we tested, so run a drill to "
+		    "measure it",
 		    phrase_state(state));
+}
+
+static void say_brief(const struct forecast *forecast)
+{
+	const struct state_size *state = &forecast->options->state;
+	struct model_range stop;
+	bool is_tested = state_size_is_known(state) && !state_size_is_beyond_study(state);
+
+	if (!model_has_successor(&forecast->model)) {
+		say(forecast,
+		    "no node can take over, so the cluster is down until the master is back");
+		return;
+	}
+	stop = model_downtime(&forecast->model, MODEL_STOP);
+	say(forecast, "failover in %.1f to %.1f s after a stop%s, %s if the master's machine dies",
+	    seconds_of(stop.least_us), seconds_of(stop.most_us) + (is_tested ? delay_s(*state) : 0),
+	    is_tested ? "" : " (with few indices)",
+	    phrase_range(model_downtime(&forecast->model, MODEL_SILENCE)));
 }
 
 static void say_times(const struct forecast *forecast)
@@ -306,8 +326,7 @@ static void say_settings(const struct forecast *forecast)
 		    "already set: " SETTING_RETRIES ": %" PRId64 ", according to --tcp-retries",
 		    n_retries);
 	if (forecast->lines->n == first)
-		say(forecast,
-		    "already set: nothing that changes these times, so the defaults hold");
+		say(forecast, "settings: all relevant settings have their defaults");
 }
 
 /* Names the settings that the file has only where they have no effect. */
@@ -328,7 +347,8 @@ static void say_misplaced(const struct forecast *forecast)
 		}
 	}
 	if (names.n)
-		say(forecast, "not counted: %s%s, because settings have no effect there",
+		say(forecast,
+		    "not counted: %s%s, because the server does not read settings from there",
 		    topology_join(&names), topology_cite_lines(&lines));
 }
 
@@ -351,7 +371,7 @@ static void say_assumptions(const struct forecast *forecast)
 	}
 	if (files.n && !topology->all.v[0]->single_node)
 		say(forecast,
-		    "assumed: nothing that matters here is set in %s, which rejoin has not read",
+		    "assumed: there are no relevant settings in %s, which rejoin has not read",
 		    topology_join(&files));
 }
 
@@ -379,20 +399,17 @@ static void say_network_assumptions(const struct forecast *forecast)
 static void say_advice(const struct forecast *forecast)
 {
 	const struct forecast_group *first = forecast->topology->masters.v[0];
-	enum deployment deployment = first->deployment;
 	struct advice advice;
 
-	/* An operator would undo a change of its pods. */
-	if (forecast->options->deployment && deployment != DEPLOYMENT_ECK)
-		deployment = forecast->options->deployment;
-	if (!advice_find(&forecast->model, first->scope, deployment, forecast->product, &advice))
+	if (!advice_find(&forecast->model, first->scope, first->deployment, forecast->product,
+			 &advice))
 		return;
 	say(forecast,
-	    "advice: with keep-alives, a dead machine or network costs %s, unless a proxy is "
-	    "between the nodes",
+	    "advice: TCP keep-alives cut the downtime after a machine or network failure to %s, "
+	    "unless there is a proxy between the nodes",
 	    phrase_range(advice.downtime));
-	say(forecast, "  they also apply to remote clusters, so a pause of that length on their "
-		      "link interrupts cross-cluster search and replication");
+	say(forecast, "  they also apply to remote clusters, where an equally long network outage "
+		      "then interrupts cross-cluster search and replication");
 	say(forecast, "  %s:", advice.deed);
 	for (size_t i = 0; i < advice.lines.n; i++)
 		say(forecast, "    %s", advice.lines.v[i]);
@@ -407,6 +424,10 @@ static int forecast_one_cluster(struct forecast *forecast, struct err *err)
 	topology_count(forecast->topology, forecast->options->n_master_eligible);
 	if (make_model(forecast, err))
 		return err->code;
+	if (forecast->options->is_brief) {
+		say_brief(forecast);
+		return 0;
+	}
 	say_nodes(forecast);
 	if (!model_has_successor(&forecast->model)) {
 		say_why_nobody_takes_over(forecast);
@@ -431,17 +452,16 @@ static int fail_without_settings(const struct tree *documents, struct err *err)
 	if (!documents->items.n)
 		what = "the file is empty, or has only comments";
 	else if (tree_get(first, "error"))
-		what = "this answer is an error";
+		what = "this response is an error";
 	else if (tree_get(first, "persistent") && !tree_get(first, "defaults"))
-		what = "this answer lacks the nodes' own settings";
+		what = "this response lacks the nodes' own settings";
 	else if (kind && documents->items.n == 1)
 		what = textf("this %s has no settings or nodes of Elasticsearch or OpenSearch",
 			     kind);
-	return tree_fail(
-		first, err,
-		"%s; give a node's configuration, the compose file, manifest or values that "
-		"run it, or the answer to GET _nodes/settings",
-		what);
+	return tree_fail(first, err,
+			 "%s; pass a node's configuration file, its Compose file, manifest or Helm "
+			 "values, or the response to GET _nodes/settings",
+			 what);
 }
 
 int forecast_documents(const struct tree *documents, const struct forecast_options *options,

@@ -21,15 +21,14 @@
 #include "collector/inspect/forecast/state_cost.h"
 
 /* Stands above the lines. */
-#define FORECAST_HEAD                                                                              \
-	"if the master fails: typical time until the cluster works again (it can take longer)"
+#define FORECAST_HEAD "typical downtime if the master fails (single failovers can take longer)"
 
 /* What is known besides the settings. It overrides them. */
 struct forecast_options {
 	int64_t n_retries;	   /* net.ipv4.tcp_retries2 of every node; -1: not known */
 	int64_t n_master_eligible; /* 0: not known */
-	enum deployment deployment;
 	struct state_size state;
+	bool is_brief; /* one line for each cluster, which needs no head */
 };
 #define FORECAST_OPTIONS_INIT                                                                      \
 	{                                                                                          \

@@ -214,8 +214,8 @@ static int fail_for_variable(const struct tree *at, const char *key, const struc
 			     struct err *err)
 {
 	return tree_fail(at, err,
-			 "%s: %s is a variable or a template whose value is not in this file; put "
-			 "the value in its place",
+			 "%s: %s is a variable or a template whose value is not in this file; "
+			 "replace it with its value",
 			 key, value->missing);
 }
 

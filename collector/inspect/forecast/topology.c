@@ -211,11 +211,10 @@ static void count_by_lists(struct topology *topology, const struct roll *initial
 	topology->basis = textf(", according to %s", cite_fact(roll->fact));
 	if (roll == seeds) {
 		topology->is_guessed = true;
-		assume(topology, "every seed host is a master-eligible node");
+		assume(topology, "each seed host is a master-eligible node");
 	} else if (roll->n < ASSUMED_MASTERS) {
-		assume(topology,
-		       "none has joined since the cluster was formed; otherwise say how many "
-		       "there are with --master-eligible");
+		assume(topology, "no master-eligible node was added after the cluster was formed; "
+				 "otherwise pass their number with --master-eligible");
 	}
 }
 

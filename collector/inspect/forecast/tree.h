@@ -47,6 +47,6 @@ int tree_fail(const struct tree *at, struct err *err, const char *fmt, ...)
 	__attribute__((format(printf, 3, 4)));
 
 #define TREE_IS_TEMPLATE                                                                           \
-	"this is a template; give the file that it renders, such as the output of 'helm template'"
+	"this is a template; pass the rendered file, such as the output of 'helm template'"
 
 #endif

@@ -35,7 +35,7 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
 	[PROBLEM_SLOW_DISK] = {.name = "hanging disk",
 			       .sentence = "had to wait for its disk",
-			       .advice = "a master accepts no changes while its disk hangs",
+			       .advice = "a master accepts no updates while its disk hangs",
 			       .ends_office = true},
 	[PROBLEM_FULL_DISK] = {.name = "full disk",
 			       .sentence = "had a full disk",
@@ -48,8 +48,7 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		{.name = "untrusted certificate",
 		 .sentence = "saw a connection between nodes fail because a certificate is not "
 			     "trusted",
-		 .advice = "check the authorities that each node trusts, and the names in the "
-			   "certificates",
+		 .advice = "check the CAs that each node trusts, and the names in the certificates",
 		 .line = "exception caught on transport layer: PKIX path building failed",
 		 .signs = {"PKIX path building failed", "not chain with any of the trust anchors",
 			   "signature check failed", "certificate is not trusted",
@@ -62,20 +61,20 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 	[PROBLEM_EXPIRED_CERTIFICATE] =
 		{.name = "expired certificate",
 		 .sentence = "saw an expired certificate",
-		 .advice = "a node with one cannot open new connections, so renew it",
+		 .advice = "renew it, because the node cannot open new connections",
 		 .line = "certificate has expired",
 		 .signs = {"CertificateExpiredException", "certificate has expired",
 			   "certificate_expired"}},
 	[PROBLEM_OTHER_CLUSTER] =
 		{.name = "data of another cluster",
 		 .sentence = "saw a join fail because a node has the data of another cluster",
-		 .advice = "find out which cluster has your data before you empty a folder",
+		 .advice = "find out which cluster has your data before you wipe any node",
 		 .line = "different cluster uuid",
 		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
 	[PROBLEM_CLUSTER_NAME] =
 		{.name = "different cluster.name",
 		 .sentence = "refused to connect to a node with a different cluster.name",
-		 .advice = "give all nodes of the cluster the same one",
+		 .advice = "give all nodes the same cluster.name",
 		 .line = "handshake failed, mismatched cluster name",
 		 /* The second is that of Elasticsearch 7.0 to 7.3. */
 		 .signs = {"does not match local cluster name", "mismatched cluster name"}},

@@ -270,11 +270,10 @@ static int check_value_is_possible(const struct alert_match *match, const char *
 {
 	vec_for (matcher, &match->matchers)
 		if (str_same(matcher->label, label) && !matcher_accepts(matcher, value))
-			return err_set(
-				err, ERR_USAGE,
-				"%s=\"%.80s\" contradicts another matcher, and all must hold; "
-				"for alternatives, write %s=~\"a|b\"",
-				label, value, label);
+			return err_set(err, ERR_USAGE,
+				       "%s=\"%.80s\" contradicts another matcher, and all matchers "
+				       "must be true; for alternatives, write %s=~\"a|b\"",
+				       label, value, label);
 	return 0;
 }
 

@@ -524,7 +524,8 @@ static int check_check(const struct checking *c, struct err *err)
 	if (check->url && check->command)
 		return refuse(c, "command", "use either url or command, not both", err);
 	if (check->url && strchr(check->url, '#'))
-		return refuse(c, "url", "no server gets the part from # on; remove it", err);
+		return refuse(c, "url",
+			      "the fragment after # is never sent to the server; remove it", err);
 	if (check->every_us && strcmp(check->when, "after") == 0)
 		return refuse(c, "every", "a check with when: after runs once; remove one of them",
 			      err);

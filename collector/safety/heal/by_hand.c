@@ -139,7 +139,7 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 				  step->action, step->node);
 		detail = declaration(declared, what);
 		if (store_by_hand(store, session_id, step, detail, err) == 0)
-			out_line("session %" PRId64 ": node %s: %s recorded as dealt with by hand",
+			out_line("session %" PRId64 ": node %s: %s recorded as resolved manually",
 				 session_id, step->node, step->action);
 	}
 	left_steps_done(&steps);
@@ -153,7 +153,7 @@ int by_hand_record_rest(struct store *store, int64_t session_id, const struct by
 	mem_auto char *detail = declaration(declared, what);
 
 	if (store_by_hand(store, session_id, NULL, detail, err) == 0)
-		out_line("session %" PRId64 ": recorded as dealt with by hand: %s", session_id,
+		out_line("session %" PRId64 ": recorded as resolved manually: %s", session_id,
 			 left);
 	return err->code;
 }

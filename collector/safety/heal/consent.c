@@ -53,12 +53,12 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 		   " on this host. To heal it, rejoin would:",
 		   s->session_id);
 	if (s->ops->owns_nodes) {
-		log_notice("  end the processes of %s and delete that folder", s->work_dir);
+		log_notice("  terminate the processes of %s and delete that folder", s->work_dir);
 		return 0;
 	}
 	/* "in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's mark" */
 	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
-		log_notice("  in cluster %s, undo %sthe drill's mark",
+		log_notice("  in cluster %s, undo %sthe drill's lock",
 			   store_text(row, TOUCHED_BY_SESSION_NODES),
 			   store_text(row, TOUCHED_BY_SESSION_OPEN_STEPS));
 	log_notice("  use these settings of the recorded plan:");

@@ -32,7 +32,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	int n = 0;
 
 	if (!s->ops)
-		return err_set(err, ERR_UNHEALED, "unknown driver %s; bring its nodes back by hand",
+		return err_set(err, ERR_UNHEALED, "unknown driver %s; restart its nodes manually",
 			       s->driver);
 	if (s->ops->owns_nodes) {
 		if (!dir || s->ops->sweep(loop, dir, &n, err) == 0)
@@ -45,9 +45,10 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	access_override(&plan->access, &consent->access);
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
 	if (ret_result->had_only_mark && s->is_closed)
-		out_line("session %" PRId64 ": its mark and its indices are gone", s->session_id);
+		out_line("session %" PRId64 ": removed its lock and its test indices",
+			 s->session_id);
 	else if (ret_result->had_only_mark)
-		out_line("session %" PRId64 ": %sthe drill's mark is removed", s->session_id,
+		out_line("session %" PRId64 ": %sthe drill's lock is removed", s->session_id,
 			 consent->by_hand.nodes.n ? "" : "no node was left down; ");
 	plan_free(plan);
 	return err->code;
@@ -72,7 +73,8 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,
-			"%.880s; or record that you have dealt with it: rejoin heal RECORDING%s",
+			"%.880s; or record that you have resolved it yourself: rejoin heal "
+			"RECORDING%s",
 			left.text, result.done_options.n ? result.done_options.s : " --done all");
 	str_done(&result.done_options);
 	return err->code;
@@ -152,8 +154,8 @@ static void seal_after_healing(struct store *store, int n_sessions, struct err *
 	struct err seal_err = ERR_INIT;
 
 	if (seal_close_all(store, &seal_err))
-		err_set(err, seal_err.code, "%s%s", n_sessions ? "everything is healed, but " : "",
-			seal_err.text);
+		err_set(err, seal_err.code, "%s%s",
+			n_sessions ? "all nodes are restored, but " : "", seal_err.text);
 }
 
 bool heal_may_be_needed(const char *path)

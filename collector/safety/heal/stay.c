@@ -39,7 +39,7 @@ static enum presence find_presence(const struct healer *h, int node, struct str 
 
 	if (!h->driver || locate_node(h->plan, h->http, h->driver, sought->host))
 		return presence_of(h->http, h->address_book, node, ret_why);
-	str_addf(ret_why, "node %s is not back in its cluster: another node answers at %s",
+	str_addf(ret_why, "node %s is not back in its cluster: another node responds at %s",
 		 sought->name, sought->http_url);
 	return PRESENCE_SILENT;
 }
@@ -54,7 +54,7 @@ static bool is_back(const struct healer *h, int node, enum presence presence)
 static const char *advice_for(enum presence presence)
 {
 	if (presence == PRESENCE_LOCKED)
-		return "run heal with the present ones; see 'rejoin heal --help'";
+		return "run heal with the current credentials; see 'rejoin heal --help'";
 	return presence == PRESENCE_OUTSIDE ? "see its log and the other nodes" : NULL;
 }
 
@@ -153,7 +153,7 @@ static void judge_step(const struct healer *h, struct open_step *step, struct st
 		verdict->state = STAY_MAY_END;
 		/* The caller completes this sentence with what to do. */
 		str_add(&verdict->why,
-			"it may still end, because a stop was under way; if it does");
+			"it may still go down, because a stop was in progress; if it does");
 	} else if (verdict->state < STAY_BACK) {
 		verdict->state = STAY_BACK;
 		verdict->back_since_us = clock_us();
@@ -204,8 +204,8 @@ static void print_wait(struct healer *h, enum stay_state state, int node)
 	}
 	plan_value_add_duration(&limit,
 				((LATE_US - since_fault_us(h, node)) / minute_us + 1) * minute_us);
-	log_info("waiting for %s: a stop was under way, and may still end it within %s", name,
-		 limit.s);
+	log_info("waiting for %s: a stop was in progress, and may still take effect within %s",
+		 name, limit.s);
 }
 
 /* Gives a reason to the verdicts that the wait has left undecided. */
@@ -216,8 +216,8 @@ static void explain_undecided(const struct healer *h, struct stay_verdict *verdi
 			continue;
 		str_add(&verdicts[i].why,
 			loop_interrupted(h->loop)
-				? "interrupted before it was known to stay"
-				: "it came back too late to see whether it stays");
+				? "interrupted before rejoin could confirm that it stays up"
+				: "it came back too late for rejoin to confirm that it stays up");
 		verdicts[i].advice = "run 'rejoin heal' again";
 	}
 }

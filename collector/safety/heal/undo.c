@@ -56,7 +56,7 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 		 step->is_needless ? "was undone already" : "undone");
 	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
 	    !loop_interrupted(h->loop))
-		log_warn("node %s is back in its cluster, but does not answer at %s", node->name,
+		log_warn("node %s is back in its cluster, but does not respond at %s", node->name,
 			 node->http_url);
 	if (step->is_needless)
 		return by_hand_record_found(h->store, h->session_id, step->step_id, step->error,
@@ -73,8 +73,7 @@ static void warn_of_other_nodes(const struct healer *h, int healed_node)
 	presence_add_missing(h->http, h->address_book, healed_node, &missing);
 	if (missing.n)
 		log_warn(
-			"not in the cluster, although this session has left nothing to undo there: "
-			"%s",
+			"not in the cluster, although this drill has already undone its faults: %s",
 			missing.s);
 }
 

@@ -8,11 +8,14 @@
 
 static void print_nodes(const struct plan_cluster *cluster)
 {
+	const char *name = cluster->hosts.v[0].process.cluster_name;
 	str_auto struct str names = STR_INIT;
+
 	for (size_t i = 0; i < cluster->hosts.n; i++)
 		str_addf(&names, "%s %s (%s)", i ? "," : "", cluster->hosts.v[i].name,
 			 cluster->hosts.v[i].url);
-	log_notice("  %s:%s", cluster->label, names.s);
+	log_notice("About to drill the cluster %s:", name ? name : cluster->label);
+	log_notice("  nodes:%s", names.s);
 }
 
 /* "the elected master is stopped" */
@@ -47,7 +50,7 @@ static void print_arms(const struct plan *plan, size_t cluster)
 		    arm->n_done;
 		if (n <= 0)
 			continue;
-		log_notice("    %" PRId64 " time%s: %s%s", n, plural(n), what,
+		log_notice("  %" PRId64 " trial%s: %s%s", n, plural(n), what,
 			   plan_loses_quorum(plan, arm) ? "; the cluster WILL LOSE ITS QUORUM"
 							: "");
 	}
@@ -71,15 +74,14 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 		return 0;
 	if (!isatty(STDIN_FILENO))
 		return err_set(err, ERR_USAGE,
-			       "this stops nodes of a cluster that others may be using; to confirm "
-			       "without a terminal, add --yes");
-	log_notice("This will be done to clusters that others may be using:");
+			       "this drill stops nodes of a running cluster; to confirm without a "
+			       "terminal, add --yes");
 	for (size_t i = 0; i < plan->clusters.n; i++) {
 		print_nodes(&plan->clusters.v[i]);
 		print_arms(plan, i);
 	}
 	ready_print(found, READY_INFO, "During the drill:", print_notice);
-	ready_print(found, READY_UNPROVEN, "Not certain yet:", print_notice);
+	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
 	schedule_make(plan, &slots);
 	log_notice("This takes about %.0f min.", schedule_estimate(plan, &slots).minutes);
 	return log_confirm(loop, err);

@@ -23,9 +23,9 @@ static void say_unproven(const char *const *nodes, size_t n, const char *why_unt
 			names.s, why_untried);
 	else
 		ready_say(lines, READY_UNPROVEN,
-			  "rejoin cannot yet prove that it would stop the processes of %s; it will "
-			  "know after the first stop, and then starts again at once what was "
-			  "stopped by mistake",
+			  "rejoin cannot confirm in advance that it will stop the right processes "
+			  "for %s; it checks this at the first stop, and immediately restarts "
+			  "anything that it stopped by mistake",
 			  names.s);
 }
 

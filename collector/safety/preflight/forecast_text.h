@@ -7,10 +7,9 @@
 #include "collector/inspect/forecast/forecast.h"
 #include "collector/safety/preflight/ready.h"
 
-#define FORECAST_TEXT_HEAD FORECAST_HEAD
-
 /* Adds the READY_FORECAST lines of session->cluster, or one READY_UNCHECKED line that says why
- * there are none. session->driver is the plan's. The other nodes must have a quorum. */
+ * there are none. A plan for a drill gets only one line. session->driver is the plan's. The other
+ * nodes must have a quorum. */
 void forecast_text_add(const struct session *session, const struct state_size *state,
 		       ready_lines *lines);
 

@@ -80,10 +80,10 @@ static void report_no_zones(const struct check *check, const char *why)
 	str_auto struct str text = STR_INIT;
 
 	if (takes_zones(check)) {
-		str_addf(&text, "the plan takes a zone, but %s", why);
+		str_addf(&text, "the plan targets a zone, but %s", why);
 		add_line(check, READY_WRONG, &text);
 	} else {
-		str_addf(&text, "which zone may fail: %s", why);
+		str_addf(&text, "whether losing a zone is safe: %s", why);
 		add_line(check, READY_UNCHECKED, &text);
 	}
 }
@@ -229,11 +229,11 @@ static void check_zones_are_watched(const struct check *check)
 						       : "zones of all that may be master",
 			 needed.n, TRACK_MAX_NODES - 1,
 			 check->intent.is_single_trial ? "choose another target"
-						       : "to take only the present master's zone, "
-							 "set trials: 1 and warmup: 0");
+						       : "to target only the current master's "
+							 "zone, set trials: 1 and warmup: 0");
 	} else if (unwatched.n) {
 		str_add(&text,
-			"a zone that the plan may take has nodes that are not watched; add ");
+			"a zone that the plan may target has nodes that are not watched; add ");
 		layout_add_names(&text, &unwatched);
 		str_addf(&text, " to cluster.sizes.%d.hosts", check->cluster->master_eligible);
 	} else if (master && master->zone && !is_a_survivor_watched(check, master->zone)) {
@@ -323,15 +323,14 @@ static void check_zones(const struct check *check)
 		zone_loss_done(&harmless.v[i]);
 	}
 	if (n_unlisted) {
-		str_addf(
-			&text,
-			"%zu of %zu zones may fail, one at a time: a master stays, and every shard "
-			"keeps a copy",
-			n_unlisted, check->layout.zones.n);
+		str_addf(&text,
+			 "losing any one of %zu of the %zu zones is safe: the cluster keeps a "
+			 "master, and every shard keeps a copy",
+			 n_unlisted, check->layout.zones.n);
 		add_line(check, READY_OK, &text);
 	}
 	if (!check->layout.responses.routing) {
-		str_add(&text, "which indices a zone's loss affects: the cluster does not tell");
+		str_add(&text, "which indices a zone's loss affects: not reported by the cluster");
 		add_line(check, READY_UNCHECKED, &text);
 	}
 }

@@ -134,7 +134,7 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 		if (t->is_victim[i] && !is_missed_by_its_side(t, i))
 			continue;
 		if (t->ended_unasked[i] || anomaly_dropped_out(t, track, i))
-			what = "also went away";
+			what = "also went down";
 		else if (refuses_connections(t, i) || hangs_without_master(t, i))
 			what = "also stopped responding";
 		else
@@ -293,7 +293,7 @@ static void end_trial(struct trial *t, enum anomaly_kind kind, const char *what)
 	trial_fail(t, kind == ANOMALY_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
 		   "%s", what);
 	log_status("%s", "");
-	log_info("%s; ending the trial", what);
+	log_info("%s; aborting the trial", what);
 }
 
 void anomaly_look(struct trial *t)

@@ -56,9 +56,9 @@ static const struct {
 	{DIAGNOSIS_OTHER_CLUSTER, "different cluster uuid",
 	 "its data folder belongs to another cluster"},
 	{DIAGNOSIS_CLUSTER_NAME, "does not match local cluster name",
-	 "its neighbours have a different cluster.name"},
+	 "the other nodes have a different cluster.name"},
 	{DIAGNOSIS_CLUSTER_NAME, "has a different cluster name",
-	 "its neighbours have a different cluster.name"},
+	 "the other nodes have a different cluster.name"},
 	{DIAGNOSIS_CERTIFICATE, "CertificateExpiredException", "a certificate has expired"},
 	{DIAGNOSIS_CERTIFICATE, "certificate_expired", "a certificate has expired"},
 };
@@ -129,7 +129,7 @@ enum diagnosis diagnose(const char *log, const char *others, bool others_up, boo
 		if (explain_if_logged(log, rules[i].line, rules[i].meaning, ret_text))
 			return rules[i].diagnosis;
 	if (explain_if_logged(others, "does not match local cluster name",
-			      "its cluster.name differs from its neighbours'", ret_text))
+			      "its cluster.name differs from that of the other nodes", ret_text))
 		return DIAGNOSIS_CLUSTER_NAME;
 	return diagnose_discovery(log, others_up, versions_differ, ret_text);
 }

@@ -43,7 +43,7 @@ void failure_no_reelection(struct trial *t)
 	/* Survivors without a master also go on listing a process that has ended. */
 	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
 	    !steps_victims_gone(t)) {
-		trial_fail(t, OUTCOME_NO_REELECTION, "%s did not end within limits.reelection",
+		trial_fail(t, OUTCOME_NO_REELECTION, "%s did not exit within limits.reelection",
 			   trial_node(t, untouched)->name);
 		return;
 	}
@@ -57,7 +57,7 @@ void failure_no_reelection(struct trial *t)
 		why = "the two sides did not settle within limits.reelection, one with a master "
 		      "and one without";
 	else if (trial_takes_quorum(t))
-		why = "the remaining nodes kept naming a master that is gone";
+		why = "the remaining nodes kept reporting a master that is gone";
 	else if (trial_takes_master(t) && !track_agreed(track))
 		why = "the remaining nodes did not agree on a master within limits.reelection";
 	else if (!trial_takes_master(t) && !track_victims_removed(track))
@@ -258,15 +258,16 @@ void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 		return;
 	t->misfire = MISFIRE_ANOTHER;
 	t->fault_may_come = true; /* what was stopped must be seen to stay */
-	fail_run(t, "the %s command for %s %s: %s still answers at %s as before",
+	fail_run(t, "the %s command for %s %s: %s still responds at %s as before",
 		 fault_action_name(t, victim), node->name,
-		 is_end_seen ? "stopped something else" : "did nothing, or hit something else",
+		 is_end_seen ? "stopped something else"
+			     : "had no effect, or affected another process",
 		 node->name, node->http_url);
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
 			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);
 	if (silent.n)
-		trial_add_to_reason(t, "; %s fell silent at that moment", silent.s);
+		trial_add_to_reason(t, "; %s stopped responding at that moment", silent.s);
 }
 
 void failure_not_silenced(struct trial *t, int victim)
@@ -287,7 +288,7 @@ void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
 		return;
 	t->misfire = MISFIRE_BALANCER;
 	fail_run(t,
-		 "%s is the address of a load balancer: %s answers there now that %s is stopped; "
+		 "%s is the address of a load balancer: %s responds there now that %s is stopped; "
 		 "give %s's own address",
 		 node->http_url, who_answers, node->name, node->name);
 }
@@ -299,7 +300,7 @@ void failure_if_victim_untouched(struct trial *t)
 
 	if (node >= 0)
 		fail_run(t,
-			 "the %s command for %s did not end it: it still answers at %s as before",
+			 "the %s command for %s did not stop it: it still responds at %s as before",
 			 action, trial_node(t, node)->name, trial_node(t, node)->http_url);
 }
 
@@ -319,13 +320,13 @@ void failure_silent_member(struct trial *t)
 	t->has_moved = address && old_address && !str_same(address, old_address);
 	if (t->reason[0])
 		return;
-	trial_add_to_reason(t, "%s is back in the cluster, but does not answer at %s", node->name,
+	trial_add_to_reason(t, "%s is back in the cluster, but does not respond at %s", node->name,
 			    node->http_url);
 	if (t->has_moved)
-		trial_add_to_reason(
-			t,
-			"; it has moved from %s to %s, so give an address that outlives a restart",
-			old_address, address);
+		trial_add_to_reason(t,
+				    "; it has moved from %s to %s, so give an address that stays "
+				    "the same after a restart",
+				    old_address, address);
 	else if (trial_times_out(t, t->silent_node))
 		trial_add_to_reason(t, " in time; if it is only slow, raise poll.timeout");
 }
@@ -369,7 +370,7 @@ void failure_add_restart(struct trial *t)
 	if (start_error)
 		trial_add_to_reason(t, ". It was not started again: %s", start_error);
 	else if (!all_undone)
-		trial_add_to_reason(t, "%s the cluster is not whole",
+		trial_add_to_reason(t, "%s the cluster has not recovered",
 				    was_started ? ". It was started again, but" : ";");
 	else
 		trial_add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
@@ -402,6 +403,6 @@ void failure_add_unseen_victims(struct trial *t)
 
 void failure_add_may_end(struct trial *t)
 {
-	trial_add_to_reason(t, "; %s may still end because of that",
+	trial_add_to_reason(t, "; %s may still go down because of that",
 			    trial_node(t, t->may_end_node)->name);
 }

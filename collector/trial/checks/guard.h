@@ -7,7 +7,7 @@
 #include "lib/net/loop.h"
 
 #define HOOK_TIMEOUT_US (60 * US_PER_S)
-#define GUARD_REFUSAL "hooks.guard said no: %.250s"
+#define GUARD_REFUSAL "hooks.guard failed: %.250s"
 
 struct guard;
 /* command and env must outlive it. Returns NULL if command is. */

@@ -4,7 +4,7 @@
 
 enum { HEIGHT = 30 };
 #define BY "longer by"
-#define INTERVAL "95 % interval"
+#define INTERVAL "95% confidence interval"
 
 static bool has_interval(const struct section_shift *shift)
 {
@@ -56,8 +56,8 @@ void page_shifts(struct page *page, const struct section_shifts *shifts)
 	axis = rows_time_axis(from - (to - from) * 0.04, to + (to - from) * 0.04, 0);
 	svg_round(&axis.x);
 	rows_open(out, "", shifts->title,
-		  "Difference between set-ups, in seconds, with its 95 % interval. A hollow dot is "
-		  "not significant.");
+		  "Difference between set-ups, in seconds, with its 95% confidence interval. A "
+		  "hollow dot is not significant.");
 	rows_heads(out);
 	rows_draw(out, 2, NULL);
 	rows_draw_end(out);

@@ -178,8 +178,8 @@ static void draw_nodes(struct sheet *sheet, const struct section_block *block)
 		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], lanes->fault_s, to_s));
 	sheet_paragraph(sheet, 0,
 			timeline->has_fault ? block->text
-					    : "In seconds from the first sign of a change. Each "
-					      "bar shows which master that node named.",
+					    : "In seconds from the first symptom. Each bar shows "
+					      "which master that node reported.",
 			STYLE_NOTE_WRAP);
 	put_chart(sheet, &all, whole_s);
 	if (timeline->nodes.n > MAX_NODES)

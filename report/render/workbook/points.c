@@ -42,7 +42,7 @@ static void write_points(struct book *book, const char *name, const struct chart
 
 	if (!points->all.n)
 		return;
-	sheet_open(&sheet, book, name, "What charts are drawn from", false);
+	sheet_open(&sheet, book, name, "Data for the charts", false);
 	sheet_head(&sheet, COL_GROUP_NUMBER, "group", 10, STYLE_WHOLE);
 	sheet_head(&sheet, COL_WHAT, "trial", 14, STYLE_WHOLE);
 	sheet_head(&sheet, COL_X, "time [s]", 14, STYLE_SECONDS);

@@ -15,7 +15,7 @@ static void add_heads(struct sheet *sheet)
 {
 	sheet_text(sheet, COL_NAME, "pair", STYLE_HEAD_KEY);
 	sheet_text(sheet, COL_SHIFT, "longer by\u00a0[s]", STYLE_HEAD_NR);
-	sheet_merged(sheet, COL_FROM, COL_TO, "95 % interval", STYLE_HEAD_MIDDLE);
+	sheet_merged(sheet, COL_FROM, COL_TO, "95% CI", STYLE_HEAD_MIDDLE);
 	sheet_text(sheet, COL_WORD, "difference", STYLE_HEAD);
 	sheet->row++;
 }
@@ -52,7 +52,8 @@ static void draw_shift(struct book *book, lxw_chart *chart, const struct section
 	if (has_interval(shift)) {
 		add_point(book, shifts, "interval", shift->lo, level);
 		add_point(book, shifts, "interval", shift->hi, level);
-		chart_as_line(points_series(book, chart, "95 % interval", false), color, 2);
+		chart_as_line(points_series(book, chart, "95% confidence interval", false), color,
+			      2);
 	}
 	if (isfinite(shift->value)) {
 		add_point(book, shifts, "difference", shift->value, level);

@@ -11,21 +11,21 @@ s/\| rejoin: warning: the exit code ignores the objective, because the plan has 
 s/\| checking ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [checking \1 of \2]/
 s/\| starting ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [starting \1 of \2]/
 s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite$/| [recorded \1]/
-s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite; everything is healed; continue with --resume$/| [recorded \1, resumable]/
+s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite; all nodes are restored; continue with --resume$/| [recorded \1, resumable]/
 s/\| Next: rejoin (workbook|summary|heal) drill\.sqlite$/| [next \1]/
 s/\| rejoin: error: interrupted$/| [interrupted]/
 s/\| Terminated: healing; waiting until every node is back$/| [signal, waiting]/
 s/\| Terminated: healing$/| [signal, healing]/
-s/\| (n[0-9]+) also went away; ending the trial$/| [also away \1]/
+s/\| (n[0-9]+) also went down; aborting the trial$/| [also away \1]/
 s/\| ([a-z]+ n[0-9]+: sh: exit 1); trying again for up to ([0-9]+s)$/| [retrying \2] \1/
-s/the run ends here, because the cluster is not as it was:/[left worse]/
-s/the run ends here, because/[run ends]/
+s/stopping the drill, because the cluster is not as it was:/[left worse]/
+s/stopping the drill, because/[run ends]/
 s/; fix that, then run 'rejoin heal' and continue with 'rejoin run --resume'$/ [heal and resume]/
-s/; or record that you have dealt with it: rejoin heal RECORDING --done (.*)/ [or --done \1]/
+s/; or record that you have resolved it yourself: rejoin heal RECORDING --done (.*)/ [or --done \1]/
 s/reason the collector was killed, or its disk was full$/reason [killed]/
 s/polls skipped because the last request was still running$/[skipped]/
 s/came back before rejoin started it$/[by itself]/
-s/rejoin had to repeat what brings it back$/[repeated]/
+s/rejoin had to retry the command that brings it back$/[repeated]/
 s/\| Terminated: ending$/| [signal, ending]/
 
 # Why a run is refused, or a trial fails
@@ -41,13 +41,13 @@ s/(n[0-9]+) does not respond within poll\.timeout/[poll timeout \1]/
 s/the cluster lost its master unexpectedly and did not elect another/[master lost]/
 s/the driver did not respond/[driver silent]/
 s/([0-9]+ of [0-9]+) shard copies did not come back/[copies lost \1]/
-s/cannot remove the drill's mark, the setting/[mark left]/
+s/cannot remove the drill's lock, the setting/[mark left]/
 s/cannot clear the exclusion from voting/[exclusion left]/
 s/; trying again for up to ([0-9]+s)$/ [retrying \1]/
 s/the log of (n[0-9]+) was not read \(cluster\.command\.logs\)/[log unread \1]/
 s/these credentials are not allowed to do this \(HTTP 403\)/[forbidden]/
 s/; 'rejoin heal' tries again/ [heal retries]/
-s/went on for ([0-9.]+) s after it was asked to stop/[lingered for \1 s]/
+s/kept running for ([0-9.]+) s after it was told to stop/[lingered for \1 s]/
 
 # check, and run before its first fault
 s/about ([0-9]+) min: (1 trial|[0-9]+ trials) of about ([0-9]+) s, plus pauses$/[\1 min, \2 of \3 s]/
@@ -56,48 +56,49 @@ s/ok health is green$/ok [green]/
 s/ok ([0-9]+ of [0-9]+) voters can be lost at a time:/ok [spare voters \1]/
 s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
 s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
-s/ok the data folders outlive a stop$/ok [data folders]/
+s/ok the data folders are persistent$/ok [data folders]/
 s/ok the seed hosts lead to master-eligible nodes$/ok [seed hosts]/
 s/ok all nodes have version ([0-9.]+)$/ok [version \1]/
 s/ok shard allocation is enabled$/ok [allocation]/
 s/ok the disks are below the low watermark$/ok [disks]/
-s/what only the hosts show: edited configuration files, a newer package or image, plugins, the keystore$/[hosts only]/
-s/the cluster does not tell$/[unknown]/
-s/what a failure of the master would cost:/[no forecast]/
-s/if the master fails: typical time until the cluster works again \(it can take longer\)$/[forecast]/
+s/changes on the hosts: edited configuration files, a newer package or image, plugins, the keystore$/[hosts only]/
+s/not reported by the cluster$/[unknown]/
+s/the forecast of the downtime:/[no forecast]/
+s/typical downtime if the master fails \(single failovers can take longer\)$/[forecast]/
+s/forecast \('rejoin check --hosts URL' has the details\)$/[forecast]/
 s/(n[0-9]+) does not show its settings$/[no settings \1]/
 s/; the plan allows that \(([a-z_]+)\)$/ [allowed \1]/
 s/health is red; repair the cluster first/[red]/
 s/health is yellow, and shards are still starting; wait until GET \/_cat\/recovery\?active_only lists none/[shards starting]/
-s/the cluster is read-only \(([a-z_.]+)\), so it accepts no changes, with or without a master; reset that setting/[read-only \1]/
+s/the cluster is read-only \(([a-z_.]+)\), so it accepts no updates, with or without a master; reset that setting/[read-only \1]/
 s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
 s/are not in the plan; add them to (cluster\.sizes\.[0-9]+\.hosts)/are [not in \1]/
 s/rejoin has not tried the commands for (.+), because the plan has no cluster\.command\.status; the first stop will show whether they work, and on the right processes$/[untried \1]/
 
 # Zones
-s/zone (\w+) may fail: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe, \2]/
-s/zone (\w+) may fail if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
-s/zone (\w+) is not needed for a master: ([0-9]+ of [0-9]+) voters stay$/[zone \1 not needed, \2]/
-s/zone (\w+) must not fail: ([0-9]+ of [0-9]+) voters stay, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
-s/zone (\w+) must not fail: there would be no master, because only (1 of [0-9]+) voters stays/[zone \1 has quorum, \2]/
-s/zone (\w+) is safe only until the votes move: it has ([0-9]+ of [0-9]+) master-eligible nodes, and one restart can give it most of the votes$/[zone \1 may get quorum, eligible \2]/
+s/losing zone (\w+) is safe: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe, \2]/
+s/losing zone (\w+) is safe if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
+s/losing zone (\w+) leaves a master: ([0-9]+ of [0-9]+) voters stay$/[zone \1 not needed, \2]/
+s/losing zone (\w+) is not safe: ([0-9]+ of [0-9]+) voters stay, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
+s/losing zone (\w+) is not safe: there would be no master, because only (1 of [0-9]+) voters stays/[zone \1 has quorum, \2]/
+s/zone (\w+) is safe to lose only until the voting configuration changes: it has ([0-9]+ of [0-9]+) master-eligible nodes, and one restart can give it a majority of the voters$/[zone \1 may get quorum, eligible \2]/
 s/the zone of (\w+) is not known; add it to cluster\.zones\.nodes/[no zone \1]/
-s/the nodes name no zones; set cluster\.zones\.attribute or cluster\.zones\.nodes$/[no zones]/
-s/which zone may fail:/[zones unchecked]/
+s/the nodes have no zone attribute; set cluster\.zones\.attribute or cluster\.zones\.nodes$/[no zones]/
+s/whether losing a zone is safe:/[zones unchecked]/
 s/which indices a zone's loss affects:/[indices unchecked]/
 
 # What the users of the cluster will notice
 s/a fault of zone (\w+) hits (.+) at once$/[zone \1 hits \2]/
-s/has no copy on another node, and cannot be used in full while its node is down$/has [no replica]/
-s/have no copy on another node, and cannot be used in full while their node is down$/have [no replica]/
-s/cannot be used in full while ([0-9]+) nodes are down, if these hold all copies$/[at risk, \1 down]/
+s/has no copy on another node, and will be incomplete while its node is down$/has [no replica]/
+s/have no copy on another node, and will be incomplete while their node is down$/have [no replica]/
+s/will be incomplete while ([0-9]+) nodes are down, if these hold all copies$/[at risk, \1 down]/
 s/only one copy left while a node is down$/[last copy]/
 s/only one copy left while nodes are down$/[last copy, several down]/
 s/writes wait until there is a new master/[writes wait]/
-s/rejoin does not start the nodes again; their supervisor must do so$/[supervisor starts]/
+s/rejoin does not restart the nodes; their supervisor must do that$/[supervisor starts]/
 s/a node stays down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
 
-s/the log does not mention a master that the node showed$/[log silent]/
+s/the log does not mention a master that the node reported$/[log silent]/
 
 # heal
 s/\| nothing to heal$/| [nothing left]/
@@ -105,8 +106,8 @@ s/\| session ([0-9]+): node (n[0-9]+): ([a-z]+) undone$/| [undone \3 \2, session
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 
 # watch
-s/\| watching ([0-9]+) nodes; press \^C to stop$/| [watching \1]/
-s/\| something is happening$/| [event]/
+s/\| watching ([0-9]+) nodes; press Ctrl-C to stop$/| [watching \1]/
+s/\| the cluster has changed; recording an event$/| [event]/
 s/\| the cluster has recovered; still watching$/| [event over]/
 
 # Milliseconds would change with any request.

@@ -9,7 +9,7 @@ setup() {
     run rejoin-collector check data/plans/demo.yml
     [ "$status" -eq 0 ]
     [[ $output == *"4-master-eligible: 5 nodes, the first 4 master-eligible, the other 1 not; 3 of 4 vote (the other can still be elected)"* ]]
-    [[ $output == *"5-master-eligible: stop the master; 3 trials; leaves 4 of 5 voters, quorum 3 holds"* ]]
+    [[ $output == *"5-master-eligible: stop the master; 3 trials; leaves 4 of 5 voters, so the quorum of 3 holds"* ]]
     [[ $output == *"  9. block 2, "* ]]
     [[ $output == *"time         about "* && $output != *"creating the indices"* ]]
     run rejoin-collector check data/plans/demo.yml --set factors.indices=5000

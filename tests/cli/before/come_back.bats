@@ -207,7 +207,7 @@ data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {
     info '{"*": {"build_type": "tar", "jvm": {"pid": 1}}}'
     refused "n1: *tmpfs* shop " data_loss
     data_on overlay
-    says 3 "!! n1: *no volume* shop *"
+    says 3 "!! n1: *not on a volume* shop *"
     data_on ext4
     says 0 "data folders of n1: *docker or kubernetes*"
     data_on tmpfs
@@ -282,7 +282,7 @@ disk_of_n1() {
 
 # bats test_tags=slow
 @test "a disk above the low watermark" {
-    local full="n1: * 87 % *watermark"
+    local full="n1: * 87% *watermark"
     disk_of_n1 100 13
     refused "$full" unassigned_shards
     disk_of_n1 10000 1300 # more than the headroom

@@ -36,7 +36,7 @@ finds() {
     finds 0 "ok [responding 3] n1, n2, n3" "ok [green]" "ok [spare voters 1 of 3] n1, n2, n3" \
         "ok [controls n2, pid $(cat "$sim/pid-n2")]"
     [[ $output != *"cluster start"* && $output != *"!!"* ]]
-    [ "${lines[-1]}" = "ready: the drill can begin" ]
+    [ "${lines[-1]}" = "ready: the drill can start" ]
     grep '_has_privileges .*"cluster:admin/settings/update"]' "$sim/requests"
 }
 
@@ -126,7 +126,7 @@ json.dump(plan, open(sys.argv[1], "w"))
 END
     finds 0 "?? [untried n1, n2 and n3]"
     [[ $(messages <<< "$output") != *"[controls "* ]]
-    [[ ${lines[-1]} == "ready: the drill can begin; its first stop will settle the line marked ??" ]]
+    [[ ${lines[-1]} == "ready: the drill can start; the first stop will confirm the line marked ??" ]]
     rejoin check "$sim/plan.yml" --connect --set factors.fault=noop > out
     run grep -F '??' out
     [ "$status" -eq 1 ]
@@ -148,9 +148,9 @@ END
 
 @test "a cluster without a master is called that, once" {
     touch "$sim/masterless"
-    finds 3 "!! *no master* n1"
+    finds 3 "!! n1 reports *no master"
     [[ ${lines[-1]} == *"not ready: 1 check failed, see the lines marked !!" ]]
-    refused "*no master* n1" --set limits.gate=1s
+    refused "n1 reports *no master" --set limits.gate=1s
 }
 
 @test "each node is asked who it is for the checks, and once more right before the drill" {

@@ -125,7 +125,7 @@ pasted() {
     refused 3 "you need https://, the certificate of its CA and a client certificate" init --hosts "$hosts"
     refused 3 "the node rejected the client certificate stranger.crt" "${init[@]}" --cert stranger.crt --key stranger.key
     refused 3 "stranger.key: this is not the key of the certificate in client.crt" "${init[@]}" --cert client.crt --key stranger.key
-    refused 3 "client.crt: holds no private key" "${init[@]}" --cert client.crt
+    refused 3 "client.crt: contains no private key" "${init[@]}" --cert client.crt
     openssl pkey -in client.key -aes128 -passout pass:x -out locked.key
     refused 3 "locked.key: the private key is encrypted" "${init[@]}" --cert client.crt --key locked.key
     install -m 644 client.key open.key

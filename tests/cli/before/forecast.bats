@@ -7,18 +7,18 @@ load forecast_common.bash
     printf 'cluster.name: shop\ncluster.publish.timeout: 10s\ncluster.initial_master_nodes: [a, b, c]\n' > elasticsearch.yml
     rejoin forecast elasticsearch.yml > out
     diff - out << 'END'
-if the master fails: typical time until the cluster works again (it can take longer)
+typical downtime if the master fails (single failovers can take longer)
   3 master-eligible nodes, according to cluster.initial_master_nodes (line 3)
   its process is stopped or killed: 0.3 to 1.5 s with few indices
-    on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s; no more were measured
+    in our tests on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s
   its machine dies or its network fails: 52 to 80 s
   its process hangs: 52 to 80 s
-  its disk hangs: 70 to 138 s with OpenSearch; with Elasticsearch until the disk works again
+  its disk hangs: 70 to 138 s with OpenSearch; with Elasticsearch until the disk recovers
   already set: cluster.publish.timeout: 10s (line 2)
   assumed: all master-eligible nodes have these settings
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
-    they also apply to remote clusters, so a pause of that length on their link interrupts cross-cluster search and replication
+  advice: TCP keep-alives cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+    they also apply to remote clusters, where an equally long network outage then interrupts cross-cluster search and replication
     set this in elasticsearch.yml or opensearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2
@@ -32,7 +32,7 @@ END
 @test "a node's configuration may set nothing that matters" {
     # as Debian's package installs it
     printf '%s\n' '#cluster.name: my-application' 'path.data: /var/lib/elasticsearch' 'path.logs: /var/log/elasticsearch' | forecast
-    says "$USUAL" "3 master-eligible nodes are assumed" "set: nothing"
+    says "$USUAL" "3 master-eligible nodes are assumed" "settings: all relevant"
     forecast <<< "# cluster.name: all is commented out"
     says "$USUAL"
 }
@@ -46,9 +46,9 @@ END
     done
     says "assumed: the variable WAIT (line 1) has its default"
     forecast <<< $'cluster.name: a\nmonitor.fs.health.enabled: false'
-    says "disk hangs: until the disk works again"
+    says "disk hangs: until the disk recovers"
     forecast <<< '{"defaults": {"cluster.publish.timeout": "5s", "cluster.follower_lag.timeout": "90000ms", "a": "\ud83d\ude00"}}'
-    says "network fails: 42 to 60 s" "disk hangs: until the disk works again"
+    says "network fails: 42 to 60 s" "disk hangs: until the disk recovers"
     omits follower_lag
     forecast << 'END'
 GET _cluster/settings
@@ -66,7 +66,7 @@ END
     forecast <<< "discovery.type: single-node"
     nobody "1 master-eligible node, since discovery.type (line 1) makes it a single node"
     forecast <<< $'discovery.seed_hosts: [127.0.0.1, "[::1]"]\ncluster.initial_cluster_manager_nodes: [a]'
-    nobody "assumed: none has joined since"
+    nobody "assumed: no master-eligible node was added after"
     forecast <<< "cluster.initial_master_nodes: a,b"
     nobody "only one of two nodes has a vote"
     forecast --master-eligible 2 <<< "cluster.name: a"
@@ -75,7 +75,7 @@ END
 
 @test "a cluster may have grown since it was formed" {
     forecast <<< $'discovery.seed_hosts: [a, b, c]\ncluster.initial_master_nodes: [a]'
-    says "$USUAL" "3 master-eligible nodes, according to discovery.seed_hosts (line 1)" "assumed: every seed host is"
+    says "$USUAL" "3 master-eligible nodes, according to discovery.seed_hosts (line 1)" "assumed: each seed host is"
     forecast --master-eligible 5 <<< "cluster.initial_master_nodes: [a]"
     says "$USUAL" "5 master-eligible nodes"
     # Two seeds may be the two others.
@@ -92,7 +92,7 @@ END
         'discovery.seed_hosts: [a, b, c]' 'esJavaOpts: -Xmx1g' '{nodeGroup: a, replicas: "${N:-3}"}' \
         '{nodeGroup: a, replicas: 3, roles: "${ROLES}"}' "$pods"; do
         forecast <<< "$text"
-        [[ $(sed -n 2p out) = "  with fewer than three master-eligible nodes, nobody takes over;"*--master-eligible ]]
+        [[ $(sed -n 2p out) = "  the file does not list the master-eligible nodes; if there are fewer than three,"*--master-eligible ]]
         forecast --master-eligible 3 <<< "$text"
         omits nobody
     done
@@ -119,7 +119,7 @@ END
 
 @test "version 6 is refused, but not its settings in version 7" {
     refused ":2: discovery.zen.minimum_master_nodes: this is a setting of version 6 or older" <<< $'cluster.name: a\ndiscovery.zen.minimum_master_nodes: 2'
-    refused ":1: Elasticsearch 6.8.23 elects its master in an older way" <<< "services: {a: {image: 'elasticsearch:6.8.23'}}"
+    refused ":1: Elasticsearch 6.8.23 uses an older election algorithm" <<< "services: {a: {image: 'elasticsearch:6.8.23'}}"
     refused ":1: version 4.0.0 is not known" <<< "services: {a: {image: 'opensearchproject/opensearch:4.0.0'}}"
     forecast <<< $'cluster.initial_master_nodes: [a, b, c]\ndiscovery.zen.minimum_master_nodes: 2'
     says "$USUAL"
@@ -128,11 +128,11 @@ END
 @test "a file that has nothing to do with it gets one line" {
     for text in "services: {}" "{}" "[cluster.name]" "cluster: {driver: local}" $'path.data: /x\nserver.host: 0.0.0.0' \
         $'node.name: logstash\napi.http.host: 0.0.0.0' "services: {a: {image: kibana, environment: [cluster.name=a]}}"; do
-        refused ":1: no settings or nodes of Elasticsearch or OpenSearch found; give a node's configuration" <<< "$text"
+        refused ":1: no settings or nodes of Elasticsearch or OpenSearch found; pass a node's configuration" <<< "$text"
     done
     refused ": the file is empty, or has only comments" <<< "# a comment"
-    refused ":1: this answer is an error" <<< '{"error": "no handler"}'
-    refused ":1: this answer lacks the nodes' own settings" <<< '{"persistent": {}, "transient": {}}'
+    refused ":1: this response is an error" <<< '{"error": "no handler"}'
+    refused ":1: this response lacks the nodes' own settings" <<< '{"persistent": {}, "transient": {}}'
     refused ":2: this Service has no settings" <<< $'---\napiVersion: v1\nkind: Service'
     refused ":3: neither YAML nor JSON" <<< $'cluster.name: a\n\n b: c: d'
     refused ":2: neither YAML nor JSON" <<< '{"defaults": {"cluster.name":'

@@ -22,7 +22,7 @@ omits() {
 
 # nobody TEXT...: no time is given
 nobody() {
-    says "nobody can take over" "$@" && ! grep -E '[0-9] s\b' out
+    says "no node can take over" "$@" && ! grep -E '[0-9] s\b' out
 }
 
 # refused TEXT: standard input gets one line with this text, and no forecast

@@ -38,7 +38,7 @@ services:
       - CLUSTER_PUBLISH_TIMEOUT=1s
 END
     says "3 master-eligible nodes (line 4)" "network fails: 3 to 7 s" "keep_count: 3 (line 5)" "keep_idle: 1 (line 11)" \
-        "is set in search.env and ./node.yml" "variable N (line 4) has its default"
+        "no relevant settings in search.env and ./node.yml" "variable N (line 4) has its default"
     omits publish advice
 }
 
@@ -145,7 +145,7 @@ spec:
   nodePools: [{component: managers, replicas: 1, roles: [cluster_manager]}, {component: hot, replicas: 3, roles: [data]}]
 END
     says "  orders (line 1):" "3 master-eligible nodes (lines 7 and 8)" "$SLOW" "set: $LONG: 30s, only on left (line 7)" \
-        "the config of every nodeSet" "  events (line 15):" "1 master-eligible node (line 21)" "nobody can take over"
+        "the config of every nodeSet" "  events (line 15):" "1 master-eligible node (line 21)" "no node can take over"
     forecast << END
 cluster:
   name: events
@@ -199,7 +199,7 @@ END
     - sysctl: {name: net.ipv4.tcp_keepalive_probes, value: 5}
 END
     says "$QUICK" "assumed: es_transport_tcp_keep_idle (line 2) sets transport.tcp.keep_idle"
-    refused ":1: Elasticsearch 6.8.0 elects" <<< "es_version: 6.8.0"
+    refused ":1: Elasticsearch 6.8.0 uses an older" <<< "es_version: 6.8.0"
 }
 
 @test "GET _nodes/settings: each node has its own" {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# rejoin check PLAN --connect says what the failures of the master would cost. Nothing is done for that.
+# rejoin check --hosts forecasts the downtime after each failure of the master, and check PLAN --connect sums that up.
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/catalog.bash
 load ../common/sim_common.bash
@@ -11,11 +11,21 @@ teardown() {
     sim_end
 }
 
+first_host() { grep -oE 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1; }
+
+# sums_up TEXT: the forecast for the plan is this one line
+sums_up() {
+    rejoin check "$sim/plan.yml" --connect > out
+    cat out
+    [ "$(sed -n "/^forecast /,/^$/p" out | sed '1d;$d')" = "  $1" ]
+    [[ $(tail -n 1 out) == "ready: "* ]]
+}
+
 # costs TEXT...: the section has each of these texts
 costs() {
-    rejoin check "$sim/plan.yml" --connect > out || true
+    rejoin check --hosts "$(first_host)" > out || true
     cat out
-    sed -n "/^if the master fails: /,/^$/p" out | sed '1d;$d' > said
+    sed -n "/^typical downtime if /,/^$/p" out | sed '1d;$d' > said
     for text in "$@"; do grep -F -- "$text" said || return 1; done
 }
 
@@ -24,7 +34,7 @@ costs_nothing_known() {
     rejoin check "$sim/plan.yml" --connect > out || true
     cat out
     grep -qx connected out
-    ! grep "if the master fails" out
+    ! grep "^forecast " out
 }
 
 @test "the forecast follows the cluster's settings" {
@@ -32,14 +42,14 @@ costs_nothing_known() {
     diff - said << 'END'
   3 master-eligible nodes
   its process is stopped or killed: 0.3 to 1.5 s with few indices
-    on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s; no more were measured
+    in our tests on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s
   its machine dies or its network fails: 92 to 100 s
   its process hangs: 92 to 100 s
-  its disk hangs: until the disk works again
-  already set: nothing that changes these times, so the defaults hold
+  its disk hangs: until the disk recovers
+  settings: all relevant settings have their defaults
   assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: with keep-alives, a dead machine or network costs 10 to 16 s, unless a proxy is between the nodes
-    they also apply to remote clusters, so a pause of that length on their link interrupts cross-cluster search and replication
+  advice: TCP keep-alives cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+    they also apply to remote clusters, where an equally long network outage then interrupts cross-cluster search and replication
     set this in elasticsearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2
@@ -48,6 +58,10 @@ END
     echo 1s 2 > "$sim/checks"
     costs "network fails: 33 to 41 s" "process hangs: 33 to 41 s" "leader_check.timeout: 1s, on every master-eligible node"
     [ ! -s "$sim/requests" ] || ! grep -v _has_privileges "$sim/requests"
+}
+
+@test "with a plan, the forecast takes one line" {
+    sums_up "failover in 0.3 to 1.5 s after a stop (with few indices), 92 to 100 s if the master's machine dies"
 }
 
 @test "each node is asked for its own settings" {
@@ -92,7 +106,7 @@ END
     grep "1 voter is missing" out
 }
 
-@test "pods get advice for pods, and none if their kernel gives up early" {
+@test "with a plan, the forecast knows the kernel settings of the pods" {
     python3 "$BATS_TEST_DIRNAME/../../fake/sim_kube.py" "$sim" "$PWD/api" 3>&- &
     api_pid=$!
     wait_for test -S api
@@ -102,8 +116,6 @@ plan = json.load(open(sys.argv[1]))
 plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "kubernetes": {"host": "unix://" + sys.argv[2]}}
 json.dump(plan, open(sys.argv[1], "w"))
 END
-    costs "network fails: 92 to 100 s" "the server's env in every pod" '      - {name: transport.tcp.keep_idle, value: "2"}'
     echo '{"*": {"spec": {"securityContext": {"sysctls": [{"name": "net.ipv4.tcp_retries2", "value": "5"}]}}}}' > "$sim/twist"
-    costs "network fails: 12 to 18 s" "set: net.ipv4.tcp_retries2: 5, on every master-eligible node"
-    [ "$(grep -c advice said)" = 0 ]
+    sums_up "failover in 0.3 to 1.5 s after a stop (with few indices), 12 to 18 s if the master's machine dies"
 }

@@ -114,7 +114,7 @@ END
     done
     run rejoin summery
     [ "$status" -eq 2 ]
-    [[ $output == *"unknown verb 'summery'; did you mean 'summary'?" ]]
+    [[ $output == *"unknown command 'summery'; did you mean 'summary'?" ]]
     for near in rum heel; do # what acts on a cluster is never proposed
         run rejoin "$near"
         [ "$status" -eq 2 ]

@@ -7,11 +7,12 @@ setup() { sim_start "$BATS_TEST_TMPDIR/sim"; }
 teardown() { sim_end; }
 
 # check_with PRIMARIES REPLICAS STATS [OPTION...]: the cluster has five data nodes, and STATS is its answer to
-# GET _cluster/stats. The output goes to the file out.
+# GET _cluster/stats. The output of both forms of check goes to the file out.
 check_with() {
     echo "{\"/_cluster/stats\": $3, \"/_cluster/health\": {\"status\": \"green\", \"number_of_nodes\": 3,
         \"number_of_data_nodes\": 5, \"active_primary_shards\": $1, \"active_shards\": $(($1 + $2))}}" > "$sim/responses"
-    rejoin check "$sim/plan.yml" --connect "${@:4}" | tee out
+    rejoin check --hosts "$(grep -oE 'http://[0-9.:]+' "$sim/plan.yml" | head -n 1)" > out || true
+    rejoin check "$sim/plan.yml" --connect "${@:4}" | tee -a out
     return "${PIPESTATUS[0]}"
 }
 

@@ -9,7 +9,8 @@ omits() { ! grep -F -- "$1" out; }
 @test "a cluster within the study gets a time of its own" {
     check_with 100 100 "$(stats 100 30000)" --set factors.target=random
     says "killed: 0.3 to 3.1 s with its 100 indices, 30000 fields, 100 primary shards and 100 replicas"
-    omits "no more were measured"
+    says "failover in 0.3 to 3.1 s after a stop, "
+    omits "in our tests"
     says "of about 37 s, plus pauses"
     says "that includes 17 s a trial for the 40 shard copies of a node"
     omits extrapolated
@@ -23,11 +24,11 @@ omits() { ! grep -F -- "$1" out; }
 @test "beyond the study, the forecast gives no time of its own, and the duration says that it is extrapolated" {
     check_with 1000 1000 "$(stats 1000 5)" --set factors.target=random
     says "0.3 to 1.5 s with few indices"
-    says "this cluster has 1000 primary shards and 1000 replicas, so only a drill can tell its time"
+    says "this cluster has 1000 primary shards and 1000 replicas, which is more than we tested, so run a drill to measure it"
     says "that includes 170 s a trial for the 400 shard copies"
     says "this is extrapolated"
     check_with 10 0 "$(stats 10 60001)"
-    says "this cluster has 10 indices, 60001 fields, 10 primary shards and 0 replicas, so only a drill"
+    says "this cluster has 10 indices, 60001 fields, 10 primary shards and 0 replicas, which is more than we tested"
 }
 
 @test "statistics that are refused or make no sense are not used" {

@@ -48,6 +48,6 @@ fits() {
     for size in "601 0 0" "150 60001 0" "150 0 301"; do
         read -r indices fields replicas <<< "$size"
         check_with "$indices" "$replicas" "$(stats "$indices" "$fields")"
-        grep "only a drill can tell" out
+        grep "more than we tested" out
     done
 }

@@ -212,7 +212,7 @@ engine() {
     nodes '{"es1": {"voters": ["id-es4"]}, "es2": {}, "es3": {}}'
     refuses 3 "start every node first: 1 of 4 voters missing from the cluster"
     touch nodes/mark
-    refuses 3 "1 of 4 voters missing from the cluster; a drill is under way or was killed: x session 1"
+    refuses 3 "1 of 4 voters missing from the cluster; a drill is running or was killed: x session 1"
 }
 
 # --- secrets and certificates
@@ -291,9 +291,9 @@ certificate() {
     [[ ${lines[0]} == *"$hosts: to connect, you need the certificate of its CA" && ${lines[1]} == *certs/http_ca.crt* ]]
     [ "${lines[-1]}" = "    rejoin init --hosts $hosts -o plan.yml --ca http_ca.crt" ]
     [ ! -e plan.yml ]
-    refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; take that of this cluster: certs/http_ca.crt" \
+    refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; use this cluster's CA certificate: certs/http_ca.crt" \
         --set cluster.tls.ca=other.pem
-    refuses 3 "cluster.tls.ca: other.key: holds no certificate" --set cluster.tls.ca=other.key
+    refuses 3 "cluster.tls.ca: other.key: contains no certificate" --set cluster.tls.ca=other.key
     mkdir expired
     cd expired
     openssl() { # certificate's authority ended in 2024
@@ -363,13 +363,13 @@ END
     local image='"build": "docker"'
     nodes "{\"es-0\": {$image, \"at\": \"127.0.0.10\"}, \"es-1\": {$image, \"at\": \"127.0.0.11\"}, \"es-2\": {$image, \"at\": \"127.0.0.12\"}}"
     hosts=127.0.0.10:$(port es-0) finds "; pods" -- --set cluster.driver=command
-    [[ $output == *'!! the namespace of the pods is unknown; write it in place of NAMESPACE'* ]]
+    [[ $output == *'!! the namespace of the pods is unknown; replace NAMESPACE in the plan with it'* ]]
     grep -F 'stop: [kubectl, --namespace=NAMESPACE, delete, pod, "{node}"]' plan.yml
     kill "$nodes_pid"
     wait "$nodes_pid" || true
     rm -r nodes plan.yml
     nodes "{\"es1\": {$image}, \"es2\": {$image}, \"es3\": {$image}}"
-    finds "; containers" '!! the names of the containers are unknown; write them in place of container-of-{node}' -- --set cluster.driver=command
+    finds "; containers" '!! the names of the containers are unknown; replace container-of-{node} in the plan with them' -- --set cluster.driver=command
     grep -F 'stop: [docker, stop, "container-of-{node}"]' plan.yml
     rm plan.yml
     engine shop-es1-1=es1,node.name=es1 shop-es2-1=es2,node.name=es2 shop-es3-1=es3,node.name=es3

@@ -92,7 +92,7 @@ END
     says <<< "[zones unchecked] [no zones]"
     [ "$status" -eq 0 ]
     says --set cluster.zones.attribute=rack --set factors.target=zone << END
-!! the plan takes a zone, but no node has node.attr.rack; correct cluster.zones.attribute
+!! the plan targets a zone, but no node has node.attr.rack; correct cluster.zones.attribute
 END
     [ "$status" -eq 3 ]
     run rejoin check "$sim/plan.yml" --connect --set factors.target=zone --set 'cluster.zones.nodes={a: n2, b: [n3, m1]}'

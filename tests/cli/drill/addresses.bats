@@ -128,7 +128,7 @@ killed() {
     killed
     run -0 in_namespace rejoin heal d.sqlite
     [[ $output == *"n1 is at 172.18.0.2 now"*"node n1: stop undone"* ]]
-    [[ $output != *"does not answer"* ]]
+    [[ $output != *"does not respond"* ]]
     drill --resume
 }
 

@@ -106,7 +106,7 @@ done_to() { [ "$(paste -sd ' ' engine.log)" = "$1" ]; }
     run rejoin run lab.yml --yes --set 'cluster.docker.containers={n1: elk_n1.1.x, n2: elk_n2.1.y, n3: elk_n3.1.z}'
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"container elk_n1.1.x of node n1 belongs to a Docker swarm, which replaces it when it ends; use driver: command with start: auto, and docker stop as the stop command"* ]]
+    [[ $output == *"container elk_n1.1.x of node n1 belongs to a Docker swarm, which replaces it when it exits; use driver: command with start: auto, and docker stop as the stop command"* ]]
     [ ! -e engine.log ]
 }
 
@@ -188,7 +188,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
 
 @test "vanish: a container that uses the network of its machine is refused before anything is done" {
     lab "${staging[@]}"
-    local why="docker: vanish n1: container staging-n1-1 uses the network of its machine; use the fault kill, or driver command with vanish and start"
+    local why="docker: vanish n1: container staging-n1-1 uses host networking; use the fault kill, or driver command with vanish and start"
     run rejoin check lab.yml --connect --set factors.fault=vanish
     echo "$output"
     [ "$status" -eq 3 ]
@@ -207,7 +207,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"node n1 (stop): docker: containers a and b may both be node n1: start it by hand; or record "* ]]
+    [[ $output == *"node n1 (stop): docker: containers a and b may both be node n1: start it manually; or record "* ]]
     [ ! -e engine.log ]
     curl -fsS --unix-socket engine -X POST http://localhost/v1.41/containers/b/start
     run rejoin heal sim.sqlite

@@ -24,7 +24,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     [ "$status" -eq 5 ]
     [ "${#lines[@]}" -eq 2 ]
     [[ ${lines[0]} == "start n1: sim_service: exit 1: the unit is masked; "*" 3s" ]]
-    [[ $output == *"start it by hand; cannot remove index $index: HTTP status 503; or record "* ]]
+    [[ $output == *"start it manually; cannot remove index $index: HTTP status 503; or record "* ]]
     rm "$sim/start-fails" "$sim/no-index"
     run rejoin-collector heal d.sqlite
     echo "$output"
@@ -65,7 +65,7 @@ is_no_copy_to_heal() {
         echo "$output"
         [ "$status" -eq 3 ]
         [ "${#lines[@]}" -eq 1 ]
-        [[ $output == *"copy.sqlite: is a copy without its -wal file, "*"the original"* ]]
+        [[ $output == *"copy.sqlite: this copy lacks its -wal file, "*"the original"* ]]
     done
     ! all_up
 }
@@ -77,7 +77,7 @@ is_no_copy_to_heal() {
     echo "$output" "$stderr"
     [ "$status" -eq 0 ]
     [ "$output" = "session 1: node n1: stop undone" ]
-    [[ $stderr == *"node n1 is back in its cluster, but does not answer at http://127.0.0.1:"* ]]
+    [[ $stderr == *"node n1 is back in its cluster, but does not respond at http://127.0.0.1:"* ]]
     [ "$(n_open d.sqlite)" = 0 ]
 }
 
@@ -87,7 +87,7 @@ is_no_copy_to_heal() {
     is_no_copy_to_heal
     run rejoin-collector run "$sim/plan.yml" --resume --yes --db copy.sqlite
     [ "$status" -eq 3 ]
-    [[ $output == *"is a copy without its -wal file, "* ]]
+    [[ $output == *"this copy lacks its -wal file, "* ]]
     is_down n1
     # with that file it does
     cp d.sqlite-wal copy.sqlite-wal
@@ -141,7 +141,7 @@ is_no_copy_to_heal() {
     rm "$sim/begun"
     run rejoin-collector heal e.sqlite
     echo "$output"
-    [ "$output" = "session 1: no node was left down; the drill's mark is removed" ]
+    [ "$output" = "session 1: no node was left down; the drill's lock is removed" ]
     run rejoin-collector heal e.sqlite
     [ "$output" = "nothing to heal" ]
 }

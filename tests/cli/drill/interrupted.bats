@@ -67,7 +67,7 @@ is_stopped() { grep -q '^State:.T' "/proc/$pid/status"; }
     rm "$sim/frozen"
     wait_for is_stopped
     all_up
-    grep -F 'everything is healed; type fg to go on' said
+    grep -F 'all nodes are restored; type fg to continue' said
     sleep 1 # It stays stopped for longer than its polls take.
     kill -CONT "$pid"
     wait "$pid"
@@ -100,7 +100,7 @@ brings_back() {
     # heal lets a command end that is under way.
     mv "$sim/start-waits" "$sim/start-fails"
     exits_with 5
-    [ "$(cat said)" = "rejoin-collector: error: session 1: node n1 (stop): interrupted: start it by hand" ]
+    [ "$(cat said)" = "rejoin-collector: error: session 1: node n1 (stop): interrupted: start it manually" ]
     rm "$sim/start-fails"
     rejoin-collector heal d.sqlite
     all_up

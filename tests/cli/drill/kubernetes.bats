@@ -43,7 +43,7 @@ teardown() {
     done
     wait "$pid"
     rejoin summary d.sqlite | tee said
-    grep -E '\* A stop was delayed by up to [0-9.]+ s in 2 trials, so times count from when the node began to end' said
+    grep -E '\* A stop was delayed by up to [0-9.]+ s in 2 trials, so times are measured from when the node' said
     sqlite3 -readonly d.sqlite "SELECT detail FROM incident WHERE kind = 'stop_delayed'" | grep preStop
     # Each time fits between the deletion and the node's return, even without the hook.
     [ "$(sqlite3 -readonly d.sqlite "SELECT count(*) FROM metric JOIN step USING (trial_id) WHERE action = 'stop'
@@ -170,7 +170,8 @@ END
 
 @test "no pod is deleted while another one is terminating" {
     echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
-    run -3 rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set "hooks.after_trial=cp ending $sim/twist"
+    run -3 rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set limits.gate=10s \
+        --set "hooks.after_trial=cp ending $sim/twist"
     [[ $output == *"pod logs/n3 is terminating"* ]]
     [ "$(cat api.log)" = "delete n1" ]
 }
@@ -206,7 +207,7 @@ END
 
 @test "a newer template is refused, a cordoned machine is a warning, and a missing right is neither" {
     run -0 rejoin check pods.yml --connect
-    [[ $output == *"ok no newer pod template is waiting"*"ok no pod is on a cordoned machine"* ]]
+    [[ $output == *"ok no update of the pod template is pending"*"ok no pod is on a cordoned machine"* ]]
     echo n-2 > "$sim/revision"
     touch "$sim/cordoned"
     run -3 rejoin check pods.yml --connect
@@ -214,13 +215,13 @@ END
     [[ $output == *" ! n1: pod logs/n1 runs on worker, which is cordoned"* ]]
     touch "$sim/narrow"
     run -0 rejoin check pods.yml --connect
-    [[ $output == *"this account may not get statefulsets"* ]]
+    [[ $output == *"this account is not allowed to get statefulsets"* ]]
 }
 
 @test "an account without the right to delete pods is told so before the first stop" {
     touch "$sim/forbidden"
     run -3 rejoin run pods.yml --yes --db d.sqlite
-    [[ $output == *"this account may not delete pods in namespace logs"* ]]
+    [[ $output == *"this account is not allowed to delete pods in namespace logs"* ]]
     [ ! -e api.log ]
 }
 

@@ -48,7 +48,7 @@ drill() {
     drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate=4s
     [ "$status" -ne 0 ]
     [ "$(happened stopped), $(happened joined)" = "m1 d0007, m1" ]
-    [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'unplanned'")" = "d0007 also went away" ]
+    [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'unplanned'")" = "d0007 also went down" ]
     [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'left_worse'")" = "d0007 is missing" ]
     rejoin-report verify d.sqlite
 
@@ -64,7 +64,7 @@ drill() {
     printf 'stop d0007\nstart d0007\n' > "$sim/with-stop"
     drill --set trials=2
     [ "$status" -ne 0 ]
-    [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "disturbed|d0007 also went away" ]
+    [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "disturbed|d0007 also went down" ]
     has_happened joined m1
 }
 

@@ -31,7 +31,7 @@ n_open() { sqlite3 -readonly d.sqlite "SELECT count(*) FROM open_step"; }
 heal_with_late_stop() {
     timeout 120 rejoin heal d.sqlite > said 2>&1 3>&- &
     local healer=$! code=0
-    wait_for grep -qs 'may still end it' said
+    wait_for grep -qs 'may still take effect' said
     rm "$sim/up-n1"
     wait "$healer" || code=$?
     cat said

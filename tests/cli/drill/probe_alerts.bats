@@ -105,7 +105,7 @@ reads_as_prometheus() {
 }
 
 @test "every answer that is no whole list is unknown, with its reason" {
-    declare -A reasons=([down]='Empty reply' [401]='wants credentials' [503]='HTTP status 503' [login]='web page'
+    declare -A reasons=([down]='Empty reply' [401]='requires credentials' [503]='HTTP status 503' [login]='web page'
         [redirect]='a redirect' [nonsense]='not Prometheus' [cut]='remaining\|missing' [endless]='larger than 16 MiB')
     begin_drill "${prometheus[@]}" --set probe.alerts.timeout=30s
     for mode in "${!reasons[@]}"; do

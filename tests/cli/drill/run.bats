@@ -121,7 +121,7 @@ sys.stdin.read()'
     fi
     exec 9< drill.sqlite
     flock 9
-    refused 3 "another collector is recording into it" heal drill.sqlite
+    refused 3 "another rejoin process is recording into it" heal drill.sqlite
     exec 9<&-
     run rejoin-collector heal drill.sqlite
     [ "$output" = "nothing to heal" ]

@@ -50,7 +50,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     echo "$output"
     [ "$status" -eq 5 ]
     [ "${lines[0]}" = "This account did not record session 1 on this host. To heal it, rejoin would:" ]
-    [ "${lines[1]}" = "  in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's mark" ]
+    [ "${lines[1]}" = "  in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's lock" ]
     [[ $output == *"    cluster.command.start: [\""*"/sim_service\", \"$sim\", \"start\", \"\\u202E\", \"{node}\"]"* ]]
     [[ $output == *"    cluster.sizes.3.hosts: [\"http://127.0.0.1:"* ]]
     [ "${lines[-1]}" = "rejoin-collector: error: session 1: not confirmed; nothing was done" ]
@@ -109,7 +109,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     run on_terminal no rejoin-collector heal own.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"  end the processes of $PWD/rejoin-7-0 and delete that folder"* ]]
+    [[ $output == *"  terminate the processes of $PWD/rejoin-7-0 and delete that folder"* ]]
     [ -d rejoin-7-0 ]
     as_stranger rejoin-collector heal own.sqlite --yes
     [ ! -e rejoin-7-0 ]

@@ -14,8 +14,8 @@ teardown() {
 n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 
 @test "a session that cannot be healed is named, and does not keep the nodes of another down" {
-    local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it by hand"
-    masked+="; or record that you have dealt with it: rejoin heal RECORDING --done n1"
+    local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it manually"
+    masked+="; or record that you have resolved it yourself: rejoin heal RECORDING --done n1"
     killed first.sqlite --set limits.rejoin=2s
     # shellcheck disable=SC2154 # sim_start's
     first=$sim first_pid=$sim_pid

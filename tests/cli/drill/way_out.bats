@@ -30,7 +30,7 @@ killed_during() {
     rm "$sim/up-n1"
     wait_for test ! -e "$sim/pid-n1"
     run -5 rejoin heal d.sqlite
-    [[ $output == *"by hand, remove what cuts it off; or record that you have dealt with it: rejoin heal RECORDING --done n1" ]]
+    [[ $output == *"remove the network partition manually; or record that you have resolved it yourself: rejoin heal RECORDING --done n1" ]]
     touch "$sim/up-n1"
     wait_for test -e "$sim/pid-n1"
     run -0 rejoin heal d.sqlite
@@ -46,8 +46,8 @@ killed_during() {
     [[ $output == *"--done: expected a node of this recording or 'all', got 'n9'"* ]]
     run -2 rejoin heal d.sqlite --note why
     run -0 rejoin heal d.sqlite --done n1 --note 'its host was replaced'
-    [ "${lines[0]}" = "session 1: node n1: stop recorded as dealt with by hand" ]
-    [ "${lines[1]}" = "session 1: the drill's mark is removed" ]
+    [ "${lines[0]}" = "session 1: node n1: stop recorded as resolved manually" ]
+    [ "${lines[1]}" = "session 1: the drill's lock is removed" ]
     is_down n1
     [[ $(by_hand) == "$(id -un) declared at "*" that the stop of n1 was dealt with, which rejoin did not check: its host was replaced" ]]
     run ! marks

@@ -141,6 +141,6 @@ END
     summary_has "! The vote of n3 has moved to n2, so the loss of zone north would now leave no master."
     # The next trial stops n1, whose vote goes to n3. The summary says how the drill has left the cluster.
     drill 0 master --set study.rto=30s --resume --set trials=2
-    summary_has " The vote of n1 has moved to n2; a master would stay if any one zone failed."
+    summary_has " The vote of n1 has moved to n2; losing any one zone would still leave a master."
     [[ $(rejoin summary d.sqlite) != *"zone north"* ]]
 }

@@ -183,7 +183,7 @@ workbook_differs() {
 @test "no maker that an archive names lets a changed report hold" {
     rejoin-report archive "$BATS_TEST_DIRNAME/../../released/1.2.0.sqlite" -o drill.tar.gz
     forge "page.html does not match the recording" change_page_and_claim made_with 'zlib 9'
-    forge "manifest.json names rejoin 1.1.0 as its maker, which cannot read" change_page_and_claim made_by 'rejoin-report 1.1.0'
+    forge "manifest.json names rejoin 1.1.0 as its creator, but that version cannot read" change_page_and_claim made_by 'rejoin-report 1.1.0'
     for maker in '9.0.0' '\\u001b[2J'; do
         unpacked change_page_and_claim made_by "rejoin-report $maker"
         run rejoin-report verify forged.tar.gz
@@ -277,7 +277,7 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
 
 @test "no archive of a drill that is still running" {
     make_drill drill.sqlite --trials 2
-    refused 3 "the drill is still running; archive it when it has ended" \
+    refused 3 "the drill is still running; archive it when it has finished" \
         flock drill.sqlite rejoin-report archive drill.sqlite -o out.tar.gz
     [ ! -e out.tar.gz ]
 }

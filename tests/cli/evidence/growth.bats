@@ -19,7 +19,7 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
     rejoin "${drill[@]}" --sign-key seal.key
     cp d.sqlite before.sqlite
     says 2 'd.sqlite already exists; record into another file with --db' "${drill[@]}"
-    says 0 'the study was complete' "${drill[@]}" --resume
+    says 0 'this drill is already complete' "${drill[@]}" --resume
     [[ $output == *"$(head_of d.sqlite)"* ]]
     rejoin "${drill[@]}" --resume --sign-key seal.key
     says 0 'nothing to heal' heal d.sqlite

@@ -69,7 +69,7 @@ for key, v in sorted(values.items()):
     cp a.sqlite copy.sqlite
     run --separate-stderr rejoin-report merge once.sqlite a.sqlite copy.sqlite a.sqlite
     [ "$output" = "once.sqlite: 1 study, 39 trials, from 3 files" ]
-    [[ ${stderr_lines[0]} == "study 'three-four-five' ("*") is the same in a.sqlite and copy.sqlite; it is taken once" ]]
+    [[ ${stderr_lines[0]} == "study 'three-four-five' ("*") is the same in a.sqlite and copy.sqlite, so it is included once" ]]
     [ "${#stderr_lines[@]}" -eq 2 ]
     python3 "$cli/evidence/merge.py" once.sqlite a.sqlite
 
@@ -83,7 +83,7 @@ for key, v in sorted(values.items()):
         rm -f longer.sqlite
         # shellcheck disable=SC2086
         run --separate-stderr rejoin-report merge longer.sqlite $order
-        [[ $stderr == *"is longer in a.sqlite (39 trials) than in shorter.sqlite (20); the longer copy is taken; keep shorter.sqlite, because only that file can prove its hash for the ticket" ]]
+        [[ $stderr == *"is longer in a.sqlite (39 trials) than in shorter.sqlite (20); the longer copy is used; keep shorter.sqlite, because only that file can prove its audit hash" ]]
         python3 "$cli/evidence/merge.py" longer.sqlite a.sqlite
     done
 
@@ -117,7 +117,7 @@ for key, v in sorted(values.items()):
         run rejoin-report verify out.sqlite
         echo "$output"
         [ "$status" -eq 0 ]
-        [[ $output == *'seal        holds: 4 of 4 trials sealed'* ]]
+        [[ $output == *'seal        verified: 4 of 4 trials sealed'* ]]
         for db in sealed signed; do
             head=$(sqlite3 "$db.sqlite" 'SELECT lower(hex(head)) FROM study_seal')
             rejoin-report verify out.sqlite --head "$head"
@@ -196,14 +196,14 @@ for row in rows:
 END
     [ "$(rejoin-report summary all.sqlite --pool | tr -s '\n ' ' ' | grep -o '180 trials of 2 drills' | wc -l)" -eq 1 ]
     rejoin-report summary all.sqlite --pool --full > full.txt
-    grep '2 drills are counted together\.$' full.txt
+    grep '2 drills are pooled\.$' full.txt
     # the turns of both drills count together
     tr '\n' ' ' < full.txt | grep -F 'The tests count 60 independent trials on each side'
     # their defaults have changed
     sqlite3 all.sqlite "UPDATE session SET kernel = 'Linux 7' WHERE study_id = 2;
         UPDATE study SET plan_json = json_set(plan_json, '$.poll.fast', iif(study_id = 1, '5ms', '20ms'),
             '$.probe.usable', json(iif(study_id = 1, 'false', 'true')))"
-    rejoin-report summary all.sqlite --pool --full | grep '2 drills are counted together. They differ in kernel, poll.fast'
+    rejoin-report summary all.sqlite --pool --full | grep '2 drills are pooled. They differ in kernel, poll.fast'
     sqlite3 all.sqlite "UPDATE cluster SET version = '8.20.0' WHERE study_id = 2;
         UPDATE study SET plan_json = json_set(plan_json, '$.poll.idle', '7ms') WHERE study_id = 1"
     refused 2 "--pool: the drills cannot be combined, because they differ in poll.idle (7ms), version (8.19.0; 8.20.0)" \

@@ -74,14 +74,14 @@ sql() {
 @test "of copies of which one has more, that one is taken: a signature, sign-offs, both" {
     mv plain.sqlite one.sqlite
     cp signed.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (a signature); that copy is taken" --key a.pub
+    taken "has more in two.sqlite than in one.sqlite (a signature); that copy is used" --key a.pub
     cp accepted.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (sign-offs); that copy is taken"
+    taken "has more in two.sqlite than in one.sqlite (sign-offs); that copy is used"
     [ "$(sqlite3 out.sqlite 'SELECT name FROM sign_off')" = 'A. Nyquist' ]
     mv accepted.sqlite one.sqlite
     rejoin-collector sign twice.sqlite --key a.key
     mv twice.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (sign-offs, a signature); that copy is taken" --key a.pub
+    taken "has more in two.sqlite than in one.sqlite (sign-offs, a signature); that copy is used" --key a.pub
     [ "$(sqlite3 out.sqlite 'SELECT name FROM sign_off')" = $'A. Nyquist\nB. Bode' ]
     cp two.sqlite one.sqlite
     taken "is the same in" --key a.pub
@@ -110,10 +110,10 @@ sql() {
 @test "a study that went on: the longer copy, and what is said of a signature that was the shorter one's" {
     cp shorter.sqlite one.sqlite
     cp plain.sqlite two.sqlite
-    taken "is longer in two.sqlite (9 trials) than in one.sqlite (8); the longer copy is taken"
+    taken "is longer in two.sqlite (9 trials) than in one.sqlite (8); the longer copy is used"
     [[ $stderr != *signature* ]]
     rejoin-collector sign one.sqlite --key a.key
-    taken "the longer copy is taken, without the signature in one.sqlite, which belongs to the shorter copy"
+    taken "the longer copy is used, without the signature in one.sqlite, which belongs to the shorter copy"
     # signed off before it went on, and still so
     rejoin-collector sign shorter.sqlite --name 'A. Nyquist' --decision accepted
     cp shorter.sqlite one.sqlite

@@ -105,7 +105,7 @@ earlier_versions() {
         cp "$released/$version.sqlite" a.sqlite
         says 'a.sqlite: holds' rejoin verify a.sqlite --head "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')" \
             --head "$(sqlite3 a.sqlite 'SELECT lower(hex(hash)) FROM sign_off')"
-        [[ $output == *"seal        holds: 4 of 4 trials sealed"*"signed by   "* ]]
+        [[ $output == *"seal        verified: 4 of 4 trials sealed"*"signed by   "* ]]
         for change in "metric SET observer = 'n1' WHERE metric = 'rejoin'" "sample SET took_us = took_us + 1 WHERE trial_id = 4" \
             "study SET ticket = 'CHG-18'" "node SET version = '1'"; do
             cp "$released/$version.sqlite" b.sqlite

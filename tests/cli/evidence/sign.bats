@@ -121,7 +121,7 @@ END
     refused 2 "--name: the value is empty" drill.sqlite --name '' --comment x
     refused 2 "--comment: control characters are not allowed" drill.sqlite --name me --comment $'a\nb'
     refused 2 "--name: too long; the limit is 100 bytes" drill.sqlite --name "$(printf 'x%.0s' {1..101})" --comment x
-    refused 2 "--finding needs --owner, the person who will deal with it" drill.sqlite --name me --finding x
+    refused 2 "--finding needs --owner, the person who is responsible for it" drill.sqlite --name me --finding x
     refused 2 "--due only works with --finding" drill.sqlite --name me --comment x --due 2027-01-31
     refused 2 "--due 2027-02-30: expected a date like 2027-01-31" drill.sqlite --name me --finding x --owner me --due 2027-02-30
     refused 2 "--resolve needs --comment, which says how it was resolved" drill.sqlite --name me --resolve 1

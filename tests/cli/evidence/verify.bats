@@ -183,8 +183,8 @@ probes_forged() {
     probes_forged 'probe alerts: an interval was removed' "DELETE FROM probe_interval $of alert = '=1+1'"
     probes_forged 'probe alerts: an interval has no answers' "UPDATE probe_interval SET n_answers = 0 $of alert = '+1'"
     probes_forged 'intervals of a probe that does not exist' "DELETE FROM probe $of name = 'shop'"
-    probes_forged 'rows that no trial can have' "UPDATE probe_interval SET begin_lo_us = begin_hi_us + 1 $of alert = '+1'"
-    probes_forged 'rows that no trial can have' "UPDATE probe SET kind = 'check' $of name = 'alerts'"
+    probes_forged 'it contains invalid rows' "UPDATE probe_interval SET begin_lo_us = begin_hi_us + 1 $of alert = '+1'"
+    probes_forged 'it contains invalid rows' "UPDATE probe SET kind = 'check' $of name = 'alerts'"
 }
 
 @test "the re-election that each round of losses says is derived too" {
@@ -195,7 +195,7 @@ probes_forged() {
     # taken that is no list of nodes
     sqlite3 small.sqlite "UPDATE loss SET taken = '{x' WHERE trial_id = 2"
     verify 1 "trial 2 (position 2): $TRIAL_CHANGED" small.sqlite
-    [[ $output == *'derived     DOES NOT HOLD: trial 2 (position 2): it has rows that no trial can have'* ]]
+    [[ $output == *'derived     DOES NOT HOLD: trial 2 (position 2): it contains invalid rows'* ]]
     cp whole.sqlite small.sqlite
     sqlite3 small.sqlite "UPDATE loss SET reelection_lo_us = NULL, reelection_hi_us = NULL WHERE trial_id = 2"
     again
@@ -212,7 +212,7 @@ probes_forged() {
 
 @test "one that is being recorded is said to be so; what a killed collector left unsealed too" {
     sqlite3 small.sqlite "DELETE FROM study_seal; UPDATE session SET end_mono_us = NULL"
-    verify 1 'study demo is not closed: it is still being recorded, or its collector was killed' small.sqlite
+    verify 1 'study demo is not closed: it is still being recorded, or rejoin was killed' small.sqlite
     cp "$BATS_FILE_TMPDIR/small.sqlite" small.sqlite
     # killed after its last trial: heal seals the rest of it
     sqlite3 small.sqlite "DELETE FROM study_seal; DELETE FROM seal WHERE trial_id = 2"
@@ -415,15 +415,15 @@ archive_of() {
         [ -z "$(compgen -G 'hostile.tar.gz*')" ]
         archive_of hostile.sqlite forged.tar.gz
         verify 1 "$TRIAL_CHANGED" forged.tar.gz
-        [[ $output == *'the recording does not, so the reports were not made again'* ]]
+        [[ $output == *'the recording does not, so the reports were not compared'* ]]
     done
     # sealed anew by whoever can write it
     sqlite3 hostile.sqlite 'DELETE FROM seal; DELETE FROM study_seal'
     rejoin-collector heal hostile.sqlite
     run rejoin-report archive hostile.sqlite -o hostile.tar.gz
-    [[ $status == 3 && $output == *'packed data is damaged'* ]]
+    [[ $status == 3 && $output == *'compressed data is damaged'* ]]
     archive_of hostile.sqlite forged.tar.gz
-    verify 3 'packed data is damaged' forged.tar.gz
+    verify 3 'compressed data is damaged' forged.tar.gz
     [ -z "$(ls scratch)" ]
 }
 
@@ -451,7 +451,7 @@ archive_of() {
         fi
         rejoin-collector heal cut.sqlite
         run rejoin-report verify cut.sqlite
-        [[ $output == *'seal        holds: 27 of 27 trials sealed'* ]]
+        [[ $output == *'seal        verified: 27 of 27 trials sealed'* ]]
     done
 }
 
@@ -473,7 +473,7 @@ polled() {
     polled
     touch "$sim/masterless"
     rm "$sim/up-n1"
-    wait_for grep -q '^something is happening' watch.log
+    wait_for grep -q '^the cluster has changed; recording an event' watch.log
     polled
     rm "$sim/masterless"
     polled

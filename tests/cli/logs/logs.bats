@@ -47,7 +47,7 @@ outages() {
     # whole seconds
     sed -E 's/^.(.{19}),000]/\1 /' a.log > seconds.log
     run rejoin logs seconds.log
-    [[ $output == *"times without milliseconds, so a length can be 1 s off"*"1.000 s"* ]]
+    [[ $output == *"times without milliseconds, so durations can be off by 1 s"*"1.000 s"* ]]
 }
 
 @test "lines that a terminal has broken are joined" {
@@ -215,7 +215,7 @@ END
     { changed 2026-01-01T00:00:00,500 b c '' 5
       changed 2026-01-01T00:00:01,200 b '' b 6; } > b.log
     run rejoin logs a.log b.log
-    [[ $output == *"1 election. Without a master for 1.0 s."* ]]
+    [[ $output == *"1 election. There was no master for 1.0 s."* ]]
     run rejoin logs --clock-error 50ms a.log b.log
     [[ $output == *"1.200 s ± 0.100"* ]]
     # the file says whose log it is
@@ -226,7 +226,7 @@ END
     { changed 2026-01-01T00:00:00,000 a b '' 5; changed 2026-01-01T00:00:00,100 a b '' 40
       changed 2026-01-01T00:00:01,000 a '' c 6; changed 2026-01-01T00:00:04,000 a '' c 41; } > a.log
     run rejoin logs a.log
-    [[ $output == *"the term of a falls at 2026-01-01 00:00:01; if two clusters write into one log, give each a file of its own."* ]]
+    [[ $output == *"the term of a falls at 2026-01-01 00:00:01; if two clusters write into one log, give each its own file."* ]]
 }
 
 @test "a cluster that begins anew has the same terms again" {
@@ -235,7 +235,7 @@ END
         changed "2026-01-01T00:$minute:00,500" a '' c 3
     done > a.log
     run rejoin logs a.log
-    [[ $output == *"3 elections. Without a master for 1.5 s in all"* ]]
+    [[ $output == *"3 elections. There was no master for 1.5 s in all"* ]]
 }
 
 @test "two clusters whose nodes have the same names are two" {
@@ -281,10 +281,10 @@ END
       says 2026-01-01T00:05:00,000 a 'master not discovered yet'; } > a.log
     { changed 2025-12-31T23:00:00,000 b '' b 5; says 2026-01-01T00:05:00,000 b 'and so on'; } > b.log
     run rejoin logs a.log
-    [[ $output == *"a had no master from"*"300.0 s or more; only the logs of the others can tell whether they had one."* ]]
+    [[ $output == *"a had no master from"*"300.0 s or more; the other nodes' logs would show whether they had one."* ]]
     run rejoin logs a.log b.log
     echo "$output"
-    [[ $output != *"Without a master"*"s or more"* ]]
+    [[ $output != *"There was no master for"*"s or more"* ]]
     [[ $output == *"Without an election, a lost contact with its master for 300.0 s or more, at 2026-01-01 00:00."* ]]
 }
 
@@ -318,8 +318,8 @@ END
       says 2026-01-01T00:00:15,500 a 'and so on'; } > end.log
     run rejoin logs end.log
     echo "$output"
-    [[ $output == *"These logs do not tell how long"*"a had no master from 2026-01-01 00:00:00 to the end of its log, 15.5 s or more;"* ]]
-    [[ $output == *"unknown         b         5 to -  no quorum"* ]]
+    [[ $output == *"These logs do not show how long"*"a had no master from 2026-01-01 00:00:00 to the end of its log, 15.5 s or more;"* ]]
+    [[ $output == *"unknown    b         5 to -  no quorum"* ]]
     [ -z "$(outages end.log)" ]
     run rejoin logs --format json end.log
     [[ $output == *'"elections":[]'*'"open":[{"at_least_ms":0,"at_most_ms":null,'*'"node_at_least_ms":15500'*'"to_end_of_log":true'* ]]
@@ -332,15 +332,15 @@ END
       says 2026-01-01T00:00:30,000 a 'failing [elected-as-master ([2] nodes joined)[x]]: failed to commit cluster state version [4]'
       won 2026-01-01T00:00:30,000 a 7; } > loop.log
     run rejoin logs loop.log
-    [[ $output == *"Without a master for 30.0 s or more."*"1 winner deposed" ]]
+    [[ $output == *"There was no master for 30.0 s or more."*"1 winner deposed" ]]
     # a log that begins in it, and the next master
     { sed 1d end.log; changed 2026-01-01T00:01:00,000 a '' c 6; } > begin.log
     run rejoin logs begin.log
-    [[ $output == *"a itself had no master for at least 50.0 s"*"unknown               c   6     no quorum" ]]
+    [[ $output == *"a itself had no master for at least 50.0 s"*"unknown          c   6     no quorum" ]]
     # another log has both ends
     { changed 2026-01-01T00:00:00,100 c b '' 5; changed 2026-01-01T00:01:00,000 c '' c 6; } > c.log
     run rejoin logs end.log c.log
-    [[ $output == *"1 election. Without a master for 59.9 s."* && $output != *"!"* ]]
+    [[ $output == *"1 election. There was no master for 59.9 s."* && $output != *"!"* ]]
 }
 
 @test "a log that begins with a new master" {
@@ -350,7 +350,7 @@ END
       changed 2026-01-01T00:00:30,100 a '' a 7; } > a.log
     run rejoin logs a.log
     echo "$output"
-    [[ $output == *"1 election. These logs do not tell how long there was no master."*"unknown               a   7     unknown" ]]
+    [[ $output == *"1 election. These logs do not show how long there was no master."*"unknown          a   7     unknown" ]]
     # the first master of a new cluster follows nobody
     sed 's/term: 7/term: 1/' a.log > first.log
     run rejoin logs first.log
@@ -358,7 +358,7 @@ END
     # its data folder was empty
     { cat a.log; says 2026-01-01T01:00:00,000 a 'stopping ...'; sed 's/T00/T02/' first.log; } > lost.log
     run rejoin logs lost.log
-    [[ $output == *"a was in a new cluster at 2026-01-01 02:00:30, with term 1 after 7; look whether its data folder was lost."* ]]
+    [[ $output == *"a was in a new cluster at 2026-01-01 02:00:30, with term 1 after 7; check whether its data folder was lost."* ]]
     [[ $output != *deposed* ]]
 }
 
@@ -376,14 +376,14 @@ END
 @test "lines of winners alone are elections of unknown length" {
     { won 2026-01-01T00:00:00,000 a 6; won 2026-01-01T03:00:00,000 a 7; } > a.log
     run rejoin logs a.log
-    [[ $output == *"2 elections. These logs do not tell how long there was no master."* ]]
-    [[ $output == *"2026-01-01 03:00:00  unknown      unknown               a   7     unknown" ]]
+    [[ $output == *"2 elections. These logs do not show how long there was no master."* ]]
+    [[ $output == *"2026-01-01 03:00:00  unknown   unknown          a   7     unknown" ]]
 }
 
 @test "somebody has left out the lines of the loss" {
     { changed 2026-01-01T00:00:00,000 a '' b 6; changed 2026-01-01T03:00:00,000 a '' c 7; } > found.log
     run rejoin logs found.log
-    [[ $output == *"1 election. These logs do not tell"*"unknown         b     c   6 to 7  unknown" ]]
+    [[ $output == *"1 election. These logs do not show"*"unknown    b     c   6 to 7  unknown" ]]
     { echo '[2026-01-01T00:00:00,000][INFO ][o.e.c.c.Coordinator      ] [a] master node [{b}{id}] disconnected, restarting discovery'
       says 2026-01-01T00:00:20,000 a 'master not discovered yet'; } > gave-up.log
     run rejoin logs gave-up.log
@@ -445,18 +445,18 @@ END
       changed 2026-01-01T00:00:00,510 es2 '' es2 12; } > es2.log
     run rejoin logs es1.log es2.log
     echo "$output"
-    [[ $output == *"1 election. Without a master for 0.5 s."* && $output != *"!"* ]]
+    [[ $output == *"1 election. There was no master for 0.5 s."* && $output != *"!"* ]]
     run rejoin logs es1.log
     [[ $output == *"0.1 to 300.0 s"* ]]
     # it crashes instead
     sed 's/stopping .../version[9], pid[1], build[x]/' es1.log > crash.log
     run rejoin logs crash.log es2.log
-    [[ $output == *"1 election. Without a master for 0.5 s."* && $output != *"!"* ]]
+    [[ $output == *"1 election. There was no master for 0.5 s."* && $output != *"!"* ]]
     # or it is cut off for an hour
     { changed 2026-01-01T00:00:00,000 es3 es1 '' 11
       changed 2026-01-01T01:00:00,000 es3 '' es2 12; } > es3.log
     run rejoin logs es2.log es3.log
-    [[ $output == *"1 election. Without a master for 0.5 s."* ]]
+    [[ $output == *"1 election. There was no master for 0.5 s."* ]]
 }
 
 @test "restarts do not end an outage" {
@@ -471,10 +471,10 @@ END
     echo "$output"
     # it ran for an hour, and three times for half an hour
     [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 9000.0 s or more;"* ]]
-    [[ $output == *"unknown         b         5 to -"* ]]
+    [[ $output == *"unknown    b         5 to -"* ]]
     changed 2026-01-01T04:10:00,000 a '' c 6 >> a.log
     run rejoin logs a.log
-    [[ $output == *"1 election. Without a master for 9600.0 to 15000.0 s."* ]]
+    [[ $output == *"1 election. There was no master for 9600.0 to 15000.0 s."* ]]
 }
 
 @test "a cluster that was off as a whole had no master" {
@@ -488,15 +488,15 @@ END
     run rejoin logs a.log b.log
     echo "$output"
     # the clocks of two nodes differ by some seconds
-    [[ $output == *"1 election. Without a master for 625.0 to 630.0 s."* ]]
+    [[ $output == *"1 election. There was no master for 625.0 to 630.0 s."* ]]
     run rejoin logs --clock-error 50ms a.log b.log
     [[ $output == *"for 629.9 to 630.0 s."* ]]
     # The winner of the next term has missed no master. Another node may have.
     run rejoin logs b.log
-    [[ $output == *"1 election. Without a master for 625.0 to 630.0 s."* ]]
+    [[ $output == *"1 election. There was no master for 625.0 to 630.0 s."* ]]
     sed 's/\[b\]/[c]/' b.log > c.log
     run rejoin logs c.log
-    [[ $output == *"1 election. Without a master for 630.0 s or less."* ]]
+    [[ $output == *"1 election. There was no master for 630.0 s or less."* ]]
 }
 
 @test "an outage in which days are missing may have been short" {
@@ -504,7 +504,7 @@ END
       says 2026-01-01T00:00:20,000 a 'master not discovered yet'
       changed 2026-01-05T00:00:00,000 a '' c 9; } > a.log
     run rejoin logs a.log
-    [[ $output == *"1 election. Without a master for 20.0 to 345600.0 s."*"elections may be missing"* ]]
+    [[ $output == *"1 election. There was no master for 20.0 to 345600.0 s."*"elections may be missing"* ]]
 }
 
 @test "a master that succeeds itself was missed from its stop on" {
@@ -558,7 +558,7 @@ END
       changed 2026-01-01T00:10:01,000 a '' b 2; } > a.log
     run rejoin logs a.log
     echo "$output"
-    [[ $output == *"1 election. Without a master for 301.0 s or less."*"2026-01-01 00:05:00  "*"master was frozen for 300.0 s" ]]
+    [[ $output == *"1 election. There was no master for 301.0 s or less."*"2026-01-01 00:05:00  "*"master was frozen for 300.0 s" ]]
 }
 
 @test "which other nodes left, how often and why" {
@@ -571,7 +571,7 @@ END
       left 2026-01-01T02:00:00,000 '{d1}{id}{x} reason: followers check retry count exceeded [timeouts=2, failures=0]'; } > m.log
     run rejoin logs m.log
     echo "$output"
-    [[ $output == *"No election found."*"Nodes left the cluster 4 times: d1 2 times (disconnected), d1 (checks failed), d2 (lagging)."* ]]
+    [[ $output == *"No election found."*"A node left the cluster 4 times: d1 2 times (disconnected), d1 (checks failed), d2 (lagging)."* ]]
     rejoin logs --anonymize m.log | grep '^\[' > lines.log
     run rejoin logs lines.log
     [[ $output == *"left the cluster 4 times: "* ]]
@@ -646,7 +646,7 @@ END
     grep 'Next: rejoin page past.sqlite$' said.txt | grep -v kept
     run rejoin summary past.sqlite
     echo "$output"
-    [ "${lines[0]}" = "No lasting master for 31.0 s on 2026-02-01 at 12:00:00 UTC" ]
+    [ "${lines[0]}" = "No stable master for 31.0 s on 2026-02-01 at 12:00:00 UTC" ]
     [[ $output == *"2 elections. There was no master for 31.7 s in all."* ]]
     [[ $output == *"from logs"*"0.70, 31.00"* ]]
     [[ $output == *"2026-02-01 12:00:00 UTC: b took over from c, after 31.0 s without a master"* ]]
@@ -692,11 +692,11 @@ END
     [ "$status" -eq 1 ]
     run rejoin summary open.sqlite
     [ "${lines[0]}" = "1 of 1 outage has no end in the logs" ]
-    [[ $output == *"nobody took over from b, after 40.0 s or more without a master"* ]]
+    [[ $output == *"no node took over from b, after 40.0 s or more without a master"* ]]
     won 2026-01-01T00:00:00,000 a 6 > won.log
     rejoin logs won.log --db won.sqlite
     run rejoin summary won.sqlite
-    [ "${lines[0]}" = "1 election. The logs do not tell how long there was no master" ]
+    [ "${lines[0]}" = "1 election. The logs do not show how long there was no master" ]
 }
 
 @test "--db writes no file over another" {

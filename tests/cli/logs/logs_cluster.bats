@@ -45,12 +45,12 @@ write_cut() {
 @test "a silent master stops the cluster from the first failed check until it is removed" {
     write_cut
     answer a.log b.log c.log
-    [[ $output == *"1 election. Without a master for 31.3 s."*"did not work for at least 92.0 s."* ]]
+    [[ $output == *"1 election. There was no master for 31.3 s."*"accepted no updates for at least 92.0 s."* ]]
     [[ $output == *"92.0 s or more  31.300 s"* && $output != *"Without an election"* ]]
     # a could not commit that b left, and a itself is in the table
     [[ $output != *"left the cluster"* ]]
     answer b.log
-    [[ $output == *"Without a master for 1.0 s."*"did not work for at least 92.0 s."* ]]
+    [[ $output == *"There was no master for 1.0 s."*"accepted no updates for at least 92.0 s."* ]]
     # with more states in between, the cluster has worked before the removal
     sed 's/version: 13/version: 19/' b.log > later.log
     json later.log
@@ -60,8 +60,8 @@ write_cut() {
 @test "a node that was cut off only proves its own absence" {
     write_cut
     answer a.log
-    [[ $output == *"1 election. These logs do not tell"*"a itself had no master for at least 601.0 s"* ]]
-    [[ $output != *"did not work"* ]]
+    [[ $output == *"1 election. These logs do not show"*"a itself had no master for at least 601.0 s"* ]]
+    [[ $output != *"accepted no updates"* ]]
     json a.log
     [[ $output == *'"elections":[]'*'"at_least_ms":0,"at_most_ms":null'*'"node_at_least_ms":601000'* ]]
     [[ $output == *'"cluster_wide":false'*'"without_master_ms":601000'* ]]
@@ -78,7 +78,7 @@ write_cut() {
         { changed $T:00:00,000 $node c '' 5; complains $T:05:00,000 $node; } > $node.log
     done
     answer a.log b.log
-    [[ $output == *"Without a master for 295.0 s or more."*"did not work for at least 295.0 s."* ]]
+    [[ $output == *"There was no master for 295.0 s or more."*"accepted no updates for at least 295.0 s."* ]]
     [[ $output == *"! The cluster had no master from 2026-01-01 00:00:00 to the end of these logs, 295.0 s or more."* ]]
     # or if the master is down
     { changed 2025-12-31T23:00:00,000 c '' c 5; says $T:00:00,000 c 'stopping ...'; } > c.log
@@ -126,7 +126,7 @@ write_cut() {
     # they had waited for it
     sed 's/version: 17/version: 11/' slow.log > needed.log
     answer needed.log
-    [[ $output == *"1 election. Without a master for 70.0 s or more."* ]]
+    [[ $output == *"1 election. There was no master for 70.0 s or more."* ]]
 }
 
 @test "the first lines of a new process are no sign of the old one" {
@@ -171,7 +171,7 @@ write_cut() {
     { gives_up 'X: [a][internal:coordination/fault_detection/leader_check] request_id [1] timed out after [2000ms]'
       changed $T:00:33,000 b '' c 6; } > timeout.log
     answer timeout.log
-    [[ $output == *"did not work for at least 7.0 s."* ]]
+    [[ $output == *"accepted no updates for at least 7.0 s."* ]]
     { gives_up 'X: rejecting leader check since [{b}{id}] has been removed from the cluster'
       complains $T:00:52,000 b; } > removed.log
     answer removed.log
@@ -187,12 +187,12 @@ write_cut() {
       waits 00:40,500 a 10s 12 '{d}{id} [SENT_PUBLISH_REQUEST]'
       waits 09:00,000 a 10s 13 '{d}{id} [SENT_APPLY_COMMIT]'; } > a.log
     answer a.log
-    [[ $output == *"did not work 2 times; the longest was for at least 40.5 s, at 2026-01-01 00:00. The master waited for d."* ]]
+    [[ $output == *"accepted no updates 2 times; the longest was for at least 40.5 s, at 2026-01-01 00:00. The master waited for d."* ]]
     json a.log
     [[ $output == *'"stalls":[{'*'"not_working_at_least_ms":40500'*'"waited_for":"d"'* ]]
     { changed $T:20:00,000 a a '' 5; changed $T:20:02,000 a '' a 6; } >> a.log
     answer a.log
-    [[ $output == *"did not work for at least 52.5 s in all."* ]]
+    [[ $output == *"accepted no updates for at least 52.5 s in all."* ]]
 }
 
 @test "a reset connection is told from a restart" {

@@ -57,14 +57,14 @@ write_only_node() {
 @test "an old master that stays away is named, with what that means for the quorum" {
     write_failover
     ending a.log b.log c.log
-    [[ $output == *"! a was stopped at 2026-01-01 00:10:00, and is not back when these logs end."* ]]
+    [[ $output == *"! a was stopped at 2026-01-01 00:10:00, and is not back at the end of these logs."* ]]
     [[ $output == *"! Of the 3 master-eligible nodes that these logs name, 2 are left, so unless there are more, the cluster cannot lose another."* ]]
     ending c.log
     [[ $output == *"! a left the cluster at 2026-01-01 00:10:01, and is not back"*"cannot lose another."* ]]
     { fails 11:00 a; fails 16:00 a; } >> a.log
     ending a.log b.log c.log
     [[ $output == *'a failed to start 2 times, from'*'says "IllegalArgumentException: unknown setting [node.secret]".'*"; 2 starts failed."* ]]
-    [[ $output == *"did not work for at least 0.9 s"* ]]
+    [[ $output == *"accepted no updates for at least 0.9 s"* ]]
     json a.log b.log c.log
     [[ $output == *'"absent":[{"failed_starts":2,"how":"stopped","master_eligible":true,"node":"a","since":"2026-01-01T00:10:00'* ]]
     [[ $output == *'"quorum":[{"master_eligible":3,"remaining":2,"state":"no spare"}]'*'"warnings":["a was stopped'* ]]
@@ -156,7 +156,7 @@ write_only_node() {
     write_only_node
     { fails 11:00 a; fails 50:00 a; } >> a.log
     ending a.log
-    [[ $output == *"did not work for at least 2400.9 s."*"a is the only master-eligible node, so the cluster is down."* ]]
+    [[ $output == *"accepted no updates for at least 2400.9 s."*"a is the only master-eligible node, so the cluster is down."* ]]
     rejoin logs a.log --db past.sqlite
     rejoin verify past.sqlite
     run rejoin gate past.sqlite --require 'lasting.max<30m'

@@ -57,7 +57,7 @@ stops() { # TIME NODE...
     (cd later && forms 2026-01-04T00:09:50,000 2026-01-04T00:10:00,000 9 70 b a c)
     for node in a b c; do cat later/$node.log >> $node.log; done
     answer a.log b.log c.log
-    [[ $output == *"1 election. Without a master for 259195.0 to 259205.0 s."* && $output != *"!"* ]]
+    [[ $output == *"1 election. There was no master for 259195.0 to 259205.0 s."* && $output != *"!"* ]]
     json first later
     [[ $output == *'"at_least_ms":5000'*"so elections may be missing"* ]]
     sed -i 's/term: 9/term: 2/' later/*

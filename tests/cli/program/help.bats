@@ -39,6 +39,7 @@ helps() {
 }
 
 @test "version" {
+    [ "$(rejoin version)" = "rejoin $(cat "$BATS_TEST_DIRNAME/../../../VERSION")" ]
     run rejoin-collector --version
     [ "$output" = "rejoin-collector $(cat "$BATS_TEST_DIRNAME/../../../VERSION")" ]
 }
@@ -47,10 +48,10 @@ helps() {
     for verb in '' $(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p'); do
         rejoin help ${verb:+"$verb"}
     done > "$BATS_TEST_TMPDIR/help"
-    grep -q 'hash for the ticket' "$BATS_TEST_TMPDIR/help"
+    grep -q 'audit hash' "$BATS_TEST_TMPDIR/help"
     # Options, keys, factors and files keep their names.
     sed -E 's/--head|--study|--by study|study\.(require|rto)|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
-    run grep -iwE 'study|studies|sitting|session|seals?|head|link|turns?|rounds?|set-ups?|lasting master' "$BATS_TEST_TMPDIR/words"
+    run grep -iwE 'study|studies|sitting|session|head|hash for the ticket|link|turns?|rounds?' "$BATS_TEST_TMPDIR/words"
     echo "$output"
     [ "$status" -eq 1 ]
 }

@@ -27,8 +27,8 @@ load ../common/files_common.bash
 @test "the name of a time in reports leads to its name in options" {
     refused 2 "--metric: unknown metric 'time to green'; did you mean 'redundancy'?" \
         rejoin summary "$recorded" --metric 'time to green'
-    refused 2 "--require: unknown metric 'Lasting master'; did you mean 'lasting'?" \
-        rejoin gate "$recorded" --require 'Lasting master.max<5s'
+    refused 2 "--require: unknown metric 'Stable master'; did you mean 'lasting'?" \
+        rejoin gate "$recorded" --require 'Stable master.max<5s'
     rejoin help selection | grep -E '^  usable +failover: time from the fault until'
     [ "$(rejoin summary "$recorded" --metric failover,green)" = "$(rejoin summary "$recorded" --metric usable,redundancy)" ]
 }

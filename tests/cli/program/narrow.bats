@@ -61,6 +61,6 @@ fits() {
     grep -vF "'$db'" said > others
     [ "$(n_too_long others)" -eq 0 ]
     grep -xF "Next: rejoin workbook '$db'" said
-    head=$(grep -oE -- '--head [0-9a-f]{64}$' said)
-    rejoin verify "$db" --head "${head#--head }"
+    head=$(grep -A 1 'audit hash:' said | grep -oE '[0-9a-f]{64}$')
+    rejoin verify "$db" --head "$head"
 }

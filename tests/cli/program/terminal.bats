@@ -30,8 +30,8 @@ on_terminal() {
     on_terminal no rejoin-collector run "$sim/plan.yml" --db d.sqlite --set 'cluster.command.stop=["true"]' \
         --set 'cluster.command.start=["true"]' --set 'cluster.command.status=["true"]'
     [ "$status" -eq 4 ]
-    grep -qF "  3-master-eligible: n1$shown (http://" said
-    grep -qF "rejoin cannot yet prove that it would stop the processes of n1$shown, n2$shown and n3$shown; " said
+    grep -qF "  nodes: n1$shown (http://" said
+    grep -qF "rejoin cannot confirm in advance that it will stop the right processes for n1$shown, n2$shown and n3$shown; " said
 }
 
 @test "the question says what to type, and how long the trials that are left take, as check does" {
@@ -41,7 +41,8 @@ on_terminal() {
     on_terminal y rejoin-collector run "$sim/plan.yml" --db d.sqlite --resume --set trials=91
     cat said
     [ "$status" -eq 4 ] # only yes is yes
-    grep -qF "90 times: the elected master is stopped" said
+    grep -qF "About to drill the cluster sim:" said
+    grep -qF "90 trials: the elected master is stopped" said
     grep -qF "$takes" said
     grep -qF "Type yes" said
 }
@@ -55,7 +56,7 @@ on_terminal() {
     on_terminal yes rejoin-collector heal d.sqlite
     [ "$status" -eq 3 ] # the node comes back, but the edited study is not sealed
     grep -qxF "session 1: node n1$shown: stop undone" said
-    grep -qF 'everything is healed, but' said
+    grep -qF 'all nodes are restored, but' said
 }
 
 @test "a plan" {

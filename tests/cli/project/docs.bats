@@ -163,7 +163,7 @@ on_terminal() {
     pid=$!
     wait_for grep -q 'watching' watched
     rm "$sim/up-n1"
-    wait_for grep -q 'something is happening' watched
+    wait_for grep -q 'the cluster has changed; recording an event' watched
     touch "$sim/up-n1"
     wait_for grep -q 'still watching' watched
     kill -INT "$pid"

@@ -26,7 +26,7 @@ words() { "$@" | tr -s ' \n' ' '; }
     own before.sqlite 1 30s 50
     own after.sqlite 2 5s
     rejoin summary before.sqlite after.sqlite | tee two.txt
-    grep -E '^With cluster.publish.timeout 5s, the median time without a lasting master was (49|50)\.[0-9] s' two.txt
+    grep -E '^With cluster.publish.timeout 5s, the median time without a stable master was (49|50)\.[0-9] s' two.txt
     [ "$(grep -cE '^(30s|5s) +3( +[0-9.]+){6}$' two.txt)" -eq 2 ]
     [ "$(grep -c chance two.txt)" -eq 1 ]
     catalog < two.txt | grep -F '{only_repeated_drills}'
@@ -49,7 +49,7 @@ words() { "$@" | tr -s ' \n' ' '; }
         own "after-$i.sqlite" "1$i" 5s
     done
     words rejoin summary before-?.sqlite after-?.sqlite | tee said
-    grep -E '^With cluster.publish.timeout 5s, the time without a lasting master is (49|50)\.[0-9] s shorter than with 30s\.' said
+    grep -E '^With cluster.publish.timeout 5s, the time without a stable master is (49|50)\.[0-9] s shorter than with 30s\.' said
     grep -E ' 30s 18 .* 5s 18 ' said
     [ "$(grep -c chance said)" -eq 0 ]
     rejoin page before-?.sqlite after-?.sqlite

@@ -82,7 +82,7 @@ agrees_with_scipy() {
     sqlite3 "$BATS_FILE_TMPDIR/two.sqlite" "UPDATE cluster SET version = '9.2.0' WHERE study_id = 2"
     rejoin-report compare "$BATS_FILE_TMPDIR/two.sqlite" --by study > "$tmp/out"
     grep -E '^version +8.19.0 +9.2.0$' "$tmp/out"
-    grep -E '^lasting master +three-four-five' "$tmp/out"
+    grep -E '^stable master +three-four-five' "$tmp/out"
     # a day apart: alike in all that is recorded is not alike
     catalog 100 < "$tmp/out" | grep -F '{different_times}'
     rejoin-report page "$BATS_FILE_TMPDIR/two.sqlite" -o "$tmp/page.html"
@@ -114,8 +114,8 @@ PY
         UPDATE trial SET position = position + 1000 WHERE arm_id = 2"
     rejoin-report compare "$BATS_FILE_TMPDIR/drift.sqlite" --metric lasting > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" > "$tmp/words"
-    grep -E " \* Lasting master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
-    grep -F ' one after the other; ' "$tmp/words"
+    grep -E " \* Stable master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
+    grep -F ' one after the other, so ' "$tmp/words"
     # in turns there is no such line
     rejoin-report compare "$full" > "$tmp/out"
     [ "$(grep -c 'one after the other' "$tmp/out")" -eq 0 ]
@@ -133,20 +133,20 @@ PY
         UPDATE metric SET lo_us = 120000000, hi_us = NULL, censored = 1
             WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE $of5 ORDER BY trial_id LIMIT 48);
         UPDATE trial SET outcome = 'no_reelection' WHERE trial_id IN (SELECT trial_id FROM metric WHERE censored = 1)"
-    local sentence='Lasting master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
+    local sentence='Stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
     for verb in compare summary; do
         rejoin-report $verb "$cross" --metric lasting | tr -s ' \n' ' ' > "$tmp/$verb"
-        [ "$(grep -cE 'Lasting master: [^:]*longer with' "$tmp/$verb")" -eq 0 ]
+        [ "$(grep -cE 'Stable master: [^:]*longer with' "$tmp/$verb")" -eq 0 ]
     done
     grep -F "$sentence" "$tmp/compare"
-    grep -F 'Lasting master: 3 and 5 master-eligible nodes differ, but neither is consistently longer.' "$tmp/summary"
+    grep -F 'Stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer.' "$tmp/summary"
     rejoin-report compare "$cross" --metric lasting --format csv | tr -d '\r' > "$tmp/csv"
     grep -E ',shown,,trial,' "$tmp/csv"
     rejoin-report compare "$cross" --metric lasting --format json > "$tmp/json"
     grep -F '"longer": null' "$tmp/json"
     rejoin-report page "$cross" --metric lasting -o "$tmp/page.html"
     grep -F "$sentence" "$tmp/page.html"
-    grep -F '<strong>shown, crossing</strong>' "$tmp/page.html"
+    grep -F '<strong>significant, crossing</strong>' "$tmp/page.html"
     rejoin-report workbook "$cross" --metric lasting -o "$tmp/book.xlsx"
     unzip -p "$tmp/book.xlsx" xl/sharedStrings.xml > "$tmp/strings"
     grep -F "$sentence" "$tmp/strings"
@@ -176,7 +176,7 @@ PY
 @test "where no two of several can be told apart, that is one sentence a block" {
     drill three.sqlite --trials 3 --warmup 0
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" > "$tmp/out"
-    grep -xF '  * Lasting master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
+    grep -xF '  * Stable master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
     grep -xF '  * Rejoin: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
     [ "$(grep -c 'too few turns to compare' "$tmp/out")" -eq 3 ]
     # programs get the sentence of each pair

@@ -58,15 +58,15 @@ print(sum(g["trials"] for g in json.load(sys.stdin)["groups"]))')
     drill names.sqlite --sizes 3 --trials 1 --warmup 0 --odd-names
     sqlite3 "$BATS_FILE_TMPDIR/names.sqlite" "UPDATE study SET name = 'a,b=c\\d'"
     rejoin-report summary "$BATS_FILE_TMPDIR/names.sqlite" --where 'study=a\,b\=c\\d' > "$tmp/out"
-    grep -qF 'Only trials with study a,b=c\d.' "$tmp/out"
+    grep -qF 'This report includes only the trials with study a,b=c\d.' "$tmp/out"
     rejoin-report summary "$BATS_FILE_TMPDIR/names.sqlite" --where 'study=a\,b=c\\d,size=3' > /dev/null
 }
 
 @test "--where: every output says what was chosen, and of how many trials" {
     rejoin-report summary "$faults" --where size=4,fault=kill --full > "$tmp/out"
     tr '\n' ' ' < "$tmp/out" | grep -F '48 recorded, 48 planned, 8 selected: 6 recovered; 2 warm-ups left out'
-    grep -qF '* Only trials with master-eligible 4, fault kill.' "$tmp/out"
-    rejoin-report summary "$faults" --where size=4,fault=kill --format md | grep -qF 'Only trials with master-eligible 4, fault kill'
+    grep -qF '* This report includes only the trials with master-eligible 4, fault kill.' "$tmp/out"
+    rejoin-report summary "$faults" --where size=4,fault=kill --format md | grep -qF 'only the trials with master-eligible 4, fault kill'
     rejoin-report summary "$faults" --where size=4,size=3 --format json | grep -qF '"where": "master-eligible 4 or 3"'
     rejoin-report summary "$faults" --format json | grep -qF '"where": null'
 }
@@ -122,9 +122,9 @@ print(json.load(sys.stdin)["groups"][-1]["factors"]["study"])')
     none=$BATS_FILE_TMPDIR/none.sqlite
     rejoin-report summary "$none" --full > "$tmp/out"
     cat "$tmp/out"
-    grep -qE '^set-up +trials +not recovered +share +95 % interval' "$tmp/out"
-    grep -qE '^3 master-eligible, stop +8 +8 +100 % +63 to 100 %' "$tmp/out"
-    rejoin-report summary "$none" --full --format md | grep -qF '| 8 | 8 | 100 % | 63 to 100 % |'
+    grep -qE '^set-up +trials +not recovered +share +95% CI' "$tmp/out"
+    grep -qE '^3 master-eligible, stop +8 +8 +100% +63 to 100%' "$tmp/out"
+    rejoin-report summary "$none" --full --format md | grep -qF '| 8 | 8 | 100% | 63 to 100% |'
     rejoin-report summary "$none" --format csv | python -c '
 import csv, sys
 rows = list(csv.DictReader(sys.stdin))
@@ -135,7 +135,7 @@ assert {(r["not_recovered_lo"][:6], r["not_recovered_hi"]) for r in rows} == {("
     rejoin-report gate "$none" --require failed=8 > /dev/null
     # a trial that measured nothing is among them, even where no trial measured anything
     sqlite3 "$none" "UPDATE trial SET outcome = 'gate_failed'; DELETE FROM metric"
-    rejoin-report summary "$none" --full | grep -qE '^3 master-eligible, stop +8 +8 +100 % +63 to 100 %'
+    rejoin-report summary "$none" --full | grep -qE '^3 master-eligible, stop +8 +8 +100% +63 to 100%'
 }
 
 @test "the schema holds: a row that misses a field or names it wrongly does not fit" {
@@ -169,7 +169,7 @@ rto = json.load(open(sys.argv[1]))["studies"][0]["rto"]
 assert rto["missed"] == 2, rto
 schema = json.load(open("report/render/summary/summary.schema.json"))
 description = schema["$defs"]["study"]["properties"]["rto"]["description"]
-assert "lasting" in description and "agreement" not in description, description
+assert "stable master" in description and "agreement" not in description, description
 END
 }
 
@@ -209,7 +209,7 @@ END
         UPDATE metric SET lo_us = 99000000, hi_us = 99000000 WHERE metric = 'rejoin' AND trial_id = 7"
     rejoin-report summary "$BATS_FILE_TMPDIR/humps.sqlite" --full > "$tmp/out"
     cat "$tmp/out"
-    grep -qE '^re-election .* 0\.2[67][0-9] \(60 %\), 0\.7[78][0-9] \(40 %\)$' "$tmp/out"
+    grep -qE '^re-election .* 0\.2[67][0-9] \(60%\), 0\.7[78][0-9] \(40%\)$' "$tmp/out"
     rejoin-report summary "$BATS_FILE_TMPDIR/humps.sqlite" --format json --metric rejoin | python -c '
 import json, sys
 row = json.load(sys.stdin)["rows"][0]

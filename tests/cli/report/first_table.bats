@@ -51,7 +51,7 @@ for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
 assert "longer" not in headline and "interval" not in text and "--set trials=18" in text, text
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 END
-    grep -F 'Only more trials can tell which size is faster.' "$tmp/a.txt"
+    grep -F 'It would take more trials to tell which size is faster.' "$tmp/a.txt"
 }
 
 @test "the study's first sheet gives advice, repeats no figure of its table, warns of nothing, and fits 80 columns" {
@@ -64,7 +64,7 @@ shifts = [[row[i] for i, head in enumerate(sheet_heads) if head == "against 3"] 
 assert [round(shift, 2) if isinstance(shift, float) else shift for shift in shifts[2]] == [0.1, 0.23, "not significant"], shifts
 assert "tolerates (calculated)" in sheet_heads, sheet_heads
 assert not re.search("!|typically|objective|term|poll|green", sheet_text), sheet_text
-assert "  ! " not in text and "Caution" not in page and "lasting master" not in text.lower()
+assert "  ! " not in text and "Caution" not in page and "stable master" not in text.lower()
 assert "Failover: typically 0.12 s longer with 4 than with 3" in text  # A terminal has no column for it.
 assert any("polls were late" in str(cell.value) for cell in book["Clusters"]["A"])
 formats = {cell.number_format for row in book["Summary"].iter_rows() for cell in row
@@ -165,7 +165,7 @@ END
     rejoin page "$tmp/machine.sqlite" --trial 3 -q -o "$tmp/a.html"
     rejoin workbook "$tmp/machine.sqlite" --trial 3 -q -o "$tmp/a.xlsx"
     grep -qF '>55.1 s of failover</text>' "$tmp/a.html"
-    grep -qF '>38.8 s without a lasting master</text>' "$tmp/a.html"
+    grep -qF '>38.8 s without a stable master</text>' "$tmp/a.html"
     grep -qF 'From the fault to the end of the failover' "$tmp/a.html"
     unzip -p "$tmp/a.xlsx" 'xl/charts/chart*.xml' | grep -qF '55.1 s of failover'
 }
@@ -212,7 +212,7 @@ rows = [row for i, row in enumerate(sheet.iter_rows(values_only=True), 1) if not
 # Programs find the table by its first head.
 text = " ".join(cell for row in rows for cell in row if isinstance(cell, str) and cell != "set-ups")
 assert "master-eligible" in text, text
-assert not re.findall(r"(?i)\b(independent|turns?|rounds?|set-ups?|lasting master|sitting|session|seal)\b", text), text
+assert not re.findall(r"(?i)\b(independent|turns?|rounds?|set-ups?|stable master|sitting|session|seal)\b", text), text
 END
     done
 }

@@ -51,7 +51,7 @@ verdicts() {
     [ "$status" -eq 1 ]
     grep -F '1 no_rejoin, 1 gate_failed' "$tmp/out"
     run rejoin-report gate "$bad" --require 'reelection.p95<60s'
-    [[ $output == *'an interval for p95 needs 59 trials'* ]]
+    [[ $output == *'a confidence interval for p95 needs 59 trials'* ]]
 }
 
 @test "--where and --by choose what must hold" {
@@ -69,7 +69,7 @@ verdicts() {
     cat "$tmp/out"
     [ "$(wc -L < "$tmp/out")" -le 100 ]
     [ "$(grep -cE '^requirement +set-up ' "$tmp/out")" -eq 2 ]
-    grep -qE '^failed<=1% +3 master-eligible, stop +30 +20\.0 % +7\.7 % +38\.6 % +fail$' "$tmp/out"
+    grep -qE '^failed<=1% +3 master-eligible, stop +30 +20\.0% +7\.7% +38\.6% +fail$' "$tmp/out"
     grep -qE '^failed<=1% +3 master-eligible, stop +2 no_reelection, 3 no_rejoin, 1 gate_failed$' "$tmp/out"
 }
 

@@ -121,33 +121,33 @@ year() {
     year
     cd "$BATS_FILE_TMPDIR"
     rejoin summary year.sqlite --since 2026-01-04 > "$tmp/out"
-    grep -F 'Only trials with a start since 2026-01-04 00:00:00 UTC.' "$tmp/out"
+    grep -F 'This report includes only the trials with a start since 2026-01-04 00:00:00 UTC.' "$tmp/out"
     grep -E '^year \(2026-01-05\).* 8 ' "$tmp/out"
     run ! grep -F 2026-01-02 "$tmp/out"
     run rejoin summary year.sqlite --since yesterday
     [ "$status" -eq 2 ]
     # before and after a date
     rejoin compare year.sqlite --since 2026-01-04 > "$tmp/out"
-    grep -E '^lasting master +A +B +3 +2 ' "$tmp/out"
+    grep -E '^stable master +A +B +3 +2 ' "$tmp/out"
 }
 
 @test "over time: since when it takes longer is only said if the drills show it" {
     year 12
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -F 'These drills do not show that it became slower or faster.' "$tmp/out"
+    grep -F 'These drills show no significant trend.' "$tmp/out"
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 7)"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a lasting master is longer: '
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a stable master is longer: '
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
-    grep -F 'Since 2026-01-07, the time without a lasting master is longer: ' "$tmp/page.html"
+    grep -F 'Since 2026-01-07, the time without a stable master is longer: ' "$tmp/page.html"
     [ "$(grep -o '2026-01-[01][0-9]: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]
     # the same change, seen by five drills
     year
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 4)"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -F 'There are too few drills to tell whether it became slower or faster.' "$tmp/out"
+    grep -F 'There are too few drills to show a trend.' "$tmp/out"
 }
 
 @test "over time: several drills of one day are told apart by the time" {

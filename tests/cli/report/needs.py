@@ -35,7 +35,7 @@ in_tables, intervals = {}, {}
 for name, cell in zip(head, last):
     name = name.split()[0]
     if cell.startswith("n ≥ "):
-        if name == "95":
+        if name == "95%":
             intervals[figure] = int(cell[4:])
         elif name != "±":
             figure = name
@@ -45,7 +45,7 @@ assert len(in_tables) == 8 and len(intervals) == 2, (in_tables, intervals)
 one = list(csv.DictReader(read(HERE + "/csv").splitlines()))[-1]
 in_csv = {figure: int(one[{"median": "p50"}.get(figure, figure) + "_needs"] or 1) for figure in in_tables}
 
-tables, data = re.split(r"\bcsv\s+and\s+json\b", read(HERE + "/help").split("Options:")[0])
+tables, data = re.split(r"\bCSV\s+and\s+JSON\b", read(HERE + "/help").split("Options:")[0])
 for figure, needs in in_tables.items():
     assert stated(tables, figure) == needs, (figure, needs, tables)
     if in_csv[figure] != needs:

@@ -54,14 +54,14 @@ lacks() {
     page full
     has full '<b>three-four-five</b>' '>{not_recovered: 6, 72}</h1>' 'elasticsearch 8.19.0; {some_eligible: 5, 3, 4 or 5}' \
         '{late_poll}' '{fault_issued}' '6 warm-ups left out' \
-        'Share within a time (95 % band)' 'The slow tail' 'Where the time goes' 'From the fault to the lasting master' \
-        'against 3' 'without a lasting master</text>' 'the median and the worst trial of each set-up'
+        'Share of trials finished, with 95% confidence band' 'The slow tail' 'Where the time went' 'From the fault to the stable master' \
+        'against 3' 'without a stable master</text>' 'the median and the worst trial of each set-up'
 }
 
 @test "trials that did not recover: with their interval, and apart from those not measured" {
     drill none.sqlite --sizes 3 --trials 8 --no-reelection 8 --warmup 0
     page none
-    has none '<th scope="col" class="nr">not recovered</th>' '<td class="nr">63 to 100 %</td>'
+    has none '<th scope="col" class="nr">not recovered</th>' '<td class="nr">63 to 100%</td>'
     page full
     has full 'Trials that did not recover' '>not measured<'
 }
@@ -99,14 +99,14 @@ lacks() {
     drill noop.sqlite --faults noop --sizes 3 --trials 6 --warmup 0
     page noop
     has noop '>No master change in 6 trials without a fault</h1>' 'In seconds; no node was touched.'
-    lacks noop 'without a lasting master</text>' '{dots}'
+    lacks noop 'without a stable master</text>' '{dots}'
 }
 
 @test "a time that is not well known: the timeline says the same as the headline" {
     drill vague.sqlite --sizes 3 --trials 1 --warmup 0
     sqlite3 "$BATS_FILE_TMPDIR/vague.sqlite" "UPDATE metric SET lo_us = 500000, hi_us = 1500000 WHERE metric = 'lasting'"
     page vague
-    has vague '>In 1 trial, at most 1.50 s without a lasting master (perhaps only 0.50 s)</h1>' '>between 0.50 s and 1.50 s without a lasting master</text>'
+    has vague '>In 1 trial, at most 1.50 s without a stable master (at least 0.50 s)</h1>' '>between 0.50 s and 1.50 s without a stable master</text>'
 }
 
 @test "a watched cluster: the headline says when, with the date if that is not the first day" {
@@ -151,8 +151,8 @@ END
 
 @test "what is chosen shows, and nothing else is counted" {
     page full --where size=4,fault=kill --metric detection,rejoin --from fault_done
-    has full 'Only trials with' 'counted from fault_done' '>4 master-eligible' '<b>Detection</b>'
-    lacks full '>3 master-eligible' '>5 master-eligible' '<h3>Lasting master</h3>'
+    has full 'only the trials with' 'measured from the moment at which the fault' '>4 master-eligible' '<b>Detection</b>'
+    lacks full '>3 master-eligible' '>5 master-eligible' '<h3>Stable master</h3>'
     page full --by fault --include-warmup
     has full '>kill<' '6 warm-ups included'
     refuses 2 "unknown factor 'sizes'; did you mean 'size'?" rejoin-report page "$full" -o "$tmp/a.html" --by sizes
@@ -197,7 +197,7 @@ END
     ! grep -F '.5</text>' "$tmp/terms" || false
     drill limits.sqlite --trials 3 --no-reelection 3
     page limits
-    has limits 'No trial got there within its limit' '&gt; 119.99' '</b>, first: trial' 'If no trial got there: the first'
+    has limits 'No trial got there within its limit' '&gt; 119.99' '</b>, first: trial' 'If no trial has that time, they are the first'
     lacks limits '</b>, best: trial'
 }
 
@@ -210,7 +210,7 @@ END
     has losses '<h2 id="tolerance-h">Losses survived</h2>' '<td class="nr">fewer than 2 (2 with luck)</td>'
     cp tests/cases/recorded/demo.sqlite "$BATS_FILE_TMPDIR/demo.sqlite"
     page demo
-    has demo 'for how long two nodes named different masters at the same time' '<td>data, master</td>'
+    has demo 'during which two nodes reported different masters' '<td>data, master</td>'
     has demo 'elasticsearch 8.19.0' 'n1: no response, from' '<td>red</td>' 'stop n1, asked at 0.000 s'
     lacks demo 'has no polls for this trial'
     # a value may be broken anywhere, so that the columns after it stay in view; once for all clusters

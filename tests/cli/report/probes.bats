@@ -59,19 +59,19 @@ gate() {
     says "! No new alert fired in 180 s."
     says "Watchdog 1 of 1 before it"
     gate 1 'first_alert.max<60s' "no alert was seen in 1 trial"
-    gate 6 'first_alert.max<5m' "before observing ended"
+    gate 6 'first_alert.max<5m' "when the trial finished"
 
     given one 'probe(1, "alerts", (21, "unknown", "HTTP status 503"), (60, "ok")); metric(1, "first_alert", 20)'
-    says "The monitoring did not answer for 40 of 180 s, so an alert may have been missed. First error: HTTP status 503."
+    says "The monitoring system did not respond for 40 of 180 s, so an alert may have been missed. First error: HTTP status 503."
     never_says "no alert fired"
-    gate 6 'first_alert.max<60s' "unknown for some time"
+    gate 6 'first_alert.max<60s' "unknown during part of a trial"
 
     given one 'probe(1, "alerts", (-1, "unknown", "HTTP status 401"))'
-    says "The monitoring did not answer for 180 s, so nobody knows whether an alert fired. First error: HTTP status 401."
+    says "The monitoring system did not respond for 180 s, so it is unknown whether an alert fired. First error: HTTP status 401."
     gate 6 'first_alert.max<60s'
 
     given one 'probe(1, "alerts"); incident(1, "alerts_unresolved", "NodeDown still fires")'
-    says "Alerts of the trial before still fired at the fault"
+    says "Alerts from the previous trial were still firing at the fault"
     never_says "no alert fired"
 
     given one 'alerted(1, 12); db.execute("UPDATE trial SET outcome = ?", ("disturbed",))'
@@ -82,8 +82,8 @@ gate() {
 @test "a trial that could not tell keeps the others from passing the gate" {
     given three 'alerted(1, 11); alerted(2, 14); probe(3, "alerts", (-1, "unknown"))'
     says "In 2 of 3 trials, the first alert fired"
-    says "did not answer for 180 s in 1 of 3 trials"
-    gate 6 'first_alert.max<60s' "unknown for some time in 1 trial" --junit "$tmp/gate.xml"
+    says "did not respond for 180 s in 1 of 3 trials"
+    gate 6 'first_alert.max<60s' "unknown during part of a trial in 1 trial" --junit "$tmp/gate.xml"
     grep -F '<failure type="undecided"' "$tmp/gate.xml"
     gate 1 'first_alert.max<5s'
 }
@@ -129,7 +129,7 @@ for t in 1, 2, 3:
     says "The check 'pipeline' passed after all 3 trials."
     gate 1 'failed_checks=0'
     gate 1 'failed_checks.shop=0'
-    gate 6 'failed_checks.shop2=0' "unknown for some time in 1 trial"
+    gate 6 'failed_checks.shop2=0' "unknown during part of a trial in 1 trial"
     gate 0 'failed_checks.pipeline=0'
     gate 6 'failed_checks.sho=0' "no trial observed the check 'sho'"
     refuses 2 "expected the name of a check" rejoin gate "$db" --require 'failed_checks.=0'

@@ -117,7 +117,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     [ "$(grep -cE '^\{stood_still: ([3-9]|[0-9]{2})\.[0-9]+, 1\}' said)" -eq 1 ]
     run ! grep "polls were late or skipped" said
     rejoin summary d.sqlite --full > full
-    grep "^stood_still" full
+    grep "^stood still" full
     run ! grep "skipped.polls" full
     follow
 }

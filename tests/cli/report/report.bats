@@ -43,7 +43,7 @@ END
         INSERT INTO incident (study_id, trial_id, kind, n, detail) VALUES (1, 3, 'clock_step', 1, 'x')"
     rejoin-report summary "$tmp/demo.sqlite" > "$tmp/out"
     [ "$(grep -c clock "$tmp/out")" -eq 1 ]
-    grep -F "* The host's clock was set by 3.00 s in trial 3, so the nodes' logs could not be compared." "$tmp/out"
+    grep -F "* The host's clock jumped by 3.00 s in trial 3, so the nodes' logs could not be compared." "$tmp/out"
 }
 
 @test "an upgrade whose versions do not go together: the headline says so, whatever the words of the reason" {
@@ -77,7 +77,7 @@ END
     grep '^3,pause,boot,s,2,0,' "$tmp/out"
     rejoin-report summary "$db" --metric boot | grep -F 'No trial measured: boot.'
     grep '^3,pause,rejoin,s,2,0,' "$tmp/out"
-    rejoin-report summary "$db" --metric rejoin | grep -F 'from when the node was let go until a survivor lists it again'
+    rejoin-report summary "$db" --metric rejoin | grep -F 'from when the node was resumed or reconnected until it is a cluster member again'
     sqlite3 "$db" "UPDATE arm SET factors = json_set(factors, '$.pause', '5s')"
     rejoin-report summary "$db" --metric rejoin --format csv | grep '^3,pause,rejoin,s,2,0,'
     rejoin-report summary "$db" --metric rejoin | grep -F 'No trial measured: rejoin.'
@@ -85,7 +85,7 @@ END
     sqlite3 "$db" "UPDATE trial SET term_after = NULL; DELETE FROM metric WHERE metric = 'lasting';
         UPDATE metric SET metric = 'usable' WHERE metric = 'node_away'"
     rejoin-report page "$db" -o "$tmp/pauses.html"
-    [ "$(grep -cE 'no trial had a lasting master|A clean election takes' "$tmp/pauses.html")" -eq 0 ]
+    [ "$(grep -cE 'no trial had a stable master|A clean election takes' "$tmp/pauses.html")" -eq 0 ]
     catalog < "$tmp/pauses.html" | grep -F '{dots}.'
 }
 
@@ -156,7 +156,7 @@ assert [r["n"] for r in json.load(sys.stdin)["rows"] if r["metric"] == "recovery
 @test "the witness: how the polls differ from the nodes' own logs" {
     drill logs.sqlite --sizes 3 --trials 4 --warmup 0 --nodes 3 --logs
     rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full > "$tmp/out"
-    grep -E "^log check +changes polled a median of 4\\.[0-9] ms after being logged .*, n = 8$" "$tmp/out"
+    grep -E "^log check +polls saw a change of master a median of 4\\.[0-9] ms after it was logged .*, n = 8$" <(grep -A 1 "^log check" "$tmp/out" | xargs)
     # as plain SQL has it, and in the workbook
     rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --format json | python -c '
 import json, sqlite3, statistics, sys
@@ -171,7 +171,7 @@ assert abs(seen["median_s"] - statistics.median(diffs)) < 1e-9, seen
     # a poll that saw it too early is told
     sqlite3 "$BATS_FILE_TMPDIR/logs.sqlite" "UPDATE log_event SET lo_us = lo_us + 100000, hi_us = hi_us + 100000
         WHERE trial_id = 1"
-    rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full | tr -s ' \n' ' ' | grep -F '; 2 BEFORE they can have been logged'
+    rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full | tr -s ' \n' ' ' | grep -F '; 2 were seen BEFORE they were logged'
 }
 
 @test "the witness of a real drill is the view's, with lines missing, doubled and not placed too" {
@@ -207,7 +207,7 @@ for key, want in (("min_s", min(diffs)), ("median_s", statistics.median(diffs)),
     expects from.csv rejoin-report summary "$full" --from process_gone --metric shutdown,rejoin --format csv
     rejoin-report summary "$full" --from fault_done --format json > "$tmp/json"
     grep -q '"from": "fault_done"' "$tmp/json"
-    rejoin-report summary "$full" --from http_refused | grep -q 'http_refused'
+    rejoin-report summary "$full" --from http_refused | grep -q 'stopped responding to HTTP'
     rejoin-report workbook "$full" --from process_gone -o "$tmp/a.xlsx"
     refuses 2 "--from: unknown instant 'gone'" rejoin-report summary "$full" --from gone
     refuses 2 "did you mean 'process_gone'?" rejoin-report workbook "$full" --from proces_gone -o "$tmp/b.xlsx"
@@ -246,7 +246,7 @@ md = [cells(l.replace("\\", "")) for l in open(sys.argv[1], encoding="utf-8") if
 heads = [r for r in md if r[0] == "metric"]
 folded = [split(l) for l in lines if l.startswith("metric ")]
 assert len(heads) == 1 and len(folded) >= 2, (heads, folded)
-assert all(f[:2] == heads[0][:2] and f[2] != "95 % interval" for f in folded), folded
+assert all(f[:2] == heads[0][:2] and f[2] != "95% CI" for f in folded), folded
 assert [c for f in folded for c in f[2:]] == heads[0][2:], folded
 row = lambda rows: [c for r in rows if r[:2] == ["rejoin", "3 master-eligible, stop"] for c in r[2:]]
 assert row(md) == row([split(l) for l in lines]), (row(md), row([split(l) for l in lines]))
@@ -281,7 +281,7 @@ END
     refuses 2 "did you mean 'reelection'?" rejoin-report summary "$full" --metric re-election
     refuses 2 "'masterless' is measured per node" rejoin-report summary "$full" --metric masterless
     refuses 2 "'xml' is not one of table, md, csv, json" rejoin-report summary "$full" --format xml
-    refuses 2 "unknown verb 'summaryy'; did you mean 'summary'?" rejoin-report summaryy "$full"
+    refuses 2 "unknown command 'summaryy'; did you mean 'summary'?" rejoin-report summaryy "$full"
     refuses 2 "missing argument" rejoin-report summary
     refuses 2 "is the recording itself" rejoin-report workbook "$full" -o "$full"
 }

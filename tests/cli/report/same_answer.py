@@ -21,12 +21,12 @@ from concurrent.futures import ProcessPoolExecutor
 from xml.etree import ElementTree
 
 MAKE_DRILL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../common/make-drill.py")
-WORDS = {"reelection": "re-election", "usable": "failover", "lasting": "lasting master", "rejoin": "rejoin"}
+WORDS = {"reelection": "re-election", "usable": "failover", "lasting": "stable master", "rejoin": "rejoin"}
 WORDS["redundancy"] = "time to green"
 TITLES = {
     "Re-election time": "reelection",
     "Failover time": "usable",
-    "Time without a lasting master": "lasting",
+    "Time without a stable master": "lasting",
     "Rejoin time": "rejoin",
     "Time to green": "redundancy",
 }

@@ -39,7 +39,7 @@ def binomial_cdf(k, n, p):
 
 
 def order_interval(values, p):
-    """The narrowest tails of at most 2.5 % each; where one side has none, the rest is the other's."""
+    """The narrowest tails of at most 2.5% each; where one side has none, the rest is the other's."""
     n = len(values)
     lower = [k for k in range(1, n + 1) if binomial_cdf(k - 1, n, p) <= 0.025]
     upper = [k for k in range(1, n + 1) if 1 - binomial_cdf(k - 1, n, p) <= 0.025]

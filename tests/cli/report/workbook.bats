@@ -32,7 +32,7 @@ trials = list(book["Trials"].iter_rows(min_row=4, values_only=True))
 size, fault = trials[0].index("master-eligible"), trials[0].index("fault")
 assert len(trials) > 20 and all(r[size] == 4 and r[fault] == "kill" for r in trials[1:])
 said = [str(r[0]) for r in book["Summary"].iter_rows(values_only=True)]
-assert "Rejoin time" in said and not any("Time without a lasting" in s for s in said), said
+assert "Rejoin time" in said and not any("Time without a stable" in s for s in said), said
 END
 }
 

@@ -21,7 +21,7 @@ import openpyxl
 SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
 SHEETS += ["Probes", "Timeline", "Figures", "Data", "Trials", "Study", "Clusters", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
-NAMES = {"re-election": "reelection", "lasting master": "lasting", "failover": "usable", "time to green": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
+NAMES = {"re-election": "reelection", "stable master": "lasting", "failover": "usable", "time to green": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
 NAMES |= {"slow searches": "search_slow", "partial searches": "search_partial", "failed searches": "search_failed"}
 NAMES |= {"failed checks": "check_failed"}
 NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
@@ -211,7 +211,7 @@ class Check:
         at = next((i for i, row in enumerate(rows) if row[0] == "set-ups"), None)
         if at is None:
             return
-        titles = {"Re-election": "reelection", "Failover": "usable", "Lasting master": "lasting", "Rejoin": "rejoin"}
+        titles = {"Re-election": "reelection", "Failover": "usable", "Stable master": "lasting", "Rejoin": "rejoin"}
         titles["Time to green"] = "redundancy"
         medians = {i: titles[rows[at - 1][i].removesuffix("\u00a0[s]")] for i, head in enumerate(rows[at]) if head == "median"}
         self.same("the times, in their order", list(medians.values()),

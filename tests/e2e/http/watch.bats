@@ -11,7 +11,7 @@ watch() {
     await grep -q '^watching' watch.log
 }
 
-happened() { [[ $(grep -c '^something is happening' watch.log) -eq $1 ]]; }
+happened() { [[ $(grep -c '^the cluster has changed; recording an event' watch.log) -eq $1 ]]; }
 
 over() { [[ $(grep -c '^trial .*watched: recovered' watch.log) -eq $1 ]]; }
 

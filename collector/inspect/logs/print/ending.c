@@ -5,7 +5,7 @@
 /* Pods with random names never come back, so a long log can have hundreds. */
 enum { MOST_NODES = 5 };
 
-#define NOT_BACK ", and is not back when these logs end"
+#define NOT_BACK ", and is not back at the end of these logs"
 
 static void add_beginning(const struct past_absence *absence, struct str *text)
 {

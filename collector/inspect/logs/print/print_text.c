@@ -129,8 +129,8 @@ static void add_row(struct table *table, const struct past_election *election)
 
 static void add_table(const struct past *past, bool is_md, struct str *text)
 {
-	static const char *const heads[] = {
-		"when (UTC)", "not working", "without master", "from", "to", "term", "why"};
+	static const char *const heads[] = {"when (UTC)", "downtime", "no master", "from",
+					    "to",	  "term",     "why"};
 	table_auto struct table table = {0};
 
 	if (!past->elections.n)
@@ -209,7 +209,7 @@ static void add_not_working(const struct past *past, struct str *text)
 		return;
 	vec_for (stall, &past->stalls)
 		total_us += past_stall_us(stall);
-	str_addf(text, "  * The cluster did not work for at least %.1f s%s.\n",
+	str_addf(text, "  * The cluster accepted no updates for at least %.1f s%s.\n",
 		 past_seconds_down(total_us),
 		 past->elections.n + past->stalls.n > 1 ? " in all" : "");
 }
@@ -223,7 +223,8 @@ static bool may_lack_election(const struct past *past)
 	return past->warnings.n > 0;
 }
 
-/* "3 elections. Without a master for 41.8 s in all; the longest 31.0 s, on 2026-02-01." */
+/* "3 elections. There was no master for 41.8 s in all; the longest outage was 31.0 s, on
+ * 2026-02-01." */
 static void add_answer(const struct past *past, struct str *text)
 {
 	const struct total total = total_of(past);
@@ -238,16 +239,16 @@ static void add_answer(const struct past *past, struct str *text)
 	if (total.n_won)
 		str_addf(text, "%zu election%s. ", total.n_won, plural(total.n_won));
 	if (total.least_us < US_PER_S / 10 && total.most_us == INT64_MAX) {
-		str_add(text, "These logs do not tell how long there was no master.\n");
+		str_add(text, "These logs do not show how long there was no master.\n");
 	} else {
-		str_add(text, "Without a master for ");
+		str_add(text, "There was no master for ");
 		if (total.n_open)
 			add_range(text, total.least_us, total.most_us);
 		else
 			str_addf(text, "%.1f s", to_seconds(total.least_us));
 		str_add(text, past->elections.n > 1 ? " in all" : "");
 		if (past->elections.n > 1 && !total.n_open)
-			str_addf(text, "; the longest %.1f s, on %.10s",
+			str_addf(text, "; the longest outage was %.1f s, on %.10s",
 				 to_seconds(total.longest_us),
 				 past_minute(total.longest_at_us, day));
 		str_add(text, ".\n");
@@ -276,7 +277,7 @@ static void add_unproven(const struct past *past, struct str *text)
 	if (longest)
 		str_addf(text,
 			 "  * %s itself had no master for at least %.1f s, at %s. The other nodes "
-			 "may have had one; their logs tell.\n",
+			 "may have had one; check their logs.\n",
 			 longest->merged.node, past_seconds_down(longest->node_least_us),
 			 past_minute(longest->merged.lost_us, at));
 }
@@ -291,7 +292,7 @@ static void add_stalls(const struct past *past, struct str *text)
 	vec_for (stall, &past->stalls)
 		if (past_stall_us(stall) > past_stall_us(longest))
 			longest = stall;
-	str_add(text, "  * Without an election, the cluster did not work");
+	str_add(text, "  * Without an election, the cluster accepted no updates");
 	if (past->stalls.n > 1)
 		str_addf(text, " %zu times; the longest was", past->stalls.n);
 	str_addf(text, " for at least %.1f s, at %s. The master waited for %s.\n",
@@ -381,7 +382,7 @@ static void add_resets(const struct past *past, struct str *text)
 	if (node)
 		str_addf(text,
 			 "  * The connection of %s to its master was closed or reset while both "
-			 "kept running; look at the network, and for a firewall or proxy between "
+			 "kept running; check the network, and any firewall or proxy between "
 			 "them.\n",
 			 node);
 }
@@ -496,7 +497,7 @@ static void add_left(const struct past *past, struct str *text)
 		tally->n++;
 	}
 	vec_sort(&tallies, by_count);
-	str_addf(text, "  * Nodes left the cluster %zu time%s: ", past->left.n,
+	str_addf(text, "  * A node left the cluster %zu time%s: ", past->left.n,
 		 plural(past->left.n));
 	for (size_t i = 0; i < tallies.n && i < SHOWN; i++) {
 		tally = &tallies.v[i];

@@ -304,12 +304,13 @@ static void warn_of_damage(struct scan *scan)
 			  "set --timezone to the zone of the server",
 			  scan->name, clock_second_text(scan->lines.clock.set_back_us, at));
 	if (scan->lines.clock.has_seconds)
-		past_warn(scan->past, "%s: times without milliseconds, so a length can be 1 s off",
+		past_warn(scan->past,
+			  "%s: times without milliseconds, so durations can be off by 1 s",
 			  scan->name);
 	if (scan->n_zeros)
 		past_warn(scan->past,
-			  "%s: %" PRId64 " NUL bytes, as a power cut leaves them; lines may be "
-			  "missing there",
+			  "%s: %" PRId64 " NUL bytes, which is typical after a power failure; "
+			  "lines may be missing there",
 			  scan->name, scan->n_zeros);
 }
 

@@ -309,7 +309,7 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 	if (is_straggler)
 		others = "; the others had one";
 	else if (!election->merged.least_us)
-		others = "; only the logs of the others can tell whether they had one";
+		others = "; the other nodes' logs would show whether they had one";
 	if (outage->term >= 0 || (election->is_open && outage->node != election->merged.node))
 		return;
 	clock_second_text(outage->lost_us, from);
@@ -319,7 +319,8 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 		past_warn(past, "%s had no master from %s to the end of its log, %.1f s or more%s",
 			  outage->node, from, past_seconds_down(outage->least_us), others);
 	else if (election->is_open && election->merged.term < 0)
-		past_warn(past, "%s %s at %s, and its log does not say who came next", outage->node,
+		past_warn(past, "%s %s at %s, and its log does not name the next master",
+			  outage->node,
 			  outage->is_restart ? "was the master and went down" : "had no master",
 			  from);
 }

@@ -410,7 +410,7 @@ static void on_end_of_log(struct node_state *state)
 	if (state->fell_us)
 		past_warn(state->past,
 			  "the term of %s falls at %s; if two clusters write into one log, give "
-			  "each a file of its own",
+			  "each its own file",
 			  state->node, clock_second_text(state->fell_us, at));
 	restarts_on_end_of_log(state);
 	if (state->won && !state->has_master_changes)

@@ -132,7 +132,7 @@ static void warn_of_new_cluster(struct node_state *state, const struct past_even
 
 	past_warn(state->past,
 		  "%s was in a new cluster at %s, with term %" PRId64 " after %" PRId64
-		  "; look whether its data folder was lost",
+		  "; check whether its data folder was lost",
 		  state->node, clock_second_text(found->utc_us, at), found->term, state->term);
 }
 

@@ -34,7 +34,7 @@ static const struct check checks[] = {
 	{.subject = "pods and containers",
 	 .scope = SCOPE_ALWAYS,
 	 .run = hosting_check_terminating,
-	 .consequence = "a fault would take away a second node",
+	 .consequence = "a fault would take down a second node",
 	 .remedy = "wait until it is back",
 	 .allow = NEVER_ALLOWED,
 	 .may_pass = true,
@@ -42,7 +42,7 @@ static const struct check checks[] = {
 	{.subject = "pods and containers",
 	 .scope = SCOPE_ANY_NODE,
 	 .run = hosting_check_replaced,
-	 .consequence = "a fault could take away a second node",
+	 .consequence = "a fault could take down a second node",
 	 .remedy = "find out why, then continue with --resume",
 	 .allow = NEVER_ALLOWED,
 	 .is_made_during_fault = true},
@@ -69,7 +69,7 @@ static const struct check checks[] = {
 	 .request = REQUEST_NODES,
 	 .run = membership_check_successor,
 	 .consequence = "no node could take over as master",
-	 .remedy = "take the role voting_only from one of them",
+	 .remedy = "remove the role voting_only from one of them",
 	 .allow = ALLOW_QUORUM_LOSS},
 	{.subject = "seed hosts",
 	 .scope = SCOPE_RESTARTED,
@@ -83,20 +83,20 @@ static const struct check checks[] = {
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_NODES,
 	 .run = membership_check_versions,
-	 .consequence = "the node may not be let in again with that version",
+	 .consequence = "the cluster may not let the node rejoin with that version",
 	 .remedy = "finish the upgrade",
 	 .allow = ALLOW_UPGRADE},
 	{.subject = "pod templates",
 	 .scope = SCOPE_RESTARTED,
 	 .run = hosting_check_template,
-	 .consequence = "a stop would change the node for good",
+	 .consequence = "a stop would change the node permanently",
 	 .remedy = "finish the rollout",
 	 .allow = ALLOW_UPGRADE},
 	{.subject = "cluster blocks",
 	 .scope = SCOPE_ALWAYS,
 	 .request = REQUEST_BLOCKS,
 	 .run = membership_check_read_only,
-	 .consequence = "it accepts no changes, with or without a master",
+	 .consequence = "it accepts no updates, with or without a master",
 	 .remedy = "reset that setting",
 	 .allow = NEVER_ALLOWED,
 	 .is_made_during_fault = true},
@@ -112,7 +112,7 @@ static const struct check checks[] = {
 	 .request = REQUEST_SETTINGS,
 	 .run = shards_check_allocation,
 	 .fine = "shard allocation is enabled",
-	 .consequence = "a node that was away would not get its replicas back",
+	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "set it to all",
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .is_made_during_fault = true},
@@ -157,7 +157,7 @@ static const struct check checks[] = {
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_SNAPSHOTS,
 	 .run = shards_check_snapshots,
-	 .consequence = "the loss of a node with data would leave it partial",
+	 .consequence = "stopping a data node would leave it partial",
 	 .remedy = "wait until it has finished",
 	 .allow = ALLOW_PARTIAL_SNAPSHOTS,
 	 .is_of_drills = true,
@@ -340,8 +340,8 @@ void restart_check_run(const struct session *session, bool has_master, ready_lin
 void restart_check_say_limits(ready_lines *lines)
 {
 	ready_say(lines, READY_UNCHECKED,
-		  "what only the hosts show: edited configuration files, a newer package or "
-		  "image, plugins, the keystore");
+		  "changes on the hosts: edited configuration files, a newer package or image, "
+		  "plugins, the keystore");
 }
 
 struct restart_check *restart_check_new(const struct session *session)

@@ -44,7 +44,8 @@ static const char *const seed_words[N_SEED_KINDS] = {
 	[SEED_RANGE] = "they have ranges of ports, which a node may not accept",
 	[SEED_SAME_MACHINE] = "the other nodes of that machine may not listen on loopback",
 	[SEED_NAME] = "they are names, which only the nodes can resolve",
-	[SEED_HIDDEN_MEMBER] = "the cluster does not tell the address of each master-eligible node",
+	[SEED_HIDDEN_MEMBER] =
+		"the cluster does not report the address of each master-eligible node",
 	[SEED_PROVIDER] = "they come from discovery.seed_providers",
 };
 

@@ -313,7 +313,7 @@ static void localhost_is_nowhere_else(void **state)
 	(void)state;
 	assert_int_equal(plan_from_text("t.yml", connects, strlen(connects), sets, 2, &plan, &err),
 			 ERR_USAGE);
-	assert_non_null(strstr(err.text, "'localhost' always is this machine"));
+	assert_non_null(strstr(err.text, "'localhost' always refers to this machine"));
 }
 
 int main(void)

@@ -44,11 +44,11 @@ static void the_attribute_comes_from_awareness_or_from_its_name(void **state)
 	expect_zone("'rack': 'r1', 'zone': 'z1', 'other': 'o1'", "'rack'", "r1");
 	expect_zone("'region': 'eu', 'zone': 'z1'", "'region, zone'", "z1");
 	expect_zone("'k8s_node_name': 'm1', 'rack_id': 'r1'", "['k8s_node_name', 'rack_id']", "r1");
-	expect_zone("'k8s_node_name': 'm1'", "'k8s_node_name'", "name no zones");
+	expect_zone("'k8s_node_name': 'm1'", "'k8s_node_name'", "have no zone attribute");
 	expect_zone("'aws_availability_zone': 'z1'", "[]", "z1");
-	expect_zone("'rack': 'r1'", "'rack_id'", "name no zones");
+	expect_zone("'rack': 'r1'", "'rack_id'", "have no zone attribute");
 	expect_zone("'fault_domain': 'f1', 'update_domain': 'u1'", "'fault_domain,update_domain'",
-		    "aware of fault_domain and update_domain; choose one");
+		    "awareness attributes are fault_domain and update_domain; choose one");
 }
 
 /* Like OpenSearch, it has no roles in its state. n4 has no zone, and n5 has left. */
@@ -126,7 +126,7 @@ static void expect_move(struct layout *layout, const char *third_voter, const ch
 static void a_moved_vote_is_not_called_safe_without_its_zone(void **state)
 {
 	static const char unknown[] = "the vote of n3 has moved to n4; not all zones are known, so "
-				      "check that none has most of the votes";
+				      "check that none has a majority of the voters";
 	mem_auto char *text = mem_printf(cluster, "'1', '2', '4'");
 	const struct plan plan = {0};
 	struct layout layout = {0};
@@ -134,7 +134,8 @@ static void a_moved_vote_is_not_called_safe_without_its_zone(void **state)
 	expect_move(&layout, "n4", "the vote of n3 has moved to n4"); /* it has no zones */
 	layout_init(&layout, &plan, (struct layout_responses){.state = parse(text)});
 	expect_move(&layout, "n4", unknown);
-	expect_move(&layout, "n3", "the votes have moved, and are back with n1, n2 and n3");
+	expect_move(&layout, "n3",
+		    "the voting configuration changed, and again consists of n1, n2 and n3");
 	layout_done(&layout);
 }
 

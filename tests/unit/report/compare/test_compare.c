@@ -101,15 +101,15 @@ static void three_sizes(void **state)
 	near(p->shift_s, 0.5);
 	check_sentence(&f, 0, 0,
 		       "Re-election: typically 10.0 s longer with 4 than with 3 master-eligible "
-		       "nodes (95 %: 7.0 to 13.0 s; longer in 100 % of trial pairs; p < 0.001).");
+		       "nodes (95% CI: 7.0 to 13.0 s; longer in 100% of trial pairs; p < 0.001).");
 	check_sentence(
 		&f, 0, 1,
 		"Re-election: no significant difference between 3 and 5 master-eligible nodes "
-		"(shift +0.50 s, 95 %: -2.50 to 3.50 s).");
+		"(shift +0.50 s, 95% CI: -2.50 to 3.50 s).");
 	/* turned: the first of the pair is the longer one */
 	check_sentence(&f, 0, 2,
 		       "Re-election: typically 9.50 s longer with 4 than with 5 master-eligible "
-		       "nodes (95 %: 6.5 to 12.5 s; longer in 100 % of trial pairs; p < 0.001).");
+		       "nodes (95% CI: 6.5 to 12.5 s; longer in 100% of trial pairs; p < 0.001).");
 }
 
 /* Faults make strata; a level that a stratum lacks is not compared there. */
@@ -148,12 +148,12 @@ static void another_factor(void **state)
 	check_sentence(
 		&f, 0, 0,
 		"Re-election (3 master-eligible): typically 10.0 s longer with kill than with stop "
-		"(95 %: 7.0 to 13.0 s; longer in 100 % of trial pairs; p < 0.001).");
+		"(95% CI: 7.0 to 13.0 s; longer in 100% of trial pairs; p < 0.001).");
 	check_sentence(
 		&f, 1, 0,
 		"Re-election (4 master-eligible): no significant difference between stop and "
 		"kill (shift "
-		"0.00 s, 95 %: -3.00 to 3.00 s).");
+		"0.00 s, 95% CI: -3.00 to 3.00 s).");
 }
 
 /* One size: what else varies is compared. What goes with it joins. */
@@ -296,7 +296,7 @@ static void censored_medians(void **state)
 	assert_int_equal(compare_longer(f.of.all.v[0].pairs.v), 1);
 	check_sentence(&f, 0, 0,
 		       "Re-election: longer with 4 than with 3 master-eligible nodes (medians 6.05 "
-		       "s and 2.00 s; longer in 100 % of trial pairs; p < 0.001).");
+		       "s and 2.00 s; longer in 100% of trial pairs; p < 0.001).");
 }
 
 /* Most trials of 5 are the shorter ones, but two in five never end: the log-rank test, which weighs
@@ -322,7 +322,8 @@ static void crossed(void **state)
 	check_sentence(&f, 0, 0,
 		       "Re-election: 3 and 5 master-eligible nodes differ, but neither is "
 		       "consistently longer (medians 1.25 s and 0.98 s; p = 0.009).");
-	assert_string_equal(compare_difference(p), "shown, crossing");
+	assert_string_equal(compare_difference(p, false), "significant, crossing");
+	assert_string_equal(compare_difference(p, true), "shown, crossing");
 }
 
 /* No trial ended: nothing says which is the longer, not even half of the pairs. */
@@ -408,8 +409,8 @@ static void within_measurement(void **state)
 	near(f.of.all.v[0].pairs.v[0].after, 36.0 / 64); /* interleaved */
 	check_sentence(
 		&f, 0, 0,
-		"Re-election: typically 1.0 ms longer with 4 than with 3 master-eligible nodes (95 "
-		"%: 1.0 to 1.0 ms; longer in 100 % of trial pairs; p < 0.001), which is within "
+		"Re-election: typically 1.0 ms longer with 4 than with 3 master-eligible nodes "
+		"(95% CI: 1.0 to 1.0 ms; longer in 100% of trial pairs; p < 0.001), which is within "
 		"the measurement error.");
 }
 
@@ -462,14 +463,15 @@ static void order(void **state)
 	}
 	ADD(&f, 5, "stop", one);
 	compare(&f, NULL, NULL, METRIC_REELECTION);
-	check_order(&f, "In 2 of 3 pairs, the trials ran one after the other; a changed machine "
-			"could look like a difference.");
+	check_order(&f, "In 2 of 3 pairs, the trials ran one after the other, so changes in the "
+			"speed of the machine could look like a difference.");
 	made_study(&f.model, "t");
 	made_trials(&f.model, made_arm(&f.model, 1, made_cluster(&f.model, 1, 7), "stop", "{}"),
 		    METRIC_REELECTION, later, 8);
 	compare(&f, NULL, "size,study", METRIC_REELECTION);
-	check_order(&f, "In 5 of 6 pairs, the trials ran one after the other or at different "
-			"times; a changed machine could look like a difference.");
+	check_order(&f,
+		    "In 5 of 6 pairs, the trials ran one after the other or at different "
+		    "times, so changes in the speed of the machine could look like a difference.");
 	c = arm(&turns, 3, "stop", "{}");
 	d = arm(&turns, 4, "stop", "{}");
 	for (int i = 0; i < 8; i++)
@@ -491,8 +493,8 @@ static void studies(void **state)
 	compare(&f, NULL, NULL, METRIC_REELECTION);
 	assert_int_equal(f.of.all.n, 1);
 	assert_true(isnan(f.of.all.v[0].pairs.v[0].after));
-	check_order(&f, "The compared trials ran at different times; a changed machine could look "
-			"like a difference.");
+	check_order(&f, "The compared trials ran at different times, so changes in the speed of "
+			"the machine could look like a difference.");
 	check_sentence(&f, 0, 0,
 		       "Re-election: too few drills to compare s and t (1 and 1; at least 6 of "
 		       "each are needed).");
@@ -524,7 +526,7 @@ static void drills(void **state)
 	near(p->of_a->of[STATS_P50].value, 3);
 	check_sentence(&f, 0, 0,
 		       "Re-election: typically 6.00 s longer with 4 than with 3 master-eligible "
-		       "nodes (95 %: 3.00 to 9.00 s; longer in 100 % of drill pairs; p = 0.002).");
+		       "nodes (95% CI: 3.00 to 9.00 s; longer in 100% of drill pairs; p = 0.002).");
 }
 
 /* Two nodes, restarted one after the other: a round counts as one, with the sum of its times. */

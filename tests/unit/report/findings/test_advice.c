@@ -112,8 +112,8 @@ static void the_smallest_size_of_each_tolerance(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 2, .failover_s = 1}, {.size = 3, .failover_s = 1},
 				    {.size = 4, .failover_s = 0.5})),
-		"Use 3 master-eligible nodes. With 4, the cluster tolerates no more failures at "
-		"once; the failover time is then 0.50 s shorter.");
+		"Use 3 master-eligible nodes. With 4, the cluster does not tolerate any more "
+		"simultaneous failures; the failover time is then 0.50 s shorter.");
 }
 
 static void no_size_that_failed(void **state)
@@ -135,7 +135,7 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
-		"No size can be advised from this drill.");
+		"This drill does not support a recommendation for any size.");
 }
 
 static void no_size_that_missed_what_the_plan_asks(void **state)
@@ -163,7 +163,8 @@ static void few_trials_give_no_cost(void **state)
 	(void)state;
 	assert_string_equal(advice.text,
 			    "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once.");
-	assert_string_equal(advice.doubt, "Only more trials can tell which size is faster.");
+	assert_string_equal(advice.doubt,
+			    "It would take more trials to tell which size is faster.");
 }
 
 #define SLOW "{\"throttle\": \"40mb\"}"
@@ -216,9 +217,8 @@ static void rows_are_named_after_the_amount_of_data(void **state)
 		"With 30,000 documents, the median time to green was 10.0 s shorter than with "
 		"300,000 documents. With 300,000 documents, a trial typically copied 30.1 MB of "
 		"shard files; with 30,000 documents, 3.0 MB.");
-	assert_string_equal(
-		advice.doubt,
-		"Each row is a single drill. Only repeated drills can rule out chance.");
+	assert_string_equal(advice.doubt, "Each row is a single drill. You would need to repeat "
+					  "the drills to rule out chance.");
 
 	/* A cluster that grows a little is still the same set-up, and six drills allow a test. */
 	for (int i = 1; i < 6; i++) {

@@ -64,8 +64,8 @@ static void refuse(void **state)
 	(void)state;
 	refused("reelecton.p95<5s", "character 1: 'reelecton': did you mean 'reelection'?");
 	refused("failedd=0", "did you mean 'failed'?");
-	refused("", "character 1: expected a metric (usable.max) or a count");
-	refused("reelection<5s", "character 11: add a figure");
+	refused("", "character 1: expected a metric (failover.max) or a count");
+	refused("reelection<5s", "character 11: add a statistic");
 	refused("reelection.p42<5s", "character 12: expected a figure (min, p25,");
 	refused("reelection.sd<5s", "character 12: mean and sd");
 	refused("masterless.p50<5s", "measured per node");
@@ -79,8 +79,8 @@ static void refuse(void **state)
 	refused("failed=0.5", "character 8: expected a whole number");
 	refused("failed=1s", "character 9: unexpected text");
 	refused("n>=30%",
-		"character 6: only failed, censored and contested can be given as a share");
-	refused("failed<101%", "character 11: a share must be between 0 % and 100 %");
+		"character 6: only failed, censored and contested can be given as a percentage");
+	refused("failed<101%", "character 11: a percentage must be between 0% and 100%");
 	/* strtod would take it for 16 */
 	refused("reelection.p95<0x10s", "character 17: expected a unit (ms, s, m), got 'x10s'");
 	refused("n>=0x10", "character 5: unexpected text");
@@ -91,12 +91,12 @@ static void refuse(void **state)
 	refused("n>=.", "character 4: expected a number");
 	refused("n>=1e999", "character 4: expected a number");
 	/* no interval is a point, or lies beyond all shares: such a gate could never hold */
-	refused("failed=0%", "character 9: a share is never known exactly");
+	refused("failed=0%", "character 9: a percentage is never known exactly");
 	refused("contested=50%", "never known exactly");
-	refused("failed<=0%", "character 10: no number of trials can prove a share of 0 %");
-	refused("failed<0%", "can prove a share of 0 %");
-	refused("failed>=100%", "no number of trials can prove a share of 100 %");
-	refused("failed>100%", "can prove a share of 100 %");
+	refused("failed<=0%", "character 10: no number of trials can prove a rate of 0%");
+	refused("failed<0%", "can prove a rate of 0%");
+	refused("failed>=100%", "no number of trials can prove a rate of 100%");
+	refused("failed>100%", "can prove a rate of 100%");
 	assert_true(parsed("failed>=0%").is_share);
 	assert_true(parsed("failed<=100%").is_share);
 }
@@ -285,11 +285,11 @@ static void share(void **state)
 	near(result.hi, 1 - pow(0.025, 0.05));
 	result = one(&f, "contested<=10%");
 	assert_int_equal(result.verdict, GATE_UNDECIDED);
-	assert_int_equal(result.needs, 36); /* 1 - 0.025^(1/36) = 9.74 %, of 35 10.00 % */
+	assert_int_equal(result.needs, 36); /* 1 - 0.025^(1/36) = 9.74%, of 35 10.00% */
 	assert_int_equal(VERDICT(&f, "contested=0"), GATE_PASS);
 	f.recording.grouping.groups.v[0].n_contested = 10;
 	result = one(&f, "contested<=20%");
-	assert_int_equal(result.verdict, GATE_FAIL); /* 10 of 20: 27 % to 73 % */
+	assert_int_equal(result.verdict, GATE_FAIL); /* 10 of 20: 27% to 73% */
 	assert_int_equal(result.needs, 0);
 }
 

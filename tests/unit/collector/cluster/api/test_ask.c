@@ -66,7 +66,7 @@ static void credentials_are_told_from_rights(void **state)
 	struct http *http = rig->http;
 
 	expect(rig, "status 401",
-	       "this cluster wants credentials (HTTP 401); add --user NAME --password-env "
+	       "this cluster requires credentials (HTTP 401); add --user NAME --password-env "
 	       "VARIABLE");
 	http_open_like(http, &rig->http, &(struct err)ERR_INIT);
 	http_set_access(rig->http, &(struct http_access){.authorization = "Basic eDp5"});
@@ -90,7 +90,7 @@ static void a_web_page_is_no_node(void **state)
 {
 	expect(*state, "wrong html",
 	       "responds with a web page, not like Elasticsearch or "
-	       "OpenSearch; does a proxy or a login page stand before it?");
+	       "OpenSearch; is there a proxy or a login page in front of it?");
 	expect(*state, "wrong empty", "the response is not JSON");
 }
 

@@ -91,7 +91,7 @@ static void a_mark_that_a_node_lacks_is_written_again(void **state)
 	(void)state;
 	assert_int_equal(mark("{\"acknowledged\":false}", &err), ERR_ENV);
 	assert_true(fake_engine_asked(fake, "PUT " SETTINGS) > 1);
-	assert_non_null(strstr(err.text, "mark"));
+	assert_non_null(strstr(err.text, "locks out other drills"));
 }
 
 int main(void)

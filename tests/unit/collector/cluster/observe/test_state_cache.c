@@ -128,10 +128,10 @@ static void a_node_has_gone_away_after_three_seconds_or_a_restart(void **state)
 	call_roll(&call, views, 4, WATCHED "," NODE("c", "1"), 4);
 	call_roll(&call, views, 3, WATCHED, 4); /* from a node that lags */
 	assert_string_equal(call.missing.s, "d is missing");
-	assert_lost(&call, 5, "d also went away");
+	assert_lost(&call, 5, "d also went down");
 	call_roll(&call, views, 5, WATCHED "," NODE("c", "2") "," NODE("d", "1"), 6);
 	assert_int_equal(call.missing.n, 0);
-	assert_lost(&call, 6, "c and d also went away");
+	assert_lost(&call, 6, "c and d also went down");
 
 	roster_tracker_begin_trial(&call);
 	assert_lost(&call, 9, "");
@@ -155,9 +155,9 @@ static void a_node_does_not_stay_out_while_there_is_no_master(void **state)
 	/* It has the full time to join the next one. */
 	call_roll(&call, views, 3, WATCHED, 10);
 	assert_lost(&call, 12, "");
-	assert_lost(&call, 13, "c also went away");
+	assert_lost(&call, 13, "c also went down");
 	roster_tracker_note_no_master(&call, 13 * US_PER_S);
-	assert_lost(&call, 14, "c also went away");
+	assert_lost(&call, 14, "c also went down");
 	roster_tracker_done(&call);
 	state_cache_free(views);
 }

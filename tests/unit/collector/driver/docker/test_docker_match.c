@@ -194,8 +194,7 @@ static void on_the_machines_network_the_start_may_settle_it(void **state)
 	(void)state;
 	proves(&host, all, 2, "");
 	all[1].started_utc_us -= 24 * 60 * MINUTE_US;
-	proves(&host, all, 2,
-	       "container n1 was started just before it, and no other container was");
+	proves(&host, all, 2, "only container n1 matches its start time");
 }
 
 /* Both have the address, so only the name tells who the server is. */

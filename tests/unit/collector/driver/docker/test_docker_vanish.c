@@ -195,7 +195,7 @@ static void containers_that_cannot_vanish(void **state)
 		 "uses the network of another container"},
 		{"{\"HostConfig\":{\"NetworkMode\":\"host\"},\"NetworkSettings\":{\"Networks\":{"
 		 "\"host\":{}}}}",
-		 "uses the network of its machine"},
+		 "uses host networking"},
 		{"{\"HostConfig\":{\"NetworkMode\":\"none\"},\"NetworkSettings\":{\"Networks\":{"
 		 "\"none\":{}}}}",
 		 "has no network"},

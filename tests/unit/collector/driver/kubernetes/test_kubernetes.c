@@ -272,9 +272,10 @@ static void a_pod_is_known_by_its_address(void **state)
 	fake_engine_says(api, "POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews", 201,
 			 "{\"status\":{}}");
 	assert_int_equal(driver->ops->check(driver, 0, &proof, &err), ERR_ENV);
-	assert_string_equal(err.text, "kubernetes: this account may not delete pods in namespace "
-				      "logs; data/examples/kubernetes.yml has the rights that "
-				      "rejoin needs");
+	assert_string_equal(err.text,
+			    "kubernetes: this account is not allowed to delete pods in namespace "
+			    "logs; data/examples/kubernetes.yml has the RBAC permissions that "
+			    "rejoin needs");
 }
 
 static void a_pod_of_another_kubernetes_is_refused(void **state)
@@ -293,7 +294,7 @@ static void a_node_without_a_pod_is_named(void **state)
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.2", "");
 	refuses("kubernetes: no pod has 10.9.0.2, the address of node es-2, or is called es-2; set "
-		"cluster.kubernetes.context if this is the wrong Kubernetes, or else "
+		"cluster.kubernetes.context if this is the wrong Kubernetes cluster, or else "
 		"cluster.kubernetes.pods: {es-2: POD}");
 }
 
@@ -303,7 +304,7 @@ static void a_pod_that_nobody_replaces_is_refused(void **state)
 	says_list("pods?fieldSelector=status.podIP=10.9.0.3",
 		  "{\"metadata\":{\"name\":\"es-3\",\"namespace\":\"logs\",\"uid\":\"u3\"},"
 		  "\"status\":{\"podIP\":\"10.9.0.3\"}}");
-	refuses("kubernetes: no pod can be node es-3: logs/es-3 belongs to nothing that would "
+	refuses("kubernetes: no pod can be node es-3: logs/es-3 has no controller that would "
 		"replace it, so it would not come back" CHECK_KEYS);
 }
 
@@ -399,8 +400,8 @@ static void a_stranger_with_the_address_is_refused(void **state)
 	lists_changed("status.podIP=10.9.0.1",
 		      "{'metadata':{'name':'db-0'},'spec':{'containers':[{'name':'db'}]},'status':"
 		      "{'containerStatuses':[{'name':'db','state':" RUNNING "}]}}");
-	refuses("kubernetes: no pod can be node es-1: logs/db-0 has another name, and shows no "
-		"sign of a server" CHECK_KEYS);
+	refuses("kubernetes: no pod can be node es-1: logs/db-0 has another name, and does not "
+		"appear to run Elasticsearch or OpenSearch" CHECK_KEYS);
 }
 
 static void the_second_address_of_a_pod_is_found_and_followed(void **state)
@@ -532,7 +533,7 @@ static void the_innermost_mount_decides_whether_data_is_lost(void **state)
 	plan->arms.v[0].fault = FAULT_KILL;
 	foresees(MOUNTS(AT("brief", "/es")), RISK_DATA_LOST, RISK_ABSENT, NULL);
 	foresees(MOUNTS(AT("brief", "/tmp")), RISK_DATA_LOST, RISK_PRESENT,
-		 "pod logs/es-1 keeps /es/data on no volume");
+		 "pod logs/es-1 keeps /es/data outside its volumes");
 }
 
 #define SET "GET /apis/apps/v1/namespaces/logs/statefulsets/es"
@@ -555,7 +556,7 @@ static void a_template_waits_unless_a_partition_holds_the_pod_back(void **state)
 	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_ABSENT, NULL);
 	fake_engine_says(api, SET, 403, "{}");
 	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_UNKNOWN,
-		 "this account may not get statefulsets");
+		 "this account is not allowed to get statefulsets");
 	plan->arms.v[0].fault = FAULT_KILL;
 	foresees(OF_REVISION("old"), RISK_NEW_TEMPLATE, RISK_NOT_APPLICABLE, NULL);
 }

@@ -111,7 +111,7 @@ static void an_address_of_no_member_is_a_warning(void **state)
 	expect(apart, SEEDS("'10.0.0.2'") ",'transport.port':'9400'", FINDING_WARNING,
 	       "may not find");
 	expect(apart, SEEDS("'es.test:9200'"), FINDING_WARNING, "may not find");
-	expect(n3_hidden, SEEDS("'10.0.0.3'"), FINDING_UNCHECKED, "does not tell");
+	expect(n3_hidden, SEEDS("'10.0.0.3'"), FINDING_UNCHECKED, "does not report");
 }
 
 static void what_only_the_node_can_resolve_is_not_checked(void **state)

@@ -86,7 +86,7 @@ static void only_green_needs_no_routing_table(void **unused)
 {
 	expect_loss(HEALTH_GREEN, "a:SS", HEALTH_GREEN, NULL, "");
 	expect_loss(HEALTH_GREEN, "a:SS", HEALTH_YELLOW, NULL, "health went from green to yellow");
-	expect_yellow_loss(NULL, "no node has shown that the shard copies are back");
+	expect_yellow_loss(NULL, "no node has confirmed that the shard copies are back");
 }
 
 static bool is_recovering(const char *was, const char *is)
