@@ -121,7 +121,9 @@ def shown(name):
     container = pods[name]["spec"]["containers"][0]
     container["lifecycle"] = {"preStop": {"exec": {"command": ["sleep"]}}} if has("hook") else {}
     twist = json.loads(read("twist", "{}"))
-    return merge(merge(copy.deepcopy(pods[name]), twist.get("*", {})), twist.get(name, {}))
+    pod = copy.deepcopy(pods[name])
+    pod["status"]["conditions"].append({"type": "Ready", "status": str(pod["status"]["phase"] == "Running")})
+    return merge(merge(pod, twist.get("*", {})), twist.get(name, {}))
 
 
 def endpoint_slices(query):

@@ -4,6 +4,7 @@
 #include "lib/net/http.h"
 #include "tests/sim/script.h"
 #include <ctype.h>
+#include <netdb.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -369,6 +370,20 @@ int http_open_at(const struct http *http, const char *host, const char *address,
 bool __wrap_address_is_own(const char *address)
 {
 	return address && address_is_loopback(address);
+}
+
+int __real_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **ret_found);
+
+/* The names of the simulated nodes must not reach a real name server. */
+int __wrap_getaddrinfo(const char *host, const char *service, const struct addrinfo *hints,
+		       struct addrinfo **ret_found)
+{
+	struct addrinfo numeric = *hints;
+
+	if (!str_same(host, "localhost"))
+		numeric.ai_flags |= AI_NUMERICHOST;
+	return __real_getaddrinfo(host, service, &numeric, ret_found);
 }
 
 /* There are no certificates. */

@@ -3,6 +3,8 @@ set_environment() {
     # Tests expect a decimal point, English messages and the order of bytes.
     export LC_ALL=C.UTF-8
     unset LANGUAGE
+    # The names of simulated nodes must not reach a name server, which may take seconds to refuse each.
+    export RES_OPTIONS=attempts:0
     # What the collector notes of its runs (collector/safety/heal/trust.h) stays out of the user's home folder.
     export XDG_STATE_HOME=$BATS_SUITE_TMPDIR/state
 }
