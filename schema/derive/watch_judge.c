@@ -165,6 +165,15 @@ static struct track *feed_track(const struct trial_rows *rows, const struct witn
 	return track;
 }
 
+/* The others may show that a node has left before its own poll fails. But they only notice that
+ * after a delay, so the event may have begun at any time since the node's last response. */
+static void widen_first_sign(const struct witnessed *nodes, struct watch_verdict *v)
+{
+	if (v->first_lost >= 0)
+		v->first_sign.lo_us =
+			track_min(v->first_sign.lo_us, nodes[v->first_lost].lost.lo_us);
+}
+
 void watch_judge(const struct trial_rows *rows, struct watch_verdict *v)
 {
 	size_t n_nodes = rows->n_nodes;
@@ -179,6 +188,8 @@ void watch_judge(const struct trial_rows *rows, struct watch_verdict *v)
 					      .back_us = TRACK_NEVER};
 	read_samples(&rows->samples, rows->base_us, nodes, rows->names);
 	find_lost_and_first_sign(nodes, n_nodes, v);
+	if (!rows->is_before_1_6)
+		widen_first_sign(nodes, v);
 	if (interval_was_seen(v->first_sign))
 		v->track = feed_track(rows, nodes, v);
 }
