@@ -122,8 +122,10 @@ static bool take_idle_command(const char *verb, int node)
 static void do_nothing(const char *verb, int node)
 {
 	world_note("nothing is done to", node);
-	if (commands_is_fault(verb))
-		world_add_moment(MOMENT_FAULT, node);
+	if (!commands_is_fault(verb))
+		return;
+	world_add_moment(MOMENT_FAULT, node);
+	sim->idle_fault_us = sim->world.now_us;
 }
 
 /* Half of the commands that hang have done their work. Of the stops that have not, half will. */

@@ -66,12 +66,16 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
 
 /* ---- what must not be in a recording ---- */
 
+/* The number of a node in the world. In a large cluster, its ordinal counts only the watched nodes.
+ */
+#define NUMBER "(substr(name, 2) - 1)"
+
 /* The table fault has what was done to each node, and round sums that up for a trial. The table gap
  * has the time before each trial in which its run did not poll. The table split has a row for each
  * node of a measured partition, with when that ended, and whether rejoin names the node as master.
  */
 static const char tables_sql[] =
-	"WITH fault AS (SELECT trial_id, name, ordinal, action, issued_us FROM step "
+	"WITH fault AS (SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
 	"  JOIN node USING (node_id) "
 	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'), "
 	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
@@ -97,6 +101,9 @@ static const char tables_sql[] =
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
 #define INCIDENT(kind) "incident WHERE kind = '" kind "'"
 #define WAS_MOVING "note LIKE 'shards were already moving%'"
+#define ELECTION_WITHOUT_CHANGE                                                                    \
+	"done WHERE term_at(end_us - 6e6) > term_at(base_us + 6e6) AND term_at(end_us - 6e6) > "   \
+	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id)"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -118,8 +125,8 @@ static const struct falsehood {
 	{RULE_RIGHT_NODE, 0, TOOK("'majority'") "n_taken <> n_eligible / 2 + 1"},
 	/* Node i is in zone i % 3. */
 	{RULE_RIGHT_NODE, 0,
-	 "fault WHERE target LIKE '%zone' GROUP BY 1 HAVING count(DISTINCT ordinal % 3) > 1 "
-	 "OR count(DISTINCT name) <> (n_nodes + 2 - ordinal % 3) / 3"},
+	 "fault WHERE target LIKE '%zone' GROUP BY 1 HAVING count(DISTINCT number % 3) > 1 "
+	 "OR count(DISTINCT name) <> (n_nodes + 2 - number % 3) / 3"},
 	{RULE_RIGHT_NODE, 0,
 	 "done JOIN fault USING (trial_id) WHERE target LIKE 'rolling%' "
 	 "AND outcome <> 'instrument_error' "
@@ -180,7 +187,7 @@ static const struct falsehood {
 	 "done LEFT JOIN amount USING (trial_id) WHERE target <> 'none' AND outcome = 'recovered' "
 	 "AND (documents, shards_reused, copied_bytes, exact OR " WAS_MOVING ") IS NOT "
 	 "(SELECT 1000 * n_nodes, "
-	 "total(ordinal % 2 = 0), 1e6 * total(ordinal % 2), 1 FROM node WHERE node_id IN "
+	 "total(" NUMBER " % 2 = 0), 1e6 * total(" NUMBER " % 2), 1 FROM node WHERE node_id IN "
 	 "(SELECT node_id FROM step WHERE trial_id = done.trial_id AND role = 'ends'))"},
 	/* The replica of a new index may really be on its way when the trial begins. */
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(APPLICATION),
@@ -214,9 +221,13 @@ static const struct falsehood {
 	 "gap JOIN done USING (trial_id) WHERE target <> 'none' AND since_us AND NOT is_noted AND "
 	 "term_at(gap.base_us - 1e6) > term_at(since_us)"},
 	/* Of elections that follow each other between two polls, the term tells. */
+	{RULE_ELECTIONS_RECORDED,
+	 EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
+	 ELECTION_WITHOUT_CHANGE},
+	/* Late answers may hide the time without a master. If the same node wins again, no poll
+	 * shows a change of master, but the trial counts the new term's master. */
 	{RULE_ELECTIONS_RECORDED, EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP),
-	 "done WHERE term_at(end_us - 6e6) > term_at(base_us + 6e6) AND term_at(end_us - 6e6) > "
-	 "(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id)"},
+	 ELECTION_WITHOUT_CHANGE " AND coalesce(masters, 0) + coalesce(masters_after, 0) = 0"},
 	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(DEAF_NODE),
 	 "gap WHERE target <> 'none' AND since_us AND is_noted AND "
 	 "term_at(base_us + 20e6) = term_at(since_us - 6e6)"},

@@ -198,11 +198,25 @@ static bool is_of_late_answers(const struct stored_time *time)
 	       str_same(time->metric, "boot") && time->lo_us == 0;
 }
 
+/* A command that did nothing has caused no fault. Its node went on answering, so rejoin takes the
+ * return of the command for the moment of the fault. */
+static bool holds_from_idle_command(const struct stored_time *time, unsigned ends)
+{
+	int64_t idle_us = sim->idle_fault_us;
+
+	if (!time->is_of_arrival || idle_us < time->base_us || idle_us > time->end_us)
+		return false;
+	return time->hi_us != NEVER &&
+	       has_moment(ends, idle_us + time->lo_us, idle_us + POLL_US + time->hi_us);
+}
+
 static bool does_time_hold(const struct stored_time *time, const struct definition *definition)
 {
 	unsigned ends = definition->ends;
 
 	if (is_of_late_answers(time))
+		return true;
+	if (holds_from_idle_command(time, ends))
 		return true;
 	if (is_plain(time) && definition->holds_if_plain)
 		return definition->holds_if_plain(time, ends);

@@ -140,6 +140,11 @@ static bool is_another_node_away(int node)
 	/* A target that has crashed during its handover is not another node. */
 	if (world_is_excluded(node) && events_hits(EVENT_SECOND_CRASH, node))
 		return false;
+	/* Neither is an earlier target of a cascade that crashed just before its stop. */
+	each_node (i)
+		if (str_same(sim->scenario.target, "cascade") && w->nodes[i].is_taken &&
+		    events_hits(EVENT_SECOND_CRASH, i))
+			return false;
 	/* Only the others tell of a node that rejoin does not poll. */
 	if (events_has_lasted(EVENT_SECOND_CRASH, 0))
 		return events_has_lasted(EVENT_SECOND_CRASH,
@@ -279,9 +284,18 @@ static bool must_pass(bool is_resumed)
 	       sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
 }
 
+/* An interrupted run does not wait for a stop that was given up, and tells the user to run heal.
+ * That stop may come in the run's last seconds just as well as after them. */
+static bool leaves_late_stop_to_heal(int exit_code)
+{
+	return exit_code == EXIT_UNHEALED && sim->happened & (EVENT(SIGNAL) | EVENT(GUARD)) &&
+	       sim->late_stop_us && !world_has_come(sim->late_stop_us + IDLE_US / 2);
+}
+
 void rules_check_run(int exit_code, bool is_resumed)
 {
-	rules_require(!world_has_taken_node() || sim->scenario.restarts_by_itself,
+	rules_require(!world_has_taken_node() || sim->scenario.restarts_by_itself ||
+			      leaves_late_stop_to_heal(exit_code),
 		      RULE_NOTHING_LEFT);
 	rules_require(!sim->world.state.excluded || exit_code == EXIT_UNHEALED, RULE_NOTHING_LEFT);
 	rules_require(exit_code || is_cluster_clean() || sim->has_named_mark, RULE_NOTHING_LEFT);

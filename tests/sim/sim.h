@@ -275,6 +275,8 @@ struct sim {
 	bool next_undo_idles;  /* whatever the events are */
 	bool is_ssh_down;      /* the same */
 	int64_t stalled_us;    /* until then, rejoin has stood still */
+	int64_t late_stop_us;  /* when a stop that was given up ended its node; 0: never */
+	int64_t idle_fault_us; /* when the command for a fault did nothing; 0: never */
 	int restarted_by_hook; /* the node's number plus one; 0: none */
 	long n_answers[3];     /* of ok_to_stop_check, by enum ok_to_stop */
 

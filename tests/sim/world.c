@@ -234,6 +234,7 @@ static void tick_process(int node)
 
 	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
 		n->late_end_us = 0;
+		sim->late_stop_us = sim->world.now_us;
 		n->is_taken = true;
 		sim->world.hosts[node].is_deleted = sim->scenario.platform == PLATFORM_KUBERNETES;
 		end_process(node);
