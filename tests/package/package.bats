@@ -47,6 +47,23 @@ teardown() {
     [ -z "$(find "$root" ! -type d)" ]
 }
 
+# bats test_tags=slow
+@test "sudo make install builds a fresh clone as its owner, and installs the manual" {
+    ((EUID == 0)) || skip "needs root to act as sudo does"
+    local home
+    home=$(mktemp -d) # The user nobody cannot enter the folders of bats.
+    git clone -q "$ROOT" "$home/clone"
+    chown -R nobody: "$home"
+    run env SUDO_UID="$(id -u nobody)" SUDO_GID="$(id -g nobody)" make -s -C "$home/clone" install PREFIX="$PWD/root"
+    find "$home/clone" ! -user nobody > of_root
+    rm -rf "$home"
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [ ! -s of_root ]
+    root/bin/rejoin version
+    [ -s root/share/man/man1/rejoin-run.1 ]
+}
+
 # The first line of each test in the bare Debian, which has nothing but the package.
 package_is_installed() {
     ((EUID == 0)) || skip "needs root to make a bare Debian"

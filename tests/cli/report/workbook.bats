@@ -258,3 +258,16 @@ column = next(i for row in rows for i, cell in enumerate(row) if cell.value == "
 assert sum(bool(row[column].font.b) for row in rows) == 12
 END
 }
+
+@test "in print, each page of Distributions begins above a chart, and holds at most three rows of charts" {
+    rejoin-report workbook tests/cases/recorded/demo.sqlite --metric reelection,rejoin,lasting,agreement -o "$tmp/a.xlsx"
+    python - "$tmp/a.xlsx" << 'PY'
+import openpyxl, sys
+sheet = openpyxl.load_workbook(sys.argv[1])["Distributions"]
+charts = sorted({(chart.anchor._from.row, chart.anchor.to.row) for chart in sheet._charts})
+breaks = [0] + [each.id for each in sheet.row_breaks.brk] + [charts[-1][1] + 1]
+assert len(charts) > 3 and sheet.page_setup.orientation == "portrait", charts
+pages = [[chart for chart in charts if top <= chart[0] and chart[1] < end] for top, end in zip(breaks, breaks[1:])]
+assert sum(pages, []) == charts and all(1 <= len(page) <= 3 for page in pages), (breaks, charts)
+PY
+}
