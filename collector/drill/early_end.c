@@ -11,7 +11,7 @@ void early_end_before_trial(struct drill *d)
 	if (max_us && d->history.downtime_us + d->worst_downtime_us > max_us)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
 			 "limits.max_downtime would be exceeded: %.1f s without a master so far, "
-			 "up to %.1f s at a time; stopping the drill",
+			 "up to %.1f s per trial; stopping the drill",
 			 (double)d->history.downtime_us / 1e6, (double)d->worst_downtime_us / 1e6);
 }
 
@@ -20,7 +20,8 @@ void early_end_before_trial(struct drill *d)
 static char *describe_danger(const struct trial *t, const struct failed_trial *failed)
 {
 	if (failed->cause == FAILED_LEFT_WORSE)
-		return mem_printf("the cluster is not as it was: %s", failed->detail);
+		return mem_printf("the cluster has not returned to its original state: %s",
+				  failed->detail);
 	if (failed->cause == FAILED_UNPLANNED)
 		return mem_strdup(failed->detail);
 	/* A cluster that rejoin made is started anew instead. */
@@ -68,11 +69,13 @@ static void judge_upgrade(struct drill *d, const struct trial *t)
 	/* A failed upgrade is begun again, unless it can never work. */
 	d->is_study_over = t->upgrade_refused;
 	if (t->upgrade_refused)
-		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "the two versions cannot join each other, so the drill stops here");
+		snprintf(
+			d->stop_reason, sizeof d->stop_reason,
+			"nodes of the two versions cannot form a cluster, so the drill stops here");
 	else if (t->outcome != OUTCOME_RECOVERED)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "the upgrade %s, so the drill stops here; --resume begins its round again",
+			 "the upgrade %s, so the drill stops here; --resume restarts the current "
+			 "round",
 			 t->outcome == OUTCOME_ABORTED ? "was interrupted" : "failed");
 }
 

@@ -90,8 +90,8 @@ static void say_index_needs(const char *probe, const struct plan_cluster *cluste
 		     is_opensearch(cluster) ? opensearch_index_rights : elasticsearch_index_rights,
 		     N_INDEX_RIGHTS, N_INDEX_RIGHTS);
 	ready_say(lines, READY_INFO,
-		  "%s creates an index and removes it; with security, that needs %s "
-		  "on " RIGHTS_OWN_INDICES,
+		  "%s creates and deletes an index; with security enabled, it needs the privileges "
+		  "%s on " RIGHTS_OWN_INDICES,
 		  probe, list.s);
 }
 
@@ -116,7 +116,8 @@ void rights_check_search_index(const struct session *s, const struct plan_cluste
 		str_add_list(&list, lacking, n_lacking, N_INDEX_RIGHTS);
 		ready_say(lines, READY_WRONG,
 			  "probe.search: these credentials lack %s on " RIGHTS_OWN_INDICES
-			  "; grant that, or search an index of yours with probe.search.index",
+			  "; grant the missing privileges, or set probe.search.index to an "
+			  "existing index",
 			  list.s);
 	} else if (count_granted(granted) >= N_INDEX_RIGHTS) {
 		str_add_list(&list, needed, N_INDEX_RIGHTS, N_INDEX_RIGHTS);
@@ -213,7 +214,8 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 		say_cluster_needs(s->plan, cluster, lines);
 	if (is_opensearch(cluster) && plan_access_has_role(&s->plan->access))
 		ready_say(lines, READY_INFO,
-			  "to record what is copied, the role needs %s on all indices",
+			  "to record how much data is copied, the role needs the privilege %s on "
+			  "all indices",
 			  amounts_privilege("opensearch"));
 	if (s->plan->write_probe_us)
 		say_index_needs("probe.write", cluster, lines);

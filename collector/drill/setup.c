@@ -220,8 +220,8 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 		 args->db, is_interrupted && !s->has_leftovers ? "; all nodes are restored" : "",
 		 is_interrupted ? "; continue with --resume" : "");
 	if (d->was_complete)
-		log_info("this drill is already complete; for a new one, use another file with "
-			 "--db");
+		log_info("this drill is already complete; to start a new one, choose another file "
+			 "with --db");
 	if (d->head[0]) {
 		/* Scripts read the hash from this line, so it changes only for a terminal. */
 		log_info("sealed%s; %s %s", args->sign_key ? " and signed" : "",

@@ -143,7 +143,7 @@ static void explain(struct subprocess *call)
 		;
 	str_addf(why, "%s: ", call->program);
 	if (result->end == SUBPROCESS_EXITED) {
-		str_addf(why, "exit %d", result->code);
+		str_addf(why, "exit code %d", result->code);
 	} else if (result->end == SUBPROCESS_SIGNALLED) {
 		str_addf(why, "killed by signal %d (%s)", result->code, strsignal(result->code));
 	} else {

@@ -35,7 +35,7 @@ static void count_timeout(struct session *s)
 {
 	if (++s->n_amount_timeouts == MAX_TIMEOUTS)
 		log_warn("the cluster is too slow to report its shards, so its size and the amount "
-			 "copied are no longer recorded");
+			 "of copied data are no longer recorded");
 }
 
 /* Returns NULL after a failure, which the note then explains. */

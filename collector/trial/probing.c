@@ -106,8 +106,8 @@ static void add_failure(struct str *text, const struct prober *p, const struct i
 		str_add(text,
 			state == PROBE_FAILED ? "a search failed" : "a search had no clear result");
 	else
-		str_addf(text, "check %s %s", spec->name,
-			 state == PROBE_FAILED ? "failed" : "could not tell");
+		str_addf(text, "the check '%s' %s", spec->name,
+			 state == PROBE_FAILED ? "failed" : "had no clear result");
 	if (row && row->detail)
 		str_addf(text, ": %s", row->detail);
 }
@@ -161,7 +161,7 @@ static void wait_for_leftovers(struct trial *t)
 		return;
 	wait_us = alerts_of(t)->probe.spec->wait_us;
 	log_status("%s", "");
-	log_info("waiting for up to %.6g s until the alert %s has resolved", (double)wait_us / 1e6,
+	log_info("waiting for up to %.6g s for the alert %s to resolve", (double)wait_us / 1e6,
 		 leftover->name);
 	trial_wait(t, leftovers_resolved_tick, clock_us() + wait_us);
 }
@@ -509,6 +509,6 @@ void probing_add_summary(const struct trial *t, struct str *line)
 		if (spec->kind == PROBE_SEARCH)
 			add_searches(line, &p->intervals);
 		else if (spec->kind == PROBE_CHECK)
-			str_addf(line, ", check %s %s", spec->name, probe_state_names[state]);
+			str_addf(line, ", check '%s' %s", spec->name, probe_state_names[state]);
 	}
 }

@@ -292,7 +292,7 @@ static void print_time(const struct plan *plan, const schedule *slots)
 	/* Only a running cluster can tell how many zones it has. */
 	vec_for (arm, &plan->arms)
 		if (arm->target == TARGET_EACH_ZONE && !plan->clusters.v[arm->cluster].zones.n) {
-			out_print("; this counts only one zone");
+			out_print("; this estimate covers only one zone");
 			break;
 		}
 	out_line("%s", n_indices ? "; creating the indices comes on top" : "");

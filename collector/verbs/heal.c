@@ -64,7 +64,7 @@ const struct opt_verb verb_heal = {
 	.summary = "Restores the nodes and cleans up after an interrupted drill.",
 	.text = "Restarts or reconnects every node that the drill left stopped or partitioned. It "
 		"also removes the lock and the test indices that the drill left in the cluster. It "
-		"is safe to run it more than once.\n"
+		"is safe to run more than once.\n"
 		"\n"
 		"heal notices if you have already restored a node yourself. If it cannot tell, or "
 		"if a node is gone permanently, record that with --done.\n"

@@ -553,7 +553,7 @@ const struct opt_verb verb_init = {
 	.name = "init",
 	.args = "--hosts URL [-o PLAN]",
 	.summary = "Writes a plan for a running cluster.",
-	.text = "Finds all nodes of the cluster through one of them, and whether they run as "
+	.text = "Connects to one node, discovers the others, and detects whether they run as "
 		"containers, pods or services. Nothing in the cluster is changed. If the cluster "
 		"needs TLS or credentials, init prints the command to run instead.\n",
 	.example = "rejoin init --hosts localhost:9200 -o drill.yml\n"

@@ -123,8 +123,8 @@ static int exit_code_of_verdict(enum verdict verdict, int code)
 static void say_objective_is_ignored(const struct plan *plan, enum verdict verdict)
 {
 	mem_auto char *text = mem_printf(
-		"the exit code ignores the objective, because the plan has schema %" PRId64
-		"; use 'rejoin gate', or schema %d for a new drill",
+		"the exit code ignores the objective, because the plan uses schema %" PRId64
+		"; run 'rejoin gate' to check it, or use schema %d for a new drill",
 		plan->schema, FIRST_SCHEMA_WITH_VERDICT);
 
 	if (verdict == VERDICT_OBJECTIVE_MISSED)
@@ -162,8 +162,9 @@ static int conclude_drill(const struct plan *plan, const struct setup_options *r
 void verb_warn_of_objective(const struct plan *plan)
 {
 	if (plan->record.rto_us && plan->schema == 1)
-		log_warn("%s: study.rto limits the time until there is a stable master, because "
-			 "schema is 1 or missing; to judge the failover time, set 'schema: %d'",
+		log_warn("%s: study.rto applies to the time until there is a stable master, "
+			 "because schema is 1 or missing; to apply it to the failover time, set "
+			 "'schema: %d'",
 			 plan->file, FIRST_SCHEMA_WITH_VERDICT);
 }
 

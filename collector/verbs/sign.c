@@ -308,8 +308,10 @@ const struct opt_verb verb_sign = {
 	.summary = "Signs off a drill: accepts or rejects its result, or adds findings to it.",
 	.text = "Records who accepts or rejects the result, when and why, together with the "
 		"current audit hash. A sign-off can never be changed or removed.\n"
-		"A finding has an owner and a number; --resolve adds how it was resolved.\n"
-		"--key signs that hash, which 'rejoin verify --key' checks. A drill that is "
+		"Use --finding to record something that needs a follow-up. Each finding gets a "
+		"number; pass it to --resolve to record how the finding was resolved.\n"
+		"Use --key to sign the audit hash, and 'rejoin verify --key' to check the "
+		"signature. A drill that is "
 		"already signed with another key is refused.\n"
 		"A recording that was altered, or is not sealed yet, is refused with exit code "
 		"3.\n",

@@ -228,7 +228,7 @@ static const char *apart_text(const struct comparisons *c, enum metric metric,
 	const struct estimate *of_longer = &c->grouping->groups.v[longer].estimates[metric];
 	const struct estimate *of_shorter = &c->grouping->groups.v[shorter].estimates[metric];
 
-	return textf("every trial with %s was slower than every one with %s%s (%s against %s)",
+	return textf("every trial with %s was slower than every trial with %s%s (%s versus %s)",
 		     compare_name(c, longer), compare_name(c, shorter), compare_noun(c),
 		     range_of(of_longer, phrase_unit(of_longer->last_s)),
 		     range_of(of_shorter, phrase_unit(of_shorter->last_s)));

@@ -122,7 +122,7 @@ static void say_splits(struct finding_writer *w, enum split_result result)
 		writer_add_count(w, kind, FINDING_FACT, n, textf("%s during the partition", last));
 	else
 		writer_add_count(w, kind, FINDING_FACT, n,
-				 textf("%s; in the last, %s", words[result], last));
+				 textf("%s; in the last of them, %s", words[result], last));
 }
 
 /* Counts only trials in which the polls prove an overlap: their lower limit is above 0. */

@@ -69,7 +69,7 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 
 /* ---- the sentence on which it rests ---- */
 
-/* "11 elections. There was no master for 41.8 s in all." */
+/* "11 elections. There was no master for 41.8 s in total." */
 static const char *logged_sentence(const struct model *model, size_t n)
 {
 	double all_s = 0;
@@ -88,7 +88,7 @@ static const char *logged_sentence(const struct model *model, size_t n)
 		return textf("%zu election%s. The logs do not show how long there was no master.",
 			     n, plural(n));
 	return textf("%zu election%s. There was no master for %s%s%s.", n, plural(n),
-		     phrase_time(all_s), is_open ? " or more" : "", n > 1 ? " in all" : "");
+		     phrase_time(all_s), is_open ? " or more" : "", n > 1 ? " in total" : "");
 }
 
 static bool was_found_unhealthy(const struct model *model)

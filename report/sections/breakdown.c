@@ -122,10 +122,11 @@ static bool add_phases(const struct breakdown *breakdown, struct section *to)
 		*to = (struct section){0};
 		return false;
 	}
-	section_note(to,
-		     "Medians of the trials in which both ends of a phase were observed. They do "
-		     "not necessarily add up to the median of the total.%s",
-		     is_rough ? " With so few trials, they are only rough estimates." : "");
+	section_note(
+		to,
+		"Each median covers the trials in which both the start and the end of the phase "
+		"were observed. They do not necessarily add up to the median of the total.%s",
+		is_rough ? " With so few trials, they are only rough estimates." : "");
 	return true;
 }
 

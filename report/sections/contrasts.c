@@ -70,7 +70,7 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 	return textf("%s. Consecutive trials of one set-up are not independent, so this drill has "
 		     "only %zu.%s",
 		     needs, compare_n_units(pair),
-		     n_trials ? textf(" Run %zu trials of each set-up to get enough.", n_trials)
+		     n_trials ? textf(" To get enough, run %zu trials of each set-up.", n_trials)
 			      : "");
 }
 

@@ -233,7 +233,9 @@ void probe_lanes_add_numbers(const model_probes *probes, struct section *to)
 		if (probe->intervals.n > MOST_ROWS)
 			n_left_out += probe->intervals.n - MOST_ROWS;
 	}
-	section_note(to, "A time without ± is the time of the first or last response.%s",
+	section_note(to,
+		     "Where ± is empty, the start or end was not observed, and the time shown is "
+		     "that of the first or last response.%s",
 		     n_left_out ? textf(" %s left out; the view v_probe_interval has all.",
 					phrase_count(n_left_out, "row is", "rows are"))
 				: "");

@@ -178,8 +178,8 @@ const struct opt_verb verb_archive = {
 		"Packs a recording and its reports into one file, for storage or for an auditor.",
 	.text = "The archive contains the recording, the web page, the workbook, every view as "
 		"CSV, the nodes' logs, the plan, a manifest, SHA256SUMS and a README.txt. It also "
-		"has the script audit.py, which verifies it without rejoin. Archives are "
-		"reproducible, so 'rejoin verify FILE.tar.gz' can regenerate every file and "
+		"includes audit.py, a script that verifies the archive without rejoin. Archives "
+		"are reproducible, so 'rejoin verify FILE.tar.gz' can regenerate every file and "
 		"compare it. A recording that was altered, or is not sealed yet, is refused with "
 		"exit code 3.\n",
 	.example = "rejoin archive drill.sqlite -o drill.tar.gz\n",

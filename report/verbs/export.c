@@ -159,7 +159,7 @@ const struct opt_verb verb_export = {
 	.summary = "Exports a recording as CSV and NDJSON, or to Elasticsearch or OpenSearch.",
 	.text = "Each view becomes VIEW.csv and VIEW.ndjson; datapackage.json has the types, units "
 		"and meanings of all columns. In CSV, an empty field is NULL and \"\" is an empty "
-		"text. The folder is created only if the export succeeds.\n"
+		"string. The folder is created only if the export succeeds.\n"
 		"\n"
 		"In Elasticsearch or OpenSearch, each view goes to its own index, such as "
 		"rejoin-trial or rejoin-metric. The large views v_sample and v_write are exported "

@@ -241,7 +241,7 @@ static int run_list(const struct opt_verb *verb, int argc, char **argv, struct e
 const struct opt_verb verb_list = {
 	.name = "list",
 	.args = "RECORDING... [--trials] [--since TIME] [--until TIME] [--format FORMAT]",
-	.summary = "Lists the drills of recordings, the oldest first.",
+	.summary = "Lists the drills in one or more recordings, oldest first.",
 	.text = "Each line shows the start time, the cluster, the longest failover time, the "
 		"outcome of the trials, and the verdict. If a recording has no failover times, it "
 		"shows the time until there was a stable master. A recording that cannot be read "

@@ -64,9 +64,9 @@ const struct opt_verb verb_merge = {
 	.text = "OUT must not exist yet, and the input files are not changed. Audit hashes, "
 		"signatures and sign-offs stay valid in OUT. If several files contain the same "
 		"drill, the most complete copy is used, provided that it is unaltered. If two "
-		"copies conflict, nothing is merged. The signature of a shorter copy is dropped, "
-		"with a warning. A recording that was altered, or is not sealed yet, is refused "
-		"with exit code 3.\n",
+		"copies conflict, nothing is merged. If a less complete copy is signed, its "
+		"signature is dropped with a warning. A recording that was altered, or is not "
+		"sealed yet, is refused with exit code 3.\n",
 	.example = "rejoin merge all.sqlite monday.sqlite tuesday.sqlite\n"
 		   "rejoin summary all.sqlite --by study,size\n",
 	.min_args = 2,

@@ -137,10 +137,10 @@ const struct opt_verb verb_summary = {
 	.text = "The summary has the main result, the verdict and a table of the times. --full "
 		"adds all findings and statistics. " SEVERAL_TEXT "\n"
 		"Warm-ups and aborted trials are not counted. Trials that timed out are included "
-		"by the Kaplan-Meier method, and max, mean and sd are then omitted. A statistic is "
-		"shown only if there are enough trials: the median, p25, p75, mean and sd need 6, "
-		"p90 needs 10, p95 needs 20, and p99 needs 100. The first table always shows the "
-		"median. In CSV and JSON, p25 and p75 need only 4 trials, sd needs 2, and the "
+		"using the Kaplan-Meier method, and max, mean and sd are then omitted. A statistic "
+		"is shown only if there are enough trials: the median, p25, p75, mean and sd need "
+		"6, p90 needs 10, p95 needs 20, and p99 needs 100. The first table always shows "
+		"the median. In CSV and JSON, p25 and p75 need only 4 trials, sd needs 2, and the "
 		"median and mean need 1.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin summary drill.sqlite\n"
@@ -199,11 +199,11 @@ const struct opt_verb verb_compare = {
 	.name = "compare",
 	.args = "RECORDING [RECORDING] [--by FACTOR] [--metric METRICS] [--where LEVELS]",
 	.summary = "Tests whether the times of set-ups differ significantly, and by how much.",
-	.text = "Compares set-ups that differ only in FACTOR (default: size). With two recordings, "
-		"it compares these, and first lists everything that differs between them. With "
-		"--since, it compares the later drills of one recording with the earlier ones. The "
-		"default METRICS are reelection, failover, rejoin and green; CSV and JSON include "
-		"all metrics.\n"
+	.text = "Compares set-ups that differ only in FACTOR (default: size). Given two "
+		"recordings, it first lists everything that differs between them, then compares "
+		"them. With --since, it compares the later drills of one recording with the "
+		"earlier ones. The default METRICS are reelection, failover, rejoin and green; CSV "
+		"and JSON include all metrics.\n"
 		"\n"
 		"A test needs 6 independent trials on each side. If the set-ups need separate "
 		"clusters, consecutive trials count as one. The significance level is 5% per "
@@ -394,8 +394,9 @@ const struct opt_verb verb_workbook = {
 	.name = "workbook",
 	.args = "RECORDING... [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
 	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
-	.text = "The times in the Summary are formulas over the rows of Trials. The sheet Data is "
-		"for your own pivot tables and charts. The output is reproducible. " SEVERAL_TEXT
+	.text = "The times on the Summary sheet are formulas based on the Trials sheet. The Data "
+		"sheet is for your own pivot tables and charts. The output is "
+		"reproducible. " SEVERAL_TEXT
 		"The default name of such a workbook is comparison.xlsx.\n\n" SELECTION_TEXT,
 	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
 		   "rejoin workbook before.sqlite after.sqlite\n"

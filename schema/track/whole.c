@@ -45,8 +45,8 @@ static void add_view_problem(const struct track *t, const struct snapshot *view,
 	else if (!lists_all)
 		str_add(why, "does not list every node");
 	else if (n_voters && view->n_voters != n_voters)
-		str_addf(why, "shows %zu voter%s, not %zu", view->n_voters, plural(view->n_voters),
-			 n_voters);
+		str_addf(why, "reports %zu voter%s instead of %zu", view->n_voters,
+			 plural(view->n_voters), n_voters);
 	else if (snapshot_live_voters(view) != view->n_voters)
 		str_add(why, "lists a voter that has left the cluster");
 	else if (!track_same_office(view, first))

@@ -9,9 +9,9 @@ const struct action_row action_rows[N_ACTIONS] = {
 	[ACTION_KILL]    = {"kill",    STEP_ENDS,     ACTION_START,   START_IT, "stopped"},
 	[ACTION_PAUSE]   = {"pause",   STEP_SILENCES, ACTION_RESUME,  "resume it manually", "paused"},
 	[ACTION_CUT]     = {"cut",     STEP_SILENCES, ACTION_MEND,    "remove the network partition manually", "cut off from the others"},
-	[ACTION_VANISH]  = {"vanish",  STEP_ENDS,     ACTION_START,   START_IT, "switched off"},
+	[ACTION_VANISH]  = {"vanish",  STEP_ENDS,     ACTION_START,   START_IT, "powered off"},
 	[ACTION_FREEZE]  = {"freeze",  STEP_SILENCES, ACTION_THAW,    "unfreeze its file system manually: fsfreeze -u FOLDER", "without its disk"},
-	[ACTION_EXCLUDE] = {"exclude", STEP_VOTE,     ACTION_INCLUDE, "manually: DELETE /_cluster/voting_config_exclusions?wait_for_removal=false", "without a vote"},
+	[ACTION_EXCLUDE] = {"exclude", STEP_VOTE,     ACTION_INCLUDE, "clear it manually with DELETE /_cluster/voting_config_exclusions?wait_for_removal=false", "without a vote"},
 	[ACTION_NOOP]    = {"noop",    STEP_NOTHING,  ACTION_NOOP,    NULL, NULL},
 
 	[ACTION_START]   = {"start",   STEP_RETURNS,  ACTION_START,   NULL, NULL},
@@ -27,8 +27,8 @@ const struct action_row action_rows[N_ACTIONS] = {
 	ROW(FAULT_KILL,      "kill",      ACTION_KILL,  "killed", "started again") \
 	ROW(FAULT_PAUSE,     "pause",     ACTION_PAUSE, "paused", "resumed") \
 	ROW(FAULT_PARTITION, "partition", ACTION_CUT,   "cut off", "reconnected") \
-	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "switched off with its machine", "started again") \
-	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "given a hanging disk", "given back its disk") \
+	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "powered off", "started again") \
+	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "blocked by a frozen disk", "unblocked") \
 	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "stopped after a handover", "started again") \
 	ROW(FAULT_NOOP,      "noop",      ACTION_NOOP,  NULL, NULL) \
 	ROW(FAULT_WATCHED,   "watched",   ACTION_NOOP,  NULL, NULL)

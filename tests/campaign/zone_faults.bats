@@ -15,7 +15,7 @@ healed() {
     signalled KILL "$1"
     run -0 rejoin heal d.sqlite
     echo "$output"
-    [ "$(grep -cE "^session 1: node [dn][12]: .* ${2:-undone}\$" <<< "$output")" -eq 2 ]
+    [ "$(grep -cE "^session 1: node [dn][12]: .* step was ${2:-undone}\$" <<< "$output")" -eq 2 ]
     is_healed
 }
 
@@ -100,7 +100,7 @@ loses_quorum() {
     is_down=are_deleted interrupted stop
     : > api.log
     # A pod may be replaced before heal begins.
-    is_down=are_deleted healed stop 'undone( already)?'
+    is_down=are_deleted healed stop '(already )?undone'
     touch "$sim/held"
-    healed kill 'undone( already)?'
+    healed kill '(already )?undone'
 }

@@ -342,7 +342,7 @@ static void on_exit_timer(void *arg)
 	if (call->result.end == SUBPROCESS_TIMED_OUT)
 		str_add(&call->result.why, "sh: timed out");
 	else
-		str_addf(&call->result.why, "sh: exit %d", call->result.code);
+		str_addf(&call->result.why, "sh: exit code %d", call->result.code);
 	call->spec.fn(call->spec.arg, &call->result);
 	subprocess_result_done(&call->result);
 	free(call);

@@ -42,5 +42,5 @@ int handover_clear(struct http *http, const struct driver *driver, struct err *e
 {
 	ask_any(http, driver, "DELETE", "/_cluster/voting_config_exclusions?wait_for_removal=false",
 		NULL, CLEAR_LIMIT_US, false, NULL, err);
-	return err_wrap(err, "cannot clear the exclusion from voting");
+	return err_wrap(err, "cannot clear the voting exclusion");
 }

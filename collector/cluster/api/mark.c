@@ -156,5 +156,5 @@ int mark_clear(struct http *http, const struct driver *driver, const char *name,
 	if (read_settings(http, driver, false, &json, err) == 0 &&
 	    json_object_get(json_object_get(json, "persistent"), setting))
 		write_mark(http, driver, mark_body(name, NULL, 0), false, NULL, err);
-	return err_wrap(err, "cannot remove the drill's lock, the setting %s", setting);
+	return err_wrap(err, "cannot remove the drill's lock (setting %s)", setting);
 }

@@ -28,9 +28,10 @@ static void assess_restart(const struct docker_container *container, const plan_
 				 "mount a volume there");
 	if (container->is_enrolled)
 		risk_set(&ret_risks->of[RISK_CANNOT_START], RISK_PRESENT,
-			 mem_printf("container %s has the variable " RISK_ENROLLMENT_VARIABLE,
+			 mem_printf("container %s sets the environment "
+				    "variable " RISK_ENROLLMENT_VARIABLE,
 				    container->name),
-			 "copy its config and data folders to volumes, and create it again "
+			 "copy its config and data folders to volumes, and recreate the container "
 			 "without that variable");
 }
 

@@ -139,7 +139,8 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 				  step->action, step->node);
 		detail = declaration(declared, what);
 		if (store_by_hand(store, session_id, step, detail, err) == 0)
-			out_line("session %" PRId64 ": node %s: %s recorded as resolved manually",
+			out_line("session %" PRId64
+				 ": node %s: marked the '%s' step as resolved manually",
 				 session_id, step->node, step->action);
 	}
 	left_steps_done(&steps);
@@ -153,8 +154,9 @@ int by_hand_record_rest(struct store *store, int64_t session_id, const struct by
 	mem_auto char *detail = declaration(declared, what);
 
 	if (store_by_hand(store, session_id, NULL, detail, err) == 0)
-		out_line("session %" PRId64 ": recorded as resolved manually: %s", session_id,
-			 left);
+		out_line("session %" PRId64 ": marked as resolved manually, although rejoin could "
+			 "not confirm it. What was left: %s",
+			 session_id, left);
 	return err->code;
 }
 

@@ -56,12 +56,13 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 		log_notice("  terminate the processes of %s and delete that folder", s->work_dir);
 		return 0;
 	}
-	/* "in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's mark" */
+	/* "in cluster 3-master-eligible n1 n2 n3, undo the 'stop' step on n1, remove the drill's
+	 * lock" */
 	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
-		log_notice("  in cluster %s, undo %sthe drill's lock",
+		log_notice("  in cluster %s, %sremove the drill's lock",
 			   store_text(row, TOUCHED_BY_SESSION_NODES),
 			   store_text(row, TOUCHED_BY_SESSION_OPEN_STEPS));
-	log_notice("  use these settings of the recorded plan:");
+	log_notice("  use these settings from the recorded plan:");
 	/* show the plan as it was read, since that is what the driver follows */
 	json = json_loads(plan->json, 0, NULL);
 	print_keys("cluster", json_object_get(json, "cluster"));

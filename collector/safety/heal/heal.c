@@ -48,7 +48,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 		out_line("session %" PRId64 ": removed its lock and its test indices",
 			 s->session_id);
 	else if (ret_result->had_only_mark)
-		out_line("session %" PRId64 ": %sthe drill's lock is removed", s->session_id,
+		out_line("session %" PRId64 ": %sremoved the drill's lock", s->session_id,
 			 consent->by_hand.nodes.n ? "" : "no node was left down; ");
 	plan_free(plan);
 	return err->code;
@@ -73,8 +73,7 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,
-			"%.880s; or record that you have resolved it yourself: rejoin heal "
-			"RECORDING%s",
+			"%.880s; if you fix it yourself, record that with: rejoin heal RECORDING%s",
 			left.text, result.done_options.n ? result.done_options.s : " --done all");
 	str_done(&result.done_options);
 	return err->code;

@@ -24,7 +24,7 @@ static int add_step(struct healer *h, const struct store_row *row, struct err *e
 				  .action = action_by_name(store_text(row, OPEN_STEPS_ACTION)),
 				  .may_come = store_int(row, OPEN_STEPS_MAY_COME)};
 	if (step.action == N_ACTIONS || action_undoes(step.action))
-		return err_set(err, ERR_ENV, "this version cannot undo a step \"%s\"",
+		return err_set(err, ERR_ENV, "this version of rejoin cannot undo the step \"%s\"",
 			       store_text(row, OPEN_STEPS_ACTION));
 	step.undo = (struct retry){.node = step.node, .action = action_rows[step.action].undo};
 	/* The first of the node's steps comes last, so its time stays. */

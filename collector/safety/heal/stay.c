@@ -55,7 +55,7 @@ static const char *advice_for(enum presence presence)
 {
 	if (presence == PRESENCE_LOCKED)
 		return "run heal with the current credentials; see 'rejoin heal --help'";
-	return presence == PRESENCE_OUTSIDE ? "see its log and the other nodes" : NULL;
+	return presence == PRESENCE_OUTSIDE ? "check its log and the other nodes" : NULL;
 }
 
 /* A cluster takes a while to notice that a node is cut off, or that its disk hangs. Until then, the
@@ -148,12 +148,11 @@ static void judge_step(const struct healer *h, struct open_step *step, struct st
 		verdict->advice = advice_for(presence);
 		str_add(&verdict->why, why.s);
 	} else if (is_in_doubt) {
-		str_add(&verdict->why, "a change of the cluster state does not reach every node");
+		str_add(&verdict->why, "cluster state updates do not reach every node");
 	} else if (may_end) {
 		verdict->state = STAY_MAY_END;
-		/* The caller completes this sentence with what to do. */
-		str_add(&verdict->why,
-			"it may still go down, because a stop was in progress; if it does");
+		verdict->advice = "if it does, start it manually";
+		str_add(&verdict->why, "it may still go down, because a stop was in progress");
 	} else if (verdict->state < STAY_BACK) {
 		verdict->state = STAY_BACK;
 		verdict->back_since_us = clock_us();

@@ -34,8 +34,8 @@ static void add_left_step(struct healer *h, const struct open_step *step, const 
 	const char *name = healer_node(h, step->node)->name;
 	str_auto struct str option = STR_INIT;
 
-	str_addf(&h->left, "%snode %s (%s): %s: %s", h->left.n ? "; " : "", name,
-		 action_rows[step->action].name, why, advice);
+	str_addf(&h->left, "%sthe '%s' step on node %s is unresolved: %s; %s",
+		 h->left.n ? "; " : "", action_rows[step->action].name, name, why, advice);
 	str_add(&option, " --done ");
 	str_add_quoted(&option, name, strlen(name));
 	if (step->action != ACTION_EXCLUDE &&
@@ -51,9 +51,8 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 	struct store_undo_step undo = {.step_id = step->step_id, .undone_us = clock_us()};
 	str_auto struct str why = STR_INIT;
 
-	out_line("session %" PRId64 ": node %s: %s %s", h->session_id, node->name,
-		 action_rows[step->action].name,
-		 step->is_needless ? "was undone already" : "undone");
+	out_line("session %" PRId64 ": node %s: the '%s' step was %s", h->session_id, node->name,
+		 action_rows[step->action].name, step->is_needless ? "already undone" : "undone");
 	if (presence_of(h->http, h->address_book, step->node, &why) == PRESENCE_SILENT &&
 	    !loop_interrupted(h->loop))
 		log_warn("node %s is back in its cluster, but does not respond at %s", node->name,
@@ -72,9 +71,9 @@ static void warn_of_other_nodes(const struct healer *h, int healed_node)
 
 	presence_add_missing(h->http, h->address_book, healed_node, &missing);
 	if (missing.n)
-		log_warn(
-			"not in the cluster, although this drill has already undone its faults: %s",
-			missing.s);
+		log_warn("this drill has undone its faults, but other nodes are missing from the "
+			 "cluster: %s",
+			 missing.s);
 }
 
 /* A step is undone once its node is back. Until then, heal retries it. */
@@ -149,8 +148,9 @@ static void undo_unconfirmed(struct healer *h)
 		const char *name = healer_node(h, step->node)->name;
 
 		if (step->undo.has_worked)
-			log_info("node %s: %s done, but heal cannot ask whether it is back", name,
-				 action_rows[step->undo.action].name);
+			log_info("node %s: %s succeeded, but heal cannot check whether the node is "
+				 "back",
+				 name, action_rows[step->undo.action].name);
 		else if (step->error)
 			add_left_step(h, step, step->error, action_rows[step->action].by_hand);
 	}

@@ -24,16 +24,21 @@ static char *what_happens(const struct plan_arm *arm)
 	const char *done = fault_rows[arm->fault].done;
 
 	if (!done)
-		return mem_strdup("nothing is done");
+		return mem_strdup("no fault is injected");
 	if (arm->target == TARGET_MASTER)
 		return mem_printf("the elected master is %s", done);
+	if (arm->target == TARGET_NON_MASTER)
+		return mem_printf("a node other than the master is %s", done);
+	if (arm->target == TARGET_RANDOM)
+		return mem_printf("a random node is %s", done);
 	if (arm->target == TARGET_ZONE)
 		return mem_printf("every node of the master's zone is %s", done);
 	if (arm->target == TARGET_EACH_ZONE)
 		return mem_printf("every node of one zone is %s, each zone in turn", done);
 	if (arm->target == TARGET_ROLLING || arm->target == TARGET_ROLLING_MASTER_FIRST)
 		return mem_printf("one node is %s, each node in turn", done);
-	return mem_printf("target %s is %s", plan_target_names[arm->target], done);
+	return mem_printf("the nodes of the target '%s' are %s", plan_target_names[arm->target],
+			  done);
 }
 
 static void print_arms(const struct plan *plan, size_t cluster)
@@ -83,6 +88,6 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 	ready_print(found, READY_INFO, "During the drill:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
 	schedule_make(plan, &slots);
-	log_notice("This takes about %.0f min.", schedule_estimate(plan, &slots).minutes);
+	log_notice("This will take about %.0f min.", schedule_estimate(plan, &slots).minutes);
 	return log_confirm(loop, err);
 }

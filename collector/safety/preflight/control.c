@@ -16,11 +16,10 @@ static void say_unproven(const char *const *nodes, size_t n, const char *why_unt
 
 	ready_add_list(&names, nodes, n);
 	if (why_untried)
-		ready_say(
-			lines, READY_UNPROVEN,
-			"rejoin has not tried the commands for %s, because %s; the first stop will "
-			"show whether they work, and on the right processes",
-			names.s, why_untried);
+		ready_say(lines, READY_UNPROVEN,
+			  "rejoin has not tried the commands for %s, because %s; the first stop "
+			  "will show whether they work and affect the right processes",
+			  names.s, why_untried);
 	else
 		ready_say(lines, READY_UNPROVEN,
 			  "rejoin cannot confirm in advance that it will stop the right processes "

@@ -109,7 +109,7 @@ static void check_named_nodes(const struct check *check)
 		return;
 	str_add(&text, "cluster.zones.nodes names ");
 	layout_add_names(&text, &strangers);
-	str_add(&text, ", which the cluster does not have; use each node's node.name");
+	str_add(&text, ", which the cluster does not contain; use the node.name of each node");
 	add_line(check, takes_zones(check) ? READY_WRONG : READY_WARNING, &text);
 }
 
@@ -222,11 +222,10 @@ static void check_zones_are_watched(const struct check *check)
 
 	if (unwatched.n && !can_be_watched(&needed)) {
 		str_addf(&text,
-			 "the master-eligible nodes and the %s are %zu nodes, but rejoin has room "
-			 "for "
-			 "%d; %s",
+			 "the master-eligible nodes and the %s add up to %zu nodes, but rejoin can "
+			 "watch at most %d; %s",
 			 check->intent.is_single_trial ? "master's zone"
-						       : "zones of all that may be master",
+						       : "zones of all possible masters",
 			 needed.n, TRACK_MAX_NODES - 1,
 			 check->intent.is_single_trial ? "choose another target"
 						       : "to target only the current master's "
@@ -253,7 +252,7 @@ static void report_target(const struct check *check, const struct zone_loss *los
 {
 	str_auto struct str text = STR_INIT;
 
-	str_addf(&text, "a fault of zone %s hits ", loss->zone);
+	str_addf(&text, "a fault in zone %s affects ", loss->zone);
 	layout_add_names(&text, &loss->nodes);
 	str_add(&text, loss->nodes.n > 1 ? " at once" : "");
 	add_line(check, READY_INFO, &text);
@@ -324,13 +323,13 @@ static void check_zones(const struct check *check)
 	}
 	if (n_unlisted) {
 		str_addf(&text,
-			 "losing any one of %zu of the %zu zones is safe: the cluster keeps a "
-			 "master, and every shard keeps a copy",
+			 "%zu of the %zu zones are safe to lose, one at a time: the cluster keeps "
+			 "a master, and every shard keeps a copy",
 			 n_unlisted, check->layout.zones.n);
 		add_line(check, READY_OK, &text);
 	}
 	if (!check->layout.responses.routing) {
-		str_add(&text, "which indices a zone's loss affects: not reported by the cluster");
+		str_add(&text, "indices affected by losing a zone: not reported by the cluster");
 		add_line(check, READY_UNCHECKED, &text);
 	}
 }

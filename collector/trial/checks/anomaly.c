@@ -147,7 +147,7 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 	if (text->n && track_is_in_outage(track) && !is_quorum_hidden(t))
 		str_add(text, ", and the cluster had no master");
 	if (may_be_slow)
-		str_add(text, "; if it was only slow, raise poll.timeout");
+		str_add(text, "; if the node was just slow, raise poll.timeout");
 }
 
 static void describe_credentials(const struct trial *t, struct str *text)
@@ -191,7 +191,7 @@ static void describe_crash_loop(const struct trial *t, struct str *text)
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		if (!t->is_victim[i] || !track_restarted_unasked(trial_track(t), i))
 			continue;
-		str_addf(text, "%s restarted again after it was back", trial_node(t, i)->name);
+		str_addf(text, "%s restarted again after it had come back", trial_node(t, i)->name);
 		return;
 	}
 }
@@ -256,7 +256,7 @@ static void describe_downtime(const struct trial *t, struct str *text)
 	else
 		str_add(text, "the cluster had no master for ");
 	plan_value_add_duration(text, limit_us);
-	str_add(text, " in all");
+	str_add(text, " in total");
 }
 
 /* An election that is given up has timed out. If it did not count as that, the figures would lack
@@ -293,7 +293,7 @@ static void end_trial(struct trial *t, enum anomaly_kind kind, const char *what)
 	trial_fail(t, kind == ANOMALY_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
 		   "%s", what);
 	log_status("%s", "");
-	log_info("%s; aborting the trial", what);
+	log_info("aborting the trial: %s", what);
 }
 
 void anomaly_look(struct trial *t)

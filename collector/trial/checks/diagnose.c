@@ -113,10 +113,11 @@ static enum diagnosis diagnose_discovery(const char *log, bool others_up, bool v
 		str_add(ret_text, "it finds too few voters for a quorum");
 	} else if (versions_differ) {
 		diagnosis = DIAGNOSIS_ALONE;
-		str_add(ret_text, "it finds none of the other nodes, which have another version");
+		str_add(ret_text,
+			"it cannot find any of the other nodes, which run a different version");
 	} else {
 		diagnosis = DIAGNOSIS_SEED_HOSTS;
-		str_add(ret_text, "it finds none of the other nodes; check discovery.seed_hosts");
+		str_add(ret_text, "it cannot find any other node; check discovery.seed_hosts");
 	}
 	add_log_line(log, at, ret_text);
 	return diagnosis;
@@ -165,7 +166,8 @@ static bool explain_other_cluster(const struct trial *t, int node, struct str *r
 	if (strcmp(view->cluster_uuid, recorded) == 0)
 		return false;
 	str_addf(ret_text,
-		 "it has joined another cluster (uuid %s), to which its data folder belongs",
+		 "it has joined another cluster (uuid %s), because its data folder belongs to that "
+		 "cluster",
 		 view->cluster_uuid);
 	return true;
 }

@@ -92,7 +92,7 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	struct driver *driver = t->session->driver;
 	str_auto struct str cause = STR_INIT;
 	int node = first_missing_victim(t);
-	const char *what = "was not back within limits.rejoin";
+	const char *what = "did not come back within limits.rejoin";
 
 	if (node < 0)
 		node = t->victim;
@@ -102,7 +102,7 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	} else if (t->upgrade_refused) {
 		what = "cannot join";
 	} else if (track_answers(trial_track(t), node) && track_is_in_outage(trial_track(t))) {
-		what = "runs, but the cluster had no master at the end of limits.rejoin";
+		what = "is running, but the cluster still had no master when limits.rejoin expired";
 	}
 	/* Give the cause in plain words if it is known, else the node's last log lines. */
 	t->diagnosis = diagnose_node(t, node, &cause);
@@ -165,8 +165,8 @@ static void add_lost_shards(struct trial *t)
 	if (t->interrupted) {
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
 		trial_add_to_reason(t, "; %s, %s",
-				    t->outcome == OUTCOME_ABORTED ? "until then"
-								  : "until it was interrupted",
+				    t->outcome == OUTCOME_ABORTED ? "at that time"
+								  : "when it was interrupted",
 				    lost.s);
 		t->is_interrupted_without_copies = true;
 		return;
@@ -189,7 +189,8 @@ static void add_not_whole(struct trial *t)
 		return;
 	if (change.added_index && cluster_is_whole_at(t->session, change.added_health, NULL, 0))
 		str_addf(&t->added_copies,
-			 "health is %s, as copies that were added to %s meanwhile are not in use",
+			 "health is %s and the shard copies added to %s during the trial are not "
+			 "active yet",
 			 health_names[t->after.health], change.added_index);
 	else
 		str_add(&t->left_worse, why);
@@ -258,7 +259,7 @@ void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 		return;
 	t->misfire = MISFIRE_ANOTHER;
 	t->fault_may_come = true; /* what was stopped must be seen to stay */
-	fail_run(t, "the %s command for %s %s: %s still responds at %s as before",
+	fail_run(t, "the %s command for %s %s: %s still responds at %s",
 		 fault_action_name(t, victim), node->name,
 		 is_end_seen ? "stopped something else"
 			     : "had no effect, or affected another process",
@@ -276,7 +277,9 @@ void failure_not_silenced(struct trial *t, int victim)
 		return;
 	t->misfire = MISFIRE_NOTHING;
 	t->fault_may_come = true;
-	fail_run(t, "the %s command for %s did nothing: the cluster accepted a change from it",
+	fail_run(t,
+		 "the %s command for %s had no effect: the cluster still accepted an update from "
+		 "that node",
 		 fault_action_name(t, victim), trial_node(t, victim)->name);
 }
 
@@ -299,8 +302,7 @@ void failure_if_victim_untouched(struct trial *t)
 	int node = find_untouched_victim(t);
 
 	if (node >= 0)
-		fail_run(t,
-			 "the %s command for %s did not stop it: it still responds at %s as before",
+		fail_run(t, "the %s command for %s did not stop it: it still responds at %s",
 			 action, trial_node(t, node)->name, trial_node(t, node)->http_url);
 }
 
@@ -328,7 +330,7 @@ void failure_silent_member(struct trial *t)
 				    "the same after a restart",
 				    old_address, address);
 	else if (trial_times_out(t, t->silent_node))
-		trial_add_to_reason(t, " in time; if it is only slow, raise poll.timeout");
+		trial_add_to_reason(t, " in time; if it is just slow, raise poll.timeout");
 }
 
 void failure_not_whole(struct trial *t, const char *why)
@@ -373,7 +375,7 @@ void failure_add_restart(struct trial *t)
 		trial_add_to_reason(t, "%s the cluster has not recovered",
 				    was_started ? ". It was started again, but" : ";");
 	else
-		trial_add_to_reason(t, "%s; %s", was_started ? ". Started again" : "",
+		trial_add_to_reason(t, "%s; %s", was_started ? ". It was started again" : "",
 				    wrong_process_advice(t->session));
 }
 
@@ -393,16 +395,15 @@ void failure_add_unseen_victims(struct trial *t)
 		if (is_any_missing && !is_victim_missing(t, undo->node))
 			continue;
 		if (undo->action != ACTION_INCLUDE)
-			trial_add_to_reason(
-				t,
-				"; rejoin has undone the fault, but has not seen %s back in "
-				"the cluster",
-				name);
+			trial_add_to_reason(t,
+					    "; rejoin has undone the fault, but has not seen %s "
+					    "return to the cluster",
+					    name);
 	}
 }
 
 void failure_add_may_end(struct trial *t)
 {
-	trial_add_to_reason(t, "; %s may still go down because of that",
+	trial_add_to_reason(t, "; %s may still go down as a result",
 			    trial_node(t, t->may_end_node)->name);
 }

@@ -6,7 +6,7 @@
 
 # Most cases have an older plan and meet its objective. run_result.bats tests this line.
 /\| the exit code ignores the objective, /d
-s/\| rejoin: warning: the exit code ignores the objective, because the plan has schema ([0-9]); use 'rejoin gate', or schema 4 for a new drill$/| [schema \1 ignores objective]/
+s/\| rejoin: warning: the exit code ignores the objective, because the plan uses schema ([0-9]); run 'rejoin gate' to check it, or use schema 4 for a new drill$/| [schema \1 ignores objective]/
 
 s/\| checking ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [checking \1 of \2]/
 s/\| starting ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [starting \1 of \2]/
@@ -14,14 +14,15 @@ s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite$/| [recorded \1]/
 s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite; all nodes are restored; continue with --resume$/| [recorded \1, resumable]/
 s/\| Next: rejoin (workbook|summary|heal) drill\.sqlite$/| [next \1]/
 s/\| rejoin: error: interrupted$/| [interrupted]/
+s/\| rejoin: error: drill\.sqlite: no space left on the device$/| [disk full]/
 s/\| Terminated: healing; waiting until every node is back$/| [signal, waiting]/
 s/\| Terminated: healing$/| [signal, healing]/
-s/\| (n[0-9]+) also went down; aborting the trial$/| [also away \1]/
-s/\| ([a-z]+ n[0-9]+: sh: exit 1); trying again for up to ([0-9]+s)$/| [retrying \2] \1/
-s/stopping the drill, because the cluster is not as it was:/[left worse]/
+s/\| aborting the trial: (n[0-9]+) also went down$/| [also away \1]/
+s/\| the ([a-z]+) command for (n[0-9]+) failed: sh: exit code 1; trying again for up to ([0-9]+s)$/| [retrying \3] \1 \2/
+s/stopping the drill, because the cluster has not returned to its original state:/[left worse]/
 s/stopping the drill, because/[run ends]/
 s/; fix that, then run 'rejoin heal' and continue with 'rejoin run --resume'$/ [heal and resume]/
-s/; or record that you have resolved it yourself: rejoin heal RECORDING --done (.*)/ [or --done \1]/
+s/; if you fix it yourself, record that with: rejoin heal RECORDING --done (.*)/ [or --done \1]/
 s/reason the collector was killed, or its disk was full$/reason [killed]/
 s/polls skipped because the last request was still running$/[skipped]/
 s/came back before rejoin started it$/[by itself]/
@@ -35,14 +36,14 @@ s/the cluster is not ready:/[unready]/
 s/the cluster was no longer ready:/[no longer ready]/
 s/not done, because the cluster changed before the fault/[not done]/
 s/the remaining nodes did not agree on a master within limits\.reelection/[no agreement]/
-s/(n[0-9]+) was not back within limits\.rejoin/[not back \1]/
+s/(n[0-9]+) did not come back within limits\.rejoin/[not back \1]/
 s/(n[0-9]+) exited again after it was started/[exited again \1]/
 s/(n[0-9]+) does not respond within poll\.timeout/[poll timeout \1]/
 s/the cluster lost its master unexpectedly and did not elect another/[master lost]/
 s/the driver did not respond/[driver silent]/
 s/([0-9]+ of [0-9]+) shard copies did not come back/[copies lost \1]/
-s/cannot remove the drill's lock, the setting/[mark left]/
-s/cannot clear the exclusion from voting/[exclusion left]/
+s/cannot remove the drill's lock \(setting ([^)]*)\)/[mark left] \1/
+s/cannot clear the voting exclusion/[exclusion left]/
 s/; trying again for up to ([0-9]+s)$/ [retrying \1]/
 s/the log of (n[0-9]+) was not read \(cluster\.command\.logs\)/[log unread \1]/
 s/these credentials are not allowed to do this \(HTTP 403\)/[forbidden]/
@@ -58,12 +59,12 @@ s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/o
 s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
 s/ok the data folders are persistent$/ok [data folders]/
 s/ok the seed hosts lead to master-eligible nodes$/ok [seed hosts]/
-s/ok all nodes have version ([0-9.]+)$/ok [version \1]/
+s/ok all nodes run version ([0-9.]+)$/ok [version \1]/
 s/ok shard allocation is enabled$/ok [allocation]/
 s/ok the disks are below the low watermark$/ok [disks]/
 s/changes on the hosts: edited configuration files, a newer package or image, plugins, the keystore$/[hosts only]/
 s/not reported by the cluster$/[unknown]/
-s/the forecast of the downtime:/[no forecast]/
+s/downtime forecast:/[no forecast]/
 s/typical downtime if the master fails \(single failovers can take longer\)$/[forecast]/
 s/forecast \('rejoin check --hosts URL' has the details\)$/[forecast]/
 s/(n[0-9]+) does not show its settings$/[no settings \1]/
@@ -73,25 +74,25 @@ s/health is yellow, and shards are still starting; wait until GET \/_cat\/recove
 s/the cluster is read-only \(([a-z_.]+)\), so it accepts no updates, with or without a master; reset that setting/[read-only \1]/
 s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
 s/are not in the plan; add them to (cluster\.sizes\.[0-9]+\.hosts)/are [not in \1]/
-s/rejoin has not tried the commands for (.+), because the plan has no cluster\.command\.status; the first stop will show whether they work, and on the right processes$/[untried \1]/
+s/rejoin has not tried the commands for (.+), because the plan has no cluster\.command\.status; the first stop will show whether they work and affect the right processes$/[untried \1]/
 
 # Zones
-s/losing zone (\w+) is safe: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe, \2]/
-s/losing zone (\w+) is safe if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters stay, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
-s/losing zone (\w+) leaves a master: ([0-9]+ of [0-9]+) voters stay$/[zone \1 not needed, \2]/
-s/losing zone (\w+) is not safe: ([0-9]+ of [0-9]+) voters stay, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
-s/losing zone (\w+) is not safe: there would be no master, because only (1 of [0-9]+) voters stays/[zone \1 has quorum, \2]/
-s/zone (\w+) is safe to lose only until the voting configuration changes: it has ([0-9]+ of [0-9]+) master-eligible nodes, and one restart can give it a majority of the voters$/[zone \1 may get quorum, eligible \2]/
+s/losing zone (\w+) is safe: ([0-9]+ of [0-9]+) voters remain, and every shard keeps a copy$/[zone \1 safe, \2]/
+s/losing zone (\w+) is safe if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters remain, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
+s/losing zone (\w+) leaves a master: ([0-9]+ of [0-9]+) voters remain$/[zone \1 not needed, \2]/
+s/losing zone (\w+) is not safe: ([0-9]+ of [0-9]+) voters remain, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
+s/losing zone (\w+) is not safe: there would be no master, because only (1 of [0-9]+) voters remains/[zone \1 has quorum, \2]/
+s/zone (\w+) is safe to lose only with the current voting configuration: it has ([0-9]+ of [0-9]+) master-eligible nodes, and a single restart could give it a majority of the voters$/[zone \1 may get quorum, eligible \2]/
 s/the zone of (\w+) is not known; add it to cluster\.zones\.nodes/[no zone \1]/
 s/the nodes have no zone attribute; set cluster\.zones\.attribute or cluster\.zones\.nodes$/[no zones]/
 s/whether losing a zone is safe:/[zones unchecked]/
-s/which indices a zone's loss affects:/[indices unchecked]/
+s/indices affected by losing a zone:/[indices unchecked]/
 
 # What the users of the cluster will notice
-s/a fault of zone (\w+) hits (.+) at once$/[zone \1 hits \2]/
-s/has no copy on another node, and will be incomplete while its node is down$/has [no replica]/
-s/have no copy on another node, and will be incomplete while their node is down$/have [no replica]/
-s/will be incomplete while ([0-9]+) nodes are down, if these hold all copies$/[at risk, \1 down]/
+s/a fault in zone (\w+) affects (.+) at once$/[zone \1 hits \2]/
+s/has shards with no copy on another node, and will be partly unavailable while its node is down$/has [no replica]/
+s/have shards with no copy on another node, and will be partly unavailable while their node is down$/have [no replica]/
+s/some shards of (.*) will be unavailable if the ([0-9]+) nodes that go down hold all their copies$/\1 [at risk, \2 down]/
 s/only one copy left while a node is down$/[last copy]/
 s/only one copy left while nodes are down$/[last copy, several down]/
 s/writes wait until there is a new master/[writes wait]/
@@ -102,7 +103,7 @@ s/the log does not mention a master that the node reported$/[log silent]/
 
 # heal
 s/\| nothing to heal$/| [nothing left]/
-s/\| session ([0-9]+): node (n[0-9]+): ([a-z]+) undone$/| [undone \3 \2, session \1]/
+s/\| session ([0-9]+): node (n[0-9]+): the '([a-z]+)' step was undone$/| [undone \3 \2, session \1]/
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 
 # watch

@@ -176,7 +176,7 @@ shows() {
 # bats test_tags=slow
 @test "an upgrade that is half done, and nobody to take over" {
     info '{"*": {"version": "8.19.10"}, "n2": {"version": "8.19.9"}}'
-    refused "n2: * 8.19.9 * 8.19.10 " upgrade
+    refused "n2: * 8.19.9 * 8.19.10," upgrade
     info '{"n1": {"version": "9.2.0"}}'
     says 0 " ! n2 and n3: * 8.19.0 * 9.2.0 *replicas*"
     info '{"n3": {"roles": ["master", "voting_only"]}}'

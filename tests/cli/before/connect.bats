@@ -53,7 +53,7 @@ END
         -d '{"persistent": {"cluster.metadata.rejoin.x": "x session 1 on elsewhere"}}' > /dev/null
     rm "$sim/requests"
     finds 3 "!! *: x session 1 on elsewhere. *'rejoin heal'* cluster.metadata.rejoin.x * $first" \
-        "!! node n1: status: sh: exit 255: no route to host; the command was: sh -c * n1"
+        "!! node n1: status: sh: exit code 255: no route to host; the command was: sh -c * n1"
     [[ ${lines[-1]} == *"not ready: 4 checks failed, see the lines marked !!" ]]
 }
 
@@ -167,7 +167,7 @@ END
     echo "$output"
     [ "$status" -eq 3 ]
     [[ $output == *"must show    lasting.max<30s"* ]]
-    [[ $output == *"!! hooks.guard "*": sh: exit 1: closed"* ]]
+    [[ $output == *"!! hooks.guard "*": sh: exit code 1: closed"* ]]
 }
 
 @test "nodes that do not answer, and a distribution that is not there" {

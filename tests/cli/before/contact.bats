@@ -160,7 +160,7 @@ pasted() {
     pasted | grep '^ready: '
     access+=(--server-name search --set probe.write=100ms --set probe.search=100ms)
     killed drill.sqlite "${access[@]}"
-    rejoin heal drill.sqlite | grep 'n1: stop undone'
+    rejoin heal drill.sqlite | grep "n1: the 'stop' step was undone"
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite --resume "${access[@]}"
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 1 ]
     [ "$(sqlite3 drill.sqlite "SELECT count(*) FROM probe_interval WHERE state = 'ok'")" -gt 0 ]
@@ -177,7 +177,7 @@ pasted() {
     refused 3 "http_ca.crt: No such file" heal ../drill.sqlite
     # The start needs neither, but its step stays open until the node was seen.
     all_up
-    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD | grep 'n1: stop undone'
+    rejoin heal ../drill.sqlite --ca ../http_ca.crt --user elastic --password-env NEW_PASSWORD | grep "n1: the 'stop' step was undone"
     all_up
 }
 

@@ -27,9 +27,9 @@ told() {
 @test "indices with one copy, and those that have one left; writes that wait" {
     told "[writes wait]"
     echo '{"shop": ["n1"], "logs": ["n1", "n2"], ".ds-web-2026.12.21-000001": ["n1", "n3"]}' > "$sim/indices"
-    told "shop has [no replica]" "2 other indices have [last copy]" "[writes wait]"
+    told "index shop has [no replica]" "2 other indices have [last copy]" "[writes wait]"
     echo '{"shop": ["n1"], "logs": ["n1", "n2", "n3"]}' > "$sim/indices"
-    told "shop [at risk, 2 down]" \
+    told "index shop [at risk, 2 down]" \
         "1 other index has [last copy, several down]" "[writes wait]" \
         -- --set factors.target=majority --set 'allow=[quorum_loss]'
 }
@@ -48,7 +48,7 @@ told() {
     python3 -c 'import json
 print(json.dumps({".security-7": ["n1"], **{f"i{n}": ["n1"] for n in range(5000)},
     **{f".ds-web-2026.12.{n}-0000{n}": ["n2"] for n in range(10, 30)}}))' > "$sim/indices"
-    told "web, i0, i1 and 4999 more indices have [no replica]" "[writes wait]"
+    told "indices web, i0, i1 and 4999 more have [no replica]" "[writes wait]"
     echo '{".security-7": ["n1"], ".kibana": ["n1", "n2"]}' > "$sim/indices"
     told "1 hidden index has [no replica]" "[writes wait]"
 }
@@ -68,7 +68,7 @@ plan["cluster"]["sizes"].update(other["cluster"]["sizes"])
 del plan["cluster"]["command"]["status"]
 json.dump(plan, open(sys.argv[1], "w"))
 END
-    told "5-master-eligible: shop has [no replica]" "5-master-eligible: [writes wait]" \
+    told "5-master-eligible: index shop has [no replica]" "5-master-eligible: [writes wait]" \
         "3-master-eligible: [writes wait]" || { kill "$three_pid" && false; }
     kill "$three_pid"
 }
@@ -89,7 +89,7 @@ refuses_disks() {
 @test "a disk hangs only if nothing but the node's data is on it" {
     disk=(--set factors.fault=disk --set factors.for=100ms --set "cluster.command.freeze=[touch, $sim/frozen]"
         --set "cluster.command.thaw=[rm, -f, $sim/frozen]")
-    refuses_disks '{"n1": "/ (/dev/sda1)"}' "n1.*server's program"
+    refuses_disks '{"n1": "/ (/dev/sda1)"}' "n1.*server installation"
     refuses_disks '{"n2": "/var (/dev/sda2)"}' 'n2.* log'
     refuses_disks '{"n1": "/data (/dev/sdb)", "n3": "/data (/dev/sdb)"}' 'n1.*n3'
     refuses_disks '{"n3": "/home (/dev/sdc)"}' 'n3.*other programs'

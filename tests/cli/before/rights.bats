@@ -25,7 +25,7 @@ check() {
     grep 'the drill needs cluster_monitor and cluster:admin/settings/update$' said
     check "${user[@]}" --set probe.search=1s
     grep "the drill needs $base and $bulk\$" said
-    grep 'probe.search .* needs create_index, index, read and indices:admin/delete on rejoin-drill-\*$' said
+    grep 'probe.search .* needs the privileges create_index, index, read and indices:admin/delete on rejoin-drill-\*$' said
     check "${user[@]}" --set probe.write=1s --set factors.fault=handover
     grep "the drill needs $base, cluster:admin/voting_config/\\*, $bulk and indices:data/read/mget\$" said
     grep 'probe.write .* indices:admin/delete on ' said
@@ -35,7 +35,7 @@ check() {
 @test "Elasticsearch: so are its names" {
     check "${user[@]}" --set probe.search=1s --set probe.write=1s
     grep 'the drill needs monitor and cluster:admin/settings/update$' said
-    [ "$(grep -c 'needs create_index, index, read and delete_index on ' said)" -eq 2 ]
+    [ "$(grep -c 'needs the privileges create_index, index, read and delete_index on ' said)" -eq 2 ]
 }
 
 @test "without credentials, no cluster privileges are named" {

@@ -127,7 +127,7 @@ killed() {
     by_address
     killed
     run -0 in_namespace rejoin heal d.sqlite
-    [[ $output == *"n1 is at 172.18.0.2 now"*"node n1: stop undone"* ]]
+    [[ $output == *"n1 is at 172.18.0.2 now"*"node n1: the 'stop' step was undone"* ]]
     [[ $output != *"does not respond"* ]]
     drill --resume
 }

@@ -131,7 +131,7 @@ killed_with_n1_down() {
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
     done_to "stop n1 start staging-n1-1"
 }
 
@@ -179,7 +179,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
         echo "$n: $output"
         cat engine.log
         [ "$status" -eq 0 ]
-        [[ $output == "session 1: node n"?": vanish undone" ]]
+        [[ $output == "session 1: node n"?": the 'vanish' step was undone" ]]
         all_up
         [ "$(for i in 1 2 3; do networks "staging-n$i-1"; done)" = "$before" ]
         [ "$(volumes)" = '{"Volumes": []}' ]
@@ -207,11 +207,11 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"node n1 (stop): docker: containers a and b may both be node n1: start it manually; or record "* ]]
+    [[ $output == *"the 'stop' step on node n1 is unresolved: docker: containers a and b may both be node n1; start it manually; if you fix it yourself, record "* ]]
     [ ! -e engine.log ]
     curl -fsS --unix-socket engine -X POST http://localhost/v1.41/containers/b/start
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
 }

@@ -23,13 +23,13 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     echo "$output"
     [ "$status" -eq 5 ]
     [ "${#lines[@]}" -eq 2 ]
-    [[ ${lines[0]} == "start n1: sim_service: exit 1: the unit is masked; "*" 3s" ]]
-    [[ $output == *"start it manually; cannot remove index $index: HTTP status 503; or record "* ]]
+    [[ ${lines[0]} == "the start command for n1 failed: sim_service: exit code 1: the unit is masked; "*" 3s" ]]
+    [[ $output == *"start it manually; cannot remove index $index: HTTP status 503; if you fix it yourself, record "* ]]
     rm "$sim/start-fails" "$sim/no-index"
     run rejoin-collector heal d.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
     all_up
     # the index of the write probe and the mark went, too
     grep -q "DELETE /$index?" "$sim/requests"
@@ -54,7 +54,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     run rejoin-collector heal both.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 2: node n1: stop undone" ]
+    [ "$output" = "session 2: node n1: the 'stop' step was undone" ]
     grep -q "DELETE ${index#PUT }?" "$sim/requests"
 }
 
@@ -76,7 +76,7 @@ is_no_copy_to_heal() {
     run --separate-stderr rejoin-collector heal d.sqlite
     echo "$output" "$stderr"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
     [[ $stderr == *"node n1 is back in its cluster, but does not respond at http://127.0.0.1:"* ]]
     [ "$(n_open d.sqlite)" = 0 ]
 }
@@ -94,7 +94,7 @@ is_no_copy_to_heal() {
     run rejoin-collector heal copy.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
     all_up
 }
 
@@ -116,7 +116,7 @@ is_no_copy_to_heal() {
     run rejoin-collector heal d.sqlite
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n2: stop undone" ]
+    [ "$output" = "session 1: node n2: the 'stop' step was undone" ]
     all_up
 }
 
@@ -141,7 +141,7 @@ is_no_copy_to_heal() {
     rm "$sim/begun"
     run rejoin-collector heal e.sqlite
     echo "$output"
-    [ "$output" = "session 1: no node was left down; the drill's lock is removed" ]
+    [ "$output" = "session 1: no node was left down; removed the drill's lock" ]
     run rejoin-collector heal e.sqlite
     [ "$output" = "nothing to heal" ]
 }

@@ -36,7 +36,7 @@ hooked() {
     rm d.sqlite
     hooked "before_trial=exit 7"
     [ "$status" -eq 3 ]
-    [[ $(sqlite3 d.sqlite 'SELECT reason FROM session') == *"exit 7" ]]
+    [[ $(sqlite3 d.sqlite 'SELECT reason FROM session') == *"exit code 7" ]]
     [ "$(sqlite3 d.sqlite 'SELECT count(*) FROM step')" -eq 0 ]
 }
 

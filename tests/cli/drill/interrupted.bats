@@ -100,7 +100,7 @@ brings_back() {
     # heal lets a command end that is under way.
     mv "$sim/start-waits" "$sim/start-fails"
     exits_with 5
-    [ "$(cat said)" = "rejoin-collector: error: session 1: node n1 (stop): interrupted: start it manually" ]
+    [ "$(cat said)" = "rejoin-collector: error: session 1: the 'stop' step on node n1 is unresolved: interrupted; start it manually" ]
     rm "$sim/start-fails"
     rejoin-collector heal d.sqlite
     all_up

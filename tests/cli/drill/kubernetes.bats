@@ -247,7 +247,7 @@ END
     rm "$sim/held"
     wait "$pid"
     cat said
-    [ "$(cat said)" = $'waiting for n1\nsession 1: node n1: stop undone' ]
+    [ "$(cat said)" = $'waiting for n1\n'"session 1: node n1: the 'stop' step was undone" ]
     [ "$(cat "$sim/pid-n1")" = 5001002 ]
     all_up
 }

@@ -60,7 +60,7 @@ alert_while_down() {
     drill 0 "search: 50ms, alerts: {$alerts, wait: 100ms, keep_down: 1h, required: true}, checks: {
         shop: {url: '$monitor_url/shop', every: 50ms},
         later: {command: 'echo \$REJOIN_TRIAL \$REJOIN_FAULT $sim/up-* >> ran', when: after, required: true}}"
-    [[ $output =~ first\ alert\ after\ .*\ searches:\ [0-9]+\ partial,\ check\ later\ ok,\ check\ shop\ failed ]]
+    [[ $output =~ first\ alert\ after\ .*\ searches:\ [0-9]+\ partial,\ check\ \'later\'\ ok,\ check\ \'shop\'\ failed ]]
     # Requests overlap, so a busy server may answer those near a change out of order.
     [[ $(states shop) =~ ^ok(\ failed\ ok)+$ ]]
     [[ $(states search) =~ ^ok(\ partial\ ok)+$ ]]
@@ -75,7 +75,7 @@ alert_while_down() {
     drill 1 "alerts: {$alerts, wait: 100ms, required: true}, checks: {
         hangs: {command: 'sleep 1000 & echo \$! > hung; wait', when: after, timeout: 300ms, required: true},
         typo: {command: ./missing, when: after, required: true}}"
-    [ "$(incident probe_failed)" = "no alert fired; check hangs failed: timed out after 300ms and was stopped; check typo could not tell: exit 127" ]
+    [ "$(incident probe_failed)" = "no alert fired; the check 'hangs' failed: timed out after 300ms and was stopped; the check 'typo' had no clear result: exit code 127" ]
     [[ $output == *"no alert in "*"trial 1 failed a required probe: no alert fired"* ]]
     [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
     wait_for has_ended "$(cat hung)"
@@ -84,7 +84,7 @@ alert_while_down() {
 
 @test "no node is stopped while a required check fails" {
     drill 1 "checks: {shop: {command: 'exit 3', required: true}}" --set limits.gate=1s
-    [[ $(sql 'SELECT reason FROM trial') == *shop*"exit 3" ]]
+    [[ $(sql 'SELECT reason FROM trial') == *shop*"exit code 3" ]]
     [[ $output == *"gate_failed ($(sql 'SELECT reason FROM trial'))"* ]]
     [ "$(sql 'SELECT count(*) FROM step')" -eq 0 ]
     rejoin verify d.sqlite
@@ -96,7 +96,7 @@ alert_while_down() {
         ': http://me:sesame-in-a-url@shop/; yes & echo \$! > forked; echo \$TOKEN > got; cat token got | tee /dev/stderr; exit 1'}}" \
         --set hooks.env=TOKEN
     [ "$(cat got)" = sesame-in-a-variable ]
-    [[ $output == *"check loud failed"* && $output != *sesame* ]]
+    [[ $output == *"check 'loud' failed"* && $output != *sesame* ]]
     [ "$(cat d.sqlite* | grep -ac sesame)" -eq 0 ]
     wait_for has_ended "$(cat forked)"
 }
@@ -154,7 +154,7 @@ alert_while_down() {
     [ "$status" -eq 0 ]
     [[ $output == *"ok probe.search: "*" logs "* ]]
     [[ $output == *"ok probe.alerts: "*": Watchdog"* ]]
-    [[ $output == *"probe.checks.now is failing before any fault: exit 2: too old"* ]]
+    [[ $output == *"probe.checks.now is failing before any fault: exit code 2: too old"* ]]
     [ ! -e later ]
 }
 

@@ -59,6 +59,16 @@ has_transcript() {
     [ "$(awk 'NR == 1 { print $1 }' most)" -lt 10 ]
 }
 
+# Otherwise rewording a message would silently turn off the simulator's rule for it.
+@test "every cause that the simulator looks for is something that rejoin says" {
+    sed -nE 's/^\t\{"([^"]+)",.*/\1/p' "$cases/../../sim/evidence.c" > causes
+    [ "$(wc -l < causes)" -gt 30 ]
+    while IFS= read -r words; do
+        echo "$words"
+        grep -aqF -- "${words# }" "$BIN/rejoin-collector" "$cases"/*.txt
+    done < causes
+}
+
 @test "check: is the cluster ready?" { has_transcript ready; }
 
 @test "check: would a node come back?" { has_transcript come_back; }

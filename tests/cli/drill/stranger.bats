@@ -40,7 +40,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     run as_stranger rejoin-collector heal d.sqlite --yes
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "session 1: node n1: stop undone" ]
+    [ "$output" = "session 1: node n1: the 'stop' step was undone" ]
     all_up
 }
 
@@ -50,7 +50,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     echo "$output"
     [ "$status" -eq 5 ]
     [ "${lines[0]}" = "This account did not record session 1 on this host. To heal it, rejoin would:" ]
-    [ "${lines[1]}" = "  in cluster 3-master-eligible n1 n2 n3, undo stop of n1, the drill's lock" ]
+    [ "${lines[1]}" = "  in cluster 3-master-eligible n1 n2 n3, undo the 'stop' step on n1, remove the drill's lock" ]
     [[ $output == *"    cluster.command.start: [\""*"/sim_service\", \"$sim\", \"start\", \"\\u202E\", \"{node}\"]"* ]]
     [[ $output == *"    cluster.sizes.3.hosts: [\"http://127.0.0.1:"* ]]
     [ "${lines[-1]}" = "rejoin-collector: error: session 1: not confirmed; nothing was done" ]

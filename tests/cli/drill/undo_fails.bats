@@ -14,8 +14,8 @@ teardown() {
 n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 
 @test "a session that cannot be healed is named, and does not keep the nodes of another down" {
-    local masked="n1 (stop): start n1: sim_service: exit 1: the unit is masked: start it manually"
-    masked+="; or record that you have resolved it yourself: rejoin heal RECORDING --done n1"
+    local masked="the 'stop' step on node n1 is unresolved: the start command for n1 failed: sim_service: exit code 1: the unit is masked; start it manually"
+    masked+="; if you fix it yourself, record that with: rejoin heal RECORDING --done n1"
     killed first.sqlite --set limits.rejoin=2s
     # shellcheck disable=SC2154 # sim_start's
     first=$sim first_pid=$sim_pid
@@ -27,15 +27,15 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
     run rejoin-collector heal both.sqlite --quiet
     echo "$output"
     [ "$status" -eq 5 ]
-    [ "$output" = "rejoin-collector: error: session 1: node $masked; session 2: node $masked" ]
+    [ "$output" = "rejoin-collector: error: session 1: $masked; session 2: $masked" ]
     rm "$sim/start-fails"
     run --separate-stderr rejoin-collector heal both.sqlite --quiet
     # shellcheck disable=SC2154 # bats's
     echo "$output" "$stderr"
     [ "$status" -eq 5 ]
     all_up
-    [ "$output" = "session 2: node n1: stop undone" ]
-    [ "$stderr" = "rejoin-collector: error: session 1: node $masked" ]
+    [ "$output" = "session 2: node n1: the 'stop' step was undone" ]
+    [ "$stderr" = "rejoin-collector: error: session 1: $masked" ]
     [ "$(n_open both.sqlite)" = 1 ]
     # the second one is over and done with
     [ "$(sqlite3 both.sqlite "SELECT ended_by IS NULL FROM session ORDER BY session_id" | paste -sd ' ')" = '1 0' ]

@@ -30,12 +30,12 @@ killed_during() {
     rm "$sim/up-n1"
     wait_for test ! -e "$sim/pid-n1"
     run -5 rejoin heal d.sqlite
-    [[ $output == *"remove the network partition manually; or record that you have resolved it yourself: rejoin heal RECORDING --done n1" ]]
+    [[ $output == *"remove the network partition manually; if you fix it yourself, record that with: rejoin heal RECORDING --done n1" ]]
     touch "$sim/up-n1"
     wait_for test -e "$sim/pid-n1"
     run -0 rejoin heal d.sqlite
-    [ "$output" = "session 1: node n1: cut was undone already" ]
-    [[ $(by_hand) == "heal could not undo the cut of n1 (mend n1: sh: exit 1), but found the node back in its cluster at "* ]]
+    [ "$output" = "session 1: node n1: the 'cut' step was already undone" ]
+    [[ $(by_hand) == "heal could not undo the cut of n1 (the mend command for n1 failed: sh: exit code 1), but found the node back in its cluster at "* ]]
     run ! marks
     is_healed
 }
@@ -46,8 +46,8 @@ killed_during() {
     [[ $output == *"--done: expected a node of this recording or 'all', got 'n9'"* ]]
     run -2 rejoin heal d.sqlite --note why
     run -0 rejoin heal d.sqlite --done n1 --note 'its host was replaced'
-    [ "${lines[0]}" = "session 1: node n1: stop recorded as resolved manually" ]
-    [ "${lines[1]}" = "session 1: the drill's lock is removed" ]
+    [ "${lines[0]}" = "session 1: node n1: marked the 'stop' step as resolved manually" ]
+    [ "${lines[1]}" = "session 1: removed the drill's lock" ]
     is_down n1
     [[ $(by_hand) == "$(id -un) declared at "*" that the stop of n1 was dealt with, which rejoin did not check: its host was replaced" ]]
     run ! marks

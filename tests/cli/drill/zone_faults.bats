@@ -53,7 +53,7 @@ load zone_faults.bash
     wait "$pid" || code=$?
     cat said
     [ "$code" -eq 5 ]
-    grep -F 'node n1 (stop): interrupted' said
+    grep -F "the 'stop' step on node n1 is unresolved: interrupted" said
     are_hit 2
 }
 
@@ -65,7 +65,7 @@ load zone_faults.bash
         "cluster.command.start=[sh, -c, 'cd $sim; touch begun-{node}; until [ -e begun-n1 -a -e begun-d1 ]; do sleep 0.02; done; [ {node} = d1 ] || touch up-{node}']"
     run -5 rejoin heal d.sqlite
     echo "$output"
-    [[ $output == *"session 1: node n1: stop undone"* && $output != *"node n1 (stop)"* ]]
-    [[ $output == *"node d1 (stop): node d1 is not back in its cluster"*"rejoin heal RECORDING --done d1" ]]
+    [[ $output == *"session 1: node n1: the 'stop' step was undone"* && $output != *"the 'stop' step on node n1 is unresolved:"* ]]
+    [[ $output == *"the 'stop' step on node d1 is unresolved: node d1 is not back in its cluster"*"rejoin heal RECORDING --done d1" ]]
     [ "$(sql 'SELECT count(*) FROM open_step')" -eq 1 ]
 }

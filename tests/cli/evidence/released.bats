@@ -162,7 +162,7 @@ as_version() {
 
 # heal_and_resume FORMAT: of a.sqlite, whose collector was killed
 heal_and_resume() {
-    says 'n1: stop undone' rejoin heal a.sqlite
+    says "n1: the 'stop' step was undone" rejoin heal a.sqlite
     rejoin run "$sim/plan.yml" --yes --db a.sqlite --resume --set trials=2
     says 'a.sqlite: holds' rejoin verify a.sqlite
     says 'Both trials recovered' rejoin summary a.sqlite

@@ -235,7 +235,7 @@ END
         changed "2026-01-01T00:$minute:00,500" a '' c 3
     done > a.log
     run rejoin logs a.log
-    [[ $output == *"3 elections. There was no master for 1.5 s in all"* ]]
+    [[ $output == *"3 elections. There was no master for 1.5 s in total"* ]]
 }
 
 @test "two clusters whose nodes have the same names are two" {
@@ -647,7 +647,7 @@ END
     run rejoin summary past.sqlite
     echo "$output"
     [ "${lines[0]}" = "No stable master for 31.0 s on 2026-02-01 at 12:00:00 UTC" ]
-    [[ $output == *"2 elections. There was no master for 31.7 s in all."* ]]
+    [[ $output == *"2 elections. There was no master for 31.7 s in total."* ]]
     [[ $output == *"from logs"*"0.70, 31.00"* ]]
     [[ $output == *"2026-02-01 12:00:00 UTC: b took over from c, after 31.0 s without a master"* ]]
     [[ $output != *Next* && $output != *polled* && $output != *master-eligible* ]]

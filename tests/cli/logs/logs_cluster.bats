@@ -192,7 +192,7 @@ write_cut() {
     [[ $output == *'"stalls":[{'*'"not_working_at_least_ms":40500'*'"waited_for":"d"'* ]]
     { changed $T:20:00,000 a a '' 5; changed $T:20:02,000 a '' a 6; } >> a.log
     answer a.log
-    [[ $output == *"accepted no updates for at least 52.5 s in all."* ]]
+    [[ $output == *"accepted no updates for at least 52.5 s in total."* ]]
 }
 
 @test "a reset connection is told from a restart" {

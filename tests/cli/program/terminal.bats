@@ -55,7 +55,7 @@ on_terminal() {
         UPDATE study SET plan_json = replace(plan_json, '{node}', 'n1')"
     on_terminal yes rejoin-collector heal d.sqlite
     [ "$status" -eq 3 ] # the node comes back, but the edited study is not sealed
-    grep -qxF "session 1: node n1$shown: stop undone" said
+    grep -qxF "session 1: node n1$shown: the 'stop' step was undone" said
     grep -qF 'all nodes are restored, but' said
 }
 

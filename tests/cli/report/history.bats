@@ -121,7 +121,7 @@ year() {
     year
     cd "$BATS_FILE_TMPDIR"
     rejoin summary year.sqlite --since 2026-01-04 > "$tmp/out"
-    grep -F 'This report includes only the trials with a start since 2026-01-04 00:00:00 UTC.' "$tmp/out"
+    grep -F 'This report includes only the selected trials (a start since 2026-01-04 00:00:00 UTC).' "$tmp/out"
     grep -E '^year \(2026-01-05\).* 8 ' "$tmp/out"
     run ! grep -F 2026-01-02 "$tmp/out"
     run rejoin summary year.sqlite --since yesterday

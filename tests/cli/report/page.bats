@@ -151,7 +151,7 @@ END
 
 @test "what is chosen shows, and nothing else is counted" {
     page full --where size=4,fault=kill --metric detection,rejoin --from fault_done
-    has full 'only the trials with' 'measured from the moment at which the fault' '>4 master-eligible' '<b>Detection</b>'
+    has full 'only the selected trials' 'measured from the moment the fault' '>4 master-eligible' '<b>Detection</b>'
     lacks full '>3 master-eligible' '>5 master-eligible' '<h3>Stable master</h3>'
     page full --by fault --include-warmup
     has full '>kill<' '6 warm-ups included'

@@ -188,7 +188,7 @@ static struct total total_of(const struct past *past)
 	return total;
 }
 
-/* "The cluster did not work for at least 93.2 s in all." */
+/* "The cluster did not work for at least 93.2 s in total." */
 static void add_not_working(const struct past *past, struct str *text)
 {
 	int64_t total_us = 0, counted_until_us = 0;
@@ -211,7 +211,7 @@ static void add_not_working(const struct past *past, struct str *text)
 		total_us += past_stall_us(stall);
 	str_addf(text, "  * The cluster accepted no updates for at least %.1f s%s.\n",
 		 past_seconds_down(total_us),
-		 past->elections.n + past->stalls.n > 1 ? " in all" : "");
+		 past->elections.n + past->stalls.n > 1 ? " in total" : "");
 }
 
 static bool may_lack_election(const struct past *past)
@@ -223,7 +223,7 @@ static bool may_lack_election(const struct past *past)
 	return past->warnings.n > 0;
 }
 
-/* "3 elections. There was no master for 41.8 s in all; the longest outage was 31.0 s, on
+/* "3 elections. There was no master for 41.8 s in total; the longest outage was 31.0 s, on
  * 2026-02-01." */
 static void add_answer(const struct past *past, struct str *text)
 {
@@ -246,7 +246,7 @@ static void add_answer(const struct past *past, struct str *text)
 			add_range(text, total.least_us, total.most_us);
 		else
 			str_addf(text, "%.1f s", to_seconds(total.least_us));
-		str_add(text, past->elections.n > 1 ? " in all" : "");
+		str_add(text, past->elections.n > 1 ? " in total" : "");
 		if (past->elections.n > 1 && !total.n_open)
 			str_addf(text, "; the longest outage was %.1f s, on %.10s",
 				 to_seconds(total.longest_us),

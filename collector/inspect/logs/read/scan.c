@@ -291,7 +291,7 @@ static void warn_of_damage(struct scan *scan)
 	if (scan->n_cut)
 		past_warn(scan->past,
 			  "%s: lines about masters are cut off ('>'), %" PRId64
-			  " in all; export them with journalctl --no-pager -o cat",
+			  " in total; export them with journalctl --no-pager -o cat",
 			  scan->name, scan->n_cut);
 	if (scan->n_broken)
 		past_warn(scan->past,

@@ -38,12 +38,12 @@ enum seed_kind {
 /* Completes "names only", or says why the seeds were not checked. */
 static const char *const seed_words[N_SEED_KINDS] = {
 	[SEED_ITSELF] = "the node itself",
-	[SEED_LOOPBACK] = "loopback addresses of no master-eligible node",
+	[SEED_LOOPBACK] = "loopback addresses that reach no master-eligible node",
 	[SEED_HTTP] = "HTTP ports",
 	[SEED_NOT_ELIGIBLE] = "nodes that are not master-eligible",
-	[SEED_RANGE] = "they have ranges of ports, which a node may not accept",
-	[SEED_SAME_MACHINE] = "the other nodes of that machine may not listen on loopback",
-	[SEED_NAME] = "they are names, which only the nodes can resolve",
+	[SEED_RANGE] = "they contain port ranges, which a node might not accept",
+	[SEED_SAME_MACHINE] = "the other nodes on the same machine might not listen on loopback",
+	[SEED_NAME] = "they are host names, which only the nodes can resolve",
 	[SEED_HIDDEN_MEMBER] =
 		"the cluster does not report the address of each master-eligible node",
 	[SEED_PROVIDER] = "they come from discovery.seed_providers",
@@ -298,7 +298,7 @@ static void report_dead_ends(struct checker *checker, const struct checker_node 
 		if (has[kind])
 			words[n++] = seed_words[kind];
 	str_add_list(&list, words, n, n);
-	checker_report(checker, FINDING_RISK, node, "discovery.seed_hosts names only %s", list.s);
+	checker_report(checker, FINDING_RISK, node, "discovery.seed_hosts lists only %s", list.s);
 }
 
 /* has tells for each seed_kind whether the node has such a seed. */
@@ -317,9 +317,9 @@ static void report_seeds(struct checker *checker, const struct checker_node *nod
 		checker_report(checker, FINDING_RISK, node, "discovery.seed_hosts is not set");
 	else if (best == SEED_STRANGE)
 		checker_report(checker, FINDING_WARNING, node,
-			       "discovery.seed_hosts has the transport address of no other "
-			       "master-eligible node, so the node may not find its cluster after a "
-			       "restart; list those addresses there");
+			       "discovery.seed_hosts does not list the transport address of any "
+			       "other master-eligible node, so the node might not find its cluster "
+			       "after a restart; add those addresses");
 	else
 		report_dead_ends(checker, node, has);
 }

@@ -89,7 +89,7 @@ static void a_quorum_is_not_always_enough(void **state)
 		"'1', '2', '3'",
 		"{'nodes': {'1': {'roles': ['master']}, '2': {'roles': ['master', 'voting_only']},"
 		"'3': {'roles': ['master', 'voting_only']}}}",
-		"", "no master, because only voting-only nodes stay");
+		"", "no master, because all remaining voters are voting-only");
 }
 
 static void a_voter_that_has_left_does_not_stay(void **state)
@@ -108,7 +108,7 @@ static void only_usable_copies_count(void **state)
 			    "new", "INITIALIZING", "2") "," INDEX("moving", "RELOCATING",
 								  "2") "," INDEX("rejoin-drill-1",
 										 "UNASSIGNED", ""),
-		    "2 of 3 voters stay, but indices new and .security would");
+		    "2 of 3 voters remain, but indices new and .security would");
 	expect_loss("'1', '2', '3'", NULL, INDEX("shop", "STARTED", "4"),
 		    "if n4 is elsewhere: 2 of 3 ");
 }

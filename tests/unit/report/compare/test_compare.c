@@ -257,8 +257,8 @@ static void too_few_for_three(void **state)
 		if (n == 5)
 			check_sentence(&f, 0, 0,
 				       "Re-election: the trials do not overlap: every trial with 4 "
-				       "was slower than every one with 3 master-eligible nodes "
-				       "(11.0 to 15.0 s against 1.00 to 5.00 s); with 5 trials of "
+				       "was slower than every trial with 3 master-eligible nodes "
+				       "(11.0 to 15.0 s versus 1.00 to 5.00 s); with 5 trials of "
 				       "each, a test cannot rule out chance.");
 	}
 	/* a pair that is not tested takes no share: two are left, and one of these is too few */
@@ -410,7 +410,8 @@ static void within_measurement(void **state)
 	check_sentence(
 		&f, 0, 0,
 		"Re-election: typically 1.0 ms longer with 4 than with 3 master-eligible nodes "
-		"(95% CI: 1.0 to 1.0 ms; longer in 100% of trial pairs; p < 0.001), which is within "
+		"(95% CI: 1.0 to 1.0 ms; longer in 100% of trial pairs; p < 0.001), which is "
+		"within "
 		"the measurement error.");
 }
 

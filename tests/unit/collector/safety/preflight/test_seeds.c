@@ -106,11 +106,11 @@ static void other_dead_ends_are_refused(void **state)
 static void an_address_of_no_member_is_a_warning(void **state)
 {
 	(void)state;
-	expect(apart, SEEDS("'10.0.0.51','10.0.0.1'"), FINDING_WARNING, "may not find");
-	expect(apart, SEEDS("'10.0.0.2:9301'"), FINDING_WARNING, "may not find");
+	expect(apart, SEEDS("'10.0.0.51','10.0.0.1'"), FINDING_WARNING, "might not find");
+	expect(apart, SEEDS("'10.0.0.2:9301'"), FINDING_WARNING, "might not find");
 	expect(apart, SEEDS("'10.0.0.2'") ",'transport.port':'9400'", FINDING_WARNING,
-	       "may not find");
-	expect(apart, SEEDS("'es.test:9200'"), FINDING_WARNING, "may not find");
+	       "might not find");
+	expect(apart, SEEDS("'es.test:9200'"), FINDING_WARNING, "might not find");
 	expect(n3_hidden, SEEDS("'10.0.0.3'"), FINDING_UNCHECKED, "does not report");
 }
 
@@ -139,7 +139,7 @@ static void nodes_of_one_machine_find_each_other_on_loopback(void **state)
 	expect(on_loopback, SEEDS("'[::1]:9300'"), FINDING_UNCHECKED, "listen on loopback");
 	expect(on_one_host, SEEDS("'localhost:9301'"), FINDING_UNCHECKED, "listen on loopback");
 	expect(on_one_host, SEEDS(""), FINDING_UNCHECKED, "listen on loopback");
-	expect(on_one_host, SEEDS("'localhost:9312'"), FINDING_WARNING, "may not find");
+	expect(on_one_host, SEEDS("'localhost:9312'"), FINDING_WARNING, "might not find");
 }
 
 int main(void)
