@@ -71,9 +71,22 @@ void election_note_silence(struct track *t)
 	update_agreement(t);
 }
 
+/* If the victim is lost and elected again between two polls, only the term shows that. */
+static bool has_lost_old_master(const struct track *t, const struct snapshot *view)
+{
+	int master;
+
+	if (!track_shows_old_master(t, view))
+		return true;
+	if (t->steps.is_before_1_6 || view->term <= t->old_master_view->term)
+		return false;
+	master = track_master_of(t, view);
+	return master >= 0 && t->nodes[master].is_victim;
+}
+
 void election_note_view(struct track *t, struct track_node *n, struct interval at)
 {
-	if (!interval_was_seen(n->old_master_gone) && !track_shows_old_master(t, n->view))
+	if (!interval_was_seen(n->old_master_gone) && has_lost_old_master(t, n->view))
 		n->old_master_gone = at;
 	update_agreement(t);
 }
