@@ -179,8 +179,8 @@ const struct opt_verb verb_logs = {
 	.text = "Reads plain and JSON logs, rotated and compressed ones, the output of journalctl, "
 		"kubectl logs and docker compose logs, and exports from log collectors. One node's "
 		"log is enough, but the result is more complete with the logs of all nodes. It "
-		"warns if elections may be missing, and exits with 3 if it cannot parse any "
-		"line.\n",
+		"warns if elections may be missing, and exits with 3 if none of the lines can be "
+		"parsed.\n",
 	.example = "rejoin logs /var/log/elasticsearch/\n"
 		   "kubectl logs es-0 | rejoin logs -\n"
 		   "rejoin logs es1.log es2.log --since 30d --format json\n",

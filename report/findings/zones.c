@@ -101,8 +101,8 @@ static void say_survived(const struct model *model, const zone_tallies *tallies,
 	}
 	if (zones.n > 1) {
 		str_add_list(&list, zones.v, zones.n, MAX_ZONES_NAMED);
-		finding.text = textf("Zones %s were down in turn, and the cluster had a master in "
-				     "%zu of %zu trials.",
+		finding.text = textf("Zones %s were taken down one at a time, and the cluster had "
+				     "a master in %zu of %zu trials.",
 				     list.s, n_trials, n_trials);
 	}
 	add_finding(model, first->arm, finding, found);

@@ -274,10 +274,10 @@ const struct opt_verb verb_metrics = {
 	.args = "RECORDING [-o FILE.prom]",
 	.summary = "Writes the main figures of a recording for Prometheus.",
 	.text = "The file is for node_exporter's textfile collector, and is replaced atomically. "
-		"It contains the failover time and the time until there is a stable master: their "
-		"maximum, their median if there are 6 or more trials, and their p95 if there are "
-		"20 or more. It also has the number of trials by outcome, the result of "
-		"study.require, the verdict, and the start time of the last trial.\n"
+		"For both the failover time and the time to a stable master, it reports the "
+		"maximum, the median (with 6 or more trials) and the p95 (with 20 or more). It "
+		"also has the number of trials by outcome, the result of study.require, the "
+		"verdict, and the start time of the last trial.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,

@@ -198,7 +198,7 @@ static int run_compare(const struct opt_verb *verb, int argc, char **argv, struc
 const struct opt_verb verb_compare = {
 	.name = "compare",
 	.args = "RECORDING [RECORDING] [--by FACTOR] [--metric METRICS] [--where LEVELS]",
-	.summary = "Tests whether the times of set-ups differ significantly, and by how much.",
+	.summary = "Tests whether one set-up recovers faster than another, and by how much.",
 	.text = "Compares set-ups that differ only in FACTOR (default: size). Given two "
 		"recordings, it first lists everything that differs between them, then compares "
 		"them. With --since, it compares the later drills of one recording with the "

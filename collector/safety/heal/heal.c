@@ -154,7 +154,9 @@ static void seal_after_healing(struct store *store, int n_sessions, struct err *
 
 	if (seal_close_all(store, &seal_err))
 		err_set(err, seal_err.code, "%s%s",
-			n_sessions ? "all nodes are restored, but " : "", seal_err.text);
+			n_sessions ? "all nodes are restored, but the recording was not sealed: "
+				   : "",
+			seal_err.text);
 }
 
 bool heal_may_be_needed(const char *path)

@@ -222,10 +222,9 @@ static void check_zones_are_watched(const struct check *check)
 
 	if (unwatched.n && !can_be_watched(&needed)) {
 		str_addf(&text,
-			 "the master-eligible nodes and the %s add up to %zu nodes, but rejoin can "
-			 "watch at most %d; %s",
-			 check->intent.is_single_trial ? "master's zone"
-						       : "zones of all possible masters",
+			 "rejoin would have to watch the master-eligible nodes and every node in "
+			 "%s, which is %zu nodes, but its limit is %d; %s",
+			 check->intent.is_single_trial ? "the master's zone" : "their zones",
 			 needed.n, TRACK_MAX_NODES - 1,
 			 check->intent.is_single_trial ? "choose another target"
 						       : "to target only the current master's "
@@ -278,7 +277,7 @@ static bool report_loss(const struct check *check, const struct zone_loss *loss)
 	if (is_harmless) {
 		add_line(check, loss->depends_on_nodes.n ? READY_ADVICE : READY_OK, &text);
 	} else if (is_target) {
-		str_add(&text, "; the plan allows that");
+		str_add(&text, "; the plan accepts this risk");
 		add_line(check, READY_WARNING, &text);
 	} else {
 		add_line(check, READY_ADVICE, &text);

@@ -68,9 +68,9 @@ s/downtime forecast:/[no forecast]/
 s/typical downtime if the master fails \(single failovers can take longer\)$/[forecast]/
 s/forecast \('rejoin check --hosts URL' has the details\)$/[forecast]/
 s/(n[0-9]+) does not show its settings$/[no settings \1]/
-s/; the plan allows that \(([a-z_]+)\)$/ [allowed \1]/
+s/; the plan accepts this( risk)? with allow: \[([a-z_]+)\]$/ [allowed \2]/
 s/health is red; repair the cluster first/[red]/
-s/health is yellow, and shards are still starting; wait until GET \/_cat\/recovery\?active_only lists none/[shards starting]/
+s/health is yellow, and shards are still initializing; wait until GET \/_cat\/recovery\?active_only shows no recoveries/[shards starting]/
 s/the cluster is read-only \(([a-z_.]+)\), so it accepts no updates, with or without a master; reset that setting/[read-only \1]/
 s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
 s/are not in the plan; add them to (cluster\.sizes\.[0-9]+\.hosts)/are [not in \1]/

@@ -35,7 +35,7 @@ checks() {
     cluster "$BATS_FILE_TMPDIR/tiers"
     echo '{"shop": ["d4"], "logs": ["n2", "n3"]}' > "$sim/indices"
     checks 0
-    [[ $output == *" ! shop "* ]]
+    [[ $output == *" ! index shop "* ]]
     [[ $output == *$'during a restart\n  1 other index '*$'\n  writes wait '* ]]
     [[ ${lines[-1]} == *"see the warning marked !" ]]
     echo '{"shop": ["d4", "n2"]}' > "$sim/indices"

@@ -178,7 +178,7 @@ shows() {
     info '{"*": {"version": "8.19.10"}, "n2": {"version": "8.19.9"}}'
     refused "n2: * 8.19.9 * 8.19.10," upgrade
     info '{"n1": {"version": "9.2.0"}}'
-    says 0 " ! n2 and n3: * 8.19.0 * 9.2.0 *replicas*"
+    says 0 " ! n2 and n3: * 8.19.0 * 9.2.0, *replicas*"
     info '{"n3": {"roles": ["master", "voting_only"]}}'
     is_quiet
     info '{"*": {"roles": ["master", "voting_only"]}, "n1": {"roles": ["master"]}}'

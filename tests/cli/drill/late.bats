@@ -41,7 +41,7 @@ heal_with_late_stop() {
 @test "a stop that does not come in time ends the run, and heal waits for it" {
     run -5 rejoin run late.yml --yes --db d.sqlite --set trials=2 --set limits.rejoin=2s
     echo "$output"
-    [[ $output == *"error: stop n1: stop: timed out after 1s and was stopped; "* ]]
+    [[ $output == *"error: the stop command for n1 failed: stop: timed out after 1s and was stopped; "* ]]
     [ "$(wc -l < stops)" -eq 1 ]
     all_up
     run -0 heal_with_late_stop

@@ -35,7 +35,7 @@ load zone_faults.bash
     cluster tiebreaker command
     echo '{"*": {"version": "9.2.0"}, "n1": {"version": "8.19.0"}, "d1": {"version": "8.19.0"}}' > "$sim/info"
     drill 3 stop
-    [[ $output == *" 8.19.0 "*" 9.2.0 "*"allow: [upgrade]"* ]]
+    [[ $output == *" 8.19.0 "*" 9.2.0, "*"allow: [upgrade]"* ]]
 }
 
 @test "after a signal, heal begins no undo" {

@@ -209,7 +209,8 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 	str_addf(text, "%s, so %s; ", finding->text,
 		 finding->consequence ? finding->consequence : check->consequence);
 	if (is_allowed(checker, check)) {
-		str_addf(text, "the plan allows that (%s)", plan_allow_names[check->allow]);
+		str_addf(text, "the plan accepts this risk with allow: [%s]",
+			 plan_allow_names[check->allow]);
 		return;
 	}
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
