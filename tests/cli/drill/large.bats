@@ -136,9 +136,9 @@ zones() {
 @test "zones that cannot be watched are refused before anything is stopped" {
     large 140
     drill --set factors.target=zone --set "$(zones 130)"
-    [[ $status = 3 && $output == *"the master's zone add up to 133 nodes, but rejoin can watch at most 127; choose another target"* ]]
+    [[ $status = 3 && $output == *"the master's zone, which is 133 nodes, but its limit is 127; choose another target"* ]]
     drill --set factors.target=zone --set "$(zones 5)" --set trials=2
-    [[ $status = 3 && $output == *"add up to 140 nodes, but rejoin can watch at most 127; "*"set trials: 1 and warmup: 0"* ]]
+    [[ $status = 3 && $output == *"their zones, which is 140 nodes, but its limit is 127; "*"set trials: 1 and warmup: 0"* ]]
     drill --set factors.target=zone --set "$(zones 2)" --set "$(only m1 m2 m3)"
     [[ $status = 3 && $output == *"add d0001 and d0002 to cluster.sizes.3.hosts"* ]]
     drill --set factors.target=each_zone
