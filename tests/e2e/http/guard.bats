@@ -64,7 +64,7 @@ held_drill() {
     run rejoin-collector run plan.yml --yes --db second.sqlite
     echo "$status $output"
     [ "$status" -eq 3 ]
-    [[ $output == *marked* ]]
+    [[ $output == *"another drill has locked this cluster"* ]]
     [ ! -e second.sqlite ]
     rm hold
     wait "$collector"
