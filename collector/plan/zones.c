@@ -222,18 +222,13 @@ int zones_check_keys(struct plan_draft *draft, struct err *err)
 
 /* ---- making ---------------------------------------------------------------------------------- */
 
-static int by_text(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 void plan_add_zone(plan_texts *zones, const char *zone)
 {
 	vec_for (known, zones)
 		if (strcmp(*known, zone) == 0)
 			return;
 	vec_push(zones, mem_strdup(zone));
-	vec_sort(zones, by_text);
+	vec_sort(zones, str_order);
 }
 
 void zones_fill_clusters(struct plan *plan)

@@ -385,7 +385,8 @@ static void add_keys(struct proposal *p, const char *driver)
 	    "factors.fault=stop");
 	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
 	add(p, NULL, "warmup=0");
-	add(p, "total downtime that the whole run may cause", "limits.max_downtime=30m");
+	add(p, "the most time that the whole drill may leave the cluster without a master",
+	    "limits.max_downtime=30m");
 }
 
 static void proposal_done(struct proposal *p)

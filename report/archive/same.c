@@ -53,11 +53,6 @@ static void add_implied(const char *element, xml_attributes *attributes)
 				 mem_printf("%s=\"%s\"", implied[i].name, implied[i].value));
 }
 
-static int by_text(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 /* text follows a '<'. Adds the start tag there in its canonical form, and returns where its
  * '>' is. For anything else, such as an end tag or a comment, it only returns text. */
 static const char *add_start_tag(const char *text, struct str *xml)
@@ -69,7 +64,7 @@ static const char *add_start_tag(const char *text, struct str *xml)
 
 	if (*element && (is_empty || *end == '>')) {
 		add_implied(element, &attributes);
-		vec_sort(&attributes, by_text);
+		vec_sort(&attributes, str_order);
 		str_add(xml, element);
 		vec_for (attribute, &attributes)
 			str_addf(xml, " %s", *attribute);

@@ -172,12 +172,6 @@ static void add_heads(struct list *list)
 		table_column(table, "verdict", false);
 }
 
-/* Sorts the rows by their first cell, the time. */
-static int by_time(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 static void print(struct list *list)
 {
 	struct table *table = &list->table;
@@ -185,9 +179,9 @@ static void print(struct list *list)
 
 	if (list->by_cluster)
 		fleet_print(&list->fleet, table, is_csv(list));
-	else if (table->cells.n)
+	else if (table->cells.n) /* Sort the rows by their first cell, the time. */
 		qsort(table->cells.v, table->cells.n / table->heads.n,
-		      table->heads.n * sizeof *table->cells.v, by_time);
+		      table->heads.n * sizeof *table->cells.v, str_order);
 	if (is_csv(list))
 		table_print_csv(table, &text);
 	else if (strcmp(list->format, "md") == 0)

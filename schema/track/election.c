@@ -74,14 +74,11 @@ void election_note_silence(struct track *t)
 /* If the victim is lost and elected again between two polls, only the term shows that. */
 static bool has_lost_old_master(const struct track *t, const struct snapshot *view)
 {
-	int master;
-
 	if (!track_shows_old_master(t, view))
 		return true;
 	if (t->steps.is_before_1_6 || view->term <= t->old_master_view->term)
 		return false;
-	master = track_master_of(t, view);
-	return master >= 0 && t->nodes[master].is_victim;
+	return track_master_is_victim(t, view);
 }
 
 void election_note_view(struct track *t, struct track_node *n, struct interval at)
@@ -170,7 +167,7 @@ bool election_is_measured(const struct track *t)
 	/* A master may outlast a short pause. */
 	if (t->steps.brief && !was_master_replaced(t))
 		return false;
-	if (old_master >= 0 && t->nodes[old_master].is_victim)
+	if (track_master_is_victim(t, t->old_master_view))
 		return true;
 	/* A fault on another node should leave the master in office. If it did not, that counts. */
 	if (!t->steps.is_before_1_5 && has_stayed_in_office(t, old_master))

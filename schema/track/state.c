@@ -54,14 +54,19 @@ int track_master_of(const struct track *t, const struct snapshot *view)
 	return snapshot_master_among(view, t->names, t->n_nodes);
 }
 
-/* A victim that has restarted by itself is as new a master as any other. */
-static bool names_restarted_victim(const struct track *t, const struct snapshot *view)
+bool track_master_is_victim(const struct track *t, const struct snapshot *view)
 {
 	int master = track_master_of(t, view);
 
-	if (master < 0 || t->steps.is_before_1_5 || t->steps.watched)
+	return master >= 0 && t->nodes[master].is_victim;
+}
+
+/* A victim that has restarted by itself is as new a master as any other. */
+static bool names_restarted_victim(const struct track *t, const struct snapshot *view)
+{
+	if (!track_master_is_victim(t, view) || t->steps.is_before_1_5 || t->steps.watched)
 		return false;
-	return t->nodes[master].is_victim && !track_lists_old_process(view, &t->nodes[master]);
+	return !track_lists_old_process(view, &t->nodes[track_master_of(t, view)]);
 }
 
 bool track_shows_old_master(const struct track *t, const struct snapshot *view)
@@ -76,12 +81,9 @@ bool track_shows_old_master(const struct track *t, const struct snapshot *view)
 /* view names the old master. */
 static bool has_old_master_won_again(const struct track *t, const struct snapshot *view)
 {
-	int old_master;
-
 	if (t->steps.has_old_election_rules || view->term <= t->old_master_view->term)
 		return false;
-	old_master = track_master_of(t, view);
-	if (old_master >= 0 && t->nodes[old_master].is_victim && !names_restarted_victim(t, view))
+	if (track_master_is_victim(t, view) && !names_restarted_victim(t, view))
 		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(n->old_master_gone))

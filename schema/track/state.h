@@ -250,6 +250,8 @@ static inline bool track_same_office(const struct snapshot *a, const struct snap
 
 /* Returns the ordinal of the master that a view names; -1: none. view may be NULL. */
 int track_master_of(const struct track *t, const struct snapshot *view);
+/* Returns true if the master that a view names is one of the victims. view may be NULL. */
+bool track_master_is_victim(const struct track *t, const struct snapshot *view);
 
 /* view must not be NULL. */
 static inline bool node_is_voter(const struct track_node *n, const struct snapshot *view)

@@ -62,11 +62,6 @@ static void list_pods(const json_t *slice, plan_texts *pods)
 	}
 }
 
-static int by_text(const void *a, const void *b)
-{
-	return strcmp(*(char *const *)a, *(char *const *)b);
-}
-
 void service_pods_forward(const struct plan_kubernetes *plan, const char *service_name,
 			  struct remedy *remedy)
 {
@@ -86,7 +81,7 @@ void service_pods_forward(const struct plan_kubernetes *plan, const char *servic
 	list_pods(slice, &pods);
 	if (port && pods.n && pods.n <= MAX_PODS) {
 		url = mem_printf("https://%s:%d", service_name, port);
-		vec_sort(&pods, by_text);
+		vec_sort(&pods, str_order);
 		remedy_begin_pod_forwards(remedy, plan->context, namespace);
 		vec_for (pod, &pods)
 			remedy_forward_pod(remedy, url, *pod);

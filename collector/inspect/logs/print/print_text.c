@@ -28,7 +28,7 @@ static double to_seconds(int64_t us)
 	return (double)us / (double)US_PER_S;
 }
 
-/* "3 checks failed; garbage collection took 35.2 s; 1 winner deposed" */
+/* "3 checks failed; garbage collection took 35.2 s" */
 static char *why_text(const struct past_election *election)
 {
 	const struct past_outage *merged = &election->merged;
@@ -188,7 +188,7 @@ static struct total total_of(const struct past *past)
 	return total;
 }
 
-/* "The cluster did not work for at least 93.2 s in total." */
+/* "The cluster accepted no updates for at least 93.2 s in total." */
 static void add_not_working(const struct past *past, struct str *text)
 {
 	int64_t total_us = 0, counted_until_us = 0;
