@@ -29,7 +29,7 @@ static const struct {
 	{"Evidence", NULL},
 	{"archive", "pack a drill and its reports for long-term storage"},
 	{"verify", "check that nothing was altered"},
-	{"sign", "sign off a result, or add findings to it"},
+	{"sign", "sign off on a result, or add findings to it"},
 	{"Automation", NULL},
 	{"gate", "check requirements; exit 0 only if all are met"},
 	{"list", "list the drills of one or more recordings"},
@@ -99,12 +99,12 @@ static int refuse(const char *name)
 				names[n++] = (*v)->name;
 	nearest = str_nearest(name, names);
 	if (str_starts(name, "report"))
-		log_error("unknown command '%s'; the reports are 'summary', 'workbook' and 'page'",
+		log_error("unknown command '%s'; for a report, use 'summary', 'workbook' or 'page'",
 			  name);
 	else if (nearest)
 		log_error("unknown command '%s'; did you mean '%s'?", name, nearest);
 	else
-		log_error("unknown command '%s'; run 'rejoin' to list them", name);
+		log_error("unknown command '%s'; run 'rejoin' for a list of commands", name);
 	return 2;
 }
 

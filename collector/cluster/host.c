@@ -151,8 +151,9 @@ char *host_mark(const char *study_name, const char *recording)
 	struct str text = STR_INIT;
 
 	gethostname(host, sizeof host - 1);
-	str_addf(&text, "%s of %s on %s, pid %d, since %s: rejoin heal ", study_name, account, host,
-		 (int)getpid(), clock_utc_text(clock_anchor_read().utc_us, since));
+	str_addf(&text, "%s, run by %s on %s (pid %d) since %s; to clean up: rejoin heal ",
+		 study_name, account, host, (int)getpid(),
+		 clock_utc_text(clock_anchor_read().utc_us, since));
 	str_add_quoted(&text, path ? path : recording, strlen(path ? path : recording));
 	free(account);
 	return str_take(&text);

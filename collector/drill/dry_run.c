@@ -66,7 +66,7 @@ static void say_keep_down(const struct plan *plan, ready_lines *lines)
 
 	if (alerts && alerts->keep_down_us)
 		ready_say(lines, READY_INFO,
-			  "a node stays down until an alert fires, for up to %.6g s "
+			  "each node is kept down until an alert fires, for up to %.6g s "
 			  "(probe.alerts.keep_down)",
 			  (double)alerts->keep_down_us / 1e6);
 }
@@ -100,7 +100,7 @@ static void say_firing(const struct intervals *answer, const char *url, ready_li
 		json_object_set_new(seen, alert->name, json_true());
 		vec_push(&names, alert->name);
 	}
-	str_add(&text, names.n ? "; these are already firing, and will not count: "
+	str_add(&text, names.n ? "; these alerts are already firing and will be ignored: "
 			       : ", and no alert is firing");
 	str_add_list(&text, names.v, names.n, MAX_NAMES);
 	if (remark)
@@ -123,15 +123,15 @@ static void say_answer(const struct prober *p, ready_lines *lines)
 	if (state == PROBE_OK && spec->kind == PROBE_ALERTS)
 		say_firing(&p->intervals, subject, lines);
 	else if (state == PROBE_OK && spec->kind == PROBE_SEARCH)
-		ready_say(lines, READY_OK, "%s: a search of %s returns a complete result", section,
+		ready_say(lines, READY_OK, "%s: a search on %s returns complete results", section,
 			  subject);
 	else if (state == PROBE_OK)
 		ready_say(lines, READY_OK, "%s passes", section);
 	else if (spec->kind == PROBE_ALERTS)
-		ready_say(lines, verdict, "%s: cannot read the alerts of %s: %s", section, subject,
+		ready_say(lines, verdict, "%s: cannot fetch alerts from %s: %s", section, subject,
 			  why);
 	else
-		ready_say(lines, verdict, "%s is %s before any fault: %s", section,
+		ready_say(lines, verdict, "%s is %s even without a fault: %s", section,
 			  state == PROBE_FAILED ? "failing" : probe_state_names[state], why);
 }
 

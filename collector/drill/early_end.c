@@ -10,8 +10,8 @@ void early_end_before_trial(struct drill *d)
 	/* Another trial may be as bad as the worst so far. */
 	if (max_us && d->history.downtime_us + d->worst_downtime_us > max_us)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "limits.max_downtime would be exceeded: %.1f s without a master so far, "
-			 "up to %.1f s per trial; stopping the drill",
+			 "another trial could exceed limits.max_downtime (%.1f s without a master "
+			 "so far, and up to %.1f s per trial), so the drill stops here",
 			 (double)d->history.downtime_us / 1e6, (double)d->worst_downtime_us / 1e6);
 }
 
@@ -55,7 +55,8 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "
 				    "are done, or raise limits.rejoin for a new drill");
 	if (!danger && !is_last && t->added_copies.n)
-		danger = mem_printf("%s; continue with --resume when they are", t->added_copies.s);
+		danger = mem_printf("%s; continue with --resume once they are active",
+				    t->added_copies.s);
 	if (danger)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
 			 "stopping the drill, because %.940s", danger);

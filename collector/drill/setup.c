@@ -67,10 +67,10 @@ static int create_recording(struct session *s, const char *db, struct err *err)
 		return store_open(db, STORE_CREATE, &s->store, err);
 	if (has_unfinished_study(db))
 		return err_set(err, ERR_USAGE,
-			       "%s already exists; continue it with --resume, or record into "
-			       "another file with --db",
+			       "%s already exists; continue it with --resume, or choose another "
+			       "file with --db",
 			       db);
-	return err_set(err, ERR_USAGE, "%s already exists; record into another file with --db", db);
+	return err_set(err, ERR_USAGE, "%s already exists; choose another file with --db", db);
 }
 
 static int require_intact(struct store *store, struct err *err)
@@ -162,7 +162,8 @@ static void trust_own_recording(const struct drill *d, const char *work_dir)
 		if (!is_owned)
 			what.touched = touched.s;
 		if (trust_add(&what, &err))
-			log_warn("%s; after a crash, heal will ask before it brings nodes back",
+			log_warn("%s; after a crash, 'rejoin heal' will ask for confirmation "
+				 "before it brings nodes back",
 				 err.text);
 	}
 }

@@ -64,8 +64,8 @@ static int prepare_new_head(const struct drill *d, struct err *err)
 		log_warn("the study was signed with another key; its new hash is signed only with "
 			 "this one");
 	else if (state.has_other_signer)
-		log_warn("this run gives the study a new hash, which its signature does not cover; "
-			 "sign it again with 'rejoin sign --key'");
+		log_warn("this run changes the study's hash, so the existing signature will not "
+			 "cover it; sign the study again with 'rejoin sign --key'");
 	return seal_keep_head(s->store, s->study_id, err);
 }
 

@@ -21,8 +21,8 @@ static int check_given(const struct given *given, struct err *err)
 	if (strcmp(given->key, "user") == 0 && strchr(given->value, ':'))
 		return err_set(
 			err, ERR_USAGE,
-			"--user: expected only a name; put the password into a variable, and "
-			"name that with --password-env");
+			"--user: expected only a user name; put the password in an environment "
+			"variable and pass the variable's name to --password-env");
 	return json_check_text(given->option, given->value, err);
 }
 

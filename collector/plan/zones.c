@@ -137,7 +137,9 @@ static int check_attribute(const struct plan_draft *draft, struct err *err)
 		return 0;
 	if (name[strspn(name, allowed)] || str_starts(name, "node.attr."))
 		return plan_refuse(draft, ATTRIBUTE_KEY, err,
-				   "expected what follows node.attr., e.g. rack, got '%s'", name);
+				   "expected an attribute name without the node.attr. prefix, e.g. "
+				   "rack, got '%s'",
+				   name);
 	return 0;
 }
 
@@ -172,7 +174,8 @@ static int check_local_zones(const struct plan_draft *draft, struct err *err)
 	if (pairs->n &&
 	    (has_setting(&draft->settings, setting) || has_setting(&draft->sweep, setting)))
 		return plan_refuse(draft, NODES_KEY, err,
-				   "this sets %s; remove that from the settings", setting);
+				   "this already sets %s; remove the duplicate from the settings",
+				   setting);
 	return 0;
 }
 

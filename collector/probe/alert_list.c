@@ -149,10 +149,11 @@ static enum alert_list_step judge_alert(struct alert_list *list, enum alert_stat
 		} else if (state == STATE_SUPPRESSED) {
 			step = ALERT_LIST_SUPPRESSED;
 		} else if (state == STATE_NOT_EVALUATED) {
-			break_list(list, "a rule of Grafana is in the state NoData or Error; to "
-					 "see what it sends then, set "
-					 "probe.alerts.alertmanager to "
-					 "Grafana's " ALERT_LIST_GRAFANA_ALERTMANAGER);
+			break_list(
+				list,
+				"a Grafana rule is in the NoData or Error state; to see the alerts "
+				"that it sends in that state, set probe.alerts.alertmanager to "
+				"Grafana's " ALERT_LIST_GRAFANA_ALERTMANAGER);
 		} else {
 			break_list(list, "an alert has no state, or one that rejoin does not know");
 		}

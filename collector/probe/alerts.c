@@ -33,7 +33,7 @@ static void answer_with_list(struct probe *probe)
 	mem_auto char *remark = NULL;
 
 	if (alerts->n_suppressed)
-		remark = mem_printf("silenced or inhibited alerts do not count, and there are %zu",
+		remark = mem_printf("silenced or inhibited alerts are ignored (found %zu)",
 				    alerts->n_suppressed);
 	probe_answer(probe, 0, PROBE_OK, remark);
 }
@@ -75,13 +75,15 @@ static const char *explain_status(const struct alerts *alerts, long status)
 	if (status == 401 || status == 403)
 		return "; the server refuses access, so check " SECTION ".auth";
 	if (status / 100 == 3)
-		return ", a redirect, which rejoin does not follow; give the URL of the API itself";
+		return "; rejoin does not follow redirects, so use the direct URL of the API";
 	if (status == 404 || status == 410)
 		return alerts->source == ALERTS_OF_PROMETHEUS
-			       ? "; is this Prometheus, and does the URL have its path prefix? "
-				 "Grafana's is " ALERT_LIST_GRAFANA_PROMETHEUS
-			       : "; is this Alertmanager, and does the URL have its path prefix? "
-				 "Grafana's is " ALERT_LIST_GRAFANA_ALERTMANAGER;
+			       ? "; check that this is Prometheus and that the URL includes any "
+				 "path prefix; for Grafana, the prefix "
+				 "is " ALERT_LIST_GRAFANA_PROMETHEUS
+			       : "; check that this is Alertmanager and that the URL includes any "
+				 "path prefix; for Grafana, the prefix "
+				 "is " ALERT_LIST_GRAFANA_ALERTMANAGER;
 	return "";
 }
 

@@ -28,8 +28,9 @@ static void on_response(void *arg, const struct http_answer *answer)
 	mem_auto char *status = mem_printf("HTTP status %ld", answer->status);
 
 	if (answer->too_long)
-		probe_answer(lane->probe, lane->number, PROBE_UNKNOWN,
-			     "the response has more than 16 MiB; check a smaller page");
+		probe_answer(
+			lane->probe, lane->number, PROBE_UNKNOWN,
+			"the response is larger than 16 MiB; use a URL that returns less data");
 	else if (answer->result != HTTP_ANSWERED)
 		probe_answer(lane->probe, lane->number, PROBE_FAILED, answer->why);
 	/* A refusal of rejoin's credentials says nothing about what users see. */

@@ -94,7 +94,7 @@ void intervals_add_answer(struct intervals *intervals, enum probe_state state, s
 {
 	if (state == PROBE_OK && intervals->has_too_many) {
 		state = PROBE_UNKNOWN;
-		detail = "too many different alerts; choose some with probe.alerts.match";
+		detail = "too many different alerts; filter them with probe.alerts.match";
 	}
 	intervals->has_too_many = false;
 

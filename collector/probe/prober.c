@@ -141,7 +141,7 @@ void prober_end(struct prober *p)
 		if (!p->is_busy[lane])
 			continue;
 		p->ops->cancel(&p->probe, lane);
-		probe_answer(&p->probe, lane, PROBE_UNKNOWN, "given up, because the trial ended");
+		probe_answer(&p->probe, lane, PROBE_UNKNOWN, "cancelled because the trial ended");
 	}
 }
 

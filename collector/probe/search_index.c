@@ -54,7 +54,7 @@ static int fill_index(struct http *http, const struct driver *driver, const char
 	if (!json_is_true(json_object_get(result, "errors")))
 		return 0;
 	item = json_object_get(json_array_get(json_object_get(result, "items"), 0), "index");
-	return err_set(err, ERR_ENV, "its documents were refused: %.300s",
+	return err_set(err, ERR_ENV, "the cluster rejected the test documents: %.300s",
 		       json_text_or_empty(json_object_get(item, "error"), "reason"));
 }
 

@@ -34,8 +34,8 @@ static int node_to_ask(const struct trial *t)
 static void count_timeout(struct session *s)
 {
 	if (++s->n_amount_timeouts == MAX_TIMEOUTS)
-		log_warn("the cluster is too slow to report its shards, so its size and the amount "
-			 "of copied data are no longer recorded");
+		log_warn("shard statistics requests keep timing out, so rejoin will no longer "
+			 "record the data size or the amount of data copied");
 }
 
 /* Returns NULL after a failure, which the note then explains. */
@@ -89,7 +89,7 @@ static void give_up_recoveries(struct trial *t)
 	const char *privilege = amounts_privilege(trial_node(t, 0)->product);
 
 	if (!t->session->may_not_read_recoveries)
-		log_warn("the amount of copied data is not recorded, because " NO_PRIVILEGE
+		log_warn("cannot record how much data is copied, because " NO_PRIVILEGE
 			 "; grant it on all indices",
 			 privilege);
 	t->session->may_not_read_recoveries = true;
@@ -151,7 +151,7 @@ void amounts_read_before(struct trial *t)
 	if (!store_keeps_amounts(t->session->store))
 		return;
 	if (t->session->n_amount_timeouts >= MAX_TIMEOUTS) {
-		set_note(t, "the cluster was too slow to report its shards in earlier trials");
+		set_note(t, "shard statistics requests timed out in earlier trials");
 		return;
 	}
 	lacks_index = read_copies_and_old_recoveries(t);
@@ -239,13 +239,14 @@ static const char *find_doubt(struct trial *t)
 	if (r->was_moving)
 		return "shards were already moving before the fault";
 	if (recoveries_have_unfinished(r))
-		return "the end of a recovery was not seen";
+		return "rejoin did not see one of the shard recoveries finish";
 	if (lacks_copies(t))
 		return "the cluster listed fewer shard copies than before the fault";
 	if (!recoveries_may_hide_detour(r))
 		return NULL;
 	if (recoveries_have_moved(r) || was_green_without_victim(t))
-		return "copies may have been rebuilt on other nodes and moved back unseen";
+		return "shard copies may have been rebuilt on other nodes and moved back without "
+		       "rejoin noticing";
 	return NULL;
 }
 
@@ -320,6 +321,6 @@ void amounts_record(struct trial *t)
 	store_add_amount(t->session->store, &row, &t->err);
 	if (row.exact == 0)
 		trial_incident(t, INCIDENT_COPYING_INEXACT, 1, -1,
-			       "%s; %.1f MB were seen to be copied", row.note,
+			       "%s; rejoin saw %.1f MB being copied", row.note,
 			       (double)row.copied_bytes / 1e6);
 }

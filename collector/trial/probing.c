@@ -101,13 +101,13 @@ static void add_failure(struct str *text, const struct prober *p, const struct i
 	if (spec->kind == PROBE_ALERTS)
 		str_add(text, "the alerts could not be read");
 	else if (spec->kind == PROBE_SEARCH && state == PROBE_PARTIAL)
-		str_add(text, "a search had a partial result");
+		str_add(text, "a search returned partial results");
 	else if (spec->kind == PROBE_SEARCH)
 		str_add(text,
-			state == PROBE_FAILED ? "a search failed" : "a search had no clear result");
+			state == PROBE_FAILED ? "a search failed" : "a search was inconclusive");
 	else
 		str_addf(text, "the check '%s' %s", spec->name,
-			 state == PROBE_FAILED ? "failed" : "had no clear result");
+			 state == PROBE_FAILED ? "failed" : "was inconclusive");
 	if (row && row->detail)
 		str_addf(text, ": %s", row->detail);
 }
@@ -457,7 +457,7 @@ void probing_end(struct trial *t)
 	/* Shards may still be recovering, which is no failure by itself. */
 	else if (!trial_has_failed(t) && any_is_required(t))
 		str_add(&t->probing.failed,
-			"the cluster was not healthy, so the probes were not observed to the end");
+			"the cluster was not healthy, so the probes did not run to completion");
 }
 
 /* ---- results --------------------------------------------------------------------------------- */

@@ -73,6 +73,6 @@ void votes_compare(struct trial *t)
 		layout_ask(t->session, master, LAYOUT_VOTES, &layout, &ask_err);
 	t->votes.endangers_zone = zone_loss_describe_move(&layout, &before, &now, &t->votes.moved);
 	if (ask_err.code)
-		str_add(&t->votes.moved, "; rejoin could not ask what that means for zones");
+		str_add(&t->votes.moved, "; rejoin could not check how this affects the zones");
 	layout_done(&layout);
 }

@@ -57,28 +57,28 @@ static void print_driver(const struct plan *plan)
 
 static void print_polls_and_limits(const struct plan *plan)
 {
-	print_duration("poll        ", plan->poll.fast_us);
-	print_duration(" until all nodes agree,", plan->poll.rejoin_us);
-	print_duration(" until the cluster has recovered,", plan->poll.idle_us);
-	print_duration(" otherwise; timeout", plan->poll.timeout_us);
+	print_duration("poll         every", plan->poll.fast_us);
+	print_duration(" until all nodes agree, every", plan->poll.rejoin_us);
+	print_duration(" until the cluster has recovered, otherwise every", plan->poll.idle_us);
+	print_duration("; timeout", plan->poll.timeout_us);
 	print_duration("\nlimits       start", plan->limit.start_us);
 	print_duration(", gate", plan->limit.gate_us);
 	print_duration(", re-election", plan->limit.reelection_us);
 	print_duration(", rejoin", plan->limit.rejoin_us);
 	print_duration(", noop", plan->limit.noop_us);
 	if (plan->limit.downtime_us)
-		print_duration("; without a master in total", plan->limit.downtime_us);
+		print_duration("; maximum total downtime", plan->limit.downtime_us);
 	out_print("\n");
 }
 
 static void print_probe(const struct plan_probe *probe)
 {
-	mem_auto char *subject = prober_subject(probe, "an index of its own");
+	mem_auto char *subject = prober_subject(probe, "its own test index");
 
 	if (probe->kind == PROBE_SEARCH)
 		out_print("probe        searches %s", subject);
 	else if (probe->kind == PROBE_ALERTS)
-		out_print("probe        reads the alerts of %s", subject);
+		out_print("probe        reads alerts from %s", subject);
 	else
 		out_print("probe        checks %s", probe->name);
 	if (probe->every_us)
@@ -88,7 +88,8 @@ static void print_probe(const struct plan_probe *probe)
 	if (probe->kind == PROBE_ALERTS)
 		print_duration(", for", probe->wait_us);
 	if (probe->keep_down_us)
-		print_duration("; until one fires, nodes stay down for up to", probe->keep_down_us);
+		print_duration("; nodes stay down until an alert fires, for up to",
+			       probe->keep_down_us);
 	if (probe->required)
 		out_print("; required");
 	if (probe->access.insecure)
@@ -113,7 +114,7 @@ static void print_head(const struct plan *plan, bool is_brief)
 	vec_for (probe, &plan->probes)
 		print_probe(probe);
 	for (size_t i = 0; i < plan->record.require.n; i++)
-		out_line("%-12s %s", i ? "" : "must show", plan->record.require.v[i]);
+		out_line("%-12s %s", i ? "" : "requires", plan->record.require.v[i]);
 	if (plan->hooks.guard) {
 		mem_auto char *guard = secret_without_credentials(plan->hooks.guard);
 
@@ -143,7 +144,7 @@ static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
 		out_print("the first %d master-eligible, the other %d not", c->master_eligible,
 			  c->n_nodes - c->master_eligible);
 	if (voters < c->master_eligible)
-		out_print("; %d of %d vote (the other can still be elected)", voters,
+		out_print("; %d of the %d are voters (the other can still be elected)", voters,
 			  c->master_eligible);
 	else
 		out_print("; %d voting", voters);
@@ -169,20 +170,21 @@ static void print_deed(const struct plan_arm *arm, int masters)
 	if (arm->target == TARGET_CASCADE)
 		out_print("%s one master after another until none is left", fault);
 	else if (arm->target == TARGET_ROLLING)
-		out_print("%s every node once, the master last", fault);
+		out_print("%s each node in turn, ending with the master", fault);
 	else if (arm->target == TARGET_ROLLING_MASTER_FIRST)
-		out_print("%s every node once, whoever is master first", fault);
+		out_print("%s each node in turn, starting with the master", fault);
 	else if (arm->target == TARGET_ZONE)
-		out_print("%s all nodes of the master's zone at once", fault);
+		out_print("%s all nodes in the master's zone at once", fault);
 	else if (arm->target == TARGET_EACH_ZONE)
-		out_print("%s all nodes of a zone at once, each zone in turn", fault);
+		out_print("%s all nodes in a zone at once, one zone at a time", fault);
 	else if (arm->target == TARGET_MASTER || n == 1)
 		out_print("%s %s", fault,
 			  arm->target == TARGET_NON_MASTER ? "a node other than the master"
 			  : arm->target == TARGET_RANDOM   ? "any node"
 							   : "the master");
 	else
-		out_print("%s %d nodes at once, the master and other voters first", fault, n);
+		out_print("%s %d nodes at once, picking the master and other voters first", fault,
+			  n);
 }
 
 static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
@@ -192,16 +194,16 @@ static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
 	int left = n < voters ? voters - n : 0;
 
 	if (arm->fault == FAULT_NOOP)
-		out_line("; no fault, the nodes are only watched");
+		out_line("; no fault is injected, and the nodes are only watched");
 	else if (plan_target_is_zone(arm->target))
 		out_line("; %s", plan->allow[ALLOW_QUORUM_LOSS]
 					 ? "the quorum MAY BE LOST"
 					 : "refused if the quorum would be lost");
 	else if (fault_rows[arm->fault].action == ACTION_CUT)
-		out_line("; the side with at least %d of %d voters continues", plan_quorum(voters),
-			 voters);
+		out_line("; the side with at least %d of %d voters keeps working",
+			 plan_quorum(voters), voters);
 	else if (arm->target == TARGET_CASCADE)
-		out_line("; in the end, the quorum IS LOST");
+		out_line("; the quorum IS eventually LOST");
 	else
 		out_line("; leaves %d of %d voters, so the quorum of %d %s", left, voters,
 			 plan_quorum(voters), plan_loses_quorum(plan, arm) ? "IS LOST" : "holds");
@@ -236,14 +238,14 @@ static void print_arm(const struct plan *plan, const schedule *slots, size_t i)
 	if (n_warmups)
 		out_print(" and %zu warm-up%s", n_warmups, plural(n_warmups));
 	if (arm->target == TARGET_EACH_ZONE)
-		out_print(" of each zone");
+		out_print(" per zone");
 	print_quorum(plan, arm);
 }
 
 static void print_order(const struct plan *plan, const schedule *slots)
 {
 	out_line("order (%s, seed %" PRId64 ", %zu trial%s)",
-		 plan->interleave ? "interleaved" : "set-up after set-up", plan->seed, slots->n,
+		 plan->interleave ? "interleaved" : "one set-up at a time", plan->seed, slots->n,
 		 plural(slots->n));
 	for (size_t i = 0; i < slots->n && i < SHOWN_SLOTS; i++) {
 		const struct schedule_slot *slot = &slots->v[i];
@@ -267,14 +269,13 @@ static void print_recovery(const struct plan *plan)
 			longest = &cluster->recovery;
 	if (!longest->n_copies)
 		return;
-	out_line("             that includes %.0f s a trial for the %" PRId64
-		 " shard cop%s of a node; shards with data take longer",
+	out_line("             this includes %.0f s per trial to recover a node's %" PRId64
+		 " shard cop%s; shards that hold data take longer",
 		 (double)longest->us / US_PER_S, longest->n_copies,
 		 longest->n_copies == 1 ? "y" : "ies");
 	if (longest->is_extrapolated)
-		out_line(
-			"             this is extrapolated, because nodes with so many copies were "
-			"not measured");
+		out_line("             this is an extrapolation, because nodes with this many "
+			 "shard copies have not been measured");
 }
 
 static void print_time(const struct plan *plan, const schedule *slots)
@@ -295,7 +296,7 @@ static void print_time(const struct plan *plan, const schedule *slots)
 			out_print("; this estimate covers only one zone");
 			break;
 		}
-	out_line("%s", n_indices ? "; creating the indices comes on top" : "");
+	out_line("%s", n_indices ? "; this does not include the time to create the indices" : "");
 	print_recovery(plan);
 }
 
@@ -360,7 +361,7 @@ static void print_findings(const struct plan *plan, const ready_lines *lines, co
 		print_paragraph(lines, READY_FORECAST, FORECAST_HEAD);
 	else
 		print_paragraph(lines, READY_FORECAST,
-				"forecast ('rejoin check --hosts URL' has the details)");
+				"forecast (run 'rejoin check --hosts URL' for details)");
 }
 
 /* Prints that the cluster is ready, or returns ERR_ENV. */
@@ -371,16 +372,16 @@ static int print_verdict(const struct plan *plan, const ready_lines *lines, stru
 
 	if (n_wrong)
 		return err_set(err, ERR_ENV,
-			       "not ready: %zu check%s failed, see the lines marked !!", n_wrong,
+			       "not ready: %zu check%s failed; see the lines marked !!", n_wrong,
 			       plural(n_wrong));
 	out_print("\nready: %s", plan_watches_only(plan)
 					 ? "the checks found no problem with restarting a node"
 					 : "the drill can start");
 	/* No stop shows whose disk it is. */
 	if (ready_count(lines, READY_UNPROVEN) && plan_does(plan, ACTION_FREEZE))
-		out_print("; see what is marked ??");
+		out_print("; see the lines marked ??");
 	else if (ready_count(lines, READY_UNPROVEN))
-		out_print("; the first stop will confirm the line marked ??");
+		out_print("; the item marked ?? will be checked when the first node is stopped");
 	if (n_warnings)
 		out_print("; see the warning%s marked !",
 			  plural(n_warnings + ready_count(lines, READY_ADVICE)));
@@ -448,7 +449,7 @@ static int check_hosts(struct adhoc *adhoc, const struct contact *contact, struc
 		contact_explain(contact, NULL, err);
 	} else if (adhoc_plan(adhoc, &plan, err) == 0) {
 		plan->clusters.v[0].has_only_endpoint = found.has_only_endpoint;
-		out_line("%s: %zu node%s of %s %s", found.cluster, found.n_nodes,
+		out_line("%s: %zu node%s running %s %s", found.cluster, found.n_nodes,
 			 plural(found.n_nodes), found.product, found.version);
 		print_connected(plan, false, contact, err);
 	}
@@ -470,7 +471,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	const struct opt opts[] = {
 		OPT_BOOL(0, "connect", &connects, "also check whether the cluster is ready"),
 		OPT_TEXT(0, "hosts", &adhoc.hosts, "URL,...",
-			 "check the cluster of this node, without a plan"),
+			 "check the cluster at this URL, without a plan"),
 		OPT_TEXTS(0, "set", &adhoc.sets, "KEY=VALUE",
 			  "override a key of the plan; may be repeated"),
 		ACCESS_OPTS(&contact.access), OPT_END};
@@ -479,7 +480,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code && !args.n && !adhoc.hosts)
 		code = err_set(
 			err, ERR_USAGE,
-			"missing argument; name a PLAN, or a node with --hosts localhost:9200");
+			"missing argument; specify a PLAN, or a node, e.g. --hosts localhost:9200");
 	if (!code && args.n && adhoc.hosts)
 		code = err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
 			       args.v[0]);
@@ -501,9 +502,9 @@ const struct opt_verb verb_check = {
 	.text = "Lists the clusters and faults, the quorum that each fault leaves, the order of "
 		"the trials, and their duration. --connect checks the cluster itself: nodes, "
 		"health, voters, privileges, and whether a stopped node would come back. With "
-		"--hosts it needs no plan, so you can use it before any restart or upgrade; it "
-		"then also prints the full forecast. It changes nothing, and exits with 3 if a "
-		"check fails.\n",
+		"--hosts, no plan is needed and the full forecast is printed too, which is useful "
+		"before any restart or upgrade. This command changes nothing, and exits with code "
+		"3 if a check fails.\n",
 	.example = "rejoin check drill.yml --connect\n"
 		   "rejoin check --hosts localhost:9200\n",
 	.min_args = 0,

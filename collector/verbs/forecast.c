@@ -23,8 +23,9 @@ static int forecast_file(const char *file, const struct forecast_options *option
 		err_set(err, ERR_ENV, "%s: cannot read the settings: %s", name, strerror(errno));
 	else if (n > MAX_BYTES)
 		err_set(err, ERR_ENV,
-			"%s: larger than %d MiB; pass only the part about the servers", name,
-			MAX_MIB);
+			"%s: the file is larger than %d MiB; pass only the part that describes the "
+			"Elasticsearch or OpenSearch nodes",
+			name, MAX_MIB);
 	else
 		forecast_text(name, text, n, options, ret_lines, err);
 	if (in && !is_input)
@@ -39,7 +40,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_NUMBER(0, "master-eligible", &options.n_master_eligible, "N", 1, MAX_MASTERS,
 			   "number of master-eligible nodes, if FILE does not say"),
 		OPT_NUMBER(0, "tcp-retries", &options.n_retries, "N", 0, MAX_RETRIES,
-			   "net.ipv4.tcp_retries2 of every node (default: FILE's, or 15)"),
+			   "net.ipv4.tcp_retries2 on the nodes (default: from FILE, or 15)"),
 		OPT_END,
 	};
 	struct opt_args args = {0};

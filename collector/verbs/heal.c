@@ -28,8 +28,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	const struct opt opts[] = {
 		OPT_BOOL(0, "yes", &consent.yes, "heal someone else's recording without asking"),
 		OPT_TEXTS(0, "done", &consent.by_hand.nodes, "NODE",
-			  "record that you have taken care of this node yourself; 'all' for "
-			  "everything"),
+			  "mark this node as fixed manually; use 'all' for everything"),
 		OPT_TEXT(0, "note", &consent.by_hand.note, "TEXT", "what you did, for the record"),
 		ACCESS_OPTS(&consent.access),
 		OPT_END,
@@ -67,10 +66,10 @@ const struct opt_verb verb_heal = {
 		"is safe to run more than once.\n"
 		"\n"
 		"heal notices if you have already restored a node yourself. If it cannot tell, or "
-		"if a node is gone permanently, record that with --done.\n"
+		"if a node is gone permanently, use --done to mark the node as resolved.\n"
 		"\n"
-		"This runs commands stored in the recording. Unless your account recorded it on "
-		"this host, heal shows them first and asks you.\n",
+		"This runs commands stored in the recording. If the recording was made by another "
+		"user or on another host, heal shows them first and asks for confirmation.\n",
 	.example = "rejoin heal drill.sqlite\n"
 		   "rejoin heal drill.sqlite --done es2 --note 'its host was replaced'\n",
 	.acts = true,

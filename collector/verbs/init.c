@@ -124,8 +124,8 @@ static char *choose_unit(struct proposal *p, bool is_shared)
 		return refuse_unit(p);
 	if (!signs->services && found->no_container)
 		add_todo(p,
-			 "the nodes do not say whether they are services or containers; this plan "
-			 "is for services. If they are containers: %s",
+			 "the nodes do not report whether they run as services or containers, so "
+			 "this plan assumes services. If they are containers: %s",
 			 found->no_container);
 	if (is_shared)
 		add_todo(p,
@@ -173,11 +173,10 @@ static void add_services(struct proposal *p)
 	mem_auto char *unit = choose_unit(p, machines.shared);
 	const char *first = choose_login(p, &machines);
 	bool is_known = str_same(unit, p->found->signs.unit) || strcmp(unit, UNKNOWN_UNIT) == 0;
-	mem_auto char *comment =
-		mem_printf(is_known ? "assumes that sudo asks for no password"
-				    : "assumes that the service is called %s on every "
-				      "host, and that sudo asks for no password",
-			   unit);
+	mem_auto char *comment = mem_printf(is_known ? "assumes passwordless sudo"
+						     : "assumes passwordless sudo, and that the "
+						       "service is called %s on every host",
+					    unit);
 
 	add(p, NULL, "cluster.driver=command");
 	add(p, comment, "cluster.command={}");
@@ -192,7 +191,7 @@ static void add_services(struct proposal *p)
 	    "0\"]",
 	    first, unit);
 	/* journalctl reads times in RFC 3339 only since systemd 254. */
-	add(p, "the journal tells why a node did not start",
+	add(p, "the journal shows why a node failed to start",
 	    "cluster.command.logs=[%s, \"sudo -n journalctl --quiet --output=cat --unit=%s "
 	    "--since=@$(date -d {since} +%%s)\"]",
 	    first, unit);
@@ -243,8 +242,8 @@ static void add_container_commands(struct proposal *p)
 		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0], login,
 		    verbs[i][1], name ? name : "container-of-{node}");
 	if (!name)
-		add_todo(p, "the names of the containers are unknown; replace container-of-{node} "
-			    "in the plan with them");
+		add_todo(p, "the container names are unknown; replace container-of-{node} in the "
+			    "plan with the actual names");
 }
 
 static void add_pods(struct proposal *p)
@@ -270,7 +269,7 @@ static void add_pod_commands(struct proposal *p)
 	const char *namespace = found->namespace ? found->namespace : "NAMESPACE";
 	const char *pod = found->pods.n ? "pod-of-{node}" : "{node}";
 
-	add(p, "a deleted pod comes back by itself", "cluster.driver=command");
+	add(p, "a deleted pod is recreated automatically", "cluster.driver=command");
 	add(p, NULL, "cluster.command.env=[KUBECONFIG]");
 	add(p, NULL, "cluster.command.timeout=150s");
 	add(p, NULL, "cluster.command.stop=[kubectl, --namespace=%s, delete, pod, \"%s\"]",
@@ -281,15 +280,15 @@ static void add_pod_commands(struct proposal *p)
 	    "\"--since-time={since}\"]",
 	    namespace, pod);
 	if (!found->namespace)
-		add_todo(p, "the namespace of the pods is unknown; replace NAMESPACE in the plan "
-			    "with it");
+		add_todo(p, "the pods' namespace is unknown; replace NAMESPACE in the plan with "
+			    "the actual namespace");
 	if (found->pods.n)
 		add_todo(p, "the pods are not named after their nodes; replace pod-of-{node} in "
-			    "the plan with their names");
+			    "the plan with the actual pod names");
 	if (found->has_pod_addresses)
-		add_todo(p, "the pods are listed by IP address, and your own commands do not "
-			    "follow them to a new one; run init where their names resolve, or use "
-			    "the driver kubernetes");
+		add_todo(p, "the pods are listed by IP address, and custom commands cannot track a "
+			    "pod when its address changes; run init somewhere that can resolve "
+			    "their DNS names, or use the kubernetes driver");
 }
 
 /* ---- the whole plan -------------------------------------------------------------------------- */
@@ -318,7 +317,8 @@ static void add_login_addresses(struct proposal *p)
 static void add_hosts(struct proposal *p)
 {
 	const struct survey *found = p->found;
-	const char *comment = "master-eligible nodes; list every node of the cluster below";
+	const char *comment =
+		"number of master-eligible nodes; list every node of the cluster below";
 	json_t *urls = json_array();
 	char *hosts;
 
@@ -326,12 +326,14 @@ static void add_hosts(struct proposal *p)
 		json_array_append_new(urls, json_string(found->hosts.v[i].url));
 	hosts = json_compact(urls);
 	if (found->hosts.n < found->n_nodes)
-		comment = "master-eligible nodes; list these below, and a few other nodes to watch";
+		comment = "number of master-eligible nodes; list them below, plus a few other "
+			  "nodes to watch";
 	add(p, comment, "cluster.sizes.%d={hosts: %s}", found->n_eligible, hosts);
 	for (size_t i = 0; i < found->hosts.n; i++)
 		add(p, found->hosts.v[i].name, "cluster.sizes.%d.hosts.%zu", found->n_eligible, i);
 	if (found->addresses.n)
-		add(p, "the certificates name these hosts, but this machine does not know them",
+		add(p,
+		    "the certificates use these host names, but this machine cannot resolve them",
 		    "cluster.addresses");
 	vec_for (pair, &found->addresses) {
 		mem_auto char *address = json_compact(json_string(pair->value));
@@ -341,7 +343,7 @@ static void add_hosts(struct proposal *p)
 	if (p->logs_in_by_address)
 		add_login_addresses(p);
 	if (found->server_name)
-		add(p, "the nodes' certificates have this name instead of their own",
+		add(p, "the nodes' certificates are issued for this name, not for their host names",
 		    "cluster.tls.server_name=\"%s\"", found->server_name);
 	free(hosts);
 }
@@ -379,9 +381,9 @@ static void add_keys(struct proposal *p, const char *driver)
 	add_hosts(p);
 	add(p,
 	    can_be_killed(p->found)
-		    ? "the elected master; [stop, kill] compares both"
-		    : "the elected master; kill does not work: each node is process 1 "
-		      "of its container",
+		    ? "stops the elected master; use [stop, kill] to compare the two faults"
+		    : "stops the elected master; kill does not work, because each node is PID 1 in "
+		      "its container",
 	    "factors.fault=stop");
 	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
 	add(p, NULL, "warmup=0");
@@ -467,8 +469,8 @@ static void print_proposal(const struct proposal *p, const char *path)
 	mem_auto char *program = self_command();
 	str_auto struct str quoted = STR_INIT;
 
-	out_line("%s: %zu nodes of %s %s, %d of them master-eligible; %s", path, s->n_nodes,
-		 s->product, s->version, s->n_eligible, kinds[s->hosting]);
+	out_line("%s: %zu nodes running %s %s, %d of them master-eligible; deployed as %s", path,
+		 s->n_nodes, s->product, s->version, s->n_eligible, kinds[s->hosting]);
 	for (size_t i = 0; i < p->todo.n; i++)
 		out_line("!! %s", p->todo.v[i]);
 	str_add_quoted(&quoted, path, strlen(path));
@@ -485,8 +487,8 @@ static int refuse_gap(const struct contact *contact, const struct proposal *p, s
 			"%s. To write a draft of the plan anyway, add --set cluster.driver=%s",
 			p->gap, driver_ops_for(p->found->hosting)->name);
 	err_set(err, ERR_ENV,
-		"the nodes are containers on other hosts, so rejoin must stop them through ssh, "
-		"and you must name them in the plan");
+		"the nodes are containers on other hosts, so rejoin must stop them over ssh, and "
+		"you must put the container names in the plan");
 	str_add(&remedy.options, " --set cluster.driver=command");
 	remedy_append(&remedy, "Add --set cluster.driver=command.", err);
 	return err->code;
@@ -530,7 +532,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
 			 "one or more nodes of the cluster"),
 		OPT_TEXT('o', "output", &args.out, "FILE",
-			 "write the plan here (default: the cluster's name with .yml)"),
+			 "write the plan to FILE (default: <cluster name>.yml)"),
 		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
 			  "put this key into the plan, e.g. trials=10"),
 		ACCESS_OPTS(&contact.access),
@@ -539,7 +541,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
 
 	if (!code && !args.adhoc.hosts)
-		code = err_set(err, ERR_USAGE, "add --hosts with one node, e.g. localhost:9200");
+		code = err_set(err, ERR_USAGE,
+			       "specify a node with --hosts, e.g. --hosts localhost:9200");
 	if (!code)
 		code = contact_apply(&contact, &args.adhoc, err);
 	if (!code)

@@ -36,18 +36,18 @@ static int read_options(const struct asked *asked, struct past *past, struct err
 		when_read("until", asked->until, &past->until_us, err);
 	if (asked->timezone && !timezone_use(asked->timezone))
 		err_set(err, ERR_USAGE,
-			"--timezone: expected +01:00 or a zone that this system knows, such as "
-			"Europe/Berlin, got '%s'",
+			"--timezone: expected an offset such as +01:00 or a known time zone such "
+			"as Europe/Berlin, got '%s'",
 			asked->timezone);
 	if (asked->clock_error && !plan_value_duration(asked->clock_error, &past->clock_error_us))
 		err_set(err, ERR_USAGE, "--clock-error: expected a duration such as 50ms, got '%s'",
 			asked->clock_error);
 	if (asked->db && past->hides_names)
 		err_set(err, ERR_USAGE,
-			"--anonymize does not work with --db; save the lines it prints, and read "
-			"that file with --db");
+			"--anonymize cannot be combined with --db; save the anonymized output to a "
+			"file, then read that file with --db");
 	if (!asked->paths.n && !asked->nodes.n)
-		err_set(err, ERR_USAGE, "name a log file, a folder, or - for standard input");
+		err_set(err, ERR_USAGE, "specify a log file, a folder, or - for standard input");
 	return err->code;
 }
 
@@ -76,19 +76,20 @@ static int read_logs(struct input *input, const struct asked *asked, struct err 
 	if (input->unread.code)
 		return err_set(err, ERR_ENV, "%s", input->unread.text);
 	if (!input->others.n)
-		return err_set(err, ERR_ENV, "%s: it is empty",
+		return err_set(err, ERR_ENV, "%s: the input is empty",
 			       asked->paths.n ? asked->paths.v[0] : asked->nodes.v[0]);
 	if (input->too_old)
 		return err_set(err, ERR_ENV,
-			       "%s: written by version 6 or older; rejoin reads Elasticsearch from "
-			       "version 7 on, and OpenSearch",
+			       "%s: written by version 6 or older; rejoin supports Elasticsearch 7 "
+			       "and later, and OpenSearch",
 			       input->too_old);
 	if (!input->first_line || !*input->first_line || input->past->hides_names)
-		return err_set(err, ERR_ENV, "%s: no line of an Elasticsearch or OpenSearch log",
+		return err_set(err, ERR_ENV, "%s: no Elasticsearch or OpenSearch log lines found",
 			       input->others.v[0]);
-	return err_set(err, ERR_ENV,
-		       "%s: no line of an Elasticsearch or OpenSearch log; it begins with: %s",
-		       input->others.v[0], input->first_line);
+	return err_set(
+		err, ERR_ENV,
+		"%s: no Elasticsearch or OpenSearch log lines found; the file begins with: %s",
+		input->others.v[0], input->first_line);
 }
 
 /* ---- the verb ---- */
@@ -123,7 +124,7 @@ static void print_kept(const struct clusters *clusters, const char *db)
 
 	for (size_t i = 0; i < clusters->n; i++)
 		n += clusters->v[i].elections.n;
-	log_info("kept %zu election%s in %s", n, plural(n), db);
+	log_info("saved %zu election%s to %s", n, plural(n), db);
 	str_add_quoted(&quoted, db, strlen(db));
 	log_info("Next: %s page %s", program, quoted.s);
 }
@@ -141,14 +142,14 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
 			  "read FILE as the log of this node; may be repeated"),
 		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
-			 "time zone of logs that have none (default: UTC)"),
+			 "time zone for timestamps without one (default: UTC)"),
 		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
 			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &asked.db, "FILE",
 			 "also save the elections in a new recording, for use with the reports"),
 		OPT_CHOICE(0, "format", &asked.format, "FORMAT", formats, "output format"),
 		OPT_BOOL(0, "anonymize", &past.hides_names,
-			 "replace all names, and append the log lines about masters"),
+			 "replace all names, and append the master-related log lines"),
 		OPT_END,
 	};
 	int code = opt_parse(verb, opts, argc, argv, &asked.paths, err);
@@ -179,8 +180,8 @@ const struct opt_verb verb_logs = {
 	.text = "Reads plain and JSON logs, rotated and compressed ones, the output of journalctl, "
 		"kubectl logs and docker compose logs, and exports from log collectors. One node's "
 		"log is enough, but the result is more complete with the logs of all nodes. It "
-		"warns if elections may be missing, and exits with 3 if none of the lines can be "
-		"parsed.\n",
+		"warns if elections may be missing, and exits with code 3 if none of the lines can "
+		"be parsed.\n",
 	.example = "rejoin logs /var/log/elasticsearch/\n"
 		   "kubectl logs es-0 | rejoin logs -\n"
 		   "rejoin logs es1.log es2.log --since 30d --format json\n",

@@ -19,7 +19,7 @@ const struct opt_program collector_program = {
 		   "and the rejoin, again and again.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"plan", print_plan_topic, "the keys of a plan"},
+	.topic = {"plan", print_plan_topic, "the keys you can use in a plan"},
 	.exit_codes = "0  done\n"
 		      "1  done, but a trial failed, or limits.max_downtime ended the drill\n"
 		      "2  the command line or the plan is wrong\n"

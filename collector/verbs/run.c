@@ -31,7 +31,8 @@ static int check_args(struct run_args *args, const struct opt_args *rest, struct
 	if (!args->plan)
 		return adhoc->hosts ? 0
 				    : err_set(err, ERR_USAGE,
-					      "name a PLAN, or use --hosts URL for containers");
+					      "specify a PLAN, or use --hosts URL if the nodes run "
+					      "in containers");
 	if (adhoc->driver || adhoc->hosts)
 		return err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
 			       args->plan);
@@ -123,8 +124,8 @@ static int exit_code_of_verdict(enum verdict verdict, int code)
 static void say_objective_is_ignored(const struct plan *plan, enum verdict verdict)
 {
 	mem_auto char *text = mem_printf(
-		"the exit code ignores the objective, because the plan uses schema %" PRId64
-		"; run 'rejoin gate' to check it, or use schema %d for a new drill",
+		"the objective does not affect the exit code, because the plan uses schema %" PRId64
+		"; run 'rejoin gate' to check the objective, or use schema %d for a new drill",
 		plan->schema, FIRST_SCHEMA_WITH_VERDICT);
 
 	if (verdict == VERDICT_OBJECTIVE_MISSED)
@@ -200,17 +201,16 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct opt_args rest = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "db", &recording.db, "FILE",
-			 "record into FILE (default: the drill's name with .sqlite)"),
+			 "record to FILE (default: <drill name>.sqlite)"),
 		OPT_BOOL(0, "resume", &recording.resume, "continue the drill in the recording"),
 		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
 			  "override a key of the plan, e.g. trials=10"),
 		OPT_BOOL(0, "yes", &recording.yes,
-			 "stop nodes of a running cluster without asking"),
+			 "do not ask before stopping nodes in a running cluster"),
 		OPT_CHOICE(0, "driver", &args.adhoc.driver, "DRIVER", drivers,
 			   "with --hosts: docker or kubernetes (default: detected)", OPT_ADVANCED),
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
-			 "drill the cluster of these nodes without a plan (Docker and Kubernetes "
-			 "only)"),
+			 "run a drill on this cluster without a plan (Docker and Kubernetes only)"),
 		OPT_NUMBER(0, "trials", &args.adhoc.trials, "N", 1, 100000,
 			   "with --hosts: how many trials (default: 10)"),
 		OPT_TEXT(0, "fault", &args.adhoc.faults, "FAULT,...",
@@ -243,7 +243,7 @@ const struct opt_verb verb_run = {
 	.summary = "Runs a drill from a plan and records it.",
 	.text = "Stops the elected master, watches the other nodes agree on a new one, then starts "
 		"the old master again and watches it rejoin. It prints the result at the end. If "
-		"you interrupt it, it restores all nodes before it exits. For all keys of a plan, "
+		"you interrupt it, it restores all nodes before it exits. For a list of plan keys, "
 		"run 'rejoin help plan'.\n",
 	.example = "rejoin run drill.yml --db drill.sqlite\n"
 		   "rejoin run drill.yml --db drill.sqlite --resume --set trials=30\n"

@@ -67,10 +67,11 @@ static int check_finding(const struct sign_args *args, struct err *err)
 			       args->owner ? "--owner" : "--due");
 	if (args->finding && !args->owner)
 		return err_set(err, ERR_USAGE,
-			       "--finding needs --owner, the person who is responsible for it");
+			       "--finding requires --owner to say who is responsible for it");
 	if (args->resolve && !args->comment)
-		return err_set(err, ERR_USAGE,
-			       "--resolve needs --comment, which says how it was resolved");
+		return err_set(
+			err, ERR_USAGE,
+			"--resolve requires --comment to explain how the finding was resolved");
 	if (args->due && !is_date(args->due))
 		return err_set(err, ERR_USAGE, "--due %s: expected a date like 2027-01-31",
 			       args->due);
@@ -84,9 +85,11 @@ static int check_args(const struct sign_args *args, struct err *err)
 	if (!args->name && args->key && !says)
 		return 0;
 	if (!args->name)
-		return err_set(err, ERR_USAGE, "%s",
-			       args->key ? "add --name, the person who signs"
-					 : "add --name, the person who signs, or --key");
+		return err_set(
+			err, ERR_USAGE, "%s",
+			args->key
+				? "use --name to say who is signing"
+				: "use --name to say who is signing, or --key to sign with a key");
 	if (!says)
 		return err_set(err, ERR_USAGE, "add --decision, --comment, --finding or --resolve");
 	if (check_finding(args, err))
@@ -191,7 +194,7 @@ static int number_finding(struct store *store, struct choice *choice, struct err
 		choice->finding = last + 1;
 	else if (args->resolve > last)
 		return err_set(err, ERR_USAGE,
-			       "--resolve %" PRId64 ": the study has only %" PRId64 " findings",
+			       "--resolve %" PRId64 ": no such finding; the study has %" PRId64,
 			       args->resolve, last);
 	else if (resolved)
 		return err_set(err, ERR_USAGE, "--resolve %" PRId64 ": already resolved",
@@ -276,19 +279,19 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct opt_args rest = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "name", &args.name, "NAME",
-			 "who signs; needed for everything but --key"),
+			 "who is signing; required unless you only use --key"),
 		OPT_CHOICE(0, "decision", &args.decision, "DECISION", decisions,
 			   "the verdict on the result"),
 		OPT_TEXT(0, "comment", &args.comment, "TEXT",
 			 "the reason, or what readers should know"),
 		OPT_TEXT(0, "finding", &args.finding, "TEXT",
-			 "a problem that somebody must follow up; needs --owner"),
+			 "a problem that needs follow-up; requires --owner"),
 		OPT_TEXT(0, "owner", &args.owner, "NAME", "who is responsible for the finding"),
 		OPT_TEXT(0, "due", &args.due, "DATE", "when it must be resolved, e.g. 2027-01-31"),
 		OPT_NUMBER(0, "resolve", &args.resolve, "N", 1, 1000000,
 			   "mark finding N as resolved; --comment says how"),
 		OPT_TEXT(0, "study", &args.study, "NAME",
-			 "name or first 8 digits of the uuid, if there are several drills"),
+			 "name or first 8 digits of its uuid, if there are several"),
 		OPT_TEXT(0, "key", &args.key, "FILE", "sign the audit hash with this Ed25519 key"),
 		OPT_END,
 	};
@@ -305,16 +308,15 @@ const struct opt_verb verb_sign = {
 	.name = "sign",
 	.args = "RECORDING --name NAME [--decision DECISION | --finding TEXT | --resolve N] "
 		"[--comment TEXT]",
-	.summary = "Signs off a drill: accepts or rejects its result, or adds findings to it.",
+	.summary = "Signs off on a drill: accepts or rejects its result, or adds findings to it.",
 	.text = "Records who accepts or rejects the result, when and why, together with the "
 		"current audit hash. A sign-off can never be changed or removed.\n"
 		"Use --finding to record something that needs a follow-up. Each finding gets a "
 		"number; pass it to --resolve to record how the finding was resolved.\n"
 		"Use --key to sign the audit hash, and 'rejoin verify --key' to check the "
-		"signature. A drill that is "
-		"already signed with another key is refused.\n"
-		"A recording that was altered, or is not sealed yet, is refused with exit code "
-		"3.\n",
+		"signature. You cannot sign a drill that is already signed with another key.\n"
+		"If the recording was altered or is not sealed yet, sign refuses it and exits with "
+		"code 3.\n",
 	.example = "rejoin sign drill.sqlite --name 'A. Person' --decision accepted\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --comment 'see CHG-17'\n"
 		   "rejoin sign drill.sqlite --name 'A. Person' --finding 'm2 boots in 40 s' \\\n"

@@ -20,8 +20,9 @@ static int read_duration(const char *option, const char *text, int64_t min_us, i
 {
 	if (!text || (plan_value_duration(text, ret_us) && *ret_us >= min_us))
 		return 0;
-	return err_set(err, ERR_USAGE, "--%s: '%s' is not a duration with a unit, e.g. %s", option,
-		       text, min_us >= US_PER_S ? "2h" : "20ms");
+	return err_set(err, ERR_USAGE,
+		       "--%s: '%s' is not a valid duration; use a number with a unit, e.g. %s",
+		       option, text, min_us >= US_PER_S ? "2h" : "20ms");
 }
 
 static int check_args(struct watch_args *args, struct err *err)
@@ -29,8 +30,9 @@ static int check_args(struct watch_args *args, struct err *err)
 	int64_t every_us = 0;
 
 	if (!args->adhoc.hosts)
-		return err_set(err, ERR_USAGE,
-			       "add --hosts with one or all nodes, e.g. localhost:9200");
+		return err_set(
+			err, ERR_USAGE,
+			"specify one or all nodes with --hosts, e.g. --hosts localhost:9200");
 	if (read_duration("for", args->duration, US_PER_S, &args->options.for_us, err) ||
 	    read_duration("settle", args->settle, US_PER_S, &args->options.settle_us, err) ||
 	    read_duration("every", args->every, US_PER_MS, &every_us, err))
@@ -58,12 +60,12 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
 			 "one node of the cluster, or all"),
 		OPT_NUMBER(0, "masters", &args.adhoc.masters, "N", 0, 128,
-			   "how many nodes are master-eligible; 0 detects them", OPT_ADVANCED),
+			   "number of master-eligible nodes; 0 means auto-detect", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &recording.db, "FILE",
-			 "record into FILE (default: --name with .sqlite)"),
+			 "record to FILE (default: the value of --name plus .sqlite)"),
 		OPT_TEXT(0, "name", &args.adhoc.name, "TEXT", "name in reports"),
 		OPT_TEXT(0, "for", &args.duration, "TIME",
-			 "stop after this time, e.g. 2h (default: on Ctrl-C)"),
+			 "stop after this long, e.g. 2h (default: run until Ctrl-C)"),
 		OPT_TEXT(0, "every", &args.every, "TIME", "how often to poll each node",
 			 OPT_ADVANCED),
 		OPT_TEXT(0, "settle", &args.settle, "TIME",

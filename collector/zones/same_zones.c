@@ -20,11 +20,10 @@ static int check_cluster(const struct session *s, const struct plan_cluster *clu
 	plan_texts_done(&recorded);
 	if (err->code || !before.n || str_same(before.s, now.s))
 		return err->code;
-	return err_set(
-		err, ERR_ENV,
-		"cluster %s: the zones are %.200s, but the recording has %.200s; record into "
-		"another file with --db",
-		cluster->label, now.n ? now.s : "not known", before.s);
+	return err_set(err, ERR_ENV,
+		       "cluster %s: the zones are %.200s, but the recording has %.200s; use --db "
+		       "to record to another file",
+		       cluster->label, now.n ? now.s : "not known", before.s);
 }
 
 int same_zones_check(const struct session *session, struct err *err)

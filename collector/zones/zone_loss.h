@@ -36,7 +36,8 @@ void zone_loss_done(struct zone_loss *loss);
 
 /* True if a master stays, and no index is known to lose a shard. */
 bool zone_loss_is_harmless(const struct zone_loss *loss);
-/* Adds "zone a may fail: 2 of 3 voters stay, and every shard keeps a copy", or what would be lost.
+/* Adds "losing zone a is safe: 2 of 3 voters remain, and every shard still has a copy", or what
+ * would be lost.
  */
 void zone_loss_describe(const struct zone_loss *loss, struct str *text);
 /* Adds the sentence for depends_on_votes. */

@@ -14,7 +14,7 @@ int access_check(const struct access_options *access, struct err *err)
 	bool has_password = auth->password_env || auth->password_file;
 
 	if (n_secrets > 1)
-		return err_set(err, ERR_USAGE, "credentials are given in %d ways; use only one",
+		return err_set(err, ERR_USAGE, "%d kinds of credentials were given; use only one",
 			       n_secrets);
 	if (has_password != (auth->user != NULL))
 		return err_set(
@@ -28,8 +28,8 @@ int access_check(const struct access_options *access, struct err *err)
 			       access->server_name);
 	if (access->key_file && !access->cert_file)
 		return err_set(err, ERR_USAGE,
-			       "--key is the key of a client certificate; add --cert FILE, or use "
-			       "--api-key-env for an API key");
+			       "--key requires a client certificate; add --cert FILE, or use "
+			       "--api-key-env if you meant an API key");
 	return 0;
 }
 

@@ -27,9 +27,9 @@ struct access_options {
 	OPT_TEXT(0, "password-env", &(a)->auth.password_env, "VAR", "read the user's password from this environment variable", OPT_ACCESS), \
 	OPT_TEXT(0, "api-key-env", &(a)->auth.api_key_env, "VAR", "read an API key from this environment variable", OPT_ACCESS), \
 	OPT_TEXT(0, "cert", &(a)->cert_file, "FILE", "present this client certificate (PEM)", OPT_ACCESS), \
-	OPT_TEXT(0, "key", &(a)->key_file, "FILE", "its private key (default: the one in the certificate's file)", OPT_ACCESS), \
+	OPT_TEXT(0, "key", &(a)->key_file, "FILE", "the client certificate's private key (default: read it from the --cert file)", OPT_ACCESS), \
 	OPT_TEXT(0, "password-file", &(a)->auth.password_file, "FILE", "read the password from a file that only you can read", OPT_ADVANCED), \
-	OPT_TEXT(0, "api-key-file", &(a)->auth.api_key_file, "FILE", "read an API key from such a file", OPT_ADVANCED), \
+	OPT_TEXT(0, "api-key-file", &(a)->auth.api_key_file, "FILE", "read an API key from a file that only you can read", OPT_ADVANCED), \
 	OPT_TEXT(0, "bearer-env", &(a)->auth.bearer_env, "VAR", "read a bearer token from this environment variable", OPT_ADVANCED), \
 	OPT_TEXT(0, "bearer-file", &(a)->auth.bearer_file, "FILE", "read a bearer token from a file that only you can read", OPT_ADVANCED), \
 	OPT_TEXT(0, "server-name", &(a)->server_name, "NAME", "check certificates against this name instead of each host's", OPT_ADVANCED), \

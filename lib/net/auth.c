@@ -51,8 +51,8 @@ static int from_file(const char *path, bool may_be_open, char **ret_secret, stru
 		return err->code;
 	if (st.st_size == 0 || st.st_size > MAX_SECRET) {
 		err_set(err, ERR_ENV,
-			"%s: a secret must have 1 to %d bytes; this file is empty or too long",
-			path, MAX_SECRET);
+			"%s: the file is empty or too long; a secret must be 1 to %d bytes", path,
+			MAX_SECRET);
 	} else {
 		secret = mem_alloc(MAX_SECRET + 1);
 		if (read(fd, secret, MAX_SECRET) > 0)

@@ -207,7 +207,8 @@ static int choose(struct model *model, json_t *wanted, const char *where, struct
 	if (n)
 		model_choose(model, keep);
 	else
-		err_set(err, ERR_USAGE, "--where %s: no trial matches all of these", where);
+		err_set(err, ERR_USAGE, "--where %s: no trial matches all of these conditions",
+			where);
 	return err->code;
 }
 

@@ -37,7 +37,7 @@ struct selection {
 #define SELECTION_UNTIL(s) OPT_TEXT(0, "until", &(s)->until, "TIME", "only trials before this time")
 /* clang-format off */
 #define SELECTION_ADVANCED(s) \
-	OPT_TEXT(0, "from", &(s)->from, "INSTANT", "measure times from this point of the fault", OPT_ADVANCED), \
+	OPT_TEXT(0, "from", &(s)->from, "INSTANT", "measure times from this stage of the fault", OPT_ADVANCED), \
 	OPT_BOOL(0, "pool", &(s)->pool, "combine several drills of the same plan", OPT_ADVANCED), \
 	OPT_BOOL(0, "include-warmup", &(s)->include_warmup, "include warm-up trials", OPT_ADVANCED)
 /* clang-format on */

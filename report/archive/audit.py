@@ -886,10 +886,10 @@ def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[i
     if is_later:
         report.add("note", "A later rejoin made this recording, and may judge it by newer rules than this script.")
     report.add("proved", "What your hash covers is unchanged. The lines above come from it.")
-    report.add("not proved", f"{README}, the web page, the workbook, the CSV files and all other files. If they "
-                             "disagree with the verdict above, trust the verdict.")
-    report.add("not proved", "That the clock and the machine that recorded the drill were honest, who really "
-                             "signed, and that no later hash exists.")
+    report.add("not proved", f"This check does not cover {README}, the web page, the workbook, the CSV files or any "
+                             "other file. If they disagree with the verdict above, trust the verdict.")
+    report.add("not proved", "No check can confirm that the recording machine and its clock were trustworthy, who "
+                             "really signed, or that there is no later hash.")
     report.lines.append("")
     if report.reservations:
         return PARTLY_VERIFIED, report.lines + [f"PARTLY VERIFIED: {'; '.join(dict.fromkeys(report.reservations))}."]

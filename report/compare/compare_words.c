@@ -239,7 +239,7 @@ static const char *doubt_of(const struct compare_pair *pair)
 {
 	const char *unit = compare_unit_names[pair->unit];
 
-	return textf("with %s of each, a test cannot rule out chance",
+	return textf("with only %s per set-up, this could still be due to chance",
 		     phrase_count(compare_n_units(pair), unit, textf("%ss", unit)));
 }
 
@@ -254,8 +254,8 @@ static const char *result_of(const struct comparisons *c, const struct compare_p
 	case COMPARE_TOO_FEW:
 		return too_few_text(pair, words);
 	case COMPARE_UNKNOWN:
-		return textf("%s and %s%s: no trial finished within its limit", words->a, words->b,
-			     words->of);
+		return textf("%s and %s%s: no trial finished before the timeout", words->a,
+			     words->b, words->of);
 	case COMPARE_EQUAL:
 		break;
 	}
@@ -274,7 +274,7 @@ const char *compare_sentence(const struct comparisons *c, const struct compariso
 					 comparison->n_tested};
 
 	if (compare_is_only_apart(pair))
-		return textf("%s: the trials do not overlap: %s; %s.", title_of(c, comparison),
+		return textf("%s: %s, but %s.", title_of(c, comparison),
 			     apart_text(c, comparison->metric, pair), doubt_of(pair));
 	return textf("%s: %s.", title_of(c, comparison), result_of(c, pair, &words));
 }
@@ -310,7 +310,7 @@ static const char *possible_text(const struct answer_choice *choice)
 			return "";
 		most_s = fmax(most_s, fmax(-(*pair)->shift_lo_s, (*pair)->shift_hi_s));
 	}
-	return textf("; if there is one, it is typically below %s", phrase_bound(most_s));
+	return textf("; any difference is likely to be less than %s", phrase_bound(most_s));
 }
 
 /* "typically 0.12 s longer with 4 than with 3, and 0.23 s longer with 5 than with 3" */
@@ -335,7 +335,8 @@ static const char *differences_text(const struct answer_choice *choice)
 		str_add(&text, compare_stratum_suffix(c, pair->a));
 	}
 	if (n_more)
-		str_addf(&text, "; %zu more pairs differ", n_more);
+		str_addf(&text, "; %zu more %s", n_more,
+			 n_more == 1 ? "pair differs" : "pairs differ");
 	return keep_str(&text);
 }
 
@@ -398,7 +399,8 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 		return NULL;
 	if (n_in_sequence + n_studies != n)
 		which = textf("In %zu of %zu pairs, the trials ran", n_in_sequence + n_studies, n);
-	return textf("%s %s, so changes in the speed of the machine could look like a difference.",
+	return textf("%s %s, so a change in machine performance could be mistaken for a real "
+		     "difference.",
 		     which, when);
 }
 
@@ -410,9 +412,11 @@ const char *compare_too_few(const struct comparisons *c, const struct comparison
 		     compare_fewest(comparison->unit == COMPARE_TURN ? 1 : comparison->n_tested));
 }
 
-/* "all", "3" */
+/* "all", "3", or "it" if there is only one pair */
 static const char *how_many(size_t n, size_t n_all)
 {
+	if (n_all == 1)
+		return "it";
 	return n == n_all ? "all" : textf("%zu", n);
 }
 
@@ -438,21 +442,22 @@ const char *compare_rest(const struct comparisons *c)
 	if (!n)
 		return NULL;
 	if (of[COMPARE_TOO_FEW]) {
-		const char *verb = of[COMPARE_TOO_FEW] == 1 && n > 1 ? "has" : "have";
+		const char *verb = of[COMPARE_TOO_FEW] == 1 ? "has" : "have";
 
 		add_reason(&reasons, textf("%s %s too few %ss", how_many(of[COMPARE_TOO_FEW], n),
 					   verb, unit));
 	}
 	if (of[COMPARE_UNKNOWN])
 		add_reason(&reasons,
-			   textf("in %s no trial finished", how_many(of[COMPARE_UNKNOWN], n)));
+			   textf("%s had no finished trials", how_many(of[COMPARE_UNKNOWN], n)));
 	if (of[COMPARE_EQUAL])
 		add_reason(&reasons,
-			   textf("in %s all values are the same", how_many(of[COMPARE_EQUAL], n)));
+			   textf("%s had identical values", how_many(of[COMPARE_EQUAL], n)));
 	why = reasons.n ? textf(": %s", keep_str(&reasons)) : "";
 	other = of[COMPARE_SHOWN] ? "other " : "";
-	return n == 1 ? textf("The %spair shows no difference%s.", other, why)
-		      : textf("None of the %s%zu pairs shows a difference%s.", other, n, why);
+	return n == 1 ? textf("The %spair shows no significant difference%s.", other, why)
+		      : textf("None of the %s%zu pairs shows a significant difference%s.", other, n,
+			      why);
 }
 
 const char *compare_all_at_once(const struct comparisons *c, const struct comparison *comparison)
@@ -465,8 +470,9 @@ const char *compare_all_at_once(const struct comparisons *c, const struct compar
 		result = textf("there is %s significant difference (%s %.2f, %s)",
 			       compare_is_shown_of_all(comparison) ? "a" : "no", comparison->test,
 			       comparison->statistic, phrase_p(comparison->p_holm));
-	return textf("%s: across all %zu set-ups, %s; too many to compare in pairs.",
-		     title_of(c, comparison), comparison->groups.n, result);
+	return textf(
+		"%s: across all %zu set-ups, %s. There are too many set-ups to compare pairwise.",
+		title_of(c, comparison), comparison->groups.n, result);
 }
 
 const char *compare_rest_of_all(const struct comparisons *c)
@@ -479,7 +485,7 @@ const char *compare_rest_of_all(const struct comparisons *c)
 	}
 	if (n == n_shown)
 		return NULL;
-	return textf("Comparing all set-ups at once shows no difference in %zu of %zu cases; there "
-		     "are too many set-ups to compare in pairs.",
+	return textf("A test across all set-ups found no significant difference in %zu of %zu "
+		     "cases. There are too many set-ups to compare pairwise.",
 		     n - n_shown, n);
 }

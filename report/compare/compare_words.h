@@ -40,8 +40,8 @@ const char *compare_too_few(const struct comparisons *comparisons,
  * trials." NULL: all pairs show one. */
 const char *compare_rest(const struct comparisons *comparisons);
 /* The test of all groups at once, if there are too many for pairs: "Re-election (stop): across all
- * 21 set-ups, there is no significant difference (Kruskal-Wallis 4.65, p = 0.10); too many to
- * compare in pairs." NULL: there are pairs. */
+ * 21 set-ups, there is no significant difference (Kruskal-Wallis 4.65, p = 0.10). There are too
+ * many set-ups to compare pairwise." NULL: there are pairs. */
 const char *compare_all_at_once(const struct comparisons *comparisons,
 				const struct comparison *comparison);
 /* In how many cases that test shows no difference. NULL: in none. */

@@ -147,7 +147,7 @@ const char *advice_doubt(const struct compare_pair *pair, const char *what)
 	if (!pair || (pair->verdict != COMPARE_TOO_FEW && !compare_is_only_apart(pair)))
 		return NULL;
 	if (pair->unit != COMPARE_DRILL)
-		return textf("It would take more trials to %s.", what);
+		return textf("More trials are needed to %s.", what);
 	return textf("%sYou would need to repeat the drills to %s.",
 		     pair->n_a == 1 && pair->n_b == 1 ? "Each row is a single drill. " : "", what);
 }
@@ -193,7 +193,7 @@ static struct names names_of(const struct comparisons *of, size_t first, size_t 
 			      n == 1 && str_ends(label, level) ? level : label};
 }
 
-/* "With cluster.publish.timeout 5s, the failover time is 50.1 s shorter than with 30s." */
+/* "The failover time is 50.1 s shorter with cluster.publish.timeout 5s than with 30s." */
 static const char *faster_sentence(const struct answer *answer, const struct contrast *contrast)
 {
 	const struct comparisons *of = contrast->of;
@@ -219,11 +219,11 @@ static const char *faster_sentence(const struct answer *answer, const struct con
 			     "faster.",
 			     time, with, than);
 	if (pair->verdict == COMPARE_SHOWN)
-		return textf("With %s, the %s is %sshorter than with %s.", with, time,
-			     amount_text(contrast), than);
+		return textf("The %s is %sshorter with %s than with %s.", time,
+			     amount_text(contrast), with, than);
 	if (longer)
-		return textf("With %s, the median %s was %sshorter than with %s.", with, time,
-			     amount_text(contrast), than);
+		return textf("The median %s was %sshorter with %s than with %s.", time,
+			     amount_text(contrast), with, than);
 	if (isnan(difference_s(contrast)))
 		return textf("Trials timed out, so it is not known whether %s or %s is faster.",
 			     with, than);
@@ -261,10 +261,11 @@ static const char *copied_sentence(const struct comparisons *of)
 	if (most_bytes < fmax(MORE_COPIED_RATIO * least_bytes, least_bytes + MORE_COPIED_BYTES))
 		return NULL;
 	names = names_of(of, most, least);
-	return textf("With %s, a trial typically copied %s of shard files; with %s, %s%s.",
-		     names.first, phrase_bytes(most_bytes), names.second,
-		     least_bytes > 0 ? phrase_bytes(least_bytes) : "none",
-		     compare_stratum_suffix(of, most));
+	return textf(
+		"With %s, a trial typically copied %s of shard files; with %s, it copied %s%s.",
+		names.first, phrase_bytes(most_bytes), names.second,
+		least_bytes > 0 ? phrase_bytes(least_bytes) : "none",
+		compare_stratum_suffix(of, most));
 }
 
 static bool is_clear(const struct contrast *contrast)
@@ -295,8 +296,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 	if (contrast.pair)
 		return (struct advice){faster_sentence(answer, &contrast), doubt, contrast.pair};
 	if (has_too_many_set_ups(of, answer->subject))
-		return (struct advice){.text = textf("There are too many rows to compare in pairs; "
-						     "choose up to %d with --where.",
+		return (struct advice){.text = textf("There are too many rows to compare pairwise; "
+						     "use --where to select at most %d.",
 						     COMPARE_MAX_GROUPS)};
 	return (struct advice){
 		.text = textf("Fewer than two rows have a %s, so there is nothing to compare.",
@@ -432,7 +433,7 @@ static const char *cost_clause(const struct answer *answer, const struct contras
 	int longer;
 
 	if (weight == WEIGHT_NOT_SHOWN)
-		return textf("; the %s shows no significant difference", time);
+		return textf("; there is no significant difference in the %s", time);
 	if (!contrast->pair || weight < WEIGHT_APART || !longer_side(contrast))
 		return "";
 	longer = longer_side(contrast);
@@ -494,15 +495,16 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	if (no_gain) {
 		contrast = contrast_of_sizes(answer, advised, no_gain);
 		str_addf(&text,
-			 " With %" PRId64
-			 ", the cluster does not tolerate any more simultaneous failures%s.",
+			 " Going to %" PRId64
+			 " does not let the cluster tolerate more simultaneous failures%s.",
 			 no_gain->master_eligible, cost_clause(answer, &contrast));
 	}
 	if (sizes_text(sizes, SIZE_LOST_QUORUM))
-		str_addf(&text, " With %s, the cluster lost its quorum.",
+		str_addf(&text, " With %s master-eligible, the cluster lost quorum.",
 			 sizes_text(sizes, SIZE_LOST_QUORUM));
 	if (sizes_text(sizes, SIZE_FAILED))
-		str_addf(&text, " With %s, the drill failed.", sizes_text(sizes, SIZE_FAILED));
+		str_addf(&text, " With %s master-eligible, the drill failed.",
+			 sizes_text(sizes, SIZE_FAILED));
 	return (struct advice){.text = keep_str(&text),
 			       .doubt = advice_doubt(contrast.pair, "tell which size is faster")};
 }
@@ -550,6 +552,6 @@ struct advice advice_make(const struct recording *recording, const struct answer
 	sizes = sizes_of(recording, answer);
 	if (!next_size(&sizes, 0))
 		return (struct advice){
-			.text = "This drill does not support a recommendation for any size."};
+			.text = "No cluster size can be recommended based on this drill."};
 	return advise_size(answer, &sizes);
 }

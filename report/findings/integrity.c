@@ -22,11 +22,10 @@ static const char *what_was_checked(const struct verify *v)
 			     "interrupted.",
 			     v->open_studies.v[0].name);
 	if (v->options->depth == VERIFY_HEADS)
-		return "The study record and sign-offs match the seal. The trials were not "
-		       "checked; "
-		       "'rejoin verify' does that.";
-	return "The study record, trials and sign-offs match the seal. Run 'rejoin verify' to also "
-	       "recalculate the results.";
+		return "The study record and sign-offs match the seal. Run 'rejoin verify' to "
+		       "check the trials as well.";
+	return "The study record, trials and sign-offs match the seal. Run 'rejoin verify' to "
+	       "recalculate the results as well.";
 }
 
 static void check_recording(const struct recording *recording, enum verify_depth depth)
@@ -82,7 +81,7 @@ int integrity_require(const struct recording *recording, struct err *err)
 	if (!seal->change)
 		return 0;
 	return err_set(err, ERR_ENV,
-		       "%s: cannot be judged, because it does not match its seal (%.600s); use an "
-		       "unchanged copy, or run 'rejoin verify' for details",
+		       "%s: cannot be evaluated because it does not match its seal (%.600s); use "
+		       "an unmodified copy, or run 'rejoin verify' for details",
 		       recording->path, seal->change);
 }

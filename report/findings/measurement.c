@@ -119,12 +119,12 @@ static void say_incidents(struct finding_writer *w)
 			 "exit of its old process");
 	if (n_polls == 1)
 		add_fact(w, FINDING_MEASUREMENT,
-			 "One poll was late or skipped; the stated measurement error includes "
-			 "this.");
+			 "One poll was late or skipped; the reported measurement error accounts "
+			 "for this.");
 	else if (n_polls)
 		add_fact(w, FINDING_MEASUREMENT,
-			 "%s polls were late or skipped; the stated measurement error includes "
-			 "this.",
+			 "%s polls were late or skipped; the reported measurement error accounts "
+			 "for this.",
 			 phrase_integer(n_polls));
 }
 
@@ -136,8 +136,8 @@ static void say_insecure(struct finding_writer *w)
 		insecure |= cluster->insecure;
 	if (insecure)
 		add_caution(w, FINDING_MEASUREMENT,
-			    "Certificates were not verified, so the identity of the nodes is not "
-			    "proven.");
+			    "Certificates were not verified, so the nodes' identities could not be "
+			    "confirmed.");
 }
 
 static void say_origin(struct finding_writer *w)
@@ -178,7 +178,7 @@ static void say_polling_error(struct finding_writer *w)
 	}
 	if (isfinite(half_s))
 		add_fact(w, FINDING_MEASUREMENT,
-			 "The poll interval limits the precision of a median to ± %s.",
+			 "Because of the poll interval, medians are accurate only to ± %s.",
 			 phrase_time(half_s));
 }
 

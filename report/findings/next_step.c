@@ -29,7 +29,8 @@ static void propose_more_trials(struct finding_writer *w)
 	/* A merged recording cannot be resumed. */
 	if (w->model->studies.n != 1)
 		return;
-	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW), "Next, add trials %s:",
+	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW),
+		       "Next, run more trials %s:",
 		       w->grouping->groups.n > 1 ? "for a comparison" : "to get a reliable median");
 }
 
@@ -56,47 +57,46 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	/* What went wrong comes first, the worst at the top; then more trials; then the sign-off.
 	 */
 	if (o->n_lost_writes)
-		writer_propose(
-			w, FINDING_NEXT, NULL,
-			"Next: find out why acknowledged writes were lost before you rely on "
-			"this cluster.");
+		writer_propose(w, FINDING_NEXT, NULL,
+			       "Next, find out why acknowledged writes were lost. Do not rely on "
+			       "this cluster until you know.");
 	else if (trial)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin page %s --trial %" PRId64, path, trial),
-			       "Next: find out why trial %" PRId64 " did not recover:", trial);
+			       "Next, find out why trial %" PRId64 " did not recover:", trial);
 	else if (o->n_instrument_errors && w->model->studies.n == 1)
 		writer_propose(
 			w, FINDING_NEXT, proposal_resume(w->r, 0, 0),
-			"Next, fix the cause, and repeat the trials that could not be measured:");
+			"Next, fix the cause and repeat the trials that could not be measured:");
 	else if (o->n_unmeasured)
 		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
-			       "Next: find out why %zu trial%s could not be measured:",
+			       "Next, find out why %zu trial%s could not be measured:",
 			       o->n_unmeasured, plural(o->n_unmeasured));
 	else if (!o->n_missed && have_only_probes_failed(&o->gate))
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
-			       "Next, to see searches, alerts and checks on the timeline:");
+			       "Next, look at the searches, alerts and checks on the timeline:");
 	else if (o->n_missed || o->gate.n_of[GATE_FAIL])
 		writer_propose(w, FINDING_NEXT, NULL,
-			       "Next: look at the slowest trials, change something, and repeat the "
-			       "drill.");
+			       "Next, look at the slowest trials, address the cause, and repeat "
+			       "the drill.");
 	else if (w->r->files.n)
 		/* Each file is continued, signed and verified by itself. */
 		return;
 	else if (o->is_signed && (n_for_test || lacks_median))
 		/* More trials would change what somebody has signed off. */
 		writer_propose(w, FINDING_NEXT, textf("rejoin verify %s", path),
-			       "Next, to check the recording:");
+			       "Next, verify the recording:");
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
-			       "Next, add trials for a comparison:");
+			       "Next, run more trials for a comparison:");
 	else if (answer_lacks_turns(&w->to->answer))
 		writer_propose(w, FINDING_NEXT, NULL,
-			       "Next: to compare the set-ups, run a new drill with "
-			       "order.interleave: true, so that their trials alternate.");
+			       "Next, run a new drill with 'order.interleave: true', so that the "
+			       "set-ups alternate and can be compared.");
 	else if (lacks_median)
 		propose_more_trials(w);
 	else if (w->to->verdicts.worst == VERDICT_PASSED && !o->is_signed)
 		writer_propose(w, FINDING_NEXT,
 			       textf("rejoin sign %s --name \"$USER\" --decision accepted", path),
-			       "Next, if you accept the result:");
+			       "Next, sign off on the result if you accept it:");
 }

@@ -57,9 +57,9 @@ void observations_add_yellow(struct finding_writer *w)
 
 	vec_for (trial, &w->model->trials)
 		n += trial->was_yellow && model_after_fault(trial, METRIC_REDUNDANCY);
-	writer_add_count(
-		w, FINDING_TIME, FINDING_FACT, n,
-		"the cluster was yellow before the fault, so \"green\" means yellow again");
+	writer_add_count(w, FINDING_TIME, FINDING_FACT, n,
+			 "the cluster was already yellow before the fault, so \"time to green\" is "
+			 "the time to return to yellow");
 }
 
 /* ---- events ---- */
@@ -95,9 +95,9 @@ static void say_splits(struct finding_writer *w, enum split_result result)
 {
 	static const char *const words[N_SPLIT_RESULTS] = {
 		[SPLIT_OTHERS_KEPT] = "the nodes that were not cut off kept their master",
-		[SPLIT_OTHERS_ELECTED] = "the nodes that were not cut off elected a master",
+		[SPLIT_OTHERS_ELECTED] = "the nodes that were not cut off elected a new master",
 		[SPLIT_CUT_OFF_KEPT] = "the nodes that were cut off kept their master",
-		[SPLIT_CUT_OFF_ELECTED] = "the nodes that were cut off elected a master"};
+		[SPLIT_CUT_OFF_ELECTED] = "the nodes that were cut off elected a new master"};
 	/* Where the quorum was cut off, this explains why there is no failover time. */
 	enum finding_kind kind = result >= SPLIT_CUT_OFF_KEPT ? FINDING_RESULT : FINDING_OTHER;
 	const char *last = NULL;
@@ -116,13 +116,13 @@ static void say_splits(struct finding_writer *w, enum split_result result)
 		return;
 	if (result == SPLIT_CUT_OFF_UNSEEN)
 		writer_add_count(w, kind, FINDING_CAUTION, n,
-				 "the nodes that were cut off had the quorum, but the polls did "
-				 "not show whether they had a master");
+				 "the nodes that were cut off had a quorum, but the polls did not "
+				 "show whether they had a master");
 	else if (is_same)
 		writer_add_count(w, kind, FINDING_FACT, n, textf("%s during the partition", last));
 	else
 		writer_add_count(w, kind, FINDING_FACT, n,
-				 textf("%s; in the last of them, %s", words[result], last));
+				 textf("%s. In the last such trial, %s", words[result], last));
 }
 
 /* Counts only trials in which the polls prove an overlap: their lower limit is above 0. */
@@ -168,7 +168,7 @@ static void say_returns(struct finding_writer *w)
 			n_again++;
 	}
 	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_masters,
-			 "the master changed again after the node was back");
+			 "the master changed again after the node came back");
 	writer_add_count(w, FINDING_OTHER, FINDING_CAUTION, n_again,
 			 "the restarted node was dropped from the cluster and had to join again");
 }

@@ -73,7 +73,9 @@ static void add_worse(const struct model *model, size_t study, struct open_items
 
 	if (worse)
 		add_item(open_items, OPEN_ITEM_WORSE, study, 1,
-			 textf("The cluster was not left as it was: %s", worse->detail), NULL);
+			 textf("The cluster was not restored to its original state: %s",
+			       worse->detail),
+			 NULL);
 }
 
 /* This stays when the drill is resumed: the trial has failed all the same. */
@@ -90,7 +92,7 @@ static void add_unplanned(const struct model *model, size_t study, struct open_i
 		if (incident_is(incident->kind, INCIDENT_UNPLANNED))
 			what = "ended early, because";
 		else if (incident_is(incident->kind, INCIDENT_LEFT_WORSE) && incident != worse)
-			what = "did not leave the cluster as it was:";
+			what = "did not leave the cluster in its original state:";
 		else
 			continue;
 		if (n == 0)
@@ -186,8 +188,9 @@ static void add_unsealed(const struct model *model, size_t study, struct open_it
 	if (s->seal == MODEL_SEAL_INTERIM && !s->is_finished)
 		return;
 	add_item(open_items, OPEN_ITEM_UNSEALED, study, 1,
-		 textf("The study %s, so nothing shows that its results are unchanged",
-		       s->seal == MODEL_SEAL_TOO_LATE ? "was only sealed later" : "is not sealed"),
+		 textf("The study %s, so there is no proof that its results are unchanged",
+		       s->seal == MODEL_SEAL_TOO_LATE ? "was sealed after the fact"
+						      : "is not sealed"),
 		 NULL);
 }
 

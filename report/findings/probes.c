@@ -103,7 +103,7 @@ static const char *alert_names(const struct finding_writer *w, bool of_controls)
 	return textf(" Alert%s: %s.", plural(n), keep_str(&text));
 }
 
-/* "7 s after the failover ended, and 100 s after the fault" */
+/* "100 s after the fault (7 s after the failover ended)" */
 static const char *when_alerts_fired(const struct model *model, const struct alert_tally *alerts)
 {
 	const char *outage_end = probe_words_outage_end(model);
@@ -111,15 +111,15 @@ static const char *when_alerts_fired(const struct model *model, const struct ale
 	size_t n = alerts->first.n;
 
 	if (alerts->after.n == n)
-		return textf("%s after %s, and %s", probe_words_range(&alerts->after), outage_end,
-			     from_fault);
+		return textf("%s (%s after %s)", from_fault, probe_words_range(&alerts->after),
+			     outage_end);
 	if (alerts->before.n == n)
-		return textf("%s before %s, and %s", probe_words_range(&alerts->before), outage_end,
-			     from_fault);
+		return textf("%s (%s before %s)", from_fault, probe_words_range(&alerts->before),
+			     outage_end);
 	if (alerts->n_endless == n)
 		return textf("%s, during the outage", from_fault);
 	if (alerts->after.n)
-		return textf("%s, in %s of them only after %s", from_fault,
+		return textf("%s; in %s of them, it did not fire until after %s", from_fault,
 			     phrase_integer(alerts->after.n), outage_end);
 	/* A break of the monitoring also leaves the order open, and then "about" would be wrong. */
 	if (alerts->n_close == n && alerts->first.error_s <= 2)
@@ -195,15 +195,16 @@ static void say_unknown_alerts(struct finding_writer *w, const struct probe_tall
 			    gaps_text(w, tally), effect_of_gaps(tally),
 			    reason_of(tally, PROBE_UNKNOWN));
 	if (alerts->n_unresolved)
-		add_caution(w, FINDING_PROBE, "%s",
-			    lead_with_trials(alerts->n_unresolved, tally->n_trials,
-					     "alerts from the previous trial were still firing at "
-					     "the fault, so they could not fire again."));
+		add_caution(
+			w, FINDING_PROBE, "%s",
+			lead_with_trials(alerts->n_unresolved, tally->n_trials,
+					 "alerts from the previous trial were still firing when "
+					 "the fault was injected, so they could not fire again."));
 	if (alerts->n_unclear)
 		add_caution(w, FINDING_PROBE, "%s",
 			    lead_with_trials(alerts->n_unclear, tally->n_trials,
-					     "an alert fired that may have begun before the fault, "
-					     "so it does not count."));
+					     "an alert may have started firing before the fault, "
+					     "so it was not counted."));
 }
 
 static void say_alerts(struct finding_writer *w, const struct probe_tally *tally)
@@ -303,7 +304,7 @@ static const char *when_check_failed(const struct finding_writer *w,
 		return trials;
 	if (isinf(time->hi_s))
 		return textf("%s, and was still failing at the end%s", trials,
-			     time->n > 1 ? " of one or more" : "");
+			     time->n > 1 ? " of at least one of them" : "");
 	return textf(" for %s%s", probe_words_range(time), trials);
 }
 
@@ -314,7 +315,7 @@ static const char *when_check_passed(const struct probe_tally *tally)
 	if (tally->n_once == tally->n_trials)
 		return tally->n_trials == 1 ? "after the trial"
 					    : textf("after %s", trials_text(n, tally->n_trials));
-	return n == 1 ? "once" : phrase_all(n, "time", "times");
+	return n == 1 ? "the only time it ran" : textf("every time (%s runs)", phrase_integer(n));
 }
 
 static void say_check(struct finding_writer *w, const struct probe_tally *tally)
@@ -366,7 +367,7 @@ static void say_checks(struct finding_writer *w, const probe_tallies *all)
 		add_caution(w, FINDING_PROBE, "%s failed or gave no result.",
 			    phrase_count(n_bad - MOST_CHECKS, "more check", "more checks"));
 	if (n_passed == n && n)
-		add_fact(w, FINDING_PROBE, "All %zu checks passed whenever they ran.", n);
+		add_fact(w, FINDING_PROBE, "All %zu checks passed every time they ran.", n);
 	else if (n_passed)
 		add_fact(w, FINDING_PROBE, "%s never failed.",
 			 phrase_count(n_passed, "other check", "other checks"));
@@ -382,8 +383,8 @@ static void say_unmeasured_alerts(struct finding_writer *w, const probe_tallies 
 		vec_for (probe, &trial->probes)
 			if (probe->kind == PROBE_ALERTS && !model_is_extra(trial)) {
 				add_caution(w, FINDING_PROBE,
-					    "No trial that observed alerts could be measured, so "
-					    "there is no time to the first alert.");
+					    "None of the trials that monitored alerts could be "
+					    "measured, so the time to the first alert is unknown.");
 				return;
 			}
 }

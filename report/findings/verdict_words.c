@@ -24,8 +24,8 @@ static void add_failed_trials(const struct finding_writer *w, const struct outco
 	size_t n = o->n - o->n_recovered;
 
 	if (model_is_logged(w->model)) {
-		add_reason(reasons, textf("%zu of %zu outage%s %s no end in the logs", n, o->n,
-					  plural(o->n), n == 1 ? "has" : "have"));
+		add_reason(reasons, textf("%zu of %zu outage%s %s no recorded end in the logs", n,
+					  o->n, plural(o->n), n == 1 ? "has" : "have"));
 		return;
 	}
 	add_trials(reasons, n - o->n_unmeasured, o->n, "did not recover");

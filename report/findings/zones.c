@@ -65,18 +65,18 @@ static struct finding describe_tally(const struct zone_tally *tally)
 
 	/* The fault was too short, or a master whose disk hangs has stayed in office. */
 	if (!n_known) {
-		finding.text = textf("It is not known whether the cluster can keep a master "
-				     "without %s, because the fault was over too soon.",
+		finding.text = textf("The fault ended too soon to tell whether the cluster can "
+				     "keep a master without %s.",
 				     zone);
 		return finding;
 	}
 	finding.text =
-		textf("Without %s, the cluster had %s master in %zu of %zu trial%s", zone,
+		textf("With %s down, the cluster had %s master in %zu of %zu trial%s", zone,
 		      is_bad ? "no" : "a", is_bad ? tally->n_without_master : tally->n_with_master,
 		      tally->n_trials, plural(tally->n_trials));
 	if (n_known < tally->n_trials)
-		finding.text = textf("%s; in %zu, the fault ended too early to tell", finding.text,
-				     tally->n_trials - n_known);
+		finding.text = textf("%s; in %zu more, the fault ended too soon to tell",
+				     finding.text, tally->n_trials - n_known);
 	finding.text = textf("%s.", finding.text);
 	return finding;
 }

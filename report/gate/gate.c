@@ -220,12 +220,12 @@ static const char *reason_of(const struct gate_result *k, const struct model *mo
 	if (k->verdict == GATE_PASS || (k->verdict == GATE_FAIL && k->lo == k->hi))
 		return "";
 	if (k->verdict == GATE_FAIL)
-		return "the whole confidence interval violates the limit";
+		return "the entire confidence interval is on the wrong side of the limit";
 	if (k->needs)
 		return textf("needs %zu trials without a single occurrence", k->needs);
 	if (r->is_count && r->count == GATE_LOST_WRITES)
 		return "some writes could not be checked";
-	return "the limit is inside the uncertainty of the result";
+	return "the limit is within the result's margin of error";
 }
 
 /* If group is NULL, result must already have a reason. */
@@ -278,7 +278,7 @@ static void add_results(struct gate *gate, const struct recording *full,
 	}
 	if (gate->results.n == first)
 		add_result(gate, r, study, GATE_NO_GROUP, model, NULL,
-			   make_unknown(0, 0, "no trial that it applies to"));
+			   make_unknown(0, 0, "does not apply to any trial"));
 }
 
 struct gate gate_make(const struct recording *recording, const struct requirement *requirements,

@@ -155,7 +155,7 @@ const char *gate_probes_reason(const struct model *model, const struct group *gr
 	if (!r->is_count && r->metric == METRIC_FIRST_ALERT && model->from != ORIGIN_FAULT_ISSUED)
 		return "it cannot be measured from the point that --from selects";
 	if (coverage.n_with_gaps)
-		return in_trials("unknown during part of a trial", coverage.n_with_gaps);
+		return in_trials("probe data is incomplete", coverage.n_with_gaps);
 	if (coverage.n_without_value)
 		return in_trials("unknown", coverage.n_without_value);
 	if (coverage.n_silent)

@@ -141,10 +141,9 @@ static int seal_file(struct merging *m, struct store *store, struct err *err)
 		if (seal_again(m->merged, store, study->id, study->uuid, err))
 			return err->code;
 		vec_push(&m->warnings,
-			 mem_printf(
-				 "study '%s' (%.8s) was converted and sealed anew; keep %s, whose "
-				 "own seal and signature are not in the copy",
-				 study->name, study->uuid, *study->path));
+			 mem_printf("study '%s' (%.8s) was converted and resealed; keep %s, "
+				    "because its original seal and signature were not copied",
+				    study->name, study->uuid, *study->path));
 	}
 	return 0;
 }

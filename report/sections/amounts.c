@@ -28,8 +28,8 @@ static void say_missing(const struct answer_row *rows, size_t n_rows, struct sec
 	}
 	if (n_known < n_trials)
 		section_note(to,
-			     "What was copied is not known for %zu of %s; the view v_amount has "
-			     "the reasons.",
+			     "The amount of data copied is unknown for %zu of %s; see the v_amount "
+			     "view for the reasons.",
 			     n_trials - n_known, phrase_count(n_trials, "trial", "trials"));
 }
 

@@ -53,7 +53,7 @@ static bool add_medians(const struct breakdown *breakdown, struct section *to)
 	keep_push(&table->bars,
 		  (struct section_bars){ends_at_usable(breakdown)
 						? "From the fault to the end of the failover"
-						: "From the fault to the stable master",
+						: "From the fault until there is a stable master",
 					"median\u00a0[s]", 1, N_PHASES_OUTAGE});
 	keep_push(&table->bars,
 		  (struct section_bars){"From the restart until the cluster has recovered",
@@ -125,7 +125,7 @@ static bool add_phases(const struct breakdown *breakdown, struct section *to)
 	section_note(
 		to,
 		"Each median covers the trials in which both the start and the end of the phase "
-		"were observed. They do not necessarily add up to the median of the total.%s",
+		"were observed. The medians do not necessarily add up to the overall median.%s",
 		is_rough ? " With so few trials, they are only rough estimates." : "");
 	return true;
 }

@@ -54,7 +54,7 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 	if (n)
 		section_chart(to, BLOCK_SHIFTS)->shifts = shifts;
 	if (n > MAX_SHIFTS)
-		section_note(to, "The first %d of %zu pairs.", MAX_SHIFTS, n);
+		section_note(to, "Only the first %d of %zu pairs are shown.", MAX_SHIFTS, n);
 	return n > 0;
 }
 
@@ -78,11 +78,11 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 static const char *method_note(const struct answer *answer)
 {
 	static const char *const reasons[] = {
-		[COMPARE_TRIAL] = "which ran in a random order",
-		[COMPARE_ROUND] = "each with the sum of its times",
-		[COMPARE_TURN] = "because consecutive trials are not independent",
-		[COMPARE_DRILL] =
-			"each with its median, because the trials of one drill are not independent",
+		[COMPARE_TRIAL] = "run in random order",
+		[COMPARE_ROUND] = "each represented by the sum of its times",
+		[COMPARE_TURN] = "counting each series of consecutive trials as one",
+		[COMPARE_DRILL] = "each represented by its median, because trials within a drill "
+				  "are not independent",
 	};
 	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
@@ -100,8 +100,8 @@ static const char *method_note(const struct answer *answer)
 		return NULL;
 	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
 		return too_few_note(answer, fewest);
-	return textf("The tests count %s%zu %s on each side, %s. The significance level is 5%% per "
-		     "metric.",
+	return textf("The tests are based on %s%zu %s per set-up, %s. The significance level is "
+		     "5%% per metric.",
 		     all_alike ? "" : "at least ", compare_n_units(fewest),
 		     compare_counted_name(fewest), reasons[fewest->unit]);
 }
@@ -129,7 +129,8 @@ static bool is_in_first_table(const struct answer *answer, enum metric metric)
 static void add_details(const struct report *report, struct section *to, struct err *err)
 {
 	if (report->output == IN_WORKBOOK) {
-		section_note(to, "To see the other times and all tests, unhide the sheet Compare.");
+		section_note(to,
+			     "To see the other metrics and all tests, unhide the Compare sheet.");
 		return;
 	}
 	section_begin(to, PART_FOLDED, "All differences, and how they were tested");

@@ -7,9 +7,7 @@ static void add_meaning(const struct model *model, enum metric metric, struct se
 {
 	const char *meaning = metric_meanings[metric];
 
-	if (metric == METRIC_DUAL_MASTER)
-		section_text(to, "F%s.", meaning + 1); /* "For how long" */
-	else if (metric_default_origin(metric) != ORIGIN_FAULT_ISSUED)
+	if (metric_default_origin(metric) != ORIGIN_FAULT_ISSUED)
 		section_text(to, "Time %s.", meaning);
 	else
 		section_text(to, "Time %s; measured from %s.", meaning, model_from_text(model));

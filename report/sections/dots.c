@@ -70,7 +70,7 @@ static const char *meaning_of(const struct section_dots *dots, const struct mode
 		     dots->is_log ? " The axis is logarithmic." : "");
 }
 
-/* "One dot is one trial; the line marks the median." */
+/* "Each dot is one trial; the line marks the median." */
 static const char *key_of(const struct section_dots *dots, const struct report *report)
 {
 	bool has_shares = false, has_median = false;
@@ -79,8 +79,9 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 		has_shares |= row->dots.n && row->dots.v[0].n > 1;
 		has_median |= !isnan(row->median);
 	}
-	return textf("One dot is one trial%s%s.",
-		     has_shares ? textf(", or 2%% of them if there are over %zu", most_dots(report))
+	return textf("Each dot is one trial%s%s.",
+		     has_shares ? textf(", or 2%% of the trials if there are more than %zu",
+					most_dots(report))
 				: "",
 		     has_median ? "; the line marks the median" : "");
 }

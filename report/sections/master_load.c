@@ -107,7 +107,7 @@ void section_master_load(const struct report *report, struct section *ret, struc
 		return;
 	section_note(ret, "These are the peaks of heap usage and pending tasks between the "
 			  "election and the end of each trial. Heap usage includes uncollected "
-			  "garbage. A peak between two readings is missed.");
+			  "garbage. Peaks that occur between readings are not captured.");
 	if (n_missed)
 		section_caution(ret,
 				"%" PRId64 " reading%s failed or came too late, so the peaks may "

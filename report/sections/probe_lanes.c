@@ -124,8 +124,8 @@ static void add_alert_lanes(struct probe_lanes *lanes, const struct model_probe 
 	for (size_t i = 0; i < alerts.n && i < MOST_ALERT_LANES; i++)
 		keep_push(&lanes->all, lane_of_alert(probe, &alerts.v[i]));
 	if (alerts.n > MOST_ALERT_LANES)
-		lanes->left_out = textf("The first %d of %s alerts are drawn.", MOST_ALERT_LANES,
-					phrase_integer(alerts.n));
+		lanes->left_out = textf("Only the first %d of %s alerts are shown.",
+					MOST_ALERT_LANES, phrase_integer(alerts.n));
 }
 
 struct probe_lanes probe_lanes_make(const model_probes *probes)
@@ -233,10 +233,11 @@ void probe_lanes_add_numbers(const model_probes *probes, struct section *to)
 		if (probe->intervals.n > MOST_ROWS)
 			n_left_out += probe->intervals.n - MOST_ROWS;
 	}
-	section_note(to,
-		     "Where ± is empty, the start or end was not observed, and the time shown is "
-		     "that of the first or last response.%s",
-		     n_left_out ? textf(" %s left out; the view v_probe_interval has all.",
-					phrase_count(n_left_out, "row is", "rows are"))
-				: "");
+	section_note(
+		to,
+		"Where ± is empty, the start or end was not observed, and the time shown is "
+		"that of the first or last response.%s",
+		n_left_out ? textf(" %s omitted; see the v_probe_interval view for the full list.",
+				   phrase_count(n_left_out, "row is", "rows are"))
+			   : "");
 }

@@ -155,7 +155,7 @@ static void add_named_alerts(const struct probe_rows *rows, unsigned output, str
 	size_t most = output == IN_TERMINAL ? MOST_ALERTS_IN_TERMINAL : MOST_ALERTS, n_left_out = 0;
 	struct section_table *table = SECTION_TABLE(
 		to, "Which alerts fired", COL_GROUP, COL_KEY("alert"), COL(TEXT, "trials"),
-		COL(TEXT, "after the fault"), COL_IN(IN_PAGE, CODE, "labels of the first"));
+		COL(TEXT, "after the fault"), COL_IN(IN_PAGE, CODE, "labels (first occurrence)"));
 	vec_auto named_alerts alerts = {0};
 
 	for (size_t g = 0; g < r->grouping.groups.n; g++) {
@@ -172,7 +172,7 @@ static void add_named_alerts(const struct probe_rows *rows, unsigned output, str
 			n_left_out += alerts.n - most;
 	}
 	if (n_left_out)
-		section_note(to, "%s not listed; the view v_probe_interval has all.",
+		section_note(to, "%s not shown; see the v_probe_interval view for the full list.",
 			     phrase_count(n_left_out, "more alert is", "more alerts are"));
 }
 
@@ -219,7 +219,7 @@ void section_probes(const struct report *report, struct section *ret, struct err
 	rows.of_group = keep_alloc(r->grouping.groups.n * sizeof *rows.of_group);
 	for (size_t g = 0; g < r->grouping.groups.n; g++)
 		rows.of_group[g] = probe_tallies_of(&r->model, &r->grouping, g);
-	outage_head = textf("against %s", metric_words[model_subject(&r->model)]);
+	outage_head = textf("relative to %s", metric_words[model_subject(&r->model)]);
 
 	add_rows(&rows, PROBE_SEARCH, add_search_row,
 		 SECTION_TABLE(ret, "Searches", COL_GROUP, COL(COUNT, "searches"),
@@ -228,7 +228,7 @@ void section_probes(const struct report *report, struct section *ret, struct err
 			       COL(TEXT, "partial for"), COL(TEXT, "failed for"),
 			       COL(TEXT, "unknown")));
 	add_rows(&rows, PROBE_ALERTS, add_alerts_row,
-		 SECTION_TABLE(ret, "The first alert", COL_GROUP, COL(TEXT, "trials with one"),
+		 SECTION_TABLE(ret, "The first alert", COL_GROUP, COL(TEXT, "trials with an alert"),
 			       COL(TEXT, "after the fault"), COL(TEXT, outage_head),
 			       COL(TEXT, "unknown")));
 	add_named_alerts(&rows, report->output, ret);

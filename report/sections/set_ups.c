@@ -348,7 +348,7 @@ static const struct section_table *add_table(const struct layout *layout, struct
 		add_time_heads(layout, *time, columns + n);
 		n += N_COLUMNS_OF_TIME;
 	}
-	table = section_table(to, "The times of the trials", columns, n);
+	table = section_table(to, "Trial times", columns, n);
 	vec_for (row, &layout->rows)
 		add_row(table, layout, row);
 	return table;

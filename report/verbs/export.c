@@ -99,12 +99,12 @@ static int to_cluster(struct store *store, const struct store_views *views, cons
 	done = count.created + count.updated + count.there;
 	if (err->code && done)
 		return err_wrap(err,
-				"export incomplete (%lld documents are there; run the same command "
-				"to continue)",
+				"export incomplete (%lld documents exported so far; run the same "
+				"command to continue)",
 				(long long)done);
 	if (err->code)
 		return err_wrap(err, "export failed");
-	log_info("%lld documents created, %lld updated, %lld already there, %lld failed",
+	log_info("%lld documents created, %lld updated, %lld already present, %lld failed",
 		 (long long)count.created, (long long)count.updated, (long long)count.there,
 		 (long long)count.failed);
 	if (!count.failed)

@@ -77,10 +77,10 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	print_verdicts(recording, gate, ret_text);
 	if (red_health)
 		text_add_wrapped(ret_text, out_columns(), "", red_health);
-	text_add_wrapped(
-		ret_text, out_columns(), "",
-		"\"from\" and \"to\" are the 95% confidence interval, including the measurement "
-		"error. For counts, minima and maxima, they are the bounds of the recorded value.");
+	text_add_wrapped(ret_text, out_columns(), "",
+			 "\"from\" and \"to\" are the bounds of the 95% confidence interval, "
+			 "including the measurement error. For counts, minima and maxima, they are "
+			 "the bounds of the recorded value.");
 	text_add_wrapped(ret_text, out_columns(), "",
 			 textf("Times after a fault are measured from %s.",
 			       model_from_text(&recording->model)));

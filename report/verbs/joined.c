@@ -51,7 +51,9 @@ static int open_merged(struct merging *m, const struct selection *selection, str
 		tmpdir = "/tmp";
 	if (stage_scratch(textf("%s/rejoin", tmpdir), &scratch, err)) {
 		stage_done(&scratch);
-		return err_wrap(err, "cannot join the recordings in %s (TMPDIR)", tmpdir);
+		return err_wrap(err,
+				"cannot combine the recordings in the temporary folder %s (TMPDIR)",
+				tmpdir);
 	}
 	path = textf("%s/joined.sqlite", scratch.temp);
 	if (merge_write(m, path, err) == 0)

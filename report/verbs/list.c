@@ -195,9 +195,9 @@ static int run_list(const struct opt_verb *verb, int argc, char **argv, struct e
 {
 	struct list list = {.format = "table", .selection.skips_log_check = true};
 	const struct opt opts[] = {
-		OPT_BOOL(0, "trials", &list.with_trials, "a line for each trial"),
+		OPT_BOOL(0, "trials", &list.with_trials, "show one line per trial"),
 		OPT_BOOL(0, "clusters", &list.by_cluster,
-			 "a line for each cluster, least recently drilled first"),
+			 "show one line per cluster, least recently drilled first"),
 		OPT_TEXT(0, "since", &list.selection.since, "TIME",
 			 "only drills since this time, e.g. 30d or 2026-11-14"),
 		OPT_TEXT(0, "until", &list.selection.until, "TIME", "only drills before this time"),

@@ -92,7 +92,7 @@ static void add_trials(struct str *out, const struct recording *r)
 {
 	static const char name[] = "rejoin_trials";
 
-	add_head(out, name, "Trials by outcome, without warm-ups.");
+	add_head(out, name, "Number of trials by outcome, excluding warm-ups.");
 	vec_for (group, &r->grouping.groups)
 		for (int o = 0; o < N_OUTCOMES; o++)
 			if (group->n_of[o] || o == OUTCOME_RECOVERED) {
@@ -110,7 +110,8 @@ static void add_requirements(struct str *out, const struct recording *r, const s
 
 	if (gate->results.n)
 		add_head(out, name,
-			 "1: the trials meet study.require, 0: they do not, NaN: too few trials.");
+			 "1 if the trials meet study.require, 0 if they do not, NaN if there are "
+			 "too few trials.");
 	vec_for (result, &gate->results) {
 		if (result->group == GATE_NO_GROUP)
 			continue;
@@ -158,12 +159,14 @@ static void add_account(struct str *out, const struct recording *r)
 		enum open_item_kind kind;
 	} gauges[] = {
 		{"rejoin_nodes_left_down",
-		 "Nodes that a drill has not brought back: run rejoin heal.", OPEN_ITEM_LEFT},
+		 "Number of nodes that a drill has not brought back. Run rejoin heal to restore "
+		 "them.",
+		 OPEN_ITEM_LEFT},
 		{"rejoin_cluster_left_worse",
-		 "1: the drill left the cluster worse than it was, or different.", OPEN_ITEM_WORSE},
-		{"rejoin_result_rejected", "1: the last decision about the result was a rejection.",
-		 OPEN_ITEM_REJECTED},
-		{"rejoin_study_unfinished", "1: planned trials have not been run.",
+		 "1 if the drill left the cluster degraded or changed.", OPEN_ITEM_WORSE},
+		{"rejoin_result_rejected",
+		 "1 if the most recent decision was to reject the result.", OPEN_ITEM_REJECTED},
+		{"rejoin_study_unfinished", "1 if some planned trials have not been run.",
 		 OPEN_ITEM_MISSING},
 	};
 	struct open_items open_items = open_items_find(r);
@@ -187,7 +190,7 @@ static void add_verdicts(struct str *out, const struct model *model,
 {
 	static const char name[] = "rejoin_verdict";
 
-	add_head(out, name, "Always 1; the label verdict has the result of the drill.");
+	add_head(out, name, "Always 1; the verdict label contains the result of the drill.");
 	for (size_t i = 0; i < model->studies.n; i++) {
 		begin_study(out, name, &model->studies.v[i]);
 		add_label(out, "verdict", verdict_rows[verdicts->of_study[i]].name);
@@ -201,7 +204,8 @@ static void add_seal(struct str *out, const struct recording *r)
 
 	if (!integrity_of(r).is_changed)
 		return;
-	add_head(out, name, "1: the recording does not match its seal: run rejoin verify.");
+	add_head(out, name,
+		 "1 if the recording does not match its seal. Run rejoin verify for details.");
 	vec_for (study, &r->model.studies)
 		add_study(out, name, study, 1);
 }

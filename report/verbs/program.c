@@ -28,9 +28,9 @@ static void print_selection_topic(void)
 			 "FACTORS can be size (the number of master-eligible nodes), fault, "
 			 "target, study, cluster, product, version, or any other factor of the "
 			 "plan. The default is size, fault and all other factors that vary.");
-	str_add(&text,
-		"\nMETRICS: the name in options, then the name in reports. Options also accept\n"
-		"failover and green.\n");
+	str_add(&text, "\n"
+		       "METRICS are listed by option name, followed by the name used in reports.\n"
+		       "Options also accept failover and green.\n");
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		text_add_wrapped(&text, columns, textf("  %-14s  ", metric_names[m]),
 				 textf("%s: time %s", metric_words[m], metric_meanings[m]));

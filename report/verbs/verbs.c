@@ -18,7 +18,7 @@ static const char *const formats[] = {"table", "md", "csv", "json", NULL};
 
 #define SEVERAL_TEXT                                                                               \
 	"If you pass several recordings, they are compared, with one row for each setting, "       \
-	"version or amount of data.\n"
+	"version or data size.\n"
 
 void report_warn_if_changed(const char *path, struct store *store)
 {
@@ -134,8 +134,8 @@ const struct opt_verb verb_summary = {
 	.name = "summary",
 	.args = "RECORDING... [--full] [--where LEVELS] [--by FACTORS] [--format FORMAT]",
 	.summary = "Prints the result of a drill: its verdict, and how long the failovers took.",
-	.text = "The summary has the main result, the verdict and a table of the times. --full "
-		"adds all findings and statistics. " SEVERAL_TEXT "\n"
+	.text = "The summary shows the main result, the verdict and a table of times. --full adds "
+		"all findings and statistics. " SEVERAL_TEXT "\n"
 		"Warm-ups and aborted trials are not counted. Trials that timed out are included "
 		"using the Kaplan-Meier method, and max, mean and sd are then omitted. A statistic "
 		"is shown only if there are enough trials: the median, p25, p75, mean and sd need "
@@ -324,7 +324,7 @@ static int run_page(const struct opt_verb *verb, int argc, char **argv, struct e
 	const struct opt opts[] = {
 		OUTPUT_OPT("FILE.html", "page", &out),
 		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
-			   "show the timeline of this trial first (default: a median one)",
+			   "show this trial's timeline first (default: a median trial)",
 			   OPT_ADVANCED),
 		SELECTION_OPTS(&selection),
 		OPT_END,
@@ -380,7 +380,7 @@ static int run_workbook(const struct opt_verb *verb, int argc, char **argv, stru
 		OPT_BOOL(0, "raw", &raw,
 			 "also write every poll and every write, into FILE-raw.xlsx"),
 		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
-			   "show the timeline of this trial (default: a median one)", OPT_ADVANCED),
+			   "show this trial's timeline (default: a median trial)", OPT_ADVANCED),
 		SELECTION_OPTS(&selection),
 		OPT_END,
 	};
@@ -397,7 +397,7 @@ const struct opt_verb verb_workbook = {
 	.text = "The times on the Summary sheet are formulas based on the Trials sheet. The Data "
 		"sheet is for your own pivot tables and charts. The output is "
 		"reproducible. " SEVERAL_TEXT
-		"The default name of such a workbook is comparison.xlsx.\n\n" SELECTION_TEXT,
+		"In that case, the default file name is comparison.xlsx.\n\n" SELECTION_TEXT,
 	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
 		   "rejoin workbook before.sqlite after.sqlite\n"
 		   "rejoin workbook drill.sqlite -o five.xlsx --where size=5\n",

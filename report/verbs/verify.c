@@ -14,7 +14,7 @@ static int check_heads(const struct opt_list *heads, struct err *err)
 		if (strlen(heads->v[i]) != HASH_HEX_SIZE - 1 ||
 		    strspn(heads->v[i], "0123456789abcdef") != HASH_HEX_SIZE - 1)
 			return err_set(err, ERR_USAGE,
-				       "--head: expected 64 hexadecimal digits in lower case");
+				       "--head: expected 64 lowercase hexadecimal digits");
 	return 0;
 }
 
@@ -57,7 +57,7 @@ static void print(const struct verify *v, struct str *out)
 		 "verified: %" PRId64 " polls and %" PRId64 " writes accounted for", v->n_samples,
 		 v->n_writes);
 	snprintf(derived, sizeof derived,
-		 "verified: %zu changes of master and %zu metrics of %zu trials recalculated from "
+		 "verified: recalculated %zu master changes and %zu metrics for %zu trials from "
 		 "the samples",
 		 v->n_changes, v->n_metrics, v->n_trials);
 	if (v->n_studies)
@@ -89,15 +89,17 @@ static void print_signer_proof(const struct verify *v)
 
 	if (n_keys > 1)
 		vec_for (signer, &v->signers)
-			out_line("proved      The owner of %s signed study %s as it is now.",
-				 signer->key, signer->study);
+			out_line(
+				"proved      The owner of %s signed study %s in its current state.",
+				signer->key, signer->study);
 	if (v->n_signed_earlier)
-		out_line("not proved  That the owner of your key has signed the later additions.");
+		out_line("not proved  This check does not show that the key's owner signed the "
+			 "later additions.");
 	else if (n_keys == 1)
-		out_line("proved      The owner of your key signed every study as it is now.");
+		out_line("proved      The key's owner signed every study in its current state.");
 	else if (!n_keys && v->n_signed)
-		out_line("not proved  Whose signature this is. Pass the signer's public key to "
-			 "--key.");
+		out_line("not proved  The signer's identity was not checked. To check it, pass "
+			 "their public key to --key.");
 }
 
 /* Says what an auditor may conclude from a recording that holds. */
@@ -108,46 +110,48 @@ static void print_proof(const struct verify *v)
 
 	if (!v->n_studies)
 		return;
-	out_line("proved      The results follow from the samples, and nothing was changed by "
-		 "accident.");
+	out_line("proved      The results match the raw samples, and nothing was accidentally "
+		 "changed.");
 	if (!n_unnamed)
 		out_line(
 			"proved      Nothing that was recorded has changed since you noted the %s.",
 			v->n_studies == 1 ? "hash" : "hashes");
 	else if (v->n_by_head)
-		out_line("proved      %zu of %zu studies: nothing has changed since you noted the "
-			 "hash.",
+		out_line("proved      In %zu of %zu studies, nothing has changed since you noted "
+			 "the hash.",
 			 v->n_by_head, v->n_studies);
 	if (v->n_by_link == v->n_studies)
-		out_line(
-			"proved      No sign-off was changed, removed or added since you noted the "
-			"last one.");
+		out_line("proved      No sign-off has been changed, removed or added since you "
+			 "noted the last sign-off hash.");
 	if (v->n_by_earlier) {
 		out_line("proved      The part that your hash covers has not changed since you "
 			 "noted the hash.");
-		out_line("not proved  That the later additions are unchanged. Pass the newest hash "
-			 "to --head.");
+		out_line("not proved  Your hash does not cover the later additions. To check them, "
+			 "pass the newest hash to --head.");
 	}
 	n_unnamed -= v->n_by_earlier;
 	print_signer_proof(v);
 	if (n_unnamed && options->keys.n)
-		out_line("not proved  That this is the newest signed copy, with all its studies. "
-			 "Pass each hash to --head.");
+		out_line("not proved  A signature does not show that this copy is the latest or "
+			 "contains every study. To check that, pass each hash to --head.");
 	else if (n_unnamed)
-		out_line("not proved  That nobody changed %s and computed a new seal. Pass the "
-			 "audit hash from your ticket to --head.",
+		out_line("not proved  This check cannot tell if someone changed %s and computed a "
+			 "new seal. To rule that out, pass the audit hash from your ticket to "
+			 "--head.",
 			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
 	if (v->n_by_link < v->n_studies)
-		out_line("not proved  That no sign-off was removed or forged. "
-			 "Pass the hash that the last 'rejoin sign' printed to --head.");
+		out_line("not proved  This check cannot tell if a sign-off was removed or forged. "
+			 "To rule that out, pass the hash from the last 'rejoin sign' to --head.");
 	vec_for (study, &v->open_studies)
-		out_line("not proved  The end of study %s: it is still being recorded, or rejoin "
-			 "was killed. In that case, 'rejoin heal' seals it.",
+		out_line("not proved  The end of study %s is not sealed, because it is still being "
+			 "recorded or rejoin was killed. If rejoin was killed, run 'rejoin heal' "
+			 "to seal it.",
 			 study->name);
 	if (v->sealed_later)
-		out_line("not proved  That nothing was changed before the later seal was made.");
-	out_line("not proved  When the drill ran, that the recording machine was honest, or who "
-		 "really signed off.");
+		out_line("not proved  The seal was added later, so changes made before then cannot "
+			 "be detected.");
+	out_line("not proved  No check can confirm when the drill ran, who really signed off, or "
+		 "that the recording machine was trustworthy.");
 }
 
 /* A reader could take "holds" for "passed", so the drill's own result is shown, too. */
@@ -234,7 +238,8 @@ static int verify_file(const char *path, const struct verify_options *options, s
 static int print_uncompared(const struct archive_copy *copy, const struct verify *v,
 			    const char *path)
 {
-	out_line("not proved  That %s come%s from the recording. Only %s can regenerate %s.",
+	out_line("not proved  This check cannot confirm that %s come%s from the recording, because "
+		 "only %s can regenerate %s.",
 		 copy->uncompared.text.s, copy->uncompared.n == 1 ? "s" : "", copy->made_by,
 		 copy->uncompared.n == 1 ? "it" : "them");
 	if (!copy->is_of_earlier_release) {
@@ -251,26 +256,27 @@ static int print_uncompared(const struct archive_copy *copy, const struct verify
 
 static int print_archive(const struct archive_copy *copy, const struct verify *v, const char *path)
 {
-	static const char held[] = "archive     names and SHA256SUMS hold; ";
+	static const char held[] = "archive     file names and SHA256SUMS verified; ";
 
 	if (copy->problem) {
 		out_line("archive     DOES NOT HOLD: %s", copy->problem);
 		/* Without options, the recording was not even read. */
 		if (v->options && holds(v))
-			out_line("recording   Its seal and results hold. Unpack the archive, and "
-				 "verify recording.sqlite for details.");
+			out_line("recording   The seal and results were verified. For details, "
+				 "unpack the archive and verify recording.sqlite.");
 		out_line("%s: DOES NOT HOLD", path);
 		return 1;
 	}
 	if (!holds(v))
-		out_line("%sthe recording does not, so the reports were not compared", held);
+		out_line("%sthe recording failed verification, so the reports were not compared",
+			 held);
 	else if (copy->uncompared.n)
 		out_line("%s%zu files match the recording, %zu could not be compared", held,
 			 copy->n_matching, copy->uncompared.n);
 	else
 		out_line("%spage, workbook, tables, plans and logs match the recording", held);
 	if (copy->ignored.n)
-		out_line("note        Ignored %zu file%s that a file manager has added: %s",
+		out_line("note        Ignored %zu file%s added by a file manager: %s",
 			 copy->ignored.n, plural(copy->ignored.n), copy->ignored.text.s);
 	print_findings(v, copy->recording);
 	return copy->uncompared.n ? print_uncompared(copy, v, path) : print_verdict(v, path);
@@ -345,7 +351,7 @@ const struct opt_verb verb_verify = {
 	.name = "verify",
 	.args = "RECORDING|FILE.tar.gz [--key FILE]... [--head HEX]...",
 	.summary = "Checks that a recording is complete and unchanged, and that its figures are "
-		   "right.",
+		   "correct.",
 	.text = "Checks the file, its schema, the counts of polls and writes, and the seal, and "
 		"recalculates every change of master and every metric from the raw samples. If "
 		"something differs, it names the first affected trial, and exits with 1. "

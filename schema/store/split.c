@@ -24,9 +24,8 @@ static char *describe_side(struct store *store, int64_t trial_id, const struct s
 	store_for (row, store, SQL_SPLIT_SIDE, err, STORE_INT(trial_id),
 		   STORE_INT(store_int(split, SPLIT_IS_CUT_OFF)))
 		vec_push(&names, mem_strdup(store_text(row, 0)));
-	str_add(&text, "the side of ");
 	str_add_list(&text, (const char *const *)names.v, names.n, MAX_NODES_NAMED);
-	str_addf(&text, " %s %s", store_int(split, SPLIT_IS_KEPT) ? "kept master" : "elected",
+	str_addf(&text, " %s %s as master", store_int(split, SPLIT_IS_KEPT) ? "kept" : "elected",
 		 store_text(split, SPLIT_MASTER));
 	vec_free(&names);
 	return str_take(&text);

@@ -21,7 +21,7 @@ enum split_result {
 
 struct split {
 	enum split_result result;
-	/* "the side of n1 and n3 kept master n1", with its master-eligible nodes; NULL: no side was
+	/* "n1 and n3 kept n1 as master", with its master-eligible nodes; NULL: no side was
 	 * seen with a master. The caller frees it. */
 	char *text;
 };

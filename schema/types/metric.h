@@ -30,7 +30,7 @@ enum origin {
 	ROW(LASTING,     "lasting",     "Stable master",   "stable master", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report a stable master") \
 	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first surviving node reports a new master") \
 	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until the restarted node is a cluster member again") \
-	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until health and the number of voters are back to normal") \
+	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until cluster health and the number of voters are back to normal") \
 	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until the restarted node is a cluster member again") \
 	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report the same new master") \
 	ROW(USABLE,      "usable",      "Failover",         "failover", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts cluster-state updates again") \
@@ -42,15 +42,15 @@ enum origin {
 	ROW(REJOIN_ALL,  "rejoin_all",  "Rejoin of all",    "rejoin of all", START_ISSUED, "0.1", "from the restart until all nodes list the restarted node and report the same master") \
 	ROW(SHUTDOWN,    "shutdown",    "Shutdown",         "shutdown", FAULT_ISSUED, "0.1", "from the stop command until the process has exited") \
 	ROW(RECOVERY,    "recovery",    "Recovery",         "recovery", START_ISSUED, "0.1", "from the restart until there is a master again, after the quorum was lost") \
-	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a stable master during a watched event, in total") \
-	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault; the longest, if there were several") \
+	ROW(GAPS,        "gaps",        "All gaps",         "all gaps", OWN,          "1.1", "without a stable master, summed over a watched event") \
+	ROW(LATER_OUTAGE, "later_outage", "Later outage",   "later outage", OWN,          "1.3", "without a master after the cluster had recovered from the fault (the longest outage, if there were several)") \
 	ROW(FIRST_ALERT, "first_alert", "First alert",      "first alert", FAULT_ISSUED, "1.4", "from the fault until the first alert fires") \
-	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "after the fault in which searches were complete but slow, in total") \
-	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "after the fault in which searches returned partial results, in total") \
-	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "after the fault in which searches failed, in total") \
-	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "after the fault in which at least one check failed, in total") \
+	ROW(SEARCH_SLOW, "search_slow", "Slow searches",    "slow searches", OWN,          "1.4", "during which searches were complete but slow (total after the fault)") \
+	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "during which searches returned partial results (total after the fault)") \
+	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "during which searches failed (total after the fault)") \
+	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "during which at least one check was failing (total after the fault)") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
-	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "for which one surviving node had no master, in total")
+	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "during which a surviving node had no master (total per node)")
 /* clang-format on */
 
 #define METRIC_ID(id, name, title, words, origin, since, meaning) METRIC_##id,

@@ -107,7 +107,9 @@ static int read_name(struct requirement_reader *r, struct requirement *ret)
 	int metric = metric_by_option(word), count = str_find(gate_count_names, word);
 
 	if (metric == METRIC_MASTERLESS)
-		return refuse(r, from, "'masterless' is measured per node and cannot be required");
+		return refuse(
+			r, from,
+			"'masterless' is measured per node and cannot be used in a requirement");
 	if (metric >= 0 && *r->at != '.')
 		return refuse(r, r->at, "add a statistic, e.g. .p50, .p95 or .max");
 	if (metric < 0 && count < 0)
@@ -161,11 +163,11 @@ static int read_share(struct requirement_reader *r, struct requirement *ret)
 			      "without %");
 	if (below && ret->limit <= 0)
 		return refuse(r, from,
-			      "no number of trials can prove a rate of 0%; allow more, or use a "
-			      "number without %");
+			      "no number of trials can prove a rate of 0%; use a higher limit, or "
+			      "a number without %");
 	if (above && ret->limit >= 1)
 		return refuse(r, from,
-			      "no number of trials can prove a rate of 100%; require less, or use "
+			      "no number of trials can prove a rate of 100%; use a lower limit, or "
 			      "a number without %");
 	return 0;
 }

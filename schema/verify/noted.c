@@ -115,8 +115,8 @@ static void tell_unproved(struct verify *v, const char *hex)
 		 "not proved  %s\n"
 		 "            The recording lists this as an earlier hash, but lacks the data to "
 		 "recompute it.\n"
-		 "            That is normal if rejoin before 1.5.0 continued the study, or if "
-		 "merge converted it. Verify a copy from that time.\n",
+		 "            That is normal if the study was continued by a version before 1.5.0, "
+		 "or converted by merge. Verify a copy from that time.\n",
 		 hex);
 }
 
@@ -245,10 +245,11 @@ int verify_noted_rest(struct verify *v, struct err *err)
 		if (is_only_named(v, hex, err))
 			tell_unproved(v, hex);
 		else
-			verify_fail(v, VERIFY_SEAL,
-				    "no study and no sign-off has the hash %s; either that is not "
-				    "this drill's hash, or the drill or a sign-off was changed",
-				    hex);
+			verify_fail(
+				v, VERIFY_SEAL,
+				"the hash %s does not match any study or sign-off; either it is "
+				"not this drill's hash, or the drill or a sign-off was changed",
+				hex);
 	}
 	return err->code;
 }

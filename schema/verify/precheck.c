@@ -28,7 +28,8 @@ static int check_open_study(const struct store *store, enum precheck_purpose pur
 	if (!study->is_interrupted && !purposes[purpose].takes_headless)
 		return err_set(err, ERR_ENV,
 			       "%s: cannot be %s, because the seal of study %s is missing; use an "
-			       "unchanged copy, or 'rejoin heal' if its run was killed at the end",
+			       "unchanged copy, or run 'rejoin heal' if rejoin was killed at the "
+			       "end of the drill",
 			       path, deed, study->name);
 	return 0;
 }

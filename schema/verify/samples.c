@@ -140,7 +140,7 @@ int verify_views_used(struct verify *v, struct err *err)
 			verify_fail(v, VERIFY_STRUCTURE, "snapshot %" PRId64 " cannot be", id);
 		else if ((size_t)id >= v->views.n || !v->views.v[id].is_known)
 			verify_fail(v, VERIFY_STRUCTURE,
-				    "snapshot %" PRId64 " was shown by no sample", id);
+				    "snapshot %" PRId64 " is not referenced by any sample", id);
 	}
 	return err->code;
 }

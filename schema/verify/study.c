@@ -149,7 +149,7 @@ static void read_head(struct study *s, const struct store_row *row)
 			    !take_bytes(row, SEAL_HEAD_SIGNATURE, s->signature, SIGN_SIZE))) ||
 	    (s->has_sign_offs &&
 	     !take_bytes(row, SEAL_HEAD_LAST_SIGN_OFF, s->last_sign_off, HASH_SIZE)))
-		verify_fail(s->v, VERIFY_SEAL, "the row of study_seal is damaged");
+		verify_fail(s->v, VERIFY_SEAL, "the study_seal row is damaged");
 	/* a CHECK constraint forbids this, but SQLite does not check it when it only reads */
 	else if (store_is_null(row, SEAL_HEAD_PUBLIC_KEY) !=
 		 store_is_null(row, SEAL_HEAD_SIGNATURE))
@@ -199,7 +199,7 @@ static void check_signature(struct study *s)
 	hash_hex(s->key, hex);
 	if (!sign_holds(s->key, text, sizeof text, s->signature))
 		verify_fail(s->v, VERIFY_SIGNATURE,
-			    "study %s: the signature does not belong to this hash", s->name);
+			    "study %s: the signature does not match this hash", s->name);
 	else if (needs_key && !s->history.key)
 		verify_fail(s->v, VERIFY_SIGNATURE, "study %s is signed with another key: %s",
 			    s->name, hex);
@@ -243,7 +243,7 @@ static void check_sign_offs(struct study *s)
 			    s->name);
 	} else if (s->n_sign_offs) {
 		hash_hex(s->link, hex);
-		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, this hash covers them all\n", hex,
+		str_addf(&s->v->heads, "sign-offs   %s  %s: %zu, all covered by this hash\n", hex,
 			 s->name, s->n_sign_offs);
 	}
 	if (s->n_other_heads)
@@ -329,8 +329,8 @@ static int check_end(struct study *s, struct err *err)
 	if (s->n_later)
 		str_addf(&s->v->notes,
 			 "note        study %s: %zu of %" PRId64
-			 " trials were sealed later, on %s UTC; nothing is proven about the time "
-			 "before that\n",
+			 " trials were sealed later, on %s UTC; changes made before then cannot be "
+			 "detected\n",
 			 s->name, s->n_later, s->n_trials, s->later_on);
 	check_signature(s);
 	return 0;

@@ -66,14 +66,14 @@ static void check_poll_count(struct counting *c, const struct store_row *row)
 		return;
 	if (c->healths[node] != health)
 		verify_fail(c->v, VERIFY_ACCOUNTING,
-			    "trial %" PRId64 ": %s: %" PRId64 " health polls counted, but %" PRId64
-			    " rows",
+			    "trial %" PRId64 ": %s: %" PRId64
+			    " health polls were counted, but there are %" PRId64 " rows",
 			    trial, whose, health, c->healths[node]);
 	for (int i = 0; i < 4; i++)
 		if (c->nodes[node].n[i] != store_int(row, 4 + i))
 			verify_fail(c->v, VERIFY_ACCOUNTING,
 				    "trial %" PRId64 ": %s: %" PRId64
-				    " polls counted as %s, but %" PRId64 " samples",
+				    " polls were counted as %s, but there are %" PRId64 " samples",
 				    trial, whose, store_int(row, 4 + i), outcomes[i],
 				    c->nodes[node].n[i]);
 }
@@ -86,14 +86,14 @@ static void check_write_count(struct counting *c, const struct store_row *row)
 	    store_int(row, VERIFY_WRITE_COUNT_FOUND) + store_int(row, VERIFY_WRITE_COUNT_LOST) !=
 		    store_int(row, VERIFY_WRITE_COUNT_OK))
 		verify_fail(c->v, VERIFY_ACCOUNTING,
-			    "trial %" PRId64
-			    ": writes: found + lost do not add up to the acknowledged ones",
+			    "trial %" PRId64 ": found and lost writes do not add up to the number "
+			    "of acknowledged writes",
 			    c->t->trial_id);
 	for (int i = 0; i < 4; i++)
 		if (c->writes.n[i] != store_int(row, 3 + i))
 			verify_fail(c->v, VERIFY_ACCOUNTING,
 				    "trial %" PRId64 ": %" PRId64
-				    " writes counted as %s, but %" PRId64 " rows",
+				    " writes were counted as %s, but there are %" PRId64 " rows",
 				    c->t->trial_id, store_int(row, 3 + i), outcomes[i],
 				    c->writes.n[i]);
 }
@@ -132,7 +132,7 @@ static void check_probe_counts(struct verify *v, int64_t trial_id, struct err *e
 		if (store_int(row, 0))
 			verify_fail(v, VERIFY_ACCOUNTING,
 				    "trial %" PRId64
-				    ": it has intervals of a probe that does not exist",
+				    ": it has intervals for a probe that does not exist",
 				    trial_id);
 }
 
@@ -168,7 +168,8 @@ static int check_counts(struct verify *v, const struct verify_trial *t, struct e
 	if (t->n_quiet && c.sent != t->rows->samples.n + (uint64_t)t->n_quiet)
 		verify_fail(v, VERIFY_ACCOUNTING,
 			    "trial %" PRId64 ": %" PRId64
-			    " polls sent, but %zu samples and %" PRId64 " not kept",
+			    " polls were sent, but %zu samples were stored and %" PRId64
+			    " discarded",
 			    t->trial_id, (int64_t)c.sent, t->rows->samples.n, t->n_quiet);
 	store_for (row, v->store, SQL_VERIFY_WRITE_COUNT, err, STORE_INT(t->trial_id))
 		check_write_count(&c, row);

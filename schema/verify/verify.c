@@ -124,7 +124,7 @@ static int check_totals(struct verify *v, struct err *err)
 		for (int i = 0; i < 3; i++)
 			if (store_int(row, i) != of_trials[i].n)
 				verify_fail(v, VERIFY_STRUCTURE,
-					    "%" PRId64 " %s belong to no trial",
+					    "%" PRId64 " %s do not belong to any trial",
 					    store_int(row, i) - of_trials[i].n, of_trials[i].what);
 	return err->code;
 }
@@ -137,7 +137,8 @@ static int check_expected(struct verify *v, struct err *err)
 	if (verify_noted_rest(v, err))
 		return err->code;
 	if (options->keys.n && !v->n_studies)
-		verify_fail(v, VERIFY_SIGNATURE, "there is no study, so there is no signed one");
+		verify_fail(v, VERIFY_SIGNATURE,
+			    "the recording contains no study, so there is no signature to check");
 	return 0;
 }
 
@@ -151,7 +152,8 @@ static int note_additions(struct verify *v, struct err *err)
 		bool is_statistics = strcmp(addition->type, "table") == 0;
 
 		str_addf(&v->notes,
-			 "note        the %s %.100s was added; it changes no row, and is ignored\n",
+			 "note        the %s %.100s was added; it does not change any rows, so it "
+			 "is ignored\n",
 			 is_statistics ? "statistics table" : addition->type, name);
 	}
 	return err->code;

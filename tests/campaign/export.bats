@@ -67,10 +67,10 @@ exports() {
     run rejoin-report export "$recorded" --to "$url"
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"0 documents created, 0 updated, "*" already there, 0 failed"* ]]
+    [[ $output == *"0 documents created, 0 updated, "*" already present, 0 failed"* ]]
     run rejoin-report export "$recorded" --to "$url" --view v_sample
     echo "$output"
-    [[ $output == *"0 documents created, 0 updated, "*" already there, 0 failed"* ]]
+    [[ $output == *"0 documents created, 0 updated, "*" already present, 0 failed"* ]]
     python3 "$BATS_TEST_DIRNAME/../e2e/export_equals_sql.py" "$recorded" "$url" > second
     cmp first second
     run rejoin-report export earlier.sqlite --to "$url"

@@ -19,6 +19,6 @@ load ../e2e/common.bash
     [ "$(sql drill.sqlite "SELECT sum(lost), sum(ok) > 100 FROM write_count")" = '0|1' ]
     run rejoin summary drill.sqlite
     echo "$output"
-    [[ ${lines[0]} == "8.19.0 and 9.2.0 join each other: in "*", at most "* ]]
-    [[ $output == *"What the restarts cost"* ]]
+    [[ ${lines[0]} == "Nodes running 8.19.0 and 9.2.0 can form a cluster; "* ]]
+    [[ $output == *"Impact of the restarts"* ]]
 }

@@ -36,7 +36,7 @@ healed() {
     survives kill
     for fault in pause partition vanish disk; do
         drill 2 "$fault"
-        [[ $output == *"'$fault' is not possible with driver kubernetes; use driver command"* ]]
+        [[ $output == *"'$fault' is not supported by the kubernetes driver; use the command driver"* ]]
     done
 }
 

@@ -77,5 +77,5 @@ cutting_is_possible() {
             AND EXISTS (SELECT 1 FROM json_each(taken) WHERE value = old_master)
         FROM loss JOIN v_trial USING (trial_id) WHERE target = 'half'")" = 1 ]
     [ "$(sql drill.sqlite "SELECT count(*) FROM metric WHERE metric = 'recovery'")" = 0 ]
-    rejoin summary drill.sqlite | grep "the side of .* during the partition"
+    rejoin summary drill.sqlite | grep "as master during the partition"
 }

@@ -91,7 +91,7 @@ static const char tables_sql[] =
 	"mended AS (SELECT trial_id, cluster_id, outcome, min(issued_us) AS mend_us, "
 	"  split_text(trial_id) AS said FROM trial JOIN step USING (trial_id) WHERE "
 	"  action = 'mend' AND outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1), "
-	"split AS (SELECT *, said LIKE '%% ' || name AS is_named, "
+	"split AS (SELECT *, said LIKE '%% ' || name || ' as master' AS is_named, "
 	"  (trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
 	"  FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)), "
 	"world (target, n_nodes, n_eligible, restarts, has_hooks, hides, is_timed) AS "
@@ -165,6 +165,9 @@ static const struct falsehood {
 	 "FROM json_each(voters_before) WHERE (trial_id, value) IN "
 	 "(SELECT trial_id, name FROM fault)) AND "
 	 "(metric = 'recovery' OR metric = 'lasting' AND censored > 0 AND NOT is_timed)"},
+	/* If the text were reworded, the next rules would otherwise pass without checking anything.
+	 */
+	{RULE_FACTS_HOLD, 0, "split WHERE said <> '' GROUP BY trial_id HAVING NOT sum(is_named)"},
 	/* The nodes may show an election up to a second after it. */
 	{RULE_FACTS_HOLD, NO_MASTER,
 	 "split WHERE is_named AND NOT was_master(name, mend_us) AND "

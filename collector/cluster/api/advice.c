@@ -5,7 +5,8 @@
 #include <string.h>
 
 #define WHERE_CA_IS                                                                                \
-	"certs/http_ca.crt in the configuration folder of a node (OpenSearch's demo: root-ca.pem)"
+	"certs/http_ca.crt in a node's config folder (root-ca.pem in OpenSearch's demo "           \
+	"configuration)"
 
 /* ---- no answer ------------------------------------------------------------------------------- */
 
@@ -65,9 +66,8 @@ static int refuse_untrusted(const char *ca, struct err *err)
 {
 	if (!ca)
 		return err_set(err, ERR_ENV,
-			       "this machine does not know the CA that signed the node's "
-			       "certificate; add --ca FILE, where FILE is a copy "
-			       "of " WHERE_CA_IS);
+			       "this machine does not trust the CA that signed the node's "
+			       "certificate; add --ca FILE, where FILE is a copy of " WHERE_CA_IS);
 	return err_set(err, ERR_ENV,
 		       "the CA in cluster.tls.ca (%s) did not sign the node's certificate; use "
 		       "this cluster's CA certificate: " WHERE_CA_IS,
@@ -82,8 +82,8 @@ static int refuse_expired(const char *ca, struct err *err)
 
 	if (ca && cert_read_end(ca, &end_us, &ignored) == 0 && end_us < clock_anchor_read().utc_us)
 		return err_set(err, ERR_ENV,
-			       "the CA certificate in cluster.tls.ca (%s) has expired, on %.10s",
-			       ca, clock_second_text(end_us, end));
+			       "the CA certificate in cluster.tls.ca (%s) expired on %.10s", ca,
+			       clock_second_text(end_us, end));
 	return err_set(err, ERR_ENV, "the node's certificate has expired; renew it on the node");
 }
 
@@ -98,7 +98,8 @@ static const char *next_step(const char *url, const struct ask_answer *answer)
 	if (tls && advice_wants_http(answer))
 		return "; try http://";
 	if (advice_is_for_other_name(why))
-		return "; use a name that the certificate has, in the URL or with --server-name";
+		return "; use a name that the certificate is valid for, either in the URL or with "
+		       "--server-name";
 	if (strstr(why, "HTTP/0.9"))
 		return "; is this the transport port? The HTTP port is usually 9200";
 	/* A container's port is open before its node is. */
@@ -191,11 +192,10 @@ int advice_refuse(const struct http *http, const char *url, const struct ask_ans
 	if (str_starts(url, "http://") && advice_wants_https(a))
 		return err_set(err, ERR_ENV, "this port expects TLS; use https://");
 	if (*a->redirect)
-		return err_set(
-			err, ERR_ENV,
-			"HTTP status %ld, a redirect to %s; this is probably a login portal, so "
-			"use the address of a node itself",
-			a->status, a->redirect);
+		return err_set(err, ERR_ENV,
+			       "HTTP status %ld (redirect to %s); this is probably a login portal, "
+			       "so use a node's own address instead",
+			       a->status, a->redirect);
 	if (state)
 		return err_set(err, ERR_ENV, "%s", state);
 	if (a->status == 401)

@@ -60,8 +60,9 @@ static int refuse_other_marks(struct http *http, const struct driver *driver,
 		if (!str_starts(setting, PREFIX) || is_own(setting + strlen(PREFIX), own))
 			continue;
 		err_set(err, ERR_ENV,
-			"another drill has locked this cluster: %.*s. If it is over, run 'rejoin "
-			"heal' on its recording, or set the persistent setting %s to null at %s",
+			"another drill has locked this cluster: %.*s. If that drill is no longer "
+			"running, run 'rejoin heal' on its recording, or set the persistent "
+			"setting %s to null via %s",
 			shown_length(text), text, setting, driver->nodes.v[0].http_url);
 	}
 	json_decref(json);
@@ -91,8 +92,10 @@ bool mark_blame(struct loop *loop, struct http *http, const char *base_url, stru
 	}
 	if (mark) {
 		*err = (struct err)ERR_INIT;
-		err_set(err, down.code, "%.450s; a drill is running or was killed: %.*s", down.text,
-			shown_length(mark), mark);
+		err_set(err, down.code,
+			"%.450s; another drill is still running, or was killed before it could "
+			"clean up: %.*s",
+			down.text, shown_length(mark), mark);
 	}
 	json_decref(json);
 	return mark;

@@ -102,14 +102,15 @@ static int prove_process(const struct command_node *node, struct str *ret_proof,
 	}
 	if (clearest >= FINDS_SAME)
 		return err_set(err, ERR_ENV,
-			       "cluster.command.status prints %s %s (%lld); name each node's own "
-			       "service, such as elasticsearch@{node}",
-			       clearest == FINDS_SAME ? "the same pid as for" : "the pid of",
+			       "cluster.command.status prints %s %s (%lld); make the command query "
+			       "each node's own service, e.g. elasticsearch@{node}",
+			       clearest == FINDS_SAME ? "the same pid as it does for"
+						      : "the pid of",
 			       rival->name, found);
 	if (!is_own && node->is_here)
 		return err_set(err, ERR_ENV,
-			       "cluster.command.status prints the pid %lld, but the node's pid is "
-			       "%lld; name the node's own service",
+			       "cluster.command.status prints pid %lld, but the node's pid is "
+			       "%lld; make the command query this node's own service",
 			       found, jvm);
 	if (is_own && clearest == FINDS_OWN && found == jvm)
 		str_addf(ret_proof, "its pid is %lld", jvm);
@@ -157,7 +158,8 @@ static void refuse_status(const struct command_node *node, const struct subproce
 	str_auto struct str text = STR_INIT, command = STR_INIT;
 
 	if (command_status_of(result) == STATUS_ENDED)
-		str_addf(&text, "status reports that it is not running (%s)", result->why.s);
+		str_addf(&text, "the status command reports that it is not running (%s)",
+			 result->why.s);
 	else
 		str_addf(&text, "status: %.*s", (int)result->why.n - str_ends(result->why.s, "."),
 			 result->why.s);

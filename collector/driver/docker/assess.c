@@ -76,8 +76,8 @@ static void assess_state(struct docker_node *node, struct risks *ret_risks)
 	}
 	if (err.code) {
 		driver_note_unread(
-			mem_printf("container %s cannot be read, so it may be stopping (%s)", name,
-				   err.text),
+			mem_printf("container %s cannot be inspected and may be stopping (%s)",
+				   name, err.text),
 			ret_risks);
 		return;
 	}

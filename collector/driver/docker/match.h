@@ -46,8 +46,8 @@ const struct docker_container *docker_match(const struct docker_sought *sought,
 					    const struct docker_container *containers, size_t n,
 					    const struct docker_container **ret_rival);
 
-/* Adds how the container is known to be the running node's: "container es1 has its address". Adds
- * nothing if that is only likely. containers are all that the engine has. */
+/* Adds how the container is known to be the running node's: "container es1 has the node's address".
+ * Adds nothing if that is only likely. containers are all that the engine has. */
 void docker_match_prove(const struct docker_sought *sought, const struct docker_container *found,
 			const struct docker_container *containers, size_t n, struct str *ret_proof);
 

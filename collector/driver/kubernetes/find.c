@@ -104,7 +104,7 @@ static bool pod_fits(const struct search *search, const struct kube_pod *pod, st
 	}
 	/* Many pods have their machine's address, such as kube-proxy. */
 	if (place == PLACE_MACHINE && !has_name) {
-		str_add(ret_why, "only shares its machine's address");
+		str_add(ret_why, "only matches by its host IP");
 		return false;
 	}
 	if (kube_pod_contradicts(pod, search->host, ret_why))
@@ -125,11 +125,11 @@ void kube_prove(const struct plan_kubernetes *plan, const struct plan_host *host
 	enum place place = place_of(&search, pod);
 
 	if (place == PLACE_POD)
-		str_addf(ret_proof, "pod %s in namespace %s has its address", pod->name,
+		str_addf(ret_proof, "pod %s in namespace %s has the node's address", pod->name,
 			 pod->namespace);
 	if (place == PLACE_MACHINE)
 		str_addf(ret_proof,
-			 "pod %s in namespace %s has its name, and runs on the machine with its "
+			 "pod %s in namespace %s has the node's name, and its host has the node's "
 			 "address",
 			 pod->name, pod->namespace);
 	search_done(&search);
@@ -191,25 +191,26 @@ static int fail_search(const struct search *search, struct err *err)
 	if (pods->n > SHOWN_PODS)
 		str_add(&names, ", ...");
 	if (pods->n)
-		return err_set(
-			err, ERR_ENV,
-			"kubernetes: several pods may be node %s: %s; set "
-			"cluster.kubernetes.namespace, or cluster.kubernetes.pods: {%s: POD}",
-			node, names.s, node);
+		return err_set(err, ERR_ENV,
+			       "kubernetes: several pods match node %s: %s; set "
+			       "cluster.kubernetes.namespace, or choose one with "
+			       "cluster.kubernetes.pods: {%s: POD}",
+			       node, names.s, node);
 	if (search->why_not.n)
 		return err_set(err, ERR_ENV,
-			       "kubernetes: no pod can be node %s: %.600s; check "
+			       "kubernetes: no pod matches node %s: %.600s; check "
 			       "cluster.kubernetes.context and cluster.kubernetes.pods",
 			       node, search->why_not.s);
 	if (search->address)
-		return err_set(err, ERR_ENV,
-			       "kubernetes: no pod has %s, the address of node %s, or is called "
-			       "%s; set cluster.kubernetes.context if this is the wrong Kubernetes "
-			       "cluster, or else cluster.kubernetes.pods: {%s: POD}",
-			       search->address, node, search->name, node);
+		return err_set(
+			err, ERR_ENV,
+			"kubernetes: no pod has the address %s (node %s) or the name %s; set "
+			"cluster.kubernetes.context if this is the wrong Kubernetes cluster, or "
+			"specify the pod with cluster.kubernetes.pods: {%s: POD}",
+			search->address, node, search->name, node);
 	return err_set(err, ERR_ENV,
-		       "kubernetes: no pod is called %s; name it in cluster.kubernetes.pods: "
-		       "{%s: POD}",
+		       "kubernetes: no pod is named %s; specify the pod with "
+		       "cluster.kubernetes.pods: {%s: POD}",
 		       search->name, node);
 }
 

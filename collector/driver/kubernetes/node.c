@@ -289,9 +289,8 @@ static void on_confirmed(void *arg, struct subprocess_result *result)
 			  &err);
 	else
 		err_set(&err, ERR_ENV,
-			"kubernetes: kill %s: kubectl no longer reaches the same pod %s/%s (%s), "
-			"so "
-			"nothing was killed",
+			"kubernetes: kill %s: kubectl can no longer reach the expected pod %s/%s "
+			"(%s), so nothing was killed",
 			node->name, node->pod.namespace, node->pod.name, result->why.s);
 	if (err.code)
 		report_action(node, ACTION_KILL, result->issued_us, result->done_us, err.text,
@@ -302,27 +301,25 @@ int kube_check_stop(const struct kube_node *node, struct err *err)
 {
 	if (!kube_pod_is_renamed(&node->pod))
 		return 0;
-	return err_set(
-		err, ERR_ENV,
-		"kubernetes: stop %s: pod %s/%s belongs to a %s, so it would come back under "
-		"another name; use a StatefulSet, or the fault kill",
-		node->name, node->pod.namespace, node->pod.name, node->pod.owner_kind);
+	return err_set(err, ERR_ENV,
+		       "kubernetes: stop %s: pod %s/%s belongs to a %s, so it would come back "
+		       "under a different name; use a StatefulSet, or use the 'kill' fault",
+		       node->name, node->pod.namespace, node->pod.name, node->pod.owner_kind);
 }
 
 int kube_check_kill(const struct kube_node *node, struct err *err)
 {
 	if (node->pod.is_container_guessed)
 		return err_set(err, ERR_ENV,
-			       "kubernetes: kill %s: several containers of pod %s/%s may be the "
-			       "node's; name it in the annotation " KUBE_DEFAULT_CONTAINER,
+			       "kubernetes: kill %s: cannot tell which container in pod %s/%s runs "
+			       "the node; specify it with the annotation " KUBE_DEFAULT_CONTAINER,
 			       node->name, node->pod.namespace, node->pod.name);
 	if (driver_of(node)->nodes.v[node->index].host->process.pid != 1)
 		return 0;
-	return err_set(
-		err, ERR_ENV,
-		"kubernetes: kill %s: the node is process 1 of its container, which cannot be "
-		"killed from inside; use the fault stop",
-		node->name);
+	return err_set(err, ERR_ENV,
+		       "kubernetes: kill %s: the node runs as PID 1, which cannot be killed from "
+		       "inside its container; use the 'stop' fault",
+		       node->name);
 }
 
 int kube_begin(struct driver *driver, int index, enum action action, struct err *err)

@@ -19,12 +19,12 @@ int disk_check(struct err *err)
 
 	if (geteuid() != 0)
 		return err_set(err, ERR_ENV,
-			       "fault disk needs root, for a file system for each node");
+			       "the 'disk' fault needs root to create a file system for each node");
 	for (size_t i = 0; i < sizeof tools / sizeof *tools && !err->code; i++) {
 		mem_auto char *tool = tool_find(tools[i]);
 
 		if (!tool)
-			err_set(err, ERR_ENV, "fault disk needs %s, which is not installed",
+			err_set(err, ERR_ENV, "the 'disk' fault needs %s, which is not installed",
 				tools[i]);
 	}
 	return err->code;
@@ -55,7 +55,7 @@ int disk_mount(const struct local_node *node, struct err *err)
 		TOOL(loop, err, "mount", "-o", "loop", file, data);
 	if (!err->code && is_new && (rmdir(found) || chown(data, node->owner.uid, node->owner.gid)))
 		err_set(err, ERR_ENV, "%s: %s", data, strerror(errno));
-	return err->code ? err_wrap(err, "fault disk: cannot make a disk") : 0;
+	return err->code ? err_wrap(err, "cannot create a file system for the 'disk' fault") : 0;
 }
 
 /* Only a file system of the node's own may hang. */

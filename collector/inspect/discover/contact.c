@@ -125,9 +125,9 @@ static void add_needs(struct str *text, const struct security *security)
 	if (security->scheme)
 		needs[n++] = strcmp(security->scheme, "https") == 0 ? "https://" : "http://";
 	if (security->needs_ca)
-		needs[n++] = "the certificate of its CA";
+		needs[n++] = "its CA certificate";
 	if (*security->server_name)
-		needs[n++] = "the name in its certificate";
+		needs[n++] = "the host name from its certificate";
 	if (security->needs_cert)
 		needs[n++] = "a client certificate";
 	if (security->needs_credentials)
@@ -142,8 +142,8 @@ static void add_access(struct remedy *remedy, const struct security *security, b
 
 	if (security->needs_ca) {
 		remedy_add_step(remedy,
-				"Copy the CA certificate from a node to this directory; by default "
-				"it is %s.",
+				"Copy the CA certificate from a node to this directory; its "
+				"default location is %s.",
 				defaults->ca_path);
 		str_addf(&remedy->options, " --ca %s", defaults->ca);
 	}
@@ -198,7 +198,7 @@ static void append_needs(const struct contact *contact, const struct plan *plan,
 {
 	struct remedy remedy = {.contact = contact};
 	mem_auto char *otherwise =
-		mem_printf("'rejoin help %s' lists the options for that.", contact->argv[0]);
+		mem_printf("Run 'rejoin help %s' to see the relevant options.", contact->argv[0]);
 	mem_auto char *named_url = url_with_server_name(contact, url, security);
 
 	if (contact->needs_every_node && is_forwarded_service(contact, url, security))
@@ -227,16 +227,15 @@ static void append_needs(const struct contact *contact, const struct plan *plan,
 static void append_tunnels(const struct contact *contact, const struct plan *plan,
 			   const struct security *security, struct err *err)
 {
-	static const char otherwise[] = "Forward a port of this machine to each node, as with 'ssh "
-					"-L', and use these ports as the hosts.";
+	static const char otherwise[] = "Forward a local port to each node, for example with 'ssh "
+					"-L', and use those ports as the hosts.";
 	struct remedy remedy = {.contact = contact};
 
 	if (!contact->typed_hosts) {
 		remedy_append_line(err, otherwise);
 		return;
 	}
-	remedy_add_step(&remedy,
-			"Forward a port of this machine to each host that you have named:");
+	remedy_add_step(&remedy, "Forward a local port to each host that you listed:");
 	vec_for (host, &plan->clusters.v[0].hosts) {
 		mem_auto char *name = address_host(host->url);
 		mem_auto char *url = mem_printf("http://%s", address_after_scheme(host->url));
@@ -274,13 +273,12 @@ static bool explain_host(const struct contact *contact, const struct plan *plan,
 	} else if (str_same(security.scheme, "http") && access_has_tls(&contact->access)) {
 		/* The user expects TLS, so do not propose a command that gives it up. */
 		err_set(err, ERR_ENV,
-			"%s: this port does not speak TLS; use http://, without the options for "
-			"TLS",
+			"%s: this port does not use TLS; use http:// and remove the TLS options",
 			url);
 	} else if (needs_tunnels) {
 		err_set(err, ERR_ENV,
-			"%s: this cluster has no TLS, so credentials would cross the network "
-			"unencrypted",
+			"%s: this cluster does not use TLS, so credentials would be sent over the "
+			"network unencrypted",
 			url);
 		append_tunnels(contact, plan, &security, err);
 	} else {

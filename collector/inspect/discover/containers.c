@@ -22,7 +22,7 @@ static void check_place(const struct docker_engine *engine, const struct plan_ho
 
 	if (!(docker_match_signs(&sought, container) & (SIGN_ADDRESS | SIGN_PORT)))
 		err_set(err, ERR_ENV,
-			"docker: container %s has neither the address nor the port of %s",
+			"docker: container %s does not match the address or the port of %s",
 			container->name, host->name);
 }
 

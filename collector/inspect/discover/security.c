@@ -166,8 +166,8 @@ void security_detect(const struct plan_access *access, const char *url,
 	}
 	if (ret_security->needs_cert && is_transport_port(url))
 		err_set(&ret_security->why_no_node, ERR_ENV,
-			"this is probably the transport port; the HTTP port is usually 9200. If "
-			"this is the HTTP port, it requires https:// and a client certificate "
+			"this is probably the transport port; the HTTP port is usually 9200. If it "
+			"really is the HTTP port, it requires https:// and a client certificate "
 			"(--cert)");
 	visit_close(&visit);
 }

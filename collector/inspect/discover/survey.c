@@ -356,8 +356,8 @@ static int check_size(const struct survey *found, const struct adhoc *adhoc, str
 			       "this cluster has one master-eligible node, so no other can take "
 			       "over; a drill needs three");
 	return err_set(err, ERR_USAGE,
-		       "this cluster has two master-eligible nodes, so it cannot elect a master "
-		       "while one is down; a drill needs three, or --set allow=quorum_loss");
+		       "this cluster has only two master-eligible nodes, so it cannot elect a "
+		       "master while one is down; add a third, or use --set allow=quorum_loss");
 }
 
 /* Puts the nodes that were found in place of the user's hosts. */
@@ -415,7 +415,8 @@ int survey_for_watch(const struct contact *contact, struct adhoc *adhoc, struct 
 	/* Only the driver of a drill follows a pod to its next address. */
 	if (ret_found->has_pod_addresses)
 		log_notice("the pods are listed by IP address, which changes when they restart; to "
-			   "keep watching them, run rejoin where their names resolve");
+			   "keep watching them after a restart, run rejoin somewhere that can "
+			   "resolve their DNS names");
 	/* The user's number is only right for all of the user's hosts. */
 	if (given_masters && !ret_found->n_given_left_out)
 		adhoc->masters = given_masters;

@@ -21,9 +21,8 @@ int unreached_refuse_managed(const struct contact *contact, struct err *err)
 	err_set(err, ERR_ENV,
 		"this is a managed service behind one endpoint, so its nodes cannot be stopped "
 		"from here, or polled individually");
-	remedy_append_line(
-		err,
-		"'rejoin logs' still finds past elections in the logs that the service gives you.");
+	remedy_append_line(err, "You can still use 'rejoin logs' to find past elections in the "
+				"logs that the service provides.");
 	remedy_append_line(err, "You can also check whether the cluster is ready to lose a node:");
 	remedy_append_check(contact, err);
 	return err->code;
@@ -77,8 +76,8 @@ static void append_forwarding(const struct contact *contact, const struct reach 
 		if (found->hosting == HOSTING_PODS)
 			name = security_trusted_name(&r->plan->access, r->from);
 		if (!name) {
-			remedy_append_line(err, "Run rejoin on a machine that reaches every node, "
-						"or list a URL for each node with --hosts.");
+			remedy_append_line(err, "Run rejoin on a machine that can reach every "
+						"node, or list a URL for each node with --hosts.");
 			return;
 		}
 		str_addf(&remedy.options, " --server-name %s", name);
@@ -87,10 +86,8 @@ static void append_forwarding(const struct contact *contact, const struct reach 
 		add_port_forwards(&remedy, r, found);
 	else
 		add_tunnels(&remedy, r, found);
-	remedy_append(
-		&remedy,
-		"Forward a port of this machine to each node, and list these ports with --hosts.",
-		err);
+	remedy_append(&remedy,
+		      "Forward a local port to each node, and list those ports with --hosts.", err);
 }
 
 /* ---- a certificate for each node ------------------------------------------------------------- */
@@ -114,12 +111,13 @@ static int refuse_server_name(const struct contact *contact, const struct reach 
 	mem_auto char *address = address_host(r->from);
 
 	err_set(err, ERR_ENV,
-		"the certificate of node %s does not name %s, so each node probably has its own "
+		"the certificate of node %s is not valid for %s, so each node probably has its own "
 		"certificate",
 		node->name, name);
 	str_addf(&remedy.hosts, "https://%s:%d", name, address_port(r->from));
 	str_addf(&remedy.options, " --set 'cluster.addresses={%s: \"%s\"}'", name, address);
-	remedy_append(&remedy, "Put that name into the URL instead of --server-name.", err);
+	remedy_append(&remedy, "Use that name in the URL instead of passing it with --server-name.",
+		      err);
 	return err->code;
 }
 
@@ -140,8 +138,8 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 
 	if (advice_is_for_other_name(why->text) && !r->plan->access.server_name)
 		return err_set(err, ERR_ENV,
-			       "%s; list the URLs of all nodes with --hosts, by the names that "
-			       "their certificates have",
+			       "%s; list the URLs of all nodes with --hosts, using the host names "
+			       "in their certificates",
 			       what);
 	if (strstr(why->text, "certificate does not name") &&
 	    is_server_name_of_one_node(contact, r))
@@ -150,9 +148,9 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 		return err_set(err, ERR_ENV, "node %s: %s", node->name, why->text);
 	if (found->hosting == HOSTING_CONTAINERS && !found->no_container)
 		return err_set(err, ERR_ENV,
-			       "%s; publish the HTTP port of each container on this machine, as "
-			       "with 'ports: [\"127.0.0.1:9201:9200\"]' in a compose file, and run "
-			       "this command again",
+			       "%s; publish each container's HTTP port on this machine, for "
+			       "example with 'ports: [\"127.0.0.1:9201:9200\"]' in a Compose file, "
+			       "then run this command again",
 			       what);
 	/* No tunnel leads to an address that only means something on the node's machine. */
 	if (found->hosting != HOSTING_PODS && address && address_is_loopback(address))

@@ -9,7 +9,7 @@ static const struct model_keep_alive advised = {.idle_s = 2, .interval_s = 2, .n
 enum notation { AS_YAML, AS_QUOTED_YAML, AS_LIST_ITEM, AS_NAME_AND_VALUE };
 
 /* Of two keys with the same name, Helm drops the first. */
-#define AMONG_EXTRA_ENVS ", which restarts the pods; if they have extraEnvs, add to that list"
+#define AMONG_EXTRA_ENVS ", which restarts the pods; if extraEnvs already exists, add to that list"
 
 static const struct {
 	const char *place; /* NULL: the server's own file */
@@ -18,21 +18,21 @@ static const struct {
 } deployments[] = {
 	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML, NULL},
 	[DEPLOYMENT_CONFIG_MAP] =
-		{"the server's file in the ConfigMap, then restart the pods one by one", AS_YAML,
-		 NULL},
+		{"the configuration file in the ConfigMap, then restart the pods one by one",
+		 AS_YAML, NULL},
 	[DEPLOYMENT_CONTAINER] =
 		{"the environment of every node's container, then recreate them one by one",
 		 AS_LIST_ITEM, NULL},
 	[DEPLOYMENT_CONTAINER_MAP] =
 		{"the environment of every node's container, then recreate them one by one",
 		 AS_QUOTED_YAML, NULL},
-	[DEPLOYMENT_POD] =
-		{"the server's env in every pod, through its StatefulSet, chart or operator",
-		 AS_NAME_AND_VALUE, NULL},
+	[DEPLOYMENT_POD] = {"the env section of each pod's server container, via the StatefulSet, "
+			    "chart or operator",
+			    AS_NAME_AND_VALUE, NULL},
 	[DEPLOYMENT_CHART] = {"the chart's values" AMONG_EXTRA_ENVS, AS_NAME_AND_VALUE,
 			      "extraEnvs"},
-	[DEPLOYMENT_OTHER_CHART] = {"the chart's values, which restarts the pods; the key is "
-				    "Bitnami's, so look up that of any other chart",
+	[DEPLOYMENT_OTHER_CHART] = {"the chart's values, which restarts the pods; this key is for "
+				    "the Bitnami chart, and other charts may use a different one",
 				    AS_YAML, "extraConfig"},
 	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML, NULL},
 	[DEPLOYMENT_OPERATOR] = {"general.additionalConfig, which restarts the pods",
@@ -50,7 +50,7 @@ static const char *place_of(const struct scope *nodes, enum deployment deploymen
 
 	/* The values of a chart may stand inside those of another. */
 	if (deployment == DEPLOYMENT_CHART && *nodes->key)
-		return textf("the chart's values, below %s (line %d)" AMONG_EXTRA_ENVS, nodes->key,
+		return textf("the chart's values, under %s (line %d)" AMONG_EXTRA_ENVS, nodes->key,
 			     nodes->line);
 	if (deployments[deployment].place)
 		return deployments[deployment].place;

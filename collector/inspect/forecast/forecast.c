@@ -7,7 +7,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#define KNOWN_VERSIONS "the forecast is for Elasticsearch 7 to 9 and OpenSearch 1 to 3"
+#define KNOWN_VERSIONS "the forecast supports Elasticsearch 7 to 9 and OpenSearch 1 to 3"
 enum { MAX_KINDS_OF_NODES = 100 }; /* The model's work grows with their cube. */
 
 /* The forecast of one cluster. */
@@ -55,13 +55,13 @@ static int check_versions(const struct topology *topology, struct err *err)
 					 group->version->text);
 		if (group->major > (is_opensearch ? 3 : 9))
 			return tree_fail(group->version, err,
-					 "version %s is not known; " KNOWN_VERSIONS,
+					 "version %s is not recognized; " KNOWN_VERSIONS,
 					 group->version->text);
 	}
 	/* Version 7 still takes the old settings, so they only count if nothing is newer. */
 	if (old && !is_new)
 		return tree_fail(tree_new_text(old->value, old->line, ""), err,
-				 "%s: this is a setting of version 6 or older, which uses a "
+				 "%s: this setting is from version 6 or older, which uses a "
 				 "different election algorithm; " KNOWN_VERSIONS,
 				 old->setting->name);
 	return 0;
@@ -131,8 +131,8 @@ static void say_nodes(const struct forecast *forecast)
 		    plural((size_t)topology->n_masters), topology->basis);
 	else
 		say(forecast,
-		    "%" PRId64 " master-eligible nodes are assumed, because the file does not give "
-		    "their number",
+		    "assuming %" PRId64
+		    " master-eligible nodes, because the file does not say how many there are",
 		    topology->n_masters);
 }
 
@@ -174,7 +174,7 @@ static const char *phrase_disk(const struct forecast *forecast)
 		return "until the disk recovers";
 	if (forecast->product == PRODUCT_OPENSEARCH)
 		return range;
-	return textf("%s with OpenSearch; with Elasticsearch until the disk recovers", range);
+	return textf("%s on OpenSearch; on Elasticsearch, until the disk recovers", range);
 }
 
 /* Returns "12 indices, 300 fields, 12 primary shards and 1 replica", without what is not known. */
@@ -220,10 +220,10 @@ static void say_time_after_stop(const struct forecast *forecast)
 		    most_s + delay_s(*state), phrase_state(state));
 		return;
 	}
-	say(forecast, "%s: %.1f to %.1f s with few indices", head, least_s, most_s);
+	say(forecast, "%s: %.1f to %.1f s if there are only a few indices", head, least_s, most_s);
 	say(forecast,
-	    "  in our tests on two cores, %d indices added %.1f s, %d fields %.1f s, and %d "
-	    "replicas %.1f s",
+	    "  in our tests on two CPU cores, %d indices added %.1f s, %d fields added %.1f s, and "
+	    "%d replicas added %.1f s",
 	    STATE_MOST_INDICES, delay_s((struct state_size){.n_indices = STATE_MOST_INDICES}),
 	    STATE_MOST_FIELDS, delay_s((struct state_size){.n_fields = STATE_MOST_FIELDS}),
 	    STATE_MOST_REPLICAS, delay_s((struct state_size){.n_replicas = STATE_MOST_REPLICAS}));
@@ -246,7 +246,8 @@ static void say_brief(const struct forecast *forecast)
 		return;
 	}
 	stop = model_downtime(&forecast->model, MODEL_STOP);
-	say(forecast, "failover in %.1f to %.1f s after a stop%s, %s if the master's machine dies",
+	say(forecast,
+	    "failover takes %.1f to %.1f s if the master is stopped%s, or %s if its machine dies",
 	    seconds_of(stop.least_us), seconds_of(stop.most_us) + (is_tested ? delay_s(*state) : 0),
 	    is_tested ? "" : " (with few indices)",
 	    phrase_range(model_downtime(&forecast->model, MODEL_SILENCE)));
@@ -326,7 +327,7 @@ static void say_settings(const struct forecast *forecast)
 		    "already set: " SETTING_RETRIES ": %" PRId64 ", according to --tcp-retries",
 		    n_retries);
 	if (forecast->lines->n == first)
-		say(forecast, "settings: all relevant settings have their defaults");
+		say(forecast, "settings: all relevant settings are at their default values");
 }
 
 /* Names the settings that the file has only where they have no effect. */
@@ -347,8 +348,7 @@ static void say_misplaced(const struct forecast *forecast)
 		}
 	}
 	if (names.n)
-		say(forecast,
-		    "not counted: %s%s, because the server does not read settings from there",
+		say(forecast, "ignored: %s%s, because the server does not read settings from there",
 		    topology_join(&names), topology_cite_lines(&lines));
 }
 
@@ -385,7 +385,7 @@ static void say_network_assumptions(const struct forecast *forecast)
 	for (size_t i = 0; i < masters->n; i++)
 		knows_retries &= find_used(masters->v[i], retries) != NULL;
 	if (!knows_retries && forecast->options->n_retries < 0)
-		say(forecast, "assumed: " SETTING_RETRIES " has Linux's default, %s",
+		say(forecast, "assumed: " SETTING_RETRIES " is at the Linux default of %s",
 		    retries->preset);
 	/* A proxy answers the probes itself. */
 	vec_for (group, &forecast->model.groups)
@@ -405,11 +405,11 @@ static void say_advice(const struct forecast *forecast)
 			 &advice))
 		return;
 	say(forecast,
-	    "advice: TCP keep-alives cut the downtime after a machine or network failure to %s, "
-	    "unless there is a proxy between the nodes",
+	    "advice: TCP keep-alives would cut the downtime after a machine or network failure to "
+	    "%s, unless there is a proxy between the nodes",
 	    phrase_range(advice.downtime));
-	say(forecast, "  they also apply to remote clusters, where an equally long network outage "
-		      "then interrupts cross-cluster search and replication");
+	say(forecast, "  they also apply to remote cluster connections, so a network outage of "
+		      "that length would interrupt cross-cluster search and replication");
 	say(forecast, "  %s:", advice.deed);
 	for (size_t i = 0; i < advice.lines.n; i++)
 		say(forecast, "    %s", advice.lines.v[i]);
@@ -447,16 +447,16 @@ static int fail_without_settings(const struct tree *documents, struct err *err)
 {
 	const struct tree *first = documents->items.n ? documents->items.v[0].value : documents;
 	const char *kind = tree_text(first, "kind");
-	const char *what = "no settings or nodes of Elasticsearch or OpenSearch found";
+	const char *what = "no Elasticsearch or OpenSearch settings or nodes found";
 
 	if (!documents->items.n)
 		what = "the file is empty, or has only comments";
 	else if (tree_get(first, "error"))
-		what = "this response is an error";
+		what = "this is an error response";
 	else if (tree_get(first, "persistent") && !tree_get(first, "defaults"))
-		what = "this response lacks the nodes' own settings";
+		what = "this response does not include the node-level settings";
 	else if (kind && documents->items.n == 1)
-		what = textf("this %s has no settings or nodes of Elasticsearch or OpenSearch",
+		what = textf("this %s contains no Elasticsearch or OpenSearch settings or nodes",
 			     kind);
 	return tree_fail(first, err,
 			 "%s; pass a node's configuration file, its Compose file, manifest or Helm "

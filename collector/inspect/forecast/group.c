@@ -411,7 +411,7 @@ int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 
 	if (chosen.n > MAX_GROUPS)
 		return tree_fail(chosen.v[MAX_GROUPS]->map, err,
-				 "too many nodes; give only the master-eligible ones");
+				 "too many nodes; include only the master-eligible ones");
 	for (size_t i = 0; i < chosen.n; i++) {
 		struct forecast_group *group = keep_alloc(sizeof *group);
 
@@ -431,7 +431,7 @@ int group_find_all(const scopes *all, groups *ret_groups, struct err *err)
 	}
 	if (chosen.n && !ret_groups->n)
 		return tree_fail(chosen.v[0]->count, err,
-				 "the number of nodes is 0, so nothing runs");
+				 "the number of nodes is 0, so there is nothing to forecast");
 	return 0;
 }
 
@@ -473,7 +473,7 @@ static int read_setting(struct forecast_group *group, const struct setting *sett
 		return 0;
 	if (rival)
 		return tree_fail(rival->value, err,
-				 "%s: has another value above%s; give a file with only one of them",
+				 "%s: conflicts with an earlier value%s; remove one of the two",
 				 setting->name, group_cite_line(fact->line));
 	if (fact->value->kind != TREE_TEXT)
 		return tree_fail(fact->value, err, "%s: expected %s, got a list", setting->name,

@@ -41,7 +41,8 @@ static bool take_step(struct scan *scan, const struct context *context, const st
 	if (scan->n_steps > MAX_STEPS || context->depth > MAX_DEPTH ||
 	    scan->scopes->n > MAX_SCOPES || (scope && scope->facts.n > MAX_FACTS))
 		tree_fail(at, scan->err,
-			  "too much to search; pass only the part about the servers");
+			  "the file is too complex to search; pass only the part that describes "
+			  "the Elasticsearch or OpenSearch nodes");
 	return !scan->err->code;
 }
 

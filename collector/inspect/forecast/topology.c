@@ -213,8 +213,8 @@ static void count_by_lists(struct topology *topology, const struct roll *initial
 		topology->is_guessed = true;
 		assume(topology, "each seed host is a master-eligible node");
 	} else if (roll->n < ASSUMED_MASTERS) {
-		assume(topology, "no master-eligible node was added after the cluster was formed; "
-				 "otherwise pass their number with --master-eligible");
+		assume(topology, "no master-eligible nodes were added after the cluster was "
+				 "formed; if any were, pass the total with --master-eligible");
 	}
 }
 
@@ -228,12 +228,13 @@ static void doubt_count(struct topology *topology, const struct roll *initial,
 	if (first->kind == SCOPE_MEMBER)
 		return;
 	if (initial->fact && initial->n > topology->n_masters)
-		assume(topology, "the file has all master-eligible nodes, though %s names %" PRId64,
+		assume(topology,
+		       "the file includes all master-eligible nodes, although %s lists %" PRId64,
 		       cite_fact(initial->fact), initial->n);
 	if (topology->n_masters > 1 && scope_is_unit(first) && !has_discovery) {
 		topology->is_guessed = true;
-		assume(topology,
-		       "the nodes find each other, though the file has no discovery.seed_hosts");
+		assume(topology, "the nodes can discover each other, although the file does not "
+				 "set discovery.seed_hosts");
 	}
 	/* So far, the groups have only assumed what decides their counts and roles. */
 	for (size_t i = 0; i < topology->masters.n; i++)
@@ -253,15 +254,15 @@ void topology_count(struct topology *topology, int64_t n_given)
 			       !is_part_of_cluster(topology, &initial, &seeds);
 	if (!topology->masters.n) {
 		topology->masters = topology->all;
-		assume(topology,
-		       "the master-eligible nodes have the settings of these, which are not "
-		       "master-eligible; give their file to be sure");
+		assume(topology, "the master-eligible nodes have the same settings as the nodes in "
+				 "this file, which are not master-eligible; to be sure, pass a "
+				 "master-eligible node's file instead");
 	}
 	if (single_node) {
 		topology->is_counted = false;
 		topology->n_masters = 1;
-		topology->basis =
-			textf(", since %s makes it a single node", cite_fact(single_node));
+		topology->basis = textf(", because %s makes this a single-node cluster",
+					cite_fact(single_node));
 	} else if (n_given) {
 		topology->is_counted = topology->is_counted && n_given == topology->n_masters;
 		topology->n_masters = n_given;

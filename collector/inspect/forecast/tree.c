@@ -155,7 +155,8 @@ static const struct tree *resolve_alias(struct reader *reader)
 	for (size_t i = reader->anchors.n; i > 0; i--)
 		if (str_same(reader->anchors.v[i - 1].key, name))
 			return reader->anchors.v[i - 1].value;
-	set_problem(reader, &reader->event.start_mark, "found an alias without its anchor");
+	set_problem(reader, &reader->event.start_mark,
+		    "found an alias that refers to an undefined anchor");
 	return NULL;
 }
 
@@ -335,12 +336,12 @@ static const char *find_hidden_cause(const char *text, size_t n, int problem_lin
 
 	for (size_t i = 0; i + 2 < n && line <= problem_line; i++) {
 		if (line == problem_line && indents && text[i] == '\t')
-			return "tab found; YAML is indented with spaces";
+			return "found a tab; YAML must be indented with spaces";
 		if (line == problem_line && indents && !memcmp(text + i, "```", 3))
-			return "``` found; remove the fence around the text";
+			return "found ```; remove the Markdown code fence around the text";
 		if (line >= problem_line - 1 && !memcmp(text + i, "\xc2\xa0", 2))
-			return "no-break space found here or in the line above; write an ordinary "
-			       "space";
+			return "found a non-breaking space on this line or the one above; replace "
+			       "it with a regular space";
 		indents = text[i] == '\n' || (indents && text[i] == ' ');
 		line += text[i] == '\n';
 	}
@@ -372,6 +373,6 @@ const struct tree *tree_read(const char *origin, const char *text, size_t n, str
 		return NULL;
 	}
 	at.line = reader.problem_line;
-	tree_fail(&at, err, "neither YAML nor JSON: %s", cause ? cause : reader.problem);
+	tree_fail(&at, err, "not valid YAML or JSON: %s", cause ? cause : reader.problem);
 	return NULL;
 }

@@ -21,22 +21,24 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 				 .line = "fatal error in thread [-], exiting",
 				 .ends_office = true,
 				 .is_exit = true},
-	[PROBLEM_NO_SEEDS] = {.name = "no seed hosts",
-			      .sentence = "had no address at which to look for other nodes",
-			      .advice = "check discovery.seed_hosts, and whether its names resolve",
-			      .line = "master was not discovered using [] from hosts providers",
-			      .signs = {"using [] from hosts providers"}},
+	[PROBLEM_NO_SEEDS] =
+		{.name = "no seed hosts",
+		 .sentence = "had no seed addresses for discovering other nodes",
+		 .advice = "check discovery.seed_hosts, and make sure that its host names resolve",
+		 .line = "master was not discovered using [] from hosts providers",
+		 .signs = {"using [] from hosts providers"}},
 	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
-			       .sentence = "failed the health check of its data folder",
+			       .sentence = "failed its data folder health check",
 			       .advice = "look for a full, read-only or broken disk",
 			       .line = "health check of [-] failed",
 			       .signs = {"this node is unhealthy"},
 			       .ends_office = true},
 	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
-	[PROBLEM_SLOW_DISK] = {.name = "hanging disk",
-			       .sentence = "had to wait for its disk",
-			       .advice = "a master accepts no updates while its disk hangs",
-			       .ends_office = true},
+	[PROBLEM_SLOW_DISK] =
+		{.name = "hanging disk",
+		 .sentence = "was stalled by slow disk I/O",
+		 .advice = "a master cannot accept updates while its disk is unresponsive",
+		 .ends_office = true},
 	[PROBLEM_FULL_DISK] = {.name = "full disk",
 			       .sentence = "had a full disk",
 			       .advice = "free some space",
@@ -46,8 +48,8 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 			       .ends_office = true},
 	[PROBLEM_UNTRUSTED_CERTIFICATE] =
 		{.name = "untrusted certificate",
-		 .sentence = "saw a connection between nodes fail because a certificate is not "
-			     "trusted",
+		 .sentence = "logged a failed connection between nodes, caused by an untrusted "
+			     "certificate",
 		 .advice = "check the CAs that each node trusts, and the names in the certificates",
 		 .line = "exception caught on transport layer: PKIX path building failed",
 		 .signs = {"PKIX path building failed", "not chain with any of the trust anchors",
@@ -60,14 +62,15 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		 .is_of_transport = true},
 	[PROBLEM_EXPIRED_CERTIFICATE] =
 		{.name = "expired certificate",
-		 .sentence = "saw an expired certificate",
+		 .sentence = "reported an expired certificate",
 		 .advice = "renew it, because the node cannot open new connections",
 		 .line = "certificate has expired",
 		 .signs = {"CertificateExpiredException", "certificate has expired",
 			   "certificate_expired"}},
 	[PROBLEM_OTHER_CLUSTER] =
 		{.name = "data of another cluster",
-		 .sentence = "saw a join fail because a node has the data of another cluster",
+		 .sentence = "logged a failed join, caused by a node that holds data from another "
+			     "cluster",
 		 .advice = "find out which cluster has your data before you wipe any node",
 		 .line = "different cluster uuid",
 		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},

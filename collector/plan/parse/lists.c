@@ -155,13 +155,13 @@ int plan_check_url(const struct plan_node *value, const char *path, struct err *
 				 "a URL cannot contain credentials; use cluster.auth");
 	if (!n)
 		return plan_fail(value, path, err,
-				 "'%.*s%s' is not a node address; write scheme, host and port, "
-				 "e.g. http://es1:9200",
+				 "'%.*s%s' is not a node address; expected a scheme, host and "
+				 "port, e.g. http://es1:9200",
 				 n_shown, url, url[n_shown] ? "..." : "");
 	if (url[n] && url[n + 1])
 		return plan_fail(value, path, err,
-				 "'%.*s/...' has a path, but rejoin asks each node itself; write "
-				 "only scheme, host and port",
+				 "'%.*s/...' contains a path, but rejoin connects to each node "
+				 "directly; use only the scheme, host and port",
 				 (int)n, url);
 	return 0;
 }
@@ -220,10 +220,10 @@ static int read_size(const struct plan_node *value, const struct plan_key *key, 
 	if (plan_read_entries(value, key, read_size_entry, size, err))
 		return err->code;
 	if ((int64_t)size->hosts.n < size->masters)
-		return plan_fail(
-			value, key->path, err,
-			"%zu hosts for %d master-eligible nodes; list every node of the cluster",
-			size->hosts.n, (int)size->masters);
+		return plan_fail(value, key->path, err,
+				 "too few hosts (%zu) for %d master-eligible nodes; list every "
+				 "node in the cluster",
+				 size->hosts.n, (int)size->masters);
 	return 0;
 }
 
@@ -274,5 +274,5 @@ static void sizes_done(void *at)
 
 const struct plan_type plan_type_sizes = {
 	read_sizes, sizes_json, sizes_done,
-	.expected = "the nodes of each size, e.g. {3: {hosts: [http://es1:9200, ...]}}",
+	.expected = "the hosts for each cluster size, e.g. {3: {hosts: [http://es1:9200, ...]}}",
 	.range = "a map of clusters by their number of master-eligible nodes"};

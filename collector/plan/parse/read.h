@@ -4,7 +4,7 @@
 #define REJOIN_COLLECTOR_PLAN_PARSE_READ_H
 
 #define PLAN_IS_CONFIGURATION                                                                      \
-	"this is the configuration of a server, not a plan; 'rejoin init --hosts URL' writes a "   \
-	"plan, and 'rejoin forecast' reads this file"
+	"this is a server configuration file, not a plan; create a plan with 'rejoin init "        \
+	"--hosts URL', or pass this file to 'rejoin forecast'"
 
 #endif

@@ -180,7 +180,7 @@ static int read_setting(const struct plan_node *item, const struct plan_key *key
 	struct plan_swept setting = {.key = mem_strdup(item->key)};
 
 	if (!is_setting_name(item->key))
-		plan_fail_key(item, key->path, err, "not the name of a setting, such as %s",
+		plan_fail_key(item, key->path, err, "expected a setting name such as %s",
 			      "cluster.election.initial_timeout");
 	else if (is_owned(item->key))
 		plan_fail_key(item, key->path, err,

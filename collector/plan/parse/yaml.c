@@ -69,9 +69,11 @@ static int fail_unseen(struct reader *r, size_t first_line, size_t last_line)
 
 	for (size_t i = 0; i < r->n && line <= last_line; i++) {
 		if (line >= first_line && indents && r->text[i] == '\t')
-			return fail_offset(r, i, "tab found; YAML is indented with spaces");
+			return fail_offset(r, i, "found a tab; YAML must be indented with spaces");
 		if (line >= first_line && i + 1 < r->n && !memcmp(r->text + i, NO_BREAK_SPACE, 2))
-			return fail_offset(r, i, "no-break space found; write an ordinary space");
+			return fail_offset(
+				r, i,
+				"found a non-breaking space; replace it with a regular space");
 		indents = r->text[i] == '\n' || (indents && r->text[i] == ' ');
 		line += r->text[i] == '\n';
 	}
@@ -165,7 +167,8 @@ static int read_pair(struct reader *r, int depth, struct plan_node **ret_item)
 	if (r->event.type != YAML_SCALAR_EVENT)
 		return fail(r, "a key must be a name, not a list or a map");
 	if (strstr((const char *)r->event.data.scalar.value, NO_BREAK_SPACE))
-		return fail(r, "no-break space found in a key; write an ordinary space");
+		return fail(r,
+			    "found a non-breaking space in a key; replace it with a regular space");
 	at.key = mem_strdup((const char *)r->event.data.scalar.value);
 	if (next(r) || read_value(r, depth, ret_item)) {
 		free(at.key);

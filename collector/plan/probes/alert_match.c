@@ -212,7 +212,7 @@ static int take_matcher(const char **rest, struct alert_match *match, struct err
 	matcher->is_negated = str_starts(sign, "!=") || str_starts(sign, "!~");
 	if (!*matcher->label || str_starts(sign, "==") || (*sign != '=' && !matcher->is_negated))
 		return err_set(err, ERR_USAGE,
-			       "expected a label, then =, !=, =~ or !~, then a value");
+			       "expected a label, an operator (=, !=, =~ or !~) and a value");
 	*rest = sign + (is_regex || matcher->is_negated ? 2 : 1);
 	matcher->value = take_text(rest, ",", err);
 	if (**rest == ',')
@@ -231,7 +231,7 @@ static int add_name(struct alert_match *match, const char *name, struct err *err
 	/* Taken as a name, a pattern or a list would match nothing, and no alert would be seen. */
 	if (strpbrk(name, "*|,"))
 		return err_set(err, ERR_USAGE,
-			       "give each name as an item of a list, or a pattern such as "
+			       "list each name as a separate item, or use a pattern such as "
 			       "alertname=~\"Elastic.*\"");
 	vec_push(&match->names, mem_strdup(name));
 	return 0;

@@ -169,14 +169,14 @@ static int read_url(const struct plan_node *value, const struct plan_key *key, v
 	/* A password may contain a slash, so any @ before the query counts. */
 	if (memchr(url, '@', strcspn(url, "?")))
 		return plan_fail(value, key->path, err,
-				 "a URL cannot contain credentials; use %.*s.auth, or write an @ "
-				 "of the path as %%40",
+				 "a URL cannot contain credentials; use %.*s.auth, or if the @ is "
+				 "part of the path, encode it as %%40",
 				 n_section, key->path);
 	if (has_secret_parameter(url))
 		return plan_fail(value, key->path, err,
-				 "a parameter of this URL looks like a secret, which would be "
-				 "recorded; use %.*s.auth, or a check whose command reads it from "
-				 "a variable in hooks.env",
+				 "a parameter in this URL looks like a secret and would end up in "
+				 "the recording; use %.*s.auth, or use a command check that reads "
+				 "it from a variable listed in hooks.env",
 				 n_section, key->path);
 	if (!plan_url_base_bytes(url) || strpbrk(url, " \t\n") || (int64_t)strlen(url) > key->max)
 		return plan_fail(value, key->path, err,
@@ -306,13 +306,13 @@ static int check_name(const char *name, const struct plan_node *at, const char *
 
 	if (!n || n > MAX_NAME || strspn(name, fine) < n || name[0] == '-')
 		return plan_fail_key(at, path, err,
-				     "the name of a check has up to %d letters, digits, _ and -, "
-				     "e.g. shop",
+				     "a check name must be at most %d characters long and contain "
+				     "only letters, digits, _ and -, e.g. shop",
 				     MAX_NAME);
 	if (strcmp(name, probe_kind_names[PROBE_SEARCH]) == 0 ||
 	    strcmp(name, probe_kind_names[PROBE_ALERTS]) == 0)
-		return plan_fail_key(at, path, err, "this name belongs to probe.%s; choose another",
-				     name);
+		return plan_fail_key(at, path, err,
+				     "this name is reserved for probe.%s; choose another", name);
 	return 0;
 }
 
@@ -408,9 +408,8 @@ int plan_probes_read(const struct plan_node *value, const char *path, struct pla
 	mem_auto char *name = NULL;
 
 	if (strcmp(path, "probe.checks") == 0 && value->kind != NODE_MAP)
-		return plan_fail(
-			value, path, err,
-			"expected a map of checks by their names, e.g. {shop: {url: ...}}");
+		return plan_fail(value, path, err,
+				 "expected a map of checks keyed by name, e.g. {shop: {url: ...}}");
 	if (strcmp(path, "probe.checks") == 0)
 		return read_entries(value, path, draft, err);
 
@@ -482,7 +481,9 @@ static int check_search(const struct checking *c, struct err *err)
 	mem_auto char *body = NULL;
 
 	if (search->query && !search->index)
-		return refuse(c, "query", "needs probe.search.index, the indices to search", err);
+		return refuse(c, "query",
+			      "requires probe.search.index to specify which indices to search",
+			      err);
 	if (search->index && search_request_check_index(search->index, &why))
 		return refuse(c, "index", why.text, err);
 	if (search->query && search_request_body(search->query, &body, &why))
@@ -527,13 +528,15 @@ static int check_check(const struct checking *c, struct err *err)
 		return refuse(c, "url",
 			      "the fragment after # is never sent to the server; remove it", err);
 	if (check->every_us && strcmp(check->when, "after") == 0)
-		return refuse(c, "every", "a check with when: after runs once; remove one of them",
+		return refuse(c, "every",
+			      "cannot be combined with 'when: after', which runs the check only "
+			      "once; remove one of them",
 			      err);
 	vec_for (key, &keys)
 		if (check->command && strchr(key->path, '.') && place_of(c, key->path))
 			return refuse(c, key->path,
-				      "only works with a url; a command gets the variables in "
-				      "hooks.env",
+				      "only applies to url checks; to pass variables to a command, "
+				      "use hooks.env",
 				      err);
 	fill_check_defaults(check);
 	return plan_check_access(c->draft, c->section, &check->access, err);
@@ -570,8 +573,8 @@ int plan_probes_check(struct plan_draft *draft, struct err *err)
 		fill_defaults(&c);
 		if (plan_watches_only(&draft->plan))
 			plan_refuse(draft, section, &one,
-				    "needs the trials of a drill, but driver %s only watches; "
-				    "remove it",
+				    "only works in a drill, but driver '%s' only watches the "
+				    "cluster; remove it",
 				    draft->plan.driver);
 		else
 			checks[probe->kind](&c, &one);

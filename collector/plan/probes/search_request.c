@@ -17,7 +17,7 @@ static bool is_rounding(const char *name, const char *slash)
 static int check_name(const char *name, struct err *err)
 {
 	if (!*name)
-		return err_set(err, ERR_USAGE, "expected names of indices, separated by commas");
+		return err_set(err, ERR_USAGE, "expected a comma-separated list of index names");
 	/* POST /_scripts/_search would store a script, and other APIs do the like. */
 	if ((name[0] == '_' && strcmp(name, "_all") != 0) || !name[strspn(name, ".")])
 		return err_set(err, ERR_USAGE, "expected the name of an index, got '%.80s'", name);
@@ -90,8 +90,8 @@ static int check_body(json_t *body, struct err *err)
 				       "leave nothing open; remove it",
 				       key);
 		if (str_find(reading_keys, key) < 0)
-			return err_unknown(err, "key of a search", key, reading_keys,
-					   "expected query, aggs, size, sort or the like");
+			return err_unknown(err, "search key", key, reading_keys,
+					   "; expected a key such as query, aggs, size or sort");
 	}
 	return 0;
 }

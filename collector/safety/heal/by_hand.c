@@ -37,7 +37,7 @@ bool by_hand_covers_all(const struct by_hand *declared)
 int by_hand_check(struct store *store, const struct by_hand *declared, struct err *err)
 {
 	if (declared->note && !declared->nodes.n)
-		return err_set(err, ERR_USAGE, "--note: needs --done");
+		return err_set(err, ERR_USAGE, "--note requires --done");
 	if (declared->note && json_check_text("--note", declared->note, err))
 		return err->code;
 	for (size_t i = 0; i < declared->nodes.n; i++) {
@@ -48,7 +48,7 @@ int by_hand_check(struct store *store, const struct by_hand *declared, struct er
 		store_for (row, store, SQL_NODES_CALLED, err, STORE_TEXT(name))
 			if (!store_int(row, 0))
 				err_set(err, ERR_USAGE,
-					"--done: expected a node of this recording or '" ALL
+					"--done: expected a node name from this recording or '" ALL
 					"', got '%s'",
 					name);
 	}
@@ -135,7 +135,7 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 			continue;
 		if (!by_hand_covers_all(declared) && !is_declared(declared, step->node))
 			continue;
-		what = mem_printf("the %s of %s was dealt with, which rejoin did not check",
+		what = mem_printf("the '%s' step on node %s was resolved (not verified by rejoin)",
 				  step->action, step->node);
 		detail = declaration(declared, what);
 		if (store_by_hand(store, session_id, step, detail, err) == 0)
@@ -150,12 +150,13 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 int by_hand_record_rest(struct store *store, int64_t session_id, const struct by_hand *declared,
 			const char *left, struct err *err)
 {
-	mem_auto char *what = mem_printf("all that heal had left was dealt with (%s)", left);
+	mem_auto char *what =
+		mem_printf("everything that heal could not undo was resolved (%s)", left);
 	mem_auto char *detail = declaration(declared, what);
 
 	if (store_by_hand(store, session_id, NULL, detail, err) == 0)
 		out_line("session %" PRId64 ": marked as resolved manually, although rejoin could "
-			 "not confirm it. What was left: %s",
+			 "not confirm it. Outstanding problems: %s",
 			 session_id, left);
 	return err->code;
 }
@@ -172,11 +173,10 @@ int by_hand_record_found(struct store *store, int64_t session_id, int64_t step_i
 
 		if (step->step_id != step_id || err->code)
 			continue;
-		detail =
-			mem_printf("heal could not undo the %s of %s (%s), but found the node back "
-				   "in its cluster at %s",
-				   step->action, step->node, undo_error,
-				   clock_utc_text(clock_anchor_read().utc_us, now));
+		detail = mem_printf("heal could not undo the '%s' step on node %s (%s), but found "
+				    "the node back in its cluster at %s",
+				    step->action, step->node, undo_error,
+				    clock_utc_text(clock_anchor_read().utc_us, now));
 		store_by_hand(store, session_id, step, detail, err);
 	}
 	left_steps_done(&steps);

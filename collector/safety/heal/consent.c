@@ -49,11 +49,12 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 
 	if (!s->ops->owns_nodes && plan_from_json(s->plan_json, &plan, err))
 		return err->code;
-	log_notice("This account did not record session %" PRId64
-		   " on this host. To heal it, rejoin would:",
+	log_notice("Session %" PRId64
+		   " was recorded by another user or on another host. To heal it, rejoin would:",
 		   s->session_id);
 	if (s->ops->owns_nodes) {
-		log_notice("  terminate the processes of %s and delete that folder", s->work_dir);
+		log_notice("  terminate the processes that belong to %s and delete that folder",
+			   s->work_dir);
 		return 0;
 	}
 	/* "in cluster 3-master-eligible n1 n2 n3, undo the 'stop' step on n1, remove the drill's
@@ -83,9 +84,9 @@ int consent_get(struct loop *loop, struct store *store, const struct open_sessio
 		return err->code;
 	if (!isatty(STDIN_FILENO))
 		return err_set(err, ERR_USAGE,
-			       "this recording was not made by this account on this host; run "
+			       "this recording was made by another user or on another host; run "
 			       "'rejoin heal FILE' in a terminal to see what it would do, or add "
-			       "--yes to do it");
+			       "--yes to proceed");
 	if (print_what_heal_would_do(store, session, err) == 0 && log_confirm(loop, &answer))
 		err_set(err, ERR_UNHEALED, "%s", answer.text);
 	return err->code;

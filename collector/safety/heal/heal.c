@@ -36,7 +36,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 			       s->driver);
 	if (s->ops->owns_nodes) {
 		if (!dir || s->ops->sweep(loop, dir, &n, err) == 0)
-			out_line("session %" PRId64 ": ended %d process%s, removed %s",
+			out_line("session %" PRId64 ": terminated %d process%s and removed %s",
 				 s->session_id, n, n == 1 ? "" : "es", dir ? dir : "nothing");
 		return err->code;
 	}
@@ -45,7 +45,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	access_override(&plan->access, &consent->access);
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
 	if (ret_result->had_only_mark && s->is_closed)
-		out_line("session %" PRId64 ": removed its lock and its test indices",
+		out_line("session %" PRId64 ": removed the drill's lock and test indices",
 			 s->session_id);
 	else if (ret_result->had_only_mark)
 		out_line("session %" PRId64 ": %sremoved the drill's lock", s->session_id,
@@ -111,8 +111,8 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 		return err->code;
 	}
 	if (was_signed)
-		log_warn("healing gives the study a new hash, which its signature does not cover; "
-			 "sign it again with 'rejoin sign --key'");
+		log_warn("healing changes the study's audit hash, so the existing signature will "
+			 "not cover it; sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;
 	if (undo_session_or_record_by_hand(loop, store, s, consent, err))
@@ -131,7 +131,7 @@ static void heal_each(struct loop *loop, struct store *store, const open_session
 	vec_each (s, sessions) {
 		struct err one = ERR_INIT;
 		if (loop_interrupted(loop))
-			err_set(&one, ERR_UNHEALED, "not started: interrupted");
+			err_set(&one, ERR_UNHEALED, "skipped, because heal was interrupted");
 		else
 			heal_session(loop, store, s, consent, &one);
 		if (!one.code)

@@ -215,8 +215,8 @@ static void explain_undecided(const struct healer *h, struct stay_verdict *verdi
 			continue;
 		str_add(&verdicts[i].why,
 			loop_interrupted(h->loop)
-				? "interrupted before rejoin could confirm that it stays up"
-				: "it came back too late for rejoin to confirm that it stays up");
+				? "interrupted before rejoin could confirm that the node is stable"
+				: "it came back too late for rejoin to confirm that it is stable");
 		verdicts[i].advice = "run 'rejoin heal' again";
 	}
 }

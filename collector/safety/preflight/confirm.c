@@ -32,13 +32,13 @@ static char *what_happens(const struct plan_arm *arm)
 	if (arm->target == TARGET_RANDOM)
 		return mem_printf("a random node is %s", done);
 	if (arm->target == TARGET_ZONE)
-		return mem_printf("every node of the master's zone is %s", done);
+		return mem_printf("every node in the master's zone is %s", done);
 	if (arm->target == TARGET_EACH_ZONE)
-		return mem_printf("every node of one zone is %s, each zone in turn", done);
+		return mem_printf("every node in a zone is %s, one zone at a time", done);
 	if (arm->target == TARGET_ROLLING || arm->target == TARGET_ROLLING_MASTER_FIRST)
-		return mem_printf("one node is %s, each node in turn", done);
-	return mem_printf("the nodes of the target '%s' are %s", plan_target_names[arm->target],
-			  done);
+		return mem_printf("each node in turn is %s", done);
+	return mem_printf("the nodes selected by the target '%s' are %s",
+			  plan_target_names[arm->target], done);
 }
 
 static void print_arms(const struct plan *plan, size_t cluster)
@@ -79,8 +79,8 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 		return 0;
 	if (!isatty(STDIN_FILENO))
 		return err_set(err, ERR_USAGE,
-			       "this drill stops nodes of a running cluster; to confirm without a "
-			       "terminal, add --yes");
+			       "this drill stops nodes in a running cluster; add --yes to confirm "
+			       "when there is no terminal");
 	for (size_t i = 0; i < plan->clusters.n; i++) {
 		print_nodes(&plan->clusters.v[i]);
 		print_arms(plan, i);

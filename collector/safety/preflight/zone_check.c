@@ -107,9 +107,9 @@ static void check_named_nodes(const struct check *check)
 			vec_push(&strangers, pair->key);
 	if (!strangers.n)
 		return;
-	str_add(&text, "cluster.zones.nodes names ");
+	str_add(&text, "cluster.zones.nodes lists ");
 	layout_add_names(&text, &strangers);
-	str_add(&text, ", which the cluster does not contain; use the node.name of each node");
+	str_add(&text, ", but the cluster has no such node; use each node's node.name");
 	add_line(check, takes_zones(check) ? READY_WRONG : READY_WARNING, &text);
 }
 
@@ -223,20 +223,19 @@ static void check_zones_are_watched(const struct check *check)
 	if (unwatched.n && !can_be_watched(&needed)) {
 		str_addf(&text,
 			 "rejoin would have to watch the master-eligible nodes and every node in "
-			 "%s, which is %zu nodes, but its limit is %d; %s",
+			 "%s (%zu nodes in total), but it can watch at most %d; %s",
 			 check->intent.is_single_trial ? "the master's zone" : "their zones",
 			 needed.n, TRACK_MAX_NODES - 1,
 			 check->intent.is_single_trial ? "choose another target"
 						       : "to target only the current master's "
 							 "zone, set trials: 1 and warmup: 0");
 	} else if (unwatched.n) {
-		str_add(&text,
-			"a zone that the plan may target has nodes that are not watched; add ");
+		str_add(&text, "the plan may target a zone that contains unwatched nodes; add ");
 		layout_add_names(&text, &unwatched);
 		str_addf(&text, " to cluster.sizes.%d.hosts", check->cluster->master_eligible);
 	} else if (master && master->zone && !is_a_survivor_watched(check, master->zone)) {
 		str_addf(&text,
-			 "all watched nodes are in zone %s; add a node of another zone to "
+			 "all watched nodes are in zone %s; add a node from another zone to "
 			 "cluster.sizes.%d.hosts",
 			 master->zone, check->cluster->master_eligible);
 	}
@@ -253,7 +252,6 @@ static void report_target(const struct check *check, const struct zone_loss *los
 
 	str_addf(&text, "a fault in zone %s affects ", loss->zone);
 	layout_add_names(&text, &loss->nodes);
-	str_add(&text, loss->nodes.n > 1 ? " at once" : "");
 	add_line(check, READY_INFO, &text);
 }
 
@@ -322,8 +320,8 @@ static void check_zones(const struct check *check)
 	}
 	if (n_unlisted) {
 		str_addf(&text,
-			 "%zu of the %zu zones are safe to lose, one at a time: the cluster keeps "
-			 "a master, and every shard keeps a copy",
+			 "%zu of the %zu zones are safe to lose, one at a time: the cluster would "
+			 "still have a master and at least one copy of every shard",
 			 n_unlisted, check->layout.zones.n);
 		add_line(check, READY_OK, &text);
 	}

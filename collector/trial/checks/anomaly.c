@@ -156,7 +156,7 @@ static void describe_credentials(const struct trial *t, struct str *text)
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		if (t->is_victim[i] || !anomaly_refuses_credentials(t, i))
 			continue;
-		str_addf(text, "%s no longer accepted the credentials (HTTP %ld)",
+		str_addf(text, "%s started rejecting the credentials (HTTP %ld)",
 			 trial_node(t, i)->name, observe_failure(t->session->observe, i)->status);
 		return;
 	}

@@ -34,10 +34,12 @@ static const struct {
 	{DIAGNOSIS_PORT_IN_USE, "BindTransportException", "its transport port cannot be bound"},
 	{DIAGNOSIS_BOOTSTRAP_CHECK, "bootstrap check failure", "a bootstrap check failed"},
 	{DIAGNOSIS_BOOTSTRAP_CHECK, "bootstrap checks failed", "bootstrap checks failed"},
-	{DIAGNOSIS_BAD_SETTING, "unknown setting [", "it does not know one of its settings"},
+	{DIAGNOSIS_BAD_SETTING, "unknown setting [",
+	 "its configuration contains an unknown setting"},
 	{DIAGNOSIS_BAD_SETTING, "failed to parse value", "a setting has an invalid value"},
 	{DIAGNOSIS_BAD_SETTING, "failed to parse setting", "a setting has an invalid value"},
-	{DIAGNOSIS_MEMORY, "insufficient memory for the Java Runtime", "too little memory"},
+	{DIAGNOSIS_MEMORY, "insufficient memory for the Java Runtime",
+	 "there is not enough memory"},
 	{DIAGNOSIS_MEMORY, "Could not reserve enough space", "too little memory for its heap"},
 	/* with its package, since the JVM arguments in the log name the error without it */
 	{DIAGNOSIS_MEMORY, "java.lang.OutOfMemoryError", "its heap is too small"},
@@ -48,9 +50,9 @@ static const struct {
 	{DIAGNOSIS_VERSION, "Received message from unsupported version",
 	 "the other nodes are too old for it"},
 	{DIAGNOSIS_VERSION, "indexCreatedVersionMajor is in the future",
-	 "a newer version has opened its data folder"},
+	 "its data folder has been used by a newer version"},
 	{DIAGNOSIS_VERSION, "format is too new. Are you trying to downgrade",
-	 "a newer version has opened its configuration"},
+	 "its configuration has been used by a newer version"},
 	{DIAGNOSIS_OTHER_CLUSTER, "belongs to a different cluster",
 	 "its data folder belongs to another cluster"},
 	{DIAGNOSIS_OTHER_CLUSTER, "different cluster uuid",
@@ -110,7 +112,7 @@ static enum diagnosis diagnose_discovery(const char *log, bool others_up, bool v
 	alone = list && list < end && !memchr(list, ',', strcspn(list, "]\n"));
 	if (!alone || !others_up) {
 		diagnosis = DIAGNOSIS_NO_QUORUM;
-		str_add(ret_text, "it finds too few voters for a quorum");
+		str_add(ret_text, "it cannot find enough voters to form a quorum");
 	} else if (versions_differ) {
 		diagnosis = DIAGNOSIS_ALONE;
 		str_add(ret_text,

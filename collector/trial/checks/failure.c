@@ -52,10 +52,10 @@ void failure_no_reelection(struct trial *t)
 	    !trial_takes_quorum(t) && track_survivors_master(track) >= 0)
 		return;
 	if (trial_fault_action(t) == ACTION_FREEZE && trial_takes_master(t))
-		why = "the cluster kept a master whose disk hangs";
+		why = "the cluster did not replace the master whose disk was frozen";
 	else if (trial_fault_action(t) == ACTION_CUT)
-		why = "the two sides did not settle within limits.reelection, one with a master "
-		      "and one without";
+		why = "the cluster did not settle into one side with a master and one without "
+		      "within limits.reelection";
 	else if (trial_takes_quorum(t))
 		why = "the remaining nodes kept reporting a master that is gone";
 	else if (trial_takes_master(t) && !track_agreed(track))
@@ -189,8 +189,8 @@ static void add_not_whole(struct trial *t)
 		return;
 	if (change.added_index && cluster_is_whole_at(t->session, change.added_health, NULL, 0))
 		str_addf(&t->added_copies,
-			 "health is %s and the shard copies added to %s during the trial are not "
-			 "active yet",
+			 "health is %s and the shard copies added to index %s during the trial are "
+			 "not active yet",
 			 health_names[t->after.health], change.added_index);
 	else
 		str_add(&t->left_worse, why);
@@ -220,19 +220,20 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 	if (!t->left_worse.n)
 		return;
 	if (trial_has_failed(t))
-		trial_add_to_reason(t, "; afterwards: %s", t->left_worse.s);
+		trial_add_to_reason(t, "; after the trial, %s", t->left_worse.s);
 	else
-		trial_fail(t, OUTCOME_DISTURBED, "afterwards: %s", t->left_worse.s);
+		trial_fail(t, OUTCOME_DISTURBED, "after the trial, %s", t->left_worse.s);
 }
 
 void failure_unless_recovered(struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (is_left_to_heal(t, i))
-			trial_fail(t, OUTCOME_NO_REJOIN, "%s was not seen back in the cluster",
+			trial_fail(t, OUTCOME_NO_REJOIN,
+				   "rejoin did not see %s return to the cluster",
 				   trial_node(t, i)->name);
 	if (!t->has_fault)
-		trial_fail(t, OUTCOME_ABORTED, "it could not be stored");
+		trial_fail(t, OUTCOME_ABORTED, "the trial could not be saved");
 	if (!trial_has_failed(t))
 		t->outcome = OUTCOME_RECOVERED;
 }
@@ -291,8 +292,8 @@ void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
 		return;
 	t->misfire = MISFIRE_BALANCER;
 	fail_run(t,
-		 "%s is the address of a load balancer: %s responds there now that %s is stopped; "
-		 "give %s's own address",
+		 "%s is a load balancer address, because %s responds there while %s is stopped; "
+		 "use %s's own address instead",
 		 node->http_url, who_answers, node->name, node->name);
 }
 
@@ -302,8 +303,8 @@ void failure_if_victim_untouched(struct trial *t)
 	int node = find_untouched_victim(t);
 
 	if (node >= 0)
-		fail_run(t, "the %s command for %s did not stop it: it still responds at %s",
-			 action, trial_node(t, node)->name, trial_node(t, node)->http_url);
+		fail_run(t, "the %s command did not stop %s, which still responds at %s", action,
+			 trial_node(t, node)->name, trial_node(t, node)->http_url);
 }
 
 /* ---- remarks --------------------------------------------------------------------------------- */
@@ -342,7 +343,7 @@ void failure_not_whole(struct trial *t, const char *why)
 	else if (t->added_copies.n)
 		why = t->added_copies.s;
 	if (!t->reason[0])
-		trial_add_to_reason(t, "afterwards: %s", why);
+		trial_add_to_reason(t, "after the trial, %s", why);
 }
 
 /* What to change in the plan, or around it, so that the right node is stopped. */
@@ -370,12 +371,13 @@ void failure_add_restart(struct trial *t)
 			start_error = step->error;
 	}
 	if (start_error)
-		trial_add_to_reason(t, ". It was not started again: %s", start_error);
+		trial_add_to_reason(t, "; the restart also failed: %s", start_error);
 	else if (!all_undone)
 		trial_add_to_reason(t, "%s the cluster has not recovered",
-				    was_started ? ". It was started again, but" : ";");
+				    was_started ? "; rejoin ran the start command, but" : ";");
 	else
-		trial_add_to_reason(t, "%s; %s", was_started ? ". It was started again" : "",
+		trial_add_to_reason(t, "%s; %s",
+				    was_started ? "; rejoin ran the start command" : "",
 				    wrong_process_advice(t->session));
 }
 

@@ -4,7 +4,7 @@
  * has the same size on a phone, on a wide screen and on paper. On a phone, page.css puts the
  * drawing below name and numbers; the roles keep it a table for screen readers.
  *
- *	rows_open(out, "", "Rejoin", "One dot is one trial.");
+ *	rows_open(out, "", "Rejoin", "Each dot is one trial.");
  *	rows_heads(out);
  *	rows_draw(out, 18, NULL); ... rows_draw_end(out);
  *	rows_head(out, "worst");

@@ -178,12 +178,14 @@ static void draw_nodes(struct sheet *sheet, const struct section_block *block)
 		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], lanes->fault_s, to_s));
 	sheet_paragraph(sheet, 0,
 			timeline->has_fault ? block->text
-					    : "In seconds from the first symptom. Each bar shows "
-					      "which master that node reported.",
+					    : "Times are in seconds since the first symptom. Each "
+					      "bar shows which master that node reported.",
 			STYLE_NOTE_WRAP);
 	put_chart(sheet, &all, whole_s);
 	if (timeline->nodes.n > MAX_NODES)
-		sheet_line(sheet, textf("The first %d of %zu nodes.", MAX_NODES, timeline->nodes.n),
+		sheet_line(sheet,
+			   textf("Only the first %d of %zu nodes are shown.", MAX_NODES,
+				 timeline->nodes.n),
 			   STYLE_NOTE);
 }
 
@@ -200,8 +202,9 @@ static void draw_probes(struct sheet *sheet, const struct section_lanes *lanes)
 	sheet->row++;
 	sheet_line(sheet, "Who would have noticed?", STYLE_SECTION);
 	sheet_paragraph(sheet, 0,
-			textf("The whole trial. Green is fine; from light to dark, orange is slow, "
-			      "partial and failed; violet is an alert; dashed is unknown.%s%s",
+			textf("This chart covers the whole trial. Green means OK; light, medium "
+			      "and dark orange mean slow, partial and failed; violet marks an "
+			      "alert; dashed means unknown.%s%s",
 			      probes->left_out ? " " : "",
 			      probes->left_out ? probes->left_out : ""),
 			STYLE_NOTE_WRAP);

@@ -157,18 +157,19 @@ void sheet_survival(struct book *book, struct err *err)
 	vec_for (curve, &book->curves)
 		n += curve->n_steps;
 	sheet_open(&sheet, book, "Survival", "Kaplan-Meier curves", true);
-	sheet_line(
-		&sheet,
-		"For set-ups in which trials timed out: the share of trials still running after "
-		"each time. The group is that of the sheet Trials; its quantiles and their limits "
-		"are read from here.",
-		STYLE_NOTE);
 	sheet_line(&sheet,
-		   n <= MANY ? "Share: the one above times 1 - finished / at risk. Limits: "
-			       "log-log, from Greenwood's variance."
-			     : "Share: the one above times 1 - finished / at risk. Limits: "
-			       "log-log, from Greenwood's variance; these and the counts are "
-			       "values, because there are so many.",
+		   "For set-ups in which trials timed out, this sheet shows the share of trials "
+		   "still running at each point in time. Groups are numbered as on the Trials "
+		   "sheet. Their quantiles and confidence limits are read from here.",
+		   STYLE_NOTE);
+	sheet_line(&sheet,
+		   n <= MANY ? "Each share is the previous share multiplied by (1 - finished / at "
+			       "risk). The confidence limits use the log-log transform and "
+			       "Greenwood's variance."
+			     : "Each share is the previous share multiplied by (1 - finished / at "
+			       "risk). The confidence limits use the log-log transform and "
+			       "Greenwood's variance. The limits and counts are stored as values "
+			       "rather than formulas, because there are so many.",
 		   STYLE_NOTE);
 	worksheet_set_row(sheet.ws, sheet.row, 34, NULL);
 	for (int i = 0; i < N_COLUMNS; i++)

@@ -5,8 +5,8 @@
 /^\$ /b
 
 # Most cases have an older plan and meet its objective. run_result.bats tests this line.
-/\| the exit code ignores the objective, /d
-s/\| rejoin: warning: the exit code ignores the objective, because the plan uses schema ([0-9]); run 'rejoin gate' to check it, or use schema 4 for a new drill$/| [schema \1 ignores objective]/
+/\| the objective does not affect the exit code, /d
+s/\| rejoin: warning: the objective does not affect the exit code, because the plan uses schema ([0-9]); run 'rejoin gate' to check the objective, or use schema 4 for a new drill$/| [schema \1 ignores objective]/
 
 s/\| checking ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [checking \1 of \2]/
 s/\| starting ([0-9]+)-master-eligible \(([0-9]+) nodes\)$/| [starting \1 of \2]/
@@ -15,19 +15,19 @@ s/\| recorded (1 trial|[0-9]+ trials) in drill\.sqlite; all nodes are restored; 
 s/\| Next: rejoin (workbook|summary|heal) drill\.sqlite$/| [next \1]/
 s/\| rejoin: error: interrupted$/| [interrupted]/
 s/\| rejoin: error: drill\.sqlite: no space left on the device$/| [disk full]/
-s/\| Terminated: healing; waiting until every node is back$/| [signal, waiting]/
-s/\| Terminated: healing$/| [signal, healing]/
+s/\| Terminated: undoing the fault and waiting until every node is back$/| [signal, waiting]/
+s/\| Terminated: undoing the fault$/| [signal, healing]/
 s/\| aborting the trial: (n[0-9]+) also went down$/| [also away \1]/
 s/\| the ([a-z]+) command for (n[0-9]+) failed: sh: exit code 1; trying again for up to ([0-9]+s)$/| [retrying \3] \1 \2/
 s/stopping the drill, because the cluster has not returned to its original state:/[left worse]/
 s/stopping the drill, because/[run ends]/
-s/; fix that, then run 'rejoin heal' and continue with 'rejoin run --resume'$/ [heal and resume]/
+s/; fix the problem, run 'rejoin heal', then continue with 'rejoin run --resume'$/ [heal and resume]/
 s/; if you fix it yourself, record that with: rejoin heal RECORDING --done (.*)/ [or --done \1]/
 s/reason the collector was killed, or its disk was full$/reason [killed]/
-s/polls skipped because the last request was still running$/[skipped]/
+s/polls were skipped because the previous request was still in progress$/[skipped]/
 s/came back before rejoin started it$/[by itself]/
 s/rejoin had to retry the command that brings it back$/[repeated]/
-s/\| Terminated: ending$/| [signal, ending]/
+s/\| Terminated: stopping the drill$/| [signal, ending]/
 
 # Why a run is refused, or a trial fails
 s/not ready for a drill:/[not ready]/
@@ -45,7 +45,7 @@ s/([0-9]+ of [0-9]+) shard copies did not come back/[copies lost \1]/
 s/cannot remove the drill's lock \(setting ([^)]*)\)/[mark left] \1/
 s/cannot clear the voting exclusion/[exclusion left]/
 s/; trying again for up to ([0-9]+s)$/ [retrying \1]/
-s/the log of (n[0-9]+) was not read \(cluster\.command\.logs\)/[log unread \1]/
+s/set cluster\.command\.logs to see the log of (n[0-9]+)/[log unread \1]/
 s/these credentials are not allowed to do this \(HTTP 403\)/[forbidden]/
 s/; 'rejoin heal' tries again/ [heal retries]/
 s/kept running for ([0-9.]+) s after it was told to stop/[lingered for \1 s]/
@@ -54,32 +54,32 @@ s/kept running for ([0-9.]+) s after it was told to stop/[lingered for \1 s]/
 s/about ([0-9]+) min: (1 trial|[0-9]+ trials) of about ([0-9]+) s, plus pauses$/[\1 min, \2 of \3 s]/
 s/ok ([0-9]+) nodes respond:/ok [responding \1]/
 s/ok health is green$/ok [green]/
-s/ok ([0-9]+ of [0-9]+) voters can be lost at a time:/ok [spare voters \1]/
+s/ok the cluster can tolerate losing ([0-9]+) of its ([0-9]+) voters \((.*)\)/ok [spare voters \1 of \2] \3/
 s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
 s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
 s/ok the data folders are persistent$/ok [data folders]/
-s/ok the seed hosts lead to master-eligible nodes$/ok [seed hosts]/
+s/ok the seed hosts point to master-eligible nodes$/ok [seed hosts]/
 s/ok all nodes run version ([0-9.]+)$/ok [version \1]/
 s/ok shard allocation is enabled$/ok [allocation]/
 s/ok the disks are below the low watermark$/ok [disks]/
-s/changes on the hosts: edited configuration files, a newer package or image, plugins, the keystore$/[hosts only]/
+s/changes on the hosts that take effect on restart, such as edited configuration files, a newer package or image, or changes to plugins or the keystore$/[hosts only]/
 s/not reported by the cluster$/[unknown]/
 s/downtime forecast:/[no forecast]/
-s/typical downtime if the master fails \(single failovers can take longer\)$/[forecast]/
-s/forecast \('rejoin check --hosts URL' has the details\)$/[forecast]/
-s/(n[0-9]+) does not show its settings$/[no settings \1]/
+s/typical downtime if the master fails \(individual failovers can take longer\)$/[forecast]/
+s/forecast \(run 'rejoin check --hosts URL' for details\)$/[forecast]/
+s/(n[0-9]+) does not report its settings$/[no settings \1]/
 s/; the plan accepts this( risk)? with allow: \[([a-z_]+)\]$/ [allowed \2]/
 s/health is red; repair the cluster first/[red]/
 s/health is yellow, and shards are still initializing; wait until GET \/_cat\/recovery\?active_only shows no recoveries/[shards starting]/
-s/the cluster is read-only \(([a-z_.]+)\), so it accepts no updates, with or without a master; reset that setting/[read-only \1]/
+s/the cluster is read-only \(([a-z_.]+)\), so it rejects all updates, even when it has a master; reset that setting/[read-only \1]/
 s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
 s/are not in the plan; add them to (cluster\.sizes\.[0-9]+\.hosts)/are [not in \1]/
 s/rejoin has not tried the commands for (.+), because the plan has no cluster\.command\.status; the first stop will show whether they work and affect the right processes$/[untried \1]/
 
 # Zones
-s/losing zone (\w+) is safe: ([0-9]+ of [0-9]+) voters remain, and every shard keeps a copy$/[zone \1 safe, \2]/
-s/losing zone (\w+) is safe if (\w+) is elsewhere: ([0-9]+ of [0-9]+) voters remain, and every shard keeps a copy$/[zone \1 safe without \2, \3]/
-s/losing zone (\w+) leaves a master: ([0-9]+ of [0-9]+) voters remain$/[zone \1 not needed, \2]/
+s/losing zone (\w+) is safe: ([0-9]+ of [0-9]+) voters remain, and every shard still has a copy$/[zone \1 safe, \2]/
+s/losing zone (\w+) is safe if (\w+) is in another zone: ([0-9]+ of [0-9]+) voters remain, and every shard still has a copy$/[zone \1 safe without \2, \3]/
+s/losing zone (\w+) still leaves the cluster with a master: ([0-9]+ of [0-9]+) voters remain$/[zone \1 not needed, \2]/
 s/losing zone (\w+) is not safe: ([0-9]+ of [0-9]+) voters remain, but index (\S+) would lose all copies of a shard/[zone \1 has index \3, \2]/
 s/losing zone (\w+) is not safe: there would be no master, because only (1 of [0-9]+) voters remains/[zone \1 has quorum, \2]/
 s/zone (\w+) is safe to lose only with the current voting configuration: it has ([0-9]+ of [0-9]+) master-eligible nodes, and a single restart could give it a majority of the voters$/[zone \1 may get quorum, eligible \2]/
@@ -89,15 +89,15 @@ s/whether losing a zone is safe:/[zones unchecked]/
 s/indices affected by losing a zone:/[indices unchecked]/
 
 # What the users of the cluster will notice
-s/a fault in zone (\w+) affects (.+) at once$/[zone \1 hits \2]/
+s/a fault in zone (\w+) affects (.+ and .+)$/[zone \1 hits \2]/
 s/has shards with no copy on another node, and will be partly unavailable while its node is down$/has [no replica]/
 s/have shards with no copy on another node, and will be partly unavailable while their node is down$/have [no replica]/
 s/some shards of (.*) will be unavailable if the ([0-9]+) nodes that go down hold all their copies$/\1 [at risk, \2 down]/
-s/only one copy left while a node is down$/[last copy]/
-s/only one copy left while nodes are down$/[last copy, several down]/
-s/writes wait until there is a new master/[writes wait]/
+s/shards that will have only one copy left while a node is down$/[last copy]/
+s/shards that will have only one copy left while nodes are down$/[last copy, several down]/
+s/writes will be blocked until a new master is elected/[writes wait]/
 s/rejoin does not restart the nodes; their supervisor must do that$/[supervisor starts]/
-s/a node stays down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
+s/each node is kept down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
 
 s/the log does not mention a master that the node reported$/[log silent]/
 

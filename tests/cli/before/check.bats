@@ -8,12 +8,12 @@ setup() {
 @test "clusters, quorum, order and time of the demo" {
     run rejoin-collector check data/plans/demo.yml
     [ "$status" -eq 0 ]
-    [[ $output == *"4-master-eligible: 5 nodes, the first 4 master-eligible, the other 1 not; 3 of 4 vote (the other can still be elected)"* ]]
+    [[ $output == *"4-master-eligible: 5 nodes, the first 4 master-eligible, the other 1 not; 3 of the 4 are voters (the other can still be elected)"* ]]
     [[ $output == *"5-master-eligible: stop the master; 3 trials; leaves 4 of 5 voters, so the quorum of 3 holds"* ]]
     [[ $output == *"  9. block 2, "* ]]
-    [[ $output == *"time         about "* && $output != *"creating the indices"* ]]
+    [[ $output == *"time         about "* && $output != *"time to create the indices"* ]]
     run rejoin-collector check data/plans/demo.yml --set factors.indices=5000
-    [[ $output == *" cluster start of about 40 s; creating the indices comes on top"* ]]
+    [[ $output == *" cluster start of about 40 s; this does not include the time to create the indices"* ]]
 }
 
 @test "what is said first is one column, and counts of one are words of one" {
@@ -36,10 +36,10 @@ setup() {
     [[ $output =~ "2 rounds of "([0-9]+)" trials and "([0-9]+)" warm-ups" ]]
     [ "${BASH_REMATCH[2]}" -eq "${BASH_REMATCH[1]}" ]
     run rejoin-collector check data/plans/ssh-systemctl.yml --set factors.target=each_zone --set trials=2 --set warmup=1
-    [[ $output == *"; 2 trials and 1 warm-up of each zone;"* ]]
+    [[ $output == *"; 2 trials and 1 warm-up per zone;"* ]]
     run rejoin-collector check data/plans/demo.yml --set factors.target=each_zone --set trials=2 --set warmup=1 \
         --set cluster.resize=false --set factors.master_eligible=5 --set 'cluster.zones.nodes={a: [n1, n2], b: [n3, n4], c: n5}'
-    [[ $output == *"; 2 trials and 1 warm-up of each zone"* && $output == *" min: 9 trials of about "* ]]
+    [[ $output == *"; 2 trials and 1 warm-up per zone"* && $output == *" min: 9 trials of about "* ]]
 }
 
 @test "the same plan shows the same, another seed another hash" {

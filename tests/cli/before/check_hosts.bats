@@ -25,7 +25,7 @@ checks() {
 @test "one address is enough to check all nodes" {
     cluster 3
     checks 0
-    [ "${lines[0]}" = "sim: 3 nodes of elasticsearch 8.19.0" ]
+    [ "${lines[0]}" = "sim: 3 nodes running elasticsearch 8.19.0" ]
     [[ $output == *"ok 3 nodes "*": n1, n2, n3"* && ${lines[-1]} == "ready: "*"restarting a node"* ]]
     [[ $output != *"during the drill"* ]]
 }
@@ -36,7 +36,7 @@ checks() {
     echo '{"shop": ["d4"], "logs": ["n2", "n3"]}' > "$sim/indices"
     checks 0
     [[ $output == *" ! index shop "* ]]
-    [[ $output == *$'during a restart\n  1 other index '*$'\n  writes wait '* ]]
+    [[ $output == *$'during a restart\n  1 other index '*$'\n  writes will be blocked '* ]]
     [[ ${lines[-1]} == *"see the warning marked !" ]]
     echo '{"shop": ["d4", "n2"]}' > "$sim/indices"
     checks 0
@@ -87,7 +87,7 @@ warns_of_one_voter() {
 @test "it needs either a plan or hosts, and hosts that respond" {
     cluster 3
     run rejoin check --connect
-    [[ $status -eq 2 && $output == *"name a PLAN, or a node with --hosts"* ]]
+    [[ $status -eq 2 && $output == *"specify a PLAN, or a node, e.g. --hosts"* ]]
     run rejoin check "$sim/plan.yml" --hosts "$first"
     [[ $status -eq 2 && $output == *"use either a plan or --hosts"* ]]
     rm "$sim/up-n1"

@@ -95,7 +95,7 @@ shows() {
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     responses '{}'
     info '{"n2": {"settings": null}}'
-    says 0 "seed hosts of n2: \[unknown\]"
+    says 0 "seed hosts on n2: \[unknown\]"
 }
 
 # bats test_tags=slow
@@ -209,7 +209,7 @@ data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {
     data_on overlay
     says 3 "!! n1: *not on a volume* shop *"
     data_on ext4
-    says 0 "data folders of n1: *docker or kubernetes*"
+    says 0 "data folders on n1: *docker or kubernetes*"
     data_on tmpfs
     echo '{"shop": ["n1", "n2"], "logs": ["n3"], "rejoin-drill-x": ["n1"]}' > "$sim/indices"
     says 0 " ! n1: *tmpfs*container*"
@@ -345,7 +345,7 @@ disk_of_n1() {
     responses '{"/_ssl/certificates": [1, {"has_private_key": true, "expiry": "soon"}], "/_nodes/shutdown": {"nodes": [{}]},
                 "/_nodes/stats/fs": {"nodes": {"id-n1": {"fs": {"data": [{"total_in_bytes": "much"}, 7]}}}},
                 "/_cluster/state/blocks": []}'
-    says 0 "transport certificates of n1: *handshake* (not an IP address with a port)"
+    says 0 "transport certificates on n1: *handshake* (not an IP address with a port)"
     [[ $output == *"versions: [unknown]"* && $output == *"voting-only nodes: [unknown]"* ]]
     [[ $output != *"ok [disks]"* ]]
 }

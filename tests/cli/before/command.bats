@@ -37,14 +37,14 @@ one() {
 }
 
 @test "what a fault lacks, and what stands wrong in a template, is one line" {
-    one "cluster.command: fault pause also needs these commands: pause, resume" --set factors.fault=pause
-    one "cluster.command: fault partition also needs these commands: cut, mend" --set factors.fault=partition
+    one "cluster.command: the 'pause' fault also needs these commands: pause, resume" --set factors.fault=pause
+    one "cluster.command: the 'partition' fault also needs these commands: cut, mend" --set factors.fault=partition
     one "cluster.command.stop: {nod} is not a placeholder; use {node}, {host}, {port}, {pid}, {others}, {since}, or write {{ for a brace" \
         --set 'cluster.command.stop=[x, "{nod}"]'
-    one "cluster.command.kill: {pid} comes from the status command; add one" \
+    one "cluster.command.kill: {pid} requires a status command; add cluster.command.status" \
         --set 'cluster.command.kill=[kill, "{pid}"]'
     one "cluster.docker.label: not used by driver command; remove it" --set cluster.docker.label=x
-    one "factors.master_eligible: with 3, target majority leaves fewer than the 2 of 3 voters needed for a quorum; to drill that, add allow: [quorum_loss]" \
+    one "factors.master_eligible: with 3 master-eligible nodes, target 'majority' leaves fewer than the 2 of 3 voters needed for a quorum; to test that anyway, add allow: [quorum_loss]" \
         --set factors.target=majority
 }
 

@@ -54,7 +54,7 @@ END
     rm "$sim/requests"
     finds 3 "!! *: x session 1 on elsewhere. *'rejoin heal'* cluster.metadata.rejoin.x * $first" \
         "!! node n1: status: sh: exit code 255: no route to host; the command was: sh -c * n1"
-    [[ ${lines[-1]} == *"not ready: 4 checks failed, see the lines marked !!" ]]
+    [[ ${lines[-1]} == *"not ready: 4 checks failed; see the lines marked !!" ]]
 }
 
 # refused MESSAGE OPTION...: by run, which has done nothing and records nothing
@@ -71,7 +71,7 @@ refused() {
 @test "a service that is another node's is refused, by run and by a run that goes on too" {
     rejoin run "$sim/plan.yml" --yes --db drill.sqlite
     : > "$sim/requests"
-    local pid own="name each node's own service, such as elasticsearch@{node}"
+    local pid own="make the command query each node's own service, e.g. elasticsearch@{node}"
     pid=$(cat "$sim/pid-n2")
     cp "$sim/pid-n2" "$sim/pid-n1"
     finds 3 "!! node n1: cluster.command.status prints the pid of n2 ($pid); $own" "ok [controls n2, pid $pid]"
@@ -126,7 +126,7 @@ json.dump(plan, open(sys.argv[1], "w"))
 END
     finds 0 "?? [untried n1, n2 and n3]"
     [[ $(messages <<< "$output") != *"[controls "* ]]
-    [[ ${lines[-1]} == "ready: the drill can start; the first stop will confirm the line marked ??" ]]
+    [[ ${lines[-1]} == "ready: the drill can start; the item marked ?? will be checked when the first node is stopped" ]]
     rejoin check "$sim/plan.yml" --connect --set factors.fault=noop > out
     run grep -F '??' out
     [ "$status" -eq 1 ]
@@ -149,7 +149,7 @@ END
 @test "a cluster without a master is called that, once" {
     touch "$sim/masterless"
     finds 3 "!! n1 reports *no master"
-    [[ ${lines[-1]} == *"not ready: 1 check failed, see the lines marked !!" ]]
+    [[ ${lines[-1]} == *"not ready: 1 check failed; see the lines marked !!" ]]
     refused "n1 reports *no master" --set limits.gate=1s
 }
 
@@ -166,7 +166,7 @@ END
     run rejoin check "$sim/plan.yml" --connect --set "study.require=['lasting.max<30s']" --set 'hooks.guard=echo closed >&2; false'
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"must show    lasting.max<30s"* ]]
+    [[ $output == *"requires     lasting.max<30s"* ]]
     [[ $output == *"!! hooks.guard "*": sh: exit code 1: closed"* ]]
 }
 
@@ -187,15 +187,15 @@ END
 @test "with a node down, errors name the drill that stopped it, and the command that brings it back" {
     local whose
     killed drill.sqlite
-    whose=": sim of $(id -un) on $(hostname), pid $pid, since "
+    whose=": sim, run by $(id -un) on $(hostname) (pid $pid) since "
     run rejoin run "$sim/plan.yml" --yes --db other.sqlite
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"$whose"*": rejoin heal $PWD/drill.sqlite" ]]
+    [[ $output == *"$whose"*"; to clean up: rejoin heal $PWD/drill.sqlite" ]]
     run rejoin init --hosts "$(grep -o 'http://127.0.0.1:[0-9]*' "$sim/plan.yml" | tail -n1)" -o new.yml
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"start every node first: 1 of 3 voters missing from the cluster; "*"$whose"*": rejoin heal $PWD/drill.sqlite" ]]
+    [[ $output == *"start every node first: 1 of 3 voters missing from the cluster; "*"$whose"*"; to clean up: rejoin heal $PWD/drill.sqlite" ]]
     rejoin heal drill.sqlite
     all_up
 }

@@ -61,7 +61,7 @@ pasted() {
 }
 
 @test "one attempt names TLS, the CA and the credentials, and the command that it prints works" {
-    local all="to connect, you need https://, the certificate of its CA and credentials"
+    local all="to connect, you need https://, its CA certificate and credentials"
     refused 3 "$all" init --hosts "$hosts" -o 'my plan.yml'
     [ ! -e secrets ]
     [[ $output == *"Copy the CA certificate "*/etc/elasticsearch/certs/http_ca.crt*"Export the password "*ES_PASSWORD* ]]
@@ -91,7 +91,7 @@ pasted() {
 }
 
 @test "only what is missing is named, and credentials never go to a server that is not trusted" {
-    refused 3 "you need the certificate of its CA" init --hosts "https://${hosts//,/,https://}" --api-key-env ES_PASSWORD
+    refused 3 "you need its CA certificate" init --hosts "https://${hosts//,/,https://}" --api-key-env ES_PASSWORD
     [[ ${lines[-1]} == *"--api-key-env ES_PASSWORD --ca http_ca.crt" ]]
     refused 3 "(stranger.crt) did not sign the node's certificate" init --hosts "$hosts" --ca stranger.crt --api-key-env ES_PASSWORD
     [ ! -e secrets ]
@@ -105,14 +105,14 @@ pasted() {
     plain=$(grep -om1 '127.0.0.1:[0-9]*' "$sim/plan.yml")
     refused 3 "you need http:// and credentials" init --hosts "https://$plain"
     pasted
-    refused 3 "this port does not speak TLS" init --hosts "$plain" "${access[@]}"
+    refused 3 "this port does not use TLS" init --hosts "$plain" "${access[@]}"
     [ "${#lines[@]}" -eq 1 ]
 }
 
 @test "a plan gets the same advice, and the options replace its credentials" {
-    refused 3 "you need the certificate of its CA and credentials" check tls.yml --connect
+    refused 3 "you need its CA certificate and credentials" check tls.yml --connect
     pasted | grep '^ready: '
-    refused 3 "you need the certificate of its CA and credentials" run tls.yml --yes --db drill.sqlite
+    refused 3 "you need its CA certificate and credentials" run tls.yml --yes --db drill.sqlite
     [ ! -e drill.sqlite ]
     rejoin check tls.yml --connect --set cluster.auth.api_key_env=NOT_SET "${access[@]}"
     sed -i s/https:/http:/g tls.yml
@@ -122,7 +122,7 @@ pasted() {
 @test "a client certificate is asked for, checked, and written into the plan" {
     local init=(init --hosts "$hosts" "${access[@]}")
     cp http_ca.crt clients.pem
-    refused 3 "you need https://, the certificate of its CA and a client certificate" init --hosts "$hosts"
+    refused 3 "you need https://, its CA certificate and a client certificate" init --hosts "$hosts"
     refused 3 "the node rejected the client certificate stranger.crt" "${init[@]}" --cert stranger.crt --key stranger.key
     refused 3 "stranger.key: this is not the key of the certificate in client.crt" "${init[@]}" --cert client.crt --key stranger.key
     refused 3 "client.crt: contains no private key" "${init[@]}" --cert client.crt
@@ -155,7 +155,7 @@ pasted() {
 @test "a server name is recorded, and holds for probes, heal and --resume" {
     cp service.pem node.pem
     cp tls.yml "$sim/plan.yml"
-    refused 3 "you need the name in its certificate" check tls.yml --connect "${access[@]}"
+    refused 3 "you need the host name from its certificate" check tls.yml --connect "${access[@]}"
     [ ! -e secrets ]
     pasted | grep '^ready: '
     access+=(--server-name search --set probe.write=100ms --set probe.search=100ms)
@@ -184,8 +184,8 @@ pasted() {
 @test "options that do not go together are refused, and a secret among them is not printed" {
     refused 2 "--user must be used together with --password-env" init --hosts "$hosts" --user elastic
     refused 2 "--password-env: expected the name of an environment variable" check tls.yml --user u --password-env correct-horse
-    refused 2 "--user: expected only a name" watch --hosts "$hosts" --user u:correct-horse --password-env ES_PASSWORD
-    refused 2 "credentials are given in 2 ways" run tls.yml "${access[@]}" --api-key-env ES_PASSWORD
+    refused 2 "--user: expected only a user name" watch --hosts "$hosts" --user u:correct-horse --password-env ES_PASSWORD
+    refused 2 "2 kinds of credentials were given" run tls.yml "${access[@]}" --api-key-env ES_PASSWORD
     refused 2 "add --cert FILE" run tls.yml --key client.key
     refused 2 "add cluster.tls.cert" check tls.yml --set cluster.tls.key=client.key
 }

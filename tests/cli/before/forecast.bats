@@ -7,18 +7,18 @@ load forecast_common.bash
     printf 'cluster.name: shop\ncluster.publish.timeout: 10s\ncluster.initial_master_nodes: [a, b, c]\n' > elasticsearch.yml
     rejoin forecast elasticsearch.yml > out
     diff - out << 'END'
-typical downtime if the master fails (single failovers can take longer)
+typical downtime if the master fails (individual failovers can take longer)
   3 master-eligible nodes, according to cluster.initial_master_nodes (line 3)
-  its process is stopped or killed: 0.3 to 1.5 s with few indices
-    in our tests on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s
+  its process is stopped or killed: 0.3 to 1.5 s if there are only a few indices
+    in our tests on two CPU cores, 600 indices added 2.0 s, 60000 fields added 0.5 s, and 300 replicas added 3.1 s
   its machine dies or its network fails: 52 to 80 s
   its process hangs: 52 to 80 s
-  its disk hangs: 70 to 138 s with OpenSearch; with Elasticsearch until the disk recovers
+  its disk hangs: 70 to 138 s on OpenSearch; on Elasticsearch, until the disk recovers
   already set: cluster.publish.timeout: 10s (line 2)
   assumed: all master-eligible nodes have these settings
-  assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: TCP keep-alives cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
-    they also apply to remote clusters, where an equally long network outage then interrupts cross-cluster search and replication
+  assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
+  advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+    they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
     set this in elasticsearch.yml or opensearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2
@@ -26,13 +26,13 @@ typical downtime if the master fails (single failovers can take longer)
 END
     forecast --tcp-retries 3 < elasticsearch.yml
     says "network fails: 3 to 7 s" "set: net.ipv4.tcp_retries2: 3, according to --tcp-retries"
-    omits advice "Linux's default"
+    omits advice "is at the Linux default"
 }
 
 @test "a node's configuration may set nothing that matters" {
     # as Debian's package installs it
     printf '%s\n' '#cluster.name: my-application' 'path.data: /var/lib/elasticsearch' 'path.logs: /var/log/elasticsearch' | forecast
-    says "$USUAL" "3 master-eligible nodes are assumed" "settings: all relevant"
+    says "$USUAL" "assuming 3 master-eligible nodes" "settings: all relevant"
     forecast <<< "# cluster.name: all is commented out"
     says "$USUAL"
 }
@@ -42,7 +42,7 @@ END
         $'cluster: {name: a}\ncluster.publish.timeout: 5 S' $'\xef\xbb\xbfcluster.publish.timeout: "5s"\r\n' \
         "cluster.publish.timeout: \${WAIT:5s}"; do
         forecast <<< "$text"
-        says "network fails: 42 to 60 s" "with OpenSearch; with Elasticsearch"
+        says "network fails: 42 to 60 s" "on OpenSearch; on Elasticsearch"
     done
     says "assumed: the variable WAIT (line 1) has its default"
     forecast <<< $'cluster.name: a\nmonitor.fs.health.enabled: false'
@@ -64,9 +64,9 @@ END
 
 @test "without a successor there is no time" {
     forecast <<< "discovery.type: single-node"
-    nobody "1 master-eligible node, since discovery.type (line 1) makes it a single node"
+    nobody "1 master-eligible node, because discovery.type (line 1) makes this a single-node cluster"
     forecast <<< $'discovery.seed_hosts: [127.0.0.1, "[::1]"]\ncluster.initial_cluster_manager_nodes: [a]'
-    nobody "assumed: no master-eligible node was added after"
+    nobody "assumed: no master-eligible nodes were added after"
     forecast <<< "cluster.initial_master_nodes: a,b"
     nobody "only one of two nodes has a vote"
     forecast --master-eligible 2 <<< "cluster.name: a"
@@ -80,7 +80,7 @@ END
     says "$USUAL" "5 master-eligible nodes"
     # Two seeds may be the two others.
     forecast <<< "discovery.seed_hosts: [b, c]"
-    says "3 master-eligible nodes are assumed"
+    says "assuming 3 master-eligible nodes"
     forecast <<< "node.roles: [data]"
     says "which are not master-eligible"
 }
@@ -118,9 +118,9 @@ END
 }
 
 @test "version 6 is refused, but not its settings in version 7" {
-    refused ":2: discovery.zen.minimum_master_nodes: this is a setting of version 6 or older" <<< $'cluster.name: a\ndiscovery.zen.minimum_master_nodes: 2'
+    refused ":2: discovery.zen.minimum_master_nodes: this setting is from version 6 or older" <<< $'cluster.name: a\ndiscovery.zen.minimum_master_nodes: 2'
     refused ":1: Elasticsearch 6.8.23 uses an older election algorithm" <<< "services: {a: {image: 'elasticsearch:6.8.23'}}"
-    refused ":1: version 4.0.0 is not known" <<< "services: {a: {image: 'opensearchproject/opensearch:4.0.0'}}"
+    refused ":1: version 4.0.0 is not recognized" <<< "services: {a: {image: 'opensearchproject/opensearch:4.0.0'}}"
     forecast <<< $'cluster.initial_master_nodes: [a, b, c]\ndiscovery.zen.minimum_master_nodes: 2'
     says "$USUAL"
 }
@@ -128,18 +128,18 @@ END
 @test "a file that has nothing to do with it gets one line" {
     for text in "services: {}" "{}" "[cluster.name]" "cluster: {driver: local}" $'path.data: /x\nserver.host: 0.0.0.0' \
         $'node.name: logstash\napi.http.host: 0.0.0.0' "services: {a: {image: kibana, environment: [cluster.name=a]}}"; do
-        refused ":1: no settings or nodes of Elasticsearch or OpenSearch found; pass a node's configuration" <<< "$text"
+        refused ":1: no Elasticsearch or OpenSearch settings or nodes found; pass a node's configuration" <<< "$text"
     done
     refused ": the file is empty, or has only comments" <<< "# a comment"
-    refused ":1: this response is an error" <<< '{"error": "no handler"}'
-    refused ":1: this response lacks the nodes' own settings" <<< '{"persistent": {}, "transient": {}}'
-    refused ":2: this Service has no settings" <<< $'---\napiVersion: v1\nkind: Service'
-    refused ":3: neither YAML nor JSON" <<< $'cluster.name: a\n\n b: c: d'
-    refused ":2: neither YAML nor JSON" <<< '{"defaults": {"cluster.name":'
-    refused ":2: neither YAML nor JSON: tab found" <<< $'cluster:\n\tname: a'
-    refused "no-break space found" <<< $'cluster.name:\xc2\xa0a\nnode.name: b'
+    refused ":1: this is an error response" <<< '{"error": "no handler"}'
+    refused ":1: this response does not include the node-level settings" <<< '{"persistent": {}, "transient": {}}'
+    refused ":2: this Service contains no Elasticsearch or OpenSearch settings" <<< $'---\napiVersion: v1\nkind: Service'
+    refused ":3: not valid YAML or JSON" <<< $'cluster.name: a\n\n b: c: d'
+    refused ":2: not valid YAML or JSON" <<< '{"defaults": {"cluster.name":'
+    refused ":2: not valid YAML or JSON: found a tab" <<< $'cluster:\n\tname: a'
+    refused "found a non-breaking space" <<< $'cluster.name:\xc2\xa0a\nnode.name: b'
     run -3 rejoin forecast <(head -c 100000 "$(command -v rejoin)")
-    [[ ${#lines[@]} = 1 && $output == *"neither YAML nor JSON"* ]]
+    [[ ${#lines[@]} = 1 && $output == *"not valid YAML or JSON"* ]]
     run -3 rejoin forecast nowhere.yml
     [ "$output" = "rejoin: error: nowhere.yml: cannot read the settings: No such file or directory" ]
 }
@@ -149,7 +149,7 @@ END
     refused ":1: cluster.publish.timeout: expected" <<< "cluster.publish.timeout: [5s]"
     refused ":1: transport.tcp.keep_idle: expected a whole number from -1 to 300, got '2s'" <<< "transport.tcp.keep_idle: 2s"
     refused ":1: cluster.publish.timeout: \${WAIT} is a variable or a template" <<< "cluster.publish.timeout: \${WAIT}"
-    refused ":2: cluster.publish.timeout: has another value above (line 1)" <<< $'cluster.publish.timeout: 5s\ncluster: {publish.timeout: 6s}'
+    refused ":2: cluster.publish.timeout: conflicts with an earlier value (line 1)" <<< $'cluster.publish.timeout: 5s\ncluster: {publish.timeout: 6s}'
 }
 
 @test "a template gets its line" {
@@ -161,9 +161,9 @@ END
 }
 
 @test "endless files end" {
-    { echo "a0: &a0 [x, x]"; for i in {1..40}; do echo "a$i: &a$i [*a$((i - 1)), *a$((i - 1))]"; done; } | refused "too much to search"
+    { echo "a0: &a0 [x, x]"; for i in {1..40}; do echo "a$i: &a$i [*a$((i - 1)), *a$((i - 1))]"; done; } | refused "the file is too complex to search"
     printf '%9999s' '' | tr ' ' '[' | refused "nested too deeply"
-    refused "alias without its anchor" <<< "a: &a [*a]"
-    refused "too much to search" <<< "services: {a: {extends: b}, b: {extends: a}}"
+    refused "alias that refers to an undefined anchor" <<< "a: &a [*a]"
+    refused "the file is too complex to search" <<< "services: {a: {extends: b}, b: {extends: a}}"
     refused "is a variable" <<< "{A: '\${B}\${B}', B: '\${A}\${A}', cluster.publish.timeout: '\${A}'}"
 }

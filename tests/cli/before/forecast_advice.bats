@@ -9,7 +9,7 @@ FILE='"transport.tcp.keep_idle: 2\ntransport.tcp.keep_interval: 2\ntransport.tcp
 # pasted PLACE INDENT TEXT: the advice for the text names this place, and works at the text's end
 pasted() {
     forecast <<< "$3"
-    says "$USUAL" "$1" "also apply to remote clusters"
+    says "$USUAL" "$1" "also apply to remote cluster connections"
     { echo "$3"; sed -n "s/^      /$(printf "%$2s")/p" out; } > pasted.yml
     cat pasted.yml
     counted "$(< pasted.yml)"
@@ -22,7 +22,7 @@ counted() {
 
 misplaced() {
     forecast <<< "$1"
-    says "$USUAL" "not counted: transport.tcp.keep_idle, transport.tcp.keep_interval and transport.tcp.keep_count (line" advice:
+    says "$USUAL" "ignored: transport.tcp.keep_idle, transport.tcp.keep_interval and transport.tcp.keep_count (line" advice:
 }
 
 # pods KEYS_OF_THE_SERVER [KEYS_OF_THE_POD] [SIDECAR]
@@ -40,7 +40,7 @@ config_map() {
     local service=$'services:\n  a:\n    image: elasticsearch\n    scale: 3\n    environment:\n'
     pasted environment 6 "$service      - cluster.name=a"
     pasted environment 6 "$service      cluster.name: a"
-    pasted "server's env" 8 $'apiVersion: apps/v1\nkind: StatefulSet\nspec:\n replicas: 3\n template:\n  spec:\n   containers:\n    - image: elasticsearch\n      env:'
+    pasted "env section" 8 $'apiVersion: apps/v1\nkind: StatefulSet\nspec:\n replicas: 3\n template:\n  spec:\n   containers:\n    - image: elasticsearch\n      env:'
     pasted nodeSet 4 $'nodeSets:\n- count: 3\n  config:'
     pasted general.additionalConfig 4 $'nodePools: [{replicas: 3, roles: [cluster_manager]}]\ngeneral:\n  additionalConfig:'
     pasted Bitnami 0 'master: {masterOnly: true, replicaCount: 3}'
@@ -58,7 +58,7 @@ extraEnvs:
   - {name: transport.tcp.keep_count, value: "5"}
 END
     done
-    pasted "chart's values, below search (line 2)" 2 $'replicaCount: 1\nsearch:\n  nodeGroup: master\n  replicas: 3'
+    pasted "chart's values, under search (line 2)" 2 $'replicaCount: 1\nsearch:\n  nodeGroup: master\n  replicas: 3'
 }
 
 @test "charts: the keys of esConfig and config are names of files" {
@@ -108,7 +108,7 @@ END
         'services: {a: {image: elasticsearch, scale: 3, environment: [net.ipv4.tcp_retries2=5]}}' \
         "$(pods 'env: [{name: net.ipv4.tcp_retries2, value: "5"}]')"; do
         forecast <<< "$text"
-        says "$USUAL" "not counted: net.ipv4.tcp_retries2"
+        says "$USUAL" "ignored: net.ipv4.tcp_retries2"
     done
     forecast <<< "$(pods '' 'initContainers: [{command: [sysctl, -w, net.ipv4.tcp_retries2=5]}]')"
     says "network fails: 12 to 18 s"

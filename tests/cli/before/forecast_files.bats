@@ -170,10 +170,10 @@ END
     forecast <<< $'replicaCount: 3\nimage: {repository: shop}\nelasticsearch: {replicas: 1}\nopensearch: {enabled: false, replicas: 3}'
     nobody "1 master-eligible node (line 3)"
     forecast <<< $'replicaCount: 1\nelasticsearch: {esJavaOpts: -Xmx1g}'
-    says "3 master-eligible nodes are assumed"
+    says "assuming 3 master-eligible nodes"
     forecast <<< "{extraConfig: {$LONG: 30s}, master: {replicaCount: 3}, data: {replicaCount: 2}, metrics: {replicaCount: 1}, test: {image: elasticsearch}}"
     says "3 master-eligible nodes (line 1)" "$SLOW"
-    refused "no settings or nodes" <<< "{replicaCount: 3, elasticsearch: {host: search, replicas: 1}}"
+    refused "no Elasticsearch or OpenSearch settings or nodes" <<< "{replicaCount: 3, elasticsearch: {host: search, replicas: 1}}"
 }
 
 @test "Ansible: plays, variables, and lines that tasks write" {
@@ -190,7 +190,7 @@ END
       cluster.initial_master_nodes: "{{ groups['masters'] | join(',') }}"
       $LONG: "{{ patience }}"
 END
-    says "3 master-eligible nodes are assumed" "$SLOW" "set: $LONG: 30s (line 11)"
+    says "assuming 3 master-eligible nodes" "$SLOW" "set: $LONG: 30s (line 11)"
     forecast << 'END'
 - hosts: all
   vars: {es_transport_tcp_keep_idle: 2}

@@ -41,15 +41,15 @@ costs_nothing_known() {
     costs "3 master-eligible nodes"
     diff - said << 'END'
   3 master-eligible nodes
-  its process is stopped or killed: 0.3 to 1.5 s with few indices
-    in our tests on two cores, 600 indices added 2.0 s, 60000 fields 0.5 s, and 300 replicas 3.1 s
+  its process is stopped or killed: 0.3 to 1.5 s if there are only a few indices
+    in our tests on two CPU cores, 600 indices added 2.0 s, 60000 fields added 0.5 s, and 300 replicas added 3.1 s
   its machine dies or its network fails: 92 to 100 s
   its process hangs: 92 to 100 s
   its disk hangs: until the disk recovers
-  settings: all relevant settings have their defaults
-  assumed: net.ipv4.tcp_retries2 has Linux's default, 15
-  advice: TCP keep-alives cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
-    they also apply to remote clusters, where an equally long network outage then interrupts cross-cluster search and replication
+  settings: all relevant settings are at their default values
+  assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
+  advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
+    they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
     set this in elasticsearch.yml on every node, then restart them one by one:
       transport.tcp.keep_idle: 2
       transport.tcp.keep_interval: 2
@@ -61,7 +61,7 @@ END
 }
 
 @test "with a plan, the forecast takes one line" {
-    sums_up "failover in 0.3 to 1.5 s after a stop (with few indices), 92 to 100 s if the master's machine dies"
+    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices), or 92 to 100 s if its machine dies"
 }
 
 @test "each node is asked for its own settings" {
@@ -82,7 +82,7 @@ END
 @test "nothing is said that is not known" {
     echo 10.0.0 > "$sim/version"
     costs_nothing_known
-    messages < out | grep '\[no forecast] .*version 10.0.0 is not known'
+    messages < out | grep '\[no forecast] .*version 10.0.0 is not recognized'
     rm "$sim/version"
     echo soon 3 > "$sim/checks"
     costs_nothing_known
@@ -117,5 +117,5 @@ plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "k
 json.dump(plan, open(sys.argv[1], "w"))
 END
     echo '{"*": {"spec": {"securityContext": {"sysctls": [{"name": "net.ipv4.tcp_retries2", "value": "5"}]}}}}' > "$sim/twist"
-    sums_up "failover in 0.3 to 1.5 s after a stop (with few indices), 12 to 18 s if the master's machine dies"
+    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices), or 12 to 18 s if its machine dies"
 }

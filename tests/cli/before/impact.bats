@@ -79,10 +79,10 @@ refuses_disks() {
     run rejoin check "$sim/plan.yml" --connect "${disk[@]}"
     echo "$output"
     [ "$status" -eq 3 ]
-    grep "^  !! fault disk: .*$2" <<< "$output"
+    grep "^  !! disk fault: .*$2" <<< "$output"
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite "${disk[@]}"
     echo "$output"
-    [[ $status -eq 3 && $output == *"error: "*": fault disk: "* ]]
+    [[ $status -eq 3 && $output == *"error: "*": disk fault: "* ]]
     [ ! -e "$sim/frozen" ]
 }
 

@@ -18,7 +18,7 @@ teardown() {
     run rejoin init --hosts "$first"
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "${lines[0]}" = "sim.yml: 3 nodes of elasticsearch 8.19.0, 3 of them master-eligible; services" ]
+    [ "${lines[0]}" = "sim.yml: 3 nodes running elasticsearch 8.19.0, 3 of them master-eligible; deployed as services" ]
     [ "${lines[-1]}" = "Next: rejoin check sim.yml --connect" ]
     [ "$(grep -c '        - "http://127.0.0.1:' sim.yml)" -eq 3 ]
     rejoin check sim.yml | grep -x 'study        sim'
@@ -104,7 +104,7 @@ END
 
 @test "rejoin runs every verb of both programs, by one name" {
     for program in rejoin-collector rejoin-report; do
-        for verb in $("$program" --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+        for verb in $("$program" --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
             rejoin | grep -q "^  $verb "
             [[ $(rejoin help "$verb") == "usage: rejoin $verb "* ]]
         done

@@ -10,13 +10,13 @@ teardown() { [ -z "${sim_pid:-}" ] || sim_end; }
     sim_start "$BATS_TEST_TMPDIR/sim"
     disk=(--connect --set factors.fault=disk --set 'cluster.command.freeze=["true"]' --set 'cluster.command.thaw=["true"]')
     run -0 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"?? fault disk: "*"bind mount"* ]]
+    [[ $output == *"?? disk fault: "*"bind mount"* ]]
     echo '{"n2": {"build_type": "tar", "jvm": {"pid": 1}}}' > "$sim/info" # as in OpenSearch's image
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"!! fault disk: n2"*container*"allow: [shared_disk]"* ]]
+    [[ $output == *"!! disk fault: n2"*container*"allow: [shared_disk]"* ]]
     echo '{"n1": "/a (/dev/sdb)", "n2": "/b (/dev/sdb)"}' > "$sim/disks"
     run -3 rejoin check "$sim/plan.yml" "${disk[@]}"
-    [[ $output == *"!! fault disk: "*"n1's data "*" of n2"* ]]
+    [[ $output == *"!! disk fault: "*"n1's data "*" of n2"* ]]
 }
 
 # own_disk MOUNTS ARGUMENT...: runs the example after these commands, in a mount namespace, where nothing is frozen

@@ -9,10 +9,10 @@ omits() { ! grep -F -- "$1" out; }
 @test "a cluster within the study gets a time of its own" {
     check_with 100 100 "$(stats 100 30000)" --set factors.target=random
     says "killed: 0.3 to 3.1 s with its 100 indices, 30000 fields, 100 primary shards and 100 replicas"
-    says "failover in 0.3 to 3.1 s after a stop, "
+    says "failover takes 0.3 to 3.1 s if the master is stopped, "
     omits "in our tests"
     says "of about 37 s, plus pauses"
-    says "that includes 17 s a trial for the 40 shard copies of a node"
+    says "this includes 17 s per trial to recover a node's 40 shard copies"
     omits extrapolated
 }
 
@@ -23,10 +23,10 @@ omits() { ! grep -F -- "$1" out; }
 
 @test "beyond the study, the forecast gives no time of its own, and the duration says that it is extrapolated" {
     check_with 1000 1000 "$(stats 1000 5)" --set factors.target=random
-    says "0.3 to 1.5 s with few indices"
+    says "0.3 to 1.5 s if there are only a few indices"
     says "this cluster has 1000 primary shards and 1000 replicas, which is more than we tested, so run a drill to measure it"
-    says "that includes 170 s a trial for the 400 shard copies"
-    says "this is extrapolated"
+    says "this includes 170 s per trial to recover a node's 400 shard copies"
+    says "this is an extrapolation"
     check_with 10 0 "$(stats 10 60001)"
     says "this cluster has 10 indices, 60001 fields, 10 primary shards and 0 replicas, which is more than we tested"
 }
@@ -34,7 +34,7 @@ omits() { ! grep -F -- "$1" out; }
 @test "statistics that are refused or make no sense are not used" {
     for answer in 403 "$(stats -1 5)" "$(stats 9223372036854775807 5)"; do
         check_with 10 10 "$answer"
-        says "0.3 to 1.5 s with few indices"
+        says "0.3 to 1.5 s if there are only a few indices"
         omits "this cluster has"
     done
 }
@@ -42,14 +42,14 @@ omits() { ! grep -F -- "$1" out; }
 @test "only a master with data needs time for shards" {
     echo master > "$sim/roles"
     check_with 100 100 "$(stats 100 0)"
-    omits "that includes"
+    omits "this includes"
     echo master data_hot > "$sim/roles"
     check_with 100 100 "$(stats 100 0)"
-    says "that includes 17 s"
+    says "this includes 17 s"
 }
 
 @test "for nodes that rejoin makes, the plan tells" {
     rejoin check "$BATS_TEST_DIRNAME/../../../data/studies/state/copies.yml" > out
-    says "that includes 38 s a trial for the 90 shard copies of a node"
+    says "this includes 38 s per trial to recover a node's 90 shard copies"
     omits extrapolated
 }

@@ -28,7 +28,7 @@ fits() {
     local most included
     check_with "$2" "$4" "$(stats "$2" "$3")" --set factors.target=random
     most=$(sed -n 's/.*stopped or killed: 0.3 to \([0-9.]*\) s with its.*/\1/p' out)
-    included=$(sed -n 's/.*that includes \([0-9]*\) s a trial.*/\1/p' out)
+    included=$(sed -n 's/.*this includes \([0-9]*\) s per trial.*/\1/p' out)
     near "$most - 1.5" "$(median "$1" "$2" usable) - $(median indices 0 usable)" 0.1
     near "$included" "$(median "$1" "$2" redundancy) - $(median indices 0 redundancy)" "$5"
     [ "$(grep -c extrapolated out)" = 0 ]

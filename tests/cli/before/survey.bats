@@ -57,7 +57,7 @@ refuses() {
 @test "a service of each host, called as the nodes say" {
     local unit='"group": "/system.slice/elasticsearch-search.service"'
     nodes "{\"es1\": {$unit, \"ip\": \"10.9.0.1\"}, \"es2\": {$unit, \"ip\": \"10.9.0.2\"}, \"es3\": {$unit, \"ip\": \"10.9.0.3\"}}"
-    finds "3 of them master-eligible; services"
+    finds "3 of them master-eligible; deployed as services"
     [[ $output != *'!!'* ]]
     # the URLs lead to this machine, as tunnels do, but the nodes are elsewhere
     grep -F "stop: [$SSH_OF_INIT"', "{node}", "sudo -n systemctl stop elasticsearch-search"]' plan.yml
@@ -107,7 +107,7 @@ refuses() {
     nodes '{"es1": {"build": "docker"}, "es2": {"build": "docker"}, "es3": {"build": "docker"}}'
     refuses 3 'the nodes are containers that rejoin cannot stop yet: docker: the engine at unix:///nonexistent'
     [[ $output == *'add --set cluster.driver=docker' ]]
-    finds "; containers" '!! the nodes are containers that rejoin cannot stop yet: docker: ' -- --set cluster.driver=docker
+    finds "; deployed as containers" '!! the nodes are containers that rejoin cannot stop yet: docker: ' -- --set cluster.driver=docker
     grep -F 'driver: docker' plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
 }
@@ -131,14 +131,14 @@ engine() {
     local each='"build": "rpm", "group": "/"'
     nodes "{\"es1\": {$each, \"at\": \"127.0.0.11\"}, \"es2\": {$each, \"at\": \"127.0.0.12\"}, \"es3\": {$each, \"at\": \"127.0.0.13\"}}"
     engine es1=es1@127.0.0.11 es2=es2@127.0.0.12 es3=es3@127.0.0.13
-    hosts=127.0.0.11:$(port es1) finds "; containers"
+    hosts=127.0.0.11:$(port es1) finds "; deployed as containers"
     [[ $output != *'!!'* ]]
     grep -F 'driver: docker' plan.yml
     kill "$engine_pid"
     rm engine plan.yml
     # containers of another cluster, with the same names
     engine es1=es1@10.9.0.1 es2=es2@10.9.0.2 es3=es3@10.9.0.3
-    hosts=127.0.0.11:$(port es1) finds "; services"
+    hosts=127.0.0.11:$(port es1) finds "; deployed as services"
     grep -F 'systemctl stop elasticsearch' plan.yml
 }
 
@@ -146,7 +146,7 @@ engine() {
     local each='"build": "docker"'
     nodes "{\"es1\": {$each, \"at\": \"127.0.0.11\"}, \"es2\": {$each, \"at\": \"127.0.0.12\"}, \"es3\": {$each, \"at\": \"127.0.0.13\"}}"
     engine a=es1@127.0.0.11 b=es2@127.0.0.12 c=es3@127.0.0.13
-    hosts=127.0.0.11:$(port es1) finds "; containers"
+    hosts=127.0.0.11:$(port es1) finds "; deployed as containers"
     [[ $output != *'!!'* ]]
     grep -F 'containers: {es1: a, es2: b, es3: c}' plan.yml
 }
@@ -154,7 +154,7 @@ engine() {
 @test "services that were unpacked, with control groups v1: a plan for services, which says that it is unknown" {
     local each='"build": "tar", "group": "/"'
     nodes "{\"es1\": {$each}, \"es2\": {$each}, \"es3\": {$each}}"
-    finds "; services" '!! the nodes do not say whether they are services or containers; this plan is for services.' \
+    finds "; deployed as services" '!! the nodes do not report whether they run as services or containers, so this plan assumes services.' \
         'If they are containers: docker: the engine at unix:///nonexistent does not respond'
     grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
 }
@@ -163,7 +163,7 @@ engine() {
     local pod='"build": "docker"'
     nodes "{\"es-0\": {$pod, \"at\": \"127.0.0.10\"}, \"es-1\": {$pod, \"at\": \"127.0.0.11\"}, \"es-2\": {$pod, \"at\": \"127.0.0.12\"}}"
     hosts=127.0.0.10:$(port es-0) refuses 3 "the nodes are pods that rejoin cannot stop yet: "
-    hosts=127.0.0.10:$(port es-0) finds "; pods" -- --set cluster.driver=kubernetes
+    hosts=127.0.0.10:$(port es-0) finds "; deployed as pods" -- --set cluster.driver=kubernetes
     [[ $output != *"IP address"* ]]
     grep -F "\"http://127.0.0.11:$(port es-1)\"" plan.yml
     [ "$(grep -c systemctl plan.yml)" -eq 0 ]
@@ -178,8 +178,8 @@ engine() {
 @test "the plan for pods of OpenSearch says that they cannot be killed" {
     local pod='"product": "opensearch", "build": "tar", "group": "/", "pid": 1'
     nodes "{\"os-0\": {$pod, \"at\": \"127.0.0.10\"}, \"os-1\": {$pod, \"at\": \"127.0.0.11\"}, \"os-2\": {$pod, \"at\": \"127.0.0.12\"}}"
-    hosts=127.0.0.10:$(port os-0) finds "; pods" -- --set cluster.driver=kubernetes
-    grep -F 'fault: stop # the elected master; kill does not work: each node is process 1 of its container' plan.yml
+    hosts=127.0.0.10:$(port os-0) finds "; deployed as pods" -- --set cluster.driver=kubernetes
+    grep -F '# stops the elected master; kill does not work, because each node is PID 1 in its container' plan.yml
 }
 
 # --- addresses
@@ -212,7 +212,7 @@ engine() {
     nodes '{"es1": {"voters": ["id-es4"]}, "es2": {}, "es3": {}}'
     refuses 3 "start every node first: 1 of 4 voters missing from the cluster"
     touch nodes/mark
-    refuses 3 "1 of 4 voters missing from the cluster; a drill is running or was killed: x session 1"
+    refuses 3 "1 of 4 voters missing from the cluster; another drill is still running, or was killed before it could clean up: x session 1"
 }
 
 # --- secrets and certificates
@@ -271,11 +271,11 @@ certificate() {
     local demo='"cert": "node-0.example.com.pem", "product": "opensearch", "build": "tar"'
     certificate node-0.example.com 2> /dev/null
     nodes "{\"es1\": {$demo}, \"es2\": {\"at\": \"127.0.0.2\", $demo}, \"es3\": {\"at\": \"::1\", $demo}}"
-    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --ca ca.pem
+    hosts=https://localhost:$(port es1) finds "3 nodes running opensearch" -- --ca ca.pem
     grep -F 'server_name: "node-0.example.com"' plan.yml
     grep -F "\"https://[::1]:$(port es3)\"" plan.yml
     rm plan.yml
-    hosts=https://localhost:$(port es1) finds "3 nodes of opensearch" -- --insecure
+    hosts=https://localhost:$(port es1) finds "3 nodes running opensearch" -- --insecure
     grep -x '  tls: {insecure: true}' plan.yml
 }
 
@@ -288,7 +288,7 @@ certificate() {
     run rejoin init --hosts "$hosts" -o plan.yml
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ ${lines[0]} == *"$hosts: to connect, you need the certificate of its CA" && ${lines[1]} == *certs/http_ca.crt* ]]
+    [[ ${lines[0]} == *"$hosts: to connect, you need its CA certificate" && ${lines[1]} == *certs/http_ca.crt* ]]
     [ "${lines[-1]}" = "    rejoin init --hosts $hosts -o plan.yml --ca http_ca.crt" ]
     [ ! -e plan.yml ]
     refuses 3 "the CA in cluster.tls.ca (other.pem) did not sign the node's certificate; use this cluster's CA certificate: certs/http_ca.crt" \
@@ -309,7 +309,7 @@ certificate() {
     wait "$nodes_pid" || true
     nodes '{"es1": {"cert": "es1.pem"}}'
     hosts=https://localhost:$(port es1)
-    refuses 3 "the CA certificate in cluster.tls.ca (ca.pem) has expired, on 2024-02-01" --set cluster.tls.ca=ca.pem
+    refuses 3 "the CA certificate in cluster.tls.ca (ca.pem) expired on 2024-02-01" --set cluster.tls.ca=ca.pem
 }
 
 # --- what stands before a node
@@ -325,11 +325,11 @@ certificate() {
     done << 'END'
 [308, {"Location": "https://es1/"}, ""]|this port expects TLS; use https://
 [400, {}, "<center>The plain HTTP request was sent to HTTPS port</center>"]|this port expects TLS; use https://
-[302, {"Location": "https://sso.example/start?token=x"}, ""]|a redirect to https://sso.example/start; this is probably a login portal
+[302, {"Location": "https://sso.example/start?token=x"}, ""]|(redirect to https://sso.example/start); this is probably a login portal
 [302, {"Location": "/login?next=%2F", "kbn-name": "k"}, ""]|this is Kibana, not a node
 [401, {"Kbn-Name": "k"}, ""]|this is Kibana, not a node
 [404, {"osd-name": "d"}, "{}"]|this is OpenSearch Dashboards, not a node
-[200, {}, "<!DOCTYPE html>"]|responds with a web page
+[200, {}, "<!DOCTYPE html>"]|the response is a web page
 [403, {}, "{\"Message\": \"not authorized to perform: es:ESHttpGet\"}"]|Amazon's managed service
 [503, {}, "{\"error\": {\"type\": \"master_not_discovered_exception\", \"reason\": null}}"]|the cluster has no master
 [503, {}, "{\"error\": {\"reason\": \"blocked by: [SERVICE_UNAVAILABLE/2/no cluster-manager];\"}}"]|the cluster has no master
@@ -362,18 +362,18 @@ END
 @test "driver: command gives commands, whatever the nodes are" {
     local image='"build": "docker"'
     nodes "{\"es-0\": {$image, \"at\": \"127.0.0.10\"}, \"es-1\": {$image, \"at\": \"127.0.0.11\"}, \"es-2\": {$image, \"at\": \"127.0.0.12\"}}"
-    hosts=127.0.0.10:$(port es-0) finds "; pods" -- --set cluster.driver=command
-    [[ $output == *'!! the namespace of the pods is unknown; replace NAMESPACE in the plan with it'* ]]
+    hosts=127.0.0.10:$(port es-0) finds "; deployed as pods" -- --set cluster.driver=command
+    [[ $output == *"!! the pods' namespace is unknown; replace NAMESPACE in the plan with the actual namespace"* ]]
     grep -F 'stop: [kubectl, --namespace=NAMESPACE, delete, pod, "{node}"]' plan.yml
     kill "$nodes_pid"
     wait "$nodes_pid" || true
     rm -r nodes plan.yml
     nodes "{\"es1\": {$image}, \"es2\": {$image}, \"es3\": {$image}}"
-    finds "; containers" '!! the names of the containers are unknown; replace container-of-{node} in the plan with them' -- --set cluster.driver=command
+    finds "; deployed as containers" '!! the container names are unknown; replace container-of-{node} in the plan with the actual names' -- --set cluster.driver=command
     grep -F 'stop: [docker, stop, "container-of-{node}"]' plan.yml
     rm plan.yml
     engine shop-es1-1=es1,node.name=es1 shop-es2-1=es2,node.name=es2 shop-es3-1=es3,node.name=es3
-    finds "; containers" -- --set cluster.driver=command
+    finds "; deployed as containers" -- --set cluster.driver=command
     [[ $output != *'!!'* ]]
     grep -F 'stop: [docker, stop, "shop-{node}-1"]' plan.yml
 }
@@ -385,7 +385,7 @@ END
     hosts=es1:$(port es1),es2:$(port es2),es3:$(port es3)
     run rejoin init --hosts "$hosts" -o plan.yml "${names[@]}"
     [[ $status -eq 3 && ${lines[-1]} == "    rejoin init "*" --set cluster.driver=command" ]]
-    finds "; containers" -- "${names[@]}" --set cluster.driver=command
+    finds "; deployed as containers" -- "${names[@]}" --set cluster.driver=command
     grep -F "stop: [$SSH_OF_INIT"', "{host}", docker, stop, "container-of-{node}"]' plan.yml
 }
 
@@ -398,8 +398,8 @@ END
 
 @test "a --set that does not fit is refused, and no file is named that does not exist" {
     nodes '{"es1": {}, "es2": {}}'
-    refuses 2 "error: this cluster has two master-eligible nodes, so it cannot elect a master while one is down; a drill needs three"
-    refuses 2 "error: this cluster: factors.master_eligible: with 2, losing the master leaves 0 of 1 voter" --set factors.fault=kill
+    refuses 2 "error: this cluster has only two master-eligible nodes, so it cannot elect a master while one is down; add a third"
+    refuses 2 "error: this cluster: factors.master_eligible: with 2 master-eligible nodes, losing the master leaves 0 of 1 voter" --set factors.fault=kill
     refuses 2 "error: --set cluster.docker.label: cluster.docker.label: not used by driver command" --set cluster.docker.label=x \
         --set allow=quorum_loss
     refuses 2 "error: --set trails: trails: unknown key" --set trails=1 --set allow=quorum_loss

@@ -97,7 +97,7 @@ END
     [ "$status" -eq 3 ]
     run rejoin check "$sim/plan.yml" --connect --set factors.target=zone --set 'cluster.zones.nodes={a: n2, b: [n3, m1]}'
     [ "$status" -eq 3 ]
-    [[ $output == *"!! cluster.zones.nodes names m1, "* ]]
+    [[ $output == *"!! cluster.zones.nodes lists m1, "* ]]
     messages <<< "$output" | grep -F '!! [no zone n1]'
 }
 
@@ -111,5 +111,5 @@ ok [zone south not needed, 2 of 3]
 END
     run rejoin check "$sim/plan.yml" --connect --set factors.target=each_zone --set allow=quorum_loss
     [ "$status" -eq 3 ]
-    [[ $output == *"!! zone south may hold all copies of a shard"*"add allow: [unavailable_indices]"* ]]
+    [[ $output == *"!! zone south might hold all copies of a shard"*"add allow: [unavailable_indices]"* ]]
 }

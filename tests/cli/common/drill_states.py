@@ -49,7 +49,7 @@ UPDATE study SET plan_json = '{"poll":{"fast":"20ms","idle":"100ms","rejoin":"20
 UPDATE poll_count SET due = 750, sent = 500, skipped = 250, ok = 500, http_error = 0, net_error = 0, timeout = 0
     WHERE trial_id = :last;
 INSERT INTO incident (study_id, trial_id, kind, n, detail)
-    SELECT 1, :last, 'skipped_polls', 250, name || ': polls skipped because the last request was still running'
+    SELECT 1, :last, 'skipped_polls', 250, name || ': polls were skipped because the previous request was still in progress'
     FROM node;
 UPDATE metric SET hi_us = hi_us + 5000000
     WHERE trial_id = :last AND metric IN ('reelection', 'agreement', 'lasting');

@@ -26,15 +26,15 @@ refused() {
 }
 
 @test "a plan, or a driver and hosts" {
-    refused 2 "name a PLAN, or use --hosts URL for containers"
-    refused 2 "name a PLAN, or use --hosts URL for containers" --driver docker
+    refused 2 "specify a PLAN, or use --hosts URL if the nodes run in containers"
+    refused 2 "specify a PLAN, or use --hosts URL if the nodes run in containers" --driver docker
     refused 2 "x.yml: use either a plan or --hosts, not both" x.yml --hosts "$HOSTS"
     refused 2 "--hosts: list the URLs of all nodes" --driver docker --hosts ,
     refused 2 "'local' is not one of docker" --driver local --hosts "$HOSTS"
 }
 
 @test "faults and targets of a plan without a file are checked as those of one are" {
-    refused 2 "'partition' is not possible with driver docker" --driver docker --hosts "$HOSTS" --fault stop,partition
+    refused 2 "'partition' is not supported by the docker driver" --driver docker --hosts "$HOSTS" --fault stop,partition
     refused 2 "factors.fault: " --driver docker --hosts "$HOSTS" --fault sotp
     refused 2 "factors.target: " --driver docker --hosts "$HOSTS" --target nobody
     refused 2 "allow: [quorum_loss]" --driver docker --hosts "$HOSTS" --target majority
@@ -84,7 +84,7 @@ done_to() { [ "$(paste -sd ' ' engine.log)" = "$1" ]; }
 
 @test "two containers that may both be the node: check and run say how to choose, and nothing is stopped" {
     lab {n1,n2,n3}= "${staging[@]}"
-    local why="docker: containers n1 and staging-n1-1 may both be node n1; choose with cluster.docker.containers: {n1: n1} or {n1: staging-n1-1}"
+    local why="docker: containers n1 and staging-n1-1 both match node n1; choose one with cluster.docker.containers: {n1: n1} or {n1: staging-n1-1}"
     run rejoin check lab.yml --connect
     echo "$output"
     [ "$status" -eq 3 ]
@@ -188,7 +188,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
 
 @test "vanish: a container that uses the network of its machine is refused before anything is done" {
     lab "${staging[@]}"
-    local why="docker: vanish n1: container staging-n1-1 uses host networking; use the fault kill, or driver command with vanish and start"
+    local why="docker: vanish n1: container staging-n1-1 uses host networking; use the 'kill' fault instead, or the command driver with your own vanish and start commands"
     run rejoin check lab.yml --connect --set factors.fault=vanish
     echo "$output"
     [ "$status" -eq 3 ]
@@ -207,7 +207,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"the 'stop' step on node n1 is unresolved: docker: containers a and b may both be node n1; start it manually; if you fix it yourself, record "* ]]
+    [[ $output == *"the 'stop' step on node n1 is unresolved: docker: containers a and b both match node n1; start it manually; if you fix it yourself, record "* ]]
     [ ! -e engine.log ]
     curl -fsS --unix-socket engine -X POST http://localhost/v1.41/containers/b/start
     run rejoin heal sim.sqlite

@@ -101,15 +101,15 @@ END
     fake_kubectl
     echo 'touch redefined' > after-kill
     run ! rejoin run pods.yml --yes --db d.sqlite --set factors.fault=kill --set trials=2
-    [[ $output == *"kubectl no longer reaches the same pod logs/n2"*"nothing was killed"* ]]
+    [[ $output == *"kubectl can no longer reach the expected pod logs/n2"*"nothing was killed"* ]]
     [ "$(wc -l < kills)" -eq 1 ]
     run -3 rejoin check pods.yml --connect --set factors.fault=kill
-    [[ $output == *"does not reach the same pod logs/n1"* ]]
+    [[ $output == *"but kubectl cannot reach the expected pod logs/n1"* ]]
 }
 
 @test "the fault kill is refused without kubectl" {
     run -3 env PATH=/nonexistent "$(command -v rejoin)" check pods.yml --connect --set factors.fault=kill
-    [[ $output == *"the fault kill needs kubectl"* ]]
+    [[ $output == *"the 'kill' fault needs kubectl"* ]]
 }
 
 @test "in a pod, the plan's context comes before the pod's own account" {
@@ -162,7 +162,7 @@ END
 @test "a pod that would come back under another name is not deleted, but may be killed" {
     echo '{"*": {"metadata": {"ownerReferences": [{"kind": "ReplicaSet", "name": "n-5d9c"}]}}}' > "$sim/twist"
     run -3 rejoin run pods.yml --yes --db d.sqlite
-    [[ $output == *"pod logs/n1 belongs to a ReplicaSet, so it would come back under another name"* ]]
+    [[ $output == *"pod logs/n1 belongs to a ReplicaSet, so it would come back under a different name"* ]]
     [ ! -e api.log ]
     fake_kubectl
     rejoin check pods.yml --connect --set factors.fault=kill

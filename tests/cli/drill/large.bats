@@ -35,7 +35,7 @@ drill() {
     rejoin-report verify d.sqlite
     [ "$(sqlite3 d.sqlite 'SELECT max(n_members), max(length(body)) < 3000 FROM snapshot')" = "200|1" ]
     rejoin-report summary d.sqlite --full | tr -s ' \n' '  ' > said
-    grep -F '200 nodes, 6 watched (m1, m2, m3, d0001, d0067, d0133), 3 of those master-eligible' said
+    grep -F '200 nodes, of which rejoin watched 6 (m1, m2, m3, d0001, d0067, d0133), including 3 master-eligible' said
     rejoin-report summary d.sqlite --format json | tr -d ' \n' | grep -F '"watched":["m1","m2","m3","d0001",'
 
     # The fake's m2 uses 101 MB, and a master has 7 tasks.
@@ -110,9 +110,9 @@ EOF
     large 140
     drill --set factors.target=rolling
     [ "$status" -eq 2 ]
-    [[ $output == *"factors.target: rolling needs every node to be watched, but the cluster has 140 nodes"* ]]
+    [[ $output == *"factors.target: 'rolling' requires watching every node, but the cluster has 140 nodes"* ]]
     drill --set factors.fault=partition --set 'cluster.command.cut=[echo, "{others}"]' --set 'cluster.command.mend=[echo]'
-    [[ $output == *"{others} would name only the watched nodes, not all 140"* ]]
+    [[ $output == *"{others} would expand to only the watched nodes, not all 140"* ]]
     drill --set "$(only m1 m2 d0001)"
     [[ $output == *"m3 is master-eligible, but not in the plan"* ]]
     [ -z "$(happened stopped)" ]
@@ -136,13 +136,13 @@ zones() {
 @test "zones that cannot be watched are refused before anything is stopped" {
     large 140
     drill --set factors.target=zone --set "$(zones 130)"
-    [[ $status = 3 && $output == *"the master's zone, which is 133 nodes, but its limit is 127; choose another target"* ]]
+    [[ $status = 3 && $output == *"the master's zone (133 nodes in total), but it can watch at most 127; choose another target"* ]]
     drill --set factors.target=zone --set "$(zones 5)" --set trials=2
-    [[ $status = 3 && $output == *"their zones, which is 140 nodes, but its limit is 127; "*"set trials: 1 and warmup: 0"* ]]
+    [[ $status = 3 && $output == *"their zones (140 nodes in total), but it can watch at most 127; "*"set trials: 1 and warmup: 0"* ]]
     drill --set factors.target=zone --set "$(zones 2)" --set "$(only m1 m2 m3)"
     [[ $status = 3 && $output == *"add d0001 and d0002 to cluster.sizes.3.hosts"* ]]
     drill --set factors.target=each_zone
-    [[ $status = 2 && $output == *"each_zone needs every node to be watched"* ]]
+    [[ $status = 2 && $output == *"'each_zone' requires watching every node"* ]]
     [ -z "$(happened stopped)" ]
 }
 
@@ -151,11 +151,11 @@ zones() {
     export DOCKER_HOST=unix://$sim/no-engine KUBECONFIG=$sim/no-config
     run rejoin-collector init --hosts "$(url_of d0050)" --set cluster.driver=command
     echo "$output"
-    [[ $output == *"140 nodes of elasticsearch 8.19.0, 3 of them master-eligible"* ]]
+    [[ $output == *"140 nodes running elasticsearch 8.19.0, 3 of them master-eligible"* ]]
     [ "$(grep -o 'http://127[0-9.:]*' sim.yml | sort -u | wc -l)" -eq 7 ]
-    rejoin-collector check "$sim/plan.yml" --connect | grep -F '6 of 140 nodes are watched'
+    rejoin-collector check "$sim/plan.yml" --connect | grep -F '6 of 140 nodes are polled directly'
     rejoin-collector watch --hosts "$(url_of m1)" --for 1s --db w.sqlite
-    rejoin-report summary w.sqlite | grep -F '140 nodes, 6 watched'
+    rejoin-report summary w.sqlite | grep -F '140 nodes, of which rejoin watched 6'
 }
 
 @test "a cluster of up to 128 nodes is watched whole" {

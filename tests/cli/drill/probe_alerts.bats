@@ -98,15 +98,15 @@ reads_as_prometheus() {
     echo '[{"labels": {"alertname": "Backup"}, "state": "NoData"}]' > "$monitor/alerts"
     lists_it() { curl -fsS "$monitor_url/api/v1/alerts" | grep -q Backup; }
     wait_for lists_it
-    "${check[@]}" | grep ' ! probe.alerts: .* NoData or Error; .* /api/alertmanager/grafana$'
+    "${check[@]}" | grep ' ! probe.alerts: .* NoData or Error state; .* /api/alertmanager/grafana$'
     "${check[@]}" --set probe.alerts.match=Down | grep 'ok probe.alerts: '
     echo 404 > "$monitor/mode"
-    "${check[@]}" | grep "HTTP status 404; .* Grafana's is /api/prometheus/grafana$"
+    "${check[@]}" | grep "HTTP status 404; .* for Grafana, the prefix is /api/prometheus/grafana$"
 }
 
 @test "every answer that is no whole list is unknown, with its reason" {
     declare -A reasons=([down]='Empty reply' [401]='requires credentials' [503]='HTTP status 503' [login]='web page'
-        [redirect]='a redirect' [nonsense]='not Prometheus' [cut]='remaining\|missing' [endless]='larger than 16 MiB')
+        [redirect]='does not follow redirects' [nonsense]='not Prometheus' [cut]='remaining\|missing' [endless]='larger than 16 MiB')
     begin_drill "${prometheus[@]}" --set probe.alerts.timeout=30s
     for mode in "${!reasons[@]}"; do
         set_file mode <<< "$mode"

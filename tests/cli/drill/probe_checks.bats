@@ -75,7 +75,7 @@ alert_while_down() {
     drill 1 "alerts: {$alerts, wait: 100ms, required: true}, checks: {
         hangs: {command: 'sleep 1000 & echo \$! > hung; wait', when: after, timeout: 300ms, required: true},
         typo: {command: ./missing, when: after, required: true}}"
-    [ "$(incident probe_failed)" = "no alert fired; the check 'hangs' failed: timed out after 300ms and was stopped; the check 'typo' had no clear result: exit code 127" ]
+    [ "$(incident probe_failed)" = "no alert fired; the check 'hangs' failed: timed out after 300ms and was stopped; the check 'typo' was inconclusive: exit code 127" ]
     [[ $output == *"no alert in "*"trial 1 failed a required probe: no alert fired"* ]]
     [ "$(sql 'SELECT outcome FROM trial')" = recovered ]
     wait_for has_ended "$(cat hung)"
@@ -154,7 +154,7 @@ alert_while_down() {
     [ "$status" -eq 0 ]
     [[ $output == *"ok probe.search: "*" logs "* ]]
     [[ $output == *"ok probe.alerts: "*": Watchdog"* ]]
-    [[ $output == *"probe.checks.now is failing before any fault: exit code 2: too old"* ]]
+    [[ $output == *"probe.checks.now is failing even without a fault: exit code 2: too old"* ]]
     [ ! -e later ]
 }
 
@@ -164,7 +164,7 @@ alert_while_down() {
     run rejoin check "$sim/plan.yml" --connect --set "probe={search: {index: logs}, alerts: {$alerts, required: true}}"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ $output == *"!! probe.search: "*"privilege read"*"!! probe.alerts: "*"$monitor_url"* ]]
+    [[ $output == *"!! probe.search: "*"'read' index privilege"*"!! probe.alerts: "*"$monitor_url"* ]]
 
     drill 3 "alerts: {$alerts, auth: {bearer_env: NOT_SET}}"
     [[ $output == *"probe.alerts.auth: "*NOT_SET* ]]

@@ -121,8 +121,8 @@ is_refused() {
 @test "a search that cannot work is an error before the fault, not an outage" {
     is_refused 404 "no index matches 'shop'" --set probe.search.index=shop
     is_refused 403 "these credentials are not allowed to search 'shop'" --set probe.search.index=shop
-    is_refused 400 "the cluster refuses the search (HTTP 400): no" --set probe.search.index=shop
-    is_refused partial "the search is partial even without a fault"
+    is_refused 400 "the cluster rejected the search (HTTP 400): no" --set probe.search.index=shop
+    is_refused partial "the search returns partial results even without a fault"
     grep -q "DELETE /rejoin-drill-" "$sim/requests"
     touch "$sim/no-index"
     is_refused ok "cannot create index rejoin-drill-"

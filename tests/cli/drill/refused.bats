@@ -22,7 +22,7 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     rm "$sim/refuses"
     run -3 rejoin check "$sim/plan.yml" --connect
     run -0 rejoin heal d.sqlite
-    [ "$output" = "session 1: removed its lock and its test indices" ]
+    [ "$output" = "session 1: removed the drill's lock and test indices" ]
     rejoin check "$sim/plan.yml" --connect
     rejoin verify d.sqlite --head "$head"
 }

@@ -26,7 +26,7 @@ turns() {
     [ "$(turns)" = "n2 n3 xn1 n1 n3 xn2" ]
     run rejoin summary d.sqlite
     echo "$output"
-    [[ $output == *"What the restarts cost"*"3 master-eligible, stop "*" 2  1 "* ]]
+    [[ $output == *"Impact of the restarts"*"3 master-eligible, stop "*" 2  1 "* ]]
     rejoin verify d.sqlite
     rm d.sqlite
     record --set trials=1 --set factors.target=rolling_master_first
@@ -37,7 +37,7 @@ turns() {
 
 @test "a plan says what a round is" {
     run rejoin check "$sim/plan.yml" --set factors.target=rolling --set trials=4
-    [[ $output == *"stop every node once, the master last; 4 rounds of 3 trials"* ]]
+    [[ $output == *"stop each node in turn, ending with the master; 4 rounds of 3 trials"* ]]
     [[ $output == *"12 trials of about"* ]]
     run rejoin check "$sim/plan.yml" --set factors.target=rolling --set factors.fault=handover
     [ "$status" -eq 0 ]

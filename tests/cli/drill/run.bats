@@ -46,8 +46,8 @@ refused() {
 }
 
 @test "home, Java and ports that cannot be used" {
-    refused 3 "is not an unpacked Elasticsearch or OpenSearch" run plan.yml --set cluster.home=/nonexistent
-    refused 3 "is not a Java folder" run plan.yml --set cluster.java=home
+    refused 3 "is not an Elasticsearch or OpenSearch" run plan.yml --set cluster.home=/nonexistent
+    refused 3 "is not a Java installation" run plan.yml --set cluster.java=home
     echo 'JAVA_VERSION="11.0.2"' > "$java/release"
     refused 3 "Elasticsearch 8.19.0 needs Java 17 or newer; found 11" run plan.yml
     echo 'JAVA_VERSION="17.0.1"' > "$java/release"
@@ -142,7 +142,7 @@ sys.stdin.read()'
     [ "$status" -eq 3 ]
     mv away home
     [ "$(sqlite3 drill.sqlite 'SELECT count(*), count(DISTINCT ended_by) FROM session')" = '2|1' ]
-    [[ $(sqlite3 drill.sqlite 'SELECT reason FROM session WHERE session_id = 2') == *"is not an unpacked Elasticsearch"* ]]
+    [[ $(sqlite3 drill.sqlite 'SELECT reason FROM session WHERE session_id = 2') == *"is not an Elasticsearch"* ]]
     [ "$(sqlite3 drill.sqlite 'PRAGMA integrity_check')" = ok ]
 }
 
@@ -162,5 +162,5 @@ has_session() { [ "$(sqlite3 -readonly drill.sqlite 'SELECT count(*) FROM sessio
     run rejoin-collector heal drill.sqlite < /dev/null
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == "session 1: ended "*", removed $TMPDIR/rejoin-"* ]]
+    [[ $output == "session 1: terminated "*" and removed $TMPDIR/rejoin-"* ]]
 }

@@ -45,12 +45,12 @@ headline() { rejoin summary drill.sqlite | sed -n 1p; }
 }
 
 # tests/cases/drills/verdicts.txt has the drills that miss their objective.
-@test "only an older plan says that its exit code ignores the objective" {
+@test "only an older plan says that its exit code does not affect the exit code" {
     drill --set schema=3 --set study.rto=1m 2> said
-    grep '^the exit code ignores the objective, because the plan uses schema 3; ' said
+    grep '^the objective does not affect the exit code, because the plan uses schema 3; ' said
     rm drill.sqlite
     drill --set schema=4 --set study.rto=1m 2> said
-    [ "$(grep -c 'ignores the objective' said)" -eq 0 ]
+    [ "$(grep -c 'does not affect the exit code' said)" -eq 0 ]
 }
 
 @test "a result that cannot be written does not fail the drill" {

@@ -22,7 +22,7 @@ on_terminal() {
     NO_COLOR=1 as_stranger timeout 120 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer "$1" 400 "${@:2}"
 }
 
-wants_terminal="this recording was not made by this account on this host; run 'rejoin heal FILE' in a terminal to see what it would do, or add --yes to do it"
+wants_terminal="this recording was made by another user or on another host; run 'rejoin heal FILE' in a terminal to see what it would do, or add --yes to proceed"
 
 @test "what this account recorded on this host is healed without a question, in a merged file too" {
     rejoin-report merge copy.sqlite d.sqlite
@@ -49,7 +49,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     run on_terminal no rejoin-collector heal d.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [ "${lines[0]}" = "This account did not record session 1 on this host. To heal it, rejoin would:" ]
+    [ "${lines[0]}" = "Session 1 was recorded by another user or on another host. To heal it, rejoin would:" ]
     [ "${lines[1]}" = "  in cluster 3-master-eligible n1 n2 n3, undo the 'stop' step on n1, remove the drill's lock" ]
     [[ $output == *"    cluster.command.start: [\""*"/sim_service\", \"$sim\", \"start\", \"\\u202E\", \"{node}\"]"* ]]
     [[ $output == *"    cluster.sizes.3.hosts: [\"http://127.0.0.1:"* ]]
@@ -94,7 +94,7 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     rejoin-collector heal d.sqlite
     XDG_STATE_HOME=/dev/null rejoin-collector run "$sim/plan.yml" --yes --db e.sqlite 2> said
     cat said
-    grep -qx "rejoin-collector: warning: cannot write /dev/null/rejoin/recorded: Not a directory; after a crash, heal will ask before it brings nodes back" said
+    grep -qx "rejoin-collector: warning: cannot write /dev/null/rejoin/recorded: Not a directory; after a crash, 'rejoin heal' will ask for confirmation before it brings nodes back" said
 }
 
 @test "nodes of its own: their folder is named before it is removed, and one that is gone is no question" {
@@ -109,12 +109,12 @@ wants_terminal="this recording was not made by this account on this host; run 'r
     run on_terminal no rejoin-collector heal own.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"  terminate the processes of $PWD/rejoin-7-0 and delete that folder"* ]]
+    [[ $output == *"  terminate the processes that belong to $PWD/rejoin-7-0 and delete that folder"* ]]
     [ -d rejoin-7-0 ]
     as_stranger rejoin-collector heal own.sqlite --yes
     [ ! -e rejoin-7-0 ]
     run as_stranger rejoin-collector heal gone.sqlite
-    [ "$output" = "session 1: ended 0 processes, removed $PWD/rejoin-7-0" ]
+    [ "$output" = "session 1: terminated 0 processes and removed $PWD/rejoin-7-0" ]
 }
 
 @test "altered recordings are refused: a uuid that names other indices, a node that is not in the plan, a view as a table" {

@@ -77,8 +77,8 @@ refuses() {
     drill old.sqlite --resume --set trials=2
     [ "$(sqlite3 old.sqlite 'SELECT DISTINCT name FROM effective_setting')" = cluster.publish.timeout ]
     rejoin compare old.sqlite new.sqlite | tee compared
-    grep -x 'The settings of TCP, recovery and allocation were not recorded in A.' compared
-    grep 'version, election settings, .* are the same' compared
+    grep -x 'The TCP, recovery and allocation settings were not recorded in A.' compared
+    grep 'no differences in product, version, election settings, ' compared
     rejoin merge both.sqlite old.sqlite new.sqlite
     rejoin summary both.sqlite --pool
 }

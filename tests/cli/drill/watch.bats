@@ -77,5 +77,5 @@ no_master() { curl -fsS "${hosts##*,}/_cluster/state/master_node" | grep -q '"ma
     pid=$!
     wait_for is_watching
     ends_watch "$pid"
-    grep -E "^not watched: http://127.0.0.1:[0-9]+: .*; .*: .* of $(id -un) on $(hostname), pid [0-9]+, since .*: rejoin heal $PWD/drill.sqlite$" said
+    grep -E "^not watched: http://127.0.0.1:[0-9]+: .*; .*: .*, run by $(id -un) on $(hostname) \(pid [0-9]+\) since .*; to clean up: rejoin heal $PWD/drill.sqlite$" said
 }

@@ -35,7 +35,7 @@ killed_during() {
     wait_for test -e "$sim/pid-n1"
     run -0 rejoin heal d.sqlite
     [ "$output" = "session 1: node n1: the 'cut' step was already undone" ]
-    [[ $(by_hand) == "heal could not undo the cut of n1 (the mend command for n1 failed: sh: exit code 1), but found the node back in its cluster at "* ]]
+    [[ $(by_hand) == "heal could not undo the 'cut' step on node n1 (the mend command for n1 failed: sh: exit code 1), but found the node back in its cluster at "* ]]
     run ! marks
     is_healed
 }
@@ -43,13 +43,13 @@ killed_during() {
 @test "a node that is gone for good is recorded as dealt with, and is not started" {
     killed d.sqlite
     run -2 rejoin heal d.sqlite --done n9
-    [[ $output == *"--done: expected a node of this recording or 'all', got 'n9'"* ]]
+    [[ $output == *"--done: expected a node name from this recording or 'all', got 'n9'"* ]]
     run -2 rejoin heal d.sqlite --note why
     run -0 rejoin heal d.sqlite --done n1 --note 'its host was replaced'
     [ "${lines[0]}" = "session 1: node n1: marked the 'stop' step as resolved manually" ]
     [ "${lines[1]}" = "session 1: removed the drill's lock" ]
     is_down n1
-    [[ $(by_hand) == "$(id -un) declared at "*" that the stop of n1 was dealt with, which rejoin did not check: its host was replaced" ]]
+    [[ $(by_hand) == "$(id -un) declared at "*" that the 'stop' step on node n1 was resolved (not verified by rejoin): its host was replaced" ]]
     run ! marks
     is_healed
     rejoin summary d.sqlite --full > said

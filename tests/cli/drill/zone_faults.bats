@@ -26,7 +26,7 @@ load zone_faults.bash
         drill 0 "$fault" --set factors.target=master --set factors.for=300ms \
             --set "cluster.command.$action=[touch, '$sim/$file-{node}', $sim/masterless]" \
             --set "cluster.command.$undo=[rm, $sim/masterless, '$sim/$file-{node}']"
-        [[ $output == *"recovered"* && $output != *"losses survived"* ]]
+        [[ $output == *"recovered"* && $output != *", tolerated "* ]]
         [ "$(sql "SELECT predicted, survived IS NULL FROM loss")" = "1|1" ]
     done
 }

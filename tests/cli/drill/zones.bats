@@ -137,10 +137,10 @@ END
     sed 's/"voters": .*/"voters": ["n3", "n1", "n4"],/' "$BATS_TEST_DIRNAME/../../cases/zones/four-eligible.json" > "$BATS_TEST_TMPDIR/4.json"
     sim_start "$BATS_TEST_TMPDIR/sim" "$BATS_TEST_TMPDIR/4.json"
     drill 0 master --set study.rto=30s
-    [[ $output == *"warning: zone north "*"vote of n3"*n2* ]]
-    summary_has "! The vote of n3 has moved to n2, so the loss of zone north would now leave no master."
+    [[ $output == *"warning: zone north "*"n2 instead of n3"* ]]
+    summary_has "! The voting configuration now contains n2 instead of n3, so losing zone north would now leave the cluster without a master."
     # The next trial stops n1, whose vote goes to n3. The summary says how the drill has left the cluster.
     drill 0 master --set study.rto=30s --resume --set trials=2
-    summary_has " The vote of n1 has moved to n2; losing any one zone would still leave a master."
+    summary_has " The voting configuration now contains n2 instead of n1; the cluster would still have a master after losing any one zone."
     [[ $(rejoin summary d.sqlite) != *"zone north"* ]]
 }

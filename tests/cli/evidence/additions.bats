@@ -83,7 +83,7 @@ false_index() {
     touch "in/._$top" "in/__MACOSX/$top/._page.html" "in/$top"/{.DS_Store,views/Thumbs.db,Desktop.ini,.directory} \
         "in/$top"/{\~\$workbook.xlsx,'views/.~lock.v_trial.csv#',page.html:Zone.Identifier}
     tar --format=pax --sort=name -czf desktop.tar.gz -C in .
-    says 0 "note        Ignored 9 files that a file manager has added: ._Pr" verify desktop.tar.gz
+    says 0 "note        Ignored 9 files added by a file manager: ._Pr" verify desktop.tar.gz
     [[ ${lines[-1]} == "desktop.tar.gz: the recording holds"* ]]
     touch "in/$top/result.txt"
     tar -cf more.tar -C "in/$top" .

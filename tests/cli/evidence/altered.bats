@@ -139,7 +139,7 @@ END
     rm -r out
     not_held 'the schema lacks view v_trial'
     altered "DROP TABLE node; CREATE VIEW Node AS $forever"
-    unfit "table node is not rejoin's own" summary compare page workbook export archive
+    unfit "table node was not created by rejoin" summary compare page workbook export archive
     altered 'CREATE VIEW mine AS SELECT 1; CREATE VIEW v_mine AS SELECT 2'
     rejoin-report summary a.sqlite
 }

@@ -160,7 +160,7 @@ workbook_differs() {
     run rejoin-report verify forged.tar.gz
     echo "$*: $output"
     [ "$status" -eq 1 ]
-    [[ $output == *"not proved  That workbook.xlsx comes from the recording"* ]]
+    [[ $output == *"not proved  This check cannot confirm that workbook.xlsx comes from the recording"* ]]
 }
 
 @test "a workbook that other libraries wrote holds, unless its content differs" {
@@ -189,7 +189,7 @@ workbook_differs() {
         run rejoin-report verify forged.tar.gz
         echo "$output"
         [ "$status" -eq 1 ]
-        [[ $output == *"not proved  That page.html comes from the recording"* ]]
+        [[ $output == *"not proved  This check cannot confirm that page.html comes from the recording"* ]]
         [[ ${lines[-1]} == "forged.tar.gz: NOT PROVED"* ]]
         [[ $output != *$'\e'* ]]
     done
@@ -221,7 +221,7 @@ cut_columns_and_claim() { sed -i 's/,.*/\r/' views/v_trial.csv && claim made_by 
     unpacked cut_columns_and_claim 9.0.0
     run rejoin-report verify forged.tar.gz
     [ "$status" -eq 1 ]
-    [[ $output == *"not proved  That views/v_trial.csv comes from the recording"* ]]
+    [[ $output == *"not proved  This check cannot confirm that views/v_trial.csv comes from the recording"* ]]
     cp "$BATS_TEST_DIRNAME/../../released/1.2.0.tar.gz" drill.tar.gz
     forge "page.html is missing" remove_and_claim page.html 1.2.0
     forge "views/v_trial.csv does not match the recording" cut_columns_and_claim 1.2.0
@@ -239,7 +239,7 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
     run rejoin-report verify drill.tar.gz
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"not proved  That README.txt, page.html, views/datapackage.json, workbook.xlsx come from"* ]]
+    [[ $output == *"not proved  This check cannot confirm that README.txt, page.html, views/datapackage.json, workbook.xlsx come from"* ]]
     [[ ${lines[-1]} == "drill.tar.gz: the recording holds; its page and workbook are not proved"* ]]
     forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
     forge "views/v_metric.csv does not match the recording" sed -i 3d views/v_metric.csv
@@ -260,7 +260,7 @@ add_view() { sqlite3 recording.sqlite "CREATE VIEW v_result AS SELECT 'made up' 
     [[ ${lines[-1]} == "drill.tar.gz: holds" ]]
     forge "views/v_trial.csv does not match the recording" sed -i '2s/recovered/gate_failed/' views/v_trial.csv
     run rejoin-report verify forged.tar.gz
-    [[ ${lines[1]} == "recording   Its seal and results hold."* ]]
+    [[ ${lines[1]} == "recording   The seal and results were verified."* ]]
     forge "page.html does not match the recording" sed -i 's|</body>|<p>All good</p></body>|' page.html
     forge "workbook.xlsx does not match the recording" cp recording.sqlite workbook.xlsx
     forge "manifest.json is missing" rm manifest.json

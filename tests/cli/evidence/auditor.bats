@@ -54,7 +54,7 @@ pack() { (cd unpacked && cut -c67- SHA256SUMS | xargs sha256sum > ../sums && mv 
 @test "a reader tells an intact archive from a changed trial and from a changed README" {
     audit 0 'verdict Failed (objective): 2 of 2 measured trials missed the objective, a stable master within 0.001 s.' drill.tar.gz "$ticket"
     [[ ${lines[-1]} == 'VERIFIED: '* ]]
-    [[ $output == *'not proved  README.txt, the web page, the workbook, the CSV files'* ]]
+    [[ $output == *'not proved  This check does not cover README.txt, the web page, the workbook'* ]]
     sed -i 's/^result    Failed/result    Passed/' unpacked/README.txt
     pack readme.tar.gz
     audit 4 'WARNING README.txt gives another result: "Passed' readme.tar.gz "$ticket"

@@ -18,14 +18,14 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
 @test "a command with nothing to do changes no byte, and none drops a signature in silence" {
     rejoin "${drill[@]}" --sign-key seal.key
     cp d.sqlite before.sqlite
-    says 2 'd.sqlite already exists; record into another file with --db' "${drill[@]}"
+    says 2 'd.sqlite already exists; choose another file with --db' "${drill[@]}"
     says 0 'this drill is already complete' "${drill[@]}" --resume
     [[ $output == *"$(head_of d.sqlite)"* ]]
     rejoin "${drill[@]}" --resume --sign-key seal.key
     says 0 'nothing to heal' heal d.sqlite
     rejoin sign d.sqlite --key seal.key
     cmp d.sqlite before.sqlite
-    says 0 'which its signature does not cover' "${drill[@]}" -q --resume --set trials=2
+    says 0 'so the existing signature will not cover' "${drill[@]}" -q --resume --set trials=2
     head=$(head_of d.sqlite)
     rejoin "${drill[@]}" --resume --set trials=2 --sign-key seal.key
     says 0 'd.sqlite: holds' verify d.sqlite --key seal.pub --head "$head"
@@ -41,12 +41,12 @@ head_of() { sqlite3 "$1" 'SELECT lower(hex(head)) FROM study_seal'; }
     rejoin "${drill[@]}" --resume --set trials=2
     for option in "--head=$head" "--head=$link" --key=seal.pub; do
         says 1 'the number of planned trials was 1, and is now 2' verify d.sqlite "$option"
-        [[ $output != *'as it is now'* ]]
+        [[ $output != *'in its current state'* ]]
         [ "${lines[-1]}" = 'd.sqlite: genuine, but more was recorded later' ]
     done
     openssl genpkey -algorithm ed25519 | openssl pkey -pubout -out other.pub
     says 1 'signature of an earlier hash (seal.pub)' verify d.sqlite --key other.pub --key seal.pub
-    [[ $output != *'as it is now'* ]]
+    [[ $output != *'in its current state'* ]]
     run rejoin summary --full d.sqlite
     [ "$status" -eq 0 ]
     [[ $output != *earlier?head* ]]
@@ -72,7 +72,7 @@ forged() {
         "$(printf "$kept" "json_set(detail, '\$.n_trials', 2)")" "$(printf "$kept" "json_set(detail, '\$.n_steps', 'x')")" \
         "$(printf "$kept" "detail || '}'")"; do
         forged "$sql"
-        says 1 "$UNKNOWN_HASH $head" verify f.sqlite --head "$head"
+        says 1 "$head $UNKNOWN_HASH" verify f.sqlite --head "$head"
         [[ $output != *genuine* ]]
     done
     # This is also how a study looks that an earlier release has continued.
@@ -96,7 +96,7 @@ forged() {
     echo 25 > "$sim/java"
     says 3 'the version of Java' "${drill[@]}" --resume --set trials=2
     says 0 'without the signature in first.sqlite' merge -q out.sqlite first.sqlite d.sqlite
-    [[ $output == *'has more in d.sqlite than in first.sqlite (a later run or heal)'* ]]
+    [[ $output == *'is more complete in d.sqlite than in first.sqlite (a later run or heal)'* ]]
     says 1 'out.sqlite: genuine' verify out.sqlite --head "$(head_of first.sqlite)"
 }
 

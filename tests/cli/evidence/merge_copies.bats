@@ -74,14 +74,14 @@ sql() {
 @test "of copies of which one has more, that one is taken: a signature, sign-offs, both" {
     mv plain.sqlite one.sqlite
     cp signed.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (a signature); that copy is used" --key a.pub
+    taken "is more complete in two.sqlite than in one.sqlite (a signature); the more complete copy is used" --key a.pub
     cp accepted.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (sign-offs); that copy is used"
+    taken "is more complete in two.sqlite than in one.sqlite (sign-offs); the more complete copy is used"
     [ "$(sqlite3 out.sqlite 'SELECT name FROM sign_off')" = 'A. Nyquist' ]
     mv accepted.sqlite one.sqlite
     rejoin-collector sign twice.sqlite --key a.key
     mv twice.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (sign-offs, a signature); that copy is used" --key a.pub
+    taken "is more complete in two.sqlite than in one.sqlite (sign-offs, a signature); the more complete copy is used" --key a.pub
     [ "$(sqlite3 out.sqlite 'SELECT name FROM sign_off')" = $'A. Nyquist\nB. Bode' ]
     cp two.sqlite one.sqlite
     taken "is the same in" --key a.pub
@@ -90,21 +90,21 @@ sql() {
 @test "each has what the other lacks: refused, nothing is dropped" {
     cp signed.sqlite one.sqlite
     cp accepted.sqlite two.sqlite
-    refused 3 "each has what the other lacks: one.sqlite has a signature, two.sqlite has sign-offs" \
+    refused 3 "each copy has something the other lacks: one.sqlite has a signature, and two.sqlite has sign-offs" \
         rejoin-report merge out.sqlite one.sqlite two.sqlite
-    differ "each has what the other lacks"
+    differ "each copy has something the other lacks"
     cp other-key.sqlite two.sqlite
     differ "the copies differ in the signature"
     # signed off as "rejected", and then one more trial
     rejoin-collector sign shorter.sqlite --name 'A. Nyquist' --decision rejected
     mv shorter.sqlite one.sqlite
     mv plain.sqlite two.sqlite
-    refused 3 "each has what the other lacks: one.sqlite has sign-offs, two.sqlite has trials" \
+    refused 3 "each copy has something the other lacks: one.sqlite has sign-offs, and two.sqlite has trials" \
         rejoin-report merge out.sqlite one.sqlite two.sqlite
-    differ "each has what the other lacks"
+    differ "each copy has something the other lacks"
     # a third copy makes no difference, and nothing is said of what is not merged
     cp two.sqlite three.sqlite
-    refused 3 "each has what the other lacks" rejoin-report merge out.sqlite three.sqlite two.sqlite one.sqlite
+    refused 3 "each copy has something the other lacks" rejoin-report merge out.sqlite three.sqlite two.sqlite one.sqlite
 }
 
 @test "a study that went on: the longer copy, and what is said of a signature that was the shorter one's" {
@@ -153,36 +153,36 @@ sql() {
     cp plain.sqlite one.sqlite
     cp signed.sqlite two.sqlite
     sqlite3 two.sqlite "UPDATE study_seal SET signature = zeroblob(64)"
-    differ "two.sqlite has more (a signature), but its seal is broken"
+    differ "two.sqlite is more complete (a signature), but its seal is broken"
     cp accepted.sqlite two.sqlite
     sql two.sqlite "UPDATE sign_off SET decision = 'rejected'"
-    differ "two.sqlite has more (sign-offs), but its seal is broken"
+    differ "two.sqlite is more complete (sign-offs), but its seal is broken"
     # the whole text is read, not only what stands before a NUL
     for column in name decision account host tool_version; do
         cp accepted.sqlite two.sqlite
         sql two.sqlite "PRAGMA ignore_check_constraints = ON; UPDATE sign_off SET $column = $column || char(0) || 'x'"
-        differ "two.sqlite has more (sign-offs), but its seal is broken"
+        differ "two.sqlite is more complete (sign-offs), but its seal is broken"
     done
     cp accepted.sqlite two.sqlite
     sqlite3 two.sqlite "UPDATE study_seal SET last_sign_off = NULL"
-    differ "two.sqlite has more (sign-offs), but its seal is broken"
+    differ "two.sqlite is more complete (sign-offs), but its seal is broken"
     # the head that was there was taken away, and nobody may put another one
     sqlite3 one.sqlite "DELETE FROM study_seal"
     cp plain.sqlite two.sqlite
-    taken "has more in two.sqlite than in one.sqlite (a final seal)"
+    taken "is more complete in two.sqlite than in one.sqlite (a final seal)"
     sqlite3 two.sqlite "UPDATE study_seal SET head = zeroblob(32)"
-    differ "two.sqlite has more (a final seal), but its seal is broken"
+    differ "two.sqlite is more complete (a final seal), but its seal is broken"
     # no seals at all, and seals of other rows
     cp plain.sqlite two.sqlite
     sqlite3 one.sqlite "DELETE FROM seal"
-    taken "has more in two.sqlite than in one.sqlite (seals, a final seal)"
+    taken "is more complete in two.sqlite than in one.sqlite (seals, a final seal)"
     sqlite3 two.sqlite "UPDATE seal SET hash = zeroblob(32) WHERE trial_id = 9"
-    differ "two.sqlite has more (seals, a final seal), but its seal is broken"
+    differ "two.sqlite is more complete (seals, a final seal), but its seal is broken"
     # a longer copy
     cp shorter.sqlite one.sqlite
     cp plain.sqlite two.sqlite
     sqlite3 two.sqlite "UPDATE session SET host = 'elsewhere'"
-    differ "two.sqlite has more (trials), but its seal is broken"
+    differ "two.sqlite is more complete (trials), but its seal is broken"
 }
 
 @test "of a killed recording, reports change neither file nor log; SQLite's index of the log is all they leave" {

@@ -84,14 +84,14 @@ all_refuse() {
 
 @test "verify says what head, key and last sign-off have proved" {
     db=$released/1.2.0.sqlite
-    says 0 'not proved  That nobody changed the recording and computed a new seal' verify "$db"
-    [[ $output == *'not proved  Whose signature this is'* ]]
+    says 0 'not proved  This check cannot tell if someone changed the recording and computed a new seal' verify "$db"
+    [[ $output == *"not proved  The signer's identity was not checked"* ]]
     says 0 'proved      Nothing that was recorded has changed since you noted the hash' \
         verify "$db" --head "$(sqlite3 "$db" 'SELECT lower(hex(head)) FROM study_seal')"
-    [[ $output == *'not proved  That no sign-off was removed'* && $output != *'computed a new seal'* ]]
-    says 0 'proved      No sign-off was changed, removed or added' \
+    [[ $output == *'not proved  This check cannot tell if a sign-off was removed'* && $output != *'computed a new seal'* ]]
+    says 0 'proved      No sign-off has been changed, removed or added' \
         verify "$db" --head "$(sqlite3 "$db" 'SELECT lower(hex(last_sign_off)) FROM study_seal')"
-    [[ $output != *'That no sign-off'* ]]
+    [[ $output != *'This check cannot tell if a sign-off'* ]]
 }
 
 @test "gate refuses changed figures, and the summary warns first" {
@@ -116,7 +116,7 @@ all_refuse() {
         sqlite3 healed.sqlite 'DELETE FROM seal'
         says 3 'is missing' gate healed.sqlite --require 'lasting.max<5s'
         rejoin heal healed.sqlite
-        says 6 'The study was only sealed later' gate healed.sqlite --require 'lasting.max<5s' --format json
+        says 6 'The study was sealed after the fact' gate healed.sqlite --require 'lasting.max<5s' --format json
         sqlite3 d.sqlite 'DELETE FROM seal'
         says 6 'The study is not sealed' gate d.sqlite --require 'lasting.max<5s' --format json
         says 0 'The study is not sealed' summary d.sqlite

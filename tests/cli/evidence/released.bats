@@ -125,17 +125,17 @@ earlier_versions() {
     cp "$released/1.0.0.sqlite" a.sqlite
     rejoin sign a.sqlite --name 'B. Person' --decision rejected
     says 'nothing to heal' rejoin heal a.sqlite
-    says 'released: 2, this hash covers them all' rejoin verify a.sqlite
+    says 'released: 2, all covered by this hash' rejoin verify a.sqlite
 
     cp "$released/0.1.0.sqlite" a.sqlite
     for verb in 'heal a.sqlite' 'sign a.sqlite --name B --comment no'; do
         # shellcheck disable=SC2086 # words
         run rejoin $verb
         [ "$status" -eq 3 ]
-        [ "$output" = "rejoin: error: a.sqlite: recorded by rejoin 0.1.0, so it can only be read; 'rejoin merge NEW.sqlite a.sqlite' makes a copy to heal or sign" ]
+        [ "$output" = "rejoin: error: a.sqlite: recorded by rejoin 0.1.0, so it is read-only; run 'rejoin merge NEW.sqlite a.sqlite' to make a copy that you can heal or sign" ]
     done
     cmp a.sqlite "$released/0.1.0.sqlite"
-    says 'was converted and sealed anew; keep a.sqlite' rejoin merge new.sqlite a.sqlite "$released/1.0.0.sqlite"
+    says 'was converted and resealed; keep a.sqlite' rejoin merge new.sqlite a.sqlite "$released/1.0.0.sqlite"
     rejoin sign new.sqlite --study "$(sqlite3 a.sqlite 'SELECT uuid FROM study')" --name 'B. Person' --decision rejected
     says 'nothing to heal' rejoin heal new.sqlite
     says 'new.sqlite: holds' rejoin verify new.sqlite

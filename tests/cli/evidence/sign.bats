@@ -85,7 +85,7 @@ END
     rejoin-collector sign drill.sqlite --name 'A. Person' --finding 'no alert came' --owner me
     rejoin-report summary drill.sqlite --full > open.txt
     grep -q '2 sign-off findings are still open' open.txt
-    refused 2 "--resolve 3: the study has only 2 findings" drill.sqlite --name me --resolve 3 --comment x
+    refused 2 "--resolve 3: no such finding; the study has 2" drill.sqlite --name me --resolve 3 --comment x
     run rejoin-collector sign drill.sqlite --name 'B. Person' --resolve 1 --comment 'a new disk'
     [ "${lines[0]}" = "study three-four-five: finding 1 resolved by B. Person" ]
     refused 2 "--resolve 1: already resolved" drill.sqlite --name me --resolve 1 --comment x
@@ -114,17 +114,17 @@ END
 }
 
 @test "what it does not say is refused in one line" {
-    refused 2 "add --name, the person who signs, or --key" drill.sqlite --comment x
-    refused 2 "add --name" drill.sqlite
-    refused 2 "add --name" drill.sqlite --comment x --key seal.key
+    refused 2 "use --name to say who is signing, or --key to sign with a key" drill.sqlite --comment x
+    refused 2 "use --name" drill.sqlite
+    refused 2 "use --name" drill.sqlite --comment x --key seal.key
     refused 2 "add --decision, --comment, --finding or --resolve" drill.sqlite --name me
     refused 2 "--name: the value is empty" drill.sqlite --name '' --comment x
     refused 2 "--comment: control characters are not allowed" drill.sqlite --name me --comment $'a\nb'
     refused 2 "--name: too long; the limit is 100 bytes" drill.sqlite --name "$(printf 'x%.0s' {1..101})" --comment x
-    refused 2 "--finding needs --owner, the person who is responsible for it" drill.sqlite --name me --finding x
+    refused 2 "--finding requires --owner to say who is responsible for it" drill.sqlite --name me --finding x
     refused 2 "--due only works with --finding" drill.sqlite --name me --comment x --due 2027-01-31
     refused 2 "--due 2027-02-30: expected a date like 2027-01-31" drill.sqlite --name me --finding x --owner me --due 2027-02-30
-    refused 2 "--resolve needs --comment, which says how it was resolved" drill.sqlite --name me --resolve 1
+    refused 2 "--resolve requires --comment to explain how the finding was resolved" drill.sqlite --name me --resolve 1
     refused 2 "use only one of --decision, --finding and --resolve at a time" drill.sqlite --name me --resolve 1 --decision accepted
     refused 2 "--comment cannot be combined with --finding; put everything into --finding" drill.sqlite --name me --finding x --owner me --comment y
     refused 2 "perhaps" drill.sqlite --name me --decision perhaps
@@ -223,13 +223,13 @@ END
     verified 1 "is not signed" --key old.pub --key new.pub
     rejoin-collector sign drill.sqlite --study "$second" --key new.key
     verified 0 "drill.sqlite: holds" --key new.pub --key foreign.pub --key old.pub
-    [[ $output == *"The owner of old.pub signed study "*" (${first:0:8}) as it is now."* ]]
-    [[ $output == *"The owner of new.pub signed study "*" (${second:0:8}) as it is now."* ]]
-    [[ $output != *foreign.pub* && $output != *"every study"* && $output != *"Whose signature"* ]]
+    [[ $output == *"The owner of old.pub signed study "*" (${first:0:8}) in its current state."* ]]
+    [[ $output == *"The owner of new.pub signed study "*" (${second:0:8}) in its current state."* ]]
+    [[ $output != *foreign.pub* && $output != *"signed every study"* && $output != *"The signer's identity was not checked"* ]]
     cat old.pub new.pub > both.pub
     verified 0 "The owner of key 2 in both.pub signed study" --key both.pub
     verified 1 "$OTHER_KEY" --key old.pub --key foreign.pub
     [[ $output != *"proved "* ]]
     sql "UPDATE study_seal SET signature = zeroblob(64) WHERE study_id = 2"
-    verified 1 "the signature does not belong to this hash" --key both.pub
+    verified 1 "the signature does not match this hash" --key both.pub
 }

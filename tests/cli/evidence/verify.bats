@@ -146,7 +146,7 @@ loosely() {
     sqlite3 small.sqlite < trigger.sql
     again
     verify 0 'small.sqlite: holds' small.sqlite
-    verify 1 "$UNKNOWN_HASH $head" small.sqlite --head "$head"
+    verify 1 "$head $UNKNOWN_HASH" small.sqlite --head "$head"
     verify 1 'study demo is not signed' small.sqlite --key seal.pub
 }
 
@@ -182,7 +182,7 @@ probes_forged() {
     probes_forged 'probe shop: the counts do not add up (sent' "DELETE FROM probe_interval $of probe = 'shop' AND number = 3"
     probes_forged 'probe alerts: an interval was removed' "DELETE FROM probe_interval $of alert = '=1+1'"
     probes_forged 'probe alerts: an interval has no answers' "UPDATE probe_interval SET n_answers = 0 $of alert = '+1'"
-    probes_forged 'intervals of a probe that does not exist' "DELETE FROM probe $of name = 'shop'"
+    probes_forged 'intervals for a probe that does not exist' "DELETE FROM probe $of name = 'shop'"
     probes_forged 'it contains invalid rows' "UPDATE probe_interval SET begin_lo_us = begin_hi_us + 1 $of alert = '+1'"
     probes_forged 'it contains invalid rows' "UPDATE probe SET kind = 'check' $of name = 'alerts'"
 }
@@ -303,7 +303,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
             without_triggers "$change"
         fi
         verify 0 'small.sqlite: holds' small.sqlite --key seal.pub --head "$head"
-        verify 1 "$UNKNOWN_HASH $link" small.sqlite --key seal.pub --head "$head" --head "$link"
+        verify 1 "$link $UNKNOWN_HASH" small.sqlite --key seal.pub --head "$head" --head "$link"
     done
     # one that was given before there was a head gets none that is not one
     cp whole.sqlite small.sqlite
@@ -314,7 +314,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     # that link is of the head as it was: a study that was sealed anew has another
     cp whole.sqlite small.sqlite
     again
-    verify 1 "$UNKNOWN_HASH $link" small.sqlite --head "$link"
+    verify 1 "$link $UNKNOWN_HASH" small.sqlite --head "$link"
 }
 
 @test "a file without a study: what holds is nothing; a study that was removed is told by its head" {
@@ -328,13 +328,13 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     mapfile -t heads < <(values_of head)
     [ "${#heads[@]}" -eq 2 ]
     verify 0 'both.sqlite: holds' both.sqlite --head "${heads[0]}" --head "${heads[1]}"
-    verify 1 "$UNKNOWN_HASH ${heads[1]}" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
+    verify 1 "${heads[1]} $UNKNOWN_HASH" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
     # all rows of all tables deleted
     without_triggers "PRAGMA foreign_keys = OFF; $(sqlite3 small.sqlite "SELECT 'DELETE FROM ' || name || ';' FROM sqlite_schema WHERE type = 'table'")"
     verify 0 'seal        none: there is no study' small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: holds, but there is no study in it' ]]
-    verify 1 'signature   DOES NOT HOLD: there is no study, so there is no signed one' small.sqlite --key seal.pub
-    verify 1 "$UNKNOWN_HASH ${heads[0]}" small.sqlite --head "${heads[0]}"
+    verify 1 'signature   DOES NOT HOLD: the recording contains no study, so there is no signature to check' small.sqlite --key seal.pub
+    verify 1 "${heads[0]} $UNKNOWN_HASH" small.sqlite --head "${heads[0]}"
 }
 
 @test "an incident of one study's trial, under another study" {
@@ -380,7 +380,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     verify 1 "$OTHER_KEY" small.sqlite --key other.pub
     verify 3 'other.key: not an Ed25519 public key in PEM format' small.sqlite --key other.key
     verify 3 'none.pub: No such file' small.sqlite --key none.pub
-    verify 2 '64 hexadecimal digits' small.sqlite --head 12ab
+    verify 2 '64 lowercase hexadecimal digits' small.sqlite --head 12ab
     verify 3 'no such file' none.sqlite
     head -c 60000 small.sqlite > cut.sqlite
     verify 3 'truncated' cut.sqlite
@@ -415,7 +415,7 @@ archive_of() {
         [ -z "$(compgen -G 'hostile.tar.gz*')" ]
         archive_of hostile.sqlite forged.tar.gz
         verify 1 "$TRIAL_CHANGED" forged.tar.gz
-        [[ $output == *'the recording does not, so the reports were not compared'* ]]
+        [[ $output == *'the recording failed verification, so the reports were not compared'* ]]
     done
     # sealed anew by whoever can write it
     sqlite3 hostile.sqlite 'DELETE FROM seal; DELETE FROM study_seal'
@@ -485,7 +485,7 @@ polled() {
     n_metrics=$(sqlite3 watch.sqlite 'SELECT count(*) FROM metric')
     [ "$n_changes" -ge 4 ] # Each survivor lost its master, and got another.
     verify 0 'watch.sqlite: holds' watch.sqlite
-    [[ $output == *"$n_changes changes of master and $n_metrics metrics of 2 trials recalculated"* ]]
+    [[ $output == *"recalculated $n_changes master changes and $n_metrics metrics for 2 trials"* ]]
     [ "$(sqlite3 watch.sqlite "SELECT count(*) FROM metric WHERE metric = 'reelection' AND censored = 0")" -gt 0 ]
     sqlite3 watch.sqlite "UPDATE metric SET lo_us = lo_us + 1 WHERE metric = 'reelection' AND origin = 'fault_issued'"
     verify 1 'derived     DOES NOT HOLD: trial 1 (position 1): the metric reelection' watch.sqlite

@@ -47,7 +47,7 @@ outages() {
     # whole seconds
     sed -E 's/^.(.{19}),000]/\1 /' a.log > seconds.log
     run rejoin logs seconds.log
-    [[ $output == *"times without milliseconds, so durations can be off by 1 s"*"1.000 s"* ]]
+    [[ $output == *"the timestamps have no milliseconds, so durations can be off by 1 s"*"1.000 s"* ]]
 }
 
 @test "lines that a terminal has broken are joined" {
@@ -61,7 +61,7 @@ outages() {
       echo 'Jan 01 00:00:00 rack kernel: Out of memory: Killed process 1 (java) total-vm:4kB'; } > cut.log
     run rejoin logs cut.log
     echo "$output"
-    [[ $output == *"cut.log: a line about a master is cut"* ]]
+    [[ $output == *"cut.log: a master-related log line at"* ]]
 }
 
 @test "version 6 is refused by name" {
@@ -72,7 +72,7 @@ outages() {
     # beside a newer log, none of it counts
     changed 2026-01-01T00:00:00,000 b '' b 5 > new.log
     run rejoin logs old.log new.log
-    [[ $output == "From the logs of 1 node, 2026-01-01 00:00 to"*"old.log: version 6 or older"* ]]
+    [[ $output == "From the logs of 1 node, 2026-01-01 00:00 to"*"old.log: written by version 6 or older"* ]]
 }
 
 @test "an archive is read to its end, and damage is said" {
@@ -96,7 +96,7 @@ END
     run rejoin logs cut.tar
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"1 election"*"cut.tar: damaged or cut off, so only its beginning was read: "* ]]
+    [[ $output == *"1 election"*"cut.tar: the file is damaged or truncated, so only the first part was read: "* ]]
     run rejoin logs head.tar
     echo "$output"
     [ "$status" -eq 3 ]
@@ -106,19 +106,19 @@ END
     printf 'no log\nat all\n' > text
     run rejoin logs text
     [ "$status" -eq 3 ]
-    [[ $output == *"text: no line of an Elasticsearch or OpenSearch log; it begins with: no log" ]]
+    [[ $output == *"text: no Elasticsearch or OpenSearch log lines found; the file begins with: no log" ]]
     : > empty
     run rejoin logs empty
     [ "$status" -eq 3 ]
     mkdir folder
     run rejoin logs folder
     [ "$status" -eq 3 ]
-    [[ $output == *"folder: it is empty" ]]
+    [[ $output == *"folder: the input is empty" ]]
     changed 2026-01-01T00:00:00,000 a '' b 5 > folder/a.log
     echo '{"@timestamp":"2026-01-01T00:00:00.000Z","message":"of another program"}' > folder/other.json
     run rejoin logs folder
     [ "$status" -eq 0 ]
-    [[ $output == *"No election found."*"1 file is not the log of a server: folder/other.json"* ]]
+    [[ $output == *"No election found."*"1 file is not in a recognized server log format: folder/other.json"* ]]
     run rejoin logs no-such-file
     [ "$status" -eq 3 ]
     run rejoin logs
@@ -131,13 +131,13 @@ END
       changed 2026-01-09T00:00:00,000 a d '' 9
       changed 2026-01-09T00:00:00,100 a '' c 10; } > a.log
     run rejoin logs a.log
-    [[ $output == *"2 elections"*"the term rose from 6 to 9, so at least one election is missing"* ]]
-    [[ $output == *"a has no lines from 2026-01-01 00:00 to 2026-01-09 00:00"* ]]
+    [[ $output == *"2 elections"*"the term jumped from 6 to 9, so at least one election is missing"* ]]
+    [[ $output == *"a logged nothing from 2026-01-01 00:00 to 2026-01-09 00:00"* ]]
     # the log of another node has it
     { changed 2026-01-05T00:00:00,000 b c '' 6
       changed 2026-01-05T00:00:00,100 b '' d 9; } > b.log
     run rejoin logs a.log b.log
-    [[ $output == *"3 elections"* && $output != *"the term rose"* ]]
+    [[ $output == *"3 elections"* && $output != *"the term jumped"* ]]
     # the master is gone when the log ends
     changed 2026-01-09T01:00:00,000 a c '' 10 >> a.log
     run rejoin logs a.log
@@ -147,7 +147,7 @@ END
 @test "logs that cannot tell of elections" {
     says 2026-01-01T00:00:00,000 a 'disk is full' | sed 's/INFO /WARN /' > warnings.log
     run rejoin logs warnings.log
-    [[ $output == *"No election found, but these logs are not complete."*"have warnings and errors only, so elections may be missing."* ]]
+    [[ $output == *"No election found, but these logs are not complete."*"contain only warnings and errors, so elections may be missing."* ]]
     # another log of the same time has everything
     says 2026-01-01T00:00:00,000 a started > all.log
     run rejoin logs warnings.log all.log
@@ -157,7 +157,7 @@ END
       says 2026-01-01T01:10:00,000 a 'version[9], pid[1], build[x]'; } >> all.log
     run rejoin logs all.log
     echo "$output"
-    [[ $output == *"not complete."*"a was started at 2026-01-01 01:10:00 and found no master before its log ends."* ]]
+    [[ $output == *"not complete."*"a was started at 2026-01-01 01:10:00 and had not found a master by the end of its log."* ]]
 }
 
 @test "days without lines do not matter if the term stayed the same" {
@@ -190,7 +190,7 @@ END
     [[ $output == *a,2025-12-31T18:30:00.000Z,* ]]
     run rejoin logs --timezone Berlin a.log
     [ "$status" -eq 2 ]
-    [[ $output == *"--timezone: expected +01:00 or a zone that this system knows, such as Europe/Berlin, got 'Berlin'" ]]
+    [[ $output == *"--timezone: expected an offset such as +01:00 or a known time zone such as Europe/Berlin, got 'Berlin'" ]]
     mkdir zones
     cp /usr/share/zoneinfo/Europe/Berlin zones/Own
     TZDIR=$PWD/zones run rejoin logs --timezone Own --format csv a.log
@@ -206,7 +206,7 @@ END
     [ "${#lines[@]}" -eq 2 ]
     [[ $output == *a,2026-01-01T00:00:00.000Z,* ]]
     run rejoin logs a.log a.json
-    [[ $output == *"the plain logs are 2 h ahead of the JSON logs"*"--timezone"* ]]
+    [[ $output == *"the plain-text logs are 2 h ahead of the same node's JSON logs"*"--timezone"* ]]
 }
 
 @test "several nodes: one election, and their clocks are only compared if asked" {
@@ -226,7 +226,7 @@ END
     { changed 2026-01-01T00:00:00,000 a b '' 5; changed 2026-01-01T00:00:00,100 a b '' 40
       changed 2026-01-01T00:00:01,000 a '' c 6; changed 2026-01-01T00:00:04,000 a '' c 41; } > a.log
     run rejoin logs a.log
-    [[ $output == *"the term of a falls at 2026-01-01 00:00:01; if two clusters write into one log, give each its own file."* ]]
+    [[ $output == *"the term in the log of a goes backwards at 2026-01-01 00:00:01; if two clusters write to the same log, give each its own file."* ]]
 }
 
 @test "a cluster that begins anew has the same terms again" {
@@ -273,7 +273,7 @@ END
     sed -i 's/{\([a-z]\)}{id}/{\1}{id-\1}/g' x.log y.log
     run rejoin logs x.log y.log
     echo "$output"
-    [[ $output == *"These are the logs of 2 clusters."*"(x.log)"*"for 1.0 s."*"(y.log)"*"k had no master"*"40.0 s or more"* ]]
+    [[ $output == *"These are the logs of 2 clusters."*"(x.log)"*"for 1.0 s."*"(y.log)"*"k had no master"*"(at least 40.0 s)"* ]]
 }
 
 @test "a node that is cut off when its log ends is no cluster without a master" {
@@ -281,11 +281,11 @@ END
       says 2026-01-01T00:05:00,000 a 'master not discovered yet'; } > a.log
     { changed 2025-12-31T23:00:00,000 b '' b 5; says 2026-01-01T00:05:00,000 b 'and so on'; } > b.log
     run rejoin logs a.log
-    [[ $output == *"a had no master from"*"300.0 s or more; the other nodes' logs would show whether they had one."* ]]
+    [[ $output == *"a had no master from"*"(at least 300.0 s); the other nodes' logs would show whether they had one."* ]]
     run rejoin logs a.log b.log
     echo "$output"
     [[ $output != *"There was no master for"*"s or more"* ]]
-    [[ $output == *"Without an election, a lost contact with its master for 300.0 s or more, at 2026-01-01 00:00."* ]]
+    [[ $output == *"Outside of elections, a lost contact with its master for 300.0 s or more, at 2026-01-01 00:00."* ]]
 }
 
 @test "a master that was stopped is told from one that failed" {
@@ -295,7 +295,7 @@ END
     stopping='[2026-01-01T07:00:00,000][INFO ][o.e.n.Node               ] [b] stopping ...' # by another clock
     { changed 2025-12-31T00:00:00,000 b '' b 5; echo "$stopping"; } > b.log
     run rejoin logs a.log b.log
-    [[ $output == *"1 of them began because the master was stopped."*"5 to 6  master was stopped" ]]
+    [[ $output == *"1 election happened because the master was stopped."*"5 to 6  master was stopped" ]]
     # it was stopped in an earlier term
     { changed 2025-12-31T00:00:00,000 b '' b 4; echo "$stopping"; changed 2026-01-01T08:00:00,000 b '' b 5; } > b.log
     run rejoin logs a.log b.log
@@ -318,7 +318,7 @@ END
       says 2026-01-01T00:00:15,500 a 'and so on'; } > end.log
     run rejoin logs end.log
     echo "$output"
-    [[ $output == *"These logs do not show how long"*"a had no master from 2026-01-01 00:00:00 to the end of its log, 15.5 s or more;"* ]]
+    [[ $output == *"These logs do not show how long"*"a had no master from 2026-01-01 00:00:00 to the end of its log (at least 15.5 s);"* ]]
     [[ $output == *"unknown    b         5 to -  no quorum"* ]]
     [ -z "$(outages end.log)" ]
     run rejoin logs --format json end.log
@@ -326,7 +326,7 @@ END
     # the log has nothing but the complaint
     sed 1d end.log > middle.log
     run rejoin logs middle.log
-    [[ $output == *"to the end of its log, 5.5 s or more;"*"no quorum" ]]
+    [[ $output == *"to the end of its log (at least 5.5 s);"*"no quorum" ]]
     # a winner who could not begin
     { won 2026-01-01T00:00:00,000 a 6
       says 2026-01-01T00:00:30,000 a 'failing [elected-as-master ([2] nodes joined)[x]]: failed to commit cluster state version [4]'
@@ -350,7 +350,7 @@ END
       changed 2026-01-01T00:00:30,100 a '' a 7; } > a.log
     run rejoin logs a.log
     echo "$output"
-    [[ $output == *"1 election. These logs do not show how long there was no master."*"unknown          a   7     unknown" ]]
+    [[ $output == *"1 election. These logs do not show how long the cluster was without a master."*"unknown          a   7     unknown" ]]
     # the first master of a new cluster follows nobody
     sed 's/term: 7/term: 1/' a.log > first.log
     run rejoin logs first.log
@@ -358,7 +358,7 @@ END
     # its data folder was empty
     { cat a.log; says 2026-01-01T01:00:00,000 a 'stopping ...'; sed 's/T00/T02/' first.log; } > lost.log
     run rejoin logs lost.log
-    [[ $output == *"a was in a new cluster at 2026-01-01 02:00:30, with term 1 after 7; check whether its data folder was lost."* ]]
+    [[ $output == *"a was part of a new cluster at 2026-01-01 02:00:30 (its term was 1, previously 7); check whether its data folder was lost."* ]]
     [[ $output != *deposed* ]]
 }
 
@@ -369,14 +369,14 @@ END
     run rejoin logs a.log
     echo "$output"
     [[ $output == *"a itself had no master for at least 20.0 s, at 2026-01-01 00:00."* ]]
-    [[ $output == *"a had no master from 2026-01-01 03:00:00 to the end of its log, 10.0 s or more;"* ]]
+    [[ $output == *"a had no master from 2026-01-01 03:00:00 to the end of its log (at least 10.0 s);"* ]]
     [[ $output == *"2026-01-01 00:00:00  unknown"*"2026-01-01 03:00:00  unknown"* ]]
 }
 
 @test "lines of winners alone are elections of unknown length" {
     { won 2026-01-01T00:00:00,000 a 6; won 2026-01-01T03:00:00,000 a 7; } > a.log
     run rejoin logs a.log
-    [[ $output == *"2 elections. These logs do not show how long there was no master."* ]]
+    [[ $output == *"2 elections. These logs do not show how long the cluster was without a master."* ]]
     [[ $output == *"2026-01-01 03:00:00  unknown   unknown          a   7     unknown" ]]
 }
 
@@ -387,13 +387,13 @@ END
     { echo '[2026-01-01T00:00:00,000][INFO ][o.e.c.c.Coordinator      ] [a] master node [{b}{id}] disconnected, restarting discovery'
       says 2026-01-01T00:00:20,000 a 'master not discovered yet'; } > gave-up.log
     run rejoin logs gave-up.log
-    [[ $output == *"20.0 s or more;"*"b               disconnected" ]]
+    [[ $output == *"(at least 20.0 s);"*"b               disconnected" ]]
     # only requests tell of it, and only if the log has nothing better
     for second in 00 30; do
         printf '[2026-01-01T00:00:%s,000][WARN ][r.suppressed             ] [a] path: /_cluster/health\no.e.discovery.MasterNotDiscoveredException: null\n' "$second"
     done > requests.log
     run rejoin logs requests.log
-    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 30.0 s or more;"* ]]
+    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log (at least 30.0 s);"* ]]
     changed 2025-12-31T00:00:00,000 a '' b 6 >> requests.log
     run rejoin logs requests.log
     [[ $output == *"No election found."* ]]
@@ -427,7 +427,7 @@ END
         changed 2026-01-01T02:00:00,000 "$node" '' c 9
     done > down.log
     run rejoin logs down.log
-    [[ $output == *"the term rose from 5 to 9, so at least one election is missing"* ]]
+    [[ $output == *"the term jumped from 5 to 9, so at least one election is missing"* ]]
     # only the new process says why there is no master
     { changed 2026-01-01T00:00:00,000 a b '' 5
       says 2026-01-01T00:00:01,000 a 'version[9], pid[1], build[x]'
@@ -470,7 +470,7 @@ END
     run rejoin logs a.log
     echo "$output"
     # it ran for an hour, and three times for half an hour
-    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log, 9000.0 s or more;"* ]]
+    [[ $output == *"a had no master from 2026-01-01 00:00:00 to the end of its log (at least 9000.0 s);"* ]]
     [[ $output == *"unknown    b         5 to -"* ]]
     changed 2026-01-01T04:10:00,000 a '' c 6 >> a.log
     run rejoin logs a.log
@@ -571,7 +571,7 @@ END
       left 2026-01-01T02:00:00,000 '{d1}{id}{x} reason: followers check retry count exceeded [timeouts=2, failures=0]'; } > m.log
     run rejoin logs m.log
     echo "$output"
-    [[ $output == *"No election found."*"A node left the cluster 4 times: d1 2 times (disconnected), d1 (checks failed), d2 (lagging)."* ]]
+    [[ $output == *"No election found."*"Nodes left the cluster 4 times: d1 2 times (disconnected), d1 (checks failed), d2 (lagging)."* ]]
     rejoin logs --anonymize m.log | grep '^\[' > lines.log
     run rejoin logs lines.log
     [[ $output == *"left the cluster 4 times: "* ]]
@@ -602,7 +602,7 @@ END
     echo none > $'no\nlog'
     run rejoin logs --format md .
     [[ $output == *'| \<b\>\|\[x\](y) | c?\[31m |'* ]]
-    [[ $output == *"1 file is not the log of a server: ./no?log"* ]]
+    [[ $output == *"1 file is not in a recognized server log format: ./no?log"* ]]
 }
 
 @test "since and until" {
@@ -617,7 +617,7 @@ END
     changed 2026-03-01T00:00:00,000 a b '' 7 >> a.log
     says 2026-03-02T00:00:00,000 a 'master not discovered yet' >> a.log
     run rejoin logs --since 2026-03-01T12:00 a.log
-    [[ $output == *"to the end of its log, 86400.0 s or more;"* ]]
+    [[ $output == *"to the end of its log (at least 86400.0 s);"* ]]
     run rejoin logs --since yesterday a.log
     [ "$status" -eq 2 ]
     [[ $output == *"--since: expected a time such as"*"got 'yesterday'" ]]
@@ -691,7 +691,7 @@ END
     run rejoin gate open.sqlite --require 'lasting.max<30s'
     [ "$status" -eq 1 ]
     run rejoin summary open.sqlite
-    [ "${lines[0]}" = "1 of 1 outage has no end in the logs" ]
+    [ "${lines[0]}" = "1 of 1 outage has no recorded end in the logs" ]
     [[ $output == *"no node took over from b, after 40.0 s or more without a master"* ]]
     won 2026-01-01T00:00:00,000 a 6 > won.log
     rejoin logs won.log --db won.sqlite

@@ -46,7 +46,7 @@ write_cut() {
     write_cut
     answer a.log b.log c.log
     [[ $output == *"1 election. There was no master for 31.3 s."*"accepted no updates for at least 92.0 s."* ]]
-    [[ $output == *"92.0 s or more  31.300 s"* && $output != *"Without an election"* ]]
+    [[ $output == *"92.0 s or more  31.300 s"* && $output != *"Outside of elections"* ]]
     # a could not commit that b left, and a itself is in the table
     [[ $output != *"left the cluster"* ]]
     answer b.log
@@ -79,7 +79,7 @@ write_cut() {
     done
     answer a.log b.log
     [[ $output == *"There was no master for 295.0 s or more."*"accepted no updates for at least 295.0 s."* ]]
-    [[ $output == *"! The cluster had no master from 2026-01-01 00:00:00 to the end of these logs, 295.0 s or more."* ]]
+    [[ $output == *"! The cluster had no master from 2026-01-01 00:00:00 to the end of these logs (at least 295.0 s)."* ]]
     # or if the master is down
     { changed 2025-12-31T23:00:00,000 c '' c 5; says $T:00:00,000 c 'stopping ...'; } > c.log
     json a.log c.log --clock-error 0ms
@@ -103,7 +103,7 @@ write_cut() {
       VERSION=1 won $T:01:40,000 a 2
       VERSION=1 changed $T:01:40,000 a '' a 2; } > first.log
     answer first.log
-    [[ $output == *"No election found."*"After its start, a waited to join a cluster for 100.0 s, at"* ]]
+    [[ $output == *"No election found."*"After starting, a waited to join a cluster for 100.0 s, at"* ]]
     grep -v 'not discovered' first.log > quick.log
     { says $T:00:10,000 a 'no known master node, scheduling a retry'; sed 1d first.log; } > no-start.log
     { sed 2q first.log | sed 's/2026-01-01T00/2025-12-31T23/'; cat first.log; } > twice.log
@@ -175,7 +175,7 @@ write_cut() {
     { gives_up 'X: rejecting leader check since [{b}{id}] has been removed from the cluster'
       complains $T:00:52,000 b; } > removed.log
     answer removed.log
-    [[ $output == *"No election found."*"b lost contact with its master for 20.0 s or more"*"The master had removed it."* ]]
+    [[ $output == *"No election found."*"b lost contact with its master for 20.0 s or more"*"The master had removed it from the cluster."* ]]
     sed 's/failed \[3\] consecutive checks/failed health checks/; /^Caused/d' timeout.log > health.log
     answer health.log
     [[ $output == *"5 to 6  master was unhealthy" ]]
@@ -187,7 +187,7 @@ write_cut() {
       waits 00:40,500 a 10s 12 '{d}{id} [SENT_PUBLISH_REQUEST]'
       waits 09:00,000 a 10s 13 '{d}{id} [SENT_APPLY_COMMIT]'; } > a.log
     answer a.log
-    [[ $output == *"accepted no updates 2 times; the longest was for at least 40.5 s, at 2026-01-01 00:00. The master waited for d."* ]]
+    [[ $output == *"stopped accepting updates 2 times; the longest stall lasted for at least 40.5 s, at 2026-01-01 00:00. The master was waiting for d."* ]]
     json a.log
     [[ $output == *'"stalls":[{'*'"not_working_at_least_ms":40500'*'"waited_for":"d"'* ]]
     { changed $T:20:00,000 a a '' 5; changed $T:20:02,000 a '' a 6; } >> a.log
@@ -206,7 +206,7 @@ write_cut() {
     comes_back new 'join existing leader' > restart-7.log
     for version in 7 8; do
         answer reset-$version.log
-        [[ $output == *"d (disconnected, kept running)."*"connection of d to its master was closed or reset"* ]]
+        [[ $output == *"d (disconnected, kept running)."*"connection between d and its master was closed or reset"* ]]
         answer restart-$version.log
         [[ $output == *"d (disconnected, restarted)." ]]
     done
@@ -217,7 +217,7 @@ write_cut() {
       says $T:05:00,000 a 'stopping ...'
       removes 05:00,100 a '{f}{id}{old}{x} reason: disconnected' 5 12; } > a.log
     answer a.log
-    [[ $output == *"left the cluster 2 times: d (lagging), e (health check of its disk failed)."* ]]
+    [[ $output == *"left the cluster 2 times: d (lagging), e (disk health check failed)."* ]]
     json a.log
     [[ $output == *'"cause":"checks","detail":"unhealthy","node":"e"'* ]]
 }
@@ -237,12 +237,12 @@ write_cut() {
     [[ $output == *"a had a full disk, from 2026-01-01 00:00 to 2026-01-01 00:02;"*"5 to 6  unknown; full disk (a)" ]]
     says $T:05:00,000 a 'health check of [/data] took [180000ms] which is above the warn threshold of [5s]' > hangs.log
     answer hangs.log
-    [[ $output == *"a had to wait for its disk, from 2026-01-01 00:02 to 2026-01-01 00:05;"* ]]
+    [[ $output == *"a was stalled by slow disk I/O, from 2026-01-01 00:02 to 2026-01-01 00:05;"* ]]
     { changed $T:00:00,000 a c '' 5
       below 00:01,000 a 'java.security.cert.CertificateExpiredException: NotAfter: Wed Dec 31 23:00:00 UTC 2025'
       complains $T:00:20,000 a; } > tls.log
     answer tls.log
-    [[ $output == *"a saw an expired certificate, at"*"no quorum; expired certificate (a)" ]]
+    [[ $output == *"a reported an expired certificate, at"*"no quorum; expired certificate (a)" ]]
     below 00:00,000 a 'X: join validation on cluster state with a different cluster uuid x than local cluster uuid y' > uuid.log
     below 00:00,000 b 'X: This node previously joined a cluster with UUID [x] and is now trying to join a different cluster' >> uuid.log
     json uuid.log
@@ -262,5 +262,5 @@ write_cut() {
     done
     complains $T:00:00,000 a | sed 's/; node term/; discovery will continue using [] from hosts providers&/' > seeds.log
     answer seeds.log
-    [[ $output == *"a had no address at which to look for other nodes, at 2026-01-01 00:00; check discovery.seed_hosts"* ]]
+    [[ $output == *"a had no seed addresses for discovering other nodes, at 2026-01-01 00:00; check discovery.seed_hosts"* ]]
 }

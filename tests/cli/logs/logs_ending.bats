@@ -57,10 +57,10 @@ write_only_node() {
 @test "an old master that stays away is named, with what that means for the quorum" {
     write_failover
     ending a.log b.log c.log
-    [[ $output == *"! a was stopped at 2026-01-01 00:10:00, and is not back at the end of these logs."* ]]
-    [[ $output == *"! Of the 3 master-eligible nodes that these logs name, 2 are left, so unless there are more, the cluster cannot lose another."* ]]
+    [[ $output == *"! a was stopped at 2026-01-01 00:10:00, and had not returned by the end of these logs."* ]]
+    [[ $output == *"! Of the 3 master-eligible nodes mentioned in these logs, 2 are left, so unless there are others, the cluster cannot afford to lose another one."* ]]
     ending c.log
-    [[ $output == *"! a left the cluster at 2026-01-01 00:10:01, and is not back"*"cannot lose another."* ]]
+    [[ $output == *"! a left the cluster at 2026-01-01 00:10:01, and had not returned"*"cannot afford to lose another one."* ]]
     { fails 11:00 a; fails 16:00 a; } >> a.log
     ending a.log b.log c.log
     [[ $output == *'a failed to start 2 times, from'*'says "IllegalArgumentException: unknown setting [node.secret]".'*"; 2 starts failed."* ]]
@@ -71,15 +71,15 @@ write_only_node() {
     rejoin logs a.log b.log c.log --db past.sqlite
     rejoin verify past.sqlite
     rejoin page past.sqlite -o page.html
-    grep -q 'a was stopped at 2026-01-01 00:10:00, and is not back' page.html
-    rejoin summary past.sqlite | grep -F '! a was stopped at 2026-01-01 00:10:00, and is not back'
+    grep -q 'a was stopped at 2026-01-01 00:10:00, and had not returned' page.html
+    rejoin summary past.sqlite | grep -F '! a was stopped at 2026-01-01 00:10:00, and had not returned'
 }
 
 @test "a cluster that has removed a node is not called down" {
     { removes 10:00,000 a "$(member c)" 5 12; removed 10:00,100 a c 5 12; } > a.log
     { added 00:01,000 b 10 "$(member c)"; removed 10:00,100 b c 5 12; } > b.log
     ending a.log b.log
-    [[ $output == *"Of the 2 master-eligible nodes that these logs name, 1 is left, so unless"* ]]
+    [[ $output == *"Of the 2 master-eligible nodes mentioned in these logs, 1 is left, so unless"* ]]
     ending b.log
     [[ $output == *"These logs do not say how many master-eligible nodes are left"* ]]
 }
@@ -116,7 +116,7 @@ write_only_node() {
         [[ $output == *'"absent":[]'*'"quorum":[]'* ]]
     done
     run rejoin logs follower --until 2026-01-01T00:30
-    [[ $output == *"a was stopped at"*"is not back"* ]]
+    [[ $output == *"a was stopped at"*"had not returned"* ]]
     # by a clock that is behind
     added 10:00,000 c 13 "$(member a)" > c.log
     json b.log c.log
@@ -135,7 +135,7 @@ write_only_node() {
     [[ $output == *"d left the cluster"*"the quorum is not affected." ]]
     gone "$three" d > unknown.log
     ending unknown.log
-    [[ $output == *"do not say whether an absent node is master-eligible"* ]]
+    [[ $output == *"do not show whether any of the absent nodes is master-eligible"* ]]
     gone "$three, $(member c), $(member d)" a > five.log
     ending five.log
     [[ $output == *"Of the 5 "*" 4 are left, which is enough for a quorum." ]]
@@ -192,7 +192,7 @@ write_only_node() {
     done
     sed 1,2d locked.log > never-ran.log
     ending never-ran.log
-    [[ $output == *"a has been away since 2026-01-01 00:11:00 or earlier"* ]]
+    [[ $output == *"a has been absent since 2026-01-01 00:11:00 or earlier"* ]]
     cat a.log never-ran.log > owner.log
     ending owner.log
     [[ $output == *'says "failed to obtain node locks, tried [/secret]"'*"so the cluster is down"* ]]
@@ -241,7 +241,7 @@ write_only_node() {
       done; } > thread.log
     ending thread.log b.log
     [[ $output == *'a exited with a fatal error, at 2026-01-01 00:09; its log says "OutOfMemoryError: Java heap space".'* ]]
-    [[ $output == *"a crashed at 2026-01-01 00:09:59, and is not back"*"master crashed; fatal error (a)" ]]
+    [[ $output == *"a crashed at 2026-01-01 00:09:59, and had not returned"*"master crashed; fatal error (a)" ]]
     # The JVM writes no time.
     { sed 1q a.log; says $T:05:00,000 a x; frames
       printf '%s\n' 'Terminating due to java.lang.OutOfMemoryError: Java heap space' 'ERROR: Elasticsearch exited unexpectedly, with exit code 3'; } > jvm.log
@@ -260,7 +260,7 @@ write_only_node() {
     entry c.s.DiagnosticTrustManager 00:00,000 a 'failed to establish trust with server at [b]; the [CN=b] certificate is not trusted in this ssl context ([xpack.security.transport.ssl])' > node-5.log
     for file in node-*.log; do
         answer "$file"
-        [[ $output == *"a saw a connection between nodes fail because a certificate is not trusted, at"* ]]
+        [[ $output == *"a logged a failed connection between nodes, caused by an untrusted certificate, at"* ]]
     done
     { entry h.n.s.SecureNetty4HttpServerTransport 00:00,000 a "$alert"
       entry h.AbstractHttpServerTransport 00:00,000 a "http client did not trust this server's certificate, closing connection Netty4HttpChannel{}"
@@ -275,7 +275,7 @@ write_only_node() {
     done > a.log
     answer a.log
     [[ $output == *"* a waited to join a cluster for 20.0 s or more, from 2026-01-01 00:00 or earlier."* ]]
-    [[ $output == *"! a had no master from 2026-01-01 00:00:00 or earlier, and has not joined"* && $output != *start* ]]
+    [[ $output == *"! a has had no master since 2026-01-01 00:00:00 or earlier, and has not joined"* && $output != *start* ]]
     changed $T:00:30,000 a '' b 5 >> a.log
     answer a.log
     [[ $output == *"for 30.0 s or more, from"* && $output != *start* && $output != *"!"* ]]

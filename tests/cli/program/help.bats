@@ -14,7 +14,7 @@ helps() {
     for program in collector report; do
         cases=$BATS_TEST_DIRNAME/../../cases/$program
         helps "$cases/help.txt" "rejoin-$program"
-        for verb in $("rejoin-$program" --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+        for verb in $("rejoin-$program" --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
             helps "$cases/help-$verb.txt" "rejoin-$program" "$verb"
         done
     done

@@ -26,7 +26,7 @@ each_verb() {
     local verb took_us
     make_drill big.sqlite --samples 200 --trials 12
     sha256sum big.sqlite > sum
-    for verb in $(rejoin-report --help | sed -n '/^Verbs:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
+    for verb in $(rejoin-report --help | sed -n '/^Commands:/,/^$/s/^  \([a-z]*\) .*/\1/p'); do
         rm -rf whole before
         mkdir whole before
         writes "$verb" whole

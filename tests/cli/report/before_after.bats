@@ -26,7 +26,7 @@ words() { "$@" | tr -s ' \n' ' '; }
     own before.sqlite 1 30s 50
     own after.sqlite 2 5s
     rejoin summary before.sqlite after.sqlite | tee two.txt
-    grep -E '^With cluster.publish.timeout 5s, the median time without a stable master was (49|50)\.[0-9] s' two.txt
+    grep -E '^The median time without a stable master was (49|50)\.[0-9] s shorter with cluster.publish.timeout 5s' two.txt
     [ "$(grep -cE '^(30s|5s) +3( +[0-9.]+){6}$' two.txt)" -eq 2 ]
     [ "$(grep -c chance two.txt)" -eq 1 ]
     catalog < two.txt | grep -F '{only_repeated_drills}'
@@ -49,11 +49,11 @@ words() { "$@" | tr -s ' \n' ' '; }
         own "after-$i.sqlite" "1$i" 5s
     done
     words rejoin summary before-?.sqlite after-?.sqlite | tee said
-    grep -E '^With cluster.publish.timeout 5s, the time without a stable master is (49|50)\.[0-9] s shorter than with 30s\.' said
+    grep -E '^The time without a stable master is (49|50)\.[0-9] s shorter with cluster.publish.timeout 5s than with 30s\.' said
     grep -E ' 30s 18 .* 5s 18 ' said
     [ "$(grep -c chance said)" -eq 0 ]
     rejoin page before-?.sqlite after-?.sqlite
-    grep -F 'class="advice">With cluster.publish.timeout 5s' clusters.html
+    grep -F 'class="advice">The time without a stable master is ' clusters.html
 }
 
 @test "real drills are named after their versions, whatever their formats" {
@@ -68,7 +68,7 @@ words() { "$@" | tr -s ' \n' ' '; }
 @test "the published study says what its setting copies, and keeps its drills apart" {
     for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
     words rejoin summary idle.sqlite writes.sqlite no-delay.sqlite | tee said
-    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB of shard files; with 1m, none\. index' said
+    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB of shard files; with 1m, it copied none\. index' said
     grep -E ' idle 1m 300000 [0-9.]+ 4 0 0.0 0.0 steady writes 1m .* idle, no delay 0ms 300000 [0-9.]+ 0 8 109.2 109.2 ' said
 }
 
@@ -145,9 +145,9 @@ holds() {
     rejoin summary small.sqlite large.sqlite | tee said
     grep -E '^20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
     grep -E '^300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
-    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB of shard files; with 20,000 documents, none.'
-    grep -F 'What was copied is not known for 1 of 6 trials' said
-    grep -F 'In 3 trials, the cluster was yellow before the fault' said
+    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB of shard files; with 20,000 documents, it copied none.'
+    grep -F 'The amount of data copied is unknown for 1 of 6 trials' said
+    grep -F 'In 3 trials, the cluster was already yellow before the fault' said
     rejoin page small.sqlite large.sqlite -o both.html
     grep -F '>Shard copies<' both.html
     rejoin workbook old.sqlite large.sqlite

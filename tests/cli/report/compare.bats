@@ -72,7 +72,7 @@ agrees_with_scipy() {
     drill three.sqlite --sizes 3 --trials 8
     drill five.sqlite --sizes 5 --trials 8 --seed 9
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" "$BATS_FILE_TMPDIR/five.sqlite" > "$tmp/out"
-    grep -F 'The master_eligible also differs between the files, so its effect cannot be separated from theirs: A 3, B 5.' "$tmp/out"
+    grep -F 'The master_eligible also differs between the files, so its effect cannot be isolated: A 3, B 5.' "$tmp/out"
     catalog 100 < "$tmp/out" | grep -F '{too_few_drills} A and B (1 and 1; {n_needed: 6}).'
     catalog 100 < "$tmp/out" | grep -F '{different_times}'
 }
@@ -161,16 +161,16 @@ PY
     drill pairless.sqlite --sizes "$(seq -s, 7)" --heap "$heaps" --nodes 7 --trials 6 --warmup 0 --seed 3
     rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" | grep -F \
-        'Comparing all set-ups at once shows no difference in 21 of 21 cases; there are too many set-ups to compare in pairs.'
+        'A test across all set-ups found no significant difference in 21 of 21 cases. There are too many set-ups to compare pairwise.'
     grep -A1 '^compared' "$tmp/out" | grep -x '' # an empty line after the head
     [ "$(grep -c '^b - a' "$tmp/out")" -eq 0 ]   # notes only of columns that are there
     rejoin-report compare "$BATS_FILE_TMPDIR/pairless.sqlite" --by heap --format md > "$tmp/md"
-    grep -F -- '- Comparing all set-ups at once shows no difference in 21 of 21 cases' "$tmp/md"
+    grep -F -- '- A test across all set-ups found no significant difference in 21 of 21 cases' "$tmp/md"
     rejoin-report page "$BATS_FILE_TMPDIR/pairless.sqlite" --where size=3 -o "$tmp/page.html"
-    grep -F 'too many to compare in pairs' "$tmp/page.html"
+    grep -F 'too many set-ups to compare pairwise' "$tmp/page.html"
     drill few.sqlite --sizes 3,4 --heap "$heaps" --trials 3 --warmup 0
     rejoin-report compare "$BATS_FILE_TMPDIR/few.sqlite" > "$tmp/out"
-    grep -F 'None of the 63 pairs shows a difference: all have too few turns.' "$tmp/out"
+    grep -F 'None of the 63 pairs shows a significant difference: all have too few turns.' "$tmp/out"
 }
 
 @test "where no two of several can be told apart, that is one sentence a block" {

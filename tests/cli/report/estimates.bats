@@ -58,15 +58,15 @@ print(sum(g["trials"] for g in json.load(sys.stdin)["groups"]))')
     drill names.sqlite --sizes 3 --trials 1 --warmup 0 --odd-names
     sqlite3 "$BATS_FILE_TMPDIR/names.sqlite" "UPDATE study SET name = 'a,b=c\\d'"
     rejoin-report summary "$BATS_FILE_TMPDIR/names.sqlite" --where 'study=a\,b\=c\\d' > "$tmp/out"
-    grep -qF 'This report includes only the selected trials (study a,b=c\d).' "$tmp/out"
+    grep -qF 'This report includes only the trials that match this filter: study a,b=c\d.' "$tmp/out"
     rejoin-report summary "$BATS_FILE_TMPDIR/names.sqlite" --where 'study=a\,b=c\\d,size=3' > /dev/null
 }
 
 @test "--where: every output says what was chosen, and of how many trials" {
     rejoin-report summary "$faults" --where size=4,fault=kill --full > "$tmp/out"
     tr '\n' ' ' < "$tmp/out" | grep -F '48 recorded, 48 planned, 8 selected: 6 recovered; 2 warm-ups left out'
-    grep -qF '* This report includes only the selected trials (master-eligible 4, fault kill).' "$tmp/out"
-    rejoin-report summary "$faults" --where size=4,fault=kill --format md | grep -qF 'selected trials (master-eligible 4, fault kill)'
+    grep -qF '* This report includes only the trials that match this filter: master-eligible 4, fault kill.' "$tmp/out"
+    rejoin-report summary "$faults" --where size=4,fault=kill --format md | grep -qF 'this filter: master-eligible 4, fault kill'
     rejoin-report summary "$faults" --where size=4,size=3 --format json | grep -qF '"where": "master-eligible 4 or 3"'
     rejoin-report summary "$faults" --format json | grep -qF '"where": null'
 }

@@ -42,16 +42,16 @@ rows() {
     serve plain
     export_it --to "$url/"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already there, 0 failed"* ]]
+    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already present, 0 failed"* ]]
     [ "$(grep -c '^document .* 201 ' log)" -eq "$(rows)" ]
     [ "$(grep -c '^document rejoin-metric ' log)" -eq "$(sqlite3 "$recorded" "SELECT count(*) FROM v_metric")" ]
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == "0 documents created, 0 updated, $(rows) already there, 0 failed"* ]]
+    [[ $stderr == "0 documents created, 0 updated, $(rows) already present, 0 failed"* ]]
     # in capitals it is the same URL, and credentials are kept off the network then too
     export_it --to "HTTP${url#http}"
     [ "$status" -eq 0 ]
-    [[ $stderr == "0 documents created, 0 updated, $(rows) already there, 0 failed"* ]]
+    [[ $stderr == "0 documents created, 0 updated, $(rows) already present, 0 failed"* ]]
     export KEY=geheim
     export_it --to HTTP://192.0.2.1:9200 --api-key-env KEY
     [ "$status" -eq 3 ]
@@ -69,10 +69,10 @@ rows() {
     recorded=all.sqlite
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(($(rows) - there)) documents created, 0 updated, $there already there, 0 failed"* ]]
+    [[ $stderr == *"$(($(rows) - there)) documents created, 0 updated, $there already present, 0 failed"* ]]
     export_it --to "$url" --view v_sample
     [ "$status" -eq 0 ]
-    [[ $stderr == *" documents created, 0 updated, $(sqlite3 "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" "SELECT count(*) FROM v_sample") already there"* ]]
+    [[ $stderr == *" documents created, 0 updated, $(sqlite3 "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" "SELECT count(*) FROM v_sample") already present"* ]]
 }
 
 # documents VIEW: the last of each id, as the server has them, in order
@@ -129,9 +129,9 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
         UPDATE node SET version = 'seen' WHERE node_id = 1"
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(($(rows) - first)) documents created, $changed updated, $((first - changed)) already there, 0 failed"* ]]
+    [[ $stderr == *"$(($(rows) - first)) documents created, $changed updated, $((first - changed)) already present, 0 failed"* ]]
     export_it --to "$url"
-    [[ $stderr == *"0 documents created, 0 updated, $(rows) already there, 0 failed"* ]]
+    [[ $stderr == *"0 documents created, 0 updated, $(rows) already present, 0 failed"* ]]
     # also of a trial: what it says, not which it is
     sqlite3 later.sqlite "UPDATE trial SET reason = 'found out later' WHERE trial_id = 1; UPDATE study SET finished_utc_us = 1"
     export_it --to "$url" --view v_trial --view v_study
@@ -151,7 +151,7 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     [ "$status" -eq 0 ]
     [[ $stderr == *"$(rows "${names[@]}") documents created, 0 updated, 0 already"* ]]
     export_it --to "$url" "${views[@]}"
-    [[ $stderr == *"0 documents created, 0 updated, $(rows "${names[@]}") already there, 0 failed"* ]]
+    [[ $stderr == *"0 documents created, 0 updated, $(rows "${names[@]}") already present, 0 failed"* ]]
 }
 
 @test "each probe and each of its intervals is a document of its own" {
@@ -179,7 +179,7 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     begun=$SECONDS
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already there, 0 failed"* ]]
+    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already present, 0 failed"* ]]
     [ $((SECONDS - begun)) -ge 2 ]
     grep -q '^document .* 429 ' log
 }
@@ -188,7 +188,7 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     serve late-primary
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already there, 0 failed"* ]]
+    [[ $stderr == *"$(rows) documents created, 0 updated, 0 already present, 0 failed"* ]]
     grep -q '^document .* 503 ' log
     [ "$(grep '^POST' log | grep -vcF '/_bulk?timeout=30s ')" -eq 0 ]
 }
@@ -287,11 +287,11 @@ for text in sorted(json.dumps({n: v for n, v in json.loads(line).items() if n no
     there=$(grep -c '^document .* 201 ' log)
     [ "$there" -gt 0 ]
     [ "$there" -lt "$(rows)" ]
-    [[ $stderr == *"export incomplete ($there documents are there; run the same command to continue): $url: "*"(tried 3 times)" ]]
+    [[ $stderr == *"export incomplete ($there documents exported so far; run the same command to continue): $url: "*"(tried 3 times)" ]]
     kill -USR1 "$server"
     export_it --to "$url"
     [ "$status" -eq 0 ]
-    [[ $stderr == *"$(($(rows) - there)) documents created, 0 updated, $there already there, 0 failed"* ]]
+    [[ $stderr == *"$(($(rows) - there)) documents created, 0 updated, $there already present, 0 failed"* ]]
 }
 
 # certificate NAME SAN: an authority and what it signs are one
@@ -323,7 +323,7 @@ unsafe() {
     [ "$(grep -cE '^(PUT|POST) .* ApiKey correct-horse$' log)" -eq "$(grep -cE '^(PUT|POST) ' log)" ]
     SECRET=battery-staple export_it --to "$url" --insecure --bearer-env SECRET
     [ "$status" -eq 0 ]
-    [[ $stderr == *", $(rows) already there"* ]]
+    [[ $stderr == *", $(rows) already present"* ]]
     grep -q '^POST .* Bearer battery-staple$' log
     export_it --to "http${url#https}" # no TLS to who wants it
     [ "$status" -eq 3 ]

@@ -30,10 +30,10 @@ words() { "$@" | tr -s ' \n' ' '; }
     unpack machine-retries-5
     rejoin-report compare "$tmp"/machine-retries-[35].sqlite | grep -E '^kernel setting: net.ipv4.tcp_retries2 +3 +5$'
     words rejoin-report compare "$tmp"/machine-retries-[35].sqlite |
-        grep -F 'Failover: the trials do not overlap: every trial with B was slower than every trial with A (15.2 to 18.7 s versus 3.90 to 4.38 s)'
+        grep -F 'Failover: every trial with B was slower than every trial with A (15.2 to 18.7 s versus 3.90 to 4.38 s)'
     rejoin-report merge "$tmp/both.sqlite" "$tmp"/machine-retries-[35].sqlite
     refuses 2 'the kernel setting net.ipv4.tcp_retries2 (3; 5)' rejoin-report summary "$tmp/both.sqlite" --pool
-    words rejoin-report summary "$tmp/both.sqlite" | grep -F 'With net.ipv4.tcp_retries2 3, the median '
+    words rejoin-report summary "$tmp/both.sqlite" | grep -F ' shorter with net.ipv4.tcp_retries2 3 than '
 }
 
 @test "programs keep the rejoin and the boot of a node that was only paused" {

@@ -51,7 +51,7 @@ for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
 assert "longer" not in headline and "interval" not in text and "--set trials=18" in text, text
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 END
-    grep -F 'It would take more trials to tell which size is faster.' "$tmp/a.txt"
+    grep -F 'More trials are needed to tell which size is faster.' "$tmp/a.txt"
 }
 
 @test "the study's first sheet gives advice, repeats no figure of its table, warns of nothing, and fits 80 columns" {
@@ -87,7 +87,7 @@ END
     check << 'END'
 assert sheet_heads.count("median") == 4 and "Time to green" in sheet_text and "green [s]" in text.replace("\u00a0", " ")
 assert len(book["Summary"]._charts) == 4 and "<b>Time to green" in page[:page.index("</header>")]
-assert headline.startswith("With indices 0, the median time to green was 24.1 s shorter than with 600"), headline
+assert headline.startswith("The median time to green was 24.1 s shorter with indices 0 than with 600"), headline
 END
     rejoin compare "$tmp/study.sqlite" --by size | grep -F '* Use 3 master-eligible nodes.'
     reports "$tmp/study.sqlite" --metric reelection
@@ -198,7 +198,7 @@ END
     rejoin sign "$tmp/signed.sqlite" --name 'A. Person' --decision accepted
     rejoin summary "$tmp/signed.sqlite" > "$tmp/said"
     [ "$(grep -c 'Next' "$tmp/said")" -eq 1 ]
-    grep -F 'Next, to check the recording:' "$tmp/said"
+    grep -F 'Next, verify the recording:' "$tmp/said"
 }
 
 @test "the first sheet needs no word of the method, with few trials or with many" {

@@ -121,7 +121,7 @@ year() {
     year
     cd "$BATS_FILE_TMPDIR"
     rejoin summary year.sqlite --since 2026-01-04 > "$tmp/out"
-    grep -F 'This report includes only the selected trials (a start since 2026-01-04 00:00:00 UTC).' "$tmp/out"
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'only the trials that match this filter: a start since 2026-01-04 00:00:00 UTC.'
     grep -E '^year \(2026-01-05\).* 8 ' "$tmp/out"
     run ! grep -F 2026-01-02 "$tmp/out"
     run rejoin summary year.sqlite --since yesterday
@@ -138,9 +138,9 @@ year() {
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 7)"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a stable master is longer: '
+    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a stable master has been longer: '
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
-    grep -F 'Since 2026-01-07, the time without a stable master is longer: ' "$tmp/page.html"
+    grep -F 'Since 2026-01-07, the time without a stable master has been longer: ' "$tmp/page.html"
     [ "$(grep -o '2026-01-[01][0-9]: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]
     # the same change, seen by five drills
     year

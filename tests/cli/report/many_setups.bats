@@ -28,10 +28,10 @@ in_a_cpu_minute() (
 
     in_a_cpu_minute rejoin-report compare "$many" | tr -s ' \n' ' ' > "$tmp/out"
     grep -F 'across all 200 set-ups' "$tmp/out"
-    grep -F 'There are too many rows to compare in pairs; choose up to 20 with --where.' "$tmp/out"
+    grep -F 'There are too many rows to compare pairwise; use --where to select at most 20.' "$tmp/out"
 
     in_a_cpu_minute rejoin-report page "$many" -o "$tmp/many.html"
-    grep -qF 'Only the first 12 of 25 set-ups have charts' "$tmp/many.html"
+    grep -qF 'Only the first 12 of 25 set-ups are charted' "$tmp/many.html"
     [ "$(stat -c %s "$tmp/many.html")" -lt 3000000 ]
 
     in_a_cpu_minute rejoin-report workbook "$many" -o "$tmp/many.xlsx"
@@ -40,7 +40,7 @@ import openpyxl, sys
 book = openpyxl.load_workbook(sys.argv[1], read_only=True)
 compare = [[c for c in r if c is not None] for r in book["Compare"].iter_rows(values_only=True)]
 assert len(compare) < 30, len(compare)
-assert any("too many to compare in pairs" in str(c) for r in compare for c in r), compare
+assert any("too many set-ups to compare pairwise" in str(c) for r in compare for c in r), compare
 assert any("3 master-eligible, stop, heap 7" in r for r in book["Summary"].iter_rows(values_only=True)), "no heap 7"
 PY
     python tests/cli/report/workbook_cells.py "$tmp/many.xlsx" Elections

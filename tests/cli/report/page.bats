@@ -54,7 +54,7 @@ lacks() {
     page full
     has full '<b>three-four-five</b>' '>{not_recovered: 6, 72}</h1>' 'elasticsearch 8.19.0; {some_eligible: 5, 3, 4 or 5}' \
         '{late_poll}' '{fault_issued}' '6 warm-ups left out' \
-        'Share of trials finished, with 95% confidence band' 'The slow tail' 'Where the time went' 'From the fault to the stable master' \
+        'Share of trials finished, with 95% confidence band' 'The slow tail' 'Where the time went' 'From the fault until there is a stable master' \
         'against 3' 'without a stable master</text>' 'the median and the worst trial of each set-up'
 }
 
@@ -91,14 +91,14 @@ lacks() {
     # they stand for all trials, and the last for the longest
     longest=$(grep -o 'class="nr main" data-h="worst">[0-9.]*' "$tmp/header" | grep -o '[0-9.]*$')
     [ "$(grep -oE '<title>[0-9]+ trials' "$tmp/header" | awk -F '[> ]' '{ n += $2 } END { print n }')" -eq 230 ]
-    last=$(grep -o '<title>[^<]*' "$tmp/header" | tail -1 | grep -oE '[0-9.]+ s$')
-    awk -v a="${last% s}" -v b="$longest" 'BEGIN { exit !(a - b < 0.0055 && b - a < 0.0055) }'
+    last=$(grep -o '<title>[^<]*' "$tmp/header" | tail -1 | grep -oE '[0-9.]+ s\)?$')
+    awk -v a="${last% s*}" -v b="$longest" 'BEGIN { exit !(a - b < 0.0055 && b - a < 0.0055) }'
 }
 
 @test "without a fault: no time without a master, but who was master" {
     drill noop.sqlite --faults noop --sizes 3 --trials 6 --warmup 0
     page noop
-    has noop '>No master change in 6 trials without a fault</h1>' 'In seconds; no node was touched.'
+    has noop '>No master change in 6 trials without a fault</h1>' 'Times are in seconds; no fault was injected.'
     lacks noop 'without a stable master</text>' '{dots}'
 }
 
@@ -151,7 +151,7 @@ END
 
 @test "what is chosen shows, and nothing else is counted" {
     page full --where size=4,fault=kill --metric detection,rejoin --from fault_done
-    has full 'only the selected trials' 'measured from the moment the fault' '>4 master-eligible' '<b>Detection</b>'
+    has full 'only the trials that match' 'measured from the moment the fault' '>4 master-eligible' '<b>Detection</b>'
     lacks full '>3 master-eligible' '>5 master-eligible' '<h3>Stable master</h3>'
     page full --by fault --include-warmup
     has full '>kill<' '6 warm-ups included'
@@ -184,7 +184,7 @@ END
     has no-study '>{no_study}</h1>' '<b>Failover drill</b>'
     drill one.sqlite --trials 1 --warmup 0 --sizes 3
     page one
-    has one '3 master-eligible' 'Single trials; too few for quartiles'
+    has one '3 master-eligible' 'Individual trials (too few for quartiles)'
     has one 'rejoin-collector run three-four-five.yml<' \
         'sqlite 3.40.1, curl 7.88.1<' 'net.ipv4.tcp_retries2 15<' 'both clocks were read within 3 us'
     lacks one 'The slow tail' # of one time
@@ -197,7 +197,7 @@ END
     ! grep -F '.5</text>' "$tmp/terms" || false
     drill limits.sqlite --trials 3 --no-reelection 3
     page limits
-    has limits 'No trial got there within its limit' '&gt; 119.99' '</b>, first: trial' 'If no trial has that time, they are the first'
+    has limits 'No trial reached this point before the timeout' '&gt; 119.99' '</b>, first: trial' 'If that time was not measured in any trial, the first'
     lacks limits '</b>, best: trial'
 }
 
@@ -256,4 +256,9 @@ needs_browser() {
     page watched
     /usr/bin/python3 tests/cli/report/page_axe.py "$venv"/lib/python3*/site-packages/axe_playwright_python/axe.min.js \
         "$tmp"/{full,left,watched}.html
+}
+
+@test "the time with two masters is explained" {
+    page full --metric dual_master
+    has full 'Time during which two nodes reported different masters.'
 }

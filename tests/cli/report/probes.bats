@@ -42,11 +42,11 @@ gate() {
 
 @test "one trial: the first alert comes after, before or with the end of the outage, or during one without an end" {
     given one 'alerted(1, 100); outage(1, 92.4, 92.6)'
-    says "The first alert fired 7 s after the failover ended, and 100 s after the fault. Alert: NodeDown."
+    says "The first alert fired 100 s after the fault (7 s after the failover ended). Alert: NodeDown."
     gate 1 'first_alert.max<60s'
     gate 0 'first_alert.max<2m'
     given one 'alerted(1, 25); outage(1, 92.4, 92.6)'
-    says "The first alert fired 68 s before the failover ended"
+    says "The first alert fired 25 s after the fault (68 s before the failover ended)"
     rejoin summary "$db" --from fault_done | grep -F "The first alert fired 25 s after the fault. "
     given one 'alerted(1, 93); outage(1, 92.4, 92.6)'
     says "93 s after the fault, about when the failover ended."
@@ -64,18 +64,18 @@ gate() {
     given one 'probe(1, "alerts", (21, "unknown", "HTTP status 503"), (60, "ok")); metric(1, "first_alert", 20)'
     says "The monitoring system did not respond for 40 of 180 s, so an alert may have been missed. First error: HTTP status 503."
     never_says "no alert fired"
-    gate 6 'first_alert.max<60s' "unknown during part of a trial"
+    gate 6 'first_alert.max<60s' "probe data is incomplete"
 
     given one 'probe(1, "alerts", (-1, "unknown", "HTTP status 401"))'
     says "The monitoring system did not respond for 180 s, so it is unknown whether an alert fired. First error: HTTP status 401."
     gate 6 'first_alert.max<60s'
 
     given one 'probe(1, "alerts"); incident(1, "alerts_unresolved", "NodeDown still fires")'
-    says "Alerts from the previous trial were still firing at the fault"
+    says "Alerts from the previous trial were still firing when the fault was injected"
     never_says "no alert fired"
 
     given one 'alerted(1, 12); db.execute("UPDATE trial SET outcome = ?", ("disturbed",))'
-    says "No trial that observed alerts could be measured"
+    says "None of the trials that monitored alerts could be measured"
     gate 6 'first_alert.max<60s'
 }
 
@@ -83,7 +83,7 @@ gate() {
     given three 'alerted(1, 11); alerted(2, 14); probe(3, "alerts", (-1, "unknown"))'
     says "In 2 of 3 trials, the first alert fired"
     says "did not respond for 180 s in 1 of 3 trials"
-    gate 6 'first_alert.max<60s' "unknown during part of a trial in 1 trial" --junit "$tmp/gate.xml"
+    gate 6 'first_alert.max<60s' "probe data is incomplete in 1 trial" --junit "$tmp/gate.xml"
     grep -F '<failure type="undecided"' "$tmp/gate.xml"
     gate 1 'first_alert.max<5s'
 }
@@ -129,7 +129,7 @@ for t in 1, 2, 3:
     says "The check 'pipeline' passed after all 3 trials."
     gate 1 'failed_checks=0'
     gate 1 'failed_checks.shop=0'
-    gate 6 'failed_checks.shop2=0' "unknown during part of a trial in 1 trial"
+    gate 6 'failed_checks.shop2=0' "probe data is incomplete in 1 trial"
     gate 0 'failed_checks.pipeline=0'
     gate 6 'failed_checks.sho=0' "no trial observed the check 'sho'"
     refuses 2 "expected the name of a check" rejoin gate "$db" --require 'failed_checks.=0'
@@ -174,7 +174,7 @@ probe(1, "search", *((t, ("ok", "slow")[t % 2]) for t in range(170)), (170, "unk
 probe(1, "=<u>", (1, "failed", "@SUM(A1) <i>\x1b[1m"), (5, "ok"), required=True)
 incident(1, "probe_failed", "check =<u> failed: <i>\x1b[1m")'
     says "and 500 more."
-    says "492 more alerts are not listed"
+    says "492 more alerts are not shown"
     rejoin summary "$db" --format md > "$tmp/a.md"
     rejoin summary "$db" --format json > "$tmp/a.json"
     rejoin page "$db" -q -o "$tmp/a.html"
@@ -196,7 +196,7 @@ xml.dom.minidom.parseString(read("a.xml"))
 page = read("a.html")
 assert len(read("text")) < 5000 and len(page) < 400_000
 assert all(f'class="m p-{look}"' in page for look in ("fine", "slow", "failed", "unknown", "firing"))
-assert "The first 8 of 502 alerts are drawn." in page
+assert "Only the first 8 of 502 alerts are shown." in page
 assert page.index("The first alert fired") < page.index("<nav")
 
 summary = json.loads(read("a.json"))

@@ -85,7 +85,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     gate 0
     # the trial that was cut off counts nowhere
     sentences > said
-    run ! grep "survived the loss of 0" said
+    run ! grep "survived losing 0" said
     grep "{all_recovered: 3}" said
 }
 

@@ -72,7 +72,7 @@ setup() {
     cd "$BATS_TEST_TMPDIR"
     rejoin-report merge --quiet both.sqlite 3.sqlite 5.sqlite
     rejoin-report summary both.sqlite > said.txt
-    head -1 said.txt | grep -F 'With net.ipv4.tcp_retries2 3, the median failover time was '
+    head -1 said.txt | grep '^The median failover time was .* shorter with net.ipv4.tcp_retries2 3 '
     grep -F 'Rejoin: every trial with net.ipv4.tcp_retries2 5 was slower' said.txt
     catalog 100 < said.txt | grep -F '{only_repeated_drills}'
 }

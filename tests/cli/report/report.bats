@@ -53,12 +53,12 @@ END
         UPDATE trial SET outcome = 'no_rejoin', reason = 'es-2 stays away: too old: node cannot join: x' WHERE trial_id = 2"
     python3 tests/seal/reseal.py "$db"
     run rejoin-report summary "$db"
-    [[ ${lines[0]} != *"cannot join each other" ]]
+    [[ ${lines[0]} != *"cannot form a cluster" ]]
     [[ $output != *"es-2 stays away"* ]]
     sqlite3 "$db" "UPDATE trial SET diagnosis = 'version' WHERE trial_id = 2"
     python3 tests/seal/reseal.py "$db"
     run rejoin-report summary "$db"
-    [ "${lines[0]}" = "8.19.0 and 9.2.0 cannot join each other" ]
+    [ "${lines[0]}" = "Nodes running 8.19.0 and 9.2.0 cannot form a cluster" ]
     [[ $output == *"! es-2 stays away: too old."* ]]
 }
 
@@ -156,7 +156,7 @@ assert [r["n"] for r in json.load(sys.stdin)["rows"] if r["metric"] == "recovery
 @test "the witness: how the polls differ from the nodes' own logs" {
     drill logs.sqlite --sizes 3 --trials 4 --warmup 0 --nodes 3 --logs
     rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full > "$tmp/out"
-    grep -E "^log check +polls saw a change of master a median of 4\\.[0-9] ms after it was logged .*, n = 8$" <(grep -A 1 "^log check" "$tmp/out" | xargs)
+    grep -E "^log check +the median delay between a logged master change and the poll that detected it was 4\\.[0-9] ms .range .*, n = 8.$" <(grep -A 1 "^log check" "$tmp/out" | xargs)
     # as plain SQL has it, and in the workbook
     rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --format json | python -c '
 import json, sqlite3, statistics, sys
@@ -171,7 +171,7 @@ assert abs(seen["median_s"] - statistics.median(diffs)) < 1e-9, seen
     # a poll that saw it too early is told
     sqlite3 "$BATS_FILE_TMPDIR/logs.sqlite" "UPDATE log_event SET lo_us = lo_us + 100000, hi_us = hi_us + 100000
         WHERE trial_id = 1"
-    rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full | tr -s ' \n' ' ' | grep -F '; 2 were seen BEFORE they were logged'
+    rejoin-report summary "$BATS_FILE_TMPDIR/logs.sqlite" --full | tr -s ' \n' ' ' | grep -F '; the polls saw 2 of them BEFORE the logged time'
 }
 
 @test "the witness of a real drill is the view's, with lines missing, doubled and not placed too" {

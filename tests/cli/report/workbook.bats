@@ -53,7 +53,7 @@ assert len(got) == len(want) > 1000, (len(got), len(want))
 for a, b in zip(got, want):
     assert all(x == y or math.isclose(x, y, abs_tol=1e-9) for x, y in zip(a, b)), (a, b)
 sheet = openpyxl.load_workbook(sys.argv[3], read_only=True)["Timeline"]
-assert next(sheet.iter_rows(values_only=True))[0] == "Timeline of trial 7, in seconds from its fault"
+assert next(sheet.iter_rows(values_only=True))[0] == "Timeline of trial 7, in seconds since the fault"
 END
     cp "$db" "$tmp/c-raw.xlsx"
     run rejoin-report workbook "$tmp/c-raw.xlsx" -o "$tmp/c.xlsx" --raw
@@ -77,7 +77,7 @@ for name in ("Trials", "Figures"):
     rows, said, area = sheet.max_row - head, sheet.oddHeader.center.text, "".join(sheet.print_area or "")
     if rows > 500:
         n_long += 1
-        assert said == f"Printed: the first 500 of {rows:,} rows", said
+        assert said == f"Only the first 500 of {rows:,} rows are printed", said
         assert int(re.search(r"\$(\d+)$", area).group(1)) == head + 500, area
     else:
         assert not said and not area, (name, said, area)
@@ -136,7 +136,7 @@ PY
     unzip -q "$tmp/a.xlsx" -d "$tmp/a"
     cat "$tmp"/a/xl/charts/chart*.xml > "$tmp/charts"
     grep -qE 'bins of 0?[0-9.]+ s' "$tmp/charts"
-    grep -q 'share of trials within a time' "$tmp/charts"
+    grep -q 'cumulative share of trials' "$tmp/charts"
 }
 
 @test "every text can be read on every mark" {

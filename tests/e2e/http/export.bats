@@ -30,7 +30,7 @@ forget() {
     run rejoin-report export "$recorded" --to "$(url)"
     echo "$output"
     [ "$status" -eq 0 ]
-    [[ $output == *"0 documents created, 0 updated, "*" already there, 0 failed"* ]]
+    [[ $output == *"0 documents created, 0 updated, "*" already present, 0 failed"* ]]
     python3 "$E2E/export_equals_sql.py" "$recorded" "$(url)" > second
     cat first
     cmp first second

@@ -109,7 +109,7 @@ untouched() {
     run rejoin-collector watch --hosts http://127.0.0.1:1 --for 1x
     echo "$output"
     [ "$status" -eq 2 ]
-    [[ $output == *"--for: '1x' is not a duration with a unit"* ]]
+    [[ $output == *"--for: '1x' is not a valid duration; use a number with a unit"* ]]
     run rejoin-collector watch --hosts http://127.0.0.1:1 --db w.sqlite
     echo "$output"
     [ "$status" -eq 3 ]

@@ -5,7 +5,7 @@
 /* Pods with random names never come back, so a long log can have hundreds. */
 enum { MOST_NODES = 5 };
 
-#define NOT_BACK ", and is not back at the end of these logs"
+#define NOT_BACK ", and had not returned by the end of these logs"
 
 static void add_beginning(const struct past_absence *absence, struct str *text)
 {
@@ -30,12 +30,11 @@ static void add_beginning(const struct past_absence *absence, struct str *text)
 		break;
 	case ABSENT_FAILED_START:
 	case ABSENT_STARTED:
-		str_addf(text, "has been away since %s or earlier" NOT_BACK, at);
+		str_addf(text, "has been absent since %s or earlier" NOT_BACK, at);
 		break;
 	case ABSENT_NEVER_JOINED:
 		str_addf(text,
-			 "had no master from %s or earlier, and has not joined a cluster since",
-			 at);
+			 "has had no master since %s or earlier, and has not joined a cluster", at);
 		break;
 	}
 }
@@ -60,7 +59,8 @@ static void add_absence(const struct past_absence *absence, ending_sentences *se
 		vec_push(sentences, absence_sentence(absence));
 	if (absence->started_us)
 		vec_push(sentences,
-			 mem_printf("%s was started at %s and found no master before its log ends",
+			 mem_printf("%s was started at %s and had not found a master by the end of "
+				    "its log",
 				    absence->node, clock_second_text(absence->started_us, at)));
 }
 
@@ -89,7 +89,7 @@ static bool has_unknown_role(const struct past *past)
 
 static char *count_sentence(const struct past_quorum *quorum, const char *meaning)
 {
-	return mem_printf("Of the %d master-eligible nodes that these logs name, %d %s left, %s",
+	return mem_printf("Of the %d master-eligible nodes mentioned in these logs, %d %s left, %s",
 			  quorum->n_eligible, quorum->n_left, quorum->n_left == 1 ? "is" : "are",
 			  meaning);
 }
@@ -105,8 +105,8 @@ static char *quorum_sentence(const struct past *past)
 	case QUORUM_HOLDS:
 		return count_sentence(quorum, "which is enough for a quorum");
 	case QUORUM_NO_SPARE:
-		return count_sentence(quorum,
-				      "so unless there are more, the cluster cannot lose another");
+		return count_sentence(quorum, "so unless there are others, the cluster cannot "
+					      "afford to lose another one");
 	case QUORUM_MINORITY:
 		return count_sentence(quorum, "which may be too few for a quorum");
 	case QUORUM_NONE_LEFT:
@@ -126,8 +126,8 @@ static char *quorum_sentence(const struct past *past)
 		return mem_strdup(
 			"These logs do not say how many master-eligible nodes are left, so the "
 			"quorum may be at risk");
-	return mem_strdup("These logs do not say whether an absent node is master-eligible, so the "
-			  "quorum may be at risk");
+	return mem_strdup("These logs do not show whether any of the absent nodes is "
+			  "master-eligible, so the quorum may be at risk");
 }
 
 ending_sentences ending_tell(const struct past *past)

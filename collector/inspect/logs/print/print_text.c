@@ -239,7 +239,8 @@ static void add_answer(const struct past *past, struct str *text)
 	if (total.n_won)
 		str_addf(text, "%zu election%s. ", total.n_won, plural(total.n_won));
 	if (total.least_us < US_PER_S / 10 && total.most_us == INT64_MAX) {
-		str_add(text, "These logs do not show how long there was no master.\n");
+		str_add(text,
+			"These logs do not show how long the cluster was without a master.\n");
 	} else {
 		str_add(text, "There was no master for ");
 		if (total.n_open)
@@ -254,8 +255,8 @@ static void add_answer(const struct past *past, struct str *text)
 		str_add(text, ".\n");
 	}
 	if (total.n_stopped)
-		str_addf(text, "  * %zu of them began because the master was stopped.\n",
-			 total.n_stopped);
+		str_addf(text, "  * %zu election%s happened because the master was stopped.\n",
+			 total.n_stopped, plural(total.n_stopped));
 }
 
 /* Names the longest time that a node had no master, if that is not proven of the cluster. */
@@ -292,10 +293,10 @@ static void add_stalls(const struct past *past, struct str *text)
 	vec_for (stall, &past->stalls)
 		if (past_stall_us(stall) > past_stall_us(longest))
 			longest = stall;
-	str_add(text, "  * Without an election, the cluster accepted no updates");
+	str_add(text, "  * Outside of elections, the cluster stopped accepting updates");
 	if (past->stalls.n > 1)
-		str_addf(text, " %zu times; the longest was", past->stalls.n);
-	str_addf(text, " for at least %.1f s, at %s. The master waited for %s.\n",
+		str_addf(text, " %zu times; the longest stall lasted", past->stalls.n);
+	str_addf(text, " for at least %.1f s, at %s. The master was waiting for %s.\n",
 		 past_seconds_down(past_stall_us(longest)), past_minute(longest->from_us, at),
 		 longest->waited_for ? longest->waited_for : "other nodes");
 }
@@ -333,15 +334,17 @@ static void add_lost_contact(const struct past *past, struct str *text)
 		return;
 	longest = longest_outage(&past->lost_contact);
 	if (past->lost_contact.n == 1)
-		str_addf(text, "  * Without an election, %s lost contact with its master",
+		str_addf(text, "  * Outside of elections, %s lost contact with its master",
 			 longest->node);
 	else
 		str_addf(text,
-			 "  * Without an election, nodes lost contact with their master %zu times; "
-			 "the longest was %s",
+			 "  * Outside of elections, nodes lost contact with their master %zu "
+			 "times; in the longest case, %s was out of contact",
 			 past->lost_contact.n, longest->node);
 	add_length_and_time(longest, text);
-	str_add(text, longest->detail == DETAIL_REMOVED ? " The master had removed it.\n" : "\n");
+	str_add(text, longest->detail == DETAIL_REMOVED
+			      ? " The master had removed it from the cluster.\n"
+			      : "\n");
 }
 
 static void add_joining(const struct past *past, struct str *text)
@@ -353,11 +356,11 @@ static void add_joining(const struct past *past, struct str *text)
 	longest = longest_outage(&past->joining);
 	if (past->joining.n == 1)
 		str_addf(text, "  * %s%s waited to join a cluster",
-			 longest->lacks_start ? "" : "After its start, ", longest->node);
+			 longest->lacks_start ? "" : "After starting, ", longest->node);
 	else
 		str_addf(text,
-			 "  * After their start, nodes waited to join a cluster %zu times; the "
-			 "longest was %s",
+			 "  * After starting, nodes had to wait to join a cluster %zu times; in "
+			 "the longest case, %s waited",
 			 past->joining.n, longest->node);
 	add_length_and_time(longest, text);
 	str_add(text, "\n");
@@ -381,9 +384,9 @@ static void add_resets(const struct past *past, struct str *text)
 
 	if (node)
 		str_addf(text,
-			 "  * The connection of %s to its master was closed or reset while both "
-			 "kept running; check the network, and any firewall or proxy between "
-			 "them.\n",
+			 "  * The connection between %s and its master was closed or reset while "
+			 "both were still running; check the network, and any firewall or proxy "
+			 "between them.\n",
 			 node);
 }
 
@@ -465,7 +468,7 @@ static int by_count(const void *left, const void *right)
 static void add_why_left(const struct tally *tally, struct str *text)
 {
 	if (tally->detail == DETAIL_UNHEALTHY) {
-		str_add(text, " (health check of its disk failed)");
+		str_add(text, " (disk health check failed)");
 		return;
 	}
 	str_addf(text, " (%s",
@@ -497,8 +500,8 @@ static void add_left(const struct past *past, struct str *text)
 		tally->n++;
 	}
 	vec_sort(&tallies, by_count);
-	str_addf(text, "  * A node left the cluster %zu time%s: ", past->left.n,
-		 plural(past->left.n));
+	str_addf(text, "  * %s left the cluster %zu time%s: ", tallies.n > 1 ? "Nodes" : "A node",
+		 past->left.n, plural(past->left.n));
 	for (size_t i = 0; i < tallies.n && i < SHOWN; i++) {
 		tally = &tallies.v[i];
 		str_addf(text, "%s%s", i ? ", " : "", tally->node);
@@ -516,7 +519,7 @@ static void add_others(const struct input *input, struct str *text)
 
 	if (!input->others.n)
 		return;
-	str_addf(text, "  * %zu file%s not the log of a server: ", input->others.n,
+	str_addf(text, "  * %zu file%s not in a recognized server log format: ", input->others.n,
 		 input->others.n == 1 ? " is" : "s are");
 	for (size_t i = 0; i < input->others.n && i < SHOWN; i++)
 		str_addf(text, "%s%s", i ? ", " : "", input->others.v[i]);

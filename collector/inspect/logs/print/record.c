@@ -49,9 +49,9 @@ static char *plan_text(const struct past *past, const char *command_line)
 	char from[32], to[32];
 
 	past_span(past, &from_us, &to_us);
-	return mem_printf("# No plan: rejoin read these elections out of logs from %s to %s UTC.\n"
-			  "# %s\n",
-			  past_minute(from_us, from), past_minute(to_us, to), command_line);
+	return mem_printf(
+		"# No plan: rejoin found these elections in logs covering %s to %s UTC.\n# %s\n",
+		past_minute(from_us, from), past_minute(to_us, to), command_line);
 }
 
 /* Returns how things stand when the logs end, or NULL if all nodes are back. The caller frees it.
@@ -96,7 +96,8 @@ static int find_nodes(struct recorder *r, struct err *err)
 	if (r->nodes.n <= TRACK_MAX_NODES)
 		return 0;
 	return err_set(err, ERR_USAGE,
-		       "--db: the logs name %zu nodes, and a recording holds %d; use --since",
+		       "--db: the logs mention %zu nodes, but a recording can hold at most %d; use "
+		       "--since to narrow the time range",
 		       r->nodes.n, TRACK_MAX_NODES);
 }
 
@@ -311,7 +312,8 @@ int record_past(const struct clusters *clusters, const char *db, int argc, char 
 	struct stat st;
 
 	if (stat(db, &st) == 0 && st.st_size > 0)
-		return err_set(err, ERR_USAGE, "--db: %s already exists; name another file", db);
+		return err_set(err, ERR_USAGE, "--db: %s already exists; choose another file name",
+			       db);
 	if (store_open(db, STORE_CREATE, &store, err))
 		return err->code;
 	for (size_t i = 0; i < clusters->n && !err->code; i++) {

@@ -66,7 +66,8 @@ static void add_other(struct input *input, const char *name, bool is_old, char *
 {
 	vec_push(&input->others, mem_strdup(name));
 	if (is_old)
-		past_warn(input->past, "%s: version 6 or older, which rejoin does not read", name);
+		past_warn(input->past,
+			  "%s: written by version 6 or older, which rejoin does not support", name);
 	if (is_old && !input->too_old)
 		input->too_old = mem_strdup(name);
 	if (input->first_line)
@@ -94,8 +95,10 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	while (fill_block(file, &decode, &block, &input->n_bytes, &n))
 		scan_block(&scan, &block, false);
 	if (n < 0)
-		past_warn(past, "%s: damaged or cut off, so only its beginning was read: %s", shown,
-			  archive_error_string(file));
+		past_warn(
+			past,
+			"%s: the file is damaged or truncated, so only the first part was read: %s",
+			shown, archive_error_string(file));
 	/* There is room, because a full block was scanned. */
 	if (block.n && block.bytes[block.n - 1] != '\n')
 		block.bytes[block.n++] = '\n';
@@ -191,8 +194,10 @@ static int read_entries(struct input *input, struct archive *file, const char *p
 	if (code != ARCHIVE_EOF && !n_entries)
 		err_set(err, ERR_ENV, "cannot read %s: %s", path, archive_error_string(file));
 	else if (code != ARCHIVE_EOF)
-		past_warn(input->past, "%s: damaged or cut off, so only its beginning was read: %s",
-			  input->past->hides_names ? "a file" : path, archive_error_string(file));
+		past_warn(
+			input->past,
+			"%s: the file is damaged or truncated, so only the first part was read: %s",
+			input->past->hides_names ? "a file" : path, archive_error_string(file));
 	return err->code;
 }
 
@@ -201,9 +206,10 @@ static int refuse_unread(const char *path, int error_number, const char *why, st
 {
 	if (error_number != EACCES)
 		return err_set(err, ERR_ENV, "cannot read %s: %s", path, why);
-	return err_set(err, ERR_ENV,
-		       "cannot read %s: %s; run rejoin with sudo, or as the server's user", path,
-		       strerror(EACCES));
+	return err_set(
+		err, ERR_ENV,
+		"cannot read %s: %s; run rejoin with sudo, or as the user that runs the server",
+		path, strerror(EACCES));
 }
 
 static int read_file(struct input *input, const char *path, const char *node, struct err *err)

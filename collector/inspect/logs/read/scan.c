@@ -290,27 +290,27 @@ static void warn_of_damage(struct scan *scan)
 
 	if (scan->n_cut)
 		past_warn(scan->past,
-			  "%s: lines about masters are cut off ('>'), %" PRId64
-			  " in total; export them with journalctl --no-pager -o cat",
+			  "%s: master-related log lines are truncated (they end in '>'), %" PRId64
+			  " in total; export the log with journalctl --no-pager -o cat",
 			  scan->name, scan->n_cut);
 	if (scan->n_broken)
 		past_warn(scan->past,
-			  "%s: a line about a master is cut or has two entries in one at %s, the "
-			  "first of %" PRId64,
+			  "%s: a master-related log line at %s is truncated or merged with another "
+			  "entry (%" PRId64 " in total)",
 			  scan->name, past_minute(scan->broken_us, at), scan->n_broken);
 	if (scan->lines.clock.set_back_us)
 		past_warn(scan->past,
-			  "%s: the clock goes back to %s, so outages of that night may be missing; "
-			  "set --timezone to the zone of the server",
+			  "%s: the clock jumps back to %s, so outages during that night may be "
+			  "missing; set --timezone to the server's time zone",
 			  scan->name, clock_second_text(scan->lines.clock.set_back_us, at));
 	if (scan->lines.clock.has_seconds)
 		past_warn(scan->past,
-			  "%s: times without milliseconds, so durations can be off by 1 s",
+			  "%s: the timestamps have no milliseconds, so durations can be off by 1 s",
 			  scan->name);
 	if (scan->n_zeros)
 		past_warn(scan->past,
-			  "%s: %" PRId64 " NUL bytes, which is typical after a power failure; "
-			  "lines may be missing there",
+			  "%s: contains %" PRId64 " NUL bytes, which is typical after a power "
+			  "failure; some lines may be missing",
 			  scan->name, scan->n_zeros);
 }
 

@@ -94,8 +94,8 @@ void copies_drop(struct past *past)
 	past->events.n = n;
 	if (offset_us)
 		past_warn(past,
-			  "the plain logs are %g h ahead of the JSON logs of the same node; set "
-			  "--timezone to the zone of the servers",
+			  "the plain-text logs are %g h ahead of the same node's JSON logs; set "
+			  "--timezone to the servers' time zone",
 			  (double)offset_us / (double)US_PER_S / 3600);
 	qsort(events, n, sizeof *events, by_time);
 }

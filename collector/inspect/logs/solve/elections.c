@@ -307,7 +307,7 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 	char from[32];
 
 	if (is_straggler)
-		others = "; the others had one";
+		others = "; the other nodes had a master";
 	else if (!election->merged.least_us)
 		others = "; the other nodes' logs would show whether they had one";
 	if (outage->term >= 0 || (election->is_open && outage->node != election->merged.node))
@@ -316,7 +316,8 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 	if (outage->is_last && !outage->least_us && election->is_open)
 		past_warn(past, "%s had no master when its log ended, at %s", outage->node, from);
 	else if (outage->is_last && (election->is_open || is_straggler))
-		past_warn(past, "%s had no master from %s to the end of its log, %.1f s or more%s",
+		past_warn(past,
+			  "%s had no master from %s to the end of its log (at least %.1f s)%s",
 			  outage->node, from, past_seconds_down(outage->least_us), others);
 	else if (election->is_open && election->merged.term < 0)
 		past_warn(past, "%s %s at %s, and its log does not name the next master",
@@ -343,8 +344,8 @@ static void warn_of_open_ends(struct past *past)
 	}
 	if (last)
 		past_warn(past,
-			  "The cluster had no master from %s to the end of these logs, %.1f s or "
-			  "more",
+			  "The cluster had no master from %s to the end of these logs (at least "
+			  "%.1f s)",
 			  clock_second_text(last->lost_us, from),
 			  past_seconds_down(last->least_us));
 }

@@ -42,11 +42,11 @@ static void warn_of_jumps(struct past *past)
 		return;
 	if (n > 1)
 		snprintf(more, sizeof more,
-			 "and %d more time%s after that, so at least %d elections are", n - 1,
-			 n == 2 ? "" : "s", n);
+			 "and it jumped %d more time%s after that, so at least %d elections are",
+			 n - 1, n == 2 ? "" : "s", n);
 	past_warn(past,
-		  "between %s and %s the term rose from %" PRId64 " to %" PRId64 ", %s%s missing "
-		  "from these logs",
+		  "between %s and %s the term jumped from %" PRId64 " to %" PRId64
+		  ", %s%s missing from these logs",
 		  clock_second_text(first->from_us, from), clock_second_text(first->to_us, to),
 		  first->from_term, first->to_term, n > 1 ? "" : "so ", more);
 }
@@ -106,10 +106,12 @@ static void warn_of_longest_gap(struct past *past, const struct past_stretch *lo
 	if (n == 0)
 		return;
 	if (n > 1)
-		snprintf(times, sizeof times, " for more than a day %d times, the longest", n);
-	past_warn(past, "%s has no lines%s from %s to %s%s%s", longest->node, times,
+		snprintf(times, sizeof times, " for more than a day on %d occasions, the longest",
+			 n);
+	past_warn(past, "%s logged nothing%s from %s to %s%s%s", longest->node, times,
 		  past_minute(longest->from_us, from), past_minute(longest->to_us, to),
-		  witness ? "; that time is in the log of " : ", so elections may be missing",
+		  witness ? "; that period is covered by the log of "
+			  : ", so elections may be missing",
 		  witness ? witness : "");
 }
 
@@ -155,8 +157,9 @@ static void warn_of_levels(struct past *past)
 	vec_for (stretch, &past->stretches)
 		is_sparse &= stretch->is_sparse;
 	if (is_sparse)
-		past_warn(past, "these logs have warnings and errors only, so elections may be "
-				"missing");
+		past_warn(
+			past,
+			"these logs contain only warnings and errors, so elections may be missing");
 }
 
 void missing_warn(struct past *past)

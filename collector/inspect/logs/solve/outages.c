@@ -409,8 +409,8 @@ static void on_end_of_log(struct node_state *state)
 
 	if (state->fell_us)
 		past_warn(state->past,
-			  "the term of %s falls at %s; if two clusters write into one log, give "
-			  "each its own file",
+			  "the term in the log of %s goes backwards at %s; if two clusters write "
+			  "to the same log, give each its own file",
 			  state->node, clock_second_text(state->fell_us, at));
 	restarts_on_end_of_log(state);
 	if (state->won && !state->has_master_changes)

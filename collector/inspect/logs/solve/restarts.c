@@ -131,8 +131,8 @@ static void warn_of_new_cluster(struct node_state *state, const struct past_even
 	char at[32];
 
 	past_warn(state->past,
-		  "%s was in a new cluster at %s, with term %" PRId64 " after %" PRId64
-		  "; check whether its data folder was lost",
+		  "%s was part of a new cluster at %s (its term was %" PRId64
+		  ", previously %" PRId64 "); check whether its data folder was lost",
 		  state->node, clock_second_text(found->utc_us, at), found->term, state->term);
 }
 

@@ -49,7 +49,7 @@ static const struct check checks[] = {
 	{.subject = "enrollment",
 	 .scope = SCOPE_RESTARTED,
 	 .run = hosting_check_start,
-	 .consequence = "the node would try to enroll again at its next start, and exit",
+	 .consequence = "the node would try to enroll again on its next start and then exit",
 	 .allow = NEVER_ALLOWED},
 	{.subject = "data folders",
 	 .scope = SCOPE_RESTARTED,
@@ -61,7 +61,8 @@ static const struct check checks[] = {
 	 .scope = SCOPE_ANY_NODE,
 	 .request = REQUEST_NODES,
 	 .run = certificates_check,
-	 .consequence = "nodes would be unable to reconnect to elect a master or rejoin",
+	 .consequence =
+		 "nodes could not reconnect, either to elect a master or to rejoin the cluster",
 	 .remedy = "renew it",
 	 .allow = ALLOW_EXPIRED_CERTIFICATES},
 	{.subject = "voting-only nodes",
@@ -75,9 +76,9 @@ static const struct check checks[] = {
 	 .scope = SCOPE_RESTARTED,
 	 .request = REQUEST_NODES,
 	 .run = seeds_check,
-	 .fine = "the seed hosts lead to master-eligible nodes",
+	 .fine = "the seed hosts point to master-eligible nodes",
 	 .consequence = "the node would not find its cluster after a restart",
-	 .remedy = "list the master-eligible nodes there",
+	 .remedy = "list the master-eligible nodes in that setting",
 	 .allow = ALLOW_MISSING_SEEDS},
 	{.subject = "versions",
 	 .scope = SCOPE_HIT,
@@ -89,14 +90,14 @@ static const struct check checks[] = {
 	{.subject = "pod templates",
 	 .scope = SCOPE_RESTARTED,
 	 .run = hosting_check_template,
-	 .consequence = "a stop would change the node permanently",
+	 .consequence = "stopping the node would change it permanently",
 	 .remedy = "finish the rollout",
 	 .allow = ALLOW_UPGRADE},
 	{.subject = "cluster blocks",
 	 .scope = SCOPE_ALWAYS,
 	 .request = REQUEST_BLOCKS,
 	 .run = membership_check_read_only,
-	 .consequence = "it accepts no updates, with or without a master",
+	 .consequence = "it rejects all updates, even when it has a master",
 	 .remedy = "reset that setting",
 	 .allow = NEVER_ALLOWED,
 	 .is_made_during_fault = true},
@@ -113,7 +114,7 @@ static const struct check checks[] = {
 	 .run = shards_check_allocation,
 	 .fine = "shard allocation is enabled",
 	 .consequence = "a restarted node would not get its replicas back",
-	 .remedy = "set it to all",
+	 .remedy = "set it to 'all'",
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .is_made_during_fault = true},
 	{.subject = "disk watermarks",
@@ -215,7 +216,8 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 	}
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
 	if (can_allow && verdict_of(checker, check, finding) >= READY_NOT_YET)
-		str_addf(text, ", or add allow: [%s]", plan_allow_names[check->allow]);
+		str_addf(text, ", or accept the risk with allow: [%s]",
+			 plan_allow_names[check->allow]);
 }
 
 static bool are_same_finding(const struct checker *checker, const struct check *check,
@@ -246,7 +248,7 @@ static void add_line(const struct checker *checker, const struct check *check,
 	if (finding->kind == FINDING_UNCHECKED) {
 		str_add(&text, check->subject);
 		if (names.n && names.n < checker->nodes.n) {
-			str_add(&text, " of ");
+			str_add(&text, " on ");
 			ready_add_list(&text, names.v, names.n);
 		}
 		str_add(&text, ": ");
@@ -341,8 +343,8 @@ void restart_check_run(const struct session *session, bool has_master, ready_lin
 void restart_check_say_limits(ready_lines *lines)
 {
 	ready_say(lines, READY_UNCHECKED,
-		  "changes on the hosts: edited configuration files, a newer package or image, "
-		  "plugins, the keystore");
+		  "changes on the hosts that take effect on restart, such as edited configuration "
+		  "files, a newer package or image, or changes to plugins or the keystore");
 }
 
 struct restart_check *restart_check_new(const struct session *session)

@@ -38,7 +38,7 @@ enum seed_kind {
 /* Completes "names only", or says why the seeds were not checked. */
 static const char *const seed_words[N_SEED_KINDS] = {
 	[SEED_ITSELF] = "the node itself",
-	[SEED_LOOPBACK] = "loopback addresses that reach no master-eligible node",
+	[SEED_LOOPBACK] = "loopback addresses that do not point to a master-eligible node",
 	[SEED_HTTP] = "HTTP ports",
 	[SEED_NOT_ELIGIBLE] = "nodes that are not master-eligible",
 	[SEED_RANGE] = "they contain port ranges, which a node might not accept",

@@ -63,10 +63,10 @@ static void expect_error(const char *hosts, const char *text)
 static void the_reason_is_named(void **state)
 {
 	(void)state;
-	expect_error("es1:9200/search",
-		     "--hosts: 'http://es1:9200/...' has a path, but rejoin asks each node itself; "
-		     "write only scheme, host and port");
-	expect_error("99999", "--hosts: 'http://localhost:99999' is not a node address; write "
+	expect_error("es1:9200/search", "--hosts: 'http://es1:9200/...' contains a path, but "
+					"rejoin connects to each node directly; "
+					"use only the scheme, host and port");
+	expect_error("99999", "--hosts: 'http://localhost:99999' is not a node address; expected a "
 			      "scheme, host and port, e.g. http://es1:9200");
 	expect_error("http://me:secret@es1:9200",
 		     "--hosts: a URL cannot contain credentials; use cluster.auth");

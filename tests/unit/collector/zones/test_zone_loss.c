@@ -110,7 +110,7 @@ static void only_usable_copies_count(void **state)
 										 "UNASSIGNED", ""),
 		    "2 of 3 voters remain, but indices new and .security would");
 	expect_loss("'1', '2', '3'", NULL, INDEX("shop", "STARTED", "4"),
-		    "if n4 is elsewhere: 2 of 3 ");
+		    "if n4 is in another zone: 2 of 3 ");
 }
 
 static void expect_move(struct layout *layout, const char *third_voter, const char *expected)
@@ -125,13 +125,15 @@ static void expect_move(struct layout *layout, const char *third_voter, const ch
 
 static void a_moved_vote_is_not_called_safe_without_its_zone(void **state)
 {
-	static const char unknown[] = "the vote of n3 has moved to n4; not all zones are known, so "
-				      "check that none has a majority of the voters";
+	static const char unknown[] = "the voting configuration now contains n4 instead of n3; not "
+				      "all zones are known, so check "
+				      "that none has a majority of the voters";
 	mem_auto char *text = mem_printf(cluster, "'1', '2', '4'");
 	const struct plan plan = {0};
 	struct layout layout = {0};
 
-	expect_move(&layout, "n4", "the vote of n3 has moved to n4"); /* it has no zones */
+	expect_move(&layout, "n4",
+		    "the voting configuration now contains n4 instead of n3"); /* it has no zones */
 	layout_init(&layout, &plan, (struct layout_responses){.state = parse(text)});
 	expect_move(&layout, "n4", unknown);
 	expect_move(&layout, "n3",

@@ -256,10 +256,10 @@ static void too_few_for_three(void **state)
 				"nodes (5 and 5; with 3 pairs, at least 6 of each are needed).");
 		if (n == 5)
 			check_sentence(&f, 0, 0,
-				       "Re-election: the trials do not overlap: every trial with 4 "
-				       "was slower than every trial with 3 master-eligible nodes "
-				       "(11.0 to 15.0 s versus 1.00 to 5.00 s); with 5 trials of "
-				       "each, a test cannot rule out chance.");
+				       "Re-election: every trial with 4 was slower than every "
+				       "trial with 3 master-eligible nodes (11.0 to 15.0 s versus "
+				       "1.00 to 5.00 s), but with only 5 trials per set-up, this "
+				       "could still be due to chance.");
 	}
 	/* a pair that is not tested takes no share: two are left, and one of these is too few */
 	{
@@ -340,9 +340,9 @@ static void all_censored(void **state)
 	assert_int_equal(f.of.all.v[0].pairs.v[0].verdict, COMPARE_UNKNOWN);
 	assert_true(isnan(f.of.all.v[0].pairs.v[0].values.superiority));
 	near(f.of.all.v[0].pairs.v[1].values.superiority, 0); /* of 5 every one ended */
-	check_sentence(
-		&f, 0, 0,
-		"Re-election: 3 and 4 master-eligible nodes: no trial finished within its limit.");
+	check_sentence(&f, 0, 0,
+		       "Re-election: 3 and 4 master-eligible nodes: no trial finished before the "
+		       "timeout.");
 }
 
 /* Trials that time out in a row may have one cause, so they count once. */
@@ -464,15 +464,15 @@ static void order(void **state)
 	}
 	ADD(&f, 5, "stop", one);
 	compare(&f, NULL, NULL, METRIC_REELECTION);
-	check_order(&f, "In 2 of 3 pairs, the trials ran one after the other, so changes in the "
-			"speed of the machine could look like a difference.");
+	check_order(&f, "In 2 of 3 pairs, the trials ran one after the other, so a change in "
+			"machine performance could be mistaken for a real difference.");
 	made_study(&f.model, "t");
 	made_trials(&f.model, made_arm(&f.model, 1, made_cluster(&f.model, 1, 7), "stop", "{}"),
 		    METRIC_REELECTION, later, 8);
 	compare(&f, NULL, "size,study", METRIC_REELECTION);
-	check_order(&f,
-		    "In 5 of 6 pairs, the trials ran one after the other or at different "
-		    "times, so changes in the speed of the machine could look like a difference.");
+	check_order(&f, "In 5 of 6 pairs, the trials ran one after the other or at different "
+			"times, so a change in machine performance could be mistaken for a real "
+			"difference.");
 	c = arm(&turns, 3, "stop", "{}");
 	d = arm(&turns, 4, "stop", "{}");
 	for (int i = 0; i < 8; i++)
@@ -494,8 +494,8 @@ static void studies(void **state)
 	compare(&f, NULL, NULL, METRIC_REELECTION);
 	assert_int_equal(f.of.all.n, 1);
 	assert_true(isnan(f.of.all.v[0].pairs.v[0].after));
-	check_order(&f, "The compared trials ran at different times, so changes in the speed of "
-			"the machine could look like a difference.");
+	check_order(&f, "The compared trials ran at different times, so a change in machine "
+			"performance could be mistaken for a real difference.");
 	check_sentence(&f, 0, 0,
 		       "Re-election: too few drills to compare s and t (1 and 1; at least 6 of "
 		       "each are needed).");
@@ -570,10 +570,10 @@ static void many(void **state)
 	check_text(compare_all_at_once(&f.of, f.of.all.v),
 		   "Re-election: across all 21 set-ups, there is no significant difference "
 		   "(Kruskal-Wallis "
-		   "0.00, p = 1.00); too many to compare in pairs.");
-	check_text(compare_rest_of_all(&f.of),
-		   "Comparing all set-ups at once shows no difference in 1 of 1 cases; there are "
-		   "too many set-ups to compare in pairs.");
+		   "0.00, p = 1.00). There are too many set-ups to compare pairwise.");
+	check_text(compare_rest_of_all(&f.of), "A test across all set-ups found no significant "
+					       "difference in 1 of 1 cases. There are "
+					       "too many set-ups to compare pairwise.");
 	check_text(compare_rest(&f.of), NULL);
 }
 
@@ -597,8 +597,8 @@ static void rest(void **state)
 	ADD(&f, 4, "term", same);
 	compare(&f, NULL, NULL, METRIC_REELECTION);
 	check_text(compare_rest(&f.of),
-		   "None of the other 6 pairs shows a difference: 1 has too few trials, in 3 no "
-		   "trial finished, in 1 all values are the same.");
+		   "None of the other 6 pairs shows a significant difference: 1 has too few "
+		   "trials, 3 had no finished trials, 1 had identical values.");
 	check_text(compare_all_at_once(&f.of, f.of.all.v), NULL); /* the pairs say it */
 	check_text(compare_rest_of_all(&f.of), NULL);
 }

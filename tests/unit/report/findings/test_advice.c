@@ -107,12 +107,12 @@ static void the_smallest_size_of_each_tolerance(void **state)
 		"then takes 0.50 s longer.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 5, .failover_s = 1}, {.size = 7, .failover_s = 1})),
-		"Use 5 master-eligible nodes. Use 7 to tolerate three failures at once; the "
-		"failover time shows no significant difference.");
+		"Use 5 master-eligible nodes. Use 7 to tolerate three failures at once; there is "
+		"no significant difference in the failover time.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 2, .failover_s = 1}, {.size = 3, .failover_s = 1},
 				    {.size = 4, .failover_s = 0.5})),
-		"Use 3 master-eligible nodes. With 4, the cluster does not tolerate any more "
+		"Use 3 master-eligible nodes. Going to 4 does not let the cluster tolerate more "
 		"simultaneous failures; the failover time is then 0.50 s shorter.");
 }
 
@@ -122,25 +122,27 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1})),
-		"Use 5 master-eligible nodes. With 3, the drill failed.");
+		"Use 5 master-eligible nodes. With 3 master-eligible, the drill failed.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1},
 				    {.size = 5, .failover_s = 1, .first_trial = LOSES_WRITES})),
-		"Use 3 master-eligible nodes. With 5, the drill failed.");
+		"Use 3 master-eligible nodes. With 5 master-eligible, the drill failed.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 4, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 5, .failover_s = 1})),
-		"Use 5 master-eligible nodes. With 3 or 4, the cluster lost its quorum.");
+		"Use 5 master-eligible nodes. With 3 or 4 master-eligible, the cluster lost "
+		"quorum.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
-		"This drill does not support a recommendation for any size.");
+		"No cluster size can be recommended based on this drill.");
 }
 
 static void no_size_that_missed_what_the_plan_asks(void **state)
 {
-	static const char without_5[] = "Use 3 master-eligible nodes. With 5, the drill failed.";
+	static const char without_5[] =
+		"Use 3 master-eligible nodes. With 5 master-eligible, the drill failed.";
 	struct recording *recording = study_of(
 		SET_UPS({.size = 3, .failover_s = 1}, {.size = 5, .failover_s = 3}), N_ROUNDS);
 	struct study_record *record = &recording->model.studies.v[0].record;
@@ -163,8 +165,7 @@ static void few_trials_give_no_cost(void **state)
 	(void)state;
 	assert_string_equal(advice.text,
 			    "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once.");
-	assert_string_equal(advice.doubt,
-			    "It would take more trials to tell which size is faster.");
+	assert_string_equal(advice.doubt, "More trials are needed to tell which size is faster.");
 }
 
 #define SLOW "{\"throttle\": \"40mb\"}"
@@ -176,7 +177,7 @@ static void a_setting_is_judged_by_the_time_that_it_changes(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
 				    {.size = 3, .failover_s = 1, .green_s = 10, .factors = FAST})),
-		"With throttle 200mb, the time to green is 20.0 s shorter than with 40mb.");
+		"The time to green is 20.0 s shorter with throttle 200mb than with 40mb.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
 				    {.size = 3, .failover_s = 1, .green_s = 30, .factors = FAST})),
@@ -187,7 +188,7 @@ static void a_setting_is_judged_by_the_time_that_it_changes(void **state)
 						{.size = 3, .failover_s = 2, .factors = FAST},
 						{.size = 5, .failover_s = 1, .factors = SLOW},
 						{.size = 5, .failover_s = 4, .factors = FAST})),
-			    "With throttle 40mb, the failover time is 3.00 s shorter than with "
+			    "The failover time is 3.00 s shorter with throttle 40mb than with "
 			    "200mb (5 master-eligible).");
 }
 
@@ -214,9 +215,9 @@ static void rows_are_named_after_the_amount_of_data(void **state)
 	advice = advice_of(&recording);
 	assert_string_equal(
 		advice.text,
-		"With 30,000 documents, the median time to green was 10.0 s shorter than with "
+		"The median time to green was 10.0 s shorter with 30,000 documents than with "
 		"300,000 documents. With 300,000 documents, a trial typically copied 30.1 MB of "
-		"shard files; with 30,000 documents, 3.0 MB.");
+		"shard files; with 30,000 documents, it copied 3.0 MB.");
 	assert_string_equal(advice.doubt, "Each row is a single drill. You would need to repeat "
 					  "the drills to rule out chance.");
 

@@ -89,8 +89,8 @@ static void a_redirect_is_not_followed(void **state)
 static void a_web_page_is_no_node(void **state)
 {
 	expect(*state, "wrong html",
-	       "responds with a web page, not like Elasticsearch or "
-	       "OpenSearch; is there a proxy or a login page in front of it?");
+	       "the response is a web page, not an Elasticsearch or "
+	       "OpenSearch response; is there a proxy or a login page in front of the node?");
 	expect(*state, "wrong empty", "the response is not JSON");
 }
 

@@ -88,7 +88,7 @@ static void files_are_their_owners_alone(void **state)
 	write_file(path, "correct-horse\n", 0640);
 	expect(path, "https://es1:9200", "mode 640");
 	write_file(path, "", 0600);
-	expect(path, "https://es1:9200", "must have 1 to");
+	expect(path, "https://es1:9200", "must be 1 to");
 	write_file(path, "\n", 0600);
 	expect(path, "https://es1:9200", "first line is empty");
 	write_file(path, "correct-horse\n", 0600);

@@ -111,7 +111,7 @@ static void expect(struct rig *rig, const char *kill, const struct node_case nod
 	}
 }
 
-#define OWN "; name each node's own service, such as elasticsearch@{node}"
+#define OWN "; make the command query each node's own service, e.g. elasticsearch@{node}"
 
 static void equal_pids_prove_it(void **state)
 {
@@ -143,9 +143,9 @@ static void same_unknown_pid_on_one_host_is_refused(void **state)
 {
 	static const struct node_case nodes[N] = {
 		{"10.9.0.1", 5000001, "5000009", "",
-		 "cluster.command.status prints the same pid as for n2 (5000009)" OWN},
+		 "cluster.command.status prints the same pid as it does for n2 (5000009)" OWN},
 		{"10.9.0.1", 5000002, "5000009", "",
-		 "cluster.command.status prints the same pid as for n1 (5000009)" OWN},
+		 "cluster.command.status prints the same pid as it does for n1 (5000009)" OWN},
 		{"10.9.0.3", 5000003, "5000009", "", ""},
 	};
 
@@ -226,8 +226,8 @@ static void launcher_is_an_ancestor_of_the_jvm(void **state)
 	pid_t jvm = start_java(*state), other = start_java(*state);
 	char *launcher = mem_printf("%d", (int)getpid()), *unrelated = mem_printf("%d", (int)other);
 	char *proof = mem_printf("its pid is %d, started by %s", (int)jvm, launcher);
-	char *error = mem_printf("cluster.command.status prints the pid %s, but the node's pid is "
-				 "%d; name the node's own service",
+	char *error = mem_printf("cluster.command.status prints pid %s, but the node's pid is "
+				 "%d; make the command query this node's own service",
 				 unrelated, (int)jvm);
 	const struct node_case right[N] = {{"127.0.0.1", jvm, launcher, proof, ""},
 					   {"10.9.0.2", NO_PID, "", "", ""},
@@ -256,10 +256,12 @@ static void ancestor_of_two_nodes_is_refused(void **state)
 {
 	pid_t one = start_java(*state), other = start_java(*state);
 	char *supervisor = mem_printf("%d", (int)getpid());
-	char *for_one = mem_printf("cluster.command.status prints the same pid as for n2 (%s)" OWN,
-				   supervisor);
-	char *for_other = mem_printf(
-		"cluster.command.status prints the same pid as for n1 (%s)" OWN, supervisor);
+	char *for_one =
+		mem_printf("cluster.command.status prints the same pid as it does for n2 (%s)" OWN,
+			   supervisor);
+	char *for_other =
+		mem_printf("cluster.command.status prints the same pid as it does for n1 (%s)" OWN,
+			   supervisor);
 	const struct node_case nodes[N] = {{"127.0.0.1", one, supervisor, "", for_one},
 					   {"127.0.0.1", other, supervisor, "", for_other},
 					   {"10.9.0.3", NO_PID, "", "", ""}};

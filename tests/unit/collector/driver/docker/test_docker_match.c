@@ -88,7 +88,7 @@ static void equal_names_are_told_apart_by_the_address(void **state)
 	add_address(&all[0], "172.18.0.3");
 	add_address(&all[1], "172.19.0.3");
 	chooses(&host, all, 2, "staging-n1-1");
-	proves(&host, all, 2, "container staging-n1-1 has its address");
+	proves(&host, all, 2, "container staging-n1-1 has the node's address");
 	forget(all, 2);
 }
 
@@ -104,7 +104,7 @@ static void a_port_and_a_name_beat_a_name(void **state)
 	chooses(&host, all, 2, "a or n1");
 	all[0].service = TEXT("n1");
 	chooses(&host, all, 2, "a");
-	proves(&host, all, 2, "container a publishes its port");
+	proves(&host, all, 2, "container a publishes the node's port");
 	forget(all, 2);
 }
 
@@ -194,7 +194,7 @@ static void on_the_machines_network_the_start_may_settle_it(void **state)
 	(void)state;
 	proves(&host, all, 2, "");
 	all[1].started_utc_us -= 24 * 60 * MINUTE_US;
-	proves(&host, all, 2, "only container n1 matches its start time");
+	proves(&host, all, 2, "only container n1 matches the node's start time");
 }
 
 /* Both have the address, so only the name tells who the server is. */

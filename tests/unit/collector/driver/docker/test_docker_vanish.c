@@ -163,9 +163,9 @@ static void without_a_note_nothing_is_cut(void **state)
 	(void)state;
 	open_nodes("");
 	notes("[" FRONT "]");
-	act(ACTION_VANISH, "docker: vanish n1: container n1 may lack networks since an earlier "
-			   "drill; connect it to those that volume rejoin-vanish-c1 lists in its "
-			   "label, then remove the volume");
+	act(ACTION_VANISH, "docker: vanish n1: container n1 may have been left disconnected by an "
+			   "earlier drill; reconnect it to the networks listed in the label of "
+			   "volume rejoin-vanish-c1, then remove the volume");
 	assert_int_equal(fake_engine_asked(engine, FORGET), 0);
 	fake_engine_says(engine, NOTE, 403, "{\"message\":\"forbidden\"}");
 	act(ACTION_VANISH, "docker: vanish n1: forbidden");

@@ -222,8 +222,8 @@ static void pods_are_neither_paused_nor_cut(void **state)
 
 static void process_1_of_a_container_cannot_be_killed(void **state)
 {
-	static const char why[] = "kubernetes: kill es-1: the node is process 1 of its container, "
-				  "which cannot be killed from inside; use the fault stop";
+	static const char why[] = "kubernetes: kill es-1: the node runs as PID 1, which cannot be "
+				  "killed from inside its container; use the 'stop' fault";
 	str_auto struct str proof = STR_INIT;
 	struct err begun = ERR_INIT, checked = ERR_INIT;
 
@@ -268,14 +268,14 @@ static void a_pod_is_known_by_its_address(void **state)
 	fake_engine_says(api, "POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews", 201,
 			 "{\"status\":{\"allowed\":true}}");
 	assert_int_equal(driver->ops->check(driver, 0, &proof, &err), 0);
-	assert_string_equal(proof.s, "pod es-1 in namespace logs has its address");
+	assert_string_equal(proof.s, "pod es-1 in namespace logs has the node's address");
 	fake_engine_says(api, "POST /apis/authorization.k8s.io/v1/selfsubjectaccessreviews", 201,
 			 "{\"status\":{}}");
 	assert_int_equal(driver->ops->check(driver, 0, &proof, &err), ERR_ENV);
-	assert_string_equal(err.text,
-			    "kubernetes: this account is not allowed to delete pods in namespace "
-			    "logs; data/examples/kubernetes.yml has the RBAC permissions that "
-			    "rejoin needs");
+	assert_string_equal(
+		err.text,
+		"kubernetes: this account is not allowed to delete pods in namespace logs; see "
+		"data/examples/kubernetes.yml for the required RBAC permissions");
 }
 
 static void a_pod_of_another_kubernetes_is_refused(void **state)
@@ -285,7 +285,7 @@ static void a_pod_of_another_kubernetes_is_refused(void **state)
 
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.1", later);
-	refuses("kubernetes: no pod can be node es-1: logs/es-1 was started after the "
+	refuses("kubernetes: no pod matches node es-1: logs/es-1 was started after the "
 		"node" CHECK_KEYS);
 }
 
@@ -293,9 +293,9 @@ static void a_node_without_a_pod_is_named(void **state)
 {
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.2", "");
-	refuses("kubernetes: no pod has 10.9.0.2, the address of node es-2, or is called es-2; set "
-		"cluster.kubernetes.context if this is the wrong Kubernetes cluster, or else "
-		"cluster.kubernetes.pods: {es-2: POD}");
+	refuses("kubernetes: no pod has the address 10.9.0.2 (node es-2) or the name es-2; set "
+		"cluster.kubernetes.context if this is the wrong Kubernetes cluster, or specify "
+		"the pod with cluster.kubernetes.pods: {es-2: POD}");
 }
 
 static void a_pod_that_nobody_replaces_is_refused(void **state)
@@ -304,7 +304,7 @@ static void a_pod_that_nobody_replaces_is_refused(void **state)
 	says_list("pods?fieldSelector=status.podIP=10.9.0.3",
 		  "{\"metadata\":{\"name\":\"es-3\",\"namespace\":\"logs\",\"uid\":\"u3\"},"
 		  "\"status\":{\"podIP\":\"10.9.0.3\"}}");
-	refuses("kubernetes: no pod can be node es-3: logs/es-3 has no controller that would "
+	refuses("kubernetes: no pod matches node es-3: logs/es-3 has no controller that would "
 		"replace it, so it would not come back" CHECK_KEYS);
 }
 
@@ -371,8 +371,8 @@ static void the_address_of_a_machine_needs_the_name_too(void **state)
 	(void)state;
 	lists_changed("status.podIP=10.9.0.1",
 		      "{'metadata':{'name':'kube-proxy'},'spec':{'hostNetwork':true}}");
-	refuses("kubernetes: no pod can be node es-1: logs/kube-proxy only shares its machine's "
-		"address" CHECK_KEYS);
+	refuses("kubernetes: no pod matches node es-1: logs/kube-proxy only matches by its host "
+		"IP" CHECK_KEYS);
 }
 
 static void a_pod_behind_a_port_of_its_machine_is_found(void **state)
@@ -382,7 +382,7 @@ static void a_pod_behind_a_port_of_its_machine_is_found(void **state)
 		      "{'metadata':{'name':'kube-proxy'},'spec':{'hostNetwork':true}}");
 	lists_changed("metadata.name=es-1", "{'status':{'podIP':'10.32.0.7','hostIP':'10.9.0.1'}}");
 	open_nodes();
-	assert_proof("pod es-1 in namespace logs has its name, and runs on the machine with its "
+	assert_proof("pod es-1 in namespace logs has the node's name, and its host has the node's "
 		     "address");
 }
 
@@ -391,7 +391,7 @@ static void a_pod_of_that_name_with_another_address_is_refused(void **state)
 	(void)state;
 	says_list("pods?fieldSelector=status.podIP=10.9.0.1", "");
 	lists_changed("metadata.name=es-1", "{'status':{'podIP':'10.32.0.7'}}");
-	refuses("kubernetes: no pod can be node es-1: logs/es-1 has another address" CHECK_KEYS);
+	refuses("kubernetes: no pod matches node es-1: logs/es-1 has another address" CHECK_KEYS);
 }
 
 static void a_stranger_with_the_address_is_refused(void **state)
@@ -400,7 +400,7 @@ static void a_stranger_with_the_address_is_refused(void **state)
 	lists_changed("status.podIP=10.9.0.1",
 		      "{'metadata':{'name':'db-0'},'spec':{'containers':[{'name':'db'}]},'status':"
 		      "{'containerStatuses':[{'name':'db','state':" RUNNING "}]}}");
-	refuses("kubernetes: no pod can be node es-1: logs/db-0 has another name, and does not "
+	refuses("kubernetes: no pod matches node es-1: logs/db-0 has another name, and does not "
 		"appear to run Elasticsearch or OpenSearch" CHECK_KEYS);
 }
 
@@ -414,7 +414,7 @@ static void the_second_address_of_a_pod_is_found_and_followed(void **state)
 	lists_changed("metadata.name=es-1",
 		      "{'status':{'podIPs':[{'ip':'fd00::1'},{'ip':'10.9.0.1'}]}}");
 	open_nodes();
-	assert_proof("pod es-1 in namespace logs has its address");
+	assert_proof("pod es-1 in namespace logs has the node's address");
 	fake_engine_says(api, "DELETE " POD, 200, "{}");
 	begin_action(1, ACTION_STOP);
 	await_acted(1, ACTION_STOP, "");
@@ -528,7 +528,7 @@ static void the_innermost_mount_decides_whether_data_is_lost(void **state)
 	foresees(MOUNTS(AT("inline", "/es")), RISK_DATA_LOST, RISK_POSSIBLE,
 		 "pod logs/es-1 keeps /es/data in an inline CSI volume");
 	foresees(MOUNTS(AT("local", "/es")), RISK_DATA_LOST, RISK_UNKNOWN,
-		 "a hostPath stays behind if the pod moves to another machine");
+		 "data in a hostPath volume is left behind if the pod moves to another machine");
 
 	plan->arms.v[0].fault = FAULT_KILL;
 	foresees(MOUNTS(AT("brief", "/es")), RISK_DATA_LOST, RISK_ABSENT, NULL);

@@ -93,8 +93,8 @@ static void expressions_mean_what_they_do_in_prometheus(void **state)
 static void mistakes_are_refused(void **state)
 {
 	REFUSED("expected the name", "");
-	REFUSED("'Elastic*': give each name", "Elastic*");
-	REFUSED("give each name", "A,B");
+	REFUSED("'Elastic*': list each name", "Elastic*");
+	REFUSED("list each name", "A,B");
 	REFUSED("separate items", "NodeDown{job=\"es\"}");
 	REFUSED("expected a label", "=a");
 	REFUSED("expected a label", "job==a");

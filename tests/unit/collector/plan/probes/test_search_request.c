@@ -79,7 +79,7 @@ static void a_body_that_may_leave_something_behind_is_refused(void **state)
 		       "'pit' is not allowed");
 	expect_refusal("{\"query\": {}, \"scroll\": \"1m\"}", "'scroll' is not allowed");
 	expect_refusal("{\"search_pipeline\": {}}", "'search_pipeline' is not allowed");
-	expect_refusal("{\"query\": {}, \"script\": {}}", "unknown key of a search 'script'");
+	expect_refusal("{\"query\": {}, \"script\": {}}", "unknown search key 'script'");
 	expect_refusal("{\"sise\": 1}", "did you mean 'size'");
 	expect_refusal("{\"query\": ", "not valid JSON");
 	expect_refusal("{}\n{}", "not valid JSON");

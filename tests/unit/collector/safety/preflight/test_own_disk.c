@@ -48,7 +48,7 @@ static void what_is_usually_shared_must_be_allowed(void **state)
 	(void)state;
 	assert_int_equal(engine_rig_open(), 0);
 	assert_line(line_for("rpm", "ext4", false), READY_UNPROVEN, "bind mount");
-	assert_line(line_for("docker", "ext4", false), READY_WRONG, "a container's volume");
+	assert_line(line_for("docker", "ext4", false), READY_WRONG, "a container volume");
 	assert_line(line_for("rpm", "btrfs", false), READY_WRONG, "on btrfs");
 	assert_line(line_for("docker", "btrfs", true), READY_UNPROVEN, "bind mount");
 	assert_int_equal(engine_rig_close(), 0);

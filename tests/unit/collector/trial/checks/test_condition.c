@@ -50,16 +50,17 @@ static void a_copy_that_is_no_longer_in_use_is_lost(void **unused)
 {
 	expect_yellow_loss("a:SU b:SS,SS", "");
 	expect_yellow_loss("a:SU b:SR,SS", "");
-	expect_yellow_loss("a:SU b:SS,SU", "1 of 5 shard copies did not come back, in b");
-	expect_yellow_loss("a:SU b:SI,SI", "2 of 5 shard copies did not come back, such as in b");
+	expect_yellow_loss("a:SU b:SS,SU", "1 of 5 shard copies did not come back (index b)");
+	expect_yellow_loss("a:SU b:SI,SI",
+			   "2 of 5 shard copies did not come back (for example in index b)");
 }
 
 static void no_other_copy_makes_up_for_it(void **unused)
 {
-	expect_yellow_loss("a:SS b:SS,SU", "1 of 5 shard copies did not come back, in b");
-	expect_yellow_loss("a:SU b:SS,SU c:SS", "1 of 5 shard copies did not come back, in b");
-	expect_yellow_loss("b:SS,SU", "1 of 5 shard copies did not come back, in b");
-	expect_yellow_loss("a:SU b:SSS,SUU", "1 of 5 shard copies did not come back, in b");
+	expect_yellow_loss("a:SS b:SS,SU", "1 of 5 shard copies did not come back (index b)");
+	expect_yellow_loss("a:SU b:SS,SU c:SS", "1 of 5 shard copies did not come back (index b)");
+	expect_yellow_loss("b:SS,SU", "1 of 5 shard copies did not come back (index b)");
+	expect_yellow_loss("a:SU b:SSS,SUU", "1 of 5 shard copies did not come back (index b)");
 }
 
 static void what_the_application_does_is_no_loss(void **unused)
@@ -79,7 +80,7 @@ static void worse_health_is_harm_unless_added_copies_explain_it(void **unused)
 	expect_loss(HEALTH_GREEN, "a:SS", HEALTH_YELLOW, "a:SS b:SS",
 		    "health went from green to yellow");
 	expect_loss(HEALTH_GREEN, "a:SS", HEALTH_YELLOW, "a:SU b:SU",
-		    "1 of 2 shard copies did not come back, in a");
+		    "1 of 2 shard copies did not come back (index a)");
 }
 
 static void only_green_needs_no_routing_table(void **unused)
