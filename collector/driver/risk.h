@@ -8,7 +8,7 @@
 #include <stdbool.h>
 
 enum risk_kind {
-	RISK_DATA_LOST,	   /* a data folder does not outlive the stop: an emptyDir, a tmpfs */
+	RISK_DATA_LOST,	   /* a data directory does not outlive the stop: an emptyDir, a tmpfs */
 	RISK_NEW_TEMPLATE, /* the node would come back from a newer pod template */
 	RISK_NO_MACHINE,   /* its pod might find no machine, since its own is cordoned */
 	RISK_CANNOT_START, /* its container would exit at the next start */
@@ -43,7 +43,7 @@ struct risks {
 	struct risk of[N_RISKS];
 };
 
-/* Why RISK_DATA_LOST is unknown if a driver gets no data folders. */
+/* Why RISK_DATA_LOST is unknown if a driver gets no data directories. */
 #define RISK_NO_FOLDERS "the nodes do not report their data paths"
 
 /* The entrypoint of Elastic's image enrolls the node at every start if this variable is set. A node

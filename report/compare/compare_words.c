@@ -15,10 +15,13 @@ const char *compare_stratum_suffix(const struct comparisons *c, size_t place)
 
 static const char *time_title(enum metric metric, bool is_over_rounds)
 {
-	return textf("%s%s", metric_titles[metric], is_over_rounds ? " over a round" : "");
+	return textf("%s%s",
+		     metric == METRIC_LASTING ? "Time without a stable master"
+					      : metric_titles[metric],
+		     is_over_rounds ? " over a round" : "");
 }
 
-/* "Re-election (stop)", "Lasting master over a round" */
+/* "Re-election (stop)", "Rejoin over a round" */
 static const char *title_of(const struct comparisons *c, const struct comparison *comparison)
 {
 	return textf("%s%s", time_title(comparison->metric, comparison->is_over_rounds),
@@ -348,7 +351,7 @@ const char *compare_time_sentence(const struct answer_choice *choice)
 	if (pair->verdict == COMPARE_SHOWN)
 		return textf("%s: %s.", title, differences_text(choice));
 	if (pair->apart)
-		return textf("%s%s: %s.", metric_titles[choice->metric],
+		return textf("%s%s: %s.", time_title(choice->metric, false),
 			     compare_stratum_suffix(choice->of, pair->a),
 			     apart_text(choice->of, choice->metric, pair));
 
@@ -371,7 +374,7 @@ const char *compare_drift(const struct comparisons *c, const struct comparison *
 		with = textf("with %s%s%s%s, ", label, compare_noun(c), *stratum ? ", " : "",
 			     stratum);
 	return textf("%s: %slater trials took %s (Kendall's tau %+.2f, %s; %zu trials).",
-		     metric_titles[comparison->metric], with,
+		     time_title(comparison->metric, false), with,
 		     group->trend.tau > 0 ? "longer" : "less time", group->trend.tau,
 		     phrase_p(group->trend_p_holm), group->n);
 }

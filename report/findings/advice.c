@@ -505,8 +505,9 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	if (sizes_text(sizes, SIZE_FAILED))
 		str_addf(&text, " With %s master-eligible, the drill failed.",
 			 sizes_text(sizes, SIZE_FAILED));
-	return (struct advice){.text = keep_str(&text),
-			       .doubt = advice_doubt(contrast.pair, "tell which size is faster")};
+	return (struct advice){
+		.text = keep_str(&text),
+		.doubt = advice_doubt(contrast.pair, "tell which cluster size is faster")};
 }
 
 /* ---- which question the study asks ---- */

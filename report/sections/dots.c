@@ -58,14 +58,14 @@ static double objective_of(const struct model *model, enum metric metric)
 	return rto_us ? (double)rto_us / 1e6 : NAN;
 }
 
-/* "In seconds, from the fault until ..." */
+/* "Seconds from the fault until ..." */
 static const char *meaning_of(const struct section_dots *dots, const struct model *model,
 			      enum metric metric)
 {
 	bool has_other_origin = model->from != ORIGIN_FAULT_ISSUED &&
 				metric_default_origin(metric) == ORIGIN_FAULT_ISSUED;
 
-	return textf("In seconds, %s%s.%s", model_meaning(model, metric),
+	return textf("Seconds %s%s.%s", model_meaning(model, metric),
 		     has_other_origin ? textf("; measured from %s", origin_names[model->from]) : "",
 		     dots->is_log ? " The axis is logarithmic." : "");
 }

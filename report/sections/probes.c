@@ -238,8 +238,8 @@ void section_probes(const struct report *report, struct section *ret, struct err
 			       COL(TEXT, "failed for"), COL(TEXT, "unknown")));
 	if (report->output == IN_TERMINAL)
 		return;
-	section_note(ret,
-		     "Counts, unknown periods and periods without a fault are totals over all "
-		     "trials. The other times are ranges, from the shortest to the longest trial.");
+	section_note(ret, "The counts, the time without a result and the time without a fault are "
+			  "totals over all trials. The other times are ranges, from the shortest "
+			  "to the longest trial.");
 	add_questions(&r->model, ret);
 }

@@ -396,8 +396,8 @@ const struct opt_verb verb_workbook = {
 	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
 	.text = "The times on the Summary sheet are formulas based on the Trials sheet. The Data "
 		"sheet is for your own pivot tables and charts. The output is "
-		"reproducible. " SEVERAL_TEXT
-		"In that case, the default file name is comparison.xlsx.\n\n" SELECTION_TEXT,
+		"reproducible. " SEVERAL_TEXT "With several recordings, the default file name is "
+		"comparison.xlsx.\n\n" SELECTION_TEXT,
 	.example = "rejoin workbook drill.sqlite -o drill.xlsx\n"
 		   "rejoin workbook before.sqlite after.sqlite\n"
 		   "rejoin workbook drill.sqlite -o five.xlsx --where size=5\n",

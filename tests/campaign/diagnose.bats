@@ -6,7 +6,7 @@ load ../e2e/services
 
 setup_file() {
     services_start
-    # the data folder of a node that once was a cluster by itself
+    # the data directory of a node that once was a cluster by itself
     local seeds="127.0.0.1:$((FIRST_PORT + 19))"
     "$SERVICE" make lone $((FIRST_PORT + 9)) $((FIRST_PORT + 19)) 64209 "$seeds"
     sed -i 's/^cluster.initial_master_nodes:.*/cluster.initial_master_nodes: [lone]/' "$SERVICE_DIR/lone/config/elasticsearch.yml"
@@ -89,9 +89,9 @@ fails_of() {
 
 @test "seed hosts that lead nowhere" { fails_of seed_hosts seed_hosts; }
 
-@test "the data folder of another cluster" { fails_of other_cluster "another cluster"; }
+@test "the data directory of another cluster" { fails_of other_cluster "another cluster"; }
 
-@test "a data folder that another process uses" { fails_of locked_data "in use by another process"; }
+@test "a data directory that another process uses" { fails_of locked_data "in use by another process"; }
 
 @test "a port that another process uses" { fails_of port_in_use "in use"; }
 

@@ -29,7 +29,7 @@ from sentences import HERE, MS, S, Drill, Recordings, sizes
 PUBLISHED = os.path.join(HERE, "../../data/studies/masterless/published")
 ORIGINS = {"reelection": "fault_issued", "lasting": "fault_issued", "rejoin": "start_issued"}
 START = 3  # trials that the start of a cluster takes
-TITLES = {"reelection": "Re-election", "lasting": "Stable master", "rejoin": "Rejoin"}
+TITLES = {"reelection": "Re-election", "lasting": "Time without a stable master", "rejoin": "Rejoin"}
 CLAIM = re.compile("longer with|differ, but")
 
 # Turns, trials in each, and where a turn comes from: on from the one before it, or from any start of a cluster.

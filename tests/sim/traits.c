@@ -25,7 +25,8 @@ static int close_own_cluster(struct driver *driver, struct err *err)
 			world_start_node(i);
 	command_ops->close(driver, err);
 	if (str_same(overrides_of_command("close", NO_NODE), "fails"))
-		return err_set(err, ERR_ENV, "a node does not end");
+		return err_set(err, ERR_ENV,
+			       "cannot resize the cluster, because a node did not exit");
 	return err->code;
 }
 

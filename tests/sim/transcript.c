@@ -105,7 +105,7 @@ static void hide_uuid(char *line, const char *before)
 /* The mark of a drill names its account, host, pid and folder. */
 static void hide_mark(char *line)
 {
-	for (char *at = line; (at = strstr(at, "plan of ")); at++) {
+	for (char *at = line; (at = strstr(at, "plan, run by ")); at++) {
 		char *end = at + strcspn(at, "\n");
 
 		memmove(at + strlen("plan"), end, strlen(end) + 1);

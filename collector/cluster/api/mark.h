@@ -4,9 +4,10 @@
  * The mark is the persistent setting cluster.metadata.rejoin.NAME, where NAME begins with the
  * study's uuid: see claim.h. (Both products accept any
  * setting below cluster.metadata.) Its value tells people whose drill it is, and how to end it:
- * "core of root on vm, pid 7, since 2026-11-02T09:00:00Z: rejoin heal /srv/core.sqlite". Settings
- * have no compare-and-set, so each collector writes a setting of its own, waits until every node
- * has it, and then looks for others. If two start at once, one of them gives up, or both do.
+ * "core, run by root on vm (pid 7) since 2026-11-02T09:00:00Z; to clean up: rejoin heal
+ * /srv/core.sqlite". Settings have no compare-and-set, so each collector writes a setting of its
+ * own, waits until every node has it, and then looks for others. If two start at once, one of them
+ * gives up, or both do.
  *
  * Unless a function takes a node, it asks any node that answers. */
 #ifndef REJOIN_COLLECTOR_CLUSTER_API_MARK_H

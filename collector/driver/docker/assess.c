@@ -31,7 +31,8 @@ static void assess_restart(const struct docker_container *container, const plan_
 			 mem_printf("container %s sets the environment "
 				    "variable " RISK_ENROLLMENT_VARIABLE,
 				    container->name),
-			 "copy its config and data folders to volumes, and recreate the container "
+			 "copy its config and data directories to volumes, and recreate the "
+			 "container "
 			 "without that variable");
 }
 

@@ -28,7 +28,7 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		 .line = "master was not discovered using [] from hosts providers",
 		 .signs = {"using [] from hosts providers"}},
 	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
-			       .sentence = "failed its data folder health check",
+			       .sentence = "failed its data directory health check",
 			       .advice = "look for a full, read-only or broken disk",
 			       .line = "health check of [-] failed",
 			       .signs = {"this node is unhealthy"},

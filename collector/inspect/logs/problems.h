@@ -24,7 +24,7 @@ extern const struct problem_words problem_words[N_PROBLEMS];
 /* The error of an exit begins with a name that reveals nothing of the cluster, and goes on in the
  * server's words: "IllegalArgumentException: unknown setting [a]". Returns the name's length. */
 size_t problems_error_name_length(const char *error);
-/* The name of the error if the data folder is in use, or not the server's own. */
+/* The name of the error if the data directory is in use, or not the server's own. */
 #define PROBLEM_NO_LOCK "failed to obtain node locks"
 
 /* Joins the events of the same problem and node into past->problems. The events must be sorted by

@@ -152,7 +152,8 @@ static void judge_step(const struct healer *h, struct open_step *step, struct st
 	} else if (may_end) {
 		verdict->state = STAY_MAY_END;
 		verdict->advice = "if it does, start it manually";
-		str_add(&verdict->why, "it may still go down, because a stop was in progress");
+		str_add(&verdict->why,
+			"the node may still go down, because a stop was in progress");
 	} else if (verdict->state < STAY_BACK) {
 		verdict->state = STAY_BACK;
 		verdict->back_since_us = clock_us();

@@ -28,7 +28,7 @@ static const struct {
 } rules[] = {
 	{DIAGNOSIS_DISK_FULL, "No space left on device", "its disk is full"},
 	{DIAGNOSIS_LOCKED_DATA, "failed to obtain node lock",
-	 "its data folder is in use by another process"},
+	 "its data directory is in use by another process"},
 	{DIAGNOSIS_PORT_IN_USE, "Address already in use", "one of its ports is in use"},
 	{DIAGNOSIS_PORT_IN_USE, "BindHttpException", "its HTTP port cannot be bound"},
 	{DIAGNOSIS_PORT_IN_USE, "BindTransportException", "its transport port cannot be bound"},
@@ -50,13 +50,13 @@ static const struct {
 	{DIAGNOSIS_VERSION, "Received message from unsupported version",
 	 "the other nodes are too old for it"},
 	{DIAGNOSIS_VERSION, "indexCreatedVersionMajor is in the future",
-	 "its data folder has been used by a newer version"},
+	 "its data directory has been used by a newer version"},
 	{DIAGNOSIS_VERSION, "format is too new. Are you trying to downgrade",
 	 "its configuration has been used by a newer version"},
 	{DIAGNOSIS_OTHER_CLUSTER, "belongs to a different cluster",
-	 "its data folder belongs to another cluster"},
+	 "its data directory belongs to another cluster"},
 	{DIAGNOSIS_OTHER_CLUSTER, "different cluster uuid",
-	 "its data folder belongs to another cluster"},
+	 "its data directory belongs to another cluster"},
 	{DIAGNOSIS_CLUSTER_NAME, "does not match local cluster name",
 	 "the other nodes have a different cluster.name"},
 	{DIAGNOSIS_CLUSTER_NAME, "has a different cluster name",
@@ -168,7 +168,8 @@ static bool explain_other_cluster(const struct trial *t, int node, struct str *r
 	if (strcmp(view->cluster_uuid, recorded) == 0)
 		return false;
 	str_addf(ret_text,
-		 "it has joined another cluster (uuid %s), because its data folder belongs to that "
+		 "it has joined another cluster (uuid %s), because its data directory belongs to "
+		 "that "
 		 "cluster",
 		 view->cluster_uuid);
 	return true;

@@ -12,8 +12,8 @@ enum diagnosis {
 	DIAGNOSIS_NONE,		 /* no known cause */
 	DIAGNOSIS_CLUSTER_NAME,	 /* its neighbours have another cluster.name */
 	DIAGNOSIS_SEED_HOSTS,	 /* discovery.seed_hosts lead nowhere */
-	DIAGNOSIS_OTHER_CLUSTER, /* its data folder belongs to another cluster (uuid) */
-	DIAGNOSIS_LOCKED_DATA,	 /* its data folder is in use by another process */
+	DIAGNOSIS_OTHER_CLUSTER, /* its data directory belongs to another cluster (uuid) */
+	DIAGNOSIS_LOCKED_DATA,	 /* its data directory is in use by another process */
 	DIAGNOSIS_PORT_IN_USE,
 	DIAGNOSIS_NO_QUORUM, /* it is up, but too few voters are */
 	DIAGNOSIS_BOOTSTRAP_CHECK,

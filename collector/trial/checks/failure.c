@@ -352,7 +352,7 @@ static const char *wrong_process_advice(const struct session *s)
 	const struct driver_ops *ops = s->driver->ops;
 	const char *advice = ops->wrong_process_advice ? ops->wrong_process_advice(s->plan) : NULL;
 
-	return advice ? advice : "give each node its own service";
+	return advice ? advice : "make sure that each node's commands act on that node only";
 }
 
 /* What was stopped is known to run again if the start worked, and the cluster is whole. */

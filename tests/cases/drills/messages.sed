@@ -47,7 +47,7 @@ s/cannot clear the voting exclusion/[exclusion left]/
 s/; trying again for up to ([0-9]+s)$/ [retrying \1]/
 s/set cluster\.command\.logs to see the log of (n[0-9]+)/[log unread \1]/
 s/these credentials are not allowed to do this \(HTTP 403\)/[forbidden]/
-s/; 'rejoin heal' tries again/ [heal retries]/
+s/; run 'rejoin heal' to try again/ [heal retries]/
 s/kept running for ([0-9.]+) s after it was told to stop/[lingered for \1 s]/
 
 # check, and run before its first fault
@@ -57,7 +57,7 @@ s/ok health is green$/ok [green]/
 s/ok the cluster can tolerate losing ([0-9]+) of its ([0-9]+) voters \((.*)\)/ok [spare voters \1 of \2] \3/
 s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
 s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
-s/ok the data folders are persistent$/ok [data folders]/
+s/ok the data directories are persistent$/ok [data directories]/
 s/ok the seed hosts point to master-eligible nodes$/ok [seed hosts]/
 s/ok all nodes run version ([0-9.]+)$/ok [version \1]/
 s/ok shard allocation is enabled$/ok [allocation]/
@@ -90,8 +90,8 @@ s/indices affected by losing a zone:/[indices unchecked]/
 
 # What the users of the cluster will notice
 s/a fault in zone (\w+) affects (.+ and .+)$/[zone \1 hits \2]/
-s/has shards with no copy on another node, and will be partly unavailable while its node is down$/has [no replica]/
-s/have shards with no copy on another node, and will be partly unavailable while their node is down$/have [no replica]/
+s/has shards with no copy on another node, and will be partly unavailable while the node that holds them is down$/has [no replica]/
+s/have shards with no copy on another node, and will be partly unavailable while the node that holds them is down$/have [no replica]/
 s/some shards of (.*) will be unavailable if the ([0-9]+) nodes that go down hold all their copies$/\1 [at risk, \2 down]/
 s/shards that will have only one copy left while a node is down$/[last copy]/
 s/shards that will have only one copy left while nodes are down$/[last copy, several down]/

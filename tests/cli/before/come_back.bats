@@ -209,7 +209,7 @@ data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {
     data_on overlay
     says 3 "!! n1: *not on a volume* shop *"
     data_on ext4
-    says 0 "data folders on n1: *docker or kubernetes*"
+    says 0 "data directories on n1: *docker or kubernetes*"
     data_on tmpfs
     echo '{"shop": ["n1", "n2"], "logs": ["n3"], "rejoin-drill-x": ["n1"]}' > "$sim/indices"
     says 0 " ! n1: *tmpfs*container*"
@@ -238,7 +238,7 @@ END
     echo '{"shop": ["n2"]}' > "$sim/indices"
     refused "n2: pod logs/n2 * /data, * shop " data_loss
     folder /data '/srv (/dev/sdb)' ext4 # a link
-    says 0 "ok \[data folders\]"
+    says 0 "ok \[data directories\]"
     folder /srv/data '/srv (tmpfs)' tmpfs
     says 3 "!! n2: *tmpfs* shop *"
 }

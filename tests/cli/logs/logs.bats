@@ -355,10 +355,10 @@ END
     sed 's/term: 7/term: 1/' a.log > first.log
     run rejoin logs first.log
     [[ $output == *"No election found."* ]]
-    # its data folder was empty
+    # its data directory was empty
     { cat a.log; says 2026-01-01T01:00:00,000 a 'stopping ...'; sed 's/T00/T02/' first.log; } > lost.log
     run rejoin logs lost.log
-    [[ $output == *"a was part of a new cluster at 2026-01-01 02:00:30 (its term was 1, previously 7); check whether its data folder was lost."* ]]
+    [[ $output == *"a was part of a new cluster at 2026-01-01 02:00:30 (its term was 1, previously 7); check whether its data directory was lost."* ]]
     [[ $output != *deposed* ]]
 }
 

@@ -114,7 +114,7 @@ PY
         UPDATE trial SET position = position + 1000 WHERE arm_id = 2"
     rejoin-report compare "$BATS_FILE_TMPDIR/drift.sqlite" --metric lasting > "$tmp/out"
     tr -s ' \n' ' ' < "$tmp/out" > "$tmp/words"
-    grep -E " \* Stable master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
+    grep -E " \* Time without a stable master: with 3 master-eligible nodes, later trials took longer \(Kendall's tau \+0\.[0-9]+, p < 0.001; 30 trials\)\. " "$tmp/words"
     grep -F ' one after the other, so ' "$tmp/words"
     # in turns there is no such line
     rejoin-report compare "$full" > "$tmp/out"
@@ -133,13 +133,13 @@ PY
         UPDATE metric SET lo_us = 120000000, hi_us = NULL, censored = 1
             WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE $of5 ORDER BY trial_id LIMIT 48);
         UPDATE trial SET outcome = 'no_reelection' WHERE trial_id IN (SELECT trial_id FROM metric WHERE censored = 1)"
-    local sentence='Stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
+    local sentence='Time without a stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer (medians'
     for verb in compare summary; do
         rejoin-report $verb "$cross" --metric lasting | tr -s ' \n' ' ' > "$tmp/$verb"
-        [ "$(grep -cE 'Stable master: [^:]*longer with' "$tmp/$verb")" -eq 0 ]
+        [ "$(grep -cE 'Time without a stable master: [^:]*longer with' "$tmp/$verb")" -eq 0 ]
     done
     grep -F "$sentence" "$tmp/compare"
-    grep -F 'Stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer.' "$tmp/summary"
+    grep -F 'Time without a stable master: 3 and 5 master-eligible nodes differ, but neither is consistently longer.' "$tmp/summary"
     rejoin-report compare "$cross" --metric lasting --format csv | tr -d '\r' > "$tmp/csv"
     grep -E ',shown,,trial,' "$tmp/csv"
     rejoin-report compare "$cross" --metric lasting --format json > "$tmp/json"
@@ -176,7 +176,7 @@ PY
 @test "where no two of several can be told apart, that is one sentence a block" {
     drill three.sqlite --trials 3 --warmup 0
     rejoin-report compare "$BATS_FILE_TMPDIR/three.sqlite" > "$tmp/out"
-    grep -xF '  * Stable master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
+    grep -xF '  * Time without a stable master: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
     grep -xF '  * Rejoin: too few turns to compare these 3 set-ups; each needs at least 6.' "$tmp/out"
     [ "$(grep -c 'too few turns to compare' "$tmp/out")" -eq 3 ]
     # programs get the sentence of each pair

@@ -51,7 +51,7 @@ for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
 assert "longer" not in headline and "interval" not in text and "--set trials=18" in text, text
 assert all(book[name]._charts for name in ("Summary", "Distributions", "Breakdown", "Timeline"))
 END
-    grep -F 'More trials are needed to tell which size is faster.' "$tmp/a.txt"
+    grep -F 'More trials are needed to tell which cluster size is faster.' "$tmp/a.txt"
 }
 
 @test "the study's first sheet gives advice, repeats no figure of its table, warns of nothing, and fits 80 columns" {

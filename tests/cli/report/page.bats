@@ -259,6 +259,6 @@ needs_browser() {
 }
 
 @test "the time with two masters is explained" {
-    page full --metric dual_master
-    has full 'Time during which two nodes reported different masters.'
+    rejoin-report page data/recorded/demo.sqlite --metric dual_master -o "$tmp/demo.html"
+    has demo 'Time during which two nodes reported different masters.'
 }

@@ -132,7 +132,7 @@ static void warn_of_new_cluster(struct node_state *state, const struct past_even
 
 	past_warn(state->past,
 		  "%s was part of a new cluster at %s (its term was %" PRId64
-		  ", previously %" PRId64 "); check whether its data folder was lost",
+		  ", previously %" PRId64 "); check whether its data directory was lost",
 		  state->node, clock_second_text(found->utc_us, at), found->term, state->term);
 }
 

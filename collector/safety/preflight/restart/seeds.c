@@ -41,8 +41,9 @@ static const char *const seed_words[N_SEED_KINDS] = {
 	[SEED_LOOPBACK] = "loopback addresses that do not point to a master-eligible node",
 	[SEED_HTTP] = "HTTP ports",
 	[SEED_NOT_ELIGIBLE] = "nodes that are not master-eligible",
-	[SEED_RANGE] = "they contain port ranges, which a node might not accept",
-	[SEED_SAME_MACHINE] = "the other nodes on the same machine might not listen on loopback",
+	[SEED_RANGE] = "rejoin cannot check port ranges",
+	[SEED_SAME_MACHINE] =
+		"rejoin cannot tell whether the other nodes on that machine listen on loopback",
 	[SEED_NAME] = "they are host names, which only the nodes can resolve",
 	[SEED_HIDDEN_MEMBER] =
 		"the cluster does not report the address of each master-eligible node",
@@ -318,8 +319,8 @@ static void report_seeds(struct checker *checker, const struct checker_node *nod
 	else if (best == SEED_STRANGE)
 		checker_report(checker, FINDING_WARNING, node,
 			       "discovery.seed_hosts does not list the transport address of any "
-			       "other master-eligible node, so the node might not find its cluster "
-			       "after a restart; add those addresses");
+			       "other master-eligible node, so a restarted node might not find its "
+			       "cluster; add those addresses");
 	else
 		report_dead_ends(checker, node, has);
 }

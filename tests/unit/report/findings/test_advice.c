@@ -165,7 +165,8 @@ static void few_trials_give_no_cost(void **state)
 	(void)state;
 	assert_string_equal(advice.text,
 			    "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once.");
-	assert_string_equal(advice.doubt, "More trials are needed to tell which size is faster.");
+	assert_string_equal(advice.doubt,
+			    "More trials are needed to tell which cluster size is faster.");
 }
 
 #define SLOW "{\"throttle\": \"40mb\"}"

@@ -3,7 +3,8 @@
 #include "tests/unit/engine_rig.h"
 #include <string.h>
 
-/* Returns the one line that own_disk_check has for a node whose second data folder has this type.
+/* Returns the one line that own_disk_check has for a node whose second data directory has this
+ * type.
  */
 static struct ready_line line_for(const char *build_type, const char *type, bool is_allowed)
 {

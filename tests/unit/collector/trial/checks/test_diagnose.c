@@ -63,7 +63,7 @@ static void versions_that_do_not_go_together_are_named(void **state)
 	       "", DIAGNOSIS_VERSION, "too new");
 	expect("java.lang.IllegalArgumentException: indexCreatedVersionMajor is in the future: "
 	       "10\n",
-	       "", DIAGNOSIS_VERSION, "data folder");
+	       "", DIAGNOSIS_VERSION, "data directory");
 	/* OpenSearch 2.18 and 3.3 say nothing of it, but their versions differ */
 	assert_int_equal(diagnose(alone, "", true, true, &text), DIAGNOSIS_ALONE);
 	assert_non_null(strstr(text.s, "a different version"));
