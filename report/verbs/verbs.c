@@ -393,7 +393,7 @@ static int run_workbook(const struct opt_verb *verb, int argc, char **argv, stru
 const struct opt_verb verb_workbook = {
 	.name = "workbook",
 	.args = "RECORDING... [-o FILE.xlsx] [--raw] [--trial N] [--where LEVELS] [--by FACTORS]",
-	.summary = "Writes a recording as a spreadsheet: figures, distributions, every trial.",
+	.summary = "Writes a spreadsheet with statistics, distributions and all trials.",
 	.text = "The times on the Summary sheet are formulas based on the Trials sheet. The Data "
 		"sheet is for your own pivot tables and charts. The output is "
 		"reproducible. " SEVERAL_TEXT "With several recordings, the default file name is "
