@@ -114,6 +114,9 @@ static bool take_idle_command(const char *verb, int node)
 
 	if (str_same(verb, "thaw") && node >= sim->scenario.n_eligible)
 		return false;
+	/* If the node has just crashed, a stop that does nothing is a stop that has worked. */
+	if (is_any_of(verb, "stop", "kill") && !sim->world.nodes[node].is_up)
+		return false;
 	sim->next_undo_idles = false;
 	return idles || events_take(EVENT_COMMAND_IDLES);
 }
