@@ -304,6 +304,14 @@ static bool must_stop_asking(const struct checker *checker)
 	return checker->moment.is_in_drill && checker->unread;
 }
 
+static bool has_obstacle(const ready_lines *lines)
+{
+	vec_for (line, lines)
+		if (line->verdict >= READY_NOT_YET)
+			return true;
+	return false;
+}
+
 /* Notes a node that leaves in ret_result, which may be NULL. */
 static void run_checks(struct restart_check *restart_check, struct restart_moment moment,
 		       ready_lines *lines, struct restart_result *ret_result)
@@ -319,9 +327,14 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 	hosting_ask_driver(&checker);
 	if (ret_result)
 		hosting_find_leaving_node(&checker, ret_result);
-	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++)
+	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);
+		/* A drill first waits for a node that leaves. If another check refused the fault
+		 * now, the trial would fail because of that node, which may be about to return. */
+		if (ret_result && ret_result->leaving_node.n && has_obstacle(lines))
+			break;
+	}
 	/* What was found without that response may be wrong. */
 	if (moment.is_in_drill && checker.unread) {
 		ready_drop_from(lines, first);
