@@ -127,7 +127,7 @@ static bool is_left_to_heal(const struct trial *t, int node)
 	return false;
 }
 
-static void add_node_changes(const struct trial *t, int node, struct str *text)
+static void add_node_changes(struct trial *t, int node, struct str *text)
 {
 	const struct session *s = t->session;
 	const char *name = trial_node(t, node)->name;
@@ -142,7 +142,12 @@ static void add_node_changes(const struct trial *t, int node, struct str *text)
 	condition_add_node_changes(&t->before, &t->after, name, leeway, text);
 
 	/* Without a master there is no list of members, so the polls must tell. */
-	if (!t->after.nodes && failure->n && !failure->status)
+	if (t->after.nodes || !failure->n || failure->status)
+		return;
+	/* After ^C, nobody has waited for a node that times out, so it may only be slow. */
+	if (t->interrupted && trial_times_out(t, node))
+		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+	else
 		str_addf(text, "%s%s does not respond%s", text->n ? "; " : "", name,
 			 trial_times_out(t, node) ? " within poll.timeout" : "");
 }
