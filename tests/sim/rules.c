@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 #define FRESH_US (200 * US_PER_MS)    /* from the last question to the stop */
@@ -223,6 +224,18 @@ static int64_t last_change_us(void)
 	return 0;
 }
 
+/* rejoin waits for a target that is still shutting down, until it is told to stop. */
+static int64_t end_of_waiting_us(void)
+{
+	int64_t told_us =
+		MAX(sim->events[EVENT_SIGNAL].began_us, sim->events[EVENT_GUARD].began_us);
+
+	each_node (i)
+		if (sim->world.nodes[i].is_taken && sim->world.nodes[i].ends_us)
+			return MAX(told_us, last_change_us());
+	return last_change_us();
+}
+
 /* The master need not remove a node whose disk hangs, and rejoin gives it limits.reelection. */
 static void check_length_of_fault(void)
 {
@@ -236,7 +249,8 @@ static void check_length_of_fault(void)
 			      RULE_AWAY_NO_LONGER);
 	if (!s->lasts_us && !s->keeps_down && !scenario_has_fault("disk") &&
 	    !(sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS)))
-		rules_require(now_us - last_change_us() < IDLE_US + logins_us, RULE_AWAY_NO_LONGER);
+		rules_require(now_us - end_of_waiting_us() < IDLE_US + logins_us,
+			      RULE_AWAY_NO_LONGER);
 }
 
 void rules_check_undo(const char *verb)
