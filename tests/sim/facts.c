@@ -35,6 +35,30 @@ static void term_at(sqlite3_context *result, int n_values, sqlite3_value **value
 	sqlite3_result_int(result, term);
 }
 
+/* visible_term_at(US): the same, but without a last master that was lost before any poll had to
+ * show it */
+static void visible_term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	const struct world *w = &sim->world;
+	int64_t elected_us = 0;
+	int term = 0, visible_term = 0;
+	bool has_master = false;
+
+	for (int i = 0; i < w->n_moments && w->moments[i].us <= sqlite3_value_int64(values[0]);
+	     i++) {
+		const struct moment *m = &w->moments[i];
+
+		if (m->kind != MOMENT_ELECTION)
+			continue;
+		if (has_master && m->us - elected_us >= POLL_US)
+			visible_term = term;
+		has_master = m->node != NO_NODE;
+		term += has_master;
+		elected_us = m->us;
+	}
+	sqlite3_result_int(result, has_master ? term : visible_term);
+}
+
 /* has_exited(NAME, FROM_US, UNTIL_US) */
 static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
@@ -102,8 +126,8 @@ static const char tables_sql[] =
 #define INCIDENT(kind) "incident WHERE kind = '" kind "'"
 #define WAS_MOVING "note LIKE 'shards were already moving%'"
 #define ELECTION_WITHOUT_CHANGE                                                                    \
-	"done WHERE term_at(end_us - 6e6) > term_at(base_us + 6e6) AND term_at(end_us - 6e6) > "   \
-	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id)"
+	"done WHERE visible_term_at(end_us - 6e6) > max(term_at(base_us + 6e6), "                  \
+	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id))"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -253,6 +277,8 @@ void facts_check(sqlite3 *db)
 	sqlite3_create_function(db, "split_text", 1, SQLITE_UTF8, &store, split_text, NULL, NULL);
 	sqlite3_create_function(db, "was_master", 2, SQLITE_UTF8, NULL, was_master, NULL, NULL);
 	sqlite3_create_function(db, "term_at", 1, SQLITE_UTF8, NULL, term_at, NULL, NULL);
+	sqlite3_create_function(db, "visible_term_at", 1, SQLITE_UTF8, NULL, visible_term_at, NULL,
+				NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
 	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++) {
 		str_auto struct str sql = STR_INIT;
