@@ -57,7 +57,8 @@ static bool is_outage_planned(const struct trial *t)
 	return trial_takes_quorum(t) && trial_loss(t)->row.survived != 1;
 }
 
-/* The trial measures the first election, so a long one does not count as an anomaly. */
+/* The trial measures the first election, so a long one does not count as an anomaly. If responses
+ * come late, an outage may be over before they show how long it was. */
 static bool has_lost_quorum(const struct trial *t)
 {
 	const struct change_probe *probe = t->session->change_probe;
@@ -66,7 +67,7 @@ static bool has_lost_quorum(const struct trial *t)
 	int64_t recovered_us = t->master_lasted_us;
 	struct interval length;
 
-	if (is_outage_planned(t) || !track_is_in_outage(track))
+	if (is_outage_planned(t))
 		return false;
 	if (probe)
 		recovered_us = change ? change->done_us : TRACK_NEVER;
@@ -181,7 +182,9 @@ static void describe_lost_quorum(const struct trial *t, struct str *text)
 	if (quorum_is_out_of_reach(&t->quorum))
 		str_add(text, "the remaining nodes could not reach each other to elect a master");
 	else if (has_lost_quorum(t))
-		str_add(text, "the cluster lost its master unexpectedly and did not elect another");
+		str_addf(text, "the cluster lost its master unexpectedly and %s",
+			 track_is_in_outage(trial_track(t)) ? "did not elect another"
+							    : "was slow to elect another");
 }
 
 static void describe_crash_loop(const struct trial *t, struct str *text)
