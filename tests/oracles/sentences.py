@@ -34,7 +34,7 @@ DAY = 86_400 * S
 DRIFT = "later trials took"
 CLAIMS = re.compile(
     r"(?:[^.!*]|\.\d)*(?:longer with| differ(?: \(|, but)|is a significant difference|later trials took"
-    r"| differs between| is (?:then )?(?:[\d.]+ m?s )?(?:longer|shorter)\b(?! in)| then takes )(?:[^.]|\.\d)*\."
+    r"| differs between| (?:is|has been) (?:then )?(?:[\d.]+ m?s )?(?:longer|shorter)\b(?! in)| then takes )(?:[^.]|\.\d)*\."
 )
 
 
@@ -147,7 +147,7 @@ KINDS = [
     (alike, ["summary", "compare --by heap"], None),
     (one_factor, ["summary"], r"longer with heap 4g than with heap 1g|is \S+ s shorter with heap 1g than with 4g"),
     (varying, ["summary", "compare --pool"], None),
-    (slower, ["summary"], "Since 2026-01-07, the time without a stable master is longer: "),
+    (slower, ["summary"], "Since 2026-01-07, the time without a stable master has been longer: "),
     (slower, ["compare --since 2026-01-07"], "longer with B than with A"),
     (upgrades, ["summary"], None),
     (orders, ["summary"], r"is \S+ s shorter with rolling than with rolling_master_first"),
