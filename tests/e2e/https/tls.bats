@@ -123,7 +123,7 @@ refused() {
     [ "$status" -eq 0 ]
     [[ $output == *rejoin-drill-shop* ]]
     # This follows from a setting, which the role may read too.
-    [[ $output == *"writes wait"* ]]
+    [[ $output == *"writes will be blocked"* ]]
 }
 
 # reports DB DIR: everything that is made of a recording, unpacked
