@@ -81,8 +81,8 @@ static const char *method_note(const struct answer *answer)
 		[COMPARE_TRIAL] = "run in random order",
 		[COMPARE_ROUND] = "each represented by the sum of its times",
 		[COMPARE_TURN] = "counting each series of consecutive trials as one",
-		[COMPARE_DRILL] = "each represented by its median, because trials within a drill "
-				  "are not independent",
+		[COMPARE_DRILL] = ("each represented by its median, because trials within a drill "
+				   "are not independent"),
 	};
 	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
