@@ -254,7 +254,10 @@ void loss_end(struct trial *t)
 	struct trial_loss *loss = trial_loss(t);
 	int master = track_survivors_master(track);
 
-	if (master >= 0 && !t->is_victim[master]) {
+	/* A victim that has restarted by itself may have given the quorum back. */
+	bool may_have_had_help = trial_takes_quorum(t) && trial_has_restarted_victim(t);
+
+	if (master >= 0 && !t->is_victim[master] && !may_have_had_help) {
 		loss->row.survived = 1;
 		loss->row.voters_after = voters_json(t, track_view(track, master));
 	} else if (track_is_masterless(track)) {

@@ -182,6 +182,13 @@ static const struct falsehood {
 	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
 	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
 	 "loss WHERE survived < predicted"},
+	/* A cluster only outlives the loss of its quorum if the votes have moved to the survivors.
+	 */
+	{RULE_FACTS_HOLD, 0,
+	 "loss WHERE survived > predicted AND json_array_length(voters_after) <= 2 * (SELECT "
+	 "count(1) FROM json_each(voters_after) WHERE value IN (SELECT value FROM "
+	 "json_each(taken)))"},
+
 	/* A master that is cut off with the quorum stays one, so no survivor is to get another. */
 	{RULE_FACTS_HOLD, NO_MASTER,
 	 "split JOIN metric USING (trial_id) JOIN loss USING (trial_id) WHERE is_cut AND "

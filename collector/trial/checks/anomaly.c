@@ -69,9 +69,7 @@ static bool has_lost_quorum(const struct trial *t)
 
 	if (is_outage_planned(t))
 		return false;
-	/* The last target's exit may have caused a short outage, after the loss seemed survived. */
-	if (trial_takes_quorum(t) && !track_is_in_outage(track))
-		return false;
+
 	if (probe)
 		recovered_us = change ? change->done_us : TRACK_NEVER;
 	return track_later_outage(track, recovered_us, &length) && length.lo_us >= ELECTION_US;
