@@ -16,7 +16,7 @@ const char *compare_stratum_suffix(const struct comparisons *c, size_t place)
 static const char *time_title(enum metric metric, bool is_over_rounds)
 {
 	return textf("%s%s",
-		     metric == METRIC_LASTING ? "Time without a stable master"
+		     metric == METRIC_LASTING ? phrase_upper_first(phrase_metric(metric))
 					      : metric_titles[metric],
 		     is_over_rounds ? " over a round" : "");
 }

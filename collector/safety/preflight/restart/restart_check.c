@@ -304,12 +304,15 @@ static bool must_stop_asking(const struct checker *checker)
 	return checker->moment.is_in_drill && checker->unread;
 }
 
-static bool has_obstacle(const ready_lines *lines)
+/* Returns the first of the worst lines that stand in the way of a fault, or NULL if none does. */
+static const struct ready_line *find_obstacle(const ready_lines *lines)
 {
+	const struct ready_line *worst = NULL;
+
 	vec_for (line, lines)
-		if (line->verdict >= READY_NOT_YET)
-			return true;
-	return false;
+		if (line->verdict >= READY_NOT_YET && (!worst || line->verdict > worst->verdict))
+			worst = line;
+	return worst;
 }
 
 /* Notes a node that leaves in ret_result, which may be NULL. */
@@ -332,7 +335,7 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 			run_check(&checker, &checks[i], lines);
 		/* A drill first waits for a node that leaves. If another check refused the fault
 		 * now, the trial would fail because of that node, which may be about to return. */
-		if (ret_result && ret_result->leaving_node.n && has_obstacle(lines))
+		if (ret_result && ret_result->leaving_node.n && find_obstacle(lines))
 			break;
 	}
 	/* What was found without that response may be wrong. */
@@ -387,16 +390,15 @@ struct restart_result restart_check_recheck(struct restart_check *restart_check,
 		.has_master = has_master, .is_in_drill = true, .is_taken = is_taken};
 	ready_lines lines = {0};
 	struct restart_result result = {.verdict = READY_OK};
+	const struct ready_line *obstacle;
 
 	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
 	if (session->plan->clusters.v[session->cluster].hosts.n)
 		run_checks(restart_check, moment, &lines, &result);
-	vec_for (line, &lines) {
-		if (line->verdict < READY_NOT_YET || line->verdict <= result.verdict)
-			continue;
-		result.verdict = line->verdict;
-		str_clear(&result.obstacle);
-		str_add(&result.obstacle, line->text);
+	obstacle = find_obstacle(&lines);
+	if (obstacle) {
+		result.verdict = obstacle->verdict;
+		str_add(&result.obstacle, obstacle->text);
 	}
 	ready_done(&lines);
 	return result;
