@@ -37,6 +37,8 @@ void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *ro
 
 /* ---- causes ---- */
 
+#define API_PATH "/api " /* ends the address of the simulated Docker engine or Kubernetes API */
+
 /* A trial's reason may only have these words if one of those events has happened before its end.
  * Words that begin with a space follow the name of the node that the event has hit. */
 static const struct {
@@ -48,6 +50,8 @@ static const struct {
 	{" also went down", EVENT(SECOND_CRASH)},
 	{" also stopped responding", EVENT(SECOND_CRASH) | EVENT(DEAF_NODE)},
 	{"does not respond", NODE_AWAY | EVENT(DEAF_NODE)},
+	{API_PATH "does not respond", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
+
 	{"is missing", NODE_AWAY},
 	{"lost its master unexpectedly", NO_MASTER},
 	{"could not reach each other", NO_MASTER},
@@ -102,6 +106,17 @@ static bool is_explained(const char *reason, int64_t end_us, const char *words, 
 	return false;
 }
 
+/* Words that follow the address of the API are about the API, and not about a node. */
+static bool states_cause(const char *reason, const char *words)
+{
+	size_t n = strlen(API_PATH);
+
+	for (const char *at = strstr(reason, words); at; at = strstr(at + 1, words))
+		if ((size_t)(at - reason) < n || strncmp(at - n, API_PATH, n) != 0)
+			return true;
+	return false;
+}
+
 static bool is_cause_true(const char *reason, int64_t end_us)
 {
 	const struct scenario *s = &sim->scenario;
@@ -122,7 +137,7 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	if (strstr(reason, "max_downtime") && most_downtime_us < s->max_downtime_us && !has_waited)
 		return false;
 	for (size_t i = 0; i < sizeof causes / sizeof *causes; i++)
-		if (strstr(reason, causes[i].words) &&
+		if (states_cause(reason, causes[i].words) &&
 		    !is_explained(reason, end_us, causes[i].words, causes[i].events))
 			return false;
 	return true;
