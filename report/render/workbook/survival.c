@@ -160,7 +160,8 @@ void sheet_survival(struct book *book, struct err *err)
 	sheet_line(&sheet,
 		   "For set-ups in which trials timed out, this sheet shows the share of trials "
 		   "still running at each point in time. Groups are numbered as on the Trials "
-		   "sheet. Their quantiles and confidence limits are read from here.",
+		   "sheet. The quantiles and confidence limits of these set-ups are calculated "
+		   "from this table.",
 		   STYLE_NOTE);
 	sheet_line(&sheet,
 		   n <= MANY ? "Each share is the previous share multiplied by (1 - finished / at "
