@@ -102,12 +102,30 @@ static void check_max_downtime(void)
 			      RULE_AWAY_NO_LONGER);
 }
 
+/* Returns how long it may take rejoin to see what a node shows. */
+static int64_t notice_us(void)
+{
+	/* One late answer may be on its way, and the next poll's is late, too. */
+	if (sim->happened & EVENT(LATE_ANSWERS))
+		return POLL_US + 2 * LATE_ANSWER_US;
+	return POLL_US + (sim->happened & EVENT(SLOW_ANSWERS) ? US_PER_S : 0);
+}
+
+/* rejoin cannot tell an outage from the effect of a fault if it began just before that fault. */
+static bool is_outage_unplanned(void)
+{
+	int64_t lead_us = sim->last_fault_us - sim->events[EVENT_OUTAGE].began_us;
+
+	if (lead_us >= 0 && lead_us < notice_us() - POLL_US + FRESH_US)
+		return false;
+	/* Until a change is accepted, an outage is part of the time that the trial measures. */
+	return events_has_lasted(EVENT_OUTAGE, 0) && !sim->has_refused_change;
+}
+
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
-	/* Until a change is accepted, an outage is part of the time that the trial measures. */
-	bool is_unplanned = events_has_lasted(EVENT_SECOND_CRASH, 0) ||
-			    (events_has_lasted(EVENT_OUTAGE, 0) && !sim->has_refused_change);
+	bool is_unplanned = events_has_lasted(EVENT_SECOND_CRASH, 0) || is_outage_unplanned();
 	bool is_hindered = sim->happened & (COMMAND_TROUBLES | EVENT(STALL));
 
 	if (!is_unplanned || is_hindered || w->state.master != NO_NODE || !world_has_held_node())
@@ -121,15 +139,6 @@ void rules_check_tick(void)
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
 		sim->had_long_outage |= events_has_lasted(EVENT_OUTAGE, LONG_OUTAGE_US);
-}
-
-/* Returns how long it may take rejoin to see what a node shows. */
-static int64_t notice_us(void)
-{
-	/* One late answer may be on its way, and the next poll's is late, too. */
-	if (sim->happened & EVENT(LATE_ANSWERS))
-		return POLL_US + 2 * LATE_ANSWER_US;
-	return POLL_US + (sim->happened & EVENT(SLOW_ANSWERS) ? US_PER_S : 0);
 }
 
 /* Only a cascade takes a node while others are away by plan. A handover has just deposed the
