@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The settings of TCP, recovery and allocation: what is recorded, and what compare, --resume and --pool make of it.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/sim_common.bash
 

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # A recording that has only grown keeps every value that was given out for it, and is never called changed.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # run sets status and output
 
 load ../common/sim_common.bash

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What was changed is never sealed, signed, merged or packed as if it were intact, and a later seal stays visible.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # run sets status and output
 
 load ../common/sim_common.bash

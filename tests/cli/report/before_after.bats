@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # summary, page and workbook of several recordings, and the sheet Data.
+# bats file_tags=thorough
 load report_common.bash
 
 setup() {

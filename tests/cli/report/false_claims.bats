@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What reports say of the published trials. make check-oracles replays many more.
+# bats file_tags=thorough
 
 load report_common.bash
 

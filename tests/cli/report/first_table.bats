@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What summary, page and workbook begin with: the table of the set-ups, the headline, and the time that it names.
+# bats file_tags=thorough
 load report_common.bash
 
 setup_file() {

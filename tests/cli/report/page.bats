@@ -58,6 +58,7 @@ lacks() {
         'against 3' 'without a stable master</text>' 'the median and the worst trial of each set-up'
 }
 
+# bats test_tags=thorough
 @test "trials that did not recover: with their interval, and apart from those not measured" {
     drill none.sqlite --sizes 3 --trials 8 --no-reelection 8 --warmup 0
     page none

@@ -17,6 +17,7 @@ setup() {
     tmp=$BATS_TEST_TMPDIR
 }
 
+# bats test_tags=thorough
 @test "incidents: the meaning of each kind is there once, whatever the format" {
     drill incidents.sqlite --trials 1 --incidents 3
     local db=$BATS_FILE_TMPDIR/incidents.sqlite meaning='had not answered the one before'

@@ -36,6 +36,7 @@ assert "Rejoin time" in said and not any("Time without a stable" in s for s in s
 END
 }
 
+# bats test_tags=thorough
 @test "--raw: every poll in a second file; --trial: the timeline of one" {
     rejoin-report workbook "$db" -o "$tmp/a.xlsx" --raw --trial 7
     python - "$db" "$tmp/a-raw.xlsx" "$tmp/a.xlsx" << 'END'
@@ -64,6 +65,7 @@ END
     [ ! -e "$tmp/d.xlsx" ]
 }
 
+# bats test_tags=thorough
 @test "paper gets the first rows of a long list, and says so" {
     python tests/cli/common/make-drill.py "$tmp/long.sqlite" --sizes 3 --trials 510
     rejoin-report workbook "$tmp/long.sqlite" -o "$tmp/a.xlsx"
@@ -242,6 +244,7 @@ assert values("t_downtime") == values("t_node_away") and any(values("t_downtime"
 PY
 }
 
+# bats test_tags=thorough
 @test "list, workbook and objective count the failover time, as the summary does" {
     local db=$BATS_TEST_TMPDIR/silent.sqlite
     xz -dc data/studies/failures/recordings/silent-elasticsearch-8.sqlite.xz > "$db"
