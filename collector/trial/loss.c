@@ -58,6 +58,21 @@ static bool is_quorum(const struct snapshot *view, int n_votes)
 	return 2 * n_votes > (int)view->n_voters;
 }
 
+/* Counts the voters of this view that are among the trial's victims, or that are not. */
+static int count_votes(const struct trial *t, const struct snapshot *view, bool of_victims)
+{
+	int n_votes = 0;
+
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		const struct snapshot_member *member =
+			snapshot_member_by_name(view, trial_node(t, i)->name);
+
+		if (member && t->is_victim[i] == of_victims)
+			n_votes += snapshot_is_voter(view, member->id);
+	}
+	return n_votes;
+}
+
 /* ---- before the fault ----------------------------------------------------------------------- */
 
 /* Adds the round, and predicts from the voting configuration whether the cluster survives it. */
@@ -73,31 +88,25 @@ static void add_loss(struct trial *t, const bool *is_new_victim)
 				  .n_steps = t->steps.n - t->round_first_step,
 				  .issued_us = TRACK_NEVER,
 				  .reelection = {TRACK_NEVER, TRACK_NEVER}};
-	int n_votes_before = 0, n_votes_left = 0, n_new_victims = 0;
+	int n_votes_left = count_votes(t, view, false), n_votes_lost = count_votes(t, view, true);
+	int n_new_victims = 0;
 	json_t *taken = json_array();
 
 	for (int i = 0; i < trial_n_nodes(t); i++) {
-		const char *name = trial_node(t, i)->name;
-		const struct snapshot_member *member = snapshot_member_by_name(view, name);
-
-		if (member && snapshot_is_voter(view, member->id)) {
-			n_votes_before++;
-			n_votes_left += !t->is_victim[i];
-		}
 		loss.row.n_lost += t->is_victim[i];
 		if (is_new_victim[i]) {
 			n_new_victims++;
-			json_array_append_new(taken, json_string(name));
+			json_array_append_new(taken, json_string(trial_node(t, i)->name));
 		}
 	}
 	loss.row.taken = json_compact(taken);
 	loss.row.predicted = is_quorum(view, n_votes_left);
 	/* In the worst case, every victim is a voter. */
-	loss.row.worst = is_quorum(view, n_votes_before - n_new_victims);
+	loss.row.worst = is_quorum(view, n_votes_left + n_votes_lost - n_new_victims);
 
 	/* In a partition, the side that is cut off may go on by itself. */
 	if (trial_fault_action(t) == ACTION_CUT) {
-		loss.cut_off_go_on = is_quorum(view, n_votes_before - n_votes_left);
+		loss.cut_off_go_on = is_quorum(view, n_votes_lost);
 		loss.row.predicted = loss.row.predicted || loss.cut_off_go_on;
 		loss.row.worst = loss.row.predicted;
 	}
@@ -248,16 +257,27 @@ static bool is_cut_off_side_hidden(const struct trial *t)
 	return true;
 }
 
+/* After the loss of a majority, a master may depend on a victim that has yet to exit, whose disk
+ * hangs, or that has restarted by itself. It only counts if the votes moved to the survivors. */
+static bool is_master_of_survivors(const struct trial *t, int master)
+{
+	const struct snapshot *view;
+
+	if (master < 0 || t->is_victim[master])
+		return false;
+	if (!trial_takes_quorum(t))
+		return true;
+	view = track_view(trial_track(t), master);
+	return !trial_has_restarted_victim(t) && is_quorum(view, count_votes(t, view, false));
+}
+
 void loss_end(struct trial *t)
 {
 	const struct track *track = trial_track(t);
 	struct trial_loss *loss = trial_loss(t);
 	int master = track_survivors_master(track);
 
-	/* A victim that has restarted by itself may have given the quorum back. */
-	bool may_have_had_help = trial_takes_quorum(t) && trial_has_restarted_victim(t);
-
-	if (master >= 0 && !t->is_victim[master] && !may_have_had_help) {
+	if (is_master_of_survivors(t, master)) {
 		loss->row.survived = 1;
 		loss->row.voters_after = voters_json(t, track_view(track, master));
 	} else if (track_is_masterless(track)) {
@@ -280,11 +300,8 @@ void loss_end(struct trial *t)
 		return;
 	if (was_cut_short(t))
 		loss->row.survived = -1;
-	if (loss->row.survived != 1)
-		return;
-	/* Voters whose disks hang still respond, so a master that they have failed stays in office.
-	 * The side of a partition that lacks the quorum names its master until it notices. */
-	if (trial_fault_action(t) == ACTION_FREEZE || trial_fault_action(t) == ACTION_CUT)
+	/* The side of a partition that lacks the quorum names its master until it notices. */
+	if (trial_fault_action(t) == ACTION_CUT && loss->row.survived == 1)
 		loss->row.survived = -1;
 }
 
