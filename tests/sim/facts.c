@@ -108,10 +108,17 @@ static const char tables_sql[] =
 	/* --resume also repeats a trial that rejoin could not measure. */
 	"done AS (SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
 	"  trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)), "
+	/* Polls show what happened until then. They end before the nodes' logs are fetched. */
+	"polled AS (SELECT trial_id, min(end_us - 6e6, base_us - 1e6 + coalesce((SELECT done_us "
+	"  FROM sample WHERE sample_key >= trial.trial_id << 42 AND "
+	"  sample_key < (trial.trial_id + 1) << 42 "
+	"  ORDER BY sample_key DESC), 0)) AS seen_us FROM trial), "
 	"gap AS (SELECT trial_id, base_us, "
+	"  lag(seen_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS last_seen_us, "
+
 	"  lag(end_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS since_us, "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
-	"  FROM trial), "
+	"  FROM trial JOIN polled USING (trial_id)), "
 	"mended AS (SELECT trial_id, cluster_id, outcome, min(issued_us) AS mend_us, "
 	"  split_text(trial_id) AS said FROM trial JOIN step USING (trial_id) WHERE "
 	"  action = 'mend' AND outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1), "
@@ -126,7 +133,8 @@ static const char tables_sql[] =
 #define INCIDENT(kind) "incident WHERE kind = '" kind "'"
 #define WAS_MOVING "note LIKE 'shards were already moving%'"
 #define ELECTION_WITHOUT_CHANGE                                                                    \
-	"done WHERE visible_term_at(end_us - 6e6) > max(term_at(base_us + 6e6), "                  \
+	"done JOIN polled USING (trial_id) WHERE "                                                 \
+	"visible_term_at(seen_us) > max(term_at(base_us + 6e6), "                                  \
 	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id))"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
@@ -164,8 +172,9 @@ static const struct falsehood {
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none'"},
 	/* An event of a watch lasts until no poll has failed for --settle, or the watch ends. The
-	 * polls that are under way then may still fail, in the last second of the trial. */
-	{RULE_PLAN_IS_DONE, 0,
+	 * polls that are under way then may still fail, in the last second of the trial, or earlier
+	 * if late responses delay its end. */
+	{RULE_PLAN_IS_DONE, EVENT(LATE_ANSWERS),
 	 "trial JOIN sample USING (trial_id) WHERE target = 'none' AND victim_node_id AND "
 	 "snapshot_id IS NULL AND end_us - base_us - done_us BETWEEN 1.1e6 AND 5e6 "
 	 "AND trial_id < (SELECT max(trial_id) FROM trial)"},
@@ -253,7 +262,7 @@ static const struct falsehood {
 	/* The nodes may show an election up to a second after it. */
 	{RULE_ELECTIONS_RECORDED, 0,
 	 "gap JOIN done USING (trial_id) WHERE target <> 'none' AND since_us AND NOT is_noted AND "
-	 "term_at(gap.base_us - 1e6) > term_at(since_us)"},
+	 "term_at(gap.base_us - 1e6) > term_at(min(since_us, last_seen_us + 6e6))"},
 	/* Of elections that follow each other between two polls, the term tells. */
 	{RULE_ELECTIONS_RECORDED,
 	 EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
@@ -264,7 +273,7 @@ static const struct falsehood {
 	 ELECTION_WITHOUT_CHANGE " AND coalesce(masters, 0) + coalesce(masters_after, 0) = 0"},
 	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(DEAF_NODE),
 	 "gap WHERE target <> 'none' AND since_us AND is_noted AND "
-	 "term_at(base_us + 20e6) = term_at(since_us - 6e6)"},
+	 "term_at(base_us + 20e6) = term_at(last_seen_us)"},
 };
 
 static void report_falsehood(sqlite3_stmt *row, void *arg)

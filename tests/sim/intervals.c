@@ -88,9 +88,13 @@ static bool ends_with_first(const struct stored_time *time, unsigned kinds)
 	return false;
 }
 
-/* An alert may fire and resolve between two questions. */
+/* An alert may fire and resolve between two questions. It may also fire while its node is still
+ * shutting down, which makes the time an "at most". */
 static bool ends_with_alert(const struct stored_time *time, unsigned kinds)
 {
+	if (time->lo_us == 0 && has_moment(kinds, time->base_us, time->origin_us))
+		return true;
+
 	return time->hi_us == NEVER || ends_with_first(time, kinds);
 }
 
