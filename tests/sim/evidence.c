@@ -74,7 +74,7 @@ static const struct {
 	{"restarted again after it had come back", EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH)},
 	{"stopped something else", 0},
 	{"did nothing", EVENT(COMMAND_IDLES)},
-	{"had no effect", EVENT(COMMAND_IDLES)},
+	{"had no effect", EVENT(COMMAND_IDLES) | EVENT(COMMAND_HANGS)},
 	{"command did not stop", EVENT(COMMAND_IDLES)},
 	{"did not exit within", EVENT(COMMAND_IDLES)},
 	{"exit code 255", EVENT(SSH_FAILS)},
@@ -132,6 +132,8 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	if (is_told_to_stop && strstr(reason, "does not respond within poll.timeout") &&
 	    is_explained(reason, end_us, "", EVENT(LATE_ANSWERS)))
 		return true;
+	if (strstr(reason, "had no effect") && !sim->idle_fault_us)
+		return false;
 	if (strstr(reason, "max_downtime") && !s->max_downtime_us)
 		return false;
 	if (strstr(reason, "max_downtime") && most_downtime_us < s->max_downtime_us && !has_waited)

@@ -253,9 +253,13 @@ static void check_length_of_fault(void)
 
 	if (!is_undo_up_to_rejoin() || !world_has_taken_node())
 		return;
-	if (s->lasts_us && !s->returns_one_by_one)
+	if (s->lasts_us && !s->returns_one_by_one) {
 		rules_require(now_us - sim->last_fault_us < s->lasts_us + logins_us + POLL_US / 2,
 			      RULE_AWAY_NO_LONGER);
+		rules_require(!events_has_lasted(EVENT_SIGNAL, IDLE_US + logins_us),
+			      RULE_AWAY_NO_LONGER);
+	}
+
 	if (!s->lasts_us && !s->keeps_down && !scenario_has_fault("disk") &&
 	    !(sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS)))
 		rules_require(now_us - end_of_waiting_us() < IDLE_US + logins_us,
