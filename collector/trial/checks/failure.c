@@ -341,8 +341,7 @@ void failure_silent_member(struct trial *t)
 
 void failure_not_whole(struct trial *t, const char *why)
 {
-	/* A control trial does not read the cluster before and after, so only the polls judge it.
-	 */
+	/* A control trial takes no readings before and after, so the polls must judge it. */
 	if (t->arm->fault == FAULT_NOOP && !t->interrupted &&
 	    !track_is_whole(trial_track(t), 0, HEALTH_YELLOW, NULL, 0))
 		trial_fail(t, OUTCOME_DISTURBED, "no fault was injected, but %s", why);
