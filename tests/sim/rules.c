@@ -112,20 +112,21 @@ static int64_t notice_us(void)
 }
 
 /* rejoin cannot tell an outage from the effect of a fault if it began just before that fault. */
-static bool is_outage_unplanned(void)
+static bool has_outage_lasted(int64_t length_us)
 {
 	int64_t lead_us = sim->last_fault_us - sim->events[EVENT_OUTAGE].began_us;
 
 	if (lead_us >= 0 && lead_us < notice_us() - POLL_US + FRESH_US)
 		return false;
-	/* Until a change is accepted, an outage is part of the time that the trial measures. */
-	return events_has_lasted(EVENT_OUTAGE, 0) && !sim->has_refused_change;
+	return events_has_lasted(EVENT_OUTAGE, length_us);
 }
 
 void rules_check_tick(void)
 {
 	const struct world *w = &sim->world;
-	bool is_unplanned = events_has_lasted(EVENT_SECOND_CRASH, 0) || is_outage_unplanned();
+	/* Until a change is accepted, an outage is part of the time that the trial measures. */
+	bool is_unplanned = events_has_lasted(EVENT_SECOND_CRASH, 0) ||
+			    (has_outage_lasted(0) && !sim->has_refused_change);
 	bool is_hindered = sim->happened & (COMMAND_TROUBLES | EVENT(STALL));
 
 	if (!is_unplanned || is_hindered || w->state.master != NO_NODE || !world_has_held_node())
@@ -138,7 +139,7 @@ void rules_check_tick(void)
 	check_max_downtime();
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
-		sim->had_long_outage |= events_has_lasted(EVENT_OUTAGE, LONG_OUTAGE_US);
+		sim->had_long_outage |= has_outage_lasted(LONG_OUTAGE_US);
 }
 
 /* Only a cascade takes a node while others are away by plan. A handover has just deposed the
