@@ -51,7 +51,6 @@ static const struct {
 	{" also stopped responding", EVENT(SECOND_CRASH) | EVENT(DEAF_NODE)},
 	{"does not respond", NODE_AWAY | EVENT(DEAF_NODE)},
 	{API_PATH "does not respond", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
-
 	{"is missing", NODE_AWAY},
 	{"lost its master unexpectedly", NO_MASTER},
 	{"could not reach each other", NO_MASTER},

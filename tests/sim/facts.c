@@ -1,5 +1,6 @@
 /* Compares the other rows of the recording with what really happened: who was taken, who was
  * master, what the cluster survived, and the incidents. */
+#include "lib/mem.h"
 #include "schema/store/split.h"
 #include "tests/sim/sim.h"
 #include <stdio.h>
@@ -24,39 +25,37 @@ static void was_master(sqlite3_context *result, int n_values, sqlite3_value **va
 	sqlite3_result_int(result, master == node_in(values[0]));
 }
 
-/* term_at(US) */
-static void term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
-{
-	const struct world *w = &sim->world;
-	int term = 0;
-
-	for (int i = 0; i < w->n_moments && w->moments[i].us <= sqlite3_value_int64(values[0]); i++)
-		term += w->moments[i].kind == MOMENT_ELECTION && w->moments[i].node != NO_NODE;
-	sqlite3_result_int(result, term);
-}
-
-/* visible_term_at(US): the same, but without a last master that was lost before any poll had to
- * show it */
-static void visible_term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
+/* Returns the term at this time. A last master does not count if it was lost within least_us. */
+static int term_of_master_who_lasted(int64_t until_us, int64_t least_us)
 {
 	const struct world *w = &sim->world;
 	int64_t elected_us = 0;
-	int term = 0, visible_term = 0;
+	int term = 0, lasting_term = 0;
 	bool has_master = false;
 
-	for (int i = 0; i < w->n_moments && w->moments[i].us <= sqlite3_value_int64(values[0]);
-	     i++) {
-		const struct moment *m = &w->moments[i];
-
-		if (m->kind != MOMENT_ELECTION)
+	for (const struct moment *m = w->moments; m < w->moments + w->n_moments; m++) {
+		if (m->kind != MOMENT_ELECTION || m->us > until_us)
 			continue;
-		if (has_master && m->us - elected_us >= POLL_US)
-			visible_term = term;
+		if (has_master && m->us - elected_us >= least_us)
+			lasting_term = term;
 		has_master = m->node != NO_NODE;
 		term += has_master;
 		elected_us = m->us;
 	}
-	sqlite3_result_int(result, has_master ? term : visible_term);
+	return has_master ? term : lasting_term;
+}
+
+/* term_at(US) */
+static void term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	sqlite3_result_int(result, term_of_master_who_lasted(sqlite3_value_int64(values[0]), 0));
+}
+
+/* visible_term_at(US): the term that a poll must have shown */
+static void visible_term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	sqlite3_result_int(result,
+			   term_of_master_who_lasted(sqlite3_value_int64(values[0]), POLL_US));
 }
 
 /* has_exited(NAME, FROM_US, UNTIL_US) */
@@ -94,40 +93,42 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
  */
 #define NUMBER "(substr(name, 2) - 1)"
 
+#define TABLE "CREATE TEMP TABLE "
+
 /* The table fault has what was done to each node, and round sums that up for a trial. The table gap
  * has the time before each trial in which its run did not poll. The table split has a row for each
  * node of a measured partition, with when that ended, and whether rejoin names the node as master.
  */
-static const char tables_sql[] =
-	"WITH fault AS (SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
-	"  JOIN node USING (node_id) "
-	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'), "
-	"round AS (SELECT trial_id, min(issued_us) AS fault_us, count(DISTINCT name) AS n_taken, "
-	"  max(was_master(name, issued_us)) AS has_master FROM fault GROUP BY 1), "
-	"ended AS (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')), "
+static const char *const tables_sql[] = {
+	TABLE "fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
+	      "JOIN node USING (node_id) "
+	      "WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
+	TABLE "round AS SELECT trial_id, min(issued_us) AS fault_us, "
+	      "count(DISTINCT name) AS n_taken, max(was_master(name, issued_us)) AS has_master "
+	      "FROM fault GROUP BY 1",
 	/* --resume also repeats a trial that rejoin could not measure. */
-	"done AS (SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
-	"  trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)), "
+	TABLE "done AS WITH ended AS "
+	      "(SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')) "
+	      "SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
+	      "trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)",
 	/* Polls show what happened until then. They end before the nodes' logs are fetched. */
-	"polled AS (SELECT trial_id, min(end_us - 6e6, base_us - 1e6 + coalesce((SELECT done_us "
-	"  FROM sample WHERE sample_key >= trial.trial_id << 42 AND "
-	"  sample_key < (trial.trial_id + 1) << 42 "
-	"  ORDER BY sample_key DESC), 0)) AS seen_us FROM trial), "
-	"gap AS (SELECT trial_id, base_us, "
-	"  lag(seen_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS last_seen_us, "
-
-	"  lag(end_us) OVER (PARTITION BY session_id ORDER BY trial_id) AS since_us, "
-	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
-	"  FROM trial JOIN polled USING (trial_id)), "
-	"mended AS (SELECT trial_id, cluster_id, outcome, min(issued_us) AS mend_us, "
-	"  split_text(trial_id) AS said FROM trial JOIN step USING (trial_id) WHERE "
-	"  action = 'mend' AND outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1), "
-	"split AS (SELECT *, said LIKE '%% ' || name || ' as master' AS is_named, "
-	"  (trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
-	"  FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)), "
-	"world (target, n_nodes, n_eligible, restarts, has_hooks, hides, is_timed) AS "
-	"  (VALUES ('%s', %d, %d, %d, %d, %d, %d)) "
-	"SELECT trial_id FROM world, %s";
+	TABLE "polled AS SELECT trial_id, min(end_us - 6e6, base_us - 1e6 + "
+	      "coalesce(done_us, 0)) AS seen_us FROM trial LEFT JOIN "
+	      "(SELECT trial_id, max(done_us) AS done_us FROM sample GROUP BY 1) USING (trial_id)",
+	TABLE
+	"gap AS SELECT trial_id, base_us, lag(seen_us) OVER run AS last_seen_us, "
+	"lag(end_us) OVER run AS since_us, "
+	"trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
+	"FROM trial JOIN polled USING (trial_id) "
+	"WINDOW run AS (PARTITION BY session_id ORDER BY trial_id)",
+	TABLE "split AS WITH mended AS (SELECT trial_id, cluster_id, outcome, "
+	      "min(issued_us) AS mend_us, split_text(trial_id) AS said "
+	      "FROM trial JOIN step USING (trial_id) WHERE action = 'mend' AND "
+	      "outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1) "
+	      "SELECT *, said LIKE '% ' || name || ' as master' AS is_named, "
+	      "(trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
+	      "FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)",
+};
 
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
 #define INCIDENT(kind) "incident WHERE kind = '" kind "'"
@@ -285,9 +286,22 @@ static void report_falsehood(sqlite3_stmt *row, void *arg)
 	rules_require(false, falsehood->rule);
 }
 
-void facts_check(sqlite3 *db)
+static void make_tables(sqlite3 *db)
 {
 	const struct scenario *s = &sim->scenario;
+	mem_auto char *world =
+		mem_printf(TABLE "world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
+				 "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed",
+			   s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself,
+			   s->pre_stop_us > 0, s->cut_hides_node, s->lasts_us > 0);
+
+	evidence_each_row(db, world, NULL, NULL);
+	for (size_t i = 0; i < sizeof tables_sql / sizeof *tables_sql; i++)
+		evidence_each_row(db, tables_sql[i], NULL, NULL);
+}
+
+void facts_check(sqlite3 *db)
+{
 	struct store *store = NULL;
 
 	sqlite3_create_function(db, "split_text", 1, SQLITE_UTF8, &store, split_text, NULL, NULL);
@@ -296,15 +310,13 @@ void facts_check(sqlite3 *db)
 	sqlite3_create_function(db, "visible_term_at", 1, SQLITE_UTF8, NULL, visible_term_at, NULL,
 				NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
+	make_tables(db);
 	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++) {
-		str_auto struct str sql = STR_INIT;
+		mem_auto char *sql =
+			mem_printf("SELECT trial_id FROM world, %s", falsehoods[i].sql);
 
-		if (sim->happened & falsehoods[i].unless)
-			continue;
-		str_addf(&sql, tables_sql, s->target, s->n_nodes, s->n_eligible,
-			 s->restarts_by_itself, s->pre_stop_us > 0, s->cut_hides_node,
-			 s->lasts_us > 0, falsehoods[i].sql);
-		evidence_each_row(db, sql.s, report_falsehood, (void *)&falsehoods[i]);
+		if (!(sim->happened & falsehoods[i].unless))
+			evidence_each_row(db, sql, report_falsehood, (void *)&falsehoods[i]);
 	}
 	store_close(store, &(struct err)ERR_INIT);
 }

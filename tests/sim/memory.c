@@ -25,7 +25,6 @@ static int round_up(int size_bytes)
 
 static struct block *cut_from_chunk(size_t size_bytes)
 {
-
 	if (left_bytes < size_bytes) {
 		chunk = malloc(CHUNK_BYTES);
 		left_bytes = CHUNK_BYTES;
