@@ -94,7 +94,13 @@ bool track_has_one_health(const struct track *t)
 
 struct interval track_served_until(const struct track *t, int victim)
 {
-	return t->nodes[victim].served;
+	const struct track_node *n = &t->nodes[victim];
+
+	/* A process that has outlived the poll that timed out may only have been slow. */
+	if (n->served_until_timeout && !t->steps.is_before_1_6 && interval_was_seen(n->served) &&
+	    interval_was_seen(n->process_gone) && n->process_gone.lo_us > n->served.hi_us)
+		return (struct interval){n->served.lo_us, n->process_gone.hi_us};
+	return n->served;
 }
 
 bool track_is_lost(const struct track *t, int victim)

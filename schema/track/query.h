@@ -42,8 +42,8 @@ bool track_has_one_health(const struct track *t);
 /* ---- did the fault hit? ---- */
 
 /* When the victim's old process stopped answering: between its last answer and the end of the next
- * poll. hi_us TRACK_NEVER: it still answers. lo_us TRACK_NEVER: it did not answer after the
- * fault. */
+ * poll, or its own end if that poll timed out before. hi_us TRACK_NEVER: it still answers. lo_us
+ * TRACK_NEVER: it did not answer after the fault. */
 struct interval track_served_until(const struct track *t, int victim);
 /* A survivor that answers does not list the victim's old process, or names a new master instead of
  * it. */
