@@ -62,9 +62,8 @@ int64_t commands_act(const char *verb, int node)
 		host->resumed_us = sim->world.now_us;
 	if (!n->is_taken && world_is_listed(node))
 		world_add_moment(MOMENT_UNDO, NO_NODE);
-	/* A target that has crashed by itself is started all the same. */
-	if (str_same(verb, "start") && events_hits(EVENT_SECOND_CRASH, node))
-		sim->events[EVENT_SECOND_CRASH].is_over = true;
+	if (str_same(verb, "start"))
+		events_note_start(node);
 	if (str_same(verb, "vanish"))
 		n->has_vanished = host->is_off = n->is_up;
 	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
@@ -238,6 +237,7 @@ static void restart_node(const struct subprocess *call)
 		return;
 	}
 	world_end_node(node, US_PER_MS);
+	events_note_start(node);
 	sim->world.nodes[node].starts_us = sim->world.now_us + COMMAND_US / 2;
 }
 

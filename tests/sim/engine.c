@@ -149,6 +149,8 @@ static int act(const struct request *request, const char *verb, int node, struct
 		refusal = refuse_action(verb, node, body);
 		if (!refusal)
 			commands_act(verb, node);
+		else if (str_same(verb, "stop")) /* It has just crashed, as a target may. */
+			n->is_taken = true;
 		else if (!commands_is_fault(verb) && !n->ends_us)
 			n->is_taken = false;
 		if (refusal && !hangs)

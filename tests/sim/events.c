@@ -71,6 +71,12 @@ void events_note_fault(void)
 	make_due(true);
 }
 
+void events_note_start(int node)
+{
+	if (events_hits(EVENT_SECOND_CRASH, node))
+		sim->events[EVENT_SECOND_CRASH].is_over = true;
+}
+
 void events_note_aim(int aim)
 {
 	for (int i = 0; i < N_EVENTS; i++) {

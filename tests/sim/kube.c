@@ -148,8 +148,7 @@ void kube_delete_pod(int node, int64_t exit_us)
 	if (n->is_up) {
 		world_end_node(node, sim->scenario.pre_stop_us + exit_us);
 	} else {
-		if (events_hits(EVENT_SECOND_CRASH, node))
-			sim->events[EVENT_SECOND_CRASH].is_over = true;
+		events_note_start(node);
 		sim->world.hosts[node].exited_us = sim->world.now_us;
 		n->starts_us = sim->world.now_us + SUPERVISOR_US;
 		world_touch();

@@ -405,6 +405,8 @@ void kube_delete_pod(int node, int64_t exit_us);
 extern const char *const event_names[N_EVENTS];
 void events_note_run(void);
 void events_note_fault(void);
+/* rejoin or a hook starts this node. If it has crashed, it no longer stays down. */
+void events_note_start(int node);
 void events_note_aim(int aim);
 /* Something that the scenario has caused counts as this event from now on. */
 void events_count_as(enum event event);
