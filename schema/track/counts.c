@@ -7,16 +7,27 @@
 /* One view for each master and term. */
 typedef VEC(const struct snapshot *) offices;
 
-/* Tells whether a survivor begins to show a master and term that are not among `known`. */
-static bool shows_new_office(const struct track *t, const struct view_change *c,
-			     const offices *known)
+/* Tells whether a node begins to show a master and term that are not among `known`. */
+static bool shows_new_office(const struct view_change *c, const offices *known)
 {
-	if (t->nodes[c->node].is_victim || !c->to->master_id)
+	if (!c->to->master_id)
 		return false;
 	vec_for (office, known)
 		if (track_same_office(*office, c->to))
 			return false;
 	return true;
+}
+
+/* If the survivors have failed too, only victims that have restarted can show an election. */
+static bool speaks_after_start(const struct track *t, const struct view_change *c)
+{
+	const struct track_node *n = &t->nodes[c->node];
+
+	if (!n->is_victim)
+		return true;
+	if (t->steps.is_before_1_6 || track_lists_old_process(c->to, n))
+		return false;
+	return track_side_is_silent(t, TRACK_SURVIVORS);
 }
 
 static void count_masters(const struct track *t, struct track_counts *counts)
@@ -26,14 +37,15 @@ static void count_masters(const struct track *t, struct track_counts *counts)
 	if (t->first_old_master_view)
 		vec_push(&known, t->first_old_master_view);
 	vec_for (c, &t->view_changes) {
-		if (track_is_after_start(t, c->at) || !shows_new_office(t, c, &known))
+		if (t->nodes[c->node].is_victim || track_is_after_start(t, c->at) ||
+		    !shows_new_office(c, &known))
 			continue;
 		vec_push(&known, c->to);
 		counts->masters++;
 	}
 	/* All from before the start are known by now, so only later ones are left. */
 	vec_for (c, &t->view_changes) {
-		if (!shows_new_office(t, c, &known))
+		if (!speaks_after_start(t, c) || !shows_new_office(c, &known))
 			continue;
 		vec_push(&known, c->to);
 		counts->masters_after++;
