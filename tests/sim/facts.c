@@ -26,7 +26,7 @@ static void was_master(sqlite3_context *result, int n_values, sqlite3_value **va
 }
 
 /* Returns the term at this time. A last master does not count if it was lost within least_us. */
-static int term_of_master_who_lasted(int64_t until_us, int64_t least_us)
+static int lasting_term_at(int64_t until_us, int64_t least_us)
 {
 	const struct world *w = &sim->world;
 	int64_t elected_us = 0;
@@ -48,14 +48,13 @@ static int term_of_master_who_lasted(int64_t until_us, int64_t least_us)
 /* term_at(US) */
 static void term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
-	sqlite3_result_int(result, term_of_master_who_lasted(sqlite3_value_int64(values[0]), 0));
+	sqlite3_result_int(result, lasting_term_at(sqlite3_value_int64(values[0]), 0));
 }
 
 /* visible_term_at(US): the term that a poll must have shown */
 static void visible_term_at(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
-	sqlite3_result_int(result,
-			   term_of_master_who_lasted(sqlite3_value_int64(values[0]), POLL_US));
+	sqlite3_result_int(result, lasting_term_at(sqlite3_value_int64(values[0]), POLL_US));
 }
 
 /* has_exited(NAME, FROM_US, UNTIL_US) */
@@ -93,41 +92,38 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
  */
 #define NUMBER "(substr(name, 2) - 1)"
 
-#define TABLE "CREATE TEMP TABLE "
-
 /* The table fault has what was done to each node, and round sums that up for a trial. The table gap
  * has the time before each trial in which its run did not poll. The table split has a row for each
  * node of a measured partition, with when that ended, and whether rejoin names the node as master.
  */
-static const char *const tables_sql[] = {
-	TABLE "fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
-	      "JOIN node USING (node_id) "
-	      "WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
-	TABLE "round AS SELECT trial_id, min(issued_us) AS fault_us, "
-	      "count(DISTINCT name) AS n_taken, max(was_master(name, issued_us)) AS has_master "
-	      "FROM fault GROUP BY 1",
+static const char *const tables[] = {
+	"fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
+	"  JOIN node USING (node_id) "
+	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
+	"round AS SELECT trial_id, min(issued_us) AS fault_us, "
+	"  count(DISTINCT name) AS n_taken, max(was_master(name, issued_us)) AS has_master "
+	"  FROM fault GROUP BY 1",
 	/* --resume also repeats a trial that rejoin could not measure. */
-	TABLE "done AS WITH ended AS "
-	      "(SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')) "
-	      "SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
-	      "trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)",
+	"done AS WITH ended AS "
+	"  (SELECT * FROM trial WHERE outcome NOT IN ('aborted', 'gate_failed')) "
+	"  SELECT * FROM ended e WHERE outcome <> 'instrument_error' OR "
+	"  trial_id = (SELECT max(trial_id) FROM ended WHERE position = e.position)",
 	/* Polls show what happened until then. They end before the nodes' logs are fetched. */
-	TABLE "polled AS SELECT trial_id, min(end_us - 6e6, base_us - 1e6 + "
-	      "coalesce(done_us, 0)) AS seen_us FROM trial LEFT JOIN "
-	      "(SELECT trial_id, max(done_us) AS done_us FROM sample GROUP BY 1) USING (trial_id)",
-	TABLE
+	"polled AS SELECT trial_id, min(end_us - 6e6, base_us - 1e6 + "
+	"  coalesce(done_us, 0)) AS seen_us FROM trial LEFT JOIN "
+	"  (SELECT trial_id, max(done_us) AS done_us FROM sample GROUP BY 1) USING (trial_id)",
 	"gap AS SELECT trial_id, base_us, lag(seen_us) OVER run AS last_seen_us, "
-	"lag(end_us) OVER run AS since_us, "
-	"trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
-	"FROM trial JOIN polled USING (trial_id) "
-	"WINDOW run AS (PARTITION BY session_id ORDER BY trial_id)",
-	TABLE "split AS WITH mended AS (SELECT trial_id, cluster_id, outcome, "
-	      "min(issued_us) AS mend_us, split_text(trial_id) AS said "
-	      "FROM trial JOIN step USING (trial_id) WHERE action = 'mend' AND "
-	      "outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1) "
-	      "SELECT *, said LIKE '% ' || name || ' as master' AS is_named, "
-	      "(trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
-	      "FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)",
+	"  lag(end_us) OVER run AS since_us, "
+	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
+	"  FROM trial JOIN polled USING (trial_id) "
+	"  WINDOW run AS (PARTITION BY session_id ORDER BY trial_id)",
+	"split AS WITH mended AS (SELECT trial_id, cluster_id, outcome, "
+	"  min(issued_us) AS mend_us, split_text(trial_id) AS said "
+	"  FROM trial JOIN step USING (trial_id) WHERE action = 'mend' AND "
+	"  outcome IN ('recovered', 'no_reelection', 'no_rejoin') GROUP BY 1) "
+	"  SELECT *, said LIKE '% ' || name || ' as master' AS is_named, "
+	"  (trial_id, name) IN (SELECT trial_id, name FROM fault) AS is_cut "
+	"  FROM mended JOIN round USING (trial_id) JOIN node USING (cluster_id)",
 };
 
 #define TOOK(targets) "round WHERE target IN (" targets ") AND "
@@ -286,18 +282,25 @@ static void report_falsehood(sqlite3_stmt *row, void *arg)
 	rules_require(false, falsehood->rule);
 }
 
+static void make_table(sqlite3 *db, const char *definition)
+{
+	mem_auto char *sql = mem_printf("CREATE TEMP TABLE %s", definition);
+
+	evidence_each_row(db, sql, NULL, NULL);
+}
+
 static void make_tables(sqlite3 *db)
 {
 	const struct scenario *s = &sim->scenario;
 	mem_auto char *world =
-		mem_printf(TABLE "world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
-				 "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed",
+		mem_printf("world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
+			   "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed",
 			   s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself,
 			   s->pre_stop_us > 0, s->cut_hides_node, s->lasts_us > 0);
 
-	evidence_each_row(db, world, NULL, NULL);
-	for (size_t i = 0; i < sizeof tables_sql / sizeof *tables_sql; i++)
-		evidence_each_row(db, tables_sql[i], NULL, NULL);
+	make_table(db, world);
+	for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)
+		make_table(db, tables[i]);
 }
 
 void facts_check(sqlite3 *db)

@@ -146,8 +146,7 @@ int __wrap_sqlite3_exec(sqlite3 *db, const char *sql, sqlite3_callback fn, void 
 {
 	if (script && must_fail(sql))
 		return SQLITE_FULL;
-	/* A seed's recording has the same views, and copying them would take a tenth of its time.
-	 */
+	/* A seed's recording has the same views, and copying them takes a tenth of its time. */
 	if (!script && sql == sql_own_views)
 		return SQLITE_OK;
 	return __real_sqlite3_exec(db, sql, fn, arg, ret_error);
