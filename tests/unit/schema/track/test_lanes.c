@@ -87,7 +87,7 @@ static void set_options(const struct lanes *lanes, struct track_steps *steps)
 	steps->brief = has(lanes, "brief");
 	steps->none_lasted = has(lanes, "none_lasted");
 	steps->has_old_election_rules = has(lanes, "before_1_4");
-	steps->is_before_1_5 = has(lanes, "before_1_");
+	steps->is_before_1_5 = steps->is_before_1_6 = has(lanes, "before_1_");
 	steps->is_start_in_doubt = has(lanes, "in_doubt");
 	steps->fault_failed = has(lanes, "fault_failed");
 }
