@@ -219,6 +219,11 @@ void http_set_server_name(struct http *http, const char *name)
 	http->access.server_name = mem_strdup(name);
 }
 
+void http_set_connect_timeout(struct http *http, int64_t timeout_us)
+{
+	http->connect_timeout_us = timeout_us;
+}
+
 const char *http_server_name(const struct http *http)
 {
 	return http->access.server_name;

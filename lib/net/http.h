@@ -37,6 +37,9 @@ struct http_access {
 void http_set_access(struct http *http, const struct http_access *access);
 /* Changes only server_name, which may be NULL. Applies to calls made from now on. */
 void http_set_server_name(struct http *http, const char *name);
+/* Limits the time to connect, which includes the name lookup and the TLS handshake. It counts
+ * towards a call's own timeout. Applies to calls made from now on. */
+void http_set_connect_timeout(struct http *http, int64_t timeout_us);
 /* Which access was set, to explain a failure. NULL: none. */
 const char *http_own_ca(const struct http *http);   /* ca_file; not the system's */
 const char *http_own_cert(const struct http *http); /* cert_file */

@@ -109,6 +109,8 @@ static void prepare(struct http_call *call)
 	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
 	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
 	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(call->timeout_us / US_PER_MS));
+	curl_easy_setopt(call->easy, CURLOPT_CONNECTTIMEOUT_MS,
+			 (long)(call->http->connect_timeout_us / US_PER_MS));
 	curl_easy_setopt(call->easy, CURLOPT_NOSIGNAL, 1L);
 	/* A pod that is back has a new address. Names are only looked up for new connections. */
 	curl_easy_setopt(call->easy, CURLOPT_DNS_CACHE_TIMEOUT, 0L);

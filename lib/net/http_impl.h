@@ -22,6 +22,7 @@ struct http {
 	int n_added;		      /* handles in the multi */
 	struct http_access access;    /* its texts are copies */
 	bool has_own_ca;	      /* access.ca_file is not the system's */
+	int64_t connect_timeout_us;   /* 0: libcurl's default */
 	struct curl_slist *addresses; /* for CURLOPT_CONNECT_TO */
 	struct http_moves *moves;
 	VEC(struct http_socket *) sockets; /* by descriptor; NULL: not watched */

@@ -34,13 +34,16 @@ add_user() {
     as_admin DELETE "$api/rolesmapping/own_index"
 }
 
+# knows_user NODE: a new user reaches each node a moment later, and the first login is slow on a busy machine
+knows_user() { SERVICE_USER=drill FIRST_PORT=$((FIRST_PORT + $1 - 1)) get /_nodes/_local/jvm; }
+
 is_audited() { get "/security-auditlog-*/_count?q=audit_category:$1" | grep '"count":[1-9]'; }
 
 # Reads the nodes' logs, because the audit log also has MISSING_PRIVILEGES for a missing shard, even for the user admin.
 refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2e*.log*; }
 
 @test "from one address to verify, as the README has it, with the documented roles" {
-    local command
+    local command node
     [ -n "${SERVICE_DIR-}" ] || skip "OpenSearch or its security plugin was not fetched: make dist-versions"
     add_user
     stand_in_for_systemd
@@ -53,6 +56,7 @@ refused_requests() { zgrep -h 'No .*-level perm match' "$SERVICE_DIR"/n?/logs/e2
     await is_audited FAILED_LOGIN
     cp "$SERVICE_TLS/ca.pem" root-ca.pem
     export OPENSEARCH_PASSWORD=$SERVICE_PASSWORD
+    for node in 1 2 3; do await knows_user "$node"; done
     # If this test itself runs in a service, init only writes a draft, which leaves the nodes' service to the user.
     bash -c "${command/--user admin/--user drill} --set cluster.driver=command"
     sed -i 's/ SERVICE/ opensearch@{node}/; s/^  fault: stop/  fault: handover/; s/^trials: 3/trials: 1/' drill.yml

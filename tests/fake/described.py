@@ -15,6 +15,7 @@ may be left out:
     attributes {}
     cert       PEM file with its key and certificate: it uses TLS
     says       [status, {header: value}, body]: the answer to everything, as that of a proxy
+    delay_s    how long it takes to respond (0)
     voters     more ids that vote, but are not listed
 
 FOLDER gets a file NAME with the port of each node, `ready` when all listen, and `secrets`: a line "NAME PATH" for each
@@ -27,6 +28,7 @@ import socket
 import ssl
 import sys
 import threading
+import time
 
 import as_server
 
@@ -77,6 +79,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if self.headers["Authorization"]:
             with open(f"{folder}/secrets", "a", encoding="utf-8") as out:
                 out.write(f"{name} {path}\n")
+        time.sleep(nodes[name].get("delay_s", 0))
         if "says" in nodes[name]:
             status, headers, body = nodes[name]["says"]
             return self.answer(status, headers, body.encode())

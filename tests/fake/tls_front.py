@@ -4,7 +4,7 @@
 It presents FOLDER/node.pem, which also holds the key. While FOLDER/clients.pem is there, it demands a client
 certificate that this CA has signed. Like Elasticsearch, it hangs up on a plain request. FOLDER/fronts gets its ports,
 one a line, and FOLDER/secrets a line for each request with credentials. FOLDER/handshake-delay may hold the seconds
-that each handshake takes, and FOLDER/request-delay-PORT the delay of each request to a port in FOLDER/fronts.
+that each handshake takes, and FOLDER/handshake-delay-PORT those at one port in FOLDER/fronts.
 It ends when it is killed.
 """
 import contextlib
@@ -42,8 +42,6 @@ def relay(client, node):
         if source is client and b"\nauthorization:" in data.lower():
             with open(f"{folder}/secrets", "a", encoding="utf-8") as out:
                 out.write("sent\n")
-        if source is client:
-            delay_by(f"request-delay-{client.getsockname()[1]}")
         (node if source is client else client).sendall(data)
 
 
@@ -54,6 +52,7 @@ def serve(plain, port):
             plain.recv(65536)
             return
         delay_by("handshake-delay")
+        delay_by(f"handshake-delay-{plain.getsockname()[1]}")
         try:
             client = make_context().wrap_socket(plain.dup(), server_side=True)
         except ssl.SSLError:

@@ -331,6 +331,11 @@ void http_set_access(struct http *http, const struct http_access *access)
 	http->is_of_api = access->unix_socket != NULL;
 }
 
+/* Only discovery sets it, and a drill with a plan discovers nothing. */
+void http_set_connect_timeout(struct http *http, int64_t timeout_us)
+{
+}
+
 const char *http_auth_scheme(const struct http *http)
 {
 	return http->has_credentials ? "Basic" : NULL;

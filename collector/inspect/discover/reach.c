@@ -13,8 +13,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Discovered addresses are often unreachable, and the waits add up. */
-#define DISCOVERED_LIMIT_US (3 * US_PER_S)
+/* Discovered addresses are often unreachable, and the waits add up. A node that has accepted the
+ * connection gets more time: at a user's first login, it has to hash the password. */
+#define DISCOVERED_CONNECT_LIMIT_US (3 * US_PER_S)
 
 /* ---- where a URL leads ----------------------------------------------------------------------- */
 
@@ -240,7 +241,6 @@ static int ask_way(const struct search *s, const struct way *way, struct plan_ho
 		   struct err *err)
 {
 	const struct reach *r = s->r;
-	int64_t limit_us = str_same(way->url, s->given) ? IDENTIFY_LIMIT_US : DISCOVERED_LIMIT_US;
 	mem_auto char *host = address_host(way->url);
 	struct http *http = NULL;
 
@@ -249,7 +249,9 @@ static int ask_way(const struct search *s, const struct way *way, struct plan_ho
 		return err->code;
 	if (way->address)
 		http_add_address(http, host, way->address);
-	if (identify_host(ret_host, limit_us, r->loop, http, err) == 0 &&
+	if (!str_same(way->url, s->given))
+		http_set_connect_timeout(http, DISCOVERED_CONNECT_LIMIT_US);
+	if (identify_host(ret_host, IDENTIFY_LIMIT_US, r->loop, http, err) == 0 &&
 	    !str_same(ret_host->name, s->node->listed->name))
 		err_set(err, ERR_ENV, "%s: this is node %s", way->url, ret_host->name);
 	http_close(http);

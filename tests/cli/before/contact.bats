@@ -84,8 +84,8 @@ pasted() {
     refused 3 "try https://, or wait if the node is still starting" init --hosts "${hosts%%,*}"
 }
 
-@test "a node that takes over 3 s to respond is reached if it is listed in --hosts" {
-    echo 3.5 > "request-delay-${hosts##*:}"
+@test "a node that takes over 3 s to connect is reached if it is listed in --hosts" {
+    echo 3.5 > "handshake-delay-${hosts##*:}"
     rejoin init --hosts "$hosts" "${access[@]}" -o slow.yml
     grep -F "https://${hosts##*,}" slow.yml
 }

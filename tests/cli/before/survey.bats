@@ -203,6 +203,12 @@ engine() {
     refuses 3 "node es2 cannot be reached from here (http://127.0.0.1:$(port es2): this is node es3)"
 }
 
+@test "a discovered node that accepts the connection may take over 3 s to respond" {
+    nodes '{"es1": {}, "es2": {"delay_s": 3.5}, "es3": {}}'
+    finds "3 of them master-eligible"
+    grep -F ":$(port es2)" plan.yml
+}
+
 @test "one node without an HTTP address does not make a managed service" {
     nodes '{"es1": {}, "es2": {"publish": null}, "es3": {}}'
     refuses 3 "node es2 does not report its HTTP address; wait until it has started"

@@ -3,8 +3,10 @@
 #include "lib/net/http.h"
 #include "tests/unit/fake.h"
 #include "tests/unit/unit.h"
+#include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* A fake of one node and one call to it. */
 struct rig {
@@ -298,6 +300,27 @@ static void a_hanging_node_times_out(void **state)
 	assert_green(rig);
 }
 
+/* The port accepts the connection, but nobody reads the TLS handshake. */
+static void connecting_has_its_own_timeout(void **state)
+{
+	struct rig *rig = *state;
+	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+	socklen_t size_bytes = sizeof at;
+	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+	mem_auto char *url = NULL;
+
+	assert_int_equal(bind(fd, (struct sockaddr *)&at, size_bytes), 0);
+	assert_int_equal(listen(fd, 1), 0);
+	assert_int_equal(getsockname(fd, (struct sockaddr *)&at, &size_bytes), 0);
+	url = mem_printf("https://127.0.0.1:%d/", ntohs(at.sin_port));
+	http_set_connect_timeout(rig->http, 50 * US_PER_MS);
+	http_call_free(rig->call);
+	rig->call = http_call_new(rig->http, url, 3600 * US_PER_S, 1 << 20, on_answer, rig);
+	ask(rig);
+	assert_failed(rig, HTTP_TIMEOUT);
+	close(fd);
+}
+
 static void a_slow_answer_is_whole(void **state)
 {
 	struct rig *rig = *state;
@@ -410,6 +433,7 @@ int main(void)
 		HTTP_TEST(status_is_an_answer),
 		HTTP_TEST(failures_are_net_errors),
 		HTTP_TEST(a_hanging_node_times_out),
+		HTTP_TEST(connecting_has_its_own_timeout),
 		HTTP_TEST(a_slow_answer_is_whole),
 		HTTP_TEST(too_long_an_answer_is_a_net_error),
 		HTTP_TEST(the_url_can_change),
