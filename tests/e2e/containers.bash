@@ -44,10 +44,12 @@ lab_is_ready() {
 }
 
 # Containers go on without it (--live-restore). It may only make links and rules in a namespace of the test's own.
+# In Docker's usual control group, all containers together would get only as much CPU time as one node of another test.
 engine_start() {
     local dockerd=(dockerd --iptables=false)
     [[ -z ${NAMESPACE:-} ]] || dockerd=(nsenter -t "$NAMESPACE" -n dockerd)
     setsid "${dockerd[@]}" --data-root "$LAB/data" --exec-root "$LAB/exec" --bridge=none --live-restore \
+        --exec-opt native.cgroupdriver=cgroupfs --cgroup-parent=/ \
         -H "$DOCKER_HOST" -p "$LAB/pid" >> "$LAB/log" 2>&1 < /dev/null 3>&- &
     disown
     await docker version || { tail -40 "$LAB/log" && return 1; }
