@@ -282,6 +282,13 @@ static void report_falsehood(sqlite3_stmt *row, void *arg)
 	rules_require(false, falsehood->rule);
 }
 
+static void look_for(sqlite3 *db, const struct falsehood *falsehood)
+{
+	mem_auto char *sql = mem_printf("SELECT trial_id FROM world, %s", falsehood->sql);
+
+	evidence_each_row(db, sql, report_falsehood, (void *)falsehood);
+}
+
 static void make_table(sqlite3 *db, const char *definition)
 {
 	mem_auto char *sql = mem_printf("CREATE TEMP TABLE %s", definition);
@@ -314,12 +321,8 @@ void facts_check(sqlite3 *db)
 				NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
 	make_tables(db);
-	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++) {
-		mem_auto char *sql =
-			mem_printf("SELECT trial_id FROM world, %s", falsehoods[i].sql);
-
+	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++)
 		if (!(sim->happened & falsehoods[i].unless))
-			evidence_each_row(db, sql, report_falsehood, (void *)&falsehoods[i]);
-	}
+			look_for(db, &falsehoods[i]);
 	store_close(store, &(struct err)ERR_INIT);
 }

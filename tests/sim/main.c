@@ -9,7 +9,6 @@
 #include "schema/store/check.h"
 #include "tests/sim/script.h"
 #include <ftw.h>
-#include <malloc.h>
 #include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -207,14 +206,7 @@ static void prepare_libraries(void)
 {
 	char hex[HASH_HEX_SIZE];
 
-	/* Each verb would grow and shrink its heap again and again. */
-	mallopt(M_MXFAST, 0);
-	mallopt(M_TOP_PAD, 8 << 20);
-	mallopt(M_TRIM_THRESHOLD, 128 << 20);
 	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
-	/* Sanitizers must see each block. */
-	if (!__lsan_do_leak_check)
-		memory_serve_sqlite();
 	sqlite3_initialize();
 	hash_sha256_hex("", 0, hex);
 	free(secret_without_credentials("")); /* It compiles its expressions. */

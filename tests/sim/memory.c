@@ -1,109 +1,153 @@
-/* A quicker allocator for SQLite, whose many small blocks would otherwise take a sixth of a drill.
- * A block that is freed goes to its thread's list for its size, and never back to the system. */
+/* The simulator's malloc. With glibc's, allocations and page faults take a sixth of a drill.
+ * A block that is freed goes to its thread's list for its size class, and never back to the system.
+ * Builds with sanitizers leave this file out, because they must see each block. */
 #include "tests/sim/sim.h"
+#include <malloc.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 
-enum { HUGE_PAGE_BYTES = 2 << 20 };
-enum { STEP_BYTES = 16, MOST_SMALL_BYTES = 1024, CHUNK_BYTES = 64 << 10 };
+enum { HUGE_PAGE_BYTES = 2 << 20, HEAP_BYTES = 1 << 30 };
+/* Small sizes are rounded up to a step, and larger ones to a power of two. */
+enum { STEP_BYTES = 16, MOST_SMALL_BYTES = 8 << 10, N_LARGE_CLASSES = 17 };
+enum { N_SMALL_CLASSES = MOST_SMALL_BYTES / STEP_BYTES + 1 };
 
 struct block {
-	size_t size_bytes;
+	size_t size_class;
 	struct block *next; /* while it is free */
 };
 
-static _Thread_local struct block *free_blocks[MOST_SMALL_BYTES / STEP_BYTES + 1];
+static char *heap;
+static atomic_size_t used_bytes;
+static _Thread_local struct block *free_blocks[N_SMALL_CLASSES + N_LARGE_CLASSES];
 
-static _Thread_local char *chunk;
-static _Thread_local size_t left_bytes;
-
-static int round_up(int size_bytes)
+static size_t round_up(size_t n, size_t step)
 {
-	return (size_bytes + STEP_BYTES - 1) / STEP_BYTES * STEP_BYTES;
+	return (n + step - 1) / step * step;
 }
 
-static struct block *cut_from_chunk(size_t size_bytes)
+static size_t bytes_of(size_t size_class)
 {
-	if (left_bytes < size_bytes) {
-		chunk = malloc(CHUNK_BYTES);
-		left_bytes = CHUNK_BYTES;
-	}
-	if (!chunk)
+	if (size_class < N_SMALL_CLASSES)
+		return size_class * STEP_BYTES;
+	return (size_t)MOST_SMALL_BYTES << (size_class - N_SMALL_CLASSES + 1);
+}
+
+static size_t class_of(size_t size_bytes)
+{
+	size_t size_class = N_SMALL_CLASSES;
+
+	if (size_bytes <= MOST_SMALL_BYTES)
+		return round_up(size_bytes, STEP_BYTES) / STEP_BYTES;
+	if (size_bytes > HEAP_BYTES)
 		abort();
-	left_bytes -= size_bytes;
-	return (struct block *)(chunk + left_bytes);
+	while (bytes_of(size_class) < size_bytes)
+		size_class++;
+	return size_class;
 }
 
-static void *allocate(int wanted_bytes)
+/* Returns memory that was never used, so it is zero. The first call comes before any thread. */
+static void *cut_from_heap(size_t size_class, size_t alignment)
 {
-	size_t size_bytes = (size_t)round_up(wanted_bytes);
+	size_t size_bytes = bytes_of(size_class) + alignment;
+	size_t offset = atomic_fetch_add(&used_bytes, size_bytes) + sizeof(struct block);
 	struct block *block;
 
-	if (size_bytes > MOST_SMALL_BYTES)
-		block = malloc(sizeof *block + size_bytes);
-	else if ((block = free_blocks[size_bytes / STEP_BYTES]))
-		free_blocks[size_bytes / STEP_BYTES] = block->next;
-	else
-		block = cut_from_chunk(sizeof *block + size_bytes);
-	if (!block)
-		return NULL;
-	block->size_bytes = size_bytes;
+	if (!heap)
+		heap = mmap(NULL, HEAP_BYTES, PROT_READ | PROT_WRITE,
+			    MAP_PRIVATE | MAP_ANONYMOUS | MAP_NORESERVE, -1, 0);
+	if (heap == MAP_FAILED || offset + size_bytes > HEAP_BYTES)
+		abort();
+	offset += -(uintptr_t)(heap + offset) & (alignment - 1);
+	block = (struct block *)(heap + offset) - 1;
+	block->size_class = size_class;
 	return block + 1;
 }
 
-static int size_of(void *memory)
+/* Returns NULL if no block of this class is free. */
+static void *reuse(size_t size_class)
 {
-	return (int)((struct block *)memory)[-1].size_bytes;
-}
+	struct block *block = free_blocks[size_class];
 
-static void release(void *memory)
-{
-	struct block *block = (struct block *)memory - 1;
-
-	if (block->size_bytes > MOST_SMALL_BYTES) {
-		free(block);
-		return;
-	}
-	block->next = free_blocks[block->size_bytes / STEP_BYTES];
-	free_blocks[block->size_bytes / STEP_BYTES] = block;
-}
-
-static void *resize(void *memory, int size_bytes)
-{
-	int n_kept = size_of(memory) < size_bytes ? size_of(memory) : size_bytes;
-	void *resized = allocate(size_bytes);
-
-	if (!resized)
+	if (!block)
 		return NULL;
-	memcpy(resized, memory, (size_t)n_kept);
-	release(memory);
-	return resized;
+	free_blocks[size_class] = block->next;
+	return block + 1;
 }
 
-static int begin(void *unused)
+void *malloc(size_t size_bytes)
 {
-	return SQLITE_OK;
+	size_t size_class = class_of(size_bytes);
+	void *memory = reuse(size_class);
+
+	return memory ? memory : cut_from_heap(size_class, STEP_BYTES);
 }
 
-static void end(void *unused)
+void *calloc(size_t n, size_t size_bytes)
 {
+	size_t size_class;
+	void *memory;
+
+	if (__builtin_mul_overflow(n, size_bytes, &size_bytes))
+		abort();
+	size_class = class_of(size_bytes);
+	memory = reuse(size_class);
+	return memory ? memset(memory, 0, size_bytes) : cut_from_heap(size_class, STEP_BYTES);
 }
 
-void memory_serve_sqlite(void)
+void *aligned_alloc(size_t alignment, size_t size_bytes)
 {
-	static const sqlite3_mem_methods methods = {allocate, release, resize, size_of,
-						    round_up, begin,   end,    NULL};
+	return cut_from_heap(class_of(size_bytes), round_up(alignment, STEP_BYTES));
+}
 
-	sqlite3_config(SQLITE_CONFIG_MALLOC, &methods);
+void *memalign(size_t alignment, size_t size_bytes)
+{
+	return aligned_alloc(alignment, size_bytes);
+}
+
+int posix_memalign(void **ret_memory, size_t alignment, size_t size_bytes)
+{
+	*ret_memory = aligned_alloc(alignment, size_bytes);
+	return 0;
+}
+
+size_t malloc_usable_size(void *memory)
+{
+	return memory ? bytes_of(((struct block *)memory)[-1].size_class) : 0;
+}
+
+void free(void *memory)
+{
+	struct block *block;
+
+	if (!memory)
+		return;
+	block = (struct block *)memory - 1;
+	block->next = free_blocks[block->size_class];
+	free_blocks[block->size_class] = block;
+}
+
+void *realloc(void *memory, size_t size_bytes)
+{
+	size_t old_bytes = malloc_usable_size(memory);
+	void *grown;
+
+	if (!memory)
+		return malloc(size_bytes);
+	if (size_bytes <= old_bytes)
+		return memory;
+	grown = memcpy(malloc(size_bytes), memory, old_bytes);
+	free(memory);
+	return grown;
 }
 
 /* A new process would copy or fault in each small page that it writes to. */
 void memory_begin_verb(void)
 {
+	size_t skipped_bytes = -(uintptr_t)(heap + used_bytes) & (HUGE_PAGE_BYTES - 1);
+
 	memset(free_blocks, 0, sizeof free_blocks);
-	chunk = aligned_alloc(HUGE_PAGE_BYTES, 2 * HUGE_PAGE_BYTES);
-	left_bytes = chunk ? 2 * HUGE_PAGE_BYTES : 0;
-	if (chunk)
-		madvise(chunk, left_bytes, MADV_HUGEPAGE);
+	used_bytes += skipped_bytes;
+	madvise(heap + used_bytes, HEAP_BYTES - used_bytes, MADV_HUGEPAGE);
 }

@@ -30,7 +30,7 @@ static void become_rejoin(const char *const *argv)
 
 	for (; argv[argc]; argc++)
 		words[argc] = (char *)argv[argc];
-	if (!__lsan_do_leak_check)
+	if (memory_begin_verb)
 		memory_begin_verb();
 	output_begin();
 	exit_code = __real_main(argc, words);

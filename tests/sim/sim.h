@@ -18,7 +18,7 @@
  *   commands.c  stands in for ssh, kubectl, hooks and checks
  *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c and the APIs
- *   memory.c    gives SQLite a quicker allocator
+ *   memory.c    replaces malloc with a quicker one
  *   console.c   lets a test compare these responses with those of real nodes
  *   script.h    runs drills that are written down, and tells what happens in them
  *
@@ -480,8 +480,7 @@ int answers_respond(const struct request *request, struct str *ret_body);
 
 /* ---- memory.c ---- */
 
-void memory_serve_sqlite(void); /* before SQLite is initialized */
-void memory_begin_verb(void);	/* in its process, and only after memory_serve_sqlite */
+__attribute__((weak)) void memory_begin_verb(void); /* NULL with sanitizers */
 
 /* ---- console.c ---- */
 
