@@ -69,30 +69,57 @@ static void add_members(struct str *body, const struct view *view)
 	str_add(body, "},");
 }
 
-static void add_state(struct str *body, const struct request *request)
+static void add_master(struct str *body, const struct view *view)
 {
-	struct node *n = &sim->world.nodes[request->node];
-	const struct view *view = &n->view;
-	voter_set voters = is_booting(request->node) ? 0 : view->voters;
-
 	if (view->master == NO_NODE)
 		str_add(body, "{\"cluster_uuid\":\"sim\",\"master_node\":null");
 	else
 		str_addf(body, "{\"cluster_uuid\":\"sim\",\"master_node\":\"id%d\"",
 			 view->master + 1);
-	if (str_starts(request->path, WHO_IS_MASTER)) {
-		str_add(body, "}");
-		return;
-	}
-	n->is_polled = true;
+}
+
+static void add_view(struct str *body, const struct view *view, bool has_members)
+{
+	voter_set voters = view->version ? view->voters : 0;
+
+	add_master(body, view);
 	str_addf(body, ",\"version\":%d,\"state_uuid\":\"s%d\",", view->version, view->version);
-	if (strstr(request->path, "nodes"))
+	if (has_members)
 		add_members(body, view);
 	str_addf(body, "\"metadata\":{\"cluster_coordination\":{\"term\":%d", view->term);
 	add_ids(body, "last_committed_config", voters, false);
 	add_ids(body, "last_accepted_config", voters, false);
 	add_ids(body, "voting_config_exclusions", view->excluded, true);
 	str_add(body, "}}}");
+}
+
+/* Most polls get the same response as the one before, so it is only formatted once. */
+static const char *format_view(const struct view *view, bool has_members)
+{
+	static struct view last_view;
+	static bool had_members;
+	static struct str text;
+
+	if (!text.n || has_members != had_members || memcmp(view, &last_view, sizeof *view) != 0) {
+		last_view = *view;
+		had_members = has_members;
+		str_clear(&text);
+		add_view(&text, view, has_members);
+	}
+	return text.s;
+}
+
+static void add_state(struct str *body, const struct request *request)
+{
+	struct node *n = &sim->world.nodes[request->node];
+
+	if (str_starts(request->path, WHO_IS_MASTER)) {
+		add_master(body, &n->view);
+		str_add(body, "}");
+		return;
+	}
+	n->is_polled = true;
+	str_add(body, format_view(&n->view, strstr(request->path, "nodes")));
 }
 
 static void add_count(struct str *body, const struct request *request, const char *field, int n)
