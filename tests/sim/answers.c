@@ -12,9 +12,9 @@ enum { WAITS = 0, OK = 200, CREATED = 201, BAD_REQUEST = 400, UNAVAILABLE = 503 
 
 /* ---- reading ---- */
 
-static bool is_booting(int node)
+static bool is_booting(const struct view *view)
 {
-	return sim->world.nodes[node].view.version == 0;
+	return view->version == 0;
 }
 
 static bool asks_for(const struct request *request, const char *field)
@@ -80,7 +80,7 @@ static void add_master(struct str *body, const struct view *view)
 
 static void add_view(struct str *body, const struct view *view, bool has_members)
 {
-	voter_set voters = view->version ? view->voters : 0;
+	voter_set voters = is_booting(view) ? 0 : view->voters;
 
 	add_master(body, view);
 	str_addf(body, ",\"version\":%d,\"state_uuid\":\"s%d\",", view->version, view->version);
@@ -326,9 +326,11 @@ static int change(const struct request *request, struct str *body)
 
 static bool is_blocked(const struct request *request)
 {
+	const struct view *view = &sim->world.nodes[request->node].view;
+
 	if (strstr(request->path, "/_doc/"))
-		return sim->world.nodes[request->node].view.master == NO_NODE;
-	return is_booting(request->node) &&
+		return view->master == NO_NODE;
+	return is_booting(view) &&
 	       (str_starts(request->path, WHO_IS_MASTER) || strstr(request->path, "/_search"));
 }
 
