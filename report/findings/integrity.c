@@ -1,6 +1,5 @@
 #include "report/findings/integrity.h"
 #include "lib/format/text.h"
-#include "schema/verify/verify.h"
 
 /* Hashing the trials of a larger file would take longer than a reader waits without noticing. */
 enum { MOST_BYTES_FOR_TRIALS = 16 << 20 };
@@ -28,25 +27,36 @@ static const char *what_was_checked(const struct verify *v)
 	       "recalculate the results as well.";
 }
 
+/* failure says why the check could not finish; NULL: it has finished. */
+static struct store_verdict verdict_of(const struct verify *v, const char *failure)
+{
+	const char *change = failure ? failure : verify_first_change(v);
+	struct store_verdict seal = {.checked = what_was_checked(v),
+				     .sealed_later = v->sealed_later};
+
+	if (!change)
+		change = lost_seal(v);
+	if (change) {
+		seal.change = keep(text_clean(change));
+		seal.checked = textf("The seal does not hold: %s.", seal.change);
+	}
+	return seal;
+}
+
 static void check_recording(const struct recording *recording, enum verify_depth depth)
 {
 	const struct verify_options options = {.depth = depth, .allows_open = true};
-	struct store_verdict *seal = store_verdict(recording->store);
 	struct err err = ERR_INIT;
 	struct verify v;
-	const char *change;
 
 	verify_run(recording->store, &options, &v, &err);
-	change = err.code ? err.text : verify_first_change(&v);
-	if (!change)
-		change = lost_seal(&v);
-	*seal = (struct store_verdict){.checked = what_was_checked(&v)};
-	if (change) {
-		seal->change = keep(text_clean(change));
-		seal->checked = textf("The seal does not hold: %s.", seal->change);
-	}
-	seal->sealed_later = v.sealed_later;
+	*store_verdict(recording->store) = verdict_of(&v, err.code ? err.text : NULL);
 	verify_done(&v);
+}
+
+void integrity_take_from(const struct recording *recording, const struct verify *v)
+{
+	*store_verdict(recording->store) = verdict_of(v, NULL);
 }
 
 struct integrity integrity_of(const struct recording *recording)

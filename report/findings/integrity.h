@@ -5,6 +5,7 @@
 #define REJOIN_REPORT_FINDINGS_INTEGRITY_H
 
 #include "report/aggregate/selection.h"
+#include "schema/verify/verify.h"
 
 struct integrity {
 	bool is_changed; /* the seal is broken or missing, so no figure can be trusted */
@@ -18,5 +19,7 @@ struct integrity integrity_of(const struct recording *recording);
 /* For a verdict that a program acts on: checks the rows of all trials, whatever the size of the
  * file. integrity_of then says so. ERR_ENV, with the cause, if is_changed. */
 int integrity_require(const struct recording *recording, struct err *err);
+/* For a caller that has just verified the same file: integrity_of then does not check it again. */
+void integrity_take_from(const struct recording *recording, const struct verify *v);
 
 #endif

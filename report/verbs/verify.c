@@ -1,6 +1,7 @@
 #include "schema/verify/verify.h"
 #include "lib/cli/out.h"
 #include "report/archive/archive.h"
+#include "report/findings/integrity.h"
 #include "report/findings/synopsis.h"
 #include "report/out/interrupt.h"
 #include "report/verbs/verbs.h"
@@ -155,7 +156,7 @@ static void print_proof(const struct verify *v)
 }
 
 /* A reader could take "holds" for "passed", so the drill's own result is shown, too. */
-static void print_synopsis(const char *recording_path)
+static void print_synopsis(const struct verify *v, const char *recording_path)
 {
 	const struct selection everything = {.skips_log_check = true};
 	struct err err = ERR_INIT;
@@ -166,6 +167,7 @@ static void print_synopsis(const char *recording_path)
 		out_line("result      not known: %s", err.text);
 		return;
 	}
+	integrity_take_from(&recording, v);
 	lines = synopsis_make(&recording);
 	vec_for (line, &lines)
 		out_line("%-11s %s", line->label, line->text);
@@ -184,7 +186,7 @@ static void print_findings(const struct verify *v, const char *recording_path)
 		out_text(v->noted.s);
 	print_proof(v);
 	if (v->n_studies)
-		print_synopsis(recording_path);
+		print_synopsis(v, recording_path);
 }
 
 /* What keeps a recording that holds from a plain "holds"; "" if nothing does. */
