@@ -210,6 +210,8 @@ void evidence_check(long *n_of_outcome)
 	if (access(RECORDING, F_OK))
 		return;
 	sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL);
+	/* Otherwise each query would lock the file, and look for a journal. */
+	sqlite3_exec(db, "PRAGMA temp_store = MEMORY; BEGIN", NULL, NULL, NULL);
 	intervals_check(db);
 	facts_check(db);
 	check_secrets(db);

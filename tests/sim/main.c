@@ -3,10 +3,7 @@
  * fault, target, event and outcome has occurred. --keep copies each recording into a folder, which
  * must be given as an absolute path. For simulate --answer, see console.c, and for simulate
  * --script, script.c. */
-#include "lib/crypto/hash.h"
-#include "lib/format/secret.h"
 #include "lib/mem.h"
-#include "schema/store/check.h"
 #include "tests/sim/script.h"
 #include <ftw.h>
 #include <stdatomic.h>
@@ -106,18 +103,6 @@ static int run_script(void)
 	return 0;
 }
 
-/* The first check of a recording reads the schema that it should have. The verbs inherit that. */
-static void prepare_checks(void)
-{
-	struct err err = ERR_INIT;
-	struct store *store = NULL;
-
-	if (store_open(RECORDING, STORE_CREATE, &store, &err) == 0)
-		store_list_additions(store, &(store_additions){0}, &err);
-	store_close(store, &err);
-	main_empty_folder(".");
-}
-
 static void keep_recording(const char *folder, long seed)
 {
 	char *copy = sqlite3_mprintf("VACUUM INTO '%q/seed-%ld.sqlite'", folder, seed);
@@ -139,7 +124,7 @@ static int work(struct tally *tally, long last_seed, bool tells_story)
 	long seed;
 
 	sim = share(sizeof *sim);
-	prepare_checks();
+	shortcuts_prepare_seeds();
 	while ((seed = tally->next_seed++) <= last_seed) {
 		memset(sim, 0, sizeof *sim);
 		sim->tells_story = tells_story;
@@ -201,17 +186,6 @@ static bool read_seeds(const char *text, long *ret_first, long *ret_last)
 	return !*end && *ret_first > 0 && *ret_last >= *ret_first;
 }
 
-/* What is done here need not be done again by each verb. */
-static void prepare_libraries(void)
-{
-	char hex[HASH_HEX_SIZE];
-
-	sqlite3_config(SQLITE_CONFIG_MEMSTATUS, 0); /* It would take a lock for each allocation. */
-	sqlite3_initialize();
-	hash_sha256_hex("", 0, hex);
-	free(secret_without_credentials("")); /* It compiles its expressions. */
-}
-
 int __wrap_main(int argc, char **argv)
 {
 	bool must_all_occur = argc == 3 && strcmp(argv[1], "--all-occur") == 0;
@@ -224,7 +198,7 @@ int __wrap_main(int argc, char **argv)
 		sim = share(sizeof *sim);
 		return console_serve();
 	}
-	prepare_libraries();
+	shortcuts_prepare_libraries();
 	if (argc == 2 && strcmp(argv[1], "--script") == 0)
 		return run_script();
 	if (argc == 4 && strcmp(argv[1], "--keep") == 0)

@@ -3,7 +3,6 @@
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/net/handshake.h"
-#include "schema/sql.h"
 #include "tests/sim/script.h"
 #include <stdlib.h>
 #include <string.h>
@@ -146,8 +145,7 @@ int __wrap_sqlite3_exec(sqlite3 *db, const char *sql, sqlite3_callback fn, void 
 {
 	if (script && must_fail(sql))
 		return SQLITE_FULL;
-	/* A seed's recording has the same views, and copying them takes a tenth of its time. */
-	if (!script && sql == sql_own_views)
+	if (shortcuts_replace_sql(db, sql))
 		return SQLITE_OK;
 	return __real_sqlite3_exec(db, sql, fn, arg, ret_error);
 }

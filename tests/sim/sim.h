@@ -19,6 +19,7 @@
  *   output.c    stands in for standard output and standard error
  *   network.c   stands in for lib/net/http.h, with the responses of answers.c and the APIs
  *   memory.c    replaces malloc with a quicker one
+ *   shortcuts.c saves the work that would be the same in every seed
  *   console.c   lets a test compare these responses with those of real nodes
  *   script.h    runs drills that are written down, and tells what happens in them
  *
@@ -481,6 +482,13 @@ int answers_respond(const struct request *request, struct str *ret_body);
 /* ---- memory.c ---- */
 
 __attribute__((weak)) void memory_begin_verb(void); /* NULL with sanitizers */
+
+/* ---- shortcuts.c ---- */
+
+void shortcuts_prepare_libraries(void);
+void shortcuts_prepare_seeds(void); /* The current folder must be empty. */
+/* Returns true if db is now as it would be after sql, which the caller then does not run. */
+bool shortcuts_replace_sql(sqlite3 *db, const char *sql);
 
 /* ---- console.c ---- */
 
