@@ -61,6 +61,7 @@ all_refuse() {
     rejoin heal true.sqlite
     says 0 'later seal  study sim: sealed later, by heal on 2' verify true.sqlite
     [[ $output == *'no seal covered how its last run ended, nor 1 of its 1 trials'* ]]
+    [[ $output == *'warning     Study sim was sealed later'* ]]
     [[ ${lines[-1]} == 'true.sqlite: holds, but it was sealed later'* ]]
 }
 
