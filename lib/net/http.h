@@ -2,7 +2,7 @@
  *
  * A call is one endpoint with one kept-alive connection and at most one request in flight. Make it
  * once with http_call_new and send it many times with http_send. Redirects are not followed,
- * proxies are not used. */
+ * proxies are not used. After a timeout, a request may wait for its turn: see tls_queue.h. */
 #ifndef REJOIN_LIB_NET_HTTP_H
 #define REJOIN_LIB_NET_HTTP_H
 

@@ -3,6 +3,7 @@
 #include "lib/net/address.h"
 #include "lib/net/auth.h"
 #include "lib/net/http_impl.h"
+#include "lib/net/tls_queue.h"
 #include "lib/str.h"
 #include <ctype.h>
 #include <stdlib.h>
@@ -31,6 +32,8 @@ struct http_call {
 	bool too_long;
 	bool busy;
 	int64_t sent_us;
+	struct tls_client tls;
+	struct loop_timer wait; /* while the request waits in the TLS queue */
 	char why[CURL_ERROR_SIZE];
 	struct http_answer answer; /* the last one */
 	http_fn *fn;
@@ -46,6 +49,18 @@ static size_t on_body(char *data, size_t size, size_t n, void *arg)
 	}
 	str_add_n(&call->body, data, size * n);
 	return size * n;
+}
+
+static CURLcode on_handshake(CURL *easy, void *context, void *arg)
+{
+	tls_queue_begin_handshake(arg);
+	return CURLE_OK;
+}
+
+static int on_connected(void *arg, char *peer_ip, char *own_ip, int peer_port, int own_port)
+{
+	tls_queue_note_reaction(arg);
+	return CURL_PREREQFUNC_OK;
 }
 
 /* Of several entries for a host, libcurl takes the first. */
@@ -108,7 +123,10 @@ static void prepare(struct http_call *call)
 	curl_easy_setopt(call->easy, CURLOPT_WRITEFUNCTION, on_body);
 	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
 	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
-	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(call->timeout_us / US_PER_MS));
+	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_FUNCTION, on_handshake);
+	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_DATA, &call->tls);
+	curl_easy_setopt(call->easy, CURLOPT_PREREQFUNCTION, on_connected);
+	curl_easy_setopt(call->easy, CURLOPT_PREREQDATA, &call->tls);
 	curl_easy_setopt(call->easy, CURLOPT_CONNECTTIMEOUT_MS,
 			 (long)(call->http->connect_timeout_us / US_PER_MS));
 	curl_easy_setopt(call->easy, CURLOPT_NOSIGNAL, 1L);
@@ -184,6 +202,18 @@ static const char *keep_certificate(struct http_call *call)
 	return call->certificate;
 }
 
+static void deliver(struct http_call *call, const struct http_answer *answer)
+{
+	if (answer->result == HTTP_TIMEOUT)
+		tls_queue_note_timeout(&call->tls);
+	else
+		tls_queue_note_reaction(&call->tls);
+	call->busy = false;
+	call->answer = *answer;
+	if (call->fn)
+		call->fn(call->arg, answer); /* may free the call */
+}
+
 void http_call_end(struct http_call *call, CURLcode code)
 {
 	struct http_answer answer = {
@@ -194,7 +224,6 @@ void http_call_end(struct http_call *call, CURLcode code)
 		answer.certificate = keep_certificate(call);
 	curl_multi_remove_handle(call->http->multi, call->easy);
 	call->http->n_added--;
-	call->busy = false;
 	answer.why = call->why[0] ? call->why : curl_easy_strerror(code);
 	if (code == CURLE_OPERATION_TIMEDOUT) {
 		answer.result = HTTP_TIMEOUT;
@@ -220,9 +249,45 @@ void http_call_end(struct http_call *call, CURLcode code)
 	}
 	answer.body = call->body.s ? call->body.s : "";
 	answer.n = call->body.n;
-	call->answer = answer;
-	if (call->fn)
-		call->fn(call->arg, &answer); /* may free the call */
+	deliver(call, &answer);
+}
+
+/* Hands the request to libcurl, unless it has to wait. left_us 0: it has no time limit. */
+static void start_or_wait(struct http_call *call, int64_t left_us)
+{
+	struct http *http = call->http;
+	int running;
+
+	if (left_us && !tls_queue_try_start(&call->tls)) {
+		loop_timer_set(http->loop, &call->wait, clock_us() + left_us);
+		return;
+	}
+	if (call->n_moves != http->moves->n)
+		prepare(call);
+	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(left_us / US_PER_MS));
+	curl_multi_add_handle(http->multi, call->easy);
+	http->n_added++;
+	/* Send it now, not in the next round of the loop, so that sent_us is exact. */
+	curl_multi_socket_action(http->multi, CURL_SOCKET_TIMEOUT, 0, &running);
+	if (running < http->n_added)
+		loop_timer_set(http->loop, &http->reap, call->sent_us);
+}
+
+static void on_wait_over(void *arg)
+{
+	struct http_call *call = arg;
+	const struct http_answer timeout = {.result = HTTP_TIMEOUT,
+					    .why = "the TLS handshake timed out",
+					    .headers = "",
+					    .body = "",
+					    .sent_us = call->sent_us,
+					    .done_us = clock_us()};
+	int64_t left_us = call->sent_us + call->timeout_us - timeout.done_us;
+
+	if (left_us >= US_PER_MS)
+		start_or_wait(call, left_us);
+	else
+		deliver(call, &timeout);
 }
 
 /* Puts the server name into base, and keeps the host that was there. */
@@ -252,6 +317,11 @@ void http_call_set_url(struct http_call *call, const char *url)
 
 	free(call->target);
 	call->target = mem_printf("%s%s", *path == '/' ? "" : "/", path);
+	if (!str_same(base, call->tls.server)) {
+		tls_queue_leave(&call->tls);
+		free(call->tls.server);
+		call->tls.server = mem_strdup(base);
+	}
 	/* A bad URL fails the request later, with libcurl's message. */
 	if (curl_url_set(call->base, CURLUPART_URL, base, 0) == 0)
 		apply_server_name(call);
@@ -280,6 +350,8 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 				   .max_bytes = max_bytes,
 				   .fn = fn,
 				   .arg = arg};
+	call->wait = (struct loop_timer){.fn = on_wait_over, .arg = call};
+	call->tls = (struct tls_client){.loop = http->loop, .wake = &call->wait};
 	call->easy = curl_easy_init();
 	if (!call->easy)
 		abort(); /* it only fails if memory ran out */
@@ -300,7 +372,6 @@ struct http_call *http_call_new(struct http *http, const char *url, int64_t time
 void http_call_set_timeout(struct http_call *call, int64_t timeout_us)
 {
 	call->timeout_us = timeout_us;
-	curl_easy_setopt(call->easy, CURLOPT_TIMEOUT_MS, (long)(timeout_us / US_PER_MS));
 }
 
 void http_call_omit_credentials(struct http_call *call)
@@ -322,22 +393,12 @@ void http_call_set_request(struct http_call *call, const char *method, const cha
 
 void http_send(struct http_call *call)
 {
-	struct http *http = call->http;
-	int running;
-
-	if (call->n_moves != http->moves->n)
-		prepare(call);
 	str_clear(&call->body);
 	call->too_long = false;
 	call->why[0] = '\0';
 	call->busy = true;
 	call->sent_us = clock_us();
-	curl_multi_add_handle(http->multi, call->easy);
-	http->n_added++;
-	/* Send it now, not in the next round of the loop, so that sent_us is exact. */
-	curl_multi_socket_action(http->multi, CURL_SOCKET_TIMEOUT, 0, &running);
-	if (running < http->n_added)
-		loop_timer_set(http->loop, &http->reap, call->sent_us);
+	start_or_wait(call, call->timeout_us);
 }
 
 bool http_busy(const struct http_call *call)
@@ -354,10 +415,13 @@ void http_call_free(struct http_call *call)
 {
 	if (!call)
 		return;
-	if (call->busy) {
+	if (call->busy && call->tls.state != TLS_WAITING) {
 		curl_multi_remove_handle(call->http->multi, call->easy);
 		call->http->n_added--;
 	}
+	loop_timer_stop(call->tls.loop, &call->wait);
+	tls_queue_leave(&call->tls);
+	free(call->tls.server);
 	curl_easy_cleanup(call->easy);
 	free_headers(call);
 	curl_slist_free_all(call->connect_to);

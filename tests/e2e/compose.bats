@@ -78,7 +78,7 @@ n_done() { grep -c "$1" application.log; }
 @test "the README's commands, from init to verify, while nodes change their addresses and indices come and go" {
     [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
     local before n_rollovers options=(--db drill.sqlite --yes --set limits.rejoin=10m --set poll.rejoin=200ms)
-    # Each poll that times out costs a node another TLS handshake, from which a busy machine may not recover.
+    # On a busy machine, a TLS handshake alone can take longer than the default timeout.
     options+=(--set poll.timeout=10s)
     before=$(addresses)
     # The variable lets teardown find it.

@@ -126,6 +126,27 @@ refused() {
     [[ $output == *"writes will be blocked"* ]]
 }
 
+@test "handshakes do not pile up at a paused node" {
+    local n_waiting n_timeouts
+    tls_plan 'pause, for: 15s'
+    cat > count-and-resume << END
+#!/bin/sh
+ss -Hltn "sport >= :$((FIRST_PORT + 1)) and sport <= :$((FIRST_PORT + 3))" > "$PWD/ports"
+exec "$SERVICE" resume "\$1"
+END
+    chmod 755 count-and-resume
+    sed -i "s|resume: \[$SERVICE, resume,|resume: [$PWD/count-and-resume,|" plan.yml
+    rejoin run plan.yml --yes --db drill.sqlite
+    [ "$(sql drill.sqlite "SELECT outcome FROM trial")" = recovered ]
+    n_waiting=$(awk '$2 > most { most = $2 } END { print most }' ports)
+    n_timeouts=$(sql drill.sqlite "SELECT count(*) FROM v_sample WHERE outcome = 'timeout'")
+    echo "$n_waiting connections for $n_timeouts polls that timed out"
+    # If all requests connected, there would be more than two connections for each poll of the cluster state.
+    ((n_waiting > 0))
+    ((n_waiting < n_timeouts * 3 / 2))
+    nothing_stays_done drill.sqlite
+}
+
 # reports DB DIR: everything that is made of a recording, unpacked
 reports() {
     mkdir "$2"

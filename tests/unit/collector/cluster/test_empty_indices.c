@@ -2,11 +2,12 @@
 #include "collector/cluster/empty_indices.h"
 #include "lib/mem.h"
 #include "lib/str.h"
+#include "tests/unit/listener.h"
 #include "tests/unit/unit.h"
-#include <arpa/inet.h>
 #include <jansson.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
 enum { MAX_REQUESTS = 8 };
@@ -76,21 +77,16 @@ static void on_connection(void *arg, uint32_t events)
 static int set_up(void **state)
 {
 	struct rig *rig = mem_alloc(sizeof *rig);
-	struct sockaddr_in address = {.sin_family = AF_INET,
-				      .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
 	struct session *s = &rig->session;
-	socklen_t size = sizeof address;
 	struct err err = ERR_INIT;
 	char *url;
+	int port;
 
 	*state = rig;
-	rig->listener = socket(AF_INET, SOCK_STREAM, 0);
-	if (bind(rig->listener, (struct sockaddr *)&address, size) || listen(rig->listener, 1) ||
-	    getsockname(rig->listener, (struct sockaddr *)&address, &size))
-		return -1;
+	rig->listener = listener_open(&port);
 	if (loop_open(&s->loop, &err) || http_open(s->loop, &s->http, &err))
 		return -1;
-	url = mem_printf("http://127.0.0.1:%d", ntohs(address.sin_port));
+	url = mem_printf("http://127.0.0.1:%d", port);
 	vec_push(&rig->driver.nodes, (struct driver_node){.http_url = url});
 	rig->driver.loop = s->loop;
 	s->driver = &rig->driver;

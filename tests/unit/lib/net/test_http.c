@@ -2,8 +2,8 @@
 #include "lib/mem.h"
 #include "lib/net/http.h"
 #include "tests/unit/fake.h"
+#include "tests/unit/listener.h"
 #include "tests/unit/unit.h"
-#include <netinet/in.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -304,15 +304,9 @@ static void a_hanging_node_times_out(void **state)
 static void connecting_has_its_own_timeout(void **state)
 {
 	struct rig *rig = *state;
-	struct sockaddr_in at = {.sin_family = AF_INET, .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
-	socklen_t size_bytes = sizeof at;
-	int fd = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-	mem_auto char *url = NULL;
+	int port, fd = listener_open(&port);
+	mem_auto char *url = mem_printf("https://127.0.0.1:%d/", port);
 
-	assert_int_equal(bind(fd, (struct sockaddr *)&at, size_bytes), 0);
-	assert_int_equal(listen(fd, 1), 0);
-	assert_int_equal(getsockname(fd, (struct sockaddr *)&at, &size_bytes), 0);
-	url = mem_printf("https://127.0.0.1:%d/", ntohs(at.sin_port));
 	http_set_connect_timeout(rig->http, 50 * US_PER_MS);
 	http_call_free(rig->call);
 	rig->call = http_call_new(rig->http, url, 3600 * US_PER_S, 1 << 20, on_answer, rig);
