@@ -6,7 +6,6 @@
 #include "lib/cli/wrap.h"
 #include "lib/str.h"
 #include "report/verbs/verbs.h"
-#include "schema/store/store.h"
 #include <string.h>
 
 /* Grouped by task, in the order in which a newcomer needs them. */
@@ -138,7 +137,6 @@ int main(int argc, char **argv)
 {
 	const char *name = str_base_name(argc > 0 ? argv[0] : "rejoin");
 
-	store_init();
 	verb_run_result = report_result;
 	wrap_init(is_verb);
 	for (size_t i = 0; i < N_PROGRAMS; i++)
