@@ -94,13 +94,23 @@ static const struct snapshot *newer_view(const struct snapshot *a, const struct 
 	return a && a->version >= b->version ? a : b;
 }
 
-/* A victim that seemed to stay listed was removed while its undo was on the way. */
-static void forget_first_return(struct track *t)
+/* The observer's new view lacks the victim, or follows states that no poll has shown. */
+static bool may_have_missed(const struct track_node *observer, const struct snapshot *old,
+			    const struct track_node *victim)
+{
+	if (!snapshot_member_by_name(observer->view, victim->name))
+		return true;
+	return old && observer->view->version > old->version + 1;
+}
+
+/* A victim that seemed to stay listed may have been removed while its undo was on the way. */
+static void doubt_return(struct track *t, struct track_node *observer)
 {
 	track_each_node (n, t)
 		n->back.first = INTERVAL_NEVER;
+	observer->back.holds = false;
 	t->rejoined.first = t->redundant.first = INTERVAL_NEVER;
-	t->was_removed_during_undo = true;
+	t->may_have_left_during_undo = true;
 }
 
 /* Notes which victims the observer misses, and whether it lists them all as back. */
@@ -113,9 +123,6 @@ static void update_victims_back(struct track *t, struct track_node *observer, st
 			snapshot_member_by_name(observer->view, victim->name);
 
 		if (!member) {
-			if (!observer->is_victim && !victim->missed_in &&
-			    at.lo_us < t->steps.undo_arrived_us)
-				forget_first_return(t);
 			observer->has_missed[victim->ordinal] = true;
 			if (!observer->is_victim)
 				victim->missed_in = newer_view(victim->missed_in, observer->view);
@@ -158,8 +165,13 @@ static void update_cluster_facts(struct track *t)
 	set_fact(&t->redundant, is_redundant, at);
 }
 
-void return_note_view(struct track *t, struct track_node *n, struct interval at)
+void return_note_view(struct track *t, struct track_node *n, const struct snapshot *old,
+		      struct interval at)
 {
+	if (!n->is_victim && at.lo_us < t->steps.undo_arrived_us)
+		track_each_victim (victim, t)
+			if (!victim->missed_in && may_have_missed(n, old, victim))
+				doubt_return(t, n);
 	update_victims_back(t, n, at);
 	set_fact(&n->voters_ok, has_voters_as_before(t, n->view), at);
 	update_cluster_facts(t);

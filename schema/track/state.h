@@ -123,7 +123,7 @@ struct track {
 	/* return.c */
 	size_t n_voters_before;
 	struct track_fact rejoined, redundant;
-	bool was_removed_during_undo; /* a victim that had seemed to stay listed */
+	bool may_have_left_during_undo; /* a victim that had seemed to stay listed */
 
 	/* outage.c */
 	master_gaps outages; /* since the fault */
@@ -322,8 +322,9 @@ void return_remember_whole(struct track *t);
 void return_forget(struct track *t); /* that the victims were back */
 
 /* Since the fault, call one of these for each view, and for each change of health. at is the time
- * since the node's previous answer. */
-void return_note_view(struct track *t, struct track_node *n, struct interval at);
+ * since the node's previous answer, and old its previous view, which may be NULL. */
+void return_note_view(struct track *t, struct track_node *n, const struct snapshot *old,
+		      struct interval at);
 void return_note_same_view(struct track *t, struct track_node *n, struct interval at);
 void return_note_health(struct track *t, struct track_node *n, struct interval at);
 
