@@ -271,6 +271,12 @@ static bool is_master_of_survivors(const struct trial *t, int master)
 	return !trial_has_restarted_victim(t) && is_quorum(view, count_votes(t, view, false));
 }
 
+void loss_note_votes(struct trial *t)
+{
+	if (t->losses.n && is_master_of_survivors(t, track_survivors_master(trial_track(t))))
+		trial_loss(t)->have_survivors_had_quorum = true;
+}
+
 void loss_end(struct trial *t)
 {
 	const struct track *track = trial_track(t);

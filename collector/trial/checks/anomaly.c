@@ -1,6 +1,7 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/parse/value.h"
+#include "collector/trial/loss.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -54,7 +55,7 @@ static void note_lasting_master(struct trial *t)
 /* The votes may have moved to the survivors while a victim was slow to end. */
 static bool is_outage_planned(const struct trial *t)
 {
-	return trial_takes_quorum(t) && trial_loss(t)->row.survived != 1;
+	return trial_takes_quorum(t) && !trial_loss(t)->have_survivors_had_quorum;
 }
 
 /* The trial measures the first election, so a long one does not count as an anomaly. If responses
@@ -306,6 +307,7 @@ void anomaly_look(struct trial *t)
 
 	count_downtime(t);
 	note_lasting_master(t);
+	loss_note_votes(t);
 	/* After a misfire, it was rejoin that stopped the other node. */
 	if (t->anomaly.kind || t->misfire)
 		return;
