@@ -228,9 +228,9 @@ static bool was_cut_short(const struct trial *t)
 {
 	int64_t lasts_us = t->arm->lasts_us;
 
-	if (t->anomaly.kind == ANOMALY_DOWNTIME)
+	if (t->anomaly.kind || t->interrupted)
 		return true;
-	return t->interrupted || (lasts_us && lasts_us < t->session->plan->limit.reelection_us);
+	return lasts_us && lasts_us < t->session->plan->limit.reelection_us;
 }
 
 /* True if the nodes show what the count of voters has predicted, or have elected a master. Anything
@@ -273,8 +273,10 @@ static bool is_master_of_survivors(const struct trial *t, int master)
 
 void loss_note_votes(struct trial *t)
 {
-	if (t->losses.n && is_master_of_survivors(t, track_survivors_master(trial_track(t))))
-		trial_loss(t)->have_survivors_had_quorum = true;
+	if (!trial_takes_quorum(t))
+		return;
+	if (is_master_of_survivors(t, track_survivors_master(trial_track(t))))
+		trial_loss(t)->have_votes_moved = true;
 }
 
 void loss_end(struct trial *t)
@@ -286,7 +288,7 @@ void loss_end(struct trial *t)
 	if (is_master_of_survivors(t, master)) {
 		loss->row.survived = 1;
 		loss->row.voters_after = voters_json(t, track_view(track, master));
-	} else if (track_is_masterless(track)) {
+	} else if (track_is_masterless(track) && !loss->have_votes_moved) {
 		loss->row.survived = 0;
 	}
 	loss->reelection = track_reelection(track);

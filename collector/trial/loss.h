@@ -11,7 +11,7 @@
 bool loss_prepare(struct trial *trial);
 void loss_cancel(struct trial *trial); /* the fault was not done after all */
 void loss_end(struct trial *trial);    /* after the round was watched */
-/* Call this regularly after the fault. It sets have_survivors_had_quorum. */
+/* Call this regularly after the fault. It sets have_votes_moved. */
 void loss_note_votes(struct trial *trial);
 void loss_free_all(struct trial *trial);
 

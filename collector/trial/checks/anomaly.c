@@ -55,7 +55,7 @@ static void note_lasting_master(struct trial *t)
 /* The votes may have moved to the survivors while a victim was slow to end. */
 static bool is_outage_planned(const struct trial *t)
 {
-	return trial_takes_quorum(t) && !trial_loss(t)->have_survivors_had_quorum;
+	return trial_takes_quorum(t) && !trial_loss(t)->have_votes_moved;
 }
 
 /* The trial measures the first election, so a long one does not count as an anomaly. If responses
