@@ -7,27 +7,24 @@
 /* One view for each master and term. */
 typedef VEC(const struct snapshot *) offices;
 
-/* Tells whether a node begins to show a master and term that are not among `known`. */
-static bool shows_new_office(const struct view_change *c, const offices *known)
+/* The victims count only if the survivors have failed too, and thus cannot show an election. */
+static bool speaks_for_cluster(const struct track *t, int node)
 {
-	if (!c->to->master_id)
+	if (!t->nodes[node].is_victim)
+		return true;
+	return !t->steps.is_before_1_6 && track_side_is_silent(t, TRACK_SURVIVORS);
+}
+
+/* Tells whether a node begins to show a master and term that are not among `known`. */
+static bool shows_new_office(const struct track *t, const struct view_change *c,
+			     const offices *known)
+{
+	if (!speaks_for_cluster(t, c->node) || !c->to->master_id)
 		return false;
 	vec_for (office, known)
 		if (track_same_office(*office, c->to))
 			return false;
 	return true;
-}
-
-/* If the survivors have failed too, only victims that have restarted can show an election. */
-static bool speaks_after_start(const struct track *t, const struct view_change *c)
-{
-	const struct track_node *n = &t->nodes[c->node];
-
-	if (!n->is_victim)
-		return true;
-	if (t->steps.is_before_1_6 || track_lists_old_process(c->to, n))
-		return false;
-	return track_side_is_silent(t, TRACK_SURVIVORS);
 }
 
 static void count_masters(const struct track *t, struct track_counts *counts)
@@ -37,15 +34,14 @@ static void count_masters(const struct track *t, struct track_counts *counts)
 	if (t->first_old_master_view)
 		vec_push(&known, t->first_old_master_view);
 	vec_for (c, &t->view_changes) {
-		if (t->nodes[c->node].is_victim || track_is_after_start(t, c->at) ||
-		    !shows_new_office(c, &known))
+		if (track_is_after_start(t, c->at) || !shows_new_office(t, c, &known))
 			continue;
 		vec_push(&known, c->to);
 		counts->masters++;
 	}
 	/* All from before the start are known by now, so only later ones are left. */
 	vec_for (c, &t->view_changes) {
-		if (!speaks_after_start(t, c) || !shows_new_office(c, &known))
+		if (!shows_new_office(t, c, &known))
 			continue;
 		vec_push(&known, c->to);
 		counts->masters_after++;

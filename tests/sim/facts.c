@@ -133,6 +133,10 @@ static const char *const tables[] = {
 	"done JOIN polled USING (trial_id) WHERE "                                                 \
 	"visible_term_at(seen_us) > max(term_at(base_us + 6e6), "                                  \
 	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id))"
+#define HAS_LIVE_SURVIVOR                                                                          \
+	"EXISTS (SELECT * FROM node WHERE cluster_id = done.cluster_id AND "                       \
+	"(done.trial_id, name) NOT IN (SELECT trial_id, name FROM fault) AND "                     \
+	"NOT has_exited(name, base_us, end_us))"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -263,9 +267,10 @@ static const struct falsehood {
 	/* Of elections that follow each other between two polls, the term tells. */
 	{RULE_ELECTIONS_RECORDED,
 	 EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
-	 ELECTION_WITHOUT_CHANGE},
-	/* Late answers may hide the time without a master. If the same node wins again, no poll
-	 * shows a change of master, but the trial counts the new term's master. */
+	 ELECTION_WITHOUT_CHANGE " AND " HAS_LIVE_SURVIVOR},
+	/* Late answers, or the crash of the last survivor, may hide the time without a master. If
+	 * the same node wins again, no poll shows a change of master, but the trial counts the new
+	 * term's master. */
 	{RULE_ELECTIONS_RECORDED, EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP),
 	 ELECTION_WITHOUT_CHANGE " AND coalesce(masters, 0) + coalesce(masters_after, 0) = 0"},
 	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(DEAF_NODE),
