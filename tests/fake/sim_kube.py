@@ -206,5 +206,6 @@ class Server(socketserver.ThreadingUnixStreamServer):
 
 pods = {name[3:]: make_pod(name[3:], 1, os.stat(os.path.join(folder, "plan.yml")).st_mtime)
         for name in sorted(os.listdir(folder)) if name.startswith("up-")}
-with Server(path, Handler) as server:
+with Server(path + "~", Handler) as server:
+    os.rename(path + "~", path)  # tests wait for this file, so it must already accept connections
     server.serve_forever()

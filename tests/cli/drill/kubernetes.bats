@@ -53,7 +53,7 @@ teardown() {
 }
 
 # Puts a kubectl into PATH whose current context is in the file "current". Only "staging" has the simulated pods, and
-# only while there is no file "redefined". After a kill, it runs the file "after-kill".
+# only while there is no file "redefined". It runs the file "before-proxy" before its proxy, and "after-kill" after a kill.
 fake_kubectl() {
     mkdir bin
     echo staging > current
@@ -62,7 +62,7 @@ fake_kubectl() {
 echo "$1 $3" >> calls
 case $1 in
 config) exec cat current ;;
-proxy) exec python3 "$SIM_KUBE" "$SIM" "${2#--unix-socket=}" ;;
+proxy) [ ! -e before-proxy ] || . ./before-proxy; exec python3 "$SIM_KUBE" "$SIM" "${2#--unix-socket=}" ;;
 wait) [ ! -e redefined ] || { echo "error: condition not met" >&2; exit 1; }; exit 0 ;;
 esac
 # exec OPTION... POD -- sh -c SCRIPT
@@ -105,6 +105,16 @@ END
     [ "$(wc -l < kills)" -eq 1 ]
     run -3 rejoin check pods.yml --connect --set factors.fault=kill
     [[ $output == *"but kubectl cannot reach the expected pod logs/n1"* ]]
+}
+
+@test "a proxy that has created its socket is given time to listen on it" {
+    fake_kubectl
+    cat > before-proxy << 'END'
+python3 -c 'import socket, sys; socket.socket(socket.AF_UNIX).bind(sys.argv[1])' "${2#--unix-socket=}"
+sleep 0.5
+END
+    rejoin check own.yml --connect
+    grep '^proxy' calls
 }
 
 @test "the fault kill is refused without kubectl" {
