@@ -178,8 +178,8 @@ slots() { sqlite3 d.sqlite "SELECT sum(due) FROM poll_count JOIN node USING (nod
     [ "$(sqlite3 d.sqlite 'SELECT count(1) FROM snapshot WHERE length(body) > 2000')" -eq 1 ]
     [ "$(slots m2)" -gt $((2 * $(slots d0125))) ]
     [ "$(sqlite3 d.sqlite "SELECT count(DISTINCT node_id) FROM master_change WHERE new_master = 'm2'")" -eq 128 ]
-    [ "$(sqlite3 d.sqlite "SELECT count(1) FROM metric WHERE metric = 'lasting' AND origin = 'fault_issued'
-        AND hi_us + (SELECT min(issued_us) FROM step) =
+    [ "$(sqlite3 d.sqlite "SELECT count(1) FROM metric WHERE metric = 'lasting' AND origin = 'fault_done'
+        AND hi_us + (SELECT min(done_us) FROM step) =
             (SELECT max(hi_us) FROM master_change JOIN node USING (node_id) WHERE new_master = 'm2' AND name <> 'm1')")" -eq 1 ]
     rejoin-report verify d.sqlite
 }
