@@ -69,9 +69,6 @@ engine_end() {
         await is_gone "$pid"
         rm -f "$file"
     done
-    # containerd renames a task's folder to .ID before it deletes it. If a kill leaves that folder behind, containerd
-    # cannot delete the container's next task, and the container then never starts again.
-    rm -rf --one-file-system "${LAB:?}"/{exec,data}/containerd/daemon/io.containerd.runtime.v2.task/moby/.[0-9a-f]*
 }
 
 # container_run NAME OPTION... -- COMMAND...: with the machine's programs, on its network or on LAB_NETWORK.
