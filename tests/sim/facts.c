@@ -57,6 +57,18 @@ static void visible_term_at(sqlite3_context *result, int n_values, sqlite3_value
 	sqlite3_result_int(result, lasting_term_at(sqlite3_value_int64(values[0]), POLL_US));
 }
 
+/* last_election_us(US): when the last master until then was elected */
+static void last_election_us(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	const struct world *w = &sim->world;
+	int64_t until_us = sqlite3_value_int64(values[0]), elected_us = 0;
+
+	for (const struct moment *m = w->moments; m < w->moments + w->n_moments; m++)
+		if (m->kind == MOMENT_ELECTION && m->node != NO_NODE && m->us <= until_us)
+			elected_us = m->us;
+	sqlite3_result_int64(result, elected_us);
+}
+
 /* has_exited(NAME, FROM_US, UNTIL_US) */
 static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **values)
 {
@@ -133,10 +145,12 @@ static const char *const tables[] = {
 	"done JOIN polled USING (trial_id) WHERE "                                                 \
 	"visible_term_at(seen_us) > max(term_at(base_us + 6e6), "                                  \
 	"(SELECT coalesce(max(term), 0) FROM master_change c WHERE c.trial_id = done.trial_id))"
+/* A survivor that restarts may only answer once it has a master again. So it must have run from the
+ * beginning of the trial until it could show the election and be polled. */
 #define HAS_LIVE_SURVIVOR                                                                          \
 	"EXISTS (SELECT * FROM node WHERE cluster_id = done.cluster_id AND "                       \
 	"(done.trial_id, name) NOT IN (SELECT trial_id, name FROM fault) AND "                     \
-	"NOT has_exited(name, base_us, end_us))"
+	"NOT has_exited(name, base_us, last_election_us(seen_us) + 2e6))"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -324,6 +338,8 @@ void facts_check(sqlite3 *db)
 	sqlite3_create_function(db, "term_at", 1, SQLITE_UTF8, NULL, term_at, NULL, NULL);
 	sqlite3_create_function(db, "visible_term_at", 1, SQLITE_UTF8, NULL, visible_term_at, NULL,
 				NULL);
+	sqlite3_create_function(db, "last_election_us", 1, SQLITE_UTF8, NULL, last_election_us,
+				NULL, NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
 	make_tables(db);
 	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++)
