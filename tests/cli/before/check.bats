@@ -28,6 +28,14 @@ setup() {
     [[ $output == *"10 trials and 2 warm-ups;"* ]]
 }
 
+@test "on Kubernetes, the estimate includes the wait until a restarted pod is Ready" {
+    local plan=$BATS_TEST_TMPDIR/pods.yml
+    echo '{schema: 4, study: {name: pods}, trials: 3, warmup: 0, cluster: {driver: kubernetes,
+        sizes: {3: {hosts: ["http://a.invalid:9200", "http://b.invalid:9200", "http://c.invalid:9200"]}}}}' > "$plan"
+    rejoin-collector check "$plan" --set factors.fault=stop | grep -F ': 3 trials of about 40 s'
+    rejoin-collector check "$plan" --set factors.fault=noop | grep -F ': 3 trials of about 20 s'
+}
+
 @test "the trials and warm-ups of all set-ups add up to the total" {
     run rejoin-collector check data/plans/three-four-five.yml
     total=$(grep -oE '[0-9]+ trials and [0-9]+ warm-up' <<< "$output" | awk '{ n += $1 + $4 } END { print n }')
