@@ -214,6 +214,18 @@ static void deliver(struct http_call *call, const struct http_answer *answer)
 		call->fn(call->arg, answer); /* may free the call */
 }
 
+/* For a Unix socket, libcurl's message names "localhost port 80", and gives no reason. */
+static const char *failure_text(struct http_call *call, CURLcode code)
+{
+	long os_errno = 0;
+
+	if (code == CURLE_COULDNT_CONNECT && call->http->access.unix_socket)
+		curl_easy_getinfo(call->easy, CURLINFO_OS_ERRNO, &os_errno);
+	if (os_errno)
+		return strerror((int)os_errno);
+	return call->why[0] ? call->why : curl_easy_strerror(code);
+}
+
 void http_call_end(struct http_call *call, CURLcode code)
 {
 	struct http_answer answer = {
@@ -224,7 +236,7 @@ void http_call_end(struct http_call *call, CURLcode code)
 		answer.certificate = keep_certificate(call);
 	curl_multi_remove_handle(call->http->multi, call->easy);
 	call->http->n_added--;
-	answer.why = call->why[0] ? call->why : curl_easy_strerror(code);
+	answer.why = failure_text(call, code);
 	if (code == CURLE_OPERATION_TIMEDOUT) {
 		answer.result = HTTP_TIMEOUT;
 	} else if (code != CURLE_OK) {
