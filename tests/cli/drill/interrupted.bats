@@ -77,9 +77,9 @@ is_stopped() { grep -q '^State:.T' "/proc/$pid/status"; }
     rejoin verify d.sqlite
 }
 
-# brings_back SIGNAL: it ends a run in which a node is down
+# brings_back SIGNAL: it ends a run in which a node is down. Under nohup, rejoin would go on ignoring SIGHUP.
 brings_back() {
-    rejoin run "$sim/plan.yml" --yes --db d.sqlite --set pause.hold=1h > said 2>&1 3>&- &
+    env --default-signal=HUP rejoin run "$sim/plan.yml" --yes --db d.sqlite --set pause.hold=1h > said 2>&1 3>&- &
     pid=$!
     wait_for is_down n1
     kill "-$1" "$pid"
