@@ -1,8 +1,8 @@
 #!/usr/bin/python3
 """Keeps what programs read from a release, and checks that today's rejoin still gives all of it.
 
-    outputs.py record SOURCE    runs commands.txt with the release that is built in the folder SOURCE, and writes
-                                VERSION.outputs.gz. It never replaces that file.
+    outputs.py record SOURCE    runs commands.txt with the release that is built in the folder SOURCE, and adds the
+                                commands that VERSION.outputs.gz lacks. It never replaces an output.
     outputs.py check VERSION [WORD]
                                 runs the commands in that file, or those that contain the word, with the rejoin in PATH.
                                 Prints each difference that exceptions.txt does not allow, and then exits with 1.
@@ -107,6 +107,13 @@ def read_workbook(done):
     return {"sheets": {sheet.title: heads_of(sheet) for sheet in book}, "names": dict.fromkeys(names)}
 
 
+def read_clusters(done):
+    """Returns the name, last drill, and numbers of drills and trials in each row of a page's table of clusters."""
+    page = pathlib.Path("clusters.html").read_text(encoding="utf-8")
+    table = page.partition(">last drill<")[2].partition("</table>")[0]
+    return [by_position(re.findall(r"<td[^>]*>(.*?)</td>", row)[:4]) for row in table.split("<tr")[1:]]
+
+
 def read_verdict(done):
     return re.search("holds|DOES NOT HOLD|NOT PROVED", done.stdout.splitlines()[-1])[0]
 
@@ -149,6 +156,8 @@ def scratch_folder(version):
         shutil.copy(HERE / f"{version}.sqlite", "own.sqlite")
         for packed in (HERE / "inputs").glob("*.xz"):
             pathlib.Path(packed.stem).write_bytes(lzma.decompress(packed.read_bytes()))
+        for packed in HERE.glob(f"{version}.kinds.tar.xz"):
+            subprocess.run(["tar", "-xf", packed], check=True)
         os.mkdir("fake")
         command = [sys.executable, HERE.parent / "fake" / "sim_cluster.py", f"{folder}/fake", "3"]
         with subprocess.Popen(command, stderr=subprocess.DEVNULL) as fake:  # It complains of closed connections.
@@ -177,11 +186,14 @@ def lines_of(name):
     return [line for line in lines if line and not line.startswith("#")]
 
 
+def load_outputs(version):
+    return json.loads(gzip.decompress((HERE / f"{version}.outputs.gz").read_bytes()))
+
+
 def record(source):
     version = (source / "VERSION").read_text(encoding="utf-8").strip()
     path = HERE / f"{version}.outputs.gz"
-    if path.exists():
-        sys.exit(f"{path.name} exists, and what a release has printed never changes")
+    earlier = {entry["command"]: entry for entry in load_outputs(version)} if path.exists() else {}
     os.environ["PATH"] = f"{source}/build:{os.environ['PATH']}"
     kept = []
     with scratch_folder(version):
@@ -192,7 +204,9 @@ def record(source):
                 if done.returncode in REFUSALS:
                     continue
             output = read(reader, done)
-            kept.append({"command": command, "status": done.returncode, "reader": reader, "output": output})
+            entry = {"command": command, "status": done.returncode, "reader": reader, "output": output}
+            kept.append(earlier.pop(command, entry))
+    assert not earlier, f"these commands would no longer be checked: {list(earlier)}"
     path.write_bytes(gzip.compress(json.dumps(kept, indent=1).encode(), mtime=0))
 
 
@@ -270,8 +284,7 @@ def differences_of(kept, version):
 
 
 def check(version, word=""):
-    kept = json.loads(gzip.decompress((HERE / f"{version}.outputs.gz").read_bytes()))
-    kept = [entry for entry in kept if word in entry["command"]]
+    kept = [entry for entry in load_outputs(version) if word in entry["command"]]
     assert kept, f"{version} has no command with '{word}'"
     n_broken = 0
     with scratch_folder(version):

@@ -36,7 +36,8 @@ read_all() {
     rejoin workbook "$db" -o a.xlsx --raw --trial 3
     rejoin export "$db" --to out
     [ "$(wc -l < out/v_trial.csv)" -eq 5 ]
-    [ "$(cat out/v_probe.csv out/v_probe_interval.csv out/v_amount.csv | wc -l)" -eq 3 ]
+    [ "$(cat out/v_probe.csv out/v_probe_interval.csv | wc -l)" -eq 2 ]
+    [ "$(wc -l < out/v_amount.csv)" -eq "$(sqlite3 "$db" 'SELECT 1 + count(*) FROM amount' || echo 1)" ]
     [ "$(wc -l < out/v_sample.csv)" -eq "$(sqlite3 "$db" 'SELECT 1 + count(*) FROM sample')" ]
     rejoin archive "$db" -o a.tar.gz
     says 'a.tar.gz: holds' rejoin verify a.tar.gz
@@ -76,6 +77,11 @@ read_all() {
 @test "what 1.5.0 recorded is the same today" {
     /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.5.0
     read_all "$released/1.5.0.sqlite" 0.067139 1.4.0
+}
+
+@test "what 1.6.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.6.0
+    read_all "$released/1.6.0.sqlite" 0.0560055 1.5.0
 }
 
 # earlier_versions: those that are kept in tests/released, and all that the changelog has below this one
