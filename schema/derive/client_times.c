@@ -80,7 +80,8 @@ static const struct change_row *find_first_unrefused(const struct trial_rows *ro
 {
 	const struct change_row *first = &rows->changes.v[rows->changes.n - 1];
 
-	while (rows->allows_for_stalls && first > rows->changes.v && first[-1].node != first->node)
+	while (rows->version >= SINCE_COLLECTOR_STALLS && first > rows->changes.v &&
+	       first[-1].node != first->node)
 		first--;
 	return first;
 }
@@ -119,7 +120,7 @@ static struct metric_value time_until_usable(const struct trial_rows *rows,
 
 	if (!last->acked)
 		return metric_value_at_least(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us);
-	if (rows->allows_for_late_polls)
+	if (rows->version >= SINCE_LATE_POLLS)
 		lo_us -= request_delay_us(rows, to);
 	/* A delayed stop may have reached the node only just before the answer. */
 	if (steps->fault_slack_us && lo_us <= 0)

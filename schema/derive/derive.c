@@ -1,6 +1,5 @@
 /* verify derives old recordings again, and must get what they have stored. So a rule of this folder
- * may only change behind a flag in struct trial_rows, as is_one_gap and allows_for_late_polls do.
- */
+ * may only change with a new line in schema/types/version.h. */
 #include "schema/derive/derive.h"
 #include "schema/derive/client_times.h"
 #include "schema/derive/log_times.h"
@@ -124,13 +123,14 @@ static void derive_watched(const struct trial_rows *rows, struct derived *to)
 
 void derive(const struct trial_rows *rows, struct derived *ret_derived)
 {
-	*ret_derived = (struct derived){.victim = -1,
-					.old_master = -1,
-					.new_master = -1,
-					.term_before = -1,
-					.term_after = -1,
-					.deposed = -1,
-					.track = track_new(rows->n_nodes, rows->names)};
+	*ret_derived =
+		(struct derived){.victim = -1,
+				 .old_master = -1,
+				 .new_master = -1,
+				 .term_before = -1,
+				 .term_after = -1,
+				 .deposed = -1,
+				 .track = track_new(rows->n_nodes, rows->names, rows->version)};
 	if (strcmp(rows->fault, "watched") == 0)
 		derive_watched(rows, ret_derived);
 	else if (strcmp(rows->fault, "logged") == 0)

@@ -309,8 +309,8 @@ static void note_first_fault(struct replay *r, size_t round, const bool *is_vict
 	steps->fault_issued_us = first_step_of_round(r, (int)round)->issued_us;
 	steps->noop = r->noop;
 	steps->stay_alive = !r->noop && r->stay_alive;
-	steps->is_partition =
-		fault_by_name(r->rows->fault) == FAULT_PARTITION && !r->rows->is_before_1_6;
+	steps->is_partition = fault_by_name(r->rows->fault) == FAULT_PARTITION &&
+			      r->rows->version >= SINCE_PARTITION_SIDES;
 	steps->brief = r->rows->is_brief;
 	steps->none_lasted = outcome_by_name(r->rows->outcome) == OUTCOME_NO_REELECTION;
 	r->to->has_fault = true;
@@ -363,7 +363,7 @@ static void add_process_end(struct replay *r, const struct trial_step_row *step)
 	/* The process outlived its reported end, so that is only a lower bound. */
 	if (r->rows->has[INCIDENT_END_EARLY])
 		end = interval_not_until(step->gone.hi_us);
-	if (!r->rows->is_before_1_6 && end.lo_us <= step->issued_us)
+	if (r->rows->version >= SINCE_EXIT_FROM_POLLS && end.lo_us <= step->issued_us)
 		track_steps(r->to->track)->is_end_from_call = true;
 	track_add_process_end(r->to->track, step->node, end);
 	if (interval_was_seen(end))
@@ -433,9 +433,6 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 {
 	struct replay r = {.rows = rows, .to = to};
 
-	track_steps(to->track)->has_old_election_rules = rows->has_old_election_rules;
-	track_steps(to->track)->is_before_1_5 = rows->is_before_1_5;
-	track_steps(to->track)->is_before_1_6 = rows->is_before_1_6;
 	read_incidents(rows, track_steps(to->track));
 	read_steps(&r);
 	read_rounds(&r);

@@ -22,7 +22,7 @@ static int64_t latest_poll_sent_us(const struct trial_rows *rows, int64_t until_
  * earlier round of the loop, which would have seen the end, too. */
 int64_t stall_earliest_end_us(const struct trial_rows *rows, int64_t begun_us, int64_t seen_us)
 {
-	if (!rows->allows_for_stalls)
+	if (rows->version < SINCE_COLLECTOR_STALLS)
 		return seen_us;
 	return track_max(begun_us, latest_poll_sent_us(rows, latest_poll_sent_us(rows, seen_us)));
 }

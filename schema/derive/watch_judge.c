@@ -139,12 +139,10 @@ static struct track *feed_track(const struct trial_rows *rows, const struct witn
 				struct watch_verdict *v)
 {
 	size_t n = rows->n_nodes;
-	struct track *track = track_new(n, rows->names);
+	struct track *track = track_new(n, rows->names, rows->version);
 	int64_t back_us = all_back_us(nodes, n, v);
 	enum { BEFORE_LOSS, NODES_AWAY, NODES_BACK } phase = BEFORE_LOSS;
 
-	track_steps(track)->has_old_election_rules = rows->has_old_election_rules;
-	track_steps(track)->is_before_1_5 = rows->is_before_1_5;
 	vec_for (s, &rows->samples) {
 		int64_t done_us = rows->base_us + s->done_us;
 
@@ -188,7 +186,7 @@ void watch_judge(const struct trial_rows *rows, struct watch_verdict *v)
 					      .back_us = TRACK_NEVER};
 	read_samples(&rows->samples, rows->base_us, nodes, rows->names);
 	find_lost_and_first_sign(nodes, n_nodes, v);
-	if (!rows->is_before_1_6)
+	if (rows->version >= SINCE_EARLY_WATCHED_LOSS)
 		widen_first_sign(nodes, v);
 	if (interval_was_seen(v->first_sign))
 		v->track = feed_track(rows, nodes, v);

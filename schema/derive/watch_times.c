@@ -107,7 +107,6 @@ void watch_times_read(const struct trial_rows *rows, struct derived *to)
 	if (rows->has[INCIDENT_UNDER_WAY])
 		return;
 	track_metrics(to->track, &to->metrics);
-	/* Versions before 1.2 took a window as one gap, and verify must get what they stored. */
-	if (!rows->is_one_gap)
+	if (rows->version >= SINCE_WATCH_GAPS)
 		measure_each_gap(rows, verdict.first_sign, &to->metrics);
 }

@@ -1,6 +1,7 @@
 #include "schema/store/split.h"
 #include "lib/mem.h"
 #include "lib/str.h"
+#include "schema/types/version.h"
 
 enum { MAX_NODES_NAMED = 5 };
 
@@ -34,7 +35,8 @@ static char *describe_side(struct store *store, int64_t trial_id, const struct s
 int split_read(struct store *store, int64_t trial_id, struct split *ret_split, struct err *err)
 {
 	*ret_split = (struct split){SPLIT_NO_SIDE, NULL};
-	store_for (row, store, SQL_SPLIT, err, STORE_INT(trial_id)) {
+	store_for (row, store, SQL_SPLIT, err, STORE_INT(trial_id),
+		   STORE_INT(SINCE_PARTITION_SIDES)) {
 		ret_split->result = result_of(row);
 		if (ret_split->result != SPLIT_CUT_OFF_UNSEEN)
 			ret_split->text = describe_side(store, trial_id, row, err);

@@ -12,7 +12,7 @@ static bool speaks_for_cluster(const struct track *t, int node)
 {
 	if (!t->nodes[node].is_victim)
 		return true;
-	return !t->steps.is_before_1_6 && track_side_is_silent(t, TRACK_SURVIVORS);
+	return t->version >= SINCE_SILENT_SURVIVORS && track_side_is_silent(t, TRACK_SURVIVORS);
 }
 
 /* Tells whether a node begins to show a master and term that are not among `known`. */
@@ -87,8 +87,8 @@ static void count_joins_and_drops(const struct track *t, const struct track_node
 			const char *old_id = live_process_in(t, view, victim);
 			const char *new_id = live_process_in(t, c->to, victim);
 			/* The first removal is the fault's own, even if it is seen late. */
-			bool is_drop =
-				old_id && (has_left[victim->ordinal] || t->steps.is_before_1_5);
+			bool is_drop = old_id && (has_left[victim->ordinal] ||
+						  t->version < SINCE_FIRST_REMOVAL);
 
 			has_left[victim->ordinal] |= !old_id || !str_same(old_id, new_id);
 			if (!is_after_return(t, c->at) || str_same(old_id, new_id))

@@ -60,7 +60,7 @@ static void update_agreement(struct track *t)
 
 void election_note_silence(struct track *t)
 {
-	if (t->steps.is_before_1_5)
+	if (t->version < SINCE_MUTE_SURVIVORS)
 		return;
 	/* If the survivor that was left out answers before the start, its word counts after all. */
 	if (t->agreements.n && t->agreements.v[t->agreements.n - 1].lacks_survivor &&
@@ -76,7 +76,7 @@ static bool has_lost_old_master(const struct track *t, const struct snapshot *vi
 {
 	if (!track_shows_old_master(t, view))
 		return true;
-	if (t->steps.is_before_1_6 || view->term <= t->old_master_view->term)
+	if (t->version < SINCE_UNSEEN_MASTER_LOSS || view->term <= t->old_master_view->term)
 		return false;
 	return track_master_is_victim(t, view);
 }
@@ -143,7 +143,7 @@ static struct interval node_detected(const struct track *t, const struct track_n
 {
 	struct interval at = node_event_or_last_answer(n, n->old_master_gone);
 
-	if (t->steps.has_old_election_rules)
+	if (t->version < SINCE_DETECTION_BEFORE_UNDO)
 		return at;
 	return interval_was_seen(at) ? unless_after_start(t, at) : track_not_until(t, at.lo_us);
 }
@@ -170,7 +170,7 @@ bool election_is_measured(const struct track *t)
 	if (track_master_is_victim(t, t->old_master_view))
 		return true;
 	/* A fault on another node should leave the master in office. If it did not, that counts. */
-	if (!t->steps.is_before_1_5 && has_stayed_in_office(t, old_master))
+	if (t->version >= SINCE_FOLLOWER_BLINKS && has_stayed_in_office(t, old_master))
 		return false;
 	track_each_survivor (n, t)
 		if (interval_was_seen(node_detected(t, n)))

@@ -52,7 +52,7 @@ static struct masterless_sum sum_until_start(const struct track *t, const struct
 			continue;
 		/* Later times without a master may be due to the healing. */
 		if (track_is_after_start(t, at)) {
-			if (!t->steps.is_before_1_5)
+			if (t->version >= SINCE_MASTERLESS_AS_POLLED)
 				sum.polled_us = at.lo_us;
 			break;
 		}

@@ -97,8 +97,9 @@ struct interval track_served_until(const struct track *t, int victim)
 	const struct track_node *n = &t->nodes[victim];
 
 	/* A process that has outlived the poll that timed out may only have been slow. */
-	if (n->served_until_timeout && !t->steps.is_before_1_6 && interval_was_seen(n->served) &&
-	    interval_was_seen(n->process_gone) && n->process_gone.lo_us > n->served.hi_us)
+	if (n->served_until_timeout && t->version >= SINCE_SLOW_VICTIMS &&
+	    interval_was_seen(n->served) && interval_was_seen(n->process_gone) &&
+	    n->process_gone.lo_us > n->served.hi_us)
 		return (struct interval){n->served.lo_us, n->process_gone.hi_us};
 	return n->served;
 }
@@ -246,7 +247,7 @@ int track_new_master(const struct track *t, int64_t *ret_term)
 	const struct agreement *final = election_final_agreement(t);
 
 	/* It has not stayed. Of several victims, one may be elected before it ends. */
-	if (t->at_start.is_known && !t->at_start.was_agreed && !t->steps.is_before_1_5)
+	if (t->at_start.is_known && !t->at_start.was_agreed && t->version >= SINCE_MASTER_MUST_STAY)
 		final = NULL;
 	if (ret_term)
 		*ret_term = final ? final->view->term : -1;

@@ -85,7 +85,8 @@ static bool is_victim_back(const struct track *t, const struct track_node *obser
 	if (!victim->missed_in)
 		return t->steps.stay_alive;
 	/* The observer may have skipped the states without it. */
-	return !t->steps.is_before_1_5 && observer->view->version > victim->missed_in->version;
+	return t->version >= SINCE_SKIPPED_STATES &&
+	       observer->view->version > victim->missed_in->version;
 }
 
 /* a may be NULL. */
@@ -189,7 +190,7 @@ void return_note_same_view(struct track *t, struct track_node *n, struct interva
 void return_note_health(struct track *t, struct track_node *n, struct interval at)
 {
 	/* If it was good before the node fell silent, it may have been ever since. */
-	if (!t->steps.is_before_1_5 && n->known_health >= n->health_before)
+	if (t->version >= SINCE_FAILED_HEALTH_POLLS && n->known_health >= n->health_before)
 		at.lo_us = n->health_ok.at.lo_us;
 	set_fact(&n->health_ok, n->health >= n->health_before, at);
 	update_cluster_facts(t);
@@ -276,8 +277,8 @@ static struct interval node_showed_master_again(const struct track *t, const str
 		if (c->node != n->ordinal)
 			continue;
 		/* The side that was cut off may have had its master all along. */
-		has_kept_master =
-			before && track_same_office(before, c->to) && !t->steps.is_before_1_5;
+		has_kept_master = before && track_same_office(before, c->to) &&
+				  t->version >= SINCE_MASTER_REGAINED;
 		before = c->to;
 		if (!c->to->master_id)
 			shown.hi_us = TRACK_NEVER;
@@ -289,7 +290,7 @@ static struct interval node_showed_master_again(const struct track *t, const str
 		shown.hi_us = c->at.hi_us;
 		/* The late answer to a poll from before the start may show a master that was gone
 		 * by then. It ends the interval only if the node goes on showing that master. */
-		if (was_start_issued_by(t, c->sent_us) || t->steps.is_before_1_5)
+		if (was_start_issued_by(t, c->sent_us) || t->version < SINCE_MASTER_REGAINED)
 			return shown;
 	}
 	if (interval_is_known(shown))
@@ -327,7 +328,7 @@ bool return_began_without_master(const struct track *t)
 
 	if (!t->at_start.was_masterless || !track_has_survivors(t))
 		return false;
-	if (t->steps.is_before_1_5 || !view)
+	if (t->version < SINCE_QUORUM_BY_VOTES || !view)
 		return true;
 	/* The last answers before the start may be old, and a majority may have elected a master
 	 * since. */

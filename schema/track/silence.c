@@ -46,7 +46,8 @@ static void note_served(const struct track *t, struct track_node *n, const struc
 		n->served = interval_not_until(poll->sent_us);
 	} else if (n->served.lo_us != TRACK_NEVER && (!interval_was_seen(n->served) || is_better)) {
 		n->served.hi_us = poll->done_us;
-		n->served_until_timeout = poll->has_timed_out && !t->steps.is_before_1_5;
+		n->served_until_timeout =
+			poll->has_timed_out && t->version >= SINCE_TIMED_OUT_POLLS;
 	}
 }
 
@@ -72,7 +73,7 @@ static void note_booted(const struct track *t, struct track_node *n, const struc
 		return;
 	}
 	n->booted.lo_us = poll->sent_us;
-	if (!poll->has_timed_out || t->steps.is_before_1_5)
+	if (!poll->has_timed_out || t->version < SINCE_TIMED_OUT_POLLS)
 		n->turned_away_us = poll->sent_us;
 }
 
@@ -158,7 +159,7 @@ static bool was_silenced_by_fault(const struct track *t, const struct track_node
 	if (!interval_was_seen(n->refused))
 		return false;
 	/* One that has answered until after the start has had trouble of its own. */
-	return t->steps.is_before_1_5 || n->refused.lo_us < t->steps.start_issued_us;
+	return t->version < SINCE_BOOT_NEEDS_SILENCE || n->refused.lo_us < t->steps.start_issued_us;
 }
 
 bool silence_any_was_away(const struct track *t)

@@ -19,7 +19,8 @@ bool track_speaks_for_side(const struct track *t, const struct track_node *n, en
 {
 	if (!is_on_side(n, side))
 		return false;
-	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL || t->steps.is_before_1_5)
+	if (!interval_was_seen(n->mute_since) || side == TRACK_ALL ||
+	    t->version < SINCE_MUTE_SURVIVORS)
 		return true;
 	return track_side_is_silent(t, side);
 }
@@ -64,7 +65,8 @@ bool track_master_is_victim(const struct track *t, const struct snapshot *view)
 /* A victim that has restarted by itself is as new a master as any other. */
 static bool names_restarted_victim(const struct track *t, const struct snapshot *view)
 {
-	if (!track_master_is_victim(t, view) || t->steps.is_before_1_5 || t->steps.watched)
+	if (!track_master_is_victim(t, view) || t->version < SINCE_RESTARTED_MASTER ||
+	    t->steps.watched)
 		return false;
 	return !track_lists_old_process(view, &t->nodes[track_master_of(t, view)]);
 }
@@ -73,7 +75,7 @@ bool track_shows_old_master(const struct track *t, const struct snapshot *view)
 {
 	if (!t->old_master_view || !snapshot_same_master(view, t->old_master_view))
 		return false;
-	if (t->steps.is_before_1_6 || view->term <= t->old_master_view->term)
+	if (t->version < SINCE_UNSEEN_MASTER_LOSS || view->term <= t->old_master_view->term)
 		return true;
 	return !names_restarted_victim(t, view);
 }
@@ -81,7 +83,7 @@ bool track_shows_old_master(const struct track *t, const struct snapshot *view)
 /* view names the old master. */
 static bool has_old_master_won_again(const struct track *t, const struct snapshot *view)
 {
-	if (t->steps.has_old_election_rules || view->term <= t->old_master_view->term)
+	if (t->version < SINCE_REELECTED_SURVIVOR || view->term <= t->old_master_view->term)
 		return false;
 	if (track_master_is_victim(t, view) && !names_restarted_victim(t, view))
 		return false;

@@ -106,6 +106,7 @@ struct track {
 	/* track.c */
 	size_t n_nodes;
 	const char *const *names;
+	int version; /* whose rules apply */
 	struct track_node *nodes;
 	struct track_steps steps; /* the caller writes them */
 	size_t n_victims, n_rounds;

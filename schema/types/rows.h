@@ -4,6 +4,7 @@
 
 #include "lib/vec.h"
 #include "schema/types/interval.h"
+#include "schema/types/version.h"
 #include "schema/types/words.h"
 #include <stdbool.h>
 #include <stddef.h>
@@ -120,16 +121,11 @@ struct trial_rows {
 	VEC(struct trial_election) elections;
 	VEC(struct trial_applied) applied; /* sorted by node and line */
 	bool is_brief;			   /* a fault of a given length */
-	bool is_one_gap; /* of a watch before 1.2, which had no gaps: see watch_times.c */
-	bool allows_for_late_polls;  /* in "works again"; versions before 1.3 did not */
-	bool allows_for_stalls;	     /* of the collector, too; versions before 1.5 did not */
-	bool has_old_election_rules; /* of versions before 1.4: see track_steps */
-	bool is_before_1_5;	     /* see track_steps */
-	bool is_before_1_6;	     /* the same */
-	bool counts_from_arrival;    /* of a command at its node: see arrival.h */
-	bool compares_clocks;	     /* times of different nodes can be compared */
-	bool has[N_INCIDENTS];	     /* some tell how the other rows are to be read */
-	bool is_invalid;	     /* some rows are impossible, so nothing can be derived */
+	int version;		  /* of the rejoin that recorded the trial: see version.h */
+	bool counts_from_arrival; /* of a command at its node: see arrival.h */
+	bool compares_clocks;	  /* times of different nodes can be compared */
+	bool has[N_INCIDENTS];	  /* some tell how the other rows are to be read */
+	bool is_invalid;	  /* some rows are impossible, so nothing can be derived */
 };
 
 /* Tells whether something in a trial can take that long. */

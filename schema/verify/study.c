@@ -2,6 +2,7 @@
 #include "lib/format/text.h"
 #include "lib/keep.h"
 #include "schema/sql.h"
+#include "schema/types/version.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <stdio.h>
@@ -9,9 +10,6 @@
 
 /* Collectors seal a trial right after its end. One that was sealed later than this gets a note. */
 #define LATE_US (INT64_C(600) * 1000000)
-
-/* A study that this version or a later one began always has a head or an interim seal. */
-#define FIRST_WITH_INTERIM_SEAL "1.3.0"
 
 struct study {
 	struct verify *v;
@@ -380,7 +378,7 @@ static void check_study(struct verify *v, const struct store_row *row, struct er
 			  .is_open = store_int(row, VERIFY_STUDIES_IS_OPEN),
 			  .has_unended_session = store_int(row, VERIFY_STUDIES_HAS_UNENDED_SESSION),
 			  .began_with_interim_seal =
-				  version && strverscmp(version, FIRST_WITH_INTERIM_SEAL) >= 0};
+				  version && version_number(version) >= SINCE_INTERIM_SEAL};
 
 	seal_begin(uuid, s.chain);
 	seal_begin(uuid, s.link);

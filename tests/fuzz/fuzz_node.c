@@ -61,7 +61,7 @@ static void ask_track(struct track *t)
 static void watch(void)
 {
 	static const char *const names[N_NODES] = {"n1", "n2", "n3"};
-	struct track *t = track_new(N_NODES, names);
+	struct track *t = track_new(N_NODES, names, VERSION_LATEST);
 	struct snapshot_set *views = snapshot_set_new();
 	struct str body = STR_INIT;
 	long status;

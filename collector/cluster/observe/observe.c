@@ -324,7 +324,7 @@ void observe_begin(struct observe *o, int64_t base_us)
 	int64_t first_health_us = base_us + idle_us / (2 * (int64_t)o->n);
 
 	track_free(o->track);
-	o->track = track_new(o->n, o->names);
+	o->track = track_new(o->n, o->names, VERSION_LATEST);
 	/* otherwise the views of all earlier trials would pile up */
 	state_cache_clear(o->views);
 	roster_tracker_begin_trial(&o->roster_tracker);

@@ -100,6 +100,19 @@ earlier_versions() {
     [ -n "$version" ]
 }
 
+@test "every kind of recording that a release has made verifies, also in its archive and in a new merged file" {
+    local kinds file
+    for kinds in "$released"/*.kinds.tar.xz; do
+        tar -xf "$kinds"
+        gzip kinds/mixed.tar
+        rejoin merge kinds/all.sqlite kinds/*.sqlite
+        for file in kinds/*.sqlite kinds/mixed.tar.gz; do
+            says ' holds' rejoin verify "$file"
+        done
+        rm -r kinds
+    done
+}
+
 @test "main does not call itself a version that is released" {
     # Its reports would be compared byte by byte with those in that version's archives.
     [ ! -e "$released/$(cat "$released/../../VERSION").sqlite" ]

@@ -36,6 +36,7 @@ def main():
     with open("schema/schema.sql", encoding="utf-8") as file:
         db.executescript(file.read())
     db.executescript(dict(statements())["incident_index"])
+    db.create_function("version_number", 1, len)  # Statements are only explained, so it is never called.
     growing = {table for (table,) in db.execute(
         "SELECT m.name FROM sqlite_schema m JOIN pragma_table_xinfo(m.name) c WHERE m.type = 'table' AND c.name = 'trial_id'")}
     for name, sql in statements():

@@ -20,9 +20,12 @@ struct rows {
 
 static struct rows make(size_t n)
 {
-	struct rows r = {
-		.set = snapshot_set_new(),
-		.trial = {.n_nodes = n, .base_us = base_us, .fault = "stop", .outcome = ""}};
+	struct rows r = {.set = snapshot_set_new(),
+			 .trial = {.n_nodes = n,
+				   .base_us = base_us,
+				   .fault = "stop",
+				   .outcome = "",
+				   .version = VERSION_LATEST}};
 
 	memcpy(r.trial.names, names, sizeof names);
 	return r;
@@ -252,8 +255,13 @@ static void a_node_that_came_back_by_itself(void **unused)
 	r.trial.steps.v[0].done_us = at(113);
 	r.trial.steps.v[0].gone = (struct interval){at(100), at(113)};
 	run(&r);
-	expect(&r, METRIC_BOOT, START, 155 - 113, 162 - 113, 0);
+	/* The polls have a gap, so the call may have ended at once, unseen by the collector. */
+	expect(&r, METRIC_BOOT, START, 155 - 113, 162 - 100, 0);
 	expect(&r, METRIC_SHUTDOWN, FAULT, 0, 13, -1);
+	r.trial.version = 10400;
+	run(&r);
+	expect(&r, METRIC_BOOT, START, 155 - 113, 162 - 113, 0);
+	r.trial.version = VERSION_LATEST;
 	/* a call that waits for the new pod says nothing of the old one */
 	r.trial.steps.v[0].done_us = at(170);
 	r.trial.steps.v[0].gone = (struct interval){at(100), at(170)};
@@ -724,7 +732,7 @@ static void masters_that_end_one_after_another(void **unused)
 	assert_non_null(v);
 	assert_in_range(v->lo_us, 3850 * MS, 4000 * MS);
 	assert_in_range(v->hi_us, 4000 * MS, 4150 * MS);
-	r.trial.is_one_gap = true; /* as rejoin 1.1.0 recorded it */
+	r.trial.version = 10100;
 	run(&r);
 	assert_null(find(&r, METRIC_GAPS, ORIGIN_OWN));
 	done(&r);
@@ -736,6 +744,7 @@ static void works_again_allows_for_late_polls_and_a_delayed_stop(void **unused)
 
 	(void)unused;
 	stop_n0(&r);
+	r.trial.version = 10200;
 	vec_push(&r.trial.changes, (struct change_row){at(143), at(160), 1, false});
 	run(&r);
 	expect(&r, METRIC_USABLE, FAULT, 60, 0, 1);
@@ -744,7 +753,7 @@ static void works_again_allows_for_late_polls_and_a_delayed_stop(void **unused)
 	expect(&r, METRIC_USABLE, FAULT, 60, 60, 0);
 
 	/* n1 may have had its master at 130 ms, so it could have been asked 13 ms earlier. */
-	r.trial.allows_for_late_polls = true;
+	r.trial.version = SINCE_LATE_POLLS;
 	run(&r);
 	expect(&r, METRIC_USABLE, FAULT, 47, 60, 0);
 	r.trial.changes.v[0] = (struct change_row){at(125), at(135), 2, false};
@@ -775,11 +784,13 @@ static void works_again_allows_for_a_collector_that_stood_still(void **unused)
 	/* After the stall, these are read before the response, which may have come long ago. */
 	polls(&r, 1, 2140, after);
 	vec_push(&r.trial.changes, (struct change_row){at(123), at(2143), 1, true});
+	r.trial.version = 10400;
 	run(&r);
-	expect(&r, METRIC_USABLE, FAULT, 2043, 2043, 0);
-	r.trial.allows_for_stalls = true;
+	/* The request may have been 23 ms late, because it waited for a poll. */
+	expect(&r, METRIC_USABLE, FAULT, 2043 - 23, 2043, 0);
+	r.trial.version = SINCE_COLLECTOR_STALLS;
 	run(&r);
-	expect(&r, METRIC_USABLE, FAULT, 40, 2043, 0);
+	expect(&r, METRIC_USABLE, FAULT, 40 - 23, 2043, 0);
 	done(&r);
 }
 
@@ -967,7 +978,7 @@ static void a_surviving_master_that_wins_again_ends_the_election(void **unused)
 	assert_int_equal(r.d.term_after, 4);
 	assert_int_equal(r.d.counts.masters, 1);
 
-	r.trial.has_old_election_rules = true;
+	r.trial.version = 10300;
 	run(&r);
 	expect(&r, METRIC_REELECTION, FAULT, 101, 0, 1);
 	assert_int_equal(r.d.new_master, -1);
@@ -987,7 +998,7 @@ static void a_watched_master_that_wins_again_ends_the_election(void **unused)
 	run(&r);
 	expect(&r, METRIC_REELECTION, FAULT, 300 - 202, 402 - 100, 0);
 
-	r.trial.has_old_election_rules = true;
+	r.trial.version = 10300;
 	run(&r);
 	expect(&r, METRIC_REELECTION, FAULT, 400 - 202, 0, 1);
 	done(&r);
@@ -1023,7 +1034,7 @@ static void a_master_that_is_lost_after_a_followers_restart_is_a_later_outage(vo
 	expect(&r, METRIC_LATER_OUTAGE, ORIGIN_OWN, 400 - 312, 412 - 300, 0);
 	assert_int_equal(r.d.counts.masters_after, 1);
 
-	r.trial.has_old_election_rules = true;
+	r.trial.version = 10300;
 	run(&r);
 	expect(&r, METRIC_DETECTION, FAULT, 200, 212, 0);
 	done(&r);

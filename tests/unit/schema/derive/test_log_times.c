@@ -13,7 +13,8 @@ static void add_applied(struct trial_rows *rows, int node, int from, int to, int
 /* One node has logged only the loss of n0, and did so first. */
 static int64_t longest_gap_us(int node_with_only_loss)
 {
-	struct trial_rows rows = {.n_nodes = 3,
+	struct trial_rows rows = {.version = VERSION_LATEST,
+				  .n_nodes = 3,
 				  .names = {"n0", "n1", "n2"},
 				  .fault = "logged",
 				  .outcome = "",

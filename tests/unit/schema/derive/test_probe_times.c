@@ -23,7 +23,8 @@ static int begin_case(void **state)
 {
 	struct trial_case *c = mem_alloc(sizeof *c);
 
-	c->rows = (struct trial_rows){.base_us = at(-10000),
+	c->rows = (struct trial_rows){.version = VERSION_LATEST,
+				      .base_us = at(-10000),
 				      .fault = mem_strdup("stop"),
 				      .outcome = mem_strdup("recovered"),
 				      .n_nodes = 1,

@@ -47,7 +47,7 @@ static void between(struct window *w, double from_s, double to_s, const struct s
 
 static void judge(struct window *w)
 {
-	w->rows = (struct trial_rows){.samples = w->all, .n_nodes = N};
+	w->rows = (struct trial_rows){.version = VERSION_LATEST, .samples = w->all, .n_nodes = N};
 	for (int i = 0; i < N; i++)
 		w->rows.names[i] = names[i];
 	watch_judge(&w->rows, &w->verdict);

@@ -86,8 +86,6 @@ static void set_options(const struct lanes *lanes, struct track_steps *steps)
 	steps->stay_alive = has(lanes, "stay_alive");
 	steps->brief = has(lanes, "brief");
 	steps->none_lasted = has(lanes, "none_lasted");
-	steps->has_old_election_rules = has(lanes, "before_1_4");
-	steps->is_before_1_5 = steps->is_before_1_6 = has(lanes, "before_1_");
 	steps->is_start_in_doubt = has(lanes, "in_doubt");
 	steps->fault_failed = has(lanes, "fault_failed");
 }
@@ -351,9 +349,16 @@ static void note_why_not_whole(const struct track *t, struct str *reasons)
 		str_addf(reasons, "%s %s", str_ends(reasons->s, ":") ? "" : ";", why);
 }
 
+static int version_of(const struct lanes *lanes)
+{
+	if (has(lanes, "before_1_4"))
+		return 10300;
+	return has(lanes, "before_1_5") ? 10400 : VERSION_LATEST;
+}
+
 static void describe_trial(const struct lanes *lanes, struct str *text)
 {
-	struct track *t = track_new(N_NODES, names);
+	struct track *t = track_new(N_NODES, names, version_of(lanes));
 	size_t n_columns = strlen(lanes->steps);
 	str_auto struct str reasons = STR_INIT;
 	struct answers answers = {0};

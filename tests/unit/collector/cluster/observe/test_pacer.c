@@ -74,7 +74,7 @@ static void add_nodes(struct rig *rig, const char *roles)
 					 ignore_answer, NULL);
 		pacer_add(rig->pacer, rig->polls[i], roles[i] == 'm');
 	}
-	rig->track = track_new((size_t)rig->n, rig->names);
+	rig->track = track_new((size_t)rig->n, rig->names, VERSION_LATEST);
 }
 
 static void start(struct rig *rig)

@@ -272,7 +272,8 @@ static void add(write_rows *all, int64_t sent_ms, int64_t took_ms, enum sample_o
 static bool gap_of(const write_rows *all, int64_t end_ms, int64_t fault_ms,
 		   struct metric_value *ret)
 {
-	const struct trial_rows rows = {.writes = *all,
+	const struct trial_rows rows = {.version = VERSION_LATEST,
+					.writes = *all,
 					.write_end_us = end_ms * US_PER_MS,
 					.write_period_us = 20 * US_PER_MS};
 

@@ -1,0 +1,85 @@
+/* version: which rule for reading a recording came with which version of rejoin, and why.
+ *
+ * verify derives the results of a trial again, and must get what was stored. So each trial keeps
+ * the rules of the version that recorded it, even those that were wrong. To change a rule, add a
+ * line here, and keep the old rule for `version < SINCE_X`. metric.h says which version first
+ * recorded each metric. */
+#ifndef REJOIN_SCHEMA_TYPES_VERSION_H
+#define REJOIN_SCHEMA_TYPES_VERSION_H
+
+#include <limits.h>
+
+/* Has every rule. */
+#define VERSION_LATEST INT_MAX
+
+/* Returns 10500 for "1.5.0". NULL, or any text that is not a version, gives VERSION_LATEST. */
+int version_number(const char *text);
+
+enum {
+	/* A watch times each period without a master, because one event can have several. */
+	SINCE_WATCH_GAPS = 10200,
+	/* A drill is judged by its failover time, because a new master may not work yet. */
+	SINCE_JUDGED_BY_FAILOVER = 10200,
+
+	/* The update probe waits for a poll, so the failover may have ended that much earlier. */
+	SINCE_LATE_POLLS = 10300,
+	/* A drill always has a final or an interim seal, so a missing seal was removed. */
+	SINCE_INTERIM_SEAL = 10300,
+
+	/* A surviving master that wins a later term is a new master, because it was elected. */
+	SINCE_REELECTED_SURVIVOR = 10400,
+	/* A master that is lost after the undo is no detection of the fault. */
+	SINCE_DETECTION_BEFORE_UNDO = 10400,
+
+	/* Intervals are widened while the collector stalls, because it reads responses late. */
+	SINCE_COLLECTOR_STALLS = 10500,
+	/* A survivor that no longer responds is left out, because its last view is stale. */
+	SINCE_MUTE_SURVIVORS = 10500,
+	/* A follower that loses its master for a moment is no election, as the master stays. */
+	SINCE_FOLLOWER_BLINKS = 10500,
+	/* A node can list a victim as back without having missed it, because polls skip states. */
+	SINCE_SKIPPED_STATES = 10500,
+	/* An old master that has restarted is another process, so it can be the new master. */
+	SINCE_RESTARTED_MASTER = 10500,
+	/* A return is not timed if the fault failed, or if the node was back before the undo. */
+	SINCE_RETURN_NEEDS_ABSENCE = 10500,
+	/* A victim that falls silent only after the undo has no boot time: it has other trouble. */
+	SINCE_BOOT_NEEDS_SILENCE = 10500,
+	/* A victim has not regained a master if it kept one, or if the view predates the undo. */
+	SINCE_MASTER_REGAINED = 10500,
+	/* A survivor is only known to lack a master until its last poll, not until the undo. */
+	SINCE_MASTERLESS_AS_POLLED = 10500,
+	/* A new master that is lost again before the undo is not the result of the trial. */
+	SINCE_MASTER_MUST_STAY = 10500,
+	/* A victim's first removal is the fault itself, so it is no drop if it is seen late. */
+	SINCE_FIRST_REMOVAL = 10500,
+	/* In a watch, a node that stayed listed may have been back since its last failed poll. */
+	SINCE_WATCHED_RETURN = 10500,
+	/* A poll that timed out does not show that the node was down, because it may be slow. */
+	SINCE_TIMED_OUT_POLLS = 10500,
+	/* A failed health poll does not show that health was bad. */
+	SINCE_FAILED_HEALTH_POLLS = 10500,
+	/* The earlier victims of a cascade may restart, so the last round decides the times. */
+	SINCE_CASCADE_RESTARTS = 10500,
+	/* Old responses may hide an election, so the votes tell whether the quorum was lost. */
+	SINCE_QUORUM_BY_VOTES = 10500,
+	/* A failed trial fails the gate without a requirement, because few plans had one. */
+	SINCE_GATE_OF_FAILED_TRIALS = 10500,
+
+	/* Times count from a command's arrival at its node, so that they exclude the ssh login. */
+	SINCE_COMMAND_ARRIVAL = 10600,
+	/* A victim that is master in a later term was elected, even if no poll showed its loss. */
+	SINCE_UNSEEN_MASTER_LOSS = 10600,
+	/* While all survivors are silent, the victims' views count, as no others show elections. */
+	SINCE_SILENT_SURVIVORS = 10600,
+	/* A process that outlives a timed-out poll may have served until it exited. */
+	SINCE_SLOW_VICTIMS = 10600,
+	/* If the driver saw no process after its call, the polls tell how long that still ran. */
+	SINCE_EXIT_FROM_POLLS = 10600,
+	/* The victims of a partition still reach each other, so their side may have the quorum. */
+	SINCE_PARTITION_SIDES = 10600,
+	/* An event in a watch may predate its first sign, because others notice a loss late. */
+	SINCE_EARLY_WATCHED_LOSS = 10600,
+};
+
+#endif
