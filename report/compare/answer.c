@@ -58,7 +58,10 @@ static const char *choose_set_ups(const struct recording *recording,
 		pooled->is_pooled = true;
 		do_plans_vary =
 			has_varying_factor(group_by(pooled, only, NULL, include_warmup, err));
-		if (!question->is_of_two)
+		if (question->is_by_settings &&
+		    has_varying_factor(group_by(pooled, only, by, include_warmup, err)))
+			drill_factors_add_settings(pooled, &answer->conditions);
+		else if (!question->is_by_settings && !question->is_of_two)
 			added = drill_factors_add(pooled, &answer->conditions, do_plans_vary);
 		if (has_varying_factor(group_by(pooled, only, by, include_warmup, err)))
 			model = pooled;

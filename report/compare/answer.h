@@ -61,6 +61,8 @@ struct answer_question {
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
+	/* Only their settings tell drills apart, as programs for 1.5.0 expect. */
+	bool is_by_settings;
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */

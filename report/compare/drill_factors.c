@@ -216,3 +216,13 @@ const char *drill_factors_add(struct model *pooled, const struct conditions *con
 	json_decref(drills.levels);
 	return added.n ? keep_str(&added) : NULL;
 }
+
+void drill_factors_add_settings(struct model *pooled, const struct conditions *conditions)
+{
+	struct drills drills = {pooled, json_object()};
+
+	if (conditions->labels.n == pooled->studies.n)
+		add_settings(&drills, conditions);
+	give_arms_levels(&drills);
+	json_decref(drills.levels);
+}

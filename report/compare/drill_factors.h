@@ -11,5 +11,7 @@
  * Returns the new factors with commas between them; NULL: there are none. */
 const char *drill_factors_add(struct model *pooled, const struct conditions *conditions,
 			      bool do_plans_vary);
+/* The same with only the settings. */
+void drill_factors_add_settings(struct model *pooled, const struct conditions *conditions);
 
 #endif

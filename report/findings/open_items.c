@@ -30,7 +30,7 @@ static void add_left(const struct recording *recording, size_t study, struct ope
 	const char *path = proposal_file(recording, study);
 	struct str text = STR_INIT;
 
-	if (!s->left.n || recording->model.is_running)
+	if (!s->left.n || s->is_running)
 		return;
 	vec_for (left, &s->left)
 		str_addf(&text, "%s%s %s left %s", text.n ? ", " : "", left->node,
@@ -166,13 +166,13 @@ static void add_missing(const struct recording *recording, size_t study,
 	const struct model *model = &recording->model;
 	const struct model_study *s = &model->studies.v[study];
 	size_t n = model_n_run(model, study);
-	bool can_resume = !model->is_running && model->studies.n == 1;
+	bool can_resume = !s->is_running && model->studies.n == 1;
 
 	if (!misses_trials(model, study))
 		return;
 	add_item(open_items, OPEN_ITEM_MISSING, study, n,
 		 textf("%zu of %" PRId64 " planned trials are complete%s", n, s->trials_planned,
-		       model->is_running ? "; the drill is still running" : ""),
+		       s->is_running ? "; the drill is still running" : ""),
 		 can_resume ? proposal_resume(recording, study, 0) : NULL);
 }
 

@@ -309,7 +309,7 @@ struct verdicts verdicts_make(const struct recording *recording)
 	verdicts.of_study = judge.of_study;
 	for (size_t study = 0; study < n_studies; study++) {
 		/* A recording that was changed has not passed, whatever its rows say. */
-		if (is_changed)
+		if (is_changed && !recording->model.studies.v[study].has_intact_file)
 			lower_verdict(&judge, study, VERDICT_NOT_VERIFIED);
 		if (study == 0 || judge.of_study[study] < verdicts.worst)
 			verdicts.worst = judge.of_study[study];

@@ -6,10 +6,14 @@
 #include "report/out/output.h"
 #include <stdlib.h>
 
-/* What holds for all the files together. */
+struct source {
+	const char *path;
+	bool is_intact, is_running;
+};
+
 struct sources {
+	VEC(struct source) files;
 	struct store_verdict seal; /* of the first that was changed, or else of the first */
-	bool is_running;
 };
 
 static void add_source(struct sources *all, const char *path, struct store *store)
@@ -23,7 +27,7 @@ static void add_source(struct sources *all, const char *path, struct store *stor
 		all->seal.change = textf("%s: %s", path, seal->change);
 	if (!all->seal.sealed_later)
 		all->seal.sealed_later = seal->sealed_later;
-	all->is_running |= store_is_recorded(store);
+	keep_push(&all->files, (struct source){path, !seal->change, store_is_recorded(store)});
 }
 
 static int check_sources(const struct merging *m, struct sources *ret, struct err *err)
@@ -62,7 +66,19 @@ static int open_merged(struct merging *m, const struct selection *selection, str
 	return err->code;
 }
 
-static void note_files(const struct merging *m, struct recording *recording)
+static void note_file(const struct sources *sources, const char *path, struct model_study *study)
+{
+	vec_for (file, &sources->files) {
+		if (file->path != path)
+			continue;
+		study->path = path;
+		study->has_intact_file = file->is_intact;
+		study->is_running = file->is_running;
+	}
+}
+
+static void note_files(const struct merging *m, const struct sources *sources,
+		       struct recording *recording)
 {
 	struct model_study *study;
 
@@ -71,7 +87,7 @@ static void note_files(const struct merging *m, struct recording *recording)
 	vec_each (study, &recording->model.studies)
 		vec_for (source, &m->studies)
 			if (source->taken && str_same(source->uuid, study->uuid))
-				study->path = *source->path;
+				note_file(sources, *source->path, study);
 }
 
 int joined_open(const struct opt_args *paths, const struct selection *selection,
@@ -88,8 +104,7 @@ int joined_open(const struct opt_args *paths, const struct selection *selection,
 	vec_for (note, &m.notes)
 		log_info("%s", *note);
 	*store_verdict(ret->store) = sources.seal;
-	ret->model.is_running = sources.is_running;
-	note_files(&m, ret);
+	note_files(&m, &sources, ret);
 out:
 	merge_done(&m);
 	return err->code;

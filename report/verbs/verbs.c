@@ -248,56 +248,68 @@ static int write_file(const struct opt_args *paths, const char *to, write_report
 	return err->code;
 }
 
-static int load_fleet(const struct opt_args *paths, const struct selection *selection,
-		      struct fleet *ret, struct err *err)
+/* The caller calls table_done. */
+static struct page_clusters clusters_of(struct fleet *fleet)
 {
-	const struct selection of_times = {.where = selection->where,
-					   .from = selection->from,
-					   .since = selection->since,
-					   .until = selection->until,
-					   .include_warmup = selection->include_warmup,
-					   .skips_log_check = true};
-	struct recording recording;
+	struct page_clusters clusters = {0};
+	size_t n_wrong = 0;
 
-	fleet_choose(ret, paths);
-	for (size_t i = 0; i < paths->n && !err->code; i++)
-		if (fleet_open(ret, paths, i, &of_times, &recording, err) == 0) {
-			fleet_add(ret, &recording);
-			recording_close(&recording);
-		}
+	vec_for (row, &fleet->rows)
+		n_wrong += row->wrong || row->n_overdue;
+	if (n_wrong)
+		clusters.answer = textf("%zu of %s need%s attention", n_wrong,
+					phrase_count(fleet->rows.n, "cluster", "clusters"),
+					n_wrong == 1 ? "s" : "");
+	else
+		clusters.answer = textf("%s; no drill has left a node down",
+					phrase_count(fleet->rows.n, "cluster", "clusters"));
+	fleet_print(fleet, &clusters.table, false);
+	return clusters;
+}
+
+/* Reads each file by itself, so it also works for files that cannot be combined. */
+static int write_only_clusters(const struct opt_args *paths, const char *to,
+			       const struct selection *selection, struct err *err)
+{
+	struct page_clusters clusters;
+	struct recording recording;
+	struct fleet fleet = {0};
+
+	fleet_choose(&fleet, paths);
+	for (size_t i = 0; i < paths->n; i++) {
+		if (fleet_open(&fleet, paths, i, selection, &recording, err))
+			return err->code;
+		fleet_add(&fleet, &recording);
+		recording_close(&recording);
+	}
+	vec_for (note, &fleet.notes)
+		log_info("%s", *note);
+	clusters = clusters_of(&fleet);
+	if (page_write_clusters(to, &clusters, err) == 0)
+		output_tell(to);
+	table_done(&clusters.table);
 	return err->code;
 }
 
-/* Whether the files are a collection to keep an eye on, and not a study to compare. */
-static bool is_collection(const struct fleet *fleet, size_t n_files)
+static int write_page_of_files(const struct opt_args *paths, const char *to, int64_t trial,
+			       const struct selection *selection, struct err *err)
 {
-	size_t n_own_clusters = 0;
+	struct err not_joined = ERR_INIT;
+	struct page_clusters clusters;
+	struct recording recording;
+	struct fleet fleet = {0};
 
-	/* Only a collection has copies of a study. */
-	if (fleet->studies.n < 2 || fleet->notes.n)
-		return true;
-	vec_for (row, &fleet->rows)
-		n_own_clusters += row->uuid != NULL;
-	return n_files > 2 && n_own_clusters > 1;
-}
-
-/* A page with a line for each cluster. */
-static int write_clusters(struct fleet *fleet, const char *to, struct err *err)
-{
-	table_auto struct table table = {0};
-	const char *answer;
-	size_t n_wrong = 0;
-
-	vec_for (note, &fleet->notes)
-		log_info("%s", *note);
-	vec_for (row, &fleet->rows)
-		n_wrong += row->wrong || row->n_overdue;
-	answer = n_wrong ? textf("%zu of %zu clusters need attention", n_wrong, fleet->rows.n)
-			 : textf("%s; no drill has left a node down",
-				 phrase_count(fleet->rows.n, "cluster", "clusters"));
-	fleet_print(fleet, &table, false);
-	if (page_write_table(to, "Clusters", answer, &table, err) == 0)
+	if (joined_open(paths, selection, &recording, &not_joined)) {
+		if (!interrupt_check(err) && write_only_clusters(paths, to, selection, err) == 0)
+			log_warn("the page has only the table of clusters: %s", not_joined.text);
+		return err->code;
+	}
+	fleet_add(&fleet, &recording);
+	clusters = clusters_of(&fleet);
+	if (page_write_with_clusters(to, &recording, trial, &clusters, err) == 0)
 		output_tell(to);
+	table_done(&clusters.table);
+	recording_close(&recording);
 	return err->code;
 }
 
@@ -305,15 +317,14 @@ static int write_page(const struct opt_args *paths, const char *out, int64_t tri
 		      const struct selection *selection, struct err *err)
 {
 	mem_auto char *to = report_path(paths, out, "clusters", ".html", err);
-	bool is_by_cluster = str_same(selection->by, "cluster");
-	bool may_be_collection = paths->n > 1 && (is_by_cluster || (!selection->by && !trial));
-	struct fleet fleet = {0};
 
-	if (!to || (may_be_collection && load_fleet(paths, selection, &fleet, err)))
+	if (!to)
 		return err->code;
-	if (may_be_collection && (is_by_cluster || is_collection(&fleet, paths->n)))
-		return write_clusters(&fleet, to, err);
-	return write_file(paths, to, page_write, trial, selection, err);
+	if (paths->n == 1)
+		return write_file(paths, to, page_write, trial, selection, err);
+	if (str_same(selection->by, "cluster"))
+		return write_only_clusters(paths, to, selection, err);
+	return write_page_of_files(paths, to, trial, selection, err);
 }
 
 static int run_page(const struct opt_verb *verb, int argc, char **argv, struct err *err)
@@ -342,9 +353,8 @@ const struct opt_verb verb_page = {
 	.text = "The page is a single file that needs no network. It works without scripts, on a "
 		"phone, in dark mode and on paper. --metric selects the metrics to chart. The "
 		"output is reproducible. " SEVERAL_TEXT "\n"
-		"With --by cluster, or with more than two recordings of different clusters, the "
-		"page is an overview with one line for each cluster. Its default name is "
-		"clusters.html.\n"
+		"A page of several recordings has a table with one line for each cluster, and its "
+		"default name is clusters.html. With --by cluster, it has only that table.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin page drill.sqlite -o drill.html\n"
 		   "rejoin page before.sqlite after.sqlite -o change.html\n"

@@ -36,7 +36,8 @@ words() { "$@" | tr -s ' \n' ' '; }
     rejoin summary all.sqlite | diff - two.txt
     rejoin page before.sqlite after.sqlite -o two.html
     rejoin page all.sqlite
-    diff <(grep -v 'rejoin verify' all.html) <(grep -v 'rejoin verify' two.html)
+    local common='/rejoin verify/d; /#overview/d; /id="overview"/,/<.section>/d; s/\bx[0-9]+//g'
+    diff <(sed -E "$common" all.html) <(sed -E "$common" two.html)
     grep -F 'rejoin verify after.sqlite --head' two.html
     rejoin workbook before.sqlite after.sqlite
     python -W ignore "$root/tests/cli/report/workbook.py" all.sqlite comparison.xlsx
@@ -89,12 +90,21 @@ words() { "$@" | tr -s ' \n' ' '; }
     [ -z "$(ls -A "$TMPDIR")" ]
 }
 
-@test "a collection of several clusters keeps its page with a line for each" {
+@test "every page of several files has a line for each cluster" {
     own a.sqlite 1 30s
     own b.sqlite 2 30s
     UUID=logs own c.sqlite 3 30s
     rejoin page [abc].sqlite
+    grep -F '<p>2 clusters; no drill has left a node down.</p>' clusters.html
+    rejoin page [ab].sqlite --trial 1
+    grep -F '>last drill<' clusters.html
+    TMPDIR=$tmp/none rejoin page [abc].sqlite 2> said
+    grep -F 'the page has only the table of clusters: cannot combine' said
     grep -F '<h1>2 clusters; no drill has left a node down</h1>' clusters.html
+    refuses 2 nonsense rejoin page [ab].sqlite --by nonsense
+    sqlite3 c.sqlite "UPDATE study SET approver = 'somebody else'"
+    rejoin page [ac].sqlite
+    [ "$(sed -n '/id="overview"/,/<.section>/p' clusters.html | grep -oi 'not verified' | wc -l)" -eq 1 ]
     rejoin page [ab].sqlite --by cluster
     grep -F '<h1>1 cluster; no drill has left a node down</h1>' clusters.html
 }
