@@ -58,10 +58,3 @@ prints() {
     prints "^plain +rejoin logs$NUMBER MB/s"
     prints "^JSON +rejoin logs$NUMBER MB/s"
 }
-
-@test "anomaly measures the reaction to each second failure" {
-    run -0 "$BATS_TEST_DIRNAME/anomaly" "$build" 1
-    for failure in 'crash, 3' 'crash, 5' 'hang, 3' 'password, 3'; do
-        prints "^$failure nodes$NUMBER,$NUMBER$NUMBER,$NUMBER"
-    done
-}

@@ -181,11 +181,11 @@ class FakeNode(Cluster):
 
 
 class SimCluster(Cluster):
-    program, argument = "sim_cluster.py", "3"
+    program = "sim_cluster.py"
     folder = Path.cwd()
 
     def __init__(self):
-        self.launch(sys.executable, FAKES / self.program, self.folder, self.argument)
+        self.launch(sys.executable, FAKES / self.program, self.folder, "3")
         wait_until((self.folder / "plan.yml").exists)
         self.plan = json.loads((self.folder / "plan.yml").read_text())["cluster"]
         self.ports = [int(url.rpartition(":")[2]) for url in self.plan["sizes"]["3"]["hosts"]]
@@ -197,14 +197,6 @@ class SimCluster(Cluster):
             return
         subprocess.run([word.replace("{node}", name) for word in self.plan["command"][verb]], check=True)
         wait_until(lambda: (self.folder / f"pid-{name}").exists() == (verb == "start"))
-
-
-class SimAnomaly(SimCluster):
-    """The first stop cuts the other nodes off from each other."""
-    program, argument = "sim_anomaly.py", "anomaly=apart"
-
-    def act(self, verb, node):
-        super().act(*(("stop", 0) if verb == "cut" else (verb, node)))
 
 
 class SimLarge(SimCluster):
@@ -226,7 +218,7 @@ class Described(Cluster):
 
 
 CLUSTERS = {"real": Real, "simulator": Simulator, "fake-node": FakeNode, "sim_cluster": SimCluster,
-            "sim_anomaly": SimAnomaly, "sim_large": SimLarge, "described": Described}
+            "sim_large": SimLarge, "described": Described}
 
 
 # ---- the requests

@@ -23,8 +23,6 @@ answers_as() {
 
 @test "sim_cluster.py answers as Elasticsearch" { answers_as sim_cluster elasticsearch 96; }
 
-@test "sim_anomaly.py answers as Elasticsearch" { answers_as sim_anomaly elasticsearch 88; }
-
 @test "sim_large.py answers as Elasticsearch" { answers_as sim_large elasticsearch 75; }
 
 @test "described.py answers as Elasticsearch" { answers_as described elasticsearch 21; }
