@@ -85,6 +85,21 @@ year() {
     [ ! -s "$tmp/said" ]
 }
 
+@test "a drill that is still running needs no heal, whatever the order of the files" {
+    drill ended.sqlite --sizes 3 --trials 2
+    drill running.sqlite --sizes 3 --trials 2 --state killed --seed 9
+    cd "$BATS_FILE_TMPDIR"
+    rejoin summary running.sqlite ended.sqlite > "$tmp/killed"
+    grep -F 'rejoin heal' "$tmp/killed"
+    # A collector holds this lock while it records.
+    flock running.sqlite rejoin summary running.sqlite ended.sqlite > "$tmp/first"
+    flock running.sqlite rejoin summary ended.sqlite running.sqlite > "$tmp/last"
+    for order in first last; do
+        tr -s ' \n' '  ' < "$tmp/$order" | grep -F 'the drill is still running'
+        run -1 grep -F 'rejoin heal' "$tmp/$order"
+    done
+}
+
 @test "list leaves out the time of a trial that measured nothing, as every report does" {
     drill part.sqlite --sizes 3 --trials 2 --warmup 0
     cd "$BATS_FILE_TMPDIR"
