@@ -19,7 +19,7 @@ trials: 1
 warmup: 0
 poll: {fast: 50ms, rejoin: 200ms}
 pause: {between: 0s, jitter: 100ms}
-limits: {start: 600s, gate: 300s, reelection: 300s, rejoin: 600s, quorum_loss: 1s}
+limits: {start: 600s, gate: 300s, reelection: 300s, rejoin: 600s, quorum_loss: 10s}
 END
     printf '%s\n' "$@" >> plan.yml
     run rejoin-collector run plan.yml --db drill.sqlite

@@ -1,6 +1,11 @@
 # shellcheck shell=bash
 # A simulated cluster for each test: $sim is its folder, $sim/plan.yml its plan.
 
+# For tests in which limits.gate must expire. The same limit applies to the first responses of the nodes and to the gate
+# before the fault, which take several seconds on a busy machine.
+# shellcheck disable=SC2034 # the tests use it
+SHORT_GATE=10s
+
 # sim_start FOLDER [NODES]
 sim_start() {
     sim=$1

@@ -180,7 +180,7 @@ END
 
 @test "no pod is deleted while another one is terminating" {
     echo '{"n3": {"metadata": {"deletionTimestamp": "2027-01-01T00:00:00Z"}}}' > ending
-    run -3 rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set limits.gate=10s \
+    run -3 rejoin run pods.yml --yes --db d.sqlite --set trials=2 --set limits.gate="$SHORT_GATE" \
         --set "hooks.after_trial=cp ending $sim/twist"
     [[ $output == *"pod logs/n3 is terminating"* ]]
     [ "$(cat api.log)" = "delete n1" ]

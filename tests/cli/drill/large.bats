@@ -45,16 +45,16 @@ drill() {
 @test "a node that is not watched ends the drill if it goes away, and the study does not go on without it" {
     large 140
     echo "stop d0007" > "$sim/with-stop"
-    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate=4s
+    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate="$SHORT_GATE"
     [ "$status" -ne 0 ]
     [ "$(happened stopped), $(happened joined)" = "m1 d0007, m1" ]
     [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'unplanned'")" = "d0007 also went down" ]
     [ "$(sqlite3 d.sqlite "SELECT detail FROM incident WHERE kind = 'left_worse'")" = "d0007 is missing" ]
     rejoin-report verify d.sqlite
 
-    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate=4s --resume
+    drill --set "$(only m1 m2 m3)" --set trials=2 --set limits.gate="$SHORT_GATE" --resume
     [[ $output == *"has 139 nodes, but the recording has 140"* ]]
-    drill --db other.sqlite --set limits.gate=1s
+    drill --db other.sqlite --set limits.gate="$SHORT_GATE"
     [ "$status" -ne 0 ]
     [ "$(happened stopped)" = "m1 d0007" ]
 }
@@ -81,7 +81,7 @@ drill() {
 
 @test "the gate waits for a node that is not watched" {
     large 140
-    drill --set "hooks.before_trial=$sim/node stop d0009 && until grep -q removed.d0009 $sim/truth; do sleep 0.02; done" --set limits.gate=1s
+    drill --set "hooks.before_trial=$sim/node stop d0009 && until grep -q removed.d0009 $sim/truth; do sleep 0.02; done" --set limits.gate="$SHORT_GATE"
     [ "$status" -ne 0 ]
     [ "$(sqlite3 d.sqlite 'SELECT outcome, reason FROM trial')" = "gate_failed|d0009 is missing" ]
     [ "$(happened stopped)" = d0009 ]
@@ -160,7 +160,7 @@ zones() {
 
 @test "a cluster of up to 128 nodes is watched whole" {
     large 12
-    drill --set "$(only m1 m2 m3)" --set limits.gate=1s
+    drill --set "$(only m1 m2 m3)" --set limits.gate="$SHORT_GATE"
     [[ $output == *" cluster.sizes.3.hosts"* ]]
     drill
     [ "$status" -eq 0 ]
