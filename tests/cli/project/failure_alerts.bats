@@ -21,6 +21,7 @@ start_cluster() {
 probe_value() { curl -fsS "${urls[1]}/_cluster/settings" | grep -oP 'change_probe": *"\K[^"]+'; }
 
 @test "failure-alerts.yml: each failure fires its rule, and a healthy cluster none" {
+    promtool --version || skip "promtool is missing"
     promtool check rules --lint-fatal "$root/data/examples/failure-alerts.yml" "$root/data/studies/alerts/usual.yml"
     promtool test rules "$root/tests/cases/alerts/failure-alerts.test.yml"
 }
@@ -32,7 +33,6 @@ probe_value() { curl -fsS "${urls[1]}/_cluster/settings" | grep -oP 'change_prob
     "$probe" shop textfiles "${urls[@]}"
     [ "$(grep -c PUT "$sim/requests")" -eq 1 ]
     [ "$(ls textfiles)" = change-probe-shop.prom ]
-    promtool check metrics < textfiles/change-probe-shop.prom
     [ "$(sed -n 's/^elasticsearch_change_accepted_timestamp_seconds{cluster="shop"} //p' textfiles/*)" -ge "$began" ]
     first=$(probe_value)
 
@@ -40,6 +40,9 @@ probe_value() { curl -fsS "${urls[1]}/_cluster/settings" | grep -oP 'change_prob
     wait_for bash -c "! curl -fs ${urls[0]}/_cluster/settings"
     "$probe" shop textfiles "${urls[@]}"
     [ "$(probe_value)" != "$first" ]
+
+    promtool --version || skip "promtool is missing"
+    promtool check metrics < textfiles/change-probe-shop.prom
 }
 
 @test "change-probe: if no node accepts the change, it fails and keeps the last time" {

@@ -82,11 +82,13 @@ END
     sqlite3 "$db" "UPDATE arm SET factors = json_set(factors, '$.pause', '5s')"
     rejoin-report summary "$db" --metric rejoin --format csv | grep '^3,pause,rejoin,s,2,0,'
     rejoin-report summary "$db" --metric rejoin | grep -F 'No trial measured: rejoin.'
+    rejoin-report page "$db" -o "$tmp/counted.html"
+    grep -qF 'A clean election' "$tmp/counted.html"
     # nor does anybody count the elections then, or wait for a lasting master: it is about when the cluster is usable
     sqlite3 "$db" "UPDATE trial SET term_after = NULL; DELETE FROM metric WHERE metric = 'lasting';
         UPDATE metric SET metric = 'usable' WHERE metric = 'node_away'"
     rejoin-report page "$db" -o "$tmp/pauses.html"
-    [ "$(grep -cE 'no trial had a stable master|A clean election takes' "$tmp/pauses.html")" -eq 0 ]
+    [ "$(grep -cE 'no trial had a stable master|A clean election' "$tmp/pauses.html")" -eq 0 ]
     catalog < "$tmp/pauses.html" | grep -F '{dots}.'
 }
 
