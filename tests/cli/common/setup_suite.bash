@@ -1,4 +1,8 @@
 # shellcheck shell=bash
+
+# With --filter-tags, bats 1.8 leaves IFS set to a comma, so teardown_suite could not split its list of processes.
+IFS=$' \t\n'
+
 set_environment() {
     # Tests expect a decimal point, English messages and the order of bytes.
     export LC_ALL=C.UTF-8
