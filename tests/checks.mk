@@ -19,17 +19,24 @@ bats = $(call tap,env BIN='$(CURDIR)/$(1)' PATH='$(CURDIR)/$(1)':"$$PATH" bats -
 # -- the checks
 
 # The longest tests must begin first, or a core idles at the end. Apart from these, large files tend to take longest.
-LONGEST := $(wildcard $(addprefix tests/cli/,drill/scripts.bats evidence/old_programs.bats report/false_claims.bats))
+LONGEST := $(wildcard $(addprefix tests/cli/,drill/scripts.bats drill/kubernetes.bats evidence/old_programs.bats \
+	report/false_claims.bats))
 CLI := $(LONGEST) $(filter-out $(LONGEST),$(shell ls -S tests/cli/*/*.bats))
 ALL_SLOW := $(shell grep -l '^\# bats file_tags=slow' $(CLI))
 ANY_SLOW := $(shell grep -l '^\# bats .*_tags=slow' $(CLI))
-THOROUGH := $(shell grep -l '^\# bats file_tags=thorough' $(CLI))
+ALL_THOROUGH := $(shell grep -l '^\# bats file_tags=thorough' $(CLI))
+ANY_THOROUGH := $(shell grep -l '^\# bats .*_tags=thorough' $(CLI))
+SCRIPTS := tests/cli/drill/scripts.bats
 UNIT := $(patsubst %.c,%,$(shell find tests/unit -name 'test_*.c' | sort))
 FIRST_DRILL := tests/e2e/run.bats
 # The files of a folder share a cluster, so one call of bats runs them.
 SUITES := $(patsubst %/,%,$(wildcard tests/e2e/*/))
 E2E := $(filter-out %/__pycache__,$(SUITES)) $(shell ls -S tests/e2e/*.bats)
+PUSH_DRILLS := $(shell for path in $(E2E); do grep -rq '^\# bats .*_tags=push' $$path && echo $$path; done)
 VERSIONS := $(wildcard tests/versions/*.bats)
+CAMPAIGN := $(wildcard tests/campaign/*.bats)
+# Only the helpers of tests/e2e start real nodes.
+REAL_CAMPAIGN := $(shell grep -l '^load .*/e2e/' $(CAMPAIGN) < /dev/null)
 
 # checks KIND,FILES: their files in build/passed/
 checks = $(patsubst tests/%,$(P)/$(1)/%,$(2))
@@ -38,10 +45,15 @@ quick-lint: $(addprefix $(P)/lint/,links codespell layering assertions clang-for
 slow-lint: $(addprefix $(P)/lint/,shellcheck cppcheck cppcheck-tests)
 tidy: $(P)/lint/clang-tidy
 first-drill: $(call checks,real,$(FIRST_DRILL))
-plain: $(P)/simulator/1-200 $(call checks,plain,$(filter-out $(ALL_SLOW) $(THOROUGH),$(CLI)) $(UNIT))
+plain: $(P)/simulator/1-200 $(call checks,plain,$(filter-out $(ALL_SLOW) $(ALL_THOROUGH),$(CLI)) $(UNIT))
 static: $(P)/lint/paths $(P)/oracles/check $(P)/oracles/sentences
 calibration: $(P)/calibration/calibrate $(P)/calibration/lasting
 seeds: $(P)/simulator/201-2000
+# A push runs the scripts with sanitizers instead, and leaves out tools.bats, which downloads DuckDB twice.
+thorough: $(call checks,thorough,$(filter-out $(SCRIPTS) %/tools.bats,$(ANY_THOROUGH)))
+sanitized-scripts: $(call checks,sanitized,$(SCRIPTS))
+sanitized-unit: $(call checks,sanitized,$(UNIT))
+push-drills: $(call checks,push,$(PUSH_DRILLS))
 slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
 sanitized: $(P)/sanitized/simulator/2001-2200 $(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
 fuzz: $(P)/fuzz/all
@@ -49,12 +61,12 @@ e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E)))
 versions: $(call checks,real,$(VERSIONS))
 installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
 package: $(call checks,real,$(wildcard tests/package/*.bats))
-diagnoses: $(P)/real/campaign/diagnose.bats
-campaign: $(P)/simulator/1-20000 $(call checks,real,$(filter-out %/diagnose.bats,$(wildcard tests/campaign/*.bats)))
+simulated-campaign: $(P)/simulator/1-20000 $(call checks,real,$(filter-out $(REAL_CAMPAIGN),$(CAMPAIGN)))
+real-campaign: $(call checks,real,$(REAL_CAMPAIGN))
 
 # A group tells tests/run which checks it has, so that those that were left out can be counted.
-GROUPS := quick-lint slow-lint tidy first-drill plain static calibration seeds slow sanitized fuzz e2e versions \
-	installed package diagnoses campaign
+GROUPS := quick-lint slow-lint tidy first-drill plain static calibration seeds thorough sanitized-scripts sanitized-unit \
+	push-drills slow sanitized fuzz e2e versions installed package simulated-campaign real-campaign
 .PHONY: $(GROUPS) FORCE
 $(GROUPS):
 	printf '%s\n' $^ >> "$$RESULTS/wanted"
@@ -86,7 +98,7 @@ $(addprefix $(I)/,$(INPUTS)): FORCE
 	($($(@F))) > $@.$$$$ && if cmp -s $@.$$$$ $@; then rm $@.$$$$; else mv $@.$$$$ $@; fi
 
 # Only these tests read pages, or expected outputs. If you make another test read one, add it here.
-cli = $(foreach kind,plain sanitized slow,$(addprefix $(P)/$(kind)/cli/,$(1)))
+cli = $(foreach kind,plain thorough sanitized slow,$(addprefix $(P)/$(kind)/cli/,$(1)))
 unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
 $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
 $(call cli,evidence/released.bats): CHANGELOG.md
@@ -96,7 +108,8 @@ $(call cli,report/estimates.bats): docs/reports.md report/README.md
 $(call cli,report/recorded.bats): $(wildcard data/studies/*/README.md)
 $(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
 $(call unit,collector/plan/test_plan): data/plans/README.md
-$(call checks,real,$(E2E)): $(I)/roles
+$(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
+$(foreach kind,real push,$(call checks,$(kind),$(filter tests/e2e/kubernetes%,$(E2E)))): docs/platforms.md
 $(call cli,drill/scripts.bats): $(wildcard tests/cases/drills/*.txt)
 $(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
 $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)
@@ -104,6 +117,7 @@ $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(she
 # -- how they run
 
 NOT_THOROUGH := !slow,!thorough
+ONLY_THOROUGH := !slow,thorough
 OF_PLAIN := $(I)/common $(I)/plain-programs
 OF_SANITIZED := $(I)/common $(I)/sanitized-programs
 
@@ -113,6 +127,8 @@ $(P)/sanitized/unit/%: $(SANITIZED)/tests/% $(SANITIZED)/fake-node $(I)/common
 	$(call tap,env CMOCKA_MESSAGE_OUTPUT=TAP $<)
 $(P)/plain/%.bats: tests/%.bats $(OF_PLAIN)
 	$(call bats,$(PLAIN),--filter-tags '$(NOT_THOROUGH)' $<)
+$(P)/thorough/%.bats: tests/%.bats $(OF_PLAIN)
+	$(call bats,$(PLAIN),--filter-tags '$(ONLY_THOROUGH)' $<)
 $(P)/sanitized/%.bats: tests/%.bats $(OF_SANITIZED)
 	$(call bats,$(SANITIZED),--filter-tags '!slow' $<)
 $(P)/slow/cli/%.bats: tests/cli/%.bats $(OF_PLAIN)
@@ -123,6 +139,8 @@ $(P)/installed/%.bats: tests/%.bats $(OF_PLAIN)
 	$(call bats,$(PLAIN),--filter-tags '!slow' $<)
 $(P)/real/%: tests/% $$(wildcard tests/$$*/*.bats) $(OF_PLAIN)
 	$(call bats,$(PLAIN),$<)
+$(P)/push/%: tests/% $$(wildcard tests/$$*/*.bats) $(OF_PLAIN)
+	$(call bats,$(PLAIN),--filter-tags push $<)
 $(P)/simulator/%: $(OF_PLAIN)
 	$(call test,$(PLAIN)/simulate --all-occur $*)
 $(P)/sanitized/simulator/%: $(OF_SANITIZED)

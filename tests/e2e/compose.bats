@@ -75,6 +75,7 @@ teardown_file() {
 addresses() { docker inspect -f '{{.NetworkSettings.Networks.lab.IPAddress}}' lab-es0{2,3}-1; }
 n_done() { grep -c "$1" application.log; }
 
+# bats test_tags=push
 @test "the README's commands, from init to verify, while nodes change their addresses and indices come and go" {
     [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
     local before n_rollovers options=(--db drill.sqlite --yes --set limits.rejoin=10m --set poll.rejoin=200ms)

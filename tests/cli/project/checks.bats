@@ -64,6 +64,44 @@ repeats() {
     [ "${lines[-1]}" = "2 passed, 1 failed, 1 skipped" ]
 }
 
+# tagged_tests NAME TAG...: a file with a test for each tag, which adds its name, tag and build folder to build/ran. It
+# fails if another test of tests/e2e is running.
+tagged_tests() {
+    local tag alone=
+    [[ $1 != e2e/* ]] || alone='mkdir build/cluster; sleep 0.2; rmdir build/cluster'
+    mkdir -p "tests/${1%/*}"
+    for tag in "${@:2}"; do
+        printf '# bats test_tags=%s\n@%s "%s" {\n%s\n%s\n}\n' "$tag" test "$tag" "$alone" "echo $1 $tag \${BIN##*/} >> build/ran"
+    done > "tests/$1.bats"
+}
+
+@test ".ci/run selects tests by their tags, runs one cluster at a time, and counts a failure of make check" {
+    mkdir -p .ci build/check-san tests/oracles
+    cp "$BATS_TEST_DIRNAME/../../../.ci/run" .ci
+    cp build/{rejoin,fake-node,simulate} build/check-san
+    touch build/oracle tests/oracles/{check,sentences}.py
+    script .ci/deps true
+    echo 'check: ; @tests/run check' >> Makefile
+    sed -i -E 's/^(lint-[a-z0-9-]+ :=) /\1 true /' tests/checks.mk
+    tagged_tests cli/project/other quick thorough slow thorough,slow
+    tagged_tests cli/drill/scripts thorough
+    tagged_tests e2e/alone push nightly
+    tagged_tests e2e/suite/first nightly
+    tagged_tests e2e/suite/second push
+    bats_file cli/project/docs false
+    run -1 .ci/run
+    echo "$output"
+    [[ $output == *"the whole run"*lint*"thorough cli"*"failed: plain/cli/project/docs.bats"* ]]
+    [[ ${lines[-1]} == *" passed, 1 failed, 0 skipped" ]]
+    diff - <(sort build/ran) << END
+cli/drill/scripts thorough check-san
+cli/project/other quick build
+cli/project/other thorough build
+e2e/alone push build
+e2e/suite/second push build
+END
+}
+
 @test "nothing is built or tested after lint has failed" {
     script tests/lint/links false
     run -1 tests/run lint check

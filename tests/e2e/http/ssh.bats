@@ -43,6 +43,7 @@ teardown() {
     release_cluster
 }
 
+# bats test_tags=push
 @test "a stop through ssh needs one login for each host" {
     local verb sets=()
     start_hosts

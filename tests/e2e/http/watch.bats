@@ -39,6 +39,7 @@ untouched() {
     [[ -z $(get /_cat/indices) ]]
 }
 
+# bats test_tags=push
 @test "a master that is killed and started again by others, and a node that is not the master" {
     local victim other latecomer status=0
     watch
