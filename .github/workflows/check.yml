@@ -1,14 +1,16 @@
-# Runs .ci/run for every push and pull request. release.yml also runs it before it publishes a tag.
+# Runs .ci/run for every push and pull request. nightly.yml and release.yml call it to run make check-all instead.
 name: check
 on:
   push: {branches: ["**"]}
   pull_request:
   workflow_call:
+    inputs:
+      all: {description: run make check-all instead of .ci/run, type: boolean, default: false}
 permissions: {contents: read}
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: ${{ inputs.all && 240 || 60 }}
     # The linters' findings depend on their versions. Some tests mount disks and start a Docker engine, and need an init
     # that reaps the nodes.
     container: {image: "debian:12", options: --privileged --init}
@@ -22,9 +24,13 @@ jobs:
             ~/.cache/ccache
             ~/.cache/rejoin
             ~/.m2
-          key: check-${{ github.sha }}
-          restore-keys: check-
-      - run: .ci/run
+          key: ${{ inputs.all && 'all' || 'push' }}-${{ github.sha }}
+          restore-keys: ${{ inputs.all && 'all' || 'push' }}-
+      # Without micromamba, the drill on Kubernetes would be skipped.
+      - uses: mamba-org/setup-micromamba@v2
+        with: {init-shell: none, generate-run-shell: false}
+      - run: micromamba --version
+      - run: ${{ inputs.all && 'make check-all' || '.ci/run' }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with: {name: check-logs, path: build/check-logs}

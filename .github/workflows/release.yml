@@ -7,6 +7,7 @@ env:
 jobs:
   check:
     uses: ./.github/workflows/check.yml
+    with: {all: true}
   build:
     strategy:
       matrix: {runner: [ubuntu-24.04, ubuntu-24.04-arm]}
