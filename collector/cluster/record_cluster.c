@@ -175,6 +175,24 @@ static const struct plan_process *process_of(const struct session *s, int node,
 	return &ret_asked->process;
 }
 
+static int note_heap(struct session *s, int node, int64_t heap_bytes, struct err *err)
+{
+	const struct session_cluster *cluster = &s->clusters[s->cluster];
+	mem_auto char *value = mem_printf("%lld", (long long)heap_bytes);
+	const struct store_effective_setting heap = {.cluster_id = cluster->cluster_id,
+						     .node_id = cluster->node_ids.v[node],
+						     .name = SETTING_HEAP,
+						     .value = value,
+						     .source = "node"};
+
+	/* The row is not added later, because earlier trials may have run with another size. */
+	store_for (row, s->store, SQL_CLUSTER_HAS_TRIAL, err, STORE_INT(s->study_id),
+		   STORE_INT(cluster->cluster_id))
+		if (store_int(row, 0))
+			return 0;
+	return err->code ? err->code : store_add_effective_setting(s->store, &heap, err);
+}
+
 static int note_node(struct session *s, int node, struct err *err)
 {
 	const struct session_cluster *cluster = &s->clusters[s->cluster];
@@ -197,6 +215,8 @@ static int note_node(struct session *s, int node, struct err *err)
 
 		store_set_node_seen(s->store, &row, err);
 	}
+	if (!err->code && seen->heap_bytes)
+		note_heap(s, node, seen->heap_bytes, err);
 	if (!err->code && node == 0)
 		store_set_cluster_seen(s->store, cluster->cluster_id, cluster->uuid, seen->product,
 				       seen->version, err);
@@ -313,6 +333,9 @@ static int find_changed_setting(const struct session *s, int node, json_t *in_fo
 
 		json_object_del(added, recorded_name);
 		if (str_same(recorded_name, ALLOCATION_SWITCH))
+			continue;
+		/* A drill may go on with another heap size. */
+		if (str_same(recorded_name, SETTING_HEAP))
 			continue;
 		/* It always has a value, so it could not be read. */
 		if (!now && str_same(recorded_name, SETTING_DELAY))

@@ -11,6 +11,10 @@
 /* Only the first node has this row. It lists the indices' distinct values: "0ms, 1m". */
 #define SETTING_DELAY "index.unassigned.node_left.delayed_timeout"
 
+/* A node's maximum heap size in bytes, when its cluster was first opened. Without this row, the
+ * size is unknown: the drill began before 1.7.0, or the node did not report it. */
+#define SETTING_HEAP "jvm.mem.heap_max_in_bytes"
+
 /* True if it affects elections, fault detection or discovery. SQL has this function, too. */
 bool setting_is_of_elections(const char *name);
 

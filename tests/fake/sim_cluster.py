@@ -15,6 +15,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     version    what every node says is its version, instead of 8.19.0
     opensearch a node that is asked about itself has no build_flavor, by which OpenSearch is known
     java       what every node says is its version of Java, instead of 21
+    heap       what every node says is its heap size in bytes, instead of 268435456; with 0, it reports none
     roles      what every node, asked about itself, says are its roles, instead of "master data"
     surname    what is added to every node's name
     health     what every node that has a master says is the cluster's health, instead of green
@@ -346,11 +347,13 @@ class Handler(http.server.BaseHTTPRequestHandler):
         return self.hang_up() if has("cut-put") else self.answer({"acknowledged": is_everywhere})
 
     def about(self, me):
+        heap_bytes = int(said_in("heap", "268435456"))
         return {"cluster_name": "sim", "nodes": {
             f"id-{me}": {"name": me + said_in("surname", ""), "ip": ip_of(me), "version": version_shown(),
                          **({} if has("opensearch") else {"build_flavor": "default"}), "build_type": "tar",
                          "roles": said_in("roles", " ".join(roles[me])).split(),
                          "jvm": {"version": said_in("java", "21"), "vm_name": "Sim", "pid": pid_of(me),
+                                 **({"mem": {"heap_max_in_bytes": heap_bytes}} if heap_bytes else {}),
                                  "start_time_in_millis": started_ms[me],
                                  "uptime_in_millis": time.time_ns() // 10**6 - started_ms[me]}}}}
 

@@ -175,6 +175,7 @@ static void add_description(struct str *body, const struct request *request, int
 		  "\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
 	add_field(body, request, "*.jvm", "\"jvm\":{");
 	add_field(body, request, "*.jvm.version", "\"version\":\"21\"");
+	add_field(body, request, "*.jvm.mem.heap_max", "\"mem\":{\"heap_max_in_bytes\":268435456}");
 	add_field(body, request, "*.jvm.pid", "\"pid\":%d", world_pid(node));
 	if (is_contained)
 		add_field(

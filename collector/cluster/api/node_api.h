@@ -33,7 +33,8 @@ char *node_api_delays_path(const char *product, const char *version);
 #define NODE_API_DESCRIPTION                                                                       \
 	"/_nodes/_local/jvm?filter_path=cluster_name,nodes.*.name,nodes.*.ip,nodes.*.version,"     \
 	"nodes.*.build_type,nodes.*.build_flavor,nodes.*.roles,nodes.*.jvm.version,"               \
-	"nodes.*.jvm.vm_name,nodes.*.jvm.pid,nodes.*.jvm.start_time_in_millis"
+	"nodes.*.jvm.vm_name,nodes.*.jvm.pid,nodes.*.jvm.start_time_in_millis,"                    \
+	"nodes.*.jvm.mem.heap_max_in_bytes"
 
 /* SAMPLE_OK takes a status of 200 or 201. */
 enum sample_outcome node_api_outcome(const struct http_answer *answer);

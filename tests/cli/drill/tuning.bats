@@ -5,6 +5,7 @@
 load ../common/sim_common.bash
 
 DELAY=index.unassigned.node_left.delayed_timeout
+HEAP=jvm.mem.heap_max_in_bytes
 THROTTLE=indices.recovery.max_bytes_per_sec
 
 teardown() { sim_end; }
@@ -82,6 +83,28 @@ refuses() {
     grep 'no differences in product, version, election settings, ' compared
     rejoin merge both.sqlite old.sqlite new.sqlite
     rejoin summary both.sqlite --pool
+}
+
+@test "the heap size is recorded, and a changed or missing one prevents neither --resume nor --pool" {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    cluster_has ''
+    drill small.sqlite
+    echo 0 > "$sim/heap"
+    drill small.sqlite --resume --set trials=2
+    drill unknown.sqlite
+    head=$(sqlite3 unknown.sqlite 'SELECT lower(hex(head)) FROM study_seal')
+    echo 8589934592 > "$sim/heap"
+    drill small.sqlite --resume --set trials=3
+    drill unknown.sqlite --resume --set trials=2
+    drill large.sqlite
+    [ "$(value small.sqlite $HEAP)" = '268435456|node' ]
+    [ "$(sqlite3 large.sqlite "SELECT count(*) FROM v_setting WHERE name = '$HEAP' AND value = '8589934592'")" -eq 3 ]
+    [ -z "$(value unknown.sqlite $HEAP)" ]
+    rejoin verify unknown.sqlite --head "$head"
+
+    rejoin summary small.sqlite unknown.sqlite large.sqlite --pool --full | tr -s '\n ' ' ' | grep 'heap size'
+    rejoin summary small.sqlite unknown.sqlite --pool --full > pooled
+    [ "$(tr -s '\n ' ' ' < pooled | grep -c 'heap size')" -eq 0 ]
 }
 
 @test "after ten nodes, a default of a tuning setting is not repeated" {
