@@ -17,6 +17,18 @@ bool factor_has(const factor_names *names, const char *name)
 	return false;
 }
 
+bool factor_is_of_fault(const char *name)
+{
+	static const char *const names[] = {"fault", "target", "pause", "for", NULL};
+
+	return str_find(names, name) >= 0;
+}
+
+bool factor_names_drills(const char *name)
+{
+	return str_same(name, "study") || str_same(name, "name");
+}
+
 void factor_known(const struct model *model, factor_names *ret)
 {
 	const struct model_arm *arm;

@@ -15,6 +15,10 @@ void factor_known(const struct model *model, factor_names *ret);
 const char *factor_find(factor_names *known, const char *word, const char *option, struct err *err);
 
 bool factor_has(const factor_names *names, const char *name);
+/* Whether the factor says what was done to the cluster, and not how that was set up. */
+bool factor_is_of_fault(const char *name);
+/* Whether its levels are names of drills, which may stand for anything. */
+bool factor_names_drills(const char *name);
 /* Whether the arms have different levels of this factor. */
 bool factor_varies(const struct model *model, const char *name);
 

@@ -99,6 +99,15 @@ static int compare_keys(const struct grouping *grouping, const json_t *a, const 
 	return 0;
 }
 
+static void add_arm(struct group *group, size_t arm, size_t study)
+{
+	keep_push(&group->arms, arm);
+	vec_for (known, &group->studies)
+		if (*known == study)
+			return;
+	keep_push(&group->studies, study);
+}
+
 /* Returns the index of each arm's group before sorting; the caller frees it. */
 static size_t *group_arms(const struct model *model, struct grouping *grouping)
 {
@@ -116,6 +125,7 @@ static size_t *group_arms(const struct model *model, struct grouping *grouping)
 				  (struct group){.factors = key, .study = model->arms.v[i].study});
 		else
 			json_decref(key);
+		add_arm(&grouping->groups.v[g], i, model->arms.v[i].study);
 	}
 	return group_of;
 }
@@ -214,9 +224,10 @@ static struct group_amount amount_of(const struct model *model, const struct gro
 			vec_push(&values, (double)trial->amounts[amount]);
 	}
 	if (!values.n)
-		return (struct group_amount){0, NAN, NAN};
+		return (struct group_amount){0, NAN, NAN, NAN};
 	stats_sort(values.v, values.n);
-	return (struct group_amount){values.n, stats_quantile(values.v, values.n, values.n, 0.5),
+	return (struct group_amount){values.n, values.v[0],
+				     stats_quantile(values.v, values.n, values.n, 0.5),
 				     values.v[values.n - 1]};
 }
 
@@ -262,6 +273,28 @@ int grouping_make(const struct model *model, const char *by, bool include_warmup
 	return 0;
 }
 
+/* NULL: its drills have several names. */
+static const char *shared_name(const struct model *model, const struct group *group)
+{
+	const char *name = model->studies.v[group->study].name;
+
+	vec_for (study, &group->studies)
+		if (!str_same(model->studies.v[*study].name, name))
+			return NULL;
+	return name;
+}
+
+void grouping_name_drills(struct grouping *grouping, const struct model *model)
+{
+	bool is_by_study = factor_has(&grouping->names, "study");
+	struct group *group;
+
+	grouping->uses_drill_names = true;
+	vec_each (group, &grouping->groups)
+		group->drill_name = is_by_study ? model->studies.v[group->study].title
+						: shared_name(model, group);
+}
+
 void group_observed(const struct model *model, const struct group *group, enum metric metric,
 		    group_values *ret_values, size_t *ret_n_censored)
 {
@@ -283,6 +316,14 @@ const char *group_level_text(const struct grouping *grouping, const struct group
 	return factor_level_text(json_object_get(group->factors, grouping->names.v[i]));
 }
 
+const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i)
+{
+	if (grouping->uses_drill_names && group->drill_name &&
+	    factor_names_drills(grouping->names.v[i]))
+		return group->drill_name;
+	return group_level_text(grouping, group, i);
+}
+
 /* Whether a level of this factor is clear without the factor's name. */
 static bool is_plain(const char *factor)
 {
@@ -294,7 +335,7 @@ static bool is_plain(const char *factor)
 const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
 {
 	const char *name = grouping->names.v[i];
-	const char *level = group_level_text(grouping, group, i);
+	const char *level = group_level_name(grouping, group, i);
 
 	if (strcmp(name, "fault") == 0 && strcmp(level, fault_names[FAULT_LOGGED]) == 0)
 		return "from logs";
@@ -322,11 +363,15 @@ const char *group_label(const struct grouping *grouping, const struct group *gro
 {
 	struct str label = STR_INIT;
 
-	for (size_t i = 0; i < grouping->names.n; i++)
-		if ((!which || which[i]) && !is_unknown(group, grouping->names.v[i])) {
-			phrase_comma(&label);
-			str_add(&label, group_level_label(grouping, group, i));
-		}
+	for (size_t i = 0; i < grouping->names.n; i++) {
+		const char *name = grouping->names.v[i];
+
+		if ((which && !which[i]) || is_unknown(group, name) ||
+		    factor_has(&grouping->not_for_people, name))
+			continue;
+		phrase_comma(&label);
+		str_add(&label, group_level_label(grouping, group, i));
+	}
 	return label.n ? keep_str(&label) : "all";
 }
 
@@ -350,6 +395,61 @@ bool grouping_varies(const struct grouping *grouping, const char *factor)
 		if (!json_equal(first, json_object_get(grouping->groups.v[i].factors, factor)))
 			return true;
 	return false;
+}
+
+bool grouping_compares_clusters(const struct grouping *grouping)
+{
+	vec_for (name, &grouping->names)
+		if (!factor_names_drills(*name) && !factor_is_of_fault(*name) &&
+		    grouping_varies(grouping, *name))
+			return true;
+	return false;
+}
+
+bool group_has_same_level(const struct group *a, const struct group *b, const char *factor)
+{
+	const json_t *x = json_object_get(a->factors, factor),
+		     *y = json_object_get(b->factors, factor);
+
+	return x == y || json_equal(x, y);
+}
+
+bool grouping_follows(const struct grouping *grouping, const char *factor, const char *leader)
+{
+	vec_for (a, &grouping->groups)
+		for (const struct group *b = grouping->groups.v; b < a; b++)
+			if (group_has_same_level(a, b, leader) &&
+			    !group_has_same_level(a, b, factor))
+				return false;
+	return true;
+}
+
+static bool are_alike_except(const struct grouping *grouping, const struct group *a,
+			     const struct group *b, const char *factor)
+{
+	vec_for (name, &grouping->names)
+		if (!str_same(*name, factor) && !group_has_same_level(a, b, *name))
+			return false;
+	return true;
+}
+
+bool grouping_needs(const struct grouping *grouping, const char *factor)
+{
+	vec_for (a, &grouping->groups)
+		for (const struct group *b = grouping->groups.v; b < a; b++)
+			if (are_alike_except(grouping, a, b, factor))
+				return true;
+	return false;
+}
+
+int64_t group_first_utc_us(const struct model *model, const struct group *group)
+{
+	int64_t first_utc_us = INT64_MAX;
+
+	vec_for (study, &group->studies)
+		if (model->studies.v[*study].created_utc_us < first_utc_us)
+			first_utc_us = model->studies.v[*study].created_utc_us;
+	return first_utc_us;
 }
 
 void group_count_elections(const struct model *model, const struct group *group,

@@ -9,15 +9,16 @@
 /* An amount over the trials that have recorded it. NAN: none has. */
 struct group_amount {
 	size_t n;
-	double median, max;
+	double min, median, max;
 };
 
 struct group {
 	json_t *factors; /* object: name -> level, in the order of grouping.names; null if the arm
 			    has no level */
 	size_t study;	 /* index into model.studies; of pooled studies, the first */
-	VEC(size_t) trials; /* indexes into model.trials */
-	size_t n_trials;    /* those neither aborted nor unfinished */
+	VEC(size_t) studies, arms, trials; /* indexes into those of the model */
+	const char *drill_name; /* what people call its level of study or name; NULL: the level */
+	size_t n_trials;	/* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];
 	size_t n_censored;  /* timed out: no_reelection, no_rejoin */
 	size_t n_failed;    /* measured nothing: disturbed, gate_failed, instrument_error */
@@ -35,6 +36,10 @@ struct group {
 struct grouping {
 	factor_names names;	  /* point into the model */
 	VEC(struct group) groups; /* by level: numbers ascending, texts as in the plan */
+	/* Factors that labels leave out, because the other factors tell the groups apart. */
+	factor_names not_for_people;
+	const char *not_for_programs; /* NULL: none */
+	bool uses_drill_names;	      /* in labels; programs know a drill by its level */
 	bool include_warmup;
 	size_t n_warmup; /* warm-up trials left out; 0 with include_warmup */
 };
@@ -46,6 +51,9 @@ struct grouping {
  * pooled, and noop trials are kept apart from real faults by the factor fault. */
 int grouping_make(const struct model *model, const char *by, bool include_warmup,
 		  struct grouping *ret, struct err *err);
+
+/* Sets each drill_name and uses_drill_names, for reports that people read. */
+void grouping_name_drills(struct grouping *grouping, const struct model *model);
 
 /* Collects the trials of a group that have a value of the metric, in the order of the model.
  * Overwrites ret, which the caller frees with vec_done. */
@@ -65,6 +73,8 @@ void group_observed(const struct model *model, const struct group *group, enum m
 
 /* The group's level of factor i, for a column with its own head: "4", "kill", "1g". */
 const char *group_level_text(const struct grouping *grouping, const struct group *group, size_t i);
+/* The same for people, who know a drill by its drill_name. */
+const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i);
 /* The same where no head names the factor: "4 master-eligible", "kill", "heap 1g". */
 const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i);
 /* What every report calls the group: "4 master-eligible, kill, heap 1g". which has a flag for each
@@ -76,6 +86,16 @@ const char *group_brief_label(const struct grouping *grouping, const struct grou
 
 /* Whether the groups have different levels of this factor. */
 bool grouping_varies(const struct grouping *grouping, const char *factor);
+/* Whether the groups differ in size or settings, and not only in their fault or drill. */
+bool grouping_compares_clusters(const struct grouping *grouping);
+/* Whether groups that have the same level of leader always have the same level of factor. */
+bool grouping_follows(const struct grouping *grouping, const char *factor, const char *leader);
+/* Whether two groups differ only in this factor. */
+bool grouping_needs(const struct grouping *grouping, const char *factor);
+/* Whether two groups have the same level of the factor, or both have none. */
+bool group_has_same_level(const struct group *a, const struct group *b, const char *factor);
+/* When the group's first drill began. */
+int64_t group_first_utc_us(const struct model *model, const struct group *group);
 
 /* Adds the group's elections to ret_n, by kind. */
 void group_count_elections(const struct model *model, const struct group *group,

@@ -1,81 +1,10 @@
 #include "report/compare/answer.h"
 #include "lib/str.h"
+#include "report/compare/answer_rows.h"
 #include "report/compare/compare_strata.h"
-#include "report/compare/drill_factors.h"
 #include "schema/types/fault.h"
 #include <math.h>
 #include <string.h>
-
-/* ---- what is compared ----------------------------------------------------------------------- */
-
-static bool has_varying_factor(const struct grouping *grouping)
-{
-	for (size_t i = 0; grouping->groups.n && i < grouping->names.n; i++)
-		if (grouping_varies(grouping, grouping->names.v[i]))
-			return true;
-	return false;
-}
-
-static bool names_study(const char *factors)
-{
-	return factors && strstr(textf(",%s,", factors), ",study,");
-}
-
-/* Groups by the factors in only (NULL: by all that vary), and by those in also (NULL: none). */
-static struct grouping *group_by(const struct model *model, const char *only, const char *also,
-				 bool include_warmup, struct err *err)
-{
-	struct grouping *grouping = keep_alloc(sizeof *grouping);
-	str_auto struct str all = STR_INIT;
-
-	if (grouping_make(model, only, include_warmup, grouping, err) || !also)
-		return grouping;
-	for (size_t i = 0; i < grouping->names.n; i++)
-		str_addf(&all, "%s,", grouping->names.v[i]);
-	str_add(&all, also);
-	grouping_make(model, all.s, include_warmup, grouping, err);
-	return grouping;
-}
-
-/* Drills that are alike repeat their set-ups, so their trials are grouped without regard to the
- * drill. If that leaves only one set-up, the drills themselves are compared. Returns the factors to
- * compare first; NULL: as compare_init chooses. */
-static const char *choose_set_ups(const struct recording *recording,
-				  const struct answer_question *question, struct answer *answer,
-				  struct err *err)
-{
-	const char *only = recording->selection ? recording->selection->by : NULL,
-		   *by = question->by;
-	bool include_warmup = recording->grouping.include_warmup;
-	const struct model *model = &recording->model;
-
-	if (model->studies.n > 1 && !model->is_pooled && !names_study(only) && !names_study(by)) {
-		struct model *pooled = keep_alloc(sizeof *pooled);
-		const char *added = NULL;
-		bool do_plans_vary;
-
-		*pooled = *model;
-		pooled->is_pooled = true;
-		do_plans_vary =
-			has_varying_factor(group_by(pooled, only, NULL, include_warmup, err));
-		if (question->is_by_settings &&
-		    has_varying_factor(group_by(pooled, only, by, include_warmup, err)))
-			drill_factors_add_settings(pooled, &answer->conditions);
-		else if (!question->is_by_settings && !question->is_of_two)
-			added = drill_factors_add(pooled, &answer->conditions, do_plans_vary);
-		if (has_varying_factor(group_by(pooled, only, by, include_warmup, err)))
-			model = pooled;
-		/* Each kind of drill is compared with the first, however much differs in it. */
-		if (!by && !only && !do_plans_vary)
-			by = added;
-	}
-	answer->model = model;
-	if (model == &recording->model && !question->by && !question->is_of_two)
-		answer->grouping = &recording->grouping;
-	else
-		answer->grouping = group_by(model, only, question->by, include_warmup, err);
-	return by;
-}
 
 /* ---- the comparisons ------------------------------------------------------------------------ */
 
@@ -148,7 +77,8 @@ static void add_other_factors(struct answer *answer)
 	for (size_t i = 0; i < answer->grouping->names.n; i++) {
 		const char *name = answer->grouping->names.v[i];
 
-		if (answer->of.v[0].varies[i] && !is_compared(answer, i) && !names_study(name))
+		if (answer->of.v[0].varies[i] && !is_compared(answer, i) &&
+		    !str_same(name, "study") && !str_same(name, "documents"))
 			add_factor(answer, name);
 	}
 }
@@ -196,9 +126,9 @@ static size_t place_of(const struct answer *answer, const struct answer_row *row
 	return (size_t)(row->group - answer->grouping->groups.v);
 }
 
-static void add_row(struct answer *answer, size_t place)
+static void add_row(const struct answer *answer, const struct comparisons *of, size_t place,
+		    answer_rows *rows)
 {
-	const struct comparisons *of = &answer->of.v[0];
 	const struct group *group = &answer->grouping->groups.v[place];
 	struct answer_row row = {.group = group,
 				 .label = group_label(answer->grouping, group, of->varies),
@@ -207,8 +137,8 @@ static void add_row(struct answer *answer, size_t place)
 	size_t baseline = place;
 
 	row.survives = row.master_eligible > 0 ? (row.master_eligible - 1) / 2 : -1;
-	for (; row.baseline < answer->rows.n; row.baseline++) {
-		size_t earlier = place_of(answer, &answer->rows.v[row.baseline]);
+	for (; row.baseline < rows->n; row.baseline++) {
+		size_t earlier = place_of(answer, &rows->v[row.baseline]);
 
 		if (of->strata[earlier] == of->strata[place]) {
 			baseline = earlier;
@@ -217,53 +147,84 @@ static void add_row(struct answer *answer, size_t place)
 	}
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		row.pairs[m] = find_pair(of, m, baseline, place);
-	keep_push(&answer->rows, row);
-}
-
-bool answer_has_set_ups(const struct answer *answer)
-{
-	return answer->rows.n && !model_has_fault(answer->model, FAULT_LOGGED);
+	keep_push(rows, row);
 }
 
 bool answer_is_of_drills(const struct answer *answer)
 {
-	return answer->of.n && str_same(compare_factors(&answer->of.v[0]), "study");
+	return answer->model->studies.n > 1 && !answer->model->is_pooled;
 }
 
-static void add_rows(struct answer *answer)
+bool answer_is_comparison(const struct answer *answer)
 {
-	bool is_before_and_after =
-		answer->model->studies.n == 2 && !model_is_watched(answer->model);
+	if (model_is_watched(answer->model) || model_has_fault(answer->model, FAULT_LOGGED))
+		return false;
+	if (answer_is_of_drills(answer) && answer->model->studies.n > ANSWER_MAX_NAMED)
+		return false;
+	if (answer->is_of_repetitions && !grouping_compares_clusters(answer->grouping))
+		return false;
+	return answer_has_pairs(answer);
+}
 
-	if (!answer->of.n || (answer_is_of_drills(answer) && !is_before_and_after))
-		return;
+bool answer_fills_table(const struct answer *answer)
+{
+	return answer->rows.n && !answer->is_of_repetitions;
+}
+
+static answer_rows rows_of(const struct answer *answer, const struct comparisons *of)
+{
+	answer_rows rows = {0};
+
 	for (size_t g = 0; g < answer->grouping->groups.n; g++)
 		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
-			add_row(answer, g);
+			add_row(answer, of, g, &rows);
+	return rows;
+}
+
+/* The plan's factors come first in the grouping. */
+static const struct comparisons *comparisons_of_plan(const struct answer *answer)
+{
+	for (size_t i = 0; i < answer->grouping->names.n; i++)
+		vec_for (of, &answer->of)
+			if (of->is_compared[i] && of->varies[i])
+				return of;
+	return answer->of.v;
+}
+
+static void add_rows(struct answer *answer, bool was_plan_first)
+{
+	if (!answer->of.n || (answer_is_of_drills(answer) && model_is_watched(answer->model)))
+		return;
+	answer->rows = answer->rows_for_programs = rows_of(answer, answer->of.v);
+	if (was_plan_first)
+		answer->rows_for_programs = rows_of(answer, comparisons_of_plan(answer));
 }
 
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err)
 {
-	const char *by;
+	struct row_choice rows;
 
 	*ret = (struct answer){.times = answer_main_metrics(recording),
 			       .subject = subject_of(recording),
 			       .is_factor_asked = question->by != NULL};
 	if (recording->store && !question->is_of_two)
 		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
-	by = choose_set_ups(recording, question, ret, err);
+	rows = answer_rows_choose(recording, question, &ret->conditions, err);
+	ret->model = rows.model;
+	ret->grouping = rows.grouping;
+	ret->is_of_repetitions = rows.is_of_repetitions;
 	if (err->code)
 		return err->code;
 	/* There is nothing to compare. */
-	if (!question->by && !has_varying_factor(ret->grouping))
+	if (!question->by && ret->grouping->groups.n < 2)
 		return 0;
-	add_factor(ret, by);
+	add_factor(ret, rows.by);
 	if (!question->is_of_two)
 		add_other_factors(ret);
 	compare_metrics(ret, question);
 	drop_empty_comparisons(ret, question);
-	add_rows(ret);
+	add_rows(ret, rows.was_plan_first);
 	return 0;
 }
 
@@ -289,7 +250,8 @@ static enum rank rank_of(const struct compare_pair *pair)
 {
 	if (pair->verdict == COMPARE_SHOWN)
 		return RANK_SHOWN;
-	if (pair->apart)
+	/* Whole drills often lie apart although nothing has changed. */
+	if (pair->apart && pair->unit != COMPARE_DRILL)
 		return RANK_APART;
 	return pair->verdict == COMPARE_NOT_SHOWN ? RANK_NOT_SHOWN : RANK_NOTHING;
 }
@@ -361,6 +323,49 @@ struct answer_choice answer_choose(const struct comparisons *of, enum metric met
 		choice.n_named = 1;
 	}
 	return choice;
+}
+
+/* ---- what may cause a difference ------------------------------------------------------------ */
+
+static bool have_same_values(const struct compare_condition *condition, const struct group *a,
+			     const struct group *b)
+{
+	factor_names of_a = conditions_values_of(condition, a),
+		     of_b = conditions_values_of(condition, b);
+
+	vec_for (value, &of_a)
+		if (!factor_has(&of_b, *value))
+			return false;
+	return of_a.n == of_b.n;
+}
+
+/* Data that drifts while the drills alternate gives ranges that overlap. */
+static bool always_had_fewer_documents(const struct group *a, const struct group *b)
+{
+	return a->amounts[AMOUNT_DOCUMENTS].max < b->amounts[AMOUNT_DOCUMENTS].min;
+}
+
+factor_names answer_possible_causes(const struct answer *answer, const struct compare_pair *pair)
+{
+	const struct group *a = &answer->grouping->groups.v[pair->a];
+	const struct group *b = &answer->grouping->groups.v[pair->b];
+	factor_names causes = {0};
+
+	vec_for (name, &answer->grouping->names)
+		if (!factor_names_drills(*name) && !group_has_same_level(a, b, *name))
+			keep_push(&causes, str_same(*name, "master_eligible") ? "size" : *name);
+	if (pair->unit != COMPARE_DRILL)
+		return causes;
+	vec_for (condition, &answer->conditions.all) {
+		if (condition->kind == CONDITION_INDICES ||
+		    conditions_is_factor(condition, answer->model, answer->grouping))
+			continue;
+		if (!have_same_values(condition, a, b))
+			keep_push(&causes, conditions_name(condition));
+	}
+	if (always_had_fewer_documents(a, b) || always_had_fewer_documents(b, a))
+		keep_push(&causes, "the amount of data");
+	return causes;
 }
 
 /* ---- too few turns -------------------------------------------------------------------------- */

@@ -1,9 +1,8 @@
 /* answer: decides what a recording compares, and computes each set-up's difference from its
  * baseline. Summary, compare, page and workbook all call answer_make, so they cannot disagree.
  *
- * The set-ups are the recording's groups. If the recording has several drills, a set-up includes
- * its trials from all comparable drills (drill_factors.h). Every factor that varies is compared,
- * starting with the cluster size.
+ * The set-ups are the recording's groups. answer_rows.h says which drills share one. Every
+ * factor that varies is compared, starting with what tells the drills apart, or else the size.
  *
  * The significance level is 5% per metric. That is the probability of reporting any difference in a
  * metric in which the set-ups do not differ. A pair therefore gets the same verdict in every
@@ -19,6 +18,7 @@
 #include "report/compare/conditions.h"
 
 enum { ANSWER_MAX_TIMES = 4 }; /* in a row of the first table */
+enum { ANSWER_MAX_NAMED = 6 }; /* rows that one sentence names */
 
 struct answer_row {
 	const struct group *group; /* of answer.grouping; its estimates have the figures */
@@ -33,6 +33,8 @@ struct answer_row {
 	const struct compare_pair *pairs[N_TRIAL_METRICS];
 };
 
+typedef VEC(struct answer_row) answer_rows;
+
 struct answer {
 	const struct model *model; /* the recording's, or a pooled copy of it */
 	const struct grouping *grouping;
@@ -45,7 +47,13 @@ struct answer {
 	bool is_factor_asked; /* The user has chosen the first. */
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
-	VEC(struct answer_row) rows;
+	answer_rows rows;
+	answer_rows rows_for_programs; /* the same groups, with the baselines that 1.6.0 chose */
+	/* Nothing tells the drills apart, and the question is not how they differ: their plan
+	 * compares sizes or settings, or they are a long series. The set-ups are then compared
+	 * within all drills together, but tables show each drill's own figures instead of these
+	 * rows. */
+	bool is_of_repetitions;
 	/* What else differs between the studies, or between the clusters of one study. */
 	struct conditions conditions;
 };
@@ -99,11 +107,16 @@ size_t answer_trials_for_test(const struct answer *answer);
  * number of trials allows a test. */
 bool answer_lacks_turns(const struct answer *answer);
 
-/* Whether there are set-ups to choose between. Elections found in logs are none: nobody knows the
- * size of their cluster. */
-bool answer_has_set_ups(const struct answer *answer);
-/* Whether drills of one set-up are compared with each other. Then there are no rows, unless they
- * are two. */
+/* Whether the report is a comparison. What rejoin only watched or read in logs is none, and neither
+ * is a long series of drills that nothing tells apart. */
+bool answer_is_comparison(const struct answer *answer);
+/* Whether the first table has the answer's rows, and not the recording's groups. */
+bool answer_fills_table(const struct answer *answer);
+/* Whether each of several drills has rows of its own. */
 bool answer_is_of_drills(const struct answer *answer);
+
+/* Everything that is known to differ between the drills of a pair, except their names: factors,
+ * then other conditions. Only if there is one can it be called the cause of a difference. */
+factor_names answer_possible_causes(const struct answer *answer, const struct compare_pair *pair);
 
 #endif

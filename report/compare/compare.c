@@ -78,6 +78,9 @@ bool compare_is_few(const struct comparisons *comparisons)
 
 bool compare_is_shown_of_all(const struct comparison *comparison)
 {
+	/* That test does not know whether drills have alternated. */
+	if (comparison->unit == COMPARE_DRILL)
+		return false;
 	return !comparison->pairs.n && comparison->p_holm < COMPARE_ALPHA;
 }
 

@@ -21,7 +21,9 @@
  *	round	The same for rolling restarts, whose trials are added up.
  *	turn	Each set-up has its own cluster, size or settings, and runs several trials in a row.
  *		The turns of one round of the schedule make a pair, in every drill that has both.
- *	drill	The set-ups ran in different drills. Each drill counts with its median.
+ *	drill	The set-ups ran in different drills. Two that follow each other make a pair, like
+ *		turns. Without enough such rounds, their medians are compared for programs, but no
+ *		difference is shown, because drills in a row share the drift of their machines.
  *
  * Durations are the middles of their intervals. If a value is right-censored, there is no shift,
  * because some times are only known to be longer. Such values rank last; where all values are
@@ -57,7 +59,7 @@ extern const char *const compare_unit_names[]; /* "trial", "round", "turn", "dri
 enum compare_test {
 	COMPARE_MANN_WHITNEY,
 	COMPARE_LOG_RANK,
-	COMPARE_PAIRED_T,    /* of turns: STATS_IN_TURNS */
+	COMPARE_PAIRED_T,    /* of turns, or of drills that alternate: STATS_IN_TURNS */
 	COMPARE_VAN_ELTEREN, /* of shuffled trials in several drills: STATS_SHUFFLED */
 };
 extern const char *const compare_test_names[]; /* "Mann-Whitney", ... */
@@ -121,9 +123,12 @@ struct compare_pair {
 	 * is their statistic, which grows with the root of the units. At least compare_fewest; 0:
 	 * not known, or no effect was seen. */
 	size_t n_needed;
-	double after; /* share of pairs of trials in which that of b ran after that of a: 0.5 if
-			 interleaved, 0 or 1 if one after the other; NAN: not all of one drill */
+	double after;	 /* share of pairs of trials in which that of b ran after that of a: 0.5 if
+			    interleaved, 0 or 1 if one after the other; NAN: not all of one drill */
+	size_t n_rounds; /* in which each group had a drill, if drills count */
 	enum compare_verdict verdict;
+	enum compare_verdict
+		verdict_for_programs; /* Drills in a row can also be COMPARE_NOT_SHOWN. */
 };
 
 /* The groups of one stratum; at least two, except in comparisons.alone. */
@@ -175,6 +180,8 @@ struct comparisons compare_select(const struct comparisons *comparisons,
 double compare_shift_s(const struct compare_pair *pair);
 /* The units of the group that has fewer. */
 size_t compare_n_units(const struct compare_pair *pair);
+/* Whether its drills did not alternate often enough for a test. */
+bool compare_lacks_rounds(const struct compare_pair *pair);
 /* Whether there is more to say of the pair than that its units are too few. */
 bool compare_has_result(const struct compare_pair *pair);
 /* Whether a test shows a difference, or the trials do not overlap. */

@@ -233,14 +233,14 @@ static struct stats_blocks compare_blocks(const struct compare_layout *layout, d
 	struct stats_blocked_sample b = sort_side(&layout->b, limit_s, &of_b);
 	struct stats_blocks result;
 
-	stats_blocks(layout->unit == COMPARE_TURN ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b,
+	stats_blocks(layout->is_in_rounds ? STATS_IN_TURNS : STATS_SHUFFLED, &a, &b,
 		     layout->n_blocks, confidence, &result);
 	return result;
 }
 
 static void test_blocks(const struct compare_layout *layout, struct compare_pair *pair)
 {
-	bool in_turns = layout->unit == COMPARE_TURN;
+	bool in_turns = layout->is_in_rounds;
 	struct stats_blocks result;
 
 	pair->test = in_turns ? COMPARE_PAIRED_T : COMPARE_VAN_ELTEREN;
@@ -265,7 +265,7 @@ static void test_samples(const struct compare_layout *layout, const struct sampl
 {
 	pair->n_ended = a->n + b->n - a->n_censored - b->n_censored;
 	pair->excess = pair->values.excess;
-	if (layout->unit == COMPARE_TURN || layout->n_blocks > 1)
+	if (layout->is_in_rounds || layout->n_blocks > 1)
 		test_blocks(layout, pair);
 	else
 		test_independent(a, b, comparison->censored, pair);
@@ -296,6 +296,20 @@ static void test_layout(const struct compare_layout *layout, const struct sample
 	sample_done(&b);
 }
 
+/* Drills in a fixed order must differ from the drill before and from the one after. */
+static void test_staggered(const struct compare_layout *layout, const struct model *model,
+			   struct compare_pair *pair)
+{
+	struct compare_layout staggered;
+	struct stats_blocks result;
+
+	if (isnan(pair->p) || !compare_layout_stagger(layout, model, &staggered))
+		return;
+	result = compare_blocks(&staggered, 0);
+	pair->p = result.statistic * pair->statistic > 0 ? fmax(pair->p, result.p) : 1;
+	compare_layout_done(&staggered);
+}
+
 static struct compare_pair pair_of(const struct comparisons *c, const struct comparison *comparison,
 				   const struct group_sample *a, const struct group_sample *b)
 {
@@ -318,10 +332,13 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 			    comparison->metric);
 	pair.unit = layout.unit;
 	pair.is_over_rounds = layout.is_over_rounds;
+	pair.n_rounds = layout.n_drill_rounds;
 	pair.n_a = layout.a.n_units;
 	pair.n_b = layout.b.n_units;
 	describe_values(&a->trials, &b->trials, comparison, &pair.trials);
 	test_layout(&layout, &a->trials, &b->trials, comparison, &pair);
+	if (layout.unit == COMPARE_DRILL && layout.is_in_rounds)
+		test_staggered(&layout, c->model, &pair);
 	compare_layout_done(&layout);
 
 	pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
@@ -421,7 +438,8 @@ static void test_three_in_turns(const struct comparisons *c, struct comparison *
 
 	for (size_t i = 0; i < 3; i++)
 		groups[i] = &c->grouping->groups.v[comparison->groups.v[i].place];
-	n_rounds = compare_common_turns(c->model, groups, comparison->metric, sides);
+	n_rounds =
+		compare_common_turns(c->model, groups, comparison->metric, comparison->unit, sides);
 	for (size_t i = 0; i < 3; i++)
 		samples[i] = sort_side(&sides[i], shortest_limit_s(sides, 3), &values[i]);
 	if (n_rounds >= COMPARE_UNITS_NEEDED) {

@@ -126,29 +126,43 @@ void compare_init(struct comparisons *c, const struct model *model, const struct
 			c->strata[g]++;
 }
 
-static const char *levels_of(const struct comparisons *c, size_t group,
-			     const char *text_of(const struct grouping *, const struct group *,
-						 size_t))
+typedef const char *level_writer(const struct grouping *, const struct group *, size_t);
+
+static const char *levels_of(const struct comparisons *c, size_t group, level_writer *text_of,
+			     const factor_names *left_out)
 {
 	const struct grouping *grouping = c->grouping;
 	struct str text = STR_INIT;
 
 	for (size_t i = 0; i < grouping->names.n; i++)
-		if (c->is_compared[i] && c->varies[i]) {
+		if (c->is_compared[i] && c->varies[i] &&
+		    !factor_has(left_out, grouping->names.v[i])) {
 			phrase_comma(&text);
 			str_add(&text, text_of(grouping, &grouping->groups.v[group], i));
 		}
+	if (!text.n && left_out->n)
+		return levels_of(c, group, text_of, &(factor_names){0});
 	return text.n ? keep_str(&text) : "all";
+}
+
+const char *compare_label_for_programs(const struct comparisons *c, size_t group)
+{
+	factor_names left_out = {0};
+
+	if (c->grouping->not_for_programs)
+		keep_push(&left_out, c->grouping->not_for_programs);
+	return levels_of(c, group, group_level_text, &left_out);
 }
 
 const char *compare_label(const struct comparisons *c, size_t group)
 {
-	return levels_of(c, group, group_level_text);
+	return levels_of(c, group, group_level_name, &c->grouping->not_for_people);
 }
 
 const char *compare_name(const struct comparisons *c, size_t group)
 {
-	return levels_of(c, group, *compare_noun(c) ? group_level_text : group_level_label);
+	return levels_of(c, group, *compare_noun(c) ? group_level_name : group_level_label,
+			 &c->grouping->not_for_people);
 }
 
 const char *compare_stratum(const struct comparisons *c, const struct comparison *comparison)

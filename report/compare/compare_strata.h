@@ -16,6 +16,7 @@ bool compare_is_of_sizes(const struct comparisons *comparisons);
 
 /* The compared levels of a group that vary: "3", "stop", "elasticsearch, 8.19.0". */
 const char *compare_label(const struct comparisons *comparisons, size_t group);
+const char *compare_label_for_programs(const struct comparisons *comparisons, size_t group);
 /* The same in a sentence, which compare_noun completes: "3", "indices 50". */
 const char *compare_name(const struct comparisons *comparisons, size_t group);
 /* " master-eligible nodes" if the labels are numbers of them, " of the fault" if they are its

@@ -255,12 +255,97 @@ static bool counts_drills(const struct model *model, const group_trials *a, cons
 	       count_drills(model, b) >= COMPARE_UNITS_NEEDED;
 }
 
-static void take_drills(const struct model *model, group_trials *values, struct compare_side *side)
+/* The values from..to of one side. */
+struct side_drill {
+	int64_t start_utc_us;
+	size_t side, from, to;
+};
+
+static int64_t start_of_drill(const struct model *model, const struct estimate_trial *value)
+{
+	return model->studies.v[model->trials.v[value->place].study].created_utc_us;
+}
+
+static int by_start(const void *a, const void *b)
+{
+	const struct side_drill *x = a, *y = b;
+
+	if (x->start_utc_us != y->start_utc_us)
+		return x->start_utc_us < y->start_utc_us ? -1 : 1;
+	return (x->side > y->side) - (x->side < y->side);
+}
+
+static bool has_each_side(const struct side_drill *drills, size_t n_sides)
+{
+	unsigned seen = 0;
+
+	for (size_t i = 0; i < n_sides; i++)
+		seen |= 1U << drills[i].side;
+	return seen == (1U << n_sides) - 1;
+}
+
+/* A round is one drill of each side, with no other drill of these sides between them. Takes the
+ * values of all rounds, and returns how many these are. */
+static size_t take_drill_rounds(const struct model *model, const group_trials *values,
+				size_t n_sides, struct compare_side *ret_sides)
+{
+	vec_auto VEC(struct side_drill) drills = {0};
+	size_t n_rounds = 0, next = 0;
+
+	for (size_t side = 0; side < n_sides; side++) {
+		ret_sides[side] = (struct compare_side){0};
+		for (size_t from = 0, to; from < values[side].n; from = to) {
+			to = end_of_block(model, COMPARE_DRILL, &values[side], from);
+			vec_push(&drills,
+				 (struct side_drill){start_of_drill(model, &values[side].v[from]),
+						     side, from, to});
+		}
+	}
+	vec_sort(&drills, by_start);
+	while (next + n_sides <= drills.n) {
+		const struct side_drill *round = &drills.v[next];
+
+		if (!has_each_side(round, n_sides)) {
+			next++;
+			continue;
+		}
+		for (const struct side_drill *drill = round; drill < round + n_sides; drill++) {
+			add_block(&ret_sides[drill->side], &values[drill->side], drill->from,
+				  drill->to, n_rounds);
+			ret_sides[drill->side].n_units++;
+		}
+		n_rounds++;
+		next += n_sides;
+	}
+	return n_rounds;
+}
+
+static void take_drill_medians(const struct model *model, group_trials *values,
+			       struct compare_side *side)
 {
 	take_medians(model, COMPARE_DRILL, values);
 	side->values.n = side->blocks.n = 0;
 	add_block(side, values, 0, values->n, 0);
 	side->n_units = values->n;
+}
+
+static void take_drills(const struct model *model, group_trials *a, group_trials *b,
+			struct compare_layout *layout)
+{
+	struct compare_side sides[2];
+
+	compare_layout_done(layout);
+	layout->unit = COMPARE_DRILL;
+	layout->n_blocks = layout->n_drill_rounds =
+		take_drill_rounds(model, (const group_trials[]){*a, *b}, 2, sides);
+	layout->a = sides[0];
+	layout->b = sides[1];
+	layout->is_in_rounds = layout->n_drill_rounds >= COMPARE_UNITS_NEEDED;
+	if (layout->is_in_rounds)
+		return;
+	layout->n_blocks = 1;
+	take_drill_medians(model, a, &layout->a);
+	take_drill_medians(model, b, &layout->b);
 }
 
 void compare_layout_init(struct compare_layout *layout, const struct model *model,
@@ -279,15 +364,53 @@ void compare_layout_init(struct compare_layout *layout, const struct model *mode
 		layout->b.n_units = layout->b.values.n;
 	} else {
 		layout->unit = COMPARE_TURN;
+		layout->is_in_rounds = true;
 		take_shared_blocks(model, COMPARE_TURN, &of_a, &of_b, layout);
 		layout->a.n_units = layout->b.n_units = layout->n_blocks;
 	}
-	if (!counts_drills(model, &of_a, &of_b, layout))
-		return;
-	layout->unit = COMPARE_DRILL;
-	layout->n_blocks = 1;
-	take_drills(model, &of_a, &layout->a);
-	take_drills(model, &of_b, &layout->b);
+	if (counts_drills(model, &of_a, &of_b, layout))
+		take_drills(model, &of_a, &of_b, layout);
+}
+
+static size_t count_rounds_begun_by(const struct model *model, const struct compare_side *side,
+				    const struct compare_side *other)
+{
+	size_t n = 0;
+
+	for (size_t i = 0, k = 0; i < side->values.n;) {
+		n += start_of_drill(model, &side->values.v[i]) <
+		     start_of_drill(model, &other->values.v[k]);
+		i = end_of_block(model, COMPARE_DRILL, &side->values, i);
+		k = end_of_block(model, COMPARE_DRILL, &other->values, k);
+	}
+	return n;
+}
+
+/* Copies n blocks, from the first on. */
+static void copy_blocks(const struct compare_side *from, size_t first, size_t n,
+			struct compare_side *to)
+{
+	for (size_t i = 0; i < from->values.n; i++)
+		if (from->blocks.v[i] >= first && from->blocks.v[i] < first + n)
+			add_block(to, &from->values, i, i + 1, from->blocks.v[i] - first);
+}
+
+bool compare_layout_stagger(const struct compare_layout *layout, const struct model *model,
+			    struct compare_layout *ret)
+{
+	/* In six rounds, one change of order is enough to keep a steady drift from passing the
+	 * test. */
+	size_t n_most = layout->n_blocks * 5 / 6;
+	bool is_a_first = count_rounds_begun_by(model, &layout->a, &layout->b) > n_most;
+	bool is_b_first = count_rounds_begun_by(model, &layout->b, &layout->a) > n_most;
+
+	if (!is_a_first && !is_b_first)
+		return false;
+	*ret = (struct compare_layout){
+		.unit = layout->unit, .is_in_rounds = true, .n_blocks = layout->n_blocks - 1};
+	copy_blocks(&layout->a, is_a_first ? 1 : 0, ret->n_blocks, &ret->a);
+	copy_blocks(&layout->b, is_b_first ? 1 : 0, ret->n_blocks, &ret->b);
+	return true;
 }
 
 void compare_side_done(struct compare_side *side)
@@ -303,7 +426,8 @@ void compare_layout_done(struct compare_layout *layout)
 }
 
 size_t compare_common_turns(const struct model *model, const struct group *const groups[3],
-			    enum metric metric, struct compare_side ret_sides[3])
+			    enum metric metric, enum compare_unit unit,
+			    struct compare_side ret_sides[3])
 {
 	struct compare_layout first_two = {0}, with_third = {0}, second = {0};
 	vec_auto group_trials a = {0}, b = {0}, c = {0};
@@ -314,6 +438,8 @@ size_t compare_common_turns(const struct model *model, const struct group *const
 	compare_collect(model, groups[0], metric, single, &a);
 	compare_collect(model, groups[1], metric, single, &b);
 	compare_collect(model, groups[2], metric, single, &c);
+	if (unit == COMPARE_DRILL)
+		return take_drill_rounds(model, (const group_trials[]){a, b, c}, 3, ret_sides);
 	take_shared_blocks(model, COMPARE_TURN, &a, &b, &first_two);
 	take_shared_blocks(model, COMPARE_TURN, &first_two.a.values, &c, &with_third);
 	take_shared_blocks(model, COMPARE_TURN, &b, &with_third.b.values, &second);

@@ -17,11 +17,14 @@ struct compare_side {
 
 /* Values are compared within their blocks. A block is a round of the schedule if turns count, and a
  * drill if trials or rounds do. Values of a block that lacks one of the groups are left out. If
- * drills count, there is one block. */
+ * drills count, a block is a round of drills; with too few of these, all medians are in one block.
+ */
 struct compare_layout {
 	enum compare_unit unit;
 	bool is_over_rounds; /* the times of each rolling restart are added up */
+	bool is_in_rounds;   /* A block has one turn, or one drill, of each group. */
 	size_t n_blocks;
+	size_t n_drill_rounds;
 	struct compare_side a, b;
 };
 
@@ -29,10 +32,17 @@ void compare_layout_init(struct compare_layout *layout, const struct model *mode
 			 const struct group *a, const struct group *b, enum metric metric);
 void compare_layout_done(struct compare_layout *layout);
 
-/* Takes the turns of the rounds that all three groups have, and returns how many these are. The
- * caller calls compare_side_done for each side. */
+/* If one group's drill came first in nearly every round, drift looks like a difference. Then this
+ * pairs each later drill with the next round's first one, where drift has the opposite effect.
+ * Returns false, and leaves ret alone, if the order varied. */
+bool compare_layout_stagger(const struct compare_layout *layout, const struct model *model,
+			    struct compare_layout *ret);
+
+/* Takes the turns or drills of the rounds that all three groups have, and returns how many these
+ * are. The caller calls compare_side_done for each side. */
 size_t compare_common_turns(const struct model *model, const struct group *const groups[3],
-			    enum metric metric, struct compare_side ret_sides[3]);
+			    enum metric metric, enum compare_unit unit,
+			    struct compare_side ret_sides[3]);
 void compare_side_done(struct compare_side *side);
 
 /* The first study that is the same drill: with --since, one drill can be two of the model. */

@@ -57,6 +57,11 @@ size_t compare_n_units(const struct compare_pair *pair)
 	return pair->n_a < pair->n_b ? pair->n_a : pair->n_b;
 }
 
+bool compare_lacks_rounds(const struct compare_pair *pair)
+{
+	return pair->unit == COMPARE_DRILL && pair->n_rounds < COMPARE_UNITS_NEEDED;
+}
+
 bool compare_has_result(const struct compare_pair *pair)
 {
 	return pair->verdict != COMPARE_TOO_FEW || pair->apart;
@@ -89,10 +94,10 @@ static enum compare_verdict verdict_of_pair(const struct compare_pair *pair)
 	if (is_few)
 		return COMPARE_TOO_FEW;
 	if (pair->p_holm < COMPARE_ALPHA)
-		return COMPARE_SHOWN;
+		return compare_lacks_rounds(pair) ? COMPARE_TOO_FEW : COMPARE_SHOWN;
 	/* The level is shared by all pairs, and may be below the least p that these trials can
 	 * give. */
-	if (pair->unit != COMPARE_TURN && compare_least_p(pair->n_a, pair->n_b) >= pair->level)
+	if (pair->test != COMPARE_PAIRED_T && compare_least_p(pair->n_a, pair->n_b) >= pair->level)
 		return COMPARE_TOO_FEW;
 	return COMPARE_NOT_SHOWN;
 }
@@ -113,7 +118,8 @@ static size_t needed_within_blocks(const struct compare_pair *pair, double alpha
 static size_t units_needed(const struct compare_pair *pair, size_t n_pairs)
 {
 	double alpha = COMPARE_ALPHA / (double)n_pairs;
-	size_t fewest = pair->unit == COMPARE_TURN ? COMPARE_UNITS_NEEDED : compare_fewest(n_pairs),
+	size_t fewest = pair->test == COMPARE_PAIRED_T ? COMPARE_UNITS_NEEDED
+						       : compare_fewest(n_pairs),
 	       n;
 
 	if (is_within_blocks(pair)) {
@@ -294,6 +300,9 @@ static void decide_pairs(const struct comparisons *c, struct comparison *compari
 		pair->n_needed = units_needed(pair, n_shares ? n_shares : 1);
 		compare_pair_estimate(c, comparison, pair);
 		fit_interval(pair);
+		pair->verdict_for_programs = pair->verdict;
+		if (compare_lacks_rounds(pair) && pair->verdict == COMPARE_NOT_SHOWN)
+			pair->verdict = COMPARE_TOO_FEW;
 	}
 }
 

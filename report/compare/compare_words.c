@@ -13,6 +13,69 @@ const char *compare_stratum_suffix(const struct comparisons *c, size_t place)
 	return *stratum ? textf(" (%s)", stratum) : "";
 }
 
+static bool do_levels_differ(const struct grouping *grouping, const size_t *places, size_t n,
+			     const char *factor)
+{
+	for (size_t i = 1; i < n; i++)
+		if (!group_has_same_level(&grouping->groups.v[*places],
+					  &grouping->groups.v[places[i]], factor))
+			return true;
+	return false;
+}
+
+static const char *with_name(const char *name)
+{
+	return str_same(name, "before") || str_same(name, "after") ? name
+								   : textf("with \"%s\"", name);
+}
+
+static bool are_single_files(const struct comparisons *c, const size_t *places, size_t n)
+{
+	for (size_t i = 0; i < n; i++) {
+		const struct group *group = &c->grouping->groups.v[places[i]];
+
+		if (group->studies.n > 1 || !c->model->studies.v[group->study].path)
+			return false;
+		for (size_t k = 0; k < i; k++)
+			if (c->grouping->groups.v[places[k]].study == group->study)
+				return false;
+	}
+	return true;
+}
+
+const char *compare_with(const struct comparisons *c, const size_t *places, size_t n, size_t i)
+{
+	const struct grouping *grouping = c->grouping;
+	const struct group *group = &grouping->groups.v[places[i]];
+	bool *which = keep_alloc(grouping->names.n + 1), has_name = false;
+	size_t n_factors = 0, last = 0;
+	const char *label, *level;
+
+	for (size_t f = 0; f < grouping->names.n; f++) {
+		const char *factor = grouping->names.v[f];
+
+		if (factor_has(&grouping->not_for_people, factor) ||
+		    !do_levels_differ(grouping, places, n, factor))
+			continue;
+		which[f] = true;
+		has_name |= factor_names_drills(factor);
+		n_factors++;
+		last = f;
+	}
+	label = group_label(grouping, group, which);
+	level = group_level_name(grouping, group, last);
+	if (has_name)
+		return with_name(label);
+	/* A list of settings would bury the figures. */
+	if (n_factors > 2 && are_single_files(c, places, n))
+		return with_name(c->model->studies.v[group->study].title);
+	if (n_factors > 1)
+		return with_name(label);
+	if (*compare_noun(c))
+		return textf("with %s%s", level, i ? "" : compare_noun(c));
+	return textf("with %s", i && str_ends(label, level) && !strchr(level, ' ') ? level : label);
+}
+
 static const char *time_title(enum metric metric, bool is_over_rounds)
 {
 	return textf("%s%s",
@@ -133,13 +196,15 @@ static const char *unranked_text(const struct compare_pair *pair, const struct p
 
 const char *compare_value_name(const struct compare_pair *pair)
 {
-	if (pair->unit != COMPARE_TURN)
+	if (pair->test != COMPARE_PAIRED_T)
 		return compare_unit_names[pair->unit];
 	return compare_unit_names[pair->is_over_rounds ? COMPARE_ROUND : COMPARE_TRIAL];
 }
 
 const char *compare_counted_name(const struct compare_pair *pair)
 {
+	if (pair->unit == COMPARE_DRILL)
+		return "alternating drills";
 	return textf("%s%ss", pair->unit == COMPARE_TURN ? "independent " : "",
 		     compare_value_name(pair));
 }
@@ -204,6 +269,11 @@ static const char *too_few_text(const struct compare_pair *pair, const struct pa
 {
 	bool has_pairs = words->n_pairs > 1 && pair->unit != COMPARE_TURN;
 
+	if (compare_lacks_rounds(pair))
+		return textf("too few drills to compare %s and %s%s (%zu and %zu; a test needs %d "
+			     "rounds in which they alternate)",
+			     words->a, words->b, words->of, pair->n_a, pair->n_b,
+			     COMPARE_UNITS_NEEDED);
 	return textf("too few %ss to compare %s and %s%s (%zu and %zu; %sat least %zu of each are "
 		     "needed)",
 		     words->unit, words->a, words->b, words->of, pair->n_a, pair->n_b,
@@ -242,6 +312,9 @@ static const char *doubt_of(const struct compare_pair *pair)
 {
 	const char *unit = compare_unit_names[pair->unit];
 
+	if (compare_lacks_rounds(pair))
+		return textf("only %d rounds of alternating drills can rule out chance and drift",
+			     COMPARE_UNITS_NEEDED);
 	return textf("with only %s per set-up, this could still be due to chance",
 		     phrase_count(compare_n_units(pair), unit, textf("%ss", unit)));
 }
@@ -390,7 +463,7 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 				n++;
 				/* nearly all trials of one group ran after those of the other */
 				n_in_sequence += pair->after < 0.1 || pair->after > 0.9;
-				n_studies += pair->unit == COMPARE_DRILL;
+				n_studies += compare_lacks_rounds(pair);
 			}
 	if (n_in_sequence && n_studies)
 		when = "one after the other or at different times";
@@ -409,6 +482,10 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 
 const char *compare_too_few(const struct comparisons *c, const struct comparison *comparison)
 {
+	if (comparison->unit == COMPARE_DRILL)
+		return textf("%s: too few drills to compare these %zu set-ups; a test needs %d "
+			     "rounds in which they alternate.",
+			     title_of(c, comparison), comparison->groups.n, COMPARE_UNITS_NEEDED);
 	return textf("%s: too few %ss to compare these %zu set-ups; each needs at least %zu.",
 		     title_of(c, comparison), compare_unit_names[comparison->unit],
 		     comparison->groups.n,
@@ -469,7 +546,9 @@ const char *compare_all_at_once(const struct comparisons *c, const struct compar
 
 	if (comparison->pairs.n)
 		return NULL;
-	if (!isnan(comparison->p))
+	if (comparison->unit == COMPARE_DRILL)
+		result = "no test applies";
+	else if (!isnan(comparison->p))
 		result = textf("there is %s significant difference (%s %.2f, %s)",
 			       compare_is_shown_of_all(comparison) ? "a" : "no", comparison->test,
 			       comparison->statistic, phrase_p(comparison->p_holm));

@@ -12,6 +12,11 @@ const char *compare_sentence(const struct comparisons *comparisons,
 /* "Rejoin: typically 0.38 s longer with 5 than with 3 master-eligible nodes." The choice must have
  * a pair. */
 const char *compare_time_sentence(const struct answer_choice *choice);
+/* What a sentence about n groups calls the one at places[i]. It names only what differs, and a
+ * single factor only once: "with timeout 5s", then "with 30s"; "before"; "with \"idle\"". */
+const char *compare_with(const struct comparisons *comparisons, const size_t *places, size_t n,
+			 size_t i);
+
 /* "3, 4 and 5 master-eligible nodes", "12 levels of heap" */
 const char *compare_levels_text(const struct answer_choice *choice);
 /* " (kill)", if other factors vary too; else "". */

@@ -4,9 +4,45 @@
 #include "report/out/column.h"
 #include "schema/sql.h"
 #include "schema/types/setting_names.h"
+#include "schema/types/setting_value.h"
+#include <stdlib.h>
 #include <string.h>
 
 #define IN_FORCE "in force: "
+#define HEAP "heap"
+
+/* Programs know the conditions by these names, so they do not change. */
+static enum condition_kind kind_of(const char *what)
+{
+	static const struct {
+		const char *prefix;
+		enum condition_kind kind;
+	} kinds[] = {
+		{IN_FORCE, CONDITION_SETTING},
+		{"kernel setting: net.ipv4.tcp_", CONDITION_SETTING},
+		{"set by the plan: ", CONDITION_PLANNED},
+		{"nodes (JVMs)", CONDITION_NODES},
+		{"indices", CONDITION_INDICES},
+		{HEAP, CONDITION_HEAP},
+	};
+
+	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+		if (str_starts(what, kinds[i].prefix))
+			return kinds[i].kind;
+	return CONDITION_OTHER;
+}
+
+/* Returns the first spelling of the value that any drill has used for this setting. */
+static const char *first_spelling(json_t *spellings, const char *what, const char *value)
+{
+	mem_auto char *normal = setting_value_normal(value);
+	mem_auto char *key = mem_printf("%s=%s", what, normal);
+	const char *first = json_string_value(json_object_get(spellings, key));
+
+	if (!first)
+		json_object_set_new(spellings, key, json_string(value));
+	return !first || str_same(first, value) ? value : keep_copy(first);
+}
 
 static bool is_in_list(const char *list, const char *value)
 {
@@ -28,7 +64,7 @@ static struct compare_condition *find_or_add_condition(struct conditions *all, c
 	vec_each (condition, &all->all)
 		if (strcmp(condition->what, what) == 0)
 			return condition;
-	keep_push(&all->all, (struct compare_condition){.what = what});
+	keep_push(&all->all, (struct compare_condition){.kind = kind_of(what), .what = what});
 	condition = &all->all.v[all->all.n - 1];
 	while (condition->values.n < all->labels.n)
 		keep_push(&condition->values, NULL);
@@ -55,8 +91,8 @@ static size_t find_or_add_side(struct conditions *conditions, const char *label)
 }
 
 /* Returns an object that has the name of each setting in force as a key. */
-static json_t *load_side(const struct condition_side *side, bool is_cluster, struct conditions *to,
-			 struct err *err)
+static json_t *load_side(const struct condition_side *side, bool is_cluster, json_t *spellings,
+			 struct conditions *to, struct err *err)
 {
 	size_t place = find_or_add_side(to, side->label);
 	json_t *in_force = json_object();
@@ -69,7 +105,14 @@ static json_t *load_side(const struct condition_side *side, bool is_cluster, str
 
 		if (!what || !value)
 			continue;
+		/* It is stored like a setting, but splits no rows. */
+		if (str_same(what, IN_FORCE SETTING_HEAP)) {
+			what = HEAP;
+			value = textf("%.0f MiB", strtod(value, NULL) / (1 << 20));
+		}
 		condition = find_or_add_condition(to, what);
+		if (condition->kind == CONDITION_SETTING || condition->kind == CONDITION_PLANNED)
+			value = first_spelling(spellings, what, value);
 		add_value(&condition->values.v[place], value);
 		condition->is_set |= store_int(row, REPORT_CONDITIONS_IS_SET) != 0;
 		if (str_starts(what, IN_FORCE))
@@ -90,6 +133,8 @@ static void fill_in_settings(const char *label, const json_t *in_force, struct c
 	vec_each (condition, &to->all) {
 		const char *name = conditions_name(condition);
 
+		if (condition->kind == CONDITION_HEAP && !condition->values.v[place])
+			condition->lacks_record = true;
 		if (!str_starts(condition->what, IN_FORCE) || json_object_get(in_force, name))
 			continue;
 		if (!has_tuning && !setting_is_of_elections(name))
@@ -133,13 +178,14 @@ static void keep_differences(struct conditions *conditions)
 static int load_sides(const struct condition_side *sides, size_t n, bool are_clusters,
 		      struct conditions *ret, struct err *err)
 {
-	json_auto_t *in_force = json_array();
+	json_auto_t *in_force = json_array(), *spellings = json_object();
 
 	*ret = (struct conditions){0};
 	for (size_t i = 0; i < n; i++)
 		find_or_add_side(ret, sides[i].label);
 	for (size_t i = 0; i < n; i++)
-		json_array_append_new(in_force, load_side(&sides[i], are_clusters, ret, err));
+		json_array_append_new(in_force,
+				      load_side(&sides[i], are_clusters, spellings, ret, err));
 	if (err->code)
 		return err->code;
 	for (size_t i = 0; i < n; i++)
@@ -170,17 +216,39 @@ bool conditions_differ(const struct compare_condition *condition, size_t side, s
 	return !str_same(a, b);
 }
 
-const char *conditions_setting(const struct compare_condition *condition)
+bool conditions_has_two_values(const struct compare_condition *condition)
 {
-	if (!str_starts(condition->what, IN_FORCE) &&
-	    !str_starts(condition->what, "kernel setting: net.ipv4.tcp_"))
-		return NULL;
-	if (condition->lacks_record)
-		return NULL;
-	for (size_t i = 0; i < condition->values.n; i++)
-		if (is_in_list(condition->values.v[i], "-"))
-			return NULL;
-	return conditions_name(condition);
+	const char *first = NULL;
+
+	/* A plan that sets nothing differs from one that does. */
+	if (condition->kind == CONDITION_PLANNED)
+		return true;
+	vec_for (value, &condition->values) {
+		if (str_same(*value, CONDITIONS_NOT_RECORDED) || is_in_list(*value, "-"))
+			continue;
+		if (first && !str_same(first, *value))
+			return true;
+		first = *value;
+	}
+	return false;
+}
+
+static int by_text(const void *a, const void *b)
+{
+	return strverscmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+factor_names conditions_values_of(const struct compare_condition *condition,
+				  const struct group *group)
+{
+	factor_names values = {0};
+
+	vec_for (study, &group->studies)
+		if (*study < condition->values.n &&
+		    !factor_has(&values, condition->values.v[*study]))
+			keep_push(&values, condition->values.v[*study]);
+	vec_sort(&values, by_text);
+	return values;
 }
 
 typedef VEC(struct condition_side) side_list;
@@ -209,6 +277,14 @@ static bool have_same_other_nodes(const struct model *model)
 		    first->n_nodes - first->master_eligible)
 			return false;
 	return true;
+}
+
+bool conditions_is_factor(const struct compare_condition *condition, const struct model *model,
+			  const struct grouping *grouping)
+{
+	if (condition->kind == CONDITION_NODES && have_same_other_nodes(model))
+		return true;
+	return factor_has(&grouping->names, conditions_name(condition));
 }
 
 static void drop_planned(const struct model *model, struct conditions *conditions)

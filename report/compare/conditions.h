@@ -5,7 +5,7 @@
 
 #include "lib/err.h"
 #include "lib/vec.h"
-#include "report/aggregate/factor.h"
+#include "report/aggregate/group.h"
 #include "report/model/model.h"
 
 /* One of the compared studies. Studies with the same label form one side of the comparison. */
@@ -17,7 +17,17 @@ struct condition_side {
 
 #define CONDITIONS_NOT_RECORDED "not recorded"
 
+enum condition_kind {
+	CONDITION_OTHER,
+	CONDITION_SETTING, /* of the nodes, or of TCP in their kernel */
+	CONDITION_PLANNED, /* what the plan sets on a local cluster */
+	CONDITION_NODES,
+	CONDITION_INDICES,
+	CONDITION_HEAP,
+};
+
 struct compare_condition {
+	enum condition_kind kind;
 	const char *what; /* "version", "poll.fast", "in force: cluster.election.back_off_time" */
 	/* Of each side: "8.19.0", "3, 4", or "-" if it has none. A setting in force may also be
 	 * "not set", or CONDITIONS_NOT_RECORDED, which is neither a difference nor the same. */
@@ -40,9 +50,14 @@ int conditions_load(const struct condition_side *sides, size_t n, struct conditi
 int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
 			struct err *err);
 
-/* The name of the setting, if the condition is one that decides how long a failover or a
- * recovery takes, and is known on every side; else NULL. */
-const char *conditions_setting(const struct compare_condition *condition);
+/* Whether it differs between the sides that have a value. */
+bool conditions_has_two_values(const struct compare_condition *condition);
+/* The distinct values in a group's drills, sorted. The sides must be the model's studies. */
+factor_names conditions_values_of(const struct compare_condition *condition,
+				  const struct group *group);
+/* Whether the factors of the grouping already say how it differs. */
+bool conditions_is_factor(const struct compare_condition *condition, const struct model *model,
+			  const struct grouping *grouping);
 /* True if these two sides are known to have different values. */
 bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other);
 /* What a sentence calls the condition: "net.ipv4.tcp_retries2", "version". */

@@ -1,17 +1,20 @@
-/* drill_factors: finds in what the drills of a recording differ, so that reports can name their
- * rows after it, and join the drills that are alike. */
+/* drill_factors: turns what differs between the drills of a recording into factors, by which
+ * answer_rows.h can group their trials. */
 #ifndef REJOIN_REPORT_COMPARE_DRILL_FACTORS_H
 #define REJOIN_REPORT_COMPARE_DRILL_FACTORS_H
 
 #include "report/compare/conditions.h"
 
-/* Gives pooled new arms, which also have these factors wherever the drills differ in them:
- * settings, "documents", and, unless do_plans_vary, the number of nodes, what the plan sets, and
- * "name". do_plans_vary: the arms already differ in something, such as size, fault or version.
- * Returns the new factors with commas between them; NULL: there are none. */
-const char *drill_factors_add(struct model *pooled, const struct conditions *conditions,
-			      bool do_plans_vary);
-/* The same with only the settings. */
-void drill_factors_add_settings(struct model *pooled, const struct conditions *conditions);
+#define FACTOR_NAME "name"
+#define FACTOR_NODES "nodes (JVMs)"
+
+/* Each of these gives the model new arms, with a factor wherever the drills differ, and adds its
+ * name to ret_added. The old arms stay as they are, so the model may be a shallow copy. */
+void drill_factors_add_name(struct model *model, factor_names *ret_added);
+void drill_factors_add_nodes(struct model *model, factor_names *ret_added);
+void drill_factors_add_conditions(struct model *model, const struct conditions *conditions,
+				  enum condition_kind kind, factor_names *ret_added);
+/* This one is only for labels. It must not decide the rows, because data drifts under writes. */
+void drill_factors_add_documents(struct model *model, factor_names *ret_added);
 
 #endif

@@ -1,5 +1,6 @@
 /* advice: what a report that compares set-ups begins with. It answers the study's own question:
- * which value of a setting was faster, or else which size to use, or else which fault took longer.
+ * which variant or value of a setting is faster, or else which size to use, or else which fault
+ * takes longer. It is about one time, the answer's subject, and names a winner only after a test.
  */
 #ifndef REJOIN_REPORT_FINDINGS_ADVICE_H
 #define REJOIN_REPORT_FINDINGS_ADVICE_H
@@ -10,15 +11,17 @@ struct advice {
 	/* "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; a failover then
 	 * takes 0.23 s longer." NULL: the answer has no rows. */
 	const char *text;
-	/* "Only repeated drills can rule out chance." NULL: the trials were enough for a test. */
+	/* What to run next; NULL: the trials have answered the question. */
 	const char *doubt;
+	VEC(const char *) notes; /* sentences that explain the advice */
 	/* The pair whose difference is all that the text says of a time; NULL: there is none. */
 	const struct compare_pair *pair;
 };
 
 /* answer must be that of the recording. */
 struct advice advice_make(const struct recording *recording, const struct answer *answer);
-/* "Only more trials can WHAT." NULL: there is no pair, or a test has decided it. */
-const char *advice_doubt(const struct compare_pair *pair, const char *what);
+/* Says what is needed to do WHAT. NULL: there is no pair, or a test has decided it. */
+const char *advice_doubt(const struct comparisons *of, const struct compare_pair *pair,
+			 const char *what);
 
 #endif

@@ -22,9 +22,10 @@ static void add_study_line(synopsis_lines *lines, const struct model *model, siz
 
 static void add_drills(synopsis_lines *lines, const struct model *model)
 {
-	for (size_t i = 0; i < about_n_studies(model); i = about_end(model, i))
-		add_line(lines, "drill",
-			 textf("%s: %s", about_name(model, i), about_study(model, i)));
+	about_list drills = about_drills(model);
+
+	vec_for (about, &drills)
+		add_line(lines, "drill", textf("%s: %s", about->name, about->text));
 	for (size_t i = 0; i < model->studies.n; i++) {
 		const char *ticket = study_fact_text(model, i, STUDY_TICKET);
 

@@ -10,9 +10,10 @@ enum purpose { FOR_VERDICT, FOR_GATE_OF_PLANS, FOR_GATE_OF_OPTIONS };
 
 struct judge {
 	const struct model *model;
+	const struct grouping *grouping;
 	enum purpose purpose;
 	struct gate checks; /* the requirements come first */
-	enum verdict *of_study;
+	enum verdict *of_study, *of_arm;
 };
 
 /* ---- checks ---- */
@@ -31,6 +32,20 @@ static void lower_verdict(struct judge *judge, size_t study, enum verdict verdic
 {
 	if (verdict < judge->of_study[study])
 		judge->of_study[study] = verdict;
+}
+
+static void lower_arm(struct judge *judge, size_t arm, enum verdict verdict)
+{
+	if (verdict < judge->of_arm[arm])
+		judge->of_arm[arm] = verdict;
+}
+
+/* For what concerns the whole drill. */
+static void lower_all_arms(struct judge *judge, size_t study, enum verdict verdict)
+{
+	for (size_t arm = 0; arm < judge->model->arms.n; arm++)
+		if (judge->model->arms.v[arm].study == study)
+			lower_arm(judge, arm, verdict);
 }
 
 static enum gate_verdict gate_verdict_of(const struct judge *judge, size_t study,
@@ -89,35 +104,54 @@ static bool is_on_count(const struct gate_result *result, enum gate_count count)
 	       result->requirement->count == count;
 }
 
+static enum verdict verdict_of_unmet(const struct gate_result *result)
+{
+	if (result->verdict == GATE_UNDECIDED)
+		return VERDICT_UNDECIDED;
+	/* This count includes trials that rejoin could not measure. If the cluster is to
+	 * blame for one, check_trials finds that. */
+	if (is_on_count(result, GATE_FAILED) && result->value > 0)
+		return VERDICT_INCONCLUSIVE;
+	return VERDICT_OBJECTIVE_MISSED;
+}
+
 static void check_requirements(struct judge *judge, size_t study)
 {
 	vec_for (result, &judge->checks.results) {
 		if (!is_of_study(result, study) || result->verdict == GATE_PASS)
 			continue;
-		if (result->verdict == GATE_UNDECIDED)
-			lower_verdict(judge, study, VERDICT_UNDECIDED);
-		/* This count includes trials that rejoin could not measure. If the cluster is to
-		 * blame for one, check_trials finds that. */
-		else if (is_on_count(result, GATE_FAILED) && result->value > 0)
-			lower_verdict(judge, study, VERDICT_INCONCLUSIVE);
+		lower_verdict(judge, study, verdict_of_unmet(result));
+		if (result->group == GATE_NO_GROUP)
+			lower_all_arms(judge, study, verdict_of_unmet(result));
 		else
-			lower_verdict(judge, study, VERDICT_OBJECTIVE_MISSED);
+			vec_for (arm, &judge->grouping->groups.v[result->group].arms)
+				lower_arm(judge, *arm, verdict_of_unmet(result));
 	}
 }
 
 /* A trial in which the master stayed in office has no failover time, and misses nothing. */
+static enum verdict verdict_of_rto(struct rto_counts counts)
+{
+	if (counts.missed)
+		return VERDICT_OBJECTIVE_MISSED;
+	return counts.kept < counts.n ? VERDICT_UNDECIDED : VERDICT_PASSED;
+}
+
 static void check_objective(struct judge *judge, size_t study)
 {
 	struct rto_counts counts = study_rto_counts(judge->model, study);
-	struct check check = {"objective met", VERDICT_PASSED, counts.missed,
+	struct check check = {"objective met", verdict_of_rto(counts), counts.missed,
 			      study_rto_text(judge->model, study)};
-	struct gate_result *result;
+	struct gate_result *result = add_check(judge, study, check);
 
-	if (counts.missed)
-		check.verdict = VERDICT_OBJECTIVE_MISSED;
-	else if (counts.kept < counts.n)
-		check.verdict = VERDICT_UNDECIDED;
-	result = add_check(judge, study, check);
+	vec_for (trial, &judge->model->trials) {
+		struct rto_counts own = {0};
+
+		if (trial->study == study)
+			study_count_rto(judge->model, trial, &own);
+		if (own.kept < own.n)
+			lower_arm(judge, trial->arm, verdict_of_rto(own));
+	}
 	result->n = counts.n;
 	result->hi = (double)(counts.n - counts.kept);
 }
@@ -183,6 +217,7 @@ static void check_trials(struct judge *judge, size_t study, enum fail_cause caus
 		    trial->failed & (1U << FAILED_LEFT_WORSE | 1U << FAILED_UNPLANNED))
 			continue;
 		check.n++;
+		lower_arm(judge, trial->arm, verdict_of_failure(trial, cause));
 		if (verdict_of_failure(trial, cause) < check.verdict) {
 			check.verdict = verdict_of_failure(trial, cause);
 			worst = trial;
@@ -221,6 +256,7 @@ static void check_open_item(struct judge *judge, const struct open_item *item)
 	check.n = item->n;
 	check.reason = item->next ? textf("%s; next: %s", item->text, item->next) : item->text;
 	add_check(judge, item->study, check);
+	lower_all_arms(judge, item->study, check.verdict);
 }
 
 /* ---- a drill ---- */
@@ -257,8 +293,10 @@ static void check_has_trials(struct judge *judge, size_t study)
 	if (judge->model->studies.v[study].order == MODEL_UNPLANNED)
 		return;
 	check.n = about_count(judge->model, study, false).n_run;
-	if (!check.n)
+	if (!check.n) {
 		check.verdict = VERDICT_UNDECIDED;
+		lower_all_arms(judge, study, check.verdict);
+	}
 	add_check(judge, study, check)->n = check.n;
 }
 
@@ -266,7 +304,6 @@ static void check_study(struct judge *judge, size_t study)
 {
 	const struct model_study *s = &judge->model->studies.v[study];
 
-	judge->of_study[study] = best_verdict(judge->model, study);
 	check_requirements(judge, study);
 	if (!is_gate_of_requirements(judge, study)) {
 		check_has_trials(judge, study);
@@ -284,9 +321,14 @@ static struct judge judge_all(const struct recording *recording, enum purpose pu
 {
 	const struct model *model = &recording->model;
 	struct open_items open_items = open_items_find(recording);
-	struct judge judge = {.model = model, .purpose = purpose};
+	struct judge judge = {.model = model, .grouping = &recording->grouping, .purpose = purpose};
 
 	judge.of_study = keep_alloc((model->studies.n + 1) * sizeof *judge.of_study);
+	judge.of_arm = keep_alloc((model->arms.n + 1) * sizeof *judge.of_arm);
+	for (size_t study = 0; study < model->studies.n; study++)
+		judge.of_study[study] = best_verdict(model, study);
+	for (size_t arm = 0; arm < model->arms.n; arm++)
+		judge.of_arm[arm] = judge.of_study[model->arms.v[arm].study];
 	vec_for (result, &requirements->results) {
 		keep_push(&judge.checks.results, *result);
 		judge.checks.n_of[result->verdict]++;
@@ -307,14 +349,27 @@ struct verdicts verdicts_make(const struct recording *recording)
 	bool is_changed = integrity_of(recording).is_changed;
 
 	verdicts.of_study = judge.of_study;
+	verdicts.of_arm = judge.of_arm;
 	for (size_t study = 0; study < n_studies; study++) {
 		/* A recording that was changed has not passed, whatever its rows say. */
-		if (is_changed && !recording->model.studies.v[study].has_intact_file)
+		if (is_changed && !recording->model.studies.v[study].has_intact_file) {
 			lower_verdict(&judge, study, VERDICT_NOT_VERIFIED);
+			lower_all_arms(&judge, study, VERDICT_NOT_VERIFIED);
+		}
 		if (study == 0 || judge.of_study[study] < verdicts.worst)
 			verdicts.worst = judge.of_study[study];
 	}
 	return verdicts;
+}
+
+enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct group *group)
+{
+	enum verdict worst = verdicts->of_arm[group->arms.v[0]];
+
+	vec_for (arm, &group->arms)
+		if (verdicts->of_arm[*arm] < worst)
+			worst = verdicts->of_arm[*arm];
+	return worst;
 }
 
 bool verdicts_have_objective(const struct model *model)

@@ -11,12 +11,16 @@
 #include "schema/types/verdict.h"
 
 struct verdicts {
-	enum verdict *of_study;	  /* one for each of model.studies */
-	enum verdict worst;	  /* VERDICT_NOT_FINISHED if there is no study */
+	enum verdict *of_study; /* one for each of model.studies */
+	enum verdict *of_arm; /* The same, but other arms' trials and requirements do not count. */
+	enum verdict worst;   /* VERDICT_NOT_FINISHED if there is no study */
 	struct gate requirements; /* the results of study.require */
 };
 
 struct verdicts verdicts_make(const struct recording *recording);
+
+/* The worst verdict of its arms. */
+enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct group *group);
 
 /* Whether any plan has something to pass: study.rto, study.require or a required probe. */
 bool verdicts_have_objective(const struct model *model);

@@ -188,36 +188,57 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 	w->to->headline.sentence = sentence;
 }
 
-/* Names the drills that have this verdict, unless all or none have it. */
-static void say_drills_with(struct finding_writer *w, enum verdict verdict)
+/* Names the compared rows, or else the drills, that have this verdict, unless all or none do. */
+static void say_who_has(struct finding_writer *w, enum verdict verdict)
 {
-	enum { MOST_NAMED = 3 };
-	struct str names = STR_INIT;
-	size_t n = 0;
+	enum { MOST_NAMED = 4 };
+	const struct answer *answer = &w->to->answer;
+	bool is_of_rows = answer_is_comparison(answer) && answer_fills_table(answer);
+	size_t n_all = is_of_rows ? answer->rows.n : w->model->studies.n;
+	str_auto struct str text = STR_INIT;
+	factor_names names = {0};
 
-	for (size_t study = 0; study < w->model->studies.n; study++) {
-		if (w->to->verdicts.of_study[study] != verdict)
-			continue;
-		n++;
-		if (n > MOST_NAMED)
-			continue;
-		phrase_comma(&names);
-		str_add(&names, w->model->studies.v[study].label);
+	for (size_t i = 0; i < n_all; i++) {
+		if (is_of_rows &&
+		    verdicts_of_group(&w->to->verdicts, answer->rows.v[i].group) == verdict)
+			keep_push(&names, textf("\"%s\"", answer->rows.v[i].label));
+		if (!is_of_rows && w->to->verdicts.of_study[i] == verdict)
+			keep_push(&names, w->model->studies.v[i].title);
 	}
-	if (n > MOST_NAMED)
-		str_addf(&names, " and %zu more", n - MOST_NAMED);
-	if (n && n < w->model->studies.n)
-		add_fact(w, FINDING_RESULT, "Verdict of %s: %s.", names.s,
-			 verdict_rows[verdict].words);
-	str_done(&names);
+	if (!names.n || names.n == n_all)
+		return;
+	str_add_list(&text, names.v, names.n, MOST_NAMED);
+	add_fact(w, is_of_rows ? FINDING_IN_TABLE : FINDING_RESULT, "Verdict of %s: %s.", text.s,
+		 verdict_rows[verdict].words);
+}
+
+bool verdict_has_passing_variant(const struct finding_writer *w)
+{
+	const struct verdicts *verdicts = &w->to->verdicts;
+	mem_auto bool *has_unpassed_row = mem_alloc(w->model->studies.n + 1);
+
+	if (verdicts->worst != VERDICT_OBJECTIVE_MISSED || !answer_is_comparison(&w->to->answer))
+		return false;
+	vec_for (row, &w->to->answer.rows)
+		vec_for (study, &row->group->studies)
+			has_unpassed_row[*study] |=
+				verdicts_of_group(verdicts, row->group) != VERDICT_PASSED;
+	for (size_t study = 0; study < w->model->studies.n; study++)
+		if (verdicts->of_study[study] == VERDICT_PASSED && !has_unpassed_row[study])
+			return true;
+	return false;
 }
 
 void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 {
-	if (o->n || verdict_is_trouble(w->to->verdicts.worst))
+	if (verdict_has_passing_variant(w)) {
+		w->to->headline.sentence = phrase_upper_first(recovered_sentence(w, o));
+		add_fact(w, FINDING_VERDICT, "%s", w->to->headline.sentence);
+	} else if (o->n || verdict_is_trouble(w->to->verdicts.worst)) {
 		say_verdict(w, o);
-	else
+	} else {
 		say_no_trial(w);
+	}
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
-		say_drills_with(w, verdict);
+		say_who_has(w, verdict);
 }

@@ -39,5 +39,5 @@ const char *writer_study_prefix(const struct finding_writer *w, size_t study)
 {
 	if (w->model->studies.n == 1)
 		return "";
-	return textf("%s: ", w->model->studies.v[study].label);
+	return textf("%s: ", w->model->studies.v[study].title);
 }

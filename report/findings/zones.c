@@ -18,7 +18,7 @@ static void add_finding(const struct model *model, const struct model_arm *arm,
 	if (has_other_cluster && arm->cluster != MODEL_NO_CLUSTER)
 		finding.text = textf("%s: %s", model->clusters.v[arm->cluster].label, finding.text);
 	if (model->studies.n > 1)
-		finding.text = textf("%s: %s", model->studies.v[arm->study].label, finding.text);
+		finding.text = textf("%s: %s", model->studies.v[arm->study].title, finding.text);
 	vec_push(found, finding);
 }
 

@@ -65,6 +65,9 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 	const char *needs = textf("A comparison needs %d %s on each side", COMPARE_UNITS_NEEDED,
 				  compare_counted_name(pair));
 
+	if (compare_lacks_rounds(pair))
+		return textf("%s, because drills in a row share the drift of their machines.",
+			     needs);
 	if (pair->unit != COMPARE_TURN)
 		return textf("%s, but there are only %zu.", needs, compare_n_units(pair));
 	return textf("%s. Consecutive trials of one set-up are not independent, so this drill has "
@@ -81,8 +84,7 @@ static const char *method_note(const struct answer *answer)
 		[COMPARE_TRIAL] = "run in random order",
 		[COMPARE_ROUND] = "each represented by the sum of its times",
 		[COMPARE_TURN] = "counting each series of consecutive trials as one",
-		[COMPARE_DRILL] = ("each represented by its median, because trials within a drill "
-				   "are not independent"),
+		[COMPARE_DRILL] = "compared within each round",
 	};
 	const struct compare_pair *fewest = NULL;
 	bool all_alike = true;
@@ -98,7 +100,7 @@ static const char *method_note(const struct answer *answer)
 	}
 	if (!fewest)
 		return NULL;
-	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED)
+	if (compare_n_units(fewest) < COMPARE_UNITS_NEEDED || compare_lacks_rounds(fewest))
 		return too_few_note(answer, fewest);
 	return textf("The tests are based on %s%zu %s per set-up, %s. The significance level is "
 		     "5%% per metric.",

@@ -11,7 +11,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { N_COUNT_COLUMNS = 3, N_COLUMNS_OF_TIME = 3 };
+enum { N_COUNT_COLUMNS = 4, N_COLUMNS_OF_TIME = 3 };
 enum { LONG_LABEL = 24 }; /* With a longer one, a terminal gets a column for each factor. */
 enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 
@@ -19,14 +19,15 @@ enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 struct layout {
 	const struct answer *answer;
 	const struct grouping *grouping;
-	VEC(struct answer_row) rows; /* those of the answer, if it compares set-ups */
+	answer_rows rows;		 /* those of the answer, if it compares set-ups */
+	const struct verdicts *verdicts; /* NULL: the verdict above the table holds for each row */
 	unsigned output;
 	bool is_by_factor;	/* each factor has a column */
 	bool has_sizes;		/* the number of master-eligible nodes varies */
 	bool has_failures;	/* some trial did not recover, or was not measured */
 	bool has_time_outs;	/* of these, some did not recover */
 	enum stats_figure tail; /* the p95, or the worst time if a set-up has too few trials */
-	bool has_verdicts;	/* some pair had enough trials for a test */
+	bool has_tests;		/* some pair had enough trials for a test */
 };
 
 bool section_begins_with_set_ups(const struct report *report)
@@ -51,7 +52,7 @@ struct report section_compared(const struct report *report)
 	struct report compared = *report;
 	struct recording *recording;
 
-	if (!answer->rows.n)
+	if (!answer_fills_table(answer))
 		return compared;
 	recording = keep_alloc(sizeof *recording);
 	*recording = *report->recording;
@@ -59,6 +60,17 @@ struct report section_compared(const struct report *report)
 	recording->grouping = *answer->grouping;
 	compared.recording = recording;
 	return compared;
+}
+
+struct report section_for_programs(const struct report *report)
+{
+	struct recording *recording = keep_alloc(sizeof *recording);
+	struct report copy = *report;
+
+	*recording = *report->recording;
+	recording->grouping.uses_drill_names = false;
+	copy.recording = recording;
+	return copy;
 }
 
 /* ---- the layout ---- */
@@ -76,10 +88,6 @@ static bool is_baseline(const struct layout *layout, const struct answer_row *ro
 /* If nothing is compared, each group is a row, and its own baseline. */
 static void add_rows(const struct recording *compared, struct layout *layout)
 {
-	vec_for (row, &layout->answer->rows)
-		keep_push(&layout->rows, *row);
-	if (layout->rows.n)
-		return;
 	vec_for (group, &layout->grouping->groups) {
 		struct answer_row row = {.group = group,
 					 .label = group_brief_label(layout->grouping, group),
@@ -93,17 +101,35 @@ static void add_rows(const struct recording *compared, struct layout *layout)
 	}
 }
 
-static struct layout layout_of(const struct report *compared)
+static bool needs_row_verdicts(const struct report *compared)
+{
+	const struct model *model = &compared->recording->model;
+
+	return findings_do_rows_differ(compared->findings) ||
+	       (model->studies.n > 1 && verdicts_have_objective(model));
+}
+
+static bool is_in_labels(const struct layout *layout, size_t factor)
+{
+	return layout->answer->of.v[0].varies[factor] &&
+	       !factor_has(&layout->grouping->not_for_people, layout->grouping->names.v[factor]);
+}
+
+static struct layout layout_of(const struct report *compared, bool is_of_answer)
 {
 	struct layout layout = {.answer = &compared->findings->answer,
 				.output = compared->output,
 				.tail = STATS_P95};
 	bool has_long_label = false;
 
-	layout.grouping =
-		layout.answer->rows.n ? layout.answer->grouping : &compared->recording->grouping;
+	layout.grouping = is_of_answer ? layout.answer->grouping : &compared->recording->grouping;
 	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible");
-	add_rows(compared->recording, &layout);
+	if (needs_row_verdicts(compared))
+		layout.verdicts = &compared->findings->verdicts;
+	if (is_of_answer)
+		layout.rows = layout.answer->rows;
+	else
+		add_rows(compared->recording, &layout);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
 		layout.has_time_outs |= row->group->n_censored > 0;
@@ -114,10 +140,10 @@ static struct layout layout_of(const struct report *compared)
 
 			if (estimate->n && estimate->of[STATS_P95].needs)
 				layout.tail = STATS_MAX;
-			layout.has_verdicts |= pair && pair->verdict != COMPARE_TOO_FEW;
+			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
 		}
 	}
-	layout.is_by_factor = layout.output == IN_TERMINAL && layout.answer->rows.n &&
+	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
 			      (layout.has_failures || has_long_label);
 	return layout;
 }
@@ -163,7 +189,7 @@ static int digits_of(const struct layout *layout, enum metric metric)
 static void add_time_heads(const struct layout *layout, enum metric metric,
 			   struct section_column ret[N_COLUMNS_OF_TIME])
 {
-	const char *against = layout->has_verdicts ? difference_head(layout) : "";
+	const char *against = layout->has_tests ? difference_head(layout) : "";
 	const struct section_column columns[N_COLUMNS_OF_TIME] = {
 		COL(SECONDS, "median"),
 		COL(SECONDS, layout->tail == STATS_MAX ? "worst" : "p95"),
@@ -221,7 +247,7 @@ static size_t add_key_heads(const struct layout *layout, struct section_column *
 		return n;
 	ret[0].only = IN_PAGE | IN_WORKBOOK;
 	for (size_t i = 0; i < layout->grouping->names.n; i++)
-		if (layout->answer->of.v[0].varies[i])
+		if (is_in_labels(layout, i))
 			ret[n++] = factor_column(layout->grouping->names.v[i]);
 	return n;
 }
@@ -290,8 +316,8 @@ static void add_shift(struct section_table *table, const struct compare_pair *pa
 /* The page has no room for a column in which nothing differs. */
 static bool has_shift_column(const struct layout *layout, enum metric metric)
 {
-	if (!layout->has_verdicts || layout->output != IN_PAGE)
-		return layout->has_verdicts;
+	if (!layout->has_tests || layout->output != IN_PAGE)
+		return layout->has_tests;
 	vec_for (row, &layout->rows)
 		if (row->pairs[metric] && compare_is_different(row->pairs[metric]))
 			return true;
@@ -309,13 +335,22 @@ static void add_time_cells(struct section_table *table, const struct layout *lay
 	add_shift(table, has_shift_column(layout, metric) ? row->pairs[metric] : NULL);
 }
 
+static void add_row_verdict(struct section_table *table, enum verdict verdict)
+{
+	section_cell(table, verdict_rows[verdict].words);
+	if (verdict_is_trouble(verdict))
+		section_mark(table);
+}
+
 static void add_row(struct section_table *table, const struct layout *layout,
 		    const struct answer_row *row)
 {
 	add_name(table, layout, row);
 	for (size_t i = 0; layout->is_by_factor && i < layout->grouping->names.n; i++)
-		if (layout->answer->of.v[0].varies[i])
-			section_cell(table, group_level_text(layout->grouping, row->group, i));
+		if (is_in_labels(layout, i))
+			section_cell(table, group_level_name(layout->grouping, row->group, i));
+	if (layout->verdicts)
+		add_row_verdict(table, verdicts_of_group(layout->verdicts, row->group));
 	section_number(table,
 		       layout->has_sizes && row->survives >= 0 ? (double)row->survives : NAN);
 	section_count(table, row->group->n_trials, TRIALS_ENDED);
@@ -338,6 +373,9 @@ static const struct section_table *add_table(const struct layout *layout, struct
 	size_t n = add_key_heads(layout, columns);
 	bool is_terminal = layout->output == IN_TERMINAL;
 
+	if (layout->verdicts)
+		columns[n++] =
+			(struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, TEXT, "verdict");
 	columns[n++] = optional(
 		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
 	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
@@ -399,17 +437,17 @@ static void add_charts(const struct report *compared, const struct layout *layou
 void section_set_ups(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared);
+	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer));
 	const struct section_table *table = add_table(&layout, ret);
 
-	if (layout.has_verdicts && report->output == IN_WORKBOOK)
+	if (layout.has_tests && report->output == IN_WORKBOOK)
 		section_note(
 			ret,
 			"%s: the typical difference between two trials (Hodges-Lehmann estimate).",
 			difference_head(&layout));
 	section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
-		section_findings_of(report->findings, FINDING_SHIFT, ret);
+		section_findings_of(report->findings, FINDING_IN_TABLE, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
 
 	if (report->output == IN_WORKBOOK ||
@@ -420,10 +458,10 @@ void section_set_ups(const struct report *report, struct section *ret)
 void section_against_baseline(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared);
+	struct layout layout = layout_of(&compared, report->findings->answer.rows.n > 0);
 	struct section_table *table;
 
-	if (!layout.has_verdicts)
+	if (!layout.has_tests)
 		return;
 	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
 			      COL(SHIFT, difference_head(&layout)), COL(SHIFT_INTERVAL, "95% CI"),

@@ -1,10 +1,12 @@
 #include "report/verbs/joined.h"
 #include "lib/cli/log.h"
+#include "lib/format/text.h"
 #include "report/findings/integrity.h"
 #include "report/merge/files.h"
 #include "report/out/interrupt.h"
 #include "report/out/output.h"
 #include <stdlib.h>
+#include <string.h>
 
 struct source {
 	const char *path;
@@ -77,6 +79,24 @@ static void note_file(const struct sources *sources, const char *path, struct mo
 	}
 }
 
+/* "before" of "drills/before.sqlite". The folder stays if another file has the same name. */
+static const char *title_of(const struct model *model, const struct model_study *study)
+{
+	const char *name = basename(study->path);
+	bool shares_file = false;
+
+	vec_for (other, &model->studies) {
+		if (other->path == study->path)
+			shares_file |= other != study;
+		else if (other->path && str_same(basename(other->path), basename(study->path)))
+			name = study->path;
+	}
+	if (str_ends(name, ".sqlite"))
+		name = textf("%.*s", (int)(strlen(name) - strlen(".sqlite")), name);
+	name = keep(text_clean(name));
+	return shares_file ? textf("%s: %s", name, study->title) : name;
+}
+
 static void note_files(const struct merging *m, const struct sources *sources,
 		       struct recording *recording)
 {
@@ -88,6 +108,9 @@ static void note_files(const struct merging *m, const struct sources *sources,
 		vec_for (source, &m->studies)
 			if (source->taken && str_same(source->uuid, study->uuid))
 				note_file(sources, *source->path, study);
+	vec_each (study, &recording->model.studies)
+		if (study->path)
+			study->title = title_of(&recording->model, study);
 }
 
 int joined_open(const struct opt_args *paths, const struct selection *selection,
@@ -96,8 +119,10 @@ int joined_open(const struct opt_args *paths, const struct selection *selection,
 	struct merging m = {.paths = *paths};
 	struct sources sources = {0};
 
-	if (paths->n == 1)
-		return recording_open(paths->v[0], selection, ret, err);
+	if (paths->n == 1) {
+		recording_open(paths->v[0], selection, ret, err);
+		goto out;
+	}
 	if (merge_choose(&m, err) || check_sources(&m, &sources, err) ||
 	    open_merged(&m, selection, ret, err))
 		goto out;
@@ -106,6 +131,8 @@ int joined_open(const struct opt_args *paths, const struct selection *selection,
 	*store_verdict(ret->store) = sources.seal;
 	note_files(&m, &sources, ret);
 out:
+	if (!err->code)
+		grouping_name_drills(&ret->grouping, &ret->model);
 	merge_done(&m);
 	return err->code;
 }

@@ -8,6 +8,7 @@ size_t made_study(struct model *model, const char *name)
 							.uuid = textf("%zu", model->studies.n),
 							.name = name,
 							.label = name,
+							.title = name,
 							.is_finished = true});
 	return model->studies.n - 1;
 }

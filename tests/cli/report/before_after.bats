@@ -27,35 +27,20 @@ words() { "$@" | tr -s ' \n' ' '; }
     own before.sqlite 1 30s 50
     own after.sqlite 2 5s
     rejoin summary before.sqlite after.sqlite | tee two.txt
-    grep -E '^The median time without a stable master was (49|50)\.[0-9] s shorter with cluster.publish.timeout 5s' two.txt
+    grep -E '^Median time without a stable master: 50\.[0-9] s with cluster.publish.timeout 30s, 0\.[0-9]+ s with 5s' two.txt
     [ "$(grep -cE '^(30s|5s) +3( +[0-9.]+){6}$' two.txt)" -eq 2 ]
     [ "$(grep -c chance two.txt)" -eq 1 ]
-    catalog < two.txt | grep -F '{only_repeated_drills}'
 
     rejoin merge all.sqlite before.sqlite after.sqlite
     rejoin summary all.sqlite | diff - two.txt
     rejoin page before.sqlite after.sqlite -o two.html
     rejoin page all.sqlite
-    local common='/rejoin verify/d; /#overview/d; /id="overview"/,/<.section>/d; s/\bx[0-9]+//g'
-    diff <(sed -E "$common" all.html) <(sed -E "$common" two.html)
+    diff <(sed '/<.header>/q' all.html) <(sed '/<.header>/q' two.html)
     grep -F 'rejoin verify after.sqlite --head' two.html
     rejoin workbook before.sqlite after.sqlite
     python -W ignore "$root/tests/cli/report/workbook.py" all.sqlite comparison.xlsx
     unzip -p comparison.xlsx xl/sharedStrings.xml | grep -F '>cluster.publish.timeout 30s<'
     [ -z "$(ls -A "$TMPDIR")" ]
-}
-
-@test "six drills on each side are tested" {
-    for i in 1 2 3 4 5 6; do
-        own "before-$i.sqlite" "$i" 30s 50
-        own "after-$i.sqlite" "1$i" 5s
-    done
-    words rejoin summary before-?.sqlite after-?.sqlite | tee said
-    grep -E '^The time without a stable master is (49|50)\.[0-9] s shorter with cluster.publish.timeout 5s than with 30s\.' said
-    grep -E ' 30s 18 .* 5s 18 ' said
-    [ "$(grep -c chance said)" -eq 0 ]
-    rejoin page before-?.sqlite after-?.sqlite
-    grep -F 'class="advice">The time without a stable master is ' clusters.html
 }
 
 @test "real drills are named after their versions, whatever their formats" {
@@ -70,8 +55,9 @@ words() { "$@" | tr -s ' \n' ' '; }
 @test "the published study says what its setting copies, and keeps its drills apart" {
     for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
     words rejoin summary idle.sqlite writes.sqlite no-delay.sqlite | tee said
-    grep -E '^With index.unassigned.node_left.delayed_timeout 0ms, a trial typically copied 109.2 MB of shard files; with 1m, it copied none\. index' said
-    grep -E ' idle 1m 300000 [0-9.]+ 4 0 0.0 0.0 steady writes 1m .* idle, no delay 0ms 300000 [0-9.]+ 0 8 109.2 109.2 ' said
+    grep -F 'copied per trial: none with "idle", 109.2 MB with "idle, no delay", none with "steady writes".' said
+    grep -E ' idle 300000 [0-9.]+ 4 0 0.0 0.0 steady writes .* idle, no delay 300000 [0-9.]+ 0 8 109.2 109.2 ' said
+    grep -F 'delayed_timeout (idle: 1m; steady writes: 1m; idle, no delay: 0ms)' said
 }
 
 @test "what is wrong with one file names that file" {
@@ -154,9 +140,9 @@ holds() {
     holds small.sqlite 20000 0 0 2
     HEALTH=yellow holds large.sqlite 300000 31 - 41
     rejoin summary small.sqlite large.sqlite | tee said
-    grep -E '^20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
-    grep -E '^300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
-    words cat said | grep -F 'With 300,000 documents, a trial typically copied 36.0 MB of shard files; with 20,000 documents, it copied none.'
+    grep -E '^small, 20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
+    grep -E '^large, 300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
+    words cat said | grep -F 'copied per trial: none with "small, 20,000 documents", 36.0 MB with "large, 300,000 documents".'
     grep -F 'The amount of data copied is unknown for 1 of 6 trials' said
     grep -F 'In 3 trials, the cluster was already yellow before the fault' said
     rejoin page small.sqlite large.sqlite -o both.html

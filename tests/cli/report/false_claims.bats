@@ -34,7 +34,6 @@ words() { "$@" | tr -s ' \n' ' '; }
         grep -F 'Failover: every trial with B was slower than every trial with A (15.2 to 18.7 s versus 3.90 to 4.38 s)'
     rejoin-report merge "$tmp/both.sqlite" "$tmp"/machine-retries-[35].sqlite
     refuses 2 'the kernel setting net.ipv4.tcp_retries2 (3; 5)' rejoin-report summary "$tmp/both.sqlite" --pool
-    words rejoin-report summary "$tmp/both.sqlite" | grep -F ' shorter with net.ipv4.tcp_retries2 3 than '
 }
 
 @test "programs keep the rejoin and the boot of a node that was only paused" {

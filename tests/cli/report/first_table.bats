@@ -26,8 +26,12 @@ check() {
     { echo "from first_table import *"; cat; } | PYTHONPATH=tests/cli/report python -B -W ignore - "$tmp/a"
 }
 
-@test "several drills give one row for each size, the same in summary, page and workbook" {
+@test "repetitions of a study give one answer, and on request one row for each size, in summary, page and workbook" {
     reports "$BATS_FILE_TMPDIR/drills.sqlite"
+    python -W ignore tests/cli/report/workbook.py "$BATS_FILE_TMPDIR/drills.sqlite" "$tmp/a.xlsx"
+    [ "$(grep -cE '^three-four-five .2026-01-0[12]., [345] master-eligible ' "$tmp/a.txt")" -eq 6 ]
+    diff <(sed '/^$/q' "$tmp/a.txt") <(rejoin summary "$BATS_FILE_TMPDIR/drills.sqlite" --pool | sed '/^$/q')
+    reports "$BATS_FILE_TMPDIR/drills.sqlite" --by size,fault
     python -W ignore tests/cli/report/workbook.py "$BATS_FILE_TMPDIR/drills.sqlite" "$tmp/a.xlsx"
     check << 'END'
 assert [row[:3] for row in sheet_rows] == [["3 master-eligible", 1, 20], ["4 master-eligible", 1, 20], ["5 master-eligible", 2, 20]], sheet_rows
@@ -88,12 +92,12 @@ END
     check << 'END'
 assert sheet_heads.count("median") == 4 and "Time to green" in sheet_text and "green [s]" in text.replace("\u00a0", " ")
 assert len(book["Summary"]._charts) == 4 and "<b>Time to green" in page[:page.index("</header>")]
-assert headline.startswith("The median time to green was 24.1 s shorter with indices 0 than with 600"), headline
+assert headline.startswith("Median failover: 1.27 s with indices 0, 1.95 s with 150, 3.72 s with 600"), headline
 END
     rejoin compare "$tmp/study.sqlite" --by size | grep -F '* Use 3 master-eligible nodes.'
     reports "$tmp/study.sqlite" --metric reelection
     check << 'END'
-assert sheet_heads.count("median") == 1 and "median re-election time was 1.06 s shorter" in headline, headline
+assert sheet_heads.count("median") == 1 and headline.startswith("Median re-election time: "), headline
 assert "Longest re-election time of 18 trials: 4.79 s" in text and not re.search("green|Slowest", text), text
 END
 }

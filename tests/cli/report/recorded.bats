@@ -65,16 +65,15 @@ setup() {
     grep -E 'for 5s +5 of 6 +1 of 6$' <<< "$output"
 }
 
-@test "two drills whose trials do not overlap: the summary names the kernel setting" {
+@test "two drills whose trials do not overlap: the summary names the kernel setting, and no winner" {
     for n in 3 5; do
         xz -dc "data/studies/failures/recordings/machine-retries-$n.sqlite.xz" > "$BATS_TEST_TMPDIR/$n.sqlite"
     done
     cd "$BATS_TEST_TMPDIR"
     rejoin-report merge --quiet both.sqlite 3.sqlite 5.sqlite
     rejoin-report summary both.sqlite > said.txt
-    head -1 said.txt | grep '^The median failover time was .* shorter with net.ipv4.tcp_retries2 3 '
-    grep -F 'Rejoin: every trial with net.ipv4.tcp_retries2 5 was slower' said.txt
-    catalog 100 < said.txt | grep -F '{only_repeated_drills}'
+    head -1 said.txt | grep -E '^Median failover: 1[5-8]\.[0-9] s with net.ipv4.tcp_retries2 5, [34]\.[0-9]+ s with 3 '
+    [ "$(grep -cE 'shorter|slower' said.txt)" -eq 0 ]
 }
 
 # unpack STUDY NAME...: sets db to a published recording, or to the merge of several

@@ -43,8 +43,8 @@ verdicts() { rejoin metrics "$1" | grep -oP '^rejoin_verdict.*verdict="\K\w+' | 
     drill spring study.rto=30s
     drill autumn study.rto=100ms
     rejoin summary spring.sqlite autumn.sqlite | tr -s '\n ' ' ' > said
-    grep -F 'Verdict of autumn: Failed (objective).' said
-    grep -F 'Verdict of spring: Passed.' said
+    grep -F 'Verdict of "autumn": Failed (objective).' said
+    grep -F 'Verdict of "spring": Passed.' said
 }
 
 @test "a changed recording has not passed" {

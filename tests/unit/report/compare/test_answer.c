@@ -177,6 +177,9 @@ static void several_drills(void **state)
 		for (size_t n = 1; n <= 7; n++) {
 			const struct compare_pair *d;
 
+			/* A few drills of the same faults have their own rows, unless they are
+			 * pooled. */
+			r.model.is_pooled = kinds[k] == &faults && n > 1 && n <= ANSWER_MAX_NAMED;
 			drill.base_s = (double)(n * n);
 			add_drill(&r, &drill);
 			d = difference_of(ask(&r));

@@ -497,8 +497,8 @@ static void studies(void **state)
 	check_order(&f, "The compared trials ran at different times, so a change in machine "
 			"performance could be mistaken for a real difference.");
 	check_sentence(&f, 0, 0,
-		       "Re-election: too few drills to compare s and t (1 and 1; at least 6 of "
-		       "each are needed).");
+		       "Re-election: too few drills to compare s and t (1 and 1; a test needs 6 "
+		       "rounds in which they alternate).");
 }
 
 /* Six drills with 3 and six with 4 nodes: their medians are compared, however many trials they
@@ -525,9 +525,17 @@ static void drills(void **state)
 	assert_int_equal(p->n_a, 6);
 	near(p->p, 2.0 / 924);
 	near(p->of_a->of[STATS_P50].value, 3);
-	check_sentence(&f, 0, 0,
-		       "Re-election: typically 6.00 s longer with 4 than with 3 master-eligible "
-		       "nodes (95% CI: 3.00 to 9.00 s; longer in 100% of drill pairs; p = 0.002).");
+	assert_int_equal(p->verdict, COMPARE_TOO_FEW);
+
+	/* The same drills in alternation. */
+	for (int i = 0; i < 12; i++)
+		f.model.studies.v[i].created_utc_us = 2 * (i % 6) + ((i < 6) == (i % 2));
+	compare(&f, NULL, NULL, METRIC_REELECTION);
+	p = f.of.all.v[0].pairs.v;
+	assert_int_equal(p->test, COMPARE_PAIRED_T);
+	assert_int_equal(p->n_rounds, 6);
+	assert_int_equal(p->verdict, COMPARE_SHOWN);
+	assert_true(fabs(p->shift_s - 6) < 1e-6);
 }
 
 /* Two nodes, restarted one after the other: a round counts as one, with the sum of its times. */

@@ -97,6 +97,10 @@ static const char *advice_text(const struct set_up *set_ups, size_t n)
 	return advice_of(study_of(set_ups, n, N_ROUNDS)).text;
 }
 
+#define NO_GAIN                                                                                    \
+	"With 4 master-eligible nodes, a cluster tolerates no more simultaneous failures than "    \
+	"with 3"
+
 static void the_smallest_size_of_each_tolerance(void **state)
 {
 	(void)state;
@@ -112,8 +116,17 @@ static void the_smallest_size_of_each_tolerance(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 2, .failover_s = 1}, {.size = 3, .failover_s = 1},
 				    {.size = 4, .failover_s = 0.5})),
-		"Use 3 master-eligible nodes. Going to 4 does not let the cluster tolerate more "
-		"simultaneous failures; the failover time is then 0.50 s shorter.");
+		"Use 3 master-eligible nodes. " NO_GAIN
+		"; the failover time is then 0.50 s shorter.");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 4, .failover_s = 1}, {.size = 5, .failover_s = 1.5})),
+		"Use 5 master-eligible nodes rather than 4 to tolerate two failures at once; a "
+		"failover then takes 0.50 s longer. " NO_GAIN ".");
+	assert_string_equal(
+		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
+				    {.size = 4, .failover_s = 1})),
+		"No cluster size can be recommended based on this drill. " NO_GAIN
+		". With 3 master-eligible, the drill failed.");
 }
 
 static void no_size_that_failed(void **state)
@@ -131,12 +144,14 @@ static void no_size_that_failed(void **state)
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 4, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 5, .failover_s = 1})),
-		"Use 5 master-eligible nodes. With 3 or 4 master-eligible, the cluster lost "
+		"Use 5 master-eligible nodes. " NO_GAIN
+		". With 3 or 4 master-eligible, the cluster lost "
 		"quorum.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
-		"No cluster size can be recommended based on this drill.");
+		"No cluster size can be recommended based on this drill. With 3 or 5 "
+		"master-eligible, the drill failed.");
 }
 
 static void no_size_that_missed_what_the_plan_asks(void **state)
@@ -172,18 +187,20 @@ static void few_trials_give_no_cost(void **state)
 #define SLOW "{\"throttle\": \"40mb\"}"
 #define FAST "{\"throttle\": \"200mb\"}"
 
-static void a_setting_is_judged_by_the_time_that_it_changes(void **state)
+static void a_setting_is_judged_by_the_time_that_was_asked_for(void **state)
 {
-	(void)state;
+	struct recording *recording =
+		study_of(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
+				 {.size = 3, .failover_s = 1, .green_s = 10, .factors = FAST}),
+			 N_ROUNDS);
+
+	assert_string_equal(advice_of(recording).text,
+			    "Median failover: 1.00 s with throttle 40mb, 1.01 s with 200mb (8 "
+			    "trials each). These times show no significant difference.");
+	recording->metrics_asked = recording->metrics[METRIC_REDUNDANCY] = true;
 	assert_string_equal(
-		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
-				    {.size = 3, .failover_s = 1, .green_s = 10, .factors = FAST})),
+		advice_of(recording).text,
 		"The time to green is 20.0 s shorter with throttle 200mb than with 40mb.");
-	assert_string_equal(
-		advice_text(SET_UPS({.size = 3, .failover_s = 1, .green_s = 30, .factors = SLOW},
-				    {.size = 3, .failover_s = 1, .green_s = 30, .factors = FAST})),
-		"There is no significant difference in any time between throttle 40mb and throttle "
-		"200mb.");
 	/* The sizes are then only the cases in which it was tried. */
 	assert_string_equal(advice_text(SET_UPS({.size = 3, .failover_s = 1, .factors = SLOW},
 						{.size = 3, .failover_s = 2, .factors = FAST},
@@ -203,34 +220,6 @@ static void add_own_drill(struct recording *recording, const char *name, int64_t
 			   .documents = documents,
 			   .copied_bytes = documents * 100}),
 		  3);
-}
-
-static void rows_are_named_after_the_amount_of_data(void **state)
-{
-	struct recording recording = {0};
-	struct advice advice;
-
-	(void)state;
-	add_own_drill(&recording, "shop", 30000, 10);
-	add_own_drill(&recording, "shop", 301234, 20);
-	advice = advice_of(&recording);
-	assert_string_equal(
-		advice.text,
-		"The median time to green was 10.0 s shorter with 30,000 documents than with "
-		"300,000 documents. With 300,000 documents, a trial typically copied 30.1 MB of "
-		"shard files; with 30,000 documents, it copied 3.0 MB.");
-	assert_string_equal(advice.doubt, "Each row is a single drill. You would need to repeat "
-					  "the drills to rule out chance.");
-
-	/* A cluster that grows a little is still the same set-up, and six drills allow a test. */
-	for (int i = 1; i < 6; i++) {
-		add_own_drill(&recording, "shop", 30000 + i * 100, 10 + i * 0.1);
-		add_own_drill(&recording, "shop", 301234 + i * 500, 20 + i * 0.1);
-	}
-	assert_int_equal(answer_of(&recording).rows.n, 2);
-	assert_int_equal(answer_of(&recording).rows.v[1].pairs[METRIC_REDUNDANCY]->verdict,
-			 COMPARE_SHOWN);
-	assert_null(advice_of(&recording).doubt);
 }
 
 static void rows_are_named_after_the_drills(void **state)
@@ -257,8 +246,7 @@ int main(void)
 		cmocka_unit_test(no_size_that_failed),
 		cmocka_unit_test(no_size_that_missed_what_the_plan_asks),
 		cmocka_unit_test(few_trials_give_no_cost),
-		cmocka_unit_test(a_setting_is_judged_by_the_time_that_it_changes),
-		cmocka_unit_test(rows_are_named_after_the_amount_of_data),
+		cmocka_unit_test(a_setting_is_judged_by_the_time_that_was_asked_for),
 		cmocka_unit_test(rows_are_named_after_the_drills),
 	};
 

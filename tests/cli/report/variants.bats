@@ -1,0 +1,135 @@
+#!/usr/bin/env bats
+# A study of one's own cluster: which drills share a row, when an effect is claimed, and the first sheet.
+# bats file_tags=thorough
+load report_common.bash
+
+setup() { cd "$BATS_TEST_TMPDIR" || exit 1; }
+
+# check: runs the Python on standard input, with the names of variants.py
+check() {
+    { echo "import re; from variants import *"; cat; } | PYTHONPATH=$BATS_TEST_DIRNAME python -B -W ignore -
+}
+
+@test "drills with different names never share a row, and the report says which names it has combined" {
+    check << 'END'
+faults = ["--faults", "stop,kill"]
+files = [drill(name=name, late_s=5 * ("before" in name), options=faults) for name in ("before-1", "before 2026-01-31T03:00Z", "after")]
+summary = summary_in_any_order(files)
+assert summary.labels == ["stop, before", "stop, after", "kill, before", "kill, after"]
+assert re.search(r": [56]\.\d+ s before, [01]\.\d+ s after \(stop\); ", summary.headline)
+assert summary.findings.count("share a row: before 2026-01-31T03:00Z and before-1.") == 1
+assert Summary(*files, "--pool").labels == Summary(*files, "--by", "fault").labels == ["stop", "kill"]
+END
+}
+
+@test "files that nothing tells apart get their own rows, and what else differs is listed" {
+    check << 'END'
+faults = ["--faults", "stop,kill"]
+files = [drill("small", timeout="1s", heap_mb=512, options=faults), drill("large", timeout="1000ms", heap_mb=1024, options=faults)]
+summary = Summary(*files)
+assert summary.labels == ["small, stop", "small, kill", "large, stop", "large, kill"]
+assert "The drills also differ in heap (small: 512 MiB; large: 1024 MiB)." in summary.findings
+assert Summary(*files, "--pool").labels == ["stop", "kill"]
+rejoin("merge", "all.sqlite", *files)
+assert len(Summary("all.sqlite").rows) == 4
+# A recording that lacks the heap size differs in nothing that is known.
+assert "differ in" not in Summary(files[0], drill(timeout="1s", options=faults)).findings
+
+for folder in "ab":
+    pathlib.Path(folder).mkdir()
+at_once = [drill(f"{folder}/drill", sql="UPDATE study SET created_utc_us = 1767225600000000") for folder in "ab"]
+assert Summary(*at_once).labels == ["a/drill", "b/drill"]
+rejoin("merge", "at-once.sqlite", *at_once)
+assert sorted(Summary("at-once.sqlite").labels) == ["shop (drill 1)", "shop (drill 2)"]
+END
+}
+
+@test "a setting keeps drills apart although an older one has not recorded it, and so do more nodes" {
+    check << 'END'
+delay = "UPDATE effective_setting SET value = '0' WHERE name LIKE 'index.%'"
+files = [drill(), drill(), drill(sql=delay), drill(sql="DELETE FROM effective_setting WHERE name LIKE 'index.%'")]
+assert [label.split(" ", 1)[1] for label in Summary(*files).labels] == ["1m", "0", "not recorded"]
+assert Summary(*files[:2], drill(options=["--nodes", "5"])).labels == ["nodes (JVMs) 3", "nodes (JVMs) 5"]
+END
+}
+
+@test "a series that differs only in its data shows each amount" {
+    check << 'END'
+files = [drill(f"day{i}", documents=n * 1000) for i, n in enumerate([200, 280, 380])]
+assert Summary(*files).labels == ["day0, 200,000 documents", "day1, 280,000 documents", "day2, 380,000 documents"]
+END
+}
+
+@test "six rounds show an effect although the data grows, and five ask for one more" {
+    check << 'END'
+files = [drill(name=value, timeout=value, late_s=5 * (value == "30s"), documents=1000 * 2 ** i)
+         for i, value in enumerate("30s 5s 5s 30s 5s 30s 30s 5s 5s 30s 30s 5s".split())]
+summary = summary_in_any_order(files)
+assert re.fullmatch(r"The time without a stable master is [45]\.\d+ s shorter with cluster.publish.timeout 5s than with 30s\.", summary.headline)
+assert "To rule out" not in summary.findings
+assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
+summary = Summary(*files[:10])
+assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
+assert "run 2 more drills: 1 round with one drill of each variant, in random order" in summary.findings
+END
+}
+
+@test "drift is no effect, whether the drills ran in a row or in a fixed order" {
+    check << 'END'
+summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
+assert summary.headline.endswith("(6 drills each).") and not summary.is_shown
+assert "run 12 more drills: 6 rounds" in summary.findings
+summary = Summary(*[drill(timeout="30s" if i % 2 else "31s", late_s=3 * i) for i in range(12)])
+assert "no significant difference" in summary.headline
+END
+}
+
+@test "a setting is the cause only if nothing else differs" {
+    check << 'END'
+rounds = [(drill(name="old", late_s=5, heap_mb=512), drill(name="new", timeout="5s", heap_mb=512), drill(name="large", timeout="5s", heap_mb=1024))
+          for _ in range(6)]
+old, new, large = zip(*rounds)
+assert Summary(*old, *new).headline.endswith('with "new" than with "old". The only recorded difference is cluster.publish.timeout.')
+summary = summary_in_any_order(old + large)
+assert summary.headline.endswith("These drills differ in cluster.publish.timeout and heap, so no single cause is known.")
+assert "To find the cause, " in summary.findings
+END
+}
+
+@test "three sizes of one cluster are compared in rounds, and no even size is advised" {
+    check << 'END'
+files = [drill(name=size, size=int(size), late_s=4 * (size == "5")) for size in "345534453354543435"]
+summary = summary_in_any_order(files)
+assert re.fullmatch(r"Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; .* [34]\.\d+ s longer\.", summary.headline)
+assert "than with 3. Tolerating a failure means keeping a master." in summary.findings and "differ in" not in summary.findings
+assert Summary(*files, "--where", "size=4,5").headline.startswith("Use 5 master-eligible nodes rather than 4 ")
+sheet = first_sheet(*files)
+assert sum("Objective" in row for row in sheet) == 1 and sum("elasticsearch 8" in row for row in sheet) == 3
+END
+}
+
+@test "tuning that cures a missed RTO is no failure, but a node that is down or a broken seal comes first" {
+    check << 'END'
+before, after = drill(name="before", late_s=50), drill(name="after", timeout="5s")
+sheet = first_sheet(before, after)
+assert re.fullmatch(r"Median .*: 5[\d.]+ s before, [\d.]+ s after \(one drill each\)\.", sheet[1])
+assert [row.split(" | ")[:2] for row in sheet if re.search("Failed|Passed", row)] == [["before", "Failed (objective)"], ["after", "Passed"]]
+assert sum(row.count("10 s:") for row in sheet) == 1 and not any("address the cause" in row for row in sheet)
+
+sheet = first_sheet(before, drill(name="after", late_s=40))
+assert sheet[1].startswith("Median") and sheet[2].startswith("Failed") and any("address the cause" in row for row in sheet)
+assert "was left stopped" in first_sheet(before, drill(name="after", options=["--state", "killed"]))[1]
+sqlite3.connect(before).executescript("UPDATE study SET approver = 'somebody else'")
+assert "does not match its seal" in first_sheet(before, after)[0]
+END
+}
+
+@test "a row fails only for its own trials" {
+    check << 'END'
+slow_kill = """UPDATE metric SET lo_us = lo_us + 50000000, hi_us = hi_us + 50000000
+               WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM v_trial WHERE fault = 'kill')"""
+files = [drill(name=name, options=["--faults", "stop,kill"], sql=slow_kill) for name in ("before", "after")]
+assert [row["verdict"] for row in Summary(*files).rows] == 2 * ["passed"] + 2 * ["objective_missed"]
+assert first_sheet(*files)[2].startswith("Failed")
+END
+}

@@ -1,0 +1,76 @@
+"""Makes drills of one's own cluster in the current folder, and reads the reports on them. See variants.bats."""
+import itertools
+import json
+import pathlib
+import random
+import sqlite3
+import subprocess
+import sys
+
+import openpyxl
+
+TESTS = pathlib.Path(__file__).resolve().parents[2]
+HOUR_US = 3_600_000_000
+hours = itertools.count(1)
+
+
+def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documents=None, size=3, options=(), sql=""):
+    """Returns the file of a drill that begins an hour after the last one. Its RTO is 10 s."""
+    hour = next(hours)
+    path = f"{file or hour}.sqlite"
+    subprocess.run([sys.executable, TESTS / "cli/common/make-drill.py", path, "--sizes", str(size),
+                    "--nodes", str(size), "--trials", "3", "--warmup", "0", "--seed", str(hour), *options], check=True)
+    db = sqlite3.connect(path, isolation_level=None)
+    db.executescript(f"""
+        PRAGMA synchronous = OFF;
+        UPDATE study SET name = '{name}', rto_us = 10000000, created_utc_us = created_utc_us + {hour * HOUR_US};
+        UPDATE cluster SET driver = 'command', uuid = 'shop', n_indices = {hour if documents else 0};
+        DELETE FROM effective_setting;
+        UPDATE metric SET lo_us = lo_us + {late_s}000000, hi_us = hi_us + {late_s}000000 WHERE metric = 'lasting'""")
+    settings = {"cluster.publish.timeout": timeout, "index.unassigned.node_left.delayed_timeout": "1m",
+                "jvm.mem.heap_max_in_bytes": heap_mb and heap_mb << 20}
+    db.executemany("INSERT INTO effective_setting SELECT cluster_id, node_id, ?, ?, 'node' FROM node",
+                   [(setting, str(value)) for setting, value in settings.items() if value])
+    if documents:
+        db.execute("INSERT INTO amount SELECT trial_id, ?, 12, 1000, 3, 1000, 0, 0, 1, NULL FROM trial", (documents,))
+    db.executescript(sql)
+    db.close()
+    subprocess.run([sys.executable, TESTS / "seal/reseal.py", path], check=True)
+    return path
+
+
+def rejoin(*words):
+    return subprocess.run(["rejoin", *words], stdout=subprocess.PIPE, check=True, text=True).stdout
+
+
+class Summary:
+    def __init__(self, *words):
+        summary = json.loads(rejoin("summary", *words, "--format", "json"))
+        self.headline, self.rows = summary["answer"]["advice"], summary["answer"]["set_ups"]
+        self.labels = [row["label"] for row in self.rows]
+        self.findings = " ".join(finding["text"] for finding in summary["findings"])
+        self.is_shown = any(each and each["verdict"] == "shown" for row in self.rows
+                            for each in row["differences"].values())
+        print(self.headline, self.labels, self.findings, sep="\n")
+
+
+def summary_in_any_order(files):
+    """Returns the summary, after checking that no order and no merging changes its conclusions."""
+    shuffled = random.Random(1).sample(files, len(files))
+    merged = f"merged-{next(hours)}.sqlite"
+    rejoin("merge", "-q", merged, *shuffled)
+    first = Summary(*files)
+    for other in Summary(*reversed(files)), Summary(*shuffled), Summary(merged):
+        assert other.headline == first.headline
+        assert {row["label"]: row["verdict"] for row in other.rows} == {r["label"]: r["verdict"] for r in first.rows}
+    return first
+
+
+def first_sheet(*files):
+    """Returns its visible rows that are not empty."""
+    rejoin("workbook", "-q", *files, "-o", "book.xlsx")
+    sheet = openpyxl.load_workbook("book.xlsx", data_only=True)["Summary"]
+    rows = [" | ".join(str(cell.value) for cell in row if cell.value is not None).replace("\u00a0", " ")
+            for row in sheet.iter_rows() if not sheet.row_dimensions[row[0].row].hidden]
+    print(*filter(None, rows), sep="\n")
+    return list(filter(None, rows))
