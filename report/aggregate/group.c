@@ -273,14 +273,15 @@ int grouping_make(const struct model *model, const char *by, bool include_warmup
 	return 0;
 }
 
-/* NULL: its drills have several names. */
+/* NULL: its drills have several names, and the level is what these have in common. */
 static const char *shared_name(const struct model *model, const struct group *group)
 {
 	const char *name = model->studies.v[group->study].name;
+	bool is_only_number = !json_string_length(json_object_get(group->factors, "name"));
 
 	vec_for (study, &group->studies)
 		if (!str_same(model->studies.v[*study].name, name))
-			return NULL;
+			return is_only_number ? "numbered drills" : NULL;
 	return name;
 }
 

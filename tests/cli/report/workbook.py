@@ -197,7 +197,8 @@ class Check:
     def drawn_groups(self):
         """{number: ids of trials} of the first table, which may join the set-ups of several drills."""
         heads, *rows = self.book["Trials"].iter_rows(min_row=4, values_only=True)
-        if "compared as" not in heads:
+        has_rows_of_drills = any("each drill has its own rows" in str(cell.value) for cell in self.book["Summary"]["A"])
+        if "compared as" not in heads or has_rows_of_drills:
             return self.groups()
         out = {}
         for row in rows:
