@@ -1,0 +1,125 @@
+#!/usr/bin/env bats
+# Runs compare.sh and apply.sh exactly as docs/tune.md prints them, on a simulated cluster.
+# bats file_tags=thorough
+# shellcheck disable=SC2154 # sim_start's and bats's
+bats_require_minimum_version 1.5.0
+load ../common/sim_common.bash
+
+# printed_script NAME: NAME.sh from the page
+printed_script() { sed -n "/^# $1.sh /,/^\`\`\`/p" "$BATS_TEST_DIRNAME/../../../docs/tune.md" | sed '$d'; }
+
+# plan FILTER: writes drill.yml, changed by a jq filter. By default, every failover misses its RTO.
+plan() {
+    jq '.schema = 4 | .study.rto = "1ms" | .pause.hold = "0s" | .cluster.command.stop = ["sh", "stop.sh", "{node}"] | '"$1" \
+        "$sim/plan.yml" > drill.yml
+}
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    # The cluster has no master until rejoin has polled it many times, so even a busy machine sees the outage.
+    cat > stop.sh << 'END'
+touch sim/masterless
+rm "sim/up-$1"
+while [ -e "sim/pid-$1" ]; do sleep 0.02; done
+for _ in $(seq 15); do
+    touch sim/tell
+    while [ -e sim/tell ]; do sleep 0.02; done
+done
+rm sim/masterless
+END
+    printed_script compare > compare.sh
+    # shellcheck disable=SC2016 # apply.sh expands it
+    echo 'echo "$1" >> applied' > apply.sh
+    plan .
+}
+
+teardown() { sim_end; }
+
+# verdicts RECORDING...: the name and verdict of each drill, without duplicates
+verdicts() {
+    local db
+    for db; do rejoin summary "$db" --format json; done | jq -r '.studies[] | "\(.name) \(.verdict)"' | sort -u
+}
+
+# stopped_after N VERDICT: apply.sh ran N times, and the only result is one recording with this verdict
+stopped_after() {
+    local recordings=(study-*/*.sqlite)
+    [ "$(wc -l < applied)" -eq "$1" ]
+    [ "${#recordings[@]}" -eq 1 ]
+    [ "$(verdicts "${recordings[0]}")" = "$(head -n 1 applied) $2" ]
+    [ -z "$(find . -name '*.xlsx')" ]
+}
+
+@test "six rounds and a workbook, although one variant misses its RTO" {
+    printed_script apply | sed "s|localhost:9200|$(jq -r '.cluster.sizes[].hosts[0]' drill.yml)|" >> apply.sh
+    # Each variant has its own RTO, so that the verdicts do not depend on the machine's load.
+    cp drill.yml 40mb.yml
+    plan '.study.rto = "1m"'
+    cp drill.yml 200mb.yml
+    cp stop.sh 40mb.sh
+    cat >> apply.sh << 'END'
+cp "$1.yml" drill.yml
+if [[ $1 == 40mb ]]; then cp 40mb.sh stop.sh; else echo 'rm "sim/up-$1"' > stop.sh; fi
+END
+    bash compare.sh 40mb 200mb
+    [ "$(wc -l < applied)" -eq 12 ]
+    [ "$(xargs -n 2 < applied | grep -cxE '40mb 200mb|200mb 40mb')" -eq 6 ]
+    [ "$(verdicts study-*/40mb-round{1..6}.sqlite)" = "40mb objective_missed" ]
+    [ "$(verdicts study-*/200mb-round{1..6}.sqlite)" = "200mb passed" ]
+    python3 -m zipfile -t study-*/comparison.xlsx
+    all_up
+}
+
+@test "it stops after a failed cluster, which has the exit code of a missed RTO" {
+    # The election times out, but the cluster is healthy afterwards, so only the verdict can stop the script.
+    sed -i '3,$d' stop.sh
+    plan '.limits.reelection = "1s" | .poll.timeout = "5s" |
+        .cluster.command.start = ["sh", "-c", "rm -f sim/masterless; touch sim/up-n1"]'
+    run -1 bash compare.sh old new
+    [[ $output == *"compare.sh: stopped after a failure"* ]]
+    stopped_after 1 cluster_failed
+}
+
+@test "it continues after a missed RTO with an old schema, and stops when apply.sh fails" {
+    plan '.schema = 3'
+    echo 'mkdir only-once || exit 7' >> apply.sh
+    run -7 bash compare.sh old new
+    stopped_after 2 objective_missed
+}
+
+@test "it stops after a drill that missed its RTO and did not finish" {
+    plan '.trials = 2 | .hooks.before_trial = "mkdir only-once"'
+    run ! bash compare.sh old new
+    stopped_after 1 objective_missed
+}
+
+@test "it stops after ^C, and the node is back by then" {
+    local pid code=0
+    touch "$sim/start-waits"
+    # Job control gives the script its own process group, and keeps it from ignoring SIGINT.
+    set -m
+    bash compare.sh old new 3>&- &
+    pid=$!
+    set +m
+    wait_for start_waits
+    kill -INT -- "-$pid"
+    rm "$sim/start-waits"
+    wait "$pid" || code=$?
+    [ "$code" -eq 130 ]
+    [ "$(wc -l < applied)" -eq 1 ]
+    all_up
+}
+
+@test "it does not reuse the directory of an earlier attempt" {
+    mkdir bin study-now
+    printf '#!/bin/sh\necho now\n' > bin/date
+    chmod +x bin/date
+    PATH=$PWD/bin:$PATH run -1 bash compare.sh old new
+    [ ! -e applied ]
+}
+
+@test "it applies nothing to an unhealthy cluster" {
+    echo red > "$sim/health"
+    run -3 bash compare.sh old new
+    [ ! -e applied ]
+}
