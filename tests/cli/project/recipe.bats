@@ -67,6 +67,8 @@ END
     [ "$(verdicts study-*/40mb-round{1..6}.sqlite)" = "40mb objective_missed" ]
     [ "$(verdicts study-*/200mb-round{1..6}.sqlite)" = "200mb passed" ]
     python3 -m zipfile -t study-*/comparison.xlsx
+    rejoin summary study-*/{40mb,200mb}-*.sqlite --format json | jq -e '.answer.set_ups |
+        map(.verdict) == ["objective_missed", "passed"] and (.[1].differences.usable | .n == 6 and .verdict != "too_few")'
     all_up
 }
 
@@ -80,8 +82,8 @@ END
     stopped_after 1 cluster_failed
 }
 
-@test "it continues after a missed RTO with an old schema, and stops when apply.sh fails" {
-    plan '.schema = 3'
+@test "it continues after a missed RTO with an old schema and a warm-up, and stops when apply.sh fails" {
+    plan '.schema = 3 | .warmup = 1'
     echo 'mkdir only-once || exit 7' >> apply.sh
     run -7 bash compare.sh old new
     stopped_after 2 objective_missed
@@ -90,6 +92,12 @@ END
 @test "it stops after a drill that missed its RTO and did not finish" {
     plan '.trials = 2 | .hooks.before_trial = "mkdir only-once"'
     run ! bash compare.sh old new
+    stopped_after 1 objective_missed
+}
+
+@test "it stops after a drill that missed its RTO and a requirement" {
+    plan '.study.require = ["n>=2"]'
+    run -1 bash compare.sh old new
     stopped_after 1 objective_missed
 }
 
