@@ -176,15 +176,28 @@ static bool endangers_zone(const struct last_move *move)
 	return incident_is(move->incident->kind, INCIDENT_ZONE_AT_RISK);
 }
 
+static bool was_drilled_again(const struct model *model, const struct model_cluster *cluster)
+{
+	int64_t created_utc_us = model->studies.v[cluster->study].created_utc_us;
+
+	vec_for (other, &model->clusters)
+		if (str_same(other->uuid, cluster->uuid) &&
+		    model->studies.v[other->study].created_utc_us > created_utc_us)
+			return true;
+	return false;
+}
+
 /* Votes move whenever a voter restarts. That matters only if it has put a zone at risk, or if the
- * cluster outlives the drill. */
+ * cluster is still as the drill has left it. */
 static bool is_worth_a_finding(const struct model *model, const struct last_move *move)
 {
 	size_t cluster = move->arm->cluster;
 
 	if (endangers_zone(move) || cluster == MODEL_NO_CLUSTER)
 		return true;
-	return !str_same(model->clusters.v[cluster].driver, "local");
+	if (str_same(model->clusters.v[cluster].driver, "local"))
+		return false;
+	return !was_drilled_again(model, &model->clusters.v[cluster]);
 }
 
 static struct finding describe_move(const struct last_move *move)

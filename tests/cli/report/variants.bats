@@ -98,13 +98,14 @@ END
 
 @test "three sizes of one cluster are compared in rounds, and no even size is advised" {
     check << 'END'
-files = [drill(name=size, size=int(size), late_s=4 * (size == "5")) for size in "345534453354543435"]
+moved = "INSERT INTO incident (study_id, trial_id, kind, n, detail, at_us) VALUES (1, 1, 'vote_moved', 1, 'n4 now votes', 0)"
+files = [drill(name=size, size=int(size), late_s=4 * (size == "5"), sql=moved) for size in "345534453354543435"]
 summary = summary_in_any_order(files)
 assert re.fullmatch(r"Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; .* [34]\.\d+ s longer\.", summary.headline)
 assert "than with 3. Tolerating a failure means keeping a master." in summary.findings and "differ in" not in summary.findings
 assert Summary(*files, "--where", "size=4,5").headline.startswith("Use 5 master-eligible nodes rather than 4 ")
 sheet = first_sheet(*files)
-assert sum("Objective" in row for row in sheet) == 1 and sum("elasticsearch 8" in row for row in sheet) == 3
+assert [" ".join(sheet).count(words) for words in ("Objective", "elasticsearch 8", "now votes")] == [1, 1, 1]
 END
 }
 
