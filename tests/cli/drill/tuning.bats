@@ -100,7 +100,8 @@ refuses() {
     [ "$(value small.sqlite $HEAP)" = '268435456|node' ]
     [ "$(sqlite3 large.sqlite "SELECT count(*) FROM v_setting WHERE name = '$HEAP' AND value = '8589934592'")" -eq 3 ]
     [ -z "$(value unknown.sqlite $HEAP)" ]
-    rejoin verify unknown.sqlite --head "$head"
+    rejoin verify unknown.sqlite
+    rejoin verify unknown.sqlite --head "$head" | grep "^genuine  *$head"
 
     rejoin summary small.sqlite unknown.sqlite large.sqlite --pool --full | tr -s '\n ' ' ' | grep 'heap size'
     rejoin summary small.sqlite unknown.sqlite --pool --full > pooled
