@@ -161,7 +161,7 @@ static bool can_calculate(const struct sheet *sheet, const struct section_table 
 }
 
 static void add_row(struct sheet *sheet, const struct section_table *table, size_t first,
-		    bool calculated)
+		    const bool *is_shown, bool calculated)
 {
 	size_t group = group_of(table, first);
 	lxw_col_t col = 0;
@@ -172,7 +172,7 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 		enum style style =
 			style_with_digits(style_of(table, first + c), section_digits(cell->digits));
 
-		if (!section_has_column(table, c, IN_WORKBOOK))
+		if (!is_shown[c])
 			continue;
 		if (cell->instead == INSTEAD_NEEDS) {
 			sheet_text(sheet, col++, cell->text, STYLE_NEEDS);
@@ -255,12 +255,13 @@ static void add_charts(struct sheet *sheet, const struct section_table *table, l
 
 static void add_cells(struct sheet *sheet, const struct section_table *table)
 {
+	const bool *is_shown = section_shown_columns(table, IN_WORKBOOK);
 	bool calculated = can_calculate(sheet, table);
 
 	sheet->grouping = table->grouping ? table->grouping : sheet->book->grouping;
 	add_heads(sheet, table);
 	for (size_t i = 0; i < table->cells.n; i += table->n_columns)
-		add_row(sheet, table, i, calculated);
+		add_row(sheet, table, i, is_shown, calculated);
 }
 
 static void add_hidden(struct sheet *sheet, const struct section_table *table)
