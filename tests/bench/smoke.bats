@@ -42,6 +42,14 @@ prints() {
     [ -s "$build/bench-large.tsv" ]
 }
 
+@test "drills measures the reports of few and of many drills" {
+    run -0 "$BATS_TEST_DIRNAME/drills" --no-fail --few 1 --rounds 1 "$build"
+    for verb in workbook page summary; do
+        prints "^$verb +files$NUMBER s$NUMBER s$NUMBER$NUMBER MB"
+        prints "^$verb +merged$NUMBER s$NUMBER s$NUMBER$NUMBER MB"
+    done
+}
+
 @test "report measures the reports, verify and merge" {
     "$BIN/bench/big" "$build/bench/big.sqlite" 5
     run -0 "$BATS_TEST_DIRNAME/report" --rounds 1 --files 2 "$build"
