@@ -192,7 +192,7 @@ END
 # bats test_tags=slow
 @test "the formulas over several drills give the values written beside them" {
     command -v soffice || skip "LibreOffice is missing"
-    rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" -q -o "$tmp/a.xlsx"
+    rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" --by size -q -o "$tmp/a.xlsx"
     unzip -p "$tmp/a.xlsx" xl/worksheets/sheet1.xml | grep -qF 't_compared=3'
     python tests/cli/report/recalculate.py "$tmp/a.xlsx" "$tmp"
 }
