@@ -72,12 +72,10 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, textf("rejoin summary %s --full", path),
 			       "Next, find out why %zu trial%s could not be measured:",
 			       o->n_unmeasured, plural(o->n_unmeasured));
-	else if (verdict_has_passing_variant(w))
-		return;
 	else if (!o->n_missed && have_only_probes_failed(&o->gate))
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
 			       "Next, look at the searches, alerts and checks on the timeline:");
-	else if (o->n_missed || o->gate.n_of[GATE_FAIL])
+	else if ((o->n_missed || o->gate.n_of[GATE_FAIL]) && !verdict_has_passing_variant(w))
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next, look at the slowest trials, address the cause, and repeat "
 			       "the drill.");

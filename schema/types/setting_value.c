@@ -45,9 +45,11 @@ static void add_item(struct str *to, const char *item)
 	double number = strtod(item, &unit);
 
 	/* strtod also reads names such as "nano" and "1e5". */
-	if (unit == item || unit > item + strspn(item, "-0123456789."))
+	if (unit == item || unit > item + strspn(item, "-0123456789.")) {
 		str_add(to, item);
-	else if (!*unit || str_same(unit, "%"))
+		return;
+	}
+	if (!*unit || str_same(unit, "%"))
 		str_addf(to, "%.15g", *unit ? number / 100 : number);
 	else if (!add_in_largest_unit(to, number, unit, times) &&
 		 !add_in_largest_unit(to, number, unit, sizes))
