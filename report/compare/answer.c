@@ -126,9 +126,9 @@ static size_t place_of(const struct answer *answer, const struct answer_row *row
 	return (size_t)(row->group - answer->grouping->groups.v);
 }
 
-static void add_row(const struct answer *answer, const struct comparisons *of, size_t place,
-		    answer_rows *rows)
+static void add_row(struct answer *answer, size_t place)
 {
+	const struct comparisons *of = &answer->of.v[0];
 	const struct group *group = &answer->grouping->groups.v[place];
 	struct answer_row row = {.group = group,
 				 .label = group_label(answer->grouping, group, of->varies),
@@ -137,8 +137,8 @@ static void add_row(const struct answer *answer, const struct comparisons *of, s
 	size_t baseline = place;
 
 	row.survives = row.master_eligible > 0 ? (row.master_eligible - 1) / 2 : -1;
-	for (; row.baseline < rows->n; row.baseline++) {
-		size_t earlier = place_of(answer, &rows->v[row.baseline]);
+	for (; row.baseline < answer->rows.n; row.baseline++) {
+		size_t earlier = place_of(answer, &answer->rows.v[row.baseline]);
 
 		if (of->strata[earlier] == of->strata[place]) {
 			baseline = earlier;
@@ -147,7 +147,7 @@ static void add_row(const struct answer *answer, const struct comparisons *of, s
 	}
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		row.pairs[m] = find_pair(of, m, baseline, place);
-	keep_push(rows, row);
+	keep_push(&answer->rows, row);
 }
 
 bool answer_is_of_drills(const struct answer *answer)
@@ -171,33 +171,13 @@ bool answer_fills_table(const struct answer *answer)
 	return answer->rows.n && !answer->is_of_repetitions;
 }
 
-static answer_rows rows_of(const struct answer *answer, const struct comparisons *of)
-{
-	answer_rows rows = {0};
-
-	for (size_t g = 0; g < answer->grouping->groups.n; g++)
-		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
-			add_row(answer, of, g, &rows);
-	return rows;
-}
-
-/* The plan's factors come first in the grouping. */
-static const struct comparisons *comparisons_of_plan(const struct answer *answer)
-{
-	for (size_t i = 0; i < answer->grouping->names.n; i++)
-		vec_for (of, &answer->of)
-			if (of->is_compared[i] && of->varies[i])
-				return of;
-	return answer->of.v;
-}
-
-static void add_rows(struct answer *answer, bool was_plan_first)
+static void add_rows(struct answer *answer)
 {
 	if (!answer->of.n || (answer_is_of_drills(answer) && model_is_watched(answer->model)))
 		return;
-	answer->rows = answer->rows_for_programs = rows_of(answer, answer->of.v);
-	if (was_plan_first)
-		answer->rows_for_programs = rows_of(answer, comparisons_of_plan(answer));
+	for (size_t g = 0; g < answer->grouping->groups.n; g++)
+		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
+			add_row(answer, g);
 }
 
 int answer_ask(const struct recording *recording, const struct answer_question *question,
@@ -224,7 +204,7 @@ int answer_ask(const struct recording *recording, const struct answer_question *
 		add_other_factors(ret);
 	compare_metrics(ret, question);
 	drop_empty_comparisons(ret, question);
-	add_rows(ret, rows.was_plan_first);
+	add_rows(ret);
 	return 0;
 }
 
@@ -326,6 +306,12 @@ struct answer_choice answer_choose(const struct comparisons *of, enum metric met
 }
 
 /* ---- what may cause a difference ------------------------------------------------------------ */
+
+bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition)
+{
+	return conditions_is_factor(condition, answer->model, answer->grouping) &&
+	       !factor_has(&answer->grouping->not_for_people, conditions_name(condition));
+}
 
 static bool have_same_values(const struct compare_condition *condition, const struct group *a,
 			     const struct group *b)

@@ -48,7 +48,6 @@ struct answer {
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
 	answer_rows rows;
-	answer_rows rows_for_programs; /* the same groups, with the baselines that 1.6.0 chose */
 	/* Nothing tells the drills apart, and the question is not how they differ: their plan
 	 * compares sizes or settings, or they are a long series. The set-ups are then compared
 	 * within all drills together, but tables show each drill's own figures instead of these
@@ -61,6 +60,14 @@ struct answer {
 /* recording must have been opened by recording_open, and must outlive the result. */
 struct answer answer_make(const struct recording *recording);
 
+/* Programs keep the comparisons of several drills that their version gave. */
+enum answer_reader {
+	ANSWER_FOR_PEOPLE,
+	ANSWER_FOR_1_5, /* Only their settings tell drills apart. */
+	ANSWER_FOR_1_6, /* The plan's factors are compared first, unless a name splits their rows.
+			 */
+};
+
 /* What the verb compare can ask instead. answer_make sets only metrics. */
 struct answer_question {
 	const char *by; /* the factors to compare first, as for compare_init */
@@ -69,8 +76,7 @@ struct answer_question {
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
-	/* Only their settings tell drills apart, as programs for 1.5.0 expect. */
-	bool is_by_settings;
+	enum answer_reader reader;
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
@@ -115,6 +121,8 @@ bool answer_fills_table(const struct answer *answer);
 /* Whether each of several drills has rows of its own. */
 bool answer_is_of_drills(const struct answer *answer);
 
+/* Whether the labels of the rows already say how this condition differs. */
+bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition);
 /* Everything that is known to differ between the drills of a pair, except their names: factors,
  * then other conditions. Only if there is one can it be called the cause of a difference. */
 factor_names answer_possible_causes(const struct answer *answer, const struct compare_pair *pair);

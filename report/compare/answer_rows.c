@@ -7,6 +7,7 @@
 struct request {
 	const struct recording *recording;
 	const struct conditions *conditions;
+	enum answer_reader reader;
 	const char *only;  /* the factors of summary --by; NULL: all that vary */
 	const char *asked; /* the factors of compare --by; NULL: none */
 };
@@ -64,11 +65,15 @@ static struct row_choice rows_as_recorded(const struct request *request, struct 
 static struct row_choice rows_of_set_ups(const struct request *request, struct err *err)
 {
 	struct model *pooled = copy_model(request, true);
+	struct conditions uniform = {.labels = request->conditions->labels};
 	factor_names added = {0};
 
 	if (group_by(request, pooled, err)->groups.n < 2)
 		return rows_as_recorded(request, err);
-	drill_factors_add_conditions(pooled, request->conditions, CONDITION_SETTING, &added);
+	vec_for (condition, &request->conditions->all)
+		if (conditions_has_one_value_each(condition))
+			keep_push(&uniform.all, *condition);
+	drill_factors_add_conditions(pooled, &uniform, CONDITION_SETTING, &added);
 	return (struct row_choice){
 		.model = pooled, .grouping = group_by(request, pooled, err), .by = request->asked};
 }
@@ -159,8 +164,21 @@ static void shorten_labels(struct grouping *grouping, const factor_names *added)
 			 grouping_follows(grouping, *name, "version"))
 			keep_push(&grouping->not_for_people, *name);
 	}
-	if (!grouping_needs(grouping, FACTOR_NAME))
-		grouping->not_for_programs = FACTOR_NAME;
+}
+
+/* For programs, a name that splits no row changes neither the order of the rows nor their labels.
+ */
+static void put_name_last(const struct model *model, struct grouping *grouping, struct err *err)
+{
+	factor_names names = {0};
+
+	vec_for (name, &grouping->names)
+		if (!str_same(*name, FACTOR_NAME))
+			keep_push(&names, *name);
+	keep_push(&names, FACTOR_NAME);
+	grouping_make(model, with_commas(&names), grouping->include_warmup, grouping, err);
+	grouping_name_drills(grouping, model);
+	grouping->not_for_programs = FACTOR_NAME;
 }
 
 static bool do_plans_vary(const struct grouping *grouping, const factor_names *added)
@@ -191,11 +209,15 @@ static struct row_choice rows_of_variants(const struct request *request, struct 
 					 pooled->studies.n > ANSWER_MAX_NAMED;
 		return rows.is_of_repetitions ? rows : rows_of_each_drill(request, err);
 	}
+	if (factor_has(&rows.grouping->names, FACTOR_NAME) &&
+	    !grouping_needs(rows.grouping, FACTOR_NAME))
+		put_name_last(pooled, rows.grouping, err);
 	shorten_labels(rows.grouping, &added);
 	if (is_asked)
 		return rows;
-	rows.was_plan_first =
-		do_plans_vary(rows.grouping, &added) && !grouping_needs(rows.grouping, FACTOR_NAME);
+	if (request->reader == ANSWER_FOR_1_6 && do_plans_vary(rows.grouping, &added) &&
+	    !grouping_needs(rows.grouping, FACTOR_NAME))
+		return rows;
 	rows.by = factors_of_variants(rows.grouping, added);
 	return rows;
 }
@@ -208,6 +230,7 @@ struct row_choice answer_rows_choose(const struct recording *recording,
 					.conditions = conditions,
 					.only = recording->selection ? recording->selection->by
 								     : NULL,
+					.reader = question->reader,
 					.asked = question->by};
 
 	if (recording->model.studies.n < 2 || recording->model.is_pooled ||
@@ -215,7 +238,7 @@ struct row_choice answer_rows_choose(const struct recording *recording,
 		return rows_as_recorded(&request, err);
 	if (names_study(request.only) || names_study(request.asked))
 		return rows_as_recorded(&request, err);
-	if (question->is_of_two || question->is_by_settings)
+	if (question->is_of_two || question->reader == ANSWER_FOR_1_5)
 		return rows_of_set_ups(&request, err);
 	return rows_of_variants(&request, err);
 }

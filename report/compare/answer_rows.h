@@ -10,9 +10,7 @@
 struct row_choice {
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	struct grouping *grouping;
-	const char *by; /* the factors to compare first; NULL: as compare_init chooses */
-	/* 1.6.0 had the same rows, but compared the plan's own factor first. */
-	bool was_plan_first;
+	const char *by;		/* the factors to compare first; NULL: as compare_init chooses */
 	bool is_of_repetitions; /* as in struct answer */
 };
 

@@ -10,7 +10,7 @@ static bool same_level(const struct grouping *grouping, size_t a, size_t b, size
 			  json_object_get(grouping->groups.v[b].factors, name));
 }
 
-static bool has_same_compared_levels(const struct comparisons *c, size_t a, size_t b)
+bool compare_has_same_levels(const struct comparisons *c, size_t a, size_t b)
 {
 	for (size_t i = 0; i < c->grouping->names.n; i++)
 		if (c->is_compared[i] && !same_level(c->grouping, a, b, i))
@@ -41,8 +41,7 @@ static bool is_nested(const struct comparisons *c, size_t factor)
 
 	for (size_t a = 0; a < grouping->groups.n; a++)
 		for (size_t b = a + 1; b < grouping->groups.n; b++)
-			if (same_level(grouping, a, b, factor) &&
-			    !has_same_compared_levels(c, a, b))
+			if (same_level(grouping, a, b, factor) && !compare_has_same_levels(c, a, b))
 				return false;
 	return true;
 }
@@ -178,7 +177,8 @@ const char *compare_stratum_of(const struct comparisons *c, size_t place)
 	bool any = false;
 
 	for (size_t i = 0; i < n; i++) {
-		which[i] = !c->is_compared[i] && c->varies[i];
+		which[i] = !c->is_compared[i] && c->varies[i] &&
+			   !factor_has(&c->grouping->not_for_people, c->grouping->names.v[i]);
 		any |= which[i];
 	}
 	return any ? group_label(c->grouping, group, which) : "";

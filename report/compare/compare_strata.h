@@ -11,6 +11,8 @@
 void compare_init(struct comparisons *comparisons, const struct model *model,
 		  const struct grouping *grouping, const char *by);
 
+/* Whether two groups have the same levels of the compared factors. */
+bool compare_has_same_levels(const struct comparisons *comparisons, size_t a, size_t b);
 /* Whether the groups differ only in their number of master-eligible nodes. */
 bool compare_is_of_sizes(const struct comparisons *comparisons);
 

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #define IN_FORCE "in force: "
+#define NOT_SET "not set"
 #define HEAP "heap"
 
 /* Programs know the conditions by these names, so they do not change. */
@@ -140,7 +141,7 @@ static void fill_in_settings(const char *label, const json_t *in_force, struct c
 		if (!has_tuning && !setting_is_of_elections(name))
 			condition->lacks_record = true;
 		else if (condition->is_set && json_object_size(in_force))
-			add_value(&condition->values.v[place], "not set");
+			add_value(&condition->values.v[place], NOT_SET);
 		else /* Its version does not have this default, or its nodes told nothing. */
 			add_value(&condition->values.v[place], "-");
 	}
@@ -231,6 +232,14 @@ bool conditions_has_two_values(const struct compare_condition *condition)
 		first = *value;
 	}
 	return false;
+}
+
+bool conditions_has_one_value_each(const struct compare_condition *condition)
+{
+	vec_for (value, &condition->values)
+		if (str_same(*value, "-") || str_same(*value, NOT_SET) || strstr(*value, ", "))
+			return false;
+	return !condition->lacks_record;
 }
 
 static int by_text(const void *a, const void *b)

@@ -4,7 +4,6 @@
 #include <math.h>
 #include <string.h>
 
-/* A smaller change in the number of documents is not worth a place in the labels. */
 #define MORE_DATA_RATIO 1.5
 #define MORE_DATA_DOCUMENTS 1000
 
@@ -120,6 +119,11 @@ static double documents_of(const struct model *model, size_t study)
 	return round(median / step) * step;
 }
 
+bool drill_factors_is_more_data(double larger, double smaller)
+{
+	return larger >= MORE_DATA_RATIO * smaller && larger - smaller >= MORE_DATA_DOCUMENTS;
+}
+
 void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 {
 	json_auto_t *levels = json_array();
@@ -134,7 +138,7 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 		most = fmax(most, n);
 		json_array_append_new(levels, json_integer(llround(n)));
 	}
-	if (most < MORE_DATA_RATIO * fewest || most - fewest < MORE_DATA_DOCUMENTS)
+	if (!drill_factors_is_more_data(most, fewest))
 		return;
 	copy_arms(model);
 	add_factor(model, "documents", levels, ret_added);

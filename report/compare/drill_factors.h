@@ -17,4 +17,7 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 /* This one is only for labels. It must not decide the rows, because data drifts under writes. */
 void drill_factors_add_documents(struct model *model, factor_names *ret_added);
 
+/* Whether two numbers of documents differ by enough to mention it. False for NAN. */
+bool drill_factors_is_more_data(double larger, double smaller);
+
 #endif

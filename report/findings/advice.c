@@ -8,7 +8,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { MAX_CAUSES = 4 }; /* that a sentence names */
+enum { MAX_CAUSES = 2 }; /* that the headline names; all are listed below the table */
 
 /* ---- the pair that decides ---- */
 
@@ -78,7 +78,8 @@ static size_t count_variants(const struct comparisons *of, const struct compare_
 	size_t n = 0;
 
 	for (size_t g = 0; g < of->grouping->groups.n; g++)
-		n += of->strata[g] == of->strata[pair->a];
+		n += of->strata[g] == of->strata[pair->a] &&
+		     !compare_is_noop(of->model, &of->grouping->groups.v[g]);
 	return n;
 }
 
@@ -86,6 +87,7 @@ const char *advice_doubt(const struct comparisons *of, const struct compare_pair
 			 const char *what)
 {
 	size_t n_rounds = COMPARE_UNITS_NEEDED;
+	bool is_in_a_row;
 
 	if (weight_of(pair) != WEIGHT_UNTESTED || pair->verdict == COMPARE_UNKNOWN)
 		return NULL;
@@ -98,10 +100,11 @@ const char *advice_doubt(const struct comparisons *of, const struct compare_pair
 	/* Any drills before and after a change make one round, so that is no start of a study. */
 	if (pair->n_rounds > 1 && compare_lacks_rounds(pair))
 		n_rounds -= pair->n_rounds;
+	is_in_a_row = pair->n_rounds < 2 && compare_n_units(pair) > 1;
 	return textf(
-		"To %s, run %zu more drills: %s with one drill of each variant, in random order.",
-		what, n_rounds * count_variants(of, pair),
-		phrase_count(n_rounds, "round", "rounds"));
+		"%sTo %s, run %zu more drills: %s with one drill of each variant, in random order.",
+		is_in_a_row ? "The drills did not alternate. " : "", what,
+		n_rounds * count_variants(of, pair), phrase_count(n_rounds, "round", "rounds"));
 }
 
 /* A difference between drills has a known cause only if nothing else differs. */
@@ -118,7 +121,10 @@ static void qualify_cause(const struct answer *answer, const struct compare_pair
 	if (causes.n < 2)
 		return;
 	str_add(text, " These drills differ in ");
-	str_add_list(text, causes.v, causes.n, MAX_CAUSES);
+	if (causes.n > MAX_CAUSES)
+		str_addf(text, "%zu ways", causes.n);
+	else
+		str_add_list(text, causes.v, causes.n, causes.n);
 	str_add(text, ", so no single cause is known.");
 	advice->doubt = textf("To find the cause, compare two variants that differ in only one "
 			      "way: run %d rounds with one drill of each, in random order.",
@@ -127,16 +133,80 @@ static void qualify_cause(const struct answer *answer, const struct compare_pair
 
 /* ---- which level is faster ---- */
 
+/* The groups of a pair that shows a difference. */
+struct ranking {
+	size_t faster, slower;
+};
+
+static struct ranking ranking_of(const struct compare_pair *pair)
+{
+	return compare_longer(pair) < 0 ? (struct ranking){pair->b, pair->a}
+					: (struct ranking){pair->a, pair->b};
+}
+
 /* "The failover time is 50.1 s shorter with cluster.publish.timeout 5s than with 30s." */
 static const char *faster_sentence(const struct comparisons *of, enum metric metric,
 				   const struct compare_pair *pair)
 {
-	bool is_b_faster = compare_longer(pair) < 0;
-	const size_t places[] = {is_b_faster ? pair->b : pair->a, is_b_faster ? pair->a : pair->b};
+	const size_t places[] = {ranking_of(pair).faster, ranking_of(pair).slower};
 
 	return textf("The %s is %sshorter %s than %s%s.", phrase_metric(metric), amount_text(pair),
 		     compare_with(of, places, 2, 0), compare_with(of, places, 2, 1),
 		     scope_text(of, pair));
+}
+
+/* Returns a pair of another stratum in which the same two levels rank the other way; NULL: none. */
+static const struct compare_pair *opposite_pair(const struct comparisons *of, enum metric metric,
+						struct ranking ranking)
+{
+	const struct compare_pair *best = NULL;
+
+	vec_for (comparison, &of->all)
+		vec_for (pair, &comparison->pairs) {
+			if (comparison->metric != metric || !compare_longer(pair))
+				continue;
+			if (compare_has_same_levels(of, ranking_of(pair).faster, ranking.slower) &&
+			    compare_has_same_levels(of, ranking_of(pair).slower, ranking.faster))
+				best = heavier_pair(best, pair);
+		}
+	return best;
+}
+
+/* A rank test gives a rare failure little weight, and leaves out drills that are in no round. NULL:
+ * the faster level has not failed, in any stratum. */
+static const char *failures_sentence(const struct comparisons *of, struct ranking ranking)
+{
+	const size_t places[] = {ranking.slower, ranking.faster};
+	size_t n_failed = 0, n_trials = 0;
+
+	for (size_t g = 0; g < of->grouping->groups.n; g++) {
+		const struct group *group = &of->grouping->groups.v[g];
+
+		if (!compare_has_same_levels(of, g, ranking.faster))
+			continue;
+		n_failed += group->n_censored + group->n_of[OUTCOME_DISTURBED];
+		n_trials += group->n_trials;
+	}
+	return n_failed ? textf("But %zu of %zu trials failed %s.", n_failed, n_trials,
+				compare_with(of, places, 2, 1))
+			: NULL;
+}
+
+/* Names the faster level, with all that a reader must know before choosing it. */
+static void say_winner(const struct answer *answer, const struct comparisons *of, struct str *text,
+		       struct advice *advice)
+{
+	const struct compare_pair *pair = advice->pair;
+	const struct compare_pair *opposite = opposite_pair(of, answer->subject, ranking_of(pair));
+
+	add_sentence(text, faster_sentence(of, answer->subject, pair));
+	add_sentence(text, failures_sentence(of, ranking_of(pair)));
+	if (opposite)
+		add_sentence(text, faster_sentence(of, answer->subject, opposite));
+	qualify_cause(answer, pair, text, advice);
+	/* The largest difference need not be the one from the variant that is in use. */
+	if (count_variants(of, pair) > 2)
+		add_sentence(text, medians_of_time(of, answer->subject));
 }
 
 static struct advice advise_level(const struct answer *answer, const struct comparisons *of)
@@ -153,8 +223,7 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 				phrase_metric(answer->subject))};
 	if (pair && compare_longer(pair)) {
 		advice.pair = pair;
-		add_sentence(&text, faster_sentence(of, answer->subject, pair));
-		qualify_cause(answer, pair, &text, &advice);
+		say_winner(answer, of, &text, &advice);
 	} else {
 		add_sentence(&text, medians);
 	}

@@ -1,5 +1,6 @@
 #include "report/findings/medians.h"
 #include "report/compare/compare_strata.h"
+#include "report/compare/compare_units.h"
 #include "report/compare/compare_words.h"
 #include "report/out/phrase.h"
 #include "schema/types/interval.h"
@@ -108,12 +109,17 @@ static const char *samples_text(const struct comparisons *of, const median_list 
 				enum metric metric, bool are_drills)
 {
 	const char *unit = are_drills ? "drill" : "trial";
+	vec_auto group_trials drills = {0};
 	size_t fewest = SIZE_MAX, most = 0;
 
 	vec_for (median, all) {
 		const struct group *group = &of->grouping->groups.v[median->place];
-		size_t n = are_drills ? group->studies.n : group->estimates[metric].n;
+		size_t n = group->estimates[metric].n;
 
+		if (are_drills) {
+			compare_collect(of->model, group, metric, COMPARE_DRILL, &drills);
+			n = drills.n;
+		}
 		fewest = n < fewest ? n : fewest;
 		most = n > most ? n : most;
 	}
@@ -129,7 +135,7 @@ static void add_time(median_list *list, const struct comparisons *of, size_t pla
 		&of->grouping->groups.v[place].estimates[metric].of[STATS_P50];
 
 	if (isnan(median->value))
-		add_median(list, of, place, INFINITY, "timed out");
+		add_median(list, of, place, INFINITY, "a timeout");
 	else if (interval_is_vague(median->lo, median->hi))
 		add_median(list, of, place, median->value, phrase_range(median->lo, median->hi));
 	else

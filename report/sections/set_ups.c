@@ -206,6 +206,9 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 	/* A phone has no room for eight figures, and shows the worst time beside the dots. */
 	if (layout->output == IN_PAGE && layout->answer->times.n == ANSWER_MAX_TIMES)
 		ret[1].is_optional = true;
+	/* Beside verdicts and differences, no screen has that room. */
+	if (ret[1].is_optional && layout->verdicts && layout->has_tests)
+		ret[1].only = IN_TERMINAL | IN_WORKBOOK;
 }
 
 /* The dot or hyphen that is nearest to the middle of the name. NULL: it has none. */

@@ -72,7 +72,11 @@ def check_no_negative_time(comparison, pair):
 def said_by_compare(path, metric):
     """The pairs of the first factor in their order, each with the factors of its two set-ups."""
     found = []
-    for comparison in json.loads(rejoin("compare", path, "--metric", metric, "--format", "json"))["comparisons"]:
+    comparisons = json.loads(rejoin("compare", path, "--metric", metric, "--format", "json"))["comparisons"]
+    for comparison in comparisons:
+        # Of a merged file, only the last list is the one that people see.
+        if comparison["compared"] != comparisons[-1]["compared"]:
+            continue
         factors = {group["label"]: group["factors"] for group in comparison["groups"]}
         for pair in comparison["pairs"]:
             check_no_negative_time(comparison, pair)
@@ -142,7 +146,8 @@ def check_summary(answer, metric, pairs):
         difference = row["differences"][metric]
         if not difference:
             continue
-        [right] = [said for a, b, said in pairs if (a, b) == (row["baseline"], row["factors"])]
+        [right] = [said for a, b, said in pairs
+                   if a.items() <= row["baseline"].items() and b.items() <= row["factors"].items()]
         assert (difference["shift_lo"], difference["shift_hi"]) == (right.lo, right.hi), (difference, right)
         assert right.shift in (None, difference["shift"]), (difference, right)
         is_shown = right.verdict in ("longer", "shorter", "differs")

@@ -19,6 +19,7 @@ assert summary.labels == ["stop, before", "stop, after", "kill, before", "kill, 
 assert re.search(r": [56]\.\d+ s before, [01]\.\d+ s after \(stop\); ", summary.headline)
 assert summary.findings.count("share a row: before 2026-01-31T03:00Z and before-1.") == 1
 assert Summary(*files, "--pool").labels == Summary(*files, "--by", "fault").labels == ["stop", "kill"]
+assert "The names gp2 and gp3 count as one." in Summary(*[drill(name=name) for name in 2 * ["gp2", "gp3"]]).findings
 END
 }
 
@@ -53,10 +54,25 @@ assert Summary(*files[:2], drill(options=["--nodes", "5"])).labels == ["nodes (J
 END
 }
 
+@test "programs keep the comparisons and baselines of 1.5.0 and 1.6.0, and get those of the variants after them" {
+    check << 'END'
+# 1.5.0 combined drills whose nodes disagree on a setting.
+uneven = "UPDATE effective_setting SET value = '5s' WHERE value = '30s' AND node_id = 1"
+files = [drill(name=name, options=["--faults", "stop,kill"], sql=sql) for name, sql in (("before", ""), ("after", uneven))]
+rejoin("merge", "all.sqlite", *files)
+comparisons = json.loads(rejoin("compare", "all.sqlite", "--metric", "lasting", "--format", "json"))["comparisons"]
+pairs = [(pair["a"], pair["n_a"]) for each in comparisons for pair in each["pairs"]]
+assert pairs == [("stop", 6), ("stop", 3), ("stop", 3), ("30s", 3), ("30s", 3)], pairs
+assert {row["baseline"]["fault"] for row in Summary(*files).rows} == {"stop"}
+END
+}
+
 @test "a series that differs only in its data shows each amount" {
     check << 'END'
 files = [drill(f"day{i}", documents=n * 1000) for i, n in enumerate([200, 280, 380])]
 assert Summary(*files).labels == ["day0, 200,000 documents", "day1, 280,000 documents", "day2, 380,000 documents"]
+assert "also differ in the amount of data" in Summary(files[0], drill(timeout="5s", documents=900000)).findings
+assert "the amount of data" not in Summary(files[0], drill(timeout="5s", documents=210000)).findings
 END
 }
 
@@ -67,6 +83,10 @@ files = [drill(name=value, timeout=value, late_s=5 * (value == "30s"), documents
 summary = summary_in_any_order(files)
 assert re.fullmatch(r"The time without a stable master is [45]\.\d+ s shorter with cluster.publish.timeout 5s than with 30s\.", summary.headline)
 assert "To rule out" not in summary.findings
+rejoin("merge", "all.sqlite", *files)
+assert "in force: " not in rejoin("compare", "all.sqlite")
+failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
+assert "than with 30s. But 1 of 21 trials failed with 5s." in Summary(*files, failed).headline
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
@@ -78,7 +98,7 @@ END
     check << 'END'
 summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
 assert summary.headline.endswith("(6 drills each).") and not summary.is_shown
-assert "run 12 more drills: 6 rounds" in summary.findings
+assert "did not alternate. To rule out chance, run 12 more drills: 6 rounds" in summary.findings
 summary = Summary(*[drill(timeout="30s" if i % 2 else "31s", late_s=3 * i) for i in range(12)])
 assert "no significant difference" in summary.headline
 END
@@ -93,6 +113,7 @@ assert Summary(*old, *new).headline.endswith('with "new" than with "old". The on
 summary = summary_in_any_order(old + large)
 assert summary.headline.endswith("These drills differ in cluster.publish.timeout and heap, so no single cause is known.")
 assert "To find the cause, " in summary.findings
+assert re.search(r'Median .* with "old", .* with "new", .* with "large" ', summary_in_any_order(old + new + large).headline)
 END
 }
 
@@ -125,11 +146,17 @@ assert "does not match its seal" in first_sheet(before, after)[0]
 END
 }
 
+@test "opposite effects of two faults are both in the headline" {
+    check << 'END'
+files = [drill(name=name, options=["--faults", "stop,kill"], sql=slow(fault)) for name, fault in 6 * [("a", "stop"), ("b", "kill")]]
+headline = summary_in_any_order(files).headline
+assert 'shorter with "a" than with "b" (kill).' in headline and 'shorter with "b" than with "a" (stop).' in headline
+END
+}
+
 @test "a row fails only for its own trials" {
     check << 'END'
-slow_kill = """UPDATE metric SET lo_us = lo_us + 50000000, hi_us = hi_us + 50000000
-               WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM v_trial WHERE fault = 'kill')"""
-files = [drill(name=name, options=["--faults", "stop,kill"], sql=slow_kill) for name in ("before", "after")]
+files = [drill(name=name, options=["--faults", "stop,kill"], sql=slow("kill")) for name in ("before", "after")]
 assert [row["verdict"] for row in Summary(*files).rows] == 2 * ["passed"] + 2 * ["objective_missed"]
 assert first_sheet(*files)[2].startswith("Failed")
 END

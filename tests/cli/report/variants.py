@@ -39,6 +39,12 @@ def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documen
     return path
 
 
+def slow(fault):
+    """Returns SQL that makes the trials of this fault miss the RTO."""
+    return f"""UPDATE metric SET lo_us = lo_us + 50000000, hi_us = hi_us + 50000000
+               WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM v_trial WHERE fault = '{fault}')"""
+
+
 def rejoin(*words):
     return subprocess.run(["rejoin", *words], stdout=subprocess.PIPE, check=True, text=True).stdout
 
