@@ -277,11 +277,10 @@ int grouping_make(const struct model *model, const char *by, bool include_warmup
 static const char *shared_name(const struct model *model, const struct group *group)
 {
 	const char *name = model->studies.v[group->study].name;
-	bool is_only_number = !json_string_length(json_object_get(group->factors, "name"));
 
 	vec_for (study, &group->studies)
 		if (!str_same(model->studies.v[*study].name, name))
-			return is_only_number ? "numbered drills" : NULL;
+			return NULL;
 	return name;
 }
 

@@ -131,7 +131,7 @@ static const char *levels_of(const struct comparisons *c, size_t group, level_wr
 			     const factor_names *left_out)
 {
 	const struct grouping *grouping = c->grouping;
-	struct str text = STR_INIT;
+	str_auto struct str text = STR_INIT;
 
 	for (size_t i = 0; i < grouping->names.n; i++)
 		if (c->is_compared[i] && c->varies[i] &&
@@ -141,7 +141,7 @@ static const char *levels_of(const struct comparisons *c, size_t group, level_wr
 		}
 	if (!text.n && left_out->n)
 		return levels_of(c, group, text_of, &(factor_names){0});
-	return text.n ? keep_str(&text) : "all";
+	return text.n ? keep_copy(text.s) : "all";
 }
 
 const char *compare_label_for_programs(const struct comparisons *c, size_t group)

@@ -46,6 +46,8 @@ static json_t *name_without_number(const char *name)
 
 	while (n && is_of_number(name, n - 1))
 		n--;
+	if (!n)
+		return json_string("numbered drills");
 	/* The bracket of "shop (idle) 2" belongs to the name. */
 	return json_stringn(name, n + (name[n] == ')'));
 }

@@ -19,6 +19,7 @@ assert summary.labels == ["stop, before", "stop, after", "kill, before", "kill, 
 assert re.search(r": [56]\.\d+ s before, [01]\.\d+ s after \(stop\); ", summary.headline)
 assert summary.findings.count("share a row: before 2026-01-31T03:00Z and before-1.") == 1
 assert Summary(*files, "--pool").labels == Summary(*files, "--by", "fault").labels == ["stop", "kill"]
+assert Summary(drill(name="1"), drill(name="2"), drill()).labels == ["numbered drills", "shop"]
 assert "The names gp2 and gp3 count as one." in Summary(*[drill(name=name) for name in 2 * ["gp2", "gp3"]]).findings
 END
 }
