@@ -17,6 +17,16 @@ bool factor_has(const factor_names *names, const char *name)
 	return false;
 }
 
+static int by_text(const void *a, const void *b)
+{
+	return strverscmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+void factor_sort(factor_names *names)
+{
+	vec_sort(names, by_text);
+}
+
 bool factor_is_of_fault(const char *name)
 {
 	static const char *const names[] = {"fault", "target", "pause", "for", NULL};

@@ -242,11 +242,6 @@ bool conditions_has_one_value_each(const struct compare_condition *condition)
 	return !condition->lacks_record;
 }
 
-static int by_text(const void *a, const void *b)
-{
-	return strverscmp(*(const char *const *)a, *(const char *const *)b);
-}
-
 factor_names conditions_values_of(const struct compare_condition *condition,
 				  const struct group *group)
 {
@@ -256,7 +251,7 @@ factor_names conditions_values_of(const struct compare_condition *condition,
 		if (*study < condition->values.n &&
 		    !factor_has(&values, condition->values.v[*study]))
 			keep_push(&values, condition->values.v[*study]);
-	vec_sort(&values, by_text);
+	factor_sort(&values);
 	return values;
 }
 
