@@ -33,7 +33,8 @@ static struct grouping *group_by(const struct request *request, const struct mod
 	bool include_warmup = request->recording->grouping.include_warmup;
 	struct grouping *grouping = keep_alloc(sizeof *grouping);
 
-	if (!request->only && model == &request->recording->model)
+	/* compare adds its second file to the model after the recording has been grouped. */
+	if (!request->asked && model == &request->recording->model)
 		*grouping = request->recording->grouping;
 	else
 		grouping_make(model, request->only, include_warmup, grouping, err);

@@ -68,6 +68,25 @@ assert {row["baseline"]["fault"] for row in Summary(*files).rows} == {"stop"}
 END
 }
 
+@test "compare --pool keeps apart the set-ups that only the second file has" {
+    check << 'END'
+rejoin("merge", "a.sqlite", *[drill(options=["--heap", "1g"]) for _ in range(2)])
+b = drill(options=["--heap", "1g,2g"])
+[comparison] = json.loads(rejoin("compare", "a.sqlite", b, "--pool", "--metric", "lasting", "--format", "json"))["comparisons"]
+assert [(group["label"], group["n"]) for group in comparison["groups"]] == [("A", 6), ("B", 3)]
+END
+}
+
+@test "the workbook of one drill has the same columns of trials with --by" {
+    check << 'END'
+file, heads = drill(options=["--faults", "stop,kill"]), []
+for options in [], ["--by", "size,fault"]:
+    rejoin("workbook", "-q", file, *options, "-o", "book.xlsx")
+    heads.append([cell.value for cell in openpyxl.load_workbook("book.xlsx")["Trials"][4]])
+assert "trial" in heads[0] and heads[0] == heads[1], heads
+END
+}
+
 @test "a series that differs only in its data shows each amount" {
     check << 'END'
 files = [drill(f"day{i}", documents=n * 1000) for i, n in enumerate([200, 280, 380])]
