@@ -236,17 +236,11 @@ static enum rank rank_of(const struct compare_pair *pair)
 	return pair->verdict == COMPARE_NOT_SHOWN ? RANK_NOT_SHOWN : RANK_NOTHING;
 }
 
-/* If trials timed out, the difference may have any size. */
-static double shift_size_s(const struct compare_pair *pair)
-{
-	return isnan(pair->shift_s) ? INFINITY : fabs(pair->shift_s);
-}
-
 static bool tells_more(const struct compare_pair *pair, const struct compare_pair *other)
 {
 	if (rank_of(pair) != rank_of(other))
 		return rank_of(pair) > rank_of(other);
-	return shift_size_s(pair) > shift_size_s(other);
+	return compare_size_s(pair) > compare_size_s(other);
 }
 
 bool answer_has_pairs(const struct answer *answer)
@@ -340,8 +334,6 @@ factor_names answer_possible_causes(const struct answer *answer, const struct co
 	vec_for (name, &answer->grouping->names)
 		if (!factor_names_drills(*name) && !group_has_same_level(a, b, *name))
 			keep_push(&causes, str_same(*name, "master_eligible") ? "size" : *name);
-	if (pair->unit != COMPARE_DRILL)
-		return causes;
 	vec_for (condition, &answer->conditions.all) {
 		if (condition->kind == CONDITION_INDICES ||
 		    conditions_is_factor(condition, answer->model, answer->grouping))

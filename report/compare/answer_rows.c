@@ -17,14 +17,13 @@ static bool names_study(const char *factors)
 	return factors && strstr(textf(",%s,", factors), ",study,");
 }
 
-/* NULL: there are none. */
 static const char *with_commas(const factor_names *names)
 {
 	struct str text = STR_INIT;
 
 	vec_for (name, names)
 		str_addf(&text, "%s%s", text.n ? "," : "", *name);
-	return text.n ? keep_str(&text) : NULL;
+	return keep_str(&text);
 }
 
 static struct grouping *group_by(const struct request *request, const struct model *model,
@@ -45,12 +44,20 @@ static struct grouping *group_by(const struct request *request, const struct mod
 	return grouping;
 }
 
+/* The copy has its own arms, so that factors can be added to it. */
 static struct model *copy_model(const struct request *request, bool is_pooled)
 {
 	struct model *copy = keep_alloc(sizeof *copy);
 
 	*copy = request->recording->model;
 	copy->is_pooled = is_pooled;
+	memset(&copy->arms, 0, sizeof copy->arms);
+	vec_for (recorded, &request->recording->model.arms) {
+		struct model_arm arm = *recorded;
+
+		arm.factors = json_copy(recorded->factors);
+		keep_push(&copy->arms, arm);
+	}
 	return copy;
 }
 

@@ -178,6 +178,8 @@ struct comparisons compare_select(const struct comparisons *comparisons,
 /* The shift that reports for people give. NAN: it is not known, or the units are too few for it to
  * mean anything. */
 double compare_shift_s(const struct compare_pair *pair);
+/* The absolute shift. INFINITY if trials timed out, because it may then have any size. */
+double compare_size_s(const struct compare_pair *pair);
 /* The units of the group that has fewer. */
 size_t compare_n_units(const struct compare_pair *pair);
 /* Whether its drills did not alternate often enough for a test. */

@@ -4,10 +4,8 @@
 
 static bool same_level(const struct grouping *grouping, size_t a, size_t b, size_t factor)
 {
-	const char *name = grouping->names.v[factor];
-
-	return json_equal(json_object_get(grouping->groups.v[a].factors, name),
-			  json_object_get(grouping->groups.v[b].factors, name));
+	return group_has_same_level(&grouping->groups.v[a], &grouping->groups.v[b],
+				    grouping->names.v[factor]);
 }
 
 bool compare_has_same_levels(const struct comparisons *c, size_t a, size_t b)

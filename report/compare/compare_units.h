@@ -17,8 +17,8 @@ struct compare_side {
 
 /* Values are compared within their blocks. A block is a round of the schedule if turns count, and a
  * drill if trials or rounds do. Values of a block that lacks one of the groups are left out. If
- * drills count, a block is a round of drills; with too few of these, all medians are in one block.
- */
+ * whole drills are compared, each round of drills is a block. If there are too few rounds, the
+ * medians of all drills form a single block. */
 struct compare_layout {
 	enum compare_unit unit;
 	bool is_over_rounds; /* the times of each rolling restart are added up */

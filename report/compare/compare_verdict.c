@@ -52,6 +52,11 @@ double compare_shift_s(const struct compare_pair *pair)
 	return pair->verdict == COMPARE_TOO_FEW ? NAN : pair->shift_s;
 }
 
+double compare_size_s(const struct compare_pair *pair)
+{
+	return isnan(pair->shift_s) ? INFINITY : fabs(pair->shift_s);
+}
+
 size_t compare_n_units(const struct compare_pair *pair)
 {
 	return pair->n_a < pair->n_b ? pair->n_a : pair->n_b;

@@ -22,7 +22,7 @@ static enum condition_kind kind_of(const char *what)
 		{IN_FORCE, CONDITION_SETTING},
 		{"kernel setting: net.ipv4.tcp_", CONDITION_SETTING},
 		{"set by the plan: ", CONDITION_PLANNED},
-		{"nodes (JVMs)", CONDITION_NODES},
+		{CONDITIONS_JVMS, CONDITION_NODES},
 		{"indices", CONDITION_INDICES},
 		{HEAP, CONDITION_HEAP},
 	};
@@ -298,7 +298,7 @@ static void drop_planned(const struct model *model, struct conditions *condition
 
 	factor_known(model, &factors);
 	if (have_same_other_nodes(model))
-		keep_push(&factors, "nodes (JVMs)");
+		keep_push(&factors, CONDITIONS_JVMS);
 	vec_for (condition, &conditions->all)
 		if (!factor_has(&factors, conditions_name(condition)))
 			conditions->all.v[n_kept++] = *condition;

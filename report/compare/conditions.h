@@ -16,6 +16,7 @@ struct condition_side {
 };
 
 #define CONDITIONS_NOT_RECORDED "not recorded"
+#define CONDITIONS_JVMS "nodes (JVMs)"
 
 enum condition_kind {
 	CONDITION_OTHER,

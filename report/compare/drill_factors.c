@@ -7,19 +7,6 @@
 #define MORE_DATA_RATIO 1.5
 #define MORE_DATA_DOCUMENTS 1000
 
-static void copy_arms(struct model *model)
-{
-	const struct model recorded = *model;
-
-	memset(&model->arms, 0, sizeof model->arms);
-	vec_for (arm, &recorded.arms) {
-		struct model_arm copy = *arm;
-
-		copy.factors = json_copy(arm->factors);
-		keep_push(&model->arms, copy);
-	}
-}
-
 /* levels has one for each drill. An arm whose plan varies the factor keeps its own level. */
 static void add_factor(struct model *model, const char *factor, const json_t *levels,
 		       factor_names *ret_added)
@@ -58,7 +45,6 @@ void drill_factors_add_name(struct model *model, factor_names *ret_added)
 
 	vec_for (study, &model->studies)
 		json_array_append_new(names, name_without_number(study->name));
-	copy_arms(model);
 	add_factor(model, FACTOR_NAME, names, ret_added);
 }
 
@@ -76,14 +62,13 @@ void drill_factors_add_nodes(struct model *model, factor_names *ret_added)
 {
 	if (!do_nodes_vary_within_size(model))
 		return;
-	copy_arms(model);
 	vec_for (arm, &model->arms)
 		if (arm->cluster != MODEL_NO_CLUSTER)
 			json_object_set_new(
-				arm->factors, FACTOR_NODES,
+				arm->factors, CONDITIONS_JVMS,
 				json_sprintf("%d", (int)model->clusters.v[arm->cluster].n_nodes));
-	if (factor_varies(model, FACTOR_NODES))
-		keep_push(ret_added, FACTOR_NODES);
+	if (factor_varies(model, CONDITIONS_JVMS))
+		keep_push(ret_added, CONDITIONS_JVMS);
 }
 
 void drill_factors_add_conditions(struct model *model, const struct conditions *conditions,
@@ -92,7 +77,6 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	/* Drills that have the same label share a side of the conditions. */
 	if (conditions->labels.n != model->studies.n)
 		return;
-	copy_arms(model);
 	vec_for (condition, &conditions->all) {
 		json_auto_t *levels = json_array();
 
@@ -142,6 +126,5 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 	}
 	if (!drill_factors_is_more_data(most, fewest))
 		return;
-	copy_arms(model);
 	add_factor(model, "documents", levels, ret_added);
 }

@@ -6,10 +6,8 @@
 #include "report/compare/conditions.h"
 
 #define FACTOR_NAME "name"
-#define FACTOR_NODES "nodes (JVMs)"
 
-/* Each of these gives the model new arms, with a factor wherever the drills differ, and adds its
- * name to ret_added. The old arms stay as they are, so the model may be a shallow copy. */
+/* Each of these adds factors to the model's arms, and the names of those that vary to ret_added. */
 void drill_factors_add_name(struct model *model, factor_names *ret_added);
 void drill_factors_add_nodes(struct model *model, factor_names *ret_added);
 void drill_factors_add_conditions(struct model *model, const struct conditions *conditions,

@@ -26,19 +26,13 @@ static enum weight weight_of(const struct compare_pair *pair)
 	return WEIGHT_NOT_SHOWN;
 }
 
-/* If trials timed out, the difference may have any size. */
-static double size_s(const struct compare_pair *pair)
-{
-	return isnan(pair->shift_s) ? INFINITY : fabs(pair->shift_s);
-}
-
 /* best may be NULL. */
 static const struct compare_pair *heavier_pair(const struct compare_pair *best,
 					       const struct compare_pair *other)
 {
 	if (!best || weight_of(other) != weight_of(best))
 		return weight_of(other) > weight_of(best) ? other : best;
-	return size_s(other) > size_s(best) ? other : best;
+	return compare_size_s(other) > compare_size_s(best) ? other : best;
 }
 
 static const struct compare_pair *heaviest_pair(const struct comparisons *of, enum metric metric)
@@ -55,7 +49,7 @@ static const struct compare_pair *heaviest_pair(const struct comparisons *of, en
 /* "0.23 s ", or "" if trials timed out. */
 static const char *amount_text(const struct compare_pair *pair)
 {
-	return isnan(pair->shift_s) ? "" : textf("%s ", phrase_time(size_s(pair)));
+	return isnan(pair->shift_s) ? "" : textf("%s ", phrase_time(compare_size_s(pair)));
 }
 
 /* ", summed over a rolling restart (kill)" */
@@ -94,8 +88,8 @@ const char *advice_doubt(const struct comparisons *of, const struct compare_pair
 	if (pair->unit != COMPARE_DRILL)
 		return textf("More trials are needed to %s.", what);
 	if (!of->model->is_pooled)
-		return textf("To %s, give each variant its own study.name, and drill each once per "
-			     "round, in random order, for %zu rounds.",
+		return textf("To %s, set a study.name for each variant. Then run %zu rounds with "
+			     "one drill of each, in random order.",
 			     what, n_rounds);
 	/* Any drills before and after a change make one round, so that is no start of a study. */
 	if (pair->n_rounds > 1 && compare_lacks_rounds(pair))

@@ -20,7 +20,8 @@ struct advice {
 
 /* answer must be that of the recording. */
 struct advice advice_make(const struct recording *recording, const struct answer *answer);
-/* Says what is needed to do WHAT. NULL: there is no pair, or a test has decided it. */
+/* Says which drills or trials to run next. what is their purpose, such as "rule out chance".
+ * Returns NULL if there is no pair, or if the pair has already been tested. */
 const char *advice_doubt(const struct comparisons *of, const struct compare_pair *pair,
 			 const char *what);
 

@@ -35,7 +35,7 @@ enum {
 	SINCE_COLLECTOR_STALLS = 10500,
 	/* A survivor that no longer responds is left out, because its last view is stale. */
 	SINCE_MUTE_SURVIVORS = 10500,
-	/* A follower that loses its master for a moment is no election, as the master stays. */
+	/* No election is counted if a follower briefly loses a master that stays in office. */
 	SINCE_FOLLOWER_BLINKS = 10500,
 	/* A node can list a victim as back without having missed it, because polls skip states. */
 	SINCE_SKIPPED_STATES = 10500,
