@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10600;  -- the format: the first version of rejoin that reads it, 1.6.0
+PRAGMA user_version = 10700;  -- the format: the first version of rejoin that reads it, 1.7.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -328,6 +328,17 @@ CREATE TABLE change_probe (
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node asked
     done_us       INTEGER NOT NULL,       -- when its answer or failure was known
     acked         INTEGER NOT NULL CHECK (acked IN (0, 1)),  -- 1: acknowledged
+    PRIMARY KEY (trial_id, sent_us)
+) STRICT, WITHOUT ROWID;
+
+-- Changes of the cluster state that rejoin asked for while the survivors still named the old master, to find out
+-- until when that master worked (probe.usable). Most trials have none.
+CREATE TABLE old_master_probe (
+    trial_id      INTEGER NOT NULL REFERENCES trial,  -- the trial
+    sent_us       INTEGER NOT NULL,       -- when the collector asked for it
+    node_id       INTEGER NOT NULL REFERENCES node,  -- the survivor that was asked
+    done_us       INTEGER NOT NULL,       -- when its response or failure was known
+    acked         INTEGER NOT NULL CHECK (acked IN (0, 1)),  -- 1: acknowledged; the last one may have reached the new master
     PRIMARY KEY (trial_id, sent_us)
 ) STRICT, WITHOUT ROWID;
 

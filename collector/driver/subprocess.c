@@ -31,6 +31,7 @@ struct subprocess {
 	void *arg;
 	char *program; /* its name, for why */
 	int64_t timeout_us;
+	const int64_t *progress_us;
 	size_t max_out_bytes;
 	bool ends_its_group;
 	int lifeline_fd; /* see open_lifeline; -1: none */
@@ -100,6 +101,10 @@ static void on_timeout(void *arg)
 {
 	struct subprocess *call = arg;
 
+	if (call->progress_us && *call->progress_us + call->timeout_us > clock_us()) {
+		loop_timer_set(call->loop, &call->timer, *call->progress_us + call->timeout_us);
+		return;
+	}
 	call->timed_out = true;
 	subprocess_cancel(call);
 }
@@ -285,6 +290,7 @@ int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 				    .arg = spec->arg,
 				    .program = mem_strdup(str_base_name(spec->argv[0])),
 				    .timeout_us = spec->timeout_us,
+				    .progress_us = spec->progress_us,
 				    .max_out_bytes = spec->max_out_bytes,
 				    .ends_its_group = spec->ends_its_group,
 				    .lifeline_fd = -1,

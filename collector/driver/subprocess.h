@@ -42,6 +42,8 @@ struct subprocess_spec {
 	char *const *argv;
 	char *const *envp;
 	int64_t timeout_us; /* 0: it may run as long as it likes */
+	/* When its work was last seen to go on. The timeout begins anew from then. May be NULL. */
+	const int64_t *progress_us;
 	size_t max_out_bytes;
 	/* When it has exited, what it left in the background is killed. So is all of it, if the
 	 * collector dies. */

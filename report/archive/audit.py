@@ -76,7 +76,7 @@ def count(n: int, noun: str) -> str:
 # ---- The seal. schema/SEAL.md in rejoin's source defines every byte, and a test compares these columns with it. ----
 
 APPLICATION_ID = 0x524A494E
-LATEST_FORMAT = 10600
+LATEST_FORMAT = 10700
 
 # Each section has the order of its rows and its columns. "->" marks a reference to another row.
 TRIAL_SECTIONS = {
@@ -110,6 +110,7 @@ OPTIONAL_SECTIONS = {
         end_lo_us end_hi_us"""),
     "amount": ("trial_id", """documents shards held_bytes shards_reused reused_bytes shards_copied copied_bytes exact
         note"""),
+    "old_master_probe": ("sent_us", "sent_us node_id-> done_us acked"),
 }
 STUDY_SECTIONS = {
     "study": ("study_id", """uuid name objective operator plan_file plan_text plan_json plan_sha256 seed trials_planned

@@ -1,6 +1,7 @@
 /* Finds the groups that each stratum compares, and whether their times drift. */
 #include "report/compare/compare.h"
 #include "report/compare/compare_pair.h"
+#include "report/model/clocks.h"
 #include <math.h>
 #include <string.h>
 
@@ -87,7 +88,7 @@ bool compare_is_shown_of_all(const struct comparison *comparison)
 bool compare_is_too_few(const struct comparison *comparison)
 {
 	vec_for (pair, &comparison->pairs)
-		if (compare_has_result(pair))
+		if (compare_has_result(pair) || pair->clock_conflict)
 			return false;
 	return comparison->pairs.n > 1;
 }
@@ -99,17 +100,19 @@ static struct compare_group describe_group(const struct comparisons *c, enum met
 	struct compare_group ret = {.place = place, .trend = {NAN, NAN, NAN}};
 	vec_auto group_trials trials = {0};
 	vec_auto group_values in_order = {0};
+	struct model_clocks clocks = {0};
 	bool is_one = true;
 
 	group_collect(c->model, &c->grouping->groups.v[place], metric, &trials);
 	vec_for (t, &trials) {
 		ret.n_censored += t->censored;
 		vec_push(&in_order, t->censored ? INFINITY : t->value);
+		clocks_add(&clocks, c->model, &c->model->trials.v[t->place], metric);
 		is_one &= c->model->trials.v[t->place].study ==
 			  c->model->trials.v[trials.v->place].study;
 	}
 	ret.n = trials.n;
-	if (is_one)
+	if (is_one && !clocks_conflict(clocks))
 		stats_trend(in_order.v, in_order.n, &ret.trend);
 	return ret;
 }

@@ -126,6 +126,8 @@ struct compare_pair {
 	double after;	 /* share of pairs of trials in which that of b ran after that of a: 0.5 if
 			    interleaved, 0 or 1 if one after the other; NAN: not all of one drill */
 	size_t n_rounds; /* in which each group had a drill, if drills count */
+	/* Why the times cannot be compared (clocks.h). The pair then counts as COMPARE_TOO_FEW. */
+	const char *clock_conflict;
 	enum compare_verdict verdict;
 	enum compare_verdict
 		verdict_for_programs; /* Drills in a row can also be COMPARE_NOT_SHOWN. */

@@ -1,5 +1,6 @@
 #include "report/compare/compare_pair.h"
 #include "report/compare/compare_units.h"
+#include "report/model/clocks.h"
 #include "report/stats/blocks.h"
 #include <math.h>
 
@@ -326,6 +327,7 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 				    .p = NAN,
 				    .p_holm = NAN,
 				    .after = NAN};
+	struct model_clocks clocks = {0};
 	struct compare_layout layout;
 
 	compare_layout_init(&layout, c->model, &groups[a->place], &groups[b->place],
@@ -341,8 +343,14 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 		test_staggered(&layout, c->model, &pair);
 	compare_layout_done(&layout);
 
-	pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
-		     is_apart(&b->trials, &a->trials, comparison->metric);
+	vec_for (trial, &groups[a->place].trials)
+		clocks_add(&clocks, c->model, &c->model->trials.v[*trial], comparison->metric);
+	vec_for (trial, &groups[b->place].trials)
+		clocks_add(&clocks, c->model, &c->model->trials.v[*trial], comparison->metric);
+	pair.clock_conflict = clocks_conflict(clocks);
+	if (!pair.clock_conflict)
+		pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
+			     is_apart(&b->trials, &a->trials, comparison->metric);
 	if (a->drill == b->drill && a->drill != SIZE_MAX)
 		pair.after = mann_whitney(&a->positions, &b->positions).superiority;
 	return pair;

@@ -86,6 +86,8 @@ static enum compare_verdict verdict_of_pair(const struct compare_pair *pair)
 {
 	bool is_few = compare_n_units(pair) < COMPARE_UNITS_NEEDED;
 
+	if (pair->clock_conflict)
+		return COMPARE_TOO_FEW;
 	/* No round of a rolling restart is whole. */
 	if (!pair->n_a || !pair->n_b)
 		return COMPARE_TOO_FEW;

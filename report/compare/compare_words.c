@@ -103,6 +103,8 @@ const char *compare_difference(const struct compare_pair *pair, bool is_for_prog
 	const char *const texts[] = {yes, textf("not %s", yes), "too few", "equal",
 				     "no trial finished"};
 
+	if (pair->clock_conflict && !is_for_programs)
+		return "timed differently";
 	if (compare_is_only_apart(pair))
 		return textf("%s, no overlap", texts[pair->verdict]);
 	return is_crossing(pair) ? textf("%s, crossing", yes) : texts[pair->verdict];
@@ -119,7 +121,7 @@ const char *compare_verdict_word(const struct compare_pair *pair)
 	if (pair->apart)
 		return pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
 	if (pair->verdict == COMPARE_TOO_FEW)
-		return "too few to test";
+		return pair->clock_conflict ? "timed differently" : "too few to test";
 	return "not significant";
 }
 
@@ -269,6 +271,9 @@ static const char *too_few_text(const struct compare_pair *pair, const struct pa
 {
 	bool has_pairs = words->n_pairs > 1 && pair->unit != COMPARE_TURN;
 
+	if (pair->clock_conflict)
+		return textf("%s and %s%s cannot be compared, because %s", words->a, words->b,
+			     words->of, pair->clock_conflict);
 	if (compare_lacks_rounds(pair))
 		return textf("too few drills to compare %s and %s%s (%zu and %zu; a test needs %d "
 			     "rounds in which they alternate)",

@@ -85,6 +85,8 @@ const char *advice_doubt(const struct comparisons *of, const struct compare_pair
 
 	if (weight_of(pair) != WEIGHT_UNTESTED || pair->verdict == COMPARE_UNKNOWN)
 		return NULL;
+	if (pair->clock_conflict)
+		return "To compare the times, repeat the older drills with this version of rejoin.";
 	if (pair->unit != COMPARE_DRILL)
 		return textf("More trials are needed to %s.", what);
 	if (!of->model->is_pooled)
@@ -215,6 +217,12 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 			.text = textf(
 				"Fewer than two rows have a %s, so there is nothing to compare.",
 				phrase_metric(answer->subject))};
+	if (pair && pair->clock_conflict) {
+		advice.text = textf("The %s cannot be compared, because %s.",
+				    phrase_metric(answer->subject), pair->clock_conflict);
+		advice.tells_of_clocks = answer_is_comparison(answer);
+		return advice;
+	}
 	if (pair && compare_longer(pair)) {
 		advice.pair = pair;
 		say_winner(answer, of, &text, &advice);
@@ -469,7 +477,8 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	if (sizes_text(sizes, SIZE_FAILED))
 		str_addf(&text, " With %s master-eligible, the drill failed.",
 			 sizes_text(sizes, SIZE_FAILED));
-	if (weight_of(pair) == WEIGHT_UNTESTED && (pair->apart || pair->unit == COMPARE_DRILL))
+	if (weight_of(pair) == WEIGHT_UNTESTED && !pair->clock_conflict &&
+	    (pair->apart || pair->unit == COMPARE_DRILL))
 		add_sentence(&text, medians_of_time(answer->of.v, answer->subject));
 	advice.text = keep_str(&text);
 	return advice;

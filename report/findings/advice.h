@@ -16,6 +16,7 @@ struct advice {
 	VEC(const char *) notes; /* sentences that explain the advice */
 	/* The pair whose difference is all that the text says of a time; NULL: there is none. */
 	const struct compare_pair *pair;
+	bool tells_of_clocks; /* The text says that the trials were timed differently. */
 };
 
 /* answer must be that of the recording. */

@@ -1,5 +1,6 @@
 /* measurement: what a reader must know about how the times were taken, and how exact they are. */
 #include "report/findings/writer.h"
+#include "report/model/clocks.h"
 #include "report/model/incidents.h"
 #include <inttypes.h>
 #include <math.h>
@@ -17,6 +18,11 @@ static const struct delay {
 	 ", so the nodes' logs could not be compared"},
 	{INCIDENT_STOP_DELAYED, "A stop was delayed by",
 	 ", so times are measured from when the node began to shut down"},
+	{"slow_shutdown", "A shutdown took",
+	 ", which is not downtime; the usual cause is open requests, such as long polls"},
+	{"shutdown_in_doubt", "A shutdown took",
+	 ", and no update (probe.usable) showed whether the master still worked, so the times are "
+	 "imprecise"},
 };
 
 static bool is_delay(const char *kind)
@@ -182,8 +188,18 @@ static void say_polling_error(struct finding_writer *w)
 			 phrase_time(half_s));
 }
 
+static void say_mixed_clocks(struct finding_writer *w)
+{
+	const char *conflict = clocks_conflict_in(w->model, model_shared_subject(w->model));
+
+	if (conflict && !w->to->advice.tells_of_clocks)
+		add_caution(w, FINDING_RESULT, "The trials were timed differently, because %s.",
+			    conflict);
+}
+
 void measurement_add_notes(struct finding_writer *w)
 {
+	say_mixed_clocks(w);
 	say_pooled(w);
 	say_incidents(w);
 	say_insecure(w);

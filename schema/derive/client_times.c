@@ -91,7 +91,7 @@ static const struct change_row *find_first_unrefused(const struct trial_rows *ro
 static int64_t request_delay_us(const struct trial_rows *rows, const struct derived *to)
 {
 	const struct change_row *first = find_first_unrefused(rows);
-	int64_t fault_us = track_steps(to->track)->fault_issued_us;
+	int64_t fault_us = track_outage_began(track_steps(to->track)).lo_us;
 	int64_t earliest_us = first->sent_us;
 
 	vec_for (change, to->changes) {
@@ -107,23 +107,33 @@ static int64_t request_delay_us(const struct trial_rows *rows, const struct deri
 	return track_max(0, rows->changes.v[rows->changes.n - 1].sent_us - earliest_us);
 }
 
+/* Returns when the cluster may first have answered. An update that was still waiting for the old
+ * master goes on to the new one, and may be accepted first. */
+static int64_t first_answer_us(const struct trial_rows *rows, const struct change_row *last)
+{
+	vec_for (update, &rows->old_master_changes)
+		if (last->acked && update->acked && update->done_us > last->sent_us)
+			return track_min(update->done_us, last->done_us);
+	return last->done_us;
+}
+
 /* Returns the time until a change was acknowledged. It ends when the answer comes. It could have
  * been shorter by as much as the stop, the request or the reading of its answer was delayed. */
 static struct metric_value time_until_usable(const struct trial_rows *rows,
 					     const struct derived *to)
 {
-	const struct track_steps *steps = track_steps(to->track);
+	struct interval outage = track_outage_began(track_steps(to->track));
 	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
-	int64_t hi_us = last->done_us - steps->fault_issued_us;
-	int64_t lo_us = stall_earliest_end_us(rows, last->sent_us, last->done_us) -
-			steps->fault_issued_us - steps->fault_slack_us;
+	int64_t hi_us = last->done_us - outage.lo_us;
+	int64_t lo_us = stall_earliest_end_us(rows, last->sent_us, first_answer_us(rows, last)) -
+			outage.hi_us;
 
 	if (!last->acked)
 		return metric_value_at_least(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us);
 	if (rows->version >= SINCE_LATE_POLLS)
 		lo_us -= request_delay_us(rows, to);
 	/* A delayed stop may have reached the node only just before the answer. */
-	if (steps->fault_slack_us && lo_us <= 0)
+	if (outage.hi_us != outage.lo_us && lo_us <= 0)
 		return metric_value_at_most(METRIC_USABLE, ORIGIN_FAULT_ISSUED, hi_us);
 	return metric_value_between(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us, hi_us);
 }

@@ -145,6 +145,7 @@ void derived_done(struct derived *derived)
 {
 	track_free(derived->track);
 	vec_done(&derived->metrics);
+	vec_done(&derived->onsets);
 	vec_done(&derived->reelections);
 	vec_done(&derived->logged);
 	vec_done(&derived->views);

@@ -7,14 +7,16 @@
  *
  * derive.c dispatches on the source of the trial:
  *
- *   a drill  replay.c feeds the rows to a track. client_times.c adds the times of writes and
- *            cluster state updates, and probe_times.c those of searches, alerts and checks.
+ *   a drill  replay.c feeds the rows to a track, and onset.c finds where the times begin.
+ *            client_times.c adds the times of writes and cluster state updates, and
+ *            probe_times.c those of searches, alerts and checks.
  *   a watch  watch_times.c computes the times. watch_judge.c decides what happened, and
  *            watch_gaps.c finds the periods without a master.
  *   logs     log_times.c computes the times, without a track. */
 #ifndef REJOIN_SCHEMA_DERIVE_DERIVE_H
 #define REJOIN_SCHEMA_DERIVE_DERIVE_H
 
+#include "schema/derive/onset.h"
 #include "schema/track/counts.h"
 #include "schema/track/track.h"
 #include "schema/types/metric_value.h"
@@ -24,8 +26,9 @@ struct derived {
 	bool has_fault; /* a fault was made or seen; if not, only changes is filled */
 	const master_changes *changes;
 	metric_values metrics;
+	VEC(struct onset) onsets; /* by round */
 	VEC(struct interval)
-	reelections; /* by round, from its first step on; hi_us TRACK_NEVER: no new master */
+	reelections; /* by round, from its outage on; hi_us TRACK_NEVER: no new master */
 
 	/* ordinals and terms; -1: none */
 	int victim, old_master, new_master;

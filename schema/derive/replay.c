@@ -1,5 +1,5 @@
 #include "schema/derive/replay.h"
-#include "schema/derive/arrival.h"
+#include "schema/derive/onset.h"
 #include "schema/derive/stall.h"
 #include "schema/types/fault.h"
 #include <stdlib.h>
@@ -28,6 +28,7 @@ struct replay {
 	size_t next_event;
 	int round_of[TRACK_MAX_NODES]; /* by ordinal; -1: it was no victim */
 	size_t n_rounds, n_begun;
+	struct onset_round first_round, round; /* the latter is the last that has begun */
 
 	/* what the steps say */
 	bool noop, stay_alive;
@@ -119,14 +120,11 @@ static int64_t end_of_round_us(const struct replay *r, int round)
 	return last[1].intent_us;
 }
 
-/* Returns when the process of a step had ended. If the times are those of the call, nobody saw more
- * than its return, so that counts. */
+/* Returns when the process of a step had ended. If nobody saw that, the call's return counts. */
 static struct interval process_end_seen(const struct trial_rows *rows,
 					const struct trial_step_row *step)
 {
-	bool is_call = step->gone.lo_us == step->issued_us && step->gone.hi_us == step->done_us;
-
-	if (!is_call)
+	if (!step_row_assumes_exit(step))
 		return step->gone;
 	return (struct interval){stall_earliest_end_us(rows, step->issued_us, step->done_us),
 				 step->done_us};
@@ -232,67 +230,31 @@ static void note_state_before(struct replay *r, const bool *is_victim)
 		to->old_ephemeral_id = snapshot_process(view, r->rows->names[target]);
 }
 
-/* Returns when the commands of a round reached their nodes: from the first one until the master, if
- * that is among them. */
-static struct interval arrival_of_round(const struct replay *r, int round)
+/* Returns when a round took effect, as far as the samples until now show. */
+static struct onset find_onset(const struct replay *r, const struct onset_round *round)
 {
-	int master = r->to->old_master;
-	bool takes_master = master >= 0 && r->round_of[master] == round;
-	struct interval all = {INT64_MAX, INT64_MAX};
+	struct interval at;
 
-	vec_for (step, &r->rows->steps) {
-		struct interval arrival;
-
-		if (!is_issued_fault(step) || r->round_of[step->node] != round)
-			continue;
-		/* The exclusion of a master is a request, and begins the election. */
-		if (step->role == STEP_VOTE && (takes_master || round > 0))
-			return interval_point(step->issued_us);
-		if (step->role == STEP_VOTE)
-			continue;
-		arrival = arrival_of_step(r->rows, r->to->track, step);
-		all.lo_us = track_min(all.lo_us, arrival.lo_us);
-		if (!takes_master || step->node == master)
-			all.hi_us = track_min(all.hi_us, arrival.hi_us);
-	}
-	if (all.hi_us == INT64_MAX)
-		return interval_point(first_step_of_round(r, round)->issued_us);
-	return all;
-}
-
-/* Returns when the times of a round begin: with its first step, with the arrival of its command, or
- * when the first of its nodes stopped answering, if the stop was delayed. */
-static struct interval begin_of_round(const struct replay *r, int round)
-{
-	int64_t issued_us = first_step_of_round(r, round)->issued_us;
-	struct interval first = INTERVAL_NO_EVENT;
-
-	if (r->rows->counts_from_arrival)
-		return arrival_of_round(r, round);
-	if (!r->rows->has[INCIDENT_DELAYED])
-		return interval_point(issued_us);
-	for (size_t i = 0; i < r->rows->n_nodes; i++) {
-		struct interval served = track_served_until(r->to->track, (int)i);
-
-		if (r->round_of[i] != round || !interval_was_seen(served))
-			continue;
-		if (served.lo_us > issued_us && served.lo_us < first.lo_us)
-			first = served;
-	}
-	return interval_was_seen(first) ? first : interval_point(issued_us);
+	if (r->rows->version >= SINCE_OBSERVED_ONSET)
+		return onset_of_round(round);
+	at = onset_by_older_rules(round, r->to->old_master);
+	return (struct onset){.arrival = at, .outage = at};
 }
 
 /* Notes how long the current round took to a new master. */
 static void end_round(struct replay *r)
 {
 	struct interval shown, begin;
+	struct onset onset;
 
 	if (r->noop)
 		return;
 	/* No round has begun, or it has ended already. */
 	if (r->n_begun == r->to->reelections.n)
 		return;
-	begin = begin_of_round(r, (int)r->n_begun - 1);
+	onset = find_onset(r, &r->round);
+	vec_push(&r->to->onsets, onset);
+	begin = onset.outage;
 	shown = track_reelection(r->to->track);
 	if (interval_was_seen(shown))
 		shown = (struct interval){track_max(begin.hi_us, shown.lo_us) - begin.hi_us,
@@ -316,6 +278,24 @@ static void note_first_fault(struct replay *r, size_t round, const bool *is_vict
 	r->to->has_fault = true;
 }
 
+static void describe_round(struct replay *r, int number)
+{
+	const struct track *track = r->to->track;
+	int master = track_survivors_master(track);
+	int64_t end_us = end_of_round_us(r, number);
+	const struct snapshot *view = master < 0 ? NULL : track_view(track, master);
+
+	r->round = (struct onset_round){.rows = r->rows,
+					.track = track,
+					.number = number,
+					.issued_us = first_step_of_round(r, number)->issued_us,
+					.end_us = end_us == TRACK_NEVER ? INT64_MAX : end_us,
+					.master = master,
+					.term = view ? view->term : -1};
+	if (number == 0)
+		r->first_round = r->round;
+}
+
 static void begin_round(struct replay *r, size_t round)
 {
 	bool is_victim[TRACK_MAX_NODES] = {false};
@@ -327,6 +307,7 @@ static void begin_round(struct replay *r, size_t round)
 	if (!r->to->has_fault)
 		note_first_fault(r, round, is_victim);
 	r->n_begun = round + 1;
+	describe_round(r, (int)round);
 	track_begin_fault(r->to->track, is_victim);
 }
 
@@ -417,12 +398,16 @@ static void apply_events_before(struct replay *r, int64_t done_us)
 	}
 }
 
-/* The times of a command, or of a stop that was delayed, count from when it reached the node. */
-static void delay_fault(struct replay *r)
+/* The times count from the fault's effect, and not from its call. A stop that was given up may have
+ * come after its round, so this looks at the first round again. */
+static void count_from_onset(struct replay *r)
 {
 	struct track_steps *steps = track_steps(r->to->track);
-	struct interval begin = begin_of_round(r, 0);
+	struct onset onset = find_onset(r, &r->first_round);
+	struct interval begin = onset.arrival;
 
+	r->to->onsets.v[0] = onset;
+	steps->outage_began = onset.outage;
 	steps->fault_issued_us = begin.lo_us;
 	steps->fault_slack_us = begin.hi_us - begin.lo_us;
 	if (steps->fault_done_us != TRACK_NEVER)
@@ -449,8 +434,6 @@ void replay_trial(const struct trial_rows *rows, struct derived *to)
 		return;
 
 	track_steps(to->track)->fault_done_us = r.fault_done_us;
-	if (r.noop || !first_step_of_round(&r, 0))
-		return;
-	if (rows->counts_from_arrival || rows->has[INCIDENT_DELAYED])
-		delay_fault(&r);
+	if (!r.noop && first_step_of_round(&r, 0))
+		count_from_onset(&r);
 }

@@ -1,10 +1,5 @@
 #include "schema/derive/stall.h"
 
-static int64_t sample_sent_us(const struct trial_rows *rows, const struct sample_row *sample)
-{
-	return rows->base_us + sample->done_us - sample->took_us;
-}
-
 /* Returns when the latest poll was sent that was over by until_us; TRACK_NEVER: none was. */
 static int64_t latest_poll_sent_us(const struct trial_rows *rows, int64_t until_us)
 {

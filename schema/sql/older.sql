@@ -7,6 +7,11 @@ SELECT (SELECT application_id FROM pragma_application_id) AS application_id,
        (SELECT user_version FROM pragma_user_version) AS number,
        EXISTS (SELECT 1 FROM pragma_table_info('trial', 'main') WHERE name = 'base_ns') AS in_ns;
 
+-- name: read_1_6_0
+-- Up to 1.6.0, the old master got no updates. These files keep their format when they are continued, so new rows are dropped.
+CREATE TEMP VIEW old_master_probe (trial_id, sent_us, node_id, done_us, acked) AS SELECT 0, 0, 0, 0, 0 WHERE 0;
+CREATE TEMP TRIGGER old_master_probe_is_dropped INSTEAD OF INSERT ON old_master_probe BEGIN SELECT 1; END;
+
 -- name: read_1_5_0
 -- Up to 1.5.0, there are no amounts of data. These files keep their format when they are continued, so new rows are dropped.
 CREATE TEMP VIEW amount (trial_id, documents, shards, held_bytes, shards_reused, reused_bytes, shards_copied, copied_bytes, exact, note) AS

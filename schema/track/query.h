@@ -59,6 +59,8 @@ bool track_voters_shrunk(const struct track *t);
 
 /* ---- who is master? ---- */
 
+/* Returns the ordinal of the master that a view names; -1: none. view may be NULL. */
+int track_master_of(const struct track *t, const struct snapshot *view);
 /* Returns the ordinal of the master that all nodes name; -1 if there is none. */
 int track_master(const struct track *t);
 /* The master that every survivor names now, old or new: ordinal, -1: they do not name the same

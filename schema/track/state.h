@@ -249,8 +249,6 @@ static inline bool track_same_office(const struct snapshot *a, const struct snap
 	return snapshot_same_master(a, b) && (!a->master_id || a->term == b->term);
 }
 
-/* Returns the ordinal of the master that a view names; -1: none. view may be NULL. */
-int track_master_of(const struct track *t, const struct snapshot *view);
 /* Returns true if the master that a view names is one of the victims. view may be NULL. */
 bool track_master_is_victim(const struct track *t, const struct snapshot *view);
 

@@ -18,6 +18,7 @@ void trial_rows_done(struct trial_rows *rows)
 	vec_done(&rows->healths);
 	vec_done(&rows->writes);
 	vec_done(&rows->changes);
+	vec_done(&rows->old_master_changes);
 	for (size_t i = 0; i < rows->probes.n; i++)
 		vec_done(&rows->probes.v[i].intervals);
 	vec_done(&rows->probes);

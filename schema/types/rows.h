@@ -83,6 +83,12 @@ struct trial_step_row {
 	bool failed; /* it has an error */
 };
 
+/* Tells whether the exit has the times of the call, because nobody saw more than its return. */
+static inline bool step_row_assumes_exit(const struct trial_step_row *step)
+{
+	return step->gone.lo_us == step->issued_us && step->gone.hi_us == step->done_us;
+}
+
 /* A row of table log_event: a node won an election, or applied the state of a new master. */
 struct trial_election {
 	int64_t term;
@@ -101,6 +107,7 @@ struct trial_applied {
 struct trial_round {
 	bool is_victim[TRACK_MAX_NODES]; /* in this round, by ordinal */
 	struct interval reelection;	 /* as it is stored */
+	bool takes_quorum;
 };
 
 struct trial_rows {
@@ -113,8 +120,8 @@ struct trial_rows {
 	sample_rows samples; /* in the order of the answers; the caller fills and frees them */
 	health_rows healths; /* in the order of the answers */
 	write_rows writes;
-	int64_t write_period_us, write_end_us; /* 0: there was no write probe */
-	change_rows changes;
+	int64_t write_period_us, write_end_us;	 /* 0: there was no write probe */
+	change_rows changes, old_master_changes; /* tables change_probe and old_master_probe */
 	VEC(struct probe_row) probes;
 	VEC(struct trial_step_row) steps; /* in the order of step_id */
 	VEC(struct trial_round) rounds;
@@ -122,11 +129,22 @@ struct trial_rows {
 	VEC(struct trial_applied) applied; /* sorted by node and line */
 	bool is_brief;			   /* a fault of a given length */
 	int version;		  /* of the rejoin that recorded the trial: see version.h */
-	bool counts_from_arrival; /* of a command at its node: see arrival.h */
+	bool counts_from_arrival; /* of a command at its node: see SINCE_COMMAND_ARRIVAL */
+	bool is_local;		  /* rejoin has started the nodes itself. */
 	bool compares_clocks;	  /* times of different nodes can be compared */
 	bool has[N_INCIDENTS];	  /* some tell how the other rows are to be read */
 	bool is_invalid;	  /* some rows are impossible, so nothing can be derived */
 };
+
+static inline int64_t sample_done_us(const struct trial_rows *rows, const struct sample_row *sample)
+{
+	return rows->base_us + sample->done_us;
+}
+
+static inline int64_t sample_sent_us(const struct trial_rows *rows, const struct sample_row *sample)
+{
+	return sample_done_us(rows, sample) - sample->took_us;
+}
 
 /* Tells whether something in a trial can take that long. */
 bool trial_can_last(int64_t us);

@@ -80,6 +80,9 @@ enum {
 	SINCE_PARTITION_SIDES = 10600,
 	/* An event in a watch may predate its first sign, because others notice a loss late. */
 	SINCE_EARLY_WATCHED_LOSS = 10600,
+
+	/* An outage begins when the master is seen to stop working, which its port may not show. */
+	SINCE_OBSERVED_ONSET = 10700,
 };
 
 #endif

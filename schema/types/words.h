@@ -28,6 +28,8 @@
 	ROW(DID_NOT_STOP, "did_not_stop")                                                          \
 	ROW(CASCADE_ENDED, "cascade_ended_early")                                                  \
 	ROW(DELAYED, "stop_delayed")                                                               \
+	ROW(SLOW_SHUTDOWN, "slow_shutdown")                                                        \
+	ROW(SHUTDOWN_IN_DOUBT, "shutdown_in_doubt")                                                \
 	ROW(CAME_BACK, "came_back_by_itself")                                                      \
 	ROW(UNDO_REPEATED, "undo_repeated")                                                        \
 	ROW(UNDO_NOT_SEEN, "undo_not_seen")                                                        \

@@ -26,7 +26,7 @@ def shorten(db):
     db.execute("DELETE FROM health_poll WHERE health_key >> 42 > ?", (KEPT,))
     db.execute("DELETE FROM seal")
     db.execute("DELETE FROM study_seal")
-    for table in ("step", "loss", "poll_count", "write_probe", "write_count", "change_probe", "discovery_stat", "master_change", "metric",
+    for table in ("step", "loss", "poll_count", "write_probe", "write_count", "change_probe", "old_master_probe", "discovery_stat", "master_change", "metric",
                   "log_event", "log_chunk", "incident", "trial"):
         db.execute(f"DELETE FROM {table} WHERE trial_id > ?", (KEPT,))
     db.execute("DELETE FROM snapshot WHERE snapshot_id NOT IN (SELECT snapshot_id FROM sample WHERE outcome = 0)")
@@ -80,6 +80,7 @@ def fill(db):
             db.execute("INSERT INTO write_probe (write_key, number, late_us, took_us, outcome) VALUES (?, ?, 7, 900, ?)",
                        (trial << 42 | (i + 1) * 50000 << 7 | i % 3, i + 1, 1 + i % 3))
         db.execute("INSERT INTO write_count VALUES (?, 5, 4, 1, 0, 2, 1, 1, 0, 0, 50000, 7)", (trial,))
+        db.execute("INSERT INTO old_master_probe VALUES (?, ?, ?, ?, 0)", (trial, fault + 2, node, fault + 3))
         if not db.execute("SELECT count(*) FROM change_probe WHERE trial_id = ?", (trial,)).fetchone()[0]:
             db.execute("INSERT INTO change_probe VALUES (?, ?, ?, ?, 0)", (trial, fault + 5, node, fault + 9))
             db.execute("INSERT INTO metric VALUES (?, 'usable', 'fault_issued', '', 9, NULL, 1)", (trial,))

@@ -35,17 +35,22 @@ bool commands_is_fault(const char *verb)
  */
 static int64_t end_process(struct node *n, bool is_killed)
 {
-	int64_t most_us = scenario_random_below(4) ? 500 * US_PER_MS : 20 * US_PER_S;
+	bool is_prompt = sim->scenario.drain_us || scenario_random_below(4);
+	int64_t most_us = is_prompt ? 500 * US_PER_MS : 20 * US_PER_S;
 
 	n->starts_us = 0;
 	if (!n->is_up)
 		return sim->world.now_us;
-	if (script) {
+	if (script)
 		n->ends_us = sim->world.now_us + (is_killed ? US_PER_MS : script->exit_us);
-		return n->ends_us;
+	else
+		n->ends_us =
+			sim->world.now_us + 1 + (is_killed ? 0 : scenario_random_below(most_us));
+	if (!is_killed && sim->scenario.drain_us && !n->closes_us) {
+		n->closes_us = n->ends_us + sim->scenario.pre_stop_us;
+		n->ends_us += sim->scenario.drain_us;
 	}
-	n->ends_us = sim->world.now_us + 1 + (is_killed ? 0 : scenario_random_below(most_us));
-	return n->ends_us + (is_killed ? 0 : scenario_random_below(3 * US_PER_S));
+	return n->ends_us + (is_killed || script ? 0 : scenario_random_below(3 * US_PER_S));
 }
 
 int64_t commands_act(const char *verb, int node)
@@ -55,6 +60,7 @@ int64_t commands_act(const char *verb, int node)
 	int64_t done_us = sim->world.now_us;
 
 	world_note(verb, node);
+	n->pending_us = 0;
 	n->is_taken = commands_is_fault(verb);
 	if (n->is_taken && !is_any_of(verb, "stop", "kill"))
 		world_add_moment(MOMENT_FAULT, node);
@@ -82,7 +88,17 @@ int64_t commands_act(const char *verb, int node)
 
 static void act_on_node(struct subprocess *call, const char *verb, int node)
 {
+	struct node *n = &sim->world.nodes[node];
+
+	if (commands_is_fault(verb) && sim->scenario.early_us) {
+		snprintf(n->pending_verb, sizeof n->pending_verb, "%.7s", verb);
+		n->pending_us = call->timer.due_us + sim->scenario.early_us;
+		world_touch();
+		return;
+	}
 	call->timer.due_us = commands_act(verb, node) + COMMAND_US;
+	if (commands_is_fault(verb))
+		call->timer.due_us += sim->scenario.late_us;
 }
 
 void commands_act_by_hand(const char *verb, int node)

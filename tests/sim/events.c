@@ -68,6 +68,7 @@ void events_note_run(void)
 void events_note_fault(void)
 {
 	sim->last_fault_us = sim->world.now_us;
+	sim->term_at_fault = sim->world.state.term;
 	make_due(true);
 }
 

@@ -235,7 +235,8 @@ static const struct falsehood {
 	 "was_master(name, mend_us) AND NOT (is_cut AND hides)"},
 	/* The target may crash between its last poll and its stop. */
 	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES) | EVENT(SECOND_CRASH),
-	 "step JOIN node USING (node_id) WHERE gone_hi_us AND "
+	 "step JOIN node USING (node_id) WHERE gone_hi_us AND NOT (is_early AND gone_hi_us = "
+	 "done_us) AND "
 	 "NOT has_exited(name, gone_lo_us, gone_hi_us)"},
 	{RULE_FACTS_HOLD, EVENT(BOOT_CRASH) | EVENT(SECOND_CRASH),
 	 "step WHERE role = 'returns' AND gone_hi_us"},
@@ -261,10 +262,19 @@ static const struct falsehood {
 	 INCIDENT("stop_delayed") " AND NOT has_hooks AND trial_id NOT IN (SELECT trial_id FROM "
 				  "fault "
 				  "WHERE NOT has_exited(name, issued_us, issued_us + 1e6))"},
+	{RULE_FACTS_HOLD, 0, INCIDENT("slow_shutdown") " AND NOT drains"},
+	{RULE_FACTS_HOLD, 0, INCIDENT("shutdown_in_doubt") " AND NOT drains"},
+	{RULE_NO_NEEDLESS_UPDATE, 0, "old_master_probe WHERE forbids_updates AND NOT is_timed"},
+	{RULE_NO_NEEDLESS_UPDATE, ~0U,
+	 "old_master_probe JOIN step USING (trial_id) JOIN trial USING (trial_id) JOIN node ON "
+	 "node.node_id = old_master_node_id WHERE target = 'master' AND (action IN ('kill', "
+	 "'vanish', "
+	 "'pause') OR action = 'stop' AND NOT drains AND NOT lags AND "
+	 "has_exited(name, issued_us, issued_us + 1.5e6))"},
 	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
 	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("did_not_stop")},
-	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early")},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early") " AND NOT is_early"},
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
 	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},
 	{RULE_FACTS_HOLD, EVENT(CHECK_FAILS), INCIDENT("probe_failed")},
@@ -320,9 +330,11 @@ static void make_tables(sqlite3 *db)
 	const struct scenario *s = &sim->scenario;
 	mem_auto char *world =
 		mem_printf("world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
-			   "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed",
+			   "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed, "
+			   "%d AS drains, %d AS lags, %d AS forbids_updates, %d AS is_early",
 			   s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself,
-			   s->pre_stop_us > 0, s->cut_hides_node, s->lasts_us > 0);
+			   s->pre_stop_us > 0, s->cut_hides_node, s->lasts_us > 0, s->drain_us > 0,
+			   s->most_lag_us > 0, s->forbids_updates, s->early_us > 0);
 
 	make_table(db, world);
 	for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)

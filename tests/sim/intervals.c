@@ -238,7 +238,8 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 					  time->lo_us,
 				  time->stopped_us + time->hi_us);
 	if (time->is_of_arrival &&
-	    holds_from_moment(time, KIND(FAULT) | KIND(SILENT) | KIND(MASTER_LOST), ends))
+	    holds_from_moment(time, KIND(FAULT) | KIND(DRAINED) | KIND(SILENT) | KIND(MASTER_LOST),
+			      ends))
 		return true;
 	/* After a delayed stop, times count from the node's last answer. */
 	if (time->is_late && holds_from_moment(time, KIND(EXIT) | KIND(SILENT), ends))
@@ -265,7 +266,7 @@ enum {
 	STOPPED,
 	IS_LATE,
 	VICTIM,
-	IS_OF_COMMAND
+	IS_OF_FAULT
 };
 static const char times_sql[] =
 	"WITH steps AS (SELECT trial_id, "
@@ -283,8 +284,8 @@ static const char times_sql[] =
 	"  CASE origin WHEN 'fault_issued' THEN fault_us WHEN 'start_issued' THEN start_us END, "
 	"  iif(origin = 'start_issued' AND trial_id IN back, stopped_us, 0), "
 	"  origin = 'fault_issued' AND trial_id IN late, steps.victim, "
-	"  origin = 'fault_issued' AND driver = 'command' "
-	"FROM metric JOIN trial USING (trial_id) JOIN cluster USING (cluster_id) "
+	"  origin = 'fault_issued' AND fault_us "
+	"FROM metric JOIN trial USING (trial_id) "
 	"LEFT JOIN steps USING (trial_id) "
 	"WHERE origin IN ('fault_issued', 'start_issued', '') AND is_noop IS NOT 1";
 
@@ -295,18 +296,50 @@ static int64_t instant_at(sqlite3_stmt *row, int column)
 	return sqlite3_column_int64(row, column);
 }
 
+static bool is_of_election(const struct stored_time *time)
+{
+	static const char *const metrics[] = {"detection", "reelection", "agreement",
+					      "lasting",   "usable",	 NULL};
+
+	return str_find(metrics, time->metric) >= 0;
+}
+
+/* Each end of a time lies between two polls. A node may show an event late, and in a large cluster
+ * the nodes take turns to be polled. Without updates, the polls cannot see how long a master works
+ * without its port, or when it is cut off. */
+static bool is_narrow(const struct stored_time *time)
+{
+	const struct scenario *s = &sim->scenario;
+	bool keeps_port = scenario_has_fault("partition") || scenario_has_fault("disk");
+
+	if (sim->happened || !is_plain(time) || !is_of_election(time) || time->hi_us == NEVER)
+		return true;
+	if (s->n_nodes > 9 || (s->forbids_updates && (s->drain_us || keeps_port)))
+		return true;
+	return time->hi_us - time->lo_us <= POLL_US + s->most_lag_us;
+}
+
 /* The time that a command needs to reach its node is no part of a failover. But if the survivors
  * lose their master before, as in a handover, the fault had begun with the call. */
 static void count_from_arrival(struct stored_time *time)
 {
-	int64_t arrival_us = first_us(time, KIND(FAULT), time->fault_us);
+	int64_t arrival_us = first_us(time, KIND(FAULT), time->fault_us), drained_us;
 
 	time->is_of_arrival = true;
+	/* A master that leaves updates waiting has stopped working before its fault. */
+	if (sim->has_refused_change)
+		time->lo_us = 0;
 	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
 		return;
 	if (arrival_us > time->end_us ||
 	    first_us(time, KIND(ELECTION), time->fault_us) < arrival_us)
 		return;
+	/* A master that finishes its requests works until it exits. By docs/metrics.md, all of a
+	 * quick shutdown counts as outage. */
+	drained_us = first_us(time, KIND(DRAINED), arrival_us);
+	if (is_of_election(time) && drained_us <= time->end_us &&
+	    sim->scenario.drain_us >= 500 * US_PER_MS)
+		arrival_us = drained_us;
 	time->origin_us = time->fault_us = arrival_us;
 	time->is_late = false;
 }
@@ -326,8 +359,9 @@ static void check_time(sqlite3_stmt *row, void *unused)
 				   .is_late = sqlite3_column_int(row, IS_LATE),
 				   .victim = sqlite3_column_int(row, VICTIM) - 1};
 
-	if (sqlite3_column_int(row, IS_OF_COMMAND))
+	if (sqlite3_column_int(row, IS_OF_FAULT))
 		count_from_arrival(&time);
+	rules_require(is_narrow(&time), RULE_INTERVALS_NARROW);
 	for (size_t i = 0; i < sizeof definitions / sizeof *definitions; i++) {
 		if (!str_same(definitions[i].metric, time.metric) ||
 		    does_time_hold(&time, &definitions[i]))

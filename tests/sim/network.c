@@ -119,6 +119,15 @@ static bool waits_for_user(const struct http_call *call)
 	       world_has_silent_member();
 }
 
+/* A change that such a master accepts does not end the failover. */
+static bool is_master_leaving(void)
+{
+	const struct world *w = &sim->world;
+
+	return w->state.master != NO_NODE && w->state.term == sim->term_at_fault &&
+	       w->nodes[w->state.master].ends_us;
+}
+
 /* Returns false while the request waits. */
 static bool try_request(struct http_call *call)
 {
@@ -145,7 +154,7 @@ static bool try_request(struct http_call *call)
 	}
 	if (given_status == STATUS_REFUSED || !is_there)
 		return refuse_connection(call);
-	if (is_node && !world_listens(request.node) && !sim->world.nodes[request.node].has_vanished)
+	if (is_node && world_refuses(request.node))
 		return refuse_connection(call);
 	if (is_node && (!world_answers(request.node) || waits_for_user(call)))
 		answer->status = 0;
@@ -155,7 +164,8 @@ static bool try_request(struct http_call *call)
 		answer->status = answers_respond(&request, &call->body);
 	if (script && (!is_node || world_answers(request.node)))
 		answer->status = overrides_apply(&request, (int)answer->status, &call->body);
-	call->is_accepted_change = answer->status == OK && strstr(request.path, "timeout=0s");
+	call->is_accepted_change =
+		answer->status == OK && strstr(request.path, "timeout=0s") && !is_master_leaving();
 	return finish_or_time_out(call, &request);
 }
 

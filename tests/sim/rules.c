@@ -40,6 +40,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
+	[RULE_INTERVALS_NARROW] = "an undisturbed trial is timed as exactly as the polls allow",
+	[RULE_NO_NEEDLESS_UPDATE] = "the old master only gets updates if the polls leave a doubt",
 	[RULE_CAUSES_HOLD] = "every cause that is stated is true",
 	[RULE_FACTS_HOLD] = "masters, losses, steps and incidents are recorded as they were",
 	[RULE_ELECTIONS_RECORDED] = "every election is recorded",
@@ -250,7 +252,7 @@ static int64_t end_of_waiting_us(void)
 static void check_length_of_fault(void)
 {
 	const struct scenario *s = &sim->scenario;
-	int64_t now_us = sim->world.now_us, logins_us = 3 * s->login_us;
+	int64_t now_us = sim->world.now_us, logins_us = 3 * s->login_us + s->late_us;
 
 	if (!is_undo_up_to_rejoin() || !world_has_taken_node())
 		return;

@@ -266,7 +266,8 @@ static void add_factors(struct scenario *s, struct str *plan)
 /* An event gets the probe that can notice it. */
 static void add_probes(struct scenario *s, struct str *plan)
 {
-	str_addf(plan, "probe: {usable: %s", PICK("true", "true", "false"));
+	s->forbids_updates = one_in(4);
+	str_addf(plan, "probe: {usable: %s", s->forbids_updates ? "false" : "true");
 	if (one_in(4))
 		str_add(plan, ", search: 1s");
 	if (s->events & EVENT(WRITES_LOST) || one_in(5))
@@ -278,6 +279,31 @@ static void add_probes(struct scenario *s, struct str *plan)
 		str_add(plan, ", alerts: {prometheus: 'http://monitor:9090', wait: 20s, "
 			      "keep_down: 1m}");
 	str_add(plan, "}\n");
+}
+
+/* Only updates show when a partition or a disk fault has begun. */
+static bool can_observe_fault(const struct scenario *s)
+{
+	if (!scenario_has_fault("partition") && !scenario_has_fault("disk"))
+		return true;
+	return !s->forbids_updates && str_same(s->target, "master");
+}
+
+/* Makes faults take effect at other moments than their commands and ports suggest. */
+static void choose_onset(struct scenario *s)
+{
+	if (one_in(4))
+		s->drain_us = random_us(1800, one_in(4) ? 50000 : 6000);
+	if (one_in(2))
+		s->arp_us = random_us(1500, 6000);
+	if (s->platform != PLATFORM_SSH)
+		return;
+	/* While the polls are disturbed, rejoin has to believe the command. */
+	if (!s->events && !s->lasts_us && !s->restarts_by_itself && can_observe_fault(s) &&
+	    one_in(2))
+		s->early_us = random_us(10, 1500);
+	else if (one_in(4))
+		s->late_us = random_us(100, 4000);
 }
 
 static void add_zones(const struct scenario *s, struct str *plan)
@@ -389,6 +415,7 @@ void scenario_choose(uint64_t seed)
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);
+	choose_onset(s);
 	s->needs_password = s->events & EVENT(USER_LOOKUP) || one_in(3);
 	add_cluster(s, &plan);
 	write_plan(&plan);

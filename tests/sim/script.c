@@ -111,6 +111,14 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->boot_us = us_of(value);
 	else if (str_same(key, "exit"))
 		script->exit_us = us_of(value);
+	else if (str_same(key, "drain"))
+		s->drain_us = us_of(value);
+	else if (str_same(key, "arp"))
+		s->arp_us = us_of(value);
+	else if (str_same(key, "early"))
+		s->early_us = us_of(value);
+	else if (str_same(key, "late"))
+		s->late_us = us_of(value);
 	else if (str_same(key, "removal"))
 		s->removal_us = us_of(value);
 	else if (str_same(key, "lag"))

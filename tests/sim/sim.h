@@ -107,16 +107,19 @@ struct scenario {
 	enum platform platform;
 	int n_nodes, n_eligible;
 	int64_t election_us, boot_us;
-	int64_t removal_us;	 /* until the others give up a silent node */
-	int64_t own_notice_us;	 /* until a node that is cut off gives up its master */
-	int64_t most_lag_us;	 /* until a node applies a state */
+	int64_t removal_us;    /* until the others give up a silent node */
+	int64_t own_notice_us; /* until a node that is cut off gives up its master */
+	int64_t most_lag_us;   /* until a node applies a state */
+	int64_t drain_us;      /* A stopped node works on for this long after it has closed HTTP. */
+	int64_t arp_us;	       /* until requests to a dead machine fail at once; 0: they never do */
 	bool restarts_by_itself; /* as a pod does */
 	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
 	bool has_dedicated_masters;
 	bool cut_hides_node; /* from rejoin, too */
 
-	int64_t login_us;   /* until a command reaches its node through ssh */
-	bool limits_logins; /* as "ufw limit ssh" does */
+	int64_t login_us;	   /* until a command reaches its node through ssh */
+	int64_t early_us, late_us; /* by which the command of a fault returns before or after it */
+	bool limits_logins;	   /* as "ufw limit ssh" does */
 	int64_t probing_us; /* from the end of a boot until the node is ready; 0: it has no probe */
 	int64_t pre_stop_us;   /* of a pod; 0: it has no hook */
 	int64_t back_off_us;   /* before a container in a pod is started again */
@@ -130,6 +133,7 @@ struct scenario {
 	int64_t hook_us;	    /* hooks.before_trial takes this long; 0: there is none */
 	bool hook_restarts_node;    /* after the first trial */
 	bool has_tight_objective;   /* which a sound cluster only just meets */
+	bool forbids_updates;	    /* probe.usable is false */
 	bool keeps_down;	    /* for alerts */
 	bool needs_password, returns_one_by_one;
 	const char *missing_command; /* of the plan; NULL: none. Only in a script. */
@@ -161,6 +165,9 @@ struct node {
 	int64_t ready_us;	    /* when its boot is over */
 	int64_t started_us;	    /* of this process */
 	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
+	int64_t closes_us;	    /* when it closes HTTP before its end; 0: it does not */
+	char pending_verb[8];	    /* of a command that has returned early */
+	int64_t pending_us;	    /* when that takes effect; 0: there is none */
 	int64_t late_end_us;	    /* of a stop that was given up, and that no start waits for */
 	int64_t silent_us;	    /* since when the others do not hear it; 0: they do */
 	int64_t lag_us;
@@ -196,6 +203,7 @@ enum moment_kind {
 	MOMENT_UNDO,	 /* a command has undone the fault of a node that is still listed */
 	MOMENT_ACCEPTED, /* the response to a change has come */
 	MOMENT_FAULT,	 /* a fault of rejoin takes effect on this node */
+	MOMENT_DRAINED,	 /* a node that has worked on without HTTP exits */
 	MOMENT_ALERT,	 /* it begins to fire */
 };
 
@@ -244,6 +252,8 @@ enum rule {
 	RULE_HARM_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
+	RULE_INTERVALS_NARROW,
+	RULE_NO_NEEDLESS_UPDATE,
 	RULE_CAUSES_HOLD,
 	RULE_FACTS_HOLD,
 	RULE_ELECTIONS_RECORDED,
@@ -272,6 +282,7 @@ struct sim {
 	} events[N_EVENTS];
 	event_set happened;
 	int64_t last_fault_us; /* 0: there was none */
+	int term_at_fault;     /* at that time */
 	bool has_signal;       /* that the loop has not got yet */
 	bool next_undo_idles;  /* whatever the events are */
 	bool is_ssh_down;      /* the same */
@@ -348,6 +359,7 @@ int world_pid(int node);
 bool world_holds_data(int node);
 bool world_has_silent_member(void);
 bool world_listens(int node);	      /* at its HTTP port */
+bool world_refuses(int node);	      /* connections there */
 bool world_answers(int node);	      /* there, too */
 bool world_reaches(int from, int to); /* over the transport port */
 bool world_is_member(int node);	      /* of the cluster that has a master */

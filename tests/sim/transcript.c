@@ -251,6 +251,9 @@ static const char *const queries[] = {
 	"SELECT " OF_TRIAL "'changes', count(1) AS asked, "
 	"s(" SPAN("min(sent_us)", "max(done_us)") ") AS during, "
 	"sum(acked) AS accepted FROM change_probe GROUP BY trial_id",
+	"SELECT " OF_TRIAL "'changes for the old master', count(1) AS asked, "
+	"s(" SPAN("min(sent_us)", "max(done_us)") ") AS during, "
+	"sum(acked) AS accepted FROM old_master_probe GROUP BY trial_id",
 	"SELECT " OF_TRIAL "'writes', due, sent, ok, found, lost, s(" AT("end_us") ") AS until "
 	"FROM write_count",
 	"SELECT " OF_TRIAL "'counter ' || name, value FROM discovery_stat",

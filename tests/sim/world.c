@@ -102,13 +102,29 @@ bool world_listens(int node)
 	return n->is_up && world_has_come(n->ready_us - sim->scenario.boot_us / 4);
 }
 
+static bool is_draining(const struct node *n)
+{
+	return n->closes_us && world_has_come(n->closes_us);
+}
+
+/* A dead machine leaves requests waiting until its ARP entry has expired. */
+bool world_refuses(int node)
+{
+	const struct node *n = &sim->world.nodes[node];
+	int64_t arp_us = sim->scenario.arp_us;
+
+	if (n->has_vanished)
+		return arp_us && n->silent_us && sim->world.now_us >= n->silent_us + arp_us;
+	return !world_listens(node) || is_draining(n);
+}
+
 bool world_answers(int node)
 {
 	const struct node *n = &sim->world.nodes[node];
 
 	if (n->has_vanished || (n->is_cut && sim->scenario.cut_hides_node))
 		return false;
-	return world_listens(node) && !n->is_paused && !events_hits(EVENT_DEAF_NODE, node);
+	return !world_refuses(node) && !n->is_paused && !events_hits(EVENT_DEAF_NODE, node);
 }
 
 bool world_reaches(int from, int to)
@@ -211,10 +227,12 @@ static void end_process(int node)
 
 	world_note("exited", node);
 	world_add_moment(MOMENT_EXIT, node);
-	if (n->is_taken && !n->has_vanished)
+	if (is_draining(n))
+		world_add_moment(MOMENT_DRAINED, node);
+	else if (n->is_taken && !n->has_vanished)
 		world_add_moment(MOMENT_FAULT, node);
 	n->is_up = false;
-	n->ends_us = 0;
+	n->ends_us = n->closes_us = 0;
 	if (sim->scenario.restarts_by_itself && !stays_down)
 		n->starts_us = w->now_us + restart_us;
 }
@@ -232,6 +250,10 @@ static void tick_process(int node)
 {
 	struct node *n = &sim->world.nodes[node];
 
+	if (n->pending_us && world_has_come(n->pending_us))
+		commands_act(n->pending_verb, node);
+	if (is_draining(n) && n->closes_us == sim->world.now_us)
+		world_add_moment(MOMENT_FAULT, node);
 	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
 		n->late_end_us = 0;
 		sim->late_stop_us = sim->world.now_us;

@@ -29,6 +29,15 @@ struct change_probe *change_probe_new(struct http *http, const struct driver *dr
 	return p;
 }
 
+struct change_probe *change_probe_new_like(const struct change_probe *other)
+{
+	struct change_probe *p =
+		change_probe_new(other->http, other->driver, other->name, other->whose);
+
+	p->timeout_us = other->timeout_us;
+	return p;
+}
+
 void change_probe_free(struct change_probe *p)
 {
 	if (!p)

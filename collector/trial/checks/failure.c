@@ -1,6 +1,7 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/locate.h"
 #include "collector/trial/checks/reach.h"
+#include "collector/trial/shutdown.h"
 #include "collector/trial/steps.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
@@ -37,9 +38,15 @@ static int find_untouched_victim(const struct trial *t)
 void failure_no_reelection(struct trial *t)
 {
 	const struct track *track = trial_track(t);
-	int untouched = find_untouched_victim(t);
+	int untouched = find_untouched_victim(t), unfinished = shutdown_unfinished_node(t);
 	const char *why;
 
+	if (unfinished >= 0) {
+		trial_fail(t, OUTCOME_NO_REELECTION,
+			   "%s closed its HTTP port, but did not leave the cluster in time",
+			   trial_node(t, unfinished)->name);
+		return;
+	}
 	/* Survivors without a master also go on listing a process that has ended. */
 	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
 	    !steps_victims_gone(t)) {

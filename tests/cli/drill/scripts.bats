@@ -31,6 +31,9 @@ has_transcript() {
 @test "probes" { has_transcript probes; }
 
 # bats test_tags=thorough
+@test "when the outage begins" { has_transcript onset; }
+
+# bats test_tags=thorough
 @test "logs and counters" { has_transcript logs; }
 
 # bats test_tags=thorough

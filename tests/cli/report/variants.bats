@@ -181,3 +181,24 @@ assert [row["verdict"] for row in Summary(*files).rows] == 2 * ["passed"] + 2 * 
 assert first_sheet(*files)[2].startswith("Failed")
 END
 }
+
+@test "times that versions of rejoin count differently are neither compared nor pooled in silence" {
+    check << 'END'
+def by(version, driver, sql="", **more):
+    return drill(sql=f"UPDATE session SET tool_version = '{version}'; UPDATE cluster SET driver = '{driver}'; {sql}", **more)
+
+lingers = """INSERT OR REPLACE INTO metric SELECT trial_id, 'detection', 'http_refused', '', 5000000, 5020000, 0 FROM trial"""
+vague = """INSERT OR REPLACE INTO metric SELECT trial_id, 'detection', 'fault_issued', '', 1, 5000000, 0 FROM trial"""
+for old, driver, sql, cause in [("1.5.0", "command", "", "login"), ("1.6.0", "command", "", None),
+                                ("1.6.0", "command", lingers, "slow shutdown"), ("1.6.0", "command", vague, "took effect"),
+                                ("1.6.0", "kubernetes", "", "container"), ("1.7.0", "docker", lingers, None),
+                                ("1.5.0", "local", "", None)]:
+    files = [by(old, driver, sql, name="before", late_s=5), by("1.7.0", driver, name="after")]
+    headline, pooled = Summary(*files).headline, Summary(*files, "--pool").findings
+    compared = " ".join(rejoin("compare", *files).split())
+    assert ("cannot be compared" in headline) == ("timed differently" in pooled) == bool(cause), (old, driver)
+    assert ("every trial with A was slower" in compared) != bool(cause), compared
+    assert not cause or all(cause in text for text in (headline, pooled, compared))
+    assert "cannot be compared" not in Summary(*files, "--metric", "rejoin").headline
+END
+}

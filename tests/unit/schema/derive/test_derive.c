@@ -25,6 +25,7 @@ static struct rows make(size_t n)
 				   .base_us = base_us,
 				   .fault = "stop",
 				   .outcome = "",
+				   .is_local = true,
 				   .version = VERSION_LATEST}};
 
 	memcpy(r.trial.names, names, sizeof names);
@@ -113,7 +114,7 @@ static struct trial_step_row *undo(struct rows *r, int node, enum step_role role
 
 static void round_takes(struct rows *r, int node)
 {
-	struct trial_round new = {{false}, {TRACK_NEVER, TRACK_NEVER}};
+	struct trial_round new = {.reelection = INTERVAL_NEVER};
 
 	new.is_victim[node] = true;
 	vec_push(&r->trial.rounds, new);
@@ -308,6 +309,7 @@ static void the_time_of_a_delayed_stop_counts_from_the_last_answer(void **unused
 	stop_n0(&r);
 	run(&r);
 	expect(&r, METRIC_LASTING, FAULT, 40, 52, 0);
+	r.trial.version = 10600;
 	r.trial.has[INCIDENT_DELAYED] = true;
 	run(&r);
 	expect(&r, METRIC_LASTING, FAULT, 140 - 117, 152 - 110, 0);

@@ -29,7 +29,8 @@ static int begin_case(void **state)
 				      .outcome = mem_strdup("recovered"),
 				      .n_nodes = 1,
 				      .names = {mem_strdup("n0")}};
-	vec_push(&c->rows.rounds, (struct trial_round){{true}, INTERVAL_NEVER});
+	vec_push(&c->rows.rounds,
+		 (struct trial_round){.is_victim = {true}, .reelection = INTERVAL_NEVER});
 	vec_push(&c->rows.steps, (struct trial_step_row){.role = STEP_ENDS,
 							 .intent_us = at(-1),
 							 .issued_us = at(0),

@@ -1,4 +1,6 @@
-#include "schema/derive/arrival.h"
+/* Where the times began before 1.7. verify needs these rules for the trials of those versions, so
+ * they must not change. */
+#include "schema/derive/onset.h"
 #include "schema/types/fault.h"
 
 /* Returns when the last poll was sent that the node answered before until_us; TRACK_NEVER: none. */
@@ -77,8 +79,8 @@ static struct interval arrival_at_node(const struct trial_rows *rows, const stru
 	return arrival;
 }
 
-struct interval arrival_of_step(const struct trial_rows *rows, const struct track *track,
-				const struct trial_step_row *step)
+static struct interval arrival_of_step(const struct trial_rows *rows, const struct track *track,
+				       const struct trial_step_row *step)
 {
 	enum fault fault = fault_by_name(rows->fault);
 	struct interval arrival;
@@ -100,4 +102,53 @@ struct interval arrival_of_step(const struct trial_rows *rows, const struct trac
 	arrival.lo_us = track_max(arrival.lo_us, step->issued_us);
 	arrival.hi_us = track_max(arrival.hi_us, arrival.lo_us);
 	return arrival;
+}
+
+/* Returns when the commands of a round reached their nodes: from the first one until the master, if
+ * that is among them. */
+static struct interval arrival_of_round(const struct onset_round *round, int master)
+{
+	bool takes_master = onset_round_takes(round, master);
+	struct interval all = {INT64_MAX, INT64_MAX};
+
+	vec_for (step, &round->rows->steps) {
+		struct interval arrival;
+
+		if (!onset_round_has_step(round, step))
+			continue;
+		/* The exclusion of a master is a request, and begins the election. */
+		if (step->role == STEP_VOTE && (takes_master || round->number > 0))
+			return interval_point(step->issued_us);
+		if (step->role == STEP_VOTE)
+			continue;
+		arrival = arrival_of_step(round->rows, round->track, step);
+		all.lo_us = track_min(all.lo_us, arrival.lo_us);
+		if (!takes_master || step->node == master)
+			all.hi_us = track_min(all.hi_us, arrival.hi_us);
+	}
+	if (all.hi_us == INT64_MAX)
+		return interval_point(round->issued_us);
+	return all;
+}
+
+/* Returns when the times of a round begin: with its first step, with the arrival of its command, or
+ * when the first of its nodes stopped answering, if the stop was delayed. */
+struct interval onset_by_older_rules(const struct onset_round *round, int first_master)
+{
+	int64_t issued_us = round->issued_us;
+	struct interval first = INTERVAL_NO_EVENT;
+
+	if (round->rows->counts_from_arrival)
+		return arrival_of_round(round, first_master);
+	if (!round->rows->has[INCIDENT_DELAYED])
+		return interval_point(issued_us);
+	for (size_t i = 0; i < round->rows->n_nodes; i++) {
+		struct interval served = track_served_until(round->track, (int)i);
+
+		if (!onset_round_takes(round, (int)i) || !interval_was_seen(served))
+			continue;
+		if (served.lo_us > issued_us && served.lo_us < first.lo_us)
+			first = served;
+	}
+	return interval_was_seen(first) ? first : interval_point(issued_us);
 }

@@ -1,0 +1,141 @@
+#include "collector/trial/shutdown.h"
+#include "collector/trial/old_master.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+
+/* Fleet Server's long polls last for up to five minutes. */
+enum { LONGEST_MINUTES = 10 };
+#define LONGEST_US (LONGEST_MINUTES * 60 * US_PER_S)
+/* A shorter shutdown is not worth a message. */
+#define NOTABLE_US (3 * ONSET_QUICK_US)
+
+/* ---- waiting ---- */
+
+/* Returns until when a survivor has listed a victim whose port is closed; TRACK_NEVER: the victim
+ * is not shutting down. */
+static int64_t listed_until_us(const struct trial *t, const struct trial_step *step)
+{
+	const struct track *track = trial_track(t);
+	int64_t listed_us = TRACK_NEVER;
+
+	if (step->action != ACTION_STOP || !step->begun || step_exit_was_seen(step))
+		return TRACK_NEVER;
+	if (track_answers(track, step->node) || track_is_listed_anew(track, step->node))
+		return TRACK_NEVER;
+	/* Without a working master, nobody would remove a node that has gone. */
+	if (track_survivors_master(track) < 0 || old_master_has_stalled(t))
+		return TRACK_NEVER;
+	/* A node that leaves polls waiting may hang, unless it accepts updates. */
+	if (trial_times_out(t, step->node) && t->old.changes.n == t->old.n_earlier)
+		return TRACK_NEVER;
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (t->is_victim[i] || !track_answers(track, i))
+			continue;
+		if (!snapshot_process(track_view(track, i), trial_node(t, step->node)->name))
+			return TRACK_NEVER;
+		listed_us = track_max(listed_us, track_answered_us(track, i));
+	}
+	return listed_us;
+}
+
+int shutdown_unfinished_node(const struct trial *t)
+{
+	const struct trial_step *step;
+
+	vec_each_from (step, &t->steps, t->round_first_step)
+		if (listed_until_us(t, step) != TRACK_NEVER)
+			return step->node;
+	return -1;
+}
+
+static void note_slow_shutdown(struct trial *t, struct trial_step *step, int64_t listed_us)
+{
+	if (!step->lingered_us) {
+		log_status("%s", "");
+		log_info("%s has closed its HTTP port but is still in the cluster; waiting for up "
+			 "to "
+			 "%d minutes",
+			 trial_node(t, step->node)->name, LONGEST_MINUTES);
+	}
+	step->lingered_us = listed_us;
+}
+
+void shutdown_tick(struct trial *t)
+{
+	struct trial_step *step;
+
+	vec_each_from (step, &t->steps, t->round_first_step) {
+		int64_t listed_us = listed_until_us(t, step), length_us;
+
+		if (listed_us == TRACK_NEVER)
+			continue;
+		length_us = listed_us - trial_failing_since_us(t, step->node);
+		if (length_us >= NOTABLE_US)
+			note_slow_shutdown(t, step, listed_us);
+		if (length_us < ONSET_QUICK_US || listed_us - step->issued_us > LONGEST_US)
+			continue;
+		/* After a signal or an anomaly, the node is needed back soon. */
+		if (t->interrupted || t->anomaly.kind)
+			continue;
+		t->end_due_us =
+			track_max(t->end_due_us, listed_us + t->session->plan->limit.reelection_us);
+		t->session->driver->nodes.v[step->node].shutting_down_us = listed_us;
+	}
+}
+
+/* ---- recording ---- */
+
+static void record_incident(struct trial *t, enum incident kind, const struct trial_step *step,
+			    int64_t until_us, const char *did, const char *remark)
+{
+	mem_auto char *detail = mem_printf("%s: %s for %.3f s after it was told to stop%s",
+					   trial_node(t, step->node)->name, did,
+					   (double)(until_us - step->issued_us) / 1e6, remark);
+
+	store_add_incident(t->session->store, t->session->study_id, t->trial_id, kind, 1, detail,
+			   until_us, &t->err);
+}
+
+static void record_delay(struct trial *t, const struct trial_step *step, struct interval arrival)
+{
+	bool has_hook = step->action == ACTION_STOP && trial_node(t, step->node)->has_hook;
+
+	if (arrival.lo_us - step->issued_us > (has_hook ? 0 : TRIAL_LATE_STOP_US))
+		record_incident(t, INCIDENT_DELAYED, step, arrival.lo_us, "kept running",
+				has_hook ? ", in its preStop hook" : "");
+}
+
+static int64_t last_answer_us(const struct trial *t, const struct trial_step *step)
+{
+	return track_served_until(trial_track(t), step->node).lo_us;
+}
+
+static void record_round(struct trial *t, const struct trial_loss *loss, const struct onset *onset)
+{
+	const struct trial_step *first = NULL, *slowest = NULL;
+
+	for (size_t i = loss->first_step; i < loss->first_step + loss->n_steps; i++) {
+		const struct trial_step *step = &t->steps.v[i];
+
+		if (!step_ends_process(step) || step->issued_us == TRACK_NEVER)
+			continue;
+		if (!first || last_answer_us(t, step) < last_answer_us(t, first))
+			first = step;
+		if (!slowest || step->lingered_us > slowest->lingered_us)
+			slowest = step;
+	}
+	if (!first)
+		return;
+	record_delay(t, first, onset->arrival);
+	if (slowest->lingered_us)
+		record_incident(
+			t, onset->is_in_doubt ? INCIDENT_SHUTDOWN_IN_DOUBT : INCIDENT_SLOW_SHUTDOWN,
+			slowest, slowest->lingered_us, "stayed in the cluster", "");
+}
+
+void shutdown_record(struct trial *t, const struct derived *derived)
+{
+	for (size_t i = 0; i < derived->onsets.n; i++)
+		record_round(t, &t->losses.v[i], &derived->onsets.v[i]);
+}

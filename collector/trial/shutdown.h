@@ -1,0 +1,20 @@
+/* shutdown: gives a node the time that its stop takes, and records why that took long.
+ *
+ * After SIGTERM, a node closes its HTTP port, but stays in the cluster until its open requests have
+ * finished. With long polls, such as Fleet Server's, that takes minutes. It is neither an outage
+ * nor a failure of the stop command, so limits.reelection and the command's timeout begin only
+ * afterwards. */
+#ifndef REJOIN_COLLECTOR_TRIAL_SHUTDOWN_H
+#define REJOIN_COLLECTOR_TRIAL_SHUTDOWN_H
+
+#include "collector/trial/state.h"
+#include "schema/derive/derive.h"
+
+/* Returns a victim that has closed its port, but has not left the cluster; -1: none. */
+int shutdown_unfinished_node(const struct trial *trial);
+/* Moves trial->end_due_us while there is such a node. Call it after every event of a round. */
+void shutdown_tick(struct trial *trial);
+/* Stores an incident for each stop that came late or took long. Call it within a transaction. */
+void shutdown_record(struct trial *trial, const struct derived *derived);
+
+#endif

@@ -1,0 +1,91 @@
+#include "report/model/clocks.h"
+#include "schema/derive/onset.h"
+
+enum rule { RULE_LOGIN, RULE_SHUTDOWN, RULE_PLATFORM, RULE_COMMAND, N_RULES };
+
+static const struct {
+	int since;
+	const char *clause;
+} rules[N_RULES] = {
+	[RULE_LOGIN] = {SINCE_COMMAND_ARRIVAL,
+			"versions before rejoin 1.6 counted the login of a command as downtime"},
+	[RULE_SHUTDOWN] = {SINCE_OBSERVED_ONSET,
+			   "versions before rejoin 1.7 counted a slow shutdown as downtime"},
+	[RULE_PLATFORM] =
+		{SINCE_OBSERVED_ONSET,
+		 "versions before rejoin 1.7 started the clock before a fault reached the "
+		 "container"},
+	[RULE_COMMAND] = {SINCE_OBSERVED_ONSET,
+			  "versions before rejoin 1.7 could not tell when these commands took "
+			  "effect"},
+};
+
+static unsigned rules_that_affect(enum fault fault, const struct store_row *row)
+{
+	const char *driver = store_text(row, REPORT_CLOCKS_DRIVER);
+	unsigned affected = 0;
+
+	/* A handover begins with a request to the cluster, in every version. */
+	if (fault == N_FAULTS || fault == FAULT_HANDOVER || fault_rows[fault].action == ACTION_NOOP)
+		return 0;
+	if (fault == FAULT_STOP && store_int(row, REPORT_CLOCKS_LINGERED_US) > ONSET_QUICK_US)
+		affected |= 1U << RULE_SHUTDOWN;
+	if (str_same(driver, "docker") || str_same(driver, "kubernetes"))
+		affected |= 1U << RULE_PLATFORM;
+	if (!str_same(driver, "command"))
+		return affected;
+	if (store_int(row, REPORT_CLOCKS_WIDTH_US) > 2 * ONSET_QUICK_US)
+		affected |= 1U << RULE_COMMAND;
+	return affected | 1U << RULE_LOGIN;
+}
+
+void clocks_load(struct model *model, struct store *store, struct err *err)
+{
+	size_t place = 0;
+
+	store_for (row, store, SQL_REPORT_CLOCKS, err) {
+		int version = version_number(store_text(row, REPORT_CLOCKS_TOOL_VERSION));
+		struct model_trial *trial;
+
+		if (place == model->trials.n ||
+		    model->trials.v[place].id != store_int(row, REPORT_CLOCKS_TRIAL_ID))
+			continue;
+		trial = &model->trials.v[place++];
+		trial->clocks.affected =
+			rules_that_affect(fault_by_name(model->arms.v[trial->arm].fault), row);
+		for (enum rule rule = 0; rule < N_RULES; rule++) {
+			if (version < rules[rule].since)
+				trial->clocks.without |= 1U << rule;
+			else
+				trial->clocks.with |= 1U << rule;
+		}
+	}
+}
+
+void clocks_add(struct model_clocks *set, const struct model *model,
+		const struct model_trial *trial, enum metric metric)
+{
+	if (metric_origin(metric, model->from) != ORIGIN_FAULT_ISSUED ||
+	    !model_after_fault(trial, metric))
+		return;
+	set->affected |= trial->clocks.affected;
+	set->with |= trial->clocks.with;
+	set->without |= trial->clocks.without;
+}
+
+const char *clocks_conflict(struct model_clocks set)
+{
+	for (enum rule rule = 0; rule < N_RULES; rule++)
+		if (set.affected & set.with & set.without & 1U << rule)
+			return rules[rule].clause;
+	return NULL;
+}
+
+const char *clocks_conflict_in(const struct model *model, enum metric metric)
+{
+	struct model_clocks set = {0};
+
+	vec_for (trial, &model->trials)
+		clocks_add(&set, model, trial, metric);
+	return clocks_conflict(set);
+}
