@@ -51,14 +51,12 @@ void clocks_load(struct model *model, struct store *store, struct err *err)
 		    model->trials.v[place].id != store_int(row, REPORT_CLOCKS_TRIAL_ID))
 			continue;
 		trial = &model->trials.v[place++];
-		trial->clocks.affected =
+		for (enum rule rule = 0; rule < N_RULES; rule++)
+			if (version >= rules[rule].since)
+				trial->clocks.applied |= 1U << rule;
+		trial->clocks.missed =
+			~trial->clocks.applied &
 			rules_that_affect(fault_by_name(model->arms.v[trial->arm].fault), row);
-		for (enum rule rule = 0; rule < N_RULES; rule++) {
-			if (version < rules[rule].since)
-				trial->clocks.without |= 1U << rule;
-			else
-				trial->clocks.with |= 1U << rule;
-		}
 	}
 }
 
@@ -68,15 +66,14 @@ void clocks_add(struct model_clocks *set, const struct model *model,
 	if (metric_origin(metric, model->from) != ORIGIN_FAULT_ISSUED ||
 	    !model_after_fault(trial, metric))
 		return;
-	set->affected |= trial->clocks.affected;
-	set->with |= trial->clocks.with;
-	set->without |= trial->clocks.without;
+	set->applied |= trial->clocks.applied;
+	set->missed |= trial->clocks.missed;
 }
 
 const char *clocks_conflict(struct model_clocks set)
 {
 	for (enum rule rule = 0; rule < N_RULES; rule++)
-		if (set.affected & set.with & set.without & 1U << rule)
+		if (set.applied & set.missed & 1U << rule)
 			return rules[rule].clause;
 	return NULL;
 }

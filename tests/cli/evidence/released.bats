@@ -27,7 +27,7 @@ read_all() {
     says 'Passed: ' rejoin summary "$db"
     catalog 100 <<< "$output" | grep -F 'Passed: {all_recovered_lower: 4}'
     says "\"max\": $worst" rejoin summary "$db" --format json
-    says 'A and B (1 and 1' rejoin compare "$db" "$released/$3.sqlite" --metric lasting
+    says 'A and B (1 and 1' rejoin compare "$db" "$released/$3.sqlite" --metric rejoin
     catalog 100 <<< "$output" | grep -F '{too_few_drills} A and B'
     says 'lasting.max<5s  3 master-eligible, stop' rejoin gate "$db" --require 'lasting.max<5s'
     says 'fault="stop",outcome="recovered"} 2' rejoin metrics "$db"

@@ -194,7 +194,7 @@ for old, driver, sql, cause in [("1.5.0", "command", "", "login"), ("1.6.0", "co
                                 ("1.6.0", "kubernetes", "", "container"), ("1.7.0", "docker", lingers, None),
                                 ("1.5.0", "local", "", None)]:
     files = [by(old, driver, sql, name="before", late_s=5), by("1.7.0", driver, name="after")]
-    headline, pooled = Summary(*files).headline, Summary(*files, "--pool").findings
+    headline, pooled = Summary(*files).headline, " ".join(rejoin("summary", *files, "--pool").split())
     compared = " ".join(rejoin("compare", *files).split())
     assert ("cannot be compared" in headline) == ("timed differently" in pooled) == bool(cause), (old, driver)
     assert ("every trial with A was slower" in compared) != bool(cause), compared
