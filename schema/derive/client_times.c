@@ -86,11 +86,25 @@ static const struct change_row *find_first_unrefused(const struct trial_rows *ro
 	return first;
 }
 
+/* Returns until when a request is known to have waited at a node that responded to polls. */
+static int64_t waited_until_us(const struct trial_rows *rows, const struct change_row *change)
+{
+	int64_t polled_us = TRACK_NEVER;
+
+	vec_for (sample, &rows->samples)
+		if (sample->node == change->node && sample->view &&
+		    sample_sent_us(rows, sample) > change->sent_us &&
+		    sample_done_us(rows, sample) <= change->done_us)
+			polled_us = sample_sent_us(rows, sample);
+	return polled_us;
+}
+
 /* A node is asked for a change once a poll has shown that it has a new master. Returns by how much
  * earlier the last request could have been sent, had the polls seen that at once. */
 static int64_t request_delay_us(const struct trial_rows *rows, const struct derived *to)
 {
 	const struct change_row *first = find_first_unrefused(rows);
+	const struct change_row *last = &rows->changes.v[rows->changes.n - 1];
 	int64_t fault_us = track_outage_began(track_steps(to->track)).lo_us;
 	int64_t earliest_us = first->sent_us;
 
@@ -104,7 +118,10 @@ static int64_t request_delay_us(const struct trial_rows *rows, const struct deri
 	if (first > rows->changes.v)
 		earliest_us = track_max(earliest_us, stall_earliest_end_us(rows, first[-1].sent_us,
 									   first[-1].done_us));
-	return track_max(0, rows->changes.v[rows->changes.n - 1].sent_us - earliest_us);
+	/* Nor did it work while a request waited in vain. */
+	for (; first < last && rows->version >= SINCE_WAITING_UPDATES; first++)
+		earliest_us = track_max(earliest_us, waited_until_us(rows, first));
+	return track_max(0, last->sent_us - earliest_us);
 }
 
 /* Returns when the cluster may first have answered. An update that was still waiting for the old

@@ -83,6 +83,9 @@ enum {
 
 	/* An outage begins when the master is seen to stop working, which its port may not show. */
 	SINCE_OBSERVED_ONSET = 10700,
+	/* An update that waited in vain shows an outage, even if the next one goes to another node.
+	 */
+	SINCE_WAITING_UPDATES = 10700,
 };
 
 #endif

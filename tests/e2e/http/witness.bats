@@ -53,4 +53,8 @@ END
     [ "$(sql drill.sqlite "SELECT count(*) FROM old_master_probe")" = 0 ]
 }
 
-@test "a client agrees after a pause" { client_agrees pause; }
+@test "a client agrees after a pause" {
+    client_agrees pause
+    # A wide interval would agree with anything.
+    [ "$(sql drill.sqlite "SELECT lo_us > 0.9 * hi_us FROM metric WHERE metric = 'usable'")" = 1 ]
+}

@@ -796,6 +796,26 @@ static void works_again_allows_for_a_collector_that_stood_still(void **unused)
 	done(&r);
 }
 
+static void an_update_that_waited_in_vain_shows_an_outage(void **unused)
+{
+	struct rows r = make(3);
+	const struct snapshot *after = view(&r, 1, ~1u, 0);
+
+	polls(&r, 0, 90, view(&r, 0, ALL, 0));
+	step(&r, 0, STEP_ENDS, 99);
+	round_takes(&r, 0);
+	for (int ms = 120; ms < 1000; ms += 10)
+		polls(&r, 1, ms, after);
+	vec_push(&r.trial.changes, (struct change_row){at(123), at(905), 1, false});
+	vec_push(&r.trial.changes, (struct change_row){at(905), at(955), 2, true});
+	run(&r);
+	assert_in_range(find(&r, METRIC_USABLE, FAULT)->lo_us, 800 * MS, 855 * MS);
+	r.trial.version = 10600;
+	run(&r);
+	assert_in_range(find(&r, METRIC_USABLE, FAULT)->lo_us, 0, 100 * MS);
+	done(&r);
+}
+
 static void acknowledged_write(struct rows *r, int64_t due_ms)
 {
 	vec_push(&r->trial.writes, (struct write_row){.due_us = due_ms * MS, .took_us = MS});
@@ -1134,6 +1154,7 @@ int main(void)
 		cmocka_unit_test(what_was_not_done_is_nothing),
 		cmocka_unit_test(a_loss_that_was_only_watched),
 		cmocka_unit_test(masters_that_end_one_after_another),
+		cmocka_unit_test(an_update_that_waited_in_vain_shows_an_outage),
 		cmocka_unit_test(works_again_allows_for_a_collector_that_stood_still),
 		cmocka_unit_test(works_again_allows_for_late_polls_and_a_delayed_stop),
 		cmocka_unit_test(a_write_gap_without_a_fault_is_a_floor),
