@@ -207,6 +207,15 @@ def check_bounds(cluster, found):
             yield "no master for as long as %.1f s: %s" % (true_s, row)
 
 
+def check_dates(cluster, found):
+    """The time that a row proves must fit between its start and the true end of the outage."""
+    for row in found["open"]:
+        from_s = (datetime.datetime.fromisoformat(row["from"].replace("Z", "+00:00")) - EPOCH).total_seconds()
+        ends = [each["until"] or cluster.now for each in cluster.outages if row["term"] in (None, each["term"])]
+        if row["at_least_ms"] and from_s + row["at_least_ms"] / 1000 > max(ends, default=0) + SLACK_S:
+            yield "the outage began earlier: %s" % row
+
+
 def check_quorum(cluster, found):
     # The log of a node that is killed merely ends, so it shows a master to the last.
     if not cluster.master and any(node.was_killed for node in cluster.nodes):
@@ -239,9 +248,9 @@ def check_seed(seed, folder):
     some = nodes[:cluster.random.randint(1, len(nodes))]
     since = cluster.random.uniform(0, cluster.now)
     offset_s = cluster.random.choice((-3600, -100, 100, 3600))
-    for name, arguments, checks in (("all", (nodes,), (check_bounds, check_quorum, check_share)),
-                                    ("some", (some,), (check_bounds, check_quorum)),
-                                    ("end", (some, since), (check_bounds, check_quorum)),
+    for name, arguments, checks in (("all", (nodes,), (check_bounds, check_dates, check_quorum, check_share)),
+                                    ("some", (some,), (check_bounds, check_dates, check_quorum)),
+                                    ("end", (some, since), (check_bounds, check_dates, check_quorum)),
                                     ("clock", (nodes, 0, offset_s), (check_ended_bounds, check_quorum))):
         os.mkdir(os.path.join(folder, name))
         paths = cluster.write_logs(os.path.join(folder, name), *arguments)

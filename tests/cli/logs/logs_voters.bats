@@ -43,6 +43,7 @@ stops() { # TIME NODE...
     sed -i 1,2d a.log b.log c.log
     json a.log b.log c.log
     [[ $output == *'"at_least_ms":2415000'* ]]
+    [[ $output == *'"from":"2026-01-01T00:10:00'* ]]
     # One clock is an hour ahead.
     sed -i 's/T00:/T01:/' c.log
     json a.log b.log c.log

@@ -227,7 +227,9 @@ static void add_outage_by_voters(struct past *past, const struct past_outage *ou
 		return;
 	election->is_open = true;
 	election->n_nodes += !election->n_nodes;
-	if (outage->least_us > merged->least_us) {
+	/* If this outage began the election, the length is already its own, but a restarted node
+	 * may have moved the start since. */
+	if (outage->least_us >= merged->least_us) {
 		merged->least_us = outage->least_us;
 		merged->lost_us = outage->lost_us;
 		merged->found_us = outage->found_us;
