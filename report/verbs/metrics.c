@@ -63,10 +63,14 @@ static void add_group(struct str *out, const char *name, const struct recording 
 	}
 }
 
-static void add_times(struct str *out, const struct recording *r, enum metric metric,
-		      const char *help)
+enum time_part { MIDPOINT, LOWER_BOUND, UPPER_BOUND };
+
+static void add_figures(struct str *out, const struct recording *r, enum metric metric,
+			enum time_part part, const char *help)
 {
-	const char *name = textf("rejoin_%s_seconds", metric_names[metric]);
+	static const char *const suffixes[] = {
+		[MIDPOINT] = "", [LOWER_BOUND] = "_lower_bound", [UPPER_BOUND] = "_upper_bound"};
+	const char *name = textf("rejoin_%s%s_seconds", metric_names[metric], suffixes[part]);
 	static const struct {
 		enum stats_figure figure;
 		const char *name;
@@ -77,7 +81,11 @@ static void add_times(struct str *out, const struct recording *r, enum metric me
 	vec_for (group, &r->grouping.groups)
 		for (size_t i = 0; i < sizeof figures / sizeof *figures; i++) {
 			const struct estimate *e = &group->estimates[metric];
-			double value = e->of[figures[i].figure].value;
+			const struct estimate_figure *of = &e->of[figures[i].figure];
+			const double parts[] = {[MIDPOINT] = of->value,
+						[LOWER_BOUND] = of->lo,
+						[UPPER_BOUND] = of->hi};
+			double value = parts[part];
 			bool is_few = e->n < STATS_FEW && figures[i].figure != STATS_MAX;
 
 			if (isnan(value) || is_few || compare_is_noop(&r->model, group))
@@ -86,6 +94,15 @@ static void add_times(struct str *out, const struct recording *r, enum metric me
 			add_label(out, "figure", figures[i].name);
 			add_value(out, value);
 		}
+}
+
+/* The bounds have their own names, because another label would change what old queries select. */
+static void add_times(struct str *out, const struct recording *r, enum metric metric,
+		      const char *help)
+{
+	add_figures(out, r, metric, MIDPOINT, help);
+	add_figures(out, r, metric, LOWER_BOUND, "The shortest time that agrees with the polls.");
+	add_figures(out, r, metric, UPPER_BOUND, "The longest time that agrees with the polls.");
 }
 
 static void add_trials(struct str *out, const struct recording *r)
@@ -279,9 +296,9 @@ const struct opt_verb verb_metrics = {
 	.summary = "Writes the main figures of a recording for Prometheus.",
 	.text = "The file is for node_exporter's textfile collector, and is replaced atomically. "
 		"For both the failover time and the time to a stable master, it reports the "
-		"maximum, the median (with 6 or more trials) and the p95 (with 20 or more). It "
-		"also has the number of trials by outcome, the result of study.require, the "
-		"verdict, and the start time of the last trial.\n"
+		"maximum, the median (with 6 or more trials) and the p95 (with 20 or more), each "
+		"with its lower and upper bound. It also has the number of trials by outcome, the "
+		"result of study.require, the verdict, and the start time of the last trial.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,

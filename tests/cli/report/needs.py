@@ -68,4 +68,6 @@ for figure, needs in in_csv.items():
 for figure in ("median", "p95"):
     assert stated(read(HERE + "/help-metrics"), figure) == in_tables[figure], figure
     samples = [line for line in read(HERE + "/metrics").splitlines() if f'figure="{figure}"' in line]
-    assert len(samples) == 1 and 'master_eligible="3"' in samples[0], samples
+    assert len(samples) == 3 and all('master_eligible="3"' in sample for sample in samples), samples
+    value, lower, upper = (float(sample.split()[-1]) for sample in samples)
+    assert lower < value < upper, samples
