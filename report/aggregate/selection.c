@@ -55,6 +55,16 @@ static int choose_metrics(struct recording *recording, const char *list, struct 
 	return err->code;
 }
 
+/* Adds the times of the first table that depend on what was recorded. */
+static void choose_main_metrics(struct recording *recording)
+{
+	const struct model *model = &recording->model;
+
+	recording->metrics[model_subject(model)] = true;
+	if (model->has[METRIC_NOT_GREEN] && model_has_shards(model))
+		recording->metrics[METRIC_NOT_GREEN] = true;
+}
+
 enum { MOST_NAMED = 5 };
 
 /* The facts in which the studies differ. */
@@ -166,7 +176,7 @@ int recording_open(const char *path, const struct selection *selection, struct r
 	if (r)
 		recording_close(ret);
 	else if (!selection->metrics)
-		ret->metrics[model_subject(&ret->model)] = true;
+		choose_main_metrics(ret);
 	return r;
 }
 

@@ -8,23 +8,28 @@
 
 /* ---- the comparisons ------------------------------------------------------------------------ */
 
-static bool has_shards(const struct model *model)
-{
-	vec_for (trial, &model->trials)
-		if (trial->has_shards)
-			return true;
-	return false;
-}
-
-metric_list answer_usual_metrics(const struct model *model)
+static metric_list failover_metrics(const struct model *model)
 {
 	metric_list list = {0};
 
 	keep_push(&list, METRIC_REELECTION);
 	keep_push(&list, model_subject(model));
 	keep_push(&list, METRIC_REJOIN);
-	if (model->has[METRIC_REDUNDANCY] && has_shards(model))
-		keep_push(&list, METRIC_REDUNDANCY);
+	return list;
+}
+
+static void add_shard_metric(const struct model *model, enum metric metric, metric_list *list)
+{
+	if (model->has[metric] && model_has_shards(model))
+		keep_push(list, metric);
+}
+
+metric_list answer_usual_metrics(const struct model *model)
+{
+	metric_list list = failover_metrics(model);
+
+	add_shard_metric(model, METRIC_REDUNDANCY, &list);
+	add_shard_metric(model, METRIC_NOT_GREEN, &list);
 	return list;
 }
 
@@ -40,8 +45,13 @@ metric_list answer_detail_metrics(const struct recording *recording)
 
 metric_list answer_main_metrics(const struct recording *recording)
 {
-	return recording->metrics_asked ? answer_detail_metrics(recording)
-					: answer_usual_metrics(&recording->model);
+	metric_list list;
+
+	if (recording->metrics_asked)
+		return answer_detail_metrics(recording);
+	list = failover_metrics(&recording->model);
+	add_shard_metric(&recording->model, METRIC_NOT_GREEN, &list);
+	return list;
 }
 
 static enum metric subject_of(const struct recording *recording)

@@ -83,10 +83,11 @@ struct answer_question {
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err);
 
-/* The times of a failover, in the order in which they end: re-election, model_subject, rejoin, and
- * the time to green if the cluster has shards. */
+/* The times that are always compared: re-election, model_subject and rejoin, and if the cluster
+ * has shards, the full recovery and the time not green. */
 metric_list answer_usual_metrics(const struct model *model);
-/* The times that a report is about: those of --metric, or else the usual ones. */
+/* The times that a report is about: those of --metric, or else the usual ones without the full
+ * recovery. */
 metric_list answer_main_metrics(const struct recording *recording);
 /* The same with the times that only the details of a report have. */
 metric_list answer_detail_metrics(const struct recording *recording);

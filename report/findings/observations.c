@@ -51,15 +51,39 @@ void observations_add_longest(struct finding_writer *w, enum metric metric, enum
 		 where);
 }
 
-void observations_add_yellow(struct finding_writer *w)
+void observations_add_health(struct finding_writer *w)
+{
+	size_t n = 0, n_green = 0, n_yellow = 0;
+
+	vec_for (trial, &w->model->trials) {
+		const struct model_value *value = model_after_fault(trial, METRIC_NOT_GREEN);
+
+		if (!value)
+			continue;
+		n++;
+		if (trial->health_before == HEALTH_YELLOW)
+			n_yellow++;
+		if (trial->health_before == HEALTH_GREEN && !value->censored && value->hi_us == 0)
+			n_green++;
+	}
+	if (n_green)
+		add_fact(w, FINDING_TIME, "The cluster stayed green in %zu of %s.", n_green,
+			 phrase_count(n, "trial", "trials"));
+	writer_add_count(w, FINDING_TIME, FINDING_FACT, n_yellow,
+			 "the cluster was already yellow before the fault, so \"not green\" means "
+			 "worse than before");
+}
+
+void observations_add_unknown_health(struct finding_writer *w)
 {
 	size_t n = 0;
 
 	vec_for (trial, &w->model->trials)
-		n += trial->was_yellow && model_after_fault(trial, METRIC_REDUNDANCY);
+		if (trial->has_shards && model_after_fault(trial, METRIC_REDUNDANCY))
+			n += !trial->values[METRIC_NOT_GREEN].present;
 	writer_add_count(w, FINDING_TIME, FINDING_FACT, n,
-			 "the cluster was already yellow before the fault, so \"time to green\" is "
-			 "the time to return to yellow");
+			 "the time not green is not known, because the surviving nodes' responses "
+			 "do not show it");
 }
 
 /* ---- events ---- */

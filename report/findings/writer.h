@@ -78,8 +78,10 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o);
 
 /* Adds the longest time of one of the answer's metrics, as a finding of the given kind. */
 void observations_add_longest(struct finding_writer *w, enum metric metric, enum finding_kind kind);
-/* Says so if the time to green did not end with green health. */
-void observations_add_yellow(struct finding_writer *w);
+/* Says in how many trials health stayed green, or was yellow before the fault. */
+void observations_add_health(struct finding_writer *w);
+/* Says in how many trials of a cluster with shards the polls give no time not green. */
+void observations_add_unknown_health(struct finding_writer *w);
 /* Adds nodes that also went away, the sides of partitions, two masters at once, and unsteady
  * returns. */
 void observations_add_events(struct finding_writer *w);

@@ -12,7 +12,8 @@ int amounts_load(struct model *model, struct store *store, struct err *err)
 			for (int amount = 0; amount < N_AMOUNTS; amount++)
 				trial->amounts[amount] = store_int_or(row, amount, -1);
 			trial->has_shards = store_int(row, REPORT_AMOUNTS_HAS_SHARDS);
-			trial->was_yellow = store_int(row, REPORT_AMOUNTS_WAS_YELLOW);
+			trial->health_before =
+				(uint8_t)store_int(row, REPORT_AMOUNTS_HEALTH_BEFORE);
 		}
 	}
 	return err->code;

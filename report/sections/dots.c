@@ -89,7 +89,7 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 const char *dots_title(enum metric metric)
 {
 	if (metric == METRIC_REELECTION || metric == METRIC_LASTING || metric == METRIC_USABLE ||
-	    metric == METRIC_REJOIN)
+	    metric == METRIC_REJOIN || metric == METRIC_NOT_GREEN)
 		return phrase_upper_first(phrase_metric(metric));
 	return metric_titles[metric];
 }

@@ -180,6 +180,9 @@ static int digits_of(const struct layout *layout, enum metric metric)
 		error_s = fmax(error_s, estimate_half_width(estimate, STATS_P50));
 		longest_s = fmax(longest_s, estimate->last_s);
 	}
+	/* A cluster that stayed green has a time of 0, without a measurement error. */
+	if (metric == METRIC_NOT_GREEN && longest_s <= 0)
+		return 1;
 	if (error_s >= 0.1 || longest_s >= 100)
 		return 1;
 	return error_s >= 0.01 || longest_s >= 0.1 ? 2 : SECTION_DIGITS;
@@ -197,7 +200,7 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 	};
 	struct section_span *span = keep_alloc(sizeof *span);
 
-	*span = (struct section_span){metric_titles[metric], metric_brief(metric)};
+	*span = (struct section_span){metric_titles[metric], metric_words[metric]};
 	for (size_t i = 0; i < N_COLUMNS_OF_TIME; i++) {
 		ret[i] = columns[i];
 		ret[i].span = span;

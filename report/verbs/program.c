@@ -30,7 +30,7 @@ static void print_selection_topic(void)
 			 "plan. The default is size, fault and all other factors that vary.");
 	str_add(&text, "\n"
 		       "METRICS are listed by option name, followed by the name used in reports.\n"
-		       "Options also accept failover and green.\n");
+		       "Options also accept failover for usable, and green for redundancy.\n");
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		text_add_wrapped(&text, columns, textf("  %-14s  ", metric_names[m]),
 				 textf("%s: time %s", metric_words[m], metric_meanings[m]));

@@ -2,6 +2,7 @@
  * may only change with a new line in schema/types/version.h. */
 #include "schema/derive/derive.h"
 #include "schema/derive/client_times.h"
+#include "schema/derive/health_times.h"
 #include "schema/derive/log_times.h"
 #include "schema/derive/probe_times.h"
 #include "schema/derive/replay.h"
@@ -93,6 +94,8 @@ static void note_master_at_end(struct derived *to)
 /* rejoin made the fault itself, and its steps say what was done. */
 static void derive_drilled(const struct trial_rows *rows, struct derived *to)
 {
+	struct metric_value not_green;
+
 	replay_trial(rows, to);
 	to->changes = track_master_changes(to->track);
 	if (!to->has_fault)
@@ -101,6 +104,8 @@ static void derive_drilled(const struct trial_rows *rows, struct derived *to)
 	client_times_add_metrics(rows, to);
 	probe_times_add_metrics(rows, to);
 	add_later_outage(rows, to);
+	if (health_times_not_green(rows, &not_green))
+		vec_push(&to->metrics, not_green);
 	if (track_cut_off_side_may_lead(to->track))
 		drop_times_of_survivors_master(&to->metrics);
 	if (track_steps(to->track)->noop)

@@ -10,6 +10,7 @@
  *   a drill  replay.c feeds the rows to a track, and onset.c finds where the times begin.
  *            client_times.c adds the times of writes and cluster state updates, and
  *            probe_times.c those of searches, alerts and checks.
+ *            health_times.c adds the time not green. Reports also call it for older trials.
  *   a watch  watch_times.c computes the times. watch_judge.c decides what happened, and
  *            watch_gaps.c finds the periods without a master.
  *   logs     log_times.c computes the times, without a track. */

@@ -6,6 +6,7 @@ SELECT a.documents, a.shards, a.held_bytes,
        iif(a.exact, a.shards_reused, NULL) AS shards_reused, iif(a.exact, a.reused_bytes, NULL) AS reused_bytes,
        iif(a.exact, a.shards_copied, NULL) AS shards_copied, iif(a.exact, a.copied_bytes, NULL) AS copied_bytes,
        coalesce(a.shards, (SELECT copies_started FROM cluster_state WHERE trial_id = ?1 AND moment = 'before'), 0) > 0 AS has_shards,
-       (SELECT health FROM cluster_state WHERE trial_id = ?1 AND moment = 'before') IS 'yellow' AS was_yellow
+       CASE (SELECT health FROM cluster_state WHERE trial_id = ?1 AND moment = 'before')
+           WHEN 'green' THEN 3 WHEN 'yellow' THEN 2 WHEN 'red' THEN 1 ELSE 0 END AS health_before
 FROM (SELECT 1)
 LEFT JOIN amount a ON a.trial_id = ?1;

@@ -59,15 +59,16 @@ bool metric_awaits_survivors_master(enum metric metric)
 	case METRIC_LASTING:
 	case METRIC_USABLE:
 	case METRIC_RECOVERY:
+	case METRIC_NOT_GREEN:
 		return true;
 	default:
 		return false;
 	}
 }
 
-const char *metric_brief(enum metric metric)
+bool metric_is_appended(enum metric metric)
 {
-	return other_words[metric].alias ? other_words[metric].alias : metric_words[metric];
+	return metric >= METRIC_NOT_GREEN;
 }
 
 const char *metric_sheet_words(enum metric metric)

@@ -30,7 +30,7 @@ enum origin {
 	ROW(LASTING,     "lasting",     "Stable master",   "stable master", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report a stable master") \
 	ROW(REELECTION,  "reelection",  "Re-election",      "re-election", FAULT_ISSUED, "0.1", "from the fault until the first surviving node reports a new master") \
 	ROW(REJOIN,      "rejoin",      "Rejoin",           "rejoin", START_ISSUED, "0.1", "from the restart until the restarted node is a cluster member again") \
-	ROW(REDUNDANCY,  "redundancy",  "Time to green",    "time to green", START_ISSUED, "0.1", "from the restart until cluster health and the number of voters are back to normal") \
+	ROW(REDUNDANCY,  "redundancy",  "Full recovery",    "full recovery", START_ISSUED, "0.1", "from the restart until cluster health and the number of voters are back to normal") \
 	ROW(NODE_AWAY,   "node_away",   "Node away",        "node away", FAULT_ISSUED, "0.1", "from the fault until the restarted node is a cluster member again") \
 	ROW(AGREEMENT,   "agreement",   "Agreement",        "agreement", FAULT_ISSUED, "0.1", "from the fault until all surviving nodes report the same new master") \
 	ROW(USABLE,      "usable",      "Failover",         "failover", FAULT_ISSUED, "0.1", "from the fault until the cluster accepts cluster-state updates again") \
@@ -49,6 +49,7 @@ enum origin {
 	ROW(SEARCH_PARTIAL, "search_partial", "Partial searches", "partial searches", OWN,   "1.4", "during which searches returned partial results (total after the fault)") \
 	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "during which searches failed (total after the fault)") \
 	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "during which at least one check was failing (total after the fault)") \
+	ROW(NOT_GREEN,   "not_green",   "Not green",        "not green", OWN,          "1.7", "during which a surviving node reported worse health than before the fault (total; a node without a master reports red)") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
 	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "during which a surviving node had no master (total per node)")
 /* clang-format on */
@@ -70,12 +71,14 @@ enum origin metric_origin(enum metric metric, enum origin from);
 /* Tells whether that version of rejoin recorded the metric. NULL: not known, so true. */
 bool metric_is_known_to(enum metric metric, const char *version);
 
-/* Tells whether the metric times how the survivors get a working master again. It means nothing if
- * the cluster goes on without them, on the other side of a partition. */
+/* Tells whether the metric lasts until the survivors have a working master again. It means nothing
+ * if the cluster goes on without them, on the other side of a partition. */
 bool metric_awaits_survivors_master(enum metric metric);
 
-/* The same as metric_words, but short enough for a narrow column: "green". */
-const char *metric_brief(enum metric metric);
+/* Tells whether the metric came after 1.6. Its rows and columns then follow all others, so that
+ * those keep their positions for programs. */
+bool metric_is_appended(enum metric metric);
+
 /* What the sheets that programs read call it. These words never change. */
 const char *metric_sheet_words(enum metric metric);
 

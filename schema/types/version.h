@@ -16,6 +16,9 @@
 int version_number(const char *text);
 
 enum {
+	/* Every health poll is stored. Changes alone do not show whether polls were missed. */
+	SINCE_ALL_HEALTH_POLLS = 10000,
+
 	/* A watch times each period without a master, because one event can have several. */
 	SINCE_WATCH_GAPS = 10200,
 	/* A drill is judged by its failover time, because a new master may not work yet. */

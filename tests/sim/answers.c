@@ -1,5 +1,6 @@
 /* What the nodes and Prometheus respond. Only the fields that rejoin reads are there.
  * tests/cli/project/answers.bats holds the nodes to what Elasticsearch sends. */
+#include "schema/types/interval.h"
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -130,16 +131,12 @@ static void add_count(struct str *body, const struct request *request, const cha
 static void add_health(struct str *body, const struct request *request)
 {
 	const struct view *view = &sim->world.nodes[request->node].view;
-	const char *status = "green";
+	const char *status = health_names[HEALTH_RED + health_of_view(view) - MOMENT_RED];
 	int n_listed = 0, n_of[N_COPY_STATES] = {0};
 
 	each_node (i)
 		n_listed += view->lives[i] != 0;
 	shards_count(view, n_of);
-	if (view->master == NO_NODE)
-		status = "red";
-	else if (n_of[COPY_UNASSIGNED] || n_of[COPY_INITIALIZING])
-		status = "yellow";
 	str_add(body, "{");
 	add_field(body, request, "status", "\"status\":\"%s\"", status);
 	add_count(body, request, "number_of_nodes", n_listed);

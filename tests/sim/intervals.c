@@ -377,4 +377,5 @@ static void check_time(sqlite3_stmt *row, void *unused)
 void intervals_check(sqlite3 *db)
 {
 	evidence_each_row(db, times_sql, check_time, NULL);
+	health_check(db);
 }

@@ -205,6 +205,9 @@ enum moment_kind {
 	MOMENT_FAULT,	 /* a fault of rejoin takes effect on this node */
 	MOMENT_DRAINED,	 /* a node that has worked on without HTTP exits */
 	MOMENT_ALERT,	 /* it begins to fire */
+	MOMENT_RED,	 /* The health of this node changes to one of these three. */
+	MOMENT_YELLOW,
+	MOMENT_GREEN,
 };
 
 struct moment {
@@ -367,6 +370,11 @@ bool world_is_excluded(int node);     /* from voting */
 bool world_is_listed(int node);	      /* as it runs now, by any other node */
 bool world_has_held_node(void);	      /* a taken one that is not still ending */
 bool world_has_taken_node(void);      /* one that only an undo brings back */
+
+/* ---- health.c ---- */
+
+enum moment_kind health_of_view(const struct view *view);
+void health_check(sqlite3 *db);
 
 /* ---- shards.c ---- */
 

@@ -202,6 +202,7 @@ void world_start_node(int node)
 	if (script)
 		n->lag_us = sim->scenario.most_lag_us * (node % 3) / 2;
 	n->view.lives[node] = (unsigned char)n->life;
+	world_add_moment(MOMENT_RED, node);
 	if (events_take(EVENT_BOOT_CRASH))
 		n->ends_us = w->now_us + 1 + scenario_random_below(sim->scenario.boot_us - 1);
 	else if (events_take(EVENT_COPY_LOST))
@@ -460,6 +461,8 @@ static void show(struct node *n, const struct view *state)
 		note_moments((int)(n - sim->world.nodes), &n->view, state);
 	else if (n->is_polled && state->master != NO_NODE && state->master != n->view.master)
 		world_add_moment(MOMENT_VICTIM_SHOWS, NO_NODE);
+	if (health_of_view(state) != health_of_view(&n->view))
+		world_add_moment(health_of_view(state), (int)(n - sim->world.nodes));
 	n->view = *state;
 }
 

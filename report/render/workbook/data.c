@@ -2,14 +2,17 @@
  * a row for each trial that counts. A column holds either numbers or texts. */
 #include "report/render/workbook/sheet.h"
 #include <math.h>
+#include <string.h>
 #include <strings.h>
 
 enum { NAME_CHARS = 40 };
+enum { LONG_HEAD = 22 }; /* A longer head needs a wider column to fit into two lines. */
 
 struct data {
 	struct sheet sheet;
 	const struct model *model; /* has the factors in which drills differ */
 	const struct grouping *grouping;
+	enum metric subject;
 	factor_names factors, heads;
 	bool has_amount[N_AMOUNTS], has_time_outs;
 	bool is_head; /* the current row holds the heads */
@@ -49,7 +52,7 @@ static void write_head(struct data *data, const char *title, double width, enum 
 static void write_number(struct data *data, const char *head, double value, enum style style)
 {
 	if (data->is_head)
-		write_head(data, head, 12, style);
+		write_head(data, head, strlen(head) > LONG_HEAD ? 18 : 12, style);
 	else if (isfinite(value))
 		sheet_number(&data->sheet, data->col, value, style);
 	data->col++;
@@ -86,6 +89,20 @@ static void write_factors(struct data *data, const struct arm_cells *arm)
 	}
 }
 
+/* Pivot tables and programs find the full recovery under the head that it has always had here. */
+static const char *time_words(enum metric metric)
+{
+	return metric == METRIC_REDUNDANCY ? "time to green" : metric_words[metric];
+}
+
+static void write_time(struct data *data, const struct model_trial *trial, enum metric metric)
+{
+	const struct model_value *value = model_counted(trial, metric);
+
+	write_number(data, data->is_head ? textf("%s [s]", time_words(metric)) : NULL,
+		     value && value->censored <= 0 ? model_value_s(value) : NAN, STYLE_SECONDS);
+}
+
 /* A time that timed out is no number, so its cell stays empty, and a text gives its lower limit. */
 static void write_times(struct data *data, const struct model_trial *trial)
 {
@@ -93,18 +110,44 @@ static void write_times(struct data *data, const struct model_trial *trial)
 
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++) {
 		const struct model_value *value = model_counted(trial, m);
-		bool is_limit = value && value->censored > 0;
 
-		if (!data->model->has[m])
+		if (!data->model->has[m] || metric_is_appended(m))
 			continue;
-		write_number(data, data->is_head ? textf("%s [s]", metric_words[m]) : NULL,
-			     value && !is_limit ? model_value_s(value) : NAN, STYLE_SECONDS);
-		if (is_limit)
+		write_time(data, trial, m);
+		if (value && value->censored > 0)
 			str_addf(&timed_out, "%s%s > %.1f s", timed_out.n ? ", " : "",
-				 metric_words[m], floor(model_least_s(value) * 10) / 10);
+				 time_words(m), floor(model_least_s(value) * 10) / 10);
 	}
 	if (data->has_time_outs)
 		write_text(data, "timed out", timed_out.s);
+}
+
+static void write_bounds(struct data *data, const struct model_trial *trial, enum metric metric)
+{
+	const struct model_value *value = model_counted(trial, metric);
+	const char *words = metric_words[metric];
+
+	write_number(data, data->is_head ? textf("%s, lower bound [s]", words) : NULL,
+		     value ? (double)value->lo_us / 1e6 : NAN, STYLE_SECONDS);
+	write_number(data, data->is_head ? textf("%s, upper bound [s]", words) : NULL,
+		     value && value->censored <= 0 ? (double)value->hi_us / 1e6 : NAN,
+		     STYLE_SECONDS);
+}
+
+/* These columns come last, so that the others keep their positions. */
+static void write_appended(struct data *data, const struct model_trial *trial)
+{
+	const enum metric main_times[] = {METRIC_REELECTION, data->subject, METRIC_REJOIN,
+					  METRIC_REDUNDANCY};
+
+	for (size_t i = 0; i < sizeof main_times / sizeof *main_times; i++)
+		if (data->model->has[main_times[i]])
+			write_bounds(data, trial, main_times[i]);
+	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+		if (data->model->has[m] && metric_is_appended(m)) {
+			write_time(data, trial, m);
+			write_bounds(data, trial, m);
+		}
 }
 
 static void write_amounts(struct data *data, const struct model_trial *trial)
@@ -136,6 +179,7 @@ static void write_row(struct data *data, const struct model_trial *trial,
 	write_count(data, "new terms", trial->terms);
 	write_text(data, "node", trial->victim);
 	write_text(data, "started [UTC]", trial->started);
+	write_appended(data, trial);
 	sheet_end_row(&data->sheet);
 }
 
@@ -170,7 +214,9 @@ static void note_columns_of(struct data *data, const struct model_trial *trial)
 	for (enum amount a = 0; a < N_AMOUNTS; a++)
 		data->has_amount[a] |= trial->amounts[a] >= 0;
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		data->has_time_outs |= model_counted(trial, m) && trial->values[m].censored > 0;
+		if (!metric_is_appended(m))
+			data->has_time_outs |=
+				model_counted(trial, m) && trial->values[m].censored > 0;
 }
 
 static struct arm_cells cells_of_arm(const struct data *data, const struct model_arm *arm,
@@ -196,7 +242,9 @@ void sheet_data(struct book *book, const char *name)
 {
 	static const struct model_trial no_trial;
 	const struct recording *compared = section_compared(&book->report).recording;
-	struct data data = {.model = &compared->model, .grouping = &compared->grouping};
+	struct data data = {.model = &compared->model,
+			    .grouping = &compared->grouping,
+			    .subject = model_subject(&compared->model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
 	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);
 

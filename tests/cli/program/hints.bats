@@ -25,8 +25,8 @@ load ../common/files_common.bash
 }
 
 @test "the name of a time in reports leads to its name in options" {
-    refused 2 "--metric: unknown metric 'time to green'; did you mean 'redundancy'?" \
-        rejoin summary "$recorded" --metric 'time to green'
+    refused 2 "--metric: unknown metric 'full recovery'; did you mean 'redundancy'?" \
+        rejoin summary "$recorded" --metric 'full recovery'
     refused 2 "--require: unknown metric 'Stable master'; did you mean 'lasting'?" \
         rejoin gate "$recorded" --require 'Stable master.max<5s'
     rejoin help selection | grep -E '^  usable +failover: time from the fault until'

@@ -111,14 +111,18 @@ for name, factor, levels in ("indices", "indices", {0, 150, 600}), ("odd", "heap
     trials = [dict(zip(heads, row)) for row in rows]
     assert {trial[factor] for trial in trials} == levels, trials
     wanted = sqlite3.connect(f"{name}.sqlite").execute("""
-        SELECT t.trial_id, t.outcome, iif(censored = 1, NULL, value_s), censored = 1
+        SELECT t.trial_id, t.outcome, iif(censored = 1, NULL, value_s), censored = 1, lo_us / 1e6, hi_us / 1e6
         FROM trial t JOIN v_metric m ON m.trial_id = t.trial_id AND metric = 'rejoin'
         WHERE NOT t.warmup AND t.outcome <> 'aborted' ORDER BY t.position""").fetchall()
     assert len(trials) == len(wanted) > 7, (trials, wanted)
-    for trial, (number, outcome, rejoin_s, timed_out) in zip(trials, wanted):
+    for trial, (number, outcome, rejoin_s, timed_out, lo_s, hi_s) in zip(trials, wanted):
         assert (trial["trial"], trial["outcome"]) == (number, outcome), trial
         assert trial["rejoin [s]"] is None if timed_out else abs(trial["rejoin [s]"] - rejoin_s) < 1e-6, trial
         assert ("rejoin > " in (trial.get("timed out") or "")) == timed_out, trial
+        assert (trial["rejoin, lower bound [s]"], trial["rejoin, upper bound [s]"]) == (lo_s, hi_s), trial
+    # The columns of 1.6.0 keep their names and positions.
+    older = heads[:heads.index("started [UTC]")]
+    assert "time to green [s]" in older and not any("bound" in head or "not green" in head for head in older), heads
 END
 }
 
@@ -128,7 +132,7 @@ holds() {
     for mb in "${@:3}"; do
         trial=$((trial + 1))
         sqlite3 "$1" "INSERT INTO amount VALUES ($trial, $2, 12, $2 * 300, 3, 1000, 1, ${mb/-/7} * 1000000, '$mb' <> '-', NULL);
-            INSERT INTO cluster_state (trial_id, moment, health) VALUES ($trial, 'before', '${HEALTH:-green}')"
+            INSERT INTO cluster_state (trial_id, moment, health) VALUES ($trial, 'before', 'green')"
     done
     python3 "$root/tests/seal/reseal.py" "$1"
 }
@@ -138,13 +142,12 @@ holds() {
     own small.sqlite 2 30s
     own large.sqlite 3 30s
     holds small.sqlite 20000 0 0 2
-    HEALTH=yellow holds large.sqlite 300000 31 - 41
+    holds large.sqlite 300000 31 - 41
     rejoin summary small.sqlite large.sqlite | tee said
     grep -E '^small, 20,000 documents +20000 +6\.0 +3 +1 +0\.0 +2\.0$' said
     grep -E '^large, 300,000 documents +300000 +90\.0 +3 +1 +36\.0 +41\.0$' said
     words cat said | grep -F 'copied per trial: none with "small, 20,000 documents", 36.0 MB with "large, 300,000 documents".'
     grep -F 'The amount of data copied is unknown for 1 of 6 trials' said
-    grep -F 'In 3 trials, the cluster was already yellow before the fault' said
     rejoin page small.sqlite large.sqlite -o both.html
     grep -F '>Shard copies<' both.html
     rejoin workbook old.sqlite large.sqlite

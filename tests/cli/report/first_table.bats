@@ -85,13 +85,13 @@ END
     [ "$(grep -v '^      ' "$tmp/narrow" | sed 's/\x1b\[[0-9;]*m//g' | wc -L)" -le 80 ]
 }
 
-@test "a cluster with shards gets the time to green, and the sentences follow --metric" {
+@test "a cluster with shards gets the time not green, and the sentences follow --metric" {
     xz -dc data/studies/state/recordings/indices.sqlite.xz > "$tmp/study.sqlite"
     reports "$tmp/study.sqlite"
     python -W ignore tests/cli/report/workbook.py "$tmp/study.sqlite" "$tmp/a.xlsx"
     check << 'END'
-assert sheet_heads.count("median") == 4 and "Time to green" in sheet_text and "green [s]" in text.replace("\u00a0", " ")
-assert len(book["Summary"]._charts) == 4 and "<b>Time to green" in page[:page.index("</header>")]
+assert sheet_heads.count("median") == 4 and "Not green" in sheet_text and "not green [s]" in text.replace("\u00a0", " ")
+assert len(book["Summary"]._charts) == 4 and "<b>Time not green" in page[:page.index("</header>")]
 assert headline.startswith("Median failover: 1.27 s with indices 0, 1.95 s with 150, 3.72 s with 600"), headline
 END
     rejoin compare "$tmp/study.sqlite" --by size | grep -F '* Use 3 master-eligible nodes.'
@@ -220,4 +220,17 @@ assert "master-eligible" in text, text
 assert not re.findall(r"(?i)\b(independent|turns?|rounds?|set-ups?|stable master|sitting|session|seal)\b", text), text
 END
     done
+}
+
+# bats test_tags=thorough
+@test "the time not green of an older recording comes from its polls, and does not wait for the node" {
+    xz -dc data/studies/copying/recordings/no-delay.sqlite.xz > "$tmp/old.sqlite"
+    rejoin gate "$tmp/old.sqlite" --require 'not_green.min>2s' --require 'not_green.max<6s' --require 'green.min>17s'
+    sqlite3 "$tmp/old.sqlite" "UPDATE health_poll SET status = 3 WHERE trial_id <= 2;
+        UPDATE health_poll SET status = 2 WHERE trial_id = 3; UPDATE cluster_state SET health = 'yellow' WHERE trial_id = 3;
+        UPDATE health_poll SET status = 0 WHERE trial_id = 4"
+    output=$(rejoin summary "$tmp/old.sqlite" --full | tr -s ' \n' ' ')
+    [[ $output == *"The cluster stayed green in 2 of 5 trials."* ]]
+    [[ $output == *'In 1 trial, the cluster was already yellow before the fault, so "not green" means worse than before.'* ]]
+    [[ $output == *"In 1 trial, the time not green is not known"* ]]
 }

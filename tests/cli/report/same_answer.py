@@ -22,13 +22,15 @@ from xml.etree import ElementTree
 
 MAKE_DRILL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../common/make-drill.py")
 WORDS = {"reelection": "re-election", "usable": "failover", "lasting": "stable master", "rejoin": "rejoin"}
-WORDS["redundancy"] = "time to green"
+WORDS["redundancy"] = "full recovery"
+WORDS["not_green"] = "not green"
 TITLES = {
     "Re-election time": "reelection",
     "Failover time": "usable",
     "Time without a stable master": "lasting",
     "Rejoin time": "rejoin",
-    "Time to green": "redundancy",
+    "Full recovery": "redundancy",
+    "Time not green": "not_green",
 }
 NUMBER = r"([-+]?\d+\.\d+)"
 

@@ -267,7 +267,10 @@ def main(db, summary, table):
             want = {"k": hits, "n": len(of), "share": hits / len(of) if of else None, "lo": lo, "hi": hi}
             for field, value in want.items():
                 same(f"{group['factors']} {name} {field}", group[name][field], value)
+    stores_not_green = recording.db.execute("SELECT count(*) FROM metric WHERE metric = 'not_green'").fetchone()[0]
     for row in said["rows"]:
+        if row["metric"] == "not_green" and not stores_not_green:
+            continue  # An older recording has only the polls.
         ids = [t[0] for t in recording.trials(row["factors"])]
         trials = list(recording.values(ids, row["metric"], row["origin"]))
         what = f"{row['factors']} {row['metric']}"

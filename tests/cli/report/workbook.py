@@ -21,7 +21,7 @@ import openpyxl
 SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
 SHEETS += ["Probes", "Timeline", "Figures", "Data", "Trials", "Study", "Clusters", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
-NAMES = {"re-election": "reelection", "stable master": "lasting", "failover": "usable", "time to green": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
+NAMES = {"re-election": "reelection", "stable master": "lasting", "failover": "usable", "full recovery": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
 NAMES |= {"slow searches": "search_slow", "partial searches": "search_partial", "failed searches": "search_failed"}
 NAMES |= {"failed checks": "check_failed"}
 NEEDS = {"p25": 6, "median": 6, "p75": 6, "p90": 10, "p95": 20, "p99": 100}
@@ -171,6 +171,8 @@ class Check:
     def figure_rows(self, body, groups):
         for row in body:
             metric = NAMES.get(row["metric"], row["metric"].replace(" ", "_"))
+            if metric == "not_green" and not self.one("SELECT count(*) FROM metric WHERE metric = 'not_green'"):
+                continue  # An older recording has only the polls.
             trials = groups.get(row["group"], [])
             want = figures(self.values(trials, metric))
             ends = [figures(self.values(trials, metric, f"{end}_us / 1e6"))["median"] for end in ("lo", "hi")]
@@ -213,10 +215,10 @@ class Check:
         if at is None:
             return
         titles = {"Re-election": "reelection", "Failover": "usable", "Stable master": "lasting", "Rejoin": "rejoin"}
-        titles["Time to green"] = "redundancy"
+        titles["Not green"] = "not_green"
         medians = {i: titles[rows[at - 1][i].removesuffix("\u00a0[s]")] for i, head in enumerate(rows[at]) if head == "median"}
         self.same("the times, in their order", list(medians.values()),
-                  [metric for metric in ("reelection", self.subject(), "rejoin", "redundancy") if metric in medians.values()])
+                  [metric for metric in ("reelection", self.subject(), "rejoin", "not_green") if metric in medians.values()])
         faulted = [trials for _, trials in sorted(self.drawn_groups().items())
                    if not self.one(f"SELECT fault = 'noop' FROM v_trial WHERE trial_id = {trials[0]}")]
         body = [row for row in rows[at + 1 :] if row[rows[at].index("trials")]]

@@ -200,7 +200,7 @@ static void a_setting_is_judged_by_the_time_that_was_asked_for(void **state)
 	recording->metrics_asked = recording->metrics[METRIC_REDUNDANCY] = true;
 	assert_string_equal(
 		advice_of(recording).text,
-		"The time to green is 20.0 s shorter with throttle 200mb than with 40mb.");
+		"The time to full recovery is 20.0 s shorter with throttle 200mb than with 40mb.");
 	/* The sizes are then only the cases in which it was tried. */
 	assert_string_equal(advice_text(SET_UPS({.size = 3, .failover_s = 1, .factors = SLOW},
 						{.size = 3, .failover_s = 2, .factors = FAST},
