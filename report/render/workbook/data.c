@@ -89,17 +89,11 @@ static void write_factors(struct data *data, const struct arm_cells *arm)
 	}
 }
 
-/* Pivot tables and programs find the full recovery under the head that it has always had here. */
-static const char *time_words(enum metric metric)
-{
-	return metric == METRIC_REDUNDANCY ? "time to green" : metric_words[metric];
-}
-
 static void write_time(struct data *data, const struct model_trial *trial, enum metric metric)
 {
 	const struct model_value *value = model_counted(trial, metric);
 
-	write_number(data, data->is_head ? textf("%s [s]", time_words(metric)) : NULL,
+	write_number(data, data->is_head ? textf("%s [s]", metric_words[metric]) : NULL,
 		     value && value->censored <= 0 ? model_value_s(value) : NAN, STYLE_SECONDS);
 }
 
@@ -116,7 +110,7 @@ static void write_times(struct data *data, const struct model_trial *trial)
 		write_time(data, trial, m);
 		if (value && value->censored > 0)
 			str_addf(&timed_out, "%s%s > %.1f s", timed_out.n ? ", " : "",
-				 time_words(m), floor(model_least_s(value) * 10) / 10);
+				 metric_words[m], floor(model_least_s(value) * 10) / 10);
 	}
 	if (data->has_time_outs)
 		write_text(data, "timed out", timed_out.s);
