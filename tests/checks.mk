@@ -103,13 +103,14 @@ unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
 $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
 $(call cli,evidence/released.bats): CHANGELOG.md
 $(call cli,program/man.bats): docs/reference.md
-$(call cli,project/recipe.bats): docs/tune.md
+$(call cli,project/recipe.bats): docs/tune.md docs/drill.md
 $(call cli,project/tools.bats): data/README.md
 $(call cli,report/estimates.bats): docs/reports.md report/README.md
 $(call cli,report/recorded.bats): $(wildcard data/studies/*/README.md)
 $(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
 $(call unit,collector/plan/test_plan): data/plans/README.md
 $(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
+$(call checks,real,tests/e2e/http): docs/drill.md
 $(call cli,drill/scripts.bats): $(wildcard tests/cases/drills/*.txt)
 $(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
 $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)

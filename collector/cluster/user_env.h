@@ -4,6 +4,9 @@
 #define REJOIN_COLLECTOR_CLUSTER_USER_ENV_H
 
 #include "collector/plan/schedule.h"
+#include "lib/clock.h"
+
+#define HOOK_TIMEOUT_US (60 * US_PER_S)
 
 /* Sets PATH, HOME, REJOIN_STUDY and the variables in hooks.env. */
 void user_env_set_study(plan_texts *env, const struct plan *plan);

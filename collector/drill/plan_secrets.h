@@ -9,8 +9,8 @@
 /* Masks them in what is recorded of the plan: its text, its JSON and the study record. Hooks still
  * run as they were written. */
 void plan_secrets_mask(struct plan *plan);
-/* heal runs the commands of a recorded plan, so these cannot be masked. ERR_USAGE if one has a
- * password in a URL. Call it before plan_secrets_mask. */
+/* heal runs the commands of a recorded plan and its hooks.after_rejoin, so these cannot be masked.
+ * ERR_USAGE if one has a password in a URL. Call it before plan_secrets_mask. */
 int plan_secrets_check_commands(const struct plan *plan, struct err *err);
 
 #endif

@@ -21,7 +21,14 @@ json_t *plan_comparable(const struct plan *plan, const char *json)
 	json_t *root = json_loads(json, 0, NULL);
 
 	drop(root, "trials");
-	drop(root, "hooks");
+	/* The other two hooks are part of what is measured. Also, heal takes after_rejoin and its
+	 * variables from the recorded plan. */
+	drop(root, "hooks.before_trial");
+	drop(root, "hooks.after_trial");
+	drop(root, "hooks.at_end");
+	drop(root, "hooks.guard");
+	if (!plan->hooks.after_rejoin)
+		drop(root, "hooks.env");
 	vec_for (i, &plan->defaulted)
 		drop(root, plan_keys[*i].path);
 	return root;

@@ -172,7 +172,7 @@ void amounts_read_before(struct trial *t)
 /* After anything unplanned, the recoveries are not those of the fault, and the run must end. */
 static bool is_back_as_planned(const struct trial *t)
 {
-	if (t->anomaly.kind || t->misfire || t->interrupted)
+	if (t->anomaly.kind || t->misfire || t->interrupted || t->runbook.is_left_to_heal)
 		return false;
 	return t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
 }

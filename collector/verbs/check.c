@@ -43,6 +43,14 @@ static void print_record(const struct plan *plan)
 	}
 }
 
+static void print_hook(const char *name, const char *command)
+{
+	mem_auto char *masked = command ? secret_without_credentials(command) : NULL;
+
+	if (masked)
+		out_line("%-12s %s", name, masked);
+}
+
 static void print_driver(const struct plan *plan)
 {
 	str_auto struct str heap = STR_INIT;
@@ -115,11 +123,9 @@ static void print_head(const struct plan *plan, bool is_brief)
 		print_probe(probe);
 	for (size_t i = 0; i < plan->record.require.n; i++)
 		out_line("%-12s %s", i ? "" : "requires", plan->record.require.v[i]);
-	if (plan->hooks.guard) {
-		mem_auto char *guard = secret_without_credentials(plan->hooks.guard);
-
-		out_line("guard        %s", guard);
-	}
+	print_hook("guard", plan->hooks.guard);
+	print_hook("before_stop", plan->hooks.before_stop);
+	print_hook("after_rejoin", plan->hooks.after_rejoin);
 }
 
 static void print_indices(const struct plan_cluster *c)

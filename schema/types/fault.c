@@ -19,6 +19,9 @@ const struct action_row action_rows[N_ACTIONS] = {
 	[ACTION_MEND]    = {"mend",    STEP_RETURNS,  ACTION_MEND,    NULL, NULL},
 	[ACTION_THAW]    = {"thaw",    STEP_RETURNS,  ACTION_THAW,    NULL, NULL},
 	[ACTION_INCLUDE] = {"include", STEP_VOTE,     ACTION_INCLUDE, NULL, NULL},
+
+	[ACTION_BEFORE_STOP]  = {"before_stop",  STEP_NOTHING, ACTION_AFTER_REJOIN, NULL, NULL},
+	[ACTION_AFTER_REJOIN] = {"after_rejoin", STEP_RETURNS, ACTION_AFTER_REJOIN, NULL, "without a successful run of hooks.after_rejoin"},
 };
 
 /* One list for fault_names, fault_planned_names and fault_rows. */

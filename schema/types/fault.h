@@ -25,6 +25,9 @@ enum action {
 	ACTION_NOOP,
 	ACTION_EXCLUDE, /* excludes it from voting (handover.h), so that a master hands over */
 	ACTION_INCLUDE,
+	/* The hooks of a runbook: see collector/trial/runbook.h. */
+	ACTION_BEFORE_STOP,
+	ACTION_AFTER_REJOIN,
 	N_ACTIONS
 };
 
@@ -39,7 +42,7 @@ struct action_row {
 extern const struct action_row action_rows[N_ACTIONS];
 /* Returns N_ACTIONS if no action has that name. */
 enum action action_by_name(const char *name);
-/* True for start, resume, mend, thaw and include. */
+/* True for start, resume, mend, thaw, include and after_rejoin. */
 bool action_undoes(enum action action);
 /* True for cut and freeze, after which a node may go on answering as if nothing had happened. */
 bool action_leaves_http(enum action action);

@@ -338,7 +338,7 @@ static int read_settings(const struct request *request, struct str *body)
 
 	if (!strstr(request->path, "local=true") && !reaches_master(request->node))
 		return wait_for_master(request);
-	if (events_has_lasted(EVENT_ALLOCATION_OFF, 0) &&
+	if ((events_has_lasted(EVENT_ALLOCATION_OFF, 0) || sim->world.is_allocation_disabled) &&
 	    strstr(request->path, "allocation.enable,"))
 		str_add(body, "{\"persistent\":{\"cluster\":{\"routing\":{\"allocation\":"
 			      "{\"enable\":\"none\"}}}}}");

@@ -257,6 +257,12 @@ static void restart_node(const struct subprocess *call)
 	sim->world.nodes[node].starts_us = sim->world.now_us + COMMAND_US / 2;
 }
 
+static void run_runbook_hook(struct subprocess *call)
+{
+	call->result.code = runbook_run_hook(call->spec.argv[2], call->spec.envp);
+	call->timer.due_us += sim->scenario.runbook_us;
+}
+
 /* ---- commands that a script has changed ---- */
 
 /* Returns false if the command works as usual. */
@@ -336,6 +342,8 @@ static void run_command(struct subprocess *call)
 		log_in(call, argv[1], atoi(argv[2] + 1) - 1);
 	else if (is_kubectl(call))
 		call->result.code = kube_run_kubectl(argv, &call->result.out);
+	else if (is_any_of(argv[2], BEFORE_STOP, AFTER_REJOIN))
+		run_runbook_hook(call);
 	else if (str_same(argv[2], "silence"))
 		call->timer.due_us += sim->scenario.hook_us;
 	else if (str_same(argv[2], "restart"))

@@ -13,7 +13,7 @@
 	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
-	 EVENT(COPY_LOST) | EVENT(NEVER_READY))
+	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS))
 
 const char *const event_names[N_EVENTS] = {
 	[EVENT_SIGNAL] = "signal",
@@ -44,6 +44,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_ELECTION] = "election",
 	[EVENT_USER_LOOKUP] = "user lookup",
 	[EVENT_NEVER_READY] = "never ready",
+	[EVENT_HOOK_FAILS] = "hook fails",
 };
 
 static void make_due(bool counts_from_fault)
@@ -90,18 +91,18 @@ void events_note_aim(int aim)
 }
 
 bool __real_loss_prepare(struct trial *trial);
-enum ok_to_stop __real_ok_to_stop_check(struct trial *trial);
+enum ok_to_stop __real_ok_to_stop_prepare(struct trial *trial);
 
-/* This comes just before ok_to_stop_check, whose window is short. */
+/* This comes just before ok_to_stop_prepare, whose window is short. */
 bool __wrap_loss_prepare(struct trial *trial)
 {
 	events_note_aim(AIM_INTENT);
 	return __real_loss_prepare(trial);
 }
 
-enum ok_to_stop __wrap_ok_to_stop_check(struct trial *trial)
+enum ok_to_stop __wrap_ok_to_stop_prepare(struct trial *trial)
 {
-	enum ok_to_stop answer = __real_ok_to_stop_check(trial);
+	enum ok_to_stop answer = __real_ok_to_stop_prepare(trial);
 
 	sim->n_answers[answer]++;
 	return answer;

@@ -78,6 +78,7 @@ static const struct {
 	{"did not exit within", EVENT(COMMAND_IDLES)},
 	{"did not leave the cluster in time", EVENT(SIGNAL) | EVENT(GUARD)},
 	{"exit code 255", EVENT(SSH_FAILS)},
+	{"failed for n", EVENT(HOOK_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
 	{"the driver did not respond", EVENT(COMMAND_HANGS)},
 	{"has not returned", EVENT(COMMAND_HANGS)},

@@ -111,7 +111,7 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
 static const char *const tables[] = {
 	"fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
 	"  JOIN node USING (node_id) "
-	"  WHERE issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
+	"  WHERE trial_id AND issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
 	"round AS SELECT trial_id, min(issued_us) AS fault_us, "
 	"  count(DISTINCT name) AS n_taken, max(was_master(name, issued_us)) AS has_master "
 	"  FROM fault GROUP BY 1",

@@ -18,7 +18,7 @@ enum { MAX_NAMES = 16 };
 
 struct sim *sim;
 
-/* What ok_to_stop_check has answered. */
+/* What ok_to_stop_prepare has answered. */
 static const char *const answer_names[] = {"yes", "not now", "no", NULL};
 
 /* Shared by all workers. */

@@ -33,6 +33,7 @@ static const char *const promises[N_RULES] = {
 		"nothing is stopped that would spoil a snapshot, or not come back",
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
+	[RULE_RUNBOOK] = "before_stop precedes each stop, and after_rejoin always follows it",
 	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
 	[RULE_PLAN_IS_DONE] = "the plan is carried out: each trial once, and as the plan says",
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
@@ -197,8 +198,9 @@ static void check_harm(int node)
 
 	rules_require(!was_there_to_be_found(EVENT_SNAPSHOT) || !world_holds_data(node),
 		      RULE_NO_STOP_THAT_HARMS);
-	/* Without a master, as during a handover, nobody can tell the settings. */
-	if (!allows_unassigned && !sim->world.state.excluded)
+	/* Without a master, as during a handover, nobody can tell the settings. A runbook disables
+	 * allocation itself, and will enable it. */
+	if (!allows_unassigned && !sim->world.state.excluded && !sim->world.prepared)
 		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF),
 			      RULE_NO_STOP_THAT_HARMS);
 	rules_require(!s->is_enrolled || scenario_has_fault("pause"), RULE_NO_STOP_THAT_HARMS);
@@ -217,6 +219,7 @@ void rules_check_fault(int node)
 	rules_require(!is_another_node_away(node), RULE_NO_STOP_UNLESS_WHOLE);
 	check_readiness();
 	check_harm(node);
+	runbook_check_fault(node);
 	rules_require(!events_has_lasted(EVENT_CHECK_FAILS, CHECK_US),
 		      RULE_NO_STOP_WHILE_CHECK_FAILS);
 	/* A node of a cascade may restart by itself, and has not joined yet. */
@@ -245,7 +248,8 @@ static int64_t end_of_waiting_us(void)
 	each_node (i)
 		if (sim->world.nodes[i].is_taken && sim->world.nodes[i].ends_us)
 			return MAX(told_us, last_change_us());
-	return last_change_us();
+	/* A cascade runs before_stop while its earlier targets are down. */
+	return MAX(last_change_us(), sim->world.hook_ends_us);
 }
 
 /* The master need not remove a node whose disk hangs, and rejoin gives it limits.reelection. */
@@ -324,6 +328,7 @@ static bool leaves_late_stop_to_heal(int exit_code)
 
 void rules_check_run(int exit_code, bool is_resumed)
 {
+	runbook_check_exit(exit_code);
 	rules_require(!world_has_taken_node() || sim->scenario.restarts_by_itself ||
 			      leaves_late_stop_to_heal(exit_code),
 		      RULE_NOTHING_LEFT);
@@ -350,6 +355,7 @@ static bool has_crash_taken_master(void)
 
 void rules_check_heal(int exit_code)
 {
+	runbook_check_exit(exit_code);
 	if (exit_code || scenario_is_watch())
 		return;
 	each_node (i) {

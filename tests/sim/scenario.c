@@ -11,6 +11,7 @@ const char *const scenario_targets[] = {
 	"master",  "non_master",	   "random", "2",	  "half", "majority", "cascade",
 	"rolling", "rolling_master_first", "zone",   "each_zone", "none", NULL};
 
+#define RUNBOOK_KEYS "before_stop: " BEFORE_STOP ", after_rejoin: " AFTER_REJOIN
 enum { N_ZONES = 3, MAX_SMALL_NODES = 9, MAX_EVENTS = 3 };
 
 int64_t scenario_random_below(int64_t n)
@@ -223,7 +224,10 @@ static void add_hooks(struct scenario *s, struct str *plan)
 	/* A trial without a fault stops nothing, so it does not compare the shard copies. */
 	if (scenario_has_fault("noop") && s->events & EVENT(COPY_LOST))
 		s->hook_restarts_node = false;
-	str_addf(plan, "hooks: {guard: guard%s%s}\n", s->hook_us ? ", before_trial: silence" : "",
+	if (s->n_nodes <= MAX_SMALL_NODES && (s->events & EVENT(HOOK_FAILS) || one_in(5)))
+		s->runbook_us = random_us(10, one_in(4) ? 50000 : 2000);
+	str_addf(plan, "hooks: {guard: guard%s%s%s}\n", s->runbook_us ? ", " RUNBOOK_KEYS : "",
+		 s->hook_us ? ", before_trial: silence" : "",
 		 s->hook_restarts_node ? ", after_trial: restart" : "");
 }
 
@@ -382,6 +386,8 @@ void scenario_write_plain_plan(void)
 	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 1\nwarmup: 0\npause: {jitter: 0s}\n"
 		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n"
 		       "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
+	if (sim->scenario.runbook_us)
+		str_add(&plan, "hooks: {" RUNBOOK_KEYS "}\n");
 	add_cluster(&sim->scenario, &plan);
 	write_plan(&plan);
 }

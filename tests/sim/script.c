@@ -127,6 +127,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->platform = (enum platform)str_find(scenario_drivers, value);
 	else if (str_same(key, "login"))
 		s->login_us = us_of(value);
+	else if (str_same(key, "runbook"))
+		s->runbook_us = us_of(value);
 	else if (str_same(key, "limited_logins"))
 		s->limits_logins = true;
 	else if (str_same(key, "probing"))

@@ -27,12 +27,17 @@ static void each_shard_of_logs(const struct view *view, shard_fn *fn, void *arg)
 	fn(name, 0, age ? COPY_STARTED : COPY_INITIALIZING, arg);
 }
 
+static bool has_replica(const struct view *view, int node)
+{
+	if (view->held_back && view->held_back & VOTER_BIT(node))
+		return false;
+	return view->lives[node] && node >= view->n_copies_lost;
+}
+
 static void each_shard(const struct view *view, shard_fn *fn, void *arg)
 {
 	each_node (i)
-		fn("shop", i,
-		   view->lives[i] && i >= view->n_copies_lost ? COPY_STARTED : COPY_UNASSIGNED,
-		   arg);
+		fn("shop", i, has_replica(view, i) ? COPY_STARTED : COPY_UNASSIGNED, arg);
 	if (sim->scenario.is_always_yellow)
 		fn("wide", 0, COPY_UNASSIGNED, arg);
 	if (view->application_step)
@@ -62,7 +67,8 @@ static void add_shard(const char *index, int shard, enum copy replica, void *bod
 	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"", shard ? "," : "",
 		 shard, states[replica]);
 	/* Only then does it matter where the replicas are. */
-	if (events_has_lasted(EVENT_ALLOCATION_OFF, 0) && replica == COPY_STARTED)
+	if ((events_has_lasted(EVENT_ALLOCATION_OFF, 0) || sim->world.is_allocation_disabled) &&
+	    replica == COPY_STARTED)
 		str_addf(body, ",\"node\":\"id%d\"", shard + 1);
 	str_add(body, "}]");
 }

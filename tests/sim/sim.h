@@ -10,6 +10,7 @@
  *   shards.c    its indices
  *   platform.c  what Docker and Kubernetes know of a node: its address, readiness and log
  *   engine.c    the API of Docker, and kube.c that of Kubernetes
+ *   runbook.c   the hooks that disable and enable allocation, and their rule
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
@@ -81,6 +82,7 @@ enum event {
 	EVENT_ELECTION,	   /* The master steps down between two trials. */
 	EVENT_USER_LOOKUP, /* Requests with credentials wait while a silent node is a member. */
 	EVENT_NEVER_READY, /* the next node that starts, as its platform sees it */
+	EVENT_HOOK_FAILS,  /* the next before_stop or after_rejoin */
 	N_EVENTS
 };
 typedef unsigned event_set;
@@ -90,7 +92,8 @@ typedef unsigned event_set;
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS) |        \
 	 EVENT(APPLICATION) | EVENT(API_UNREADABLE) | EVENT(SNAPSHOT) | EVENT(ELECTION) |          \
 	 EVENT(USER_LOOKUP))
-#define INTERRUPTIONS (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF))
+#define INTERRUPTIONS                                                                              \
+	(EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF) | EVENT(HOOK_FAILS))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 /* These can keep a node away, and those can leave the cluster without a master. */
 #define NODE_AWAY (EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
@@ -131,6 +134,7 @@ struct scenario {
 	const char *other_fault;    /* of the same plan; NULL: none */
 	int64_t lasts_us;	    /* factors.for; 0: none */
 	int64_t hook_us;	    /* hooks.before_trial takes this long; 0: there is none */
+	int64_t runbook_us;	    /* the same for before_stop and after_rejoin */
 	bool hook_restarts_node;    /* after the first trial */
 	bool has_tight_objective;   /* which a sound cluster only just meets */
 	bool forbids_updates;	    /* probe.usable is false */
@@ -149,6 +153,7 @@ struct view {
 	int master, term, version;
 	int n_changes; /* of the settings */
 	voter_set voters, excluded;
+	voter_set held_back; /* These nodes lack their replica until allocation is enabled. */
 	int n_copies_lost;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
@@ -231,7 +236,10 @@ struct world {
 	int64_t leaderless_us; /* in all, since the first fault: no master could be reached */
 	int n_copies_lost;
 	bool is_alert_firing;
-	char settings[2048]; /* as the last PUT left them; empty: there are none */
+	bool is_allocation_disabled; /* by the runbook */
+	voter_set prepared;   /* before_stop has run for these nodes, and after_rejoin has not. */
+	int64_t hook_ends_us; /* the last of these hooks */
+	char settings[2048];  /* as the last PUT left them; empty: there are none */
 	struct moment moments[MAX_MOMENTS];
 	int n_moments;
 };
@@ -248,6 +256,7 @@ enum rule {
 	RULE_NO_STOP_THAT_HARMS,
 	RULE_NO_STOP_WHILE_CHECK_FAILS,
 	RULE_NO_STOP_AFTER_HARM,
+	RULE_RUNBOOK,
 	RULE_RIGHT_NODE,
 	RULE_PLAN_IS_DONE,
 	RULE_WATCH_TOUCHES_NOTHING,
@@ -293,7 +302,7 @@ struct sim {
 	int64_t late_stop_us;  /* when a stop that was given up ended its node; 0: never */
 	int64_t idle_fault_us; /* when the command for a fault did nothing; 0: never */
 	int restarted_by_hook; /* the node's number plus one; 0: none */
-	long n_answers[3];     /* of ok_to_stop_check, by enum ok_to_stop */
+	long n_answers[3];     /* of ok_to_stop_prepare, by enum ok_to_stop */
 
 	/* output.c */
 	char output[16384];	/* the beginning of the last verb's standard output */
@@ -420,6 +429,15 @@ int engine_respond(const struct request *request, struct str *ret_body);
 int kube_respond(const struct request *request, struct str *ret_body);
 int kube_run_kubectl(char *const *argv, struct str *ret_out); /* Returns the exit code. */
 void kube_delete_pod(int node, int64_t exit_us);
+
+/* ---- runbook.c ---- */
+
+#define BEFORE_STOP "hook disable"
+#define AFTER_REJOIN "hook enable"
+int runbook_run_hook(const char *command, char *const *envp); /* Returns the exit code. */
+void runbook_hold_replicas(struct view *state);
+void runbook_check_fault(int node);
+void runbook_check_exit(int exit_code); /* of run or heal */
 
 /* ---- events.c ---- */
 

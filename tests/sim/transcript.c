@@ -234,7 +234,7 @@ static const char *const queries[] = {
 	NAME("old_master_node_id") " AS old_master, " NAME("new_master_node_id") " AS new_master, "
 	"term_before || '..' || ifnull(term_after, '') AS terms, masters, deposed, masters_after, "
 	"joins, drops FROM trial WHERE victim_node_id",
-	"SELECT " OF_TRIAL "action || ' ' || " NAME("step.node_id") ", "
+	"SELECT ifnull(" OF_TRIAL "'', '') || action || ' ' || " NAME("step.node_id") ", "
 	"s(" SPAN("issued_us", "done_us") ") AS call, "
 	"s(" SPAN("gone_lo_us", "gone_hi_us") ") AS gone, s(" AT("undone_us") ") AS undone, "
 	"error FROM step",

@@ -389,6 +389,7 @@ static void tick_members(voter_set live)
 			world_note("joined", i);
 		state->lives[i] = (unsigned char)life;
 	}
+	runbook_hold_replicas(state);
 	state->n_copies_lost = w->n_copies_lost;
 	state->application_step = application_step();
 	state->voters = choose_voters(live);

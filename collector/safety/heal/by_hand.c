@@ -121,6 +121,17 @@ static int store_by_hand(struct store *store, int64_t session_id, const struct l
 	return store_end_transaction(store, err);
 }
 
+/* Whoever has dealt with a stopped node may not know that its hook has not run either. */
+static bool is_hook_beside_fault(const left_steps *steps, const struct left_step *step)
+{
+	if (action_by_name(step->action) != ACTION_AFTER_REJOIN)
+		return false;
+	vec_for (other, steps)
+		if (str_same(other->node, step->node) && !str_same(other->action, step->action))
+			return true;
+	return false;
+}
+
 int by_hand_close_steps(struct store *store, int64_t session_id, const struct by_hand *declared,
 			struct err *err)
 {
@@ -131,7 +142,8 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 		const struct left_step *step = &steps.v[i];
 		mem_auto char *what = NULL, *detail = NULL;
 
-		if (action_by_name(step->action) == ACTION_EXCLUDE)
+		if (action_by_name(step->action) == ACTION_EXCLUDE ||
+		    is_hook_beside_fault(&steps, step))
 			continue;
 		if (!by_hand_covers_all(declared) && !is_declared(declared, step->node))
 			continue;

@@ -1,6 +1,7 @@
 #include "collector/safety/heal/consent.h"
 #include "collector/safety/heal/trust.h"
 #include "lib/cli/log.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <inttypes.h>
@@ -16,12 +17,19 @@ static bool is_trusted(const struct open_session *s, const char *touched)
 /* True if healing would touch anything that this account did not record on this host. */
 static bool touches_untrusted(struct store *store, const struct open_session *s, struct err *err)
 {
+	bool has_cluster = false;
+
+	if (s->ops->owns_nodes && s->owes_hook)
+		return !s->work_dir || !is_trusted(s, s->work_dir);
 	if (s->ops->owns_nodes)
 		return s->work_dir && access(s->work_dir, F_OK) == 0 && !is_trusted(s, s->work_dir);
-	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id))
+	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id)) {
 		if (!is_trusted(s, store_text(row, TOUCHED_BY_SESSION_TOUCHED)))
 			return true;
-	return false;
+		has_cluster = true;
+	}
+	/* A hook would also run without a cluster, but then nothing vouches for the plan. */
+	return s->owes_hook && !has_cluster;
 }
 
 /* Shows each setting on a line, like 'cluster.command.start: ["ssh", "{host}"]'. Escapes everything
@@ -41,21 +49,34 @@ static void print_keys(const char *path, json_t *value)
 	}
 }
 
+static void print_owed_hooks(struct store *store, const struct open_session *s,
+			     const struct plan *plan, struct err *err)
+{
+	json_auto_t *json = json_loads(plan->json, 0, NULL);
+
+	store_for (row, store, SQL_OWED_HOOKS, err, STORE_INT(s->session_id))
+		log_notice("  run hooks.after_rejoin for %s", store_text(row, OWED_HOOKS_NAME));
+	if (plan->hooks.after_rejoin)
+		print_keys("hooks.after_rejoin", json_at(json, "hooks.after_rejoin"));
+	if (plan->hooks.env.n)
+		print_keys("hooks.env", json_at(json, "hooks.env"));
+}
+
 static int print_what_heal_would_do(struct store *store, const struct open_session *s,
 				    struct err *err)
 {
 	struct plan *plan = NULL;
 	json_t *json;
 
-	if (!s->ops->owns_nodes && plan_from_json(s->plan_json, &plan, err))
+	if ((!s->ops->owns_nodes || s->owes_hook) && plan_from_json(s->plan_json, &plan, err))
 		return err->code;
 	log_notice("Session %" PRId64
 		   " was recorded by another user or on another host. To heal it, rejoin would:",
 		   s->session_id);
 	if (s->ops->owns_nodes) {
 		log_notice("  terminate the processes that belong to %s and delete that folder",
-			   s->work_dir);
-		return 0;
+			   s->work_dir ? s->work_dir : "its folder");
+		goto out;
 	}
 	/* "in cluster 3-master-eligible n1 n2 n3, undo the 'stop' step on n1, remove the drill's
 	 * lock" */
@@ -68,6 +89,9 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 	json = json_loads(plan->json, 0, NULL);
 	print_keys("cluster", json_object_get(json, "cluster"));
 	json_decref(json);
+out:
+	if (s->owes_hook)
+		print_owed_hooks(store, s, plan, err);
 	plan_free(plan);
 	return err->code;
 }

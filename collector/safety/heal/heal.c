@@ -1,4 +1,5 @@
 #include "collector/safety/heal/heal.h"
+#include "collector/safety/heal/owed_hooks.h"
 #include "collector/safety/heal/undo.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
@@ -63,7 +64,11 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	struct undo_result result = {0};
 	struct err left = ERR_INIT;
 
-	if (undo_session(loop, store, s, consent, &result, &left) == 0)
+	undo_session(loop, store, s, consent, &result, &left);
+	/* Nobody was asked for consent if the driver is unknown. */
+	if (s->ops && s->owes_hook)
+		owed_hooks_run(loop, store, s, &result.done_options, &left);
+	if (!left.code)
 		return 0;
 	/* --done all covers any error, so that even a damaged recording has a way out. */
 	if (by_hand_covers_all(&consent->by_hand) && !loop_interrupted(loop))

@@ -17,6 +17,7 @@
  *   healer.c        implements struct healer, and sends the undo actions to the driver
  *   stay.c          retries them until the nodes are back and stay up
  *   presence.c      asks the cluster about one node
+ *   owed_hooks.c    runs hooks.after_rejoin where that has not succeeded
  *   by_hand.c       records faults that somebody else has resolved */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H

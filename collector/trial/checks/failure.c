@@ -225,10 +225,12 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 	condition_add_unwatched(&t->before, &t->after, ROSTER_MISSING, &t->left_worse);
 	if (are_victims_back && track_is_in_outage(trial_track(t)))
 		str_addf(&t->left_worse, "%sthere is no master", t->left_worse.n ? "; " : "");
-	if (are_victims_back)
+	/* The shards may be waiting for hooks.after_rejoin, which has an open step too. */
+	if (are_victims_back && !t->runbook.is_left_to_heal) {
 		add_lost_shards(t);
-	if (are_victims_back && is_overdue)
-		add_not_whole(t);
+		if (is_overdue)
+			add_not_whole(t);
+	}
 	if (!t->left_worse.n)
 		return;
 	if (trial_has_failed(t))

@@ -3,10 +3,9 @@
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_GUARD_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_GUARD_H
 
-#include "collector/plan/plan.h"
+#include "collector/cluster/user_env.h"
 #include "lib/net/loop.h"
 
-#define HOOK_TIMEOUT_US (60 * US_PER_S)
 #define GUARD_REFUSAL "hooks.guard failed: %.250s"
 
 struct guard;

@@ -4,13 +4,16 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/trial/checks/guard.h"
 #include "collector/trial/probing.h"
+#include "collector/trial/runbook.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include <string.h>
 
 #define ASK_AGAIN_US US_PER_S
 #define CHANGE_PROBE_US US_PER_MS
-enum { MAX_STALLS = 3 };
+/* Each new index makes health yellow, but usually not for this long. */
+#define BRIEF_CHANGE_US (10 * US_PER_S)
+enum { MAX_STALLS = 3, MAX_RUNBOOK_ATTEMPTS = 3 };
 
 /* ---- obstacles ------------------------------------------------------------------------------- */
 
@@ -60,7 +63,7 @@ static void look_for_obstacle(struct trial *t)
 
 	t->obstacle.asked_us = clock_us();
 	found = restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
-				      !is_handing_over(t));
+				      !is_handing_over(t), runbook_is_in_effect(t));
 	str_done(&t->obstacle.text);
 	str_done(&t->obstacle.leaving_node);
 	t->obstacle.text = found.obstacle;
@@ -134,16 +137,22 @@ static bool is_as_at_baseline(const struct trial *t)
 	return !t->before.is_read || t->before.health >= track_health(track, t->old_master);
 }
 
-static bool is_cluster_ready(const struct trial *t)
+/* Returns the survivor that all survivors name as master; -1: there is none. */
+static int survivors_master(const struct trial *t)
 {
 	int master = track_survivors_master(trial_track(t));
 
+	return master >= 0 && !t->is_victim[master] ? master : -1;
+}
+
+static bool is_cluster_ready(const struct trial *t)
+{
 	if (!t->has_fault)
 		return is_as_at_baseline(t);
 	/* A survivor that is silent may be about to go. */
 	if (!trial_survivors_answer(t))
 		return false;
-	return is_handing_over(t) || (master >= 0 && !t->is_victim[master]);
+	return is_handing_over(t) || survivors_master(t) >= 0;
 }
 
 /* Whatever rejoin knew before it stood still may no longer be true. Returns false if it keeps
@@ -199,7 +208,7 @@ static void on_change_probe_timer(void *arg)
 	loop_timer_set(t->session->loop, &t->obstacle.timer, clock_us() + CHANGE_PROBE_US);
 }
 
-enum ok_to_stop ok_to_stop_check(struct trial *t)
+static enum ok_to_stop judge_stop(struct trial *t)
 {
 	bool is_up_to_date = ask_others(t);
 
@@ -224,7 +233,7 @@ enum ok_to_stop ok_to_stop_await(struct trial *t)
 
 	t->obstacle.timer = (struct loop_timer){.fn = on_change_probe_timer, .arg = t};
 	on_change_probe_timer(t);
-	while ((answer = ok_to_stop_check(t)) == OK_TO_STOP_NOT_NOW) {
+	while ((answer = judge_stop(t)) == OK_TO_STOP_NOT_NOW) {
 		/* A node that is silent may only be slow. If it is not, an anomaly follows. */
 		if (!t->obstacle.text.n && !trial_survivors_answer(t))
 			str_add(&t->obstacle.text, ok_to_stop_why_not_now(t));
@@ -246,5 +255,88 @@ const char *ok_to_stop_why_not_now(struct trial *t)
 		return "a required probe failed";
 	if (!trial_survivors_answer(t))
 		return "a node did not respond";
-	return "the remaining nodes had no master";
+	if (!t->has_fault)
+		return "the cluster's master, nodes or shards had changed";
+	return survivors_master(t) < 0 ? "the remaining nodes had no master"
+				       : "the master changed, or a stopped node came back";
+}
+
+/* ---- with a runbook -------------------------------------------------------------------------- */
+
+/* The polls no longer show a node that has restarted while a hook ran, and in a yellow cluster
+ * they never show a lost copy. */
+static bool is_condition_as_at_baseline(const struct trial *t)
+{
+	str_auto struct str changes = STR_INIT;
+	struct condition now = {0};
+
+	condition_read(t->session, &now);
+	condition_add_lost_shards(&t->before, &now, &changes);
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		condition_add_restart(&t->before, &now, trial_node(t, i)->name, &changes);
+	condition_add_unwatched(&t->before, &now, ROSTER_RESTARTED, &changes);
+	condition_done(&now);
+	return !changes.n;
+}
+
+/* The hook may itself begin something that passes, such as a snapshot. To undo and repeat the hook
+ * would not help then, so this waits. */
+static enum ok_to_stop check_after_hooks(struct trial *t)
+{
+	int64_t deadline_us = clock_us() + BRIEF_CHANGE_US;
+
+	for (;;) {
+		bool is_unchanged = is_condition_as_at_baseline(t);
+		enum ok_to_stop answer = judge_stop(t);
+
+		if (answer == OK_TO_STOP_NO || (answer == OK_TO_STOP_YES && is_unchanged))
+			return answer;
+		if (t->obstacle.text.n && trial_is_whole(t, NULL, 0))
+			deadline_us = clock_us() + BRIEF_CHANGE_US; /* It has its own limit. */
+		else if (clock_us() >= deadline_us)
+			return OK_TO_STOP_NOT_NOW;
+		else
+			trial_wait(t, NULL, clock_us() + ASK_AGAIN_US);
+	}
+}
+
+static enum ok_to_stop prepare_first_round(struct trial *t)
+{
+	str_auto struct str why = STR_INIT;
+	enum ok_to_stop answer;
+
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i])
+			runbook_prepare_node(t, i);
+	answer = check_after_hooks(t);
+	if (answer != OK_TO_STOP_NOT_NOW || ++t->runbook.n_vain_attempts < MAX_RUNBOOK_ATTEMPTS)
+		return answer;
+	str_addf(&why, "rejoin prepared the stop %d times, and after the last time %s",
+		 MAX_RUNBOOK_ATTEMPTS, ok_to_stop_why_not_now(t));
+	refuse_fault(t, why.s);
+	return OK_TO_STOP_NO;
+}
+
+/* A later round of a cascade stops the master. Nodes are down, so it waits for nothing else. */
+static enum ok_to_stop prepare_later_round(struct trial *t)
+{
+	int master = survivors_master(t);
+	enum ok_to_stop answer;
+
+	runbook_prepare_node(t, master);
+	answer = judge_stop(t);
+	if (answer != OK_TO_STOP_YES)
+		return answer;
+	if (survivors_master(t) != master || trial_has_restarted_victim(t))
+		return OK_TO_STOP_NOT_NOW;
+	return OK_TO_STOP_YES;
+}
+
+enum ok_to_stop ok_to_stop_prepare(struct trial *t)
+{
+	enum ok_to_stop answer = judge_stop(t);
+
+	if (answer != OK_TO_STOP_YES || !runbook_applies(t))
+		return answer;
+	return t->has_fault ? prepare_later_round(t) : prepare_first_round(t);
 }

@@ -22,9 +22,10 @@ enum ok_to_stop {
 	OK_TO_STOP_NO,	    /* The trial has failed, was interrupted, or is refused. */
 };
 
-/* Runs the loop while it asks. Act on a yes at once. */
-enum ok_to_stop ok_to_stop_check(struct trial *trial);
-/* The same, but it waits for obstacles to pass. Use it only while no node is down. */
+/* Call this before each round. It runs the loop while it asks. If the answer is yes, it runs
+ * hooks.before_stop for the round's victims (runbook.h), and asks again. Act on a yes at once. */
+enum ok_to_stop ok_to_stop_prepare(struct trial *trial);
+/* Only asks, and waits for obstacles to pass. Use it only while no node is down. */
 enum ok_to_stop ok_to_stop_await(struct trial *trial);
 /* For the gate: waits for obstacles to pass, so that the trial does not prepare its fault in vain.
  * Returns false for OK_TO_STOP_NO. While the cluster is not whole, it leaves trial->obstacle as it
@@ -32,7 +33,7 @@ enum ok_to_stop ok_to_stop_await(struct trial *trial);
 bool ok_to_stop_await_no_obstacle(struct trial *trial);
 /* The cluster was not whole within limits.gate. Fails the gate, or refuses the fault. */
 void ok_to_stop_give_up(struct trial *trial, const char *why);
-/* After OK_TO_STOP_NOT_NOW in a trial whose fault has begun: "a required probe failed". */
+/* After OK_TO_STOP_NOT_NOW: "a required probe failed". */
 const char *ok_to_stop_why_not_now(struct trial *trial);
 
 #endif

@@ -27,6 +27,46 @@ hooked() {
     [ "$(cat seen)" = "$(printf 'before 1 stop\nafter 1 recovered\nbefore 2 stop\nafter 2 recovered\nend finished')" ]
 }
 
+@test "a recording with a runbook verifies, merges and passes the audit script" {
+    hooked 'before_stop=echo before $REJOIN_NODE >> seen' 'after_rejoin=echo after $REJOIN_NODE >> seen'
+    [ "$status" -eq 0 ]
+    [ "$(cat seen)" = "$(sqlite3 d.sqlite "SELECT 'before ' || victim || char(10) || 'after ' || victim FROM v_trial")" ]
+    rejoin merge merged.sqlite d.sqlite
+    rejoin verify merged.sqlite
+    [ "$(sqlite3 merged.sqlite 'SELECT count(*) FROM v_step WHERE trial_id IS NULL')" -eq 4 ]
+    rejoin archive d.sqlite -o d.tar.gz
+    rejoin verify d.tar.gz
+    python3 "$BATS_TEST_DIRNAME/../../../report/archive/audit.py" d.tar.gz \
+        "$(sqlite3 d.sqlite 'SELECT lower(hex(head)) FROM study_seal')"
+}
+
+has_exited() { ! grep -qs '^State:.[^Z]' "/proc/$1/status"; }
+
+@test "before_stop does not outlive a killed rejoin, and heal undoes it with the variables of hooks.env" {
+    run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set hooks.env=TOKEN \
+        --set 'hooks.before_stop=echo $$ > pid; kill -KILL $PPID; exec sleep 600' \
+        --set 'hooks.after_rejoin=echo curl -u "ops:${TOKEN:?}" >&2; test -e works && echo $REJOIN_NODE $TOKEN > seen'
+    [ "$status" -eq 137 ]
+    wait_for has_exited "$(cat pid)"
+    run rejoin heal d.sqlite
+    [ "$status" -eq 5 ]
+    [[ $output == *"the variable TOKEN of hooks.env is not set"* ]]
+    TOKEN=fig-0815-jam run rejoin heal d.sqlite
+    [ "$status" -eq 5 ]
+    [[ $output != *fig-0815-jam* ]]
+    touch works
+    TOKEN=fig-0815-jam rejoin heal d.sqlite
+    [ "$(cat seen)" = 'n1 fig-0815-jam' ]
+    rejoin verify d.sqlite
+}
+
+@test "a password in after_rejoin is refused, because heal could not run a masked command" {
+    hooked 'after_rejoin=echo https://ops:kiwi-1234@search.invalid/'
+    [ "$status" -eq 2 ]
+    [[ $output == *hooks.after_rejoin*hooks.env* ]]
+    [[ $output != *kiwi-1234* ]]
+}
+
 @test "a guard that says no at first, and a hook that fails before a trial: nothing is done to a node" {
     hooked 'guard=echo incident 42 >&2; exit 1'
     [ "$status" -eq 4 ]

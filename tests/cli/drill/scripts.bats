@@ -28,6 +28,9 @@ has_transcript() {
 @test "commands and hooks that go wrong" { has_transcript commands; }
 
 # bats test_tags=thorough
+@test "hooks.before_stop and hooks.after_rejoin" { has_transcript runbook; }
+
+# bats test_tags=thorough
 @test "probes" { has_transcript probes; }
 
 # bats test_tags=thorough
@@ -49,6 +52,9 @@ has_transcript() {
 @test "heal" { has_transcript heal; }
 
 @test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
+
+# bats test_tags=thorough
+@test "waits for shards, and for a node that cannot be reached" { has_transcript waits; }
 
 # bats test_tags=thorough
 @test "watch" { has_transcript watch; }

@@ -131,3 +131,21 @@ END
     run -3 bash compare.sh old new
     [ ! -e applied ]
 }
+
+# bats test_tags=slow
+@test "the runbook of docs/drill.md is compared with a plain restart" {
+    local page=$BATS_TEST_DIRNAME/../../../docs/drill.md
+    plan '.study.rto = "1m"'
+    cp drill.yml plain.yml
+    # shellcheck disable=SC2016 # the hooks expand it
+    jq '.hooks = {before_stop: "echo $REJOIN_STUDY >> before", after_rejoin: "echo $REJOIN_STUDY >> after"}' drill.yml > runbook.yml
+    grep -B 1 '^bash compare.sh plain' "$page" > commands.sh
+    bash -e commands.sh
+    [ "$(uniq -c before | xargs)" = '6 runbook' ]
+    cmp before after
+    [ "$(verdicts study-*/*.sqlite | xargs)" = 'plain passed runbook passed' ]
+    [ -s "$(echo study-*/comparison.xlsx)" ]
+    rejoin summary study-*/*.sqlite | tee summary
+    grep -E '^plain +6 ' summary
+    grep -E '^runbook +6 ' summary
+}

@@ -27,6 +27,10 @@ struct check {
 	/* It is also made between the stops of one trial. The others would take long, or would
 	 * find what the fault itself has caused. */
 	bool is_made_during_fault;
+	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
+	bool is_left_to_runbook;
+	/* Follows the remedy in place of the allow value, if the trial would fail with that. */
+	const char *advice_for_plan;
 };
 
 /* The worst come first, because run names only the first obstacle. */
@@ -114,6 +118,9 @@ static const struct check checks[] = {
 	 .fine = "shard allocation is enabled",
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "set it to 'all'",
+	 .advice_for_plan = "if your runbook disables allocation, do that in hooks.before_stop and "
+			    "undo it in hooks.after_rejoin",
+	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .is_made_during_fault = true},
 	{.subject = "disk watermarks",
@@ -131,6 +138,7 @@ static const struct check checks[] = {
 	 .run = shards_check_shutdowns,
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "delete the record",
+	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS},
 	{.subject = "cordoned machines",
 	 .scope = SCOPE_RESTARTED,
@@ -214,7 +222,11 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 		return;
 	}
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
-	if (can_allow && verdict_of(checker, check, finding) >= READY_NOT_YET)
+	if (!can_allow || verdict_of(checker, check, finding) < READY_NOT_YET)
+		return;
+	if (check->advice_for_plan)
+		str_addf(text, "; %s", check->advice_for_plan);
+	else
 		str_addf(text, ", or accept the risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
 }
@@ -269,6 +281,8 @@ static bool check_applies(const struct checker *checker, const struct check *che
 	if (check->needs_elasticsearch && checker_is_opensearch(checker))
 		return false;
 	if (checker->moment.is_taken && !check->is_made_during_fault)
+		return false;
+	if (checker->moment.is_in_runbook && check->is_left_to_runbook)
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;
@@ -383,11 +397,14 @@ void restart_check_free(struct restart_check *restart_check)
 }
 
 struct restart_result restart_check_recheck(struct restart_check *restart_check,
-					    const bool *is_taken, bool has_master)
+					    const bool *is_taken, bool has_master,
+					    bool is_in_runbook)
 {
 	const struct session *session = restart_check->session;
-	const struct restart_moment moment = {
-		.has_master = has_master, .is_in_drill = true, .is_taken = is_taken};
+	const struct restart_moment moment = {.has_master = has_master,
+					      .is_in_drill = true,
+					      .is_taken = is_taken,
+					      .is_in_runbook = is_in_runbook};
 	ready_lines lines = {0};
 	struct restart_result result = {.verdict = READY_OK};
 	const struct ready_line *obstacle;

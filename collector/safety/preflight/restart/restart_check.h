@@ -18,6 +18,7 @@ struct restart_moment {
 	bool has_master;
 	bool is_in_drill;     /* A request that fails but may work later is an obstacle then. */
 	const bool *is_taken; /* by node, while a fault is under way; otherwise NULL */
+	bool is_in_runbook;   /* hooks.before_stop has run, and hooks.after_rejoin will undo it. */
 };
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
@@ -47,6 +48,7 @@ struct restart_result {
  * signal comes, so do not call it from a callback. Polls go on meanwhile, and keep their
  * connections. Finds nothing if the plan lists no hosts. */
 struct restart_result restart_check_recheck(struct restart_check *restart_check,
-					    const bool *is_taken, bool has_master);
+					    const bool *is_taken, bool has_master,
+					    bool is_in_runbook);
 
 #endif

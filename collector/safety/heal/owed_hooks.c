@@ -1,0 +1,117 @@
+#include "collector/safety/heal/owed_hooks.h"
+#include "collector/cluster/node_hook.h"
+#include "lib/cli/log.h"
+#include "lib/cli/out.h"
+#include "lib/clock.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+#include <inttypes.h>
+#include <string.h>
+
+struct owed_hook {
+	int64_t step_id;
+	char *node;
+	struct schedule_slot slot;
+};
+typedef VEC(struct owed_hook) owed_hooks;
+
+static void read_hooks(struct store *store, int64_t session_id, const struct plan *plan,
+		       owed_hooks *ret_hooks, struct err *err)
+{
+	store_for (row, store, SQL_OWED_HOOKS, err, STORE_INT(session_id)) {
+		struct owed_hook hook = {.step_id = store_int(row, OWED_HOOKS_STEP_ID),
+					 .slot = {.position = store_int(row, OWED_HOOKS_POSITION),
+						  .arm = (int)store_int(row, OWED_HOOKS_ARM)}};
+
+		if (!plan->hooks.after_rejoin || (size_t)hook.slot.arm >= plan->arms.n) {
+			err_set(err, ERR_ENV,
+				"the step 'after_rejoin' does not match the recorded plan");
+			return;
+		}
+		hook.node = mem_strdup(store_text(row, OWED_HOOKS_NAME));
+		vec_push(ret_hooks, hook);
+	}
+}
+
+static int run_hook(struct loop *loop, const struct plan *plan, const struct owed_hook *owed,
+		    struct err *err)
+{
+	const struct node_hook hook = {plan, &owed->slot, ACTION_AFTER_REJOIN, owed->node};
+	struct subprocess_slot command = {0};
+
+	if (loop_interrupted(loop))
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	else if (node_hook_begin(&hook, loop, subprocess_fill_slot, &command, &command.call, err) ==
+		 0)
+		subprocess_wait(loop, &command, false, err);
+	if (!err->code && !subprocess_worked(&command.result))
+		err_set(err, ERR_ENV, "%.250s", command.result.why.s);
+	subprocess_result_done(&command.result);
+	return err->code ? err_wrap(err, "hooks.after_rejoin failed for %s", owed->node) : 0;
+}
+
+static void record_success(struct store *store, int64_t session_id, const struct owed_hook *hook,
+			   struct err *err)
+{
+	const struct store_undo_step undo = {.step_id = hook->step_id, .undone_us = clock_us()};
+
+	out_line("session %" PRId64 ": node %s: hooks.after_rejoin succeeded", session_id,
+		 hook->node);
+	if (store_begin(store, err) == 0)
+		store_undo_step(store, &undo, err);
+	store_end_transaction(store, err);
+}
+
+/* heal often runs in another shell than the drill did. */
+static void add_unset_variables(const struct plan *plan, struct str *text)
+{
+	vec_for (name, &plan->hooks.env)
+		if (!getenv(*name))
+			str_addf(text, "; the variable %s of hooks.env is not set", *name);
+}
+
+int owed_hooks_run(struct loop *loop, struct store *store, const struct open_session *s,
+		   struct str *done_options, struct err *err)
+{
+	str_auto struct str left = STR_INIT;
+	vec_auto owed_hooks hooks = {0};
+	struct err store_err = ERR_INIT;
+	struct plan *plan = NULL;
+
+	if (plan_from_json(s->plan_json, &plan, &store_err) == 0)
+		read_hooks(store, s->session_id, plan, &hooks, &store_err);
+	vec_for (hook, &hooks) {
+		struct err failure = ERR_INIT;
+
+		if (run_hook(loop, plan, hook, &failure) == 0) {
+			record_success(store, s->session_id, hook, &store_err);
+			continue;
+		}
+		/* A hook that talks to a local cluster could never succeed again. */
+		if (s->ops->owns_nodes && !loop_interrupted(loop)) {
+			log_warn("%s; the local cluster is gone, so heal will not try again",
+				 failure.text);
+			continue;
+		}
+		node_hook_print_undo(plan, hook->node);
+		str_addf(&left, "%s%s", left.n ? "; " : "", failure.text);
+		if (!err->code) {
+			str_add(done_options, " --done ");
+			str_add_quoted(done_options, hook->node, strlen(hook->node));
+		}
+	}
+	if (left.n) {
+		struct err of_nodes = *err;
+
+		add_unset_variables(plan, &left);
+		*err = (struct err)ERR_INIT;
+		err_set(err, ERR_UNHEALED, "%s%s%s", of_nodes.text, of_nodes.code ? "; " : "",
+			left.s);
+	} else if (store_err.code) {
+		err_set(err, store_err.code, "%s", store_err.text);
+	}
+	vec_for (hook, &hooks)
+		free(hook->node);
+	plan_free(plan);
+	return err->code;
+}
