@@ -53,7 +53,7 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	failed_trials_done(&all);
 	if (!danger && !is_last && t->is_still_recovering)
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "
-				    "are done, or raise limits.rejoin for a new drill");
+				    "are done, and raise limits.rejoin to wait longer");
 	if (!danger && !is_last && t->added_copies.n)
 		danger = mem_printf("%s; continue with --resume once they are active",
 				    t->added_copies.s);

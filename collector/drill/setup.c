@@ -88,7 +88,8 @@ static int require_intact(struct store *store, struct err *err)
 static int reopen_recording(struct drill *d, const struct setup_options *args, struct err *err)
 {
 	struct session *s = &d->session;
-	struct heal_consent consent = {.yes = args->yes};
+	struct heal_consent consent = {.yes = args->yes,
+				       .rejoin_limit_us = s->plan->limit.rejoin_us};
 	bool heals_first = heal_may_be_needed(args->db);
 	int n_healed;
 

@@ -13,9 +13,10 @@ struct drill {
 	const struct sign_key *sign_key; /* signs the head of the seal; NULL: it stays unsigned */
 	char head[HASH_HEX_SIZE];	 /* of the seal; "": the study was not closed */
 	schedule schedule;
-	bool extends;	     /* resumed with more trials than the study had */
-	bool was_complete;   /* resumed with no trial left to run */
-	struct hooks *hooks; /* set during drill_run; NULL: the plan has none */
+	bool extends;		 /* resumed with more trials than the study had */
+	char raised_limits[256]; /* by the plan with which it is resumed, in words; "": none */
+	bool was_complete;	 /* resumed with no trial left to run */
+	struct hooks *hooks;	 /* set during drill_run; NULL: the plan has none */
 	struct trial_history history;
 	int64_t worst_downtime_us; /* without a master, in one trial */
 	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */

@@ -2,6 +2,7 @@
 #include "collector/cluster/host.h"
 #include "collector/drill/resume.h"
 #include "lib/cli/log.h"
+#include "lib/clock.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <stdio.h>
@@ -69,6 +70,16 @@ static int prepare_new_head(const struct drill *d, struct err *err)
 	return seal_keep_head(s->store, s->study_id, err);
 }
 
+/* The study keeps its first plan, so only this tells an auditor which limits applied. */
+static int record_raised_limits(const struct drill *d, struct err *err)
+{
+	const struct session *s = &d->session;
+	mem_auto char *detail = mem_printf("the resumed drill raised %s", d->raised_limits);
+
+	return store_add_incident(s->store, s->study_id, 0, INCIDENT_LIMITS_RAISED, 1, detail,
+				  clock_us(), err);
+}
+
 /* Call this within a transaction. */
 static int add_session(struct drill *d, const char *command_line, const char *work_dir, bool resume,
 		       struct err *err)
@@ -80,6 +91,8 @@ static int add_session(struct drill *d, const char *command_line, const char *wo
 	if (d->extends && store_extend_study(s->store, s->study_id, (int64_t)d->schedule.n, err))
 		return err->code;
 	if (host_add_session(s, command_line, work_dir, s->plan->trials, err))
+		return err->code;
+	if (d->raised_limits[0] && record_raised_limits(d, err))
 		return err->code;
 	return resume ? seal_open_again(s->store, s->study_id, err) : 0;
 }

@@ -1,5 +1,6 @@
 /* Compares a plan with that of a recording. */
 #include "collector/plan/impl.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include <string.h>
 
@@ -32,6 +33,34 @@ json_t *plan_comparable(const struct plan *plan, const char *json)
 	vec_for (i, &plan->defaulted)
 		drop(root, plan_keys[*i].path);
 	return root;
+}
+
+static int64_t limit_us(const struct plan *plan, const char *path)
+{
+	int64_t us;
+
+	memcpy(&us, (const char *)plan + plan_key_find(path)->offset, sizeof us);
+	return us;
+}
+
+void plan_raise_limits(const struct plan *plan, const struct plan *recorded, json_t *was,
+		       struct str *ret_raised)
+{
+	/* The other limits say for how long a trial observes, so they are part of the study. */
+	static const char *const paths[] = {"limits.start",	   "limits.gate",
+					    "limits.reelection",   "limits.rejoin",
+					    "limits.max_downtime", NULL};
+	json_auto_t *is = json_loads(plan->json, 0, NULL);
+
+	for (const char *const *path = paths; *path; path++) {
+		const char *before = json_text_at(was, *path);
+
+		if (!before || limit_us(plan, *path) <= limit_us(recorded, *path))
+			continue;
+		str_addf(ret_raised, "%s%s from %s to %s", ret_raised->n ? ", " : "", *path, before,
+			 json_text_at(is, *path));
+		plan_json_put(was, *path, json_incref(json_at(is, *path)));
+	}
 }
 
 void plan_adopt(struct plan *plan, const struct plan *recorded)

@@ -88,13 +88,22 @@ static void say_misses(struct finding_writer *w, size_t study, const struct miss
 			    times_text(misses), limit);
 }
 
+static bool has_raised_limits(const struct model_study *study)
+{
+	vec_for (incident, &study->incident_list)
+		if (incident_is(incident->kind, INCIDENT_LIMITS_RAISED))
+			return true;
+	return false;
+}
+
 /* Returns how many trials of the study have this outcome although they did not miss the limit. */
 static size_t say_limit(struct finding_writer *w, size_t study, const struct limit *limit)
 {
 	const struct model_study *s = &w->model->studies.v[study];
 	double limit_s =
 		limit->outcome == OUTCOME_NO_REJOIN ? s->rejoin_limit_s : s->reelection_limit_s;
-	const char *limit_text = textf("%s is %.10g s", limit->key, limit_s);
+	const char *limit_text = textf("%s %s %.10g s", limit->key,
+				       has_raised_limits(s) ? "was initially" : "is", limit_s);
 	struct misses late = {0}, never = {0};
 	size_t n_others = 0;
 

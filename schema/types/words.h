@@ -57,6 +57,7 @@
 	ROW(EARLIER_HEAD, "earlier_head")                                                          \
 	ROW(SEAL_REOPENED, "seal_reopened")                                                        \
 	ROW(SEALED_LATER, "sealed_later")                                                          \
+	ROW(LIMITS_RAISED, "limits_raised")                                                        \
 	ROW(CONVERTED, "converted")                                                                \
 	ROW(LEFT_WORSE, "left_worse")                                                              \
 	ROW(HEALTH_RED, "health_red")                                                              \

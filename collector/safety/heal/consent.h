@@ -13,6 +13,7 @@ struct heal_consent {
 	/* for run --resume: yes only counts for sessions of this plan, which the user gave; NULL:
 	 * for all */
 	const char *plan_json;
+	int64_t rejoin_limit_us;      /* for run --resume: replaces a shorter limits.rejoin */
 	struct access_options access; /* replaces what the recorded plan says; {0}: nothing */
 	struct by_hand by_hand;
 };

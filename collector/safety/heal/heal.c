@@ -8,6 +8,7 @@
 #include "schema/seal/seal.h"
 #include "schema/sql.h"
 #include "schema/store/check.h"
+#include "schema/types/interval.h"
 #include <inttypes.h>
 
 /* Marks all steps of the session as undone. If it never ended, it ends now, and its trials are
@@ -44,6 +45,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	if (plan_from_json(s->plan_json, &plan, err))
 		return err->code;
 	access_override(&plan->access, &consent->access);
+	plan->limit.rejoin_us = track_max(plan->limit.rejoin_us, consent->rejoin_limit_us);
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
 	if (ret_result->had_only_mark && s->is_closed)
 		out_line("session %" PRId64 ": removed the drill's lock and test indices",
