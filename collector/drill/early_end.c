@@ -1,4 +1,5 @@
 #include "collector/drill/early_end.h"
+#include "collector/trial/amounts.h"
 #include "lib/mem.h"
 #include "schema/store/failed_trials.h"
 #include <stdio.h>
@@ -54,6 +55,8 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	if (!danger && !is_last && t->is_still_recovering)
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "
 				    "are done, and raise limits.rejoin to wait longer");
+	if (!danger && !is_last && t->is_still_moving && !t->interrupted)
+		danger = mem_strdup(AMOUNTS_STILL_MOVING);
 	if (!danger && !is_last && t->added_copies.n)
 		danger = mem_printf("%s; continue with --resume once they are active",
 				    t->added_copies.s);

@@ -3,13 +3,18 @@
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/access.h"
+#include "collector/trial/checks/ok_to_stop.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
+#include "schema/sql.h"
 #include <string.h>
 
 #define READ_AGAIN_US (500 * US_PER_MS)
 /* A busy master may take seconds to decide on the next move. */
 #define QUIET_US (5 * US_PER_S)
+#define READ_RARELY_US (3 * US_PER_S) /* past limits.gate */
+#define MAX_COPYING_US (3600 * US_PER_S)
+#define STILL_MOVING "shards were still moving when rejoin stopped waiting"
 #define NO_PRIVILEGE "the role lacks the index privilege %s"
 enum { MAX_TIMEOUTS = 2, FORBIDDEN = 403 };
 
@@ -174,7 +179,7 @@ static bool is_back_as_planned(const struct trial *t)
 {
 	if (t->anomaly.kind || t->misfire || t->interrupted || t->runbook.is_left_to_heal)
 		return false;
-	return t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
+	return !t->has_fault || t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
 }
 
 void amounts_read_recoveries(struct trial *t)
@@ -258,42 +263,137 @@ static bool may_still_move(const struct trial *t, int64_t active_us)
 	return recoveries_have_moved(&t->recoveries) && clock_us() - active_us < QUIET_US;
 }
 
-bool amounts_await_moves(struct trial *t)
+static void tell_of_long_wait(struct trial *t)
+{
+	if (t->has_told_of_copying)
+		return;
+	t->has_told_of_copying = true;
+	log_status("%s", "");
+	log_info("shards are still being copied, so rejoin will wait for up to an hour while they "
+		 "make progress");
+}
+
+bool amounts_read_progress(struct trial *t, int64_t begun_us)
+{
+	int64_t n_bytes = t->recoveries.awaited_bytes;
+
+	if (t->session->plan->limit.is_rejoin_hard || clock_us() - begun_us >= MAX_COPYING_US)
+		return false;
+	amounts_read_recoveries(t);
+	if (t->recoveries.awaited_bytes <= n_bytes)
+		return false;
+	tell_of_long_wait(t);
+	return true;
+}
+
+/* Whether a wait may go on past limits.gate. A recovery receives no bytes while it replays
+ * operations, so it gets limits.rejoin after its last ones. grown_us is 0 if it has had none. */
+static bool are_moves_worth_waiting(const struct trial *t, int64_t begun_us, int64_t grown_us)
+{
+	const struct plan_limits *limit = &t->session->plan->limit;
+
+	if (limit->is_gate_hard || !t->recoveries.is_awaited_running || !grown_us)
+		return false;
+	/* A trial without a fault has set nothing in motion. */
+	if (t->has_fault && t->arm->fault == FAULT_NOOP)
+		return false;
+	if (clock_us() - begun_us >= MAX_COPYING_US)
+		return false;
+	return clock_us() - grown_us < track_max(limit->gate_us, limit->rejoin_us);
+}
+
+/* Reads the recoveries until no shard moves any more, and returns true then. */
+static bool await_rest(struct trial *t, bool *ret_has_waited)
 {
 	struct recoveries *r = &t->recoveries;
-	int64_t active_us = clock_us();
-	int64_t deadline_us = active_us + t->session->plan->limit.gate_us + QUIET_US;
-	bool has_waited = false;
+	int64_t begun_us = clock_us(), active_us = begun_us, grown_us = 0;
+	int64_t deadline_us = begun_us + t->session->plan->limit.gate_us + QUIET_US;
 
+	*ret_has_waited = false;
 	while (r->old && is_back_as_planned(t)) {
 		size_t n_seen = json_object_size(r->seen);
 		bool was_running = r->is_running;
-		int64_t asked_us = clock_us();
+		int64_t asked_us = clock_us(), n_bytes = r->awaited_bytes, pause_us = READ_AGAIN_US;
 
+		/* A cluster only begins to rebalance once it is green. */
+		if (asked_us - begun_us > QUIET_US)
+			r->awaits_no_more = true;
 		amounts_read_recoveries(t);
 		if (!r->old)
-			return has_waited;
+			return false;
 		if (was_running || json_object_size(r->seen) > n_seen)
 			active_us = clock_us();
-		if (!may_still_move(t, active_us)) {
-			const char *doubt = find_doubt(t);
-
-			set_note(t, doubt ? doubt : "");
-			t->session->n_amount_timeouts = 0;
-			return has_waited;
-		}
+		if (r->awaited_bytes > n_bytes)
+			grown_us = clock_us();
+		if (!may_still_move(t, active_us))
+			return true;
 		/* If copies are missing, the trial has already waited for as long as it may. */
-		if (clock_us() >= deadline_us || trial_copies_change(t).n_lost) {
-			set_note(t, "shards were still moving when rejoin stopped waiting");
-			return has_waited;
+		if (trial_copies_change(t).n_lost)
+			return false;
+		if (clock_us() >= deadline_us && r->is_running) {
+			if (!are_moves_worth_waiting(t, begun_us, grown_us))
+				return false;
+			tell_of_long_wait(t);
+			pause_us = READ_RARELY_US;
+		} else if (clock_us() >= deadline_us && json_object_size(r->seen) > n_seen) {
+			return false; /* Short moves follow one another. */
 		}
 		/* A long list leaves the cluster at rest for at least half of the time. */
-		trial_wait(t, NULL, clock_us() + track_max(READ_AGAIN_US, clock_us() - asked_us));
-		has_waited = true;
+		trial_wait(t, NULL, clock_us() + track_max(pause_us, clock_us() - asked_us));
+		*ret_has_waited = true;
 	}
-	if (r->old)
+	/* After ^C during this wait, the figures are still those of the fault. */
+	if (!*ret_has_waited || t->anomaly.kind || !t->interrupted)
 		recoveries_forget(r);
+	return false;
+}
+
+/* If shards were moving before the fault, nothing shows that the trial has caused these moves. */
+static bool has_left_own_moves(const struct trial *t)
+{
+	if (t->arm->fault == FAULT_NOOP || t->recoveries.was_moving)
+		return false;
+	/* A copy that is missing is reported as such. */
+	return t->recoveries.is_awaited_running && !trial_copies_change(t).n_lost;
+}
+
+bool amounts_await_moves(struct trial *t)
+{
+	bool has_waited;
+
+	if (await_rest(t, &has_waited)) {
+		const char *doubt = find_doubt(t);
+
+		set_note(t, doubt ? doubt : "");
+		t->session->n_amount_timeouts = 0;
+	} else if (t->recoveries.old) {
+		set_note(t, STILL_MOVING);
+	}
+	t->is_still_moving = has_left_own_moves(t);
 	return has_waited;
+}
+
+bool amounts_await_earlier_moves(struct trial *t)
+{
+	struct session *s = t->session;
+	int64_t begun_us, has_left_moves = 0;
+	bool has_waited;
+
+	if (!t->recoveries.was_moving || t->has_awaited_earlier_moves)
+		return false;
+	t->has_awaited_earlier_moves = true;
+	store_query_int(s->store, SQL_LAST_FAULT_LEFT_MOVES,
+			&STORE_INT(s->clusters[s->cluster].cluster_id), 1, &has_left_moves,
+			&t->err);
+	if (!has_left_moves)
+		return false;
+	begun_us = clock_us();
+	recoveries_adopt_running(&t->recoveries);
+	await_rest(t, &has_waited);
+	t->gate_deadline_us += clock_us() - begun_us;
+	if (t->recoveries.is_awaited_running && !t->interrupted)
+		ok_to_stop_refuse(t, AMOUNTS_STILL_MOVING);
+	return true;
 }
 
 /* ---- recording ------------------------------------------------------------------------------- */
@@ -319,8 +419,10 @@ void amounts_record(struct trial *t)
 		set_note(t, "the trial did not end as planned");
 	row.note = t->amounts_note.n ? t->amounts_note.s : NULL;
 	store_add_amount(t->session->store, &row, &t->err);
+	if (t->is_still_moving)
+		trial_incident(t, INCIDENT_STILL_MOVING, 1, -1, STILL_MOVING);
 	if (row.exact == 0)
 		trial_incident(t, INCIDENT_COPYING_INEXACT, 1, -1,
-			       "%s; rejoin saw %.1f MB being copied", row.note,
+			       "%s; at least %.1f MB were copied", row.note,
 			       (double)row.copied_bytes / 1e6);
 }

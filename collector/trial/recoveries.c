@@ -10,6 +10,7 @@
 #define MAX_AMOUNT (INT64_C(1) << 46)
 /* Marks a row whose recovery had finished by the first list after the fault. */
 #define EARLY "early"
+#define AWAITED "awaited"
 
 static bool is_amount(int64_t n)
 {
@@ -28,7 +29,8 @@ void recoveries_forget(struct recoveries *r)
 	json_decref(r->seen);
 	json_decref(r->n_listed);
 	r->old = r->seen = r->n_listed = NULL;
-	r->was_moving = r->is_running = false;
+	r->was_moving = r->is_running = r->awaits_no_more = r->is_awaited_running = false;
+	r->awaited_bytes = 0;
 }
 
 void recoveries_done(struct recoveries *r)
@@ -206,10 +208,37 @@ bool recoveries_set_old(struct recoveries *r, const json_t *list)
 	json_array_foreach (list, i, row) {
 		mem_auto char *key = key_of(row);
 
-		json_object_set_new(r->old, key, json_true());
+		json_object_set_new(r->old, key, json_boolean(is_finished(row)));
 		r->was_moving |= row_counts(r, row) && !is_finished(row);
 	}
 	return true;
+}
+
+void recoveries_adopt_running(struct recoveries *r)
+{
+	const json_t *had_finished;
+	const char *key;
+	void *next;
+
+	json_object_foreach_safe(r->old, next, key, had_finished)
+	{
+		if (json_is_false(had_finished))
+			json_object_del(r->old, key);
+	}
+}
+
+/* known is the same recovery in an earlier list, or NULL. */
+static void note_if_awaited(struct recoveries *r, json_t *row, const json_t *known)
+{
+	bool is_awaited = !r->awaits_no_more || json_is_true(json_object_get(known, AWAITED));
+	int64_t new_bytes = bytes_at(row, "br") - (known ? bytes_at(known, "br") : 0);
+
+	json_object_set_new(row, AWAITED, json_boolean(is_awaited));
+	if (!is_awaited)
+		return;
+	r->is_awaited_running |= !is_finished(row);
+	if (new_bytes > 0)
+		add_amount(&r->awaited_bytes, new_bytes);
 }
 
 bool recoveries_add(struct recoveries *r, const json_t *list)
@@ -222,7 +251,7 @@ bool recoveries_add(struct recoveries *r, const json_t *list)
 		return false;
 	if (is_first)
 		r->seen = json_object();
-	r->is_running = false;
+	r->is_running = r->is_awaited_running = false;
 	json_array_foreach (list, i, row) {
 		mem_auto char *key = key_of(row);
 		const json_t *known = json_object_get(r->seen, key);
@@ -234,6 +263,7 @@ bool recoveries_add(struct recoveries *r, const json_t *list)
 			continue;
 		copy = json_copy(row);
 		json_object_set_new(copy, EARLY, json_boolean(is_first && is_finished(row)));
+		note_if_awaited(r, copy, known);
 		json_object_set_new(r->seen, key, copy);
 		r->is_running |= !is_finished(row);
 	}

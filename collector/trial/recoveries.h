@@ -31,11 +31,18 @@ struct recoveries {
 	json_t *copies; /* before the fault: index -> "SHARD/NODE" -> bytes; NULL: not known */
 	int64_t n_documents, n_copies, held_bytes;
 
-	json_t *old;	  /* has the key of each recovery from before the fault; NULL: not known */
+	json_t *old;	  /* key -> whether it had finished, of each one before the fault; NULL: not
+			     known */
 	bool was_moving;  /* one of these was still running */
 	json_t *seen;	  /* key -> the last row of each later recovery; NULL: no list was added */
 	json_t *n_listed; /* index -> its rows in the last list */
 	bool is_running;  /* one of the later recoveries was, in the last list */
+
+	/* A cluster may always be moving something, so a trial awaits only the later recoveries
+	 * that were first listed before it set this. */
+	bool awaits_no_more;
+	bool is_awaited_running; /* in the last list */
+	int64_t awaited_bytes;	 /* that these have received */
 };
 
 void recoveries_done(struct recoveries *recoveries); /* leaves it {0} */
@@ -43,6 +50,8 @@ void recoveries_done(struct recoveries *recoveries); /* leaves it {0} */
 /* Before the fault, call these two in this order. */
 bool recoveries_set_copies(struct recoveries *recoveries, json_t *response);
 bool recoveries_set_old(struct recoveries *recoveries, const json_t *list);
+/* The old recoveries that were still running count as later ones from now on. */
+void recoveries_adopt_running(struct recoveries *recoveries);
 /* After the fault. */
 bool recoveries_add(struct recoveries *recoveries, const json_t *list);
 /* Forgets the recoveries, so that only what the cluster held is known. */

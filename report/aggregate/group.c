@@ -212,6 +212,19 @@ void group_rank(const struct model *model, const struct group *group, enum metri
 	vec_sort(ret, by_time);
 }
 
+static int64_t least_copied_bytes_of(const struct model *model, const struct group *group)
+{
+	int64_t n_bytes = 0;
+
+	vec_for (index, &group->trials) {
+		const struct model_trial *trial = &model->trials.v[*index];
+
+		if (trial->least_copied_bytes > n_bytes && outcome_counts(trial->outcome))
+			n_bytes = trial->least_copied_bytes;
+	}
+	return n_bytes;
+}
+
 static struct group_amount amount_of(const struct model *model, const struct group *group,
 				     enum amount amount)
 {
@@ -243,6 +256,7 @@ static void estimate_all(const struct model *model, struct grouping *grouping)
 		}
 		for (enum amount a = 0; a < N_AMOUNTS; a++)
 			group->amounts[a] = amount_of(model, group, a);
+		group->least_copied_bytes = least_copied_bytes_of(model, group);
 		group->contested = estimate_share(group->n_contested, group->n_elections);
 		group->failed = estimate_share(group->n_failed, group->n_trials);
 		group->not_recovered =

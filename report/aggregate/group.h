@@ -28,6 +28,7 @@ struct group {
 	int64_t n_false_changes;	/* changes of master in trials without a fault */
 	struct estimate estimates[N_METRICS];
 	struct group_amount amounts[N_AMOUNTS];
+	int64_t least_copied_bytes;	     /* the largest of its trials */
 	struct estimate_share contested;     /* n_contested of n_elections */
 	struct estimate_share failed;	     /* n_failed of n_trials; reports say "not measured" */
 	struct estimate_share not_recovered; /* n_censored + n_failed of n_trials */

@@ -21,12 +21,20 @@ static struct section_column column_below(const struct section_span *span, enum 
 static void say_missing(const struct answer_row *rows, size_t n_rows, struct section *to)
 {
 	size_t n_known = 0, n_trials = 0;
+	double least_bytes = 0;
 
 	for (size_t i = 0; i < n_rows; i++) {
 		n_known += rows[i].group->amounts[AMOUNT_COPIED].n;
 		n_trials += rows[i].group->n_trials;
+		least_bytes = fmax(least_bytes, (double)rows[i].group->least_copied_bytes);
 	}
-	if (n_known < n_trials)
+	if (least_bytes > 0)
+		section_note(to,
+			     "One trial copied at least %s. The table omits %zu of %s whose exact "
+			     "amount is unknown; see the v_amount view for the reasons.",
+			     phrase_bytes(least_bytes), n_trials - n_known,
+			     phrase_count(n_trials, "trial", "trials"));
+	else if (n_known < n_trials)
 		section_note(to,
 			     "The amount of data copied is unknown for %zu of %s; see the v_amount "
 			     "view for the reasons.",

@@ -7,6 +7,7 @@ SELECT a.documents, a.shards, a.held_bytes,
        iif(a.exact, a.shards_copied, NULL) AS shards_copied, iif(a.exact, a.copied_bytes, NULL) AS copied_bytes,
        coalesce(a.shards, (SELECT copies_started FROM cluster_state WHERE trial_id = ?1 AND moment = 'before'), 0) > 0 AS has_shards,
        CASE (SELECT health FROM cluster_state WHERE trial_id = ?1 AND moment = 'before')
-           WHEN 'green' THEN 3 WHEN 'yellow' THEN 2 WHEN 'red' THEN 1 ELSE 0 END AS health_before
+           WHEN 'green' THEN 3 WHEN 'yellow' THEN 2 WHEN 'red' THEN 1 ELSE 0 END AS health_before,
+       iif(a.exact, NULL, a.copied_bytes) AS least_copied_bytes
 FROM (SELECT 1)
 LEFT JOIN amount a ON a.trial_id = ?1;

@@ -62,6 +62,7 @@
 	ROW(LEFT_WORSE, "left_worse")                                                              \
 	ROW(HEALTH_RED, "health_red")                                                              \
 	ROW(STILL_RECOVERING, "still_recovering")                                                  \
+	ROW(STILL_MOVING, "still_moving")                                                          \
 	ROW(COPYING_INEXACT, "copying_inexact")                                                    \
 	ROW(VOTE_MOVED, "vote_moved")                                                              \
 	ROW(ZONE_AT_RISK, "zone_at_risk")                                                          \

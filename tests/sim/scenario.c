@@ -384,8 +384,9 @@ void scenario_write_plain_plan(void)
 	str_auto struct str plan = STR_INIT;
 
 	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 1\nwarmup: 0\npause: {jitter: 0s}\n"
-		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n"
-		       "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
+		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
+	if (!sim->scenario.has_default_limits)
+		str_add(&plan, "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
 	if (sim->scenario.runbook_us)
 		str_add(&plan, "hooks: {" RUNBOOK_KEYS "}\n");
 	add_cluster(&sim->scenario, &plan);

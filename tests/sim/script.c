@@ -129,6 +129,16 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->login_us = us_of(value);
 	else if (str_same(key, "runbook"))
 		s->runbook_us = us_of(value);
+	else if (str_same(key, "copy"))
+		s->copy_us = us_of(value);
+	else if (str_same(key, "move"))
+		s->move_us = us_of(value);
+	else if (str_same(key, "stall"))
+		s->stall_us = us_of(value);
+	else if (str_same(key, "always_moves"))
+		s->always_moves = true;
+	else if (str_same(key, "default_limits"))
+		s->has_default_limits = true;
 	else if (str_same(key, "limited_logins"))
 		s->limits_logins = true;
 	else if (str_same(key, "probing"))

@@ -4,11 +4,13 @@
  * and again: it creates an index, lets it start, and later deletes the one before.
  *
  * Only shop has documents. After a restart, its replica is reused on n1, n3 and so on, and copied
- * to the other nodes. */
+ * to the other nodes. In a script, that can take copy_us, and another shard can take move_us to
+ * move to the restarted node. */
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "tests/sim/sim.h"
 #include <stdio.h>
+#include <sys/param.h>
 
 enum { STEPS_PER_INDEX = 4, SHARD_DOCUMENTS = 1000, SHARD_BYTES = 1000000 };
 
@@ -27,17 +29,37 @@ static void each_shard_of_logs(const struct view *view, shard_fn *fn, void *arg)
 	fn(name, 0, age ? COPY_STARTED : COPY_INITIALIZING, arg);
 }
 
-static bool has_replica(const struct view *view, int node)
+static int64_t since_boot_us(int node)
+{
+	return sim->world.now_us - sim->world.nodes[node].ready_us;
+}
+
+void shards_tick(struct view *state)
+{
+	if (!sim->scenario.copy_us)
+		return;
+	state->copying = 0;
+	each_node (i)
+		if (state->lives[i] > 1 &&
+		    !world_has_come(sim->world.nodes[i].ready_us + sim->scenario.copy_us))
+			state->copying |= VOTER_BIT(i);
+}
+
+static enum copy replica_on(const struct view *view, int node)
 {
 	if (view->held_back && view->held_back & VOTER_BIT(node))
-		return false;
-	return view->lives[node] && node >= view->n_copies_lost;
+		return COPY_UNASSIGNED;
+	if (!view->lives[node] || node < view->n_copies_lost)
+		return COPY_UNASSIGNED;
+	if (view->copying && view->copying & VOTER_BIT(node))
+		return COPY_INITIALIZING;
+	return COPY_STARTED;
 }
 
 static void each_shard(const struct view *view, shard_fn *fn, void *arg)
 {
 	each_node (i)
-		fn("shop", i, has_replica(view, i) ? COPY_STARTED : COPY_UNASSIGNED, arg);
+		fn("shop", i, replica_on(view, i), arg);
 	if (sim->scenario.is_always_yellow)
 		fn("wide", 0, COPY_UNASSIGNED, arg);
 	if (view->application_step)
@@ -146,6 +168,32 @@ struct recovery_list {
 	"%s{\"i\":\"%s\",\"s\":\"%d\",\"tnode\":\"n%d\",\"start_millis\":\"%d\",\"ty\":\"%s\","    \
 	"\"st\":\"%s\",\"br\":\"%d\",\"b\":\"%d\",\"tb\":\"%d\"}"
 
+static void add_slow_recovery(struct str *body, int shard, int node, int start, int64_t age_us,
+			      int64_t length_us)
+{
+	int64_t worked_us = MIN(age_us, length_us);
+
+	if (sim->scenario.stall_us)
+		worked_us = MIN(worked_us, sim->scenario.stall_us);
+	str_addf(body, RECOVERY, ",", "shop", shard, node + 1, start, "peer",
+		 worked_us < length_us ? "index" : "done",
+		 (int)(SHARD_BYTES * worked_us / length_us), SHARD_BYTES, SHARD_BYTES);
+}
+
+static void add_moves(const struct view *view, struct str *body)
+{
+	int64_t now_us = sim->world.now_us, move_us = sim->scenario.move_us;
+
+	if (sim->scenario.always_moves) {
+		add_slow_recovery(body, 1, 0, (int)(now_us / move_us), now_us % move_us, move_us);
+		return;
+	}
+	each_node (i)
+		if (view->lives[i] > 1)
+			add_slow_recovery(body, node_of_primary(i), i, view->lives[i],
+					  since_boot_us(i), move_us);
+}
+
 /* Each process recovers its replica once, so its number serves as the start time. */
 static void add_recoveries(const char *index, int shard, enum copy replica, void *arg)
 {
@@ -155,7 +203,10 @@ static void add_recoveries(const char *index, int shard, enum copy replica, void
 
 	str_addf(list->body, RECOVERY, str_ends(list->body->s, "[") ? "" : ",", index, shard,
 		 node_of_primary(shard) + 1, 0, "empty_store", "done", 0, 0, 0);
-	if (replica != COPY_UNASSIGNED)
+	if (is_shop && sim->scenario.copy_us && list->view->lives[shard] > 1)
+		add_slow_recovery(list->body, shard, shard, list->view->lives[shard],
+				  since_boot_us(shard), sim->scenario.copy_us);
+	else if (replica != COPY_UNASSIGNED)
 		str_addf(list->body, RECOVERY, ",", index, shard, shard + 1,
 			 is_shop ? list->view->lives[shard] : 0, "peer",
 			 replica == COPY_STARTED ? "done" : "index", n_bytes, n_bytes, n_bytes);
@@ -165,5 +216,7 @@ void shards_add_recoveries(const struct view *view, struct str *body)
 {
 	str_add(body, "[");
 	each_shard(view, add_recoveries, &(struct recovery_list){view, body});
+	if (sim->scenario.move_us)
+		add_moves(view, body);
 	str_add(body, "]");
 }

@@ -141,8 +141,12 @@ struct scenario {
 	bool keeps_down;	    /* for alerts */
 	bool needs_password, returns_one_by_one;
 	const char *missing_command; /* of the plan; NULL: none. Only in a script. */
-	bool plan_lacks_zones;	     /* only in a script */
-	int64_t max_downtime_us;     /* 0: none */
+	bool has_default_limits;     /* only in a script */
+	/* Only in a script: see shards.c. */
+	int64_t copy_us, move_us, stall_us;
+	bool always_moves;
+	bool plan_lacks_zones;	 /* only in a script */
+	int64_t max_downtime_us; /* 0: none */
 
 	event_set events;
 	bool ssh_fails_in_heal;
@@ -153,6 +157,7 @@ struct view {
 	int master, term, version;
 	int n_changes; /* of the settings */
 	voter_set voters, excluded;
+	voter_set copying;   /* The replicas of these nodes are initializing. */
 	voter_set held_back; /* These nodes lack their replica until allocation is enabled. */
 	int n_copies_lost;
 	int application_step;		/* 0: it has no index; see shards.c */
@@ -390,6 +395,7 @@ void health_check(sqlite3 *db);
 enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 /* Adds the number of copies in each state to n_of. */
 void shards_count(const struct view *view, int *n_of);
+void shards_tick(struct view *state);
 void shards_add_routing(const struct view *view, struct str *body);
 void shards_add_stats(const struct view *view, struct str *body);
 void shards_add_recoveries(const struct view *view, struct str *body);

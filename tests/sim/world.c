@@ -390,6 +390,7 @@ static void tick_members(voter_set live)
 		state->lives[i] = (unsigned char)life;
 	}
 	runbook_hold_replicas(state);
+	shards_tick(state);
 	state->n_copies_lost = w->n_copies_lost;
 	state->application_step = application_step();
 	state->voters = choose_voters(live);

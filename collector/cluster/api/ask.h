@@ -58,4 +58,8 @@ enum loop_end ask_once(struct loop *loop, struct http *http, const char *method,
 		       const char *body, int64_t timeout_us, bool interruptible,
 		       struct ask_answer *ret);
 
+/* Returns the node to try in the nth place, from 0, if any node will do. Those that hang come last,
+ * because each would use up the whole time-out. */
+const struct driver_node *ask_order(const struct driver *driver, size_t nth);
+
 #endif

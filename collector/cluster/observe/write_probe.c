@@ -221,7 +221,7 @@ int write_probe_remove_index_of(struct http *http, const struct driver *driver, 
 	bool gone = false;
 	for (size_t i = 0; !gone && i < driver->nodes.n; i++) {
 		mem_auto char *url =
-			mem_printf("%s/%s?timeout=10s", driver->nodes.v[i].http_url, index);
+			mem_printf("%s/%s?timeout=10s", ask_order(driver, i)->http_url, index);
 		ask_once(driver->loop, http, "DELETE", url, NULL, 10 * US_PER_S, false, &a);
 		gone = a.status == 200 || a.status == 404;
 	}

@@ -1,6 +1,7 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/locate.h"
 #include "collector/trial/checks/reach.h"
+#include "collector/trial/checks/unreachable.h"
 #include "collector/trial/shutdown.h"
 #include "collector/trial/steps.h"
 #include "lib/format/json.h"
@@ -346,6 +347,8 @@ void failure_silent_member(struct trial *t)
 				    old_address, address);
 	else if (trial_times_out(t, t->silent_node))
 		trial_add_to_reason(t, " in time; if it is just slow, raise poll.timeout");
+	if (!t->has_moved)
+		trial_add_to_reason(t, "%s", unreachable_advice(t, t->silent_node));
 }
 
 void failure_not_whole(struct trial *t, const char *why)
@@ -355,7 +358,7 @@ void failure_not_whole(struct trial *t, const char *why)
 	    !track_is_whole(trial_track(t), 0, HEALTH_YELLOW, NULL, 0))
 		trial_fail(t, OUTCOME_DISTURBED, "no fault was injected, but %s", why);
 
-	if (t->silent_node >= 0)
+	if (t->silent_node >= 0 && !t->interrupted)
 		t->ends_run = true; /* no later trial could pass the gate */
 	if (t->is_still_recovering)
 		why = "shards are still recovering";

@@ -25,7 +25,7 @@ static void fail_if_interrupted(struct trial *t)
 		trial_fail(t, OUTCOME_ABORTED, "interrupted");
 }
 
-static void refuse_fault(struct trial *t, const char *why)
+void ok_to_stop_refuse(struct trial *t, const char *why)
 {
 	trial_fail(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
 	t->is_refused = t->ends_run = true;
@@ -34,7 +34,7 @@ static void refuse_fault(struct trial *t, const char *why)
 void ok_to_stop_give_up(struct trial *t, const char *why)
 {
 	if (t->obstacle.had_deleted_pod)
-		refuse_fault(t, why);
+		ok_to_stop_refuse(t, why);
 	else
 		trial_fail(t, OUTCOME_GATE_FAILED, "%s", why);
 }
@@ -42,7 +42,7 @@ void ok_to_stop_give_up(struct trial *t, const char *why)
 static void give_up_at_obstacle(struct trial *t)
 {
 	if (!t->obstacle.leaving_node.n || t->obstacle.had_deleted_pod) {
-		refuse_fault(t, t->obstacle.text.s);
+		ok_to_stop_refuse(t, t->obstacle.text.s);
 		return;
 	}
 	trial_fail(t, OUTCOME_GATE_FAILED, "%s", t->obstacle.leaving_node.s);
@@ -313,7 +313,7 @@ static enum ok_to_stop prepare_first_round(struct trial *t)
 		return answer;
 	str_addf(&why, "rejoin prepared the stop %d times, and after the last time %s",
 		 MAX_RUNBOOK_ATTEMPTS, ok_to_stop_why_not_now(t));
-	refuse_fault(t, why.s);
+	ok_to_stop_refuse(t, why.s);
 	return OK_TO_STOP_NO;
 }
 
