@@ -4,59 +4,64 @@
 
 #define PERIOD_US US_PER_S
 
-/* Asks about one node after another. Returns true at the first whose RISK_NOT_READY is unread or in
- * this state. The caller then frees ret_risk->text. */
-static bool find_unready_node(struct driver *driver, enum risk_state state, struct risk *ret_risk)
-{
-	for (int i = 0; i < (int)driver->nodes.n; i++) {
-		struct risks risks;
-		struct risk *risk = &risks.of[RISK_NOT_READY];
-		bool is_found;
+/* Of the nodes that are not ready, this is the one that may take longest. */
+struct laggard {
+	char *text; /* NULL: there is none. The caller frees it. */
+	int64_t probing_us;
+	bool is_unread;
+};
 
+/* The search ends at a node that cannot be read, because each further one might take as long to
+ * fail. excused may be NULL. */
+static struct laggard find_laggard(struct driver *driver, const struct unready_nodes *excused)
+{
+	struct laggard laggard = {0};
+
+	for (int i = 0; i < (int)driver->nodes.n && !laggard.is_unread; i++) {
+		struct risks risks;
+		const struct risk *risk = &risks.of[RISK_NOT_READY];
+		bool is_slowest;
+
+		if (excused && excused->has[i])
+			continue;
 		driver_assess(driver, i, NULL, &risks);
-		is_found = risk->state == state || risk->state == RISK_UNREAD;
-		if (is_found) {
-			*ret_risk = *risk;
-			risk->text = NULL;
+		laggard.is_unread = risk->state == RISK_UNREAD;
+		is_slowest = !laggard.text || risks.probing_us > laggard.probing_us;
+		if (laggard.is_unread || (risks_say_unready(&risks) && is_slowest)) {
+			free(laggard.text);
+			laggard.text = mem_strdup(risk->text);
+			laggard.probing_us = risks.probing_us;
 		}
 		risks_done(&risks);
-		if (is_found)
-			return true;
 	}
-	return false;
+	return laggard;
 }
 
 void readiness_look(struct driver *driver)
 {
-	struct risk risk;
-
-	if (find_unready_node(driver, RISK_UNREAD, &risk))
-		free(risk.text);
+	free(find_laggard(driver, NULL).text);
 }
 
-/* Returns what is left in this state at the deadline. */
-static char *await_nodes(struct driver *driver, enum risk_state state, int64_t deadline_us)
+char *readiness_await_return(struct driver *driver, const struct unready_nodes *excused,
+			     int64_t limit_us)
 {
-	struct risk risk;
+	int64_t begun_us = clock_us();
 
-	while (!loop_interrupted(driver->loop) && find_unready_node(driver, state, &risk)) {
-		if (clock_us() >= deadline_us && risk.state == state)
-			return risk.text;
-		log_status("waiting, because %s", risk.text);
-		free(risk.text);
-		if (clock_us() >= deadline_us)
+	while (!loop_interrupted(driver->loop)) {
+		struct laggard laggard = find_laggard(driver, excused);
+		mem_auto char *text = laggard.text;
+
+		if (!text)
 			break;
+		if (clock_us() - begun_us >= track_max(limit_us, laggard.probing_us))
+			return laggard.is_unread ? NULL : mem_strdup(text);
+		log_status("waiting, because %s", text);
 		loop_wait(driver->loop, NULL, NULL, clock_us() + PERIOD_US, true);
 	}
 	return NULL;
 }
 
-void readiness_await_starting(struct driver *driver, int64_t deadline_us)
+void readiness_await_starting(struct driver *driver)
 {
-	free(await_nodes(driver, RISK_POSSIBLE, deadline_us));
-}
-
-char *readiness_await_return(struct driver *driver, int64_t deadline_us)
-{
-	return await_nodes(driver, RISK_PRESENT, deadline_us);
+	free(readiness_await_return(driver, NULL, 0));
 }

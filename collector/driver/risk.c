@@ -15,6 +15,13 @@ void risks_done(struct risks *risks)
 	*risks = (struct risks){0};
 }
 
+bool risks_say_unready(const struct risks *risks)
+{
+	enum risk_state state = risks->of[RISK_NOT_READY].state;
+
+	return state == RISK_PRESENT || state == RISK_POSSIBLE;
+}
+
 bool risk_mount_holds(const char *mount_point, const char *folder)
 {
 	size_t n = strlen(mount_point);

@@ -71,11 +71,12 @@ static int inspect(int node, struct str *body)
 	if (sim->scenario.is_enrolled)
 		str_add(body, ",\"ENROLLMENT_TOKEN=" JVM_PASSWORD "\"");
 	str_addf(body,
-		 "]},\"HostConfig\":{\"NetworkMode\":\"shop\",\"PortBindings\":{\"9200/tcp\":"
+		 "],\"Healthcheck\":{\"Interval\":%lld}},"
+		 "\"HostConfig\":{\"NetworkMode\":\"shop\",\"PortBindings\":{\"9200/tcp\":"
 		 "[{\"HostIp\":\"\",\"HostPort\":\"%d\"}]},\"Tmpfs\":{\"/tmp\":\"\"}},"
 		 "\"Mounts\":[{\"Type\":\"volume\",\"Destination\":\"/srv/es\"}],"
 		 "\"NetworkSettings\":{\"Networks\":{",
-		 9201 + node);
+		 (long long)sim->scenario.probing_us * 1000, 9201 + node);
 	if (!sim->world.hosts[node].lacks_network)
 		str_addf(body, "\"shop\":{\"Aliases\":[\"n%d\"],\"IPAddress\":\"%s\"}", node + 1,
 			 sim->world.nodes[node].is_up ? platform_address(node) : "");

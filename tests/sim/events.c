@@ -15,6 +15,12 @@
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS))
 
+/* These go on until a repair. So do the effects of EVENT_COPY_LOST and EVENT_NEVER_READY. */
+#define DAMAGE_EVENTS                                                                              \
+	(EVENT(GUARD) | EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(CHECK_FAILS) |              \
+	 EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED) | EVENT(WRITES_LOST) |                   \
+	 EVENT(ALLOCATION_OFF))
+
 const char *const event_names[N_EVENTS] = {
 	[EVENT_SIGNAL] = "signal",
 	[EVENT_GUARD] = "guard",
@@ -232,6 +238,15 @@ void events_tick(void)
 				world_has_come(e->due_us);
 		}
 	}
+}
+
+void events_keep_only_damage(void)
+{
+	for (int i = 0; i < N_EVENTS; i++)
+		if (!(DAMAGE_EVENTS & sim->happened & 1U << i))
+			sim->events[i].is_over = true;
+	sim->has_signal = false;
+	world_touch();
 }
 
 void events_end(void)

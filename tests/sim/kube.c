@@ -223,7 +223,11 @@ int kube_respond(const struct request *request, struct str *ret_body)
 		str_add(ret_body, "{\"status\":{\"allowed\":true}}");
 		return CREATED;
 	} else if (strstr(path, "/statefulsets/")) {
-		str_add(ret_body, "{\"status\":{\"updateRevision\":\"r1\"}}");
+		str_addf(ret_body,
+			 "{\"spec\":{\"replicas\":%d,\"podManagementPolicy\":\"%s\"},"
+			 "\"status\":{\"updateRevision\":\"r1\"}}",
+			 sim->scenario.n_nodes,
+			 sim->scenario.is_ordered ? "OrderedReady" : "Parallel");
 	} else if (str_starts(path, "/api/v1/nodes/")) {
 		/* Half of the accounts lack this optional right. */
 		if (sim->scenario.n_nodes % 2)

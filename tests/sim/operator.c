@@ -1,5 +1,5 @@
 /* What a user does for one seed: runs the drill, puts right what has gone wrong, heals, resumes,
- * and checks the recording. */
+ * and checks the recording. Some users first try to go on without putting anything right. */
 #include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -162,6 +162,33 @@ static int recover(int exit_code)
 	return scenario_is_watch() ? exit_code : run(true);
 }
 
+/* A new run cannot see that writes were lost, nor tell a lost copy from those that the plan allows
+ * to be unassigned. Only the advice protects such a cluster, so the user reads it. */
+static bool is_told_to_repair(void)
+{
+	bool is_copy_hidden = sim->world.n_copies_lost && sim->scenario.is_always_yellow;
+
+	if (!sim->has_lost_writes && !is_copy_hidden)
+		return false;
+	rejoin("summary", RECORDING);
+	return !strstr(sim->output, "--resume") || strstr(sim->output, "repair the cluster");
+}
+
+/* The user types the commands that rejoin proposes, twice, and does nothing else. */
+static int continue_without_repair(int exit_code)
+{
+	events_keep_only_damage();
+	sim->skips_repair = true;
+	for (int i = 0; i < 2 && exit_code; i++) {
+		rules_check_heal(rejoin("heal", RECORDING));
+		if (is_told_to_repair())
+			break;
+		exit_code = run(true);
+	}
+	sim->skips_repair = false;
+	return exit_code;
+}
+
 bool operator_drill(void)
 {
 	int exit_code;
@@ -178,6 +205,8 @@ bool operator_drill(void)
 		return true;
 	}
 
+	if (exit_code && !scenario_is_watch() && scenario_random_below(3) == 0)
+		exit_code = continue_without_repair(exit_code);
 	events_end();
 	if (exit_code)
 		exit_code = recover(exit_code);

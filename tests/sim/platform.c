@@ -57,6 +57,8 @@ bool platform_was_ready(int node)
 {
 	const struct scenario *s = &sim->scenario;
 
+	if (s->has_only_broken_probes)
+		return false;
 	return s->probing_us && !(s->has_broken_probe && node == s->n_nodes - 1);
 }
 

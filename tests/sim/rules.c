@@ -186,6 +186,10 @@ static void check_readiness(void)
 	if (str_same(sim->scenario.target, "cascade") || world_has_taken_node() ||
 	    sim->world.state.excluded || sim->happened & EVENT(SECOND_CRASH))
 		return;
+	/* This plan has allow: [unready_nodes], which also accepts what an earlier run or a hook
+	 * has left. */
+	if (sim->scenario.has_broken_probe && (sim->skips_repair || sim->restarted_by_hook))
+		return;
 	each_node (i)
 		rules_require(!platform_was_ready(i) || platform_is_ready(i),
 			      RULE_NO_STOP_UNLESS_READY);
@@ -314,6 +318,8 @@ static bool must_pass(bool is_resumed)
 {
 	event_set allowed = HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS : 0);
 
+	if (sim->skips_repair)
+		allowed &= ~(EVENT(GUARD) | EVENT(ALLOCATION_OFF));
 	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled &&
 	       sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US;
 }

@@ -417,8 +417,9 @@ void scenario_choose(uint64_t seed)
 		 s->lasts_us && one_in(2) ? ", timeout: 6s" : "");
 	add_objective(s, &plan);
 	add_hooks(s, &plan);
-	str_addf(&plan, "allow: [quorum_loss, unavailable_indices, shared_disk%s]\n",
-		 s->is_always_yellow ? ", unassigned_shards" : "");
+	str_addf(&plan, "allow: [quorum_loss, unavailable_indices, shared_disk%s%s]\n",
+		 s->is_always_yellow ? ", unassigned_shards" : "",
+		 s->has_broken_probe ? ", unready_nodes" : "");
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
 	add_probes(s, &plan);

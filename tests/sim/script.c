@@ -145,6 +145,10 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->probing_us = us_of(value);
 	else if (str_same(key, "broken_probe"))
 		s->has_broken_probe = true;
+	else if (str_same(key, "broken_probes"))
+		s->has_only_broken_probes = true;
+	else if (str_same(key, "ordered"))
+		s->is_ordered = true;
 	else if (str_same(key, "pre_stop"))
 		s->pre_stop_us = us_of(value);
 	else if (str_same(key, "back_off"))

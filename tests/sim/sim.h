@@ -130,6 +130,9 @@ struct scenario {
 	bool has_broken_probe; /* The last node is never ready. */
 	bool is_enrolled;      /* No container can start again. */
 
+	bool has_only_broken_probes; /* only in a script */
+	bool is_ordered;	     /* The StatefulSet says OrderedReady. Only in a script. */
+
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */
 	const char *other_fault;    /* of the same plan; NULL: none */
 	int64_t lasts_us;	    /* factors.for; 0: none */
@@ -309,6 +312,9 @@ struct sim {
 	int restarted_by_hook; /* the node's number plus one; 0: none */
 	long n_answers[3];     /* of ok_to_stop_prepare, by enum ok_to_stop */
 
+	/* operator.c */
+	bool skips_repair; /* The running verb follows a stopped drill without any repair. */
+
 	/* output.c */
 	char output[16384];	/* the beginning of the last verb's standard output */
 	bool has_named_mark;	/* The last verb has said that its mark stays. */
@@ -461,6 +467,8 @@ bool events_has_lasted(enum event event, int64_t us);
 bool events_hits(enum event event, int node);
 /* For an event that happens once: returns true if it is due, and ends it. */
 bool events_take(enum event event);
+/* Ends all events but those that have begun and last until somebody repairs the cluster. */
+void events_keep_only_damage(void);
 /* The operator puts right what was not rejoin's doing. */
 void events_end(void);
 

@@ -51,7 +51,8 @@ static void assess_pod(struct driver *driver, int node, const plan_texts *data_f
 		[RISK_DATA_LOST] = "data_lost",	    [RISK_NEW_TEMPLATE] = "new_template",
 		[RISK_NO_MACHINE] = "no_machine",   [RISK_CANNOT_START] = "cannot_start",
 		[RISK_TERMINATING] = "terminating", [RISK_NOT_RUNNING] = "not_running",
-		[RISK_REPLACED] = "replaced",	    [RISK_NOT_READY] = "not_ready"};
+		[RISK_REPLACED] = "replaced",	    [RISK_NOT_READY] = "not_ready",
+		[RISK_SET_STALLED] = "set_stalled"};
 	bool is_on_volume =
 		data_folders && data_folders->n == 1 && str_same(data_folders->v[0], "/volume");
 

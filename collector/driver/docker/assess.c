@@ -47,17 +47,21 @@ static void follow_restart(struct docker_node *node, const struct docker_contain
 			      &now->addresses, 0);
 }
 
-static void assess_health(struct docker_node *node, const struct docker_container *now,
-			  struct risks *ret_risks)
+static void assess_health(const struct docker_container *now, struct risks *ret_risks)
 {
-	static const enum readiness readiness[] = {[DOCKER_STARTING] = READINESS_STARTING,
-						   [DOCKER_HEALTHY] = READINESS_READY,
-						   [DOCKER_UNHEALTHY] = READINESS_NOT_READY};
+	struct risk *risk = &ret_risks->of[RISK_NOT_READY];
 
-	if (now->health != DOCKER_NO_HEALTH_CHECK)
-		driver_note_readiness(
-			&node->docker->base.nodes.v[node->index], readiness[now->health],
-			mem_printf("container %s is not healthy", now->name), ret_risks);
+	if (now->health == DOCKER_NO_HEALTH_CHECK)
+		return;
+	if (now->health == DOCKER_HEALTHY) {
+		risk->state = RISK_ABSENT;
+		return;
+	}
+	risk_set(risk, now->health == DOCKER_STARTING ? RISK_POSSIBLE : RISK_PRESENT,
+		 mem_printf("container %s is not healthy", now->name),
+		 "find out why its health check does not pass");
+	if (now->running && now->health != DOCKER_UNHEALTHY)
+		ret_risks->probing_us = now->health_check_us;
 }
 
 static void assess_state(struct docker_node *node, struct risks *ret_risks)
@@ -88,7 +92,7 @@ static void assess_state(struct docker_node *node, struct risks *ret_risks)
 	else
 		risk_set(&ret_risks->of[RISK_NOT_RUNNING], RISK_PRESENT,
 			 mem_printf("container %s is not running", name), NULL);
-	assess_health(node, &now, ret_risks);
+	assess_health(&now, ret_risks);
 	docker_container_done(&now);
 }
 

@@ -42,7 +42,14 @@ struct docker_container {
 	bool tty;	  /* its log has no frames; see docker_unframe */
 	bool auto_remove; /* the engine removes it when it ends */
 	bool is_enrolled; /* it has RISK_ENROLLMENT_VARIABLE */
-	enum { DOCKER_NO_HEALTH_CHECK, DOCKER_STARTING, DOCKER_HEALTHY, DOCKER_UNHEALTHY } health;
+	enum {
+		DOCKER_NO_HEALTH_CHECK,
+		DOCKER_STARTING,
+		DOCKER_RETRYING, /* Its check has failed since the start, but has retries left. */
+		DOCKER_HEALTHY,
+		DOCKER_UNHEALTHY
+	} health;
+	int64_t health_check_us; /* the longest time between two results of that check */
 	/* Why it cannot be taken off its networks and back: "uses the network of its machine".
 	 * NULL: it can. */
 	const char *cannot_vanish;

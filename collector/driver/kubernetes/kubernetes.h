@@ -54,7 +54,6 @@ struct kube_node {
 struct kube {
 	struct driver base;
 	struct kube_api *api;
-	int64_t opened_us;	     /* the cluster */
 	VEC(struct kube_node) nodes; /* in the order of base.nodes */
 };
 

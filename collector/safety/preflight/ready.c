@@ -91,14 +91,16 @@ static void check_by_asking(struct preflight *p)
 static void wait_until_restartable(const struct preflight *p)
 {
 	const struct session *s = &p->session;
-	bool may_wait = ready_worst_from(p->lines, 0) < READY_NOT_YET;
+	bool may_wait =
+		clock_us() < p->deadline_us && ready_worst_from(p->lines, 0) < READY_NOT_YET;
 	size_t first = p->lines->n;
 
 	for (;;) {
-		restart_check_run(s, p->fitness.has_master, p->lines);
+		int64_t probing_us = restart_check_run(s, p->fitness.has_master, p->lines);
+
 		if (!may_wait || ready_worst_from(p->lines, first) != READY_NOT_YET)
 			return;
-		if (clock_us() > p->deadline_us || loop_interrupted(s->loop))
+		if (clock_us() > p->deadline_us + probing_us || loop_interrupted(s->loop))
 			return;
 		vec_for (line, p->lines)
 			if (line->verdict == READY_NOT_YET)

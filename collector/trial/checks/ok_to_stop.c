@@ -68,6 +68,9 @@ static void look_for_obstacle(struct trial *t)
 	str_done(&t->obstacle.leaving_node);
 	t->obstacle.text = found.obstacle;
 	t->obstacle.leaving_node = found.leaving_node;
+	t->obstacle.limit_us = track_max(t->session->plan->limit.gate_us, found.probing_us);
+	if (!t->has_fault)
+		t->obstacle.unready = found.unready;
 	if (is_first_look)
 		t->obstacle.had_deleted_pod = found.is_deleted_pod;
 	fail_if_interrupted(t);
@@ -88,10 +91,10 @@ static int n_before_remedy(const struct trial *t)
 }
 
 /* Lets some time pass before the next look, or refuses the fault. limits.gate is for the cluster,
- * so an obstacle gets that time once more. */
+ * so an obstacle gets that time once more, or longer if a probe is not due by then. */
 static void wait_for_obstacle(struct trial *t)
 {
-	int64_t limit_us = t->session->plan->limit.gate_us, spent_us;
+	int64_t limit_us = t->obstacle.limit_us, spent_us;
 
 	if (t->obstacle.waited_us >= limit_us) {
 		give_up_at_obstacle(t);

@@ -54,6 +54,19 @@ spec:
             - {name: usr, mountPath: /usr, readOnly: true}
             - {name: es, mountPath: /es, readOnly: true}
             - {name: nodes, mountPath: /node, subPathExpr: $(POD_NAME)}
+        # A pod is not Ready if it has started while its folder had a file called "unready".
+        - name: sidecar
+          image: localhost/rejoin:e2e
+          command: [sh, -c, 'test ! -e /node/unready || exit 1; trap exit TERM; sleep infinity & wait']
+          volumeMounts:
+            - {name: usr, mountPath: /usr, readOnly: true}
+            - {name: nodes, mountPath: /node, subPathExpr: $(POD_NAME)}
+          env:
+            - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
+          readinessProbe:
+            exec: {command: ['true']}
+            initialDelaySeconds: 5
+            timeoutSeconds: 30
       volumes:
         - {name: usr, hostPath: {path: /usr}}
         - {name: es, hostPath: {path: /run/cluster/es}}

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The kubernetes driver on real pods: what a drill does to the Service that clients use.
+# shellcheck disable=SC2030,SC2031 # what bats' run sets
 
 load ../common
 load ../services
@@ -53,4 +54,43 @@ watch_is_up_to_date() { [[ $(tail -n 1 endpoints.log) == "$(endpoints)" ]]; }
     # The cluster has left the kernel parameters of the machine alone.
     grep -q overcommit_memory "$BATS_SUITE_TMPDIR/kernel_parameters"
     kernel_parameters | diff "$BATS_SUITE_TMPDIR/kernel_parameters" -
+}
+
+pod_uids() { kubectl get pods --selector app=es --output jsonpath='{range .items[*]}{.metadata.uid}{"\n"}{end}'; }
+
+# is_refused VERB OPTION...
+is_refused() {
+    run in_rejoin_pod rejoin "$1" unready.yml "${@:2}"
+    echo "$status $output"
+    [ "$status" -eq 3 ]
+    [[ $output == *"allow: [unready_nodes]"* ]]
+}
+
+@test "a pod that never becomes Ready is the only one that is deleted, however often the drill is run" {
+    [[ -z $KUBE_WHY ]] || skip "$KUBE_WHY"
+    await has_three_endpoints
+    pod_uids > before
+    touch "$KUBE"/nodes/es-{0,1,2}/unready
+    in_rejoin_pod rejoin init --hosts es-0.es:9200 -o unready.yml --set trials=3 --set warmup=0 --set limits.gate=30s
+
+    run in_rejoin_pod rejoin run unready.yml --yes --db unready.sqlite
+    echo "$status $output"
+    [ "$status" -eq 1 ]
+    [[ $output == *"is not Ready"* ]]
+    pod_uids > after
+    [ "$(grep -cxFf before after)" -eq 2 ]
+
+    in_rejoin_pod rejoin heal unready.sqlite
+    is_refused check --connect
+    is_refused run --yes --db unready.sqlite --resume
+    is_refused run --yes --db unready.sqlite --resume
+    is_refused run --yes --db anew.sqlite
+    pod_uids | diff after -
+    [ "$(endpoints | wc -w)" -eq 2 ]
+
+    # After the repair, nothing is in the way. A new pod does not have to wait for the sidecar's back-off.
+    rm "$KUBE"/nodes/*/unready
+    kubectl delete pod "$(kubectl get endpoints es-http --output jsonpath='{..notReadyAddresses[0].targetRef.name}')"
+    await has_three_endpoints
+    in_rejoin_pod rejoin check unready.yml --connect
 }

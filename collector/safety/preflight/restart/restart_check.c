@@ -153,12 +153,19 @@ static const struct check checks[] = {
 	 .run = membership_check_bootstrap,
 	 .allow = NEVER_ALLOWED,
 	 .only_warns = true},
+	{.subject = "pod order",
+	 .scope = SCOPE_RESTARTED,
+	 .run = hosting_check_order,
+	 .consequence = "a later pod would not be replaced if it were deleted",
+	 .remedy = "make that pod Ready first",
+	 .allow = NEVER_ALLOWED,
+	 .may_pass = true},
 	{.subject = "readiness",
 	 .scope = SCOPE_ANY_NODE,
 	 .run = hosting_check_ready,
 	 .consequence = "clients would lose a second node",
-	 .remedy = "find out why its probe fails",
-	 .allow = NEVER_ALLOWED,
+	 .remedy = "find out why with 'kubectl describe pod'",
+	 .allow = ALLOW_UNREADY_NODES,
 	 .may_pass = true},
 	/* One can begin at any time, so this is asked last. */
 	{.subject = "snapshots",
@@ -329,7 +336,7 @@ static const struct ready_line *find_obstacle(const ready_lines *lines)
 	return worst;
 }
 
-/* Notes a node that leaves in ret_result, which may be NULL. */
+/* Notes in ret_result which nodes are not ready, and in a drill, which one leaves. */
 static void run_checks(struct restart_check *restart_check, struct restart_moment moment,
 		       ready_lines *lines, struct restart_result *ret_result)
 {
@@ -342,14 +349,15 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 		goto out;
 	}
 	hosting_ask_driver(&checker);
-	if (ret_result)
+	hosting_find_unready_nodes(&checker, ret_result);
+	if (moment.is_in_drill)
 		hosting_find_leaving_node(&checker, ret_result);
 	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
 			run_check(&checker, &checks[i], lines);
 		/* A drill first waits for a node that leaves. If another check refused the fault
 		 * now, the trial would fail because of that node, which may be about to return. */
-		if (ret_result && ret_result->leaving_node.n && find_obstacle(lines))
+		if (ret_result->leaving_node.n && find_obstacle(lines))
 			break;
 	}
 	/* What was found without that response may be wrong. */
@@ -361,12 +369,15 @@ out:
 	checker_done(&checker);
 }
 
-void restart_check_run(const struct session *session, bool has_master, ready_lines *lines)
+int64_t restart_check_run(const struct session *session, bool has_master, ready_lines *lines)
 {
 	struct restart_check *restart_check = restart_check_new(session);
+	struct restart_result result = {0};
 
-	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines, NULL);
+	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines,
+		   &result);
 	restart_check_free(restart_check);
+	return result.probing_us;
 }
 
 void restart_check_say_limits(ready_lines *lines)

@@ -10,6 +10,7 @@
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 #define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_RESTART_RESTART_CHECK_H
 
+#include "collector/cluster/readiness.h"
 #include "collector/cluster/session.h"
 #include "collector/safety/preflight/ready_lines.h"
 
@@ -22,8 +23,9 @@ struct restart_moment {
 };
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
- * (identify_clusters). session->driver is the plan's, and has that cluster open. */
-void restart_check_run(const struct session *session, bool has_master, ready_lines *lines);
+ * (identify_clusters). session->driver is the plan's, and has that cluster open. Returns
+ * the longest probing_us of the nodes; see risk.h. */
+int64_t restart_check_run(const struct session *session, bool has_master, ready_lines *lines);
 /* Adds a line about what no request can show. */
 void restart_check_say_limits(ready_lines *lines);
 
@@ -42,6 +44,9 @@ struct restart_result {
 	 */
 	struct str leaving_node;
 	bool is_deleted_pod; /* Otherwise that node's container does not run. */
+
+	struct unready_nodes unready;
+	int64_t probing_us; /* the longest of the nodes; see risk.h */
 };
 
 /* Repeats the checks for the session's open cluster, for ok_to_stop.h. It runs the loop until a

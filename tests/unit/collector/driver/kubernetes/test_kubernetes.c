@@ -579,14 +579,31 @@ static void a_cordoned_machine_and_a_terminating_pod_are_seen(void **state)
 
 #define READY(status) "{'status':{'conditions':[{'type':'Ready','status':'" status "'}]}}"
 
-static void only_a_pod_that_was_ready_must_be_ready(void **state)
+static void readiness_does_not_depend_on_the_past(void **state)
 {
 	(void)state;
 	open_nodes();
-	((struct kube *)driver)->opened_us -= 60 * US_PER_S; /* Its probes have had their time. */
-	foresees(READY("False"), RISK_NOT_READY, RISK_NOT_APPLICABLE, NULL);
-	foresees(READY("True"), RISK_NOT_READY, RISK_ABSENT, NULL);
 	foresees(READY("False"), RISK_NOT_READY, RISK_PRESENT, "pod logs/es-1 is not Ready");
+	foresees(READY("True"), RISK_NOT_READY, RISK_ABSENT, NULL);
+}
+
+#define WITH_POLICY(policy) "{\"spec\":{\"replicas\":9,\"podManagementPolicy\":\"" policy "\"}}"
+#define UNLISTED_POD "GET /api/v1/namespaces/logs/pods/es-0"
+
+static void an_ordered_set_also_waits_for_a_pod_that_the_plan_lacks(void **state)
+{
+	(void)state;
+	open_nodes();
+	fake_engine_says(api, UNLISTED_POD, 404, "{}");
+	fake_engine_says(api, SET, 200, WITH_POLICY("Parallel"));
+	foresees(OF_REVISION("new"), RISK_SET_STALLED, RISK_NOT_APPLICABLE, NULL);
+	fake_engine_says(api, SET, 200, WITH_POLICY("OrderedReady"));
+	foresees(OF_REVISION("new"), RISK_SET_STALLED, RISK_PRESENT,
+		 "pod logs/es-0 is not Ready, and StatefulSet es has the policy OrderedReady");
+	fake_engine_says(
+		api, UNLISTED_POD, 200,
+		"{\"status\":{\"conditions\":[{\"type\":\"Ready\",\"status\":\"True\"}]}}");
+	foresees(OF_REVISION("new"), RISK_SET_STALLED, RISK_ABSENT, NULL);
 }
 
 #define TEST(fn) cmocka_unit_test_setup_teardown(fn, set_up, tear_down)
@@ -617,7 +634,8 @@ int main(void)
 		TEST(the_innermost_mount_decides_whether_data_is_lost),
 		TEST(a_template_waits_unless_a_partition_holds_the_pod_back),
 		TEST(a_cordoned_machine_and_a_terminating_pod_are_seen),
-		TEST(only_a_pod_that_was_ready_must_be_ready),
+		TEST(readiness_does_not_depend_on_the_past),
+		TEST(an_ordered_set_also_waits_for_a_pod_that_the_plan_lacks),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);
