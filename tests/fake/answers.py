@@ -48,6 +48,10 @@ SIGNS = {
     ".status": str,
     ".discovered_master": str,
     ".error.type": str,
+    ".can_remain_on_current_node": str,
+    ".can_remain_decisions[].decision": str,
+    ".can_move_to_other_node": str,
+    ".node_allocation_decisions[].node_decision": str,
 }
 
 

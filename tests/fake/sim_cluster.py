@@ -20,6 +20,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     surname    what is added to every node's name
     health     what every node that has a master says is the cluster's health, instead of green
     indices    the nodes that have each index, {"shop": ["n1", "n2"]}; instead of none
+    stuck      the index whose copies may not remain on their nodes; requests to explain a copy are noted in explained
     attributes other attributes for some nodes, {"n1": {"zone": "b"}}
     block      what waits while there is no master, instead of write
     disks      where each node's data is, {"n1": "/data (/dev/sdb)"}; instead of /srv/NODE
@@ -250,6 +251,15 @@ def recoveries():
              "br": "0", "b": "0", "tb": "0"} for index, shard, node, _ in copies() if node in up]
 
 
+def explanation(index):
+    if index != said_in("stuck", ""):
+        return {"current_state": "started", "can_remain_on_current_node": "yes"}
+    reason = 'node does not match index setting [index.routing.allocation.require] filters [_name:"nowhere"]'
+    return {"current_state": "started", "can_remain_on_current_node": "no", "can_move_to_other_node": "no",
+            "can_remain_decisions": [{"decider": "filter", "decision": "NO", "explanation": reason}],
+            "node_allocation_decisions": [{"node_decision": "no"}]}
+
+
 def routing_table():
     indices = {name: [nodes] for name, nodes in json.loads(said_in("indices", "{}")).items()}
     return {"routing_table": {"indices": {
@@ -398,8 +408,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if me not in up or has(f"moved-{me}"):
                 return self.hang_up()
             view = view_of(me)
+        is_explain = self.path.startswith("/_cluster/allocation/explain")
         if self.command != "GET":
-            with open(os.path.join(folder, "requests"), "a", encoding="utf-8") as out:
+            with open(os.path.join(folder, "explained" if is_explain else "requests"), "a", encoding="utf-8") as out:
                 out.write(f"{me} {self.command} {self.path} {body.decode()}\n")
         if has("need-auth") and not self.headers.get("Authorization"):
             return self.answer({"error": {"reason": "missing authentication credentials"}}, 401)
@@ -421,6 +432,12 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if time.monotonic() > end:
                 return self.answer(as_server.NO_MASTER, 503)
             time.sleep(0.01)
+        if is_explain:
+            return self.answer(explanation(json.loads(body)["index"]))
+        if path.endswith("/_settings") and b"allocation.require" in body:
+            with open(os.path.join(folder, "stuck"), "w", encoding="utf-8") as out:
+                out.write(path.split("/")[1] if b"nowhere" in body else "")
+            return self.answer({"acknowledged": True})
         if path == "/_nodes/shutdown":
             return self.answer({"nodes": []})
         if path == "/_cluster/state/blocks":

@@ -357,6 +357,12 @@ static int read_routing(const struct request *request, struct str *body)
 	return OK;
 }
 
+static void set_filter(const struct request *request, struct str *body)
+{
+	sim->world.has_filter = strstr(request->body, "nowhere") != NULL;
+	str_add(body, "{\"acknowledged\":true}");
+}
+
 static int refuse(struct str *body)
 {
 	str_add(body, "{\"error\":{\"type\":\"cluster_block_exception\"}}");
@@ -376,6 +382,10 @@ int answers_respond(const struct request *request, struct str *ret_body)
 				  "\"hits\":{\"total\":{\"value\":100}}}");
 	else if (strstr(path, "/_mget"))
 		add_documents(ret_body, request->body);
+	else if (str_starts(path, "/_cluster/allocation/explain"))
+		shards_add_explanation(ret_body);
+	else if (str_ends(path, "/_settings") && request->body)
+		set_filter(request, ret_body);
 	else if (str_starts(path, "/rejoin-drill-") || strstr(path, "/blocks"))
 		str_add(ret_body, "{}");
 	else if (strstr(path, "/routing_table"))

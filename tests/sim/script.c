@@ -147,6 +147,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->has_broken_probe = true;
 	else if (str_same(key, "broken_probes"))
 		s->has_only_broken_probes = true;
+	else if (str_same(key, "filtered"))
+		sim->world.has_filter = true;
 	else if (str_same(key, "ordered"))
 		s->is_ordered = true;
 	else if (str_same(key, "pre_stop"))

@@ -102,6 +102,21 @@ void shards_add_routing(const struct view *view, struct str *body)
 	str_add(body, "}}}}}");
 }
 
+void shards_add_explanation(struct str *body)
+{
+	str_add(body, "{\"current_state\":\"started\",\"can_remain_on_current_node\":");
+	if (!sim->world.has_filter) {
+		str_add(body, "\"yes\"}");
+		return;
+	}
+	str_add(body,
+		"\"no\",\"can_remain_decisions\":[{\"decider\":\"filter\",\"decision\":\"NO\","
+		"\"explanation\":\"node does not match index setting "
+		"[index.routing.allocation.require] filters [_name:\\\"nowhere\\\"]\"}],"
+		"\"can_move_to_other_node\":\"no\","
+		"\"node_allocation_decisions\":[{\"node_decision\":\"no\"}]}");
+}
+
 /* ---- what the nodes hold, and how they got it ---- */
 
 static int node_of_primary(int shard)

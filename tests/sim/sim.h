@@ -243,6 +243,7 @@ struct world {
 	int64_t master_changed_us;
 	int64_t leaderless_us; /* in all, since the first fault: no master could be reached */
 	int n_copies_lost;
+	bool has_filter; /* An index requires a node that does not exist. */
 	bool is_alert_firing;
 	bool is_allocation_disabled; /* by the runbook */
 	voter_set prepared;   /* before_stop has run for these nodes, and after_rejoin has not. */
@@ -403,6 +404,7 @@ enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 void shards_count(const struct view *view, int *n_of);
 void shards_tick(struct view *state);
 void shards_add_routing(const struct view *view, struct str *body);
+void shards_add_explanation(struct str *body); /* of any copy */
 void shards_add_stats(const struct view *view, struct str *body);
 void shards_add_recoveries(const struct view *view, struct str *body);
 

@@ -61,6 +61,8 @@ static void look_for_obstacle(struct trial *t)
 	bool is_first_look = !t->obstacle.asked_us;
 	struct restart_result found;
 
+	if (is_first_look)
+		restart_check_begin_trial(t->session->restart_check);
 	t->obstacle.asked_us = clock_us();
 	found = restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
 				      !is_handing_over(t), runbook_is_in_effect(t));

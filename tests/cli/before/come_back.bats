@@ -349,3 +349,25 @@ disk_of_n1() {
     [[ $output == *"versions: [unknown]"* && $output == *"voting-only nodes: [unknown]"* ]]
     [[ $output != *"ok [disks]"* ]]
 }
+
+@test "one stuck index among 10,000 shards is found with a few requests, and no cluster gets more than 200" {
+    python3 - "$sim/responses" << 'END'
+import json
+import sys
+
+copies = [{"state": "STARTED", "node": f"id-n{i}", "primary": i == 1} for i in (1, 2)]
+indices = {f"logs-{i}": {"shards": dict.fromkeys(range(10), copies)} for i in range(1000)}
+rules = {"logs-999": {"settings": {"index": {"routing": {"allocation": {"require": {"_name": "nowhere"}}}}}}}
+routing = {"/_cluster/state/routing_table": {"routing_table": {"indices": indices}}}
+json.dump(routing | {"/_cluster/state/metadata": {"metadata": {"indices": rules}}}, open(sys.argv[1], "w"))
+json.dump(routing | {"/_cluster/state/metadata": 403}, open("without-settings", "w"))
+END
+    echo logs-999 > "$sim/stuck"
+    says 3 '!! n1 and n2: *logs-999*'
+    [ "$(wc -l < "$sim/explained")" -eq 4 ]
+
+    rm "$sim/explained"
+    mv without-settings "$sim/responses"
+    says 0 'allocation rules: * of 2000 kinds*'
+    [ "$(wc -l < "$sim/explained")" -le 200 ]
+}

@@ -124,3 +124,29 @@ no_snapshot_runs() { [[ $(get /_snapshot/_status) == '{"snapshots":[]}' ]]; }
     curl -fsS -X DELETE "$repository"
     index_is_gone shop
 }
+
+@test "no node is stopped while an allocation filter would keep its shard copy from coming back" {
+    service_plan stop
+    # With so many indices, rejoin asks about only one of those that have the same settings.
+    for i in {1..17}; do put "/plain-$i" '{"settings": {"number_of_replicas": 1}}'; done
+    put /shop '{"settings": {"number_of_replicas": 2, "routing.allocation.exclude._name": "nobody"}}'
+    await cluster_is_green
+    rejoin check plan.yml --connect > check.txt
+    grep 'no shard copy that is stuck' check.txt
+
+    put /shop/_settings '{"routing.allocation.exclude._name": "*2"}'
+    refused index.routing.allocation.exclude
+    [[ $output == *"index shop"* ]]
+    put /shop/_settings '{"routing.allocation.exclude._name": null}'
+
+    put /_cluster/settings '{"persistent": {"cluster.routing.allocation.exclude._name": "*"}}'
+    refused cluster.routing.allocation.exclude
+    index_is_gone shop
+
+    # The copies that are left have another node to go to, but their moves are throttled.
+    put /_cluster/settings '{"persistent": {"cluster.routing.allocation.exclude._name": "*2",
+                                            "cluster.routing.allocation.node_concurrent_recoveries": 0}}'
+    rejoin check plan.yml --connect
+    put /_cluster/settings '{"persistent": {"cluster.routing.allocation.*": null}}'
+    for i in {1..17}; do index_is_gone "plain-$i"; done
+}

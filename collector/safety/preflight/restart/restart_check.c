@@ -140,6 +140,12 @@ static const struct check checks[] = {
 	 .remedy = "delete the record",
 	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	{.subject = "allocation rules",
+	 .scope = SCOPE_HIT,
+	 .run = explain_check,
+	 .consequence = "that copy would stay unassigned after a restart",
+	 .remedy = "change that rule, or add a node that satisfies it",
+	 .allow = ALLOW_UNASSIGNED_SHARDS},
 	{.subject = "cordoned machines",
 	 .scope = SCOPE_RESTARTED,
 	 .run = hosting_check_machine,
@@ -396,6 +402,11 @@ struct restart_check *restart_check_new(const struct session *session)
 	restart_check->memory.has_worked =
 		mem_alloc(session->plan->clusters.n * sizeof *restart_check->memory.has_worked);
 	return restart_check;
+}
+
+void restart_check_begin_trial(struct restart_check *restart_check)
+{
+	restart_check->memory.explain_again_us = 0;
 }
 
 void restart_check_free(struct restart_check *restart_check)

@@ -2,7 +2,7 @@
  * that, because the node's certificates may have expired, or it may lose its data on a stop.
  *
  * Begin with the table in restart_check.c, which has one row per check. The checks are in
- * certificates.c, hosting.c, membership.c, seeds.c and shards.c, and they query the cluster through
+ * the other files of this folder, one for each subject, and they query the cluster through
  * checker.c without changing it. If a check is impossible because a privilege or an API is missing,
  * it is reported as not checked. That blocks a drill only if data is at risk (see hosting.c).
  *
@@ -33,6 +33,8 @@ void restart_check_say_limits(ready_lines *lines);
 struct restart_check;
 struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
 void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
+/* The next recheck also asks what a trial does not repeat if it is slow. */
+void restart_check_begin_trial(struct restart_check *restart_check);
 
 /* What a recheck has found. The caller frees its texts. */
 struct restart_result {
