@@ -6,6 +6,7 @@
 #include "lib/utf8.h"
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdlib.h>
@@ -318,25 +319,59 @@ bool subprocess_worked(const struct subprocess_result *result)
 	return result->end == SUBPROCESS_EXITED && result->code == 0;
 }
 
+/* What programs say if they refuse before they do anything. */
+static const char *const refusals[] = {"ssh: connect to host*",
+				       "ssh: Could not resolve hostname *",
+				       "*Permission denied (*).",
+				       "Host key verification failed.",
+				       "sudo: a password is required",
+				       "sudo: a terminal is required *",
+				       "sudo: no tty present *",
+				       "sudo: sorry, you must have a tty *",
+				       "sudo: *: command not found",
+				       "* is not in the sudoers file*",
+				       "Sorry, user * is not allowed to execute *",
+				       "Failed to *: Unit * not loaded.",
+				       "Failed to *: Interactive authentication required.",
+				       "Failed to *: Access denied",
+				       "Error from server (Forbidden): *",
+				       "Error from server (NotFound): *",
+				       "Error response from daemon: No such container: *",
+				       NULL};
+
+/* These may accompany a refusal, and prove nothing either way. */
+static const char *const remarks[] = {"",
+				      "Warning: Permanently added *",
+				      "sudo: unable to resolve host *",
+				      "This incident *",
+				      "See system logs and *",
+				      NULL};
+
+static bool matches_any(const char *const *patterns, const char *line)
+{
+	for (; *patterns; patterns++)
+		if (fnmatch(*patterns, line, 0) == 0)
+			return true;
+	return false;
+}
+
 bool subprocess_may_go_on(const struct subprocess_result *result)
 {
-	/* What ssh says if it never got as far as running the command. */
-	static const char *const never_begun[] = {"ssh: connect to host",
-						  "ssh: Could not resolve hostname",
-						  "Permission denied (", "Host key verification"};
-	/* What kubectl and systemctl say if they wait no longer. */
-	static const char *const went_on[] = {"timed out", "timeout", "connection lost"};
-	const char *said = result->error_output.s;
+	bool was_refused = false;
 
 	if (result->end != SUBPROCESS_EXITED)
 		return true;
-	for (size_t i = 0; i < sizeof never_begun / sizeof *never_begun; i++)
-		if (result->code == EXIT_SSH && strstr(said, never_begun[i]))
-			return false;
-	for (size_t i = 0; i < sizeof went_on / sizeof *went_on; i++)
-		if (strstr(said, went_on[i]))
+	/* Every line counts, because a script may be refused only at its second attempt. */
+	for (const char *at = result->error_output.s; *at; at += strspn(at, "\r\n")) {
+		mem_auto char *line = mem_strndup(at, strcspn(at, "\r\n"));
+
+		if (matches_any(refusals, line))
+			was_refused = true;
+		else if (!matches_any(remarks, line))
 			return true;
-	return result->code == EXIT_SSH;
+		at += strlen(line);
+	}
+	return !was_refused;
 }
 
 void subprocess_set_env(plan_texts *env, const char *name, const char *value)

@@ -29,8 +29,8 @@ struct subprocess_result {
 	struct str why;
 };
 bool subprocess_worked(const struct subprocess_result *result); /* true if it exited with 0 */
-/* True if what a failed program began may go on without it: it was killed or has given up waiting,
- * or its way to another machine was cut. */
+/* True if what a failed program began may go on without it. That is so unless its error output is
+ * nothing but a known refusal, as when ssh cannot connect or sudo wants a password. */
 bool subprocess_may_go_on(const struct subprocess_result *result);
 void subprocess_result_done(struct subprocess_result *result);
 /* Gets the result, and may take over its texts by clearing them. */

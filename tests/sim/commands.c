@@ -290,6 +290,10 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 	if (str_starts(how, "works and takes "))
 		call->timer.due_us = sim->world.now_us + atoi(strrchr(how, ' ')) * US_PER_S;
 	call->result.code = str_ends(how, "fails");
+	if (str_same(how, "is refused")) {
+		str_add(&call->result.error_output, "sudo: a password is required");
+		call->result.code = 1;
+	}
 	if (str_ends(how, "hangs")) {
 		call->timer.due_us = sim->world.now_us + call->spec.timeout_us;
 		call->result.end = SUBPROCESS_TIMED_OUT;

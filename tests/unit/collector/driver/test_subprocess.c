@@ -18,17 +18,21 @@ static void a_command_that_was_killed_may_go_on(void **state)
 		&(struct subprocess_result){.end = SUBPROCESS_SIGNALLED, .code = 9}));
 }
 
-static void a_command_that_failed_is_over(void **state)
+static void a_command_that_was_refused_is_over(void **state)
 {
 	(void)state;
-	assert_false(may_go_on(1, ""));
+	assert_false(may_go_on(1, "Warning: Permanently added 'es1' to the list of known hosts.\r\n"
+				  "sudo: a password is required\n"));
 	assert_false(may_go_on(5, "Failed to stop es.service: Unit es.service not loaded.\n"));
 	assert_false(may_go_on(1, "Error from server (NotFound): pods \"es-0\" not found\n"));
 }
 
-static void a_command_that_waits_no_longer_is_not(void **state)
+static void any_other_failure_may_go_on(void **state)
 {
 	(void)state;
+	assert_true(may_go_on(1, ""));
+	assert_true(may_go_on(1, "Unable to connect to the server: unexpected EOF\n"));
+	assert_true(may_go_on(255, "Broken pipe\nssh: connect to host es1 port 22: No route\n"));
 	assert_true(may_go_on(1, "error: timed out waiting for the condition on pods/es-0\n"));
 	assert_true(may_go_on(1, "Job for es.service failed because a timeout was exceeded.\n"
 				 "See \"systemctl status es.service\" for details.\n"));
@@ -47,8 +51,8 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_that_was_killed_may_go_on),
-		cmocka_unit_test(a_command_that_failed_is_over),
-		cmocka_unit_test(a_command_that_waits_no_longer_is_not),
+		cmocka_unit_test(a_command_that_was_refused_is_over),
+		cmocka_unit_test(any_other_failure_may_go_on),
 		cmocka_unit_test(ssh_may_lose_its_way_before_or_after),
 	};
 
