@@ -16,6 +16,12 @@ int command_call(struct command_node *node, enum command_template which, int64_t
  * subprocess_result_done afterwards, also on failure. */
 int command_ask(struct command_node *node, enum command_template which, int64_t since_utc_us,
 		struct subprocess_result *ret_result, struct err *err);
+/* The same for a program that is not in the plan. A signal ends it. */
+int command_run_argv(const struct command *command, char *const *argv,
+		     struct subprocess_result *ret_result, struct err *err);
+/* Adds the words of the command for the node, and then NULL. */
+void command_make_argv(const struct command_node *node, enum command_template which,
+		       int64_t since_utc_us, plan_texts *ret_argv);
 /* Adds the command for the node as one would type it, with secrets masked. */
 void command_describe(const struct command_node *node, enum command_template which,
 		      struct str *ret_text);

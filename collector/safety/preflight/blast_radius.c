@@ -60,3 +60,15 @@ enum master_hit blast_radius_master_hit(const struct plan *plan, int cluster)
 	}
 	return hit;
 }
+
+bool blast_radius_may_hit(const struct plan *plan, const struct plan_arm *arm, int cluster,
+			  const struct plan_host *host, bool is_voting_only)
+{
+	if (!blast_radius_arm_hits(arm, cluster))
+		return false;
+	if (blast_radius_may_take_any(arm, plan->clusters.v[cluster].master_eligible))
+		return true;
+	if (arm->target == TARGET_MASTER && is_voting_only)
+		return false;
+	return host->master_eligible;
+}

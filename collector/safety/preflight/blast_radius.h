@@ -19,5 +19,8 @@ bool blast_radius_takes_zones(const struct plan *plan, int cluster);
 
 enum master_hit { MASTER_NEVER_HIT, MASTER_HIT_BY_CHANCE, MASTER_HIT };
 enum master_hit blast_radius_master_hit(const struct plan *plan, int cluster);
+/* True if the arm may hit this host of the cluster. */
+bool blast_radius_may_hit(const struct plan *plan, const struct plan_arm *arm, int cluster,
+			  const struct plan_host *host, bool is_voting_only);
 
 #endif

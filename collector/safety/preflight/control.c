@@ -1,4 +1,6 @@
 #include "collector/safety/preflight/control.h"
+#include "collector/safety/preflight/blast_radius.h"
+#include <string.h>
 
 static bool has_fault(const struct plan *plan)
 {
@@ -28,7 +30,21 @@ static void say_unproven(const char *const *nodes, size_t n, const char *why_unt
 			  names.s);
 }
 
-void control_check(struct driver *driver, ready_lines *lines)
+/* The account needs no rights on a node that no fault can hit. */
+static bool may_hit_node(const struct driver *driver, int cluster, int node)
+{
+	const struct plan *plan = driver->plan;
+	const struct plan_host *host = driver->nodes.v[node].host;
+
+	vec_for (arm, &plan->arms)
+		if (blast_radius_may_hit(plan, arm, cluster, host,
+					 host->process.roles &&
+						 strstr(host->process.roles, "\"voting_only\"")))
+			return true;
+	return false;
+}
+
+void control_check(struct driver *driver, int cluster, ready_lines *lines)
 {
 	const struct driver_ops *ops = driver->ops;
 	const char *why_untried = ops->why_untried ? ops->why_untried(driver->plan) : NULL;
@@ -40,13 +56,21 @@ void control_check(struct driver *driver, ready_lines *lines)
 		const char *name = driver->nodes.v[i].name;
 		str_auto struct str proof = STR_INIT;
 		struct err err = ERR_INIT;
+		bool has_rights = !ops->try_rights;
 
-		if (ops->check(driver, i, &proof, &err)) {
+		if (ops->check(driver, i, &proof, &err) == 0 && ops->try_rights &&
+		    may_hit_node(driver, cluster, i))
+			ops->try_rights(driver, i, &has_rights, &err);
+		if (err.code) {
 			ready_say(lines, READY_WRONG, "node %s: %s", name, err.text);
 			continue;
 		}
 		if (!proof.n)
 			vec_push(&unproven, name);
+		else if (!has_rights)
+			ready_say(lines, READY_OK,
+				  "node %s was found, but its commands were not tried: %s", name,
+				  proof.s);
 		else if (!why_untried)
 			ready_say(lines, READY_OK,
 				  "node %s can be stopped and started from here: %s", name,

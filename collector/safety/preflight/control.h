@@ -8,6 +8,6 @@
 
 /* Adds a line for each node of the cluster that the driver has open, and one for all nodes of which
  * only the first stop will show it. */
-void control_check(struct driver *driver, ready_lines *lines);
+void control_check(struct driver *driver, int cluster, ready_lines *lines);
 
 #endif

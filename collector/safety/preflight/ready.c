@@ -122,7 +122,7 @@ static void check_with_driver(const struct preflight *p)
 		identify_processes(s->plan, s->cluster, s->loop, s->http);
 	if (s->driver->ops->open(s->driver, s->cluster, &err))
 		ready_say(p->lines, READY_WRONG, "%s", err.text);
-	control_check(s->driver, p->lines);
+	control_check(s->driver, s->cluster, p->lines);
 	wait_until_restartable(p);
 	if (p->fitness.has_master && !loop_interrupted(s->loop))
 		state = state_size_ask(s);

@@ -55,7 +55,7 @@ s/about ([0-9]+) min: (1 trial|[0-9]+ trials) of about ([0-9]+) s, plus pauses$/
 s/ok ([0-9]+) nodes respond:/ok [responding \1]/
 s/ok health is green$/ok [green]/
 s/ok the cluster can tolerate losing ([0-9]+) of its ([0-9]+) voters \((.*)\)/ok [spare voters \1 of \2] \3/
-s/ok node (n[0-9]+) can be stopped and started from here: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
+s/ok node (n[0-9]+) was found, but its commands were not tried: its pid is ([0-9]+)$/ok [controls \1, pid \2]/
 s/ok the master reports no shard copy that is stuck on its node$/ok [no stuck copy]/
 s/ok the transport certificates are valid until ([-0-9]+)$/ok [certificates \1]/
 s/ok the data directories are persistent$/ok [data directories]/

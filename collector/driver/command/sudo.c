@@ -1,0 +1,371 @@
+#include "collector/driver/command/sudo.h"
+#include "collector/driver/command/run.h"
+#include "lib/format/secret.h"
+#include <fnmatch.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define SHELL_SYNTAX "$`\\;&|<>()*?[]{}#!\n"
+#define SSH_OPTIONS_WITH_VALUE "BbcDEeFIiJLlmOoPpQRSWw"
+#define LIST_HEADING " may run the following commands"
+#define REFUSED "rejoin: refused "
+#define ALLOWED "rejoin: allowed"
+
+/* A command of the plan, taken apart. */
+struct parts {
+	plan_texts login; /* ssh, its options and the host; empty: the command runs here */
+	plan_texts words; /* what runs there; empty if that is more than a simple command */
+};
+
+/* What one login asks of sudo. */
+struct inquiry {
+	struct parts parts[N_TEMPLATES];
+	bool is_asked[N_TEMPLATES];
+	const plan_texts *login; /* NULL: there is nothing to ask */
+	bool is_complete;	 /* It covers every command that the plan's faults need. */
+};
+
+/* ---- taking a command apart ------------------------------------------------------------------ */
+
+/* Splits a simple command as a shell would. Adds nothing if the text has any other syntax. */
+static void split_words(const char *text, plan_texts *ret_words)
+{
+	bool is_simple = !strpbrk(text, SHELL_SYNTAX);
+
+	for (text += strspn(text, " \t"); is_simple && *text; text += strspn(text, " \t")) {
+		struct str word = STR_INIT;
+		char quote = 0;
+
+		str_add(&word, "");
+		for (; *text && (quote || !strchr(" \t", *text)); text++) {
+			if (*text == quote)
+				quote = 0;
+			else if (!quote && strchr("'\"", *text))
+				quote = *text;
+			else
+				str_add_n(&word, text, 1);
+		}
+		vec_push(ret_words, str_take(&word));
+		is_simple = !quote;
+	}
+	if (!is_simple)
+		plan_texts_done(ret_words);
+}
+
+/* The caller frees the text. */
+static char *join_words(const plan_texts *words, size_t first)
+{
+	struct str text = STR_INIT;
+
+	str_add(&text, "");
+	for (size_t i = first; i < words->n; i++)
+		str_addf(&text, "%s%s", i > first ? " " : "", words->v[i]);
+	return str_take(&text);
+}
+
+static bool runs_program(const plan_texts *words, const char *name)
+{
+	return words->n && str_same(str_base_name(words->v[0]), name);
+}
+
+static bool is_shell_call(const plan_texts *words)
+{
+	if (words->n != 3 || !str_same(words->v[1], "-c"))
+		return false;
+	return runs_program(words, "sh") || runs_program(words, "bash");
+}
+
+static size_t skip_ssh_options(const plan_texts *words, size_t i)
+{
+	for (; i < words->n && words->v[i][0] == '-'; i++) {
+		const char *option = strpbrk(words->v[i], SSH_OPTIONS_WITH_VALUE);
+
+		if (option && !option[1])
+			i++;
+	}
+	return i;
+}
+
+/* Removes the shells and the first ssh from around parts->words. */
+static void unwrap_command(struct parts *parts)
+{
+	plan_texts *words = &parts->words;
+
+	for (;;) {
+		mem_auto char *inner = NULL;
+
+		if (is_shell_call(words)) {
+			inner = mem_strdup(words->v[2]);
+		} else if (runs_program(words, "ssh") && !parts->login.n) {
+			size_t host = skip_ssh_options(words, 1);
+			size_t end = skip_ssh_options(words, host + 1);
+
+			for (size_t i = 0; i < end && i < words->n; i++)
+				vec_push(&parts->login, mem_strdup(words->v[i]));
+			inner = join_words(words, end);
+		} else {
+			return;
+		}
+		/* A block of YAML ends with a line break. */
+		if (str_ends(inner, "\n"))
+			inner[strlen(inner) - 1] = '\0';
+		plan_texts_done(words);
+		split_words(inner, words);
+	}
+}
+
+/* Returns the index of the program that sudo would run. It is 0 if this is no call of sudo, or if
+ * it has options or variables that "sudo -l" does not take. */
+static size_t find_sudo_program(const plan_texts *words)
+{
+	static const char *const flags[] = {"-n", "--non-interactive", "--", NULL};
+
+	if (!runs_program(words, "sudo"))
+		return 0;
+	for (size_t i = 1; i < words->n; i++) {
+		const char *word = words->v[i];
+
+		if (str_same(word, "-u"))
+			i++;
+		else if (str_find(flags, word) < 0)
+			return word[0] == '-' || strchr(word, '=') ? 0 : i;
+	}
+	return 0;
+}
+
+/* ---- what to ask ----------------------------------------------------------------------------- */
+
+static bool is_template_needed(const struct plan *plan, enum command_template which)
+{
+	if (which == TEMPLATE_START && plan->command.start_auto)
+		return false;
+	vec_for (arm, &plan->arms) {
+		enum action action = fault_rows[arm->fault].action;
+
+		if (action == ACTION_NOOP)
+			continue;
+		if (action == ACTION_EXCLUDE)
+			action = ACTION_STOP;
+		if (which == command_templates[action] ||
+		    which == command_templates[action_rows[action].undo])
+			return true;
+	}
+	return false;
+}
+
+static bool are_same_login(const plan_texts *a, const plan_texts *b)
+{
+	mem_auto char *one = join_words(a, 0), *other = join_words(b, 0);
+
+	return str_same(one, other);
+}
+
+/* A key may be tied to a forced command, which would stop the node whatever is asked. That cannot
+ * be so if the same login also does something else. */
+static bool is_login_general(const struct inquiry *inquiry, const plan_texts *login)
+{
+	if (!login->n || are_same_login(login, &inquiry->parts[TEMPLATE_STATUS].login))
+		return true;
+	return are_same_login(login, &inquiry->parts[TEMPLATE_STOP].login) &&
+	       are_same_login(login, &inquiry->parts[TEMPLATE_START].login);
+}
+
+static bool can_ask_about(const struct inquiry *inquiry, const struct parts *parts)
+{
+	if (!find_sudo_program(&parts->words))
+		return false;
+	if (inquiry->login)
+		return are_same_login(inquiry->login, &parts->login);
+	return is_login_general(inquiry, &parts->login);
+}
+
+static void prepare_inquiry(const struct command_node *node, struct inquiry *inquiry)
+{
+	const struct plan *plan = node->command->base.plan;
+
+	for (enum command_template which = 0; which < N_TEMPLATES; which++) {
+		/* These values are not known before the fault. */
+		if (command_words_in(&plan->command.all[which]) &
+		    (1U << WORD_PID | 1U << WORD_OTHERS))
+			continue;
+		command_make_argv(node, which, 0, &inquiry->parts[which].words);
+		inquiry->parts[which].words.n--; /* the NULL */
+		unwrap_command(&inquiry->parts[which]);
+	}
+	inquiry->is_complete = true;
+	for (enum command_template which = 0; which < N_TEMPLATES; which++) {
+		if (!is_template_needed(plan, which))
+			continue;
+		inquiry->is_asked[which] = can_ask_about(inquiry, &inquiry->parts[which]);
+		if (inquiry->is_asked[which])
+			inquiry->login = &inquiry->parts[which].login;
+		else
+			inquiry->is_complete = false;
+	}
+}
+
+/* The script prints REFUSED and a template's number, or sudo's list of rules and ALLOWED. Some
+ * images have a stand-in for sudo that ignores its options and would run the command. So no command
+ * is named unless a bare "sudo -l" has responded as the real one does. */
+static void write_script(const struct inquiry *inquiry, struct str *script)
+{
+	str_add(script, "export LC_ALL=C; ");
+	for (int which = 0; which < N_TEMPLATES; which++) {
+		const plan_texts *words = &inquiry->parts[which].words;
+		str_auto struct str sudo = STR_INIT;
+
+		if (!inquiry->is_asked[which])
+			continue;
+		str_add_quoted(&sudo, words->v[0], strlen(words->v[0]));
+		str_addf(script,
+			 "rules=$(%s -n -l 2>&1); case $rules in *\"" LIST_HEADING "\"* | "
+			 "*sudo*\" is required\"* | *\" run sudo\"* | *sudo:*\"not found\") ;; "
+			 "*) exit 0 ;; esac; %s -n -l",
+			 sudo.s, sudo.s);
+		for (size_t i = 1; i < words->n; i++) {
+			str_add(script, " ");
+			str_add_quoted(script, words->v[i], strlen(words->v[i]));
+		}
+		str_addf(script, " > /dev/null || { echo " REFUSED "%d; exit 0; }; ", which);
+	}
+	str_add(script, "printf \"%s\\n\" \"$rules\"; echo " ALLOWED);
+}
+
+static int run_inquiry(const struct command_node *node, const struct inquiry *inquiry,
+		       struct subprocess_result *ret_result, struct err *err)
+{
+	str_auto struct str script = STR_INIT, remote = STR_INIT;
+	vec_auto VEC(char *) argv = {0};
+
+	write_script(inquiry, &script);
+	if (!inquiry->login->n)
+		return command_run_argv(node->command, SUBPROCESS_SHELL(script.s), ret_result, err);
+	/* The user's login shell may have another syntax. */
+	str_add(&remote, "sh -c ");
+	str_add_quoted(&remote, script.s, script.n);
+	vec_for (word, inquiry->login)
+		vec_push(&argv, *word);
+	vec_push(&argv, remote.s);
+	vec_push(&argv, NULL);
+	return command_run_argv(node->command, argv.v, ret_result, err);
+}
+
+/* ---- what sudo says -------------------------------------------------------------------------- */
+
+/* rule is one command of the list, such as "NOPASSWD: /usr/bin/systemctl stop *". sudo has allowed
+ * the command already, so a rule that is hard to read counts as a match. */
+static bool may_rule_match(const char *rule, const char *program, const char *arguments)
+{
+	const char *path = strchr(rule, '/'), *pattern;
+	mem_auto char *file = NULL;
+
+	if (!path || strchr(rule, '^') || str_ends(rule, "\\"))
+		return true;
+	pattern = strchr(path, ' ');
+	file = mem_strndup(path, strcspn(path, " "));
+	if (!str_ends(file, "/") && fnmatch(str_base_name(file), str_base_name(program), 0) != 0)
+		return false;
+	return !pattern || !*arguments || fnmatch(pattern + 1, arguments, 0) == 0;
+}
+
+enum password { PASSWORD_NEEDED, PASSWORD_UNKNOWN, PASSWORD_NOT_NEEDED };
+
+/* One rule with NOPASSWD lets "sudo -l" approve all allowed commands, even those that need a
+ * password. Only the list tells them apart. */
+static enum password find_password_need(const char *list, const plan_texts *words)
+{
+	size_t program = find_sudo_program(words);
+	mem_auto char *arguments = join_words(words, program + 1);
+	const char *at = strstr(list, LIST_HEADING);
+	enum password need = PASSWORD_NEEDED;
+	bool is_exempt = false, is_rule_line = false;
+
+	if (!at || !strstr(at, "NOPASSWD:") || strstr(list, "User root" LIST_HEADING))
+		return PASSWORD_NOT_NEEDED;
+	if (strstr(list, "!authenticate") || strstr(list, "exempt_group") ||
+	    strstr(list, "SSH_AUTH_SOCK"))
+		need = PASSWORD_UNKNOWN;
+	for (at = strchr(at, '\n'); at; at = strpbrk(at + 1, ",\n")) {
+		mem_auto char *rule = mem_strndup(at + 1, strcspn(at + 1, ",\r\n"));
+
+		/* A tag holds until the next one, or until the end of its line. */
+		if (*at == '\n' || strstr(rule, "PASSWD:"))
+			is_exempt = strstr(rule, "NOPASSWD:") != NULL;
+		if (*at == '\n')
+			is_rule_line = rule[0] == ' ';
+		if (!is_rule_line || !may_rule_match(rule, words->v[program], arguments))
+			continue;
+		if (is_exempt)
+			need = PASSWORD_NOT_NEEDED;
+		else if (need == PASSWORD_NOT_NEEDED)
+			need = PASSWORD_UNKNOWN; /* The last rule wins, but it may be for another
+						    user. */
+	}
+	return need;
+}
+
+static int refuse_command(const struct inquiry *inquiry, int which, const char *why,
+			  struct err *err)
+{
+	mem_auto char *command = join_words(&inquiry->parts[which].words, 0);
+	mem_auto char *masked = secret_without_credentials(command);
+
+	return err_set(err, ERR_ENV,
+		       "'%s' would fail (%s); sudo must allow it without a password or a terminal",
+		       masked, why);
+}
+
+/* A login banner may come before sudo's reason. The caller frees the text. */
+static char *find_reason(const char *error_output)
+{
+	const char *last = "no rule allows it";
+
+	for (const char *at = strstr(error_output, "sudo: "); at; at = strstr(at + 1, "sudo: "))
+		last = at;
+	return mem_strndup(last, strcspn(last, "\r\n"));
+}
+
+static int judge_result(const struct inquiry *inquiry, const struct subprocess_result *result,
+			bool *ret_is_confirmed, struct err *err)
+{
+	const char *out = result->out.n ? result->out.s : "", *refusal = strstr(out, REFUSED);
+	long refused = refusal ? strtol(refusal + strlen(REFUSED), NULL, 10) : -1;
+	mem_auto char *reason = find_reason(result->error_output.s);
+
+	if (refused >= 0 && refused < N_TEMPLATES)
+		return refuse_command(inquiry, (int)refused, reason, err);
+	/* The host may accept only the plan's own commands, for example. */
+	if (!strstr(out, ALLOWED))
+		return 0;
+	*ret_is_confirmed = inquiry->is_complete;
+	for (int which = 0; which < N_TEMPLATES; which++) {
+		enum password need;
+
+		if (!inquiry->is_asked[which])
+			continue;
+		need = find_password_need(out, &inquiry->parts[which].words);
+		if (need == PASSWORD_NEEDED)
+			return refuse_command(inquiry, which, "its rule requires a password", err);
+		if (need == PASSWORD_UNKNOWN)
+			*ret_is_confirmed = false;
+	}
+	return 0;
+}
+
+int command_try_sudo(struct driver *driver, int index, bool *ret_is_confirmed, struct err *err)
+{
+	const struct command_node *node = &((struct command *)driver)->nodes.v[index];
+	struct subprocess_result result = {0};
+	struct inquiry inquiry = {0};
+
+	*ret_is_confirmed = false;
+	prepare_inquiry(node, &inquiry);
+	if (inquiry.login && run_inquiry(node, &inquiry, &result, err) == 0)
+		judge_result(&inquiry, &result, ret_is_confirmed, err);
+	subprocess_result_done(&result);
+	for (int which = 0; which < N_TEMPLATES; which++) {
+		plan_texts_done(&inquiry.parts[which].login);
+		plan_texts_done(&inquiry.parts[which].words);
+	}
+	return err->code;
+}

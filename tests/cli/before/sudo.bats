@@ -1,0 +1,80 @@
+#!/usr/bin/env bats
+# check asks sudo about the plan's commands, and runs none of them.
+# bats file_tags=thorough
+# shellcheck disable=SC2154,SC2016 # sim_start's variable, and scripts in quotes
+load ../common/sim_common.bash
+
+EXACT='(root) NOPASSWD: /usr/bin/service stop es, /usr/bin/service start es'
+CONFIRMED='ok node n1 can be stopped and started'
+UNTRIED='ok node n1 was found, but'
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    mkdir bin
+    PATH=$PWD/bin:$PATH
+    stand_in service 'touch ran'
+    stand_in ssh 'echo "$3" >> logins; shift 3; exec sh -c "$*"'
+    # As with sudo 1.9, one rule with NOPASSWD lets the user list all rules.
+    stand_in sudo '
+        grep -q NOPASSWD rules || { echo "sudo: a password is required" >&2; exit 1; }
+        [ "$2" = -l ] || touch ran
+        while [ "${1#-}" != "$1" ]; do shift; done
+        [ $# = 0 ] || exec grep -qE "ALL$|/$*(,|$)" rules
+        echo "User drill may run the following commands on es:"
+        cat rules'
+}
+
+teardown() { sim_end; }
+
+stand_in() {
+    printf '#!/bin/sh\ncd "%s"\n%s\n' "$PWD" "$2" > "bin/$1"
+    chmod +x "bin/$1"
+}
+
+rules() { printf '    %s\n' "$@" > rules; }
+
+# says STATUS TEXT [COMMAND]: VERB in the command stands for stop and start.
+says() {
+    local command=${3-'[ssh, -l, drill, "{node}", "sudo -n service VERB es"]'}
+    run rejoin check "$sim/plan.yml" --connect --set "cluster.command.stop=${command//VERB/stop}" \
+        --set "cluster.command.start=${command//VERB/start}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [[ $output == *"$2"* ]]
+    [ ! -e ran ]
+}
+
+@test "rules for the exact commands pass, with one login for each node" {
+    rules "$EXACT"
+    says 0 "$CONFIRMED"
+    [ "$(xargs < logins)" = "n1 n2 n3" ]
+    rules '(ALL : ALL) ALL' "$EXACT"
+    says 0 "$CONFIRMED"
+    rules '(ALL) NOPASSWD: ALL'
+    says 0 "$CONFIRMED"
+}
+
+@test "a password is an obstacle, however the command is written" {
+    rules '(ALL : ALL) ALL'
+    says 3 "'sudo -n service stop es' would fail (sudo: a password is required); sudo must allow it"
+    says 3 'password is required' '[sudo, service, VERB, es]'
+    says 3 'password is required' '[ssh, -p, "22", "{node}", sudo, -u, root, service, VERB, es]'
+    says 3 'password is required' "[sh, -c, \"ssh -p 22 {node} 'sudo service VERB es'\"]"
+}
+
+@test "a node that could be stopped but not started is refused" {
+    rules "${EXACT%,*}"
+    says 3 "start es' would fail (no rule allows it)"
+    rules '(ALL : ALL) ALL' "${EXACT%,*}"
+    says 3 "start es' would fail (its rule requires a password)"
+}
+
+@test "what cannot be asked safely is neither run nor confirmed" {
+    rules "$EXACT"
+    says 0 "$UNTRIED" '[sh, -c, "sudo true && service VERB es"]'
+    says 0 "$UNTRIED" '[env, sudo, service, VERB, es]'
+    says 0 "$UNTRIED" '[ssh, -i, key-to-VERB, "{node}", sudo service VERB es]'
+    [ ! -e logins ]
+    stand_in sudo 'while [ "${1#-}" != "$1" ]; do shift; done; exec "$@"'
+    says 0 "$UNTRIED"
+}
