@@ -159,7 +159,7 @@ CREATE TABLE step (
     session_id    INTEGER NOT NULL REFERENCES session,  -- the session that did it
     trial_id      INTEGER REFERENCES trial,  -- the trial it is part of; NULL: none
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node it was done to
-    action        TEXT NOT NULL,          -- start, stop, kill, pause, resume, cut, mend; vanish: taken away with its machine; freeze: its disk hangs, thaw; exclude, include: from voting and back; noop: nothing, marks the phases of a trial without a fault
+    action        TEXT NOT NULL,          -- start, stop, kill, pause, resume, cut, mend; vanish: taken away with its machine; freeze: its disk hangs, thaw; exclude, include: from voting and back; noop: nothing, marks the phases of a trial without a fault; before_stop, after_rejoin: the hooks of a runbook
     role          TEXT NOT NULL CHECK (role IN ('ends', 'silences', 'vote', 'returns', 'nothing')),  -- what it does to the node: ends, silences, vote, returns or nothing
     undoes_step_id INTEGER REFERENCES step,  -- the step that this one undoes (start undoes stop and kill, ...)
     intent_us     INTEGER NOT NULL,       -- when it was decided; the row is on disk before the deed

@@ -640,7 +640,8 @@ def check_end(covered: Covered, trials: List[Trial]) -> Findings:
         driver = record["cluster"][record["node"][step["node_id"] - 1]["cluster_id"] - 1]["driver"]
         is_open = step["undone_us"] is None and step["undoes_step_id"] is None and step["role"] != "nothing"
         if is_open and driver not in ("local", "none"):
-            yield "node_left_down", "not every node was brought back"
+            is_hook = step["action"] == "after_rejoin"
+            yield "node_left_down", "the runbook was not completed" if is_hook else "not every node was brought back"
     decision = last_decision(covered.sign_offs)
     if decision and decision["decision"] == "rejected":
         yield "rejected", "the last decision rejects the result"

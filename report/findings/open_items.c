@@ -32,9 +32,16 @@ static void add_left(const struct recording *recording, size_t study, struct ope
 
 	if (!s->left.n || s->is_running)
 		return;
-	vec_for (left, &s->left)
+	vec_for (left, &s->left) {
+		if (action_by_name(left->action) == ACTION_AFTER_REJOIN) {
+			str_addf(&text, "%shooks.after_rejoin still has to run for %s",
+				 text.n ? ", " : "", left->node);
+			continue;
+		}
+		open_items->has_node_left = true;
 		str_addf(&text, "%s%s %s left %s", text.n ? ", " : "", left->node,
 			 left->is_doubtful ? "may have been" : "was", state_after(left->action));
+	}
 	add_item(open_items, OPEN_ITEM_LEFT, study, s->left.n, keep_str(&text),
 		 textf("rejoin heal %s", path));
 }

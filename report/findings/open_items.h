@@ -29,6 +29,7 @@ struct open_item {
 struct open_items {
 	VEC(struct open_item) all;
 	size_t n_of[N_OPEN_ITEM_KINDS];
+	bool has_node_left; /* Otherwise, each OPEN_ITEM_LEFT only lacks its hooks.after_rejoin. */
 };
 
 struct open_items open_items_find(const struct recording *recording);

@@ -40,7 +40,8 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 	struct str reasons = STR_INIT;
 
 	if (w->open_items.n_of[OPEN_ITEM_LEFT])
-		add_reason(&reasons, "not every node was brought back");
+		add_reason(&reasons, w->open_items.has_node_left ? "not every node was brought back"
+								 : "the runbook was not completed");
 	if (o->n_lost_writes)
 		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
 					   o->n_lost_writes == 1 ? "write was" : "writes were"));

@@ -21,7 +21,7 @@ const struct action_row action_rows[N_ACTIONS] = {
 	[ACTION_INCLUDE] = {"include", STEP_VOTE,     ACTION_INCLUDE, NULL, NULL},
 
 	[ACTION_BEFORE_STOP]  = {"before_stop",  STEP_NOTHING, ACTION_AFTER_REJOIN, NULL, NULL},
-	[ACTION_AFTER_REJOIN] = {"after_rejoin", STEP_RETURNS, ACTION_AFTER_REJOIN, NULL, "without a successful run of hooks.after_rejoin"},
+	[ACTION_AFTER_REJOIN] = {"after_rejoin", STEP_RETURNS, ACTION_AFTER_REJOIN, NULL, NULL},
 };
 
 /* One list for fault_names, fault_planned_names and fault_rows. */

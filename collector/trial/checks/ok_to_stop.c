@@ -65,13 +65,14 @@ static void look_for_obstacle(struct trial *t)
 		restart_check_begin_trial(t->session->restart_check);
 	t->obstacle.asked_us = clock_us();
 	found = restart_check_recheck(t->session->restart_check, t->has_fault ? t->is_victim : NULL,
-				      !is_handing_over(t), runbook_is_in_effect(t));
+				      !is_handing_over(t),
+				      runbook_is_in_effect(t) ? t->is_victim : NULL);
 	str_done(&t->obstacle.text);
 	str_done(&t->obstacle.leaving_node);
 	t->obstacle.text = found.obstacle;
 	t->obstacle.leaving_node = found.leaving_node;
 	t->obstacle.limit_us = track_max(t->session->plan->limit.gate_us, found.probing_us);
-	if (!t->has_fault)
+	if (!t->has_fault && !runbook_is_in_effect(t))
 		t->obstacle.unready = found.unready;
 	if (is_first_look)
 		t->obstacle.had_deleted_pod = found.is_deleted_pod;

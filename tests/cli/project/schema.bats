@@ -53,13 +53,11 @@ for view in json.load(open(sys.argv[1], encoding="utf-8"))["resources"]:
 }
 
 @test "actions and diagnoses are those of the collector" {
-    # A changed comment in schema.sql would be a new format, so later actions are described in the README.
-    described=$(grep -E '^    (action|diagnosis) ' schema/schema.sql; sed -n '/^### v_step/,/^|/p' schema/README.md)
     for table in schema/types/fault:action_rows collector/trial/checks/diagnose:diagnosis_names; do
         words=$(sed -n "/${table#*:}\[N_/,/^};/p" "${table%:*}.c" | grep -oE '= \{?"[a-z_]+"' | grep -oE '[a-z_]+')
         [ -n "$words" ]
         for word in $words; do
-            grep -qw "$word" <<< "$described" || {
+            grep -E '^    (action|diagnosis) ' schema/schema.sql | grep -qw "$word" || {
                 echo "$word"
                 return 1
             }

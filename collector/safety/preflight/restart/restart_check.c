@@ -29,8 +29,6 @@ struct check {
 	bool is_made_during_fault;
 	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
 	bool is_left_to_runbook;
-	/* Follows the remedy in place of the allow value, if the trial would fail with that. */
-	const char *advice_for_plan;
 };
 
 /* The worst come first, because run names only the first obstacle. */
@@ -117,9 +115,8 @@ static const struct check checks[] = {
 	 .run = shards_check_allocation,
 	 .fine = "shard allocation is enabled",
 	 .consequence = "a restarted node would not get its replicas back",
-	 .remedy = "set it to 'all'",
-	 .advice_for_plan = "if your runbook disables allocation, do that in hooks.before_stop and "
-			    "undo it in hooks.after_rejoin",
+	 .remedy = "set it to 'all'; if your runbook disables allocation, do that in "
+		   "hooks.before_stop and undo it in hooks.after_rejoin",
 	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .is_made_during_fault = true},
@@ -145,6 +142,7 @@ static const struct check checks[] = {
 	 .run = explain_check,
 	 .consequence = "that copy would stay unassigned after a restart",
 	 .remedy = "change that rule, or add a node that satisfies it",
+	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS},
 	{.subject = "cordoned machines",
 	 .scope = SCOPE_RESTARTED,
@@ -237,9 +235,8 @@ static void add_risk(struct str *text, const struct checker *checker, const stru
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
 	if (!can_allow || verdict_of(checker, check, finding) < READY_NOT_YET)
 		return;
-	if (check->advice_for_plan)
-		str_addf(text, "; %s", check->advice_for_plan);
-	else
+	/* This value lets the stop happen, but the missing copies would then fail the trial. */
+	if (check->allow != ALLOW_UNASSIGNED_SHARDS)
 		str_addf(text, ", or accept the risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
 }
@@ -420,7 +417,7 @@ void restart_check_free(struct restart_check *restart_check)
 
 struct restart_result restart_check_recheck(struct restart_check *restart_check,
 					    const bool *is_taken, bool has_master,
-					    bool is_in_runbook)
+					    const bool *is_in_runbook)
 {
 	const struct session *session = restart_check->session;
 	const struct restart_moment moment = {.has_master = has_master,

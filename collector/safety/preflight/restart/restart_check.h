@@ -19,7 +19,9 @@ struct restart_moment {
 	bool has_master;
 	bool is_in_drill;     /* A request that fails but may work later is an obstacle then. */
 	const bool *is_taken; /* by node, while a fault is under way; otherwise NULL */
-	bool is_in_runbook;   /* hooks.before_stop has run, and hooks.after_rejoin will undo it. */
+	/* By node: hooks.before_stop has run, and hooks.after_rejoin will undo it. NULL: for none.
+	 */
+	const bool *is_in_runbook;
 };
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
@@ -56,6 +58,6 @@ struct restart_result {
  * connections. Finds nothing if the plan lists no hosts. */
 struct restart_result restart_check_recheck(struct restart_check *restart_check,
 					    const bool *is_taken, bool has_master,
-					    bool is_in_runbook);
+					    const bool *is_in_runbook);
 
 #endif
