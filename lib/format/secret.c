@@ -130,6 +130,15 @@ static void mask_urls(const char *text, size_t n, bool notes, struct str *ret_ma
 	str_add_n(ret_masked, copied, (size_t)(end - copied));
 }
 
+char *secret_without_url_credentials(const char *text)
+{
+	struct str masked = STR_INIT;
+
+	str_add(&masked, "");
+	mask_urls(text, strlen(text), true, &masked);
+	return str_take(&masked);
+}
+
 /* ---- commands ---- */
 
 /* Each matches what comes before a secret. The command may be a text or a list, in YAML or JSON,
@@ -392,12 +401,8 @@ static char *mask_after(char *text, const struct lead_in *lead_in, bool notes)
 
 char *secret_without_credentials(const char *text)
 {
-	struct str without_urls = STR_INIT;
-	char *masked;
+	char *masked = secret_without_url_credentials(text);
 
-	str_add(&without_urls, "");
-	mask_urls(text, strlen(text), true, &without_urls);
-	masked = str_take(&without_urls);
 	for (size_t i = 0; i < sizeof lead_ins / sizeof *lead_ins; i++)
 		masked = mask_after(masked, &lead_ins[i], true);
 	return masked;

@@ -24,6 +24,9 @@ void secret_mask_message(struct str *text);
  * masks the values of options and variables whose names suggest a secret. */
 void secret_mask_log(struct str *text);
 
+/* For rejoin's own messages, which may repeat what the user has typed: returns a copy in which
+ * only the credentials of URLs are masked. The caller frees it. */
+char *secret_without_url_credentials(const char *text);
 /* Returns a copy of text in which credentials are masked, and notes them. The caller frees it. They
  * are those of URLs, and what follows one of the lead_ins of secret.c, such as curl -u, --password
  * or API_TOKEN=. A reference such as $PASSWORD stays, and so does the user of ssh://user@host. JSON
