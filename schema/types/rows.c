@@ -11,17 +11,22 @@ bool trial_can_last(int64_t us)
 	return us >= 0 && us <= INT64_C(1) << 40;
 }
 
-void trial_rows_done(struct trial_rows *rows)
+static void free_probes(struct trial_rows *rows)
 {
-	for (size_t i = 0; i < rows->n_nodes; i++)
-		free((char *)rows->names[i]);
-	vec_done(&rows->healths);
 	vec_done(&rows->writes);
 	vec_done(&rows->changes);
 	vec_done(&rows->old_master_changes);
 	for (size_t i = 0; i < rows->probes.n; i++)
 		vec_done(&rows->probes.v[i].intervals);
 	vec_done(&rows->probes);
+}
+
+void trial_rows_done(struct trial_rows *rows)
+{
+	for (size_t i = 0; i < rows->n_nodes; i++)
+		free((char *)rows->names[i]);
+	vec_done(&rows->healths);
+	free_probes(rows);
 	vec_done(&rows->steps);
 	vec_done(&rows->rounds);
 	vec_done(&rows->elections);

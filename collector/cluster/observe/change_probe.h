@@ -16,7 +16,7 @@ struct change_probe;
 struct change_probe *change_probe_new(struct http *http, const struct driver *driver,
 				      const char *name, const char *whose);
 /* Returns a second probe with the same mark and timeout. */
-struct change_probe *change_probe_new_like(const struct change_probe *probe);
+struct change_probe *change_probe_new_like(const struct change_probe *other);
 void change_probe_free(struct change_probe *probe); /* NULL is fine */
 void change_probe_begin(struct change_probe *probe, int64_t timeout_us);
 /* Asks this node for a change, unless a request is under way, the last one was sent less than
