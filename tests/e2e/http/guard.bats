@@ -137,7 +137,10 @@ no_snapshot_runs() { [[ $(get /_snapshot/_status) == '{"snapshots":[]}' ]]; }
     put /shop/_settings '{"routing.allocation.exclude._name": "*2"}'
     refused index.routing.allocation.exclude
     [[ $output == *"index shop"* ]]
-    put /shop/_settings '{"routing.allocation.exclude._name": null}'
+    put /shop/_settings '{"routing.allocation.exclude._name": null, "routing.allocation.enable": "primaries"}'
+    refused index.routing.allocation.enable=primaries
+    put /shop/_settings '{"routing.allocation.enable": null, "routing.rebalance.enable": "none"}'
+    rejoin check plan.yml --connect
 
     put /_cluster/settings '{"persistent": {"cluster.routing.allocation.exclude._name": "*"}}'
     refused cluster.routing.allocation.exclude

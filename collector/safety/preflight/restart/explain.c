@@ -17,7 +17,8 @@
 	"metadata.indices.*.settings.index.routing"
 #define EXPLAIN_PATH                                                                               \
 	"/_cluster/allocation/explain?filter_path=current_state,can_remain_on_current_node,"       \
-	"can_remain_decisions,can_move_to_other_node,node_allocation_decisions.node_decision"
+	"can_remain_decisions,can_move_to_other_node,node_allocation_decisions.node_decision,"     \
+	"node_allocation_decisions.deciders"
 
 #define PASS_LIMIT_US (10 * US_PER_S)
 #define SLOW_PASS_US US_PER_S
@@ -180,9 +181,37 @@ static void report_stuck_copy(struct checker *checker, const struct sample *samp
 		if (str_same(json_text_at(decision, "decision"), "NO"))
 			reason = json_text_or_empty(decision, "explanation");
 	checker_report(checker, FINDING_RISK, sample->node,
-		       "a copy of shard %d of index %s may not remain on its node (%s), and no "
+		       "a copy of shard %d of index %s is not allowed on its node (%s), and no "
 		       "other node can take it",
 		       sample->shard, sample->index, reason);
+}
+
+/* A copy may remain where it is while allocation is disabled for its index, so only the decisions
+ * for the other nodes show that. Returns the master's reason; NULL: allocation is enabled. */
+static const char *find_disabled_allocation(const json_t *explanation)
+{
+	const json_t *nodes = json_object_get(explanation, "node_allocation_decisions"), *decision;
+	size_t i;
+
+	json_array_foreach (json_object_get(json_array_get(nodes, 0), "deciders"), i, decision)
+		if (str_same(json_text_at(decision, "decider"), "enable") &&
+		    str_same(json_text_at(decision, "decision"), "NO"))
+			return json_text_or_empty(decision, "explanation");
+	return NULL;
+}
+
+static void judge_copy(struct checker *checker, const struct sample *sample,
+		       const json_t *explanation)
+{
+	const char *disabled = find_disabled_allocation(explanation);
+
+	if (is_copy_stuck(explanation))
+		report_stuck_copy(checker, sample, explanation);
+	else if (disabled)
+		checker_report(checker, FINDING_RISK, sample->node,
+			       "a copy of index %s cannot be allocated anywhere (%s)",
+			       sample->index, disabled)
+			->remedy = "set it to 'all'";
 }
 
 static struct response ask_about(const struct checker *checker, const struct sample *sample)
@@ -223,8 +252,7 @@ static void ask_about_samples(struct checker *checker, const struct sampler *sam
 		}
 		n_requests++;
 		response = ask_about(checker, sample);
-		if (is_copy_stuck(response.json))
-			report_stuck_copy(checker, sample, response.json);
+		judge_copy(checker, sample, response.json);
 		if (!response.json) {
 			free(failure);
 			failure = mem_strdup(response.why_not);
