@@ -132,7 +132,7 @@ static void send_update_if_due(struct trial *t)
 	int survivor = choose_survivor(t);
 	int64_t pause_us = step && survivor >= 0 ? pause_for_doubt_us(t, step, survivor) : 0;
 
-	if (!pause_us || t->election_overdue || t->interrupted || t->anomaly.kind)
+	if (!pause_us || t->election_overdue || t->anomaly.kind)
 		return;
 	/* An update that is waiting already shows as much as another would. */
 	if (is_waiting(t) || change_probe_asked_node(t->session->change_probe) >= 0)

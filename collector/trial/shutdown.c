@@ -75,8 +75,8 @@ void shutdown_tick(struct trial *t)
 			note_slow_shutdown(t, step, listed_us);
 		if (length_us < ONSET_QUICK_US || listed_us - step->issued_us > LONGEST_US)
 			continue;
-		/* After a signal or an anomaly, the node is needed back soon. */
-		if (t->interrupted || t->anomaly.kind)
+		/* After an anomaly, the node is needed back soon. */
+		if (t->anomaly.kind)
 			continue;
 		t->end_due_us =
 			track_max(t->end_due_us, listed_us + t->session->plan->limit.reelection_us);

@@ -11,18 +11,21 @@
 /* What took time that is not the cluster's. Its length stands between what and so. */
 static const struct delay {
 	const char *kind, *what, *so;
+	enum finding_kind place;
 } delays[] = {
 	{INCIDENT_STOOD_STILL, "rejoin was stalled for",
-	 " (the host was busy, or the process was suspended), so the times are less precise"},
+	 " (the host was busy, or the process was suspended), so the times are less precise",
+	 FINDING_OTHER},
 	{INCIDENT_CLOCK_STEP, "The host's clock jumped by",
-	 ", so the nodes' logs could not be compared"},
+	 ", so the nodes' logs could not be compared", FINDING_OTHER},
 	{INCIDENT_STOP_DELAYED, "A stop was delayed by",
-	 ", so times are measured from when the node began to shut down"},
+	 ", so times are measured from when the node began to shut down", FINDING_OTHER},
 	{"slow_shutdown", "A shutdown took",
-	 ", which is not downtime; the usual cause is open requests, such as long polls"},
+	 ", which is not downtime; the usual cause is open requests, such as long polls",
+	 FINDING_TIME},
 	{"shutdown_in_doubt", "A shutdown took",
-	 ", and no update (probe.usable) showed whether the master still worked, so the times are "
-	 "imprecise"},
+	 ", and the master may have worked meanwhile; a new drill with probe.usable would tell",
+	 FINDING_TIME},
 };
 
 static bool is_delay(const char *kind)
@@ -47,10 +50,10 @@ static void say_delay(struct finding_writer *w, const struct delay *delay)
 				longest = incident;
 		}
 	if (n == 1)
-		add_fact(w, FINDING_OTHER, "%s %s in trial %" PRId64 "%s.", delay->what,
+		add_fact(w, delay->place, "%s %s in trial %" PRId64 "%s.", delay->what,
 			 phrase_time(longest->length_s), longest->trial_id, delay->so);
 	else if (n)
-		add_fact(w, FINDING_OTHER, "%s up to %s in %zu trials%s.", delay->what,
+		add_fact(w, delay->place, "%s up to %s in %zu trials%s.", delay->what,
 			 phrase_time(longest->length_s), n, delay->so);
 }
 

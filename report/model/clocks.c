@@ -86,3 +86,11 @@ const char *clocks_conflict_in(const struct model *model, enum metric metric)
 		clocks_add(&set, model, trial, metric);
 	return clocks_conflict(set);
 }
+
+bool clocks_are_observed(const struct model *model)
+{
+	vec_for (trial, &model->trials)
+		if (!(trial->clocks.applied & 1U << RULE_SHUTDOWN))
+			return false;
+	return model->trials.n > 0;
+}

@@ -76,7 +76,7 @@ static const struct {
 	{"had no effect", EVENT(COMMAND_IDLES) | EVENT(COMMAND_HANGS)},
 	{"command did not stop", EVENT(COMMAND_IDLES)},
 	{"did not exit within", EVENT(COMMAND_IDLES)},
-	{"did not leave the cluster in time", EVENT(SIGNAL) | EVENT(GUARD)},
+	{"did not leave the cluster in time", 0},
 	{"exit code 255", EVENT(SSH_FAILS)},
 	{"failed for n", EVENT(HOOK_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
