@@ -219,7 +219,8 @@ static void write_script(const struct inquiry *inquiry, struct str *script)
 		str_add_quoted(&sudo, words->v[0], strlen(words->v[0]));
 		str_addf(script,
 			 "rules=$(%s -n -l 2>&1); case $rules in *\"" LIST_HEADING "\"* | "
-			 "*sudo*\" is required\"* | *\" run sudo\"* | *sudo:*\"not found\") ;; "
+			 "*sudo*\" is required\"* | *\" run sudo\"* | *\"sudo: not found\" | "
+			 "*\"sudo: command not found\") ;; "
 			 "*) exit 0 ;; esac; %s -n -l",
 			 sudo.s, sudo.s);
 		for (size_t i = 1; i < words->n; i++) {

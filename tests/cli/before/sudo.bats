@@ -77,4 +77,6 @@ says() {
     [ ! -e logins ]
     stand_in sudo 'while [ "${1#-}" != "$1" ]; do shift; done; exec "$@"'
     says 0 "$UNTRIED"
+    stand_in sudo 'shift; exec "$@"'
+    says 0 "$UNTRIED"
 }
