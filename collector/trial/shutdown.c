@@ -23,6 +23,10 @@ static int64_t listed_until_us(const struct trial *t, const struct trial_step *s
 		return TRACK_NEVER;
 	if (track_answers(track, step->node) || track_is_listed_anew(track, step->node))
 		return TRACK_NEVER;
+	/* A new master may list the old one after its exit. A handover elects it before the stop.
+	 */
+	if (t->arm->fault != FAULT_HANDOVER && track_is_lost(track, step->node))
+		return TRACK_NEVER;
 	/* Without a working master, nobody would remove a node that has gone. */
 	if (track_survivors_master(track) < 0 || old_master_has_stalled(t))
 		return TRACK_NEVER;
