@@ -69,6 +69,8 @@ static void load_trial(struct timeline_loader *l, struct err *err)
 		t->has_fault = !store_is_null(row, TIMELINE_TRIAL_ISSUED_US);
 		l->zero_us = store_int(row, t->has_fault ? TIMELINE_TRIAL_ISSUED_US
 							 : TIMELINE_TRIAL_BASE_US);
+		if (t->has_fault && !store_is_null(row, TIMELINE_TRIAL_OUTAGE_US))
+			t->outage_s = fmax(0, column_s(l, row, TIMELINE_TRIAL_OUTAGE_US));
 		t->start_utc_us = store_int(row, TIMELINE_TRIAL_START_UTC_US);
 		t->from_s = column_s(l, row, TIMELINE_TRIAL_BASE_US);
 		t->to_s =

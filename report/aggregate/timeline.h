@@ -54,6 +54,7 @@ struct timeline_step {
 struct timeline {
 	const struct model_trial *trial;
 	bool has_fault;	      /* times count from the fault */
+	double outage_s;      /* The master stopped working, which can be long after the call. */
 	double from_s, to_s;  /* the time that was recorded */
 	int64_t start_utc_us; /* the wall clock at from_s; 0: not read */
 	VEC(struct timeline_node) nodes;

@@ -2,7 +2,10 @@
 #include "report/aggregate/timeline.h"
 #include "tests/unit/unit.h"
 #include <math.h>
+#include <sqlite3.h>
+#include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 static struct store *store;
 static struct model model;
@@ -104,6 +107,35 @@ static void test_choose_without_times(void **state)
 	assert_ptr_equal(choice.trial, &model.trials.v[0]);
 }
 
+/* A signal takes effect at once. In the copy, the same election follows 5 s after the call. */
+static void test_outage(void **state)
+{
+	char path[] = "/tmp/rejoin-timeline-XXXXXX";
+	struct err err = ERR_INIT;
+	mem_auto char *sql = NULL;
+	struct store *copy;
+	struct timeline t;
+	sqlite3 *db;
+
+	(void)state;
+	load(2, &t);
+	assert_true(t.outage_s < 1e-5);
+
+	assert_int_equal(close(mkstemp(path)), 0);
+	sql = mem_printf(
+		"ATTACH 'tests/cases/recorded/demo.sqlite' AS demo; VACUUM demo INTO '%s'; "
+		"ATTACH '%s' AS copy; UPDATE copy.step SET issued_us = issued_us - 5000000",
+		path, path);
+	sqlite3_open(":memory:", &db);
+	assert_int_equal(sqlite3_exec(db, sql, NULL, NULL, NULL), SQLITE_OK);
+	sqlite3_close(db);
+	assert_int_equal(store_open(path, STORE_READ, &copy, &err), 0);
+	assert_int_equal(timeline_load(copy, t.trial, &t, &err), 0);
+	assert_int_equal(store_close(copy, &err), 0);
+	unlink(path);
+	assert_true(fabs(t.outage_s - 5) < 1e-5);
+}
+
 static void test_spans(void **state)
 {
 	struct timeline t;
@@ -168,6 +200,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(test_choose),
+		cmocka_unit_test(test_outage),
 		cmocka_unit_test(test_spans),
 		cmocka_unit_test(test_steps),
 		cmocka_unit_test(test_first_sign),
