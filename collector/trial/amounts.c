@@ -4,6 +4,7 @@
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/access.h"
 #include "collector/trial/checks/ok_to_stop.h"
+#include "collector/trial/runbook.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
@@ -259,6 +260,10 @@ static const char *find_doubt(struct trial *t)
 static bool may_still_move(const struct trial *t, int64_t active_us)
 {
 	if (t->recoveries.is_running)
+		return true;
+	/* The node that made the list may not have applied the hook's allocation yet. */
+	if (clock_us() - runbook_last_active_us(t) < QUIET_US &&
+	    recoveries_lack_copies(&t->recoveries, response_routed_indices(t->after.routing)))
 		return true;
 	return recoveries_have_moved(&t->recoveries) && clock_us() - active_us < QUIET_US;
 }

@@ -110,7 +110,7 @@ static void note_work(struct trial *t, const struct change_row *update)
 }
 
 /* Some faults are timed by an update that is sent as soon as their command returns. If the old
- * master accepts that, the fault came later, and the new master must be asked again. */
+ * master accepts that, the fault is still to come, so the update is repeated afterwards. */
 static void repeat_early_change_probe(struct trial *t)
 {
 	struct change_probe *probe = t->session->change_probe;
@@ -119,7 +119,8 @@ static void repeat_early_change_probe(struct trial *t)
 		return;
 	if (was_accepted_by_old_master(t, change_probe_acked(probe)))
 		t->old.has_accepted_change_probe = true;
-	if (t->old.has_accepted_change_probe && track_node_with_new_master(trial_track(t)) >= 0) {
+	if (t->old.has_accepted_change_probe &&
+	    (old_master_has_stalled(t) || choose_survivor(t) < 0)) {
 		t->old.has_accepted_change_probe = false;
 		keep_updates(t, probe);
 	}

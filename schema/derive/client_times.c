@@ -155,10 +155,18 @@ static struct metric_value time_until_usable(const struct trial_rows *rows,
 	return metric_value_between(METRIC_USABLE, ORIGIN_FAULT_ISSUED, lo_us, hi_us);
 }
 
+/* An update that was over before the outage began says nothing about its end. */
+static bool was_asked_too_early(const struct trial_rows *rows, const struct derived *to)
+{
+	return rows->version >= SINCE_OBSERVED_ONSET &&
+	       rows->changes.v[rows->changes.n - 1].done_us <=
+		       track_outage_began(track_steps(to->track)).lo_us;
+}
+
 void client_times_add_metrics(const struct trial_rows *rows, struct derived *to)
 {
 	if (rows->write_period_us)
 		add_write_gap(rows, to);
-	if (rows->changes.n)
+	if (rows->changes.n && !was_asked_too_early(rows, to))
 		vec_push(&to->metrics, time_until_usable(rows, to));
 }

@@ -220,16 +220,19 @@ static struct interval port_affected(const struct evidence *e)
 	return at;
 }
 
-/* Tells whether a master has stayed in office for long after closed_us. */
+/* Tells whether a master may have stayed in office for long after closed_us. */
 static bool is_slow_shutdown(const struct evidence *e, int64_t closed_us)
 {
-	int64_t left_us = track_min(e->master_lost.lo_us, e->exit_us);
+	struct interval left = interval_first(e->master_lost, interval_point(e->exit_us));
 
 	if (e->action != ACTION_STOP || e->updates.stalled_us < closed_us)
 		return false;
 	if (e->updates.worked_us > closed_us)
 		return true;
-	return left_us != UNBOUNDED && left_us - ONSET_QUICK_US > closed_us;
+	if (left.hi_us == UNBOUNDED)
+		return false;
+	/* A long gap in the polls may hide a slow shutdown, too. */
+	return left.lo_us - ONSET_QUICK_US > closed_us || left.hi_us - NEARBY_US > closed_us;
 }
 
 /* A command may return before its effect, so its return only counts for want of better evidence.

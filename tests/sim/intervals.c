@@ -316,7 +316,9 @@ static bool is_narrow(const struct stored_time *time)
 		return true;
 	if (s->n_nodes > 9 || (s->forbids_updates && (s->drain_us || keeps_port)))
 		return true;
-	return time->hi_us - time->lo_us <= POLL_US + s->most_lag_us;
+	/* While a command runs, the first update is only sent after half a second. */
+	return time->hi_us - time->lo_us <=
+	       POLL_US + s->most_lag_us + (keeps_port ? US_PER_S / 2 : 0);
 }
 
 /* The time that a command needs to reach its node is no part of a failover. But if the survivors

@@ -125,7 +125,7 @@ static bool is_master_leaving(void)
 	const struct world *w = &sim->world;
 
 	return w->state.master != NO_NODE && w->state.term == sim->term_at_fault &&
-	       w->nodes[w->state.master].ends_us;
+	       (w->nodes[w->state.master].ends_us || w->nodes[w->state.master].is_taken);
 }
 
 /* Returns false while the request waits. */
@@ -205,7 +205,7 @@ static void serve(struct http_call *call)
 
 static void note_arrival(struct http_call *call)
 {
-	if (call->is_accepted_change)
+	if (call->is_accepted_change && !is_master_leaving())
 		world_add_moment(MOMENT_ACCEPTED, NO_NODE);
 	call->is_accepted_change = false;
 }
