@@ -30,8 +30,10 @@ static int64_t listed_until_us(const struct trial *t, const struct trial_step *s
 	/* Without a working master, nobody would remove a node that has gone. */
 	if (track_survivors_master(track) < 0 || old_master_has_stalled(t))
 		return TRACK_NEVER;
-	/* A node that leaves polls waiting may hang, unless it accepts updates. */
-	if (trial_times_out(t, step->node) && t->old.changes.n == t->old.n_earlier)
+	/* A node that leaves polls waiting may be slow, or may hang unless it accepts updates. */
+	if (trial_times_out(t, step->node) &&
+	    (!observe_is_silent(t->session->observe, step->node) ||
+	     t->old.changes.n == t->old.n_earlier))
 		return TRACK_NEVER;
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		if (t->is_victim[i] || !track_answers(track, i))

@@ -106,10 +106,14 @@ static bool still_follows(const struct onset_round *round, int node, int64_t sin
 /* Returns when the first node lost the old master for good. */
 static struct interval master_lost(const struct onset_round *round)
 {
-	vec_for (change, track_master_changes(round->track))
+	vec_for (change, track_master_changes(round->track)) {
+		/* Another victim loses its master by its own fault. */
+		if (change->node != round->master && track_is_victim(round->track, change->node))
+			continue;
 		if (change->at.hi_us > round->issued_us && names_old_master(round, change->from) &&
 		    !still_follows(round, change->node, change->at.hi_us))
 			return change->at;
+	}
 	return (struct interval){UNBOUNDED, UNBOUNDED};
 }
 

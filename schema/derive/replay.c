@@ -410,7 +410,10 @@ static void count_from_onset(struct replay *r)
 	steps->outage_began = onset.outage;
 	steps->fault_issued_us = begin.lo_us;
 	steps->fault_slack_us = begin.hi_us - begin.lo_us;
-	if (steps->fault_done_us != TRACK_NEVER)
+	if (steps->fault_done_us == TRACK_NEVER)
+		return;
+	/* A command that was seen to return before its effect is only done with that effect. */
+	if (steps->fault_done_us < begin.lo_us || r->rows->version < SINCE_OBSERVED_ONSET)
 		steps->fault_done_us = track_max(steps->fault_done_us, begin.hi_us);
 }
 

@@ -318,6 +318,9 @@ static bool must_pass(bool is_resumed)
 {
 	event_set allowed = HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS : 0);
 
+	/* The node that a hook has restarted may still be down. */
+	if (sim->skips_repair && sim->restarted_by_hook)
+		return false;
 	if (sim->skips_repair)
 		allowed &= ~(EVENT(GUARD) | EVENT(ALLOCATION_OFF));
 	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled &&

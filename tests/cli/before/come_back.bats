@@ -39,7 +39,13 @@ is_quiet() {
 
 # refused CAUSE ALLOW: by check and by run, unless the plan allows it
 refused() {
-    says 3 "!! $1*allow: \[$2\]"
+    # Nothing advises a value with which the trial would fail.
+    if [[ $2 == unassigned_shards ]]; then
+        says 3 "!! $1"
+        [[ $output != *"allow: [$2]"* ]]
+    else
+        says 3 "!! $1*allow: \[$2\]"
+    fi
     run rejoin run "$sim/plan.yml" --yes --db refused.sqlite
     echo "$output"
     [ "$status" -eq 3 ]
