@@ -41,7 +41,7 @@ is_quiet() {
 refused() {
     # Nothing advises a value with which the trial would fail.
     if [[ $2 == unassigned_shards ]]; then
-        says 3 "!! $1"
+        says 3 "!! $1*"
         [[ $output != *"allow: [$2]"* ]]
     else
         says 3 "!! $1*allow: \[$2\]"

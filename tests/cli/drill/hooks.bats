@@ -42,9 +42,10 @@ hooked() {
 
 has_exited() { ! grep -qs '^State:.[^Z]' "/proc/$1/status"; }
 
+# The output does not fit into a pipe, so rejoin has finished starting the hook when it is killed.
 @test "before_stop does not outlive a killed rejoin, and heal undoes it with the variables of hooks.env" {
     run rejoin run "$sim/plan.yml" --yes --db d.sqlite --set hooks.env=TOKEN \
-        --set 'hooks.before_stop=echo $$ > pid; kill -KILL $PPID; exec sleep 600' \
+        --set 'hooks.before_stop=echo $$ > pid; seq 50000; kill -KILL $PPID; exec sleep 600' \
         --set 'hooks.after_rejoin=echo curl -u "ops:${TOKEN:?}" >&2; test -e works && echo $REJOIN_NODE $TOKEN > seen'
     [ "$status" -eq 137 ]
     wait_for has_exited "$(cat pid)"
