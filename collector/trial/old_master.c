@@ -94,6 +94,13 @@ static int64_t pause_for_doubt_us(const struct trial *t, const struct trial_step
 
 /* ---- actions ---- */
 
+static int by_sent_time(const void *a, const void *b)
+{
+	const struct change_row *one = a, *other = b;
+
+	return (one->sent_us > other->sent_us) - (one->sent_us < other->sent_us);
+}
+
 static void keep_updates(struct trial *t, struct change_probe *probe)
 {
 	vec_for (update, change_probe_end(probe))
@@ -123,6 +130,8 @@ static void repeat_early_change_probe(struct trial *t)
 	    (old_master_has_stalled(t) || choose_survivor(t) < 0)) {
 		t->old.has_accepted_change_probe = false;
 		keep_updates(t, probe);
+		/* That update is older than those that were sent while it was held back. */
+		vec_sort(&t->old.changes, by_sent_time);
 	}
 }
 

@@ -67,7 +67,7 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	struct err left = ERR_INIT;
 
 	undo_session(loop, store, s, consent, &result, &left);
-	/* Nobody was asked for consent if the driver is unknown. */
+	/* With an unknown driver, the user has not confirmed any command, so no hook may run. */
 	if (s->ops && s->owes_hook)
 		owed_hooks_run(loop, store, s, &result.done_options, &left);
 	if (!left.code)
