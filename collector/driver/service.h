@@ -5,6 +5,7 @@
 #ifndef REJOIN_COLLECTOR_DRIVER_SERVICE_H
 #define REJOIN_COLLECTOR_DRIVER_SERVICE_H
 
+#include "lib/clock.h"
 #include "lib/err.h"
 #include "lib/net/http.h"
 #include "lib/net/loop.h"
@@ -18,10 +19,13 @@ struct service_words {
 	const char *kind;   /* "a Docker engine" */
 };
 
+#define SERVICE_LIMIT_US (15 * US_PER_S)
+
 struct service {
 	const struct service_words *words;
 	struct loop *loop;
 	struct http *http;
+	int64_t limit_us;  /* for each question that waits for its answer */
 	char *where;	   /* "unix:///var/run/docker.sock" */
 	char *socket_path; /* NULL for TCP */
 	char *base;	   /* what comes before each path: "http://localhost" */

@@ -1,8 +1,8 @@
 /* init: writes a plan for a running cluster, from the address of one of its nodes. */
 #include "collector/inspect/discover/contact.h"
-#include "collector/inspect/discover/login.h"
-#include "collector/inspect/discover/remedy.h"
+#include "collector/inspect/discover/owners.h"
 #include "collector/inspect/discover/survey.h"
+#include "collector/plan/template.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/out.h"
 #include "lib/cli/self.h"
@@ -21,10 +21,14 @@
 /* A plan for the cluster that survey has found. */
 struct proposal {
 	const struct survey *found;
+	struct login login;
+	struct owners owners;
+	enum hosting hosting;
 	VEC(struct plan_line) lines;
-	bool logs_in_by_address; /* so cluster.addresses must have that of each host */
-	plan_texts todo;	 /* what the user must still do or check before a drill can work */
-	char *gap;		 /* why check would refuse this plan as it is; NULL: it need not */
+	bool logs_in_by_address;  /* so cluster.addresses must have that of each host */
+	plan_texts todo;	  /* what the user must still do or check before a drill can work */
+	char *gap;		  /* why check would refuse this plan as it is; NULL: it need not */
+	const char *draft_driver; /* with which the user gets a draft despite that */
 };
 
 /* Adds "key=value", or a key that only gets a comment. comment may be NULL. */
@@ -38,47 +42,82 @@ static void add_line(struct proposal *p, const char *comment, char *set)
 
 /* Notes why check would refuse the plan, and takes over `why`. edit is what the user must change in
  * the plan; NULL: `why` says what to do. */
-static void add_gap(struct proposal *p, char *why, const char *edit)
+static void add_gap(struct proposal *p, const char *draft_driver, char *why, const char *edit)
 {
 	add_todo(p, "%s%s%s", why, edit ? "; " : "", edit ? edit : "");
 	free(p->gap);
 	p->gap = why;
+	p->draft_driver = draft_driver;
 }
 
-/* ---- machines -------------------------------------------------------------------------------- */
+/* ---- the hosts ------------------------------------------------------------------------------- */
 
-/* Returns a text that nodes of one machine have in common: "" for this one. */
-static char *machine_of(const struct plan_host *host)
+/* Have the nodes named a service that runs nothing else? One service never stands for two nodes. */
+static bool have_named_own_service(const struct proposal *p)
 {
-	const char *address = host->process.address;
+	const char *unit = p->found->signs.unit;
 
-	if (address)
-		return mem_strdup(address_is_own(address) ? "" : address);
-	return address_is_loopback(host->url) ? mem_strdup("") : address_host(host->url);
+	return signs_is_product_service(unit) &&
+	       (!p->login.is_host_shared || strstr(unit, "{node}"));
 }
 
-struct machines {
-	bool all_here;	 /* all nodes are on this machine */
-	bool shared;	 /* two nodes are on one */
-	bool behind_url; /* the URL of a node is this machine's, but the node is not here */
-};
-
-static struct machines compare_machines(const struct survey *found)
+/* Were the nodes' containers not found only because an engine could not be asked? */
+static bool may_be_containers_here(const struct survey *found)
 {
-	struct machines result = {.all_here = true};
-	char **names = mem_alloc(found->hosts.n * sizeof *names);
+	return found->signs.containers && found->engine_failure == ENGINE_NOT_ASKED;
+}
 
-	for (size_t i = 0; i < found->hosts.n; i++) {
-		names[i] = machine_of(&found->hosts.v[i]);
-		result.all_here &= !*names[i];
-		result.behind_url |= *names[i] && address_is_loopback(found->hosts.v[i].url);
-		for (size_t k = 0; k < i; k++)
-			result.shared |= strcmp(names[k], names[i]) == 0;
-	}
-	for (size_t i = 0; i < found->hosts.n; i++)
-		free(names[i]);
-	free(names);
-	return result;
+static void ask_hosts(struct proposal *p, const char *driver)
+{
+	const struct survey *found = p->found;
+
+	p->hosting = found->hosting;
+	if (!found->is_hosting_assumed)
+		return;
+	login_choose(found, &p->login);
+	if (have_named_own_service(p))
+		return;
+	/* The addresses of local containers look like those of other hosts. */
+	if (may_be_containers_here(found) && !driver)
+		return;
+	owners_ask(found, &p->login, &p->owners);
+	if (p->owners.hosting)
+		p->hosting = p->owners.hosting;
+}
+
+/* Returns what stands for each node's service or container in a script, or NULL. Where only some
+ * hosts have told, the others are taken to be alike. The caller frees it. */
+static char *name_of_owners(const struct proposal *p)
+{
+	const plan_settings *names = &p->owners.names;
+	struct str choice = STR_INIT;
+	char *common = signs_common_name(names);
+
+	if (common || names->n < p->found->hosts.n)
+		return common;
+	str_add(&choice, "$(case {node} in");
+	vec_for (pair, names)
+		/* The driver refuses a node with any other name. */
+		if (command_is_plain(pair->key))
+			str_addf(&choice, " (%s) echo %s;;", pair->key, pair->value);
+	str_add(&choice, " esac)");
+	return str_take(&choice);
+}
+
+/* Adds the keys that all commands on the hosts share. Returns how such a command begins. */
+static char *add_login(struct proposal *p, const char *comment)
+{
+	str_auto struct str variables = STR_INIT;
+
+	vec_for (name, &p->login.variables)
+		str_addf(&variables, "%s%s", variables.n ? ", " : "", *name);
+	add(p, NULL, "cluster.driver=command");
+	add(p, comment, "cluster.command={}");
+	if (variables.n)
+		add(p, NULL, "cluster.command.env=[%s]", variables.s);
+	add(p, NULL, "cluster.command.timeout=120s");
+	p->logs_in_by_address = p->login.by == LOGIN_BY_ADDRESS;
+	return login_template(&p->login);
 }
 
 /* ---- services -------------------------------------------------------------------------------- */
@@ -86,78 +125,52 @@ static struct machines compare_machines(const struct survey *found)
 /* Stands in the plan for a service that only the user can name. */
 #define UNKNOWN_UNIT "SERVICE"
 
-/* Nothing may be stopped together with a node, so a service that may run more is not used. */
-static char *refuse_unit(struct proposal *p)
+/* Returns the likely name of each node's service, and tells the user who could not be asked. */
+static char *assume_unit(struct proposal *p)
 {
-	const struct hosting_signs *signs = &p->found->signs;
+	const struct survey *found = p->found;
+	const char *package = found->signs.package ? found->signs.package : found->product;
+	char *unit = name_of_owners(p);
 
-	if (signs->other)
-		add_gap(p,
-			mem_printf("the nodes run in the service %s, and so does %s", signs->unit,
-				   signs->other),
+	if (!unit)
+		unit = mem_printf(p->login.is_host_shared ? "%s@{node}" : "%s", package);
+	add_todo(p, "this plan assumes that each node is the systemd service %s, because %s", unit,
+		 p->owners.unknown.text);
+	if (p->owners.hosting || (found->signs.services && !found->signs.root_group))
+		return unit;
+	if (found->engine_failure == ENGINE_NOT_ASKED)
+		add_todo(p, "if the nodes are containers: %s", found->no_container);
+	if (found->no_api)
+		add_todo(p, "if the nodes are pods: %s", found->no_api);
+	return unit;
+}
+
+/* Returns the name of each node's service. The caller frees it. */
+static char *choose_unit(struct proposal *p)
+{
+	const char *reported = p->found->signs.unit;
+
+	if (have_named_own_service(p))
+		return mem_strdup(reported);
+	if (p->owners.obstacle.code) {
+		add_gap(p, "command", mem_strdup(p->owners.obstacle.text),
 			"replace the commands that contain " UNKNOWN_UNIT
-			" with commands that stop only the node");
-	else
-		add_gap(p,
-			mem_printf("the nodes run in the service %s, which may also run other "
-				   "programs",
-				   signs->unit),
-			"if it runs only the node, replace " UNKNOWN_UNIT
-			" in the plan with its name");
+			" with commands that stop and start only the node");
+		return mem_strdup(UNKNOWN_UNIT);
+	}
+	if (!p->owners.unknown.code)
+		return name_of_owners(p);
+	if (!reported || signs_is_product_service(reported))
+		return assume_unit(p);
+	/* Among several on one host, a service that is named after its node is that node's own. */
+	if (p->login.is_host_shared && strstr(reported, "{node}"))
+		return mem_strdup(reported);
+	add_gap(p, "command",
+		mem_printf(
+			"the nodes run in the service %s, which may also run other programs (%s)",
+			reported, p->owners.unknown.text),
+		"if it runs only the node, replace " UNKNOWN_UNIT " in the plan with its name");
 	return mem_strdup(UNKNOWN_UNIT);
-}
-
-/* Returns the name of each node's service: what is known, else a guess. One service never stands
- * for two nodes. */
-static char *choose_unit(struct proposal *p, bool is_shared)
-{
-	const struct survey *found = p->found;
-	const struct hosting_signs *signs = &found->signs;
-	bool has_name = signs->unit && strstr(signs->unit, "{node}");
-
-	if (signs->unit && !is_shared && signs->is_proven)
-		return mem_strdup(signs->unit);
-	/* A service that is named after its node is taken to be that node's own. */
-	if (is_shared && has_name && (signs->is_proven || !signs->other))
-		return mem_strdup(signs->unit);
-	if (signs->unit && !signs->is_proven)
-		return refuse_unit(p);
-	if (!signs->services && found->no_container)
-		add_todo(p,
-			 "the nodes do not report whether they run as services or containers, so "
-			 "this plan assumes services. If they are containers: %s",
-			 found->no_container);
-	if (is_shared)
-		add_todo(p,
-			 "several nodes run on one host; if the service of %s is not called %s@%s, "
-			 "correct the plan",
-			 found->hosts.v[0].name, found->product, found->hosts.v[0].name);
-	else if (!signs->packages)
-		add_todo(p,
-			 "these nodes were not installed from a package; if their service is not "
-			 "called %s, correct the plan",
-			 found->product);
-	return mem_printf(is_shared ? "%s@{node}" : "%s", found->product);
-}
-
-/* The commands for a host share one login, because a firewall may limit logins, and each takes
- * time. The keep-alives end that connection if the machine dies. ~/.ssh need not exist. */
-#define SSH                                                                                        \
-	"ssh, -oBatchMode=yes, -oConnectTimeout=10, -oServerAliveInterval=5, "                     \
-	"-oControlMaster=auto, -oControlPersist=5m, -oControlPath=~/.rejoin-ssh-%C, "
-
-/* Returns the beginning of a command that runs on a node's machine. */
-static const char *choose_login(struct proposal *p, const struct machines *machines)
-{
-	const struct survey *found = p->found;
-	enum login_by by = LOGIN_BY_NODE;
-
-	if (machines->all_here)
-		return "sh, -c";
-	if (!machines->behind_url)
-		by = login_choose(found->hosts.v, found->hosts.n, &found->addresses);
-	p->logs_in_by_address = by == LOGIN_BY_ADDRESS;
-	return by == LOGIN_BY_NODE ? SSH "\"{node}\"" : SSH "\"{host}\"";
 }
 
 static void add_services(struct proposal *p)
@@ -169,20 +182,11 @@ static void add_services(struct proposal *p)
 		{"pause", "kill --signal=STOP"},
 		{"resume", "kill --signal=CONT"},
 	};
-	const struct machines machines = compare_machines(p->found);
-	mem_auto char *unit = choose_unit(p, machines.shared);
-	const char *first = choose_login(p, &machines);
-	bool is_known = str_same(unit, p->found->signs.unit) || strcmp(unit, UNKNOWN_UNIT) == 0;
-	mem_auto char *comment = mem_printf(is_known ? "assumes passwordless sudo"
-						     : "assumes passwordless sudo, and that the "
-						       "service is called %s on every host",
-					    unit);
+	mem_auto char *unit = choose_unit(p);
+	mem_auto char *first =
+		add_login(p, p->todo.n ? "assumes passwordless sudo; check the name of the service"
+				       : "assumes passwordless sudo");
 
-	add(p, NULL, "cluster.driver=command");
-	add(p, comment, "cluster.command={}");
-	if (!machines.all_here)
-		add(p, NULL, "cluster.command.env=[SSH_AUTH_SOCK]");
-	add(p, NULL, "cluster.command.timeout=120s");
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		add(p, NULL, "cluster.command.%s=[%s, \"sudo -n systemctl %s %s\"]", verbs[i][0],
 		    first, verbs[i][1], unit);
@@ -199,51 +203,98 @@ static void add_services(struct proposal *p)
 
 /* ---- containers and pods --------------------------------------------------------------------- */
 
-/* The engine of this machine does not have the containers, and each answers on a host of its own.
- */
-static bool are_on_other_hosts(const struct survey *found)
-{
-	const struct machines machines = compare_machines(found);
+/* Stands in the plan for what only the user can name. No container has such a name. */
+#define UNKNOWN_CONTAINER "container-of-{node}"
+#define NAME_CONTAINERS "replace " UNKNOWN_CONTAINER " in the plan with the actual names"
 
-	return found->no_container && !machines.all_here && !machines.shared &&
-	       !machines.behind_url;
+static const char *const container_verbs[][2] = {{"stop", "stop"},	{"kill", "kill"},
+						 {"start", "start"},	{"pause", "pause"},
+						 {"resume", "unpause"}, {"status", "top"}};
+enum { N_CONTAINER_VERBS = sizeof container_verbs / sizeof *container_verbs };
+
+/* Does each node answer on a host of its own? */
+static bool look_remote(const struct login *login)
+{
+	return login->by != LOGIN_NONE && !login->is_host_shared && !login->is_forwarded;
+}
+
+static void add_containers_on_hosts(struct proposal *p)
+{
+	const struct owners *owners = &p->owners;
+	mem_auto char *first = add_login(p, "the nodes are containers"), *name = NULL;
+
+	if (owners->obstacle.code)
+		add_gap(p, "command", mem_strdup(owners->obstacle.text),
+			"replace the commands that contain " UNKNOWN_CONTAINER);
+	else if (owners->unknown.code)
+		add_gap(p, "command",
+			mem_printf("the nodes are containers, but %s", owners->unknown.text),
+			NAME_CONTAINERS);
+	else
+		name = name_of_owners(p);
+	for (size_t i = 0; i < N_CONTAINER_VERBS; i++)
+		add(p, NULL, "cluster.command.%s=[%s, \"%s %s %s\"]", container_verbs[i][0], first,
+		    owners->engine ? owners->engine : "docker", container_verbs[i][1],
+		    name ? name : UNKNOWN_CONTAINER);
+}
+
+/* Says who was asked for the containers in vain. */
+static void refuse_containers(struct proposal *p)
+{
+	const struct survey *found = p->found;
+	bool needs_commands =
+		found->engine_failure == ENGINE_CANNOT_RESTART || look_remote(&p->login);
+	struct str why = STR_INIT;
+
+	str_addf(&why, "the nodes are containers that rejoin cannot stop yet: %s",
+		 found->no_container);
+	if (found->no_api)
+		str_addf(&why, ". If they are pods: %s", found->no_api);
+	if (p->login.by != LOGIN_NONE && p->owners.unknown.code)
+		str_addf(&why, ". If they are on other hosts: %s", p->owners.unknown.text);
+	add_gap(p, needs_commands ? "command" : "docker", str_take(&why), NULL);
 }
 
 static void add_containers(struct proposal *p)
 {
-	const char *why = p->found->no_container;
+	const struct survey *found = p->found;
 
-	add(p, why ? "the nodes are containers" : "the nodes are containers on this machine",
-	    "cluster.driver=docker");
-	vec_for (pair, &p->found->containers)
+	if (p->owners.hosting) {
+		add_containers_on_hosts(p);
+		return;
+	}
+	add(p, "the nodes are containers", "cluster.driver=docker");
+	if (found->engine) {
+		mem_auto char *address = json_compact(json_string(found->engine));
+
+		add(p, NULL, "cluster.docker.host=%s", address);
+	} else {
+		refuse_containers(p);
+	}
+	vec_for (pair, &found->containers)
 		add(p, NULL, "cluster.docker.containers.%s=%s", pair->key, pair->value);
-	if (why)
-		add_gap(p,
-			mem_printf("the nodes are containers that rejoin cannot stop yet: %s", why),
-			NULL);
 }
 
-/* What only the user can name is called "container-of-es1" and so on. Nothing has that name. */
 static void add_container_commands(struct proposal *p)
 {
-	static const char *const verbs[][2] = {{"stop", "stop"},      {"kill", "kill"},
-					       {"start", "start"},    {"pause", "pause"},
-					       {"resume", "unpause"}, {"status", "top"}};
-	const char *name = p->found->container;
-	const struct machines machines = compare_machines(p->found);
-	bool uses_ssh = are_on_other_hosts(p->found);
-	mem_auto char *login =
-		uses_ssh ? mem_printf("%s, ", choose_login(p, &machines)) : mem_strdup("");
+	const char *name = p->found->container, *engine = p->found->engine;
+	const char *program = engine && str_ends(engine, "/podman.sock") ? "podman" : "docker";
 
+	if (p->owners.hosting || look_remote(&p->login)) {
+		add_containers_on_hosts(p);
+		return;
+	}
 	add(p, NULL, "cluster.driver=command");
-	add(p, NULL, "cluster.command.env=[%s]", uses_ssh ? "SSH_AUTH_SOCK" : "DOCKER_HOST");
+	add(p, NULL, "cluster.command.env=[DOCKER_HOST, DOCKER_CONTEXT, XDG_RUNTIME_DIR]");
 	add(p, NULL, "cluster.command.timeout=120s");
-	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
-		add(p, NULL, "cluster.command.%s=[%sdocker, %s, \"%s\"]", verbs[i][0], login,
-		    verbs[i][1], name ? name : "container-of-{node}");
-	if (!name)
-		add_todo(p, "the container names are unknown; replace container-of-{node} in the "
-			    "plan with the actual names");
+	for (size_t i = 0; i < N_CONTAINER_VERBS; i++)
+		add(p, NULL, "cluster.command.%s=[%s, %s, \"%s\"]", container_verbs[i][0], program,
+		    container_verbs[i][1], name ? name : UNKNOWN_CONTAINER);
+	if (p->found->engine_failure == ENGINE_CANNOT_RESTART)
+		add_todo(p, "%s; replace the commands that contain " UNKNOWN_CONTAINER,
+			 p->found->no_container);
+	else if (!name)
+		add_todo(p, "the container names are unknown; " NAME_CONTAINERS);
 }
 
 static void add_pods(struct proposal *p)
@@ -256,10 +307,11 @@ static void add_pods(struct proposal *p)
 		add(p, NULL, "cluster.kubernetes.namespace=%s", found->namespace);
 	vec_for (pod, &found->pods)
 		add(p, NULL, "cluster.kubernetes.pods.%s=%s", pod->key, pod->value);
-	if (found->no_api)
-		add_gap(p,
+	if (found->no_api || found->is_hosting_assumed)
+		add_gap(p, "kubernetes",
 			mem_printf("the nodes are pods that rejoin cannot stop yet: %s",
-				   found->no_api),
+				   found->no_api ? found->no_api
+						 : "kubectl is missing, or has no current context"),
 			NULL);
 }
 
@@ -367,7 +419,7 @@ static void add_keys(struct proposal *p, const char *driver)
 		     [HOSTING_SERVICES] = {add_services, add_services},
 		     [HOSTING_CONTAINERS] = {add_containers, add_container_commands},
 		     [HOSTING_PODS] = {add_pods, add_pod_commands}};
-	const struct driver_ops *fitting = driver_ops_for(p->found->hosting);
+	const struct driver_ops *fitting = driver_ops_for(p->hosting);
 	const struct driver_ops *wanted = driver ? driver_ops_by_name(driver) : fitting;
 	mem_auto char *name = json_compact(json_string(p->found->cluster));
 
@@ -375,9 +427,9 @@ static void add_keys(struct proposal *p, const char *driver)
 	add(p, NULL, "study.name=%s", name);
 	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
 	if (wanted == fitting)
-		kinds[p->found->hosting].own(p);
+		kinds[p->hosting].own(p);
 	else if (wanted == &driver_command_ops)
-		kinds[p->found->hosting].commands(p);
+		kinds[p->hosting].commands(p);
 	add_hosts(p);
 	add(p,
 	    can_be_killed(p->found)
@@ -400,6 +452,8 @@ static void proposal_done(struct proposal *p)
 		free((char *)line->comment);
 	}
 	vec_done(&p->lines);
+	login_done(&p->login);
+	owners_done(&p->owners);
 	plan_texts_done(&p->todo);
 	free(p->gap);
 }
@@ -470,28 +524,22 @@ static void print_proposal(const struct proposal *p, const char *path)
 	str_auto struct str quoted = STR_INIT;
 
 	out_line("%s: %zu nodes running %s %s, %d of them master-eligible; deployed as %s", path,
-		 s->n_nodes, s->product, s->version, s->n_eligible, kinds[s->hosting]);
+		 s->n_nodes, s->product, s->version, s->n_eligible, kinds[p->hosting]);
 	for (size_t i = 0; i < p->todo.n; i++)
 		out_line("!! %s", p->todo.v[i]);
 	str_add_quoted(&quoted, path, strlen(path));
 	out_line("Next: %s check %s --connect", program, quoted.s);
 }
 
-static int refuse_gap(const struct contact *contact, const struct proposal *p, struct err *err)
+static int refuse_gap(const struct proposal *p, struct err *err)
 {
-	struct remedy remedy = {.contact = contact};
+	bool has_skipped_hosts = p->hosting == HOSTING_CONTAINERS &&
+				 may_be_containers_here(p->found) && look_remote(&p->login);
 
-	if (p->found->hosting != HOSTING_CONTAINERS || !are_on_other_hosts(p->found))
-		return err_set(
-			err, ERR_ENV,
-			"%s. To write a draft of the plan anyway, add --set cluster.driver=%s",
-			p->gap, driver_ops_for(p->found->hosting)->name);
-	err_set(err, ERR_ENV,
-		"the nodes are containers on other hosts, so rejoin must stop them over ssh, and "
-		"you must put the container names in the plan");
-	str_add(&remedy.options, " --set cluster.driver=command");
-	remedy_append(&remedy, "Add --set cluster.driver=command.", err);
-	return err->code;
+	return err_set(err, ERR_ENV, "%s. %s, add --set cluster.driver=%s", p->gap,
+		       has_skipped_hosts ? "To look for them through ssh instead"
+					 : "To write a draft of the plan anyway",
+		       p->draft_driver);
 }
 
 static int write_plan(const struct contact *contact, struct init_args *args, struct err *err)
@@ -507,11 +555,13 @@ static int write_plan(const struct contact *contact, struct init_args *args, str
 	vec_for (set, sets)
 		if (str_starts(*set, "cluster.driver="))
 			args->adhoc.driver = strchr(*set, '=') + 1;
-	if (survey_for_init(contact, &args->adhoc, &found, err) == 0)
+	if (survey_for_init(contact, &args->adhoc, &found, err) == 0) {
+		ask_hosts(&p, args->adhoc.driver);
 		add_keys(&p, args->adhoc.driver);
+	}
 	/* Whoever names a driver gets the plan anyway, to complete it or use it elsewhere. */
 	if (p.gap && !args->adhoc.driver)
-		refuse_gap(contact, &p, err);
+		refuse_gap(&p, err);
 	if (!err->code &&
 	    plan_write(p.lines.v, p.lines.n, "this cluster", sets->v, sets->n, &text, err) == 0) {
 		name = args->out ? mem_strdup(args->out) : file_name(found.cluster);

@@ -24,6 +24,9 @@ rules:
   - apiGroups: [""] # only for the fault "kill", which also needs kubectl in the image
     resources: [pods/exec]
     verbs: [get, create]
+  - apiGroups: [""] # only for a user who forwards ports from a laptop
+    resources: [pods/portforward]
+    verbs: [get, create]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding

@@ -7,4 +7,7 @@
  * travel to other machines, so they always say "rejoin". The caller frees the text. */
 char *self_command(void);
 
+/* Returns the program that the shell would run by this name, or NULL. The caller frees it. */
+char *self_find_in_path(const char *name);
+
 #endif

@@ -12,6 +12,7 @@ may be left out:
     build      its build_type ("deb")
     pid        of its JVM (4711)
     group      the control group of its process; without it the node does not tell
+    home       its path.home
     attributes {}
     cert       PEM file with its key and certificate: it uses TLS
     says       [status, {header: value}, body]: the answer to everything, as that of a proxy
@@ -44,6 +45,8 @@ def about(name):
             "jvm": {"pid": node.get("pid", 4711)}}
     if node.get("product") != "opensearch":
         told["build_flavor"] = "default"
+    if "home" in node:
+        told["settings"] = {"path": {"home": node["home"]}}
     publish = node.get("publish", f"[{at}]" if ":" in at else at)
     if publish:
         told["http"] = {"publish_address": f"{publish}:{ports.get(name, 9)}"}

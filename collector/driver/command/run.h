@@ -31,4 +31,11 @@ unsigned command_words_in(const plan_texts *texts); /* bits 1U << word, for each
  * it. The caller frees it. */
 char *command_find_pid(const struct str *out, bool alone);
 
+/* Makes the environment of all commands. names are those of cluster.command.env. */
+void command_make_env(const plan_texts *names, plan_texts *ret_env);
+
+/* Returns a new private folder for {control_path}, or NULL if there is no place for one. */
+char *command_make_socket_folder(void);
+void command_remove_socket_folder(char *folder); /* also frees it; NULL is fine */
+
 #endif

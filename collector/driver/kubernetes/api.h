@@ -33,6 +33,8 @@ int kube_api_new(const struct plan_kubernetes *plan, struct loop *loop, struct k
 		 struct err *err);
 void kube_api_free(struct kube_api *api); /* ends the proxy; NULL is fine */
 
+/* Returns false if neither the plan, a service account nor a context names a Kubernetes. */
+bool kube_api_find_configuration(struct kube_api *api);
 /* Finds the way, and waits until somebody answers there. ERR_ENV says what is missing. */
 int kube_api_connect(struct kube_api *api, struct err *err);
 
@@ -45,6 +47,8 @@ int kube_get(struct kube_api *api, const char *path, json_t **ret_json, long *re
 /* Returns "/api/v1/namespaces/logging/pods/es-0". The caller frees it. */
 char *kube_pod_path(const struct kube_pod *pod);
 
+/* Limits kube_list to the namespace that kubectl would use. Returns false if it changes nothing. */
+bool kube_use_context_namespace(struct kube_api *api);
 /* Lists the pods whose field has this value, such as "status.podIP": in
  * cluster.kubernetes.namespace, or in all namespaces that rejoin may look at. */
 int kube_list(struct kube_api *api, const char *field, const char *value, kube_pods *ret_pods,

@@ -26,89 +26,136 @@ static void check_place(const struct docker_engine *engine, const struct plan_ho
 			container->name, host->name);
 }
 
-/* Sets found->container to what the names of all containers have in common, if each has its node's
- * name in it. */
-static void set_name_pattern(struct survey *found, const struct docker_container *containers)
+/* If the nodes may be services, a container of the same name may belong to another cluster. */
+static bool needs_same_place(const struct survey *found)
 {
-	for (size_t i = 0; i < found->hosts.n; i++) {
-		char *name = signs_name_pattern(containers[i].name, found->hosts.v[i].name);
-		bool fits = strstr(name, "{node}") && (!i || str_same(name, found->container));
+	if (found->hosting == HOSTING_CONTAINERS || found->signs.containers)
+		return false;
+	return found->signs.services || found->signs.root_group;
+}
 
-		free(found->container);
-		found->container = fits ? name : NULL;
-		if (!fits) {
-			free(name);
-			return;
-		}
-	}
+static char *common_name(const struct survey *found, const struct docker_container *containers)
+{
+	vec_auto plan_settings names = {0};
+
+	for (size_t i = 0; i < found->hosts.n; i++)
+		vec_push(&names, (struct plan_setting){found->hosts.v[i].name, containers[i].name});
+	return signs_common_name(&names);
+}
+
+static bool has_lasting_signs(const struct survey *found, const struct docker_container *containers)
+{
+	for (size_t i = 0; i < found->hosts.n; i++)
+		if (containers[i].loses_signs)
+			return false;
+	return true;
 }
 
 /* The driver refuses containers that it knows only by their addresses, which they lose when they
- * stop. So name them, as the plan will. Returns false if there are none. */
-static bool name_containers(const struct reach *r, struct survey *found,
-			    struct docker_container *containers)
-{
-	for (size_t i = 0; i < found->hosts.n; i++) {
-		const char *node = found->hosts.v[i].name, *name = containers[i].name;
-
-		if (containers[i].loses_signs) {
-			vec_push(&found->containers,
-				 (struct plan_setting){mem_strdup(node), mem_strdup(name)});
-			vec_push(&r->plan->docker.containers,
-				 (struct plan_setting){mem_strdup(node), mem_strdup(name)});
-		}
-		docker_container_done(&containers[i]);
-		containers[i] = (struct docker_container){0};
-	}
-	return found->containers.n > 0;
-}
-
+ * stop. So name them in found->containers, as the plan will, and search again. */
 static int find_containers(const struct reach *r, struct docker_engine *engine,
 			   struct survey *found, struct docker_container *ret_containers,
 			   struct err *err)
 {
-	const struct plan_docker *plan = &r->plan->docker;
+	struct plan_docker plan = r->plan->docker;
+	vec_auto plan_settings named = {0};
 	struct err first = ERR_INIT;
 
-	if (docker_find(engine, plan, found->hosts.v, found->hosts.n, ret_containers, &first) == 0)
-		return 0;
-	if (!name_containers(r, found, ret_containers))
-		return err_set(err, first.code, "%s", first.text);
-	return docker_find(engine, plan, found->hosts.v, found->hosts.n, ret_containers, err);
+	docker_find(engine, &plan, found->hosts.v, found->hosts.n, ret_containers, &first);
+	if (has_lasting_signs(found, ret_containers))
+		return err_add(err, &first);
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		if (ret_containers[i].loses_signs)
+			vec_push(&found->containers,
+				 (struct plan_setting){mem_strdup(found->hosts.v[i].name),
+						       mem_strdup(ret_containers[i].name)});
+		docker_container_done(&ret_containers[i]);
+	}
+	vec_for (pair, &plan.containers)
+		vec_push(&named, *pair);
+	vec_for (pair, &found->containers)
+		vec_push(&named, *pair);
+	plan.containers = named;
+	return docker_find(engine, &plan, found->hosts.v, found->hosts.n, ret_containers, err);
 }
 
-static int match_containers(const struct reach *r, struct docker_engine *engine,
-			    enum container_search search, struct survey *found,
-			    struct docker_container *ret_containers, struct err *err)
+/* A container that merely has a node's name is no reason to give up on the nodes' hosts. */
+static enum engine_failure judge_failure(const struct docker_engine *engine,
+					 const struct survey *found,
+					 const struct docker_container *containers)
 {
-	if (docker_engine_connect(engine, err) ||
-	    find_containers(r, engine, found, ret_containers, err))
-		return err->code;
-	if (search == SEARCH_BY_PLACE)
-		for (size_t i = 0; i < found->hosts.n; i++)
-			check_place(engine, &found->hosts.v[i], &ret_containers[i], err);
-	return err->code;
+	for (size_t i = 0; i < found->hosts.n && containers[i].id; i++) {
+		struct err elsewhere = ERR_INIT;
+
+		if (needs_same_place(found))
+			check_place(engine, &found->hosts.v[i], &containers[i], &elsewhere);
+		if (!elsewhere.code && docker_check_restartable(&containers[i], &found->hosts.v[i],
+								&(struct err)ERR_INIT))
+			return ENGINE_CANNOT_RESTART;
+	}
+	return ENGINE_LACKS_NODES;
 }
 
-bool containers_find(const struct reach *r, enum container_search search, struct survey *found,
-		     struct reach_node *nodes)
+static enum engine_failure ask_engine(const struct reach *r, const char *address,
+				      struct survey *found, struct reach_node *nodes,
+				      struct err *err)
 {
 	mem_auto struct docker_container *containers =
 		mem_alloc(found->hosts.n * sizeof *containers);
+	enum engine_failure failure = ENGINE_NOT_ASKED;
 	struct docker_engine *engine = NULL;
-	struct err why = ERR_INIT;
 
-	if (docker_engine_new(r->plan->docker.host, r->loop, &engine, &why) ||
-	    match_containers(r, engine, search, found, containers, &why)) {
-		found->no_container = mem_strdup(why.text);
+	if (docker_engine_new(address, r->loop, &engine, err))
+		goto out;
+	engine->service.limit_us = SURVEY_ASK_LIMIT_US;
+	if (docker_engine_connect(engine, err))
+		goto out;
+	/* An engine that is there may be busy. */
+	engine->service.limit_us = SERVICE_LIMIT_US;
+	if (find_containers(r, engine, found, containers, err) == 0 && needs_same_place(found))
+		for (size_t i = 0; i < found->hosts.n; i++)
+			check_place(engine, &found->hosts.v[i], &containers[i], err);
+	if (err->code) {
+		failure = judge_failure(engine, found, containers);
+		plan_map_done(&found->containers);
 		goto out;
 	}
-	set_name_pattern(found, containers);
+	failure = ENGINE_NO_FAILURE;
+	found->engine = mem_strdup(address);
+	found->container = common_name(found, containers);
 	for (size_t i = 0; i < found->hosts.n; i++)
 		add_port_urls(r, engine, &containers[i], &nodes[i].port_urls);
 out:
 	for (size_t i = 0; i < found->hosts.n; i++)
 		docker_container_done(&containers[i]);
 	docker_engine_free(engine);
-	return !why.code;
+	return failure;
+}
+
+bool containers_find(const struct reach *r, const plan_texts *engines, struct survey *found,
+		     struct reach_node *nodes)
+{
+	enum engine_failure gravest = ENGINE_LACKS_NODES;
+	str_auto struct str reasons = STR_INIT;
+
+	vec_for (address, engines) {
+		struct err why = ERR_INIT;
+		enum engine_failure failure = ask_engine(r, *address, found, nodes, &why);
+
+		if (failure == ENGINE_NO_FAILURE)
+			return true;
+		if (failure > gravest)
+			gravest = failure;
+		if (failure == ENGINE_CANNOT_RESTART)
+			str_clear(&reasons);
+		str_addf(&reasons, "%s%s", reasons.n ? ". " : "", why.text);
+		if (failure == ENGINE_CANNOT_RESTART)
+			break;
+	}
+	if (!engines->n)
+		str_add(&reasons, "neither Docker nor Podman has a socket on this machine; if the "
+				  "containers run here, set DOCKER_HOST to their engine's address");
+	found->engine_failure = gravest;
+	found->no_container = str_take(&reasons);
+	return false;
 }

@@ -1,42 +1,58 @@
 #include "collector/inspect/discover/login.h"
+#include "collector/driver/command/run.h"
 #include "collector/driver/subprocess.h"
 #include "collector/inspect/discover/reach.h"
+#include "collector/plan/template.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #define LIMIT_US (10 * US_PER_S)
-enum { MAX_BYTES = 1 << 16 };
+enum { MAX_BYTES = 1 << 24 };
 
 /* ---- asking ssh ------------------------------------------------------------------------------ */
 
 /* Returns what the program prints, or NULL if it fails. The caller frees it. */
-static char *output_of(const char *const *argv)
+static char *run_program(const char *const *argv, char *const *env, struct err *err)
 {
 	struct subprocess_slot slot = {0};
 	const struct subprocess_spec spec = {.argv = (char *const *)argv,
-					     .envp = environ,
+					     .envp = env,
 					     .timeout_us = LIMIT_US,
 					     .max_out_bytes = MAX_BYTES,
 					     .fn = subprocess_fill_slot,
 					     .arg = &slot};
-	struct err err = ERR_INIT;
+	const struct str *why = &slot.result.why;
 	struct loop *loop = NULL;
 	char *output = NULL;
 
-	if (loop_open(&loop, &err) == 0 && subprocess_begin(loop, &spec, &slot.call, &err) == 0 &&
-	    subprocess_wait(loop, &slot, false, &err) == 0 && subprocess_worked(&slot.result))
-		output = str_take(&slot.result.out);
+	if (loop_open(&loop, err) || subprocess_begin(loop, &spec, &slot.call, err) ||
+	    subprocess_wait(loop, &slot, false, err))
+		goto out;
+	if (subprocess_worked(&slot.result))
+		output = mem_strdup(slot.result.out.n ? slot.result.out.s : "");
+	else
+		err_set(err, ERR_ENV, "%.*s", (int)why->n - str_ends(why->s, "."), why->s);
+out:
 	subprocess_result_done(&slot.result);
 	loop_close(loop);
 	return output;
 }
 
+static char *output_of(const char *const *argv)
+{
+	return run_program(argv, environ, &(struct err)ERR_INIT);
+}
+
 /* Returns the settings that ssh would use, one on each line, or NULL. The caller frees them. */
 static char *read_config(const char *destination)
 {
+	/* The name may come from a server, and ssh may pass it to a shell. */
+	if (!destination || !command_is_plain(destination))
+		return NULL;
 	return output_of((const char *const[]){"ssh", "-G", "--", destination, NULL});
 }
 
@@ -83,7 +99,7 @@ static bool is_in_files(const char *config, const char *key, const char *host)
 
 static bool has_host_key(const char *destination)
 {
-	mem_auto char *config = destination ? read_config(destination) : NULL;
+	mem_auto char *config = read_config(destination);
 	mem_auto char *host = host_key_name(config);
 
 	return host && (is_in_files(config, "userknownhostsfile", host) ||
@@ -135,7 +151,8 @@ static bool knows_all(const struct plan_host *nodes, size_t n, enum login_by by,
 	return true;
 }
 
-enum login_by login_choose(const struct plan_host *nodes, size_t n, const plan_settings *addresses)
+static enum login_by choose_destinations(const struct plan_host *nodes, size_t n,
+					 const plan_settings *addresses)
 {
 	/* An alias comes first, because it may bring the user, key and jump host along. */
 	enum login_by first = LOGIN_BY_NODE;
@@ -147,4 +164,170 @@ enum login_by login_choose(const struct plan_host *nodes, size_t n, const plan_s
 		if (knows_all(nodes, n, by, addresses))
 			return by;
 	return first;
+}
+
+/* Returns a text that nodes of one machine have in common: "" for this one. */
+static char *machine_of(const struct plan_host *host)
+{
+	const char *address = host->process.address;
+
+	if (address)
+		return mem_strdup(address_is_own(address) ? "" : address);
+	return address_is_loopback(host->url) ? mem_strdup("") : address_host(host->url);
+}
+
+/* Returns false if the list has the text already. */
+static bool add_once(plan_texts *list, const char *text)
+{
+	vec_for (each, list)
+		if (str_same(*each, text))
+			return false;
+	vec_push(list, mem_strdup(text));
+	return true;
+}
+
+/* A configuration may be meant for logins at a terminal. scp turns off the same settings. */
+static void adapt_to_config(struct login *login, const struct plan_host *node)
+{
+	static const struct {
+		const char *line, *option;
+	} overrides[] = {
+		{"\nremotecommand ", "-oRemoteCommand=none"},
+		{"\nrequesttty force", "-oRequestTTY=no"},
+		{"\nlocalforward ", "-oClearAllForwardings=yes"},
+		{"\nremoteforward ", "-oClearAllForwardings=yes"},
+		{"\ndynamicforward ", "-oClearAllForwardings=yes"},
+		{"\npermitlocalcommand yes", "-oPermitLocalCommand=no"},
+	};
+	mem_auto char *destination = destination_of(node, login->by, login->addresses);
+	mem_auto char *config = read_config(destination);
+	mem_auto char *control_path = setting_in(config, "controlpath");
+
+	if (control_path && !str_same(control_path, "none"))
+		login->has_control_path = true;
+	for (size_t i = 0; config && i < sizeof overrides / sizeof *overrides; i++)
+		if (strstr(config, overrides[i].line))
+			add_once(&login->options, overrides[i].option);
+}
+
+static void choose_options(struct login *login, const struct survey *found)
+{
+	/* Kerberos, paths in the configuration, and a ProxyCommand may need these. */
+	static const char *const variables[] = {"KRB5CCNAME", "XDG_RUNTIME_DIR", "AWS_PROFILE",
+						"AWS_REGION", NULL};
+
+	add_once(&login->options, "-oBatchMode=yes");
+	vec_for (node, &found->hosts)
+		adapt_to_config(login, node);
+	add_once(&login->variables, "SSH_AUTH_SOCK");
+	for (const char *const *name = variables; *name; name++)
+		if (getenv(*name))
+			add_once(&login->variables, *name);
+}
+
+void login_choose(const struct survey *found, struct login *ret_login)
+{
+	plan_texts machines = {0};
+
+	*ret_login = (struct login){.by = LOGIN_NONE, .addresses = &found->addresses};
+	vec_for (node, &found->hosts) {
+		mem_auto char *machine = machine_of(node);
+
+		if (!add_once(&machines, machine))
+			ret_login->is_host_shared = true;
+		if (*machine)
+			ret_login->by = LOGIN_BY_NODE;
+		if (*machine && address_is_loopback(node->url))
+			ret_login->is_forwarded = true;
+	}
+	plan_texts_done(&machines);
+	if (ret_login->by == LOGIN_NONE)
+		return;
+	if (!ret_login->is_forwarded)
+		ret_login->by =
+			choose_destinations(found->hosts.v, found->hosts.n, &found->addresses);
+	choose_options(ret_login, found);
+}
+
+void login_done(struct login *login)
+{
+	plan_texts_done(&login->options);
+	plan_texts_done(&login->variables);
+}
+
+/* ---- commands -------------------------------------------------------------------------------- */
+
+char *login_template(const struct login *login)
+{
+	struct str text = STR_INIT;
+
+	if (login->by == LOGIN_NONE)
+		return mem_strdup("sh, -c");
+	str_add(&text, "ssh, ");
+	vec_for (option, &login->options)
+		str_addf(&text, "%s, ", *option);
+	/* The commands for a host share one login, because a firewall may limit logins, and each
+	 * takes time. The keep-alives end that connection if the machine dies. */
+	str_add(&text, "-oConnectTimeout=10, -oServerAliveInterval=5, -oControlPersist=5m, ");
+	/* The user's own connection may be the only way in, as with a second factor. */
+	if (!login->has_control_path)
+		str_add(&text, "-oControlMaster=auto, \"-oControlPath={control_path}\", ");
+	str_add(&text, login->by == LOGIN_BY_NODE ? "\"{node}\"" : "\"{host}\"");
+	return str_take(&text);
+}
+
+/* Would ssh accept this host without asking, and add it to the user's known hosts? */
+static bool would_store_host_key(const char *destination)
+{
+	mem_auto char *config = read_config(destination);
+	mem_auto char *checking = setting_in(config, "stricthostkeychecking");
+
+	if (!str_same(checking, "false") && !str_same(checking, "accept-new"))
+		return false;
+	return !has_host_key(destination);
+}
+
+static char *run_through_ssh(const struct login *login, const char *destination, const char *script,
+			     char *const *env, struct err *err)
+{
+	/* The user's shell need not be a POSIX shell. */
+	mem_auto char *command = mem_printf("sh -c '%s'", script);
+	vec_auto VEC(const char *) argv = {0};
+
+	if (!command_is_plain(destination)) {
+		err_set(err, ERR_ENV, "'%s' is not a host name", destination);
+		return NULL;
+	}
+	vec_push(&argv, "ssh");
+	vec_for (option, &login->options)
+		vec_push(&argv, *option);
+	vec_push(&argv, "-oConnectTimeout=5");
+	vec_push(&argv, "-oControlMaster=no");
+	vec_push(&argv, "-oUpdateHostKeys=no");
+	if (would_store_host_key(destination))
+		vec_push(&argv, "-oUserKnownHostsFile=/dev/null");
+	vec_push(&argv, destination);
+	vec_push(&argv, command);
+	vec_push(&argv, NULL);
+	return run_program(argv.v, env, err);
+}
+
+/* The script gets the environment of the plan's commands. That has no DISPLAY, so not even the ssh
+ * for a jump host can open a prompt. */
+char *login_run(const struct login *login, const struct plan_host *node, const char *script,
+		struct err *err)
+{
+	plan_texts env = {0};
+	char *output;
+
+	command_make_env(&login->variables, &env);
+	if (login->by == LOGIN_NONE) {
+		output = run_program((const char *const *)SUBPROCESS_SHELL(script), env.v, err);
+	} else {
+		mem_auto char *destination = destination_of(node, login->by, login->addresses);
+
+		output = run_through_ssh(login, destination ? destination : "", script, env.v, err);
+	}
+	vec_free(&env);
+	return output;
 }

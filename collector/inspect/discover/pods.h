@@ -7,11 +7,12 @@
 
 /* For both, nodes has an element for each node. */
 
-/* Gives the nodes the pod_name that they probably have, without asking Kubernetes. */
+/* Gives each node that has no pod_name the one that its pod probably has. */
 void pods_guess_names(const struct survey *found, struct reach_node *nodes);
 
 /* Sets found->namespace, found->pods and each pod_name, from the pods up to the first failure, and
- * found->no_api if there is one. */
-void pods_find(const struct reach *r, struct survey *found, struct reach_node *nodes);
+ * found->no_api if there is one. Returns true if it has found any pod. */
+bool pods_find(const struct reach *r, bool writes_plan, struct survey *found,
+	       struct reach_node *nodes);
 
 #endif

@@ -3,9 +3,10 @@
 #include "collector/cluster/api/mark.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/watched.h"
+#include "collector/driver/docker/engine.h"
 #include "collector/inspect/discover/containers.h"
+#include "collector/inspect/discover/engines.h"
 #include "collector/inspect/discover/given.h"
-#include "collector/inspect/discover/guess.h"
 #include "collector/inspect/discover/members.h"
 #include "collector/inspect/discover/pods.h"
 #include "collector/inspect/discover/reach.h"
@@ -120,25 +121,79 @@ static int list_members(struct survey_run *run, struct err *err)
 
 /* ---- 3. services, containers or pods --------------------------------------------------------- */
 
+static bool find_containers(const struct survey_run *run)
+{
+	const char *named = run->reach.plan->docker.host;
+	plan_texts engines = {0};
+	bool are_found;
+
+	/* A drill without a plan has only the driver's default. */
+	if (named || run->use == FOR_RUN)
+		vec_push(&engines, mem_strdup(named ? named : docker_engine_address()));
+	else
+		engines_list(&engines);
+	are_found = containers_find(&run->reach, &engines, run->found, run->nodes);
+	plan_texts_done(&engines);
+	return are_found;
+}
+
+static bool find_pods(const struct survey_run *run)
+{
+	return is_for_drill(run) &&
+	       pods_find(&run->reach, run->use == FOR_INIT, run->found, run->nodes);
+}
+
+/* Returns HOSTING_NONE unless the user's driver, or Kubernetes through the nodes, has settled it.
+ */
+static enum hosting told_hosting(const struct survey_run *run)
+{
+	const char *driver = run->adhoc->driver;
+	const struct driver_ops *named = driver ? driver_ops_by_name(driver) : NULL;
+
+	if (named && (named->hosting == HOSTING_CONTAINERS || named->hosting == HOSTING_PODS))
+		return named->hosting;
+	return run->found->signs.pods ? HOSTING_PODS : HOSTING_NONE;
+}
+
+/* Returns HOSTING_NONE if neither an engine nor Kubernetes has the nodes. */
+static enum hosting ask_platforms(const struct survey_run *run)
+{
+	const struct hosting_signs *signs = &run->found->signs;
+
+	/* Nodes that name their service are in no container. But without a plan, rejoin cannot
+	 * drill services, so containers are its only chance. */
+	if (signs->unit && run->use != FOR_RUN)
+		return HOSTING_NONE;
+	if (find_containers(run))
+		return HOSTING_CONTAINERS;
+	if (find_pods(run))
+		return HOSTING_PODS;
+	/* This comes last, because an engine may also run the containers of Kubernetes. */
+	if (run->found->engine_failure == ENGINE_CANNOT_RESTART &&
+	    run->found->hosting != HOSTING_PODS)
+		return HOSTING_CONTAINERS;
+	return HOSTING_NONE;
+}
+
 static void find_hosting(struct survey_run *run)
 {
 	struct survey *found = run->found;
-	const struct guess_facts facts = {.signs = &found->signs,
-					  .driver = run->adhoc->driver,
-					  .is_planless_run = run->use == FOR_RUN,
-					  .is_opensearch = str_same(found->product, "opensearch")};
-	struct guess guess = guess_hosting(&facts);
+	enum hosting known = told_hosting(run);
 
-	if (guess.search != SEARCH_NOT &&
-	    containers_find(&run->reach, guess.search, found, run->nodes))
-		found->hosting = HOSTING_CONTAINERS;
+	/* The searches need more proof of what is not likely. */
+	found->hosting = known ? known : signs_likely_hosting(&found->signs, found->product);
+	if (known == HOSTING_CONTAINERS)
+		find_containers(run);
+	else if (known == HOSTING_PODS)
+		find_pods(run);
 	else
-		found->hosting = guess.otherwise;
+		known = ask_platforms(run);
+	if (known)
+		found->hosting = known;
+	found->is_hosting_assumed = !known;
 	run->reach.hosting = found->hosting;
 	if (found->hosting == HOSTING_PODS)
 		pods_guess_names(found, run->nodes);
-	if (found->hosting == HOSTING_PODS && is_for_drill(run))
-		pods_find(&run->reach, found, run->nodes);
 }
 
 /* ---- 4. a URL for each node ------------------------------------------------------------------ */
@@ -326,6 +381,7 @@ void survey_done(struct survey *survey)
 	free(survey->product);
 	free(survey->version);
 	signs_done(&survey->signs);
+	free(survey->engine);
 	free(survey->container);
 	free(survey->no_container);
 	free(survey->no_api);

@@ -7,15 +7,15 @@
  *   given.c       builds a plan from the hosts and connection options that the user gave
  *   members.c     lists the nodes
  *   signs.c       collects what the nodes report about their environment
- *   guess.c       infers whether the nodes are services, containers or pods
- *   containers.c  finds their containers, and pods.c finds their pods
+ *   containers.c  asks the engines of engines.c for their containers
+ *   pods.c        asks Kubernetes for their pods
  *   reach.c       finds a URL at which each node is reachable from this machine
  *   unreached.c   tells the user what to do about unreachable nodes
  *
  * The verbs also call contact.c, before a survey and after a failure. If the cluster rejected the
  * connection, security.c finds out which certificate or credentials are missing, service_pods.c
- * which ports must be forwarded, and remedy.c prints the next steps. login.c tells init under which
- * names ssh knows the nodes' hosts. */
+ * which ports must be forwarded, and remedy.c prints the next steps. If neither an engine nor
+ * Kubernetes has the nodes, init goes on to ask their hosts (owners.c), through login.c. */
 #ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_SURVEY_H
 
@@ -23,6 +23,18 @@
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/signs.h"
 #include "collector/plan/plan.h"
+#include "lib/clock.h"
+
+/* How long to wait for an engine or a Kubernetes that may have nothing to do with the nodes. */
+#define SURVEY_ASK_LIMIT_US (5 * US_PER_S)
+
+/* Why no engine can stop the nodes. A later cause outweighs an earlier one. */
+enum engine_failure {
+	ENGINE_NO_FAILURE,
+	ENGINE_LACKS_NODES,    /* also if there is no engine */
+	ENGINE_NOT_ASKED,      /* It may have them, but does not respond or denies access. */
+	ENGINE_CANNOT_RESTART, /* It has them, but they would not survive a stop. */
+};
 
 struct survey {
 	char *cluster, *product, *version;
@@ -35,13 +47,17 @@ struct survey {
 	int n_eligible;
 	size_t n_given_left_out; /* hosts of the user that a watch goes without */
 	struct hosting_signs signs;
-	enum hosting hosting;	  /* HOSTING_NONE if the user has listed the nodes */
+	enum hosting hosting;	 /* HOSTING_NONE if the user has listed the nodes */
+	bool is_hosting_assumed; /* from the signs, because nobody has told */
+	char *engine;		 /* the address of the one that has the containers; NULL: none */
+	enum engine_failure engine_failure;
 	char *container;	  /* of each node: "shop-{node}-1"; NULL: not known */
 	plan_settings containers; /* those that a plan must name, by their nodes */
-	char *no_container; /* why the containers were not found; NULL: they were, or are pods */
-	char *no_api;	    /* why Kubernetes did not tell which pods; NULL: it did, or are none */
-	char *namespace;    /* of the pods; NULL: not known, or they are in several */
-	plan_settings pods; /* the pods that are not called like their nodes */
+	char *no_container; /* why the containers were not found; NULL: they were, or no engine was
+			       asked */
+	char *no_api; /* why Kubernetes did not tell which pods; NULL: it did, or was not asked */
+	char *namespace;	/* of the pods; NULL: not known, or they are in several */
+	plan_settings pods;	/* the pods that are not called like their nodes */
 	bool has_pod_addresses; /* a URL leads to an address that its pod loses when it restarts */
 	char *urls;		/* of all hosts, as for --hosts; adhoc points to it */
 };

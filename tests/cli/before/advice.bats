@@ -38,6 +38,7 @@ cat "$HOME/sim/pid-n${address: -1}"
 END
     cat > bin/kubectl << 'END'
 #!/bin/bash
+[ "$1" != config ] || exit 1
 [[ $* == "--namespace logs port-forward "* ]] && forward-port "${5%%:*}" "$4"
 exec sleep infinity
 END
@@ -73,7 +74,7 @@ teardown() {
 }
 
 inside() { nsenter -t "$holder" -n -m --pid="/proc/$holder/ns/pid_for_children" --wd="$PWD" "$@" 3>&-; }
-as_user() { HOME=$PWD PATH=$BATS_FILE_TMPDIR/bin:$PATH inside bash -c "$1"; }
+as_user() { HOME=$PWD PATH=$PWD/bin:$BATS_FILE_TMPDIR/bin:$PATH inside bash -c "$1"; }
 
 # cluster PREFIX FIRST SCENARIO: three nodes; see sim_places.py
 cluster() {
@@ -204,6 +205,69 @@ has_hosts() { [ "$(grep -oP '^ +- "\K[^"]+' drill.yml | xargs)" = "$*" ]; }
     knows n1 n3
     follows 1 --hosts n1:9200
     grep "^  !! node n2: .*Host key verification failed; .*; the command was: ssh .* n2 'systemctl show " said
+}
+
+@test "pods that give no sign of it are found by asking Kubernetes, in the namespace of the context if need be" {
+    pods 10.77.0 '"node": {"build_type": "tar"}'
+    rm sim/need-auth
+    touch sim/namespaced
+    mkdir bin
+    cat > bin/kubectl << 'END'
+#!/bin/bash
+case $* in
+    "config current-context") echo lab ;;
+    "config view "*--context=lab*) cat namespace ;;
+    "proxy "*) ln -s "$PWD/api" "${2#*=}" && exec sleep infinity ;;
+esac
+END
+    chmod +x bin/kubectl
+    as_user 'rejoin init --hosts 10.77.0.11 -o other.yml' | grep 'if the nodes are pods: .*forbidden'
+    printf logs > namespace
+    follows 1 --hosts 10.77.0.11
+    grep -F 'namespace: logs' drill.yml
+}
+
+# The real ssh starts a real sshd for each login, as inetd would. Its home folder is long, and does not exist.
+real_logins() {
+    [ -x /usr/sbin/sshd ] || skip "sshd is not installed"
+    awk -F: -v OFS=: '$3 == 0 { $6 = "/home/firstname.lastname@corp.example.com"; $7 = "/bin/sh" } 1' /etc/passwd > passwd
+    inside sh -ec 'mount --bind passwd /etc/passwd; mount -t tmpfs none /run; mkdir /run/sshd /run/tmp'
+    ssh-keygen -q -t ed25519 -N '' -f key
+    mkdir bin
+    printf '#!/bin/sh\nexec %s -F %s "$@"\n' "$(command -v ssh)" "$PWD/ssh_config" > bin/ssh
+    printf '#!/bin/sh\n' > bin/sudo
+    # shellcheck disable=SC2016 # the script expands it
+    printf '#!/bin/sh\ncat %s/sim/pid-n${HOST#10.77.0.1}\n' "$PWD" > bin/systemctl
+    cat > bin/host << END
+#!/bin/sh
+echo "\$1" >> $PWD/logins
+exec /usr/sbin/sshd -i -f /dev/null -h $BATS_FILE_TMPDIR/host-key -oStrictModes=no -oAuthorizedKeysFile=$PWD/key.pub \\
+    "-oSetEnv=HOST=\$1 PATH=$PWD/bin:/usr/bin:/bin"
+END
+    chmod +x bin/*
+    printf '%s\n' "IdentityFile $PWD/key" "UserKnownHostsFile $PWD/known_hosts" "ProxyCommand $PWD/bin/host %h" \
+        'KexAlgorithms curve25519-sha256' "$@" > ssh_config
+}
+
+@test "the plan logs in with any home folder and with settings for a terminal, and init stores no host key" {
+    cluster n 1 '{}'
+    real_logins 'StrictHostKeyChecking accept-new' 'RemoteCommand tmux' 'RequestTTY force'
+    as_user 'rejoin init --hosts 10.77.0.11 -o drill.yml' | grep 'shows no Java process'
+    [ ! -s known_hosts ]
+    rm logins
+    as_user 'TMPDIR=/run/tmp rejoin check drill.yml --connect && rmdir /run/tmp'
+    [ "$(wc -l < logins)" -eq 3 ]
+}
+
+@test "the plan uses the user's own shared connections, which may be the only way in" {
+    cluster n 1 '{}'
+    real_logins 'ControlPath /run/tmp/%h'
+    knows 10.77.0.1{1,2,3}
+    for host in 10.77.0.1{1,2,3}; do as_user "ssh -MfN $host" &> /dev/null; done
+    rm key
+    follows 1 --hosts 10.77.0.11
+    grep 'shows no Java process' said
+    [ "$(wc -l < logins)" -eq 3 ]
 }
 
 @test "each host has a certificate for its own name, and the user gives an address" {

@@ -4,53 +4,7 @@
 # shellcheck disable=SC2154 # bats's
 load ../common/ssh
 load ../common/sim_common.bash
-
-setup() {
-    cd "$BATS_TEST_TMPDIR" || return 1
-    export DOCKER_HOST=unix:///nonexistent
-    # without a configuration, the real one asks port 8080 of this machine
-    mkdir bin
-    printf '#!/bin/sh\necho "no configuration" >&2; exit 1\n' > bin/kubectl
-    chmod +x bin/kubectl
-    PATH=$PWD/bin:$PATH
-}
-
-teardown() {
-    [ -z "${engine_pid:-}" ] || kill "$engine_pid" 2> /dev/null || true
-    [ -z "${nodes_pid:-}" ] || { kill "$nodes_pid" && wait "$nodes_pid"; } 2> /dev/null || true
-}
-
-# nodes JSON: starts them; tests/fake/described.py says what JSON may have
-nodes() {
-    mkdir nodes
-    python3 "$BATS_TEST_DIRNAME/../../fake/described.py" nodes "$1" > nodes/said 2>&1 3>&- &
-    nodes_pid=$!
-    wait_for test -e nodes/ready
-}
-
-port() { cat "nodes/$1"; }
-
-# finds TEXT... [-- ARG...]: init with es1's address makes a plan, and prints each TEXT
-finds() {
-    local texts=() text
-    while (($#)) && [[ $1 != -- ]]; do texts+=("$1"); shift; done
-    run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:2}"
-    echo "$output"
-    cat plan.yml
-    [ "$status" -eq 0 ]
-    for text in "${texts[@]}"; do [[ $output == *"$text"* ]]; done
-    rejoin check plan.yml > /dev/null
-}
-
-# refuses STATUS TEXT [ARG...]: one line says why, and there is no plan
-refuses() {
-    run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:3}"
-    echo "$output"
-    [ "$status" -eq "$1" ]
-    [ "${#lines[@]}" -eq 1 ]
-    [[ $output == *"$2"* ]]
-    [ ! -e plan.yml ]
-}
+load survey_common
 
 # --- services
 
@@ -68,9 +22,9 @@ refuses() {
     for unit in supervisor actions.runner.acme-elasticsearch.es1 search; do
         nodes "{\"es1\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.1\"},
                 \"es2\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.2\"}, \"es3\": {\"group\": \"/system.slice/$unit.service\", \"ip\": \"10.9.0.3\"}}"
-        refuses 3 "the nodes run in the service $unit, which may also run other programs. To write a draft"
+        refuses 3 "the nodes run in the service $unit, which may also run other programs (the host of node es1 did not say"
         [[ $output == *'add --set cluster.driver=command' ]]
-        finds "!! the nodes run in the service $unit, which may also run other programs; if it runs only the node, replace SERVICE" \
+        finds "!! the nodes run in the service $unit, which may also run other programs" "if it runs only the node, replace SERVICE" \
             -- --set cluster.driver=command
         grep -F "stop: [$SSH_OF_INIT"', "{node}", "sudo -n systemctl stop SERVICE"]' plan.yml
         [ "$(grep -c "systemctl.*$unit" plan.yml)" -eq 0 ]
@@ -82,7 +36,7 @@ refuses() {
 
 @test "one service never stands for two nodes" {
     nodes '{"es1": {}, "es2": {}, "es3": {}}'
-    finds '!! several nodes run on one host' 'if the service of es1 is not called elasticsearch@es1, correct the plan'
+    finds '!! this plan assumes that each node is the systemd service elasticsearch@{node}'
     grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
 }
 
@@ -118,15 +72,6 @@ refuses() {
     refuses 3 "the nodes are containers that rejoin cannot stop yet"
 }
 
-# engine CONTAINER...: see sim_engine.py
-engine() {
-    touch nodes/plan.yml nodes/up-{es1,es2,es3}
-    python3 "$BATS_TEST_DIRNAME/../../fake/sim_engine.py" nodes engine "$@" > engine.said 2>&1 3>&- &
-    engine_pid=$!
-    wait_for test -S engine
-    export DOCKER_HOST=unix://$PWD/engine
-}
-
 @test "the control group '/' is that of containers and of services: an address of a container decides" {
     local each='"build": "rpm", "group": "/"'
     nodes "{\"es1\": {$each, \"at\": \"127.0.0.11\"}, \"es2\": {$each, \"at\": \"127.0.0.12\"}, \"es3\": {$each, \"at\": \"127.0.0.13\"}}"
@@ -154,8 +99,8 @@ engine() {
 @test "services that were unpacked, with control groups v1: a plan for services, which says that it is unknown" {
     local each='"build": "tar", "group": "/"'
     nodes "{\"es1\": {$each}, \"es2\": {$each}, \"es3\": {$each}}"
-    finds "; deployed as services" '!! the nodes do not report whether they run as services or containers, so this plan assumes services.' \
-        'If they are containers: docker: the engine at unix:///nonexistent does not respond'
+    finds "; deployed as services" '!! this plan assumes that each node is the systemd service' \
+        'if the nodes are containers: docker: the engine at unix:///nonexistent does not respond'
     grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
 }
 
@@ -390,9 +335,9 @@ END
     local hosts
     hosts=es1:$(port es1),es2:$(port es2),es3:$(port es3)
     run rejoin init --hosts "$hosts" -o plan.yml "${names[@]}"
-    [[ $status -eq 3 && ${lines[-1]} == "    rejoin init "*" --set cluster.driver=command" ]]
+    [[ $status -eq 3 && ${lines[-1]} == *unix:///nonexistent*" --set cluster.driver=command" ]]
     finds "; deployed as containers" -- "${names[@]}" --set cluster.driver=command
-    grep -F "stop: [$SSH_OF_INIT"', "{host}", docker, stop, "container-of-{node}"]' plan.yml
+    grep -F "stop: [$SSH_OF_INIT"', "{host}", "docker stop container-of-{node}"]' plan.yml
 }
 
 @test "addresses that were given for each node are kept" {

@@ -11,6 +11,9 @@ set_environment() {
     export RES_OPTIONS=attempts:0
     # What the collector notes of its runs (collector/safety/heal/trust.h) stays out of the user's home folder.
     export XDG_STATE_HOME=$BATS_SUITE_TMPDIR/state
+    # init must not ask the user's own container engine or Kubernetes.
+    export DOCKER_HOST=unix:///nonexistent KUBECONFIG=/nonexistent
+    unset KUBERNETES_SERVICE_HOST
 }
 
 setup_suite() { set_environment; }

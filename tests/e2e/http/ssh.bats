@@ -28,7 +28,7 @@ echo "\$1" >> $PWD/logins
 exec $sshd -i -f /dev/null -h $PWD/host-key -oStrictModes=no -oAuthorizedKeysFile=$PWD/key.pub \\
     -oSetEnv=HOME=$PWD -oForceCommand=$PWD/shell
 END
-    # The first ControlPath counts, so the socket is not in the user's home.
+    # The first ControlPath counts, so that teardown can close the connections.
     cat > bin/ssh << END
 #!/bin/sh
 exec $(command -v ssh) -F /dev/null -i $PWD/key -oUserKnownHostsFile=$PWD/known_hosts -oControlPath=$PWD/%h.socket \\

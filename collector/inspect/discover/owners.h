@@ -1,0 +1,21 @@
+/* owners: asks the host of each node which service or container owns the node's process. */
+#ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_OWNERS_H
+#define REJOIN_COLLECTOR_INSPECT_DISCOVER_OWNERS_H
+
+#include "collector/inspect/discover/login.h"
+
+struct owners {
+	enum hosting hosting; /* HOSTING_NONE: no host has told */
+	/* The service or container of each node, up to the first one whose host did not tell. */
+	plan_settings names;
+	char *engine;	     /* the command that manages the containers: "sudo -n podman" */
+	struct err unknown;  /* why a host did not tell */
+	struct err obstacle; /* why stopping an owner would be wrong */
+};
+
+/* Gives up at the first host that does not tell, because each failed login takes time, and several
+ * may get the user locked out. *ret_owners must be {0}. */
+void owners_ask(const struct survey *found, const struct login *login, struct owners *ret_owners);
+void owners_done(struct owners *owners);
+
+#endif
