@@ -207,6 +207,22 @@ void owners_ask(const struct survey *found, const struct login *login, struct ow
 	}
 }
 
+bool owners_are_containers_here(const struct survey *found)
+{
+	const struct login here = {.by = LOGIN_NONE};
+	mem_auto char *output = login_run(&here, NULL, PROCESSES_SCRIPT, &(struct err)ERR_INIT);
+	struct inquiry inquiry = {.found = found};
+	bool are_here = true;
+
+	processes_read(output ? output : "", &inquiry.processes);
+	vec_for (node, &found->hosts) {
+		inquiry.node = node;
+		are_here &= has_jvm_in(&inquiry, "");
+	}
+	processes_done(&inquiry.processes);
+	return are_here;
+}
+
 void owners_done(struct owners *owners)
 {
 	plan_map_done(&owners->names);

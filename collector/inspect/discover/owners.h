@@ -18,4 +18,8 @@ struct owners {
 void owners_ask(const struct survey *found, const struct login *login, struct owners *ret_owners);
 void owners_done(struct owners *owners);
 
+/* Does a container on this machine have a JVM with the pid of each node? Any user can see that,
+ * also without access to the engine. */
+bool owners_are_containers_here(const struct survey *found);
+
 #endif

@@ -8,6 +8,7 @@
 #include "collector/inspect/discover/engines.h"
 #include "collector/inspect/discover/given.h"
 #include "collector/inspect/discover/members.h"
+#include "collector/inspect/discover/owners.h"
 #include "collector/inspect/discover/pods.h"
 #include "collector/inspect/discover/reach.h"
 #include "collector/inspect/discover/unreached.h"
@@ -188,8 +189,9 @@ static void find_hosting(struct survey_run *run)
 		find_pods(run);
 	else
 		known = ask_platforms(run);
-	if (known)
-		found->hosting = known;
+	if (!known && found->engine_failure == ENGINE_NOT_ASKED && !found->signs.containers)
+		found->signs.containers = owners_are_containers_here(found);
+	found->hosting = known ? known : signs_likely_hosting(&found->signs, found->product);
 	found->is_hosting_assumed = !known;
 	run->reach.hosting = found->hosting;
 	if (found->hosting == HOSTING_PODS)

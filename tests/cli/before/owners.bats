@@ -156,6 +156,17 @@ containers() {
     DOCKER_HOST=unix:///nonexistent refuses 3 unix:///nonexistent
 }
 
+@test "this machine's processes show that the nodes are containers of the engine that cannot be asked" {
+    on_hosts '"build": "tar", "pid": 76'
+    stand_in grep "[[ \$* == */proc/* ]] || exec $(command -v grep) \"\$@\"
+        cd here && $(command -v grep) \"\$1\" \"\$2\" proc/*/* | sed 's|^|/|'"
+    process here 707 1 java "/machine.slice/libpod-$ID.scope/container" 76
+    refuses 3 'the nodes are containers that rejoin cannot stop yet: docker: the engine at unix:///nonexistent'
+    [ ! -e logins ]
+    process here 707 1 java "/machine.slice/libpod-$ID.scope/container" 1
+    finds 'deployed as services'
+}
+
 @test "for containers that the driver refuses, init offers a draft with commands" {
     nodes '{"es1": {"build": "tar"}, "es2": {"build": "tar"}, "es3": {"build": "tar"}}'
     engine es{1=es1,2=es2,3=es3},@com.docker.swarm.task=1
