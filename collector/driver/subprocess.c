@@ -320,24 +320,28 @@ bool subprocess_worked(const struct subprocess_result *result)
 }
 
 /* What programs say if they refuse before they do anything. */
-static const char *const refusals[] = {"ssh: connect to host*",
-				       "ssh: Could not resolve hostname *",
-				       "*Permission denied (*).",
-				       "Host key verification failed.",
-				       "sudo: a password is required",
-				       "sudo: a terminal is required *",
-				       "sudo: no tty present *",
-				       "sudo: sorry, you must have a tty *",
-				       "sudo: *: command not found",
-				       "* is not in the sudoers file*",
-				       "Sorry, user * is not allowed to execute *",
-				       "Failed to *: Unit * not loaded.",
-				       "Failed to *: Interactive authentication required.",
-				       "Failed to *: Access denied",
-				       "Error from server (Forbidden): *",
-				       "Error from server (NotFound): *",
-				       "Error response from daemon: No such container: *",
-				       NULL};
+static const struct {
+	const char *pattern;
+	enum failure_cause cause;
+} refusals[] = {
+	{"ssh: connect to host*", FAILURE_NO_CONNECTION},
+	{"ssh: Could not resolve hostname *", FAILURE_UNKNOWN_HOST},
+	{"*Permission denied (*).", FAILURE_CREDENTIALS},
+	{"Host key verification failed.", FAILURE_HOST_KEY},
+	{"sudo: a password is required", FAILURE_FORBIDDEN},
+	{"sudo: a terminal is required *", FAILURE_FORBIDDEN},
+	{"sudo: no tty present *", FAILURE_FORBIDDEN},
+	{"sudo: sorry, you must have a tty *", FAILURE_FORBIDDEN},
+	{"sudo: *: command not found", FAILURE_NOT_FOUND},
+	{"* is not in the sudoers file*", FAILURE_FORBIDDEN},
+	{"Sorry, user * is not allowed to execute *", FAILURE_FORBIDDEN},
+	{"Failed to *: Unit * not loaded.", FAILURE_NOT_FOUND},
+	{"Failed to *: Interactive authentication required.", FAILURE_FORBIDDEN},
+	{"Failed to *: Access denied", FAILURE_FORBIDDEN},
+	{"Error from server (Forbidden): *", FAILURE_FORBIDDEN},
+	{"Error from server (NotFound): *", FAILURE_NOT_FOUND},
+	{"Error response from daemon: No such container: *", FAILURE_NOT_FOUND},
+};
 
 /* These may accompany a refusal, and prove nothing either way. */
 static const char *const remarks[] = {"",
@@ -347,12 +351,38 @@ static const char *const remarks[] = {"",
 				      "See system logs and *",
 				      NULL};
 
-static bool matches_any(const char *const *patterns, const char *line)
+static bool is_remark(const char *line)
 {
-	for (; *patterns; patterns++)
-		if (fnmatch(*patterns, line, 0) == 0)
+	for (const char *const *pattern = remarks; *pattern; pattern++)
+		if (fnmatch(*pattern, line, 0) == 0)
 			return true;
 	return false;
+}
+
+static enum failure_cause refusal_in(const char *line)
+{
+	for (size_t i = 0; i < sizeof refusals / sizeof *refusals; i++)
+		if (fnmatch(refusals[i].pattern, line, 0) == 0)
+			return refusals[i].cause;
+	return FAILURE_NONE;
+}
+
+enum failure_cause subprocess_failure(const struct subprocess_result *result)
+{
+	enum failure_cause last = FAILURE_NONE;
+
+	if (result->end == SUBPROCESS_TIMED_OUT)
+		return FAILURE_TIMEOUT;
+	if (subprocess_worked(result))
+		return FAILURE_NONE;
+	for (const char *at = result->error_output.s; *at; at += strspn(at, "\r\n")) {
+		mem_auto char *line = mem_strndup(at, strcspn(at, "\r\n"));
+
+		if (!is_remark(line))
+			last = refusal_in(line);
+		at += strlen(line);
+	}
+	return last;
 }
 
 bool subprocess_may_go_on(const struct subprocess_result *result)
@@ -365,9 +395,9 @@ bool subprocess_may_go_on(const struct subprocess_result *result)
 	for (const char *at = result->error_output.s; *at; at += strspn(at, "\r\n")) {
 		mem_auto char *line = mem_strndup(at, strcspn(at, "\r\n"));
 
-		if (matches_any(refusals, line))
+		if (refusal_in(line) != FAILURE_NONE)
 			was_refused = true;
-		else if (!matches_any(remarks, line))
+		else if (!is_remark(line))
 			return true;
 		at += strlen(line);
 	}

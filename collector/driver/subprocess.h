@@ -29,6 +29,8 @@ struct subprocess_result {
 	struct str why;
 };
 bool subprocess_worked(const struct subprocess_result *result); /* true if it exited with 0 */
+/* Returns why the program failed, if it timed out or its error output ends with a known refusal. */
+enum failure_cause subprocess_failure(const struct subprocess_result *result);
 /* True if what a failed program began may go on without it. That is so unless its error output is
  * nothing but a known refusal, as when ssh cannot connect or sudo wants a password. */
 bool subprocess_may_go_on(const struct subprocess_result *result);

@@ -79,6 +79,26 @@ int access_make_sets(const struct access_options *options, plan_texts *ret_sets,
 	return add_credentials(&options->auth, ret_sets, err);
 }
 
+/* Returns NULL if the command line has no credentials. */
+static const char *credential_options(const struct auth *auth)
+{
+	if (auth->user)
+		return auth->password_env ? "--user and --password-env"
+					  : "--user and --password-file";
+	if (auth->api_key_env || auth->api_key_file)
+		return auth->api_key_env ? "--api-key-env" : "--api-key-file";
+	if (auth->bearer_env || auth->bearer_file)
+		return auth->bearer_env ? "--bearer-env" : "--bearer-file";
+	return NULL;
+}
+
+struct http_options access_name_options(const struct access_options *options)
+{
+	return (struct http_options){.ca = options->ca_file ? "--ca" : NULL,
+				     .server_name = options->server_name ? "--server-name" : NULL,
+				     .credentials = credential_options(&options->auth)};
+}
+
 static void replace_text(char **text, const char *value)
 {
 	free(*text);
@@ -89,6 +109,7 @@ void access_override(struct plan_access *access, const struct access_options *op
 {
 	const struct auth *auth = &options->auth;
 
+	access->options = access_name_options(options);
 	if (access_has_credentials(options)) {
 		replace_text(&access->user, auth->user);
 		replace_text(&access->password_env, auth->password_env);

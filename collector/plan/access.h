@@ -12,6 +12,10 @@
  * plan that init writes or run records. ERR_USAGE if a value cannot stand in a plan. */
 int access_make_sets(const struct access_options *options, plan_texts *ret_sets, struct err *err);
 
+/* Returns the names of the given options. Messages use them, since the user has not seen the keys.
+ */
+struct http_options access_name_options(const struct access_options *options);
+
 /* Makes a plan that was read from a recording use the options. Its json stays as it was recorded.
  */
 void access_override(struct plan_access *access, const struct access_options *options);

@@ -126,6 +126,8 @@ int adhoc_plan(const struct adhoc *adhoc, struct plan **ret_plan, struct err *er
 	if (plan_tree_from_json(origin, text, &root, err) == 0)
 		plan_from_root(root, origin, text, strlen(text), (const char *const *)sets.v,
 			       sets.n, ret_plan, err);
+	if (*ret_plan)
+		(*ret_plan)->access.options = adhoc->options;
 	plan_texts_done(&sets);
 	return err->code;
 }

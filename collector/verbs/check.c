@@ -433,6 +433,7 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 
 	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
+		plan->access.options = adhoc->options;
 		verb_warn_of_objective(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
 			check_own_clusters(plan, connects, contact, err);
@@ -496,7 +497,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		code = check_hosts(&adhoc, &contact, err);
 	else if (!code)
 		code = check_plan(args.v[0], &adhoc, connects, &contact, err);
-	contact_done(&contact, err);
+	contact_done(&contact);
 	vec_done(&adhoc.sets);
 	return code;
 }

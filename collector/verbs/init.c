@@ -598,7 +598,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code)
 		code = write_plan(&contact, &args, err);
 	contact_explain(&contact, NULL, err);
-	contact_done(&contact, err);
+	contact_done(&contact);
 	vec_done(&args.adhoc.sets);
 	return code;
 }

@@ -181,6 +181,7 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 		survey_for_run(&args->contact, &args->adhoc, &found, err);
 	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
+		plan->access.options = args->adhoc.options;
 		verb_warn_of_objective(plan);
 		recording->conclude = conclude_drill;
 		code = setup_and_record(plan, recording, err);
@@ -232,7 +233,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	recording.json_progress = strcmp(args.progress, "json") == 0;
 	if (!code)
 		code = run_drill(&args, &recording, err);
-	contact_done(&args.contact, err);
+	contact_done(&args.contact);
 	vec_done(&args.adhoc.sets);
 	return code;
 }

@@ -88,7 +88,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	    adhoc_plan(&args.adhoc, &plan, err) == 0)
 		code = setup_and_record(plan, &recording, err);
 	contact_explain(&contact, plan, err);
-	contact_done(&contact, err);
+	contact_done(&contact);
 	plan_free(plan);
 	free(args.every_set);
 	survey_done(&found);

@@ -70,6 +70,23 @@ int cert_check_key(const char *cert_path, const char *key_path, struct err *err)
 	return err->code;
 }
 
+enum failure_cause cert_failure_of(long verify_result)
+{
+	switch (verify_result) {
+	case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
+	case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
+	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
+	case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
+	case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
+	case X509_V_ERR_CERT_SIGNATURE_FAILURE: /* The CA of another cluster has the same name. */
+		return FAILURE_UNTRUSTED;
+	case X509_V_ERR_CERT_HAS_EXPIRED:
+		return FAILURE_EXPIRED;
+	default:
+		return FAILURE_CERTIFICATE;
+	}
+}
+
 /* ---- names ----------------------------------------------------------------------------------- */
 
 static X509 *parse_pem(const char *pem)

@@ -21,4 +21,7 @@ bool cert_is_for_host(const char *pem, const char *host);
  * The caller frees it. */
 char *cert_choose_name(const char *pem, const char *part);
 
+/* Returns why OpenSSL has rejected a certificate with this X509_V_ERR code. */
+enum failure_cause cert_failure_of(long verify_result);
+
 #endif

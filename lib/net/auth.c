@@ -151,9 +151,11 @@ int auth_check_client_cert(const char *cert_path, const char *key_path, struct e
 
 int auth_check_url(const char *url, struct err *err)
 {
-	if (!address_is_tls(url) && !(str_starts(url, "http://") && address_is_loopback(url)))
-		return err_set(err, ERR_ENV,
-			       "%s: credentials would cross the network unencrypted; use https",
-			       url);
-	return 0;
+	if (address_is_tls(url) || (str_starts(url, "http://") && address_is_loopback(url)))
+		return 0;
+	if (err->code)
+		return err->code;
+	err_set(err, ERR_ENV, "credentials would cross the network unencrypted");
+	err_advise(err, "use https");
+	return err_wrap_url(err, url);
 }

@@ -209,6 +209,7 @@ void http_set_access(struct http *http, const struct http_access *access)
 					    .server_name = mem_strdup(access->server_name),
 					    .keeps_certificate = access->keeps_certificate,
 					    .insecure = access->insecure,
+					    .options = access->options,
 					    .ignores_ca_folder = access->ignores_ca_folder,
 					    .authorization = mem_strdup(access->authorization)};
 }
@@ -227,6 +228,11 @@ void http_set_connect_timeout(struct http *http, int64_t timeout_us)
 const char *http_server_name(const struct http *http)
 {
 	return http->access.server_name;
+}
+
+struct http_options http_options_of(const struct http *http)
+{
+	return http->access.options;
 }
 
 const char *http_own_ca(const struct http *http)

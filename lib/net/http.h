@@ -15,6 +15,12 @@
 struct http; /* all calls of one loop */
 int http_open(struct loop *loop, struct http **ret_http, struct err *err);
 
+/* The command line options with which the user has set parts of the access, for messages. Each is a
+ * string literal such as "--ca", or NULL. */
+struct http_options {
+	const char *ca, *server_name, *credentials;
+};
+
 /* How to reach the servers. http_set_access copies the texts. */
 struct http_access {
 	const char *ca_file;   /* PEM; NULL: the system's */
@@ -32,6 +38,7 @@ struct http_access {
 	 * keep what it has read. The system's file otherwise blocks the loop at each new
 	 * connection. */
 	bool ignores_ca_folder;
+	struct http_options options;
 };
 /* Applies to calls made from now on. */
 void http_set_access(struct http *http, const struct http_access *access);
@@ -44,6 +51,7 @@ void http_set_connect_timeout(struct http *http, int64_t timeout_us);
 const char *http_own_ca(const struct http *http);   /* ca_file; not the system's */
 const char *http_own_cert(const struct http *http); /* cert_file */
 const char *http_server_name(const struct http *http);
+struct http_options http_options_of(const struct http *http);
 const char *http_auth_scheme(const struct http *http); /* "Basic", "ApiKey" or "Bearer" */
 /* Connects to address whenever a URL has this host, as if /etc/hosts said so. address is an IP
  * address or another name. Certificates must still name the host. Applies to calls made from now
@@ -80,7 +88,8 @@ struct http_answer {
 	 * If that one is lost, libcurl silently sends the request again on another; sent_us is
 	 * still that of the first attempt. */
 	int n_connects;
-	const char *why; /* NET_ERROR, TIMEOUT: the reason in words */
+	enum failure_cause cause; /* NET_ERROR, TIMEOUT: the reason, if it is known */
+	const char *why;	  /* NET_ERROR, TIMEOUT: the reason in words */
 	/* PEM, if keeps_certificate is set and the request has made a TLS connection; else NULL.
 	 * Valid as long as body. */
 	const char *certificate;

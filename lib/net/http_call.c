@@ -237,6 +237,7 @@ void http_call_end(struct http_call *call, CURLcode code)
 	curl_multi_remove_handle(call->http->multi, call->easy);
 	call->http->n_added--;
 	answer.why = failure_text(call, code);
+	answer.cause = http_failure_of(call->easy, code, call->why);
 	if (code == CURLE_OPERATION_TIMEDOUT) {
 		answer.result = HTTP_TIMEOUT;
 	} else if (code != CURLE_OK) {
@@ -289,6 +290,7 @@ static void on_wait_over(void *arg)
 {
 	struct http_call *call = arg;
 	const struct http_answer timeout = {.result = HTTP_TIMEOUT,
+					    .cause = FAILURE_TIMEOUT,
 					    .why = "the TLS handshake timed out",
 					    .headers = "",
 					    .body = "",

@@ -1,5 +1,5 @@
 /* http_impl: what http.c (the loop, the sockets, the access) and http_call.c (the calls) share.
- * Nobody else includes it. */
+ * Only the files of http include it. */
 #ifndef REJOIN_LIB_NET_HTTP_IMPL_H
 #define REJOIN_LIB_NET_HTTP_IMPL_H
 
@@ -33,5 +33,7 @@ struct http {
 int http_close_socket(void *arg, curl_socket_t fd);
 /* http_call.c: ends a request. Calls fn, which may free the call. */
 void http_call_end(struct http_call *call, CURLcode code);
+/* http_failure.c: returns why a request has ended with this code and message of libcurl. */
+enum failure_cause http_failure_of(CURL *easy, CURLcode code, const char *message);
 
 #endif

@@ -47,6 +47,7 @@ static void on_due(void *arg)
 	if (answer.status == LOST || answer.status == TOO_LONG) {
 		answer.result = HTTP_NET_ERROR;
 		answer.too_long = answer.status == TOO_LONG;
+		answer.cause = FAILURE_EMPTY_REPLY;
 		answer.why = "Empty reply from server";
 		answer.status = 0;
 	}

@@ -59,6 +59,7 @@ static int64_t latency_us(const struct http_call *call)
 static bool refuse_connection(struct http_call *call)
 {
 	call->answer.result = HTTP_NET_ERROR;
+	call->answer.cause = FAILURE_NO_CONNECTION;
 	call->answer.why = "connection refused";
 	return true;
 }
@@ -69,6 +70,7 @@ static bool finish_or_time_out(struct http_call *call, const struct request *req
 	if (call->answer.status || !call->timeout_us || request->waited_us < call->timeout_us)
 		return call->answer.status != 0;
 	call->answer.result = HTTP_TIMEOUT;
+	call->answer.cause = FAILURE_TIMEOUT;
 	call->answer.why = "timed out";
 	return true;
 }
@@ -178,6 +180,7 @@ static int64_t delay_response(struct http_call *call)
 	if (late_us <= left_us)
 		return late_us;
 	call->answer.result = HTTP_TIMEOUT;
+	call->answer.cause = FAILURE_TIMEOUT;
 	call->answer.why = "timed out";
 	call->answer.status = 0;
 	call->is_accepted_change = false;
@@ -410,6 +413,11 @@ void http_set_server_name(struct http *http, const char *name)
 const char *http_server_name(const struct http *http)
 {
 	return NULL;
+}
+
+struct http_options http_options_of(const struct http *http)
+{
+	return (struct http_options){0};
 }
 
 const char *http_own_ca(const struct http *http)

@@ -36,6 +36,7 @@ enum { ASK_REASON_BYTES = 301 };
 struct ask_answer {
 	bool answered; /* true after a failure too; false after a signal */
 	long status;   /* 0: no answer */
+	enum failure_cause cause;
 	/* What the headers of a refusal tell. */
 	char redirect[200];    /* where to, without the query; "": it is no redirect */
 	const char *dashboard; /* "Kibana" or "OpenSearch Dashboards"; NULL: neither answered */

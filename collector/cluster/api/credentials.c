@@ -3,6 +3,12 @@
 #include "lib/str.h"
 #include <sys/prctl.h>
 
+/* Names the option that the user has typed, or else the key of the plan. */
+static int blame_setting(const char *option, const char *section, const char *key, struct err *err)
+{
+	return option ? err_wrap(err, "%s", option) : err_wrap(err, "%s.%s", section, key);
+}
+
 /* urls are all the servers that http will ask. */
 static int apply_access(const struct plan_access *a, const char *section, const char *const *urls,
 			size_t n_urls, struct http *http, struct err *err)
@@ -19,13 +25,16 @@ static int apply_access(const struct plan_access *a, const char *section, const 
 	bool is_for_probe = !str_same(section, "cluster");
 	char *header;
 	if (a->ca_file && auth_check_ca(a->ca_file, err))
-		return err_wrap(err, "%s.tls.ca", section);
+		return blame_setting(a->options.ca, section, "tls.ca", err);
 	if (a->cert_file && auth_check_client_cert(a->cert_file, a->key_file, err))
-		return err_wrap(err, "client certificate");
+		return is_for_probe ? err_wrap(err, "%s: client certificate", section)
+				    : err_wrap(err, "client certificate");
 	if (auth_header(&auth, &header, err))
-		return err_wrap(err, "%s.auth", section);
+		return blame_setting(a->options.credentials, section, "auth", err);
 	for (size_t i = 0; header && i < n_urls; i++)
 		auth_check_url(urls[i], err);
+	if (is_for_probe)
+		err_wrap(err, "%s", section);
 	if (header || a->cert_file)
 		/* keep the secret out of core dumps and away from other processes */
 		prctl(PR_SET_DUMPABLE, 0);
@@ -36,6 +45,7 @@ static int apply_access(const struct plan_access *a, const char *section, const 
 							    .pin = a->pin,
 							    .server_name = a->server_name,
 							    .insecure = a->insecure,
+							    .options = a->options,
 							    .ignores_ca_folder = is_for_probe,
 							    .authorization = header});
 	vec_for (address, &a->addresses)
@@ -57,8 +67,5 @@ int credentials_apply(const struct plan *plan, struct http *http, struct err *er
 int credentials_apply_to(const struct plan_access *access, const char *section, const char *url,
 			 struct http *http, struct err *err)
 {
-	if (!apply_access(access, section, &url, 1, http, err))
-		return 0;
-	/* Some errors do not say whose credentials they are about. */
-	return str_starts(err->text, section) ? err->code : err_wrap(err, "%s", section);
+	return apply_access(access, section, &url, 1, http, err);
 }

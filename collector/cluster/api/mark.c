@@ -83,20 +83,17 @@ int mark_check(struct http *http, const struct driver *driver, const char *study
 bool mark_blame(struct loop *loop, struct http *http, const char *base_url, struct err *err)
 {
 	json_t *json = ask_json(loop, http, base_url, SETTINGS, BLAME_LIMIT_US), *text;
-	const struct err down = *err;
 	const char *setting, *mark = NULL;
 
 	json_object_foreach (json_object_get(json, "persistent"), setting, text) {
 		if (str_starts(setting, PREFIX))
 			mark = json_string_value(text);
 	}
-	if (mark) {
-		*err = (struct err)ERR_INIT;
-		err_set(err, down.code,
-			"%.450s; another drill is still running, or was killed before it could "
-			"clean up: %.*s",
-			down.text, shown_length(mark), mark);
-	}
+	if (mark)
+		err_advise(err,
+			   "another drill is still running, or was killed before it could clean "
+			   "up: %.*s",
+			   shown_length(mark), mark);
 	json_decref(json);
 	return mark;
 }

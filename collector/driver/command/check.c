@@ -137,16 +137,17 @@ static const char *ssh_destination(const struct command_node *node)
 	return NULL;
 }
 
-static void add_ssh_advice(struct str *text, const char *host, const char *address, const char *why)
+static void add_ssh_advice(struct str *text, const char *host, const char *address,
+			   enum failure_cause cause)
 {
-	if (strstr(why, "Host key verification failed"))
+	if (cause == FAILURE_HOST_KEY)
 		str_addf(text, "; check the host key, and accept it with 'ssh %s true'", host);
-	else if (strstr(why, "Permission denied"))
+	else if (cause == FAILURE_CREDENTIALS)
 		str_addf(text,
 			 "; ssh must log in without a prompt, so install your key with "
 			 "'ssh-copy-id %s'",
 			 host);
-	else if (strstr(why, "Could not resolve hostname") && address)
+	else if (cause == FAILURE_UNKNOWN_HOST && address)
 		str_addf(text, "; add the lines 'Host %s' and 'HostName %s' to ~/.ssh/config", host,
 			 address);
 }
@@ -164,7 +165,7 @@ static void refuse_status(const struct command_node *node, const struct subproce
 		str_addf(&text, "status: %.*s", (int)result->why.n - str_ends(result->why.s, "."),
 			 result->why.s);
 	if (host && result->code == EXIT_SSH)
-		add_ssh_advice(&text, host, process_of(node)->address, result->why.s);
+		add_ssh_advice(&text, host, process_of(node)->address, subprocess_failure(result));
 	command_describe(node, TEMPLATE_STATUS, &command);
 	err_set(err, ERR_ENV, "%s; the command was: %s", text.s, command.s);
 }

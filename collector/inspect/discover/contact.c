@@ -50,6 +50,11 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
 	contact->adhoc = adhoc;
 	contact->typed_hosts = adhoc->hosts;
 	contact->n_typed_sets = adhoc->sets.n;
+	adhoc->options = access_name_options(&contact->access);
+	if (adhoc->hosts && strchr(adhoc->hosts, '@'))
+		return err_set(
+			err, ERR_USAGE,
+			"--hosts: a URL cannot contain credentials; use --user and --password-env");
 	if (access_check(&contact->access, err) ||
 	    access_make_sets(&contact->access, &contact->sets, err))
 		return err->code;
@@ -62,49 +67,8 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
 	return 0;
 }
 
-/* Replaces key where the error names it, but not a longer key, nor one that is being set. */
-static void replace_key(struct err *err, const char *key, const char *option)
+void contact_done(struct contact *contact)
 {
-	const char *at = strstr(err->text, key);
-	mem_auto char *text = NULL;
-
-	if (!at || !strchr(":; ", at[strlen(key)]))
-		return;
-	text = mem_printf("%.*s%s%s", (int)(at - err->text), err->text, option, at + strlen(key));
-	snprintf(err->text, sizeof err->text, "%s", text);
-}
-
-/* Returns NULL if the command line has no credentials. */
-static const char *credential_options(const struct auth *auth)
-{
-	if (auth->user)
-		return auth->password_env ? "--user and --password-env"
-					  : "--user and --password-file";
-	if (auth->api_key_env || auth->api_key_file)
-		return auth->api_key_env ? "--api-key-env" : "--api-key-file";
-	if (auth->bearer_env || auth->bearer_file)
-		return auth->bearer_env ? "--bearer-env" : "--bearer-file";
-	return NULL;
-}
-
-/* The options have become keys of a plan, which the user has never seen. */
-static void name_options(const struct contact *contact, struct err *err)
-{
-	const char *credentials = credential_options(&contact->access.auth);
-
-	if (contact->access.ca_file)
-		replace_key(err, "cluster.tls.ca", "--ca");
-	if (contact->access.server_name)
-		replace_key(err, "cluster.tls.server_name", "--server-name");
-	if (credentials)
-		replace_key(err, "cluster.auth", credentials);
-	else if (str_starts(err->text, "--hosts: "))
-		replace_key(err, "cluster.auth", "--user and --password-env");
-}
-
-void contact_done(struct contact *contact, struct err *err)
-{
-	name_options(contact, err);
 	free(contact->hosts);
 	plan_texts_done(&contact->sets);
 }
@@ -288,16 +252,13 @@ static bool explain_host(const struct contact *contact, const struct plan *plan,
 	return true;
 }
 
-/* Returns the host whose URL begins the error, if it has never answered. Else NULL. */
+/* Returns the host that the error is about, if it has never answered. Else NULL. */
 static const struct plan_host *find_failed_host(const struct plan *plan, const struct err *err)
 {
 	vec_for (cluster, &plan->clusters)
-		vec_for (host, &cluster->hosts) {
-			mem_auto char *prefix = mem_printf("%s: ", host->url);
-
-			if (!host->name && str_starts(err->text, prefix))
+		vec_for (host, &cluster->hosts)
+			if (!host->name && str_same(err->url, host->url))
 				return host;
-		}
 	return NULL;
 }
 

@@ -6,7 +6,7 @@
  *	const struct opt opts[] = {..., ACCESS_OPTS(&contact.access), OPT_END};
  *	... opt_parse(...) ... contact_apply(&contact, &adhoc, err) ...
  *	... after a failure: contact_explain(&contact, plan, err)
- *	... contact_done(&contact, err); */
+ *	... contact_done(&contact); */
 #ifndef REJOIN_COLLECTOR_INSPECT_DISCOVER_CONTACT_H
 #define REJOIN_COLLECTOR_INSPECT_DISCOVER_CONTACT_H
 
@@ -34,7 +34,6 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
  * none yet. */
 bool contact_explain(const struct contact *contact, const struct plan *plan, struct err *err);
 
-/* If err names a key of the plan that an option has set, this puts the option in its place. */
-void contact_done(struct contact *contact, struct err *err);
+void contact_done(struct contact *contact);
 
 #endif

@@ -1,5 +1,4 @@
 #include "collector/inspect/discover/reach.h"
-#include "collector/cluster/api/advice.h"
 #include "collector/cluster/identify.h"
 #include "collector/driver/follow.h"
 #include "collector/inspect/discover/security.h"
@@ -278,9 +277,9 @@ static int try_way(const struct search *s, const struct way *way, struct reach_r
 /* Of several failures, the user needs to hear of a certificate, or else of the node's address. */
 static bool tells_more(const struct way *way, const struct err *why, const struct err *known)
 {
-	if (advice_is_for_other_name(known->text))
+	if (known->cause == FAILURE_OTHER_NAME)
 		return false;
-	return advice_is_for_other_name(why->text) || way->kind == WAY_DIRECT ||
+	return why->cause == FAILURE_OTHER_NAME || way->kind == WAY_DIRECT ||
 	       way->kind == WAY_PUBLISHED;
 }
 
@@ -299,7 +298,8 @@ static void try_ways(const struct search *s, struct reach_result *result)
 		if (!known.code || tells_more(way, &why, &known))
 			known = why;
 		/* Another name for that address would only wait just as long. */
-		if (way->kind == WAY_DIRECT && advice_is_unreachable(why.text))
+		if (way->kind == WAY_DIRECT &&
+		    (why.cause == FAILURE_NO_CONNECTION || why.cause == FAILURE_TIMEOUT))
 			is_address_dead = true;
 	}
 	result->why = known;
@@ -347,7 +347,7 @@ static size_t try_nodes(const struct reach *r, const struct reach_node *nodes, s
 static bool has_other_name(const struct reach_result *results, size_t n)
 {
 	for (size_t i = 0; i < n; i++)
-		if (advice_is_for_other_name(results[i].why.text))
+		if (results[i].why.cause == FAILURE_OTHER_NAME)
 			return true;
 	return false;
 }

@@ -75,12 +75,12 @@ static void send_request(const struct visit *visit, const char *scheme,
 
 static void judge_answer(const struct visit *visit, const struct ask_answer *answer)
 {
-	if (answer->dashboard || *answer->redirect) {
+	if (answer->cause == FAILURE_DASHBOARD || answer->cause == FAILURE_REDIRECT) {
 		advice_refuse(visit->http, visit->url, answer, &visit->security->why_no_node);
 		return;
 	}
 	visit->security->needs_credentials =
-		answer->status == 401 && !plan_access_has_credentials(visit->access);
+		answer->cause == FAILURE_CREDENTIALS && !plan_access_has_credentials(visit->access);
 	visit->security->is_opensearch = answer->is_opensearch;
 }
 
@@ -91,7 +91,7 @@ static bool try_http(const struct visit *visit)
 	bool is_served;
 
 	send_request(visit, "http", &(struct http_access){0}, &answer);
-	is_served = answer.status && !advice_wants_https(&answer);
+	is_served = answer.status && answer.cause != FAILURE_NEEDS_TLS;
 	visit->security->is_plain = is_served;
 	if (is_served)
 		judge_answer(visit, &answer);
@@ -123,16 +123,16 @@ static bool try_https(const struct visit *visit)
 	bool is_untrusted, speaks_tls;
 
 	send_request(visit, "https", &as_given, &answer);
-	is_untrusted = advice_is_untrusted(&answer);
+	is_untrusted = answer.cause == FAILURE_UNTRUSTED;
 	visit->security->needs_ca = is_untrusted && !access->ca_file;
 	/* Look behind a certificate that is not accepted. Such a server does not get the client's.
 	 */
-	if (!answer.status && strstr(answer.why, "certificate") && !advice_wants_cert(&answer))
+	if (failure_is_of_certificate(answer.cause))
 		send_request(visit, "https",
 			     &(struct http_access){.keeps_certificate = true, .insecure = true},
 			     &answer);
-	visit->security->needs_cert = advice_wants_cert(&answer) && !access->cert_file;
-	speaks_tls = is_untrusted || answer.status || advice_wants_cert(&answer);
+	visit->security->needs_cert = answer.cause == FAILURE_CLIENT_CERT && !access->cert_file;
+	speaks_tls = is_untrusted || answer.status || answer.cause == FAILURE_CLIENT_CERT;
 	/* Another name is no cure for a certificate that the user's CA did not sign. */
 	if (!is_untrusted || !access->ca_file)
 		judge_certificate(visit, &answer);

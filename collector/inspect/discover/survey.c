@@ -66,7 +66,7 @@ static int ask_given_hosts(struct survey_run *run, struct err *err)
 			run->reach.from = host->url;
 	}
 	if (!run->reach.from)
-		return err_set(err, run->given_errors[0].code, "%s", run->given_errors[0].text);
+		return err_add(err, &run->given_errors[0]);
 	return 0;
 }
 
@@ -111,7 +111,7 @@ static int list_members(struct survey_run *run, struct err *err)
 		const struct err *why = &run->given_errors[i];
 
 		if (why->code && !is_member_at(run->found, run->given->hosts.v[i].url))
-			return err_set(err, why->code, "%s", why->text);
+			return err_add(err, why);
 	}
 	if (missing.code && is_for_drill(run))
 		return err_set(err, missing.code, "start every node first: %s", missing.text);

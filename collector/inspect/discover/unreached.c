@@ -1,19 +1,14 @@
 #include "collector/inspect/discover/unreached.h"
-#include "collector/cluster/api/advice.h"
 #include "collector/inspect/discover/login.h"
 #include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/security.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
-#include <string.h>
 
 char *unreached_describe(const struct plan_host *node, const struct err *why)
 {
-	const char *advice = strstr(why->text, "; ");
-	size_t n = advice ? (size_t)(advice - why->text) : strlen(why->text);
-
-	return mem_printf("node %s cannot be reached from here (%.*s)", node->name, (int)n,
-			  why->text);
+	return mem_printf("node %s cannot be reached from here (%.*s)", node->name,
+			  err_problem_length(why), why->text);
 }
 
 int unreached_refuse_managed(const struct contact *contact, struct err *err)
@@ -123,12 +118,6 @@ static int refuse_server_name(const struct contact *contact, const struct reach 
 
 /* ---- the cause ------------------------------------------------------------------------------- */
 
-/* The node was reached, but it and rejoin do not accept each other. */
-static bool is_about_access(const struct err *why)
-{
-	return strstr(why->text, "certificate") || strstr(why->text, "(HTTP 40");
-}
-
 int unreached_refuse(const struct contact *contact, const struct reach *r,
 		     const struct survey *found, const struct plan_host *node,
 		     const struct err *why, struct err *err)
@@ -136,15 +125,14 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 	mem_auto char *what = unreached_describe(node, why);
 	const char *address = node->process.address;
 
-	if (advice_is_for_other_name(why->text) && !r->plan->access.server_name)
+	if (why->cause == FAILURE_OTHER_NAME && !r->plan->access.server_name)
 		return err_set(err, ERR_ENV,
 			       "%s; list the URLs of all nodes with --hosts, using the host names "
 			       "in their certificates",
 			       what);
-	if (strstr(why->text, "certificate does not name") &&
-	    is_server_name_of_one_node(contact, r))
+	if (why->cause == FAILURE_OTHER_NAME && is_server_name_of_one_node(contact, r))
 		return refuse_server_name(contact, r, node, err);
-	if (is_about_access(why))
+	if (failure_is_of_access(why->cause))
 		return err_set(err, ERR_ENV, "node %s: %s", node->name, why->text);
 	if (found->hosting == HOSTING_CONTAINERS && !found->no_container)
 		return err_set(err, ERR_ENV,

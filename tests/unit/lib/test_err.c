@@ -63,6 +63,25 @@ static void long_texts_end_in_dots(void **state)
 	assert_string_equal(twice.text + sizeof twice.text - 5, "x...");
 }
 
+static void cause_and_advice_outlive_added_context(void **state)
+{
+	struct err err = {.cause = FAILURE_RESET}, copy = ERR_INIT;
+
+	(void)state;
+	err_set(&err, ERR_ENV, "a; b");
+	assert_int_equal(err_problem_length(&err), strlen("a; b"));
+	err_advise(&err, "wait");
+	err_wrap_url(&err, "http://es1");
+	err_add(&copy, &err);
+	assert_string_equal(copy.text, "http://es1: a; b; wait");
+	assert_string_equal(copy.url, "http://es1");
+	assert_int_equal(err_problem_length(&copy), strlen("http://es1: a; b"));
+	err_wrap(&copy, "%*s", ERR_TEXT_BYTES, "long");
+	assert_int_equal(err_problem_length(&copy), strlen(copy.text));
+	assert_int_equal(copy.cause, FAILURE_RESET);
+	assert_string_equal(copy.url, "");
+}
+
 static void exit_codes(void **state)
 {
 	(void)state;
@@ -79,6 +98,7 @@ int main(void)
 		cmocka_unit_test(callers_add_context),
 		cmocka_unit_test(long_texts_end_in_dots),
 		cmocka_unit_test(one_line),
+		cmocka_unit_test(cause_and_advice_outlive_added_context),
 		cmocka_unit_test(exit_codes),
 	};
 

@@ -47,11 +47,29 @@ static void ssh_may_lose_its_way_before_or_after(void **state)
 	assert_false(may_go_on(255, "drill@es1: Permission denied (publickey).\n"));
 }
 
+static enum failure_cause cause_of(const char *said)
+{
+	return subprocess_failure(
+		&(struct subprocess_result){.code = EXIT_SSH, .error_output.s = (char *)said});
+}
+
+static void the_last_line_gives_the_cause(void **state)
+{
+	(void)state;
+	assert_int_equal(cause_of("Welcome\nme@es1: Permission denied (publickey).\r\n"),
+			 FAILURE_CREDENTIALS);
+	/* A firewall causes this, so another key would not help. */
+	assert_int_equal(cause_of("ssh: connect to host es1 port 22: Permission denied\n"),
+			 FAILURE_NO_CONNECTION);
+	assert_int_equal(cause_of("Host key verification failed.\nBroken pipe\n"), FAILURE_NONE);
+}
+
 int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(a_command_that_was_killed_may_go_on),
 		cmocka_unit_test(a_command_that_was_refused_is_over),
+		cmocka_unit_test(the_last_line_gives_the_cause),
 		cmocka_unit_test(any_other_failure_may_go_on),
 		cmocka_unit_test(ssh_may_lose_its_way_before_or_after),
 	};
