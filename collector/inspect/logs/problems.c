@@ -26,12 +26,12 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 		 .sentence = "had no seed addresses for discovering other nodes",
 		 .advice = "check discovery.seed_hosts, and make sure that its host names resolve",
 		 .line = "master was not discovered using [] from hosts providers",
-		 .signs = {"using [] from hosts providers"}},
+		 .symptom = SYMPTOM_NO_SEEDS},
 	[PROBLEM_UNHEALTHY] = {.name = "failed health check",
 			       .sentence = "failed its data directory health check",
 			       .advice = "look for a full, read-only or broken disk",
 			       .line = "health check of [-] failed",
-			       .signs = {"this node is unhealthy"},
+			       .symptom = SYMPTOM_UNHEALTHY,
 			       .ends_office = true},
 	/* Its line has a length, so signs.c and print_lines.c know it themselves. */
 	[PROBLEM_SLOW_DISK] =
@@ -43,8 +43,7 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 			       .sentence = "had a full disk",
 			       .advice = "free some space",
 			       .line = "No space left on device",
-			       .signs = {"No space left on device", "Disk quota exceeded",
-					 "not enough space on the disk"},
+			       .symptom = SYMPTOM_FULL_DISK,
 			       .ends_office = true},
 	[PROBLEM_UNTRUSTED_CERTIFICATE] =
 		{.name = "untrusted certificate",
@@ -52,35 +51,26 @@ const struct problem_words problem_words[N_PROBLEMS] = {
 			     "certificate",
 		 .advice = "check the CAs that each node trusts, and the names in the certificates",
 		 .line = "exception caught on transport layer: PKIX path building failed",
-		 .signs = {"PKIX path building failed", "not chain with any of the trust anchors",
-			   "signature check failed", "certificate is not trusted",
-			   "did not trust this server", "fatal alert: certificate_unknown",
-			   "fatal alert: unknown_ca", "fatal alert: bad_certificate",
-			   "No subject alternative", "No name matching",
-			   /* OpenSearch's security plugin does not find it in nodes_dn. */
-			   "non-node certificate", "client authentication no longer supported"},
-		 .is_of_transport = true},
+		 .symptom = SYMPTOM_UNTRUSTED_CERTIFICATE},
 	[PROBLEM_EXPIRED_CERTIFICATE] =
 		{.name = "expired certificate",
 		 .sentence = "reported an expired certificate",
 		 .advice = "renew it, because the node cannot open new connections",
 		 .line = "certificate has expired",
-		 .signs = {"CertificateExpiredException", "certificate has expired",
-			   "certificate_expired"}},
+		 .symptom = SYMPTOM_EXPIRED_CERTIFICATE},
 	[PROBLEM_OTHER_CLUSTER] =
 		{.name = "data of another cluster",
 		 .sentence = "logged a failed join, caused by a node that holds data from another "
 			     "cluster",
 		 .advice = "find out which cluster has your data before you wipe any node",
 		 .line = "different cluster uuid",
-		 .signs = {"different cluster uuid", "previously joined a cluster with UUID"}},
+		 .symptom = SYMPTOM_OTHER_CLUSTER},
 	[PROBLEM_CLUSTER_NAME] =
 		{.name = "different cluster.name",
 		 .sentence = "refused to connect to a node with a different cluster.name",
 		 .advice = "give all nodes the same cluster.name",
 		 .line = "handshake failed, mismatched cluster name",
-		 /* The second is that of Elasticsearch 7.0 to 7.3. */
-		 .signs = {"does not match local cluster name", "mismatched cluster name"}},
+		 .symptom = SYMPTOM_CLUSTER_NAME},
 };
 
 size_t problems_error_name_length(const char *error)

@@ -1,22 +1,20 @@
 /* problems: what a node logs again and again while it lasts, and what can keep a cluster from
  * having a master: a full disk, an expired certificate, an error with which it exits.
  *
- * A new one needs a name in past.h, a row in problems.c and its words in scan.c. */
+ * A new one needs a name in past.h, a row in problems.c, a symptom, and its words in scan.c. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PROBLEMS_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_PROBLEMS_H
 
 #include "collector/inspect/logs/past.h"
-
-enum { MOST_PROBLEM_SIGNS = 12 };
+#include "collector/nodelog/symptom.h"
 
 struct problem_words {
 	const char *name;     /* in JSON and in the table */
 	const char *sentence; /* follows the name of the node */
 	const char *advice;
 	const char *line; /* a message that tells of it and of nothing else, for print_lines.h */
-	const char *signs[MOST_PROBLEM_SIGNS]; /* a line with one of these tells of it */
-	bool ends_office;		       /* it can cost a master its office */
-	bool is_of_transport; /* its signs only count in entries about connections between nodes */
+	enum symptom symptom; /* by which a line tells of it */
+	bool ends_office;     /* it can cost a master its office */
 	bool is_exit;	      /* the server exits with an error; fatal.c has the signs */
 };
 extern const struct problem_words problem_words[N_PROBLEMS];

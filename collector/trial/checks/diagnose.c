@@ -1,4 +1,5 @@
 #include "collector/trial/checks/diagnose.h"
+#include "collector/nodelog/symptom.h"
 #include "collector/trial/state.h"
 #include <string.h>
 
@@ -19,50 +20,39 @@ const char *const diagnosis_names[N_DIAGNOSES] = {
 	[DIAGNOSIS_ALONE] = "version",
 };
 
-/* The first rule that matches counts, so causes come before what may follow from them. The texts
- * are Elasticsearch's. OpenSearch has the same ones, except for the word master. */
+/* The first rule that matches counts, so causes come before what may follow from them. */
 static const struct {
 	enum diagnosis diagnosis;
-	const char *line; /* part of a line in the node's log */
+	enum symptom symptom;
 	const char *meaning;
 } rules[] = {
-	{DIAGNOSIS_DISK_FULL, "No space left on device", "its disk is full"},
-	{DIAGNOSIS_LOCKED_DATA, "failed to obtain node lock",
+	{DIAGNOSIS_DISK_FULL, SYMPTOM_FULL_DISK, "its disk is full"},
+	{DIAGNOSIS_LOCKED_DATA, SYMPTOM_LOCKED_DATA,
 	 "its data directory is in use by another process"},
-	{DIAGNOSIS_PORT_IN_USE, "Address already in use", "one of its ports is in use"},
-	{DIAGNOSIS_PORT_IN_USE, "BindHttpException", "its HTTP port cannot be bound"},
-	{DIAGNOSIS_PORT_IN_USE, "BindTransportException", "its transport port cannot be bound"},
-	{DIAGNOSIS_BOOTSTRAP_CHECK, "bootstrap check failure", "a bootstrap check failed"},
-	{DIAGNOSIS_BOOTSTRAP_CHECK, "bootstrap checks failed", "bootstrap checks failed"},
-	{DIAGNOSIS_BAD_SETTING, "unknown setting [",
+	{DIAGNOSIS_PORT_IN_USE, SYMPTOM_PORT_IN_USE, "one of its ports is in use"},
+	{DIAGNOSIS_PORT_IN_USE, SYMPTOM_HTTP_NOT_BOUND, "its HTTP port cannot be bound"},
+	{DIAGNOSIS_PORT_IN_USE, SYMPTOM_TRANSPORT_NOT_BOUND, "its transport port cannot be bound"},
+	{DIAGNOSIS_BOOTSTRAP_CHECK, SYMPTOM_BOOTSTRAP_CHECK, "a bootstrap check failed"},
+	{DIAGNOSIS_BOOTSTRAP_CHECK, SYMPTOM_BOOTSTRAP_SUMMARY, "bootstrap checks failed"},
+	{DIAGNOSIS_BAD_SETTING, SYMPTOM_UNKNOWN_SETTING,
 	 "its configuration contains an unknown setting"},
-	{DIAGNOSIS_BAD_SETTING, "failed to parse value", "a setting has an invalid value"},
-	{DIAGNOSIS_BAD_SETTING, "failed to parse setting", "a setting has an invalid value"},
-	{DIAGNOSIS_MEMORY, "insufficient memory for the Java Runtime",
-	 "there is not enough memory"},
-	{DIAGNOSIS_MEMORY, "Could not reserve enough space", "too little memory for its heap"},
-	/* with its package, since the JVM arguments in the log name the error without it */
-	{DIAGNOSIS_MEMORY, "java.lang.OutOfMemoryError", "its heap is too small"},
-	{DIAGNOSIS_VERSION, "may not join a cluster comprising only nodes of version",
-	 "the other nodes are too new for it"},
-	{DIAGNOSIS_VERSION, "All nodes in the cluster are of a higher major",
-	 "the other nodes are too new for it"},
-	{DIAGNOSIS_VERSION, "Received message from unsupported version",
-	 "the other nodes are too old for it"},
-	{DIAGNOSIS_VERSION, "indexCreatedVersionMajor is in the future",
+	{DIAGNOSIS_BAD_SETTING, SYMPTOM_INVALID_SETTING, "a setting has an invalid value"},
+	{DIAGNOSIS_MEMORY, SYMPTOM_NO_MEMORY, "there is not enough memory"},
+	{DIAGNOSIS_MEMORY, SYMPTOM_HEAP_NOT_RESERVED, "too little memory for its heap"},
+	{DIAGNOSIS_MEMORY, SYMPTOM_HEAP_FULL, "its heap is too small"},
+	{DIAGNOSIS_VERSION, SYMPTOM_NEWER_NODES, "the other nodes are too new for it"},
+	{DIAGNOSIS_VERSION, SYMPTOM_OLDER_NODES, "the other nodes are too old for it"},
+	{DIAGNOSIS_VERSION, SYMPTOM_NEWER_DATA,
 	 "its data directory has been used by a newer version"},
-	{DIAGNOSIS_VERSION, "format is too new. Are you trying to downgrade",
+	{DIAGNOSIS_VERSION, SYMPTOM_NEWER_CONFIG,
 	 "its configuration has been used by a newer version"},
-	{DIAGNOSIS_OTHER_CLUSTER, "belongs to a different cluster",
+	{DIAGNOSIS_OTHER_CLUSTER, SYMPTOM_OTHER_CLUSTER,
 	 "its data directory belongs to another cluster"},
-	{DIAGNOSIS_OTHER_CLUSTER, "different cluster uuid",
-	 "its data directory belongs to another cluster"},
-	{DIAGNOSIS_CLUSTER_NAME, "does not match local cluster name",
+	{DIAGNOSIS_CLUSTER_NAME, SYMPTOM_CLUSTER_NAME,
 	 "the other nodes have a different cluster.name"},
-	{DIAGNOSIS_CLUSTER_NAME, "has a different cluster name",
-	 "the other nodes have a different cluster.name"},
-	{DIAGNOSIS_CERTIFICATE, "CertificateExpiredException", "a certificate has expired"},
-	{DIAGNOSIS_CERTIFICATE, "certificate_expired", "a certificate has expired"},
+	{DIAGNOSIS_CERTIFICATE, SYMPTOM_EXPIRED_CERTIFICATE, "a certificate has expired"},
+	{DIAGNOSIS_CERTIFICATE, SYMPTOM_UNTRUSTED_CERTIFICATE,
+	 "a transport certificate is not trusted"},
 };
 
 /* Adds the log line that contains at, cut to MOST bytes. */
@@ -79,10 +69,10 @@ static void add_log_line(const char *log, const char *at, struct str *ret_text)
 	str_add_n(ret_text, begin, n < MOST ? n : MOST);
 }
 
-static bool explain_if_logged(const char *log, const char *line, const char *meaning,
+static bool explain_if_logged(const char *log, enum symptom symptom, const char *meaning,
 			      struct str *ret_text)
 {
-	const char *at = strstr(log, line);
+	const char *at = symptom_find_line(symptom, log);
 	if (!at)
 		return false;
 	str_add(ret_text, meaning);
@@ -129,9 +119,9 @@ enum diagnosis diagnose(const char *log, const char *others, bool others_up, boo
 			struct str *ret_text)
 {
 	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
-		if (explain_if_logged(log, rules[i].line, rules[i].meaning, ret_text))
+		if (explain_if_logged(log, rules[i].symptom, rules[i].meaning, ret_text))
 			return rules[i].diagnosis;
-	if (explain_if_logged(others, "does not match local cluster name",
+	if (explain_if_logged(others, SYMPTOM_CLUSTER_NAME,
 			      "its cluster.name differs from that of the other nodes", ret_text))
 		return DIAGNOSIS_CLUSTER_NAME;
 	return diagnose_discovery(log, others_up, versions_differ, ret_text);

@@ -20,7 +20,7 @@ enum diagnosis {
 	DIAGNOSIS_DISK_FULL,
 	DIAGNOSIS_BAD_SETTING, /* a setting is unknown or has an invalid value */
 	DIAGNOSIS_MEMORY,      /* too little memory for the JVM, or too small a heap */
-	DIAGNOSIS_CERTIFICATE, /* a transport certificate has expired */
+	DIAGNOSIS_CERTIFICATE, /* a transport certificate has expired, or is not trusted */
 	DIAGNOSIS_VERSION,     /* its version does not go with that of the others, or of its data */
 	/* It finds none of the others, which have another version. Stored as "version", too. */
 	DIAGNOSIS_ALONE,

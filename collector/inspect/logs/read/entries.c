@@ -2,6 +2,7 @@
 #include "collector/inspect/logs/read/members.h"
 #include "collector/inspect/logs/read/signs.h"
 #include "collector/inspect/logs/read/slice.h"
+#include "collector/nodelog/symptom.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -143,23 +144,6 @@ static bool is_preamble(struct log_slice logger)
 	return false;
 }
 
-/* Certificates also fail between a node and its clients, directories and repositories. */
-static bool is_about_transport(struct log_slice logger, struct log_slice message)
-{
-	static const char *const loggers[] = {
-		"NettyTransport",   "Netty4Transport",	      "PeerFinder",
-		"AddressConnector", "NodeConnectionsService", "SecurityRequestHandler"};
-	static const char *const phrases[] = {"transport layer", "TcpChannel", "transport.ssl"};
-
-	for (size_t i = 0; i < sizeof loggers / sizeof *loggers; i++)
-		if (slice_has(logger, loggers[i]))
-			return true;
-	for (size_t i = 0; i < sizeof phrases / sizeof *phrases; i++)
-		if (slice_has(message, phrases[i]))
-			return true;
-	return false;
-}
-
 /* Notes that a node has this entry. Returns what is known of it. */
 static struct entries_head note_head(struct scan *scan, const struct log_head *head,
 				     struct log_slice message)
@@ -169,7 +153,7 @@ static struct entries_head note_head(struct scan *scan, const struct log_head *h
 	if (head->utc_us > node->last_line_us)
 		node->last_line_us = head->utc_us;
 	return (struct entries_head){head->utc_us, node->name, is_preamble(head->logger),
-				     is_about_transport(head->logger, message)};
+				     symptom_is_about_transport(head->logger, message)};
 }
 
 /* Other programs write entries that look alike, but not with these packages. Some distributions

@@ -31,7 +31,7 @@ static const char *const words[] = {
 	"still waiting for {",	      /* a publication is held up */
 	"leader_check] request_id",   /* below "restarting discovery": a check has timed out */
 	"removed from the cluster",   /* the same: the master has refused it */
-	"health check of [",	      /* a problem: see problems.c */
+	"health check of [",	      /* a problem: see nodelog/symptom.c */
 	"node is unhealthy",	      /* the same */
 	"No space left on device",    /* the same */
 	"Disk quota exceeded",	      /* the same */
@@ -39,7 +39,7 @@ static const char *const words[] = {
 	"ExpiredException: NotAfter", /* the same */
 	"certificate has expired",    /* the same */
 	"certificate_expired",	      /* the same */
-	"different cluster uuid",     /* the same */
+	"different cluster",	      /* the same */
 	"joined a cluster with UUID", /* the same */
 	"match local cluster name",   /* the same */
 	"mismatched cluster name",    /* the same */

@@ -134,13 +134,9 @@ static enum past_problem_kind problem_in(const struct scan *scan, struct log_sli
 		*ret_length_us = slice_time_after_us(line, " took [");
 		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
 	}
-	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--) {
-		if (problem_words[kind].is_of_transport && !scan->is_about_transport)
-			continue;
-		for (int i = 0; i < MOST_PROBLEM_SIGNS && problem_words[kind].signs[i]; i++)
-			if (slice_has(line, problem_words[kind].signs[i]))
-				return (enum past_problem_kind)kind;
-	}
+	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
+		if (symptom_is_in_line(problem_words[kind].symptom, line, scan->is_about_transport))
+			return (enum past_problem_kind)kind;
 	return PROBLEM_NONE;
 }
 

@@ -43,6 +43,14 @@ static void what_prevents_a_start_is_said(void **state)
 	expect("Caused by: java.security.cert.CertificateExpiredException: NotAfter: Fri Dec 25\n"
 	       "master not discovered or elected yet\n",
 	       "", DIAGNOSIS_CERTIFICATE, "a certificate has expired: Caused by");
+	expect("[2026-01-02T03:04:05,678][WARN ][o.e.t.TcpTransport] [n1] exception caught on "
+	       "transport layer\n"
+	       "Caused by: PKIX path building failed\n",
+	       "", DIAGNOSIS_CERTIFICATE, "is not trusted: Caused by");
+	expect("[2026-01-02T03:04:05,678][WARN ][o.e.h.AbstractHttpServerTransport] [n1] caught "
+	       "exception while handling client http traffic\n"
+	       "Caused by: Received fatal alert: unknown_ca\n",
+	       "", DIAGNOSIS_NONE, NULL);
 	expect("all is well\n", "here too\n", DIAGNOSIS_NONE, NULL);
 	expect("", "", DIAGNOSIS_NONE, NULL);
 }
