@@ -4,7 +4,7 @@ enum { MAX_NAMES = 10 }; /* in a line */
 
 void ready_take(ready_lines *lines, enum ready_verdict verdict, char *text)
 {
-	vec_push(lines, (struct ready_line){verdict, text});
+	vec_push(lines, (struct ready_line){.verdict = verdict, .text = text});
 }
 
 void ready_drop_from(ready_lines *lines, size_t first)

@@ -20,6 +20,7 @@ struct ready_line {
 		READY_WRONG,	 /* a drill would fail or do harm */
 	} verdict;
 	char *text;
+	size_t remedy_bytes; /* at the end of text; 0: it has no separate remedy */
 };
 typedef VEC(struct ready_line) ready_lines;
 

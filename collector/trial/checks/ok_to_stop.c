@@ -70,6 +70,7 @@ static void look_for_obstacle(struct trial *t)
 	str_done(&t->obstacle.text);
 	str_done(&t->obstacle.leaving_node);
 	t->obstacle.text = found.obstacle;
+	t->obstacle.remedy_bytes = found.remedy_bytes;
 	t->obstacle.leaving_node = found.leaving_node;
 	t->obstacle.limit_us = track_max(t->session->plan->limit.gate_us, found.probing_us);
 	if (!t->has_fault && !runbook_is_in_effect(t))
@@ -83,14 +84,6 @@ static void look_for_obstacle(struct trial *t)
 		anomaly_node_is_leaving(t, found.leaving_node.s);
 	else if (t->state != TRIAL_WATCH && found.verdict == READY_WRONG)
 		give_up_at_obstacle(t);
-}
-
-/* The remedy follows the last semicolon. It only helps once the fault is refused. */
-static int n_before_remedy(const struct trial *t)
-{
-	const char *text = t->obstacle.text.s, *semicolon = strrchr(text, ';');
-
-	return (int)(semicolon ? (size_t)(semicolon - text) : t->obstacle.text.n);
 }
 
 /* Lets some time pass before the next look, or refuses the fault. limits.gate is for the cluster,
@@ -108,8 +101,9 @@ static void wait_for_obstacle(struct trial *t)
 
 		plan_value_add_duration(&limit, limit_us);
 		log_status("%s", "");
-		log_info("waiting for up to %s: %.*s", limit.s, n_before_remedy(t),
-			 t->obstacle.text.s);
+		/* The remedy only helps once the fault is refused. */
+		log_info("waiting for up to %s: %.*s", limit.s,
+			 (int)(t->obstacle.text.n - t->obstacle.remedy_bytes), t->obstacle.text.s);
 	}
 	trial_wait(t, NULL, clock_us() + ASK_AGAIN_US);
 	fail_if_interrupted(t);

@@ -220,13 +220,12 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 	return check->may_pass ? READY_NOT_YET : READY_WRONG;
 }
 
-static void add_risk(struct str *text, const struct checker *checker, const struct check *check,
-		     const struct checker_finding *finding)
+static void add_remedy(struct str *text, const struct checker *checker, const struct check *check,
+		       const struct checker_finding *finding)
 {
 	bool can_allow = check->allow != NEVER_ALLOWED && !checker->is_planless;
 
-	str_addf(text, "%s, so %s; ", finding->text,
-		 finding->consequence ? finding->consequence : check->consequence);
+	str_add(text, "; ");
 	if (is_allowed(checker, check)) {
 		str_addf(text, "the plan accepts this risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
@@ -255,6 +254,7 @@ static void add_line(const struct checker *checker, const struct check *check,
 {
 	vec_auto VEC(const char *) names = {0};
 	struct str text = STR_INIT;
+	str_auto struct str remedy = STR_INIT;
 
 	vec_for (other, &checker->findings) {
 		if (!are_same_finding(checker, check, finding, other))
@@ -277,11 +277,15 @@ static void add_line(const struct checker *checker, const struct check *check,
 		ready_add_list(&text, names.v, names.n);
 		str_add(&text, ": ");
 	}
-	if (finding->kind == FINDING_RISK)
-		add_risk(&text, checker, check, finding);
-	else
-		str_add(&text, finding->text);
+	str_add(&text, finding->text);
+	if (finding->kind == FINDING_RISK) {
+		add_remedy(&remedy, checker, check, finding);
+		str_addf(&text, ", so %s%s",
+			 finding->consequence ? finding->consequence : check->consequence,
+			 remedy.s);
+	}
 	ready_take(lines, verdict_of(checker, check, finding), str_take(&text));
+	lines->v[lines->n - 1].remedy_bytes = remedy.n;
 }
 
 /* ---- running the checks ---------------------------------------------------------------------- */
@@ -435,6 +439,7 @@ struct restart_result restart_check_recheck(struct restart_check *restart_check,
 	if (obstacle) {
 		result.verdict = obstacle->verdict;
 		str_add(&result.obstacle, obstacle->text);
+		result.remedy_bytes = obstacle->remedy_bytes;
 	}
 	ready_done(&lines);
 	return result;

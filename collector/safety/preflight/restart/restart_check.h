@@ -44,6 +44,7 @@ struct restart_result {
 	/* With the last two, one line with the node, the cause, what would happen and the remedy.
 	 */
 	struct str obstacle;
+	size_t remedy_bytes; /* at the end of obstacle */
 	/* What shows that a pod or container goes which the fault has not taken; empty: none does.
 	 */
 	struct str leaving_node;
