@@ -8,29 +8,52 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define IN_FORCE "in force: "
 #define NOT_SET "not set"
-#define HEAP "heap"
 
-/* Programs know the conditions by these names, so they do not change. */
-static enum condition_kind kind_of(const char *what)
+/* Where the statement report_conditions has found a condition. */
+static const struct source {
+	const char *name;
+	const char *prefix; /* Programs know the conditions by these, so they do not change. */
+	enum condition_kind kind;
+	bool is_in_force, is_minor;
+	bool is_kernel_of_nodes;
+} sources[] = {
+	{"other", "", .kind = CONDITION_OTHER},
+	{"nodes", "", .kind = CONDITION_NODES},
+	{"indices", "", .kind = CONDITION_INDICES},
+	{"planned", "set by the plan: ", .kind = CONDITION_PLANNED},
+	{"in_force", "in force: ", .kind = CONDITION_SETTING, .is_in_force = true},
+	{"measurement", "", .is_minor = true},
+	{"node_kernel", "kernel setting: ", .is_minor = true, .is_kernel_of_nodes = true},
+	{"own_kernel", "kernel setting of rejoin's host: ", .is_minor = true},
+};
+
+static const struct source *source_named(const char *name)
 {
-	static const struct {
-		const char *prefix;
-		enum condition_kind kind;
-	} kinds[] = {
-		{IN_FORCE, CONDITION_SETTING},
-		{"kernel setting: net.ipv4.tcp_", CONDITION_SETTING},
-		{"set by the plan: ", CONDITION_PLANNED},
-		{CONDITIONS_JVMS, CONDITION_NODES},
-		{"indices", CONDITION_INDICES},
-		{HEAP, CONDITION_HEAP},
-	};
+	for (size_t i = 0; i < sizeof sources / sizeof *sources; i++)
+		if (str_same(sources[i].name, name))
+			return &sources[i];
+	abort();
+}
 
-	for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
-		if (str_starts(what, kinds[i].prefix))
-			return kinds[i].kind;
-	return CONDITION_OTHER;
+/* Returns a condition without values. */
+static struct compare_condition describe_condition(const struct source *source, const char *name)
+{
+	struct compare_condition condition = {.kind = source->kind,
+					      .what = textf("%s%s", source->prefix, name),
+					      .name = name,
+					      .is_in_force = source->is_in_force,
+					      .is_minor = source->is_minor};
+
+	/* The heap size is stored like a setting, but splits no rows. */
+	if (source->is_in_force && str_same(name, SETTING_HEAP))
+		return (struct compare_condition){
+			.kind = CONDITION_HEAP, .what = "heap", .name = "heap"};
+	if (source->is_in_force && str_same(name, "node.name"))
+		condition.is_minor = true;
+	if (source->is_kernel_of_nodes && str_starts(name, "net.ipv4.tcp_"))
+		condition.kind = CONDITION_SETTING;
+	return condition;
 }
 
 /* Returns the first spelling of the value that any drill has used for this setting. */
@@ -45,39 +68,32 @@ static const char *first_spelling(json_t *spellings, const char *what, const cha
 	return !first || str_same(first, value) ? value : keep_copy(first);
 }
 
-static bool is_in_list(const char *list, const char *value)
-{
-	size_t n = strlen(value);
-
-	for (const char *p = list; p; p = strstr(p, ", ")) {
-		p += p == list ? 0 : 2;
-		if (strncmp(p, value, n) == 0 && (!p[n] || strncmp(p + n, ", ", 2) == 0))
-			return true;
-	}
-	return false;
-}
-
 /* A new condition gets a place for the value of each side. */
-static struct compare_condition *find_or_add_condition(struct conditions *all, const char *what)
+static struct compare_condition *find_or_add_condition(struct conditions *all,
+						       struct compare_condition wanted)
 {
 	struct compare_condition *condition;
 
 	vec_each (condition, &all->all)
-		if (strcmp(condition->what, what) == 0)
+		if (strcmp(condition->what, wanted.what) == 0)
 			return condition;
-	keep_push(&all->all, (struct compare_condition){.kind = kind_of(what), .what = what});
+	keep_push(&all->all, wanted);
 	condition = &all->all.v[all->all.n - 1];
-	while (condition->values.n < all->labels.n)
+	while (condition->values.n < all->labels.n) {
 		keep_push(&condition->values, NULL);
+		keep_push(&condition->parts, (factor_names){0});
+	}
 	return condition;
 }
 
-static void add_value(const char **present, const char *value)
+static void add_value(struct compare_condition *condition, size_t side, const char *value)
 {
-	if (!*present)
-		*present = value;
-	else if (!is_in_list(*present, value))
-		*present = textf("%s, %s", *present, value);
+	const char *present = condition->values.v[side];
+
+	if (factor_has(&condition->parts.v[side], value))
+		return;
+	keep_push(&condition->parts.v[side], value);
+	condition->values.v[side] = present ? textf("%s, %s", present, value) : value;
 }
 
 static size_t find_or_add_side(struct conditions *conditions, const char *label)
@@ -100,23 +116,22 @@ static json_t *load_side(const struct condition_side *side, bool is_cluster, jso
 
 	store_for (row, side->store, SQL_REPORT_CONDITIONS, err, STORE_INT(side->study_id),
 		   STORE_TEXT(is_cluster ? side->label : "")) {
-		const char *what = text_column(row, REPORT_CONDITIONS_WHAT);
+		const struct source *source =
+			source_named(store_text(row, REPORT_CONDITIONS_SOURCE));
+		const char *name = text_column(row, REPORT_CONDITIONS_NAME);
 		const char *value = text_column(row, REPORT_CONDITIONS_VALUE);
 		struct compare_condition *condition;
 
-		if (!what || !value)
+		if (!name || !value)
 			continue;
-		/* It is stored like a setting, but splits no rows. */
-		if (str_same(what, IN_FORCE SETTING_HEAP)) {
-			what = HEAP;
+		condition = find_or_add_condition(to, describe_condition(source, name));
+		if (condition->kind == CONDITION_HEAP)
 			value = textf("%.0f MiB", strtod(value, NULL) / (1 << 20));
-		}
-		condition = find_or_add_condition(to, what);
 		if (condition->kind == CONDITION_SETTING || condition->kind == CONDITION_PLANNED)
-			value = first_spelling(spellings, what, value);
-		add_value(&condition->values.v[place], value);
+			value = first_spelling(spellings, condition->what, value);
+		add_value(condition, place, value);
 		condition->is_set |= store_int(row, REPORT_CONDITIONS_IS_SET) != 0;
-		if (str_starts(what, IN_FORCE))
+		if (condition->is_in_force)
 			json_object_set_new(in_force, conditions_name(condition), json_true());
 	}
 	return in_force;
@@ -136,14 +151,14 @@ static void fill_in_settings(const char *label, const json_t *in_force, struct c
 
 		if (condition->kind == CONDITION_HEAP && !condition->values.v[place])
 			condition->lacks_record = true;
-		if (!str_starts(condition->what, IN_FORCE) || json_object_get(in_force, name))
+		if (!condition->is_in_force || json_object_get(in_force, name))
 			continue;
 		if (!has_tuning && !setting_is_of_elections(name))
 			condition->lacks_record = true;
 		else if (condition->is_set && json_object_size(in_force))
-			add_value(&condition->values.v[place], NOT_SET);
+			add_value(condition, place, NOT_SET);
 		else /* Its version does not have this default, or its nodes told nothing. */
-			add_value(&condition->values.v[place], "-");
+			add_value(condition, place, "-");
 	}
 }
 
@@ -164,7 +179,7 @@ static void keep_differences(struct conditions *conditions)
 				continue;
 			}
 			if (!*value)
-				*value = "-";
+				add_value(condition, i, "-");
 			if (!first)
 				first = *value;
 			differs |= strcmp(*value, first) != 0;
@@ -203,9 +218,7 @@ int conditions_load(const struct condition_side *sides, size_t n, struct conditi
 
 const char *conditions_name(const struct compare_condition *condition)
 {
-	const char *colon = strstr(condition->what, ": ");
-
-	return colon ? colon + 2 : condition->what;
+	return condition->name;
 }
 
 bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other)
@@ -224,20 +237,22 @@ bool conditions_has_two_values(const struct compare_condition *condition)
 	/* A plan that sets nothing differs from one that does. */
 	if (condition->kind == CONDITION_PLANNED)
 		return true;
-	vec_for (value, &condition->values) {
-		if (str_same(*value, CONDITIONS_NOT_RECORDED) || is_in_list(*value, "-"))
+	for (size_t i = 0; i < condition->values.n; i++) {
+		const factor_names *parts = &condition->parts.v[i];
+
+		if (!parts->n || factor_has(parts, "-"))
 			continue;
-		if (first && !str_same(first, *value))
+		if (first && !str_same(first, condition->values.v[i]))
 			return true;
-		first = *value;
+		first = condition->values.v[i];
 	}
 	return false;
 }
 
 bool conditions_has_one_value_each(const struct compare_condition *condition)
 {
-	vec_for (value, &condition->values)
-		if (str_same(*value, "-") || str_same(*value, NOT_SET) || strstr(*value, ", "))
+	vec_for (parts, &condition->parts)
+		if (parts->n != 1 || factor_has(parts, "-") || factor_has(parts, NOT_SET))
 			return false;
 	return !condition->lacks_record;
 }
@@ -297,11 +312,12 @@ static void drop_planned(const struct model *model, struct conditions *condition
 	size_t n_kept = 0;
 
 	factor_known(model, &factors);
-	if (have_same_other_nodes(model))
-		keep_push(&factors, CONDITIONS_JVMS);
-	vec_for (condition, &conditions->all)
-		if (!factor_has(&factors, conditions_name(condition)))
+	vec_for (condition, &conditions->all) {
+		if (condition->kind == CONDITION_NODES && have_same_other_nodes(model))
+			continue;
+		if (!factor_has(&factors, condition->name))
 			conditions->all.v[n_kept++] = *condition;
+	}
 	conditions->all.n = n_kept;
 }
 

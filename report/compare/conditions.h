@@ -30,9 +30,13 @@ enum condition_kind {
 struct compare_condition {
 	enum condition_kind kind;
 	const char *what; /* "version", "poll.fast", "in force: cluster.election.back_off_time" */
+	const char *name; /* the same without "in force: " and the like */
 	/* Of each side: "8.19.0", "3, 4", or "-" if it has none. A setting in force may also be
 	 * "not set", or CONDITIONS_NOT_RECORDED, which is neither a difference nor the same. */
 	VEC(const char *) values;
+	VEC(factor_names) parts; /* of each side: the single values that its text lists */
+	bool is_in_force;	 /* a setting that the nodes have reported */
+	bool is_minor;	   /* It tells how a drill measured, or another condition implies it. */
 	bool is_set;	   /* a setting in force that is not a default in some study */
 	bool lacks_record; /* a setting in force that some study has not recorded */
 };

@@ -57,7 +57,8 @@ static struct wait wait_of(const struct model_trial *trial, const struct limit *
 	return open_s >= 0 ? (struct wait){open_s, false} : (struct wait){late_s, true};
 }
 
-/* The change after a fault of a given length has limits.rejoin, for example. */
+/* The change after a fault of a given length has limits.rejoin, for example. Only the reason,
+ * which is sealed in the recording, says which limit expired. */
 static bool blames_other_limit(const struct model_trial *trial, const struct limit *limit)
 {
 	return trial->reason && strstr(trial->reason, "limits.") &&

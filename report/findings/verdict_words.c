@@ -4,22 +4,29 @@
 
 /* ---- why it has failed ---- */
 
-static void add_reason(struct str *reasons, const char *reason)
+struct reasons {
+	const char *first;
+	const char *others; /* with semicolons between them; NULL: there are none */
+};
+
+static void add_reason(struct reasons *reasons, const char *reason)
 {
-	if (reasons->n)
-		str_add(reasons, "; ");
-	str_add(reasons, reason);
+	if (!reasons->first)
+		reasons->first = reason;
+	else
+		reasons->others =
+			reasons->others ? textf("%s; %s", reasons->others, reason) : reason;
 }
 
 /* Adds "1 of 3 trials WHAT" unless n is 0. */
-static void add_trials(struct str *reasons, size_t n, size_t n_all, const char *what)
+static void add_trials(struct reasons *reasons, size_t n, size_t n_all, const char *what)
 {
 	if (n)
 		add_reason(reasons, textf("%zu of %zu trial%s %s", n, n_all, plural(n_all), what));
 }
 
 static void add_failed_trials(const struct finding_writer *w, const struct outcomes *o,
-			      struct str *reasons)
+			      struct reasons *reasons)
 {
 	size_t n = o->n - o->n_recovered;
 
@@ -34,10 +41,9 @@ static void add_failed_trials(const struct finding_writer *w, const struct outco
 	add_trials(reasons, o->n_instrument_errors, o->n, "could not be measured");
 }
 
-/* Returns all reasons, with semicolons between them. */
-static const char *failure_reasons(const struct finding_writer *w, const struct outcomes *o)
+static struct reasons failure_reasons(const struct finding_writer *w, const struct outcomes *o)
 {
-	struct str reasons = STR_INIT;
+	struct reasons reasons = {0};
 
 	if (w->open_items.n_of[OPEN_ITEM_LEFT])
 		add_reason(&reasons, w->open_items.has_node_left ? "not every node was brought back"
@@ -65,7 +71,14 @@ static const char *failure_reasons(const struct finding_writer *w, const struct 
 	/* Otherwise, it has only counted trials that rejoin could not measure. */
 	if (o->gate.n_of[GATE_FAIL] && verdict_is_failure(w->to->verdicts.worst))
 		add_reason(&reasons, "a requirement was not met");
-	return keep_str(&reasons);
+	return reasons;
+}
+
+static const char *failure_sentence(struct reasons reasons)
+{
+	if (reasons.others)
+		return textf("%s; %s.", reasons.first, reasons.others);
+	return textf("%s.", reasons.first ? reasons.first : "");
 }
 
 /* ---- the sentence on which it rests ---- */
@@ -167,7 +180,8 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 	enum verdict verdict = w->to->verdicts.worst;
 	bool is_trouble = verdict_is_trouble(verdict);
 	const char *state = state_of(w);
-	const char *sentence = phrase_upper_first(is_trouble ? textf("%s.", failure_reasons(w, o))
+	struct reasons reasons = is_trouble ? failure_reasons(w, o) : (struct reasons){0};
+	const char *sentence = phrase_upper_first(is_trouble ? failure_sentence(reasons)
 							     : recovered_sentence(w, o));
 	const char *clause = phrase_lower_first(sentence);
 	enum finding_severity severity = FINDING_FACT;
@@ -187,6 +201,8 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 	w->to->headline.state = state;
 	w->to->headline.tone = tone_of(verdict);
 	w->to->headline.sentence = sentence;
+	w->to->headline.first_reason = reasons.first;
+	w->to->headline.other_reasons = reasons.others;
 }
 
 /* Names the compared rows, or else the drills, that have this verdict, unless all or none do. */
