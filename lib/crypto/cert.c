@@ -4,6 +4,7 @@
 #include "lib/str.h"
 #include <openssl/err.h>
 #include <openssl/pem.h>
+#include <openssl/pkcs12.h>
 #include <openssl/x509v3.h>
 #include <time.h>
 
@@ -33,6 +34,31 @@ int cert_read_end(const char *path, int64_t *ret_end_utc_us, struct err *err)
 	ERR_clear_error(); /* the end of the file counts as one */
 	return n ? 0
 		 : err_set(err, ERR_ENV, "contains no certificate; expected a file in PEM format");
+}
+
+int cert_refuse_binary(const char *path, bool needs_key, struct err *err)
+{
+	BIO *in = BIO_new_file(path, "r");
+	PKCS12 *store = in ? d2i_PKCS12_bio(in, NULL) : NULL;
+	X509 *cert = in && BIO_reset(in) == 0 ? d2i_X509_bio(in, NULL) : NULL;
+	str_auto struct str word = STR_INIT;
+
+	str_add_quoted(&word, path, strlen(path));
+	if (store)
+		err_set(err, ERR_ENV,
+			"expected PEM, got PKCS #12; convert it with: openssl pkcs12 -in %s %s "
+			"-out %s.pem",
+			word.s, needs_key ? "-nodes" : "-nokeys", word.s);
+	else if (cert)
+		err_set(err, ERR_ENV,
+			"expected PEM, got DER; convert it with: openssl x509 -inform DER -in %s "
+			"-out %s.pem",
+			word.s, word.s);
+	PKCS12_free(store);
+	X509_free(cert);
+	BIO_free(in);
+	ERR_clear_error();
+	return err->code;
 }
 
 /* Without this callback, libcrypto would ask for the passphrase on the terminal. */

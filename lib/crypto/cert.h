@@ -21,6 +21,10 @@ bool cert_is_for_host(const char *pem, const char *host);
  * The caller frees it. */
 char *cert_choose_name(const char *pem, const char *part);
 
+/* ERR_ENV, with the command that converts it to PEM, if the file is in PKCS #12 or DER format. The
+ * command only exports a private key if needs_key is set. */
+int cert_refuse_binary(const char *path, bool needs_key, struct err *err);
+
 /* Returns why OpenSSL has rejected a certificate with this X509_V_ERR code. */
 enum failure_cause cert_failure_of(long verify_result);
 

@@ -128,22 +128,29 @@ static int check_readable(const char *path, bool is_secret, struct err *err)
 	return 0;
 }
 
-int auth_check_ca(const char *path, struct err *err)
+static int check_certificate(const char *path, bool needs_key, struct err *err)
 {
 	int64_t end_us;
 
 	if (check_readable(path, false, err))
 		return err->code;
-	return cert_read_end(path, &end_us, err) ? err_wrap(err, "%s", path) : 0;
+	if (cert_refuse_binary(path, needs_key, err) || cert_read_end(path, &end_us, err))
+		return err_wrap(err, "%s", path);
+	return 0;
+}
+
+int auth_check_ca(const char *path, struct err *err)
+{
+	return check_certificate(path, false, err);
 }
 
 int auth_check_client_cert(const char *cert_path, const char *key_path, struct err *err)
 {
 	if (!key_path)
 		key_path = cert_path;
-	if (auth_check_ca(cert_path, err) || check_readable(key_path, false, err))
+	if (check_certificate(cert_path, true, err) || check_readable(key_path, false, err))
 		return err->code;
-	if (cert_check_key(cert_path, key_path, err))
+	if (cert_refuse_binary(key_path, true, err) || cert_check_key(cert_path, key_path, err))
 		return err_wrap(err, "%s", key_path);
 	/* This comes last, because a file without a key need not be kept secret. */
 	return check_readable(key_path, true, err);

@@ -6,7 +6,8 @@
 
 #define WHERE_CA_IS                                                                                \
 	"certs/http_ca.crt in a node's config folder (root-ca.pem in OpenSearch's demo "           \
-	"configuration)"
+	"configuration), or ca.crt in the Secret NAME-es-http-certs-public (ECK) or NAME-certs "   \
+	"(Elastic's chart)"
 
 /* Sets the error. advice may be NULL. */
 static int refuse(struct err *err, const char *problem, const char *advice)

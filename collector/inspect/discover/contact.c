@@ -99,16 +99,37 @@ static void add_needs(struct str *text, const struct security *security)
 	str_add_list(text, needs, n, n);
 }
 
+/* On Kubernetes, the CA is in a Secret, which ECK and Elastic's chart name after the Service. */
+static void add_ca_step(struct remedy *remedy, const struct security *security)
+{
+	const struct defaults *defaults = defaults_of(security);
+	char service[64], namespace[64];
+
+	if (sscanf(security->service_name, "%63[^.].%63[^.].", service, namespace) != 2)
+		remedy_add_step(remedy,
+				"Copy the CA certificate from a node to this directory; its "
+				"default location is %s.",
+				defaults->ca_path);
+	else if (security->is_opensearch)
+		remedy_add_step(
+			remedy,
+			"Copy the CA certificate from its Secret in the namespace %s to ./%s.",
+			namespace, defaults->ca);
+	else
+		remedy_add_step(remedy,
+				"Copy the CA certificate (by default, ca.crt in the Secret %s-%s "
+				"of the namespace %s) to ./%s.",
+				service, str_ends(service, "-es-http") ? "certs-public" : "certs",
+				namespace, defaults->ca);
+}
+
 /* Adds the steps and options for all that is missing, except the scheme. */
 static void add_access(struct remedy *remedy, const struct security *security, bool is_name_in_url)
 {
 	const struct defaults *defaults = defaults_of(security);
 
 	if (security->needs_ca) {
-		remedy_add_step(remedy,
-				"Copy the CA certificate from a node to this directory; its "
-				"default location is %s.",
-				defaults->ca_path);
+		add_ca_step(remedy, security);
 		str_addf(&remedy->options, " --ca %s", defaults->ca);
 	}
 	if (*security->server_name && !is_name_in_url) {
@@ -135,7 +156,7 @@ static void add_access(struct remedy *remedy, const struct security *security, b
 	}
 }
 
-/* Returns the URL with the name of its certificate, if that leads to the same place; else NULL.
+/* Returns the URL with the name of its certificate, if that leads to the same server; else NULL.
  * Unlike --server-name, this also works if each node has a name of its own. The caller frees it. */
 static char *url_with_server_name(const struct contact *contact, const char *url,
 				  const struct security *security)
@@ -145,7 +166,7 @@ static char *url_with_server_name(const struct contact *contact, const char *url
 
 	if (!*security->server_name || !contact->typed_hosts || strchr(contact->typed_hosts, ','))
 		return NULL;
-	return reach_same_place(named, url) ? mem_strdup(named) : NULL;
+	return reach_same_server(url, named) ? mem_strdup(named) : NULL;
 }
 
 /* Has the user given one port of this machine that leads to a Service of Kubernetes? */

@@ -43,6 +43,28 @@ bool reach_same_place(const char *url, const char *other)
 	return address_port(url) == address_port(other) && is_same_machine(url, other);
 }
 
+static bool is_this_machine(const char *url)
+{
+	plan_texts addresses = {0};
+	bool is_own;
+
+	follow_resolve(NULL, url, &addresses);
+	is_own = addresses.n > 0;
+	vec_for (address, &addresses)
+		is_own &= address_is_own(*address);
+	vec_free(&addresses);
+	return is_own;
+}
+
+bool reach_same_server(const char *url, const char *other)
+{
+	if (reach_same_place(url, other))
+		return true;
+	/* A server need not listen on every address of this machine. */
+	return (address_is_loopback(url) || is_this_machine(url)) && is_this_machine(other) &&
+	       security_has_same_certificate(url, other);
+}
+
 bool reach_is_name_of(const char *name, const struct plan_host *node)
 {
 	const char *address = node->process.address;

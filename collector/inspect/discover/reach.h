@@ -45,6 +45,8 @@ int reach_check(const struct reach *r, const char *url, struct err *err);
 
 /* Do both URLs lead to the same address and port? */
 bool reach_same_place(const char *url, const char *other);
+/* The same, or to two addresses of this machine with the same TLS server, which it connects to. */
+bool reach_same_server(const char *url, const char *other);
 /* Does the host name resolve to the node's own address, or to that of its URL? */
 bool reach_is_name_of(const char *name, const struct plan_host *node);
 

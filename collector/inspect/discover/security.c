@@ -182,7 +182,7 @@ static void fetch_certificate(const struct plan_access *access, const char *url,
 	*ret_answer = (struct ask_answer){0};
 	if (visit_open(&visit))
 		send_request(&visit, "https", &as_given, ret_answer);
-	if (!ret_answer->status)
+	if (!ret_answer->status && !access->insecure)
 		str_clear(&ret_answer->certificate);
 	str_done(&ret_answer->body);
 	visit_close(&visit);
@@ -200,6 +200,20 @@ char *security_trusted_name(const struct plan_access *access, const char *url)
 	name = name_in_certificate(&answer, "");
 	str_done(&answer.certificate);
 	return name;
+}
+
+bool security_has_same_certificate(const char *url, const char *other)
+{
+	const struct plan_access unchecked = {.insecure = true};
+	struct ask_answer first, second;
+	bool is_same;
+
+	fetch_certificate(&unchecked, url, &first);
+	fetch_certificate(&unchecked, other, &second);
+	is_same = first.certificate.n && str_same(first.certificate.s, second.certificate.s);
+	str_done(&first.certificate);
+	str_done(&second.certificate);
+	return is_same;
 }
 
 bool security_allows_localhost(const struct plan_access *access, const char *url)

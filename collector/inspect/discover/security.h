@@ -32,4 +32,7 @@ char *security_trusted_name(const struct plan_access *access, const char *url);
 /* Would that node also be accepted at a port of localhost that is forwarded to it? */
 bool security_allows_localhost(const struct plan_access *access, const char *url);
 
+/* Do both servers present the same certificate? It need not be trusted. */
+bool security_has_same_certificate(const char *url, const char *other);
+
 #endif

@@ -94,8 +94,10 @@ static bool is_server_name_of_one_node(const struct contact *contact, const stru
 	const char *name = contact->access.server_name;
 	mem_auto char *host = address_host(r->from);
 
-	return name && given->hosts.n == 1 && address_is_ip(host) &&
-	       !address_is_loopback(r->from) && str_starts(name, given->hosts.v[0].name);
+	if (!name || given->hosts.n != 1 || !str_starts(name, given->hosts.v[0].name))
+		return false;
+	/* A pod is only at a port of this machine while that port is forwarded. */
+	return address_is_loopback(r->from) ? r->hosting != HOSTING_PODS : address_is_ip(host);
 }
 
 static int refuse_server_name(const struct contact *contact, const struct reach *r,
@@ -110,7 +112,8 @@ static int refuse_server_name(const struct contact *contact, const struct reach 
 		"certificate",
 		node->name, name);
 	str_addf(&remedy.hosts, "https://%s:%d", name, address_port(r->from));
-	str_addf(&remedy.options, " --set 'cluster.addresses={%s: \"%s\"}'", name, address);
+	if (!reach_same_server(r->from, remedy.hosts.s))
+		str_addf(&remedy.options, " --set 'cluster.addresses={%s: \"%s\"}'", name, address);
 	remedy_append(&remedy, "Use that name in the URL instead of passing it with --server-name.",
 		      err);
 	return err->code;

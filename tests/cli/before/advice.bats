@@ -283,6 +283,21 @@ END
     [ "$(grep -c server_name drill.yml)" -eq 0 ]
 }
 
+@test "each host has a certificate for its own name, and rejoin runs on one of them" {
+    inside ip address add 10.77.0.11/32 dev lo
+    cluster n 1 '{"cert": "{name}.pem", "also": {"127.0.0.1:9200": "n1", "127.0.0.1:9201": "n1"}}'
+    names '10.77.0.1'{'1 n1','2 n2','3 n3'}
+    knows n1 n2 n3
+    for options in "" "--server-name n1"; do
+        run as_user "rejoin init --hosts localhost:9200 --ca ca.crt $options"
+        [ "${lines[-1]}" = "    rejoin init --hosts https://n1:9200 --ca ca.crt" ]
+    done
+    as_user "${lines[-1]}"
+    # This port is only open on localhost.
+    run as_user "rejoin init --hosts localhost:9201 --ca ca.crt"
+    [[ ${lines[-1]} == *"--server-name n1" ]]
+}
+
 @test "a password without TLS goes only through tunnels" {
     cluster n 1 '{}'
     touch sim/need-auth

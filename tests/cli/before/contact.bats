@@ -189,3 +189,27 @@ pasted() {
     refused 2 "add --cert FILE" run tls.yml --key client.key
     refused 2 "add cluster.tls.cert" check tls.yml --set cluster.tls.key=client.key
 }
+
+@test "a certificate in a binary format gets the command that converts it" {
+    openssl pkcs12 -export -in http_ca.crt -inkey http_ca.key -passout pass: -out 'my ca.p12'
+    refused 3 "--ca: my ca.p12: expected PEM, got PKCS #12" check --hosts "$hosts" --ca 'my ca.p12'
+    bash -c "${output#*with: } -passin pass:"
+    [ "$(grep -c PRIVATE 'my ca.p12.pem')" -eq 0 ]
+    openssl pkcs12 -export -in client.crt -inkey client.key -passout pass: -out client.pfx
+    refused 3 "got PKCS #12" check --hosts "$hosts" --cert client.pfx
+    bash -c "${output#*with: } -passin pass:"
+    cp http_ca.crt clients.pem
+    rejoin check --hosts "$hosts" --ca 'my ca.p12.pem' --cert client.pfx.pem "${access[@]:2}"
+    openssl x509 -in http_ca.crt -outform DER -out ca.cer
+    refused 3 "got DER" check --hosts "$hosts" --ca ca.cer
+    bash -c "${output#*with: }"
+    cmp ca.cer.pem http_ca.crt
+}
+
+@test "on Kubernetes, the advice names the Secret that has the CA" {
+    for secret in logs-es-http-certs-public elasticsearch-master-certs; do
+        new_key pod -addext "subjectAltName=DNS:${secret%-certs*}.prod.svc,IP:127.0.0.1"
+        cat pod.key pod.crt > node.pem
+        refused 3 "ca.crt in the Secret $secret of the namespace prod" check --hosts "$hosts"
+    done
+}
