@@ -28,6 +28,41 @@ bool auth_is_variable(const char *name)
 	       strspn(name, letters) == strlen(name);
 }
 
+/* Editors on Windows begin a file with a byte order mark, and $(cat FILE) keeps it. */
+static const char *after_utf8_mark(const char *text)
+{
+	static const char mark[] = "\xef\xbb\xbf";
+
+	return str_starts(text, mark) ? text + strlen(mark) : text;
+}
+
+/* Replaces the n bytes of a file by its first line, without a byte order mark. PowerShell writes
+ * UTF-16, which is converted. Returns false if such a line is not ASCII. */
+static bool keep_first_line(char *text, size_t n)
+{
+	bool is_big_endian = str_starts(text, "\xfe\xff"), is_ascii = true;
+	size_t n_kept = 0;
+
+	if (is_big_endian || str_starts(text, "\xff\xfe")) {
+		for (size_t at = 2; at + 1 < n && is_ascii; at += 2) {
+			const char *low = is_big_endian ? text + at + 1 : text + at;
+			const char *high = is_big_endian ? text + at : text + at + 1;
+
+			is_ascii = !*high && (unsigned char)*low < 0x80;
+			if (strchr("\r\n", *low))
+				break;
+			text[n_kept++] = *low;
+		}
+	} else {
+		const char *line = after_utf8_mark(text);
+
+		n_kept = strcspn(line, "\r\n");
+		memmove(text, line, n_kept);
+	}
+	explicit_bzero(text + n_kept, n - n_kept);
+	return is_ascii;
+}
+
 static int from_env(const char *name, char **ret_secret, struct err *err)
 {
 	const char *value;
@@ -35,9 +70,9 @@ static int from_env(const char *name, char **ret_secret, struct err *err)
 		return err_set(err, ERR_ENV,
 			       "expected the name of an environment variable, e.g. ES_PASSWORD");
 	value = getenv(name);
-	if (!value || !*value)
+	if (!value || !*after_utf8_mark(value))
 		return err_set(err, ERR_ENV, "environment variable %s is not set", name);
-	*ret_secret = mem_strdup(value);
+	*ret_secret = mem_strdup(after_utf8_mark(value));
 	return 0;
 }
 
@@ -54,10 +89,13 @@ static int from_file(const char *path, bool may_be_open, char **ret_secret, stru
 			"%s: the file is empty or too long; a secret must be 1 to %d bytes", path,
 			MAX_SECRET);
 	} else {
+		ssize_t n;
+
 		secret = mem_alloc(MAX_SECRET + 1);
-		if (read(fd, secret, MAX_SECRET) > 0)
-			secret[strcspn(secret, "\r\n")] = '\0'; /* editors add a line end */
-		if (!*secret)
+		n = read(fd, secret, MAX_SECRET);
+		if (n > 0 && !keep_first_line(secret, (size_t)n))
+			err_set(err, ERR_ENV, "%s: the file is in UTF-16; save it as UTF-8", path);
+		else if (!*secret)
 			err_set(err, ERR_ENV, "%s: the first line is empty; put the secret there",
 				path);
 	}

@@ -151,6 +151,27 @@ static void a_file_is_of_1_to_8192_bytes(void **state)
 	rmdir(folder);
 }
 
+static void a_byte_order_mark_is_not_part_of_the_secret(void **state)
+{
+	char path[] = "/tmp/test_auth.XXXXXX";
+	struct auth file = {.bearer_file = path};
+
+	(void)state;
+	close(mkstemp(path));
+	fill(path, "\xef\xbb\xbfox\r\n", 7, 0600);
+	makes(file, "", "Bearer ox");
+	fill(path, "\xff\xfeo\0x\0\r\0\n\0", 10, 0600);
+	makes(file, "", "Bearer ox");
+	fill(path, "\xfe\xff\0o\0x", 6, 0600);
+	makes(file, "", "Bearer ox");
+	fill(path, "\xff\xfeo\0\n\x01", 6, 0600);
+	refuses(file, "save it as UTF-8", NULL);
+	fill(path, "\xef\xbb\xbf\n", 4, 0600);
+	refuses(file, "first line is empty", NULL);
+	makes((struct auth){.bearer_env = VARIABLE}, "\xef\xbb\xbfox", "Bearer ox");
+	unlink(path);
+}
+
 /* ---- where it may go ------------------------------------------------------------------------ */
 
 static void nothing_goes_in_the_clear(void **state)
@@ -201,6 +222,7 @@ int main(void)
 		cmocka_unit_test(a_secret_cannot_be_a_header_of_its_own),
 		cmocka_unit_test(a_file_is_its_owners_alone),
 		cmocka_unit_test(a_file_is_of_1_to_8192_bytes),
+		cmocka_unit_test(a_byte_order_mark_is_not_part_of_the_secret),
 		cmocka_unit_test(nothing_goes_in_the_clear),
 	};
 
