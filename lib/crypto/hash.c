@@ -1,5 +1,6 @@
 #include "lib/crypto/hash.h"
 #include "lib/mem.h"
+#include <ctype.h>
 #include <endian.h>
 #include <errno.h>
 #include <openssl/evp.h>
@@ -121,4 +122,45 @@ int hash_file_hex(const char *path, char ret_hex[HASH_HEX_SIZE], int64_t *ret_si
 		err_set(err, ERR_ENV, "%s: %s", path, strerror(errno));
 	fclose(file);
 	return err->code;
+}
+
+/* Returns false unless the n bytes are the digits of one hash, with nothing but blanks between. */
+static bool read_digits(const char *text, size_t n, char ret_hex[HASH_HEX_SIZE])
+{
+	size_t n_digits = 0;
+
+	for (size_t i = 0; i < n; i++) {
+		unsigned char c = (unsigned char)text[i];
+
+		if (isspace(c))
+			continue;
+		if (!isxdigit(c) || n_digits == HASH_HEX_SIZE - 1)
+			return false;
+		ret_hex[n_digits++] = (char)tolower(c);
+	}
+	ret_hex[n_digits] = '\0';
+	return n_digits == HASH_HEX_SIZE - 1;
+}
+
+bool hash_read_pasted(const char *text, char ret_hex[HASH_HEX_SIZE])
+{
+	bool is_found = false;
+
+	if (read_digits(text, strlen(text), ret_hex))
+		return true;
+	while (*text) {
+		char hex[HASH_HEX_SIZE];
+		size_t n = 0;
+
+		while (isalnum((unsigned char)text[n]))
+			n++;
+		if (read_digits(text, n, hex)) {
+			if (is_found && strcmp(hex, ret_hex) != 0)
+				return false;
+			memcpy(ret_hex, hex, sizeof hex);
+			is_found = true;
+		}
+		text += n ? n : 1;
+	}
+	return is_found;
 }

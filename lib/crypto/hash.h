@@ -3,6 +3,7 @@
 #define REJOIN_LIB_CRYPTO_HASH_H
 
 #include "lib/err.h"
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
@@ -37,5 +38,10 @@ char *hash_base64(const unsigned char *data, size_t size_bytes);
 /* Hashes a file's content; ret_size gets its size in bytes. ERR_ENV if the file cannot be read. */
 int hash_file_hex(const char *path, char ret_hex[HASH_HEX_SIZE], int64_t *ret_size,
 		  struct err *err);
+
+/* Reads a hash as people paste it: in either case, and either within a line of text or split by
+ * blanks and line breaks. ret_hex gets it in lower case. Returns false unless the text has exactly
+ * one hash. */
+bool hash_read_pasted(const char *text, char ret_hex[HASH_HEX_SIZE]);
 
 #endif

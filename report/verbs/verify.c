@@ -1,5 +1,6 @@
 #include "schema/verify/verify.h"
 #include "lib/cli/out.h"
+#include "lib/keep.h"
 #include "report/archive/archive.h"
 #include "report/findings/integrity.h"
 #include "report/findings/synopsis.h"
@@ -9,13 +10,17 @@
 #include <stdio.h>
 #include <string.h>
 
-static int check_heads(const struct opt_list *heads, struct err *err)
+/* Replaces each value by the hash in it. */
+static int read_heads(struct opt_list *heads, struct err *err)
 {
-	for (size_t i = 0; i < heads->n; i++)
-		if (strlen(heads->v[i]) != HASH_HEX_SIZE - 1 ||
-		    strspn(heads->v[i], "0123456789abcdef") != HASH_HEX_SIZE - 1)
+	for (size_t i = 0; i < heads->n; i++) {
+		char hex[HASH_HEX_SIZE];
+
+		if (!hash_read_pasted(heads->v[i], hex))
 			return err_set(err, ERR_USAGE,
-				       "--head: expected 64 lowercase hexadecimal digits");
+				       "--head: expected one hash of 64 hexadecimal digits");
+		heads->v[i] = keep_copy(hex);
+	}
 	return 0;
 }
 
@@ -338,7 +343,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	int r = opt_parse(verb, opts, argc, argv, &args, err);
 
 	if (!r)
-		r = check_heads(&heads, err);
+		r = read_heads(&heads, err);
 	options.heads = heads.v;
 	options.n_heads = heads.n;
 	for (size_t i = 0; !r && i < key_files.n; i++)

@@ -380,7 +380,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     verify 1 "$OTHER_KEY" small.sqlite --key other.pub
     verify 3 'other.key: not an Ed25519 public key in PEM format' small.sqlite --key other.key
     verify 3 'none.pub: No such file' small.sqlite --key none.pub
-    verify 2 '64 lowercase hexadecimal digits' small.sqlite --head 12ab
+    verify 2 '64 hexadecimal digits' small.sqlite --head 12ab
     verify 3 'no such file' none.sqlite
     head -c 60000 small.sqlite > cut.sqlite
     verify 3 'truncated' cut.sqlite
@@ -489,4 +489,18 @@ polled() {
     [ "$(sqlite3 watch.sqlite "SELECT count(*) FROM metric WHERE metric = 'reelection' AND censored = 0")" -gt 0 ]
     sqlite3 watch.sqlite "UPDATE metric SET lo_us = lo_us + 1 WHERE metric = 'reelection' AND origin = 'fault_issued'"
     verify 1 'derived     DOES NOT HOLD: trial 1 (position 1): the metric reelection' watch.sqlite
+}
+
+@test "a hash is accepted as it is pasted from a ticket" {
+    local line hash text
+    line=$(rejoin sign small.sqlite --name me --decision accepted | grep hash)
+    hash=${line##* }
+    for text in "${hash^^}" " $hash "$'\r' "${hash:0:30}"$'\r\n'"${hash:30}" "$line" $'\xc2\xa0'"\`$hash\`."; do
+        rejoin verify small.sqlite --head "$text"
+    done
+    for text in "${hash}0" "${line%?}" "$hash ${hash//?/0}"; do
+        verify 2 'expected one hash' small.sqlite --head "$text"
+    done
+    run rejoin verify small.sqlite --head "audit hash: ${hash//?/A}"
+    [ "$status" -eq 1 ]
 }
