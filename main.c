@@ -4,6 +4,7 @@
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/cli/wrap.h"
+#include "lib/format/secret.h"
 #include "lib/str.h"
 #include "report/verbs/verbs.h"
 #include <string.h>
@@ -105,6 +106,7 @@ static int refuse(const char *name)
 		log_error("unknown command '%s'; did you mean '%s'?", name, nearest);
 	else
 		log_error("unknown command '%s'; run 'rejoin' for a list of commands", name);
+	opt_print_usage(NULL);
 	return 2;
 }
 
@@ -137,6 +139,8 @@ int main(int argc, char **argv)
 {
 	const char *name = str_base_name(argc > 0 ? argv[0] : "rejoin");
 
+	for (int i = 1; i < argc; i++)
+		secret_note_argument(argv[i]);
 	verb_run_result = report_result;
 	wrap_init(is_verb);
 	for (size_t i = 0; i < N_PROGRAMS; i++)

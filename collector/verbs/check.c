@@ -431,8 +431,9 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 {
 	struct plan *plan = NULL;
 
-	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err) == 0 &&
-	    plan_can_run(plan, err) == 0) {
+	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err)) {
+		contact_advise_hosts(file, err);
+	} else if (plan_can_run(plan, err) == 0) {
 		plan->access.options = adhoc->options;
 		verb_warn_of_objective(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
@@ -485,12 +486,13 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	int code = opt_parse(verb, opts, argc, argv, &args, err);
 
 	if (!code && !args.n && !adhoc.hosts)
-		code = err_set(
-			err, ERR_USAGE,
-			"missing argument; specify a PLAN, or a node, e.g. --hosts localhost:9200");
+		code = err_set(err, ERR_USAGE,
+			       "missing argument; specify a PLAN, or a node, e.g. localhost:9200");
 	if (!code && args.n && adhoc.hosts)
 		code = err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
 			       args.v[0]);
+	if (!code && args.n && contact_is_address(args.v[0]))
+		adhoc.hosts = args.v[0];
 	if (!code)
 		code = contact_apply(&contact, &adhoc, err);
 	if (!code && adhoc.hosts)
@@ -504,16 +506,16 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 
 const struct opt_verb verb_check = {
 	.name = "check",
-	.args = "PLAN | --hosts URL [--connect] [--set KEY=VALUE]...",
+	.args = "PLAN | [--hosts] URL [--connect] [--set KEY=VALUE]...",
 	.summary = "Shows what a plan would do, and whether a cluster is ready to lose a node.",
 	.text = "Lists the clusters and faults, the quorum that each fault leaves, the order of "
 		"the trials, and their duration. --connect checks the cluster itself: nodes, "
 		"health, voters, privileges, and whether a stopped node would come back. With "
-		"--hosts, no plan is needed and the full forecast is printed too, which is useful "
+		"a URL, no plan is needed and the full forecast is printed too, which is useful "
 		"before any restart or upgrade. This command changes nothing, and exits with code "
 		"3 if a check fails.\n",
 	.example = "rejoin check drill.yml --connect\n"
-		   "rejoin check --hosts localhost:9200\n",
+		   "rejoin check localhost:9200\n",
 	.min_args = 0,
 	.max_args = 1,
 	.run = run,

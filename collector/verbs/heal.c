@@ -44,10 +44,12 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (!code && loop_open(&loop, err) == 0 && loop_catch_signals(loop, err) == 0 &&
 	    check_before_sealing(rest.v[0], err) == 0 &&
 	    store_open(rest.v[0], STORE_APPEND, &store, err) == 0 &&
-	    by_hand_check(store, &consent.by_hand, err) == 0 &&
-	    heal_sessions(loop, store, HEAL_ALL, &consent, &n_sessions, err) == 0 &&
-	    n_sessions == 0)
-		out_line("nothing to heal");
+	    by_hand_check(store, &consent.by_hand, err) == 0) {
+		if (heal_sessions(loop, store, HEAL_ALL, &consent, &n_sessions, err) == 0 &&
+		    n_sessions == 0)
+			out_line("nothing to heal");
+		err->omits_usage = true; /* These errors are about the recording. */
+	}
 	/* The nodes are healed even if nobody can read that, so this is only a warning. */
 	if (!out_flush())
 		log_warn("cannot write to standard output");

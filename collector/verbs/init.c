@@ -590,9 +590,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	};
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
 
-	if (!code && !args.adhoc.hosts)
-		code = err_set(err, ERR_USAGE,
-			       "specify a node with --hosts, e.g. --hosts localhost:9200");
+	if (!code)
+		code = contact_take_address(&rest, &args.adhoc, err);
 	if (!code)
 		code = contact_apply(&contact, &args.adhoc, err);
 	if (!code)
@@ -605,16 +604,16 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 
 const struct opt_verb verb_init = {
 	.name = "init",
-	.args = "--hosts URL [-o PLAN]",
+	.args = "[--hosts] URL [-o PLAN]",
 	.summary = "Writes a plan for a running cluster.",
 	.text = "Connects to one node, discovers the others, and detects whether they run as "
 		"containers, pods or services. Nothing in the cluster is changed. If the cluster "
 		"needs TLS or credentials, init prints the command to run instead.\n",
-	.example = "rejoin init --hosts localhost:9200 -o drill.yml\n"
+	.example = "rejoin init localhost:9200 -o drill.yml\n"
 		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
 		   "\\\n"
 		   "    --password-env ES_PASSWORD\n",
 	.min_args = 0,
-	.max_args = 0,
+	.max_args = 1,
 	.run = run,
 };

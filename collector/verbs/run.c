@@ -33,6 +33,12 @@ static int check_args(struct run_args *args, const struct opt_args *rest, struct
 				    : err_set(err, ERR_USAGE,
 					      "specify a PLAN, or use --hosts URL if the nodes run "
 					      "in containers");
+	/* This verb stops nodes, so it does not guess what was meant. */
+	if (!adhoc->hosts && contact_is_address(args->plan))
+		return err_set(err, ERR_USAGE,
+			       "expected a plan, got the address '%s'; write a plan with 'rejoin "
+			       "init', or use --hosts if the nodes run in containers",
+			       args->plan);
 	if (adhoc->driver || adhoc->hosts)
 		return err_set(err, ERR_USAGE, "%s: use either a plan or --hosts, not both",
 			       args->plan);
@@ -185,6 +191,7 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 		verb_warn_of_objective(plan);
 		recording->conclude = conclude_drill;
 		code = setup_and_record(plan, recording, err);
+		err->omits_usage = true; /* These errors are about the cluster or the recording. */
 	}
 	contact_explain(&args->contact, plan, err);
 	plan_free(plan);

@@ -29,10 +29,6 @@ static int check_args(struct watch_args *args, struct err *err)
 {
 	int64_t every_us = 0;
 
-	if (!args->adhoc.hosts)
-		return err_set(
-			err, ERR_USAGE,
-			"specify one or all nodes with --hosts, e.g. --hosts localhost:9200");
 	if (read_duration("for", args->duration, US_PER_S, &args->options.for_us, err) ||
 	    read_duration("settle", args->settle, US_PER_S, &args->options.settle_us, err) ||
 	    read_duration("every", args->every, US_PER_MS, &every_us, err))
@@ -82,8 +78,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	struct survey found = {0};
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
 
-	if (!code && check_args(&args, err) == 0 &&
-	    contact_apply(&contact, &args.adhoc, err) == 0 &&
+	if (!code && contact_take_address(&rest, &args.adhoc, err) == 0 &&
+	    check_args(&args, err) == 0 && contact_apply(&contact, &args.adhoc, err) == 0 &&
 	    survey_for_watch(&contact, &args.adhoc, &found, err) == 0 &&
 	    adhoc_plan(&args.adhoc, &plan, err) == 0)
 		code = setup_and_record(plan, &recording, err);
@@ -98,12 +94,12 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 
 const struct opt_verb verb_watch = {
 	.name = "watch",
-	.args = "--hosts URL [--db FILE] [--for TIME]",
+	.args = "[--hosts] URL [--db FILE] [--for TIME]",
 	.summary = "Records what happens to a cluster, without changing it.",
 	.text = "Use it during an upgrade or an incident: each event is recorded as a trial, and "
 		"so is each quiet hour. It stops on Ctrl-C, or after the time given with --for.\n",
-	.example = "rejoin watch --hosts localhost:9200 --for 2h --db upgrade.sqlite\n",
+	.example = "rejoin watch localhost:9200 --for 2h --db upgrade.sqlite\n",
 	.min_args = 0,
-	.max_args = 0,
+	.max_args = 1,
 	.run = run,
 };

@@ -18,6 +18,8 @@ struct secret {
 };
 
 static VEC(struct secret) secrets;
+/* Each is ":password@". With its delimiters, the password "elastic" does not hide that user. */
+static VEC(char *) typed_passwords;
 
 /* ---- noting ---- */
 
@@ -130,13 +132,50 @@ static void mask_urls(const char *text, size_t n, bool notes, struct str *ret_ma
 	str_add_n(ret_masked, copied, (size_t)(end - copied));
 }
 
-char *secret_without_url_credentials(const char *text)
+static char *without_url_credentials(const char *text, bool notes)
 {
 	struct str masked = STR_INIT;
 
 	str_add(&masked, "");
-	mask_urls(text, strlen(text), true, &masked);
+	mask_urls(text, strlen(text), notes, &masked);
 	return str_take(&masked);
+}
+
+/* ---- arguments ---- */
+
+void secret_note_argument(const char *argument)
+{
+	/* After a blank or a bracket, a colon belongs to a sentence or to YAML. */
+	const char *colon = argument + strcspn(argument, ": {["), *at = strrchr(argument, '@');
+	char *password;
+
+	if (str_starts(colon, "://"))
+		colon += 1 + strcspn(colon + 1, ": ");
+	if (*colon != ':' || colon[1] == ' ' || !at || at <= colon + 1)
+		return;
+	password = mem_strndup(colon, (size_t)(at + 1 - colon));
+	str_on_one_line(password); /* Messages have it in this form. */
+	vec_push(&typed_passwords, password);
+}
+
+char *secret_without_typed_credentials(const char *text)
+{
+	str_auto struct str masked = STR_INIT;
+
+	str_add(&masked, "");
+	while (*text) {
+		size_t n = 0;
+
+		vec_for (password, &typed_passwords)
+			if (str_starts(text, *password) && strlen(*password) > n)
+				n = strlen(*password);
+		if (n)
+			str_add(&masked, ":" MASK "@");
+		else
+			str_add_n(&masked, text, 1);
+		text += n ? n : 1;
+	}
+	return without_url_credentials(masked.s, false);
 }
 
 /* ---- commands ---- */
@@ -401,7 +440,7 @@ static char *mask_after(char *text, const struct lead_in *lead_in, bool notes)
 
 char *secret_without_credentials(const char *text)
 {
-	char *masked = secret_without_url_credentials(text);
+	char *masked = without_url_credentials(text, true);
 
 	for (size_t i = 0; i < sizeof lead_ins / sizeof *lead_ins; i++)
 		masked = mask_after(masked, &lead_ins[i], true);

@@ -24,9 +24,12 @@ void secret_mask_message(struct str *text);
  * masks the values of options and variables whose names suggest a secret. */
 void secret_mask_log(struct str *text);
 
+/* Notes the password of an argument such as [--option=][scheme://]user:password@host. It may have
+ * any characters, because the end of the argument is known. */
+void secret_note_argument(const char *argument);
 /* For rejoin's own messages, which may repeat what the user has typed: returns a copy in which
- * only the credentials of URLs are masked. The caller frees it. */
-char *secret_without_url_credentials(const char *text);
+ * only the credentials of URLs and of those arguments are masked. The caller frees it. */
+char *secret_without_typed_credentials(const char *text);
 /* Returns a copy of text in which credentials are masked, and notes them. The caller frees it. They
  * are those of URLs, and what follows one of the lead_ins of secret.c, such as curl -u, --password
  * or API_TOKEN=. A reference such as $PASSWORD stays, and so does the user of ssh://user@host. JSON

@@ -12,6 +12,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
 
 /* What a new installation of each product has. */
 struct defaults {
@@ -21,6 +23,119 @@ static const struct defaults elasticsearch_defaults = {
 	"http_ca.crt", "/etc/elasticsearch/certs/http_ca.crt", "elastic", "ES_PASSWORD"};
 static const struct defaults opensearch_defaults = {"root-ca.pem", "/etc/opensearch/root-ca.pem",
 						    "admin", "OPENSEARCH_PASSWORD"};
+
+/* ---- the address ----------------------------------------------------------------------------- */
+
+static bool is_file(const char *path)
+{
+	struct stat ignored;
+
+	return lstat(path, &ignored) == 0;
+}
+
+static bool may_be_host_name(const char *word)
+{
+	static const char *const endings[] = {".yml", ".yaml", ".json", ".sqlite"};
+	const char *dot = strrchr(word, '.');
+
+	for (size_t i = 0; dot && i < sizeof endings / sizeof *endings; i++)
+		if (strcasecmp(dot, endings[i]) == 0)
+			return false;
+	return address_is_name(word);
+}
+
+/* True for "es1:9200", "localhost" and "[::1]". A path or more hosts may follow a port. */
+static bool begins_with_endpoint(const char *text)
+{
+	mem_auto char *first = mem_strndup(text, strcspn(text, ",")), *host = address_host(first);
+	const char *colon = strchr(first, ':');
+	size_t n_digits = colon ? strspn(colon + 1, "0123456789") : 0;
+
+	if (strchr(first, ' '))
+		return false;
+	if (address_is_ip(host) || str_same(host, "localhost"))
+		return true;
+	return may_be_host_name(host) && n_digits && strchr("/", colon[1 + n_digits]);
+}
+
+bool contact_is_address(const char *argument)
+{
+	const char *at = strrchr(argument, '@');
+
+	if (is_file(argument))
+		return false;
+	if (address_has_scheme(argument))
+		return true;
+	if (at && memchr(argument, ':', (size_t)(at - argument)))
+		return true;
+	return begins_with_endpoint(at ? at + 1 : argument);
+}
+
+void contact_advise_hosts(const char *argument, struct err *err)
+{
+	if (!is_file(argument) && may_be_host_name(argument))
+		err_advise(err, "if you meant a node, use --hosts %s", argument);
+}
+
+int contact_take_address(const struct opt_args *args, struct adhoc *adhoc, struct err *err)
+{
+	if (!args->n && !adhoc->hosts)
+		return err_set(err, ERR_USAGE,
+			       "missing argument; specify a node, e.g. localhost:9200");
+	if (!args->n)
+		return 0;
+	if (adhoc->hosts)
+		return err_set(err, ERR_USAGE, "unexpected argument '%s'", args->v[0]);
+	if (contact_is_address(args->v[0])) {
+		adhoc->hosts = args->v[0];
+		return 0;
+	}
+	err_set(err, ERR_USAGE, "expected an address such as localhost:9200, got %s'%s'",
+		is_file(args->v[0]) ? "the file " : "", args->v[0]);
+	contact_advise_hosts(args->v[0], err);
+	return err->code;
+}
+
+/* Returns the user of [scheme://]user:password@host. Returns NULL if the text has another form, in
+ * which a secret could be mistaken for a user or a host. The caller frees it. */
+static char *user_in_address(const char *address)
+{
+	const char *user = address_after_scheme(address), *at = strrchr(address, '@');
+	const char *colon = user + strcspn(user, ":/");
+
+	/* The "://" may be a part of the password. */
+	if (user != address && !str_starts(address + strspn(address, "htpsHTPS"), "://"))
+		return NULL;
+	if (*colon != ':' || colon == user || colon + 1 >= at || !at[1])
+		return NULL;
+	if (memchr(user, ',', (size_t)(at - user)))
+		return NULL;
+	return mem_strndup(user, (size_t)(colon - user));
+}
+
+/* They are not used, because ps and the shell's history show them. */
+static int refuse_credentials(const struct contact *contact, struct err *err)
+{
+	const char *address = contact->typed_hosts, *variable = elasticsearch_defaults.variable;
+	mem_auto char *user = user_in_address(address);
+	struct remedy remedy = {.contact = contact};
+
+	err_set(err, ERR_USAGE,
+		"an address cannot contain credentials; use --user and --password-env, or "
+		"--api-key-env");
+	if (!user)
+		return err->code;
+	str_add_n(&remedy.hosts, address, (size_t)(address_after_scheme(address) - address));
+	str_add(&remedy.hosts, strrchr(address, '@') + 1);
+	if (!access_has_credentials(&contact->access)) {
+		remedy_add_step(&remedy, "Export the password as %s.", variable);
+		str_add(&remedy.options, " --user ");
+		str_add_quoted(&remedy.options, user, strlen(user));
+		str_addf(&remedy.options, " --password-env %s", variable);
+	}
+	remedy_append(&remedy, "Remove them from the address.", err);
+	return err->code;
+}
 
 /* ---- the options ----------------------------------------------------------------------------- */
 
@@ -51,13 +166,11 @@ int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err)
 	contact->typed_hosts = adhoc->hosts;
 	contact->n_typed_sets = adhoc->sets.n;
 	adhoc->options = access_name_options(&contact->access);
-	if (adhoc->hosts && strchr(adhoc->hosts, '@'))
-		return err_set(
-			err, ERR_USAGE,
-			"--hosts: a URL cannot contain credentials; use --user and --password-env");
 	if (access_check(&contact->access, err) ||
 	    access_make_sets(&contact->access, &contact->sets, err))
 		return err->code;
+	if (adhoc->hosts && strchr(adhoc->hosts, '@'))
+		return refuse_credentials(contact, err);
 	vec_for (set, &contact->sets)
 		vec_push(&adhoc->sets, *set);
 	if (adhoc->hosts && access_has_tls(&contact->access)) {

@@ -19,14 +19,25 @@ struct contact {
 	bool needs_every_node; /* so one forwarded port of a Service will not be enough */
 
 	const struct adhoc *adhoc;
-	const char *typed_hosts; /* the value of --hosts in argv; NULL: a plan names the hosts */
+	const char *typed_hosts; /* the address or --hosts in argv; NULL: a plan names the hosts */
 	char *hosts;		 /* the same with https://, if the options imply that */
 	size_t n_typed_sets;	 /* adhoc->sets begins with these */
 	plan_texts sets;
 };
 
+/* True if an argument can only be meant as an address, or a list of them: no file has that name,
+ * and it has a scheme or a port, or is localhost or an IP address. Any other word may be a mistyped
+ * plan, which must not lead to a connection or a name lookup. */
+bool contact_is_address(const char *argument);
+/* For a verb without plans: takes its argument, if it has one, as the value of --hosts. ERR_USAGE
+ * unless there is then exactly one such value. */
+int contact_take_address(const struct opt_args *args, struct adhoc *adhoc, struct err *err);
+/* If the argument is not a file but could be a host name, adds to err how to pass one. */
+void contact_advise_hosts(const char *argument, struct err *err);
+
 /* Adds the options to adhoc->sets. With an option for TLS, hosts without a scheme get https://.
- * adhoc then points into contact. ERR_USAGE if the options do not go together. */
+ * adhoc then points into contact. ERR_USAGE if the options do not go together, or if an address
+ * contains credentials. */
 int contact_apply(struct contact *contact, struct adhoc *adhoc, struct err *err);
 
 /* If err is about a host that turned rejoin away, asks that host what it demands (security.h), and

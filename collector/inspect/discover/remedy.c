@@ -1,5 +1,6 @@
 #include "collector/inspect/discover/remedy.h"
 #include "lib/cli/self.h"
+#include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include <stdarg.h>
@@ -9,10 +10,15 @@
 /* A node of this machine may have a port from 9200 on. */
 enum { FIRST_FORWARDED_PORT = 19200 };
 
-static void add_word(struct str *command, const char *word)
+/* Quotes would change a secret, so it is masked first. Returns true if the word has one. */
+static bool add_word(struct str *command, const char *word)
 {
+	mem_auto char *typed = secret_without_typed_credentials(word);
+	mem_auto char *masked = secret_without_credentials(typed);
+
 	str_add(command, " ");
-	str_add_quoted(command, word, strlen(word));
+	str_add_quoted(command, masked, strlen(masked));
+	return !str_same(masked, word);
 }
 
 static bool has_room(const struct err *err, size_t n_bytes)
@@ -107,11 +113,13 @@ void remedy_forward_pod(struct remedy *remedy, const char *url, const char *pod)
 
 /* ---- commands -------------------------------------------------------------------------------- */
 
-static void add_command(struct str *text, const struct remedy *remedy)
+/* Returns true if it has masked a secret. */
+static bool add_command(struct str *text, const struct remedy *remedy)
 {
 	const struct contact *contact = remedy->contact;
 	const char *hosts = contact->typed_hosts;
 	mem_auto char *program = self_command();
+	bool has_secret = false;
 
 	str_addf(text, "  %s", program);
 	for (int i = 0; i < contact->argc; i++) {
@@ -125,20 +133,22 @@ static void add_command(struct str *text, const struct remedy *remedy)
 			str_addf(text, " %.*s", (int)(hosts - word), word);
 			str_add_quoted(text, remedy->hosts.s, remedy->hosts.n);
 		} else {
-			add_word(text, word);
+			has_secret |= add_word(text, word);
 		}
 	}
 	if (remedy->options.n)
 		str_add(text, remedy->options.s);
+	return has_secret;
 }
 
 void remedy_append(struct remedy *remedy, const char *otherwise, struct err *err)
 {
 	struct str command = STR_INIT;
+	bool has_secret = add_command(&command, remedy);
 	size_t n_bytes = 0;
 
-	add_command(&command, remedy);
-	remedy_add_step(remedy, "%s", remedy->steps.n ? "Then run:" : "Run:");
+	remedy_add_step(remedy, "%s%s:", remedy->steps.n ? "Then run" : "Run",
+			has_secret ? " this, after replacing ***" : "");
 	vec_push(&remedy->steps, str_take(&command));
 	vec_for (step, &remedy->steps)
 		n_bytes += strlen("\n  ") + strlen(*step);

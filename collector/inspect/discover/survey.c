@@ -409,6 +409,7 @@ static int check_size(const struct survey *found, const struct adhoc *adhoc, str
 	vec_for (set, &adhoc->sets)
 		if (str_starts(*set, "allow") || str_starts(*set, "factors"))
 			return 0;
+	err->omits_usage = true;
 	if (found->n_eligible == 1)
 		return err_set(err, ERR_USAGE,
 			       "this cluster has one master-eligible node, so no other can take "

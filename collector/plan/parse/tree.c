@@ -53,6 +53,8 @@ int plan_fail(const struct plan_node *at, const char *path, struct err *err, con
 	va_start(ap, fmt);
 	vsnprintf(what, sizeof what, fmt, ap);
 	va_end(ap);
+	if (!err->code)
+		err->omits_usage = at->line != 0;
 	if (at->line)
 		return err_set(err, ERR_USAGE, "%s:%d:%d: %.200s%s%s", at->origin, at->line,
 			       at->col, path, colon, what);

@@ -87,7 +87,7 @@ warns_of_one_voter() {
 @test "it needs either a plan or hosts, and hosts that respond" {
     cluster 3
     run rejoin check --connect
-    [[ $status -eq 2 && $output == *"specify a PLAN, or a node, e.g. --hosts"* ]]
+    [[ $status -eq 2 && $output == *"specify a PLAN, or a node, e.g. localhost"* ]]
     run rejoin check "$sim/plan.yml" --hosts "$first"
     [[ $status -eq 2 && $output == *"use either a plan or --hosts"* ]]
     rm "$sim/up-n1"

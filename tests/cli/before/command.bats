@@ -32,8 +32,8 @@ one() {
     shift
     run rejoin-collector check data/plans/kubectl.yml "$@"
     [ "$status" -eq 2 ]
-    [ "${#lines[@]}" -eq 1 ]
-    [[ $output == *"$line" ]] || { echo "$output" && return 1; }
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
+    [[ ${lines[0]} == *"$line" ]] || { echo "$output" && return 1; }
 }
 
 @test "what a fault lacks, and what stands wrong in a template, is one line" {

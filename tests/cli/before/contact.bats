@@ -213,3 +213,15 @@ pasted() {
         refused 3 "ca.crt in the Secret $secret of the namespace prod" check --hosts "$hosts"
     done
 }
+
+@test "an address with a password leads to a plan" {
+    refused 2 "cannot contain credentials" init "elastic:correct-horse@$hosts" -o first.yml
+    run bash -c "$(grep '^    rejoin ' <<< "$output")"
+    pasted
+    grep -x '  auth: {user: elastic, password_env: ES_PASSWORD}' first.yml
+}
+
+@test "a repeated command has no secret, and is otherwise unchanged" {
+    refused 3 "after replacing ***" init "$hosts" --set "hooks.guard=curl -u 'me:correct-horse' localhost"
+    refused 3 "'study.remarks=ask: me@example.com'" init "$hosts" --set 'study.remarks=ask: me@example.com'
+}

@@ -25,7 +25,7 @@ teardown() {
     [ ! -s "$sim/requests" ] # nothing but questions
     run rejoin init --hosts "$first"
     [ "$status" -eq 2 ]
-    [[ $output == *"sim.yml already exists; choose another name with -o" ]]
+    [[ ${lines[0]} == *"sim.yml already exists; choose another name with -o" ]]
 }
 
 @test "the plan of services works as it was written" {
@@ -114,7 +114,7 @@ END
     done
     run rejoin summery
     [ "$status" -eq 2 ]
-    [[ $output == *"unknown command 'summery'; did you mean 'summary'?" ]]
+    [[ ${lines[0]} == *"unknown command 'summery'; did you mean 'summary'?" ]]
     for near in rum heel; do # what acts on a cluster is never proposed
         run rejoin "$near"
         [ "$status" -eq 2 ]

@@ -44,7 +44,7 @@ refuses() {
     run rejoin init --hosts "${hosts:-localhost:$(port es1)}" -o plan.yml "${@:3}"
     echo "$output"
     [ "$status" -eq "$1" ]
-    [ "${#lines[@]}" -eq 1 ]
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
     [[ $output == *"$2"* ]]
     [ ! -e plan.yml ]
 }

@@ -13,7 +13,7 @@ make_drill() {
     python3 "$cli/common/make-drill.py" "$@"
 }
 
-# refused STATUS TEXT COMMAND...: one line, nothing on stdout.
+# refused STATUS TEXT COMMAND...: one line besides the usage line, and nothing on stdout.
 refused() {
     local status_wanted=$1 text=$2
     shift 2
@@ -21,7 +21,7 @@ refused() {
     echo "$status: $stderr"
     [ "$status" -eq "$status_wanted" ]
     [ -z "$output" ]
-    [ "${#stderr_lines[@]}" -eq 1 ]
+    [ "$(grep -vc '^usage: ' <<< "$stderr")" -eq 1 ]
     [[ $stderr == *"$text"* ]]
 }
 

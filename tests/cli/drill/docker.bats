@@ -20,7 +20,7 @@ refused() {
     run rejoin-collector run "$@" --db drill.sqlite
     echo "$status $output"
     [ "$status" -eq "$code" ]
-    [ "${#lines[@]}" -eq 1 ]
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
     [[ $output == *"$text"* ]]
     [ ! -e drill.sqlite ]
 }

@@ -40,7 +40,7 @@ refused() {
     run rejoin-collector "$@"
     echo "$output"
     [ "$status" -eq "$status_wanted" ]
-    [ "${#lines[@]}" -eq 1 ]
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
     [[ $output == "rejoin-collector: error: "*"$text"* ]]
     [ "$(ls -A)" = "$before" ]
 }

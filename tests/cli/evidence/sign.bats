@@ -18,7 +18,7 @@ refused() {
     run rejoin-collector sign "${@:3}"
     echo "$output"
     [ "$status" -eq "$1" ]
-    [ "${#lines[@]}" -eq 1 ]
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
     [[ $output == "rejoin-collector: error: "*"$2"* ]]
     [ "$(sqlite3 drill.sqlite .dump | sha256sum)" = "$before" ]
 }

@@ -190,7 +190,7 @@ END
     [[ $output == *a,2025-12-31T18:30:00.000Z,* ]]
     run rejoin logs --timezone Berlin a.log
     [ "$status" -eq 2 ]
-    [[ $output == *"--timezone: expected an offset such as +01:00 or a known time zone such as Europe/Berlin, got 'Berlin'" ]]
+    [[ ${lines[0]} == *"--timezone: expected an offset such as +01:00 or a known time zone such as Europe/Berlin, got 'Berlin'" ]]
     mkdir zones
     cp /usr/share/zoneinfo/Europe/Berlin zones/Own
     TZDIR=$PWD/zones run rejoin logs --timezone Own --format csv a.log
@@ -620,7 +620,7 @@ END
     [[ $output == *"to the end of its log (at least 86400.0 s);"* ]]
     run rejoin logs --since yesterday a.log
     [ "$status" -eq 2 ]
-    [[ $output == *"--since: expected a time such as"*"got 'yesterday'" ]]
+    [[ ${lines[0]} == *"--since: expected a time such as"*"got 'yesterday'" ]]
 }
 
 @test "anonymized output has no name, and the lines in it tell the same" {

@@ -20,7 +20,7 @@ load ../common/files_common.bash
             rejoin "$verb" "${hosts[@]}" --user me --password-env NOT_SET
     done
     refused 3 "error: --api-key-file: none: No such file" rejoin init "${hosts[@]}" --api-key-file none
-    refused 2 "cannot contain credentials; use --user and --password-env" rejoin init --hosts http://a:b@127.0.0.1:1
+    refused 2 "cannot contain credentials; use --user and --password-env" rejoin init --hosts http://a@127.0.0.1:1
     refused 3 "error: cluster.tls.ca: none.crt: No such file" rejoin init "${hosts[@]}" --set cluster.tls.ca=none.crt
 }
 
@@ -43,7 +43,7 @@ load ../common/files_common.bash
 @test "gate proposes a requirement that three trials can decide" {
     make_drill a.sqlite --trials 3
     refused 2 "add --require, e.g. --require '" rejoin gate a.sqlite
-    rejoin gate a.sqlite --require "$(cut -d "'" -f 2 <<< "$stderr")"
+    rejoin gate a.sqlite --require "$(cut -s -d "'" -f 2 <<< "$stderr")"
 }
 
 @test "every verb that wants a recording recognizes an archive" {
@@ -53,4 +53,44 @@ load ../common/files_common.bash
         # shellcheck disable=SC2086 # several words
         refused 3 "error: a.tar.gz: compressed, not a rejoin recording; if it is an archive, unpack it" rejoin $verb a.tar.gz
     done
+}
+
+@test "a mistake in the command line gets the usage line, and one in a plan does not" {
+    refused 2 $'\nusage: rejoin heal RECORDING' rejoin heal --db a.sqlite
+    refused 2 $'\nusage: rejoin watch ' rejoin watch 127.0.0.1:1 --for ever
+    refused 2 $'\nusage: rejoin COMMAND' rejoin fly
+    echo 'trials: [' > bad.yml
+    refused 2 "bad.yml:" rejoin check bad.yml
+    [[ $stderr != *usage:* ]]
+}
+
+@test "an address needs no --hosts, but a plan's name is never taken for one" {
+    for verb in init check watch; do
+        for address in 127.0.0.1:1 localhost:1/ '[::1]:1' HTTP://127.0.0.1:1 127.0.0.1:1,127.0.0.2:1; do
+            refused 3 "error: http://" rejoin "$verb" "$address"
+        done
+    done
+    for name in dril.yml drill.ymk drill drill.yml:12 plans/a:1 me@home.yml localhost.yml 'localhost 2.yml' 2027; do
+        refused 2 "$name: cannot read the plan: No such file" rejoin check "$name"
+        refused 2 "expected an address" rejoin watch "$name"
+    done
+    refused 2 "if you meant a node, use --hosts es1" rejoin check es1
+    refused 2 "write a plan with 'rejoin init'" rejoin run 127.0.0.1:1
+    echo 'trials: [' > 127.0.0.1:1
+    refused 2 "error: 127.0.0.1:1:" rejoin check 127.0.0.1:1
+    refused 2 "got the file" rejoin init 127.0.0.1:1
+}
+
+@test "a password in an address is not printed, wherever it is typed" {
+    for password in QQ QQ@QQ QQ/QQ "QQ' QQ" 'QQ@QQ,QQ' 'QQ://QQ:QQ' '1#QQ?QQ=QQ' \$QQ; do
+        for address in {,https://}"me:$password@127.0.0.1:1"; do
+            for words in "" init check run "watch --hosts" summary "check a.yml" "init 127.0.0.1:1 --ca"; do
+                # shellcheck disable=SC2086 # several words
+                rejoin $words "$address" 2>> said || true
+            done
+        done
+    done
+    [ "$(grep -c error: said)" -eq 128 ]
+    run grep -i QQ said
+    [ -z "$output" ]
 }

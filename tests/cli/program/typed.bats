@@ -22,9 +22,9 @@ latin1=$'caf\xe9'
 
 @test "a variable that is not set gives an empty word" {
     refused 2 "--db: the value is empty; expected FILE" rejoin-collector run plan.yml --db ""
-    refused 2 "empty argument; usage: rejoin-collector heal RECORDING" rejoin-collector heal ""
+    refused 2 "empty argument"$'\n'"usage: rejoin-collector heal RECORDING" rejoin-collector heal ""
     refused 2 "--output: the value is empty; expected FILE.html" rejoin-report page a.sqlite -o ""
-    refused 2 "empty argument; usage: rejoin-report merge OUT RECORDING..." rejoin-report merge "" a.sqlite
+    refused 2 "empty argument"$'\n'"usage: rejoin-report merge OUT RECORDING..." rejoin-report merge "" a.sqlite
 }
 
 @test "a pipe that nobody writes to is not waited for; one that a shell fills is read" {

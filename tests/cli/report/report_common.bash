@@ -25,7 +25,7 @@ expects() {
     diff -u "$file" "$tmp/named"
 }
 
-# refuses CODE WORDS COMMAND...: that exit code, nothing on stdout, one line on stderr with WORDS.
+# refuses CODE WORDS COMMAND...: that exit code, nothing on stdout, one error on stderr with WORDS.
 refuses() {
     local code=$1 words=$2 status=0
     shift 2
@@ -33,6 +33,6 @@ refuses() {
     cat "$tmp/err"
     [ "$status" -eq "$code" ]
     [ ! -s "$tmp/out" ]
-    [ "$(wc -l < "$tmp/err")" -eq 1 ]
+    [ "$(grep -vc '^usage: ' "$tmp/err")" -eq 1 ]
     grep -qF -- "$words" "$tmp/err"
 }
