@@ -114,29 +114,51 @@ static void judge_certificate(const struct visit *visit, const struct ask_answer
 			 name);
 }
 
+/* Newer versions of libcurl check the name first, which hides whether the CA is trusted. So this
+ * asks again for a name that the certificate has. */
+static bool is_untrusted_by_own_name(const struct visit *visit, const struct ask_answer *unchecked)
+{
+	mem_auto char *name = name_in_certificate(unchecked, "");
+	const struct http_access named = {.ca_file = visit->access->ca_file, .server_name = name};
+	struct ask_answer answer = {0};
+
+	if (name)
+		send_request(visit, "https", &named, &answer);
+	str_done(&answer.body);
+	return answer.cause == FAILURE_UNTRUSTED;
+}
+
 /* Returns false if the port does not speak TLS. */
 static bool try_https(const struct visit *visit)
 {
 	const struct plan_access *access = visit->access;
 	const struct http_access as_given = tls_as_given(access);
 	struct ask_answer answer = {0};
+	struct security *security = visit->security;
+	enum failure_cause first;
 	bool is_untrusted, speaks_tls;
 
 	send_request(visit, "https", &as_given, &answer);
-	is_untrusted = answer.cause == FAILURE_UNTRUSTED;
-	visit->security->needs_ca = is_untrusted && !access->ca_file;
+	first = answer.cause;
 	/* Look behind a certificate that is not accepted. Such a server does not get the client's.
 	 */
-	if (failure_is_of_certificate(answer.cause))
+	if (failure_is_of_certificate(first))
 		send_request(visit, "https",
 			     &(struct http_access){.keeps_certificate = true, .insecure = true},
 			     &answer);
-	visit->security->needs_cert = answer.cause == FAILURE_CLIENT_CERT && !access->cert_file;
+	is_untrusted = first == FAILURE_UNTRUSTED ||
+		       (first == FAILURE_OTHER_NAME && is_untrusted_by_own_name(visit, &answer));
+	security->needs_ca = is_untrusted && !access->ca_file;
+	security->needs_cert = answer.cause == FAILURE_CLIENT_CERT && !access->cert_file;
 	speaks_tls = is_untrusted || answer.status || answer.cause == FAILURE_CLIENT_CERT;
 	/* Another name is no cure for a certificate that the user's CA did not sign. */
 	if (!is_untrusted || !access->ca_file)
 		judge_certificate(visit, &answer);
 	judge_answer(visit, &answer);
+	/* If no further option makes the certificate acceptable, that obstacle must be named first.
+	 */
+	if (failure_is_of_certificate(first) && !security->needs_ca && !*security->server_name)
+		security->needs_credentials = false;
 	str_done(&answer.body);
 	str_done(&answer.certificate);
 	return speaks_tls;

@@ -22,7 +22,7 @@ struct security {
 	struct err why_no_node; /* ERR_ENV if something else answers there, such as Kibana */
 };
 
-/* Sends up to three requests to the host and port of url. Whatever they do not show is false. */
+/* Sends up to four requests to the host and port of url. Whatever they do not show is false. */
 void security_detect(const struct plan_access *access, const char *url,
 		     struct security *ret_security);
 

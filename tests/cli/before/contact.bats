@@ -95,6 +95,7 @@ pasted() {
     [[ ${lines[-1]} == *"--api-key-env ES_PASSWORD --ca http_ca.crt" ]]
     refused 3 "(stranger.crt) did not sign the node's certificate" init --hosts "$hosts" --ca stranger.crt --api-key-env ES_PASSWORD
     [ ! -e secrets ]
+    refused 3 "did not sign" init --hosts "$hosts" --ca stranger.crt
     refused 3 "you need credentials" init --hosts "$hosts" --ca http_ca.crt
     pasted
     [ -s secrets ]
