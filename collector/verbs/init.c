@@ -606,9 +606,9 @@ const struct opt_verb verb_init = {
 	.name = "init",
 	.args = "[--hosts] URL [-o PLAN]",
 	.summary = "Writes a plan for a running cluster.",
-	.text = "Connects to one node, discovers the others, and detects whether they run as "
-		"containers, pods or services. Nothing in the cluster is changed. If the cluster "
-		"needs TLS or credentials, init prints the command to run instead.\n",
+	.text = "Connects to one node, and discovers the others. It then asks Docker, Podman, "
+		"Kubernetes, or the hosts through ssh what runs the nodes. Nothing is changed. If "
+		"the cluster needs TLS or credentials, init prints the command to run instead.\n",
 	.example = "rejoin init localhost:9200 -o drill.yml\n"
 		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
 		   "\\\n"

@@ -137,15 +137,15 @@ static const char *ssh_destination(const struct command_node *node)
 	return NULL;
 }
 
-static void add_ssh_advice(struct str *text, const char *host, const char *address,
-			   enum failure_cause cause)
+void command_add_ssh_advice(struct str *text, const char *host, const char *address,
+			    enum failure_cause cause)
 {
 	if (cause == FAILURE_HOST_KEY)
 		str_addf(text, "; check the host key, and accept it with 'ssh %s true'", host);
 	else if (cause == FAILURE_CREDENTIALS)
 		str_addf(text,
 			 "; ssh must log in without a prompt, so install your key with "
-			 "'ssh-copy-id %s'",
+			 "'ssh-copy-id %s', or open your shared connection first",
 			 host);
 	else if (cause == FAILURE_UNKNOWN_HOST && address)
 		str_addf(text, "; add the lines 'Host %s' and 'HostName %s' to ~/.ssh/config", host,
@@ -159,13 +159,16 @@ static void refuse_status(const struct command_node *node, const struct subproce
 	str_auto struct str text = STR_INIT, command = STR_INIT;
 
 	if (command_status_of(result) == STATUS_ENDED)
-		str_addf(&text, "the status command reports that it is not running (%s)",
+		str_addf(&text,
+			 "the status command reports that it is not running (%s), although it "
+			 "responds; check the name of its service or container in the plan",
 			 result->why.s);
 	else
 		str_addf(&text, "status: %.*s", (int)result->why.n - str_ends(result->why.s, "."),
 			 result->why.s);
 	if (host && result->code == EXIT_SSH)
-		add_ssh_advice(&text, host, process_of(node)->address, subprocess_failure(result));
+		command_add_ssh_advice(&text, host, process_of(node)->address,
+				       subprocess_failure(result));
 	command_describe(node, TEMPLATE_STATUS, &command);
 	err_set(err, ERR_ENV, "%s; the command was: %s", text.s, command.s);
 }

@@ -8,4 +8,8 @@
 /* The operation check. */
 int command_check(struct driver *driver, int index, struct str *ret_proof, struct err *err);
 
+/* Adds "; " and what to do about a failed login, if that is known. address may be NULL. */
+void command_add_ssh_advice(struct str *text, const char *host, const char *address,
+			    enum failure_cause cause);
+
 #endif

@@ -71,9 +71,14 @@ bool contact_is_address(const char *argument)
 	return begins_with_endpoint(at ? at + 1 : argument);
 }
 
+static bool may_be_bare_host(const char *argument)
+{
+	return !is_file(argument) && may_be_host_name(argument);
+}
+
 void contact_advise_hosts(const char *argument, struct err *err)
 {
-	if (!is_file(argument) && may_be_host_name(argument))
+	if (may_be_bare_host(argument))
 		err_advise(err, "if you meant a node, use --hosts %s", argument);
 }
 
@@ -86,14 +91,12 @@ int contact_take_address(const struct opt_args *args, struct adhoc *adhoc, struc
 		return 0;
 	if (adhoc->hosts)
 		return err_set(err, ERR_USAGE, "unexpected argument '%s'", args->v[0]);
-	if (contact_is_address(args->v[0])) {
-		adhoc->hosts = args->v[0];
-		return 0;
-	}
-	err_set(err, ERR_USAGE, "expected an address such as localhost:9200, got %s'%s'",
-		is_file(args->v[0]) ? "the file " : "", args->v[0]);
-	contact_advise_hosts(args->v[0], err);
-	return err->code;
+	if (!contact_is_address(args->v[0]) && !may_be_bare_host(args->v[0]))
+		return err_set(err, ERR_USAGE,
+			       "expected an address such as localhost:9200, got %s'%s'",
+			       is_file(args->v[0]) ? "the file " : "", args->v[0]);
+	adhoc->hosts = args->v[0];
+	return 0;
 }
 
 /* Returns the user of [scheme://]user:password@host. Returns NULL if the text has another form, in

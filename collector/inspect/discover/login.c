@@ -1,4 +1,5 @@
 #include "collector/inspect/discover/login.h"
+#include "collector/driver/command/check.h"
 #include "collector/driver/command/run.h"
 #include "collector/driver/subprocess.h"
 #include "collector/inspect/discover/reach.h"
@@ -36,6 +37,8 @@ static char *run_program(const char *const *argv, char *const *env, struct err *
 		output = mem_strdup(slot.result.out.n ? slot.result.out.s : "");
 	else
 		err_set(err, ERR_ENV, "%.*s", (int)why->n - str_ends(why->s, "."), why->s);
+	if (slot.result.code == EXIT_SSH)
+		err->cause = subprocess_failure(&slot.result);
 out:
 	subprocess_result_done(&slot.result);
 	loop_close(loop);
@@ -325,8 +328,14 @@ char *login_run(const struct login *login, const struct plan_host *node, const c
 		output = run_program((const char *const *)SUBPROCESS_SHELL(script), env.v, err);
 	} else {
 		mem_auto char *destination = destination_of(node, login->by, login->addresses);
+		str_auto struct str advice = STR_INIT;
+		struct err why = ERR_INIT;
 
-		output = run_through_ssh(login, destination ? destination : "", script, env.v, err);
+		output =
+			run_through_ssh(login, destination ? destination : "", script, env.v, &why);
+		command_add_ssh_advice(&advice, destination, node->process.address, why.cause);
+		if (why.code)
+			err_set(err, why.code, "%s%s", why.text, advice.n ? advice.s : "");
 	}
 	vec_free(&env);
 	return output;

@@ -137,6 +137,12 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 		return refuse_server_name(contact, r, node, err);
 	if (failure_is_of_access(why->cause))
 		return err_set(err, ERR_ENV, "node %s: %s", node->name, why->text);
+	/* Only the engine knows the ports at which its containers can be reached. */
+	if (found->hosting == HOSTING_CONTAINERS && found->engine_failure >= ENGINE_NOT_ASKED)
+		return err_set(err, ERR_ENV,
+			       "the nodes are containers that rejoin cannot use yet: %s. If they "
+			       "are on other hosts, list their URLs with --hosts, because %s",
+			       found->no_container, what);
 	if (found->hosting == HOSTING_CONTAINERS && !found->no_container)
 		return err_set(err, ERR_ENV,
 			       "%s; publish each container's HTTP port on this machine, for "
@@ -148,6 +154,13 @@ int unreached_refuse(const struct contact *contact, const struct reach *r,
 		return err_set(err, ERR_ENV,
 			       "%s; list the URLs of all nodes with --hosts URL,URL,...", what);
 	err_set(err, ERR_ENV, "%s", what);
+	if (found->hosting == HOSTING_CONTAINERS) {
+		mem_auto char *line =
+			mem_printf("The nodes are containers, which were not found here: %s.",
+				   found->no_container);
+
+		remedy_append_line(err, line);
+	}
 	/* Not every managed service can be recognized. */
 	if (reach_check(r, node->url, &(struct err)ERR_INIT) == 0 && !found->namespace)
 		remedy_append_line(err, "If this is a managed service, its nodes cannot be stopped "

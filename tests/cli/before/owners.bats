@@ -87,7 +87,7 @@ stops_with() {
     everywhere 4711 1 nginx /system.slice/nginx.service
     finds 'assumes that each node is the systemd service wazuh-indexer' 'no Java process with the pid 4711'
     rm -r es1 logins plan.yml
-    finds 'Permission denied (publickey)'
+    finds 'Permission denied (publickey)' 'ssh-copy-id es1'
     grep -F 'systemctl stop wazuh-indexer"' plan.yml
     [ "$(cat logins)" = es1 ]
 }
@@ -165,6 +165,11 @@ containers() {
     [ ! -e logins ]
     process here 707 1 java "/machine.slice/libpod-$ID.scope/container" 1
     finds 'deployed as services'
+}
+
+@test "if containers cannot be reached without their engine, the engine is named first" {
+    nodes '{"es1": {"build": "docker"}, "es2": {"build": "docker", "answers": false}, "es3": {"build": "docker"}}'
+    refuses 3 'error: the nodes are containers that rejoin cannot use yet: docker: the engine at unix:///nonexistent'
 }
 
 @test "for containers that the driver refuses, init offers a draft with commands" {

@@ -72,8 +72,9 @@ load ../common/files_common.bash
     done
     for name in dril.yml drill.ymk drill drill.yml:12 plans/a:1 me@home.yml localhost.yml 'localhost 2.yml' 2027; do
         refused 2 "$name: cannot read the plan: No such file" rejoin check "$name"
-        refused 2 "expected an address" rejoin watch "$name"
     done
+    refused 2 "expected an address" rejoin watch drill.yml
+    refused 3 "error: http://es1.invalid:9200" rejoin init es1.invalid
     refused 2 "if you meant a node, use --hosts es1" rejoin check es1
     refused 2 "write a plan with 'rejoin init'" rejoin run 127.0.0.1:1
     echo 'trials: [' > 127.0.0.1:1
