@@ -344,12 +344,12 @@ static const struct {
 };
 
 /* These may accompany a refusal, and prove nothing either way. */
-static const char *const remarks[] = {"",
-				      "Warning: Permanently added *",
-				      "sudo: unable to resolve host *",
-				      "This incident *",
-				      "See system logs and *",
-				      NULL};
+static const char *const remarks[] = {
+	"", "Warning: Permanently added *", "sudo: unable to resolve host *",
+	/* These follow if the login to a jump host has failed. */
+	"kex_exchange_identification: Connection closed by remote host",
+	"Connection closed by UNKNOWN port 65535", "This incident *", "See system logs and *",
+	NULL};
 
 static bool is_remark(const char *line)
 {

@@ -2,7 +2,6 @@
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/owners.h"
 #include "collector/inspect/discover/survey.h"
-#include "collector/plan/template.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/out.h"
 #include "lib/cli/self.h"
@@ -67,6 +66,29 @@ static bool may_be_containers_here(const struct survey *found)
 	return found->signs.containers && found->engine_failure == ENGINE_NOT_ASKED;
 }
 
+/* An alias comes first, because it may bring the user, key and jump host along. Returns true if the
+ * nodes run where their aliases lead. */
+static bool ask_through_aliases(struct proposal *p)
+{
+	struct owners owners = {0};
+	struct login login;
+
+	if (login_choose_aliases(p->found, &login)) {
+		owners_ask(p->found, &login, &owners);
+		if (!owners.unknown.code) {
+			login_done(&p->login);
+			p->login = login;
+			p->owners = owners;
+			return true;
+		}
+		add_todo(p, "this plan does not use your ssh aliases, such as %s, because %s",
+			 login.aliases.v[0].value, owners.unknown.text);
+	}
+	owners_done(&owners);
+	login_done(&login);
+	return false;
+}
+
 static void ask_hosts(struct proposal *p, const char *driver)
 {
 	const struct survey *found = p->found;
@@ -75,33 +97,40 @@ static void ask_hosts(struct proposal *p, const char *driver)
 	if (!found->is_hosting_assumed)
 		return;
 	login_choose(found, &p->login);
-	if (have_named_own_service(p))
-		return;
 	/* The addresses of local containers look like those of other hosts. */
 	if (may_be_containers_here(found) && !driver)
 		return;
-	owners_ask(found, &p->login, &p->owners);
+	if (!ask_through_aliases(p) && !have_named_own_service(p))
+		owners_ask(found, &p->login, &p->owners);
 	if (p->owners.hosting)
 		p->hosting = p->owners.hosting;
 }
 
-/* Returns what stands for each node's service or container in a script, or NULL. Where only some
+/* Is there no pattern for the names of the nodes' services or containers? */
+static bool needs_list_of_owners(const struct proposal *p)
+{
+	mem_auto char *common = signs_common_name(&p->owners.names);
+
+	return !common && p->owners.names.n == p->found->hosts.n;
+}
+
+/* Returns what stands for each node's service or container in a command, or NULL. Where only some
  * hosts have told, the others are taken to be alike. The caller frees it. */
 static char *name_of_owners(const struct proposal *p)
 {
-	const plan_settings *names = &p->owners.names;
-	struct str choice = STR_INIT;
-	char *common = signs_common_name(names);
+	return needs_list_of_owners(p) ? mem_strdup("{service}")
+				       : signs_common_name(&p->owners.names);
+}
 
-	if (common || names->n < p->found->hosts.n)
-		return common;
-	str_add(&choice, "$(case {node} in");
-	vec_for (pair, names)
-		/* The driver refuses a node with any other name. */
-		if (command_is_plain(pair->key))
-			str_addf(&choice, " (%s) echo %s;;", pair->key, pair->value);
-	str_add(&choice, " esac)");
-	return str_take(&choice);
+static void add_map(struct proposal *p, const char *key, const plan_settings *map)
+{
+	json_t *object = json_object();
+	mem_auto char *text = NULL;
+
+	vec_for (pair, map)
+		json_object_set_new(object, pair->key, json_string(pair->value));
+	text = json_compact(object);
+	add(p, NULL, "%s=%s", key, text);
 }
 
 /* Adds the keys that all commands on the hosts share. Returns how such a command begins. */
@@ -116,6 +145,10 @@ static char *add_login(struct proposal *p, const char *comment)
 	if (variables.n)
 		add(p, NULL, "cluster.command.env=[%s]", variables.s);
 	add(p, NULL, "cluster.command.timeout=120s");
+	if (p->login.aliases.n)
+		add_map(p, "cluster.command.logins", &p->login.aliases);
+	if (needs_list_of_owners(p))
+		add_map(p, "cluster.command.services", &p->owners.names);
 	p->logs_in_by_address = p->login.by == LOGIN_BY_ADDRESS;
 	return login_template(&p->login);
 }
@@ -136,10 +169,12 @@ static char *assume_unit(struct proposal *p)
 		unit = mem_printf(p->login.is_host_shared ? "%s@{node}" : "%s", package);
 	add_todo(p, "this plan assumes that each node is the systemd service %s, because %s", unit,
 		 p->owners.unknown.text);
+	if (p->owners.unknown.cause)
+		add_todo(p, "once ssh works for every host, remove the plan and run init again");
 	if (p->owners.hosting || (found->signs.services && !found->signs.root_group))
 		return unit;
 	if (found->engine_failure == ENGINE_NOT_ASKED)
-		add_todo(p, "if the nodes are containers: %s", found->no_container);
+		add_todo(p, "if the nodes are containers on this machine: %s", found->no_container);
 	if (found->no_api)
 		add_todo(p, "if the nodes are pods: %s", found->no_api);
 	return unit;
@@ -345,14 +380,6 @@ static void add_pod_commands(struct proposal *p)
 
 /* ---- the whole plan -------------------------------------------------------------------------- */
 
-static bool has_key(const plan_settings *map, const char *key)
-{
-	vec_for (pair, map)
-		if (str_same(pair->key, key))
-			return true;
-	return false;
-}
-
 /* {host} stands for what cluster.addresses has for the host of a URL. */
 static void add_login_addresses(struct proposal *p)
 {
@@ -361,7 +388,7 @@ static void add_login_addresses(struct proposal *p)
 	vec_for (host, &p->found->hosts) {
 		mem_auto char *name = address_host(host->url);
 
-		if (!address_is_ip(name) && !has_key(&p->found->addresses, name))
+		if (!address_is_ip(name) && !plan_map_get(&p->found->addresses, name))
 			add(p, NULL, "cluster.addresses.%s=\"%s\"", name, host->process.address);
 	}
 }

@@ -131,6 +131,8 @@ static const char *ssh_destination(const struct command_node *node)
 			return node->name;
 		if (str_same(words->v[i], "{host}"))
 			return node->host;
+		if (str_same(words->v[i], "{login}"))
+			return plan_map_get(&node->command->plan->logins, node->name);
 		if (!str_starts(words->v[i], "-o"))
 			break;
 	}

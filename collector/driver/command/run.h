@@ -36,6 +36,6 @@ void command_make_env(const plan_texts *names, plan_texts *ret_env);
 
 /* Returns a new private folder for {control_path}, or NULL if there is no place for one. */
 char *command_make_socket_folder(void);
-void command_remove_socket_folder(char *folder); /* also frees it; NULL is fine */
+void command_remove_socket_folder(struct command *command); /* and closes its connections */
 
 #endif

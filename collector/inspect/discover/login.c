@@ -7,8 +7,10 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <unistd.h>
 
 #define LIMIT_US (10 * US_PER_S)
@@ -189,6 +191,14 @@ static bool add_once(plan_texts *list, const char *text)
 	return true;
 }
 
+/* The caller frees it. */
+static char *chosen_destination(const struct login *login, const struct plan_host *node)
+{
+	if (login->aliases.n)
+		return mem_strdup(plan_map_get(&login->aliases, node->name));
+	return destination_of(node, login->by, login->addresses);
+}
+
 /* A configuration may be meant for logins at a terminal. scp turns off the same settings. */
 static void adapt_to_config(struct login *login, const struct plan_host *node)
 {
@@ -202,7 +212,7 @@ static void adapt_to_config(struct login *login, const struct plan_host *node)
 		{"\ndynamicforward ", "-oClearAllForwardings=yes"},
 		{"\npermitlocalcommand yes", "-oPermitLocalCommand=no"},
 	};
-	mem_auto char *destination = destination_of(node, login->by, login->addresses);
+	mem_auto char *destination = chosen_destination(login, node);
 	mem_auto char *config = read_config(destination);
 	mem_auto char *control_path = setting_in(config, "controlpath");
 
@@ -228,7 +238,7 @@ static void choose_options(struct login *login, const struct survey *found)
 			add_once(&login->variables, *name);
 }
 
-void login_choose(const struct survey *found, struct login *ret_login)
+static void compare_machines(const struct survey *found, struct login *ret_login)
 {
 	plan_texts machines = {0};
 
@@ -244,6 +254,11 @@ void login_choose(const struct survey *found, struct login *ret_login)
 			ret_login->is_forwarded = true;
 	}
 	plan_texts_done(&machines);
+}
+
+void login_choose(const struct survey *found, struct login *ret_login)
+{
+	compare_machines(found, ret_login);
 	if (ret_login->by == LOGIN_NONE)
 		return;
 	if (!ret_login->is_forwarded)
@@ -254,8 +269,88 @@ void login_choose(const struct survey *found, struct login *ret_login)
 
 void login_done(struct login *login)
 {
+	plan_map_done(&login->aliases);
 	plan_texts_done(&login->options);
 	plan_texts_done(&login->variables);
+}
+
+/* ---- aliases --------------------------------------------------------------------------------- */
+
+/* Adds the first name of each Host block in a file, with the block's HostName. */
+static void read_aliases(const char *path, plan_settings *aliases)
+{
+	FILE *in = fopen(path, "re");
+	char line[1024], keyword[16], value[256], alias[sizeof value] = "";
+
+	if (!in)
+		return;
+	while (fgets(line, sizeof line, in)) {
+		if (sscanf(line, " %15[A-Za-z]%*[ \t=\"]%255[^ \t\r\n\"]", keyword, value) != 2)
+			continue;
+		if (strcasecmp(keyword, "host") == 0)
+			snprintf(alias, sizeof alias, "%s", value);
+		else if (strcasecmp(keyword, "match") == 0)
+			alias[0] = '\0';
+		else if (strcasecmp(keyword, "hostname") == 0 && command_is_plain(alias) &&
+			 !plan_map_get(aliases, alias))
+			vec_push(aliases,
+				 (struct plan_setting){mem_strdup(alias), mem_strdup(value)});
+	}
+	fclose(in);
+}
+
+/* ssh cannot list its aliases, but it names the files that it reads, also the included ones. */
+static void list_aliases(plan_settings *ret_aliases)
+{
+	static const char prefix[] = "debug1: Reading configuration data ";
+	mem_auto char *output =
+		output_of((const char *const *)SUBPROCESS_SHELL("ssh -G -v localhost 2>&1"));
+	char *rest = output;
+
+	for (const char *line = strsep(&rest, "\r\n"); line; line = strsep(&rest, "\r\n"))
+		if (str_starts(line, prefix))
+			read_aliases(line + strlen(prefix), ret_aliases);
+}
+
+/* Returns NULL if there is none, or more than one. */
+static const char *only_alias_of(const plan_settings *aliases, const struct plan_host *node)
+{
+	mem_auto char *host = address_is_loopback(node->url) ? NULL : address_host(node->url);
+	const char *found = NULL;
+
+	vec_for (alias, aliases) {
+		if (!str_same(alias->value, host) && !str_same(alias->value, node->process.address))
+			continue;
+		if (found)
+			return NULL;
+		found = alias->key;
+	}
+	return found;
+}
+
+bool login_choose_aliases(const struct survey *found, struct login *ret_login)
+{
+	plan_settings all = {0};
+	bool has_other_names = false;
+
+	compare_machines(found, ret_login);
+	if (ret_login->by == LOGIN_NONE)
+		return false;
+	list_aliases(&all);
+	vec_for (node, &found->hosts) {
+		const char *alias = only_alias_of(&all, node);
+
+		if (!alias)
+			break;
+		has_other_names |= !str_same(alias, node->name);
+		vec_push(&ret_login->aliases,
+			 (struct plan_setting){mem_strdup(node->name), mem_strdup(alias)});
+	}
+	plan_map_done(&all);
+	if (ret_login->aliases.n < found->hosts.n || !has_other_names)
+		return false;
+	choose_options(ret_login, found);
+	return true;
 }
 
 /* ---- commands -------------------------------------------------------------------------------- */
@@ -275,7 +370,10 @@ char *login_template(const struct login *login)
 	/* The user's own connection may be the only way in, as with a second factor. */
 	if (!login->has_control_path)
 		str_add(&text, "-oControlMaster=auto, \"-oControlPath={control_path}\", ");
-	str_add(&text, login->by == LOGIN_BY_NODE ? "\"{node}\"" : "\"{host}\"");
+	if (login->aliases.n)
+		str_add(&text, "\"{login}\"");
+	else
+		str_add(&text, login->by == LOGIN_BY_NODE ? "\"{node}\"" : "\"{host}\"");
 	return str_take(&text);
 }
 
@@ -327,7 +425,7 @@ char *login_run(const struct login *login, const struct plan_host *node, const c
 	if (login->by == LOGIN_NONE) {
 		output = run_program((const char *const *)SUBPROCESS_SHELL(script), env.v, err);
 	} else {
-		mem_auto char *destination = destination_of(node, login->by, login->addresses);
+		mem_auto char *destination = chosen_destination(login, node);
 		str_auto struct str advice = STR_INIT;
 		struct err why = ERR_INIT;
 
@@ -336,6 +434,7 @@ char *login_run(const struct login *login, const struct plan_host *node, const c
 		command_add_ssh_advice(&advice, destination, node->process.address, why.cause);
 		if (why.code)
 			err_set(err, why.code, "%s%s", why.text, advice.n ? advice.s : "");
+		err->cause = why.cause;
 	}
 	vec_free(&env);
 	return output;

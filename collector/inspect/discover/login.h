@@ -15,7 +15,8 @@ enum login_by {
 struct login {
 	enum login_by by;
 	const plan_settings *addresses; /* cluster.addresses */
-	bool is_host_shared;		/* two nodes are on one host */
+	plan_settings aliases; /* of each node; if there are any, they count instead of `by` */
+	bool is_host_shared;   /* two nodes are on one host */
 	bool is_forwarded;     /* the URL of a node is this machine's, but the node is not here */
 	bool has_control_path; /* the user's configuration shares connections */
 	plan_texts options;    /* that ssh needs to run a command without a person */
@@ -24,6 +25,11 @@ struct login {
 
 /* Chooses one way for all nodes. *ret_login points into found. */
 void login_choose(const struct survey *found, struct login *ret_login);
+/* The same with the aliases in the user's configuration whose HostName is a node's host. Returns
+ * false unless each node has exactly one, and they add something to login_choose. Behind a jump
+ * host, such an address may be another machine, so the caller must confirm that the nodes run
+ * there. Call login_done in either case. */
+bool login_choose_aliases(const struct survey *found, struct login *ret_login);
 void login_done(struct login *login);
 
 /* Returns the beginning of a command in a plan, to which the caller adds a script as one more item:

@@ -256,6 +256,7 @@ END
     [ ! -s known_hosts ]
     rm logins
     as_user 'TMPDIR=/run/tmp rejoin check drill.yml --connect && rmdir /run/tmp'
+    wait_for inside sh -c '! grep -qs "^ssh: " /proc/*/cmdline'
     [ "$(wc -l < logins)" -eq 3 ]
 }
 
@@ -268,6 +269,10 @@ END
     follows 1 --hosts 10.77.0.11
     grep 'shows no Java process' said
     [ "$(wc -l < logins)" -eq 3 ]
+    # Aliases are also found in an included file.
+    echo "Include $PWD/aliases" >> ssh_config
+    printf 'Host prod-%s\n  HostName 10.77.0.1%s\n' 1 1 2 2 3 3 > aliases
+    as_user 'rejoin init 10.77.0.11' | grep 'such as prod-1, because .* shows no Java process'
 }
 
 @test "each host has a certificate for its own name, and the user gives an address" {

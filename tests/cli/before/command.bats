@@ -39,7 +39,7 @@ one() {
 @test "what a fault lacks, and what stands wrong in a template, is one line" {
     one "cluster.command: the 'pause' fault also needs these commands: pause, resume" --set factors.fault=pause
     one "cluster.command: the 'partition' fault also needs these commands: cut, mend" --set factors.fault=partition
-    one "cluster.command.stop: {nod} is not a placeholder; use {node}, {host}, {port}, {pid}, {others}, {since}, {control_path}, or write {{ for a brace" \
+    one "cluster.command.stop: {nod} is not a placeholder; use {node}, {host}, {port}, {pid}, {others}, {since}, {service}, {login}, {control_path}, or write {{ for a brace" \
         --set 'cluster.command.stop=[x, "{nod}"]'
     one "cluster.command.kill: {pid} requires a status command; add cluster.command.status" \
         --set 'cluster.command.kill=[kill, "{pid}"]'

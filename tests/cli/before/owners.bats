@@ -27,7 +27,7 @@ on_hosts() {
     local each="\"product\": \"opensearch\", $1"
     nodes "{\"es1\": {$each, \"ip\": \"10.9.0.1\"}, \"es2\": {$each, \"ip\": \"10.9.0.2\"}, \"es3\": {$each, \"ip\": \"10.9.0.3\"}}"
     everywhere 1 0 systemd /init.scope
-    stand_in ssh '[ "$1" != -G ] || exit 0
+    stand_in ssh '[ "$1" != -G ] || exec echo "debug1: Reading configuration data ssh_config"
         while [[ $1 == -* ]]; do shift; done
         echo "$1" >> logins
         cd "$1" 2> /dev/null || { echo "$1: Permission denied (publickey)." >&2; exit 255; }
@@ -60,9 +60,26 @@ stops_with() {
 
     process es3 4711 1 java /system.slice/tiebreaker.service
     finds
-    command=$(sed -n 's/^ *stop: .*"sudo -n \(.*\)"]/echo \1/p' plan.yml)
-    [ "$(sh -c "${command//'{node}'/es2}")" = 'systemctl stop datanode' ]
-    [ "$(sh -c "${command//'{node}'/es3}")" = 'systemctl stop tiebreaker' ]
+    grep -F 'systemctl stop {service}"' plan.yml
+    tr -d '"' < plan.yml | grep -F 'services: {es1: datanode, es2: datanode, es3: tiebreaker}'
+}
+
+@test "ssh aliases of any name are used, but only if the nodes run where they lead" {
+    on_hosts '"group": "/system.slice/opensearch.service"'
+    everywhere 4711 1 java /system.slice/opensearch.service
+    for i in 1 2 3; do mv "es$i" "prod-$i"; done
+    printf 'Host prod-%s other\r\n  hostname=10.9.0.%s\r\n' 1 1 2 2 3 3 > ssh_config
+    finds
+    tr -d '"' < plan.yml | grep -F 'logins: {es1: prod-1, es2: prod-2, es3: prod-3}'
+    grep -F '"{login}", "sudo -n systemctl stop opensearch"' plan.yml
+
+    rm -r plan.yml prod-3/proc/4711
+    finds 'this plan does not use your ssh aliases'
+    [ "$(grep -c login plan.yml)" -eq 0 ]
+    rm plan.yml logins
+    printf 'Host staging-1\n  HostName 10.9.0.1\n' >> ssh_config
+    finds
+    [ ! -e logins ]
 }
 
 @test "a service that runs more than the node, and a node without a service, are named as the obstacle" {
@@ -87,7 +104,7 @@ stops_with() {
     everywhere 4711 1 nginx /system.slice/nginx.service
     finds 'assumes that each node is the systemd service wazuh-indexer' 'no Java process with the pid 4711'
     rm -r es1 logins plan.yml
-    finds 'Permission denied (publickey)' 'ssh-copy-id es1'
+    finds 'Permission denied (publickey)' 'ssh-copy-id es1' 'run init again'
     grep -F 'systemctl stop wazuh-indexer"' plan.yml
     [ "$(cat logins)" = es1 ]
 }

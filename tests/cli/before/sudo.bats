@@ -37,7 +37,7 @@ rules() { printf '    %s\n' "$@" > rules; }
 says() {
     local command=${3-'[ssh, -l, drill, "{node}", "sudo -n service VERB es"]'}
     run rejoin check "$sim/plan.yml" --connect --set "cluster.command.stop=${command//VERB/stop}" \
-        --set "cluster.command.start=${command//VERB/start}"
+        --set "cluster.command.start=${command//VERB/start}" "${@:4}"
     echo "$output"
     [ "$status" -eq "$1" ]
     [[ $output == *"$2"* ]]
@@ -79,4 +79,15 @@ says() {
     says 0 "$UNTRIED"
     stand_in sudo 'shift; exec "$@"'
     says 0 "$UNTRIED"
+}
+
+@test "each node's own login and service are asked about, and every node needs them" {
+    local command='[ssh, -l, drill, "{login}", "sudo -n service VERB {service}"]'
+    local maps=(--set 'cluster.command.logins={n1: a, n2: b, n3: c}' --set 'cluster.command.services={n1: es, n2: es}')
+    rules "$EXACT"
+    says 3 'cluster.command.services: the commands need an entry for node n3' "$command" "${maps[@]}"
+    says 3 "'a;b' cannot be used in a command" "$command" "${maps[@]}" --set 'cluster.command.services.n3=a;b'
+    says 3 "stop hot' would fail" "$command" "${maps[@]}" --set cluster.command.services.n3=hot
+    [[ $output == *"$CONFIRMED"* ]]
+    [ "$(xargs < logins)" = "a b c" ]
 }

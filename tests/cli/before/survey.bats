@@ -100,7 +100,7 @@ load survey_common
     local each='"build": "tar", "group": "/"'
     nodes "{\"es1\": {$each}, \"es2\": {$each}, \"es3\": {$each}}"
     finds "; deployed as services" '!! this plan assumes that each node is the systemd service' \
-        'if the nodes are containers: docker: the engine at unix:///nonexistent does not respond'
+        'if the nodes are containers on this machine: docker: the engine at unix:///nonexistent does not respond'
     grep -F 'stop: [sh, -c, "sudo -n systemctl stop elasticsearch@{node}"]' plan.yml
 }
 

@@ -58,6 +58,12 @@ static void the_last_line_gives_the_cause(void **state)
 	(void)state;
 	assert_int_equal(cause_of("Welcome\nme@es1: Permission denied (publickey).\r\n"),
 			 FAILURE_CREDENTIALS);
+	assert_int_equal(
+		cause_of("Host key verification failed.\r\n"
+			 "kex_exchange_identification: Connection closed by remote host\r\n"
+			 "Connection closed by UNKNOWN port 65535\r\n"),
+		FAILURE_HOST_KEY);
+	assert_true(may_go_on(EXIT_SSH, "Connection closed by UNKNOWN port 65535\n"));
 	/* A firewall causes this, so another key would not help. */
 	assert_int_equal(cause_of("ssh: connect to host es1 port 22: Permission denied\n"),
 			 FAILURE_NO_CONNECTION);
