@@ -4,6 +4,7 @@
 #include "lib/net/auth.h"
 #include "lib/net/http_impl.h"
 #include "lib/str.h"
+#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
@@ -139,6 +140,10 @@ int http_open(struct loop *loop, struct http **ret_http, struct err *err)
 
 	if (curl_global_init(CURL_GLOBAL_DEFAULT))
 		return err_set(err, ERR_ENV, "libcurl cannot be initialised");
+#if LIBCURL_VERSION_NUM < 0x075700 /* 7.87 */
+	/* OpenSSL writes to the socket itself here, so a closed connection raises SIGPIPE. */
+	sigaction(SIGPIPE, &(struct sigaction){.sa_handler = SIG_IGN}, NULL);
+#endif
 	http = mem_alloc(sizeof *http);
 	http->moves = mem_alloc(sizeof *http->moves);
 	http->moves->n_users = 1;

@@ -10,7 +10,7 @@
 #include <string.h>
 #include <strings.h>
 
-enum { MAX_RETRY_AFTER_S = 6 * 60 * 60 };
+enum { MAX_RETRY_AFTER_S = 6 * 60 * 60, MAX_HEADERS_BYTES = 300 * 1024 };
 
 struct http_call {
 	struct http *http;
@@ -49,6 +49,29 @@ static size_t on_body(char *data, size_t size, size_t n, void *arg)
 	}
 	str_add_n(&call->body, data, size * n);
 	return size * n;
+}
+
+/* libcurl passes one line at a time, with its line ending and without a NUL. */
+static size_t on_header(char *line, size_t size, size_t n, void *arg)
+{
+	struct http_call *call = arg;
+	struct str *text = &call->answer_headers;
+	const char *colon = memchr(line, ':', n), *end = line + n, *value;
+	long status = 0;
+
+	/* Polls have no use for headers, and must stay cheap. */
+	curl_easy_getinfo(call->easy, CURLINFO_RESPONSE_CODE, &status);
+	if (status < 300 || !colon || text->n > MAX_HEADERS_BYTES)
+		return n;
+	for (const char *c = line; c < colon; c++)
+		str_addf(text, "%c", tolower((unsigned char)*c));
+	value = colon + 1;
+	while (value < end && isspace((unsigned char)*value))
+		value++;
+	while (value < end && isspace((unsigned char)end[-1]))
+		end--;
+	str_addf(text, ": %.*s\n", (int)(end - value), value);
+	return n;
 }
 
 static CURLcode on_handshake(CURL *easy, void *context, void *arg)
@@ -122,6 +145,8 @@ static void prepare(struct http_call *call)
 	curl_easy_setopt(call->easy, CURLOPT_PRIVATE, call);
 	curl_easy_setopt(call->easy, CURLOPT_WRITEFUNCTION, on_body);
 	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
+	curl_easy_setopt(call->easy, CURLOPT_HEADERFUNCTION, on_header);
+	curl_easy_setopt(call->easy, CURLOPT_HEADERDATA, call);
 	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
 	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_FUNCTION, on_handshake);
 	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_DATA, &call->tls);
@@ -132,13 +157,19 @@ static void prepare(struct http_call *call)
 	curl_easy_setopt(call->easy, CURLOPT_NOSIGNAL, 1L);
 	/* A pod that is back has a new address. Names are only looked up for new connections. */
 	curl_easy_setopt(call->easy, CURLOPT_DNS_CACHE_TIMEOUT, 0L);
+#if LIBCURL_VERSION_NUM >= 0x075700 /* 7.87 */
 	/* After a time-out, leave the resolver's thread alone instead of waiting for it. */
 	curl_easy_setopt(call->easy, CURLOPT_QUICK_EXIT, 1L);
+#endif
 	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETFUNCTION, http_close_socket);
 	curl_easy_setopt(call->easy, CURLOPT_CLOSESOCKETDATA, call->http);
 	curl_easy_setopt(call->easy, CURLOPT_PROXY, "");
 	curl_easy_setopt(call->easy, CURLOPT_NOPROXY, "*"); /* ignores $no_proxy */
+#if LIBCURL_VERSION_NUM >= 0x075500			    /* 7.85 */
 	curl_easy_setopt(call->easy, CURLOPT_PROTOCOLS_STR, "http,https");
+#else
+	curl_easy_setopt(call->easy, CURLOPT_PROTOCOLS, (long)(CURLPROTO_HTTP | CURLPROTO_HTTPS));
+#endif
 	curl_easy_setopt(call->easy, CURLOPT_HTTP_VERSION, (long)CURL_HTTP_VERSION_1_1);
 	curl_easy_setopt(call->easy, CURLOPT_HTTPHEADER, call->headers);
 	if (call->sent)
@@ -171,21 +202,6 @@ static int64_t retry_after_s(const struct http_call *call)
 	if (seconds < 0) /* a date that has passed */
 		return 0;
 	return seconds < MAX_RETRY_AFTER_S ? seconds : MAX_RETRY_AFTER_S;
-}
-
-static const char *keep_headers(struct http_call *call)
-{
-	struct str *text = &call->answer_headers;
-	struct curl_header *header = NULL;
-
-	str_clear(text);
-	str_add(text, "");
-	while ((header = curl_easy_nextheader(call->easy, CURLH_HEADER, -1, header))) {
-		for (const char *c = header->name; *c; c++)
-			str_addf(text, "%c", tolower((unsigned char)*c));
-		str_addf(text, ": %s\n", header->value);
-	}
-	return text->s;
 }
 
 static const char *keep_certificate(struct http_call *call)
@@ -250,9 +266,8 @@ void http_call_end(struct http_call *call, CURLcode code)
 		answer.why = NULL;
 		curl_easy_getinfo(call->easy, CURLINFO_RESPONSE_CODE, &answer.status);
 		answer.retry_after_s = retry_after_s(call);
-		/* Polls have no use for headers, and must stay cheap. */
-		if (answer.status >= 300)
-			answer.headers = keep_headers(call);
+		if (call->answer_headers.n)
+			answer.headers = call->answer_headers.s;
 	}
 	/* If a kept-alive connection is lost, libcurl sends the request again. It counts this over
 	 * the life of a handle and fails the sixth time, so reset the handle. */
@@ -408,6 +423,7 @@ void http_call_set_request(struct http_call *call, const char *method, const cha
 void http_send(struct http_call *call)
 {
 	str_clear(&call->body);
+	str_clear(&call->answer_headers);
 	call->too_long = false;
 	call->why[0] = '\0';
 	call->busy = true;

@@ -1,5 +1,6 @@
 #include "lib/net/loop.h"
 #include "lib/clock.h"
+#include "lib/pidfd.h"
 #include "lib/vec.h"
 #include <errno.h>
 #include <fcntl.h>
@@ -8,7 +9,6 @@
 #include <signal.h>
 #include <string.h>
 #include <sys/epoll.h>
-#include <sys/pidfd.h>
 #include <sys/resource.h>
 #include <sys/signalfd.h>
 #include <sys/syscall.h>

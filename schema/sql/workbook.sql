@@ -25,7 +25,7 @@ ORDER BY l.utc_us, n.ordinal, l.line;
 -- name: workbook_snapshots
 SELECT s.snapshot_id, coalesce((SELECT label FROM cluster c WHERE c.uuid = s.cluster_uuid LIMIT 1), s.cluster_uuid),
        coalesce(s.master_name, 'none'), s.term, s.version, s.n_members,
-       (SELECT group_concat(value ->> 'name', ', ') FROM json_each(whole_body(s.body), '$.members')),
+       (SELECT group_concat(json_extract(value, '$.name'), ', ') FROM json_each(whole_body(s.body), '$.members')),
        (SELECT group_concat(coalesce((SELECT name FROM node n WHERE n.persistent_id = v.value LIMIT 1), v.value), ', ')
         FROM json_each(whole_body(s.body), '$.voters') v)
 FROM snapshot s

@@ -151,7 +151,9 @@ def read_progress(done):
 @contextlib.contextmanager
 def scratch_folder(version):
     """Goes into a new folder that has the inputs, and a plan for a fake cluster."""
-    with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+    with tempfile.TemporaryDirectory() as folder, contextlib.ExitStack() as on_exit:
+        on_exit.callback(os.chdir, os.getcwd())
+        os.chdir(folder)
         shutil.copytree(HERE / "inputs" / "logs", "logs")
         shutil.copy(HERE / f"{version}.sqlite", "own.sqlite")
         for packed in (HERE / "inputs").glob("*.xz"):

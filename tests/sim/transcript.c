@@ -246,7 +246,7 @@ static const char *const queries[] = {
 	"group_concat(printf('%s %s, copies %d+%d+%d, %d nodes', moment, health, "
 	"copies_started, copies_recovering, copies_unassigned, "
 	"(SELECT count(1) FROM json_each(nodes))) || "
-	"ifnull(', n1 in zone ' || (nodes ->> '$.n1.zone'), ''), '; ') "
+	"ifnull(', n1 in zone ' || json_extract(nodes, '$.n1.zone'), ''), '; ') "
 	"FROM (SELECT * FROM cluster_state ORDER BY moment DESC) GROUP BY trial_id",
 	"SELECT " OF_TRIAL "'changes', count(1) AS asked, "
 	"s(" SPAN("min(sent_us)", "max(done_us)") ") AS during, "

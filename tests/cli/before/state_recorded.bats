@@ -10,7 +10,7 @@ median() {
         WITH ranked AS (
             SELECT value_s, row_number() OVER (ORDER BY value_s) AS i, count(1) OVER () AS n
             FROM v_metric JOIN v_trial USING (trial_id)
-            WHERE metric = '$3' AND observer IS NULL AND factors ->> 'indices' = $2
+            WHERE metric = '$3' AND observer IS NULL AND json_extract(factors, '$.indices') = $2
               AND NOT ('$1' = 'copies' AND trial_id IN (4, 5))
               AND (metric <> 'usable' OR origin = 'fault_issued'))
         SELECT avg(value_s) FROM ranked WHERE i IN ((n + 1) / 2, n / 2 + 1)"

@@ -187,7 +187,7 @@ slots() { sqlite3 d.sqlite "SELECT sum(due) FROM poll_count JOIN node USING (nod
 @test "states that are stored as deltas are reported whole, merged with their base, and sealed with it" {
     large 20 --states 5
     drill
-    [ "$(sqlite3 d.sqlite "SELECT count(1) > 5 FROM snapshot WHERE body ->> 'base' IS NOT NULL")" -eq 1 ]
+    [ "$(sqlite3 d.sqlite "SELECT count(1) > 5 FROM snapshot WHERE json_extract(body, '$.base') IS NOT NULL")" -eq 1 ]
     rejoin-report workbook d.sqlite --raw -o d.xlsx
     unzip -p d.xlsx 'xl/*.xml' | grep -F 'd0016, d0017, m2, m3' > /dev/null
     unzip -p d-raw.xlsx 'xl/*.xml' > cells

@@ -46,7 +46,7 @@ verified() {
     [ "$(sql "SELECT name, decision, comment, account, host FROM v_sign_off")" = \
         "$(printf '%s|%s\n' "A. Person|rejected|trial 2 too slow|$(id -un)" "$(hostname)" \
             "東京||repeated: fine|$(id -un)" "$(hostname)" "B. Person|accepted||$(id -un)" "$(hostname)")" ]
-    [ "$(sql "SELECT count(*) FROM sign_off WHERE signed_utc_us BETWEEN (unixepoch() - 60) * 1000000 AND (unixepoch() + 1) * 1000000")" -eq 3 ]
+    [ "$(sql "SELECT count(*) FROM sign_off WHERE signed_utc_us BETWEEN (strftime('%s') - 60) * 1000000 AND (strftime('%s') + 1) * 1000000")" -eq 3 ]
     [ "$(sql "SELECT count(DISTINCT hash), min(length(hash)) FROM sign_off")" = '3|32' ]
     # of the seal as it was: what nobody had sealed is sealed when it is signed
     [ "$(sql "SELECT count(*) FROM sign_off JOIN study_seal USING (study_id) WHERE sign_off.head = study_seal.head")" -eq 3 ]

@@ -33,7 +33,7 @@ print(sum(g["trials"] for g in json.load(sys.stdin)["groups"]))')
     chosen size=4,fault=kill "master_eligible = 4 AND fault = 'kill'"
     chosen size=3,size=5 "master_eligible <> 4"
     chosen size=3,5,fault=stop "master_eligible <> 4 AND fault = 'stop'"
-    chosen heap=1g,target=master,product=elasticsearch "factors ->> 'heap' = '1g'"
+    chosen heap=1g,target=master,product=elasticsearch "json_extract(factors, '$.heap') = '1g'"
     chosen cluster=5-master-eligible "master_eligible = 5"
     chosen study=three-four-five 1
 }
@@ -142,7 +142,8 @@ assert {(r["not_recovered_lo"][:6], r["not_recovered_hi"]) for r in rows} == {("
     rejoin-report summary "$full" --format json > "$tmp/json"
     python - "$tmp/json" << 'END'
 import copy, json, sys, jsonschema
-fits = jsonschema.Draft202012Validator(json.load(open("report/render/summary/summary.schema.json"))).is_valid
+schema = json.load(open("report/render/summary/summary.schema.json"))
+fits = jsonschema.validators.validator_for(schema)(schema).is_valid
 said = json.load(open(sys.argv[1]))
 assert fits(said)
 for name, value in (("p95", "slow"), ("p50_ci_need", 6), ("n", -1), ("method", "mean"), ("metric", "re-election")):

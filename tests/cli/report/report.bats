@@ -98,7 +98,7 @@ END
     rejoin-report summary "$db" | grep -E '^heap 1g +2 '
     rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^3 master-eligible, stop, heap 1g +2 '
     sqlite3 "$db" "UPDATE arm SET factors = json_remove(json_set(factors, '$.\"cluster.fault_detection.leader_check.timeout\"',
-        factors ->> 'heap'), '$.heap')"
+        json_extract(factors, '$.heap')), '$.heap')"
     rejoin-report summary "$db" | grep -E '^1g +2 '
     rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^cluster.fault_detection.leader_check.timeout 1g +2 '
 }

@@ -251,7 +251,8 @@ def check_csv(path, rows):
 
 def main(db, summary, table):
     recording, said = Recording(db), json.load(open(summary, encoding="utf-8"))
-    for error in jsonschema.Draft202012Validator(json.load(open(SCHEMA, encoding="utf-8"))).iter_errors(said):
+    schema = json.load(open(SCHEMA, encoding="utf-8"))
+    for error in jsonschema.validators.validator_for(schema)(schema).iter_errors(said):
         bad.append(f"schema: {error.json_path}: {error.message}")
     check_record(recording.db, said)
     for group in said["groups"]:

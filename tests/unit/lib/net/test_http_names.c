@@ -5,6 +5,7 @@
 #include "lib/net/http.h"
 #include "tests/unit/fake.h"
 #include "tests/unit/unit.h"
+#include <curl/curlver.h>
 #include <dlfcn.h>
 #include <netdb.h>
 #include <stdatomic.h>
@@ -132,6 +133,9 @@ static void await_resolver(bool is_resolving)
 static void a_slow_resolver_holds_nothing_up(void **state)
 {
 	(void)state;
+#if LIBCURL_VERSION_NUM < 0x075700
+	skip(); /* Before 7.87, libcurl always waits for its resolver. */
+#endif
 	make_call(50 * US_PER_MS);
 	is_slow = true;
 	assert_int_equal(ask(), HTTP_TIMEOUT);

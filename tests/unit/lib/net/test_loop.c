@@ -1,5 +1,6 @@
 #include "lib/clock.h"
 #include "lib/net/loop.h"
+#include "lib/pidfd.h"
 #include "tests/unit/unit.h"
 #include <errno.h>
 #include <signal.h>
@@ -7,7 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
-#include <sys/pidfd.h>
 #include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
@@ -22,7 +22,7 @@ static int open_loop(void **state)
 	return loop_open((struct loop **)state, &err);
 }
 
-/* This stands before libc's. Linux has pidfds since 5.3. */
+/* This replaces the function in lib/pidfd.c. Linux has pidfds since 5.3. */
 static bool is_old_kernel;
 
 int pidfd_open(pid_t pid, unsigned int flags)
