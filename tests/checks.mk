@@ -15,6 +15,10 @@ test = $(call run,,$(1))
 tap = $(call run,--tap,$(1))
 # bats BUILD,ARGUMENTS: the tests find the programs in PATH, and their folder in BIN
 bats = $(call tap,env BIN='$(CURDIR)/$(1)' PATH='$(CURDIR)/$(1)':"$$PATH" bats --tap --timing $(2))
+# Tags came with bats 1.8, and Ubuntu 22.04 has an older one. Each file then counts as one skipped test.
+ifneq ($(shell bats --version | grep -E '^Bats (0|1[.][0-7])[.]'),)
+bats = $(call tap,printf '1..1\nok 1 \043 skip needs bats 1.8 or later; run: sudo npm install -g bats\n')
+endif
 
 # -- the checks
 
@@ -102,6 +106,7 @@ cli = $(foreach kind,plain thorough sanitized slow,$(addprefix $(P)/$(kind)/cli/
 unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
 $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
 $(call cli,evidence/released.bats): CHANGELOG.md
+$(call cli,project/first_command.bats): README.md
 $(call cli,program/man.bats): docs/reference.md
 $(call cli,project/recipe.bats): docs/tune.md docs/drill.md
 $(call cli,project/tools.bats): data/README.md

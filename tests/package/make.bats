@@ -26,15 +26,15 @@ END
 }
 
 @test "make: a library that is too old or missing" {
-    pkg_config 7.81.0
+    pkg_config 7.76.1
     run make -s BUILD="$BATS_TEST_TMPDIR/build"
     [ "$status" -eq 2 ]
-    [[ $output == *"libcurl 7.81.0 is too old: rejoin needs 7.87.0 or later"*'"make portable"'* ]]
+    [[ $output == *"libcurl 7.76.1 is too old: rejoin needs 7.80.0 or later"*"--target demo"* ]]
     pkg_config ""
     run make -s BUILD="$BATS_TEST_TMPDIR/build"
     [ "$status" -eq 2 ]
     [[ $output == *'Missing to build: libcurl. Run "make deps-demo".'* ]]
-    pkg_config 8.5.0
+    pkg_config 7.81.0
     .ci/libraries check
 }
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env bats
-# What users get: the installed files, the package on a bare Debian, and the files of a release from a fresh clone. The
-# drill there is of a simulated cluster; tests/e2e drills real ones.
+# What users get: the installed files, the package on a bare Debian, and the files of a release from a fresh clone. Only
+# the Dockerfile's demo drills real nodes.
 # shellcheck disable=SC2154 # what bats' run sets
 load ../e2e/common
 load ../e2e/services # free_ports
@@ -115,13 +115,55 @@ END
     [ "$(grep -o '"figure":"worst"' values | wc -l)" -eq 3 ]
 }
 
+# Gives the tests' engine the Dockerfile's base image. It trusts the same certificates as this machine, in case
+# downloads go through a proxy that inspects them.
+import_base_image() {
+    cp "$DEBIAN" base.tar
+    tar -rhf base.tar -C / ./usr/local/share/ca-certificates
+    docker import base.tar "$(sed -n 's/^ARG BASE=//p' "$ROOT/Dockerfile")"
+}
+
+clone_with_changes() {
+    git clone -q "file://$ROOT" clone
+    git -C "$ROOT" diff --binary HEAD | git -C clone apply --allow-empty
+}
+
+# run_documented PAGE TARGET: runs the page's command for this target of the Dockerfile. The engine has no bridge.
+run_documented() {
+    bash -c "$(grep -A 1 "docker build --target $2 " "$1" | sed 's/docker build/& --network host/')"
+}
+
+# bats test_tags=slow
+@test "the Dockerfile gives the image, the portable archive and a real demo from a fresh clone" {
+    lab_engine
+    [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
+    import_base_image
+    clone_with_changes
+    cd clone
+    install -d -o nobody build build/demo
+
+    run_documented docs/reference.md portable
+    tar -xzf build/rejoin-*-linux-*.tar.gz -C .. --strip-components=1
+    run_documented README.md demo
+    [ -z "$(find build ! -user nobody)" ]
+    ../bin/rejoin verify build/demo/demo.sqlite
+    python3 -m zipfile -t build/demo/demo.xlsx
+    grep -q '</html>' build/demo/demo.html
+
+    run docker run --rm rejoin-demo
+    [ "$status" -eq 2 ]
+    [[ $output == "No writable folder is mounted at /out."* ]]
+
+    docker build --network host -t rejoin .
+    docker run --rm -v "$PWD/build/demo:/drills" rejoin summary demo.sqlite --format csv | grep ,reelection,
+}
+
 # bats test_tags=slow
 @test "make release: the files have checksums, and the image has the programs and what they need" {
     lab_engine
     [[ -z $LAB_WHY ]] || skip "$LAB_WHY"
-    docker import "$DEBIAN" "$(sed -n 's/^FROM //p' "$ROOT/data/examples/Dockerfile")"
-    git clone -q "file://$ROOT" clone
-    git -C "$ROOT" diff --binary HEAD | git -C clone apply --allow-empty # what is not committed yet
+    import_base_image
+    clone_with_changes
     make -s -C clone release
     cd clone/build/release
     sha256sum -c SHA256SUMS

@@ -37,6 +37,13 @@ repeats() {
     [ "$(grep -oE '^(plain|real|simulator)/[^ ]+' <<< "$output" | sort | xargs)" = "${*:2}" ]
 }
 
+@test "with a bats that has no tags, its files are skipped with the reason, and the other checks run" {
+    script build/bats 'echo Bats 1.2.1'
+    run -0 env PATH="$PWD/build:$PATH" tests/run check
+    [[ $output == *"skip needs bats 1.8 or later"* && $output == *simulator/1-200* ]]
+    [[ $output == *" 0 failed, 3 skipped" ]]
+}
+
 @test "only --changed leaves tests out, and only those that have passed with the same inputs" {
     local all=(plain/cli/project/{docs,other}.bats real/e2e/run.bats simulator/1-200)
     repeats 0 "${all[@]}"

@@ -7,10 +7,13 @@ setup() {
     root=$(realpath "$BATS_TEST_DIRNAME/../../..")
     cd "$BATS_TEST_TMPDIR" || exit 1
     mkdir bin
-    for program in bash sh awk cat cut dirname env grep mktemp rm sed sort tail xargs echo; do
+    for program in bash sh awk cat cut dirname env grep mktemp rm sed sort tail tr xargs echo make; do
         ln -s "$(type -P "$program")" bin
     done
     stand_in getconf 'echo glibc 2.41'
+    stand_in uname 'echo Linux'
+    export OS_RELEASE=$PWD/os-release
+    unset {http,https,no}_proxy {HTTP,HTTPS,NO}_PROXY
 }
 
 # stand_in NAME COMMAND
@@ -25,6 +28,15 @@ like_bare_debian() {
     stand_in dpkg-query 'echo "installed make, "'
     stand_in apt-get 'echo "$*" >> asked; echo Unpacking'
     stand_in sudo 'exec "$@"'
+}
+
+# demo_is_refused REASON: make prints the reason and the README's command, and no other error
+demo_is_refused() {
+    run -2 env -u MAKEFLAGS PATH="$PWD/bin" make -s -C "$root" demo
+    echo "$output"
+    [ "${lines[0]}" = "$1" ]
+    [ "${#lines[@]}" -eq 6 ]
+    [[ $(< "$root/README.md") == *"${lines[2]#  }"$'\n'"${lines[3]#  }"* ]]
 }
 
 @test "no package has the version of Java, clang or Python in its name" {
@@ -44,15 +56,32 @@ like_bare_debian() {
     [[ $output == *"E: Unable to locate package maven"*"this system's equivalents: maven "* ]]
 }
 
-@test "a system that is too old gets no packages, and is sent to the portable archive" {
+@test "a system that is too old gets no packages, and Ubuntu 22.04 gets a Java that runs Elasticsearch" {
     like_bare_debian
-    stand_in getconf 'echo glibc 2.35'
+    stand_in getconf 'echo glibc 2.34'
     run -1 deps build run
-    [[ $output == "glibc 2.35 is too old: rejoin needs 2.36 or later"*'"make portable"'* ]]
     [ ! -e asked ]
-    stand_in getconf 'echo glibc 2.36'
+    stand_in getconf 'echo glibc 2.35'
+    echo UBUNTU_CODENAME=jammy > os-release
     deps build run
-    [ -e asked ]
+    grep ' openjdk-17-jre-headless ' asked
+}
+
+@test "make demo prints the container's command at once on RHEL, Alpine and macOS, even without bash" {
+    rm bin/bash
+    stand_in getconf 'echo glibc 2.34'
+    demo_is_refused "glibc 2.34 is too old: rejoin needs 2.35 or later."
+    stand_in getconf 'echo "getconf: $1: unknown variable" >&2; exit 1'
+    demo_is_refused "Building rejoin needs glibc, which was not found on this system."
+    stand_in uname 'echo Darwin'
+    demo_is_refused "rejoin needs Linux, but this system is Darwin."
+    run -0 env -u MAKEFLAGS PATH="$PWD/bin:$PATH" make -n -C "$root" image
+}
+
+@test "the container's command uses the installed engine, and passes a proxy without printing it" {
+    stand_in podman true
+    run -0 env PATH="$PWD/bin" https_proxy=http://me:secret@proxy:3128 "$root/.ci/libraries" suggest-container
+    [[ $output == *"podman build --build-arg https_proxy --target demo "*"podman run "* && $output != *secret* ]]
 }
 
 @test "a system without apt is told what is missing, and nothing once it has all" {
@@ -60,7 +89,7 @@ like_bare_debian() {
     stand_in unzip true
     stand_in pkg-config '[ "$2" != jansson ] && echo 99'
     run -1 deps build run
-    [[ $output == "missing to build: jansson"$'\n'*libjansson-dev*"missing to run Elasticsearch: mvn java"$'\n'* ]]
+    [[ $output == "missing to build: jansson"$'\n'*libjansson-dev*"missing to run Elasticsearch: mvn java"$'\n'*"--target demo"* ]]
     stand_in pkg-config 'echo 99'
     stand_in mvn true
     stand_in java true
