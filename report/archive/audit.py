@@ -16,7 +16,8 @@ Exit codes:
     1  not verified: the recording was changed, or the hash does not prove it
     2  no hash, or a wrong argument
     3  the file cannot be read, or the check was interrupted
-    4  partly verified: your hash does not cover all, or README.txt disagrees
+    4  partly verified: your hash does not cover all, README.txt disagrees, or
+       only rejoin can judge a requirement
 """
 
 import sys
@@ -25,6 +26,7 @@ import sys
 if __name__ == "__main__" and not sys.flags.isolated and not getattr(sys.flags, "safe_path", False):
     del sys.path[0]
 
+import bisect
 import collections
 import contextlib
 import datetime
@@ -41,7 +43,7 @@ import tarfile
 import tempfile
 import textwrap
 import zlib
-from typing import Any, Counter, Dict, Iterator, List, NamedTuple, Optional, Set, Tuple
+from typing import Any, Counter, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 VERIFIED, NOT_VERIFIED, USAGE, UNREADABLE, PARTLY_VERIFIED = range(5)
 
@@ -132,7 +134,7 @@ SIGN_OFF = ("sign_off_id", "name decision comment finding owner due signed_utc_u
 REQUIRED_TABLES = {*TRIAL_SECTIONS, *STUDY_SECTIONS, "sign_off", "seal", "study_seal"}
 KNOWN_TABLES = {*REQUIRED_TABLES, *OPTIONAL_SECTIONS, "interim_seal"}
 NUMBERED_TABLES = "study session cluster node arm trial step snapshot incident sign_off".split()
-JUDGED_TABLES = "trial loss metric incident write_count probe".split()
+JUDGED_TABLES = "trial step loss master_change metric incident write_count probe probe_interval".split()
 
 OF_CLUSTERS = "cluster_id IN (SELECT cluster_id FROM cluster WHERE study_id = :study)"
 OF_STUDY = {"node": OF_CLUSTERS, "effective_setting": OF_CLUSTERS,
@@ -423,7 +425,129 @@ def check_no_other_rows(db: sqlite3.Connection, studies: List[Study]) -> None:
                 f"the table {quoted(table)} has rows that belong to no drill")
 
 
-# ---- The verdict. It follows report/findings/verdict.c in rejoin's source, and a test compares the two. ----
+# ---- 95% confidence intervals. report/stats/ in rejoin's source explains them, and a test compares the limits. ----
+
+# The least and the most that a value can be. A time that ran into its timeout has no upper limit.
+Bounds = Tuple[float, float]
+UNKNOWN = (math.nan, math.nan)
+ALPHA = 0.05
+Z = 1.959963984540054  # the normal quantile of 1 - ALPHA / 2
+
+
+def beta_cdf(x: float, a: float, b: float) -> float:
+    if not 0 < x < 1:
+        return x
+    if x > a / (a + b) + 1e-9:  # The series converges slowly above the mean.
+        return 1 - beta_cdf(1 - x, b, a)
+    total, term, i = 0.0, 1 / a, 0
+    while total + term > total:
+        total += term
+        term *= x * (a + b + i) / (a + 1 + i)
+        i += 1
+    return total * math.exp(a * math.log(x) + b * math.log1p(-x) + math.lgamma(a + b) - math.lgamma(a) - math.lgamma(b))
+
+
+def beta_quantile(p: float, a: float, b: float) -> float:
+    lo, hi = 0.0, 1.0
+    for _ in range(64):
+        middle = (lo + hi) / 2
+        lo, hi = (middle, hi) if beta_cdf(middle, a, b) < p else (lo, middle)
+    return hi
+
+
+def chi2_sf(x: float, df: int) -> float:
+    powers = (df / 2 - i - 1 for i in range(df // 2))
+    total = sum(math.exp(k * math.log(x / 2) - x / 2 - math.lgamma(k + 1)) for k in powers)
+    return total + math.erfc(math.sqrt(x / 2)) if df % 2 else total
+
+
+def share_bounds(k: int, n: int) -> Bounds:
+    """Returns the Clopper-Pearson interval."""
+    return (beta_quantile(ALPHA / 2, k, n - k + 1) if k else 0,
+            1 - beta_quantile(ALPHA / 2, n - k, k + 1) if k < n else 1)
+
+
+def correlation_of(values: List[float]) -> Tuple[float, bool]:
+    """Returns by what factor the likeness of consecutive trials inflates a variance, and whether it is significant."""
+    n, ordered = len(values), sorted(values)
+    n_batches = max(5, n // 60)
+    ranks = [(bisect.bisect_left(ordered, x) + bisect.bisect_right(ordered, x) - n) / 2 for x in values]
+    sums = [0.0] * n_batches
+    for i, rank in enumerate(ranks):
+        sums[i * n_batches // n] += rank
+    if n < 2 * n_batches or not any(sums):
+        return 1, False
+    df = n_batches - 1
+    ratio = sum(x * x for x in sums) * n_batches / n / df / (sum(x * x for x in ranks) / (n - 1))
+    student_squared = df / beta_quantile(ALPHA, df / 2, 0.5) - df
+    return max(1, ratio * student_squared / Z**2), chi2_sf(ratio * df, df) < ALPHA
+
+
+def lower_limit(values: List[float], p: float) -> float:
+    """Returns the lower confidence limit of a quantile if no trial timed out. The values are in the trials' order."""
+    n, ordered = len(values), sorted(values)
+    tail = ALPHA - max(ALPHA / 2, p**n)  # The upper limit takes more than its half if it is the longest time.
+    n_below = next(i for i in range(n) if beta_cdf(1 - p, n - i, i + 1) > tail)
+    limit = ordered[max(0, n_below - 1)]
+    inflation, is_correlated = correlation_of(values)
+    if inflation == 1:
+        return limit
+    share = beta_quantile(ALPHA / 2, n / inflation * p + 0.5, n / inflation * (1 - p) + 0.5)
+    if is_correlated and share < 1 / (n + 1):  # The limit lies below all trials, in an exponential tail.
+        scale = ordered[n // 4] - sum(ordered[:n // 4]) / (n // 4)
+        return ordered[0] + scale * math.log(share * (n + 1))
+    return min(limit, ordered[int(share * n)])
+
+
+def survival_quantile(ended: List[float], timed_out: List[float], p: float, z: float) -> float:
+    """Returns when the Kaplan-Meier curve falls to 1 - p, or its log-log limit at z standard errors does."""
+    ordered, level, rounding = sorted(ended + timed_out), 1 - p, 2**-26
+    left, variance, first = 1.0, 0.0, math.inf
+    for time, n_ended in sorted(collections.Counter(ended).items()):
+        n_at_risk = len(ordered) - bisect.bisect_left(ordered, time)
+        left *= 1 - n_ended / n_at_risk
+        if left:
+            variance += n_ended / (n_at_risk * (n_at_risk - n_ended))
+            height = left ** math.exp(z * math.sqrt(variance) / math.log(left))
+        else:
+            height = math.nan if z else 0
+        if height <= level + rounding:
+            first = min(first, time)
+        if not height >= level - rounding:  # If the curve has run along the level, the middle of that stretch counts.
+            return (first + time) / 2
+    return (first + ordered[-1]) / 2
+
+
+def quantile(ended: List[float], timed_out: List[float], p: float) -> float:
+    if timed_out:
+        return survival_quantile(ended, timed_out, p, 0)
+    ordered, place = sorted(ended), (len(ended) - 1) * p
+    return ordered[int(place)] + place % 1 * (ordered[int(place) + 1] - ordered[int(place)])
+
+
+def quantile_bounds(times: List[Bounds], p: float) -> Bounds:
+    """Returns the confidence interval, widened by the measurement error. The times are in the trials' order."""
+    if p**len(times) + (1 - p)**len(times) > ALPHA:
+        return UNKNOWN
+    ended, timed_out = [time for time in times if time[1] < math.inf], [lo for lo, hi in times if hi == math.inf]
+    middles = [(lo + hi) / 2 for lo, hi in ended]
+    if not ended:
+        return min(timed_out), math.inf
+    if timed_out:
+        z = min(7, Z * math.sqrt(correlation_of([(lo + hi) / 2 for lo, hi in times])[0]))
+        least, most = survival_quantile(middles, timed_out, p, -z), survival_quantile(middles, timed_out, p, z)
+    else:
+        least, most = lower_limit(middles, p), -lower_limit([-x for x in middles], 1 - p)
+    if least == math.inf:
+        return 0, math.inf
+    middle = quantile(middles, timed_out, p)
+    if middle == math.inf:
+        return least, most
+    lower, upper = (quantile(list(ends), timed_out, p) for ends in zip(*ended))
+    return max(0, least - (middle - lower)) if lower < math.inf else 0, most + (upper - middle)
+
+
+# ---- The verdict. It follows report/gate/ and report/findings/verdict.c, and a test compares it with theirs. ----
 
 # The first one that applies is the verdict. Each has its words, and how a README's result begins.
 VERDICTS = {
@@ -443,12 +567,18 @@ FIRST_SCHEMA_WITH_VERDICT = 4
 TIMED_OUT = ("no_reelection", "no_rejoin")
 INCONCLUSIVE = ("gate_failed", "instrument_error")
 ORIGINS = ("", "fault_issued", "start_issued")  # Each time counts from one of these.
-# The times of which a minimum or maximum is judged here. Those of searches, alerts and checks are left to rejoin.
+TIMES_OF_PROBES = "first_alert search_slow search_partial search_failed check_failed".split()
 TIMES = {name: name for name in """lasting reelection rejoin redundancy node_away agreement usable detection spread
-    write_gap boot rejoin_all shutdown recovery""".split()}
+    dual_master write_gap boot rejoin_all shutdown recovery gaps later_outage not_green""".split() + TIMES_OF_PROBES}
 TIMES.update(failover="usable", green="redundancy")
 # These mean nothing if a partition has cut off the quorum, but rejoin before 1.6.0 stored them.
-TIMES_OF_SURVIVORS = "reelection agreement spread lasting usable recovery".split()
+TIMES_OF_SURVIVORS = "reelection agreement spread lasting usable recovery not_green".split()
+QUANTILES = {"p25": 0.25, "p50": 0.5, "median": 0.5, "p75": 0.75, "p90": 0.9, "p95": 0.95, "p99": 0.99}
+# The count "incidents" is left to rejoin, because it includes stalls that only the raw polls show.
+COUNTS = "n failed censored contested lost_writes false_changes".split()
+COUNTS_OF_PROBES = {"slow_searches": ("search", "slow"), "partial_searches": ("search", "partial"),
+                    "failed_searches": ("search", "failed"), "failed_checks": ("check", "failed")}
+SILENCE_ALLOWED_US = 1000000  # after a probe's last answer, in addition to its period
 
 
 class Verdict(NamedTuple):
@@ -463,6 +593,9 @@ class Trial:
         self.rows, self.arm, self.position, self.outcome = rows, row["arm_id"], row["position"], row["outcome"]
         self.is_warmup, self.is_noop = row["warmup"], record["arm"][self.arm - 1]["fault"] == "noop"
         self.n_lost = sum(writes["lost"] or 0 for writes in rows["write_count"])
+        self.n_terms = row["term_after"] - row["term_before"] if row["term_after"] and row["term_before"] else 0
+        self.fault_us = min((step["issued_us"] for step in rows["step"]
+                             if step["undoes_step_id"] is None and step["issued_us"] is not None), default=math.inf)
         self.is_quorum_cut_off = self.has_kept_master = False
         if record["arm"][self.arm - 1]["fault"] == "partition" and rows["loss"] and row["old_master_node_id"]:
             loss, master = rows["loss"][0], record["node"][row["old_master_node_id"] - 1]["name"]
@@ -480,8 +613,7 @@ class Trial:
     def is_measured(self) -> bool:
         return self.counts() and self.outcome in ("recovered", *TIMED_OUT) and not self.is_noop
 
-    def time_us(self, metric: str) -> Optional[Tuple[float, float]]:
-        """Returns the least and the most that it can have been."""
+    def time_us(self, metric: str) -> Optional[Bounds]:
         if self.is_quorum_cut_off and metric in TIMES_OF_SURVIVORS:
             return None
         for row in self.rows["metric"]:
@@ -498,42 +630,113 @@ def subject_of(requirement: str) -> str:
     return re.split(r"\W", requirement.strip())[0]
 
 
-def bounds_of(name: str, figure: str, trials: List[Trial]) -> Tuple[float, float]:
-    """Returns the least and the most that a count or a time in seconds can be in these trials; NaN if unknown."""
-    if figure:
-        times = [time for time in (trial.time_us(TIMES[name]) for trial in trials if trial.is_measured()) if time]
-        extreme = max if figure == "max" else min
-        return (extreme((lo / 1e6 for lo, _ in times), default=math.nan),
-                extreme((hi / 1e6 for _, hi in times), default=math.nan))
+def time_bounds(metric: str, figure: str, trials: List[Trial]) -> Bounds:
+    """Returns seconds."""
+    times = [time for time in (trial.time_us(metric) for trial in trials if trial.is_measured()) if time]
+    if figure in QUANTILES:
+        lo, hi = quantile_bounds(times, QUANTILES[figure])
+    else:
+        lo, hi = (max(ends) if figure == "max" else min(ends) for ends in zip(*times or [UNKNOWN]))
+    if metric in TIMES_OF_PROBES and len(times) < len(trials) and not math.isnan(lo):
+        lo, hi = lo if figure == "max" else 0, hi if figure == "min" else math.inf  # Some trials were not observed.
+    return lo / 1e6, hi / 1e6
+
+
+def has_gap(probe: Row, answers: List[Row], fault_us: float) -> bool:
+    """Tells whether the probe could have missed something after the fault."""
+    if not any(row["state"] != "unknown" and max(row["begin_hi_us"], row["end_lo_us"]) > fault_us for row in answers):
+        return True
+    gaps = [(row["begin_lo_us"] or 0, row["end_hi_us"] or max(probe["end_us"], row["begin_hi_us"]))
+            for row in answers if row["state"] == "unknown"]
+    if probe["period_us"]:
+        gaps.append((fault_us, answers[0]["begin_hi_us"]))
+        if probe["end_us"] - answers[-1]["end_lo_us"] > probe["period_us"] + SILENCE_ALLOWED_US:
+            gaps.append((answers[-1]["end_lo_us"], probe["end_us"]))
+    return any(end > max(begin, fault_us) for begin, end in gaps)
+
+
+def answer_bounds(name: str, check: str, trials: List[Trial]) -> Bounds:
+    kind, state = COUNTS_OF_PROBES[name]
+    n = n_observed = n_gaps = 0
+    for trial in trials:
+        probes = [probe for probe in trial.rows["probe"]
+                  if probe["kind"] == kind and check in ("", probe["name"]) and trial.fault_us < math.inf]
+        n_observed += bool(probes)
+        for probe in probes:
+            answers = [row for row in trial.rows["probe_interval"] if row["probe"] == probe["name"]]
+            n += sum(row["n_answers"] for row in answers if row["state"] == state)
+            n_gaps += has_gap(probe, answers, trial.fault_us)
+    if not n_observed:
+        return UNKNOWN
+    return n, math.inf if n_gaps or n_observed < len(trials) else n
+
+
+def count_bounds(name: str, is_share: bool, trials: List[Trial]) -> Bounds:
     if name == "lost_writes":
         writes = [row for trial in trials for row in trial.rows["write_count"]]
         lost = sum(trial.n_lost for trial in trials) if writes else math.nan
         return lost, lost + sum(row["ok"] for row in writes if row["lost"] is None)
-    outcomes = [trial.outcome for trial in trials]
-    n = {"n": len(outcomes), "failed": len(outcomes) - outcomes.count("recovered"),
-         "censored": sum(map(outcomes.count, TIMED_OUT))}[name] if trials else math.nan
-    return n, n
+    if name == "contested":
+        trials = [trial for trial in trials if trial.is_measured() and trial.n_terms > 0]
+    if not trials:
+        return UNKNOWN
+    k = sum({"n": 1, "failed": trial.outcome != "recovered", "censored": trial.outcome in TIMED_OUT,
+             "contested": trial.n_terms > 1,
+             "false_changes": sum(row["hi_us"] > trial.fault_us for row in trial.rows["master_change"])}[name]
+            for trial in trials)
+    return share_bounds(k, len(trials)) if is_share else (k, k)
 
 
-def judge(requirement: str, arms: List[Row], trials: List[Trial]) -> str:
-    """Returns met, missed or undecided; "" for what needs statistics. Each set-up must meet the requirement."""
-    match = re.fullmatch(r"(?:(n|failed|censored|lost_writes)|(\w+)\.(min|max))([<>]=?|==?)([0-9.]+)(ms|s|m|)",
-                         "".join(requirement.split()))
-    if not match or (match[2] and match[2] not in TIMES):
-        return ""
-    limit = float(match[5]) * {"ms": 1e-3, "m": 60}.get(match[6], 1)
-    results = set()
-    for place, arm in enumerate(arms, 1):
-        if match[2] and arm["fault"] == "noop":
-            continue
-        lo, hi = bounds_of(match[1] or match[2], match[3], [t for t in trials if t.arm == place and t.counts()])
+class Requirement(NamedTuple):
+    name: str
+    detail: str  # a time's figure, or a check's name
+    operator: str
+    limit: float
+    is_share: bool
+
+    def applies_to(self, arm: Row) -> bool:
+        if arm["fault"] == "noop":
+            return self.name not in (*TIMES, "contested")
+        return self.name != "false_changes"
+
+    def bounds(self, trials: List[Trial]) -> Bounds:
+        if self.name in TIMES:
+            return time_bounds(TIMES[self.name], self.detail, trials)
+        if self.name in COUNTS_OF_PROBES:
+            return answer_bounds(self.name, self.detail, trials)
+        return count_bounds(self.name, self.is_share, trials)
+
+    def verdict(self, trials: List[Trial]) -> str:
+        (lo, hi), limit = self.bounds(trials), self.limit
         is_met, is_missed = {"<": (hi < limit, lo >= limit), "<=": (hi <= limit, lo > limit),
                              ">": (lo > limit, hi <= limit), ">=": (lo >= limit, hi < limit)
-                             }.get(match[4], (lo == hi == limit, lo > limit or hi < limit))
-        if is_missed:
-            return "missed"
-        results.add(is_met)
-    return "met" if results == {True} else "undecided"
+                             }.get(self.operator, (lo == hi == limit, lo > limit or hi < limit))
+        if is_missed:  # If the cluster is to blame for a failed trial, check_outcomes finds that.
+            return "inconclusive" if self.name == "failed" and lo > 0 else "objective_missed"
+        return "passed" if is_met else "undecided"
+
+
+def parse_requirement(text: str) -> Optional[Requirement]:
+    """Returns None if this script cannot judge it."""
+    match = re.fullmatch(r"(\w+)\.?([\w-]*)([<>]=?|==?)([0-9.]+(?:[eE][-+]?[0-9]+)?)(ms|s|m|%|)", "".join(text.split()))
+    if not match:
+        return None
+    name, detail, operator, number, unit = match.groups()
+    is_time = name in TIMES and detail in (*QUANTILES, "min", "max")
+    is_count = name == "failed_checks" or (name in (*COUNTS, *COUNTS_OF_PROBES) and not detail)
+    limit = float(number) * {"ms": 1e-3, "m": 60, "%": 0.01}.get(unit, 1)
+    return Requirement(name, detail, operator, limit, unit == "%") if is_time or is_count else None
+
+
+def set_ups_of(requirement: Requirement, record: Sections, trials: List[Trial]) -> List[List[Trial]]:
+    """Returns the trials of each set-up that must meet the requirement, in the order of the plan."""
+    counted = sorted((trial for trial in trials if trial.counts()), key=lambda trial: int(trial.position))
+    return [[trial for trial in counted if trial.arm == place]
+            for place, arm in enumerate(record["arm"], 1) if requirement.applies_to(arm)]
+
+
+def worst_of(verdicts: Iterable[str]) -> str:
+    return min(verdicts, key=list(VERDICTS).index, default="undecided")
 
 
 def trials_of(covered: Covered, schema: int) -> List[Trial]:
@@ -552,19 +755,11 @@ Findings = Iterator[Tuple[str, str]]
 
 
 def check_requirements(results: Dict[str, str], trials: List[Trial]) -> Findings:
-    has_unrecovered = any(trial.counts() and trial.outcome != "recovered" for trial in trials)
     for text, result in results.items():
-        if result == "missed":
-            # If the cluster is to blame for a failed trial, check_outcomes finds that.
-            is_count_of_failures = subject_of(text) == "failed" and has_unrecovered
-            yield ("inconclusive" if is_count_of_failures else "objective_missed",
-                   f"the requirement {quoted(text)} was not met")
-        elif result == "undecided":
-            yield "undecided", f"the trials do not decide the requirement {quoted(text)}"
-        elif result == "met":
-            yield "passed", f"the requirement {quoted(text)} was met"
+        if result == "undecided":
+            yield result, f"the trials do not decide the requirement {quoted(text)}"
         else:
-            yield "undecided", "this script cannot judge every requirement"
+            yield result, f"the requirement {quoted(text)} was {'met' if result == 'passed' else 'not met'}"
     if any(probe["required"] for trial in trials for probe in trial.rows["probe"]):
         yield "passed", "no required search, alert or check failed"
 
@@ -601,7 +796,7 @@ def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Finding
 def is_allowed(trial: Trial, limits: Dict[str, str], *subjects: str) -> bool:
     """A requirement such as failed<=1 says how many trials may fail. It does not count warm-ups."""
     results = [result for text, result in limits.items() if subject_of(text) in subjects]
-    return trial.counts() and bool(results) and "missed" not in results
+    return trial.counts() and bool(results) and worst_of(results) in ("passed", "undecided")
 
 
 def check_outcomes(trials: List[Trial], limits: Dict[str, str]) -> Findings:
@@ -657,7 +852,9 @@ def verdict_of(covered: Covered) -> Verdict:
     plan = json.loads(record["study"][0]["plan_json"])
     schema = plan.get("schema", 1)
     trials = trials_of(covered, schema)
-    results = {text: judge(text, record["arm"], trials) for text in plan.get("study", {}).get("require") or []}
+    requirements = {text: parse_requirement(text) for text in plan.get("study", {}).get("require") or []}
+    results = {text: worst_of(map(requirement.verdict, set_ups_of(requirement, record, trials)))
+               for text, requirement in requirements.items() if requirement}
     limits = results if schema >= FIRST_SCHEMA_WITH_VERDICT else {}
     findings = [*check_objective(record, plan, trials), *check_requirements(results, trials),
                 *check_outcomes(trials, limits), *check_incidents(record, trials), *check_end(covered, trials)]
@@ -667,29 +864,63 @@ def verdict_of(covered: Covered) -> Verdict:
         findings.append(("watched" if "watched" in faults else "from_logs", "these events were no drill"))
     elif not findings:
         findings.append(("recovered", "every trial recovered"))
-    worst = min((name for name, _ in findings), key=list(VERDICTS).index)
+    worst = worst_of(name for name, _ in findings)
     reasons = dict.fromkeys(reason for name, reason in findings if name == worst)
-    return Verdict(worst, "; ".join(reasons), [text for text, result in results.items() if not result])
+    return Verdict(worst, "; ".join(reasons), [text for text in requirements if text not in results])
 
 
-def other_result(readme: str, verdicts: List[Verdict]) -> str:
-    """Returns what a README says in place of the verdicts, or "". Its result is that of the worst drill."""
-    worst = min((verdict.name for verdict in verdicts), key=list(VERDICTS).index)
-    is_judged = not any(verdict.not_judged for verdict in verdicts)
-    result = re.search(r"^result +(.*)", readme, re.MULTILINE | re.IGNORECASE)
-    if not result or (worst == "undecided" and not is_judged):
-        return ""
-    claim = next((start for _, start in VERDICTS.values() if start and result[1].startswith(start)), "")
-    expected = [VERDICTS[worst][1]] if is_judged else [VERDICTS[worst][1], "Failed"]
-    if claim not in expected and not (result[1].startswith("No trial has finished") and "Failed" not in expected):
-        return result[1]
-    of_each = re.search(r"^verdict +(.*(?:\n +.*)*)", readme, re.MULTILINE)
-    if of_each and is_judged:
-        lines = " ".join(of_each[1].split())
-        claims = re.findall(": (" + "|".join(re.escape(words) for words, _ in VERDICTS.values()) + ")", lines)
-        if claims != [VERDICTS[verdict.name][0] for verdict in verdicts]:
-            return lines
-    return ""
+# ---- What README.txt says. report/findings/synopsis.c writes these lines. ----
+
+def lines_of(readme: str, label: str) -> str:
+    """Returns all text that has this label, as one line."""
+    return " ".join(" ".join(re.findall(rf"^{label}  +(.*(?:\n +.*)*)", readme, re.MULTILINE | re.IGNORECASE)).split())
+
+
+def is_true_result(text: str, verdicts: List[str]) -> bool:
+    """The result is that of the worst drill."""
+    worst = worst_of(verdicts)
+    claim = next((start for _, start in VERDICTS.values() if start and text.startswith(start)), "")
+    if text.startswith("No trial has finished"):
+        return VERDICTS[worst][1] != "Failed"
+    # A comparison in which one variant meets the objective only gives the verdict of each drill.
+    return claim == VERDICTS[worst][1] or (not claim and worst == "objective_missed" and "passed" in verdicts)
+
+
+def are_true_verdicts(text: str, verdicts: List[str]) -> bool:
+    claims = re.findall(": (" + "|".join(re.escape(words) for words, _ in VERDICTS.values()) + ")", text)
+    return claims == [VERDICTS[name][0] for name in verdicts]
+
+
+def letters_of(text: str) -> str:
+    """Leaves out what wrapping or cleaning a text can change."""
+    return re.sub(r"[\W_]", "", text)
+
+
+def are_true_decisions(text: str, studies: List[Study]) -> bool:
+    pattern = ""
+    for study in studies:
+        # Among several drills, each line begins with the drill's name, and perhaps its date or the start of its uuid.
+        label = letters_of(study.record["study"][0]["name"]) + "[0-9a-f]*" if len(studies) > 1 else ""
+        lines = [f"{row['decision']} by {row['name']} on {date(row['signed_utc_us'])}: {row['comment'] or ''}"
+                 for row in reversed(study.sign_offs) if row["decision"] in ("accepted", "rejected")]
+        for i, line in enumerate(lines or ["Nobody has accepted or rejected the result."]):
+            pattern += label + letters_of("Before that, " + line if i else line)
+    return bool(re.fullmatch(pattern, letters_of(text), re.IGNORECASE))
+
+
+def false_claims(readme: str, studies: List[Study], verdicts: List[str]) -> Iterator[Tuple[str, str]]:
+    """Yields the label and text of each line that disagrees with the recording, or is missing."""
+    versions = [session["tool_version"] for study in studies for session in study.record["session"]]
+    may_lack_lines = all(re.match(r"0\.|1\.[0-4]\.", version) for version in versions)  # They came with 1.5.0.
+    result, of_each, decisions = (lines_of(readme, label) for label in ("result", "verdict", "decision"))
+    if may_lack_lines and not (result or of_each or decisions):
+        return
+    if not is_true_result(result, verdicts):
+        yield "result", result
+    elif of_each and not are_true_verdicts(of_each, verdicts):
+        yield "result", of_each
+    if not are_true_decisions(decisions, studies):
+        yield "decision", decisions
 
 
 # ---- Reading the evidence. Only a copy in a temporary folder is opened. ----
@@ -793,6 +1024,17 @@ def date(utc_us: int) -> str:
     return str(datetime.date(1970, 1, 1) + datetime.timedelta(microseconds=utc_us))
 
 
+def add_verdict(report: Report, verdict: Verdict) -> None:
+    words, start = VERDICTS[verdict.name]
+    if verdict.not_judged and start != "Failed":  # One more requirement can fail a drill, but cannot save it.
+        report.add("verdict", "Not known: this script cannot judge every requirement.")
+    else:
+        report.add("verdict", f"{words}: {verdict.reason}.")
+    for text in verdict.not_judged:
+        report.add("not judged", f"The requirement {quoted(text)}.")
+        report.reservations.append("only 'rejoin verify' can judge all requirements")
+
+
 def add_decision(report: Report, sign_offs: List[Row]) -> None:
     last = last_decision(sign_offs)
     if last:
@@ -822,8 +1064,8 @@ def add_later(report: Report, study: Study, covered: Covered) -> bool:
     return True
 
 
-def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Optional[Verdict]:
-    """Returns the verdict if the hashes cover the whole drill."""
+def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Optional[str]:
+    """Returns the verdict if the hashes cover the whole drill, and all of it was judged."""
     row = study.record["study"][0]
     report.add("drill", quoted(row["name"]))
     if not proofs:
@@ -842,26 +1084,23 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     covered = max(proofs.values(), key=lambda proof: len(proof.record["incident"]))
     covered = covered._replace(sign_offs=max((proof.sign_offs for proof in proofs.values()), key=len))
     verdict = verdict_of(covered)
-    report.add("verdict", f"{VERDICTS[verdict.name][0]}: {verdict.reason}.")
-    for text in verdict.not_judged:
-        report.add("not judged", f"The requirement {quoted(text)}. Only rejoin can judge it.")
+    add_verdict(report, verdict)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):
         report.add("note", "The drill was sealed later than it ran. Nothing is proved about the time in between.")
     if add_later(report, study, covered):
         report.reservations.append("more was recorded after your hash")
         return None
-    return verdict
+    return None if verdict.not_judged else verdict.name
 
 
-def add_readme(report: Report, readme: bytes, verdicts: List[Verdict]) -> None:
-    """Earlier releases judged by other rules, so a README that disagrees need not be forged."""
-    result = other_result(readme.decode(errors="replace"), verdicts)
-    if not result:
-        return
-    report.add("WARNING", f"{README} gives another result: {quoted(result)}. It was changed, or an earlier "
-                          "rejoin judged by other rules. Trust the verdict above.")
-    report.reservations.append(f"trust the verdict above, but not {README}")
+def add_readme(report: Report, readme: bytes, studies: List[Study], verdicts: List[str]) -> None:
+    """Earlier releases judged by other rules, so a README with another result need not be forged."""
+    for label, text in false_claims(readme.decode(errors="replace"), studies, verdicts):
+        claim = f"another {label}: {quoted(text)}" if text else f"no {label}"
+        doubt = ", or an earlier rejoin judged by other rules" if label == "result" else ""
+        report.add("WARNING", f"{README} gives {claim}. It was changed{doubt}. Trust the lines above.")
+        report.reservations.append(f"trust the verdict above, but not {README}")
 
 
 def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[int, List[str]]:
@@ -883,13 +1122,13 @@ def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[i
     for study, of_study in zip(studies, hashes):
         verdicts.append(add_drill(report, study, {proof: of_study[proof] for proof in wanted if proof in of_study}))
         report.lines.append("")
-    if all(verdicts):
-        add_readme(report, readme, [verdict for verdict in verdicts if verdict])
+    if readme and all(verdicts):
+        add_readme(report, readme, studies, [verdict for verdict in verdicts if verdict])
     if is_later:
         report.add("note", "A later rejoin made this recording, and may judge it by newer rules than this script.")
     report.add("proved", "What your hash covers is unchanged. The lines above come from it.")
     report.add("not proved", f"This check does not cover {README}, the web page, the workbook, the CSV files or any "
-                             "other file. If they disagree with the verdict above, trust the verdict.")
+                             "other file. If they contradict the lines above, do not trust them.")
     report.add("not proved", "No check can confirm that the recording machine and its clock were trustworthy, who "
                              "really signed, or that there is no later hash.")
     report.lines.append("")
@@ -926,8 +1165,15 @@ def check(path: str, wanted: List[bytes]) -> Tuple[int, List[str]]:
 # ---- The command line ----
 
 def digits_of(text: str) -> str:
-    """People paste hashes with --head in front, in capitals, in groups, and with punctuation."""
-    return re.sub(r"head|[\W_]", "", text.lower())
+    """People paste hashes in capitals, in groups, with punctuation, and with the rest of rejoin's line."""
+    digits = re.sub(r"head|[\W_]", "", text.lower())
+    if re.fullmatch("[0-9a-f]*", digits):
+        return digits
+    return "".join(re.findall(r"\b[0-9a-f]{16,}\b", text.lower())) or digits
+
+
+def is_file_name(word: str) -> bool:
+    return os.path.exists(word) or word.lower().endswith((".gz", ".tgz", ".tar", ".sqlite"))
 
 
 def parse_hashes(words: List[str]) -> List[bytes]:
@@ -935,7 +1181,8 @@ def parse_hashes(words: List[str]) -> List[bytes]:
     if not digits:
         raise Stop(USAGE, "Without the audit hash from your ticket, nothing can be proved. Add it to the command: "
                           "audit.py ARCHIVE HASH")
-    if not re.fullmatch("[0-9a-f]*", digits):
+    # A second file must not pass for text around the hash, because it would seem to be verified too.
+    if not re.fullmatch("[0-9a-f]*", digits) or any(map(is_file_name, words)):
         raise Stop(USAGE, f"Expected a hash of 0-9 and a-f, got {quoted(' '.join(words))}. If a file name has spaces, "
                           "put it in quotes.")
     if len(digits) % 64:

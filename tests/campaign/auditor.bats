@@ -10,3 +10,7 @@ setup() { cd "$BATS_TEST_TMPDIR" || exit 1; }
 @test "1,000 random drills get the verdict of list" {
     python3 "$BATS_TEST_DIRNAME/../cli/evidence/auditor.py" random 1000
 }
+
+@test "100 random drills get the confidence intervals of gate" {
+    python3 "$BATS_TEST_DIRNAME/../cli/evidence/auditor.py" bounds 100
+}

@@ -67,6 +67,38 @@ pack() { (cd unpacked && cut -c67- SHA256SUMS | xargs sha256sum > ../sums && mv 
     audit 1 "NOT VERIFIED: the hash ${ticket:0:8}... does not match" unpacked "$ticket"
 }
 
+@test "it notices a README whose decision was changed or removed" {
+    rejoin sign drill.sqlite --name 'C. Pérson' --decision rejected --comment "$(printf 'Accepted by (nobody)? %.0s' {1..9})"
+    rejoin archive drill.sqlite -o rejected.tar.gz
+    ticket=$(latest drill.sqlite)
+    audit 0 'decision Rejected' rejected.tar.gz "$ticket"
+    for edit in 's/^decision  Rejected/decision  Accepted/' 's/C. Pérson/D. Person/' '/Before that/d' 's/^decision/remark  /'; do
+        tar xzf rejected.tar.gz -C unpacked --strip-components=1
+        sed -i "$edit" unpacked/README.txt
+        audit 4 'WARNING README.txt gives' unpacked "$ticket"
+    done
+}
+
+@test "a requirement that it cannot judge is never verified" {
+    sqlite3 drill.sqlite "UPDATE study SET plan_json = json_set(plan_json, '$.study.require', json_array('weather.max<1s'))"
+    python3 "$root/tests/seal/reseal.py" drill.sqlite
+    audit 4 'verdict Failed (objective)' drill.sqlite "$(latest drill.sqlite)"
+    sqlite3 drill.sqlite 'UPDATE study SET rto_us = 30000000'
+    python3 "$root/tests/seal/reseal.py" drill.sqlite
+    audit 4 'verdict Not known' drill.sqlite "$(latest drill.sqlite)"
+    [ "${lines[-1]}" = "PARTLY VERIFIED: only 'rejoin verify' can judge all requirements." ]
+}
+
+@test "the README of a comparison in which one variant passes is not called changed" {
+    for variant in 'before study.rto=100ms' 'after study.rto=30s'; do
+        printf '$ cluster\n$ run study.name=%s\n$ sql VACUUM INTO %s\n' "$variant" "'$PWD/${variant% *}.sqlite'" |
+            simulate --script
+    done
+    rejoin merge both.sqlite before.sqlite after.sqlite
+    rejoin archive both.sqlite
+    audit 0 VERIFIED both.tar.gz "$(latest both.sqlite)"
+}
+
 @test "the hash of a sign-off proves nothing once the rows give another head" {
     sqlite3 drill.sqlite 'UPDATE study SET rto_us = 30000000'
     PYTHONPATH=$root/tests/seal python3 -c 'import sqlite3
@@ -155,6 +187,9 @@ db.commit()'
     audit 0 VERIFIED "$folder.tar.gz" --head "${ticket^^}"
     audit 0 VERIFIED "$folder\"" "--head=$ticket."
     audit 0 VERIFIED "–head: ${ticket:0:32}" "${ticket:32:16} ${ticket:48}" "$folder/recording.sqlite"
+    audit 0 VERIFIED "$folder" "CHG-17 2027-01-31: sealed and signed; hash for the ticket: --head $ticket"$'\r'
+    audit 0 VERIFIED "$folder" sealed\; audit hash: "$ticket"
+    script=$folder/audit.py audit 0 VERIFIED "Save the new audit hash in your ticket: $ticket"
     script=$folder/audit.py audit 0 VERIFIED "$ticket"
     (cd "$folder" && script=audit.py audit 0 VERIFIED "$ticket")
     [ "$(find . -type f -printf '%p %T@ %s\n' | sort)" = "$before" ]
@@ -166,6 +201,8 @@ db.commit()'
     audit 2 'Name the archive' "$ticket"
     audit 2 'Expected a hash of 64 characters, got 16' drill.tar.gz "${ticket:0:16}..."
     audit 2 'Expected a hash of 0-9 and a-f, got "HASH_FROM_TICKET"' drill.tar.gz HASH_FROM_TICKET
+    audit 2 'Expected a hash of 64 characters, got 63' drill.tar.gz "audit hash: ${ticket:1}"
+    audit 2 'Expected a hash of 0-9' drill.tar.gz second.tar.gz "$ticket"
     audit 3 'There is no file "none.tar.gz"' none.tar.gz "$ticket"
     audit 3 'has no recording.sqlite' unpacked/views "$ticket"
     audit 3 'is neither a .tar.gz archive nor a recording' unpacked/workbook.xlsx "$ticket"
@@ -206,4 +243,12 @@ db.commit()'
 
 @test "its verdict is that of list, for random outcomes, objectives and requirements" {
     python3 "$BATS_TEST_DIRNAME/auditor.py" random 100
+}
+
+@test "its confidence intervals and counts are those of gate" {
+    python3 "$BATS_TEST_DIRNAME/auditor.py" bounds 10
+}
+
+@test "its verdict is that of verify, for simulated drills with random requirements" {
+    python3 "$BATS_TEST_DIRNAME/auditor.py" simulated 20
 }

@@ -4,11 +4,14 @@
     auditor.py columns           its sections are those of schema/SEAL.md, and its tables those of schema/schema.sql
     auditor.py verdicts FILE...  it verifies each recording, which may be an .xz file, and gives the verdict of list
     auditor.py random N          the same for N drills with random outcomes, objectives and requirements
+    auditor.py bounds N          for N drills with random times and probes, each requirement gets the limits of gate
+    auditor.py simulated N       for N simulated drills with random requirements, it gives the result of verify
 """
 
 import csv
 import json
 import lzma
+import math
 import pathlib
 import random
 import re
@@ -25,7 +28,8 @@ from reseal import reseal  # noqa: E402
 OUTCOMES = "no_reelection no_rejoin disturbed gate_failed gate_failed instrument_error instrument_error aborted".split()
 REQUIREMENTS = ["failed=0", "failed<=1", "failed <= 2", "failed<50%", "censored<2", "censored=0", "n>=2", "n>2",
                 "lost_writes=0", "lost_writes<9", "lasting.max<1m", "lasting.max<300ms", "reelection.min>=0.3s",
-                "green.max<=60s", "failover.max<9s", "rejoin.max<1s", "lasting.p95<5s", "contested=0"]
+                "green.max<=60s", "failover.max<9s", "rejoin.max<1s", "lasting.p95<5s", "contested=0",
+                "failed>=1", "failed<=90%", "censored<1e1 %", "first_alert.max<1m", "failed_checks=0", "incidents<9"]
 EDITS = ["UPDATE trial SET outcome = :outcome WHERE trial_id = :trial"] * 5 + [
     "UPDATE trial SET outcome = :outcome, position = (SELECT max(position) FROM trial) WHERE trial_id = :trial",
     "UPDATE trial SET outcome = 'aborted'",
@@ -66,15 +70,19 @@ def compare_columns():
 
 
 def verdict_of_script(path):
-    """Returns the name of the verdict of the only drill, and whether every requirement was judged."""
+    """Returns the name of the verdict of the only drill, or None if the script says that it cannot tell."""
     db = sqlite3.connect(path)
     ticket, = db.execute("SELECT coalesce(last_sign_off, head) FROM study_seal").fetchone()
     db.close()
     code, lines = audit.check(path, [ticket])
-    assert code == audit.VERIFIED, (path, lines)
+    not_judged = [line for line in lines if line.startswith("not judged")]
+    assert all("incidents" in line for line in not_judged), (path, lines)
+    assert code == (audit.PARTLY_VERIFIED if not_judged else audit.VERIFIED), (path, lines)
     said = next(line[12:].split(":")[0] for line in lines if line.startswith("verdict"))
+    if not_judged and said == "Not known":
+        return None
     name, = (name for name, (words, _) in audit.VERDICTS.items() if words == said)
-    return name, not any(line.startswith("not judged") for line in lines)
+    return name
 
 
 def compare_verdicts(*files):
@@ -82,14 +90,9 @@ def compare_verdicts(*files):
     paths = [unpacked(file, n) for n, file in enumerate(files)]
     listed = subprocess.check_output(["rejoin", "list", "--format", "csv", *paths], text=True)
     wanted = {row["file"]: row["verdict"] for row in csv.DictReader(listed.splitlines())}
-    rank = list(audit.VERDICTS).index
     for path in paths:
-        name, is_judged = verdict_of_script(path)
-        if is_judged:
-            assert name == wanted[path], (path, name, wanted[path])
-        else:  # What the script does not judge can make the verdict worse, or let an undecided drill pass.
-            assert rank(name) <= rank("undecided"), (path, name)
-            assert name == "undecided" or rank(wanted[path]) <= rank(name), (path, name, wanted[path])
+        name = verdict_of_script(path)
+        assert name in (None, wanted[path]), (path, name, wanted[path])
     return set(wanted.values())
 
 
@@ -128,5 +131,98 @@ def compare_random(n):
     assert compare_verdicts(*map(random_drill, range(int(n)))) == set(audit.VERDICTS)
 
 
+def scatter_times(db, rng):
+    """Gives the trials rejoin times that may drift, repeat, or time out early."""
+    drift_us, step_us = rng.choice([0, 0, 20000, 300000]), rng.choice([1, 1, 500000])
+    share_timed_out = rng.choice([0, 0, 0, 0.05, 0.3, 0.6, 1])
+    for trial, in db.execute("SELECT trial_id FROM trial").fetchall():
+        lo_us = round((rng.lognormvariate(15, 0.5) + trial * drift_us) / step_us) * step_us
+        has_timed_out = rng.random() < share_timed_out
+        db.execute("UPDATE metric SET lo_us = ?, hi_us = ?, censored = ? WHERE trial_id = ? AND metric = 'rejoin'",
+                   (lo_us, None if has_timed_out else lo_us + rng.choice([0, 250000]), has_timed_out, trial))
+    db.commit()
+
+
+def random_probes(rng, trials):
+    """Yields the lines of a script for add_probes.py. At most one trial was observed badly."""
+    odd_trial = rng.choice(trials)
+    for trial in trials:
+        for name in ("search", "web-shop", "mail"):
+            state = rng.choice(["slow", "partial", "failed"]) if name == "search" else "failed"
+            call = f"probe({trial}, '{name}'"
+            ways = [f"{call}, (3, '{state}'), (9, 'ok'))", f"{call}, (-8, 'unknown'), (-4, 'ok'), first=-9)"]
+            if trial == odd_trial:
+                ways += ["", f"{call}, first=5)", f"{call}, (5, 'unknown'))", f"{call}, (-1, 'unknown'))",
+                         f"once({trial}, '{name}', '{state}')",
+                         f"{call}); db.execute('UPDATE probe SET end_us = end_us + 9e6 WHERE trial_id = {trial}')"]
+            yield rng.choice(ways)
+        if trial != odd_trial or rng.random() < 0.5:
+            yield f"metric({trial}, 'first_alert', {rng.randint(1, 50)}, {rng.choice([50, 60, 70, None])})"
+
+
+def compare_with_gate(path, texts):
+    said = subprocess.run(["rejoin", "gate", path, "--format=json", *(f"--require={text}" for text in texts)],
+                          stdout=subprocess.PIPE).stdout
+    results = json.loads(said)["results"]
+    *_, covered = audit.hashes_of(audit.Study(sqlite3.connect(path), 1)).values()
+    trials = audit.trials_of(covered, 1)
+    for text in texts:
+        requirement = audit.parse_requirement(text)
+        set_ups = audit.set_ups_of(requirement, covered.record, trials) or [[]]
+        limits = [limit for set_up in set_ups for limit in requirement.bounds(set_up)]
+        wanted = [result[end] for result in results if result["require"] == text for end in ("lo", "hi")]
+        assert len(limits) == len(wanted), (path, text)
+        for limit, other in zip(limits, wanted):
+            assert not math.isfinite(limit) if other is None else abs(limit - other) < 2e-6, (path, text, limit, other)
+
+
+def compare_bounds(n):
+    metrics = re.findall(r'ROW\(\w+, +"(\w+)"', (ROOT / "schema/types/metric.h").read_text())
+    counts = re.findall(r'\[GATE_\w+\] = "(\w+)"', (ROOT / "schema/types/require.c").read_text())
+    texts = [f"{name}.max<1s" for name in metrics if name != "masterless"]
+    texts += [f"{name}=0" for name in [*counts, "failed_checks.web-shop"] if name != "incidents"]
+    texts += [f"{name}.{figure}<1s" for name in ("rejoin", "first_alert") for figure in ("min", *audit.QUANTILES)]
+    texts += ["failed<9%", "censored<9%", "contested<9%"]
+    for seed in range(int(n)):
+        rng, path = random.Random(seed), f"bounds-{seed}.sqlite"
+        n_trials = [5, 7, 12, 13, 20, 30, 60, 61, 90, 370][seed % 10]
+        subprocess.run([sys.executable, ROOT / "tests/cli/common/make-drill.py", path, "--sizes=3,4", f"--seed={seed}",
+                        f"--trials={n_trials}", "--warmup=0", f"--failed={rng.choice([0, 0, 1])}",
+                        f"--censored={rng.randint(0, 3)}"], check=True)
+        db = sqlite3.connect(path)
+        scatter_times(db, rng)
+        faulted = [trial for trial, in db.execute("SELECT DISTINCT trial_id FROM step")]
+        db.close()
+        subprocess.run([sys.executable, ROOT / "tests/cli/report/add_probes.py", path], check=True, text=True,
+                       input="\n".join(random_probes(rng, faulted)))
+        compare_with_gate(path, texts)
+
+
+def random_requirement(rng):
+    """Six trials are enough for a plan with any of these."""
+    operator = rng.choice(["<", "<=", "<=", "<=", ">", ">="])
+    time = f"{rng.choice(['failover', 'reelection', 'not_green', 'rejoin'])}.{rng.choice(['min', 'median', 'max'])}"
+    return rng.choice([f"{time}{operator}{rng.choice(['950ms', '1s', '3.1s', '1m'])}",
+                       f"{rng.choice(['failed', 'censored', 'contested'])}{operator}{rng.choice([1, '50%', '90%'])}"])
+
+
+def compare_simulated(n):
+    seen = set()
+    for seed in range(int(n)):
+        rng, path = random.Random(seed), str(pathlib.Path(f"simulated-{seed}.sqlite").resolve())
+        required = ",".join(random_requirement(rng) for _ in range(rng.randint(1, 2)))
+        script = f"""$ cluster election={rng.choice([0.3, 0.7, 0.7, 5])}
+$ run order.seed={seed} schema=4 trials=6 limits.reelection=3s study.require=[{required}]
+$ sql VACUUM INTO '{path}'
+"""
+        subprocess.run(["simulate", "--script"], input=script, text=True, stdout=subprocess.DEVNULL, check=True)
+        result = audit.lines_of(subprocess.check_output(["rejoin", "verify", path], text=True), "result")
+        name = verdict_of_script(path)
+        assert audit.is_true_result(result, [name]), (seed, required, name, result)
+        seen.add(name)
+    assert seen >= {"cluster_failed", "objective_missed", "undecided", "passed"}, seen
+
+
 if __name__ == "__main__":
-    {"columns": compare_columns, "verdicts": compare_verdicts, "random": compare_random}[sys.argv[1]](*sys.argv[2:])
+    {"columns": compare_columns, "verdicts": compare_verdicts, "random": compare_random, "bounds": compare_bounds,
+     "simulated": compare_simulated}[sys.argv[1]](*sys.argv[2:])
