@@ -78,3 +78,18 @@ script_says() {
     run rejoin gate close.sqlite
     [ "$status" -eq 6 ]
 }
+
+@test "what the first run has set is planned, and only later changes are deviations" {
+    simulate --script << END
+$ cluster
+$ run study.ticket=CHG-17
+$ sql VACUUM INTO '$PWD/first.sqlite'
+$ run study.ticket=CHG-17 --resume trials=2 limits.rejoin=9m
+$ sql VACUUM INTO '$PWD/resumed.sqlite'
+END
+    rejoin summary first.sqlite --full > said
+    grep '^with --set .*study.ticket=CHG-17' said
+    [ "$(grep -c 'did not go as planned' said)" -eq 0 ]
+    rejoin summary resumed.sqlite --full > said
+    [ "$(grep '^resumed with --set' said | grep -o '[a-z.]*=.*')" = limits.rejoin=9m ]
+}
