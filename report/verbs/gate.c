@@ -34,9 +34,14 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 	const struct model *model = &recording->model;
 	struct verdicts verdicts = verdicts_make(recording);
 
+	if (recording->chosen)
+		text_add_wrapped(ret_text, out_columns(), "",
+				 textf("Only the trials that match this filter were judged: %s.",
+				       recording->chosen));
 	for (size_t i = 0; i < model->studies.n; i++)
-		str_addf(ret_text, "Verdict of %s: %s.\n", model->studies.v[i].label,
-			 verdict_rows[verdicts.of_study[i]].words);
+		str_addf(ret_text, "Verdict of %s%s: %s.\n",
+			 model->studies.v[i].n_left_out ? "this part of " : "",
+			 model->studies.v[i].label, verdict_rows[verdicts.of_study[i]].words);
 	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)
 		str_add(ret_text, "The exit code depends only on the requirements above, not on "
 				  "the verdict.\n");
@@ -143,6 +148,8 @@ static void print_json(const struct recording *recording, const struct gate *gat
 	json_object_set_new(root, "from", json_string(origin_names[recording->model.from]));
 	json_object_set_new(root, "results", results);
 	json_object_set_new(root, "studies", studies_of(recording));
+	if (recording->chosen)
+		json_object_set_new(root, "where", json_string(recording->chosen));
 	if (red_health)
 		json_object_set_new(root, "warning", json_string(red_health));
 	json_object_set_new(root, "seal",

@@ -93,3 +93,14 @@ END
     rejoin summary resumed.sqlite --full > said
     [ "$(grep '^resumed with --set' said | grep -o '[a-z.]*=.*')" = limits.rejoin=9m ]
 }
+
+@test "gate --where says that it has judged only a part" {
+    drill mixed study.rto=3s 'factors.fault=[stop,pause]'
+    run rejoin gate mixed.sqlite
+    [[ $output == *'Verdict of mixed: Failed'* ]]
+    [[ $output != *filter* ]]
+    rejoin gate mixed.sqlite --where fault=stop > said
+    grep '^Only the trials that match this filter were judged: .*stop' said
+    grep -x 'Verdict of this part of mixed: Passed.' said
+    rejoin gate mixed.sqlite --where fault=stop --format json | grep '"where": ".*stop'
+}
