@@ -764,6 +764,12 @@ def check_requirements(results: Dict[str, str], trials: List[Trial]) -> Findings
         yield "passed", "no required search, alert or check failed"
 
 
+def has_master_stayed(trials: List[Trial]) -> bool:
+    seen = [trial for trial in trials if trial.counts() and trial.outcome in ("recovered", *TIMED_OUT)]
+    return bool(seen) and not any(trial.outcome == "no_reelection" or trial.n_terms > 0
+                                  for trial in seen if not trial.is_noop and not trial.is_quorum_cut_off)
+
+
 def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Findings:
     rto_us = record["study"][0]["rto_us"]
     if not rto_us:
@@ -786,6 +792,8 @@ def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Finding
             n_met += all(hi <= rto_us for _, hi in times)
     if n_missed:
         yield "objective_missed", f"{n_missed} of {count(n, 'measured trial')} missed the objective, {objective}"
+    elif not n and record["arm"][0]["fault"] not in ("watched", "logged") and not has_master_stayed(trials):
+        yield "undecided", f"no trial measured the objective, {objective}"
     elif not n:
         yield "passed", f"no trial had a failover that could miss the objective, {objective}"
     else:

@@ -129,7 +129,6 @@ static void check_requirements(struct judge *judge, size_t study)
 	}
 }
 
-/* A trial in which the master stayed in office has no failover time, and misses nothing. */
 static enum verdict verdict_of_rto(struct rto_counts counts)
 {
 	if (counts.missed)
@@ -137,13 +136,49 @@ static enum verdict verdict_of_rto(struct rto_counts counts)
 	return counts.kept < counts.n ? VERDICT_UNDECIDED : VERDICT_PASSED;
 }
 
+/* Such a drill has no failover time, and misses nothing. */
+static bool has_master_stayed(const struct model *model, size_t study)
+{
+	bool was_seen = false;
+
+	vec_for (trial, &model->trials) {
+		if (trial->study != study || model_is_extra(trial) ||
+		    !outcome_is_measured(trial->outcome))
+			continue;
+		was_seen = true;
+		/* There was no fault, or the master went on with the quorum behind a partition. */
+		if (trial->false_changes >= 0 || trial->split >= SPLIT_CUT_OFF_KEPT)
+			continue;
+		if (trial->outcome == OUTCOME_NO_REELECTION || model_has_election(trial))
+			return false;
+	}
+	return was_seen;
+}
+
+static void check_untimed_objective(struct judge *judge, size_t study, struct check check)
+{
+	if (judge->model->studies.v[study].order == MODEL_UNPLANNED ||
+	    has_master_stayed(judge->model, study)) {
+		check.reason = "no trial had a failover that could miss it";
+	} else {
+		check.verdict = VERDICT_UNDECIDED;
+		lower_all_arms(judge, study, check.verdict);
+	}
+	add_check(judge, study, check);
+}
+
 static void check_objective(struct judge *judge, size_t study)
 {
 	struct rto_counts counts = study_rto_counts(judge->model, study);
 	struct check check = {"objective met", verdict_of_rto(counts), counts.missed,
 			      study_rto_text(judge->model, study)};
-	struct gate_result *result = add_check(judge, study, check);
+	struct gate_result *result;
 
+	if (!counts.n) {
+		check_untimed_objective(judge, study, check);
+		return;
+	}
+	result = add_check(judge, study, check);
 	vec_for (trial, &judge->model->trials) {
 		struct rto_counts own = {0};
 

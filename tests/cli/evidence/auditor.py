@@ -33,6 +33,7 @@ REQUIREMENTS = ["failed=0", "failed<=1", "failed <= 2", "failed<50%", "censored<
 EDITS = ["UPDATE trial SET outcome = :outcome WHERE trial_id = :trial"] * 5 + [
     "UPDATE trial SET outcome = :outcome, position = (SELECT max(position) FROM trial) WHERE trial_id = :trial",
     "UPDATE trial SET outcome = 'aborted'",
+    "DELETE FROM metric WHERE metric IN ('usable', 'lasting')",
     "UPDATE write_count SET lost = 1, found = ok - 1 WHERE trial_id = :trial",
     "UPDATE write_count SET lost = NULL, found = NULL WHERE trial_id = :trial",
     "UPDATE metric SET hi_us = hi_us + 90000000 WHERE trial_id = :trial",

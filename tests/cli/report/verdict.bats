@@ -104,3 +104,18 @@ END
     grep -x 'Verdict of this part of mixed: Passed.' said
     rejoin gate mixed.sqlite --where fault=stop --format json | grep '"where": ".*stop'
 }
+
+@test "an objective that no trial has measured does not pass" {
+    simulate --script << END
+$ cluster
+$ command stop fails
+$ run study.rto=30s
+$ sql VACUUM INTO '$PWD/unmeasured.sqlite'
+END
+    run rejoin gate unmeasured.sqlite --format md
+    grep 'objective met .* undecided ' <<< "$output"
+    # A paused process never exits, so no time counts from there.
+    drill paused study.rto=100ms factors.fault=pause schema=1
+    run rejoin gate paused.sqlite --from process_gone
+    [ "$status" -eq 6 ]
+}
