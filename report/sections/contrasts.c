@@ -154,10 +154,12 @@ void section_contrasts(const struct report *report, struct section *ret, struct 
 		return;
 	}
 	section_findings_of(report->findings, FINDING_DIFFERENCE, ret);
+	ret->has_nothing_new = true;
 	if (!answer->of.n)
 		return;
 	vec_for (metric, &answer->times)
-		add_shifts(report, *metric, ret);
+		if (add_shifts(report, *metric, ret))
+			ret->has_nothing_new = false;
 	section_put(ret, BLOCK_NOTE, method_note(answer));
 	add_details(report, ret, err);
 }

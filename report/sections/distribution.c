@@ -20,6 +20,9 @@ static void add_spread(const struct recording *r, enum metric metric, struct sec
 	*spread = spread_make(r, metric);
 	if (spread->series.n)
 		add_meaning(&r->model, metric, to);
+	vec_for (series, &spread->series)
+		if (series->n_observed > 1)
+			to->has_nothing_new = false;
 	section_chart(to, BLOCK_SPREAD)->spread = spread;
 }
 
@@ -28,6 +31,7 @@ void section_distributions(const struct report *report, struct section *ret, str
 	struct report compared = section_compared(report);
 	metric_list metrics = answer_main_metrics(report->recording);
 
+	ret->has_nothing_new = true;
 	vec_for (metric, &metrics) {
 		if (!compared.recording->model.has[*metric])
 			continue;

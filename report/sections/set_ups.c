@@ -447,10 +447,10 @@ void section_set_ups(const struct report *report, struct section *ret)
 	const struct section_table *table = add_table(&layout, ret);
 
 	if (layout.has_tests && report->output == IN_WORKBOOK)
-		section_note(
-			ret,
-			"%s: the typical difference between two trials (Hodges-Lehmann estimate).",
-			difference_head(&layout));
+		section_note(ret,
+			     "%s: how much longer a typical trial takes. It need not equal "
+			     "the difference between the medians.",
+			     difference_head(&layout));
 	section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_IN_TABLE, ret);

@@ -27,6 +27,7 @@ const struct subject subjects[] = {
 };
 
 const struct subject_sheet subject_sheets[] = {
+	{"Failures",       "Failed and aborted trials",       section_failures,      VISIBLE},
 	{"Events",         "What happened",                   section_events,        VISIBLE},
 	{"Pauses",         "Was the master replaced?",        section_pauses,        VISIBLE},
 	{"Restarts",       "Rolling restarts",                section_rounds,        VISIBLE},
@@ -39,9 +40,9 @@ const struct subject_sheet subject_sheets[] = {
 	{"Timeline",       "Timeline",                        section_failover,      VISIBLE},
 	{"Figures",        "Figures",                         section_figures,       VISIBLE},
 	{"Data",           NULL,                              section_data,          VISIBLE},
-	{"Trials",         "Trials",                          section_trials,        VISIBLE},
+	{"Trials",         "Trials",                          section_trials,        HIDDEN},
 	{"Study",          "For the record",                  section_study,         VISIBLE},
-	{"Clusters",       "Clusters, nodes and measurement", section_clusters,      VISIBLE},
+	{"Clusters",       "Clusters, nodes and measurement", section_clusters,      HIDDEN},
 	{"Method",         "Method and limits",               section_method,        VISIBLE},
 	{"Compare",        "Do the set-ups differ?",          section_tests,         HIDDEN},
 	{"Phases",         "Where the time went",             section_old_phases,    HIDDEN},

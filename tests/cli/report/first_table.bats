@@ -44,12 +44,9 @@ assert len(book["Summary"]._charts) == 3
 END
 }
 
-@test "three trials of each give every sheet and a full table, and say how little that is" {
-    rejoin workbook "$BATS_FILE_TMPDIR/drills.sqlite" -q -o "$tmp/many.xlsx"
+@test "three trials of each give all charts and a full table, and say how little that is" {
     reports tests/cases/recorded/demo.sqlite
     check << 'END'
-many = openpyxl.load_workbook(sys.argv[1][:-1] + "many.xlsx")
-assert visible(book) == visible(many) and len(visible(book)) <= 11, visible(book)
 assert sheet_heads.count("median") == 3 and sheet_heads.count("worst") == 3 and "p95" not in sheet_heads, sheet_heads
 for rows in sheet_rows, page_rows, text_rows:  # one turn allows no difference
     assert [len(figures(row)) for row in rows] == [6, 6, 6], rows
@@ -71,7 +68,7 @@ assert "tolerates (calculated)" in sheet_heads, sheet_heads
 assert not re.search("!|typically|objective|term|poll|green", sheet_text), sheet_text
 assert "  ! " not in text and "Caution" not in page and "stable master" not in text.lower()
 assert "Failover: typically 0.12 s longer with 4 than with 3" in text  # A terminal has no column for it.
-assert any("polls were late" in str(cell.value) for cell in book["Clusters"]["A"])
+assert any("polls were late" in str(cell.value) for cell in book["Study"]["A"])
 formats = {cell.number_format for row in book["Summary"].iter_rows() for cell in row
            if isinstance(cell.value, float) and not book["Summary"].row_dimensions[cell.row].hidden}
 assert formats == {"#,##0.00", "+#,##0.00;-#,##0.00;0.00"}, formats

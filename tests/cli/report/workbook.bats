@@ -73,7 +73,7 @@ END
 import openpyxl, re, sys
 book = openpyxl.load_workbook(sys.argv[1])
 n_long = 0
-for name in ("Trials", "Figures"):
+for name in ("Data", "Figures"):
     sheet = book[name]
     head = int(re.match(r"\$(\d+):", sheet.print_title_rows).group(1))
     rows, said, area = sheet.max_row - head, sheet.oddHeader.center.text, "".join(sheet.print_area or "")
@@ -267,10 +267,43 @@ END
     python - "$tmp/a.xlsx" << 'PY'
 import openpyxl, sys
 sheet = openpyxl.load_workbook(sys.argv[1])["Distributions"]
-charts = sorted({(chart.anchor._from.row, chart.anchor.to.row) for chart in sheet._charts})
+charts = sorted({(chart.anchor._from.row, chart.anchor.to.row) for chart in sheet._charts if not chart.anchor._from.col})
 breaks = [0] + [each.id for each in sheet.row_breaks.brk] + [charts[-1][1] + 1]
 assert len(charts) > 3 and sheet.page_setup.orientation == "portrait", charts
 pages = [[chart for chart in charts if top <= chart[0] and chart[1] < end] for top, end in zip(breaks, breaks[1:])]
 assert sum(pages, []) == charts and all(1 <= len(page) <= 3 for page in pages), (breaks, charts)
+PY
+}
+
+@test "people see only sheets with something to say, and find every failed or aborted trial" {
+    rejoin-report workbook "$BATS_FILE_TMPDIR/a.sqlite" -o "$tmp/a.xlsx"
+    rejoin-report workbook tests/cases/recorded/demo.sqlite -o "$tmp/demo.xlsx"
+    python - "$BATS_FILE_TMPDIR/a.sqlite" "$tmp/a.xlsx" "$tmp/demo.xlsx" << 'PY'
+import openpyxl, re, sqlite3, sys
+many, demo = (openpyxl.load_workbook(path, data_only=True) for path in sys.argv[2:])
+def visible(book):
+    return [sheet.title for sheet in book if sheet.sheet_state == "visible"]
+def text(sheet):
+    return "\n".join(str(value) for row in sheet.values for value in row if value)
+assert visible(demo) == ["Summary", "Distributions", "Breakdown", "Timeline", "Data", "Study", "Method"], visible(demo)
+assert set(visible(many)) - set(visible(demo)) == {"Failures", "Differences", "Figures"}, visible(many)
+listed = sorted((row[1],) for row in many["Failures"].values if isinstance(row[1], int))
+assert listed == sqlite3.connect(sys.argv[1]).execute("SELECT trial_id FROM trial WHERE outcome <> 'recovered' ORDER BY 1").fetchall()
+for book in (many, demo):
+    assert not re.search(r"\.sqlite|Hodges", text(book["Summary"]))
+    assert book["Study"]["A3"].value.startswith("rejoin ")
+    assert [name for name in visible(book) if re.search("works again|lasting master|redundancy", text(book[name]))] == ["Method"]
+    assert not [sheet.title for sheet in book if sheet.print_area and sheet.sheet_state != "visible"]
+PY
+}
+
+@test "distributions can be told apart without colours" {
+    rejoin-report workbook tests/cases/recorded/demo.sqlite --metric rejoin -o "$tmp/a.xlsx"
+    python - "$tmp/a.xlsx" << 'PY'
+import openpyxl, sys
+curves, *histograms = openpyxl.load_workbook(sys.argv[1])["Distributions"]._charts
+assert len({series.spPr.ln.prstDash for series in curves.series}) == 3
+assert [len(chart.series) for chart in histograms] == [1, 1, 1]
+assert len({chart.y_axis.scaling.max for chart in histograms}) == 1
 PY
 }

@@ -18,8 +18,8 @@ import zipfile
 
 import openpyxl
 
-SHEETS = ["Summary", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions", "Over time", "Breakdown"]
-SHEETS += ["Probes", "Timeline", "Figures", "Data", "Trials", "Study", "Clusters", "Method"]
+SHEETS = ["Summary", "Failures", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions"]
+SHEETS += ["Over time", "Breakdown", "Probes", "Timeline", "Figures", "Data", "Study", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
 NAMES = {"re-election": "reelection", "stable master": "lasting", "failover": "usable", "full recovery": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
 NAMES |= {"slow searches": "search_slow", "partial searches": "search_partial", "failed searches": "search_failed"}
@@ -302,7 +302,7 @@ class Check:
     def run(self):
         names = [s.title for s in self.book if s.sheet_state == "visible"]
         self.same("sheets, in their order", names, [s for s in SHEETS if s in names])
-        self.same("sheets that are always there", {"Summary", "Trials", "Study", "Method"} <= set(names), True)
+        self.same("sheets that are always there", {"Summary", "Study", "Method"} <= set(names), True)
         self.hazards()
         self.check_formulas()
         if self.one("SELECT count(*) FROM trial"):
