@@ -88,6 +88,8 @@ static char *enter_new_folder(void)
 		exit(2);
 	}
 	setenv("XDG_STATE_HOME", folder, 1);
+	/* Otherwise the engines of this machine would decide how many requests a survey sends. */
+	setenv("DOCKER_HOST", "unix:///var/run/docker.sock", 1);
 	return folder;
 }
 

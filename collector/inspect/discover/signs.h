@@ -25,6 +25,10 @@ void signs_read(const struct reach *r, const char *from, json_t *nodes,
 		struct hosting_signs *ret_signs);
 void signs_done(struct hosting_signs *signs);
 
+/* A package installs the server below /usr/share/NAME. Returns that name, or NULL. The caller frees
+ * it. */
+char *signs_ask_package(const struct reach *r);
+
 enum hosting signs_likely_hosting(const struct hosting_signs *signs, const char *product);
 
 /* Is the service called like a product, so that it exists to run a node? service may be NULL. */

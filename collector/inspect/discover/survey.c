@@ -176,6 +176,17 @@ static enum hosting ask_platforms(const struct survey_run *run)
 	return HOSTING_NONE;
 }
 
+static void add_signs_for_plan(const struct survey_run *run)
+{
+	struct hosting_signs *signs = &run->found->signs;
+
+	if (signs->unit || signs->containers)
+		return;
+	signs->package = signs_ask_package(&run->reach);
+	if (run->found->engine_failure == ENGINE_NOT_ASKED)
+		signs->containers = owners_are_containers_here(run->found);
+}
+
 static void find_hosting(struct survey_run *run)
 {
 	struct survey *found = run->found;
@@ -189,8 +200,8 @@ static void find_hosting(struct survey_run *run)
 		find_pods(run);
 	else
 		known = ask_platforms(run);
-	if (!known && found->engine_failure == ENGINE_NOT_ASKED && !found->signs.containers)
-		found->signs.containers = owners_are_containers_here(found);
+	if (!known && run->use == FOR_INIT)
+		add_signs_for_plan(run);
 	found->hosting = known ? known : signs_likely_hosting(&found->signs, found->product);
 	found->is_hosting_assumed = !known;
 	run->reach.hosting = found->hosting;
