@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Before the first stop, check --connect and the question of run say what the users of the cluster will notice.
+# bats file_tags=thorough
 # shellcheck disable=SC2030,SC2031,SC2154 # sim_start's and bats's
 load ../common/catalog.bash
 load ../common/sim_common.bash

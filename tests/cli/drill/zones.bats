@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Drills that take a whole zone, and drills that move a vote.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's
 load ../common/catalog.bash
 load ../common/sim_common.bash

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # All that programs read from a release is still there, with the same values. tests/released/exceptions.txt has what may
 # differ. UPDATE=1 changes nothing here.
+# bats file_tags=thorough
 bats_require_minimum_version 1.5.0
 
 setup() {
@@ -13,7 +14,6 @@ setup() {
     "$released/outputs.py" check "${versions[-1]}"
 }
 
-# bats test_tags=thorough
 @test "programs that were written for each earlier release still work" {
     local version status=0
     for version in "${versions[@]::${#versions[@]}-1}"; do
@@ -30,7 +30,6 @@ edited() {
     PATH=$PWD/bin:$PATH UPDATE=1 "$released/outputs.py" check 1.5.0 "$2"
 }
 
-# bats test_tags=thorough
 @test "a renamed field, another value, a moved column and another exit code are found; a new field or sentence passes" {
     run -1 edited 's/p_holm/p_adjusted/' 'compare sizes.sqlite'
     [[ $output == *".comparisons[].pairs[].p_holm is gone"* && $output == *".rows[].p_holm is gone"* ]]

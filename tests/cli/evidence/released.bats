@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What released versions recorded can be read, checked, and, as far as schema/README.md says, changed.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # run sets status and output
 load ../common/catalog.bash
 load ../common/files_common.bash

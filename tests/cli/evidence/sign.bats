@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-collector sign: sign-offs are added to a recording, shown by the reports, and never changed.
+# bats file_tags=thorough
 
 load ../common/catalog.bash
 load causes.bash

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # rejoin logs: how things stand when the logs end, and the errors that keep a node away.
 # The servers' words are those of Elasticsearch 7.17, 8.19 and 9.2, and of OpenSearch 2.19 and 3.3.
+# bats file_tags=thorough
 
 load logs_common.bash
 

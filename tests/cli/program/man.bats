@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The manual pages, as a terminal of 80 columns shows them.
+# bats file_tags=thorough
 
 setup_file() {
     export LC_ALL=C.UTF-8 MANWIDTH=80 root=$BATS_TEST_DIRNAME/../../..

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # A terminal gets lines that fit, broken between words. Pipes and files get them whole.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # cli and recorded are set by files_common, sim by sim_start
 load ../common/files_common.bash
 load ../common/sim_common.bash

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # What comes before the first drill: .ci/deps on several kinds of systems, and the build. Stand-ins install nothing.
+# bats file_tags=thorough
 # shellcheck disable=SC2016 # the stand-ins' own variables
 bats_require_minimum_version 1.5.0
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # rejoin-report compare on synthetic drills. What is expected stands in tests/cases/report;
 # "UPDATE=1 make test T=compare" writes it anew.
+# bats file_tags=thorough
 
 load report_common.bash
 

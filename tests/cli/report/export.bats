@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # rejoin-report export --to DIR: every value of every view, all of it or nothing.
+# bats file_tags=thorough
 # shellcheck disable=SC2154 # run sets stderr
 
 load ../common/files_common.bash

@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # Searches, alerts and checks in the reports and the gate. add_probes.py puts known answers into a synthetic drill.
+# bats file_tags=thorough
 load report_common.bash
 
 setup_file() {

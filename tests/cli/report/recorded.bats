@@ -1,5 +1,6 @@
 #!/usr/bin/env bats
 # The recorded drill in data/: what a newcomer opens first. Reports never change it.
+# bats file_tags=thorough
 
 load ../common/catalog.bash
 
