@@ -5,7 +5,7 @@ load ../shared
 # The client's longest stall between the fault and its undo. It began between the two updates around it. Each end is
 # uncertain by as long as an ordinary update takes at that time, for which the neighbouring ones stand.
 STALL="WITH accepted AS (
-    SELECT key, 1e6 * json_extract(value, '$[0]') AS sent_us, 1e6 * json_extract(value, '$[1]') AS done_us FROM json_each(CAST(readfile('updates.json') AS TEXT))
+    SELECT key, 1e6 * json_extract(value, '\$[0]') AS sent_us, 1e6 * json_extract(value, '\$[1]') AS done_us FROM json_each(CAST(readfile('updates.json') AS TEXT))
 ), stall AS (
     SELECT b.done_us - a.done_us AS us, 1e5 + (a.done_us - a.sent_us) + (c.done_us - c.sent_us) AS error_us
     FROM accepted a JOIN accepted b ON b.key = a.key + 1 JOIN accepted c ON c.key = a.key + 2
