@@ -37,7 +37,11 @@ static void add_line(struct proposal *p, const char *comment, char *set)
 	vec_push(&p->lines, (struct plan_line){.set = set, .comment = mem_strdup(comment)});
 }
 
-#define add_todo(p, ...) vec_push(&(p)->todo, mem_printf(__VA_ARGS__))
+#define add_todo(p, ...) take_todo(p, mem_printf(__VA_ARGS__))
+static void take_todo(struct proposal *p, char *text)
+{
+	vec_push(&p->todo, text);
+}
 
 /* Notes why check would refuse the plan, and takes over `why`. edit is what the user must change in
  * the plan; NULL: `why` says what to do. */

@@ -109,6 +109,15 @@ static void lead_server_name_to_host(struct http_call *call)
 	call->connect_to = curl_slist_append(NULL, entry);
 }
 
+static void collect_response(struct http_call *call)
+{
+	curl_easy_setopt(call->easy, CURLOPT_WRITEFUNCTION, on_body);
+	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
+	curl_easy_setopt(call->easy, CURLOPT_HEADERFUNCTION, on_header);
+	curl_easy_setopt(call->easy, CURLOPT_HEADERDATA, call);
+	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
+}
+
 static void prepare(struct http_call *call)
 {
 	const struct http_access *access = &call->http->access;
@@ -143,11 +152,7 @@ static void prepare(struct http_call *call)
 	curl_easy_setopt(call->easy, CURLOPT_CURLU, call->base);
 	curl_easy_setopt(call->easy, CURLOPT_REQUEST_TARGET, call->target);
 	curl_easy_setopt(call->easy, CURLOPT_PRIVATE, call);
-	curl_easy_setopt(call->easy, CURLOPT_WRITEFUNCTION, on_body);
-	curl_easy_setopt(call->easy, CURLOPT_WRITEDATA, call);
-	curl_easy_setopt(call->easy, CURLOPT_HEADERFUNCTION, on_header);
-	curl_easy_setopt(call->easy, CURLOPT_HEADERDATA, call);
-	curl_easy_setopt(call->easy, CURLOPT_ERRORBUFFER, call->why);
+	collect_response(call);
 	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_FUNCTION, on_handshake);
 	curl_easy_setopt(call->easy, CURLOPT_SSL_CTX_DATA, &call->tls);
 	curl_easy_setopt(call->easy, CURLOPT_PREREQFUNCTION, on_connected);

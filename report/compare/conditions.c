@@ -182,7 +182,7 @@ static void keep_differences(struct conditions *conditions)
 				add_value(condition, i, "-");
 			if (!first)
 				first = *value;
-			differs |= strcmp(*value, first) != 0;
+			differs |= !str_same(*value, first);
 		}
 		if (differs)
 			conditions->all.v[n_kept++] = *condition;

@@ -51,6 +51,18 @@ static bool has_lasting_signs(const struct survey *found, const struct docker_co
 	return true;
 }
 
+/* Also clears the containers for the next search. */
+static void name_containers(struct survey *found, struct docker_container *containers)
+{
+	for (size_t i = 0; i < found->hosts.n; i++) {
+		if (containers[i].loses_signs)
+			vec_push(&found->containers,
+				 (struct plan_setting){mem_strdup(found->hosts.v[i].name),
+						       mem_strdup(containers[i].name)});
+		docker_container_done(&containers[i]);
+	}
+}
+
 /* The driver refuses containers that it knows only by their addresses, which they lose when they
  * stop. So name them in found->containers, as the plan will, and search again. */
 static int find_containers(const struct reach *r, struct docker_engine *engine,
@@ -64,13 +76,7 @@ static int find_containers(const struct reach *r, struct docker_engine *engine,
 	docker_find(engine, &plan, found->hosts.v, found->hosts.n, ret_containers, &first);
 	if (has_lasting_signs(found, ret_containers))
 		return err_add(err, &first);
-	for (size_t i = 0; i < found->hosts.n; i++) {
-		if (ret_containers[i].loses_signs)
-			vec_push(&found->containers,
-				 (struct plan_setting){mem_strdup(found->hosts.v[i].name),
-						       mem_strdup(ret_containers[i].name)});
-		docker_container_done(&ret_containers[i]);
-	}
+	name_containers(found, ret_containers);
 	vec_for (pair, &plan.containers)
 		vec_push(&named, *pair);
 	vec_for (pair, &found->containers)

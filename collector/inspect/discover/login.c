@@ -388,28 +388,35 @@ static bool would_store_host_key(const char *destination)
 	return !has_host_key(destination);
 }
 
+typedef VEC(const char *) word_list;
+
+static void add_word(word_list *words, const char *word)
+{
+	vec_push(words, word);
+}
+
 static char *run_through_ssh(const struct login *login, const char *destination, const char *script,
 			     char *const *env, struct err *err)
 {
 	/* The user's shell need not be a POSIX shell. */
 	mem_auto char *command = mem_printf("sh -c '%s'", script);
-	vec_auto VEC(const char *) argv = {0};
+	vec_auto word_list argv = {0};
 
 	if (!command_is_plain(destination)) {
 		err_set(err, ERR_ENV, "'%s' is not a host name", destination);
 		return NULL;
 	}
-	vec_push(&argv, "ssh");
+	add_word(&argv, "ssh");
 	vec_for (option, &login->options)
-		vec_push(&argv, *option);
-	vec_push(&argv, "-oConnectTimeout=5");
-	vec_push(&argv, "-oControlMaster=no");
-	vec_push(&argv, "-oUpdateHostKeys=no");
+		add_word(&argv, *option);
+	add_word(&argv, "-oConnectTimeout=5");
+	add_word(&argv, "-oControlMaster=no");
+	add_word(&argv, "-oUpdateHostKeys=no");
 	if (would_store_host_key(destination))
-		vec_push(&argv, "-oUserKnownHostsFile=/dev/null");
-	vec_push(&argv, destination);
-	vec_push(&argv, command);
-	vec_push(&argv, NULL);
+		add_word(&argv, "-oUserKnownHostsFile=/dev/null");
+	add_word(&argv, destination);
+	add_word(&argv, command);
+	add_word(&argv, NULL);
 	return run_program(argv.v, env, err);
 }
 
