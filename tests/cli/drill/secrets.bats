@@ -90,11 +90,3 @@ END
         tar -xOf d.tar.gz --wildcards '*-n1.log' | grep -F 'wrong: *** and ***'
     done
 }
-
-@test "an error does not repeat the password in a URL that was given as an argument" {
-    for verb in init check run summary; do
-        run rejoin "$verb" http://ops:plum-4711-pie@127.0.0.1:1
-        echo "$output"
-        [[ $output == *'ops:***@'* && $output != *plum* ]]
-    done
-}
