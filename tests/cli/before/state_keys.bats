@@ -13,7 +13,8 @@ refused() {
     for each; do sets+=(--set "$each"); done
     run rejoin check plan.yml "${sets[@]}"
     echo "$output"
-    [[ $status = 2 && ${#lines[@]} = 1 && $output == *"$text"* ]]
+    [[ $status = 2 && $output == *"$text"* ]]
+    [ "$(grep -vc '^usage: ' <<< "$output")" -eq 1 ]
 }
 
 @test "each combination is a cluster of its own" {
