@@ -12,17 +12,9 @@ enum { MAX_NAME_BYTES = 100 };
 
 /* ---- questions ------------------------------------------------------------------------------- */
 
-static const char *find_zone(const plan_settings *pairs, const char *node)
-{
-	vec_for (pair, pairs)
-		if (strcmp(pair->key, node) == 0)
-			return pair->value;
-	return NULL;
-}
-
 const char *plan_zone_of(const struct plan *plan, const char *node)
 {
-	return find_zone(&plan->zones.nodes, node);
+	return plan_map_get(&plan->zones.nodes, node);
 }
 
 char *plan_zone_setting(const struct plan *plan)
@@ -83,9 +75,9 @@ static int read_zone(const struct plan_node *value, const struct plan_key *key, 
 
 		if (plan_check_text(item, key->path, expected, err))
 			return err->code;
-		if (find_zone(pairs, item->text))
+		if (plan_map_get(pairs, item->text))
 			return plan_fail(item, key->path, err, "%s is already in zone %s",
-					 item->text, find_zone(pairs, item->text));
+					 item->text, plan_map_get(pairs, item->text));
 		vec_push(pairs,
 			 (struct plan_setting){mem_strdup(item->text), mem_strdup(value->key)});
 	}

@@ -277,7 +277,7 @@ static void add_containers_on_hosts(struct proposal *p)
 		    name ? name : UNKNOWN_CONTAINER);
 }
 
-/* Says who was asked for the containers in vain. */
+/* Lists where rejoin looked for the containers, and why each search failed. */
 static void refuse_containers(struct proposal *p)
 {
 	const struct survey *found = p->found;

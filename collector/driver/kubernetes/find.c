@@ -60,13 +60,10 @@ static void search_done(struct search *search)
 static struct search search_for(const struct plan_kubernetes *plan, const struct plan_host *host)
 {
 	mem_auto char *address = address_of(host);
-	struct search search = {
-		.host = host, .name = host->name, .address = shorten_address(address)};
+	const char *pod = plan_map_get(&plan->pods, host->name);
 
-	vec_for (pair, &plan->pods)
-		if (strcmp(pair->key, host->name) == 0)
-			search.name = pair->value;
-	return search;
+	return (struct search){
+		.host = host, .name = pod ? pod : host->name, .address = shorten_address(address)};
 }
 
 static bool lists_address(const plan_texts *addresses, const char *address)

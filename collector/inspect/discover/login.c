@@ -102,9 +102,8 @@ static bool is_in_files(const char *config, const char *key, const char *host)
 	return false;
 }
 
-static bool has_host_key(const char *destination)
+static bool has_host_key(const char *config)
 {
-	mem_auto char *config = read_config(destination);
 	mem_auto char *host = host_key_name(config);
 
 	return host && (is_in_files(config, "userknownhostsfile", host) ||
@@ -126,12 +125,12 @@ static char *destination_of(const struct plan_host *node, enum login_by by,
 			    const plan_settings *addresses)
 {
 	mem_auto char *host = address_host(node->url);
+	const char *mapped = plan_map_get(addresses, host);
 
 	if (by == LOGIN_BY_NODE)
 		return mem_strdup(node->name);
-	vec_for (pair, addresses)
-		if (str_same(pair->key, host))
-			return mem_strdup(pair->value);
+	if (mapped)
+		return mem_strdup(mapped);
 	if (by == LOGIN_BY_HOST || address_is_ip(host))
 		return mem_strdup(host);
 	/* The URL must still lead to the node if its name stands for this address. */
@@ -149,8 +148,9 @@ static bool knows_all(const struct plan_host *nodes, size_t n, enum login_by by,
 {
 	for (size_t i = 0; i < n; i++) {
 		mem_auto char *destination = destination_of(&nodes[i], by, addresses);
+		mem_auto char *config = read_config(destination);
 
-		if (!has_host_key(destination))
+		if (!has_host_key(config))
 			return false;
 	}
 	return true;
@@ -385,7 +385,7 @@ static bool would_store_host_key(const char *destination)
 
 	if (!str_same(checking, "false") && !str_same(checking, "accept-new"))
 		return false;
-	return !has_host_key(destination);
+	return !has_host_key(config);
 }
 
 typedef VEC(const char *) word_list;

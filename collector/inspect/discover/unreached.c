@@ -27,10 +27,9 @@ int unreached_refuse_managed(const struct contact *contact, struct err *err)
 
 static const char *pod_of(const struct survey *found, const struct plan_host *node)
 {
-	vec_for (pair, &found->pods)
-		if (str_same(pair->key, node->name))
-			return pair->value;
-	return node->name;
+	const char *pod = plan_map_get(&found->pods, node->name);
+
+	return pod ? pod : node->name;
 }
 
 static void add_port_forwards(struct remedy *remedy, const struct reach *r,
