@@ -21,28 +21,25 @@ enum { MAX_BYTES = 1 << 24 };
 /* Returns what the program prints, or NULL if it fails. The caller frees it. */
 static char *run_program(const char *const *argv, char *const *env, struct err *err)
 {
-	struct subprocess_slot slot = {0};
+	struct subprocess_result result = {0};
 	const struct subprocess_spec spec = {.argv = (char *const *)argv,
 					     .envp = env,
 					     .timeout_us = LIMIT_US,
-					     .max_out_bytes = MAX_BYTES,
-					     .fn = subprocess_fill_slot,
-					     .arg = &slot};
-	const struct str *why = &slot.result.why;
+					     .max_out_bytes = MAX_BYTES};
+	const struct str *why = &result.why;
 	struct loop *loop = NULL;
 	char *output = NULL;
 
-	if (loop_open(&loop, err) || subprocess_begin(loop, &spec, &slot.call, err) ||
-	    subprocess_wait(loop, &slot, false, err))
+	if (loop_open(&loop, err) || subprocess_run(loop, spec, false, &result, err))
 		goto out;
-	if (subprocess_worked(&slot.result))
-		output = mem_strdup(slot.result.out.n ? slot.result.out.s : "");
+	if (subprocess_worked(&result))
+		output = mem_strdup(result.out.n ? result.out.s : "");
 	else
 		err_set(err, ERR_ENV, "%.*s", (int)why->n - str_ends(why->s, "."), why->s);
-	if (slot.result.code == EXIT_SSH)
-		err->cause = subprocess_failure(&slot.result);
+	if (result.code == EXIT_SSH)
+		err->cause = subprocess_failure(&result);
 out:
-	subprocess_result_done(&slot.result);
+	subprocess_result_done(&result);
 	loop_close(loop);
 	return output;
 }
