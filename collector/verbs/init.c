@@ -128,12 +128,8 @@ static char *name_of_owners(const struct proposal *p)
 
 static void add_map(struct proposal *p, const char *key, const plan_settings *map)
 {
-	json_t *object = json_object();
-	mem_auto char *text = NULL;
+	mem_auto char *text = json_compact(plan_map_json(map));
 
-	vec_for (pair, map)
-		json_object_set_new(object, pair->key, json_string(pair->value));
-	text = json_compact(object);
 	add(p, NULL, "%s=%s", key, text);
 }
 
@@ -189,14 +185,14 @@ static char *choose_unit(struct proposal *p)
 {
 	const char *reported = p->found->signs.unit;
 
-	if (have_named_own_service(p))
-		return mem_strdup(reported);
 	if (p->owners.obstacle.code) {
 		add_gap(p, "command", mem_strdup(p->owners.obstacle.text),
 			"replace the commands that contain " UNKNOWN_UNIT
 			" with commands that stop and start only the node");
 		return mem_strdup(UNKNOWN_UNIT);
 	}
+	if (have_named_own_service(p))
+		return mem_strdup(reported);
 	if (!p->owners.unknown.code)
 		return name_of_owners(p);
 	if (!reported || signs_is_product_service(reported))

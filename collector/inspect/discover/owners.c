@@ -102,7 +102,7 @@ static char *list_containers(const struct inquiry *inquiry, container_list *ret_
 	return mem_strdup(command);
 }
 
-/* Has a JVM that could be the node's this text in its control group? */
+/* Does a JVM with the node's pid run in a container whose control group contains this text? */
 static bool has_jvm_in(const struct inquiry *inquiry, const char *text)
 {
 	vec_for (process, &inquiry->processes)
@@ -199,11 +199,11 @@ void owners_ask(const struct survey *found, const struct login *login, struct ow
 			find_owner(&inquiry);
 			processes_done(&inquiry.processes);
 		}
-		if (ret_owners->unknown.code)
+		if (ret_owners->unknown.code) {
 			err_wrap(&ret_owners->unknown,
 				 "the host of node %s did not say what runs the node", node->name);
-		if (ret_owners->unknown.code || ret_owners->obstacle.code)
 			return;
+		}
 	}
 }
 

@@ -6,7 +6,7 @@
 
 struct owners {
 	enum hosting hosting; /* HOSTING_NONE: no host has told */
-	/* The service or container of each node, up to the first one whose host did not tell. */
+	/* The service or container of each node for which the host has named a usable one. */
 	plan_settings names;
 	char *engine;	     /* the command that manages the containers: "sudo -n podman" */
 	struct err unknown;  /* why a host did not tell */

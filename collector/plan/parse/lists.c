@@ -81,13 +81,18 @@ static int read_map(const struct plan_node *value, const struct plan_key *key, v
 	return plan_read_entries(value, key, read_pair, to, err);
 }
 
+json_t *plan_map_json(const plan_settings *map)
+{
+	json_t *object = json_object();
+
+	vec_for (pair, map)
+		json_object_set_new(object, pair->key, json_string(pair->value));
+	return object;
+}
+
 static json_t *map_json(const struct plan_key *key, const void *at)
 {
-	json_t *map = json_object();
-
-	vec_for (pair, (const plan_settings *)at)
-		json_object_set_new(map, pair->key, json_string(pair->value));
-	return map;
+	return plan_map_json(at);
 }
 
 void plan_map_done(void *at)

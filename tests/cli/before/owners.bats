@@ -73,7 +73,11 @@ stops_with() {
     tr -d '"' < plan.yml | grep -F 'logins: {es1: prod-1, es2: prod-2, es3: prod-3}'
     grep -F '"{login}", "sudo -n systemctl stop opensearch"' plan.yml
 
-    rm -r plan.yml prod-3/proc/4711
+    # What a host shows outweighs what its node reports. The other aliases must still be confirmed.
+    rm plan.yml
+    process prod-1 4711 1 java /user.slice/session-1.scope
+    refuses 3 'node es1 was not started as a system service'
+    rm -r prod-3/proc/4711
     finds 'this plan does not use your ssh aliases'
     [ "$(grep -c login plan.yml)" -eq 0 ]
     rm plan.yml logins
