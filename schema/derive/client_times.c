@@ -89,14 +89,9 @@ static const struct change_row *find_first_unrefused(const struct trial_rows *ro
 /* Returns until when a request is known to have waited at a node that responded to polls. */
 static int64_t waited_until_us(const struct trial_rows *rows, const struct change_row *change)
 {
-	int64_t polled_us = TRACK_NEVER;
+	int64_t polled_us = rows_last_answer_us(rows, change->node, change->done_us);
 
-	vec_for (sample, &rows->samples)
-		if (sample->node == change->node && sample->view &&
-		    sample_sent_us(rows, sample) > change->sent_us &&
-		    sample_done_us(rows, sample) <= change->done_us)
-			polled_us = sample_sent_us(rows, sample);
-	return polled_us;
+	return polled_us > change->sent_us ? polled_us : TRACK_NEVER;
 }
 
 /* A node is asked for a change once a poll has shown that it has a new master. Returns by how much

@@ -37,17 +37,10 @@ static int64_t response_due_us(const struct onset_round *round, int64_t sent_us)
 /* Returns when the last poll was sent that the victim answered despite this step. */
 static int64_t last_answer_us(const struct onset_round *round, const struct trial_step_row *step)
 {
-	const struct trial_rows *rows = round->rows;
-	int64_t sent_us = TRACK_NEVER;
-
 	/* A stop that was given up may still come after its undo. */
 	if (step->role == STEP_ENDS)
 		return track_served_until(round->track, step->node).lo_us;
-	vec_for (sample, &rows->samples)
-		if (sample->node == step->node && sample->view &&
-		    sample_done_us(rows, sample) <= round->end_us)
-			sent_us = sample_sent_us(rows, sample);
-	return sent_us;
+	return rows_last_answer_us(round->rows, step->node, round->end_us);
 }
 
 /* What the victim's polls show after its last answer. */

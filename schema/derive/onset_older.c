@@ -3,20 +3,6 @@
 #include "schema/derive/onset.h"
 #include "schema/types/fault.h"
 
-/* Returns when the last poll was sent that the node answered before until_us; TRACK_NEVER: none. */
-static int64_t last_answer_us(const struct trial_rows *rows, int node, int64_t until_us)
-{
-	int64_t sent_us = TRACK_NEVER;
-
-	vec_for (sample, &rows->samples) {
-		if (rows->base_us + sample->done_us > until_us)
-			break;
-		if (sample->node == node && sample->view)
-			sent_us = rows->base_us + sample->done_us - sample->took_us;
-	}
-	return sent_us;
-}
-
 /* Returns when the old process stopped answering, for a command that has worked. The track only
  * knows that if it answered at least once after the call. Otherwise the node may have been slow
  * already, so a poll that times out only counts if it was to vanish. */
@@ -69,7 +55,7 @@ static struct interval arrival_at_node(const struct trial_rows *rows, const stru
 	 * poll that times out does not show that the node has vanished. */
 	if (action == ACTION_PAUSE ||
 	    (action == ACTION_VANISH && is_other_node_slow(rows, track, step)))
-		return (struct interval){last_answer_us(rows, step->node, step->done_us),
+		return (struct interval){rows_last_answer_us(rows, step->node, step->done_us),
 					 step->done_us};
 	arrival = served_until(rows, track, step, action);
 	/* A stop may return before the node begins to end. Otherwise its return may come sooner

@@ -6,6 +6,17 @@ const char *const step_role_names[N_STEP_ROLES + 1] = {
 	[STEP_RETURNS] = "returns", [STEP_NOTHING] = "nothing",
 };
 
+int64_t rows_last_answer_us(const struct trial_rows *rows, int node, int64_t until_us)
+{
+	int64_t sent_us = TRACK_NEVER;
+
+	vec_for (sample, &rows->samples)
+		if (sample->node == node && sample->view &&
+		    sample_done_us(rows, sample) <= until_us)
+			sent_us = sample_sent_us(rows, sample);
+	return sent_us;
+}
+
 bool trial_can_last(int64_t us)
 {
 	return us >= 0 && us <= INT64_C(1) << 40;

@@ -146,6 +146,9 @@ static inline int64_t sample_sent_us(const struct trial_rows *rows, const struct
 	return sample_done_us(rows, sample) - sample->took_us;
 }
 
+/* Returns when the last poll was sent that the node answered by until_us; TRACK_NEVER: none. */
+int64_t rows_last_answer_us(const struct trial_rows *rows, int node, int64_t until_us);
+
 /* Tells whether something in a trial can take that long. */
 bool trial_can_last(int64_t us);
 
