@@ -43,7 +43,7 @@ void clocks_load(struct model *model, struct store *store, struct err *err)
 {
 	size_t place = 0;
 
-	store_for (row, store, SQL_REPORT_CLOCKS, err) {
+	store_for (row, store, SQL_REPORT_CLOCKS, err, STORE_INT(SINCE_OBSERVED_ONSET)) {
 		int version = version_number(store_text(row, REPORT_CLOCKS_TOOL_VERSION));
 		struct model_trial *trial;
 
