@@ -204,20 +204,11 @@ static int run_and_close(struct drill *d, const struct setup_options *args,
 }
 
 /* code: how the drill ended. */
-static void print_ending(const struct drill *d, const struct setup_options *args, int code)
+static void print_recording(const struct drill *d, const struct setup_options *args, int code)
 {
 	const struct session *s = &d->session;
 	bool is_interrupted = code == ERR_INTERRUPTED;
-	const char *next_verb = "summary";
-	mem_auto char *program = self_command();
-	str_auto struct str db = STR_INIT;
 
-	if (args->conclude && !is_interrupted)
-		next_verb = "workbook";
-	if (s->plan->record.require.n && !is_interrupted)
-		next_verb = "gate";
-	if (s->has_leftovers)
-		next_verb = "heal";
 	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
 		 args->db, is_interrupted && !s->has_leftovers ? "; all nodes are restored" : "",
 		 is_interrupted ? "; continue with --resume" : "");
@@ -232,9 +223,25 @@ static void print_ending(const struct drill *d, const struct setup_options *args
 		progress_sealed(s, d->head);
 	}
 	/* --resume or heal would replace it. */
-	if (d->head[0] && !is_interrupted && !s->unhealed)
+	if (d->head[0] && !is_interrupted && !s->unhealed && !args->omits_advice)
 		log_info("Save this hash in your ticket, so that you can prove later that the "
 			 "recording is unchanged.");
+}
+
+static void print_next_step(const struct session *s, const struct setup_options *args, int code)
+{
+	const char *next_verb = "summary";
+	mem_auto char *program = self_command();
+	str_auto struct str db = STR_INIT;
+
+	if (args->conclude && code != ERR_INTERRUPTED)
+		next_verb = "workbook";
+	if (s->plan->record.require.n && code != ERR_INTERRUPTED)
+		next_verb = "gate";
+	if (s->has_leftovers)
+		next_verb = "heal";
+	else if (args->omits_advice)
+		return;
 	str_add_quoted(&db, args->db, strlen(args->db));
 	log_info("Next: %s %s %s", program, next_verb, db.s);
 }
@@ -294,10 +301,12 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	http_close(s->http);
 	loop_close(s->loop);
 	free(s->whose);
-	if (has_run && code >= 0 && args->conclude)
+	if (!has_run || (code < 0 && code != ERR_INTERRUPTED))
+		return code;
+	print_recording(d, args, code);
+	if (code >= 0 && args->conclude)
 		code = args->conclude(s->plan, args, s->study_uuid, code);
-	if (has_run && (code >= 0 || code == ERR_INTERRUPTED))
-		print_ending(d, args, code);
+	print_next_step(s, args, code);
 	return code;
 }
 

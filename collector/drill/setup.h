@@ -12,10 +12,11 @@ struct setup_options {
 	bool yes;	/* the user has given --yes */
 	const char *sign_key; /* file of the key that signs the seal; NULL: none */
 	bool json_progress;   /* see struct session */
+	bool omits_advice;    /* except the advice to run heal */
 	int argc;	      /* the command line, for the record */
 	char **argv;
 	const struct watch_options *watch; /* NULL: run the plan's trials */
-	/* Called once the recording is closed, before the lines that say where it is; or NULL. It
+	/* Called once the recording is closed, after the lines that say where it is; or NULL. It
 	 * gets the uuid of the study and the 0 or 1 of drill_run, and returns the exit code. */
 	int (*conclude)(const struct plan *plan, const struct setup_options *options,
 			const char *uuid, int code);

@@ -12,8 +12,8 @@
 enum { FIRST_SCHEMA_WITH_RESULT_ON_STDOUT = 3 };
 enum { EXIT_FAILED = 1, EXIT_INCONCLUSIVE = 3 };
 
-int (*verb_run_result)(const char *path, const char *uuid, size_t columns, struct str *ret_text,
-		       enum verdict *ret_verdict, struct err *err);
+int (*verb_run_result)(const char *path, const char *uuid, size_t columns,
+		       struct verdict_summary *ret_summary, struct err *err);
 
 struct run_args {
 	const char *plan;   /* a file; NULL: make the plan from adhoc */
@@ -89,23 +89,33 @@ static int read_plan(struct run_args *args, struct plan **ret_plan, char **ret_s
 	return read_once(args, ret_plan, err);
 }
 
-static void print_result(const char *text)
+static const char *style_of(enum verdict verdict)
 {
-	log_info("%s", "");
-	out_text(text);
-	if (!out_flush())
-		log_warn("cannot write to standard output");
-	log_info("%s", "");
+	if (verdict_is_failure(verdict))
+		return LOG_BOLD LOG_RED;
+	if (verdict == VERDICT_PASSED)
+		return LOG_BOLD LOG_GREEN;
+	return verdict < VERDICT_PASSED ? LOG_BOLD LOG_YELLOW : LOG_BOLD;
 }
 
-static void log_result(const char *text)
+static void print_result(const struct verdict_summary *summary)
 {
-	for (const char *line = text; *line;) {
+	log_info("%s", "");
+	out_print("%s\n", summary->details);
+	out_styled_line(style_of(summary->verdict), summary->sentence);
+	if (!out_flush())
+		log_warn("cannot write to standard output");
+}
+
+static void log_result(const struct verdict_summary *summary)
+{
+	for (const char *line = summary->details; *line;) {
 		int n = (int)strcspn(line, "\n");
 
 		log_info("%.*s", n, line);
 		line += n + (line[n] == '\n');
 	}
+	log_info("%s", summary->sentence);
 }
 
 static bool result_goes_to_stdout(const struct plan *plan, const struct setup_options *recording)
@@ -146,23 +156,22 @@ static int conclude_drill(const struct plan *plan, const struct setup_options *r
 {
 	bool follows_verdict = plan->schema >= FIRST_SCHEMA_WITH_VERDICT;
 	bool is_for_stdout = result_goes_to_stdout(plan, recording);
-	str_auto struct str text = STR_INIT;
+	struct verdict_summary summary;
 	struct err err = ERR_INIT;
-	enum verdict verdict;
 
-	if (verb_run_result(recording->db, uuid, is_for_stdout ? out_columns() : 0, &text, &verdict,
+	if (verb_run_result(recording->db, uuid, is_for_stdout ? out_columns() : 0, &summary,
 			    &err)) {
 		log_warn("cannot show the result: %s", err.text);
 		return follows_verdict && !code ? EXIT_INCONCLUSIVE : code;
 	}
-	if (text.n && !log_is_quiet() && is_for_stdout)
-		print_result(text.s);
-	else if (text.n)
-		log_result(text.s);
+	if (is_for_stdout && !log_is_quiet())
+		print_result(&summary);
+	else
+		log_result(&summary);
 	if (follows_verdict)
-		return exit_code_of_verdict(verdict, code);
+		return exit_code_of_verdict(summary.verdict, code);
 	if (!code)
-		say_objective_is_ignored(plan, verdict);
+		say_objective_is_ignored(plan, summary.verdict);
 	return code;
 }
 
@@ -229,6 +238,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 			   "text, or json for one line per phase and trial", OPT_ADVANCED),
 		OPT_TEXT(0, "sign-key", &recording.sign_key, "FILE",
 			 "sign the audit hash with this Ed25519 key", OPT_ADVANCED),
+		OPT_BOOL(0, "no-advice", &recording.omits_advice,
+			 "do not suggest saving the audit hash or writing a report", OPT_ADVANCED),
 		ACCESS_OPTS(&args.contact.access),
 		OPT_END,
 	};

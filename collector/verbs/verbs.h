@@ -10,11 +10,10 @@ extern const struct opt_verb verb_init, verb_run, verb_check, verb_watch, verb_h
 	verb_logs, verb_forecast;
 extern const struct opt_program collector_program;
 
-/* Adds the result of the recording at path to ret_text, for a terminal of so many columns (0:
- * none), and gives the verdict of the study with this uuid. run ends with that. Only the reports
- * can compute it, so main sets this. */
+/* Summarizes the recording at path for a terminal of so many columns (0: none), with the verdict of
+ * the drill with this uuid. Only the reports can compute that, so main sets this. */
 extern int (*verb_run_result)(const char *path, const char *uuid, size_t columns,
-			      struct str *ret_text, enum verdict *ret_verdict, struct err *err);
+			      struct verdict_summary *ret_summary, struct err *err);
 
 /* Warns if the plan's objective limits another time than its author probably thinks. */
 struct plan;

@@ -10,6 +10,7 @@
 #include "report/render/page/page.h"
 #include "report/render/summary/summary.h"
 #include "report/render/workbook/workbook.h"
+#include "report/sections/sections.h"
 #include "report/verbs/fleet.h"
 #include "report/verbs/joined.h"
 #include <string.h>
@@ -93,21 +94,25 @@ static int summarize(const struct opt_args *paths, const struct selection *selec
 	return err->code;
 }
 
-int report_result(const char *path, const char *uuid, size_t columns, struct str *ret_text,
-		  enum verdict *ret_verdict, struct err *err)
+int report_result(const char *path, const char *uuid, size_t columns,
+		  struct verdict_summary *ret_summary, struct err *err)
 {
 	const struct selection everything = {.skips_log_check = true};
 	struct recording recording;
-	struct verdicts verdicts;
+	struct findings findings;
+	struct section brief = {0};
+	struct str details = STR_INIT;
 
 	if (recording_open(path, &everything, &recording, err))
 		return err->code;
-	verdicts = verdicts_make(&recording);
-	*ret_verdict = verdicts.worst;
+	findings = findings_make(&recording);
+	section_brief(&(struct report){&recording, &findings, IN_TERMINAL, 0}, &brief);
+	text_section(&(struct text_out){.to = &details, .columns = columns}, &brief);
+	*ret_summary = (struct verdict_summary){findings.verdicts.worst, keep_str(&details),
+						findings_verdict_text(&findings)};
 	for (size_t i = 0; i < recording.model.studies.n; i++)
 		if (str_same(recording.model.studies.v[i].uuid, uuid))
-			*ret_verdict = verdicts.of_study[i];
-	summary_print_brief(&recording, &(struct text_out){.to = ret_text, .columns = columns});
+			ret_summary->verdict = findings.verdicts.of_study[i];
 	recording_close(&recording);
 	return 0;
 }

@@ -24,10 +24,9 @@ extern const struct opt_verb verb_summary, verb_compare, verb_gate, verb_workboo
 	verb_verify, verb_archive, verb_merge, verb_export, verb_metrics, verb_list;
 extern const struct opt_program report_program;
 
-/* Adds the headline, the verdict and the table of the summary of the recording at path. Gives
- * the verdict of the study with this uuid, too. */
-int report_result(const char *path, const char *uuid, size_t columns, struct str *ret_text,
-		  enum verdict *ret_verdict, struct err *err);
+/* Summarizes the recording at path, with the verdict of the drill with this uuid. */
+int report_result(const char *path, const char *uuid, size_t columns,
+		  struct verdict_summary *ret_summary, struct err *err);
 
 /* For output that has no place for a warning, such as CSV: says on stderr if the seal is broken. */
 struct store;

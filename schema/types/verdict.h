@@ -31,6 +31,13 @@ struct verdict_row {
 };
 extern const struct verdict_row verdict_rows[N_VERDICTS];
 
+/* What a drill prints last. The texts live until the program exits. */
+struct verdict_summary {
+	enum verdict verdict;
+	const char *details;  /* the first table, the headline, and what the verdict rests on */
+	const char *sentence; /* "Passed: all 3 trials recovered, and every node came back." */
+};
+
 /* True of the verdicts that reports call "Failed". */
 bool verdict_is_failure(enum verdict verdict);
 /* True if something went wrong in the drill itself, whether the cluster or rejoin is to blame. */

@@ -93,14 +93,16 @@ assert phases[0] == "gate" and {"fault", "watch", "rejoin", "settle"} <= set(pha
 END
 }
 
-@test "on a terminal: a lane for each node" {
+@test "on a terminal: a lane for each node, and the time left counts down" {
     touch "$sim/slow"
     NO_COLOR=1 TERM=xterm run python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 100 \
         rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2 --set pause.hold=1s
     [ "$status" -eq 0 ]
     grep -q '  n1 .*stopped by rejoin' <<< "$output"
     grep -q '  n2 .*master: n[13]' <<< "$output"
-    grep -q '  last: master [0-9].* s, about [0-9]*m' <<< "$output"
+    grep -o '  about [0-9]*m[0-9]*s left' <<< "$output" | uniq > countdown
+    [ "$(wc -l < countdown)" -gt 1 ]
+    sort -c -r -V countdown
 }
 
 @test "a node that is slow to boot is shown as booting, and the result has its time and the limit" {

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A drill ends with its result, and then says where the recording is.
+# A drill says where its recording is, and ends with its result.
 # shellcheck disable=SC2154 # sim_start's and bats's
 load ../common/catalog.bash
 load ../common/sim_common.bash
@@ -12,19 +12,38 @@ drill() { rejoin run "$sim/plan.yml" --yes --db drill.sqlite "$@"; }
 
 headline() { rejoin summary drill.sqlite | sed -n 1p; }
 
-@test "headline, verdict and table come first, then the recording" {
+# on_terminal OPTION...: the drill's last line, with its colours
+on_terminal() {
+    rm -f drill.sqlite
+    TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 80 \
+        rejoin run "$sim/plan.yml" --yes --db drill.sqlite --set schema=4 --no-advice "$@" | tee screen | tail -n 1
+}
+
+@test "the recording comes first, then table and headline, and the verdict is followed only by the next step" {
     drill > said 2>&1
     cat said
-    grep -A 100 -xF "$(headline)" said | catalog 100 | grep -A 100 -F '{nodes_back}' | grep -A 100 '^3 master-eligible, stop ' |
-        messages | grep -A 100 -F '[recorded 1 trial]' | tail -n 1 | grep -F '[next workbook]'
+    grep -A 100 '^Save this hash' said | grep -A 100 '^3 master-eligible, stop ' | grep -xF "$(headline)"
+    tail -n 2 said | catalog 100 | grep -F '{nodes_back}'
+    tail -n 1 said | messages | grep -F '[next workbook]'
+    [[ $(< said) != *$'\e'* ]]
+}
+
+# bats test_tags=thorough
+@test "a terminal shows the verdict in bold and in colour, and --no-advice leaves nothing after it" {
+    unset NO_COLOR
+    [[ $(on_terminal --set study.rto=1m) == $'\e[1m\e[32mPassed: '*$'.\e[0m'* ]]
+    [[ $(< screen) == *'audit hash'* && $(< screen) != *ticket* ]]
+    [[ $(on_terminal --set study.rto=1ms --set 'study.require=n=2' --set trials=3) == *$'.\e[0m'* ]]
+    grep -F $'\e[1m\e[31mFailed: ' screen
+    [[ $(NO_COLOR=1 on_terminal --set study.rto=1m) == 'Passed: '* ]]
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
     drill --set schema=3 -q > said 2>&1
     [ ! -s said ]
     drill --set schema=3 --resume --set trials=2 > result
-    [ "$(head -n 1 result)" = "$(headline)" ]
-    [[ $(head -n 1 result) == *" 2 "* ]]
+    grep -xF "$(headline)" result
+    [[ $(headline) == *" 2 "* ]]
 }
 
 @test "a plan of schema 2 leaves standard output empty, unless that is a terminal" {
