@@ -60,7 +60,7 @@ static bool is_verb(const char *word)
 static const struct opt_program *program_with_topic(const char *topic)
 {
 	for (size_t i = 0; i < N_PROGRAMS; i++)
-		if (str_same(programs[i]->topic.name, topic))
+		if (opt_find_topic(programs[i], topic))
 			return programs[i];
 	return NULL;
 }
@@ -85,8 +85,11 @@ static void list_verbs(void)
 	out_print("\n");
 	out_line("Run 'rejoin help COMMAND' for help on a command.");
 	for (size_t i = 0; i < N_PROGRAMS; i++)
-		out_line("Run 'rejoin help %s' for %s.", programs[i]->topic.name,
-			 programs[i]->topic.about);
+		for (const struct opt_topic *const *topic = programs[i]->topics; *topic; topic++)
+			/* A topic of both programs is listed once. */
+			if (program_with_topic((*topic)->name) == programs[i])
+				out_line("Run 'rejoin help %s' for %s.", (*topic)->name,
+					 (*topic)->about);
 }
 
 static int refuse(const char *name)

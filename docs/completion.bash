@@ -18,7 +18,9 @@ _rejoin() {
     local factors="size fault target study cluster product version" words
     COMPREPLY=()
     if ((COMP_CWORD == 1)) || { ((COMP_CWORD == 2)) && [[ $verb == help ]]; }; then
-        words="$(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p') $( ((COMP_CWORD == 1)) && echo help || echo plan selection)"
+        words="$(rejoin | sed -n 's/^  \([a-z]*\)  .*/\1/p') $( ((COMP_CWORD == 1)) && echo help || echo plan credentials selection)"
+    elif [[ $verb == help && $before == plan ]]; then
+        words="$(rejoin help plan | sed -n 's/^    \([a-z]\{1,\}\)  .*/\1/p') all"
     elif [[ $word == = ]]; then # bash parts words at =
         word=''
         words=$(_rejoin_levels "$before")
@@ -34,7 +36,9 @@ _rejoin() {
         compopt -o nospace 2> /dev/null || true
         words=${factors// /= }=
     elif [[ $word == -* ]]; then
-        words=$(rejoin help "$verb" 2> /dev/null | grep -oE '^ +(-[a-z], )?--[a-z-]+' | grep -oE -- '--[a-z-]+')
+        words=$(rejoin help "$verb" 2> /dev/null)
+        [[ $words != *'help credentials'* ]] || words+=$'\n'$(rejoin help credentials)
+        words=$(grep -oE '^ +(-[a-z], )?--[a-z-]+' <<< "$words" | grep -oE -- '--[a-z-]+')
     else
         COMPREPLY=($(compgen -f -- "$word"))
         return

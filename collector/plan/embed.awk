@@ -1,5 +1,6 @@
 # embed.awk: turns data/plans/README.md into plan_doc (collector/plan/plan.h), as plain text for a terminal of 80 columns.
 # It knows only the Markdown of that page: headings, paragraphs, lists, links, indented examples and tables of keys.
+# The first table is the index. A topic begins at the heading that it links to, and lasts until the next topic.
 
 function put(line) {
     if (line == "" && last_line == "")
@@ -11,13 +12,15 @@ function put(line) {
     print "\t\"" line "\\n\""
 }
 
-# A link becomes its text, followed by the file's name if it leads to another page.
+# A link becomes its text, followed by the page or topic that it leads to.
 # Code is put in quotes, unless it is the whole text.
 function plain(text,    label, page) {
     while (match(text, /\[[^][]*\]\([^)]*\)/)) {
         label = page = substr(text, RSTART + 1, RLENGTH - 2)
         sub(/\]\(.*/, "", label)
         sub(/.*\]\((\.\.\/)*/, "", page)
+        if (page in topic_at)
+            page = "rejoin help plan " topic_at[page]
         sub(/#.*/, "", page)
         text = substr(text, 1, RSTART - 1) label (page == "" ? "" : " (" page ")") substr(text, RSTART + RLENGTH)
     }
@@ -51,13 +54,38 @@ function end_paragraph() {
     paragraph = ""
 }
 
-BEGIN { print "#include \"collector/plan/plan.h\"\n\nconst char plan_doc[] =" }
+function anchor_of(heading) {
+    gsub(/[^A-Za-z0-9 -]/, "", heading)
+    gsub(/ /, "-", heading)
+    return "#" tolower(heading)
+}
+
+function end_topic() {
+    print "\t, \"" keys " \"},"
+    keys = ""
+}
+
+BEGIN { print "#include \"collector/plan/plan.h\"\n\nconst struct plan_doc_topic plan_doc[] = {\n{\"index\"," }
 /^(\* |$)/ { end_paragraph() }
-/^#/ { sub(/^#+ /, ""); put(toupper($0)); next }
+/^#/ {
+    sub(/^#+ /, "")
+    if (anchor_of($0) in topic_at) {
+        end_topic()
+        print "{\"" topic_at[anchor_of($0)] "\","
+    }
+    put(toupper($0))
+    next
+}
 /^$/ { put(""); next }
 /^    / { put($0); next }
+/^\| \[/ {
+    split($0, cell, /\| \[|\]\(|\) \| | \|$/)
+    topic_at[cell[3]] = cell[2]
+    fill(sprintf("    %-13s", cell[2]), cell[4])
+}
 /^\| `/ {
     split($0, cell, / *\| */)
+    keys = keys " " plain(cell[2])
     put("  " plain(cell[2]))
     fill("      ", cell[3])
     fill("      values:  ", cell[4])
@@ -67,4 +95,4 @@ BEGIN { print "#include \"collector/plan/plan.h\"\n\nconst char plan_doc[] =" }
 }
 /^\|/ { next }
 { paragraph = paragraph " " $0 }
-END { end_paragraph(); print "\t\"\";" }
+END { end_paragraph(); end_topic(); print "{0}};" }

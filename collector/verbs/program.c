@@ -1,16 +1,49 @@
 #include "collector/plan/plan.h"
 #include "collector/verbs/verbs.h"
+#include "lib/cli/access.h"
 #include "lib/cli/out.h"
+#include "lib/str.h"
+#include <string.h>
 
 static const struct opt_verb *const verbs[] = {
 	&verb_init, &verb_run,	&verb_check,	&verb_watch, &verb_heal,
 	&verb_sign, &verb_logs, &verb_forecast, NULL,
 };
 
-static void print_plan_topic(void)
+static bool has_key(const struct plan_doc_topic *topic, const char *key)
 {
-	out_text(plan_doc);
+	mem_auto char *whole = mem_printf(" %s ", key), *section = mem_printf(" %s.", key);
+
+	return strstr(topic->keys, whole) || strstr(topic->keys, section);
 }
+
+/* word is a topic, a key, a section of keys, or "all". */
+static int print_plan_help(const char *word, struct err *err)
+{
+	vec_auto VEC(const char *) names = {0};
+	str_auto struct str text = STR_INIT;
+
+	for (const struct plan_doc_topic *topic = plan_doc; topic->name; topic++) {
+		if (!word || str_same(word, topic->name)) {
+			out_text(topic->text);
+			return 0;
+		}
+		if (str_same(word, "all") || has_key(topic, word))
+			str_add(&text, topic->text);
+		vec_push(&names, topic->name);
+	}
+	if (text.n) {
+		out_text(text.s);
+		return 0;
+	}
+	vec_push(&names, NULL);
+	err_unknown(err, "topic", word, names.v, "; 'rejoin help plan' lists them");
+	return err->code;
+}
+
+static const struct opt_topic plan_topic = {"plan", print_plan_help,
+					    "the keys you can use in a plan"};
+static const struct opt_topic *const topics[] = {&plan_topic, &access_topic, NULL};
 
 const struct opt_program collector_program = {
 	.name = "rejoin-collector",
@@ -19,7 +52,7 @@ const struct opt_program collector_program = {
 		   "and the rejoin, again and again.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"plan", print_plan_topic, "the keys you can use in a plan"},
+	.topics = topics,
 	.exit_codes = "0  done\n"
 		      "1  done, but a trial failed, or limits.max_downtime ended the drill\n"
 		      "2  the command line or the plan is wrong\n"

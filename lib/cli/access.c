@@ -1,4 +1,6 @@
 #include "lib/cli/access.h"
+#include "lib/cli/opt_help.h"
+#include "lib/cli/out.h"
 #include "lib/net/address.h"
 
 static int count_secrets(const struct auth *auth)
@@ -43,3 +45,22 @@ bool access_has_tls(const struct access_options *access)
 	return access->ca_file || access->cert_file || access->key_file || access->server_name ||
 	       access->insecure;
 }
+
+static int print_topic(const char *part, struct err *err)
+{
+	struct access_options access = {0};
+	const struct opt opts[] = {ACCESS_OPTS(&access), OPT_END};
+	str_auto struct str text = STR_INIT;
+
+	str_add(&text,
+		"Every command that connects to a cluster takes these options. They name a\n"
+		"variable or a file instead of the secret, so that ps cannot show it. init writes\n"
+		"them into the plan; for those keys, run 'rejoin help plan credentials'.\n");
+	opt_help_section(&text, "Options", opts, OPT_SECTION_ACCESS);
+	str_add(&text, "\nExamples:\n"
+		       "  rejoin check https://es1:9200 --ca http_ca.crt --api-key-env ES_KEY\n");
+	out_text(text.s);
+	return 0;
+}
+
+const struct opt_topic access_topic = {"credentials", print_topic, "TLS, passwords and API keys"};

@@ -24,17 +24,19 @@ struct access_options {
 #define ACCESS_OPTS(a) \
 	OPT_TEXT(0, "ca", &(a)->ca_file, "FILE", "trust this CA certificate (PEM), e.g. http_ca.crt", OPT_ACCESS), \
 	OPT_TEXT(0, "user", &(a)->auth.user, "NAME", "log in as this user", OPT_ACCESS), \
-	OPT_TEXT(0, "password-env", &(a)->auth.password_env, "VAR", "read the user's password from this environment variable", OPT_ACCESS), \
+	OPT_TEXT(0, "password-env", &(a)->auth.password_env, "VAR", "read the password from this environment variable", OPT_ACCESS), \
 	OPT_TEXT(0, "api-key-env", &(a)->auth.api_key_env, "VAR", "read an API key from this environment variable", OPT_ACCESS), \
 	OPT_TEXT(0, "cert", &(a)->cert_file, "FILE", "present this client certificate (PEM)", OPT_ACCESS), \
-	OPT_TEXT(0, "key", &(a)->key_file, "FILE", "the client certificate's private key (default: read it from the --cert file)", OPT_ACCESS), \
-	OPT_TEXT(0, "password-file", &(a)->auth.password_file, "FILE", "read the password from a file that only you can read", OPT_ADVANCED), \
-	OPT_TEXT(0, "api-key-file", &(a)->auth.api_key_file, "FILE", "read an API key from a file that only you can read", OPT_ADVANCED), \
-	OPT_TEXT(0, "bearer-env", &(a)->auth.bearer_env, "VAR", "read a bearer token from this environment variable", OPT_ADVANCED), \
-	OPT_TEXT(0, "bearer-file", &(a)->auth.bearer_file, "FILE", "read a bearer token from a file that only you can read", OPT_ADVANCED), \
-	OPT_TEXT(0, "server-name", &(a)->server_name, "NAME", "check certificates against this name instead of each host's", OPT_ADVANCED), \
-	OPT_BOOL(0, "insecure", &(a)->insecure, "do not check the servers' certificates", OPT_ADVANCED)
+	OPT_TEXT(0, "key", &(a)->key_file, "FILE", "its private key (default: in the --cert file)", OPT_ACCESS), \
+	OPT_TEXT(0, "password-file", &(a)->auth.password_file, "FILE", "read the password from a file that only you can read", OPT_ACCESS), \
+	OPT_TEXT(0, "api-key-file", &(a)->auth.api_key_file, "FILE", "read an API key from a file that only you can read", OPT_ACCESS), \
+	OPT_TEXT(0, "bearer-env", &(a)->auth.bearer_env, "VAR", "read a bearer token from this environment variable", OPT_ACCESS), \
+	OPT_TEXT(0, "bearer-file", &(a)->auth.bearer_file, "FILE", "read a bearer token from a file that only you can read", OPT_ACCESS), \
+	OPT_TEXT(0, "server-name", &(a)->server_name, "NAME", "check certificates against this name, not the host's", OPT_ACCESS), \
+	OPT_BOOL(0, "insecure", &(a)->insecure, "do not check the servers' certificates", OPT_ACCESS)
 /* clang-format on */
+
+extern const struct opt_topic access_topic; /* 'help credentials' */
 
 /* Returns ERR_USAGE if the options do not go together. Reads no variable and no file. */
 int access_check(const struct access_options *access, struct err *err);

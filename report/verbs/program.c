@@ -1,3 +1,4 @@
+#include "lib/cli/access.h"
 #include "lib/cli/out.h"
 #include "lib/format/text.h"
 #include "lib/keep.h"
@@ -11,7 +12,7 @@ static const struct opt_verb *const verbs[] = {
 };
 
 /* Completion takes the metrics from the lines that begin with two spaces and a name. */
-static void print_selection_topic(void)
+static int print_selection_topic(const char *part, struct err *err)
 {
 	str_auto struct str text = STR_INIT;
 	size_t columns = out_columns();
@@ -31,13 +32,18 @@ static void print_selection_topic(void)
 	str_add(&text, "\n"
 		       "METRICS are listed by option name, followed by the name used in reports.\n"
 		       "Options also accept failover for usable, and green for redundancy.\n");
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
+	metric_for_people (m)
 		text_add_wrapped(&text, columns, textf("  %-14s  ", metric_names[m]),
 				 textf("%s: time %s", metric_words[m], metric_meanings[m]));
 	str_add(&text,
 		"\nINSTANT: fault_issued (default), fault_done, http_refused, process_gone.\n");
 	out_text(text.s);
+	return 0;
 }
+
+static const struct opt_topic selection_topic = {"selection", print_selection_topic,
+						 "levels, factors and metrics"};
+static const struct opt_topic *const topics[] = {&selection_topic, &access_topic, NULL};
 
 const struct opt_program report_program = {
 	.name = "rejoin-report",
@@ -45,7 +51,7 @@ const struct opt_program report_program = {
 		   "other tools.",
 	.version = REJOIN_VERSION,
 	.verbs = verbs,
-	.topic = {"selection", print_selection_topic, "levels, factors and metrics"},
+	.topics = topics,
 	.exit_codes = "0  done\n"
 		      "1  done, but a gate or a verification failed, or documents were rejected\n"
 		      "2  the command line is wrong\n"

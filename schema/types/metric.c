@@ -33,6 +33,27 @@ const char *const origin_names[N_ORIGINS + 1] = {
 	[ORIGIN_START_ISSUED] = "start_issued",
 };
 
+enum metric metric_next_for_people(enum metric metric)
+{
+	/* Each main time leads to the next one, and the last to the first of the others. */
+	static const struct {
+		bool is_main;
+		enum metric next;
+	} order[N_METRICS] = {
+		[METRIC_REELECTION] = {true, METRIC_USABLE},
+		[METRIC_USABLE] = {true, METRIC_REJOIN},
+		[METRIC_REJOIN] = {true, METRIC_NOT_GREEN},
+		[METRIC_NOT_GREEN] = {true, METRIC_LASTING},
+	};
+	enum metric next = metric + 1;
+
+	if (order[metric].is_main)
+		return order[metric].next;
+	while (order[next].is_main)
+		next++;
+	return next;
+}
+
 enum origin metric_default_origin(enum metric metric)
 {
 	return origins[metric];

@@ -21,9 +21,9 @@ enum origin {
 	N_ORIGINS,
 };
 
-/* Reports use this order, and show the first N_HEADLINE unless asked for others. A row has: id;
- * name in options, SQL and CSV; the words for people, at the beginning of a sentence and within;
- * origin; the first version of rejoin that recorded it; and a meaning that continues after
+/* Output for programs uses this order, and has the first N_HEADLINE unless asked for others. A row
+ * has: id; name in options, SQL and CSV; the words for people, at the beginning of a sentence and
+ * within; origin; the first version of rejoin that recorded it; and a meaning that continues after
  * "time". */
 /* clang-format off */
 #define METRICS(ROW) \
@@ -62,6 +62,12 @@ extern const char *const metric_titles[N_METRICS];    /* "Re-election" */
 extern const char *const metric_words[N_METRICS];     /* "re-election" */
 extern const char *const metric_meanings[N_METRICS];
 extern const char *const origin_names[N_ORIGINS + 1]; /* ORIGIN_OWN: "" */
+
+/* Loops over the metrics of a trial in the order in which people read them: the main times first.
+ */
+#define metric_for_people(m)                                                                       \
+	for (enum metric m = METRIC_REELECTION; m < N_TRIAL_METRICS; m = metric_next_for_people(m))
+enum metric metric_next_for_people(enum metric metric);
 
 /* The origin that reports use unless told otherwise. */
 enum origin metric_default_origin(enum metric metric);

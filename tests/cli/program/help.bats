@@ -23,7 +23,7 @@ helps() {
 @test "help plan is plain text of 80 columns, with every key and an example that is a valid plan" {
     local readme=$BATS_TEST_DIRNAME/../../../data/plans/README.md
     cd "$BATS_TEST_TMPDIR"
-    rejoin help plan > shown
+    rejoin help plan all > shown
     run grep -E '.{81}|`|\]\(|\*\*|^ *[#|]' shown
     echo "$output"
     [ "$status" -eq 1 ]
@@ -36,6 +36,24 @@ helps() {
     [ "$(tail -n 1 shown | tr -d "'" | awk '{ print $NF }')" = "$(tail -n 1 "$readme" | tr -d '`' | awk '{ print $NF }')" ]
     sed -n '/^    schema:/,/^$/p' shown > plan.yml
     rejoin check plan.yml
+}
+
+@test "help plan fits a screen, and the topics in its index make up the whole text" {
+    cd "$BATS_TEST_TMPDIR"
+    rejoin help plan > index
+    [ "$(wc -l < index)" -le 42 ]
+    { cat index && sed -nE 's/^    ([a-z]+)  .*/\1/p' index | xargs -n 1 rejoin help plan; } | diff - <(rejoin help plan all)
+    diff <(rejoin help plan study.rto) <(rejoin help plan objective)
+    diff <(rejoin help plan poll) <(rejoin help plan limits)
+    run rejoin help plan hook
+    [[ $status -eq 2 && $output == *"did you mean 'hooks'"* ]]
+}
+
+@test "the credential options have one topic, and the main times come first" {
+    rejoin help credentials | grep -e '--bearer-file FILE'
+    diff <(rejoin help credentials) <(rejoin-report help credentials)
+    [ "$(rejoin | grep -c 'help credentials')" -eq 1 ]
+    [[ $(rejoin help selection | sed -nE 's/^  ([a-z_]+)  .*/\1/p' | xargs) == 'reelection usable rejoin not_green lasting '*' check_failed' ]]
 }
 
 @test "version" {
