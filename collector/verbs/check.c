@@ -109,7 +109,7 @@ static void print_probe(const struct plan_probe *probe)
 
 static void print_head(const struct plan *plan, bool is_brief)
 {
-	out_line("study        %s", plan->study_name);
+	out_line("drill        %s", plan->study_name);
 	print_record(plan);
 	out_line("plan         %s, SHA-256 %s", plan->file, plan->sha256);
 	print_driver(plan);
@@ -257,7 +257,7 @@ static void print_order(const struct plan *plan, const schedule *slots)
 		const struct schedule_slot *slot = &slots->v[i];
 		const struct plan_arm *arm = &plan->arms.v[slot->arm];
 
-		out_line("  %" PRId64 ". block %" PRId64 ", %s, %s, target %s%s", slot->position,
+		out_line("  %" PRId64 ". round %" PRId64 ", %s, %s, target %s%s", slot->position,
 			 slot->block, plan->clusters.v[arm->cluster].label, fault_names[arm->fault],
 			 plan_target_names[arm->target], slot->warmup ? ", warm-up" : "");
 	}

@@ -144,14 +144,14 @@ static int refuse_choice(struct store *store, const struct choice *choice, struc
 			       store_text(row, STUDIES_TO_SIGN_CREATED)));
 	}
 	if (!studies.n)
-		return err_set(err, ERR_ENV, "%s contains no study", args->db);
+		return err_set(err, ERR_ENV, "%s contains no drill", args->db);
 	str_add_list(&list, studies.v, studies.n, MOST_LISTED);
 	if (!args->study)
 		return err_set(err, ERR_USAGE,
-			       "%s contains several studies; choose one with --study UUID: %s",
+			       "%s contains several drills; choose one with --study UUID: %s",
 			       args->db, list.s);
 	return err_set(err, ERR_USAGE,
-		       "--study %s: %s has %s study with that name or uuid; it has %s", args->study,
+		       "--study %s: %s has %s drill with that name or uuid; it has %s", args->study,
 		       args->db, choice->n ? "more than one" : "no", list.s);
 }
 
@@ -194,7 +194,7 @@ static int number_finding(struct store *store, struct choice *choice, struct err
 		choice->finding = last + 1;
 	else if (args->resolve > last)
 		return err_set(err, ERR_USAGE,
-			       "--resolve %" PRId64 ": no such finding; the study has %" PRId64,
+			       "--resolve %" PRId64 ": no such finding; the drill has %" PRId64,
 			       args->resolve, last);
 	else if (resolved)
 		return err_set(err, ERR_USAGE, "--resolve %" PRId64 ": already resolved",
@@ -233,13 +233,13 @@ static void say(const struct choice *choice)
 	const struct sign_args *args = choice->args;
 
 	if (choice->finding)
-		out_line("study %s: finding %" PRId64 " %s by %s", choice->name, choice->finding,
+		out_line("drill %s: finding %" PRId64 " %s by %s", choice->name, choice->finding,
 			 args->resolve ? "resolved" : "added", args->name);
 	else if (args->name)
-		out_line("study %s: %s by %s", choice->name,
+		out_line("drill %s: %s by %s", choice->name,
 			 args->decision ? args->decision : "commented", args->name);
 	if (args->key)
-		out_line("study %s: signed with %s", choice->name, args->key);
+		out_line("drill %s: signed with %s", choice->name, args->key);
 	/* Scripts read the hash from this line, so it changes only for a terminal. */
 	if (choice->link[0])
 		out_line("%s: %s",

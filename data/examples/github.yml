@@ -17,7 +17,7 @@ jobs:
         timeout-minutes: 90 # leaves time for the other steps
       - run: rejoin heal drill.sqlite --yes # brings back what a drill that was cut short left stopped
         if: always()
-      - run: rejoin gate drill.sqlite --junit gate.xml --require 'usable.max<30s' --require failed=0 --format md >> "$GITHUB_STEP_SUMMARY"
+      - run: rejoin gate drill.sqlite --junit gate.xml --require 'failover.max<30s' --require failed=0 --format md >> "$GITHUB_STEP_SUMMARY"
         if: always()
       - run: rejoin summary drill.sqlite --format md >> "$GITHUB_STEP_SUMMARY"
         if: always()

@@ -12,7 +12,7 @@ failover drill:
   script:
     # GitLab would stop after a drill that failed, and the gate's report would be missing.
     - rejoin run drill.yml --yes --db drill.sqlite || code=$?
-    - rejoin gate drill.sqlite --junit gate.xml --require 'usable.max<30s' --require failed=0 || code=${code:-$?}
+    - rejoin gate drill.sqlite --junit gate.xml --require 'failover.max<30s' --require failed=0 || code=${code:-$?}
     - exit ${code:-0}
   after_script:
     - rejoin heal drill.sqlite --yes # brings back what a drill that was cut short left stopped

@@ -8,22 +8,22 @@ static const char *lost_seal(const struct verify *v)
 {
 	vec_for (study, &v->open_studies)
 		if (!study->is_interrupted)
-			return textf("the seal of study %s is missing", study->name);
+			return textf("the seal of drill %s is missing", study->name);
 	return NULL;
 }
 
 static const char *what_was_checked(const struct verify *v)
 {
 	if (!v->n_studies)
-		return "There is no study, so there is no seal to check.";
+		return "There is no drill, so there is no seal to check.";
 	if (v->open_studies.n)
-		return textf("Study %s has no final seal yet, because it is running or was "
+		return textf("Drill %s has no final seal yet, because it is running or was "
 			     "interrupted.",
 			     v->open_studies.v[0].name);
 	if (v->options->depth == VERIFY_HEADS)
-		return "The study record and sign-offs match the seal. Run 'rejoin verify' to "
+		return "The plan and sign-offs match the seal. Run 'rejoin verify' to "
 		       "check the trials as well.";
-	return "The study record, trials and sign-offs match the seal. Run 'rejoin verify' to "
+	return "The plan, trials and sign-offs match the seal. Run 'rejoin verify' to "
 	       "recalculate the results as well.";
 }
 
@@ -79,7 +79,7 @@ struct integrity integrity_of(const struct recording *recording)
 			"Do not rely on these results: the recording does not match its seal (%s).",
 			seal->change);
 	else if (seal->sealed_later)
-		result.warning = textf("Study %s.", seal->sealed_later);
+		result.warning = textf("Drill %s.", seal->sealed_later);
 	return result;
 }
 

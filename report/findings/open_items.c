@@ -195,7 +195,7 @@ static void add_unsealed(const struct model *model, size_t study, struct open_it
 	if (s->seal == MODEL_SEAL_INTERIM && !s->is_finished)
 		return;
 	add_item(open_items, OPEN_ITEM_UNSEALED, study, 1,
-		 textf("The study %s, so there is no proof that its results are unchanged",
+		 textf("The drill %s, so there is no proof that its results are unchanged",
 		       s->seal == MODEL_SEAL_TOO_LATE ? "was sealed after the fact"
 						      : "is not sealed"),
 		 NULL);

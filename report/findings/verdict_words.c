@@ -151,7 +151,7 @@ static void say_no_trial(struct finding_writer *w)
 	else if (w->model->studies.n)
 		add_caution(w, FINDING_VERDICT, "No trial has finished yet.");
 	else
-		add_caution(w, FINDING_VERDICT, "The recording contains no study.");
+		add_caution(w, FINDING_VERDICT, "The recording contains no drill.");
 }
 
 /* ---- the findings ---- */

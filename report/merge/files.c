@@ -62,7 +62,7 @@ static int load_copies(struct merging *m, struct store *store, struct err *err)
 			continue;
 		if (!merge_study_load(study, store, err) && converted && !study->holds)
 			err_set(err, ERR_ENV,
-				"%s: the seal of study '%s' is broken; run rejoin verify for "
+				"%s: the seal of drill '%s' is broken; run rejoin verify for "
 				"details",
 				*study->path, study->name);
 	}
@@ -141,7 +141,7 @@ static int seal_file(struct merging *m, struct store *store, struct err *err)
 		if (seal_again(m->merged, store, study->id, study->uuid, err))
 			return err->code;
 		vec_push(&m->warnings,
-			 mem_printf("study '%s' (%.8s) was converted and resealed; keep %s, "
+			 mem_printf("drill '%s' (%.8s) was converted and resealed; keep %s, "
 				    "because its original seal and signature were not copied",
 				    study->name, study->uuid, *study->path));
 	}

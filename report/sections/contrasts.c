@@ -83,7 +83,7 @@ static const char *method_note(const struct answer *answer)
 	static const char *const reasons[] = {
 		[COMPARE_TRIAL] = "run in random order",
 		[COMPARE_ROUND] = "each represented by the sum of its times",
-		[COMPARE_TURN] = "counting each series of consecutive trials as one",
+		[COMPARE_TURN] = "counting each turn of consecutive trials as one",
 		[COMPARE_DRILL] = "compared within each round",
 	};
 	const struct compare_pair *fewest = NULL;

@@ -225,11 +225,18 @@ static const char *middle_joint(const char *name)
 	return nearest;
 }
 
+static const char *factor_head(const char *factor)
+{
+	if (str_same(factor, "study"))
+		return "drill";
+	return str_same(factor, "master_eligible") ? "master-eligible" : factor;
+}
+
 /* A column with the levels of a factor. Its name takes two lines: "cluster.election." "duration".
  */
 static struct section_column factor_column(const char *factor)
 {
-	const char *name = str_same(factor, "master_eligible") ? "master-eligible" : factor;
+	const char *name = factor_head(factor);
 	const char *joint = middle_joint(name);
 	struct section_column column = COL_KEY(joint ? joint + 1 : name);
 	struct section_span *span;

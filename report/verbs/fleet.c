@@ -211,7 +211,7 @@ static void compare_copies(struct fleet *fleet, struct fleet_study *kept,
 		other_file = kept_file;
 	}
 	keep_push(&fleet->notes,
-		  textf("study '%s' is taken from %s, which has more %s than %s", name,
+		  textf("drill '%s' is taken from %s, which has more %s than %s", name,
 			paths->v[kept->file], counts[i], paths->v[other_file]));
 }
 

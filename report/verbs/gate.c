@@ -334,7 +334,7 @@ const struct opt_verb verb_gate = {
 		"one check. If probe data is missing, the result is undecided.\n"
 		"\n"
 		"Without --require, each drill is judged by study.require and study.rto in its own "
-		"plan. If a plan older than schema 4 has both, only study.require counts. A "
+		"plan. A "
 		"requirement is undecided if its limit is inside the 95% confidence interval, or "
 		"if there are too few trials. The exit code is 0 if all requirements pass, 1 if "
 		"one fails, and 6 if one is undecided. The JUnit file reports undecided "

@@ -36,7 +36,7 @@ static int merge(struct merging *m, const char *out, struct err *err)
 	for (size_t i = 0; i < m->warnings.n; i++)
 		log_warn("%s", m->warnings.v[i]);
 	out_line("%s: %" PRId64 " %s, %" PRId64 " %s, from %zu %s", out, m->n_studies,
-		 m->n_studies == 1 ? "study" : "studies", m->n_trials,
+		 m->n_studies == 1 ? "drill" : "drills", m->n_trials,
 		 m->n_trials == 1 ? "trial" : "trials", m->paths.n,
 		 m->paths.n == 1 ? "file" : "files");
 	return 0;

@@ -71,7 +71,7 @@ static void print(const struct verify *v, struct str *out)
 			 v->n_sealed || !v->n_trials ? "verified" : "none", v->n_sealed,
 			 v->n_trials);
 	else
-		snprintf(sealed, sizeof sealed, "none: there is no study");
+		snprintf(sealed, sizeof sealed, "none: there is no drill");
 	print_area(v, VERIFY_STRUCTURE, "structure", "verified", out);
 	print_area(v, VERIFY_ACCOUNTING, "accounting", counted, out);
 	print_area(v, VERIFY_DERIVED, "derived", derived, out);
@@ -96,13 +96,13 @@ static void print_signer_proof(const struct verify *v)
 	if (n_keys > 1)
 		vec_for (signer, &v->signers)
 			out_line(
-				"proved      The owner of %s signed study %s in its current state.",
+				"proved      The owner of %s signed drill %s in its current state.",
 				signer->key, signer->study);
 	if (v->n_signed_earlier)
 		out_line("not proved  This check does not show that the key's owner signed the "
 			 "later additions.");
 	else if (n_keys == 1)
-		out_line("proved      The key's owner signed every study in its current state.");
+		out_line("proved      The key's owner signed every drill in its current state.");
 	else if (!n_keys && v->n_signed)
 		out_line("not proved  The signer's identity was not checked. To check it, pass "
 			 "their public key to --key.");
@@ -123,7 +123,7 @@ static void print_proof(const struct verify *v)
 			"proved      Nothing that was recorded has changed since you noted the %s.",
 			v->n_studies == 1 ? "hash" : "hashes");
 	else if (v->n_by_head)
-		out_line("proved      In %zu of %zu studies, nothing has changed since you noted "
+		out_line("proved      In %zu of %zu drills, nothing has changed since you noted "
 			 "the hash.",
 			 v->n_by_head, v->n_studies);
 	if (v->n_by_link == v->n_studies)
@@ -139,17 +139,17 @@ static void print_proof(const struct verify *v)
 	print_signer_proof(v);
 	if (n_unnamed && options->keys.n)
 		out_line("not proved  A signature does not show that this copy is the latest or "
-			 "contains every study. To check that, pass each hash to --head.");
+			 "contains every drill. To check that, pass each hash to --head.");
 	else if (n_unnamed)
 		out_line("not proved  This check cannot tell if someone changed %s and computed a "
 			 "new seal. To rule that out, pass the audit hash from your ticket to "
 			 "--head.",
-			 n_unnamed < v->n_studies ? "the other studies" : "the recording");
+			 n_unnamed < v->n_studies ? "the other drills" : "the recording");
 	if (v->n_by_link < v->n_studies)
 		out_line("not proved  This check cannot tell if a sign-off was removed or forged. "
 			 "To rule that out, pass the hash from the last 'rejoin sign' to --head.");
 	vec_for (study, &v->open_studies)
-		out_line("not proved  The end of study %s is not sealed, because it is still being "
+		out_line("not proved  The end of drill %s is not sealed, because it is still being "
 			 "recorded or rejoin was killed. If rejoin was killed, run 'rejoin heal' "
 			 "to seal it.",
 			 study->name);
@@ -329,7 +329,7 @@ static int verify_path(const char *path, const struct verify_options *options, s
 
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
-	struct verify_options options = {0};
+	struct verify_options options = {.is_for_terminal = out_columns() > 0};
 	vec_auto struct opt_list heads = {0}, key_files = {0};
 	const struct opt opts[] = {
 		OPT_TEXTS(0, "key", &key_files, "FILE",

@@ -43,7 +43,7 @@ int seal_interim_require(struct store *store, int64_t study_id, struct err *err)
 
 	if (!seal_interim_check(store, study_id, &state, err) && state == SEAL_INTERIM_BROKEN)
 		err_set(err, ERR_ENV,
-			"%s: another program changed the study while it was being recorded, so it "
+			"%s: another program changed the drill while it was being recorded, so it "
 			"is not sealed",
 			store->path);
 	return err->code;

@@ -132,14 +132,14 @@ nodes AS (SELECT n.*, json_extract(?2, '$.nodes.n' || row_number() OVER (ORDER B
           FROM node n JOIN cluster c USING (cluster_id) WHERE c.study_id = ?1),
 pairs (what, was, now) AS (
     SELECT 'the number of planned trials', json_extract(?2, '$.trials_planned'), trials_planned FROM study WHERE study_id = ?1
-    UNION ALL SELECT 'the end of the study', json_extract(?2, '$.finished_utc_us'), finished_utc_us FROM study WHERE study_id = ?1
+    UNION ALL SELECT 'the end of the drill', json_extract(?2, '$.finished_utc_us'), finished_utc_us FROM study WHERE study_id = ?1
     UNION ALL SELECT 'the product of cluster ' || label, json_extract(was, '$[0]'), product FROM clusters WHERE was IS NOT NULL
     UNION ALL SELECT 'the version of cluster ' || label, json_extract(was, '$[1]'), version FROM clusters WHERE was IS NOT NULL
     UNION ALL SELECT 'the list of roles of node ' || name, json_extract(was, '$[0]'), roles FROM nodes WHERE was IS NOT NULL
     UNION ALL SELECT 'the id of node ' || name, json_extract(was, '$[1]'), persistent_id FROM nodes WHERE was IS NOT NULL
     UNION ALL SELECT 'the version of node ' || name, json_extract(was, '$[2]'), version FROM nodes WHERE was IS NOT NULL
     UNION ALL SELECT 'the Java of node ' || name, json_extract(was, '$[3]'), jvm FROM nodes WHERE was IS NOT NULL)
-SELECT what, coalesce(iif(what = 'the end of the study', datetime(was / 1000000, 'unixepoch') || ' UTC', was), 'not set') AS was,
-       coalesce(iif(what = 'the end of the study', datetime(now / 1000000, 'unixepoch') || ' UTC', now), 'not set') AS now
+SELECT what, coalesce(iif(what = 'the end of the drill', datetime(was / 1000000, 'unixepoch') || ' UTC', was), 'not set') AS was,
+       coalesce(iif(what = 'the end of the drill', datetime(now / 1000000, 'unixepoch') || ' UTC', now), 'not set') AS now
 FROM pairs p
 WHERE p.was IS NOT p.now;

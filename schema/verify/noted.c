@@ -102,7 +102,7 @@ static void tell_genuine(const struct noting *n, const char *subject,
 	add_count(&later, (int64_t)n_later, "sign-off");
 	if (head->detail)
 		add_growth(n, head->detail, &later, err);
-	str_addf(&n->v->noted, "genuine     %s\ncovers      study %s: %s\ncame later  %s\n",
+	str_addf(&n->v->noted, "genuine     %s\ncovers      drill %s: %s\ncame later  %s\n",
 		 subject, n->history->name, covered.s, later.n ? later.s : "nothing");
 	if (head->detail)
 		tell_changes(n, head->detail, err);
@@ -115,7 +115,7 @@ static void tell_unproved(struct verify *v, const char *hex)
 		 "not proved  %s\n"
 		 "            The recording lists this as an earlier hash, but lacks the data to "
 		 "recompute it.\n"
-		 "            That is normal if the study was continued by a version before 1.5.0, "
+		 "            That is normal if the drill was continued by a version before 1.5.0, "
 		 "or converted by merge. Verify a copy from that time.\n",
 		 hex);
 }
@@ -247,7 +247,7 @@ int verify_noted_rest(struct verify *v, struct err *err)
 		else
 			verify_fail(
 				v, VERIFY_SEAL,
-				"the hash %s does not match any study or sign-off; either it is "
+				"the hash %s does not match any drill or sign-off; either it is "
 				"not this drill's hash, or the drill or a sign-off was changed",
 				hex);
 	}

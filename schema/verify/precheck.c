@@ -22,12 +22,12 @@ static int check_open_study(const struct store *store, enum precheck_purpose pur
 		return 0;
 	if (study->is_interrupted && !purposes[purpose].takes_interrupted)
 		return err_set(err, ERR_ENV,
-			       "%s: cannot be %s, because study %s was interrupted and has no seal "
+			       "%s: cannot be %s, because drill %s was interrupted and has no seal "
 			       "yet; run 'rejoin heal' first",
 			       path, deed, study->name);
 	if (!study->is_interrupted && !purposes[purpose].takes_headless)
 		return err_set(err, ERR_ENV,
-			       "%s: cannot be %s, because the seal of study %s is missing; use an "
+			       "%s: cannot be %s, because the seal of drill %s is missing; use an "
 			       "unchanged copy, or run 'rejoin heal' if rejoin was killed at the "
 			       "end of the drill",
 			       path, deed, study->name);

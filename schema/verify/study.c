@@ -116,7 +116,7 @@ static int check_trials(struct study *s, int64_t n_trials, struct err *err)
 		check_link(s, trial);
 	if (s->n_trials != n_trials)
 		verify_fail(s->v, VERIFY_STRUCTURE,
-			    "study %s: a trial refers to a row that does not exist", s->name);
+			    "drill %s: a trial refers to a row that does not exist", s->name);
 	return 0;
 }
 
@@ -165,15 +165,16 @@ static int check_head(struct study *s, struct err *err)
 		return err->code;
 	seal_head(s->chain, study_hash, s->n_closed, s->closed_utc_us, head);
 	hash_hex(s->head, hex);
-	str_addf(&s->v->heads, "head        %s  %s\n", hex, s->name);
+	str_addf(&s->v->heads, "%-11s %s  %s\n",
+		 s->v->options->is_for_terminal ? "audit hash" : "head", hex, s->name);
 	if (s->n_sealed < s->n_trials || s->n_closed != s->n_sealed)
 		verify_fail(s->v, VERIFY_SEAL,
-			    "study %s: closed with %" PRId64 " trials, but %" PRId64
+			    "drill %s: closed with %" PRId64 " trials, but %" PRId64
 			    " exist, %" PRId64 " of them sealed",
 			    s->name, s->n_closed, s->n_trials, s->n_sealed);
 	else if (!s->is_broken && memcmp(head, s->head, HASH_SIZE) != 0)
 		verify_fail(s->v, VERIFY_SEAL,
-			    "study %s: data that its trials share (study, sessions and their "
+			    "drill %s: data that its trials share (plan, sessions and their "
 			    "clocks, clusters, nodes, arms, settings, steps, incidents) has "
 			    "changed since it was sealed",
 			    s->name);
@@ -189,7 +190,7 @@ static void check_signature(struct study *s)
 
 	if (!s->has_key) {
 		if (needs_key)
-			verify_fail(s->v, VERIFY_SIGNATURE, "study %s is not signed", s->name);
+			verify_fail(s->v, VERIFY_SIGNATURE, "drill %s is not signed", s->name);
 		return;
 	}
 	s->v->n_signed++;
@@ -197,9 +198,9 @@ static void check_signature(struct study *s)
 	hash_hex(s->key, hex);
 	if (!sign_holds(s->key, text, sizeof text, s->signature))
 		verify_fail(s->v, VERIFY_SIGNATURE,
-			    "study %s: the signature does not match this hash", s->name);
+			    "drill %s: the signature does not match this hash", s->name);
 	else if (needs_key && !s->history.key)
-		verify_fail(s->v, VERIFY_SIGNATURE, "study %s is signed with another key: %s",
+		verify_fail(s->v, VERIFY_SIGNATURE, "drill %s is signed with another key: %s",
 			    s->name, hex);
 	else
 		str_addf(&s->v->heads, "signed by   %s  %s\n", hex, s->name);
@@ -233,11 +234,11 @@ static void check_sign_offs(struct study *s)
 	char hex[HASH_HEX_SIZE];
 
 	if (s->n_altered) {
-		verify_fail(s->v, VERIFY_SEAL, "study %s: a sign-off was altered", s->name);
+		verify_fail(s->v, VERIFY_SEAL, "drill %s: a sign-off was altered", s->name);
 	} else if (s->is_closed &&
 		   (s->has_sign_offs != (s->n_sign_offs > 0) ||
 		    (s->has_sign_offs && memcmp(s->link, s->last_sign_off, HASH_SIZE) != 0))) {
-		verify_fail(s->v, VERIFY_SEAL, "study %s: a sign-off was removed or added",
+		verify_fail(s->v, VERIFY_SEAL, "drill %s: a sign-off was removed or added",
 			    s->name);
 	} else if (s->n_sign_offs) {
 		hash_hex(s->link, hex);
@@ -246,8 +247,8 @@ static void check_sign_offs(struct study *s)
 	}
 	if (s->n_other_heads)
 		str_addf(&s->v->notes,
-			 "note        study %s: %zu of %zu sign-offs refer to an earlier hash, "
-			 "because the study was continued or converted after them\n",
+			 "note        drill %s: %zu of %zu sign-offs refer to an earlier hash, "
+			 "because the drill was continued or converted after them\n",
 			 s->name, s->n_other_heads, s->n_sign_offs);
 }
 
@@ -274,23 +275,23 @@ static void check_open(struct study *s, enum seal_interim interim)
 
 	if (interim == SEAL_INTERIM_BROKEN)
 		verify_fail(s->v, VERIFY_SEAL,
-			    "study %s is not closed, and no longer matches its interim seal",
+			    "drill %s is not closed, and no longer matches its interim seal",
 			    s->name);
 	/* The first interim seal is written just after the study, before any trial. */
 	else if (interim == SEAL_INTERIM_NONE && s->began_with_interim_seal && s->n_trials)
-		verify_fail(s->v, VERIFY_SEAL, "study %s is not sealed: its seal was removed",
+		verify_fail(s->v, VERIFY_SEAL, "drill %s is not sealed: its seal was removed",
 			    s->name);
 	else if (may_be_open(s, interim))
 		vec_push(&s->v->open_studies, open);
 	else if (s->is_open || open.is_interrupted)
 		verify_fail(s->v, VERIFY_SEAL,
-			    "study %s is not closed: it is still being recorded, or rejoin was "
+			    "drill %s is not closed: it is still being recorded, or rejoin was "
 			    "killed ('rejoin heal' seals it)",
 			    s->name);
 	else
 		verify_fail(
 			s->v, VERIFY_SEAL,
-			"study %s is not sealed: its seal was removed, or rejoin was killed at the "
+			"drill %s is not sealed: its seal was removed, or rejoin was killed at the "
 			"end of the drill ('rejoin heal' seals it again, and records that it did)",
 			s->name);
 }
@@ -321,12 +322,12 @@ static int check_end(struct study *s, struct err *err)
 		return err->code;
 	if (s->is_closed && interim != SEAL_INTERIM_NONE)
 		verify_fail(s->v, VERIFY_SEAL,
-			    "study %s has an interim seal in addition to its final one", s->name);
+			    "drill %s has an interim seal in addition to its final one", s->name);
 	if (!s->is_closed && interim != SEAL_INTERIM_BROKEN)
 		check_open(s, interim);
 	if (s->n_later)
 		str_addf(&s->v->notes,
-			 "note        study %s: %zu of %" PRId64
+			 "note        drill %s: %zu of %" PRId64
 			 " trials were sealed later, on %s UTC; changes made before then cannot be "
 			 "detected\n",
 			 s->name, s->n_later, s->n_trials, s->later_on);
@@ -338,7 +339,7 @@ static void note_later_seal(struct study *s, const struct store_row *row)
 {
 	const char *detail = keep(text_clean(store_text(row, VERIFY_LATER_SEALS_DETAIL)));
 
-	str_addf(&s->v->notes, "later seal  study %s: %s\n", s->name, detail);
+	str_addf(&s->v->notes, "later seal  drill %s: %s\n", s->name, detail);
 	if (!s->v->sealed_later &&
 	    incident_is(store_text(row, VERIFY_LATER_SEALS_KIND), INCIDENT_SEALED_LATER))
 		s->v->sealed_later = keep(mem_printf("%s was %s", s->name, detail));

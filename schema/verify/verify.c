@@ -138,7 +138,7 @@ static int check_expected(struct verify *v, struct err *err)
 		return err->code;
 	if (options->keys.n && !v->n_studies)
 		verify_fail(v, VERIFY_SIGNATURE,
-			    "the recording contains no study, so there is no signature to check");
+			    "the recording contains no drill, so there is no signature to check");
 	return 0;
 }
 

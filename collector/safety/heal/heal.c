@@ -118,7 +118,7 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 		return err->code;
 	}
 	if (was_signed)
-		log_warn("healing changes the study's audit hash, so the existing signature will "
+		log_warn("healing changes the drill's audit hash, so the existing signature will "
 			 "not cover it; sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;

@@ -212,7 +212,7 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 
 	/* The names of the index and the mark to remove are made from the uuid. */
 	if (strspn(study_uuid, "0123456789abcdef-") != strlen(study_uuid))
-		return err_set(err, ERR_ENV, "the study's uuid is not valid: %s", study_uuid);
+		return err_set(err, ERR_ENV, "the drill's uuid is not valid: %s", study_uuid);
 	if (read_touched_clusters(&h, &clusters, err) == 0 && http_open(loop, &h.http, err) == 0)
 		h.has_credentials = credentials_apply(plan, h.http, &credentials_err) == 0;
 	for (size_t i = 0; i < clusters.n && !err->code; i++) {

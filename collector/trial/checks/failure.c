@@ -396,10 +396,10 @@ void failure_add_restart(struct trial *t)
 		trial_add_to_reason(t, "; the restart also failed: %s", start_error);
 	else if (!all_undone)
 		trial_add_to_reason(t, "%s the cluster has not recovered",
-				    was_started ? "; rejoin ran the start command, but" : ";");
+				    was_started ? "; rejoin tried to undo the stop, but" : ";");
 	else
 		trial_add_to_reason(t, "%s; %s",
-				    was_started ? "; rejoin ran the start command" : "",
+				    was_started ? "; rejoin tried to undo the stop" : "",
 				    wrong_process_advice(t->session));
 }
 

@@ -10,7 +10,7 @@ setup() {
     [ "$status" -eq 0 ]
     [[ $output == *"4-master-eligible: 5 nodes, the first 4 master-eligible, the other 1 not; 3 of the 4 are voters (the other can still be elected)"* ]]
     [[ $output == *"5-master-eligible: stop the master; 3 trials; leaves 4 of 5 voters, so the quorum of 3 holds"* ]]
-    [[ $output == *"  9. block 2, "* ]]
+    [[ $output == *"  9. round 2, "* ]]
     [[ $output == *"time         about "* && $output != *"time to create the indices"* ]]
     run rejoin-collector check data/plans/demo.yml --set factors.indices=5000
     [[ $output == *" cluster start of about 40 s; this does not include the time to create the indices"* ]]

@@ -19,7 +19,7 @@ setup() {
         run rejoin-collector check "data/plans/$plan.yml"
         echo "$output"
         [ "$status" -eq 0 ]
-        [[ $output == *"study        $plan"* ]]
+        [[ $output == *"drill        $plan"* ]]
         [[ $output == *"driver       command"* ]]
         [[ $output == *"3-master-eligible: 3 nodes"* ]]
     done

@@ -21,7 +21,7 @@ teardown() {
     [ "${lines[0]}" = "sim.yml: 3 nodes running elasticsearch 8.19.0, 3 of them master-eligible; deployed as services" ]
     [ "${lines[-1]}" = "Next: rejoin check sim.yml --connect" ]
     [ "$(grep -c '        - "http://127.0.0.1:' sim.yml)" -eq 3 ]
-    rejoin check sim.yml | grep -x 'study        sim'
+    rejoin check sim.yml | grep -x 'drill        sim'
     [ ! -s "$sim/requests" ] # nothing but questions
     run rejoin init --hosts "$first"
     [ "$status" -eq 2 ]

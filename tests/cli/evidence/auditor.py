@@ -63,7 +63,7 @@ def compare_sections(heading, sections):
 
 def compare_columns():
     compare_sections("A trial", {**audit.TRIAL_SECTIONS, **audit.OPTIONAL_SECTIONS})
-    compare_sections("A study", audit.STUDY_SECTIONS)
+    compare_sections("A drill", audit.STUDY_SECTIONS)
     db = sqlite3.connect(":memory:")
     db.executescript((ROOT / "schema/schema.sql").read_text())
     assert audit.real_tables(db) == audit.KNOWN_TABLES

@@ -40,7 +40,7 @@ for key, v in sorted(values.items()):
     make_drill b.sqlite --seed 7 --logs --samples 20 --faults stop,kill
     before=$(sha256sum ./?.sqlite "$recorded")
     run --separate-stderr rejoin-report merge out.sqlite a.sqlite "$recorded" b.sqlite
-    [ "$output" = "out.sqlite: 4 studies, 165 trials, from 3 files" ]
+    [ "$output" = "out.sqlite: 4 drills, 165 trials, from 3 files" ]
     [ -z "$stderr" ]
     [ "$(sqlite3 out.sqlite 'PRAGMA integrity_check; PRAGMA foreign_key_check; PRAGMA journal_mode')" = "$(printf 'ok\ndelete')" ]
     python3 "$cli/evidence/merge.py" out.sqlite a.sqlite "$recorded" b.sqlite
@@ -68,8 +68,8 @@ for key, v in sorted(values.items()):
     make_drill a.sqlite --samples 10
     cp a.sqlite copy.sqlite
     run --separate-stderr rejoin-report merge once.sqlite a.sqlite copy.sqlite a.sqlite
-    [ "$output" = "once.sqlite: 1 study, 39 trials, from 3 files" ]
-    [[ ${stderr_lines[0]} == "study 'three-four-five' ("*") is the same in a.sqlite and copy.sqlite, so it is included once" ]]
+    [ "$output" = "once.sqlite: 1 drill, 39 trials, from 3 files" ]
+    [[ ${stderr_lines[0]} == "drill 'three-four-five' ("*") is the same in a.sqlite and copy.sqlite, so it is included once" ]]
     [ "${#stderr_lines[@]}" -eq 2 ]
     python3 "$cli/evidence/merge.py" once.sqlite a.sqlite
 
@@ -126,7 +126,7 @@ for key, v in sorted(values.items()):
         run rejoin-report verify out.sqlite --key seal.pub
         echo "$output"
         [ "$status" -eq 1 ]
-        [[ $output == *"study another is not signed"* ]]
+        [[ $output == *"drill another is not signed"* ]]
         # that line, and the last one
         [ "$(grep -c 'DOES NOT HOLD' <<< "$output")" -eq 2 ]
     done

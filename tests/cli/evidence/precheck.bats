@@ -59,15 +59,15 @@ all_refuse() {
     says 3 'no longer matches its interim seal' heal d.sqlite
     says 1 'd.sqlite: DOES NOT HOLD' verify d.sqlite
     rejoin heal true.sqlite
-    says 0 'later seal  study sim: sealed later, by heal on 2' verify true.sqlite
+    says 0 'later seal  drill sim: sealed later, by heal on 2' verify true.sqlite
     [[ $output == *'no seal covered how its last run ended, nor 1 of its 1 trials'* ]]
-    [[ $output == *'warning     Study sim was sealed later'* ]]
+    [[ $output == *'warning     Drill sim was sealed later'* ]]
     [[ ${lines[-1]} == 'true.sqlite: holds, but it was sealed later'* ]]
 }
 
 @test "a study that a hook changes while it is recorded gets no seal" {
     sim_start "$BATS_TEST_TMPDIR/sim"
-    says 3 'another program changed the study' run "$sim/plan.yml" --yes --db d.sqlite \
+    says 3 'another program changed the drill' run "$sim/plan.yml" --yes --db d.sqlite \
         --set "hooks.at_end=sqlite3 $PWD/d.sqlite 'UPDATE study SET ticket = 7'"
     says 3 'no longer matches its interim seal' heal d.sqlite
 }
@@ -76,7 +76,7 @@ all_refuse() {
     make_keys
     cp "$released/1.1.0.sqlite" d.sqlite
     sqlite3 d.sqlite "UPDATE study SET approver = 'Somebody Else'; DELETE FROM study_seal"
-    says 3 'the seal of study released is missing' sign d.sqlite --key seal.key
+    says 3 'the seal of drill released is missing' sign d.sqlite --key seal.key
     rejoin heal d.sqlite
     rejoin sign d.sqlite --key seal.key
     rejoin merge out.sqlite d.sqlite
@@ -118,10 +118,10 @@ all_refuse() {
         sqlite3 healed.sqlite 'DELETE FROM seal'
         says 3 'is missing' gate healed.sqlite --require 'lasting.max<5s'
         rejoin heal healed.sqlite
-        says 6 'The study was sealed after the fact' gate healed.sqlite --require 'lasting.max<5s' --format json
+        says 6 'The drill was sealed after the fact' gate healed.sqlite --require 'lasting.max<5s' --format json
         sqlite3 d.sqlite 'DELETE FROM seal'
-        says 6 'The study is not sealed' gate d.sqlite --require 'lasting.max<5s' --format json
-        says 0 'The study is not sealed' summary d.sqlite
+        says 6 'The drill is not sealed' gate d.sqlite --require 'lasting.max<5s' --format json
+        says 0 'The drill is not sealed' summary d.sqlite
         [[ $output != *Passed* ]]
         rm d.sqlite* healed.sqlite*
     done

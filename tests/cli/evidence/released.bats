@@ -165,7 +165,7 @@ earlier_versions() {
     sqlite3 a.sqlite "UPDATE trial SET end_ns = end_ns + 1"
     run rejoin merge no.sqlite a.sqlite
     [ "$status" -eq 3 ]
-    [[ $output == *"a.sqlite: the seal of study 'released' is broken; run rejoin verify for details" ]]
+    [[ $output == *"a.sqlite: the seal of drill 'released' is broken; run rejoin verify for details" ]]
     [ ! -e no.sqlite ]
 }
 

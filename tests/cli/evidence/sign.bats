@@ -41,7 +41,7 @@ verified() {
     run rejoin-collector sign drill.sqlite --name 'A. Person' --decision rejected --comment 'trial 2 too slow'
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "${lines[0]}" = "study three-four-five: rejected by A. Person" ]
+    [ "${lines[0]}" = "drill three-four-five: rejected by A. Person" ]
     rejoin-collector sign drill.sqlite --name '東京' --comment 'repeated: fine'
     rejoin-collector sign drill.sqlite --name 'B. Person' --decision accepted
     [ "$(sql "SELECT name, decision, comment, account, host FROM v_sign_off")" = \
@@ -82,13 +82,13 @@ END
     run rejoin-collector sign drill.sqlite --name 'A. Person' --finding 'm2 boots in 40 s' --owner 'B. Person' --due 2027-01-31
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "${lines[0]}" = "study three-four-five: finding 1 added by A. Person" ]
+    [ "${lines[0]}" = "drill three-four-five: finding 1 added by A. Person" ]
     rejoin-collector sign drill.sqlite --name 'A. Person' --finding 'no alert came' --owner me
     rejoin-report summary drill.sqlite --full > open.txt
     grep -q '2 sign-off findings are still open' open.txt
-    refused 2 "--resolve 3: no such finding; the study has 2" drill.sqlite --name me --resolve 3 --comment x
+    refused 2 "--resolve 3: no such finding; the drill has 2" drill.sqlite --name me --resolve 3 --comment x
     run rejoin-collector sign drill.sqlite --name 'B. Person' --resolve 1 --comment 'a new disk'
-    [ "${lines[0]}" = "study three-four-five: finding 1 resolved by B. Person" ]
+    [ "${lines[0]}" = "drill three-four-five: finding 1 resolved by B. Person" ]
     refused 2 "--resolve 1: already resolved" drill.sqlite --name me --resolve 1 --comment x
     [ "$(sql "SELECT decision, comment, finding, owner, due FROM v_sign_off")" = \
         "$(printf '%s\n' 'finding|m2 boots in 40 s|1|B. Person|2027-01-31' 'finding|no alert came|2|me|' 'resolved|a new disk|1||')" ]
@@ -129,19 +129,19 @@ END
     refused 2 "use only one of --decision, --finding and --resolve at a time" drill.sqlite --name me --resolve 1 --decision accepted
     refused 2 "--comment cannot be combined with --finding; put everything into --finding" drill.sqlite --name me --finding x --owner me --comment y
     refused 2 "perhaps" drill.sqlite --name me --decision perhaps
-    refused 2 "--study other: drill.sqlite has no study with that name or uuid" drill.sqlite --name me --comment x --study other
+    refused 2 "--study other: drill.sqlite has no drill with that name or uuid" drill.sqlite --name me --comment x --study other
     refused 3 "no such file" none.sqlite --name me --comment x
     "$cli/common/make-drill.py" drill.sqlite --no-study
     run rejoin-collector sign drill.sqlite --name me --comment x
     [ "$status" -eq 3 ]
-    [[ $output == *"drill.sqlite contains no study" ]]
+    [[ $output == *"drill.sqlite contains no drill" ]]
 }
 
 @test "of several studies one is named; trials that are still to be run are told of" {
     "$cli/common/make-drill.py" drill.sqlite --trials 2 --studies 2
     run rejoin-collector sign drill.sqlite --name me --decision accepted
     [ "$status" -eq 2 ]
-    [[ $output == *"contains several studies; choose one with --study UUID: "*" and "* ]]
+    [[ $output == *"contains several drills; choose one with --study UUID: "*" and "* ]]
     uuid=$(sql "SELECT uuid FROM study WHERE study_id = 2")
     sql "UPDATE study SET finished_utc_us = NULL, trials_planned = 99"
     python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" drill.sqlite
@@ -159,8 +159,8 @@ END
     uuid=$(sql "SELECT uuid FROM study WHERE study_id = 2")
     choices="it has $(sql "SELECT substr(uuid, 1, 8) FROM study WHERE study_id = 1") (three-four-five, 2026-01-01 00:00)"
     choices+=" and ${uuid:0:8} (three-four-five, 2026-01-02 00:00)"
-    refused 2 "more than one study with that name or uuid; $choices" drill.sqlite --name me --comment x --study three-four-five
-    refused 2 "no study with that name or uuid; $choices" drill.sqlite --name me --comment x --study "${uuid:0:7}"
+    refused 2 "more than one drill with that name or uuid; $choices" drill.sqlite --name me --comment x --study three-four-five
+    refused 2 "no drill with that name or uuid; $choices" drill.sqlite --name me --comment x --study "${uuid:0:7}"
     rejoin-collector sign drill.sqlite --name me --comment x --study "${uuid:0:8}"
     [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
     # Reports tell the two apart by day, by minute, and by uuid.
@@ -185,7 +185,7 @@ END
     run rejoin-collector sign drill.sqlite --key seal.key
     echo "$output"
     [ "$status" -eq 0 ]
-    [ "$output" = "study demo: signed with seal.key" ]
+    [ "$output" = "drill demo: signed with seal.key" ]
     [ "$(sql "SELECT count(*) FROM sign_off")" -eq 3 ]
     verified 0 "signed by " --key seal.pub --head "$head"
     verified 1 "$OTHER_KEY" --key other.pub
@@ -194,7 +194,7 @@ END
     before=$(sql .dump)
     rejoin-collector sign drill.sqlite --key seal.key
     [ "$(sql .dump)" = "$before" ]
-    refused 3 "the study is already signed with another key" drill.sqlite --key other.key --name me --comment x
+    refused 3 "the drill is already signed with another key" drill.sqlite --key other.key --name me --comment x
 
     rejoin-collector sign drill.sqlite --key seal.key --name 'C. Person' --decision accepted
     [ "$(sql "SELECT group_concat(name, ', ') FROM v_sign_off")" = "A. Nyquist, B. Bode, C. Cauer, C. Person" ]
@@ -224,11 +224,11 @@ END
     verified 1 "is not signed" --key old.pub --key new.pub
     rejoin-collector sign drill.sqlite --study "$second" --key new.key
     verified 0 "drill.sqlite: holds" --key new.pub --key foreign.pub --key old.pub
-    [[ $output == *"The owner of old.pub signed study "*" (${first:0:8}) in its current state."* ]]
-    [[ $output == *"The owner of new.pub signed study "*" (${second:0:8}) in its current state."* ]]
-    [[ $output != *foreign.pub* && $output != *"signed every study"* && $output != *"The signer's identity was not checked"* ]]
+    [[ $output == *"The owner of old.pub signed drill "*" (${first:0:8}) in its current state."* ]]
+    [[ $output == *"The owner of new.pub signed drill "*" (${second:0:8}) in its current state."* ]]
+    [[ $output != *foreign.pub* && $output != *"signed every drill"* && $output != *"The signer's identity was not checked"* ]]
     cat old.pub new.pub > both.pub
-    verified 0 "The owner of key 2 in both.pub signed study" --key both.pub
+    verified 0 "The owner of key 2 in both.pub signed drill" --key both.pub
     verified 1 "$OTHER_KEY" --key old.pub --key foreign.pub
     [[ $output != *"proved "* ]]
     sql "UPDATE study_seal SET signature = zeroblob(64) WHERE study_id = 2"

@@ -147,7 +147,7 @@ loosely() {
     again
     verify 0 'small.sqlite: holds' small.sqlite
     verify 1 "$head $UNKNOWN_HASH" small.sqlite --head "$head"
-    verify 1 'study demo is not signed' small.sqlite --key seal.pub
+    verify 1 'drill demo is not signed' small.sqlite --key seal.pub
 }
 
 # probes_forged TEXT SQL: the change breaks the seal, and with a new seal verify still says TEXT
@@ -206,13 +206,13 @@ probes_forged() {
     sqlite3 small.sqlite "DROP TRIGGER sign_off_is_kept; DELETE FROM sign_off; DELETE FROM seal; DELETE FROM study_seal"
     sqlite3 :memory: ".read $BATS_TEST_DIRNAME/../../../schema/schema.sql" \
         "SELECT sql FROM sqlite_schema WHERE name = 'sign_off_is_kept'" | sqlite3 small.sqlite
-    verify 1 "seal        DOES NOT HOLD: study demo is not sealed: $SEAL_REMOVED" small.sqlite
+    verify 1 "seal        DOES NOT HOLD: drill demo is not sealed: $SEAL_REMOVED" small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: DOES NOT HOLD' ]]
 }
 
 @test "one that is being recorded is said to be so; what a killed collector left unsealed too" {
     sqlite3 small.sqlite "DELETE FROM study_seal; UPDATE session SET end_mono_us = NULL"
-    verify 1 'study demo is not closed: it is still being recorded, or rejoin was killed' small.sqlite
+    verify 1 'drill demo is not closed: it is still being recorded, or rejoin was killed' small.sqlite
     cp "$BATS_FILE_TMPDIR/small.sqlite" small.sqlite
     # killed after its last trial: heal seals the rest of it
     sqlite3 small.sqlite "DELETE FROM study_seal; DELETE FROM seal WHERE trial_id = 2"
@@ -331,9 +331,9 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
     verify 1 "${heads[1]} $UNKNOWN_HASH" small.sqlite --head "${heads[0]}" --head "${heads[1]}"
     # all rows of all tables deleted
     without_triggers "PRAGMA foreign_keys = OFF; $(sqlite3 small.sqlite "SELECT 'DELETE FROM ' || name || ';' FROM sqlite_schema WHERE type = 'table'")"
-    verify 0 'seal        none: there is no study' small.sqlite
+    verify 0 'seal        none: there is no drill' small.sqlite
     [[ ${lines[-1]} == 'small.sqlite: holds, but there is no study in it' ]]
-    verify 1 'signature   DOES NOT HOLD: the recording contains no study, so there is no signature to check' small.sqlite --key seal.pub
+    verify 1 'signature   DOES NOT HOLD: the recording contains no drill, so there is no signature to check' small.sqlite --key seal.pub
     verify 1 "${heads[0]} $UNKNOWN_HASH" small.sqlite --head "${heads[0]}"
 }
 
@@ -349,7 +349,7 @@ print("UPDATE study_seal SET last_sign_off = x" + chr(39) + link.hex() + chr(39)
         sqlite3 forged.sqlite "INSERT INTO incident SELECT (SELECT max(incident_id) + 1 FROM incident), $study, max(trial_id),
             'clock_step', 7, 'forged', NULL FROM trial WHERE study_id <> $study"
         verify 1 'structure   DOES NOT HOLD: incident ' forged.sqlite
-        [[ $output == *': its trial is of another study'* ]]
+        [[ $output == *': its trial is of another drill'* ]]
     done
 }
 
@@ -447,7 +447,7 @@ archive_of() {
             n_cut=$((n_cut + 1))
             run rejoin-report verify cut.sqlite
             [ "$status" -eq 1 ]
-            [[ $output == *'DOES NOT HOLD: study three-four-five is not sealed'* ]]
+            [[ $output == *'DOES NOT HOLD: drill three-four-five is not sealed'* ]]
         fi
         rejoin-collector heal cut.sqlite
         run rejoin-report verify cut.sqlite

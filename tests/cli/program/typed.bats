@@ -41,7 +41,7 @@ latin1=$'caf\xe9'
     cat "$cli/../../data/plans/demo.yml" >&7
     exec 7>&-
     wait $!
-    grep -q '^study  *demo' said
+    grep -q '^drill  *demo' said
 }
 
 @test "a file called :memory: is a file" {

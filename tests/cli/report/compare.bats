@@ -203,7 +203,7 @@ import sys, unicodedata
 for line in open(sys.argv[1]):
     assert sum(1 + (unicodedata.east_asian_width(c) == "W") for c in line.rstrip("\n")) <= 100, line
 END
-    tr -d ' \n' < "$tmp/deep" | grep -F "A$deep/東京full.sqlite:studythree-four-five,started"
+    tr -d ' \n' < "$tmp/deep" | grep -F "A$deep/東京full.sqlite:drillthree-four-five,started"
     grep -E '[^y]/$' "$tmp/deep"
     grep -E '^ {11}(year)+y$' "$tmp/deep" # 89 columns are left
     tr -s ' \n' ' ' < "$tmp/files" > "$tmp/words"
@@ -212,7 +212,7 @@ END
 }
 
 @test "wrong use gets one line" {
-    refuses 2 "contain the same study, 'three-four-five'" rejoin-report compare "$full" "$full"
+    refuses 2 "contain the same drill, 'three-four-five'" rejoin-report compare "$full" "$full"
     refuses 2 "--by cannot be used with two files" rejoin-report compare "$full" "$tmp/again.sqlite" --by size
     refuses 2 "unknown factor 'sizes'; did you mean 'size'?" rejoin-report compare "$full" --by sizes
     refuses 2 "did you mean 'reelection'?" rejoin-report compare "$full" --metric re-election

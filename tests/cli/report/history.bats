@@ -73,7 +73,7 @@ year() {
         rejoin list $order > "$tmp/out" 2> "$tmp/said"
         [ "$(catalog < "$tmp/out" | grep -c 'B {rejected} .* second.sqlite  *Rejected$')" -eq 1 ]
         [ "$(wc -l < "$tmp/out")" -eq 2 ]
-        grep -E "^study '.*' is taken from second.sqlite, which has more sign-offs than first.sqlite$" "$tmp/said"
+        grep -E "^drill '.*' is taken from second.sqlite, which has more sign-offs than first.sqlite$" "$tmp/said"
         # shellcheck disable=SC2086
         rejoin page $order -o clusters.html
         catalog < clusters.html | grep -F 'B {rejected} '
