@@ -194,6 +194,9 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 		add_fact(w, FINDING_VERDICT, "%s No objective was set.", sentence);
 	else if (verdict == VERDICT_REJECTED)
 		writer_add(w, FINDING_VERDICT, severity, "%s, although %s", state, clause);
+	else if (verdict == VERDICT_UNDECIDED)
+		writer_add(w, FINDING_VERDICT, severity,
+			   "%s: the evidence is not enough for a pass. %s", state, sentence);
 	else if (verdict == VERDICT_NOT_FINISHED)
 		writer_add(w, FINDING_VERDICT, severity, "So far, %s", clause);
 	else

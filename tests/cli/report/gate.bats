@@ -84,9 +84,21 @@ verdicts() {
     # 60 trials have no 99th percentile
     grep -qE '^lasting.p99<9s .* 60 +- +- +- +undecided' <<< "$output"
     rejoin-report summary "$tmp/planned.sqlite" > "$tmp/out"
-    catalog < "$tmp/out" | grep -F '  ! Undecided: {all_recovered_lower: 120}'
-    grep -qE '^  ! Undecided: lasting.p99<9s \(needs 299 trials\)\.$' "$tmp/out"
-    grep -qE '^  \* Passed: lasting.p95<5s \([0-9.]+ s\)\.$' "$tmp/out"
+    grep -F '  ! Undecided: the evidence is not enough for a pass. All 120 ' "$tmp/out"
+    grep -qE '^  ! Requirements undecided: lasting.p99<9s \(needs 299 trials\)\.$' "$tmp/out"
+    grep -qE '^  \* Requirements met: lasting.p95<5s \([0-9.]+ s\)\.$' "$tmp/out"
+}
+
+@test "the summary names each requirement once, with the value of its worst set-up" {
+    local values
+    mapfile -t values < <(rejoin gate "$full" --require 'lasting.max<9s' | awk '/^lasting.* pass/ { print $6 }' | sort -n)
+    [ "${values[0]}" != "${values[-1]}" ]
+    cp "$full" "$tmp/planned.sqlite"
+    sqlite3 "$tmp/planned.sqlite" "UPDATE study SET plan_json = json_object('study', json_object('require',
+        json_array('lasting.max<9s', 'lasting.max>1ms', 'lasting.max<${values[-1]}s')))"
+    python tests/seal/reseal.py "$tmp/planned.sqlite"
+    rejoin summary "$tmp/planned.sqlite" | tee "$tmp/out"
+    grep -xF "  * Requirements met: lasting.max<9s (${values[-1]} s), lasting.max>1ms (${values[0]} s)." "$tmp/out"
 }
 
 @test "a drill that is not finished does not pass, whichever trials are chosen" {
