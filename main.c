@@ -108,7 +108,9 @@ static int refuse(const char *name)
 	else if (nearest)
 		log_error("unknown command '%s'; did you mean '%s'?", name, nearest);
 	else
-		log_error("unknown command '%s'; run 'rejoin' for a list of commands", name);
+		log_error(
+			"unknown command '%s'; run 'rejoin' for a list of commands and help topics",
+			name);
 	opt_print_usage(NULL);
 	return 2;
 }

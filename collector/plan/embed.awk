@@ -61,7 +61,7 @@ function anchor_of(heading) {
 }
 
 function end_topic() {
-    print "\t, \"" keys " \"},"
+    print "\t, \"" keys "\"},"
     keys = ""
 }
 
@@ -85,7 +85,7 @@ BEGIN { print "#include \"collector/plan/plan.h\"\n\nconst struct plan_doc_topic
 }
 /^\| `/ {
     split($0, cell, / *\| */)
-    keys = keys " " plain(cell[2])
+    keys = keys "." plain(cell[2]) ". "
     put("  " plain(cell[2]))
     fill("      ", cell[3])
     fill("      values:  ", cell[4])

@@ -10,17 +10,30 @@ static const struct opt_verb *const verbs[] = {
 	&verb_sign, &verb_logs, &verb_forecast, NULL,
 };
 
-static bool has_key(const struct plan_doc_topic *topic, const char *key)
+/* word may be any part of a key: "study.rto", "study" or "rto". */
+static bool has_key(const struct plan_doc_topic *topic, const char *word)
 {
-	mem_auto char *whole = mem_printf(" %s ", key), *section = mem_printf(" %s.", key);
+	mem_auto char *part = mem_printf(".%s.", word);
 
-	return strstr(topic->keys, whole) || strstr(topic->keys, section);
+	return strstr(topic->keys, part) != NULL;
 }
 
-/* word is a topic, a key, a section of keys, or "all". */
+static int refuse_topic(const char *word, struct err *err)
+{
+	str_auto struct str names = STR_INIT;
+
+	for (const struct plan_doc_topic *topic = plan_doc; topic->name; topic++)
+		if (strcasestr(topic->text, word))
+			str_addf(&names, "%s%s", names.n ? ", " : "", topic->name);
+	if (names.n)
+		return err_set(err, ERR_USAGE, "unknown topic '%s'; these topics mention it: %s",
+			       word, names.s);
+	return err_set(err, ERR_USAGE, "unknown topic '%s'; 'rejoin help plan' lists them", word);
+}
+
+/* word is a topic, a key, or "all". */
 static int print_plan_help(const char *word, struct err *err)
 {
-	vec_auto VEC(const char *) names = {0};
 	str_auto struct str text = STR_INIT;
 
 	for (const struct plan_doc_topic *topic = plan_doc; topic->name; topic++) {
@@ -30,15 +43,11 @@ static int print_plan_help(const char *word, struct err *err)
 		}
 		if (str_same(word, "all") || has_key(topic, word))
 			str_add(&text, topic->text);
-		vec_push(&names, topic->name);
 	}
-	if (text.n) {
-		out_text(text.s);
-		return 0;
-	}
-	vec_push(&names, NULL);
-	err_unknown(err, "topic", word, names.v, "; 'rejoin help plan' lists them");
-	return err->code;
+	if (!text.n)
+		return refuse_topic(word, err);
+	out_text(text.s);
+	return 0;
 }
 
 static const struct opt_topic plan_topic = {"plan", print_plan_help,

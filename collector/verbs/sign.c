@@ -281,7 +281,7 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 		OPT_TEXT(0, "name", &args.name, "NAME",
 			 "who is signing; required unless you only use --key"),
 		OPT_CHOICE(0, "decision", &args.decision, "DECISION", decisions,
-			   "the verdict on the result"),
+			   "your decision on the result"),
 		OPT_TEXT(0, "comment", &args.comment, "TEXT",
 			 "the reason, or what readers should know"),
 		OPT_TEXT(0, "finding", &args.finding, "TEXT",

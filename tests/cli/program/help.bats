@@ -42,11 +42,12 @@ helps() {
     cd "$BATS_TEST_TMPDIR"
     rejoin help plan > index
     [ "$(wc -l < index)" -le 42 ]
-    { cat index && sed -nE 's/^    ([a-z]+)  .*/\1/p' index | xargs -n 1 rejoin help plan; } | diff - <(rejoin help plan all)
+    sed -nE 's/^    ([a-z]+)  .*/\1/p' index | xargs -n 1 rejoin help plan | cat index - | diff - <(rejoin help plan all)
     diff <(rejoin help plan study.rto) <(rejoin help plan objective)
     diff <(rejoin help plan poll) <(rejoin help plan limits)
-    run rejoin help plan hook
-    [[ $status -eq 2 && $output == *"did you mean 'hooks'"* ]]
+    diff <(rejoin help plan ticket) <(rejoin help plan objective)
+    run rejoin help plan ssh
+    [[ $status -eq 2 && $output == *'mention it: '*commands* ]]
 }
 
 @test "the credential options have one topic, and the main times come first" {
