@@ -33,9 +33,9 @@ example_commands() {
     local page verb
     for page in rejoin-*.1.txt; do
         verb=${page#rejoin-}
-        rejoin help "${verb%.1.txt}" > help
-        if grep -q 'help credentials' help; then rejoin help credentials >> help; fi
-        sed -nE '/^Options:$/,/^Examples:$/s/^  (-., |    )(--[a-z-]+).*/\2/p' help > wanted
+        rejoin help "${verb%.1.txt}" > shown
+        if grep -q 'help credentials' shown; then rejoin help credentials >> shown; fi
+        sed -nE '/^Options:$/,/^Examples:$/s/^  (-., |    )(--[a-z-]+).*/\2/p' shown > wanted
         [ -s wanted ]
         sed -nE '/^OPTIONS$/,/^EXAMPLES$/s/^ {7}(-., )?(--[a-z-]+).*/\2/p' "$page" | diff wanted -
     done
