@@ -109,7 +109,7 @@ on_terminal() {
 }
 
 @test "the pages show the figures of the published recordings" {
-    local pages=(README.md docs/{reports,automate,alerts,tune}.md) page command
+    local pages=(docs/{reports,automate,alerts,tune}.md) page command
     xz -dc "$root/data/studies/three-four-five/recordings/resized.sqlite.xz" > study.sqlite
     printf 'cluster.name: my-cluster\ncluster.initial_master_nodes: [n1, n2, n3]\n' > elasticsearch.yml
     for page in "${pages[@]}"; do
@@ -118,6 +118,12 @@ on_terminal() {
         done < <(sed -n 's/^\$ //p' "$root/$page")
     done > real
     outputs "${pages[@]}" | grep -v 'KiB$' | are_said real # the size of a file depends on the libraries
+}
+
+@test "README.md shows what a recorded demo says" {
+    on_terminal summary "$root/data/recorded/demo.sqlite" | alike > said
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    sed -n '/^```text/,/^```$/p' "$root/README.md" | grep -v '^```\|^[.]*$\|^workbook:' | alike | are_said said
 }
 
 @test "docs/logs.md shows the elections in the logs of a published recording" {
