@@ -69,6 +69,9 @@ bool compare_lacks_rounds(const struct compare_pair *pair)
 
 bool compare_has_result(const struct compare_pair *pair)
 {
+	/* A few trials that all stayed green do not show that the set-ups are alike. */
+	if (pair->verdict == COMPARE_EQUAL)
+		return compare_n_units(pair) >= COMPARE_UNITS_NEEDED;
 	return pair->verdict != COMPARE_TOO_FEW || pair->apart;
 }
 

@@ -231,3 +231,18 @@ END
     [[ $output == *'In 1 trial, the cluster was already yellow before the fault, so "not green" means worse than before.'* ]]
     [[ $output == *"In 1 trial, the time not green is not known"* ]]
 }
+
+# bats test_tags=thorough
+@test "a few trials that stayed green get no comparison and no distribution of that time" {
+    printf '$ cluster\n$ run trials=2 factors.fault=[stop,kill]\n$ sql VACUUM INTO %s\n' "'$tmp/d.sqlite'" | simulate --script
+    rejoin workbook "$tmp/d.sqlite" -o "$tmp/red.xlsx"
+    sqlite3 "$tmp/d.sqlite" "UPDATE metric SET lo_us = 0, hi_us = 0, censored = 0 WHERE metric = 'not_green'"
+    rejoin workbook "$tmp/d.sqlite" -o "$tmp/green.xlsx"
+    python -W ignore - "$tmp" << 'END'
+import sys, openpyxl
+red, green = (openpyxl.load_workbook(f"{sys.argv[1]}/{name}.xlsx") for name in ("red", "green"))
+assert "Not green" in str(list(red["Distributions"].values))
+assert "Not green" not in str(list(green["Distributions"].values))
+assert green["Differences"].sheet_state == "hidden"
+END
+}
