@@ -20,7 +20,8 @@ static size_t n_words_of_trials(const char *word, const char *next)
  * not need them. next is the word after this one, or NULL. */
 static size_t n_words_dropped(const char *word, const char *next, bool drops_trials)
 {
-	static const char *const flags[] = {"--yes", "--resume", "--quiet", "-q", NULL};
+	static const char *const flags[] = {"--yes",   "--resume", "--no-advice",
+					    "--quiet", "-q",	   NULL};
 
 	/* The recorded command line is damaged. */
 	if (!word)
