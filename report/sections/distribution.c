@@ -26,16 +26,16 @@ static void add_spread(const struct recording *r, enum metric metric, struct sec
 	section_chart(to, BLOCK_SPREAD)->spread = spread;
 }
 
-/* A cluster that always stayed green has only times of 0. */
-static bool has_time_to_draw(const struct model *model, enum metric metric)
+/* If the cluster always stayed green, for example, there is no distribution to draw. */
+static bool is_always_zero(const struct model *model, enum metric metric)
 {
 	vec_for (trial, &model->trials) {
 		const struct model_value *value = &trial->values[metric];
 
 		if (value->present && (value->censored || value->hi_us))
-			return true;
+			return false;
 	}
-	return false;
+	return true;
 }
 
 void section_distributions(const struct report *report, struct section *ret, struct err *err)
@@ -45,7 +45,10 @@ void section_distributions(const struct report *report, struct section *ret, str
 
 	ret->has_nothing_new = true;
 	vec_for (metric, &metrics) {
-		if (!has_time_to_draw(&compared.recording->model, *metric))
+		if (!compared.recording->model.has[*metric])
+			continue;
+		if (!report->recording->metrics_asked &&
+		    is_always_zero(&compared.recording->model, *metric))
 			continue;
 		section_title(ret, "%s", metric_titles[*metric]);
 		add_spread(compared.recording, *metric, ret);

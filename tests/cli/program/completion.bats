@@ -19,13 +19,18 @@ completes() {
 }
 
 @test "the help lists every metric, and so does completion" {
-    completes "$(sed -n 's/.*"metric": {"enum": \[\(.*\)\]}.*/\1/p' \
-        "$BATS_TEST_DIRNAME/../../../report/render/summary/summary.schema.json" | tr -d '",')" summary "$demo" --metric ""
+    local main=(reelection usable rejoin not_green) others
+    others=$(sed -n 's/.*"metric": {"enum": \[\(.*\)\]}.*/\1/p' "$BATS_TEST_DIRNAME/../../../report/render/summary/summary.schema.json" |
+        grep -oE '[a-z_]+' | grep -vxF "${main[@]/#/-e}" | xargs)
+    completes "${main[*]} $others" summary "$demo" --metric ""
 }
 
 @test "verbs, options, metrics, factors and levels" {
     completes "summary sign" s
     completes "page plan" help p
+    completes "cluster credentials commands checks" help plan c
+    completes "--api-key-env --api-key-file" init --a
+    completes "" summary --a
     completes "--resume" run --r
     completes "reelection rejoin redundancy rejoin_all recovery" summary "$demo" --metric re
     completes "fault" summary "$demo" --by f
