@@ -204,7 +204,7 @@ def tamper(db, rng, task):
 def attempt(job):
     """(task, what was done, verify's exit code, its words); None: the file would not have it."""
     task, seed = job
-    for nth in range(6):  # a key that is there already
+    for nth in range(30):  # SQLite refuses a key that is NULL, or that is there already.
         result = attempt_once(task, seed + nth)
         if result:
             return result
