@@ -22,14 +22,12 @@ from xml.etree import ElementTree
 
 MAKE_DRILL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "../common/make-drill.py")
 WORDS = {"reelection": "re-election", "usable": "failover", "lasting": "stable master", "rejoin": "rejoin"}
-WORDS["redundancy"] = "full recovery"
 WORDS["not_green"] = "not green"
 TITLES = {
     "Re-election time": "reelection",
     "Failover time": "usable",
     "Time without a stable master": "lasting",
     "Rejoin time": "rejoin",
-    "Full recovery": "redundancy",
     "Time not green": "not_green",
 }
 NUMBER = r"([-+]?\d+\.\d+)"
@@ -176,6 +174,9 @@ def check(path):
         wanted = [said for _, _, said in pairs]
         in_table = [said for said in check_summary(answer, metric, pairs) if said.lo is not None]
         check_same("compare", wanted, wanted)
+        # Only programs get the full recovery without asking for it.
+        if metric == "redundancy":
+            continue
         check_same("terminal", [said for said in said_by_terminal(summary, metric) if said.lo is not None], in_table)
         check_same("page", said_by_page(page, metric), [said for said in wanted if said.shift is not None])
         with_result = [said for said in wanted if "too few" not in said.verdict]
