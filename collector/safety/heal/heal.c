@@ -101,6 +101,22 @@ static int clear_up_after(struct loop *loop, struct store *store, const struct o
 	return 0;
 }
 
+/* A healing may fail after it has undone the last step. The next one then finds the session only by
+ * this incident. */
+static void remember_leftovers(struct store *store, const struct open_session *s)
+{
+	struct err ignored = ERR_INIT; /* The error of the healing names what is left. */
+
+	store_begin(store, &ignored);
+	store_for (row, store, SQL_SESSION_IF_CLOSED, &ignored, STORE_INT(s->session_id))
+		store_add_incident(store, store_int(row, SESSION_IF_CLOSED_STUDY_ID), 0,
+				   INCIDENT_MARK_LEFT, 1,
+				   "heal restored the nodes, but could not finish removing the "
+				   "drill's lock and test indices",
+				   store_int(row, SESSION_IF_CLOSED_END_MONO_US), &ignored);
+	store_end_transaction(store, &ignored);
+}
+
 static int heal_session(struct loop *loop, struct store *store, const struct open_session *s,
 			const struct heal_consent *consent, struct err *err)
 {
@@ -122,8 +138,10 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 			 "not cover it; sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;
-	if (undo_session_or_record_by_hand(loop, store, s, consent, err))
+	if (undo_session_or_record_by_hand(loop, store, s, consent, err)) {
+		remember_leftovers(store, s);
 		return err->code;
+	}
 	return close_session(store, s, err);
 }
 
