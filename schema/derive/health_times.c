@@ -16,7 +16,7 @@ struct span_edge {
 struct polled_node {
 	bool is_victim;
 	enum health before; /* in its last response before the fault */
-	int64_t n_polls, first_sent_us, second_sent_us, last_sent_us;
+	int64_t n_polls, first_sent_us, second_sent_us, last_sent_us, longest_gap_us;
 
 	/* A run is a series of equal responses without a failed or late poll in between. */
 	const struct health_row *run_first, *run_last; /* NULL: it has not responded yet */
@@ -54,6 +54,9 @@ static void survey_polls(struct health_reader *r, const health_rows *polls)
 
 		if (!node->n_polls++)
 			node->first_sent_us = sent_us(poll);
+		else
+			node->longest_gap_us =
+				track_max(node->longest_gap_us, sent_us(poll) - node->last_sent_us);
 		if (node->n_polls == 2)
 			node->second_sent_us = sent_us(poll);
 		node->last_sent_us = sent_us(poll);
@@ -90,17 +93,23 @@ static void end_run(struct health_reader *r, const struct polled_node *node, int
 		add_span(r, MAYBE_WORSE, node->run_earliest_us, latest_us);
 }
 
-/* The period is measured, because it depends on the plan and on the size of the cluster. */
+/* The period is measured, because it depends on the plan and on the size of the cluster. A stall
+ * must not pass for the period, so the mean leaves out the longest gap, and the first gap limits
+ * it. */
+static int64_t period_us(const struct polled_node *node)
+{
+	int64_t sum_us = node->last_sent_us - node->first_sent_us - node->longest_gap_us;
+
+	if (node->n_polls < 3)
+		return 0;
+	return track_min(sum_us / (node->n_polls - 2), node->second_sent_us - node->first_sent_us);
+}
+
 static bool continues_run(const struct polled_node *node, const struct health_row *poll)
 {
-	int64_t period_us;
-
 	if (!node->run_last || node->has_failed || poll->status != node->run_last->status)
 		return false;
-	period_us = (node->last_sent_us - node->first_sent_us) / (node->n_polls - 1);
-	/* Long stalls raise the mean, and would then pass for the period. */
-	period_us = track_min(period_us, node->second_sent_us - node->first_sent_us);
-	return poll->done_us - sent_us(node->run_last) <= 2 * period_us + JITTER_US;
+	return poll->done_us - sent_us(node->run_last) <= 2 * period_us(node) + JITTER_US;
 }
 
 static void add_poll(struct health_reader *r, const struct health_row *poll)

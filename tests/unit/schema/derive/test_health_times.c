@@ -69,6 +69,8 @@ static void failed_and_missing_polls_widen_the_interval(void **state)
 	expect("196 to 702", "", "GGGYY--YYGG", "");
 	expect("0 to 1002", "", "GGGGGG         GGGGGG", "");
 	expect("0 to 1950", "", "GG         G         G", "");
+	expect("0 to 850", "", "G         G", "");
+	expect("0 to 852", "", "G         GG", "");
 	expect("98 to 600", "", "GGGYY----", "GGGYYGGGG");
 }
 
