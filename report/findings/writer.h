@@ -39,7 +39,7 @@ struct outcomes {
 	size_t n_unmeasured;
 	size_t n_disturbed, n_not_begun, n_instrument_errors; /* together, n_unmeasured */
 	size_t n_failed_warmups, n_inconclusive_warmups;      /* none is among both */
-	int64_t n_lost_writes;				      /* in warm-ups, too */
+	int64_t n_acknowledged, n_lost_writes;		      /* in warm-ups, too */
 	size_t n_missed;				      /* trials that missed the RTO */
 	const char *probe_failure;			      /* probes_failure_reason */
 	size_t fewest;	  /* trials of the set-up that has the fewest */

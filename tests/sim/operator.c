@@ -171,7 +171,7 @@ static bool is_told_to_repair(void)
 	if (!sim->has_lost_writes && !is_copy_hidden)
 		return false;
 	rejoin("summary", RECORDING);
-	return !strstr(sim->output, "--resume") || strstr(sim->output, "repair the cluster");
+	return !strstr(sim->output, "--resume") || strstr(sim->output, "and only then");
 }
 
 /* The user types the commands that rejoin proposes, twice, and does nothing else. */
