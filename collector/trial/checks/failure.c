@@ -278,7 +278,7 @@ void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 	fail_run(t, "the %s command for %s %s: %s still responds at %s",
 		 fault_action_name(t, victim), node->name,
 		 is_end_seen ? "stopped something else"
-			     : "had no effect, or affected another process",
+			     : "has not taken effect, or affected another process",
 		 node->name, node->http_url);
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
