@@ -74,6 +74,8 @@ static const struct {
 	{"stopped something else", 0},
 	{"did nothing", EVENT(COMMAND_IDLES)},
 	{"had no effect", EVENT(COMMAND_IDLES) | EVENT(COMMAND_HANGS)},
+	/* Without a working status command, a slow stop looks the same. */
+	{"has not taken effect", EVENT(COMMAND_IDLES) | EVENT(COMMAND_HANGS) | EVENT(SSH_FAILS)},
 	{"command did not stop", EVENT(COMMAND_IDLES)},
 	{"did not exit within", EVENT(COMMAND_IDLES)},
 	{"did not leave the cluster in time", 0},
@@ -123,9 +125,10 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	const struct scenario *s = &sim->scenario;
 	/* Each trial's polls may see the loss early, and its end late. */
 	int64_t most_downtime_us = sim->world.leaderless_us + s->max_downtime_us * 3 / 4;
-	/* rejoin also waits for a new master if its command has left the old one in office. */
-	bool has_waited =
-		strstr(reason, "waited for a new master") && sim->happened & COMMAND_TROUBLES;
+	/* rejoin also waits for a new master if its command has left the old one in office, or if
+	 * no update may show that the old one still works. */
+	bool has_waited = strstr(reason, "waited for a new master") &&
+			  (sim->happened & COMMAND_TROUBLES || (s->forbids_updates && s->drain_us));
 	bool is_told_to_stop =
 		scenario_is_watch() || sim->happened & (EVENT(SIGNAL) | EVENT(GUARD));
 

@@ -262,8 +262,9 @@ static const struct falsehood {
 	 INCIDENT("stop_delayed") " AND NOT has_hooks AND trial_id NOT IN (SELECT trial_id FROM "
 				  "fault "
 				  "WHERE NOT has_exited(name, issued_us, issued_us + 1e6))"},
-	{RULE_FACTS_HOLD, 0, INCIDENT("slow_shutdown") " AND NOT drains"},
-	{RULE_FACTS_HOLD, 0, INCIDENT("shutdown_in_doubt") " AND NOT drains"},
+	/* A deaf node also stays in the cluster without responding. */
+	{RULE_FACTS_HOLD, EVENT(DEAF_NODE), INCIDENT("slow_shutdown") " AND NOT drains"},
+	{RULE_FACTS_HOLD, EVENT(DEAF_NODE), INCIDENT("shutdown_in_doubt") " AND NOT drains"},
 	{RULE_NO_NEEDLESS_UPDATE, 0, "old_master_probe WHERE forbids_updates AND NOT is_timed"},
 	{RULE_NO_NEEDLESS_UPDATE, ~0U,
 	 "old_master_probe JOIN step USING (trial_id) JOIN trial USING (trial_id) JOIN node ON "

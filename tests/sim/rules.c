@@ -355,11 +355,15 @@ void rules_check_run(int exit_code, bool is_resumed)
 			      RULE_SOUND_PASSES);
 }
 
-/* The master has crashed before rejoin touched any node, and has no successor yet. */
-static bool has_crash_taken_master(void)
+/* The master was lost through no fault of rejoin, and has no successor yet. */
+static bool is_election_of_others(void)
 {
-	return sim->happened & EVENT(SECOND_CRASH) && sim->world.state.master == NO_NODE &&
-	       !sim->last_fault_us;
+	if (sim->world.state.master != NO_NODE)
+		return false;
+	if (sim->happened & EVENT(ELECTION) &&
+	    sim->events[EVENT_ELECTION].began_us > sim->last_fault_us)
+		return true;
+	return sim->happened & EVENT(SECOND_CRASH) && !sim->last_fault_us;
 }
 
 void rules_check_heal(int exit_code)
@@ -374,9 +378,9 @@ void rules_check_heal(int exit_code)
 		if (sim->happened & EVENT(SECOND_CRASH) &&
 		    i == sim->events[EVENT_SECOND_CRASH].node)
 			continue;
-		/* If that crash has cost the master, nobody is a member until the next election. */
+		/* Nobody is a member during an election. */
 		rules_require(!sim->world.nodes[i].is_taken &&
-				      (world_is_member(i) || has_crash_taken_master()),
+				      (world_is_member(i) || is_election_of_others()),
 			      RULE_HEAL_TELLS_TRUTH);
 	}
 	rules_require(is_cluster_clean(), RULE_NOTHING_LEFT);

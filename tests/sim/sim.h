@@ -179,6 +179,7 @@ struct node {
 	int64_t started_us;	    /* of this process */
 	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
 	int64_t closes_us;	    /* when it closes HTTP before its end; 0: it does not */
+	bool was_draining;	    /* at the last tick */
 	char pending_verb[8];	    /* of a command that has returned early */
 	int64_t pending_us;	    /* when that takes effect; 0: there is none */
 	int64_t late_end_us;	    /* of a stop that was given up, and that no start waits for */

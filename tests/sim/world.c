@@ -253,8 +253,9 @@ static void tick_process(int node)
 
 	if (n->pending_us && world_has_come(n->pending_us))
 		commands_act(n->pending_verb, node);
-	if (is_draining(n) && n->closes_us == sim->world.now_us)
+	if (is_draining(n) && !n->was_draining)
 		world_add_moment(MOMENT_FAULT, node);
+	n->was_draining = is_draining(n);
 	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
 		n->late_end_us = 0;
 		sim->late_stop_us = sim->world.now_us;

@@ -83,3 +83,9 @@ has_transcript() {
 @test "check: would a node come back?" { has_transcript come_back; }
 
 @test "check: certificates" { has_transcript certificates; }
+
+# bats test_tags=thorough
+@test "rare seeds: advice after harm, a lock that outlasts heal, and a stall between two health polls" {
+    local seed
+    for seed in 2613 8061 15964 17471 14657 11649; do "$BIN/simulate" "$seed"; done
+}
