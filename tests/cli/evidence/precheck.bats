@@ -44,7 +44,7 @@ all_refuse() {
     cmp d.sqlite before.sqlite
     head=$(sqlite3 true.sqlite 'SELECT lower(hex(head)) FROM study_seal')
     rejoin run "$sim/plan.yml" --yes --db true.sqlite --resume --set trials=2
-    says 0 "UTC; the head before was $head" verify true.sqlite
+    says 0 "UTC; the audit hash before was $head" verify true.sqlite
     [ "${lines[-1]}" = 'true.sqlite: holds' ]
 }
 

@@ -54,6 +54,8 @@ prints() {
     /usr/bin/python3 - << 'END'
 import csv
 report = {(r["metric"], r["master_eligible"]): f'{float(r["p50"]):.3f}' for r in csv.DictReader(open("summary.csv"))}
+# Reports derive this time for older recordings, whose views lack it.
+report = {key: median for key, median in report.items() if key[0] != "not_green"}
 rows = [line.split() for line in open("got.txt")]
 sizes = rows[0][1:]
 printed = {(row[0], size): f"{float(v):.3f}" for row in rows[2:] for size, v in zip(sizes, row[1:])}
