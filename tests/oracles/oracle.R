@@ -38,7 +38,8 @@ pair_case <- function(x, y) {
     if (tied || max(length(x), length(y)) >= 50) return(NULL)
     # y - x
     w <- suppressWarnings(wilcox.test(y, x, exact = TRUE, conf.int = TRUE))
-    enough <- min(length(x), length(y)) >= 1 && qwilcox(0.025, length(x), length(y)) > 0
+    # With 40 possible orders, as for 39 times against one, the widest interval has exactly 95%.
+    enough <- choose(length(x) + length(y), length(x)) >= 40
     u <- length(x) * length(y) - unname(w$statistic)
     c(u, w$p.value, 1 - u / (length(x) * length(y)), 1, unname(w$estimate),
       if (enough) w$conf.int else c(NaN, NaN), if (enough) attr(w$conf.int, "conf.level") else NaN)
