@@ -138,6 +138,9 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 		return true;
 	if (strstr(reason, "had no effect") && !sim->idle_fault_us)
 		return false;
+	if (strstr(reason, "has not taken effect") && !sim->idle_fault_us &&
+	    !(sim->happened & EVENT(SSH_FAILS)))
+		return false;
 	if (strstr(reason, "max_downtime") && !s->max_downtime_us)
 		return false;
 	if (strstr(reason, "max_downtime") && most_downtime_us < s->max_downtime_us && !has_waited)
