@@ -102,7 +102,8 @@ static void print_result(const struct verdict_summary *summary)
 {
 	log_info("%s", "");
 	out_print("%s\n", summary->details);
-	out_styled_line(style_of(summary->verdict), summary->sentence);
+	out_styled_line(summary->has_other_drills ? LOG_BOLD : style_of(summary->verdict),
+			summary->sentence);
 	if (!out_flush())
 		log_warn("cannot write to standard output");
 }

@@ -10,8 +10,8 @@ extern const struct opt_verb verb_init, verb_run, verb_check, verb_watch, verb_h
 	verb_logs, verb_forecast;
 extern const struct opt_program collector_program;
 
-/* Summarizes the recording at path for a terminal of so many columns (0: none), with the verdict of
- * the drill with this uuid. Only the reports can compute that, so main sets this. */
+/* Summarizes the recording at path, with the verdict of the drill with this uuid. columns is the
+ * width of the terminal, or 0 without one. Only the reports can compute that, so main sets this. */
 extern int (*verb_run_result)(const char *path, const char *uuid, size_t columns,
 			      struct verdict_summary *ret_summary, struct err *err);
 

@@ -108,8 +108,12 @@ int report_result(const char *path, const char *uuid, size_t columns,
 	findings = findings_make(&recording);
 	section_brief(&(struct report){&recording, &findings, IN_TERMINAL, 0}, &brief);
 	text_section(&(struct text_out){.to = &details, .columns = columns}, &brief);
-	*ret_summary = (struct verdict_summary){findings.verdicts.worst, keep_str(&details),
-						findings_verdict_text(&findings)};
+	*ret_summary = (struct verdict_summary){
+		.verdict = findings.verdicts.worst,
+		.details = keep_str(&details),
+		.sentence = findings_verdict_text(&findings),
+		.has_other_drills = recording.model.studies.n > 1,
+	};
 	for (size_t i = 0; i < recording.model.studies.n; i++)
 		if (str_same(recording.model.studies.v[i].uuid, uuid))
 			ret_summary->verdict = findings.verdicts.of_study[i];

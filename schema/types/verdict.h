@@ -34,8 +34,9 @@ extern const struct verdict_row verdict_rows[N_VERDICTS];
 /* What a drill prints last. The texts live until the program exits. */
 struct verdict_summary {
 	enum verdict verdict;
-	const char *details;  /* the first table, the headline, and what the verdict rests on */
-	const char *sentence; /* "Passed: all 3 trials recovered, and every node came back." */
+	const char *details;   /* the first table, the headline, and what the verdict rests on */
+	const char *sentence;  /* "Passed: all 3 trials recovered, and every node came back." */
+	bool has_other_drills; /* the texts describe them too, but the verdict does not */
 };
 
 /* True of the verdicts that reports call "Failed". */

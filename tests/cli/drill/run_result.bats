@@ -1,6 +1,7 @@
 #!/usr/bin/env bats
 # A drill says where its recording is, and ends with its result.
 # shellcheck disable=SC2154 # sim_start's and bats's
+bats_require_minimum_version 1.5.0
 load ../common/catalog.bash
 load ../common/sim_common.bash
 
@@ -36,6 +37,17 @@ on_terminal() {
     [[ $(on_terminal --set study.rto=1ms --set 'study.require=n=2' --set trials=3) == *$'.\e[0m'* ]]
     grep -F $'\e[1m\e[31mFailed: ' screen
     [[ $(NO_COLOR=1 on_terminal --set study.rto=1m) == 'Passed: '* ]]
+}
+
+# bats test_tags=thorough
+@test "the sentence about several drills has no colour, and the exit code is that of the resumed drill" {
+    unset NO_COLOR
+    run -1 rejoin run "$sim/plan.yml" --yes --db failed.sqlite --set schema=4 --set study.name=other --set study.require=n=2
+    drill --set schema=4 --set study.rto=1m
+    rejoin merge both.sqlite failed.sqlite drill.sqlite
+    TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 80 \
+        rejoin run "$sim/plan.yml" --yes --db both.sqlite --set schema=4 --set study.rto=1m --resume > screen
+    grep -F $'\e[1mBoth trials recovered' screen
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
