@@ -74,7 +74,9 @@ has_transcript() {
     [ "$(wc -l < causes)" -gt 30 ]
     while IFS= read -r words; do
         echo "$words"
-        grep -aqF -- "${words# }" "$BIN/rejoin-collector" "$cases"/*.txt
+        # The compiler may split a short text that is only copied.
+        grep -aqF -- "${words# }" "$BIN/rejoin-collector" "$cases"/*.txt ||
+            grep -rqF --include='*.c' "\"$words\"" "$BATS_TEST_DIRNAME/../../../collector"
     done < causes
 }
 
