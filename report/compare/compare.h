@@ -188,6 +188,8 @@ size_t compare_n_units(const struct compare_pair *pair);
 bool compare_lacks_rounds(const struct compare_pair *pair);
 /* Whether there is more to say of the pair than that its units are too few. */
 bool compare_has_result(const struct compare_pair *pair);
+/* Whether it has enough units for a test, also if all their values are equal. */
+bool compare_is_tested(const struct compare_pair *pair);
 /* Whether a test shows a difference, or the trials do not overlap. */
 bool compare_is_different(const struct compare_pair *pair);
 /* Whether no test shows a difference, but the trials do not overlap. */

@@ -67,12 +67,17 @@ bool compare_lacks_rounds(const struct compare_pair *pair)
 	return pair->unit == COMPARE_DRILL && pair->n_rounds < COMPARE_UNITS_NEEDED;
 }
 
-bool compare_has_result(const struct compare_pair *pair)
+bool compare_is_tested(const struct compare_pair *pair)
 {
 	/* A few trials that all stayed green do not show that the set-ups are alike. */
 	if (pair->verdict == COMPARE_EQUAL)
 		return compare_n_units(pair) >= COMPARE_UNITS_NEEDED;
-	return pair->verdict != COMPARE_TOO_FEW || pair->apart;
+	return pair->verdict != COMPARE_TOO_FEW;
+}
+
+bool compare_has_result(const struct compare_pair *pair)
+{
+	return compare_is_tested(pair) || pair->apart;
 }
 
 bool compare_is_different(const struct compare_pair *pair)

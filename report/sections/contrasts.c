@@ -58,7 +58,7 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 	return n > 0;
 }
 
-/* "A comparison needs 6 drills on each side, but there are only 2." */
+/* "A comparison needs 6 drills on each side, but one side has only 2." */
 static const char *too_few_note(const struct answer *answer, const struct compare_pair *pair)
 {
 	size_t n_trials = answer_trials_for_test(answer);
@@ -69,7 +69,7 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 		return textf("%s, because drills in a row share the drift of their machines.",
 			     needs);
 	if (pair->unit != COMPARE_TURN)
-		return textf("%s, but there are only %zu.", needs, compare_n_units(pair));
+		return textf("%s, but one side has only %zu.", needs, compare_n_units(pair));
 	return textf("%s. Consecutive trials of one set-up are not independent, so this drill has "
 		     "only %zu.%s",
 		     needs, compare_n_units(pair),

@@ -140,7 +140,7 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer)
 
 			if (estimate->n && estimate->of[STATS_P95].needs)
 				layout.tail = STATS_MAX;
-			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
+			layout.has_tests |= pair && compare_is_tested(pair);
 		}
 	}
 	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
@@ -483,7 +483,7 @@ void section_against_baseline(const struct report *report, struct section *ret)
 		vec_for (row, &layout.rows) {
 			const struct compare_pair *pair = row->pairs[*time];
 
-			if (!pair || pair->verdict == COMPARE_TOO_FEW)
+			if (!pair || !compare_is_tested(pair))
 				continue;
 			section_cell(table, metric_words[*time]);
 			section_cell(table, row->label);

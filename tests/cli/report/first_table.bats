@@ -238,6 +238,8 @@ END
     rejoin workbook "$tmp/d.sqlite" -o "$tmp/red.xlsx"
     sqlite3 "$tmp/d.sqlite" "UPDATE metric SET lo_us = 0, hi_us = 0, censored = 0 WHERE metric = 'not_green'"
     rejoin workbook "$tmp/d.sqlite" -o "$tmp/green.xlsx"
+    rejoin summary "$tmp/d.sqlite" --full > "$tmp/green.txt"
+    [[ $(< "$tmp/green.txt") != *"not significant"* ]]
     python -W ignore - "$tmp" << 'END'
 import sys, openpyxl
 red, green = (openpyxl.load_workbook(f"{sys.argv[1]}/{name}.xlsx") for name in ("red", "green"))

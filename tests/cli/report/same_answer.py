@@ -30,6 +30,7 @@ TITLES = {
     "Rejoin time": "rejoin",
     "Time not green": "not_green",
 }
+UNITS_NEEDED = 6
 NUMBER = r"([-+]?\d+\.\d+)"
 
 # What a report for people says of a pair. The figures are None if it gives none.
@@ -49,6 +50,8 @@ def check_figures(said):
 
 def said_by_json(pair):
     tested = pair["tested"]
+    if pair["verdict"] == "equal" and min(tested["n_a"], tested["n_b"]) < UNITS_NEEDED:
+        return Said(None, None, None, "too few to test")
     if pair["verdict"] == "shown":
         verdict = {"b": "longer", "a": "shorter", None: "differs"}[pair["longer"]]
     elif pair["apart"]:
