@@ -98,10 +98,23 @@ def heads_of(sheet):
     return [row for row in heads if row]
 
 
-def read_workbook(done):
+def load_workbook():
     with warnings.catch_warnings():
         warnings.simplefilter("ignore")  # about extensions that openpyxl would not save
-        book = openpyxl.load_workbook("out.xlsx")
+        return openpyxl.load_workbook("out.xlsx")
+
+
+def read_data(done):
+    """Formulas find a column of the sheet Data by its position, and pivot tables by its head."""
+    book = load_workbook()
+    if "Data" not in book:  # It came with 1.6.0.
+        return {}
+    columns = {head: values for head, *values in book["Data"].iter_cols(values_only=True)}
+    return {"heads": by_position(columns), "columns": columns}
+
+
+def read_workbook(done):
+    book = load_workbook()
     names = book.defined_names  # a dict since openpyxl 3.1
     names = names if isinstance(names, dict) else [name.name for name in names.definedName]
     return {"sheets": {sheet.title: heads_of(sheet) for sheet in book}, "names": dict.fromkeys(names)}

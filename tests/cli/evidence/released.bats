@@ -85,6 +85,11 @@ read_all() {
     read_all "$released/1.6.0.sqlite" 0.0560055 1.5.0
 }
 
+@test "what 1.7.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.7.0
+    read_all "$released/1.7.0.sqlite" 0.043755 1.6.0
+}
+
 # earlier_versions: those that are kept in tests/released, and all that the changelog has below this one
 earlier_versions() {
     {

@@ -24,6 +24,7 @@ def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documen
     db.executescript(f"""
         PRAGMA synchronous = OFF;
         UPDATE study SET name = '{name}', rto_us = 10000000, created_utc_us = created_utc_us + {hour * HOUR_US};
+        UPDATE session SET start_utc_us = start_utc_us + {hour * HOUR_US}, end_utc_us = end_utc_us + {hour * HOUR_US};
         UPDATE cluster SET driver = 'command', uuid = 'shop', n_indices = {hour if documents else 0};
         DELETE FROM effective_setting;
         UPDATE metric SET lo_us = lo_us + {late_s}000000, hi_us = hi_us + {late_s}000000 WHERE metric = 'lasting'""")
