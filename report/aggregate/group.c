@@ -36,13 +36,13 @@ static bool mixes_noop(const struct model *model)
 }
 
 static int choose_factors(const struct model *model, struct grouping *grouping, const char *by,
-			  struct err *err)
+			  bool combines_drills, struct err *err)
 {
 	factor_names known;
 	int r = 0;
 
 	factor_known(model, &known);
-	if (model->studies.n > 1 && !model->is_pooled)
+	if (model->studies.n > 1 && !combines_drills)
 		add_factor(grouping, "study");
 	if (by) {
 		r = add_factors(grouping, by, &known, err);
@@ -52,7 +52,7 @@ static int choose_factors(const struct model *model, struct grouping *grouping, 
 		/* A cluster's label is made from its size, so it is no factor of its own. */
 		for (size_t i = 0; i < known.n; i++)
 			if (strcmp(known.v[i], "cluster") != 0 &&
-			    !(model->is_pooled && strcmp(known.v[i], "study") == 0) &&
+			    !(combines_drills && strcmp(known.v[i], "study") == 0) &&
 			    factor_varies(model, known.v[i]))
 				add_factor(grouping, known.v[i]);
 	}
@@ -264,13 +264,13 @@ static void estimate_all(const struct model *model, struct grouping *grouping)
 	}
 }
 
-int grouping_make(const struct model *model, const char *by, bool include_warmup,
-		  struct grouping *ret, struct err *err)
+static int make_groups(const struct model *model, const char *by, bool include_warmup,
+		       bool combines_drills, struct grouping *ret, struct err *err)
 {
 	size_t *group_of;
 
 	*ret = (struct grouping){.include_warmup = include_warmup};
-	if (choose_factors(model, ret, by, err))
+	if (choose_factors(model, ret, by, combines_drills, err))
 		return err->code;
 	group_of = group_arms(model, ret);
 	for (size_t i = 0; i < model->trials.n; i++) {
@@ -285,6 +285,18 @@ int grouping_make(const struct model *model, const char *by, bool include_warmup
 	sort_groups(ret);
 	estimate_all(model, ret);
 	return 0;
+}
+
+int grouping_make(const struct model *model, const char *by, bool include_warmup,
+		  struct grouping *ret, struct err *err)
+{
+	return make_groups(model, by, include_warmup, model->is_pooled, ret, err);
+}
+
+int grouping_make_across_drills(const struct model *model, const char *by, bool include_warmup,
+				struct grouping *ret, struct err *err)
+{
+	return make_groups(model, by, include_warmup, true, ret, err);
 }
 
 /* NULL: its drills have several names, and the level is what these have in common. */

@@ -52,6 +52,9 @@ struct grouping {
  * pooled, and noop trials are kept apart from real faults by the factor fault. */
 int grouping_make(const struct model *model, const char *by, bool include_warmup,
 		  struct grouping *ret, struct err *err);
+/* The same, but drills that have the same levels share a group, even without --pool. */
+int grouping_make_across_drills(const struct model *model, const char *by, bool include_warmup,
+				struct grouping *ret, struct err *err);
 
 /* Sets each drill_name and uses_drill_names, for reports that people read. */
 void grouping_name_drills(struct grouping *grouping, const struct model *model);

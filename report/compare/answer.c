@@ -160,62 +160,70 @@ static void add_row(struct answer *answer, size_t place)
 	keep_push(&answer->rows, row);
 }
 
-bool answer_is_of_drills(const struct answer *answer)
-{
-	return answer->model->studies.n > 1 && !answer->model->is_pooled;
-}
-
 bool answer_is_comparison(const struct answer *answer)
 {
 	if (model_is_watched(answer->model) || model_has_fault(answer->model, FAULT_LOGGED))
 		return false;
-	if (answer_is_of_drills(answer) && answer->model->studies.n > ANSWER_MAX_NAMED)
+	if (answer->kind == ANSWER_OF_EACH_DRILL && answer->model->studies.n > ANSWER_MAX_NAMED)
 		return false;
-	if (answer->is_of_repetitions && !grouping_compares_clusters(answer->grouping))
+	if (answer->kind == ANSWER_OF_REPETITIONS && !grouping_compares_clusters(answer->grouping))
 		return false;
 	return answer_has_pairs(answer);
 }
 
 bool answer_fills_table(const struct answer *answer)
 {
-	return answer->rows.n && !answer->is_of_repetitions;
+	return answer->rows.n && answer->kind != ANSWER_OF_REPETITIONS;
 }
 
 static void add_rows(struct answer *answer)
 {
-	if (!answer->of.n || (answer_is_of_drills(answer) && model_is_watched(answer->model)))
+	if (!answer->of.n ||
+	    (answer->kind == ANSWER_OF_EACH_DRILL && model_is_watched(answer->model)))
 		return;
 	for (size_t g = 0; g < answer->grouping->groups.n; g++)
 		if (!compare_is_noop(answer->model, &answer->grouping->groups.v[g]))
 			add_row(answer, g);
 }
 
+struct answer answer_of_rows(const struct recording *recording,
+			     const struct answer_question *question,
+			     const struct conditions *conditions, const struct row_choice *rows)
+{
+	struct answer answer = {.kind = rows->kind,
+				.model = rows->model,
+				.grouping = rows->grouping,
+				.times = answer_main_metrics(recording),
+				.subject = subject_of(recording),
+				.is_factor_asked = question->by != NULL,
+				.conditions = *conditions};
+
+	/* There is nothing to compare. */
+	if (!question->by && answer.grouping->groups.n < 2)
+		return answer;
+	add_factor(&answer, rows->by);
+	if (!question->is_of_two)
+		add_other_factors(&answer);
+	compare_metrics(&answer, question);
+	drop_empty_comparisons(&answer, question);
+	add_rows(&answer);
+	return answer;
+}
+
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err)
 {
+	struct conditions conditions = {0};
 	struct row_choice rows;
 
-	*ret = (struct answer){.times = answer_main_metrics(recording),
-			       .subject = subject_of(recording),
-			       .is_factor_asked = question->by != NULL};
 	if (recording->store && !question->is_of_two)
-		conditions_of_model(recording->store, &recording->model, &ret->conditions, err);
-	rows = answer_rows_choose(recording, question, &ret->conditions, err);
-	ret->model = rows.model;
-	ret->grouping = rows.grouping;
-	ret->is_of_repetitions = rows.is_of_repetitions;
-	if (err->code)
-		return err->code;
-	/* There is nothing to compare. */
-	if (!question->by && ret->grouping->groups.n < 2)
-		return 0;
-	add_factor(ret, rows.by);
-	if (!question->is_of_two)
-		add_other_factors(ret);
-	compare_metrics(ret, question);
-	drop_empty_comparisons(ret, question);
-	add_rows(ret);
-	return 0;
+		conditions_of_model(recording->store, &recording->model, &conditions, err);
+	rows = question->is_of_two
+		       ? answer_rows_by_settings(recording, question->by, &conditions, err)
+		       : answer_rows_choose(recording, question->by, &conditions, err);
+	if (!err->code)
+		*ret = answer_of_rows(recording, question, &conditions, &rows);
+	return err->code;
 }
 
 struct answer answer_make(const struct recording *recording)
@@ -223,10 +231,23 @@ struct answer answer_make(const struct recording *recording)
 	/* Only a damaged file can fail here, and then nothing is compared. */
 	struct err ignored = ERR_INIT;
 	metric_list metrics = answer_detail_metrics(recording);
-	struct answer answer;
+	struct answer answer = {.model = &recording->model,
+				.grouping = &recording->grouping,
+				.times = answer_main_metrics(recording),
+				.subject = subject_of(recording)};
 
 	answer_ask(recording, &(struct answer_question){.metrics = &metrics}, &answer, &ignored);
 	return answer;
+}
+
+struct comparisons answer_first_comparisons(const struct answer *answer, const metric_list *metrics)
+{
+	struct comparisons none;
+
+	if (answer->of.n)
+		return compare_select(&answer->of.v[0], metrics);
+	compare_init(&none, answer->model, answer->grouping, NULL);
+	return none;
 }
 
 /* ---- which pairs are mentioned -------------------------------------------------------------- */

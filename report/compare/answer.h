@@ -35,8 +35,22 @@ struct answer_row {
 
 typedef VEC(struct answer_row) answer_rows;
 
+/* What a report is of. answer_rows.h decides it. */
+enum answer_kind {
+	ANSWER_OF_ONE_DRILL,
+	ANSWER_OF_EACH_DRILL, /* Each of several drills has its own rows. */
+	ANSWER_OF_VARIANTS,   /* Drills share a row if their names, set-ups and settings agree. */
+	/* Nothing tells the drills apart, and the question is not how they differ: their plan
+	 * compares sizes or settings, or they are a long series. The set-ups are then compared
+	 * within all drills together, but tables show each drill's own figures instead of these
+	 * rows. */
+	ANSWER_OF_REPETITIONS,
+	ANSWER_OF_POOLED_TRIALS, /* --pool */
+};
+
 struct answer {
-	const struct model *model; /* the recording's, or a pooled copy of it */
+	enum answer_kind kind;
+	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	const struct grouping *grouping;
 	metric_list times; /* answer_main_metrics */
 	/* The one that matters most: model_subject, unless --metric leaves that out. */
@@ -48,25 +62,12 @@ struct answer {
 	/* In the order of the grouping, without trials that had no fault. Empty: the recording
 	 * compares nothing. */
 	answer_rows rows;
-	/* Nothing tells the drills apart, and the question is not how they differ: their plan
-	 * compares sizes or settings, or they are a long series. The set-ups are then compared
-	 * within all drills together, but tables show each drill's own figures instead of these
-	 * rows. */
-	bool is_of_repetitions;
 	/* What else differs between the studies, or between the clusters of one study. */
 	struct conditions conditions;
 };
 
 /* recording must have been opened by recording_open, and must outlive the result. */
 struct answer answer_make(const struct recording *recording);
-
-/* Programs keep the comparisons of several drills that their version gave. */
-enum answer_reader {
-	ANSWER_FOR_PEOPLE,
-	ANSWER_FOR_1_5, /* Only their settings tell drills apart. */
-	ANSWER_FOR_1_6, /* The plan's factors are compared first, unless a name splits their rows.
-			 */
-};
 
 /* What the verb compare can ask instead. answer_make sets only metrics. */
 struct answer_question {
@@ -76,12 +77,16 @@ struct answer_question {
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
-	enum answer_reader reader;
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
 int answer_ask(const struct recording *recording, const struct answer_question *question,
 	       struct answer *ret, struct err *err);
+/* The same for rows that the caller has chosen. */
+struct row_choice;
+struct answer answer_of_rows(const struct recording *recording,
+			     const struct answer_question *question,
+			     const struct conditions *conditions, const struct row_choice *rows);
 
 /* The times that are always compared: re-election, model_subject and rejoin, and if the cluster
  * has shards, the full recovery and the time not green. */
@@ -91,6 +96,10 @@ metric_list answer_usual_metrics(const struct model *model);
 metric_list answer_main_metrics(const struct recording *recording);
 /* The same with the times that only the details of a report have. */
 metric_list answer_detail_metrics(const struct recording *recording);
+
+/* The comparisons that the rows are about, with only these metrics. They may be empty. */
+struct comparisons answer_first_comparisons(const struct answer *answer,
+					    const metric_list *metrics);
 
 /* Whether some row was compared with its baseline. Of very many set-ups, none is. */
 bool answer_has_pairs(const struct answer *answer);
@@ -119,8 +128,6 @@ bool answer_lacks_turns(const struct answer *answer);
 bool answer_is_comparison(const struct answer *answer);
 /* Whether the first table has the answer's rows, and not the recording's groups. */
 bool answer_fills_table(const struct answer *answer);
-/* Whether each of several drills has rows of its own. */
-bool answer_is_of_drills(const struct answer *answer);
 
 /* Whether the labels of the rows already say how this condition differs. */
 bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition);

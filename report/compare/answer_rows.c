@@ -7,10 +7,18 @@
 struct request {
 	const struct recording *recording;
 	const struct conditions *conditions;
-	enum answer_reader reader;
 	const char *only;  /* the factors of summary --by; NULL: all that vary */
 	const char *asked; /* the factors of compare --by; NULL: none */
 };
+
+static struct request request_of(const struct recording *recording, const char *asked,
+				 const struct conditions *conditions)
+{
+	return (struct request){.recording = recording,
+				.conditions = conditions,
+				.only = recording->selection ? recording->selection->by : NULL,
+				.asked = asked};
+}
 
 static bool names_study(const char *factors)
 {
@@ -26,79 +34,70 @@ static const char *with_commas(const factor_names *names)
 	return keep_str(&text);
 }
 
-static struct grouping *group_by(const struct request *request, const struct model *model,
-				 struct err *err)
+static void make_groups(const struct request *request, const char *by,
+			const struct row_choice *rows, struct err *err)
 {
 	bool include_warmup = request->recording->grouping.include_warmup;
-	struct grouping *grouping = keep_alloc(sizeof *grouping);
+
+	if (rows->kind == ANSWER_OF_VARIANTS)
+		grouping_make_across_drills(rows->model, by, include_warmup, rows->grouping, err);
+	else
+		grouping_make(rows->model, by, include_warmup, rows->grouping, err);
+}
+
+static struct row_choice make_rows(const struct request *request, enum answer_kind kind,
+				   const struct model *model, struct err *err)
+{
+	struct row_choice rows = {.kind = kind,
+				  .model = model,
+				  .grouping = keep_alloc(sizeof *rows.grouping),
+				  .by = request->asked};
 
 	/* compare adds its second file to the model after the recording has been grouped. */
 	if (!request->asked && model == &request->recording->model)
-		*grouping = request->recording->grouping;
+		*rows.grouping = request->recording->grouping;
 	else
-		grouping_make(model, request->only, include_warmup, grouping, err);
+		make_groups(request, request->only, &rows, err);
 	if (!err->code && request->asked)
-		grouping_make(model, textf("%s,%s", with_commas(&grouping->names), request->asked),
-			      include_warmup, grouping, err);
-	grouping_name_drills(grouping, model);
-	return grouping;
+		make_groups(request,
+			    textf("%s,%s", with_commas(&rows.grouping->names), request->asked),
+			    &rows, err);
+	grouping_name_drills(rows.grouping, model);
+	return rows;
 }
 
-/* The copy has its own arms, so that factors can be added to it. */
-static struct model *copy_model(const struct request *request, bool is_pooled)
+/* ---- the recording's own groups ---- */
+
+/* Whether there is no choice, or the user has made it. */
+static bool are_rows_given(const struct request *request)
 {
-	struct model *copy = keep_alloc(sizeof *copy);
+	const struct model *model = &request->recording->model;
 
-	*copy = request->recording->model;
-	copy->is_pooled = is_pooled;
-	memset(&copy->arms, 0, sizeof copy->arms);
-	vec_for (recorded, &request->recording->model.arms) {
-		struct model_arm arm = *recorded;
-
-		arm.factors = json_copy(recorded->factors);
-		keep_push(&copy->arms, arm);
-	}
-	return copy;
+	if (model->studies.n < 2 || !model->arms.n)
+		return true;
+	return model->is_pooled || names_study(request->only) || names_study(request->asked);
 }
 
 static struct row_choice rows_as_recorded(const struct request *request, struct err *err)
 {
 	const struct model *model = &request->recording->model;
+	enum answer_kind kind = model->studies.n > 1 ? ANSWER_OF_EACH_DRILL : ANSWER_OF_ONE_DRILL;
 
-	return (struct row_choice){
-		.model = model, .grouping = group_by(request, model, err), .by = request->asked};
-}
-
-/* For compare, whose sides are two files, or whose programs expect the rows of 1.5.0. */
-static struct row_choice rows_of_set_ups(const struct request *request, struct err *err)
-{
-	struct model *pooled = copy_model(request, true);
-	struct conditions uniform = {.labels = request->conditions->labels};
-	factor_names added = {0};
-
-	if (group_by(request, pooled, err)->groups.n < 2)
-		return rows_as_recorded(request, err);
-	vec_for (condition, &request->conditions->all)
-		if (conditions_has_one_value_each(condition))
-			keep_push(&uniform.all, *condition);
-	drill_factors_add_conditions(pooled, &uniform, CONDITION_SETTING, &added);
-	return (struct row_choice){
-		.model = pooled, .grouping = group_by(request, pooled, err), .by = request->asked};
+	return make_rows(request, model->is_pooled ? ANSWER_OF_POOLED_TRIALS : kind, model, err);
 }
 
 /* ---- a row for each drill ---- */
 
 static struct row_choice rows_of_each_drill(const struct request *request, struct err *err)
 {
-	struct model *model = copy_model(request, false);
-	struct row_choice rows = {.model = model, .by = request->asked};
+	const struct model *recorded = &request->recording->model;
+	struct model *model = drill_factors_copy_model(recorded);
 	factor_names compared = {0};
+	struct row_choice rows;
 
 	keep_push(&compared, "study");
 	drill_factors_add_documents(model, &compared);
-	if (compared.n == 1)
-		rows.model = &request->recording->model;
-	rows.grouping = group_by(request, rows.model, err);
+	rows = make_rows(request, ANSWER_OF_EACH_DRILL, compared.n > 1 ? model : recorded, err);
 	if (compared.n > 1 && !grouping_needs(rows.grouping, "study"))
 		rows.grouping->not_for_programs = "study";
 	if (!rows.by)
@@ -116,17 +115,17 @@ static bool is_local(const struct model *model)
 	return true;
 }
 
-static factor_names add_drill_factors(struct model *pooled, const struct conditions *conditions)
+static factor_names add_drill_factors(struct model *model, const struct conditions *conditions)
 {
 	factor_names added = {0};
 
-	drill_factors_add_name(pooled, &added);
-	drill_factors_add_conditions(pooled, conditions, CONDITION_SETTING, &added);
-	drill_factors_add_conditions(pooled, conditions, CONDITION_PLANNED, &added);
-	drill_factors_add_nodes(pooled, &added);
+	drill_factors_add_name(model, &added);
+	drill_factors_add_conditions(model, conditions, CONDITION_SETTING, &added);
+	drill_factors_add_conditions(model, conditions, CONDITION_PLANNED, &added);
+	drill_factors_add_nodes(model, &added);
 	/* A local cluster has the indices that its plan asks for. Others' come and go. */
-	if (is_local(pooled))
-		drill_factors_add_conditions(pooled, conditions, CONDITION_INDICES, &added);
+	if (is_local(model))
+		drill_factors_add_conditions(model, conditions, CONDITION_INDICES, &added);
 	return added;
 }
 
@@ -139,13 +138,17 @@ static bool has_row_of_all_drills(const struct model *model, const struct groupi
 }
 
 /* The factors that make a variant are compared together. NULL: the variants are sizes. */
-static const char *factors_of_variants(const struct grouping *grouping, factor_names added)
+static const char *factors_of_variants(const struct grouping *grouping, const factor_names *added)
 {
-	keep_push(&added, "product");
-	keep_push(&added, "version");
-	vec_for (name, &added)
+	factor_names names = {0};
+
+	vec_for (name, added)
+		keep_push(&names, *name);
+	keep_push(&names, "product");
+	keep_push(&names, "version");
+	vec_for (name, &names)
 		if (!grouping_follows(grouping, *name, "master_eligible"))
-			return with_commas(&added);
+			return with_commas(&names);
 	return NULL;
 }
 
@@ -174,79 +177,92 @@ static void shorten_labels(struct grouping *grouping, const factor_names *added)
 	}
 }
 
-/* For programs, a name that splits no row changes neither the order of the rows nor their labels.
- */
-static void put_name_last(const struct model *model, struct grouping *grouping, struct err *err)
+/* A name that splits no row changes neither the order of the rows nor their labels for programs. */
+static void put_name_last(const struct request *request, const struct row_choice *rows,
+			  struct err *err)
 {
 	factor_names names = {0};
 
-	vec_for (name, &grouping->names)
+	vec_for (name, &rows->grouping->names)
 		if (!str_same(*name, FACTOR_NAME))
 			keep_push(&names, *name);
 	keep_push(&names, FACTOR_NAME);
-	grouping_make(model, with_commas(&names), grouping->include_warmup, grouping, err);
-	grouping_name_drills(grouping, model);
-	grouping->not_for_programs = FACTOR_NAME;
-}
-
-static bool do_plans_vary(const struct grouping *grouping, const factor_names *added)
-{
-	vec_for (name, &grouping->names)
-		if (!factor_has(added, *name) && grouping_varies(grouping, *name))
-			return true;
-	return false;
+	make_groups(request, with_commas(&names), rows, err);
+	grouping_name_drills(rows->grouping, rows->model);
+	rows->grouping->not_for_programs = FACTOR_NAME;
 }
 
 static struct row_choice rows_of_variants(const struct request *request, struct err *err)
 {
-	struct model *pooled = copy_model(request, true);
-	factor_names added = add_drill_factors(pooled, request->conditions);
-	struct row_choice rows = {.model = pooled, .by = request->asked};
-	bool is_asked = request->only || request->asked;
+	struct model *model = drill_factors_copy_model(&request->recording->model);
+	factor_names added = add_drill_factors(model, request->conditions);
+	struct row_choice rows;
 
 	if (str_same(request->asked, "documents"))
-		drill_factors_add_documents(pooled, &added);
-	rows.grouping = group_by(request, pooled, err);
-	if (err->code)
-		return rows;
-	if (rows.grouping->groups.n < 2)
-		return rows_of_each_drill(request, err);
-	/* With --by, the user has said what the rows are. */
-	if (!is_asked && has_row_of_all_drills(pooled, rows.grouping)) {
-		rows.is_of_repetitions = grouping_compares_clusters(rows.grouping) ||
-					 pooled->studies.n > ANSWER_MAX_NAMED;
-		return rows.is_of_repetitions ? rows : rows_of_each_drill(request, err);
-	}
-	if (factor_has(&rows.grouping->names, FACTOR_NAME) &&
-	    !grouping_needs(rows.grouping, FACTOR_NAME))
-		put_name_last(pooled, rows.grouping, err);
-	shorten_labels(rows.grouping, &added);
-	if (is_asked)
-		return rows;
-	if (request->reader == ANSWER_FOR_1_6 && do_plans_vary(rows.grouping, &added) &&
-	    !grouping_needs(rows.grouping, FACTOR_NAME))
-		return rows;
-	rows.by = factors_of_variants(rows.grouping, added);
+		drill_factors_add_documents(model, &added);
+	rows = make_rows(request, ANSWER_OF_VARIANTS, model, err);
+	rows.added = added;
 	return rows;
 }
 
-struct row_choice answer_rows_choose(const struct recording *recording,
-				     const struct answer_question *question,
+static void arrange_variants(const struct request *request, struct row_choice *rows,
+			     struct err *err)
+{
+	if (factor_has(&rows->grouping->names, FACTOR_NAME) &&
+	    !grouping_needs(rows->grouping, FACTOR_NAME))
+		put_name_last(request, rows, err);
+	shorten_labels(rows->grouping, &rows->added);
+	if (!request->only && !request->asked)
+		rows->by = factors_of_variants(rows->grouping, &rows->added);
+}
+
+/* ---- which of these a report is of ---- */
+
+static enum answer_kind choose_kind(const struct request *request,
+				    const struct row_choice *variants)
+{
+	if (variants->grouping->groups.n < 2)
+		return ANSWER_OF_EACH_DRILL;
+	/* With --by, the user has said what the rows are. */
+	if (request->only || request->asked)
+		return ANSWER_OF_VARIANTS;
+	if (!has_row_of_all_drills(variants->model, variants->grouping))
+		return ANSWER_OF_VARIANTS;
+	if (grouping_compares_clusters(variants->grouping) ||
+	    variants->model->studies.n > ANSWER_MAX_NAMED)
+		return ANSWER_OF_REPETITIONS;
+	return ANSWER_OF_EACH_DRILL;
+}
+
+struct row_choice answer_rows_choose(const struct recording *recording, const char *asked,
 				     const struct conditions *conditions, struct err *err)
 {
-	const struct request request = {.recording = recording,
-					.conditions = conditions,
-					.only = recording->selection ? recording->selection->by
-								     : NULL,
-					.reader = question->reader,
-					.asked = question->by};
+	const struct request request = request_of(recording, asked, conditions);
+	struct row_choice rows;
 
-	if (recording->model.studies.n < 2 || recording->model.is_pooled ||
-	    !recording->model.arms.n)
+	if (are_rows_given(&request))
 		return rows_as_recorded(&request, err);
-	if (names_study(request.only) || names_study(request.asked))
+	rows = rows_of_variants(&request, err);
+	if (err->code)
+		return rows;
+	rows.kind = choose_kind(&request, &rows);
+	if (rows.kind == ANSWER_OF_EACH_DRILL)
+		return rows_of_each_drill(&request, err);
+	if (rows.kind == ANSWER_OF_VARIANTS)
+		arrange_variants(&request, &rows, err);
+	return rows;
+}
+
+struct row_choice answer_rows_by_settings(const struct recording *recording, const char *asked,
+					  const struct conditions *conditions, struct err *err)
+{
+	const struct request request = request_of(recording, asked, conditions);
+	struct model *model = drill_factors_copy_model(&recording->model);
+	factor_names added = {0};
+
+	if (are_rows_given(&request) ||
+	    make_rows(&request, ANSWER_OF_VARIANTS, model, err).grouping->groups.n < 2)
 		return rows_as_recorded(&request, err);
-	if (question->is_of_two || question->reader == ANSWER_FOR_1_5)
-		return rows_of_set_ups(&request, err);
-	return rows_of_variants(&request, err);
+	drill_factors_add_conditions(model, conditions, CONDITION_SETTING, &added);
+	return make_rows(&request, ANSWER_OF_VARIANTS, model, err);
 }

@@ -8,15 +8,19 @@
 #include "report/compare/answer.h"
 
 struct row_choice {
+	enum answer_kind kind;
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	struct grouping *grouping;
-	const char *by;		/* the factors to compare first; NULL: as compare_init chooses */
-	bool is_of_repetitions; /* as in struct answer */
+	factor_names added; /* the factors of variants that no plan has */
+	const char *by;	    /* the factors to compare first; NULL: as compare_init chooses */
 };
 
-/* conditions are those of the recording's drills. ERR_USAGE: the question has an unknown factor. */
-struct row_choice answer_rows_choose(const struct recording *recording,
-				     const struct answer_question *question,
+/* asked has the factors of compare --by, or is NULL. conditions are those of the recording's
+ * drills. ERR_USAGE: a factor is unknown. */
+struct row_choice answer_rows_choose(const struct recording *recording, const char *asked,
 				     const struct conditions *conditions, struct err *err);
+/* The same, but only their set-ups and the settings among these conditions tell drills apart. */
+struct row_choice answer_rows_by_settings(const struct recording *recording, const char *asked,
+					  const struct conditions *conditions, struct err *err);
 
 #endif

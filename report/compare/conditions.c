@@ -8,8 +8,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NOT_SET "not set"
-
 /* Where the statement report_conditions has found a condition. */
 static const struct source {
 	const char *name;
@@ -156,7 +154,7 @@ static void fill_in_settings(const char *label, const json_t *in_force, struct c
 		if (!has_tuning && !setting_is_of_elections(name))
 			condition->lacks_record = true;
 		else if (condition->is_set && json_object_size(in_force))
-			add_value(condition, place, NOT_SET);
+			add_value(condition, place, CONDITIONS_NOT_SET);
 		else /* Its version does not have this default, or its nodes told nothing. */
 			add_value(condition, place, "-");
 	}
@@ -247,14 +245,6 @@ bool conditions_has_two_values(const struct compare_condition *condition)
 		first = condition->values.v[i];
 	}
 	return false;
-}
-
-bool conditions_has_one_value_each(const struct compare_condition *condition)
-{
-	vec_for (parts, &condition->parts)
-		if (parts->n != 1 || factor_has(parts, "-") || factor_has(parts, NOT_SET))
-			return false;
-	return !condition->lacks_record;
 }
 
 factor_names conditions_values_of(const struct compare_condition *condition,

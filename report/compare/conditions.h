@@ -16,6 +16,7 @@ struct condition_side {
 };
 
 #define CONDITIONS_NOT_RECORDED "not recorded"
+#define CONDITIONS_NOT_SET "not set"
 #define CONDITIONS_JVMS "nodes (JVMs)"
 
 enum condition_kind {
@@ -57,8 +58,6 @@ int conditions_of_model(struct store *store, const struct model *model, struct c
 
 /* Whether it differs between the sides that have a value. */
 bool conditions_has_two_values(const struct compare_condition *condition);
-/* Whether each side has exactly one value. */
-bool conditions_has_one_value_each(const struct compare_condition *condition);
 /* The distinct values in a group's drills, sorted. The sides must be the model's studies. */
 factor_names conditions_values_of(const struct compare_condition *condition,
 				  const struct group *group);

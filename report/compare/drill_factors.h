@@ -7,6 +7,9 @@
 
 #define FACTOR_NAME "name"
 
+/* The copy has its own arms, so that factors can be added to it. */
+struct model *drill_factors_copy_model(const struct model *model);
+
 /* Each of these adds factors to the model's arms, and the names of those that vary to ret_added. */
 void drill_factors_add_name(struct model *model, factor_names *ret_added);
 void drill_factors_add_nodes(struct model *model, factor_names *ret_added);

@@ -77,8 +77,8 @@ static size_t count_variants(const struct comparisons *of, const struct compare_
 	return n;
 }
 
-const char *advice_doubt(const struct comparisons *of, const struct compare_pair *pair,
-			 const char *what)
+const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
+			 const struct compare_pair *pair, const char *what)
 {
 	size_t n_rounds = COMPARE_UNITS_NEEDED;
 	bool is_in_a_row;
@@ -89,7 +89,7 @@ const char *advice_doubt(const struct comparisons *of, const struct compare_pair
 		return "To compare the times, repeat the older drills with this version of rejoin.";
 	if (pair->unit != COMPARE_DRILL)
 		return textf("More trials are needed to %s.", what);
-	if (!of->model->is_pooled)
+	if (answer->kind == ANSWER_OF_EACH_DRILL)
 		return textf("To %s, set a study.name for each variant. Then run %zu rounds with "
 			     "one drill of each, in random order.",
 			     what, n_rounds);
@@ -209,7 +209,7 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 {
 	const struct compare_pair *pair = heaviest_pair(of, answer->subject);
 	const char *medians = medians_of_time(of, answer->subject);
-	struct advice advice = {.doubt = advice_doubt(of, pair, "rule out chance")};
+	struct advice advice = {.doubt = advice_doubt(answer, of, pair, "rule out chance")};
 	struct str text = STR_INIT;
 
 	if (!medians)
@@ -469,7 +469,8 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	}
 	keep_push(&advice.notes, "Tolerating a failure means keeping a master. Whether all data "
 				 "stays available depends on the shard copies.");
-	advice.doubt = advice_doubt(answer->of.v, pair, "tell which cluster size is faster");
+	advice.doubt =
+		advice_doubt(answer, answer->of.v, pair, "tell which cluster size is faster");
 	qualify_cause(answer, pair, &text, &advice);
 	if (sizes_text(sizes, SIZE_LOST_QUORUM))
 		str_addf(&text, " With %s master-eligible, the cluster lost quorum.",
