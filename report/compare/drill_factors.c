@@ -22,8 +22,7 @@ struct model *drill_factors_copy_model(const struct model *model)
 	return copy;
 }
 
-/* levels has one for each drill. An arm whose plan varies the factor keeps its own level. */
-static void add_factor(struct model *model, const char *factor, const json_t *levels,
+void drill_factors_add(struct model *model, const char *factor, const json_t *levels,
 		       factor_names *ret_added)
 {
 	vec_for (arm, &model->arms)
@@ -60,7 +59,7 @@ void drill_factors_add_name(struct model *model, factor_names *ret_added)
 
 	vec_for (study, &model->studies)
 		json_array_append_new(names, name_without_number(study->name));
-	add_factor(model, FACTOR_NAME, names, ret_added);
+	drill_factors_add(model, FACTOR_NAME, names, ret_added);
 }
 
 /* Nodes that come and go with the size are no factor of their own. */
@@ -86,6 +85,15 @@ void drill_factors_add_nodes(struct model *model, factor_names *ret_added)
 		keep_push(ret_added, CONDITIONS_JVMS);
 }
 
+json_t *drill_factors_levels(const struct compare_condition *condition)
+{
+	json_t *levels = json_array();
+
+	vec_for (value, &condition->values)
+		json_array_append_new(levels, json_string(*value));
+	return levels;
+}
+
 void drill_factors_add_conditions(struct model *model, const struct conditions *conditions,
 				  enum condition_kind kind, factor_names *ret_added)
 {
@@ -93,21 +101,16 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	if (conditions->labels.n != model->studies.n)
 		return;
 	vec_for (condition, &conditions->all) {
-		json_auto_t *levels = json_array();
+		json_auto_t *levels = drill_factors_levels(condition);
 
-		if (condition->kind != kind || !conditions_has_two_values(condition))
-			continue;
-		vec_for (value, &condition->values)
-			json_array_append_new(levels, json_string(*value));
-		add_factor(model, conditions_name(condition), levels, ret_added);
+		if (condition->kind == kind && conditions_has_two_values(condition))
+			drill_factors_add(model, conditions_name(condition), levels, ret_added);
 	}
 }
 
-/* The median over the drill's trials, to two significant digits. NAN: it was not recorded. */
-static double documents_of(const struct model *model, size_t study)
+double drill_factors_documents(const struct model *model, size_t study)
 {
 	vec_auto group_values counts = {0};
-	double median, step;
 
 	vec_for (trial, &model->trials)
 		if (trial->study == study && trial->amounts[AMOUNT_DOCUMENTS] >= 0)
@@ -115,9 +118,14 @@ static double documents_of(const struct model *model, size_t study)
 	if (!counts.n)
 		return NAN;
 	stats_sort(counts.v, counts.n);
-	median = stats_quantile(counts.v, counts.n, counts.n, 0.5);
-	step = pow(10, fmax(0, floor(log10(fmax(median, 1))) - 1));
-	return round(median / step) * step;
+	return stats_quantile(counts.v, counts.n, counts.n, 0.5);
+}
+
+static double round_to_two_digits(double n)
+{
+	double step = pow(10, fmax(0, floor(log10(fmax(n, 1))) - 1));
+
+	return round(n / step) * step;
 }
 
 bool drill_factors_is_more_data(double larger, double smaller)
@@ -131,7 +139,7 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 	double fewest = INFINITY, most = 0;
 
 	for (size_t i = 0; i < model->studies.n; i++) {
-		double n = documents_of(model, i);
+		double n = round_to_two_digits(drill_factors_documents(model, i));
 
 		if (isnan(n))
 			return;
@@ -141,5 +149,5 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 	}
 	if (!drill_factors_is_more_data(most, fewest))
 		return;
-	add_factor(model, "documents", levels, ret_added);
+	drill_factors_add(model, "documents", levels, ret_added);
 }

@@ -17,7 +17,14 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 				  enum condition_kind kind, factor_names *ret_added);
 /* This one is only for labels. It must not decide the rows, because data drifts under writes. */
 void drill_factors_add_documents(struct model *model, factor_names *ret_added);
+/* levels has one for each drill. An arm whose plan varies the factor keeps its own level. */
+void drill_factors_add(struct model *model, const char *factor, const json_t *levels,
+		       factor_names *ret_added);
 
+/* Returns a new array with the condition's value in each drill. */
+json_t *drill_factors_levels(const struct compare_condition *condition);
+/* The median over the drill's trials. NAN: it was not recorded. */
+double drill_factors_documents(const struct model *model, size_t study);
 /* Whether two numbers of documents differ by enough to mention it. False for NAN. */
 bool drill_factors_is_more_data(double larger, double smaller);
 

@@ -1,7 +1,5 @@
 /* older: keeps what programs have read from earlier versions, which grouped several drills by other
- * rules. No sentence or chart for people depends on it.
- *
- * Each function takes today's answer for the same recording. */
+ * rules. No sentence or chart for people depends on it. */
 #ifndef REJOIN_REPORT_COMPARE_OLDER_H
 #define REJOIN_REPORT_COMPARE_OLDER_H
 
@@ -17,5 +15,9 @@ comparisons_list older_comparisons(const struct recording *recording,
 
 /* The answer in the JSON of summary, whose rows keep the baselines of 1.6.0. */
 struct answer older_answer(const struct recording *recording, const struct answer *today);
+
+/* Returns a copy of the model whose arms have the factors that 1.6.0 gave a column in the sheet
+ * Data. */
+const struct model *older_factors(const struct recording *recording);
 
 #endif

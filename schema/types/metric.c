@@ -92,6 +92,11 @@ bool metric_is_appended(enum metric metric)
 	return metric >= METRIC_NOT_GREEN;
 }
 
+const char *metric_data_words(enum metric metric)
+{
+	return metric == METRIC_REDUNDANCY ? "time to green" : metric_words[metric];
+}
+
 const char *metric_sheet_words(enum metric metric)
 {
 	return other_words[metric].in_sheets ? other_words[metric].in_sheets : metric_words[metric];

@@ -87,6 +87,8 @@ bool metric_is_appended(enum metric metric);
 
 /* What the sheets that programs read call it. These words never change. */
 const char *metric_sheet_words(enum metric metric);
+/* The same for the sheet Data, which has the words of 1.6.0. */
+const char *metric_data_words(enum metric metric);
 
 int metric_by_name(const char *name); /* -1: none */
 /* The same for what users type, which may also be "failover" or "green". */

@@ -1,5 +1,9 @@
 /* The sheet Data: a plain table for pivot tables and charts. It has its heads in the first row, and
- * a row for each trial that counts. A column holds either numbers or texts. */
+ * a row for each trial that counts. A column holds either numbers or texts.
+ *
+ * Formulas find a column by its position, and pivot tables by its head. So the columns of 1.6.0
+ * come first, and a new column goes at the end of write_appended. */
+#include "report/compare/older.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
 #include <string.h>
@@ -11,9 +15,11 @@ enum { LONG_HEAD = 22 }; /* A longer head needs a wider column to fit into two l
 struct data {
 	struct sheet sheet;
 	const struct model *model; /* has the factors in which drills differ */
+	const struct model *older; /* has those of 1.6.0 */
 	const struct grouping *grouping;
 	enum metric subject;
 	factor_names factors, heads;
+	size_t n_older_factors; /* These come first. */
 	bool has_amount[N_AMOUNTS], has_time_outs;
 	bool is_head; /* the current row holds the heads */
 	lxw_col_t col;
@@ -74,10 +80,9 @@ static void write_text(struct data *data, const char *head, const char *text)
 
 /* ---- a row ---- */
 
-static void write_factors(struct data *data, const struct arm_cells *arm)
+static void write_factors(struct data *data, const struct arm_cells *arm, size_t first, size_t end)
 {
-	write_text(data, "set-up", arm->set_up);
-	for (size_t i = 0; i < data->factors.n; i++) {
+	for (size_t i = first; i < end; i++) {
 		const char *name = data->factors.v[i];
 		const char *head = str_same(name, "master_eligible") ? "master-eligible" : name;
 		const json_t *level = json_array_get(arm->levels, i);
@@ -89,11 +94,12 @@ static void write_factors(struct data *data, const struct arm_cells *arm)
 	}
 }
 
-static void write_time(struct data *data, const struct model_trial *trial, enum metric metric)
+static void write_time(struct data *data, const struct model_trial *trial, enum metric metric,
+		       const char *words)
 {
 	const struct model_value *value = model_counted(trial, metric);
 
-	write_number(data, data->is_head ? textf("%s [s]", metric_words[metric]) : NULL,
+	write_number(data, data->is_head ? textf("%s [s]", words) : NULL,
 		     value && value->censored <= 0 ? model_value_s(value) : NAN, STYLE_SECONDS);
 }
 
@@ -107,10 +113,10 @@ static void write_times(struct data *data, const struct model_trial *trial)
 
 		if (!data->model->has[m] || metric_is_appended(m))
 			continue;
-		write_time(data, trial, m);
+		write_time(data, trial, m, metric_data_words(m));
 		if (value && value->censored > 0)
 			str_addf(&timed_out, "%s%s > %.1f s", timed_out.n ? ", " : "",
-				 metric_words[m], floor(model_least_s(value) * 10) / 10);
+				 metric_data_words(m), floor(model_least_s(value) * 10) / 10);
 	}
 	if (data->has_time_outs)
 		write_text(data, "timed out", timed_out.s);
@@ -128,8 +134,8 @@ static void write_bounds(struct data *data, const struct model_trial *trial, enu
 		     STYLE_SECONDS);
 }
 
-/* These columns come last, so that the others keep their positions. */
-static void write_appended(struct data *data, const struct model_trial *trial)
+static void write_appended(struct data *data, const struct model_trial *trial,
+			   const struct arm_cells *arm)
 {
 	const enum metric main_times[] = {METRIC_REELECTION, data->subject, METRIC_REJOIN,
 					  METRIC_REDUNDANCY};
@@ -139,9 +145,13 @@ static void write_appended(struct data *data, const struct model_trial *trial)
 			write_bounds(data, trial, main_times[i]);
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
 		if (data->model->has[m] && metric_is_appended(m)) {
-			write_time(data, trial, m);
+			write_time(data, trial, m, metric_words[m]);
 			write_bounds(data, trial, m);
 		}
+	/* 1.7.0 had these heads among the columns of 1.6.0. */
+	if (data->model->has[METRIC_REDUNDANCY])
+		write_time(data, trial, METRIC_REDUNDANCY, metric_words[METRIC_REDUNDANCY]);
+	write_factors(data, arm, data->n_older_factors, data->factors.n);
 }
 
 static void write_amounts(struct data *data, const struct model_trial *trial)
@@ -165,7 +175,8 @@ static void write_row(struct data *data, const struct model_trial *trial,
 	data->col = 0;
 	write_count(data, "trial", trial->id);
 	write_text(data, "outcome", outcome_names[trial->outcome]);
-	write_factors(data, arm);
+	write_text(data, "set-up", arm->set_up);
+	write_factors(data, arm, 0, data->n_older_factors);
 	write_times(data, trial);
 	write_amounts(data, trial);
 	if (data->model->has_writes)
@@ -173,7 +184,7 @@ static void write_row(struct data *data, const struct model_trial *trial,
 	write_count(data, "new terms", trial->terms);
 	write_text(data, "node", trial->victim);
 	write_text(data, "started [UTC]", trial->started);
-	write_appended(data, trial);
+	write_appended(data, trial, arm);
 	sheet_end_row(&data->sheet);
 }
 
@@ -193,13 +204,13 @@ static bool is_factor_of_study(const struct model *model, const char *name)
 	return factor_varies(model, name);
 }
 
-static void choose_factors(struct data *data)
+static void add_factors(struct data *data, const struct model *model)
 {
 	factor_names known;
 
-	factor_known(data->model, &known);
+	factor_known(model, &known);
 	vec_for (name, &known)
-		if (is_factor_of_study(data->model, *name))
+		if (is_factor_of_study(model, *name) && !factor_has(&data->factors, *name))
 			keep_push(&data->factors, *name);
 }
 
@@ -213,16 +224,17 @@ static void note_columns_of(struct data *data, const struct model_trial *trial)
 				model_counted(trial, m) && trial->values[m].censored > 0;
 }
 
-static struct arm_cells cells_of_arm(const struct data *data, const struct model_arm *arm,
-				     const struct group *group)
+static struct arm_cells cells_of_arm(const struct data *data, size_t arm, const struct group *group)
 {
 	const char *brief = group_brief_label(data->grouping, group);
 	struct arm_cells cells = {brief ? brief : group_label(data->grouping, group, NULL),
 				  json_array()};
 
 	vec_for (name, &data->factors) {
-		json_auto_t *level = model_level(data->model, arm, *name);
+		json_auto_t *level = model_level(data->model, &data->model->arms.v[arm], *name);
 
+		if (!level)
+			level = model_level(data->older, &data->older->arms.v[arm], *name);
 		if (json_is_number(level))
 			json_array_append(cells.levels, level);
 		else
@@ -237,12 +249,15 @@ void sheet_data(struct book *book, const char *name)
 	static const struct model_trial no_trial;
 	const struct recording *compared = section_compared(&book->report).recording;
 	struct data data = {.model = &compared->model,
+			    .older = older_factors(book->report.recording),
 			    .grouping = &compared->grouping,
 			    .subject = model_subject(&compared->model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
 	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);
 
-	choose_factors(&data);
+	add_factors(&data, data.older);
+	data.n_older_factors = data.factors.n;
+	add_factors(&data, data.model);
 	vec_for (group, &data.grouping->groups)
 		vec_for (place, &group->trials) {
 			const struct model_trial *trial = &data.model->trials.v[*place];
@@ -250,8 +265,7 @@ void sheet_data(struct book *book, const char *name)
 			counts[*place] = outcome_counts(trial->outcome);
 			note_columns_of(&data, trial);
 			if (!arms[trial->arm].levels)
-				arms[trial->arm] =
-					cells_of_arm(&data, &data.model->arms.v[trial->arm], group);
+				arms[trial->arm] = cells_of_arm(&data, trial->arm, group);
 		}
 
 	sheet_open(&data.sheet, book, name, NULL, true);

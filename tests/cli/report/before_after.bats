@@ -122,7 +122,8 @@ for name, factor, levels in ("indices", "indices", {0, 150, 600}), ("odd", "heap
         assert (trial["rejoin, lower bound [s]"], trial["rejoin, upper bound [s]"]) == (lo_s, hi_s), trial
     # The columns of 1.6.0 keep their names and positions.
     older = heads[:heads.index("started [UTC]")]
-    assert "full recovery [s]" in older and not any("bound" in head or "not green" in head for head in older), heads
+    assert "time to green [s]" in older and not any("bound" in head or "not green" in head for head in older), heads
+    assert all(trial["time to green [s]"] == trial["full recovery [s]"] for trial in trials), trials
 END
 }
 
