@@ -1,6 +1,7 @@
 #include "report/compare/answer_rows.h"
 #include "lib/str.h"
 #include "report/compare/drill_factors.h"
+#include "report/compare/drill_names.h"
 #include <string.h>
 
 /* What every grouping of one answer is made from. */
@@ -115,11 +116,12 @@ static bool is_local(const struct model *model)
 	return true;
 }
 
-static factor_names add_drill_factors(struct model *model, const struct conditions *conditions)
+static factor_names add_drill_factors(struct model *model, const factor_names *names,
+				      const struct conditions *conditions)
 {
 	factor_names added = {0};
 
-	drill_factors_add_name(model, &added);
+	drill_factors_add_name(model, names, &added);
 	drill_factors_add_conditions(model, conditions, CONDITION_SETTING, &added);
 	drill_factors_add_conditions(model, conditions, CONDITION_PLANNED, &added);
 	drill_factors_add_nodes(model, &added);
@@ -192,10 +194,11 @@ static void put_name_last(const struct request *request, const struct row_choice
 	rows->grouping->not_for_programs = FACTOR_NAME;
 }
 
-static struct row_choice rows_of_variants(const struct request *request, struct err *err)
+static struct row_choice rows_by_names(const struct request *request, const factor_names *names,
+				       struct err *err)
 {
 	struct model *model = drill_factors_copy_model(&request->recording->model);
-	factor_names added = add_drill_factors(model, request->conditions);
+	factor_names added = add_drill_factors(model, names, request->conditions);
 	struct row_choice rows;
 
 	if (str_same(request->asked, "documents"))
@@ -203,6 +206,28 @@ static struct row_choice rows_of_variants(const struct request *request, struct 
 	rows = make_rows(request, ANSWER_OF_VARIANTS, model, err);
 	rows.added = added;
 	return rows;
+}
+
+static bool are_same_names(const factor_names *a, const factor_names *b)
+{
+	for (size_t i = 0; i < a->n; i++)
+		if (!str_same(a->v[i], b->v[i]))
+			return false;
+	return true;
+}
+
+static struct row_choice rows_of_variants(const struct request *request, struct err *err)
+{
+	const struct model *model = &request->recording->model;
+	factor_names stems = drill_names_stems(model),
+		     variants = drill_names_variants(model, request->conditions);
+	struct row_choice by_stem = rows_by_names(request, &stems, err), by_variant;
+
+	if (err->code || are_same_names(&stems, &variants))
+		return by_stem;
+	by_variant = rows_by_names(request, &variants, err);
+	/* A number that splits no row only repeats a size, a version or a setting. */
+	return by_variant.grouping->groups.n > by_stem.grouping->groups.n ? by_variant : by_stem;
 }
 
 static void arrange_variants(const struct request *request, struct row_choice *rows,

@@ -1,6 +1,5 @@
 #include "report/compare/drill_factors.h"
 #include "report/aggregate/group.h"
-#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
@@ -32,34 +31,13 @@ void drill_factors_add(struct model *model, const char *factor, const json_t *le
 		keep_push(ret_added, factor);
 }
 
-/* Whether character i can be part of a trailing number, date or time. */
-static bool is_of_number(const char *name, size_t i)
+void drill_factors_add_name(struct model *model, const factor_names *names, factor_names *ret_added)
 {
-	if (name[i] == 'T' || name[i] == 'Z')
-		return i > 0 && isdigit((unsigned char)name[i - 1]);
-	return strchr("0123456789-_.:/+#() ", name[i]) != NULL;
-}
+	json_auto_t *levels = json_array();
 
-/* "before" of "before-2" and of "before 2026-01-31T03:00Z". */
-static json_t *name_without_number(const char *name)
-{
-	size_t n = strlen(name);
-
-	while (n && is_of_number(name, n - 1))
-		n--;
-	if (!n)
-		return json_string("numbered drills");
-	/* The bracket of "shop (idle) 2" belongs to the name. */
-	return json_stringn(name, n + (name[n] == ')'));
-}
-
-void drill_factors_add_name(struct model *model, factor_names *ret_added)
-{
-	json_auto_t *names = json_array();
-
-	vec_for (study, &model->studies)
-		json_array_append_new(names, name_without_number(study->name));
-	drill_factors_add(model, FACTOR_NAME, names, ret_added);
+	vec_for (name, names)
+		json_array_append_new(levels, json_string(*name));
+	drill_factors_add(model, FACTOR_NAME, levels, ret_added);
 }
 
 /* Nodes that come and go with the size are no factor of their own. */

@@ -11,7 +11,8 @@
 struct model *drill_factors_copy_model(const struct model *model);
 
 /* Each of these adds factors to the model's arms, and the names of those that vary to ret_added. */
-void drill_factors_add_name(struct model *model, factor_names *ret_added);
+void drill_factors_add_name(struct model *model, const factor_names *names,
+			    factor_names *ret_added);
 void drill_factors_add_nodes(struct model *model, factor_names *ret_added);
 void drill_factors_add_conditions(struct model *model, const struct conditions *conditions,
 				  enum condition_kind kind, factor_names *ret_added);

@@ -18,8 +18,8 @@
 static const char *const formats[] = {"table", "md", "csv", "json", NULL};
 
 #define SEVERAL_TEXT                                                                               \
-	"If you pass several recordings, they are compared, with one row for each setting, "       \
-	"version or data size.\n"
+	"If you pass several recordings, they are compared, with one row for each name, "          \
+	"setting or version.\n"
 
 void report_warn_if_changed(const char *path, struct store *store)
 {

@@ -365,8 +365,8 @@ class Drill:
                 self.trial(study, arm, size, fault, nodes, cluster, position, block, warmup, outcome)
 
 
-def main():
-    args = arguments()
+def main(words=None):
+    args = arguments(words)
     if os.path.exists(args.out):
         os.remove(args.out)
     db = sqlite3.connect(args.out)

@@ -20,7 +20,25 @@ assert re.search(r": [56]\.\d+ s before, [01]\.\d+ s after \(stop\); ", summary.
 assert summary.findings.count("share a row: before 2026-01-31T03:00Z and before-1.") == 1
 assert Summary(*files, "--pool").labels == Summary(*files, "--by", "fault").labels == ["stop", "kill"]
 assert Summary(drill(name="1"), drill(name="2"), drill()).labels == ["numbered drills", "shop"]
-assert "The names gp2 and gp3 count as one." in Summary(*[drill(name=name) for name in 2 * ["gp2", "gp3"]]).findings
+END
+}
+
+@test "a number is a variant if each name recurs or has its own heap size, but a date or a counter is none" {
+    check << 'END'
+default = drill(name="default", heap_mb=1024)
+def labels(names, heaps=4 * [None]):
+    return Summary(default, *[drill(name=name, heap_mb=mb) for name, mb in zip(names, heaps)]).labels[1:]
+
+for names in ["gp2", "gp3"], ["2000000", "20000000"], ["heap-2048", "heap"]:
+    assert labels(2 * names) == names
+assert labels(["gp2 2026-01-01", "gp3 2026-01-01", "gp2 2026-01-02", "gp3 2026-01-02"]) == ["gp2", "gp3"]
+assert labels(["heap-512", "heap-4096"], [512, 4096]) == ["heap-512", "heap-4096"]
+assert labels(["run-1", "run-2"], [512, None]) == labels(["run-1", "run-2", "run-3"], [512, 512, 4096]) == ["run"]
+assert labels(["run-1", "run-1", "run-2"]) == ["run"]
+for dates in ["2026-01", "2026-02"], ["2026-01-30", "2026-01-31"], ["20260130", "20261231"], ["30.01.2026", "31.01.2026"]:
+    assert labels([f"run-{date}" for date in 2 * dates], 2 * [512, 4096]) == ["run"]
+assert summary_in_any_order([drill(name=name) for name in 2 * ["1", "2"]]).labels == ["1", "2"]
+assert Summary(*[drill(name=f"masters-{n}", size=n) for n in 2 * [3, 5]]).labels == ["3 master-eligible", "5 master-eligible"]
 END
 }
 

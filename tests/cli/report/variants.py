@@ -1,4 +1,5 @@
 """Makes drills of one's own cluster in the current folder, and reads the reports on them. See variants.bats."""
+import importlib
 import itertools
 import json
 import pathlib
@@ -10,6 +11,8 @@ import sys
 import openpyxl
 
 TESTS = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(TESTS / "cli/common"))
+make_drill = importlib.import_module("make-drill")
 HOUR_US = 3_600_000_000
 hours = itertools.count(1)
 
@@ -18,8 +21,8 @@ def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documen
     """Returns the file of a drill that begins an hour after the last one. Its RTO is 10 s."""
     hour = next(hours)
     path = f"{file or hour}.sqlite"
-    subprocess.run([sys.executable, TESTS / "cli/common/make-drill.py", path, "--sizes", str(size),
-                    "--nodes", str(size), "--trials", "3", "--warmup", "0", "--seed", str(hour), *options], check=True)
+    make_drill.main([path, "--sizes", str(size), "--nodes", str(size), "--trials", "3", "--warmup", "0",
+                     "--seed", str(hour), *options])
     db = sqlite3.connect(path, isolation_level=None)
     db.executescript(f"""
         PRAGMA synchronous = OFF;
@@ -35,8 +38,8 @@ def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documen
     if documents:
         db.execute("INSERT INTO amount SELECT trial_id, ?, 12, 1000, 3, 1000, 0, 0, 1, NULL FROM trial", (documents,))
     db.executescript(sql)
+    make_drill.reseal(db)
     db.close()
-    subprocess.run([sys.executable, TESTS / "seal/reseal.py", path], check=True)
     return path
 
 
