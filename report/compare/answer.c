@@ -191,6 +191,8 @@ struct answer answer_of_rows(const struct recording *recording,
 			     const struct conditions *conditions, const struct row_choice *rows)
 {
 	struct answer answer = {.kind = rows->kind,
+				.is_routine = rows->is_routine,
+				.has_unnamed_upgrade = rows->has_unnamed_upgrade,
 				.model = rows->model,
 				.grouping = rows->grouping,
 				.times = answer_main_metrics(recording),
@@ -202,6 +204,7 @@ struct answer answer_of_rows(const struct recording *recording,
 	if (!question->by && answer.grouping->groups.n < 2)
 		return answer;
 	add_factor(&answer, rows->by);
+	answer.of.v[0].is_over_time = question->is_over_time;
 	if (!question->is_of_two)
 		add_other_factors(&answer);
 	compare_metrics(&answer, question);
@@ -378,6 +381,17 @@ factor_names answer_possible_causes(const struct answer *answer, const struct co
 }
 
 /* ---- too few turns -------------------------------------------------------------------------- */
+
+bool answer_could_alternate(const struct answer *answer, const struct compare_pair *pair)
+{
+	const struct group *a = &answer->grouping->groups.v[pair->a];
+	const struct group *b = &answer->grouping->groups.v[pair->b];
+
+	if (answer->is_routine)
+		return false;
+	/* A cluster cannot be downgraded. */
+	return !answer->has_unnamed_upgrade || group_has_same_level(a, b, "version");
+}
 
 size_t answer_trials_for_test(const struct answer *answer)
 {

@@ -50,6 +50,10 @@ enum answer_kind {
 
 struct answer {
 	enum answer_kind kind;
+	/* Three or more drills are a history, because the user has not set them up as variants.
+	 * They may span an upgrade. */
+	bool is_routine;
+	bool has_unnamed_upgrade;  /* Drills of one name ran on different versions. */
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	const struct grouping *grouping;
 	metric_list times; /* answer_main_metrics */
@@ -77,6 +81,7 @@ struct answer_question {
 	/* The model was joined from two recordings, and by tells them apart. Nothing else is
 	 * compared, and the conditions are left to the caller. */
 	bool is_of_two;
+	bool is_over_time; /* The two are the drills before a date, and those since. */
 };
 
 /* With by, ret->of has at least one element. ERR_USAGE: by names an unknown factor. */
@@ -128,6 +133,9 @@ bool answer_lacks_turns(const struct answer *answer);
 bool answer_is_comparison(const struct answer *answer);
 /* Whether the first table has the answer's rows, and not the recording's groups. */
 bool answer_fills_table(const struct answer *answer);
+
+/* Whether it makes sense to ask for rounds in which the pair's drills alternate. */
+bool answer_could_alternate(const struct answer *answer, const struct compare_pair *pair);
 
 /* Whether the labels of the rows already say how this condition differs. */
 bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition);

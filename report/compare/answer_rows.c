@@ -8,8 +8,9 @@
 struct request {
 	const struct recording *recording;
 	const struct conditions *conditions;
-	const char *only;  /* the factors of summary --by; NULL: all that vary */
-	const char *asked; /* the factors of compare --by; NULL: none */
+	factor_names variants; /* drill_names_variants */
+	const char *only;      /* the factors of summary --by; NULL: all that vary */
+	const char *asked;     /* the factors of compare --by; NULL: none */
 };
 
 static struct request request_of(const struct recording *recording, const char *asked,
@@ -17,6 +18,7 @@ static struct request request_of(const struct recording *recording, const char *
 {
 	return (struct request){.recording = recording,
 				.conditions = conditions,
+				.variants = drill_names_variants(&recording->model, conditions),
 				.only = recording->selection ? recording->selection->by : NULL,
 				.asked = asked};
 }
@@ -218,14 +220,12 @@ static bool are_same_names(const factor_names *a, const factor_names *b)
 
 static struct row_choice rows_of_variants(const struct request *request, struct err *err)
 {
-	const struct model *model = &request->recording->model;
-	factor_names stems = drill_names_stems(model),
-		     variants = drill_names_variants(model, request->conditions);
+	factor_names stems = drill_names_stems(&request->recording->model);
 	struct row_choice by_stem = rows_by_names(request, &stems, err), by_variant;
 
-	if (err->code || are_same_names(&stems, &variants))
+	if (err->code || are_same_names(&stems, &request->variants))
 		return by_stem;
-	by_variant = rows_by_names(request, &variants, err);
+	by_variant = rows_by_names(request, &request->variants, err);
 	/* A number that splits no row only repeats a size, a version or a setting. */
 	return by_variant.grouping->groups.n > by_stem.grouping->groups.n ? by_variant : by_stem;
 }
@@ -259,22 +259,60 @@ static enum answer_kind choose_kind(const struct request *request,
 	return ANSWER_OF_EACH_DRILL;
 }
 
+static struct row_choice choose_rows(const struct request *request, struct err *err)
+{
+	struct row_choice rows;
+
+	if (are_rows_given(request))
+		return rows_as_recorded(request, err);
+	rows = rows_of_variants(request, err);
+	if (err->code)
+		return rows;
+	rows.kind = choose_kind(request, &rows);
+	if (rows.kind == ANSWER_OF_EACH_DRILL)
+		return rows_of_each_drill(request, err);
+	if (rows.kind == ANSWER_OF_VARIANTS)
+		arrange_variants(request, &rows, err);
+	return rows;
+}
+
+static bool has_unnamed_upgrade(const struct request *request)
+{
+	const struct model *model = &request->recording->model;
+	const char *const *names = request->variants.v;
+
+	vec_for (a, &model->clusters)
+		for (const struct model_cluster *b = model->clusters.v; b < a; b++) {
+			if (a->study == b->study || !str_same(names[a->study], names[b->study]))
+				continue;
+			if (a->version && b->version && !str_same(a->version, b->version))
+				return true;
+		}
+	return false;
+}
+
+static bool is_routine(const struct request *request, const struct row_choice *rows)
+{
+	/* Two drills are usually one before a change and one after it. */
+	if (request->variants.n < 3)
+		return false;
+	vec_for (name, &request->variants)
+		if (!str_same(*name, request->variants.v[0]))
+			return false;
+	/* An upgrade also changes settings, which then are no variants. */
+	if (rows->kind == ANSWER_OF_EACH_DRILL || rows->has_unnamed_upgrade)
+		return true;
+	return !grouping_compares_clusters(rows->grouping);
+}
+
 struct row_choice answer_rows_choose(const struct recording *recording, const char *asked,
 				     const struct conditions *conditions, struct err *err)
 {
 	const struct request request = request_of(recording, asked, conditions);
-	struct row_choice rows;
+	struct row_choice rows = choose_rows(&request, err);
 
-	if (are_rows_given(&request))
-		return rows_as_recorded(&request, err);
-	rows = rows_of_variants(&request, err);
-	if (err->code)
-		return rows;
-	rows.kind = choose_kind(&request, &rows);
-	if (rows.kind == ANSWER_OF_EACH_DRILL)
-		return rows_of_each_drill(&request, err);
-	if (rows.kind == ANSWER_OF_VARIANTS)
-		arrange_variants(&request, &rows, err);
+	rows.has_unnamed_upgrade = has_unnamed_upgrade(&request);
+	rows.is_routine = is_routine(&request, &rows);
 	return rows;
 }
 

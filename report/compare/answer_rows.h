@@ -9,6 +9,7 @@
 
 struct row_choice {
 	enum answer_kind kind;
+	bool is_routine, has_unnamed_upgrade; /* as in struct answer */
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	struct grouping *grouping;
 	factor_names added; /* the factors of variants that no plan has */

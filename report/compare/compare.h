@@ -23,7 +23,8 @@
  *		The turns of one round of the schedule make a pair, in every drill that has both.
  *	drill	The set-ups ran in different drills. Two that follow each other make a pair, like
  *		turns. Without enough such rounds, their medians are compared for programs, but no
- *		difference is shown, because drills in a row share the drift of their machines.
+ *		difference is shown, because drills in a row share the drift of their machines. The
+ *		one exception is compare --since, which asks only whether the times have changed.
  *
  * Durations are the middles of their intervals. If a value is right-censored, there is no shift,
  * because some times are only known to be longer. Such values rank last; where all values are
@@ -126,6 +127,7 @@ struct compare_pair {
 	double after;	 /* share of pairs of trials in which that of b ran after that of a: 0.5 if
 			    interleaved, 0 or 1 if one after the other; NAN: not all of one drill */
 	size_t n_rounds; /* in which each group had a drill, if drills count */
+	bool is_over_time; /* as in struct comparisons */
 	/* Why the times cannot be compared (clocks.h). The pair then counts as COMPARE_TOO_FEW. */
 	const char *clock_conflict;
 	enum compare_verdict verdict;
@@ -158,6 +160,8 @@ bool compare_is_noop(const struct model *model, const struct group *group);
 struct comparisons {
 	const struct model *model;
 	const struct grouping *grouping;
+	bool is_over_time; /* Earlier drills are compared with later ones, so none need alternate.
+			    */
 	/* A flag for each factor of the grouping. Those not compared make the strata. */
 	bool *is_compared;
 	bool *is_joined;	      /* compared though not asked for */

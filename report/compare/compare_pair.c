@@ -335,6 +335,7 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 	pair.unit = layout.unit;
 	pair.is_over_rounds = layout.is_over_rounds;
 	pair.n_rounds = layout.n_drill_rounds;
+	pair.is_over_time = c->is_over_time;
 	pair.n_a = layout.a.n_units;
 	pair.n_b = layout.b.n_units;
 	describe_values(&a->trials, &b->trials, comparison, &pair.trials);

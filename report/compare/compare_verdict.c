@@ -64,7 +64,8 @@ size_t compare_n_units(const struct compare_pair *pair)
 
 bool compare_lacks_rounds(const struct compare_pair *pair)
 {
-	return pair->unit == COMPARE_DRILL && pair->n_rounds < COMPARE_UNITS_NEEDED;
+	return pair->unit == COMPARE_DRILL && !pair->is_over_time &&
+	       pair->n_rounds < COMPARE_UNITS_NEEDED;
 }
 
 bool compare_is_tested(const struct compare_pair *pair)

@@ -468,7 +468,7 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 				n++;
 				/* nearly all trials of one group ran after those of the other */
 				n_in_sequence += pair->after < 0.1 || pair->after > 0.9;
-				n_studies += compare_lacks_rounds(pair);
+				n_studies += pair->is_over_time || compare_lacks_rounds(pair);
 			}
 	if (n_in_sequence && n_studies)
 		when = "one after the other or at different times";

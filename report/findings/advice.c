@@ -1,6 +1,7 @@
 #include "report/findings/advice.h"
 #include "report/compare/compare_strata.h"
 #include "report/compare/compare_words.h"
+#include "report/findings/alternation.h"
 #include "report/findings/medians.h"
 #include "report/gate/gate.h"
 #include "report/out/phrase.h"
@@ -46,6 +47,15 @@ static const struct compare_pair *heaviest_pair(const struct comparisons *of, en
 	return best;
 }
 
+static bool has_tested_pair(const struct comparisons *of, enum metric metric)
+{
+	vec_for (comparison, &of->all)
+		vec_for (pair, &comparison->pairs)
+			if (comparison->metric == metric && weight_of(pair) == WEIGHT_NOT_SHOWN)
+				return true;
+	return false;
+}
+
 /* "0.23 s ", or "" if trials timed out. */
 static const char *amount_text(const struct compare_pair *pair)
 {
@@ -67,40 +77,20 @@ static void add_sentence(struct str *text, const char *sentence)
 
 /* ---- what to run next ---- */
 
-static size_t count_variants(const struct comparisons *of, const struct compare_pair *pair)
-{
-	size_t n = 0;
-
-	for (size_t g = 0; g < of->grouping->groups.n; g++)
-		n += of->strata[g] == of->strata[pair->a] &&
-		     !compare_is_noop(of->model, &of->grouping->groups.v[g]);
-	return n;
-}
-
 const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
 			 const struct compare_pair *pair, const char *what)
 {
-	size_t n_rounds = COMPARE_UNITS_NEEDED;
-	bool is_in_a_row;
-
-	if (weight_of(pair) != WEIGHT_UNTESTED || pair->verdict == COMPARE_UNKNOWN)
+	if (!pair || pair->verdict == COMPARE_UNKNOWN)
 		return NULL;
-	if (pair->clock_conflict)
+	if (pair->clock_conflict && answer_could_alternate(answer, pair))
 		return "To compare the times, repeat the older drills with this version of rejoin.";
-	if (pair->unit != COMPARE_DRILL)
-		return textf("More trials are needed to %s.", what);
-	if (answer->kind == ANSWER_OF_EACH_DRILL)
-		return textf("To %s, set a study.name for each variant. Then run %zu rounds with "
-			     "one drill of each, in random order.",
-			     what, n_rounds);
-	/* Any drills before and after a change make one round, so that is no start of a study. */
-	if (pair->n_rounds > 1 && compare_lacks_rounds(pair))
-		n_rounds -= pair->n_rounds;
-	is_in_a_row = pair->n_rounds < 2 && compare_n_units(pair) > 1;
-	return textf(
-		"%sTo %s, run %zu more drills: %s with one drill of each variant, in random order.",
-		is_in_a_row ? "The drills did not alternate. " : "", what,
-		n_rounds * count_variants(of, pair), phrase_count(n_rounds, "round", "rounds"));
+	if (pair->clock_conflict)
+		return NULL;
+	if (pair->unit == COMPARE_DRILL)
+		return alternation_advice(answer, of,
+					  weight_of(pair) == WEIGHT_UNTESTED ? pair : NULL, what);
+	return weight_of(pair) == WEIGHT_UNTESTED ? textf("More trials are needed to %s.", what)
+						  : NULL;
 }
 
 /* A difference between drills has a known cause only if nothing else differs. */
@@ -122,7 +112,9 @@ static void qualify_cause(const struct answer *answer, const struct compare_pair
 	else
 		str_add_list(text, causes.v, causes.n, causes.n);
 	str_add(text, ", so no single cause is known.");
-	advice->doubt = textf("To find the cause, compare two variants that differ in only one "
+	if (answer_could_alternate(answer, pair))
+		advice->doubt =
+			textf("To find the cause, compare two variants that differ in only one "
 			      "way: run %d rounds with one drill of each, in random order.",
 			      COMPARE_UNITS_NEEDED);
 }
@@ -188,6 +180,16 @@ static const char *failures_sentence(const struct comparisons *of, struct rankin
 			: NULL;
 }
 
+static size_t count_variants(const struct comparisons *of, const struct compare_pair *pair)
+{
+	size_t n = 0;
+
+	for (size_t g = 0; g < of->grouping->groups.n; g++)
+		n += of->strata[g] == of->strata[pair->a] &&
+		     !compare_is_noop(of->model, &of->grouping->groups.v[g]);
+	return n;
+}
+
 /* Names the faster level, with all that a reader must know before choosing it. */
 static void say_winner(const struct answer *answer, const struct comparisons *of, struct str *text,
 		       struct advice *advice)
@@ -238,6 +240,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 		add_sentence(&text, "These times show no significant difference.");
 	else if (weight_of(pair) == WEIGHT_SHOWN && !advice.pair)
 		add_sentence(&text, "The times differ, but neither is consistently shorter.");
+	else if (compare_lacks_rounds(pair) && has_tested_pair(of, answer->subject))
+		add_sentence(&text, "Those that alternated show no significant difference.");
 	add_sentence(&text, medians_of_copying(of));
 	advice.text = keep_str(&text);
 	return advice;

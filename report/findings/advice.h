@@ -22,7 +22,7 @@ struct advice {
 /* answer must be that of the recording. */
 struct advice advice_make(const struct recording *recording, const struct answer *answer);
 /* Says which drills or trials to run next. what is their purpose, such as "rule out chance".
- * Returns NULL if there is no pair, or if the pair has already been tested. */
+ * Returns NULL if there is no pair, or if nothing is left to test. */
 const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
 			 const struct compare_pair *pair, const char *what);
 

@@ -65,6 +65,9 @@ static const char *too_few_note(const struct answer *answer, const struct compar
 	const char *needs = textf("A comparison needs %d %s on each side", COMPARE_UNITS_NEEDED,
 				  compare_counted_name(pair));
 
+	if (compare_lacks_rounds(pair) && !answer_could_alternate(answer, pair))
+		return "These drills ran at different times, so they are not tested against each "
+		       "other.";
 	if (compare_lacks_rounds(pair))
 		return textf("%s, because drills in a row share the drift of their machines.",
 			     needs);

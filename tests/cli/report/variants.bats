@@ -142,6 +142,43 @@ assert "no significant difference" in summary.headline
 END
 }
 
+@test "routine drills stay a history across an upgrade, and only named versions get the advice to alternate" {
+    check << 'END'
+upgrade = "UPDATE cluster SET version = '8.19.1'"
+year = [drill() for _ in range(6)] + [drill(late_s=5, timeout="31s", sql=upgrade) for _ in range(6)]
+assert "Since 2026-01-01 07:00, the time without a stable master has been longer" in " ".join(rejoin("summary", *year).split())
+assert "Over time" in rejoin("summary", *year[:3])
+for files in year, year[:3], year[5:7]:
+    assert not re.search("round|alternat", rejoin("summary", *files, "--full"))
+assert "run 6 rounds" in Summary(*year[:2]).findings
+assert "run 12 more drills" in Summary(year[0], drill(name="next", sql=upgrade)).findings
+
+rejoin("merge", "year.sqlite", *year)
+since = ["compare", "year.sqlite", "--since", "2026-01-01T07:00Z", "--metric", "lasting"]
+assert json.loads(rejoin(*since, "--format", "json"))["comparisons"][0]["pairs"][0]["verdict"] == "shown"
+assert "ran at different times" in rejoin(*since)
+rejoin("merge", "a.sqlite", *year[:6])
+rejoin("merge", "b.sqlite", *year[6:])
+assert '"shown"' not in rejoin("compare", "a.sqlite", "b.sqlite", "--format", "json")
+
+# Upgrading rejoin hides no slowdown, and is not taken for a faster cluster.
+newer = [drill(late_s=3, sql="UPDATE session SET tool_version = '1.7.0'") for _ in range(4)]
+assert "has been longer" in " ".join(rejoin("summary", *year[:4], *newer).split())
+assert "The trend is not known" in rejoin("summary", *year[8:], *newer)
+assert "cannot be compared" not in lead(*year[:3], newer[0])
+END
+}
+
+@test "if only some variants did not alternate, they are named, and the other tests count" {
+    check << 'END'
+files = [drill(name=name) for other in ("alpha", "omega") for name in 3 * ["base", other, other, "base"]]
+summary = Summary(*files)
+assert summary.headline.endswith("Those that alternated show no significant difference.")
+assert 'did not alternate enough for a test: "alpha" with "omega". To compare these, run 12 more drills' in summary.findings
+assert 'did not alternate: "alpha" with "omega". To rule out chance, run 18 more' in Summary(*files[8:16]).findings
+END
+}
+
 @test "a setting is the cause only if nothing else differs" {
     check << 'END'
 rounds = [(drill(name="old", late_s=5, heap_mb=512), drill(name="new", timeout="5s", heap_mb=512), drill(name="large", timeout="5s", heap_mb=1024))

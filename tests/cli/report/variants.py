@@ -53,6 +53,13 @@ def rejoin(*words):
     return subprocess.run(["rejoin", *words], stdout=subprocess.PIPE, check=True, text=True).stdout
 
 
+def lead(*words):
+    """Returns the first paragraph of the summary."""
+    text = " ".join(rejoin("summary", *words).split("\n\n")[0].split())
+    print(text)
+    return text
+
+
 class Summary:
     def __init__(self, *words):
         summary = json.loads(rejoin("summary", *words, "--format", "json"))
