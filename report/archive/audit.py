@@ -884,14 +884,23 @@ def lines_of(readme: str, label: str) -> str:
     return " ".join(" ".join(re.findall(rf"^{label}  +(.*(?:\n +.*)*)", readme, re.MULTILINE | re.IGNORECASE)).split())
 
 
-def is_true_result(text: str, verdicts: List[str]) -> bool:
+def version_of(readme: str, studies: List[Study]) -> Tuple[int, ...]:
+    """Returns the version of rejoin that wrote the README. An archive is no older than the drills in it."""
+    texts = re.findall(r"^Made by rejoin\S* (\S+)", readme, re.MULTILINE)
+    texts += [session["tool_version"] for study in studies for session in study.record["session"]]
+    return max((tuple(map(int, re.findall("[0-9]{1,9}", text)[:3])) for text in texts), default=())
+
+
+def is_true_result(text: str, verdicts: List[str], made_by: Tuple[int, ...]) -> bool:
     """The result is that of the worst drill."""
     worst = worst_of(verdicts)
     claim = next((start for _, start in VERDICTS.values() if start and text.startswith(start)), "")
     if text.startswith("No trial has finished"):
         return VERDICTS[worst][1] != "Failed"
-    # A comparison in which one variant meets the objective only gives the verdict of each drill.
-    return claim == VERDICTS[worst][1] or (not claim and worst == "objective_missed" and "passed" in verdicts)
+    # 1.7.0 gave only the verdict of each drill if one had missed the objective and another had passed.
+    if made_by == (1, 7, 0) and not claim and worst == "objective_missed":
+        return "passed" in verdicts
+    return claim == VERDICTS[worst][1]
 
 
 def are_true_verdicts(text: str, verdicts: List[str]) -> bool:
@@ -918,14 +927,15 @@ def are_true_decisions(text: str, studies: List[Study]) -> bool:
 
 def false_claims(readme: str, studies: List[Study], verdicts: List[str]) -> Iterator[Tuple[str, str]]:
     """Yields the label and text of each line that disagrees with the recording, or is missing."""
-    versions = [session["tool_version"] for study in studies for session in study.record["session"]]
-    may_lack_lines = all(re.match(r"0\.|1\.[0-4]\.", version) for version in versions)  # They came with 1.5.0.
+    made_by = version_of(readme, studies)
+    may_lack_lines = made_by < (1, 5)
+    needs_each = len(studies) > 1 and made_by >= (1, 6)
     result, of_each, decisions = (lines_of(readme, label) for label in ("result", "verdict", "decision"))
     if may_lack_lines and not (result or of_each or decisions):
         return
-    if not is_true_result(result, verdicts):
+    if not is_true_result(result, verdicts, made_by):
         yield "result", result
-    elif of_each and not are_true_verdicts(of_each, verdicts):
+    elif (of_each or needs_each) and not are_true_verdicts(of_each, verdicts):
         yield "result", of_each
     if not are_true_decisions(decisions, studies):
         yield "decision", decisions

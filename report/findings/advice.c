@@ -160,26 +160,6 @@ static const struct compare_pair *opposite_pair(const struct comparisons *of, en
 	return best;
 }
 
-/* A rank test gives a rare failure little weight, and leaves out drills that are in no round. NULL:
- * the faster level has not failed, in any stratum. */
-static const char *failures_sentence(const struct comparisons *of, struct ranking ranking)
-{
-	const size_t places[] = {ranking.slower, ranking.faster};
-	size_t n_failed = 0, n_trials = 0;
-
-	for (size_t g = 0; g < of->grouping->groups.n; g++) {
-		const struct group *group = &of->grouping->groups.v[g];
-
-		if (!compare_has_same_levels(of, g, ranking.faster))
-			continue;
-		n_failed += group->n_censored + group->n_of[OUTCOME_DISTURBED];
-		n_trials += group->n_trials;
-	}
-	return n_failed ? textf("But %zu of %zu trials failed %s.", n_failed, n_trials,
-				compare_with(of, places, 2, 1))
-			: NULL;
-}
-
 static size_t count_variants(const struct comparisons *of, const struct compare_pair *pair)
 {
 	size_t n = 0;
@@ -198,7 +178,6 @@ static void say_winner(const struct answer *answer, const struct comparisons *of
 	const struct compare_pair *opposite = opposite_pair(of, answer->subject, ranking_of(pair));
 
 	add_sentence(text, faster_sentence(of, answer->subject, pair));
-	add_sentence(text, failures_sentence(of, ranking_of(pair)));
 	if (opposite)
 		add_sentence(text, faster_sentence(of, answer->subject, opposite));
 	qualify_cause(answer, pair, text, advice);
@@ -216,12 +195,12 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 
 	if (!medians)
 		return (struct advice){
-			.text = textf(
+			.comparison = textf(
 				"Fewer than two rows have a %s, so there is nothing to compare.",
 				phrase_metric(answer->subject))};
 	if (pair && pair->clock_conflict) {
-		advice.text = textf("The %s cannot be compared, because %s.",
-				    phrase_metric(answer->subject), pair->clock_conflict);
+		advice.comparison = textf("The %s cannot be compared, because %s.",
+					  phrase_metric(answer->subject), pair->clock_conflict);
 		advice.tells_of_clocks = answer_is_comparison(answer);
 		return advice;
 	}
@@ -243,7 +222,7 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 	else if (compare_lacks_rounds(pair) && has_tested_pair(of, answer->subject))
 		add_sentence(&text, "Those that alternated show no significant difference.");
 	add_sentence(&text, medians_of_copying(of));
-	advice.text = keep_str(&text);
+	advice.comparison = keep_str(&text);
 	return advice;
 }
 
@@ -388,15 +367,19 @@ static const char *cost_clause(const struct answer *answer, const struct compare
 		     compare_longer(pair) > 0 ? "longer" : "shorter", scope);
 }
 
-/* "3 or 4"; NULL: no size has this result. */
-static const char *sizes_text(const size_list *sizes, enum size_result result)
+static void say_lost_quorum(const size_list *sizes, struct str *text)
 {
-	struct str text = STR_INIT;
+	factor_names names = {0};
 
 	vec_for (size, sizes)
-		if (size->result == result)
-			str_addf(&text, "%s%" PRId64, text.n ? " or " : "", size->master_eligible);
-	return text.n ? keep_str(&text) : NULL;
+		if (size->result == SIZE_LOST_QUORUM)
+			keep_push(&names, textf("%" PRId64, size->master_eligible));
+	if (!names.n)
+		return;
+	str_add(text, " With ");
+	for (size_t i = 0; i + 1 < names.n; i++)
+		str_addf(text, "%s%s", names.v[i], i + 2 < names.n ? ", " : " or ");
+	str_addf(text, "%s master-eligible, the cluster lost quorum.", names.v[names.n - 1]);
 }
 
 static const char *count_word(int64_t n)
@@ -476,16 +459,11 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	advice.doubt =
 		advice_doubt(answer, answer->of.v, pair, "tell which cluster size is faster");
 	qualify_cause(answer, pair, &text, &advice);
-	if (sizes_text(sizes, SIZE_LOST_QUORUM))
-		str_addf(&text, " With %s master-eligible, the cluster lost quorum.",
-			 sizes_text(sizes, SIZE_LOST_QUORUM));
-	if (sizes_text(sizes, SIZE_FAILED))
-		str_addf(&text, " With %s master-eligible, the drill failed.",
-			 sizes_text(sizes, SIZE_FAILED));
+	say_lost_quorum(sizes, &text);
 	if (weight_of(pair) == WEIGHT_UNTESTED && !pair->clock_conflict &&
 	    (pair->apart || pair->unit == COMPARE_DRILL))
 		add_sentence(&text, medians_of_time(answer->of.v, answer->subject));
-	advice.text = keep_str(&text);
+	advice.comparison = keep_str(&text);
 	return advice;
 }
 
@@ -514,7 +492,7 @@ static bool compares_sizes(const struct comparisons *of)
 	return false;
 }
 
-struct advice advice_make(const struct recording *recording, const struct answer *answer)
+static struct advice advise_on_rows(const struct recording *recording, const struct answer *answer)
 {
 	const struct comparisons *of_setting = comparisons_of_setting(answer);
 	size_list sizes;
@@ -527,4 +505,18 @@ struct advice advice_make(const struct recording *recording, const struct answer
 		return advise_level(answer, answer->of.v);
 	sizes = sizes_of(recording, answer);
 	return advise_size(answer, &sizes);
+}
+
+struct advice advice_make(const struct recording *recording, const struct answer *answer,
+			  const struct verdicts *verdicts)
+{
+	struct advice advice = advise_on_rows(recording, answer);
+	const struct group *winner =
+		advice.pair ? &answer->grouping->groups.v[ranking_of(advice.pair).faster] : NULL;
+
+	advice.failures = failures_find(answer, verdicts, winner);
+	advice.text = advice.comparison;
+	if (advice.comparison && advice.failures.text)
+		advice.text = textf("%s %s", advice.comparison, advice.failures.text);
+	return advice;
 }

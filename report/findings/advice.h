@@ -5,12 +5,14 @@
 #ifndef REJOIN_REPORT_FINDINGS_ADVICE_H
 #define REJOIN_REPORT_FINDINGS_ADVICE_H
 
-#include "report/compare/answer.h"
+#include "report/findings/failures.h"
 
 struct advice {
 	/* "Use 3 master-eligible nodes. Use 5 to tolerate two failures at once; a failover then
 	 * takes 0.23 s longer." NULL: the answer has no rows. */
-	const char *text;
+	const char *comparison;
+	struct failures failures;
+	const char *text; /* the comparison, followed by the failures; NULL likewise */
 	/* What to run next; NULL: the trials have answered the question. */
 	const char *doubt;
 	VEC(const char *) notes; /* sentences that explain the advice */
@@ -19,8 +21,9 @@ struct advice {
 	bool tells_of_clocks; /* The text says that the trials were timed differently. */
 };
 
-/* answer must be that of the recording. */
-struct advice advice_make(const struct recording *recording, const struct answer *answer);
+/* answer and verdicts must be those of the recording. */
+struct advice advice_make(const struct recording *recording, const struct answer *answer,
+			  const struct verdicts *verdicts);
 /* Says which drills or trials to run next. what is their purpose, such as "rule out chance".
  * Returns NULL if there is no pair, or if nothing is left to test. */
 const char *advice_doubt(const struct answer *answer, const struct comparisons *of,

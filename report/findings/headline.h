@@ -8,5 +8,8 @@
 void headline_write(struct finding_writer *w);
 /* Whether the headline will give the longest time. The verdict must be among the findings. */
 bool headline_is_longest_time(const struct finding_writer *w);
+/* Whether the headline of a failure gives the comparison first, because the failure is its result.
+ */
+bool headline_begins_with_figures(const struct finding_writer *w);
 
 #endif

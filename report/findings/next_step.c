@@ -75,7 +75,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	else if (!o->n_missed && have_only_probes_failed(&o->gate))
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
 			       "Next, look at the searches, alerts and checks on the timeline:");
-	else if ((o->n_missed || o->gate.n_of[GATE_FAIL]) && !verdict_has_passing_variant(w))
+	else if ((o->n_missed || o->gate.n_of[GATE_FAIL]) && !w->to->advice.failures.are_cured)
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next, look at the slowest trials, address the cause, and repeat "
 			       "the drill.");

@@ -413,14 +413,15 @@ static bool may_have_failed(const struct model_probe *probe)
 }
 
 /* The trials in which a required probe did not pass. */
-struct failures {
+struct probe_failures {
 	int64_t last_trial_id;
 	size_t n_trials;
 	const struct model_probe *probe; /* NULL: none was found */
 	bool are_several;		 /* other probes failed too */
 };
 
-static void add_failure(struct failures *failures, const struct model *model, int64_t trial_id)
+static void add_failure(struct probe_failures *failures, const struct model *model,
+			int64_t trial_id)
 {
 	if (failures->n_trials && trial_id == failures->last_trial_id)
 		return;
@@ -436,7 +437,7 @@ static void add_failure(struct failures *failures, const struct model *model, in
 		}
 }
 
-static const char *failure_text(const struct failures *failures)
+static const char *failure_text(const struct probe_failures *failures)
 {
 	if (failures->are_several)
 		return "required probes did not pass";
@@ -452,7 +453,7 @@ static const char *failure_text(const struct failures *failures)
 
 const char *probes_failure_reason(const struct model *model)
 {
-	struct failures failures = {0};
+	struct probe_failures failures = {0};
 
 	vec_for (study, &model->studies)
 		vec_for (incident, &study->incident_list)

@@ -40,8 +40,9 @@ static void add_result(synopsis_lines *lines, const struct recording *recording)
 	struct findings findings = findings_make(recording);
 	struct open_items open_items = open_items_find(recording);
 
+	add_line(lines, "result", findings.worst_verdict);
 	vec_for (finding, &findings.all)
-		if (finding->kind == FINDING_VERDICT || finding->kind == FINDING_HEADLINE)
+		if (finding->kind == FINDING_HEADLINE)
 			add_line(lines, "result", finding->text);
 	for (size_t i = 0; i < model->studies.n && model->studies.n > 1; i++)
 		add_study_line(lines, model, i, "verdict",

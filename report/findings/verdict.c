@@ -14,6 +14,7 @@ struct judge {
 	enum purpose purpose;
 	struct gate checks; /* the requirements come first */
 	enum verdict *of_study, *of_arm;
+	enum verdict_cause *cause_of_arm;
 };
 
 /* ---- checks ---- */
@@ -34,18 +35,27 @@ static void lower_verdict(struct judge *judge, size_t study, enum verdict verdic
 		judge->of_study[study] = verdict;
 }
 
-static void lower_arm(struct judge *judge, size_t arm, enum verdict verdict)
+static void note_cause(struct judge *judge, size_t arm, enum verdict_cause cause)
 {
+	if (cause < judge->cause_of_arm[arm])
+		judge->cause_of_arm[arm] = cause;
+}
+
+static void lower_arm(struct judge *judge, size_t arm, enum verdict verdict,
+		      enum verdict_cause cause)
+{
+	note_cause(judge, arm, cause);
 	if (verdict < judge->of_arm[arm])
 		judge->of_arm[arm] = verdict;
 }
 
 /* For what concerns the whole drill. */
-static void lower_all_arms(struct judge *judge, size_t study, enum verdict verdict)
+static void lower_all_arms(struct judge *judge, size_t study, enum verdict verdict,
+			   enum verdict_cause cause)
 {
 	for (size_t arm = 0; arm < judge->model->arms.n; arm++)
 		if (judge->model->arms.v[arm].study == study)
-			lower_arm(judge, arm, verdict);
+			lower_arm(judge, arm, verdict, cause);
 }
 
 static enum gate_verdict gate_verdict_of(const struct judge *judge, size_t study,
@@ -115,6 +125,14 @@ static enum verdict verdict_of_unmet(const struct gate_result *result)
 	return VERDICT_OBJECTIVE_MISSED;
 }
 
+static enum verdict_cause cause_of_unmet(const struct gate_result *result)
+{
+	if (result->verdict == GATE_UNDECIDED)
+		return CAUSE_NONE;
+	return verdict_of_unmet(result) == VERDICT_INCONCLUSIVE ? CAUSE_NOT_MEASURED
+								: CAUSE_REQUIREMENT;
+}
+
 static void check_requirements(struct judge *judge, size_t study)
 {
 	vec_for (result, &judge->checks.results) {
@@ -122,10 +140,12 @@ static void check_requirements(struct judge *judge, size_t study)
 			continue;
 		lower_verdict(judge, study, verdict_of_unmet(result));
 		if (result->group == GATE_NO_GROUP)
-			lower_all_arms(judge, study, verdict_of_unmet(result));
+			lower_all_arms(judge, study, verdict_of_unmet(result),
+				       cause_of_unmet(result));
 		else
 			vec_for (arm, &judge->grouping->groups.v[result->group].arms)
-				lower_arm(judge, *arm, verdict_of_unmet(result));
+				lower_arm(judge, *arm, verdict_of_unmet(result),
+					  cause_of_unmet(result));
 	}
 }
 
@@ -162,7 +182,7 @@ static void check_untimed_objective(struct judge *judge, size_t study, struct ch
 		check.reason = "no trial had a failover that could miss it";
 	} else {
 		check.verdict = VERDICT_UNDECIDED;
-		lower_all_arms(judge, study, check.verdict);
+		lower_all_arms(judge, study, check.verdict, CAUSE_NONE);
 	}
 	add_check(judge, study, check);
 }
@@ -185,7 +205,8 @@ static void check_objective(struct judge *judge, size_t study)
 		if (trial->study == study)
 			study_count_rto(judge->model, trial, &own);
 		if (own.kept < own.n)
-			lower_arm(judge, trial->arm, verdict_of_rto(own));
+			lower_arm(judge, trial->arm, verdict_of_rto(own),
+				  own.missed ? CAUSE_RTO : CAUSE_NONE);
 	}
 	result->n = counts.n;
 	result->hi = (double)(counts.n - counts.kept);
@@ -236,6 +257,19 @@ static enum verdict verdict_of_failure(const struct model_trial *trial, enum fai
 		       : VERDICT_CLUSTER_FAILED;
 }
 
+static enum verdict_cause cause_of_failure(const struct model *model,
+					   const struct model_trial *trial, enum fail_cause cause)
+{
+	if (cause == FAILED_LOST_WRITES)
+		return CAUSE_LOST_WRITES;
+	if (outcome_is_inconclusive(trial->outcome))
+		return CAUSE_NOT_MEASURED;
+	if (!outcome_is_measured(trial->outcome))
+		return CAUSE_UNPLANNED;
+	return fault_by_name(model->arms.v[trial->arm].fault) == FAULT_LOGGED ? CAUSE_NO_END_IN_LOGS
+									      : CAUSE_NOT_RECOVERED;
+}
+
 /* Adds a check if any trial has failed for this cause, and names the first of the worst. */
 static void check_trials(struct judge *judge, size_t study, enum fail_cause cause, const char *text)
 {
@@ -245,14 +279,17 @@ static void check_trials(struct judge *judge, size_t study, enum fail_cause caus
 	vec_for (trial, &judge->model->trials) {
 		if (trial->study != study || !(trial->failed & 1U << cause))
 			continue;
-		if (is_left_to_requirement(judge, trial, cause))
+		if (is_left_to_requirement(judge, trial, cause)) {
+			note_cause(judge, trial->arm, CAUSE_ALLOWED_FAILURE);
 			continue;
+		}
 		/* Such a trial is an open item. */
 		if (cause == FAILED_OUTCOME &&
 		    trial->failed & (1U << FAILED_LEFT_WORSE | 1U << FAILED_UNPLANNED))
 			continue;
 		check.n++;
-		lower_arm(judge, trial->arm, verdict_of_failure(trial, cause));
+		lower_arm(judge, trial->arm, verdict_of_failure(trial, cause),
+			  cause_of_failure(judge->model, trial, cause));
 		if (verdict_of_failure(trial, cause) < check.verdict) {
 			check.verdict = verdict_of_failure(trial, cause);
 			worst = trial;
@@ -272,26 +309,27 @@ static void check_trials(struct judge *judge, size_t study, enum fail_cause caus
 
 static void check_open_item(struct judge *judge, const struct open_item *item)
 {
-	static const struct check checks[N_OPEN_ITEM_KINDS] = {
-		[OPEN_ITEM_LEFT] = {.text = "no node left down", .verdict = VERDICT_NODE_LEFT_DOWN},
-		[OPEN_ITEM_WORSE] = {.text = "cluster left as it was",
-				     .verdict = VERDICT_CLUSTER_FAILED},
-		[OPEN_ITEM_UNPLANNED] = {.text = "nothing unplanned",
-					 .verdict = VERDICT_CLUSTER_FAILED},
-		[OPEN_ITEM_PROBE] = {.text = "required probes pass",
-				     .verdict = VERDICT_OBJECTIVE_MISSED},
-		[OPEN_ITEM_REJECTED] = {.text = "not rejected", .verdict = VERDICT_REJECTED},
-		[OPEN_ITEM_MISSING] = {.text = "all planned trials",
-				       .verdict = VERDICT_NOT_FINISHED},
-		[OPEN_ITEM_UNSEALED] = {.text = "no study without a seal",
-					.verdict = VERDICT_UNDECIDED},
+	static const struct {
+		const char *text;
+		enum verdict verdict;
+		enum verdict_cause cause;
+	} rows[N_OPEN_ITEM_KINDS] = {
+		[OPEN_ITEM_LEFT] = {"no node left down", VERDICT_NODE_LEFT_DOWN, CAUSE_NODE_LEFT},
+		[OPEN_ITEM_WORSE] = {"cluster left as it was", VERDICT_CLUSTER_FAILED,
+				     CAUSE_LEFT_WORSE},
+		[OPEN_ITEM_UNPLANNED] = {"nothing unplanned", VERDICT_CLUSTER_FAILED,
+					 CAUSE_UNPLANNED},
+		[OPEN_ITEM_PROBE] = {"required probes pass", VERDICT_OBJECTIVE_MISSED, CAUSE_PROBE},
+		[OPEN_ITEM_REJECTED] = {"not rejected", VERDICT_REJECTED, CAUSE_REJECTED},
+		[OPEN_ITEM_MISSING] = {"all planned trials", VERDICT_NOT_FINISHED, CAUSE_NONE},
+		[OPEN_ITEM_UNSEALED] = {"no study without a seal", VERDICT_UNDECIDED, CAUSE_NONE},
 	};
-	struct check check = checks[item->kind];
+	struct check check = {
+		.text = rows[item->kind].text, .verdict = rows[item->kind].verdict, .n = item->n};
 
-	check.n = item->n;
 	check.reason = item->next ? textf("%s; next: %s", item->text, item->next) : item->text;
 	add_check(judge, item->study, check);
-	lower_all_arms(judge, item->study, check.verdict);
+	lower_all_arms(judge, item->study, check.verdict, rows[item->kind].cause);
 }
 
 /* ---- a drill ---- */
@@ -330,7 +368,7 @@ static void check_has_trials(struct judge *judge, size_t study)
 	check.n = about_count(judge->model, study, false).n_run;
 	if (!check.n) {
 		check.verdict = VERDICT_UNDECIDED;
-		lower_all_arms(judge, study, check.verdict);
+		lower_all_arms(judge, study, check.verdict, CAUSE_NONE);
 	}
 	add_check(judge, study, check)->n = check.n;
 }
@@ -360,10 +398,13 @@ static struct judge judge_all(const struct recording *recording, enum purpose pu
 
 	judge.of_study = keep_alloc((model->studies.n + 1) * sizeof *judge.of_study);
 	judge.of_arm = keep_alloc((model->arms.n + 1) * sizeof *judge.of_arm);
+	judge.cause_of_arm = keep_alloc((model->arms.n + 1) * sizeof *judge.cause_of_arm);
 	for (size_t study = 0; study < model->studies.n; study++)
 		judge.of_study[study] = best_verdict(model, study);
-	for (size_t arm = 0; arm < model->arms.n; arm++)
+	for (size_t arm = 0; arm < model->arms.n; arm++) {
 		judge.of_arm[arm] = judge.of_study[model->arms.v[arm].study];
+		judge.cause_of_arm[arm] = CAUSE_NONE;
+	}
 	vec_for (result, &requirements->results) {
 		keep_push(&judge.checks.results, *result);
 		judge.checks.n_of[result->verdict]++;
@@ -385,11 +426,12 @@ struct verdicts verdicts_make(const struct recording *recording)
 
 	verdicts.of_study = judge.of_study;
 	verdicts.of_arm = judge.of_arm;
+	verdicts.cause_of_arm = judge.cause_of_arm;
 	for (size_t study = 0; study < n_studies; study++) {
 		/* A recording that was changed has not passed, whatever its rows say. */
 		if (is_changed && !recording->model.studies.v[study].has_intact_file) {
 			lower_verdict(&judge, study, VERDICT_NOT_VERIFIED);
-			lower_all_arms(&judge, study, VERDICT_NOT_VERIFIED);
+			lower_all_arms(&judge, study, VERDICT_NOT_VERIFIED, CAUSE_NONE);
 		}
 		if (study == 0 || judge.of_study[study] < verdicts.worst)
 			verdicts.worst = judge.of_study[study];

@@ -10,10 +10,28 @@
 #include "report/gate/gate.h"
 #include "schema/types/verdict.h"
 
+/* What went wrong with an arm. The worst comes first. */
+enum verdict_cause {
+	CAUSE_LOST_WRITES,
+	CAUSE_NOT_RECOVERED,
+	CAUSE_NO_END_IN_LOGS,
+	CAUSE_LEFT_WORSE,
+	CAUSE_UNPLANNED,
+	CAUSE_NODE_LEFT,
+	CAUSE_RTO,
+	CAUSE_REQUIREMENT,
+	CAUSE_PROBE,
+	CAUSE_REJECTED,
+	CAUSE_NOT_MEASURED,
+	CAUSE_ALLOWED_FAILURE, /* A requirement such as failed<=1 lets the arm pass. */
+	CAUSE_NONE,
+};
+
 struct verdicts {
 	enum verdict *of_study; /* one for each of model.studies */
 	enum verdict *of_arm; /* The same, but other arms' trials and requirements do not count. */
-	enum verdict worst;   /* VERDICT_NOT_FINISHED if there is no study */
+	enum verdict_cause *cause_of_arm;
+	enum verdict worst;	  /* VERDICT_NOT_FINISHED if there is no study */
 	struct gate requirements; /* the results of study.require */
 };
 

@@ -1,5 +1,5 @@
 /* Puts the verdict into words: its state for the headline, and the finding that says why. */
-#include "report/findings/writer.h"
+#include "report/findings/headline.h"
 #include <inttypes.h>
 
 /* ---- why it has failed ---- */
@@ -71,6 +71,9 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 	/* Otherwise, it has only counted trials that rejoin could not measure. */
 	if (o->gate.n_of[GATE_FAIL] && verdict_is_failure(w->to->verdicts.worst))
 		add_reason(&reasons, "a requirement was not met");
+	/* Inconclusive would not say that gate fails. */
+	if (w->open_items.n_of[OPEN_ITEM_REJECTED] && !verdict_is_failure(w->to->verdicts.worst))
+		add_reason(&reasons, "a result was rejected");
 	return reasons;
 }
 
@@ -232,33 +235,28 @@ static void say_who_has(struct finding_writer *w, enum verdict verdict)
 		 verdict_rows[verdict].words);
 }
 
-bool verdict_has_passing_variant(const struct finding_writer *w)
+/* The headline and the table say which variants have failed, so the report needs no verdict on all.
+ */
+static void say_cured(struct finding_writer *w, const struct outcomes *o, struct finding *finding)
 {
-	const struct verdicts *verdicts = &w->to->verdicts;
-	mem_auto bool *has_unpassed_row = mem_alloc(w->model->studies.n + 1);
-
-	if (verdicts->worst != VERDICT_OBJECTIVE_MISSED || !answer_is_comparison(&w->to->answer))
-		return false;
-	vec_for (row, &w->to->answer.rows)
-		vec_for (study, &row->group->studies)
-			has_unpassed_row[*study] |=
-				verdicts_of_group(verdicts, row->group) != VERDICT_PASSED;
-	for (size_t study = 0; study < w->model->studies.n; study++)
-		if (verdicts->of_study[study] == VERDICT_PASSED && !has_unpassed_row[study])
-			return true;
-	return false;
+	w->to->headline =
+		(struct headline){.sentence = phrase_upper_first(recovered_sentence(w, o))};
+	finding->severity = FINDING_FACT;
+	finding->text = w->to->headline.sentence;
 }
 
 void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 {
-	if (verdict_has_passing_variant(w)) {
-		w->to->headline.sentence = phrase_upper_first(recovered_sentence(w, o));
-		add_fact(w, FINDING_VERDICT, "%s", w->to->headline.sentence);
-	} else if (o->n || verdict_is_trouble(w->to->verdicts.worst)) {
+	struct finding *finding;
+
+	if (o->n || verdict_is_trouble(w->to->verdicts.worst))
 		say_verdict(w, o);
-	} else {
+	else
 		say_no_trial(w);
-	}
+	finding = &w->to->all.v[w->to->all.n - 1];
+	w->to->worst_verdict = finding->text;
+	if (w->to->advice.failures.are_cured && headline_begins_with_figures(w))
+		say_cured(w, o, finding);
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
 		say_who_has(w, verdict);
 }

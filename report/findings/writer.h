@@ -62,10 +62,6 @@ void limits_add_findings(struct finding_writer *w);
 
 /* ---- verdict_words.c ------------------------------------------------------------------------- */
 
-/* Whether drills are compared, of which some have only missed the objective, while another variant
- * has met it in all its rows. That is the result of the study, and no failure to act on. */
-bool verdict_has_passing_variant(const struct finding_writer *w);
-
 /* Adds the findings, and sets state, tone and sentence of the headline. */
 void verdict_add_findings(struct finding_writer *w, const struct outcomes *o);
 

@@ -111,7 +111,7 @@ int report_result(const char *path, const char *uuid, size_t columns,
 	*ret_summary = (struct verdict_summary){
 		.verdict = findings.verdicts.worst,
 		.details = keep_str(&details),
-		.sentence = findings_verdict_text(&findings),
+		.sentence = findings.worst_verdict,
 		.has_other_drills = recording.model.studies.n > 1,
 	};
 	for (size_t i = 0; i < recording.model.studies.n; i++)

@@ -89,14 +89,19 @@ pack() { (cd unpacked && cut -c67- SHA256SUMS | xargs sha256sum > ../sums && mv 
     [ "${lines[-1]}" = "PARTLY VERIFIED: only 'rejoin verify' can judge all requirements." ]
 }
 
-@test "the README of a comparison in which one variant passes is not called changed" {
-    for variant in 'before study.rto=100ms' 'after study.rto=30s'; do
-        printf '$ cluster\n$ run study.name=%s\n$ sql VACUUM INTO %s\n' "$variant" "'$PWD/${variant% *}.sqlite'" |
-            simulate --script
-    done
-    rejoin merge both.sqlite before.sqlite after.sqlite
-    rejoin archive both.sqlite
-    audit 0 VERIFIED both.tar.gz "$(latest both.sqlite)"
+@test "the README of several drills must give the worst verdict, unless 1.7.0 wrote it, and that of each drill" {
+    tar -xf "$root/tests/released/1.7.0.kinds.tar.xz"
+    rejoin archive kinds/merged.sqlite -o both.tar.gz
+    hashes=$(latest kinds/merged.sqlite)
+    audit 0 VERIFIED both.tar.gz "$hashes"
+    mkdir both
+    tar -xf both.tar.gz -C both --strip-components 1
+    sed -i 's/^result    Failed.*/result    All 6 trials recovered, and every node came back./' both/README.txt
+    audit 4 'README.txt gives another result' both "$hashes"
+    sed -i 's/^Made by .*/Made by rejoin-report 1.7.0./' both/README.txt
+    audit 0 VERIFIED both "$hashes"
+    sed -i '/^verdict/,+1d' both/README.txt
+    audit 4 'README.txt gives no result' both "$hashes"
 }
 
 @test "the hash of a sign-off proves nothing once the rows give another head" {

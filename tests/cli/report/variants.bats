@@ -124,7 +124,9 @@ assert "To rule out" not in summary.findings
 rejoin("merge", "all.sqlite", *files)
 assert "in force: " not in rejoin("compare", "all.sqlite")
 failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
-assert "than with 30s. But 1 of 21 trials failed with 5s." in Summary(*files, failed).headline
+assert lead(*files, failed).endswith('with 30s. "cluster.publish.timeout 5s" failed, because the cluster did not recover.')
+sheet = first_sheet(*files, drill(name="5s", timeout="5s", late_s=50))
+assert sheet[2] == '"cluster.publish.timeout 5s" missed the RTO.' and sheet[3].startswith("Failed")
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
@@ -210,15 +212,32 @@ END
 before, after = drill(name="before", late_s=50), drill(name="after", timeout="5s")
 sheet = first_sheet(before, after)
 assert re.fullmatch(r"Median .*: 5[\d.]+ s before, [\d.]+ s after \(one drill each\)\.", sheet[1])
+assert sheet[2] == '"before" missed the RTO.'
 assert [row.split(" | ")[:2] for row in sheet if re.search("Failed|Passed", row)] == [["before", "Failed (objective)"], ["after", "Passed"]]
 assert sum(row.count("10 s:") for row in sheet) == 1 and not any("address the cause" in row for row in sheet)
 
 sheet = first_sheet(before, drill(name="after", late_s=40))
-assert sheet[1].startswith("Median") and sheet[2].startswith("Failed") and any("address the cause" in row for row in sheet)
-assert "was left stopped" in first_sheet(before, drill(name="after", options=["--state", "killed"]))[1]
+assert sheet[1].startswith("Median") and sheet[3].startswith("Failed") and any("address the cause" in row for row in sheet)
+assert first_sheet(after, drill(name="later", late_s=40))[3].startswith("Failed")
+assert re.search('was left stopped.*"before" missed the RTO', first_sheet(before, drill(name="after", options=["--state", "killed"]))[1])
 sqlite3.connect(before).executescript("UPDATE study SET approver = 'somebody else'")
 assert "does not match its seal" in first_sheet(before, after)[0]
 END
+}
+
+@test "routine drills lead with their failures: the worst and newest are named, and the rest are counted" {
+    check << 'END'
+upgrade = "UPDATE cluster SET version = '8.19.1'"
+files = [drill("q1", late_s=50), drill("q2"), drill("q3", sql=upgrade)]
+assert lead(*files).startswith('Drill "q1" missed the RTO') and first_sheet(*files)[2].startswith("Failed")
+files += [drill(f"m{i}", late_s=50) for i in range(5)] + [drill("last", options=["--censored", "1"])]
+assert lead(*files) == 'Drill "last" failed, because the cluster did not recover. Drills "m4", "m3", "m2" and 3 more missed the RTO'
+assert lead(*files[3:8]) == "All 5 drills missed the RTO"
+END
+}
+
+@test "no report hides a failure, in random mixes of drills" {
+    python -B "$BATS_TEST_DIRNAME/mixes.py" 1 16
 }
 
 @test "opposite effects of two faults are both in the headline" {
@@ -233,7 +252,7 @@ END
     check << 'END'
 files = [drill(name=name, options=["--faults", "stop,kill"], sql=slow("kill")) for name in ("before", "after")]
 assert [row["verdict"] for row in Summary(*files).rows] == 2 * ["passed"] + 2 * ["objective_missed"]
-assert first_sheet(*files)[2].startswith("Failed")
+assert lead(*files).endswith('"kill, after" and "kill, before" missed the RTO.') and first_sheet(*files)[3].startswith("Failed")
 END
 }
 

@@ -38,6 +38,8 @@ static void add_trial(struct model *model, size_t arm, const struct set_up *set_
 		set_value(model, trial, METRIC_REDUNDANCY, set_up->green_s + noise_s);
 	if (round == 1 && set_up->first_trial == LOSES_QUORUM)
 		set_value(model, trial, METRIC_RECOVERY, 5);
+	if (times_out)
+		trial->failed = 1U << FAILED_OUTCOME;
 	if (round == 1 && set_up->first_trial == LOSES_WRITES)
 		trial->failed = 1U << FAILED_LOST_WRITES;
 	if (set_up->documents) {
@@ -75,13 +77,14 @@ static struct answer answer_of(struct recording *recording)
 	assert_int_equal(grouping_make(&recording->model, NULL, false, &recording->grouping, &err),
 			 0);
 	return answer_make(recording);
+	struct verdicts verdicts = verdicts_make(recording);
 }
 
 static struct advice advice_of(struct recording *recording)
 {
 	struct answer answer = answer_of(recording);
 
-	return advice_make(recording, &answer);
+	return advice_make(recording, &answer, &verdicts);
 }
 
 static struct recording *study_of(const struct set_up *set_ups, size_t n, int n_rounds)
@@ -126,7 +129,7 @@ static void the_smallest_size_of_each_tolerance(void **state)
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 4, .failover_s = 1})),
 		"No cluster size can be recommended based on this drill. " NO_GAIN
-		". With 3 master-eligible, the drill failed.");
+		". \"3 master-eligible\" failed, because the cluster did not recover.");
 }
 
 static void no_size_that_failed(void **state)
@@ -135,11 +138,13 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1})),
-		"Use 5 master-eligible nodes. With 3 master-eligible, the drill failed.");
+		"Use 5 master-eligible nodes. \"3 master-eligible\" failed, because the cluster "
+		"did not recover.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1},
 				    {.size = 5, .failover_s = 1, .first_trial = LOSES_WRITES})),
-		"Use 3 master-eligible nodes. With 5 master-eligible, the drill failed.");
+		"Use 3 master-eligible nodes. \"5 master-eligible\" failed, because acknowledged "
+		"writes were lost.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = LOSES_QUORUM},
 				    {.size = 4, .failover_s = 1, .first_trial = LOSES_QUORUM},
@@ -150,14 +155,12 @@ static void no_size_that_failed(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 3, .failover_s = 1, .first_trial = TIMES_OUT},
 				    {.size = 5, .failover_s = 1, .first_trial = TIMES_OUT})),
-		"No cluster size can be recommended based on this drill. With 3 or 5 "
-		"master-eligible, the drill failed.");
+		"No cluster size can be recommended based on this drill. The drill failed, because "
+		"the cluster did not recover.");
 }
 
 static void no_size_that_missed_what_the_plan_asks(void **state)
 {
-	static const char without_5[] =
-		"Use 3 master-eligible nodes. With 5 master-eligible, the drill failed.";
 	struct recording *recording = study_of(
 		SET_UPS({.size = 3, .failover_s = 1}, {.size = 5, .failover_s = 3}), N_ROUNDS);
 	struct study_record *record = &recording->model.studies.v[0].record;
@@ -165,11 +168,15 @@ static void no_size_that_missed_what_the_plan_asks(void **state)
 	(void)state;
 	record->rto_of = METRIC_USABLE;
 	record->rto_us = 2000000;
-	assert_string_equal(advice_of(recording).text, without_5);
+	assert_string_equal(advice_of(recording).text,
+			    "Use 3 master-eligible nodes. \"5 master-eligible\" missed the RTO.");
 	record->rto_us = 4000000;
-	assert_string_not_equal(advice_of(recording).text, without_5);
+	assert_null(advice_of(recording).failures.text);
+	assert_non_null(strstr(advice_of(recording).text, "Use 5 "));
 	keep_push(&record->require, "failover.max<2s");
-	assert_string_equal(advice_of(recording).text, without_5);
+	assert_string_equal(
+		advice_of(recording).text,
+		"Use 3 master-eligible nodes. \"5 master-eligible\" did not meet a requirement.");
 }
 
 static void few_trials_give_no_cost(void **state)

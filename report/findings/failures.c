@@ -1,0 +1,189 @@
+#include "report/findings/failures.h"
+#include "report/out/phrase.h"
+#include <string.h>
+
+enum { MAX_NAMES = 4, MAX_SENTENCES = 3 };
+
+static const struct {
+	const char *of_one;
+	const char *of_several; /* NULL: the same */
+} predicates[CAUSE_NONE] = {
+	[CAUSE_LOST_WRITES] = {"failed, because acknowledged writes were lost", NULL},
+	[CAUSE_NOT_RECOVERED] = {"failed, because the cluster did not recover", NULL},
+	[CAUSE_NO_END_IN_LOGS] = {"failed, because an outage has no recorded end in the logs",
+				  NULL},
+	[CAUSE_LEFT_WORSE] = {"failed, because the cluster was not left as it was", NULL},
+	[CAUSE_UNPLANNED] = {"failed, because a trial did not go as planned", NULL},
+	[CAUSE_NODE_LEFT] = {"failed, because the cluster was not restored", NULL},
+	[CAUSE_RTO] = {"missed the RTO", NULL},
+	[CAUSE_REQUIREMENT] = {"did not meet a requirement", NULL},
+	[CAUSE_PROBE] = {"failed a required probe", NULL},
+	[CAUSE_REJECTED] = {"was rejected", "were rejected"},
+	[CAUSE_NOT_MEASURED] = {"is inconclusive, because a trial could not be measured",
+				"are inconclusive, because trials could not be measured"},
+	[CAUSE_ALLOWED_FAILURE] = {"had failed trials, which the plan allows", NULL},
+};
+
+/* ---- the rows or drills ---- */
+
+struct result {
+	const char *name;
+	enum verdict_cause cause;
+	int64_t priority; /* The highest are named first. */
+};
+
+struct results {
+	VEC(struct result) all;
+	bool are_rows, are_of_one_drill;
+};
+
+static void add_arm(struct result *result, const struct verdicts *verdicts, size_t arm)
+{
+	if (verdicts->cause_of_arm[arm] < result->cause)
+		result->cause = verdicts->cause_of_arm[arm];
+}
+
+/* Control trials have no row in the first table, but they can fail too. */
+static void list_rows(const struct answer *answer, const struct verdicts *verdicts,
+		      const struct group *winner, struct results *ret)
+{
+	vec_for (group, &answer->grouping->groups) {
+		struct result row = {group_label(answer->grouping, group, answer->of.v[0].varies),
+				     CAUSE_NONE, group == winner};
+
+		vec_for (arm, &group->arms)
+			add_arm(&row, verdicts, *arm);
+		keep_push(&ret->all, row);
+	}
+}
+
+/* The newest drill matters most. */
+static void list_drills(const struct model *model, const struct verdicts *verdicts,
+			struct results *ret)
+{
+	for (size_t i = 0; i < model->studies.n; i++) {
+		struct result drill = {model->studies.v[i].title, CAUSE_NONE,
+				       model->studies.v[i].created_utc_us};
+
+		for (size_t arm = 0; arm < model->arms.n; arm++)
+			if (model->arms.v[arm].study == i)
+				add_arm(&drill, verdicts, arm);
+		/* That only matters to somebody who chooses between rows. */
+		if (drill.cause == CAUSE_ALLOWED_FAILURE)
+			drill.cause = CAUSE_NONE;
+		keep_push(&ret->all, drill);
+	}
+}
+
+static int by_priority(const void *a, const void *b)
+{
+	const struct result *x = a, *y = b;
+
+	if (x->priority != y->priority)
+		return x->priority > y->priority ? -1 : 1;
+	return strverscmp(x->name, y->name);
+}
+
+/* ---- the sentences ---- */
+
+static factor_names names_with(const struct results *results, enum verdict_cause cause)
+{
+	factor_names names = {0};
+
+	vec_for (result, &results->all)
+		if (result->cause == cause)
+			keep_push(&names, textf("\"%s\"", result->name));
+	return names;
+}
+
+static const char *noun_of(const struct results *results, size_t n)
+{
+	return textf("%s%s", results->are_rows ? "set-up" : "drill", plural(n));
+}
+
+static void add_sentence(struct str *text, const struct results *results, const factor_names *names,
+			 enum verdict_cause cause)
+{
+	bool is_plural = names->n > 1 && predicates[cause].of_several;
+
+	str_add(text, text->n ? " " : "");
+	if (names->n == results->all.n && results->are_of_one_drill) {
+		str_add(text, "The drill");
+		is_plural = false;
+	} else if (names->n == results->all.n && names->n > MAX_NAMES) {
+		str_addf(text, "All %zu %s", names->n, noun_of(results, names->n));
+	} else {
+		if (!results->are_rows)
+			str_addf(text, "Drill%s ", plural(names->n));
+		str_add_list(text, names->v, names->n, MAX_NAMES);
+	}
+	str_addf(text, " %s.", is_plural ? predicates[cause].of_several : predicates[cause].of_one);
+}
+
+static struct failures describe_results(const struct results *results)
+{
+	struct failures failures = {0};
+	struct str text = STR_INIT;
+	size_t n_sentences = 0, n_more = 0;
+
+	for (enum verdict_cause cause = 0; cause < CAUSE_NONE; cause++) {
+		factor_names names = names_with(results, cause);
+
+		if (!names.n)
+			continue;
+		failures.is_of_all = names.n == results->all.n;
+		if (n_sentences++ < MAX_SENTENCES)
+			add_sentence(&text, results, &names, cause);
+		else if (cause != CAUSE_ALLOWED_FAILURE)
+			n_more += names.n;
+	}
+	if (n_more)
+		str_addf(&text, " %zu more %s did not pass.", n_more, noun_of(results, n_more));
+	failures.text = text.n ? keep_str(&text) : NULL;
+	return failures;
+}
+
+/* ---- a cure ---- */
+
+static bool are_cured(const struct answer *answer, const struct verdicts *verdicts,
+		      const struct group *winner)
+{
+	const struct model *model = answer->model;
+	mem_auto bool *has_unpassed_row = mem_alloc(model->studies.n + 1);
+	int64_t newest_unpassed_us = INT64_MIN; /* when such a row had its first drill */
+
+	if (verdicts->worst != VERDICT_OBJECTIVE_MISSED)
+		return false;
+	vec_for (row, &answer->rows) {
+		if (verdicts_of_group(verdicts, row->group) == VERDICT_PASSED)
+			continue;
+		if (row->group == winner)
+			return false;
+		vec_for (study, &row->group->studies)
+			has_unpassed_row[*study] = true;
+		if (group_first_utc_us(model, row->group) > newest_unpassed_us)
+			newest_unpassed_us = group_first_utc_us(model, row->group);
+	}
+	for (size_t i = 0; i < model->studies.n; i++)
+		if (verdicts->of_study[i] == VERDICT_PASSED && !has_unpassed_row[i] &&
+		    model->studies.v[i].created_utc_us >= newest_unpassed_us)
+			return true;
+	return false;
+}
+
+struct failures failures_find(const struct answer *answer, const struct verdicts *verdicts,
+			      const struct group *winner)
+{
+	struct results results = {.are_rows = answer_is_comparison(answer) && !answer->is_routine,
+				  .are_of_one_drill = answer->kind == ANSWER_OF_ONE_DRILL};
+	struct failures failures;
+
+	if (results.are_rows)
+		list_rows(answer, verdicts, winner, &results);
+	else
+		list_drills(answer->model, verdicts, &results);
+	vec_sort(&results.all, by_priority);
+	failures = describe_results(&results);
+	failures.are_cured = results.are_rows && are_cured(answer, verdicts, winner);
+	return failures;
+}
