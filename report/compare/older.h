@@ -16,7 +16,7 @@ comparisons_list older_comparisons(const struct recording *recording,
 /* The answer in the JSON of summary, whose rows keep the baselines of 1.6.0. */
 struct answer older_answer(const struct recording *recording, const struct answer *today);
 
-/* Returns a copy of the model whose arms have the factors that 1.6.0 gave a column in the sheet
+/* Returns a model whose arms have the factors that 1.6.0 gave a column in the sheet
  * Data. */
 const struct model *older_factors(const struct recording *recording);
 

@@ -125,6 +125,16 @@ static struct grouping set_ups_of(const struct recording *recording, const struc
 	return grouping;
 }
 
+static bool has_set_ups_to_compare(const struct recording *recording, const struct model *model)
+{
+	struct grouping set_ups = set_ups_of(recording, model);
+	size_t n = 0;
+
+	vec_for (group, &set_ups.groups)
+		n += group->n_trials > group->n_failed && !compare_is_noop(model, group);
+	return n > 1;
+}
+
 const struct model *older_factors(const struct recording *recording)
 {
 	struct err ignored = ERR_INIT; /* as in answer_make, which reads the same conditions */
@@ -139,9 +149,7 @@ const struct model *older_factors(const struct recording *recording)
 	if (model->studies.n < 2 || model->is_pooled)
 		return model;
 	set_ups = set_ups_of(recording, model);
-	/* With --by, the drills were not combined if that left nothing to compare. */
-	if (factor_has(&set_ups.names, "study") ||
-	    (recording->selection->by && set_ups.groups.n < 2))
+	if (factor_has(&set_ups.names, "study"))
 		return model;
 	if (conditions_as_spelled(recording->store, model, &conditions, &ignored))
 		return model;
@@ -154,7 +162,8 @@ const struct model *older_factors(const struct recording *recording)
 		add_capacity(factors, &conditions);
 		add_name(model, factors, &added);
 	}
-	json_object_foreach (factors, factor, levels)
+	json_object_foreach (factors, factor, levels) {
 		drill_factors_add(model, keep_copy(factor), levels, &added);
-	return model;
+	}
+	return added.n && has_set_ups_to_compare(recording, model) ? model : &recording->model;
 }
