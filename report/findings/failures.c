@@ -1,8 +1,10 @@
 #include "report/findings/failures.h"
+#include "lib/format/text.h"
 #include "report/out/phrase.h"
 #include <string.h>
 
 enum { MAX_NAMES = 4, MAX_SENTENCES = 3 };
+enum { LONG_LABEL = 64 };
 
 static const struct {
 	const char *of_one;
@@ -73,6 +75,14 @@ static void list_drills(const struct model *model, const struct verdicts *verdic
 			drill.cause = CAUSE_NONE;
 		keep_push(&ret->all, drill);
 	}
+}
+
+static bool has_long_label(const struct answer *answer)
+{
+	vec_for (row, &answer->rows)
+		if (text_width(row->label) > LONG_LABEL)
+			return true;
+	return false;
 }
 
 static int by_priority(const void *a, const void *b)
@@ -174,16 +184,20 @@ static bool are_cured(const struct answer *answer, const struct verdicts *verdic
 struct failures failures_find(const struct answer *answer, const struct verdicts *verdicts,
 			      const struct group *winner)
 {
-	struct results results = {.are_rows = answer_is_comparison(answer) && !answer->is_routine,
+	bool is_comparison = answer_is_comparison(answer) && !answer->is_routine;
+	struct results results = {.are_rows = is_comparison,
 				  .are_of_one_drill = answer->kind == ANSWER_OF_ONE_DRILL};
 	struct failures failures;
 
+	/* A list of settings would bury the failure. */
+	if (answer->kind == ANSWER_OF_VARIANTS && has_long_label(answer))
+		results.are_rows = false;
 	if (results.are_rows)
 		list_rows(answer, verdicts, winner, &results);
 	else
 		list_drills(answer->model, verdicts, &results);
 	vec_sort(&results.all, by_priority);
 	failures = describe_results(&results);
-	failures.are_cured = results.are_rows && are_cured(answer, verdicts, winner);
+	failures.are_cured = is_comparison && are_cured(answer, verdicts, winner);
 	return failures;
 }

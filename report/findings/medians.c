@@ -162,9 +162,22 @@ const char *medians_of_time(const struct comparisons *of, enum metric metric)
 		     list_text(of, all), samples_text(of, &all, metric, are_drills));
 }
 
+/* Only rows of one stratum are compared: a stop may well copy more than a pause. */
+static bool does_copying_differ(const struct comparisons *of, const median_list *all)
+{
+	vec_for (least, all)
+		vec_for (most, all) {
+			if (of->strata[least->place] != of->strata[most->place])
+				continue;
+			if (most->value >= fmax(MORE_COPIED_RATIO * least->value,
+						least->value + MORE_COPIED_BYTES))
+				return true;
+		}
+	return false;
+}
+
 const char *medians_of_copying(const struct comparisons *of)
 {
-	struct extremes extremes;
 	median_list all = {0};
 	const char *list;
 
@@ -175,11 +188,7 @@ const char *medians_of_copying(const struct comparisons *of)
 		if (!isnan(bytes) && !compare_is_noop(of->model, group))
 			add_median(&all, of, g, bytes, bytes > 0 ? phrase_bytes(bytes) : "none");
 	}
-	if (!all.n)
-		return NULL;
-	extremes = extremes_of(&all);
-	if (extremes.most->value < fmax(MORE_COPIED_RATIO * extremes.least->value,
-					extremes.least->value + MORE_COPIED_BYTES))
+	if (!does_copying_differ(of, &all))
 		return NULL;
 	list = list_text(of, all);
 	return list ? textf("Median data copied per trial: %s.", list) : NULL;
