@@ -54,7 +54,7 @@ static void compare_with_outage(struct alert_tally *tally, const struct model *m
 	outage.lo_s = (double)value->lo_us / 1e6;
 	outage.hi_s = (double)value->hi_us / 1e6;
 	if (value->censored > 0) {
-		if (alert.hi_s <= outage.lo_s)
+		if (alert.hi_s > 0 && alert.hi_s <= outage.lo_s)
 			tally->n_endless++;
 	} else if (alert.lo_s > outage.hi_s) {
 		add_to_range(&tally->after, (struct probe_time){alert.lo_s - outage.hi_s,
@@ -113,7 +113,7 @@ static void add_alerts(struct alert_tally *tally, const struct model *model, siz
 	if (result != ALERT_FIRED)
 		return;
 	add_to_range(&tally->first, probe->first_alert);
-	compare_with_outage(tally, model, trial, probe->first_alert);
+	compare_with_outage(tally, model, trial, probe_alert_since_outage(probe));
 }
 
 /* ---- every kind of probe ---- */

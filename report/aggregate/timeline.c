@@ -66,11 +66,10 @@ static void load_trial(struct timeline_loader *l, struct err *err)
 	struct timeline *t = l->timeline;
 
 	store_for (row, l->store, SQL_TIMELINE_TRIAL, err, STORE_INT(t->trial->id)) {
-		t->has_fault = !store_is_null(row, TIMELINE_TRIAL_ISSUED_US);
-		l->zero_us = store_int(row, t->has_fault ? TIMELINE_TRIAL_ISSUED_US
+		t->has_fault = !store_is_null(row, TIMELINE_TRIAL_OUTAGE_US);
+		l->zero_us = store_int(row, t->has_fault ? TIMELINE_TRIAL_OUTAGE_US
 							 : TIMELINE_TRIAL_BASE_US);
-		if (t->has_fault && !store_is_null(row, TIMELINE_TRIAL_OUTAGE_US))
-			t->outage_s = fmax(0, column_s(l, row, TIMELINE_TRIAL_OUTAGE_US));
+		t->has_outage = t->has_fault;
 		t->start_utc_us = store_int(row, TIMELINE_TRIAL_START_UTC_US);
 		t->from_s = column_s(l, row, TIMELINE_TRIAL_BASE_US);
 		t->to_s =
@@ -294,13 +293,54 @@ struct timeline_edge timeline_longest_gap(const struct timeline *timeline)
 	return from;
 }
 
-enum timeline_look timeline_look(const struct timeline_node *node, size_t i, double fault_s)
+static void move_edge(struct timeline_edge *edge, double zero_s)
+{
+	edge->lo_s -= zero_s;
+	edge->hi_s -= zero_s;
+}
+
+void timeline_count_from_symptom(struct timeline *timeline)
+{
+	struct timeline_edge sign = timeline_longest_gap(timeline);
+	double zero_s = (sign.lo_s + sign.hi_s) / 2;
+	struct timeline_node *node;
+	struct timeline_span *span;
+	struct timeline_health *health;
+	struct timeline_step *step;
+
+	if (timeline->has_fault || !isfinite(zero_s))
+		return;
+	timeline->has_outage = true;
+	timeline->from_s -= zero_s;
+	timeline->to_s -= zero_s;
+	/* If rejoin was killed, the fault has no time, but its undo has. */
+	vec_each (step, &timeline->steps) {
+		step->issued_s -= zero_s;
+		step->done_s -= zero_s;
+		step->gone_lo_s -= zero_s;
+		step->gone_hi_s -= zero_s;
+		step->undone_s -= zero_s;
+	}
+	vec_each (node, &timeline->nodes) {
+		vec_each (span, &node->spans) {
+			move_edge(&span->from, zero_s);
+			move_edge(&span->to, zero_s);
+			span->from_s -= zero_s;
+			span->to_s -= zero_s;
+		}
+		vec_each (health, &node->healths)
+			move_edge(&health->at, zero_s);
+	}
+}
+
+enum timeline_look timeline_look(const struct timeline *timeline, const struct timeline_node *node,
+				 size_t i)
 {
 	const struct timeline_span *span = &node->spans.v[i];
 
 	if (span->state != TIMELINE_MASTER)
 		return span->state == TIMELINE_NONE ? LOOK_NONE : LOOK_AWAY;
-	if (i == 0 || span->from_s <= fault_s)
+	if (i == 0 || !timeline->has_outage || span->from_s <= 0)
 		return LOOK_OLD;
 	for (size_t k = i + 1; k < node->spans.n; k++)
 		if (node->spans.v[k].state == TIMELINE_MASTER)

@@ -3,9 +3,10 @@
  * It is built from the trial's own polls, which also show when a node did not answer; a report
  * reads no other samples. If a recording has none, its master changes are used instead.
  *
- * Times are in seconds from the fault, so earlier ones are negative. Without a fault they count
- * from the start of the trial. An edge between two spans lies in (lo, hi]: lo is when the last poll
- * with the old state was sent, hi is when the first answer with the new state arrived. */
+ * Times are in seconds from the start of the outage, like the failover time. That can be long after
+ * the command, whose time is then negative. Without a fault they count from the start of the trial.
+ * An edge between two spans lies in (lo, hi]: lo is when the last poll with the old state was sent,
+ * hi is when the first answer with the new state arrived. */
 #ifndef REJOIN_REPORT_AGGREGATE_TIMELINE_H
 #define REJOIN_REPORT_AGGREGATE_TIMELINE_H
 
@@ -53,8 +54,8 @@ struct timeline_step {
 
 struct timeline {
 	const struct model_trial *trial;
-	bool has_fault;	      /* times count from the fault */
-	double outage_s;      /* The master stopped working, which can be long after the call. */
+	bool has_fault;
+	bool has_outage;      /* Times count from the effect of a fault, or from a symptom. */
 	double from_s, to_s;  /* the time that was recorded */
 	int64_t start_utc_us; /* the wall clock at from_s; 0: not read */
 	VEC(struct timeline_node) nodes;
@@ -95,12 +96,15 @@ struct timeline_edge timeline_first_sign(const struct timeline *timeline);
 /* When its longest time without a lasting master began. If the recording is too old to know the
  * gaps between several masters, this is the first sign. */
 struct timeline_edge timeline_longest_gap(const struct timeline *timeline);
+/* Without a fault, makes that moment the zero of all times, if there is one. */
+void timeline_count_from_symptom(struct timeline *timeline);
 
 /* What a span means, and so its colour. The last master that a node names is the one that lasts,
  * unless it is still the old one. */
 enum timeline_look { LOOK_OLD, LOOK_NONE, LOOK_NEW, LOOK_PASSING, LOOK_AWAY, N_LOOKS };
 /* i is an index into node->spans. */
-enum timeline_look timeline_look(const struct timeline_node *node, size_t i, double fault_s);
+enum timeline_look timeline_look(const struct timeline *timeline, const struct timeline_node *node,
+				 size_t i);
 /* The master's name, "no master" or "no response". */
 const char *timeline_word(const struct timeline_span *span);
 

@@ -7,7 +7,7 @@
 /* A probe while its intervals are read. */
 struct probe_reader {
 	struct model_probe *probe;
-	int64_t fault_us;
+	int64_t fault_us, outage_us;
 	bool keeps_intervals;
 	struct probe_row answers; /* without the alerts */
 };
@@ -63,8 +63,8 @@ static void keep_interval(struct probe_reader *reader, const struct store_row *r
 			  .labels = text_column(row, REPORT_PROBE_INTERVALS_LABELS),
 			  .detail = text_column(row, REPORT_PROBE_INTERVALS_DETAIL),
 			  .n_answers = store_int(row, REPORT_PROBE_INTERVALS_N_ANSWERS),
-			  .begin = time_from(times->begin, reader->fault_us),
-			  .end = time_from(times->end, reader->fault_us),
+			  .begin = time_from(times->begin, reader->outage_us),
+			  .end = time_from(times->end, reader->outage_us),
 		  });
 }
 
@@ -117,7 +117,8 @@ static void add_totals(struct probe_reader *reader)
 }
 
 static struct model_probe read_probe(struct store *store, const struct store_row *of,
-				     enum probe_kind kind, bool keeps_intervals, struct err *err)
+				     enum probe_kind kind, int64_t outage_us, bool keeps_intervals,
+				     struct err *err)
 {
 	struct interval first_alert = {store_int_or(of, REPORT_PROBES_ALERT_LO_US, 0),
 				       store_int_or(of, REPORT_PROBES_ALERT_HI_US, TRACK_NEVER)};
@@ -126,6 +127,7 @@ static struct model_probe read_probe(struct store *store, const struct store_row
 	struct probe_reader reader = {
 		.probe = &probe,
 		.fault_us = store_int(of, REPORT_PROBES_FAULT_US),
+		.outage_us = outage_us,
 		.keeps_intervals = keeps_intervals,
 		.answers = {.kind = kind,
 			    .period_us = store_int_or(of, REPORT_PROBES_PERIOD_US, 0),
@@ -140,6 +142,7 @@ static struct model_probe read_probe(struct store *store, const struct store_row
 		.period_s = (double)reader.answers.period_us / 1e6,
 		.slowest_s = slowest_us < 0 ? NAN : (double)slowest_us / 1e6,
 		.observed_s = fmax(0, (double)(reader.answers.end_us - reader.fault_us) / 1e6),
+		.outage_s = (double)(outage_us - reader.fault_us) / 1e6,
 		.first_alert = time_from(first_alert, 0),
 	};
 	store_for (row, store, SQL_REPORT_PROBE_INTERVALS, err,
@@ -155,7 +158,10 @@ static model_probes read_trial(struct store *store, int64_t trial_id, bool keeps
 			       struct err *err)
 {
 	model_probes probes = {0};
+	int64_t outage_us = 0;
 
+	store_for (row, store, SQL_TIMELINE_TRIAL, err, STORE_INT(trial_id))
+		outage_us = store_int_or(row, TIMELINE_TRIAL_OUTAGE_US, 0);
 	store_for (row, store, SQL_REPORT_PROBES, err, STORE_INT(trial_id)) {
 		int kind = word_column(row, REPORT_PROBES_KIND, probe_kind_names);
 
@@ -169,8 +175,8 @@ static model_probes read_trial(struct store *store, int64_t trial_id, bool keeps
 			probes.cap = (size_t)store_int(row, REPORT_PROBES_N_PROBES);
 			probes.v = keep_alloc(probes.cap * sizeof *probes.v);
 		}
-		keep_push(&probes,
-			  read_probe(store, row, (enum probe_kind)kind, keeps_intervals, err));
+		keep_push(&probes, read_probe(store, row, (enum probe_kind)kind, outage_us,
+					      keeps_intervals, err));
 	}
 	return probes;
 }
@@ -218,6 +224,20 @@ bool probes_exist(const struct model *model)
 bool probe_has_alerted(const struct model_probe *alerts)
 {
 	return isfinite(alerts->first_alert.hi_s);
+}
+
+struct probe_time probe_alert_since_outage(const struct model_probe *alerts)
+{
+	struct probe_time alert = alerts->first_alert;
+	double seen_s = INFINITY, shutdown_s;
+
+	vec_for (each, &alerts->alerts)
+		if (each->cause == ALERT_AFTER_FAULT)
+			seen_s = fmin(seen_s, each->began.hi_s);
+	/* first_alert counts from when the fault reached the node, so it includes a slow shutdown.
+	 */
+	shutdown_s = fmax(0, alerts->outage_s - (seen_s - alert.hi_s));
+	return (struct probe_time){alert.lo_s - shutdown_s, alert.hi_s - shutdown_s};
 }
 
 bool probe_has_failed(const struct model_probe *probe)

@@ -2,7 +2,8 @@
  * which keeps only sums; a timeline reads the intervals of its trial with probes_load_intervals.
  * probe_tally.h adds up several trials.
  *
- * Times are in seconds from the fault. Texts have been through text_clean, and can be long. */
+ * Times are in seconds from when the fault was issued. Texts have been through text_clean, and can
+ * be long. */
 #ifndef REJOIN_REPORT_MODEL_PROBES_H
 #define REJOIN_REPORT_MODEL_PROBES_H
 
@@ -22,7 +23,7 @@ struct probe_alert {
 	const char *labels;	 /* of the first, as JSON */
 };
 
-/* A row of table probe_interval. */
+/* A row of table probe_interval. Its times count from the outage, as in a timeline. */
 struct probe_interval {
 	enum probe_state state;
 	enum alert_cause cause;		     /* only of PROBE_FIRING */
@@ -43,6 +44,7 @@ struct model_probe {
 	const char *details[N_PROBE_STATES]; /* why the first answer had this state; or NULL */
 	double slowest_s;		     /* NAN: there was no answer */
 
+	double outage_s; /* when the outage began; 0 if there was none */
 	double observed_s;
 	bool has_gap;	  /* It could not tell for some time, or not at all. */
 	double unknown_s; /* for how long, at most; 0 if it was asked once */
@@ -70,5 +72,7 @@ bool probes_exist(const struct model *model);
 bool probe_has_alerted(const struct model_probe *alerts);
 /* Whether a search or a check gave an answer that was partial or failed. */
 bool probe_has_failed(const struct model_probe *probe);
+/* The first alert, counted from where the failover time begins. It must have fired. */
+struct probe_time probe_alert_since_outage(const struct model_probe *alerts);
 
 #endif

@@ -43,7 +43,8 @@ static void add_span(struct probe_lane *lane, enum probe_look look, double from_
 /* No interval says so if the probe had no answer at the fault, or none for long before the end. */
 static void add_unobserved_ends(struct probe_lane *lane, const struct model_probe *probe)
 {
-	double first_s = probe->observed_s, last_s = 0;
+	double from_s = -probe->outage_s, to_s = from_s + probe->observed_s;
+	double first_s = to_s, last_s = from_s;
 
 	if (!probe->has_gap || probe->period_s == 0)
 		return;
@@ -51,10 +52,10 @@ static void add_unobserved_ends(struct probe_lane *lane, const struct model_prob
 		first_s = fmin(first_s, span->from_s);
 		last_s = fmax(last_s, span->to_s);
 	}
-	if (lane->spans.n && first_s > 0)
-		add_span(lane, PROBE_LOOK_UNKNOWN, 0, first_s, NULL);
-	if (!lane->spans.n || probe->observed_s - last_s > probe->period_s)
-		add_span(lane, PROBE_LOOK_UNKNOWN, last_s, probe->observed_s, NULL);
+	if (lane->spans.n && first_s > from_s)
+		add_span(lane, PROBE_LOOK_UNKNOWN, from_s, first_s, NULL);
+	if (!lane->spans.n || to_s - last_s > probe->period_s)
+		add_span(lane, PROBE_LOOK_UNKNOWN, last_s, to_s, NULL);
 }
 
 /* A single answer leaves no room for a word in its bar, so the note has its result. */
@@ -134,7 +135,8 @@ struct probe_lanes probe_lanes_make(const model_probes *probes)
 
 	/* The alerts come last, because they have a lane each. */
 	vec_for (probe, probes) {
-		lanes.to_s = fmax(lanes.to_s, probe->observed_s);
+		lanes.from_s = -probe->outage_s;
+		lanes.to_s = fmax(lanes.to_s, lanes.from_s + probe->observed_s);
 		if (probe->kind != PROBE_ALERTS)
 			keep_push(&lanes.all, lane_of_answers(probe));
 	}

@@ -38,6 +38,7 @@ struct probe_lane {
 
 struct probe_lanes {
 	VEC(struct probe_lane) all;
+	double from_s;	      /* when the fault was issued */
 	double to_s;	      /* when the last probe ended */
 	const char *left_out; /* a sentence about alerts without a lane; NULL: there are none */
 };

@@ -1,6 +1,6 @@
-/* A timeline as a chart of stacked bars, from the fault on: first a bar for each time that it
- * marks, then one for each node. The n-th series has the n-th piece of every bar. A second chart
- * has the searches, alerts and checks of the whole trial. */
+/* A timeline as a chart of stacked bars, from the start of the outage on: first a bar for each time
+ * that it marks, then one for each node. The n-th series has the n-th piece of every bar. A second
+ * chart has the searches, alerts and checks of the whole trial. */
 #include "lib/format/text.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
@@ -20,7 +20,7 @@ static const lxw_color_t probe_colors[N_PROBE_LOOKS] = {
 	[PROBE_LOOK_PARTIAL] = 0xf0a470, [PROBE_LOOK_FAILED] = 0xb93d0b};
 
 struct piece {
-	double length_s;
+	double length_s; /* Negative lengths are stacked from zero to the left. */
 	const char *word;
 	lxw_color_t color; /* 0: none */
 	bool is_dark;
@@ -35,14 +35,14 @@ struct bar {
 typedef VEC(struct bar) bars;
 
 static struct bar node_bar(const struct section_lanes *lanes, const struct timeline_node *node,
-			   double from_s, double to_s)
+			   double to_s)
 {
 	struct bar bar = {.name = node->name};
 
 	for (size_t i = 0; i < node->spans.n && bar.pieces.n < MAX_PIECES; i++) {
 		const struct timeline_span *span = &node->spans.v[i];
-		enum timeline_look look = timeline_look(node, i, lanes->fault_s);
-		double length_s = fmin(span->to_s, to_s) - fmax(span->from_s, from_s);
+		enum timeline_look look = timeline_look(lanes->timeline, node, i);
+		double length_s = fmin(span->to_s, to_s) - fmax(span->from_s, 0);
 
 		if (length_s > 0)
 			keep_push(&bar.pieces,
@@ -52,23 +52,32 @@ static struct bar node_bar(const struct section_lanes *lanes, const struct timel
 	return bar;
 }
 
-static struct bar probe_bar(const struct probe_lane *lane, double to_s)
+static struct piece probe_piece(const struct probe_lane *lane, const struct probe_span *span,
+				double sign)
 {
-	probe_spans spans = probe_lane_simplify(lane, 0, to_s, MAX_PIECES);
+	return (struct piece){.length_s = sign * (span->to_s - span->from_s),
+			      .word = probe_lane_word(lane, span->look),
+			      .color = probe_colors[span->look],
+			      .is_dark = span->look == PROBE_LOOK_FAILED,
+			      .is_dashed = span->look == PROBE_LOOK_UNKNOWN};
+}
+
+static struct bar probe_bar(const struct probe_lane *lane, double from_s, double to_s)
+{
+	probe_spans after = probe_lane_simplify(lane, 0, to_s, MAX_PIECES), before = {0};
 	struct bar bar = {.name = lane->note ? textf("%s (%s)", lane->name, lane->note)
 					     : lane->name};
 
-	vec_for (span, &spans)
-		keep_push(&bar.pieces,
-			  (struct piece){.length_s = span->to_s - span->from_s,
-					 .word = probe_lane_word(lane, span->look),
-					 .color = probe_colors[span->look],
-					 .is_dark = span->look == PROBE_LOOK_FAILED,
-					 .is_dashed = span->look == PROBE_LOOK_UNKNOWN});
+	if (from_s < 0)
+		before = probe_lane_simplify(lane, from_s, 0, MAX_PIECES);
+	vec_for (span, &after)
+		keep_push(&bar.pieces, probe_piece(lane, span, 1));
+	for (size_t i = before.n; i > 0; i--)
+		keep_push(&bar.pieces, probe_piece(lane, &before.v[i - 1], -1));
 	return bar;
 }
 
-static bars bracket_bars(const struct section_lanes *lanes, double from_s, double to_s)
+static bars bracket_bars(const struct section_lanes *lanes, double to_s)
 {
 	bars all = {0};
 
@@ -77,8 +86,8 @@ static bars bracket_bars(const struct section_lanes *lanes, double from_s, doubl
 		double until_s = fmin(bracket->until_s, to_s);
 
 		keep_push(&bar.pieces,
-			  (struct piece){until_s - from_s, "", all.n ? style_parts[1] : STYLE_INK,
-					 true, false});
+			  (struct piece){until_s, "", all.n ? style_parts[1] : STYLE_INK, true,
+					 false});
 		keep_push(&all, bar);
 	}
 	return all;
@@ -88,7 +97,7 @@ static bars bracket_bars(const struct section_lanes *lanes, double from_s, doubl
  */
 static char *label_of(const struct piece *piece, double whole_s)
 {
-	double room = CHARS_ACROSS * piece->length_s / whole_s;
+	double room = CHARS_ACROSS * fabs(piece->length_s) / whole_s;
 
 	if (!*piece->word || *piece->word == '=' || (double)text_width(piece->word) + 1 > room)
 		return NULL;
@@ -133,7 +142,7 @@ static void add_series(struct book *book, lxw_chart *chart, const bars *all, siz
 	chart_series_set_labels_custom(series, label_list.v);
 }
 
-static lxw_chart *make_chart(struct book *book, const bars *all, double whole_s)
+static lxw_chart *make_chart(struct book *book, const bars *all, double from_s, double to_s)
 {
 	lxw_chart *chart = chart_new(book->workbook, LXW_CHART_BAR_STACKED, "", NULL, NULL);
 	size_t most = 1;
@@ -141,23 +150,24 @@ static lxw_chart *make_chart(struct book *book, const bars *all, double whole_s)
 	vec_for (bar, all)
 		most = bar->pieces.n > most ? bar->pieces.n : most;
 	for (size_t nth = 0; nth < most; nth++)
-		add_series(book, chart, all, nth, whole_s);
+		add_series(book, chart, all, nth, to_s - from_s);
 	chart_title_off(chart);
 	chart_legend_set_position(chart, LXW_CHART_LEGEND_NONE);
 	chart_chartarea_set_line(chart, &(lxw_chart_line){.none = LXW_TRUE});
 	chart_set_series_gap(chart, 35);
 	chart_axis_set_reverse(chart->y_axis); /* the first bar on top */
+	chart_axis_set_label_position(chart->y_axis, LXW_CHART_AXIS_LABEL_POSITION_LOW);
 	chart_axis_set_label_position(chart->x_axis, LXW_CHART_AXIS_LABEL_POSITION_HIGH);
-	chart_time_axis(chart->x_axis, 0, whole_s, CHART_STEPS);
-	chart_axis_set_max(chart->x_axis, whole_s);
+	chart_time_axis(chart->x_axis, from_s, to_s, CHART_STEPS);
+	chart_axis_set_max(chart->x_axis, to_s);
 	return chart;
 }
 
-static void put_chart(struct sheet *sheet, const bars *all, double whole_s)
+static void put_chart(struct sheet *sheet, const bars *all, double from_s, double to_s)
 {
 	double height_px = (double)all->n * BAR_PX + AXIS_PX;
 
-	chart_put_sized(sheet->ws, make_chart(sheet->book, all, whole_s), sheet->row, 0,
+	chart_put_sized(sheet->ws, make_chart(sheet->book, all, from_s, to_s), sheet->row, 0,
 			sheet_pixels(sheet, 0, sheet->last), height_px);
 	sheet->row += (lxw_row_t)ceil(height_px / CHART_ROW_PX);
 }
@@ -167,21 +177,16 @@ static void draw_nodes(struct sheet *sheet, const struct section_block *block)
 	const struct section_lanes *lanes = block->lanes;
 	const struct timeline *timeline = lanes->timeline;
 	double to_s = isnan(lanes->close_up_s) ? timeline->to_s : lanes->close_up_s;
-	double whole_s = to_s - lanes->fault_s;
 	bars all;
 
 	/* Without a fault or a sign of one, nothing happened that could be drawn. */
-	if (!isfinite(whole_s) || whole_s <= 0 || !timeline->nodes.n)
+	if (!timeline->has_outage || to_s <= 0 || !timeline->nodes.n)
 		return;
-	all = bracket_bars(lanes, lanes->fault_s, to_s);
+	all = bracket_bars(lanes, to_s);
 	for (size_t i = 0; i < timeline->nodes.n && i < MAX_NODES; i++)
-		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], lanes->fault_s, to_s));
-	sheet_paragraph(sheet, 0,
-			timeline->has_fault ? block->text
-					    : "Times are in seconds since the first symptom. Each "
-					      "bar shows which master that node reported.",
-			STYLE_NOTE_WRAP);
-	put_chart(sheet, &all, whole_s);
+		keep_push(&all, node_bar(lanes, &timeline->nodes.v[i], to_s));
+	sheet_paragraph(sheet, 0, block->text, STYLE_NOTE_WRAP);
+	put_chart(sheet, &all, 0, to_s);
 	if (timeline->nodes.n > MAX_NODES)
 		sheet_line(sheet,
 			   textf("Only the first %d of %zu nodes are shown.", MAX_NODES,
@@ -192,13 +197,15 @@ static void draw_nodes(struct sheet *sheet, const struct section_block *block)
 static void draw_probes(struct sheet *sheet, const struct section_lanes *lanes)
 {
 	const struct probe_lanes *probes = &lanes->probes;
+	/* A delay that is too short to be seen would only cost room on the axis. */
+	double from_s = -probes->from_s > probes->to_s / CHARS_ACROSS ? probes->from_s : 0;
 	bars all;
 
 	if (!probes->all.n || probes->to_s <= 0)
 		return;
-	all = bracket_bars(lanes, 0, probes->to_s);
+	all = bracket_bars(lanes, probes->to_s);
 	vec_for (lane, &probes->all)
-		keep_push(&all, probe_bar(lane, probes->to_s));
+		keep_push(&all, probe_bar(lane, from_s, probes->to_s));
 	sheet->row++;
 	sheet_line(sheet, "Who would have noticed?", STYLE_SECTION);
 	sheet_paragraph(sheet, 0,
@@ -208,7 +215,7 @@ static void draw_probes(struct sheet *sheet, const struct section_lanes *lanes)
 			      probes->left_out ? " " : "",
 			      probes->left_out ? probes->left_out : ""),
 			STYLE_NOTE_WRAP);
-	put_chart(sheet, &all, probes->to_s);
+	put_chart(sheet, &all, from_s, probes->to_s);
 }
 
 void lanes_draw(struct sheet *sheet, const struct section_block *block)

@@ -119,7 +119,7 @@ static void test_outage(void **state)
 
 	(void)state;
 	load(2, &t);
-	assert_true(t.outage_s < 1e-5);
+	assert_true(fabs(t.steps.v[0].issued_s) < 1e-5);
 
 	assert_int_equal(close(mkstemp(path)), 0);
 	sql = mem_printf(
@@ -133,7 +133,7 @@ static void test_outage(void **state)
 	assert_int_equal(timeline_load(copy, t.trial, &t, &err), 0);
 	assert_int_equal(store_close(copy, &err), 0);
 	unlink(path);
-	assert_true(fabs(t.outage_s - 5) < 1e-5);
+	assert_true(fabs(t.steps.v[0].issued_s + 5) < 1e-5);
 }
 
 static void test_spans(void **state)
