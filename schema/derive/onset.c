@@ -125,6 +125,7 @@ struct updates {
 	int64_t worked_us;  /* The old master accepted one that was sent then; TRACK_NEVER: none. */
 	int64_t slowest_us; /* of those that it accepted */
 	int64_t stalled_us; /* It would have accepted a later one by then. */
+	int64_t stopped_us; /* The same, but only of updates that prove an outage. */
 };
 
 static bool is_of_round(const struct onset_round *round, const struct change_row *update)
@@ -149,7 +150,7 @@ static void note_accepted(const struct onset_round *round, struct updates *updat
 }
 
 static void note_stalled(const struct onset_round *round, const change_rows *all,
-			 struct updates *updates)
+			 int64_t slow_until_us, struct updates *updates)
 {
 	vec_for (update, all) {
 		int64_t sent_us = update->sent_us, due_us, waited_until_us;
@@ -160,20 +161,25 @@ static void note_stalled(const struct onset_round *round, const change_rows *all
 		due_us = track_max(response_due_us(round, sent_us),
 				   sent_us + 2 * updates->slowest_us);
 		waited_until_us = stall_earliest_end_us(round->rows, sent_us, update->done_us);
-		if (due_us < waited_until_us && still_follows(round, update->node, due_us))
-			updates->stalled_us = track_min(updates->stalled_us, due_us);
+		if (due_us >= waited_until_us || !still_follows(round, update->node, due_us))
+			continue;
+		updates->stalled_us = track_min(updates->stalled_us, due_us);
+		if (sent_us > slow_until_us)
+			updates->stopped_us = track_min(updates->stopped_us, due_us);
 	}
 }
 
-static struct updates read_updates(const struct onset_round *round, int node)
+/* An update that was sent until slow_until_us may have stalled because the master was busy. */
+static struct updates read_updates(const struct onset_round *round, int node, int64_t slow_until_us)
 {
-	struct updates updates = {.worked_us = TRACK_NEVER, .stalled_us = UNBOUNDED};
+	struct updates updates = {
+		.worked_us = TRACK_NEVER, .stalled_us = UNBOUNDED, .stopped_us = UNBOUNDED};
 
 	if (node != round->master)
 		return updates;
 	note_accepted(round, &updates);
-	note_stalled(round, &round->rows->old_master_changes, &updates);
-	note_stalled(round, &round->rows->changes, &updates);
+	note_stalled(round, &round->rows->old_master_changes, slow_until_us, &updates);
+	note_stalled(round, &round->rows->changes, slow_until_us, &updates);
 	return updates;
 }
 
@@ -201,6 +207,19 @@ struct evidence {
 	struct interval master_lost;
 };
 
+/* Returns until when the polls suggest that the fault had not arrived; TRACK_NEVER: they cannot
+ * tell. */
+static int64_t unaffected_until_us(const struct onset_round *round, const struct evidence *e)
+{
+	if (round->rows->version < SINCE_SLOW_UPDATES || action_leaves_http(e->action))
+		return TRACK_NEVER;
+	/* A delayed stop gets updates at any time, so also between the last response and the exit.
+	 */
+	if (e->action == ACTION_STOP)
+		return track_min(e->silence.refused_us, e->silence.hung_us);
+	return e->answered_us;
+}
+
 /* Returns when the victim's HTTP port showed the fault. */
 static struct interval port_affected(const struct evidence *e)
 {
@@ -222,7 +241,7 @@ static bool is_slow_shutdown(const struct evidence *e, int64_t closed_us)
 {
 	struct interval left = interval_first(e->master_lost, interval_point(e->exit_us));
 
-	if (e->action != ACTION_STOP || e->updates.stalled_us < closed_us)
+	if (e->action != ACTION_STOP || e->updates.stopped_us < closed_us)
 		return false;
 	if (e->updates.worked_us > closed_us)
 		return true;
@@ -238,7 +257,7 @@ static bool needs_word_of_command(const struct evidence *e)
 {
 	if (e->action == ACTION_STOP || e->action == ACTION_KILL || e->step->failed)
 		return false;
-	return e->silence.hung_us == UNBOUNDED && e->updates.stalled_us == UNBOUNDED;
+	return e->silence.hung_us == UNBOUNDED && e->updates.stopped_us == UNBOUNDED;
 }
 
 static struct onset weigh_evidence(const struct onset_round *round, const struct evidence *e)
@@ -253,7 +272,7 @@ static struct onset weigh_evidence(const struct onset_round *round, const struct
 	at = (struct interval){track_max(port.lo_us, e->updates.worked_us), UNBOUNDED};
 	/* A closed port does not end a slow shutdown, but a port that hangs does. */
 	apply_bound(&at, is_slow ? e->silence.hung_us : port.hi_us);
-	apply_bound(&at, e->updates.stalled_us);
+	apply_bound(&at, e->updates.stopped_us);
 	apply_bound(&at, e->exit_us);
 	apply_bound(&at, e->master_lost.hi_us);
 	if (needs_word_of_command(e))
@@ -277,10 +296,10 @@ static struct onset onset_of_step(const struct onset_round *round,
 			     .step = step,
 			     .answered_us = last_answer_us(round, step),
 			     .exit_us = exit_seen_us(round, step),
-			     .updates = read_updates(round, step->node),
 			     .master_lost = master_lost(round)};
 
 	e.silence = find_silence(round, step, e.answered_us);
+	e.updates = read_updates(round, step->node, unaffected_until_us(round, &e));
 	return weigh_evidence(round, &e);
 }
 
@@ -311,8 +330,8 @@ struct onset onset_of_round(const struct onset_round *round)
 
 	/* A master also stops working once the other victims have taken its quorum. */
 	if (round->rows->rounds.v[round->number].takes_quorum)
-		of_master.outage.lo_us =
-			track_max(first.lo_us, read_updates(round, round->master).worked_us);
+		of_master.outage.lo_us = track_max(
+			first.lo_us, read_updates(round, round->master, TRACK_NEVER).worked_us);
 	of_master.arrival = first;
 	return of_master;
 }

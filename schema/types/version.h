@@ -89,6 +89,9 @@ enum {
 	/* An update that waited in vain shows an outage, even if the next one goes to another node.
 	 */
 	SINCE_WAITING_UPDATES = 10700,
+
+	/* An update that stalls while the master responds to polls may only be slow. */
+	SINCE_SLOW_UPDATES = 10701,
 };
 
 #endif

@@ -286,8 +286,12 @@ static int change_settings(const struct request *request, struct str *body)
 	}
 	if (is_timed && events_has_lasted(EVENT_CHANGES_REFUSED, 0)) {
 		sim->has_refused_change = true;
+		sim->refused_change_us = w->now_us;
 		return request->waited_us < REFUSAL_US ? WAITS : UNAVAILABLE;
 	}
+	if (is_timed && w->state.term == sim->term_at_fault &&
+	    request->waited_us < sim->scenario.update_us)
+		return WAITS;
 	snprintf(w->settings, sizeof w->settings, "%s",
 		 strstr(request->body, "null") ? "" : request->body);
 	w->state.n_changes++;

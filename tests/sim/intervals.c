@@ -2,6 +2,7 @@
 #include "tests/sim/sim.h"
 #include <stdio.h>
 #include <stdlib.h>
+#include <sys/param.h>
 
 #define NEVER (INT64_MAX / 2)
 #define KIND(name) (1U << MOMENT_##name)
@@ -316,9 +317,25 @@ static bool is_narrow(const struct stored_time *time)
 		return true;
 	if (s->n_nodes > 9 || (s->forbids_updates && (s->drain_us || keeps_port)))
 		return true;
+	/* The master may have stopped working with the last update that it accepted, or with the
+	 * call. */
+	if (s->update_us)
+		return time->hi_us - time->lo_us <= 3 * POLL_US + s->most_lag_us + 2 * s->update_us;
 	/* While a command runs, the first update is only sent after half a second. */
 	return time->hi_us - time->lo_us <=
 	       POLL_US + s->most_lag_us + (keeps_port ? US_PER_S / 2 : 0);
+}
+
+/* Where the polls cannot show whether a master works, one that leaves updates waiting has stopped
+ * working, even if its fault comes later. */
+static bool has_refused_before_fault(const struct stored_time *time)
+{
+	bool keeps_port = scenario_has_fault("partition") || scenario_has_fault("disk");
+	int64_t began_us = MAX(sim->events[EVENT_CHANGES_REFUSED].began_us, time->fault_us);
+
+	if (sim->refused_change_us < time->fault_us)
+		return false;
+	return has_moment(KIND(DRAINED) | (keeps_port ? KIND(FAULT) : 0), began_us, time->end_us);
 }
 
 /* The time that a command needs to reach its node is no part of a failover. But if the survivors
@@ -328,8 +345,7 @@ static void count_from_arrival(struct stored_time *time)
 	int64_t arrival_us = first_us(time, KIND(FAULT), time->fault_us), drained_us;
 
 	time->is_of_arrival = true;
-	/* A master that leaves updates waiting has stopped working before its fault. */
-	if (sim->has_refused_change)
+	if (has_refused_before_fault(time))
 		time->lo_us = 0;
 	if (time->victim == NO_NODE || sim->happened & UNSTEADY_EVENTS)
 		return;

@@ -310,6 +310,20 @@ static void choose_onset(struct scenario *s)
 		s->late_us = random_us(100, 4000);
 }
 
+/* These have their own random numbers, so that the seeds which tests name keep their stories. */
+static void choose_quirks(struct scenario *s)
+{
+	struct rng of_story = sim->rng;
+	/* Otherwise only updates show whether the master works, so a slow one is an outage. */
+	bool do_polls_show_fault =
+		!s->drain_us && !scenario_has_fault("partition") && !scenario_has_fault("disk");
+
+	rng_seed(&sim->rng, s->seed, 1);
+	if (one_in(3) && do_polls_show_fault && scenario_has_fault("stop"))
+		s->update_us = random_us(600, 6000);
+	sim->rng = of_story;
+}
+
 static void add_zones(const struct scenario *s, struct str *plan)
 {
 	str_add(plan, "  zones: {nodes: {");
@@ -424,6 +438,7 @@ void scenario_choose(uint64_t seed)
 	add_factors(s, &plan);
 	add_probes(s, &plan);
 	choose_onset(s);
+	choose_quirks(s);
 	s->needs_password = s->events & EVENT(USER_LOOKUP) || one_in(3);
 	add_cluster(s, &plan);
 	write_plan(&plan);

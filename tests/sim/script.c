@@ -113,6 +113,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->exit_us = us_of(value);
 	else if (str_same(key, "drain"))
 		s->drain_us = us_of(value);
+	else if (str_same(key, "update"))
+		s->update_us = us_of(value);
 	else if (str_same(key, "arp"))
 		s->arp_us = us_of(value);
 	else if (str_same(key, "early"))

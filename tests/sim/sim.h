@@ -115,6 +115,7 @@ struct scenario {
 	int64_t most_lag_us;   /* until a node applies a state */
 	int64_t drain_us;      /* A stopped node works on for this long after it has closed HTTP. */
 	int64_t arp_us;	       /* until requests to a dead machine fail at once; 0: they never do */
+	int64_t update_us;     /* The master needs this long for an update, until it is replaced. */
 	bool restarts_by_itself; /* as a pod does */
 	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
 	bool has_dedicated_masters;
@@ -327,7 +328,8 @@ struct sim {
 	int64_t leaderless_before_us; /* when the running verb began */
 	int64_t overdue_us;   /* since when limits.max_downtime has been exceeded; 0: it is not */
 	bool has_lost_writes; /* and rejoin was told so */
-	bool has_refused_change; /* by which rejoin times "works again" */
+	bool has_refused_change;   /* by which rejoin times "works again" */
+	int64_t refused_change_us; /* the last one */
 	bool had_long_outage;
 	bool is_broken[N_RULES];
 };
