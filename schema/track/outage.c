@@ -74,6 +74,30 @@ void outage_note_poll(struct track *t, struct interval at)
 		begin_outage(t, witness, at);
 }
 
+/* Returns by when a node had shown a master of a later term; TRACK_NEVER: none has. */
+static int64_t later_term_shown_us(const struct track *t)
+{
+	track_each_change (c, t)
+		if (c->to->master_id && c->to->term > t->old_master_view->term)
+			return c->at.hi_us;
+	return TRACK_NEVER;
+}
+
+/* The undo ends a fault. But after a failed command, a signal or an anomaly, it may come before the
+ * election that the fault causes. */
+static int64_t fault_over_us(const struct track *t)
+{
+	int64_t start_us = t->steps.start_issued_us, elected_us;
+
+	if (t->version < SINCE_ELECTION_AFTER_UNDO || !t->old_master_view || !track_has_start(t))
+		return start_us;
+	/* A master that was only silenced can stay in office. */
+	if (t->steps.stay_alive && !t->steps.fault_failed)
+		return start_us;
+	elected_us = later_term_shown_us(t);
+	return elected_us == TRACK_NEVER ? TRACK_NEVER : track_max(elected_us, start_us);
+}
+
 /* Returns from when on the fault's own metrics no longer cover an outage; TRACK_NEVER: they cover
  * all. */
 static int64_t recovered_us(const struct track *t, int64_t usable_us)
@@ -82,13 +106,13 @@ static int64_t recovered_us(const struct track *t, int64_t usable_us)
 
 	/* Each round of a cascade may cause an outage, and the last one is meant to. */
 	if (t->n_rounds > 1)
-		return t->steps.start_issued_us;
+		return fault_over_us(t);
 	if (usable_us != TRACK_NEVER)
 		return usable_us;
 	/* A fault on other nodes should cause no outage at all, unless they must elect a master. */
 	if (old_master >= 0 && !t->nodes[old_master].is_victim && !track_is_quorum_cut_off(t))
 		return t->steps.fault_issued_us;
-	return t->steps.start_issued_us;
+	return fault_over_us(t);
 }
 
 void outage_find_later(const struct track *t, int64_t usable_us, master_gaps *ret_outages)

@@ -92,6 +92,8 @@ enum {
 
 	/* An update that stalls while the master responds to polls may only be slow. */
 	SINCE_SLOW_UPDATES = 10701,
+	/* The election that a fault causes is no later outage, even if the undo came first. */
+	SINCE_ELECTION_AFTER_UNDO = 10701,
 };
 
 #endif

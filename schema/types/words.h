@@ -26,6 +26,7 @@
 	ROW(BAD_ANSWER, "bad_answer")                                                              \
 	ROW(QUIET_POLLS, "quiet_polls")                                                            \
 	ROW(DID_NOT_STOP, "did_not_stop")                                                          \
+	ROW(KILL_ERROR, "kill_error")                                                              \
 	ROW(CASCADE_ENDED, "cascade_ended_early")                                                  \
 	ROW(DELAYED, "stop_delayed")                                                               \
 	ROW(SLOW_SHUTDOWN, "slow_shutdown")                                                        \

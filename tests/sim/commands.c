@@ -178,7 +178,7 @@ static int run_on_node(struct subprocess *call, const char *verb, int node)
 	}
 	if (!str_same(verb, "status")) {
 		run_action(call, verb, node);
-		return 0;
+		return str_same(verb, "kill") && sim->scenario.kill_errs;
 	}
 	if (n->is_up)
 		str_addf(&call->result.out, "%d\n", world_pid(node));

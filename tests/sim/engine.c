@@ -8,7 +8,7 @@
 #define STOP_TIMEOUT_US (10 * US_PER_S)
 #define GATEWAY_US (5 * US_PER_S) /* until it gives up on the engine */
 enum { OK = 200, CREATED = 201, DONE = 204, DONE_ALREADY = 304, NOT_FOUND = 404, CONFLICT = 409 };
-enum { GATEWAY_TIMEOUT = 504 };
+enum { SERVER_ERROR = 500, GATEWAY_TIMEOUT = 504 };
 enum progress { NOT_BEGUN, AWAITS_EXIT, HANGS };
 
 /* The container of node n1 has the id c1. text begins with that. */
@@ -143,6 +143,9 @@ static int act(const struct request *request, const char *verb, int node, struct
 
 	if (*request->progress == HANGS)
 		return request->waited_us < GATEWAY_US ? STATUS_WAITS : GATEWAY_TIMEOUT;
+	if (*request->progress == AWAITS_EXIT && str_same(verb, "kill") && !is_vanishing &&
+	    sim->scenario.kill_errs)
+		return refuse(body, SERVER_ERROR, "did not receive an exit event");
 	if (*request->progress == AWAITS_EXIT)
 		return n->is_up ? STATUS_WAITS : DONE;
 

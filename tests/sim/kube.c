@@ -207,7 +207,7 @@ int kube_run_kubectl(char *const *argv, struct str *ret_out)
 		return 0;
 	commands_note_decision("kill", node);
 	commands_act("kill", node);
-	return EXIT_KILLED_INSIDE;
+	return sim->scenario.kill_errs ? 1 : EXIT_KILLED_INSIDE;
 }
 
 /* ---- any request ---- */

@@ -321,6 +321,7 @@ static void choose_quirks(struct scenario *s)
 	rng_seed(&sim->rng, s->seed, 1);
 	if (one_in(3) && do_polls_show_fault && scenario_has_fault("stop"))
 		s->update_us = random_us(600, 6000);
+	s->kill_errs = one_in(3) && !s->early_us;
 	sim->rng = of_story;
 }
 

@@ -123,6 +123,7 @@ struct scenario {
 
 	int64_t login_us;	   /* until a command reaches its node through ssh */
 	int64_t early_us, late_us; /* by which the command of a fault returns before or after it */
+	bool kill_errs;		   /* A kill reports an error after it has worked. */
 	bool limits_logins;	   /* as "ufw limit ssh" does */
 	int64_t probing_us; /* from the end of a boot until the node is ready; 0: it has no probe */
 	int64_t pre_stop_us;   /* of a pod; 0: it has no hook */
