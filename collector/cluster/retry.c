@@ -50,11 +50,12 @@ bool retry_tick(struct retry *retry, bool is_back)
 	return !is_back && !retry->is_under_way && clock_us() >= retry->due_us;
 }
 
-void retry_print_limit(const struct plan *plan, const char *error)
+void retry_announce_limit(struct driver *driver, int64_t limit_us, const char *error)
 {
 	str_auto struct str limit = STR_INIT;
 
-	plan_value_add_duration(&limit, plan->limit.rejoin_us);
+	driver->retries_end_us = clock_us() + limit_us;
+	plan_value_add_duration(&limit, limit_us);
 	log_status("%s", "");
 	log_info("%s; trying again for up to %s", error, limit.s);
 }

@@ -34,7 +34,8 @@ bool retry_was_repeated(const struct retry *retry);
  * after one has worked, and at once if the node was back and has gone again. */
 bool retry_tick(struct retry *retry, bool is_back);
 
-/* Tells the user that an undo has failed, and for how long it is repeated. */
-void retry_print_limit(const struct plan *plan, const char *error);
+/* Tells the user that an undo has failed, and for how long it is repeated. The caller must
+ * keep to that with driver_are_retries_over. */
+void retry_announce_limit(struct driver *driver, int64_t limit_us, const char *error);
 
 #endif

@@ -212,6 +212,9 @@ static void print_recording(const struct drill *d, const struct setup_options *a
 	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
 		 args->db, is_interrupted && !s->has_leftovers ? "; all nodes are restored" : "",
 		 is_interrupted ? "; continue with --resume" : "");
+	if (d->resume_condition)
+		log_info("a drill can only be resumed with the same commands, so %s",
+			 d->resume_condition);
 	if (d->was_complete)
 		log_info("this drill is already complete; to start a new one, choose another file "
 			 "with --db");

@@ -18,10 +18,11 @@ struct drill {
 	bool was_complete;	 /* resumed with no trial left to run */
 	struct hooks *hooks;	 /* set during drill_run; NULL: the plan has none */
 	struct trial_history history;
-	int64_t worst_downtime_us; /* without a master, in one trial */
-	bool needs_fresh_cluster;  /* the next trial must not run on the nodes as they are */
-	bool is_study_over;	   /* If the run ended now, --resume would have nothing to do. */
-	char stop_reason[1024];	   /* why the run ends early without an error; "": it goes on */
+	int64_t worst_downtime_us;    /* without a master, in one trial */
+	bool needs_fresh_cluster;     /* the next trial must not run on the nodes as they are */
+	bool is_study_over;	      /* If the run ended now, --resume would have nothing to do. */
+	const char *resume_condition; /* of resumable.h, if nothing else states it; or NULL */
+	char stop_reason[1024];	      /* why the run ends early without an error; "": it goes on */
 };
 
 /* True if the trial is not the last of its round, as in the middle of a rolling restart. */

@@ -48,7 +48,7 @@ static void fail_trial(struct trial *t, const char *error)
 	trial_fail(t, t->has_fault ? OUTCOME_INSTRUMENT_ERROR : OUTCOME_ABORTED, "%s", reason);
 	t->ends_run = true;
 	if (r->action == ACTION_AFTER_REJOIN) {
-		r->is_left_to_heal = true;
+		r->is_left_to_heal = r->has_undo_failed[r->node] = true;
 		node_hook_print_undo(t->session->plan, node);
 	}
 }

@@ -9,6 +9,8 @@ enum { LONGEST_MINUTES = 10 };
 #define LONGEST_US (LONGEST_MINUTES * 60 * US_PER_S)
 /* A shorter shutdown is not worth a message. */
 #define NOTABLE_US (3 * ONSET_QUICK_US)
+/* A process that has closed its port gets this long before the user is told to kill it. */
+#define EXIT_US (10 * US_PER_S)
 
 /* ---- waiting ---- */
 
@@ -87,6 +89,60 @@ void shutdown_tick(struct trial *t)
 		t->end_due_us =
 			track_max(t->end_due_us, listed_us + t->session->plan->limit.reelection_us);
 		t->session->driver->nodes.v[step->node].shutting_down_us = listed_us;
+	}
+}
+
+/* ---- a process that does not exit ---- */
+
+bool shutdown_is_stuck(const struct trial *t, const struct trial_step *step)
+{
+	const struct track *track = trial_track(t);
+
+	if (step->action != ACTION_STOP || !step->begun || !t->session->driver->ops->describe_kill)
+		return false;
+	if (step_failed(step) && !step->may_come)
+		return false; /* The stop was refused. */
+	if (step_process_is_gone(step) ||
+	    trial_node(t, step->node)->stopped_process == STOPPED_GONE)
+		return false;
+	if (track_answers(track, step->node) || track_is_listed_anew(track, step->node))
+		return false;
+	/* Without a master, the others go on listing it. */
+	return track_is_lost(track, step->node) || track_node_with_master(track) < 0;
+}
+
+void shutdown_advise_kill(const struct trial *t, int node, struct str *ret_text)
+{
+	struct driver *driver = t->session->driver;
+	str_auto struct str command = STR_INIT;
+
+	str_addf(ret_text, "%s has left the cluster, but %s", trial_node(t, node)->name,
+		 trial_node(t, node)->stopped_process == STOPPED_RUNS
+			 ? "its process has not exited; kill it"
+			 : "rejoin has not seen its process exit; if that is still running, kill "
+			   "it");
+	driver->ops->describe_kill(driver, node, &command);
+	if (command.n)
+		str_addf(ret_text, " with `%s`", command.s);
+}
+
+void shutdown_stuck_tick(struct trial *t)
+{
+	if (t->has_told_of_stuck_node || clock_us() < t->end_due_us)
+		return;
+	vec_for (step, &t->steps) {
+		str_auto struct str advice = STR_INIT;
+
+		/* Otherwise the node may just as well be booting. */
+		if (!shutdown_is_stuck(t, step) ||
+		    trial_node(t, step->node)->stopped_process != STOPPED_RUNS)
+			continue;
+		if (clock_us() - trial_failing_since_us(t, step->node) < EXIT_US)
+			continue;
+		shutdown_advise_kill(t, step->node, &advice);
+		log_status("%s", "");
+		log_info("%s", advice.s);
+		t->has_told_of_stuck_node = true;
 	}
 }
 

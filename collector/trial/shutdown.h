@@ -14,6 +14,12 @@
 int shutdown_unfinished_node(const struct trial *trial);
 /* Moves trial->end_due_us while there is such a node. Call it after every event of a round. */
 void shutdown_tick(struct trial *trial);
+/* True if this is a stop whose node has left the cluster, but was not seen to exit. */
+bool shutdown_is_stuck(const struct trial *trial, const struct trial_step *step);
+/* Adds that, and how to kill the node's process. */
+void shutdown_advise_kill(const struct trial *trial, int node, struct str *ret_text);
+/* Prints that advice once, when the stop's time is up. Call it while the trial waits for nodes. */
+void shutdown_stuck_tick(struct trial *trial);
 /* Stores an incident for each stop that came late or took long. Call it within a transaction. */
 void shutdown_record(struct trial *trial, const struct derived *derived);
 

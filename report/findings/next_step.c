@@ -2,6 +2,7 @@
 #include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
+#include "schema/store/resumable.h"
 #include <inttypes.h>
 
 /* Returns the id of the first trial with this outcome; 0: there is none. */
@@ -43,6 +44,22 @@ static bool have_only_probes_failed(const struct gate *gate)
 	return gate->n_of[GATE_FAIL] > 0;
 }
 
+/* Several findings may advise --resume, so its condition stands apart from them. */
+static void say_condition_of_resume(struct finding_writer *w, const struct outcomes *o)
+{
+	const char *condition = NULL;
+
+	if (!w->r->store || (!o->n_instrument_errors && !w->open_items.n_of[OPEN_ITEM_MISSING]))
+		return;
+	vec_for (study, &w->model->studies)
+		if (!condition)
+			condition = resumable_condition(w->r->store, study->id);
+	if (condition)
+		add_caution(w, FINDING_RESULT,
+			    "A drill can only be resumed with the same commands, so %s.",
+			    condition);
+}
+
 void next_step_add(struct finding_writer *w, const struct outcomes *o)
 {
 	int64_t trial = unrecovered_trial(w);
@@ -50,6 +67,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	bool lacks_median = o->fewest < STATS_FEW && !model_is_watched(w->model);
 	const char *path = proposal_path(w->r);
 
+	say_condition_of_resume(w, o);
 	/* If something is wrong with the study itself, its open item says what mends that. */
 	if (w->open_items.all.n)
 		return;

@@ -122,6 +122,7 @@ stand_in_for_systemd() {
 export SERVICE_DIR=$SERVICE_DIR SERVICE_HOME=$SERVICE_HOME SERVICE_JAVA=$SERVICE_JAVA
 for unit; do :; done
 [ "\$1" != show ] || set -- status
+[ "\$1" != start ] || set -- start_and_wait
 exec "$SERVICE" "\$1" "\${unit#*@}"
 END
     printf '#!/bin/sh\nshift\nexec "$@"\n' > bin/sudo

@@ -18,6 +18,7 @@ struct subprocess {
 	struct subprocess_result result;
 	char verb[16]; /* of a command that is still logging in; otherwise empty */
 	int node;
+	bool awaits_boot; /* of that node */
 };
 
 static bool is_any_of(const char *verb, const char *one, const char *other)
@@ -68,8 +69,12 @@ int64_t commands_act(const char *verb, int node)
 		host->resumed_us = sim->world.now_us;
 	if (!n->is_taken && world_is_listed(node))
 		world_add_moment(MOMENT_UNDO, NO_NODE);
-	if (str_same(verb, "start"))
+	if (str_same(verb, "start")) {
 		events_note_start(node);
+		rules_note_start(node);
+	}
+	if (str_same(verb, "kill"))
+		host->is_stuck = false;
 	if (str_same(verb, "vanish"))
 		n->has_vanished = host->is_off = n->is_up;
 	if (is_any_of(verb, "stop", "kill") || str_same(verb, "vanish"))
@@ -99,6 +104,8 @@ static void act_on_node(struct subprocess *call, const char *verb, int node)
 	call->timer.due_us = commands_act(verb, node) + COMMAND_US;
 	if (commands_is_fault(verb))
 		call->timer.due_us += sim->scenario.late_us;
+	call->node = node;
+	call->awaits_boot = str_same(verb, "start") && sim->scenario.start_waits;
 }
 
 void commands_act_by_hand(const char *verb, int node)
@@ -169,7 +176,7 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 /* Returns the exit code. */
 static int run_on_node(struct subprocess *call, const char *verb, int node)
 {
-	const struct node *n = &sim->world.nodes[node];
+	bool has_process = sim->world.nodes[node].is_up || sim->world.hosts[node].is_stuck;
 
 	if (str_same(verb, "logs")) {
 		if (!script)
@@ -180,9 +187,9 @@ static int run_on_node(struct subprocess *call, const char *verb, int node)
 		run_action(call, verb, node);
 		return str_same(verb, "kill") && sim->scenario.kill_errs;
 	}
-	if (n->is_up)
+	if (has_process)
 		str_addf(&call->result.out, "%d\n", world_pid(node));
-	return !n->is_up;
+	return !has_process;
 }
 
 /* The sixth login within the window is refused, and one that is refused counts too. */
@@ -285,11 +292,21 @@ static bool run_overridden(struct subprocess *call, const char *name, int node)
 	}
 	if (node != NO_NODE && !is_any_of(name, "status", "logs"))
 		world_note(note, node);
-	if (str_starts(how, "works and") && node != NO_NODE)
+	if (str_starts(how, "leaves the process"))
+		sim->world.hosts[node].is_stuck = true;
+	if ((str_starts(how, "works and") || str_starts(how, "leaves the process")) &&
+	    node != NO_NODE)
 		act_on_node(call, name, node);
 	if (str_starts(how, "works and takes "))
 		call->timer.due_us = sim->world.now_us + atoi(strrchr(how, ' ')) * US_PER_S;
 	call->result.code = str_ends(how, "fails");
+	if (str_starts(how, "exits with ")) {
+		char *rest;
+
+		call->result.code = (int)strtol(how + strlen("exits with "), &rest, 10);
+		if (str_starts(rest, " after "))
+			call->timer.due_us += atoi(rest + strlen(" after ")) * US_PER_S;
+	}
 	if (str_same(how, "is refused")) {
 		str_add(&call->result.error_output, "sudo: a password is required");
 		call->result.code = 1;
@@ -358,6 +375,22 @@ static void run_command(struct subprocess *call)
 		call->result.code = events_has_lasted(EVENT_CHECK_FAILS, 0);
 }
 
+/* Returns true while a start has to wait for its node. After that, it has the node's result. */
+static bool boot_tick(struct subprocess *call)
+{
+	const struct node *n = &sim->world.nodes[call->node];
+
+	if (!call->awaits_boot || call->result.end != SUBPROCESS_EXITED)
+		return false;
+	if (!n->is_up && !n->starts_us)
+		call->result.code = 1;
+	else if (sim->world.now_us >= call->result.issued_us + call->spec.timeout_us)
+		call->result.end = SUBPROCESS_TIMED_OUT;
+	else
+		return n->starts_us || !world_listens(call->node);
+	return false;
+}
+
 static void on_exit_timer(void *arg)
 {
 	struct subprocess *call = arg;
@@ -367,6 +400,10 @@ static void on_exit_timer(void *arg)
 		call->result.code = run_on_node(call, call->verb, call->node);
 		call->verb[0] = '\0';
 		loop_timer_set(clock_loop(), &call->timer, call->timer.due_us);
+		return;
+	}
+	if (boot_tick(call)) {
+		loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + 10 * COMMAND_US);
 		return;
 	}
 	call->result.done_us = clock_us();

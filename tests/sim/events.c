@@ -87,6 +87,7 @@ void events_note_start(int node)
 
 void events_note_aim(int aim)
 {
+	rules_note_aim(aim);
 	for (int i = 0; i < N_EVENTS; i++) {
 		struct event_state *e = &sim->events[i];
 
@@ -260,7 +261,7 @@ void events_end(void)
 		bool has_crashed = sim->happened & EVENT(SECOND_CRASH) &&
 				   i == sim->events[EVENT_SECOND_CRASH].node;
 
-		w->hosts[i].is_never_ready = false;
+		w->hosts[i].is_never_ready = w->hosts[i].is_misconfigured = false;
 		if (has_crashed && !n->is_up)
 			world_start_node(i);
 		if (n->ready_us > w->now_us + sim->scenario.boot_us)

@@ -82,7 +82,7 @@ static const struct {
 	{"exit code 255", EVENT(SSH_FAILS)},
 	{"failed for n", EVENT(HOOK_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
-	{"the driver did not respond", EVENT(COMMAND_HANGS)},
+	{"did not finish in time", EVENT(COMMAND_HANGS)},
 	{"has not returned", EVENT(COMMAND_HANGS)},
 	{"shard copies did not come back", NODE_AWAY | EVENT(COPY_LOST)},
 	{"the check 'shop' failed", EVENT(CHECK_FAILS)},

@@ -3,7 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define NETWORK "203.0.113." /* It is reserved for examples, so no machine has it. */
+#define NETWORK "203.0.113."	      /* It is reserved for examples, so no machine has it. */
+#define CRASH_LOOP_US (30 * US_PER_S) /* A supervisor slows down after repeated crashes. */
 enum { N_ADDRESSES_OF_NODE = 15, TOO_MANY_REQUESTS = 429, UNAVAILABLE = 503 };
 
 int64_t platform_note_exit(int node)
@@ -11,6 +12,8 @@ int64_t platform_note_exit(int node)
 	struct host *host = &sim->world.hosts[node];
 
 	host->exited_us = sim->world.now_us;
+	if (host->is_misconfigured)
+		return CRASH_LOOP_US;
 	return SUPERVISOR_US + (host->is_deleted ? 0 : sim->scenario.back_off_us);
 }
 

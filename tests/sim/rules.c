@@ -1,6 +1,7 @@
 /* Compares what rejoin does with what really happened. The rules come from its promises, not from
  * its code. Where rejoin needs time to notice something, the allowance follows from the plan's
  * periods. */
+#include "collector/trial/state.h"
 #include "tests/sim/script.h"
 #include <inttypes.h>
 #include <stdio.h>
@@ -39,6 +40,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
 	[RULE_SOUND_PASSES] = "a sound cluster passes",
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
+	[RULE_LATE_NODE_FAILS] = "a drill never passes after a node has missed limits.rejoin",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
 	[RULE_INTERVALS_NARROW] = "an undisturbed trial is timed as exactly as the polls allow",
@@ -85,6 +87,46 @@ static bool is_undo_up_to_rejoin(void)
 void rules_note_verb(void)
 {
 	sim->leaderless_before_us = sim->world.leaderless_us;
+	sim->is_undoing = false;
+}
+
+void rules_note_start(int node)
+{
+	if (!sim->world.hosts[node].told_us)
+		sim->world.hosts[node].told_us = sim->world.now_us;
+}
+
+void rules_note_aim(int aim)
+{
+	if (aim == AIM_TRIAL_END)
+		sim->is_undoing = false;
+	if (aim != TRIAL_HEAL)
+		return;
+	sim->is_undoing = true;
+	each_node (i) {
+		sim->world.hosts[i].told_us = 0;
+		/* Such a node gets no start. rejoin just begins to wait, at once or in its turn. */
+		if (sim->scenario.restarts_by_itself && !sim->scenario.returns_one_by_one &&
+		    sim->world.nodes[i].life > 1 && !platform_failure(true))
+			rules_note_start(i);
+	}
+}
+
+/* The limit counts from the start of the last target. */
+static void note_late_node(void)
+{
+	struct world *w = &sim->world;
+	int64_t told_us = 0;
+
+	if (!sim->is_undoing || world_has_taken_node() || sim->happened & EVENT(STALL))
+		return;
+	each_node (i) {
+		if (world_is_listed(i))
+			w->hosts[i].told_us = 0;
+		told_us = MAX(told_us, w->hosts[i].told_us);
+	}
+	if (told_us && world_has_come(told_us + sim->scenario.rejoin_limit_us + 2 * POLL_US))
+		sim->had_late_node = true;
 }
 
 /* Each trial's polls see the loss a little late. The undo needs two logins. */
@@ -140,6 +182,7 @@ void rules_check_tick(void)
 		rules_require(!world_has_come(sim->held_down_us + OUTAGE_US),
 			      RULE_UNDO_COMES_FIRST);
 	check_max_downtime();
+	note_late_node();
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
 		sim->had_long_outage |= has_outage_lasted(LONG_OUTAGE_US);
@@ -345,6 +388,8 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code || is_cluster_clean() || sim->has_named_mark, RULE_NOTHING_LEFT);
 	rules_require(exit_code || is_resumed || !was_cluster_harmed(), RULE_HARM_FAILS);
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
+	rules_require(!sim->had_late_node || (exit_code && !strstr(sim->output, "Passed:")),
+		      RULE_LATE_NODE_FAILS);
 	/* A command that did not get through is not the cluster's failure. */
 	if (!(sim->happened & ~(HARMLESS_EVENTS | EVENT(SSH_FAILS))) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)

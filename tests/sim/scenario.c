@@ -2,6 +2,7 @@
 #include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 const char *const scenario_drivers[] = {"command", "docker", "kubernetes", NULL};
 /* The last of each is that of a watch. */
@@ -12,7 +13,7 @@ const char *const scenario_targets[] = {
 	"rolling", "rolling_master_first", "zone",   "each_zone", "none", NULL};
 
 #define RUNBOOK_KEYS "before_stop: " BEFORE_STOP ", after_rejoin: " AFTER_REJOIN
-enum { N_ZONES = 3, MAX_SMALL_NODES = 9, MAX_EVENTS = 3 };
+enum { N_ZONES = 3, MAX_SMALL_NODES = 9, MAX_EVENTS = 3, DEFAULT_REJOIN_S = 180 };
 
 int64_t scenario_random_below(int64_t n)
 {
@@ -244,6 +245,8 @@ static void add_trials(const struct scenario *s, struct str *plan)
 
 static void add_factors(struct scenario *s, struct str *plan)
 {
+	const char *limits;
+
 	str_addf(plan, "factors: {target: %s, fault: [%s", s->target, s->fault);
 	if (s->other_fault)
 		str_addf(plan, ", %s", s->other_fault);
@@ -257,9 +260,11 @@ static void add_factors(struct scenario *s, struct str *plan)
 	str_addf(plan, "pause: {between: %s, jitter: %s}\n",
 		 s->events & EVENT(ELECTION) ? "5s" : PICK("1s", "0s"),
 		 one_in(12) ? "90s" : PICK("1s", "1s", "1s", "15s"));
-	str_addf(plan, "limits: {%s",
-		 PICK("reelection: 40s, rejoin: 45s, gate: 40s, ", "",
-		      "reelection: 30s, rejoin: 60s, gate: 30s, "));
+	limits = PICK("rejoin: 45s, reelection: 40s, gate: 40s, ", "",
+		      "rejoin: 60s, reelection: 30s, gate: 30s, ");
+	s->rejoin_limit_us =
+		(*limits ? atoi(limits + strlen("rejoin: ")) : DEFAULT_REJOIN_S) * US_PER_S;
+	str_addf(plan, "limits: {%s", limits);
 	if (one_in(6))
 		s->max_downtime_us = one_in(2) ? 1200 * US_PER_S : TIGHT_DOWNTIME_US;
 	if (s->max_downtime_us)
@@ -322,6 +327,8 @@ static void choose_quirks(struct scenario *s)
 	if (one_in(3) && do_polls_show_fault && scenario_has_fault("stop"))
 		s->update_us = random_us(600, 6000);
 	s->kill_errs = one_in(3) && !s->early_us;
+	s->start_waits = one_in(2);
+	s->crash_repeats = one_in(2);
 	sim->rng = of_story;
 }
 

@@ -159,6 +159,10 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->back_off_us = us_of(value);
 	else if (str_same(key, "kill_errs"))
 		s->kill_errs = true;
+	else if (str_same(key, "start_waits"))
+		s->start_waits = true;
+	else if (str_same(key, "crash_repeats"))
+		s->crash_repeats = true;
 	else if (str_same(key, "moves"))
 		s->moves_nodes = true;
 	else if (str_same(key, "enrolled"))

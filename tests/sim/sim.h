@@ -124,7 +124,9 @@ struct scenario {
 	int64_t login_us;	   /* until a command reaches its node through ssh */
 	int64_t early_us, late_us; /* by which the command of a fault returns before or after it */
 	bool kill_errs;		   /* A kill reports an error after it has worked. */
-	bool limits_logins;	   /* as "ufw limit ssh" does */
+	bool start_waits;	   /* for the boot, and fails with it, as systemctl does */
+	bool crash_repeats; /* EVENT_BOOT_CRASH hits each start of its node, until a repair. */
+	bool limits_logins; /* as "ufw limit ssh" does */
 	int64_t probing_us; /* from the end of a boot until the node is ready; 0: it has no probe */
 	int64_t pre_stop_us;   /* of a pod; 0: it has no hook */
 	int64_t back_off_us;   /* before a container in a pod is started again */
@@ -150,7 +152,8 @@ struct scenario {
 	/* Only in a script: see shards.c. */
 	int64_t copy_us, move_us, stall_us;
 	bool always_moves;
-	bool plan_lacks_zones;	 /* only in a script */
+	bool plan_lacks_zones; /* only in a script */
+	int64_t rejoin_limit_us;
 	int64_t max_downtime_us; /* 0: none */
 
 	event_set events;
@@ -192,11 +195,14 @@ struct node {
 
 /* What outlives the process of a node. */
 struct host {
-	int n_moves;		       /* to another address */
-	int64_t exited_us;	       /* its last process; 0: none has */
-	int64_t resumed_us;	       /* after its last pause */
-	bool is_never_ready;	       /* since EVENT_NEVER_READY */
-	bool is_off;		       /* The machine does not respond to ssh. */
+	int n_moves;	       /* to another address */
+	int64_t exited_us;     /* its last process; 0: none has */
+	int64_t resumed_us;    /* after its last pause */
+	bool is_never_ready;   /* since EVENT_NEVER_READY */
+	bool is_misconfigured; /* see crash_repeats */
+	int64_t told_us; /* when a trial first started the node, which is not back yet; or 0 */
+	bool is_stuck;	 /* Its stopped process stays until it is killed. Only in a script. */
+	bool is_off;	 /* The machine does not respond to ssh. */
 	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
 	int n_logins;
 	int n_pods, n_restarts; /* Kubernetes: pods before this one, and restarts in it */
@@ -274,6 +280,7 @@ enum rule {
 	RULE_WATCH_TOUCHES_NOTHING,
 	RULE_SOUND_PASSES,
 	RULE_HARM_FAILS,
+	RULE_LATE_NODE_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
 	RULE_INTERVALS_NARROW,
@@ -332,6 +339,8 @@ struct sim {
 	bool has_refused_change;   /* by which rejoin times "works again" */
 	int64_t refused_change_us; /* the last one */
 	bool had_long_outage;
+	bool is_undoing;    /* A trial has reached its phase heal, and has not ended. */
+	bool had_late_node; /* in any trial of the drill */
 	bool is_broken[N_RULES];
 };
 extern struct sim *sim;
@@ -483,6 +492,8 @@ void events_end(void);
 void rules_require(bool holds, enum rule rule);
 void rules_check_tick(void);
 void rules_note_verb(void);
+void rules_note_aim(int aim);
+void rules_note_start(int node);  /* It has got through to the node. */
 void rules_check_fault(int node); /* rejoin is about to take it. */
 void rules_check_undo(const char *verb);
 void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */

@@ -203,10 +203,12 @@ void world_start_node(int node)
 		n->lag_us = sim->scenario.most_lag_us * (node % 3) / 2;
 	n->view.lives[node] = (unsigned char)n->life;
 	world_add_moment(MOMENT_RED, node);
-	if (events_take(EVENT_BOOT_CRASH))
+	if (w->hosts[node].is_misconfigured || events_take(EVENT_BOOT_CRASH)) {
+		w->hosts[node].is_misconfigured = sim->scenario.crash_repeats;
 		n->ends_us = w->now_us + 1 + scenario_random_below(sim->scenario.boot_us - 1);
-	else if (events_take(EVENT_COPY_LOST))
+	} else if (events_take(EVENT_COPY_LOST)) {
 		w->n_copies_lost++;
+	}
 	world_touch();
 }
 
@@ -265,7 +267,8 @@ static void tick_process(int node)
 	}
 	if (n->ends_us && world_has_come(n->ends_us))
 		end_process(node);
-	if (n->starts_us && !n->is_up && world_has_come(n->starts_us))
+	if (n->starts_us && !n->is_up && !sim->world.hosts[node].is_stuck &&
+	    world_has_come(n->starts_us))
 		world_start_node(node);
 	if (!is_silent(node))
 		n->silent_us = 0;

@@ -7,5 +7,6 @@
 int command_begin(struct driver *driver, int index, enum action action, struct err *err);
 void command_node_ignore(struct command_node *node); /* stops the watch for its end */
 void command_node_done(struct command_node *node);
+void command_describe_kill(struct driver *driver, int index, struct str *ret_text);
 
 #endif

@@ -8,6 +8,8 @@
  * asked again. */
 enum command_status { STATUS_RUNS, STATUS_ENDED, STATUS_UNKNOWN };
 enum command_status command_status_of(const struct subprocess_result *result);
+/* True if ssh, sudo, a shell or the like has failed, so the result says nothing about the node. */
+bool command_was_refused(const struct subprocess_result *result);
 
 /* Runs a command of the plan for the node. Only TEMPLATE_LOGS uses since_utc_us. */
 int command_call(struct command_node *node, enum command_template which, int64_t since_utc_us,

@@ -117,6 +117,9 @@ static void on_look(void *arg, const struct http_answer *answer)
 
 	if (node->doubt_until_us) /* the pod's time to end has not begun */
 		limit_us += DOUBT_US;
+	/* Kubernetes needs no request to replace a pod, but its API must work. */
+	if (node->awaits_start && (json || answer->status == NOT_FOUND))
+		driver_note_start(driver_of(node), node->index, answer->done_us);
 	kube_pod_read(json, &pod);
 	if (pod.uid)
 		follow_pod(node, &pod, answer->done_us);

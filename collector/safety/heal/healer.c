@@ -95,9 +95,12 @@ void healer_attempt(struct healer *h, struct open_step *step)
 	if (loop_interrupted(h->loop) || !healer_can_attempt(h, step))
 		return;
 	if (step->error && !step->undo.has_worked && !h->has_told_of_retries) {
-		retry_print_limit(h->plan, step->error);
+		retry_announce_limit(driver, h->plan->limit.rejoin_us, step->error);
 		h->has_told_of_retries = true;
 	}
+	/* A stop that comes late needs its start at any time. */
+	if (step->error && !step->may_come && driver_are_retries_over(driver))
+		return;
 	if (retry_attempt(&step->undo, driver, h->http, &err))
 		keep_first_error(step, err.text);
 }

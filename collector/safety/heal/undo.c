@@ -43,6 +43,16 @@ static void add_left_step(struct healer *h, const struct open_step *step, const 
 		str_add(h->done_options, option.s);
 }
 
+/* A start waits behind a stop that hangs. */
+static const char *advice_by_hand(const struct healer *h, const struct open_step *step)
+{
+	if (step->action == ACTION_STOP && step->may_come && h->is_driver_open &&
+	    h->driver->nodes.v[step->node].stopped_process != STOPPED_GONE)
+		return "kill its old process if that has left the cluster but not exited, and "
+		       "start the node manually";
+	return action_rows[step->action].by_hand;
+}
+
 /* ---- recording ------------------------------------------------------------------------------ */
 
 static int record_undone_step(struct healer *h, const struct open_step *step, struct err *err)
@@ -90,7 +100,7 @@ static void await_nodes_and_record(struct healer *h, struct err *err)
 			record_undone_step(h, step, err);
 		else
 			add_left_step(h, step, verdicts[i].why.s,
-				      advice ? advice : action_rows[step->action].by_hand);
+				      advice ? advice : advice_by_hand(h, step));
 	}
 	if (!h->left.n)
 		warn_of_other_nodes(h, h->steps.v[0].node);

@@ -95,9 +95,21 @@ static int first_missing_victim(const struct trial *t)
 	return -1;
 }
 
-void failure_no_rejoin(struct trial *t, int ended_again)
+/* Adds the cause in plain words if it is known, else the node's last log lines. */
+static void add_cause_of_absence(struct trial *t, int node, struct str *cause)
 {
 	struct driver *driver = t->session->driver;
+
+	str_clear(&t->explanation);
+	t->diagnosis = diagnose_node(t, node, cause);
+	if (t->diagnosis == DIAGNOSIS_NONE)
+		driver->ops->explain(driver, node, &t->explanation);
+	if (t->explanation.n)
+		tail_summarize(t->explanation.s, cause);
+}
+
+void failure_no_rejoin(struct trial *t, int ended_again)
+{
 	str_auto struct str cause = STR_INIT;
 	int node = first_missing_victim(t);
 	const char *what = "did not come back within limits.rejoin";
@@ -112,17 +124,39 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	} else if (track_answers(trial_track(t), node) && track_is_in_outage(trial_track(t))) {
 		what = "is running, but the cluster still had no master when limits.rejoin expired";
 	}
-	/* Give the cause in plain words if it is known, else the node's last log lines. */
-	t->diagnosis = diagnose_node(t, node, &cause);
-	if (t->diagnosis == DIAGNOSIS_NONE)
-		driver->ops->explain(driver, node, &t->explanation);
-	if (t->explanation.n)
-		tail_summarize(t->explanation.s, &cause);
+	add_cause_of_absence(t, node, &cause);
 	/* What keeps the node away may also have kept the others from electing a master. */
 	if (t->outcome == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
 		trial_add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
 	trial_fail(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name, what,
 		   cause.n ? ": " : "", cause.n ? cause.s : "");
+}
+
+void failure_if_overdue(struct trial *t)
+{
+	bool would_be_repeated =
+		t->outcome == OUTCOME_ABORTED || t->outcome == OUTCOME_INSTRUMENT_ERROR;
+	mem_auto char *earlier = mem_strdup(t->reason);
+	str_auto struct str cause = STR_INIT;
+	int node = t->overdue.node;
+
+	/* With a diagnosis, failure_no_rejoin has named the node. */
+	if (node >= 0 && t->outcome == OUTCOME_NO_REELECTION && !t->diagnosis)
+		trial_add_to_reason(t, "; %s did not come back within limits.rejoin",
+				    trial_node(t, node)->name);
+	if (node < 0 || (trial_has_failed(t) && !would_be_repeated))
+		return;
+	if (is_victim_missing(t, node))
+		add_cause_of_absence(t, node, &cause);
+	t->outcome = OUTCOME_NO_REJOIN;
+	snprintf(t->reason, sizeof t->reason, "%s did not come back within limits.rejoin",
+		 trial_node(t, node)->name);
+	/* Without a log, the driver only has the command's output, which the earlier reason quotes.
+	 */
+	if (cause.n && (t->diagnosis || t->session->driver->ops->read_log))
+		trial_add_to_reason(t, ": %s", cause.s);
+	if (earlier[0])
+		trial_add_to_reason(t, "; %s", earlier);
 }
 
 /* ---- the cluster is not as it was ------------------------------------------------------------ */

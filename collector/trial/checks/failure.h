@@ -1,8 +1,9 @@
 /* failure: words the reason of a trial that went wrong after its fault. trial.c and proof.c decide
  * when to call these.
  *
- * The first failure counts (trial_fail), with one exception: a fault that missed its victim
- * explains whatever else has failed, so it replaces the reason and ends the run. */
+ * The first failure counts (trial_fail), with two exceptions. A fault that missed its victim
+ * explains whatever else has failed, so it replaces the reason and ends the run. And a node
+ * that is overdue replaces an outcome that --resume would erase. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
 
@@ -14,6 +15,7 @@
 void failure_no_reelection(struct trial *trial);
 /* ended_again: the node that ended after its start; -1: none did, so one is missing. */
 void failure_no_rejoin(struct trial *trial, int ended_again);
+void failure_if_overdue(struct trial *trial); /* about trial->overdue.node */
 
 /* Compares trial->after with trial->before. If the cluster is worse or different, and the plan does
  * not allow that, sets trial->left_worse and fails the trial. is_overdue: the cluster was not

@@ -18,10 +18,16 @@ s/\| rejoin: error: drill\.sqlite: no space left on the device$/| [disk full]/
 s/\| Terminated: undoing the fault and waiting until every node is back$/| [signal, waiting]/
 s/\| Terminated: undoing the fault$/| [signal, healing]/
 s/\| aborting the trial: (n[0-9]+) also went down$/| [also away \1]/
-s/\| the ([a-z]+) command for (n[0-9]+) failed: sh: exit code 1; trying again for up to ([0-9]+s)$/| [retrying \3] \1 \2/
+s/\| the ([a-z]+) command for (n[0-9]+) failed: sh: exit code 1(; n[0-9]+ is down)?; trying again for up to ([0-9]+s)$/| [retrying \4] \1 \2\3/
 s/stopping the drill, because the cluster has not returned to its original state:/[left worse]/
 s/stopping the drill, because/[run ends]/
-s/; fix the problem, run 'rejoin heal', then continue with 'rejoin run --resume'$/ [heal and resume]/
+s/, or, if you have to correct the plan, start a new drill with another --db$/ [or new drill]/
+s/\| a drill can only be resumed with the same commands, so if you have to correct the plan, start a new drill with another --db$/| [or new drill]/
+s/; fix the problem and run 'rejoin heal'; then continue with 'rejoin run --resume'/ [heal and resume]/
+s/; look for the cause in the log of (n[0-9]+) \(a package writes its log file to \/var\/log\/elasticsearch\/\), fix it, and run 'rejoin heal'/ [read log of \1, heal]/
+s/; run 'rejoin heal', which will wait for that; to skip the wait, add (.*), but only if you have made sure that the command can no longer take effect/ [heal waits, or \1]/
+s/; fix the problem and run 'rejoin heal', which retries the recorded hook; if the hook itself is wrong or hooks\.env lacks a variable, do its work yourself and run heal with ([^;]*)/ [heal retries hook, or \1]/
+s/; then continue with 'rejoin run --resume'/ [resume]/
 s/; if you fix it yourself, record that with: rejoin heal RECORDING --done (.*)/ [or --done \1]/
 s/reason the collector was killed, or its disk was full$/reason [killed]/
 s/polls were skipped because the previous request was still in progress$/[skipped]/
@@ -40,7 +46,7 @@ s/(n[0-9]+) did not come back within limits\.rejoin/[not back \1]/
 s/(n[0-9]+) exited again after it was started/[exited again \1]/
 s/(n[0-9]+) does not respond within poll\.timeout/[poll timeout \1]/
 s/the cluster lost its master unexpectedly and did not elect another/[master lost]/
-s/the driver did not respond/[driver silent]/
+s/the ([a-z]+) of (n[0-9]+) did not finish in time/[unfinished \1 \2]/
 s/([0-9]+ of [0-9]+) shard copies did not come back/[copies lost \1]/
 s/cannot remove the drill's lock \(setting ([^)]*)\)/[mark left] \1/
 s/cannot clear the voting exclusion/[exclusion left]/

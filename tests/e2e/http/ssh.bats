@@ -57,3 +57,21 @@ teardown() {
     [ "$(sort logins | xargs)" = "n1 n2 n3" ]
     [ "$(wc -l < commands)" -gt 6 ]
 }
+
+@test "a node that cannot boot fails the drill, although systemctl start fails with it" {
+    local node drill=(rejoin run plan.yml --yes --db drill.sqlite --set limits.rejoin=20s --set limits.gate=30s
+        --set "cluster.command.start=[systemctl, start, 'elasticsearch@{node}']")
+    stand_in_for_systemd
+    service_plan stop
+    node=$(get '/_cat/master?h=node' | xargs)
+    echo bad_setting > "$SERVICE_DIR/break"
+    run "${drill[@]}"
+    "$SERVICE" repair "$node"
+    systemctl start "elasticsearch@$node"
+    await cluster_is_green
+    rejoin heal drill.sqlite
+    [ "$status" -eq 5 ]
+    run "${drill[@]}" --resume
+    [ "$status" -eq 1 ]
+    [[ $(sql drill.sqlite "SELECT outcome, reason FROM trial") == "no_rejoin|$node "* ]]
+}
