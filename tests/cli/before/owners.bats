@@ -22,10 +22,10 @@ process() {
 
 everywhere() { for host in "${NODES[@]}"; do process "$host" "$@"; done; }
 
-# on_hosts MEMBERS: OpenSearch, which reports no control group. ssh runs a command with the folder HOST as its root.
+# on_hosts MEMBERS [MEMBERS_OF_ES2]: OpenSearch, which reports no control group. ssh runs a command with the folder HOST as its root.
 on_hosts() {
     local each="\"product\": \"opensearch\", $1"
-    nodes "{\"es1\": {$each, \"ip\": \"10.9.0.1\"}, \"es2\": {$each, \"ip\": \"10.9.0.2\"}, \"es3\": {$each, \"ip\": \"10.9.0.3\"}}"
+    nodes "{\"es1\": {$each, \"ip\": \"10.9.0.1\"}, \"es2\": {$each, \"ip\": \"10.9.0.2\"${2:+, $2}}, \"es3\": {$each, \"ip\": \"10.9.0.3\"}}"
     everywhere 1 0 systemd /init.scope
     stand_in ssh '[ "$1" != -G ] || exec echo "debug1: Reading configuration data ssh_config"
         while [[ $1 == -* ]]; do shift; done
@@ -101,6 +101,21 @@ stops_with() {
     done
     finds -- --set cluster.driver=command
     grep -F 'systemctl stop SERVICE"' plan.yml
+}
+
+@test "the product's own service may run a second process" {
+    on_hosts '"build": "tar"'
+    everywhere 4711 1 java /system.slice/opensearch.service
+    process es1 4712 1 java /system.slice/opensearch.service
+    stops_with 'sudo -n systemctl stop opensearch'
+}
+
+@test "the product's own service may not run two nodes" {
+    on_hosts '"build": "tar"' '"ip": "10.9.0.1", "pid": 4712'
+    everywhere 4711 1 java /system.slice/opensearch.service
+    everywhere 4712 1 java /system.slice/opensearch.service
+    ln -s es1 10.9.0.1
+    refuses 3 'node es1 runs in the service opensearch, and so does java'
 }
 
 @test "if a host cannot be asked, init tries no other, says why, and assumes the service of the package" {
