@@ -11,9 +11,12 @@ void early_end_before_trial(struct drill *d)
 	/* Another trial may be as bad as the worst so far. */
 	if (max_us && d->history.downtime_us + d->worst_downtime_us > max_us)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
-			 "another trial could exceed limits.max_downtime (%.1f s without a master "
+			 "another trial could exceed limits.max_downtime (%.1f s %s "
 			 "so far, and up to %.1f s per trial), so the drill stops here",
-			 (double)d->history.downtime_us / 1e6, (double)d->worst_downtime_us / 1e6);
+			 (double)d->history.downtime_us / 1e6,
+			 d->history.is_downtime_in_doubt ? "of possible downtime"
+							 : "without a master",
+			 (double)d->worst_downtime_us / 1e6);
 }
 
 /* Returns why no trial may follow one that has failed in this way; NULL: one may. The caller frees

@@ -57,6 +57,13 @@ int shutdown_unfinished_node(const struct trial *t)
 	return -1;
 }
 
+bool shutdown_is_slow(const struct trial *t)
+{
+	int node = shutdown_unfinished_node(t);
+
+	return node >= 0 && clock_us() - trial_failing_since_us(t, node) >= ONSET_QUICK_US;
+}
+
 static void note_slow_shutdown(struct trial *t, struct trial_step *step, int64_t listed_us)
 {
 	if (!step->lingered_us) {

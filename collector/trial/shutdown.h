@@ -12,6 +12,7 @@
 
 /* Returns a victim that has closed its port, but has not left the cluster; -1: none. */
 int shutdown_unfinished_node(const struct trial *trial);
+bool shutdown_is_slow(const struct trial *trial); /* There is one, and it is not quick. */
 /* Moves trial->end_due_us while there is such a node. Call it after every event of a round. */
 void shutdown_tick(struct trial *trial);
 /* True if this is a stop whose node has left the cluster, but was not seen to exit. */

@@ -322,6 +322,19 @@ static size_t count_voters_in_doubt(const struct track *t, const struct snapshot
 	return n_voters;
 }
 
+/* After an early undo, the survivors may finish their election before any victim is back. */
+static bool have_survivors_elected_alone(const struct track *t, const struct snapshot *view)
+{
+	struct interval shown = return_master_shown(t);
+	size_t n_voters = 0;
+
+	track_each_survivor (n, t)
+		n_voters += node_is_voter(n, view) && !n->dropped_out;
+	if (2 * n_voters <= view->n_voters || !interval_was_seen(shown))
+		return false;
+	return shown.hi_us < return_first_listed(t).lo_us;
+}
+
 bool return_began_without_master(const struct track *t)
 {
 	const struct snapshot *view = t->old_master_view;
@@ -330,6 +343,8 @@ bool return_began_without_master(const struct track *t)
 		return false;
 	if (t->version < SINCE_QUORUM_BY_VOTES || !view)
 		return true;
+	if (t->version >= SINCE_ELECTION_AFTER_UNDO && have_survivors_elected_alone(t, view))
+		return false;
 	/* The last answers before the start may be old, and a majority may have elected a master
 	 * since. */
 	return 2 * count_voters_in_doubt(t, view) <= view->n_voters;

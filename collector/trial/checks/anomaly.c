@@ -2,6 +2,7 @@
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/parse/value.h"
 #include "collector/trial/loss.h"
+#include "collector/trial/shutdown.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -236,6 +237,12 @@ static bool is_without_master(const struct trial *t)
 	return trial_takes_quorum(t) && track_node_with_master(track) < 0;
 }
 
+/* Without updates, nothing shows whether a master that is shutting down still works. */
+static bool is_master_in_doubt(const struct trial *t)
+{
+	return !t->session->change_probe && awaits_new_master(t) && shutdown_is_slow(t);
+}
+
 static void count_downtime(struct trial *t)
 {
 	int64_t now_us = clock_us();
@@ -243,18 +250,20 @@ static void count_downtime(struct trial *t)
 	/* Nobody knows how things were while rejoin stood still. */
 	if (is_without_master(t) && loop_stalled_us(t->session->loop) <= t->downtime_counted_us)
 		t->downtime_us += now_us - t->downtime_counted_us;
+	t->is_downtime_in_doubt |= is_master_in_doubt(t);
 	t->downtime_counted_us = now_us;
 }
 
 static void describe_downtime(const struct trial *t, struct str *text)
 {
 	int64_t limit_us = t->session->plan->limit.downtime_us;
+	bool is_in_doubt = t->is_downtime_in_doubt || t->history->is_downtime_in_doubt;
 
 	if (!limit_us || t->history->downtime_us + t->downtime_us < limit_us)
 		return;
 	str_add(text, "limits.max_downtime was reached: ");
 	/* While the survivors name the old master, only the driver says that it is gone. */
-	if (track_node_with_master(trial_track(t)) >= 0)
+	if (is_in_doubt || track_node_with_master(trial_track(t)) >= 0)
 		str_add(text, "rejoin has waited for a new master for ");
 	else if (is_quorum_hidden(t))
 		str_add(text, "rejoin has seen no master for ");
@@ -262,6 +271,9 @@ static void describe_downtime(const struct trial *t, struct str *text)
 		str_add(text, "the cluster had no master for ");
 	plan_value_add_duration(text, limit_us);
 	str_add(text, " in total");
+	if (is_in_doubt)
+		str_add(text,
+			", including a slow shutdown during which the master may have worked");
 }
 
 /* An election that is given up has timed out. If it did not count as that, the figures would lack
@@ -270,6 +282,8 @@ static enum outcome outcome_at_max_downtime(const struct trial *t)
 {
 	if (t->state > TRIAL_WATCH || t->arm->lasts_us || trial_takes_quorum(t))
 		return OUTCOME_DISTURBED;
+	if (is_master_in_doubt(t))
+		return OUTCOME_DISTURBED; /* No election has begun. */
 	return OUTCOME_NO_REELECTION;
 }
 
