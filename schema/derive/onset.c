@@ -332,6 +332,8 @@ struct onset onset_of_round(const struct onset_round *round)
 	if (round->rows->rounds.v[round->number].takes_quorum)
 		of_master.outage.lo_us = track_max(
 			first.lo_us, read_updates(round, round->master, TRACK_NEVER).worked_us);
+	if (round->rows->version >= SINCE_LASTING_QUORUM)
+		of_master.outage = interval_after(of_master.outage, of_master.outage.lo_us);
 	of_master.arrival = first;
 	return of_master;
 }

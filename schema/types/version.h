@@ -92,8 +92,10 @@ enum {
 
 	/* An update that stalls while the master responds to polls may only be slow. */
 	SINCE_SLOW_UPDATES = 10701,
-	/* The election that a fault causes is no later outage, even if the undo came first. */
+	/* An election that outlasts an early undo is neither a later outage nor a lost quorum. */
 	SINCE_ELECTION_AFTER_UNDO = 10701,
+	/* A master that works on although it was to lose its quorum has no earlier outage. */
+	SINCE_LASTING_QUORUM = 10701,
 };
 
 #endif
