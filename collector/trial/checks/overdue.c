@@ -70,6 +70,8 @@ void overdue_store_failure(struct trial *t, const char *what)
 		return;
 	t->overdue.is_stored = true;
 	trial_incident(t, INCIDENT_UNPLANNED, 1, -1, "%s", what);
+	log_status("%s", "");
+	log_info("%s", what);
 }
 
 void overdue_remove_failure(struct trial *t)
@@ -115,8 +117,6 @@ void overdue_tick(struct trial *t)
 	what = mem_printf("%s did not come back within limits.rejoin",
 			  trial_node(t, t->overdue.node)->name);
 	overdue_store_failure(t, what);
-	log_status("%s", "");
-	log_info("%s", what);
 }
 
 static bool last_start_tick(void *arg)

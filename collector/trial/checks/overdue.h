@@ -17,7 +17,7 @@ void overdue_tick(struct trial *trial);
 void overdue_await_last_start(struct trial *trial);
 
 /* A trial goes on waiting for minutes, and would count as aborted if rejoin were killed meanwhile.
- * So this stores its failure at once, as an incident. */
+ * So this prints its failure at once, and stores it as an incident. */
 void overdue_store_failure(struct trial *trial, const char *what);
 /* Removes that incident. Call it in the transaction that stores the trial's outcome. */
 void overdue_remove_failure(struct trial *trial);
