@@ -215,6 +215,20 @@ static bool holds_from_idle_command(const struct stored_time *time, unsigned end
 	       has_moment(ends, idle_us + time->lo_us, idle_us + POLL_US + time->hi_us);
 }
 
+/* Another node may crash before the command returns, but a single victim counts from its own exit.
+ */
+static int64_t victim_exit_us(const struct stored_time *time)
+{
+	const struct world *w = &sim->world;
+	int64_t exit_us = time->base_us;
+
+	for (const struct moment *m = w->moments; m < w->moments + w->n_moments; m++)
+		if (m->kind == MOMENT_EXIT && m->us <= time->stopped_us &&
+		    (time->victim == NO_NODE || m->node == time->victim))
+			exit_us = MAX(exit_us, m->us);
+	return exit_us;
+}
+
 static bool does_time_hold(const struct stored_time *time, const struct definition *definition)
 {
 	unsigned ends = definition->ends;
@@ -234,9 +248,7 @@ static bool does_time_hold(const struct stored_time *time, const struct definiti
 	/* Of a node that restarts by itself, only the driver tells that it has ended.
 	 */
 	if (time->stopped_us)
-		return has_moment(ends,
-				  last_us(time, KIND(EXIT), time->base_us, time->stopped_us) +
-					  time->lo_us,
+		return has_moment(ends, victim_exit_us(time) + time->lo_us,
 				  time->stopped_us + time->hi_us);
 	if (time->is_of_arrival &&
 	    holds_from_moment(time, KIND(FAULT) | KIND(DRAINED) | KIND(SILENT) | KIND(MASTER_LOST),
