@@ -46,8 +46,10 @@ static void add_left_step(struct healer *h, const struct open_step *step, const 
 /* A start waits behind a stop that hangs. */
 static const char *advice_by_hand(const struct healer *h, const struct open_step *step)
 {
-	if (step->action == ACTION_STOP && step->may_come && h->is_driver_open &&
-	    h->driver->nodes.v[step->node].stopped_process != STOPPED_GONE)
+	bool may_hang = step->action == ACTION_STOP && step->may_come && h->is_driver_open &&
+			h->driver->ops->describe_kill;
+
+	if (may_hang && h->driver->nodes.v[step->node].stopped_process != STOPPED_GONE)
 		return "kill its old process if that has left the cluster but not exited, and "
 		       "start the node manually";
 	return action_rows[step->action].by_hand;
