@@ -56,6 +56,7 @@ static const struct {
 	{"could not reach each other", NO_MASTER},
 	{"did not agree on a master", NO_MASTER},
 	{"no new master became stable", NO_MASTER},
+	{"the cluster had no master when", NO_MASTER},
 	{"did not settle", NO_MASTER},
 	{"kept reporting a master", 0},
 	{"kept listing a node", NO_MASTER},

@@ -59,7 +59,11 @@ void failure_no_reelection(struct trial *t)
 	if (trial_fault_action(t) == ACTION_FREEZE && !trial_takes_master(t) &&
 	    !trial_takes_quorum(t) && track_survivors_master(track) >= 0)
 		return;
-	if (trial_fault_action(t) == ACTION_FREEZE && trial_takes_master(t))
+	/* A master may have come and gone while rejoin stood still. */
+	if (loop_stalled_us(t->session->loop) > trial_loss(t)->issued_us &&
+	    track_is_in_outage(track))
+		why = "the cluster had no master when limits.reelection expired";
+	else if (trial_fault_action(t) == ACTION_FREEZE && trial_takes_master(t))
 		why = "the cluster did not replace the master whose disk was frozen";
 	else if (trial_fault_action(t) == ACTION_CUT)
 		why = "the cluster did not settle into one side with a master and one without "

@@ -87,7 +87,7 @@ has_transcript() {
 @test "check: certificates" { has_transcript certificates; }
 
 # bats test_tags=thorough
-@test "rare seeds: advice after harm, a lock that outlasts heal, a stall between two health polls, and a freeze that misses" {
+@test "rare seeds: advice after harm, a lock that outlasts heal, a stall between two health polls, and two odd freezes" {
     local seed
-    for seed in 2613 8061 15964 17471 14657 11649 100446; do "$BIN/simulate" "$seed"; done
+    for seed in 2613 8061 15964 17471 14657 11649 100446 104340; do "$BIN/simulate" "$seed"; done
 }
