@@ -54,6 +54,20 @@ static bool is_opensearch(const struct plan_cluster *cluster)
 	return str_same(cluster->hosts.v[0].process.product, "opensearch");
 }
 
+/* Without security, Elasticsearch 7 takes the question for a document to index, and logs a
+ * deprecation. */
+static bool may_ask_privileges(const struct session *s, const struct plan_cluster *cluster)
+{
+	const struct plan_host *host = &cluster->hosts.v[0];
+
+	if (is_opensearch(cluster))
+		return false;
+	if (!host->process.version || !str_starts(host->process.version, "7."))
+		return true;
+	return ask(s->loop, s->http, host->url, "/_security/_authenticate", NULL, LIMIT_US, NULL,
+		   &(struct err)ERR_INIT) == 0;
+}
+
 /* Frees question. Returns NULL if the cluster does not tell. */
 static json_t *ask_privileges(const struct session *s, const struct plan_cluster *cluster,
 			      json_t *question)
@@ -61,7 +75,7 @@ static json_t *ask_privileges(const struct session *s, const struct plan_cluster
 	mem_auto char *body = json_compact(question);
 	json_t *json = NULL;
 
-	if (!is_opensearch(cluster))
+	if (may_ask_privileges(s, cluster))
 		ask(s->loop, s->http, cluster->hosts.v[0].url, "/_security/user/_has_privileges",
 		    body, LIMIT_US, &json, &(struct err)ERR_INIT);
 	return json;

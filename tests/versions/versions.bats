@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# One drill on each version that is supported, with the newest Java that it can run on. 8.19.0 is what tests/e2e drills.
+# One drill on each version that is supported, with the newest Java that it can run on.
 # shellcheck disable=SC2034,SC2154 # common.bash sets work, and reads HOME_8
 load ../e2e/common.bash
 
@@ -7,9 +7,15 @@ load ../e2e/common.bash
 drill() {
     local product=$1 version=$2
     HOME_8=$(realpath "$BATS_TEST_DIRNAME/../..")/build/dist/$product-$version
-    plan stop 1 "hooks: {after_trial: 'cat $PWD/rejoin-*/*/n*/logs/*_deprecation.json > $PWD/deprecated'}"
+    plan stop 1 "hooks: {after_trial: 'cd $PWD && sh after-trial'}"
+    # A local drill skips the checks of an existing cluster. With more than 16 indices, these also read the metadata.
+    cat > after-trial << 'END'
+port=$(grep -rhs --include='*.yml' '^http.port: ' rejoin-*/*/n1 | cut -d ' ' -f 2)
+DOCKER_HOST=unix:///nonexistent rejoin check --hosts "127.0.0.1:$port" > checked 2>&1
+cat rejoin-*/*/n*/logs/*_deprecation.json > deprecated
+END
     [ -e "$HOME_8/.complete" ] || skip "$product $version could not be fetched"
-    run rejoin run plan.yml --db drill.sqlite
+    run rejoin run plan.yml --db drill.sqlite --set factors.indices=17 --set factors.replicas=1
     echo "$output"
     if [[ $status -eq 3 && $output == *" needs Java "* ]]; then skip "no Java for $version"; fi
     [ "$status" -eq 0 ]
@@ -31,6 +37,8 @@ drill() {
     # `rejoin logs` finds the same in these logs as the polls did
     /usr/bin/python3 "$BATS_TEST_DIRNAME/../cli/logs/logs_recorded.py" drill.sqlite 2
     # no request is one that the servers advise against
+    cat checked
+    grep -q "ok .* no shard copy that is stuck" checked
     [ -e deprecated ]
     advice=$(grep -vE 'no-jdk|do not bundle a JDK' deprecated || true)
     echo "$advice"
@@ -45,6 +53,8 @@ assert len(rows) == 1 and rows[0]["n"] == 1 and rows[0]["min"] > 0, rows'
 }
 
 @test "Elasticsearch 7.17.28" { drill elasticsearch 7.17.28; }
+
+@test "Elasticsearch 8.19.0" { drill elasticsearch 8.19.0; }
 
 @test "Elasticsearch 9.2.0" { drill elasticsearch 9.2.0; }
 

@@ -28,6 +28,8 @@ char *node_api_snapshots_path(const char *product, const char *version);
 /* The path that shows each index's delay before its copies are rebuilt on other nodes. Unlike GET
  * /_settings, it needs no privileges on indices. The caller frees it. */
 char *node_api_delays_path(const char *product, const char *version);
+/* The same for each index's allocation rules. */
+char *node_api_routing_rules_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */
 #define NODE_API_DESCRIPTION                                                                       \

@@ -43,3 +43,13 @@ check() {
     grep '^ready: ' said
     [ "$(grep -c 'cluster privileges' said)" -eq 0 ]
 }
+
+@test "Elasticsearch 7 is asked only if it has security" {
+    echo 7.17.28 > "$sim/version"
+    echo '{"/_security/_authenticate": 405}' > "$sim/responses"
+    check
+    [ ! -s "$sim/requests" ]
+    echo '{"/_security/_authenticate": {"username": "drill"}}' > "$sim/responses"
+    check
+    grep _has_privileges "$sim/requests"
+}

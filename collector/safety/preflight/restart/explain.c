@@ -4,17 +4,15 @@
  *
  * The API explains one copy per request, so this asks about one copy of each kind. It knows no
  * allocation rule. A request that fails never refuses a fault. */
+#include "collector/cluster/api/node_api.h"
 #include "collector/cluster/api/response.h"
 #include "collector/safety/preflight/restart/checker.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include <stdlib.h>
+#include <string.h>
 
 #define COPIES_PATH ROUTING_PATH ",routing_table.indices.*.shards.*.primary"
-/* Unlike _settings, this needs no privileges on indices. */
-#define RULES_PATH                                                                                 \
-	"/_cluster/state/metadata?local=true&filter_path="                                         \
-	"metadata.indices.*.settings.index.routing"
 #define EXPLAIN_PATH                                                                               \
 	"/_cluster/allocation/explain?filter_path=current_state,can_remain_on_current_node,"       \
 	"can_remain_decisions,can_move_to_other_node,node_allocation_decisions.node_decision,"     \
@@ -132,6 +130,8 @@ static int compare_samples(const void *one, const void *other)
 
 static void choose_samples(const struct checker *checker, struct sampler *sampler, json_t *indices)
 {
+	const struct plan_process *asked = &checker_node_to_ask(checker)->host->process;
+	mem_auto char *path = node_api_routing_rules_path(asked->product, asked->version);
 	struct response metadata = {0};
 	const json_t *index;
 	const char *name;
@@ -139,7 +139,7 @@ static void choose_samples(const struct checker *checker, struct sampler *sample
 	/* The node has to serialize all mappings for this, which is not worth it for a few indices.
 	 */
 	if (json_object_size(indices) > FEW_INDICES)
-		metadata = checker_ask_once(checker, RULES_PATH, NULL);
+		metadata = checker_ask_once(checker, path, NULL);
 	json_object_foreach (indices, name, index) {
 		mem_auto char *rules = describe_rules(metadata.json, name);
 

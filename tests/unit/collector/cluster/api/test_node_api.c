@@ -28,12 +28,17 @@ static void state_urls(void **state)
 	(void)state;
 	for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
 		char *url = node_api_state_path(cases[i].product, cases[i].version);
+		mem_auto char *master = node_api_master_path(cases[i].product, cases[i].version);
+		mem_auto char *rules =
+			node_api_routing_rules_path(cases[i].product, cases[i].version);
 		char *start = mem_printf("/_cluster/state/%s,version,nodes,blocks,metadata/",
 					 cases[i].master);
 
 		assert_ptr_equal(strstr(url, start), url);
 		assert_non_null(strstr(url, "allow_no_indices=true&filter_path="));
 		assert_int_equal(strstr(url, "?local=true&") != NULL, cases[i].local);
+		assert_non_null(strstr(master, cases[i].master));
+		assert_int_equal(strstr(rules, "local=") != NULL, cases[i].local);
 		free(start);
 		free(url);
 	}
