@@ -21,6 +21,7 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     health     what every node that has a master says is the cluster's health, instead of green
     indices    the nodes that have each index, {"shop": ["n1", "n2"]}; instead of none
     stuck      the index whose copies may not remain on their nodes; requests to explain a copy are noted in explained
+    explanation  what the master says of every copy instead
     attributes other attributes for some nodes, {"n1": {"zone": "b"}}
     block      what waits while there is no master, instead of write
     disks      where each node's data is, {"n1": "/data (/dev/sdb)"}; instead of /srv/NODE
@@ -252,6 +253,8 @@ def recoveries():
 
 
 def explanation(index):
+    if has("explanation"):
+        return json.loads(said_in("explanation", ""))
     if index != said_in("stuck", ""):
         return {"current_state": "started", "can_remain_on_current_node": "yes"}
     reason = 'node does not match index setting [index.routing.allocation.require] filters [_name:"nowhere"]'

@@ -95,3 +95,32 @@ warns_of_one_voter() {
     checks 3
     [[ $output == *"error: http://$first: "* ]]
 }
+
+# explains CAN_REMAIN SETTING [DECIDER]: that setting keeps every copy from the other node, and so does the decider
+explains() {
+    jq -n --arg remain "$1" --arg setting "$2" --arg other "${3-}" '{can_remain_on_current_node: $remain,
+        node_allocation_decisions: [{node_decision: "no", deciders: [
+            {decider: "enable", decision: "NO", explanation: "replica allocations are forbidden due to [\($setting)]"},
+            {decider: $other | select(. != ""), decision: "NO"}]}]}' > "$sim/explanation"
+}
+
+@test "the runbook's allocation setting is only a warning, but hides no other obstacle, and still refuses a drill" {
+    local enable=routing.allocation.enable
+    cluster 3
+    echo '{"shop": ["n1", "n2"]}' > "$sim/indices"
+    explains yes cluster.$enable=primaries
+    checks 3 # Only the master's own file has the setting.
+    echo "{\"/_cluster/settings\": {\"persistent\": {\"cluster.$enable\": \"primaries\"}}}" > "$sim/responses"
+    checks 0
+    [[ $output == *" ! "*"$enable is primaries"* ]]
+    run rejoin check "$sim/plan.yml" --connect
+    [ "$status" -eq 3 ]
+    [ "$(grep -c '^  !! ' <<< "$output")" -eq 1 ]
+
+    explains no cluster.$enable=primaries
+    checks 0
+    explains no cluster.$enable=primaries filter
+    checks 3
+    explains yes index.$enable=primaries
+    checks 3
+}

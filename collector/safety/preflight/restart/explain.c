@@ -155,8 +155,42 @@ static void choose_samples(const struct checker *checker, struct sampler *sample
 
 /* ---- what the master says -------------------------------------------------------------------- */
 
+static bool is_refusal(const json_t *decision)
+{
+	return str_same(json_text_at(decision, "decision"), "NO");
+}
+
+/* shards_check_allocation judges the cluster's setting, which a runbook changes on purpose. Only
+ * the master's explanation tells it from the setting of an index, or from one in the master's own
+ * file. */
+static bool is_by_known_setting(struct checker *checker, const json_t *decision)
+{
+	static const char name[] = "cluster.routing.allocation.enable";
+	const char *value =
+		response_setting(checker_ask(checker, REQUEST_SETTINGS)->json, name).text;
+	mem_auto char *setting = value ? mem_printf("%s=%s", name, value) : NULL;
+
+	return setting && strcasestr(json_text_or_empty(decision, "explanation"), setting);
+}
+
+/* Would this other node take the copy once the cluster's setting is reset? */
+static bool waits_only_for_setting(struct checker *checker, const json_t *node)
+{
+	const json_t *decision;
+	size_t i, n_refusals = 0;
+
+	json_array_foreach (json_object_get(node, "deciders"), i, decision) {
+		if (!is_refusal(decision))
+			continue;
+		if (!is_by_known_setting(checker, decision))
+			return false;
+		n_refusals++;
+	}
+	return n_refusals > 0;
+}
+
 /* can_move_to_other_node also says "no" if a move is only throttled, so each node counts too. */
-static bool is_copy_stuck(const json_t *explanation)
+static bool is_copy_stuck(struct checker *checker, const json_t *explanation)
 {
 	const char *can_move = json_text_at(explanation, "can_move_to_other_node");
 	const json_t *node;
@@ -165,7 +199,8 @@ static bool is_copy_stuck(const json_t *explanation)
 	if (can_move && !str_same(can_move, "no"))
 		return false;
 	json_array_foreach (json_object_get(explanation, "node_allocation_decisions"), i, node)
-		if (!str_same(json_text_at(node, "node_decision"), "no"))
+		if (!str_same(json_text_at(node, "node_decision"), "no") ||
+		    waits_only_for_setting(checker, node))
 			return false;
 	return str_same(json_text_at(explanation, "can_remain_on_current_node"), "no");
 }
@@ -178,7 +213,7 @@ static void report_stuck_copy(struct checker *checker, const struct sample *samp
 	size_t i;
 
 	json_array_foreach (json_object_get(explanation, "can_remain_decisions"), i, decision)
-		if (str_same(json_text_at(decision, "decision"), "NO"))
+		if (is_refusal(decision))
 			reason = json_text_or_empty(decision, "explanation");
 	checker_report(checker, FINDING_RISK, sample->node,
 		       "a copy of shard %d of index %s is not allowed on its node (%s), and no "
@@ -188,14 +223,14 @@ static void report_stuck_copy(struct checker *checker, const struct sample *samp
 
 /* A copy may remain where it is while allocation is disabled for its index, so only the decisions
  * for the other nodes show that. Returns the master's reason; NULL: allocation is enabled. */
-static const char *find_disabled_allocation(const json_t *explanation)
+static const char *find_disabled_allocation(struct checker *checker, const json_t *explanation)
 {
 	const json_t *nodes = json_object_get(explanation, "node_allocation_decisions"), *decision;
 	size_t i;
 
 	json_array_foreach (json_object_get(json_array_get(nodes, 0), "deciders"), i, decision)
-		if (str_same(json_text_at(decision, "decider"), "enable") &&
-		    str_same(json_text_at(decision, "decision"), "NO"))
+		if (str_same(json_text_at(decision, "decider"), "enable") && is_refusal(decision) &&
+		    !is_by_known_setting(checker, decision))
 			return json_text_or_empty(decision, "explanation");
 	return NULL;
 }
@@ -203,9 +238,9 @@ static const char *find_disabled_allocation(const json_t *explanation)
 static void judge_copy(struct checker *checker, const struct sample *sample,
 		       const json_t *explanation)
 {
-	const char *disabled = find_disabled_allocation(explanation);
+	const char *disabled = find_disabled_allocation(checker, explanation);
 
-	if (is_copy_stuck(explanation))
+	if (is_copy_stuck(checker, explanation))
 		report_stuck_copy(checker, sample, explanation);
 	else if (disabled)
 		checker_report(checker, FINDING_RISK, sample->node,
