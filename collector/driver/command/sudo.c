@@ -1,13 +1,13 @@
 #include "collector/driver/command/sudo.h"
 #include "collector/driver/command/run.h"
+#include "collector/driver/command/sudoers.h"
 #include "lib/format/secret.h"
-#include <fnmatch.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define SHELL_SYNTAX "$`\\;&|<>()*?[]{}#!\n"
 #define SSH_OPTIONS_WITH_VALUE "BbcDEeFIiJLlmOoPpQRSWw"
-#define LIST_HEADING " may run the following commands"
+#define RESOLVED "rejoin: command "
 #define REFUSED "rejoin: refused "
 #define ALLOWED "rejoin: allowed"
 
@@ -15,6 +15,7 @@
 struct parts {
 	plan_texts login; /* ssh, its options and the host; empty: the command runs here */
 	plan_texts words; /* what runs there; empty if that is more than a simple command */
+	char *line;	  /* the text from which a shell makes the words; NULL: no shell does */
 };
 
 /* What one login asks of sudo. */
@@ -86,13 +87,21 @@ static size_t skip_ssh_options(const plan_texts *words, size_t i)
 	return i;
 }
 
+static bool has_tilde_from(const plan_texts *words, size_t first)
+{
+	for (size_t i = first; i < words->n; i++)
+		if (words->v[i][0] == '~')
+			return true;
+	return false;
+}
+
 /* Removes the shells and the first ssh from around parts->words. */
 static void unwrap_command(struct parts *parts)
 {
 	plan_texts *words = &parts->words;
 
 	for (;;) {
-		mem_auto char *inner = NULL;
+		char *inner;
 
 		if (is_shell_call(words)) {
 			inner = mem_strdup(words->v[2]);
@@ -102,6 +111,9 @@ static void unwrap_command(struct parts *parts)
 
 			for (size_t i = 0; i < end && i < words->n; i++)
 				vec_push(&parts->login, mem_strdup(words->v[i]));
+			/* The local shell would expand it, but the script runs on the host. */
+			if (parts->line && has_tilde_from(words, end))
+				end = words->n;
 			inner = join_words(words, end);
 		} else {
 			return;
@@ -111,6 +123,8 @@ static void unwrap_command(struct parts *parts)
 			inner[strlen(inner) - 1] = '\0';
 		plan_texts_done(words);
 		split_words(inner, words);
+		free(parts->line);
+		parts->line = inner;
 	}
 }
 
@@ -131,6 +145,15 @@ static size_t find_sudo_program(const plan_texts *words)
 			return word[0] == '-' || strchr(word, '=') ? 0 : i;
 	}
 	return 0;
+}
+
+/* Returns the value of -u, or NULL. */
+static const char *find_target_user(const plan_texts *words)
+{
+	for (size_t i = 1; i + 1 < find_sudo_program(words); i++)
+		if (str_same(words->v[i], "-u"))
+			return words->v[i + 1];
+	return NULL;
 }
 
 /* ---- what to ask ----------------------------------------------------------------------------- */
@@ -204,30 +227,40 @@ static void prepare_inquiry(const struct command_node *node, struct inquiry *inq
 	}
 }
 
-/* The script prints REFUSED and a template's number, or sudo's list of rules and ALLOWED. Some
+/* Lets the script's shell expand "~" wherever the command's own shell would. */
+static void add_command(const struct parts *parts, struct str *script)
+{
+	if (parts->line) {
+		str_add(script, parts->line);
+		return;
+	}
+	vec_for (word, &parts->words) {
+		str_add_quoted(script, *word, strlen(*word));
+		str_add(script, " ");
+	}
+}
+
+/* For each template, the script prints RESOLVED, its number and the command as sudo would run it,
+ * until one is REFUSED. It ends with what "sudo -l" has said, and with ALLOWED if all were. Some
  * images have a stand-in for sudo that ignores its options and would run the command. So no command
  * is named unless a bare "sudo -l" has responded as the real one does. */
 static void write_script(const struct inquiry *inquiry, struct str *script)
 {
 	str_add(script, "export LC_ALL=C; ");
 	for (int which = 0; which < N_TEMPLATES; which++) {
-		const plan_texts *words = &inquiry->parts[which].words;
-		str_auto struct str sudo = STR_INIT;
-
 		if (!inquiry->is_asked[which])
 			continue;
-		str_add_quoted(&sudo, words->v[0], strlen(words->v[0]));
+		str_add(script, "set -- ");
+		add_command(&inquiry->parts[which], script);
 		str_addf(script,
-			 "rules=$(%s -n -l 2>&1); case $rules in *\"" LIST_HEADING "\"* | "
+			 "; sudo=$1; shift; rules=$(\"$sudo\" -n -l 2>&1); "
+			 "case $rules in *\"" SUDOERS_HEADING "\"* | "
 			 "*sudo*\" is required\"* | *\" run sudo\"* | *\"sudo: not found\" | "
-			 "*\"sudo: command not found\") ;; "
-			 "*) exit 0 ;; esac; %s -n -l",
-			 sudo.s, sudo.s);
-		for (size_t i = 1; i < words->n; i++) {
-			str_add(script, " ");
-			str_add_quoted(script, words->v[i], strlen(words->v[i]));
-		}
-		str_addf(script, " > /dev/null || { echo " REFUSED "%d; exit 0; }; ", which);
+			 "*\"sudo: command not found\") ;; *) exit 0 ;; esac; "
+			 "full=$(\"$sudo\" -n -l \"$@\") || "
+			 "{ printf \"%%s\\n\" \"" REFUSED "%d\" \"$rules\"; exit 0; }; "
+			 "printf \"%%s\\n\" \"" RESOLVED "%d $full\"; ",
+			 which, which);
 	}
 	str_add(script, "printf \"%s\\n\" \"$rules\"; echo " ALLOWED);
 }
@@ -253,56 +286,16 @@ static int run_inquiry(const struct command_node *node, const struct inquiry *in
 
 /* ---- what sudo says -------------------------------------------------------------------------- */
 
-/* rule is one command of the list, such as "NOPASSWD: /usr/bin/systemctl stop *". sudo has allowed
- * the command already, so a rule that is hard to read counts as a match. */
-static bool may_rule_match(const char *rule, const char *program, const char *arguments)
+/* Returns the command with its full path, or else as the plan has it. The caller frees it. */
+static char *resolved_command(const char *out, int which, const plan_texts *words)
 {
-	const char *path = strchr(rule, '/'), *pattern;
-	mem_auto char *file = NULL;
+	mem_auto char *head = mem_printf(RESOLVED "%d /", which);
+	const char *line = strstr(out, head);
 
-	if (!path || strchr(rule, '^') || str_ends(rule, "\\"))
-		return true;
-	pattern = strchr(path, ' ');
-	file = mem_strndup(path, strcspn(path, " "));
-	if (!str_ends(file, "/") && fnmatch(str_base_name(file), str_base_name(program), 0) != 0)
-		return false;
-	return !pattern || !*arguments || fnmatch(pattern + 1, arguments, 0) == 0;
-}
-
-enum password { PASSWORD_NEEDED, PASSWORD_UNKNOWN, PASSWORD_NOT_NEEDED };
-
-/* One rule with NOPASSWD lets "sudo -l" approve all allowed commands, even those that need a
- * password. Only the list tells them apart. */
-static enum password find_password_need(const char *list, const plan_texts *words)
-{
-	size_t program = find_sudo_program(words);
-	mem_auto char *arguments = join_words(words, program + 1);
-	const char *at = strstr(list, LIST_HEADING);
-	enum password need = PASSWORD_NEEDED;
-	bool is_exempt = false, is_rule_line = false;
-
-	if (!at || !strstr(at, "NOPASSWD:") || strstr(list, "User root" LIST_HEADING))
-		return PASSWORD_NOT_NEEDED;
-	if (strstr(list, "!authenticate") || strstr(list, "exempt_group") ||
-	    strstr(list, "SSH_AUTH_SOCK"))
-		need = PASSWORD_UNKNOWN;
-	for (at = strchr(at, '\n'); at; at = strpbrk(at + 1, ",\n")) {
-		mem_auto char *rule = mem_strndup(at + 1, strcspn(at + 1, ",\r\n"));
-
-		/* A tag holds until the next one, or until the end of its line. */
-		if (*at == '\n' || strstr(rule, "PASSWD:"))
-			is_exempt = strstr(rule, "NOPASSWD:") != NULL;
-		if (*at == '\n')
-			is_rule_line = rule[0] == ' ';
-		if (!is_rule_line || !may_rule_match(rule, words->v[program], arguments))
-			continue;
-		if (is_exempt)
-			need = PASSWORD_NOT_NEEDED;
-		else if (need == PASSWORD_NOT_NEEDED)
-			need = PASSWORD_UNKNOWN; /* The last rule wins, but it may be for another
-						    user. */
-	}
-	return need;
+	if (!line)
+		return join_words(words, find_sudo_program(words));
+	line = strchr(line, '/');
+	return mem_strndup(line, strcspn(line, "\r\n"));
 }
 
 static int refuse_command(const struct inquiry *inquiry, int which, const char *why,
@@ -327,46 +320,60 @@ static char *find_reason(const char *error_output)
 }
 
 static int judge_result(const struct inquiry *inquiry, const struct subprocess_result *result,
-			bool *ret_is_confirmed, struct err *err)
+			enum driver_rights *ret_rights, struct err *err)
 {
 	const char *out = result->out.n ? result->out.s : "", *refusal = strstr(out, REFUSED);
 	long refused = refusal ? strtol(refusal + strlen(REFUSED), NULL, 10) : -1;
 	mem_auto char *reason = find_reason(result->error_output.s);
 
-	if (refused >= 0 && refused < N_TEMPLATES)
-		return refuse_command(inquiry, (int)refused, reason, err);
+	if (refused >= 0 && refused < N_TEMPLATES) {
+		refuse_command(inquiry, (int)refused, reason, err);
+		/* With listpw or requiretty, sudo may run a command that it will not list. */
+		if (!strstr(refusal, SUDOERS_HEADING) && !str_ends(reason, "not found"))
+			err_advise(err, "if the command works and only 'sudo -l' is refused, write "
+					"'env sudo' in the plan to skip this check");
+		return err->code;
+	}
 	/* The host may accept only the plan's own commands, for example. */
 	if (!strstr(out, ALLOWED))
 		return 0;
-	*ret_is_confirmed = inquiry->is_complete;
+	if (inquiry->is_complete)
+		*ret_rights = RIGHTS_CONFIRMED;
 	for (int which = 0; which < N_TEMPLATES; which++) {
-		enum password need;
+		const plan_texts *words = &inquiry->parts[which].words;
+		mem_auto char *command = NULL;
+		enum sudoers_password need;
 
 		if (!inquiry->is_asked[which])
 			continue;
-		need = find_password_need(out, &inquiry->parts[which].words);
+		command = resolved_command(out, which, words);
+		need = sudoers_password_need(out, command, find_target_user(words));
 		if (need == PASSWORD_NEEDED)
-			return refuse_command(inquiry, which, "its rule requires a password", err);
+			return refuse_command(inquiry, which,
+					      "the last rule that matches it requires a password",
+					      err);
 		if (need == PASSWORD_UNKNOWN)
-			*ret_is_confirmed = false;
+			*ret_rights = RIGHTS_MAY_NEED_PASSWORD;
 	}
 	return 0;
 }
 
-int command_try_sudo(struct driver *driver, int index, bool *ret_is_confirmed, struct err *err)
+int command_try_sudo(struct driver *driver, int index, enum driver_rights *ret_rights,
+		     struct err *err)
 {
 	const struct command_node *node = &((struct command *)driver)->nodes.v[index];
 	struct subprocess_result result = {0};
 	struct inquiry inquiry = {0};
 
-	*ret_is_confirmed = false;
+	*ret_rights = RIGHTS_UNTRIED;
 	prepare_inquiry(node, &inquiry);
 	if (inquiry.login && run_inquiry(node, &inquiry, &result, err) == 0)
-		judge_result(&inquiry, &result, ret_is_confirmed, err);
+		judge_result(&inquiry, &result, ret_rights, err);
 	subprocess_result_done(&result);
 	for (int which = 0; which < N_TEMPLATES; which++) {
 		plan_texts_done(&inquiry.parts[which].login);
 		plan_texts_done(&inquiry.parts[which].words);
+		free(inquiry.parts[which].line);
 	}
 	return err->code;
 }

@@ -8,6 +8,7 @@
 #include "collector/driver/driver.h"
 
 /* The driver's try_rights. It logs in to the node's host at most once. */
-int command_try_sudo(struct driver *driver, int index, bool *ret_is_confirmed, struct err *err);
+int command_try_sudo(struct driver *driver, int index, enum driver_rights *ret_rights,
+		     struct err *err);
 
 #endif

@@ -19,7 +19,11 @@ setup() {
         grep -q NOPASSWD rules || { echo "sudo: a password is required" >&2; exit 1; }
         [ "$2" = -l ] || touch ran
         while [ "${1#-}" != "$1" ]; do shift; done
-        [ $# = 0 ] || exec grep -qE "ALL$|/$*(,|$)" rules
+        if [ $# != 0 ]; then
+            program=$(command -v "$1" | sed "s|^$PWD/bin|/usr/bin|") && shift
+            [ "$program" ] && grep -qE "ALL$|$program $*(,|$)" rules && echo "$program $*"
+            exit
+        fi
         echo "User drill may run the following commands on es:"
         cat rules'
 }
@@ -66,7 +70,27 @@ says() {
     rules "${EXACT%,*}"
     says 3 "start es' would fail (no rule allows it)"
     rules '(ALL : ALL) ALL' "${EXACT%,*}"
-    says 3 "start es' would fail (its rule requires a password)"
+    says 3 "start es' would fail (the last rule that matches it requires a password)"
+    [[ $output != *'env sudo'* ]]
+}
+
+@test "a later rule wins, and a doubt is shown even if the process is not proven" {
+    rules "$EXACT" '(ALL : ALL) ALL'
+    says 3 'requires a password'
+    rules "$EXACT" '(%admins) ALL'
+    says 0 ' ! rejoin cannot tell whether sudo will ask for a password for n1, n2 and n3;' \
+        '[sudo, service, VERB, es]' --set 'cluster.command.status=["true"]'
+}
+
+# shellcheck disable=SC2088 # the plan's shell expands it
+@test "~ is expanded where the command's own shell would expand it" {
+    export HOME=$PWD
+    rules "$EXACT"
+    says 0 "$CONFIRMED" '[ssh, -l, drill, "{node}", "sudo ~/bin/service VERB es"]'
+    says 0 "$UNTRIED" '[sh, -c, "ssh -l drill {node} sudo ~/bin/service VERB es"]'
+    says 3 'would fail' '[sudo, ~/bin/service, VERB, es]'
+    rules '(ALL) ALL'
+    says 3 "write 'env sudo' in the plan" '[sh, -c, "sudo ~/bin/service VERB es"]'
 }
 
 @test "what cannot be asked safely is neither run nor confirmed" {
