@@ -87,11 +87,13 @@ static void assess_state(struct docker_node *node, struct risks *ret_risks)
 		return;
 	}
 	docker_container_read(json, &now);
-	if (now.running)
+	if (now.running && !now.is_stopping)
 		follow_restart(node, &now);
 	else
 		risk_set(&ret_risks->of[RISK_NOT_RUNNING], RISK_PRESENT,
-			 mem_printf("container %s is not running", name), NULL);
+			 mem_printf("container %s is %s", name,
+				    now.is_stopping ? "stopping" : "not running"),
+			 NULL);
 	assess_health(&now, ret_risks);
 	docker_container_done(&now);
 }

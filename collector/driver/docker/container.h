@@ -37,7 +37,8 @@ struct docker_container {
 	VEC(struct docker_port) ports; /* published, even while it is stopped */
 	VEC(struct docker_mount) mounts;
 	const struct docker_supervisor *supervisor; /* NULL: none */
-	bool running;				    /* also while paused */
+	bool running;				    /* also while paused or stopping */
+	bool is_stopping;			    /* Only Podman tells. */
 	bool paused;
 	bool tty;	  /* its log has no frames; see docker_unframe */
 	bool auto_remove; /* the engine removes it when it ends */
