@@ -37,8 +37,8 @@ static void use_nodes(void)
 
 	driver->on_event = on_event;
 	driver->arg = &acted;
-	driver->ops->read_log(driver, 0, &mark, NULL);
-	driver->ops->read_log(driver, 0, &mark, &text);
+	driver->ops->read_log(driver, 0, &mark, NULL, &(struct err)ERR_INIT);
+	driver->ops->read_log(driver, 0, &mark, &text, &(struct err)ERR_INIT);
 	driver->ops->explain(driver, 1, &text);
 	if (driver_act(driver, 0, ACTION_STOP, &err) == 0)
 		loop_wait(driver->loop, is_true, &acted, clock_us() + US_PER_S, false);

@@ -140,7 +140,7 @@ static void read_log(const struct trial *t, int node, struct str *text)
 	if (!driver->ops->read_log || (size_t)node >= t->witness.marks.n)
 		return;
 	mark = t->witness.marks.v[node];
-	driver->ops->read_log(driver, node, &mark, &one);
+	driver->ops->read_log(driver, node, &mark, &one, &(struct err)ERR_INIT);
 	if (one.n)
 		str_add_n(text, one.s, one.n);
 }

@@ -244,7 +244,7 @@ static void the_last_words_of_a_pod_are_kept(void **state)
 
 	(void)state;
 	open_nodes();
-	driver->ops->read_log(driver, 0, &mark, NULL);
+	driver->ops->read_log(driver, 0, &mark, NULL, &(struct err)ERR_INIT);
 	says_pod("u1", "\"10.9.0.1\"", GOING, ENDED, 0);
 	fake_engine_says(api, "DELETE " POD, 200, "{}");
 	begin_action(1, ACTION_STOP);
@@ -252,7 +252,8 @@ static void the_last_words_of_a_pod_are_kept(void **state)
 	fake_engine_says(api, "GET " POD "/log", 200,
 			 "[2027-01-01T00:00:01,000][INFO ] stopping\n");
 	await_gone(1);
-	assert_int_equal(driver->ops->read_log(driver, 0, &mark, &text), TAIL_WHOLE);
+	assert_int_equal(driver->ops->read_log(driver, 0, &mark, &text, &(struct err)ERR_INIT),
+			 TAIL_WHOLE);
 	assert_non_null(strstr(text.s, "stopping"));
 }
 
