@@ -1,6 +1,6 @@
 # Elasticsearch as a service on hosts that ssh reaches without a password. What sudo must allow there:
 # systemctl stop, start and kill of elasticsearch, iptables, and cat of the log.
-# Let ssh share one connection for each host: docs/platforms.md has the lines for ~/.ssh/config.
+# Let ssh share one connection for each host: docs/platforms.md has the options.
 #   rejoin check data/plans/ssh-systemctl.yml     shows what would be done
 schema: 4
 study:
@@ -48,15 +48,17 @@ cluster:
         while sudo iptables -w -D OUTPUT -j rejoin 2> /dev/null; do :; done;
         sudo iptables -w -F rejoin 2> /dev/null; sudo iptables -w -X rejoin 2> /dev/null;
         ! sudo iptables -w -nL rejoin 2> /dev/null
-    # Put the name of your cluster (cluster.name) for "elasticsearch" in elasticsearch.log. This prints the entries from
-    # then on, with their stack traces, and fails if there is no log. Its clock is UTC with -Duser.timezone=UTC.
+    # Replace "elasticsearch" in the file name with your cluster.name. Unlike the plain log, the JSON log has a time zone:
+    # UTC since Elasticsearch 8, and the host's before. This prints the entries from {since} on, and fails without a log.
     logs:
       - ssh
       - -oBatchMode=yes
       - "{host}"
       - >-
-        sudo cat /var/log/elasticsearch/elasticsearch.log | LC_ALL=C awk -v since='[{since}'
-        '/^[[]/ {{ t = $0; sub(/,/, ".", t); on = t >= since }} on;
+        sudo cat /var/log/elasticsearch/elasticsearch_server.json |
+        LC_ALL=C awk -v utc={since} -v here=$(date -d {since} +%FT%T.%3N)
+        'match($0, /"@?timestamp": ?"[^"]*/) {{ t = substr($0, RSTART, RLENGTH); sub(/.*"/, "", t); sub(/,/, ".", t);
+        on = t >= (t ~ /Z$/ ? utc : here) }} on;
         END {{ exit !NR }}'
 factors:
   fault: [stop, kill, pause, partition]

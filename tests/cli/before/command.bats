@@ -63,13 +63,14 @@ END
 @test "ssh-systemctl.yml: logs are the entries from then on" {
     /usr/bin/python3 -c 'import yaml' || skip "no PyYAML"
     cat > "$BATS_TEST_TMPDIR/log" << 'END'
-[2026-01-01T00:00:01,499][INFO ] early
-	at x
-[2026-01-01T00:00:01,500][INFO ] due, at once
-	at y
-[2026-01-01T00:00:02,000][WARN ] due
+{"@timestamp":"2026-01-01T00:00:01.499Z", "message":"early"}
+{"type": "server", "timestamp": "2026-01-01T01:00:01,499+01:00", "message": "early",
+"stacktrace": ["at x"] }
+{"type": "server", "timestamp": "2026-01-01T01:00:01,500+01:00", "message": "due",
+"stacktrace": ["at y"] }
+{"@timestamp":"2026-01-01T00:00:01.500Z", "message":"due"}
 END
-    run sh -c "$(text logs | sed "s|/var/log[^ ]*|$BATS_TEST_TMPDIR/log|")"
+    TZ=CET-1 run sh -c "$(text logs | sed "s|/var/log[^ ]*|$BATS_TEST_TMPDIR/log|")"
     echo "$output"
     [ "$status" -eq 0 ]
     [ "$output" = "$(tail -n 3 "$BATS_TEST_TMPDIR/log")" ]
