@@ -67,6 +67,29 @@ const char *past_name(struct past *past, const char *name, size_t n)
 	return added.shown;
 }
 
+static int by_id(const void *left, const void *right)
+{
+	PAST_COMPARE(*(const uint32_t *)left, *(const uint32_t *)right);
+	return 0;
+}
+
+const struct past_voters *past_voters(struct past *past, uint32_t *ids, size_t n)
+{
+	struct past_voters *list;
+
+	qsort(ids, n, sizeof *ids, by_id);
+	for (size_t i = past->voter_lists.n; i > 0; i--) {
+		list = past->voter_lists.v[i - 1];
+		if (list->n == n && memcmp(list->ids, ids, n * sizeof *ids) == 0)
+			return list;
+	}
+	list = mem_alloc(sizeof *list + n * sizeof *ids);
+	list->n = n;
+	memcpy(list->ids, ids, n * sizeof *ids);
+	vec_push(&past->voter_lists, list);
+	return list;
+}
+
 void past_add_warning(struct past *past, char *text)
 {
 	vec_push(&past->warnings, past_text(text));
@@ -166,13 +189,19 @@ static void free_results(struct past *past)
 	vec_free(&past->warnings);
 }
 
+static void free_events(struct past *past)
+{
+	vec_free(&past->errors);
+	vec_free(&past->voter_lists);
+	vec_done(&past->events);
+}
+
 void past_done(struct past *past)
 {
 	free_names(past);
 	free_outages(past);
 	free_results(past);
-	vec_free(&past->errors);
-	vec_done(&past->events);
+	free_events(past);
 	vec_done(&past->stretches);
 	vec_done(&past->ids);
 	vec_done(&past->copies);

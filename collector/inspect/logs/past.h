@@ -77,6 +77,12 @@ enum past_kind {
 	PAST_PROBLEM,  /* has one of the problems above */
 };
 
+/* The hashes of the ids of all voters, sorted. Equal lists have the same address. */
+struct past_voters {
+	size_t n;
+	uint32_t ids[];
+};
+
 struct past_event {
 	enum past_kind kind;
 	const char *node; /* whose log it is */
@@ -99,7 +105,6 @@ struct past_event {
 	int64_t n_timed_out;   /* GAVE_UP: those of them that timed out */
 	int64_t accepted_term; /* WITHOUT: the term of version; 0: it was never in a cluster */
 	int n_blocking;	       /* WITHOUT: absent voters that block an election; 0: it is none */
-	uint32_t voters;       /* WITHOUT: a hash of the ids of all voters */
 	bool is_request;       /* WITHOUT: only a request has failed for want of a master */
 	int64_t before_us;     /* STARTED: the last line of the process before; 0: none */
 	uint64_t process;      /* LEFT, JOINED: a hash of the other node's process id; 0: none */
@@ -107,6 +112,10 @@ struct past_event {
 	enum past_role role;   /* REMOVED, ADDED, ROLE: that of the other node */
 	enum past_problem_kind problem; /* PROBLEM */
 	const char *error; /* PROBLEM: the server's own words, or NULL; see problems.h */
+
+	const struct past_voters *voters; /* WITHOUT, if it has n_blocking */
+	/* A hash of a node's id, or 0. WITHOUT: of its own. ROLE: of the other node's. */
+	uint32_t node_id;
 };
 
 /* The node applies a state, which a master must have committed. */
@@ -143,6 +152,7 @@ struct past_outage {
 	int64_t checks_us; /* how long the node waited for checks before the loss, at least */
 	const struct past_event *complaint; /* its first that names its last state, or NULL */
 	const struct past_event *found;	    /* the line of the next master, or NULL */
+	const struct past_event *won; /* its last line of a win that counts as proof, or NULL */
 
 	size_t election;   /* index into elections */
 	bool is_straggler; /* it does not count for the election's length: the node came late */
@@ -304,11 +314,12 @@ struct past_name {
 };
 
 struct past {
-	int64_t since_us, until_us;  /* set them: what to count */
-	int64_t clock_error_us;	     /* -1: not known */
-	bool hides_names;	     /* show n1, n2, ... instead of names */
-	VEC(struct past_name) names; /* every name once; the events point here */
-	VEC(char *) errors;	     /* the events point here, too */
+	int64_t since_us, until_us;	       /* set them: what to count */
+	int64_t clock_error_us;		       /* -1: not known */
+	bool hides_names;		       /* show n1, n2, ... instead of names */
+	VEC(struct past_name) names;	       /* every name once; the events point here */
+	VEC(char *) errors;		       /* the events point here, too */
+	VEC(struct past_voters *) voter_lists; /* and here */
 	VEC(struct past_event) events;
 	VEC(struct past_stretch) stretches; /* times with lines; solved: by node and time */
 	VEC(struct past_id) ids;	    /* each once for a file */
@@ -355,6 +366,8 @@ char *past_text(const char *text);
 /* Returns the name as it is to be shown; it lives as long as past. The same name gives the same
  * pointer. NULL for no name. */
 const char *past_name(struct past *past, const char *name, size_t n);
+/* Sorts the ids, and returns their list, which lives as long as past. n must not be 0. */
+const struct past_voters *past_voters(struct past *past, uint32_t *ids, size_t n);
 #define past_warn(past, ...) past_add_warning(past, mem_printf(__VA_ARGS__))
 void past_add_warning(struct past *past, char *text); /* frees text */
 /* Returns how many events from this index on are of the same node. */

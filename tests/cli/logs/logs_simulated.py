@@ -2,8 +2,8 @@
 """Stops, kills and starts the nodes of simulated clusters, and checks `rejoin logs` against what really happened.
 
 No bound may be false, whichever logs it gets, wherever they begin and end, and even if one clock is off. From all
-logs, it must also find most of each outage that began with a stop. Give one seed to keep its logs in the current
-folder."""
+logs, it must also find most of each outage that began with a stop. Each seed also plays two stories that chance
+seldom brings about. Give one seed to keep its logs in the current folder."""
 import datetime
 import json
 import os
@@ -36,9 +36,9 @@ def listed(nodes):
 
 
 class Cluster:
-    def __init__(self, seed):
+    def __init__(self, seed, sizes=(1, 2, 3, 3, 3, 4, 5)):
         self.random = random.Random(seed)
-        n_eligible = self.random.choice((1, 2, 3, 3, 3, 4, 5))
+        n_eligible = self.random.choice(sizes)
         self.nodes = [Node("n%d" % i, i < n_eligible) for i in range(n_eligible + self.random.randrange(3))]
         self.now = self.term = self.version = 0
         self.master, self.members, self.voters = None, [], self.nodes[:1]
@@ -87,14 +87,14 @@ class Cluster:
                 node.follows = False
         self.master = None
 
-    def elect(self, ready):
-        n_deposed = self.random.choice((0, 0, 1)) if self.term else 0
+    def elect(self, ready, winner=None):
+        n_deposed = self.random.choice((1, 2) if winner else (0, 0, 1)) if self.term else 0
         eligible = [node for node in ready if node.is_eligible and not node.is_retired]
         # Any node can win with the state that a deposed winner has sent it.
         winners = [node for node in eligible if n_deposed or node.accepted == max(n.accepted for n in ready)]
         if not winners:
             return
-        self.master = self.random.choice(winners) if self.term else self.nodes[0]
+        self.master = self.random.choice([winner] if winner else winners) if self.term else self.nodes[0]
         self.term += n_deposed + (self.random.choice((1, 2, 5)) if self.term else 1)
         self.version += n_deposed
         self.say(self.master, "c.s.MasterService",
@@ -127,6 +127,8 @@ class Cluster:
             ids = ", ".join("id-" + voter.name for voter in self.random.sample(node.voters, len(node.voters)))
             demand = ("master not discovered or elected yet, an election requires at least %d nodes with ids from "
                       "[%s], have only discovered non-quorum [%s]" % (len(node.voters) // 2 + 1, ids, node))
+        demand += "; discovery will continue using [%s] from last-known cluster state" % listed(
+            member for member in node.members if member.is_eligible)
         self.say(node, "c.c.ClusterFormationFailureHelper",
                  "%s; last-accepted version %d in term %d" % (demand, *reversed(node.accepted)))
 
@@ -152,6 +154,11 @@ class Cluster:
             self.outages[-1:] = [dict(each, was_killed=each["was_killed"] or (is_kill and each["until"] is None))
                                  for each in self.outages[-1:]]
             self.now += 0.05
+
+    def cut_off(self, node):
+        self.say_state(node, ["master node changed {previous [%s], current []}" % self.master])
+        node.is_cut_off, node.follows = True, False
+        self.check_quorum(False)
 
     def act(self):
         up = [node for node in self.nodes if node.is_up]
@@ -240,18 +247,67 @@ def check_share(cluster, found):
             yield "found %s of %s" % (claims, outage)
 
 
-def check_seed(seed, folder):
-    cluster = Cluster(seed)
-    for _ in range(cluster.random.randrange(1, 12)):
-        cluster.act()
+def check_last_outage(cluster, found):
+    claims = [row["at_least_ms"] / 1000 for row in found["open"] if row["term"] is None]
+    if not cluster.master and (len(claims) != 1 or claims[0] < cluster.length_s(cluster.outages[-1]) - MISSED_S):
+        yield "found %s of %s" % (claims, cluster.outages[-1])
+
+
+ALWAYS = (check_bounds, check_dates, check_quorum)
+
+
+def usual_views(cluster):
+    """Returns a name, the arguments of write_logs, and the checks for each selection of logs."""
     nodes = cluster.random.sample(cluster.nodes, len(cluster.nodes))
     some = nodes[:cluster.random.randint(1, len(nodes))]
     since = cluster.random.uniform(0, cluster.now)
     offset_s = cluster.random.choice((-3600, -100, 100, 3600))
-    for name, arguments, checks in (("all", (nodes,), (check_bounds, check_dates, check_quorum, check_share)),
-                                    ("some", (some,), (check_bounds, check_dates, check_quorum)),
-                                    ("end", (some, since), (check_bounds, check_dates, check_quorum)),
-                                    ("clock", (nodes, 0, offset_s), (check_ended_bounds, check_quorum))):
+    return [("all", (nodes,), (*ALWAYS, check_share)), ("some", (some,), ALWAYS), ("end", (some, since), ALWAYS),
+            ("clock", (nodes, 0, offset_s), (check_ended_bounds, check_quorum))]
+
+
+def by_chance(seed):
+    cluster = Cluster(seed)
+    for _ in range(cluster.random.randrange(1, 12)):
+        cluster.act()
+    return cluster, usual_views(cluster)
+
+
+def late_winner(seed):
+    """A node is cut off while another leads, and then wins with the state of a deposed winner."""
+    cluster = Cluster(seed, (3, 4, 5))
+    away = cluster.random.choice(cluster.voters)
+    cluster.cut_off(away)
+    cluster.wait(300)
+    # After only a few states, the winner's own log reads like that of an election with many deposed winners.
+    is_busy = cluster.random.random() < 0.5
+    for _ in range(20 * is_busy):
+        cluster.commit(cluster.members)
+    cluster.stop([cluster.master], False)
+    cluster.lose_master()
+    cluster.now += 8
+    away.is_cut_off = False
+    cluster.elect([node for node in cluster.nodes if node.is_up], away)
+    cluster.wait(10)
+    return cluster, [view for view in usual_views(cluster) if is_busy or view[0] in ("all", "clock")]
+
+
+def daily_logs(seed):
+    """Two master-eligible nodes are stopped and stay down, and the logs have no earlier election or join."""
+    cluster = Cluster(seed, (3, 3, 4, 5))
+    cluster.wait(60)
+    midnight = cluster.now
+    for node in cluster.random.sample([node for node in cluster.nodes if node.is_eligible], 2):
+        cluster.wait(cluster.random.choice((0, 60)))
+        cluster.stop([node], False)
+    cluster.wait(300)
+    return cluster, [("today", (cluster.nodes, midnight), (*ALWAYS, check_last_outage))]
+
+
+def check_story(story, seed, folder):
+    cluster, views = story(seed)
+    for view, arguments, checks in views:
+        name = "%s-%s" % (story.__name__, view)
         os.mkdir(os.path.join(folder, name))
         paths = cluster.write_logs(os.path.join(folder, name), *arguments)
         if not paths:
@@ -266,7 +322,8 @@ def main():
     faults = []
     for seed in range(first, last + 1):
         with tempfile.TemporaryDirectory() as folder:
-            faults += check_seed(seed, "." if first == last else folder)
+            for story in (by_chance, late_winner, daily_logs):
+                faults += check_story(story, seed, "." if first == last else folder)
     print("\n".join(faults + ["%d seeds, %d wrong" % (last + 1 - first, len(faults))]))
     return 1 if faults else 0
 

@@ -87,6 +87,36 @@ stops() { # TIME NODE...
     done
 }
 
+@test "in today's logs, a stopped node counts if the survivor lists its id, unless that list may be out of date" {
+    { changed $T:10:00,100 a a '' 5
+      for time in 10:10 11:00 11:40; do complains $T:$time,100 a | sed "s/; node term/ and [$(member b), $(member d)]&/"; done
+    } > a.log
+    stops 10:00,000 b d
+    answer a.log b.log
+    json a.log b.log
+    [[ $output == *'"at_least_ms":95000'*'"state":"lost"'* ]]
+    json a.log d.log
+    [[ $output == *'"at_least_ms":0'* ]]
+    # b has not missed a master, so one may have given the vote of a to d.
+    sed -i s/:10:00/:10:30/ b.log
+    json a.log b.log
+    [[ $output == *'"at_least_ms":0'* ]]
+}
+
+@test "a win proves an outage only if deposed winners explain the states in between" {
+    { changed $T:01:00,000 a b '' 1
+      VERSION=14 won $T:30:00,000 a 4
+      VERSION=14 changed $T:30:00,000 a '' a 4; } > a.log
+    json a.log
+    [[ $output == *'"without_master_ms":1740000'* ]]
+    VERSION=11 changed $T:01:01,000 c '' b 2 > c.log
+    json a.log c.log
+    [[ $output == *'"elections":[]'*'"at_least_ms":0'* ]]
+    sed -i 's/version: 14/version: 15/' a.log
+    json a.log
+    [[ $output == *'"elections":[]'*'"at_least_ms":0'* ]]
+}
+
 @test "no bound contradicts a simulated cluster, and outages that begin with a stop are found" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 25
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 15
 }

@@ -66,11 +66,14 @@ static void add_complaint(struct str *text, const struct past_event *event)
 	if (event->cause == CAUSE_NO_QUORUM)
 		str_add(text, ": non-quorum");
 	if (event->n_blocking) {
-		str_addf(text, "; an election requires at least %d nodes with ids from [own",
-			 event->n_blocking);
-		for (int i = 1; i < 2 * event->n_blocking - 1; i++)
-			str_addf(text, ", %08" PRIx32, i == 1 ? event->voters : 0);
-		str_addf(text, "], have discovered [{%s}{own}]", event->node);
+		const struct past_voters *voters = event->voters;
+
+		str_addf(text, "; an election requires at least %d nodes with ids from [",
+			 (int)voters->n - event->n_blocking + 1);
+		for (size_t i = 0; i < voters->n; i++)
+			str_addf(text, "%s%" PRIx32, i ? ", " : "", voters->ids[i]);
+		str_addf(text, "], have discovered [{%s}{%" PRIx32 "}]", event->node,
+			 event->node_id);
 	}
 	if (event->accepted_term >= 0)
 		str_addf(text, "; last-accepted version %" PRId64 " in term %" PRId64,
@@ -143,8 +146,8 @@ static void add_message(struct str *text, const struct past_event *event)
 		str_add(text, "reason: -");
 		break;
 	case PAST_ROLE:
-		str_addf(text, "started {%s}{-}{-}{-:-}{%s}", event->about,
-			 event->role == ROLE_ELIGIBLE ? "m" : "d");
+		str_addf(text, "started {%s}{%" PRIx32 "}{-}{-:-}{%s}", event->about,
+			 event->node_id, event->role == ROLE_ELIGIBLE ? "m" : "d");
 		break;
 	case PAST_WAITING:
 		str_addf(text,

@@ -123,7 +123,7 @@ static bool note_role(struct scan *scan, struct scan_role role)
 	struct scan_role *known;
 
 	vec_each (known, &scan->roles) {
-		bool is_new = known->role != role.role;
+		bool is_new = known->role != role.role || known->node_id != role.node_id;
 
 		if (known->name != role.name)
 			continue;
@@ -150,7 +150,8 @@ void members_add_roles(struct scan *scan, struct log_slice message, const struct
 			continue;
 		event.about = past_name(scan->past, name.s, name.n);
 		event.role = member.role;
-		if (note_role(scan, (struct scan_role){event.about, event.role}))
+		event.node_id = (uint32_t)slice_hash_id(member.id);
+		if (note_role(scan, (struct scan_role){event.about, event.role, event.node_id}))
 			vec_push(&scan->past->events, event);
 	}
 }

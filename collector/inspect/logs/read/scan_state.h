@@ -20,6 +20,7 @@ struct scan_node {
 struct scan_role {
 	const char *name;
 	enum past_role role;
+	uint32_t node_id;
 };
 
 struct scan {

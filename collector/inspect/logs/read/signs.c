@@ -32,7 +32,7 @@ static bool is_same_text(struct log_slice a, struct log_slice b)
 
 /* Reads "an election requires at least 2 nodes with ids from [a, b, c]", or "... two nodes with ids
  * [a, b]". It only counts if this node is one of these voters. */
-static void read_voters(struct log_slice message, struct log_slice own_name,
+static void read_voters(struct past *past, struct log_slice message, struct log_slice own_name,
 			struct past_event *event)
 {
 	struct log_slice demand = slice_after(message, "an election requires ");
@@ -41,24 +41,24 @@ static void read_voters(struct log_slice message, struct log_slice own_name,
 	int64_t n_needed = slice_number_after(slice_before(demand, "["), "at least ");
 	struct member member;
 	bool is_voter = false;
-	int n_voters = 0;
+	vec_auto VEC(uint32_t) voters = {0};
 
 	while (!own_id.s && members_take(&demand, &member))
 		if (is_same_text(member.name, own_name))
 			own_id = member.id;
 	for (; ids.n; ids = slice_after(ids, ", ")) {
 		is_voter |= is_same_text(slice_before(ids, ", "), own_id);
-		/* Each node lists them in another order. */
-		event->voters ^= (uint32_t)slice_hash_id(slice_before(ids, ", "));
-		n_voters++;
+		vec_push(&voters, (uint32_t)slice_hash_id(slice_before(ids, ", ")));
 	}
-	if (!is_voter || n_needed > n_voters)
+	if (!is_voter || n_needed > (int64_t)voters.n)
 		return;
+	event->voters = past_voters(past, voters.v, voters.n);
+	event->node_id = (uint32_t)slice_hash_id(own_id);
 	/* Without "at least", it needs all of them. */
-	event->n_blocking = n_needed > 0 ? n_voters - (int)n_needed + 1 : 1;
+	event->n_blocking = n_needed > 0 ? (int)voters.n - (int)n_needed + 1 : 1;
 }
 
-static void read_complaint(struct log_slice message, struct log_slice own_name,
+static void read_complaint(struct past *past, struct log_slice message, struct log_slice own_name,
 			   struct past_event *event)
 {
 	struct log_slice accepted = slice_after(message, "last-accepted version");
@@ -66,7 +66,7 @@ static void read_complaint(struct log_slice message, struct log_slice own_name,
 	event->kind = PAST_WITHOUT;
 	if (slice_has(message, "non-quorum") || slice_has(message, "not a quorum"))
 		event->cause = CAUSE_NO_QUORUM;
-	read_voters(message, own_name, event);
+	read_voters(past, message, own_name, event);
 	event->version = slice_number_after(accepted, " ");
 	event->accepted_term = slice_number_after(accepted, " in term ");
 	/* The end of the line may be cut off. */
@@ -208,7 +208,7 @@ static bool read_message(struct scan *scan, struct log_slice message, struct log
 	} else if (says_killed_by_kernel(message)) {
 		event->kind = PAST_KILLED; /* as print_lines.c writes it */
 	} else if (says_no_master(message)) {
-		read_complaint(message, own_name, event);
+		read_complaint(scan->past, message, own_name, event);
 	} else if (has_failed_request(message)) {
 		event->kind = PAST_WITHOUT;
 		event->is_request = true;

@@ -29,6 +29,8 @@ struct past_outage node_state_whole_outage(const struct node_state *state)
 		whole.cause = now->cause;
 	if (whole.proven_until_us < now->proven_until_us)
 		whole.proven_until_us = now->proven_until_us;
+	if (now->won)
+		whole.won = now->won;
 	if (!whole.complaint)
 		whole.complaint = now->complaint;
 	return whole;

@@ -301,9 +301,11 @@ static void on_election_won(struct node_state *state, const struct past_event *e
 	state->won = event;
 	if (!node_state_was_down(state))
 		on_no_master(state, event);
-	/* It could not have won if it had missed a master. */
-	if (node_state_is_seeking(state) && !state->is_new)
+	/* A node that has missed a master seldom wins; winners.c finds the exceptions. */
+	if (node_state_is_seeking(state) && !state->is_new) {
 		state->outage.proven_until_us = event->utc_us;
+		state->outage.won = event;
+	}
 }
 
 static void on_commit_failed(struct node_state *state, const struct past_event *event)

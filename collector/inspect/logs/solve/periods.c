@@ -6,6 +6,7 @@ struct reader {
 	const struct past *past;
 	periods *all;
 	struct period now;
+	uint32_t node_id;
 	int n_members;	  /* master-eligible ones, in the node's last state; 0: not known */
 	bool has_started; /* this process has not applied a state yet */
 	bool has_won_alone;
@@ -25,6 +26,7 @@ static void begin_period(struct reader *reader, int64_t to_us, enum period_state
 	struct period old = reader->now;
 
 	old.to_us = to_us;
+	old.node_id = reader->node_id;
 	if (old.state != PERIOD_UNKNOWN)
 		vec_push(reader->all, old);
 	reader->now = (struct period){.node = old.node,
@@ -247,12 +249,32 @@ static void on_end_of_log(struct reader *reader)
 	begin_period(reader, last_us, PERIOD_UNKNOWN, 0);
 }
 
+/* Returns the last id that any log has for the node, or 0. */
+static uint32_t find_node_id(const struct past *past, const char *node)
+{
+	const struct past_event *last = NULL;
+
+	vec_for (event, &past->events)
+		if (event->kind == PAST_ROLE && event->about == node &&
+		    (!last || event->utc_us > last->utc_us))
+			last = event;
+	if (!last)
+		return 0;
+	/* A node that was renamed only seems to stay down. */
+	vec_for (event, &past->events)
+		if (event->kind == PAST_ROLE && event->node_id == last->node_id &&
+		    event->about != node)
+			return 0;
+	return last->node_id;
+}
+
 void periods_find(const struct past *past, periods *ret_periods)
 {
 	for (size_t first = 0, n; first < past->events.n; first += n) {
 		const struct past_event *events = &past->events.v[first];
 		struct reader reader = {.past = past, .all = ret_periods, .now.node = events->node};
 
+		reader.node_id = find_node_id(past, events->node);
 		n = past_count_events_of_node(past, first);
 		forget_period(&reader);
 		for (size_t i = 0; i < n; i++) {

@@ -12,6 +12,7 @@ enum period_state { PERIOD_UNKNOWN, PERIOD_FOLLOWING, PERIOD_SEEKING, PERIOD_DOW
  * So all of that time is one period, whose state is the last that the node had in it. */
 struct period {
 	const char *node;
+	uint32_t node_id; /* as in struct past_voters; 0: no log has it */
 	enum period_state state;
 	int64_t from_us, to_us;
 	bool ends_log;

@@ -3,7 +3,8 @@
  * A node that starts, is cut off or is dropped has no master, while the others may have one. Its
  * log reads the same as if there were none. Only two things in it tell these cases apart:
  *
- *   - The node wins an election. A node that has missed a committed state cannot.
+ *   - The node wins an election. A node that has missed a committed state cannot, unless a deposed
+ *     winner has just sent it that state. winners.h withdraws the proof in that case.
  *   - The next state that it applies follows its last. A master would have made more, if only to
  *     remove this node.
  *

@@ -8,6 +8,7 @@
 #include "collector/inspect/logs/solve/outages.h"
 #include "collector/inspect/logs/solve/stalls.h"
 #include "collector/inspect/logs/solve/voters.h"
+#include "collector/inspect/logs/solve/winners.h"
 #include <string.h>
 
 static int by_loss(const void *left, const void *right)
@@ -73,6 +74,7 @@ void solve_past(struct past *past)
 	departures_find(past);
 	absent_find(past);
 	outages_find(past);
+	winners_check(past);
 	voters_find(past);
 	problems_find(past);
 	vec_sort(&past->exact_outages, by_loss);

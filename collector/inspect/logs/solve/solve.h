@@ -27,6 +27,7 @@
  *   elections.c   combines the outages of all nodes into elections
  *   stalls.c      computes the cluster's downtime
  *   proof.c       decides what one node's outage proves about the whole cluster
+ *   winners.c     withdraws that proof if the node has missed a master
  *   missing.c     warns about gaps in the logs
  *
  * Printing shows the results:

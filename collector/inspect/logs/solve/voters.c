@@ -54,13 +54,32 @@ static int count_blocking(const struct period *witness, enum basis basis)
 	return witness->n_found_members;
 }
 
-static bool is_listed_voter(const struct period *period, const struct past_event *list)
+static bool has_voter(const struct past_voters *voters, uint32_t node_id)
 {
+	for (size_t i = 0; node_id && i < voters->n; i++)
+		if (voters->ids[i] == node_id)
+			return true;
+	return false;
+}
+
+static bool is_listed_voter(const struct period *period, const struct period *witness)
+{
+	const struct past_event *list = witness->complaint;
+
 	if (period->complaint && period->complaint->n_blocking)
 		return period->complaint->voters == list->voters;
-	/* The master has a vote, unless the list is of a later term, or out of date. */
-	return was_master(period) && period->term >= list->accepted_term &&
-	       period->version <= list->version;
+	/* The list is out of date, so the voters may have changed. */
+	if (period->version > list->version)
+		return false;
+	/* The master has a vote, even if no log has its id. */
+	if (was_master(period) && period->term >= list->accepted_term)
+		return true;
+	/* The list was current when the witness lost its master. Later, a master that the witness
+	 * could not reach may have given its vote to another node. */
+	if (period->term < 0 &&
+	    (witness->term < 0 || period->from_us > witness->from_us + PAST_NEAR_US))
+		return false;
+	return has_voter(list->voters, period->node_id);
 }
 
 static bool counts_as_blocking(const struct past *past, const struct period *witness,
@@ -71,7 +90,7 @@ static bool counts_as_blocking(const struct past *past, const struct period *wit
 	if (basis == BASIS_NO_STATE_MISSED)
 		return period == witness;
 	if (basis == BASIS_LISTED_VOTERS)
-		return is_listed_voter(period, witness->complaint);
+		return is_listed_voter(period, witness);
 	if (basis == BASIS_LAST_MEMBERS && !is_same_state(period->last, witness->last))
 		return false;
 	if (basis == BASIS_NEXT_MEMBERS && !is_same_state(period->found, witness->found))
@@ -294,6 +313,9 @@ static bool prove_outage(struct past *past, const periods *near, const struct pe
 	/* Nodes that are retired together give up their votes first, which no log shows. */
 	if (basis == BASIS_LAST_MEMBERS && block.ends_logs && !block.has_master)
 		return false;
+	/* In today's log, a voter that was stopped need not name any master. */
+	if (basis == BASIS_LISTED_VOTERS && term_before(block.latest) < 0)
+		block.latest = witness;
 	if (!outage_of_block(near, witness, block, ret_outage))
 		return false;
 	note_lost_quorum(past, ret_outage, basis == BASIS_LAST_MEMBERS);
