@@ -162,7 +162,7 @@ static char *add_login(struct proposal *p, const char *comment)
 static char *assume_unit(struct proposal *p)
 {
 	const struct survey *found = p->found;
-	const char *package = found->signs.package ? found->signs.package : found->product;
+	const char *package = owners_usual_service(found);
 	char *unit = name_of_owners(p);
 
 	if (!unit)
@@ -208,6 +208,64 @@ static char *choose_unit(struct proposal *p)
 	return mem_strdup(UNKNOWN_UNIT);
 }
 
+typedef VEC(const char *) service_list;
+
+static void add_if_foreign(service_list *list, const char *service)
+{
+	vec_for (listed, list)
+		if (str_same(*listed, service))
+			return;
+	if (!signs_is_product_service(service))
+		vec_push(list, service);
+}
+
+/* A node also runs in the service of whatever has launched it, such as cloud-init or a supervisor.
+ * Returns the warning about such services, or NULL. The caller frees it. */
+static char *describe_foreign_services(const struct proposal *p, const char *unit)
+{
+	vec_auto service_list foreign = {0};
+	str_auto struct str names = STR_INIT;
+
+	if (str_same(unit, "{service}")) {
+		vec_for (pair, &p->owners.names)
+			add_if_foreign(&foreign, pair->value);
+	} else {
+		add_if_foreign(&foreign, unit);
+	}
+	if (!foreign.n)
+		return NULL;
+	vec_for (service, &foreign)
+		str_addf(&names, "%s%s", names.n ? ", " : "", *service);
+	return mem_printf("this plan stops %s that may only have launched a node: %s; make sure "
+			  "that stopping %s stops nothing but the node, and that starting it "
+			  "starts the node again",
+			  foreign.n > 1 ? "services" : "a service", names.s,
+			  foreign.n > 1 ? "each" : "it");
+}
+
+/* Tells the user what to make sure of. Returns the same as a comment for the plan, which somebody
+ * else may run. The caller frees it. */
+static char *add_service_doubts(struct proposal *p, const char *unit)
+{
+	mem_auto char *foreign = describe_foreign_services(p, unit);
+	struct str comment = STR_INIT;
+	size_t first = p->todo.n;
+
+	str_add(&comment, "assumes passwordless sudo");
+	if (p->todo.n)
+		str_add(&comment, "; check the name of the service");
+	if (!p->gap && p->owners.assumption.code)
+		add_todo(p, "%s", p->owners.assumption.text);
+	if (!p->gap && foreign)
+		add_todo(p, "%s", foreign);
+	for (size_t i = first; i < p->todo.n; i++)
+		str_addf(&comment, "; %s", p->todo.v[i]);
+	if (p->owners.has_session)
+		str_add(&comment,
+			"; 'systemctl kill' may miss a node that was started with 'su -'");
+	return str_take(&comment);
+}
+
 static void add_services(struct proposal *p)
 {
 	static const char *const verbs[][2] = {
@@ -218,9 +276,8 @@ static void add_services(struct proposal *p)
 		{"resume", "kill --signal=CONT"},
 	};
 	mem_auto char *unit = choose_unit(p);
-	mem_auto char *first =
-		add_login(p, p->todo.n ? "assumes passwordless sudo; check the name of the service"
-				       : "assumes passwordless sudo");
+	mem_auto char *comment = add_service_doubts(p, unit);
+	mem_auto char *first = add_login(p, comment);
 
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		add(p, NULL, "cluster.command.%s=[%s, \"sudo -n systemctl %s %s\"]", verbs[i][0],
@@ -228,11 +285,6 @@ static void add_services(struct proposal *p)
 	add(p, NULL,
 	    "cluster.command.status=[%s, \"systemctl show --property=MainPID --value %s | grep -vx "
 	    "0\"]",
-	    first, unit);
-	/* journalctl reads times in RFC 3339 only since systemd 254. */
-	add(p, "the journal shows why a node failed to start",
-	    "cluster.command.logs=[%s, \"sudo -n journalctl --quiet --output=cat --unit=%s "
-	    "--since=@$(date -d {since} +%%s)\"]",
 	    first, unit);
 }
 
@@ -242,10 +294,22 @@ static void add_services(struct proposal *p)
 #define UNKNOWN_CONTAINER "container-of-{node}"
 #define NAME_CONTAINERS "replace " UNKNOWN_CONTAINER " in the plan with the actual names"
 
-static const char *const container_verbs[][2] = {{"stop", "stop"},	{"kill", "kill"},
-						 {"start", "start"},	{"pause", "pause"},
-						 {"resume", "unpause"}, {"status", "top"}};
+static const char *const container_verbs[][2] = {{"stop", "stop"},
+						 {"kill", "kill"},
+						 {"start", "start"},
+						 {"pause", "pause"},
+						 {"resume", "unpause"}};
 enum { N_CONTAINER_VERBS = sizeof container_verbs / sizeof *container_verbs };
+
+/* While a container stops, Podman refuses "top" and says that it is not running. Only the pid stays
+ * until the process has exited. The program docker may be Podman too. */
+static void add_container_status(struct proposal *p, const char *first, const char *program,
+				 const char *name)
+{
+	add(p, NULL,
+	    "cluster.command.status=[%s, \"%s inspect -f '{{{{.State.Pid}}}}' %s | grep -qvx 0\"]",
+	    first, program, name ? name : UNKNOWN_CONTAINER);
+}
 
 /* Does each node answer on a host of its own? */
 static bool look_remote(const struct login *login)
@@ -256,6 +320,7 @@ static bool look_remote(const struct login *login)
 static void add_containers_on_hosts(struct proposal *p)
 {
 	const struct owners *owners = &p->owners;
+	const char *program = owners->engine ? owners->engine : "docker";
 	mem_auto char *first = add_login(p, "the nodes are containers"), *name = NULL;
 
 	if (owners->obstacle.code)
@@ -269,8 +334,8 @@ static void add_containers_on_hosts(struct proposal *p)
 		name = name_of_owners(p);
 	for (size_t i = 0; i < N_CONTAINER_VERBS; i++)
 		add(p, NULL, "cluster.command.%s=[%s, \"%s %s %s\"]", container_verbs[i][0], first,
-		    owners->engine ? owners->engine : "docker", container_verbs[i][1],
-		    name ? name : UNKNOWN_CONTAINER);
+		    program, container_verbs[i][1], name ? name : UNKNOWN_CONTAINER);
+	add_container_status(p, first, program, name);
 }
 
 /* Lists where rejoin looked for the containers, and why each search failed. */
@@ -325,11 +390,21 @@ static void add_container_commands(struct proposal *p)
 	for (size_t i = 0; i < N_CONTAINER_VERBS; i++)
 		add(p, NULL, "cluster.command.%s=[%s, %s, \"%s\"]", container_verbs[i][0], program,
 		    container_verbs[i][1], name ? name : UNKNOWN_CONTAINER);
+	add_container_status(p, "sh, -c", program, name);
 	if (p->found->engine_failure == ENGINE_CANNOT_RESTART)
 		add_todo(p, "%s; replace the commands that contain " UNKNOWN_CONTAINER,
 			 p->found->no_container);
 	else if (!name)
 		add_todo(p, "the container names are unknown; " NAME_CONTAINERS);
+}
+
+static const char *why_pods_unknown(const struct survey *found)
+{
+	if (found->no_api)
+		return found->no_api;
+	if (!signs_allow_pods(&found->signs))
+		return "they look like packages on hosts, so Kubernetes was not asked";
+	return "kubectl is missing, or has no current context";
 }
 
 static void add_pods(struct proposal *p)
@@ -345,8 +420,7 @@ static void add_pods(struct proposal *p)
 	if (found->no_api || found->is_hosting_assumed)
 		add_gap(p, "kubernetes",
 			mem_printf("the nodes are pods that rejoin cannot stop yet: %s",
-				   found->no_api ? found->no_api
-						 : "kubectl is missing, or has no current context"),
+				   why_pods_unknown(found)),
 			NULL);
 }
 

@@ -126,8 +126,6 @@ for unit; do :; done
 exec "$SERVICE" "\$1" "\${unit#*@}"
 END
     printf '#!/bin/sh\nshift\nexec "$@"\n' > bin/sudo
-    # The journal of a packaged node is empty while it runs.
-    printf '#!/bin/sh\n' > bin/journalctl
     chmod +x bin/*
     PATH=$PWD/bin:$PATH
 }

@@ -1,5 +1,6 @@
 #include "collector/inspect/discover/containers.h"
 #include "collector/driver/docker/find.h"
+#include "collector/plan/template.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include <string.h>
@@ -38,6 +39,10 @@ static char *common_name(const struct survey *found, const struct docker_contain
 {
 	vec_auto plan_settings names = {0};
 
+	/* init puts the name into commands for a shell. */
+	for (size_t i = 0; i < found->hosts.n; i++)
+		if (!command_is_plain(containers[i].name))
+			return NULL;
 	for (size_t i = 0; i < found->hosts.n; i++)
 		vec_push(&names, (struct plan_setting){found->hosts.v[i].name, containers[i].name});
 	return signs_common_name(&names);
@@ -138,8 +143,8 @@ out:
 	return failure;
 }
 
-bool containers_find(const struct reach *r, const plan_texts *engines, struct survey *found,
-		     struct reach_node *nodes)
+bool containers_find(const struct reach *r, const plan_texts *engines, size_t n_in_use,
+		     struct survey *found, struct reach_node *nodes)
 {
 	enum engine_failure gravest = ENGINE_LACKS_NODES;
 	str_auto struct str reasons = STR_INIT;
@@ -150,6 +155,9 @@ bool containers_find(const struct reach *r, const plan_texts *engines, struct su
 
 		if (failure == ENGINE_NO_FAILURE)
 			return true;
+		/* An engine that the user does not use is no reason to skip the nodes' hosts. */
+		if (failure == ENGINE_NOT_ASKED && address >= engines->v + n_in_use)
+			failure = ENGINE_LACKS_NODES;
 		if (failure > gravest)
 			gravest = failure;
 		if (failure == ENGINE_CANNOT_RESTART)

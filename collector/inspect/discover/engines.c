@@ -58,17 +58,15 @@ static void add_if_present(plan_texts *addresses, const char *address)
 		vec_push(addresses, mem_strdup(address));
 }
 
-static void add_docker(plan_texts *addresses)
+/* Leaves out the address of the context, which may be NULL. */
+static void add_docker_sockets(plan_texts *addresses, const char *of_context)
 {
 	mem_auto char *rootless = rootless_address("docker.sock");
-	char *of_context = address_of_docker_context();
 
-	if (of_context) {
-		vec_push(addresses, of_context);
-		return;
-	}
-	add_if_present(addresses, rootless);
-	add_if_present(addresses, docker_engine_address());
+	if (!str_same(of_context, rootless))
+		add_if_present(addresses, rootless);
+	if (!str_same(of_context, docker_engine_address()))
+		add_if_present(addresses, docker_engine_address());
 }
 
 static void add_podman(plan_texts *addresses)
@@ -89,12 +87,23 @@ static void add_podman(plan_texts *addresses)
 		vec_push(addresses, mem_strdup(geteuid() ? rootless : rootful));
 }
 
-void engines_list(plan_texts *ret_addresses)
+size_t engines_list(plan_texts *ret_addresses)
 {
+	mem_auto char *of_context = address_of_docker_context();
+	size_t n_in_use;
+
 	if (variable("DOCKER_HOST")) {
 		vec_push(ret_addresses, mem_strdup(docker_engine_address()));
-		return;
+		return 1;
 	}
-	add_docker(ret_addresses);
+	if (of_context)
+		vec_push(ret_addresses, mem_strdup(of_context));
+	else
+		add_docker_sockets(ret_addresses, NULL);
 	add_podman(ret_addresses);
+	n_in_use = ret_addresses->n;
+	/* A context may be left over from an engine that is gone, such as Docker Desktop. */
+	if (of_context)
+		add_docker_sockets(ret_addresses, of_context);
+	return n_in_use;
 }

@@ -5,7 +5,8 @@
 
 #include "collector/plan/plan.h"
 
-/* Adds the addresses to ask, in that order. Adds none if nothing points to an engine. */
-void engines_list(plan_texts *ret_addresses);
+/* Adds the addresses to ask, in that order. Adds none if nothing points to an engine. Returns how
+ * many of them those programs would use; the rest are sockets that the current context hides. */
+size_t engines_list(plan_texts *ret_addresses);
 
 #endif

@@ -197,7 +197,7 @@ static char *chosen_destination(const struct login *login, const struct plan_hos
 }
 
 /* A configuration may be meant for logins at a terminal. scp turns off the same settings. */
-static void adapt_to_config(struct login *login, const struct plan_host *node)
+static void adapt_to_config(struct login *login, const char *config)
 {
 	static const struct {
 		const char *line, *option;
@@ -209,15 +209,40 @@ static void adapt_to_config(struct login *login, const struct plan_host *node)
 		{"\ndynamicforward ", "-oClearAllForwardings=yes"},
 		{"\npermitlocalcommand yes", "-oPermitLocalCommand=no"},
 	};
-	mem_auto char *destination = chosen_destination(login, node);
-	mem_auto char *config = read_config(destination);
-	mem_auto char *control_path = setting_in(config, "controlpath");
 
-	if (control_path && !str_same(control_path, "none"))
-		login->has_control_path = true;
 	for (size_t i = 0; config && i < sizeof overrides / sizeof *overrides; i++)
 		if (strstr(config, overrides[i].line))
 			add_once(&login->options, overrides[i].option);
+}
+
+/* ssh fails if it cannot create the socket of a shared connection. */
+static bool can_create_socket(const char *path)
+{
+	/* A socket's path has at most 107 bytes, of which ssh adds 17. */
+	enum { MAX_PATH_BYTES = 90 };
+	mem_auto char *folder = mem_printf("%.*s.", (int)(str_base_name(path) - path), path);
+
+	/* Old versions of ssh print the path before they expand it. */
+	if (strpbrk(folder, "~%"))
+		return true;
+	return strlen(path) <= MAX_PATH_BYTES && access(folder, W_OK) == 0;
+}
+
+/* Adds the user's ControlPath to hosts_by_path, if there is one. Returns false if the plan must not
+ * open a connection there. */
+static bool add_control_path(const char *config, plan_settings *hosts_by_path)
+{
+	mem_auto char *path = setting_in(config, "controlpath"), *host = host_key_name(config);
+	const char *other_host;
+
+	if (!path || str_same(path, "none"))
+		return true;
+	other_host = plan_map_get(hosts_by_path, path);
+	/* With one path for two hosts, the commands for both would run on the first. */
+	if (other_host && !str_same(other_host, host) && !strchr(path, '%'))
+		return false;
+	vec_push(hosts_by_path, (struct plan_setting){mem_strdup(path), mem_strdup(host)});
+	return can_create_socket(path);
 }
 
 static void choose_options(struct login *login, const struct survey *found)
@@ -225,10 +250,19 @@ static void choose_options(struct login *login, const struct survey *found)
 	/* Kerberos, paths in the configuration, and a ProxyCommand may need these. */
 	static const char *const variables[] = {"KRB5CCNAME", "XDG_RUNTIME_DIR", "AWS_PROFILE",
 						"AWS_REGION", NULL};
+	plan_settings hosts_by_path = {0};
+	bool are_paths_usable = true;
 
 	add_once(&login->options, "-oBatchMode=yes");
-	vec_for (node, &found->hosts)
-		adapt_to_config(login, node);
+	vec_for (node, &found->hosts) {
+		mem_auto char *destination = chosen_destination(login, node);
+		mem_auto char *config = read_config(destination);
+
+		adapt_to_config(login, config);
+		are_paths_usable &= add_control_path(config, &hosts_by_path);
+	}
+	login->has_control_path = hosts_by_path.n && are_paths_usable;
+	plan_map_done(&hosts_by_path);
 	add_once(&login->variables, "SSH_AUTH_SOCK");
 	for (const char *const *name = variables; *name; name++)
 		if (getenv(*name))
@@ -363,10 +397,11 @@ char *login_template(const struct login *login)
 		str_addf(&text, "%s, ", *option);
 	/* The commands for a host share one login, because a firewall may limit logins, and each
 	 * takes time. The keep-alives end that connection if the machine dies. */
-	str_add(&text, "-oConnectTimeout=10, -oServerAliveInterval=5, -oControlPersist=5m, ");
+	str_add(&text, "-oConnectTimeout=10, -oServerAliveInterval=5, -oControlPersist=5m, "
+		       "-oControlMaster=auto, ");
 	/* The user's own connection may be the only way in, as with a second factor. */
 	if (!login->has_control_path)
-		str_add(&text, "-oControlMaster=auto, \"-oControlPath={control_path}\", ");
+		str_add(&text, "\"-oControlPath={control_path}\", ");
 	if (login->aliases.n)
 		str_add(&text, "\"{login}\"");
 	else

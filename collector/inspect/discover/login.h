@@ -18,7 +18,7 @@ struct login {
 	plan_settings aliases; /* of each node; if there are any, they count instead of `by` */
 	bool is_host_shared;   /* two nodes are on one host */
 	bool is_forwarded;     /* the URL of a node is this machine's, but the node is not here */
-	bool has_control_path; /* the user's configuration shares connections */
+	bool has_control_path; /* the user's configuration has a usable one */
 	plan_texts options;    /* that ssh needs to run a command without a person */
 	plan_texts variables;  /* of the environment, which ssh may need */
 };

@@ -5,6 +5,7 @@
 #include "collector/plan/template.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
+#include <stdlib.h>
 #include <string.h>
 
 /* Prints the first command that lists any container, and then what it says of them. */
@@ -13,6 +14,8 @@
 	"for e in docker podman \"sudo -n docker\" \"sudo -n podman\"; do "                        \
 	"command -v ${e##* } > /dev/null && ids=$($e ps -q) && [ -n \"$ids\" ] && "                \
 	"echo " ENGINE_HEADING "$e && exec $e inspect $ids; done; exit 1"
+
+#define PID_HEADING "rejoin: pid "
 
 /* The questions about one node. */
 struct inquiry {
@@ -44,6 +47,68 @@ static void add_owner(const struct inquiry *inquiry, enum hosting hosting, const
 
 /* ---- services -------------------------------------------------------------------------------- */
 
+const char *owners_usual_service(const struct survey *found)
+{
+	return found->signs.package ? found->signs.package : found->product;
+}
+
+/* Returns NULL if the host shows none. */
+static const struct process *ask_main_process(const struct inquiry *inquiry, const char *service)
+{
+	mem_auto char *script = mem_printf(
+		"echo " PID_HEADING "$(systemctl show --property=MainPID --value %s)", service);
+	mem_auto char *output =
+		login_run(inquiry->login, inquiry->node, script, &(struct err)ERR_INIT);
+	const char *line = output ? strstr(output, PID_HEADING) : NULL;
+
+	if (!line)
+		return NULL;
+	return processes_find(&inquiry->processes, strtoll(line + strlen(PID_HEADING), NULL, 10));
+}
+
+/* Returns the product's service that may have started the JVM with "su -", or NULL. The caller
+ * frees it. */
+static char *guess_service_behind_session(const struct inquiry *inquiry, const struct process *jvm)
+{
+	const char *usual = owners_usual_service(inquiry->found), *node = inquiry->node->name;
+	mem_auto char *of_ancestor = NULL;
+
+	if (!processes_may_have_left_service(&inquiry->processes, jvm, &of_ancestor))
+		return NULL;
+	if (inquiry->login->is_host_shared)
+		return command_is_plain(node) ? mem_printf("%s@%s", usual, node) : NULL;
+	if (of_ancestor)
+		return signs_is_product_service(of_ancestor) ? mem_strdup(of_ancestor) : NULL;
+	return mem_strdup(usual);
+}
+
+/* The JVM's own control group names no service. */
+static void add_service_behind_session(const struct inquiry *inquiry, const struct process *jvm)
+{
+	struct owners *owners = inquiry->owners;
+	const char *node = inquiry->node->name;
+	mem_auto char *service = guess_service_behind_session(inquiry, jvm);
+	const struct process *leader = service ? ask_main_process(inquiry, service) : NULL;
+	/* That could be a node of another cluster. */
+	bool runs_other = leader && !processes_is_started_by(&inquiry->processes, jvm, leader);
+
+	if (!service || runs_other) {
+		err_set(&owners->obstacle, ERR_ENV,
+			"node %s was not started as a system service (its control group is %s), so "
+			"only you know how to start it again",
+			node, jvm->group);
+		return;
+	}
+	if (!leader)
+		err_set(&owners->assumption, ERR_ENV,
+			"this plan assumes that the service %s starts node %s with 'su -', because "
+			"the node runs in a login session; make sure that this service stops and "
+			"starts the node",
+			service, node);
+	owners->has_session = true;
+	add_owner(inquiry, HOSTING_SERVICES, NULL, service);
+}
+
 static void add_service(const struct inquiry *inquiry, const struct process *jvm)
 {
 	struct owners *owners = inquiry->owners;
@@ -58,10 +123,7 @@ static void add_service(const struct inquiry *inquiry, const struct process *jvm
 	else if (!service && !strstr(jvm->group, ".slice/"))
 		err_set(&owners->unknown, ERR_ENV, "it does not seem to use systemd");
 	else if (!service)
-		err_set(&owners->obstacle, ERR_ENV,
-			"node %s was not started as a system service (its control group is %s), so "
-			"only you know how to start it again",
-			node, jvm->group);
+		add_service_behind_session(inquiry, jvm);
 	/* A product's own service may have more processes, such as a logger, but no second node. */
 	else if (other && (inquiry->login->is_host_shared || !signs_is_product_service(service)))
 		err_set(&owners->obstacle, ERR_ENV,

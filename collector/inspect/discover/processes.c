@@ -101,8 +101,8 @@ char *processes_service_in(const char *group)
 }
 
 /* The list was not read at one instant, so its parents could form a cycle. */
-static bool is_started_by(const process_list *list, const struct process *process,
-			  const struct process *ancestor)
+bool processes_is_started_by(const process_list *list, const struct process *process,
+			     const struct process *ancestor)
 {
 	for (size_t depth = 0; process && process != ancestor && depth < list->n; depth++)
 		process = processes_find(list, process->parent);
@@ -130,10 +130,32 @@ const struct process *processes_find_other(const process_list *list, const struc
 	vec_for (other, list) {
 		if (!other->name || !is_within(other->group, jvm->group))
 			continue;
-		if (is_started_by(list, other, jvm))
+		if (processes_is_started_by(list, other, jvm))
 			continue;
-		if (!is_started_by(list, jvm, other) || starts_any_job(other))
+		if (!processes_is_started_by(list, jvm, other) || starts_any_job(other))
 			return other;
 	}
 	return NULL;
+}
+
+bool processes_may_have_left_service(const process_list *list, const struct process *jvm,
+				     char **ret_service)
+{
+	const char *scope = str_base_name(jvm->group);
+	const struct process *at = jvm;
+	/* A person's login has a session with a plain number. */
+	bool has_sign_of_su = str_starts(scope, "session-c");
+
+	*ret_service = NULL;
+	if (!str_starts(scope, "session-"))
+		return false;
+	for (size_t depth = 0; at && at->name && at->group && depth < list->n; depth++) {
+		if (starts_any_job(at))
+			return false;
+		has_sign_of_su |= str_same(at->name, "su") || str_same(at->name, "runuser");
+		if (!*ret_service)
+			*ret_service = processes_service_in(at->group);
+		at = processes_find(list, at->parent);
+	}
+	return has_sign_of_su;
 }

@@ -34,6 +34,14 @@ bool processes_is_in_container(const process_list *list, const struct process *p
 /* Returns a process that a stop of the JVM's service would end, although it is no part of the node.
  * Returns NULL if there is none. */
 const struct process *processes_find_other(const process_list *list, const struct process *jvm);
+/* Also true if both are the same. */
+bool processes_is_started_by(const process_list *list, const struct process *process,
+			     const struct process *ancestor);
+/* "su -" moves a service's server into a login session. Does the JVM look like that? *ret_service
+ * gets the service of its nearest ancestor that has one, or NULL. The caller frees it in any case.
+ */
+bool processes_may_have_left_service(const process_list *list, const struct process *jvm,
+				     char **ret_service);
 
 /* Returns the service of a control group, "es@n1" for
  * "/system.slice/system-es.slice/es@n1.service". NULL if it is no service of the system, or has an

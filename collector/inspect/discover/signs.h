@@ -14,6 +14,7 @@ struct hosting_signs {
 	bool containers; /* pods too */
 	bool root_group; /* in most containers, but also in services with control groups v1 */
 	bool services;	 /* they report a service, or were installed from a package */
+	bool unpackaged; /* their build type is neither deb nor rpm */
 	bool managed;	 /* they have the attributes of Elastic Cloud */
 	char *unit;    /* in which every node runs: "elasticsearch", "es@{node}"; NULL: not known */
 	char *package; /* "wazuh-indexer", if they are installed in its folder; NULL: not known */
@@ -29,6 +30,8 @@ void signs_done(struct hosting_signs *signs);
  * it. */
 char *signs_ask_package(const struct reach *r);
 
+/* False if all nodes come from packages, and none shows a sign of a container or pod. */
+bool signs_allow_pods(const struct hosting_signs *signs);
 enum hosting signs_likely_hosting(const struct hosting_signs *signs, const char *product);
 
 /* Is the service called like a product, so that it exists to run a node? service may be NULL. */

@@ -126,14 +126,15 @@ static bool find_containers(const struct survey_run *run)
 {
 	const char *named = run->reach.plan->docker.host;
 	plan_texts engines = {0};
+	size_t n_in_use = 1;
 	bool are_found;
 
 	/* A drill without a plan has only the driver's default. */
 	if (named || run->use == FOR_RUN)
 		vec_push(&engines, mem_strdup(named ? named : docker_engine_address()));
 	else
-		engines_list(&engines);
-	are_found = containers_find(&run->reach, &engines, run->found, run->nodes);
+		n_in_use = engines_list(&engines);
+	are_found = containers_find(&run->reach, &engines, n_in_use, run->found, run->nodes);
 	plan_texts_done(&engines);
 	return are_found;
 }
@@ -167,7 +168,8 @@ static enum hosting ask_platforms(const struct survey_run *run)
 		return HOSTING_NONE;
 	if (find_containers(run))
 		return HOSTING_CONTAINERS;
-	if (find_pods(run))
+	/* kubectl may start a login program, which may open a browser. */
+	if (signs_allow_pods(signs) && find_pods(run))
 		return HOSTING_PODS;
 	/* This comes last, because an engine may also run the containers of Kubernetes. */
 	if (run->found->engine_failure == ENGINE_CANNOT_RESTART &&

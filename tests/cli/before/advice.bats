@@ -184,7 +184,7 @@ has_hosts() { [ "$(grep -oP '^ +- "\K[^"]+' drill.yml | xargs)" = "$*" ]; }
     printf 'Host n%s\n  HostName 10.77.0.1%s\n' 1 1 2 2 3 3 > ssh_config
     knows 10.77.0.1{1,2,3}
     follows 1 --hosts 10.77.0.11
-    grep -F '"{node}", "sudo -n journalctl ' drill.yml
+    grep -F '"{node}", "sudo -n systemctl stop ' drill.yml
     # addresses, although the hosts have names
     rm drill.yml
     : > ssh_config
@@ -273,6 +273,22 @@ END
     echo "Include $PWD/aliases" >> ssh_config
     printf 'Host prod-%s\n  HostName 10.77.0.1%s\n' 1 1 2 2 3 3 > aliases
     as_user 'rejoin init 10.77.0.11' | grep 'such as prod-1, because .* shows no Java process'
+}
+
+@test "a ControlPath alone still shares connections, and is replaced if it would fail or lead to another host" {
+    cluster n 1 '{}'
+    real_logins 'ControlPath none'
+    knows 10.77.0.1{1,2,3}
+    for path in /run/missing/%h /run/tmp/all-hosts /run/tmp/%h; do
+        sed -i "s|^ControlPath .*|ControlPath $path|" ssh_config
+        rm -f drill.yml
+        as_user 'rejoin init --hosts 10.77.0.11 -o drill.yml'
+        [[ $path == /run/tmp/%h ]] || grep -F '{control_path}' drill.yml
+    done
+    rm logins
+    as_user 'rejoin check drill.yml --connect'
+    for host in 10.77.0.1{1,2,3}; do as_user "ssh -O exit $host"; done
+    [ "$(wc -l < logins)" -eq 3 ]
 }
 
 @test "each host has a certificate for its own name, and the user gives an address" {

@@ -30,10 +30,9 @@ teardown() {
 
 @test "the plan of services works as it was written" {
     mkdir bin
-    # sudo -n systemctl VERB... elasticsearch@NODE. The journal is empty, as that of a packaged node is.
+    # sudo -n systemctl VERB... elasticsearch@NODE.
     cat > bin/sudo << 'END'
 #!/bin/sh
-[ "$2" != journalctl ] || { echo "$*" >> "$SIM/journal-asked" && exit; }
 shift 2
 case $* in
     "kill --signal=KILL "*) verb=stop ;;
@@ -58,7 +57,7 @@ END
     rejoin run sim.yml --yes --db d.sqlite
     rejoin gate d.sqlite --require failed=0
     [ "$(sqlite3 d.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
-    grep -E -- '--unit=elasticsearch@n2 --since=@[0-9]{10}$' "$sim/journal-asked"
+    [ "$(grep 'sudo -n' sim.yml | grep -vc 'sudo -n systemctl')" -eq 0 ]
     [ "$(sqlite3 d.sqlite "SELECT count(*) FROM incident WHERE kind LIKE 'log%'")" -eq 0 ]
     all_up
 }

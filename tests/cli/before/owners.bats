@@ -55,11 +55,14 @@ stops_with() {
     everywhere 4712 4711 controller /db.slice/datanode.service
     everywhere 4713 1 nginx /db.slice/datanode.service2.service
     printf '4:cpu:/\n1:name=systemd:/db.slice/datanode.service\n0::/\n' > es2/proc/4711/cgroup
-    stops_with 'sudo -n systemctl stop datanode'
+    finds '!! this plan stops a service that may only have launched a node: datanode; make sure that stopping it stops nothing'
+    grep -F '"sudo -n systemctl stop datanode"]' plan.yml
+    grep '^ *#.* datanode' plan.yml
+    rm plan.yml
     [ "$(xargs < logins)" = "es1 es2 es3" ]
 
     process es3 4711 1 java /system.slice/tiebreaker.service
-    finds
+    finds ': datanode, tiebreaker;'
     grep -F 'systemctl stop {service}"' plan.yml
     tr -d '"' < plan.yml | grep -F 'services: {es1: datanode, es2: datanode, es3: tiebreaker}'
 }
@@ -118,6 +121,39 @@ stops_with() {
     refuses 3 'node es1 runs in the service opensearch, and so does java'
 }
 
+@test "a service that uses su - is assumed, unless its main process confirms or contradicts that" {
+    local session=/user.slice/user-998.slice/session-c1.scope
+    on_hosts '"build": "tar"'
+    everywhere 4700 1 su $session
+    everywhere 4711 4700 java $session
+    stand_in systemctl 'echo 4700'
+    stops_with 'sudo -n systemctl stop opensearch'
+    stand_in systemctl 'echo 0'
+    finds "!! this plan assumes that the service opensearch starts node es1 with 'su -'"
+    rm plan.yml
+
+    everywhere 30 1 java /system.slice/opensearch.service
+    stand_in systemctl 'echo 30'
+    refuses 3 'node es1 was not started as a system service'
+    stand_in systemctl 'echo 0'
+    process es2 4700 20 su $session
+    process es2 20 1 sshd $session
+    refuses 3 'node es2 was not started as a system service'
+    process es2 20 1 supervisord /system.slice/supervisor.service
+    refuses 3 'node es2 was not started as a system service'
+}
+
+@test "Kubernetes is not asked about packages without a sign of a container" {
+    stand_in kubectl 'touch asked; exit 1'
+    for third in '"build": "rpm"' '"build": "tar"' '"group": "/"' '"pid": 1'; do
+        nodes "{\"es1\": {}, \"es2\": {}, \"es3\": {$third}}"
+        run rejoin init "localhost:$(port es1)" -o plan.yml
+        if [[ $third == *rpm* ]]; then [ ! -e asked ]; else rm asked; fi
+        teardown
+        rm -rf nodes plan.yml
+    done
+}
+
 @test "if a host cannot be asked, init tries no other, says why, and assumes the service of the package" {
     on_hosts '"build": "rpm", "home": "/usr/share/wazuh-indexer"'
     everywhere 4711 1 nginx /system.slice/nginx.service
@@ -162,6 +198,18 @@ containers() {
     refuses 3 'a password is required'
 }
 
+@test "a container counts as running for as long as it has a pid" {
+    on_hosts '"build": "tar", "pid": 7'
+    everywhere 900 1 java "/machine.slice/libpod-$ID.scope" 7
+    containers .
+    finds
+    script=$(sed -n 's/^ *status: .*"\(.*\)"]$/\1/p' plan.yml | sed 's/{{/{/g; s/}}/}/g')
+    stand_in docker '[ "$*" = "inspect -f {{.State.Pid}} search" ] && echo "$PID"'
+    PID=900 sh -c "$script"
+    PID=0 run sh -c "$script"
+    [ "$status" -eq 1 ]
+}
+
 # With an empty /run, none of this machine's engines can be found.
 @test "the user's own engine is found as docker and podman find it, and goes into the plan" {
     unshare -m true 2> /dev/null || skip "namespaces need privileges"
@@ -190,6 +238,20 @@ containers() {
     echo '{"currentContext": "rootless"}' > .docker/config.json
     uses engine
     DOCKER_HOST=unix:///nonexistent refuses 3 unix:///nonexistent
+
+    # A dead context hides no socket.
+    mv engine run/docker.sock
+    uses run/docker.sock
+    # A dead socket behind a live context does not keep init from asking the hosts.
+    teardown
+    rm -r nodes
+    on_hosts '"build": "docker", "pid": 7'
+    everywhere 900 1 java "/system.slice/docker-$ID.scope" 7
+    containers .
+    engine
+    unset DOCKER_HOST
+    ln -s "$PWD/engine" run/podman/podman.sock
+    stops_with 'sudo -n docker stop search'
 }
 
 @test "this machine's processes show that the nodes are containers of the engine that cannot be asked" {

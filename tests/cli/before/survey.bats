@@ -45,7 +45,7 @@ load survey_common
             "es2": {"group": "/system.slice/system-es.slice/es@es2.service"},
             "es3": {"group": "/system.slice/system-es.slice/es@es3.service"}}'
     finds services
-    [[ $output != *'!!'* ]]
+    [[ $output == *'!! '*': es@{node};'* ]]
     grep -F 'systemctl start es@{node}"' plan.yml
 }
 
