@@ -31,8 +31,8 @@ char *filter_answer(const char *whole, const char *url, const char *patterns)
 	json_auto_t *from = NULL;
 	json_t *to;
 
-	if (str_same(url, FILTER_WHO_IS_MASTER))
-		patterns = "cluster_uuid,master_node";
+	if (str_same(url, FILTER_WHO_IS_MASTER) || str_ends(url, "/cluster_manager_node"))
+		patterns = "cluster_uuid,master_node,cluster_manager_node";
 	if (!patterns)
 		return mem_strdup(whole);
 	from = json_loads(whole, 0, NULL);
