@@ -307,7 +307,8 @@ static void add_container_status(struct proposal *p, const char *first, const ch
 				 const char *name)
 {
 	add(p, NULL,
-	    "cluster.command.status=[%s, \"%s inspect -f '{{{{.State.Pid}}}}' %s | grep -qvx 0\"]",
+	    "cluster.command.status=[%s, \"%s inspect -f '{{{{.State.Pid}}}}' %s | grep -q "
+	    "'^[1-9]'\"]",
 	    first, program, name ? name : UNKNOWN_CONTAINER);
 }
 
