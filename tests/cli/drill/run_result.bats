@@ -47,7 +47,7 @@ on_terminal() {
     rejoin merge both.sqlite failed.sqlite drill.sqlite
     TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 80 \
         rejoin run "$sim/plan.yml" --yes --db both.sqlite --set schema=4 --set study.rto=1m --resume > screen
-    grep -F $'\e[1mBoth trials recovered' screen
+    grep -F $'\e[1mFailed: a requirement was not met' screen
 }
 
 @test "the result is on standard output, and covers the trials of earlier sessions" {
