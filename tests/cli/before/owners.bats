@@ -208,6 +208,8 @@ containers() {
     PID=900 sh -c "$script"
     PID=0 run sh -c "$script"
     [ "$status" -eq 1 ]
+    PID="" run sh -c "$script"
+    [ "$status" -eq 1 ]
 }
 
 # With an empty /run, none of this machine's engines can be found.

@@ -219,7 +219,7 @@ $ sql VACUUM INTO '{path}'
         subprocess.run(["simulate", "--script"], input=script, text=True, stdout=subprocess.DEVNULL, check=True)
         result = audit.lines_of(subprocess.check_output(["rejoin", "verify", path], text=True), "result")
         name = verdict_of_script(path)
-        assert audit.is_true_result(result, [name]), (seed, required, name, result)
+        assert audit.is_true_result(result, [name], ()), (seed, required, name, result)
         seen.add(name)
     assert seen >= {"cluster_failed", "objective_missed", "undecided", "passed"}, seen
 

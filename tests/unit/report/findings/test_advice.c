@@ -77,12 +77,12 @@ static struct answer answer_of(struct recording *recording)
 	assert_int_equal(grouping_make(&recording->model, NULL, false, &recording->grouping, &err),
 			 0);
 	return answer_make(recording);
-	struct verdicts verdicts = verdicts_make(recording);
 }
 
 static struct advice advice_of(struct recording *recording)
 {
 	struct answer answer = answer_of(recording);
+	struct verdicts verdicts = verdicts_make(recording);
 
 	return advice_make(recording, &answer, &verdicts);
 }
@@ -91,6 +91,7 @@ static struct recording *study_of(const struct set_up *set_ups, size_t n, int n_
 {
 	struct recording *recording = keep_alloc(sizeof *recording);
 
+	recording->path = "study.sqlite";
 	add_drill(&recording->model, "study", set_ups, n, n_rounds);
 	return recording;
 }
