@@ -57,7 +57,7 @@ CASES
     echo 'now n1 version 5' >&7
     until [[ "$(wc -l < "$BATS_TEST_TMPDIR/out")" -eq 2 ]]; do :; done
     port=$(sed -n '1s/.*"n1":\([0-9]*\).*/\1/p' "$BATS_TEST_TMPDIR/out")
-    curl -s "http://127.0.0.1:$port/_cluster/state/cluster_manager_node?filter_path=version,cluster_manager_node" > "$BATS_TEST_TMPDIR/state"
+    curl -s "http://127.0.0.1:$port/_cluster/state/cluster_manager_node,version?filter_path=version,cluster_manager_node" > "$BATS_TEST_TMPDIR/state"
     grep -qx '{"cluster_manager_node":"id-n1","version":5}' "$BATS_TEST_TMPDIR/state"
     kill -TERM $!
     wait $!
