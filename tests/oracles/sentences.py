@@ -148,7 +148,7 @@ KINDS = [
     (one_factor, ["summary"], r"longer with heap 4g than with heap 1g|is \S+ s shorter with heap 1g than with 4g"),
     (varying, ["summary", "compare --pool"], None),
     (slower, ["summary"], "Since 2026-01-07, the time without a stable master has been longer: "),
-    (slower, ["compare --since 2026-01-07"], "every trial with B was slower than every trial with A|a test needs 6 rounds"),
+    (slower, ["compare --since 2026-01-07"], "longer with B than with A"),
     (upgrades, ["summary"], None),
     (orders, ["summary"], r"is \S+ s shorter with rolling than with rolling_master_first"),
     (failing, ["summary", "compare"], None),
