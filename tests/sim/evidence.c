@@ -137,6 +137,11 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	if (is_told_to_stop && strstr(reason, "does not respond within poll.timeout") &&
 	    is_explained(reason, end_us, "", EVENT(LATE_ANSWERS)))
 		return true;
+	/* A machine stays off if its start command does nothing, so ssh cannot read its log. */
+	if (scenario_has_fault("vanish") && strstr(reason, "did not come back within") &&
+	    str_ends(reason, "could not be read: sh: exit code 255") &&
+	    is_explained(reason, end_us, "", EVENT(COMMAND_IDLES)))
+		return true;
 	if (strstr(reason, "had no effect") && !sim->idle_fault_us)
 		return false;
 	if (strstr(reason, "has not taken effect") && !sim->idle_fault_us &&
