@@ -17,6 +17,12 @@ bool factor_has(const factor_names *names, const char *name)
 	return false;
 }
 
+void factor_add(factor_names *names, const char *name)
+{
+	if (!factor_has(names, name))
+		keep_push(names, name);
+}
+
 static int by_text(const void *a, const void *b)
 {
 	return strverscmp(*(const char *const *)a, *(const char *const *)b);
@@ -50,8 +56,7 @@ void factor_known(const struct model *model, factor_names *ret)
 		keep_push(ret, built_in[i]);
 	vec_each (arm, &model->arms)
 		json_object_foreach (arm->factors, name, level) {
-			if (!factor_has(ret, name))
-				keep_push(ret, name);
+			factor_add(ret, name);
 		}
 }
 

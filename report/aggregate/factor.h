@@ -15,6 +15,8 @@ void factor_known(const struct model *model, factor_names *ret);
 const char *factor_find(factor_names *known, const char *word, const char *option, struct err *err);
 
 bool factor_has(const factor_names *names, const char *name);
+/* Appends the name, unless the list already has it. */
+void factor_add(factor_names *names, const char *name);
 void factor_sort(factor_names *names); /* "n9" comes before "n10". */
 /* Whether the factor says what was done to the cluster, and not how that was set up. */
 bool factor_is_of_fault(const char *name);

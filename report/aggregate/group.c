@@ -3,12 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-static void add_factor(struct grouping *grouping, const char *name)
-{
-	if (!factor_has(&grouping->names, name))
-		keep_push(&grouping->names, name);
-}
-
 static int add_factors(struct grouping *grouping, const char *by, factor_names *known,
 		       struct err *err)
 {
@@ -18,7 +12,7 @@ static int add_factors(struct grouping *grouping, const char *by, factor_names *
 		const char *name = factor_find(known, word, "--by", err);
 
 		if (name)
-			add_factor(grouping, name);
+			factor_add(&grouping->names, name);
 	}
 	free(list);
 	return err->code;
@@ -43,21 +37,21 @@ static int choose_factors(const struct model *model, struct grouping *grouping, 
 
 	factor_known(model, &known);
 	if (model->studies.n > 1 && !combines_drills)
-		add_factor(grouping, "study");
+		factor_add(&grouping->names, "study");
 	if (by) {
 		r = add_factors(grouping, by, &known, err);
 	} else {
-		add_factor(grouping, "master_eligible");
-		add_factor(grouping, "fault");
+		factor_add(&grouping->names, "master_eligible");
+		factor_add(&grouping->names, "fault");
 		/* A cluster's label is made from its size, so it is no factor of its own. */
 		for (size_t i = 0; i < known.n; i++)
 			if (strcmp(known.v[i], "cluster") != 0 &&
 			    !(combines_drills && strcmp(known.v[i], "study") == 0) &&
 			    factor_varies(model, known.v[i]))
-				add_factor(grouping, known.v[i]);
+				factor_add(&grouping->names, known.v[i]);
 	}
 	if (!r && mixes_noop(model))
-		add_factor(grouping, "fault");
+		factor_add(&grouping->names, "fault");
 	return r;
 }
 

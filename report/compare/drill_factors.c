@@ -27,8 +27,8 @@ void drill_factors_add(struct model *model, const char *factor, const json_t *le
 	vec_for (arm, &model->arms)
 		if (!json_object_get(arm->factors, factor))
 			json_object_set(arm->factors, factor, json_array_get(levels, arm->study));
-	if (factor_varies(model, factor) && !factor_has(ret_added, factor))
-		keep_push(ret_added, factor);
+	if (factor_varies(model, factor))
+		factor_add(ret_added, factor);
 }
 
 void drill_factors_add_name(struct model *model, const factor_names *names, factor_names *ret_added)

@@ -32,12 +32,6 @@ static pair_list pairs_lacking_rounds(const struct answer *answer, const struct 
 	return pairs;
 }
 
-static void add_once(factor_names *names, const char *name)
-{
-	if (!factor_has(names, name))
-		keep_push(names, name);
-}
-
 /* Lists the pairs with fewer rounds than this: "\"a\" with \"b\"". NULL: there is none. */
 static const char *pairs_text(const struct comparisons *of, const pair_list *pairs, size_t n_rounds)
 {
@@ -46,8 +40,8 @@ static const char *pairs_text(const struct comparisons *of, const pair_list *pai
 
 	vec_for (pair, pairs)
 		if (rounds_run(*pair) < n_rounds)
-			add_once(&names, textf("\"%s\" with \"%s\"", compare_name(of, (*pair)->a),
-					       compare_name(of, (*pair)->b)));
+			factor_add(&names, textf("\"%s\" with \"%s\"", compare_name(of, (*pair)->a),
+						 compare_name(of, (*pair)->b)));
 	if (!names.n)
 		return NULL;
 	str_add_list(&text, names.v, names.n, MAX_PAIRS);
@@ -88,8 +82,8 @@ const char *alternation_advice(const struct answer *answer, const struct compari
 			     "one drill of each, in random order.",
 			     what, COMPARE_UNITS_NEEDED);
 	vec_for (pair, &pairs) {
-		add_once(&variants, compare_name(of, (*pair)->a));
-		add_once(&variants, compare_name(of, (*pair)->b));
+		factor_add(&variants, compare_name(of, (*pair)->a));
+		factor_add(&variants, compare_name(of, (*pair)->b));
 		if (COMPARE_UNITS_NEEDED - rounds_run(*pair) > n_rounds)
 			n_rounds = COMPARE_UNITS_NEEDED - rounds_run(*pair);
 	}

@@ -210,8 +210,8 @@ static void add_factors(struct data *data, const struct model *model)
 
 	factor_known(model, &known);
 	vec_for (name, &known)
-		if (is_factor_of_study(model, *name) && !factor_has(&data->factors, *name))
-			keep_push(&data->factors, *name);
+		if (is_factor_of_study(model, *name))
+			factor_add(&data->factors, *name);
 }
 
 static void note_columns_of(struct data *data, const struct model_trial *trial)
