@@ -118,5 +118,5 @@ stops() { # TIME NODE...
 }
 
 @test "no bound contradicts a simulated cluster, and outages that begin with a stop are found" {
-    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 15
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 25
 }

@@ -137,7 +137,8 @@ END
 @test "drift is no effect, whether the drills ran in a row or in a fixed order" {
     check << 'END'
 summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
-assert "(6 drills each)." in summary.headline and not summary.is_shown
+assert summary.headline.endswith('(6 drills each). "cluster.publish.timeout 30s" and "cluster.publish.timeout 31s" missed the RTO.')
+assert not summary.is_shown
 assert "did not alternate. To rule out chance, run 12 more drills: 6 rounds" in summary.findings
 summary = Summary(*[drill(timeout="30s" if i % 2 else "31s", late_s=3 * i) for i in range(12)])
 assert "no significant difference" in summary.headline
