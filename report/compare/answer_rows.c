@@ -71,7 +71,7 @@ static struct row_choice make_rows(const struct request *request, enum answer_ki
 
 /* ---- the recording's own groups ---- */
 
-/* Whether there is no choice, or the user has made it. */
+/* True if there are no drills to combine, or if --pool or --by study has decided the rows. */
 static bool are_rows_given(const struct request *request)
 {
 	const struct model *model = &request->recording->model;

@@ -12,7 +12,7 @@ struct advice {
 	 * takes 0.23 s longer." NULL: the answer has no rows. */
 	const char *comparison;
 	struct failures failures;
-	const char *text; /* the comparison, followed by the failures; NULL likewise */
+	const char *text; /* the comparison, then the failures; NULL if there is no comparison */
 	/* What to run next; NULL: the trials have answered the question. */
 	const char *doubt;
 	VEC(const char *) notes; /* sentences that explain the advice */
@@ -25,7 +25,7 @@ struct advice {
 struct advice advice_make(const struct recording *recording, const struct answer *answer,
 			  const struct verdicts *verdicts);
 /* Says which drills or trials to run next. what is their purpose, such as "rule out chance".
- * Returns NULL if there is no pair, or if nothing is left to test. */
+ * Returns NULL if pair is NULL, or if more drills or trials would not help. */
 const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
 			 const struct compare_pair *pair, const char *what);
 

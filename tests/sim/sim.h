@@ -336,7 +336,7 @@ struct sim {
 	int64_t leaderless_before_us; /* when the running verb began */
 	int64_t overdue_us;   /* since when limits.max_downtime has been exceeded; 0: it is not */
 	bool has_lost_writes; /* and rejoin was told so */
-	bool has_refused_change;   /* by which rejoin times "works again" */
+	bool has_refused_change;   /* an update that measures the failover time */
 	int64_t refused_change_us; /* the last one */
 	bool had_long_outage;
 	bool is_undoing;    /* A trial has reached its phase heal, and has not ended. */

@@ -8,7 +8,7 @@
 
 #include "collector/trial/state.h"
 
-/* Returns when the limit expires; 0: no node is expected. */
+/* Returns when limits.rejoin expires, or 0 if the trial is not waiting for a started node. */
 int64_t overdue_deadline_us(const struct trial *trial);
 /* Sets trial->overdue.node, and tells the user. Call it after every event, once all undos have
  * begun. */
