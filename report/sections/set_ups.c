@@ -140,7 +140,7 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer)
 
 			if (estimate->n && estimate->of[STATS_P95].needs)
 				layout.tail = STATS_MAX;
-			layout.has_tests |= pair && compare_is_tested(pair);
+			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
 		}
 	}
 	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
@@ -170,7 +170,7 @@ static struct section_column optional(struct section_column column)
 }
 
 /* As many digits as the polls can tell: the last one has the magnitude of the measurement error. */
-static int digits_of(const struct layout *layout, enum metric metric)
+static int digits_of_time(const struct layout *layout, enum metric metric)
 {
 	double error_s = 0, longest_s = 0;
 
@@ -180,12 +180,23 @@ static int digits_of(const struct layout *layout, enum metric metric)
 		error_s = fmax(error_s, estimate_half_width(estimate, STATS_P50));
 		longest_s = fmax(longest_s, estimate->last_s);
 	}
-	/* A cluster that stayed green has a time of 0, without a measurement error. */
-	if (metric == METRIC_NOT_GREEN && longest_s <= 0)
+	/* No trial has this time, or the cluster stayed green. */
+	if (longest_s <= 0)
 		return 1;
 	if (error_s >= 0.1 || longest_s >= 100)
 		return 1;
 	return error_s >= 0.01 || longest_s >= 0.1 ? 2 : SECTION_DIGITS;
+}
+
+/* All times have the same digits. Otherwise a failover of 1.5 would look shorter than its
+ * re-election of 1.51. */
+static int digits_of_table(const struct layout *layout)
+{
+	int digits = 1;
+
+	vec_for (time, &layout->answer->times)
+		digits = (int)fmax(digits, digits_of_time(layout, *time));
+	return digits;
 }
 
 /* A terminal has no room for the differences here, and gets sentences instead. */
@@ -204,7 +215,7 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 	for (size_t i = 0; i < N_COLUMNS_OF_TIME; i++) {
 		ret[i] = columns[i];
 		ret[i].span = span;
-		ret[i].digits = digits_of(layout, metric);
+		ret[i].digits = digits_of_table(layout);
 	}
 	/* A phone has no room for eight figures, and shows the worst time beside the dots. */
 	if (layout->output == IN_PAGE && layout->answer->times.n == ANSWER_MAX_TIMES)
@@ -337,14 +348,30 @@ static bool has_shift_column(const struct layout *layout, enum metric metric)
 	return false;
 }
 
+/* A worst time of 3.9 would contradict a median of "2.8 to 4.8", so it gets its bounds too. */
+static void match_tail_to_median(const struct estimate *estimate, const struct section_cell *median,
+				 struct section_cell *tail)
+{
+	const struct estimate_figure *figure = &estimate->of[tail->figure.figure];
+
+	if (median->instead != INSTEAD_RANGE || tail->text)
+		return;
+	if (figure->value < estimate->of[STATS_P50].hi) {
+		tail->instead = INSTEAD_RANGE;
+		tail->text = phrase_bounds(figure->lo, figure->hi, tail->digits);
+	}
+}
+
 static void add_time_cells(struct section_table *table, const struct layout *layout,
 			   const struct answer_row *row, enum metric metric)
 {
-	size_t group = group_of(layout, row);
+	size_t group = group_of(layout, row), first = table->cells.n;
 
 	section_any_median(table, layout->grouping, group, metric);
 	section_figure(table, layout->grouping,
 		       (struct section_figure){group, metric, layout->tail, FIGURE_VALUE});
+	match_tail_to_median(&row->group->estimates[metric], &table->cells.v[first],
+			     &table->cells.v[first + 1]);
 	add_shift(table, has_shift_column(layout, metric) ? row->pairs[metric] : NULL);
 }
 
@@ -391,7 +418,9 @@ static const struct section_table *add_table(const struct layout *layout, struct
 			(struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, TEXT, "verdict");
 	columns[n++] = optional(
 		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
-	columns[n++] = optional((struct section_column)COL(COUNT, "trials"));
+	columns[n] = (struct section_column)COL(COUNT, "trials");
+	/* A number of failed trials says little without the total. */
+	columns[n++].is_optional = !is_terminal || !layout->has_failures;
 	columns[n++] =
 		two_line_column(SECTION_COUNT, "not",
 				layout->has_time_outs ? "recovered" : "measured", is_terminal);
@@ -415,7 +444,7 @@ static struct section_table *dots_table(const struct report *compared, const str
 	struct section_table *table =
 		SECTION_TABLE(&unused, dots_title(metric), COL_GROUP, COL(SECONDS, "worst"));
 
-	table->columns[1].digits = digits_of(layout, metric);
+	table->columns[1].digits = digits_of_table(layout);
 	vec_for (row, &layout->rows) {
 		add_name(table, layout, row);
 		section_figure(table, layout->grouping,
@@ -483,7 +512,7 @@ void section_against_baseline(const struct report *report, struct section *ret)
 		vec_for (row, &layout.rows) {
 			const struct compare_pair *pair = row->pairs[*time];
 
-			if (!pair || !compare_is_tested(pair))
+			if (!pair || pair->verdict == COMPARE_TOO_FEW)
 				continue;
 			section_cell(table, metric_words[*time]);
 			section_cell(table, row->label);

@@ -38,7 +38,7 @@ static enum style style_of(const struct section_table *table, size_t i)
 		return STYLE_MAIN;
 	if (table->columns[column].span && kind == SECTION_SHIFT && cell->text)
 		return STYLE_NEEDS;
-	if (cell->from == FROM_FIGURE)
+	if (cell->from == FROM_FIGURE || cell->instead)
 		return STYLE_SECONDS;
 	return !cell->text ? styles[kind] : column ? STYLE_TEXT : STYLE_KEY;
 }

@@ -78,7 +78,7 @@ for (_, end, offset), (start, _, _) in zip(charts, charts[1:]):
     assert end < start and width_px - offset / 9525 >= 30, charts
 END
     python3 tests/cli/common/on_pty.py 80 rejoin summary "$tmp/study.sqlite" > "$tmp/narrow"
-    grep -E '^5 master-eligible +24( +[0-9.]+){6}$' "$tmp/narrow"
+    grep -E '^5 master-eligible +2 failures( +[0-9.]+){6}$' "$tmp/narrow"
     [ "$(grep -v '^      ' "$tmp/narrow" | sed 's/\x1b\[[0-9;]*m//g' | wc -L)" -le 80 ]
 }
 
@@ -246,5 +246,43 @@ red, green = (openpyxl.load_workbook(f"{sys.argv[1]}/{name}.xlsx") for name in (
 assert "Not green" in str(list(red["Distributions"].values))
 assert "Not green" not in str(list(green["Distributions"].values))
 assert green["Differences"].sheet_state == "hidden"
+END
+}
+
+# narrow_table DB: the first table in a terminal of 80 columns, from its heads on
+narrow_table() {
+    NO_COLOR=1 python tests/cli/common/on_pty.py 80 rejoin summary "$1" > "$tmp/screen"
+    cat "$tmp/screen" >&2
+    [ "$(grep -c '^set-ups' "$tmp/screen")" -eq 1 ]
+    [ "$(grep -cE ' -+( |$)' "$tmp/screen")" -eq 0 ]
+    sed -n '/^set-ups/,/^$/p' "$tmp/screen" > "$tmp/table"
+    [ "$(wc -L < "$tmp/table")" -le 80 ]
+}
+
+@test "80 columns give one table with all times, and the demo's keeps what each size tolerates" {
+    narrow_table data/recorded/demo.sqlite
+    [ "$(grep -cE '^[345] master-eligible +[12] failures?( +[0-9.]+){6}$' "$tmp/table")" -eq 3 ]
+    xz -dc data/studies/copying/recordings/idle.sqlite.xz > "$tmp/idle.sqlite"
+    narrow_table "$tmp/idle.sqlite"
+    grep -E '^3 master-eligible, stop +6$' "$tmp/table"
+    # The figures are those of the wide table.
+    rejoin summary "$tmp/idle.sqlite" | grep -m 1 '^3 master-eligible, stop' > "$tmp/wide"
+    diff <(grep -oE '[0-9]+[.][0-9]+' "$tmp/wide") <(grep -oE '[0-9]+[.][0-9]+' "$tmp/table")
+    [ "$(grep -cE '^  (re-election|failover|rejoin|not green) ' "$tmp/table")" -eq 4 ]
+}
+
+@test "all times have the same digits, and a range neither contradicts nor touches its neighbour" {
+    python tests/cli/common/make-drill.py "$tmp/vague.sqlite" --trials 3 --warmup 0
+    sqlite3 "$tmp/vague.sqlite" "UPDATE metric SET lo_us = 1500000, hi_us = 1520000 WHERE metric = 'reelection';
+        UPDATE metric SET lo_us = 1320000, hi_us = 1720000 WHERE metric = 'lasting';
+        UPDATE metric SET lo_us = 128e6, hi_us = 248e6 WHERE metric = 'rejoin';
+        UPDATE metric SET lo_us = 200e6 WHERE metric = 'rejoin' AND trial_id IN (SELECT min(trial_id) FROM trial GROUP BY arm_id)"
+    reports "$tmp/vague.sqlite"
+    check << 'END'
+assert page_rows[0][-6:] == ["1.51", "1.51", "1.52", "1.52", "128.00 to 248.00", "200.00 to 248.00"], page_rows
+sheet = book["Summary"]
+widths = {column: each.width for each in sheet.column_dimensions.values() for column in range(each.min, each.max + 1)}
+ranges = [cell for row in sheet.iter_rows() for cell in row if str(cell.value).endswith(" to 248.00")]
+assert len(ranges) == 6 and all(widths[cell.column] >= len(cell.value) + 2 for cell in ranges), widths
 END
 }

@@ -126,7 +126,7 @@ year() {
     cd "$BATS_FILE_TMPDIR"
     sqlite3 rough.sqlite "UPDATE study SET rto_us = 500000;
         UPDATE metric SET lo_us = 0, hi_us = 1e6, censored = -1 WHERE metric = 'lasting'"
-    rejoin summary rough.sqlite | grep -E ' ≤ 1\.0 '
+    rejoin summary rough.sqlite | grep -E ' ≤ 1\.00 '
     rejoin list rough.sqlite | grep -E ' ≤ 1\.000 +recovered '
     rejoin list rough.sqlite --format csv | grep -F ',0.500,recovered'
     rejoin list rough.sqlite --clusters | grep -E ' ≤ 1\.000 +0 of 2, 2 undecided '

@@ -125,8 +125,8 @@ for sheet in ("Summary", "Figures"):
         for cell in row:
             value = str(values[sheet][cell.coordinate].value)
             if value.startswith("> "):
-                at = re.fullmatch(r'="> "&FIXED\(Survival!\$K\$(\d+),3,TRUE\)', cell.value).group(1)
-                assert f"> {values['Survival'][f'K{at}'].value:.3f}" == value, (cell.coordinate, value)
+                at, digits = re.fullmatch(r'="> "&FIXED\(Survival!\$K\$(\d+),(\d),TRUE\)', cell.value).groups()
+                assert f"> {values['Survival'][f'K{at}'].value:.{digits}f}" == value, (cell.coordinate, value)
                 n += 1
 assert n > 20, n
 PY
@@ -298,7 +298,8 @@ PY
 }
 
 @test "distributions can be told apart without colours" {
-    rejoin-report workbook tests/cases/recorded/demo.sqlite --metric rejoin -o "$tmp/a.xlsx"
+    drill six.sqlite --trials 6
+    rejoin-report workbook "$BATS_FILE_TMPDIR/six.sqlite" --metric rejoin -o "$tmp/a.xlsx"
     python - "$tmp/a.xlsx" << 'PY'
 import openpyxl, sys
 curves, *histograms = openpyxl.load_workbook(sys.argv[1])["Distributions"]._charts

@@ -258,7 +258,7 @@ class Check:
                         continue
                     value = values[cell.coordinate].value
                     # the one text that is calculated: what lies beyond a curve's end
-                    beyond = str(cell.value).startswith('="> "&FIXED(') and re.fullmatch(r"> \d+\.\d{3}", str(value))
+                    beyond = str(cell.value).startswith('="> "&FIXED(') and re.fullmatch(r"> \d+\.\d{1,3}", str(value))
                     number = isinstance(value, (int, float)) or beyond
                     if cell.data_type == "e" or not number:
                         self.same(f"{sheet.title}!{cell.coordinate}", value, "a value")
