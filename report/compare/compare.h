@@ -131,8 +131,8 @@ struct compare_pair {
 	/* Why the times cannot be compared (clocks.h). The pair then counts as COMPARE_TOO_FEW. */
 	const char *clock_conflict;
 	enum compare_verdict verdict;
-	enum compare_verdict
-		verdict_for_programs; /* Drills in a row can also be COMPARE_NOT_SHOWN. */
+	/* Here, drills in a row can be COMPARE_NOT_SHOWN, and a few trials COMPARE_EQUAL. */
+	enum compare_verdict verdict_for_programs;
 };
 
 /* The groups of one stratum; at least two, except in comparisons.alone. */
@@ -192,8 +192,6 @@ size_t compare_n_units(const struct compare_pair *pair);
 bool compare_lacks_rounds(const struct compare_pair *pair);
 /* Whether there is more to say of the pair than that its units are too few. */
 bool compare_has_result(const struct compare_pair *pair);
-/* Whether it has enough units for a test, also if all their values are equal. */
-bool compare_is_tested(const struct compare_pair *pair);
 /* Whether a test shows a difference, or the trials do not overlap. */
 bool compare_is_different(const struct compare_pair *pair);
 /* Whether no test shows a difference, but the trials do not overlap. */

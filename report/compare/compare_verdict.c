@@ -68,17 +68,9 @@ bool compare_lacks_rounds(const struct compare_pair *pair)
 	       pair->n_rounds < COMPARE_UNITS_NEEDED;
 }
 
-bool compare_is_tested(const struct compare_pair *pair)
-{
-	/* A few trials that all stayed green do not show that the set-ups are alike. */
-	if (pair->verdict == COMPARE_EQUAL)
-		return compare_n_units(pair) >= COMPARE_UNITS_NEEDED;
-	return pair->verdict != COMPARE_TOO_FEW;
-}
-
 bool compare_has_result(const struct compare_pair *pair)
 {
-	return compare_is_tested(pair) || pair->apart;
+	return pair->verdict != COMPARE_TOO_FEW || pair->apart;
 }
 
 bool compare_is_different(const struct compare_pair *pair)
@@ -318,6 +310,9 @@ static void decide_pairs(const struct comparisons *c, struct comparison *compari
 		fit_interval(pair);
 		pair->verdict_for_programs = pair->verdict;
 		if (compare_lacks_rounds(pair) && pair->verdict == COMPARE_NOT_SHOWN)
+			pair->verdict = COMPARE_TOO_FEW;
+		/* A few trials that all stayed green do not show that the set-ups are alike. */
+		if (pair->verdict == COMPARE_EQUAL && compare_n_units(pair) < COMPARE_UNITS_NEEDED)
 			pair->verdict = COMPARE_TOO_FEW;
 	}
 }

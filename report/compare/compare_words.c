@@ -120,7 +120,7 @@ const char *compare_verdict_word(const struct compare_pair *pair)
 		return "differs";
 	if (pair->apart)
 		return pair->apart > 0 ? "longer in every trial" : "shorter in every trial";
-	if (!compare_is_tested(pair))
+	if (pair->verdict == COMPARE_TOO_FEW)
 		return pair->clock_conflict ? "timed differently" : "too few to test";
 	return "not significant";
 }

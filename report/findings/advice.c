@@ -22,7 +22,7 @@ static enum weight weight_of(const struct compare_pair *pair)
 		return WEIGHT_NONE;
 	if (pair->verdict == COMPARE_SHOWN)
 		return WEIGHT_SHOWN;
-	if (!compare_is_tested(pair) || pair->verdict == COMPARE_UNKNOWN || pair->apart)
+	if (pair->verdict == COMPARE_TOO_FEW || pair->verdict == COMPARE_UNKNOWN || pair->apart)
 		return WEIGHT_UNTESTED;
 	return WEIGHT_NOT_SHOWN;
 }

@@ -382,8 +382,8 @@ static void limits_differ(void **state)
 
 static void all_equal(void **state)
 {
-	static const double zero[] = {0.0025, 0.0025, 0.0025, 0.0025};
-	struct fixture f = {0};
+	static const double zero[] = {0.0025, 0.0025, 0.0025, 0.0025, 0.0025, 0.0025};
+	struct fixture f = {0}, few = {0};
 
 	(void)state;
 	ADD(&f, 3, "stop", zero);
@@ -392,6 +392,12 @@ static void all_equal(void **state)
 	assert_int_equal(f.of.all.v[0].pairs.v[0].verdict, COMPARE_EQUAL);
 	check_sentence(&f, 0, 0,
 		       "Re-election: 3 and 4 master-eligible nodes: all values are the same.");
+
+	ADD(&few, 3, "stop", zero);
+	made_trials(&few.model, arm(&few, 4, "stop", "{}"), METRIC_REELECTION, zero, 5);
+	compare(&few, NULL, NULL, METRIC_REELECTION);
+	assert_int_equal(few.of.all.v[0].pairs.v[0].verdict, COMPARE_TOO_FEW);
+	assert_int_equal(few.of.all.v[0].pairs.v[0].verdict_for_programs, COMPARE_EQUAL);
 }
 
 /* A difference that the width of the polls alone could make is shown, and said to be no more. */
@@ -589,7 +595,7 @@ static void many(void **state)
 static void rest(void **state)
 {
 	static const double never[] = {INFINITY, INFINITY, INFINITY, INFINITY, INFINITY};
-	static const double same[] = {1, 1, 1, 1, 1};
+	static const double same[] = {1, 1, 1, 1, 1, 1};
 	struct fixture f = {0};
 
 	(void)state;
