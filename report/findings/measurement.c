@@ -105,9 +105,21 @@ static void add_incident(struct str *text, const char *kind, int64_t n)
 		str_addf(text, " (%" PRId64 " times)", n);
 }
 
+static int64_t count_incidents(const struct model *model, const char *kind)
+{
+	int64_t n = 0;
+
+	vec_for (study, &model->studies)
+		vec_for (incident, &study->incidents)
+			if (str_same(incident->kind, kind))
+				n += incident->n;
+	return n;
+}
+
 static void say_incidents(struct finding_writer *w)
 {
 	struct str others = STR_INIT;
+	factor_names other_kinds = {0};
 	size_t n_polls = 0, n_came_back = 0;
 
 	vec_for (study, &w->model->studies)
@@ -117,9 +129,11 @@ static void say_incidents(struct finding_writer *w)
 			} else if (incident_is(incident->kind, INCIDENT_CAME_BACK)) {
 				n_came_back += (size_t)incident->n;
 			} else if (is_listed_by_name(incident->kind)) {
-				add_incident(&others, incident->kind, incident->n);
+				factor_add(&other_kinds, incident->kind);
 			}
 		}
+	vec_for (kind, &other_kinds)
+		add_incident(&others, *kind, count_incidents(w->model, *kind));
 	if (others.n)
 		add_caution(w, FINDING_MEASUREMENT, "Measurement incidents: %s.",
 			    keep_str(&others));

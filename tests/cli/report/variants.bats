@@ -277,3 +277,23 @@ for old, driver, sql, cause in [("1.5.0", "command", "", "login"), ("1.6.0", "co
     assert "cannot be compared" not in Summary(*files, "--metric", "rejoin").headline
 END
 }
+
+@test "the incidents of several drills are summed by kind" {
+    check << 'END'
+sql = "INSERT INTO incident (study_id, trial_id, at_us, kind, n, detail) VALUES (1, 1, 1, 'kill_error', 2, 'exit code 1')"
+findings = Summary(*[drill(sql=sql) for _ in range(3)]).findings
+assert re.findall(r"\((\d+) times\)", findings) == ["6"]
+END
+}
+
+@test "only a set-up with six trials or more gets a histogram" {
+    check << 'END'
+def histograms(*sizes):
+    first_sheet(*[drill(name=name, options=["--trials", str(n)]) for name, n in zip("ab", sizes)])
+    charts = openpyxl.load_workbook("book.xlsx")["Distributions"]._charts
+    assert charts
+    return sum(chart.tagname == "barChart" for chart in charts)
+
+assert histograms(5, 5) == 0 and 0 < 2 * histograms(5, 6) == histograms(6, 6)
+END
+}
