@@ -190,7 +190,7 @@ static void check_untimed_objective(struct judge *judge, size_t study, struct ch
 static void check_objective(struct judge *judge, size_t study)
 {
 	struct rto_counts counts = study_rto_counts(judge->model, study);
-	struct check check = {"objective met", verdict_of_rto(counts), counts.missed,
+	struct check check = {VERDICT_OBJECTIVE_CHECK, verdict_of_rto(counts), counts.missed,
 			      study_rto_text(judge->model, study)};
 	struct gate_result *result;
 

@@ -10,6 +10,9 @@
 #include "report/gate/gate.h"
 #include "schema/types/verdict.h"
 
+/* Programs know the check of study.rto by this name. */
+#define VERDICT_OBJECTIVE_CHECK "objective met"
+
 /* What went wrong with an arm. The worst comes first. */
 enum verdict_cause {
 	CAUSE_LOST_WRITES,

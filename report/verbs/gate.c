@@ -47,6 +47,14 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 				  "the verdict.\n");
 }
 
+static bool counts_missed_objective(const struct gate *gate)
+{
+	vec_for (result, &gate->results)
+		if (str_same(result->requirement->text, VERDICT_OBJECTIVE_CHECK))
+			return true;
+	return false;
+}
+
 static void print_table(const struct recording *recording, const struct gate *gate, bool is_md,
 			struct str *ret_text)
 {
@@ -86,6 +94,10 @@ static void print_table(const struct recording *recording, const struct gate *ga
 			 "\"from\" and \"to\" are the bounds of the 95% confidence interval, "
 			 "including the measurement error. For counts, minima and maxima, they are "
 			 "the bounds of the recorded value.");
+	if (counts_missed_objective(gate))
+		text_add_wrapped(ret_text, out_columns(), "",
+				 "The value of \"" VERDICT_OBJECTIVE_CHECK
+				 "\" is the number of trials that missed the objective.");
 	text_add_wrapped(ret_text, out_columns(), "",
 			 textf("Times after a fault are measured from %s.",
 			       model_from_text(&recording->model)));
