@@ -13,6 +13,11 @@ void writer_add(struct finding_writer *w, enum finding_kind kind, enum finding_s
 	keep_push(&w->to->all, finding);
 }
 
+void writer_set_detail(struct finding_writer *w, const char *detail)
+{
+	w->to->all.v[w->to->all.n - 1].detail = detail;
+}
+
 void writer_propose(struct finding_writer *w, enum finding_kind kind, const char *command,
 		    const char *fmt, ...)
 {

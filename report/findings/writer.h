@@ -21,6 +21,8 @@ void writer_add(struct finding_writer *w, enum finding_kind kind, enum finding_s
 		const char *fmt, ...) __attribute__((format(printf, 4, 5)));
 #define add_fact(w, kind, ...) writer_add(w, kind, FINDING_FACT, __VA_ARGS__)
 #define add_caution(w, kind, ...) writer_add(w, kind, FINDING_CAUTION, __VA_ARGS__)
+/* Sets the detail of the finding that was added last. */
+void writer_set_detail(struct finding_writer *w, const char *detail);
 /* Adds the next step, unless there is one already, so propose the most urgent one first. If it has
  * a command, the text ends with a colon. */
 void writer_propose(struct finding_writer *w, enum finding_kind kind, const char *command,

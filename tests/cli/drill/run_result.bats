@@ -50,6 +50,15 @@ on_terminal() {
     grep -F $'\e[1mFailed: a requirement was not met' screen
 }
 
+# bats test_tags=thorough
+@test "the result states a failure once, after the figures that explain it" {
+    run -1 --separate-stderr drill --set schema=4 --set study.require=n=2
+    echo "$output"
+    [ "$(grep -ciE 'failed|missed|not met' <<< "$output")" -eq 1 ]
+    [[ $output == *'The plan requires n=2, and the result is 1.'* ]]
+    [ "${lines[-1]}" = 'Failed: a requirement was not met.' ]
+}
+
 @test "the result is on standard output, and covers the trials of earlier sessions" {
     drill --set schema=3 -q > said 2>&1
     [ ! -s said ]
