@@ -462,6 +462,14 @@ bool grouping_needs(const struct grouping *grouping, const char *factor)
 	return false;
 }
 
+bool group_has_arm(const struct group *group, size_t arm)
+{
+	vec_for (own, &group->arms)
+		if (*own == arm)
+			return true;
+	return false;
+}
+
 int64_t group_first_utc_us(const struct model *model, const struct group *group)
 {
 	int64_t first_utc_us = INT64_MAX;

@@ -98,6 +98,7 @@ bool grouping_follows(const struct grouping *grouping, const char *factor, const
 bool grouping_needs(const struct grouping *grouping, const char *factor);
 /* Whether two groups have the same level of the factor, or both have none. */
 bool group_has_same_level(const struct group *a, const struct group *b, const char *factor);
+bool group_has_arm(const struct group *group, size_t arm);
 /* When the group's first drill began. */
 int64_t group_first_utc_us(const struct model *model, const struct group *group);
 

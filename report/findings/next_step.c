@@ -1,4 +1,5 @@
 /* next_step: the one thing that a reader should do next, if possible with its command. */
+#include "report/findings/problems.h"
 #include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
@@ -33,6 +34,23 @@ static void propose_more_trials(struct finding_writer *w)
 	writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, STATS_FEW),
 		       "Next, run more trials %s:",
 		       w->grouping->groups.n > 1 ? "for a comparison" : "to get a reliable median");
+}
+
+static void propose_timeline(struct finding_writer *w)
+{
+	const struct model_trial *worst = problems_worst_trial(w->r, &w->to->verdicts);
+
+	/* No single trial is to blame for a requirement such as n>=20. */
+	if (!worst)
+		writer_propose(
+			w, FINDING_NEXT, NULL,
+			"Next, find out why the requirement was missed, and repeat the drill.");
+	else
+		writer_propose(
+			w, FINDING_NEXT, NULL,
+			"Next, look at the timeline of trial %" PRId64
+			" in the workbook or the page, address the cause, and repeat the drill.",
+			worst->id);
 }
 
 /* Then the slowest trials would not show why the drill has failed. */
@@ -94,9 +112,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
 			       "Next, look at the searches, alerts and checks on the timeline:");
 	else if ((o->n_missed || o->gate.n_of[GATE_FAIL]) && !w->to->advice.failures.are_cured)
-		writer_propose(w, FINDING_NEXT, NULL,
-			       "Next, look at the slowest trials, address the cause, and repeat "
-			       "the drill.");
+		propose_timeline(w);
 	else if (w->r->files.n)
 		/* Each file is continued, signed and verified by itself. */
 		return;

@@ -344,7 +344,7 @@ static int run_page(const struct opt_verb *verb, int argc, char **argv, struct e
 	const struct opt opts[] = {
 		OUTPUT_OPT("FILE.html", "page", &out),
 		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
-			   "show this trial's timeline first (default: a median trial)",
+			   "show this trial's timeline first (default: worst failure, or median)",
 			   OPT_ADVANCED),
 		SELECTION_OPTS(&selection),
 		OPT_END,
@@ -399,7 +399,8 @@ static int run_workbook(const struct opt_verb *verb, int argc, char **argv, stru
 		OPT_BOOL(0, "raw", &raw,
 			 "also write every poll and every write, into FILE-raw.xlsx"),
 		OPT_NUMBER(0, "trial", &trial, "N", 1, 2097151,
-			   "show this trial's timeline (default: a median trial)", OPT_ADVANCED),
+			   "show this trial's timeline (default: worst failure, or median)",
+			   OPT_ADVANCED),
 		SELECTION_OPTS(&selection),
 		OPT_END,
 	};

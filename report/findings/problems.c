@@ -1,0 +1,153 @@
+#include "report/findings/problems.h"
+#include "report/out/phrase.h"
+
+/* The most serious comes last. */
+enum rank {
+	RANK_NO_FAILURE,
+	RANK_PROBE,
+	RANK_REQUIREMENT,
+	RANK_OBJECTIVE,
+	RANK_UNPLANNED,
+	RANK_LEFT_WORSE,
+	RANK_NO_REJOIN,
+	RANK_NO_REELECTION,
+	RANK_LOST_WRITES,
+};
+
+struct severity {
+	enum rank rank;
+	double excess_s; /* by how much a time was too long; otherwise 0 */
+};
+
+struct problems {
+	const char *text;
+	struct severity worst;
+};
+
+static bool is_worse(struct severity a, struct severity b)
+{
+	return a.rank != b.rank ? a.rank > b.rank : a.excess_s > b.excess_s;
+}
+
+static void add_problem(struct problems *problems, enum rank rank, double excess_s,
+			const char *text)
+{
+	struct severity severity = {rank, excess_s};
+
+	problems->text = problems->text ? textf("%s; %s", problems->text, text) : text;
+	if (is_worse(severity, problems->worst))
+		problems->worst = severity;
+}
+
+static enum rank rank_of_outcome(const struct model_trial *trial)
+{
+	if (trial->outcome == OUTCOME_NO_REELECTION)
+		return RANK_NO_REELECTION;
+	if (trial->outcome == OUTCOME_NO_REJOIN)
+		return RANK_NO_REJOIN;
+	if (trial->failed & 1U << FAILED_UNPLANNED)
+		return RANK_UNPLANNED;
+	if (trial->failed & 1U << FAILED_OUTCOME && !outcome_is_inconclusive(trial->outcome))
+		return RANK_UNPLANNED;
+	return RANK_NO_FAILURE;
+}
+
+static const char *time_text(const struct model_value *value)
+{
+	if (value->censored > 0)
+		return textf("at least %s", phrase_time(model_least_s(value)));
+	return phrase_range((double)value->lo_us / 1e6, (double)value->hi_us / 1e6);
+}
+
+static void add_missed_objective(const struct model *model, const struct model_trial *trial,
+				 struct problems *problems)
+{
+	double rto_s = (double)model->studies.v[trial->study].record.rto_us / 1e6;
+	struct rto_counts counts = {0};
+
+	if (!study_has_missed_rto(model, trial))
+		return;
+	study_count_rto(model, trial, &counts);
+	add_problem(
+		problems, RANK_OBJECTIVE, model_least_s(counts.worst) - rto_s,
+		textf("%s took %s, but the objective is %.10g s",
+		      counts.worst == study_later_outage(trial) ? "a later outage" : "the outage",
+		      time_text(counts.worst), rto_s));
+}
+
+static bool is_upper_time_limit(const struct requirement *requirement)
+{
+	if (requirement->is_count || requirement->figure == STATS_SD)
+		return false;
+	return requirement->op == GATE_LESS || requirement->op == GATE_AT_MOST;
+}
+
+/* A requirement such as rejoin.p95<60s fails because of the trials that took longer than that. */
+static void add_missed_requirement(const struct grouping *grouping,
+				   const struct gate_result *result,
+				   const struct model_trial *trial, struct problems *problems)
+{
+	const struct requirement *requirement = result->requirement;
+	const struct model_value *value;
+
+	if (result->verdict != GATE_FAIL || !is_upper_time_limit(requirement))
+		return;
+	if (result->group == GATE_NO_GROUP ||
+	    !group_has_arm(&grouping->groups.v[result->group], trial->arm))
+		return;
+	value = model_after_fault(trial, requirement->metric);
+	if (value && (double)value->lo_us / 1e6 > requirement->limit)
+		add_problem(problems, RANK_REQUIREMENT, model_least_s(value) - requirement->limit,
+			    textf("the %s was %s, and the plan requires %s",
+				  phrase_metric(requirement->metric), time_text(value),
+				  requirement->text));
+}
+
+static struct problems problems_of(const struct recording *recording,
+				   const struct verdicts *verdicts, const struct model_trial *trial)
+{
+	struct problems problems = {0};
+
+	/* A trial that is still running has not failed. */
+	if (trial->outcome == OUTCOME_UNFINISHED &&
+	    recording->model.studies.v[trial->study].is_running)
+		return problems;
+	if (trial->outcome != OUTCOME_RECOVERED)
+		add_problem(&problems, rank_of_outcome(trial), 0,
+			    trial->reason ? trial->reason : "no reason was recorded");
+	else if (trial->failed & 1U << FAILED_UNPLANNED)
+		add_problem(&problems, RANK_UNPLANNED, 0, "something unplanned happened");
+	if (trial->failed & 1U << FAILED_LEFT_WORSE)
+		add_problem(&problems, RANK_LEFT_WORSE, 0, "the cluster was not left as it was");
+	if (trial->failed & 1U << FAILED_LOST_WRITES)
+		add_problem(&problems, RANK_LOST_WRITES, 0, "acknowledged writes were lost");
+	if (trial->failed & 1U << FAILED_PROBE)
+		add_problem(&problems, RANK_PROBE, 0, "a required search, alert or check failed");
+	add_missed_objective(&recording->model, trial, &problems);
+	vec_for (result, &verdicts->requirements.results)
+		add_missed_requirement(&recording->grouping, result, trial, &problems);
+	return problems;
+}
+
+const char *problems_text(const struct recording *recording, const struct verdicts *verdicts,
+			  const struct model_trial *trial)
+{
+	return problems_of(recording, verdicts, trial).text;
+}
+
+const struct model_trial *problems_worst_trial(const struct recording *recording,
+					       const struct verdicts *verdicts)
+{
+	const struct model_trial *worst = NULL;
+	struct severity of_worst = {0};
+
+	vec_for (trial, &recording->model.trials) {
+		struct severity severity = problems_of(recording, verdicts, trial).worst;
+
+		if (is_worse(severity, of_worst)) {
+			worst = trial;
+			of_worst = severity;
+		}
+	}
+	return worst;
+}
