@@ -183,6 +183,13 @@ void verb_warn_of_objective(const struct plan *plan)
 			 "because schema is 1 or missing; to apply it to the failover time, set "
 			 "'schema: %d'",
 			 plan->file, FIRST_SCHEMA_WITH_VERDICT);
+	vec_for (text, &plan->record.require) {
+		const char *missing = plan_missing_for_requirement(plan, *text);
+
+		if (missing)
+			log_warn("%s: study.require: '%s' needs %s, so it will remain undecided",
+				 plan->file, *text, missing);
+	}
 }
 
 static int run_drill(struct run_args *args, struct setup_options *recording, struct err *err)

@@ -15,7 +15,8 @@ extern const struct opt_program collector_program;
 extern int (*verb_run_result)(const char *path, const char *uuid, size_t columns,
 			      struct verdict_summary *ret_summary, struct err *err);
 
-/* Warns if the plan's objective limits another time than its author probably thinks. */
+/* Warns if the plan's objective limits another time than its author probably thinks, or if the plan
+ * cannot measure a requirement. */
 struct plan;
 void verb_warn_of_objective(const struct plan *plan);
 

@@ -119,3 +119,26 @@ END
     run rejoin-collector check "$BATS_TEST_TMPDIR/plan.yml" --set trials=60 --set "study.require=[lasting.p95<5s, lost_writes=0]"
     [ "$status" -eq 0 ]
 }
+
+@test "a requirement that the plan cannot measure gets a warning" {
+    local requirement missing without with
+    while IFS='|' read -r requirement missing without with; do
+        run rejoin check data/plans/kubectl.yml --set "study.require=$requirement" --set "${without:-trials=3}"
+        echo "$output"
+        [ "$status" -eq 0 ]
+        [[ $output == *"warning: "*"study.require: '$requirement' needs $missing, so it will remain undecided"* ]]
+        run rejoin check data/plans/kubectl.yml --set "study.require=$requirement" --set "$with"
+        echo "$output"
+        [ "$status" -eq 0 ]
+        [[ $output != *undecided* ]]
+    done << 'END'
+lost_writes=0|probe.write||probe.write=100ms
+write_gap.max<5s|probe.write||probe.write=100ms
+failover.max<5s|probe.usable|probe.usable=false|probe.usable=true
+failed_searches=0|probe.search||probe.search=200ms
+failed_checks=0|probe.checks||probe.checks={shop: {command: date}}
+failed_checks.shop=0|a check of that name in probe.checks|probe.checks={shops: {command: date}}|probe.checks={shop: {command: date}}
+false_changes=0|the fault noop||factors.fault=[stop, noop]
+contested=0|a fault other than noop|factors.fault=noop|factors.fault=[stop, noop]
+END
+}
