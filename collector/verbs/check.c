@@ -1,5 +1,6 @@
 /* check: says what a plan would do, and with --connect also what would go wrong. */
 #include "collector/drill/check_connect.h"
+#include "collector/drill/plan_secrets.h"
 #include "collector/driver/driver.h"
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/survey.h"
@@ -10,6 +11,7 @@
 #include "collector/safety/preflight/forecast_text.h"
 #include "collector/safety/preflight/state_size.h"
 #include "collector/verbs/verbs.h"
+#include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
 #include "lib/format/secret.h"
@@ -426,6 +428,14 @@ static int check_own_clusters(struct plan *plan, bool connects, const struct con
 	return connects ? print_connected(plan, false, contact, err) : 0;
 }
 
+static void warn_of_password(const struct plan *plan)
+{
+	struct err refusal = ERR_INIT;
+
+	if (plan_secrets_check_commands(plan, &refusal))
+		log_warn("'rejoin run' will refuse %s", refusal.text);
+}
+
 static int check_plan(const char *file, const struct adhoc *adhoc, bool connects,
 		      const struct contact *contact, struct err *err)
 {
@@ -436,6 +446,7 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 	} else if (plan_can_run(plan, err) == 0) {
 		plan->access.options = adhoc->options;
 		verb_warn_of_objective(plan);
+		warn_of_password(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
 			check_own_clusters(plan, connects, contact, err);
 		else if (connects)

@@ -71,6 +71,15 @@ END
     [ ! -e d.sqlite ]
 }
 
+@test "check warns about a password that run would refuse" {
+    run rejoin check "$sim/plan.yml" --set 'hooks.after_rejoin=echo https://ops:kiwi-1234@ops.invalid/'
+    echo "$output"
+    [ "$status" -eq 0 ]
+    [[ $output == *"warning: 'rejoin run' will refuse "*hooks.after_rejoin* && $output != *kiwi* ]]
+    run rejoin check "$sim/plan.yml" --set 'hooks.after_rejoin=echo https://ops.invalid/'
+    [[ $output != *'will refuse'* ]]
+}
+
 @test "the cluster's password or API key, and a variable named like one, are masked in hooks and in the nodes' logs" {
     cat > logs << 'END'
 #!/bin/sh
