@@ -179,12 +179,24 @@ static void print_synopsis(const struct verify *v, const char *recording_path)
 	recording_close(&recording);
 }
 
+static void print_needed_version(const struct verify *v)
+{
+	int version = verify_needed_version(v);
+
+	if (version)
+		out_line("note        The trials that differ were recorded by a newer rejoin, "
+			 "which may calculate results differently. To verify them, you need rejoin "
+			 "%d.%d.%d or later; this is rejoin %s.",
+			 version / 10000, version / 100 % 100, version % 100, REJOIN_VERSION);
+}
+
 static void print_findings(const struct verify *v, const char *recording_path)
 {
 	str_auto struct str text = STR_INIT;
 
 	print(v, &text);
 	out_text(text.s);
+	print_needed_version(v);
 	if (!holds(v))
 		return;
 	if (v->noted.n)

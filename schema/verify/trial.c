@@ -2,6 +2,7 @@
  * net_error + timeout) and match the number of its rows. Everything derived from the rows must
  * match what is stored. */
 #include "schema/sql.h"
+#include "schema/types/version.h"
 #include "schema/verify/verify.h"
 #include <inttypes.h>
 #include <stdio.h>
@@ -347,6 +348,20 @@ static int compare(struct row_comparison *c, struct err *err)
 	return err->code;
 }
 
+/* A newer rejoin may derive its results by rules that this one does not know. */
+static void count_if_newer(struct verify *v, const struct verify_trial *t)
+{
+	int version = version_number(t->tool_version);
+
+	if (version == VERSION_LATEST)
+		return; /* The text is not a version. */
+	if (!t->is_sealed || version <= version_number(REJOIN_VERSION))
+		return;
+	v->n_newer_trials++;
+	if (version > v->newest_version)
+		v->newest_version = version;
+}
+
 int verify_trial(struct verify *v, const struct verify_trial *t, struct err *err)
 {
 	struct derived derived;
@@ -364,6 +379,8 @@ int verify_trial(struct verify *v, const struct verify_trial *t, struct err *err
 	}
 	derive(t->rows, &derived);
 	compare(&c, err);
+	if (c.differs)
+		count_if_newer(v, t);
 	derived_done(&derived);
 	return err->code;
 }

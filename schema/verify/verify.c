@@ -42,6 +42,9 @@ void verify_absorb(struct verify *v, struct verify *part)
 			v->areas[VERIFY_STRUCTURE].n--; /* both have counted it */
 		ours->is_wrong |= theirs->is_wrong;
 	}
+	v->n_newer_trials += part->n_newer_trials;
+	if (part->newest_version > v->newest_version)
+		v->newest_version = part->newest_version;
 	v->n_trials += part->n_trials;
 	v->n_changes += part->n_changes;
 	v->n_metrics += part->n_metrics;
@@ -211,4 +214,11 @@ void verify_done(struct verify *v)
 	vec_done(&v->open_studies);
 	vec_done(&v->signers);
 	free(v->heads_found);
+}
+
+int verify_needed_version(const struct verify *v)
+{
+	if (verify_first_change(v) || v->areas[VERIFY_ACCOUNTING].n)
+		return 0;
+	return v->n_newer_trials == v->areas[VERIFY_DERIVED].n ? v->newest_version : 0;
 }

@@ -96,7 +96,10 @@ struct verify {
 	VEC(struct verify_open_study) open_studies;
 	/* The first study that once had no head: "NAME was sealed later, by ...". NULL: none. */
 	const char *sealed_later;
-	size_t n_signed; /* studies that have a signature */
+	/* Trials that fail VERIFY_DERIVED, are sealed, and were recorded by a newer rejoin. */
+	size_t n_newer_trials;
+	int newest_version; /* of those trials, as a version_number */
+	size_t n_signed;    /* studies that have a signature */
 };
 
 /* Fills ret_verify, which the caller frees with verify_done, also after a failure. Returns 0 even
@@ -106,6 +109,8 @@ int verify_run(struct store *store, const struct verify_options *options, struct
 void verify_done(struct verify *verify); /* {0} is fine */
 /* Returns the first failure of seal, signature or structure. NULL: there is none. */
 const char *verify_first_change(const struct verify *verify);
+/* Returns the version_number of a newer rejoin whose rules may explain every failure, or 0. */
+int verify_needed_version(const struct verify *verify);
 
 /* ---- internal to schema/verify ---- */
 

@@ -121,6 +121,36 @@ loosely() {
     verify 0 'small.sqlite: holds' small.sqlite
 }
 
+# recorded_by VERSION: seals the recording as if that version had made it
+recorded_by() {
+    sqlite3 small.sqlite "UPDATE session SET tool_version = '$1'"
+    python3 "$seal/reseal.py" small.sqlite
+}
+
+@test "results that differ ask for a newer rejoin only if one recorded them, and the seal holds" {
+    local version file
+    sqlite3 small.sqlite "UPDATE metric SET metric = 'future' WHERE metric = 'spread'"
+    for version in 1.0.0 "$(rejoin --version | awk 'NR == 1 { print $2 }')" unknown 98.7.6; do
+        recorded_by "$version"
+        rejoin archive small.sqlite -o "$version.tar.gz"
+        for file in small.sqlite "$version.tar.gz"; do
+            verify 1 'derived     DOES NOT HOLD' "$file"
+            [[ $output == *'seal        verified'* ]]
+            [ "${lines[-1]}" = "$file: DOES NOT HOLD" ]
+            if [ "$version" = 98.7.6 ]; then
+                [[ $output == *'recorded by a newer rejoin'*'you need rejoin 98.7.6 or later'* ]]
+            else
+                [[ $output != *'newer rejoin'* ]]
+            fi
+        done
+    done
+    verify 1 'DOES NOT HOLD' small.sqlite --head "$(printf %064d 0)"
+    [[ $output != *'newer rejoin'* ]]
+    sqlite3 small.sqlite "UPDATE session SET tool_version = '98.7.7'"
+    verify 1 'seal        DOES NOT HOLD' small.sqlite
+    [[ $output != *'newer rejoin'* ]]
+}
+
 @test "where a text must be there may be none" {
     local change
     cp small.sqlite whole.sqlite
