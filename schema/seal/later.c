@@ -84,6 +84,23 @@ static bool was_reopened(const struct store *store, int64_t study_id)
 	return false;
 }
 
+static void add_unsealed_parts(const struct verify_open_study *study, struct str *text)
+{
+	if (study->has_interim_seal) {
+		if (study->n_unsealed == 1)
+			str_add(text, "the last trial or ");
+		else if (study->n_unsealed)
+			str_addf(text, "the last %" PRId64 " trials or ", study->n_unsealed);
+		str_add(text, "the end of the interrupted run");
+		return;
+	}
+	/* report.sql and every released audit.py parse these words. */
+	str_add(text, "its study record, plan and settings");
+	if (study->n_unsealed)
+		str_addf(text, ", nor %" PRId64 " of its %" PRId64 " trials", study->n_unsealed,
+			 study->n_trials);
+}
+
 static int add_later_incident(struct store *store, const struct verify_open_study *study,
 			      struct err *err)
 {
@@ -94,17 +111,10 @@ static int add_later_incident(struct store *store, const struct verify_open_stud
 		head_before = mem_strdup(store_text(row, 0));
 	str_add(&detail, "sealed later, ");
 	add_verb_and_time(store, &detail);
-	str_add(&detail,
-		study->has_interim_seal
-			? "; until then, no seal covered how its last run ended"
-			: "; until then, no seal covered its study record, plan and settings");
-	if (study->n_unsealed)
-		str_addf(&detail, ", nor %" PRId64 " of its %" PRId64 " trials", study->n_unsealed,
-			 study->n_trials);
+	str_add(&detail, "; until then, no seal covered ");
+	add_unsealed_parts(study, &detail);
 	if (head_before)
-		str_addf(&detail, "; its last run continued the head %s", head_before);
-	else
-		str_add(&detail, "; no run of it names an earlier head");
+		str_addf(&detail, "; the audit hash before its last run was %s", head_before);
 	if (err->code)
 		return err->code;
 	return store_add_incident(store, study->study_id, 0, INCIDENT_SEALED_LATER, 1, detail.s,

@@ -60,7 +60,7 @@ all_refuse() {
     says 1 'd.sqlite: DOES NOT HOLD' verify d.sqlite
     rejoin heal true.sqlite
     says 0 'later seal  drill sim: sealed later, by heal on 2' verify true.sqlite
-    [[ $output == *'no seal covered how its last run ended, nor 1 of its 1 trials'* ]]
+    [[ $output == *'no seal covered the last trial or the end of the interrupted run.'* ]]
     [[ $output == *'warning     Drill sim was sealed later'* ]]
     [[ ${lines[-1]} == 'true.sqlite: holds, but it was sealed later'* ]]
 }
