@@ -57,7 +57,7 @@ static const char *place_of(const struct scope *nodes, enum deployment deploymen
 	return textf("%s on every node, then restart them one by one", files[product]);
 }
 
-static void add_line(struct advice *advice, enum deployment deployment, const char *name,
+static void add_line(struct forecast_advice *advice, enum deployment deployment, const char *name,
 		     const char *value)
 {
 	enum notation notation = deployments[deployment].notation;
@@ -103,7 +103,8 @@ static void follow_advice(struct model_settings *values, struct lacks *lacks)
 }
 
 bool advice_find(const struct forecast_cluster *cluster, const struct scope *nodes,
-		 enum deployment deployment, enum product product, struct advice *ret_advice)
+		 enum deployment deployment, enum product product,
+		 struct forecast_advice *ret_advice)
 {
 	struct forecast_cluster better = {.is_recent_elasticsearch =
 						  cluster->is_recent_elasticsearch};
@@ -113,7 +114,7 @@ bool advice_find(const struct forecast_cluster *cluster, const struct scope *nod
 		keep_push(&better.groups, *group);
 		follow_advice(&better.groups.v[better.groups.n - 1].settings, &lacks);
 	}
-	*ret_advice = (struct advice){.downtime = model_downtime(&better, MODEL_SILENCE)};
+	*ret_advice = (struct forecast_advice){.downtime = model_downtime(&better, MODEL_SILENCE)};
 	/* A restart of every node is not worth less than a third. */
 	if (ret_advice->downtime.most_us > model_downtime(cluster, MODEL_SILENCE).most_us / 3 * 2)
 		return false;

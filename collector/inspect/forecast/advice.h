@@ -4,7 +4,7 @@
 
 #include "collector/inspect/forecast/scope.h"
 
-struct advice {
+struct forecast_advice {
 	struct model_range downtime; /* of MODEL_SILENCE, once it is followed */
 	const char *deed;	     /* "add this to elasticsearch.yml on every node" */
 	texts lines;		     /* only what some node lacks */
@@ -13,6 +13,7 @@ struct advice {
 /* Returns false if the cluster would gain little. It must have a successor. nodes is the scope of
  * some of its master-eligible nodes. */
 bool advice_find(const struct forecast_cluster *cluster, const struct scope *nodes,
-		 enum deployment deployment, enum product product, struct advice *ret_advice);
+		 enum deployment deployment, enum product product,
+		 struct forecast_advice *ret_advice);
 
 #endif

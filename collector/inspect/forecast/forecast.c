@@ -399,7 +399,7 @@ static void say_network_assumptions(const struct forecast *forecast)
 static void say_advice(const struct forecast *forecast)
 {
 	const struct forecast_group *first = forecast->topology->masters.v[0];
-	struct advice advice;
+	struct forecast_advice advice;
 
 	if (!advice_find(&forecast->model, first->scope, first->deployment, forecast->product,
 			 &advice))
