@@ -2,6 +2,7 @@
 #include "lib/str.h"
 #include "schema/track/snapshot.h"
 #include "tests/big/sim.h"
+#include "tests/unit/snapshot_rig.h"
 #include <stdio.h>
 #include <string.h>
 

@@ -3,6 +3,7 @@
 #include "collector/cluster/api/mark.h"
 #include "collector/cluster/api/node_api.h"
 #include "collector/cluster/identify.h"
+#include "collector/cluster/observe/state_cache.h"
 #include "lib/clock.h"
 #include "schema/track/metrics.h"
 #include "schema/track/track.h"
@@ -62,27 +63,28 @@ static void watch(void)
 {
 	static const char *const names[N_NODES] = {"n1", "n2", "n3"};
 	struct track *t = track_new(N_NODES, names, VERSION_LATEST);
-	struct snapshot_set *views = snapshot_set_new();
+	struct state_cache *views = state_cache_new(N_NODES, names);
 	struct str body = STR_INIT;
 	long status;
 
 	for (int i = 0; answers_take(&body, &status); i++) {
-		struct err err = ERR_INIT;
-		struct snapshot *s = snapshot_parse(body.s, body.n, &err);
+		struct snapshot *s;
 		int64_t now_us = (i + 1) * US_PER_S;
 
-		fuzz_check_err(&err);
+		/* As in a drill, only some polls ask for the members. */
+		if (state_cache_read(views, i % N_NODES, body.s, body.n, false, &s) ==
+		    STATE_CACHE_LACKS_MEMBERS)
+			state_cache_read(views, i % N_NODES, body.s, body.n, true, &s);
 		if (s)
 			check_stored(s);
 		take_step(t, i, now_us);
-		track_add_state(t, i % N_NODES, now_us, now_us + US_PER_MS,
-				s ? snapshot_set_take(views, s) : NULL, true);
+		track_add_state(t, i % N_NODES, now_us, now_us + US_PER_MS, s, true);
 		track_add_health(t, i % N_NODES, now_us, now_us + US_PER_MS,
 				 node_api_health(body.s, body.n));
 	}
 	ask_track(t);
 	track_free(t);
-	snapshot_set_free(views);
+	state_cache_free(views);
 	str_done(&body);
 }
 

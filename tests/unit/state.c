@@ -1,5 +1,6 @@
 #include "tests/unit/state.h"
 #include "lib/str.h"
+#include "tests/unit/snapshot_rig.h"
 #include "tests/unit/unit.h"
 
 /* Calls add for the nodes of the set, with commas between. */

@@ -6,6 +6,7 @@
 #include "schema/track/gaps.h"
 #include "schema/track/metrics.h"
 #include "schema/track/track.h"
+#include "tests/unit/snapshot_rig.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <stdlib.h>

@@ -2,6 +2,7 @@
 #include "lib/vec.h"
 #include "schema/track/snapshot.h"
 #include "schema/types/limits.h"
+#include "tests/unit/snapshot_rig.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>
 #include <string.h>
