@@ -72,11 +72,12 @@ has_transcript() {
 @test "every cause that the simulator looks for is something that rejoin says" {
     sed -nE 's/^\t\{"([^"]+)",.*/\1/p' "$cases/../../sim/evidence.c" > causes
     [ "$(wc -l < causes)" -gt 30 ]
+    # Join the string literals that continue on the next line.
+    find "$cases"/../../../{collector,schema,lib} -name '*.[ch]' -exec sed -zE 's/"[ \\]*\n\s*"//g' {} + |
+        grep -ao '".*"' > literals
     while IFS= read -r words; do
         echo "$words"
-        # The compiler may split a short text that is only copied.
-        grep -aqF -- "${words# }" "$BIN/rejoin-collector" "$cases"/*.txt ||
-            grep -rqF --include='*.c' "\"$words\"" "$BATS_TEST_DIRNAME/../../../collector"
+        grep -qF -- "${words# }" literals "$cases"/*.txt
     done < causes
 }
 
