@@ -134,3 +134,8 @@ copy_sources() {
     [[ $output != *"jobserver unavailable"* && $output != *"rejoin run"* ]]
     ((${#lines[@]} < 20))
 }
+
+@test "Maven's colour resets do not hide a compiled file from the count" {
+    run -0 "$root/.ci/progress" 3 printf 'CC  a.c\n\033[0m\033[0mCC  b.c\n\033[0mCC  c.c\nwarning: x\n'
+    [ "$output" = $'CC  1 of 3 files\nwarning: x' ]
+}
