@@ -5,6 +5,7 @@
 bats_require_minimum_version 1.5.0
 
 NUMBER=' +[0-9]+(\.[0-9]+)?'
+NO_GOAL=' *$'
 
 # The benchmarks leave their tables beside the programs, so they get a folder of their own.
 setup() {
@@ -22,8 +23,8 @@ prints() {
 @test "run measures polls, the store and the seal" {
     run -0 "$BATS_TEST_DIRNAME/run" --duration 1 --rounds 1 --samples 2000 "$build"
     prints "^ratio +CPU of a poll to Python's$NUMBER"
-    prints "^50 at 20 ms +lateness p99, ms$NUMBER"
-    prints "^store +samples a second$NUMBER"
+    prints "^50 at 20 ms +lateness p99, ms$NUMBER$NO_GOAL"
+    prints "^store +samples a second$NUMBER$NO_GOAL"
     prints "^seal +seal to the bare hash$NUMBER"
     [ -s "$build/bench.tsv" ]
 }
@@ -37,6 +38,7 @@ prints() {
 @test "large measures drills of two sizes" {
     run -0 "$BATS_TEST_DIRNAME/large" --no-fail --trials 2 --rounds 1 "$build" 3 301
     prints "^3 nodes +processor seconds$NUMBER"
+    prints "^3 nodes +share of a core, %$NUMBER$NO_GOAL"
     prints "^301 nodes +to that of 3 nodes$NUMBER"
     prints "^301 nodes +works again: most off the truth, ms$NUMBER"
     [ -s "$build/bench-large.tsv" ]
@@ -54,6 +56,7 @@ prints() {
     "$BIN/bench/big" "$build/bench/big.sqlite" 5
     run -0 "$BATS_TEST_DIRNAME/report" --rounds 1 --files 2 "$build"
     for verb in summary workbook page; do
+        prints "^$verb +seconds$NUMBER$NO_GOAL"
         prints "^$verb +pandas' seconds to ours$NUMBER"
     done
     prints "^verify +seconds to a bare scan's$NUMBER"
