@@ -64,12 +64,25 @@ static int find_node_to_blame(const struct trial *t)
 
 /* ---- actions ---- */
 
+static void store_first_failure(struct trial *t, const char *what)
+{
+	if (!t->overdue.is_stored)
+		trial_incident(t, INCIDENT_UNPLANNED, 1, -1, "%s", what);
+	t->overdue.is_stored = true;
+}
+
+void overdue_store_failed_election(struct trial *t)
+{
+	if (t->outcome == OUTCOME_NO_REELECTION)
+		store_first_failure(t, t->reason);
+}
+
 void overdue_store_failure(struct trial *t, const char *what)
 {
-	if (t->overdue.is_stored)
+	if (t->overdue.is_printed)
 		return;
-	t->overdue.is_stored = true;
-	trial_incident(t, INCIDENT_UNPLANNED, 1, -1, "%s", what);
+	t->overdue.is_printed = true;
+	store_first_failure(t, what);
 	log_status("%s", "");
 	log_info("%s", what);
 }
@@ -105,7 +118,9 @@ void overdue_tick(struct trial *t)
 			return;
 		/* The start that was running has been refused after all. */
 		t->overdue.node = -1;
-		overdue_remove_failure(t);
+		t->overdue.is_printed = false;
+		if (t->outcome != OUTCOME_NO_REELECTION)
+			overdue_remove_failure(t);
 	}
 	forget_starts_of_members(t);
 	deadline_us = overdue_deadline_us(t);

@@ -19,6 +19,9 @@ void overdue_await_last_start(struct trial *trial);
 /* A trial goes on waiting for minutes, and would count as aborted if rejoin were killed meanwhile.
  * So this prints its failure at once, and stores it as an incident. */
 void overdue_store_failure(struct trial *trial, const char *what);
+/* Stores the same incident if the election has timed out. Call it after each phase, because within
+ * the phase a fault that missed its victim may still explain the timeout. */
+void overdue_store_failed_election(struct trial *trial);
 /* Removes that incident. Call it in the transaction that stores the trial's outcome. */
 void overdue_remove_failure(struct trial *trial);
 
