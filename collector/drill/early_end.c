@@ -46,6 +46,7 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	bool is_last = !drill_n_slots_after(d, t->slot) && t->outcome != OUTCOME_GATE_FAILED;
 	mem_auto char *danger = NULL;
 	failed_trials all = {0};
+	bool is_harmed;
 
 	failed_trials_read(d->session.store, d->session.study_id, &all, err);
 	vec_for (failed, &all) {
@@ -55,6 +56,7 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 			danger = describe_danger(t, failed);
 	}
 	failed_trials_done(&all);
+	is_harmed = danger != NULL;
 	if (!danger && !is_last && t->is_still_recovering)
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "
 				    "are done, and raise limits.rejoin to wait longer");
@@ -66,6 +68,7 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	if (danger)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
 			 "stopping the drill, because %.940s", danger);
+	d->awaits_shards = danger && !is_harmed;
 	d->is_study_over = is_last;
 	return err->code;
 }

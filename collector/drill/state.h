@@ -21,6 +21,7 @@ struct drill {
 	int64_t worst_downtime_us;    /* without a master, in one trial */
 	bool needs_fresh_cluster;     /* the next trial must not run on the nodes as they are */
 	bool is_study_over;	      /* If the run ended now, --resume would have nothing to do. */
+	bool awaits_shards;	      /* The run ends early only because shards need more time. */
 	const char *resume_condition; /* of resumable.h, if nothing else states it; or NULL */
 	char stop_reason[1024];	      /* why the run ends early without an error; "": it goes on */
 };

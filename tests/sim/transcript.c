@@ -121,15 +121,16 @@ static void hide_what_varies(char *line)
 
 static void print_line(char *line)
 {
-	const char *program = str_starts(line, "Next: ") ? line + strlen("Next: ") : NULL;
+	const char *label = line + strspn(line, " ");
+	bool is_step = str_starts(label, "Next: ") || str_starts(label, "Then: ");
+	/* The folder of the program varies. */
+	const char *command = is_step ? strstr(label, "rejoin ") : NULL;
 
 	if (str_starts(line, "sealed; hash") || str_starts(line, "Save this hash"))
 		return;
 	hide_what_varies(line);
-	if (program && strrchr(program, '/'))
-		program = strrchr(program, '/') + 1;
-	if (program)
-		dprintf(STDOUT_FILENO, "%9s | Next: rejoin%s\n", "", strchr(program, ' '));
+	if (command)
+		dprintf(STDOUT_FILENO, "%9s | %.4s: %s\n", "", label, command);
 	else
 		dprintf(STDOUT_FILENO, "%9s | %s\n", "", line);
 }

@@ -91,6 +91,38 @@ brings_back() {
 
 @test "a lost terminal brings the node back, as ^C does" { brings_back HUP; }
 
+@test "after ^C, the proposed command continues the drill" {
+    touch "$sim/put-hangs"
+    interrupt put_hangs rejoin run "$sim/plan.yml" --yes --db 'my drill.sqlite' --set "study.scope=Ann's shop"
+    exits_with 4
+    eval "$(sed -n 's/^Next: //p' said)"
+    [ "$(sqlite3 'my drill.sqlite' 'SELECT scope FROM study WHERE finished_utc_us')" = "Ann's shop" ]
+}
+
+@test "a command with a password or a line break is not proposed" {
+    local hook
+    for hook in 'true https://ops:kiwi-1234@ops.invalid/' $'"true\n x"'; do
+        rm -f d.sqlite
+        touch "$sim/put-hangs"
+        interrupt put_hangs rejoin run "$sim/plan.yml" --yes --db d.sqlite --set "hooks.at_end=$hook"
+        exits_with 4
+        grep -Fx 'Next: repeat your command with --resume' said
+        [[ $(< said) != *kiwi* ]]
+    done
+}
+
+@test "a run that leaves work for heal proposes both commands, and seals neither" {
+    run rejoin run "$sim/plan.yml" --yes --db 'my drill.sqlite' --set 'hooks.before_stop=echo' \
+        --set "hooks.after_rejoin=test -e $PWD/repaired"
+    echo "$output"
+    [ "$status" -eq 5 ]
+    [ "${lines[-2]}" = "  Next: rejoin heal 'my drill.sqlite'" ]
+    touch repaired
+    eval "${lines[-2]#  Next: }"
+    eval "${lines[-1]#  Then: }"
+    [[ $(sqlite3 'my drill.sqlite' 'SELECT reason FROM session') != *'my drill'* ]]
+}
+
 @test "^C ends heal with what it has not brought back" {
     # If heal went on trying, the test would reach its time limit.
     killed d.sqlite --set limits.rejoin=1h
