@@ -63,6 +63,16 @@ static bool is_command(const char *line, const char *word)
 	return str_starts(str_base_name(program), "rejoin") && names_verb(verb);
 }
 
+static bool begins_with_time_unit(const char *s)
+{
+	static const char *const units[] = {" s", " ms", " min"};
+
+	for (size_t i = 0; i < sizeof units / sizeof *units; i++)
+		if (str_starts(s, units[i]) && !isalnum((unsigned char)s[strlen(units[i])]))
+			return true;
+	return false;
+}
+
 /* Returns the end of what must stay on one line with word. */
 static const char *end_of_piece(const char *line, const char *word)
 {
@@ -72,6 +82,8 @@ static const char *end_of_piece(const char *line, const char *word)
 	if (is_command(line, word))
 		return word + strlen(word);
 	if (is_option && isalnum((unsigned char)end[-1]) && end[0] == ' ' && end[1] != ' ')
+		return end_of_word(end + 1);
+	if (isdigit((unsigned char)end[-1]) && begins_with_time_unit(end))
 		return end_of_word(end + 1);
 	return end;
 }

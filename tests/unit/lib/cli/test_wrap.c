@@ -28,6 +28,8 @@ static void lines_break_between_words(void **state)
 	wraps(WORDS " ±±±±±±±±±± y", 60, WORDS " ±±±±±±±±±±\ny");
 	wraps(WORDS " it's the node's own", 60, WORDS " it's the\nnode's own");
 	wraps(WORDS " 'never closed quote", 60, WORDS " 'never\nclosed quote");
+	wraps(WORDS " for 34.179 s, and", 60, WORDS " for\n34.179 s, and");
+	wraps(WORDS " for 341790 shards", 60, WORDS " for 341790\nshards");
 }
 
 static void a_file_gets_the_whole_line(void **state)
