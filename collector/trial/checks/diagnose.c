@@ -64,6 +64,8 @@ static void add_log_line(const char *log, const char *at, struct str *ret_text)
 
 	while (begin > log && begin[-1] != '\n')
 		begin--;
+	/* Within a message, its indentation would be taken for the start of a column. */
+	begin += strspn(begin, " \t");
 	n = strcspn(begin, "\n");
 	str_add(ret_text, ": ");
 	str_add_n(ret_text, begin, n < MOST ? n : MOST);
