@@ -42,7 +42,10 @@ struct estimate {
 	size_t n, n_censored, n_left_censored;
 	enum estimate_method method; /* Kaplan-Meier if some trial is censored */
 	struct estimate_figure of[N_STATS];
-	double last_s;		     /* the longest time of all, censored or not; NAN: no trial */
+	double last_s; /* the longest time of all, censored or not; NAN: no trial */
+	/* Half of the trials timed out, so the median is the midpoint between a time and a timeout.
+	 */
+	bool is_median_lower_bound;
 	struct stats_fences fences;  /* from the quartiles in of; NAN: none */
 	size_t n_outside, n_far_out; /* observed trials beyond the inner but not the outer fence,
 					and beyond the outer one */

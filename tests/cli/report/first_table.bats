@@ -286,3 +286,12 @@ ranges = [cell for row in sheet.iter_rows() for cell in row if str(cell.value).e
 assert len(ranges) == 6 and all(widths[cell.column] >= len(cell.value) + 2 for cell in ranges), widths
 END
 }
+
+@test "a median is only a lower bound if half of the trials timed out" {
+    local n
+    for n in 2 3; do
+        python tests/cli/common/make-drill.py "$tmp/$n.sqlite" --sizes 3 --trials "$n" --censored 1 --warmup 0
+    done
+    rejoin summary "$tmp/2.sqlite" | grep -E '≥ [0-9.]+ +≥ 179.99$'
+    rejoin summary "$tmp/3.sqlite" | grep -E '[0-9] +[0-9.]+ +≥ 179.99$'
+}
