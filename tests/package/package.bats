@@ -42,6 +42,7 @@ teardown() {
     [ "$(bash -c '. "$1"; COMP_WORDS=(rejoin wor) COMP_CWORD=1; _rejoin; echo "$COMPREPLY"' \
         bash "$root/share/bash-completion/completions/rejoin")" = workbook ]
     [ -s "$root/share/zsh/vendor-completions/_rejoin" ]
+    bash "$root/share/doc/rejoin/data/examples/compare.sh" --help | grep '^usage: '
     "$ROOT/tests/lint/links" "$root/share/doc/rejoin"
     make_here uninstall PREFIX="$root"
     [ -z "$(find "$root" ! -type d)" ]

@@ -1,12 +1,16 @@
 #!/usr/bin/env bats
-# Runs compare.sh and apply.sh exactly as docs/tune.md prints them, on a simulated cluster.
+# Runs data/examples/compare.sh, and the commands that docs/tune.md prints for it, on a simulated cluster.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's and bats's
 bats_require_minimum_version 1.5.0
 load ../common/sim_common.bash
 
-# printed_script NAME: NAME.sh from the page
-printed_script() { sed -n "/^# $1.sh /,/^\`\`\`/p" "$BATS_TEST_DIRNAME/../../../docs/tune.md" | sed '$d'; }
+ROOT=$BATS_TEST_DIRNAME/../../..
+
+printed_apply_script() { sed -n "/^# apply.sh RATE/,/^\`\`\`/p" "$ROOT/docs/tune.md" | sed '$d'; }
+
+# texts_of WORKBOOK
+texts_of() { unzip -p "$1" xl/sharedStrings.xml | sed 's/<[^>]*>/\n/g'; }
 
 # plan FILTER: writes drill.yml, changed by a jq filter. By default, every failover misses its RTO.
 plan() {
@@ -27,7 +31,7 @@ for _ in $(seq 15); do
 done
 rm sim/masterless
 END
-    printed_script compare > compare.sh
+    cp "$ROOT/data/examples/compare.sh" .
     # shellcheck disable=SC2016 # apply.sh expands it
     echo 'echo "$1" >> applied' > apply.sh
     plan .
@@ -51,7 +55,7 @@ stopped_after() {
 }
 
 @test "six rounds and a workbook, although one variant misses its RTO" {
-    printed_script apply | sed "s|localhost:9200|$(jq -r '.cluster.sizes[].hosts[0]' drill.yml)|" >> apply.sh
+    printed_apply_script | sed "s|localhost:9200|$(jq -r '.cluster.sizes[].hosts[0]' drill.yml)|" >> apply.sh
     # Each variant has its own RTO, so that the verdicts do not depend on the machine's load.
     cp drill.yml 40mb.yml
     plan '.study.rto = "1m"'
@@ -72,7 +76,26 @@ END
     all_up
 }
 
-@test "it stops after a failed cluster, which has the exit code of a missed RTO" {
+@test "--metric chooses the headline's time" {
+    plan '.study.rto = "1m"'
+    bash compare.sh --metric rejoin --rounds=1 old new
+    [ "$(wc -l < applied)" -eq 2 ]
+    texts_of study-*/comparison.xlsx | grep '^Median rejoin'
+}
+
+@test "a mistake in the arguments is refused in one line, before anything is applied" {
+    local arguments
+    for arguments in '' '--metric not_gren a b' 'a b --metric' '--rounds 0 a b' '--round 2 a b' 'a a' 'a b/c' 'a "b c"'; do
+        run -2 bash -c "bash compare.sh $arguments"
+        [ "${#lines[@]}" -eq 1 ]
+    done
+    rm apply.sh
+    run -2 bash compare.sh a b
+    [ ! -e applied ]
+    [ -z "$(find . -name 'study-*')" ]
+}
+
+@test "it stops after a failed cluster, which has the exit code of a missed RTO, and the study can go on" {
     # The election times out, but the cluster is healthy afterwards, so only the verdict can stop the script.
     sed -i '3,$d' stop.sh
     plan '.limits.reelection = "1s" | .poll.timeout = "5s" |
@@ -80,6 +103,18 @@ END
     run -1 bash compare.sh old new
     [[ $output == *"compare.sh: stopped after a failure"* ]]
     stopped_after 1 cluster_failed
+    bash -c "${lines[-1]##*run: }"
+    texts_of comparison.xlsx | grep 'did not recover'
+
+    # shellcheck disable=SC2016 # stop.sh expands it
+    echo 'rm "sim/up-$1"' > stop.sh
+    plan '.study.rto = "1m"'
+    run -0 bash compare.sh --rounds 1 old new
+    [[ ${lines[-1]} == *'all attempts'*'study-*/old-round*.sqlite study-*/new-round*.sqlite'* ]]
+    bash -c "$(grep '^rejoin workbook study-' "$ROOT/docs/tune.md")"
+    texts_of comparison.xlsx > texts
+    grep 'did not recover' texts
+    grep '3 drills' texts
 }
 
 @test "it continues after a missed RTO with an old schema and a warm-up, and stops when apply.sh fails" {
@@ -134,7 +169,7 @@ END
 
 # bats test_tags=slow
 @test "the runbook of docs/drill.md is compared with a plain restart" {
-    local page=$BATS_TEST_DIRNAME/../../../docs/drill.md
+    local page=$ROOT/docs/drill.md
     plan '.study.rto = "1m"'
     cp drill.yml plain.yml
     # shellcheck disable=SC2016 # the hooks expand it

@@ -47,3 +47,17 @@ print(*(copy["index"]["size"]["recovered_in_bytes"] for copy in json.load(sys.st
         FROM v_amount, server")" = '1|1' ]
     send DELETE /kept,lost < /dev/null
 }
+
+@test "the manual's apply.sh for a capacity study replaces its own index, and touches no other" {
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    sed -n '/^# apply.sh SIZE/,/^```/p' "$BATS_TEST_DIRNAME/../../../docs/tune.md" |
+        sed "\$d; s/localhost:9200/127.0.0.1:$((FIRST_PORT + 1))/" > apply.sh
+    fill rejoin-capacity-of-others 1
+    bash apply.sh 3mb
+    bash apply.sh 2mb
+    run bash apply.sh 2
+    [ "$status" -eq 2 ]
+    [ "$(figure /rejoin-capacity/_count count)" -eq 200 ]
+    [ "$(figure /rejoin-capacity-of-others/_count count)" -eq 1 ]
+    send DELETE /rejoin-capacity,rejoin-capacity-of-others < /dev/null
+}
