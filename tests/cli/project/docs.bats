@@ -30,6 +30,8 @@ recordings() {
     mkdir -p drills
     for name in study drill drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
     for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
+    mkdir -p study-1
+    for name in {100,800}mb-round{1..6}; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "study-1/$name.sqlite"; done
     xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
 }
 
@@ -41,7 +43,7 @@ commands() {
 
 # made_for_test COMMAND: with this test's cluster in place of the reader's
 made_for_test() {
-    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s|/etc/elasticsearch/||; s/^(rejoin run .*)/\1 --yes/; s/--head HASH/--head $head/; s/--for 2h/--for 1s/" <<< "$1"
+    sed -E "s/ +# .*//; s/localhost:9200/$host/g; s/localhost:9201/${hosts[1]}/; s/localhost:9202/${hosts[2]}/; s|/var/log/elasticsearch/|es1.log|; s|/etc/elasticsearch/||; s/^(rejoin run .*)/\1 --yes/; s/--head HASH/--head $head/; s/--for 1m/--for 1s/" <<< "$1"
 }
 
 @test "the commands of README.md and docs/" {
@@ -89,6 +91,9 @@ without_times() {
     sed -E 's/(: recovered)[, ].*/\1/; /left$|^Slowest of|longest failover|failover \[s\]|median +worst|^3 master-eligible, stop/d'
 }
 
+# without_real_nodes: drops what check says only of a real cluster
+without_real_nodes() { grep -vE 'per trial to recover|^ +take longer|are persistent|is still set|a second cluster|failover takes'; }
+
 # are_said FILE: each line on stdin is in FILE, wherever its lines are broken
 are_said() {
     local said line n=0 n_missing=0
@@ -117,7 +122,7 @@ on_terminal() {
             NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" 100 bash -c "${command/\/etc\/elasticsearch\//}"
         done < <(sed -n 's/^\$ //p' "$root/$page")
     done > real
-    outputs "${pages[@]}" | grep -v 'KiB$' | are_said real # the size of a file depends on the libraries
+    outputs "${pages[@]}" | are_said real
 }
 
 @test "README.md shows what a recorded demo says" {
@@ -175,5 +180,19 @@ on_terminal() {
     kill -INT "$pid"
     wait "$pid"
     cat real watched | alike > said
-    outputs docs/drill.md docs/evidence.md | without_times | alike | are_said said
+    outputs docs/drill.md docs/evidence.md | without_times | without_real_nodes | alike | are_said said
+    # The example omits no check.
+    outputs docs/drill.md | alike > shown
+    grep '^  ok ' said | are_said shown
+}
+
+@test "the drill of docs/drill.md and docs/evidence.md is one run, with its own figures and hashes" {
+    xz -dc "$root/tests/cases/recorded/manual.sqlite.xz" > drill.sqlite
+    {
+        on_terminal verify drill.sqlite --head "$(sed -n 's/^sealed; audit hash: //p' "$root/docs/drill.md" | head -n 1)"
+        on_terminal summary drill.sqlite
+    } > real
+    outputs docs/evidence.md | sed -n '/^structure /,/: holds$/p' | are_said real
+    outputs docs/drill.md | sed -n '/re-election \[s\]/,/^Passed/p' | are_said real
+    grep -F "SHA-256 $(sqlite3 drill.sqlite 'SELECT plan_sha256 FROM study')" "$root/docs/drill.md"
 }
