@@ -109,7 +109,7 @@ are_said() {
 
 # on_terminal ARGUMENT...: runs rejoin as the pages show it
 on_terminal() {
-    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes 100 "$(command -v rejoin)" "$@" |
+    NO_COLOR=1 TERM=xterm python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer yes "${WIDTH:-100}" "$(command -v rejoin)" "$@" |
         sed 's/\r\x1b\[K/\n/g'
 }
 
@@ -126,7 +126,7 @@ on_terminal() {
 }
 
 @test "README.md shows what a recorded demo says" {
-    on_terminal summary "$root/data/recorded/demo.sqlite" | alike > said
+    WIDTH=80 on_terminal summary "$root/data/recorded/demo.sqlite" | alike > said
     # shellcheck disable=SC2016 # backticks are Markdown's
     sed -n '/^```text/,/^```$/p' "$root/README.md" | grep -v '^```\|^[.]*$\|^workbook:' | alike | are_said said
 }
