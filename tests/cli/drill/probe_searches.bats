@@ -114,7 +114,7 @@ is_refused() {
     run "${drill[@]}" "${@:3}"
     echo "$output"
     [ "$status" -eq 3 ]
-    [[ ${lines[-1]} == *"error: probe.search: $2"* ]]
+    [[ $(grep -v '^  Next: ' <<< "$output" | tail -n 1) == *"error: probe.search: $2"* ]]
     [ "$(sqlite3 d.sqlite 'SELECT count(*) FROM step')" = 0 ]
 }
 
@@ -126,6 +126,7 @@ is_refused() {
     grep -q "DELETE /rejoin-drill-" "$sim/requests"
     touch "$sim/no-index"
     is_refused ok "cannot create index rejoin-drill-"
+    [ "${lines[-1]}" = '  Next: rejoin heal d.sqlite' ] # The index may exist, and could not be removed.
 }
 
 @test "a plan cannot make the probe write, or leave a context open" {

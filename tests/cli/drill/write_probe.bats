@@ -25,7 +25,8 @@ teardown() { sim_end; }
     run rejoin-collector run "$sim/plan.yml" --yes --db d.sqlite --set probe.write=20ms
     echo "$output"
     [ "$status" -eq 3 ]
-    [ "${#lines[@]}" -eq 3 ]
+    [ "${#lines[@]}" -eq 4 ]
+    [ "${lines[3]}" = '  Next: rejoin heal d.sqlite' ]
     [[ ${lines[1]} == *"warning: "*rejoin-drill-*": HTTP status 503; "* ]]
     [[ ${lines[2]} == *"error: cannot create index rejoin-drill-"*" for the write probe: HTTP status 503" ]]
     [ "$(grep -c '^n[123] PUT /rejoin-drill-' "$sim/requests")" = 3 ]
