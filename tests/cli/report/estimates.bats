@@ -287,7 +287,7 @@ assert all(len(x["text"].split()) <= 25 for x in f), f'
         done
     done
     grep -qE '^3 master-eligible, stop +1( +[0-9.]+){6}$' "$tmp/one.table"
-    grep -qE '^3 master-eligible, stop +8 +> 1.*≥ 1' "$tmp/all.table"
+    grep -qE '^3 master-eligible, stop +8 +8 +> 1.*≥ 1' "$tmp/all.table"
     catalog < "$tmp/empty.table" | grep -F '{no_trial}'
     catalog < "$tmp/no-study.table" | grep -F '{no_study}'
     [ "$(wc -l < "$tmp/no-study.csv")" -eq 1 ]
