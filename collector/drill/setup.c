@@ -5,6 +5,7 @@
 #include "collector/cluster/locate.h"
 #include "collector/drill/drill.h"
 #include "collector/drill/dry_run.h"
+#include "collector/drill/next_steps.h"
 #include "collector/drill/plan_secrets.h"
 #include "collector/drill/resume.h"
 #include "collector/drill/study.h"
@@ -14,9 +15,7 @@
 #include "collector/safety/preflight/ready.h"
 #include "collector/trial/progress.h"
 #include "lib/cli/log.h"
-#include "lib/cli/self.h"
 #include "lib/format/secret.h"
-#include "lib/format/text.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include "schema/verify/precheck.h"
@@ -232,86 +231,6 @@ static void print_recording(const struct drill *d, const struct setup_options *a
 			 "recording is unchanged.");
 }
 
-static char *command_for_recording(const char *verb, const char *db)
-{
-	mem_auto char *program = self_command();
-	struct str command = STR_INIT;
-
-	str_addf(&command, "%s %s ", program, verb);
-	str_add_quoted(&command, db, strlen(db));
-	return str_take(&command);
-}
-
-/* With a secret masked or a line break replaced, the word would have another meaning. */
-static bool can_print_unchanged(const char *word)
-{
-	mem_auto char *typed = secret_without_typed_credentials(word);
-	mem_auto char *masked = secret_without_credentials(typed);
-	mem_auto char *clean = text_clean(masked);
-
-	return str_same(clean, word);
-}
-
-static char *command_to_resume(const struct setup_options *args)
-{
-	mem_auto char *program = self_command();
-	str_auto struct str command = STR_INIT;
-
-	str_addf(&command, "%s run%s", program, args->resume ? "" : " --resume");
-	for (int i = 1; i < args->argc; i++) {
-		if (!can_print_unchanged(args->argv[i]))
-			return mem_strdup("repeat your command with --resume");
-		str_add(&command, " ");
-		str_add_quoted(&command, args->argv[i], strlen(args->argv[i]));
-	}
-	return str_take(&command);
-}
-
-/* Leaves out a command that does not fit, because nobody must paste a part of it. */
-static void add_command_to_error(const char *label, const char *command, struct err *err)
-{
-	struct err line = ERR_INIT;
-
-	err_set(&line, err->code, "  %s: %s", label, command);
-	if (strlen(err->text) + strlen("\n") + strlen(line.text) < sizeof err->text)
-		err_add(err, &line);
-}
-
-/* The error is sealed in the recording, so it gets the user's paths only afterwards. */
-static void add_next_steps_to_error(const struct session *s, const struct setup_options *args,
-				    struct err *err)
-{
-	mem_auto char *heal = command_for_recording("heal", args->db);
-	mem_auto char *resume = s->unhealed ? command_to_resume(args) : NULL;
-
-	if (s->unhealed || s->has_leftovers)
-		add_command_to_error("Next", heal, err);
-	if (resume)
-		add_command_to_error("Then", resume, err);
-}
-
-static void print_next_steps(const struct drill *d, const struct setup_options *args, int code)
-{
-	const struct session *s = &d->session;
-	bool should_resume = !args->watch && (code == ERR_INTERRUPTED || d->awaits_shards);
-	const char *verb = args->conclude ? "workbook" : "summary";
-	mem_auto char *command = NULL;
-
-	if (s->has_leftovers) {
-		mem_auto char *heal = command_for_recording("heal", args->db);
-
-		log_info("Next: %s", heal);
-		if (!should_resume)
-			return;
-	}
-	if (args->omits_advice)
-		return;
-	if (s->plan->record.require.n && code != ERR_INTERRUPTED)
-		verb = "gate";
-	command = should_resume ? command_to_resume(args) : command_for_recording(verb, args->db);
-	log_info("%s: %s", s->has_leftovers ? "Then" : "Next", command);
-}
-
 /* Gets ready what the drill needs, and asks the user. ret_key is the caller's, also on failure. */
 static int prepare_drill(struct drill *d, const struct setup_options *args, const char *work_dir,
 			 struct sign_key **ret_key, struct err *err)
@@ -370,13 +289,13 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	if (!has_run)
 		return code;
 	if (code < 0 && code != ERR_INTERRUPTED) {
-		add_next_steps_to_error(s, args, err);
+		next_steps_add_to_error(s, args, err);
 		return code;
 	}
 	print_recording(d, args, code);
 	if (code >= 0 && args->conclude)
 		code = args->conclude(s->plan, args, s->study_uuid, code);
-	print_next_steps(d, args, code);
+	next_steps_print(d, args, code);
 	return code;
 }
 

@@ -1,0 +1,16 @@
+/* next_steps: the commands that the user can paste after a run, to heal, resume or report. */
+#ifndef REJOIN_COLLECTOR_DRILL_NEXT_STEPS_H
+#define REJOIN_COLLECTOR_DRILL_NEXT_STEPS_H
+
+#include "collector/drill/setup.h"
+#include "collector/drill/state.h"
+
+/* Prints the commands after a run that has ended or was interrupted. code is the run's result. */
+void next_steps_print(const struct drill *d, const struct setup_options *args, int code);
+
+/* Adds the commands to the error that has ended a run. Call it after the recording is closed,
+ * because the recording stores the error, and must not contain the user's paths. */
+void next_steps_add_to_error(const struct session *s, const struct setup_options *args,
+			     struct err *err);
+
+#endif
