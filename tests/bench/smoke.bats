@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Runs each benchmark that needs no real node on a tiny input, so that none breaks unnoticed. No figure is judged.
+# Runs each benchmark that needs no real node on a tiny input, so that none breaks unnoticed. No time is judged.
 # It needs the group bench of .ci/deps. tests/checks.mk runs calibrate and lasting by themselves.
 
 bats_require_minimum_version 1.5.0
@@ -21,12 +21,25 @@ prints() {
 }
 
 @test "run measures polls, the store and the seal" {
-    run -0 "$BATS_TEST_DIRNAME/run" --duration 1 --rounds 1 --samples 2000 "$build"
+    run -0 "$BATS_TEST_DIRNAME/run" --no-fail --duration 1 --rounds 1 --samples 2000 "$build"
     prints "^ratio +CPU of a poll to Python's$NUMBER"
     prints "^50 at 20 ms +lateness p99, ms$NUMBER$NO_GOAL"
     prints "^store +samples a second$NUMBER$NO_GOAL"
     prints "^seal +seal to the bare hash$NUMBER"
     [ -s "$build/bench.tsv" ]
+}
+
+@test "run fails if it misses a goal" {
+    # The real store meets its goals, so a stand-in reports one result on each side of the limit.
+    rm "$build/bench/ingest"
+    cat > "$build/bench/ingest" << 'END'
+#!/bin/sh
+echo '{"samples": 1, "store": [[3, 3]], "bare": [[2, 2]], "bytes_per_sample": 24.1}'
+END
+    chmod +x "$build/bench/ingest"
+    run -1 "$BATS_TEST_DIRNAME/run" --duration 1 --rounds 1 "$build"
+    prints "^store +CPU to a bare loop's +1.50 +<= 1.5 +met"
+    prints "^store +bytes a sample, indexes included +24.1 +<= 24 +MISSED"
 }
 
 @test "probes measures the polls with each kind of probe" {
@@ -54,7 +67,7 @@ prints() {
 
 @test "report measures the reports, verify and merge" {
     "$BIN/bench/big" "$build/bench/big.sqlite" 5
-    run -0 "$BATS_TEST_DIRNAME/report" --rounds 1 --files 2 "$build"
+    run -0 "$BATS_TEST_DIRNAME/report" --no-fail --rounds 1 --files 2 "$build"
     for verb in summary workbook page; do
         prints "^$verb +seconds$NUMBER$NO_GOAL"
         prints "^$verb +pandas' seconds to ours$NUMBER"
