@@ -1,29 +1,21 @@
 /* next_step: the one thing that a reader should do next, if possible with its command. */
-#include "report/findings/problems.h"
 #include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
 #include "schema/store/resumable.h"
 #include <inttypes.h>
 
-/* Returns the id of the first trial with this outcome; 0: there is none. */
-static int64_t first_trial_with(const struct finding_writer *w, enum outcome outcome)
-{
-	vec_for (trial, &w->model->trials)
-		if (trial->outcome == outcome && !model_is_extra(trial))
-			return trial->id;
-	return 0;
-}
-
-/* Returns the id of the trial to look into; 0: there is none. */
+/* Returns the id of the worst trial if it did not recover, and otherwise 0. */
 static int64_t unrecovered_trial(const struct finding_writer *w)
 {
-	int64_t trial = first_trial_with(w, OUTCOME_NO_REELECTION);
+	const struct model_trial *worst = w->to->worst_trial;
 
 	/* In logs, such a trial only lacks its end. */
-	if (model_is_logged(w->model))
+	if (!worst || model_is_logged(w->model))
 		return 0;
-	return trial ? trial : first_trial_with(w, OUTCOME_NO_REJOIN);
+	if (worst->outcome != OUTCOME_NO_REELECTION && worst->outcome != OUTCOME_NO_REJOIN)
+		return 0;
+	return worst->id;
 }
 
 static void propose_more_trials(struct finding_writer *w)
@@ -38,7 +30,7 @@ static void propose_more_trials(struct finding_writer *w)
 
 static void propose_timeline(struct finding_writer *w)
 {
-	const struct model_trial *worst = problems_worst_trial(w->r, &w->to->verdicts);
+	const struct model_trial *worst = w->to->worst_trial;
 
 	/* No single trial is to blame for a requirement such as n>=20. */
 	if (!worst)

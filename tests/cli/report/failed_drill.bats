@@ -70,3 +70,10 @@ book = workbook(drill(options=["--failed", "1", "--aborted", "1"]))
 assert len(failures(book)) == 2 and timeline_trial(book) not in failures(book)
 END
 }
+
+@test "the next step and the timeline lead to the same trial, even if it is a warm-up" {
+    check << 'END'
+file = drill(options=["--censored", "1"], sql="UPDATE trial SET warmup = 1 WHERE outcome = 'no_rejoin';")
+assert f"find out why trial {timeline_trial(workbook(file))} did not recover" in " ".join(first_sheet(file))
+END
+}
