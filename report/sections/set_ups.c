@@ -28,6 +28,7 @@ struct layout {
 	bool has_time_outs;	/* of these, some did not recover */
 	enum stats_figure tail; /* the p95, or the worst time if a set-up has too few trials */
 	bool has_tests;		/* some pair had enough trials for a test */
+	int digits;		/* after the decimal point, for all times */
 };
 
 bool section_begins_with_set_ups(const struct report *report)
@@ -115,60 +116,6 @@ static bool is_in_labels(const struct layout *layout, size_t factor)
 	       !factor_has(&layout->grouping->not_for_people, layout->grouping->names.v[factor]);
 }
 
-static struct layout layout_of(const struct report *compared, bool is_of_answer)
-{
-	struct layout layout = {.answer = &compared->findings->answer,
-				.output = compared->output,
-				.tail = STATS_P95};
-	bool has_long_label = false;
-
-	layout.grouping = is_of_answer ? layout.answer->grouping : &compared->recording->grouping;
-	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible");
-	if (needs_row_verdicts(compared))
-		layout.verdicts = &compared->findings->verdicts;
-	if (is_of_answer)
-		layout.rows = layout.answer->rows;
-	else
-		add_rows(compared->recording, &layout);
-	vec_for (row, &layout.rows) {
-		layout.has_failures |= row->group->not_recovered.k > 0;
-		layout.has_time_outs |= row->group->n_censored > 0;
-		has_long_label |= text_width(row->label) > LONG_LABEL;
-		vec_for (time, &layout.answer->times) {
-			const struct estimate *estimate = &row->group->estimates[*time];
-			const struct compare_pair *pair = row->pairs[*time];
-
-			if (estimate->n && estimate->of[STATS_P95].needs)
-				layout.tail = STATS_MAX;
-			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
-		}
-	}
-	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
-			      (layout.has_failures || has_long_label);
-	return layout;
-}
-
-/* ---- the heads ---- */
-
-/* "against 3", if all baselines have that level. */
-static const char *difference_head(const struct layout *layout)
-{
-	const struct comparisons *of = layout->answer->of.v;
-	const char *first = compare_label(of, group_of(layout, layout->rows.v));
-
-	vec_for (row, &layout->rows)
-		if (is_baseline(layout, row) &&
-		    !str_same(first, compare_label(of, group_of(layout, row))))
-			return "against baseline";
-	return text_width(first) <= LONG_LEVEL ? textf("against %s", first) : "against baseline";
-}
-
-static struct section_column optional(struct section_column column)
-{
-	column.is_optional = true;
-	return column;
-}
-
 /* As many digits as the polls can tell: the last one has the magnitude of the measurement error. */
 static int digits_of_time(const struct layout *layout, enum metric metric)
 {
@@ -199,6 +146,61 @@ static int digits_of_table(const struct layout *layout)
 	return digits;
 }
 
+static struct layout layout_of(const struct report *compared, bool is_of_answer)
+{
+	struct layout layout = {.answer = &compared->findings->answer,
+				.output = compared->output,
+				.tail = STATS_P95};
+	bool has_long_label = false;
+
+	layout.grouping = is_of_answer ? layout.answer->grouping : &compared->recording->grouping;
+	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible");
+	if (needs_row_verdicts(compared))
+		layout.verdicts = &compared->findings->verdicts;
+	if (is_of_answer)
+		layout.rows = layout.answer->rows;
+	else
+		add_rows(compared->recording, &layout);
+	vec_for (row, &layout.rows) {
+		layout.has_failures |= row->group->not_recovered.k > 0;
+		layout.has_time_outs |= row->group->n_censored > 0;
+		has_long_label |= text_width(row->label) > LONG_LABEL;
+		vec_for (time, &layout.answer->times) {
+			const struct estimate *estimate = &row->group->estimates[*time];
+			const struct compare_pair *pair = row->pairs[*time];
+
+			if (estimate->n && estimate->of[STATS_P95].needs)
+				layout.tail = STATS_MAX;
+			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
+		}
+	}
+	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
+			      (layout.has_failures || has_long_label);
+	layout.digits = digits_of_table(&layout);
+	return layout;
+}
+
+/* ---- the heads ---- */
+
+/* "against 3", if all baselines have that level. */
+static const char *difference_head(const struct layout *layout)
+{
+	const struct comparisons *of = layout->answer->of.v;
+	const char *first = compare_label(of, group_of(layout, layout->rows.v));
+
+	vec_for (row, &layout->rows)
+		if (is_baseline(layout, row) &&
+		    !str_same(first, compare_label(of, group_of(layout, row))))
+			return "against baseline";
+	return text_width(first) <= LONG_LEVEL ? textf("against %s", first) : "against baseline";
+}
+
+static struct section_column optional(struct section_column column)
+{
+	column.is_optional = true;
+	return column;
+}
+
 /* A terminal has no room for the differences here, and gets sentences instead. */
 static void add_time_heads(const struct layout *layout, enum metric metric,
 			   struct section_column ret[N_COLUMNS_OF_TIME])
@@ -215,7 +217,7 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 	for (size_t i = 0; i < N_COLUMNS_OF_TIME; i++) {
 		ret[i] = columns[i];
 		ret[i].span = span;
-		ret[i].digits = digits_of_table(layout);
+		ret[i].digits = layout->digits;
 	}
 	/* A phone has no room for eight figures, and shows the worst time beside the dots. */
 	if (layout->output == IN_PAGE && layout->answer->times.n == ANSWER_MAX_TIMES)
@@ -444,7 +446,7 @@ static struct section_table *dots_table(const struct report *compared, const str
 	struct section_table *table =
 		SECTION_TABLE(&unused, dots_title(metric), COL_GROUP, COL(SECONDS, "worst"));
 
-	table->columns[1].digits = digits_of_table(layout);
+	table->columns[1].digits = layout->digits;
 	vec_for (row, &layout->rows) {
 		add_name(table, layout, row);
 		section_figure(table, layout->grouping,

@@ -9,8 +9,8 @@
  * none is left. */
 bool narrow_drop_column(struct section_table *table);
 
-/* Gives each time a line below its row. All times must have the same columns, and come last. A
- *table without times stays as it is.
+/* Gives each time a line below its row. All times must have the same columns, and come last.
+ * A table without times stays as it is.
  *
  *	set-ups                  trials  median [s]  worst [s]
  *	3 master-eligible, stop       3
