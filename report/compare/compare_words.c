@@ -161,9 +161,11 @@ static const char *median_of(const struct estimate *e, struct phrase_unit unit)
 {
 	double median = e->of[STATS_P50].value;
 
-	return isnan(median)
-		       ? textf("above %s %s", phrase_number(unit, e->last_s, false), unit.name)
-		       : textf("%s %s", phrase_number(unit, median, false), unit.name);
+	if (isnan(median))
+		return phrase_at_least(e->last_s);
+	if (estimate_is_lower_bound(e, STATS_P50))
+		return phrase_at_least(median);
+	return textf("%s %s", phrase_number(unit, median, false), unit.name);
 }
 
 /* "medians 0.230 s and 0.245 s", for pairs without a shift. */

@@ -131,11 +131,13 @@ static const char *samples_text(const struct comparisons *of, const median_list 
 static void add_time(median_list *list, const struct comparisons *of, size_t place,
 		     enum metric metric)
 {
-	const struct estimate_figure *median =
-		&of->grouping->groups.v[place].estimates[metric].of[STATS_P50];
+	const struct estimate *estimate = &of->grouping->groups.v[place].estimates[metric];
+	const struct estimate_figure *median = &estimate->of[STATS_P50];
 
 	if (isnan(median->value))
 		add_median(list, of, place, INFINITY, "a timeout");
+	else if (estimate_is_lower_bound(estimate, STATS_P50))
+		add_median(list, of, place, median->value, phrase_at_least(median->value));
 	else if (interval_is_vague(median->lo, median->hi))
 		add_median(list, of, place, median->value, phrase_range(median->lo, median->hi));
 	else

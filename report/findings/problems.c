@@ -55,7 +55,7 @@ static enum rank rank_of_outcome(const struct model_trial *trial)
 static const char *time_text(const struct model_value *value)
 {
 	if (value->censored > 0)
-		return textf("at least %s", phrase_time(model_least_s(value)));
+		return phrase_at_least(model_least_s(value));
 	return phrase_range((double)value->lo_us / 1e6, (double)value->hi_us / 1e6);
 }
 

@@ -42,10 +42,8 @@ struct estimate {
 	size_t n, n_censored, n_left_censored;
 	enum estimate_method method; /* Kaplan-Meier if some trial is censored */
 	struct estimate_figure of[N_STATS];
-	double last_s; /* the longest time of all, censored or not; NAN: no trial */
-	/* Half of the trials timed out, so the median is the midpoint between a time and a timeout.
-	 */
-	bool is_median_lower_bound;
+	double last_s;		     /* the longest time of all, censored or not; NAN: no trial */
+	double last_observed_s;	     /* the longest time that is not censored; NAN: none */
 	struct stats_fences fences;  /* from the quartiles in of; NAN: none */
 	size_t n_outside, n_far_out; /* observed trials beyond the inner but not the outer fence,
 					and beyond the outer one */
@@ -63,6 +61,10 @@ void estimate_series(const struct estimate_trial *trials, size_t n, struct estim
 /* Whether all that is known of the quantile is that it is longer than last_s, because the curve
  * does not fall far enough. */
 bool estimate_is_beyond(const struct estimate *estimate, enum stats_figure figure);
+
+/* Whether the quantile is the midpoint between the longest observed time and a timeout, so that the
+ * true value is larger. This happens to the p95 if 1 of 20 trials timed out. */
+bool estimate_is_lower_bound(const struct estimate *estimate, enum stats_figure figure);
 
 /* Half the width of the measurement error; NAN: not known. */
 double estimate_half_width(const struct estimate *estimate, enum stats_figure figure);

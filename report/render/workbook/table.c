@@ -181,7 +181,13 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 			continue;
 		}
 		if (cell->from == FROM_FIGURE) {
-			col = trace_figure(sheet, col, cell, style, calculated);
+			struct section_cell figure = *cell;
+
+			/* Programs expect a number in these tables. */
+			if (cell->instead == INSTEAD_MIDPOINT &&
+			    (table->is_list || table->is_hidden))
+				figure.text = NULL;
+			col = trace_figure(sheet, col, &figure, style, calculated);
 			continue;
 		}
 		if (cell->text)

@@ -295,3 +295,29 @@ END
     rejoin summary "$tmp/2.sqlite" | grep -E '≥ [0-9.]+ +≥ 179.99$'
     rejoin summary "$tmp/3.sqlite" | grep -E '[0-9] +[0-9.]+ +≥ 179.99$'
 }
+
+@test "a p95 is only a lower bound if 1 of 20 trials timed out, but programs still get a number" {
+    local n
+    for n in 20 21; do
+        python tests/cli/common/make-drill.py "$tmp/$n.sqlite" --sizes 3 --trials "$n" --censored 1 --warmup 0
+    done
+    reports "$tmp/21.sqlite"
+    check <<< 'assert float(page_rows[0][-1]) < 20, page_rows'
+    reports "$tmp/20.sqlite"
+    grep -E '[0-9] +≥ 95[.][0-9]+$' "$tmp/a.txt"
+    check << 'END'
+bound = page_rows[0][-1]
+assert bound.startswith("≥ 95."), page_rows
+assert any(bound in row for row in book["Summary"].values)
+heads = next(row for row in book["Figures"].values if row[0] == "metric")
+rejoin = next(row for row in book["Figures"].values if row[0] == "rejoin")
+assert abs(rejoin[heads.index("p95\xa0[s]")] - float(bound[2:])) < 0.011, rejoin
+END
+}
+
+@test "a lower bound is rounded down" {
+    python tests/cli/common/make-drill.py "$tmp/late.sqlite" --sizes 3 --trials 3 --censored 2 --warmup 0
+    sqlite3 "$tmp/late.sqlite" "UPDATE metric SET lo_us = 179998000 WHERE censored > 0"
+    reports "$tmp/late.sqlite"
+    check <<< 'assert page_rows[0][-2:] == ["> 179.99", "≥ 179.99"], page_rows'
+}

@@ -182,3 +182,13 @@ year() {
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
     grep -F '<title>2026-01-03: version 9.2.0</title>' "$tmp/page.html"
 }
+
+@test "over time: a median between a time and a timeout is a lower bound" {
+    drill late.sqlite --sizes 3 --trials 6 --warmup 0 --studies 3
+    sqlite3 "$BATS_FILE_TMPDIR/late.sqlite" "UPDATE study SET name = 'late';
+        UPDATE metric SET lo_us = 120e6, hi_us = NULL, censored = 1
+        WHERE metric = 'lasting' AND trial_id IN (1, 2, 3, 7, 8)"
+    rejoin summary "$BATS_FILE_TMPDIR/late.sqlite" | tee "$tmp/out"
+    grep -E '^2026-01-01 .* 6 +≥ 60[.][0-9]+ .*timed out' "$tmp/out"
+    grep -E '^2026-01-02 .* 6 +[0-9][.][0-9]+ .*timed out' "$tmp/out"
+}

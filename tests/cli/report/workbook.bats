@@ -125,8 +125,9 @@ for sheet in ("Summary", "Figures"):
         for cell in row:
             value = str(values[sheet][cell.coordinate].value)
             if value.startswith("> "):
-                at, digits = re.fullmatch(r'="> "&FIXED\(Survival!\$K\$(\d+),(\d),TRUE\)', cell.value).groups()
-                assert f"> {values['Survival'][f'K{at}'].value:.{digits}f}" == value, (cell.coordinate, value)
+                at, digits = re.fullmatch(r'="> "&FIXED\(.*Survival!\$K\$(\d+),.*,(\d),TRUE\)', cell.value).groups()
+                whole, fraction = f"{values['Survival'][f'K{at}'].value:.3f}".split(".")
+                assert f"> {whole}.{fraction[:int(digits)]}" == value, (cell.coordinate, value)
                 n += 1
 assert n > 20, n
 PY
