@@ -18,6 +18,19 @@ static int64_t unrecovered_trial(const struct finding_writer *w)
 	return worst->id;
 }
 
+static void propose_unrecovered_trial(struct finding_writer *w, int64_t trial)
+{
+	const char *step = textf("Next, find out why trial %" PRId64 " did not recover", trial);
+
+	if (w->has_next_step)
+		return;
+	writer_propose(w, FINDING_NEXT,
+		       textf("rejoin page %s --trial %" PRId64, proposal_path(w->r), trial),
+		       "%s:", step);
+	w->to->all.v[w->to->all.n - 1].workbook_text =
+		textf("%s. Start with the Failures sheet.", step);
+}
+
 static void propose_more_trials(struct finding_writer *w)
 {
 	/* A merged recording cannot be resumed. */
@@ -89,9 +102,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "Next, find out why acknowledged writes were lost. Do not rely on "
 			       "this cluster until you know.");
 	else if (trial)
-		writer_propose(w, FINDING_NEXT,
-			       textf("rejoin page %s --trial %" PRId64, path, trial),
-			       "Next, find out why trial %" PRId64 " did not recover:", trial);
+		propose_unrecovered_trial(w, trial);
 	else if (o->n_instrument_errors && w->model->studies.n == 1)
 		writer_propose(
 			w, FINDING_NEXT, proposal_resume(w->r, 0, 0),

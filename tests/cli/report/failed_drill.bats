@@ -74,6 +74,9 @@ END
 @test "the next step and the timeline lead to the same trial, even if it is a warm-up" {
     check << 'END'
 file = drill(options=["--censored", "1"], sql="UPDATE trial SET warmup = 1 WHERE outcome = 'no_rejoin';")
-assert f"find out why trial {timeline_trial(workbook(file))} did not recover" in " ".join(first_sheet(file))
+book = workbook(file)
+trial = timeline_trial(book)
+assert f"why trial {trial} did not recover. Start with the Failures sheet." in " ".join(first_sheet(file))
+assert trial in failures(book)
 END
 }
