@@ -15,13 +15,14 @@ class Table:
         self.lines.append(f"{part}\t{what}\t{value}\t{goal}\t{verdict}\n")
         print(f"{part:<12} {what:<46} {value:>10}  {goal:<8} {verdict}".rstrip(), flush=True)
 
-    def judge(self, part, what, value, goal):
-        """Adds a number as it is to be printed, with a goal such as "<= 1.5" or with None."""
+    def judge(self, part, what, value, digits, goal):
+        """Adds a number with a goal such as "<= 1.5", or with None. The goal applies before rounding."""
+        text = f"{value:.{digits}f}"
         if goal is None:
-            self.add(part, what, value)
+            self.add(part, what, text)
             return
         sign, limit = goal.split()
-        self.add(part, what, value, goal, COMPARISONS[sign](float(value), float(limit)))
+        self.add(part, what, text, goal, COMPARISONS[sign](value, float(limit)))
 
     def save(self, path):
         with open(path, "w", encoding="utf-8") as out:

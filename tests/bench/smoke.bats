@@ -34,12 +34,12 @@ prints() {
     rm "$build/bench/ingest"
     cat > "$build/bench/ingest" << 'END'
 #!/bin/sh
-echo '{"samples": 1, "store": [[3, 3]], "bare": [[2, 2]], "bytes_per_sample": 24.1}'
+echo '{"samples": 1, "store": [[3, 3]], "bare": [[2, 2]], "bytes_per_sample": 24.01}'
 END
     chmod +x "$build/bench/ingest"
     run -1 "$BATS_TEST_DIRNAME/run" --duration 1 --rounds 1 "$build"
     prints "^store +CPU to a bare loop's +1.50 +<= 1.5 +met"
-    prints "^store +bytes a sample, indexes included +24.1 +<= 24 +MISSED"
+    prints "^store +bytes a sample, indexes included +24.0 +<= 24 +MISSED"
 }
 
 @test "probes measures the polls with each kind of probe" {

@@ -125,7 +125,8 @@ for sheet in ("Summary", "Figures"):
         for cell in row:
             value = str(values[sheet][cell.coordinate].value)
             if value.startswith("> "):
-                at, digits = re.fullmatch(r'="> "&FIXED\(.*Survival!\$K\$(\d+),.*,(\d),TRUE\)', cell.value).groups()
+                formula = r'="> "&FIXED\(ROUNDDOWN\(ROUND\(Survival!\$K\$(\d+),3\),(\d)\),\2,TRUE\)'
+                at, digits = re.fullmatch(formula, cell.value).groups()
                 whole, fraction = f"{values['Survival'][f'K{at}'].value:.3f}".split(".")
                 assert f"> {whole}.{fraction[:int(digits)]}" == value, (cell.coordinate, value)
                 n += 1
