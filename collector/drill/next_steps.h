@@ -9,7 +9,7 @@
 void next_steps_print(const struct drill *d, const struct setup_options *args, int code);
 
 /* Adds the commands to the error that has ended a run. Call it after the recording is closed,
- * because the recording stores the error, and must not contain the user's paths. */
+ * so that the commands do not become part of the sealed error. */
 void next_steps_add_to_error(const struct session *s, const struct setup_options *args,
 			     struct err *err);
 
