@@ -105,7 +105,7 @@ $(addprefix $(I)/,$(INPUTS)): FORCE
 cli = $(foreach kind,plain thorough sanitized slow,$(addprefix $(P)/$(kind)/cli/,$(1)))
 unit = $(foreach kind,plain sanitized,$(P)/$(kind)/unit/$(1))
 $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
-$(call cli,evidence/released.bats): CHANGELOG.md
+$(call cli,evidence/released.bats): CHANGELOG.md schema/types/version.h
 $(call cli,project/first_command.bats): README.md
 $(call cli,program/man.bats): docs/reference.md
 $(call cli,project/recipe.bats): docs/tune.md docs/drill.md

@@ -90,6 +90,22 @@ read_all() {
     read_all "$released/1.7.0.sqlite" 0.043755 1.6.0
 }
 
+@test "what 1.7.1 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.7.1
+    read_all "$released/1.7.1.sqlite" 0.055595 1.7.0
+}
+
+@test "each rule since 1.7.1 has an older recording that it would change, and that still verifies" {
+    local rule packed
+    while read -r rule; do
+        for packed in "$released/rules/$rule".*xz; do
+            xz -dc "$packed" > a.sqlite
+            says 'a.sqlite: holds' rejoin verify a.sqlite
+        done
+    done < <(awk '$1 ~ /^SINCE_/ && $3 + 0 >= 10701 { print tolower(substr($1, 7)) }' "$released/../../schema/types/version.h")
+    [ -n "$packed" ]
+}
+
 # earlier_versions: those that are kept in tests/released, and all that the changelog has below this one
 earlier_versions() {
     {
