@@ -31,6 +31,20 @@ void retry_note_result(struct retry *retry, const struct driver_event *event)
 	end_attempt(retry, !event->error);
 	if (retry->n_attempts > 1 && may_have_acted)
 		retry->has_repeat_acted = true;
+	if (!retry->reached_us)
+		retry->reached_us = event->reached_us;
+}
+
+int64_t retry_reached_us(const struct retry *retry, const struct driver *driver)
+{
+	if (retry->reached_us || !retry->is_under_way)
+		return retry->reached_us;
+	return driver_reached_us(driver, retry->node, retry->action);
+}
+
+void retry_forget_attempts(struct retry *retry)
+{
+	retry->reached_us = 0;
 }
 
 bool retry_was_repeated(const struct retry *retry)

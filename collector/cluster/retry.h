@@ -20,13 +20,19 @@ struct retry {
 	bool has_worked;       /* in any attempt, as far as the driver or the master knows */
 	bool has_repeat_acted; /* or may have; see retry_was_repeated */
 	bool was_back;
-	int64_t due_us; /* of the next attempt */
+	int64_t reached_us; /* of the attempts that are over; see retry_reached_us */
+	int64_t due_us;	    /* of the next attempt */
 };
 
 /* Makes an attempt. An include asks the driver's nodes through http, and runs the loop until they
  * have responded. Any other action is only begun: pass its DRIVER_ACTED to retry_note_result. */
 int retry_attempt(struct retry *retry, struct driver *driver, struct http *http, struct err *err);
 void retry_note_result(struct retry *retry, const struct driver_event *event);
+/* Returns when the driver's first attempt got through to the node; 0: none has. A start that is
+ * still running counts, although it may yet turn out to be refused. */
+int64_t retry_reached_us(const struct retry *retry, const struct driver *driver);
+/* The node is in its cluster. If it goes again, only later attempts count as having reached it. */
+void retry_forget_attempts(struct retry *retry);
 /* True if a later attempt of the driver may be why the node is back. */
 bool retry_was_repeated(const struct retry *retry);
 

@@ -1,4 +1,5 @@
 #include "collector/drill/way_out.h"
+#include "collector/trial/checks/overdue.h"
 #include "collector/trial/shutdown.h"
 #include "schema/store/resumable.h"
 #include <string.h>
@@ -75,7 +76,7 @@ static bool advise_on_failed_start(const struct trial *t, struct str *text)
 		    track_answers(trial_track(t), step->node))
 			continue;
 		/* heal would repeat the recorded command, which may be the mistake. */
-		if (!node->told_to_start_us) {
+		if (!overdue_was_node_reached(t, step->node)) {
 			str_addf(text,
 				 "%s is down, so fix the problem or start the node yourself, and "
 				 "run 'rejoin heal'",

@@ -1,6 +1,7 @@
 #include "collector/trial/probing.h"
 #include "collector/cluster/user_env.h"
 #include "collector/probe/probes.h"
+#include "collector/trial/result.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "schema/derive/probe_times.h"
@@ -215,13 +216,13 @@ bool probing_await_ready(struct trial *t)
 		trial_wait(t, probing_required_pass, t->gate_deadline_us);
 
 	if (t->interrupted) {
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 		return false;
 	}
 	failing = find_failing_required(t);
 	if (failing) {
 		add_failure(&what, failing, intervals_last(&failing->intervals));
-		trial_fail(t, OUTCOME_GATE_FAILED, "before the fault, %s", what.s);
+		result_give_up(t, OUTCOME_GATE_FAILED, "before the fault, %s", what.s);
 		/* Otherwise, one new cluster after another would be started in vain. */
 		t->ends_run = trial_owns_nodes(t);
 		return false;
@@ -453,9 +454,9 @@ void probing_end(struct trial *t)
 		judge_required_probes(t);
 	/* The trial has not shown all that it was to show, so --resume must run it again. */
 	else if (t->interrupted)
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	/* Shards may still be recovering, which is no failure by itself. */
-	else if (!trial_has_failed(t) && any_is_required(t))
+	else if (!trial_has_gone_wrong(t) && any_is_required(t))
 		str_add(&t->probing.failed,
 			"the cluster was not healthy, so the probes did not run to completion");
 }

@@ -1,5 +1,6 @@
 #include "collector/trial/runbook.h"
 #include "collector/cluster/node_hook.h"
+#include "collector/trial/result.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 
@@ -45,7 +46,7 @@ static void fail_trial(struct trial *t, const char *error)
 	else if (r->action == ACTION_BEFORE_STOP)
 		t->is_refused = true;
 	/* The cluster is not to blame, and --resume repeats a trial with either outcome. */
-	trial_fail(t, t->has_fault ? OUTCOME_INSTRUMENT_ERROR : OUTCOME_ABORTED, "%s", reason);
+	result_give_up(t, t->has_fault ? OUTCOME_INSTRUMENT_ERROR : OUTCOME_ABORTED, "%s", reason);
 	t->ends_run = true;
 	if (r->action == ACTION_AFTER_REJOIN) {
 		r->is_left_to_heal = r->has_undo_failed[r->node] = true;

@@ -1,4 +1,5 @@
 #include "collector/trial/zone_target.h"
+#include "collector/trial/result.h"
 #include "collector/zones/layout_ask.h"
 #include "collector/zones/zone_loss.h"
 #include "lib/clock.h"
@@ -98,9 +99,9 @@ bool zone_target_choose(struct trial *t, int master)
 	if (err.code == ERR_INTERRUPTED) {
 		/* The signal has ended a request. This wait takes note of it. */
 		trial_wait(t, NULL, clock_us() + US_PER_MS);
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	} else if (!is_taken) {
-		trial_fail(t, OUTCOME_GATE_FAILED, "%s", why.s);
+		result_give_up(t, OUTCOME_GATE_FAILED, "%s", why.s);
 		t->ends_run = true;
 	}
 	return is_taken;

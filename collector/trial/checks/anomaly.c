@@ -2,6 +2,7 @@
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/parse/value.h"
 #include "collector/trial/loss.h"
+#include "collector/trial/result.h"
 #include "collector/trial/shutdown.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -309,8 +310,12 @@ static void set_anomaly(struct trial *t, enum anomaly_kind kind, const char *wha
 static void end_trial(struct trial *t, enum anomaly_kind kind, const char *what)
 {
 	set_anomaly(t, kind, what);
-	trial_fail(t, kind == ANOMALY_DOWNTIME ? outcome_at_max_downtime(t) : OUTCOME_DISTURBED,
-		   "%s", what);
+	/* The incident fails the drill even if the trial was given up, and is repeated. */
+	if (!trial_has_gone_wrong(t))
+		result_note_failure(t,
+				    kind == ANOMALY_DOWNTIME ? outcome_at_max_downtime(t)
+							     : OUTCOME_DISTURBED,
+				    "%s", what);
 	log_status("%s", "");
 	log_info("aborting the trial: %s", what);
 }
@@ -354,7 +359,8 @@ bool anomaly_between_trials(struct trial *t)
 	condition_add_unwatched(left, &t->before, ROSTER_MISSING, &what);
 	if (!what.n)
 		return false;
-	trial_fail(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s", what.s);
+	result_give_up(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s",
+		       what.s);
 	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->reason);
 	return true;
 }

@@ -2,26 +2,14 @@
 #include "collector/cluster/locate.h"
 #include "collector/trial/checks/reach.h"
 #include "collector/trial/checks/unreachable.h"
+#include "collector/trial/result.h"
 #include "collector/trial/shutdown.h"
 #include "collector/trial/steps.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
 #include <signal.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-
-/* Blames the plan instead of the cluster. No further trial would do better. */
-__attribute__((format(printf, 2, 3))) static void fail_run(struct trial *t, const char *reason, ...)
-{
-	va_list ap;
-
-	t->ends_run = true;
-	t->outcome = OUTCOME_INSTRUMENT_ERROR;
-	va_start(ap, reason);
-	vsnprintf(t->reason, sizeof t->reason, reason, ap);
-	va_end(ap);
-}
 
 /* ---- the cluster has not recovered ----------------------------------------------------------- */
 
@@ -43,16 +31,18 @@ void failure_no_reelection(struct trial *t)
 	const char *why;
 
 	if (unfinished >= 0) {
-		trial_fail(t, OUTCOME_NO_REELECTION,
-			   "%s closed its HTTP port, but did not leave the cluster in time",
-			   trial_node(t, unfinished)->name);
+		result_note_failure(
+			t, OUTCOME_NO_REELECTION,
+			"%s closed its HTTP port, but did not leave the cluster in time",
+			trial_node(t, unfinished)->name);
 		return;
 	}
 	/* Survivors without a master also go on listing a process that has ended. */
 	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
 	    !steps_victims_gone(t)) {
-		trial_fail(t, OUTCOME_NO_REELECTION, "%s did not exit within limits.reelection",
-			   trial_node(t, untouched)->name);
+		result_note_failure(t, OUTCOME_NO_REELECTION,
+				    "%s did not exit within limits.reelection",
+				    trial_node(t, untouched)->name);
 		return;
 	}
 	/* A node whose disk hangs still responds, so the master need not remove it. */
@@ -76,7 +66,7 @@ void failure_no_reelection(struct trial *t)
 		why = "the remaining nodes kept listing a node that is gone";
 	else
 		return;
-	trial_fail(t, OUTCOME_NO_REELECTION, "%s", why);
+	result_note_failure(t, OUTCOME_NO_REELECTION, "%s", why);
 }
 
 /* Steps are only closed once all victims are back, so they do not tell which one is missing. */
@@ -130,37 +120,32 @@ void failure_no_rejoin(struct trial *t, int ended_again)
 	}
 	add_cause_of_absence(t, node, &cause);
 	/* What keeps the node away may also have kept the others from electing a master. */
-	if (t->outcome == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
+	if (t->failed_as == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
 		trial_add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
-	trial_fail(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name, what,
-		   cause.n ? ": " : "", cause.n ? cause.s : "");
+	if (!trial_has_gone_wrong(t))
+		result_note_failure(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name,
+				    what, cause.n ? ": " : "", cause.n ? cause.s : "");
 }
 
 void failure_if_overdue(struct trial *t)
 {
-	bool would_be_repeated =
-		t->outcome == OUTCOME_ABORTED || t->outcome == OUTCOME_INSTRUMENT_ERROR;
-	mem_auto char *earlier = mem_strdup(t->reason);
 	str_auto struct str cause = STR_INIT;
 	int node = t->overdue.node;
 
 	/* With a diagnosis, failure_no_rejoin has named the node. */
-	if (node >= 0 && t->outcome == OUTCOME_NO_REELECTION && !t->diagnosis)
+	if (node >= 0 && t->failed_as == OUTCOME_NO_REELECTION && !t->diagnosis)
 		trial_add_to_reason(t, "; %s did not come back within limits.rejoin",
 				    trial_node(t, node)->name);
-	if (node < 0 || (trial_has_failed(t) && !would_be_repeated))
+	if (node < 0 || t->failed_as)
 		return;
 	if (is_victim_missing(t, node))
 		add_cause_of_absence(t, node, &cause);
-	t->outcome = OUTCOME_NO_REJOIN;
-	snprintf(t->reason, sizeof t->reason, "%s did not come back within limits.rejoin",
-		 trial_node(t, node)->name);
-	/* Without a log, the driver only has the command's output, which the earlier reason quotes.
+	/* Without a log, the driver only has the command's output, which the reason quotes already.
 	 */
-	if (cause.n && (t->diagnosis || t->session->driver->ops->read_log))
-		trial_add_to_reason(t, ": %s", cause.s);
-	if (earlier[0])
-		trial_add_to_reason(t, "; %s", earlier);
+	if (!t->diagnosis && !t->session->driver->ops->read_log)
+		str_clear(&cause);
+	result_note_failure(t, OUTCOME_NO_REJOIN, "%s did not come back within limits.rejoin%s%s",
+			    trial_node(t, node)->name, cause.n ? ": " : "", cause.n ? cause.s : "");
 }
 
 /* ---- the cluster is not as it was ------------------------------------------------------------ */
@@ -192,7 +177,7 @@ static void add_node_changes(struct trial *t, int node, struct str *text)
 		return;
 	/* After ^C, nobody has waited for a node that times out, so it may only be slow. */
 	if (t->interrupted && trial_times_out(t, node))
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	else
 		str_addf(text, "%s%s does not respond%s", text->n ? "; " : "", name,
 			 trial_times_out(t, node) ? " within poll.timeout" : "");
@@ -214,10 +199,11 @@ static void add_lost_shards(struct trial *t)
 	/* After ^C, nobody has waited for the shards, so they may still come. After ^Z, the next
 	 * trial would take their loss for granted. */
 	if (t->interrupted) {
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 		trial_add_to_reason(t, "; %s, %s",
-				    t->outcome == OUTCOME_ABORTED ? "at that time"
-								  : "when it was interrupted",
+				    t->given_up_as == OUTCOME_ABORTED && !t->failed_as
+					    ? "at that time"
+					    : "when it was interrupted",
 				    lost.s);
 		t->is_interrupted_without_copies = true;
 		return;
@@ -272,23 +258,21 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 	}
 	if (!t->left_worse.n)
 		return;
-	if (trial_has_failed(t))
+	if (trial_has_gone_wrong(t))
 		trial_add_to_reason(t, "; after the trial, %s", t->left_worse.s);
 	else
-		trial_fail(t, OUTCOME_DISTURBED, "after the trial, %s", t->left_worse.s);
+		result_note_failure(t, OUTCOME_DISTURBED, "after the trial, %s", t->left_worse.s);
 }
 
 void failure_unless_recovered(struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
-		if (is_left_to_heal(t, i))
-			trial_fail(t, OUTCOME_NO_REJOIN,
-				   "rejoin did not see %s return to the cluster",
-				   trial_node(t, i)->name);
+		if (is_left_to_heal(t, i) && !trial_has_gone_wrong(t))
+			result_note_failure(t, OUTCOME_NO_REJOIN,
+					    "rejoin did not see %s return to the cluster",
+					    trial_node(t, i)->name);
 	if (!t->has_fault)
-		trial_fail(t, OUTCOME_ABORTED, "the trial could not be saved");
-	if (!trial_has_failed(t))
-		t->outcome = OUTCOME_RECOVERED;
+		result_give_up(t, OUTCOME_ABORTED, "the trial could not be saved");
 }
 
 /* ---- the fault has missed -------------------------------------------------------------------- */
@@ -313,11 +297,11 @@ void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
 		return;
 	t->misfire = MISFIRE_ANOTHER;
 	t->fault_may_come = true; /* what was stopped must be seen to stay */
-	fail_run(t, "the %s command for %s %s: %s still responds at %s",
-		 fault_action_name(t, victim), node->name,
-		 is_end_seen ? "stopped something else"
-			     : "has not taken effect, or affected another process",
-		 node->name, node->http_url);
+	result_blame_plan(t, "the %s command for %s %s: %s still responds at %s",
+			  fault_action_name(t, victim), node->name,
+			  is_end_seen ? "stopped something else"
+				      : "has not taken effect, or affected another process",
+			  node->name, node->http_url);
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
 			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);
@@ -331,10 +315,11 @@ void failure_not_silenced(struct trial *t, int victim)
 		return;
 	t->misfire = MISFIRE_NOTHING;
 	t->fault_may_come = true;
-	fail_run(t,
-		 "the %s command for %s had no effect: the cluster still accepted an update from "
-		 "that node",
-		 fault_action_name(t, victim), trial_node(t, victim)->name);
+	result_blame_plan(
+		t,
+		"the %s command for %s had no effect: the cluster still accepted an update from "
+		"that node",
+		fault_action_name(t, victim), trial_node(t, victim)->name);
 }
 
 void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
@@ -344,10 +329,11 @@ void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
 	if (t->misfire)
 		return;
 	t->misfire = MISFIRE_BALANCER;
-	fail_run(t,
-		 "%s is a load balancer address, because %s responds there while %s is stopped; "
-		 "use %s's own address instead",
-		 node->http_url, who_answers, node->name, node->name);
+	result_blame_plan(
+		t,
+		"%s is a load balancer address, because %s responds there while %s is stopped; "
+		"use %s's own address instead",
+		node->http_url, who_answers, node->name, node->name);
 }
 
 void failure_if_victim_untouched(struct trial *t)
@@ -356,8 +342,8 @@ void failure_if_victim_untouched(struct trial *t)
 	int node = find_untouched_victim(t);
 
 	if (node >= 0)
-		fail_run(t, "the %s command did not stop %s, which still responds at %s", action,
-			 trial_node(t, node)->name, trial_node(t, node)->http_url);
+		result_blame_plan(t, "the %s command did not stop %s, which still responds at %s",
+				  action, trial_node(t, node)->name, trial_node(t, node)->http_url);
 }
 
 /* ---- remarks --------------------------------------------------------------------------------- */
@@ -394,7 +380,7 @@ void failure_not_whole(struct trial *t, const char *why)
 	/* A control trial takes no readings before and after, so the polls must judge it. */
 	if (t->arm->fault == FAULT_NOOP && !t->interrupted &&
 	    !track_is_whole(trial_track(t), 0, HEALTH_YELLOW, NULL, 0))
-		trial_fail(t, OUTCOME_DISTURBED, "no fault was injected, but %s", why);
+		result_note_failure(t, OUTCOME_DISTURBED, "no fault was injected, but %s", why);
 
 	if (t->silent_node >= 0 && !t->interrupted)
 		t->ends_run = true; /* no later trial could pass the gate */

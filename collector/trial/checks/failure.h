@@ -1,9 +1,5 @@
 /* failure: words the reason of a trial that went wrong after its fault. trial.c and proof.c decide
- * when to call these.
- *
- * The first failure counts (trial_fail), with two exceptions. A fault that missed its victim
- * explains whatever else has failed, so it replaces the reason and ends the run. And a node
- * that is overdue replaces an outcome that --resume would erase. */
+ * when to call these, and result.h decides which reason counts. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
 
@@ -21,7 +17,7 @@ void failure_if_overdue(struct trial *trial); /* about trial->overdue.node */
  * not allow that, sets trial->left_worse and fails the trial. is_overdue: the cluster was not
  * whole within limits.gate. */
 void failure_if_left_worse(struct trial *trial, bool is_overdue);
-/* Call this when the phases are over. It is the only way to OUTCOME_RECOVERED: nothing has failed,
+/* Call this when the phases are over. A trial has only recovered if
  * a fault was done, and each of its nodes was seen back in a cluster with a master. */
 void failure_unless_recovered(struct trial *trial);
 

@@ -4,6 +4,7 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/trial/checks/guard.h"
 #include "collector/trial/probing.h"
+#include "collector/trial/result.h"
 #include "collector/trial/runbook.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -22,12 +23,12 @@ static void fail_if_interrupted(struct trial *t)
 {
 	trial_note_signal(t);
 	if (t->interrupted)
-		trial_fail(t, OUTCOME_ABORTED, "interrupted");
+		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 }
 
 void ok_to_stop_refuse(struct trial *t, const char *why)
 {
-	trial_fail(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
+	result_give_up(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
 	t->is_refused = t->ends_run = true;
 }
 
@@ -36,7 +37,7 @@ void ok_to_stop_give_up(struct trial *t, const char *why)
 	if (t->obstacle.had_deleted_pod)
 		ok_to_stop_refuse(t, why);
 	else
-		trial_fail(t, OUTCOME_GATE_FAILED, "%s", why);
+		result_give_up(t, OUTCOME_GATE_FAILED, "%s", why);
 }
 
 static void give_up_at_obstacle(struct trial *t)
@@ -45,7 +46,7 @@ static void give_up_at_obstacle(struct trial *t)
 		ok_to_stop_refuse(t, t->obstacle.text.s);
 		return;
 	}
-	trial_fail(t, OUTCOME_GATE_FAILED, "%s", t->obstacle.leaving_node.s);
+	result_give_up(t, OUTCOME_GATE_FAILED, "%s", t->obstacle.leaving_node.s);
 	anomaly_at_gate(t);
 }
 

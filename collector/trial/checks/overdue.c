@@ -22,14 +22,22 @@ static bool is_missing(const struct trial *t, const struct trial_step *step)
 
 static int64_t told_us(const struct trial *t, const struct trial_step *start)
 {
-	return trial_node(t, start->node)->told_to_start_us;
+	return retry_reached_us(&start->retry, t->session->driver);
+}
+
+bool overdue_was_node_reached(const struct trial *t, int node)
+{
+	vec_for (step, &t->steps)
+		if (step->node == node && step->action == ACTION_START && told_us(t, step))
+			return true;
+	return false;
 }
 
 int64_t overdue_deadline_us(const struct trial *t)
 {
 	int64_t from_us = 0;
 
-	if (t->outcome == OUTCOME_NO_REJOIN)
+	if (t->failed_as == OUTCOME_NO_REJOIN)
 		return 0;
 	/* After an anomaly, the drill has failed already, and the victims may not be to blame. */
 	if (t->anomaly.kind || trial_missed_victims(t))
@@ -73,7 +81,7 @@ static void store_first_failure(struct trial *t, const char *what)
 
 void overdue_store_failed_election(struct trial *t)
 {
-	if (t->outcome == OUTCOME_NO_REELECTION)
+	if (t->failed_as == OUTCOME_NO_REELECTION)
 		store_first_failure(t, t->reason);
 }
 
@@ -98,11 +106,13 @@ void overdue_remove_failure(struct trial *t)
  */
 static void forget_starts_of_members(struct trial *t)
 {
-	vec_for (step, &t->steps) {
+	struct trial_step *step;
+
+	vec_each (step, &t->steps) {
 		if (step->action != ACTION_START || is_missing(t, step))
 			continue;
 		if (!step->retry.is_under_way)
-			t->session->driver->nodes.v[step->node].told_to_start_us = 0;
+			retry_forget_attempts(&step->retry);
 		else if (!track_is_listed_anew(trial_track(t), step->node))
 			t->overdue.present_us = clock_us();
 	}
@@ -114,12 +124,12 @@ void overdue_tick(struct trial *t)
 	int64_t deadline_us;
 
 	if (t->overdue.node >= 0) {
-		if (trial_node(t, t->overdue.node)->told_to_start_us)
+		if (overdue_was_node_reached(t, t->overdue.node))
 			return;
 		/* The start that was running has been refused after all. */
 		t->overdue.node = -1;
 		t->overdue.is_printed = false;
-		if (t->outcome != OUTCOME_NO_REELECTION)
+		if (t->failed_as != OUTCOME_NO_REELECTION)
 			overdue_remove_failure(t);
 	}
 	forget_starts_of_members(t);
@@ -144,6 +154,6 @@ static bool last_start_tick(void *arg)
 
 void overdue_await_last_start(struct trial *t)
 {
-	if (t->overdue.node >= 0 && t->outcome != OUTCOME_NO_REJOIN)
+	if (t->overdue.node >= 0 && t->failed_as != OUTCOME_NO_REJOIN)
 		trial_wait(t, last_start_tick, clock_us() + t->session->plan->command.timeout_us);
 }

@@ -8,6 +8,8 @@
 
 #include "collector/trial/state.h"
 
+/* True if a start has got through to this node. */
+bool overdue_was_node_reached(const struct trial *trial, int node);
 /* Returns when limits.rejoin expires, or 0 if the trial is not waiting for a started node. */
 int64_t overdue_deadline_us(const struct trial *trial);
 /* Sets trial->overdue.node, and tells the user. Call it after every event, once all undos have

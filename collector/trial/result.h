@@ -1,0 +1,29 @@
+/* result: keeps two questions apart, and chooses a trial's outcome from their answers.
+ *
+ *   Was the cluster seen to fail?     result_note_failure
+ *   Could rejoin finish the trial?    result_give_up
+ *
+ * --resume repeats a trial that rejoin gave up. So a failure decides the outcome, whichever came
+ * first. Only a fault that has missed its victim takes a failure back, because it explains that. */
+#ifndef REJOIN_COLLECTOR_TRIAL_RESULT_H
+#define REJOIN_COLLECTOR_TRIAL_RESULT_H
+
+#include "collector/trial/state.h"
+
+/* outcome is no_reelection, no_rejoin or disturbed. The first failure counts. Its reason goes
+ * before the one for giving up. */
+void result_note_failure(struct trial *trial, enum outcome outcome, const char *reason, ...)
+	__attribute__((format(printf, 3, 4)));
+/* outcome is aborted, gate_failed or instrument_error. Does nothing if anything has gone wrong
+ * before. */
+void result_give_up(struct trial *trial, enum outcome outcome, const char *reason, ...)
+	__attribute__((format(printf, 3, 4)));
+/* The fault has missed its victim. Replaces both answers, and ends the run, because no further
+ * trial would do better. */
+void result_blame_plan(struct trial *trial, const char *reason, ...)
+	__attribute__((format(printf, 2, 3)));
+
+/* Sets trial->outcome, which nothing else does. Call it when the trial ends. */
+void result_choose_outcome(struct trial *trial);
+
+#endif
