@@ -143,6 +143,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->has_default_limits = true;
 	else if (str_same(key, "limited_logins"))
 		s->limits_logins = true;
+	else if (str_same(key, "unlimited_logins"))
+		s->limits_logins = false;
 	else if (str_same(key, "probing"))
 		s->probing_us = us_of(value);
 	else if (str_same(key, "broken_probe"))
@@ -201,10 +203,18 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		fail("a cluster has no property", key);
 }
 
+static void set_properties(char *line)
+{
+	for (char *word; (word = take_word(&line));) {
+		const char *key = strsep(&word, "=");
+
+		set_property(&sim->scenario, key, word ? word : "");
+	}
+}
+
 static void begin_case(char *line)
 {
 	struct scenario *s = &sim->scenario;
-	char *word;
 
 	end_case();
 	main_empty_folder(".");
@@ -220,11 +230,7 @@ static void begin_case(char *line)
 			       .own_notice_us = 5 * US_PER_S,
 			       .fault = "stop",
 			       .target = "master"};
-	while ((word = take_word(&line))) {
-		const char *key = strsep(&word, "=");
-
-		set_property(s, key, word ? word : "");
-	}
+	set_properties(line);
 	if (!s->n_eligible)
 		s->n_eligible = s->n_nodes;
 	s->restarts_by_itself |= s->platform == PLATFORM_KUBERNETES;
@@ -471,9 +477,9 @@ static void run_report(char *line)
 }
 
 /* Reports wrap their lines, so any run of spaces and line breaks counts as one space. */
-static bool output_has(const char *text)
+static char *unwrapped_output(void)
 {
-	str_auto struct str output = STR_INIT;
+	struct str output = STR_INIT;
 
 	str_add(&output, " ");
 	for (const char *at = sim->output; *at; at++) {
@@ -482,7 +488,24 @@ static bool output_has(const char *text)
 		else if (!str_ends(output.s, " "))
 			str_add(&output, " ");
 	}
-	return strstr(output.s, text) != NULL;
+	return str_take(&output);
+}
+
+static bool output_has(const char *text)
+{
+	mem_auto char *output = unwrapped_output();
+
+	return strstr(output, text) != NULL;
+}
+
+static void quote_output(char *line)
+{
+	mem_auto char *output = unwrapped_output();
+	const char *begin = line ? strstr(output, line) : NULL;
+	const char *end = begin ? strstr(begin, ". ") : NULL;
+
+	if (end)
+		printf("  > %.*s.\n", (int)(end - begin), begin);
 }
 
 /* These end the script, so that UPDATE=1 cannot approve their failure. */
@@ -516,7 +539,7 @@ static const struct {
 	{"run", run_drill},	  {"watch", run_watch},	     {"heal", run_heal},
 	{"check", run_check},	  {"store", break_store},    {"clock", set_clock},
 	{"select", print_rows},	  {"report", run_report},    {"has", demand_text},
-	{"lacks", forbid_text},
+	{"lacks", forbid_text},	  {"quote", quote_output},   {"change", set_properties},
 };
 
 static void run_command(char *line)
