@@ -23,6 +23,14 @@ static void a_command_that_was_refused_is_over(void **state)
 	(void)state;
 	assert_false(may_go_on(1, "Warning: Permanently added 'es1' to the list of known hosts.\r\n"
 				  "sudo: a password is required\n"));
+	assert_false(may_go_on(1, "sudo-rs: interactive authentication is required\n"));
+	assert_false(may_go_on(1, "sudo: interactive authentication is required\n"));
+	assert_false(may_go_on(1, "sudo: I'm sorry drill. I'm afraid I can't do that\n"));
+	assert_false(may_go_on(1, "sudo-rs: Sorry, user drill may not run sudo on es1.\n"));
+	assert_false(may_go_on(1,
+			       "Failed to stop es.service: Access denied as the requested "
+			       "operation requires interactive authentication.\n"
+			       "See system logs and 'systemctl status es.service' for details.\n"));
 	assert_false(may_go_on(5, "Failed to stop es.service: Unit es.service not loaded.\n"));
 	assert_false(may_go_on(1, "Error from server (NotFound): pods \"es-0\" not found\n"));
 }
