@@ -104,6 +104,8 @@ static void print_result(const struct verdict_summary *summary)
 	out_print("%s\n", summary->details);
 	out_styled_line(summary->has_other_drills ? LOG_BOLD : style_of(summary->verdict),
 			summary->sentence);
+	if (summary->cut_short)
+		out_line("%s", summary->cut_short);
 	if (!out_flush())
 		log_warn("cannot write to standard output");
 }
@@ -117,6 +119,8 @@ static void log_result(const struct verdict_summary *summary)
 		line += n + (line[n] == '\n');
 	}
 	log_info("%s", summary->sentence);
+	if (summary->cut_short)
+		log_info("%s", summary->cut_short);
 }
 
 static bool result_goes_to_stdout(const struct plan *plan, const struct setup_options *recording)

@@ -587,6 +587,15 @@ class Verdict(NamedTuple):
     not_judged: List[str]
 
 
+def numbers_of(version: str) -> Tuple[int, ...]:
+    return tuple(map(int, re.findall("[0-9]{1,9}", version)[:3]))
+
+
+def takes_majority(loss: Row) -> bool:
+    voters = set(json.loads(loss["voters_before"]))
+    return 2 * len(voters & set(json.loads(loss["taken"]))) > len(voters)
+
+
 class Trial:
     def __init__(self, rows: Sections, record: Sections) -> None:
         row = rows["trial"][0]
@@ -599,9 +608,8 @@ class Trial:
         self.is_quorum_cut_off = self.has_kept_master = False
         if record["arm"][self.arm - 1]["fault"] == "partition" and rows["loss"] and row["old_master_node_id"]:
             loss, master = rows["loss"][0], record["node"][row["old_master_node_id"] - 1]["name"]
-            voters = set(json.loads(loss["voters_before"]))
-            self.is_quorum_cut_off = (2 * len(voters & set(json.loads(loss["taken"]))) > len(voters)
-                                      and loss["survived"] != 0 and loss["other_master"] in (None, master))
+            self.is_quorum_cut_off = (takes_majority(loss) and loss["survived"] != 0
+                                      and loss["other_master"] in (None, master))
             self.has_kept_master = loss["cut_off_master"] == master
 
     def has_ended(self) -> bool:
@@ -770,6 +778,38 @@ def has_master_stayed(trials: List[Trial]) -> bool:
                                   for trial in seen if not trial.is_noop and not trial.is_quorum_cut_off)
 
 
+def masterless_us(trial: Trial, record: Sections, victims: Set[int]) -> float:
+    """Returns for how long every master-eligible survivor was surely without a master."""
+    of_nodes = []
+    for place, node in enumerate(record["node"], 1):
+        if node["cluster_id"] != trial.rows["trial"][0]["cluster_id"] or not node["master_eligible"] or place in victims:
+            continue
+        changes = [row for row in trial.rows["master_change"] if row["node_id"] == place and row["hi_us"] > trial.fault_us]
+        gaps = [found["lo_us"] - lost["hi_us"] for lost, found in zip(changes, changes[1:]) if lost["new_master"] is None]
+        gaps += [row["lo_us"] for row in trial.rows["metric"]
+                 if row["metric"] == "masterless" and row["observer"] == node["name"]]
+        of_nodes.append(max(gaps, default=0))
+    return float(min(of_nodes, default=0))
+
+
+def cut_short_outage_us(trial: Trial, record: Sections, metric: str) -> float:
+    """Returns how long the outage of an unfinished trial surely was, or 0 if the objective does not apply to it."""
+    version = record["session"][trial.rows["trial"][0]["session_id"] - 1]["tool_version"]
+    faults = [step for step in trial.rows["step"] if step["undoes_step_id"] is None and step["issued_us"] is not None]
+    if trial.outcome not in ("aborted", "instrument_error") or numbers_of(version) < (1, 7, 2):
+        return 0
+    if trial.is_warmup or trial.is_noop or record["arm"][trial.arm - 1]["target"] == "cascade":
+        return 0
+    if not trial.rows["loss"] or any(step["error"] is not None for step in faults):
+        return 0  # The fault failed, or hit another process.
+    if any(not loss["predicted"] or takes_majority(loss) for loss in trial.rows["loss"]):
+        return 0
+    lo, hi = trial.time_us(metric) or (0, math.inf)
+    if hi == math.inf:  # An update that waited in vain shows an outage, but an election that did not come does not.
+        lo = max(lo if metric == "usable" else 0, masterless_us(trial, record, {step["node_id"] for step in faults}))
+    return max(lo, (trial.time_us("later_outage") or (0, 0))[0])
+
+
 def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Findings:
     rto_us = record["study"][0]["rto_us"]
     if not rto_us:
@@ -778,18 +818,19 @@ def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Finding
     is_old = any(re.match(r"0\.|1\.[01]\.", session["tool_version"]) for session in record["session"])
     is_failover = plan.get("probe", {}).get("usable") and plan.get("schema", 1) > 1 and not is_old
     objective = f"{'a failover' if is_failover else 'a stable master'} within {rto_us / 1e6:.10g} s"
+    metric = "usable" if is_failover else "lasting"
     n = n_met = n_missed = 0
     for trial in trials:
-        first = trial.time_us("usable" if is_failover else "lasting") if trial.is_measured() else None
+        first = trial.time_us(metric) if trial.is_measured() else None
         times = [time for time in (first, trial.time_us("later_outage")) if time and trial.counts()]
-        is_missed = any(lo > rto_us for lo, _ in times)
+        is_missed = any(lo > rto_us for lo, _ in times) or cut_short_outage_us(trial, record, metric) > rto_us
         if trial.is_measured() and trial.is_quorum_cut_off and not trial.has_kept_master:
             times.append((0, math.inf))  # The other side has failed over, or may have, but nothing timed that.
         # A trial that was cut short can miss the objective, but it cannot meet it.
         if is_missed or (times and trial.outcome in ("recovered", *TIMED_OUT)):
             n += 1
             n_missed += is_missed
-            n_met += all(hi <= rto_us for _, hi in times)
+            n_met += not is_missed and all(hi <= rto_us for _, hi in times)
     if n_missed:
         yield "objective_missed", f"{n_missed} of {count(n, 'measured trial')} missed the objective, {objective}"
     elif not n and record["arm"][0]["fault"] not in ("watched", "logged") and not has_master_stayed(trials):
@@ -888,7 +929,7 @@ def version_of(readme: str, studies: List[Study]) -> Tuple[int, ...]:
     """Returns the version of rejoin that wrote the README. An archive is no older than the drills in it."""
     texts = re.findall(r"^Made by rejoin\S* (\S+)", readme, re.MULTILINE)
     texts += [session["tool_version"] for study in studies for session in study.record["session"]]
-    return max((tuple(map(int, re.findall("[0-9]{1,9}", text)[:3])) for text in texts), default=())
+    return max(map(numbers_of, texts), default=())
 
 
 def is_true_result(text: str, verdicts: List[str], made_by: Tuple[int, ...]) -> bool:

@@ -135,6 +135,33 @@ const char *problems_text(const struct recording *recording, const struct verdic
 	return problems_of(recording, verdicts, trial).text;
 }
 
+const char *problems_cut_short_text(const struct model *model)
+{
+	const struct model_value *longest = NULL;
+	const char *trials;
+	size_t n = 0;
+
+	vec_for (trial, &model->trials) {
+		const struct model_value *outage;
+
+		if (!trial->cut_short)
+			continue;
+		n++;
+		outage = &trial->cut_short->outage;
+		if (outage->present && (!longest || outage->lo_us > longest->lo_us))
+			longest = outage;
+	}
+	if (!n)
+		return NULL;
+	trials = phrase_count(n, "trial was cut short after its fault",
+			      "trials were cut short after their faults");
+	if (!longest)
+		return textf("%s, and no outage was recorded for %s.", trials,
+			     n == 1 ? "it" : "them");
+	return textf("%s, and %s outage lasted %s.", trials, n == 1 ? "its" : "their longest",
+		     time_text(longest));
+}
+
 const struct model_trial *problems_worst_trial(const struct recording *recording,
 					       const struct verdicts *verdicts)
 {

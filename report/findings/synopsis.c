@@ -4,6 +4,7 @@
 #include "report/findings/about.h"
 #include "report/findings/findings.h"
 #include "report/findings/open_items.h"
+#include "report/out/phrase.h"
 #include <string.h>
 
 static void add_line(synopsis_lines *lines, const char *label, const char *text)
@@ -41,9 +42,17 @@ static void add_result(synopsis_lines *lines, const struct recording *recording)
 	struct open_items open_items = open_items_find(recording);
 
 	add_line(lines, "result", findings.worst_verdict);
-	vec_for (finding, &findings.all)
-		if (finding->kind == FINDING_HEADLINE)
+	if (findings.cut_short)
+		add_line(lines, "result", findings.cut_short);
+	vec_for (finding, &findings.all) {
+		if (finding->kind != FINDING_HEADLINE)
+			continue;
+		if (findings.cut_short)
+			add_line(lines, "result",
+				 textf("Apart from that, %s", phrase_lower_first(finding->text)));
+		else
 			add_line(lines, "result", finding->text);
+	}
 	for (size_t i = 0; i < model->studies.n && model->studies.n > 1; i++)
 		add_study_line(lines, model, i, "verdict",
 			       verdict_rows[findings.verdicts.of_study[i]].words);

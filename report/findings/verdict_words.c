@@ -1,5 +1,6 @@
 /* Puts the verdict into words: its state for the headline, and the finding that says why. */
 #include "report/findings/headline.h"
+#include "report/findings/problems.h"
 #include <inttypes.h>
 
 /* ---- why it has failed ---- */
@@ -257,6 +258,9 @@ void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 	w->to->worst_verdict = finding->text;
 	if (w->to->advice.failures.are_cured && headline_begins_with_figures(w))
 		say_cured(w, o, finding);
+	w->to->cut_short = problems_cut_short_text(w->model);
+	if (w->to->cut_short)
+		add_caution(w, FINDING_CUT_SHORT, "%s", w->to->cut_short);
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
 		say_who_has(w, verdict);
 }

@@ -4,6 +4,7 @@
 #include "lib/format/text.h"
 #include "report/findings/integrity.h"
 #include "report/findings/open_items.h"
+#include "report/findings/problems.h"
 #include "report/findings/verdict.h"
 #include "report/out/html.h"
 #include "report/out/output.h"
@@ -33,6 +34,7 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 {
 	const struct model *model = &recording->model;
 	struct verdicts verdicts = verdicts_make(recording);
+	const char *cut_short = problems_cut_short_text(model);
 
 	if (recording->chosen)
 		text_add_wrapped(ret_text, out_columns(), "",
@@ -42,6 +44,8 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 		str_addf(ret_text, "Verdict of %s%s: %s.\n",
 			 model->studies.v[i].n_left_out ? "this part of " : "",
 			 model->studies.v[i].label, verdict_rows[verdicts.of_study[i]].words);
+	if (cut_short)
+		text_add_wrapped(ret_text, out_columns(), "", cut_short);
 	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)
 		str_add(ret_text, "The exit code depends only on the requirements above, not on "
 				  "the verdict.\n");

@@ -112,6 +112,7 @@ int report_result(const char *path, const char *uuid, size_t columns,
 		.verdict = findings.verdicts.worst,
 		.details = keep_str(&details),
 		.sentence = findings.worst_verdict,
+		.cut_short = findings.cut_short,
 		.has_other_drills = recording.model.studies.n > 1,
 	};
 	for (size_t i = 0; i < recording.model.studies.n; i++)

@@ -36,6 +36,7 @@ struct verdict_summary {
 	enum verdict verdict;
 	const char *details;   /* the first table, the headline, and what the verdict rests on */
 	const char *sentence;  /* "Passed: all 3 trials recovered, and every node came back." */
+	const char *cut_short; /* follows that sentence; NULL: no trial was cut short */
 	bool has_other_drills; /* the texts describe them too, but the verdict does not */
 };
 

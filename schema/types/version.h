@@ -96,6 +96,9 @@ enum {
 	SINCE_ELECTION_AFTER_UNDO = 10701,
 	/* A master that works on although it was to lose its quorum has no earlier outage. */
 	SINCE_LASTING_QUORUM = 10701,
+
+	/* A trial that was cut short can miss the RTO, because --resume would erase its outage. */
+	SINCE_CUT_SHORT_OUTAGES = 10702,
 };
 
 #endif

@@ -1,0 +1,99 @@
+#!/usr/bin/env bats
+# A trial that is cut short after its fault: its outage can miss the objective, and every report mentions it.
+# tests/cases/drills/interruptions.txt has the transcripts of single cases.
+# bats file_tags=thorough
+bats_require_minimum_version 1.5.0
+
+setup() {
+    root=$(realpath "$BATS_TEST_DIRNAME/../../..")
+    cd "$BATS_TEST_TMPDIR" || return 1
+}
+
+# drill CLUSTER SETTINGS COMMAND...: records a.sqlite with an RTO of 4 s. The commands cut the first run short, and the
+# second run finds a cluster that is quick.
+drill() {
+    local run="run schema=4 study.rto=4s allow=[quorum_loss,unavailable_indices] $2"
+    rm -f a.sqlite
+    printf '$ %s\n' "cluster $1" "${@:3}" "$run" repair 'change election=0.7 exit=0.25 drain=0' 'wait 60' heal "$run --resume" \
+        "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
+}
+
+unwrapped() { tr -s ' \n' ' '; }
+
+audit() { python3 "$root/report/archive/audit.py" "$1" "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')"; }
+
+# is_judged Passed|Failed PATTERN: gate, verify and audit.py agree, and the sentence after the verdict matches
+is_judged() {
+    run rejoin gate a.sqlite
+    echo "$output"
+    [ "$status" -eq "$([ "$1" = Passed ] && echo 0 || echo 1)" ]
+    rejoin verify a.sqlite | unwrapped | grep -E "result $1: [^.]*\. (result )?$2"
+    audit a.sqlite | grep -E "^verdict +$1"
+}
+
+ONE='1 trial was cut short after its fault, and'
+
+@test "a slow failover misses the objective after Ctrl-C during the boot, and all reports say so" {
+    drill election=7 '' 'after 1 start event signal'
+    is_judged Failed "$ONE its outage lasted [67]\.[0-9]+ s\."
+    rejoin summary a.sqlite | unwrapped | grep -F "$ONE"
+    rejoin gate a.sqlite | unwrapped | grep -F "$ONE"
+    rejoin archive a.sqlite
+    tar -xf a.tar.gz --strip-components=1
+    unwrapped < README.txt | grep -F "$ONE"
+    grep -qF "$ONE" ./*.html
+    python3 -m zipfile -e ./*.xlsx workbook
+    grep -rqF "$ONE" workbook
+    audit a.tar.gz
+    # The figures and the requirements on them leave the trial out.
+    rejoin gate a.sqlite --require 'failover.max<2s' --require n=1 --require failed=0
+}
+
+@test "the same trial keeps its verdict if 1.7.1 recorded it" {
+    xz -dc "$root/tests/released/rules/cut_short_outages.sqlite.xz" > a.sqlite
+    is_judged Passed "$ONE its outage lasted [67]\.[0-9]+ s\."
+}
+
+@test "without a failover time, the time without a master counts, before and after the undo" {
+    drill election=7 '' 'after 1 stop event signal'
+    is_judged Failed "$ONE its outage lasted at least 6\."
+    drill 'election=9 owned' probe.usable=false 'after 6 stop event signal'
+    is_judged Failed "$ONE its outage lasted at least 5\."
+    drill election=3.5 '' 'after 1 stop event signal'
+    is_judged Passed "$ONE its outage lasted at least 3\."
+}
+
+@test "a new master that accepts no update is an outage, but an old one that is slow to stop is none" {
+    drill '' '' "after 0 stop event 'changes refused'" 'after 8 stop event signal' 'after 0 start repair'
+    is_judged Failed "$ONE its outage lasted at least [4-8]\."
+    drill 'drain=15 owned' probe.usable=false 'after 10 stop event signal'
+    is_judged Passed "$ONE no outage was recorded for it\."
+}
+
+@test "a warm-up, a fault that failed, and one that hit another node do not miss the objective" {
+    drill election=7 warmup=1 'after 1 start event signal'
+    is_judged Passed "$ONE its outage lasted [67]\."
+    drill election=7 '' 'command stop works and hangs'
+    is_judged Passed "$ONE its outage lasted at least 6\."
+    drill 'election=7 nodes=5' factors.target=non_master 'command stop hits n1' 'command start hits n1'
+    is_judged Passed "$ONE"
+}
+
+@test "neither does a planned loss of the quorum" {
+    drill '' 'factors.target=majority limits.quorum_loss=1s' 'after 0 start change election=9' 'after 1 start event signal'
+    rejoin verify a.sqlite | unwrapped | grep -E "$ONE its outage lasted at least 8\."
+    [ "$(rejoin summary a.sqlite --format json | jq '.studies[0].rto.missed')" -eq 0 ]
+    audit a.sqlite | grep -E '^verdict +(Passed|Undecided)'
+}
+
+@test "the times that kill -9 has lost are said to be missing, and a refused stop is no fault" {
+    drill election=7 '' "after 1 start event 'kill -9'"
+    is_judged Passed "$ONE no outage was recorded for it\."
+    drill '' '' 'command stop is refused'
+    is_judged Passed 'The '
+}
+
+# bats test_tags=slow
+@test "no interruption in any phase erases a failure, or fails a healthy drill" {
+    "$BATS_TEST_DIRNAME/interruptions.py"
+}
