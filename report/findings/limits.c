@@ -5,6 +5,7 @@
 
 enum { N_AWAITED = 3 };
 
+/* The words about a return follow the name of the node. */
 static const struct limit {
 	enum outcome outcome;
 	const char *key;
@@ -21,9 +22,9 @@ static const struct limit {
 	{OUTCOME_NO_REJOIN,
 	 "limits.rejoin",
 	 {METRIC_REJOIN, METRIC_BOOT, METRIC_REJOIN_ALL},
-	 "the node came back, but only after",
-	 "the node was still not back after",
-	 "the node did not come back in time"},
+	 "came back, but only after",
+	 "was still not back after",
+	 "did not come back in time"},
 };
 
 /* How long a trial waited, and whether it saw what it waited for. */
@@ -36,6 +37,7 @@ struct wait {
 struct misses {
 	size_t n;
 	double least_s, most_s;
+	const char *node; /* that did not return; NULL: the limit is not about a node */
 };
 
 /* Returns the longest wait that did not end, or else the first time that is beyond the limit. */
@@ -65,8 +67,42 @@ static bool blames_other_limit(const struct model_trial *trial, const struct lim
 	       !strstr(trial->reason, limit->key);
 }
 
-static void add_miss(struct misses *misses, double seconds)
+#define EXITED_AGAIN "exited again after it was started"
+
+/* Of several victims, only the sealed reason tells which one did not return. */
+static const char *missing_node(const struct model_trial *trial)
 {
+	static const char *const predicates[] = {" " EXITED_AGAIN, " did not come back within",
+						 " is running, but", " cannot join"};
+	const char *reason = trial->reason ? trial->reason : "";
+
+	for (size_t i = 0; i < sizeof predicates / sizeof *predicates; i++) {
+		const char *end = strstr(reason, predicates[i]);
+
+		if (end && end < reason + strcspn(reason, ";"))
+			return textf("%.*s", (int)(end - reason), reason);
+	}
+	return "a node";
+}
+
+static bool has_exited_again(const struct model_trial *trial)
+{
+	return trial->outcome == OUTCOME_NO_REJOIN && trial->reason &&
+	       strstr(trial->reason, EXITED_AGAIN);
+}
+
+static const char *clause_of(const struct misses *misses, const char *what)
+{
+	return misses->node ? textf("%s %s", misses->node, what) : what;
+}
+
+static void add_miss(struct misses *misses, const struct model_trial *trial, double seconds)
+{
+	if (trial->outcome == OUTCOME_NO_REJOIN) {
+		const char *node = missing_node(trial);
+
+		misses->node = !misses->n || str_same(misses->node, node) ? node : "a node";
+	}
 	misses->least_s = misses->n ? fmin(misses->least_s, seconds) : seconds;
 	misses->most_s = fmax(misses->most_s, seconds);
 	misses->n++;
@@ -85,8 +121,8 @@ static void say_misses(struct finding_writer *w, size_t study, const struct miss
 {
 	if (misses->n)
 		add_caution(w, FINDING_RESULT, "%sIn %zu trial%s, %s %s; %s.",
-			    writer_study_prefix(w, study), misses->n, plural(misses->n), what,
-			    times_text(misses), limit);
+			    writer_study_prefix(w, study), misses->n, plural(misses->n),
+			    clause_of(misses, what), times_text(misses), limit);
 }
 
 static bool has_raised_limits(const struct model_study *study)
@@ -97,8 +133,9 @@ static bool has_raised_limits(const struct model_study *study)
 	return false;
 }
 
-/* Returns how many trials of the study have this outcome although they did not miss the limit. */
-static size_t say_limit(struct finding_writer *w, size_t study, const struct limit *limit)
+/* Adds the study's trials that have this outcome for another reason to exited and others. */
+static void say_limit(struct finding_writer *w, size_t study, const struct limit *limit,
+		      struct misses *exited, struct misses *others)
 {
 	const struct model_study *s = &w->model->studies.v[study];
 	double limit_s =
@@ -106,7 +143,6 @@ static size_t say_limit(struct finding_writer *w, size_t study, const struct lim
 	const char *limit_text = textf("%s %s %.10g s", limit->key,
 				       has_raised_limits(s) ? "was initially" : "is", limit_s);
 	struct misses late = {0}, never = {0};
-	size_t n_others = 0;
 
 	vec_for (trial, &w->model->trials) {
 		struct wait wait;
@@ -115,23 +151,27 @@ static size_t say_limit(struct finding_writer *w, size_t study, const struct lim
 		    model_is_extra(trial))
 			continue;
 		wait = wait_of(trial, limit, limit_s);
-		if (limit_s <= 0 || wait.seconds < limit_s || blames_other_limit(trial, limit))
-			n_others++;
+		if (has_exited_again(trial))
+			add_miss(exited, trial, 0);
+		else if (limit_s <= 0 || wait.seconds < limit_s || blames_other_limit(trial, limit))
+			add_miss(others, trial, 0);
 		else
-			add_miss(wait.has_ended ? &late : &never, wait.seconds);
+			add_miss(wait.has_ended ? &late : &never, trial, wait.seconds);
 	}
 	say_misses(w, study, &never, limit->never, limit_text);
 	say_misses(w, study, &late, limit->late, limit_text);
-	return n_others;
 }
 
 void limits_add_findings(struct finding_writer *w)
 {
 	for (size_t i = 0; i < sizeof limits / sizeof *limits; i++) {
-		size_t n_others = 0;
+		struct misses exited = {0}, others = {0};
 
 		for (size_t study = 0; study < w->model->studies.n; study++)
-			n_others += say_limit(w, study, &limits[i]);
-		writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, n_others, limits[i].otherwise);
+			say_limit(w, study, &limits[i], &exited, &others);
+		writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, exited.n,
+				 clause_of(&exited, EXITED_AGAIN));
+		writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, others.n,
+				 clause_of(&others, limits[i].otherwise));
 	}
 }

@@ -115,6 +115,6 @@ END
     wait_for grep -qaE '  n1 +booting +for ([2-9]|[0-9]{2})\.' screen
     echo > go
     wait "$pid" || true
-    grep -aE 'In 1 trial, the node came back, but only after [0-9.]+ s; limits.rejoin is 1 s\.' screen
+    grep -aE 'In 1 trial, n[0-9] came back, but only after [0-9.]+ s; limits.rejoin is 1 s\.' screen
     [ "$(sed -n '/waiting for the node to rejoin/,$p' screen | grep -ac 'stopped by rejoin')" -eq 0 ]
 }
