@@ -33,6 +33,8 @@ void retry_note_result(struct retry *retry, const struct driver_event *event)
 		retry->has_repeat_acted = true;
 	if (!retry->reached_us)
 		retry->reached_us = event->reached_us;
+	if (!retry->first_reached_us)
+		retry->first_reached_us = event->reached_us;
 }
 
 int64_t retry_reached_us(const struct retry *retry, const struct driver *driver)

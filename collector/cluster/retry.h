@@ -20,8 +20,9 @@ struct retry {
 	bool has_worked;       /* in any attempt, as far as the driver or the master knows */
 	bool has_repeat_acted; /* or may have; see retry_was_repeated */
 	bool was_back;
-	int64_t reached_us; /* of the attempts that are over; see retry_reached_us */
-	int64_t due_us;	    /* of the next attempt */
+	int64_t reached_us;	  /* of the attempts that are over; see retry_reached_us */
+	int64_t first_reached_us; /* the same, but never forgotten */
+	int64_t due_us;		  /* of the next attempt */
 };
 
 /* Makes an attempt. An include asks the driver's nodes through http, and runs the loop until they

@@ -57,8 +57,10 @@ void next_steps_add_to_error(const struct session *s, const struct setup_options
 	mem_auto char *heal = command_for_recording("heal", args->db);
 	mem_auto char *resume = s->unhealed ? command_to_resume(args) : NULL;
 
+	if (s->kill_command.n)
+		add_command_to_error("Next", s->kill_command.s, err);
 	if (s->unhealed || s->has_leftovers)
-		add_command_to_error("Next", heal, err);
+		add_command_to_error(s->kill_command.n ? "Then" : "Next", heal, err);
 	if (resume)
 		add_command_to_error("Then", resume, err);
 }

@@ -290,6 +290,7 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 		return code;
 	if (code < 0 && code != ERR_INTERRUPTED) {
 		next_steps_add_to_error(s, args, err);
+		str_done(&s->kill_command);
 		return code;
 	}
 	print_recording(d, args, code);

@@ -25,7 +25,7 @@ static bool advise_on_stuck_nodes(const struct trial *t, struct str *text)
 		if (text->n)
 			str_addf(text, ", do the same for %s", trial_node(t, step->node)->name);
 		else
-			shutdown_advise_kill(t, step->node, text);
+			shutdown_advise_kill(t, step->node, text, &t->session->kill_command);
 		has_timed_out |= step_failed(step);
 	}
 	if (!text->n)

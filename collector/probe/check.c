@@ -3,6 +3,7 @@
 #include "collector/driver/subprocess.h"
 #include "collector/probe/kind.h"
 #include "lib/mem.h"
+#include <signal.h>
 #include <string.h>
 
 enum { MAX_PAGE_BYTES = 16 << 20 };
@@ -76,14 +77,16 @@ static void on_command_end(void *arg, struct subprocess_result *result)
 	struct check_lane *lane = arg;
 	bool has_not_run = result->end == SUBPROCESS_EXITED &&
 			   (result->code == EXIT_CANNOT_RUN || result->code == EXIT_NOT_FOUND);
+	/* A service manager or CI job that stops rejoin also signals its commands. */
+	bool was_stopped = result->end == SUBPROCESS_SIGNALLED && result->code == SIGTERM;
 	const char *why = result->why.s + strlen("sh: ");
 
 	lane->command = NULL;
 	if (subprocess_worked(result))
 		probe_answer(lane->probe, lane->number, PROBE_OK, NULL);
 	else
-		probe_answer(lane->probe, lane->number, has_not_run ? PROBE_UNKNOWN : PROBE_FAILED,
-			     why);
+		probe_answer(lane->probe, lane->number,
+			     has_not_run || was_stopped ? PROBE_UNKNOWN : PROBE_FAILED, why);
 }
 
 static void begin_command(struct check_lane *lane)

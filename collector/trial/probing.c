@@ -426,6 +426,25 @@ static void judge_required_probes(struct trial *t)
 	}
 }
 
+void probing_describe_failures(const struct trial *t, struct str *text)
+{
+	if (!t->probing.has_begun || !t->probing.fault_us || t->misfire)
+		return;
+	each_prober (p, t) {
+		const struct intervals_row *failure;
+
+		/* An alert may still fire. */
+		if (!p->probe.spec->required || p == alerts_of(t))
+			continue;
+		failure = find_failure(t, p);
+		if (!failure || failure->times.state == PROBE_UNKNOWN)
+			continue;
+		if (text->n)
+			str_add(text, "; ");
+		add_failure(text, p, failure);
+	}
+}
+
 static bool any_is_required(const struct trial *t)
 {
 	each_prober (p, t)
@@ -450,11 +469,15 @@ void probing_end(struct trial *t)
 				t->probing.fault_us);
 	}
 
-	if (t->probing.is_finished)
+	if (t->probing.is_finished) {
 		judge_required_probes(t);
+		return;
+	}
 	/* The trial has not shown all that it was to show, so --resume must run it again. */
-	else if (t->interrupted)
+	if (t->interrupted)
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
+	if (t->given_up_as)
+		probing_describe_failures(t, &t->probing.failed);
 	/* Shards may still be recovering, which is no failure by itself. */
 	else if (!trial_has_gone_wrong(t) && any_is_required(t))
 		str_add(&t->probing.failed,

@@ -28,6 +28,8 @@ bool probing_needs_time(const struct trial *trial);
 /* Waits until searches and checks pass again, runs the checks that come after the trial, and waits
  * for late alerts. A signal or an anomaly ends this at once. */
 void probing_finish(struct trial *trial);
+/* Adds the required searches and checks that have failed since the fault, or nothing. */
+void probing_describe_failures(const struct trial *trial, struct str *text);
 /* Gives up what is still under way, and judges the required probes. Call it however the trial has
  * ended. */
 void probing_end(struct trial *trial);

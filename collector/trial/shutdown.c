@@ -118,19 +118,17 @@ bool shutdown_is_stuck(const struct trial *t, const struct trial_step *step)
 	return track_is_lost(track, step->node) || track_node_with_master(track) < 0;
 }
 
-void shutdown_advise_kill(const struct trial *t, int node, struct str *ret_text)
+void shutdown_advise_kill(const struct trial *t, int node, struct str *ret_text,
+			  struct str *ret_command)
 {
 	struct driver *driver = t->session->driver;
-	str_auto struct str command = STR_INIT;
 
 	str_addf(ret_text, "%s has left the cluster, but %s", trial_node(t, node)->name,
 		 trial_node(t, node)->stopped_process == STOPPED_RUNS
 			 ? "its process has not exited; kill it"
 			 : "rejoin has not seen its process exit; if that is still running, kill "
 			   "it");
-	driver->ops->describe_kill(driver, node, &command);
-	if (command.n)
-		str_addf(ret_text, " with `%s`", command.s);
+	driver->ops->describe_kill(driver, node, ret_command);
 }
 
 void shutdown_stuck_tick(struct trial *t)
@@ -138,7 +136,7 @@ void shutdown_stuck_tick(struct trial *t)
 	if (t->has_told_of_stuck_node || clock_us() < t->end_due_us)
 		return;
 	vec_for (step, &t->steps) {
-		str_auto struct str advice = STR_INIT;
+		str_auto struct str advice = STR_INIT, command = STR_INIT;
 
 		/* Otherwise the node may just as well be booting. */
 		if (!shutdown_is_stuck(t, step) ||
@@ -146,9 +144,11 @@ void shutdown_stuck_tick(struct trial *t)
 			continue;
 		if (clock_us() - trial_failing_since_us(t, step->node) < EXIT_US)
 			continue;
-		shutdown_advise_kill(t, step->node, &advice);
+		shutdown_advise_kill(t, step->node, &advice, &command);
 		log_status("%s", "");
 		log_info("%s", advice.s);
+		if (command.n)
+			log_info("  Next: %s", command.s);
 		t->has_told_of_stuck_node = true;
 	}
 }

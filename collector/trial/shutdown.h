@@ -17,8 +17,9 @@ bool shutdown_is_slow(const struct trial *trial); /* There is one, and it is not
 void shutdown_tick(struct trial *trial);
 /* True if this is a stop whose node has left the cluster, but was not seen to exit. */
 bool shutdown_is_stuck(const struct trial *trial, const struct trial_step *step);
-/* Adds that, and how to kill the node's process. */
-void shutdown_advise_kill(const struct trial *trial, int node, struct str *ret_text);
+/* Adds that with the advice to kill the process, and the command for it if the plan has one. */
+void shutdown_advise_kill(const struct trial *trial, int node, struct str *ret_text,
+			  struct str *ret_command);
 /* Prints that advice once, when the stop's time is up. Call it while the trial waits for nodes. */
 void shutdown_stuck_tick(struct trial *trial);
 /* Stores an incident for each stop that came late or took long. Call it within a transaction. */

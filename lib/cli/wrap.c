@@ -50,11 +50,14 @@ static const char *end_of_word(const char *word)
 static bool is_command(const char *line, const char *word)
 {
 	const char *end = end_of_word(word);
-	bool is_first = word == line + strspn(line, " ");
+	const char *first = line + strspn(line, " ");
+	bool is_first = word == first;
 	bool follows_colon = word - line >= 2 && str_starts(word - 2, ": ");
 	mem_auto char *program = mem_strndup(word, (size_t)(end - word));
 	mem_auto char *verb = *end ? mem_strndup(end + 1, strcspn(end + 1, " ")) : NULL;
 
+	if (!is_first && str_starts(first, "Next: "))
+		return true;
 	if (!names_verb || !verb || !(is_first || follows_colon))
 		return false;
 	/* Nobody pastes the list of a verb's options. */

@@ -4,7 +4,8 @@
  * What people paste is never broken, even if it is longer than the terminal:
  *  - a word, such as a hash or a path, and an option with the word after it
  *  - a text in quotes, and a time with its unit
- *  - a command, "rejoin VERB ...", that begins a line or follows a colon. It ends with the line. */
+ *  - a command, "rejoin VERB ...", that begins a line or follows a colon. It ends with the line.
+ *  - the rest of a line that begins with "Next: " */
 #ifndef REJOIN_LIB_CLI_WRAP_H
 #define REJOIN_LIB_CLI_WRAP_H
 

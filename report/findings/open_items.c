@@ -102,7 +102,9 @@ static void add_unplanned(const struct model *model, size_t study, struct open_i
 			what = "did not leave the cluster in its original state:";
 		else
 			continue;
-		if (n == 0)
+		if (n == 0 && !incident->trial_id)
+			str_addf(&text, "After a trial was cut short, %s", incident->detail);
+		else if (n == 0)
 			str_addf(&text, "Trial %" PRId64 " %s %s", incident->trial_id, what,
 				 incident->detail);
 		n++;

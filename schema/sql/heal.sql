@@ -32,3 +32,11 @@ SELECT count(*) AS n FROM node WHERE name = ?1;
 
 -- name: study_of_session
 SELECT study_id FROM session WHERE session_id = ?1;
+
+-- name: unjudged_trial
+-- The trial of this step, if --resume would repeat it and nothing unplanned has failed its drill yet.
+SELECT t.study_id, t.warmup
+FROM step p
+JOIN trial t USING (trial_id)
+WHERE p.step_id = ?1 AND coalesce(t.outcome, 'aborted') IN ('aborted', 'instrument_error')
+      AND NOT EXISTS (SELECT * FROM incident i WHERE i.study_id = t.study_id AND i.kind = 'unplanned');

@@ -9,7 +9,8 @@
  *
  * After a stop or kill, the driver polls the pod until it is running again, and then reports its
  * address. Kubernetes records a termination up to a second late. So the node exited between the
- * request and the first poll that shows the termination.
+ * request and the first poll that shows the termination. The polls go on while the trial waits for
+ * the node, to detect a crash of its new container.
  *
  * A failed request may still take effect, for example after a 5xx status. The driver then polls the
  * pod too, and a start waits until the pod is replaced or the request can no longer take effect. */
@@ -42,7 +43,9 @@ struct kube_node {
 	bool awaits_start;   /* a start is under way */
 	int64_t start_us;    /* when it began */
 	bool awaits_address; /* of the new pod */
-	int64_t looked_us;   /* when the API last told of the pod */
+	bool is_booting;     /* The old container has exited, and its successor has not. */
+	int64_t expected_restarts; /* of the pod, once that successor runs */
+	int64_t looked_us;	   /* when the API last told of the pod */
 	struct http_call *look_call;
 	struct loop_timer timer;
 

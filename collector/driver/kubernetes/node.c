@@ -5,6 +5,7 @@
 #include <string.h>
 
 #define LOOK_US (200 * US_PER_MS)
+#define BOOT_LOOK_US US_PER_S /* No time is measured. */
 #define ASK_LIMIT_US (15 * US_PER_S)
 /* How long Kubernetes may take to replace a pod, besides the time that the pod has to end. */
 #define REPLACE_LIMIT_US (60 * US_PER_S)
@@ -47,6 +48,7 @@ static bool is_awaited(const struct kube_node *node)
 static void report_end(struct kube_node *node, int64_t done_us)
 {
 	node->awaits_end = false;
+	node->is_booting = true;
 	node->doubt_until_us = 0;
 	driver_of(node)->nodes.v[node->index].gone = (struct interval){node->issued_us, done_us};
 	driver_report_gone(driver_of(node), node->index);
@@ -68,6 +70,8 @@ static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t don
 	}
 	if (node->awaits_end)
 		return;
+	if (is_new)
+		node->expected_restarts = 0;
 	kube_pod_done(&node->pod);
 	node->pod = *pod;
 	*pod = (struct kube_pod){0};
@@ -107,6 +111,23 @@ bool kube_node_adopt(struct kube_node *node, const json_t *json)
 	return is_expected;
 }
 
+static bool is_boot_watched(const struct kube_node *node)
+{
+	return node->is_booting && driver_of(node)->nodes.v[node->index].is_awaited;
+}
+
+/* Compares the pod with the last look. Right after a kill, its status may still be that of the old
+ * container. */
+static bool has_new_container_exited(const struct kube_node *node, const struct kube_pod *pod)
+{
+	if (!str_same(pod->uid, node->pod.uid) || pod->is_going)
+		return false;
+	if (pod->restarts > node->expected_restarts)
+		return true;
+	return node->pod.restarts == node->expected_restarts && node->pod.is_running &&
+	       !pod->is_running;
+}
+
 static void on_look(void *arg, const struct http_answer *answer)
 {
 	struct kube_node *node = arg;
@@ -121,6 +142,11 @@ static void on_look(void *arg, const struct http_answer *answer)
 	if (node->awaits_start && (json || answer->status == NOT_FOUND))
 		driver_note_start(driver_of(node), node->index, answer->done_us);
 	kube_pod_read(json, &pod);
+	if (is_boot_watched(node) && has_new_container_exited(node, &pod)) {
+		node->is_booting = false;
+		driver_report_new_process_gone(driver_of(node), node->index,
+					       (struct interval){node->issued_us, answer->done_us});
+	}
 	if (pod.uid)
 		follow_pod(node, &pod, answer->done_us);
 	else if (answer->status == NOT_FOUND && node->awaits_end)
@@ -138,6 +164,8 @@ static void on_look(void *arg, const struct http_answer *answer)
 	}
 	if (is_awaited(node))
 		loop_timer_set(driver_of(node)->loop, &node->timer, clock_us() + LOOK_US);
+	else if (is_boot_watched(node))
+		loop_timer_set(driver_of(node)->loop, &node->timer, clock_us() + BOOT_LOOK_US);
 }
 
 static void send_look(void *arg)
@@ -145,6 +173,9 @@ static void send_look(void *arg)
 	struct kube_node *node = arg;
 	mem_auto char *path = kube_pod_path(&node->pod);
 
+	/* A pod that others replace after the trial must not be taken for the expected one. */
+	if (!is_awaited(node) && !is_boot_watched(node))
+		return;
 	if (node->look_call && http_busy(node->look_call))
 		return;
 	http_call_free(node->look_call);
@@ -331,6 +362,10 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 
 	if (node->why_not)
 		return err_set(err, ERR_ENV, "%s", node->why_not);
+	if (!action_undoes(action)) {
+		node->is_booting = false;
+		node->expected_restarts = node->pod.restarts + 1;
+	}
 	switch (action) {
 	case ACTION_STOP:
 		if (kube_check_stop(node, err))

@@ -10,6 +10,7 @@
 #include "schema/store/check.h"
 #include "schema/types/interval.h"
 #include <inttypes.h>
+#include <string.h>
 
 /* Marks all steps of the session as undone. If it never ended, it ends now, and its trials are
  * aborted. */
@@ -64,8 +65,10 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 					  const struct heal_consent *consent, struct err *err)
 {
 	struct undo_result result = {0};
+	str_auto struct str path = STR_INIT;
 	struct err left = ERR_INIT;
 
+	str_add_quoted(&path, store_path(store), strlen(store_path(store)));
 	undo_session(loop, store, s, consent, &result, &left);
 	/* With an unknown driver, the user has not confirmed any command, so no hook may run. */
 	if (s->ops && s->owes_hook)
@@ -80,8 +83,10 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,
-			"%.880s; if you fix it yourself, record that with: rejoin heal RECORDING%s",
-			left.text, result.done_options.n ? result.done_options.s : " --done all");
+			"%.880s; if another heal cannot confirm your fix, record it with: rejoin "
+			"heal %s%s",
+			left.text, path.s,
+			result.done_options.n ? result.done_options.s : " --done all");
 	str_done(&result.done_options);
 	return err->code;
 }

@@ -24,6 +24,10 @@ enum presence presence_of(struct http *http, const struct driver *driver, int no
  * does not know. */
 bool presence_is_younger(struct http *http, const struct driver *driver, int node, int64_t age_us);
 
+/* True if another node is a member, and does not reach this one. A silent URL alone may be a
+ * problem of this machine. */
+bool presence_is_surely_missing(struct http *http, const struct driver *driver, int node);
+
 bool presence_has_master(struct http *http, const struct driver *driver); /* as any node says */
 /* Returns the version of the last cluster state that the node has applied; 0: it does not say. */
 int64_t presence_state_version(struct http *http, const struct driver *driver, int node);

@@ -143,6 +143,8 @@ static void judge_step(const struct healer *h, struct open_step *step, struct st
 		return; /* the signal has ended the requests, so they show nothing */
 	str_clear(&verdict->why);
 	verdict->advice = NULL;
+	if (!is_missing)
+		retry_forget_attempts(&step->undo);
 	if (is_missing) {
 		verdict->state = STAY_MISSING;
 		verdict->advice = advice_for(presence);
@@ -253,4 +255,12 @@ void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts)
 		 loop_wait(h->loop, NULL, NULL, clock_us() + HEALER_PERIOD_US, true) !=
 			 LOOP_INTERRUPTED);
 	explain_undecided(h, verdicts);
+}
+
+bool stay_is_overdue(const struct healer *h, const struct open_step *step,
+		     const struct stay_verdict *verdict)
+{
+	if (verdict->state != STAY_MISSING || !step->undo.reached_us)
+		return false;
+	return clock_us() - step->undo.reached_us >= h->plan->limit.rejoin_us;
 }

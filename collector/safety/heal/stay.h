@@ -24,5 +24,8 @@ struct stay_verdict {
  * Meanwhile, it clears the exclusions from voting, and repeats the undos as retry.h decides.
  * verdicts has a zeroed element for each of h->steps, and the caller frees their texts. */
 void stay_await_nodes(struct healer *h, struct stay_verdict *verdicts);
+/* After that wait: true if the node has been missing for limits.rejoin since an undo reached it. */
+bool stay_is_overdue(const struct healer *h, const struct open_step *step,
+		     const struct stay_verdict *verdict);
 
 #endif

@@ -52,6 +52,9 @@ static const char *advice_by_hand(const struct healer *h, const struct open_step
 	if (may_hang && h->driver->nodes.v[step->node].stopped_process != STOPPED_GONE)
 		return "kill its old process if that has left the cluster but not exited, and "
 		       "start the node manually";
+	if (step->undo.action == ACTION_START && step->undo.has_worked)
+		return "it may still be starting, so run heal again, and check its log if it stays "
+		       "down";
 	return action_rows[step->action].by_hand;
 }
 
@@ -75,6 +78,24 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 	if (store_begin(h->store, err) == 0)
 		store_undo_step(h->store, &undo, err);
 	return store_end_transaction(h->store, err);
+}
+
+/* The trial would have failed, had it not been cut short. It may be sealed, so the incident belongs
+ * to the drill. */
+static void record_overdue_node(const struct healer *h, const struct open_step *step,
+				struct err *err)
+{
+	mem_auto char *what = mem_printf("%s did not come back within limits.rejoin during heal",
+					 healer_node(h, step->node)->name);
+	int64_t study_id = 0;
+
+	store_for (row, h->store, SQL_UNJUDGED_TRIAL, err, STORE_INT(step->step_id))
+		if (store_int(row, UNJUDGED_TRIAL_WARMUP) ||
+		    !plan_tolerates(h->plan, GATE_CENSORED, 1))
+			study_id = store_int(row, UNJUDGED_TRIAL_STUDY_ID);
+	if (study_id && presence_is_surely_missing(h->http, h->address_book, step->node))
+		store_add_incident(h->store, study_id, 0, INCIDENT_UNPLANNED, 1, what, TRACK_NEVER,
+				   err);
 }
 
 static void warn_of_other_nodes(const struct healer *h, int healed_node)
@@ -103,6 +124,8 @@ static void await_nodes_and_record(struct healer *h, struct err *err)
 		else
 			add_left_step(h, step, verdicts[i].why.s,
 				      advice ? advice : advice_by_hand(h, step));
+		if (stay_is_overdue(h, step, &verdicts[i]))
+			record_overdue_node(h, step, err);
 	}
 	if (!h->left.n)
 		warn_of_other_nodes(h, h->steps.v[0].node);

@@ -1,5 +1,6 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/locate.h"
+#include "collector/trial/checks/overdue.h"
 #include "collector/trial/checks/reach.h"
 #include "collector/trial/checks/unreachable.h"
 #include "collector/trial/result.h"
@@ -24,25 +25,23 @@ static int find_untouched_victim(const struct trial *t)
 	return -1;
 }
 
-void failure_no_reelection(struct trial *t)
+/* Adds nothing if the survivors have done their part. */
+static void describe_failed_election(const struct trial *t, struct str *text)
 {
 	const struct track *track = trial_track(t);
 	int untouched = find_untouched_victim(t), unfinished = shutdown_unfinished_node(t);
 	const char *why;
 
 	if (unfinished >= 0) {
-		result_note_failure(
-			t, OUTCOME_NO_REELECTION,
-			"%s closed its HTTP port, but did not leave the cluster in time",
-			trial_node(t, unfinished)->name);
+		str_addf(text, "%s closed its HTTP port, but did not leave the cluster in time",
+			 trial_node(t, unfinished)->name);
 		return;
 	}
 	/* Survivors without a master also go on listing a process that has ended. */
 	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
 	    !steps_victims_gone(t)) {
-		result_note_failure(t, OUTCOME_NO_REELECTION,
-				    "%s did not exit within limits.reelection",
-				    trial_node(t, untouched)->name);
+		str_addf(text, "%s did not exit within limits.reelection",
+			 trial_node(t, untouched)->name);
 		return;
 	}
 	/* A node whose disk hangs still responds, so the master need not remove it. */
@@ -66,7 +65,16 @@ void failure_no_reelection(struct trial *t)
 		why = "the remaining nodes kept listing a node that is gone";
 	else
 		return;
-	result_note_failure(t, OUTCOME_NO_REELECTION, "%s", why);
+	str_add(text, why);
+}
+
+void failure_no_reelection(struct trial *t)
+{
+	str_auto struct str reason = STR_INIT;
+
+	describe_failed_election(t, &reason);
+	if (reason.n)
+		result_note_failure(t, OUTCOME_NO_REELECTION, "%s", reason.s);
 }
 
 /* Steps are only closed once all victims are back, so they do not tell which one is missing. */
@@ -77,8 +85,8 @@ static bool is_victim_missing(const struct trial *t, int node)
 	return !track_is_member(trial_track(t), node) || reach_is_in_doubt(t, node);
 }
 
-/* One that is silent comes first, because the others may be waiting for it. -1: none is missing. */
-static int first_missing_victim(const struct trial *t)
+/* One that is silent comes first, because the others may be waiting for it. */
+int failure_first_missing_victim(const struct trial *t)
 {
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (t->is_victim[i] && !track_answers(trial_track(t), i))
@@ -102,50 +110,87 @@ static void add_cause_of_absence(struct trial *t, int node, struct str *cause)
 		tail_summarize(t->explanation.s, cause);
 }
 
-void failure_no_rejoin(struct trial *t, int ended_again)
+static bool is_cause_worth_quoting(const struct trial *t)
 {
-	str_auto struct str cause = STR_INIT;
-	int node = first_missing_victim(t);
-	const char *what = "did not come back within limits.rejoin";
-
-	if (node < 0)
-		node = t->victim;
-	if (ended_again >= 0) {
-		node = ended_again;
-		what = "exited again after it was started";
-	} else if (t->upgrade_refused) {
-		what = "cannot join";
-	} else if (track_answers(trial_track(t), node) && track_is_in_outage(trial_track(t))) {
-		what = "is running, but the cluster still had no master when limits.rejoin expired";
-	}
-	add_cause_of_absence(t, node, &cause);
-	/* What keeps the node away may also have kept the others from electing a master. */
-	if (t->failed_as == OUTCOME_NO_REELECTION && t->diagnosis != DIAGNOSIS_NONE)
-		trial_add_to_reason(t, "; %s %s: %s", trial_node(t, node)->name, what, cause.s);
-	if (!trial_has_gone_wrong(t))
-		result_note_failure(t, OUTCOME_NO_REJOIN, "%s %s%s%s", trial_node(t, node)->name,
-				    what, cause.n ? ": " : "", cause.n ? cause.s : "");
+	if (t->diagnosis)
+		return true;
+	if (t->failed_as)
+		return false;
+	/* Without a log, the driver only has the command's output, which its error quotes too. */
+	return t->session->driver->ops->read_log || !t->given_up_as;
 }
 
-void failure_if_overdue(struct trial *t)
+void failure_if_no_rejoin(struct trial *t)
 {
-	str_auto struct str cause = STR_INIT;
-	int node = t->overdue.node;
+	str_auto struct str cause = STR_INIT, reason = STR_INIT;
+	const char *what;
+	int node = overdue_failed_node(t, &what);
 
-	/* With a diagnosis, failure_no_rejoin has named the node. */
-	if (node >= 0 && t->failed_as == OUTCOME_NO_REELECTION && !t->diagnosis)
-		trial_add_to_reason(t, "; %s did not come back within limits.rejoin",
-				    trial_node(t, node)->name);
-	if (node < 0 || t->failed_as)
+	if (node < 0 || t->overdue.is_judged)
 		return;
-	if (is_victim_missing(t, node))
+	t->overdue.is_judged = true;
+	if (is_victim_missing(t, node) || steps_any_is_down_again(t))
 		add_cause_of_absence(t, node, &cause);
-	/* Without a log, the driver only has the command's output, which the reason quotes already.
-	 */
-	if (!t->diagnosis && !t->session->driver->ops->read_log)
-		str_clear(&cause);
-	result_note_failure(t, OUTCOME_NO_REJOIN, "%s did not come back within limits.rejoin%s%s",
-			    trial_node(t, node)->name, cause.n ? ": " : "", cause.n ? cause.s : "");
+	str_addf(&reason, "%s %s", trial_node(t, node)->name, what);
+	if (cause.n && is_cause_worth_quoting(t))
+		str_addf(&reason, ": %s", cause.s);
+
+	/* What keeps the node away may also have kept the others from electing a master. */
+	if (t->failed_as == OUTCOME_NO_REELECTION)
+		trial_add_to_reason(t, "; %s", reason.s);
+	if (t->failed_as)
+		return;
+	result_note_failure(t, OUTCOME_NO_REJOIN, "%s", reason.s);
+	overdue_print(t, reason.s);
+}
+
+/* ---- a trial without a fault ----------------------------------------------------------------- */
+
+static void describe_needless_changes(const struct trial *t, struct str *text)
+{
+	int n_changes = 0;
+
+	vec_for (change, track_master_changes(trial_track(t)))
+		n_changes += change->at.hi_us > t->steps.v[0].issued_us;
+	if (n_changes)
+		str_addf(text, "no fault was injected, but nodes switched masters %d time%s",
+			 n_changes, plural(n_changes));
+}
+
+void failure_if_masters_changed(struct trial *t)
+{
+	str_auto struct str reason = STR_INIT;
+
+	describe_needless_changes(t, &reason);
+	if (reason.n)
+		result_note_failure(t, OUTCOME_DISTURBED, "%s", reason.s);
+}
+
+/* ---- what is seen before it is judged -------------------------------------------------------- */
+
+enum outcome failure_describe_so_far(const struct trial *t, struct str *text)
+{
+	const char *what;
+	int node = overdue_failed_node(t, &what);
+
+	/* The fault may yet turn out to have missed this victim. */
+	if (t->state == TRIAL_WATCH && t->election_overdue && find_untouched_victim(t) >= 0)
+		return OUTCOME_UNFINISHED;
+	if (t->failed_as) {
+		str_add(text, t->reason);
+		return t->failed_as;
+	}
+	if (node >= 0) {
+		str_addf(text, "%s %s", trial_node(t, node)->name, what);
+		return OUTCOME_NO_REJOIN;
+	}
+	if (t->state == TRIAL_WATCH && t->election_overdue && !t->misfire) {
+		describe_failed_election(t, text);
+		return OUTCOME_NO_REELECTION;
+	}
+	if (t->arm->fault == FAULT_NOOP && t->has_fault && t->state <= TRIAL_REJOIN)
+		describe_needless_changes(t, text);
+	return OUTCOME_DISTURBED;
 }
 
 /* ---- the cluster is not as it was ------------------------------------------------------------ */
@@ -158,7 +203,8 @@ static bool is_left_to_heal(const struct trial *t, int node)
 	return false;
 }
 
-static void add_node_changes(struct trial *t, int node, struct str *text)
+/* An absence goes to `missing`, and any other change to trial->left_worse. */
+static void add_node_changes(struct trial *t, int node, struct str *missing)
 {
 	const struct session *s = t->session;
 	const char *name = trial_node(t, node)->name;
@@ -170,7 +216,9 @@ static void add_node_changes(struct trial *t, int node, struct str *text)
 		leeway.may_lose_data = s->plan->allow[ALLOW_DATA_LOSS];
 		leeway.may_upgrade = s->plan->allow[ALLOW_UPGRADE] || s->driver->upgrade;
 	}
-	condition_add_node_changes(&t->before, &t->after, name, leeway, text);
+	condition_add_node_changes(&t->before, &t->after, name, leeway,
+				   json_object_get(t->after.nodes, name) ? &t->left_worse
+									 : missing);
 
 	/* Without a master there is no list of members, so the polls must tell. */
 	if (t->after.nodes || !failure->n || failure->status)
@@ -179,11 +227,11 @@ static void add_node_changes(struct trial *t, int node, struct str *text)
 	if (t->interrupted && trial_times_out(t, node))
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	else
-		str_addf(text, "%s%s does not respond%s", text->n ? "; " : "", name,
+		str_addf(missing, "%s%s does not respond%s", missing->n ? "; " : "", name,
 			 trial_times_out(t, node) ? " within poll.timeout" : "");
 }
 
-static void add_lost_shards(struct trial *t)
+static void add_lost_shards(struct trial *t, struct str *missing)
 {
 	bool is_recovering = trial_copies_are_returning(t);
 	str_auto struct str lost = STR_INIT;
@@ -196,20 +244,20 @@ static void add_lost_shards(struct trial *t)
 		t->is_still_recovering = true;
 		return;
 	}
-	/* After ^C, nobody has waited for the shards, so they may still come. After ^Z, the next
-	 * trial would take their loss for granted. */
-	if (t->interrupted) {
-		result_give_up(t, OUTCOME_ABORTED, "interrupted");
-		trial_add_to_reason(t, "; %s, %s",
-				    t->given_up_as == OUTCOME_ABORTED && !t->failed_as
-					    ? "at that time"
-					    : "when it was interrupted",
-				    lost.s);
-		t->is_interrupted_without_copies = true;
-		return;
-	}
-	str_addf(&t->left_worse, "%s%s%s", t->left_worse.n ? "; " : "", lost.s,
+	str_addf(missing, "%s%s%s", missing->n ? "; " : "", lost.s,
 		 is_recovering ? ", and shards are still recovering" : "");
+}
+
+/* What is missing may still come. But after ^Z, the next trial would take its loss for granted. */
+static void leave_unsettled(struct trial *t, const char *missing)
+{
+	result_give_up(t, OUTCOME_ABORTED, "interrupted");
+	trial_add_to_reason(t, "; %s, %s",
+			    t->given_up_as == OUTCOME_ABORTED && !t->failed_as
+				    ? "at that time"
+				    : "when it was interrupted",
+			    missing);
+	t->is_left_unsettled = true;
 }
 
 /* The cluster was whole before the fault. Adds why it is not now, unless that is explained. */
@@ -233,8 +281,10 @@ static void add_not_whole(struct trial *t)
 		str_add(&t->left_worse, why);
 }
 
-void failure_if_left_worse(struct trial *t, bool is_overdue)
+void failure_if_left_worse(struct trial *t, enum loop_end end)
 {
+	str_auto struct str unawaited = STR_INIT;
+	struct str *missing = end == LOOP_INTERRUPTED ? &unawaited : &t->left_worse;
 	bool are_victims_back = true;
 
 	/* After a misfire, the open step stands for whatever was stopped instead. */
@@ -245,17 +295,19 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 		if (is_left_to_heal(t, i))
 			are_victims_back = false;
 		else
-			add_node_changes(t, i, &t->left_worse);
+			add_node_changes(t, i, missing);
 	}
 	condition_add_unwatched(&t->before, &t->after, ROSTER_MISSING, &t->left_worse);
 	if (are_victims_back && track_is_in_outage(trial_track(t)))
-		str_addf(&t->left_worse, "%sthere is no master", t->left_worse.n ? "; " : "");
+		str_addf(missing, "%sthere is no master", missing->n ? "; " : "");
 	/* The shards may be waiting for hooks.after_rejoin, which has an open step too. */
 	if (are_victims_back && !t->runbook.is_left_to_heal) {
-		add_lost_shards(t);
-		if (is_overdue)
+		add_lost_shards(t, missing);
+		if (end == LOOP_DEADLINE)
 			add_not_whole(t);
 	}
+	if (unawaited.n)
+		leave_unsettled(t, unawaited.s);
 	if (!t->left_worse.n)
 		return;
 	if (trial_has_gone_wrong(t))
@@ -266,6 +318,7 @@ void failure_if_left_worse(struct trial *t, bool is_overdue)
 
 void failure_unless_recovered(struct trial *t)
 {
+	failure_if_no_rejoin(t); /* A signal skips the last phases on a local cluster. */
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (is_left_to_heal(t, i) && !trial_has_gone_wrong(t))
 			result_note_failure(t, OUTCOME_NO_REJOIN,
@@ -429,7 +482,7 @@ void failure_add_restart(struct trial *t)
 
 void failure_add_unseen_victims(struct trial *t)
 {
-	bool is_any_missing = first_missing_victim(t) >= 0;
+	bool is_any_missing = failure_first_missing_victim(t) >= 0;
 
 	vec_for (undo, &t->steps) {
 		const char *name = trial_node(t, undo->node)->name;

@@ -9,14 +9,18 @@
 
 /* Call this when limits.reelection is over. Does nothing if the survivors have done their part. */
 void failure_no_reelection(struct trial *trial);
-/* ended_again: the node that ended after its start; -1: none did, so one is missing. */
-void failure_no_rejoin(struct trial *trial, int ended_again);
-void failure_if_overdue(struct trial *trial); /* about trial->overdue.node */
+/* Fails the trial if overdue.h has found a node, and runs the loop to look for the cause. */
+void failure_if_no_rejoin(struct trial *trial);
+int failure_first_missing_victim(const struct trial *trial); /* -1: all are back */
+void failure_if_masters_changed(struct trial *trial);	     /* in a trial without a fault */
+/* Adds the trial's failure, or the one that these functions would find now, and returns its
+ * outcome. If it adds nothing, there is none. */
+enum outcome failure_describe_so_far(const struct trial *trial, struct str *text);
 
 /* Compares trial->after with trial->before. If the cluster is worse or different, and the plan does
- * not allow that, sets trial->left_worse and fails the trial. is_overdue: the cluster was not
- * whole within limits.gate. */
-void failure_if_left_worse(struct trial *trial, bool is_overdue);
+ * not allow that, sets trial->left_worse and fails the trial. end tells how the wait for the
+ * cluster has ended. If it was interrupted, a missing node, master or copy is no failure. */
+void failure_if_left_worse(struct trial *trial, enum loop_end end);
 /* Call this when the phases are over. A trial has only recovered if
  * a fault was done, and each of its nodes was seen back in a cluster with a master. */
 void failure_unless_recovered(struct trial *trial);

@@ -1,4 +1,6 @@
 #include "collector/trial/checks/overdue.h"
+#include "collector/trial/checks/proof.h"
+#include "collector/trial/result.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
@@ -17,18 +19,20 @@ static bool is_in_cluster(const struct trial *t, int node)
 
 static bool is_missing(const struct trial *t, const struct trial_step *step)
 {
-	return step->action == ACTION_START && !is_in_cluster(t, step->node);
+	if (step->action == ACTION_START)
+		return !is_in_cluster(t, step->node);
+	return step_returns_node(step) && !track_is_member(trial_track(t), step->node);
 }
 
-static int64_t told_us(const struct trial *t, const struct trial_step *start)
+static int64_t reached_us(const struct trial *t, const struct trial_step *undo)
 {
-	return retry_reached_us(&start->retry, t->session->driver);
+	return retry_reached_us(&undo->retry, t->session->driver);
 }
 
 bool overdue_was_node_reached(const struct trial *t, int node)
 {
 	vec_for (step, &t->steps)
-		if (step->node == node && step->action == ACTION_START && told_us(t, step))
+		if (step->node == node && step_returns_node(step) && reached_us(t, step))
 			return true;
 	return false;
 }
@@ -37,111 +41,171 @@ int64_t overdue_deadline_us(const struct trial *t)
 {
 	int64_t from_us = 0;
 
-	if (t->failed_as == OUTCOME_NO_REJOIN)
-		return 0;
-	/* After an anomaly, the drill has failed already, and the victims may not be to blame. */
-	if (t->anomaly.kind || trial_missed_victims(t))
+	/* After an anomaly, the drill has failed already, and the victims may not be to blame. A
+	 * misfire takes that failure back. */
+	if (t->failed_as == OUTCOME_NO_REJOIN || (t->anomaly.kind && !t->misfire))
 		return 0;
 	vec_for (step, &t->steps)
-		if (is_missing(t, step))
-			from_us = track_max(from_us, told_us(t, step));
-	if (!from_us)
-		return 0;
-	return track_max(from_us, t->overdue.present_us) + t->session->plan->limit.rejoin_us;
+		if (is_missing(t, step) && reached_us(t, step))
+			from_us = track_max(from_us,
+					    track_max(reached_us(t, step), step->excused_us));
+	return from_us ? from_us + t->session->plan->limit.rejoin_us : 0;
 }
 
 /* A node that responds may only be waiting for a silent one to form a quorum. -1: none is to blame.
  */
 static int find_node_to_blame(const struct trial *t)
 {
-	bool is_any_refused = false;
+	bool is_other_node_held = trial_missed_victims(t); /* by rejoin's own commands */
 	int responding = -1;
 
 	vec_for (step, &t->steps) {
 		if (!is_missing(t, step))
 			continue;
-		if (!told_us(t, step))
-			is_any_refused = true;
+		if (!reached_us(t, step))
+			is_other_node_held = true;
 		else if (!track_answers(trial_track(t), step->node))
 			return step->node;
 		else if (responding < 0)
 			responding = step->node;
 	}
-	return is_any_refused && track_node_with_master(trial_track(t)) < 0 ? -1 : responding;
+	return is_other_node_held && track_node_with_master(trial_track(t)) < 0 ? -1 : responding;
 }
 
-/* ---- actions ---- */
-
-static void store_first_failure(struct trial *t, const char *what)
+/* An interruption starts the victims early. They cannot join before the election is over, and that
+ * still has limits.reelection. */
+static bool do_victims_await_election(const struct trial *t)
 {
-	if (!t->overdue.is_stored)
-		trial_incident(t, INCIDENT_UNPLANNED, 1, -1, "%s", what);
-	t->overdue.is_stored = true;
+	if (!t->interrupted || clock_us() >= t->end_due_us || trial_takes_quorum(t))
+		return false;
+	return track_is_in_outage(trial_track(t));
 }
 
-void overdue_store_failed_election(struct trial *t)
+int overdue_failed_node(const struct trial *t, const char **ret_what)
 {
-	if (t->failed_as == OUTCOME_NO_REELECTION)
-		store_first_failure(t, t->reason);
+	if (t->overdue.exited_node >= 0) {
+		*ret_what = "exited again after it was started";
+		return t->overdue.exited_node;
+	}
+	if (t->upgrade_refused)
+		*ret_what = "cannot join";
+	else if (t->overdue.lacked_master)
+		*ret_what = "is running, but the cluster still had no master when limits.rejoin "
+			    "expired";
+	else
+		*ret_what = "did not come back within limits.rejoin";
+	return t->overdue.node;
 }
 
-void overdue_store_failure(struct trial *t, const char *what)
+/* ---- a node that exits again ---- */
+
+static bool was_old_process_seen_gone(const struct trial *t, const struct trial_step *fault)
 {
-	if (t->overdue.is_printed)
+	if (step_exit_was_seen(fault))
+		return true;
+	return t->proof && proof_ran_before(t->proof, fault->node, clock_us());
+}
+
+/* A stop that was given up can end one process at any time, unless the start has waited for it. */
+static bool may_be_late_stop(const struct trial *t, const struct trial_step *fault)
+{
+	if (t->session->driver->ops->start_awaits & 1U << fault->action)
+		return false;
+	return fault->may_come && !fault->has_explained_exit;
+}
+
+void overdue_note_exit(struct trial *t, struct trial_step *fault, const struct driver_event *exit)
+{
+	/* Once the node was back, its exit is an anomaly instead. */
+	if (fault->undone_us != TRACK_NEVER || trial_missed_victims(t))
 		return;
-	t->overdue.is_printed = true;
-	store_first_failure(t, what);
-	log_status("%s", "");
-	log_info("%s", what);
+	if (may_be_late_stop(t, fault))
+		fault->has_explained_exit = true;
+	else if (!exit->is_new_process && !was_old_process_seen_gone(t, fault))
+		result_give_up(
+			t, OUTCOME_INSTRUMENT_ERROR,
+			"a process of %s exited after the start, but it may have been the old one",
+			trial_node(t, fault->node)->name);
+	else if (t->overdue.exited_node < 0)
+		t->overdue.exited_node = fault->node;
 }
 
-void overdue_remove_failure(struct trial *t)
+/* ---- a node that is late ---- */
+
+static void set_late_node(struct trial *t, int node)
 {
-	if (t->overdue.is_stored)
-		store_remove_incident(t->session->store, t->trial_id, INCIDENT_UNPLANNED, &t->err);
-	t->overdue.is_stored = false;
+	const struct track *track = trial_track(t);
+
+	t->overdue.node = node;
+	t->overdue.lacked_master =
+		node >= 0 && track_answers(track, node) && track_is_in_outage(track);
 }
 
-/* A stop that was given up may end a node after its start, which then gets the whole limit again.
- */
-static void forget_starts_of_members(struct trial *t)
+void overdue_note_missing(struct trial *t, int node)
+{
+	if (t->overdue.exited_node >= 0)
+		return;
+	/* overdue_tick goes on until the later deadline. */
+	if (t->interrupted && overdue_deadline_us(t) > clock_us())
+		return;
+	set_late_node(t, node);
+}
+
+static void postpone_limit(struct trial *t, struct trial_step *undo)
+{
+	if (do_victims_await_election(t))
+		undo->excused_us = clock_us();
+	if (is_missing(t, undo))
+		return;
+	/* A stop that was given up may end a member after its start, which then gets the whole
+	 * limit again. */
+	if (!undo->retry.is_under_way)
+		retry_forget_attempts(&undo->retry);
+	else if (!track_is_listed_anew(trial_track(t), undo->node))
+		undo->excused_us = clock_us();
+}
+
+static void update_late_node(struct trial *t)
 {
 	struct trial_step *step;
-
-	vec_each (step, &t->steps) {
-		if (step->action != ACTION_START || is_missing(t, step))
-			continue;
-		if (!step->retry.is_under_way)
-			retry_forget_attempts(&step->retry);
-		else if (!track_is_listed_anew(trial_track(t), step->node))
-			t->overdue.present_us = clock_us();
-	}
-}
-
-void overdue_tick(struct trial *t)
-{
-	mem_auto char *what = NULL;
 	int64_t deadline_us;
 
 	if (t->overdue.node >= 0) {
-		if (overdue_was_node_reached(t, t->overdue.node))
+		if (t->overdue.is_judged || overdue_was_node_reached(t, t->overdue.node))
 			return;
 		/* The start that was running has been refused after all. */
 		t->overdue.node = -1;
 		t->overdue.is_printed = false;
-		if (t->failed_as != OUTCOME_NO_REELECTION)
-			overdue_remove_failure(t);
 	}
-	forget_starts_of_members(t);
+	vec_each (step, &t->steps)
+		if (step_returns_node(step))
+			postpone_limit(t, step);
 	deadline_us = overdue_deadline_us(t);
-	if (!deadline_us || clock_us() < track_max(deadline_us, trial_stale_until_us(t)))
+	if (deadline_us && clock_us() >= track_max(deadline_us, trial_stale_until_us(t)))
+		set_late_node(t, find_node_to_blame(t));
+}
+
+void overdue_print(struct trial *t, const char *what)
+{
+	if (t->overdue.is_printed)
 		return;
-	t->overdue.node = find_node_to_blame(t);
-	if (t->overdue.node < 0)
+	t->overdue.is_printed = true;
+	log_status("%s", "");
+	log_info("%s", what);
+}
+
+void overdue_tick(struct trial *t)
+{
+	mem_auto char *sentence = NULL;
+	const char *what;
+	int node;
+
+	update_late_node(t);
+	node = overdue_failed_node(t, &what);
+	if (node < 0 || t->overdue.is_judged || t->overdue.is_printed)
 		return;
-	what = mem_printf("%s did not come back within limits.rejoin",
-			  trial_node(t, t->overdue.node)->name);
-	overdue_store_failure(t, what);
+	sentence = mem_printf("%s %s", trial_node(t, node)->name, what);
+	overdue_print(t, sentence);
 }
 
 static bool last_start_tick(void *arg)

@@ -30,7 +30,7 @@ s/; look for the cause in the log of (n[0-9]+) \(a package writes its log file t
 s/; run 'rejoin heal', which will wait for that; to skip the wait, add (.*), but only if you have made sure that the command can no longer take effect/ [heal waits, or \1]/
 s/; fix the problem and run 'rejoin heal', which retries the recorded hook; if the hook itself is wrong or hooks\.env lacks a variable, do its work yourself and run heal with ([^;]*)/ [heal retries hook, or \1]/
 s/; then continue with 'rejoin run --resume'/ [resume]/
-s/; if you fix it yourself, record that with: rejoin heal RECORDING --done (.*)/ [or --done \1]/
+s/; if another heal cannot confirm your fix, record it with: rejoin heal drill.sqlite --done (.*)/ [or --done \1]/
 s/reason the collector was killed, or its disk was full$/reason [killed]/
 s/polls were skipped because the previous request was still in progress$/[skipped]/
 s/came back before rejoin started it$/[by itself]/

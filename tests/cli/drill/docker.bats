@@ -207,7 +207,7 @@ volumes() { curl -fsS --unix-socket engine http://localhost/v1.41/volumes; }
     run rejoin heal sim.sqlite
     echo "$output"
     [ "$status" -eq 5 ]
-    [[ $output == *"the 'stop' step on node n1 is unresolved: docker: containers a and b both match node n1; start it manually; if you fix it yourself, record "* ]]
+    [[ $output == *"the 'stop' step on node n1 is unresolved: docker: containers a and b both match node n1; start it manually; if another heal cannot confirm "* ]]
     [ ! -e engine.log ]
     curl -fsS --unix-socket engine -X POST http://localhost/v1.41/containers/b/start
     run rejoin heal sim.sqlite

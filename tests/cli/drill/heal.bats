@@ -24,7 +24,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM step WHERE undoes_step_id IS NULL 
     [ "$status" -eq 5 ]
     [ "${#lines[@]}" -eq 2 ]
     [[ ${lines[0]} == "the start command for n1 failed: sim_service: exit code 1: the unit is masked; "*" 3s" ]]
-    [[ $output == *"start it manually; cannot remove index $index: HTTP status 503; if you fix it yourself, record "* ]]
+    [[ $output == *"start it manually; cannot remove index $index: HTTP status 503; if another heal cannot confirm "* ]]
     rm "$sim/start-fails" "$sim/no-index"
     run rejoin-collector heal d.sqlite
     echo "$output"

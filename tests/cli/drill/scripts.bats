@@ -51,6 +51,9 @@ has_transcript() {
 # bats test_tags=thorough
 @test "heal" { has_transcript heal; }
 
+# bats test_tags=thorough
+@test "what stays of a trial that is cut short" { has_transcript interruptions; }
+
 @test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
 
 # bats test_tags=thorough
@@ -88,7 +91,7 @@ has_transcript() {
 @test "check: certificates" { has_transcript certificates; }
 
 # bats test_tags=thorough
-@test "rare seeds: advice after harm, a lock that outlasts heal, a stall between two health polls, and two odd freezes" {
+@test "rare seeds: advice after harm, a lock that outlasts heal, a stall between two health polls, and odd faults" {
     local seed
-    for seed in 2613 8061 15964 17471 14657 11649 100446 104340; do "$BIN/simulate" "$seed"; done
+    for seed in 2613 8061 15964 17471 14657 11649 100446 104340 57814983 57815104; do "$BIN/simulate" "$seed"; done
 }

@@ -15,7 +15,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
 
 @test "a session that cannot be healed is named, and does not keep the nodes of another down" {
     local masked="the 'stop' step on node n1 is unresolved: the start command for n1 failed: sim_service: exit code 1: the unit is masked; start it manually"
-    masked+="; if you fix it yourself, record that with: rejoin heal RECORDING --done n1"
+    masked+="; if another heal cannot confirm your fix, record it with: rejoin heal both.sqlite --done n1"
     killed first.sqlite --set limits.rejoin=2s
     # shellcheck disable=SC2154 # sim_start's
     first=$sim first_pid=$sim_pid

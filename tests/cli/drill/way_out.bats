@@ -30,7 +30,7 @@ killed_during() {
     rm "$sim/up-n1"
     wait_for test ! -e "$sim/pid-n1"
     run -5 rejoin heal d.sqlite
-    [[ $output == *"remove the network partition manually; if you fix it yourself, record that with: rejoin heal RECORDING --done n1" ]]
+    [[ $output == *"remove the network partition manually; if another heal cannot confirm your fix, record it with: rejoin heal d.sqlite --done n1" ]]
     touch "$sim/up-n1"
     wait_for test -e "$sim/pid-n1"
     run -0 rejoin heal d.sqlite

@@ -66,6 +66,6 @@ load zone_faults.bash
     run -5 rejoin heal d.sqlite
     echo "$output"
     [[ $output == *"session 1: node n1: the 'stop' step was undone"* && $output != *"the 'stop' step on node n1 is unresolved:"* ]]
-    [[ $output == *"the 'stop' step on node d1 is unresolved: node d1 is not back in its cluster"*"rejoin heal RECORDING --done d1" ]]
+    [[ $output == *"the 'stop' step on node d1 is unresolved: node d1 is not back in its cluster"*"rejoin heal d.sqlite --done d1" ]]
     [ "$(sql 'SELECT count(*) FROM open_step')" -eq 1 ]
 }

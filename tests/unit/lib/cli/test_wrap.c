@@ -59,6 +59,12 @@ static void what_is_pasted_stays_whole(void **state)
 	wraps("Next: '/a b/rejoin' heal " WORDS, 60, "Next: '/a b/rejoin' heal " WORDS);
 }
 
+static void the_next_step_may_be_any_command(void **state)
+{
+	(void)state;
+	wraps("  Next: ssh " WORDS " kill -KILL 4711", 60, "  Next: ssh " WORDS " kill -KILL 4711");
+}
+
 static void a_sentence_about_rejoin_is_no_command(void **state)
 {
 	(void)state;
@@ -74,6 +80,7 @@ int main(void)
 		cmocka_unit_test(a_file_gets_the_whole_line),
 		cmocka_unit_test(the_rest_is_aligned),
 		cmocka_unit_test(what_is_pasted_stays_whole),
+		cmocka_unit_test(the_next_step_may_be_any_command),
 		cmocka_unit_test(a_sentence_about_rejoin_is_no_command),
 	};
 
