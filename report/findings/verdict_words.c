@@ -38,8 +38,16 @@ static void add_failed_trials(const struct finding_writer *w, const struct outco
 	}
 	add_trials(reasons, n - o->n_unmeasured, o->n, "did not recover");
 	add_trials(reasons, o->n_disturbed, o->n, "did not go as planned");
+}
+
+static void add_inconclusive_trials(const struct outcomes *o, struct reasons *reasons)
+{
 	add_trials(reasons, o->n_not_begun, o->n, "could not begin");
 	add_trials(reasons, o->n_instrument_errors, o->n, "could not be measured");
+	if (o->n_inconclusive_warmups)
+		add_reason(reasons,
+			   textf("%s could not be carried out",
+				 phrase_count(o->n_inconclusive_warmups, "warm-up", "warm-ups")));
 }
 
 static struct reasons failure_reasons(const struct finding_writer *w, const struct outcomes *o)
@@ -52,18 +60,13 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 	if (o->n_lost_writes)
 		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
 					   o->n_lost_writes == 1 ? "write was" : "writes were"));
-	if (o->n_recovered < o->n)
+	if (o->n_recovered + o->n_not_begun + o->n_instrument_errors < o->n)
 		add_failed_trials(w, o, &reasons);
-	else if (o->has_anomaly) /* It was in a warm-up or an interrupted trial, which do not count.
-				  */
+	else if (o->has_anomaly) /* It was in a warm-up, or in a trial that was given up. */
 		add_reason(&reasons, "the drill did not go as planned");
 	else if (o->n_failed_warmups)
 		add_reason(&reasons, textf("%zu warm-up%s did not go as planned",
 					   o->n_failed_warmups, plural(o->n_failed_warmups)));
-	if (o->n_inconclusive_warmups)
-		add_reason(&reasons,
-			   textf("%s could not be carried out",
-				 phrase_count(o->n_inconclusive_warmups, "warm-up", "warm-ups")));
 	if (o->probe_failure)
 		add_reason(&reasons, o->probe_failure);
 	if (o->n_missed)
@@ -72,6 +75,8 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 	/* Otherwise, it has only counted trials that rejoin could not measure. */
 	if (o->gate.n_of[GATE_FAIL] && verdict_is_failure(w->to->verdicts.worst))
 		add_reason(&reasons, "a requirement was not met");
+	/* The first reason is the headline, which must not make a failure sound inconclusive. */
+	add_inconclusive_trials(o, &reasons);
 	/* Inconclusive would not say that gate fails. */
 	if (w->open_items.n_of[OPEN_ITEM_REJECTED] && !verdict_is_failure(w->to->verdicts.worst))
 		add_reason(&reasons, "a result was rejected");
