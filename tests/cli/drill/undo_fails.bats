@@ -51,6 +51,7 @@ n_open() { sqlite3 "$1" "SELECT count(*) FROM open_step"; }
         --set 'cluster.command.start=["true", "{node}"]' --set "cluster.command.logs=[sh, -c, 'cat $PWD/node.log', '{node}']"
     echo "$output"
     [ "$(grep -c '^  \[.*\[n1\] ' <<< "$output")" -eq 7 ]
+    [ "$(grep -c "last log lines of n1: .*the synonyms are gone" <<< "$output")" -eq 1 ]
     [[ $(sqlite3 d.sqlite 'SELECT reason FROM trial') == *"last log lines of n1: ["*"the synonyms are gone"* ]]
     [ "$(sqlite3 d.sqlite "SELECT instr(reason, char(10)) FROM trial")" -eq 0 ]
 }
