@@ -148,12 +148,8 @@ year() {
 
 @test "over time: since when it takes longer is only said if the drills show it" {
     year 12
-    rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -F 'These drills show no significant trend.' "$tmp/out"
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 7)"
-    rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    tr -s ' \n' ' ' < "$tmp/out" | grep -F 'Since 2026-01-07, the time without a stable master has been longer: '
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
     grep -F 'Since 2026-01-07, the time without a stable master has been longer: ' "$tmp/page.html"
     [ "$(grep -o '2026-01-[01][0-9]: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]

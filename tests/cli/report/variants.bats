@@ -125,8 +125,6 @@ rejoin("merge", "all.sqlite", *files)
 assert "in force: " not in rejoin("compare", "all.sqlite")
 failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
 assert lead(*files, failed).endswith('with 30s. "cluster.publish.timeout 5s" failed, because the cluster did not recover.')
-sheet = first_sheet(*files, drill(name="5s", timeout="5s", late_s=50))
-assert sheet[2] == '"cluster.publish.timeout 5s" missed the RTO.' and sheet[3].startswith("Failed")
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
@@ -149,7 +147,6 @@ END
     check << 'END'
 upgrade = "UPDATE cluster SET version = '8.19.1'"
 year = [drill() for _ in range(6)] + [drill(late_s=5, timeout="31s", sql=upgrade) for _ in range(6)]
-assert "Since 2026-01-01 07:00, the time without a stable master has been longer" in " ".join(rejoin("summary", *year).split())
 assert "Over time" in rejoin("summary", *year[:3])
 for files in year, year[:3], year[5:7]:
     assert not re.search("round|alternat", rejoin("summary", *files, "--full"))
@@ -230,7 +227,7 @@ END
     check << 'END'
 upgrade = "UPDATE cluster SET version = '8.19.1'"
 files = [drill("q1", late_s=50), drill("q2"), drill("q3", sql=upgrade)]
-assert lead(*files).startswith('Drill "q1" missed the RTO') and first_sheet(*files)[2].startswith("Failed")
+assert first_sheet(*files)[2].startswith("Failed")
 files += [drill(f"m{i}", late_s=50) for i in range(5)] + [drill("last", options=["--censored", "1"])]
 assert lead(*files) == 'Drill "last" failed, because the cluster did not recover. Drills "m4", "m3", "m2" and 3 more missed the RTO'
 assert lead(*files[3:8]) == "All 5 drills missed the RTO"

@@ -17,7 +17,8 @@ HOUR_US = 3_600_000_000
 hours = itertools.count(1)
 
 
-def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documents=None, size=3, options=(), sql=""):
+def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documents=None, size=3, options=(), sql="",
+          cluster="shop", driver="command"):
     """Returns the file of a drill that begins an hour after the last one. Its RTO is 10 s."""
     hour = next(hours)
     path = f"{file or hour}.sqlite"
@@ -28,7 +29,7 @@ def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documen
         PRAGMA synchronous = OFF;
         UPDATE study SET name = '{name}', rto_us = 10000000, created_utc_us = created_utc_us + {hour * HOUR_US};
         UPDATE session SET start_utc_us = start_utc_us + {hour * HOUR_US}, end_utc_us = end_utc_us + {hour * HOUR_US};
-        UPDATE cluster SET driver = 'command', uuid = 'shop', n_indices = {hour if documents else 0};
+        UPDATE cluster SET driver = '{driver}', uuid = '{cluster}', n_indices = {hour if documents else 0};
         DELETE FROM effective_setting;
         UPDATE metric SET lo_us = lo_us + {late_s}000000, hi_us = hi_us + {late_s}000000 WHERE metric = 'lasting'""")
     settings = {"cluster.publish.timeout": timeout, "index.unassigned.node_left.delayed_timeout": "1m",
