@@ -85,12 +85,15 @@ static size_t count_name(const named_drills *drills, const char *name)
 	return n;
 }
 
-static bool does_each_name_recur(const named_drills *drills)
+/* One name that recurs may be a counter whose drill was repeated. */
+static bool do_two_names_recur(const named_drills *drills)
 {
+	factor_names recurring = {0};
+
 	vec_for (drill, drills)
-		if (count_name(drills, drill->name) < 2)
-			return false;
-	return true;
+		if (count_name(drills, drill->name) > 1)
+			factor_add(&recurring, drill->name);
+	return recurring.n > 1;
 }
 
 static bool has_each_name_own_heap(const named_drills *drills, const struct compare_condition *heap)
@@ -118,7 +121,7 @@ static bool are_numbers_variants(const named_drills *drills, const struct compar
 {
 	if (!drills->n || count_name(drills, drills->v[0].name) == drills->n)
 		return false;
-	return does_each_name_recur(drills) || (heap && has_each_name_own_heap(drills, heap));
+	return do_two_names_recur(drills) || (heap && has_each_name_own_heap(drills, heap));
 }
 
 factor_names drill_names_variants(const struct model *model, const struct conditions *conditions)

@@ -9,7 +9,7 @@
 
 /* "before" of "before-2" and of "before 2026-01-31T03:00Z". */
 factor_names drill_names_stems(const struct model *model);
-/* The same, but the names with one stem keep their numbers if each occurs at least twice, or if
+/* The same, but the names with one stem keep their numbers if two of them recur, or if
  * each has its own heap size. A date is never kept. conditions are those of the model's drills. */
 factor_names drill_names_variants(const struct model *model, const struct conditions *conditions);
 

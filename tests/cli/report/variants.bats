@@ -23,7 +23,7 @@ assert Summary(drill(name="1"), drill(name="2"), drill()).labels == ["numbered d
 END
 }
 
-@test "a number is a variant if each name recurs or has its own heap size, but a date or a counter is none" {
+@test "a number is a variant if two names recur or each has its own heap size, but a date or a counter is none" {
     check << 'END'
 default = drill(name="default", heap_mb=1024)
 def labels(names, heaps=4 * [None]):
