@@ -320,6 +320,26 @@ static size_t take_drill_rounds(const struct model *model, const group_trials *v
 	return n_rounds;
 }
 
+size_t compare_round_of_drill(const struct model *model, const struct group *a,
+			      const struct group *b, size_t study)
+{
+	vec_auto group_trials of_a = {0}, of_b = {0};
+	struct compare_side sides[2];
+	size_t round = 0;
+
+	vec_for (place, &a->trials)
+		vec_push(&of_a, (struct estimate_trial){.place = *place});
+	vec_for (place, &b->trials)
+		vec_push(&of_b, (struct estimate_trial){.place = *place});
+	take_drill_rounds(model, (const group_trials[]){of_a, of_b}, 2, sides);
+	for (size_t i = 0; i < sides[0].values.n; i++)
+		if (model->trials.v[sides[0].values.v[i].place].study == study)
+			round = sides[0].blocks.v[i] + 1;
+	compare_side_done(&sides[0]);
+	compare_side_done(&sides[1]);
+	return round;
+}
+
 static void take_drill_medians(const struct model *model, group_trials *values,
 			       struct compare_side *side)
 {

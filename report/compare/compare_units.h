@@ -45,6 +45,11 @@ size_t compare_common_turns(const struct model *model, const struct group *const
 			    struct compare_side ret_sides[3]);
 void compare_side_done(struct compare_side *side);
 
+/* Returns the round in which a drill of group a alternated with one of group b, counted from 1.
+ * 0: the drill is in no round. */
+size_t compare_round_of_drill(const struct model *model, const struct group *a,
+			      const struct group *b, size_t study);
+
 /* The first study that is the same drill: with --since, one drill can be two of the model. */
 size_t compare_first_study_of_drill(const struct model *model, size_t study);
 

@@ -146,3 +146,39 @@ factor_names drill_names_variants(const struct model *model, const struct condit
 	}
 	return names;
 }
+
+/* ---- which drills share a cluster ---- */
+
+/* NULL: the drill stopped before it had a cluster. */
+static const struct model_cluster *first_cluster(const struct model *model, size_t study)
+{
+	vec_for (cluster, &model->clusters)
+		if (cluster->study == study)
+			return cluster;
+	return NULL;
+}
+
+static bool has_uuid(const struct model *model, size_t study, const char *uuid)
+{
+	vec_for (cluster, &model->clusters)
+		if (cluster->study == study && str_same(cluster->uuid, uuid))
+			return true;
+	return false;
+}
+
+bool drill_names_are_of_two_clusters(const struct model *model, const factor_names *variants,
+				     size_t a, size_t b)
+{
+	const struct model_cluster *of_a, *of_b;
+
+	if (str_same(variants->v[a], variants->v[b]))
+		return false;
+	of_a = first_cluster(model, a);
+	of_b = first_cluster(model, b);
+	if (!of_a || !of_b || !of_a->uuid || !of_b->uuid)
+		return false;
+	if (str_same(of_a->driver, "local") && str_same(of_b->driver, "local"))
+		return false;
+	/* A drill of several sizes has a cluster for each, in any order. */
+	return !has_uuid(model, b, of_a->uuid);
+}

@@ -1,5 +1,7 @@
 #include "report/findings/failures.h"
 #include "lib/format/text.h"
+#include "report/compare/compare_units.h"
+#include "report/compare/drill_names.h"
 #include "report/out/phrase.h"
 #include <string.h>
 
@@ -153,32 +155,132 @@ static struct failures describe_results(const struct results *results)
 	return failures;
 }
 
+/* ---- the drills of a row ---- */
+
+static size_t count_failed_drills(const struct verdicts *verdicts, const struct group *group)
+{
+	size_t n = 0;
+
+	vec_for (study, &group->studies)
+		n += verdict_is_failure(verdicts->of_study[*study]);
+	return n;
+}
+
+/* The label of such a row does not tell the reader which drill to look at. */
+static bool has_partly_failed_row(const struct answer *answer, const struct verdicts *verdicts)
+{
+	vec_for (row, &answer->rows) {
+		size_t n_failed = count_failed_drills(verdicts, row->group);
+
+		if (n_failed && n_failed < row->group->studies.n)
+			return true;
+	}
+	return false;
+}
+
+static const char *failed_drills_text(const struct model *model, const struct verdicts *verdicts)
+{
+	str_auto struct str list = STR_INIT;
+	struct results drills = {0};
+	factor_names names = {0};
+
+	for (size_t i = 0; i < model->studies.n; i++)
+		if (verdict_is_failure(verdicts->of_study[i]))
+			keep_push(&drills.all,
+				  (struct result){.name = model->studies.v[i].title,
+						  .priority = model->studies.v[i].created_utc_us});
+	vec_sort(&drills.all, by_priority);
+	vec_for (drill, &drills.all)
+		keep_push(&names, textf("\"%s\"", drill->name));
+	str_add_list(&list, names.v, names.n, MAX_NAMES);
+	return textf("Failed drill%s: %s.", plural(names.n), list.s);
+}
+
 /* ---- a cure ---- */
+
+struct cure_search {
+	const struct answer *answer;
+	const struct verdicts *verdicts;
+	factor_names variants;
+	bool *has_unpassed_row; /* for each drill */
+};
+
+/* Returns the row's newest drill that has passed in all its rows, on the cluster of the failed
+ * drill. NULL: there is none. */
+static const struct model_study *newest_pass(const struct cure_search *search,
+					     const struct group *row, size_t failed)
+{
+	const struct model *model = search->answer->model;
+	const struct model_study *newest = NULL;
+
+	vec_for (study, &row->studies) {
+		if (search->verdicts->of_study[*study] != VERDICT_PASSED ||
+		    search->has_unpassed_row[*study])
+			continue;
+		if (drill_names_are_of_two_clusters(model, &search->variants, failed, *study))
+			continue;
+		if (!newest || model->studies.v[*study].created_utc_us > newest->created_utc_us)
+			newest = &model->studies.v[*study];
+	}
+	return newest;
+}
+
+static bool has_alternated_with(const struct cure_search *search, const struct group *passing,
+				size_t failed)
+{
+	vec_for (row, &search->answer->rows) {
+		size_t round =
+			compare_round_of_drill(search->answer->model, row->group, passing, failed);
+
+		if (round > 2)
+			return true;
+		/* Trying a setting and taking it back also makes two rounds. A failure after that
+		 * is news, unless the row has always failed. */
+		if (round == 2 &&
+		    count_failed_drills(search->verdicts, row->group) == row->group->studies.n)
+			return true;
+	}
+	return false;
+}
+
+static bool is_drill_cured(const struct cure_search *search, size_t failed)
+{
+	int64_t failed_utc_us = search->answer->model->studies.v[failed].created_utc_us;
+
+	vec_for (row, &search->answer->rows) {
+		const struct model_study *pass = newest_pass(search, row->group, failed);
+
+		if (!pass)
+			continue;
+		if (pass->created_utc_us >= failed_utc_us ||
+		    has_alternated_with(search, row->group, failed))
+			return true;
+	}
+	return false;
+}
 
 static bool are_cured(const struct answer *answer, const struct verdicts *verdicts,
 		      const struct group *winner)
 {
 	const struct model *model = answer->model;
-	mem_auto bool *has_unpassed_row = mem_alloc(model->studies.n + 1);
-	int64_t newest_unpassed_us = INT64_MIN; /* when such a row had its first drill */
+	struct cure_search search = {.answer = answer, .verdicts = verdicts};
 
 	if (verdicts->worst != VERDICT_OBJECTIVE_MISSED)
 		return false;
+	search.variants = drill_names_variants(model, &answer->conditions);
+	search.has_unpassed_row = keep_alloc(model->studies.n);
 	vec_for (row, &answer->rows) {
 		if (verdicts_of_group(verdicts, row->group) == VERDICT_PASSED)
 			continue;
 		if (row->group == winner)
 			return false;
 		vec_for (study, &row->group->studies)
-			has_unpassed_row[*study] = true;
-		if (group_first_utc_us(model, row->group) > newest_unpassed_us)
-			newest_unpassed_us = group_first_utc_us(model, row->group);
+			search.has_unpassed_row[*study] = true;
 	}
 	for (size_t i = 0; i < model->studies.n; i++)
-		if (verdicts->of_study[i] == VERDICT_PASSED && !has_unpassed_row[i] &&
-		    model->studies.v[i].created_utc_us >= newest_unpassed_us)
-			return true;
-	return false;
+		if (verdicts->of_study[i] != VERDICT_PASSED && !is_drill_cured(&search, i))
+			return false;
+	return true;
 }
 
 struct failures failures_find(const struct answer *answer, const struct verdicts *verdicts,
@@ -199,5 +301,9 @@ struct failures failures_find(const struct answer *answer, const struct verdicts
 	vec_sort(&results.all, by_priority);
 	failures = describe_results(&results);
 	failures.are_cured = is_comparison && are_cured(answer, verdicts, winner);
+	if (failures.text && results.are_rows && !failures.are_cured &&
+	    has_partly_failed_row(answer, verdicts))
+		failures.text =
+			textf("%s %s", failures.text, failed_drills_text(answer->model, verdicts));
 	return failures;
 }

@@ -9,8 +9,9 @@
 struct failures {
 	const char *text; /* "\"before\" missed the RTO." NULL: nothing has failed. */
 	bool is_of_all;	  /* Every row or drill has failed, in the same way. */
-	/* Some variants have only missed the objective, and another has met it since. That is the
-	 * result of the study, and nothing to act on. */
+	/* Some variants have only missed the objective, and another has met it on the same cluster,
+	 * later or in alternating rounds. That is the result of the study, and nothing to act on.
+	 */
 	bool are_cured;
 };
 

@@ -124,7 +124,7 @@ assert "To rule out" not in summary.findings
 rejoin("merge", "all.sqlite", *files)
 assert "in force: " not in rejoin("compare", "all.sqlite")
 failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
-assert lead(*files, failed).endswith('with 30s. "cluster.publish.timeout 5s" failed, because the cluster did not recover.')
+assert 'with 30s. "cluster.publish.timeout 5s" failed, because the cluster did not recover.' in lead(*files, failed)
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
@@ -135,7 +135,8 @@ END
 @test "drift is no effect, whether the drills ran in a row or in a fixed order" {
     check << 'END'
 summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
-assert summary.headline.endswith('(6 drills each). "cluster.publish.timeout 30s" and "cluster.publish.timeout 31s" missed the RTO.')
+assert '(6 drills each). "cluster.publish.timeout 30s" and "cluster.publish.timeout 31s" missed the RTO.' in summary.headline
+assert summary.headline.endswith('Failed drills: "12", "11", "10" and 6 more.')
 assert not summary.is_shown
 assert "did not alternate. To rule out chance, run 12 more drills: 6 rounds" in summary.findings
 summary = Summary(*[drill(timeout="30s" if i % 2 else "31s", late_s=3 * i) for i in range(12)])
@@ -220,6 +221,24 @@ assert first_sheet(after, drill(name="later", late_s=40))[3].startswith("Failed"
 assert re.search('was left stopped.*"before" missed the RTO', first_sheet(before, drill(name="after", options=["--state", "killed"]))[1])
 sqlite3.connect(before).executescript("UPDATE study SET approver = 'somebody else'")
 assert "does not match its seal" in first_sheet(before, after)[0]
+END
+}
+
+@test "a cure needs a pass on the same cluster, after the last failure or in rounds with it" {
+    check << 'END'
+def is_cured(order, **after):
+    """Each letter is a drill, and a capital misses the RTO. c is on another cluster."""
+    kinds = {"a": {"name": "before"}, "b": {"name": "after", **after}, "c": {"name": "logs", "cluster": "logs"}}
+    files = [drill(late_s=50 * letter.isupper(), **kinds[letter.lower()]) for letter in order]
+    return not Summary(*reversed(files)).findings.startswith("Failed")
+
+for order in "aAba", "AbbA", "ababbA", "Abc":
+    assert is_cured(order), order
+for order in "AbA", "abbA", "abababA", "bAc", "ACb":
+    assert not is_cured(order), order
+assert is_cured("Ab", name="before", timeout="5s", cluster="new")
+assert is_cured("Ab", sql="UPDATE cluster SET uuid = NULL")
+assert not is_cured("Ab", cluster="new", driver="local")
 END
 }
 
