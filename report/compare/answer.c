@@ -393,6 +393,26 @@ bool answer_could_alternate(const struct answer *answer, const struct compare_pa
 	return !answer->has_unnamed_upgrade || group_has_same_level(a, b, "version");
 }
 
+static bool are_most_drills_in_rounds(const struct answer *answer, const struct compare_pair *pair)
+{
+	const struct group *groups = answer->grouping->groups.v;
+	size_t n_drills = groups[pair->a].studies.n + groups[pair->b].studies.n;
+
+	/* Any drills before and after a change make one round. */
+	return pair->n_rounds > 1 && 2 * pair->n_rounds > n_drills / 2;
+}
+
+bool answer_has_alternated(const struct answer *answer)
+{
+	vec_for (of, &answer->of)
+		vec_for (comparison, &of->all)
+			vec_for (pair, &comparison->pairs)
+				if (answer_could_alternate(answer, pair) &&
+				    are_most_drills_in_rounds(answer, pair))
+					return true;
+	return false;
+}
+
 size_t answer_trials_for_test(const struct answer *answer)
 {
 	const struct model_study *study = answer->model->studies.v;

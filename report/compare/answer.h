@@ -134,6 +134,8 @@ bool answer_is_comparison(const struct answer *answer);
 /* Whether the first table has the answer's rows, and not the recording's groups. */
 bool answer_fills_table(const struct answer *answer);
 
+/* Whether most drills of two variants ran in alternating rounds. */
+bool answer_has_alternated(const struct answer *answer);
 /* Whether it makes sense to ask for rounds in which the pair's drills alternate. */
 bool answer_could_alternate(const struct answer *answer, const struct compare_pair *pair);
 

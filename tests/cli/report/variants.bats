@@ -121,6 +121,11 @@ files = [drill(name=value, timeout=value, late_s=5 * (value == "30s"), documents
 summary = summary_in_any_order(files)
 assert re.fullmatch(r"The time without a stable master is [45]\.\d+ s shorter with cluster.publish.timeout 5s than with 30s\.", summary.headline)
 assert "To rule out" not in summary.findings
+# Only the short summary omits the history.
+rejoin("page", "-q", *files, "-o", "page.html")
+first_sheet(*files)
+assert "Over time" in rejoin("summary", *files, "--full") and "Over time" in pathlib.Path("page.html").read_text()
+assert openpyxl.load_workbook("book.xlsx")["Over time"].sheet_state == "visible"
 rejoin("merge", "all.sqlite", *files)
 assert "in force: " not in rejoin("compare", "all.sqlite")
 failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
