@@ -182,6 +182,52 @@ void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
 		print_row(fleet, row, table, is_data);
 }
 
+/* ---- the headline ---- */
+
+enum { MAX_NAMED = 6 };
+
+/* The worst comes first. Each covers the verdicts from first to last. */
+static const struct bad_result {
+	enum verdict first, last;
+	const char *words;
+} bad_results[] = {
+	{VERDICT_CLUSTER_FAILED, VERDICT_OBJECTIVE_MISSED, "failed"},
+	{VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "was inconclusive"},
+	{VERDICT_REJECTED, VERDICT_REJECTED, "was rejected"},
+	{VERDICT_NOT_VERIFIED, VERDICT_NOT_VERIFIED, "could not be verified"},
+};
+
+static void name_clusters_with(const struct fleet *fleet, const struct bad_result *result,
+			       struct str *text)
+{
+	factor_names names = {0};
+
+	vec_for (row, &fleet->rows)
+		if (row->verdict >= result->first && row->verdict <= result->last)
+			keep_push(&names, textf("\"%s\"", name_of(fleet, row)));
+	if (!names.n)
+		return;
+	factor_sort(&names);
+	str_addf(text, "%s %s on ", text->n ? "; it" : ": the last drill", result->words);
+	str_add_list(text, names.v, names.n, MAX_NAMED);
+}
+
+const char *fleet_headline(const struct fleet *fleet)
+{
+	const char *all = phrase_count(fleet->rows.n, "cluster", "clusters");
+	str_auto struct str named = STR_INIT;
+	size_t n_wrong = 0;
+
+	vec_for (row, &fleet->rows)
+		n_wrong += row->wrong || row->n_overdue || row->verdict <= VERDICT_NOT_VERIFIED;
+	if (!n_wrong)
+		return textf("%s; no drill has left a node down", all);
+	for (size_t i = 0; i < sizeof bad_results / sizeof *bad_results; i++)
+		name_clusters_with(fleet, &bad_results[i], &named);
+	return textf("%zu of %s need%s attention%s", n_wrong, all, n_wrong == 1 ? "s" : "",
+		     named.n ? named.s : "");
+}
+
 /* ---- several recordings ---- */
 
 static struct fleet_study *study_of(struct fleet *fleet, const char *uuid)

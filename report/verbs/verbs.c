@@ -5,7 +5,6 @@
 #include "report/findings/integrity.h"
 #include "report/out/interrupt.h"
 #include "report/out/output.h"
-#include "report/out/phrase.h"
 #include "report/render/compare/report.h"
 #include "report/render/page/page.h"
 #include "report/render/summary/summary.h"
@@ -261,18 +260,8 @@ static int write_file(const struct opt_args *paths, const char *to, write_report
 /* The caller calls table_done. */
 static struct page_clusters clusters_of(struct fleet *fleet)
 {
-	struct page_clusters clusters = {0};
-	size_t n_wrong = 0;
+	struct page_clusters clusters = {.answer = fleet_headline(fleet)};
 
-	vec_for (row, &fleet->rows)
-		n_wrong += row->wrong || row->n_overdue;
-	if (n_wrong)
-		clusters.answer = textf("%zu of %s need%s attention", n_wrong,
-					phrase_count(fleet->rows.n, "cluster", "clusters"),
-					n_wrong == 1 ? "s" : "");
-	else
-		clusters.answer = textf("%s; no drill has left a node down",
-					phrase_count(fleet->rows.n, "cluster", "clusters"));
 	fleet_print(fleet, &clusters.table, false);
 	return clusters;
 }

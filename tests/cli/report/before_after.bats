@@ -91,6 +91,7 @@ words() { "$@" | tr -s ' \n' ' '; }
     sqlite3 c.sqlite "UPDATE study SET approver = 'somebody else'"
     rejoin page [ac].sqlite
     [ "$(sed -n '/id="overview"/,/<.section>/p' clusters.html | grep -oi 'not verified' | wc -l)" -eq 1 ]
+    grep '1 of 2 clusters needs attention: the last drill could not be verified on .*(logs)' clusters.html
     rejoin page [ab].sqlite --by cluster
     grep -F '<h1>1 cluster; no drill has left a node down</h1>' clusters.html
 }

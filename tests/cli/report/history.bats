@@ -40,7 +40,7 @@ year() {
     [[ $(catalog <<< "${lines[1]}") == "three-four-five "*2026-01-01*" 1 "*"n1 {left_stopped}"*" Failed (node left down)" ]]
     [[ ${lines[2]} == "year "*2026-01-05*" 5 "*" 40 "* ]]
     rejoin page year.sqlite other.sqlite --by cluster
-    grep -F '<h1>1 of 2 clusters needs attention</h1>' clusters.html
+    grep -F '<h1>1 of 2 clusters needs attention: the last drill failed on &quot;three-four-five&quot;</h1>' clusters.html
     catalog < clusters.html | grep -F 'n1 {left_stopped}'
     rejoin summary year.sqlite --by cluster > "$tmp/out"
     sed -n 2p "$tmp/out" | grep -E '^year +2026-01-05 +5 +40 '

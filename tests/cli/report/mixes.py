@@ -1,7 +1,8 @@
 """mixes.py FIRST LAST: no report hides a failure, in the random mixes of drills that these seeds give.
 
-A mix has 1 to 12 drills with random names, versions, settings and verdicts, as files or merged. If gate exits with 1
-for one of them, each headline and the result of verify must say so. Otherwise, none of them may.
+A mix has 1 to 12 drills with random names, clusters, versions, settings and verdicts, as files or merged. If gate exits
+with 1 for one of them, each headline and the result of verify must say so. Otherwise, none of them may. The overview of
+clusters must name exactly those whose last drill has failed.
 """
 import html
 import pathlib
@@ -49,7 +50,7 @@ def simulate_each_kind():
     subprocess.run(["simulate", "--script"], input=script, text=True, stdout=subprocess.DEVNULL, check=True)
 
 
-def copy_drill(kind, path, day, name, version, timeout):
+def copy_drill(kind, path, day, name, version, timeout, cluster):
     db = sqlite3.connect(shutil.copy(f"{kind}.sqlite", path))
     shift = day * DAY_US
     db.executescript(f"""
@@ -58,7 +59,7 @@ def copy_drill(kind, path, day, name, version, timeout):
             created_utc_us = created_utc_us + {shift}, finished_utc_us = finished_utc_us + {shift};
         UPDATE session SET start_utc_us = start_utc_us + {shift}, end_utc_us = end_utc_us + {shift};
         UPDATE trial SET start_utc_us = start_utc_us + {shift}, end_utc_us = end_utc_us + {shift};
-        UPDATE cluster SET version = '{version}';
+        UPDATE cluster SET version = '{version}', uuid = '{cluster}';
         INSERT OR REPLACE INTO effective_setting
             SELECT cluster_id, node_id, 'cluster.publish.timeout', '{timeout}', 'node' FROM node""")
     reseal(db)
@@ -75,17 +76,18 @@ def levels(rng, n, first, second):
 
 
 def make_mix(seed):
-    """Returns the files of the drills, in random order."""
+    """Returns the files of the drills, in random order, and the file and name of each cluster's last drill."""
     rng = random.Random(seed)
     n, naming = rng.choice([2, 3, 4, *range(1, 13)]), rng.choice(NAMINGS)
     kinds = levels(rng, n, "quick", rng.choice(list(PASSING)))
     for _ in range(rng.choice([0, 1, 1, 1, 2, n])):
         kinds[rng.randrange(n)] = rng.choice(["rto", *FAILING])
     versions, timeouts = levels(rng, n, "8.19.0", "8.19.1"), levels(rng, n, "30s", "5s")
+    clusters = rng.choice([n * ["east"], rng.choices(["east", "west", "north"], k=n)])
     pathlib.Path(str(seed)).mkdir()
-    files = [copy_drill(kinds[i], f"{seed}/d{i + 1}.sqlite", i, naming(i, n), versions[i], timeouts[i])
+    files = [copy_drill(kinds[i], f"{seed}/d{i + 1}.sqlite", i, naming(i, n), versions[i], timeouts[i], clusters[i])
              for i in range(n)]
-    return rng.sample(files, n)
+    return rng.sample(files, n), {clusters[i]: (files[i], naming(i, n)) for i in range(n)}
 
 
 def sheet_headline(path):
@@ -97,12 +99,16 @@ def sheet_headline(path):
     return " ".join(texts[int(cell[0].text)] for cell in cells if cell.get("s") == cells[1].get("s"))
 
 
+def page_headline(*words):
+    rejoin("page", *words, "-o", "out.html")
+    heading = re.search("<h1.*?</h1>", pathlib.Path("out.html").read_text(encoding="utf-8"), re.S)[0]
+    return html.unescape(re.sub("<.*?>", "", heading))
+
+
 def headlines(files):
     rejoin("workbook", *files, "-o", "out.xlsx")
-    rejoin("page", *files, "-o", "out.html")
-    heading = re.search("<h1.*?</h1>", pathlib.Path("out.html").read_text(encoding="utf-8"), re.S)[0]
     return {"summary": rejoin("summary", *files).stdout.split("\n\n")[0], "workbook": sheet_headline("out.xlsx"),
-            "page": html.unescape(re.sub("<.*?>", "", heading))}
+            "page": page_headline(*files)}
 
 
 def result_of(synopsis):
@@ -116,10 +122,22 @@ def archive_result(recording):
         return result_of(archive.extractfile(readme).read().decode())
 
 
+def check_overview(files, last_drills, failed_files):
+    headline = page_headline(*files, "--by", "cluster")
+    names = [name for _, name in last_drills.values()]
+    failed = {name if names.count(name) == 1 else f"{name} ({cluster})"
+              for cluster, (file, name) in last_drills.items() if file in failed_files}
+    assert set(re.findall('"(.*?)"', headline)) == failed, (files, failed, headline)
+    assert bool(FAILURE.search(headline)) == bool(failed), (files, headline)
+
+
 def check_mix(seed):
     """Returns whether a drill has failed."""
-    files, merged = make_mix(seed), f"{seed}/all.sqlite"
-    has_failed = any(rejoin("gate", file, codes=(0, 1)).returncode for file in files)
+    (files, last_drills), merged = make_mix(seed), f"{seed}/all.sqlite"
+    failed_files = [file for file in files if rejoin("gate", file, codes=(0, 1)).returncode]
+    has_failed = bool(failed_files)
+    if len(files) > 1:
+        check_overview(files, last_drills, failed_files)
     rejoin("merge", merged, *files)
     texts = {**headlines([merged] if seed % 2 else files), "verify": result_of(rejoin("verify", merged).stdout)}
     if seed % 5 == 0:
