@@ -36,6 +36,7 @@ static int choose_metric(struct recording *recording, const char *word, struct e
 		return err_wrap(err, "--metric");
 	}
 	recording->metrics[metric] = true;
+	keep_push(&recording->metric_order, metric);
 	return 0;
 }
 

@@ -60,6 +60,7 @@ struct recording {
 	bool metrics[N_METRICS]; /* those of --metric, or else the first N_HEADLINE, and the subject
 				  */
 	bool metrics_asked;	 /* --metric was given */
+	VEC(enum metric) metric_order; /* those of --metric, as the user has listed them */
 	const struct selection *selection;
 	const char *pooled; /* --pool: in what the studies differ; NULL: in nothing */
 	/* --where, --since, --until: "fault kill, a start since 2026-11-14 00:00:00"; NULL: none */

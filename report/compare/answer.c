@@ -56,14 +56,10 @@ metric_list answer_main_metrics(const struct recording *recording)
 
 static enum metric subject_of(const struct recording *recording)
 {
-	enum metric usual = model_subject(&recording->model);
-
-	if (!recording->metrics_asked || recording->metrics[usual])
-		return usual;
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (recording->metrics[m] && recording->model.has[m])
-			return m;
-	return usual;
+	vec_for (metric, &recording->metric_order)
+		if (recording->model.has[*metric])
+			return *metric;
+	return model_subject(&recording->model);
 }
 
 static void add_factor(struct answer *answer, const char *by)

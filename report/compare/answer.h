@@ -57,7 +57,8 @@ struct answer {
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	const struct grouping *grouping;
 	metric_list times; /* answer_main_metrics */
-	/* The one that matters most: model_subject, unless --metric leaves that out. */
+	/* The one that matters most: the first of --metric that was measured, or else
+	 * model_subject. */
 	enum metric subject;
 	/* One for each factor that varies, with the metrics asked for. The rows are about the
 	 * first. */

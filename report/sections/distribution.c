@@ -77,6 +77,6 @@ void section_metrics(const struct report *report, struct section *ret, struct er
 	if (section_begins_with_set_ups(report))
 		return;
 	for (enum metric m = 0; r->metrics_asked && m < N_TRIAL_METRICS; m++)
-		if (r->metrics[m] && r->model.has[m] && m != section_first_metric(r))
+		if (r->metrics[m] && r->model.has[m] && m != section_first_metric(report))
 			section_times(report, m, ret);
 }

@@ -10,7 +10,7 @@ enum { COL_GROUP_NUMBER, COL_WHAT, COL_X, COL_Y, COL_CHART, N_COLS };
 
 void points_add(struct book *book, struct chart_point point)
 {
-	enum metric first = section_first_metric(book->report.recording);
+	enum metric first = section_first_metric(&book->report);
 
 	/* Programs find only the time of the headline on the first sheet. */
 	if (first < N_TRIAL_METRICS && str_same(point.chart, dots_title(first)))

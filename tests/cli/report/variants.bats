@@ -170,8 +170,27 @@ assert '"shown"' not in rejoin("compare", "a.sqlite", "b.sqlite", "--format", "j
 # Upgrading rejoin hides no slowdown, and is not taken for a faster cluster.
 newer = [drill(late_s=3, sql="UPDATE session SET tool_version = '1.7.0'") for _ in range(4)]
 assert "has been longer" in " ".join(rejoin("summary", *year[:4], *newer).split())
-assert "The trend is not known" in rejoin("summary", *year[8:], *newer)
+assert "The trend in the time without a stable master is not known" in rejoin("summary", *year[8:], *newer)
 assert "cannot be compared" not in lead(*year[:3], newer[0])
+END
+}
+
+@test "the headline and the trend are about the first time of --metric that was measured" {
+    check << 'END'
+later = "UPDATE metric SET lo_us = lo_us + 20000000, hi_us = hi_us + 20000000 WHERE metric = 'rejoin'"
+next_week = "UPDATE study SET created_utc_us = created_utc_us + 7 * 86400000000"
+year = [drill() for _ in range(4)] + [drill(sql=f"{later}; {next_week}") for _ in range(4)]
+for metrics, is_rejoin in ("rejoin,lasting", True), ("write_gap,rejoin,lasting", True), ("lasting,rejoin", False):
+    text = rejoin("summary", *year, "--metric", metrics)
+    assert text.startswith("Longest rejoin time") == ("the rejoin time has been longer" in text) == is_rejoin, text
+    assert Summary(*year[3:5], "--metric", metrics).headline.startswith("Median rejoin time") == is_rejoin
+    assert ("from the restart" in rejoin("summary", year[0], "--metric", metrics).split("All times")[0]) == is_rejoin
+assert len({rejoin("summary", *year, "--metric", order, "--format", "csv") for order in ("rejoin,lasting", "lasting,rejoin")}) == 1
+rejoin("page", "-q", *year, "--metric", "rejoin", "-o", "page.html")
+history = re.search('<section id="history".*?</section>', pathlib.Path("page.html").read_text(), re.S)[0]
+assert "<svg" in history and "stable master" not in history
+# A drill without that time is no evidence against a trend.
+assert "too few drills" in rejoin("summary", *year[:7], drill(sql="DELETE FROM metric WHERE metric = 'rejoin'"), "--metric", "rejoin")
 END
 }
 

@@ -206,6 +206,7 @@ static void a_setting_is_judged_by_the_time_that_was_asked_for(void **state)
 			    "Median failover: 1.00 s with throttle 40mb, 1.01 s with 200mb (8 "
 			    "trials each). These times show no significant difference.");
 	recording->metrics_asked = recording->metrics[METRIC_REDUNDANCY] = true;
+	keep_push(&recording->metric_order, METRIC_REDUNDANCY);
 	assert_string_equal(
 		advice_of(recording).text,
 		"The time to full recovery is 20.0 s shorter with throttle 200mb than with 40mb.");
