@@ -39,6 +39,13 @@ say_stopped() {
     propose_whole_report
 }
 
+# Copies a summary up to the end of its first tables. Only a table has several spaces between two words.
+first_tables() {
+    awk -v RS= '{ is_table = /[^ \n]  +[^ ]/ }
+        had_table && !is_table { is_done = 1 }
+        !is_done { print $0 "\n"; had_table = is_table }'
+}
+
 # A study takes hours, so find every mistake in the arguments before it begins.
 variants=() report_options=() n_rounds=6
 while (($#)); do
@@ -90,6 +97,8 @@ done
 
 files=()
 for variant in "${variants[@]}"; do files+=("$dir/$variant"-round[1-9]*.sqlite); done
+printf '\nResult of the study:\n\n'
+rejoin summary "${files[@]}" "${report_options[@]}" | first_tables
 rejoin workbook "${files[@]}" "${report_options[@]}" -o "$dir/comparison.xlsx"
 attempts=(study-*/)
 if ((${#attempts[@]} > 1)); then

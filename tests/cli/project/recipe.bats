@@ -76,9 +76,15 @@ END
     all_up
 }
 
-@test "--metric chooses the headline's time" {
+@test "it ends with the study's answer, about the time that --metric chooses" {
     plan '.study.rto = "1m"'
-    bash compare.sh --metric rejoin --rounds=1 old new
+    bash compare.sh --metric rejoin --rounds=1 old new > said 2>&1
+    run sed '1,/^Result of the study/d' said
+    echo "$output"
+    [[ ${lines[0]} == 'Median rejoin'* ]]
+    [[ ${lines[-3]} == 'old  '* && ${lines[-2]} == 'new  '* ]]
+    [[ ${lines[-1]} == *study-*/comparison.xlsx* ]]
+    [ "${#lines[@]}" -le 12 ]
     [ "$(wc -l < applied)" -eq 2 ]
     texts_of study-*/comparison.xlsx | grep '^Median rejoin'
 }
