@@ -48,7 +48,7 @@ faults = ["--faults", "stop,kill"]
 files = [drill("small", timeout="1s", heap_mb=512, options=faults), drill("large", timeout="1000ms", heap_mb=1024, options=faults)]
 summary = Summary(*files)
 assert summary.labels == ["small, stop", "small, kill", "large, stop", "large, kill"]
-assert "The drills also differ in heap (small: 512 MiB; large: 1024 MiB)." in summary.findings
+assert "The drills differ in heap (small: 512 MiB; large: 1024 MiB)." in summary.findings
 assert Summary(*files, "--pool").labels == ["stop", "kill"]
 rejoin("merge", "all.sqlite", *files)
 assert len(Summary("all.sqlite").rows) == 4
@@ -109,7 +109,7 @@ END
     check << 'END'
 files = [drill(f"day{i}", documents=n * 1000) for i, n in enumerate([200, 280, 380])]
 assert Summary(*files).labels == ["day0, 200,000 documents", "day1, 280,000 documents", "day2, 380,000 documents"]
-assert "also differ in the amount of data" in Summary(files[0], drill(timeout="5s", documents=900000)).findings
+assert "differ in the amount of data" in Summary(files[0], drill(timeout="5s", documents=900000)).findings
 assert "the amount of data" not in Summary(files[0], drill(timeout="5s", documents=210000)).findings
 END
 }
