@@ -46,7 +46,7 @@ const struct subject_sheet subject_sheets[] = {
 	{"Method",         "Method and limits",               section_method,        VISIBLE},
 	{"Compare",        "Do the set-ups differ?",          section_tests,         HIDDEN},
 	{"Phases",         "Where the time went",             section_old_phases,    HIDDEN},
-	{"Elections",      "Elections",                       section_elections,     HIDDEN},
+	{"Elections",      "Elections",                       section_old_elections, HIDDEN},
 	{"Lasting master", "Time to a stable master",         section_lasting,       HIDDEN},
 	{"Rejoin",         "Rejoin time",                     section_rejoin,        HIDDEN},
 	{0},

@@ -337,3 +337,16 @@ def histograms(*sizes):
 assert histograms(5, 5) == 0 and 0 < 2 * histograms(5, 6) == histograms(6, 6)
 END
 }
+
+@test "without logs, the number of deposed winners is a dash, except on the sheets for programs" {
+    check << 'END'
+def deposed(value, n_terms=2):
+    first_sheet(drill(sql=f"UPDATE trial SET deposed = {value}, term_after = term_before + {n_terms}, masters = 1"))
+    book = openpyxl.load_workbook("book.xlsx", data_only=True)
+    return [cell.offset(row=1).value for name in ("Breakdown", "Elections", "Contested") for row in book[name] for cell in row
+            if cell.value == "winner deposed"]
+
+assert deposed("NULL") == ["-", 0, 0]
+assert deposed(0) == deposed("NULL", n_terms=1) == [0, 0, 0] and deposed(1) == [3, 3, 3]
+END
+}
