@@ -33,6 +33,8 @@ columns_of_page() {
     run python3 -c '
 import json, sys
 for view in json.load(open(sys.argv[1], encoding="utf-8"))["resources"]:
+    if not view["description"].endswith("."):
+        print(view["name"], "needs a whole sentence in its first line")
     for field in view["schema"]["fields"]:
         if not field.get("description"):
             print(view["name"], field["name"])
