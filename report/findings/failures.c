@@ -205,8 +205,30 @@ struct cure_search {
 	bool *has_unpassed_row; /* for each drill */
 };
 
-/* Returns the row's newest drill that has passed in all its rows, on the cluster of the failed
- * drill. NULL: there is none. */
+static bool has_fault(const struct model *model, size_t study, const char *fault)
+{
+	vec_for (arm, &model->arms)
+		if (arm->study == study && str_same(arm->fault, fault))
+			return true;
+	return false;
+}
+
+static bool repeats_failed_faults(const struct cure_search *search, size_t study, size_t failed)
+{
+	const struct model *model = search->answer->model;
+
+	for (size_t i = 0; i < model->arms.n; i++) {
+		if (model->arms.v[i].study != failed ||
+		    !verdict_is_failure(search->verdicts->of_arm[i]))
+			continue;
+		if (!has_fault(model, study, model->arms.v[i].fault))
+			return false;
+	}
+	return true;
+}
+
+/* Returns the row's newest drill that has passed in all its rows, on the cluster and with the
+ * faults of the failed drill. NULL: there is none. */
 static const struct model_study *newest_pass(const struct cure_search *search,
 					     const struct group *row, size_t failed)
 {
@@ -218,6 +240,8 @@ static const struct model_study *newest_pass(const struct cure_search *search,
 		    search->has_unpassed_row[*study])
 			continue;
 		if (drill_names_are_of_two_clusters(model, &search->variants, failed, *study))
+			continue;
+		if (!repeats_failed_faults(search, *study, failed))
 			continue;
 		if (!newest || model->studies.v[*study].created_utc_us > newest->created_utc_us)
 			newest = &model->studies.v[*study];

@@ -262,6 +262,7 @@ for order in "AbA", "abbA", "abababA", "bAc", "ACb":
     assert not is_cured(order), order
 assert is_cured("Ab", name="before", timeout="5s", cluster="new")
 assert is_cured("Ab", sql="UPDATE cluster SET uuid = NULL")
+assert is_cured("Ab", options=["--faults", "stop,kill"]) and not is_cured("Ab", options=["--faults", "kill"])
 assert not is_cured("Ab", cluster="new", driver="local")
 END
 }
