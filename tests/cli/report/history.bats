@@ -41,6 +41,7 @@ year() {
     [[ ${lines[2]} == "year "*2026-01-05*" 5 "*" 40 "* ]]
     rejoin page year.sqlite other.sqlite --by cluster
     grep -F '<h1>1 of 2 clusters needs attention: the last drill failed on &quot;three-four-five&quot;</h1>' clusters.html
+    grep -F 'named after its last drill' clusters.html
     catalog < clusters.html | grep -F 'n1 {left_stopped}'
     rejoin summary year.sqlite --by cluster > "$tmp/out"
     sed -n 2p "$tmp/out" | grep -E '^year +2026-01-05 +5 +40 '
