@@ -42,8 +42,10 @@ static char *describe_danger(const struct trial *t, const struct failed_trial *f
 
 static int judge_cluster(struct drill *d, const struct trial *t, struct err *err)
 {
-	/* --resume runs the place of a trial that could not begin again. */
-	bool is_last = !drill_n_slots_after(d, t->slot) && t->outcome != OUTCOME_GATE_FAILED;
+	/* --resume runs the place of a trial that could not begin again, and fg that of one that ^Z
+	 * has cut short. */
+	bool is_repeated = t->outcome == OUTCOME_GATE_FAILED || t->outcome == OUTCOME_ABORTED;
+	bool is_last = !drill_n_slots_after(d, t->slot) && !is_repeated;
 	mem_auto char *danger = NULL;
 	failed_trials all = {0};
 	bool is_harmed;
