@@ -780,12 +780,14 @@ def has_master_stayed(trials: List[Trial]) -> bool:
 
 def masterless_us(trial: Trial, record: Sections, victims: Set[int]) -> float:
     """Returns for how long every master-eligible survivor was surely without a master."""
-    of_nodes = []
+    cluster, of_nodes = trial.rows["trial"][0]["cluster_id"], []
     for place, node in enumerate(record["node"], 1):
-        if node["cluster_id"] != trial.rows["trial"][0]["cluster_id"] or not node["master_eligible"] or place in victims:
+        if node["cluster_id"] != cluster or not node["master_eligible"] or place in victims:
             continue
-        changes = [row for row in trial.rows["master_change"] if row["node_id"] == place and row["hi_us"] > trial.fault_us]
-        gaps = [found["lo_us"] - lost["hi_us"] for lost, found in zip(changes, changes[1:]) if lost["new_master"] is None]
+        changes = [row for row in trial.rows["master_change"]
+                   if row["node_id"] == place and row["hi_us"] > trial.fault_us]
+        gaps = [found["lo_us"] - lost["hi_us"] for lost, found in zip(changes, changes[1:])
+                if lost["new_master"] is None]
         gaps += [row["lo_us"] for row in trial.rows["metric"]
                  if row["metric"] == "masterless" and row["observer"] == node["name"]]
         of_nodes.append(max(gaps, default=0))

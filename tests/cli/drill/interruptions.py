@@ -116,7 +116,8 @@ DRILLS = (
     Drill("stays paused", stays_away, "", ["command resume idles"], "factors.fault=pause", SSH),
     Drill("lost copy", lost_copy, commands=["event 'copy lost'"]),
     Drill("lost write", lost_write, commands=["event 'writes lost'"], plan="probe.write=500ms"),
-    Drill("failed check", failed_check, "", ["after 1 stop event 'check fails'"], "probe.checks.shop.required=true", SSH),
+    Drill("failed check", failed_check, "", ["after 1 stop event 'check fails'"],
+          "probe.checks.shop.required=true", SSH),
     Drill("control trial", needless_election, "", ["after 1 'phase watch' event election"],
           "factors.fault=noop limits.noop=5s", SSH),
 )
@@ -148,9 +149,12 @@ def expected_gate(drill, story):
     may_see, must_see = drill.failure(story)
     if story.end < may_see:
         return 0
-    # A run that ends by itself at a limit has waited for it.
-    has_waited = not story.is_killed and story.at("signal|guard") < story.end - 3 and story.end > must_see - NOTICE - 0.5
-    return 1 if story.end >= must_see or has_waited or story.at("signal|guard|kill -9|ssh fails") == NEVER else None
+    if story.end >= must_see or story.at("signal|guard|kill -9|ssh fails") == NEVER:
+        return 1
+    # A run that goes on after a signal, and ends at a limit, has waited for that limit.
+    if story.at("signal|guard") < story.end - 3 and story.end > must_see - NOTICE - 0.5:
+        return 1
+    return None
 
 
 def broken_rules(drill, transcript):
