@@ -39,11 +39,12 @@ say_stopped() {
     propose_whole_report
 }
 
-# Copies a summary up to the end of its first tables. Only a table has several spaces between two words.
+# Copies a summary up to the end of its first tables and their notes, which say whether a difference may be chance.
+# Only a table has several spaces between two words.
 first_tables() {
-    awk -v RS= '{ is_table = /[^ \n]  +[^ ]/ }
-        had_table && !is_table { is_done = 1 }
-        !is_done { print $0 "\n"; had_table = is_table }'
+    awk -v RS= '{ is_table = /[^ \n]  +[^ ]/; is_note = /^ *[*!] / }
+        had_table && !is_table && !is_note { is_done = 1 }
+        !is_done { print $0 "\n"; had_table = had_table || is_table }'
 }
 
 # A study takes hours, so find every mistake in the arguments before it begins.

@@ -82,9 +82,9 @@ END
     run sed '1,/^Result of the study/d' said
     echo "$output"
     [[ ${lines[0]} == 'Median rejoin'* ]]
-    [[ ${lines[-3]} == 'old  '* && ${lines[-2]} == 'new  '* ]]
+    [[ $output == *$'\nold  '*$'\nnew  '*'To rule out chance'* ]]
     [[ ${lines[-1]} == *study-*/comparison.xlsx* ]]
-    [ "${#lines[@]}" -le 12 ]
+    [ "${#lines[@]}" -le 15 ]
     [ "$(wc -l < applied)" -eq 2 ]
     texts_of study-*/comparison.xlsx | grep '^Median rejoin'
 }
