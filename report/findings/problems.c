@@ -156,8 +156,8 @@ const char *problems_cut_short_text(const struct model *model)
 	trials = phrase_count(n, "trial was cut short after its fault",
 			      "trials were cut short after their faults");
 	if (!longest)
-		return textf("%s, and no outage was recorded for %s.", trials,
-			     n == 1 ? "it" : "them");
+		return textf("%s, and no outage was recorded for %s, which does not rule one out.",
+			     trials, n == 1 ? "it" : "them");
 	return textf("%s, and %s outage lasted %s.", trials, n == 1 ? "its" : "their longest",
 		     time_text(longest));
 }

@@ -67,7 +67,7 @@ ONE='1 trial was cut short after its fault, and'
     drill '' '' "after 0 stop event 'changes refused'" 'after 8 stop event signal' 'after 0 start repair'
     is_judged Failed "$ONE its outage lasted at least [4-8]\."
     drill 'drain=15 owned' probe.usable=false 'after 10 stop event signal'
-    is_judged Passed "$ONE no outage was recorded for it\."
+    is_judged Passed "$ONE no outage was recorded for it,"
 }
 
 @test "a warm-up, a fault that failed, and one that hit another node do not miss the objective" {
@@ -88,7 +88,7 @@ ONE='1 trial was cut short after its fault, and'
 
 @test "the times that kill -9 has lost are said to be missing, and a refused stop is no fault" {
     drill election=7 '' "after 1 start event 'kill -9'"
-    is_judged Passed "$ONE no outage was recorded for it\."
+    is_judged Passed "$ONE no outage was recorded for it,"
     drill '' '' 'command stop is refused'
     is_judged Passed 'The '
 }
