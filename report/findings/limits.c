@@ -79,7 +79,7 @@ static const char *missing_node(const struct model_trial *trial)
 	for (size_t i = 0; i < sizeof predicates / sizeof *predicates; i++) {
 		const char *end = strstr(reason, predicates[i]);
 
-		if (end && end < reason + strcspn(reason, ";"))
+		if (end && end < reason + strcspn(reason, ";:"))
 			return textf("%.*s", (int)(end - reason), reason);
 	}
 	return "a node";

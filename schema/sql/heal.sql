@@ -39,4 +39,4 @@ SELECT t.study_id, t.warmup
 FROM step p
 JOIN trial t USING (trial_id)
 WHERE p.step_id = ?1 AND coalesce(t.outcome, 'aborted') IN ('aborted', 'instrument_error')
-      AND NOT EXISTS (SELECT * FROM incident i WHERE i.study_id = t.study_id AND i.kind = 'unplanned');
+      AND t.study_id NOT IN (SELECT study_id FROM incident WHERE kind = 'unplanned');

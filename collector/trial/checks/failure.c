@@ -490,7 +490,8 @@ void failure_add_unseen_victims(struct trial *t)
 		if (!step_is_undo(undo) || t->steps.v[undo->undoes].undone_us != TRACK_NEVER)
 			continue;
 		if (step_failed(undo) && !step_has_worked(undo)) {
-			trial_add_to_reason(t, "; %s", undo->error);
+			if (!undo->is_reason)
+				trial_add_to_reason(t, "; %s", undo->error);
 			continue;
 		}
 		if (is_any_missing && !is_victim_missing(t, undo->node))
