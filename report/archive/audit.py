@@ -779,19 +779,21 @@ def has_master_stayed(trials: List[Trial]) -> bool:
 
 
 def masterless_us(trial: Trial, record: Sections, victims: Set[int]) -> float:
-    """Returns for how long every master-eligible survivor was surely without a master."""
-    cluster, of_nodes = trial.rows["trial"][0]["cluster_id"], []
+    """Returns the longest time that one master-eligible survivor showed no master, if each may have had none."""
+    cluster, seen, most = trial.rows["trial"][0]["cluster_id"], [0], []
     for place, node in enumerate(record["node"], 1):
         if node["cluster_id"] != cluster or not node["master_eligible"] or place in victims:
             continue
         changes = [row for row in trial.rows["master_change"]
                    if row["node_id"] == place and row["hi_us"] > trial.fault_us]
-        gaps = [found["lo_us"] - lost["hi_us"] for lost, found in zip(changes, changes[1:])
-                if lost["new_master"] is None]
-        gaps += [row["lo_us"] for row in trial.rows["metric"]
+        never: Row = {"lo_us": 0, "hi_us": math.inf}
+        gaps = [(row, after if row["new_master"] is None else row)
+                for row, after in zip(changes, [*changes[1:], never])]
+        seen += [found["lo_us"] - lost["hi_us"] for lost, found in gaps]
+        seen += [row["lo_us"] for row in trial.rows["metric"]
                  if row["metric"] == "masterless" and row["observer"] == node["name"]]
-        of_nodes.append(max(gaps, default=0))
-    return float(min(of_nodes, default=0))
+        most.append(max((found["hi_us"] - lost["lo_us"] for lost, found in gaps), default=0))
+    return float(min(max(seen), min(most, default=0)))
 
 
 def cut_short_outage_us(trial: Trial, record: Sections, metric: str) -> float:

@@ -23,15 +23,21 @@ WHERE t.trial_id = ?1
 SELECT lo_us, hi_us, censored FROM metric WHERE trial_id = ?1 AND metric = ?2 AND origin = ?3 AND observer = '';
 
 -- name: cut_short_masterless
--- For how long every master-eligible survivor was surely without a master. The metric ends at the undo, and the changes
--- only show a gap that has ended, so each node gets the longer of the two.
+-- For how long the master-eligible survivors were seen without a master: the longest time that one of them showed none
+-- (seen_us), but no longer than each of them may have had none (most_us). So a node that hangs meanwhile hides no outage,
+-- and one that loses its master alone makes none. The changes only show a gap that has ended, and the metric ends at the undo.
 WITH fault AS (SELECT * FROM step WHERE trial_id = ?1 AND undoes_step_id IS NULL AND issued_us IS NOT NULL),
-     gap AS (SELECT node_id, hi_us, new_master, lead(lo_us) OVER (PARTITION BY node_id ORDER BY hi_us) - hi_us AS length_us
+     gap AS (SELECT node_id,
+                    iif(new_master IS NULL, lead(lo_us) OVER of_node - hi_us, 0) AS seen_us,
+                    iif(new_master IS NULL, lead(hi_us, 1, 1 << 60) OVER of_node, hi_us) - lo_us AS most_us
              FROM master_change
-             WHERE trial_id = ?1 AND hi_us > (SELECT min(issued_us) FROM fault))
-SELECT coalesce(min(max(
-           coalesce((SELECT max(length_us) FROM gap WHERE gap.node_id = n.node_id AND new_master IS NULL), 0),
-           coalesce((SELECT lo_us FROM metric WHERE trial_id = ?1 AND metric = 'masterless' AND observer = n.name), 0))), 0) AS us
-FROM trial t
-JOIN node n USING (cluster_id)
-WHERE t.trial_id = ?1 AND n.master_eligible AND n.node_id NOT IN (SELECT node_id FROM fault);
+             WHERE trial_id = ?1 AND hi_us > (SELECT min(issued_us) FROM fault)
+             WINDOW of_node AS (PARTITION BY node_id ORDER BY hi_us)),
+     survivor AS (SELECT max(coalesce(max(g.seen_us), 0), coalesce(max(m.lo_us), 0)) AS seen_us, coalesce(max(g.most_us), 0) AS most_us
+                  FROM trial t
+                  JOIN node n USING (cluster_id)
+                  LEFT JOIN gap g ON g.node_id = n.node_id
+                  LEFT JOIN metric m ON m.trial_id = ?1 AND m.metric = 'masterless' AND m.observer = n.name
+                  WHERE t.trial_id = ?1 AND n.master_eligible AND n.node_id NOT IN (SELECT node_id FROM fault)
+                  GROUP BY n.node_id)
+SELECT coalesce(min(max(seen_us), min(most_us)), 0) AS us FROM survivor;

@@ -63,6 +63,13 @@ ONE='1 trial was cut short after its fault, and'
     is_judged Passed "$ONE its outage lasted at least 3\."
 }
 
+@test "a survivor that hangs hides no outage, and one that loses its master alone makes none" {
+    drill 'election=7 boot=12' poll.timeout=10s "after 0.1 stop event 'deaf node' n3 8" 'after 1 stop event signal'
+    is_judged Failed "$ONE its outage lasted at least 6\."
+    drill 'nodes=5 boot=10' '' 'after 0.3 stop event signal' 'after 2 stop event blink n4 6'
+    is_judged Passed "$ONE its outage lasted at least [01]\."
+}
+
 @test "a new master that accepts no update is an outage, but an old one that is slow to stop is none" {
     drill '' '' "after 0 stop event 'changes refused'" 'after 8 stop event signal' 'after 0 start repair'
     is_judged Failed "$ONE its outage lasted at least [4-8]\."
