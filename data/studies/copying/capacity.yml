@@ -1,4 +1,4 @@
-# What 'rejoin init' writes for three services, with other commands and one trial. See run.
+# What 'rejoin init' writes for three services, with other commands, one trial and the manual's hold. See run.
 schema: 4
 study:
   name: capacity
@@ -20,6 +20,8 @@ factors:
   fault: stop
 trials: 1
 warmup: 0
+pause:
+  hold: 60s
 poll: {fast: 50ms, rejoin: 200ms} # The nodes share their two cores with rejoin.
 limits:
   max_downtime: 30m
