@@ -72,7 +72,7 @@ static bool blames_other_limit(const struct model_trial *trial, const struct lim
 /* Of several victims, only the sealed reason tells which one did not return. */
 static const char *missing_node(const struct model_trial *trial)
 {
-	static const char *const predicates[] = {" " EXITED_AGAIN, " did not come back within",
+	static const char *const predicates[] = {(" " EXITED_AGAIN), " did not come back within",
 						 " is running, but", " cannot join"};
 	const char *reason = trial->reason ? trial->reason : "";
 
