@@ -126,13 +126,21 @@ static int watch(void)
 	return exit_code;
 }
 
+/* Other failures come before the objective, and trials that could not be carried out follow it. */
+static bool has_missed_only_objective(void)
+{
+	const char *verdict = strstr(sim->output, "Failed: the objective");
+	const char *inconclusive = verdict ? strstr(verdict, "could not") : NULL;
+
+	return verdict && (!inconclusive || inconclusive > verdict + strcspn(verdict, "."));
+}
+
 /* run prints the summary's verdict when it ends with 0 or 1. Neither its exit code nor this gate
  * judges the objective. */
 static void check_gate(int run_code)
 {
-	bool has_failed =
-		strstr(sim->output, "Inconclusive:") ||
-		(strstr(sim->output, "Failed:") && !strstr(sim->output, "Failed: the objective"));
+	bool has_failed = strstr(sim->output, "Inconclusive:") ||
+			  (strstr(sim->output, "Failed:") && !has_missed_only_objective());
 
 	if (run_code <= EXIT_BAD_RESULT)
 		rules_check_gate(run_code, has_failed,
