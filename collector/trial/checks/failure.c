@@ -123,15 +123,13 @@ static bool is_cause_worth_quoting(const struct trial *t)
 void failure_if_no_rejoin(struct trial *t)
 {
 	str_auto struct str cause = STR_INIT, reason = STR_INIT;
-	const char *what;
-	int node = overdue_failed_node(t, &what);
+	int node = overdue_describe_failure(t, &reason);
 
 	if (node < 0 || t->overdue.is_judged)
 		return;
 	t->overdue.is_judged = true;
 	if (is_victim_missing(t, node) || steps_any_is_down_again(t))
 		add_cause_of_absence(t, node, &cause);
-	str_addf(&reason, "%s %s", trial_node(t, node)->name, what);
 	if (cause.n && is_cause_worth_quoting(t))
 		str_addf(&reason, ": %s", cause.s);
 
@@ -170,9 +168,6 @@ void failure_if_masters_changed(struct trial *t)
 
 enum outcome failure_describe_so_far(const struct trial *t, struct str *text)
 {
-	const char *what;
-	int node = overdue_failed_node(t, &what);
-
 	/* The fault may yet turn out to have missed this victim. */
 	if (t->state == TRIAL_WATCH && t->election_overdue && find_untouched_victim(t) >= 0)
 		return OUTCOME_UNFINISHED;
@@ -180,10 +175,8 @@ enum outcome failure_describe_so_far(const struct trial *t, struct str *text)
 		str_add(text, t->reason);
 		return t->failed_as;
 	}
-	if (node >= 0) {
-		str_addf(text, "%s %s", trial_node(t, node)->name, what);
+	if (overdue_describe_failure(t, text) >= 0)
 		return OUTCOME_NO_REJOIN;
-	}
 	if (t->state == TRIAL_WATCH && t->election_overdue && !t->misfire) {
 		describe_failed_election(t, text);
 		return OUTCOME_NO_REELECTION;

@@ -19,7 +19,7 @@ enum outcome failure_describe_so_far(const struct trial *trial, struct str *text
 
 /* Compares trial->after with trial->before. If the cluster is worse or different, and the plan does
  * not allow that, sets trial->left_worse and fails the trial. end tells how the wait for the
- * cluster has ended. If it was interrupted, a missing node, master or copy is no failure. */
+ * cluster has ended. If it was interrupted, a missing node, master or copy is not a failure. */
 void failure_if_left_worse(struct trial *trial, enum loop_end end);
 /* Call this when the phases are over. A trial has only recovered if
  * a fault was done, and each of its nodes was seen back in a cluster with a master. */

@@ -3,7 +3,6 @@
 #include "collector/trial/result.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
-#include "lib/mem.h"
 
 /* ---- questions ---- */
 
@@ -81,20 +80,24 @@ static bool do_victims_await_election(const struct trial *t)
 	return track_is_in_outage(trial_track(t));
 }
 
-int overdue_failed_node(const struct trial *t, const char **ret_what)
+static const char *failure_words(const struct trial *t)
 {
-	if (t->overdue.exited_node >= 0) {
-		*ret_what = "exited again after it was started";
-		return t->overdue.exited_node;
-	}
+	if (t->overdue.exited_node >= 0)
+		return "exited again after it was started";
 	if (t->upgrade_refused)
-		*ret_what = "cannot join";
-	else if (t->overdue.lacked_master)
-		*ret_what = "is running, but the cluster still had no master when limits.rejoin "
-			    "expired";
-	else
-		*ret_what = "did not come back within limits.rejoin";
-	return t->overdue.node;
+		return "cannot join";
+	if (t->overdue.lacked_master)
+		return "is running, but the cluster still had no master when limits.rejoin expired";
+	return "did not come back within limits.rejoin";
+}
+
+int overdue_describe_failure(const struct trial *t, struct str *text)
+{
+	int node = t->overdue.exited_node >= 0 ? t->overdue.exited_node : t->overdue.node;
+
+	if (node >= 0)
+		str_addf(text, "%s %s", trial_node(t, node)->name, failure_words(t));
+	return node;
 }
 
 /* ---- a node that exits again ---- */
@@ -196,16 +199,13 @@ void overdue_print(struct trial *t, const char *what)
 
 void overdue_tick(struct trial *t)
 {
-	mem_auto char *sentence = NULL;
-	const char *what;
-	int node;
+	str_auto struct str sentence = STR_INIT;
 
 	update_late_node(t);
-	node = overdue_failed_node(t, &what);
-	if (node < 0 || t->overdue.is_judged || t->overdue.is_printed)
+	if (t->overdue.is_judged || t->overdue.is_printed)
 		return;
-	sentence = mem_printf("%s %s", trial_node(t, node)->name, what);
-	overdue_print(t, sentence);
+	if (overdue_describe_failure(t, &sentence) >= 0)
+		overdue_print(t, sentence.s);
 }
 
 static bool last_start_tick(void *arg)

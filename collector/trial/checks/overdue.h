@@ -9,9 +9,8 @@
 
 #include "collector/trial/state.h"
 
-/* Returns the node that has failed to return, or -1. ret_what continues a sentence after its name.
- */
-int overdue_failed_node(const struct trial *trial, const char **ret_what);
+/* Adds a sentence about the node that has failed to return, and returns that node, or -1. */
+int overdue_describe_failure(const struct trial *trial, struct str *text);
 bool overdue_was_node_reached(const struct trial *trial, int node); /* by an undo */
 /* Returns when limits.rejoin expires, or 0 if the trial is not waiting for a node that was reached.
  */
