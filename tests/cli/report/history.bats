@@ -159,7 +159,7 @@ year() {
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 4)"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -F 'There are too few drills to show a trend' "$tmp/out"
+    grep -F 'There are too few drills to show a trend in the time without a stable master.' "$tmp/out"
 }
 
 @test "over time: several drills of one day are told apart by the time" {
