@@ -2,9 +2,6 @@
 #include "collector/nodelog/entry.h"
 #include <string.h>
 
-/* A quote that nobody closes would make one row of the rest of the file. */
-enum { MAX_ROW_BYTES = 1 << 20 };
-
 /* Parts of the names that columns have. The first that fits decides. */
 static const struct {
 	const char *part;
@@ -90,7 +87,8 @@ bool csv_add(struct csv *table, const char *line, size_t n, const char *ret_cell
 	str_add_n(&table->row, line, n);
 	for (size_t i = 0; i < n; i++)
 		table->in_quotes ^= line[i] == '"';
-	if (table->row.n > MAX_ROW_BYTES)
+	table->is_cut = table->in_quotes && table->row.n > MAX_ROW_BYTES;
+	if (table->is_cut)
 		table->in_quotes = false;
 	if (table->in_quotes)
 		return false;

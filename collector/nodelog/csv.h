@@ -13,6 +13,7 @@ struct csv {
 	int columns[N_CSV_COLUMNS]; /* the number of each in a row; -1: not there */
 	struct str row;		    /* the last row, or the lines of it that are there */
 	bool in_quotes;		    /* the row goes on in the next line */
+	bool is_cut;		    /* The row was ended early, at MAX_ROW_BYTES. */
 };
 
 /* Returns true if the line is the head of a table with a time and a message. */

@@ -2,9 +2,6 @@
 #include "collector/nodelog/entry.h"
 #include <string.h>
 
-/* No export has a larger object; this is something else. */
-enum { MAX_OBJECT_BYTES = 64 << 20 };
-
 static size_t skip_blanks(const char *s, size_t n, size_t at)
 {
 	while (at < n && (s[at] == ' ' || s[at] == '\t' || s[at] == '\r'))
@@ -55,13 +52,15 @@ size_t document_add(struct document *document, const char *s, size_t n, bool *re
 	*ret_is_whole = false;
 	if (!document->depth) { /* what stands between objects does not matter */
 		str_clear(&document->object);
+		document->is_too_large = false;
 		while (begin < n && s[begin] != '{')
 			begin++;
 	}
 	for (at = begin; at < n && !*ret_is_whole; at++)
 		*ret_is_whole = follow(document, s[at]);
-	str_add_n(&document->object, s + begin, at - begin);
-	if (document->object.n > MAX_OBJECT_BYTES)
-		str_clear(&document->object);
+	if (document->object.n + (at - begin) > MAX_OBJECT_BYTES)
+		document->is_too_large = true;
+	if (!document->is_too_large)
+		str_add_n(&document->object, s + begin, at - begin);
 	return at;
 }

@@ -11,6 +11,7 @@ struct document {
 	bool is_on;	   /* the log is such a text */
 	struct str object; /* the outermost object, as far as it is there */
 	int depth;	   /* brackets that are open in it */
+	bool is_too_large; /* The object exceeds MAX_OBJECT_BYTES, so only its start was kept. */
 	bool in_string, after_backslash;
 };
 

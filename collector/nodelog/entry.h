@@ -2,6 +2,7 @@
 #ifndef REJOIN_COLLECTOR_NODELOG_ENTRY_H
 #define REJOIN_COLLECTOR_NODELOG_ENTRY_H
 
+#include "collector/nodelog/dropped.h"
 #include "lib/format/instant.h"
 #include "lib/str.h"
 
@@ -25,9 +26,6 @@ void entry_add_plain(const char *s, size_t n, struct instant_clock *clock, struc
  * none. ret_before gets how many bytes stand before the time. */
 bool entry_add_other(const char *s, size_t n, struct instant_clock *clock, struct str *text,
 		     size_t *ret_before);
-
-/* An entry begins within so many bytes of a line, or not at all. */
-enum { ENTRY_BEFORE_BYTES = 400 };
 
 /* Returns n without the blanks at the end of the line. */
 size_t entry_trimmed(const char *s, size_t n);

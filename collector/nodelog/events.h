@@ -46,6 +46,9 @@ struct log_event {
 };
 typedef VEC(struct log_event) log_events;
 
+/* These words follow "master" or "cluster-manager" in every entry about a new or a lost master. */
+#define EVENTS_MASTER_CHANGE " node changed {"
+
 struct log_counts {
 	int64_t n_lines;	/* includes an unfinished last line */
 	int64_t n_entries;	/* lines that start an entry */

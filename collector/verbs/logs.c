@@ -116,6 +116,13 @@ static void print_answer(const struct input *input, const struct clusters *clust
 	out_in_format(text.s, format);
 }
 
+/* CSV has no place for warnings, but what the readers have left out must not go unnoticed. */
+static void warn_of_input(const struct past *past)
+{
+	for (size_t i = 0; i < past->warnings.n; i++)
+		log_warn("%s", past->warnings.v[i]);
+}
+
 static void print_kept(const struct clusters *clusters, const char *db)
 {
 	mem_auto char *program = self_command();
@@ -160,6 +167,8 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 	if (!code)
 		code = read_logs(&input, &asked, err);
 	if (!code) {
+		if (strcmp(asked.format, "csv") == 0)
+			warn_of_input(&past);
 		solve_clusters(&past, input.files.n, &clusters);
 		print_answer(&input, &clusters, asked.format);
 		code = asked.db ? record_past(&clusters, asked.db, argc, argv, err) : 0;

@@ -75,10 +75,10 @@ def docker(line):
     return "\n".join(parts)
 
 
-def cri(line):
+def cri(line, size=16384):
     """Kubernetes marks the parts of a cut line with P, and the last with F."""
     head = "2026-03-04T10:15:22.500000001Z stdout "
-    parts = [line[at:at + 16384] for at in range(0, len(line), 16384)]
+    parts = [line[at:at + size] for at in range(0, len(line), size)]
     return "\n".join([head + "P " + part for part in parts[:-1]] + [head + "F " + parts[-1]])
 
 
@@ -110,6 +110,7 @@ layouts = {
     "docker": each(docker, [ecs(long(entry)) for entry in ENTRIES]),
     "docker-plain": each(docker, lines),
     "cri": each(cri, long_lines),
+    "cri-many-parts": each(lambda line: cri(line, 1024), long_lines),
     "loki": each(lambda line: '2026-03-04T10:15:22Z {app="es", pod="a-0"} ' + line, lines),
     "filebeat-raw.ndjson": each(lambda entry: json.dumps({
         "@timestamp": "2026-03-04T11:00:00.000Z", "message": ecs(entry), "log": {"offset": 1}}), ENTRIES),
@@ -121,6 +122,8 @@ layouts = {
         {"_id": entry[0], "_source": json.loads(ecs(entry))} for entry in ENTRIES[::-1]]}}, indent=2),
     "search-one-line.json": json.dumps({"took": 1, "hits": {"hits": [
         {"_id": entry[0], "_source": json.loads(ecs(entry))} for entry in ENTRIES[::-1]]}}),
+    "search-pages.json": "".join(json.dumps({"hits": {"hits": [{"_source": json.loads(ecs(entry))} for entry in page]}})
+                                 for page in (ENTRIES[:2], ENTRIES[2:], [])),
     "list.json": json.dumps([json.loads(ecs(entry)) for entry in ENTRIES], indent=1),
     "filebeat.ndjson": each(lambda entry: json.dumps({"_source": {
         "message": entry[2], "@timestamp": entry[0] + "Z", "elasticsearch": {"node": {"name": "a"}},

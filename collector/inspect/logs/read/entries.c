@@ -180,7 +180,7 @@ static bool is_server(const struct log_head *head)
 /* A line about a master that has told nothing is cut, or has a second entry in it. */
 static void note_broken(struct scan *scan, struct log_slice line, int64_t utc_us)
 {
-	if (!slice_has(line, " node changed {"))
+	if (!slice_has(line, EVENTS_MASTER_CHANGE))
 		return;
 	if (line.s[line.n - 1] == '>') {
 		scan->n_cut++;
@@ -258,7 +258,7 @@ static void join_line(struct str *text, size_t begin)
 
 static void join_lines(struct str *text)
 {
-	static const char *const about_masters[] = {" node changed {", "elected-as-"};
+	static const char *const about_masters[] = {EVENTS_MASTER_CHANGE, "elected-as-"};
 
 	for (size_t i = 0; i < sizeof about_masters / sizeof *about_masters; i++) {
 		const char *what = about_masters[i], *found;

@@ -1,45 +1,117 @@
 #include "collector/inspect/logs/read/input.h"
 #include "collector/inspect/logs/read/scan.h"
+#include "collector/inspect/logs/read/source.h"
 #include "collector/nodelog/decode.h"
 #include "lib/str.h"
 #include <archive.h>
 #include <archive_entry.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <fts.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-/* A block is full if it has less room than this. */
-enum { BLOCK_BYTES = 1 << 20, MOST_BYTES = 16 << 20, ROOM_BYTES = 1 << 14 };
+/* A block is full if it has less room than ROOM_BYTES. */
+enum { BLOCK_BYTES = 1 << 20, ROOM_BYTES = 1 << 14 };
+#define MAX_BLOCK_BYTES (MAX_OBJECT_BYTES + ROOM_BYTES)
+/* This limit ends the search in an archive that contains itself. */
+enum { MAX_DEPTH = 4 };
 
 /* Bytes of a log, from the beginning of a line. */
 struct block {
 	char *bytes;
 	size_t n, cap;
+	bool is_in_long_line; /* The bytes up to the next newline are the rest of a dropped line. */
 };
 
+/* ---- what could not be read ---- */
+
+/* Warns of a file within a folder or an archive. */
+static void note_unread(struct input *input, const struct err *why)
+{
+	err_set(&input->unread, why->code, "%s", why->text);
+	past_warn(input->past, "%s",
+		  input->past->hides_names ? "a file cannot be read" : why->text);
+}
+
+/* Returns true if a part of this log was dropped. */
+static bool note_dropped(struct input *input, const struct scan *scan)
+{
+	bool has_dropped = false;
+
+	for (enum dropped reason = 0; reason < N_DROPPED; reason++) {
+		mem_auto char *text = NULL;
+
+		if (!scan->lines.has_dropped[reason])
+			continue;
+		text = dropped_describe(reason);
+		err_set(&input->unread, ERR_ENV, "%s: %s", scan->name, text);
+		past_warn(input->past, "%s: %s", scan->name, text);
+		has_dropped = true;
+	}
+	return has_dropped;
+}
+
 /* ---- one log ---- */
+
+static void remove_start(struct block *block, size_t n)
+{
+	block->n -= n;
+	memmove(block->bytes, block->bytes + n, block->n);
+}
+
+static void skip_rest_of_long_line(struct block *block)
+{
+	const char *newline = memchr(block->bytes, '\n', block->n);
+
+	remove_start(block, newline ? (size_t)(newline - block->bytes) + 1 : block->n);
+	block->is_in_long_line = !newline;
+}
+
+/* After copytruncate, a log begins with as many NUL bytes as it had bytes before. They must not
+ * count toward the length of its first line. */
+static void skip_zeros(struct scan *scan, struct block *block)
+{
+	size_t n = 0;
+
+	while (n < block->n && !block->bytes[n])
+		n++;
+	scan->n_zeros += (int64_t)n;
+	remove_start(block, n);
+}
 
 /* Gives the scan the whole lines in block, and keeps the others. */
 static void scan_block(struct scan *scan, struct block *block, bool is_end)
 {
-	const char *newline = block->n ? memrchr(block->bytes, '\n', block->n) : NULL;
-	size_t n = newline ? (size_t)(newline - block->bytes) + 1 : 0;
-	bool is_full = block->n + ROOM_BYTES > block->cap;
-	size_t clean = decode_lines(block->bytes, n), taken;
+	const char *newline;
+	size_t n, clean, taken;
+	bool is_full;
 
+	if (block->is_in_long_line)
+		skip_rest_of_long_line(block);
+	skip_zeros(scan, block);
+	is_full = block->n + ROOM_BYTES > block->cap;
+	newline = memrchr(block->bytes, '\n', block->n);
+	n = newline ? (size_t)(newline - block->bytes) + 1 : 0;
+	clean = decode_lines(block->bytes, n);
 	memmove(block->bytes + clean, block->bytes + n, block->n - n);
 	block->n -= n - clean;
+
 	taken = scan_add(scan, block->bytes, clean, is_end);
-	if (!taken && is_full && block->cap < MOST_BYTES) {
-		block->cap *= 2;
+	if (taken || !is_full) {
+		remove_start(block, taken);
+	} else if (block->cap < MAX_BLOCK_BYTES) {
+		block->cap = 2 * block->cap < MAX_OBJECT_BYTES ? 2 * block->cap : MAX_BLOCK_BYTES;
 		block->bytes = mem_resize(block->bytes, block->cap, 1);
-	} else if (!taken && is_full) { /* no log has such lines */
-		taken = clean ? scan_add(scan, block->bytes, clean, true) : block->n;
+	} else if (clean) {
+		/* There is no room to wait for the lines below these. */
+		remove_start(block, scan_add(scan, block->bytes, clean, true));
+	} else {
+		scan->lines.has_dropped[DROPPED_LONG_LINE] = true;
+		block->is_in_long_line = true;
+		block->n = 0;
 	}
-	block->n -= taken;
-	memmove(block->bytes, block->bytes + taken, block->n);
 }
 
 /* Fills the block. Returns false at the end of the log; ret_code then tells whether it is whole. */
@@ -78,12 +150,13 @@ static void add_other(struct input *input, const char *name, bool is_old, char *
 
 static void read_log(struct input *input, struct archive *file, const char *name, const char *node)
 {
-	struct block block = {mem_alloc(BLOCK_BYTES), 0, BLOCK_BYTES};
+	struct block block = {.bytes = mem_alloc(BLOCK_BYTES), .cap = BLOCK_BYTES};
 	struct past *past = input->past;
 	struct decode decode = {0};
 	struct scan scan;
 	mem_auto char *first_line = NULL, *shown = NULL;
 	size_t number = input->files.n;
+	bool is_log, has_dropped;
 	la_ssize_t n;
 
 	shown = past->hides_names ? mem_printf("log %zu", number + 1) : past_text(name);
@@ -104,9 +177,11 @@ static void read_log(struct input *input, struct archive *file, const char *name
 		block.bytes[block.n++] = '\n';
 	scan_block(&scan, &block, true);
 	free(block.bytes);
-	if (scan_end(&scan, &first_line)) {
+	is_log = scan_end(&scan, &first_line);
+	has_dropped = note_dropped(input, &scan);
+	if (is_log) {
 		input->n_logs++;
-	} else {
+	} else if (!has_dropped || scan.n_old) {
 		add_other(input, shown, scan.n_old > 0, first_line);
 		first_line = NULL;
 	}
@@ -115,7 +190,7 @@ static void read_log(struct input *input, struct archive *file, const char *name
 /* ---- files and folders ---- */
 
 /* Returns what reads logs that may be compressed, and archives of them. */
-static struct archive *new_reader(void)
+static struct archive *new_reader(bool may_be_tar)
 {
 	struct archive *file = archive_read_new();
 
@@ -123,106 +198,106 @@ static struct archive *new_reader(void)
 	archive_read_support_filter_zstd(file);
 	archive_read_support_filter_xz(file);
 	archive_read_support_filter_bzip2(file);
-	archive_read_support_format_tar(file);
+	if (may_be_tar)
+		archive_read_support_format_tar(file);
 	archive_read_support_format_zip(file);
 	archive_read_support_format_empty(file);
 	archive_read_support_format_raw(file);
 	return file;
 }
 
-static int read_entries(struct input *input, struct archive *file, const char *path,
-			const char *node, int depth, struct err *err);
-
-/* A file in an archive, which may be compressed itself. */
-struct inner {
-	struct archive *outer;
-	char bytes[1 << 16];
-};
-
-static la_ssize_t read_inner(struct archive *file, void *arg, const void **ret_bytes)
+/* Moves to the first entry, and returns libarchive's code for that. The caller frees *ret_file. */
+static int open_source(struct source *source, bool may_be_tar, struct archive **ret_file,
+		       struct archive_entry **ret_entry)
 {
-	struct inner *inner = arg;
-	la_ssize_t n = archive_read_data(inner->outer, inner->bytes, sizeof inner->bytes);
-
-	if (n < 0)
-		archive_set_error(file, archive_errno(inner->outer), "%s",
-				  archive_error_string(inner->outer));
-	*ret_bytes = inner->bytes;
-	return n;
+	*ret_file = new_reader(may_be_tar);
+	if (source_open(source, *ret_file) != ARCHIVE_OK)
+		return ARCHIVE_FATAL;
+	return archive_read_next_header(*ret_file, ret_entry);
 }
 
-static void open_inner(struct input *input, struct archive *outer, const char *path,
-		       const char *node, int depth)
+/* ARCHIVE_WARN is for entries that can be read, for example if their name is not ASCII. */
+static bool has_entry(int code)
 {
-	struct archive *file = new_reader();
-	struct inner *inner = mem_alloc(sizeof *inner);
-	struct err err = ERR_INIT;
+	return code == ARCHIVE_OK || code == ARCHIVE_WARN;
+}
 
-	inner->outer = outer;
-	if (archive_read_open(file, inner, NULL, read_inner, NULL) == ARCHIVE_OK)
-		read_entries(input, file, path, node, depth, &err);
+static int read_source(struct input *input, struct source *source, const char *path,
+		       const char *node, int depth, struct err *err);
+
+/* Reads a file in an archive, which may be compressed or an archive itself. */
+static void read_member(struct input *input, struct archive *outer, struct archive_entry *entry,
+			const char *outer_path, const char *node, int depth)
+{
+	const char *in_locale = archive_entry_pathname(entry);
+	const char *name = in_locale ? in_locale : archive_entry_pathname_utf8(entry);
+	mem_auto char *path = name ? mem_printf("%s/%s", outer_path, name) : mem_strdup(outer_path);
+	struct source source = {.outer = outer};
+	struct err why = ERR_INIT;
+
+	if (depth > MAX_DEPTH)
+		err_set(&why, ERR_ENV,
+			"cannot read %s: it is inside more than %d archives; unpack them first",
+			path, MAX_DEPTH);
 	else
-		err_set(&err, ERR_ENV, "cannot read %s: %s", path, archive_error_string(file));
-	if (err.code)
-		past_warn(input->past, "%s",
-			  input->past->hides_names ? "a file cannot be read" : err.text);
-	archive_read_free(file);
-	free(inner);
+		read_source(input, &source, path, node, depth, &why);
+	if (why.code)
+		note_unread(input, &why);
+	source_done(&source);
 }
 
-static int read_entries(struct input *input, struct archive *file, const char *path,
-			const char *node, int depth, struct err *err)
+/* depth is the number of archives around the source. */
+static int read_source(struct input *input, struct source *source, const char *path,
+		       const char *node, int depth, struct err *err)
 {
-	enum { MOST_DEPTH = 4 };
-	struct archive_entry *entry;
-	size_t n_entries = 0;
-	int code;
+	struct archive_entry *entry = NULL;
+	struct archive *file;
+	int code = open_source(source, true, &file, &entry);
 
-	/* ARCHIVE_WARN is for entries that can be read, for example if their name is not ASCII. */
-	while ((code = archive_read_next_header(file, &entry)) == ARCHIVE_OK ||
-	       code == ARCHIVE_WARN) {
-		const char *in_locale = archive_entry_pathname(entry);
-		const char *inner = in_locale ? in_locale : archive_entry_pathname_utf8(entry);
-		mem_auto char *name = inner ? mem_printf("%s/%s", path, inner) : mem_strdup(path);
+	/* NUL bytes end a tar file, so a log that begins with them passes for an empty one. */
+	if (code == ARCHIVE_EOF &&
+	    (archive_format(file) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR) {
+		archive_read_free(file);
+		code = open_source(source, false, &file, &entry);
+	}
+	source_commit(source);
+	if (!has_entry(code) && code != ARCHIVE_EOF)
+		err_set(err, ERR_ENV, "cannot read %s: %s", path, archive_error_string(file));
 
+	for (; has_entry(code); code = archive_read_next_header(file, &entry)) {
 		if (archive_format(file) == ARCHIVE_FORMAT_RAW)
 			read_log(input, file, path, node);
-		else if (archive_entry_filetype(entry) == AE_IFREG && depth < MOST_DEPTH)
-			open_inner(input, file, name, node, depth + 1);
-		n_entries++;
+		else if (archive_entry_filetype(entry) == AE_IFREG)
+			read_member(input, file, entry, path, node, depth + 1);
 	}
-	if (code != ARCHIVE_EOF && !n_entries)
-		err_set(err, ERR_ENV, "cannot read %s: %s", path, archive_error_string(file));
-	else if (code != ARCHIVE_EOF)
+	if (code != ARCHIVE_EOF && !err->code)
 		past_warn(
 			input->past,
 			"%s: the file is damaged or truncated, so only the first part was read: %s",
 			input->past->hides_names ? "a file" : path, archive_error_string(file));
+	archive_read_free(file);
 	return err->code;
 }
 
-/* error_number is an errno; why says the same in words. */
-static int refuse_unread(const char *path, int error_number, const char *why, struct err *err)
+static int refuse_unread(const char *path, int error_number, struct err *err)
 {
-	if (error_number != EACCES)
-		return err_set(err, ERR_ENV, "cannot read %s: %s", path, why);
-	return err_set(
-		err, ERR_ENV,
-		"cannot read %s: %s; run rejoin with sudo, or as the user that runs the server",
-		path, strerror(EACCES));
+	err_set(err, ERR_ENV, "cannot read %s: %s", path, strerror(error_number));
+	if (error_number == EACCES)
+		err_advise(err, "run rejoin with sudo, or as the user that runs the server");
+	return err->code;
 }
 
 static int read_file(struct input *input, const char *path, const char *node, struct err *err)
 {
-	struct archive *file = new_reader();
-	int code = strcmp(path, "-") == 0 ? archive_read_open_fd(file, STDIN_FILENO, BLOCK_BYTES)
-					  : archive_read_open_filename(file, path, BLOCK_BYTES);
+	bool is_stdin = strcmp(path, "-") == 0;
+	struct source source = {.fd = is_stdin ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC)};
 
-	if (code == ARCHIVE_OK)
-		read_entries(input, file, path, node, 0, err);
-	else
-		refuse_unread(path, archive_errno(file), archive_error_string(file), err);
-	archive_read_free(file);
+	if (source.fd < 0)
+		return refuse_unread(path, errno, err);
+	read_source(input, &source, path, node, 0, err);
+	source_done(&source);
+	if (!is_stdin)
+		close(source.fd);
 	return err->code;
 }
 
@@ -242,15 +317,11 @@ static int read_folder(struct input *input, const char *path, const char *node, 
 
 		if (found->fts_info == FTS_DNR || found->fts_info == FTS_ERR ||
 		    found->fts_info == FTS_NS)
-			refuse_unread(found->fts_path, found->fts_errno, strerror(found->fts_errno),
-				      &why);
+			refuse_unread(found->fts_path, found->fts_errno, &why);
 		else if (found->fts_info == FTS_F)
 			read_file(input, found->fts_path, node, &why);
-		if (!why.code)
-			continue;
-		err_set(&input->unread, why.code, "%s", why.text);
-		past_warn(input->past, "%s",
-			  input->past->hides_names ? "a file cannot be read" : why.text);
+		if (why.code)
+			note_unread(input, &why);
 	}
 	if (!walk)
 		err_set(err, ERR_ENV, "cannot read %s: %s", path, strerror(errno));
@@ -267,7 +338,7 @@ int input_read(struct input *input, const char *path, const char *node, struct e
 	if (strcmp(path, "-") == 0)
 		return read_file(input, path, node, err);
 	if (stat(path, &st))
-		return refuse_unread(path, errno, strerror(errno), err);
+		return refuse_unread(path, errno, err);
 	if (S_ISDIR(st.st_mode))
 		return read_folder(input, path, node, err);
 	return read_file(input, path, node, err);

@@ -14,11 +14,12 @@ struct input {
 	VEC(char *) others; /* of those that are no log of a server */
 	char *too_old;	    /* name of a log of version 6 or older */
 	char *first_line;   /* of the first of the others */
-	struct err unread;  /* why the first file or folder within a folder could not be read */
+	struct err unread;  /* the first warning about input that was not read */
 };
 
 /* Reads what path names: a file, a folder with everything in it, or "-" for standard input. node is
- * whose log it is; NULL: the lines say it. A file in a folder that cannot be read is a warning. */
+ * whose log it is; NULL: the lines say it. Only a path that cannot be opened is an error. Whatever
+ * cannot be read within it is a warning. */
 int input_read(struct input *input, const char *path, const char *node, struct err *err);
 void input_done(struct input *input);
 

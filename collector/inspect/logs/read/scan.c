@@ -200,10 +200,23 @@ static const char *end_of_lines_below(const struct scan *scan, const char *word,
 	return below_end;
 }
 
+/* A container runtime can split a line into more than N_BELOW parts. Reads the remaining parts, and
+ * returns their end. */
+static const char *read_remaining_parts(struct scan *scan, const char *at, const char *end)
+{
+	while (scan->lines.part.n && at < end) {
+		const char *next = next_line(at, end);
+
+		entries_read(scan, at, (size_t)(next - at));
+		at = next;
+	}
+	return at;
+}
+
 /* Reads the lines that have one of the words, and those below them. */
 static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n)
 {
-	const char *end = bytes + n, *at = bytes, *word;
+	const char *end = bytes + n, *at = read_remaining_parts(scan, bytes, end), *word;
 
 	while ((word = words_next(&scan->words, at, end)) < end) {
 		const char *line = line_start(at, word);
@@ -213,6 +226,7 @@ static void read_lines_with_words(struct scan *scan, const char *bytes, size_t n
 		note_last_entries(scan, at, line, is_start);
 		at = end_of_lines_below(scan, word, end);
 		entries_read(scan, line, (size_t)(at - line));
+		at = read_remaining_parts(scan, at, end);
 	}
 	note_last_entries(scan, at, end, false);
 }
@@ -310,7 +324,7 @@ static void warn_of_damage(struct scan *scan)
 	if (scan->n_zeros)
 		past_warn(scan->past,
 			  "%s: contains %" PRId64 " NUL bytes, which is typical after a power "
-			  "failure; some lines may be missing",
+			  "failure or logrotate's copytruncate; some lines may be missing",
 			  scan->name, scan->n_zeros);
 }
 

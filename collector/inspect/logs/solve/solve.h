@@ -4,7 +4,7 @@
  * in the structs of past.h. No file calls back into its caller.
  *
  * Reading turns bytes into events:
- *   input.c       opens files, directories and archives
+ *   input.c       opens files, directories and archives, with source.c
  *   scan.c        selects the few lines that are worth parsing, with words.c
  *   entries.c     parses them; collector/nodelog knows the formats and the master changes
  *   signs.c       recognizes all other messages, with slice.c
