@@ -175,6 +175,7 @@ static void free_outages(struct past *past)
 	vec_done(&past->open_outages);
 	vec_done(&past->lost_contact);
 	vec_done(&past->joining);
+	vec_done(&past->missed_master);
 }
 
 static void free_results(struct past *past)

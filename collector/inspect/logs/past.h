@@ -331,6 +331,7 @@ struct past {
 	past_outages open_outages;     /* those with an open end */
 	past_outages lost_contact;     /* the master stayed; only this node had lost it */
 	past_outages joining;	       /* a node had started, and only waited to be let in */
+	past_outages missed_master;    /* others had a master for a part of it: see winners.h */
 	VEC(struct past_stall) stalls; /* those without an election */
 	VEC(struct past_problem) problems;
 	VEC(struct past_deposed) deposed;

@@ -281,7 +281,7 @@ END
       says 2026-01-01T00:05:00,000 a 'master not discovered yet'; } > a.log
     { changed 2025-12-31T23:00:00,000 b '' b 5; says 2026-01-01T00:05:00,000 b 'and so on'; } > b.log
     run rejoin logs a.log
-    [[ $output == *"a had no master from"*"(at least 300.0 s); the other nodes' logs would show whether they had one."* ]]
+    [[ $output == *"a had no master from"*"(at least 300.0 s); these logs do not show whether the other nodes had one."* ]]
     run rejoin logs a.log b.log
     echo "$output"
     [[ $output != *"There was no master for"*"s or more"* ]]

@@ -253,6 +253,13 @@ def check_last_outage(cluster, found):
         yield "found %s of %s" % (claims, cluster.outages[-1])
 
 
+def check_own_outage(cluster, found):
+    """The late winner was cut off for 300 s, however short the cluster's outage was."""
+    rows = [row for row in found["outages"] if row["node"] == cluster.master.name]
+    if not any(row["without_master_ms"] >= 300000 for row in rows):
+        yield "the winner's own outage is not among %s" % rows
+
+
 ALWAYS = (check_bounds, check_dates, check_quorum)
 
 
@@ -289,7 +296,8 @@ def late_winner(seed):
     away.is_cut_off = False
     cluster.elect([node for node in cluster.nodes if node.is_up], away)
     cluster.wait(10)
-    return cluster, [view for view in usual_views(cluster) if is_busy or view[0] in ("all", "clock")]
+    views = [view for view in usual_views(cluster) if is_busy or view[0] in ("all", "clock")]
+    return cluster, [*views, ("own", (cluster.nodes,), (check_own_outage,))]
 
 
 def daily_logs(seed):

@@ -117,6 +117,23 @@ stops() { # TIME NODE...
     [[ $output == *'"elections":[]'*'"at_least_ms":0'* ]]
 }
 
+@test "a winner that has missed a master keeps its own outage, which does not count for the cluster" {
+    { changed $T:01:00,000 a b '' 1
+      VERSION=14 won $T:30:30,000 a 4
+      VERSION=14 changed $T:30:30,000 a '' a 4; } > a.log
+    { VERSION=11 changed $T:01:01,000 c '' b 2
+      VERSION=12 changed $T:30:00,000 c b '' 2
+      VERSION=14 changed $T:30:30,000 c '' a 4; } > c.log
+    answer a.log c.log
+    [[ $output == *"1 election. There was no master for 30.0 s."*"a itself had no master for at least 1770.0 s, at "* ]]
+    json a.log c.log
+    [ "$(jq -c '[.outages[] | [.node, .without_master_ms, .old_term, .cluster_wide]]' <<< "$output")" = \
+        '[["a",1770000,1,false],["c",30000,2,true]]' ]
+    rejoin logs --format csv a.log c.log | grep '^a,.*,1770000,'
+    rejoin logs a.log c.log --db past.sqlite
+    [ "$(sqlite3 past.sqlite "SELECT max(hi_us) / 1000000 FROM metric")" -eq 30 ]
+}
+
 @test "no bound contradicts a simulated cluster, and outages that begin with a stop are found" {
     /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_simulated.py" 1 25
 }

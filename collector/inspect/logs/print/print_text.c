@@ -347,6 +347,22 @@ static void add_lost_contact(const struct past *past, struct str *text)
 			      : "\n");
 }
 
+static void add_missed_master(const struct past *past, struct str *text)
+{
+	const struct past_outage *longest;
+	char at[32];
+
+	if (!past->missed_master.n)
+		return;
+	longest = longest_outage(&past->missed_master);
+	str_addf(text,
+		 "  * %s itself had no master for at least %.1f s, at %s. The other nodes had one "
+		 "for "
+		 "a part of that time.\n",
+		 longest->node, past_seconds_down(longest->least_us),
+		 past_minute(longest->lost_us, at));
+}
+
 static void add_joining(const struct past *past, struct str *text)
 {
 	const struct past_outage *longest;
@@ -534,6 +550,7 @@ static void add_sentences(const struct past *past, struct str *text)
 	add_answer(past, text);
 	add_not_working(past, text);
 	add_unproven(past, text);
+	add_missed_master(past, text);
 	add_stalls(past, text);
 	add_lost_contact(past, text);
 	add_joining(past, text);

@@ -311,7 +311,7 @@ static void warn_of_open_outage(struct past *past, const struct past_outage *out
 	if (is_straggler)
 		others = "; the other nodes had a master";
 	else if (!election->merged.least_us)
-		others = "; the other nodes' logs would show whether they had one";
+		others = "; these logs do not show whether the other nodes had one";
 	if (outage->term >= 0 || (election->is_open && outage->node != election->merged.node))
 		return;
 	clock_second_text(outage->lost_us, from);

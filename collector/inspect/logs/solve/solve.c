@@ -60,6 +60,7 @@ static void keep_wanted_times(struct past *past)
 	keep_wanted_outages(past, &past->open_outages);
 	keep_wanted_outages(past, &past->lost_contact);
 	keep_wanted_outages(past, &past->joining);
+	keep_wanted_outages(past, &past->missed_master);
 	KEEP_WANTED(past, &past->problems, from_us, to_us);
 	KEEP_WANTED(past, &past->deposed, at_us, at_us);
 	KEEP_WANTED(past, &past->left, at_us, at_us);
@@ -91,6 +92,8 @@ void solve_past(struct past *past)
 	problems_explain_elections(past);
 	stalls_find(past);
 	KEEP_WANTED(past, &past->stalls, from_us, to_us);
+	winners_restore_outages(past);
+	vec_sort(&past->exact_outages, by_loss);
 }
 
 void solve_clusters(struct past *all, size_t n_files, struct clusters *ret_clusters)

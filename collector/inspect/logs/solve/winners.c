@@ -119,7 +119,8 @@ static void keep_only_end(struct past_outage *outage, const struct past_event *m
 	outage->n_checks = -1;
 }
 
-static void check_outage(const struct history *history, struct past_outage *outage)
+static void check_outage(struct past *past, const struct history *history,
+			 struct past_outage *outage)
 {
 	const struct gap gap = gap_of(outage);
 	const struct past_event *missed;
@@ -132,8 +133,10 @@ static void check_outage(const struct history *history, struct past_outage *outa
 	missed = find_missed_state(history, outage, gap);
 	if (missed || has_skipped_versions(gap))
 		outage->proven_until_us = 0;
-	if (missed && outage->found)
-		keep_only_end(outage, missed);
+	if (!missed || !outage->found)
+		return;
+	vec_push(&past->missed_master, *outage);
+	keep_only_end(outage, missed);
 }
 
 void winners_check(struct past *past)
@@ -144,9 +147,9 @@ void winners_check(struct past *past)
 
 	read_history(past, &history);
 	vec_each (outage, &past->open_outages)
-		check_outage(&history, outage);
+		check_outage(past, &history, outage);
 	vec_each (outage, &past->exact_outages) {
-		check_outage(&history, outage);
+		check_outage(past, &history, outage);
 		if (past_is_exact(outage))
 			past->exact_outages.v[n_exact++] = *outage;
 		else
@@ -154,4 +157,15 @@ void winners_check(struct past *past)
 	}
 	past->exact_outages.n = n_exact;
 	vec_done(&history.states);
+}
+
+void winners_restore_outages(struct past *past)
+{
+	struct past_outage *outage;
+
+	vec_each (outage, &past->missed_master) {
+		outage->is_straggler = true;
+		if (past_is_exact(outage))
+			vec_push(&past->exact_outages, *outage);
+	}
 }

@@ -8,7 +8,12 @@
 
 #include "collector/inspect/logs/past.h"
 
-/* Withdraws the proof from the outages of such nodes. Call it after outages_find. */
+/* Withdraws the proof from the outages of such nodes. If another log shows the missed master, only
+ * the end of the outage counts toward an election, and the whole moves to past->missed_master. Call
+ * it after outages_find. */
 void winners_check(struct past *past);
+/* Lists those of past->missed_master among the exact outages again, for the nodes' own rows. They
+ * belong to no election, so call it last. */
+void winners_restore_outages(struct past *past);
 
 #endif
