@@ -249,17 +249,14 @@ static char *add_service_doubts(struct proposal *p, const char *unit)
 {
 	mem_auto char *foreign = describe_foreign_services(p, unit);
 	struct str comment = STR_INIT;
-	size_t first = p->todo.n;
 
 	str_add(&comment, "assumes passwordless sudo");
 	if (p->todo.n)
 		str_add(&comment, "; check the name of the service");
-	if (!p->gap && p->owners.assumption.code)
-		add_todo(p, "%s", p->owners.assumption.text);
-	if (!p->gap && foreign)
+	if (!p->gap && foreign) {
 		add_todo(p, "%s", foreign);
-	for (size_t i = first; i < p->todo.n; i++)
-		str_addf(&comment, "; %s", p->todo.v[i]);
+		str_addf(&comment, "; %s", foreign);
+	}
 	if (p->owners.has_session)
 		str_add(&comment,
 			"; 'systemctl kill' may miss a node that was started with 'su -'");

@@ -89,22 +89,15 @@ static void add_service_behind_session(const struct inquiry *inquiry, const stru
 	const char *node = inquiry->node->name;
 	mem_auto char *service = guess_service_behind_session(inquiry, jvm);
 	const struct process *leader = service ? ask_main_process(inquiry, service) : NULL;
-	/* That could be a node of another cluster. */
-	bool runs_other = leader && !processes_is_started_by(&inquiry->processes, jvm, leader);
 
-	if (!service || runs_other) {
+	/* A service that has not started this JVM could run a node of another cluster. */
+	if (!leader || !processes_is_started_by(&inquiry->processes, jvm, leader)) {
 		err_set(&owners->obstacle, ERR_ENV,
 			"node %s was not started as a system service (its control group is %s), so "
 			"only you know how to start it again",
 			node, jvm->group);
 		return;
 	}
-	if (!leader)
-		err_set(&owners->assumption, ERR_ENV,
-			"this plan assumes that the service %s starts node %s with 'su -', because "
-			"the node runs in a login session; make sure that this service stops and "
-			"starts the node",
-			service, node);
 	owners->has_session = true;
 	add_owner(inquiry, HOSTING_SERVICES, NULL, service);
 }

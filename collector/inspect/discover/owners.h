@@ -8,11 +8,10 @@ struct owners {
 	enum hosting hosting; /* HOSTING_NONE: no host has told */
 	/* The service or container of each node for which the host has named a usable one. */
 	plan_settings names;
-	char *engine;	       /* the command that manages the containers: "sudo -n podman" */
-	struct err unknown;    /* why a host did not tell */
-	struct err obstacle;   /* why stopping an owner would be wrong */
-	struct err assumption; /* which of the names no host has confirmed, and why */
-	bool has_session;      /* A node runs outside the control group of its service. */
+	char *engine;	     /* the command that manages the containers: "sudo -n podman" */
+	struct err unknown;  /* why a host did not tell */
+	struct err obstacle; /* why stopping an owner would be wrong */
+	bool has_session;    /* A node runs outside the control group of its service. */
 };
 
 /* Gives up at the first host that does not tell, because each failed login takes time, and several

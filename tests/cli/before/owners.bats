@@ -121,7 +121,7 @@ stops_with() {
     refuses 3 'node es1 runs in the service opensearch, and so does java'
 }
 
-@test "a service that uses su - is assumed, unless its main process confirms or contradicts that" {
+@test "a service that uses su - counts only if its main process has started the node" {
     local session=/user.slice/user-998.slice/session-c1.scope
     on_hosts '"build": "tar"'
     everywhere 4700 1 su $session
@@ -129,13 +129,15 @@ stops_with() {
     stand_in systemctl 'echo 4700'
     stops_with 'sudo -n systemctl stop opensearch'
     stand_in systemctl 'echo 0'
-    finds "!! this plan assumes that the service opensearch starts node es1 with 'su -'"
+    refuses 3 'node es1 was not started as a system service'
+    finds -- --set cluster.driver=command
+    grep -F 'systemctl stop SERVICE"' plan.yml
     rm plan.yml
 
     everywhere 30 1 java /system.slice/opensearch.service
     stand_in systemctl 'echo 30'
     refuses 3 'node es1 was not started as a system service'
-    stand_in systemctl 'echo 0'
+    stand_in systemctl 'echo 4700'
     process es2 4700 20 su $session
     process es2 20 1 sshd $session
     refuses 3 'node es2 was not started as a system service'
