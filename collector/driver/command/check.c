@@ -173,7 +173,8 @@ static void refuse_status(const struct command_node *node, const struct subproce
 				       subprocess_failure(result));
 	command_describe(node, TEMPLATE_STATUS, &command);
 	if (command_status_of(result) == STATUS_ENDED && strstr(command.s, "MainPID"))
-		str_add(&text, "; a service without a main process needs another status command");
+		str_add(&text,
+			"; a service without a main process needs another status command, or none");
 	err_set(err, ERR_ENV, "%s; the command was: %s", text.s, command.s);
 }
 

@@ -10,6 +10,7 @@
 #define RESOLVED "rejoin: command "
 #define REFUSED "rejoin: refused "
 #define ALLOWED "rejoin: allowed"
+#define SKIP_ADVICE "write 'env sudo' in the plan to skip this check"
 
 /* A command of the plan, taken apart. */
 struct parts {
@@ -330,8 +331,9 @@ static int judge_result(const struct inquiry *inquiry, const struct subprocess_r
 		refuse_command(inquiry, (int)refused, reason, err);
 		/* With listpw or requiretty, sudo may run a command that it will not list. */
 		if (!strstr(refusal, SUDOERS_HEADING) && !str_ends(reason, "not found"))
-			err_advise(err, "if the command works and only 'sudo -l' is refused, write "
-					"'env sudo' in the plan to skip this check");
+			err_advise(
+				err,
+				"if the command works and only 'sudo -l' is refused, " SKIP_ADVICE);
 		return err->code;
 	}
 	/* The host may accept only the plan's own commands, for example. */
@@ -348,10 +350,13 @@ static int judge_result(const struct inquiry *inquiry, const struct subprocess_r
 			continue;
 		command = resolved_command(out, which, words);
 		need = sudoers_password_need(out, command, find_target_user(words));
-		if (need == PASSWORD_NEEDED)
-			return refuse_command(inquiry, which,
-					      "the last rule that matches it requires a password",
-					      err);
+		if (need == PASSWORD_NEEDED) {
+			refuse_command(inquiry, which,
+				       "the last rule that matches it requires a password", err);
+			/* Before 1.9.12, sudo's list can lack a NOPASSWD that applies. */
+			return err_advise(err,
+					  "if the command works without a password, " SKIP_ADVICE);
+		}
 		if (need == PASSWORD_UNKNOWN)
 			*ret_rights = RIGHTS_MAY_NEED_PASSWORD;
 	}

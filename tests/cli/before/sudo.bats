@@ -69,9 +69,15 @@ says() {
 @test "a node that could be stopped but not started is refused" {
     rules "${EXACT%,*}"
     says 3 "start es' would fail (no rule allows it)"
+    [[ $output != *'env sudo'* ]]
     rules '(ALL : ALL) ALL' "${EXACT%,*}"
     says 3 "start es' would fail (the last rule that matches it requires a password)"
-    [[ $output != *'env sudo'* ]]
+}
+
+@test "sudo before 1.9.12 omits NOPASSWD for a second target user, so the refusal names the way out" {
+    rules '(elasticsearch) NOPASSWD: ALL' "${EXACT/NOPASSWD: /}"
+    says 3 "if the command works without a password, write 'env sudo' in the plan"
+    says 0 "$UNTRIED" '[ssh, -l, drill, "{node}", "env sudo -n service VERB es"]'
 }
 
 @test "a later rule wins, and a doubt is shown even if the process is not proven" {
