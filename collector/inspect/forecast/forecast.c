@@ -247,9 +247,10 @@ static void say_brief(const struct forecast *forecast)
 	}
 	stop = model_downtime(&forecast->model, MODEL_STOP);
 	say(forecast,
-	    "failover takes %.1f to %.1f s if the master is stopped%s, or %s if its machine dies",
+	    "failover takes %.1f to %.1f s if the master is stopped (with %s), or %s if its "
+	    "machine dies",
 	    seconds_of(stop.least_us), seconds_of(stop.most_us) + (is_tested ? delay_s(*state) : 0),
-	    is_tested ? "" : " (with few indices)",
+	    is_tested ? "nearby nodes" : "few indices and nearby nodes",
 	    phrase_range(model_downtime(&forecast->model, MODEL_SILENCE)));
 }
 
@@ -375,13 +376,14 @@ static void say_assumptions(const struct forecast *forecast)
 		    topology_join(&files));
 }
 
-/* Says what the time for a dead machine depends on, although no setting of a server shows it. */
+/* Says what the times depend on, although no setting of a server shows it. */
 static void say_network_assumptions(const struct forecast *forecast)
 {
 	const struct setting *retries = setting_at_end_of(SETTING_RETRIES);
 	const groups *masters = &forecast->topology->masters;
 	bool knows_retries = true, relies_on_probes = false;
 
+	say(forecast, "assumed: the nodes are nearby, as in the zones of one region");
 	for (size_t i = 0; i < masters->n; i++)
 		knows_retries &= find_used(masters->v[i], retries) != NULL;
 	if (!knows_retries && forecast->options->n_retries < 0)

@@ -16,6 +16,7 @@ typical downtime if the master fails (individual failovers can take longer)
   its disk hangs: 70 to 138 s on OpenSearch; on Elasticsearch, until the disk recovers
   already set: cluster.publish.timeout: 10s (line 2)
   assumed: all master-eligible nodes have these settings
+  assumed: the nodes are nearby, as in the zones of one region
   assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
   advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
     they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication

@@ -47,6 +47,7 @@ costs_nothing_known() {
   its process hangs: 92 to 100 s
   its disk hangs: until the disk recovers
   settings: all relevant settings are at their default values
+  assumed: the nodes are nearby, as in the zones of one region
   assumed: net.ipv4.tcp_retries2 is at the Linux default of 15
   advice: TCP keep-alives would cut the downtime after a machine or network failure to 10 to 16 s, unless there is a proxy between the nodes
     they also apply to remote cluster connections, so a network outage of that length would interrupt cross-cluster search and replication
@@ -61,7 +62,7 @@ END
 }
 
 @test "with a plan, the forecast takes one line" {
-    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices), or 92 to 100 s if its machine dies"
+    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices and nearby nodes), or 92 to 100 s if its machine dies"
 }
 
 @test "each node is asked for its own settings" {
@@ -117,5 +118,5 @@ plan["cluster"] = {"driver": "kubernetes", "sizes": plan["cluster"]["sizes"], "k
 json.dump(plan, open(sys.argv[1], "w"))
 END
     echo '{"*": {"spec": {"securityContext": {"sysctls": [{"name": "net.ipv4.tcp_retries2", "value": "5"}]}}}}' > "$sim/twist"
-    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices), or 12 to 18 s if its machine dies"
+    sums_up "failover takes 0.3 to 1.5 s if the master is stopped (with few indices and nearby nodes), or 12 to 18 s if its machine dies"
 }

@@ -9,7 +9,7 @@ omits() { ! grep -F -- "$1" out; }
 @test "a cluster within the study gets a time of its own" {
     check_with 100 100 "$(stats 100 30000)" --set factors.target=random
     says "killed: 0.3 to 3.1 s with its 100 indices, 30000 fields, 100 primary shards and 100 replicas"
-    says "failover takes 0.3 to 3.1 s if the master is stopped, "
+    says "failover takes 0.3 to 3.1 s if the master is stopped (with nearby nodes), "
     omits "in our tests"
     says "of about 37 s, plus pauses"
     says "this includes 17 s per trial to recover a node's 40 shard copies"
