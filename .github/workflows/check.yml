@@ -10,7 +10,8 @@ permissions: {contents: read}
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.all && 240 || 60 }}
+    # .ci/run usually takes up to 45 minutes.
+    timeout-minutes: ${{ inputs.all && 240 || 90 }}
     # The linters' findings depend on their versions. Some tests mount disks and start a Docker engine, and need an init
     # that reaps the nodes.
     container: {image: "debian:12", options: --privileged --init}
