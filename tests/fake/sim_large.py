@@ -8,7 +8,8 @@ FOLDER gets:
     node       the command for plans: node stop|start|pid NAME
     hosts      a line "NAME URL" for each node
     plan.yml   a plan that lists every node; it is written last
-    truth      a line "MICROSECONDS WHAT NAME" for each node that stopped, started, joined, or was removed or elected
+    truth      a line "MICROSECONDS WHAT NAME" for each node that stopped, started, joined, or was removed or elected,
+               and "MICROSECONDS accepted MASTER" for each update of the settings
     load       a line "MICROSECONDS BYTES" ten times a second: how much was sent until then
 
 Times are on CLOCK_MONOTONIC. If FOLDER/with-stop has a line such as "stop d0007", that follows the next stop of a
@@ -240,6 +241,7 @@ class Cluster:
         self.settings.update(json.loads(body)["persistent"])
         self.settings = {name: value for name, value in self.settings.items() if value is not None}
         self.version += 1
+        self.note("truth", f"accepted {self.master.name}")
         self.send(peer, '{"acknowledged":true}')
 
     def answer(self, peer, node, head, body):
