@@ -75,15 +75,34 @@ bool csv_begin(struct csv *table, const char *line, size_t n)
 	return false;
 }
 
+/* The line continues a quoted cell. Returns true if that cell seems to end without a separator
+ * after it, because the quote that ends it was meant to begin a cell of another row. */
+static bool closes_cell_wrongly(const char *line, size_t n, char separator)
+{
+	for (size_t i = 0; i + 1 < n; i++) {
+		if (line[i] != '"')
+			continue;
+		if (line[i + 1] != '"')
+			return line[i + 1] != separator;
+		i++;
+	}
+	return false;
+}
+
 bool csv_add(struct csv *table, const char *line, size_t n, const char *ret_cells[N_CSV_COLUMNS])
 {
 	char *at, *cell;
 
 	n -= n && line[n - 1] == '\r';
-	if (!table->in_quotes)
+	table->n_lines++;
+	if (!table->in_quotes) {
 		str_clear(&table->row);
-	else
+		table->row_line = table->n_lines;
+		table->is_merged = false;
+	} else {
 		str_add(&table->row, "\n");
+		table->is_merged |= closes_cell_wrongly(line, n, table->separator);
+	}
 	str_add_n(&table->row, line, n);
 	for (size_t i = 0; i < n; i++)
 		table->in_quotes ^= line[i] == '"';

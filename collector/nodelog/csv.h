@@ -14,6 +14,8 @@ struct csv {
 	struct str row;		    /* the last row, or the lines of it that are there */
 	bool in_quotes;		    /* the row goes on in the next line */
 	bool is_cut;		    /* The row was ended early, at MAX_ROW_BYTES. */
+	bool is_merged; /* The row seems to have swallowed the next, for lack of a quote. */
+	size_t n_lines, row_line; /* row_line is the number of the row's first line. */
 };
 
 /* Returns true if the line is the head of a table with a time and a message. */

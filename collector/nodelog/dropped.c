@@ -3,9 +3,16 @@
 
 #define SPLIT_ADVICE                                                                               \
 	"split it into one entry per line, as \"jq -c '.hits.hits[]'\" does for a search response"
-#define QUOTE_ADVICE "close the quote, or export the log as JSON"
+#define QUOTE_ADVICE "close the quote in that row, or export the log as JSON"
 
-char *dropped_describe(enum dropped reason)
+void dropped_add_row(struct dropped *dropped, enum dropped_reason reason, size_t line)
+{
+	if (!dropped->has[reason])
+		dropped->row_line[reason] = line;
+	dropped->has[reason] = true;
+}
+
+char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason)
 {
 	switch (reason) {
 	case DROPPED_LONG_LINE:
@@ -18,12 +25,13 @@ char *dropped_describe(enum dropped reason)
 		return mem_strdup("a JSON object is truncated or invalid, so entries may be "
 				  "missing; export the log again");
 	case DROPPED_LONG_ROW:
-		return mem_printf("a quoted cell does not end within %d MiB, so entries may be "
+		return mem_printf("the row in line %zu does not end within %d MiB, so entries may "
+				  "be missing; " QUOTE_ADVICE,
+				  dropped->row_line[reason], MAX_ROW_MIB);
+	case DROPPED_OPEN_QUOTE:
+		return mem_printf("the row in line %zu lacks a closing quote, so entries may be "
 				  "missing; " QUOTE_ADVICE,
-				  MAX_ROW_MIB);
-	case DROPPED_OPEN_ROW:
-		return mem_strdup("the file ends within a quoted cell, so entries may be "
-				  "missing; " QUOTE_ADVICE);
+				  dropped->row_line[reason]);
 	case DROPPED_LATE_ENTRY:
 		return mem_printf("skipped master-related lines with a prefix of %d bytes or more; "
 				  "export the log without the prefix",

@@ -2,7 +2,10 @@
 #ifndef REJOIN_COLLECTOR_NODELOG_DROPPED_H
 #define REJOIN_COLLECTOR_NODELOG_DROPPED_H
 
-/* A line or a JSON object is parsed in memory, which takes about ten times its size. */
+#include <stdbool.h>
+#include <stddef.h>
+
+/* A line or a JSON object is parsed in memory, which takes several times its size. */
 #define MAX_OBJECT_MIB 64
 #define MAX_OBJECT_BYTES ((size_t)MAX_OBJECT_MIB << 20)
 /* A quote that nobody closes would make one row of the rest of a CSV file. */
@@ -11,17 +14,25 @@
 /* An entry begins within so many bytes of a line, or not at all. */
 #define ENTRY_BEFORE_BYTES 400
 
-enum dropped {
+enum dropped_reason {
 	DROPPED_LONG_LINE,
 	DROPPED_LARGE_OBJECT,
 	DROPPED_BROKEN_OBJECT, /* It is truncated, or is not valid JSON. */
 	DROPPED_LONG_ROW,
-	DROPPED_OPEN_ROW,   /* The file ends within a quoted cell. */
+	DROPPED_OPEN_QUOTE,
 	DROPPED_LATE_ENTRY, /* It begins after ENTRY_BEFORE_BYTES. */
 	N_DROPPED
 };
 
+/* What was dropped from one log. */
+struct dropped {
+	bool has[N_DROPPED];
+	size_t row_line[N_DROPPED]; /* where the first such CSV row begins */
+};
+
+/* Notes a CSV row, which begins at this line. */
+void dropped_add_row(struct dropped *dropped, enum dropped_reason reason, size_t line);
 /* Returns what was dropped, and what the user can do about it. The caller frees the text. */
-char *dropped_describe(enum dropped reason);
+char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason);
 
 #endif

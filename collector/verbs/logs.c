@@ -117,10 +117,16 @@ static void print_answer(const struct input *input, const struct clusters *clust
 }
 
 /* CSV has no place for warnings, but what the readers have left out must not go unnoticed. */
-static void warn_of_input(const struct past *past)
+static void warn_of_input(const struct input *input)
 {
-	for (size_t i = 0; i < past->warnings.n; i++)
-		log_warn("%s", past->warnings.v[i]);
+	str_auto struct str others = STR_INIT;
+
+	for (size_t i = 0; i < input->past->warnings.n; i++)
+		log_warn("%s", input->past->warnings.v[i]);
+	if (!input->others.n)
+		return;
+	print_others(input, &others);
+	log_warn("%s", others.s);
 }
 
 static void print_kept(const struct clusters *clusters, const char *db)
@@ -168,7 +174,7 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 		code = read_logs(&input, &asked, err);
 	if (!code) {
 		if (strcmp(asked.format, "csv") == 0)
-			warn_of_input(&past);
+			warn_of_input(&input);
 		solve_clusters(&past, input.files.n, &clusters);
 		print_answer(&input, &clusters, asked.format);
 		code = asked.db ? record_past(&clusters, asked.db, argc, argv, err) : 0;

@@ -125,6 +125,12 @@ END
     [ "$status" -eq 2 ]
 }
 
+@test "a period without any line is not shown as a range" {
+    says 2026-01-01T00:00:00,000 a started > a.log
+    rejoin logs a.log --since 2026-02-01T00:00 | grep -F 'From the logs of 1 node, with no line in the requested period ('
+    rejoin logs a.log --until 2025-12-01T00:00 | grep -F 'with no line in the requested period'
+}
+
 @test "elections that are missing are said" {
     { changed 2026-01-01T00:00:00,000 a b '' 5
       changed 2026-01-01T00:00:00,100 a '' c 6

@@ -93,9 +93,13 @@ is_dropped() {
     { echo time,message; echo "1,\"$(filler $((2 * MIB)))\""; rows; } > long.csv
     reads long.csv
     { echo time,message; echo '1,"open'; rows; } > open.csv
-    is_dropped open.csv 'open.csv: the file ends within a quoted cell'
+    is_dropped open.csv 'open.csv: the row in line 2 lacks a closing quote'
+    { echo title; echo time,message; rows; echo '1,"open'; echo '1,"open"'; echo '1,"open'; rows; } > merged.csv
+    warns merged.csv 'merged.csv: the row in line 5 lacks a closing quote' 1
+    { echo time,message,host; printf '1,"two\n""quoted"" lines",x\n'; rows; } > lines.csv
+    reads lines.csv
     { echo time,message; echo '1,"open'; filler $MIB; echo; rows; } > open.csv
-    warns open.csv 'open.csv: a quoted cell does not end within 1 MiB' 1
+    warns open.csv 'open.csv: the row in line 2 does not end within 1 MiB' 1
 }
 
 @test "an entry behind a long prefix is reported" {
@@ -137,9 +141,10 @@ is_dropped() {
 
 @test "with --format csv, dropped input is reported on standard error, and --anonymize hides the file's name" {
     response 0 ' ' | head -n -2 > secret.json
-    run -0 --separate-stderr rejoin logs --format csv a.log secret.json
+    echo '<html>502 Bad Gateway</html>' > b.log
+    run -0 --separate-stderr rejoin logs --format csv a.log b.log secret.json
     [ "${#lines[@]}" -eq 2 ]
-    [[ $stderr == *'warning: secret.json: a JSON object is truncated'* ]]
+    [[ $stderr == *'warning: secret.json: a JSON object is truncated'*'warning: 1 file is not in a recognized server log format: b.log' ]]
     run -0 rejoin logs --anonymize a.log secret.json
     [[ $output == *'! log 2: a JSON object is truncated'* ]]
     [[ $output != *secret* ]]

@@ -154,8 +154,11 @@ static void add_source(const struct past *past, struct str *text)
 	char from[32], to[32];
 	int n_nodes = past_span(past, &from_us, &to_us);
 
-	str_addf(text, "From the logs of %d node%s, %s to %s UTC", n_nodes, plural(n_nodes),
-		 past_minute(from_us, from), past_minute(to_us, to));
+	str_addf(text, "From the logs of %d node%s, ", n_nodes, plural(n_nodes));
+	if (from_us > to_us)
+		str_add(text, "with no line in the requested period");
+	else
+		str_addf(text, "%s to %s UTC", past_minute(from_us, from), past_minute(to_us, to));
 }
 
 /* How long there was no master in all elections. */
@@ -529,17 +532,15 @@ static void add_left(const struct past *past, struct str *text)
 	vec_done(&tallies);
 }
 
-static void add_others(const struct input *input, struct str *text)
+void print_others(const struct input *input, struct str *text)
 {
 	enum { SHOWN = 3 };
 
-	if (!input->others.n)
-		return;
-	str_addf(text, "  * %zu file%s not in a recognized server log format: ", input->others.n,
+	str_addf(text, "%zu file%s not in a recognized server log format: ", input->others.n,
 		 input->others.n == 1 ? " is" : "s are");
 	for (size_t i = 0; i < input->others.n && i < SHOWN; i++)
 		str_addf(text, "%s%s", i ? ", " : "", input->others.v[i]);
-	str_add(text, input->others.n > SHOWN ? ", ...\n" : "\n");
+	str_add(text, input->others.n > SHOWN ? ", ..." : "");
 }
 
 static void add_sentences(const struct past *past, struct str *text)
@@ -599,8 +600,11 @@ static void print_clusters(const struct input *input, const struct clusters *clu
 			str_add(&sentences, ")\n\n");
 		}
 		add_sentences(past, &sentences);
-		if (i + 1 == clusters->n)
-			add_others(input, &sentences);
+		if (i + 1 == clusters->n && input->others.n) {
+			str_add(&sentences, "  * ");
+			print_others(input, &sentences);
+			str_add(&sentences, "\n");
+		}
 		if (is_md)
 			add_markdown(sentences.s, text);
 		else

@@ -9,5 +9,7 @@
 
 void print_text(const struct input *input, const struct clusters *clusters, struct str *text);
 void print_markdown(const struct input *input, const struct clusters *clusters, struct str *text);
+/* Adds the sentence about the files that are no logs, without a line end. There must be one. */
+void print_others(const struct input *input, struct str *text);
 
 #endif

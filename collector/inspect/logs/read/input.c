@@ -40,12 +40,12 @@ static bool note_dropped(struct input *input, const struct scan *scan)
 {
 	bool has_dropped = false;
 
-	for (enum dropped reason = 0; reason < N_DROPPED; reason++) {
+	for (enum dropped_reason reason = 0; reason < N_DROPPED; reason++) {
 		mem_auto char *text = NULL;
 
-		if (!scan->lines.has_dropped[reason])
+		if (!scan->lines.dropped.has[reason])
 			continue;
-		text = dropped_describe(reason);
+		text = dropped_describe(&scan->lines.dropped, reason);
 		err_set(&input->unread, ERR_ENV, "%s: %s", scan->name, text);
 		past_warn(input->past, "%s: %s", scan->name, text);
 		has_dropped = true;
@@ -108,7 +108,7 @@ static void scan_block(struct scan *scan, struct block *block, bool is_end)
 		/* There is no room to wait for the lines below these. */
 		remove_start(block, scan_add(scan, block->bytes, clean, true));
 	} else {
-		scan->lines.has_dropped[DROPPED_LONG_LINE] = true;
+		scan->lines.dropped.has[DROPPED_LONG_LINE] = true;
 		block->is_in_long_line = true;
 		block->n = 0;
 	}

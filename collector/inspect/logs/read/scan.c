@@ -247,6 +247,7 @@ static void begin_lines(struct scan *scan, const char *bytes, size_t n)
 	}
 	if (lines.table.separator) {
 		scan->lines = lines;
+		scan->lines.table.n_lines = 0; /* These lines are read again. */
 		return;
 	}
 	scan->lines.document.is_on = lines.document.is_on;
