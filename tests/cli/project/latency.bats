@@ -19,12 +19,13 @@ for line in sys.argv[2].split():
     assert of["usable"]["n"] >= 12, of
     print(head, size, "{reelection[p50]:.2f} s | {usable[p50]:.2f} s | {usable[max]:.2f} s | {rejoin[p50]:.1f} s".format(**of),
           median_terms, most_terms + " |", sep=" | ")
-for set_up in summary["answer"]["set_ups"][1:]:
+for set_up, line in zip(summary["answer"]["set_ups"][1:], sys.argv[3].split()):
     cells = [("**{}**" if set_up["differences"][metric]["verdict"] == "shown" else "{}").format(
              "{shift:+.{d}f} ({shift_lo:+.{d}f} to {shift_hi:+.{d}f})".format(d=digits, **set_up["differences"][metric]))
              for metric, digits in (("reelection", 2), ("usable", 2), ("rejoin", 1))]
-    print(head, set_up["factors"]["master_eligible"], " | ".join(cells) + " |", sep=" | ")' \
-        "$1" "$(sqlite3 drill.sqlite < "$study/terms.sql")"
+    print(head, set_up["factors"]["master_eligible"], *cells, "{2} ± {3} |".format(*line.split("|")), sep=" | ")' \
+        "$1" "$(sqlite3 drill.sqlite < "$study/terms.sql")" \
+        "$(sqlite3 drill.sqlite < "$study/../three-four-five/first-change.sql")"
 }
 
 @test "the tables state what the recordings say" {
@@ -77,6 +78,9 @@ before = queued_packets()
 for _ in range(1000):
     exchange(9200)
 assert queued_packets() - before < 1000
+hook = next(word for word in sys.argv if "hooks.before_trial=" in word).split("=", 2)[2]
+assert subprocess.run(["sh", "-c", hook]).returncode == 0
+assert subprocess.run(["unshare", "--net", "sh", "-c", hook]).returncode == 1
 sys.exit(4)
 END
     chmod +x drill
