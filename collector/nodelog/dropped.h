@@ -11,7 +11,7 @@
 /* A quote that nobody closes would make one row of the rest of a CSV file. */
 #define MAX_ROW_MIB 1
 #define MAX_ROW_BYTES ((size_t)MAX_ROW_MIB << 20)
-/* An entry begins within so many bytes of a line, or not at all. */
+/* The readers look for the start of an entry only in this many bytes of a line. */
 #define ENTRY_BEFORE_BYTES 400
 
 enum dropped_reason {

@@ -360,8 +360,7 @@ static void add_missed_master(const struct past *past, struct str *text)
 	longest = longest_outage(&past->missed_master);
 	str_addf(text,
 		 "  * %s itself had no master for at least %.1f s, at %s. The other nodes had one "
-		 "for "
-		 "a part of that time.\n",
+		 "for a part of that time.\n",
 		 longest->node, past_seconds_down(longest->least_us),
 		 past_minute(longest->lost_us, at));
 }
