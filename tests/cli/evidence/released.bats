@@ -95,6 +95,11 @@ read_all() {
     read_all "$released/1.7.1.sqlite" 0.055595 1.7.0
 }
 
+@test "what 1.7.2 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.7.2
+    read_all "$released/1.7.2.sqlite" 0.0458135 1.7.1
+}
+
 @test "each rule since 1.7.1 has an older recording that it would change, and that still verifies" {
     local rule packed
     while read -r rule; do
