@@ -103,6 +103,10 @@ static bool is_for_request(const struct override *override, const struct request
 
 int overrides_apply(const struct request *request, int status, struct str *body)
 {
+	mem_auto char *of_layout = status == OK ? layout_patch(request) : NULL;
+
+	if (of_layout)
+		patch_body(body, of_layout);
 	for (int i = 0; i < script->n_overrides; i++) {
 		const struct override *override = &script->overrides[i];
 		char first = override->value[0];

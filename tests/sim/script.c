@@ -217,6 +217,7 @@ static void begin_case(char *line)
 	struct scenario *s = &sim->scenario;
 
 	end_case();
+	layout_clear();
 	main_empty_folder(".");
 	memset(sim, 0, sizeof *sim);
 	*script = (struct script){.exit_us = 250 * US_PER_MS};
@@ -432,19 +433,35 @@ static void run_heal(char *line)
 	run_recording_verb("heal " RECORDING, line, SHOWN_ALL);
 }
 
-/* The first check of a case is printed whole. Later ones are compared with it, and then forget the
- * overrides that have come since. */
-static void run_check(char *line)
+static int check_silently(char *line)
 {
 	bool has_plan = !line || !strstr(line, "--hosts");
-	str_auto struct str findings = STR_INIT;
-	int64_t begun_us = sim->world.now_us;
 	int exit_code;
 
 	sim->tells_story = false;
 	exit_code = run_verb(has_plan ? "check plan.yml --connect" : "check --connect", line,
 			     SHOWN_NOTHING);
 	sim->tells_story = true;
+	return exit_code;
+}
+
+static void show_capacity(char *line)
+{
+	int exit_code = check_silently(line);
+
+	transcript_print_capacity();
+	printf("  exit code %d\n", exit_code);
+	script->last_line_us = sim->world.now_us;
+}
+
+/* The first check of a case is printed whole. Later ones are compared with it, and then forget the
+ * overrides that have come since. */
+static void run_check(char *line)
+{
+	str_auto struct str findings = STR_INIT;
+	int64_t begun_us = sim->world.now_us;
+	int exit_code = check_silently(line);
+
 	transcript_describe_check(&findings);
 	if (first_check.n) {
 		transcript_print_new_lines("- ", first_check.s, findings.s);
@@ -532,14 +549,34 @@ static const struct {
 	const char *name;
 	void (*run)(char *line); /* gets what follows the name; NULL: nothing does */
 } commands[] = {
-	{"cluster", begin_case},  {"event", begin_event},    {"repair", end_events},
-	{"node", change_node},	  {"answer", change_answer}, {"command", change_command},
-	{"after", delay_command}, {"wait", let_time_pass},   {"type", type_answer},
-	{"env", set_variable},	  {"remove", remove_file},   {"sql", alter_recording},
-	{"run", run_drill},	  {"watch", run_watch},	     {"heal", run_heal},
-	{"check", run_check},	  {"store", break_store},    {"clock", set_clock},
-	{"select", print_rows},	  {"report", run_report},    {"has", demand_text},
-	{"lacks", forbid_text},	  {"quote", quote_output},   {"change", set_properties},
+	{"cluster", begin_case},
+	{"event", begin_event},
+	{"repair", end_events},
+	{"node", change_node},
+	{"answer", change_answer},
+	{"command", change_command},
+	{"after", delay_command},
+	{"wait", let_time_pass},
+	{"type", type_answer},
+	{"env", set_variable},
+	{"remove", remove_file},
+	{"sql", alter_recording},
+	{"run", run_drill},
+	{"watch", run_watch},
+	{"heal", run_heal},
+	{"check", run_check},
+	{"store", break_store},
+	{"clock", set_clock},
+	{"select", print_rows},
+	{"report", run_report},
+	{"has", demand_text},
+	{"lacks", forbid_text},
+	{"quote", quote_output},
+	{"change", set_properties},
+	{"data", layout_describe_nodes},
+	{"index", layout_describe_index},
+	{"setting", layout_describe_setting},
+	{"capacity", show_capacity},
 };
 
 static void run_command(char *line)
@@ -601,6 +638,7 @@ void script_run(FILE *file)
 			run_command(line + 1);
 	}
 	end_case();
+	layout_clear();
 	str_done(&first_check);
 	str_done(&last_recording);
 }

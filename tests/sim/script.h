@@ -60,6 +60,17 @@ int overrides_apply(const struct request *request, int status, struct str *body)
 /* Returns what the script says of this command; "works" if nothing. */
 const char *overrides_of_command(const char *name, int node);
 
+/* ---- layout.c ---- */
+
+/* The commands data, index and setting. */
+void layout_describe_nodes(char *line);
+void layout_describe_index(char *line);
+void layout_describe_setting(char *line);
+void layout_clear(void);
+/* Returns a merge patch for the response, or NULL. The caller frees it. */
+char *layout_patch(const struct request *request);
+bool layout_refuses_replica(int node);
+
 /* ---- transcript.c ---- */
 
 /* Prints the time since the last line of the story, and then the text. */
@@ -70,6 +81,8 @@ void transcript_add_output(const char *bytes, size_t n, bool is_error);
 void transcript_print_new_lines(const char *prefix, const char *text, const char *other);
 /* Adds what the last check has found. */
 void transcript_describe_check(struct str *ret_text);
+/* Prints what the last check has said about capacity, and all its warnings and refusals. */
+void transcript_print_capacity(void);
 void transcript_describe_recording(struct str *ret_text);
 /* Adds the rows of a query. It may use the functions s() and origin() of transcript.c. */
 void transcript_describe_query(const char *sql, struct str *ret_text);

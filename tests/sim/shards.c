@@ -8,7 +8,7 @@
  * move to the restarted node. */
 #include "lib/format/json.h"
 #include "lib/mem.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdio.h>
 #include <sys/param.h>
 
@@ -50,6 +50,8 @@ static enum copy replica_on(const struct view *view, int node)
 	if (view->held_back && view->held_back & VOTER_BIT(node))
 		return COPY_UNASSIGNED;
 	if (!view->lives[node] || node < view->n_copies_lost)
+		return COPY_UNASSIGNED;
+	if (script && view->lives[node] > 1 && layout_refuses_replica(node))
 		return COPY_UNASSIGNED;
 	if (view->copying && view->copying & VOTER_BIT(node))
 		return COPY_INITIALIZING;

@@ -205,6 +205,18 @@ void transcript_describe_check(struct str *ret_text)
 	}
 }
 
+void transcript_print_capacity(void)
+{
+	mem_auto char *copy = mem_strdup(sim->output);
+
+	for (char *rest = copy; rest;) {
+		const char *line = strsep(&rest, "\n");
+
+		if (strstr(line, "! ") || str_starts(line, "  room for large shards"))
+			printf("  %s\n", line);
+	}
+}
+
 /* ---- the recording ---- */
 
 #define NAME(id) "(SELECT name FROM node n WHERE n.node_id = " id ")"

@@ -88,6 +88,8 @@ has_transcript() {
 
 @test "check: would a node come back?" { has_transcript come_back; }
 
+@test "check: shards that are too large to come back" { has_transcript large_shards; }
+
 @test "check: certificates" { has_transcript certificates; }
 
 # bats test_tags=thorough

@@ -3,23 +3,12 @@
 #include "collector/inspect/logs/problems.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
+#include "lib/format/size.h"
 #include "lib/format/table.h"
 #include "lib/format/text.h"
 #include "lib/str.h"
 #include <inttypes.h>
 #include <string.h>
-
-static void add_size(struct str *text, int64_t bytes)
-{
-	const double mb = 1e6, gb = 1e9;
-
-	if (bytes < 1000 * 1000)
-		str_addf(text, "%" PRId64 " kB", (bytes + 999) / 1000);
-	else if (bytes < 1000 * 1000 * 1000)
-		str_addf(text, "%.0f MB", (double)bytes / mb);
-	else
-		str_addf(text, "%.1f GB", (double)bytes / gb);
-}
 
 /* ---- the table ---- */
 
@@ -595,7 +584,7 @@ static void print_clusters(const struct input *input, const struct clusters *clu
 			str_addf(&sentences, " (%s)\n\n", input->files.v[clusters->files[i]]);
 		} else {
 			str_add(&sentences, " (");
-			add_size(&sentences, input->n_bytes);
+			str_add(&sentences, size_text((double)input->n_bytes).s);
 			str_add(&sentences, ")\n\n");
 		}
 		add_sentences(past, &sentences);

@@ -16,12 +16,9 @@
 #define EXPLAIN_PATH                                                                               \
 	"/_cluster/allocation/explain?filter_path=current_state,can_remain_on_current_node,"       \
 	"can_remain_decisions,can_move_to_other_node,node_allocation_decisions.node_decision,"     \
-	"node_allocation_decisions.deciders"
+	"node_allocation_decisions.deciders,node_allocation_decisions.node_name"
 
-#define PASS_LIMIT_US (10 * US_PER_S)
-#define SLOW_PASS_US US_PER_S
-#define MAX_REST_US (30 * US_PER_S)
-enum { MAX_REQUESTS = 200, MAX_FAILURES = 5, FEW_INDICES = 16, REST_FACTOR = 10 };
+enum { MAX_FAILURES = 5, FEW_INDICES = 16 };
 enum { BAD_REQUEST = 400, NOT_FOUND = 404 };
 
 /* A family is the copies on one node whose indices have the same routing settings and as many
@@ -189,6 +186,12 @@ static bool waits_only_for_setting(struct checker *checker, const json_t *node)
 	return n_refusals > 0;
 }
 
+static bool would_take_copy(struct checker *checker, const json_t *node)
+{
+	return !str_same(json_text_at(node, "node_decision"), "no") ||
+	       waits_only_for_setting(checker, node);
+}
+
 /* can_move_to_other_node also says "no" if a move is only throttled, so each node counts too. */
 static bool is_copy_stuck(struct checker *checker, const json_t *explanation)
 {
@@ -199,8 +202,7 @@ static bool is_copy_stuck(struct checker *checker, const json_t *explanation)
 	if (can_move && !str_same(can_move, "no"))
 		return false;
 	json_array_foreach (json_object_get(explanation, "node_allocation_decisions"), i, node)
-		if (!str_same(json_text_at(node, "node_decision"), "no") ||
-		    waits_only_for_setting(checker, node))
+		if (would_take_copy(checker, node))
 			return false;
 	return str_same(json_text_at(explanation, "can_remain_on_current_node"), "no");
 }
@@ -246,7 +248,7 @@ static void judge_copy(struct checker *checker, const struct sample *sample,
 		checker_report(checker, FINDING_RISK, sample->node,
 			       "a copy of index %s cannot be allocated anywhere (%s)",
 			       sample->index, disabled)
-			->remedy = "set it to 'all'";
+			->remedy = mem_strdup("set it to 'all'");
 }
 
 static struct response ask_about(const struct checker *checker, const struct sample *sample)
@@ -256,6 +258,23 @@ static struct response ask_about(const struct checker *checker, const struct sam
 			  "primary", sample->is_primary, "current_node", sample->node->id));
 
 	return checker_ask_once(checker, EXPLAIN_PATH, body);
+}
+
+void explain_list_other_nodes(struct checker *checker, const struct checker_node *node,
+			      const struct storage_copy *copy, plan_texts *ret_names)
+{
+	struct sample sample = {.node = node,
+				.index = copy->index,
+				.shard = copy->shard,
+				.is_primary = copy->is_primary};
+	struct response response = ask_about(checker, &sample);
+	const json_t *other;
+	size_t i;
+
+	json_array_foreach (json_object_get(response.json, "node_allocation_decisions"), i, other)
+		if (would_take_copy(checker, other))
+			vec_push(ret_names, mem_strdup(json_text_or_empty(other, "node_name")));
+	response_done(&response);
 }
 
 static bool has_finding(const struct checker *checker, const struct checker_node *node)
@@ -268,7 +287,7 @@ static bool has_finding(const struct checker *checker, const struct checker_node
 
 static void ask_about_samples(struct checker *checker, const struct sampler *sampler)
 {
-	int64_t deadline_us = clock_us() + PASS_LIMIT_US;
+	int64_t deadline_us = clock_us() + EXPLAIN_LIMIT_US;
 	mem_auto char *failure = NULL;
 	int n_requests = 0, n_failures = 0;
 
@@ -278,7 +297,7 @@ static void ask_about_samples(struct checker *checker, const struct sampler *sam
 
 		if (has_finding(checker, sample->node))
 			continue;
-		if (n_requests == MAX_REQUESTS || clock_us() > deadline_us) {
+		if (n_requests == EXPLAIN_MAX_REQUESTS || clock_us() > deadline_us) {
 			checker_report(
 				checker, FINDING_UNCHECKED, NULL,
 				"rejoin has asked about only %d of %zu kinds of shard copies",
@@ -321,27 +340,11 @@ static void check_targets(struct checker *checker, struct sampler *sampler)
 	response_done(&routing);
 }
 
-/* A trial repeats its checks just before the stop. A slow pass at that moment would load the
- * master, and make the results of the other checks stale. */
-static void rest_after_slow_pass(struct checker *checker, int64_t spent_us)
-{
-	if (spent_us < SLOW_PASS_US)
-		return;
-	checker->memory->explain_again_us =
-		clock_us() + track_min(REST_FACTOR * spent_us, MAX_REST_US);
-	vec_for (finding, &checker->findings)
-		if (finding->kind == FINDING_RISK)
-			checker->memory->explain_again_us = 0;
-}
-
 void explain_check(struct checker *checker)
 {
 	json_auto_t *targets = json_object(), *families = json_object();
 	struct sampler sampler = {.targets = targets, .families = families};
-	int64_t begun_us = clock_us();
 
-	if (begun_us < checker->memory->explain_again_us)
-		return;
 	vec_for (node, &checker->nodes)
 		if (node->may_be_hit && node->id && shards_may_hold_replicas(node))
 			json_object_set_new(targets, node->id,
@@ -353,6 +356,5 @@ void explain_check(struct checker *checker)
 		return;
 	}
 	check_targets(checker, &sampler);
-	rest_after_slow_pass(checker, clock_us() - begun_us);
 	vec_done(&sampler.samples);
 }

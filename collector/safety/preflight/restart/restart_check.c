@@ -1,8 +1,13 @@
 #include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/safety/preflight/restart/checker.h"
+#include "lib/clock.h"
 #include "lib/mem.h"
+#include <string.h>
 
 #define NEVER_ALLOWED N_ALLOWS
+#define SLOW_CHECK_US US_PER_S
+#define MAX_REST_US (30 * US_PER_S)
+enum { REST_FACTOR = 10 };
 
 struct check {
 	const char *subject; /* for the line that says it was not checked */
@@ -29,6 +34,7 @@ struct check {
 	bool is_made_during_fault;
 	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
 	bool is_left_to_runbook;
+	bool may_be_slow; /* Its cost grows with the number of shards; see rest_us. */
 };
 
 /* The worst come first, because run names only the first obstacle. */
@@ -128,6 +134,12 @@ static const struct check checks[] = {
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "free some space",
 	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	{.subject = "room for large shards",
+	 .scope = SCOPE_HIT,
+	 .run = large_shards_check,
+	 .consequence = "a restarted node would not get that replica back",
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .may_be_slow = true},
 	{.subject = "shutdown records",
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_SHUTDOWNS,
@@ -142,6 +154,7 @@ static const struct check checks[] = {
 	 .run = explain_check,
 	 .consequence = "that copy would stay unassigned after a restart",
 	 .remedy = "change that rule, or add a node that satisfies it",
+	 .may_be_slow = true,
 	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS},
 	{.subject = "cordoned machines",
@@ -184,9 +197,12 @@ static const struct check checks[] = {
 	 .is_made_during_fault = true},
 };
 
+enum { N_CHECKS = sizeof checks / sizeof *checks };
+
 struct restart_check {
 	const struct session *session;
 	struct checker_memory memory;
+	int64_t again_us[N_CHECKS]; /* A check is skipped before that time. */
 };
 
 /* ---- from findings to lines ------------------------------------------------------------------ */
@@ -215,7 +231,9 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 		return verdicts[finding->kind];
 	if (check->is_of_drills && checker->is_planless)
 		return READY_WARNING;
-	if (check->only_warns || is_allowed(checker, check) || !is_in_scope(check, finding->node))
+	if (check->only_warns || finding->only_warns)
+		return READY_WARNING;
+	if (is_allowed(checker, check) || !is_in_scope(check, finding->node))
 		return READY_WARNING;
 	return check->may_pass ? READY_NOT_YET : READY_WRONG;
 }
@@ -244,6 +262,7 @@ static bool are_same_finding(const struct checker *checker, const struct check *
 			     const struct checker_finding *a, const struct checker_finding *b)
 {
 	return a->kind == b->kind && str_same(a->text, b->text) &&
+	       str_same(a->consequence, b->consequence) && str_same(a->remedy, b->remedy) &&
 	       verdict_of(checker, check, a) == verdict_of(checker, check, b);
 }
 
@@ -306,10 +325,28 @@ static bool check_applies(const struct checker *checker, const struct check *che
 	return false;
 }
 
-static void run_check(struct checker *checker, const struct check *check, ready_lines *lines)
+/* Returns for how long the check that has just run is skipped. A trial repeats its checks just
+ * before the stop. A slow one would then load the master, and make the other results stale. */
+static int64_t rest_us(const struct checker *checker, const struct check *check, int64_t spent_us)
 {
+	if (!check->may_be_slow || spent_us < SLOW_CHECK_US)
+		return 0;
+	if (checker->unread)
+		return 0; /* The results of this pass are dropped. */
+	vec_for (finding, &checker->findings)
+		if (verdict_of(checker, check, finding) >= READY_NOT_YET)
+			return 0;
+	return track_min(REST_FACTOR * spent_us, MAX_REST_US);
+}
+
+static void run_check(struct checker *checker, const struct check *check, int64_t *again_us,
+		      ready_lines *lines)
+{
+	int64_t begun_us = clock_us();
 	const char *why_not = NULL;
 
+	if (begun_us < *again_us)
+		return;
 	if (check->request != REQUEST_NONE)
 		why_not = checker_ask(checker, check->request)->why_not;
 	if (why_not)
@@ -320,6 +357,7 @@ static void run_check(struct checker *checker, const struct check *check, ready_
 		checker_report(checker, FINDING_FINE, NULL, "%s", check->fine);
 	vec_for (finding, &checker->findings)
 		add_line(checker, check, finding, lines);
+	*again_us = clock_us() + rest_us(checker, check, clock_us() - begun_us);
 	checker_drop_findings(checker);
 }
 
@@ -359,9 +397,9 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 	hosting_find_unready_nodes(&checker, ret_result);
 	if (moment.is_in_drill)
 		hosting_find_leaving_node(&checker, ret_result);
-	for (size_t i = 0; i < sizeof checks / sizeof *checks; i++) {
+	for (size_t i = 0; i < N_CHECKS; i++) {
 		if (!must_stop_asking(&checker) && check_applies(&checker, &checks[i]))
-			run_check(&checker, &checks[i], lines);
+			run_check(&checker, &checks[i], &restart_check->again_us[i], lines);
 		/* A drill first waits for a node that leaves. If another check refused the fault
 		 * now, the trial would fail because of that node, which may be about to return. */
 		if (ret_result->leaving_node.n && find_obstacle(lines))
@@ -407,7 +445,7 @@ struct restart_check *restart_check_new(const struct session *session)
 
 void restart_check_begin_trial(struct restart_check *restart_check)
 {
-	restart_check->memory.explain_again_us = 0;
+	memset(restart_check->again_us, 0, sizeof restart_check->again_us);
 }
 
 void restart_check_free(struct restart_check *restart_check)

@@ -1,0 +1,54 @@
+/* storage: which node holds which shard copies, how large these are, and on which file systems they
+ * lie. Pure. Only active copies count, and not those of rejoin's test indices. */
+#ifndef REJOIN_COLLECTOR_CAPACITY_STORAGE_H
+#define REJOIN_COLLECTOR_CAPACITY_STORAGE_H
+
+#include "collector/capacity/watermark.h"
+#include "lib/vec.h"
+
+/* Unlike /_cat/shards, this needs no privileges on indices. */
+#define STORAGE_SHARDS_PATH                                                                        \
+	"/_nodes/stats/indices/store?level=shards&timeout=8s&filter_path=_nodes.failed,"           \
+	"nodes.*.name,nodes.*.indices.shards.*.*.routing.state,"                                   \
+	"nodes.*.indices.shards.*.*.routing.primary,nodes.*.indices.shards.*.*.store.size_in_"     \
+	"bytes"
+
+struct storage_copy {
+	char *index;
+	int shard;
+	bool is_primary;
+	size_t node; /* index into storage.nodes */
+	double bytes;
+	/* All copies of this shard, including this one. They are adjacent in storage.copies. */
+	struct {
+		const struct storage_copy *v;
+		size_t n;
+	} of_shard;
+};
+
+struct storage_node {
+	char *name, *id; /* The name comes first, for str_order. */
+	VEC(const struct storage_copy *) copies;
+	double bytes; /* of these copies */
+	/* One index into storage.disks for each data directory, the emptiest first. If the node has
+	 * not reported all of them, this is empty. */
+	VEC(size_t) disks;
+};
+
+struct storage {
+	VEC(struct storage_node) nodes; /* sorted by name */
+	VEC(struct storage_copy) copies;
+	VEC(struct disk) disks; /* A file system is listed once, even if nodes share it. */
+	bool is_complete;	/* Every node has reported the size of each of its copies. */
+};
+
+/* Reads the responses to STORAGE_SHARDS_PATH, /_nodes/stats/fs and /_cluster/settings. Each may be
+ * NULL. The last two must outlive the storage. */
+void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
+		  const json_t *settings);
+void storage_done(struct storage *storage);
+
+/* Returns NULL if there is no such node, or if the name is NULL. */
+const struct storage_node *storage_node_named(const struct storage *storage, const char *name);
+
+#endif

@@ -1,0 +1,33 @@
+/* watermark: a data directory's disk, and the watermarks that are in force for it. Pure.
+ *
+ * `settings` is a response of /_cluster/settings with the defaults, and `stats` is one node's part
+ * of /_nodes/stats/fs. Either may be NULL. Texts belong to these responses. */
+#ifndef REJOIN_COLLECTOR_CAPACITY_WATERMARK_H
+#define REJOIN_COLLECTOR_CAPACITY_WATERMARK_H
+
+#include <jansson.h>
+#include <stdbool.h>
+
+struct watermark {
+	double free_bytes;	/* that must remain; -1: not known */
+	const char *fixed_size; /* such as "200GB"; NULL: a percentage is in force */
+};
+
+struct disk {
+	double total_bytes; /* 0: nothing is known of this disk */
+	double free_bytes;
+	struct watermark low, high; /* Nodes report these even if they are disabled. */
+	const char *mount;	    /* "/data (/dev/sdb)"; "" if it is not reported */
+};
+
+enum watermark_mode { WATERMARKS_UNKNOWN, WATERMARKS_ENABLED, WATERMARKS_DISABLED };
+enum watermark_mode watermark_mode(const json_t *settings);
+
+/* folder is an item of "fs.data" in stats. */
+struct disk watermark_read_disk(const json_t *settings, const json_t *folder);
+/* Of a node's data directories, the master considers the one with the most free space. */
+struct disk watermark_emptiest_disk(const json_t *settings, const json_t *stats);
+bool watermark_is_above_low(const struct disk *disk);
+double watermark_room_below_high(const struct disk *disk);
+
+#endif
