@@ -60,20 +60,8 @@ static void check_access_of(const struct session *s, const struct plan_probe *sp
 	close_dry_run(&r);
 }
 
-static void say_keep_down(const struct plan *plan, ready_lines *lines)
-{
-	const struct plan_probe *alerts = plan_probe_of(plan, PROBE_ALERTS);
-
-	if (alerts && alerts->keep_down_us)
-		ready_say(lines, READY_INFO,
-			  "each node is kept down until an alert fires, for up to %.6g s "
-			  "(probe.alerts.keep_down)",
-			  (double)alerts->keep_down_us / 1e6);
-}
-
 void dry_run_check_access(const struct session *s, ready_lines *lines)
 {
-	say_keep_down(s->plan, lines);
 	vec_for (spec, &s->plan->probes)
 		if (spec->kind != PROBE_SEARCH)
 			check_access_of(s, spec, lines);
@@ -179,7 +167,6 @@ void dry_run_ask(const struct session *s, ready_lines *lines)
 {
 	const struct plan_cluster *first = &s->plan->clusters.v[0];
 
-	say_keep_down(s->plan, lines);
 	vec_for (spec, &s->plan->probes) {
 		if (loop_interrupted(s->loop))
 			return;

@@ -6,8 +6,7 @@
 #include "collector/cluster/session.h"
 #include "collector/safety/preflight/ready_lines.h"
 
-/* Adds a line for each probe whose credentials cannot be used, and one if nodes are kept down. Asks
- * nobody, and runs nothing. */
+/* Adds a line for each probe whose credentials cannot be used. Asks nobody, and runs nothing. */
 void dry_run_check_access(const struct session *s, ready_lines *lines);
 /* Asks each probe once, and adds a line for each. This runs the commands of checks, except those
  * with when: after. s->http must have the cluster's credentials. */

@@ -4,6 +4,7 @@
 #include "collector/driver/driver.h"
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/survey.h"
+#include "collector/plan/absence.h"
 #include "collector/plan/parse/value.h"
 #include "collector/plan/plan.h"
 #include "collector/plan/schedule.h"
@@ -97,9 +98,6 @@ static void print_probe(const struct plan_probe *probe)
 		out_print(" after each trial");
 	if (probe->kind == PROBE_ALERTS)
 		print_duration(", for", probe->wait_us);
-	if (probe->keep_down_us)
-		print_duration("; nodes stay down until an alert fires, for up to",
-			       probe->keep_down_us);
 	if (probe->required)
 		out_print("; required");
 	if (probe->access.insecure)
@@ -308,6 +306,16 @@ static void print_time(const struct plan *plan, const schedule *slots)
 	print_recovery(plan);
 }
 
+static void print_absences(const struct plan *plan)
+{
+	plan_texts sentences = {0};
+
+	absence_describe(plan, &sentences);
+	vec_for (sentence, &sentences)
+		out_line("             %s", *sentence);
+	plan_texts_done(&sentences);
+}
+
 /* is_brief leaves out what matters less than the findings of --connect. */
 static void print_plan(const struct plan *plan, bool is_brief)
 {
@@ -317,6 +325,7 @@ static void print_plan(const struct plan *plan, bool is_brief)
 	print_head(plan, is_brief);
 	print_time(plan, &slots);
 	if (!is_brief) {
+		print_absences(plan);
 		out_print("\nclusters\n");
 		for (size_t i = 0; i < plan->clusters.n; i++)
 			print_cluster(plan, &plan->clusters.v[i]);
@@ -445,7 +454,7 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 		contact_advise_hosts(file, err);
 	} else if (plan_can_run(plan, err) == 0) {
 		plan->access.options = adhoc->options;
-		verb_warn_of_objective(plan);
+		verb_warn_of_plan(plan);
 		warn_of_password(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
 			check_own_clusters(plan, connects, contact, err);

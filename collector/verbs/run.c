@@ -1,6 +1,7 @@
 #include "collector/drill/setup.h"
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/survey.h"
+#include "collector/plan/absence.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
@@ -180,8 +181,12 @@ static int conclude_drill(const struct plan *plan, const struct setup_options *r
 	return code;
 }
 
-void verb_warn_of_objective(const struct plan *plan)
+void verb_warn_of_plan(const struct plan *plan)
 {
+	mem_auto char *unheld = absence_describe_unheld(plan);
+
+	if (unheld)
+		log_warn("%s: %s", plan->file, unheld);
 	if (plan->record.rto_us && plan->schema == 1)
 		log_warn("%s: study.rto applies to the time until there is a stable master, "
 			 "because schema is 1 or missing; to apply it to the failover time, set "
@@ -209,7 +214,7 @@ static int run_drill(struct run_args *args, struct setup_options *recording, str
 	if (!err->code && read_plan(args, &plan, &implied_set, err) == 0 &&
 	    plan_can_run(plan, err) == 0) {
 		plan->access.options = args->adhoc.options;
-		verb_warn_of_objective(plan);
+		verb_warn_of_plan(plan);
 		recording->conclude = conclude_drill;
 		code = setup_and_record(plan, recording, err);
 		err->omits_usage = true; /* These errors are about the cluster or the recording. */

@@ -15,9 +15,9 @@ extern const struct opt_program collector_program;
 extern int (*verb_run_result)(const char *path, const char *uuid, size_t columns,
 			      struct verdict_summary *ret_summary, struct err *err);
 
-/* Warns if the plan's objective limits another time than its author probably thinks, or if the plan
- * cannot measure a requirement. */
+/* Warns of keys that do less than their author probably thinks: an objective that limits another
+ * time, a requirement that cannot be measured, or a hold that does not apply. */
 struct plan;
-void verb_warn_of_objective(const struct plan *plan);
+void verb_warn_of_plan(const struct plan *plan);
 
 #endif

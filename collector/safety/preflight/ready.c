@@ -1,5 +1,6 @@
 #include "collector/safety/preflight/ready.h"
 #include "collector/cluster/identify.h"
+#include "collector/plan/absence.h"
 #include "collector/safety/preflight/blast_radius.h"
 #include "collector/safety/preflight/control.h"
 #include "collector/safety/preflight/fitness.h"
@@ -131,6 +132,15 @@ static void check_with_driver(const struct preflight *p)
 	s->driver->ops->close(s->driver, &err);
 }
 
+static void say_absences(const struct plan *plan, ready_lines *lines)
+{
+	vec_auto plan_texts sentences = {0};
+
+	absence_describe(plan, &sentences);
+	vec_for (sentence, &sentences)
+		ready_take(lines, READY_INFO, *sentence);
+}
+
 void ready_check(const struct session *session, int64_t patience_us, ready_lines *lines)
 {
 	const struct plan *plan = session->plan;
@@ -150,6 +160,7 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 		if (blast_radius_most_down(plan, i))
 			is_any_hit = true;
 	}
+	say_absences(plan, lines);
 	if (is_any_hit)
 		restart_check_say_limits(lines);
 }

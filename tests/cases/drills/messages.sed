@@ -106,7 +106,7 @@ s/shards that will have only one copy left while a node is down$/[last copy]/
 s/shards that will have only one copy left while nodes are down$/[last copy, several down]/
 s/writes will be blocked until a new master is elected/[writes wait]/
 s/rejoin does not restart the nodes; their supervisor must do that$/[supervisor starts]/
-s/each node is kept down until an alert fires, for up to ([0-9.]+) s \(probe\.alerts\.keep_down\)$/[keep down \1 s]/
+s/each node is kept down until an alert fires, for up to ([0-9.]+ [a-z]+) \(probe\.alerts\.keep_down\)$/[keep down \1]/
 
 s/the log does not mention a master that the node reported$/[log silent]/
 

@@ -3,7 +3,7 @@
 #include "collector/inspect/logs/problems.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
-#include "lib/format/size.h"
+#include "lib/format/quantity.h"
 #include "lib/format/table.h"
 #include "lib/format/text.h"
 #include "lib/str.h"
@@ -584,7 +584,7 @@ static void print_clusters(const struct input *input, const struct clusters *clu
 			str_addf(&sentences, " (%s)\n\n", input->files.v[clusters->files[i]]);
 		} else {
 			str_add(&sentences, " (");
-			str_add(&sentences, size_text((double)input->n_bytes).s);
+			str_add(&sentences, quantity_size((double)input->n_bytes).s);
 			str_add(&sentences, ")\n\n");
 		}
 		add_sentences(past, &sentences);

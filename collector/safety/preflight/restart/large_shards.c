@@ -5,7 +5,7 @@
 #include "collector/safety/preflight/restart/checker.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
-#include "lib/format/size.h"
+#include "lib/format/quantity.h"
 #include "schema/types/version.h"
 #include <math.h>
 
@@ -178,10 +178,10 @@ static void check_node(struct search *search, const struct checker_node *node)
 	finding = checker_report(checker, FINDING_RISK, node,
 				 "a shard of index %s (%s) is larger than the room below the high "
 				 "disk watermark (%s)",
-				 copies.v[0].copy->index, size_text(copies.v[0].bytes).s,
-				 size_text(room_bytes).s);
+				 copies.v[0].copy->index, quantity_size(copies.v[0].bytes).s,
+				 quantity_size(room_bytes).s);
 	finding->remedy = mem_printf("free at least %s",
-				     size_text_rounded_up(copies.v[0].bytes - room_bytes).s);
+				     quantity_size_rounded_up(copies.v[0].bytes - room_bytes).s);
 	if (n_placed == copies.n) {
 		finding->consequence = "the cluster would rebuild that copy on another node after "
 				       "a restart";
