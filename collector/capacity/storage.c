@@ -74,6 +74,7 @@ struct folder {
 	struct disk disk;
 	struct storage_node *node;
 	double shard_bytes; /* A node's shards count as spread evenly over its data directories. */
+	double file_bytes;  /* The blocks that are reserved for root hold no shards. */
 	bool is_grouped;
 };
 typedef VEC(struct folder) folder_list;
@@ -89,16 +90,21 @@ static int emptiest_first(const void *one, const void *other)
 static void list_folders(struct storage_node *node, const json_t *stats, const json_t *settings,
 			 folder_list *folders)
 {
-	const json_t *data = json_at(stats, "fs.data"), *folder;
+	const json_t *data = json_at(stats, "fs.data"), *reported;
 	size_t i;
 
 	if (!watermark_emptiest_disk(settings, stats).total_bytes)
 		return;
-	json_array_foreach (data, i, folder)
-		vec_push(folders, (struct folder){.disk = watermark_read_disk(settings, folder),
-						  .node = node,
-						  .shard_bytes = node->bytes /
-								 (double)json_array_size(data)});
+	json_array_foreach (data, i, reported) {
+		const json_t *unused = json_object_get(reported, "free_in_bytes");
+		struct folder folder = {.disk = watermark_read_disk(settings, reported),
+					.node = node};
+
+		folder.shard_bytes = node->bytes / (double)json_array_size(data);
+		folder.file_bytes = folder.disk.total_bytes -
+				    fmax(folder.disk.free_bytes, json_number_value(unused));
+		vec_push(folders, folder);
+	}
 }
 
 /* Equal device names prove nothing, because the nodes may be on different hosts. */
@@ -119,7 +125,7 @@ static bool may_be_same_disk(const struct disk *a, const struct disk *b)
 static void add_similar_disks(struct storage *storage, folder_list *folders, size_t first)
 {
 	vec_auto VEC(struct folder *) group = {0};
-	double shard_bytes = 0, used_bytes = 0;
+	double shard_bytes = 0, file_bytes = 0;
 	struct folder *folder;
 
 	vec_each_from (folder, folders, first) {
@@ -127,13 +133,13 @@ static void add_similar_disks(struct storage *storage, folder_list *folders, siz
 			continue;
 		folder->is_grouped = true;
 		shard_bytes += folder->shard_bytes;
-		used_bytes = folder->disk.total_bytes - folder->disk.free_bytes;
+		file_bytes = fmax(file_bytes, folder->file_bytes);
 		vec_push(&group, folder);
 	}
 	/* Separate disks of a balanced cluster look the same too, but each has only its own shards.
 	 */
 	for (size_t i = 0; i < group.n; i++) {
-		if (i == 0 || used_bytes < shard_bytes)
+		if (i == 0 || file_bytes < shard_bytes)
 			vec_push(&storage->disks, group.v[i]->disk);
 		vec_push(&group.v[i]->node->disks, storage->disks.n - 1);
 	}

@@ -50,9 +50,17 @@ static int compare_delays(const void *a, const void *b)
 	return (a_us > b_us) - (a_us < b_us);
 }
 
-char *tuning_list_delays(const json_t *state, bool *ret_is_set)
+bool tuning_read_delay(const json_t *index, int64_t *ret_us)
 {
 	static const struct setting delay = {.type = TYPE_TIME, .most = INT64_MAX};
+	const char *value = json_text_at(index, "settings." SETTING_DELAY);
+
+	*ret_us = DEFAULT_DELAY_US;
+	return !value || setting_parse(&delay, value, ret_us);
+}
+
+char *tuning_list_delays(const json_t *state, bool *ret_is_set)
+{
 	vec_auto VEC(int64_t) delays_us = {0};
 	str_auto struct str text = STR_INIT;
 	const json_t *index;
@@ -61,16 +69,15 @@ char *tuning_list_delays(const json_t *state, bool *ret_is_set)
 	if (!json_text_at(state, "cluster_uuid"))
 		return NULL;
 	json_object_foreach (json_at(state, "metadata.indices"), name, index) {
-		const char *value = json_text_at(index, "settings." SETTING_DELAY);
-		int64_t us = DEFAULT_DELAY_US;
+		int64_t us;
 
 		/* Servers create system indices at any time, and users cannot change them. */
 		if (response_is_probe_index(name) || response_is_system_index(name) ||
 		    str_same(json_text_at(index, "state"), "close"))
 			continue;
-		if (value && !setting_parse(&delay, value, &us))
+		if (!tuning_read_delay(index, &us))
 			return NULL;
-		*ret_is_set |= value != NULL;
+		*ret_is_set |= json_text_at(index, "settings." SETTING_DELAY) != NULL;
 		vec_push(&delays_us, us);
 	}
 	if (!delays_us.n)

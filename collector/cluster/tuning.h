@@ -5,11 +5,14 @@
 
 #include <jansson.h>
 #include <stdbool.h>
+#include <stdint.h>
 
 /* True if the forecast depends on this setting, or if it is one of recovery or allocation. Filters
  * that name nodes or addresses are left out, because operators change them all the time. */
 bool tuning_has_setting(const char *name);
 
+/* Reads SETTING_DELAY, or its default, from an index's metadata. Returns false if it is invalid. */
+bool tuning_read_delay(const json_t *index, int64_t *ret_us);
 /* Takes the response to node_api_delays_path. Returns the distinct values of SETTING_DELAY in the
  * users' open indices, the shortest first: "0ms, 1m". Without such an index, that is the default.
  * NULL: the response does not tell. The caller frees the text. *ret_is_set becomes true if an index

@@ -374,6 +374,9 @@ static void print_findings(const struct plan *plan, const ready_lines *lines, co
 	print_paragraph(lines, READY_UNCHECKED, "not checked");
 	print_paragraph(lines, READY_INFO,
 			plan_watches_only(plan) ? "during a restart" : "during the drill");
+	print_paragraph(lines, READY_REBUILD,
+			plan_watches_only(plan) ? "if a data node is lost"
+						: "while data nodes are kept down");
 	if (plan_watches_only(plan))
 		print_paragraph(lines, READY_FORECAST, FORECAST_HEAD);
 	else
@@ -387,6 +390,8 @@ static int print_verdict(const struct plan *plan, const ready_lines *lines, stru
 	size_t n_wrong = ready_count(lines, READY_NOT_YET) + ready_count(lines, READY_WRONG);
 	size_t n_warnings = ready_count(lines, READY_WARNING);
 
+	vec_for (line, lines)
+		n_warnings += line->style == READY_MARKED;
 	if (n_wrong)
 		return err_set(err, ERR_ENV,
 			       "not ready: %zu check%s failed; see the lines marked !!", n_wrong,
@@ -532,7 +537,8 @@ const struct opt_verb verb_check = {
 		"the trials, and their duration. --connect checks the cluster itself: nodes, "
 		"health, voters, privileges, and whether a stopped node would come back. With "
 		"a URL, no plan is needed and the full forecast is printed too, which is useful "
-		"before any restart or upgrade. This command changes nothing, and exits with code "
+		"before any restart or upgrade. It then also estimates what the loss of a data "
+		"node would cost. This command changes nothing, and exits with code "
 		"3 if a check fails.\n",
 	.example = "rejoin check drill.yml --connect\n"
 		   "rejoin check localhost:9200\n",

@@ -57,6 +57,11 @@ END
     [ -s "$build/bench-large.tsv" ]
 }
 
+@test "shards measures check with few and with many shard copies" {
+    run -0 "$BATS_TEST_DIRNAME/shards" --no-fail --few 200 "$build"
+    prints "^2,000 +to that of 200 copies$NUMBER"
+}
+
 @test "drills measures the reports of few and of many drills" {
     run -0 "$BATS_TEST_DIRNAME/drills" --no-fail --few 1 --rounds 1 "$build"
     for verb in workbook page summary; do

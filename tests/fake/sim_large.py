@@ -83,6 +83,7 @@ class Cluster:
         self.settings, self.waiting_requests = {}, []
         self.timers, self.timer_numbers = [], itertools.count()
         self.n_bytes = 0
+        self.fixed_answers = {}  # by the beginning of the path
         for node in self.nodes.values():
             self.write(f"pid-{node.name}", f"{node.pid}\n")
 
@@ -186,6 +187,26 @@ class Cluster:
 
     # ---- what the nodes say
 
+    def add_copies(self, n_copies):
+        """Each index has one shard of 1 GB with a replica, and the disks are half full. Filtering would take too long."""
+        holders = [node for node in self.nodes.values() if node not in self.eligible]
+        stats = {node.id: {"name": node.name, "indices": {"shards": {}}} for node in holders}
+        routing, metadata = {}, {}
+        for i in range(n_copies // 2):
+            name, pair = f".ds-logs-shop-2027.01.01-{i:06}", [holders[(i + k) % len(holders)] for k in (0, 1)]
+            routing[name] = {"shards": {"0": [{"state": "STARTED", "node": node.id} for node in pair]}}
+            metadata[name] = {"settings": {"index": {"routing": {"allocation": {"include": {"_tier_preference": "data_hot"}}}}}}
+            for node in pair:
+                stats[node.id]["indices"]["shards"][name] = [
+                    {"0": {"routing": {"state": "STARTED", "primary": node is pair[0]}, "store": {"size_in_bytes": 10**9}}}]
+        used = 10**9 * n_copies // len(holders)
+        disk = {"fs": {"data": [{"total_in_bytes": 2 * used, "available_in_bytes": used}]}}
+        self.fixed_answers = {
+            "/_cluster/state/routing_table": compact({"routing_table": {"indices": routing}}),
+            "/_cluster/state/metadata?": compact({"metadata": {"indices": metadata}}),
+            "/_nodes/stats/indices/store?level=shards": compact({"_nodes": {"failed": 0}, "nodes": stats}),
+            "/_nodes/stats/fs": compact({"nodes": dict.fromkeys(stats, disk)})}
+
     def has_joined(self, node):
         return self.members.get(node.name) == node.entry
 
@@ -252,6 +273,8 @@ class Cluster:
             self.waiting_requests.append((peer, node, head, body))
         elif "cluster_coordination" in target:  # Polls are too many to be filtered.
             self.send(peer, self.state(node, "nodes." in target))
+        elif paths := [path for path in self.fixed_answers if target.startswith(path)]:
+            self.send(peer, self.fixed_answers[paths[0]])
         elif method == "PUT" and target.startswith("/_cluster/settings"):
             self.change_settings(peer, body)
         elif method == "GET" and (answer := self.read(node, target)) is not None:
@@ -328,11 +351,14 @@ def main():
     parser.add_argument("n", type=int)
     parser.add_argument("--states", type=int, default=0, help="new cluster states a second")
     parser.add_argument("--eligible", type=int, default=3, help="master-eligible nodes")
+    parser.add_argument("--copies", type=int, default=0, help="shard copies that the checks see")
     args = parser.parse_args()
     most_files = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
     resource.setrlimit(resource.RLIMIT_NOFILE, (most_files, most_files))
     os.mkdir(args.folder)
     cluster = Cluster(os.path.abspath(args.folder), args.n, args.eligible)
+    if args.copies:
+        cluster.add_copies(args.copies)
     server = Server(cluster)
     cluster.write("node", COMMAND)
     os.chmod(cluster.path("node"), 0o755)

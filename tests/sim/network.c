@@ -166,6 +166,9 @@ static bool try_request(struct http_call *call)
 		answer->status = answers_respond(&request, &call->body);
 	if (script && (!is_node || world_answers(request.node)))
 		answer->status = overrides_apply(&request, (int)answer->status, &call->body);
+	answer->too_long = answer->status == STATUS_TOO_LONG;
+	if (answer->too_long)
+		answer->status = OK;
 	call->is_accepted_change =
 		answer->status == OK && strstr(request.path, "timeout=0s") && !is_master_leaving();
 	return finish_or_time_out(call, &request);

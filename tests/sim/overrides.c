@@ -115,6 +115,8 @@ int overrides_apply(const struct request *request, int status, struct str *body)
 			continue;
 		if (str_same(override->value, "refused")) {
 			status = STATUS_REFUSED;
+		} else if (str_same(override->value, "too long")) {
+			status = STATUS_TOO_LONG;
 		} else if (first != '{' && first != '[') {
 			status = atoi(override->value);
 		} else if (status == OK || status == BAD_REQUEST) {

@@ -451,6 +451,7 @@ struct request {
 };
 enum { STATUS_WAITS = 0, STATUS_WAITS_LONG = -2 }; /* The latter need not look again soon. */
 enum { STATUS_REFUSED = -1 };			   /* The connection is. */
+enum { STATUS_TOO_LONG = -2 };			   /* The response is. */
 /* Each returns the HTTP status, or one of the above. */
 int engine_respond(const struct request *request, struct str *ret_body);
 int kube_respond(const struct request *request, struct str *ret_body);

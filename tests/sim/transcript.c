@@ -208,11 +208,18 @@ void transcript_describe_check(struct str *ret_text)
 void transcript_print_capacity(void)
 {
 	mem_auto char *copy = mem_strdup(sim->output);
+	bool is_in_section = false;
 
 	for (char *rest = copy; rest;) {
 		const char *line = strsep(&rest, "\n");
+		bool is_unchecked = str_starts(line, "  room for large shards") ||
+				    str_starts(line, "  the loss of a data node");
 
-		if (strstr(line, "! ") || str_starts(line, "  room for large shards"))
+		if (*line != ' ' && *line != '!')
+			is_in_section = strstr(line, "data node") != NULL;
+		if (is_unchecked)
+			printf("  not checked:%s\n", line + 1);
+		else if (is_in_section || strstr(line, "! "))
 			printf("  %s\n", line);
 	}
 }

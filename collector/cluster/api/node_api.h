@@ -30,6 +30,8 @@ char *node_api_snapshots_path(const char *product, const char *version);
 char *node_api_delays_path(const char *product, const char *version);
 /* The same for each index's allocation rules. */
 char *node_api_routing_rules_path(const char *product, const char *version);
+/* The same for all that collector/capacity/allocation.h reads of the indices. */
+char *node_api_rebuild_rules_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */
 #define NODE_API_DESCRIPTION                                                                       \

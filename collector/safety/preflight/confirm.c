@@ -86,6 +86,7 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 		print_arms(plan, i);
 	}
 	ready_print(found, READY_INFO, "During the drill:", print_notice);
+	ready_print(found, READY_REBUILD, "While data nodes are kept down:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
 	schedule_make(plan, &slots);
 	log_notice("This will take about %.0f min.", schedule_estimate(plan, &slots).minutes);

@@ -67,9 +67,12 @@ void ready_label_from(ready_lines *lines, size_t first, const char *label)
 void ready_print(const ready_lines *lines, enum ready_verdict verdict, const char *heading,
 		 void (*print_line)(char *text))
 {
+	static const char *const margins[] = {
+		[READY_PLAIN] = "  ", [READY_MARKED] = "! ", [READY_DETAIL] = "    "};
+
 	if (ready_count(lines, verdict))
 		print_line(mem_strdup(heading));
 	vec_for (line, lines)
 		if (line->verdict == verdict)
-			print_line(mem_printf("  %s", line->text));
+			print_line(mem_printf("%s%s", margins[line->style], line->text));
 }

@@ -6,12 +6,20 @@
 #include "lib/str.h"
 #include "lib/vec.h"
 
+/* How a line stands under a heading. */
+enum ready_style {
+	READY_PLAIN,
+	READY_MARKED, /* as a warning */
+	READY_DETAIL, /* of the line before */
+};
+
 struct ready_line {
 	/* In order, the worst last. The last two are obstacles. */
 	enum ready_verdict {
 		READY_OK,
 		READY_INFO,	 /* what the drill means for others; nothing is wrong */
 		READY_FORECAST,	 /* what a failure would cost; only check --connect shows it */
+		READY_REBUILD,	 /* what the loss of a data node would cost */
 		READY_UNCHECKED, /* a check that could not be made, and why */
 		READY_ADVICE,	 /* worth mending some day; only check --connect shows it */
 		READY_WARNING,	 /* the drill may begin, but something needs attention */
@@ -20,6 +28,7 @@ struct ready_line {
 		READY_WRONG,	 /* a drill would fail or do harm */
 	} verdict;
 	char *text;
+	enum ready_style style;
 	size_t remedy_bytes; /* at the end of text; 0: it has no separate remedy */
 };
 typedef VEC(struct ready_line) ready_lines;

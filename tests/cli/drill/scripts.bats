@@ -90,6 +90,8 @@ has_transcript() {
 
 @test "check: shards that are too large to come back" { has_transcript large_shards; }
 
+@test "check: the loss of a data node" { has_transcript lost_nodes; }
+
 @test "check: certificates" { has_transcript certificates; }
 
 # bats test_tags=thorough

@@ -25,6 +25,7 @@ struct check {
 	/* A risk reads "NODE: CAUSE, so CONSEQUENCE; REMEDY, or add allow: [NAME]". */
 	const char *consequence, *remedy;
 	enum plan_allow allow; /* turns the refusal into a warning */
+	bool would_fail_trial; /* even if it is allowed, so the remedy does not propose that */
 	bool needs_elasticsearch;
 	bool is_of_drills; /* Without a plan it only warns, as a restart by hand would work. */
 	bool only_warns;   /* because the consequence is far from certain */
@@ -125,6 +126,7 @@ static const struct check checks[] = {
 		   "hooks.before_stop and undo it in hooks.after_rejoin",
 	 .is_left_to_runbook = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .would_fail_trial = true,
 	 .is_made_during_fault = true},
 	{.subject = "disk watermarks",
 	 .scope = SCOPE_HIT,
@@ -133,12 +135,14 @@ static const struct check checks[] = {
 	 .fine = "the disks are below the low watermark",
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "free some space",
-	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .would_fail_trial = true},
 	{.subject = "room for large shards",
 	 .scope = SCOPE_HIT,
 	 .run = large_shards_check,
 	 .consequence = "a restarted node would not get that replica back",
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .would_fail_trial = true,
 	 .may_be_slow = true},
 	{.subject = "shutdown records",
 	 .scope = SCOPE_HIT,
@@ -148,7 +152,8 @@ static const struct check checks[] = {
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "delete the record",
 	 .is_left_to_runbook = true,
-	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .would_fail_trial = true},
 	{.subject = "allocation rules",
 	 .scope = SCOPE_HIT,
 	 .run = explain_check,
@@ -156,7 +161,13 @@ static const struct check checks[] = {
 	 .remedy = "change that rule, or add a node that satisfies it",
 	 .may_be_slow = true,
 	 .is_left_to_runbook = true,
-	 .allow = ALLOW_UNASSIGNED_SHARDS},
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .would_fail_trial = true},
+	{.subject = "the loss of a data node",
+	 .scope = SCOPE_HIT,
+	 .run = lost_nodes_check,
+	 .allow = ALLOW_UNASSIGNED_SHARDS,
+	 .may_be_slow = true},
 	{.subject = "cordoned machines",
 	 .scope = SCOPE_RESTARTED,
 	 .run = hosting_check_machine,
@@ -224,6 +235,7 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 {
 	static const enum ready_verdict verdicts[] = {[FINDING_FINE] = READY_OK,
 						      [FINDING_UNCHECKED] = READY_UNCHECKED,
+						      [FINDING_REBUILD] = READY_REBUILD,
 						      [FINDING_ADVICE] = READY_ADVICE,
 						      [FINDING_WARNING] = READY_WARNING};
 
@@ -252,8 +264,7 @@ static void add_remedy(struct str *text, const struct checker *checker, const st
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
 	if (!can_allow || verdict_of(checker, check, finding) < READY_NOT_YET)
 		return;
-	/* This value lets the stop happen, but the missing copies would then fail the trial. */
-	if (check->allow != ALLOW_UNASSIGNED_SHARDS)
+	if (!check->would_fail_trial)
 		str_addf(text, ", or accept the risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
 }
@@ -261,6 +272,9 @@ static void add_remedy(struct str *text, const struct checker *checker, const st
 static bool are_same_finding(const struct checker *checker, const struct check *check,
 			     const struct checker_finding *a, const struct checker_finding *b)
 {
+	/* Two tiers can have the same detail. */
+	if (a->kind == FINDING_REBUILD)
+		return a == b;
 	return a->kind == b->kind && str_same(a->text, b->text) &&
 	       str_same(a->consequence, b->consequence) && str_same(a->remedy, b->remedy) &&
 	       verdict_of(checker, check, a) == verdict_of(checker, check, b);
@@ -305,6 +319,7 @@ static void add_line(const struct checker *checker, const struct check *check,
 	}
 	ready_take(lines, verdict_of(checker, check, finding), str_take(&text));
 	lines->v[lines->n - 1].remedy_bytes = remedy.n;
+	lines->v[lines->n - 1].style = finding->style;
 }
 
 /* ---- running the checks ---------------------------------------------------------------------- */
