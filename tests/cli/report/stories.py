@@ -1,23 +1,36 @@
 """Prints the first screen of the summary for each everyday story. tests/cases/report/stories.txt has the result.
 
-A story's docstring says what its reader must learn. Drills run an hour apart, and their RTO is 10 s.
+A story's docstring says what its reader must learn. Drills run a week apart, and their RTO is a failover within 10 s.
 """
 import itertools
 import os
 import re
 
 import variants
-from variants import drill, rejoin
+from variants import rejoin
 
 SIX_ROUNDS = "ab ba ba ab ab ba"
 SLOW, MISSED = {"late_s": 5}, {"late_s": 50}
 BEFORE, AFTER = {"name": "before"}, {"name": "after", "timeout": "5s"}
 UPGRADED = {"timeout": "31s", "sql": "UPDATE cluster SET version = '8.19.1'"}
+WEEK_HOURS = 7 * 24
+# Makes a synthetic drill look like one of a current plan, which measures the failover time.
+WITH_FAILOVER = """
+    UPDATE session SET tool_version = '1.8.0';
+    UPDATE study SET plan_json = json_set(plan_json, '$.schema', 4, '$.probe.usable', json('true'));
+    INSERT INTO metric (trial_id, metric, origin, observer, lo_us, hi_us, censored)
+    SELECT trial_id, 'usable', origin, observer, lo_us + 100000, hi_us + 100000, censored
+    FROM metric WHERE metric = 'lasting';
+"""
 STORIES = []
 
 
 def story(function):
     STORIES.append(function)
+
+
+def drill(file=None, sql="", **arguments):
+    return variants.drill(file, sql=WITH_FAILOVER + sql, hours_apart=WEEK_HOURS, **arguments)
 
 
 def drills(order, **kinds):

@@ -18,17 +18,18 @@ hours = itertools.count(1)
 
 
 def drill(file=None, name="shop", late_s=0, timeout="30s", heap_mb=None, documents=None, size=3, options=(), sql="",
-          cluster="shop", driver="command"):
-    """Returns the file of a drill that begins an hour after the last one. Its RTO is 10 s."""
+          cluster="shop", driver="command", hours_apart=1):
+    """Returns the file of a drill that begins hours_apart after the last one. Its RTO is 10 s."""
     hour = next(hours)
+    later_us = hour * hours_apart * HOUR_US
     path = f"{file or hour}.sqlite"
     make_drill.main([path, "--sizes", str(size), "--nodes", str(size), "--trials", "3", "--warmup", "0",
                      "--seed", str(hour), *options])
     db = sqlite3.connect(path, isolation_level=None)
     db.executescript(f"""
         PRAGMA synchronous = OFF;
-        UPDATE study SET name = '{name}', rto_us = 10000000, created_utc_us = created_utc_us + {hour * HOUR_US};
-        UPDATE session SET start_utc_us = start_utc_us + {hour * HOUR_US}, end_utc_us = end_utc_us + {hour * HOUR_US};
+        UPDATE study SET name = '{name}', rto_us = 10000000, created_utc_us = created_utc_us + {later_us};
+        UPDATE session SET start_utc_us = start_utc_us + {later_us}, end_utc_us = end_utc_us + {later_us};
         UPDATE cluster SET driver = '{driver}', uuid = '{cluster}', n_indices = {hour if documents else 0};
         DELETE FROM effective_setting;
         UPDATE metric SET lo_us = lo_us + {late_s}000000, hi_us = hi_us + {late_s}000000 WHERE metric = 'lasting'""")
