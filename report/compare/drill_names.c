@@ -85,15 +85,18 @@ static size_t count_name(const named_drills *drills, const char *name)
 	return n;
 }
 
-/* One name that recurs may be a counter whose drill was repeated. */
-static bool do_two_names_recur(const named_drills *drills)
+/* A counter recurs too if its drill was repeated, but that is the exception among its drills. */
+static bool do_names_recur(const named_drills *drills)
 {
 	factor_names recurring = {0};
+	size_t n_drills = 0;
 
 	vec_for (drill, drills)
-		if (count_name(drills, drill->name) > 1)
+		if (count_name(drills, drill->name) > 1) {
 			factor_add(&recurring, drill->name);
-	return recurring.n > 1;
+			n_drills++;
+		}
+	return recurring.n > 1 && 4 * n_drills >= 3 * drills->n;
 }
 
 static bool has_each_name_own_heap(const named_drills *drills, const struct compare_condition *heap)
@@ -121,7 +124,7 @@ static bool are_numbers_variants(const named_drills *drills, const struct compar
 {
 	if (!drills->n || count_name(drills, drills->v[0].name) == drills->n)
 		return false;
-	return do_two_names_recur(drills) || (heap && has_each_name_own_heap(drills, heap));
+	return do_names_recur(drills) || (heap && has_each_name_own_heap(drills, heap));
 }
 
 factor_names drill_names_variants(const struct model *model, const struct conditions *conditions)

@@ -9,8 +9,9 @@
 
 /* "before" of "before-2" and of "before 2026-01-31T03:00Z". */
 factor_names drill_names_stems(const struct model *model);
-/* The same, but the names with one stem keep their numbers if two of them recur, or if
- * each has its own heap size. A date is never kept. conditions are those of the model's drills. */
+/* The same, but the names with one stem keep their numbers if two or more recur and make up three
+ * quarters of its drills, or if each has its own heap size. A date is never kept. conditions are
+ * those of the model's drills. */
 factor_names drill_names_variants(const struct model *model, const struct conditions *conditions);
 
 /* Whether drills a and b ran on different clusters. Both their UUIDs and their variants must

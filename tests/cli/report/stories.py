@@ -117,6 +117,18 @@ def counters_and_dates():
 
 
 @story
+def repeated_counters():
+    """Names with a counter, two of them repeated, and one failure: Failed, with the drill and the next step."""
+    return [drill(f"d{i}", name=f"weekly-{n}", **MISSED if n == "4" else {}) for i, n in enumerate("1223455678", 1)]
+
+
+@story
+def repeated_counters_slowdown():
+    """The same names, each drill on a new cluster: one series, with its slowdown."""
+    return [drill(f"d{i}", name=f"weekly-{n}", cluster=i, late_s=5 * (i > 5)) for i, n in enumerate("1223455678", 1)]
+
+
+@story
 def year_with_failure():
     """A year of drills with one failure: Failed, with the drill and the next step."""
     return drills("aaaA aaaa aaaa", a={})

@@ -105,6 +105,14 @@ assert "trial" in heads[0] and heads[0] == heads[1], heads
 END
 }
 
+@test "numbers are variants if three quarters of the drills have a name that recurs" {
+    check << 'END'
+files = [drill(name=f"shards-{n}") for n in "121212345"]
+assert Summary(*files[:8]).labels == ["shards-1", "shards-2", "shards-3", "shards-4"]
+assert "shards-1" not in lead(*files)
+END
+}
+
 @test "a series that differs only in its data shows each amount" {
     check << 'END'
 files = [drill(f"day{i}", documents=n * 1000) for i, n in enumerate([200, 280, 380])]
