@@ -596,6 +596,12 @@ def takes_majority(loss: Row) -> bool:
     return 2 * len(voters & set(json.loads(loss["taken"]))) > len(voters)
 
 
+class CutShort(NamedTuple):
+    outage: Optional[Bounds]  # the longest that was recorded
+    for_objective_us: float = 0  # how much of it certainly counts against the objective
+    for_maximum_us: Dict[str, float] = {}  # the same for a required maximum, by metric
+
+
 class Trial:
     def __init__(self, rows: Sections, record: Sections) -> None:
         row = rows["trial"][0]
@@ -605,6 +611,7 @@ class Trial:
         self.n_terms = row["term_after"] - row["term_before"] if row["term_after"] and row["term_before"] else 0
         self.fault_us = min((step["issued_us"] for step in rows["step"]
                              if step["undoes_step_id"] is None and step["issued_us"] is not None), default=math.inf)
+        self.cut_short: Optional[CutShort] = None
         self.is_quorum_cut_off = self.has_kept_master = False
         if record["arm"][self.arm - 1]["fault"] == "partition" and rows["loss"] and row["old_master_node_id"]:
             loss, master = rows["loss"][0], record["node"][row["old_master_node_id"] - 1]["name"]
@@ -628,6 +635,71 @@ class Trial:
             if row["metric"] == metric and not row["observer"] and row["origin"] in ORIGINS:
                 return row["lo_us"], math.inf if row["censored"] > 0 else row["hi_us"]
         return None
+
+
+def objective_metric(record: Sections) -> str:
+    """Plans of schema 1, and rejoin before 1.2.0, judge the time until there is a stable master."""
+    plan = json.loads(record["study"][0]["plan_json"])
+    is_old = any(re.match(r"0\.|1\.[01]\.", session["tool_version"]) for session in record["session"])
+    return "usable" if plan.get("probe", {}).get("usable") and plan.get("schema", 1) > 1 and not is_old else "lasting"
+
+
+def masterless_us(trial: Trial, record: Sections, victims: Set[int]) -> float:
+    """Returns the longest time that one master-eligible survivor showed no master, if each may have had none."""
+    cluster, seen, most = trial.rows["trial"][0]["cluster_id"], [0], []
+    for place, node in enumerate(record["node"], 1):
+        if node["cluster_id"] != cluster or not node["master_eligible"] or place in victims:
+            continue
+        changes = [row for row in trial.rows["master_change"]
+                   if row["node_id"] == place and row["hi_us"] > trial.fault_us]
+        never: Row = {"lo_us": 0, "hi_us": math.inf}
+        gaps = [(row, after if row["new_master"] is None else row)
+                for row, after in zip(changes, [*changes[1:], never])]
+        seen += [found["lo_us"] - lost["hi_us"] for lost, found in gaps]
+        seen += [row["lo_us"] for row in trial.rows["metric"]
+                 if row["metric"] == "masterless" and row["observer"] == node["name"]]
+        most.append(max((found["hi_us"] - lost["lo_us"] for lost, found in gaps), default=0))
+    return float(min(max(seen), min(most, default=0)))
+
+
+def may_have_struck(fault: Row, trial: Trial) -> bool:
+    if fault["issued_us"] is None:  # A rejoin that was killed has stored its intent, and that a stop had begun.
+        return fault["error"] is None and (fault["role"] != "ends" or fault["gone_lo_us"] is not None)
+    return fault["error"] is None or fault["done_us"] is None or not trial.rows["loss"]
+
+
+def longest_of(*times: Optional[Bounds]) -> Optional[Bounds]:
+    known = [time for time in times if time]
+    return max(known, key=lambda time: time[0]) if known else None
+
+
+def cut_short_of(trial: Trial, record: Sections) -> Optional[CutShort]:
+    """Returns None unless the trial was given up after its fault. This follows report/model/cut_short.c."""
+    faults = [step for step in trial.rows["step"] if step["undoes_step_id"] is None and step["role"] != "nothing"]
+    if trial.outcome not in (None, "aborted", "instrument_error"):
+        return None
+    if not any(may_have_struck(step, trial) for step in faults):
+        return None
+    arm, losses = record["arm"][trial.arm - 1], trial.rows["loss"]
+    if arm["fault"] == "partition" and any(map(takes_majority, losses)):
+        return CutShort(None)
+    issued = [step for step in faults if step["issued_us"] is not None]
+    seen_us = masterless_us(trial, record, {step["node_id"] for step in issued})
+    masterless = (seen_us, math.inf) if seen_us > 0 else None
+    if not losses or any(step["error"] is not None for step in issued):
+        return CutShort(masterless)  # The fault failed, or hit another process.
+    if arm["target"] == "cascade" or not all(loss["predicted"] for loss in losses):
+        return CutShort(masterless)
+    metric = objective_metric(record)
+    first = trial.time_us(metric)
+    # An update that waited in vain shows an outage, but an election that did not come does not.
+    if not first or first[1] == math.inf:
+        first = longest_of(first if metric == "usable" else None, masterless)
+    outage = longest_of(first, trial.time_us("later_outage"))
+    version = numbers_of(record["session"][trial.rows["trial"][0]["session_id"] - 1]["tool_version"])
+    if not outage or trial.is_warmup or version < (1, 7, 2):
+        return CutShort(outage)
+    return CutShort(outage, outage[0], {metric: first[0]} if first and version >= (1, 8) else {})
 
 
 def last_decision(sign_offs: List[Row]) -> Optional[Row]:
@@ -708,11 +780,22 @@ class Requirement(NamedTuple):
         return self.name != "false_changes"
 
     def bounds(self, trials: List[Trial]) -> Bounds:
+        counted = [trial for trial in trials if trial.counts()]
         if self.name in TIMES:
-            return time_bounds(TIMES[self.name], self.detail, trials)
+            return self.with_cut_short(time_bounds(TIMES[self.name], self.detail, counted), trials)
         if self.name in COUNTS_OF_PROBES:
-            return answer_bounds(self.name, self.detail, trials)
-        return count_bounds(self.name, self.is_share, trials)
+            return answer_bounds(self.name, self.detail, counted)
+        return count_bounds(self.name, self.is_share, counted)
+
+    def with_cut_short(self, bounds: Bounds, trials: List[Trial]) -> Bounds:
+        """A trial that was cut short can exceed a maximum, but nothing passes without a finished trial."""
+        if self.detail != "max" or self.operator not in ("<", "<="):
+            return bounds
+        longest = max((trial.cut_short.for_maximum_us.get(TIMES[self.name], 0) / 1e6
+                       for trial in trials if trial.cut_short), default=0)
+        if math.isnan(bounds[0]):
+            return (longest, longest) if longest > self.limit else bounds
+        return max(bounds[0], longest), max(bounds[1], longest)
 
     def verdict(self, trials: List[Trial]) -> str:
         (lo, hi), limit = self.bounds(trials), self.limit
@@ -738,8 +821,8 @@ def parse_requirement(text: str) -> Optional[Requirement]:
 
 def set_ups_of(requirement: Requirement, record: Sections, trials: List[Trial]) -> List[List[Trial]]:
     """Returns the trials of each set-up that must meet the requirement, in the order of the plan."""
-    counted = sorted((trial for trial in trials if trial.counts()), key=lambda trial: int(trial.position))
-    return [[trial for trial in counted if trial.arm == place]
+    ordered = sorted(trials, key=lambda trial: int(trial.position))
+    return [[trial for trial in ordered if trial.arm == place]
             for place, arm in enumerate(record["arm"], 1) if requirement.applies_to(arm)]
 
 
@@ -755,6 +838,7 @@ def trials_of(covered: Covered, schema: int) -> List[Trial]:
     for trial in trials:
         if trial.outcome in repeatable and last[trial.position] is not trial:
             trial.outcome = "aborted"
+        trial.cut_short = cut_short_of(trial, covered.record)
     return trials
 
 
@@ -778,56 +862,18 @@ def has_master_stayed(trials: List[Trial]) -> bool:
                                   for trial in seen if not trial.is_noop and not trial.is_quorum_cut_off)
 
 
-def masterless_us(trial: Trial, record: Sections, victims: Set[int]) -> float:
-    """Returns the longest time that one master-eligible survivor showed no master, if each may have had none."""
-    cluster, seen, most = trial.rows["trial"][0]["cluster_id"], [0], []
-    for place, node in enumerate(record["node"], 1):
-        if node["cluster_id"] != cluster or not node["master_eligible"] or place in victims:
-            continue
-        changes = [row for row in trial.rows["master_change"]
-                   if row["node_id"] == place and row["hi_us"] > trial.fault_us]
-        never: Row = {"lo_us": 0, "hi_us": math.inf}
-        gaps = [(row, after if row["new_master"] is None else row)
-                for row, after in zip(changes, [*changes[1:], never])]
-        seen += [found["lo_us"] - lost["hi_us"] for lost, found in gaps]
-        seen += [row["lo_us"] for row in trial.rows["metric"]
-                 if row["metric"] == "masterless" and row["observer"] == node["name"]]
-        most.append(max((found["hi_us"] - lost["lo_us"] for lost, found in gaps), default=0))
-    return float(min(max(seen), min(most, default=0)))
-
-
-def cut_short_outage_us(trial: Trial, record: Sections, metric: str) -> float:
-    """Returns how long the outage of an unfinished trial surely was, or 0 if the objective does not apply to it."""
-    version = record["session"][trial.rows["trial"][0]["session_id"] - 1]["tool_version"]
-    faults = [step for step in trial.rows["step"] if step["undoes_step_id"] is None and step["issued_us"] is not None]
-    if trial.outcome not in ("aborted", "instrument_error") or numbers_of(version) < (1, 7, 2):
-        return 0
-    if trial.is_warmup or trial.is_noop or record["arm"][trial.arm - 1]["target"] == "cascade":
-        return 0
-    if not trial.rows["loss"] or any(step["error"] is not None for step in faults):
-        return 0  # The fault failed, or hit another process.
-    if any(not loss["predicted"] or takes_majority(loss) for loss in trial.rows["loss"]):
-        return 0
-    lo, hi = trial.time_us(metric) or (0, math.inf)
-    if hi == math.inf:  # An update that waited in vain shows an outage, but an election that did not come does not.
-        lo = max(lo if metric == "usable" else 0, masterless_us(trial, record, {step["node_id"] for step in faults}))
-    return max(lo, (trial.time_us("later_outage") or (0, 0))[0])
-
-
-def check_objective(record: Sections, plan: Row, trials: List[Trial]) -> Findings:
+def check_objective(record: Sections, trials: List[Trial]) -> Findings:
     rto_us = record["study"][0]["rto_us"]
     if not rto_us:
         return
-    # Plans of schema 1, and rejoin before 1.2.0, judge the time until there is a stable master.
-    is_old = any(re.match(r"0\.|1\.[01]\.", session["tool_version"]) for session in record["session"])
-    is_failover = plan.get("probe", {}).get("usable") and plan.get("schema", 1) > 1 and not is_old
-    objective = f"{'a failover' if is_failover else 'a stable master'} within {rto_us / 1e6:.10g} s"
-    metric = "usable" if is_failover else "lasting"
+    metric = objective_metric(record)
+    objective = f"{'a failover' if metric == 'usable' else 'a stable master'} within {rto_us / 1e6:.10g} s"
     n = n_met = n_missed = 0
     for trial in trials:
         first = trial.time_us(metric) if trial.is_measured() else None
         times = [time for time in (first, trial.time_us("later_outage")) if time and trial.counts()]
-        is_missed = any(lo > rto_us for lo, _ in times) or cut_short_outage_us(trial, record, metric) > rto_us
+        cut_short_us = trial.cut_short.for_objective_us if trial.cut_short else 0
+        is_missed = any(lo > rto_us for lo, _ in times) or cut_short_us > rto_us
         if trial.is_measured() and trial.is_quorum_cut_off and not trial.has_kept_master:
             times.append((0, math.inf))  # The other side has failed over, or may have, but nothing timed that.
         # A trial that was cut short can miss the objective, but it cannot meet it.
@@ -909,7 +955,7 @@ def verdict_of(covered: Covered) -> Verdict:
     results = {text: worst_of(map(requirement.verdict, set_ups_of(requirement, record, trials)))
                for text, requirement in requirements.items() if requirement}
     limits = results if schema >= FIRST_SCHEMA_WITH_VERDICT else {}
-    findings = [*check_objective(record, plan, trials), *check_requirements(results, trials),
+    findings = [*check_objective(record, trials), *check_requirements(results, trials),
                 *check_outcomes(trials, limits), *check_incidents(record, trials), *check_end(covered, trials)]
     faults = {arm["fault"] for arm in record["arm"]}
     if faults & {"watched", "logged"}:  # Nobody planned these events, so there is nothing to pass.

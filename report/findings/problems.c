@@ -1,4 +1,5 @@
 #include "report/findings/problems.h"
+#include "report/model/cut_short.h"
 #include "report/out/phrase.h"
 
 /* The most serious comes last. */
@@ -75,27 +76,22 @@ static void add_missed_objective(const struct model *model, const struct model_t
 		      time_text(counts.worst), rto_s));
 }
 
-static bool is_upper_time_limit(const struct requirement *requirement)
-{
-	if (requirement->is_count || requirement->figure == STATS_SD)
-		return false;
-	return requirement->op == GATE_LESS || requirement->op == GATE_AT_MOST;
-}
-
 /* A requirement such as rejoin.p95<60s fails because of the trials that took longer than that. */
-static void add_missed_requirement(const struct grouping *grouping,
+static void add_missed_requirement(const struct recording *recording,
 				   const struct gate_result *result,
 				   const struct model_trial *trial, struct problems *problems)
 {
 	const struct requirement *requirement = result->requirement;
 	const struct model_value *value;
 
-	if (result->verdict != GATE_FAIL || !is_upper_time_limit(requirement))
+	if (result->verdict != GATE_FAIL || !gate_is_upper_time_limit(requirement))
 		return;
 	if (result->group == GATE_NO_GROUP ||
-	    !group_has_arm(&grouping->groups.v[result->group], trial->arm))
+	    !group_has_arm(&recording->grouping.groups.v[result->group], trial->arm))
 		return;
 	value = model_after_fault(trial, requirement->metric);
+	if (!value && result->is_of_cut_short)
+		value = cut_short_time(&recording->model, trial, requirement->metric);
 	if (value && (double)value->lo_us / 1e6 > requirement->limit)
 		add_problem(problems, RANK_REQUIREMENT, model_least_s(value) - requirement->limit,
 			    textf("the %s was %s, and the plan requires %s",
@@ -125,7 +121,7 @@ static struct problems problems_of(const struct recording *recording,
 		add_problem(&problems, RANK_PROBE, 0, "a required search, alert or check failed");
 	add_missed_objective(&recording->model, trial, &problems);
 	vec_for (result, &verdicts->requirements.results)
-		add_missed_requirement(&recording->grouping, result, trial, &problems);
+		add_missed_requirement(recording, result, trial, &problems);
 	return problems;
 }
 

@@ -2,6 +2,7 @@
 #include "report/aggregate/recorded.h"
 #include "report/compare/compare.h"
 #include "report/gate/gate_probes.h"
+#include "report/model/cut_short.h"
 #include "report/out/phrase.h"
 #include "schema/types/interval.h"
 #include <math.h>
@@ -68,6 +69,27 @@ static struct gate_result result_of_quantile(const struct model *model, const st
 	return result;
 }
 
+/* Only what was certainly seen counts, so an interruption leaves no healthy drill undecided. */
+static void raise_maximum(const struct model *model, const struct group *group,
+			  const struct requirement *r, struct gate_result *result)
+{
+	double longest_s = 0;
+
+	vec_for (place, &group->trials) {
+		const struct model_value *time =
+			cut_short_time(model, &model->trials.v[*place], r->metric);
+
+		if (time)
+			longest_s = fmax(longest_s, (double)time->lo_us / 1e6);
+	}
+	/* Without a finished trial, the requirement can fail, but is otherwise undecided. */
+	if (longest_s <= (result->n ? result->lo : r->limit))
+		return;
+	*result = make_result(fmax(result->value, longest_s), longest_s,
+			      fmax(result->hi, longest_s), result->n);
+	result->is_of_cut_short = true;
+}
+
 static struct gate_result result_of_figure(const struct model *model, const struct group *group,
 					   const struct requirement *r)
 {
@@ -79,6 +101,8 @@ static struct gate_result result_of_figure(const struct model *model, const stru
 		result = result_of_extreme(model, group, r->metric, r->figure);
 	else
 		result = result_of_quantile(model, group, r);
+	if (r->figure == STATS_MAX && gate_is_upper_time_limit(r))
+		raise_maximum(model, group, r, &result);
 	if (gate_probes_judge(r))
 		gate_probes_widen(model, group, r, &result);
 	return result;
@@ -217,6 +241,8 @@ static const char *reason_of(const struct gate_result *k, const struct model *mo
 		return of_probes;
 	if (k->verdict == GATE_FAIL && r->is_count && r->count == GATE_FAILED)
 		return failed_text(group);
+	if (k->verdict == GATE_FAIL && k->is_of_cut_short)
+		return textf("a trial that was cut short took %s", phrase_at_least(k->lo));
 	if (k->verdict == GATE_PASS || (k->verdict == GATE_FAIL && k->lo == k->hi))
 		return "";
 	if (k->verdict == GATE_FAIL)
@@ -349,6 +375,13 @@ struct gate gate_make_planned(const struct recording *recording)
 bool gate_holds(const struct gate *gate)
 {
 	return gate->results.n && gate->n_of[GATE_PASS] == gate->results.n;
+}
+
+bool gate_is_upper_time_limit(const struct requirement *requirement)
+{
+	if (requirement->is_count || requirement->figure == STATS_SD)
+		return false;
+	return requirement->op == GATE_LESS || requirement->op == GATE_AT_MOST;
 }
 
 bool gate_is_vague(const struct gate_result *result)

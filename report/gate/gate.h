@@ -31,7 +31,8 @@ struct gate_result {
 	double value, lo, hi;
 	size_t needs; /* if undecided for want of trials: how many an interval needs, or a share to
 			 pass; else 0 */
-	const char *reason; /* in a few words; empty if it passed, or if a certain value failed */
+	const char *reason;   /* in a few words; empty if it passed, or if a certain value failed */
+	bool is_of_cut_short; /* A trial that was cut short has raised this maximum. */
 };
 
 struct gate {
@@ -48,6 +49,9 @@ struct gate gate_make(const struct recording *recording, const struct requiremen
 struct gate gate_make_planned(const struct recording *recording);
 /* Whether there is at least one result and all of them passed. */
 bool gate_holds(const struct gate *gate);
+
+/* Whether it is a requirement such as rejoin.p95<60s, which a long time can fail. */
+bool gate_is_upper_time_limit(const struct requirement *requirement);
 
 /* Whether value is a single time, min or max, of which so little is known that its middle would
  * mislead. Show lo and hi then. */

@@ -41,8 +41,9 @@ static void keep_longer(struct model_value *longest, struct model_value other)
 		*longest = other;
 }
 
-static struct model_value read_outage(const struct model *model, const struct model_trial *trial,
-				      struct store *store, struct err *err)
+static struct model_value read_first_outage(const struct model *model,
+					    const struct model_trial *trial, struct store *store,
+					    struct err *err)
 {
 	enum metric rto_of = model->studies.v[trial->study].record.rto_of;
 	struct model_value outage = read_metric(model, trial, rto_of, store, err);
@@ -53,7 +54,6 @@ static struct model_value read_outage(const struct model *model, const struct mo
 		outage.present = false;
 	if (!outage.present || outage.censored > 0)
 		keep_longer(&outage, read_masterless(trial, store, err));
-	keep_longer(&outage, read_metric(model, trial, METRIC_LATER_OUTAGE, store, err));
 	return outage;
 }
 
@@ -63,6 +63,7 @@ static struct model_cut_short judge_fault(const struct model *model,
 					  struct err *err)
 {
 	int version = version_number(store_text(fault, CUT_SHORT_FAULT_TOOL_VERSION));
+	struct model_cut_short judged = {.can_miss_rto = version >= SINCE_CUT_SHORT_OUTAGES};
 
 	/* The side that is cut off keeps the quorum, so the survivors tell nothing of an outage. */
 	if (fault_by_name(model->arms.v[trial->arm].fault) == FAULT_PARTITION &&
@@ -72,8 +73,12 @@ static struct model_cut_short judge_fault(const struct model *model,
 	if (store_int(fault, CUT_SHORT_FAULT_HAS_FAILED) ||
 	    store_int(fault, CUT_SHORT_FAULT_TAKES_QUORUM))
 		return (struct model_cut_short){.outage = read_masterless(trial, store, err)};
-	return (struct model_cut_short){.outage = read_outage(model, trial, store, err),
-					.can_miss_rto = version >= SINCE_CUT_SHORT_OUTAGES};
+	judged.outage = read_first_outage(model, trial, store, err);
+	if (version >= SINCE_CUT_SHORT_MAXIMUM)
+		judged.for_maximum = judged.outage;
+	/* As in a finished trial, a later outage can miss the RTO, but is no failover time. */
+	keep_longer(&judged.outage, read_metric(model, trial, METRIC_LATER_OUTAGE, store, err));
+	return judged;
 }
 
 int cut_short_load(struct model *model, struct store *store, struct err *err)
@@ -89,4 +94,14 @@ int cut_short_load(struct model *model, struct store *store, struct err *err)
 		}
 	}
 	return err->code;
+}
+
+const struct model_value *cut_short_time(const struct model *model, const struct model_trial *trial,
+					 enum metric metric)
+{
+	if (!trial->cut_short || model_is_extra(trial))
+		return NULL;
+	if (metric != model->studies.v[trial->study].record.rto_of)
+		return NULL;
+	return trial->cut_short->for_maximum.present ? &trial->cut_short->for_maximum : NULL;
 }

@@ -99,6 +99,10 @@ enum {
 
 	/* A trial that was cut short can miss the RTO, because --resume would erase its outage. */
 	SINCE_CUT_SHORT_OUTAGES = 10702,
+
+	/* Such an outage also counts in a requirement on the maximum, which is a limit like the
+	   RTO. */
+	SINCE_CUT_SHORT_MAXIMUM = 10800,
 };
 
 #endif

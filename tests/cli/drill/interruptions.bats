@@ -45,11 +45,44 @@ ONE='1 trial was cut short after its fault, and'
     python3 -m zipfile -e ./*.xlsx workbook
     grep -rqF "$ONE" workbook
     audit a.tar.gz
-    # The figures and the requirements on them leave the trial out.
-    rejoin gate a.sqlite --require 'failover.max<2s' --require n=1 --require failed=0
+    # Only the maximum of the failover time includes the trial.
+    rejoin gate a.sqlite --require 'failover.min<2s' --require 'rejoin.max<6s' --require n=1 --require failed=0
+    run -1 rejoin gate a.sqlite --require 'failover.max<2s' --junit gate.xml
+    grep '<failure .*a trial that was cut short took at least [67]' gate.xml
 }
 
-@test "the same trial keeps its verdict if 1.7.1 recorded it" {
+MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
+
+@test "the outage fails a requirement on the maximum, but only if it certainly exceeds the limit" {
+    drill election=7 "$MAXIMUM" 'after 1 start event signal'
+    is_judged Failed "$ONE"
+    rejoin summary a.sqlite | unwrapped | grep -E 'timeline of trial 1 .* missed: failover.max<4s \(at least [67][.0-9]+ s in a trial'
+    drill election=7 "$MAXIMUM" 'after 1 stop event signal'
+    is_judged Failed "$ONE"
+    drill election=7 'study.rto=30s study.require=[lasting.max<4s] probe.usable=false' 'after 1 start event signal'
+    is_judged Failed "$ONE"
+    drill election=3.5 "$MAXIMUM" 'after 1 stop event signal'
+    is_judged Passed "$ONE"
+    drill election=7 "$MAXIMUM warmup=1" 'after 1 start event signal'
+    is_judged Passed "$ONE"
+    drill election=7 "$MAXIMUM" 'command stop works and hangs'
+    is_judged Passed "$ONE"
+}
+
+@test "before any trial has finished, the outage can fail the maximum, but cannot pass it" {
+    printf '$ %s\n' 'cluster election=7' 'after 1 start event signal' "run schema=4 $MAXIMUM" \
+        "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
+    is_judged Failed "$ONE"
+    run rejoin gate a.sqlite --require 'failover.max<9s' --require 'failover.max>1s' --format json
+    [ "$(jq -c '[.results[:2][].verdict]' <<< "$output")" = '["undecided","undecided"]' ]
+}
+
+@test "the maximum leaves out a trial that 1.7.2 recorded" {
+    xz -dc "$root/tests/released/rules/cut_short_maximum.sqlite.xz" > a.sqlite
+    is_judged Passed "$ONE its outage lasted [67]\."
+}
+
+@test "the objective leaves out a trial that 1.7.1 recorded" {
     xz -dc "$root/tests/released/rules/cut_short_outages.sqlite.xz" > a.sqlite
     is_judged Passed "$ONE its outage lasted [67]\.[0-9]+ s\."
 }
