@@ -135,6 +135,7 @@ const char *problems_cut_short_text(const struct model *model)
 {
 	const struct model_value *longest = NULL;
 	const char *trials;
+	bool is_in_warmup = false;
 	size_t n = 0;
 
 	vec_for (trial, &model->trials) {
@@ -144,8 +145,10 @@ const char *problems_cut_short_text(const struct model *model)
 			continue;
 		n++;
 		outage = &trial->cut_short->outage;
-		if (outage->present && (!longest || outage->lo_us > longest->lo_us))
+		if (outage->present && (!longest || outage->lo_us > longest->lo_us)) {
 			longest = outage;
+			is_in_warmup = trial->warmup;
+		}
 	}
 	if (!n)
 		return NULL;
@@ -154,8 +157,9 @@ const char *problems_cut_short_text(const struct model *model)
 	if (!longest)
 		return textf("%s, and no outage was recorded for %s, which does not rule one out.",
 			     trials, n == 1 ? "it" : "them");
-	return textf("%s, and %s outage lasted %s.", trials, n == 1 ? "its" : "their longest",
-		     time_text(longest));
+	return textf("%s, and %s outage lasted %s%s.", trials,
+		     n == 1 ? "its" : "their longest recorded", time_text(longest),
+		     is_in_warmup ? " (in a warm-up)" : "");
 }
 
 const struct model_trial *problems_worst_trial(const struct recording *recording,

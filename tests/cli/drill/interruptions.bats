@@ -112,7 +112,7 @@ MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
 
 @test "a warm-up, a fault that failed, and one that hit another node do not miss the objective" {
     drill election=7 warmup=1 'after 1 start event signal'
-    is_judged Passed "$ONE its outage lasted [67]\."
+    is_judged Passed "$ONE its outage lasted [67]\.[0-9]+ s \(in a warm-up\)\."
     drill election=7 '' 'command stop works and hangs'
     is_judged Passed "$ONE its outage lasted at least 6\."
     drill 'election=7 nodes=5' factors.target=non_master 'command stop hits n1' 'command start hits n1'
@@ -131,6 +131,13 @@ MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
     is_judged Passed "$ONE no outage was recorded for it,"
     drill '' '' 'command stop is refused'
     is_judged Passed 'The '
+}
+
+@test "of several trials, the longest outage is only the longest that was recorded" {
+    local run='run schema=4 study.rto=4s'
+    printf '$ %s\n' 'cluster election=7' "after 1 start event 'kill -9'" "$run" 'change election=1' 'wait 60' heal \
+        'after 1 start event signal' "$run --resume" 'wait 60' "$run --resume" "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
+    is_judged Passed '2 trials were cut short after their faults, and their longest recorded outage lasted'
 }
 
 # bats test_tags=slow
