@@ -43,7 +43,7 @@ import tarfile
 import tempfile
 import textwrap
 import zlib
-from typing import Any, Counter, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
+from typing import Any, Callable, Counter, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
 VERIFIED, NOT_VERIFIED, USAGE, UNREADABLE, PARTLY_VERIFIED = range(5)
 
@@ -585,6 +585,7 @@ class Verdict(NamedTuple):
     name: str
     reason: str
     not_judged: List[str]
+    trials: List["Trial"]
 
 
 def numbers_of(version: str) -> Tuple[int, ...]:
@@ -965,7 +966,7 @@ def verdict_of(covered: Covered) -> Verdict:
         findings.append(("recovered", "every trial recovered"))
     worst = worst_of(name for name, _ in findings)
     reasons = dict.fromkeys(reason for name, reason in findings if name == worst)
-    return Verdict(worst, "; ".join(reasons), [text for text in requirements if text not in results])
+    return Verdict(worst, "; ".join(reasons), [text for text in requirements if text not in results], trials)
 
 
 # ---- What README.txt says. report/findings/synopsis.c writes these lines. ----
@@ -1144,6 +1145,42 @@ def add_verdict(report: Report, verdict: Verdict) -> None:
         report.reservations.append("only 'rejoin verify' can judge all requirements")
 
 
+def duration(us: float, rounded: Callable[[float], float] = float) -> str:
+    """Gives about three digits, as report/out/phrase.c does."""
+    if us < 99500:
+        unit, number, digits = "ms", us / 1e3, 1 if us < 9950 else 0
+    else:
+        unit, number, digits = "s", us / 1e6, 2 if us < 9995000 else 1 if us < 99950000 else 0
+    return f"{rounded(number * 10**digits) / 10**digits:.{digits}f} {unit}"
+
+
+def duration_between(lo: float, hi: float) -> str:
+    if hi == math.inf:
+        return f"at least {duration(round(lo, -3) if lo >= 99500 else lo, lambda steps: math.floor(steps + 1e-6))}"
+    if hi - lo <= (lo + hi) / 4:
+        return duration((lo + hi) / 2)
+    if lo:
+        return f"between {duration(lo)} and {duration(hi)}"
+    return f"at most {duration(hi, lambda steps: math.ceil(steps - 1e-6))}"
+
+
+def add_cut_short(report: Report, trials: List[Trial]) -> None:
+    """Adds the sentence that follows the verdict in rejoin's reports."""
+    n = sum(trial.cut_short is not None for trial in trials)
+    if not n:
+        return
+    start = "1 trial was cut short after its fault" if n == 1 else f"{n} trials were cut short after their faults"
+    outages = [(trial.cut_short.outage, trial.is_warmup) for trial in trials
+               if trial.cut_short and trial.cut_short.outage]
+    if not outages:
+        report.add("note", f"{start}, and no outage was recorded for {'it' if n == 1 else 'them'}, which does not "
+                           "rule one out.")
+        return
+    longest, is_warmup = max(outages)
+    report.add("note", f"{start}, and {'its' if n == 1 else 'their longest recorded'} outage lasted "
+                       f"{duration_between(*longest)}{' (in a warm-up)' if is_warmup else ''}.")
+
+
 def add_decision(report: Report, sign_offs: List[Row]) -> None:
     last = last_decision(sign_offs)
     if last:
@@ -1194,6 +1231,7 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     covered = covered._replace(sign_offs=max((proof.sign_offs for proof in proofs.values()), key=len))
     verdict = verdict_of(covered)
     add_verdict(report, verdict)
+    add_cut_short(report, verdict.trials)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):
         report.add("note", "The drill was sealed later than it ran. Nothing is proved about the time in between.")

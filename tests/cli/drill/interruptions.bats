@@ -20,6 +20,8 @@ drill() {
 
 unwrapped() { tr -s ' \n' ' '; }
 
+sentence() { unwrapped | grep -oP '\d+ trials? \w+ cut short after.*?\. '; }
+
 audit() { python3 "$root/report/archive/audit.py" "$1" "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')"; }
 
 # is_judged Passed|Failed PATTERN: gate, verify and audit.py agree, and the sentence after the verdict matches
@@ -29,6 +31,7 @@ is_judged() {
     [ "$status" -eq "$([ "$1" = Passed ] && echo 0 || echo 1)" ]
     rejoin verify a.sqlite | unwrapped | grep -E "result $1: [^.]*\. (result )?$2"
     audit a.sqlite | grep -E "^verdict +$1"
+    [ "$(audit a.sqlite | sentence)" = "$(sentence <<< "$output")" ]
 }
 
 ONE='1 trial was cut short after its fault, and'
