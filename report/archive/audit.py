@@ -79,6 +79,7 @@ def count(n: int, noun: str) -> str:
 
 APPLICATION_ID = 0x524A494E
 LATEST_FORMAT = 10700
+LATEST_VERSION = (1, 8, 0)  # A later rejoin may judge by other rules, even if it keeps the format.
 
 # Each section has the order of its rows and its columns. "->" marks a reference to another row.
 TRIAL_SECTIONS = {
@@ -383,7 +384,7 @@ def is_only_named(study: Study, wanted: bytes) -> bool:
 
 
 def check_format(db: sqlite3.Connection) -> bool:
-    """Returns whether a later rejoin made the recording."""
+    """Returns whether the recording has a later format."""
     if db.execute("PRAGMA application_id").fetchone() != (APPLICATION_ID,):
         raise Stop(UNREADABLE, "This is another program's database, not a recording of rejoin.")
     tables = real_tables(db)
@@ -1241,17 +1242,26 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     return None if verdict.not_judged else verdict.name
 
 
+def has_later_version(studies: List[Study]) -> bool:
+    return any(numbers_of(session["tool_version"]) > LATEST_VERSION
+               for study in studies for session in study.record["session"])
+
+
 def add_readme(report: Report, readme: bytes, studies: List[Study], verdicts: List[str]) -> None:
-    """Earlier releases judged by other rules, so a README with another result need not be forged."""
+    """Other releases judge by other rules, so a README with another result need not be forged."""
     for label, text in false_claims(readme.decode(errors="replace"), studies, verdicts):
         claim = f"another {label}: {quoted(text)}" if text else f"no {label}"
+        if label == "result" and has_later_version(studies):
+            report.add("WARNING", f"{README} gives {claim}. It was changed, or this script is too old.")
+            report.reservations.append("check the verdict with the latest audit.py")
+            continue
         doubt = ", or an earlier rejoin judged by other rules" if label == "result" else ""
         report.add("WARNING", f"{README} gives {claim}. It was changed{doubt}. Trust the lines above.")
         report.reservations.append(f"trust the verdict above, but not {README}")
 
 
 def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[int, List[str]]:
-    is_later = check_format(db)
+    has_later_format = check_format(db)
     studies = [Study(db, study_id) for study_id, in db.execute("SELECT study_id FROM study ORDER BY 1").fetchall()]
     hashes = [hashes_of(study) for study in studies]
     check_snapshots(db)
@@ -1271,8 +1281,9 @@ def audit(db: sqlite3.Connection, readme: bytes, wanted: List[bytes]) -> Tuple[i
         report.lines.append("")
     if readme and all(verdicts):
         add_readme(report, readme, studies, [verdict for verdict in verdicts if verdict])
-    if is_later:
-        report.add("note", "A later rejoin made this recording, and may judge it by newer rules than this script.")
+    if has_later_format or has_later_version(studies):
+        report.add("note", "A later rejoin made this recording, and may judge it by newer rules than this script. "
+                           "Use the latest audit.py.")
     report.add("proved", "What your hash covers is unchanged. The lines above come from it.")
     report.add("not proved", f"This check does not cover {README}, the web page, the workbook, the CSV files or any "
                              "other file. If they contradict the lines above, do not trust them.")

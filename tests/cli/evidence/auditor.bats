@@ -159,6 +159,21 @@ db.commit()'
     audit 0 'note A later rejoin made this recording' later.sqlite "$(latest later.sqlite)"
 }
 
+@test "it does not overrule the README of a later version in the same format" {
+    recorded_by() {
+        sqlite3 unpacked/recording.sqlite "UPDATE session SET tool_version = '$1'"
+        python3 "$root/tests/seal/reseal.py" unpacked/recording.sqlite
+        ticket=$(latest unpacked/recording.sqlite)
+    }
+    recorded_by 99.0.0
+    audit 0 'note A later rejoin made this recording' unpacked "$ticket"
+    sed -i 's/Failed:/Passed:/' unpacked/README.txt
+    audit 4 'PARTLY VERIFIED: check the verdict with the latest audit.py.' unpacked "$ticket"
+    recorded_by "$(cat "$root/VERSION")"
+    audit 4 'PARTLY VERIFIED: trust the verdict above' unpacked "$ticket"
+    [[ $output != *'later rejoin'* ]]
+}
+
 @test "only sealed rows of real tables count" {
     changed 1 'the table study was removed from the recording, or replaced' \
         'PRAGMA legacy_alter_table = ON; ALTER TABLE study RENAME TO kept; CREATE VIEW study AS SELECT * FROM kept'

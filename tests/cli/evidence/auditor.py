@@ -68,6 +68,7 @@ def compare_columns():
     db.executescript((ROOT / "schema/schema.sql").read_text())
     assert audit.real_tables(db) == audit.KNOWN_TABLES
     assert db.execute("PRAGMA user_version").fetchone() == (audit.LATEST_FORMAT,)
+    assert audit.numbers_of((ROOT / "VERSION").read_text()) == audit.LATEST_VERSION, "raise LATEST_VERSION in audit.py"
 
 
 def verdict_of_script(path):
