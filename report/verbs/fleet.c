@@ -195,6 +195,8 @@ static const struct bad_result {
 	{VERDICT_INCONCLUSIVE, VERDICT_INCONCLUSIVE, "was inconclusive"},
 	{VERDICT_REJECTED, VERDICT_REJECTED, "was rejected"},
 	{VERDICT_NOT_VERIFIED, VERDICT_NOT_VERIFIED, "could not be verified"},
+	{VERDICT_NOT_FINISHED, VERDICT_NOT_FINISHED, "has not finished"},
+	{VERDICT_UNDECIDED, VERDICT_UNDECIDED, "was undecided"},
 };
 
 static void name_clusters_with(const struct fleet *fleet, const struct bad_result *result,
@@ -219,7 +221,7 @@ const char *fleet_headline(const struct fleet *fleet)
 	size_t n_wrong = 0;
 
 	vec_for (row, &fleet->rows)
-		n_wrong += row->wrong || row->n_overdue || row->verdict <= VERDICT_NOT_VERIFIED;
+		n_wrong += row->wrong || row->n_overdue || row->verdict < VERDICT_PASSED;
 	if (!n_wrong)
 		return textf("%s; no drill has left a node down", all);
 	for (size_t i = 0; i < sizeof bad_results / sizeof *bad_results; i++)

@@ -54,8 +54,8 @@ int fleet_open(struct fleet *fleet, const struct opt_args *paths, size_t file,
 void fleet_add(struct fleet *fleet, const struct recording *recording);
 /* Adds heads and rows. Whatever was drilled longest ago comes first. */
 void fleet_print(struct fleet *fleet, struct table *table, bool is_data);
-/* Counts the clusters that need attention, and names those whose last drill went wrong. It has no
- * final full stop. */
+/* Counts the clusters that need attention, and names those whose last drill went wrong or has no
+ * result. It has no final full stop. */
 const char *fleet_headline(const struct fleet *fleet);
 
 #endif

@@ -362,3 +362,18 @@ assert deposed("NULL") == ["-", 0, 0]
 assert deposed(0) == deposed("NULL", n_terms=1) == [0, 0, 0] and deposed(1) == [3, 3, 3]
 END
 }
+
+@test "in the overview of clusters, only a drill with a result clears a failure" {
+    check << 'END'
+def heading(*files):
+    rejoin("page", "-q", *files, "--by", "cluster", "-o", "page.html")
+    return re.search("<h1>(.*)</h1>", pathlib.Path("page.html").read_text())[1].replace("&quot;", "")
+
+files = [drill(name="logs", cluster="logs"), drill(late_s=50)]
+unfinished = drill(sql="UPDATE study SET finished_utc_us = NULL, trials_planned = 4")
+undecided = drill(sql="UPDATE metric SET hi_us = 20000000 WHERE metric = 'lasting'")
+assert heading(*files, unfinished) == "1 of 2 clusters needs attention: the last drill has not finished on shop"
+assert heading(*files, undecided).endswith("the last drill was undecided on shop")
+assert "shop" not in heading(*files, unfinished, undecided, drill())
+END
+}
