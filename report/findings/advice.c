@@ -56,6 +56,23 @@ static bool has_tested_pair(const struct comparisons *of, enum metric metric)
 	return false;
 }
 
+/* A reader takes "no significant difference" for none, so say how large it could be. */
+static const char *possible_difference_clause(const struct comparisons *of, enum metric metric)
+{
+	double most_s = 0;
+
+	vec_for (comparison, &of->all)
+		vec_for (pair, &comparison->pairs) {
+			if (comparison->metric != metric || weight_of(pair) != WEIGHT_NOT_SHOWN)
+				continue;
+			/* If trials timed out, the difference has no known limit. */
+			if (!isfinite(pair->shift_lo_s) || !isfinite(pair->shift_hi_s))
+				return "";
+			most_s = fmax(most_s, fmax(-pair->shift_lo_s, pair->shift_hi_s));
+		}
+	return most_s > 0 ? textf(", but could differ by up to %s", phrase_time(most_s)) : "";
+}
+
 /* "0.23 s ", or "" if trials timed out. */
 static const char *amount_text(const struct compare_pair *pair)
 {
@@ -216,11 +233,13 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 			 "most %d.",
 			 COMPARE_MAX_GROUPS);
 	else if (weight_of(pair) == WEIGHT_NOT_SHOWN)
-		add_sentence(&text, "These times show no significant difference.");
+		str_addf(&text, " These times show no significant difference%s.",
+			 possible_difference_clause(of, answer->subject));
 	else if (weight_of(pair) == WEIGHT_SHOWN && !advice.pair)
 		add_sentence(&text, "The times differ, but neither is consistently shorter.");
 	else if (compare_lacks_rounds(pair) && has_tested_pair(of, answer->subject))
-		add_sentence(&text, "Those that alternated show no significant difference.");
+		str_addf(&text, " Those that alternated show no significant difference%s.",
+			 possible_difference_clause(of, answer->subject));
 	add_sentence(&text, medians_of_copying(of));
 	advice.comparison = keep_str(&text);
 	return advice;
@@ -336,6 +355,21 @@ static int64_t size_of_group(const struct comparisons *of, size_t group)
 		json_object_get(of->grouping->groups.v[group].factors, "master_eligible"));
 }
 
+/* How much longer the larger size could take. If trials timed out, there is no limit. */
+static double possible_cost_s(const struct compare_pair *pair)
+{
+	return isnan(pair->shift_hi_s) ? INFINITY : pair->shift_hi_s;
+}
+
+/* best may be NULL. */
+static const struct compare_pair *costlier_pair(const struct compare_pair *best,
+						const struct compare_pair *other)
+{
+	if (weight_of(best) == WEIGHT_NOT_SHOWN && weight_of(other) == WEIGHT_NOT_SHOWN)
+		return possible_cost_s(other) > possible_cost_s(best) ? other : best;
+	return heavier_pair(best, other);
+}
+
 static const struct compare_pair *
 pair_of_sizes(const struct answer *answer, const struct size *smaller, const struct size *larger)
 {
@@ -347,8 +381,19 @@ pair_of_sizes(const struct answer *answer, const struct size *smaller, const str
 			if (comparison->metric == answer->subject &&
 			    size_of_group(of, pair->a) == smaller->master_eligible &&
 			    size_of_group(of, pair->b) == larger->master_eligible)
-				best = heavier_pair(best, pair);
+				best = costlier_pair(best, pair);
 	return best;
+}
+
+static const char *possible_cost_clause(const struct answer *answer,
+					const struct compare_pair *pair)
+{
+	double cost_s = possible_cost_s(pair);
+
+	if (isinf(cost_s) || cost_s <= 0)
+		return "";
+	return textf(", but it could be up to %s longer%s", phrase_time(cost_s),
+		     scope_text(answer->of.v, pair));
 }
 
 /* "; a failover then takes 0.23 s longer". "": the trials do not tell. */
@@ -357,7 +402,8 @@ static const char *cost_clause(const struct answer *answer, const struct compare
 	const char *time = phrase_metric(answer->subject), *scope;
 
 	if (weight_of(pair) == WEIGHT_NOT_SHOWN)
-		return textf("; there is no significant difference in the %s", time);
+		return textf("; there is no significant difference in the %s%s", time,
+			     possible_cost_clause(answer, pair));
 	if (!pair || !compare_longer(pair))
 		return "";
 	scope = scope_text(answer->of.v, pair);

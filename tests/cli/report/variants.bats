@@ -148,6 +148,18 @@ assert "run 2 more drills: 1 round with one drill of each variant, in random ord
 END
 }
 
+@test "the possible cost of a size is the largest of all faults, and is not given if trials timed out" {
+    check << 'END'
+options = ["--sizes", "3,5", "--faults", "stop,kill", "--trials", "12"]
+file = drill(size=5, options=options)
+compared = json.loads(rejoin("compare", file, "--metric", "lasting", "--format", "json"))
+most_s = max(pair["shift_hi"] for each in compared["comparisons"] for pair in each["pairs"])
+assert f"but it could be up to {most_s:.2f} s longer (" in lead(file)
+file = drill(options=["--heap", "1g,2g", "--trials", "12", "--no-reelection", "1"])
+assert "show no significant difference." in Summary(file).headline
+END
+}
+
 @test "drift is no effect, whether the drills ran in a row or in a fixed order" {
     check << 'END'
 summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
@@ -209,7 +221,7 @@ END
     check << 'END'
 files = [drill(name=name) for other in ("alpha", "omega") for name in 3 * ["base", other, other, "base"]]
 summary = Summary(*files)
-assert summary.headline.endswith("Those that alternated show no significant difference.")
+assert "Those that alternated show no significant difference, but could differ by up to " in summary.headline
 assert 'did not alternate enough for a test: "alpha" with "omega". To compare these, run 12 more drills' in summary.findings
 assert 'did not alternate: "alpha" with "omega". To rule out chance, run 18 more' in Summary(*files[8:16]).findings
 END

@@ -116,7 +116,8 @@ static void the_smallest_size_of_each_tolerance(void **state)
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 5, .failover_s = 1}, {.size = 7, .failover_s = 1})),
 		"Use 5 master-eligible nodes. Use 7 to tolerate three failures at once; there is "
-		"no significant difference in the failover time.");
+		"no significant difference in the failover time, but it could be up to 5.0 ms "
+		"longer.");
 	assert_string_equal(
 		advice_text(SET_UPS({.size = 2, .failover_s = 1}, {.size = 3, .failover_s = 1},
 				    {.size = 4, .failover_s = 0.5})),
@@ -204,7 +205,8 @@ static void a_setting_is_judged_by_the_time_that_was_asked_for(void **state)
 
 	assert_string_equal(advice_of(recording).text,
 			    "Median failover: 1.00 s with throttle 40mb, 1.01 s with 200mb (8 "
-			    "trials each). These times show no significant difference.");
+			    "trials each). These times show no significant difference, but could "
+			    "differ by up to 5.0 ms.");
 	recording->metrics_asked = recording->metrics[METRIC_REDUNDANCY] = true;
 	keep_push(&recording->metric_order, METRIC_REDUNDANCY);
 	assert_string_equal(
