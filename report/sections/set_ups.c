@@ -489,7 +489,8 @@ void section_set_ups(const struct report *report, struct section *ret)
 			     "%s: how much longer a typical trial takes. It need not equal "
 			     "the difference between the medians.",
 			     difference_head(&layout));
-	section_amounts(table, layout.rows.v, ret);
+	if (!section_is_long_series(report))
+		section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_IN_TABLE, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
@@ -497,6 +498,15 @@ void section_set_ups(const struct report *report, struct section *ret)
 	if (report->output == IN_WORKBOOK ||
 	    (report->output == IN_PAGE && !section_is_single(report->recording)))
 		add_charts(&compared, &layout, ret);
+}
+
+void section_amounts_of_set_ups(const struct report *report, struct section *ret)
+{
+	struct report compared = section_compared(report);
+	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer));
+	struct section unused = {0};
+
+	section_amounts(add_table(&layout, &unused), layout.rows.v, ret);
 }
 
 void section_against_baseline(const struct report *report, struct section *ret)

@@ -389,3 +389,18 @@ assert heading(*files, undecided).endswith("the last drill was undecided on shop
 assert "shop" not in heading(*files, unfinished, undecided, drill())
 END
 }
+
+@test "a slowdown is on the first sheet and at the top of the page, and a year's data is not" {
+    check << 'END'
+def tops(files):
+    rejoin("page", "-q", *files, "-o", "page.html")
+    return (" ".join(first_sheet(*files)), pathlib.Path("page.html").read_text().split("</header>")[0],
+            rejoin("summary", *files).split("Over time")[0])
+
+files = [drill(late_s=late_s, documents=4321) for late_s in [0] * 6 + [5] * 6 + [0] * 6]
+assert all("has been longer" in top and "reused" not in top for top in tops(files[:12]))
+assert rejoin("summary", *files[:12]).count("4321") == 12
+assert not any("Since 20" in top for top in tops(files[6:]))
+assert all("reused" in top for top in tops(files[:6]))
+END
+}
