@@ -484,6 +484,7 @@ void section_set_ups(const struct report *report, struct section *ret)
 	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer));
 	const struct section_table *table = add_table(&layout, ret);
 
+	section_cut_short_note(report, ret);
 	if (layout.has_tests && report->output == IN_WORKBOOK)
 		section_note(ret,
 			     "%s: how much longer a typical trial takes. It need not equal "

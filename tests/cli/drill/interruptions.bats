@@ -47,6 +47,9 @@ ONE='1 trial was cut short after its fault, and'
     grep -qF "$ONE" ./*.html
     python3 -m zipfile -e ./*.xlsx workbook
     grep -rqF "$ONE" workbook
+    rejoin summary a.sqlite | grep -F 'This table leaves out any trial that was cut short.'
+    grep -qF 'charts leave out any trial' ./*.html
+    grep -rqF 'charts leave out any trial' workbook
     audit a.tar.gz
     # Only the maximum of the failover time includes the trial.
     rejoin gate a.sqlite --require 'failover.min<2s' --require 'rejoin.max<6s' --require n=1 --require failed=0
