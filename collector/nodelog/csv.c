@@ -79,6 +79,7 @@ bool csv_begin(struct csv *table, const char *line, size_t n)
  * after it, because the quote that ends it was meant to begin a cell of another row. */
 static bool closes_cell_wrongly(const char *line, size_t n, char separator)
 {
+	n = entry_trimmed(line, n);
 	for (size_t i = 0; i + 1 < n; i++) {
 		if (line[i] != '"')
 			continue;
@@ -93,7 +94,9 @@ bool csv_add(struct csv *table, const char *line, size_t n, const char *ret_cell
 {
 	char *at, *cell;
 
-	n -= n && line[n - 1] == '\r';
+	/* A program that writes CRLF in text mode on Windows produces CR CR LF. */
+	while (n && line[n - 1] == '\r')
+		n--;
 	table->n_lines++;
 	if (!table->in_quotes) {
 		str_clear(&table->row);

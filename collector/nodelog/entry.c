@@ -20,7 +20,7 @@ bool entry_is_object(const char *s, size_t n)
 
 	if (!n || s[0] != '{')
 		return false;
-	while (at < n && s[at] == ' ')
+	while (at < n && isspace((unsigned char)s[at]))
 		at++;
 	return at < n && (s[at] == '"' || s[at] == '}');
 }

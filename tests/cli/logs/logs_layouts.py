@@ -5,6 +5,7 @@ import gzip
 import json
 import lzma
 import os
+import re
 import sys
 import tarfile
 import zipfile
@@ -164,6 +165,12 @@ layouts.update({
     "own-pattern": "".join("%s INFO  x[][%s] [a] %s\n" % (entry[0].replace("-", "."), entry[1], "\n".join([entry[2]] + entry[3]))
                            for entry in ENTRIES),
 })
+for name, content in list(layouts.items()):
+    layouts["crlf-" + name] = content.replace("\n", "\r\n")
+    if name.endswith(".csv"):
+        layouts["cr-crlf-" + name] = content.replace("\n", "\r\r\n")
+    if name.endswith(".json"):
+        layouts["tabs-" + name] = re.sub(r"(?m)^ +", lambda spaces: "\t" * len(spaces[0]), content)
 wide = {"utf-16.log": ("\ufeff" + text).encode("utf-16-le"), "utf-16-be.log": ("\ufeff" + text).encode("utf-16-be"),
         "utf-16-no-mark.json": layouts["ecs.json"].encode("utf-16-le")}
 for name, content in layouts.items():
