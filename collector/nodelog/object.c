@@ -1,5 +1,6 @@
 #include "collector/nodelog/object.h"
 #include "lib/mem.h"
+#include <errno.h>
 #include <jansson.h>
 #include <stdio.h>
 #include <string.h>
@@ -225,18 +226,34 @@ static json_t *close_object(const char *s, size_t n)
 	return json_loadb(closed, n, 0, NULL);
 }
 
+/* Fluent Bit and Logstash print their records as {"log"=>"..."}, which is not meant to be JSON. */
+static bool is_ruby_hash(const char *s, size_t n)
+{
+	const char *arrow = memmem(s, n, "=>", 2);
+
+	return arrow && !memchr(s, ':', (size_t)(arrow - s));
+}
+
 enum object_kind object_read(struct object_reader *reader, const char *s, size_t n, size_t *ret_n)
 {
 	struct search search = {reader, STR_INIT};
 	json_error_t end;
-	json_t *whole = json_loadb(s, n, FLAGS, &end);
-	bool goes_on = !whole;
+	json_t *whole;
+	bool goes_on;
 	enum held held;
 
+	/* Jansson reports most failed allocations as syntax errors. */
+	errno = 0;
+	whole = json_loadb(s, n, FLAGS, &end);
+	if (!whole && errno == ENOMEM) {
+		*ret_n = n;
+		return OBJECT_NO_MEMORY;
+	}
+	goes_on = !whole;
 	if (goes_on)
 		whole = close_object(s, n);
 	if (!whole)
-		return OBJECT_BROKEN;
+		return is_ruby_hash(s, n) ? OBJECT_OTHER : OBJECT_BROKEN;
 	*ret_n = goes_on ? n : (size_t)end.position;
 	str_add(&search.path, "");
 	held = look_at(&search, whole, NULL, NULL);

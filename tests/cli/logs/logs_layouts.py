@@ -108,6 +108,7 @@ layouts = {
     "syslog": each(lambda line: "<30>1 2026-03-04T10:15:22.1Z rack1 es 8 - - " + line, lines),
     "graylog-datanode": each(lambda line: "2026-03-04 10:15:22,500 INFO : OpensearchProcess - " + line, lines),
     "fluentd": each(lambda line: json.dumps({"log": line, "kubernetes": {"pod_name": "a"}}), lines),
+    "fluent-bit": each(lambda entry: '[0] es: [1772619322.5, {"log"=>"%s"}]' % ecs(entry), ENTRIES),
     "docker": each(docker, [ecs(long(entry)) for entry in ENTRIES]),
     "docker-plain": each(docker, lines),
     "cri": each(cri, long_lines),

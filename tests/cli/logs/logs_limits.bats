@@ -88,6 +88,21 @@ is_dropped() {
     reads growing.json
 }
 
+@test "a record of Fluent Bit is no broken JSON, but an arrow in a value excuses nothing" {
+    sed 's/.*/[0] es: [1.5, {"log"=>"&"}]/' a.log > fluent.log
+    reads fluent.log
+    sed 's/.*/{"tag": "a=>b", "log": "&/' a.log > cut.json
+    warns cut.json 'a JSON object is truncated or invalid' 1
+}
+
+@test "an object that does not fit into memory is not called invalid" {
+    limited() { (ulimit -v 300000 && rejoin "$@"); }
+    limited logs a.log || skip "this build needs more address space"
+    { printf '{"other": ['; filler 4000000 | sed 's/x/{},/g'; echo "$(response 0)]}"; } > hits.json
+    run -3 limited logs hits.json
+    [[ $output == *"hits.json: skipped a JSON object that does not fit into memory$SPLIT" ]]
+}
+
 @test "a quote that is left open in a CSV file is reported, but not a long cell" {
     rows() { sed 's/.*/1,"&"/' a.log; }
     { echo time,message; echo "1,\"$(filler $((2 * MIB)))\""; rows; } > long.csv
