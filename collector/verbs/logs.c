@@ -123,9 +123,9 @@ static void warn_of_input(const struct input *input)
 
 	for (size_t i = 0; i < input->past->warnings.n; i++)
 		log_warn("%s", input->past->warnings.v[i]);
-	if (!input->others.n)
+	if (!input->unexpected.n)
 		return;
-	print_others(input, &others);
+	print_others(input->unexpected.v, input->unexpected.n, &others);
 	log_warn("%s", others.s);
 }
 

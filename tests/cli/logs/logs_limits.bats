@@ -164,3 +164,27 @@ is_dropped() {
     [[ $output == *'! log 2: a JSON object is truncated'* ]]
     [[ $output != *secret* ]]
 }
+
+@test "with --format csv, an ordinary log folder gives no warning, but an unreadable log in it does" {
+    local input
+    mkdir logs
+    cp a.log logs/shop.log
+    echo '[2026-01-01T00:00:00.000+0000][8][gc] Using G1' | tee logs/gc.log > logs/gc.log.00
+    echo '{"type":"audit", "timestamp":"2026-01-01T00:00:00,000+0000", "event.action":"access_granted"}' > logs/shop_audit.json
+    gzip < logs/shop_audit.json > logs/shop_audit-2026-01-01-1.json.gz
+    echo '# A fatal error has been detected by the Java Runtime Environment:' > logs/hs_err_pid8.log
+    { printf 'JAVA PROFILE 1.0.2\0\n'; changed 2026-01-01T00:00:00,500 a '' d 6; filler $((65 * MIB)); } > logs/java_pid8.hprof
+    gzip -1 < logs/java_pid8.hprof > logs/dump.gz
+    tar -cf logs.tar logs
+    for input in logs 'logs/*' logs.tar; do
+        # shellcheck disable=SC2086 # the shell expands the pattern
+        run -0 rejoin logs --format csv $input
+        [ "$output" = "$(rejoin logs --format csv a.log)" ]
+    done
+    json logs
+    jq -e '.warnings == [] and (.not_logs | length) == 7' <<< "$output"
+    echo '<html>502 Bad Gateway</html>' > logs/b.log
+    cut -d ' ' -f 3- a.log > logs/audit.log
+    run -0 --separate-stderr rejoin logs --format csv logs
+    [[ $stderr == *'2 files are not in a recognized server log format: logs/audit.log, logs/b.log' ]]
+}

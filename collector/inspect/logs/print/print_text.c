@@ -520,15 +520,15 @@ static void add_left(const struct past *past, struct str *text)
 	vec_done(&tallies);
 }
 
-void print_others(const struct input *input, struct str *text)
+void print_others(char *const *names, size_t n, struct str *text)
 {
 	enum { SHOWN = 3 };
 
-	str_addf(text, "%zu file%s not in a recognized server log format: ", input->others.n,
-		 input->others.n == 1 ? " is" : "s are");
-	for (size_t i = 0; i < input->others.n && i < SHOWN; i++)
-		str_addf(text, "%s%s", i ? ", " : "", input->others.v[i]);
-	str_add(text, input->others.n > SHOWN ? ", ..." : "");
+	str_addf(text, "%zu file%s not in a recognized server log format: ", n,
+		 n == 1 ? " is" : "s are");
+	for (size_t i = 0; i < n && i < SHOWN; i++)
+		str_addf(text, "%s%s", i ? ", " : "", names[i]);
+	str_add(text, n > SHOWN ? ", ..." : "");
 }
 
 static void add_sentences(const struct past *past, struct str *text)
@@ -590,7 +590,7 @@ static void print_clusters(const struct input *input, const struct clusters *clu
 		add_sentences(past, &sentences);
 		if (i + 1 == clusters->n && input->others.n) {
 			str_add(&sentences, "  * ");
-			print_others(input, &sentences);
+			print_others(input->others.v, input->others.n, &sentences);
 			str_add(&sentences, "\n");
 		}
 		if (is_md)

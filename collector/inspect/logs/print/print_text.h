@@ -9,7 +9,7 @@
 
 void print_text(const struct input *input, const struct clusters *clusters, struct str *text);
 void print_markdown(const struct input *input, const struct clusters *clusters, struct str *text);
-/* Adds the sentence about unrecognized files, without a newline. input must have such a file. */
-void print_others(const struct input *input, struct str *text);
+/* Adds the sentence about unrecognized files, without a newline. n must not be 0. */
+void print_others(char *const *names, size_t n, struct str *text);
 
 #endif

@@ -7,6 +7,7 @@
 #include <archive_entry.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <fts.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -51,6 +52,42 @@ static bool note_dropped(struct input *input, const struct scan *scan)
 		has_dropped = true;
 	}
 	return has_dropped;
+}
+
+/* ---- the other files in a log folder ---- */
+
+/* Whether a server or its JVM writes a file of this name beside the server's log. */
+static bool has_companion_name(const char *path)
+{
+	static const char *const patterns[] = {
+		"gc[-_.]*",
+		"*[-_.]gc[-_.]*",
+		"hs_err*",
+		"*.hprof*",
+		"*audit*",
+		"*_access*",
+		"*_deprecation*",
+		"*_slowlog*",
+		"*_querylog*",
+		"*_task_detailslog*",
+		"performance*analyzer*",
+		"install_demo_configuration.log",
+	};
+
+	for (size_t i = 0; i < sizeof patterns / sizeof *patterns; i++)
+		if (fnmatch(patterns[i], str_base_name(path), FNM_CASEFOLD) == 0)
+			return true;
+	return false;
+}
+
+/* block is the start of the file. */
+static bool is_heap_dump(const char *path, const struct block *block)
+{
+	static const char magic[] = "JAVA PROFILE 1.0";
+
+	if (str_ends(path, ".hprof"))
+		return true;
+	return block->n >= strlen(magic) && memcmp(block->bytes, magic, strlen(magic)) == 0;
 }
 
 /* ---- one log ---- */
@@ -132,9 +169,8 @@ static bool fill_block(struct archive *file, struct decode *decode, struct block
 	return true;
 }
 
-/* Notes a file that is no log of a server that rejoin reads. Takes first_line, which may be NULL.
- */
-static void add_other(struct input *input, const char *name, bool is_old, char *first_line)
+/* Notes a file that is no log of a server that rejoin reads. first_line may be NULL. */
+static void add_other(struct input *input, const char *name, bool is_old, const char *first_line)
 {
 	vec_push(&input->others, mem_strdup(name));
 	if (is_old)
@@ -142,10 +178,8 @@ static void add_other(struct input *input, const char *name, bool is_old, char *
 			  "%s: written by version 6 or older, which rejoin does not support", name);
 	if (is_old && !input->too_old)
 		input->too_old = mem_strdup(name);
-	if (input->first_line)
-		free(first_line);
-	else
-		input->first_line = first_line;
+	if (input->others.n == 1 && first_line)
+		input->first_line = mem_strdup(first_line);
 }
 
 static void read_log(struct input *input, struct archive *file, const char *name, const char *node)
@@ -156,17 +190,26 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	struct scan scan;
 	mem_auto char *first_line = NULL, *shown = NULL;
 	size_t number = input->files.n;
-	bool is_log, has_dropped;
+	bool is_log, has_more, has_dropped;
 	la_ssize_t n;
 
 	shown = past->hides_names ? mem_printf("log %zu", number + 1) : past_text(name);
 	vec_push(&input->files, mem_strdup(shown));
+	has_more = fill_block(file, &decode, &block, &input->n_bytes, &n);
+	/* It has gigabytes, and may hold fragments of log lines. */
+	if (is_heap_dump(name, &block)) {
+		add_other(input, shown, false, NULL);
+		free(block.bytes);
+		return;
+	}
 	scan_begin(&scan, past, number, input->is_local);
 	scan.name = shown;
 	scan.node = past_name(past, node, node ? strlen(node) : 0);
 	scan.fallback_node = past_name(past, str_base_name(name), strlen(str_base_name(name)));
-	while (fill_block(file, &decode, &block, &input->n_bytes, &n))
+	while (has_more) {
 		scan_block(&scan, &block, false);
+		has_more = fill_block(file, &decode, &block, &input->n_bytes, &n);
+	}
 	if (n < 0)
 		past_warn(
 			past,
@@ -181,10 +224,14 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	has_dropped = note_dropped(input, &scan);
 	if (is_log) {
 		input->n_logs++;
-	} else if (!has_dropped || scan.n_old) {
-		add_other(input, shown, scan.n_old > 0, first_line);
-		first_line = NULL;
+		return;
 	}
+	if (has_dropped && !scan.n_old)
+		return;
+	add_other(input, shown, scan.n_old > 0, first_line);
+	/* The name alone proves nothing, because a cluster may be called "audit". */
+	if (!has_companion_name(name) || scan.mentions_master_change)
+		vec_push(&input->unexpected, mem_strdup(shown));
 }
 
 /* ---- files and folders ---- */
@@ -348,6 +395,7 @@ void input_done(struct input *input)
 {
 	vec_free(&input->files);
 	vec_free(&input->others);
+	vec_free(&input->unexpected);
 	free(input->too_old);
 	free(input->first_line);
 }

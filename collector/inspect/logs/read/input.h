@@ -12,9 +12,11 @@ struct input {
 	int64_t n_bytes;    /* what was read, unpacked */
 	VEC(char *) files;  /* names of all */
 	VEC(char *) others; /* of those that are no log of a server */
-	char *too_old;	    /* name of a log of version 6 or older */
-	char *first_line;   /* of the first of the others */
-	struct err unread;  /* the first warning about input that was not read */
+	/* The others without those that belong in a log folder, such as gc.log. */
+	VEC(char *) unexpected;
+	char *too_old;	   /* name of a log of version 6 or older */
+	char *first_line;  /* of the first of the others */
+	struct err unread; /* the first warning about input that was not read */
 };
 
 /* Reads what path names: a file, a folder with everything in it, or "-" for standard input. node is

@@ -272,6 +272,9 @@ size_t scan_add(struct scan *scan, const char *bytes, size_t n, bool is_end)
 	if (!is_end)
 		n = readable_bytes(scan, bytes, n);
 	note_levels(scan, bytes, n);
+	if (!scan->n_entries &&
+	    memmem(bytes, n, EVENTS_MASTER_CHANGE, strlen(EVENTS_MASTER_CHANGE)))
+		scan->mentions_master_change = true;
 	if (memchr(bytes, '\0', n))
 		for (size_t i = 0; i < n; i++)
 			scan->n_zeros += !bytes[i];

@@ -43,6 +43,7 @@ struct scan {
 	VEC(struct scan_node) nodes;		    /* whose lines these are */
 	VEC(struct scan_role) roles;		    /* of the nodes that they name */
 	bool has_info, has_warnings;		    /* levels of its lines */
+	bool mentions_master_change;		    /* only known while n_entries is 0 */
 	size_t file, n_lines;			    /* the order of events */
 	size_t first_event, first_id;		    /* of this log */
 };
