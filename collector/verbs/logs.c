@@ -53,6 +53,10 @@ static int read_options(const struct asked *asked, struct past *past, struct err
 
 /* ---- files ---- */
 
+#define WHERE_LOGS_ARE                                                                             \
+	"try /var/log/elasticsearch/ or /var/log/opensearch/, because a packaged server does not " \
+	"log to the journal"
+
 static int read_named_log(struct input *input, const char *named, struct err *err)
 {
 	const char *equals = strchr(named, '=');
@@ -75,6 +79,9 @@ static int read_logs(struct input *input, const struct asked *asked, struct err 
 	/* What could not be read is more likely the log than what could. */
 	if (input->unread.code)
 		return err_set(err, ERR_ENV, "%s", input->unread.text);
+	/* journalctl -o cat prints nothing for a unit without entries. */
+	if (!input->others.n && asked->paths.n && str_same(asked->paths.v[0], "-"))
+		return err_set(err, ERR_ENV, "-: the input is empty; " WHERE_LOGS_ARE);
 	if (!input->others.n)
 		return err_set(err, ERR_ENV, "%s: the input is empty",
 			       asked->paths.n ? asked->paths.v[0] : asked->nodes.v[0]);
@@ -84,12 +91,14 @@ static int read_logs(struct input *input, const struct asked *asked, struct err 
 			       "and later, and OpenSearch",
 			       input->too_old);
 	if (!input->first_line || !*input->first_line || input->past->hides_names)
-		return err_set(err, ERR_ENV, "%s: no Elasticsearch or OpenSearch log lines found",
-			       input->others.v[0]);
-	return err_set(
-		err, ERR_ENV,
-		"%s: no Elasticsearch or OpenSearch log lines found; the file begins with: %s",
-		input->others.v[0], input->first_line);
+		err_set(err, ERR_ENV, "%s: no Elasticsearch or OpenSearch log lines found",
+			input->others.v[0]);
+	else
+		err_set(err, ERR_ENV,
+			"%s: no Elasticsearch or OpenSearch log lines found; the file begins with: "
+			"%s",
+			input->others.v[0], input->first_line);
+	return err_advise(err, WHERE_LOGS_ARE);
 }
 
 /* ---- the verb ---- */
@@ -192,11 +201,12 @@ const struct opt_verb verb_logs = {
 	.name = "logs",
 	.args = "FILE|FOLDER|-... [OPTION...]",
 	.summary = "Finds past elections in the logs of Elasticsearch or OpenSearch.",
-	.text = "Reads plain and JSON logs, rotated and compressed ones, the output of journalctl, "
-		"kubectl logs and docker compose logs, and exports from log collectors. One node's "
-		"log is enough, but the result is more complete with the logs of all nodes. It "
-		"warns if elections may be missing, and exits with code 3 if none of the lines can "
-		"be parsed.\n",
+	.text = "Reads plain and JSON logs, rotated and compressed ones, the output of kubectl "
+		"logs and docker compose logs, and exports from log collectors. The output of "
+		"journalctl works only if the server logs to the console, which a packaged server "
+		"does not. One node's log is enough, but the result is more complete with the logs "
+		"of all nodes. It warns if elections may be missing, and exits with code 3 if none "
+		"of the lines can be parsed.\n",
 	.example = "rejoin logs /var/log/elasticsearch/\n"
 		   "kubectl logs es-0 | rejoin logs -\n"
 		   "rejoin logs es1.log es2.log --since 30d --format json\n",

@@ -106,7 +106,13 @@ END
     printf 'no log\nat all\n' > text
     run rejoin logs text
     [ "$status" -eq 3 ]
-    [[ $output == *"text: no Elasticsearch or OpenSearch log lines found; the file begins with: no log" ]]
+    [[ $output == *"text: no Elasticsearch or OpenSearch log lines found; the file begins with: no log; try /var/log/elasticsearch/ "* ]]
+    run rejoin logs - < /dev/null
+    [[ $output == *"the input is empty; try /var/log/elasticsearch/ "* ]]
+    seq 200000 | gzip | head -c 300000 > cut.gz
+    run rejoin logs cut.gz
+    [ "$status" -eq 3 ]
+    [[ $output == *"cut.gz: the file is damaged or truncated"* ]]
     : > empty
     run rejoin logs empty
     [ "$status" -eq 3 ]

@@ -36,6 +36,16 @@ static void note_unread(struct input *input, const struct err *why)
 		  input->past->hides_names ? "a file cannot be read" : why->text);
 }
 
+static void note_damage(struct input *input, const char *name, struct archive *file)
+{
+	mem_auto char *text = mem_printf(
+		"%s: the file is damaged or truncated, so only the first part was read: %s", name,
+		archive_error_string(file));
+
+	err_set(&input->unread, ERR_ENV, "%s", text);
+	past_warn(input->past, "%s", text);
+}
+
 /* Returns true if a part of this log was dropped. */
 static bool note_dropped(struct input *input, const struct scan *scan)
 {
@@ -211,10 +221,7 @@ static void read_log(struct input *input, struct archive *file, const char *name
 		has_more = fill_block(file, &decode, &block, &input->n_bytes, &n);
 	}
 	if (n < 0)
-		past_warn(
-			past,
-			"%s: the file is damaged or truncated, so only the first part was read: %s",
-			shown, archive_error_string(file));
+		note_damage(input, shown, file);
 	/* There is room, because a full block was scanned. */
 	if (block.n && block.bytes[block.n - 1] != '\n')
 		block.bytes[block.n++] = '\n';
@@ -318,10 +325,7 @@ static int read_source(struct input *input, struct source *source, const char *p
 			read_member(input, file, entry, path, node, depth + 1);
 	}
 	if (code != ARCHIVE_EOF && !err->code)
-		past_warn(
-			input->past,
-			"%s: the file is damaged or truncated, so only the first part was read: %s",
-			input->past->hides_names ? "a file" : path, archive_error_string(file));
+		note_damage(input, input->past->hides_names ? "a file" : path, file);
 	archive_read_free(file);
 	return err->code;
 }
