@@ -148,11 +148,45 @@ void table_print_md(const struct table *table, struct str *ret_text)
 		print_md_line(ret_text, table->cells.v + i, n);
 }
 
+/* "SUM(" or "SUM (A1, 2)", but not a name with a remark, as in "-Xmx4g (2026-01-31)". text does not
+ * begin with a bracket. */
+static bool has_function_call(const char *text)
+{
+	for (const char *at = text; (at = strchr(at, '(')); at++)
+		if (at[-1] != ' ' || strcspn(at, "\",;&") < strcspn(at, ")"))
+			return true;
+	return false;
+}
+
+static bool is_formula(const char *text)
+{
+	text += strspn(text, " \t\r\n");
+	if (*text == '=' || *text == '@')
+		return true;
+	/* A sign also begins a number, or an option such as -Xmx4g. */
+	if (*text != '+' && *text != '-')
+		return false;
+	/* These refer to another program or file. */
+	if (strpbrk(text, "|!"))
+		return true;
+	/* This is arithmetic, such as +1+1. */
+	if (!text[strspn(text, "0123456789. +-*/^")] && strpbrk(text + 1, "+-*/^"))
+		return true;
+	return has_function_call(text);
+}
+
+void table_add_csv_text(struct str *str, const char *text)
+{
+	mem_auto char *guarded = is_formula(text) ? mem_printf("'%s", text) : NULL;
+
+	text_add_csv(str, guarded ? guarded : text);
+}
+
 static void print_csv_line(struct str *out, char *const *cells, size_t n)
 {
 	for (size_t c = 0; c < n; c++) {
 		str_add(out, c ? "," : "");
-		text_add_csv(out, cells[c]);
+		table_add_csv_text(out, cells[c]);
 	}
 	str_add(out, "\r\n");
 }

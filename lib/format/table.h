@@ -36,6 +36,8 @@ void table_print_md(const struct table *table, struct str *ret_text);
 void table_print_csv(const struct table *table, struct str *ret_text); /* CRLF ends each line */
 /* Adds text and escapes characters that Markdown would take for markup. */
 void table_add_md_text(struct str *str, const char *text);
+/* Adds text as a field of CSV, with an apostrophe in front if a spreadsheet would run it. */
+void table_add_csv_text(struct str *str, const char *text);
 void table_done(struct table *table);
 #define table_auto __attribute__((cleanup(table_done)))
 

@@ -239,7 +239,7 @@ static int make_again(const struct comparison *c, struct err *err)
 	if (link(c->copy->recording, db))
 		err_set(err, ERR_ENV, "%s: %s", db, strerror(errno));
 	else
-		archive_fill(c->again, &name, &instant_s, err);
+		archive_fill(c->again, c->version, &name, &instant_s, err);
 	return err->code;
 }
 

@@ -9,10 +9,16 @@
 #include "lib/str.h"
 #include "schema/store/view.h"
 
-/* Both add a line of CSV as in RFC 4180, with CRLF. An empty text is "", to tell it from NULL.
- * Texts of alerts and checks that look like formulas get an apostrophe in front. */
+/* Which texts get an apostrophe in front if they look like formulas. */
+enum rows_guard {
+	ROWS_GUARD_ALL,
+	ROWS_GUARD_PROBES, /* only those of alerts and checks, as in older archives */
+};
+
+/* Both add a line of CSV as in RFC 4180, with CRLF. An empty text is "", to tell it from NULL. */
 void rows_csv_head(const struct store_view *view, struct str *ret_line);
-void rows_csv(const struct store_view *view, const struct store_row *row, struct str *ret_line);
+void rows_csv(const struct store_view *view, const struct store_row *row, enum rows_guard guard,
+	      struct str *ret_line);
 
 /* Adds a row, NULLs included, as a JSON object without its closing brace, so that the caller can
  * add members. first: the column of row at which the view's columns begin. without: names of

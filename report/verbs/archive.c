@@ -133,7 +133,8 @@ int archive_write(const char *path, const char *db, struct err *err)
 	if (!stage_file(path, &staged, err)) {
 		prefix = mem_printf("%s.parts", staged.temp);
 		if (!stage_scratch(prefix, &parts, err) && !copy_recording(db, parts.temp, err) &&
-		    !archive_fill(parts.temp, &name, &mtime_s, err) && !put_sums(parts.temp, err))
+		    !archive_fill(parts.temp, REJOIN_VERSION, &name, &mtime_s, err) &&
+		    !put_sums(parts.temp, err))
 			archive_tar(parts.temp, name, mtime_s, staged.temp, err);
 		stage_done(&parts);
 	}

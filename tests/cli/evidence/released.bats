@@ -140,6 +140,16 @@ earlier_versions() {
     done
 }
 
+@test "an archive of 1.7.2 verifies with a formula in its CSV files, and a new one has the guard" {
+    says 'the recording holds' rejoin verify "$released/rules/formula_name.tar.gz"
+    [[ $output != *.csv* ]]
+    tar -xmf "$released/rules/formula_name.tar.gz" --strip-components=1
+    grep '^=HYPERLINK' views/v_study.csv
+    rejoin archive recording.sqlite -o new.tar.gz
+    says 'new.tar.gz: holds' rejoin verify new.tar.gz
+    tar -xOf new.tar.gz --wildcards '*/v_study.csv' | grep "^'=HYPERLINK"
+}
+
 @test "main does not call itself a version that is released" {
     # Its reports would be compared byte by byte with those in that version's archives.
     [ ! -e "$released/$(cat "$released/../../VERSION").sqlite" ]

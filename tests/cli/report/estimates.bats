@@ -231,14 +231,14 @@ assert row["n"] == 40 and row["max"] == 99'
     done
 }
 
-@test "CSV stays RFC 4180: a text that starts with = or holds quotes is what it is" {
+@test "CSV stays RFC 4180: a formula with quotes is unchanged behind its apostrophe" {
     drill csv.sqlite --odd-names --studies 2 --trials 1 --warmup 0 --sizes 3
     rejoin-report summary "$BATS_FILE_TMPDIR/csv.sqlite" --format csv > "$tmp/csv"
     python - "$tmp/csv" "$BATS_FILE_TMPDIR/csv.sqlite" << 'END'
 import csv, sqlite3, sys
 data = open(sys.argv[1], newline="", encoding="utf-8").read()
 assert data.replace("\r\n", "").find("\n") < 0 and data.endswith("\r\n")
-names = {n for n, in sqlite3.connect(sys.argv[2]).execute("SELECT name FROM study")}
+names = {"'" + n for n, in sqlite3.connect(sys.argv[2]).execute("SELECT name FROM study")}
 rows = list(csv.DictReader(data.splitlines()))
 assert rows and all(r["study"].rsplit(" (", 1)[0] in names for r in rows), rows[0]["study"]
 assert len({len(r) for r in csv.reader(data.splitlines())}) == 1

@@ -83,3 +83,26 @@ assert ",recovered,\"\",n" in lines[1] and ",recovered,,n" in lines[2], lines
     [ ! -e out ]
     [ "$(ls full)" = x ]
 }
+
+@test "a name that a spreadsheet would run gets an apostrophe in CSV, and no other name does" {
+    cp "$recorded" a.sqlite
+    python3 - << 'END'
+import csv, shutil, sqlite3, subprocess
+
+def cells(*words):
+    text = subprocess.check_output(["rejoin", *words, "--format", "csv"], text=True)
+    return {cell for row in csv.reader(text.splitlines()) for cell in row}
+
+guarded = ['=HYPERLINK("a","b")', " =1", "@SUM(A1)", "+SUM(A1)", '-HYPERLINK ("a")', "-2+3", "+a|b!A1"]
+for name in guarded + ["-Xmx4g", "-XX:+UseG1GC -Da=b", "-Xmx4g (2026-01-31), kill", "-1.5e-05", "+01:00", "-", "a=b(c)"]:
+    with sqlite3.connect("a.sqlite") as db:
+        db.execute("UPDATE study SET name = ?", (name,))
+        db.execute("UPDATE cluster SET label = ?", (name,))
+        db.execute("UPDATE node SET name = ? WHERE node_id = 1", (name,))
+    subprocess.run("rejoin export a.sqlite --to out --view v_node".split(), check=True)
+    exported = {cell for row in csv.reader(open("out/v_node.csv")) for cell in row}
+    shutil.rmtree("out")
+    for found in exported, cells("list", "a.sqlite"), cells("summary", "a.sqlite", "--by", "study"):
+        assert found & {name, "'" + name} == {"'" + name if name in guarded else name}, (name, found)
+END
+}

@@ -28,6 +28,8 @@ def as_csv(value):
 def same(got, value):
     if isinstance(value, float):
         return float(got) == value
+    if isinstance(value, str) and value.startswith(("=", "@")):
+        return got.removeprefix("'") == value
     return got == as_csv(value)
 
 

@@ -240,7 +240,7 @@ def check_csv(path, rows):
     key = lambda row, factors: (row["metric"], *(str("-" if v is None else v) for v in factors))
     wanted = {key(r, r["factors"].values()): r for r in rows}
     for line in table:
-        row = wanted[key(line, [line[f] for f in rows[0]["factors"]])]
+        row = wanted[key(line, [line[f].removeprefix("'") for f in rows[0]["factors"]])]
         for name, value in row.items():
             if name in ("factors", "outliers", "modes", "metric", "unit"):
                 continue
