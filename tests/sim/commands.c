@@ -121,10 +121,14 @@ void commands_note_decision(const char *verb, int node)
 	/* A kill that follows a stop in vain completes that fault. */
 	if (commands_is_fault(verb) && (!n->was_asked_to_end || !str_same(verb, "kill")))
 		rules_check_fault(node);
-	if (commands_is_fault(verb))
+	if (commands_is_fault(verb)) {
+		sim->world.hosts[node].fault_us = sim->world.now_us;
+		sim->world.hosts[node].n_looks = 0;
+		sim->world.hosts[node].n_faults++;
 		events_note_fault();
-	else
+	} else {
 		rules_check_undo(verb);
+	}
 	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
 }
 
@@ -173,11 +177,46 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 	world_touch();
 }
 
+/* The call falls between two JVMs of a launcher. rejoin only promises a second look once it knows
+ * that logins are not limited: enough of them have got through, and none was refused. */
+static bool does_status_miss_process(int node)
+{
+	const struct node *n = &sim->world.nodes[node];
+	const struct host *host = &sim->world.hosts[node];
+
+	if (!sim->scenario.status_errs || !n->was_shown || n->was_missed)
+		return false;
+	if (sim->world.now_us >= n->ready_us)
+		return false;
+	if (sim->happened & EVENT(SSH_FAILS) ||
+	    sim->world.now_us - host->fault_us >= LOGIN_WINDOW_US)
+		return false;
+	/* rejoin's count of logins may have begun at an earlier fault, and then starts over once.
+	 */
+	return host->n_looks > (host->n_faults > 1 ? 2 * MAX_LOGINS : MAX_LOGINS);
+}
+
+/* Returns the exit code. */
+static int run_status(struct subprocess *call, int node)
+{
+	struct node *n = &sim->world.nodes[node];
+
+	sim->world.hosts[node].n_looks++;
+	if (!n->is_up && !sim->world.hosts[node].is_stuck)
+		return 1;
+	if (does_status_miss_process(node)) {
+		n->was_missed = true;
+		world_note("status misses", node);
+		return 1;
+	}
+	n->was_shown = true;
+	str_addf(&call->result.out, "%d\n", world_pid(node));
+	return 0;
+}
+
 /* Returns the exit code. */
 static int run_on_node(struct subprocess *call, const char *verb, int node)
 {
-	bool has_process = sim->world.nodes[node].is_up || sim->world.hosts[node].is_stuck;
-
 	if (str_same(verb, "logs")) {
 		if (!script)
 			platform_add_log(node, &call->result.out);
@@ -187,9 +226,7 @@ static int run_on_node(struct subprocess *call, const char *verb, int node)
 		run_action(call, verb, node);
 		return str_same(verb, "kill") && sim->scenario.kill_errs;
 	}
-	if (has_process)
-		str_addf(&call->result.out, "%d\n", world_pid(node));
-	return !has_process;
+	return run_status(call, node);
 }
 
 /* The sixth login within the window is refused, and one that is refused counts too. */

@@ -329,6 +329,8 @@ static void choose_quirks(struct scenario *s)
 	s->kill_errs = one_in(3) && !s->early_us;
 	s->start_waits = one_in(2);
 	s->crash_repeats = one_in(2);
+	/* Other events can lead to a repeated start, before which one "down" counts. */
+	s->status_errs = one_in(2) && !(s->events & ~HARMLESS_EVENTS) && !s->limits_logins;
 	sim->rng = of_story;
 }
 

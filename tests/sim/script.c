@@ -165,6 +165,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->start_waits = true;
 	else if (str_same(key, "crash_repeats"))
 		s->crash_repeats = true;
+	else if (str_same(key, "status_errs"))
+		s->status_errs = true;
 	else if (str_same(key, "moves"))
 		s->moves_nodes = true;
 	else if (str_same(key, "enrolled"))

@@ -126,6 +126,7 @@ struct scenario {
 	bool kill_errs;		   /* A kill reports an error after it has worked. */
 	bool start_waits;	   /* for the boot, and fails with it, as systemctl does */
 	bool crash_repeats; /* EVENT_BOOT_CRASH hits each start of its node, until a repair. */
+	bool status_errs;   /* It says "down" once during a boot: see commands.c. */
 	bool limits_logins; /* as "ufw limit ssh" does */
 	int64_t probing_us; /* from the end of a boot until the node is ready; 0: it has no probe */
 	int64_t pre_stop_us;   /* of a pod; 0: it has no hook */
@@ -184,6 +185,7 @@ struct node {
 	int64_t started_us;	    /* of this process */
 	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
 	int64_t closes_us;	    /* when it closes HTTP before its end; 0: it does not */
+	bool was_shown, was_missed; /* this process, by the status command */
 	bool was_draining;	    /* at the last tick */
 	char pending_verb[8];	    /* of a command that has returned early */
 	int64_t pending_us;	    /* when that takes effect; 0: there is none */
@@ -204,7 +206,9 @@ struct host {
 	bool is_stuck;	 /* Its stopped process stays until it is killed. Only in a script. */
 	bool is_off;	 /* The machine does not respond to ssh. */
 	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
-	int n_logins;
+	int n_logins, n_faults;
+	int64_t fault_us;	/* when rejoin last decided on a fault for this node */
+	int n_looks;		/* status commands since then */
 	int n_pods, n_restarts; /* Kubernetes: pods before this one, and restarts in it */
 	bool is_deleted;	/* Kubernetes: its pod */
 	bool lacks_network;	/* Docker */

@@ -102,6 +102,7 @@ SSH, TIGHT = ("command",), f"study.rto={RTO}s"
 DRILLS = (
     Drill("plain", healthy, plan=TIGHT + " probe.write=500ms probe.checks.shop.required=true"),
     Drill("slow start", healthy, "start_waits boot=10 exit=8", plan=TIGHT, drivers=SSH),
+    Drill("status errs", healthy, "status_errs start_waits boot=6 exit=1.5", plan=TIGHT, drivers=SSH),
     Drill("stop hangs", healthy, commands=["event 'command hangs'"], plan=TIGHT),
     Drill("stop comes late", healthy, "", ["command stop hangs", "after 28 'stop hangs' node n1 stop"], TIGHT, SSH),
     Drill("limited logins", healthy, "limited_logins start_waits boot=8", plan=TIGHT, drivers=SSH),
