@@ -113,13 +113,50 @@ static void add_loss(struct trial *t, const bool *is_new_victim)
 	vec_push(&t->losses, loss);
 }
 
-static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
+/* A master that the last turn has hit does not get that turn back. It has lost its office, so the
+ * repeated turn would leave the round without a failover. */
+static void mark_former_masters(struct trial *t, int64_t last_position, struct target_node *nodes)
 {
 	const struct session *s = t->session;
+
+	store_for (row, s->store, SQL_ATTEMPTS_ON_MASTER, &t->err, STORE_INT(s->study_id),
+		   STORE_INT(last_position), STORE_INT(s->clusters[s->cluster].cluster_id)) {
+		int64_t node = store_int(row, ATTEMPTS_ON_MASTER_ORDINAL);
+		const char *process;
+
+		if (node >= trial_n_nodes(t))
+			continue;
+		process = snapshot_process(present_view(t), trial_node(t, (int)node)->name);
+		if (store_int(row, ATTEMPTS_ON_MASTER_ENDS_PROCESS) &&
+		    str_same(process, store_text(row, ATTEMPTS_ON_MASTER_EPHEMERAL_ID)))
+			continue; /* The node was not restarted after all. */
+		nodes[node].had_turn = true;
+	}
+}
+
+/* A rolling restart takes each node once. The store knows which have had their turn, also before a
+ * --resume, which may repeat a turn in the middle of its round. */
+static void mark_turns(struct trial *t, struct target_node *nodes)
+{
+	const struct session *s = t->session;
+	int round_size = plan_round(s->plan, t->arm);
+	int64_t round_position = t->slot->position - t->slot->turn;
+
+	if (round_size == 1)
+		return;
+	store_for (row, s->store, SQL_TURNS_OF_ROUND, &t->err, STORE_INT(s->study_id),
+		   STORE_INT(round_position), STORE_INT(round_position + round_size),
+		   STORE_INT(s->clusters[s->cluster].cluster_id), STORE_INT(t->slot->position))
+		if (store_int(row, TURNS_OF_ROUND_ORDINAL) < TRACK_MAX_NODES)
+			nodes[store_int(row, TURNS_OF_ROUND_ORDINAL)].had_turn = true;
+	if (t->arm->target == TARGET_ROLLING)
+		mark_former_masters(t, round_position + round_size - 1, nodes);
+}
+
+static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
+{
 	const struct snapshot *view = present_view(t);
 	int master = track_survivors_master(trial_track(t));
-	int round_size = plan_round(s->plan, &s->plan->arms.v[t->slot->arm]);
-	int64_t round_position = t->slot->position - t->slot->turn;
 
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		const struct driver_node *node = trial_node(t, i);
@@ -134,15 +171,7 @@ static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
 			.is_in_zone = t->is_in_zone[i],
 		};
 	}
-	/* A rolling restart takes each node once. The store knows which have had their turn, also
-	 * before a --resume, which may repeat a turn in the middle of its round. */
-	if (round_size == 1)
-		return;
-	store_for (row, s->store, SQL_TURNS_OF_ROUND, &t->err, STORE_INT(s->study_id),
-		   STORE_INT(round_position), STORE_INT(round_position + round_size),
-		   STORE_INT(s->clusters[s->cluster].cluster_id), STORE_INT(t->slot->position))
-		if (store_int(row, TURNS_OF_ROUND_ORDINAL) < TRACK_MAX_NODES)
-			ret_nodes[store_int(row, TURNS_OF_ROUND_ORDINAL)].had_turn = true;
+	mark_turns(t, ret_nodes);
 }
 
 static void drop_round_steps(struct trial *t)

@@ -151,6 +151,9 @@ static const char *const tables[] = {
 	"EXISTS (SELECT * FROM node WHERE cluster_id = done.cluster_id AND "                       \
 	"(done.trial_id, name) NOT IN (SELECT trial_id, name FROM fault) AND "                     \
 	"NOT has_exited(name, base_us, last_election_us(seen_us) + 2e6))"
+#define REPEATS_LAST_TURN                                                                          \
+	"target = 'rolling' AND position % n_nodes = 0 AND "                                       \
+	"position IN (SELECT position FROM trial earlier WHERE earlier.trial_id < done.trial_id)"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -174,10 +177,17 @@ static const struct falsehood {
 	{RULE_RIGHT_NODE, 0,
 	 "fault WHERE target LIKE '%zone' GROUP BY 1 HAVING count(DISTINCT number % 3) > 1 "
 	 "OR count(DISTINCT name) <> (n_nodes + 2 - number % 3) / 3"},
+	/* A round takes each node once. Only a repeated failover may take a node again. */
 	{RULE_RIGHT_NODE, 0,
 	 "done JOIN fault USING (trial_id) WHERE target LIKE 'rolling%' "
-	 "AND outcome <> 'instrument_error' "
+	 "AND outcome <> 'instrument_error' AND trial_id NOT IN (SELECT trial_id FROM round "
+	 "WHERE has_master AND " REPEATS_LAST_TURN ") "
 	 "GROUP BY (position - 1) / n_nodes, name HAVING count(DISTINCT trial_id) > 1"},
+	{RULE_RIGHT_NODE, 0,
+	 "trial JOIN step USING (trial_id) WHERE target = 'rolling' AND role IN ('ends', "
+	 "'silences') "
+	 "GROUP BY (position - 1) / n_nodes HAVING count(DISTINCT node_id) < n_nodes AND "
+	 "count(DISTINCT iif(outcome = 'recovered', position, NULL)) = n_nodes"},
 	{RULE_RIGHT_NODE, ~HARMLESS_EVENTS,
 	 "trial JOIN fault USING (trial_id) WHERE target = 'rolling' AND "
 	 "was_master(name, issued_us) AND position % n_nodes <> 0"},
