@@ -58,6 +58,10 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 			danger = describe_danger(t, failed);
 	}
 	failed_trials_done(&all);
+	/* A loss that the plan tolerates does not fail an aborted trial, but is just as dangerous.
+	 */
+	if (!danger && !is_last && t->lost_writes.n)
+		danger = describe_danger(t, &(struct failed_trial){.cause = FAILED_LOST_WRITES});
 	is_harmed = danger != NULL;
 	if (!danger && !is_last && t->is_still_recovering)
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "

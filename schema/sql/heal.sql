@@ -35,7 +35,7 @@ SELECT study_id FROM session WHERE session_id = ?1;
 
 -- name: unjudged_trial
 -- The trial of this step, if --resume would repeat it and nothing unplanned has failed its drill yet.
-SELECT t.study_id, t.warmup
+SELECT t.study_id, t.arm_id, t.warmup
 FROM step p
 JOIN trial t USING (trial_id)
 WHERE p.step_id = ?1 AND coalesce(t.outcome, 'aborted') IN ('aborted', 'instrument_error')

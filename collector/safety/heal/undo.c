@@ -80,6 +80,14 @@ static int record_undone_step(struct healer *h, const struct open_step *step, st
 	return store_end_transaction(h->store, err);
 }
 
+static bool is_another_timeout_tolerated(const struct healer *h, int64_t arm_id, struct err *err)
+{
+	int64_t n_failed = 0;
+
+	store_query_int(h->store, SQL_FAILURES_OF_ARM, &STORE_INT(arm_id), 1, &n_failed, err);
+	return plan_tolerates(h->plan, GATE_CENSORED, n_failed + 1);
+}
+
 /* The trial would have failed, had it not been cut short. It may be sealed, so the incident belongs
  * to the drill. */
 static void record_overdue_node(const struct healer *h, const struct open_step *step,
@@ -91,7 +99,7 @@ static void record_overdue_node(const struct healer *h, const struct open_step *
 
 	store_for (row, h->store, SQL_UNJUDGED_TRIAL, err, STORE_INT(step->step_id))
 		if (store_int(row, UNJUDGED_TRIAL_WARMUP) ||
-		    !plan_tolerates(h->plan, GATE_CENSORED, 1))
+		    !is_another_timeout_tolerated(h, store_int(row, UNJUDGED_TRIAL_ARM_ID), err))
 			study_id = store_int(row, UNJUDGED_TRIAL_STUDY_ID);
 	if (study_id && presence_is_surely_missing(h->http, h->address_book, step->node))
 		store_add_incident(h->store, study_id, 0, INCIDENT_UNPLANNED, 1, what, TRACK_NEVER,
