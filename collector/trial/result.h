@@ -3,8 +3,17 @@
  *   Was the cluster seen to fail?     result_note_failure
  *   Could rejoin finish the trial?    result_give_up
  *
- * --resume repeats a trial that rejoin gave up. So a failure decides the outcome, whichever came
- * first. Only a fault that has missed its victim takes a failure back, because it explains that. */
+ * --resume repeats a trial that rejoin gave up. So a failure that is noted here decides the
+ * outcome, whichever came first. Only a fault that has missed its victim takes a failure back,
+ * because it explains that.
+ *
+ * A trial that was given up can also fail the drill without a change of its outcome:
+ *
+ *   - A later anomaly (checks/anomaly.c), a cluster that is left worse (checks/failure.c), a failed
+ *     probe and lost writes are stored in rows of their own.
+ *   - provisional.c stores the failure that failure_describe_so_far predicts, in case of kill -9.
+ *   - collector/safety/heal/undo.c judges a node that stays away during heal.
+ *   - report/model/cut_short.c reads the recorded outage, which may miss the RTO. */
 #ifndef REJOIN_COLLECTOR_TRIAL_RESULT_H
 #define REJOIN_COLLECTOR_TRIAL_RESULT_H
 
