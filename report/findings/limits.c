@@ -1,5 +1,6 @@
 /* limits: trials that did not get a new master, or their node back, within the plan's limit. */
 #include "report/findings/writer.h"
+#include "schema/types/reasons.h"
 #include <math.h>
 #include <string.h>
 
@@ -67,17 +68,15 @@ static bool blames_other_limit(const struct model_trial *trial, const struct lim
 	       !strstr(trial->reason, limit->key);
 }
 
-#define EXITED_AGAIN "exited again after it was started"
-
 /* Of several victims, only the sealed reason tells which one did not return. */
 static const char *missing_node(const struct model_trial *trial)
 {
-	static const char *const predicates[] = {(" " EXITED_AGAIN), " did not come back within",
-						 " is running, but", " cannot join"};
+	static const char *const predicates[] = {REASON_EXITED_AGAIN, REASON_NOT_BACK,
+						 REASON_ONLY_RUNNING, REASON_CANNOT_JOIN};
 	const char *reason = trial->reason ? trial->reason : "";
 
 	for (size_t i = 0; i < sizeof predicates / sizeof *predicates; i++) {
-		const char *end = strstr(reason, predicates[i]);
+		const char *end = strstr(reason, textf(" %s", predicates[i]));
 
 		if (end && end < reason + strcspn(reason, ";:"))
 			return textf("%.*s", (int)(end - reason), reason);
@@ -88,7 +87,7 @@ static const char *missing_node(const struct model_trial *trial)
 static bool has_exited_again(const struct model_trial *trial)
 {
 	return trial->outcome == OUTCOME_NO_REJOIN && trial->reason &&
-	       strstr(trial->reason, EXITED_AGAIN);
+	       strstr(trial->reason, REASON_EXITED_AGAIN);
 }
 
 static const char *clause_of(const struct misses *misses, const char *what)
@@ -170,7 +169,7 @@ void limits_add_findings(struct finding_writer *w)
 		for (size_t study = 0; study < w->model->studies.n; study++)
 			say_limit(w, study, &limits[i], &exited, &others);
 		writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, exited.n,
-				 clause_of(&exited, EXITED_AGAIN));
+				 clause_of(&exited, REASON_EXITED_AGAIN));
 		writer_add_count(w, FINDING_RESULT, FINDING_CAUTION, others.n,
 				 clause_of(&others, limits[i].otherwise));
 	}

@@ -3,6 +3,7 @@
 #include "collector/trial/result.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
+#include "schema/types/reasons.h"
 
 /* ---- questions ---- */
 
@@ -83,12 +84,13 @@ static bool do_victims_await_election(const struct trial *t)
 static const char *failure_words(const struct trial *t)
 {
 	if (t->overdue.exited_node >= 0)
-		return "exited again after it was started";
+		return REASON_EXITED_AGAIN;
 	if (t->upgrade_refused)
-		return "cannot join";
+		return REASON_CANNOT_JOIN;
 	if (t->overdue.lacked_master)
-		return "is running, but the cluster still had no master when limits.rejoin expired";
-	return "did not come back within limits.rejoin";
+		return REASON_ONLY_RUNNING
+			" the cluster still had no master when limits.rejoin expired";
+	return REASON_NOT_BACK " limits.rejoin";
 }
 
 int overdue_describe_failure(const struct trial *t, struct str *text)
