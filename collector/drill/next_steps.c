@@ -68,8 +68,9 @@ void next_steps_add_to_error(const struct session *s, const struct setup_options
 void next_steps_print(const struct drill *d, const struct setup_options *args, int code)
 {
 	const struct session *s = &d->session;
-	bool should_resume = !args->watch && (code == ERR_INTERRUPTED || d->awaits_shards);
-	const char *verb = args->conclude ? "workbook" : "summary";
+	bool should_resume = !args->watch && (drill_was_cut_short(d, code) || d->awaits_shards);
+	/* An interrupted run has not printed the summary. */
+	const char *verb = args->conclude && code != ERR_INTERRUPTED ? "workbook" : "summary";
 	mem_auto char *command = NULL;
 
 	if (s->has_leftovers) {

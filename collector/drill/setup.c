@@ -211,7 +211,7 @@ static void print_recording(const struct drill *d, const struct setup_options *a
 
 	log_info("recorded %zu trial%s in %s%s%s", s->progress.n_run, plural(s->progress.n_run),
 		 args->db, is_interrupted && !s->has_leftovers ? "; all nodes are restored" : "",
-		 is_interrupted ? "; continue with --resume" : "");
+		 drill_was_cut_short(d, code) ? "; continue with --resume" : "");
 	if (d->resume_condition)
 		log_info("a drill can only be resumed with the same commands, so %s",
 			 d->resume_condition);
@@ -226,7 +226,7 @@ static void print_recording(const struct drill *d, const struct setup_options *a
 		progress_sealed(s, d->head);
 	}
 	/* --resume or heal would replace it. */
-	if (d->head[0] && !is_interrupted && !s->unhealed && !args->omits_advice)
+	if (d->head[0] && !drill_was_cut_short(d, code) && !s->unhealed && !args->omits_advice)
 		log_info("Save this hash in your ticket, so that you can prove later that the "
 			 "recording is unchanged.");
 }

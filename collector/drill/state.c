@@ -15,3 +15,8 @@ size_t drill_n_slots_after(const struct drill *d, const struct schedule_slot *sl
 		n += !slot->done;
 	return n;
 }
+
+bool drill_was_cut_short(const struct drill *d, int code)
+{
+	return code == ERR_INTERRUPTED && !d->is_study_over;
+}

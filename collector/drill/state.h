@@ -30,5 +30,7 @@ struct drill {
 bool drill_is_within_round(const struct drill *d, const struct schedule_slot *slot);
 /* Returns how many trials are still to be run after this one. */
 size_t drill_n_slots_after(const struct drill *d, const struct schedule_slot *slot);
+/* True if a run with this result was interrupted, and has left trials for --resume. */
+bool drill_was_cut_short(const struct drill *d, int code);
 
 #endif
