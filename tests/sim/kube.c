@@ -134,6 +134,8 @@ static int read_log(const struct request *request, int node, struct str *body)
 	if (strstr(request->path, "follow=true") && n->is_up && n->life == *request->progress)
 		return STATUS_WAITS_LONG;
 	platform_add_log(node, body);
+	if (strstr(request->path, "previous=true") && sim->scenario.logs_crash)
+		str_add(body, "java.lang.IllegalArgumentException: unknown setting [node.nmae]\n");
 	return OK;
 }
 

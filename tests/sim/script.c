@@ -167,6 +167,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->crash_repeats = true;
 	else if (str_same(key, "status_errs"))
 		s->status_errs = true;
+	else if (str_same(key, "logs_crash"))
+		s->logs_crash = true;
 	else if (str_same(key, "moves"))
 		s->moves_nodes = true;
 	else if (str_same(key, "enrolled"))

@@ -136,6 +136,7 @@ struct scenario {
 	bool is_enrolled;      /* No container can start again. */
 
 	bool has_only_broken_probes; /* only in a script */
+	bool logs_crash;	     /* A pod's previous log has the cause. Only in a script. */
 	bool is_ordered;	     /* The StatefulSet says OrderedReady. Only in a script. */
 
 	const char *fault, *target; /* "watched" and "none" for rejoin watch */

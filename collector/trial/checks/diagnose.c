@@ -82,6 +82,14 @@ static bool explain_if_logged(const char *log, enum symptom symptom, const char 
 	return true;
 }
 
+static enum diagnosis diagnose_by_rules(const char *log, struct str *ret_text)
+{
+	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
+		if (explain_if_logged(log, rules[i].symptom, rules[i].meaning, ret_text))
+			return rules[i].diagnosis;
+	return DIAGNOSIS_NONE;
+}
+
 /* Diagnoses a node that is up but has found no master. Its log lists the nodes that it found,
  * itself included. If it is alone there although others are up, it looks for them in the wrong
  * place. */
@@ -120,9 +128,10 @@ static enum diagnosis diagnose_discovery(const char *log, bool others_up, bool v
 enum diagnosis diagnose(const char *log, const char *others, bool others_up, bool versions_differ,
 			struct str *ret_text)
 {
-	for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
-		if (explain_if_logged(log, rules[i].symptom, rules[i].meaning, ret_text))
-			return rules[i].diagnosis;
+	enum diagnosis diagnosis = diagnose_by_rules(log, ret_text);
+
+	if (diagnosis)
+		return diagnosis;
 	if (explain_if_logged(others, SYMPTOM_CLUSTER_NAME,
 			      "its cluster.name differs from that of the other nodes", ret_text))
 		return DIAGNOSIS_CLUSTER_NAME;
@@ -190,6 +199,24 @@ enum diagnosis diagnose_node(const struct trial *t, int node, struct str *ret_te
 				   strcmp(first->version, other->version) != 0;
 	return diagnose(log.s ? log.s : "", others.s ? others.s : "", others_up, versions_differ,
 			ret_text);
+}
+
+enum diagnosis diagnose_crash(const struct trial *t, int node, struct str *ret_text,
+			      struct str *ret_explanation)
+{
+	struct driver *driver = t->session->driver;
+	str_auto struct str log = STR_INIT;
+	enum diagnosis diagnosis;
+
+	if (driver->ops->explain_crash)
+		driver->ops->explain_crash(driver, node, &log, ret_explanation);
+	else if (track_is_member(trial_track(t), node))
+		read_log(t, node, &log);
+	/* A healthy boot also logs that it has found no master yet, so discovery is left out. */
+	diagnosis = diagnose_by_rules(log.s ? log.s : "", ret_text);
+	if (diagnosis)
+		str_clear(ret_explanation);
+	return diagnosis;
 }
 
 bool diagnose_is_refused(const struct trial *t, int node)

@@ -40,6 +40,10 @@ struct trial;
 /* Diagnoses a node of the open cluster, from what the nodes have written since the trial began, as
  * far as the driver can read it. */
 enum diagnosis diagnose_node(const struct trial *trial, int node, struct str *ret_text);
+/* The same for a node that has crashed during its boot, and runs again. If the cause is unknown,
+ * the driver may add what it knows of that crash to ret_explanation, which must be empty. */
+enum diagnosis diagnose_crash(const struct trial *trial, int node, struct str *ret_text,
+			      struct str *ret_explanation);
 
 /* During an upgrade: true if the node will never join, because of its version. */
 bool diagnose_is_refused(const struct trial *trial, int node);

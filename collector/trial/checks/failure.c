@@ -97,15 +97,25 @@ int failure_first_missing_victim(const struct trial *t)
 	return -1;
 }
 
-/* Adds the cause in plain words if it is known, else the node's last log lines. */
 static void add_cause_of_absence(struct trial *t, int node, struct str *cause)
 {
 	struct driver *driver = t->session->driver;
 
-	str_clear(&t->explanation);
 	t->diagnosis = diagnose_node(t, node, cause);
 	if (t->diagnosis == DIAGNOSIS_NONE)
 		driver->ops->explain(driver, node, &t->explanation);
+}
+
+/* Adds the cause in plain words if it is known, else the node's last log lines. */
+static void add_cause_of_failed_return(struct trial *t, int node, struct str *cause)
+{
+	bool is_absent = is_victim_missing(t, node) || steps_any_is_down_again(t);
+
+	str_clear(&t->explanation);
+	if (node == t->overdue.exited_node)
+		t->diagnosis = diagnose_crash(t, node, cause, &t->explanation);
+	if (is_absent && !t->diagnosis && !t->explanation.n)
+		add_cause_of_absence(t, node, cause);
 	if (t->explanation.n)
 		tail_summarize(t->explanation.s, cause);
 }
@@ -128,8 +138,7 @@ void failure_if_no_rejoin(struct trial *t)
 	if (node < 0 || t->overdue.is_judged)
 		return;
 	t->overdue.is_judged = true;
-	if (is_victim_missing(t, node) || steps_any_is_down_again(t))
-		add_cause_of_absence(t, node, &cause);
+	add_cause_of_failed_return(t, node, &cause);
 	if (cause.n && is_cause_worth_quoting(t))
 		str_addf(&reason, ": %s", cause.s);
 

@@ -46,6 +46,7 @@ s/not done, because the cluster changed before the fault/[not done]/
 s/the remaining nodes did not agree on a master within limits\.reelection/[no agreement]/
 s/(n[0-9]+) did not come back within limits\.rejoin/[not back \1]/
 s/(n[0-9]+) exited again after it was started/[exited again \1]/
+s/\[2027-[^]]*\]\[INFO \]\[o\.e\.n\.Node\] \[n[0-9]+\] JVM arguments \[[^]]*=\*\*\*, -Xmx1g\]/[masked log line]/
 s/(n[0-9]+) does not respond within poll\.timeout/[poll timeout \1]/
 s/the cluster lost its master unexpectedly and did not elect another/[master lost]/
 s/the ([a-z]+) of (n[0-9]+) did not finish in time/[unfinished \1 \2]/
