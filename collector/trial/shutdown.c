@@ -66,7 +66,8 @@ bool shutdown_is_slow(const struct trial *t)
 
 static void note_slow_shutdown(struct trial *t, struct trial_step *step, int64_t listed_us)
 {
-	if (!step->lingered_us) {
+	/* After an anomaly, shutdown_tick grants no extra time. */
+	if (!step->lingered_us && !t->anomaly.kind) {
 		log_status("%s", "");
 		log_info("%s has closed its HTTP port but is still in the cluster; waiting for up "
 			 "to "

@@ -80,6 +80,7 @@ static const struct {
 	{"command did not stop", EVENT(COMMAND_IDLES)},
 	{"did not exit within", EVENT(COMMAND_IDLES)},
 	{"did not leave the cluster in time", 0},
+	{"was still in the cluster when", EVENT(CHANGES_REFUSED) | EVENT(COMMAND_IDLES)},
 	{"exit code 255", EVENT(SSH_FAILS)},
 	{"failed for n", EVENT(HOOK_FAILS)},
 	{"sh: timed out", EVENT(COMMAND_HANGS)},

@@ -154,6 +154,11 @@ static const char *const tables[] = {
 #define REPEATS_LAST_TURN                                                                          \
 	"target = 'rolling' AND position % n_nodes = 0 AND "                                       \
 	"position IN (SELECT position FROM trial earlier WHERE earlier.trial_id < done.trial_id)"
+/* A recorded plan has this limit in seconds or in minutes. */
+#define OUTLASTED_LIMIT                                                                            \
+	"SELECT trial_id FROM fault, study, json_each(plan_json, '$.limits') "                     \
+	"WHERE key = 'reelection' AND action = 'stop' AND NOT has_exited(fault.name, issued_us, "  \
+	"issued_us - 1e4 + value * iif(value LIKE '%m', 60e6, 1e6))"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -284,7 +289,12 @@ static const struct falsehood {
 	 "has_exited(name, issued_us, issued_us + 1.5e6))"},
 	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
 	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
-	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("did_not_stop")},
+	/* A slow shutdown gets no extra time if the cluster accepts no updates or has lost another
+	 * node. The process must then really have outlasted the limit. */
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(CHANGES_REFUSED) | EVENT(SECOND_CRASH),
+	 INCIDENT("did_not_stop")},
+	{RULE_FACTS_HOLD, COMMAND_TROUBLES,
+	 INCIDENT("did_not_stop") " AND trial_id NOT IN (" OUTLASTED_LIMIT ")"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early") " AND NOT is_early"},
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
 	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},

@@ -25,11 +25,29 @@ static int find_untouched_victim(const struct trial *t)
 	return -1;
 }
 
+/* Returns a stopped victim that no longer responds, but may still be shutting down, because the
+ * survivors have a master and list it as before; -1: none. */
+static int find_lingering_victim(const struct trial *t)
+{
+	const struct track *track = trial_track(t);
+
+	if (track_survivors_master(track) < 0)
+		return -1;
+	vec_for (step, &t->steps) {
+		if (step->action != ACTION_STOP || step_exit_was_seen(step))
+			continue;
+		if (!track_answers(track, step->node) && !track_is_lost(track, step->node))
+			return step->node;
+	}
+	return -1;
+}
+
 /* Adds nothing if the survivors have done their part. */
 static void describe_failed_election(const struct trial *t, struct str *text)
 {
 	const struct track *track = trial_track(t);
 	int untouched = find_untouched_victim(t), unfinished = shutdown_unfinished_node(t);
+	int lingering = find_lingering_victim(t);
 	const char *why;
 
 	if (unfinished >= 0) {
@@ -65,7 +83,14 @@ static void describe_failed_election(const struct trial *t, struct str *text)
 		why = "the remaining nodes kept listing a node that is gone";
 	else
 		return;
-	str_add(text, why);
+	/* The survivors are not to blame before the victim has left. */
+	if (lingering >= 0)
+		str_addf(text,
+			 "%s was told to stop, but was still in the cluster when limits.reelection "
+			 "expired",
+			 trial_node(t, lingering)->name);
+	else
+		str_add(text, why);
 }
 
 void failure_no_reelection(struct trial *t)
