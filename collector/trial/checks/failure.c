@@ -1,4 +1,5 @@
 #include "collector/trial/checks/failure.h"
+#include "collector/cluster/api/response.h"
 #include "collector/cluster/locate.h"
 #include "collector/trial/checks/overdue.h"
 #include "collector/trial/checks/reach.h"
@@ -271,8 +272,11 @@ static void add_lost_shards(struct trial *t, struct str *missing)
 		t->is_still_recovering = true;
 		return;
 	}
-	str_addf(missing, "%s%s%s", missing->n ? "; " : "", lost.s,
-		 is_recovering ? ", and shards are still recovering" : "");
+	if (is_recovering)
+		str_add(&lost, ", and shards are still recovering");
+	else if (!missing->n) /* A missing node or master would be the reason. */
+		str_add(&lost, "; find out why with " ALLOCATION_EXPLAIN);
+	str_addf(missing, "%s%s", missing->n ? "; " : "", lost.s);
 }
 
 /* What is missing may still come. But after ^Z, the next trial would take its loss for granted. */

@@ -79,7 +79,8 @@ s/typical downtime if the master fails \(individual failovers can take longer\)$
 s/forecast \(run 'rejoin check --hosts URL' for details\)$/[forecast]/
 s/(n[0-9]+) does not report its settings$/[no settings \1]/
 s/; the plan accepts this( risk)? with allow: \[([a-z_]+)\]$/ [allowed \2]/
-s/health is red; repair the cluster first/[red]/
+s|health is red; find out why with GET /_cluster/allocation/explain, and repair the cluster first|[red]|
+s|; find out why with GET /_cluster/allocation/explain| [explain]|
 s/health is yellow, and shards are still initializing; wait until GET \/_cat\/recovery\?active_only shows no recoveries/[shards starting]/
 s/the cluster is read-only \(([a-z_.]+)\), so it rejects all updates, even when it has a master; reset that setting/[read-only \1]/
 s/is not in the plan; add it to (cluster\.sizes\.[0-9]+\.hosts)/is [not in \1]/
