@@ -83,7 +83,7 @@ class Cluster:
         self.settings, self.waiting_requests = {}, []
         self.timers, self.timer_numbers = [], itertools.count()
         self.n_bytes = 0
-        self.fixed_answers = {}  # by the beginning of the path
+        self.fixed_answers = {}  # by the beginning of the path; they are too large to be filtered
         for node in self.nodes.values():
             self.write(f"pid-{node.name}", f"{node.pid}\n")
 
@@ -188,17 +188,19 @@ class Cluster:
     # ---- what the nodes say
 
     def add_copies(self, n_copies):
-        """Each index has one shard of 1 GB with a replica, and the disks are half full. Filtering would take too long."""
+        """Each index has one shard of 1 GB with a replica, and the disks are half full."""
         holders = [node for node in self.nodes.values() if node not in self.eligible]
         stats = {node.id: {"name": node.name, "indices": {"shards": {}}} for node in holders}
         routing, metadata = {}, {}
+        rules = {"allocation": {"include": {"_tier_preference": "data_hot"}}}
         for i in range(n_copies // 2):
             name, pair = f".ds-logs-shop-2027.01.01-{i:06}", [holders[(i + k) % len(holders)] for k in (0, 1)]
             routing[name] = {"shards": {"0": [{"state": "STARTED", "node": node.id} for node in pair]}}
-            metadata[name] = {"settings": {"index": {"routing": {"allocation": {"include": {"_tier_preference": "data_hot"}}}}}}
+            metadata[name] = {"settings": {"index": {"routing": rules}}}
             for node in pair:
                 stats[node.id]["indices"]["shards"][name] = [
-                    {"0": {"routing": {"state": "STARTED", "primary": node is pair[0]}, "store": {"size_in_bytes": 10**9}}}]
+                    {"0": {"routing": {"state": "STARTED", "primary": node is pair[0]},
+                           "store": {"size_in_bytes": 10**9}}}]
         used = 10**9 * n_copies // len(holders)
         disk = {"fs": {"data": [{"total_in_bytes": 2 * used, "available_in_bytes": used}]}}
         self.fixed_answers = {
