@@ -109,9 +109,9 @@ static json_t *number_json(const struct plan_key *key, const void *at)
 }
 
 const struct plan_type plan_type_int = {read_number, number_json, .expected = "a whole number"};
-const struct plan_type plan_type_duration = {read_number, number_json, .parse = plan_value_duration,
-					     .add = plan_value_add_duration,
-					     .expected = "a duration with a unit, e.g. 5ms"};
+const struct plan_type plan_type_duration = {
+	read_number, number_json, .parse = plan_value_duration, .add = plan_value_add_duration,
+	.expected = "a duration with a unit, e.g. 5ms, 5s or 5m"};
 const struct plan_type plan_type_size = {read_number, number_json, .parse = plan_value_size,
 					 .add = plan_value_add_size,
 					 .expected = "a size with a unit, e.g. 256m"};

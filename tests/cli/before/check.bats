@@ -75,7 +75,7 @@ setup() {
     [[ $output == *"$(cat tests/cases/plan/unknown_key.expected)" ]]
     run rejoin-collector check data/plans/demo.yml --set poll.fast=5
     [ "$status" -eq 2 ]
-    [[ ${lines[0]} == *"--set poll.fast: poll.fast: expected a duration with a unit, e.g. 5ms, got '5'" ]]
+    [[ ${lines[0]} == *"--set poll.fast: poll.fast: expected a duration with a unit, e.g. 5ms, 5s or 5m, got '5'" ]]
     printf '%s\n' 'schema: 1' 'study: {name: x}' 'factors: {fault: watched, target: none}' 'trials: 1' \
         'cluster: {driver: none, sizes: {3: {hosts: ["http://a:1", "http://b:1", "http://c:1"]}}}' > "$BATS_TEST_TMPDIR/none.yml"
     run rejoin-collector check "$BATS_TEST_TMPDIR/none.yml"
