@@ -169,6 +169,11 @@ static char *describe_stuck(struct rebuild_copies copies, const char *cause)
 		copies.n, copies.index, cause);
 }
 
+static void add_sentence(rebuild_sentences *sentences, char *text)
+{
+	vec_push(sentences, text);
+}
+
 static void add_details(const struct allocation *allocation, const struct rebuild *rebuild,
 			rebuild_sentences *sentences)
 {
@@ -176,34 +181,37 @@ static void add_details(const struct allocation *allocation, const struct rebuil
 	str_auto struct str rules = STR_INIT;
 
 	if (receivers->share_disks && receivers->n_disks == 1)
-		vec_push(sentences,
-			 mem_printf("these nodes appear to share one disk, which would get all %s",
-				    quantity_size(receivers->bytes).s));
+		add_sentence(
+			sentences,
+			mem_printf("these nodes appear to share one disk, which would get all %s",
+				   quantity_size(receivers->bytes).s));
 	else if (receivers->share_disks)
-		vec_push(sentences,
-			 mem_printf("these nodes appear to share %zu disks", receivers->n_disks));
+		add_sentence(sentences, mem_printf("these nodes appear to share %zu disks",
+						   receivers->n_disks));
 	if (allocation->watermarks == WATERMARKS_DISABLED)
-		vec_push(sentences,
-			 mem_strdup("the watermarks are disabled, so nothing protects the disks"));
+		add_sentence(
+			sentences,
+			mem_strdup("the watermarks are disabled, so nothing protects the disks"));
 	/* A rebuild that does not fit has no end to time. */
 	if (receivers->lacking_bytes <= 0)
-		vec_push(sentences, describe_time(rebuild));
+		add_sentence(sentences, describe_time(rebuild));
 	str_add_list(&rules, rebuild->other_rules.v, rebuild->other_rules.n, MAX_NAMES);
 	if (rules.n)
-		vec_push(sentences,
-			 mem_printf("these figures hold at best, because they ignore %s", rules.s));
+		add_sentence(
+			sentences,
+			mem_printf("these figures hold at best, because they ignore %s", rules.s));
 	if (rebuild->without_node.n)
-		vec_push(sentences, describe_stuck(rebuild->without_node,
-						   "every suitable node already has a copy"));
+		add_sentence(sentences, describe_stuck(rebuild->without_node,
+						       "every suitable node already has a copy"));
 }
 
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences)
 {
-	vec_push(ret_sentences, describe_space(allocation, rebuild));
+	add_sentence(ret_sentences, describe_space(allocation, rebuild));
 	if (rebuild->rebuilt.n)
 		add_details(allocation, rebuild, ret_sentences);
 	if (rebuild->without_source.n)
-		vec_push(ret_sentences,
-			 describe_stuck(rebuild->without_source, "no other node has a replica"));
+		add_sentence(ret_sentences, describe_stuck(rebuild->without_source,
+							   "no other node has a replica"));
 }

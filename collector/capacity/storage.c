@@ -35,10 +35,13 @@ static void add_copies_of_node(struct storage *storage, size_t node, const json_
 	const char *index, *shard;
 	size_t i;
 
-	json_object_foreach (indices, index, entries)
-		json_array_foreach (entries, i, entry)
-			json_object_foreach (entry, shard, copy)
+	json_object_foreach (indices, index, entries) {
+		json_array_foreach (entries, i, entry) {
+			json_object_foreach (entry, shard, copy) {
 				add_copy(storage, node, index, shard, copy);
+			}
+		}
+	}
 }
 
 static int compare_shards(const void *one, const void *other)
@@ -168,11 +171,12 @@ void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
 
 	*storage = (struct storage){0};
 	storage->is_complete = nodes && !json_integer_value(json_at(shards, "_nodes.failed"));
-	json_object_foreach (nodes, id, stats)
+	json_object_foreach (nodes, id, stats) {
 		vec_push(
 			&storage->nodes,
 			(struct storage_node){.name = mem_strdup(json_text_or_empty(stats, "name")),
 					      .id = mem_strdup(id)});
+	}
 	vec_sort(&storage->nodes, str_order);
 	for (size_t i = 0; i < storage->nodes.n; i++)
 		add_copies_of_node(storage, i, json_object_get(nodes, storage->nodes.v[i].id));

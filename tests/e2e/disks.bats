@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # What check predicts for nodes with disks of their own, beside what a real cluster does after a node is killed by hand.
 # DIST names another folder of build/dist. Each disk has 100 MiB, and the default watermarks.
-# shellcheck disable=SC2154 # run sets output
+# shellcheck disable=SC2154,SC2030,SC2031 # run sets output, and each test has its own $lost
 bats_require_minimum_version 1.5.0
 load common
 load services

@@ -124,10 +124,11 @@ static double held_bytes(int node)
 	double bytes = 0;
 	size_t i;
 
-	json_object_foreach (part("indices"), name, index)
+	json_object_foreach (part("indices"), name, index) {
 		json_array_foreach (json_object_get(index, "shards"), i, names)
 			if (lists_node(json_string_value(names), node))
 				bytes += shard_bytes(index);
+	}
 	return bytes;
 }
 
@@ -158,10 +159,11 @@ bool layout_refuses_replica(int node)
 	const char *name;
 	size_t i;
 
-	json_object_foreach (json_object_get(layout, "indices"), name, index)
+	json_object_foreach (json_object_get(layout, "indices"), name, index) {
 		json_array_foreach (json_object_get(index, "shards"), i, names)
 			if (lists_node(json_string_value(names), node) && !has_room(node, index))
 				return true;
+	}
 	return false;
 }
 
@@ -214,8 +216,9 @@ static void describe_copies(json_t *about, int node)
 	const char *name;
 
 	json_object_set_new(shards, "shop", json_null());
-	json_object_foreach (part("indices"), name, index)
+	json_object_foreach (part("indices"), name, index) {
 		json_object_set_new(shards, name, list_copies(index, node));
+	}
 }
 
 static json_t *describe_nodes(void (*describe)(json_t *about, int node))

@@ -192,6 +192,13 @@ static void add_other(struct input *input, const char *name, bool is_old, const 
 		input->first_line = mem_strdup(first_line);
 }
 
+/* The name alone proves nothing, because a cluster may be called "audit". */
+static void note_if_unexpected(struct input *input, const char *path, const struct scan *scan)
+{
+	if (!has_companion_name(path) || scan->mentions_master_change)
+		vec_push(&input->unexpected, mem_strdup(scan->name));
+}
+
 static void read_log(struct input *input, struct archive *file, const char *name, const char *node)
 {
 	struct block block = {.bytes = mem_alloc(BLOCK_BYTES), .cap = BLOCK_BYTES};
@@ -236,9 +243,7 @@ static void read_log(struct input *input, struct archive *file, const char *name
 	if (has_dropped && !scan.n_old)
 		return;
 	add_other(input, shown, scan.n_old > 0, first_line);
-	/* The name alone proves nothing, because a cluster may be called "audit". */
-	if (!has_companion_name(name) || scan.mentions_master_change)
-		vec_push(&input->unexpected, mem_strdup(shown));
+	note_if_unexpected(input, name, &scan);
 }
 
 /* ---- files and folders ---- */

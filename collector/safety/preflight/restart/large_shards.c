@@ -180,7 +180,7 @@ static void check_node(struct search *search, const struct checker_node *node)
 				 "disk watermark (%s)",
 				 copies.v[0].copy->index, quantity_size(copies.v[0].bytes).s,
 				 quantity_size(room_bytes).s);
-	finding->remedy = mem_printf("free at least %s",
+	finding->remedy = mem_printf("free at least %s per node",
 				     quantity_size_rounded_up(copies.v[0].bytes - room_bytes).s);
 	if (n_placed == copies.n) {
 		finding->consequence = "the cluster would rebuild that copy on another node after "

@@ -119,19 +119,28 @@ static void rank_candidate(const struct allocation *allocation, struct candidate
 	rebuild_done(&rebuild);
 }
 
-static void add_victims(struct losses *losses, const struct trials *trials)
+/* The largest come first. */
+static void list_victims(const struct losses *losses, const struct trials *trials,
+			 rebuild_nodes *ret_victims)
 {
 	const struct storage *storage = losses->allocation.storage;
+
+	for (size_t i = 0; i < storage->nodes.n; i++)
+		if (may_be_victim(losses->checker, trials, &storage->nodes.v[i]))
+			vec_push(ret_victims, i);
+	if (ret_victims->n)
+		qsort_r(ret_victims->v, ret_victims->n, sizeof(size_t), largest_first,
+			(void *)storage);
+}
+
+static void add_victims(struct losses *losses, const struct trials *trials)
+{
 	struct absence absence =
 		absence_of(losses->checker->session->plan, trials->arm, trials->takes_master);
 	vec_auto rebuild_nodes victims = {0};
 
-	for (size_t i = 0; absence.down_us && i < storage->nodes.n; i++)
-		if (may_be_victim(losses->checker, trials, &storage->nodes.v[i]))
-			vec_push(&victims, i);
-	if (!victims.n)
-		return;
-	qsort_r(victims.v, victims.n, sizeof *victims.v, largest_first, (void *)storage);
+	if (absence.down_us)
+		list_victims(losses, trials, &victims);
 	vec_for (victim, &victims) {
 		struct candidate candidate = {.loss = {.node = *victim, .down_us = absence.down_us},
 					      .key = absence.key};
@@ -184,11 +193,13 @@ static void report_lack_of_space(struct losses *losses, const struct candidate *
 
 	if (candidate->overfills) {
 		finding->consequence = "the rebuild would fill up the other nodes' disks";
-		finding->remedy = mem_printf("enable the disk watermarks or shorten %s", key);
+		finding->remedy = mem_strdup("enable the disk watermarks");
 	} else {
 		finding->consequence =
 			"the rebuild would take the other nodes' disks above the low watermark";
-		finding->remedy = mem_printf("free some space or shorten %s", key);
+		finding->remedy = mem_printf("free some space, or shorten %s so that the node has "
+					     "rejoined within that delay",
+					     key);
 		finding->only_warns = true;
 	}
 }
