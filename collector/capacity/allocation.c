@@ -40,7 +40,7 @@ static void flatten_rules(json_t *rules, const char *name, json_t *value)
 	json_object_set_new(rules, name, json_string(text.s));
 }
 
-/* Returns the attribute that a rule filters on, or NULL if it is no filter. */
+/* Returns the attribute that a rule filters on, or NULL if the rule is not a filter. */
 static const char *filtered_attribute(const char *rule, const char *value)
 {
 	if (!*value)

@@ -23,6 +23,7 @@ struct search {
 	struct checker *checker;
 	const struct storage *storage;
 	VEC(struct disk) disks; /* those of the storage, with the copies that were placed so far */
+	size_t least_copies;	/* A shard with fewer copies is not at risk. */
 	int n_requests;
 	int64_t deadline_us;
 };
@@ -91,19 +92,16 @@ static int largest_first(const void *one, const void *other)
 	return (a->copy > b->copy) - (a->copy < b->copy);
 }
 
-static void list_large_copies(const struct checker *checker, const struct storage_node *node,
+static void list_large_copies(const struct search *search, const struct storage_node *node,
 			      double room_bytes, large_copies *ret_copies)
 {
-	/* An only copy stays the primary, which its node opens on any disk. */
-	size_t least_copies = may_master_use_primary_size(checker) ? 2 : 3;
-
 	vec_for (copy, &node->copies) {
 		struct large_copy large = {.copy = *copy};
 
 		/* The copies of a shard differ in size, and the master may go by any of them. */
 		vec_for (other, &large.copy->of_shard)
 			large.bytes = fmax(large.bytes, other->bytes);
-		if (large.copy->of_shard.n >= least_copies && large.bytes > room_bytes)
+		if (large.copy->of_shard.n >= search->least_copies && large.bytes > room_bytes)
 			vec_push(ret_copies, large);
 	}
 	vec_sort(ret_copies, largest_first);
@@ -170,7 +168,7 @@ static void check_node(struct search *search, const struct checker_node *node)
 	size_t n_placed = 0;
 
 	if (stored)
-		list_large_copies(checker, stored, room_bytes, &copies);
+		list_large_copies(search, stored, room_bytes, &copies);
 	if (!copies.n)
 		return;
 	while (n_placed < copies.n && place_elsewhere(search, node, &copies.v[n_placed]))
@@ -204,6 +202,8 @@ void large_shards_check(struct checker *checker)
 	if (!suspects.n)
 		return;
 	search.storage = checker_fetch_storage(checker);
+	/* An only copy stays the primary, which its node opens on any disk. */
+	search.least_copies = may_master_use_primary_size(checker) ? 2 : 3;
 	search.deadline_us = clock_us() + EXPLAIN_LIMIT_US;
 	for (size_t i = 0; i < suspects.n; i++) {
 		/* Nodes that go down together compete for the same room. */
