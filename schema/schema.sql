@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10700;  -- the format: the first version of rejoin that reads it, 1.7.0
+PRAGMA user_version = 10800;  -- the format: the first version of rejoin that reads it, 1.8.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -220,6 +220,26 @@ CREATE TABLE amount (
     copied_bytes  INTEGER,                -- size of these files; NULL: not recorded
     exact         INTEGER CHECK (exact IN (0, 1)),  -- 0: the last four figures may lack recoveries, or include some that the trial did not cause; NULL: they were not recorded
     note          TEXT                    -- why figures were not recorded, or are not exact; NULL: all are there, and exact
+) STRICT;
+
+-- The data node that a trial kept down until its shards were rebuilt (factors.until). The row is updated during the
+-- wait, so it outlives a collector that is killed. The indices of rejoin's probes do not count.
+CREATE TABLE rebuild (
+    trial_id      INTEGER PRIMARY KEY REFERENCES trial,  -- the trial
+    node_id       INTEGER NOT NULL REFERENCES node,  -- the node that was kept down
+    shards        INTEGER NOT NULL,       -- copies that it held before the fault
+    held_bytes    INTEGER,                -- their size; NULL: not known
+    receivers     INTEGER NOT NULL,       -- nodes that were expected to receive them
+    delay_us      INTEGER NOT NULL,       -- the longest allocation delay of the copies that needed a rebuild
+    least_us      INTEGER,                -- the least time that was estimated before the fault; NULL: not known
+    total_bytes   INTEGER,                -- size of the receivers' disks; NULL: not known
+    expected_used_bytes INTEGER,          -- how much of that was estimated to be in use after the rebuild
+    had_write_copy INTEGER CHECK (had_write_copy IN (0, 1)),  -- 1: the node held a copy of the write probe's index; NULL: there is no such probe
+    waited_us     INTEGER,                -- the shards were not rebuilt this long after the fault; a finished trial has the metric rebuild instead; NULL: not measured
+    used_bytes    INTEGER,                -- of total_bytes, at the last reading before the restart; NULL: not read
+    fullest_node  TEXT,                   -- name of the remaining node with the fullest disk at that reading, among those that can take such copies; NULL: not read
+    fullest_used_bytes INTEGER,           -- in use on that disk
+    fullest_total_bytes INTEGER           -- size of that disk
 ) STRICT;
 
 -- Settings in force, as the nodes report them: those that matter for elections, recovery and allocation, and those that

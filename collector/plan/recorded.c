@@ -47,9 +47,13 @@ void plan_raise_limits(const struct plan *plan, const struct plan *recorded, jso
 		       struct str *ret_raised)
 {
 	/* The other limits say for how long a trial observes, so they are part of the study. */
-	static const char *const paths[] = {"limits.start",	   "limits.gate",
-					    "limits.reelection",   "limits.rejoin",
-					    "limits.max_downtime", NULL};
+	static const char *const paths[] = {"limits.start",
+					    "limits.gate",
+					    "limits.reelection",
+					    "limits.rejoin",
+					    "limits.rebuild",
+					    "limits.max_downtime",
+					    NULL};
 	json_auto_t *is = json_loads(plan->json, 0, NULL);
 
 	for (const char *const *path = paths; *path; path++) {

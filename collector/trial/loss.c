@@ -168,7 +168,7 @@ static void describe_candidates(struct trial *t, struct target_node *ret_nodes)
 			.master = i == master,
 			.voter = member && snapshot_is_voter(view, member->id),
 			.master_eligible = node->master_eligible,
-			.is_in_zone = t->is_in_zone[i],
+			.is_chosen = t->is_chosen[i],
 		};
 	}
 	mark_turns(t, ret_nodes);

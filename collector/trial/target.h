@@ -7,8 +7,8 @@
 struct target_node {
 	bool up; /* a member of the cluster at present */
 	bool master, voter, master_eligible;
-	bool is_in_zone; /* that the trial takes */
-	bool had_turn;	 /* in this round of a rolling restart */
+	bool is_chosen; /* for its zone, or for its data */
+	bool had_turn;	/* in this round of a rolling restart */
 };
 
 /* Sets the flags of is_victim[n] and returns how many are set; 0 if no node matches the target. A

@@ -41,7 +41,7 @@ static int ordinal_of(const struct trial *t, const char *name)
 /* A zone is taken whole or not at all. Returns false, and says why, if a node is out of reach. */
 static bool mark_nodes(struct trial *t, const struct zone_loss *loss, struct str *ret_why)
 {
-	memset(t->is_in_zone, 0, sizeof t->is_in_zone);
+	memset(t->is_chosen, 0, sizeof t->is_chosen);
 	vec_for (name, &loss->nodes) {
 		int node = ordinal_of(t, *name);
 
@@ -50,7 +50,7 @@ static bool mark_nodes(struct trial *t, const struct zone_loss *loss, struct str
 				 *name, loss->zone);
 			return false;
 		}
-		t->is_in_zone[node] = true;
+		t->is_chosen[node] = true;
 	}
 	return true;
 }

@@ -7,7 +7,7 @@
 
 #include "collector/trial/state.h"
 
-/* Sets trial->zone and trial->is_in_zone, and adds each node's zone to trial->before. Runs the
+/* Sets trial->zone and trial->is_chosen, and adds each node's zone to trial->before. Runs the
  * loop. Returns false, after failing the trial, if no zone may be taken. That ends the run. */
 bool zone_target_choose(struct trial *trial, int master);
 

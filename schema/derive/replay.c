@@ -273,6 +273,9 @@ static void note_first_fault(struct replay *r, size_t round, const bool *is_vict
 	steps->stay_alive = !r->noop && r->stay_alive;
 	steps->is_partition = fault_by_name(r->rows->fault) == FAULT_PARTITION &&
 			      r->rows->version >= SINCE_PARTITION_SIDES;
+	steps->awaits_rebuild =
+		r->rows->awaits_rebuild && !r->rows->has[INCIDENT_OTHER_SHARDS_STUCK];
+	steps->is_rebuild_given_up = r->rows->has[INCIDENT_NOT_REBUILT];
 	steps->brief = r->rows->is_brief;
 	steps->none_lasted = outcome_by_name(r->rows->outcome) == OUTCOME_NO_REELECTION;
 	r->to->has_fault = true;

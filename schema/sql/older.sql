@@ -7,6 +7,12 @@ SELECT (SELECT application_id FROM pragma_application_id) AS application_id,
        (SELECT user_version FROM pragma_user_version) AS number,
        EXISTS (SELECT 1 FROM pragma_table_info('trial', 'main') WHERE name = 'base_ns') AS in_ns;
 
+-- name: read_1_7_0
+-- Up to 1.7.2, there are no rebuilds. Nothing can be inserted here: see store_check_keeps_rebuilds.
+CREATE TEMP VIEW rebuild (trial_id, node_id, shards, held_bytes, receivers, delay_us, least_us, total_bytes, expected_used_bytes, had_write_copy,
+                          waited_us, used_bytes, fullest_node, fullest_used_bytes, fullest_total_bytes) AS
+SELECT 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, '', 0, 0 WHERE 0;
+
 -- name: read_1_6_0
 -- Up to 1.6.0, the old master got no updates. These files keep their format when they are continued, so new rows are dropped.
 CREATE TEMP VIEW old_master_probe (trial_id, sent_us, node_id, done_us, acked) AS SELECT 0, 0, 0, 0, 0 WHERE 0;

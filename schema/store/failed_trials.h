@@ -15,6 +15,7 @@ enum fail_cause {
 	FAILED_LEFT_WORSE,
 	FAILED_UNPLANNED,
 	FAILED_LOST_WRITES,
+	FAILED_REBUILD, /* rejoin gave up waiting for it */
 	FAILED_PROBE,
 	FAILED_OUTCOME, /* it ran to its end, and did not recover */
 	N_FAIL_CAUSES

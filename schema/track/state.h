@@ -29,6 +29,14 @@ struct poll_gaps {
 	int64_t after_fault_us, after_start_us;
 };
 
+/* What one survivor has shown of a rebuild. An instant is 0 until it is known. */
+struct rebuilt_notes {
+	int64_t not_yet_us;  /* when the last poll was sent that showed it to be unfinished */
+	int64_t unlisted_us; /* when the first view without the victims came */
+	int64_t green_us;    /* when the first green response after that view came */
+	bool is_confirmed;   /* A later view still lacks the victims. */
+};
+
 struct track_node {
 	/* track.c */
 	int ordinal;
@@ -62,6 +70,8 @@ struct track_node {
 
 	/* election.c */
 	struct interval old_master_gone; /* when it no longer showed the old master */
+
+	struct rebuilt_notes rebuilt; /* rebuilt.c */
 
 	/* return.c */
 	struct track_fact back;	     /* it lists all victims as back */
@@ -120,6 +130,8 @@ struct track {
 	const struct snapshot *first_old_master_view; /* the same, from before the first round */
 	VEC(struct agreement) agreements;	      /* of this round */
 	bool is_agreed;				      /* the last agreement still holds */
+
+	bool has_victim_rejoined; /* rebuilt.c: before the start */
 
 	/* return.c */
 	size_t n_voters_before;
@@ -313,6 +325,13 @@ struct interval election_winner_shown(const struct track *t);
 struct interval election_agreed(const struct track *t);
 /* All survivors showed the master that was in office at the start. */
 struct interval election_lasting_agreed(const struct track *t);
+
+/* ---- rebuilt.c ------------------------------------------------------------------------------- */
+
+/* Call these for every poll since the fault. */
+void rebuilt_note_poll(struct track *t, struct track_node *n, const struct state_poll *poll);
+void rebuilt_note_health(const struct track *t, struct track_node *n, struct interval poll,
+			 enum health status);
 
 /* ---- return.c -------------------------------------------------------------------------------- */
 

@@ -50,6 +50,7 @@ enum origin {
 	ROW(SEARCH_FAILED, "search_failed", "Failed searches", "failed searches", OWN,      "1.4", "during which searches failed (total after the fault)") \
 	ROW(CHECK_FAILED, "check_failed", "Failed checks",  "failed checks", OWN,          "1.4", "during which at least one check was failing (total after the fault)") \
 	ROW(NOT_GREEN,   "not_green",   "Not green",        "not green", OWN,          "1.7", "during which a surviving node reported worse health than before the fault (total; a node without a master reports red)") \
+	ROW(REBUILD,     "rebuild",     "Rebuild",          "rebuild", FAULT_ISSUED, "1.8", "from the fault until health is green without the stopped node, including the allocation delay") \
 	/* one value per survivor, so it is not among a trial's metrics */ \
 	ROW(MASTERLESS,  "masterless",  "Masterless time",  "masterless time", OWN,          "0.1", "during which a surviving node had no master (total per node)")
 /* clang-format on */

@@ -128,6 +128,7 @@ struct trial_rows {
 	VEC(struct trial_election) elections;
 	VEC(struct trial_applied) applied; /* sorted by node and line */
 	bool is_brief;			   /* a fault of a given length */
+	bool awaits_rebuild;		   /* The victim was kept down for it. */
 	int version;		  /* of the rejoin that recorded the trial: see version.h */
 	bool counts_from_arrival; /* of a command at its node: see SINCE_COMMAND_ARRIVAL */
 	bool is_local;		  /* rejoin has started the nodes itself. */

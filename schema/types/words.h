@@ -46,6 +46,8 @@
 	ROW(LOST_WRITES, "lost_writes")                                                            \
 	ROW(WRITES_NOT_LOOKED_FOR, "writes_not_looked_for")                                        \
 	ROW(PROBE_FAILED, "probe_failed")                                                          \
+	ROW(NOT_REBUILT, "not_rebuilt")                                                            \
+	ROW(OTHER_SHARDS_STUCK, "other_shards_stuck")                                              \
 	ROW(ALERTS_UNRESOLVED, "alerts_unresolved")                                                \
 	ROW(LOG_ROTATED, "log_rotated")                                                            \
 	ROW(LOG_VANISHED, "log_vanished")                                                          \
