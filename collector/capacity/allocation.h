@@ -31,6 +31,20 @@ struct allocation_index {
 	VEC(char *) other_rules; /* its settings that rebuild.h does not model */
 };
 
+#define ALLOCATION_NODE_FIELDS                                                                     \
+	"nodes.*.attributes,nodes.*.settings.indices.recovery,nodes.*.settings.node.bandwidth"
+#define ALLOCATION_SETTINGS_PATH                                                                   \
+	"/_cluster/settings?include_defaults=true&filter_path="                                    \
+	"*.cluster.routing.allocation.enable,"                                                     \
+	"*.cluster.routing.allocation.disk,"                                                       \
+	"*.cluster.routing.allocation.awareness,"                                                  \
+	"*.cluster.routing.allocation.require,"                                                    \
+	"*.cluster.routing.allocation.include,"                                                    \
+	"*.cluster.routing.allocation.exclude,"                                                    \
+	"*.cluster.routing.allocation.same_shard,"                                                 \
+	"*.cluster.routing.allocation.total_shards_per_node,"                                      \
+	"*.indices.recovery"
+
 /* The responses must outlive the allocation. */
 struct allocation_responses {
 	const json_t *nodes;	/* /_nodes/settings */

@@ -62,7 +62,7 @@ struct rebuild {
 	VEC(const char *) other_rules; /* that may keep copies from the receivers */
 };
 
-/* Every data node must have reported its disks. */
+/* The figures on disks are valid only if every data node has reported its own. */
 struct rebuild rebuild_estimate(const struct allocation *allocation,
 				const struct rebuild_loss *loss);
 void rebuild_done(struct rebuild *rebuild);
@@ -78,6 +78,8 @@ typedef VEC(char *) rebuild_sentences;
 /* Adds the main sentence, and then the details. The caller frees them. */
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences);
+/* Returns only that main sentence. The caller frees it. */
+char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild);
 /* Returns "n1", or "n1 and n2". The caller frees it. */
 char *rebuild_name_lost(const struct allocation *allocation, const struct rebuild *rebuild);
 

@@ -106,7 +106,7 @@ static void add_disks(struct str *text, const struct allocation *allocation,
 	}
 }
 
-static char *describe_space(const struct allocation *allocation, const struct rebuild *rebuild)
+char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild)
 {
 	struct quantity held = quantity_size(rebuild->held_bytes);
 	struct quantity rebuilt = quantity_size(rebuild->bytes);
@@ -208,7 +208,7 @@ static void add_details(const struct allocation *allocation, const struct rebuil
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences)
 {
-	add_sentence(ret_sentences, describe_space(allocation, rebuild));
+	add_sentence(ret_sentences, rebuild_describe_space(allocation, rebuild));
 	if (rebuild->rebuilt.n)
 		add_details(allocation, rebuild, ret_sentences);
 	if (rebuild->without_source.n)

@@ -15,18 +15,38 @@ static void add_copy(struct storage *storage, size_t node, const char *index, co
 {
 	const json_t *routing = json_object_get(stats, "routing");
 	const json_t *size = json_at(stats, "store.size_in_bytes");
+	struct storage_copy copy = {.shard = (int)strtol(shard, NULL, 10),
+				    .is_primary = json_is_true(json_object_get(routing, "primary")),
+				    .node = node,
+				    .bytes = json_number_value(size)};
 
-	if (!response_is_copy_active(routing) || response_is_probe_index(index))
+	if (response_is_probe_index(index))
 		return;
+	copy.index = mem_strdup(index);
+	if (!response_is_copy_active(routing)) {
+		vec_push(&storage->incoming, copy);
+		return;
+	}
 	if (!json_is_number(size))
 		storage->is_complete = false;
-	vec_push(&storage->copies,
-		 (struct storage_copy){.index = mem_strdup(index),
-				       .shard = (int)strtol(shard, NULL, 10),
-				       .is_primary =
-					       json_is_true(json_object_get(routing, "primary")),
-				       .node = node,
-				       .bytes = json_number_value(size)});
+	vec_push(&storage->copies, copy);
+}
+
+static void add_routed_copies(struct storage *storage, const json_t *infos, const char *index,
+			      const char *shard, const json_t *copies)
+{
+	json_t *copy;
+	size_t i;
+
+	json_array_foreach (copies, i, copy) {
+		const json_t *info = json_object_get(infos, json_text_or_empty(copy, "node"));
+		const struct storage_node *node =
+			storage_node_named(storage, json_text_at(info, "name"));
+		json_auto_t *stats = json_pack("{s:O}", "routing", copy);
+
+		if (node)
+			add_copy(storage, (size_t)(node - storage->nodes.v), index, shard, stats);
+	}
 }
 
 static void add_copies_of_node(struct storage *storage, size_t node, const json_t *stats)
@@ -184,6 +204,22 @@ void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
 	add_disks(storage, json_object_get(disks, "nodes"), settings);
 }
 
+void storage_init_without_sizes(struct storage *storage, json_t *nodes, const json_t *routing)
+{
+	const char *name, *shard;
+	json_t *index, *copies;
+
+	storage_init(storage, nodes, NULL, NULL);
+	storage->is_complete = false;
+	json_object_foreach (response_routed_indices(routing), name, index) {
+		json_object_foreach (json_object_get(index, "shards"), shard, copies) {
+			add_routed_copies(storage, json_object_get(nodes, "nodes"), name, shard,
+					  copies);
+		}
+	}
+	link_copies(storage);
+}
+
 void storage_done(struct storage *storage)
 {
 	struct storage_node *node;
@@ -198,6 +234,9 @@ void storage_done(struct storage *storage)
 	vec_for (copy, &storage->copies)
 		free(copy->index);
 	vec_done(&storage->copies);
+	vec_for (copy, &storage->incoming)
+		free(copy->index);
+	vec_done(&storage->incoming);
 	vec_done(&storage->disks);
 }
 

@@ -7,11 +7,12 @@
 #include "lib/vec.h"
 
 /* Unlike /_cat/shards, this needs no privileges on indices. */
-#define STORAGE_SHARDS_PATH                                                                        \
-	"/_nodes/stats/indices/store?level=shards&timeout=8s&filter_path=_nodes.failed,"           \
-	"nodes.*.name,nodes.*.indices.shards.*.*.routing.state,"                                   \
-	"nodes.*.indices.shards.*.*.routing.primary,nodes.*.indices.shards.*.*.store.size_in_"     \
-	"bytes"
+#define STORAGE_SHARD_STATS                                                                        \
+	"/stats/indices/store?level=shards&timeout=8s&filter_path=_nodes.failed,nodes.*.name,"     \
+	"nodes.*.indices.shards.*.*.routing.state,nodes.*.indices.shards.*.*.routing.primary,"     \
+	"nodes.*.indices.shards.*.*.store.size_in_bytes"
+#define STORAGE_SHARDS_PATH "/_nodes" STORAGE_SHARD_STATS
+#define STORAGE_DISKS_PATH "/_nodes/stats/fs?filter_path=nodes.*.name,nodes.*.fs.data"
 
 struct storage_copy {
 	char *index;
@@ -38,6 +39,7 @@ struct storage_node {
 struct storage {
 	VEC(struct storage_node) nodes; /* sorted by name */
 	VEC(struct storage_copy) copies;
+	VEC(struct storage_copy) incoming; /* These are initializing, and have no of_shard. */
 	VEC(struct disk) disks; /* A file system is listed once, even if nodes share it. */
 	bool is_complete;	/* Every node has reported the size of each of its copies. */
 };
@@ -46,6 +48,9 @@ struct storage {
  * NULL. The last two must outlive the storage. */
 void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
 		  const json_t *settings);
+/* Reads the responses to /_nodes and ROUTING_PATH instead. The result has no disks, knows no
+ * primaries, and is not complete. */
+void storage_init_without_sizes(struct storage *storage, json_t *nodes, const json_t *routing);
 void storage_done(struct storage *storage);
 
 /* Returns NULL if there is no such node, or if the name is NULL. */

@@ -44,7 +44,8 @@ static struct watermark compute_watermark(const json_t *settings, const char *le
 static struct watermark read_watermark(const json_t *settings, const json_t *folder,
 				       const char *level, double total_bytes)
 {
-	mem_auto char *key = mem_printf("%s_watermark_free_space_in_bytes", level);
+	mem_auto char *key = mem_printf("%s%s_free_space_in_bytes", level,
+					str_same(level, "flood_stage") ? "" : "_watermark");
 	const json_t *reported = json_object_get(folder, key);
 	struct watermark computed = compute_watermark(settings, level, total_bytes);
 
@@ -59,11 +60,15 @@ struct disk watermark_read_disk(const json_t *settings, const json_t *folder)
 	double total_bytes = json_number_value(json_object_get(folder, "total_in_bytes"));
 
 	if (!json_is_number(available) || total_bytes <= 0)
-		return (struct disk){.low.free_bytes = -1, .high.free_bytes = -1, .mount = ""};
+		return (struct disk){.low.free_bytes = -1,
+				     .high.free_bytes = -1,
+				     .flood.free_bytes = -1,
+				     .mount = ""};
 	return (struct disk){.total_bytes = total_bytes,
 			     .free_bytes = json_number_value(available),
 			     .low = read_watermark(settings, folder, "low", total_bytes),
 			     .high = read_watermark(settings, folder, "high", total_bytes),
+			     .flood = read_watermark(settings, folder, "flood_stage", total_bytes),
 			     .mount = json_text_or_empty(folder, "mount")};
 }
 

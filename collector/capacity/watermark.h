@@ -16,8 +16,8 @@ struct watermark {
 struct disk {
 	double total_bytes; /* 0: nothing is known of this disk */
 	double free_bytes;
-	struct watermark low, high; /* Nodes report these even if they are disabled. */
-	const char *mount;	    /* "/data (/dev/sdb)"; "" if it is not reported */
+	struct watermark low, high, flood; /* Nodes report these even if they are disabled. */
+	const char *mount;		   /* "/data (/dev/sdb)"; "" if it is not reported */
 };
 
 enum watermark_mode { WATERMARKS_UNKNOWN, WATERMARKS_ENABLED, WATERMARKS_DISABLED };

@@ -28,6 +28,9 @@ static char *describe_danger(const struct trial *t, const struct failed_trial *f
 				  failed->detail);
 	if (failed->cause == FAILED_UNPLANNED)
 		return mem_strdup(failed->detail);
+	if (failed->cause == FAILED_REBUILD)
+		return mem_printf("the shards of %s were not rebuilt",
+				  trial_node(t, t->victim)->name);
 	/* A cluster that rejoin made is started anew instead. */
 	if (trial_owns_nodes(t))
 		return NULL;
@@ -40,12 +43,18 @@ static char *describe_danger(const struct trial *t, const struct failed_trial *f
 	return NULL;
 }
 
+/* --resume runs the place of a trial that could not begin again, and fg that of one that ^Z has cut
+ * short. */
+static bool is_repeated(const struct trial *t)
+{
+	if (t->rebuild.state == REBUILD_GIVEN_UP)
+		return false;
+	return t->outcome == OUTCOME_GATE_FAILED || t->outcome == OUTCOME_ABORTED;
+}
+
 static int judge_cluster(struct drill *d, const struct trial *t, struct err *err)
 {
-	/* --resume runs the place of a trial that could not begin again, and fg that of one that ^Z
-	 * has cut short. */
-	bool is_repeated = t->outcome == OUTCOME_GATE_FAILED || t->outcome == OUTCOME_ABORTED;
-	bool is_last = !drill_n_slots_after(d, t->slot) && !is_repeated;
+	bool is_last = !drill_n_slots_after(d, t->slot) && !is_repeated(t);
 	mem_auto char *danger = NULL;
 	failed_trials all = {0};
 	bool is_harmed;

@@ -13,6 +13,8 @@ static const struct {
 			  " after a new master is elected"},
 	[ABSENCE_KEEP_DOWN] = {"probe.alerts.keep_down",
 			       "each node is kept down until an alert fires, for up to", ""},
+	[ABSENCE_REBUILD] = {"limits.rebuild",
+			     "the node is kept down until its shards are rebuilt, for up to", ""},
 };
 
 const char *absence_key_name(enum absence_key key)
@@ -38,14 +40,15 @@ static bool has_fault(const struct plan_arm *arm)
 static bool may_spare_master(enum plan_target target)
 {
 	return target == TARGET_NON_MASTER || target == TARGET_RANDOM || target == TARGET_ROLLING ||
-	       target == TARGET_ROLLING_MASTER_FIRST || target == TARGET_EACH_ZONE;
+	       target == TARGET_ROLLING_MASTER_FIRST || target == TARGET_EACH_ZONE ||
+	       target == TARGET_DATA;
 }
 
 static bool has_such_trial(const struct plan_arm *arm, bool takes_master)
 {
 	if (!has_fault(arm))
 		return false;
-	return takes_master ? arm->target != TARGET_NON_MASTER : may_spare_master(arm->target);
+	return takes_master ? !plan_spares_master(arm) : may_spare_master(arm->target);
 }
 
 static bool do_victims_restart(const struct plan *plan, const struct plan_arm *arm)
@@ -64,6 +67,8 @@ struct absence absence_of(const struct plan *plan, const struct plan_arm *arm, b
 	if (arm->lasts_us)
 		return (struct absence){str_same(arm->length, "for") ? ABSENCE_FOR : ABSENCE_PAUSE,
 					arm->lasts_us, arm->lasts_us};
+	if (plan->awaits_rebuild)
+		return (struct absence){ABSENCE_REBUILD, arm->rebuild_us, plan->limit.rebuild_us};
 	/* No key makes an outage longer. */
 	if (takes_master && plan_loses_quorum(plan, arm))
 		return absence;
@@ -87,7 +92,7 @@ static double master_share(const struct plan *plan, const struct plan_arm *arm)
 
 	if (!may_spare_master(arm->target))
 		return 1;
-	if (arm->target == TARGET_NON_MASTER)
+	if (plan_spares_master(arm))
 		return 0;
 	if (arm->target == TARGET_EACH_ZONE)
 		return 1.0 / plan_zone_turns(plan, arm);
@@ -148,6 +153,8 @@ char *absence_describe_unheld(const struct plan *plan)
 {
 	if (!is_hold_raised(plan))
 		return NULL;
+	if (plan->awaits_rebuild)
+		return mem_strdup("factors.until keeps the node down, so pause.hold is not needed");
 	vec_for (arm, &plan->arms) {
 		if (!has_fault(arm))
 			continue;
@@ -162,7 +169,7 @@ char *absence_describe_unheld(const struct plan *plan)
 			return mem_printf(
 				"pause.hold applies only if the fault hits the master, so "
 				"%s trials with the target %s will not keep their node down",
-				arm->target == TARGET_NON_MASTER ? "the" : "some",
+				plan_spares_master(arm) ? "the" : "some",
 				plan_target_names[arm->target]);
 		if (plan_loses_quorum(plan, arm))
 			return mem_strdup("pause.hold does not keep nodes down after a loss of "

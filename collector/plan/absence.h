@@ -1,6 +1,7 @@
-/* absence: for how long a plan keeps a node down on purpose. factors.for, a raised pause.hold and
- * probe.alerts.keep_down can do that. Estimates, notices and checks ask absence_of, and read none
- * of these keys. The waits themselves are in phase_watch of collector/trial/trial.c. */
+/* absence: for how long a plan keeps a node down on purpose. factors.for, factors.until, a raised
+ * pause.hold and probe.alerts.keep_down can do that. Estimates, notices and checks ask absence_of,
+ * and read none of these keys. The waits themselves are in phase_watch of collector/trial/trial.c.
+ */
 #ifndef REJOIN_COLLECTOR_PLAN_ABSENCE_H
 #define REJOIN_COLLECTOR_PLAN_ABSENCE_H
 
@@ -14,10 +15,11 @@ struct absence {
 		ABSENCE_PAUSE,
 		ABSENCE_HOLD,
 		ABSENCE_KEEP_DOWN,
+		ABSENCE_REBUILD,
 		N_ABSENCE_KEYS
 	} key;		 /* that asks for the longest wait */
-	int64_t wait_us; /* of the trial, at most */
-	int64_t down_us; /* the same, but 0 if the nodes restart by themselves meanwhile */
+	int64_t wait_us; /* of the trial, at most; of a rebuild and its way back, at least */
+	int64_t down_us; /* at most; 0 if the nodes restart by themselves meanwhile */
 };
 const char *absence_key_name(enum absence_key key);
 

@@ -92,3 +92,8 @@ bool plan_spares_master(const struct plan_arm *arm)
 {
 	return arm->target == TARGET_NON_MASTER || (arm->target == TARGET_DATA && !arm->node);
 }
+
+const char *plan_data_node_words(const struct plan_arm *arm)
+{
+	return arm->node ? arm->node : "the largest data node";
+}

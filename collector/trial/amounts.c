@@ -3,7 +3,7 @@
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/access.h"
-#include "collector/trial/checks/ok_to_stop.h"
+#include "collector/trial/result.h"
 #include "collector/trial/runbook.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
@@ -11,8 +11,6 @@
 #include <string.h>
 
 #define READ_AGAIN_US (500 * US_PER_MS)
-/* A busy master may take seconds to decide on the next move. */
-#define QUIET_US (5 * US_PER_S)
 #define READ_RARELY_US (3 * US_PER_S) /* past limits.gate */
 #define MAX_COPYING_US (3600 * US_PER_S)
 #define STILL_MOVING "shards were still moving when rejoin stopped waiting"
@@ -25,15 +23,6 @@ static void set_note(struct trial *t, const char *note)
 {
 	str_clear(&t->amounts_note);
 	str_add(&t->amounts_note, note);
-}
-
-/* The master is the first to know where the copies are. -1: no node has one. */
-static int node_to_ask(const struct trial *t)
-{
-	const struct track *track = trial_track(t);
-	int master = track_survivors_master(track);
-
-	return master >= 0 && track_answers(track, master) ? master : track_node_with_master(track);
 }
 
 /* Each time-out delays the drill, so a cluster that is too slow is left alone. */
@@ -50,7 +39,7 @@ static json_t *ask_cluster(struct trial *t, const char *path, long *ret_status)
 	struct session *s = t->session;
 	int64_t timeout_us = track_max(s->plan->poll.timeout_us, PATIENCE_US);
 	int64_t asked_us = clock_us();
-	int node = node_to_ask(t);
+	int node = trial_node_to_ask(t);
 	struct ask_answer answer = {0};
 	mem_auto char *url = NULL;
 	json_t *json = NULL;
@@ -183,12 +172,12 @@ static bool is_back_as_planned(const struct trial *t)
 	return !t->has_fault || t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
 }
 
-void amounts_read_recoveries(struct trial *t)
+static void add_present_recoveries(struct trial *t)
 {
 	json_auto_t *list = NULL;
 	long status;
 
-	if (!t->recoveries.old || !is_back_as_planned(t))
+	if (!t->recoveries.old)
 		return;
 	list = ask_for_list(t, &status);
 	if (recoveries_add(&t->recoveries, list))
@@ -196,6 +185,18 @@ void amounts_read_recoveries(struct trial *t)
 	if (list)
 		set_note(t, "the response is not a list of recoveries");
 	recoveries_forget(&t->recoveries);
+}
+
+void amounts_read_rebuild(struct trial *t)
+{
+	t->recoveries.awaits_no_more = true;
+	add_present_recoveries(t);
+}
+
+void amounts_read_recoveries(struct trial *t)
+{
+	if (is_back_as_planned(t))
+		add_present_recoveries(t);
 }
 
 /* True if a survivor showed green health while it did not list a victim. The victim's copies had
@@ -262,10 +263,10 @@ static bool may_still_move(const struct trial *t, int64_t active_us)
 	if (t->recoveries.is_running)
 		return true;
 	/* The node that made the list may not have applied the hook's allocation yet. */
-	if (clock_us() - runbook_last_active_us(t) < QUIET_US &&
+	if (clock_us() - runbook_last_active_us(t) < AMOUNTS_QUIET_US &&
 	    recoveries_lack_copies(&t->recoveries, response_routed_indices(t->after.routing)))
 		return true;
-	return recoveries_have_moved(&t->recoveries) && clock_us() - active_us < QUIET_US;
+	return recoveries_have_moved(&t->recoveries) && clock_us() - active_us < AMOUNTS_QUIET_US;
 }
 
 static void tell_of_long_wait(struct trial *t)
@@ -312,7 +313,7 @@ static bool await_rest(struct trial *t, bool *ret_has_waited)
 {
 	struct recoveries *r = &t->recoveries;
 	int64_t begun_us = clock_us(), active_us = begun_us, grown_us = 0;
-	int64_t deadline_us = begun_us + t->session->plan->limit.gate_us + QUIET_US;
+	int64_t deadline_us = begun_us + t->session->plan->limit.gate_us + AMOUNTS_QUIET_US;
 
 	*ret_has_waited = false;
 	while (r->old && is_back_as_planned(t)) {
@@ -321,7 +322,7 @@ static bool await_rest(struct trial *t, bool *ret_has_waited)
 		int64_t asked_us = clock_us(), n_bytes = r->awaited_bytes, pause_us = READ_AGAIN_US;
 
 		/* A cluster only begins to rebalance once it is green. */
-		if (asked_us - begun_us > QUIET_US)
+		if (asked_us - begun_us > AMOUNTS_QUIET_US)
 			r->awaits_no_more = true;
 		amounts_read_recoveries(t);
 		if (!r->old)
@@ -364,8 +365,12 @@ static bool has_left_own_moves(const struct trial *t)
 
 bool amounts_await_moves(struct trial *t)
 {
-	bool has_waited;
+	bool has_waited = false;
 
+	if (t->rebuild.state == REBUILD_FINISHED && t->is_still_moving) {
+		set_note(t, STILL_MOVING);
+		return false;
+	}
 	if (await_rest(t, &has_waited)) {
 		const char *doubt = find_doubt(t);
 
@@ -397,7 +402,7 @@ bool amounts_await_earlier_moves(struct trial *t)
 	await_rest(t, &has_waited);
 	t->gate_deadline_us += clock_us() - begun_us;
 	if (t->recoveries.is_awaited_running && !t->interrupted)
-		ok_to_stop_refuse(t, AMOUNTS_STILL_MOVING);
+		result_refuse_fault(t, AMOUNTS_STILL_MOVING);
 	return true;
 }
 

@@ -8,6 +8,8 @@
 
 #include "collector/trial/state.h"
 
+/* A busy master may take seconds to decide on the next move. */
+#define AMOUNTS_QUIET_US (5 * US_PER_S)
 #define AMOUNTS_STILL_MOVING                                                                       \
 	"shards are still moving after the last trial; continue with --resume, and raise "         \
 	"limits.gate to wait longer"
@@ -21,6 +23,9 @@ void amounts_read_before(struct trial *trial);
  * amounts_await_moves does, or refuses the fault. Returns true if so; the baseline is then stale.
  */
 bool amounts_await_earlier_moves(struct trial *trial);
+/* Call this when a rebuild has finished, before the restart. The long wait for the moves is then
+ * left to way_back.c. */
+void amounts_read_rebuild(struct trial *trial);
 /* Call this as soon as the victims are back. The cluster then moves copies back to them, which
  * erases the recoveries that had replaced these copies. */
 void amounts_read_recoveries(struct trial *trial);

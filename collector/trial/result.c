@@ -30,6 +30,12 @@ void result_give_up(struct trial *t, enum outcome outcome, const char *reason, .
 	va_end(ap);
 }
 
+void result_refuse_fault(struct trial *t, const char *why)
+{
+	result_give_up(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
+	t->is_refused = t->ends_run = true;
+}
+
 void result_blame_plan(struct trial *t, const char *reason, ...)
 {
 	va_list ap;

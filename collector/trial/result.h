@@ -10,7 +10,7 @@
  * A trial that was given up can also fail the drill without a change of its outcome:
  *
  *   - A later anomaly (checks/anomaly.c), a cluster that is left worse (checks/failure.c), a failed
- *     probe and lost writes are stored in rows of their own.
+ *     probe, a rebuild that was given up and lost writes are stored in rows of their own.
  *   - provisional.c stores the failure that failure_describe_so_far predicts, in case of kill -9.
  *   - collector/safety/heal/undo.c judges a node that stays away during heal.
  *   - report/model/cut_short.c reads the recorded outage, which may miss the RTO. */
@@ -27,6 +27,8 @@ void result_note_failure(struct trial *trial, enum outcome outcome, const char *
  * before. */
 void result_give_up(struct trial *trial, enum outcome outcome, const char *reason, ...)
 	__attribute__((format(printf, 3, 4)));
+/* Gives the trial up because of an obstacle to its fault, and ends the run. */
+void result_refuse_fault(struct trial *trial, const char *why);
 /* The fault has missed its victim. Replaces both answers, and ends the run, because no further
  * trial would do better. */
 void result_blame_plan(struct trial *trial, const char *reason, ...)

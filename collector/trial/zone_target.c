@@ -30,20 +30,12 @@ static const char *find_zone(const struct trial *t, const struct layout *layout,
 	return NULL;
 }
 
-static int ordinal_of(const struct trial *t, const char *name)
-{
-	for (int i = 0; i < trial_n_nodes(t); i++)
-		if (strcmp(trial_node(t, i)->name, name) == 0)
-			return i;
-	return -1;
-}
-
 /* A zone is taken whole or not at all. Returns false, and says why, if a node is out of reach. */
 static bool mark_nodes(struct trial *t, const struct zone_loss *loss, struct str *ret_why)
 {
 	memset(t->is_chosen, 0, sizeof t->is_chosen);
 	vec_for (name, &loss->nodes) {
-		int node = ordinal_of(t, *name);
+		int node = driver_find_node(t->session->driver, *name);
 
 		if (node < 0) {
 			str_addf(ret_why, "%s is in zone %s, but the drill does not watch it",

@@ -76,6 +76,8 @@ static void print_polls_and_limits(const struct plan *plan)
 	print_duration(", gate", plan->limit.gate_us);
 	print_duration(", re-election", plan->limit.reelection_us);
 	print_duration(", rejoin", plan->limit.rejoin_us);
+	if (plan->awaits_rebuild)
+		print_duration(", rebuild", plan->limit.rebuild_us);
 	print_duration(", noop", plan->limit.noop_us);
 	if (plan->limit.downtime_us)
 		print_duration("; maximum total downtime", plan->limit.downtime_us);
@@ -146,6 +148,8 @@ static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
 	out_print("  %s: %d nodes, ", c->label, c->n_nodes);
 	if (c->master_eligible == c->n_nodes)
 		out_print("all master-eligible");
+	else if (c->hosts.n)
+		out_print("%d of them master-eligible", c->master_eligible);
 	else
 		out_print("the first %d master-eligible, the other %d not", c->master_eligible,
 			  c->n_nodes - c->master_eligible);
@@ -183,6 +187,8 @@ static void print_deed(const struct plan_arm *arm, int masters)
 		out_print("%s all nodes in the master's zone at once", fault);
 	else if (arm->target == TARGET_EACH_ZONE)
 		out_print("%s all nodes in a zone at once, one zone at a time", fault);
+	else if (arm->target == TARGET_DATA)
+		out_print("%s %s", fault, plan_data_node_words(arm));
 	else if (arm->target == TARGET_MASTER || n == 1)
 		out_print("%s %s", fault,
 			  arm->target == TARGET_NON_MASTER ? "a node other than the master"
@@ -201,6 +207,8 @@ static void print_quorum(const struct plan *plan, const struct plan_arm *arm)
 
 	if (arm->fault == FAULT_NOOP)
 		out_line("; no fault is injected, and the nodes are only watched");
+	else if (arm->target == TARGET_DATA)
+		out_line("%s", arm->node ? "" : "; the elected master is spared");
 	else if (plan_target_is_zone(arm->target))
 		out_line("; %s", plan->allow[ALLOW_QUORUM_LOSS]
 					 ? "the quorum MAY BE LOST"
@@ -236,6 +244,8 @@ static void print_arm(const struct plan *plan, const schedule *slots, size_t i)
 	print_deed(arm, c->master_eligible);
 	if (arm->lasts_us)
 		out_print(" for %.6g s", (double)arm->lasts_us / 1e6);
+	if (plan->awaits_rebuild)
+		out_print(" until its shards are rebuilt");
 	if (plan_round(plan, arm) > 1)
 		out_print("; %" PRId64 " round%s of %d trials", plan->trials, plural(plan->trials),
 			  plan_round(plan, arm));
@@ -287,10 +297,11 @@ static void print_recovery(const struct plan *plan)
 static void print_time(const struct plan *plan, const schedule *slots)
 {
 	struct schedule_time time = schedule_estimate(plan, slots);
+	const char *about = plan->awaits_rebuild ? "at least" : "about";
 	int64_t n_indices = 0;
 
-	out_print("time         about %.0f min: %zu trial%s of about %.0f s, plus pauses",
-		  time.minutes, time.n_trials, plural(time.n_trials), time.trial_s);
+	out_print("time         %s %.0f min: %zu trial%s of %s %.0f s, plus pauses", about,
+		  time.minutes, time.n_trials, plural(time.n_trials), about, time.trial_s);
 	if (time.n_starts)
 		out_print(", %" PRId64 " cluster start%s of about %d s", time.n_starts,
 			  plural(time.n_starts), SCHEDULE_START_S);
@@ -303,7 +314,11 @@ static void print_time(const struct plan *plan, const schedule *slots)
 			break;
 		}
 	out_line("%s", n_indices ? "; this does not include the time to create the indices" : "");
-	print_recovery(plan);
+	if (!plan->awaits_rebuild)
+		print_recovery(plan);
+	else if (!plan->arms.v[0].rebuild_us)
+		out_line("             this does not include the rebuild and the moves back, which "
+			 "depend on the cluster's data");
 }
 
 static void print_absences(const struct plan *plan)

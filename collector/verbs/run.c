@@ -187,7 +187,12 @@ void verb_warn_of_plan(const struct plan *plan)
 
 	if (unheld)
 		log_warn("%s: %s", plan->file, unheld);
-	if (plan->record.rto_us && plan->schema == 1)
+	if (plan->record.rto_us && plan->awaits_rebuild &&
+	    !plan_requires_metric(plan, METRIC_REBUILD))
+		log_warn("%s: study.rto judges only failovers; to judge the rebuild, add "
+			 "study.require: \"rebuild.max<30m\" with your own limit",
+			 plan->file);
+	else if (plan->record.rto_us && plan->schema == 1)
 		log_warn("%s: study.rto applies to the time until there is a stable master, "
 			 "because schema is 1 or missing; to apply it to the failover time, set "
 			 "'schema: %d'",

@@ -27,6 +27,7 @@ struct polled_node {
 struct health_reader {
 	struct polled_node nodes[TRACK_MAX_NODES];
 	int64_t fault_us, end_us;
+	int64_t least_period_us; /* The polls of a long rebuild become this slow on purpose. */
 	enum health before;
 	VEC(struct span_edge) edges;
 };
@@ -105,11 +106,14 @@ static int64_t period_us(const struct polled_node *node)
 	return track_min(sum_us / (node->n_polls - 2), node->second_sent_us - node->first_sent_us);
 }
 
-static bool continues_run(const struct polled_node *node, const struct health_row *poll)
+static bool continues_run(const struct health_reader *r, const struct health_row *poll)
 {
+	const struct polled_node *node = &r->nodes[poll->node];
+	int64_t usual_us = track_max(period_us(node), r->least_period_us);
+
 	if (!node->run_last || node->has_failed || poll->status != node->run_last->status)
 		return false;
-	return poll->done_us - sent_us(node->run_last) <= 2 * period_us(node) + JITTER_US;
+	return poll->done_us - sent_us(node->run_last) <= 2 * usual_us + JITTER_US;
 }
 
 static void add_poll(struct health_reader *r, const struct health_row *poll)
@@ -120,7 +124,7 @@ static void add_poll(struct health_reader *r, const struct health_row *poll)
 		node->has_failed = true;
 		return;
 	}
-	if (!continues_run(node, poll)) {
+	if (!continues_run(r, poll)) {
 		if (node->run_last) {
 			end_run(r, node, poll->done_us);
 			node->run_earliest_us = sent_us(node->run_last);
@@ -179,6 +183,8 @@ bool health_times_not_green(const struct trial_rows *rows, struct metric_value *
 	struct health_reader r = {.fault_us = TRACK_NEVER, .end_us = TRACK_NEVER};
 	struct interval length;
 
+	if (rows->awaits_rebuild)
+		r.least_period_us = SLOW_POLL_US;
 	find_fault(&r, rows);
 	survey_polls(&r, &rows->healths);
 	if (r.before <= HEALTH_RED || r.end_us <= r.fault_us)

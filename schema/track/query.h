@@ -130,10 +130,12 @@ bool track_is_in_outage(const struct track *t);
  * when it accepted a change again, or TRACK_NEVER. Returns false if there was none. */
 bool track_later_outage(const struct track *t, int64_t usable_us, struct interval *ret_length);
 
-/* These three need track_steps.awaits_rebuild. The first returns when health turned green without
+/* These need track_steps.awaits_rebuild. The first returns when health turned green without
  * the victims; hi_us is TRACK_NEVER until a survivor has shown that. */
 struct interval track_rebuilt(const struct track *t);
 bool track_all_show_rebuilt(const struct track *t);
+/* True once a survivor has listed a new process of a victim before the start. */
+bool track_has_early_return(const struct track *t);
 /* Returns the last instant at which a survivor was known to show an unfinished rebuild. */
 int64_t track_not_rebuilt_us(const struct track *t);
 

@@ -89,3 +89,8 @@ bool track_all_show_rebuilt(const struct track *t)
 			return false;
 	return true;
 }
+
+bool track_has_early_return(const struct track *t)
+{
+	return t->has_victim_rejoined;
+}

@@ -26,6 +26,8 @@ struct health_row {
 	uint8_t node;
 	uint8_t status; /* enum health */
 };
+/* During the long waits of a rebuild, each node is polled only this often. */
+#define SLOW_POLL_US INT64_C(1000000)
 /* One write of the write probe. */
 struct write_row {
 	int64_t number;	 /* of the document */

@@ -45,6 +45,7 @@ struct observe {
 	struct master_load *master_load;
 	struct track *track;
 	int64_t base_us;
+	int64_t idle_us; /* the period of PACE_IDLE, and of the health polls */
 	sample_rows samples;
 	health_rows healths;
 };
@@ -302,7 +303,7 @@ void observe_free(struct observe *o)
 
 void observe_pace(struct observe *o, enum pace pace)
 {
-	const int64_t periods_us[] = {[PACE_IDLE] = o->plan->poll.idle_us,
+	const int64_t periods_us[] = {[PACE_IDLE] = o->idle_us,
 				      [PACE_FAST] = o->plan->poll.fast_us,
 				      [PACE_REJOIN] = o->plan->poll.rejoin_us};
 	int64_t now_us = clock_us(), period_us = periods_us[pace];
@@ -317,12 +318,25 @@ void observe_pace(struct observe *o, enum pace pace)
 		pacer_hurry(o->state_pacer);
 }
 
+static void start_idle_polls(struct observe *o, int64_t first_us, int64_t period_us)
+{
+	o->idle_us = period_us;
+	/* halfway to the next node's state poll */
+	pacer_start(o->health_pacer, o->track, first_us + period_us / (2 * (int64_t)o->n),
+		    period_us);
+	observe_pace(o, PACE_IDLE);
+}
+
+void observe_set_slow(struct observe *o, bool is_slow)
+{
+	int64_t period_us = track_max(o->plan->poll.idle_us, is_slow ? SLOW_POLL_US : 0);
+
+	if (period_us != o->idle_us)
+		start_idle_polls(o, clock_us(), period_us);
+}
+
 void observe_begin(struct observe *o, int64_t base_us)
 {
-	int64_t idle_us = o->plan->poll.idle_us;
-	/* halfway to the next node's state poll */
-	int64_t first_health_us = base_us + idle_us / (2 * (int64_t)o->n);
-
 	track_free(o->track);
 	o->track = track_new(o->n, o->names, VERSION_LATEST);
 	/* otherwise the views of all earlier trials would pile up */
@@ -336,8 +350,7 @@ void observe_begin(struct observe *o, int64_t base_us)
 		memset(&o->nodes[i].tally, 0, sizeof o->nodes[i].tally);
 		o->nodes[i].failure = (struct observe_failure){0};
 	}
-	pacer_start(o->health_pacer, o->track, first_health_us, idle_us);
-	observe_pace(o, PACE_IDLE);
+	start_idle_polls(o, base_us, o->plan->poll.idle_us);
 	/* The gate waits for both answers of every node. */
 	pacer_hurry(o->state_pacer);
 	pacer_hurry(o->health_pacer);

@@ -37,6 +37,9 @@ void observe_free(struct observe *o); /* NULL is fine */
  * base_us. */
 void observe_begin(struct observe *o, int64_t base_us);
 void observe_pace(struct observe *o, enum pace pace);
+/* Goes to PACE_IDLE, with at least SLOW_POLL_US between polls while is_slow, because a wait of
+ * hours would fill the memory. Does nothing unless that is a change. */
+void observe_set_slow(struct observe *o, bool is_slow);
 /* True once every node has ended a state poll that was due since the last observe_pace. A time-out
  * counts. */
 bool observe_is_steady(const struct observe *o);

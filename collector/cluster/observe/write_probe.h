@@ -28,9 +28,10 @@ void write_probe_free(struct write_probe *w); /* NULL is fine; no write may be u
 /* Looks up the name of a session's index. The caller frees it. */
 int write_probe_index_of(struct store *store, int64_t session_id, char **ret_index,
 			 struct err *err);
+const char *write_probe_index(const struct write_probe *w);
 /* Creates the index through any node that can, with a replica, so that it survives the loss of one
- * node. An index that exists already is used. ERR_ENV: one line with the reason that a node
- * gives. */
+ * node. For a rebuild, it gets a copy on every data node that can take one. An index that exists
+ * already is used. ERR_ENV: one line with the reason that a node gives. */
 int write_probe_make_index(struct write_probe *w, struct err *err);
 /* Returns 0 once the index is gone, or if there was none. */
 int write_probe_remove_index(struct write_probe *w, struct err *err);

@@ -1,4 +1,5 @@
 #include "collector/safety/preflight/blast_radius.h"
+#include <string.h>
 
 bool blast_radius_arm_hits(const struct plan_arm *arm, int cluster)
 {
@@ -16,7 +17,7 @@ int blast_radius_count_down(const struct plan_arm *arm, int master_eligible)
 
 bool blast_radius_may_take_any(const struct plan_arm *arm, int master_eligible)
 {
-	if (plan_target_is_zone(arm->target))
+	if (plan_target_is_zone(arm->target) || arm->target == TARGET_DATA)
 		return true;
 	/* Without a drill, it is the user who chooses a node. */
 	if (arm->fault == FAULT_WATCHED)
@@ -52,9 +53,14 @@ enum master_hit blast_radius_master_hit(const struct plan *plan, int cluster)
 	enum master_hit hit = MASTER_NEVER_HIT;
 
 	vec_for (arm, &plan->arms) {
-		if (!blast_radius_arm_hits(arm, cluster) || arm->target == TARGET_NON_MASTER)
+		const struct plan_host *named =
+			plan_host_named(&plan->clusters.v[cluster], arm->node);
+
+		if (!blast_radius_arm_hits(arm, cluster) || plan_spares_master(arm))
 			continue;
-		if (arm->target != TARGET_RANDOM)
+		if (named && !named->master_eligible)
+			continue;
+		if (arm->target != TARGET_RANDOM && arm->target != TARGET_DATA)
 			return MASTER_HIT;
 		hit = MASTER_HIT_BY_CHANCE;
 	}
@@ -66,6 +72,11 @@ bool blast_radius_may_hit(const struct plan *plan, const struct plan_arm *arm, i
 {
 	if (!blast_radius_arm_hits(arm, cluster))
 		return false;
+	if (arm->node)
+		return str_same(arm->node, host->name);
+	/* The names of all data roles begin alike. */
+	if (arm->target == TARGET_DATA)
+		return !host->process.roles || strstr(host->process.roles, "\"data");
 	if (blast_radius_may_take_any(arm, plan->clusters.v[cluster].master_eligible))
 		return true;
 	if (arm->target == TARGET_MASTER && is_voting_only)

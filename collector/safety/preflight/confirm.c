@@ -29,6 +29,8 @@ static char *what_happens(const struct plan_arm *arm)
 		return mem_printf("the elected master is %s", done);
 	if (arm->target == TARGET_NON_MASTER)
 		return mem_printf("a node other than the master is %s", done);
+	if (arm->target == TARGET_DATA)
+		return mem_printf("%s is %s", plan_data_node_words(arm), done);
 	if (arm->target == TARGET_RANDOM)
 		return mem_printf("a random node is %s", done);
 	if (arm->target == TARGET_ZONE)
@@ -89,6 +91,7 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 	ready_print(found, READY_REBUILD, "While data nodes are kept down:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
 	schedule_make(plan, &slots);
-	log_notice("This will take about %.0f min.", schedule_estimate(plan, &slots).minutes);
+	log_notice("This will take %s %.0f min.", plan->awaits_rebuild ? "at least" : "about",
+		   schedule_estimate(plan, &slots).minutes);
 	return log_confirm(loop, err);
 }

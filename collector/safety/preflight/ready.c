@@ -3,6 +3,7 @@
 #include "collector/plan/absence.h"
 #include "collector/safety/preflight/blast_radius.h"
 #include "collector/safety/preflight/control.h"
+#include "collector/safety/preflight/data_choice.h"
 #include "collector/safety/preflight/fitness.h"
 #include "collector/safety/preflight/forecast_text.h"
 #include "collector/safety/preflight/impact.h"
@@ -81,8 +82,10 @@ static void check_by_asking(struct preflight *p)
 	is_fit = wait_until_fit(p, &asking);
 	if (p->fitness.has_master && !loop_interrupted(asking.loop))
 		zone_check(&asking, p->lines);
-	if (is_fit)
+	if (is_fit) {
+		data_check(&asking, p->lines);
 		impact_say(&asking, p->lines);
+	}
 	if (plan_does(plan, ACTION_FREEZE))
 		own_disk_check(&asking, p->lines);
 	hosts.ops->close(&hosts, &never);
@@ -111,10 +114,20 @@ static void wait_until_restartable(const struct preflight *p)
 	}
 }
 
-static void check_with_driver(const struct preflight *p)
+static void forecast_failover(const struct preflight *p)
 {
 	const struct session *s = &p->session;
 	struct state_size state = STATE_SIZE_UNKNOWN;
+
+	if (p->fitness.has_master && !loop_interrupted(s->loop))
+		state = state_size_ask(s);
+	if (p->fitness.can_lose_master && !loop_interrupted(s->loop))
+		forecast_text_add(s, &state, p->lines);
+}
+
+static void check_with_driver(const struct preflight *p)
+{
+	const struct session *s = &p->session;
 	struct err err = ERR_INIT;
 
 	/* Nodes may have been restarted during the wait, and the driver compares their processes.
@@ -125,10 +138,8 @@ static void check_with_driver(const struct preflight *p)
 		ready_say(p->lines, READY_WRONG, "%s", err.text);
 	control_check(s->driver, s->cluster, p->lines);
 	wait_until_restartable(p);
-	if (p->fitness.has_master && !loop_interrupted(s->loop))
-		state = state_size_ask(s);
-	if (p->fitness.can_lose_master && !loop_interrupted(s->loop))
-		forecast_text_add(s, &state, p->lines);
+	if (!s->plan->awaits_rebuild)
+		forecast_failover(p);
 	s->driver->ops->close(s->driver, &err);
 }
 

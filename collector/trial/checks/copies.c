@@ -3,12 +3,7 @@
 #include "lib/format/json.h"
 #include "lib/str.h"
 
-struct shard_counts {
-	int64_t n, n_active, n_initializing;
-};
-
-/* copies is NULL if the table lacks the shard. */
-static struct shard_counts count_copies(const json_t *copies)
+struct shard_counts copies_count(const json_t *copies)
 {
 	struct shard_counts counts = {0};
 	const json_t *copy;
@@ -18,6 +13,7 @@ static struct shard_counts count_copies(const json_t *copies)
 		counts.n++;
 		counts.n_active += response_is_copy_active(copy);
 		counts.n_initializing += str_same(json_text_at(copy, "state"), "INITIALIZING");
+		counts.n_relocating += str_same(json_text_at(copy, "state"), "RELOCATING");
 	}
 	return counts;
 }
@@ -54,7 +50,7 @@ static int64_t count_active(const json_t *routing)
 
 	json_object_foreach (response_routed_indices(routing), name, index) {
 		json_object_foreach (json_object_get(index, "shards"), number, copies)
-			n += count_copies(copies).n_active;
+			n += copies_count(copies).n_active;
 	}
 	return n;
 }
@@ -69,14 +65,13 @@ struct copies_change copies_compare(const json_t *before, const json_t *after)
 	if (!before)
 		return change;
 	json_object_foreach (response_routed_indices(after), name, index) {
-		const json_t *old_index = json_object_get(response_routed_indices(before), name);
-		const json_t *old_shards = json_object_get(old_index, "shards");
+		const json_t *old_shards = response_routed_shards(before, name);
 
 		json_object_foreach (json_object_get(index, "shards"), number, copies) {
 			json_t *old_copies = json_object_get(old_shards, number);
 
-			compare_shard(&change, name, count_copies(old_copies),
-				      count_copies(copies));
+			compare_shard(&change, name, copies_count(old_copies),
+				      copies_count(copies));
 		}
 	}
 	return change;

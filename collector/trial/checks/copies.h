@@ -8,6 +8,12 @@
 #include "schema/track/track.h"
 #include <jansson.h>
 
+struct shard_counts {
+	int64_t n, n_active, n_initializing, n_relocating;
+};
+/* Counts the copies of one shard. copies is NULL if the table lacks the shard. */
+struct shard_counts copies_count(const json_t *copies);
+
 /* The names belong to the later table. */
 struct copies_change {
 	int64_t n_before;	/* copies that were in use */

@@ -3,6 +3,7 @@
 #include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/trial/checks/anomaly.h"
 #include "collector/trial/checks/guard.h"
+#include "collector/trial/data_node.h"
 #include "collector/trial/probing.h"
 #include "collector/trial/result.h"
 #include "collector/trial/runbook.h"
@@ -26,16 +27,10 @@ static void fail_if_interrupted(struct trial *t)
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 }
 
-void ok_to_stop_refuse(struct trial *t, const char *why)
-{
-	result_give_up(t, OUTCOME_ABORTED, "not ready for the next fault: %s", why);
-	t->is_refused = t->ends_run = true;
-}
-
 void ok_to_stop_give_up(struct trial *t, const char *why)
 {
 	if (t->obstacle.had_deleted_pod)
-		ok_to_stop_refuse(t, why);
+		result_refuse_fault(t, why);
 	else
 		result_give_up(t, OUTCOME_GATE_FAILED, "%s", why);
 }
@@ -43,7 +38,7 @@ void ok_to_stop_give_up(struct trial *t, const char *why)
 static void give_up_at_obstacle(struct trial *t)
 {
 	if (!t->obstacle.leaving_node.n || t->obstacle.had_deleted_pod) {
-		ok_to_stop_refuse(t, t->obstacle.text.s);
+		result_refuse_fault(t, t->obstacle.text.s);
 		return;
 	}
 	result_give_up(t, OUTCOME_GATE_FAILED, "%s", t->obstacle.leaving_node.s);
@@ -309,12 +304,15 @@ static enum ok_to_stop prepare_first_round(struct trial *t)
 	for (int i = 0; i < trial_n_nodes(t); i++)
 		if (t->is_victim[i])
 			runbook_prepare_node(t, i);
-	answer = check_after_hooks(t);
+	if (data_node_check_again(t))
+		answer = check_after_hooks(t);
+	else
+		answer = trial_is_over(t) ? OK_TO_STOP_NO : OK_TO_STOP_NOT_NOW;
 	if (answer != OK_TO_STOP_NOT_NOW || ++t->runbook.n_vain_attempts < MAX_RUNBOOK_ATTEMPTS)
 		return answer;
 	str_addf(&why, "rejoin prepared the stop %d times, and after the last time %s",
 		 MAX_RUNBOOK_ATTEMPTS, ok_to_stop_why_not_now(t));
-	ok_to_stop_refuse(t, why.s);
+	result_refuse_fault(t, why.s);
 	return OK_TO_STOP_NO;
 }
 

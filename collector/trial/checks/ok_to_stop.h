@@ -31,8 +31,6 @@ enum ok_to_stop ok_to_stop_await(struct trial *trial);
  * Returns false for OK_TO_STOP_NO. While the cluster is not whole, it leaves trial->obstacle as it
  * is, and returns at once. */
 bool ok_to_stop_await_no_obstacle(struct trial *trial);
-/* Refuses the fault because of an obstacle that the caller has waited for. */
-void ok_to_stop_refuse(struct trial *trial, const char *why);
 /* The cluster was not whole within limits.gate. Fails the gate, or refuses the fault. */
 void ok_to_stop_give_up(struct trial *trial, const char *why);
 /* After OK_TO_STOP_NOT_NOW: "a required probe failed". */

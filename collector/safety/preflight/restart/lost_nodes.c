@@ -72,6 +72,8 @@ static bool may_be_victim(const struct checker *checker, const struct trials *tr
 		return false;
 	if (plan_target_is_zone(trials->arm->target) && !placed->zone)
 		return false;
+	if (trials->arm->node && !str_same(trials->arm->node, node->name))
+		return false;
 	if (!trials->takes_master)
 		return true;
 	if (plan_target_is_zone(trials->arm->target))

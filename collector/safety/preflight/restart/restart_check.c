@@ -35,7 +35,8 @@ struct check {
 	bool is_made_during_fault;
 	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
 	bool is_left_to_runbook;
-	bool may_be_slow; /* Its cost grows with the number of shards; see rest_us. */
+	bool is_left_to_rebuild; /* With factors.until, data_refusal.c has a stricter rule. */
+	bool may_be_slow;	 /* Its cost grows with the number of shards; see rest_us. */
 };
 
 /* The worst come first, because run names only the first obstacle. */
@@ -120,6 +121,7 @@ static const struct check checks[] = {
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_SETTINGS,
 	 .run = shards_check_allocation,
+	 .is_left_to_rebuild = true,
 	 .fine = "shard allocation is enabled",
 	 .consequence = "a restarted node would not get its replicas back",
 	 .remedy = "set it to 'all'; if your runbook disables allocation, do that in "
@@ -166,6 +168,7 @@ static const struct check checks[] = {
 	{.subject = "the loss of a data node",
 	 .scope = SCOPE_HIT,
 	 .run = lost_nodes_check,
+	 .is_left_to_rebuild = true,
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .may_be_slow = true},
 	{.subject = "cordoned machines",
@@ -331,6 +334,8 @@ static bool check_applies(const struct checker *checker, const struct check *che
 	if (checker->moment.is_taken && !check->is_made_during_fault)
 		return false;
 	if (checker->moment.is_in_runbook && check->is_left_to_runbook)
+		return false;
+	if (checker->session->plan->awaits_rebuild && check->is_left_to_rebuild)
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;

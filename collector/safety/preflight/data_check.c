@@ -1,0 +1,152 @@
+/* Says which data node a drill would take first, and what its rebuilds would cost. */
+#include "collector/cluster/api/response.h"
+#include "collector/safety/preflight/data_choice.h"
+#include "lib/clock.h"
+#include "lib/format/quantity.h"
+#include <math.h>
+
+/* Of the trials that are still to run. */
+struct drill_cost {
+	int64_t n_trials;
+	double bytes, least_s;
+};
+
+static void say_node(const struct data_choice *choice, const struct plan_arm *arm,
+		     ready_lines *lines)
+{
+	const struct storage_node *node = choice->node;
+	bool is_master = str_same(node->id, response_master_id(choice->state));
+	mem_auto char *held = mem_printf(
+		"%zu shard cop%s (%s)", node->copies.n, node->copies.n == 1 ? "y" : "ies",
+		choice->storage.is_complete ? quantity_size(node->bytes).s : "size not known");
+
+	if (arm->node)
+		ready_say(lines, READY_INFO, "%s holds %s%s", node->name, held,
+			  is_master ? ", and is the elected master" : "");
+	else
+		ready_say(lines, READY_INFO, "the first data node to go down is %s, which holds %s",
+			  node->name, held);
+}
+
+static void say_estimate(const struct data_choice *choice, ready_lines *lines)
+{
+	vec_auto rebuild_sentences sentences = {0};
+
+	if (!data_choice_knows_space(choice)) {
+		ready_say(lines, READY_WARNING,
+			  "rejoin cannot tell whether the shards of %s fit on the other nodes, "
+			  "because not every node reported its %s",
+			  choice->node->name,
+			  choice->storage.is_complete ? "disks" : "shard sizes");
+		return;
+	}
+	rebuild_describe(&choice->allocation, &choice->rebuild, &sentences);
+	for (size_t i = 0; i < sentences.n; i++) {
+		ready_take(lines, READY_REBUILD, sentences.v[i]);
+		lines->v[lines->n - 1].style = i ? READY_DETAIL : READY_PLAIN;
+	}
+	if (choice->rebuild.receivers.lacking_bytes > 0)
+		ready_say(lines, READY_WARNING,
+			  "the shards of %s do not fit on the other nodes; the plan accepts this "
+			  "risk with allow: [unassigned_shards]",
+			  choice->node->name);
+}
+
+/* On the way back, a single node receives about as much as it had lost. */
+static double least_trial_s(const struct data_choice *choice)
+{
+	const struct rebuild *rebuild = &choice->rebuild;
+	double rate =
+		choice->allocation.nodes[choice->node - choice->storage.nodes.v].rate_bytes_per_s;
+	double way_back_s = isnan(rate) ? 0 : rebuild->bytes / rate;
+
+	if (!data_choice_knows_time(choice))
+		return (double)rebuild->longest_delay_us / US_PER_S + way_back_s;
+	return rebuild->least_s + way_back_s;
+}
+
+static void add_cost(const struct data_choice *choice, struct plan_arm *arm,
+		     struct drill_cost *cost)
+{
+	const struct plan *plan = choice->session->plan;
+	int64_t n_trials = plan->trials + plan->warmup - arm->n_done;
+
+	arm->rebuild_us = (int64_t)(least_trial_s(choice) * US_PER_S);
+	cost->n_trials += n_trials;
+	cost->bytes += (double)n_trials * 2 * choice->rebuild.bytes;
+	cost->least_s += (double)n_trials * least_trial_s(choice);
+}
+
+static void say_cost(const struct data_choice *choice, struct drill_cost cost, ready_lines *lines)
+{
+	if (choice->storage.is_complete)
+		ready_say(lines, READY_INFO,
+			  "the whole drill copies about %s and takes at least %s, including the "
+			  "moves back to the restarted node",
+			  quantity_size(cost.bytes).s, quantity_time_rounded_down(cost.least_s).s);
+	else
+		ready_say(
+			lines, READY_INFO,
+			"each trial copies the node's data to the other nodes and back, which the "
+			"estimated time does not include");
+	ready_say(lines, READY_INFO,
+		  "the node's shards lack a copy until they are rebuilt; Ctrl-C restarts the node, "
+		  "but the copying can go on after that");
+}
+
+static bool is_still_to_run(const struct session *s, const struct plan_arm *arm)
+{
+	return arm->cluster == s->cluster && arm->target == TARGET_DATA &&
+	       arm->n_done < s->plan->trials + s->plan->warmup;
+}
+
+/* Arms that differ only in their fault take the same node. */
+static bool is_first_with_its_node(const struct session *s, const struct plan_arm *arm)
+{
+	for (const struct plan_arm *other = s->plan->arms.v; other < arm; other++)
+		if (is_still_to_run(s, other) && other->node == arm->node)
+			return false;
+	return true;
+}
+
+static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct drill_cost *cost,
+		      ready_lines *lines)
+{
+	mem_auto char *refusal = data_choice_pick(choice, arm->node);
+	bool will_rebuild = !refusal && choice->session->plan->awaits_rebuild;
+
+	if (will_rebuild)
+		add_cost(choice, arm, cost);
+	if (!is_first_with_its_node(choice->session, arm))
+		return;
+	if (refusal)
+		ready_say(lines, READY_WRONG, "%s", refusal);
+	else
+		say_node(choice, arm, lines);
+	if (will_rebuild)
+		say_estimate(choice, lines);
+}
+
+void data_check(const struct session *s, ready_lines *lines)
+{
+	struct data_choice *choice = NULL;
+	struct drill_cost cost = {0};
+	struct err err = ERR_INIT;
+	size_t first = lines->n;
+	struct plan_arm *arm;
+
+	vec_each (arm, &s->plan->arms) {
+		if (!is_still_to_run(s, arm))
+			continue;
+		if (!choice && data_choice_ask(s, 0, &choice, &err)) {
+			ready_say(lines, READY_NOT_YET, "%s", err.text);
+			break;
+		}
+		check_arm(choice, arm, &cost, lines);
+	}
+	if (choice && cost.n_trials)
+		say_cost(choice, cost, lines);
+	data_choice_free(choice);
+	if (s->plan->clusters.n > 1)
+		ready_label_from(lines, first, s->plan->clusters.v[s->cluster].label);
+}

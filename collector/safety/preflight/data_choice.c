@@ -1,0 +1,229 @@
+#include "collector/safety/preflight/data_choice.h"
+#include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/response.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include <math.h>
+
+#define LIMIT_US (10 * US_PER_S)
+#define NODES_PATH                                                                                 \
+	"/_nodes/settings?filter_path=nodes.*.name,nodes.*.roles," ALLOCATION_NODE_FIELDS          \
+	",nodes.*.settings.cluster.name"
+#define SETTINGS_PATH                                                                              \
+	ALLOCATION_SETTINGS_PATH ",*.cluster.routing.rebalance.enable,"                            \
+				 "*.cluster.routing.allocation.cluster_concurrent_rebalance,"      \
+				 "*.cluster.max_shards_per_node"
+
+/* ---- asking ---------------------------------------------------------------------------------- */
+
+/* Does nothing after an error. */
+static json_t *ask_needed(const struct session *s, const char *url, const char *path,
+			  struct err *err)
+{
+	json_t *json = NULL;
+
+	if (!err->code)
+		ask(s->loop, s->http, url, path, NULL, LIMIT_US, &json, err);
+	return json;
+}
+
+static json_t *ask_optional(const struct session *s, const char *url, const char *path,
+			    struct err *err)
+{
+	json_t *json = err->code ? NULL : ask_json(s->loop, s->http, url, path, LIMIT_US);
+
+	if (loop_interrupted(s->loop))
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	return json;
+}
+
+static void ask_for_rules(struct data_choice *choice, const struct driver_node *asked,
+			  struct err *err)
+{
+	mem_auto char *rules_path = node_api_rebuild_rules_path(asked->product, asked->version);
+	mem_auto char *path = mem_printf("%s,metadata.indices.*.state", rules_path);
+
+	choice->settings = ask_needed(choice->session, asked->http_url, SETTINGS_PATH, err);
+	choice->metadata = ask_needed(choice->session, asked->http_url, path, err);
+	choice->disks = ask_optional(choice->session, asked->http_url, STORAGE_DISKS_PATH, err);
+}
+
+static void read_storage(struct data_choice *choice, json_t *shards)
+{
+	storage_init(&choice->storage, shards, choice->disks, choice->settings);
+	if (!choice->storage.is_complete) {
+		storage_done(&choice->storage);
+		storage_init_without_sizes(&choice->storage, choice->nodes, choice->routing);
+	}
+	allocation_init(&choice->allocation, &choice->storage,
+			(struct allocation_responses){.nodes = choice->nodes,
+						      .settings = choice->settings,
+						      .metadata = choice->metadata});
+}
+
+int data_choice_ask(const struct session *s, int node, struct data_choice **ret_choice,
+		    struct err *err)
+{
+	const struct driver_node *asked = &s->driver->nodes.v[node];
+	mem_auto char *state_path = node_api_state_path(asked->product, asked->version);
+	struct data_choice *choice = mem_alloc(sizeof *choice);
+	json_auto_t *shards = NULL;
+
+	choice->session = s;
+	choice->state = ask_needed(s, asked->http_url, state_path, err);
+	if (!response_master_id(choice->state))
+		err_set(err, ERR_ENV, "%s reports that the cluster has no master", asked->name);
+	choice->nodes = ask_needed(s, asked->http_url, NODES_PATH, err);
+	if (s->plan->awaits_rebuild)
+		ask_for_rules(choice, asked, err);
+	shards = ask_optional(s, asked->http_url, STORAGE_SHARDS_PATH, err);
+	choice->routing = ask_needed(s, asked->http_url, ROUTING_PATH, err);
+	read_storage(choice, shards);
+
+	*ret_choice = err->code ? NULL : choice;
+	if (err->code)
+		data_choice_free(choice);
+	if (err->code == ERR_ENV)
+		err_wrap(err, "cannot choose a data node");
+	return err->code;
+}
+
+void data_choice_free(struct data_choice *choice)
+{
+	if (!choice)
+		return;
+	rebuild_done(&choice->rebuild);
+	allocation_done(&choice->allocation);
+	storage_done(&choice->storage);
+	json_decref(choice->state);
+	json_decref(choice->nodes);
+	json_decref(choice->routing);
+	json_decref(choice->settings);
+	json_decref(choice->metadata);
+	json_decref(choice->disks);
+	free(choice);
+}
+
+/* ---- choosing -------------------------------------------------------------------------------- */
+
+static bool is_watched_with_data(const struct data_choice *choice, const struct storage_node *node)
+{
+	if (!node->copies.n || !choice->allocation.nodes[node - choice->storage.nodes.v].tiers)
+		return false;
+	return driver_find_node(choice->session->driver, node->name) >= 0;
+}
+
+static bool is_larger(const struct storage_node *a, const struct storage_node *b)
+{
+	return a->bytes != b->bytes ? a->bytes > b->bytes : a->copies.n > b->copies.n;
+}
+
+static char *pick_largest(struct data_choice *choice)
+{
+	const struct storage_node *master = NULL;
+
+	vec_for (node, &choice->storage.nodes) {
+		if (!is_watched_with_data(choice, node))
+			continue;
+		if (str_same(node->id, response_master_id(choice->state)))
+			master = node;
+		else if (!choice->node || is_larger(node, choice->node))
+			choice->node = node;
+	}
+	if (choice->node)
+		return NULL;
+	if (master)
+		return mem_printf("the target data spares the elected master %s, and no other "
+				  "watched node holds a shard; to stop it, set factors.node",
+				  master->name);
+	return mem_strdup("the target data finds no watched node with shards outside the frozen "
+			  "tier; create an index first, or choose another target");
+}
+
+static char *pick_named(struct data_choice *choice, const char *name)
+{
+	const struct storage_node *named = storage_node_named(&choice->storage, name);
+	vec_auto VEC(const char *) others = {0};
+	struct str text = STR_INIT;
+
+	if (named && driver_find_node(choice->session->driver, name) >= 0) {
+		choice->node = named;
+		return NULL;
+	}
+	if (named)
+		return mem_printf("factors.node: %s is not in the plan; add it to cluster.sizes",
+				  name);
+	vec_for (node, &choice->storage.nodes)
+		if (is_watched_with_data(choice, node))
+			vec_push(&others, node->name);
+	str_addf(&text, "factors.node: the cluster has no node named '%.100s'%s", name,
+		 others.n ? "; its shards are on " : "");
+	ready_add_list(&text, others.v, others.n);
+	return str_take(&text);
+}
+
+static bool is_vote_needed(const struct data_choice *choice)
+{
+	const json_t *voters = response_voter_ids(choice->state);
+	int n_voters = (int)json_array_size(voters);
+
+	return json_has_text(voters, choice->node->id) && n_voters - 1 < plan_quorum(n_voters);
+}
+
+static void estimate_rebuild(struct data_choice *choice)
+{
+	size_t node = (size_t)(choice->node - choice->storage.nodes.v);
+	const struct rebuild_loss loss = {
+		.node = node, .down = {.v = &node, .n = 1}, .down_us = REBUILD_FOREVER};
+
+	rebuild_done(&choice->rebuild);
+	choice->rebuild = rebuild_estimate(&choice->allocation, &loss);
+}
+
+char *data_choice_pick(struct data_choice *choice, const char *name)
+{
+	char *refusal;
+
+	choice->node = NULL;
+	refusal = name ? pick_named(choice, name) : pick_largest(choice);
+	if (!choice->node)
+		return refusal;
+	if (is_vote_needed(choice))
+		return mem_printf("the cluster would lose its quorum without %s; choose another "
+				  "node with factors.node",
+				  choice->node->name);
+	if (!choice->session->plan->awaits_rebuild)
+		return NULL;
+	estimate_rebuild(choice);
+	return data_refusal_find(choice);
+}
+
+/* ---- questions ------------------------------------------------------------------------------- */
+
+bool data_choice_knows_space(const struct data_choice *choice)
+{
+	for (size_t i = 0; i < choice->storage.nodes.n; i++)
+		if (choice->allocation.nodes[i].tiers && !choice->storage.nodes.v[i].disks.n)
+			return false;
+	return choice->storage.is_complete;
+}
+
+bool data_choice_knows_time(const struct data_choice *choice)
+{
+	return choice->storage.is_complete && isfinite(choice->rebuild.most_rate);
+}
+
+bool data_choice_holds_index(const struct data_choice *choice, const char *index)
+{
+	const json_t *copies, *copy;
+	const char *number;
+	size_t i;
+
+	json_object_foreach (response_routed_shards(choice->routing, index), number, copies) {
+		json_array_foreach (copies, i, copy)
+			if (str_same(json_text_at(copy, "node"), choice->node->id))
+				return true;
+	}
+	return false;
+}

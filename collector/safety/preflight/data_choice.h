@@ -1,0 +1,51 @@
+/* data_choice: which node the target `data` takes, and whether it may be kept down for a rebuild.
+ * Preflight asks this once, and each trial again before its fault, also on a local cluster.
+ *
+ *   data_choice.c   asks the cluster, and chooses the node
+ *   data_refusal.c  has the reasons not to keep it down
+ *   data_check.c    writes the lines of check --connect and of the question */
+#ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_DATA_CHOICE_H
+#define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_DATA_CHOICE_H
+
+#include "collector/capacity/rebuild.h"
+#include "collector/cluster/session.h"
+#include "collector/safety/preflight/ready_lines.h"
+
+struct data_choice {
+	const struct session *session;
+	json_t *state, *nodes, *routing;
+	json_t *settings, *metadata, *disks; /* only for a rebuild; disks may be NULL even then */
+	struct storage storage;		     /* If it is not complete, each copy has 0 bytes. */
+	struct allocation allocation;
+
+	/* Set by data_choice_pick: */
+	const struct storage_node *node;
+	struct rebuild rebuild; /* of that node, if the plan awaits one */
+};
+
+/* Asks this node of the session's driver. ERR_ENV or ERR_INTERRUPTED leaves *ret_choice NULL. */
+int data_choice_ask(const struct session *session, int node, struct data_choice **ret_choice,
+		    struct err *err);
+void data_choice_free(struct data_choice *choice); /* NULL is fine */
+
+/* Takes the node with this name, or the largest one if name is NULL. Returns NULL if it may be
+ * stopped, and otherwise the cause and the way out, which the caller frees. */
+char *data_choice_pick(struct data_choice *choice, const char *name);
+
+/* These two tell which figures of choice->rebuild are valid. */
+bool data_choice_knows_space(const struct data_choice *choice);
+bool data_choice_knows_time(const struct data_choice *choice);
+/* True if the chosen node has a copy of a shard of this index, which may be one of rejoin's. */
+bool data_choice_holds_index(const struct data_choice *choice, const char *index);
+
+/* ---- data_refusal.c -------------------------------------------------------------------------- */
+
+/* For data_choice_pick, which returns this text. */
+char *data_refusal_find(const struct data_choice *choice);
+
+/* ---- data_check.c ---------------------------------------------------------------------------- */
+
+/* Adds the lines for each arm of session->cluster with the target data, and sets its rebuild_us. */
+void data_check(const struct session *session, ready_lines *lines);
+
+#endif

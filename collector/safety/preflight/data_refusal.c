@@ -1,0 +1,188 @@
+/* The reasons not to keep a node down for a rebuild. Each function returns the cause and the way
+ * out, or NULL. The plan refuses pods, and the gate refuses a yellow cluster. */
+#include "collector/cluster/api/response.h"
+#include "collector/safety/preflight/data_choice.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/format/quantity.h"
+#include <strings.h>
+
+#define OTHER_NODE "choose another node with factors.node"
+#define ESTIMATE "get an estimate with 'rejoin check --hosts URL'"
+
+static const char *setting_of(const struct data_choice *choice, const char *name)
+{
+	return response_setting(choice->settings, name).text;
+}
+
+/* ---- the cluster's settings ------------------------------------------------------------------ */
+
+static char *refuse_disabled_allocation(const struct data_choice *choice)
+{
+	static const char name[] = "cluster.routing.allocation.enable";
+	const char *value = setting_of(choice, name);
+
+	if (!value || strcasecmp(value, "all") == 0)
+		return NULL;
+	return mem_printf("%s is '%s', so no replica would be rebuilt; set it to 'all'%s", name,
+			  value,
+			  choice->session->plan->hooks.before_stop
+				  ? ", and do not change it in hooks.before_stop"
+				  : "");
+}
+
+static char *refuse_disabled_rebalancing(const struct data_choice *choice)
+{
+	static const struct {
+		const char *name, *off;
+	} switches[] = {{"cluster.routing.rebalance.enable", "none"},
+			{"cluster.routing.allocation.cluster_concurrent_rebalance", "0"}};
+
+	for (size_t i = 0; i < sizeof switches / sizeof *switches; i++) {
+		const char *value = setting_of(choice, switches[i].name);
+
+		if (value && strcasecmp(value, switches[i].off) == 0)
+			return mem_printf("%s is '%s', so %s would stay empty after its return; "
+					  "reset that setting, or " ESTIMATE,
+					  switches[i].name, value, choice->node->name);
+	}
+	return NULL;
+}
+
+/* The frozen tier has a limit of its own. */
+static long count_open_copies(const struct data_choice *choice)
+{
+	const json_t *indices = json_at(choice->metadata, "metadata.indices");
+	long n = 0;
+
+	vec_for (copy, &choice->storage.copies) {
+		const char *state = json_text_at(json_object_get(indices, copy->index), "state");
+
+		if (!str_same(state, "close") &&
+		    !allocation_index_of(&choice->allocation, copy)->is_frozen)
+			n++;
+	}
+	return n;
+}
+
+static char *refuse_too_many_shards(const struct data_choice *choice)
+{
+	static const char name[] = "cluster.max_shards_per_node";
+	const char *value = setting_of(choice, name);
+	/* With auto_expand_replicas, the cluster drops the copies that it does not rebuild. */
+	long n_dropped = (long)(choice->node->copies.n - choice->rebuild.rebuilt.n);
+	long n_open = count_open_copies(choice) - n_dropped, n_others = -1;
+	double limit;
+
+	if (!value)
+		return NULL;
+	for (size_t i = 0; i < choice->storage.nodes.n; i++)
+		n_others += choice->allocation.nodes[i].tiers != 0;
+	limit = strtod(value, NULL) * (double)n_others;
+	if ((double)n_open <= limit)
+		return NULL;
+	return mem_printf("the cluster has %ld open shards, but %s allows only %.0f without %s, so "
+			  "no index could be created meanwhile; raise that setting, or " ESTIMATE,
+			  n_open, name, limit, choice->node->name);
+}
+
+/* ---- the node's copies ----------------------------------------------------------------------- */
+
+/* Unlike the storage, the routing table has rejoin's own indices, and the replicas of a new index
+ * that are not active yet. */
+static const char *find_index_with_only_copy(const struct data_choice *choice)
+{
+	const char *name, *number;
+	json_t *index, *copies;
+
+	json_object_foreach (response_routed_indices(choice->routing), name, index) {
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
+			const char *holder = json_text_at(json_array_get(copies, 0), "node");
+
+			if (json_array_size(copies) == 1 && str_same(holder, choice->node->id))
+				return name;
+		}
+	}
+	return NULL;
+}
+
+static char *refuse_only_copy(const struct data_choice *choice)
+{
+	const char *index = find_index_with_only_copy(choice);
+
+	if (!index)
+		return NULL;
+	return mem_printf("%s holds the only copy of a shard of index %s, so health would be red; "
+			  "%s, or " OTHER_NODE,
+			  choice->node->name, index,
+			  response_is_probe_index(index) ? "remove probe.write and probe.search"
+							 : "add a replica");
+}
+
+static char *refuse_lack_of_nodes(const struct data_choice *choice)
+{
+	if (!choice->rebuild.without_node.n)
+		return NULL;
+	return mem_printf(
+		"without %s, no node is left for a copy of index %s, so health would stay "
+		"yellow; add a node that can take it, or " OTHER_NODE,
+		choice->node->name, choice->rebuild.without_node.index);
+}
+
+static char *refuse_nothing_to_rebuild(const struct data_choice *choice)
+{
+	if (choice->rebuild.rebuilt.n)
+		return NULL;
+	return mem_printf("%s holds no shard copy that the cluster would rebuild; " OTHER_NODE,
+			  choice->node->name);
+}
+
+/* ---- time and space -------------------------------------------------------------------------- */
+
+static char *refuse_lack_of_time(const struct data_choice *choice)
+{
+	const struct rebuild *rebuild = &choice->rebuild;
+	int64_t limit_us = choice->session->plan->limit.rebuild_us;
+	double delay_s = (double)rebuild->longest_delay_us / US_PER_S;
+	double least_s = data_choice_knows_time(choice) ? rebuild->least_s : delay_s;
+
+	if (least_s * US_PER_S < (double)limit_us)
+		return NULL;
+	return mem_printf("rebuilding the shards of %s takes at least %s%s, but limits.rebuild is "
+			  "%s; %s, or " ESTIMATE,
+			  choice->node->name, quantity_time_rounded_down(least_s).s,
+			  least_s <= delay_s ? " because of an allocation delay" : "",
+			  quantity_time(limit_us).s,
+			  least_s * US_PER_S < PLAN_MAX_REBUILD_US ? "raise that limit"
+								   : OTHER_NODE);
+}
+
+static char *refuse_lack_of_space(const struct data_choice *choice)
+{
+	mem_auto char *cause = NULL;
+
+	if (!data_choice_knows_space(choice) || choice->rebuild.receivers.lacking_bytes <= 0)
+		return NULL;
+	if (choice->session->plan->allow[ALLOW_UNASSIGNED_SHARDS])
+		return NULL;
+	cause = rebuild_describe_space(&choice->allocation, &choice->rebuild);
+	return mem_printf(
+		"%s, so the rebuild is unlikely to finish; free some space, or accept the "
+		"risk with allow: [unassigned_shards]",
+		cause);
+}
+
+char *data_refusal_find(const struct data_choice *choice)
+{
+	/* The only one that a plan can lift comes last, so that its advice works. */
+	static char *(*const rules[])(const struct data_choice *choice) = {
+		refuse_disabled_allocation,  refuse_only_copy,
+		refuse_lack_of_nodes,	     refuse_nothing_to_rebuild,
+		refuse_disabled_rebalancing, refuse_too_many_shards,
+		refuse_lack_of_time,	     refuse_lack_of_space};
+	char *refusal = NULL;
+
+	for (size_t i = 0; i < sizeof rules / sizeof *rules && !refusal; i++)
+		refusal = rules[i](choice);
+	return refusal;
+}

@@ -1,0 +1,181 @@
+/* Watermarks alone do not protect the disks: they may be disabled, and some versions count a
+ * missing replica as 0 bytes. Below, a node is an index into the storage of trial->choice. */
+#include "collector/trial/data_node.h"
+#include "lib/format/json.h"
+#include "lib/format/quantity.h"
+#include <math.h>
+
+#define RESERVED_PATH                                                                              \
+	"/_nodes/stats/indices/store?timeout=4s&filter_path=nodes.*.name,"                         \
+	"nodes.*.indices.store.reserved_in_bytes"
+
+struct node_disks {
+	struct disk fullest; /* of its data directories; total_bytes 0: not reported */
+	double used_bytes;   /* in all of them */
+};
+
+static double used_share(const struct disk *disk)
+{
+	return disk->total_bytes ? 1 - disk->free_bytes / disk->total_bytes : -1;
+}
+
+static struct node_disks read_node(const struct data_choice *choice, const json_t *response,
+				   size_t node)
+{
+	const json_t *stats = json_object_get(json_object_get(response, "nodes"),
+					      choice->storage.nodes.v[node].id);
+	struct node_disks disks = {0};
+	const json_t *folder;
+	size_t i;
+
+	json_array_foreach (json_at(stats, "fs.data"), i, folder) {
+		struct disk disk = watermark_read_disk(choice->settings, folder);
+
+		disks.used_bytes += disk.total_bytes - disk.free_bytes;
+		if (used_share(&disk) > used_share(&disks.fullest))
+			disks.fullest = disk;
+	}
+	return disks;
+}
+
+static bool share_disk(const struct storage *storage, size_t one, size_t other)
+{
+	const struct storage_node *a = &storage->nodes.v[one], *b = &storage->nodes.v[other];
+
+	return a == b || (a->disks.n && b->disks.n && a->disks.v[0] == b->disks.v[0]);
+}
+
+static bool is_peer(const struct data_choice *choice, size_t node)
+{
+	size_t victim = (size_t)(choice->node - choice->storage.nodes.v);
+
+	return node != victim && allocation_is_peer(&choice->allocation, victim, node);
+}
+
+/* ---- the figures ----------------------------------------------------------------------------- */
+
+/* Returns -1 if a receiver has not reported its disks. */
+static int64_t sum_used_bytes(const struct data_choice *choice, const json_t *response)
+{
+	const rebuild_nodes *receivers = &choice->rebuild.receivers.nodes;
+	double sum = 0;
+
+	vec_for (node, receivers) {
+		struct node_disks disks = read_node(choice, response, *node);
+		const size_t *first = receivers->v;
+
+		if (!disks.fullest.total_bytes)
+			return -1;
+		while (!share_disk(&choice->storage, *first, *node))
+			first++;
+		if (first == node)
+			sum += disks.used_bytes;
+	}
+	return (int64_t)sum;
+}
+
+static void note_figures(const struct data_choice *choice, const json_t *response,
+			 struct store_set_rebuild_progress *row)
+{
+	double most = -1;
+
+	row->used_bytes = data_choice_knows_space(choice) ? sum_used_bytes(choice, response) : -1;
+	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+		struct disk disk = read_node(choice, response, i).fullest;
+
+		if (used_share(&disk) <= most || !is_peer(choice, i))
+			continue;
+		most = used_share(&disk);
+		row->fullest_node = choice->storage.nodes.v[i].name;
+		row->fullest_used_bytes = (int64_t)(disk.total_bytes - disk.free_bytes);
+		row->fullest_total_bytes = (int64_t)disk.total_bytes;
+	}
+}
+
+/* ---- the danger ------------------------------------------------------------------------------ */
+
+/* Returns what the running recoveries of each node still lack. The caller frees the array. */
+static double *ask_for_lacking_bytes(struct trial *t)
+{
+	const struct storage *storage = &t->choice->storage;
+	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), RESERVED_PATH, NULL);
+	const json_t *nodes = json_object_get(response, "nodes");
+	double *lacking = mem_alloc(storage->nodes.n * sizeof *lacking);
+
+	for (size_t i = 0; i < storage->nodes.n; i++) {
+		const json_t *stats = json_object_get(nodes, storage->nodes.v[i].id);
+
+		lacking[i] = fmax(
+			0, json_number_value(json_at(stats, "indices.store.reserved_in_bytes")));
+	}
+	return lacking;
+}
+
+static bool has_flood_stage(const struct data_choice *choice, const struct disk *disk)
+{
+	return choice->allocation.watermarks == WATERMARKS_ENABLED && disk->flood.free_bytes >= 0;
+}
+
+static bool would_be_full(const struct data_choice *choice, const struct disk *disk,
+			  double added_bytes)
+{
+	double reserve_bytes = disk->total_bytes * (100 - REBUILD_MAX_PERCENT) / 100;
+
+	if (has_flood_stage(choice, disk))
+		reserve_bytes = disk->flood.free_bytes;
+	return disk->total_bytes && disk->free_bytes - added_bytes <= reserve_bytes;
+}
+
+/* A recovery can begin and end between two looks, so a peer that has filled up counts too. */
+static bool may_be_receiving(const struct data_choice *choice, size_t node, double lacking_bytes)
+{
+	struct disk before = read_node(choice, choice->disks, node).fullest;
+
+	return lacking_bytes > 0 || (is_peer(choice, node) && !would_be_full(choice, &before, 0));
+}
+
+static char *describe_danger(const struct data_choice *choice, size_t node, const struct disk *disk,
+			     double lacking_bytes)
+{
+	struct str text = STR_INIT;
+
+	str_addf(&text, "the disk of %s %s ", choice->storage.nodes.v[node].name,
+		 would_be_full(choice, disk, 0) ? "has reached" : "would reach");
+	if (has_flood_stage(choice, disk))
+		str_add(&text, "the flood stage");
+	else
+		str_addf(&text, "%d%%", REBUILD_MAX_PERCENT);
+	str_addf(&text, " (%.0f%% of %s in use", 100 * used_share(disk),
+		 quantity_size(disk->total_bytes).s);
+	if (lacking_bytes > 0)
+		str_addf(&text, ", and %s on the way", quantity_size(lacking_bytes).s);
+	str_add(&text, ")");
+	return str_take(&text);
+}
+
+/* The disks are read first, so that no byte counts both as received and as lacking. */
+char *rebuild_disks_read(struct trial *t, struct store_set_rebuild_progress *row)
+{
+	const struct data_choice *choice = t->choice;
+	json_auto_t *response =
+		data_node_ask(t, trial_node_to_ask(t), STORAGE_DISKS_PATH "&timeout=4s", NULL);
+	mem_auto double *lacking = NULL;
+
+	if (!response)
+		return NULL;
+	note_figures(choice, response, row);
+	lacking = ask_for_lacking_bytes(t);
+	for (size_t node = 0; node < choice->storage.nodes.n; node++) {
+		struct disk disk = read_node(choice, response, node).fullest;
+		double sum = 0;
+
+		if (!may_be_receiving(choice, node, lacking[node]))
+			continue;
+		for (size_t other = 0; other < choice->storage.nodes.n; other++)
+			if (share_disk(&choice->storage, node, other))
+				sum += lacking[other];
+		if (would_be_full(choice, &disk, sum))
+			return describe_danger(choice, node, &disk, sum);
+	}
+	return NULL;
+}

@@ -1,0 +1,158 @@
+#include "collector/cluster/api/response.h"
+#include "collector/trial/data_node.h"
+#include "lib/format/json.h"
+
+#define EXPLAIN_PATH                                                                               \
+	"/_cluster/allocation/explain?filter_path=can_allocate,allocate_explanation,"              \
+	"node_allocation_decisions.node_name,node_allocation_decisions.deciders"
+enum { MAX_EXPLAINED = 10 }; /* at one look */
+
+/* ---- the routing table ----------------------------------------------------------------------- */
+
+static const struct storage_copy *find_copy_of_victim(const struct trial *t, const char *index,
+						      int shard)
+{
+	vec_for (copy, &t->choice->node->copies)
+		if ((*copy)->shard == shard && str_same((*copy)->index, index))
+			return *copy;
+	return NULL;
+}
+
+static void add_shard(const struct trial *t, struct rebuild_shards *shards, const char *index,
+		      const char *number, const json_t *copies)
+{
+	struct shard_counts counts = copies_count(copies);
+	struct missing_copy missing = {.index = index,
+				       .shard = (int)strtol(number, NULL, 10),
+				       .is_primary = !counts.n_active,
+				       .is_initializing = counts.n_initializing > 0};
+	const struct storage_copy *lost;
+
+	if (counts.n_initializing || counts.n_relocating)
+		shards->is_copying = true;
+	if (counts.n_active == counts.n)
+		return;
+	lost = find_copy_of_victim(t, index, missing.shard);
+	/* The application may have added a replica. */
+	if (!lost || counts.n_active >= (int64_t)lost->of_shard.n) {
+		vec_push(&shards->others, missing);
+		return;
+	}
+	vec_push(&shards->lost, missing);
+	shards->lost_bytes += lost->bytes;
+}
+
+bool rebuild_shards_read(struct trial *t, struct rebuild_shards *shards)
+{
+	json_t *routing = data_node_ask(t, trial_node_to_ask(t), ROUTING_PATH, NULL);
+	const char *name, *number;
+	json_t *index, *copies;
+
+	if (!routing)
+		return false;
+	rebuild_shards_done(shards);
+	*shards = (struct rebuild_shards){.routing = routing, .n_explained = shards->n_explained};
+	json_object_foreach (response_routed_indices(routing), name, index) {
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
+			add_shard(t, shards, name, number, copies);
+		}
+	}
+	return true;
+}
+
+void rebuild_shards_done(struct rebuild_shards *shards)
+{
+	json_decref(shards->routing);
+	vec_done(&shards->lost);
+	vec_done(&shards->others);
+}
+
+/* ---- what the master says -------------------------------------------------------------------- */
+
+static json_t *ask_about(struct trial *t, const struct missing_copy *copy)
+{
+	mem_auto char *body =
+		json_compact(json_pack("{s:s, s:i, s:b}", "index", copy->index, "shard",
+				       copy->shard, "primary", copy->is_primary));
+
+	return data_node_ask(t, trial_node_to_ask(t), EXPLAIN_PATH, body);
+}
+
+/* Nodes that have the shard, or are in another tier, refuse every such copy. So the lower the
+ * number, the less that node's reason tells. */
+static int rank_refusing_node(const json_t *node)
+{
+	static const char *const usual[] = {"data_tier", "same_shard", "filter", "awareness", NULL};
+	int rank = sizeof usual / sizeof *usual;
+	const json_t *decision;
+	size_t i;
+
+	json_array_foreach (json_object_get(node, "deciders"), i, decision) {
+		int found = str_find(usual, json_text_or_empty(decision, "decider"));
+
+		if (found >= 0 && found < rank)
+			rank = found;
+	}
+	return rank;
+}
+
+static void add_reason(struct str *text, const json_t *explanation)
+{
+	const char *summary = json_text_at(explanation, "allocate_explanation");
+	const json_t *node, *best = NULL, *decision;
+	size_t i;
+
+	json_array_foreach (json_object_get(explanation, "node_allocation_decisions"), i, node)
+		if (!best || rank_refusing_node(node) > rank_refusing_node(best))
+			best = node;
+	json_array_foreach (json_object_get(best, "deciders"), i, decision) {
+		if (!str_same(json_text_at(decision, "decision"), "NO"))
+			continue;
+		str_addf(text, " (%s on %s: %.330s)", json_text_or_empty(decision, "decider"),
+			 json_text_or_empty(best, "node_name"),
+			 json_text_or_empty(decision, "explanation"));
+		return;
+	}
+	if (summary)
+		str_addf(text, " (%.330s)", summary);
+}
+
+char *rebuild_shards_find_refused(struct trial *t, struct rebuild_shards *shards,
+				  const missing_copies *copies)
+{
+	for (size_t i = 0; i < copies->n && i < MAX_EXPLAINED; i++) {
+		const struct missing_copy *copy = &copies->v[shards->n_explained++ % copies->n];
+		json_auto_t *explanation = ask_about(t, copy);
+		const char *verdict = json_text_at(explanation, "can_allocate");
+		struct str text = STR_INIT;
+
+		if (!explanation)
+			break; /* Each further request might take as long to fail. */
+		if (!str_same(verdict, "no") && !str_same(verdict, "no_valid_shard_copy"))
+			continue;
+		str_addf(&text, "the master cannot allocate a copy of shard %d of index %s",
+			 copy->shard, copy->index);
+		add_reason(&text, explanation);
+		return str_take(&text);
+	}
+	return NULL;
+}
+
+char *rebuild_shards_find_red(struct trial *t, const missing_copies *copies)
+{
+	const struct missing_copy *found = NULL;
+	json_auto_t *explanation = NULL;
+	struct str text = STR_INIT;
+
+	/* The primary of a new index does not make health red while it initializes. */
+	vec_for (copy, copies)
+		if (copy->is_primary && (!found || found->is_initializing))
+			found = copy;
+	if (!found)
+		return NULL;
+	explanation = ask_about(t, found);
+	str_addf(&text, "health is red, and shard %d of index %s has no active copy", found->shard,
+		 found->index);
+	add_reason(&text, explanation);
+	return str_take(&text);
+}

@@ -1,0 +1,330 @@
+/* The polls show when the rebuild has ended, and when health is red. Everything else needs requests
+ * of its own, which are made at each look. */
+#include "collector/trial/amounts.h"
+#include "collector/trial/data_node.h"
+#include "collector/trial/progress.h"
+#include "collector/trial/result.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/format/quantity.h"
+
+#define LOOK_US (10 * US_PER_S)
+/* The master reads the disks every 30 s, and may wait another 60 s before it acts on free space. */
+#define STUCK_US (90 * US_PER_S)
+#define RED_US (5 * US_PER_S)
+/* Once one survivor has reported green health, the others get this long to follow. */
+#define FOLLOW_US (5 * US_PER_S)
+
+struct waiter {
+	struct trial *t;
+	int64_t issued_us, arrived_us; /* The fault took effect between these two. */
+	int64_t active_us;	       /* when shards were last seen to be copied */
+	struct rebuild_shards shards;
+	bool are_shards_current; /* The last look has read them. */
+	struct store_set_rebuild_progress row;
+};
+
+/* ---- the table rebuild ----------------------------------------------------------------------- */
+
+static int64_t figure_or_unknown(bool is_known, double figure)
+{
+	return is_known ? (int64_t)figure : -1;
+}
+
+static void add_row(struct trial *t)
+{
+	const struct data_choice *choice = t->choice;
+	const struct rebuild *rebuild = &choice->rebuild;
+	const struct write_probe *writer = t->session->write_probe;
+	bool knows_space = data_choice_knows_space(choice);
+	struct store_rebuild row = {
+		.trial_id = t->trial_id,
+		.node_id = trial_node_id(t, t->victim),
+		.shards = (int64_t)choice->node->copies.n,
+		.held_bytes = figure_or_unknown(choice->storage.is_complete, choice->node->bytes),
+		.receivers = (int64_t)rebuild->receivers.nodes.n,
+		.delay_us = rebuild->longest_delay_us,
+		.least_us = figure_or_unknown(data_choice_knows_time(choice),
+					      rebuild->least_s * US_PER_S),
+		.total_bytes = figure_or_unknown(knows_space, rebuild->receivers.total_bytes),
+		.expected_used_bytes =
+			figure_or_unknown(knows_space, rebuild->receivers.used_bytes),
+		.had_write_copy = -1};
+
+	if (writer)
+		row.had_write_copy = data_choice_holds_index(choice, write_probe_index(writer));
+	store_add_rebuild(t->session->store, &row, &t->err);
+}
+
+void rebuild_record(struct trial *t)
+{
+	if (!t->session->plan->awaits_rebuild || t->rebuild.state != REBUILD_NOT_BEGUN)
+		return;
+	if (t->has_fault && !t->misfire)
+		add_row(t);
+}
+
+static void update_row(struct waiter *w)
+{
+	struct trial *t = w->t;
+
+	w->row.waited_us = track_max(0, track_not_rebuilt_us(trial_track(t)) - w->arrived_us);
+	if (t->rebuild.state == REBUILD_BLOCKED_BY_OTHERS)
+		w->row.waited_us = -1;
+	store_set_rebuild_progress(t->session->store, &w->row, &t->err);
+}
+
+/* ---- what the polls show --------------------------------------------------------------------- */
+
+static bool was_seen_green(const struct trial *t)
+{
+	return interval_was_seen(track_rebuilt(trial_track(t)));
+}
+
+static bool has_ended_by_itself(const struct trial *t)
+{
+	return was_seen_green(t) || data_node_is_upset(t) || track_has_early_return(trial_track(t));
+}
+
+/* A node without a master reports red, so only a master's health counts, within one term. */
+static bool red_tick(struct trial *t)
+{
+	const struct track *track = trial_track(t);
+	int master = track_survivors_master(track);
+
+	if (master < 0 || track_health(track, master) != HEALTH_RED ||
+	    clock_us() < trial_stale_until_us(t)) {
+		t->rebuild.red_since_us = 0;
+		return false;
+	}
+	if (!t->rebuild.red_since_us || track_view(track, master)->term != t->rebuild.red_term) {
+		t->rebuild.red_since_us = clock_us();
+		t->rebuild.red_term = track_view(track, master)->term;
+	}
+	return clock_us() - t->rebuild.red_since_us >= RED_US;
+}
+
+static bool wait_tick(void *trial)
+{
+	return red_tick(trial) || has_ended_by_itself(trial);
+}
+
+static bool all_show_green(void *trial)
+{
+	return data_node_is_upset(trial) || track_all_show_rebuilt(trial_track(trial));
+}
+
+/* ---- ending the wait ------------------------------------------------------------------------- */
+
+/* The polls go on during a request, and what they show meanwhile comes first. */
+static bool is_undecided(const struct trial *t)
+{
+	return t->rebuild.state == REBUILD_WAITING && !has_ended_by_itself(t);
+}
+
+static void leave_unmeasured(struct trial *t, const char *cause)
+{
+	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, "the rebuild was not measured, because %s",
+		       cause);
+	t->ends_run = true;
+}
+
+/* These two free the cause, and do nothing if it is NULL. The incident is stored at once, so that
+ * it outlives kill -9. */
+
+static void give_up(struct trial *t, char *cause)
+{
+	if (cause && is_undecided(t)) {
+		t->rebuild.state = REBUILD_GIVEN_UP;
+		str_add(&t->rebuild.failure, cause);
+		trial_incident(t, INCIDENT_NOT_REBUILT, 1, -1, "%s", cause);
+		log_status("%s", "");
+		log_info("giving up the rebuild and restarting %s: %s",
+			 trial_node(t, t->victim)->name, cause);
+	}
+	free(cause);
+}
+
+static void blame_other_shards(struct trial *t, char *cause)
+{
+	if (cause && is_undecided(t)) {
+		mem_auto char *text = mem_printf("shard copies that %s had not held are stuck: %s",
+						 trial_node(t, t->victim)->name, cause);
+
+		t->rebuild.state = REBUILD_BLOCKED_BY_OTHERS;
+		trial_incident(t, INCIDENT_OTHER_SHARDS_STUCK, 1, -1, "%s", cause);
+		leave_unmeasured(t, text);
+	}
+	free(cause);
+}
+
+/* ---- one look -------------------------------------------------------------------------------- */
+
+/* "4 of 12 shard copies (3 GB) left". The caller frees it. */
+static char *describe_remainder(const struct waiter *w)
+{
+	const struct data_choice *choice = w->t->choice;
+	struct str text = STR_INIT;
+
+	str_addf(&text, "%zu of %zu shard copies", w->shards.lost.n, choice->rebuild.rebuilt.n);
+	if (choice->storage.is_complete && w->shards.lost.n)
+		str_addf(&text, " (%s)", quantity_size(w->shards.lost_bytes).s);
+	str_add(&text, " left");
+	return str_take(&text);
+}
+
+static void read_shards(struct waiter *w)
+{
+	size_t n_lost = w->shards.lost.n;
+	mem_auto char *remainder = NULL;
+
+	/* Until the master has removed the victim, its copies count as active. */
+	w->are_shards_current =
+		track_victims_removed(trial_track(w->t)) && rebuild_shards_read(w->t, &w->shards);
+	if (!w->are_shards_current)
+		return;
+	if (w->shards.is_copying || w->shards.lost.n != n_lost)
+		w->active_us = clock_us();
+	remainder = describe_remainder(w);
+	progress_wait(w->t, "waiting for the rebuild: %s", remainder);
+}
+
+static void judge_red_health(struct waiter *w)
+{
+	struct trial *t = w->t;
+
+	if (!w->are_shards_current) {
+		give_up(t,
+			mem_strdup("health is red, and rejoin could not read the routing table"));
+		return;
+	}
+	give_up(t, rebuild_shards_find_red(t, &w->shards.lost));
+	if (is_undecided(t))
+		blame_other_shards(t, rebuild_shards_find_red(t, &w->shards.others));
+	t->rebuild.red_since_us = 0; /* If every primary is active, the red has just passed. */
+}
+
+static void judge_standstill(struct waiter *w)
+{
+	struct rebuild_shards *shards = &w->shards;
+
+	if (shards->lost.n)
+		give_up(w->t, rebuild_shards_find_refused(w->t, shards, &shards->lost));
+	else
+		blame_other_shards(w->t,
+				   rebuild_shards_find_refused(w->t, shards, &shards->others));
+}
+
+static void judge_expiry(struct waiter *w)
+{
+	struct quantity limit = quantity_time(w->t->session->plan->limit.rebuild_us);
+	const struct rebuild_shards *shards = &w->shards;
+	mem_auto char *remainder = describe_remainder(w);
+
+	/* The polls may be about to show it. */
+	if (w->are_shards_current && !shards->lost.n)
+		trial_wait(w->t, wait_tick,
+			   clock_us() + FOLLOW_US + 2 * w->t->session->plan->poll.idle_us);
+
+	if (w->are_shards_current && shards->lost.n)
+		give_up(w->t,
+			mem_printf("limits.rebuild (%s) expired with %s", limit.s, remainder));
+	else if (w->are_shards_current && shards->others.n)
+		blame_other_shards(w->t, mem_printf("index %s lacked a copy when limits.rebuild "
+						    "expired",
+						    shards->others.v[0].index));
+	else
+		give_up(w->t, mem_printf("limits.rebuild (%s) expired before health was seen to be "
+					 "green",
+					 limit.s));
+}
+
+static void look_at_cluster(struct waiter *w, bool has_expired)
+{
+	struct trial *t = w->t;
+
+	give_up(t, rebuild_disks_read(t, &w->row));
+	if (is_undecided(t))
+		read_shards(w);
+	if (is_undecided(t) && red_tick(t))
+		judge_red_health(w);
+	if (is_undecided(t) && w->are_shards_current && clock_us() - w->active_us >= STUCK_US)
+		judge_standstill(w);
+	if (is_undecided(t) && has_expired)
+		judge_expiry(w);
+}
+
+/* ---- the wait -------------------------------------------------------------------------------- */
+
+static void look_until_decided(struct waiter *w)
+{
+	struct trial *t = w->t;
+	int64_t deadline_us = w->issued_us + t->session->plan->limit.rebuild_us;
+
+	while (is_undecided(t)) {
+		int64_t next_us = track_min(clock_us() + LOOK_US, deadline_us);
+
+		look_at_cluster(w, clock_us() >= deadline_us);
+		if (!is_undecided(t))
+			return;
+		update_row(w);
+		data_node_adjust_polls(t, w->issued_us);
+		trial_wait(t, wait_tick, next_us);
+	}
+}
+
+static void finish_rebuild(struct waiter *w)
+{
+	struct trial *t = w->t;
+
+	trial_wait(t, all_show_green, clock_us() + FOLLOW_US);
+	t->rebuild.state = REBUILD_FINISHED;
+	t->rebuild.took_us = clock_us() - w->issued_us;
+	free(rebuild_disks_read(t, &w->row));
+	if (!data_node_is_upset(t))
+		amounts_read_rebuild(t);
+}
+
+static void conclude_wait(struct waiter *w)
+{
+	struct trial *t = w->t;
+	mem_auto char *early = NULL;
+
+	if (t->rebuild.state != REBUILD_WAITING)
+		return;
+	if (was_seen_green(t)) {
+		finish_rebuild(w);
+	} else if (!data_node_is_upset(t)) {
+		early = mem_printf("%s came back before rejoin started it; use a command after "
+				   "which its supervisor leaves it down",
+				   trial_node(t, t->victim)->name);
+		leave_unmeasured(t, early);
+	} else if (t->err.code) {
+		result_give_up(t, OUTCOME_ABORTED, "the trial could not be saved");
+	}
+}
+
+void rebuild_wait(struct trial *t)
+{
+	struct waiter w = {.t = t,
+			   .issued_us = trial_loss(t)->issued_us,
+			   .arrived_us = clock_us(),
+			   .active_us = clock_us(),
+			   .row = {.trial_id = t->trial_id,
+				   .used_bytes = -1,
+				   .fullest_used_bytes = -1,
+				   .fullest_total_bytes = -1}};
+
+	if (!t->session->plan->awaits_rebuild || trial_has_gone_wrong(t))
+		return;
+	if (!track_answers(trial_track(t), t->victim))
+		w.arrived_us = track_max(w.issued_us, trial_failing_since_us(t, t->victim));
+	t->rebuild.state = REBUILD_WAITING;
+	observe_pace(t->session->observe, PACE_IDLE);
+	add_row(t);
+	look_until_decided(&w);
+	conclude_wait(&w);
+	update_row(&w);
+	observe_set_slow(t->session->observe, false);
+	rebuild_shards_done(&w.shards);
+}
