@@ -297,11 +297,10 @@ static void print_recovery(const struct plan *plan)
 static void print_time(const struct plan *plan, const schedule *slots)
 {
 	struct schedule_time time = schedule_estimate(plan, slots);
-	const char *about = plan->awaits_rebuild ? "at least" : "about";
 	int64_t n_indices = 0;
 
-	out_print("time         %s %.0f min: %zu trial%s of %s %.0f s, plus pauses", about,
-		  time.minutes, time.n_trials, plural(time.n_trials), about, time.trial_s);
+	out_print("time         about %.0f min: %zu trial%s of about %.0f s, plus pauses",
+		  time.minutes, time.n_trials, plural(time.n_trials), time.trial_s);
 	if (time.n_starts)
 		out_print(", %" PRId64 " cluster start%s of about %d s", time.n_starts,
 			  plural(time.n_starts), SCHEDULE_START_S);
@@ -316,7 +315,10 @@ static void print_time(const struct plan *plan, const schedule *slots)
 	out_line("%s", n_indices ? "; this does not include the time to create the indices" : "");
 	if (!plan->awaits_rebuild)
 		print_recovery(plan);
-	else if (!plan->arms.v[0].rebuild_us)
+	else if (plan->arms.v[0].rebuild_us)
+		out_line("             this assumes the least time for the copying, which can take "
+			 "much longer");
+	else
 		out_line("             this does not include the rebuild and the moves back, which "
 			 "depend on the cluster's data");
 }

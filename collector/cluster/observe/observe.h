@@ -2,7 +2,7 @@
  *
  * Each node is polled for its cluster state at the interval of the current phase, and for its
  * health at the idle interval. Each response goes to the trial's track at once, and is kept in
- * memory as a sample. Nothing is written to disk while a trial runs.
+ * memory as a sample. Samples are written to disk only after the trial.
  *
  * Clusters of ten or more nodes are polled more cheaply. Most nodes are polled in rotation
  * (pacer.h). A state poll omits the list of members, and a second request fetches that list only if

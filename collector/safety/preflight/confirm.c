@@ -91,7 +91,7 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 	ready_print(found, READY_REBUILD, "While data nodes are kept down:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
 	schedule_make(plan, &slots);
-	log_notice("This will take %s %.0f min.", plan->awaits_rebuild ? "at least" : "about",
-		   schedule_estimate(plan, &slots).minutes);
+	log_notice("This will take about %.0f min%s.", schedule_estimate(plan, &slots).minutes,
+		   plan->awaits_rebuild ? ", or longer" : "");
 	return log_confirm(loop, err);
 }

@@ -7,6 +7,8 @@
 #include "lib/format/quantity.h"
 #include <strings.h>
 
+#define INDEX_ALLOCATION "index.routing.allocation.enable"
+#define INDEX_REBALANCING "index.routing.rebalance.enable"
 #define OTHER_NODE "choose another node with factors.node"
 #define ESTIMATE "get an estimate with 'rejoin check --hosts URL'"
 
@@ -15,7 +17,7 @@ static const char *setting_of(const struct data_choice *choice, const char *name
 	return response_setting(choice->settings, name).text;
 }
 
-/* ---- the cluster's settings ------------------------------------------------------------------ */
+/* ---- settings -------------------------------------------------------------------------------- */
 
 static char *refuse_disabled_allocation(const struct data_choice *choice)
 {
@@ -49,16 +51,46 @@ static char *refuse_disabled_rebalancing(const struct data_choice *choice)
 	return NULL;
 }
 
+static const char *metadata_of(const struct data_choice *choice, const struct storage_copy *copy,
+			       const char *path)
+{
+	const json_t *indices = json_at(choice->metadata, "metadata.indices");
+
+	return json_text_at(json_object_get(indices, copy->index), path);
+}
+
+/* An index can have each of these two switches for itself. */
+static char *refuse_switches_of_indices(const struct data_choice *choice)
+{
+	bool may_any_return = false;
+
+	vec_for (copy, &choice->node->copies) {
+		const char *allocation = metadata_of(choice, *copy, "settings." INDEX_ALLOCATION);
+		const char *rebalancing = metadata_of(choice, *copy, "settings." INDEX_REBALANCING);
+
+		if (allocation && strcasecmp(allocation, "all") != 0)
+			return mem_printf(INDEX_ALLOCATION
+					  " is '%s' for index %s, so its replicas "
+					  "would not be rebuilt; set it to 'all', or " OTHER_NODE,
+					  allocation, (*copy)->index);
+		if (!rebalancing || strcasecmp(rebalancing, "none") != 0)
+			may_any_return = true;
+	}
+	if (may_any_return)
+		return NULL;
+	return mem_printf(INDEX_REBALANCING
+			  " is 'none' for every index on %s, so it would stay "
+			  "empty after its return; reset that setting, or " ESTIMATE,
+			  choice->node->name);
+}
+
 /* The frozen tier has a limit of its own. */
 static long count_open_copies(const struct data_choice *choice)
 {
-	const json_t *indices = json_at(choice->metadata, "metadata.indices");
 	long n = 0;
 
 	vec_for (copy, &choice->storage.copies) {
-		const char *state = json_text_at(json_object_get(indices, copy->index), "state");
-
-		if (!str_same(state, "close") &&
+		if (!str_same(metadata_of(choice, copy, "state"), "close") &&
 		    !allocation_index_of(&choice->allocation, copy)->is_frozen)
 			n++;
 	}
@@ -178,8 +210,10 @@ char *data_refusal_find(const struct data_choice *choice)
 	static char *(*const rules[])(const struct data_choice *choice) = {
 		refuse_disabled_allocation,  refuse_only_copy,
 		refuse_lack_of_nodes,	     refuse_nothing_to_rebuild,
-		refuse_disabled_rebalancing, refuse_too_many_shards,
-		refuse_lack_of_time,	     refuse_lack_of_space};
+		refuse_disabled_rebalancing, refuse_switches_of_indices,
+		refuse_too_many_shards,	     refuse_lack_of_time,
+		refuse_lack_of_space,
+	};
 	char *refusal = NULL;
 
 	for (size_t i = 0; i < sizeof rules / sizeof *rules && !refusal; i++)

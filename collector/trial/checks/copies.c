@@ -32,6 +32,8 @@ static void compare_shard(struct copies_change *change, const char *index, struc
 	/* The application may have lowered the number of replicas. */
 	int64_t n_lost = track_min(was.n_active, is.n) - is.n_active;
 
+	if (is.n_initializing || is.n_relocating)
+		change->is_any_copying = true;
 	if (n_lost > 0) {
 		change->n_lost += n_lost;
 		change->is_recovering |= is.n_initializing > 0;

@@ -20,6 +20,7 @@ struct copies_change {
 	int64_t n_lost;		/* those of them that are not, although their shard wants them */
 	const char *lost_index; /* the first one that has such a copy; NULL: none has */
 	bool is_recovering;	/* one of these copies is on its way back */
+	bool is_any_copying;	/* Any copy at all is initializing or relocating. */
 
 	/* Copies that the application has added may not be in use yet. This is the health that they
 	 * alone would give the cluster, and the first index that is so bad. */

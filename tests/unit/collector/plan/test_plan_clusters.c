@@ -274,6 +274,30 @@ static void noop_is_one_arm(void **state)
 	plan_free(plan);
 }
 
+static void a_rebuild_has_its_own_defaults(void **state)
+{
+	static const char text[] = "cluster: {home: h, nodes: 4}\n"
+				   "factors: {master_eligible: 1, target: data, node: [n3, n4]}\n";
+	static const char *const sets[] = {"factors.until=rebuilt", "trials=3", "warmup=1",
+					   "limits.rebuild=3h"};
+	struct plan *restart = read_ok(text, NULL, 0), *rebuild = read_ok(text, sets, 1);
+	struct plan *longer = read_ok(text, sets, 4);
+
+	assert_int_equal(restart->trials + restart->warmup, 11);
+	assert_null(strstr(restart->json, "rebuil"));
+	assert_int_equal(rebuild->trials + rebuild->warmup, 1);
+	assert_int_equal(rebuild->limit.rebuild_us, 3600 * US_PER_S);
+	assert_int_equal(rebuild->arms.n, 2);
+	assert_non_null(strstr(rebuild->arms.v[1].factors_json,
+			       "\"node\":\"n4\",\"target\":\"data\",\"until\":\"rebuilt\""));
+	assert_int_equal(longer->trials + longer->warmup, 4);
+	assert_int_equal(longer->limit.rebuild_us, 3 * 3600 * US_PER_S);
+	same_again(rebuild);
+	plan_free(restart);
+	plan_free(rebuild);
+	plan_free(longer);
+}
+
 static const char connects[] =
 	"study: {name: s}\n"
 	"cluster: {driver: none, sizes: {1: {hosts: ['https://es1.x:9200']}}}\n";
@@ -332,6 +356,7 @@ int main(void)
 		cmocka_unit_test(quorum_is_lost_only_where_allowed),
 		cmocka_unit_test(what_takes_no_voter_needs_no_leave),
 		cmocka_unit_test(noop_is_one_arm),
+		cmocka_unit_test(a_rebuild_has_its_own_defaults),
 	};
 
 	return cmocka_run_group_tests(tests, NULL, NULL);

@@ -86,6 +86,8 @@ static void set_options(const struct lanes *lanes, struct track_steps *steps)
 	steps->fault_slack_us = steps->watched ? 400 * MS : 0;
 	steps->stay_alive = has(lanes, "stay_alive");
 	steps->brief = has(lanes, "brief");
+	steps->awaits_rebuild = has(lanes, "awaits_rebuild");
+	steps->is_rebuild_given_up = has(lanes, "given_up");
 	steps->none_lasted = has(lanes, "none_lasted");
 	steps->is_start_in_doubt = has(lanes, "in_doubt");
 	steps->fault_failed = has(lanes, "fault_failed");

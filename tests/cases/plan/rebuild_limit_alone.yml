@@ -1,0 +1,2 @@
+cluster: {home: h, nodes: 3}
+limits: {rebuild: 1h}

@@ -1,0 +1,3 @@
+cluster: {home: h, nodes: 3}
+factors: {target: data, until: rebuilt}
+limits: {rebuild: 4h}

@@ -1,0 +1,3 @@
+cluster: {home: h, nodes: 3}
+factors: {target: data, node: n1, until: rebuilt}
+pause: {hold: 60s}

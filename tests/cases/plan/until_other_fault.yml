@@ -1,0 +1,2 @@
+cluster: {home: h, nodes: 3}
+factors: {fault: [kill, pause], target: data, until: rebuilt}

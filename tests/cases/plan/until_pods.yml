@@ -1,0 +1,4 @@
+cluster:
+  driver: kubernetes
+  sizes: {3: {hosts: [http://a:9200, http://b:9200, http://c:9200]}}
+factors: {target: data, until: rebuilt}
