@@ -183,7 +183,6 @@ bool way_back_await_earlier(struct trial *t)
 	const struct session *s = t->session;
 	int64_t begun_us = clock_us(), node = -1;
 	struct way_back w = {.t = t,
-			     .n_expected = 1,
 			     .other_moves_us = s->plan->limit.gate_us,
 			     .deadline_us = t->base_us + MAX_BEFORE_FAULT_US};
 	bool have_ended;
@@ -191,8 +190,11 @@ bool way_back_await_earlier(struct trial *t)
 	if (!s->plan->awaits_rebuild || t->has_awaited_earlier_moves)
 		return true;
 	t->has_awaited_earlier_moves = true;
-	store_query_int(s->store, SQL_LAST_NODE_KEPT_DOWN,
-			&STORE_INT(s->clusters[s->cluster].cluster_id), 1, &node, &t->err);
+	store_for (row, s->store, SQL_LAST_NODE_KEPT_DOWN, &t->err,
+		   STORE_INT(s->clusters[s->cluster].cluster_id)) {
+		node = store_int(row, LAST_NODE_KEPT_DOWN_ORDINAL);
+		w.n_expected = (size_t)store_int(row, LAST_NODE_KEPT_DOWN_SHARDS);
+	}
 	if (node < 0 || node >= trial_n_nodes(t))
 		return !t->err.code;
 	w.node = (int)node;
