@@ -62,8 +62,9 @@ void rebuild_shards_done(struct rebuild_shards *shards);
  * sentence with the index and the reason, which the caller frees; otherwise NULL. */
 char *rebuild_shards_find_refused(struct trial *trial, struct rebuild_shards *shards,
 				  const missing_copies *copies);
-/* The same for red health: returns a sentence if one of these copies is a primary. */
-char *rebuild_shards_find_red(struct trial *trial, const missing_copies *copies);
+/* The same for red health: returns a sentence if one of these copies is a primary. With
+ * must_be_lost, the master must also say that its data is on no remaining node. */
+char *rebuild_shards_find_red(struct trial *trial, const missing_copies *copies, bool must_be_lost);
 
 /* ---- rebuild_disks.c ------------------------------------------------------------------------- */
 

@@ -138,7 +138,7 @@ char *rebuild_shards_find_refused(struct trial *t, struct rebuild_shards *shards
 	return NULL;
 }
 
-char *rebuild_shards_find_red(struct trial *t, const missing_copies *copies)
+char *rebuild_shards_find_red(struct trial *t, const missing_copies *copies, bool must_be_lost)
 {
 	const struct missing_copy *found = NULL;
 	json_auto_t *explanation = NULL;
@@ -151,6 +151,9 @@ char *rebuild_shards_find_red(struct trial *t, const missing_copies *copies)
 	if (!found)
 		return NULL;
 	explanation = ask_about(t, found);
+	if (must_be_lost &&
+	    !str_same(json_text_at(explanation, "can_allocate"), "no_valid_shard_copy"))
+		return NULL;
 	str_addf(&text, "health is red, and shard %d of index %s has no active copy", found->shard,
 		 found->index);
 	add_reason(&text, explanation);

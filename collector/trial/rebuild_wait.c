@@ -198,9 +198,12 @@ static void judge_red_health(struct waiter *w)
 			mem_strdup("health is red, and rejoin could not read the routing table"));
 		return;
 	}
-	give_up(t, rebuild_shards_find_red(t, &w->shards.lost));
+	give_up(t, rebuild_shards_find_red(t, &w->shards.lost, false));
+	/* The victim may have received a shard after it was chosen, or during its shutdown. */
 	if (is_undecided(t))
-		blame_other_shards(t, rebuild_shards_find_red(t, &w->shards.others));
+		give_up(t, rebuild_shards_find_red(t, &w->shards.others, true));
+	if (is_undecided(t))
+		blame_other_shards(t, rebuild_shards_find_red(t, &w->shards.others, false));
 	t->rebuild.red_since_us = 0; /* If every primary is active, the red has just passed. */
 }
 
