@@ -14,6 +14,8 @@
 #include "collector/safety/preflight/data_choice.h"
 #include "collector/trial/state.h"
 
+#define REBUILD_LOOK_US (10 * US_PER_S)
+
 /* ---- data_node.c ----------------------------------------------------------------------------- */
 
 /* Sets trial->choice and trial->is_chosen. If it returns false, the trial is either over, or must
@@ -71,6 +73,8 @@ char *rebuild_shards_find_red(struct trial *trial, const missing_copies *copies,
 /* Sets the figures on disks in the row, unless the request fails. If a disk is about to fill up,
  * this returns a sentence, which the caller frees; otherwise NULL. */
 char *rebuild_disks_read(struct trial *trial, struct store_set_rebuild_progress *row);
+/* Reads the disks after a rebuild was given up, and stores the figures if a disk is now fuller. */
+void rebuild_disks_note_peak(struct trial *trial);
 
 /* ---- way_back.c ------------------------------------------------------------------------------ */
 

@@ -5,6 +5,7 @@
 #include "lib/format/quantity.h"
 #include <math.h>
 
+#define DISKS_PATH STORAGE_DISKS_PATH "&timeout=4s"
 #define RESERVED_PATH                                                                              \
 	"/_nodes/stats/indices/store?timeout=4s&filter_path=nodes.*.name,"                         \
 	"nodes.*.indices.store.reserved_in_bytes"
@@ -148,7 +149,7 @@ static char *describe_danger(const struct data_choice *choice, size_t node, cons
 	str_addf(&text, " (%.0f%% of %s in use", 100 * used_share(disk),
 		 quantity_size(disk->total_bytes).s);
 	if (lacking_bytes > 0)
-		str_addf(&text, ", and %s on the way", quantity_size(lacking_bytes).s);
+		str_addf(&text, ", and %s still to be copied", quantity_size(lacking_bytes).s);
 	str_add(&text, ")");
 	return str_take(&text);
 }
@@ -157,8 +158,7 @@ static char *describe_danger(const struct data_choice *choice, size_t node, cons
 char *rebuild_disks_read(struct trial *t, struct store_set_rebuild_progress *row)
 {
 	const struct data_choice *choice = t->choice;
-	json_auto_t *response =
-		data_node_ask(t, trial_node_to_ask(t), STORAGE_DISKS_PATH "&timeout=4s", NULL);
+	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), DISKS_PATH, NULL);
 	mem_auto double *lacking = NULL;
 
 	if (!response)
@@ -178,4 +178,23 @@ char *rebuild_disks_read(struct trial *t, struct store_set_rebuild_progress *row
 			return describe_danger(choice, node, &disk, sum);
 	}
 	return NULL;
+}
+
+static double fullest_share(const struct store_set_rebuild_progress *row)
+{
+	return row->fullest_node
+		       ? (double)row->fullest_used_bytes / (double)row->fullest_total_bytes
+		       : -1;
+}
+
+void rebuild_disks_note_peak(struct trial *t)
+{
+	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), DISKS_PATH, NULL);
+	struct store_set_rebuild_progress row = t->rebuild.row;
+
+	note_figures(t->choice, response, &row);
+	if (fullest_share(&row) <= fullest_share(&t->rebuild.row))
+		return;
+	t->rebuild.row = row;
+	store_set_rebuild_progress(t->session->store, &row, &t->err);
 }

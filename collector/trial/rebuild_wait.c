@@ -8,7 +8,6 @@
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
 
-#define LOOK_US (10 * US_PER_S)
 /* The master reads the disks every 30 s, and may wait another 60 s before it acts on free space. */
 #define STUCK_US (90 * US_PER_S)
 #define RED_US (5 * US_PER_S)
@@ -21,7 +20,6 @@ struct waiter {
 	int64_t active_us;	       /* when shards were last seen to be copied */
 	struct rebuild_shards shards;
 	bool are_shards_current; /* The last look has read them. */
-	struct store_set_rebuild_progress row;
 };
 
 /* ---- the table rebuild ----------------------------------------------------------------------- */
@@ -51,6 +49,10 @@ static void add_row(struct trial *t)
 			figure_or_unknown(knows_space, rebuild->receivers.used_bytes),
 		.had_write_copy = -1};
 
+	t->rebuild.row = (struct store_set_rebuild_progress){.trial_id = t->trial_id,
+							     .used_bytes = -1,
+							     .fullest_used_bytes = -1,
+							     .fullest_total_bytes = -1};
 	if (writer)
 		row.had_write_copy = data_choice_holds_index(choice, write_probe_index(writer));
 	store_add_rebuild(t->session->store, &row, &t->err);
@@ -68,10 +70,11 @@ static void update_row(struct waiter *w)
 {
 	struct trial *t = w->t;
 
-	w->row.waited_us = track_max(0, track_not_rebuilt_us(trial_track(t)) - w->arrived_us);
+	t->rebuild.row.waited_us =
+		track_max(0, track_not_rebuilt_us(trial_track(t)) - w->arrived_us);
 	if (t->rebuild.state == REBUILD_BLOCKED_BY_OTHERS)
-		w->row.waited_us = -1;
-	store_set_rebuild_progress(t->session->store, &w->row, &t->err);
+		t->rebuild.row.waited_us = -1;
+	store_set_rebuild_progress(t->session->store, &t->rebuild.row, &t->err);
 }
 
 /* ---- what the polls show --------------------------------------------------------------------- */
@@ -246,7 +249,7 @@ static void look_at_cluster(struct waiter *w, bool has_expired)
 {
 	struct trial *t = w->t;
 
-	give_up(t, rebuild_disks_read(t, &w->row));
+	give_up(t, rebuild_disks_read(t, &t->rebuild.row));
 	if (is_undecided(t))
 		read_shards(w);
 	if (is_undecided(t) && red_tick(t))
@@ -265,7 +268,7 @@ static void look_until_decided(struct waiter *w)
 	int64_t deadline_us = w->issued_us + t->session->plan->limit.rebuild_us;
 
 	while (is_undecided(t)) {
-		int64_t next_us = track_min(clock_us() + LOOK_US, deadline_us);
+		int64_t next_us = track_min(clock_us() + REBUILD_LOOK_US, deadline_us);
 
 		look_at_cluster(w, clock_us() >= deadline_us);
 		if (!is_undecided(t))
@@ -283,7 +286,7 @@ static void finish_rebuild(struct waiter *w)
 	trial_wait(t, all_show_green, clock_us() + FOLLOW_US);
 	t->rebuild.state = REBUILD_FINISHED;
 	t->rebuild.took_us = clock_us() - w->issued_us;
-	free(rebuild_disks_read(t, &w->row));
+	free(rebuild_disks_read(t, &t->rebuild.row));
 	if (!data_node_is_upset(t))
 		amounts_read_rebuild(t);
 }
@@ -312,11 +315,7 @@ void rebuild_wait(struct trial *t)
 	struct waiter w = {.t = t,
 			   .issued_us = trial_loss(t)->issued_us,
 			   .arrived_us = clock_us(),
-			   .active_us = clock_us(),
-			   .row = {.trial_id = t->trial_id,
-				   .used_bytes = -1,
-				   .fullest_used_bytes = -1,
-				   .fullest_total_bytes = -1}};
+			   .active_us = clock_us()};
 
 	if (!t->session->plan->awaits_rebuild || trial_has_gone_wrong(t))
 		return;

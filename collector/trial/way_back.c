@@ -74,8 +74,7 @@ static bool look_at_node(struct way_back *w)
 	}
 	if (has_told && own.incoming.n) {
 		w->receiving_us = w->moving_us = clock_us();
-		progress_wait(w->t,
-			      "waiting for shards to move back to %s: it holds %zu again (%s)",
+		progress_wait(w->t, "waiting for shards to move back to %s: %zu so far (%s)",
 			      trial_node(w->t, w->node)->name, own.copies.n,
 			      quantity_size(own.nodes.v[0].bytes).s);
 	}

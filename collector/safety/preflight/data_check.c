@@ -47,8 +47,9 @@ static void say_estimate(const struct data_choice *choice, ready_lines *lines)
 	}
 	if (choice->rebuild.receivers.lacking_bytes > 0)
 		ready_say(lines, READY_WARNING,
-			  "the shards of %s do not fit on the other nodes; the plan accepts this "
-			  "risk with allow: [unassigned_shards]",
+			  "the shards of %s do not fit on the other nodes, "
+			  "so " DATA_REFUSAL_SPACE_RISK
+			  "; the plan accepts this risk with allow: [unassigned_shards]",
 			  choice->node->name);
 }
 

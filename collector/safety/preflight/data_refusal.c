@@ -198,10 +198,9 @@ static char *refuse_lack_of_space(const struct data_choice *choice)
 	if (choice->session->plan->allow[ALLOW_UNASSIGNED_SHARDS])
 		return NULL;
 	cause = rebuild_describe_space(&choice->allocation, &choice->rebuild);
-	return mem_printf(
-		"%s, so the rebuild is unlikely to finish; free some space, or accept the "
-		"risk with allow: [unassigned_shards]",
-		cause);
+	return mem_printf("%s, so " DATA_REFUSAL_SPACE_RISK
+			  "; free some space, or accept the risk with allow: [unassigned_shards]",
+			  cause);
 }
 
 char *data_refusal_find(const struct data_choice *choice)
