@@ -284,7 +284,7 @@ static void a_rebuild_has_its_own_defaults(void **state)
 	struct plan *longer = read_ok(text, sets, 4);
 
 	assert_int_equal(restart->trials + restart->warmup, 11);
-	assert_null(strstr(restart->json, "rebuil"));
+	assert_null(strstr(restart->json, "rebuild"));
 	assert_int_equal(rebuild->trials + rebuild->warmup, 1);
 	assert_int_equal(rebuild->limit.rebuild_us, 3600 * US_PER_S);
 	assert_int_equal(rebuild->arms.n, 2);
