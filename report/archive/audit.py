@@ -813,13 +813,14 @@ class Requirement(NamedTuple):
 
 def parse_requirement(text: str) -> Optional[Requirement]:
     """Returns None if this script cannot judge it."""
-    match = re.fullmatch(r"(\w+)\.?([\w-]*)([<>]=?|==?)([0-9.]+(?:[eE][-+]?[0-9]+)?)(ms|s|m|%|)", "".join(text.split()))
+    match = re.fullmatch(r"(\w+)\.?([\w-]*)([<>]=?|==?)([0-9.]+(?:[eE][-+]?[0-9]+)?)(ms|s|m|h|%|)",
+                         "".join(text.split()))
     if not match:
         return None
     name, detail, operator, number, unit = match.groups()
     is_time = name in TIMES and detail in (*QUANTILES, "min", "max")
     is_count = name == "failed_checks" or (name in (*COUNTS, *COUNTS_OF_PROBES) and not detail)
-    limit = float(number) * {"ms": 1e-3, "m": 60, "%": 0.01}.get(unit, 1)
+    limit = float(number) * {"ms": 1e-3, "m": 60, "h": 3600, "%": 0.01}.get(unit, 1)
     return Requirement(name, detail, operator, limit, unit == "%") if is_time or is_count else None
 
 

@@ -340,7 +340,7 @@ const struct opt_verb verb_gate = {
 		   "undecided.",
 	.text = "A REQUIREMENT compares a statistic or a count with a limit, using <, <=, >, >= or "
 		"=, as in failover.max<30s. The statistics of a metric are min, p25, median, p75, "
-		"p90, p95, p99 and max, and their limits need a unit: ms, s or m. A trial that "
+		"p90, p95, p99 and max, and their limits need a unit: ms, s, m or h. A trial that "
 		"timed out counts as longer than any limit. The counts are failed (trials that did "
 		"not recover), censored (failed trials that timed out), contested, lost_writes, n, "
 		"incidents and false_changes. The limit for the first three may be a percentage.\n"

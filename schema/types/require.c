@@ -174,8 +174,8 @@ static int read_share(struct requirement_reader *r, struct requirement *ret)
 
 static int read_unit(struct requirement_reader *r, struct requirement *ret)
 {
-	static const char *const units[] = {"ms", "s", "m", NULL};
-	static const double seconds[] = {1e-3, 1, 60};
+	static const char *const units[] = {"ms", "s", "m", "h", NULL};
+	static const double seconds[] = {1e-3, 1, 60, 3600};
 	const char *from = r->at;
 	int unit;
 
@@ -183,7 +183,7 @@ static int read_unit(struct requirement_reader *r, struct requirement *ret)
 		return *from == '%' ? read_share(r, ret) : 0;
 	unit = str_find(units, read_word(r));
 	if (unit < 0)
-		return refuse_word(r, from, r->word, NULL, "a unit (ms, s, m)");
+		return refuse_word(r, from, r->word, NULL, "a unit (ms, s, m, h)");
 	ret->limit *= seconds[unit];
 	return 0;
 }

@@ -5,7 +5,7 @@
  *   figure      = min p25 p50 (or median) p75 p90 p95 p99 max
  *   operator    = <  <=  >  >=  = (or ==)
  *   number      = decimal, with an exponent or without
- *   unit        = ms s m of a figure, which needs one; nothing of a count; % of a share
+ *   unit        = ms s m h of a figure, which needs one; nothing of a count; % of a share
  *
  * Blanks are allowed between the parts. Mean and sd are refused: without assuming a distribution,
  * they have no interval to check. A share cannot be required to equal a value, or to be 0% or 100%:

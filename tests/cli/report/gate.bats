@@ -152,7 +152,7 @@ END
     refuses 2 "the plan has neither study.rto nor study.require; add --require" rejoin-report gate "$full"
     refuses 2 "--require: 'reelecton.p95<5s': character 1: 'reelecton': did you mean 'reelection'?" \
         rejoin-report gate "$full" --require failed=0 --require 'reelecton.p95<5s'
-    refuses 2 "character 17: expected a unit (ms, s, m)" rejoin-report gate "$full" --require 'reelection.p95<5'
+    refuses 2 "character 17: expected a unit (ms, s, m, h)" rejoin-report gate "$full" --require 'reelection.p95<5'
     refuses 2 "unknown factor 'sizes'" rejoin-report gate "$full" --require failed=0 --by sizes
     refuses 2 "is the recording itself" rejoin-report gate "$full" --require failed=0 --junit "$full"
     refuses 3 "cannot write $tmp/none/j.xml" rejoin-report gate "$full" --require failed=0 --junit "$tmp/none/j.xml"

@@ -72,9 +72,9 @@ static void refuse(void **state)
 	refused("reelection.p95~5s", "character 15: expected <, <=, >, >= or =");
 	refused("reelection.p95<fast", "character 16: expected a number");
 	refused("reelection.p95<-1s", "character 16: expected a number");
-	refused("reelection.p95<5", "character 17: expected a unit (ms, s, m)");
-	refused("reelection.p95<5h", "character 17: expected a unit (ms, s, m), got 'h'");
-	refused("reelection.p95<5%", "character 17: expected a unit (ms, s, m)");
+	refused("reelection.p95<5", "character 17: expected a unit (ms, s, m, h)");
+	refused("reelection.p95<5d", "character 17: expected a unit (ms, s, m, h), got 'd'");
+	refused("reelection.p95<5%", "character 17: expected a unit (ms, s, m, h)");
 	refused("reelection.p95<5s.", "character 18: unexpected text");
 	refused("failed=0.5", "character 8: expected a whole number");
 	refused("failed=1s", "character 9: unexpected text");
@@ -82,7 +82,7 @@ static void refuse(void **state)
 		"character 6: only failed, censored and contested can be given as a percentage");
 	refused("failed<101%", "character 11: a percentage must be between 0% and 100%");
 	/* strtod would take it for 16 */
-	refused("reelection.p95<0x10s", "character 17: expected a unit (ms, s, m), got 'x10s'");
+	refused("reelection.p95<0x10s", "character 17: expected a unit (ms, s, m, h), got 'x10s'");
 	refused("n>=0x10", "character 5: unexpected text");
 	refused("n>=0X1p4", "character 5: unexpected text");
 	near(parsed("reelection.p95<1.5e1s").limit, 15);
