@@ -838,6 +838,33 @@ FROM amount a
 JOIN trial t USING (trial_id)
 JOIN study s USING (study_id);
 
+-- The data node that each trial kept down, and how its rebuild went.
+CREATE VIEW v_rebuild AS
+SELECT r.trial_id,
+       s.name AS study,
+       n.name AS node,
+       CASE WHEN m.censored <= 0 THEN (m.lo_us + m.hi_us) / 2e6 END AS rebuild_s,
+       (SELECT min(i.detail) FROM incident i WHERE i.trial_id = r.trial_id AND i.kind = 'not_rebuilt') AS not_rebuilt,
+       r.shards,
+       r.held_bytes,
+       r.receivers,
+       r.delay_us,
+       r.least_us,
+       r.waited_us,
+       r.total_bytes,
+       r.expected_used_bytes,
+       r.used_bytes,
+       r.fullest_node,
+       r.fullest_used_bytes,
+       r.fullest_total_bytes,
+       r.had_write_copy,
+       s.uuid AS study_uuid
+FROM rebuild r
+JOIN trial t ON t.trial_id = r.trial_id
+JOIN study s ON s.study_id = t.study_id
+JOIN node n ON n.node_id = r.node_id
+LEFT JOIN metric m ON m.trial_id = r.trial_id AND m.metric = 'rebuild' AND m.origin = 'fault_issued';
+
 -- Nodes of every cluster.
 CREATE VIEW v_node AS
 SELECT s.name AS study,

@@ -88,6 +88,8 @@ def fill(db):
                    (study, trial))
         db.execute("INSERT INTO cluster_state VALUES (?, 'before', 'green', 4, 0, 0, '{}')", (trial,))
         db.execute("INSERT INTO amount VALUES (?, 1000, 4, 8000000, 1, 2000000, 1, 1500000, 1, 'note')", (trial,))
+        db.execute("INSERT INTO rebuild VALUES (?, ?, 2, 4000, 2, 60, 70, 90000, 8000, 1, 80, 8100, 'n', 4100, 45000)",
+                   (trial, node))
         add_probes(db, trial, fault)
     db.execute("UPDATE loss SET cut_off_master = 'a', other_master = 'b'")
     db.execute("UPDATE log_event SET about = coalesce(about, 'x'), n_checks = 9, ago_ms = coalesce(ago_ms, 10)")
