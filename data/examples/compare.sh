@@ -8,9 +8,11 @@ usage='usage: compare.sh [--metric METRIC] [--rounds N] VARIANT...
 Run it in a directory with the plan drill.yml, and with a script apply.sh that
 applies the variant in its argument. Name the baseline first.
 
-  --metric METRIC  the time that the headline is about (default: failover)
+  --metric METRIC  the time that the headline is about (default: failover,
+                   or rebuild if the plan has factors.until)
   --rounds N       how often to drill each variant (default: 6)'
-only_rto_missed='all(input.results[]; .require == "objective met" or .verdict == "pass" or (.verdict == "undecided" and .needs))'
+only_too_slow='all(input.results[]; .require == "objective met" or (.require | test("^ *rebuild[.]"))
+    or .verdict == "pass" or (.verdict == "undecided" and .needs))'
 
 refuse() {
     echo "compare.sh: $*" >&2
@@ -86,11 +88,11 @@ for ((round = 1; round <= n_rounds; round++)); do
         rejoin check drill.yml --connect # Change only a healthy cluster.
         echo "Round $round of $n_rounds: applying $variant"
         bash apply.sh "$variant"
-        # Exit code 1 can mean a missed RTO or a failed cluster, so the recording decides.
+        # Exit code 1 can mean a missed RTO, a slow rebuild or a failed cluster, so the recording decides.
         rejoin run drill.yml --yes --db "$db" --set "study.name=$variant" || [ $? -eq 1 ]
         case $(rejoin summary "$db" --format json | jq -r '.studies[0].verdict') in
         passed | recovered | undecided) ;;
-        objective_missed) jq -en "$only_rto_missed" <(rejoin gate "$db" --format json) > /dev/null ;;
+        objective_missed) jq -en "$only_too_slow" <(rejoin gate "$db" --format json) > /dev/null ;;
         *) false ;;
         esac
     done

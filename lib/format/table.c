@@ -15,6 +15,20 @@ void table_stays(struct table *table)
 	table->stays.v[table->stays.n - 1] = true;
 }
 
+void table_drop_last_column(struct table *table)
+{
+	size_t n = 0, last = table->heads.n - 1;
+
+	for (size_t i = 0; i < table->cells.n; i++)
+		if (i % table->heads.n == last)
+			free(table->cells.v[i]);
+		else
+			table->cells.v[n++] = table->cells.v[i];
+	table->cells.n = n;
+	free(table->heads.v[last]);
+	table->heads.n = table->right.n = table->stays.n = last;
+}
+
 void table_add_take(struct table *table, char *text)
 {
 	vec_push(&table->cells, text);

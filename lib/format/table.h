@@ -27,6 +27,9 @@ void table_add_take(struct table *table, char *text);  /* takes ownership of tex
  * cell if v is NAN or infinite. */
 void table_add_figure(struct table *table, double v);
 
+/* Removes the column with its cells. All rows must be complete. */
+void table_drop_last_column(struct table *table);
+
 /* Prints the table aligned. If it is wider than width, it is folded into several tables one below
  * the other, each with the first n_keys columns and some of the others. A single column that is too
  * wide is not cut. */

@@ -35,7 +35,8 @@ void factor_sort(factor_names *names)
 
 bool factor_is_of_fault(const char *name)
 {
-	static const char *const names[] = {"fault", "target", "pause", "for", NULL};
+	static const char *const names[] = {"fault", "target", "pause", "for",
+					    "node",  "until",  NULL};
 
 	return str_find(names, name) >= 0;
 }

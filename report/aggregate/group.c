@@ -49,9 +49,13 @@ static int choose_factors(const struct model *model, struct grouping *grouping, 
 			    !(combines_drills && strcmp(known.v[i], "study") == 0) &&
 			    factor_varies(model, known.v[i]))
 				factor_add(&grouping->names, known.v[i]);
+		if (factor_has(&known, "node"))
+			factor_add(&grouping->names, "node");
 	}
 	if (!r && mixes_noop(model))
 		factor_add(&grouping->names, "fault");
+	if (!r && factor_varies(model, "until"))
+		factor_add(&grouping->names, "until");
 	return r;
 }
 
@@ -156,6 +160,7 @@ static void count_trial(struct group *group, const struct model_trial *trial, si
 	if (!outcome_counts(o))
 		return;
 	group->n_trials++;
+	group->n_recovered += model_has_recovered(trial);
 	group->n_censored += o == OUTCOME_NO_REELECTION || o == OUTCOME_NO_REJOIN;
 	group->n_failed += o == OUTCOME_DISTURBED || outcome_is_inconclusive(o);
 	if (trial->lost >= 0) {
@@ -181,6 +186,8 @@ void group_collect(const struct model *model, const struct group *group, enum me
 		vec_push(ret, (struct estimate_trial){.lo = (double)value->lo_us / 1e6,
 						      .place = group->trials.v[i]});
 		last = &ret->v[ret->n - 1];
+		if (value->is_given_up)
+			last->lo = INFINITY;
 		last->censored = value->censored > 0;
 		last->left_censored = value->censored < 0;
 		last->value = last->censored ? last->lo : model_value_s(value);
@@ -254,7 +261,7 @@ static void estimate_all(const struct model *model, struct grouping *grouping)
 		group->contested = estimate_share(group->n_contested, group->n_elections);
 		group->failed = estimate_share(group->n_failed, group->n_trials);
 		group->not_recovered =
-			estimate_share(group->n_censored + group->n_failed, group->n_trials);
+			estimate_share(group->n_trials - group->n_recovered, group->n_trials);
 	}
 }
 
@@ -352,6 +359,11 @@ static bool is_plain(const char *factor)
 	       strcmp(factor, "product") == 0 || strcmp(factor, "name") == 0;
 }
 
+static bool lacks_level(const struct group *group, const char *factor)
+{
+	return json_is_null(json_object_get(group->factors, factor));
+}
+
 const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
 {
 	const char *name = grouping->names.v[i];
@@ -367,6 +379,12 @@ const char *group_level_label(const struct grouping *grouping, const struct grou
 			"document", "documents");
 	if (strcmp(name, "pause") == 0 || strcmp(name, "for") == 0)
 		return textf("for %s", level);
+	if (str_same(name, "target") && str_same(level, "data"))
+		return "data node";
+	if (str_same(name, "until") && lacks_level(group, name))
+		return "no rebuild";
+	if (str_same(name, "node") && lacks_level(group, name))
+		return "no named node";
 	return is_plain(name) ? level : textf("%s %s", name, level);
 }
 

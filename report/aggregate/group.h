@@ -20,6 +20,7 @@ struct group {
 	const char *drill_name; /* what people call its level of study or name; NULL: the level */
 	size_t n_trials;	/* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];
+	size_t n_recovered; /* see model_has_recovered */
 	size_t n_censored;  /* timed out: no_reelection, no_rejoin */
 	size_t n_failed;    /* measured nothing: disturbed, gate_failed, instrument_error */
 	size_t n_elections; /* measured trials whose number of new terms is known */
@@ -31,7 +32,7 @@ struct group {
 	int64_t least_copied_bytes;	     /* the largest of its trials */
 	struct estimate_share contested;     /* n_contested of n_elections */
 	struct estimate_share failed;	     /* n_failed of n_trials; reports say "not measured" */
-	struct estimate_share not_recovered; /* n_censored + n_failed of n_trials */
+	struct estimate_share not_recovered; /* all of n_trials but n_recovered */
 };
 
 struct grouping {
@@ -49,7 +50,8 @@ struct grouping {
  * means size, fault and every other factor that varies. Returns ERR_USAGE if no arm has a factor.
  *
  * Some trials are never mixed: several studies are kept apart by the factor study, unless they are
- * pooled, and noop trials are kept apart from real faults by the factor fault. */
+ * pooled. Noop trials are kept apart from real faults by the factor fault, and rebuilds from plain
+ * restarts by the factor until. */
 int grouping_make(const struct model *model, const char *by, bool include_warmup,
 		  struct grouping *ret, struct err *err);
 /* The same, but drills that have the same levels share a group, even without --pool. */

@@ -104,6 +104,8 @@ const char *probe_words_share(double part_s, double whole_s)
 
 const char *probe_words_outage_end(const struct model *model)
 {
+	if (model_subject(model) == METRIC_REBUILD)
+		return "the rebuild ended";
 	return model_subject(model) == METRIC_USABLE ? "the failover ended"
 						     : "the cluster had a stable master";
 }

@@ -61,7 +61,8 @@ static void choose_main_metrics(struct recording *recording)
 {
 	const struct model *model = &recording->model;
 
-	recording->metrics[model_subject(model)] = true;
+	recording->metrics[model_failover_metric(model)] = true;
+	recording->metrics[METRIC_REBUILD] = model_has_rebuilds(model);
 	if (model->has[METRIC_NOT_GREEN] && model_has_shards(model))
 		recording->metrics[METRIC_NOT_GREEN] = true;
 }

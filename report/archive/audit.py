@@ -137,7 +137,7 @@ SIGN_OFF = ("sign_off_id", "name decision comment finding owner due signed_utc_u
 REQUIRED_TABLES = {*TRIAL_SECTIONS, *STUDY_SECTIONS, "sign_off", "seal", "study_seal"}
 KNOWN_TABLES = {*REQUIRED_TABLES, *OPTIONAL_SECTIONS, "interim_seal"}
 NUMBERED_TABLES = "study session cluster node arm trial step snapshot incident sign_off".split()
-JUDGED_TABLES = "trial step loss master_change metric incident write_count probe probe_interval".split()
+JUDGED_TABLES = "trial step loss master_change metric incident write_count probe probe_interval rebuild".split()
 
 OF_CLUSTERS = "cluster_id IN (SELECT cluster_id FROM cluster WHERE study_id = :study)"
 OF_STUDY = {"node": OF_CLUSTERS, "effective_setting": OF_CLUSTERS,
@@ -572,7 +572,8 @@ INCONCLUSIVE = ("gate_failed", "instrument_error")
 ORIGINS = ("", "fault_issued", "start_issued")  # Each time counts from one of these.
 TIMES_OF_PROBES = "first_alert search_slow search_partial search_failed check_failed".split()
 TIMES = {name: name for name in """lasting reelection rejoin redundancy node_away agreement usable detection spread
-    dual_master write_gap boot rejoin_all shutdown recovery gaps later_outage not_green""".split() + TIMES_OF_PROBES}
+    dual_master write_gap boot rejoin_all shutdown recovery gaps later_outage not_green
+    rebuild""".split() + TIMES_OF_PROBES}
 TIMES.update(failover="usable", green="redundancy")
 # These mean nothing if a partition has cut off the quorum, but rejoin before 1.6.0 stored them.
 TIMES_OF_SURVIVORS = "reelection agreement spread lasting usable recovery not_green".split()
@@ -616,6 +617,7 @@ class Trial:
         self.fault_us = min((step["issued_us"] for step in rows["step"]
                              if step["undoes_step_id"] is None and step["issued_us"] is not None), default=math.inf)
         self.cut_short: Optional[CutShort] = None
+        self.is_not_rebuilt = any(incident["kind"] == "not_rebuilt" for incident in rows["incident"])
         self.is_quorum_cut_off = self.has_kept_master = False
         if record["arm"][self.arm - 1]["fault"] == "partition" and rows["loss"] and row["old_master_node_id"]:
             loss, master = rows["loss"][0], record["node"][row["old_master_node_id"] - 1]["name"]
@@ -639,6 +641,23 @@ class Trial:
             if row["metric"] == metric and not row["observer"] and row["origin"] in ORIGINS:
                 return row["lo_us"], math.inf if row["censored"] > 0 else row["hi_us"]
         return None
+
+
+def counted_time_us(trial: Trial, metric: str) -> Optional[Bounds]:
+    """A rebuild that was given up is longer than any other, whatever became of its trial."""
+    if metric == "rebuild" and trial.is_not_rebuilt:
+        return math.inf, math.inf
+    return trial.time_us(metric) if trial.is_measured() else None
+
+
+def cut_short_time_us(trial: Trial, metric: str) -> float:
+    """Returns how much of a time that is in no statistic counts against a required maximum."""
+    if metric != "rebuild":
+        return trial.cut_short.for_maximum_us.get(metric, 0) if trial.cut_short else 0
+    if trial.is_warmup or not trial.rows["rebuild"] or counted_time_us(trial, metric):
+        return 0
+    time = trial.time_us(metric)
+    return time[0] if time else float(trial.rows["rebuild"][0]["waited_us"] or 0)
 
 
 def objective_metric(record: Sections) -> str:
@@ -716,7 +735,7 @@ def subject_of(requirement: str) -> str:
 
 def time_bounds(metric: str, figure: str, trials: List[Trial]) -> Bounds:
     """Returns seconds."""
-    times = [time for time in (trial.time_us(metric) for trial in trials if trial.is_measured()) if time]
+    times = [time for time in (counted_time_us(trial, metric) for trial in trials) if time]
     if figure in QUANTILES:
         lo, hi = quantile_bounds(times, QUANTILES[figure])
     else:
@@ -764,8 +783,8 @@ def count_bounds(name: str, is_share: bool, trials: List[Trial]) -> Bounds:
         trials = [trial for trial in trials if trial.is_measured() and trial.n_terms > 0]
     if not trials:
         return UNKNOWN
-    k = sum({"n": 1, "failed": trial.outcome != "recovered", "censored": trial.outcome in TIMED_OUT,
-             "contested": trial.n_terms > 1,
+    k = sum({"n": 1, "failed": trial.outcome != "recovered" or trial.is_not_rebuilt,
+             "censored": trial.outcome in TIMED_OUT, "contested": trial.n_terms > 1,
              "false_changes": sum(row["hi_us"] > trial.fault_us for row in trial.rows["master_change"])}[name]
             for trial in trials)
     return share_bounds(k, len(trials)) if is_share else (k, k)
@@ -795,8 +814,7 @@ class Requirement(NamedTuple):
         """A trial that was cut short can exceed a maximum, but nothing passes without a finished trial."""
         if self.detail != "max" or self.operator not in ("<", "<="):
             return bounds
-        longest = max((trial.cut_short.for_maximum_us.get(TIMES[self.name], 0) / 1e6
-                       for trial in trials if trial.cut_short), default=0)
+        longest = max((cut_short_time_us(trial, TIMES[self.name]) / 1e6 for trial in trials), default=0)
         if math.isnan(bounds[0]):
             return (longest, longest) if longest > self.limit else bounds
         return max(bounds[0], longest), max(bounds[1], longest)
@@ -844,6 +862,8 @@ def trials_of(covered: Covered, schema: int) -> List[Trial]:
         if trial.outcome in repeatable and last[trial.position] is not trial:
             trial.outcome = "aborted"
         trial.cut_short = cut_short_of(trial, covered.record)
+        if trial.is_not_rebuilt and not trial.has_ended():  # It is not repeated, so it counts.
+            trial.outcome = "disturbed"
     return trials
 
 
@@ -923,6 +943,8 @@ def check_incidents(record: Sections, trials: List[Trial]) -> Findings:
         yield "cluster_failed", "the cluster was not left as it was"
     if "unplanned" in kinds:
         yield "cluster_failed", "something unplanned happened"
+    if "not_rebuilt" in kinds:
+        yield "cluster_failed", "the shards of a stopped node were not rebuilt"
     if "probe_failed" in kinds:
         yield "objective_missed", "a required search, alert or check failed"
     for incident in record["incident"]:

@@ -13,7 +13,7 @@ static metric_list failover_metrics(const struct model *model)
 	metric_list list = {0};
 
 	keep_push(&list, METRIC_REELECTION);
-	keep_push(&list, model_subject(model));
+	keep_push(&list, model_failover_metric(model));
 	keep_push(&list, METRIC_REJOIN);
 	return list;
 }
@@ -30,6 +30,8 @@ metric_list answer_usual_metrics(const struct model *model)
 
 	add_shard_metric(model, METRIC_REDUNDANCY, &list);
 	add_shard_metric(model, METRIC_NOT_GREEN, &list);
+	if (model_has_rebuilds(model))
+		keep_push(&list, METRIC_REBUILD);
 	return list;
 }
 
@@ -43,12 +45,29 @@ metric_list answer_detail_metrics(const struct recording *recording)
 	return list;
 }
 
+/* The time not green ends with the node's return, so it would make a failed rebuild look quick.
+ * Only plain restarts in the same report need it. */
+static metric_list rebuild_metrics(const struct model *model)
+{
+	metric_list list = {0};
+
+	keep_push(&list, METRIC_REBUILD);
+	if (model->has[model_failover_metric(model)])
+		keep_push(&list, model_failover_metric(model));
+	keep_push(&list, METRIC_REJOIN);
+	if (factor_varies(model, "until"))
+		add_shard_metric(model, METRIC_NOT_GREEN, &list);
+	return list;
+}
+
 metric_list answer_main_metrics(const struct recording *recording)
 {
 	metric_list list;
 
 	if (recording->metrics_asked)
 		return answer_detail_metrics(recording);
+	if (model_has_rebuilds(&recording->model))
+		return rebuild_metrics(&recording->model);
 	list = failover_metrics(&recording->model);
 	add_shard_metric(&recording->model, METRIC_NOT_GREEN, &list);
 	return list;

@@ -94,11 +94,11 @@ struct answer answer_of_rows(const struct recording *recording,
 			     const struct answer_question *question,
 			     const struct conditions *conditions, const struct row_choice *rows);
 
-/* The times that are always compared: re-election, model_subject and rejoin, and if the cluster
- * has shards, the full recovery and the time not green. */
+/* The times that are always compared: re-election, failover and rejoin; if the cluster has shards,
+ * the full recovery and the time not green; and any rebuild. */
 metric_list answer_usual_metrics(const struct model *model);
 /* The times that a report is about: those of --metric, or else the usual ones without the full
- * recovery. */
+ * recovery. A rebuild takes the place of the re-election. */
 metric_list answer_main_metrics(const struct recording *recording);
 /* The same with the times that only the details of a report have. */
 metric_list answer_detail_metrics(const struct recording *recording);

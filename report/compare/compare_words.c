@@ -294,7 +294,7 @@ static const char *range_of(const struct estimate *e, struct phrase_unit unit)
 	const char *least = phrase_number(unit, e->of[STATS_MIN].value, false);
 
 	if (e->n_censored)
-		return textf("%zu of %zu timed out", e->n_censored, e->n);
+		return textf("%zu of %zu %s", e->n_censored, e->n, phrase_censored(e->last_s));
 	return textf("%s to %s %s", least, phrase_number(unit, e->last_s, false), unit.name);
 }
 

@@ -103,6 +103,10 @@ const char *advice_doubt(const struct answer *answer, const struct comparisons *
 		return "To compare the times, repeat the older drills with this version of rejoin.";
 	if (pair->clock_conflict)
 		return NULL;
+	/* A test would take a dozen rebuilds, each of which may last for hours. */
+	if (answer->subject == METRIC_REBUILD && weight_of(pair) == WEIGHT_UNTESTED)
+		return "These rebuilds allow no significance test, so a small difference may be "
+		       "due to chance.";
 	if (pair->unit == COMPARE_DRILL)
 		return alternation_advice(answer, of,
 					  weight_of(pair) == WEIGHT_UNTESTED ? pair : NULL, what);
@@ -547,7 +551,7 @@ static struct advice advise_on_rows(const struct recording *recording, const str
 		return (struct advice){0};
 	if (of_setting && !answer->is_factor_asked)
 		return advise_level(answer, of_setting);
-	if (!compares_sizes(answer->of.v))
+	if (!compares_sizes(answer->of.v) || answer->subject == METRIC_REBUILD)
 		return advise_level(answer, answer->of.v);
 	sizes = sizes_of(recording, answer);
 	return advise_size(answer, &sizes);

@@ -14,6 +14,7 @@ static const struct {
 } predicates[CAUSE_NONE] = {
 	[CAUSE_LOST_WRITES] = {"failed, because acknowledged writes were lost", NULL},
 	[CAUSE_NOT_RECOVERED] = {"failed, because the cluster did not recover", NULL},
+	[CAUSE_NOT_REBUILT] = {"failed, because the shards were not rebuilt", NULL},
 	[CAUSE_NO_END_IN_LOGS] = {"failed, because an outage has no recorded end in the logs",
 				  NULL},
 	[CAUSE_LEFT_WORSE] = {"failed, because the cluster was not left as it was", NULL},
@@ -205,10 +206,11 @@ struct cure_search {
 	bool *has_unpassed_row; /* for each drill */
 };
 
-static bool has_fault(const struct model *model, size_t study, const char *fault)
+static bool has_fault(const struct model *model, size_t study, const struct model_arm *failed)
 {
 	vec_for (arm, &model->arms)
-		if (arm->study == study && str_same(arm->fault, fault))
+		if (arm->study == study && str_same(arm->fault, failed->fault) &&
+		    model_awaits_rebuild(arm) == model_awaits_rebuild(failed))
 			return true;
 	return false;
 }
@@ -221,7 +223,7 @@ static bool repeats_failed_faults(const struct cure_search *search, size_t study
 		if (model->arms.v[i].study != failed ||
 		    !verdict_is_failure(search->verdicts->of_arm[i]))
 			continue;
-		if (!has_fault(model, study, model->arms.v[i].fault))
+		if (!has_fault(model, study, &model->arms.v[i]))
 			return false;
 	}
 	return true;

@@ -135,7 +135,8 @@ static void add_time(median_list *list, const struct comparisons *of, size_t pla
 	const struct estimate_figure *median = &estimate->of[STATS_P50];
 
 	if (isnan(median->value))
-		add_median(list, of, place, INFINITY, "a timeout");
+		add_median(list, of, place, INFINITY,
+			   isinf(estimate->last_s) ? NOT_REBUILT : "a timeout");
 	else if (estimate_is_lower_bound(estimate, STATS_P50))
 		add_median(list, of, place, median->value, phrase_at_least(median->value));
 	else if (interval_is_vague(median->lo, median->hi))

@@ -45,8 +45,9 @@ static void propose_timeline(struct finding_writer *w)
 {
 	const struct model_trial *worst = w->to->worst_trial;
 
-	/* No single trial is to blame for a requirement such as n>=20. */
-	if (!worst)
+	/* No single trial is to blame for a requirement such as n>=20. A timeline shows masters, so
+	 * it does not explain a slow rebuild. */
+	if (!worst || (worst->rebuild && !study_has_missed_rto(w->model, worst)))
 		writer_propose(
 			w, FINDING_NEXT, NULL,
 			"Next, find out why the requirement was missed, and repeat the drill.");
@@ -86,8 +87,10 @@ static void say_condition_of_resume(struct finding_writer *w, const struct outco
 void next_step_add(struct finding_writer *w, const struct outcomes *o)
 {
 	int64_t trial = unrecovered_trial(w);
-	size_t n_for_test = answer_trials_for_test(&w->to->answer);
-	bool lacks_median = o->fewest < STATS_FEW && !model_is_watched(w->model);
+	/* Each rebuild copies the data of a node twice, so nobody is urged to repeat it. */
+	bool may_repeat = !model_has_rebuilds(w->model);
+	size_t n_for_test = may_repeat ? answer_trials_for_test(&w->to->answer) : 0;
+	bool lacks_median = may_repeat && o->fewest < STATS_FEW && !model_is_watched(w->model);
 	const char *path = proposal_path(w->r);
 
 	say_condition_of_resume(w, o);
@@ -126,7 +129,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	else if (n_for_test)
 		writer_propose(w, FINDING_NEXT, proposal_resume(w->r, 0, n_for_test),
 			       "Next, run more trials for a comparison:");
-	else if (answer_lacks_turns(&w->to->answer))
+	else if (may_repeat && answer_lacks_turns(&w->to->answer))
 		writer_propose(w, FINDING_NEXT, NULL,
 			       "Next, run a new drill with 'order.interleave: true', so that the "
 			       "set-ups alternate and can be compared.");

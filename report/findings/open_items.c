@@ -115,20 +115,46 @@ static void add_unplanned(const struct model *model, size_t study, struct open_i
 		add_item(open_items, OPEN_ITEM_UNPLANNED, study, n, keep_str(&text), NULL);
 }
 
+/* Returns the first of the study's *ret_n incidents of this kind; NULL: there is none. */
+static const struct model_incident *first_incident(const struct model_study *study,
+						   enum incident kind, size_t *ret_n)
+{
+	const struct model_incident *first = NULL;
+
+	*ret_n = 0;
+	vec_for (incident, &study->incident_list) {
+		if (!incident_is(incident->kind, kind))
+			continue;
+		if (!first)
+			first = incident;
+		++*ret_n;
+	}
+	return first;
+}
+
+static void add_failed_rebuilds(const struct model *model, size_t study,
+				struct open_items *open_items)
+{
+	size_t n;
+	const struct model_incident *first =
+		first_incident(&model->studies.v[study], INCIDENT_NOT_REBUILT, &n);
+
+	if (first)
+		add_item(open_items, OPEN_ITEM_REBUILD, study, n,
+			 textf("The rebuild in trial %" PRId64 " was given up, because %s%s",
+			       first->trial_id, first->detail,
+			       n > 1 ? textf(" (and %zu more: see the incidents)", n - 1) : ""),
+			 NULL);
+}
+
 /* The trial's times stay valid, but it has failed, also after the drill is resumed. */
 static void add_failed_probes(const struct recording *recording, size_t study,
 			      struct open_items *open_items)
 {
-	const struct model_incident *first = NULL;
-	size_t n = 0;
+	size_t n;
+	const struct model_incident *first =
+		first_incident(&recording->model.studies.v[study], INCIDENT_PROBE_FAILED, &n);
 
-	vec_for (incident, &recording->model.studies.v[study].incident_list) {
-		if (!incident_is(incident->kind, INCIDENT_PROBE_FAILED))
-			continue;
-		if (!first)
-			first = incident;
-		n++;
-	}
 	if (!first)
 		return;
 	add_item(
@@ -215,6 +241,8 @@ struct open_items open_items_find(const struct recording *recording)
 	for (size_t i = 0; i < model->studies.n; i++)
 		add_unplanned(model, i, &open_items);
 	for (size_t i = 0; i < model->studies.n; i++)
+		add_failed_rebuilds(model, i, &open_items);
+	for (size_t i = 0; i < model->studies.n; i++)
 		add_failed_probes(recording, i, &open_items);
 	for (size_t i = 0; i < model->studies.n; i++)
 		add_rejected(model, i, &open_items);
@@ -255,6 +283,7 @@ bool open_items_cover_incident(const char *incident_kind)
 	return incident_is(incident_kind, INCIDENT_UNPLANNED) ||
 	       incident_is(incident_kind, INCIDENT_LEFT_WORSE) ||
 	       incident_is(incident_kind, INCIDENT_PROBE_FAILED) ||
+	       incident_is(incident_kind, INCIDENT_NOT_REBUILT) ||
 	       incident_is(incident_kind, INCIDENT_HEALTH_RED) ||
 	       incident_is(incident_kind, INCIDENT_STILL_RECOVERING);
 }

@@ -10,6 +10,7 @@ enum open_item_kind {
 	OPEN_ITEM_LEFT,	     /* the drill has not brought back every node */
 	OPEN_ITEM_WORSE,     /* the drill has left the cluster worse than it was, or different */
 	OPEN_ITEM_UNPLANNED, /* a trial did not go as planned, so it lacks in the figures */
+	OPEN_ITEM_REBUILD,   /* rejoin gave up waiting for a rebuild */
 	OPEN_ITEM_PROBE,     /* a required probe did not pass */
 	OPEN_ITEM_REJECTED,  /* somebody rejected the result, and nobody accepted it after that */
 	OPEN_ITEM_MISSING,   /* planned trials have not been run */

@@ -116,7 +116,7 @@ static const char *when_alerts_fired(const struct model *model, const struct ale
 	if (alerts->before.n == n)
 		return textf("%s (%s before %s)", from_fault, probe_words_range(&alerts->before),
 			     outage_end);
-	if (alerts->n_endless == n)
+	if (alerts->n_endless == n && model_subject(model) != METRIC_REBUILD)
 		return textf("%s, during the outage", from_fault);
 	if (alerts->after.n)
 		return textf("%s; in %s of them, it did not fire until after %s", from_fault,

@@ -9,6 +9,7 @@ enum rank {
 	RANK_REQUIREMENT,
 	RANK_OBJECTIVE,
 	RANK_UNPLANNED,
+	RANK_NOT_REBUILT,
 	RANK_LEFT_WORSE,
 	RANK_NO_REJOIN,
 	RANK_NO_REELECTION,
@@ -92,11 +93,20 @@ static void add_missed_requirement(const struct recording *recording,
 	value = model_after_fault(trial, requirement->metric);
 	if (!value && result->is_of_cut_short)
 		value = cut_short_time(&recording->model, trial, requirement->metric);
-	if (value && (double)value->lo_us / 1e6 > requirement->limit)
+	if (value && !value->is_given_up && (double)value->lo_us / 1e6 > requirement->limit)
 		add_problem(problems, RANK_REQUIREMENT, model_least_s(value) - requirement->limit,
 			    textf("the %s was %s, and the plan requires %s",
 				  phrase_metric(requirement->metric), time_text(value),
 				  requirement->text));
+}
+
+static const char *not_rebuilt_text(const struct model *model, const struct model_trial *trial)
+{
+	vec_for (incident, &model->studies.v[trial->study].incident_list)
+		if (incident->trial_id == trial->id &&
+		    incident_is(incident->kind, INCIDENT_NOT_REBUILT))
+			return textf("the rebuild was given up, because %s", incident->detail);
+	return "the rebuild was given up";
 }
 
 static struct problems problems_of(const struct recording *recording,
@@ -113,6 +123,9 @@ static struct problems problems_of(const struct recording *recording,
 			    trial->reason ? trial->reason : "no reason was recorded");
 	else if (trial->failed & 1U << FAILED_UNPLANNED)
 		add_problem(&problems, RANK_UNPLANNED, 0, "something unplanned happened");
+	if (model_is_not_rebuilt(trial))
+		add_problem(&problems, RANK_NOT_REBUILT, 0,
+			    not_rebuilt_text(&recording->model, trial));
 	if (trial->failed & 1U << FAILED_LEFT_WORSE)
 		add_problem(&problems, RANK_LEFT_WORSE, 0, "the cluster was not left as it was");
 	if (trial->failed & 1U << FAILED_LOST_WRITES)

@@ -307,6 +307,19 @@ static void check_trials(struct judge *judge, size_t study, enum fail_cause caus
 
 /* ---- open items ---- */
 
+/* The rebuilds of other nodes stand. Returns false if no such trial is among those chosen. */
+static bool lower_arms_not_rebuilt(struct judge *judge, size_t study)
+{
+	bool is_found = false;
+
+	vec_for (trial, &judge->model->trials)
+		if (trial->study == study && model_is_not_rebuilt(trial)) {
+			lower_arm(judge, trial->arm, VERDICT_CLUSTER_FAILED, CAUSE_NOT_REBUILT);
+			is_found = true;
+		}
+	return is_found;
+}
+
 static void check_open_item(struct judge *judge, const struct open_item *item)
 {
 	static const struct {
@@ -319,6 +332,7 @@ static void check_open_item(struct judge *judge, const struct open_item *item)
 				     CAUSE_LEFT_WORSE},
 		[OPEN_ITEM_UNPLANNED] = {"nothing unplanned", VERDICT_CLUSTER_FAILED,
 					 CAUSE_UNPLANNED},
+		[OPEN_ITEM_REBUILD] = {"shards rebuilt", VERDICT_CLUSTER_FAILED, CAUSE_NOT_REBUILT},
 		[OPEN_ITEM_PROBE] = {"required probes pass", VERDICT_OBJECTIVE_MISSED, CAUSE_PROBE},
 		[OPEN_ITEM_REJECTED] = {"not rejected", VERDICT_REJECTED, CAUSE_REJECTED},
 		[OPEN_ITEM_MISSING] = {"all planned trials", VERDICT_NOT_FINISHED, CAUSE_NONE},
@@ -329,6 +343,8 @@ static void check_open_item(struct judge *judge, const struct open_item *item)
 
 	check.reason = item->next ? textf("%s; next: %s", item->text, item->next) : item->text;
 	add_check(judge, item->study, check);
+	if (item->kind == OPEN_ITEM_REBUILD && lower_arms_not_rebuilt(judge, item->study))
+		return;
 	lower_all_arms(judge, item->study, check.verdict, rows[item->kind].cause);
 }
 

@@ -1,6 +1,7 @@
 /* Puts the verdict into words: its state for the headline, and the finding that says why. */
 #include "report/findings/headline.h"
 #include "report/findings/problems.h"
+#include "report/model/rebuilds.h"
 #include <inttypes.h>
 
 /* ---- why it has failed ---- */
@@ -36,7 +37,7 @@ static void add_failed_trials(const struct finding_writer *w, const struct outco
 					  o->n, plural(o->n), n == 1 ? "has" : "have"));
 		return;
 	}
-	add_trials(reasons, n - o->n_unmeasured, o->n, "did not recover");
+	add_trials(reasons, o->n_timed_out, o->n, "did not recover");
 	add_trials(reasons, o->n_disturbed, o->n, "did not go as planned");
 }
 
@@ -50,6 +51,22 @@ static void add_inconclusive_trials(const struct outcomes *o, struct reasons *re
 				 phrase_count(o->n_inconclusive_warmups, "warm-up", "warm-ups")));
 }
 
+static const char *not_rebuilt_reason(const struct finding_writer *w, const struct outcomes *o)
+{
+	const char *node = NULL;
+	size_t n = 0;
+
+	vec_for (trial, &w->model->trials)
+		if (model_is_not_rebuilt(trial)) {
+			node = trial->rebuild ? trial->rebuild->node : NULL;
+			n++;
+		}
+	if (n > 1)
+		return textf("the shards were not rebuilt in %zu trials", n);
+	return textf("the shards of %s were not rebuilt%s", node ? node : "a node",
+		     n && o->n > 1 ? " in 1 trial" : "");
+}
+
 static struct reasons failure_reasons(const struct finding_writer *w, const struct outcomes *o)
 {
 	struct reasons reasons = {0};
@@ -60,7 +77,9 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 	if (o->n_lost_writes)
 		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
 					   o->n_lost_writes == 1 ? "write was" : "writes were"));
-	if (o->n_recovered + o->n_not_begun + o->n_instrument_errors < o->n)
+	if (w->open_items.n_of[OPEN_ITEM_REBUILD])
+		add_reason(&reasons, not_rebuilt_reason(w, o));
+	if (o->n_timed_out || o->n_disturbed)
 		add_failed_trials(w, o, &reasons);
 	else if (o->has_anomaly) /* It was in a warm-up, or in a trial that was given up. */
 		add_reason(&reasons, "the drill did not go as planned");
@@ -139,6 +158,18 @@ static const char *watched_sentence(const struct finding_writer *w)
 		     phrase_all(n, "event", "events"));
 }
 
+static size_t count_rebuilt(const struct model *model)
+{
+	size_t n = 0;
+
+	vec_for (trial, &model->trials) {
+		const struct model_value *time = model_after_fault(trial, METRIC_REBUILD);
+
+		n += time && time->censored <= 0;
+	}
+	return n;
+}
+
 static const char *recovered_sentence(const struct finding_writer *w, const struct outcomes *o)
 {
 	if (model_is_logged(w->model))
@@ -149,6 +180,9 @@ static const char *recovered_sentence(const struct finding_writer *w, const stru
 	if (o->n_recovered < o->n)
 		return textf("%zu of %s recovered.", o->n_recovered,
 			     phrase_count(o->n, "trial", "trials"));
+	if (count_rebuilt(w->model) == o->n)
+		return textf("The shards were rebuilt%s, and every node came back.",
+			     o->n > 1 ? textf(" in %s", phrase_all(o->n, "trial", "trials")) : "");
 	return textf("%s recovered, and every node came back.",
 		     phrase_all(o->n, "trial", "trials"));
 }

@@ -38,6 +38,7 @@ const char *writer_study_prefix(const struct finding_writer *w, size_t study);
 
 struct outcomes {
 	size_t n, n_recovered;
+	size_t n_timed_out;
 	size_t n_unmeasured;
 	size_t n_disturbed, n_not_begun, n_instrument_errors; /* together, n_unmeasured */
 	size_t n_failed_warmups, n_inconclusive_warmups;      /* none is among both */

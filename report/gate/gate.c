@@ -222,7 +222,10 @@ static enum gate_verdict verdict_of_result(const struct gate_result *k, const st
 static const char *failed_text(const struct group *group)
 {
 	struct str text = STR_INIT;
+	size_t n_not_rebuilt = group->n_of[OUTCOME_RECOVERED] - group->n_recovered;
 
+	if (n_not_rebuilt)
+		str_addf(&text, "%zu " NOT_REBUILT, n_not_rebuilt);
 	for (int o = 0; o < N_OUTCOMES; o++)
 		if (o != OUTCOME_RECOVERED && outcome_counts((enum outcome)o) && group->n_of[o]) {
 			phrase_comma(&text);
@@ -241,6 +244,8 @@ static const char *reason_of(const struct gate_result *k, const struct model *mo
 		return of_probes;
 	if (k->verdict == GATE_FAIL && r->is_count && r->count == GATE_FAILED)
 		return failed_text(group);
+	if (k->verdict == GATE_FAIL && isinf(k->lo))
+		return NOT_REBUILT;
 	if (k->verdict == GATE_FAIL && k->is_of_cut_short)
 		return textf("a trial that was cut short took %s", phrase_at_least(k->lo));
 	if (k->verdict == GATE_PASS || (k->verdict == GATE_FAIL && k->lo == k->hi))

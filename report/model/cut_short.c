@@ -1,5 +1,6 @@
 #include "report/model/cut_short.h"
 #include "lib/keep.h"
+#include "report/model/rebuilds.h"
 #include "schema/sql.h"
 #include "schema/types/fault.h"
 #include "schema/types/version.h"
@@ -96,12 +97,22 @@ int cut_short_load(struct model *model, struct store *store, struct err *err)
 	return err->code;
 }
 
+/* A trial in which another node failed was cut short too, as far as its rebuild is concerned. */
+static const struct model_value *unmeasured_wait(const struct model_trial *trial)
+{
+	if (!trial->rebuild || model_counted(trial, METRIC_REBUILD))
+		return NULL;
+	return trial->rebuild->waited.present ? &trial->rebuild->waited : NULL;
+}
+
 const struct model_value *cut_short_time(const struct model *model, const struct model_trial *trial,
 					 enum metric metric)
 {
-	if (!trial->cut_short || model_is_extra(trial))
+	if (model_is_extra(trial))
 		return NULL;
-	if (metric != model->studies.v[trial->study].record.rto_of)
+	if (metric == METRIC_REBUILD)
+		return unmeasured_wait(trial);
+	if (!trial->cut_short || metric != model->studies.v[trial->study].record.rto_of)
 		return NULL;
 	return trial->cut_short->for_maximum.present ? &trial->cut_short->for_maximum : NULL;
 }

@@ -20,7 +20,7 @@ static const char *phase_name(const struct breakdown *breakdown, size_t phase)
 static bool ends_at_usable(const struct breakdown *breakdown)
 {
 	return !breakdown->has_old_names &&
-	       model_subject(&breakdown->recording->model) == METRIC_USABLE;
+	       model_failover_metric(&breakdown->recording->model) == METRIC_USABLE;
 }
 
 static bool has_phase(const struct breakdown *breakdown, size_t phase)

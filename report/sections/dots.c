@@ -35,6 +35,7 @@ static void fill_row(const struct report *report, const struct series *s,
 
 	row->series = s->place;
 	row->n_beyond = s->estimate->n_censored;
+	row->beyond = phrase_censored(s->estimate->last_s);
 	for (size_t i = 0; i < s->n_observed; i++) {
 		const struct estimate_trial *trial = &s->trials.v[i];
 
@@ -89,7 +90,7 @@ static const char *key_of(const struct section_dots *dots, const struct report *
 const char *dots_title(enum metric metric)
 {
 	if (metric == METRIC_REELECTION || metric == METRIC_LASTING || metric == METRIC_USABLE ||
-	    metric == METRIC_REJOIN || metric == METRIC_NOT_GREEN)
+	    metric == METRIC_REJOIN || metric == METRIC_NOT_GREEN || metric == METRIC_REBUILD)
 		return phrase_upper_first(phrase_metric(metric));
 	return metric_titles[metric];
 }

@@ -28,7 +28,9 @@ static struct section_table *add_table(const struct answer *answer, struct secti
 
 static void add_time(struct section_table *table, const struct model_value *value)
 {
-	if (value->present)
+	if (value->is_given_up)
+		section_time(table, INFINITY, INFINITY, INFINITY);
+	else if (value->present)
 		section_time(table, model_least_s(value), (double)value->lo_us / 1e6,
 			     value->censored > 0 ? INFINITY : (double)value->hi_us / 1e6);
 	else
@@ -50,7 +52,7 @@ void section_failures(const struct report *report, struct section *ret, struct e
 			table = add_table(&findings->answer, ret);
 		section_cell(table, set_up_of(&recording->grouping, trial));
 		section_number(table, (double)trial->id);
-		section_cell(table, textf("%s%s", incident_words(outcome_names[trial->outcome]),
+		section_cell(table, textf("%s%s", incident_words(model_outcome_name(trial)),
 					  trial->warmup ? " (warm-up)" : ""));
 		section_cell(table, problems);
 		section_cell(table, trial->victim);

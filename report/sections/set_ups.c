@@ -163,7 +163,8 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer)
 		add_rows(compared->recording, &layout);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
-		layout.has_time_outs |= row->group->n_censored > 0;
+		layout.has_time_outs |= row->group->not_recovered.k > row->group->n_failed ||
+					isinf(row->group->estimates[METRIC_REBUILD].last_s);
 		has_long_label |= text_width(row->label) > LONG_LABEL;
 		vec_for (time, &layout.answer->times) {
 			const struct estimate *estimate = &row->group->estimates[*time];
@@ -490,6 +491,7 @@ void section_set_ups(const struct report *report, struct section *ret)
 			     "%s: how much longer a typical trial takes. It need not equal "
 			     "the difference between the medians.",
 			     difference_head(&layout));
+	section_rebuilds(report, ret);
 	if (!section_is_long_series(report))
 		section_amounts(table, layout.rows.v, ret);
 	if (report->output == IN_TERMINAL)

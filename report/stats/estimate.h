@@ -18,7 +18,8 @@ extern const char *const estimate_methods[N_ESTIMATE_METHODS]; /* "type 7", "Kap
 
 #define ESTIMATE_CONFIDENCE 0.95
 
-/* One trial, in seconds: it took between lo and hi, and value (the middle) stands for it. */
+/* One trial, in seconds: it took between lo and hi, and value (the middle) stands for it. A
+ * censored trial whose lo is INFINITY ranks after all others. */
 struct estimate_trial {
 	double value, lo, hi;
 	bool censored;	    /* timed out: it took longer than lo; value and hi are ignored */

@@ -2,8 +2,8 @@
  *
  * A censored trial counts as at risk up to and including its time. So if it was censored at the
  * very time of an event, it is taken to have lasted longer (Kalbfleisch and Prentice, 1.4; the same
- * as in R's survival and in lifelines). All times must be finite; anything else is a bug of the
- * caller and aborts. */
+ * as in R's survival and in lifelines). All times must be finite, or censored at INFINITY; anything
+ * else is a bug of the caller and aborts. */
 #ifndef REJOIN_REPORT_STATS_SURVIVAL_H
 #define REJOIN_REPORT_STATS_SURVIVAL_H
 

@@ -12,7 +12,9 @@ enum { DAY = 10 }; /* the length of "2026-01-31" */
 
 static struct fleet_row *row_of(struct fleet *fleet, const struct model *model, size_t study)
 {
-	struct fleet_row key = {.name = model->studies.v[study].name, .longest = FLEET_NO_TIME};
+	struct fleet_row key = {.name = model->studies.v[study].name,
+				.longest = FLEET_NO_TIME,
+				.longest_rebuild = FLEET_NO_TIME};
 	struct fleet_row *row;
 
 	vec_for (cluster, &model->clusters) {
@@ -58,9 +60,14 @@ static void add_findings(struct fleet_row *row, const struct study_record *recor
 
 static void add_times(struct fleet_row *row, const struct model *model, size_t study)
 {
-	model_values values = model_study_values(model, study, model_study_subject(model, study));
+	enum metric subject = model_study_subject(model, study);
+	model_values values = model_study_values(model, study, subject);
 
 	vec_for (value, &values) {
+		if (subject == METRIC_REBUILD) {
+			fleet_take_time(&row->longest_rebuild, *value);
+			continue;
+		}
 		fleet_take_time(&row->longest, *value);
 		if ((*value)->censored > 0)
 			row->n_timed_out++;
@@ -75,6 +82,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 	struct open_items open_items = open_items_find(recording);
 	struct verdicts verdicts = verdicts_make(recording);
 
+	fleet->has_rebuilds |= model_has_rebuilds(model);
 	for (size_t i = 0; i < model->studies.n; i++) {
 		const struct model_study *study = &model->studies.v[i];
 		struct fleet_row *row = row_of(fleet, model, i);
@@ -122,7 +130,7 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 	table_addf(table, "%zu", row->n_trials);
 	if (n_all >= STATS_FEW)
 		median_s = stats_quantile(row->times.v, n, n_all, 0.5);
-	fleet_add_time(table, &(struct fleet_time){median_s, median_s, median_s}, is_data);
+	fleet_add_time(table, &(struct fleet_time){median_s, median_s, median_s, false}, is_data);
 	fleet_add_time(table, &row->longest, is_data);
 	if (row->rto.n)
 		table_addf(table, "%zu of %zu%s", row->rto.kept, row->rto.n,
@@ -137,6 +145,8 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 		table_add(table, "");
 	table_add(table, row->wrong);
 	fleet_add_verdict(table, row->verdict, is_data);
+	if (fleet->has_rebuilds)
+		fleet_add_time(table, &row->longest_rebuild, is_data);
 }
 
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value)
@@ -145,7 +155,8 @@ void fleet_take_time(struct fleet_time *longest, const struct model_value *value
 	double s = value->censored > 0 ? INFINITY : model_value_s(value);
 
 	*longest = (struct fleet_time){fmax(longest->s, s), fmax(longest->lo_s, s - half_s),
-				       fmax(longest->hi_s, s + half_s)};
+				       fmax(longest->hi_s, s + half_s),
+				       longest->is_given_up || value->is_given_up};
 }
 
 void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data)
@@ -153,7 +164,7 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 	if (isnan(time->s))
 		table_add(table, "");
 	else if (isinf(time->s))
-		table_add(table, "timed out");
+		table_add(table, time->is_given_up ? NOT_REBUILT : "timed out");
 	else if (is_data)
 		table_addf(table, "%.3f", time->s);
 	else
@@ -177,6 +188,8 @@ void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
 
 	for (size_t i = 0; i < sizeof heads / sizeof *heads; i++)
 		table_column(table, heads[i].head, heads[i].is_number);
+	if (fleet->has_rebuilds)
+		table_column(table, "worst rebuild [s]", true);
 	vec_sort(&fleet->rows, by_last_drill);
 	vec_for (row, &fleet->rows)
 		print_row(fleet, row, table, is_data);

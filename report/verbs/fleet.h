@@ -12,8 +12,9 @@
 /* The longest of some times. s is NAN: there is none; INFINITY: a trial timed out. */
 struct fleet_time {
 	double s, lo_s, hi_s; /* the middle, and what is certain */
+	bool is_given_up;
 };
-#define FLEET_NO_TIME ((struct fleet_time){NAN, NAN, NAN})
+#define FLEET_NO_TIME ((struct fleet_time){NAN, NAN, NAN, false})
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value);
 /* Adds a cell, as summary shows the time. is_data: a number, for programs. */
 void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data);
@@ -27,8 +28,8 @@ struct fleet_row {
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
 	size_t n_drills, n_trials, n_timed_out;
-	VEC(double) times; /* each drill's subject, in seconds */
-	struct fleet_time longest;
+	VEC(double) times; /* of the failovers, in seconds */
+	struct fleet_time longest, longest_rebuild;
 	struct rto_counts rto;	  /* of the drills that have an objective */
 	size_t n_open, n_overdue; /* findings */
 };
@@ -42,6 +43,7 @@ struct fleet_study {
 struct fleet {
 	VEC(struct fleet_row) rows;
 	VEC(struct fleet_study) studies;
+	bool has_rebuilds;	 /* They have a column of their own. */
 	VEC(const char *) notes; /* for people: which of two copies is taken, if they differ */
 };
 

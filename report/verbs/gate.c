@@ -257,8 +257,9 @@ static int collect(const struct request *request, const struct model *model, req
 		return err_set(err, ERR_USAGE,
 			       "the plan has neither study.rto nor study.require; add --require, "
 			       "e.g. --require "
-			       "'%s.max<30s'",
-			       metric_names[model_subject(model)]);
+			       "'%s.max<30%s'",
+			       metric_names[model_subject(model)],
+			       model_subject(model) == METRIC_REBUILD ? "m" : "s");
 	return 0;
 }
 

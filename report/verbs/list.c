@@ -16,6 +16,7 @@ struct list {
 	struct selection selection;
 	const char *format;
 	bool with_trials, by_cluster;
+	bool has_rebuilds;
 	struct fleet fleet;
 	struct table table;
 	size_t n_files;
@@ -28,7 +29,7 @@ static bool is_csv(const struct list *list)
 
 /* ---- a drill ---- */
 
-/* The longest time that the cluster was down. */
+/* The longest time that the cluster was down, or that a rebuild took. */
 static struct fleet_time worst_of(const struct model *model, size_t study)
 {
 	model_values values = model_study_values(model, study, model_study_subject(model, study));
@@ -122,10 +123,11 @@ static void add_trial(struct list *list, const struct recording *r, const struct
 	table_add(table, group_label(&r->grouping, group, NULL));
 	table_addf(table, "%" PRId64, trial->id);
 	add_time(list, trial, METRIC_LASTING);
-	table_add(table, outcome_names[trial->outcome]);
+	table_add(table, model_outcome_name(trial));
 	if (list->n_files > 1)
 		table_add(table, r->path);
 	add_time(list, trial, METRIC_USABLE);
+	add_time(list, trial, METRIC_REBUILD);
 }
 
 /* ---- the verb ---- */
@@ -138,6 +140,7 @@ static int add_file(struct list *list, const struct opt_args *paths, size_t file
 		return err->code;
 	report_warn_if_changed(r.path, r.store);
 	if (list->with_trials) {
+		list->has_rebuilds |= model_has_rebuilds(&r.model);
 		vec_for (group, &r.grouping.groups)
 			vec_for (place, &group->trials)
 				add_trial(list, &r, group, &r.model.trials.v[*place]);
@@ -170,6 +173,8 @@ static void add_heads(struct list *list)
 		table_column(table, is_csv(list) ? "works again [s]" : "failover [s]", true);
 	else
 		table_column(table, "verdict", false);
+	if (list->with_trials)
+		table_column(table, "rebuild [s]", true);
 }
 
 static void print(struct list *list)
@@ -177,6 +182,8 @@ static void print(struct list *list)
 	struct table *table = &list->table;
 	str_auto struct str text = STR_INIT;
 
+	if (list->with_trials && !list->has_rebuilds)
+		table_drop_last_column(table);
 	if (list->by_cluster)
 		fleet_print(&list->fleet, table, is_csv(list));
 	else if (table->cells.n) /* Sort the rows by their first cell, the time. */
@@ -238,7 +245,8 @@ const struct opt_verb verb_list = {
 	.summary = "Lists the drills in one or more recordings, oldest first.",
 	.text = "Each line shows the start time, the cluster, the longest failover time, the "
 		"outcome of the trials, and the verdict. If a recording has no failover times, it "
-		"shows the time until there was a stable master. A recording that cannot be read "
+		"shows the time until there was a stable master. A drill with factors.until shows "
+		"its longest rebuild time instead. A recording that cannot be read "
 		"is reported and skipped.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin list drills/*.sqlite --since 90d\n"

@@ -29,6 +29,8 @@ static void add_value(struct str *out, double value)
 {
 	if (isnan(value))
 		str_add(out, "} NaN\n");
+	else if (isinf(value))
+		str_add(out, "} +Inf\n");
 	else
 		str_addf(out, "} %.10g\n", value);
 }
@@ -65,6 +67,12 @@ static void add_group(struct str *out, const char *name, const struct recording 
 
 enum time_part { MIDPOINT, LOWER_BOUND, UPPER_BOUND };
 
+/* Without a sample, an alert on a long rebuild would miss one that was given up. */
+static bool is_not_rebuilt(const struct estimate *e, enum stats_figure figure)
+{
+	return isinf(e->last_s) && (figure == STATS_MAX || estimate_is_beyond(e, figure));
+}
+
 static void add_figures(struct str *out, const struct recording *r, enum metric metric,
 			enum time_part part, const char *help)
 {
@@ -85,7 +93,8 @@ static void add_figures(struct str *out, const struct recording *r, enum metric 
 			const double parts[] = {[MIDPOINT] = of->value,
 						[LOWER_BOUND] = of->lo,
 						[UPPER_BOUND] = of->hi};
-			double value = parts[part];
+			double value =
+				is_not_rebuilt(e, figures[i].figure) ? INFINITY : parts[part];
 			bool is_few = e->n < STATS_FEW && figures[i].figure != STATS_MAX;
 
 			if (isnan(value) || is_few || compare_is_noop(&r->model, group))
@@ -254,6 +263,10 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 	if ((to && output_check(to, path, err)) || recording_open(path, selection, &recording, err))
 		return err->code;
 	verdicts = verdicts_make(&recording);
+	if (recording.model.has[METRIC_REBUILD])
+		add_times(&text, &recording, METRIC_REBUILD,
+			  "Time from the fault until health is green without the stopped node; "
+			  "+Inf if the shards were not rebuilt.");
 	add_times(&text, &recording, METRIC_LASTING,
 		  "Time from the fault until all surviving nodes report a stable master.");
 	if (recording.model.has[METRIC_USABLE])
@@ -295,7 +308,8 @@ const struct opt_verb verb_metrics = {
 	.args = "RECORDING [-o FILE.prom]",
 	.summary = "Writes the main figures of a recording for Prometheus.",
 	.text = "The file is for node_exporter's textfile collector, and is replaced atomically. "
-		"For both the failover time and the time to a stable master, it reports the "
+		"For the failover time, the time to a stable master and any rebuild time, it "
+		"reports the "
 		"maximum, the median (with 6 or more trials) and the p95 (with 20 or more), each "
 		"with its lower and upper bound. It also has the number of trials by outcome, the "
 		"result of study.require, the verdict, and the start time of the last trial.\n"

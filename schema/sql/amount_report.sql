@@ -11,3 +11,13 @@ SELECT a.documents, a.shards, a.held_bytes,
        iif(a.exact, NULL, a.copied_bytes) AS least_copied_bytes
 FROM (SELECT 1)
 LEFT JOIN amount a ON a.trial_id = ?1;
+
+-- name: report_rebuild
+-- Of trial ?1. ?2 is the origin of the times. A collector that was killed has stored no metric.
+SELECT n.name, r.shards, r.held_bytes, r.delay_us, r.had_write_copy IS 0 AS lacked_write_copy, r.fullest_node,
+       1.0 * r.fullest_used_bytes / r.fullest_total_bytes AS fullest_share,
+       coalesce((SELECT lo_us FROM metric WHERE trial_id = ?1 AND metric = 'rebuild' AND origin = ?2 AND observer = ''),
+                iif(?2 = 'fault_issued', r.waited_us, NULL), 0) AS waited_us
+FROM rebuild r
+JOIN node n USING (node_id)
+WHERE r.trial_id = ?1;

@@ -4,6 +4,7 @@
  * Formulas find a column by its position, and pivot tables by its head. So the columns of 1.6.0
  * come first, and a new column goes at the end of write_appended. */
 #include "report/compare/older.h"
+#include "report/out/phrase.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
 #include <string.h>
@@ -134,6 +135,24 @@ static void write_bounds(struct data *data, const struct model_trial *trial, enu
 		     STYLE_SECONDS);
 }
 
+static void write_time_and_bounds(struct data *data, const struct model_trial *trial,
+				  enum metric metric)
+{
+	if (!data->model->has[metric])
+		return;
+	write_time(data, trial, metric, metric_words[metric]);
+	write_bounds(data, trial, metric);
+}
+
+static const char *rebuild_result(const struct model_trial *trial)
+{
+	const struct model_value *time = model_counted(trial, METRIC_REBUILD);
+
+	if (!time)
+		return trial->rebuild ? "not measured" : NULL;
+	return time->censored > 0 ? NOT_REBUILT : "rebuilt";
+}
+
 static void write_appended(struct data *data, const struct model_trial *trial,
 			   const struct arm_cells *arm)
 {
@@ -143,15 +162,14 @@ static void write_appended(struct data *data, const struct model_trial *trial,
 	for (size_t i = 0; i < sizeof main_times / sizeof *main_times; i++)
 		if (data->model->has[main_times[i]])
 			write_bounds(data, trial, main_times[i]);
-	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
-		if (data->model->has[m] && metric_is_appended(m)) {
-			write_time(data, trial, m, metric_words[m]);
-			write_bounds(data, trial, m);
-		}
+	write_time_and_bounds(data, trial, METRIC_NOT_GREEN);
 	/* 1.7.0 had these heads among the columns of 1.6.0. */
 	if (data->model->has[METRIC_REDUNDANCY])
 		write_time(data, trial, METRIC_REDUNDANCY, metric_words[METRIC_REDUNDANCY]);
 	write_factors(data, arm, data->n_older_factors, data->factors.n);
+	write_time_and_bounds(data, trial, METRIC_REBUILD);
+	if (data->model->has[METRIC_REBUILD])
+		write_text(data, "rebuild result", rebuild_result(trial));
 }
 
 static void write_amounts(struct data *data, const struct model_trial *trial)
@@ -197,6 +215,9 @@ static bool is_factor_of_study(const struct model *model, const char *name)
 		return true;
 	/* A cluster's label only repeats other factors, and the documents are among the amounts. */
 	if (str_same(name, "cluster") || str_same(name, amount_names[AMOUNT_DOCUMENTS]))
+		return false;
+	/* The columns "node" and "rebuild result" tell these, without moving any other. */
+	if (str_same(name, "node") || str_same(name, "until"))
 		return false;
 	vec_for (arm, &model->arms)
 		if (json_object_get(arm->factors, name))
@@ -251,7 +272,7 @@ void sheet_data(struct book *book, const char *name)
 	struct data data = {.model = &compared->model,
 			    .older = older_factors(book->report.recording),
 			    .grouping = &compared->grouping,
-			    .subject = model_subject(&compared->model)};
+			    .subject = model_failover_metric(&compared->model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
 	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);
 

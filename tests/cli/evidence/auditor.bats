@@ -269,6 +269,10 @@ db.commit()'
     python3 "$BATS_TEST_DIRNAME/auditor.py" bounds 10
 }
 
+@test "it judges rebuilds as rejoin does, also those that were given up or cut short" {
+    python3 "$BATS_TEST_DIRNAME/auditor.py" rebuilds 50
+}
+
 @test "its verdict is that of verify, for simulated drills with random requirements" {
     python3 "$BATS_TEST_DIRNAME/auditor.py" simulated 20
 }

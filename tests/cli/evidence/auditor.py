@@ -4,6 +4,7 @@
     auditor.py columns           its sections are those of schema/SEAL.md, and its tables those of schema/schema.sql
     auditor.py verdicts FILE...  it verifies each recording, which may be an .xz file, and gives the verdict of list
     auditor.py random N          the same for N drills with random outcomes, objectives and requirements
+    auditor.py rebuilds N        the same for rebuilds, and each requirement gets the limits of gate
     auditor.py bounds N          for N drills with random times and probes, each requirement gets the limits of gate
     auditor.py simulated N       for N simulated drills with random requirements, it gives the result of verify
 """
@@ -22,7 +23,9 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 sys.path.insert(0, str(ROOT / "tests/seal"))
+sys.path.insert(0, str(ROOT / "tests/cli/report"))
 import canonical as audit  # noqa: E402
+import rebuilds  # noqa: E402
 from reseal import reseal  # noqa: E402
 
 OUTCOMES = "no_reelection no_rejoin disturbed gate_failed gate_failed instrument_error instrument_error aborted".split()
@@ -200,6 +203,30 @@ def compare_bounds(n):
         compare_with_gate(path, texts)
 
 
+def random_rebuild(rng):
+    seconds, outcome = rng.choice([20, 700, 2000, 9000]), rng.choice(["aborted", "instrument_error", "disturbed", None])
+    return rng.choice([rebuilds.Wait(seconds, rng.choice([outcome, "recovered", "no_rejoin"]), is_given_up=True),
+                       rebuilds.Wait(seconds, outcome), rebuilds.Wait(seconds, "aborted"),
+                       rebuilds.Wait(None, "instrument_error")])
+
+
+def compare_rebuilds(n):
+    texts = ["rebuild.max<30m", "rebuild.max<=2h", "rebuild.min>1m", "rebuild.median<0.5h", "rebuild.p25<10m",
+             "failed=0", "failed<=1", "failed<50%", "censored=0", "n>=2", "rejoin.max<1m"]
+    paths = []
+    for seed in range(int(n)):
+        rng = random.Random(seed)
+        share_odd = rng.choice([0, 0.2, 0.5, 1])
+        trials = [random_rebuild(rng) if rng.random() < share_odd else rng.randint(60, 2200)
+                  for _ in range(rng.choice([1, 1, 2, 3, 8, 14]))]
+        sql = rng.choice(["", "", "UPDATE trial SET warmup = 1 WHERE trial_id = 1", "UPDATE study SET rto_us = NULL",
+                          "UPDATE trial SET position = 1 WHERE trial_id = 2"])
+        paths.append(rebuilds.drill(f"rebuild-{seed}", *trials, require=rng.sample(texts, rng.randint(0, 2)),
+                                    schema=rng.randint(1, 4), is_master=rng.random() < 0.2, sql=sql))
+        compare_with_gate(paths[-1], texts)
+    assert compare_verdicts(*paths) >= {"cluster_failed", "objective_missed", "inconclusive", "undecided", "passed"}
+
+
 def random_requirement(rng):
     """Six trials are enough for a plan with any of these."""
     operator = rng.choice(["<", "<=", "<=", "<=", ">", ">="])
@@ -227,4 +254,4 @@ $ sql VACUUM INTO '{path}'
 
 if __name__ == "__main__":
     {"columns": compare_columns, "verdicts": compare_verdicts, "random": compare_random, "bounds": compare_bounds,
-     "simulated": compare_simulated}[sys.argv[1]](*sys.argv[2:])
+     "rebuilds": compare_rebuilds, "simulated": compare_simulated}[sys.argv[1]](*sys.argv[2:])

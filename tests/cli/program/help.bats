@@ -54,7 +54,7 @@ helps() {
     rejoin help credentials | grep -e '--bearer-file FILE'
     diff <(rejoin help credentials) <(rejoin-report help credentials)
     [ "$(rejoin | grep -c 'help credentials')" -eq 1 ]
-    [[ $(rejoin help selection | sed -nE 's/^  ([a-z_]+)  .*/\1/p' | xargs) == 'reelection usable rejoin not_green lasting '*' check_failed' ]]
+    [[ $(rejoin help selection | sed -nE 's/^  ([a-z_]+)  .*/\1/p' | xargs) == 'reelection usable rejoin not_green lasting '*' check_failed rebuild' ]]
 }
 
 @test "version" {

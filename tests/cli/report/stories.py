@@ -6,6 +6,7 @@ import itertools
 import os
 import re
 
+import rebuilds
 import variants
 from variants import rejoin
 
@@ -187,6 +188,24 @@ def slowing_cluster():
     """One of two clusters became slower: no trend is denied."""
     return drills("ab ab ab ab cb cb cb cb", a=cluster("shop"), b=cluster("logs") | SLOW,
                   c=cluster("shop") | {"late_s": 3})
+
+
+@story
+def rebuilt():
+    """A data node's shards were rebuilt: the time, the node, the delay and the fullest disk. The RTO judges nothing."""
+    return [rebuilds.drill("d1", 754)]
+
+
+@story
+def given_up():
+    """The rebuild was given up: Failed, with the cause, and with no time that looks quick."""
+    return [rebuilds.drill("d1", rebuilds.GIVEN_UP)]
+
+
+@story
+def two_amounts_of_data():
+    """Rebuilds of two amounts of data: both times and sizes, and no advice to run a dozen drills."""
+    return [rebuilds.drill("small", 190, name="small", gb=5), rebuilds.drill("large", 1370, name="large", gb=50)]
 
 
 def first_screen(files):

@@ -1,0 +1,59 @@
+#include "report/model/rebuilds.h"
+#include "report/out/column.h"
+#include "schema/sql.h"
+
+static const struct model_rebuild *rebuild_of(const struct store_row *row, bool is_running)
+{
+	struct model_rebuild *rebuild = keep_alloc(sizeof *rebuild);
+	int64_t waited_us = store_int(row, REPORT_REBUILD_WAITED_US);
+
+	*rebuild = (struct model_rebuild){
+		.node = text_column(row, REPORT_REBUILD_NAME),
+		.n_shards = store_int(row, REPORT_REBUILD_SHARDS),
+		.held_bytes = store_int_or(row, REPORT_REBUILD_HELD_BYTES, -1),
+		.delay_us = store_int(row, REPORT_REBUILD_DELAY_US),
+		.lacked_write_copy = store_int(row, REPORT_REBUILD_LACKED_WRITE_COPY),
+		.waited = {.lo_us = waited_us,
+			   .censored = 1,
+			   .present = waited_us > 0 && !is_running},
+	};
+	if (!store_is_null(row, REPORT_REBUILD_FULLEST_SHARE)) {
+		rebuild->fullest_node = text_column(row, REPORT_REBUILD_FULLEST_NODE);
+		rebuild->fullest_share = store_double(row, REPORT_REBUILD_FULLEST_SHARE);
+	}
+	return rebuild;
+}
+
+static void set_given_up(struct model *model, struct model_trial *trial)
+{
+	/* --resume does not repeat this trial, so it must count although it was interrupted. */
+	if (!outcome_counts(trial->outcome)) {
+		trial->outcome = OUTCOME_DISTURBED;
+		trial->reason = "rejoin was interrupted after it had given up the rebuild";
+	}
+	trial->values[METRIC_REBUILD] =
+		(struct model_value){.lo_us = trial->rebuild ? trial->rebuild->waited.lo_us : 0,
+				     .censored = 1,
+				     .present = true,
+				     .is_given_up = true};
+	model->has[METRIC_REBUILD] = true;
+}
+
+int rebuilds_load(struct model *model, struct store *store, struct err *err)
+{
+	struct model_trial *trial;
+
+	vec_each (trial, &model->trials) {
+		bool is_running = trial->outcome == OUTCOME_UNFINISHED &&
+				  model->studies.v[trial->study].is_running;
+
+		if (!model_awaits_rebuild(&model->arms.v[trial->arm]))
+			continue;
+		store_for (row, store, SQL_REPORT_REBUILD, err, STORE_INT(trial->id),
+			   STORE_TEXT(origin_names[model->from]))
+			trial->rebuild = rebuild_of(row, is_running);
+		if (model_is_not_rebuilt(trial) && !is_running)
+			set_given_up(model, trial);
+	}
+	return err->code;
+}
