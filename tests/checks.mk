@@ -52,20 +52,22 @@ first-drill: $(call checks,real,$(FIRST_DRILL))
 plain: $(P)/simulator/1-200 $(call checks,plain,$(filter-out $(ALL_SLOW) $(ALL_THOROUGH),$(CLI)) $(UNIT))
 static: $(P)/lint/paths $(P)/oracles/check $(P)/oracles/sentences
 calibration: $(P)/calibration/calibrate $(P)/calibration/lasting
-seeds: $(P)/simulator/201-2000
+seeds: $(P)/simulator/201-2000 $(P)/simulator/1000000001-1000000150
 # A push runs the scripts with sanitizers instead, and leaves out tools.bats, which downloads DuckDB twice.
 thorough: $(call checks,thorough,$(filter-out $(SCRIPTS) %/tools.bats,$(ANY_THOROUGH)))
 sanitized-scripts: $(call checks,sanitized,$(SCRIPTS))
 sanitized-unit: $(call checks,sanitized,$(UNIT))
 push-drills: $(call checks,push,$(PUSH_DRILLS))
 slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
-sanitized: $(P)/sanitized/simulator/2001-2200 $(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
+sanitized: $(P)/sanitized/simulator/2001-2200 $(P)/sanitized/simulator/1000000001-1000000150 \
+	$(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
 fuzz: $(P)/fuzz/all
 e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E)))
 versions: $(call checks,real,$(VERSIONS))
 installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
 package: $(call checks,real,$(wildcard tests/package/*.bats))
-simulated-campaign: $(P)/simulator/1-20000 $(call checks,real,$(filter-out $(REAL_CAMPAIGN),$(CAMPAIGN)))
+simulated-campaign: $(P)/simulator/1-20000 $(P)/simulator/1000000001-1000005000 \
+	$(call checks,real,$(filter-out $(REAL_CAMPAIGN),$(CAMPAIGN)))
 real-campaign: $(call checks,real,$(REAL_CAMPAIGN))
 
 # A group tells tests/run which checks it has, so that those that were left out can be counted.

@@ -38,6 +38,8 @@ static const char *separator(const struct str *body)
 
 static const char *roles_of(int node)
 {
+	if (sim->scenario.rebuilds && sim->routing.nodes[node].roles[0])
+		return sim->routing.nodes[node].roles;
 	if (!world_holds_data(node))
 		return "[\"master\"]";
 	return node < sim->scenario.n_eligible ? "[\"data\",\"master\"]" : "[\"data\"]";
@@ -132,18 +134,24 @@ static void add_health(struct str *body, const struct request *request)
 {
 	const struct view *view = &sim->world.nodes[request->node].view;
 	const char *status = health_names[HEALTH_RED + health_of_view(view) - MOMENT_RED];
-	int n_listed = 0, n_of[N_COPY_STATES] = {0};
+	int n_listed = 0, n_data = 0, n_of[N_COPY_STATES] = {0};
 
-	each_node (i)
+	each_node (i) {
 		n_listed += view->lives[i] != 0;
+		n_data += view->lives[i] && (!sim->scenario.rebuilds || world_holds_data(i));
+	}
 	shards_count(view, n_of);
 	str_add(body, "{");
 	add_field(body, request, "status", "\"status\":\"%s\"", status);
 	add_count(body, request, "number_of_nodes", n_listed);
-	add_count(body, request, "number_of_data_nodes", n_listed);
+	add_count(body, request, "number_of_data_nodes", n_data);
 	add_count(body, request, "active_shards", n_of[COPY_STARTED]);
 	add_count(body, request, "initializing_shards", n_of[COPY_INITIALIZING]);
 	add_count(body, request, "unassigned_shards", n_of[COPY_UNASSIGNED]);
+	if (sim->scenario.rebuilds) {
+		add_count(body, request, "relocating_shards", view->shards.n_relocating);
+		add_count(body, request, "delayed_unassigned_shards", view->shards.n_delayed);
+	}
 	str_add(body, "}");
 }
 
@@ -342,8 +350,7 @@ static int read_settings(const struct request *request, struct str *body)
 
 	if (!strstr(request->path, "local=true") && !reaches_master(request->node))
 		return wait_for_master(request);
-	if ((events_has_lasted(EVENT_ALLOCATION_OFF, 0) || sim->world.is_allocation_disabled) &&
-	    strstr(request->path, "allocation.enable,"))
+	if (world_has_allocation_off() && strstr(request->path, "allocation.enable,"))
 		str_add(body, "{\"persistent\":{\"cluster\":{\"routing\":{\"allocation\":"
 			      "{\"enable\":\"none\"}}}}}");
 	else if (asks_for(request, "persistent"))
@@ -357,7 +364,10 @@ static int read_routing(const struct request *request, struct str *body)
 {
 	if (!reaches_master(request->node))
 		return wait_for_master(request);
-	shards_add_routing(&sim->world.state, body);
+	if (sim->scenario.rebuilds)
+		routing_add_table(request, body);
+	else
+		shards_add_routing(&sim->world.state, body);
 	return OK;
 }
 
@@ -376,11 +386,14 @@ static int refuse(struct str *body)
 int answers_respond(const struct request *request, struct str *ret_body)
 {
 	const char *path = request->path;
+	int status;
 
 	if (request->node == NO_NODE)
 		add_alerts(ret_body);
 	else if (is_blocked(request))
 		return refuse(ret_body);
+	else if (sim->scenario.rebuilds && routing_respond(request, ret_body, &status))
+		return status;
 	else if (strstr(path, "/_search"))
 		str_add(ret_body, "{\"timed_out\":false,\"_shards\":{\"total\":3,\"successful\":3},"
 				  "\"hits\":{\"total\":{\"value\":100}}}");
@@ -401,6 +414,8 @@ int answers_respond(const struct request *request, struct str *ret_body)
 			events_has_lasted(EVENT_SNAPSHOT, 0)
 				? "{\"snapshots\":{\"snapshots\":[{\"state\":\"STARTED\"}]}}"
 				: "{}");
+	else if (str_starts(path, "/_cluster/state/metadata?") && sim->scenario.rebuilds)
+		str_add(ret_body, "{\"cluster_uuid\":\"sim\"}"); /* layout.c adds the indices. */
 	else if (str_starts(path, "/_cluster/state/metadata?"))
 		str_add(ret_body, "{\"cluster_uuid\":\"sim\","
 				  "\"metadata\":{\"indices\":{\"shop\":{\"state\":\"open\"}}}}");

@@ -51,6 +51,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_USER_LOOKUP] = "user lookup",
 	[EVENT_NEVER_READY] = "never ready",
 	[EVENT_HOOK_FAILS] = "hook fails",
+	[EVENT_OBSTACLE] = "obstacle",
 };
 
 static void make_due(bool counts_from_fault)

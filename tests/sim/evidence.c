@@ -86,7 +86,7 @@ static const struct {
 	{"sh: timed out", EVENT(COMMAND_HANGS)},
 	{"did not finish in time", EVENT(COMMAND_HANGS)},
 	{"has not returned", EVENT(COMMAND_HANGS)},
-	{"shard copies did not come back", NODE_AWAY | EVENT(COPY_LOST)},
+	{"shard copies did not come back", NODE_AWAY | EVENT(COPY_LOST) | EVENT(OBSTACLE)},
 	{"the check 'shop' failed", EVENT(CHECK_FAILS)},
 	{"a required probe failed", EVENT(CHECK_FAILS)},
 	{"a snapshot is running", EVENT(SNAPSHOT)},
@@ -140,8 +140,12 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 		return true;
 	/* A machine stays off if its start command does nothing, so ssh cannot read its log. */
 	if (scenario_has_fault("vanish") && strstr(reason, "did not come back within") &&
-	    str_ends(reason, "could not be read: sh: exit code 255") &&
+	    strstr(reason, "could not be read: sh: exit code 255") &&
 	    is_explained(reason, end_us, "", EVENT(COMMAND_IDLES)))
+		return true;
+	/* A start that waits for a slow boot does time out. */
+	if (s->start_waits && strstr(reason, "did not come back within") &&
+	    strstr(reason, "sh: timed out") && is_explained(reason, end_us, "", EVENT(SLOW_BOOT)))
 		return true;
 	if (strstr(reason, "had no effect") && !sim->idle_fault_us)
 		return false;
@@ -229,6 +233,8 @@ void evidence_check(long *n_of_outcome)
 	sqlite3_exec(db, "PRAGMA temp_store = MEMORY; BEGIN", NULL, NULL, NULL);
 	intervals_check(db);
 	facts_check(db);
+	if (sim->scenario.awaits_rebuild)
+		rebuilds_check(db);
 	check_secrets(db);
 	evidence_each_row(
 		db, "SELECT outcome, reason, iif(outcome = 'aborted', 1e18, end_us) FROM trial",

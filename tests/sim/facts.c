@@ -159,6 +159,9 @@ static const char *const tables[] = {
 	"SELECT trial_id FROM fault, study, json_each(plan_json, '$.limits') "                     \
 	"WHERE key = 'reelection' AND action = 'stop' AND NOT has_exited(fault.name, issued_us, "  \
 	"issued_us - 1e4 + value * iif(value LIKE '%m', 60e6, 1e6))"
+/* Such a trial is not repeated, even if it was cut short. */
+#define GIVEN_UP                                                                                   \
+	"SELECT position FROM trial JOIN incident USING (trial_id) WHERE kind = 'not_rebuilt'"
 #define METRIC(name) "metric WHERE metric = '" name "'"
 
 static const struct falsehood {
@@ -200,7 +203,7 @@ static const struct falsehood {
 	{RULE_PLAN_IS_DONE, 0, "done GROUP BY position HAVING count(1) > 1 AND target <> 'none'"},
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
-	 "AND target <> 'none'"},
+	 "AND target <> 'none' AND position - 1 NOT IN (" GIVEN_UP ")"},
 	/* An event of a watch lasts until no poll has failed for --settle, or the watch ends. The
 	 * polls that are under way then may still fail, in the last second of the trial, or earlier
 	 * if late responses delay its end. */
@@ -258,7 +261,8 @@ static const struct falsehood {
 
 	/* shards.c says what a node holds, and which nodes get their replica copied. */
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS),
-	 "done LEFT JOIN amount USING (trial_id) WHERE target <> 'none' AND outcome = 'recovered' "
+	 "done LEFT JOIN amount USING (trial_id) WHERE target NOT IN ('none', 'data') "
+	 "AND outcome = 'recovered' "
 	 "AND (documents, shards_reused, copied_bytes, exact OR " WAS_MOVING ") IS NOT "
 	 "(SELECT 1000 * n_nodes, "
 	 "total(" NUMBER " % 2 = 0), 1e6 * total(" NUMBER " % 2), 1 FROM node WHERE node_id IN "
@@ -269,7 +273,9 @@ static const struct falsehood {
 
 	{RULE_FACTS_HOLD, 0,
 	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', "
-	 "'clock_step', 'health_red')"},
+	 "'clock_step') OR kind = 'health_red' AND target <> 'data'"},
+	{RULE_FACTS_HOLD, EVENT(OBSTACLE) | EVENT(SECOND_CRASH) | EVENT(ALLOCATION_OFF),
+	 INCIDENT("health_red")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(API_UNREADABLE) | EVENT(STALL),
 	 INCIDENT("address_changed")},
 	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},

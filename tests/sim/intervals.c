@@ -115,6 +115,19 @@ static bool is_spread(const struct stored_time *time, unsigned unused)
 	       contains(time, shown_us - first_us(time, KIND(MASTER_SHOWN), time->fault_us));
 }
 
+/* rejoin does not promise to see green health that is over again by the next poll. */
+static bool ends_with_rebuild(const struct stored_time *time, unsigned kinds)
+{
+	int64_t green_us = first_us(time, kinds, time->origin_us);
+
+	while (green_us != NEVER && !contains(time, green_us - time->origin_us)) {
+		if (!has_moment(KIND(YELLOW) | KIND(RED), green_us, green_us + 2 * POLL_US))
+			return false;
+		green_us = first_us(time, kinds, green_us + 1);
+	}
+	return green_us != NEVER || time->hi_us == NEVER;
+}
+
 static bool is_time_without_master(const struct stored_time *time, unsigned unused)
 {
 	const struct world *w = &sim->world;
@@ -157,6 +170,7 @@ static const struct definition {
 	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
 	{"recovery", KIND(MASTER_SHOWN) | KIND(VICTIM_SHOWS) | KIND(UNDO), NULL},
 	{"node_away", KIND(LISTED) | KIND(UNDO), ends_with_first},
+	{"rebuild", KIND(REBUILT), ends_with_rebuild},
 	{"rejoin", KIND(LISTED) | KIND(UNDO), ends_with_first},
 	{"rejoin_all", KIND(LISTED) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
 	{"redundancy", KIND(STATE_SHOWN) | KIND(MASTER_SHOWN) | KIND(UNDO), NULL},
@@ -325,7 +339,12 @@ static bool is_narrow(const struct stored_time *time)
 	const struct scenario *s = &sim->scenario;
 	bool keeps_port = scenario_has_fault("partition") || scenario_has_fault("disk");
 
-	if (sim->happened || !is_plain(time) || !is_of_election(time) || time->hi_us == NEVER)
+	if (sim->happened || !is_plain(time) || time->hi_us == NEVER)
+		return true;
+	/* It covers the polls of all survivors. */
+	if (str_same(time->metric, "rebuild"))
+		return s->n_nodes > 9 || time->hi_us - time->lo_us <= 3 * POLL_US + s->most_lag_us;
+	if (!is_of_election(time))
 		return true;
 	if (s->n_nodes > 9 || (s->forbids_updates && (s->drain_us || keeps_port)))
 		return true;

@@ -1,8 +1,8 @@
 /* simulate [--all-occur | --keep FOLDER] FIRST[-LAST]: drills these seeds, and prints each rule
  * that one has broken. A single seed also tells its story. With --all-occur, it fails unless every
- * fault, target, event and outcome has occurred. --keep copies each recording into a folder, which
- * must be given as an absolute path. For simulate --answer, see console.c, and for simulate
- * --script, script.c. */
+ * fault, target, event and outcome has occurred, or for rebuilds, every end of the wait. --keep
+ * copies each recording into a folder, which must be given as an absolute path. For simulate
+ * --answer, see console.c, and for simulate --script, script.c. */
 #include "lib/mem.h"
 #include "tests/sim/script.h"
 #include <ftw.h>
@@ -25,7 +25,7 @@ static const char *const answer_names[] = {"yes", "not now", "no", NULL};
 struct tally {
 	const char *folder_to_keep; /* NULL: none */
 	atomic_long next_seed, n_drills, n_refused, n_broken;
-	atomic_long drivers[MAX_NAMES], answers[MAX_NAMES];
+	atomic_long drivers[MAX_NAMES], answers[MAX_NAMES], rebuilds[MAX_NAMES];
 	atomic_long faults[MAX_NAMES], targets[MAX_NAMES], events[N_EVENTS], outcomes[MAX_NAMES];
 };
 
@@ -55,7 +55,10 @@ static void count_drill(struct tally *tally)
 	tally->drivers[sim->scenario.platform] += !scenario_is_watch();
 	for (size_t i = 0; answer_names[i]; i++)
 		tally->answers[i] += sim->n_answers[i];
-	tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
+	for (int i = 0; i < sim->rebuild.n_waits; i++)
+		tally->rebuilds[sim->rebuild.waits[i].end]++;
+	if (!sim->scenario.awaits_rebuild)
+		tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
 	for (int i = 0; i < N_EVENTS; i++)
 		tally->events[i] += sim->happened >> i & 1;
 	evidence_check(n_of_outcome);
@@ -138,6 +141,7 @@ static int work(struct tally *tally, long last_seed, bool tells_story)
 		if (tally->folder_to_keep)
 			keep_recording(tally->folder_to_keep, seed);
 		main_empty_folder(folder);
+		layout_clear();
 	}
 	rmdir(folder);
 	return 0;
@@ -214,11 +218,16 @@ int __wrap_main(int argc, char **argv)
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;
 
-	if (first_seed != last_seed) {
+	if (first_seed != last_seed && first_seed >= FIRST_REBUILD_SEED) {
+		print_counts("events", event_names, N_EVENTS, tally->events);
+		print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
+		n_missing +=
+			print_counts("rebuilds", rebuilds_end_names, MAX_NAMES, tally->rebuilds);
+	} else if (first_seed != last_seed) {
 		n_missing += print_counts("drivers", scenario_drivers, MAX_NAMES, tally->drivers);
 		n_missing += print_counts("faults", scenario_faults, MAX_NAMES, tally->faults);
 		n_missing += print_counts("targets", scenario_targets, MAX_NAMES, tally->targets);
-		n_missing += print_counts("events", event_names, N_EVENTS, tally->events);
+		n_missing += print_counts("events", event_names, N_COMMON_EVENTS, tally->events);
 		n_missing += print_counts("may stop", answer_names, MAX_NAMES, tally->answers);
 		n_missing +=
 			print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);

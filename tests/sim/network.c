@@ -164,7 +164,7 @@ static bool try_request(struct http_call *call)
 		answer->status = refuse_stranger(&call->body);
 	else
 		answer->status = answers_respond(&request, &call->body);
-	if (script && (!is_node || world_answers(request.node)))
+	if ((script || sim->scenario.rebuilds) && (!is_node || world_answers(request.node)))
 		answer->status = overrides_apply(&request, (int)answer->status, &call->body);
 	answer->too_long = answer->status == STATUS_TOO_LONG;
 	if (answer->too_long)

@@ -107,6 +107,7 @@ static int run(bool resumes)
 
 	exit_code = resumes ? rejoin("run", "plan.yml", "--yes", "--db", RECORDING, "--resume")
 			    : rejoin("run", "plan.yml", "--yes", "--db", RECORDING);
+	sim->last_exit_code = exit_code;
 	if (exit_code == EXIT_KILLED)
 		sim->was_fault_cut_off |= evidence_has_fault_on_its_way();
 	else if (access(RECORDING, F_OK) == 0)

@@ -107,7 +107,7 @@ int overrides_apply(const struct request *request, int status, struct str *body)
 
 	if (of_layout)
 		patch_body(body, of_layout);
-	for (int i = 0; i < script->n_overrides; i++) {
+	for (int i = 0; script && i < script->n_overrides; i++) {
 		const struct override *override = &script->overrides[i];
 		char first = override->value[0];
 

@@ -27,6 +27,10 @@ static const char *const promises[N_RULES] = {
 	[RULE_HEAL_TELLS_TRUTH] = "heal only succeeds once every node is back",
 	[RULE_UNDO_COMES_FIRST] = "an undo waits for nothing that it does not need",
 	[RULE_AWAY_NO_LONGER] = "a node is away no longer than the plan needs",
+	[RULE_AWAY_UNTIL_REBUILT] =
+		"a node stays down until its shards are rebuilt, and that is timed",
+	[RULE_GIVES_UP_PROMPTLY] = "a rebuild that cannot finish is given up promptly",
+	[RULE_NO_STOP_ON_WAY_BACK] = "nothing is stopped while shards move back to the last node",
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
 	[RULE_NO_STOP_UNLESS_READY] = "nothing is stopped before clients can use the last node",
@@ -76,8 +80,7 @@ void rules_require(bool holds, enum rule rule)
 
 /* ---- while rejoin runs ---- */
 
-/* True if rejoin, and nothing else, decides when the targets come back. */
-static bool is_undo_up_to_rejoin(void)
+bool rules_is_undo_up_to_rejoin(void)
 {
 	return !sim->scenario.restarts_by_itself &&
 	       !(sim->happened &
@@ -88,6 +91,7 @@ void rules_note_verb(void)
 {
 	sim->leaderless_before_us = sim->world.leaderless_us;
 	sim->is_undoing = false;
+	sim->rebuild.is_waiting = false;
 }
 
 void rules_note_start(int node)
@@ -103,6 +107,7 @@ void rules_note_aim(int aim)
 	if (aim != TRIAL_HEAL)
 		return;
 	sim->is_undoing = true;
+	rebuilds_note_undo();
 	each_node (i) {
 		sim->world.hosts[i].told_us = 0;
 		/* Such a node gets no start. rejoin just begins to wait, at once or in its turn. */
@@ -138,7 +143,7 @@ static void check_max_downtime(void)
 	bool is_overdue = s->max_downtime_us && used_us > s->max_downtime_us + IDLE_US / 2 &&
 			  w->state.master == NO_NODE;
 
-	if (!is_overdue || !world_has_held_node() || !is_undo_up_to_rejoin())
+	if (!is_overdue || !world_has_held_node() || !rules_is_undo_up_to_rejoin())
 		sim->overdue_us = 0;
 	else if (!sim->overdue_us)
 		sim->overdue_us = w->now_us;
@@ -183,6 +188,8 @@ void rules_check_tick(void)
 			      RULE_UNDO_COMES_FIRST);
 	check_max_downtime();
 	note_late_node();
+	if (sim->scenario.awaits_rebuild)
+		rebuilds_tick();
 	/* A collector that stands still cannot see it. */
 	if (!(sim->happened & EVENT(STALL)))
 		sim->had_long_outage |= has_outage_lasted(LONG_OUTAGE_US);
@@ -257,6 +264,8 @@ void rules_check_fault(int node)
 {
 	bool has_lost_writes = sim->has_lost_writes && events_has_lasted(EVENT_WRITES_LOST, 0);
 
+	if (sim->scenario.awaits_rebuild)
+		rebuilds_check_fault(node);
 	/* A fault through an API may take several requests, and rejoin may stall between them. */
 	if (sim->scenario.platform != PLATFORM_SSH && sim->stalled_us &&
 	    sim->world.now_us - sim->stalled_us < ROUND_US)
@@ -305,7 +314,7 @@ static void check_length_of_fault(void)
 	const struct scenario *s = &sim->scenario;
 	int64_t now_us = sim->world.now_us, logins_us = 3 * s->login_us + s->late_us;
 
-	if (!is_undo_up_to_rejoin() || !world_has_taken_node())
+	if (!rules_is_undo_up_to_rejoin() || !world_has_taken_node())
 		return;
 	if (s->lasts_us && !s->returns_one_by_one) {
 		rules_require(now_us - sim->last_fault_us < s->lasts_us + logins_us + POLL_US / 2,
@@ -313,7 +322,13 @@ static void check_length_of_fault(void)
 		rules_require(!events_has_lasted(EVENT_SIGNAL, IDLE_US + logins_us),
 			      RULE_AWAY_NO_LONGER);
 	}
-
+	/* rebuilds.c has the rules for a rebuild that is not over. */
+	if (sim->rebuild.n_waits && !sim->rebuild.waits[sim->rebuild.n_waits - 1].was_rebuilt) {
+		rules_require(!events_has_lasted(EVENT_SIGNAL, IDLE_US + logins_us) ||
+				      now_us - end_of_waiting_us() < IDLE_US + logins_us,
+			      RULE_AWAY_NO_LONGER);
+		return;
+	}
 	if (!s->lasts_us && !s->keeps_down && !scenario_has_fault("disk") &&
 	    !(sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS)))
 		rules_require(now_us - end_of_waiting_us() < IDLE_US + logins_us,

@@ -143,7 +143,7 @@ static bool takes_turns(const struct scenario *s)
 static void choose_events(struct scenario *s)
 {
 	for (int64_t n = scenario_random_below(MAX_EVENTS + 1); n > 0; n--) {
-		enum event event = fit_event(s, (enum event)scenario_random_below(N_EVENTS));
+		enum event event = fit_event(s, (enum event)scenario_random_below(N_COMMON_EVENTS));
 
 		/* The order of a round depends on who was master when it began. */
 		if (event == EVENT_ELECTION && (takes_turns(s) || scenario_is_watch()))
@@ -407,14 +407,101 @@ void scenario_write_plain_plan(void)
 {
 	str_auto struct str plan = STR_INIT;
 
-	str_add(&plan, "schema: 3\nstudy: {rto: 10m}\ntrials: 1\nwarmup: 0\npause: {jitter: 0s}\n"
-		       "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
+	if (sim->scenario.awaits_rebuild)
+		str_add(&plan, "schema: 4\nstudy: {require: 'rebuild.max<30m'}\n");
+	else
+		str_add(&plan, "schema: 3\nstudy: {rto: 10m}\n");
+	str_add(&plan, "trials: 1\nwarmup: 0\npause: {jitter: 0s}\n");
+	if (!sim->scenario.has_default_polls)
+		str_add(&plan, "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
 	if (!sim->scenario.has_default_limits)
 		str_add(&plan, "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
+	if (sim->scenario.rebuilds)
+		str_addf(&plan, "factors: {target: data%s}\n",
+			 sim->scenario.awaits_rebuild ? ", until: rebuilt" : "");
 	if (sim->scenario.runbook_us)
 		str_add(&plan, "hooks: {" RUNBOOK_KEYS "}\n");
 	add_cluster(&sim->scenario, &plan);
 	write_plan(&plan);
+}
+
+/* ---- the loss of a data node ---- */
+
+/* Each data node gets about two copies, which take a second or two each. */
+static void describe_index(const struct scenario *s, const char *name, const char *settings)
+{
+	int first = s->has_dedicated_masters ? s->n_eligible : 0, n_data = s->n_nodes - first;
+	str_auto struct str line = STR_INIT;
+
+	str_addf(&line, "%s 0.0%d", name, 10 + (int)scenario_random_below(70));
+	for (int i = 0; i < n_data; i++)
+		str_addf(&line, " n%d,n%d", first + i + 1,
+			 first + (i + 1 + (int)scenario_random_below(n_data - 1)) % n_data + 1);
+	str_addf(&line, " unassigned.node_left.delayed_timeout=%s%s",
+		 one_in(20) ? "1m" : PICK("0s", "2s", "8s"), settings);
+	layout_describe_index(line.s);
+}
+
+static void choose_data(struct scenario *s)
+{
+	s->n_eligible = 3;
+	s->has_dedicated_masters = one_in(3);
+	s->n_nodes = (s->has_dedicated_masters ? 6 : 3) + (one_in(30) ? 8 : one_in(3));
+	s->first_move_us = random_us(400, 3000);
+	s->move_gap_us = random_us(0, 1000);
+	s->has_detours = one_in(4);
+	layout_begin_routing();
+	describe_index(s, "shop", "");
+	if (one_in(3))
+		describe_index(
+			s, "users",
+			PICK("", " auto_expand_replicas=0-1", " auto_expand_replicas=0-all"));
+	if (one_in(4))
+		s->named_node = s->has_dedicated_masters || one_in(3) ? s->n_nodes : 1;
+	if (one_in(3))
+		s->obstacle = (enum rebuild_end)(END_STUCK +
+						 scenario_random_below(N_REBUILD_ENDS - END_STUCK));
+	s->obstacle_us = random_us(0, 2500);
+}
+
+static void choose_rebuild(struct scenario *s, struct str *plan)
+{
+	s->rebuilds = s->awaits_rebuild = true;
+	s->platform = s->seed % 3 ? PLATFORM_SSH : PLATFORM_DOCKER;
+	s->fault = PICK("stop", "kill", "vanish");
+	s->target = "data";
+	choose_cluster(s);
+	choose_data(s);
+	choose_platform(s);
+	choose_events(s);
+	s->rejoin_limit_us = DEFAULT_REJOIN_S * US_PER_S;
+	s->rebuild_limit_us = (s->obstacle == END_TOO_SLOW ? 150 : 300) * US_PER_S;
+	str_addf(plan,
+		 "schema: 4\npoll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n"
+		 "study: {require: 'rebuild.max<60m'}\nhooks: {guard: guard}\norder: {seed: 1}\n"
+		 "allow: [%s]\n",
+		 s->has_broken_probe ? "shared_disk, unready_nodes" : "shared_disk");
+	str_addf(plan, "factors: {target: data, until: rebuilt, fault: %s", s->fault);
+	if (s->named_node)
+		str_addf(plan, ", node: n%d", s->named_node);
+	str_addf(plan, "}\ntrials: %d\n", 1 + one_in(2));
+	str_addf(plan, "pause: {between: %s, jitter: 0s}\n",
+		 s->events & EVENT(ELECTION) ? "5s" : "0s");
+	str_addf(plan, "limits: {rebuild: %ds}\n", (int)(s->rebuild_limit_us / US_PER_S));
+}
+
+/* ---- a whole plan ---- */
+
+static void finish_plan(struct scenario *s, struct str *plan)
+{
+	add_probes(s, plan);
+	choose_onset(s);
+	choose_quirks(s);
+	s->needs_password = s->events & EVENT(USER_LOOKUP) || one_in(3);
+	add_cluster(s, plan);
+	write_plan(plan);
+	if (sim->tells_story)
+		fputs(plan->s, stdout);
 }
 
 void scenario_choose(uint64_t seed)
@@ -424,6 +511,11 @@ void scenario_choose(uint64_t seed)
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
+	if (seed >= FIRST_REBUILD_SEED) {
+		choose_rebuild(s, &plan);
+		finish_plan(s, &plan);
+		return;
+	}
 	s->platform = (enum platform)(seed % N_PLATFORMS);
 	if (one_in(20)) {
 		s->platform = PLATFORM_SSH; /* A watch has no driver. */
@@ -446,12 +538,5 @@ void scenario_choose(uint64_t seed)
 		 s->has_broken_probe ? ", unready_nodes" : "");
 	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
 	add_factors(s, &plan);
-	add_probes(s, &plan);
-	choose_onset(s);
-	choose_quirks(s);
-	s->needs_password = s->events & EVENT(USER_LOOKUP) || one_in(3);
-	add_cluster(s, &plan);
-	write_plan(&plan);
-	if (sim->tells_story)
-		fputs(plan.s, stdout);
+	finish_plan(s, &plan);
 }

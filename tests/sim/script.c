@@ -139,8 +139,24 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->stall_us = us_of(value);
 	else if (str_same(key, "always_moves"))
 		s->always_moves = true;
+	else if (str_same(key, "rebuilds"))
+		s->rebuilds = true;
+	else if (str_same(key, "until_rebuilt"))
+		s->rebuilds = s->awaits_rebuild = true;
+	else if (str_same(key, "brief"))
+		script->is_brief = true;
+	else if (str_same(key, "first_move"))
+		s->first_move_us = us_of(value);
+	else if (str_same(key, "move_gap"))
+		s->move_gap_us = us_of(value);
+	else if (str_same(key, "detours"))
+		s->has_detours = true;
+	else if (str_same(key, "churn"))
+		s->churn_us = us_of(value);
 	else if (str_same(key, "default_limits"))
 		s->has_default_limits = true;
+	else if (str_same(key, "default_polls"))
+		s->has_default_polls = true;
 	else if (str_same(key, "limited_logins"))
 		s->limits_logins = true;
 	else if (str_same(key, "unlimited_logins"))
@@ -233,6 +249,8 @@ static void begin_case(char *line)
 			       .boot_us = 3 * US_PER_S,
 			       .removal_us = 4 * US_PER_S,
 			       .own_notice_us = 5 * US_PER_S,
+			       .first_move_us = 1500 * US_PER_MS,
+			       .move_gap_us = 700 * US_PER_MS,
 			       .fault = "stop",
 			       .target = "master"};
 	set_properties(line);
@@ -241,6 +259,8 @@ static void begin_case(char *line)
 	s->restarts_by_itself |= s->platform == PLATFORM_KUBERNETES;
 	scenario_write_plain_plan();
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
+	if (s->rebuilds)
+		layout_begin_routing();
 	world_begin();
 	script->begun_us = script->last_line_us = sim->world.now_us;
 	sim->tells_story = true;

@@ -35,6 +35,7 @@ struct script {
 	int64_t clock_step_us;		      /* by which the wall clock was set */
 	bool has_pods, is_owned, is_upgraded; /* see traits.c */
 	bool shows_status, shows_requests, shows_counts, shows_exact_times;
+	bool is_brief; /* The transcript has no phases or progress, and only the main rows. */
 	bool is_beyond_rules; /* Something has happened that the rules do not know of. */
 	char typed[16];	      /* at the terminal; empty: there is no terminal */
 	enum shown { SHOWN_ALL, SHOWN_MESSAGES, SHOWN_NOTHING } shown; /* of the running verb */
@@ -67,6 +68,7 @@ void layout_describe_nodes(char *line);
 void layout_describe_index(char *line);
 void layout_describe_setting(char *line);
 void layout_clear(void);
+void layout_begin_routing(void); /* in a cluster that rebuilds, before anything is described */
 /* Returns a merge patch for the response, or NULL. The caller frees it. */
 char *layout_patch(const struct request *request);
 bool layout_refuses_replica(int node);

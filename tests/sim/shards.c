@@ -78,7 +78,11 @@ static void count_shard(const char *index, int shard, enum copy replica, void *a
 
 void shards_count(const struct view *view, int *n_of)
 {
-	each_shard(view, count_shard, n_of);
+	if (!sim->scenario.rebuilds)
+		each_shard(view, count_shard, n_of);
+	n_of[COPY_STARTED] += view->shards.n_started;
+	n_of[COPY_INITIALIZING] += view->shards.n_initializing;
+	n_of[COPY_UNASSIGNED] += view->shards.n_unassigned;
 }
 
 static void add_shard(const char *index, int shard, enum copy replica, void *body)
@@ -91,8 +95,7 @@ static void add_shard(const char *index, int shard, enum copy replica, void *bod
 	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"", shard ? "," : "",
 		 shard, states[replica]);
 	/* Only then does it matter where the replicas are. */
-	if ((events_has_lasted(EVENT_ALLOCATION_OFF, 0) || sim->world.is_allocation_disabled) &&
-	    replica == COPY_STARTED)
+	if (world_has_allocation_off() && replica == COPY_STARTED)
 		str_addf(body, ",\"node\":\"id%d\"", shard + 1);
 	str_add(body, "}]");
 }

@@ -7,10 +7,11 @@
  *   operator.c  does what a user does for one seed: run or watch, heal, --resume, gate, verify
  *   scenario.c  chooses the cluster, the plan and the events of a seed
  *   world.c     the cluster as it really is
- *   shards.c    its indices
+ *   shards.c    its indices; routing.h has those of a cluster that rebuilds lost copies
  *   platform.c  what Docker and Kubernetes know of a node: its address, readiness and log
  *   engine.c    the API of Docker, and kube.c that of Kubernetes
  *   runbook.c   the hooks that disable and enable allocation, and their rule
+ *   rebuilds.c  what hinders a rebuild, and the rules for keeping a node down until its end
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
@@ -32,11 +33,12 @@
 #include "lib/net/loop.h"
 #include "lib/rng.h"
 #include "lib/str.h"
+#include "tests/sim/routing.h"
 #include <sqlite3.h>
 #include <stdio.h>
 
 enum { MAX_NODES = 300, MAX_MOMENTS = 65536, N_KEPT_STATES = 64, NO_NODE = -1 };
-enum { MAX_PLATFORM_NODES = 16, MAX_LOGINS = 5 };
+enum { MAX_PLATFORM_NODES = 16, MAX_LOGINS = 5, MAX_WAITS = 16 };
 #define RETRY_US (10 * US_PER_MS) /* A request that waits looks again after this time. */
 #define POLL_US US_PER_S	  /* Nodes are polled every 800 ms or sooner. */
 #define LATE_ANSWER_US                                                                             \
@@ -83,6 +85,8 @@ enum event {
 	EVENT_USER_LOOKUP, /* Requests with credentials wait while a silent node is a member. */
 	EVENT_NEVER_READY, /* the next node that starts, as its platform sees it */
 	EVENT_HOOK_FAILS,  /* the next before_stop or after_rejoin */
+	N_COMMON_EVENTS,
+	EVENT_OBSTACLE = N_COMMON_EVENTS, /* to a rebuild: see rebuilds.c */
 	N_EVENTS
 };
 typedef unsigned event_set;
@@ -103,6 +107,18 @@ enum platform { PLATFORM_SSH, PLATFORM_DOCKER, PLATFORM_KUBERNETES, N_PLATFORMS 
 
 /* The moments at which an event can be aimed. The first are those of enum trial_state. */
 enum { AIM_NONE = -1, N_PHASES = 8, AIM_INTENT = N_PHASES, AIM_TRIAL_END, N_AIMS };
+
+/* What is true when rejoin stops waiting for a rebuild. From END_STUCK on, it may give up. */
+enum rebuild_end {
+	END_REBUILT,
+	END_CUT_SHORT,
+	END_STUCK,
+	END_OTHERS_STUCK,
+	END_RED,
+	END_FULL_DISK,
+	END_TOO_SLOW,
+	N_REBUILD_ENDS
+};
 
 /* What a seed has chosen. */
 struct scenario {
@@ -149,8 +165,8 @@ struct scenario {
 	bool forbids_updates;	    /* probe.usable is false */
 	bool keeps_down;	    /* for alerts */
 	bool needs_password, returns_one_by_one;
-	const char *missing_command; /* of the plan; NULL: none. Only in a script. */
-	bool has_default_limits;     /* only in a script */
+	const char *missing_command;		    /* of the plan; NULL: none. Only in a script. */
+	bool has_default_limits, has_default_polls; /* only in a script */
 	/* Only in a script: see shards.c. */
 	int64_t copy_us, move_us, stall_us;
 	bool always_moves;
@@ -158,8 +174,26 @@ struct scenario {
 	int64_t rejoin_limit_us;
 	int64_t max_downtime_us; /* 0: none */
 
+	/* Only with routing.c. stall_us applies to its moves too. */
+	bool rebuilds;
+	int64_t first_move_us, move_gap_us; /* from a join, or from a move, to the next move */
+	bool has_detours;    /* Moves to a node alternate with moves between the others. */
+	int64_t churn_us;    /* between two cluster states of the application; 0: it causes none */
+	bool awaits_rebuild; /* The plan has factors.until. */
+	int named_node;	     /* by factors.node: its number plus one; 0: none */
+	int64_t rebuild_limit_us;
+	enum rebuild_end obstacle; /* is meant to cause this end */
+	int64_t obstacle_us;	   /* after the fault */
+
 	event_set events;
 	bool ssh_fails_in_heal;
+};
+
+/* What health shows of the copies of routing.c. */
+struct shard_health {
+	int n_started, n_initializing, n_relocating, n_unassigned, n_delayed;
+	int n_red;    /* shards without any copy */
+	int n_events; /* Each one makes a new cluster state. */
 };
 
 /* A cluster state. */
@@ -170,6 +204,7 @@ struct view {
 	voter_set copying;   /* The replicas of these nodes are initializing. */
 	voter_set held_back; /* These nodes lack their replica until allocation is enabled. */
 	int n_copies_lost;
+	struct shard_health shards;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
 };
@@ -232,7 +267,8 @@ enum moment_kind {
 	MOMENT_FAULT,	 /* a fault of rejoin takes effect on this node */
 	MOMENT_DRAINED,	 /* a node that has worked on without HTTP exits */
 	MOMENT_ALERT,	 /* it begins to fire */
-	MOMENT_RED,	 /* The health of this node changes to one of these three. */
+	MOMENT_REBUILT, /* This node shows green health, and does not list a node that was taken. */
+	MOMENT_RED,	/* The health of this node changes to one of these three. */
 	MOMENT_YELLOW,
 	MOMENT_GREEN,
 };
@@ -273,6 +309,9 @@ enum rule {
 	RULE_HEAL_TELLS_TRUTH,
 	RULE_UNDO_COMES_FIRST,
 	RULE_AWAY_NO_LONGER,
+	RULE_AWAY_UNTIL_REBUILT,
+	RULE_GIVES_UP_PROMPTLY,
+	RULE_NO_STOP_ON_WAY_BACK,
 	RULE_NO_STOP_AFTER_SIGNAL,
 	RULE_NO_STOP_UNLESS_WHOLE,
 	RULE_NO_STOP_UNLESS_READY,
@@ -302,7 +341,12 @@ struct sim {
 	struct scenario scenario;
 	struct rng rng;
 	struct world world;
+	struct routing routing;
 	bool tells_story;
+
+	/* layout.c */
+	char layout[65536]; /* as JSON, so that a verb's changes outlive its process */
+	int layout_version;
 
 	/* events.c */
 	struct event_state {
@@ -328,8 +372,24 @@ struct sim {
 	int restarted_by_hook; /* the node's number plus one; 0: none */
 	long n_answers[3];     /* of ok_to_stop_prepare, by enum ok_to_stop */
 
+	/* rebuilds.c */
+	struct rebuild_truth {
+		bool is_waiting, has_obstacle;
+		int victim;
+		int64_t fault_us;
+		/* Since when each has been true; 0: it is not. */
+		int64_t away_us, red_us, full_us, stuck_us, uncopied_us;
+		struct rebuild_wait {
+			int64_t end_us;
+			enum rebuild_end end;
+			bool was_rebuilt;
+		} waits[MAX_WAITS];
+		int n_waits;
+	} rebuild;
+
 	/* operator.c */
-	bool skips_repair; /* The running verb follows a stopped drill without any repair. */
+	int last_exit_code; /* of run */
+	bool skips_repair;  /* The running verb follows a stopped drill without any repair. */
 
 	/* output.c */
 	char output[16384];	/* the beginning of the last verb's standard output */
@@ -366,6 +426,7 @@ bool operator_drill(void);
 
 /* ---- scenario.c ---- */
 
+#define FIRST_REBUILD_SEED 1000000001	 /* From here on, each plan has factors.until. */
 #define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
 #define PASSWORD "sesame-4711"
@@ -400,6 +461,7 @@ void world_depose_master(void);
 int world_pid(int node);
 bool world_holds_data(int node);
 bool world_has_silent_member(void);
+bool world_has_allocation_off(void);  /* through an event or a hook */
 bool world_listens(int node);	      /* at its HTTP port */
 bool world_refuses(int node);	      /* connections there */
 bool world_answers(int node);	      /* there, too */
@@ -472,6 +534,14 @@ void runbook_hold_replicas(struct view *state);
 void runbook_check_fault(int node);
 void runbook_check_exit(int exit_code); /* of run or heal */
 
+/* ---- rebuilds.c ---- */
+
+extern const char *const rebuilds_end_names[]; /* ends with NULL */
+void rebuilds_tick(void);
+void rebuilds_check_fault(int node);
+void rebuilds_note_undo(void); /* A trial has reached its phase heal. */
+void rebuilds_check(sqlite3 *db);
+
 /* ---- events.c ---- */
 
 extern const char *const event_names[N_EVENTS];
@@ -496,6 +566,8 @@ void events_end(void);
 /* ---- rules.c ---- */
 
 void rules_require(bool holds, enum rule rule);
+/* True if rejoin, and nothing else, decides when the targets come back. */
+bool rules_is_undo_up_to_rejoin(void);
 void rules_check_tick(void);
 void rules_note_verb(void);
 void rules_note_aim(int aim);

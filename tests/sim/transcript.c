@@ -24,6 +24,8 @@ static double round_time(int64_t us)
 
 void transcript_add_line(const char *text, int node)
 {
+	if (script->is_brief && (str_starts(text, "phase ") || str_same(text, "exited")))
+		return;
 	dprintf(STDOUT_FILENO, "%+9.1f %s", round_time(sim->world.now_us - script->last_line_us),
 		text);
 	dprintf(STDOUT_FILENO, node == NO_NODE ? "\n" : " n%d\n", node + 1);
@@ -128,6 +130,8 @@ static void print_line(char *line)
 
 	if (str_starts(line, "sealed; hash") || str_starts(line, "Save this hash"))
 		return;
+	if (script->is_brief && (str_starts(line, "waiting for ") || str_starts(line, "checking ")))
+		return;
 	hide_what_varies(line);
 	if (command)
 		dprintf(STDOUT_FILENO, "%9s | %.4s: %s\n", "", label, command);
@@ -228,6 +232,7 @@ void transcript_print_capacity(void)
 
 #define NAME(id) "(SELECT name FROM node n WHERE n.node_id = " id ")"
 #define OF_TRIAL "'trial ' || trial_id || ': ' || "
+#define GB(bytes) "round(" bytes " / 1e9, 1)"
 /* Instants of a row that has a trial_id. */
 #define AT(us) us " - origin(trial_id)"
 #define SPAN(from_us, until_us) AT(from_us) ", " AT(until_us)
@@ -285,6 +290,25 @@ static const char *const queries[] = {
 	"s(" SPAN("begin_lo_us", "begin_hi_us") ") AS began, "
 	"s(" SPAN("end_lo_us", "end_hi_us") ") AS ended, detail FROM probe_interval",
 	"SELECT " OF_TRIAL METRIC_LINES("s"),
+	NULL
+};
+
+static const char *const brief_queries[] = {
+	"SELECT " OF_TRIAL "ifnull(outcome, 'open'), position, reason FROM trial",
+	"SELECT " OF_TRIAL "group_concat(metric || ' ' || s(lo_us, hi_us), ', ') FROM "
+	"(SELECT * FROM metric WHERE metric IN ('lasting', 'node_away', 'rebuild') AND "
+	"origin = 'fault_issued' ORDER BY metric) GROUP BY trial_id",
+	NULL
+};
+
+/* These follow either of the above. Sizes are in GB. */
+static const char *const last_queries[] = {
+	"SELECT " OF_TRIAL "'rebuild of ' || " NAME("rebuild.node_id") ", shards, "
+	GB("held_bytes") " AS held, receivers, s(delay_us) AS delay, s(least_us) AS least, "
+	GB("expected_used_bytes") " || '/' || " GB("total_bytes") " AS expected, "
+	"had_write_copy, s(waited_us) AS waited, " GB("used_bytes") " AS used, "
+	"fullest_node || ' ' || " GB("fullest_used_bytes") " || '/' || " GB("fullest_total_bytes")
+	" AS fullest FROM rebuild",
 	/* Seals have their own tests. What is declared by hand begins with the name of the account.
 	 */
 	"SELECT ifnull(" OF_TRIAL "'', '') || 'incident ' || kind, n, "
@@ -392,7 +416,8 @@ void transcript_describe_recording(struct str *ret_text)
 	if (access(RECORDING, F_OK))
 		return;
 	db = open_recording();
-	describe_rows(db, queries, ret_text);
+	describe_rows(db, script->is_brief ? brief_queries : queries, ret_text);
+	describe_rows(db, last_queries, ret_text);
 	if (script->shows_counts)
 		describe_rows(db, count_queries, ret_text);
 	if (script->shows_exact_times)

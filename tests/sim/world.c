@@ -5,7 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define LONGEST_DRILL_US (20000 * US_PER_S)
+#define LONGEST_DRILL_US ((sim->scenario.rebuilds ? 60000 : 20000) * US_PER_S)
 #define ALERT_US (30 * US_PER_S) /* the "for" of its rule */
 #define SLOW_BOOT_US (200 * US_PER_S)
 #define APPLICATION_US (700 * US_PER_MS) /* between two of its steps */
@@ -163,6 +163,11 @@ bool world_has_silent_member(void)
 		if (sim->world.nodes[i].silent_us && sim->world.state.lives[i])
 			return true;
 	return false;
+}
+
+bool world_has_allocation_off(void)
+{
+	return events_has_lasted(EVENT_ALLOCATION_OFF, 0) || sim->world.is_allocation_disabled;
 }
 
 bool world_has_taken_node(void)
@@ -398,6 +403,8 @@ static void tick_members(voter_set live)
 	state->n_copies_lost = w->n_copies_lost;
 	state->application_step = application_step();
 	state->voters = choose_voters(live);
+	if (sim->scenario.rebuilds)
+		routing_tick(state);
 }
 
 /* ---- what each node shows ---- */
@@ -461,6 +468,16 @@ static void note_moments(int node, const struct view *was, const struct view *is
 		world_add_moment(MOMENT_LISTED, NO_NODE);
 }
 
+static bool shows_rebuild(const struct view *view)
+{
+	if (!sim->scenario.rebuilds || health_of_view(view) != MOMENT_GREEN)
+		return false;
+	each_node (i)
+		if (!view->lives[i] && sim->world.hosts[i].n_faults)
+			return true;
+	return false;
+}
+
 static void show(struct node *n, const struct view *state)
 {
 	if (n->is_polled && !n->is_taken)
@@ -469,6 +486,8 @@ static void show(struct node *n, const struct view *state)
 		world_add_moment(MOMENT_VICTIM_SHOWS, NO_NODE);
 	if (health_of_view(state) != health_of_view(&n->view))
 		world_add_moment(health_of_view(state), (int)(n - sim->world.nodes));
+	if (shows_rebuild(state) && !shows_rebuild(&n->view))
+		world_add_moment(MOMENT_REBUILT, (int)(n - sim->world.nodes));
 	n->view = *state;
 }
 
