@@ -65,6 +65,12 @@ has_transcript() {
 # bats test_tags=thorough
 @test "what a cluster held and copied" { has_transcript amounts; }
 
+# bats test_tags=thorough
+@test "the target data, and what rejoin refuses to rebuild" { has_transcript data_target; }
+
+# bats test_tags=thorough
+@test "a data node is kept down until its shards are rebuilt" { has_transcript rebuilds; }
+
 # Otherwise UPDATE=1 would copy a reworded message into every case.
 @test "a message that many cases have stands in messages.sed" {
     grep -hE '^[-+ ]*(\||ok|!!?|\?\?) [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
