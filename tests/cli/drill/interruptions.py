@@ -16,6 +16,7 @@ import sys
 
 # Seconds. The limits are those of the simulator's plan.
 RTO, REELECTION, REJOIN, GATE = 4, 20, 30, 15
+REBUILD, STUCK, LOOK = 20, 90, 10  # the requirement, when rejoin gives up, and how often it looks
 NOTICE = 2  # rejoin has seen what has been true for this long.
 NEVER = math.inf
 
@@ -97,8 +98,28 @@ def needless_election(story):
     return once(story.at("no master"))
 
 
+def stuck_rebuild(story):
+    due = story.at("removed n2") + STUCK
+    if story.at("phase heal") < due - 1:
+        return healthy(story)
+    if story.at("signal|guard") < due + LOOK:
+        return due - 1, NEVER  # The next look may not have come.
+    return due - 1, min(due + LOOK + NOTICE, story.at("phase heal"))
+
+
+def slow_rebuild(story):
+    # The time is stored at each look, and when the wait ends.
+    due = story.at("exited n2") + REBUILD
+    if story.at("phase heal") < due - 1:
+        return healthy(story)
+    return due - 1, due + NOTICE + LOOK if story.at("phase heal") > due + NOTICE else NEVER
+
+
 Drill = collections.namedtuple("Drill", "name failure cluster commands plan drivers", defaults=("", (), "", DRIVERS))
 SSH, TIGHT = ("command",), f"study.rto={RTO}s"
+KEEPS_DOWN = ("command", "docker")
+DELAY = "unassigned.node_left.delayed_timeout"
+LOGS = f"index logs 0.1 n1,n2 n2,n3 {DELAY}=5s"
 DRILLS = (
     Drill("plain", healthy, plan=TIGHT + " probe.write=500ms probe.checks.shop.required=true"),
     Drill("slow start", healthy, "start_waits boot=10 exit=8", plan=TIGHT, drivers=SSH),
@@ -121,13 +142,19 @@ DRILLS = (
           "probe.checks.shop.required=true", SSH),
     Drill("control trial", needless_election, "", ["after 1 'phase watch' event election"],
           "factors.fault=noop limits.noop=5s", SSH),
+    Drill("rebuild", healthy, "until_rebuilt", [LOGS], "probe.write=500ms", KEEPS_DOWN),
+    Drill("stuck rebuild", stuck_rebuild, "until_rebuilt",
+          [LOGS, "after 0 removed index logs routing.allocation.require._name=n2"], drivers=SSH),
+    Drill("slow rebuild", slow_rebuild, "until_rebuilt", [LOGS.replace("0.1", "1.3")],
+          f"study.require=rebuild.max<{REBUILD}s", SSH),
 )
 
 
 def simulate(drill, driver, interruption=()):
     run = f"run {PLAN} {drill.plan}"
+    quick_rebuild = [LOGS] if "until_rebuilt" in drill.cluster else []
     commands = [f"cluster driver={driver} {drill.cluster}", *drill.commands, *interruption, run,
-                "repair", "change election=0.7 unlimited_logins", "wait 60", "heal",
+                "repair", "change election=0.7 unlimited_logins", *quick_rebuild, "wait 60", "heal",
                 f"{run} --resume", f"quote {SENTENCE}", "report verify", f"quote {SENTENCE}", "report gate",
                 "select 'outcome ' || outcome FROM trial WHERE trial_id = 1"]
     return subprocess.run(["simulate", "--script"], input="".join(f"$ {line}\n" for line in commands),
@@ -173,7 +200,7 @@ def broken_rules(drill, transcript):
 
     is_repeated = re.search("outcome (aborted|instrument_error)", transcript)
     n_sentences = len(re.findall(f"^  > .*{SENTENCE}", transcript, re.M))
-    if is_repeated and story.at("stop n1|pause n1") < NEVER and n_sentences != 2:
+    if is_repeated and story.at("stop n[12]|pause n1") < NEVER and n_sentences != 2:
         yield "run and verify mention a repeated trial"
     if (not is_repeated or story.at("phase baseline") == NEVER) and n_sentences:
         yield "only a trial that was cut short after its fault is mentioned"
