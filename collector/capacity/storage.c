@@ -247,3 +247,13 @@ const struct storage_node *storage_node_named(const struct storage *storage, con
 	return bsearch(&name, storage->nodes.v, storage->nodes.n, sizeof *storage->nodes.v,
 		       str_order);
 }
+
+const struct storage_copy *storage_find_copy(const struct storage *storage, const char *index,
+					     int shard)
+{
+	const struct storage_copy key = {.index = (char *)index, .shard = shard};
+
+	if (!storage->copies.n)
+		return NULL;
+	return bsearch(&key, storage->copies.v, storage->copies.n, sizeof key, compare_shards);
+}

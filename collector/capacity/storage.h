@@ -55,5 +55,8 @@ void storage_done(struct storage *storage);
 
 /* Returns NULL if there is no such node, or if the name is NULL. */
 const struct storage_node *storage_node_named(const struct storage *storage, const char *name);
+/* Returns any copy of this shard, or NULL. */
+const struct storage_copy *storage_find_copy(const struct storage *storage, const char *index,
+					     int shard);
 
 #endif

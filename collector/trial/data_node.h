@@ -84,5 +84,8 @@ int64_t way_back_await(struct trial *trial);
 /* The same before the fault, for the node of the last trial, which may have been cut short. Returns
  * false after giving the trial up. */
 bool way_back_await_earlier(struct trial *trial);
+/* True if that wait is still to come, and could explain yellow health. The test indices of a
+ * resumed drill are new, and their replicas can queue behind the moves. */
+bool way_back_may_close_gate(const struct trial *trial);
 
 #endif

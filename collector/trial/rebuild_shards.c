@@ -9,12 +9,13 @@ enum { MAX_EXPLAINED = 10 }; /* at one look */
 
 /* ---- the routing table ----------------------------------------------------------------------- */
 
-static const struct storage_copy *find_copy_of_victim(const struct trial *t, const char *index,
-						      int shard)
+/* Any shard of the victim's indices counts, because one may have moved there after the choice. */
+static const struct storage_copy *find_copy_before(const struct trial *t, const char *index,
+						   int shard)
 {
 	vec_for (copy, &t->choice->node->copies)
-		if ((*copy)->shard == shard && str_same((*copy)->index, index))
-			return *copy;
+		if (str_same((*copy)->index, index))
+			return storage_find_copy(&t->choice->storage, index, shard);
 	return NULL;
 }
 
@@ -32,7 +33,7 @@ static void add_shard(const struct trial *t, struct rebuild_shards *shards, cons
 		shards->is_copying = true;
 	if (counts.n_active == counts.n)
 		return;
-	lost = find_copy_of_victim(t, index, missing.shard);
+	lost = find_copy_before(t, index, missing.shard);
 	/* The application may have added a replica. */
 	if (!lost || counts.n_active >= (int64_t)lost->of_shard.n) {
 		vec_push(&shards->others, missing);
@@ -50,8 +51,11 @@ bool rebuild_shards_read(struct trial *t, struct rebuild_shards *shards)
 
 	if (!routing)
 		return false;
-	rebuild_shards_done(shards);
-	*shards = (struct rebuild_shards){.routing = routing, .n_explained = shards->n_explained};
+	json_decref(shards->routing);
+	shards->routing = routing;
+	shards->lost.n = shards->others.n = 0;
+	shards->lost_bytes = 0;
+	shards->is_copying = false;
 	json_object_foreach (response_routed_indices(routing), name, index) {
 		json_object_foreach (json_object_get(index, "shards"), number, copies) {
 			add_shard(t, shards, name, number, copies);

@@ -180,7 +180,7 @@ int64_t way_back_await(struct trial *t)
 bool way_back_await_earlier(struct trial *t)
 {
 	const struct session *s = t->session;
-	int64_t begun_us = clock_us(), node = -1;
+	int64_t node = -1;
 	struct way_back w = {.t = t,
 			     .other_moves_us = s->plan->limit.gate_us,
 			     .deadline_us = t->base_us + MAX_BEFORE_FAULT_US};
@@ -198,10 +198,17 @@ bool way_back_await_earlier(struct trial *t)
 		return !t->err.code;
 	w.node = (int)node;
 	have_ended = await_moves(&w);
-	t->gate_deadline_us += clock_us() - begun_us;
+	t->gate_deadline_us = clock_us() + s->plan->limit.gate_us;
 	if (t->interrupted)
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	else if (!have_ended)
 		result_refuse_fault(t, AMOUNTS_STILL_MOVING);
 	return !trial_is_over(t);
+}
+
+bool way_back_may_close_gate(const struct trial *t)
+{
+	if (!t->session->plan->awaits_rebuild || t->has_awaited_earlier_moves)
+		return false;
+	return cluster_is_whole_at(t->session, HEALTH_YELLOW, NULL, 0);
 }

@@ -346,11 +346,11 @@ void observe_begin(struct observe *o, int64_t base_us)
 		master_load_begin(o->master_load);
 	o->base_us = base_us;
 	o->samples.n = o->healths.n = 0;
+	start_idle_polls(o, base_us, o->plan->poll.idle_us);
 	for (size_t i = 0; i < o->n; i++) {
 		memset(&o->nodes[i].tally, 0, sizeof o->nodes[i].tally);
 		o->nodes[i].failure = (struct observe_failure){0};
 	}
-	start_idle_polls(o, base_us, o->plan->poll.idle_us);
 	/* The gate waits for both answers of every node. */
 	pacer_hurry(o->state_pacer);
 	pacer_hurry(o->health_pacer);
