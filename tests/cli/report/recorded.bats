@@ -114,6 +114,8 @@ votes_first() {
 @test "the study of 3, 4 and 5 states what its recordings say" {
     unpack three-four-five resized
     study_has "\`resized\`"
+    unpack three-four-five anew
+    study_has "\`anew\`"
     unpack failures elections-back-off elections-duration elections-initial
     study_has "[\`elections-*\`]"
     unpack state indices fields copies
