@@ -1,4 +1,4 @@
-# What 'rejoin init' writes for three services, with other commands, one trial and the manual's hold. See run.
+# What 'rejoin init' writes for three services, with other commands, one trial and a hold of a minute. See run.
 schema: 4
 study:
   name: capacity
