@@ -91,7 +91,7 @@ jvm_sockets() {
 }
 
 # The users of the tests' own servers: service's, and nobody.
-TEST_UIDS=(64201-64203 65534)
+TEST_UIDS=(64201-64209 65534)
 remove_jvm_sockets() {
     jvm_sockets "${TEST_UIDS[@]}" | xargs -r rm -f
 }

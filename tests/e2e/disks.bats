@@ -5,31 +5,17 @@
 bats_require_minimum_version 1.5.0
 load common
 load services
-
-mount_disks() {
-    local node
-    for node in n1 n2 n3 n4; do
-        mkdir -p "$SERVICE_DIR/$node/data"
-        truncate -s 100M "$SERVICE_DIR/$node.img"
-        mkfs.ext4 -q -m 0 -N 4096 -O ^has_journal "$SERVICE_DIR/$node.img"
-        mount -o loop "$SERVICE_DIR/$node.img" "$SERVICE_DIR/$node/data"
-    done
-}
+load disks
 
 setup_file() {
     cd "$BATS_TEST_DIRNAME/../.." || return 1
     may_freeze || return 0
-    services_start "${DIST:-}" mount_disks
-    send PUT /_cluster/settings <<< '{"persistent": {"cluster.routing.allocation.disk.threshold_enabled": true,
-        "cluster.info.update.interval": "10s", "indices.recovery.max_bytes_per_sec": "2mb"}}'
+    services_start "${DIST:-}" mount_disks 100M n1 n2 n3 n4
+    enable_watermarks
+    set_recovery_rate 2mb
 }
 
-teardown_file() {
-    [ -n "${SERVICE_DIR:-}" ] || return 0
-    services_kill
-    umount -l "$SERVICE_DIR"/n?/data || true
-    services_end
-}
+teardown_file() { disks_end; }
 
 setup() {
     [ -n "${SERVICE_DIR:-}" ] || skip "loop devices need root"
@@ -44,55 +30,8 @@ teardown() {
     await health_is green "$(find "$SERVICE_DIR" -maxdepth 1 -name '*.net' | wc -l)"
 }
 
-# send METHOD PATH: to a node that was not killed, with the body on standard input
-send() {
-    local port=$((FIRST_PORT + 1))
-    [ "${lost:-}" != n1 ] || port=$((FIRST_PORT + 2))
-    curl -fsS -m 120 -X "$1" -H 'Content-Type: application/json' --data-binary @- "http://127.0.0.1:$port$2"
-}
-
-# health_is COLOR NODES: and no shard is being copied
-health_is() {
-    send GET /_cluster/health < /dev/null |
-        grep -q "\"status\":\"$1\".*\"number_of_nodes\":$2,.*\"relocating_shards\":0,\"initializing_shards\":0,"
-}
-
 is_stuck_for_space() {
     health_is yellow "$1" && send GET /_cluster/allocation/explain < /dev/null | grep -q '"can_allocate":"no".*disk_threshold'
-}
-
-# create_index SHARDS REPLICAS MB: the primaries get about so many megabytes
-create_index() {
-    send PUT '/logs?wait_for_active_shards=all&timeout=100s' <<< '{"mappings": {"enabled": false}, "settings": {
-        "number_of_shards": '"$1"', "number_of_replicas": '"$2"', "unassigned.node_left.delayed_timeout": "2s",
-        "store.stats_refresh_interval": 0, "refresh_interval": -1, "merge.policy.segments_per_tier": 50}}'
-    for _ in $(seq $(($3 / 5))); do
-        head -c 3750000 /dev/urandom | base64 -w 10000 | awk '{ print "{\"index\": {}}\n{\"text\": \"" $0 "\"}" }' |
-            send POST '/logs/_bulk?filter_path=errors' | grep -q false
-        send POST /logs/_flush < /dev/null > /dev/null
-    done
-}
-
-# used_percent NODE...: of their disks together
-used_percent() {
-    local folders=("${@/#/$SERVICE_DIR/}")
-    df -B1 --output=size,avail "${folders[@]/%//data}" | awk 'NR > 1 { size += $1; free += $2 } END { printf "%.0f\n", 100 - 100 * free / size }'
-}
-
-# The master reads the disks only at intervals. master_sees PERCENT
-master_sees() {
-    send POST '/_cluster/allocation/explain?include_disk_info=true' <<< '{"index": "logs", "shard": 0, "primary": true}' |
-        grep -oP '"used_disk_percent":\K[0-9]+' | awk -v want="$1" '($1 - want) ^ 2 <= 4 { n++ } END { exit !n || n < NR }'
-}
-
-# fill_disks_to PERCENT
-fill_disks_to() {
-    local node
-    for node in n1 n2 n3; do
-        rm -f "$SERVICE_DIR/$node/data/filler"
-        fallocate -l "$(($1 - $(used_percent "$node")))M" "$SERVICE_DIR/$node/data/filler"
-    done
-    await master_sees "$1"
 }
 
 # check_exits_with CODE
@@ -129,7 +68,7 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
 
 @test "without room, check warns, and the rebuild gets stuck" {
     create_index 12 1 45
-    fill_disks_to 82
+    fill_disks_to 82 n1 n2 n3
     check_exits_with 0
     grep '^! n. holds .* below the low watermark' <<< "$output" | sed 's/^/# /' | grep . >&3
     kill_node "$(largest_node)"
@@ -138,7 +77,7 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
 
 @test "a restart is refused if a shard would not return, and passes once there is room" {
     create_index 1 2 20
-    fill_disks_to 76
+    fill_disks_to 76 n1 n2 n3
     check_exits_with 3
     [[ $output == *"!! n1"*"a shard of index logs "*"high disk watermark"* ]]
     kill_node n3
@@ -146,7 +85,7 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
     "$SERVICE" start n3
     lost=
     await is_stuck_for_space 3
-    fill_disks_to 66
+    fill_disks_to 66 n1 n2 n3
     send POST /_cluster/reroute?filter_path=acknowledged < /dev/null
     await health_is green 3
     check_exits_with 0
@@ -157,7 +96,7 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
     local -A zone=([n1]=a [n2]=a [n3]=b [n4]=b) neighbour=([n1]=n2 [n2]=n1 [n3]=n4 [n4]=n3)
     local node
     services_kill
-    "$SERVICE" make n4 $((FIRST_PORT + 4)) $((FIRST_PORT + 14)) 64204 "127.0.0.1:$((FIRST_PORT + 11)), 127.0.0.1:$((FIRST_PORT + 12))"
+    service_make 4
     for node in n1 n2 n3 n4; do
         sed -i "s/^cluster.initial_master_nodes.*/node.attr.zone: ${zone[$node]}/" "$SERVICE_DIR/$node"/config/*search.yml
         "$SERVICE" start "$node"

@@ -4,6 +4,17 @@
 # services_start [DIST [COMMAND...]]: starts them, of this folder of build/dist. FIRST_PORT + 1..3 are their HTTP ports.
 # The command may first add to SERVICE_HOME, their copy of the folder.
 services_start() {
+    local i
+    services_prepare "$@"
+    for i in 1 2 3; do
+        service_make "$i"
+        "$SERVICE" start "n$i"
+    done
+    await cluster_is_green
+}
+
+# services_prepare [DIST [COMMAND...]]: the same, but makes no node
+services_prepare() {
     SERVICE=$PWD/tests/e2e/service
     SERVICE_JAVA=$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")
     SERVICE_DIR=$(mktemp -d /tmp/rejoin-e2e-XXXXXX)
@@ -14,13 +25,14 @@ services_start() {
     "${@:2}"
     FIRST_PORT=$(free_ports)
     export FIRST_PORT
+}
+
+# service_make NUMBER [SETTING...]: configures one of the nodes n1 to n9
+service_make() {
     local i seeds=
     for i in 1 2 3; do seeds+="${seeds:+, }127.0.0.1:$((FIRST_PORT + 10 + i))"; done
-    for i in 1 2 3; do
-        "$SERVICE" make "n$i" $((FIRST_PORT + i)) $((FIRST_PORT + 10 + i)) $((64200 + i)) "$seeds"
-        "$SERVICE" start "n$i"
-    done
-    await cluster_is_green
+    "$SERVICE" make "n$1" $((FIRST_PORT + $1)) $((FIRST_PORT + 10 + $1)) $((64200 + $1)) "$seeds"
+    (($# == 1)) || printf '%s\n' "${@:2}" | tee -a "$SERVICE_DIR/n$1"/config/*search.yml > /dev/null
 }
 
 # copy_dist FROM TO: for nodes that run as other users, who cannot read a clone in a private folder
