@@ -62,7 +62,7 @@ slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
 sanitized: $(P)/sanitized/simulator/2001-2200 $(P)/sanitized/simulator/1000000001-1000000150 \
 	$(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
 fuzz: $(P)/fuzz/all
-e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E)))
+e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E))) $(P)/opensearch/e2e/rebuild.bats
 versions: $(call checks,real,$(VERSIONS))
 installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
 package: $(call checks,real,$(wildcard tests/package/*.bats))
@@ -146,6 +146,9 @@ $(P)/slow/bench/%.bats: tests/bench/%.bats $(OF_PLAIN) $(I)/sources
 $(P)/installed/%.bats: tests/%.bats $(OF_PLAIN)
 	$(call bats,$(PLAIN),--filter-tags '!slow' $<)
 $(P)/real/%: tests/% $$(wildcard tests/$$*/*.bats) $(OF_PLAIN)
+	$(call bats,$(PLAIN),$<)
+$(P)/opensearch/%: export DIST := opensearch-2.19.1
+$(P)/opensearch/%: tests/% $(OF_PLAIN)
 	$(call bats,$(PLAIN),$<)
 $(P)/push/%: tests/% $$(wildcard tests/$$*/*.bats) $(OF_PLAIN)
 	$(call bats,$(PLAIN),--filter-tags push $<)
