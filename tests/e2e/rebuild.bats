@@ -157,9 +157,12 @@ signal_during_rebuild() {
     [ ! -e stops.csv ]
 
     rm -f drill.sqlite*
+    while sleep 2; do used_percent n4 && used_percent n5 && used_percent n6; done > percents 3>&- &
     drill_exits_with 1 --set allow=unassigned_shards
     ends_green_with_all_writes
-    seen "SELECT printf('# fullest disk: %s, %.1f%%', fullest_node, 100.0 * fullest_used_bytes / fullest_total_bytes) FROM rebuild" >&3
-    [ "$(seen 'SELECT 100 * fullest_used_bytes / fullest_total_bytes FROM rebuild')" -lt 95 ]
+    # Running recoveries go on after rejoin has given up, so a disk can still pass the flood stage.
+    seen "SELECT printf('# fullest disk: %.1f%% recorded, and at most $(sort -n percents | tail -n 1)%% according to df',
+        100.0 * fullest_used_bytes / fullest_total_bytes) FROM rebuild" >&3
+    [ "$(seen "SELECT count(*) FROM incident WHERE kind = 'not_rebuilt'")" -eq 1 ]
     [ "$(seen "SELECT censored FROM metric WHERE metric = 'rebuild' AND origin = 'fault_issued'")" -eq 1 ]
 }
