@@ -113,7 +113,7 @@ $(call cli,program/man.bats): docs/reference.md
 $(call cli,project/recipe.bats): docs/tune.md docs/drill.md
 $(call cli,project/tools.bats): data/README.md
 $(call cli,report/estimates.bats): docs/reports.md report/README.md
-$(call cli,report/recorded.bats project/latency.bats): $(wildcard data/studies/*/README.md)
+$(call cli,report/recorded.bats project/latency.bats project/rebuild_study.bats): $(wildcard data/studies/*/README.md)
 $(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
 $(call unit,collector/plan/test_plan): data/plans/README.md
 $(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
