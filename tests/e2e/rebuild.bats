@@ -79,6 +79,12 @@ drill_exits_with() {
     [ "$status" -eq "$1" ]
 }
 
+# verdict_is VERDICT GATE_CODE
+verdict_is() {
+    [ "$(rejoin summary drill.sqlite --format json | jq -r '.studies[].verdict')" = "$1" ]
+    run "-$2" rejoin gate drill.sqlite
+}
+
 ends_green_with_all_writes() {
     get /_cluster/health | grep '"status":"green".*"number_of_nodes":6,'
     nothing_stays_done drill.sqlite
@@ -114,6 +120,7 @@ signal_during_rebuild() {
     start_bystander
     drill_exits_with 0 --set trials=2 --set limits.gate=40s
     ends_green_with_all_writes
+    verdict_is passed 0
     [ "$(seen "SELECT count(*) FROM v_trial JOIN rebuild USING (trial_id)
         WHERE outcome = 'recovered' AND had_write_copy AND acknowledged_writes > 0 AND lost_writes = 0")" -eq 2 ]
 
@@ -135,6 +142,8 @@ signal_during_rebuild() {
     await health_is green 6
     ends_green_with_all_writes
     [ "$(seen 'SELECT outcome FROM trial')" = aborted ]
+    [ "$(seen 'SELECT found > 0 AND lost_writes = 0 FROM v_trial JOIN write_count USING (trial_id)')" -eq 1 ]
+    verdict_is not_finished 6
 }
 
 @test "after kill -9 during the rebuild, heal brings the node back" {
@@ -144,6 +153,7 @@ signal_during_rebuild() {
     await health_is green 6
     ends_green_with_all_writes
     [ "$(seen 'SELECT outcome FROM trial JOIN rebuild USING (trial_id)')" = aborted ]
+    verdict_is not_finished 6
 }
 
 # The master remembers the full disks for a while, so this comes last.
@@ -157,9 +167,10 @@ signal_during_rebuild() {
     [ ! -e stops.csv ]
 
     rm -f drill.sqlite*
-    while sleep 2; do used_percent n4 && used_percent n5 && used_percent n6; done > percents 3>&- &
+    while sleep 2; do for node in n4 n5 n6; do used_percent "$node"; done; done > percents 3>&- &
     drill_exits_with 1 --set allow=unassigned_shards
     ends_green_with_all_writes
+    verdict_is cluster_failed 1
     # Running recoveries go on after rejoin has given up, so a disk can still pass the flood stage.
     seen "SELECT printf('# fullest disk: %.1f%% recorded, and at most $(sort -n percents | tail -n 1)%% according to df',
         100.0 * fullest_used_bytes / fullest_total_bytes) FROM rebuild" >&3
