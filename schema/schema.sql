@@ -223,7 +223,8 @@ CREATE TABLE amount (
 ) STRICT;
 
 -- The data node that a trial kept down until its shards were rebuilt (factors.until). The row is updated during the
--- wait, so it outlives a collector that is killed. The indices of rejoin's probes do not count.
+-- wait, so it outlives a collector that is killed. If the rebuild was given up, a reading of the disks after the restart
+-- replaces the last one before it whenever a disk has become fuller. The indices of rejoin's probes do not count.
 CREATE TABLE rebuild (
     trial_id      INTEGER PRIMARY KEY REFERENCES trial,  -- the trial
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node that was kept down

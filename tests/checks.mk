@@ -117,7 +117,7 @@ $(call cli,report/recorded.bats project/latency.bats project/rebuild_study.bats)
 $(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
 $(call unit,collector/plan/test_plan): data/plans/README.md
 $(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
-$(call checks,real,tests/e2e/http): docs/drill.md
+$(call checks,real,tests/e2e/http): docs/drill.md docs/capacity.md
 $(call cli,drill/scripts.bats): $(wildcard tests/cases/drills/*.txt)
 $(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
 $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)

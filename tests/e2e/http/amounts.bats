@@ -48,8 +48,10 @@ print(*(copy["index"]["size"]["recovered_in_bytes"] for copy in json.load(sys.st
     send DELETE /kept,lost < /dev/null
 }
 
-@test "apply.sh of the study of copying replaces its own index, and touches no other" {
-    sed "s/localhost:9201/127.0.0.1:$((FIRST_PORT + 1))/" "$BATS_TEST_DIRNAME/../../../data/studies/copying/apply.sh" > apply.sh
+@test "the manual's apply.sh for a capacity study replaces its own index, and touches no other" {
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    sed -n '/^# apply.sh SIZE/,/^```/p' "$BATS_TEST_DIRNAME/../../../docs/capacity.md" |
+        sed "\$d; s/localhost:9200/127.0.0.1:$((FIRST_PORT + 1))/" > apply.sh
     fill rejoin-capacity-of-others 1
     bash apply.sh 3mb
     bash apply.sh 2mb
