@@ -178,6 +178,7 @@ static char *describe_remainder(const struct waiter *w)
 
 static void read_shards(struct waiter *w)
 {
+	int64_t delay_us = w->t->choice->rebuild.longest_delay_us;
 	size_t n_lost = w->shards.lost.n;
 	mem_auto char *remainder = NULL;
 
@@ -189,7 +190,11 @@ static void read_shards(struct waiter *w)
 	if (w->shards.is_copying || w->shards.lost.n != n_lost)
 		w->active_us = clock_us();
 	remainder = describe_remainder(w);
-	progress_wait(w->t, "waiting for the rebuild: %s", remainder);
+	if (w->shards.is_copying || clock_us() - w->arrived_us >= delay_us)
+		progress_wait(w->t, "waiting for the rebuild: %s", remainder);
+	else
+		progress_wait(w->t, "waiting for the rebuild: %s; allocation delay: %s", remainder,
+			      quantity_time(delay_us).s);
 }
 
 static void judge_red_health(struct waiter *w)

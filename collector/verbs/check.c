@@ -41,8 +41,9 @@ static void print_record(const struct plan *plan)
 			out_line("%-12s %s", study_fact_names[i], record->texts[i]);
 	if (record->rto_us) {
 		print_duration("RTO         ", record->rto_us);
-		out_print(" %s\n",
-			  judges_failover ? "for each failover" : "until there is a stable master");
+		out_print(" %s%s\n",
+			  judges_failover ? "for each failover" : "until there is a stable master",
+			  plan->awaits_rebuild ? "; it does not judge the rebuild" : "");
 	}
 }
 
