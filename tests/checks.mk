@@ -77,6 +77,7 @@ GROUPS := quick-lint slow-lint tidy first-drill plain static calibration seeds t
 $(GROUPS):
 	printf '%s\n' $^ >> "$$RESULTS/wanted"
 
+$(P)/real/e2e/rebuild.bats $(P)/opensearch/e2e/rebuild.bats: export TIME_LIMIT ?= 1h
 $(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/real/package/%: export TIME_LIMIT ?= 2h
 
 # -- their inputs

@@ -40,7 +40,13 @@ probe: {write: 500ms, search: 500ms}
 poll: {fast: 200ms, rejoin: 500ms, idle: 250ms}
 limits: {gate: 300s, rejoin: 600s}
 END
-    echo "date +%s.%N >> $work/stops.csv && exec $SERVICE stop \$1" > stop
+    # The fault takes effect between the command and the moment when the node no longer responds.
+    cat > stop << END
+at=\$(date +%s.%N)
+$SERVICE stop \$1 || exit
+while curl -so /dev/null -m 10 127.0.0.1:\$(($FIRST_PORT + \${1#n})); do :; done
+date "+\$at,%s.%N" >> $work/stops.csv
+END
 }
 
 teardown() {
@@ -64,11 +70,12 @@ start_bystander() {
 seen() {
     sqlite3 -readonly -bail drill.sqlite \
         'CREATE TEMP TABLE poll (sent REAL, done REAL, status, nodes INT, initializing INT, relocating INT, delayed INT)' \
-        'CREATE TEMP TABLE stop (at REAL)' '.import --csv --schema temp polls.csv poll' '.import --csv --schema temp stops.csv stop' \
+        'CREATE TEMP TABLE stop (at REAL, silent REAL)' \
+        '.import --csv --schema temp polls.csv poll' '.import --csv --schema temp stops.csv stop' \
         "CREATE TEMP VIEW rebuilt AS
-         SELECT *, (SELECT max(sent) FROM poll WHERE done < green) - at AS lo, green - at AS hi,
+         SELECT *, (SELECT max(sent) FROM poll WHERE done < green) - silent AS lo, green - at AS hi,
                 green - (SELECT min(done) FROM poll WHERE sent > at AND initializing > 0) AS copying
-         FROM (SELECT rowid AS trial_id, at,
+         FROM (SELECT rowid AS trial_id, at, silent,
                       (SELECT min(done) FROM poll WHERE sent > at AND nodes = 5 AND status = 'green') AS green FROM stop)" "$1"
 }
 
