@@ -32,7 +32,7 @@ completes() {
     completes "--api-key-env --api-key-file" init --a
     completes "" summary --a
     completes "--resume" run --r
-    completes "reelection rejoin redundancy rejoin_all recovery" summary "$demo" --metric re
+    completes "reelection rejoin redundancy rejoin_all recovery rebuild" summary "$demo" --metric re
     completes "fault" summary "$demo" --by f
     completes "fault=" summary "$demo" --where f
     completes "3 4 5" summary "$demo" --where size =
