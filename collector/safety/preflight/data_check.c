@@ -110,6 +110,16 @@ static bool is_first_with_its_node(const struct session *s, const struct plan_ar
 	return true;
 }
 
+/* A resumed drill waits for the way back before its next stop, and then checks the node again. */
+static bool may_be_empty_from_last_trial(const struct data_choice *choice)
+{
+	const struct session *s = choice->session;
+
+	if (!s->plan->awaits_rebuild || !s->study_uuid[0] || !choice->node)
+		return false;
+	return !rebuild_is_needed(&choice->rebuild);
+}
+
 static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct drill_cost *cost,
 		      ready_lines *lines)
 {
@@ -120,7 +130,12 @@ static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct d
 		add_cost(choice, arm, cost);
 	if (!is_first_with_its_node(choice->session, arm))
 		return;
-	if (refusal)
+	if (refusal && may_be_empty_from_last_trial(choice))
+		ready_say(lines, READY_WARNING,
+			  "%s holds nothing to rebuild yet, so there is no estimate; rejoin will "
+			  "wait for shards that move back to it",
+			  choice->node->name);
+	else if (refusal)
 		ready_say(lines, READY_WRONG, "%s", refusal);
 	else
 		say_node(choice, arm, lines);
