@@ -21,13 +21,13 @@ static const struct obstacle {
 	bool names_victim; /* at the end of begin */
 } obstacles[N_REBUILD_ENDS] = {
 	[END_STUCK] = {layout_describe_index, "shop routing.allocation.require._name=nowhere",
-		       "shop routing.allocation.require._name="},
+		       "shop routing.allocation.require._name=", false},
 	[END_OTHERS_STUCK] = {layout_describe_index,
 			      "late 0 ? number_of_replicas=20 routing.allocation.exclude._name=",
 			      "late deleted", true},
 	[END_RED] = {layout_describe_index, "late 0 ", "late deleted", true},
-	[END_FULL_DISK] = {layout_describe_nodes, "* other=95", "* other=0"},
-	[END_TOO_SLOW] = {layout_describe_setting, RATE "10kb", RATE "40mb"},
+	[END_FULL_DISK] = {layout_describe_nodes, "* other=95", "* other=0", false},
+	[END_TOO_SLOW] = {layout_describe_setting, RATE "10kb", RATE "40mb", false},
 };
 
 /* It begins while a node is kept down, and ends when that node is started. */
