@@ -84,6 +84,11 @@ for role in roles["rejoin"], roles["rejoin_more"]:
     rejoin archive drill.sqlite
     rejoin verify drill.sqlite
 
+    # A rebuild needs no further privilege.
+    as_admin PUT '/shop?wait_for_active_shards=all' '{"settings": {"number_of_shards": 3}}'
+    rejoin run drill.yml --db rebuild.sqlite --yes --set 'factors={fault: kill, target: data, until: rebuilt}'
+    [ "$(sql rebuild.sqlite "SELECT rebuild_s > 0 AND had_write_copy AND fullest_used_bytes > 0 FROM v_rebuild")" -eq 1 ]
+
     nothing_stays_done drill.sqlite
     get /_cat/indices | tee indices
     grep -F security-auditlog indices
