@@ -278,7 +278,8 @@ static const struct falsehood {
 	 INCIDENT("health_red")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(API_UNREADABLE) | EVENT(STALL),
 	 INCIDENT("address_changed")},
-	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering")},
+	/* rebuilds.c checks this incident against the recoveries that really ran. */
+	{RULE_FACTS_HOLD, EVENT(APPLICATION), INCIDENT("still_recovering") " AND target <> 'data'"},
 	{RULE_FACTS_HOLD, 0,
 	 INCIDENT("stop_delayed") " AND NOT has_hooks AND trial_id NOT IN (SELECT trial_id FROM "
 				  "fault "

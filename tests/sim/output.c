@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #define MARK_STAYS "cannot remove the drill's lock"
+#define IS_COMPLETE "this drill is already complete"
 
 int __real_poll(struct pollfd *fds, nfds_t n, int timeout_ms);
 
@@ -23,6 +24,9 @@ static ssize_t write_any(const char *bytes, size_t n, bool is_error)
 	bool waits_for_rejoin = world_has_taken_node() && !sim->scenario.restarts_by_itself;
 
 	sim->has_named_mark |= memmem(bytes, n, MARK_STAYS, strlen(MARK_STAYS)) != NULL;
+	/* Resuming a complete drill does not look for a lock, so the last warning stands. */
+	if (memmem(bytes, n, IS_COMPLETE, strlen(IS_COMPLETE)))
+		sim->has_named_mark |= sim->had_named_mark;
 	rules_require(!events_has_lasted(EVENT_BLOCKED_OUTPUT, 0) || !waits_for_rejoin,
 		      RULE_UNDO_COMES_FIRST);
 	rules_check_text(bytes, n);
@@ -49,6 +53,7 @@ static ssize_t write_output(void *cookie, const char *bytes, size_t n)
 void output_begin(void)
 {
 	sim->output[0] = '\0';
+	sim->had_named_mark = sim->has_named_mark;
 	sim->has_named_mark = false;
 	stdout = fopencookie(NULL, "w", (cookie_io_functions_t){.write = write_output});
 	stderr = fopencookie(NULL, "w", (cookie_io_functions_t){.write = write_error});

@@ -175,6 +175,8 @@ void rebuilds_tick(void)
 	note_since(&truth->stuck_us, is_away && !sim->routing.n_recoveries &&
 					     (has_refused_copy(true) || has_refused_copy(false)));
 	note_since(&truth->away_us, is_away);
+	if (truth->n_waits && !truth->is_waiting && sim->routing.n_recoveries)
+		truth->waits[truth->n_waits - 1].recovering_us = sim->world.now_us;
 	/* Until then, rejoin may still wait for its command, or time the election. */
 	if (has_lasted(truth->away_us, LOOK_US + sim->scenario.late_us) &&
 	    rules_is_undo_up_to_rejoin() && !rebuilt_us())
@@ -231,11 +233,12 @@ void rebuilds_note_undo(void)
 
 /* ---- the recording ---- */
 
-enum { BASE, END, IS_RECOVERED, IS_GIVEN_UP, BLAMES_OTHERS, HAS_TIME, IS_LAST };
+enum { BASE, END, IS_RECOVERED, IS_GIVEN_UP, BLAMES_OTHERS, IS_RECOVERING, HAS_TIME, IS_LAST };
 static const char trials_sql[] =
 	"SELECT base_us, end_us, outcome = 'recovered', "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'not_rebuilt'), "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'other_shards_stuck'), "
+	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'still_recovering'), "
 	"  trial_id IN (SELECT trial_id FROM metric WHERE metric = 'rebuild' AND hi_us), "
 	"  NOT EXISTS (SELECT * FROM trial later WHERE later.trial_id > t.trial_id AND "
 	"    (later.position = t.position OR later.session_id = t.session_id)) FROM trial t";
@@ -245,6 +248,9 @@ static void check_wait(sqlite3_stmt *row, const struct rebuild_wait *wait)
 	bool has_time = sqlite3_column_int(row, HAS_TIME);
 	bool is_upset = sim->happened & ~(HARMLESS_EVENTS | EVENT(OBSTACLE));
 
+	if (sqlite3_column_int(row, IS_RECOVERING))
+		rules_require(wait->recovering_us + LOOK_US >= sqlite3_column_int64(row, END),
+			      RULE_FACTS_HOLD);
 	if (sqlite3_column_int(row, IS_GIVEN_UP)) {
 		rules_require(wait->end >= END_STUCK && wait->end != END_OTHERS_STUCK,
 			      RULE_CAUSES_HOLD);

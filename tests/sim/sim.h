@@ -381,6 +381,7 @@ struct sim {
 		int64_t away_us, red_us, full_us, stuck_us, uncopied_us;
 		struct rebuild_wait {
 			int64_t end_us;
+			int64_t recovering_us; /* the last time before the next fault */
 			enum rebuild_end end;
 			bool was_rebuilt;
 		} waits[MAX_WAITS];
@@ -394,6 +395,7 @@ struct sim {
 	/* output.c */
 	char output[16384];	/* the beginning of the last verb's standard output */
 	bool has_named_mark;	/* The last verb has said that its mark stays. */
+	bool had_named_mark;	/* in the command before */
 	bool was_fault_cut_off; /* by kill -9, so heal cannot know whether it will still come */
 
 	/* rules.c */
