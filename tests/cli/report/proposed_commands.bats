@@ -170,7 +170,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     [ "$EUID" -eq 0 ] || skip "only root can mount a small file system"
     mkdir small
     # Room for the empty tables and the first step, but not for the trial. It grows with the schema.
-    mount -t tmpfs -o size=360k tmpfs small || skip "no tmpfs here"
+    mount -t tmpfs -o size=384k tmpfs small || skip "no tmpfs here"
     run env -C small rejoin run "$sim/plan.yml" --yes --db d.sqlite --set trials=2
     cp small/d.sqlite .
     umount small

@@ -74,8 +74,7 @@ for words in "stop, node n2 | 1 | 200", "objective was missed", "no copy of the 
 END
 }
 
-@test "Data only gains trailing columns, and formulas and page allow for a rebuild that was given up" {
-    command -v soffice || skip "LibreOffice is missing"
+@test "Data only gains trailing columns, and the page allows for a rebuild that was given up" {
     check << 'END'
 def data(file):
     rejoin("workbook", "-q", file, "-o", "book.xlsx")
@@ -85,13 +84,20 @@ heads, *rows = data(drill("many", 200, GIVEN_UP, 300, 250, Wait(97, None, True),
 assert heads[:-4] == plain
 assert [(row[-4], row[-1]) for row in rows[:2]] == [(200, "rebuilt"), (None, "not rebuilt")]
 END
-    python "$BATS_TEST_DIRNAME/recalculate.py" book.xlsx "$PWD"
     rejoin page many.sqlite
     python "$BATS_TEST_DIRNAME/page_check.py" many.html
     grep -q '>2 not rebuilt<' many.html
     rejoin export many.sqlite --to out --view v_rebuild
     grep -q '^1,shop,n2,200' out/v_rebuild.csv
     grep -q '^2,shop,n2,,.*cannot allocate' out/v_rebuild.csv
+}
+
+# bats test_tags=slow
+@test "the formulas allow for a rebuild that was given up" {
+    command -v soffice || skip "LibreOffice is missing"
+    check <<< 'drill("many", 200, GIVEN_UP, 300, 250, Wait(97, None, True), 400, 500, 600)'
+    rejoin workbook -q many.sqlite -o book.xlsx
+    python "$BATS_TEST_DIRNAME/recalculate.py" book.xlsx "$PWD"
 }
 
 @test "compare.sh leads with the rebuild, goes on after a slow one, and stops after one that was given up" {
