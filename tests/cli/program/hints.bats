@@ -55,6 +55,13 @@ load ../common/files_common.bash
     done
 }
 
+@test "a published recording that is still compressed gets the command that unpacks it" {
+    cp "$BATS_TEST_DIRNAME/../../../data/studies/rebuild/recordings/default-rate.sqlite.xz" a.sqlite.xz
+    refused 3 "error: a.sqlite.xz: compressed with xz; unpack it with 'xz -dk'" rejoin verify a.sqlite.xz
+    xz -dk a.sqlite.xz
+    rejoin verify a.sqlite
+}
+
 @test "a mistake in the command line gets the usage line, and one in a plan does not" {
     refused 2 $'\nusage: rejoin heal RECORDING' rejoin heal --db a.sqlite
     refused 2 $'\nusage: rejoin watch ' rejoin watch 127.0.0.1:1 --for ever
