@@ -15,8 +15,8 @@ struct model_rebuild {
 	bool lacked_write_copy;	  /* The write probe's index had no copy on the node. */
 	const char *fullest_node; /* NULL: no disk was read */
 	double fullest_share;
-	struct model_value
-		waited; /* a lower bound of the rebuild time, unless the trial is running */
+	/* A lower bound of the rebuild time. It is absent while the trial runs. */
+	struct model_value waited;
 };
 
 /* Sets rebuild of each trial. Call it after the failures, metrics and cut_short are loaded. */

@@ -309,10 +309,10 @@ const struct opt_verb verb_metrics = {
 	.summary = "Writes the main figures of a recording for Prometheus.",
 	.text = "The file is for node_exporter's textfile collector, and is replaced atomically. "
 		"For the failover time, the time to a stable master and any rebuild time, it "
-		"reports the "
-		"maximum, the median (with 6 or more trials) and the p95 (with 20 or more), each "
-		"with its lower and upper bound. It also has the number of trials by outcome, the "
-		"result of study.require, the verdict, and the start time of the last trial.\n"
+		"reports the maximum, the median (with 6 or more trials) and the p95 (with 20 or "
+		"more), each with its lower and upper bound. It also has the number of trials by "
+		"outcome, the result of study.require, the verdict, and the start time of the last "
+		"trial.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,

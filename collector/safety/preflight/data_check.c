@@ -131,10 +131,11 @@ static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct d
 	if (!is_first_with_its_node(choice->session, arm))
 		return;
 	if (refusal && may_be_empty_from_last_trial(choice))
-		ready_say(lines, READY_WARNING,
-			  "%s holds nothing to rebuild yet, so there is no estimate; rejoin will "
-			  "wait for shards that move back to it",
-			  choice->node->name);
+		ready_say(
+			lines, READY_WARNING,
+			"cannot estimate the rebuild, because no shards have moved back to %s yet; "
+			"rejoin will wait for them before the next trial",
+			choice->node->name);
 	else if (refusal)
 		ready_say(lines, READY_WRONG, "%s", refusal);
 	else
