@@ -1,6 +1,6 @@
 #include "collector/probe/search_index.h"
 #include "collector/cluster/api/ask.h"
-#include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/expanding_index.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 
@@ -9,6 +9,8 @@ enum { MAX_SHARDS = 12 };
 
 /* The nodes give up after 30 s, and then say why. */
 #define TIMEOUT_US (40 * US_PER_S)
+/* A shard that was idle refreshes before it answers, unless refresh_interval is set. */
+#define INDEX_SETTINGS "\"refresh_interval\":\"1s\""
 
 static int count_data_nodes(struct http *http, const struct driver *driver, int64_t *ret_n,
 			    struct err *err)
@@ -21,24 +23,17 @@ static int count_data_nodes(struct http *http, const struct driver *driver, int6
 	return err->code;
 }
 
-static const char *replica_settings(const struct plan *plan, int64_t n_data_nodes)
-{
-	if (plan->awaits_rebuild)
-		return NODE_API_EXPANDING_INDEX("0-1");
-	/* With a single data node, a replica would keep the cluster yellow. */
-	return n_data_nodes > 1 ? "\"number_of_replicas\":1" : "\"number_of_replicas\":0";
-}
-
 static int create_index(struct http *http, const struct driver *driver, const char *index,
 			int64_t n_data_nodes, struct err *err)
 {
 	int n_shards = n_data_nodes < MAX_SHARDS ? (int)n_data_nodes : MAX_SHARDS;
+	/* With a single data node, a replica would keep the cluster yellow. */
+	int n_replicas = n_data_nodes > 1 ? 1 : 0;
 	mem_auto char *path = mem_printf("/%s?wait_for_active_shards=all&timeout=30s", index);
-	/* A shard that was idle refreshes before it answers, unless refresh_interval is set. */
-	mem_auto char *body = mem_printf(
-		"{\"settings\":{\"index\":{\"number_of_shards\":%d,%s,"
-		"\"refresh_interval\":\"1s\"}},\"mappings\":{\"dynamic\":false}}",
-		n_shards > 0 ? n_shards : 1, replica_settings(driver->plan, n_data_nodes));
+	mem_auto char *body = mem_printf("{\"settings\":{\"index\":{\"number_of_shards\":%d,"
+					 "\"number_of_replicas\":%d," INDEX_SETTINGS "}},"
+					 "\"mappings\":{\"dynamic\":false}}",
+					 n_shards > 0 ? n_shards : 1, n_replicas);
 
 	return ask_any(http, driver, "PUT", path, body, TIMEOUT_US, true, NULL, err);
 }
@@ -70,8 +65,11 @@ int search_index_make(struct http *http, const struct driver *driver, const char
 {
 	int64_t n_data_nodes;
 
-	if (count_data_nodes(http, driver, &n_data_nodes, err) == 0 &&
-	    create_index(http, driver, index, n_data_nodes, err) == 0)
+	if (driver->plan->awaits_rebuild)
+		expanding_index_create(http, driver, index, INDEX_SETTINGS, err);
+	else if (count_data_nodes(http, driver, &n_data_nodes, err) == 0)
+		create_index(http, driver, index, n_data_nodes, err);
+	if (!err->code)
 		fill_index(http, driver, index, err);
 	if (err->code == ERR_ENV)
 		err_wrap(err, "cannot create index %s", index);

@@ -2,7 +2,9 @@
  *
  * It has a shard for each data node, each with a replica, and documents in every shard. So a search
  * needs most of the nodes, survives the loss of one, and is partial after the loss of more. The
- * write probe's index would not do: its single shard answers either completely or not at all. */
+ * write probe's index would not do: its single shard answers either completely or not at all.
+ *
+ * A plan that waits for a rebuild loses only one node, and uses expanding_index.h instead. */
 #ifndef REJOIN_COLLECTOR_PROBE_SEARCH_INDEX_H
 #define REJOIN_COLLECTOR_PROBE_SEARCH_INDEX_H
 

@@ -60,9 +60,4 @@ int node_description_read(const char *body, size_t n, struct node_description *r
 			  struct err *err);
 void node_description_done(struct node_description *node);
 
-/* The settings of a test index that neither delays nor blocks a rebuild, as members of a JSON
- * object. The cluster drops a replica for which no node is left. */
-#define NODE_API_EXPANDING_INDEX(range)                                                            \
-	"\"auto_expand_replicas\":\"" range "\",\"unassigned.node_left.delayed_timeout\":\"0s\""
-
 #endif

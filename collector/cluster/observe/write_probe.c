@@ -1,7 +1,7 @@
 #include "collector/cluster/observe/write_probe.h"
 #include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/expanding_index.h"
 #include "collector/cluster/api/node_api.h"
-#include "collector/cluster/api/response.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
@@ -24,7 +24,7 @@ struct write_probe {
 	struct http *http; /* its own, so that it takes no connection of the polls */
 	const struct driver *driver;
 	char *index;
-	bool is_on_all_nodes;
+	bool awaits_rebuild;
 	size_t n;
 	struct write_probe_node *nodes;
 	int64_t period_us, timeout_us;
@@ -105,7 +105,7 @@ struct write_probe *write_probe_new(const struct http *like, const struct plan *
 	struct err err = ERR_INIT;
 	*w = (struct write_probe){.driver = driver,
 				  .index = mem_strdup(index),
-				  .is_on_all_nodes = plan->awaits_rebuild,
+				  .awaits_rebuild = plan->awaits_rebuild,
 				  .n = driver->nodes.n,
 				  .period_us = plan->write_probe_us,
 				  .timeout_us = plan->poll.timeout_us,
@@ -197,14 +197,15 @@ const char *write_probe_index(const struct write_probe *w)
 	return w->index;
 }
 
-/* copies has the settings that decide where the copies go, as members of a JSON object. */
-static int create_index(struct write_probe *w, const char *copies, struct err *err)
+#define INDEX_SETTINGS "\"write\":{\"wait_for_active_shards\":\"1\"}"
+
+static int create_index_with_replica(struct write_probe *w, struct err *err)
 {
 	struct ask_answer a = {0};
-	mem_auto char *body = mem_printf("{\"settings\":{\"index\":{\"number_of_shards\":1,%s,"
-					 "\"write\":{\"wait_for_active_shards\":\"1\"}}},"
+	mem_auto char *body = mem_printf("{\"settings\":{\"index\":{\"number_of_shards\":1,"
+					 "\"number_of_replicas\":%d," INDEX_SETTINGS "}},"
 					 "\"mappings\":{\"dynamic\":false}}",
-					 copies);
+					 w->n > 1);
 	bool made = false;
 	for (size_t i = 0; !made && i < w->n; i++) {
 		ask_about(w, i, "PUT", "?wait_for_active_shards=all&timeout=30s", body,
@@ -216,55 +217,20 @@ static int create_index(struct write_probe *w, const char *copies, struct err *e
 		}
 	}
 	if (!made)
-		err_set(err, ERR_ENV, "cannot create index %s for the write probe: %s", w->index,
-			a.why);
+		err_set(err, ERR_ENV, "%s", a.why);
 	str_done(&a.body);
 	return err->code;
 }
 
-/* If the master has found no node for some copies, this returns the ids of the nodes that have one,
- * as a JSON string; otherwise NULL. The caller frees the text. */
-static char *list_holders_if_incomplete(struct write_probe *w, struct err *err)
-{
-	str_auto struct str ids = STR_INIT;
-	json_auto_t *routing = NULL, *text = NULL;
-	const json_t *copies, *copy;
-	size_t i, n_assigned = 0;
-
-	ask_any(w->http, w->driver, "GET", ROUTING_PATH, NULL, 10 * US_PER_S, true, &routing, err);
-	copies = json_object_get(response_routed_shards(routing, w->index), "0");
-	json_array_foreach (copies, i, copy)
-		if (json_text_at(copy, "node"))
-			str_addf(&ids, "%s%s", n_assigned++ ? "," : "", json_text_at(copy, "node"));
-	if (!n_assigned || n_assigned == json_array_size(copies))
-		return NULL;
-	text = json_string(ids.s);
-	return json_dumps(text, JSON_ENCODE_ANY);
-}
-
-/* Such an index notices the loss of any node, and has nothing to rebuild. The master also expands
- * it for nodes that cannot take a copy, for example because their disks are full. To change its
- * settings would need another privilege, so it is then created again. */
-static int create_index_on_all_nodes(struct write_probe *w, struct err *err)
-{
-	static const char everywhere[] = NODE_API_EXPANDING_INDEX("0-all");
-	mem_auto char *holders = NULL, *narrowed = NULL;
-
-	if (create_index(w, everywhere, err))
-		return err->code;
-	holders = list_holders_if_incomplete(w, err);
-	if (!holders || write_probe_remove_index(w, err))
-		return err->code;
-	narrowed = mem_printf("%s,\"routing.allocation.include._id\":%s", everywhere, holders);
-	return create_index(w, narrowed, err);
-}
-
 int write_probe_make_index(struct write_probe *w, struct err *err)
 {
-	if (w->is_on_all_nodes)
-		return create_index_on_all_nodes(w, err);
-	return create_index(w, w->n > 1 ? "\"number_of_replicas\":1" : "\"number_of_replicas\":0",
-			    err);
+	if (w->awaits_rebuild)
+		expanding_index_create(w->http, w->driver, w->index, INDEX_SETTINGS, err);
+	else
+		create_index_with_replica(w, err);
+	if (err->code == ERR_ENV)
+		err_wrap(err, "cannot create index %s for the write probe", w->index);
+	return err->code;
 }
 
 int write_probe_remove_index_of(struct http *http, const struct driver *driver, const char *index,
