@@ -10,8 +10,9 @@ python_venv() {
     exec 8> "$venv.lock"
     flock 8
     if [ ! -e "$venv/.complete" ]; then
+        # setup_suite.bash turns name resolution off, but pip needs it.
         (/usr/bin/python3 -m venv "$venv" &&
-            "$venv/bin/pip" install -q --disable-pip-version-check --retries 1 "$@" &&
+            env -u RES_OPTIONS "$venv/bin/pip" install -q --disable-pip-version-check --retries 1 "$@" &&
             touch "$venv/.complete") > "$BATS_TEST_TMPDIR/venv.log" 2>&1 ||
             skip "PyPI does not give $*: $(tail -1 "$BATS_TEST_TMPDIR/venv.log")"
     fi
