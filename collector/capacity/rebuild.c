@@ -276,7 +276,8 @@ static void find_least_time(struct estimator *e)
 		r->most_rate = fmax(r->most_rate, e->allocation->nodes[*peer].rate_bytes_per_s);
 	}
 	r->delay_us = r->shortest_delay_us;
-	r->least_s = (double)r->delay_us / US_PER_S + fmax(receiving_s, peers_bytes / peers_rate);
+	r->copying_s = fmax(receiving_s, peers_bytes / peers_rate);
+	r->least_s = (double)r->delay_us / US_PER_S + r->copying_s;
 	if (r->least_s < (double)r->longest_delay_us / US_PER_S) {
 		r->delay_us = r->longest_delay_us;
 		r->least_s = (double)r->delay_us / US_PER_S;

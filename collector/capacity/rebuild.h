@@ -12,6 +12,7 @@
 #define REJOIN_COLLECTOR_CAPACITY_REBUILD_H
 
 #include "collector/capacity/allocation.h"
+#include "lib/str.h"
 
 /* Without watermarks, a disk counts as full at the servers' default flood stage. */
 #define REBUILD_MAX_PERCENT 95
@@ -58,6 +59,7 @@ struct rebuild {
 	 */
 	double least_rate, most_rate;
 	double least_s;		       /* It is valid only if most_rate is finite. */
+	double copying_s;	       /* the same without any delay */
 	int64_t delay_us;	       /* that least_s includes */
 	VEC(const char *) other_rules; /* that may keep copies from the receivers */
 };
@@ -80,6 +82,8 @@ void rebuild_describe(const struct allocation *allocation, const struct rebuild 
 		      rebuild_sentences *ret_sentences);
 /* Returns only that main sentence. The caller frees it. */
 char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild);
+/* Adds "40mb", or "40mb to 80mb". most_rate must be finite. */
+void rebuild_add_rates(const struct rebuild *rebuild, struct str *text);
 /* Returns "n1", or "n1 and n2". The caller frees it. */
 char *rebuild_name_lost(const struct allocation *allocation, const struct rebuild *rebuild);
 

@@ -138,6 +138,15 @@ static void add_rate(struct str *text, double bytes_per_s)
 		str_addf(text, "%.6gmb", bytes_per_s / BYTES_PER_MIB);
 }
 
+void rebuild_add_rates(const struct rebuild *rebuild, struct str *text)
+{
+	add_rate(text, rebuild->least_rate);
+	if (rebuild->most_rate > rebuild->least_rate) {
+		str_add(text, " to ");
+		add_rate(text, rebuild->most_rate);
+	}
+}
+
 static char *describe_time(const struct rebuild *rebuild)
 {
 	struct str text = STR_INIT;
@@ -150,11 +159,7 @@ static char *describe_time(const struct rebuild *rebuild)
 	if (rebuild->delay_us)
 		str_addf(&text, ", including a delay of %s", quantity_time(rebuild->delay_us).s);
 	str_add(&text, " (recovery rate: ");
-	add_rate(&text, rebuild->least_rate);
-	if (rebuild->most_rate > rebuild->least_rate) {
-		str_add(&text, " to ");
-		add_rate(&text, rebuild->most_rate);
-	}
+	rebuild_add_rates(rebuild, &text);
 	str_add(&text, ")");
 	return str_take(&text);
 }

@@ -2,11 +2,15 @@
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/survey.h"
 #include "collector/plan/absence.h"
+#include "collector/plan/parse/value.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
+#include "lib/clock.h"
+#include "lib/format/quantity.h"
 #include "lib/mem.h"
 #include <inttypes.h>
+#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -181,6 +185,26 @@ static int conclude_drill(const struct plan *plan, const struct setup_options *r
 	return code;
 }
 
+static void warn_of_limit_below(const struct plan *plan, const char *requirement)
+{
+	double required_us = plan_required_rebuild_s(requirement) * US_PER_S;
+	str_auto struct str advice = STR_INIT;
+
+	if (isnan(required_us) || required_us <= (double)plan->limit.rebuild_us)
+		return;
+	if (plan->limit.rebuild_us == PLAN_MAX_REBUILD_US) {
+		str_add(&advice, "the limit cannot be higher");
+	} else {
+		str_add(&advice, "raise the limit to ");
+		plan_value_add_duration(&advice, (int64_t)fmin(required_us, PLAN_MAX_REBUILD_US));
+		if (required_us > PLAN_MAX_REBUILD_US)
+			str_add(&advice, ", which is the maximum");
+	}
+	log_warn("%s: limits.rebuild is %s, so a longer rebuild fails even if it would meet '%s'; "
+		 "%s",
+		 plan->file, quantity_time(plan->limit.rebuild_us).s, requirement, advice.s);
+}
+
 void verb_warn_of_plan(const struct plan *plan)
 {
 	mem_auto char *unheld = absence_describe_unheld(plan);
@@ -203,6 +227,7 @@ void verb_warn_of_plan(const struct plan *plan)
 		if (missing)
 			log_warn("%s: study.require: '%s' needs %s, so it will remain undecided",
 				 plan->file, *text, missing);
+		warn_of_limit_below(plan, *text);
 	}
 }
 

@@ -85,7 +85,7 @@ static void add_missed_requirement(const struct recording *recording,
 	const struct requirement *requirement = result->requirement;
 	const struct model_value *value;
 
-	if (result->verdict != GATE_FAIL || !gate_is_upper_time_limit(requirement))
+	if (result->verdict != GATE_FAIL || !requirement_is_upper_time_limit(requirement))
 		return;
 	if (result->group == GATE_NO_GROUP ||
 	    !group_has_arm(&recording->grouping.groups.v[result->group], trial->arm))

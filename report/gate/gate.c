@@ -101,7 +101,7 @@ static struct gate_result result_of_figure(const struct model *model, const stru
 		result = result_of_extreme(model, group, r->metric, r->figure);
 	else
 		result = result_of_quantile(model, group, r);
-	if (r->figure == STATS_MAX && gate_is_upper_time_limit(r))
+	if (r->figure == STATS_MAX && requirement_is_upper_time_limit(r))
 		raise_maximum(model, group, r, &result);
 	if (gate_probes_judge(r))
 		gate_probes_widen(model, group, r, &result);
@@ -380,13 +380,6 @@ struct gate gate_make_planned(const struct recording *recording)
 bool gate_holds(const struct gate *gate)
 {
 	return gate->results.n && gate->n_of[GATE_PASS] == gate->results.n;
-}
-
-bool gate_is_upper_time_limit(const struct requirement *requirement)
-{
-	if (requirement->is_count || requirement->figure == STATS_SD)
-		return false;
-	return requirement->op == GATE_LESS || requirement->op == GATE_AT_MOST;
 }
 
 bool gate_is_vague(const struct gate_result *result)

@@ -50,9 +50,6 @@ struct gate gate_make_planned(const struct recording *recording);
 /* Whether there is at least one result and all of them passed. */
 bool gate_holds(const struct gate *gate);
 
-/* Whether it is a requirement such as rejoin.p95<60s, which a long time can fail. */
-bool gate_is_upper_time_limit(const struct requirement *requirement);
-
 /* Whether value is a single time, min or max, of which so little is known that its middle would
  * mislead. Show lo and hi then. */
 bool gate_is_vague(const struct gate_result *result);

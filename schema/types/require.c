@@ -246,6 +246,11 @@ int requirement_parse(const char *text, struct requirement *ret, struct err *err
 	return err->code;
 }
 
+bool requirement_is_upper_time_limit(const struct requirement *r)
+{
+	return !r->is_count && (r->op == GATE_LESS || r->op == GATE_AT_MOST);
+}
+
 /* For a share: how many trials without the event bring its upper limit below the bound. */
 size_t requirement_needs(const struct requirement *r)
 {

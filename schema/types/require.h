@@ -54,6 +54,9 @@ struct requirement {
  * is expected there, and the nearest name. */
 int requirement_parse(const char *text, struct requirement *ret, struct err *err);
 
+/* True for a requirement such as rejoin.p95<60s, which long times miss. */
+bool requirement_is_upper_time_limit(const struct requirement *requirement);
+
 /* Returns how many trials a set-up needs before they can decide the requirement. */
 size_t requirement_needs(const struct requirement *requirement);
 

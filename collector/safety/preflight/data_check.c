@@ -3,6 +3,7 @@
 #include "collector/safety/preflight/data_choice.h"
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
+#include <inttypes.h>
 #include <math.h>
 
 /* Of the trials that are still to run. */
@@ -95,6 +96,20 @@ static void say_cost(const struct data_choice *choice, struct drill_cost cost, r
 		  "but the copying can go on after that");
 }
 
+/* A resumed drill waits for the moves of its last trial. */
+static void warn_of_moves(const struct data_choice *choice, ready_lines *lines)
+{
+	int64_t n = choice->n_moving;
+
+	if (n && !choice->session->study_uuid[0])
+		ready_say(lines, READY_WARNING,
+			  "%" PRId64
+			  " shard%s moving, which can change the node's size and its rebuild "
+			  "time; for a typical result, wait until relocating_shards is 0 in GET "
+			  "/_cluster/health",
+			  n, n == 1 ? " is" : "s are");
+}
+
 static bool is_still_to_run(const struct session *s, const struct plan_arm *arm)
 {
 	return arm->cluster == s->cluster && arm->target == TARGET_DATA &&
@@ -140,8 +155,10 @@ static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct d
 		ready_say(lines, READY_WRONG, "%s", refusal);
 	else
 		say_node(choice, arm, lines);
-	if (will_rebuild)
+	if (will_rebuild) {
 		say_estimate(choice, lines);
+		data_time_warn(choice, lines);
+	}
 }
 
 void data_check(const struct session *s, ready_lines *lines)
@@ -161,8 +178,10 @@ void data_check(const struct session *s, ready_lines *lines)
 		}
 		check_arm(choice, arm, &cost, lines);
 	}
-	if (choice && cost.n_trials)
+	if (choice && cost.n_trials) {
 		say_cost(choice, cost, lines);
+		warn_of_moves(choice, lines);
+	}
 	data_choice_free(choice);
 	if (s->plan->clusters.n > 1)
 		ready_label_from(lines, first, s->plan->clusters.v[s->cluster].label);

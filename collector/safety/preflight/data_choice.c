@@ -5,8 +5,12 @@
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include <math.h>
+#include <string.h>
 
-#define LIMIT_US (10 * US_PER_S)
+/* For the indices' settings, a node unpacks every mapping, which takes seconds per 1,000 indices.
+ */
+#define LIMIT_US (60 * US_PER_S)
+#define MOVES_PATH "/_cluster/health?local=true&filter_path=relocating_shards"
 #define NODES_PATH                                                                                 \
 	"/_nodes/settings?filter_path=nodes.*.name,nodes.*.roles," ALLOCATION_NODE_FIELDS          \
 	",nodes.*.settings.cluster.name"
@@ -23,8 +27,10 @@ static json_t *ask_needed(const struct session *s, const char *url, const char *
 {
 	json_t *json = NULL;
 
-	if (!err->code)
-		ask(s->loop, s->http, url, path, NULL, LIMIT_US, &json, err);
+	if (err->code)
+		return NULL;
+	if (ask(s->loop, s->http, url, path, NULL, LIMIT_US, &json, err) == ERR_ENV)
+		err_wrap(err, "GET %.*s", (int)strcspn(path, "?"), path);
 	return json;
 }
 
@@ -43,9 +49,13 @@ static void ask_for_rules(struct data_choice *choice, const struct driver_node *
 {
 	mem_auto char *rules_path = node_api_rebuild_rules_path(asked->product, asked->version);
 	mem_auto char *path = mem_printf("%s,metadata.indices.*.state", rules_path);
+	json_auto_t *health = NULL;
 
-	choice->settings = ask_needed(choice->session, asked->http_url, SETTINGS_PATH, err);
+	/* The slow request comes first, so that the other responses are fresh. */
 	choice->metadata = ask_needed(choice->session, asked->http_url, path, err);
+	choice->settings = ask_needed(choice->session, asked->http_url, SETTINGS_PATH, err);
+	health = ask_optional(choice->session, asked->http_url, MOVES_PATH, err);
+	choice->n_moving = json_integer_value(json_at(health, "relocating_shards"));
 	choice->disks = ask_optional(choice->session, asked->http_url, STORAGE_DISKS_PATH, err);
 }
 
@@ -60,6 +70,25 @@ static void read_storage(struct data_choice *choice, json_t *shards)
 			(struct allocation_responses){.nodes = choice->nodes,
 						      .settings = choice->settings,
 						      .metadata = choice->metadata});
+}
+
+/* The statistics leave out a node that is overloaded. A cluster that never reports them is drilled
+ * with a warning, but one incomplete response must not lift the checks of space and time. */
+static void require_earlier_statistics(const struct data_choice *choice, struct err *err)
+{
+	struct plan_cluster *cluster = &choice->session->plan->clusters.v[choice->session->cluster];
+	enum plan_statistics reported = STATISTICS_NONE;
+
+	if (choice->storage.is_complete)
+		reported = data_choice_knows_space(choice) ? STATISTICS_DISKS : STATISTICS_SIZES;
+	if (reported < cluster->statistics)
+		err_set(err, ERR_ENV,
+			"not every node reported its %s this time; wait until GET /_nodes/stats "
+			"lists "
+			"all nodes again",
+			reported == STATISTICS_NONE ? "shard sizes" : "disks");
+	else
+		cluster->statistics = reported;
 }
 
 int data_choice_ask(const struct session *s, int node, struct data_choice **ret_choice,
@@ -80,6 +109,8 @@ int data_choice_ask(const struct session *s, int node, struct data_choice **ret_
 	shards = ask_optional(s, asked->http_url, STORAGE_SHARDS_PATH, err);
 	choice->routing = ask_needed(s, asked->http_url, ROUTING_PATH, err);
 	read_storage(choice, shards);
+	if (s->plan->awaits_rebuild)
+		require_earlier_statistics(choice, err);
 
 	*ret_choice = err->code ? NULL : choice;
 	if (err->code)
@@ -107,7 +138,7 @@ void data_choice_free(struct data_choice *choice)
 
 /* ---- choosing -------------------------------------------------------------------------------- */
 
-static bool is_watched_with_data(const struct data_choice *choice, const struct storage_node *node)
+bool data_choice_is_candidate(const struct data_choice *choice, const struct storage_node *node)
 {
 	if (!node->copies.n || !choice->allocation.nodes[node - choice->storage.nodes.v].tiers)
 		return false;
@@ -124,7 +155,7 @@ static char *pick_largest(struct data_choice *choice)
 	const struct storage_node *master = NULL;
 
 	vec_for (node, &choice->storage.nodes) {
-		if (!is_watched_with_data(choice, node))
+		if (!data_choice_is_candidate(choice, node))
 			continue;
 		if (str_same(node->id, response_master_id(choice->state)))
 			master = node;
@@ -155,7 +186,7 @@ static char *pick_named(struct data_choice *choice, const char *name)
 		return mem_printf("factors.node: %s is not in the plan; add it to cluster.sizes",
 				  name);
 	vec_for (node, &choice->storage.nodes)
-		if (is_watched_with_data(choice, node))
+		if (data_choice_is_candidate(choice, node))
 			vec_push(&others, node->name);
 	str_addf(&text, "factors.node: the cluster has no node named '%.100s'%s", name,
 		 others.n ? "; its shards are on " : "");
@@ -171,14 +202,14 @@ static bool is_vote_needed(const struct data_choice *choice)
 	return json_has_text(voters, choice->node->id) && n_voters - 1 < plan_quorum(n_voters);
 }
 
-static void estimate_rebuild(struct data_choice *choice)
+struct rebuild data_choice_estimate(const struct data_choice *choice,
+				    const struct storage_node *node)
 {
-	size_t node = (size_t)(choice->node - choice->storage.nodes.v);
+	size_t lost = (size_t)(node - choice->storage.nodes.v);
 	const struct rebuild_loss loss = {
-		.node = node, .down = {.v = &node, .n = 1}, .down_us = REBUILD_FOREVER};
+		.node = lost, .down = {.v = &lost, .n = 1}, .down_us = REBUILD_FOREVER};
 
-	rebuild_done(&choice->rebuild);
-	choice->rebuild = rebuild_estimate(&choice->allocation, &loss);
+	return rebuild_estimate(&choice->allocation, &loss);
 }
 
 char *data_choice_pick(struct data_choice *choice, const char *name)
@@ -195,7 +226,8 @@ char *data_choice_pick(struct data_choice *choice, const char *name)
 				  choice->node->name);
 	if (!choice->session->plan->awaits_rebuild)
 		return NULL;
-	estimate_rebuild(choice);
+	rebuild_done(&choice->rebuild);
+	choice->rebuild = data_choice_estimate(choice, choice->node);
 	return data_refusal_find(choice);
 }
 

@@ -3,6 +3,7 @@
  *
  *   data_choice.c   asks the cluster, and chooses the node
  *   data_refusal.c  has the reasons not to keep it down
+ *   data_time.c     compares the minimum time with the plan's limits, and says what would help
  *   data_check.c    writes the lines of check --connect and of the question */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_DATA_CHOICE_H
 #define REJOIN_COLLECTOR_SAFETY_PREFLIGHT_DATA_CHOICE_H
@@ -17,6 +18,7 @@ struct data_choice {
 	json_t *settings, *metadata, *disks; /* only for a rebuild; disks may be NULL even then */
 	struct storage storage;		     /* If it is not complete, each copy has 0 bytes. */
 	struct allocation allocation;
+	int64_t n_moving; /* shards, only for a rebuild; 0 if that is not known */
 
 	/* Set by data_choice_pick: */
 	const struct storage_node *node;
@@ -32,6 +34,12 @@ void data_choice_free(struct data_choice *choice); /* NULL is fine */
  * stopped, and otherwise the cause and the way out, which the caller frees. */
 char *data_choice_pick(struct data_choice *choice, const char *name);
 
+/* True if the target data may take this node. */
+bool data_choice_is_candidate(const struct data_choice *choice, const struct storage_node *node);
+/* Estimates the loss of any node. The caller calls rebuild_done. */
+struct rebuild data_choice_estimate(const struct data_choice *choice,
+				    const struct storage_node *node);
+
 /* These two tell which figures of choice->rebuild are valid. */
 bool data_choice_knows_space(const struct data_choice *choice);
 bool data_choice_knows_time(const struct data_choice *choice);
@@ -43,8 +51,19 @@ bool data_choice_holds_index(const struct data_choice *choice, const char *index
 /* Neither the watermarks nor a restart stop a recovery that has begun. */
 #define DATA_REFUSAL_SPACE_RISK                                                                    \
 	"the rebuild can get stuck, or fill a disk until its indices become read-only"
+#define DATA_REFUSAL_ESTIMATE "get an estimate with 'rejoin check --hosts URL'"
 /* For data_choice_pick, which returns this text. */
 char *data_refusal_find(const struct data_choice *choice);
+
+/* ---- data_time.c ----------------------------------------------------------------------------- */
+
+/* One of those refusals. */
+char *data_time_refuse(const struct data_choice *choice);
+/* Warns if the rebuild may well outlast limits.rebuild, or cannot meet a requirement. */
+void data_time_warn(const struct data_choice *choice, ready_lines *lines);
+/* Says what can help a rebuild that was still under way when limits.rebuild expired. The caller
+ * frees the text. */
+char *data_time_advise_after_expiry(const struct data_choice *choice);
 
 /* ---- data_check.c ---------------------------------------------------------------------------- */
 

@@ -2,15 +2,12 @@
  * out, or NULL. The plan refuses pods, and the gate refuses a yellow cluster. */
 #include "collector/cluster/api/response.h"
 #include "collector/safety/preflight/data_choice.h"
-#include "lib/clock.h"
 #include "lib/format/json.h"
-#include "lib/format/quantity.h"
 #include <strings.h>
 
 #define INDEX_ALLOCATION "index.routing.allocation.enable"
 #define INDEX_REBALANCING "index.routing.rebalance.enable"
 #define OTHER_NODE "choose another node with factors.node"
-#define ESTIMATE "get an estimate with 'rejoin check --hosts URL'"
 
 static const char *setting_of(const struct data_choice *choice, const char *name)
 {
@@ -45,7 +42,7 @@ static char *refuse_disabled_rebalancing(const struct data_choice *choice)
 
 		if (value && strcasecmp(value, switches[i].off) == 0)
 			return mem_printf("%s is '%s', so %s would stay empty after its return; "
-					  "reset that setting, or " ESTIMATE,
+					  "reset that setting, or " DATA_REFUSAL_ESTIMATE,
 					  switches[i].name, value, choice->node->name);
 	}
 	return NULL;
@@ -80,7 +77,7 @@ static char *refuse_switches_of_indices(const struct data_choice *choice)
 		return NULL;
 	return mem_printf(INDEX_REBALANCING
 			  " is 'none' for every index on %s, so it would stay "
-			  "empty after its return; reset that setting, or " ESTIMATE,
+			  "empty after its return; reset that setting, or " DATA_REFUSAL_ESTIMATE,
 			  choice->node->name);
 }
 
@@ -114,7 +111,8 @@ static char *refuse_too_many_shards(const struct data_choice *choice)
 	if ((double)n_open <= limit)
 		return NULL;
 	return mem_printf("the cluster has %ld open shards, but %s allows only %.0f without %s, so "
-			  "no index could be created meanwhile; raise that setting, or " ESTIMATE,
+			  "no index could be created meanwhile; raise that setting, "
+			  "or " DATA_REFUSAL_ESTIMATE,
 			  n_open, name, limit, choice->node->name);
 }
 
@@ -169,25 +167,7 @@ static char *refuse_nothing_to_rebuild(const struct data_choice *choice)
 			  choice->node->name);
 }
 
-/* ---- time and space -------------------------------------------------------------------------- */
-
-static char *refuse_lack_of_time(const struct data_choice *choice)
-{
-	const struct rebuild *rebuild = &choice->rebuild;
-	int64_t limit_us = choice->session->plan->limit.rebuild_us;
-	double delay_s = (double)rebuild->longest_delay_us / US_PER_S;
-	double least_s = data_choice_knows_time(choice) ? rebuild->least_s : delay_s;
-
-	if (least_s * US_PER_S < (double)limit_us)
-		return NULL;
-	return mem_printf("rebuilding the shards of %s takes at least %s%s, but limits.rebuild is "
-			  "%s; %s, or " ESTIMATE,
-			  choice->node->name, quantity_time_rounded_down(least_s).s,
-			  least_s <= delay_s ? " because of an allocation delay" : "",
-			  quantity_time(limit_us).s,
-			  least_s * US_PER_S < PLAN_MAX_REBUILD_US ? "raise that limit"
-								   : OTHER_NODE);
-}
+/* ---- space ----------------------------------------------------------------------------------- */
 
 static char *refuse_lack_of_space(const struct data_choice *choice)
 {
@@ -210,7 +190,7 @@ char *data_refusal_find(const struct data_choice *choice)
 		refuse_disabled_allocation,  refuse_only_copy,
 		refuse_lack_of_nodes,	     refuse_nothing_to_rebuild,
 		refuse_disabled_rebalancing, refuse_switches_of_indices,
-		refuse_too_many_shards,	     refuse_lack_of_time,
+		refuse_too_many_shards,	     data_time_refuse,
 		refuse_lack_of_space,
 	};
 	char *refusal = NULL;
