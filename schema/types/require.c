@@ -1,4 +1,6 @@
 #include "schema/types/require.h"
+#include "lib/clock.h"
+#include "lib/format/units.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <ctype.h>
@@ -217,6 +219,21 @@ static int read_number(struct requirement_reader *r, double *ret)
 	return 0;
 }
 
+/* A recording keeps its requirements as text, which earlier versions and audit.py must be able to
+ * read. So they accept fewer spellings of a duration than a plan does. */
+static void advise_spelling(struct requirement_reader *r, const char *duration)
+{
+	str_auto struct str advice = STR_INIT;
+	int64_t us;
+
+	if (!units_parse(duration, units_of_time, &us) || us % US_PER_MS)
+		return;
+	str_add(&advice, "write this duration as ");
+	units_add(&advice, us, units_of_time);
+	*r->err = (struct err)ERR_INIT;
+	refuse(r, duration, advice.s);
+}
+
 static int read_limit(struct requirement_reader *r, struct requirement *ret)
 {
 	const char *from;
@@ -228,7 +245,14 @@ static int read_limit(struct requirement_reader *r, struct requirement *ret)
 	skip_blanks(r);
 	if (ret->is_count && *r->at != '%' && ret->limit != floor(ret->limit))
 		return refuse(r, from, "expected a whole number");
-	return read_unit(r, ret);
+	if (read_unit(r, ret) == 0) {
+		skip_blanks(r);
+		if (*r->at)
+			refuse(r, r->at, "unexpected text");
+	}
+	if (r->err->code && !ret->is_count)
+		advise_spelling(r, from);
+	return r->err->code;
 }
 
 int requirement_parse(const char *text, struct requirement *ret, struct err *err)
@@ -237,11 +261,8 @@ int requirement_parse(const char *text, struct requirement *ret, struct err *err
 
 	*ret = (struct requirement){.text = text};
 	skip_blanks(&r);
-	if (!read_name(&r, ret) && !read_op(&r, ret) && !read_limit(&r, ret)) {
-		skip_blanks(&r);
-		if (*r.at)
-			refuse(&r, r.at, "unexpected text");
-	}
+	if (!read_name(&r, ret) && !read_op(&r, ret))
+		read_limit(&r, ret);
 	free(r.word);
 	return err->code;
 }

@@ -10,7 +10,7 @@
 /* Decimal digits with an optional minus. Leading zeros are refused, because some YAML readers take
  * 010 for eight. */
 bool plan_value_int(const char *text, int64_t *ret_value);
-/* "5ms", "1.5s". A unit is required: us, ms, s, m or h. Fractions of a microsecond are refused. */
+/* "5ms", "1.5s", "1h30m": see lib/format/units.h. Fractions of a microsecond are refused. */
 bool plan_value_duration(const char *text, int64_t *ret_us);
 /* "256m", "1.5g". A unit is required: k, m or g, in powers of 1024 as for the JVM. Fractions of a
  * kibibyte are refused. */

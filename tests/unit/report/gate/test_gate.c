@@ -74,6 +74,9 @@ static void refuse(void **state)
 	refused("reelection.p95<-1s", "character 16: expected a number");
 	refused("reelection.p95<5", "character 17: expected a unit (ms, s, m, h)");
 	refused("reelection.p95<5d", "character 17: expected a unit (ms, s, m, h), got 'd'");
+	refused("rebuild.max<90 min", "character 13: write this duration as 90m");
+	refused("rebuild.max<1h30m", "character 13: write this duration as 90m");
+	refused("rebuild.max < 1 h 30 min", "character 15: write this duration as 90m");
 	refused("reelection.p95<5%", "character 17: expected a unit (ms, s, m, h)");
 	refused("reelection.p95<5s.", "character 18: unexpected text");
 	refused("failed=0.5", "character 8: expected a whole number");
