@@ -1,6 +1,7 @@
 #include "collector/plan/absence.h"
 #include "collector/plan/impl.h"
 #include "collector/plan/parse/value.h"
+#include "lib/clock.h"
 #include "lib/format/quantity.h"
 
 static const struct {
@@ -24,12 +25,17 @@ const char *absence_key_name(enum absence_key key)
 
 /* ---- one trial ------------------------------------------------------------------------------- */
 
+static int64_t default_us(const char *key)
+{
+	int64_t us = 0;
+
+	plan_value_duration(plan_key_find(key)->preset, &us);
+	return us;
+}
+
 static bool is_hold_raised(const struct plan *plan)
 {
-	int64_t default_us = 0;
-
-	plan_value_duration(plan_key_find(keys[ABSENCE_HOLD].name)->preset, &default_us);
-	return plan->pause.hold_us > default_us;
+	return plan->pause.hold_us > default_us(keys[ABSENCE_HOLD].name);
 }
 
 static bool has_fault(const struct plan_arm *arm)
@@ -127,6 +133,15 @@ int64_t absence_longest_us(const struct plan *plan, int cluster)
 		raise_to_absence(&longest_us, absence_of(plan, arm, false));
 	}
 	return longest_us;
+}
+
+bool absence_can_be_long(const struct plan *plan, int cluster)
+{
+	const int64_t minute_us = 60 * US_PER_S;
+
+	if (absence_longest_us(plan, cluster) > minute_us || plan->limit.quorum_loss_us > minute_us)
+		return true;
+	return plan->limit.reelection_us > default_us("limits.reelection");
 }
 
 /* ---- sentences ------------------------------------------------------------------------------- */

@@ -31,6 +31,9 @@ struct absence absence_of(const struct plan *plan, const struct plan_arm *arm, b
 double absence_mean_wait_us(const struct plan *plan, const struct plan_arm *arm);
 /* The longest down_us in the plan's cluster with this index. */
 int64_t absence_longest_us(const struct plan *plan, int cluster);
+/* True if a node of that cluster can stay down for over a minute on purpose, or because the plan
+ * raises a limit. */
+bool absence_can_be_long(const struct plan *plan, int cluster);
 
 /* Adds one sentence for each key that keeps nodes down. */
 void absence_describe(const struct plan *plan, plan_texts *ret_sentences);

@@ -28,6 +28,9 @@ has_transcript() {
 @test "commands and hooks that go wrong" { has_transcript commands; }
 
 # bats test_tags=thorough
+@test "the login while a node is kept down" { has_transcript keepalive; }
+
+# bats test_tags=thorough
 @test "hooks.before_stop and hooks.after_rejoin" { has_transcript runbook; }
 
 # bats test_tags=thorough
