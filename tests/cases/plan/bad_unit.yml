@@ -3,4 +3,4 @@ study: {name: s}
 cluster: {home: h, nodes: 5}
 factors: {master_eligible: [3, 5], fault: stop}
 trials: 3
-poll: {fast: 5 sec}
+poll: {fast: 5 ticks}
