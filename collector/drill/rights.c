@@ -109,8 +109,9 @@ static void say_index_needs(const char *probe, const struct plan_cluster *cluste
 		  probe, list.s);
 }
 
-void rights_check_search_index(const struct session *s, const struct plan_cluster *cluster,
-			       ready_lines *lines)
+/* alternative says what the user can do instead of granting the privileges. */
+static void check_own_index(const struct session *s, const struct plan_cluster *cluster,
+			    const char *probe, const char *alternative, ready_lines *lines)
 {
 	const char *const *needed = elasticsearch_index_rights;
 	json_auto_t *json = ask_privileges(s, cluster,
@@ -129,17 +130,23 @@ void rights_check_search_index(const struct session *s, const struct plan_cluste
 	if (n_lacking) {
 		str_add_list(&list, lacking, n_lacking, N_INDEX_RIGHTS);
 		ready_say(lines, READY_WRONG,
-			  "probe.search: these credentials lack %s on " RIGHTS_OWN_INDICES
-			  "; grant the missing privileges, or set probe.search.index to an "
-			  "existing index",
-			  list.s);
+			  "%s: these credentials lack %s on " RIGHTS_OWN_INDICES
+			  "; grant the missing privileges, or %s",
+			  probe, list.s, alternative);
 	} else if (count_granted(granted) >= N_INDEX_RIGHTS) {
 		str_add_list(&list, needed, N_INDEX_RIGHTS, N_INDEX_RIGHTS);
-		ready_say(lines, READY_OK,
-			  "probe.search: these credentials have %s on " RIGHTS_OWN_INDICES, list.s);
+		ready_say(lines, READY_OK, "%s: these credentials have %s on " RIGHTS_OWN_INDICES,
+			  probe, list.s);
 	} else {
-		say_index_needs("probe.search", cluster, lines);
+		say_index_needs(probe, cluster, lines);
 	}
+}
+
+void rights_check_search_index(const struct session *s, const struct plan_cluster *cluster,
+			       ready_lines *lines)
+{
+	check_own_index(s, cluster, "probe.search", "set probe.search.index to an existing index",
+			lines);
 }
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
@@ -232,5 +239,5 @@ void rights_check(const struct session *s, const struct plan_cluster *cluster, r
 			  "all indices",
 			  amounts_privilege("opensearch"));
 	if (s->plan->write_probe_us)
-		say_index_needs("probe.write", cluster, lines);
+		check_own_index(s, cluster, "probe.write", "remove probe.write", lines);
 }

@@ -82,6 +82,7 @@ voters = layout.get("voters", eligible[:(len(eligible) - 1) | 1] if chooses_vote
 lock = threading.Lock()
 lives = {name: 1 for name in names}
 started_ms = {}
+test_indices = set()  # that rejoin has created
 up = set(names)
 joined = set(names)  # those of them that the cluster goes on with
 settings = {}
@@ -263,12 +264,13 @@ def explanation(index):
             "node_allocation_decisions": [{"node_decision": "no"}]}
 
 
-def routing_table():
+def routing_table(replicated=()):
     indices = {name: [nodes] for name, nodes in json.loads(said_in("indices", "{}")).items()}
+    indices = (indices or layout.get("indices", {})) | {name: [names] for name in replicated}
     return {"routing_table": {"indices": {
         name: {"shards": {str(number): [{"state": "STARTED", "node": f"id-{node}"} for node in nodes]
                           for number, nodes in enumerate(shards)}}
-        for name, shards in (indices or layout.get("indices", {})).items()}}}
+        for name, shards in indices.items()}}}
 
 
 def awareness():
@@ -400,6 +402,11 @@ class Handler(http.server.BaseHTTPRequestHandler):
             return self.answer({"errors": False})
         if "/_doc/" in self.path:
             return self.answer({"result": "created"}, 201)
+        name = re.split("[/?]", self.path)[1]
+        if self.command == "PUT":
+            test_indices.add(name)
+        elif self.command == "DELETE":
+            test_indices.discard(name)
         return self.answer({"acknowledged": True})
 
     def handle_request(self):
@@ -421,7 +428,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
             if text in f"{self.command} {self.path} {body.decode()}":
                 return self.answer({"error": {"reason": "not today"}}, int(status))
         responses, path = json.loads(said_in("responses", "{}")), self.path.split("?")[0]
-        given = responses.get(me + path, responses.get(path)) if self.command == "GET" else None
+        is_question = self.command == "GET" or path.endswith("/_has_privileges")
+        given = responses.get(me + path, responses.get(path)) if is_question else None
         if isinstance(given, int):
             return self.answer({"error": {"reason": "no"}}, given)
         if given is not None:
@@ -446,7 +454,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         if path == "/_cluster/state/blocks":
             return self.answer({})
         if self.path.startswith("/_cluster/state/routing_table"):
-            return self.answer(routing_table())
+            return self.answer(routing_table(list(test_indices)))
         if self.path.startswith("/_cluster/state"):
             with lock:
                 if has("tell"):

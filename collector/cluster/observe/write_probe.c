@@ -2,6 +2,7 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/expanding_index.h"
 #include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/response.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
@@ -233,17 +234,33 @@ int write_probe_make_index(struct write_probe *w, struct err *err)
 	return err->code;
 }
 
+/* A user who may not create an index may not delete it either, and is not told that it is absent.
+ */
+static bool is_index_absent(struct http *http, const struct driver *driver, const char *index)
+{
+	json_auto_t *routing = NULL;
+
+	if (ask_any(http, driver, "GET", ROUTING_PATH, NULL, 10 * US_PER_S, false, &routing,
+		    &(struct err)ERR_INIT))
+		return false;
+	return !response_routed_shards(routing, index);
+}
+
 int write_probe_remove_index_of(struct http *http, const struct driver *driver, const char *index,
 				struct err *err)
 {
 	struct ask_answer a = {0};
-	bool gone = false;
+	bool gone = false, is_forbidden = false;
+
 	for (size_t i = 0; !gone && i < driver->nodes.n; i++) {
 		mem_auto char *url =
 			mem_printf("%s/%s?timeout=10s", ask_order(driver, i)->http_url, index);
 		ask_once(driver->loop, http, "DELETE", url, NULL, 10 * US_PER_S, false, &a);
 		gone = a.status == 200 || a.status == 404;
+		is_forbidden |= a.status == 403;
 	}
+	if (!gone && is_forbidden)
+		gone = is_index_absent(http, driver, index);
 	if (!gone)
 		err_set(err, ERR_ENV, "cannot remove index %s: %s", index, a.why);
 	str_done(&a.body);

@@ -53,3 +53,15 @@ check() {
     check
     grep _has_privileges "$sim/requests"
 }
+
+@test "a role without privileges on the test index is refused for probe.write" {
+    local granted='{"/_security/user/_has_privileges": {"index": {"rejoin-drill-*":
+        {"create_index": true, "index": true, "read": true, "delete_index": true}}}}'
+    echo "$granted" > "$sim/responses"
+    check "${user[@]}" --set probe.write=1s
+    grep 'ok probe.write: these credentials have ' said
+    echo "${granted//true/false}" > "$sim/responses"
+    run rejoin check "$sim/plan.yml" --connect "${user[@]}" --set probe.write=1s
+    [ "$status" -eq 3 ]
+    [[ $output == *'probe.write: these credentials lack create_index, '*'or remove probe.write'* ]]
+}

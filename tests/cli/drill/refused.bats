@@ -37,3 +37,12 @@ sql() { sqlite3 -readonly d.sqlite "$1"; }
     rejoin heal d.sqlite
     [ "$(grep -o 'DELETE /rejoin-drill-[^?]*' "$sim/requests" | sort -u | wc -l)" -eq 4 ]
 }
+
+@test "an index that could not be created is no leftover" {
+    printf '403 %s /rejoin-drill-\n' PUT DELETE > "$sim/refuses"
+    run -3 drill --set probe.write=200ms
+    [[ $output == *'not today'* ]]
+    [[ $output != *heal* ]]
+    grep -q 'DELETE /rejoin-drill-' "$sim/requests"
+    rejoin heal d.sqlite
+}
