@@ -72,6 +72,9 @@ static int judge_cluster(struct drill *d, const struct trial *t, struct err *err
 	if (!danger && !is_last && t->lost_writes.n)
 		danger = describe_danger(t, &(struct failed_trial){.cause = FAILED_LOST_WRITES});
 	is_harmed = danger != NULL;
+	if (!danger && !is_last && t->contact.is_given_up)
+		danger = mem_strdup("rejoin lost contact with the cluster; continue with --resume "
+				    "once the connection is stable");
 	if (!danger && !is_last && t->is_still_recovering)
 		danger = mem_strdup("shards are still recovering; continue with --resume when they "
 				    "are done, and raise limits.rejoin to wait longer");

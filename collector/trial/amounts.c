@@ -169,6 +169,8 @@ static bool is_back_as_planned(const struct trial *t)
 {
 	if (t->anomaly.kind || t->misfire || t->interrupted || t->runbook.is_left_to_heal)
 		return false;
+	if (t->contact.is_given_up)
+		return false;
 	return !t->has_fault || t->arm->fault == FAULT_NOOP || track_victims_back(trial_track(t));
 }
 

@@ -2,6 +2,7 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/observe/patience.h"
 #include "collector/trial/result.h"
+#include "lib/cli/log.h"
 #include "lib/clock.h"
 #include <string.h>
 
@@ -20,6 +21,29 @@ static char *ask_and_pick(struct trial *t, int master, const char *name)
 	return data_choice_pick(t->choice, name);
 }
 
+static void warn_of_moves(struct trial *t)
+{
+	if (t->rebuild.has_found_moves || (!t->choice->n_moving && !t->before.is_moving))
+		return;
+	t->rebuild.has_found_moves = true;
+	log_status("%s", "");
+	log_warn(DATA_NODE_ALREADY_MOVING, t->choice->node->name);
+}
+
+/* A local cluster did not exist yet when the drill was checked. */
+static void warn_of_time(struct trial *t)
+{
+	ready_lines lines = {0};
+
+	if (!trial_owns_nodes(t) || t->rebuild.has_warned_of_time)
+		return;
+	t->rebuild.has_warned_of_time = true;
+	data_time_warn(t->choice, &lines);
+	vec_for (line, &lines)
+		log_warn("%s", line->text);
+	ready_done(&lines);
+}
+
 /* If the cluster is no longer whole, a refusal may only follow from that, so the gate decides. */
 static bool pick_or_refuse(struct trial *t, int master, const char *name)
 {
@@ -34,6 +58,10 @@ static bool pick_or_refuse(struct trial *t, int master, const char *name)
 	}
 	if (!refusal)
 		t->gate_deadline_us += clock_us() - begun_us;
+	if (!refusal && t->session->plan->awaits_rebuild) {
+		warn_of_moves(t);
+		warn_of_time(t);
+	}
 	trial_note_signal(t);
 	if (t->interrupted)
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
@@ -64,7 +92,8 @@ bool data_node_check_again(struct trial *t)
 
 bool data_node_is_upset(const struct trial *t)
 {
-	return t->interrupted || t->misfire || t->anomaly.kind || t->err.code;
+	return t->interrupted || t->misfire || t->anomaly.kind || t->contact.is_given_up ||
+	       t->err.code;
 }
 
 json_t *data_node_ask(struct trial *t, int node, const char *path, const char *body)

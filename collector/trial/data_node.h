@@ -6,6 +6,7 @@
  *     rebuild_shards.c  finds the copies that are missing, and asks the master why
  *     rebuild_disks.c   reads the other nodes' disks
  *   way_back.c       waits until shards have moved back to the node
+ *   rebuild_result.c stores the rebuild, and decides whether its trial counts
  *
  * None of them needs a privilege on indices. schema/track/rebuilt.c times the rebuild. */
 #ifndef REJOIN_COLLECTOR_TRIAL_DATA_NODE_H
@@ -15,6 +16,9 @@
 #include "collector/trial/state.h"
 
 #define REBUILD_LOOK_US (10 * US_PER_S)
+#define DATA_NODE_ALREADY_MOVING                                                                   \
+	"shards were still moving before the stop, so the size of %s and its rebuild time may "    \
+	"not be typical"
 
 /* ---- data_node.c ----------------------------------------------------------------------------- */
 
@@ -23,7 +27,8 @@
 bool data_node_choose(struct trial *trial, int master);
 /* The same for the victim of a rebuild, after hooks.before_stop. */
 bool data_node_check_again(struct trial *trial);
-/* True after a signal, a misfire, an anomaly or a failure of the store. Each ends these waits. */
+/* True after a signal, a misfire, an anomaly, a lasting loss of contact or a failure of the store.
+ * Each ends these waits. */
 bool data_node_is_upset(const struct trial *trial);
 /* GETs path from the node, or POSTs the body. Returns NULL after any failure, if node is -1, and at
  * once if the trial is upset. */
@@ -35,8 +40,6 @@ void data_node_adjust_polls(struct trial *trial, int64_t begun_us);
 
 /* Call this once the survivors have reacted to the fault. Sets trial->rebuild. */
 void rebuild_wait(struct trial *trial);
-/* Adds the row of a trial that has ended before that wait. Call it within the transaction. */
-void rebuild_record(struct trial *trial);
 
 /* ---- rebuild_shards.c ------------------------------------------------------------------------ */
 
@@ -59,6 +62,9 @@ struct rebuild_shards {
 
 /* Returns false, and changes nothing, if the request fails. */
 bool rebuild_shards_read(struct trial *trial, struct rebuild_shards *shards);
+/* Returns how many bytes the lost copies have received, or NAN. The response lists every shard, so
+ * it is too large for each look. */
+double rebuild_shards_ask_copied(struct trial *trial, const struct rebuild_shards *shards);
 void rebuild_shards_done(struct rebuild_shards *shards);
 /* Asks the master about some of these copies. If it refuses to allocate one, this returns a
  * sentence with the index and the reason, which the caller frees; otherwise NULL. */
@@ -70,16 +76,17 @@ char *rebuild_shards_find_red(struct trial *trial, const missing_copies *copies,
 
 /* ---- rebuild_disks.c ------------------------------------------------------------------------- */
 
-/* Sets the figures on disks in the row, unless the request fails. If a disk is about to fill up,
- * this returns a sentence, which the caller frees; otherwise NULL. */
-char *rebuild_disks_read(struct trial *trial, struct store_set_rebuild_progress *row);
-/* Reads the disks after a rebuild was given up, and stores the figures if a disk is now fuller. */
+/* Sets the figures on disks in trial->rebuild.row, unless the request fails. If a disk is about to
+ * fill up, this returns a sentence, which the caller frees; otherwise NULL. n_unread counts the
+ * missing readings of each node of the storage. */
+char *rebuild_disks_read(struct trial *trial, int *n_unread);
+/* Only reads and stores those figures. */
 void rebuild_disks_note_peak(struct trial *trial);
 
 /* ---- way_back.c ------------------------------------------------------------------------------ */
 
-/* Call this once the victim is back. If it stops waiting too early, it sets trial->is_still_moving.
- * Returns how long it has waited. */
+/* Call this after a finished rebuild, once the victim is back. If it stops waiting too early, it
+ * sets trial->is_still_moving. Returns how long it has waited. */
 int64_t way_back_await(struct trial *trial);
 /* The same before the fault, for the node of the last trial, which may have been cut short. Returns
  * false after giving the trial up. */
@@ -87,5 +94,17 @@ bool way_back_await_earlier(struct trial *trial);
 /* True if that wait is still to come, and could explain yellow health. The test indices of a
  * resumed drill are new, and their replicas can queue behind the moves. */
 bool way_back_may_close_gate(const struct trial *trial);
+
+/* ---- rebuild_result.c ------------------------------------------------------------------------ */
+
+void rebuild_result_add_row(struct trial *trial);
+/* Stores an incident that stands for the rebuild time until the trial is recorded. */
+void rebuild_result_note_finish(struct trial *trial);
+/* Call this when the phases are over. It also tells the user how the shards are left. */
+void rebuild_result_judge(struct trial *trial);
+/* Call these in the transaction that records the trial, and the first before it adds any incident.
+ */
+void rebuild_result_remove_finish(struct trial *trial);
+void rebuild_result_record(struct trial *trial);
 
 #endif

@@ -1,6 +1,7 @@
 #include "collector/trial/probing.h"
 #include "collector/cluster/user_env.h"
 #include "collector/probe/probes.h"
+#include "collector/trial/checks/contact.h"
 #include "collector/trial/result.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -48,18 +49,38 @@ static bool reaches_past_fault(const struct trial *t, const struct intervals_row
 	return track_max(row->times.begin.hi_us, row->times.end.lo_us) > t->probing.fault_us;
 }
 
-/* Returns the first row after the fault that does not pass. One that failed comes before one that
- * is only unknown. NULL: there is none. */
+static bool is_failure(const struct trial *t, const struct intervals_row *row)
+{
+	enum probe_state state = row->times.state;
+
+	return state != PROBE_FIRING && !state_passes(state) && reaches_past_fault(t, row);
+}
+
+/* Partial results come from a node that was reached. */
+static bool is_within_gap(const struct trial *t, const struct intervals_row *row)
+{
+	return row->times.state != PROBE_PARTIAL &&
+	       contact_may_explain_failure(t, row->times.begin.hi_us, row->times.end.lo_us);
+}
+
+static bool has_failed_in_gap(const struct trial *t, const struct prober *p)
+{
+	vec_for (row, &p->intervals.rows)
+		if (is_failure(t, row) && is_within_gap(t, row))
+			return true;
+	return false;
+}
+
+/* Returns the first row after the fault that does not pass, while rejoin had contact. One that
+ * failed comes before one that is only unknown. NULL: there is none. */
 static const struct intervals_row *find_failure(const struct trial *t, const struct prober *p)
 {
 	const struct intervals_row *unknown = NULL;
 
 	vec_for (row, &p->intervals.rows) {
-		enum probe_state state = row->times.state;
-
-		if (state == PROBE_FIRING || state_passes(state) || !reaches_past_fault(t, row))
+		if (!is_failure(t, row) || is_within_gap(t, row))
 			continue;
-		if (state != PROBE_UNKNOWN)
+		if (row->times.state != PROBE_UNKNOWN)
 			return row;
 		if (!unknown)
 			unknown = row;
@@ -271,6 +292,8 @@ bool probing_needs_time(const struct trial *t)
 {
 	if (!t->probing.fault_us || t->probing.is_finished || t->interrupted || t->err.code)
 		return false;
+	if (t->contact.is_given_up)
+		return false;
 	/* The run ends after each of these, and somebody must look at the cluster soon. */
 	return !t->anomaly.kind && !t->misfire && !t->left_worse.n && t->may_end_node < 0;
 }
@@ -418,8 +441,12 @@ static void judge_required_probes(struct trial *t)
 	each_prober (p, t) {
 		str_auto struct str why = STR_INIT;
 
-		if (p->probe.spec->required)
-			judge_probe(t, p, &why);
+		if (!p->probe.spec->required)
+			continue;
+		judge_probe(t, p, &why);
+		/* One new alert is enough, but other probes must be seen to pass throughout. */
+		if (p != alerts_of(t) && has_failed_in_gap(t, p))
+			contact_give_up(t, "for a while, so a required probe could not pass");
 		if (why.n)
 			str_addf(&t->probing.failed, "%s%s", t->probing.failed.n ? "; " : "",
 				 why.s);
@@ -473,8 +500,9 @@ void probing_end(struct trial *t)
 		judge_required_probes(t);
 		return;
 	}
-	/* The trial has not shown all that it was to show, so --resume must run it again. */
-	if (t->interrupted)
+	/* The trial has not shown all that it was to show, so --resume must run it again. A
+	 * rebuild costs too much to be repeated for an optional probe. */
+	if (t->interrupted && (t->rebuild.state != REBUILD_FINISHED || any_is_required(t)))
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	if (t->given_up_as)
 		probing_describe_failures(t, &t->probing.failed);
@@ -528,7 +556,8 @@ void probing_add_summary(const struct trial *t, struct str *line)
 		const struct intervals_row *failure = find_failure(t, p);
 		enum probe_state state = failure ? failure->times.state : PROBE_OK;
 
-		if (!failure && !prober_knows_since(p, t->probing.fault_us))
+		if (!failure &&
+		    (!prober_knows_since(p, t->probing.fault_us) || has_failed_in_gap(t, p)))
 			state = PROBE_UNKNOWN;
 		if (spec->kind == PROBE_SEARCH)
 			add_searches(line, &p->intervals);

@@ -1,6 +1,7 @@
 /* Watermarks alone do not protect the disks: they may be disabled, and some versions count a
  * missing replica as 0 bytes. Below, a node is an index into the storage of trial->choice. */
 #include "collector/trial/data_node.h"
+#include "lib/cli/log.h"
 #include "lib/format/json.h"
 #include "lib/format/quantity.h"
 #include <math.h>
@@ -9,6 +10,7 @@
 #define RESERVED_PATH                                                                              \
 	"/_nodes/stats/indices/store?timeout=4s&filter_path=nodes.*.name,"                         \
 	"nodes.*.indices.store.reserved_in_bytes"
+enum { MAX_UNREAD = 3 };
 
 struct node_disks {
 	struct disk fullest; /* of its data directories; total_bytes 0: not reported */
@@ -17,7 +19,7 @@ struct node_disks {
 
 static double used_share(const struct disk *disk)
 {
-	return disk->total_bytes ? 1 - disk->free_bytes / disk->total_bytes : -1;
+	return disk->total_bytes ? (disk->total_bytes - disk->free_bytes) / disk->total_bytes : -1;
 }
 
 static struct node_disks read_node(const struct data_choice *choice, const json_t *response,
@@ -75,22 +77,61 @@ static int64_t sum_used_bytes(const struct data_choice *choice, const json_t *re
 	return (int64_t)sum;
 }
 
-static void note_figures(const struct data_choice *choice, const json_t *response,
-			 struct store_set_rebuild_progress *row)
+static double fullest_share(const struct store_set_rebuild_progress *row)
 {
-	double most = -1;
+	return row->fullest_node
+		       ? (double)row->fullest_used_bytes / (double)row->fullest_total_bytes
+		       : -1;
+}
 
-	row->used_bytes = data_choice_knows_space(choice) ? sum_used_bytes(choice, response) : -1;
+/* The fullest disk of all readings counts, because a response can lack a node. */
+static void note_figures(struct trial *t, const json_t *response)
+{
+	const struct data_choice *choice = t->choice;
+	struct store_set_rebuild_progress *row = &t->rebuild.row;
+	double before = fullest_share(row);
+
+	if (!response)
+		return;
 	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
 		struct disk disk = read_node(choice, response, i).fullest;
 
-		if (used_share(&disk) <= most || !is_peer(choice, i))
+		if (used_share(&disk) <= fullest_share(row) || !is_peer(choice, i))
 			continue;
-		most = used_share(&disk);
 		row->fullest_node = choice->storage.nodes.v[i].name;
 		row->fullest_used_bytes = (int64_t)(disk.total_bytes - disk.free_bytes);
 		row->fullest_total_bytes = (int64_t)disk.total_bytes;
 	}
+	/* After the restart, shards leave these disks again. */
+	if (t->state == TRIAL_WATCH || fullest_share(row) > before)
+		row->used_bytes =
+			data_choice_knows_space(choice) ? sum_used_bytes(choice, response) : -1;
+}
+
+/* The user was warned before the drill of a disk that is never reported. */
+static void count_unread_disks(struct trial *t, const json_t *response, int *n_unread)
+{
+	const struct data_choice *choice = t->choice;
+	vec_auto VEC(const char *) names = {0};
+	str_auto struct str text = STR_INIT;
+
+	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+		if (!is_peer(choice, i) || !read_node(choice, choice->disks, i).fullest.total_bytes)
+			continue;
+		if (!read_node(choice, response, i).fullest.total_bytes &&
+		    ++n_unread[i] == MAX_UNREAD)
+			vec_push(&names, choice->storage.nodes.v[i].name);
+	}
+	if (!names.n)
+		return;
+	str_add(&text, "rejoin repeatedly could not read the disk usage of ");
+	ready_add_list(&text, names.v, names.n);
+	trial_incident(t, INCIDENT_DISK_UNREAD, 1, -1,
+		       "%s, so a disk may have been fuller than reported", text.s);
+	log_status("%s", "");
+	log_warn("%s, so it may miss a disk that fills up; check the free space there, or press "
+		 "Ctrl-C",
+		 text.s);
 }
 
 /* ---- the danger ------------------------------------------------------------------------------ */
@@ -155,15 +196,17 @@ static char *describe_danger(const struct data_choice *choice, size_t node, cons
 }
 
 /* The disks are read first, so that no byte counts both as received and as lacking. */
-char *rebuild_disks_read(struct trial *t, struct store_set_rebuild_progress *row)
+char *rebuild_disks_read(struct trial *t, int *n_unread)
 {
 	const struct data_choice *choice = t->choice;
 	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), DISKS_PATH, NULL);
 	mem_auto double *lacking = NULL;
 
+	if (!data_node_is_upset(t))
+		count_unread_disks(t, response, n_unread);
 	if (!response)
 		return NULL;
-	note_figures(choice, response, row);
+	note_figures(t, response);
 	lacking = ask_for_lacking_bytes(t);
 	for (size_t node = 0; node < choice->storage.nodes.n; node++) {
 		struct disk disk = read_node(choice, response, node).fullest;
@@ -180,21 +223,10 @@ char *rebuild_disks_read(struct trial *t, struct store_set_rebuild_progress *row
 	return NULL;
 }
 
-static double fullest_share(const struct store_set_rebuild_progress *row)
-{
-	return row->fullest_node
-		       ? (double)row->fullest_used_bytes / (double)row->fullest_total_bytes
-		       : -1;
-}
-
 void rebuild_disks_note_peak(struct trial *t)
 {
 	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), DISKS_PATH, NULL);
-	struct store_set_rebuild_progress row = t->rebuild.row;
 
-	note_figures(t->choice, response, &row);
-	if (fullest_share(&row) <= fullest_share(&t->rebuild.row))
-		return;
-	t->rebuild.row = row;
-	store_set_rebuild_progress(t->session->store, &row, &t->err);
+	note_figures(t, response);
+	store_set_rebuild_progress(t->session->store, &t->rebuild.row, &t->err);
 }

@@ -1,6 +1,7 @@
 #include "collector/cluster/api/response.h"
 #include "collector/trial/data_node.h"
 #include "lib/format/json.h"
+#include <math.h>
 
 #define EXPLAIN_PATH                                                                               \
 	"/_cluster/allocation/explain?filter_path=can_allocate,allocate_explanation,"              \
@@ -64,6 +65,36 @@ bool rebuild_shards_read(struct trial *t, struct rebuild_shards *shards)
 	return true;
 }
 
+static const struct storage_copy *find_incoming(const struct storage *storage,
+						const struct missing_copy *missing)
+{
+	vec_for (copy, &storage->incoming)
+		if (copy->shard == missing->shard && str_same(copy->index, missing->index))
+			return copy;
+	return NULL;
+}
+
+double rebuild_shards_ask_copied(struct trial *t, const struct rebuild_shards *shards)
+{
+	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), STORAGE_SHARDS_PATH, NULL);
+	struct storage now;
+	double bytes = 0;
+
+	storage_init(&now, response, NULL, NULL);
+	vec_for (missing, &shards->lost) {
+		const struct storage_copy *copy = find_incoming(&now, missing);
+
+		/* The shard may have grown since the fault. */
+		if (copy)
+			bytes += fmin(copy->bytes,
+				      find_copy_before(t, copy->index, copy->shard)->bytes);
+		else if (missing->is_initializing)
+			bytes = NAN;
+	}
+	storage_done(&now);
+	return bytes;
+}
+
 void rebuild_shards_done(struct rebuild_shards *shards)
 {
 	json_decref(shards->routing);
@@ -124,12 +155,19 @@ static void add_reason(struct str *text, const json_t *explanation)
 char *rebuild_shards_find_refused(struct trial *t, struct rebuild_shards *shards,
 				  const missing_copies *copies)
 {
-	for (size_t i = 0; i < copies->n && i < MAX_EXPLAINED; i++) {
+	size_t n_asked = 0;
+
+	for (size_t i = 0; i < copies->n && n_asked < MAX_EXPLAINED; i++) {
 		const struct missing_copy *copy = &copies->v[shards->n_explained++ % copies->n];
-		json_auto_t *explanation = ask_about(t, copy);
-		const char *verdict = json_text_at(explanation, "can_allocate");
+		json_auto_t *explanation = NULL;
+		const char *verdict;
 		struct str text = STR_INIT;
 
+		if (copy->is_initializing)
+			continue;
+		n_asked++;
+		explanation = ask_about(t, copy);
+		verdict = json_text_at(explanation, "can_allocate");
 		if (!explanation)
 			break; /* Each further request might take as long to fail. */
 		if (!str_same(verdict, "no") && !str_same(verdict, "no_valid_shard_copy"))

@@ -7,6 +7,7 @@
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
+#include <math.h>
 
 /* The master reads the disks every 30 s, and may wait another 60 s before it acts on free space. */
 #define STUCK_US (90 * US_PER_S)
@@ -19,52 +20,9 @@ struct waiter {
 	int64_t issued_us, arrived_us; /* The fault took effect between these two. */
 	int64_t active_us;	       /* when shards were last seen to be copied */
 	struct rebuild_shards shards;
+	int *n_unread;		 /* for rebuild_disks_read */
 	bool are_shards_current; /* The last look has read them. */
 };
-
-/* ---- the table rebuild ----------------------------------------------------------------------- */
-
-static int64_t figure_or_unknown(bool is_known, double figure)
-{
-	return is_known ? (int64_t)figure : -1;
-}
-
-static void add_row(struct trial *t)
-{
-	const struct data_choice *choice = t->choice;
-	const struct rebuild *rebuild = &choice->rebuild;
-	const struct write_probe *writer = t->session->write_probe;
-	bool knows_space = data_choice_knows_space(choice);
-	struct store_rebuild row = {
-		.trial_id = t->trial_id,
-		.node_id = trial_node_id(t, t->victim),
-		.shards = (int64_t)choice->node->copies.n,
-		.held_bytes = figure_or_unknown(choice->storage.is_complete, choice->node->bytes),
-		.receivers = (int64_t)rebuild->receivers.nodes.n,
-		.delay_us = rebuild->longest_delay_us,
-		.least_us = figure_or_unknown(data_choice_knows_time(choice),
-					      rebuild->least_s * US_PER_S),
-		.total_bytes = figure_or_unknown(knows_space, rebuild->receivers.total_bytes),
-		.expected_used_bytes =
-			figure_or_unknown(knows_space, rebuild->receivers.used_bytes),
-		.had_write_copy = -1};
-
-	t->rebuild.row = (struct store_set_rebuild_progress){.trial_id = t->trial_id,
-							     .used_bytes = -1,
-							     .fullest_used_bytes = -1,
-							     .fullest_total_bytes = -1};
-	if (writer)
-		row.had_write_copy = data_choice_holds_index(choice, write_probe_index(writer));
-	store_add_rebuild(t->session->store, &row, &t->err);
-}
-
-void rebuild_record(struct trial *t)
-{
-	if (!t->session->plan->awaits_rebuild || t->rebuild.state != REBUILD_NOT_BEGUN)
-		return;
-	if (t->has_fault && !t->misfire)
-		add_row(t);
-}
 
 static void update_row(struct waiter *w)
 {
@@ -163,15 +121,17 @@ static void blame_other_shards(struct trial *t, char *cause)
 
 /* ---- one look -------------------------------------------------------------------------------- */
 
-/* "4 of 12 shard copies (3 GB) left". The caller frees it. */
-static char *describe_remainder(const struct waiter *w)
+/* "4 of 12 shard copies (3 GB) left". copied_bytes is what these have received, or NAN. The caller
+ * frees the text. */
+static char *describe_remainder(const struct waiter *w, double copied_bytes)
 {
 	const struct data_choice *choice = w->t->choice;
 	struct str text = STR_INIT;
 
 	str_addf(&text, "%zu of %zu shard copies", w->shards.lost.n, choice->rebuild.rebuilt.n);
 	if (choice->storage.is_complete && w->shards.lost.n)
-		str_addf(&text, " (%s)", quantity_size(w->shards.lost_bytes).s);
+		str_addf(&text, " (%s%s)", isnan(copied_bytes) ? "up to " : "",
+			 quantity_size(w->shards.lost_bytes - fmax(copied_bytes, 0)).s);
 	str_add(&text, " left");
 	return str_take(&text);
 }
@@ -189,7 +149,7 @@ static void read_shards(struct waiter *w)
 		return;
 	if (w->shards.is_copying || w->shards.lost.n != n_lost)
 		w->active_us = clock_us();
-	remainder = describe_remainder(w);
+	remainder = describe_remainder(w, w->shards.is_copying ? NAN : 0);
 	if (w->shards.is_copying || clock_us() - w->arrived_us >= delay_us)
 		progress_wait(w->t, "waiting for the rebuild: %s", remainder);
 	else
@@ -226,11 +186,22 @@ static void judge_standstill(struct waiter *w)
 				   rebuild_shards_find_refused(w->t, shards, &shards->others));
 }
 
+/* More time does not help a copy that the master refuses, even while other shards are moving. */
+static char *describe_expiry(struct waiter *w, const char *limit)
+{
+	mem_auto char *remainder =
+		describe_remainder(w, rebuild_shards_ask_copied(w->t, &w->shards));
+	mem_auto char *refused = rebuild_shards_find_refused(w->t, &w->shards, &w->shards.lost);
+	mem_auto char *advice = refused ? NULL : data_time_advise_after_expiry(w->t->choice);
+
+	return mem_printf("limits.rebuild (%s) expired with %s%s %s", limit, remainder,
+			  refused ? ", and" : ";", refused ? refused : advice);
+}
+
 static void judge_expiry(struct waiter *w)
 {
 	struct quantity limit = quantity_time(w->t->session->plan->limit.rebuild_us);
 	const struct rebuild_shards *shards = &w->shards;
-	mem_auto char *remainder = describe_remainder(w);
 
 	/* The polls may be about to show it. */
 	if (w->are_shards_current && !shards->lost.n)
@@ -238,8 +209,7 @@ static void judge_expiry(struct waiter *w)
 			   clock_us() + FOLLOW_US + 2 * w->t->session->plan->poll.idle_us);
 
 	if (w->are_shards_current && shards->lost.n)
-		give_up(w->t,
-			mem_printf("limits.rebuild (%s) expired with %s", limit.s, remainder));
+		give_up(w->t, describe_expiry(w, limit.s));
 	else if (w->are_shards_current && shards->others.n)
 		blame_other_shards(w->t, mem_printf("index %s lacked a copy when limits.rebuild "
 						    "expired",
@@ -254,7 +224,7 @@ static void look_at_cluster(struct waiter *w, bool has_expired)
 {
 	struct trial *t = w->t;
 
-	give_up(t, rebuild_disks_read(t, &t->rebuild.row));
+	give_up(t, rebuild_disks_read(t, w->n_unread));
 	if (is_undecided(t))
 		read_shards(w);
 	if (is_undecided(t) && red_tick(t))
@@ -288,10 +258,11 @@ static void finish_rebuild(struct waiter *w)
 {
 	struct trial *t = w->t;
 
+	update_row(w);
+	rebuild_result_note_finish(t);
 	trial_wait(t, all_show_green, clock_us() + FOLLOW_US);
-	t->rebuild.state = REBUILD_FINISHED;
 	t->rebuild.took_us = clock_us() - w->issued_us;
-	free(rebuild_disks_read(t, &t->rebuild.row));
+	rebuild_disks_note_peak(t);
 	if (!data_node_is_upset(t))
 		amounts_read_rebuild(t);
 }
@@ -306,9 +277,12 @@ static void conclude_wait(struct waiter *w)
 	if (was_seen_green(t)) {
 		finish_rebuild(w);
 	} else if (!data_node_is_upset(t)) {
-		early = mem_printf("%s came back before rejoin started it; use a command after "
-				   "which its supervisor leaves it down",
-				   trial_node(t, t->victim)->name);
+		early = mem_printf("%s came back before rejoin started it; if a supervisor "
+				   "restarts it, run a new drill with %s and another --db",
+				   trial_node(t, t->victim)->name,
+				   t->arm->fault == FAULT_STOP
+					   ? "a stop command that leaves it down"
+					   : "'fault: stop'");
 		leave_unmeasured(t, early);
 	} else if (t->err.code) {
 		result_give_up(t, OUTCOME_ABORTED, "the trial could not be saved");
@@ -327,11 +301,13 @@ void rebuild_wait(struct trial *t)
 	if (!track_answers(trial_track(t), t->victim))
 		w.arrived_us = track_max(w.issued_us, trial_failing_since_us(t, t->victim));
 	t->rebuild.state = REBUILD_WAITING;
+	w.n_unread = mem_alloc(t->choice->storage.nodes.n * sizeof *w.n_unread);
 	observe_pace(t->session->observe, PACE_IDLE);
-	add_row(t);
+	rebuild_result_add_row(t);
 	look_until_decided(&w);
 	conclude_wait(&w);
 	update_row(&w);
 	observe_set_slow(t->session->observe, false);
 	rebuild_shards_done(&w.shards);
+	free(w.n_unread);
 }

@@ -5,6 +5,7 @@
 #include "collector/trial/data_node.h"
 #include "collector/trial/progress.h"
 #include "collector/trial/result.h"
+#include "collector/trial/steps.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
@@ -33,30 +34,31 @@ struct way_back {
 	int64_t deadline_us;
 
 	size_t n_copies;      /* that are active on the node */
-	json_t *first_seen;   /* "INDEX/SHARD/BYTES" -> instant, for each copy that it receives */
-	int64_t progress_us;  /* the latest of these instants */
+	json_t *incoming;     /* has the key "INDEX/SHARD/BYTES" for each copy that it receives */
+	int64_t progress_us;  /* when such a key was last new */
 	int64_t receiving_us; /* when the node may last have received a copy */
 	int64_t moving_us;    /* the same for any node */
 };
 
 /* ---- one look -------------------------------------------------------------------------------- */
 
+/* One copy that grows is enough, because another may be replaying operations. */
 static void note_incoming(struct way_back *w, const struct storage *own)
 {
-	json_t *first_seen = json_object();
+	json_t *incoming = json_object();
 
-	w->progress_us = own->incoming.n ? 0 : clock_us();
+	if (!own->incoming.n)
+		w->progress_us = clock_us();
 	vec_for (copy, &own->incoming) {
 		mem_auto char *key =
 			mem_printf("%s/%d/%.0f", copy->index, copy->shard, copy->bytes);
-		const json_t *known = json_object_get(w->first_seen, key);
-		int64_t since_us = known ? json_integer_value(known) : clock_us();
 
-		json_object_set_new(first_seen, key, json_integer(since_us));
-		w->progress_us = track_max(w->progress_us, since_us);
+		if (!json_object_get(w->incoming, key))
+			w->progress_us = clock_us();
+		json_object_set_new(incoming, key, json_true());
 	}
-	json_decref(w->first_seen);
-	w->first_seen = first_seen;
+	json_decref(w->incoming);
+	w->incoming = incoming;
 }
 
 /* Returns false if the node does not tell. */
@@ -82,7 +84,8 @@ static bool look_at_node(struct way_back *w)
 	return has_told;
 }
 
-static void look_at_moves(struct way_back *w)
+/* Returns false if the cluster does not respond. */
+static bool look_at_moves(struct way_back *w)
 {
 	json_auto_t *health = data_node_ask(w->t, trial_node_to_ask(w->t), MOVES_PATH, NULL);
 	bool may_move = !health || json_integer_value(json_at(health, "relocating_shards")) ||
@@ -91,11 +94,12 @@ static void look_at_moves(struct way_back *w)
 	if (may_move)
 		w->moving_us = clock_us();
 	if (look_at_node(w))
-		return;
+		return true;
 	if (may_move)
 		w->receiving_us = clock_us();
 	else
 		w->progress_us = clock_us();
+	return health != NULL;
 }
 
 /* ---- the wait -------------------------------------------------------------------------------- */
@@ -114,8 +118,10 @@ static bool is_worth_waiting(const struct way_back *w)
 {
 	const struct plan_limits *limit = &w->t->session->plan->limit;
 	int64_t patience_us = track_max(LATE_MOVE_US, track_max(limit->gate_us, limit->rejoin_us));
+	/* No progress can be seen without contact. */
+	int64_t since_us = track_max(w->progress_us, w->t->contact.stale_until_us);
 
-	return clock_us() - w->progress_us < patience_us && clock_us() < w->deadline_us;
+	return clock_us() - since_us < patience_us && clock_us() < w->deadline_us;
 }
 
 static bool is_upset(void *trial)
@@ -133,13 +139,13 @@ static bool await_moves(struct way_back *w)
 	w->progress_us = w->receiving_us = w->moving_us = begun_us;
 	while (!data_node_is_upset(t)) {
 		int64_t looked_us = clock_us();
+		bool has_response = look_at_moves(w);
 
-		look_at_moves(w);
 		have_ended = have_moves_ended(w, looked_us);
 		if (have_ended || !is_worth_waiting(w))
 			break;
 		/* The list only has the last recovery of a copy, which may move again. */
-		if (t->has_fault && clock_us() - listed_us >= LIST_US) {
+		if (t->has_fault && has_response && clock_us() - listed_us >= LIST_US) {
 			amounts_read_recoveries(t);
 			listed_us = clock_us();
 		}
@@ -147,7 +153,7 @@ static bool await_moves(struct way_back *w)
 		trial_wait(t, is_upset, clock_us() + LOOK_US);
 	}
 	observe_set_slow(t->session->observe, false);
-	json_decref(w->first_seen);
+	json_decref(w->incoming);
 	return have_ended;
 }
 
@@ -157,13 +163,14 @@ int64_t way_back_await(struct trial *t)
 	struct way_back w = {
 		.t = t, .node = t->victim, .deadline_us = t->base_us + MAX_AFTER_FAULT_US};
 
-	if (t->rebuild.state != REBUILD_FINISHED || !track_victims_back(trial_track(t)))
-		return 0;
-	if (t->is_still_moving || t->runbook.is_left_to_heal)
+	t->rebuild.moves_back = MOVES_UNFINISHED;
+	if (!steps_are_all_undone(t) || t->silent_node >= 0 || t->runbook.is_left_to_heal)
 		return 0;
 	w.n_expected = t->choice->node->copies.n;
 	w.other_moves_us = track_max(t->session->plan->limit.gate_us, t->rebuild.took_us);
-	if (!await_moves(&w) && !data_node_is_upset(t)) {
+	if (await_moves(&w)) {
+		t->rebuild.moves_back = MOVES_ENDED;
+	} else if (!data_node_is_upset(t)) {
 		t->is_still_moving = true;
 		log_status("%s", "");
 		log_warn(

@@ -1190,6 +1190,27 @@ def duration_between(lo: float, hi: float) -> str:
     return f"at most {duration(hi, lambda steps: math.ceil(steps - 1e-6))}"
 
 
+def finished_rebuild_us(trial: Trial) -> Optional[Bounds]:
+    """A rejoin that was killed has stored an incident instead of the metric."""
+    time = trial.time_us("rebuild")
+    if time:
+        return time if time[1] < math.inf else None
+    ends = [row["at_us"] for row in trial.rows["incident"] if row["kind"] == "rebuilt" and row["at_us"]]
+    stops = [step["gone_lo_us"] for step in trial.rows["step"] if step["role"] == "ends" and step["gone_lo_us"]]
+    if not ends or not stops or not trial.rows["rebuild"]:
+        return None
+    most = min(ends) - min(stops)
+    return min(trial.rows["rebuild"][0]["waited_us"] or 0, most), most
+
+
+def add_uncounted_rebuilds(report: Report, trials: List[Trial]) -> None:
+    for trial in trials:
+        time = finished_rebuild_us(trial)
+        if time and trial.outcome not in ("recovered", *TIMED_OUT):
+            why = "did not go as planned" if trial.outcome == "disturbed" else "was cut short"
+            report.add("note", f"A rebuild took {duration_between(*time)}, but does not count, because its trial {why}.")
+
+
 def add_cut_short(report: Report, trials: List[Trial]) -> None:
     """Adds the sentence that follows the verdict in rejoin's reports."""
     n = sum(trial.cut_short is not None for trial in trials)
@@ -1257,6 +1278,7 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     covered = covered._replace(sign_offs=max((proof.sign_offs for proof in proofs.values()), key=len))
     verdict = verdict_of(covered)
     add_verdict(report, verdict)
+    add_uncounted_rebuilds(report, verdict.trials)
     add_cut_short(report, verdict.trials)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):

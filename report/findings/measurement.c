@@ -87,7 +87,7 @@ static bool is_listed_by_name(const char *kind)
 		return false;
 	/* These have findings of their own. */
 	return !is_delay(kind) && !open_items_cover_incident(kind) && !zones_tells(kind) &&
-	       !incident_is(kind, INCIDENT_ALSO_AWAY);
+	       !rebuilds_tell_incident(kind) && !incident_is(kind, INCIDENT_ALSO_AWAY);
 }
 
 /* Adds "the node's log could not be read (3 times)". */

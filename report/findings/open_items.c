@@ -2,6 +2,7 @@
 #include "lib/keep.h"
 #include "report/aggregate/probe_words.h"
 #include "report/findings/proposal.h"
+#include "report/model/rebuilds.h"
 #include "schema/types/fault.h"
 #include <inttypes.h>
 #include <string.h>
@@ -201,7 +202,8 @@ static void add_missing(const struct recording *recording, size_t study,
 	const struct model *model = &recording->model;
 	const struct model_study *s = &model->studies.v[study];
 	size_t n = model_n_run(model, study);
-	bool can_resume = !s->is_running && model->studies.n == 1;
+	bool can_resume =
+		!s->is_running && model->studies.n == 1 && !rebuilds_came_back_early(model, study);
 
 	if (!misses_trials(model, study))
 		return;

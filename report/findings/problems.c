@@ -1,6 +1,8 @@
 #include "report/findings/problems.h"
 #include "report/model/cut_short.h"
+#include "report/model/rebuilds.h"
 #include "report/out/phrase.h"
+#include <inttypes.h>
 
 /* The most serious comes last. */
 enum rank {
@@ -144,7 +146,7 @@ const char *problems_text(const struct recording *recording, const struct verdic
 	return problems_of(recording, verdicts, trial).text;
 }
 
-const char *problems_cut_short_text(const struct model *model)
+static const char *cut_short_outages_text(const struct model *model)
 {
 	const struct model_value *longest = NULL;
 	const char *trials;
@@ -173,6 +175,43 @@ const char *problems_cut_short_text(const struct model *model)
 	return textf("%s, and %s outage lasted %s%s.", trials,
 		     n == 1 ? "its" : "their longest recorded", time_text(longest),
 		     is_in_warmup ? " (in a warm-up)" : "");
+}
+
+static const char *why_uncounted(const struct model *model, const struct model_trial *trial)
+{
+	if (trial->outcome == OUTCOME_UNFINISHED && model->studies.v[trial->study].is_running)
+		return " until the trial has finished";
+	if (trial->outcome == OUTCOME_DISTURBED)
+		return ", because the trial did not go as planned";
+	return ", because the trial was cut short";
+}
+
+/* Each of these times has cost two copies of a node's data, so none is left out. */
+static void add_uncounted_rebuilds(const struct model *model, struct str *text)
+{
+	vec_for (trial, &model->trials) {
+		const struct model_value *time = rebuilds_uncounted_time(trial);
+
+		if (time)
+			str_addf(text,
+				 "%sThe rebuild of %s in trial %" PRId64
+				 " took %s, but does not count%s.",
+				 text->n ? " " : "", trial->rebuild->node, trial->id,
+				 time_text(time), why_uncounted(model, trial));
+	}
+}
+
+const char *problems_cut_short_text(const struct model *model)
+{
+	const char *outages = cut_short_outages_text(model);
+	struct str text = STR_INIT;
+
+	add_uncounted_rebuilds(model, &text);
+	if (!text.n)
+		return outages;
+	if (outages)
+		str_addf(&text, " %s", outages);
+	return keep_str(&text);
 }
 
 const struct model_trial *problems_worst_trial(const struct recording *recording,

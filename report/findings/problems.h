@@ -15,8 +15,8 @@ const char *problems_text(const struct recording *recording, const struct verdic
 const struct model_trial *problems_worst_trial(const struct recording *recording,
 					       const struct verdicts *verdicts);
 
-/* Returns the sentence that follows a verdict if trials were cut short after their faults, or NULL.
- */
+/* Returns the sentences that follow a verdict if trials were cut short after their faults, or if a
+ * finished rebuild does not count; otherwise NULL. */
 const char *problems_cut_short_text(const struct model *model);
 
 #endif

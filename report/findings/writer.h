@@ -110,6 +110,12 @@ void probes_add_findings(struct finding_writer *w);
 /* For the verdict: "the required check 'shop' did not pass in 2 trials". NULL: all passed. */
 const char *probes_failure_reason(const struct model *model);
 
+/* ---- rebuilds.c ------------------------------------------------------------------------------ */
+
+/* Adds a rebuild that did not finish, and the incidents that qualify a rebuild time. */
+void rebuilds_add_findings(struct finding_writer *w);
+bool rebuilds_tell_incident(const char *kind);
+
 /* ---- zones.c --------------------------------------------------------------------------------- */
 
 void zones_add_findings(const struct recording *recording, struct findings *findings);

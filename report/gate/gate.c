@@ -3,6 +3,7 @@
 #include "report/compare/compare.h"
 #include "report/gate/gate_probes.h"
 #include "report/model/cut_short.h"
+#include "report/model/rebuilds.h"
 #include "report/out/phrase.h"
 #include "schema/types/interval.h"
 #include <math.h>
@@ -90,13 +91,22 @@ static void raise_maximum(const struct model *model, const struct group *group,
 	result->is_of_cut_short = true;
 }
 
+static const char *why_unmeasured(const struct model *model, const struct group *group,
+				  enum metric metric)
+{
+	vec_for (place, &group->trials)
+		if (metric == METRIC_REBUILD && rebuilds_uncounted_time(&model->trials.v[*place]))
+			return "the trial that measured it does not count";
+	return "no trial measured it";
+}
+
 static struct gate_result result_of_figure(const struct model *model, const struct group *group,
 					   const struct requirement *r)
 {
 	struct gate_result result;
 
 	if (!group->estimates[r->metric].n)
-		result = make_unknown(0, 0, "no trial measured it");
+		result = make_unknown(0, 0, why_unmeasured(model, group, r->metric));
 	else if (r->figure == STATS_MIN || r->figure == STATS_MAX)
 		result = result_of_extreme(model, group, r->metric, r->figure);
 	else

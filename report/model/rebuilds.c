@@ -6,6 +6,7 @@ static const struct model_rebuild *rebuild_of(const struct store_row *row, bool 
 {
 	struct model_rebuild *rebuild = keep_alloc(sizeof *rebuild);
 	int64_t waited_us = store_int(row, REPORT_REBUILD_WAITED_US);
+	int64_t finished_us = store_int(row, REPORT_REBUILD_FINISHED_US);
 
 	*rebuild = (struct model_rebuild){
 		.node = text_column(row, REPORT_REBUILD_NAME),
@@ -16,6 +17,9 @@ static const struct model_rebuild *rebuild_of(const struct store_row *row, bool 
 		.waited = {.lo_us = waited_us,
 			   .censored = 1,
 			   .present = waited_us > 0 && !is_running},
+		.finished = {.lo_us = waited_us < finished_us ? waited_us : finished_us,
+			     .hi_us = finished_us,
+			     .present = finished_us > 0},
 	};
 	if (!store_is_null(row, REPORT_REBUILD_FULLEST_SHARE)) {
 		rebuild->fullest_node = text_column(row, REPORT_REBUILD_FULLEST_NODE);
@@ -56,4 +60,29 @@ int rebuilds_load(struct model *model, struct store *store, struct err *err)
 			set_given_up(model, trial);
 	}
 	return err->code;
+}
+
+const struct model_value *rebuilds_uncounted_time(const struct model_trial *trial)
+{
+	if (!trial->rebuild || !trial->rebuild->finished.present)
+		return NULL;
+	return outcome_is_measured(trial->outcome) ? NULL : &trial->rebuild->finished;
+}
+
+bool rebuilds_came_back_early(const struct model *model, size_t study)
+{
+	const struct model_trial *last = NULL;
+
+	vec_for (trial, &model->trials)
+		if (trial->study == study && (!last || trial->id > last->id))
+			last = trial;
+	if (!last || last->outcome != OUTCOME_INSTRUMENT_ERROR)
+		return false;
+	if (!last->rebuild || last->rebuild->finished.present)
+		return false;
+	vec_for (incident, &model->studies.v[study].incident_list)
+		if (incident->trial_id == last->id &&
+		    incident_is(incident->kind, INCIDENT_CAME_BACK))
+			return true;
+	return false;
 }

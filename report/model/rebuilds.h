@@ -17,9 +17,16 @@ struct model_rebuild {
 	double fullest_share;
 	/* A lower bound of the rebuild time. It is absent while the trial runs. */
 	struct model_value waited;
+	struct model_value
+		finished; /* its time, whatever became of the trial; absent if it did not finish */
 };
 
 /* Sets rebuild of each trial. Call it after the failures, metrics and cut_short are loaded. */
 int rebuilds_load(struct model *model, struct store *store, struct err *err);
+
+/* Returns the time of a rebuild that has finished but is in no statistic, or NULL. */
+const struct model_value *rebuilds_uncounted_time(const struct model_trial *trial);
+/* True if the study's last trial measured nothing, because others started the node too early. */
+bool rebuilds_came_back_early(const struct model *model, size_t study);
 
 #endif

@@ -275,6 +275,7 @@ static void note_first_fault(struct replay *r, size_t round, const bool *is_vict
 			      r->rows->version >= SINCE_PARTITION_SIDES;
 	steps->awaits_rebuild =
 		r->rows->awaits_rebuild && !r->rows->has[INCIDENT_OTHER_SHARDS_STUCK];
+	steps->has_lost_contact = r->rows->has[INCIDENT_NO_CONTACT];
 	steps->is_rebuild_given_up = r->rows->has[INCIDENT_NOT_REBUILT];
 	steps->brief = r->rows->is_brief;
 	steps->none_lasted = outcome_by_name(r->rows->outcome) == OUTCOME_NO_REELECTION;

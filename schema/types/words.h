@@ -48,6 +48,11 @@
 	ROW(PROBE_FAILED, "probe_failed")                                                          \
 	ROW(NOT_REBUILT, "not_rebuilt")                                                            \
 	ROW(OTHER_SHARDS_STUCK, "other_shards_stuck")                                              \
+	ROW(REBUILT, "rebuilt")                                                                    \
+	ROW(NO_CONTACT, "no_contact")                                                              \
+	ROW(DISK_UNREAD, "disk_unread")                                                            \
+	ROW(ALREADY_MOVING, "already_moving")                                                      \
+	ROW(ENDED_EARLY, "ended_early")                                                            \
 	ROW(ALERTS_UNRESOLVED, "alerts_unresolved")                                                \
 	ROW(LOG_ROTATED, "log_rotated")                                                            \
 	ROW(LOG_VANISHED, "log_vanished")                                                          \

@@ -249,8 +249,7 @@ static void log_in(struct subprocess *call, const char *verb, int node)
 	bool is_off = sim->world.hosts[node].is_off;
 	const char *failure = NULL;
 
-	if (sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0) ||
-	    (!is_off && is_login_refused(node))) {
+	if (events_take_ssh_failure() || (!is_off && is_login_refused(node))) {
 		failure = "Connection refused";
 	} else if (is_off && !str_same(verb, "start")) {
 		failure = "No route to host";

@@ -10,7 +10,7 @@
 #define PASSING_EVENTS                                                                             \
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
 	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
-	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP))
+	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS)
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS))
@@ -52,6 +52,8 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_NEVER_READY] = "never ready",
 	[EVENT_HOOK_FAILS] = "hook fails",
 	[EVENT_OBSTACLE] = "obstacle",
+	[EVENT_NETWORK_DOWN] = "network down",
+	[EVENT_NETWORK_HANGS] = "network hangs",
 };
 
 static void make_due(bool counts_from_fault)
@@ -131,6 +133,14 @@ bool events_has_lasted(enum event event, int64_t us)
 	const struct event_state *e = &sim->events[event];
 
 	return e->began_us && !e->is_over && world_has_come(e->began_us + us);
+}
+
+bool events_take_ssh_failure(void)
+{
+	if (!events_has_lasted(EVENT_NETWORK_DOWN, 0) && !events_has_lasted(EVENT_NETWORK_HANGS, 0))
+		return sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0);
+	events_count_as(EVENT_SSH_FAILS);
+	return true;
 }
 
 bool events_hits(enum event event, int node)

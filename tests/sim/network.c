@@ -149,6 +149,10 @@ static bool try_request(struct http_call *call)
 		transcript_add_request(&request);
 	if (call->way.is_of_api)
 		return try_api(call, &request);
+	if (is_node && events_has_lasted(EVENT_NETWORK_DOWN, 0))
+		return refuse_connection(call);
+	if (is_node && events_has_lasted(EVENT_NETWORK_HANGS, 0))
+		return finish_or_time_out(call, &request);
 	/* A proxy answers for a node that is down. */
 	if (given_status == BAD_GATEWAY) {
 		answer->status = BAD_GATEWAY;

@@ -107,7 +107,7 @@ int platform_failure(bool is_read)
 	static const int statuses[] = {UNAVAILABLE, STATUS_REFUSED, TOO_MANY_REQUESTS};
 	int status = statuses[sim->scenario.seed / N_PLATFORMS % 3];
 
-	if (sim->is_ssh_down || events_has_lasted(EVENT_SSH_FAILS, 0))
+	if (events_take_ssh_failure())
 		return status == TOO_MANY_REQUESTS ? STATUS_REFUSED : status;
 	return is_read && events_has_lasted(EVENT_API_UNREADABLE, 0) ? status : 0;
 }

@@ -1,5 +1,7 @@
 /* The seeds with factors.until: what hinders their rebuilds, and the rules for the wait. */
+#include "lib/mem.h"
 #include "tests/sim/script.h"
+#include <inttypes.h>
 #include <stdlib.h>
 #include <sys/param.h>
 
@@ -7,6 +9,8 @@
 #define STUCK_US (90 * US_PER_S)
 #define RED_US (5 * US_PER_S)
 #define LOOK_US (10 * US_PER_S)
+#define GAP_NOTICE_US (15 * US_PER_S) /* A node that hangs is given some patience first. */
+#define INTERRUPTIONS_BY_USER (EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL))
 
 const char *const rebuilds_end_names[] = {"rebuilt", "cut short", "stuck",    "others stuck",
 					  "red",     "full disk", "too slow", NULL};
@@ -228,7 +232,10 @@ void rebuilds_note_undo(void)
 	if (truth->n_waits == MAX_WAITS)
 		abort();
 	truth->waits[truth->n_waits++] = (struct rebuild_wait){
-		.end_us = sim->world.now_us, .end = end, .was_rebuilt = rebuilt_us()};
+		.end_us = sim->world.now_us,
+		.end = end,
+		.was_rebuilt = rebuilt_us(),
+		.was_seen_rebuilt = end == END_REBUILT && !(sim->happened & ~HARMLESS_EVENTS)};
 }
 
 /* ---- the recording ---- */
@@ -274,7 +281,57 @@ static void check_trial(sqlite3_stmt *row, void *unused)
 	}
 }
 
+static void read_count(sqlite3_stmt *row, void *ret_n)
+{
+	*(int *)ret_n = sqlite3_column_int(row, 0);
+}
+
+static int count_rows(sqlite3 *db, const char *from)
+{
+	mem_auto char *sql = mem_printf("SELECT count(*) FROM %s", from);
+	int n = 0;
+
+	evidence_each_row(db, sql, read_count, &n);
+	return n;
+}
+
+/* The times of a killed trial end at its beginning, so check_trial does not find its wait. */
+static void check_times_are_kept(sqlite3 *db)
+{
+	int n_seen = 0;
+
+	for (int i = 0; i < sim->rebuild.n_waits; i++)
+		n_seen += sim->rebuild.waits[i].was_seen_rebuilt;
+	rules_require(count_rows(db, "v_rebuild WHERE rebuild_s OR trial_id IN (SELECT trial_id "
+				     "FROM incident WHERE kind = 'rebuilt')") >= n_seen,
+		      RULE_REBUILD_IS_KEPT);
+}
+
+static void check_gap(sqlite3 *db, const struct event_state *gap)
+{
+	int64_t end_us = gap->began_us + gap->length_us;
+	mem_auto char *unreported = mem_printf(
+		"trial JOIN step USING (trial_id) WHERE issued_us < %" PRId64
+		" AND min(end_us, %" PRId64 ") > %" PRId64
+		" AND trial_id NOT IN (SELECT trial_id FROM incident WHERE kind = 'no_contact')",
+		gap->began_us, end_us, gap->began_us + GAP_NOTICE_US);
+
+	if (!gap->began_us || sim->happened & ~(HARMLESS_EVENTS | INTERRUPTIONS_BY_USER |
+						NETWORK_GAPS | EVENT(SSH_FAILS)))
+		return;
+	rules_require(!count_rows(db, "trial WHERE outcome IN ('no_reelection', 'no_rejoin', "
+				      "'disturbed') OR trial_id IN "
+				      "(SELECT trial_id FROM incident WHERE kind IN ('unplanned', "
+				      "'left_worse', 'not_rebuilt', 'probe_failed'))"),
+		      RULE_GAP_FAILS_NOTHING);
+	if (!(sim->happened & EVENT(STALL)))
+		rules_require(!count_rows(db, unreported), RULE_GAP_FAILS_NOTHING);
+}
+
 void rebuilds_check(sqlite3 *db)
 {
+	check_times_are_kept(db);
+	check_gap(db, &sim->events[EVENT_NETWORK_DOWN]);
+	check_gap(db, &sim->events[EVENT_NETWORK_HANGS]);
 	evidence_each_row(db, trials_sql, check_trial, NULL);
 }

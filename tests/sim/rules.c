@@ -18,7 +18,8 @@
 #define IDLE_US (12 * US_PER_S)
 /* These keep rejoin from seeing the cluster in time. */
 #define BLINDING_EVENTS                                                                            \
-	(EVENT(STALL) | EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP) | EVENT(API_UNREADABLE))
+	(EVENT(STALL) | EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP) | EVENT(API_UNREADABLE) |         \
+	 NETWORK_GAPS)
 
 static const char *const promises[N_RULES] = {
 	[RULE_ENDS] = "every command ends in time, with a documented exit code",
@@ -31,6 +32,9 @@ static const char *const promises[N_RULES] = {
 		"a node stays down until its shards are rebuilt, and that is timed",
 	[RULE_GIVES_UP_PROMPTLY] = "a rebuild that cannot finish is given up promptly",
 	[RULE_NO_STOP_ON_WAY_BACK] = "nothing is stopped while shards move back to the last node",
+	[RULE_REBUILD_IS_KEPT] = "a rebuild that was seen to finish keeps its time",
+	[RULE_GAP_FAILS_NOTHING] =
+		"a gap in rejoin's own network is reported, and fails no cluster",
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
 	[RULE_NO_STOP_UNLESS_READY] = "nothing is stopped before clients can use the last node",

@@ -1,4 +1,5 @@
 /* What a seed chooses: a platform, a cluster, a plan, and up to three events. */
+#include "collector/trial/state.h"
 #include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -464,6 +465,21 @@ static void choose_data(struct scenario *s)
 	s->obstacle_us = random_us(0, 2500);
 }
 
+/* Most gaps begin during the rebuild, the restart or the moves back. Some outlast limits.gate. */
+static void choose_network_gap(struct scenario *s)
+{
+	enum event event = one_in(2) ? EVENT_NETWORK_DOWN : EVENT_NETWORK_HANGS;
+	struct event_state *e = &sim->events[event];
+
+	s->events |= 1U << event;
+	*e = (struct event_state){.aim = TRIAL_WATCH + (int)scenario_random_below(4),
+				  .n_aims_left = 1};
+	if (one_in(4))
+		e->aim = (int)scenario_random_below(N_AIMS);
+	e->delay_us = random_us(0, one_in(2) ? 3000 : 20000);
+	e->length_us = random_us(500, one_in(4) ? 100000 : 20000);
+}
+
 static void choose_rebuild(struct scenario *s, struct str *plan)
 {
 	s->rebuilds = s->awaits_rebuild = true;
@@ -474,6 +490,8 @@ static void choose_rebuild(struct scenario *s, struct str *plan)
 	choose_data(s);
 	choose_platform(s);
 	choose_events(s);
+	if (s->seed % 4 == 0)
+		choose_network_gap(s);
 	s->rejoin_limit_us = DEFAULT_REJOIN_S * US_PER_S;
 	s->rebuild_limit_us = (s->obstacle == END_TOO_SLOW ? 150 : 300) * US_PER_S;
 	str_addf(plan,

@@ -87,6 +87,9 @@ enum event {
 	EVENT_HOOK_FAILS,  /* the next before_stop or after_rejoin */
 	N_COMMON_EVENTS,
 	EVENT_OBSTACLE = N_COMMON_EVENTS, /* to a rebuild: see rebuilds.c */
+	/* rejoin reaches no node, host or API. Its connections are refused, or they hang. */
+	EVENT_NETWORK_DOWN,
+	EVENT_NETWORK_HANGS,
 	N_EVENTS
 };
 typedef unsigned event_set;
@@ -98,6 +101,7 @@ typedef unsigned event_set;
 	 EVENT(USER_LOOKUP))
 #define INTERRUPTIONS                                                                              \
 	(EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF) | EVENT(HOOK_FAILS))
+#define NETWORK_GAPS (EVENT(NETWORK_DOWN) | EVENT(NETWORK_HANGS))
 #define COMMAND_TROUBLES (EVENT(SSH_FAILS) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES))
 /* These can keep a node away, and those can leave the cluster without a master. */
 #define NODE_AWAY (EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(BOOT_CRASH) | COMMAND_TROUBLES)
@@ -312,6 +316,8 @@ enum rule {
 	RULE_AWAY_UNTIL_REBUILT,
 	RULE_GIVES_UP_PROMPTLY,
 	RULE_NO_STOP_ON_WAY_BACK,
+	RULE_REBUILD_IS_KEPT,
+	RULE_GAP_FAILS_NOTHING,
 	RULE_NO_STOP_AFTER_SIGNAL,
 	RULE_NO_STOP_UNLESS_WHOLE,
 	RULE_NO_STOP_UNLESS_READY,
@@ -384,6 +390,7 @@ struct sim {
 			int64_t recovering_us; /* the last time before the next fault */
 			enum rebuild_end end;
 			bool was_rebuilt;
+			bool was_seen_rebuilt; /* Nothing else can have ended this wait. */
 		} waits[MAX_WAITS];
 		int n_waits;
 	} rebuild;
@@ -557,6 +564,9 @@ void events_count_as(enum event event);
 void events_tick(void);
 /* True if this event goes on, and has lasted for at least us. */
 bool events_has_lasted(enum event event, int64_t us);
+/* True if a command or a request to an API fails now. A gap in the network then counts as that
+ * event. */
+bool events_take_ssh_failure(void);
 bool events_hits(enum event event, int node);
 /* For an event that happens once: returns true if it is due, and ends it. */
 bool events_take(enum event event);

@@ -1,6 +1,7 @@
 #include "collector/trial/checks/anomaly.h"
 #include "collector/cluster/observe/patience.h"
 #include "collector/plan/parse/value.h"
+#include "collector/trial/checks/contact.h"
 #include "collector/trial/loss.h"
 #include "collector/trial/result.h"
 #include "collector/trial/shutdown.h"
@@ -91,6 +92,32 @@ static bool hangs_without_master(const struct trial *t, int node)
 	return failure->last_us - track_answered_us(track, node) >= PATIENCE_US;
 }
 
+static bool is_silent(const struct trial *t, int node)
+{
+	return refuses_connections(t, node) || hangs_without_master(t, node);
+}
+
+static bool is_any_survivor_silent(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (!t->is_victim[i] && is_silent(t, i))
+			return true;
+	return false;
+}
+
+static bool has_stopped_responding(const struct trial *t, int node)
+{
+	const struct track *track = trial_track(t);
+
+	if (!is_silent(t, node) || contact_may_explain_silence(t, node))
+		return false;
+	/* Once the victim of a rebuild is started, nothing is urgent. So the master can tell
+	 * whether this node is down, or only out of rejoin's reach. */
+	if (t->session->plan->awaits_rebuild && t->state > TRIAL_HEAL)
+		return track_node_with_master(track) < 0;
+	return true;
+}
+
 /* If the side that is cut off has the quorum, it removes the others as planned. */
 static bool removes_survivors(const struct trial *t)
 {
@@ -140,7 +167,7 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 			continue;
 		if (t->ended_unasked[i] || anomaly_dropped_out(t, track, i))
 			what = "also went down";
-		else if (refuses_connections(t, i) || hangs_without_master(t, i))
+		else if (has_stopped_responding(t, i))
 			what = "also stopped responding";
 		else
 			continue;
@@ -232,6 +259,8 @@ static bool is_without_master(const struct trial *t)
 {
 	const struct track *track = trial_track(t);
 
+	if (contact_is_lost(t))
+		return false;
 	if (track_is_in_outage(track) || awaits_new_master(t))
 		return true;
 	/* The fault may have left no survivor that could show the outage. */
@@ -327,6 +356,7 @@ void anomaly_look(struct trial *t)
 	count_downtime(t);
 	note_lasting_master(t);
 	loss_note_votes(t);
+	contact_look(t, is_any_survivor_silent(t));
 	/* After a misfire, it was rejoin that stopped the other node. */
 	if (t->anomaly.kind || t->misfire)
 		return;
@@ -375,7 +405,7 @@ void anomaly_at_gate(struct trial *t)
 {
 	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);
 
-	if (t->history->left.is_read)
+	if (t->history->left.is_read && !contact_is_lost(t))
 		set_anomaly(t, ANOMALY_BETWEEN_TRIALS, what);
 }
 
@@ -408,4 +438,5 @@ void anomaly_end(struct trial *t)
 {
 	loop_timer_stop(t->session->loop, &t->anomaly_timer);
 	quorum_reset(&t->quorum);
+	contact_end(t);
 }

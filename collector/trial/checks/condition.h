@@ -12,6 +12,7 @@ struct condition {
 	bool is_read;
 	enum health health;			       /* HEALTH_NONE: no node told */
 	int64_t n_started, n_recovering, n_unassigned; /* shard copies; -1: no node told */
+	bool is_moving;				       /* Shards are relocating. */
 	bool is_fetching; /* the master still looks for the copies that nodes have on disk */
 	json_t *routing;  /* of ROUTING_PATH; NULL: no node told. It is not stored. */
 	/* By name: {"id": ..., "version": ..., "roles": [...]}, each if it is known. NULL: no node

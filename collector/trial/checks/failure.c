@@ -1,12 +1,14 @@
 #include "collector/trial/checks/failure.h"
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/locate.h"
+#include "collector/trial/checks/contact.h"
 #include "collector/trial/checks/overdue.h"
 #include "collector/trial/checks/reach.h"
 #include "collector/trial/checks/unreachable.h"
 #include "collector/trial/result.h"
 #include "collector/trial/shutdown.h"
 #include "collector/trial/steps.h"
+#include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
 #include <signal.h>
@@ -299,7 +301,7 @@ static void add_not_whole(struct trial *t)
 
 	if (t->left_worse.n || t->is_still_recovering || t->silent_node >= 0)
 		return;
-	if (t->anomaly.kind == ANOMALY_CREDENTIALS)
+	if (t->anomaly.kind == ANOMALY_CREDENTIALS || contact_is_lost(t))
 		return; /* nothing can be seen */
 	if (trial_is_whole(t, why, sizeof why))
 		return;
@@ -312,6 +314,21 @@ static void add_not_whole(struct trial *t)
 		str_add(&t->left_worse, why);
 }
 
+/* After a rebuild, replicas can wait for long behind the shards that move back. The next trial
+ * needs green health, so it cannot take their loss for granted. */
+static bool is_yellow_expected(const struct trial *t, enum loop_end end)
+{
+	return t->rebuild.state == REBUILD_FINISHED && end == LOOP_INTERRUPTED &&
+	       t->after.health > HEALTH_RED;
+}
+
+static bool is_hidden_by_gap(const struct trial *t)
+{
+	if (t->after.routing || t->anomaly.kind)
+		return false;
+	return contact_is_lost(t) || clock_us() < t->contact.stale_until_us;
+}
+
 void failure_if_left_worse(struct trial *t, enum loop_end end)
 {
 	str_auto struct str unawaited = STR_INIT;
@@ -321,6 +338,10 @@ void failure_if_left_worse(struct trial *t, enum loop_end end)
 	/* After a misfire, the open step stands for whatever was stopped instead. */
 	if (trial_missed_victims(t) && is_left_to_heal(t, t->victim))
 		return;
+	if (is_hidden_by_gap(t)) {
+		contact_give_up(t, "at the end of the trial");
+		return;
+	}
 	/* A victim that is not back has an open step, which says so until heal closes it. */
 	for (int i = 0; i < trial_n_nodes(t); i++) {
 		if (is_left_to_heal(t, i))
@@ -332,7 +353,7 @@ void failure_if_left_worse(struct trial *t, enum loop_end end)
 	if (are_victims_back && track_is_in_outage(trial_track(t)))
 		str_addf(missing, "%sthere is no master", missing->n ? "; " : "");
 	/* The shards may be waiting for hooks.after_rejoin, which has an open step too. */
-	if (are_victims_back && !t->runbook.is_left_to_heal) {
+	if (are_victims_back && !t->runbook.is_left_to_heal && !is_yellow_expected(t, end)) {
 		add_lost_shards(t, missing);
 		if (end == LOOP_DEADLINE)
 			add_not_whole(t);

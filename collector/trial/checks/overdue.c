@@ -1,4 +1,5 @@
 #include "collector/trial/checks/overdue.h"
+#include "collector/trial/checks/contact.h"
 #include "collector/trial/checks/proof.h"
 #include "collector/trial/result.h"
 #include "lib/cli/log.h"
@@ -148,7 +149,7 @@ static void set_late_node(struct trial *t, int node)
 
 void overdue_note_missing(struct trial *t, int node)
 {
-	if (t->overdue.exited_node >= 0)
+	if (t->overdue.exited_node >= 0 || contact_is_lost(t))
 		return;
 	/* overdue_tick goes on until the later deadline. */
 	if (t->interrupted && overdue_deadline_us(t) > clock_us())
@@ -185,6 +186,8 @@ static void update_late_node(struct trial *t)
 	vec_each (step, &t->steps)
 		if (step_returns_node(step))
 			postpone_limit(t, step);
+	if (contact_is_lost(t))
+		return;
 	deadline_us = overdue_deadline_us(t);
 	if (deadline_us && clock_us() >= track_max(deadline_us, trial_stale_until_us(t)))
 		set_late_node(t, find_node_to_blame(t));

@@ -117,6 +117,10 @@ s/\| nothing to heal$/| [nothing left]/
 s/\| session ([0-9]+): node (n[0-9]+): the '([a-z]+)' step was undone$/| [undone \3 \2, session \1]/
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 
+# Rebuilds
+s/rejoin: warning: shards (are still|may go on) moving; before a new drill, wait until GET \/_cluster\/health shows no relocating_shards$/[shards \1 moving]/
+s/Terminated: the node is back, so rejoin cleans up without waiting for its shards$/[signal, cleaning up]/
+
 # watch
 s/\| watching ([0-9]+) nodes; press Ctrl-C to stop$/| [watching \1]/
 s/\| the cluster has changed; recording an event$/| [event]/

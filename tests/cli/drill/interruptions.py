@@ -24,6 +24,7 @@ DRIVERS = ("command", "docker", "kubernetes")
 INTERRUPTIONS = {"Ctrl-C": "signal", "guard": "guard", "unreachable": "'ssh fails' 5", "kill": "'kill -9'"}
 PLAN = "schema=4 hooks.guard=guard probe.checks.shop.command=shop probe.checks.shop.every=1s"
 SENTENCE = "cut short after"
+UNCOUNTED = "in trial 1 took"
 
 
 class Story:
@@ -143,6 +144,8 @@ DRILLS = (
     Drill("control trial", needless_election, "", ["after 1 'phase watch' event election"],
           "factors.fault=noop limits.noop=5s", SSH),
     Drill("rebuild", healthy, "until_rebuilt", [LOGS], "probe.write=500ms", KEEPS_DOWN),
+    Drill("rebuild with both probes", healthy, "until_rebuilt", [LOGS.replace("0.1", "0.4")],
+          "probe.write=500ms probe.search=500ms", SSH),
     Drill("stuck rebuild", stuck_rebuild, "until_rebuilt",
           [LOGS, "after 0 removed index logs routing.allocation.require._name=n2"], drivers=SSH),
     Drill("slow rebuild", slow_rebuild, "until_rebuilt", [LOGS.replace("0.1", "1.3")],
@@ -155,8 +158,8 @@ def simulate(drill, driver, interruption=()):
     quick_rebuild = [LOGS] if "until_rebuilt" in drill.cluster else []
     commands = [f"cluster driver={driver} {drill.cluster}", *drill.commands, *interruption, run,
                 "repair", "change election=0.7 unlimited_logins", *quick_rebuild, "wait 60", "heal",
-                f"{run} --resume", f"quote {SENTENCE}", "report verify", f"quote {SENTENCE}", "report gate",
-                "select 'outcome ' || outcome FROM trial WHERE trial_id = 1"]
+                f"{run} --resume", f"quote {SENTENCE}", "report verify", f"quote {SENTENCE}", f"quote {UNCOUNTED}",
+                "report gate", "select 'outcome ' || outcome FROM trial WHERE trial_id = 1"]
     return subprocess.run(["simulate", "--script"], input="".join(f"$ {line}\n" for line in commands),
                           stdout=subprocess.PIPE, encoding="utf-8", check=True).stdout
 
@@ -204,6 +207,18 @@ def broken_rules(drill, transcript):
         yield "run and verify mention a repeated trial"
     if (not is_repeated or story.at("phase baseline") == NEVER) and n_sentences:
         yield "only a trial that was cut short after its fault is mentioned"
+    if drill.failure is healthy and "until_rebuilt" in drill.cluster:
+        yield from broken_rules_of_rebuild(story, is_repeated, transcript)
+
+
+def broken_rules_of_rebuild(story, is_repeated, transcript):
+    happened = [text for _, text in story.lines]
+    if "phase heal" not in happened or {"signal", "guard", "ssh fails"} & set(happened[:happened.index("phase heal")]):
+        return  # The rebuild may not have finished.
+    if is_repeated and f"> {UNCOUNTED}" not in transcript:
+        yield "a finished rebuild is always reported"
+    if is_repeated and story.at("signal|guard") < NEVER:
+        yield "Ctrl-C and a guard do not discard a finished rebuild"
 
 
 def cases():

@@ -74,6 +74,9 @@ has_transcript() {
 # bats test_tags=thorough
 @test "a data node is kept down until its shards are rebuilt" { has_transcript rebuilds; }
 
+# bats test_tags=thorough
+@test "what becomes of a rebuild if something else goes wrong" { has_transcript rebuild_results; }
+
 # Otherwise UPDATE=1 would copy a reworded message into every case.
 @test "a message that many cases have stands in messages.sed" {
     grep -hE '^[-+ ]*(\||ok|!!?|\?\?) [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
