@@ -100,6 +100,9 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
 
 /* ---- what must not be in a recording ---- */
 
+/* To rejoin, a gap in its own network makes every node deaf. */
+#define DEAFNESS (EVENT(DEAF_NODE) | NETWORK_GAPS)
+
 /* The number of a node in the world. In a large cluster, its ordinal counts only the watched nodes.
  */
 #define NUMBER "(substr(name, 2) - 1)"
@@ -216,14 +219,13 @@ static const struct falsehood {
 	 "trial JOIN round USING (trial_id) JOIN node ON node_id = old_master_node_id "
 	 "WHERE NOT was_master(name, fault_us)"},
 	/* The only survivor may fall silent before it can show that the new master is lost. */
-	{RULE_FACTS_HOLD, NO_MASTER | EVENT(DEAF_NODE),
+	{RULE_FACTS_HOLD, NO_MASTER | DEAFNESS,
 	 "done JOIN step USING (trial_id) JOIN node ON node.node_id = new_master_node_id WHERE "
 	 "role = 'returns' AND NOT restarts AND NOT was_master(name, issued_us) AND step_id IN "
 	 "(SELECT min(step_id) FROM step WHERE role = 'returns' GROUP BY trial_id)"},
 	{RULE_FACTS_HOLD, NODE_AWAY,
 	 "done JOIN round USING (trial_id) WHERE n_taken = 1 AND (drops > 0 OR joins > 1)"},
-	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | EVENT(DEAF_NODE),
-	 "loss WHERE survived < predicted"},
+	{RULE_FACTS_HOLD, NO_MASTER | EVENT(BLINK) | DEAFNESS, "loss WHERE survived < predicted"},
 	/* A cluster only outlives the loss of its quorum if the votes have moved to the survivors.
 	 */
 	{RULE_FACTS_HOLD, 0,
@@ -245,7 +247,7 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, NO_MASTER,
 	 "split WHERE is_named AND NOT was_master(name, mend_us) AND "
 	 "NOT was_master(name, mend_us - 1.5e6)"},
-	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(LATE_ANSWERS) | EVENT(DEAF_NODE),
+	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(LATE_ANSWERS) | DEAFNESS,
 	 "split WHERE said LIKE '% kept %' AND term_at(mend_us - 1.5e6) > term_at(fault_us)"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, "split WHERE is_named AND is_cut AND hides"},
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(USER_LOOKUP),
@@ -285,8 +287,8 @@ static const struct falsehood {
 				  "fault "
 				  "WHERE NOT has_exited(name, issued_us, issued_us + 1e6))"},
 	/* A deaf node also stays in the cluster without responding. */
-	{RULE_FACTS_HOLD, EVENT(DEAF_NODE), INCIDENT("slow_shutdown") " AND NOT drains"},
-	{RULE_FACTS_HOLD, EVENT(DEAF_NODE), INCIDENT("shutdown_in_doubt") " AND NOT drains"},
+	{RULE_FACTS_HOLD, DEAFNESS, INCIDENT("slow_shutdown") " AND NOT drains"},
+	{RULE_FACTS_HOLD, DEAFNESS, INCIDENT("shutdown_in_doubt") " AND NOT drains"},
 	{RULE_NO_NEEDLESS_UPDATE, 0, "old_master_probe WHERE forbids_updates AND NOT is_timed"},
 	{RULE_NO_NEEDLESS_UPDATE, ~0U,
 	 "old_master_probe JOIN step USING (trial_id) JOIN trial USING (trial_id) JOIN node ON "
@@ -306,8 +308,7 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
 	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},
 	{RULE_FACTS_HOLD, EVENT(CHECK_FAILS), INCIDENT("probe_failed")},
-	{RULE_FACTS_HOLD,
-	 NO_MASTER | EVENT(DEAF_NODE) | EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED),
+	{RULE_FACTS_HOLD, NO_MASTER | DEAFNESS | EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED),
 	 INCIDENT("undo_not_seen")},
 
 	{RULE_INTERVALS_HOLD, EVENT(CHECK_FAILS), METRIC("check_failed") " AND lo_us > 0"},
@@ -318,14 +319,14 @@ static const struct falsehood {
 	 "term_at(gap.base_us - 1e6) > term_at(min(since_us, last_seen_us + 6e6))"},
 	/* Of elections that follow each other between two polls, the term tells. */
 	{RULE_ELECTIONS_RECORDED,
-	 EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
+	 EVENT(STALL) | DEAFNESS | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
 	 ELECTION_WITHOUT_CHANGE " AND " HAS_LIVE_SURVIVOR},
 	/* Late answers, or the crash of the last survivor, may hide the time without a master. If
 	 * the same node wins again, no poll shows a change of master, but the trial counts the new
 	 * term's master. */
-	{RULE_ELECTIONS_RECORDED, EVENT(STALL) | EVENT(DEAF_NODE) | EVENT(USER_LOOKUP),
+	{RULE_ELECTIONS_RECORDED, EVENT(STALL) | DEAFNESS | EVENT(USER_LOOKUP),
 	 ELECTION_WITHOUT_CHANGE " AND coalesce(masters, 0) + coalesce(masters_after, 0) = 0"},
-	{RULE_FACTS_HOLD, EVENT(STALL) | EVENT(DEAF_NODE),
+	{RULE_FACTS_HOLD, EVENT(STALL) | DEAFNESS,
 	 "gap WHERE target <> 'none' AND since_us AND is_noted AND "
 	 "term_at(base_us + 20e6) = term_at(last_seen_us)"},
 };

@@ -225,6 +225,10 @@ static bool holds_from_idle_command(const struct stored_time *time, unsigned end
 
 	if (!time->is_of_arrival || idle_us < time->base_us || idle_us > time->end_us)
 		return false;
+	/* If the network fails just then, nothing contradicts the command, and the trial is
+	 * inconclusive. */
+	if (sim->happened & NETWORK_GAPS && str_same(time->metric, "shutdown"))
+		return true;
 	return time->hi_us != NEVER &&
 	       has_moment(ends, idle_us + time->lo_us, idle_us + POLL_US + time->hi_us);
 }
