@@ -66,7 +66,7 @@ static void say_unfinished_rebuild(struct finding_writer *w)
 			longest_s = fmax(longest_s, model_least_s(waited));
 	}
 	if (longest_s > 0)
-		add_fact(w, FINDING_RESULT,
+		add_fact(w, FINDING_PROBE,
 			 "The statistics leave out a trial that was cut short, in which the "
 			 "rebuild took %s.",
 			 phrase_at_least(longest_s));
