@@ -1,7 +1,6 @@
 /* Checks the keys for the loss of a data node: factors.node, factors.until and limits.rebuild. */
 #include "collector/plan/impl.h"
 #include "lib/clock.h"
-#include <math.h>
 
 #define DEFAULT_LIMIT_US (3600 * US_PER_S)
 enum { MAX_HOLD_S = 10 };
@@ -82,15 +81,6 @@ int plan_check_data_target(struct plan_draft *draft, struct err *err)
 	if (draft->plan.limit.rebuild_us)
 		return plan_refuse(draft, "limits.rebuild", err, "needs factors.until: rebuilt");
 	return 0;
-}
-
-double plan_required_rebuild_s(const char *requirement)
-{
-	struct requirement r;
-
-	if (requirement_parse(requirement, &r, &(struct err)ERR_INIT))
-		return NAN;
-	return requirement_is_upper_time_limit(&r) && r.metric == METRIC_REBUILD ? r.limit : NAN;
 }
 
 bool plan_accepts_yellow(const struct plan *plan)

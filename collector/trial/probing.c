@@ -480,14 +480,30 @@ static bool any_is_required(const struct trial *t)
 	return false;
 }
 
+/* Such a failure says nothing about the cluster, so it leaves a requirement undecided. */
+static void mark_failures_in_gaps_unknown(const struct trial *t, struct intervals *intervals)
+{
+	struct intervals_row *row;
+
+	vec_each (row, &intervals->rows) {
+		if (row->times.state != PROBE_FAILED || !is_within_gap(t, row))
+			continue;
+		row->times.state = PROBE_UNKNOWN;
+		intervals->n_in_state[PROBE_FAILED] -= row->n_answers;
+		intervals->n_in_state[PROBE_UNKNOWN] += row->n_answers;
+	}
+}
+
 void probing_end(struct trial *t)
 {
 	struct probes *probes = t->session->probes;
 
 	if (!t->probing.has_begun)
 		return;
-	each_prober (p, t)
+	each_prober (p, t) {
 		prober_end(p);
+		mark_failures_in_gaps_unknown(t, &p->intervals);
+	}
 	if (!t->probing.fault_us)
 		return;
 	if (probes->alerts) {

@@ -70,19 +70,22 @@ static void judge_interruption(struct trial *t)
 }
 
 /* The first move only begins some seconds after the return, and there are pauses between moves. */
+static bool may_shards_move_later(const struct trial *t)
+{
+	const char *id = t->choice->node->id;
+
+	if (t->rebuild.have_moves_ended)
+		return false;
+	return copies_count_on_node(t->after.routing, id) <
+	       copies_count_on_node(t->before.routing, id);
+}
+
 static void warn_of_moves(const struct trial *t)
 {
-	const char *what = "shards are still moving";
-
-	if (!t->after.is_moving) {
-		if (t->rebuild.moves_back != MOVES_UNFINISHED &&
-		    !condition_is_recovering(&t->after))
-			return;
-		what = "shards may go on moving";
-	}
-	log_warn("%s; before a new drill, wait until GET /_cluster/health shows no "
-		 "relocating_shards",
-		 what);
+	if (t->after.is_moving || (steps_are_all_undone(t) && may_shards_move_later(t)))
+		log_warn("shards %s moving; before a new drill, wait until GET /_cluster/health "
+			 "shows no relocating_shards",
+			 t->after.is_moving ? "are still" : "may go on");
 }
 
 void rebuild_result_judge(struct trial *t)

@@ -163,14 +163,13 @@ int64_t way_back_await(struct trial *t)
 	struct way_back w = {
 		.t = t, .node = t->victim, .deadline_us = t->base_us + MAX_AFTER_FAULT_US};
 
-	t->rebuild.moves_back = MOVES_UNFINISHED;
+	t->rebuild.has_awaited_moves = true;
 	if (!steps_are_all_undone(t) || t->silent_node >= 0 || t->runbook.is_left_to_heal)
 		return 0;
 	w.n_expected = t->choice->node->copies.n;
 	w.other_moves_us = track_max(t->session->plan->limit.gate_us, t->rebuild.took_us);
-	if (await_moves(&w)) {
-		t->rebuild.moves_back = MOVES_ENDED;
-	} else if (!data_node_is_upset(t)) {
+	t->rebuild.have_moves_ended = await_moves(&w);
+	if (!t->rebuild.have_moves_ended && !data_node_is_upset(t)) {
 		t->is_still_moving = true;
 		log_status("%s", "");
 		log_warn(

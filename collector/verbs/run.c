@@ -187,7 +187,7 @@ static int conclude_drill(const struct plan *plan, const struct setup_options *r
 
 static void warn_of_limit_below(const struct plan *plan, const char *requirement)
 {
-	double required_us = plan_required_rebuild_s(requirement) * US_PER_S;
+	double required_us = plan_time_allowed_s(requirement, METRIC_REBUILD) * US_PER_S;
 	str_auto struct str advice = STR_INIT;
 
 	if (isnan(required_us) || required_us <= (double)plan->limit.rebuild_us)

@@ -1278,8 +1278,8 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     covered = covered._replace(sign_offs=max((proof.sign_offs for proof in proofs.values()), key=len))
     verdict = verdict_of(covered)
     add_verdict(report, verdict)
-    add_uncounted_rebuilds(report, verdict.trials)
     add_cut_short(report, verdict.trials)
+    add_uncounted_rebuilds(report, verdict.trials)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):
         report.add("note", "The drill was sealed later than it ran. Nothing is proved about the time in between.")

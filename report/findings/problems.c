@@ -206,12 +206,10 @@ const char *problems_cut_short_text(const struct model *model)
 	const char *outages = cut_short_outages_text(model);
 	struct str text = STR_INIT;
 
-	add_uncounted_rebuilds(model, &text);
-	if (!text.n)
-		return outages;
 	if (outages)
-		str_addf(&text, " %s", outages);
-	return keep_str(&text);
+		str_add(&text, outages);
+	add_uncounted_rebuilds(model, &text);
+	return text.n ? keep_str(&text) : NULL;
 }
 
 const struct model_trial *problems_worst_trial(const struct recording *recording,

@@ -11,8 +11,8 @@ static const struct remark {
 } remarks[] = {
 	{INCIDENT_ALREADY_MOVING, ""},
 	{INCIDENT_DISK_UNREAD, ""},
-	{INCIDENT_NO_CONTACT, " The cause may be its own network or the cluster, and the figures "
-			      "of any probes include that time."},
+	{INCIDENT_NO_CONTACT, " The cause may be its own network or the cluster, and a gap between "
+			      "writes can include that time."},
 	{INCIDENT_ENDED_EARLY, ""},
 };
 

@@ -168,7 +168,8 @@ void data_time_warn(const struct data_choice *choice, ready_lines *lines)
 			minimum, quantity_time(plan->limit.rebuild_us).s, remedies);
 	}
 	vec_for (requirement, &plan->record.require)
-		if (plan_required_rebuild_s(*requirement) < needed_s(&choice->rebuild, 1))
+		if (plan_time_allowed_s(*requirement, METRIC_REBUILD) <
+		    needed_s(&choice->rebuild, 1))
 			ready_say(lines, READY_WARNING, "%s, so the drill will miss '%s'", minimum,
 				  *requirement);
 }

@@ -130,8 +130,38 @@ void contact_look(struct trial *t, bool is_any_node_lost)
 		contact_give_up(t, "for longer than limits.gate");
 }
 
+/* ---- the end of the trial -------------------------------------------------------------------- */
+
+/* True if writes have paused for longer than this, but only while there was no contact. */
+static bool have_only_gaps_delayed_writes(const struct trial *t, double limit_s)
+{
+	int64_t period_us = t->session->plan->write_probe_us, last_us = trial_loss(t)->issued_us;
+	bool was_delayed = false;
+
+	vec_for (write, write_probe_writes(t->session->write_probe)) {
+		int64_t done_us = t->base_us + write->due_us + write->late_us + write->took_us;
+
+		if (write->outcome != SAMPLE_OK || done_us < last_us)
+			continue;
+		if ((double)(done_us - last_us) > limit_s * US_PER_S) {
+			if (!contact_may_explain_failure(t, last_us + period_us,
+							 done_us - period_us))
+				return false;
+			was_delayed = true;
+		}
+		last_us = done_us;
+	}
+	return was_delayed;
+}
+
 void contact_end(struct trial *t)
 {
 	if (open_gap(t))
 		end_gap(t, open_gap(t), false);
+	if (!t->contact.gaps.n || !t->write_probe_begun)
+		return;
+	vec_for (requirement, &t->session->plan->record.require)
+		if (have_only_gaps_delayed_writes(
+			    t, plan_time_allowed_s(*requirement, METRIC_WRITE_GAP)))
+			contact_give_up(t, "for longer than the plan allows between two writes");
 }

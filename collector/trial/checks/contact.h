@@ -15,7 +15,7 @@
 void contact_look(struct trial *trial, bool is_any_node_lost);
 /* Leaves the trial inconclusive, because a gap has hidden something that it must see. */
 void contact_give_up(struct trial *trial, const char *when);
-/* Reports a gap that outlasts the trial. */
+/* Reports a gap that outlasts the trial, and keeps any gap from failing a requirement on writes. */
 void contact_end(struct trial *trial);
 
 /* ---- questions: they change nothing ---- */

@@ -57,6 +57,22 @@ static int64_t count_active(const json_t *routing)
 	return n;
 }
 
+int64_t copies_count_on_node(const json_t *routing, const char *id)
+{
+	const char *name, *number;
+	json_t *index, *copies, *copy;
+	int64_t n = 0;
+	size_t i;
+
+	json_object_foreach (response_routed_indices(routing), name, index) {
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
+			json_array_foreach (copies, i, copy)
+				n += str_same(json_text_at(copy, "node"), id);
+		}
+	}
+	return n;
+}
+
 struct copies_change copies_compare(const json_t *before, const json_t *after)
 {
 	struct copies_change change = {.n_before = count_active(before),

@@ -13,6 +13,8 @@ struct shard_counts {
 };
 /* Counts the copies of one shard. copies is NULL if the table lacks the shard. */
 struct shard_counts copies_count(const json_t *copies);
+/* Counts the copies that a table assigns to the node with this id. routing may be NULL. */
+int64_t copies_count_on_node(const json_t *routing, const char *id);
 
 /* The names belong to the later table. */
 struct copies_change {

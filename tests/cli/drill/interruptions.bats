@@ -146,6 +146,43 @@ MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
     is_judged Passed '2 trials were cut short after their faults, and their longest recorded outage lasted'
 }
 
+# rebuild COMMAND...: records a.sqlite. The rebuild takes 95 s.
+rebuild() {
+    rm -f a.sqlite
+    printf '$ %s\n' 'cluster until_rebuilt brief' 'index logs 2 n1,n2 n2,n3 unassigned.node_left.delayed_timeout=0s' "$@" \
+        "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
+}
+
+@test "all reports give the time of a rebuild that does not count" {
+    local event time='took 95\.[0-9] s, but does not count'
+    for event in "'kill -9'" "'second crash' n3"; do
+        rebuild "after 20 joined event $event" run repair heal
+        rejoin summary a.sqlite | unwrapped | grep -E "$time"
+        audit a.sqlite | unwrapped | grep -E "$time"
+        rejoin page a.sqlite
+        sed 's/<[^>]*>//g' a.html | grep -E "$time"
+        rejoin workbook a.sqlite
+        python3 -m zipfile -e a.xlsx workbook
+        grep -rqE "$time" workbook
+        rm -r a.html a.xlsx workbook
+    done
+}
+
+# judge_gap REQUIREMENT [COMMAND...]: prints the exit code of gate, after 10 s in which rejoin reached no node
+judge_gap() {
+    rebuild "after 20 joined event 'network down' 10" "${@:2}" "run probe.write=1s probe.search=1s study.require=$1" >&2
+    rejoin gate a.sqlite >&2 && echo 0 || echo $?
+}
+
+@test "a requirement that only a gap in rejoin's network misses is undecided" {
+    local outage=('after 20 removed answer /rejoin-drill- 500' 'after 29 removed answer /rejoin-drill- 200') requirement
+    for requirement in failed_searches=0 'search_failed.max<5s' 'write_gap.max<5s'; do
+        [ "$(judge_gap "$requirement")" -eq 6 ]
+        [ "$(judge_gap "$requirement" "${outage[@]}")" -eq 1 ]
+    done
+    [ "$(judge_gap '[search_failed.max<20s,write_gap.max<20s]')" -eq 0 ]
+}
+
 # bats test_tags=slow
 @test "no interruption in any phase erases a failure, or fails a healthy drill" {
     "$BATS_TEST_DIRNAME/interruptions.py"
