@@ -1,14 +1,16 @@
 #include "collector/capacity/allocation.h"
+#include "collector/capacity/filter.h"
+#include "collector/capacity/settings.h"
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/tuning.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
-#include <fnmatch.h>
 #include <math.h>
 #include <string.h>
+#include <sys/param.h>
 
-#define OF_CLUSTER "cluster.routing.allocation"
-#define OF_INDEX "index.routing.allocation"
+#define OF_CLUSTER "cluster.routing.allocation."
+#define OF_INDEX "index.routing.allocation."
 #define RATE "indices.recovery.max_bytes_per_sec"
 #define DEFAULT_RATE "40mb"
 
@@ -16,80 +18,152 @@ const char *const allocation_tier_names[N_TIERS] = {"hot", "warm", "cold", "cont
 
 /* ---- rules ----------------------------------------------------------------------------------- */
 
-/* Adds the settings below `value` to rules, as in {"require.box": "hot,warm"}. */
-static void flatten_rules(json_t *rules, const char *name, json_t *value)
+static const char *attribute_of(const struct allocation *allocation, size_t node, const char *name)
 {
-	str_auto struct str text = STR_INIT;
-	const char *key;
-	json_t *below;
+	const json_t *attributes = json_object_get(allocation->nodes[node].info, "attributes");
 
-	json_object_foreach (value, key, below) {
-		mem_auto char *path = mem_printf("%s%s%s", name, *name ? "." : "", key);
-
-		flatten_rules(rules, path, below);
-	}
-	if (json_is_string(value))
-		json_object_set(rules, name, value);
-	if (!json_is_array(value))
-		return;
-	str_add(&text, "");
-	for (size_t i = 0; i < json_array_size(value); i++)
-		if (json_is_string(json_array_get(value, i)))
-			str_addf(&text, "%s%s", i ? "," : "",
-				 json_string_value(json_array_get(value, i)));
-	json_object_set_new(rules, name, json_string(text.s));
+	return json_string_value(json_object_get(attributes, name));
 }
 
-/* Returns the attribute that a rule filters on, or NULL if the rule is not a filter. */
-static const char *filtered_attribute(const char *rule, const char *value)
+static bool may_keep_copy_from_node(const struct allocation *allocation, const char *rule,
+				    const char *value)
 {
-	if (!*value)
-		return NULL;
-	if (str_starts(rule, "require.") || str_starts(rule, "include.") ||
-	    str_starts(rule, "exclude."))
-		return strchr(rule, '.') + 1;
-	return NULL;
-}
-
-/* The built-in attributes, such as _name, begin with an underscore. */
-static bool is_custom_filter(const char *rule, const char *value)
-{
-	const char *attribute = filtered_attribute(rule, value);
-
-	return attribute && attribute[0] != '_';
-}
-
-static bool may_keep_copy_from_peer(const char *rule, const char *value)
-{
-	if (str_starts(rule, "awareness.force."))
-		return *value != '\0';
 	if (str_same(rule, "total_shards_per_node"))
 		return strtol(value, NULL, 10) > 0;
 	if (str_same(rule, "enable"))
 		return strcasecmp(value, "all") != 0;
 	if (str_same(rule, "same_shard.host"))
 		return str_same(value, "true");
-	return filtered_attribute(rule, value) && !str_ends(rule, "._tier_preference");
+	if (!filter_attribute(rule, value))
+		return false;
+	/* Elastic Cloud and ECK exclude a name that no node has. */
+	for (size_t i = 0; i < allocation->storage->nodes.n; i++) {
+		const struct allocation_node *node = &allocation->nodes[i];
+		const char *id = allocation->storage->nodes.v[i].id;
+
+		if (node->tiers && !filter_admits(rule, value, id, node->info))
+			return true;
+	}
+	return false;
+}
+
+/* Returns the zone's number, after adding it to `numbers` if it is new. */
+static size_t number_zone(json_t *numbers, const char *zone)
+{
+	if (!json_object_get(numbers, zone))
+		json_object_set_new(numbers, zone,
+				    json_integer((json_int_t)json_object_size(numbers) + 1));
+	return (size_t)json_integer_value(json_object_get(numbers, zone));
+}
+
+static void number_forced_zones(json_t *numbers, const json_t *rules, const char *attribute)
+{
+	mem_auto char *forcing_rule = mem_printf("awareness.force.%s.values", attribute);
+	settings_items forced = settings_split(json_text_or_empty(rules, forcing_rule));
+
+	vec_for (zone, &forced)
+		number_zone(numbers, *zone);
+	vec_free(&forced);
+}
+
+static void add_awareness(struct allocation *allocation, const json_t *rules, const char *attribute)
+{
+	size_t n_nodes = allocation->storage->nodes.n;
+	struct allocation_awareness awareness = {.zone_of_node =
+							 mem_alloc(n_nodes * sizeof(size_t))};
+	json_auto_t *numbers = json_object();
+	bool is_reported = false;
+
+	number_forced_zones(numbers, rules, attribute);
+	awareness.n_forced = json_object_size(numbers);
+	for (size_t i = 0; i < n_nodes; i++) {
+		const char *zone = attribute_of(allocation, i, attribute);
+
+		if (zone && (allocation->nodes[i].tiers || allocation->nodes[i].is_frozen)) {
+			awareness.zone_of_node[i] = number_zone(numbers, zone);
+			is_reported = true;
+		}
+	}
+	awareness.n_zones = json_object_size(numbers);
+	if (is_reported) {
+		vec_push(&allocation->awareness, awareness);
+		return;
+	}
+	/* A managed service may hide the nodes' attributes. */
+	vec_push(&allocation->other_rules, mem_printf("the awareness attribute %s", attribute));
+	free(awareness.zone_of_node);
 }
 
 static void read_cluster_rules(struct allocation *allocation, const json_t *settings)
 {
 	json_auto_t *rules = json_object();
-	mem_auto char *awareness = NULL;
+	settings_items attributes;
 	const json_t *value;
 	const char *rule;
-	char *rest;
 
-	flatten_rules(rules, "", json_at(settings, "defaults." OF_CLUSTER));
-	flatten_rules(rules, "", json_at(settings, "persistent." OF_CLUSTER));
-	flatten_rules(rules, "", json_at(settings, "transient." OF_CLUSTER));
+	settings_flatten(rules, json_object_get(settings, "defaults"), OF_CLUSTER);
+	settings_flatten(rules, json_object_get(settings, "persistent"), OF_CLUSTER);
+	settings_flatten(rules, json_object_get(settings, "transient"), OF_CLUSTER);
 	json_object_foreach (rules, rule, value)
-		if (may_keep_copy_from_peer(rule, json_string_value(value)))
-			vec_push(&allocation->other_rules, mem_printf(OF_CLUSTER ".%s", rule));
-	awareness = mem_strdup(json_text_or_empty(rules, "awareness.attributes"));
-	for (char *name = strtok_r(awareness, ", ", &rest); name;
-	     name = strtok_r(NULL, ", ", &rest))
-		vec_push(&allocation->awareness, mem_strdup(name));
+		if (may_keep_copy_from_node(allocation, rule, json_string_value(value)))
+			vec_push(&allocation->other_rules, mem_printf(OF_CLUSTER "%s", rule));
+	attributes = settings_split(json_text_or_empty(rules, "awareness.attributes"));
+	vec_for (attribute, &attributes)
+		add_awareness(allocation, rules, *attribute);
+	vec_free(&attributes);
+}
+
+static void read_preference(struct allocation_policy *policy, const json_t *rules)
+{
+	settings_items roles =
+		settings_split(json_text_or_empty(rules, "include._tier_preference"));
+
+	vec_for (role, &roles)
+		for (enum tier tier = 0; tier < N_TIERS; tier++)
+			if (str_ends(*role, allocation_tier_names[tier]))
+				vec_push(&policy->preference, tier);
+	vec_free(&roles);
+}
+
+/* Its filters have the form {"RULE=VALUE": [RULE, VALUE]}, so that a node's can be merged. */
+static struct allocation_policy read_policy(const struct allocation *allocation, json_t *settings)
+{
+	size_t n_nodes = allocation->storage->nodes.n;
+	struct allocation_policy policy = {.admits = mem_alloc(n_nodes * sizeof(bool)),
+					   .filters = json_object()};
+	json_auto_t *rules = json_object();
+	const json_t *value;
+	const char *rule;
+
+	settings_flatten(rules, settings, "");
+	read_preference(&policy, rules);
+	for (size_t i = 0; i < n_nodes; i++)
+		policy.admits[i] = filter_customs_admit(rules, allocation->nodes[i].info);
+	json_object_foreach (rules, rule, value) {
+		const char *text = json_string_value(value);
+		mem_auto char *key = mem_printf("%s=%s", rule, text);
+
+		if (filter_is_custom(rule, text))
+			json_object_set_new(policy.filters, key, json_pack("[s, s]", rule, text));
+		else if (may_keep_copy_from_node(allocation, rule, text))
+			vec_push(&policy.other_rules, mem_printf(OF_INDEX "%s", rule));
+	}
+	return policy;
+}
+
+/* Returns the number of an index's policy, which it adds unless `numbers` has it already. */
+static size_t share_policy(struct allocation *allocation, json_t *numbers, const json_t *metadata)
+{
+	json_t *settings = json_at(metadata, "settings.index.routing.allocation");
+	mem_auto char *key = json_compact(settings ? json_incref(settings) : json_object());
+
+	if (!json_object_get(numbers, key)) {
+		struct allocation_policy policy = read_policy(allocation, settings);
+
+		json_object_set_new(numbers, key, json_integer((json_int_t)allocation->policies.n));
+		vec_push(&allocation->policies, policy);
+	}
+	return (size_t)json_integer_value(json_object_get(numbers, key));
 }
 
 /* ---- indices --------------------------------------------------------------------------------- */
@@ -109,35 +183,22 @@ static bool has_recovery_repository(struct allocation_responses responses)
 	return false;
 }
 
-/* Adds the index's filters on custom attributes to ret_filters, as {"RULE=VALUE": [RULE, VALUE]}.
- */
-static struct allocation_index read_index(const json_t *metadata, json_t *ret_filters)
+static struct allocation_index read_index(const json_t *metadata)
 {
-	const json_t *settings = json_at(metadata, "settings.index"), *value;
-	const char *range = json_text_or_empty(settings, "auto_expand_replicas"), *rule;
+	const json_t *settings = json_at(metadata, "settings.index");
+	const char *range = json_text_or_empty(settings, "auto_expand_replicas");
 	const char *store = json_text_at(settings, "store.type");
-	struct allocation_index index = {.is_snapshot = str_same(store, "snapshot")};
-	json_auto_t *rules = json_object();
+	struct allocation_index index = {.is_snapshot = str_same(store, "snapshot"),
+					 .expands_to_all = str_ends(range, "-all")};
 
 	if (!tuning_read_delay(metadata, &index.delay_us))
-		index.delay_us = 0; /* The least time holds for any delay then. */
+		index.delay_us = 0; /* The minimum time holds for any delay then. */
 	if (strchr(range, '-'))
 		index.least_copies = strtoul(range, NULL, 10) + 1;
 	index.is_frozen = str_same(store, "remote_snapshot") ||
 			  str_same(json_text_at(settings, "store.snapshot.partial"), "true");
 	index.may_use_repository = index.is_snapshot ||
 				   str_same(json_text_at(settings, "remote_store.enabled"), "true");
-
-	flatten_rules(rules, "", json_at(settings, "routing.allocation"));
-	json_object_foreach (rules, rule, value) {
-		const char *text = json_string_value(value);
-		mem_auto char *key = mem_printf("%s=%s", rule, text);
-
-		if (is_custom_filter(rule, text))
-			json_object_set_new(ret_filters, key, json_pack("[s, s]", rule, text));
-		else if (may_keep_copy_from_peer(rule, text))
-			vec_push(&index.other_rules, mem_printf(OF_INDEX ".%s", rule));
-	}
 	return index;
 }
 
@@ -147,30 +208,61 @@ static void read_indices(struct allocation *allocation, struct allocation_respon
 	const struct storage *storage = allocation->storage;
 	const json_t *indices = json_at(responses.metadata, "metadata.indices");
 	bool has_repository = has_recovery_repository(responses);
-	json_auto_t *filters = json_object();
+	json_auto_t *policy_numbers = json_object();
+	struct allocation_index index = {0};
 	const char *name = NULL;
 
 	allocation->index_of_copy = mem_alloc(storage->copies.n * sizeof(size_t));
 	vec_for (copy, &storage->copies) {
 		if (!str_same(copy->index, name)) {
-			struct allocation_index index;
+			const json_t *metadata = json_object_get(indices, copy->index);
 
 			name = copy->index;
-			json_object_clear(filters);
-			index = read_index(json_object_get(indices, name), filters);
+			index = read_index(metadata);
+			index.policy = share_policy(allocation, policy_numbers, metadata);
 			index.may_use_repository |= has_repository;
 			vec_push(&allocation->indices, index);
 		}
 		allocation->index_of_copy[copy - storage->copies.v] = allocation->indices.n - 1;
-		json_object_update(allocation->nodes[copy->node].filters, filters);
+		json_object_update(allocation->nodes[copy->node].filters,
+				   allocation->policies.v[index.policy].filters);
 	}
 }
 
-const struct allocation_index *allocation_index_of(const struct allocation *allocation,
-						   const struct storage_copy *copy)
+/* ---- copies that are not active -------------------------------------------------------------- */
+
+static void count_wanted_copies(struct allocation *allocation, const json_t *routing)
 {
-	return &allocation->indices
-			.v[allocation->index_of_copy[copy - allocation->storage->copies.v]];
+	const struct storage *storage = allocation->storage;
+
+	allocation->n_wanted = mem_alloc(storage->copies.n * sizeof(size_t));
+	vec_for (copy, &storage->copies) {
+		mem_auto char *number = mem_printf("%d", copy->shard);
+		const json_t *shards = response_routed_shards(routing, copy->index);
+		size_t n_routed = json_array_size(json_object_get(shards, number));
+
+		allocation->n_wanted[copy - storage->copies.v] = MAX(n_routed, copy->of_shard.n);
+	}
+}
+
+/* An unassigned copy needs no room if no node may take it, as with more replicas than nodes. */
+static void note_pending_copies(struct allocation *allocation)
+{
+	vec_auto allocation_nodes holders = {0}, nodes = {0};
+	struct allowed allowed;
+
+	allowed_init(&allowed, allocation, &(allocation_nodes){0});
+	vec_for (copy, &allocation->storage->copies) {
+		if (allocation_index_of(allocation, copy)->is_frozen)
+			continue;
+		if (allowed_count_wanted(&allowed, copy) <= copy->of_shard.n)
+			continue;
+		allowed_list_holders(&allowed, copy, &holders);
+		allowed_list_nodes(&allowed, copy, &holders, &nodes);
+		vec_for (node, &nodes)
+			allocation->nodes[*node].pending_index = copy->index;
+	}
+	allowed_done(&allowed);
 }
 
 /* ---- nodes ----------------------------------------------------------------------------------- */
@@ -197,6 +289,8 @@ static const char *find_rate(const json_t *info, unsigned tiers, const json_t *c
 	struct setting_in_force rate = response_setting(cluster_settings, RATE);
 	const json_t *own = json_object_get(info, "settings");
 
+	if (!cluster_settings)
+		return NULL;
 	if (rate.text && !str_same(rate.level, "defaults"))
 		return rate.text;
 	if (json_text_at(own, RATE))
@@ -212,36 +306,19 @@ static const char *find_rate(const json_t *info, unsigned tiers, const json_t *c
 
 static struct allocation_node read_node(const json_t *info, const json_t *cluster_settings)
 {
-	struct allocation_node node = {.tiers = allocation_tiers_of(json_object_get(info, "roles")),
-				       .attributes = json_object_get(info, "attributes"),
+	const json_t *roles = json_object_get(info, "roles");
+	struct allocation_node node = {.info = info,
+				       .tiers = allocation_tiers_of(roles),
 				       .filters = json_object(),
 				       .rate_bytes_per_s = NAN};
 	const char *rate = find_rate(info, node.tiers, cluster_settings);
 
+	/* OpenSearch calls these nodes search nodes, and from version 3 on, warm nodes. */
+	node.is_frozen = json_has_text(roles, "data_frozen") || json_has_text(roles, "search") ||
+			 json_has_text(roles, "warm");
 	if (rate)
 		node.rate_bytes_per_s = response_bytes(rate) > 0 ? response_bytes(rate) : INFINITY;
 	return node;
-}
-
-const char *allocation_attribute(const struct allocation *allocation, size_t node, const char *name)
-{
-	return json_string_value(json_object_get(allocation->nodes[node].attributes, name));
-}
-
-static bool passes_filter(const char *rule, const char *patterns, const char *value)
-{
-	mem_auto char *list = mem_strdup(patterns);
-	size_t n_patterns = 0, n_matches = 0;
-	char *rest;
-
-	for (char *each = strtok_r(list, ", ", &rest); each; each = strtok_r(NULL, ", ", &rest)) {
-		n_patterns++;
-		if (value && fnmatch(each, value, FNM_NOESCAPE) == 0)
-			n_matches++;
-	}
-	if (str_starts(rule, "require."))
-		return n_matches == n_patterns;
-	return str_starts(rule, "include.") ? n_matches > 0 : n_matches == 0;
 }
 
 bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t other)
@@ -254,14 +331,14 @@ bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t
 	json_object_foreach (allocation->nodes[node].filters, key, filter) {
 		const char *rule = json_string_value(json_array_get(filter, 0));
 		const char *patterns = json_string_value(json_array_get(filter, 1));
-		const char *attribute = filtered_attribute(rule, patterns);
-		const char *value = allocation_attribute(allocation, other, attribute);
+		const char *attribute = filter_attribute(rule, patterns);
+		const char *value = attribute_of(allocation, other, attribute);
 
 		/* An index that is moving to the next tier must not leave its node without peers.
 		 */
-		if (str_same(value, allocation_attribute(allocation, node, attribute)))
+		if (str_same(value, attribute_of(allocation, node, attribute)))
 			continue;
-		if (!passes_filter(rule, patterns, value))
+		if (!filter_admits(rule, patterns, NULL, allocation->nodes[other].info))
 			return false;
 	}
 	return true;
@@ -282,19 +359,33 @@ void allocation_init(struct allocation *allocation, const struct storage *storag
 						 responses.settings);
 	read_indices(allocation, responses);
 	read_cluster_rules(allocation, responses.settings);
+	count_wanted_copies(allocation, responses.routing);
+	note_pending_copies(allocation);
+}
+
+static void policy_done(struct allocation_policy *policy)
+{
+	vec_done(&policy->preference);
+	free(policy->admits);
+	json_decref(policy->filters);
+	vec_free(&policy->other_rules);
 }
 
 void allocation_done(struct allocation *allocation)
 {
-	struct allocation_index *index;
+	struct allocation_policy *policy;
 
 	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
 		json_decref(allocation->nodes[i].filters);
 	free(allocation->nodes);
-	vec_each (index, &allocation->indices)
-		vec_free(&index->other_rules);
+	vec_each (policy, &allocation->policies)
+		policy_done(policy);
+	vec_done(&allocation->policies);
 	vec_done(&allocation->indices);
 	free(allocation->index_of_copy);
-	vec_free(&allocation->awareness);
+	free(allocation->n_wanted);
+	vec_for (awareness, &allocation->awareness)
+		free(awareness->zone_of_node);
+	vec_done(&allocation->awareness);
 	vec_free(&allocation->other_rules);
 }

@@ -1,5 +1,6 @@
 /* allocation: the roles, attributes and settings that decide where a lost shard copy is rebuilt,
- * and how fast. It only reads responses; rebuild.h does the arithmetic. Pure. */
+ * and how fast. allocation.c reads them from responses, and allowed.c applies them to a shard.
+ * Pure. */
 #ifndef REJOIN_COLLECTOR_CAPACITY_ALLOCATION_H
 #define REJOIN_COLLECTOR_CAPACITY_ALLOCATION_H
 
@@ -13,26 +14,50 @@ extern const char *const allocation_tier_names[N_TIERS];
 /* Returns the bits 1 << tier for a node's list of roles. */
 unsigned allocation_tiers_of(const json_t *roles);
 
+typedef VEC(size_t) allocation_nodes; /* indexes into storage.nodes */
+
 struct allocation_node {
-	unsigned tiers; /* 0: it is no data node */
-	const json_t *attributes;
+	const json_t *info;
+	unsigned tiers; /* 0: it is no data node, or a frozen one */
+	bool is_frozen;
 	json_t *filters;	 /* of its indices, on custom attributes; private */
 	double rate_bytes_per_s; /* of recoveries; INFINITY: unlimited; NAN: not known */
+	/* An index with an unassigned or initializing copy that this node may get, or NULL. */
+	const char *pending_index;
+};
+
+/* The allocation settings of an index. Indices with the same settings share one policy. */
+struct allocation_policy {
+	VEC(enum tier) preference; /* empty: any tier will do */
+	bool *admits;		   /* by node: it passes the filters on custom attributes */
+	json_t *filters;	   /* private */
+	VEC(char *) other_rules;   /* its settings that rebuild.h does not model */
+};
+
+/* An awareness attribute. Its values are called zones, and are numbered from 1, beginning with the
+ * forced ones. */
+struct allocation_awareness {
+	size_t *zone_of_node; /* 0: it lacks the attribute, or holds no data */
+	size_t n_zones, n_forced;
 };
 
 struct allocation_index {
+	size_t policy; /* index into allocation.policies */
 	int64_t delay_us;
 	/* With auto_expand_replicas, the cluster drops copies down to this number. 0: it does not.
 	 */
 	size_t least_copies;
+	bool expands_to_all;	 /* Awareness does not apply then. */
 	bool is_snapshot;	 /* A searchable snapshot needs no other copy. */
 	bool is_frozen;		 /* Its copies are not stored on the nodes. */
 	bool may_use_repository; /* Other nodes may not have to send its files. */
-	VEC(char *) other_rules; /* its settings that rebuild.h does not model */
 };
 
 #define ALLOCATION_NODE_FIELDS                                                                     \
-	"nodes.*.attributes,nodes.*.settings.indices.recovery,nodes.*.settings.node.bandwidth"
+	"nodes.*.name,nodes.*.roles,nodes.*.host,nodes.*.ip,nodes.*.attributes,"                   \
+	"nodes.*.settings.cluster,nodes.*.settings.indices.recovery,"                              \
+	"nodes.*.settings.node.bandwidth"
+#define ALLOCATION_NODES_PATH "/_nodes/settings?filter_path=" ALLOCATION_NODE_FIELDS
 #define ALLOCATION_SETTINGS_PATH                                                                   \
 	"/_cluster/settings?include_defaults=true&filter_path="                                    \
 	"*.cluster.routing.allocation.enable,"                                                     \
@@ -45,19 +70,23 @@ struct allocation_index {
 	"*.cluster.routing.allocation.total_shards_per_node,"                                      \
 	"*.indices.recovery"
 
-/* The responses must outlive the allocation. */
+/* Each response may be NULL. The first must outlive the allocation. */
 struct allocation_responses {
 	const json_t *nodes;	/* /_nodes/settings */
-	const json_t *settings; /* /_cluster/settings, with the defaults */
+	const json_t *settings; /* /_cluster/settings, after settings_use_master */
 	const json_t *metadata; /* node_api_rebuild_rules_path */
+	const json_t *routing;	/* ROUTING_PATH, for the copies that are not active */
 };
 
 struct allocation {
 	const struct storage *storage;
 	struct allocation_node *nodes; /* in the order of storage->nodes */
 	VEC(struct allocation_index) indices;
-	size_t *index_of_copy; /* in the order of storage->copies */
-	VEC(char *) awareness; /* the names of these attributes */
+	VEC(struct allocation_policy) policies;
+	/* These two are in the order of storage->copies. */
+	size_t *index_of_copy;
+	size_t *n_wanted; /* the copies of its shard, including those that are not active */
+	VEC(struct allocation_awareness) awareness;
 	enum watermark_mode watermarks;
 	VEC(char *) other_rules; /* the cluster's settings that rebuild.h does not model */
 };
@@ -66,13 +95,54 @@ void allocation_init(struct allocation *allocation, const struct storage *storag
 		     struct allocation_responses responses);
 void allocation_done(struct allocation *allocation);
 
-const struct allocation_index *allocation_index_of(const struct allocation *allocation,
-						   const struct storage_copy *copy);
-/* Below, a node is an index into storage->nodes. This returns NULL if it lacks the attribute. */
-const char *allocation_attribute(const struct allocation *allocation, size_t node,
-				 const char *name);
+static inline const struct allocation_index *
+allocation_index_of(const struct allocation *allocation, const struct storage_copy *copy)
+{
+	size_t index = allocation->index_of_copy[copy - allocation->storage->copies.v];
+
+	return &allocation->indices.v[index];
+}
+
 /* True if `other` shares a tier with the node, and no filter of the node's indices on a custom
- * attribute excludes it. */
+ * attribute excludes it. This groups nodes; it does not say where a copy may go. */
 bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t other);
+
+/* ---- allowed.c ------------------------------------------------------------------------------- */
+
+/* Finds the nodes that may take a shard copy while some nodes are down. It ignores the disks. */
+struct allowed {
+	const struct allocation *allocation;
+	bool *is_down; /* by node */
+
+	/* The rest is private. */
+	unsigned tiers;		    /* that still have a node */
+	size_t *n_zones;	    /* by awareness attribute */
+	allocation_nodes *suitable; /* by policy; filled on demand */
+	bool *is_holder;	    /* by node */
+};
+
+/* The rule that leaves no node for a copy. */
+enum obstacle {
+	OBSTACLE_NONE,
+	OBSTACLE_TIER,
+	OBSTACLE_FILTER,
+	OBSTACLE_SAME_SHARD,
+	OBSTACLE_AWARENESS,
+};
+
+void allowed_init(struct allowed *allowed, const struct allocation *allocation,
+		  const allocation_nodes *down);
+void allowed_done(struct allowed *allowed);
+
+/* Returns the nodes of the first preferred tier that still has one, if they pass the filters. */
+const allocation_nodes *allowed_list_suitable(struct allowed *allowed, size_t policy);
+/* Returns how many copies of this copy's shard the cluster would keep. */
+size_t allowed_count_wanted(struct allowed *allowed, const struct storage_copy *copy);
+/* Replaces *ret_holders with the remaining nodes that have an active copy of that shard. */
+void allowed_list_holders(const struct allowed *allowed, const struct storage_copy *copy,
+			  allocation_nodes *ret_holders);
+/* Replaces *ret_nodes with the nodes that may take one more copy beside these holders. */
+enum obstacle allowed_list_nodes(struct allowed *allowed, const struct storage_copy *copy,
+				 const allocation_nodes *holders, allocation_nodes *ret_nodes);
 
 #endif

@@ -1,282 +1,455 @@
 #include "collector/capacity/rebuild.h"
 #include "lib/clock.h"
+#include "lib/rng.h"
 #include "lib/str.h"
 #include <math.h>
 #include <sys/param.h>
 
-enum node_state { NODE_UNRELATED, NODE_PEER, NODE_DOWN };
+struct node_state {
+	bool is_lost, may_receive, may_send, lacks_room;
+	double shard_bytes; /* including the copies that were placed so far */
+	uint64_t mark;	    /* The sum of these random numbers identifies a set of nodes. */
+};
+
+struct disk_state {
+	double added_bytes;
+	double room_bytes; /* that is left below its limit; it can be negative */
+	bool lacks_room;   /* A lost copy has taken it beyond that limit. */
+};
+
+/* A copy, and the time that its allowed nodes need for it together. */
+struct transfer {
+	uint64_t node_set;
+	double seconds;
+};
 
 struct estimator {
 	const struct allocation *allocation;
+	const struct storage *storage;
 	const struct rebuild_loss *loss;
-	enum node_state *states; /* by node */
-	rebuild_nodes peers;	 /* that stay up */
+	struct allowed allowed;
 
-	VEC(const struct storage_copy *) rebuilt;
-	double sent_bytes; /* of the copies that no other node than a peer can send */
-	bool may_use_repository;
+	struct node_state *nodes;
+	struct disk_state *disks;
+	bool *uses_policy; /* A rebuilt copy has it. */
+	VEC(struct transfer) transfers;
+	double received_bytes;
+	double sent_bytes; /* of the copies that cannot come from a repository */
 
 	struct rebuild result;
 };
 
-/* ---- the peers ------------------------------------------------------------------------------- */
+/* ---- the nodes and disks before the loss ----------------------------------------------------- */
 
-static void find_peers(struct estimator *e)
+static bool is_limit_known(const struct allocation *allocation, const struct disk *disk)
 {
-	vec_for (node, &e->loss->down)
-		e->states[*node] = NODE_DOWN;
-	for (size_t i = 0; i < e->allocation->storage->nodes.n; i++) {
-		if (!allocation_is_peer(e->allocation, e->loss->node, i))
+	return allocation->watermarks == WATERMARKS_DISABLED ||
+	       watermark_has_low(allocation->watermarks, disk);
+}
+
+/* Without a known limit, a copy lacks room only if it exceeds the disk. */
+static double room_of_disk(const struct allocation *allocation, const struct disk *disk)
+{
+	if (watermark_has_low(allocation->watermarks, disk))
+		return disk->free_bytes - disk->low.free_bytes;
+	if (allocation->watermarks == WATERMARKS_DISABLED)
+		return disk->free_bytes - disk->total_bytes * (100 - REBUILD_MAX_PERCENT) / 100;
+	return disk->free_bytes;
+}
+
+static void init_states(struct estimator *e)
+{
+	struct rng rng;
+
+	rng_seed(&rng, 0, 0);
+	for (size_t i = 0; i < e->storage->nodes.n; i++) {
+		struct node_state *node = &e->nodes[i];
+
+		node->shard_bytes = e->storage->nodes.v[i].bytes;
+		node->mark = rng_next(&rng);
+		if (!e->allowed.is_down[i])
 			continue;
-		if (e->states[i] == NODE_DOWN) {
+		if (i == e->loss->node || allocation_is_peer(e->allocation, e->loss->node, i)) {
+			node->is_lost = true;
 			vec_push(&e->result.lost, i);
-		} else {
-			e->states[i] = NODE_PEER;
-			vec_push(&e->peers, i);
+			e->result.held_bytes += node->shard_bytes;
 		}
 	}
+	for (size_t i = 0; i < e->storage->disks.n; i++)
+		e->disks[i].room_bytes = room_of_disk(e->allocation, &e->storage->disks.v[i]);
 }
 
-/* ---- the copies that need a rebuild ---------------------------------------------------------- */
-
-/* Where the other copies of a lost copy's shard are. */
-struct other_copies {
-	size_t n_on_peers, n_elsewhere;
-	size_t n_lost_before; /* These are lost too, and are placed first. */
-};
-
-static struct other_copies count_other_copies(const struct estimator *e,
-					      const struct storage_copy *copy)
+/* Returns NULL if the node has not reported its disks. */
+static struct disk_state *find_roomiest_disk(const struct estimator *e, size_t node)
 {
-	struct other_copies others = {0};
+	struct disk_state *best = NULL;
 
-	vec_for (other, &copy->of_shard) {
-		if (e->states[other->node] == NODE_PEER)
-			others.n_on_peers++;
-		else if (e->states[other->node] == NODE_UNRELATED)
-			others.n_elsewhere++;
-		else if (other < copy)
-			others.n_lost_before++;
-	}
-	return others;
+	vec_for (i, &e->storage->nodes.v[node].disks)
+		if (!best || e->disks[*i].room_bytes > best->room_bytes)
+			best = &e->disks[*i];
+	return best;
 }
+
+/* Returns the disk that got the bytes, or NULL. */
+static struct disk_state *add_to_disk(struct estimator *e, size_t node, double bytes)
+{
+	struct disk_state *disk = find_roomiest_disk(e, node);
+
+	if (disk) {
+		disk->added_bytes += bytes;
+		disk->room_bytes -= bytes;
+	}
+	return disk;
+}
+
+/* Like the master, this reserves what the running recoveries still have to copy. */
+static void reserve_for_recoveries(struct estimator *e)
+{
+	vec_for (incoming, &e->storage->incoming) {
+		const struct storage_copy *source =
+			storage_find_copy(e->storage, incoming->index, incoming->shard);
+
+		if (!source || e->allowed.is_down[incoming->node])
+			continue;
+		e->nodes[incoming->node].shard_bytes += source->bytes;
+		add_to_disk(e, incoming->node, fmax(0, source->bytes - incoming->bytes));
+	}
+}
+
+/* ---- placing one copy ------------------------------------------------------------------------ */
 
 static void count_copy(struct rebuild_copies *copies, const struct storage_copy *copy)
 {
 	if (!copies->n)
 		copies->index = copy->index;
 	copies->n++;
+	copies->bytes += copy->bytes;
+}
+
+static double excess_bytes(const struct estimator *e, size_t node, double added_bytes)
+{
+	const struct disk_state *disk = find_roomiest_disk(e, node);
+
+	return disk ? MAX(0, added_bytes - disk->room_bytes) : 0;
+}
+
+/* The servers even out the bytes of shards, not percentages, so a small disk fills up first. If the
+ * copy fits nowhere, it goes to the node that comes closest. */
+static size_t choose_node(const struct estimator *e, const rebuild_nodes *nodes, double bytes)
+{
+	/* Without watermarks, the servers do not avoid a full disk. */
+	bool heeds_disks = e->allocation->watermarks != WATERMARKS_DISABLED;
+	double best_excess = INFINITY, best_bytes = INFINITY;
+	size_t best = 0;
+
+	vec_for (node, nodes) {
+		double excess = heeds_disks ? excess_bytes(e, *node, bytes) : 0;
+		double shard_bytes = e->nodes[*node].shard_bytes;
+
+		if (excess < best_excess || (excess == best_excess && shard_bytes < best_bytes)) {
+			best = *node;
+			best_excess = excess;
+			best_bytes = shard_bytes;
+		}
+	}
+	return best;
+}
+
+static void put_copy(struct estimator *e, const struct storage_copy *copy, size_t node)
+{
+	struct disk_state *disk = add_to_disk(e, node, copy->bytes);
+
+	e->nodes[node].shard_bytes += copy->bytes;
+	if (disk && disk->room_bytes < 0 && copy->bytes > 0) {
+		disk->lacks_room = true;
+		count_copy(&e->result.without_room, copy);
+		e->nodes[node].lacks_room = true;
+	}
+}
+
+/* Notes what is true of a rebuilt copy, whichever of these nodes gets it. */
+static void note_transfer(struct estimator *e, const struct storage_copy *copy,
+			  const rebuild_nodes *nodes)
+{
+	const struct allocation_index *index = allocation_index_of(e->allocation, copy);
+	/* A recovery that is already running may finish at any moment. */
+	double bytes = copy->incoming ? 0 : copy->bytes;
+	uint64_t node_set = 0;
+	double rate = 0;
+
+	vec_for (node, nodes) {
+		e->nodes[*node].may_receive = true;
+		node_set += e->nodes[*node].mark;
+		rate += e->allocation->nodes[*node].rate_bytes_per_s;
+	}
+	vec_push(&e->transfers, (struct transfer){node_set, bytes / rate});
+	e->received_bytes += bytes;
+	e->uses_policy[index->policy] = true;
+	e->result.shortest_delay_us = MIN(e->result.shortest_delay_us, index->delay_us);
+	e->result.longest_delay_us = MAX(e->result.longest_delay_us, index->delay_us);
+	if (index->may_use_repository)
+		return;
+	e->sent_bytes += bytes;
+	vec_for (other, &copy->of_shard)
+		if (!e->allowed.is_down[other->node])
+			e->nodes[other->node].may_send = true;
+}
+
+/* ---- placing all copies ---------------------------------------------------------------------- */
+
+/* The target of a running move has its room reserved, so it stands in for the lost copy. */
+static bool is_moving_to_any(const struct estimator *e, const struct storage_copy *copy,
+			     const rebuild_nodes *nodes)
+{
+	if (!copy->incoming)
+		return false;
+	/* This shard lacked a copy before the loss, so the incoming one is needed as well. */
+	if (e->allocation->n_wanted[copy - e->storage->copies.v] > copy->of_shard.n)
+		return false;
+	vec_for (node, nodes)
+		if (*node == copy->incoming->node)
+			return true;
+	return false;
+}
+
+/* Places the lost copies of one shard. There are several only if several nodes are down. */
+static void place_shard(struct estimator *e, const struct storage_copy *first)
+{
+	vec_auto rebuild_nodes holders = {0}, for_first = {0}, for_later = {0};
+	bool has_source;
+
+	allowed_list_holders(&e->allowed, first, &holders);
+	has_source = holders.n || allocation_index_of(e->allocation, first)->is_snapshot;
+	vec_for (copy, &first->of_shard) {
+		rebuild_nodes *nodes = copy == first ? &for_first : &for_later;
+		enum obstacle obstacle;
+		size_t node;
+
+		if (!e->nodes[copy->node].is_lost)
+			continue;
+		if (!has_source) {
+			count_copy(&e->result.without_source, copy);
+			continue;
+		}
+		/* With auto_expand_replicas, the cluster drops the remaining copies. */
+		if (holders.n >= allowed_count_wanted(&e->allowed, copy))
+			return;
+		obstacle = allowed_list_nodes(&e->allowed, copy, &holders, nodes);
+		if (obstacle != OBSTACLE_NONE) {
+			if (!e->result.without_node.n)
+				e->result.obstacle = obstacle;
+			e->result.stays_red |= !holders.n;
+			count_copy(&e->result.without_node, copy);
+			continue;
+		}
+		/* The nodes for a later copy depend on a choice, but the minimum time must not. */
+		note_transfer(e, copy, &for_first);
+		count_copy(&e->result.rebuilt, copy);
+		if (is_moving_to_any(e, copy, nodes)) {
+			node = copy->incoming->node;
+		} else {
+			node = choose_node(e, nodes, copy->bytes);
+			put_copy(e, copy, node);
+		}
+		vec_push(&holders, node);
+	}
+}
+
+static bool is_first_lost_copy(const struct estimator *e, const struct storage_copy *copy)
+{
+	for (const struct storage_copy *other = copy->of_shard.v; other < copy; other++)
+		if (e->nodes[other->node].is_lost)
+			return false;
+	return true;
+}
+
+static int largest_first(const void *one, const void *other)
+{
+	const struct storage_copy *a = *(const struct storage_copy *const *)one;
+	const struct storage_copy *b = *(const struct storage_copy *const *)other;
+
+	if (a->bytes != b->bytes)
+		return a->bytes > b->bytes ? -1 : 1;
+	return (a > b) - (a < b);
+}
+
+static void place_lost_copies(struct estimator *e)
+{
+	vec_auto VEC(const struct storage_copy *) shards = {0};
+
+	vec_for (node, &e->result.lost) {
+		vec_for (copy, &e->storage->nodes.v[*node].copies) {
+			const struct allocation_index *index =
+				allocation_index_of(e->allocation, *copy);
+
+			if (index->is_frozen || index->delay_us > e->loss->down_us)
+				continue;
+			if (is_first_lost_copy(e, *copy))
+				vec_push(&shards, *copy);
+		}
+	}
+	vec_sort(&shards, largest_first);
+	vec_for (first, &shards)
+		place_shard(e, *first);
+}
+
+/* ---- the disks afterwards -------------------------------------------------------------------- */
+
+static double used_bytes_of(const struct estimator *e, size_t disk)
+{
+	const struct disk *before = &e->storage->disks.v[disk];
+
+	return before->total_bytes - before->free_bytes + e->disks[disk].added_bytes;
+}
+
+static void list_receivers(struct estimator *e)
+{
+	for (size_t i = 0; i < e->storage->nodes.n; i++) {
+		if (e->nodes[i].may_receive)
+			vec_push(&e->result.receivers.nodes, i);
+		if (e->nodes[i].lacks_room)
+			vec_push(&e->result.receivers.lacking_nodes, i);
+	}
+}
+
+/* A file system counts once. If a lost node shares it, that node's files stay on it. */
+static void sum_disks(struct estimator *e)
+{
+	struct rebuild_receivers *receivers = &e->result.receivers;
+	mem_auto const size_t **first_node = mem_alloc(e->storage->disks.n * sizeof *first_node);
+
+	vec_for (node, &receivers->nodes) {
+		vec_for (i, &e->storage->nodes.v[*node].disks) {
+			if (first_node[*i]) {
+				receivers->share_disks |= first_node[*i] != node;
+				continue;
+			}
+			first_node[*i] = node;
+			receivers->n_disks++;
+			receivers->total_bytes += e->storage->disks.v[*i].total_bytes;
+			receivers->used_bytes += used_bytes_of(e, *i);
+			if (e->disks[*i].lacks_room)
+				receivers->lacking_bytes -= e->disks[*i].room_bytes;
+		}
+	}
+}
+
+static void note_fullest_disk(struct estimator *e, const rebuild_nodes *nodes)
+{
+	struct rebuild_disk *fullest = &e->result.fullest;
+
+	vec_for (node, nodes) {
+		vec_for (i, &e->storage->nodes.v[*node].disks) {
+			const struct disk *disk = &e->storage->disks.v[*i];
+			double percent = 100 * used_bytes_of(e, *i) / disk->total_bytes;
+
+			if (!fullest->disk || percent > fullest->used_percent)
+				*fullest = (struct rebuild_disk){disk, *node, percent};
+		}
+	}
+}
+
+static void find_fullest_disk(struct estimator *e)
+{
+	for (size_t i = 0; i < e->allocation->policies.n; i++)
+		if (e->uses_policy[i])
+			note_fullest_disk(e, allowed_list_suitable(&e->allowed, i));
+}
+
+/* ---- what the estimate leaves out ------------------------------------------------------------ */
+
+static void note_doubt(struct rebuild *rebuild, enum rebuild_doubt doubt)
+{
+	rebuild->doubt = MAX(rebuild->doubt, doubt);
 }
 
 static void note_rule(struct rebuild *rebuild, const char *rule)
 {
+	note_doubt(rebuild, DOUBT_RULES);
 	vec_for (known, &rebuild->other_rules)
 		if (str_same(*known, rule))
 			return;
 	vec_push(&rebuild->other_rules, rule);
 }
 
-static void add_lost_copy(struct estimator *e, const struct storage_copy *copy)
+static void note_pending_copies(struct estimator *e, const rebuild_nodes *nodes)
 {
-	const struct allocation_index *index = allocation_index_of(e->allocation, copy);
-	struct other_copies others = count_other_copies(e, copy);
-	size_t n_left = others.n_on_peers + others.n_elsewhere;
-
-	if (index->is_frozen || index->delay_us > e->loss->down_us)
-		return;
-	if (!n_left && !index->is_snapshot) {
-		count_copy(&e->result.without_source, copy);
-		return;
+	vec_for (node, nodes) {
+		if (e->allocation->nodes[*node].pending_index) {
+			e->result.pending_index = e->allocation->nodes[*node].pending_index;
+			note_doubt(&e->result, DOUBT_PENDING_COPIES);
+		}
 	}
-	if (others.n_on_peers + others.n_lost_before >= e->peers.n) {
-		bool is_dropped =
-			index->least_copies && n_left + others.n_lost_before >= index->least_copies;
+}
 
-		if (!is_dropped)
-			count_copy(&e->result.without_node, copy);
-		return;
-	}
-	vec_push(&e->rebuilt, copy);
-	count_copy(&e->result.rebuilt, copy);
-	e->result.bytes += copy->bytes;
-	e->result.shortest_delay_us = MIN(e->result.shortest_delay_us, index->delay_us);
-	e->result.longest_delay_us = MAX(e->result.longest_delay_us, index->delay_us);
-	if (index->may_use_repository)
-		e->may_use_repository = true;
-	if (!others.n_elsewhere)
-		e->sent_bytes += copy->bytes;
-	vec_for (rule, &index->other_rules)
+static void find_doubts(struct estimator *e)
+{
+	const struct allocation *allocation = e->allocation;
+
+	for (size_t i = 0; i < allocation->policies.n; i++)
+		if (e->uses_policy[i])
+			vec_for (rule, &allocation->policies.v[i].other_rules)
+				note_rule(&e->result, *rule);
+	vec_for (rule, &allocation->other_rules)
 		note_rule(&e->result, *rule);
-}
-
-/* ---- the receivers' disks -------------------------------------------------------------------- */
-
-static struct watermark limit_of_disk(const struct allocation *allocation, const struct disk *disk)
-{
-	if (allocation->watermarks == WATERMARKS_UNKNOWN)
-		return (struct watermark){.free_bytes = -1};
-	if (allocation->watermarks == WATERMARKS_ENABLED)
-		return disk->low;
-	return (struct watermark){.free_bytes =
-					  disk->total_bytes * (100 - REBUILD_MAX_PERCENT) / 100};
-}
-
-static void add_disk(struct rebuild_receivers *receivers, const struct disk *disk,
-		     struct watermark limit)
-{
-	struct watermark *sum = &receivers->low;
-
-	if (!receivers->n_disks)
-		sum->fixed_size = limit.fixed_size;
-	else if (!str_same(sum->fixed_size, limit.fixed_size))
-		sum->fixed_size = NULL;
-	receivers->n_disks++;
-	receivers->total_bytes += disk->total_bytes;
-	receivers->used_bytes += disk->total_bytes - disk->free_bytes;
-	if (sum->free_bytes < 0 || limit.free_bytes < 0) {
-		sum->free_bytes = -1;
-		receivers->lacking_bytes = 0;
-		return;
-	}
-	sum->free_bytes += limit.free_bytes;
-	/* A disk that is already beyond its limit takes no room from the others. */
-	receivers->lacking_bytes -=
-		fmin(receivers->lacking_bytes, fmax(0, disk->free_bytes - limit.free_bytes));
-}
-
-/* A file system counts once. If a lost node shares it, that node's files stay on it. */
-static void fill_disks(const struct allocation *allocation, struct rebuild_receivers *receivers)
-{
-	const struct storage *storage = allocation->storage;
-	mem_auto const size_t **first_node = mem_alloc(storage->disks.n * sizeof *first_node);
-
-	receivers->used_bytes = receivers->lacking_bytes = receivers->bytes;
-	vec_for (node, &receivers->nodes) {
-		vec_for (i, &storage->nodes.v[*node].disks) {
-			const struct disk *disk = &storage->disks.v[*i];
-
-			if (!first_node[*i]) {
-				first_node[*i] = node;
-				add_disk(receivers, disk, limit_of_disk(allocation, disk));
-			}
-			if (first_node[*i] != node)
-				receivers->share_disks = true;
-		}
+	vec_for (node, &e->result.receivers.nodes) {
+		if (!e->storage->nodes.v[*node].disks.n)
+			note_doubt(&e->result, DOUBT_DISKS);
+		vec_for (i, &e->storage->nodes.v[*node].disks)
+			if (!is_limit_known(allocation, &e->storage->disks.v[*i]))
+				note_doubt(&e->result, DOUBT_WATERMARK);
 	}
 }
 
-/* ---- awareness ------------------------------------------------------------------------------- */
+/* ---- the minimum time ------------------------------------------------------------------------ */
 
-static bool is_in_own_zone(const struct estimator *e, const char *attribute, size_t node)
+static int by_node_set(const void *one, const void *other)
 {
-	return str_same(allocation_attribute(e->allocation, node, attribute),
-			allocation_attribute(e->allocation, e->loss->node, attribute));
+	const struct transfer *a = one, *b = other;
+
+	return (a->node_set > b->node_set) - (a->node_set < b->node_set);
 }
 
-static size_t count_zones(const struct estimator *e, const char *attribute)
+/* Copies with the same allowed nodes share the rates of these nodes. */
+static double time_slowest_set_s(struct estimator *e)
 {
-	json_auto_t *zones = json_object();
+	double slowest_s = 0, sum_s = 0;
 
-	vec_for (peer, &e->peers) {
-		const char *zone = allocation_attribute(e->allocation, *peer, attribute);
-
-		if (zone)
-			json_object_set_new(zones, zone, json_true());
+	vec_sort(&e->transfers, by_node_set);
+	for (size_t i = 0; i < e->transfers.n; i++) {
+		if (i && e->transfers.v[i].node_set != e->transfers.v[i - 1].node_set)
+			sum_s = 0;
+		sum_s += e->transfers.v[i].seconds;
+		slowest_s = fmax(slowest_s, sum_s);
 	}
-	return json_object_size(zones);
+	return slowest_s;
 }
 
-/* No zone gets more than its share of a shard's copies, rounded up. */
-static bool are_other_zones_full(const struct estimator *e, const char *attribute, size_t n_zones,
-				 const struct storage_copy *copy)
-{
-	size_t n_outside = 0, most_per_zone = (copy->of_shard.n + n_zones - 1) / n_zones;
-
-	vec_for (other, &copy->of_shard)
-		if (!is_in_own_zone(e, attribute, other->node))
-			n_outside++;
-	return n_outside >= (n_zones - 1) * most_per_zone;
-}
-
-/* Returns the peers in the lost node's zone, with the copies that cannot leave that zone. */
-static struct rebuild_receivers find_zone_receivers(const struct estimator *e,
-						    const char *attribute)
-{
-	struct rebuild_receivers zone = {.attribute = attribute};
-	size_t n_zones = count_zones(e, attribute);
-
-	if (n_zones < 2 || !allocation_attribute(e->allocation, e->loss->node, attribute))
-		return zone;
-	vec_for (peer, &e->peers)
-		if (is_in_own_zone(e, attribute, *peer))
-			vec_push(&zone.nodes, *peer);
-	vec_for (copy, &e->rebuilt)
-		if (is_in_own_zone(e, attribute, (*copy)->node) &&
-		    are_other_zones_full(e, attribute, n_zones, *copy))
-			zone.bytes += (*copy)->bytes;
-	fill_disks(e->allocation, &zone);
-	return zone;
-}
-
-/* If only some copies must stay in the zone, either group of receivers can be the bottleneck. */
-static bool is_bottleneck(const struct rebuild_receivers *zone,
-			  const struct rebuild_receivers *other)
-{
-	if (!zone->nodes.n)
-		return false;
-	if (zone->lacking_bytes != other->lacking_bytes)
-		return zone->lacking_bytes > other->lacking_bytes;
-	return zone->bytes / (double)zone->nodes.n > other->bytes / (double)other->nodes.n;
-}
-
-static void find_receivers(struct estimator *e)
-{
-	struct rebuild_receivers *receivers = &e->result.receivers;
-
-	receivers->bytes = e->result.bytes;
-	vec_for (peer, &e->peers)
-		vec_push(&receivers->nodes, *peer);
-	fill_disks(e->allocation, receivers);
-	vec_for (attribute, &e->allocation->awareness) {
-		struct rebuild_receivers zone = find_zone_receivers(e, *attribute);
-
-		if (is_bottleneck(&zone, receivers)) {
-			vec_done(&receivers->nodes);
-			*receivers = zone;
-		} else {
-			vec_done(&zone.nodes);
-		}
-	}
-}
-
-/* ---- the least time -------------------------------------------------------------------------- */
-
-static double sum_rates(const struct allocation *allocation, const rebuild_nodes *nodes)
-{
-	double sum = 0;
-
-	vec_for (node, nodes)
-		sum += allocation->nodes[*node].rate_bytes_per_s;
-	return sum;
-}
-
-static void find_least_time(struct estimator *e)
+static void find_minimum_time(struct estimator *e)
 {
 	struct rebuild *r = &e->result;
-	double peers_rate = sum_rates(e->allocation, &e->peers);
-	/* What a node sends and what it receives count against the same limit. */
-	double peers_bytes = r->bytes + (e->may_use_repository ? 0 : e->sent_bytes);
-	double receiving_s = r->receivers.bytes / sum_rates(e->allocation, &r->receivers.nodes);
+	double receivers_rate = 0, total_rate = 0;
 
-	r->least_rate = r->most_rate = NAN;
-	if (isnan(peers_rate))
-		return;
-	vec_for (peer, &e->peers) {
-		r->least_rate = fmin(r->least_rate, e->allocation->nodes[*peer].rate_bytes_per_s);
-		r->most_rate = fmax(r->most_rate, e->allocation->nodes[*peer].rate_bytes_per_s);
+	r->least_rate = INFINITY;
+	for (size_t i = 0; i < e->storage->nodes.n; i++) {
+		double rate = e->allocation->nodes[i].rate_bytes_per_s;
+
+		if (!e->nodes[i].may_receive && !e->nodes[i].may_send)
+			continue;
+		if (e->nodes[i].may_receive)
+			receivers_rate += rate;
+		total_rate += rate;
+		r->least_rate = fmin(r->least_rate, rate);
+		r->most_rate = fmax(r->most_rate, rate);
 	}
+	if (isnan(total_rate)) {
+		r->least_rate = r->most_rate = NAN;
+		return;
+	}
+	r->copying_s = fmax(time_slowest_set_s(e), e->received_bytes / receivers_rate);
+	/* What a node sends and what it receives count against the same limit. */
+	r->copying_s = fmax(r->copying_s, (e->received_bytes + e->sent_bytes) / total_rate);
 	r->delay_us = r->shortest_delay_us;
-	r->copying_s = fmax(receiving_s, peers_bytes / peers_rate);
 	r->least_s = (double)r->delay_us / US_PER_S + r->copying_s;
 	if (r->least_s < (double)r->longest_delay_us / US_PER_S) {
 		r->delay_us = r->longest_delay_us;
@@ -290,33 +463,51 @@ struct rebuild rebuild_estimate(const struct allocation *allocation,
 				const struct rebuild_loss *loss)
 {
 	const struct storage *storage = allocation->storage;
-	mem_auto enum node_state *states = mem_alloc(storage->nodes.n * sizeof *states);
 	struct estimator e = {.allocation = allocation,
+			      .storage = storage,
 			      .loss = loss,
-			      .states = states,
+			      .nodes = mem_alloc(storage->nodes.n * sizeof *e.nodes),
+			      .disks = mem_alloc(storage->disks.n * sizeof *e.disks),
+			      .uses_policy = mem_alloc(allocation->policies.n * sizeof(bool)),
+			      .result.is_permanent = loss->down_us == REBUILD_FOREVER,
+			      .result.doubt = storage->is_complete ? DOUBT_NONE : DOUBT_SIZES,
 			      .result.shortest_delay_us = INT64_MAX};
 
-	find_peers(&e);
-	vec_for (node, &e.result.lost) {
-		e.result.held_bytes += storage->nodes.v[*node].bytes;
-		vec_for (copy, &storage->nodes.v[*node].copies)
-			add_lost_copy(&e, *copy);
+	allowed_init(&e.allowed, allocation, &loss->down);
+	init_states(&e);
+	reserve_for_recoveries(&e);
+	place_lost_copies(&e);
+	if (e.result.rebuilt.n) {
+		list_receivers(&e);
+		sum_disks(&e);
+		find_doubts(&e);
+		if (e.result.doubt < DOUBT_DISKS)
+			find_fullest_disk(&e);
+		find_minimum_time(&e);
 	}
-	if (e.rebuilt.n) {
-		find_receivers(&e);
-		find_least_time(&e);
-		vec_for (rule, &allocation->other_rules)
-			note_rule(&e.result, *rule);
-	}
-	vec_done(&e.peers);
-	vec_done(&e.rebuilt);
+	note_pending_copies(&e, &e.result.lost);
+	note_pending_copies(&e, &e.result.receivers.nodes);
+	allowed_done(&e.allowed);
+	free(e.nodes);
+	free(e.disks);
+	free(e.uses_policy);
+	vec_done(&e.transfers);
 	return e.result;
+}
+
+struct rebuild rebuild_estimate_node(const struct allocation *allocation, size_t node)
+{
+	const struct rebuild_loss loss = {
+		.node = node, .down = {.v = &node, .n = 1}, .down_us = REBUILD_FOREVER};
+
+	return rebuild_estimate(allocation, &loss);
 }
 
 void rebuild_done(struct rebuild *rebuild)
 {
 	vec_done(&rebuild->lost);
 	vec_done(&rebuild->receivers.nodes);
+	vec_done(&rebuild->receivers.lacking_nodes);
 	vec_done(&rebuild->other_rules);
 }
 
@@ -325,9 +516,33 @@ bool rebuild_is_needed(const struct rebuild *rebuild)
 	return rebuild->rebuilt.n || rebuild->without_node.n || rebuild->without_source.n;
 }
 
-double rebuild_used_percent(const struct rebuild *rebuild)
+enum rebuild_result rebuild_result(const struct rebuild *rebuild, bool allows_data_loss)
 {
-	const struct rebuild_receivers *receivers = &rebuild->receivers;
+	if (rebuild->without_source.n && !allows_data_loss)
+		return RESULT_DATA_LOSS;
+	if (rebuild->without_room.n)
+		return RESULT_NO_ROOM;
+	if (rebuild->doubt != DOUBT_NONE)
+		return RESULT_UNKNOWN;
+	return rebuild->without_node.n ? RESULT_NO_NODE : RESULT_FITS;
+}
 
-	return receivers->n_disks ? 100 * receivers->used_bytes / receivers->total_bytes : 0;
+int rebuild_compare(const struct rebuild *a, const struct rebuild *b, bool allows_data_loss)
+{
+	/* The first difference decides. A positive one means that b is worse. */
+	const double differences[] = {
+		(int)rebuild_result(a, allows_data_loss) - (int)rebuild_result(b, allows_data_loss),
+		allows_data_loss ? 0 : b->without_source.bytes - a->without_source.bytes,
+		b->receivers.lacking_bytes - a->receivers.lacking_bytes,
+		b->without_node.bytes - a->without_node.bytes,
+		/* Disks count as equally full if they are printed so. */
+		rint(b->fullest.used_percent) - rint(a->fullest.used_percent),
+		b->held_bytes - a->held_bytes,
+		(double)a->lost.v[0] - (double)b->lost.v[0],
+	};
+
+	for (size_t i = 0; i < sizeof differences / sizeof *differences; i++)
+		if (differences[i] != 0)
+			return differences[i] > 0 ? 1 : -1;
+	return 0;
 }

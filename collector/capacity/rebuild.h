@@ -1,13 +1,17 @@
 /* rebuild: what the loss of data nodes would cost. It estimates how full the other disks would get,
- * and the least time that the rebuild would take. docs/capacity.md has the definitions.
+ * and the minimum time that the rebuild would take. docs/capacity.md has the definitions.
  *
- * This is arithmetic on what the cluster reports, and no model of its allocator. So it never shows
- * that the cluster would turn green. Nothing in this folder does I/O. Begin with rebuild.c:
+ * It places each lost copy on a node that the rules allow. The real allocator may choose another,
+ * so an estimate never shows that the cluster would turn green. Nothing in this folder does I/O.
+ * Begin with rebuild.c:
  *
- *   watermark.h     reads one disk, and its watermarks
- *   storage.h       reads where the shard copies are, their sizes, and the file systems
- *   allocation.h    reads tiers, filters, delays and recovery rates
- *   rebuild_text.c  puts an estimate into words */
+ *   settings.h       finds the settings of the elected master
+ *   watermark.h      reads one disk, and its watermarks
+ *   storage.h        reads where the shard copies are, their sizes, and the file systems
+ *   filter.h         matches a node against allocation filters
+ *   allocation.h     reads tiers, zones, delays and rates, and says which nodes may take a copy
+ *   rebuild_text.c   puts an estimate into words
+ *   overview.h       lists the estimates of all data nodes */
 #ifndef REJOIN_COLLECTOR_CAPACITY_REBUILD_H
 #define REJOIN_COLLECTOR_CAPACITY_REBUILD_H
 
@@ -18,7 +22,7 @@
 #define REBUILD_MAX_PERCENT 95
 #define REBUILD_FOREVER INT64_MAX
 
-typedef VEC(size_t) rebuild_nodes; /* indexes into storage.nodes */
+typedef allocation_nodes rebuild_nodes;
 
 struct rebuild_loss {
 	size_t node; /* The estimate covers this node, and those of its peers that are down. */
@@ -26,37 +30,60 @@ struct rebuild_loss {
 	int64_t down_us;    /* Copies with a longer allocation delay wait for their node. */
 };
 
-/* The nodes that receive copies, and their disks afterwards. */
+/* All nodes that may receive a copy, and their disks afterwards. */
 struct rebuild_receivers {
 	rebuild_nodes nodes;
-	const char *attribute; /* of awareness, if they are only the peers in one zone; or NULL */
-	double bytes;	       /* that they receive */
 	size_t n_disks;
 	bool share_disks;
 	double total_bytes, used_bytes;
-	struct watermark low; /* summed; without watermarks, that of REBUILD_MAX_PERCENT */
-	double lacking_bytes; /* below that limit; 0: the copies fit, or the limit is not known */
+	/* The space that these nodes need to stay below their limits; 0: the copies fit. */
+	double lacking_bytes;
+	rebuild_nodes lacking_nodes;
 };
 
 struct rebuild_copies {
 	size_t n;
-	const char *index; /* of the first */
+	double bytes;
+	const char *index; /* of the largest */
+};
+
+/* A disk after the rebuild. */
+struct rebuild_disk {
+	const struct disk *disk; /* NULL: not known */
+	size_t node;
+	double used_percent; /* It exceeds 100 if the copies are larger than the free space. */
+};
+
+/* Why an estimate may be too good. A later cause outweighs an earlier one. */
+enum rebuild_doubt {
+	DOUBT_NONE,
+	DOUBT_PENDING_COPIES,
+	DOUBT_RULES,
+	DOUBT_WATERMARK,
+	DOUBT_DISKS,
+	DOUBT_SIZES,
 };
 
 /* Its texts belong to the allocation. */
 struct rebuild {
 	rebuild_nodes lost;
+	bool is_permanent; /* The nodes do not come back. */
 	double held_bytes;
 	struct rebuild_copies rebuilt;
-	double bytes;			      /* of these */
-	struct rebuild_copies without_node;   /* Every peer already has that shard. */
+	struct rebuild_copies without_room; /* These count as rebuilt too. */
+	struct rebuild_copies without_node;
+	enum obstacle obstacle; /* for the largest of these */
+	bool stays_red;		/* One of them is the only copy of a searchable snapshot. */
 	struct rebuild_copies without_source; /* No other copy is left. */
+	enum rebuild_doubt doubt;
+	const char *pending_index; /* of a lost node or a receiver; see struct allocation_node */
 
 	/* The rest is set only if copies are rebuilt. */
 	struct rebuild_receivers receivers;
+	struct rebuild_disk fullest; /* of all nodes that suit the indices of these copies */
 	int64_t shortest_delay_us, longest_delay_us;
-	/* The recovery rates of the peers, in bytes per second. Both are NAN if one is not known.
-	 */
+	/* The recovery rates of the receivers and senders, in bytes per second. Both are NAN if one
+	 * is not known. */
 	double least_rate, most_rate;
 	double least_s;		       /* It is valid only if most_rate is finite. */
 	double copying_s;	       /* the same without any delay */
@@ -64,15 +91,27 @@ struct rebuild {
 	VEC(const char *) other_rules; /* that may keep copies from the receivers */
 };
 
-/* The figures on disks are valid only if every data node has reported its own. */
 struct rebuild rebuild_estimate(const struct allocation *allocation,
 				const struct rebuild_loss *loss);
+/* The same for the permanent loss of one node. */
+struct rebuild rebuild_estimate_node(const struct allocation *allocation, size_t node);
 void rebuild_done(struct rebuild *rebuild);
 
 /* False if the nodes hold nothing that the cluster would try to rebuild. */
 bool rebuild_is_needed(const struct rebuild *rebuild);
-/* How full the receivers' disks would be on average. 0 if nothing is rebuilt. */
-double rebuild_used_percent(const struct rebuild *rebuild);
+
+/* The first that applies is the result. */
+enum rebuild_result {
+	RESULT_DATA_LOSS,
+	RESULT_NO_ROOM,
+	RESULT_UNKNOWN,
+	RESULT_NO_NODE,
+	RESULT_FITS
+};
+/* With allows_data_loss, these two judge only the copies that have a source. */
+enum rebuild_result rebuild_result(const struct rebuild *rebuild, bool allows_data_loss);
+/* Sorts the worst loss first, and of equal ones that of the largest node. */
+int rebuild_compare(const struct rebuild *a, const struct rebuild *b, bool allows_data_loss);
 
 /* ---- rebuild_text.c -------------------------------------------------------------------------- */
 
@@ -80,8 +119,13 @@ typedef VEC(char *) rebuild_sentences;
 /* Adds the main sentence, and then the details. The caller frees them. */
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences);
-/* Returns only that main sentence. The caller frees it. */
+/* Returns only the sentence on the disks, without its consequence. The caller frees it. */
 char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild);
+/* Returns the reason for this result of the rebuild. The caller frees it. */
+char *rebuild_describe_result(const struct allocation *allocation, const struct rebuild *rebuild,
+			      enum rebuild_result result);
+/* Returns a clause that can follow "because". */
+const char *rebuild_describe_obstacle(enum obstacle obstacle);
 /* Adds "40mb", or "40mb to 80mb". most_rate must be finite. */
 void rebuild_add_rates(const struct rebuild *rebuild, struct str *text);
 /* Returns "n1", or "n1 and n2". The caller frees it. */

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #define BYTES_PER_MIB (1024.0 * 1024)
+#define NO_DISKS "some nodes did not report their disks"
 enum { MAX_NAMES = 4 }; /* in a sentence */
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
@@ -26,104 +27,96 @@ char *rebuild_name_lost(const struct allocation *allocation, const struct rebuil
 	return str_take(&text);
 }
 
-/* Returns the bits of the tier by which the receivers are called, and its name in ret_name. */
-static unsigned find_common_tier(const struct allocation *allocation, const struct rebuild *rebuild,
-				 const char **ret_name)
-{
-	unsigned common = allocation->nodes[rebuild->lost.v[0]].tiers;
+/* ---- the disks ------------------------------------------------------------------------------- */
 
-	vec_for (node, &rebuild->receivers.nodes)
-		common &= allocation->nodes[*node].tiers;
-	for (int tier = 0; common != ALL_TIERS && tier < N_TIERS; tier++) {
-		if (common & 1U << tier) {
-			*ret_name = allocation_tier_names[tier];
-			return 1U << tier;
-		}
-	}
-	*ret_name = "data";
-	return ALL_TIERS;
+/* Amazon sets sizes such as 14.736757278442383gb, so they are rounded. */
+static char *describe_low_watermark(const struct disk *disk)
+{
+	char *unit;
+	double number;
+
+	if (!disk->low.fixed_size)
+		return mem_printf("%.3g%%", 100 * (1 - disk->low.free_bytes / disk->total_bytes));
+	number = strtod(disk->low.fixed_size, &unit);
+	return mem_printf("%.15g%s free", round(100 * number) / 100, unit);
 }
 
-/* Adds "the other 2 hot nodes". If the receivers are only some of these, it says which. */
-static void add_receivers(struct str *text, const struct allocation *allocation,
-			  const struct rebuild *rebuild)
+static const struct disk *disk_of_node(const struct storage *storage, size_t node)
 {
-	const struct rebuild_receivers *receivers = &rebuild->receivers;
-	size_t n = receivers->nodes.n, n_in_tier = 0;
-	const char *tier_name;
-	unsigned tiers = find_common_tier(allocation, rebuild, &tier_name);
+	return &storage->disks.v[storage->nodes.v[node].disks.v[0]];
+}
 
-	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
-		if (allocation->nodes[i].tiers & tiers)
-			n_in_tier++;
-	if (n == 1)
-		str_addf(text, "the other %s node", tier_name);
-	else
-		str_addf(text, "the other %zu %s nodes", n, tier_name);
-	if (receivers->attribute) {
-		str_addf(text, " in %s %s", receivers->attribute,
-			 allocation_attribute(allocation, receivers->nodes.v[0],
-					      receivers->attribute));
-	} else if (n + rebuild->lost.n < n_in_tier) {
-		str_add(text, " that can take these shards (");
-		add_names(text, allocation, &receivers->nodes);
-		str_add(text, ")");
+/* Adds nothing if the nodes' watermarks differ, as when only the large disks have a headroom. */
+static void add_common_watermark(struct str *text, const struct storage *storage,
+				 const rebuild_nodes *nodes)
+{
+	mem_auto char *first = describe_low_watermark(disk_of_node(storage, nodes->v[0]));
+
+	vec_for (node, nodes) {
+		mem_auto char *own = describe_low_watermark(disk_of_node(storage, *node));
+
+		if (!str_same(own, first))
+			return;
+	}
+	str_addf(text, " (%s)", first);
+}
+
+static void add_needed_space(struct str *text, const struct allocation *allocation,
+			     const struct rebuild *rebuild)
+{
+	const rebuild_nodes *nodes = &rebuild->receivers.lacking_nodes;
+
+	add_names(text, allocation, nodes);
+	str_addf(text, " %s %s more", nodes->n == 1 ? "needs" : "need",
+		 quantity_size_rounded_up(rebuild->receivers.lacking_bytes).s);
+	if (watermark_has_low(allocation->watermarks,
+			      disk_of_node(allocation->storage, nodes->v[0]))) {
+		str_add(text, " to stay below the low watermark");
+		add_common_watermark(text, allocation->storage, nodes);
+	} else if (allocation->watermarks == WATERMARKS_DISABLED) {
+		str_addf(text, " to stay below %d%% disk usage", REBUILD_MAX_PERCENT);
+	} else {
+		str_add(text, " to hold the copies");
 	}
 }
 
-/* ---- the main sentence ----------------------------------------------------------------------- */
-
-static void add_low_watermark(struct str *text, const struct rebuild_receivers *receivers)
+static const char *consequence_of_no_room(const struct allocation *allocation)
 {
-	if (receivers->low.fixed_size)
-		str_addf(text, "%s free", receivers->low.fixed_size);
-	else
-		str_addf(text, "%.3g%%",
-			 100 * (1 - receivers->low.free_bytes / receivers->total_bytes));
+	if (allocation->watermarks == WATERMARKS_DISABLED)
+		return ", so the rebuild can fill a disk";
+	return ", so the rebuild can get stuck";
 }
 
-static void add_disks(struct str *text, const struct allocation *allocation,
-		      const struct rebuild *rebuild)
+static void add_fullest_disk(struct str *text, const struct allocation *allocation,
+			     const struct rebuild_disk *fullest)
 {
-	const struct rebuild_receivers *receivers = &rebuild->receivers;
-	bool has_watermark =
-		allocation->watermarks == WATERMARKS_ENABLED && receivers->low.free_bytes >= 0;
+	mem_auto char *watermark = describe_low_watermark(fullest->disk);
 
-	if (receivers->lacking_bytes > 0) {
-		str_addf(text, " %s %s ", receivers->nodes.n == 1 ? "lacks" : "lack",
-			 quantity_size_rounded_up(receivers->lacking_bytes).s);
-		str_add(text, has_watermark ? "below the low watermark (" : "to stay below ");
-		add_low_watermark(text, receivers);
-		str_add(text, has_watermark ? ")" : " disk usage");
-		return;
-	}
-	str_addf(text, " would be %.0f%% full%s", rebuild_used_percent(rebuild),
-		 receivers->n_disks > 1 ? " on average" : "");
-	if (has_watermark) {
-		str_add(text, " (low watermark: ");
-		add_low_watermark(text, receivers);
-		str_add(text, ")");
-	}
+	str_addf(text, "the fullest remaining disk, on %s, would be about %.0f%% full",
+		 allocation->storage->nodes.v[fullest->node].name, fullest->used_percent);
+	if (watermark_has_low(allocation->watermarks, fullest->disk))
+		str_addf(text, " (low watermark: %s)", watermark);
 }
 
 char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild)
 {
 	struct quantity held = quantity_size(rebuild->held_bytes);
-	struct quantity rebuilt = quantity_size(rebuild->bytes);
+	struct quantity rebuilt = quantity_size(rebuild->rebuilt.bytes);
 	struct str text = STR_INIT;
 
 	add_names(&text, allocation, &rebuild->lost);
 	str_addf(&text, " %s %s", rebuild->lost.n == 1 ? "holds" : "hold", held.s);
-	if (!rebuild->rebuilt.n) {
-		if (rebuild->without_node.n)
-			str_add(&text, "; no node is left for a rebuild");
+	if (!rebuild->rebuilt.n)
 		return str_take(&text);
-	}
 	if (!str_same(held.s, rebuilt.s))
 		str_addf(&text, ", with %s to rebuild", rebuilt.s);
 	str_add(&text, "; ");
-	add_receivers(&text, allocation, rebuild);
-	add_disks(&text, allocation, rebuild);
+	if (rebuild->without_room.n)
+		add_needed_space(&text, allocation, rebuild);
+	else if (rebuild->fullest.disk)
+		add_fullest_disk(&text, allocation, &rebuild->fullest);
+	else
+		str_add(&text, NO_DISKS);
 	return str_take(&text);
 }
 
@@ -174,6 +167,71 @@ static char *describe_stuck(struct rebuild_copies copies, const char *cause)
 		copies.n, copies.index, cause);
 }
 
+static char *describe_data_loss(const struct allocation *allocation, const struct rebuild *rebuild)
+{
+	const struct rebuild_copies *copies = &rebuild->without_source;
+	struct quantity size = quantity_size(copies->bytes);
+	const char *amount = allocation->storage->is_complete ? size.s : "data";
+	mem_auto char *names = rebuild_name_lost(allocation, rebuild);
+
+	if (copies->n == 1)
+		return mem_printf("%s would be lost with %s, which holds the only copy of a shard "
+				  "of index %s",
+				  amount, names, copies->index);
+	return mem_printf("%s would be lost with %s, which holds the only copy of %zu shards (for "
+			  "example in index %s)",
+			  amount, names, copies->n, copies->index);
+}
+
+const char *rebuild_describe_obstacle(enum obstacle obstacle)
+{
+	static const char *const causes[] = {
+		[OBSTACLE_TIER] = "no node is left in the index's tier",
+		[OBSTACLE_FILTER] = "no remaining node passes the index's allocation filters",
+		[OBSTACLE_SAME_SHARD] = "every suitable node already has a copy",
+		[OBSTACLE_AWARENESS] = "allocation awareness rules out the remaining nodes",
+	};
+
+	return causes[obstacle];
+}
+
+static char *describe_lack_of_nodes(const struct rebuild *rebuild)
+{
+	mem_auto char *cause =
+		describe_stuck(rebuild->without_node, rebuild_describe_obstacle(rebuild->obstacle));
+
+	/* A new node does not bring back lost data. */
+	if (!rebuild->is_permanent || rebuild->without_source.n)
+		return mem_strdup(cause);
+	return mem_printf("%s; the cluster stays %s until the node is replaced", cause,
+			  rebuild->stays_red ? "red" : "yellow");
+}
+
+static char *describe_doubt(const struct rebuild *rebuild)
+{
+	struct str text = STR_INIT;
+
+	if (rebuild->doubt == DOUBT_SIZES)
+		return mem_strdup("some nodes did not report their shard sizes");
+	if (rebuild->doubt == DOUBT_DISKS)
+		return mem_strdup(NO_DISKS);
+	if (rebuild->doubt == DOUBT_WATERMARK)
+		str_add(&text, "the cluster does not report its low watermark");
+	if (!rebuild->other_rules.n && !rebuild->pending_index)
+		return str_take(&text);
+	str_addf(&text, "%sthese figures are a best case, because they ignore ",
+		 text.n ? "; " : "");
+	str_add_list(&text, rebuild->other_rules.v, rebuild->other_rules.n, MAX_NAMES);
+	if (rebuild->pending_index)
+		str_addf(&text,
+			 "%sunassigned or initializing copies that need room too (for example in "
+			 "index %s)",
+			 rebuild->other_rules.n ? ", and " : "", rebuild->pending_index);
+	return str_take(&text);
+}
+
+/* ---- the whole estimate ---------------------------------------------------------------------- */
+
 static void add_sentence(rebuild_sentences *sentences, char *text)
 {
 	vec_push(sentences, text);
@@ -183,40 +241,69 @@ static void add_details(const struct allocation *allocation, const struct rebuil
 			rebuild_sentences *sentences)
 {
 	const struct rebuild_receivers *receivers = &rebuild->receivers;
-	str_auto struct str rules = STR_INIT;
 
 	if (receivers->share_disks && receivers->n_disks == 1)
-		add_sentence(
-			sentences,
-			mem_printf("these nodes appear to share one disk, which would get all %s",
-				   quantity_size(receivers->bytes).s));
+		add_sentence(sentences, mem_printf("the receiving nodes appear to share one disk, "
+						   "which would get all %s",
+						   quantity_size(rebuild->rebuilt.bytes).s));
 	else if (receivers->share_disks)
-		add_sentence(sentences, mem_printf("these nodes appear to share %zu disks",
+		add_sentence(sentences, mem_printf("the receiving nodes appear to share %zu disks",
 						   receivers->n_disks));
 	if (allocation->watermarks == WATERMARKS_DISABLED)
 		add_sentence(
 			sentences,
 			mem_strdup("the watermarks are disabled, so nothing protects the disks"));
 	/* A rebuild that does not fit has no end to time. */
-	if (receivers->lacking_bytes <= 0)
+	if (!rebuild->without_room.n)
 		add_sentence(sentences, describe_time(rebuild));
-	str_add_list(&rules, rebuild->other_rules.v, rebuild->other_rules.n, MAX_NAMES);
-	if (rules.n)
-		add_sentence(
-			sentences,
-			mem_printf("these figures hold at best, because they ignore %s", rules.s));
-	if (rebuild->without_node.n)
-		add_sentence(sentences, describe_stuck(rebuild->without_node,
-						       "every suitable node already has a copy"));
+	if (rebuild->doubt != DOUBT_NONE)
+		add_sentence(sentences, describe_doubt(rebuild));
 }
 
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences)
 {
-	add_sentence(ret_sentences, rebuild_describe_space(allocation, rebuild));
+	bool loses_data = rebuild->without_source.n && rebuild->is_permanent;
+	mem_auto char *space = rebuild_describe_space(allocation, rebuild);
+
+	if (loses_data)
+		add_sentence(ret_sentences, describe_data_loss(allocation, rebuild));
+	if (rebuild->without_room.n)
+		add_sentence(ret_sentences,
+			     mem_printf("%s%s", space, consequence_of_no_room(allocation)));
+	else if (rebuild->rebuilt.n || !loses_data)
+		add_sentence(ret_sentences, mem_strdup(space));
 	if (rebuild->rebuilt.n)
 		add_details(allocation, rebuild, ret_sentences);
-	if (rebuild->without_source.n)
+	if (rebuild->without_node.n)
+		add_sentence(ret_sentences, describe_lack_of_nodes(rebuild));
+	if (rebuild->without_source.n && !loses_data)
 		add_sentence(ret_sentences, describe_stuck(rebuild->without_source,
 							   "no other node has a replica"));
+}
+
+char *rebuild_describe_result(const struct allocation *allocation, const struct rebuild *rebuild,
+			      enum rebuild_result result)
+{
+	struct str text = STR_INIT;
+
+	switch (result) {
+	case RESULT_DATA_LOSS:
+		return describe_data_loss(allocation, rebuild);
+	case RESULT_NO_ROOM:
+		add_needed_space(&text, allocation, rebuild);
+		str_add(&text, consequence_of_no_room(allocation));
+		return str_take(&text);
+	case RESULT_UNKNOWN:
+		return describe_doubt(rebuild);
+	case RESULT_NO_NODE:
+		return describe_lack_of_nodes(rebuild);
+	case RESULT_FITS:
+		break;
+	}
+	if (!rebuild->rebuilt.n)
+		return mem_strdup("there is nothing to rebuild");
+	if (allocation->watermarks == WATERMARKS_DISABLED)
+		return mem_strdup("the other nodes have room, but the watermarks are disabled");
+	return mem_strdup("the other nodes have room");
 }

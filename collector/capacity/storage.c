@@ -91,6 +91,19 @@ static void link_copies(struct storage *storage)
 	}
 }
 
+static void link_incoming(struct storage *storage)
+{
+	vec_for (incoming, &storage->incoming) {
+		const struct storage_copy *any =
+			storage_find_copy(storage, incoming->index, incoming->shard);
+
+		if (!any)
+			continue;
+		vec_for (copy, &any->of_shard)
+			storage->copies.v[copy - storage->copies.v].incoming = incoming;
+	}
+}
+
 /* ---- file systems ---------------------------------------------------------------------------- */
 
 struct folder {
@@ -201,6 +214,7 @@ void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
 	for (size_t i = 0; i < storage->nodes.n; i++)
 		add_copies_of_node(storage, i, json_object_get(nodes, storage->nodes.v[i].id));
 	link_copies(storage);
+	link_incoming(storage);
 	add_disks(storage, json_object_get(disks, "nodes"), settings);
 }
 

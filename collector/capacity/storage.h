@@ -7,10 +7,11 @@
 #include "lib/vec.h"
 
 /* Unlike /_cat/shards, this needs no privileges on indices. */
-#define STORAGE_SHARD_STATS                                                                        \
-	"/stats/indices/store?level=shards&timeout=8s&filter_path=_nodes.failed,nodes.*.name,"     \
+#define STORAGE_SHARD_STATS_WITH(parameters)                                                       \
+	"/stats/indices/store?level=shards" parameters "&filter_path=_nodes.failed,nodes.*.name,"  \
 	"nodes.*.indices.shards.*.*.routing.state,nodes.*.indices.shards.*.*.routing.primary,"     \
 	"nodes.*.indices.shards.*.*.store.size_in_bytes"
+#define STORAGE_SHARD_STATS STORAGE_SHARD_STATS_WITH("&timeout=8s")
 #define STORAGE_SHARDS_PATH "/_nodes" STORAGE_SHARD_STATS
 #define STORAGE_DISKS_PATH "/_nodes/stats/fs?filter_path=nodes.*.name,nodes.*.fs.data"
 
@@ -25,6 +26,7 @@ struct storage_copy {
 		const struct storage_copy *v;
 		size_t n;
 	} of_shard;
+	const struct storage_copy *incoming; /* an initializing copy of this shard, or NULL */
 };
 
 struct storage_node {

@@ -88,6 +88,11 @@ struct disk watermark_emptiest_disk(const json_t *settings, const json_t *stats)
 	return emptiest;
 }
 
+bool watermark_has_low(enum watermark_mode mode, const struct disk *disk)
+{
+	return mode == WATERMARKS_ENABLED && disk->low.free_bytes >= 0;
+}
+
 bool watermark_is_above_low(const struct disk *disk)
 {
 	return disk->free_bytes < disk->low.free_bytes;

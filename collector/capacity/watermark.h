@@ -27,6 +27,8 @@ enum watermark_mode watermark_mode(const json_t *settings);
 struct disk watermark_read_disk(const json_t *settings, const json_t *folder);
 /* Of a node's data directories, the master considers the one with the most free space. */
 struct disk watermark_emptiest_disk(const json_t *settings, const json_t *stats);
+/* True if the low watermark is enabled and known. */
+bool watermark_has_low(enum watermark_mode mode, const struct disk *disk);
 bool watermark_is_above_low(const struct disk *disk);
 double watermark_room_below_high(const struct disk *disk);
 

@@ -44,7 +44,7 @@ static int check_until(const struct plan_draft *draft, struct err *err)
 		return plan_refuse(
 			draft, path, err,
 			"rejoin cannot keep a node down, because %s; %s a rebuild with "
-			"'rejoin check --hosts URL'",
+			"'rejoin capacity URL'",
 			draft->plan.command.start_auto ? "cluster.command.start is 'auto'"
 						       : "Kubernetes replaces a pod at once",
 			draft->plan.command.start_auto ? "give a start command, or estimate"

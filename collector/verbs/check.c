@@ -318,8 +318,7 @@ static void print_time(const struct plan *plan, const schedule *slots)
 		print_recovery(plan);
 	else if (plan->arms.v[0].rebuild_us)
 		out_line("             this assumes the minimum time for the copying, which can "
-			 "take "
-			 "much longer");
+			 "take much longer");
 	else
 		out_line("             this does not include the rebuild and the moves back, which "
 			 "depend on the cluster's data");

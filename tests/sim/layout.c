@@ -464,6 +464,16 @@ static json_t *explain(const char *body)
 	return json_pack("{s:o}", "node_allocation_decisions", decisions);
 }
 
+/* The defaults include the file of the node that responds. */
+static json_t *describe_settings(int node)
+{
+	json_t *settings = json_deep_copy(part("settings"));
+
+	json_object_update_recursive(member(settings, "defaults"),
+				     json_object_get(of_node(part("nodes"), node), "settings"));
+	return settings;
+}
+
 /* Takes over the response. */
 static char *filter(json_t *response, const char *path)
 {
@@ -488,7 +498,7 @@ char *layout_patch(const struct request *request)
 	    str_starts(path, "/_nodes/stats/fs") || str_starts(path, "/_nodes/stats/indices/store"))
 		return filter(describe_nodes(describe_node), path);
 	if (str_starts(path, "/_cluster/settings?include_defaults"))
-		return filter(json_incref(part("settings")), path);
+		return filter(describe_settings(request->node), path);
 	if (str_starts(path, "/_cluster/state/metadata?"))
 		return filter(json_pack("{s:{s:O}}", "metadata", "indices", part("indices")), path);
 	if (str_starts(path, "/_cluster/allocation/explain"))

@@ -60,7 +60,7 @@ static double least_trial_s(const struct data_choice *choice)
 	const struct rebuild *rebuild = &choice->rebuild;
 	double rate =
 		choice->allocation.nodes[choice->node - choice->storage.nodes.v].rate_bytes_per_s;
-	double way_back_s = isnan(rate) ? 0 : rebuild->bytes / rate;
+	double way_back_s = isnan(rate) ? 0 : rebuild->rebuilt.bytes / rate;
 
 	if (!data_choice_knows_time(choice))
 		return (double)rebuild->longest_delay_us / US_PER_S + way_back_s;
@@ -75,7 +75,7 @@ static void add_cost(const struct data_choice *choice, struct plan_arm *arm,
 
 	arm->rebuild_us = (int64_t)(least_trial_s(choice) * US_PER_S);
 	cost->n_trials += n_trials;
-	cost->bytes += (double)n_trials * 2 * choice->rebuild.bytes;
+	cost->bytes += (double)n_trials * 2 * choice->rebuild.rebuilt.bytes;
 	cost->least_s += (double)n_trials * least_trial_s(choice);
 }
 

@@ -1,4 +1,5 @@
 #include "collector/safety/preflight/data_choice.h"
+#include "collector/capacity/settings.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/node_api.h"
 #include "collector/cluster/api/response.h"
@@ -11,9 +12,6 @@
  */
 #define LIMIT_US (60 * US_PER_S)
 #define MOVES_PATH "/_cluster/health?local=true&filter_path=relocating_shards"
-#define NODES_PATH                                                                                 \
-	"/_nodes/settings?filter_path=nodes.*.name,nodes.*.roles," ALLOCATION_NODE_FIELDS          \
-	",nodes.*.settings.cluster.name"
 #define SETTINGS_PATH                                                                              \
 	ALLOCATION_SETTINGS_PATH ",*.cluster.routing.rebalance.enable,"                            \
 				 "*.cluster.routing.allocation.cluster_concurrent_rebalance,"      \
@@ -54,6 +52,7 @@ static void ask_for_rules(struct data_choice *choice, const struct driver_node *
 	/* The slow request comes first, so that the other responses are fresh. */
 	choice->metadata = ask_needed(choice->session, asked->http_url, path, err);
 	choice->settings = ask_needed(choice->session, asked->http_url, SETTINGS_PATH, err);
+	settings_use_master(choice->settings, choice->nodes, response_master_id(choice->state));
 	health = ask_optional(choice->session, asked->http_url, MOVES_PATH, err);
 	choice->n_moving = json_integer_value(json_at(health, "relocating_shards"));
 	choice->disks = ask_optional(choice->session, asked->http_url, STORAGE_DISKS_PATH, err);
@@ -69,7 +68,8 @@ static void read_storage(struct data_choice *choice, json_t *shards)
 	allocation_init(&choice->allocation, &choice->storage,
 			(struct allocation_responses){.nodes = choice->nodes,
 						      .settings = choice->settings,
-						      .metadata = choice->metadata});
+						      .metadata = choice->metadata,
+						      .routing = choice->routing});
 }
 
 /* The statistics leave out a node that is overloaded. A cluster that never reports them is drilled
@@ -103,7 +103,7 @@ int data_choice_ask(const struct session *s, int node, struct data_choice **ret_
 	choice->state = ask_needed(s, asked->http_url, state_path, err);
 	if (!response_master_id(choice->state))
 		err_set(err, ERR_ENV, "%s reports that the cluster has no master", asked->name);
-	choice->nodes = ask_needed(s, asked->http_url, NODES_PATH, err);
+	choice->nodes = ask_needed(s, asked->http_url, ALLOCATION_NODES_PATH, err);
 	if (s->plan->awaits_rebuild)
 		ask_for_rules(choice, asked, err);
 	shards = ask_optional(s, asked->http_url, STORAGE_SHARDS_PATH, err);
@@ -205,11 +205,7 @@ static bool is_vote_needed(const struct data_choice *choice)
 struct rebuild data_choice_estimate(const struct data_choice *choice,
 				    const struct storage_node *node)
 {
-	size_t lost = (size_t)(node - choice->storage.nodes.v);
-	const struct rebuild_loss loss = {
-		.node = lost, .down = {.v = &lost, .n = 1}, .down_us = REBUILD_FOREVER};
-
-	return rebuild_estimate(&choice->allocation, &loss);
+	return rebuild_estimate_node(&choice->allocation, (size_t)(node - choice->storage.nodes.v));
 }
 
 char *data_choice_pick(struct data_choice *choice, const char *name)

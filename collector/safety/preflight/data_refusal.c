@@ -7,6 +7,7 @@
 
 #define INDEX_ALLOCATION "index.routing.allocation.enable"
 #define INDEX_REBALANCING "index.routing.rebalance.enable"
+#define NO_PROBES "remove probe.write and probe.search"
 #define OTHER_NODE "choose another node with factors.node"
 
 static const char *setting_of(const struct data_choice *choice, const char *name)
@@ -118,35 +119,58 @@ static char *refuse_too_many_shards(const struct data_choice *choice)
 
 /* ---- the node's copies ----------------------------------------------------------------------- */
 
+struct only_copies {
+	size_t n_indices;  /* with such a copy on the chosen node */
+	const char *index; /* the first of them */
+	json_t *holders;   /* Its keys are the ids of all nodes with such a copy. */
+};
+
 /* Unlike the storage, the routing table has rejoin's own indices, and the replicas of a new index
  * that are not active yet. */
-static const char *find_index_with_only_copy(const struct data_choice *choice)
+static void find_only_copies(const struct data_choice *choice, struct only_copies *found)
 {
 	const char *name, *number;
 	json_t *index, *copies;
 
 	json_object_foreach (response_routed_indices(choice->routing), name, index) {
+		bool is_on_node = false;
+
 		json_object_foreach (json_object_get(index, "shards"), number, copies) {
 			const char *holder = json_text_at(json_array_get(copies, 0), "node");
 
-			if (json_array_size(copies) == 1 && str_same(holder, choice->node->id))
-				return name;
+			if (json_array_size(copies) != 1 || !holder)
+				continue;
+			json_object_set_new(found->holders, holder, json_true());
+			is_on_node |= str_same(holder, choice->node->id);
 		}
+		if (is_on_node && !found->index)
+			found->index = name;
+		found->n_indices += is_on_node;
 	}
-	return NULL;
 }
 
 static char *refuse_only_copy(const struct data_choice *choice)
 {
-	const char *index = find_index_with_only_copy(choice);
+	json_auto_t *holders = json_object();
+	struct only_copies found = {.holders = holders};
+	const char *alternative = DATA_REFUSAL_ESTIMATE;
 
-	if (!index)
+	find_only_copies(choice, &found);
+	if (!found.index)
 		return NULL;
-	return mem_printf("%s holds the only copy of a shard of index %s, so health would be red; "
-			  "%s, or " OTHER_NODE,
-			  choice->node->name, index,
-			  response_is_probe_index(index) ? "remove probe.write and probe.search"
-							 : "add a replica");
+	vec_for (node, &choice->storage.nodes)
+		if (data_choice_is_candidate(choice, node) && !json_object_get(holders, node->id))
+			alternative = OTHER_NODE;
+	if (found.n_indices > 1)
+		return mem_printf("%s holds the only copy of shards of %zu indices (for example "
+				  "%s), so health would be red; %s, or %s",
+				  choice->node->name, found.n_indices, found.index,
+				  response_is_probe_index(found.index) ? NO_PROBES : "add replicas",
+				  alternative);
+	return mem_printf(
+		"%s holds the only copy of a shard of index %s, so health would be red; %s, or %s",
+		choice->node->name, found.index,
+		response_is_probe_index(found.index) ? NO_PROBES : "add a replica", alternative);
 }
 
 static char *refuse_lack_of_nodes(const struct data_choice *choice)
@@ -154,9 +178,10 @@ static char *refuse_lack_of_nodes(const struct data_choice *choice)
 	if (!choice->rebuild.without_node.n)
 		return NULL;
 	return mem_printf(
-		"without %s, no node is left for a copy of index %s, so health would stay "
-		"yellow; add a node that can take it, or " OTHER_NODE,
-		choice->node->name, choice->rebuild.without_node.index);
+		"without %s, a shard copy of index %s cannot be rebuilt, because %s; health would "
+		"stay yellow, so add a node that can take it, or " OTHER_NODE,
+		choice->node->name, choice->rebuild.without_node.index,
+		rebuild_describe_obstacle(choice->rebuild.obstacle));
 }
 
 static char *refuse_nothing_to_rebuild(const struct data_choice *choice)

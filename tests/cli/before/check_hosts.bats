@@ -37,7 +37,7 @@ checks() {
     checks 0
     [[ $output == *" ! index shop "* ]]
     [[ $output == *$'during a restart\n  1 other index '*$'\n  writes will be blocked '* ]]
-    [[ ${lines[-1]} == *"see the warning marked !" ]]
+    [[ ${lines[-1]} == *"see the warnings marked !" ]]
     echo '{"shop": ["d4", "n2"]}' > "$sim/indices"
     checks 0
     [[ $output != *" ! "* ]]

@@ -1,8 +1,9 @@
-/* lost_nodes: what would the cluster rebuild if data nodes stayed down? Without a plan, this
- * describes the loss of the largest node in each tier. With a plan that keeps nodes down, it
- * describes the worst such loss in each tier. collector/capacity/rebuild.h does the arithmetic. */
+/* lost_nodes: what would the cluster rebuild if data nodes stayed down? This describes the worst
+ * loss in each tier: of any one node, or of the nodes that a plan keeps down.
+ * collector/capacity/rebuild.h does the arithmetic. */
 #include "collector/capacity/rebuild.h"
 #include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/response.h"
 #include "collector/plan/absence.h"
 #include "collector/safety/preflight/blast_radius.h"
 #include "collector/safety/preflight/restart/checker.h"
@@ -10,11 +11,11 @@
 #include "lib/format/quantity.h"
 
 struct candidate {
-	struct rebuild_loss loss;
+	size_t node;
+	struct rebuild rebuild;
+	/* These two are set only with a plan. */
 	enum absence_key key;
-	/* Candidates are ranked by these, in this order. Without a plan, only the last is set. */
 	bool overfills;
-	double lacking_bytes, used_percent, held_bytes;
 };
 
 struct losses {
@@ -30,12 +31,9 @@ static void add_each_node(struct losses *losses)
 	const struct storage *storage = losses->allocation.storage;
 
 	for (size_t i = 0; i < storage->nodes.n; i++) {
-		struct candidate candidate = {.loss = {.node = i, .down_us = REBUILD_FOREVER},
-					      .held_bytes = storage->nodes.v[i].bytes};
+		struct candidate candidate = {
+			.node = i, .rebuild = rebuild_estimate_node(&losses->allocation, i)};
 
-		if (!storage->nodes.v[i].copies.n)
-			continue;
-		vec_push(&candidate.loss.down, i);
 		vec_push(&losses->candidates, candidate);
 	}
 }
@@ -109,16 +107,38 @@ static bool joins_loss(const struct allocation *allocation, const struct trials 
 	return loss->down.n < trials->n_down && allocation_is_peer(allocation, loss->node, other);
 }
 
-static void rank_candidate(const struct allocation *allocation, struct candidate *candidate)
+static bool would_overfill(const struct allocation *allocation, const struct rebuild *rebuild)
 {
-	struct rebuild rebuild = rebuild_estimate(allocation, &candidate->loss);
+	const struct rebuild_receivers *receivers = &rebuild->receivers;
 
-	candidate->lacking_bytes = rebuild.receivers.lacking_bytes;
-	candidate->used_percent = rebuild_used_percent(&rebuild);
-	candidate->held_bytes = rebuild.held_bytes;
-	candidate->overfills = allocation->watermarks == WATERMARKS_DISABLED &&
-			       candidate->used_percent > REBUILD_MAX_PERCENT;
-	rebuild_done(&rebuild);
+	if (allocation->watermarks != WATERMARKS_DISABLED)
+		return false;
+	if (rebuild->without_room.n)
+		return true;
+	/* A disk that is already too full may get copies, even if the estimate chose others. */
+	return 100 * receivers->used_bytes > REBUILD_MAX_PERCENT * receivers->total_bytes;
+}
+
+/* Filters on an attribute make tiers too, so a node stands only for its mutual peers. */
+static bool are_mutual_peers(const struct allocation *allocation, size_t a, size_t b)
+{
+	return allocation_is_peer(allocation, a, b) && allocation_is_peer(allocation, b, a);
+}
+
+/* Similar nodes in one zone stand for the same loss, which is costly to estimate again. */
+static bool repeats_zone_loss(const struct allocation *allocation, const struct trials *trials,
+			      const rebuild_nodes *victims, const size_t *victim)
+{
+	const struct rebuild_loss loss = {.node = *victim};
+
+	if (!plan_target_is_zone(trials->arm->target))
+		return false;
+	for (const size_t *earlier = victims->v; earlier < victim; earlier++)
+		if (allocation->nodes[*earlier].tiers == allocation->nodes[*victim].tiers &&
+		    are_mutual_peers(allocation, *earlier, *victim) &&
+		    joins_loss(allocation, trials, &loss, *earlier))
+			return true;
+	return false;
 }
 
 /* The largest come first. */
@@ -135,6 +155,23 @@ static void list_victims(const struct losses *losses, const struct trials *trial
 			(void *)storage);
 }
 
+/* Estimates the loss of this victim, together with those of the others that go down with it. */
+static struct rebuild estimate_victim(const struct allocation *allocation,
+				      const struct trials *trials, const rebuild_nodes *victims,
+				      size_t victim, int64_t down_us)
+{
+	struct rebuild_loss loss = {.node = victim, .down_us = down_us};
+	struct rebuild rebuild;
+
+	vec_push(&loss.down, victim);
+	vec_for (other, victims)
+		if (joins_loss(allocation, trials, &loss, *other))
+			vec_push(&loss.down, *other);
+	rebuild = rebuild_estimate(allocation, &loss);
+	vec_done(&loss.down);
+	return rebuild;
+}
+
 static void add_victims(struct losses *losses, const struct trials *trials)
 {
 	struct absence absence =
@@ -144,14 +181,13 @@ static void add_victims(struct losses *losses, const struct trials *trials)
 	if (absence.down_us)
 		list_victims(losses, trials, &victims);
 	vec_for (victim, &victims) {
-		struct candidate candidate = {.loss = {.node = *victim, .down_us = absence.down_us},
-					      .key = absence.key};
+		struct candidate candidate = {.node = *victim, .key = absence.key};
 
-		vec_push(&candidate.loss.down, *victim);
-		vec_for (other, &victims)
-			if (joins_loss(&losses->allocation, trials, &candidate.loss, *other))
-				vec_push(&candidate.loss.down, *other);
-		rank_candidate(&losses->allocation, &candidate);
+		if (repeats_zone_loss(&losses->allocation, trials, &victims, victim))
+			continue;
+		candidate.rebuild = estimate_victim(&losses->allocation, trials, &victims, *victim,
+						    absence.down_us);
+		candidate.overfills = would_overfill(&losses->allocation, &candidate.rebuild);
 		vec_push(&losses->candidates, candidate);
 	}
 }
@@ -183,9 +219,9 @@ static void add_losses_of_plan(struct losses *losses)
 /* ---- the findings ---------------------------------------------------------------------------- */
 
 /* With --yes, nobody sees the figures, so a lack of space is also a finding of its own. */
-static void report_lack_of_space(struct losses *losses, const struct candidate *candidate,
-				 const struct rebuild *rebuild)
+static void report_lack_of_space(struct losses *losses, const struct candidate *candidate)
 {
+	const struct rebuild *rebuild = &candidate->rebuild;
 	mem_auto char *names = rebuild_name_lost(&losses->allocation, rebuild);
 	const char *key = absence_key_name(candidate->key);
 	struct checker_finding *finding =
@@ -194,11 +230,11 @@ static void report_lack_of_space(struct losses *losses, const struct candidate *
 			       quantity_time(rebuild->shortest_delay_us).s);
 
 	if (candidate->overfills) {
-		finding->consequence = "the rebuild would fill up the other nodes' disks";
+		finding->consequence = "the rebuild can fill up the other nodes' disks";
 		finding->remedy = mem_strdup("enable the disk watermarks");
 	} else {
 		finding->consequence =
-			"the rebuild would take the other nodes' disks above the low watermark";
+			"the rebuild can take the other nodes' disks above the low watermark";
 		finding->remedy = mem_printf("free some space, or shorten %s so that the node has "
 					     "rejoined within that delay",
 					     key);
@@ -206,10 +242,10 @@ static void report_lack_of_space(struct losses *losses, const struct candidate *
 	}
 }
 
-static void report_rebuild(struct losses *losses, const struct candidate *candidate,
-			   const struct rebuild *rebuild)
+static void report_rebuild(struct losses *losses, const struct candidate *candidate)
 {
-	bool lacks_space = rebuild->receivers.lacking_bytes > 0;
+	const struct rebuild *rebuild = &candidate->rebuild;
+	enum rebuild_result result = rebuild_result(rebuild, !rebuild->is_permanent);
 	rebuild_sentences sentences = {0};
 
 	rebuild_describe(&losses->allocation, rebuild, &sentences);
@@ -219,12 +255,12 @@ static void report_rebuild(struct losses *losses, const struct candidate *candid
 
 		if (i > 0)
 			finding->style = READY_DETAIL;
-		else if (lacks_space)
+		else if (result == RESULT_DATA_LOSS || result == RESULT_NO_ROOM)
 			finding->style = READY_MARKED;
 	}
 	vec_free(&sentences);
-	if (!losses->checker->is_planless && (lacks_space || candidate->overfills))
-		report_lack_of_space(losses, candidate, rebuild);
+	if (!losses->checker->is_planless && (result == RESULT_NO_ROOM || candidate->overfills))
+		report_lack_of_space(losses, candidate);
 }
 
 static int worst_first(const void *one, const void *other)
@@ -233,21 +269,14 @@ static int worst_first(const void *one, const void *other)
 
 	if (a->overfills != b->overfills)
 		return a->overfills ? -1 : 1;
-	if (a->lacking_bytes != b->lacking_bytes)
-		return a->lacking_bytes > b->lacking_bytes ? -1 : 1;
-	if (a->used_percent != b->used_percent)
-		return a->used_percent > b->used_percent ? -1 : 1;
-	if (a->held_bytes != b->held_bytes)
-		return a->held_bytes > b->held_bytes ? -1 : 1;
-	return (a->loss.node > b->loss.node) - (a->loss.node < b->loss.node);
+	/* A plan brings its nodes back, so it loses no data. */
+	return rebuild_compare(&a->rebuild, &b->rebuild, !a->rebuild.is_permanent);
 }
 
-/* Filters on an attribute make tiers too, so a node stands only for its mutual peers. */
 static void cover_peers(const struct allocation *allocation, size_t node, unsigned *covered_tiers)
 {
 	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
-		if (allocation_is_peer(allocation, node, i) &&
-		    allocation_is_peer(allocation, i, node))
+		if (are_mutual_peers(allocation, node, i))
 			covered_tiers[i] |= allocation->nodes[node].tiers;
 }
 
@@ -259,17 +288,14 @@ static void report_each_tier(struct losses *losses)
 
 	vec_sort(&losses->candidates, worst_first);
 	vec_for (candidate, &losses->candidates) {
-		size_t node = candidate->loss.node;
-		struct rebuild rebuild;
+		size_t node = candidate->node;
 
 		if (!(allocation->nodes[node].tiers & ~covered_tiers[node]))
 			continue;
-		rebuild = rebuild_estimate(allocation, &candidate->loss);
-		if (rebuild_is_needed(&rebuild)) {
-			report_rebuild(losses, candidate, &rebuild);
+		if (rebuild_is_needed(&candidate->rebuild)) {
+			report_rebuild(losses, candidate);
 			cover_peers(allocation, node, covered_tiers);
 		}
-		rebuild_done(&rebuild);
 	}
 }
 
@@ -328,20 +354,23 @@ static void check_losses(struct checker *checker, const struct storage *storage,
 			 const json_t *metadata)
 {
 	struct losses losses = {.checker = checker};
+	struct response routing = checker_ask_once(checker, ROUTING_PATH, NULL);
 	struct candidate *candidate;
 
 	allocation_init(&losses.allocation, storage,
 			(struct allocation_responses){
 				.nodes = checker_ask(checker, REQUEST_NODES)->json,
 				.settings = checker_ask(checker, REQUEST_SETTINGS)->json,
-				.metadata = metadata});
+				.metadata = metadata,
+				.routing = routing.json});
+	response_done(&routing);
 	if (checker->is_planless)
 		add_each_node(&losses);
 	else
 		add_losses_of_plan(&losses);
 	report_each_tier(&losses);
 	vec_each (candidate, &losses.candidates)
-		vec_done(&candidate->loss.down);
+		rebuild_done(&candidate->rebuild);
 	vec_done(&losses.candidates);
 	allocation_done(&losses.allocation);
 }

@@ -473,6 +473,7 @@ void restart_check_free(struct restart_check *restart_check)
 	if (!restart_check)
 		return;
 	json_decref(restart_check->memory.handshakes);
+	json_decref(restart_check->memory.nodes);
 	free(restart_check->memory.has_worked);
 	free(restart_check);
 }
