@@ -26,6 +26,7 @@ static const struct {
 	{"Without a drill", NULL},
 	{"logs", "find past elections in log files"},
 	{"forecast", "predict the downtime of a failover from the cluster's settings"},
+	{"capacity", "estimate whether the cluster can absorb the loss of each data node"},
 	{"watch", "record what happens to a cluster, without changing it"},
 	{"Evidence", NULL},
 	{"archive", "pack a drill and its reports for long-term storage"},

@@ -6,8 +6,8 @@
 #include <string.h>
 
 static const struct opt_verb *const verbs[] = {
-	&verb_init, &verb_run,	&verb_check,	&verb_watch, &verb_heal,
-	&verb_sign, &verb_logs, &verb_forecast, NULL,
+	&verb_init, &verb_run,	&verb_check,	&verb_watch,	&verb_heal,
+	&verb_sign, &verb_logs, &verb_forecast, &verb_capacity, NULL,
 };
 
 /* word may be any part of a key: "study.rto", "study" or "rto". */

@@ -7,7 +7,7 @@
 #include "schema/types/verdict.h"
 
 extern const struct opt_verb verb_init, verb_run, verb_check, verb_watch, verb_heal, verb_sign,
-	verb_logs, verb_forecast;
+	verb_logs, verb_forecast, verb_capacity;
 extern const struct opt_program collector_program;
 
 /* Summarizes the recording at path, with the verdict of the drill with this uuid. columns is the

@@ -65,11 +65,11 @@ health_is() {
         grep -q "\"status\":\"$1\".*\"number_of_nodes\":$2,.*\"relocating_shards\":0,\"initializing_shards\":0,"
 }
 
-# create_index SHARDS REPLICAS MB: the primaries get about so many megabytes
+# create_index SHARDS REPLICAS MB [SETTING]: the primaries get about so many megabytes
 create_index() {
     send PUT '/logs?wait_for_active_shards=all&timeout=100s' <<< '{"mappings": {"enabled": false}, "settings": {
         "number_of_shards": '"$1"', "number_of_replicas": '"$2"', "unassigned.node_left.delayed_timeout": "2s",
-        "store.stats_refresh_interval": 0, "refresh_interval": -1, "merge.policy.segments_per_tier": 50}}'
+        "store.stats_refresh_interval": 0, "refresh_interval": -1, "merge.policy.segments_per_tier": 50'"${4:+, $4}"'}}'
     python3 "$E2E/fill_index.py" "http://127.0.0.1:$((FIRST_PORT + 1))/logs" "$3"
 }
 
@@ -83,6 +83,13 @@ used_percent() {
 master_sees() {
     send POST '/_cluster/allocation/explain?include_disk_info=true' <<< '{"index": "logs", "shard": 0, "primary": true}' |
         grep -oP '"used_disk_percent":\K[0-9]+' | awk -v want="$1" '($1 - want) ^ 2 <= 4 { n++ } END { exit !n || n < NR }'
+}
+
+# master_sees_node NODE: the same for that node's present usage
+master_sees_node() {
+    send POST '/_cluster/allocation/explain?include_disk_info=true' <<< '{"index": "logs", "shard": 0, "primary": true}' |
+        jq -e --arg node "$1" --argjson want "$(used_percent "$1")" \
+            '.cluster_info.nodes[] | select(.node_name == $node).least_available.used_disk_percent - $want | fabs <= 2'
 }
 
 # fill_disks_to PERCENT NODE...

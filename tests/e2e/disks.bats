@@ -45,23 +45,47 @@ kill_node() {
     "$SERVICE" kill "$lost"
 }
 
-# rebuild_matches NODES RECEIVER...: once so many nodes are green, compares them with the prediction in $output
+# rebuild_matches NODES OTHER...: once so many nodes are green, compares the fullest of the others with the prediction in $output
 rebuild_matches() {
-    local begun=$SECONDS predicted measured
+    local begun=$SECONDS predicted measured node
     await health_is green "$1"
-    predicted=$(grep -oP 'would be \K[0-9]+(?=% full)' <<< "$output")
-    measured=$(used_percent "${@:2}")
+    predicted=$(grep -oP 'would be about \K[0-9]+(?=% full)' <<< "$output")
+    measured=$(for node in "${@:2}"; do used_percent "$node"; done | sort -n | tail -n 1)
     echo "# predicted $predicted% and $(grep -oP 'at least [0-9]+ s' <<< "$output"); measured $measured% and $((SECONDS - begun)) s" >&3
     (((predicted - measured) ** 2 <= 25))
 }
 
-largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
+worst_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
+
+# warns_and_sticks LOST FULL NODES: both verbs warn of the full node, and so many nodes then stay yellow
+warns_and_sticks() {
+    await master_sees_node "$2"
+    check_exits_with 0
+    grep '^! n. holds .* can get stuck' <<< "$output"
+    run -1 rejoin capacity "127.0.0.1:$((FIRST_PORT + 1))"
+    grep "^$1 .* no_room .*$2.* need" <<< "$output" | sed 's/^/# /' | grep . >&3
+    kill_node "$1"
+    await is_stuck_for_space "$3"
+    echo "# stuck at $(used_percent "$2")% on $2" >&3
+}
+
+# restart_with NODE:SETTING...: replaces these settings in the nodes' files
+restart_with() {
+    local each node name
+    services_kill
+    for each; do
+        IFS=: read -r node name _ <<< "$each"
+        sed -i -e "1i ${each#*:}" -e "/^$name:/d" "$SERVICE_DIR/$node"/config/*search.yml
+    done
+    for node in n1 n2 n3 n4; do "$SERVICE" start "$node"; done
+    await health_is green 4
+}
 
 @test "with room, the disks end as full as predicted" {
     create_index 12 1 45
     check_exits_with 0
-    [[ $output == *"the other 2 data nodes would be "*"a delay of 2 s (recovery rate: 2mb)"* ]]
-    kill_node "$(largest_node)"
+    [[ $output == *"a delay of 2 s (recovery rate: 2mb)"* ]]
+    kill_node "$(worst_node)"
     mapfile -t others < <(printf '%s\n' n1 n2 n3 | grep -vx "$lost")
     rebuild_matches 2 "${others[@]}"
 }
@@ -71,7 +95,7 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
     fill_disks_to 82 n1 n2 n3
     check_exits_with 0
     grep '^! n. holds .* below the low watermark' <<< "$output" | sed 's/^/# /' | grep . >&3
-    kill_node "$(largest_node)"
+    kill_node "$(worst_node)"
     await is_stuck_for_space 2
 }
 
@@ -91,7 +115,13 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
     check_exits_with 0
 }
 
-# This adds a fourth node, so it comes last.
+@test "one disk with little room makes the rebuild stick, although the other has plenty" {
+    create_index 12 1 66
+    fallocate -l 37M "$SERVICE_DIR/n2/data/filler"
+    warns_and_sticks n3 n2 2
+}
+
+# This adds a fourth node, which the later tests need too.
 @test "in two zones of two nodes, one disk gets all copies" {
     local -A zone=([n1]=a [n2]=a [n3]=b [n4]=b) neighbour=([n1]=n2 [n2]=n1 [n3]=n4 [n4]=n3)
     local node
@@ -106,7 +136,22 @@ largest_node() { grep -oP 'n[0-9](?= holds)' <<< "$output"; }
     create_index 12 1 50
     await health_is green 4
     check_exits_with 0
-    kill_node "$(largest_node)"
-    [[ $output == *"the other data node in zone ${zone[$lost]} would be "* ]]
+    kill_node "$(worst_node)"
+    [[ $output == *"on ${neighbour[$lost]}, would be "* ]]
     rebuild_matches 3 "${neighbour[$lost]}"
+}
+
+@test "in zones of 2, 1 and 1 nodes, half-full disks are not enough" {
+    restart_with 'n4:node.attr.zone: c'
+    create_index 20 1 98
+    await health_is green 4
+    warns_and_sticks n3 n4 3
+}
+
+@test "a warm node with data_content is no room for hot shards" {
+    [[ ${DIST:-} != opensearch* ]] || skip "OpenSearch has no data tiers"
+    send PUT /_cluster/settings <<< '{"persistent": {"cluster.routing.allocation.awareness.attributes": null}}'
+    restart_with n{1,2,3}':node.roles: [master, data_hot, data_content]' 'n4:node.roles: [master, data_warm, data_content]'
+    create_index 18 1 98 '"routing.allocation.include._tier_preference": "data_hot"'
+    warns_and_sticks n3 n2 3
 }

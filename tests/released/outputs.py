@@ -168,6 +168,8 @@ def scratch_folder(version):
         on_exit.callback(os.chdir, os.getcwd())
         os.chdir(folder)
         shutil.copytree(HERE / "inputs" / "logs", "logs")
+        shutil.copy(HERE / "inputs" / "layout.json", ".")
+        os.symlink(HERE.parent / "fake" / "sim_layout.py", "sim_layout.py")
         shutil.copy(HERE / f"{version}.sqlite", "own.sqlite")
         for packed in (HERE / "inputs").glob("*.xz"):
             pathlib.Path(packed.stem).write_bytes(lzma.decompress(packed.read_bytes()))

@@ -1,0 +1,163 @@
+#!/usr/bin/env bats
+# rejoin capacity: its results, formats and exit codes. tests/cases/drills/lost_nodes.txt tests the placement itself.
+# shellcheck disable=SC2154,SC2030,SC2031 # run sets output and stderr
+bats_require_minimum_version 1.5.0
+
+# Each of the three nodes holds 20 GB on a disk of 100 GB.
+setup() {
+    layout='{nodes: {n1: {}, n2: {}, n3: {}}, indices: {logs: {size: 10}},
+             placement: {logs: [["n1", "n2"], ["n2", "n3"], ["n3", "n1"]]}}'
+}
+
+# capacity CODE CHANGE [OPTION...]: CHANGE is a jq filter for the layout
+capacity() {
+    run --separate-stderr "$BATS_TEST_DIRNAME/../../fake/sim_layout.py" <(jq -n "$layout | $2") rejoin capacity "${@:3}"
+    printf '%s\n' "$2" "$output" "$stderr"
+    [ "$status" -eq "$1" ]
+}
+
+# results CODE RESULTS CHANGE [OPTION...]: RESULTS has each row's result, or one word if they are all the same
+results() {
+    capacity "$1" "$3" --format json "${@:4}"
+    [ "$(jq -r '.nodes | if map(.result) | unique | length == 1 then .[0].result
+        else map("\(.node)=\(.result)") | join(" ") end' <<< "$output")" = "$2" ]
+}
+
+worst_row() { jq -e ".nodes[0] | $1" <<< "$output"; }
+
+@test "each format has one row for every data node outside the frozen tier, worst first" {
+    layout=$(cat "$BATS_TEST_DIRNAME/../../released/inputs/layout.json")
+    capacity 1 .
+    diff - <(echo "$output") << 'END'
+lost node  tier           size  result     fullest disk        minimum time  reason
+warm-2     warm         7.0 GB  data_loss                                    2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single
+hot-2      hot+content   20 GB  no_room    about 94% on hot-1         8 min  hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck
+hot-3      hot+content   20 GB  no_room    about 94% on hot-1         8 min  hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck
+warm-1     warm         5.0 GB  no_node                                      a shard copy of index old cannot be rebuilt, because every suitable node already has a copy; the cluster stays yellow until the node is replaced
+hot-1      hot+content   20 GB  fits       about 30% on hot-2         8 min  the other nodes have room
+END
+    capacity 1 . --format csv
+    diff - <(head -n 3 <<< "${output//$'\r'/}") << 'END'
+node,tier,size_bytes,result,reason,fullest_node,fullest_disk_percent,minimum_time_s,lost_bytes,no_room_bytes,no_node_bytes,needed_bytes
+warm-2,warm,7000000000,data_loss,"2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single",,,,2000000000,0,5000000000,0
+hot-2,hot+content,20000000000,no_room,"hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck",hot-1,94,536,0,10000000000,0,2800000000
+END
+    capacity 1 . --format json
+    jq -e '.cluster == "sim" and .health == "green" and ([.nodes[].no_node_bytes] | add) == 10e9' <<< "$output"
+}
+
+@test "the exit code follows the worst result, and red health" {
+    results 0 fits '.nodes[].other = 55'
+    results 1 no_room '.nodes[].other = 56'
+    worst_row '.no_room_bytes == 20e9 and .needed_bytes == 2e9'
+    results 0 no_node '.placement.logs = [["n1", "n2", "n3"]]'
+    results 3 fits '.placement.logs += [[null, null]]'
+    [[ $stderr == *"error: health is red"* ]]
+    results 1 no_room '.placement.logs += [[null, null]] | .nodes[].other = 56'
+    [[ $stderr == *"warning: health is red"* ]]
+    results 0 fits '.placement = {}'
+}
+
+@test "--allow data_loss judges the other copies, and still shows the loss" {
+    layout+=' | .placement.logs += [["n3"]]'
+    results 1 'n3=data_loss n1=fits n2=fits' .
+    results 0 fits . --allow data_loss
+    results 1 'n3=no_room n2=no_room n1=fits' '.nodes.n1.other = 56' --allow data_loss
+    worst_row '.lost_bytes == 10e9 and (.reason | contains("10 GB would be lost"))'
+    results 1 data_loss '.nodes = {n1: {}} | .placement.logs = [["n1"]]'
+}
+
+@test "a rule that is not modelled makes fits unknown, unless it rules out no node" {
+    results 3 unknown '.settings.total_shards_per_node = "9"'
+    results 1 no_room '.settings.total_shards_per_node = "9" | .nodes[].other = 56'
+    results 3 unknown '.settings["exclude._name"] = "n9, n2"'
+    results 3 unknown '.settings["exclude._host"] = "192.0.2.2"'
+    results 3 unknown '.indices.logs.settings["routing.allocation.require._name"] = "nowhere"'
+    results 0 fits '.settings = {"exclude._name": "none_excluded", "exclude._host": "old", "exclude._id": "x",
+        "include._ip": "192.0.2.*", "exclude.box": "old"}'
+}
+
+@test "copies that are not active make fits unknown only where they need room" {
+    results 3 unknown '.placement.logs[0] += [null]'
+    results 3 unknown '.placement.logs[0] += ["+n3"]'
+    results 0 no_node '.placement.logs[0] += ["n3", null]'
+    results 1 'n1=data_loss n3=unknown n2=unknown' '.placement.logs[0][1] = "+n2"'
+    results 1 'w1=data_loss w2=unknown n1=fits n2=fits n3=fits' '.nodes[].roles = "master data_hot" |
+        .indices.logs.tier = "data_hot" | (.nodes.w1, .nodes.w2).roles = "data_warm" |
+        .indices.old = {size: 1, tier: "data_warm"} | .placement.old = [["w1", null]]'
+}
+
+@test "a running move takes room on its target, but only once" {
+    results 0 fits '.placement.logs[0][1] = "n2>n3" | .nodes[].other = 55'
+    worst_row '.node == "n1" and .fullest_disk_percent == 85 and .minimum_time_s == 298'
+    layout+=' | .nodes[].roles = "master data_warm" | .nodes[].other = 55 | .indices.logs.tier = "data_warm" |
+        .nodes.hot.roles = "data_hot" | .indices.old = {size: 5, tier: "data_warm", settings: {"store.type": "snapshot"}}'
+    results 0 fits '.placement.old = [["hot"]]'
+    results 1 'n1=no_room n2=no_room n3=fits hot=fits' '.placement.old = [["hot>n3"]]'
+}
+
+@test "hidden settings leave the watermark unknown, but an unknown time changes no result" {
+    results 3 unknown '.managed = true'
+    worst_row '.fullest_disk_percent == 30 and .no_room_bytes == null'
+    results 1 no_room '.managed = true | .nodes[].other = 71'
+    results 3 unknown '.refused = ["/_cluster/settings"]'
+    worst_row '.minimum_time_s == null'
+    layout+=' | .managed = true | .settings = {"disk.threshold_enabled": "true", "disk.watermark.low": "20gb"}'
+    results 0 fits .
+    worst_row '.minimum_time_s == null'
+    results 3 unknown '.settings["awareness.attributes"] = "zone"'
+    results 3 unknown '.settings["exclude._ip"] = "192.0.2.9"'
+}
+
+@test "missing statistics never give fits, and do not hide a loss of data" {
+    results 3 'n1=unknown n3=unknown n2=fits' '.silent["/_nodes/stats/fs"] = "n2"'
+    worst_row '.fullest_disk_percent == null'
+    results 3 unknown '.refused = ["/_nodes/stats"]'
+    results 1 'n2=data_loss n1=unknown n3=unknown' '.silent["/_nodes/stats"] = "n2" | .placement.logs += [["n2"]]'
+    worst_row '.size_bytes == null and .lost_bytes == null and .minimum_time_s == null'
+    [[ $stderr == *"node n2 did not report its shard sizes" ]]
+    results 0 fits '.nodes.m.roles = "master" | .silent["/_nodes/stats"] = "m"'
+}
+
+@test "behind one endpoint, the master's file counts, unless the cluster stores the setting" {
+    layout+=' | .master = "n2"'
+    results 0 fits '.nodes.n1.file = {"disk.watermark.low": "25%", enable: "none", "exclude._name": "n3"}'
+    results 1 no_room '.nodes.n2.file["disk.watermark.low"] = "25%"'
+    results 1 no_room '.nodes.n2.file["disk.watermark.low"] = "25%" | .version = "2.19.1"'
+    results 0 fits '.nodes.n2.file["disk.watermark.low"] = "25%" | .settings["disk.watermark.low"] = "30%"'
+    # These disks would be 88% full, which only the default headroom permits.
+    layout+=' | .nodes[] = {disk: 4000, other: 3490}'
+    results 0 fits '.nodes.n1.file["disk.watermark.low"] = "85%"'
+    results 1 no_room '.nodes.n2.file["disk.watermark.low"] = "85%"'
+    results 1 no_room '.nodes.n1.file["disk.watermark.low"] = "89%" | .version = "7.17.28"'
+}
+
+@test "the minimum time does not depend on which nodes have room" {
+    layout+=' | (.nodes.n4, .nodes.n5) = {} | .placement.logs = [range(4) | ["n1", "n2"]]'
+    results 0 fits .
+    worst_row '.node == "n1" and .minimum_time_s == 536'
+    results 0 fits '(.nodes.n4, .nodes.n5).other = 80'
+    worst_row '.node == "n1" and .minimum_time_s == 536'
+}
+
+@test "names stay text" {
+    layout+=' | .nodes["=1+1\u001b[2J\nx"] = {}'
+    capacity 0 . --format csv
+    [[ ${#lines[@]} -eq 5 && ${lines[4]} == "'=1+1"* && $output != *$'\e'* ]]
+    capacity 0 .
+    [[ ${#lines[@]} -eq 5 && $output != *$'\e'* ]]
+}
+
+@test "without a usable cluster or command line, it prints no rows" {
+    capacity 3 '.master = null'
+    [[ -z $output && $stderr == *"has no master"* ]]
+    capacity 3 '.silent["/_nodes/settings"] = "n2"'
+    [[ -z $output && $stderr == *"node n2 did not report its roles"* ]]
+    capacity 3 '.refused = ["/_cluster/state/metadata"]'
+    [[ -z $output && $stderr == *"GET /_cluster/state/metadata"*403* ]]
+    capacity 3 '.nodes[].roles = "master data_frozen"'
+    [[ -z $output && $stderr == *"no data node outside the frozen tier" ]]
+    capacity 2 . --allow no_room
+    capacity 2 . --set cluster.routing.allocation.enable=all
+    capacity 0 . --set cluster.tls.insecure=false
+}
