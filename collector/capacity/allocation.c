@@ -346,6 +346,47 @@ bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t
 
 /* ---- the cluster ----------------------------------------------------------------------------- */
 
+int allocation_check_members(const json_t *state, const json_t *nodes, struct err *err)
+{
+	json_t *members = json_object_get(state, "nodes"), *member;
+	const json_t *infos = json_object_get(nodes, "nodes");
+	const char *id;
+
+	json_object_foreach (members, id, member)
+		if (!json_object_get(infos, id))
+			err_set(err, ERR_ENV,
+				"node %s did not report its roles and settings; try again once it "
+				"responds",
+				json_text_or_empty(member, "name"));
+	return err->code;
+}
+
+const char *allocation_find_silent_node(const json_t *nodes, const json_t *statistics)
+{
+	json_t *infos = json_object_get(nodes, "nodes"), *info;
+	const json_t *reported = json_object_get(statistics, "nodes");
+	const char *id;
+
+	json_object_foreach (infos, id, info)
+		if (allocation_tiers_of(json_object_get(info, "roles")) &&
+		    !json_object_get(reported, id))
+			return json_text_or_empty(info, "name");
+	return NULL;
+}
+
+void allocation_read_storage(struct allocation_responses responses, json_t *shards,
+			     const json_t *disks, struct storage *ret_storage)
+{
+	/* The count of failures includes nodes without data, which do not matter here. */
+	json_object_del(shards, "_nodes");
+	storage_init(ret_storage, shards, disks, responses.settings);
+	if (ret_storage->is_complete && !allocation_find_silent_node(responses.nodes, shards))
+		return;
+	/* The routing table still shows which shards have no other copy. */
+	storage_done(ret_storage);
+	storage_init_without_sizes(ret_storage, responses.nodes, responses.routing);
+}
+
 void allocation_init(struct allocation *allocation, const struct storage *storage,
 		     struct allocation_responses responses)
 {

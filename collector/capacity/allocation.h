@@ -5,6 +5,7 @@
 #define REJOIN_COLLECTOR_CAPACITY_ALLOCATION_H
 
 #include "collector/capacity/storage.h"
+#include "lib/err.h"
 #include <stdint.h>
 
 /* The frozen tier is left out, because its nodes only cache what a repository has. */
@@ -90,6 +91,15 @@ struct allocation {
 	enum watermark_mode watermarks;
 	VEC(char *) other_rules; /* the cluster's settings that rebuild.h does not model */
 };
+
+/* ERR_ENV if a member of the cluster state is missing from `nodes`. Without its roles and settings,
+ * not even the list of data nodes is known. */
+int allocation_check_members(const json_t *state, const json_t *nodes, struct err *err);
+/* Returns the name of a data node that is missing from these statistics, or NULL. */
+const char *allocation_find_silent_node(const json_t *nodes, const json_t *statistics);
+/* Calls storage_init, or storage_init_without_sizes if a data node has not reported its sizes. */
+void allocation_read_storage(struct allocation_responses responses, json_t *shards,
+			     const json_t *disks, struct storage *ret_storage);
 
 void allocation_init(struct allocation *allocation, const struct storage *storage,
 		     struct allocation_responses responses);

@@ -196,7 +196,7 @@ static void add_disks(struct storage *storage, const json_t *stats_by_id, const 
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
 
-void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
+void storage_init(struct storage *storage, const json_t *shards, const json_t *disks,
 		  const json_t *settings)
 {
 	json_t *nodes = json_object_get(shards, "nodes"), *stats;
@@ -218,7 +218,7 @@ void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
 	add_disks(storage, json_object_get(disks, "nodes"), settings);
 }
 
-void storage_init_without_sizes(struct storage *storage, json_t *nodes, const json_t *routing)
+void storage_init_without_sizes(struct storage *storage, const json_t *nodes, const json_t *routing)
 {
 	const char *name, *shard;
 	json_t *index, *copies;

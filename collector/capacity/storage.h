@@ -48,11 +48,12 @@ struct storage {
 
 /* Reads the responses to STORAGE_SHARDS_PATH, /_nodes/stats/fs and /_cluster/settings. Each may be
  * NULL. The last two must outlive the storage. */
-void storage_init(struct storage *storage, json_t *shards, const json_t *disks,
+void storage_init(struct storage *storage, const json_t *shards, const json_t *disks,
 		  const json_t *settings);
 /* Reads the responses to /_nodes and ROUTING_PATH instead. The result has no disks, knows no
  * primaries, and is not complete. */
-void storage_init_without_sizes(struct storage *storage, json_t *nodes, const json_t *routing);
+void storage_init_without_sizes(struct storage *storage, const json_t *nodes,
+				const json_t *routing);
 void storage_done(struct storage *storage);
 
 /* Returns NULL if there is no such node, or if the name is NULL. */

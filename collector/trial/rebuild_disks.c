@@ -48,10 +48,14 @@ static bool share_disk(const struct storage *storage, size_t one, size_t other)
 	return a == b || (a->disks.n && b->disks.n && a->disks.v[0] == b->disks.v[0]);
 }
 
-static bool is_peer(const struct data_choice *choice, size_t node)
+static bool is_affected(const struct data_choice *choice, size_t node)
 {
 	size_t victim = (size_t)(choice->node - choice->storage.nodes.v);
 
+	/* The copies of an index that is changing its tier go to nodes outside the peers. */
+	vec_for (receiver, &choice->rebuild.receivers.nodes)
+		if (*receiver == node)
+			return true;
 	return node != victim && allocation_is_peer(&choice->allocation, victim, node);
 }
 
@@ -96,7 +100,7 @@ static void note_figures(struct trial *t, const json_t *response)
 	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
 		struct disk disk = read_node(choice, response, i).fullest;
 
-		if (used_share(&disk) <= fullest_share(row) || !is_peer(choice, i))
+		if (used_share(&disk) <= fullest_share(row) || !is_affected(choice, i))
 			continue;
 		row->fullest_node = choice->storage.nodes.v[i].name;
 		row->fullest_used_bytes = (int64_t)(disk.total_bytes - disk.free_bytes);
@@ -116,7 +120,8 @@ static void count_unread_disks(struct trial *t, const json_t *response, int *n_u
 	str_auto struct str text = STR_INIT;
 
 	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
-		if (!is_peer(choice, i) || !read_node(choice, choice->disks, i).fullest.total_bytes)
+		if (!is_affected(choice, i) ||
+		    !read_node(choice, choice->disks, i).fullest.total_bytes)
 			continue;
 		if (!read_node(choice, response, i).fullest.total_bytes &&
 		    ++n_unread[i] == MAX_UNREAD)
@@ -173,7 +178,8 @@ static bool may_be_receiving(const struct data_choice *choice, size_t node, doub
 {
 	struct disk before = read_node(choice, choice->disks, node).fullest;
 
-	return lacking_bytes > 0 || (is_peer(choice, node) && !would_be_full(choice, &before, 0));
+	return lacking_bytes > 0 ||
+	       (is_affected(choice, node) && !would_be_full(choice, &before, 0));
 }
 
 static char *describe_danger(const struct data_choice *choice, size_t node, const struct disk *disk,

@@ -192,10 +192,15 @@ static char *describe_expiry(struct waiter *w, const char *limit)
 	mem_auto char *remainder =
 		describe_remainder(w, rebuild_shards_ask_copied(w->t, &w->shards));
 	mem_auto char *refused = rebuild_shards_find_refused(w->t, &w->shards, &w->shards.lost);
-	mem_auto char *advice = refused ? NULL : data_time_advise_after_expiry(w->t->choice);
+	json_auto_t *settings = NULL;
+	mem_auto char *advice = NULL;
 
-	return mem_printf("limits.rebuild (%s) expired with %s%s %s", limit, remainder,
-			  refused ? ", and" : ";", refused ? refused : advice);
+	if (refused)
+		return mem_printf("limits.rebuild (%s) expired with %s, and %s", limit, remainder,
+				  refused);
+	settings = data_node_ask(w->t, trial_node_to_ask(w->t), ALLOCATION_SETTINGS_PATH, NULL);
+	advice = data_time_advise_after_expiry(w->t->choice, settings);
+	return mem_printf("limits.rebuild (%s) expired with %s; %s", limit, remainder, advice);
 }
 
 static void judge_expiry(struct waiter *w)

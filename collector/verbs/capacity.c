@@ -84,24 +84,6 @@ static json_t *ask_optional(const struct endpoint *endpoint, const char *path, s
 	return json;
 }
 
-/* Without a member's roles and settings, not even the list of data nodes is known. */
-static void check_members(const struct responses *responses, struct err *err)
-{
-	json_t *members = json_object_get(responses->state, "nodes"), *member;
-	const json_t *infos = json_object_get(responses->nodes, "nodes");
-	const char *id;
-
-	if (!response_master_id(responses->state))
-		err_set(err, ERR_ENV,
-			"the cluster has no master; try again once it has elected one");
-	json_object_foreach (members, id, member)
-		if (!json_object_get(infos, id))
-			err_set(err, ERR_ENV,
-				"node %s did not report its roles and settings; try again once it "
-				"responds",
-				json_text_or_empty(member, "name"));
-}
-
 static int ask_cluster(const struct endpoint *endpoint, struct responses *ret, struct err *err)
 {
 	const struct plan_process *process = &endpoint->host->process;
@@ -110,7 +92,10 @@ static int ask_cluster(const struct endpoint *endpoint, struct responses *ret, s
 
 	ret->state = ask_needed(endpoint, state_path, err);
 	ret->nodes = ask_needed(endpoint, ALLOCATION_NODES_PATH NODE_TIMEOUT, err);
-	check_members(ret, err);
+	if (!response_master_id(ret->state))
+		err_set(err, ERR_ENV,
+			"the cluster has no master; try again once it has elected one");
+	allocation_check_members(ret->state, ret->nodes, err);
 	ret->health = ask_needed(endpoint, HEALTH_PATH, err);
 	ret->settings = ask_optional(endpoint, ALLOCATION_SETTINGS_PATH, err);
 	ret->disks = ask_optional(endpoint, STORAGE_DISKS_PATH NODE_TIMEOUT, err);
@@ -134,36 +119,6 @@ static void responses_done(struct responses *responses)
 }
 
 /* ---- the result ------------------------------------------------------------------------------ */
-
-/* Returns the name of a data node that is missing from the shard statistics, or NULL. */
-static const char *find_silent_data_node(const struct responses *responses)
-{
-	json_t *infos = json_object_get(responses->nodes, "nodes"), *info;
-	const json_t *stats = json_object_get(responses->shards, "nodes");
-	const char *id;
-
-	json_object_foreach (infos, id, info)
-		if (allocation_tiers_of(json_object_get(info, "roles")) &&
-		    !json_object_get(stats, id))
-			return json_text_or_empty(info, "name");
-	return NULL;
-}
-
-static void read_storage(const struct responses *responses, struct storage *ret_storage)
-{
-	const char *silent_node = find_silent_data_node(responses);
-
-	if (silent_node && responses->shards)
-		log_warn("node %s did not report its shard sizes", silent_node);
-	/* The count of failures includes nodes without data, which do not matter here. */
-	json_object_del(responses->shards, "_nodes");
-	storage_init(ret_storage, responses->shards, responses->disks, responses->settings);
-	if (ret_storage->is_complete && !silent_node)
-		return;
-	/* The routing table still shows which shards have no other copy. */
-	storage_done(ret_storage);
-	storage_init_without_sizes(ret_storage, responses->nodes, responses->routing);
-}
 
 static void print_overview(const struct overview *overview, const char *cluster, const char *health,
 			   const char *format)
@@ -206,17 +161,20 @@ static int estimate_losses(const struct capacity_args *args, const char *cluster
 			   const struct responses *responses, struct err *err)
 {
 	const char *health = json_text_at(responses->health, "status");
+	const char *silent_node = allocation_find_silent_node(responses->nodes, responses->shards);
+	const struct allocation_responses rules = {.nodes = responses->nodes,
+						   .settings = responses->settings,
+						   .metadata = responses->metadata,
+						   .routing = responses->routing};
 	struct storage storage;
 	struct allocation allocation;
 	struct overview overview;
 	int code;
 
-	read_storage(responses, &storage);
-	allocation_init(&allocation, &storage,
-			(struct allocation_responses){.nodes = responses->nodes,
-						      .settings = responses->settings,
-						      .metadata = responses->metadata,
-						      .routing = responses->routing});
+	if (silent_node && responses->shards)
+		log_warn("node %s did not report its shard sizes", silent_node);
+	allocation_read_storage(rules, responses->shards, responses->disks, &storage);
+	allocation_init(&allocation, &storage, rules);
 	overview_init(&overview, &allocation, args->allow != NULL);
 	if (overview.rows.n) {
 		print_overview(&overview, cluster, health, args->format);

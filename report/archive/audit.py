@@ -1208,7 +1208,8 @@ def add_uncounted_rebuilds(report: Report, trials: List[Trial]) -> None:
         time = finished_rebuild_us(trial)
         if time and trial.outcome not in ("recovered", *TIMED_OUT):
             why = "did not go as planned" if trial.outcome == "disturbed" else "was cut short"
-            report.add("note", f"A rebuild took {duration_between(*time)}, but does not count, because its trial {why}.")
+            report.add("note", f"A rebuild took {duration_between(*time)}, but does not count, because its trial "
+                               f"{why}.")
 
 
 def add_cut_short(report: Report, trials: List[Trial]) -> None:

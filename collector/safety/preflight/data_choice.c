@@ -49,6 +49,7 @@ static void ask_for_rules(struct data_choice *choice, const struct driver_node *
 	mem_auto char *path = mem_printf("%s,metadata.indices.*.state", rules_path);
 	json_auto_t *health = NULL;
 
+	allocation_check_members(choice->state, choice->nodes, err);
 	/* The slow request comes first, so that the other responses are fresh. */
 	choice->metadata = ask_needed(choice->session, asked->http_url, path, err);
 	choice->settings = ask_needed(choice->session, asked->http_url, SETTINGS_PATH, err);
@@ -58,18 +59,12 @@ static void ask_for_rules(struct data_choice *choice, const struct driver_node *
 	choice->disks = ask_optional(choice->session, asked->http_url, STORAGE_DISKS_PATH, err);
 }
 
-static void read_storage(struct data_choice *choice, json_t *shards)
+struct allocation_responses data_choice_responses(const struct data_choice *choice)
 {
-	storage_init(&choice->storage, shards, choice->disks, choice->settings);
-	if (!choice->storage.is_complete) {
-		storage_done(&choice->storage);
-		storage_init_without_sizes(&choice->storage, choice->nodes, choice->routing);
-	}
-	allocation_init(&choice->allocation, &choice->storage,
-			(struct allocation_responses){.nodes = choice->nodes,
-						      .settings = choice->settings,
-						      .metadata = choice->metadata,
-						      .routing = choice->routing});
+	return (struct allocation_responses){.nodes = choice->nodes,
+					     .settings = choice->settings,
+					     .metadata = choice->metadata,
+					     .routing = choice->routing};
 }
 
 /* The statistics leave out a node that is overloaded. A cluster that never reports them is drilled
@@ -108,7 +103,9 @@ int data_choice_ask(const struct session *s, int node, struct data_choice **ret_
 		ask_for_rules(choice, asked, err);
 	shards = ask_optional(s, asked->http_url, STORAGE_SHARDS_PATH, err);
 	choice->routing = ask_needed(s, asked->http_url, ROUTING_PATH, err);
-	read_storage(choice, shards);
+	allocation_read_storage(data_choice_responses(choice), shards, choice->disks,
+				&choice->storage);
+	allocation_init(&choice->allocation, &choice->storage, data_choice_responses(choice));
 	if (s->plan->awaits_rebuild)
 		require_earlier_statistics(choice, err);
 

@@ -34,6 +34,7 @@ void data_choice_free(struct data_choice *choice); /* NULL is fine */
  * stopped, and otherwise the cause and the way out, which the caller frees. */
 char *data_choice_pick(struct data_choice *choice, const char *name);
 
+struct allocation_responses data_choice_responses(const struct data_choice *choice);
 /* True if the target data may take this node. */
 bool data_choice_is_candidate(const struct data_choice *choice, const struct storage_node *node);
 /* Estimates the loss of any node. The caller calls rebuild_done. */
@@ -61,9 +62,9 @@ char *data_refusal_find(const struct data_choice *choice);
 char *data_time_refuse(const struct data_choice *choice);
 /* Warns if the rebuild may well outlast limits.rebuild, or cannot meet a requirement. */
 void data_time_warn(const struct data_choice *choice, ready_lines *lines);
-/* Says what can help a rebuild that was still under way when limits.rebuild expired. The caller
- * frees the text. */
-char *data_time_advise_after_expiry(const struct data_choice *choice);
+/* Says what can help a rebuild that was still under way when limits.rebuild expired. settings is a
+ * new response to ALLOCATION_SETTINGS_PATH, or NULL. The caller frees the text. */
+char *data_time_advise_after_expiry(const struct data_choice *choice, json_t *settings);
 
 /* ---- data_check.c ---------------------------------------------------------------------------- */
 

@@ -173,15 +173,32 @@ static char *refuse_only_copy(const struct data_choice *choice)
 		response_is_probe_index(found.index) ? NO_PROBES : "add a replica", alternative);
 }
 
+static bool has_node_with_receivers(const struct data_choice *choice)
+{
+	bool is_found = false;
+
+	vec_for (node, &choice->storage.nodes) {
+		struct rebuild rebuild;
+
+		if (is_found || !data_choice_is_candidate(choice, node))
+			continue;
+		rebuild = data_choice_estimate(choice, node);
+		is_found = rebuild.rebuilt.n && !rebuild.without_node.n;
+		rebuild_done(&rebuild);
+	}
+	return is_found;
+}
+
 static char *refuse_lack_of_nodes(const struct data_choice *choice)
 {
 	if (!choice->rebuild.without_node.n)
 		return NULL;
 	return mem_printf(
 		"without %s, a shard copy of index %s cannot be rebuilt, because %s; health would "
-		"stay yellow, so add a node that can take it, or " OTHER_NODE,
+		"stay yellow, so add a node that can take it%s",
 		choice->node->name, choice->rebuild.without_node.index,
-		rebuild_describe_obstacle(choice->rebuild.obstacle));
+		rebuild_describe_obstacle(choice->rebuild.obstacle),
+		has_node_with_receivers(choice) ? ", or " OTHER_NODE : "");
 }
 
 static char *refuse_nothing_to_rebuild(const struct data_choice *choice)

@@ -1,3 +1,4 @@
+#include "collector/capacity/settings.h"
 #include "collector/cluster/api/response.h"
 #include "collector/safety/preflight/data_choice.h"
 #include "lib/clock.h"
@@ -118,13 +119,24 @@ static char *list_remedies(const struct data_choice *choice, double factor)
 	return str_take(&text);
 }
 
-char *data_time_advise_after_expiry(const struct data_choice *choice)
+char *data_time_advise_after_expiry(const struct data_choice *choice, json_t *settings)
 {
-	const struct rebuild *rebuild = &choice->rebuild;
-	double spent_s = limit_s(choice) - (double)rebuild->shortest_delay_us / US_PER_S;
+	double spent_s = limit_s(choice) - (double)choice->rebuild.shortest_delay_us / US_PER_S;
+	struct data_choice now = *choice;
+	char *remedies;
 
+	/* Somebody may have changed the recovery rate during the wait. */
+	settings_use_master(settings, choice->nodes, response_master_id(choice->state));
+	if (settings)
+		now.settings = settings;
+	allocation_init(&now.allocation, &now.storage, data_choice_responses(&now));
+	now.rebuild = data_choice_estimate(&now, now.node);
 	/* The copying has proved slower than this, and the margin comes on top. */
-	return list_remedies(choice, MARGIN * spent_s / fmax(copying_s(rebuild), 1));
+	remedies =
+		list_remedies(&now, MARGIN * fmax(1, spent_s / fmax(copying_s(&now.rebuild), 1)));
+	rebuild_done(&now.rebuild);
+	allocation_done(&now.allocation);
+	return remedies;
 }
 
 /* ---- refusing and warning -------------------------------------------------------------------- */
