@@ -50,6 +50,8 @@ void rebuild_result_note_finish(struct trial *t)
 	t->rebuild.state = REBUILD_FINISHED;
 	store_add_incident(s->store, s->study_id, t->trial_id, INCIDENT_REBUILT, 1,
 			   "the shards were rebuilt", track_rebuilt(trial_track(t)).hi_us, &t->err);
+	log_status("%s", "");
+	log_info("the shards of %s are rebuilt", trial_node(t, t->victim)->name);
 }
 
 /* ---- the end of the trial -------------------------------------------------------------------- */

@@ -173,6 +173,8 @@ static int estimate_losses(const struct capacity_args *args, const char *cluster
 
 	if (silent_node && responses->shards)
 		log_warn("node %s did not report its shard sizes", silent_node);
+	if (str_same(health, "yellow"))
+		log_warn("health is already yellow; GET /_cluster/allocation/explain says why");
 	allocation_read_storage(rules, responses->shards, responses->disks, &storage);
 	allocation_init(&allocation, &storage, rules);
 	overview_init(&overview, &allocation, args->allow != NULL);

@@ -11,14 +11,18 @@
 
 const struct unit units_of_time[] = {
 	{"h", HOUR_US},
+	{"hr", HOUR_US},
+	{"hrs", HOUR_US},
 	{"hour", HOUR_US},
 	{"hours", HOUR_US},
 	{"m", MINUTE_US},
 	{"min", MINUTE_US},
+	{"mins", MINUTE_US},
 	{"minute", MINUTE_US},
 	{"minutes", MINUTE_US},
 	{"s", US_PER_S},
 	{"sec", US_PER_S},
+	{"secs", US_PER_S},
 	{"second", US_PER_S},
 	{"seconds", US_PER_S},
 	{"ms", US_PER_MS},

@@ -118,6 +118,7 @@ s/\| session ([0-9]+): node (n[0-9]+): the '([a-z]+)' step was undone$/| [undone
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 
 # Rebuilds
+s/\| the shards of ([^ ]+) are rebuilt$/| [rebuilt \1]/
 s/rejoin: warning: shards (are still|may go on) moving; before a new drill, wait until GET \/_cluster\/health shows no relocating_shards$/[shards \1 moving]/
 s/Terminated: the node is back, so rejoin cleans up without waiting for its shards$/[signal, cleaning up]/
 

@@ -51,6 +51,9 @@ END
     results 1 no_room '.nodes[].other = 56'
     worst_row '.no_room_bytes == 20e9 and .needed_bytes == 2e9'
     results 0 no_node '.placement.logs = [["n1", "n2", "n3"]]'
+    [ -z "$stderr" ]
+    results 0 no_node '.placement.logs = [["n1", "n2", "n3", null]]'
+    [[ $stderr == *"warning: health is already yellow"* ]]
     results 3 fits '.placement.logs += [[null, null]]'
     [[ $stderr == *"error: health is red"* ]]
     results 1 no_room '.placement.logs += [[null, null]] | .nodes[].other = 56'
