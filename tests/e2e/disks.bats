@@ -36,8 +36,9 @@ is_stuck_for_space() {
 
 # check_exits_with CODE
 check_exits_with() {
-    run "-$1" rejoin check --hosts "127.0.0.1:$((FIRST_PORT + 1))"
+    run rejoin check --hosts "127.0.0.1:$((FIRST_PORT + 1))"
     echo "$output"
+    [ "$status" -eq "$1" ]
 }
 
 kill_node() {
