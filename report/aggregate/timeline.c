@@ -333,6 +333,17 @@ void timeline_count_from_symptom(struct timeline *timeline)
 	}
 }
 
+/* A node that has missed a poll, or has restarted, names the same master in a new span. */
+static bool names_same_master(const struct timeline_span *a, const struct timeline_span *b)
+{
+	return a->term >= 0 && is_same(a, b);
+}
+
+static bool is_before_fault(const struct timeline_node *node, const struct timeline_span *span)
+{
+	return span == node->spans.v || span->from_s <= 0;
+}
+
 enum timeline_look timeline_look(const struct timeline *timeline, const struct timeline_node *node,
 				 size_t i)
 {
@@ -340,10 +351,14 @@ enum timeline_look timeline_look(const struct timeline *timeline, const struct t
 
 	if (span->state != TIMELINE_MASTER)
 		return span->state == TIMELINE_NONE ? LOOK_NONE : LOOK_AWAY;
-	if (i == 0 || !timeline->has_outage || span->from_s <= 0)
+	if (!timeline->has_outage || is_before_fault(node, span))
 		return LOOK_OLD;
+	for (const struct timeline_span *old = node->spans.v; is_before_fault(node, old); old++)
+		if (names_same_master(old, span))
+			return LOOK_OLD;
 	for (size_t k = i + 1; k < node->spans.n; k++)
-		if (node->spans.v[k].state == TIMELINE_MASTER)
+		if (node->spans.v[k].state == TIMELINE_MASTER &&
+		    !names_same_master(span, &node->spans.v[k]))
 			return LOOK_PASSING;
 	return LOOK_NEW;
 }

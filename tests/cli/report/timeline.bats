@@ -46,3 +46,16 @@ END
     simulated 'cluster supervised' 'after 3 watch node n1 kill' 'watch --every 100ms --for 15s'
     begins 'no master' -0.3 0.3
 }
+
+# looks MASTER: the colours in which the first timeline of a.html draws this master
+looks() { sed '/<\/figure>/q' a.html | grep -oP "class=\"m \K\w+(?=\"[^>]*><title>\w+: $1,)" | sort -u | xargs; }
+
+@test "a missed poll or a restart does not change the colour of a master" {
+    simulated 'cluster until_rebuilt' 'index logs 1 n1,n2 n2,n3' "after 20 stop event 'network down' 0.5" run
+    rejoin page a.sqlite
+    [ "$(looks n1)" = old ]
+    rm a.sqlite a.xlsx a.html
+    simulated cluster 'after 1 elected answer n3 /_cluster/state 503' 'after 1.5 elected repair' run
+    rejoin page a.sqlite
+    [ "$(looks n1) $(looks n2)" = 'old new' ]
+}
