@@ -206,16 +206,15 @@ struct cure_search {
 	bool *has_unpassed_row; /* for each drill */
 };
 
-static bool has_fault(const struct model *model, size_t study, const struct model_arm *failed)
+static bool has_kind(const struct model *model, size_t study, const char *kind)
 {
 	vec_for (arm, &model->arms)
-		if (arm->study == study && str_same(arm->fault, failed->fault) &&
-		    model_awaits_rebuild(arm) == model_awaits_rebuild(failed))
+		if (arm->study == study && str_same(model_kind_of_arm(arm), kind))
 			return true;
 	return false;
 }
 
-static bool repeats_failed_faults(const struct cure_search *search, size_t study, size_t failed)
+static bool repeats_failed_kinds(const struct cure_search *search, size_t study, size_t failed)
 {
 	const struct model *model = search->answer->model;
 
@@ -223,14 +222,14 @@ static bool repeats_failed_faults(const struct cure_search *search, size_t study
 		if (model->arms.v[i].study != failed ||
 		    !verdict_is_failure(search->verdicts->of_arm[i]))
 			continue;
-		if (!has_fault(model, study, &model->arms.v[i]))
+		if (!has_kind(model, study, model_kind_of_arm(&model->arms.v[i])))
 			return false;
 	}
 	return true;
 }
 
-/* Returns the row's newest drill that has passed in all its rows, on the cluster and with the
- * faults of the failed drill. NULL: there is none. */
+/* Returns the row's newest drill that has passed in all its rows, on the cluster of the failed
+ * drill and with each kind of arm that failed there. NULL: there is none. */
 static const struct model_study *newest_pass(const struct cure_search *search,
 					     const struct group *row, size_t failed)
 {
@@ -243,7 +242,7 @@ static const struct model_study *newest_pass(const struct cure_search *search,
 			continue;
 		if (drill_names_are_of_two_clusters(model, &search->variants, failed, *study))
 			continue;
-		if (!repeats_failed_faults(search, *study, failed))
+		if (!repeats_failed_kinds(search, *study, failed))
 			continue;
 		if (!newest || model->studies.v[*study].created_utc_us > newest->created_utc_us)
 			newest = &model->studies.v[*study];

@@ -76,6 +76,79 @@ static void add_times(struct fleet_row *row, const struct model *model, size_t s
 	}
 }
 
+/* ---- failures that no pass has cleared ---- */
+
+static const char *describe_kind(const struct model_arm *arm)
+{
+	const char *node = model_named_node(arm);
+
+	if (fault_is_of_others(arm->fault))
+		return fault_by_name(arm->fault) == FAULT_WATCHED ? "watch" : "report from logs";
+	return textf("%sdrill with %s%s", model_awaits_rebuild(arm) ? "rebuild " : "", arm->fault,
+		     node ? textf(" on %s", node) : "");
+}
+
+static struct fleet_kind *find_or_add_kind(struct fleet_row *row, const struct model_arm *arm)
+{
+	const char *wanted = model_kind_of_arm(arm);
+	struct fleet_kind *kind;
+
+	vec_each (kind, &row->kinds)
+		if (str_same(kind->kind, wanted))
+			return kind;
+	keep_push(&row->kinds, (struct fleet_kind){wanted, describe_kind(arm), "", ""});
+	return &row->kinds.v[row->kinds.n - 1];
+}
+
+static void add_kinds(struct fleet_row *row, const struct model *model, size_t study,
+		      const struct verdicts *verdicts)
+{
+	const char *created = model->studies.v[study].created;
+
+	for (size_t i = 0; i < model->arms.n; i++) {
+		struct fleet_kind *kind;
+
+		if (model->arms.v[i].study != study)
+			continue;
+		kind = find_or_add_kind(row, &model->arms.v[i]);
+		if (verdict_is_failure(verdicts->of_arm[i]) && strcmp(created, kind->failed) > 0)
+			kind->failed = created;
+		if (verdicts->of_arm[i] >= VERDICT_PASSED && strcmp(created, kind->passed) > 0)
+			kind->passed = created;
+	}
+}
+
+/* The last verdict already tells of a failure in the last drill. */
+static bool is_earlier_failure(const struct fleet_row *row, const struct fleet_kind *kind)
+{
+	if (!*kind->failed || strcmp(kind->passed, kind->failed) > 0)
+		return false;
+	return !verdict_is_failure(row->verdict) || !str_same(kind->failed, row->last_drill);
+}
+
+static bool has_earlier_failure(const struct fleet_row *row)
+{
+	vec_for (kind, &row->kinds)
+		if (is_earlier_failure(row, kind))
+			return true;
+	return false;
+}
+
+/* Returns what is wrong now, or "". */
+static const char *describe_state(const struct fleet_row *row)
+{
+	struct str text = STR_INIT;
+
+	str_add(&text, row->wrong ? row->wrong : "");
+	vec_for (kind, &row->kinds)
+		if (is_earlier_failure(row, kind))
+			str_addf(&text, "%s %s failed on %.*s, and none has passed since",
+				 text.n ? "; a" : "A", kind->words, DAY, kind->failed);
+	return keep_str(&text);
+}
+
+/* ---- the rows ---- */
+
 void fleet_add(struct fleet *fleet, const struct recording *recording)
 {
 	const struct model *model = &recording->model;
@@ -97,6 +170,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 		row->n_trials += about_count(model, i, false).n_run;
 		add_times(row, model, i);
 		add_findings(row, &study->record);
+		add_kinds(row, model, i, &verdicts);
 		if (row->last_drill && strcmp(study->created, row->last_drill) < 0)
 			continue;
 		row->last_drill = study->created;
@@ -143,7 +217,7 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 		table_addf(table, "%zu open", row->n_open);
 	else
 		table_add(table, "");
-	table_add(table, row->wrong);
+	table_add(table, describe_state(row));
 	fleet_add_verdict(table, row->verdict, is_data);
 	if (fleet->has_rebuilds)
 		fleet_add_time(table, &row->longest_rebuild, is_data);
@@ -227,6 +301,26 @@ static void name_clusters_with(const struct fleet *fleet, const struct bad_resul
 	str_add_list(text, names.v, names.n, MAX_NAMED);
 }
 
+static void name_earlier_failures(const struct fleet *fleet, struct str *text)
+{
+	factor_names names = {0};
+
+	vec_for (row, &fleet->rows)
+		if (has_earlier_failure(row) && !verdict_is_failure(row->verdict))
+			keep_push(&names, textf("\"%s\"", name_of(fleet, row)));
+	if (!names.n)
+		return;
+	factor_sort(&names);
+	str_addf(text, "%s an earlier drill failed on ", text->n ? ";" : ":");
+	str_add_list(text, names.v, names.n, MAX_NAMED);
+}
+
+static bool needs_attention(const struct fleet_row *row)
+{
+	return row->wrong || row->n_overdue || row->verdict < VERDICT_PASSED ||
+	       has_earlier_failure(row);
+}
+
 const char *fleet_headline(const struct fleet *fleet)
 {
 	const char *all = phrase_count(fleet->rows.n, "cluster", "clusters");
@@ -234,11 +328,12 @@ const char *fleet_headline(const struct fleet *fleet)
 	size_t n_wrong = 0;
 
 	vec_for (row, &fleet->rows)
-		n_wrong += row->wrong || row->n_overdue || row->verdict < VERDICT_PASSED;
+		n_wrong += needs_attention(row);
 	if (!n_wrong)
 		return textf("%s; no drill has left a node down", all);
 	for (size_t i = 0; i < sizeof bad_results / sizeof *bad_results; i++)
 		name_clusters_with(fleet, &bad_results[i], &named);
+	name_earlier_failures(fleet, &named);
 	return textf("%zu of %s need%s attention%s", n_wrong, all, n_wrong == 1 ? "s" : "",
 		     named.n ? named.s : "");
 }

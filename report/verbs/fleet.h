@@ -21,12 +21,20 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 /* Adds a cell with the words of a verdict, or with its name for programs. */
 void fleet_add_verdict(struct table *table, enum verdict verdict, bool is_data);
 
+/* When drills of one model_kind_of_arm have last failed, and last passed. "": never. */
+struct fleet_kind {
+	const char *kind;
+	const char *words; /* "rebuild drill with stop on n7" */
+	const char *failed, *passed;
+};
+
 struct fleet_row {
 	const char *uuid;	       /* NULL: rejoin made the nodes */
 	const char *product;	       /* NULL: not known */
 	const char *name, *last_drill; /* of the last drill: its study, and "2026-01-31" */
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
+	VEC(struct fleet_kind) kinds;
 	size_t n_drills, n_trials, n_timed_out;
 	VEC(double) times; /* of the failovers, in seconds */
 	struct fleet_time longest, longest_rebuild;
@@ -57,7 +65,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording);
 /* Adds heads and rows. Whatever was drilled longest ago comes first. */
 void fleet_print(struct fleet *fleet, struct table *table, bool is_data);
 /* Counts the clusters that need attention, and names those whose last drill went wrong or has no
- * result. It has no final full stop. */
+ * result, or that have an earlier failure which no pass has cleared. It has no final full stop. */
 const char *fleet_headline(const struct fleet *fleet);
 
 #endif

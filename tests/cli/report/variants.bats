@@ -384,8 +384,8 @@ def heading(*files):
 files = [drill(name="logs", cluster="logs"), drill(late_s=50)]
 unfinished = drill(sql="UPDATE study SET finished_utc_us = NULL, trials_planned = 4")
 undecided = drill(sql="UPDATE metric SET hi_us = 20000000 WHERE metric = 'lasting'")
-assert heading(*files, unfinished) == "1 of 2 clusters needs attention: the last drill has not finished on shop"
-assert heading(*files, undecided).endswith("the last drill was undecided on shop")
+assert heading(files[0], unfinished) == "1 of 2 clusters needs attention: the last drill has not finished on shop"
+assert heading(*files, undecided).endswith("the last drill was undecided on shop; an earlier drill failed on shop")
 assert "shop" not in heading(*files, unfinished, undecided, drill())
 END
 }
