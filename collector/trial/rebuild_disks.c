@@ -88,6 +88,36 @@ static double fullest_share(const struct store_set_rebuild_progress *row)
 		       : -1;
 }
 
+static bool is_beyond_high_watermark(const struct data_choice *choice, const struct disk *disk)
+{
+	return choice->allocation.watermarks != WATERMARKS_DISABLED && disk->total_bytes &&
+	       disk->free_bytes < disk->high.free_bytes;
+}
+
+/* A rebuild can finish with such a disk, so this fails nothing. */
+static void note_high_watermark(struct trial *t, const json_t *response)
+{
+	const struct data_choice *choice = t->choice;
+	vec_auto VEC(const char *) names = {0};
+	str_auto struct str text = STR_INIT;
+
+	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+		struct disk disk = read_node(choice, response, i).fullest;
+
+		if (is_affected(choice, i) && is_beyond_high_watermark(choice, &disk))
+			vec_push(&names, choice->storage.nodes.v[i].name);
+	}
+	if (!names.n)
+		return;
+	t->rebuild.has_warned_of_watermark = true;
+	str_add(&text, "the disk usage of ");
+	ready_add_list(&text, names.v, names.n);
+	str_add(&text, " exceeded the high watermark");
+	trial_incident(t, INCIDENT_HIGH_WATERMARK, 1, -1, "%s", text.s);
+	log_status("%s", "");
+	log_warn("%s", text.s);
+}
+
 /* The fullest disk of all readings counts, because a response can lack a node. */
 static void note_figures(struct trial *t, const json_t *response)
 {
@@ -97,6 +127,8 @@ static void note_figures(struct trial *t, const json_t *response)
 
 	if (!response)
 		return;
+	if (!t->rebuild.has_warned_of_watermark)
+		note_high_watermark(t, response);
 	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
 		struct disk disk = read_node(choice, response, i).fullest;
 

@@ -51,6 +51,7 @@
 	ROW(REBUILT, "rebuilt")                                                                    \
 	ROW(NO_CONTACT, "no_contact")                                                              \
 	ROW(DISK_UNREAD, "disk_unread")                                                            \
+	ROW(HIGH_WATERMARK, "high_watermark")                                                      \
 	ROW(ALREADY_MOVING, "already_moving")                                                      \
 	ROW(ENDED_EARLY, "ended_early")                                                            \
 	ROW(ALERTS_UNRESOLVED, "alerts_unresolved")                                                \
