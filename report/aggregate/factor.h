@@ -7,6 +7,9 @@
 
 typedef VEC(const char *) factor_names;
 
+/* Reports add this factor if drills of one size have different numbers of nodes. */
+#define FACTOR_NODES "nodes (JVMs)"
+
 /* Lists the built-in factors, then all others that some arm has. The names point into the model. */
 void factor_known(const struct model *model, factor_names *ret);
 

@@ -265,6 +265,26 @@ static void estimate_all(const struct model *model, struct grouping *grouping)
 	}
 }
 
+static int64_t data_nodes_of_arm(const struct model *model, size_t arm)
+{
+	size_t cluster = model->arms.v[arm].cluster;
+
+	return cluster == MODEL_NO_CLUSTER ? 0 : model->clusters.v[cluster].n_data_nodes;
+}
+
+static void count_data_nodes(const struct model *model, struct grouping *grouping)
+{
+	struct group *group;
+
+	grouping->counts_data_nodes = model_has_rebuilds(model) && !factor_varies(model, "until");
+	vec_each (group, &grouping->groups) {
+		group->n_data_nodes = data_nodes_of_arm(model, group->arms.v[0]);
+		vec_for (arm, &group->arms)
+			if (data_nodes_of_arm(model, *arm) != group->n_data_nodes)
+				group->n_data_nodes = 0;
+	}
+}
+
 static int make_groups(const struct model *model, const char *by, bool include_warmup,
 		       bool combines_drills, struct grouping *ret, struct err *err)
 {
@@ -284,6 +304,7 @@ static int make_groups(const struct model *model, const char *by, bool include_w
 	}
 	free(group_of);
 	sort_groups(ret);
+	count_data_nodes(model, ret);
 	estimate_all(model, ret);
 	return 0;
 }
@@ -322,6 +343,15 @@ void grouping_name_drills(struct grouping *grouping, const struct model *model)
 						: shared_name(model, group);
 }
 
+struct grouping *grouping_for_programs(const struct grouping *grouping)
+{
+	struct grouping *copy = keep_alloc(sizeof *copy);
+
+	*copy = *grouping;
+	copy->counts_data_nodes = false;
+	return copy;
+}
+
 void group_observed(const struct model *model, const struct group *group, enum metric metric,
 		    group_values *ret_values, size_t *ret_n_censored)
 {
@@ -343,8 +373,41 @@ const char *group_level_text(const struct grouping *grouping, const struct group
 	return factor_level_text(json_object_get(group->factors, grouping->names.v[i]));
 }
 
+static bool lacks_level(const struct group *group, const char *factor)
+{
+	return json_is_null(json_object_get(group->factors, factor));
+}
+
+static bool is_size_of_rebuild(const struct grouping *grouping, size_t i)
+{
+	const char *name = grouping->names.v[i];
+
+	return grouping->counts_data_nodes &&
+	       (str_same(name, "master_eligible") || str_same(name, FACTOR_NODES));
+}
+
+/* "3 data nodes". The factor's own level follows if only that tells two groups apart. */
+static const char *describe_size_of_rebuild(const struct grouping *grouping,
+					    const struct group *group, size_t i)
+{
+	const char *size = "rebuild";
+
+	if (group->n_data_nodes)
+		size = phrase_count((uint64_t)group->n_data_nodes, "data node", "data nodes");
+	vec_for (other, &grouping->groups)
+		if (other->n_data_nodes == group->n_data_nodes &&
+		    !group_has_same_level(group, other, grouping->names.v[i]))
+			return textf("%s, %s", size,
+				     group_level_label(grouping_for_programs(grouping), group, i));
+	return size;
+}
+
 const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i)
 {
+	if (is_size_of_rebuild(grouping, i))
+		return describe_size_of_rebuild(grouping, group, i);
+	if (str_same(grouping->names.v[i], "until") && lacks_level(group, "until"))
+		return "no rebuild";
 	if (grouping->uses_drill_names && group->drill_name &&
 	    factor_names_drills(grouping->names.v[i]))
 		return group->drill_name;
@@ -359,16 +422,13 @@ static bool is_plain(const char *factor)
 	       strcmp(factor, "product") == 0 || strcmp(factor, "name") == 0;
 }
 
-static bool lacks_level(const struct group *group, const char *factor)
-{
-	return json_is_null(json_object_get(group->factors, factor));
-}
-
 const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
 {
 	const char *name = grouping->names.v[i];
 	const char *level = group_level_name(grouping, group, i);
 
+	if (is_size_of_rebuild(grouping, i))
+		return level;
 	if (strcmp(name, "fault") == 0 && strcmp(level, fault_names[FAULT_LOGGED]) == 0)
 		return "from logs";
 	if (strcmp(name, "master_eligible") == 0)
@@ -382,7 +442,7 @@ const char *group_level_label(const struct grouping *grouping, const struct grou
 	if (str_same(name, "target") && str_same(level, "data"))
 		return "data node";
 	if (str_same(name, "until") && lacks_level(group, name))
-		return "no rebuild";
+		return level;
 	if (str_same(name, "node") && lacks_level(group, name))
 		return "no named node";
 	return is_plain(name) ? level : textf("%s %s", name, level);
@@ -400,15 +460,23 @@ const char *group_label(const struct grouping *grouping, const struct group *gro
 			const bool *which)
 {
 	struct str label = STR_INIT;
+	const char *size = "";
 
 	for (size_t i = 0; i < grouping->names.n; i++) {
 		const char *name = grouping->names.v[i];
+		const char *level;
 
 		if ((which && !which[i]) || is_unknown(group, name) ||
 		    factor_has(&grouping->not_for_people, name))
 			continue;
+		level = group_level_label(grouping, group, i);
+		if (is_size_of_rebuild(grouping, i)) {
+			if (str_starts(size, level))
+				continue;
+			size = level;
+		}
 		phrase_comma(&label);
-		str_add(&label, group_level_label(grouping, group, i));
+		str_add(&label, level);
 	}
 	return label.n ? keep_str(&label) : "all";
 }
@@ -486,6 +554,11 @@ bool group_has_arm(const struct group *group, size_t arm)
 		if (*own == arm)
 			return true;
 	return false;
+}
+
+bool group_awaits_rebuild(const struct model *model, const struct group *group)
+{
+	return model_awaits_rebuild(&model->arms.v[group->arms.v[0]]);
 }
 
 int64_t group_first_utc_us(const struct model *model, const struct group *group)

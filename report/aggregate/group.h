@@ -18,6 +18,7 @@ struct group {
 	size_t study;	 /* index into model.studies; of pooled studies, the first */
 	VEC(size_t) studies, arms, trials; /* indexes into those of the model */
 	const char *drill_name; /* what people call its level of study or name; NULL: the level */
+	int64_t n_data_nodes;	/* 0: not known, or its clusters differ in that */
 	size_t n_trials;	/* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];
 	size_t n_recovered; /* see model_has_recovered */
@@ -42,6 +43,8 @@ struct grouping {
 	factor_names not_for_people;
 	const char *not_for_programs; /* NULL: none */
 	bool uses_drill_names;	      /* in labels; programs know a drill by its level */
+	/* Labels give the size in data nodes, because all set-ups are rebuilds. */
+	bool counts_data_nodes;
 	bool include_warmup;
 	size_t n_warmup; /* warm-up trials left out; 0 with include_warmup */
 };
@@ -60,6 +63,10 @@ int grouping_make_across_drills(const struct model *model, const char *by, bool 
 
 /* Sets each drill_name and uses_drill_names, for reports that people read. */
 void grouping_name_drills(struct grouping *grouping, const struct model *model);
+
+/* Returns a copy for the labels that programs read. These give every size in master-eligible nodes.
+ */
+struct grouping *grouping_for_programs(const struct grouping *grouping);
 
 /* Collects the trials of a group that have a value of the metric, in the order of the model.
  * Overwrites ret, which the caller frees with vec_done. */
@@ -101,6 +108,8 @@ bool grouping_needs(const struct grouping *grouping, const char *factor);
 /* Whether two groups have the same level of the factor, or both have none. */
 bool group_has_same_level(const struct group *a, const struct group *b, const char *factor);
 bool group_has_arm(const struct group *group, size_t arm);
+/* Rebuilds never share a group with other trials. */
+bool group_awaits_rebuild(const struct model *model, const struct group *group);
 /* When the group's first drill began. */
 int64_t group_first_utc_us(const struct model *model, const struct group *group);
 

@@ -186,6 +186,11 @@ bool answer_is_comparison(const struct answer *answer)
 	return answer_has_pairs(answer);
 }
 
+bool answer_only_mixes_kinds(const struct answer *answer)
+{
+	return factor_varies(answer->model, "until") && !answer_is_comparison(answer);
+}
+
 bool answer_fills_table(const struct answer *answer)
 {
 	return answer->rows.n && answer->kind != ANSWER_OF_REPETITIONS;

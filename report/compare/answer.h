@@ -132,6 +132,8 @@ bool answer_lacks_turns(const struct answer *answer);
 /* Whether the report is a comparison. What rejoin only watched or read in logs is none, and neither
  * is a long series of drills that nothing tells apart. */
 bool answer_is_comparison(const struct answer *answer);
+/* Whether its rows are failovers and rebuilds, whose differences answer nobody's question. */
+bool answer_only_mixes_kinds(const struct answer *answer);
 /* Whether the first table has the answer's rows, and not the recording's groups. */
 bool answer_fills_table(const struct answer *answer);
 

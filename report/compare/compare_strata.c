@@ -217,7 +217,7 @@ bool compare_is_of_sizes(const struct comparisons *c)
 
 const char *compare_noun(const struct comparisons *c)
 {
-	if (compare_is_of_sizes(c))
+	if (compare_is_of_sizes(c) && !c->grouping->counts_data_nodes)
 		return " master-eligible nodes";
 	if (str_same(only_compared_factor(c), "for"))
 		return " of the fault";

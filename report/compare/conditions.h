@@ -17,7 +17,6 @@ struct condition_side {
 
 #define CONDITIONS_NOT_RECORDED "not recorded"
 #define CONDITIONS_NOT_SET "not set"
-#define CONDITIONS_JVMS "nodes (JVMs)"
 
 enum condition_kind {
 	CONDITION_OTHER,

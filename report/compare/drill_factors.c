@@ -57,10 +57,10 @@ void drill_factors_add_nodes(struct model *model, factor_names *ret_added)
 	vec_for (arm, &model->arms)
 		if (arm->cluster != MODEL_NO_CLUSTER)
 			json_object_set_new(
-				arm->factors, CONDITIONS_JVMS,
+				arm->factors, FACTOR_NODES,
 				json_sprintf("%d", (int)model->clusters.v[arm->cluster].n_nodes));
-	if (factor_varies(model, CONDITIONS_JVMS))
-		keep_push(ret_added, CONDITIONS_JVMS);
+	if (factor_varies(model, FACTOR_NODES))
+		keep_push(ret_added, FACTOR_NODES);
 }
 
 json_t *drill_factors_levels(const struct compare_condition *condition)

@@ -244,7 +244,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 	else if (compare_lacks_rounds(pair) && has_tested_pair(of, answer->subject))
 		str_addf(&text, " Those that alternated show no significant difference%s.",
 			 possible_difference_clause(of, answer->subject));
-	add_sentence(&text, medians_of_copying(of));
+	add_sentence(&text, answer->subject == METRIC_REBUILD ? medians_of_node_size(of)
+							      : medians_of_copying(of));
 	advice.comparison = keep_str(&text);
 	return advice;
 }

@@ -1,7 +1,9 @@
 #include "report/findings/medians.h"
+#include "lib/format/quantity.h"
 #include "report/compare/compare_strata.h"
 #include "report/compare/compare_units.h"
 #include "report/compare/compare_words.h"
+#include "report/model/rebuilds.h"
 #include "report/out/phrase.h"
 #include "schema/types/interval.h"
 #include <math.h>
@@ -142,7 +144,7 @@ static void add_time(median_list *list, const struct comparisons *of, size_t pla
 	else if (interval_is_vague(median->lo, median->hi))
 		add_median(list, of, place, median->value, phrase_range(median->lo, median->hi));
 	else
-		add_median(list, of, place, median->value, phrase_time(median->value));
+		add_median(list, of, place, median->value, phrase_time_of(metric, median->value));
 }
 
 const char *medians_of_time(const struct comparisons *of, enum metric metric)
@@ -179,6 +181,43 @@ static bool does_copying_differ(const struct comparisons *of, const median_list 
 	return false;
 }
 
+/* Returns NAN if no trial has recorded it. */
+static double median_node_bytes(const struct model *model, const struct group *group)
+{
+	vec_auto group_values sizes = {0};
+
+	vec_for (place, &group->trials) {
+		const struct model_trial *trial = &model->trials.v[*place];
+
+		if (trial->rebuild && model_counted(trial, METRIC_REBUILD) &&
+		    !isnan(trial->rebuild->held_bytes))
+			vec_push(&sizes, trial->rebuild->held_bytes);
+	}
+	if (!sizes.n)
+		return NAN;
+	stats_sort(sizes.v, sizes.n);
+	return stats_quantile(sizes.v, sizes.n, sizes.n, 0.5);
+}
+
+const char *medians_of_node_size(const struct comparisons *of)
+{
+	median_list all = {0};
+	const char *list;
+
+	for (size_t g = 0; g < of->grouping->groups.n; g++) {
+		double bytes = median_node_bytes(of->model, &of->grouping->groups.v[g]);
+
+		if (!isnan(bytes))
+			add_median(&all, of, g, bytes, keep_copy(quantity_size(bytes).s));
+	}
+	if (all.n < 2)
+		return NULL;
+	if (str_same(extremes_of(&all).least->text, extremes_of(&all).most->text))
+		return textf("The lost node held %s.", all.v[0].text);
+	list = list_text(of, all);
+	return list ? textf("The lost node held %s.", list) : NULL;
+}
+
 const char *medians_of_copying(const struct comparisons *of)
 {
 	median_list all = {0};
@@ -188,6 +227,9 @@ const char *medians_of_copying(const struct comparisons *of)
 		const struct group *group = &of->grouping->groups.v[g];
 		double bytes = group->amounts[AMOUNT_COPIED_BYTES].median;
 
+		/* A rebuild copies the node's data in both directions. */
+		if (group_awaits_rebuild(of->model, group))
+			continue;
 		if (!isnan(bytes) && !compare_is_noop(of->model, group))
 			add_median(&all, of, g, bytes, bytes > 0 ? phrase_bytes(bytes) : "none");
 	}

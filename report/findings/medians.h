@@ -10,5 +10,7 @@ const char *medians_of_time(const struct comparisons *of, enum metric metric);
 /* "Median data copied per trial: none before, 64.0 MB after." NULL: all rows copied about the
  * same. */
 const char *medians_of_copying(const struct comparisons *of);
+/* "The lost node held 5.0 GB with "small", 50 GB with "large"." NULL: no two rows have a size. */
+const char *medians_of_node_size(const struct comparisons *of);
 
 #endif

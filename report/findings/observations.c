@@ -28,8 +28,6 @@ static const char *longest_words(const struct finding_writer *w, enum metric met
 		return n == 1 ? "The re-election took" : "The slowest re-election took";
 	case METRIC_REJOIN:
 		return n == 1 ? "The rejoin took" : "The slowest rejoin took";
-	case METRIC_REBUILD:
-		return n == 1 ? "The rebuild took" : "The slowest rebuild took";
 	case METRIC_LASTING:
 		return textf("The longest time %s was", traits_lasting_words(w->model));
 	default:

@@ -197,7 +197,7 @@ static void add_uncounted_rebuilds(const struct model *model, struct str *text)
 				 "%sThe rebuild of %s in trial %" PRId64
 				 " took %s, but does not count%s.",
 				 text->n ? " " : "", trial->rebuild->node, trial->id,
-				 time_text(time), why_uncounted(model, trial));
+				 rebuilds_time_text(time), why_uncounted(model, trial));
 	}
 }
 

@@ -14,6 +14,8 @@ struct finding_writer {
 	struct open_items open_items;
 	struct findings *to;
 	bool has_next_step;
+	const char *rebuild_result; /* whole sentences for the headline; NULL: it is about something
+				       else */
 };
 
 /* Adds a finding. Its kind decides where a report shows it. */
@@ -112,7 +114,8 @@ const char *probes_failure_reason(const struct model *model);
 
 /* ---- rebuilds.c ------------------------------------------------------------------------------ */
 
-/* Adds a rebuild that did not finish, and the incidents that qualify a rebuild time. */
+/* Adds the result in words, a rebuild that did not finish, and the incidents that qualify a time.
+ */
 void rebuilds_add_findings(struct finding_writer *w);
 bool rebuilds_tell_incident(const char *kind);
 

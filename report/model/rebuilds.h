@@ -10,19 +10,33 @@
 
 struct model_rebuild {
 	const char *node;
-	int64_t n_shards, held_bytes; /* held_bytes is -1 if it is not known. */
-	int64_t delay_us;
-	bool lacked_write_copy;	  /* The write probe's index had no copy on the node. */
-	const char *fullest_node; /* NULL: no disk was read */
-	double fullest_share;
+	double held_bytes; /* NAN: not known */
+	int64_t n_receivers, delay_us;
+	double minimum_s;	   /* as estimated before the fault; NAN: not known */
+	const char *recovery_rate; /* on which that estimate rests; NULL: no single one is known */
+	bool lacked_write_copy;	   /* The write probe's index had no copy on the node. */
+	const char *fullest_node;  /* NULL: no disk was read */
+	double fullest_share;	   /* NAN in that case */
 	/* A lower bound of the rebuild time. It is absent while the trial runs. */
 	struct model_value waited;
-	struct model_value
-		finished; /* its time, whatever became of the trial; absent if it did not finish */
+	/* Its time, whatever became of the trial. It is absent if the rebuild did not finish. */
+	struct model_value finished;
 };
 
-/* Sets rebuild of each trial. Call it after the failures, metrics and cut_short are loaded. */
+/* Sets rebuild of each trial, and describes the data nodes of their clusters. Call it after the
+ * failures, metrics and cut_short are loaded. */
 int rebuilds_load(struct model *model, struct store *store, struct err *err);
+
+/* Returns the recovery rate in the servers' "mb" per second, or NAN. */
+double rebuilds_rate_mib(const struct model_rebuild *rebuild);
+
+/* A finished rebuild's time for people: "65.4 s", "52 min". */
+const char *rebuilds_time_text(const struct model_value *time);
+
+/* What the polls show of the cluster's health during a trial with a rebuild. */
+enum rebuild_health { REBUILD_NEVER_RED, REBUILD_HEALTH_UNKNOWN, REBUILD_WAS_RED };
+enum rebuild_health rebuilds_read_health(const struct model *model, struct store *store,
+					 const struct model_trial *trial);
 
 /* Returns the time of a rebuild that has finished but is in no statistic, or NULL. */
 const struct model_value *rebuilds_uncounted_time(const struct model_trial *trial);

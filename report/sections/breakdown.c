@@ -25,6 +25,12 @@ static bool ends_at_usable(const struct breakdown *breakdown)
 
 static bool has_phase(const struct breakdown *breakdown, size_t phase)
 {
+	const struct model *model = &breakdown->recording->model;
+
+	/* The loss of a data node causes no election. */
+	if (phase < N_PHASES_OUTAGE && !breakdown->has_old_names &&
+	    model_subject(model) == METRIC_REBUILD && !model->has[METRIC_LASTING])
+		return false;
 	return phases[phase].to != METRIC_USABLE || ends_at_usable(breakdown);
 }
 

@@ -40,6 +40,8 @@ bool section_begins_with_set_ups(const struct report *report)
 		return false;
 	if (r->metrics_asked && (!answer->rows.n || answer->times.n > ANSWER_MAX_TIMES))
 		return false;
+	if (!r->metrics_asked && answer->subject == METRIC_REBUILD)
+		return true;
 	vec_for (group, &r->grouping.groups)
 		vec_for (time, &answer->times)
 			if (group->estimates[*time].n && !compare_is_noop(&r->model, group))
@@ -69,6 +71,7 @@ struct report section_for_programs(const struct report *report)
 	struct report copy = *report;
 
 	*recording = *report->recording;
+	recording->grouping = *grouping_for_programs(&recording->grouping);
 	recording->grouping.uses_drill_names = false;
 	copy.recording = recording;
 	return copy;
@@ -146,7 +149,32 @@ static int digits_of_table(const struct layout *layout)
 	return digits;
 }
 
-static struct layout layout_of(const struct report *compared, bool is_of_answer)
+/* A row whose baseline is left out becomes its own. */
+static void leave_out_rebuilds(const struct model *model, struct layout *layout)
+{
+	mem_auto size_t *places = mem_alloc((layout->rows.n + 1) * sizeof *places);
+	answer_rows kept = {0};
+
+	for (size_t i = 0; i < layout->rows.n; i++) {
+		struct answer_row row = layout->rows.v[i];
+
+		if (group_awaits_rebuild(model, row.group))
+			continue;
+		places[i] = kept.n;
+		if (group_awaits_rebuild(model, layout->rows.v[row.baseline].group)) {
+			row.baseline = i;
+			memset(row.pairs, 0, sizeof row.pairs);
+		}
+		row.baseline = places[row.baseline];
+		keep_push(&kept, row);
+	}
+	layout->rows = kept;
+}
+
+enum which_rows { ALL_ROWS, NO_REBUILDS };
+
+static struct layout layout_of(const struct report *compared, bool is_of_answer,
+			       enum which_rows which)
 {
 	struct layout layout = {.answer = &compared->findings->answer,
 				.output = compared->output,
@@ -154,13 +182,16 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer)
 	bool has_long_label = false;
 
 	layout.grouping = is_of_answer ? layout.answer->grouping : &compared->recording->grouping;
-	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible");
+	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible") &&
+			   !layout.grouping->counts_data_nodes;
 	if (needs_row_verdicts(compared))
 		layout.verdicts = &compared->findings->verdicts;
 	if (is_of_answer)
 		layout.rows = layout.answer->rows;
 	else
 		add_rows(compared->recording, &layout);
+	if (which == NO_REBUILDS)
+		leave_out_rebuilds(&compared->recording->model, &layout);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
 		layout.has_time_outs |= row->group->not_recovered.k > row->group->n_failed ||
@@ -175,7 +206,10 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer)
 			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
 		}
 	}
+	if (answer_only_mixes_kinds(layout.answer))
+		layout.has_tests = false;
 	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
+			      !layout.grouping->counts_data_nodes &&
 			      (layout.has_failures || has_long_label);
 	layout.digits = digits_of_table(&layout);
 	return layout;
@@ -277,19 +311,6 @@ static size_t add_key_heads(const struct layout *layout, struct section_column *
 		if (is_in_labels(layout, i))
 			ret[n++] = factor_column(layout->grouping->names.v[i]);
 	return n;
-}
-
-/* In a terminal, the head takes two lines, so that the column stays narrow. */
-static struct section_column two_line_column(enum section_kind kind, const char *first,
-					     const char *second, bool is_terminal)
-{
-	struct section_span *span;
-
-	if (!is_terminal)
-		return (struct section_column){.head = textf("%s %s", first, second), .kind = kind};
-	span = keep_alloc(sizeof *span);
-	span->title = span->brief = first;
-	return (struct section_column){.head = second, .kind = kind, .span = span};
 }
 
 /* ---- the table ---- */
@@ -419,14 +440,14 @@ static const struct section_table *add_table(const struct layout *layout, struct
 	if (layout->verdicts)
 		columns[n++] =
 			(struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, TEXT, "verdict");
-	columns[n++] = optional(
-		two_line_column(SECTION_FAILURES, "tolerates", "(calculated)", is_terminal));
+	columns[n++] = optional(section_two_line_column(SECTION_FAILURES, "tolerates",
+							"(calculated)", layout->output));
 	columns[n] = (struct section_column)COL(COUNT, "trials");
 	/* A number of failed trials says little without the total. */
 	columns[n++].is_optional = !is_terminal || !layout->has_failures;
-	columns[n++] =
-		two_line_column(SECTION_COUNT, "not",
-				layout->has_time_outs ? "recovered" : "measured", is_terminal);
+	columns[n++] = section_two_line_column(SECTION_COUNT, "not",
+					       layout->has_time_outs ? "recovered" : "measured",
+					       layout->output);
 	vec_for (time, &layout->answer->times) {
 		add_time_heads(layout, *time, columns + n);
 		n += N_COLUMNS_OF_TIME;
@@ -458,16 +479,31 @@ static struct section_table *dots_table(const struct report *compared, const str
 	return table;
 }
 
-static void add_charts(const struct report *compared, const struct layout *layout,
-		       struct section *to)
+static bool is_worth_a_chart(const struct report *compared, enum metric metric)
 {
+	const struct recording *r = compared->recording;
+	size_t n = 0;
+
+	if (metric != METRIC_REBUILD)
+		return r->model.has[metric] &&
+		       (r->metrics_asked || compared->findings->answer.subject != METRIC_REBUILD);
+	vec_for (group, &r->grouping.groups)
+		n += group->estimates[metric].n;
+	return n > 1;
+}
+
+static void add_charts(const struct report *compared, struct section *to)
+{
+	struct layout all =
+		layout_of(compared, answer_fills_table(&compared->findings->answer), ALL_ROWS);
+	const struct layout *layout = &all;
 	struct section_charts *charts = keep_alloc(sizeof *charts);
 	const char *key = "";
 
 	vec_for (time, &layout->answer->times) {
 		struct section_table *table;
 
-		if (!compared->recording->model.has[*time])
+		if (!is_worth_a_chart(compared, *time))
 			continue;
 		table = dots_table(compared, layout, *time);
 		if (str_same(table->dots->key, key))
@@ -476,46 +512,64 @@ static void add_charts(const struct report *compared, const struct layout *layou
 			key = table->dots->key;
 		charts->tables[charts->n++] = table;
 	}
-	section_chart(to, BLOCK_DOTS)->charts = charts;
+	if (charts->n)
+		section_chart(to, BLOCK_DOTS)->charts = charts;
+}
+
+/* The median of one rebuild would repeat its row in the table of rebuilds. */
+static enum which_rows rows_with_medians(const struct recording *r)
+{
+	vec_for (group, &r->grouping.groups)
+		if (group_awaits_rebuild(&r->model, group) && group->n_trials > 1)
+			return ALL_ROWS;
+	return r->metrics_asked ? ALL_ROWS : NO_REBUILDS;
 }
 
 void section_set_ups(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer));
-	const struct section_table *table = add_table(&layout, ret);
+	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer),
+					 rows_with_medians(compared.recording));
+	bool are_rebuilds_first = report->findings->answer.subject == METRIC_REBUILD;
 
+	if (are_rebuilds_first)
+		section_rebuilds(report, ret);
+	if (layout.rows.n)
+		add_table(&layout, ret);
 	section_cut_short_note(report, ret);
 	if (layout.has_tests && report->output == IN_WORKBOOK)
 		section_note(ret,
 			     "%s: how much longer a typical trial takes. It need not equal "
 			     "the difference between the medians.",
 			     difference_head(&layout));
-	section_rebuilds(report, ret);
+	if (!are_rebuilds_first)
+		section_rebuilds(report, ret);
 	if (!section_is_long_series(report))
-		section_amounts(table, layout.rows.v, ret);
+		section_amounts_of_set_ups(report, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_IN_TABLE, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
 
 	if (report->output == IN_WORKBOOK ||
 	    (report->output == IN_PAGE && !section_is_single(report->recording)))
-		add_charts(&compared, &layout, ret);
+		add_charts(&compared, ret);
 }
 
 void section_amounts_of_set_ups(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer));
+	struct layout layout =
+		layout_of(&compared, answer_fills_table(&report->findings->answer), NO_REBUILDS);
 	struct section unused = {0};
 
-	section_amounts(add_table(&layout, &unused), layout.rows.v, ret);
+	if (layout.rows.n)
+		section_amounts(add_table(&layout, &unused), layout.rows.v, ret);
 }
 
 void section_against_baseline(const struct report *report, struct section *ret)
 {
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared, report->findings->answer.rows.n > 0);
+	struct layout layout = layout_of(&compared, report->findings->answer.rows.n > 0, ALL_ROWS);
 	struct section_table *table;
 
 	if (!layout.has_tests)

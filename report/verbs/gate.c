@@ -14,10 +14,8 @@
 #include <string.h>
 
 /* "3 master-eligible, stop" */
-static const char *group_text(const struct recording *recording, const struct gate_result *result)
+static const char *group_text(const struct grouping *grouping, const struct gate_result *result)
 {
-	const struct grouping *grouping = &recording->grouping;
-
 	return result->group == GATE_NO_GROUP
 		       ? "all"
 		       : group_label(grouping, &grouping->groups.v[result->group], NULL);
@@ -76,7 +74,7 @@ static void print_table(const struct recording *recording, const struct gate *ga
 	}
 	vec_for (result, &gate->results) {
 		table_add_take(&table, text_clean(result->requirement->text));
-		table_add(&table, group_text(recording, result));
+		table_add(&table, group_text(&recording->grouping, result));
 		table_addf(&table, "%zu", result->n);
 		table_add(&table, value_text(result));
 		table_add(&table, gate_value_text(result->requirement, result->lo));
@@ -189,7 +187,8 @@ static void add_case(struct str *out, const struct recording *recording,
 	const char *detail = detail_of(result);
 
 	html_add(out, "    <testcase classname=\"%s\" name=\"%s\" time=\"0\"",
-		 group_text(recording, result), result->requirement->text);
+		 group_text(grouping_for_programs(&recording->grouping), result),
+		 result->requirement->text);
 	if (result->verdict == GATE_PASS)
 		html_add(out, "/>\n");
 	else

@@ -120,7 +120,9 @@ static void add_trial(struct list *list, const struct recording *r, const struct
 
 	table_addf(table, "%.19s", trial->started ? trial->started : "");
 	table_add(table, r->model.studies.v[trial->study].name);
-	table_add(table, group_label(&r->grouping, group, NULL));
+	table_add(table,
+		  group_label(is_csv(list) ? grouping_for_programs(&r->grouping) : &r->grouping,
+			      group, NULL));
 	table_addf(table, "%" PRId64, trial->id);
 	add_time(list, trial, METRIC_LASTING);
 	table_add(table, model_outcome_name(trial));

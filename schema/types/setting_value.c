@@ -17,14 +17,20 @@ static const struct unit sizes[] = {
 	{"pb", 0x1p50}, {"tb", 0x1p40}, {"t", 0x1p40}, {"gb", 0x1p30}, {"g", 0x1p30},
 	{"mb", 0x1p20}, {"kb", 0x1p10}, {"k", 0x1p10}, {"b", 1},       {0}};
 
+/* Returns the row without a name if there is no such unit. */
+static const struct unit *find_unit(const struct unit *units, const char *name)
+{
+	while (units->name && strcasecmp(units->name, name) != 0)
+		units++;
+	return units;
+}
+
 /* Returns false if name is none of the units. */
 static bool add_in_largest_unit(struct str *to, double number, const char *name,
 				const struct unit *units)
 {
-	const struct unit *given = units, *largest = units;
+	const struct unit *given = find_unit(units, name), *largest = units;
 
-	while (given->name && strcasecmp(given->name, name) != 0)
-		given++;
 	if (!given->name)
 		return false;
 	/* 0 and -1 mean the same in any unit. */
@@ -70,4 +76,14 @@ char *setting_value_normal(const char *value)
 	}
 	add_item(&normal, item);
 	return str_take(&normal);
+}
+
+double setting_value_bytes(const char *value)
+{
+	char *unit;
+	double number = strtod(value, &unit);
+
+	if (!isfinite(number))
+		return 0;
+	return number * find_unit(sizes, strcasecmp(unit, "m") == 0 ? "mb" : unit)->size;
 }

@@ -4,6 +4,7 @@
  * Formulas find a column by its position, and pivot tables by its head. So the columns of 1.6.0
  * come first, and a new column goes at the end of write_appended. */
 #include "report/compare/older.h"
+#include "report/model/rebuilds.h"
 #include "report/out/phrase.h"
 #include "report/render/workbook/sheet.h"
 #include <math.h>
@@ -21,7 +22,7 @@ struct data {
 	enum metric subject;
 	factor_names factors, heads;
 	size_t n_older_factors; /* These come first. */
-	bool has_amount[N_AMOUNTS], has_time_outs;
+	bool has_amount[N_AMOUNTS], has_time_outs, has_rebuilds;
 	bool is_head; /* the current row holds the heads */
 	lxw_col_t col;
 };
@@ -153,6 +154,27 @@ static const char *rebuild_result(const struct model_trial *trial)
 	return time->censored > 0 ? NOT_REBUILT : "rebuilt";
 }
 
+static void write_rebuild(struct data *data, const struct model_rebuild *rebuild)
+{
+	const struct {
+		const char *head;
+		double value;
+		enum style style;
+	} figures[] = {
+		{"node size [MB]", rebuild ? rebuild->held_bytes / 1e6 : NAN, STYLE_SIZE},
+		{"receiving nodes", rebuild ? (double)rebuild->n_receivers : NAN, STYLE_WHOLE},
+		{"estimated minimum [s]", rebuild ? rebuild->minimum_s : NAN, STYLE_SECONDS},
+		{"recovery rate [MiB/s]", rebuild ? rebuilds_rate_mib(rebuild) : NAN,
+		 STYLE_GENERAL},
+		{"fullest disk [%]", rebuild ? 100 * rebuild->fullest_share : NAN, STYLE_SIZE},
+		{"allocation delay [s]", rebuild ? (double)rebuild->delay_us / 1e6 : NAN,
+		 STYLE_SECONDS},
+	};
+
+	for (size_t i = 0; i < sizeof figures / sizeof *figures; i++)
+		write_number(data, figures[i].head, figures[i].value, figures[i].style);
+}
+
 static void write_appended(struct data *data, const struct model_trial *trial,
 			   const struct arm_cells *arm)
 {
@@ -170,6 +192,8 @@ static void write_appended(struct data *data, const struct model_trial *trial,
 	write_time_and_bounds(data, trial, METRIC_REBUILD);
 	if (data->model->has[METRIC_REBUILD])
 		write_text(data, "rebuild result", rebuild_result(trial));
+	if (data->has_rebuilds)
+		write_rebuild(data, trial->rebuild);
 }
 
 static void write_amounts(struct data *data, const struct model_trial *trial)
@@ -237,6 +261,7 @@ static void add_factors(struct data *data, const struct model *model)
 
 static void note_columns_of(struct data *data, const struct model_trial *trial)
 {
+	data->has_rebuilds |= trial->rebuild != NULL;
 	for (enum amount a = 0; a < N_AMOUNTS; a++)
 		data->has_amount[a] |= trial->amounts[a] >= 0;
 	for (enum metric m = 0; m < N_TRIAL_METRICS; m++)
@@ -271,7 +296,7 @@ void sheet_data(struct book *book, const char *name)
 	const struct recording *compared = section_compared(&book->report).recording;
 	struct data data = {.model = &compared->model,
 			    .older = older_factors(book->report.recording),
-			    .grouping = &compared->grouping,
+			    .grouping = grouping_for_programs(&compared->grouping),
 			    .subject = model_failover_metric(&compared->model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
 	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);

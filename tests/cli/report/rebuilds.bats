@@ -59,7 +59,7 @@ assert "a data node was stopped, and then" in " ".join(rejoin("summary", plain).
 for words in ["summary", "--full"], ["list", "--trials"], ["list", "--clusters"], ["metrics"]:
     assert not re.search("rebuild|rebuilt", rejoin(*words, plain).lower())
 files = [plain, drill(None, 200)]
-assert lead(*files).startswith("Rebuild time: 200 s")
+assert "the rebuild took 200 s" in lead(*files)
 assert Summary(*files, "--by", "fault").labels == ["no rebuild", "until rebuilt"]
 assert subprocess.run(["rejoin", "summary", "--pool", *files]).returncode == 2
 END
@@ -69,8 +69,134 @@ END
     check << 'END'
 sheet = "\n".join(first_sheet(drill(None, 200, is_master=True, late_s=50, sql="""
     UPDATE arm SET factors = json_set(factors, '$.node', 'n2'); UPDATE rebuild SET had_write_copy = 0""")))
-for words in "stop, node n2 | 1 | 200", "objective was missed", "no copy of the write probe's index", "n2 | 28 GB | 12 | 1 min | 42% on n3":
+for words in "objective was missed", "no copy of the write probe's index", "took 200 s", "on node | stable master [s]":
     assert words in sheet, words
+END
+}
+
+@test "the first sheet has one table of numbers, and charts only several rebuilds" {
+    check << 'END'
+def count_charts(*files):
+    rejoin("workbook", "-q", *files, "-o", "book.xlsx")
+    return len(openpyxl.load_workbook("book.xlsx")["Summary"]._charts)
+one = drill(None, 750)
+sheet = first_sheet(one)
+assert [row for row in sheet if row.count("|") > 1] == [
+    "node | size [GB] | receiving nodes | rebuild [min] | estimated minimum [min] | recovery rate [MiB/s] | fullest disk | on node",
+    "n2 | 28 | 2 | 12.5 | 10.33333333333333 | 40 | 0.42 | n3"]
+assert [count_charts(*files) for files in ([one], [drill(None, GIVEN_UP)], [one, drill(None, 800)])] == [0, 0, 1]
+assert any(row.startswith("3 data nodes, stop | 2 | 775") for row in first_sheet(drill(None, 750, 800)))
+unknown = drill(None, 750, sql="UPDATE rebuild SET held_bytes = NULL, least_us = NULL, fullest_used_bytes = NULL")
+assert "node | receiving nodes | rebuild [min]" in first_sheet(unknown)
+assert lead(unknown).startswith("With n2 stopped, the rebuild took")
+END
+}
+
+@test "health was never red only if the remaining nodes' polls show it" {
+    check << 'END'
+VICTIM = "node = (SELECT ordinal FROM node WHERE node_id = 2)"
+def health(sql, *times):
+    return re.findall(r"Health was [^.]*", lead(drill(None, *(times or [200]), sql=sql)))
+def status(number, condition):
+    return f"UPDATE health_poll SET status = {number} WHERE {condition}"
+assert health(status(1, VICTIM)) == health(status(0, "done_us BETWEEN 5e6 AND 8e6")) == ["Health was never red"]
+assert health(status(1, "done_us = 5e6")) == ["Health was red for a while"]
+assert health(status(1, "trial_id = 2"), 200, 200) == ["Health was red in 1 of 2 trials with a rebuild"]
+for sql in ("DELETE FROM health_poll", status(0, "1"), status(0, "done_us > 15e6"), status(0, "done_us < 15e6"),
+            status(0, f"NOT {VICTIM}"), "DELETE FROM health_poll WHERE done_us BETWEEN 5e6 AND 20e6",
+            "INSERT INTO incident (study_id, trial_id, kind, n, detail) VALUES (1, 1, 'no_contact', 1, 'a gap')"):
+    assert health(sql) == [], sql
+assert health("DELETE FROM health_poll WHERE trial_id = 1", 200, 200) == []
+END
+}
+
+@test "the recovery rate needs an estimate, and one value for all data nodes" {
+    check << 'END'
+DEDICATED = """UPDATE node SET roles = '["master"]' WHERE ordinal = 0;"""
+UNPOLLED = "UPDATE cluster SET n_nodes = 200;"
+NO_ROW = "DELETE FROM effective_setting WHERE node_id = 3 AND name LIKE 'indices.%';"
+def shown(sql):
+    return re.findall(r"\b\d+[km]b\b", rejoin("summary", drill(None, 200, sql=sql)))
+for sql in DEDICATED + rate("9mb", "ordinal = 0"), rate("40960kb", "ordinal = 2"), UNPOLLED + rate("40mb", source="persistent"), NO_ROW:
+    assert shown(sql) == ["40mb"], sql
+for sql in (rate("80mb", "ordinal = 2"), "UPDATE rebuild SET least_us = NULL", UNPOLLED, rate("0b"),
+            DEDICATED + rate("9mb", "ordinal = 0") + NO_ROW):
+    assert shown(sql) == [], sql
+END
+}
+
+@test "a long history shows its latest rebuilds, every failure and every variant" {
+    check << 'END'
+def rows(files):
+    return [row.split(" | ") for row in first_sheet(*files) if row.startswith("n2 |")]
+times = [100, GIVEN_UP, 110, 2000, *range(120, 260, 10)]
+files = [drill(None, time, hours_apart=24) for time in times]
+assert [row[-1] for row in rows(files)] == ["Failed (cluster)", "Failed (objective)"] + 12 * ["Passed"]
+assert "leaves out 4 earlier rebuilds" in " ".join(rejoin("summary", *files).split())
+files = [drill(None, 100, name="old")] + [drill(None, 200, name="new") for _ in range(13)]
+assert [row[1] for row in rows(files)] == ["old"] + 12 * ["new"]
+END
+}
+
+@test "people read of data nodes and rebuilds, and programs keep the name of the set-up" {
+    printf '$ %s\n' 'cluster until_rebuilt' 'index logs 1 n1,n2 n2,n3' 'run trials=2' "sql VACUUM INTO '$PWD/one.sqlite'" | simulate --script
+    check << 'END'
+import tarfile
+file = "one.sqlite"
+rejoin("archive", "-q", file, "-o", "one.tar.gz")
+with tarfile.open("one.tar.gz") as archive:
+    readme, page = (archive.extractfile(next(each for each in archive if each.name.endswith(name))).read().decode()
+                    for name in ("README.txt", "page.html"))
+assert readme.startswith("REBUILD DRILL") and " GB) stopped, the slowest of 2 rebuilds" in readme
+headings = " ".join(re.findall(r"<(?:title|h[123]|caption|p class=.asked)[^\n]*", page))
+for text in readme, headings, *first_sheet(file), rejoin("gate", file):
+    assert not re.search(r"failover drill|3 master-eligible|all master-eligible", text, re.I), text
+assert "3 data nodes, stop" in rejoin("summary", file)
+rejoin("gate", file, "--junit", "gate.xml")
+for text in open("gate.xml").read(), rejoin("list", "--trials", "--format=csv", file):
+    assert "3 master-eligible, stop" in text
+assert openpyxl.load_workbook("book.xlsx")["Data"]["C2"].value == "3 master-eligible, stop"
+sizes = [drill(None, 200, size=size) for size in (3, 5)]
+assert Summary(*sizes).labels == ["3 master-eligible", "5 master-eligible"]
+assert "with 3 data nodes, 200 s with 5 data nodes" in lead(*sizes)
+END
+}
+
+@test "failovers, and the rebuilds of each named node, have their own trends" {
+    check << 'END'
+files = [variants.drill(hours_apart=24)]
+for i in range(8):
+    files += [drill(None, 100 + 20 * i, hours_apart=24, sql=named("warm")), drill(None, 50, hours_apart=24, sql=named("hot"))]
+text = " ".join(rejoin("summary", *files).split())
+assert text.count("the rebuild time of warm has been longer") == 2
+assert "no significant trend in the rebuild time of hot" in text
+files += [variants.drill(hours_apart=24, late_s=i) for i in range(8)]
+text = " ".join(rejoin("summary", *files).split())
+assert "rebuild time of warm has been longer" in text and "without a stable master has been longer" in text
+END
+}
+
+@test "only a later pass of the same kind clears a failure" {
+    check << 'END'
+def needs_attention(*files):
+    rejoin("page", "-q", *files, "--by=cluster", "-o", "clusters.html")
+    now, last = rejoin("list", "--clusters", "--format=csv", *files).splitlines()[1], files[-1]
+    is_named = "failed on &quot;shop" in re.search("<h1>.*", open("clusters.html").read())[0]
+    assert is_named == ("none has passed since" in now)
+    assert f",{gate(last)[0]}" in now
+    return is_named
+KILL = "UPDATE arm SET fault = 'kill', factors = json_set(factors, '$.fault', 'kill')"
+earlier_pass = drill(None, 200, sql=named("warm"))
+missed, slow_failover = drill(None, 2000, sql=named("warm")), variants.drill(late_s=50)
+failover, hot, killed = variants.drill(), drill(None, 200, sql=named("hot")), drill(None, 200, sql=named("warm") + KILL)
+again = drill(None, 200, sql=named("warm"))
+for other in failover, hot, killed, drill(None, 200), drill(None, Wait(20, None), sql=named("warm")):
+    assert needs_attention(earlier_pass, missed, other)
+assert needs_attention(slow_failover, again)
+assert needs_attention(missed, slow_failover, again)
+assert not needs_attention(slow_failover, missed, failover, again)
+assert "Failed: " in rejoin("summary", missed, hot)
+assert "Failed: " not in rejoin("summary", missed, again)
 END
 }
 
@@ -81,8 +207,11 @@ def data(file):
     return list(openpyxl.load_workbook("book.xlsx")["Data"].values)
 plain = data(variants.drill(sql=NO_ELECTION, options=["--lost-writes", "0"]))[0]
 heads, *rows = data(drill("many", 200, GIVEN_UP, 300, 250, Wait(97, None, True), 400, 500, 600))
-assert heads[:-4] == plain
-assert [(row[-4], row[-1]) for row in rows[:2]] == [(200, "rebuilt"), (None, "not rebuilt")]
+assert heads[:-10] == plain
+assert [(row[-10], row[-7]) for row in rows[:2]] == [(200, "rebuilt"), (None, "not rebuilt")]
+assert dict(zip(heads[-6:], rows[0][-6:])) == {
+    "node size [MB]": 28000, "receiving nodes": 2, "estimated minimum [s]": 620, "recovery rate [MiB/s]": 40,
+    "fullest disk [%]": 42, "allocation delay [s]": 60}
 END
     rejoin page many.sqlite
     python "$BATS_TEST_DIRNAME/page_check.py" many.html

@@ -192,7 +192,7 @@ def slowing_cluster():
 
 @story
 def rebuilt():
-    """A data node's shards were rebuilt: the time, the node, the delay and the fullest disk. The RTO judges nothing."""
+    """A data node's shards were rebuilt: the answer in words, and then one table. The RTO judges nothing."""
     return [rebuilds.drill("d1", 754)]
 
 
@@ -206,6 +206,18 @@ def given_up():
 def two_amounts_of_data():
     """Rebuilds of two amounts of data: both times and sizes, and no advice to run a dozen drills."""
     return [rebuilds.drill("small", 190, name="small", gb=5), rebuilds.drill("large", 1370, name="large", gb=50)]
+
+
+@story
+def more_data_nodes():
+    """Rebuilds on 3, 4 and 5 data nodes: the rows are named after the data nodes, and the headline has the sizes."""
+    return [rebuilds.drill(f"d{n}", 3600 // n, gb=120 // n, size=n) for n in (3, 4, 5)]
+
+
+@story
+def both_kinds():
+    """Failover drills and a rebuild that was too slow: each kind has its own table, and neither hides the other."""
+    return [variants.drill("m1"), rebuilds.drill("r1", 2000), variants.drill("m2")]
 
 
 def first_screen(files):
