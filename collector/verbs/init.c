@@ -20,6 +20,7 @@
 /* A plan for the cluster that survey has found. */
 struct proposal {
 	const struct survey *found;
+	const struct opt_list *sets; /* of the user */
 	struct login login;
 	struct owners owners;
 	enum hosting hosting;
@@ -508,6 +509,39 @@ static bool can_be_killed(const struct survey *found)
 	return true;
 }
 
+static bool has_user_set(const struct proposal *p, const char *key)
+{
+	return plan_sets_have_key(p->sets->v, p->sets->n, key);
+}
+
+static void add_failover_keys(struct proposal *p)
+{
+	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
+	add(p,
+	    can_be_killed(p->found)
+		    ? "stops the elected master; use [stop, kill] to compare the two faults"
+		    : "stops the elected master; kill does not work, because each node is PID 1 in "
+		      "its container",
+	    "factors.fault=stop");
+	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
+}
+
+/* No time suits every amount of data, so the requirement is left to the user. */
+static void add_rebuild_keys(struct proposal *p)
+{
+	add(p, "to judge the rebuild time, uncomment this and set your limit",
+	    "study.require=\"rebuild.max<30m\"");
+	p->lines.v[p->lines.n - 1].is_example = true;
+	add(p, NULL, "factors.fault=stop");
+	add(p,
+	    has_user_set(p, "factors.node")
+		    ? NULL
+		    : "the listed data node with the most shard bytes, except the elected master",
+	    "factors.target=data");
+	add(p, "each trial rebuilds the node's shards, and then waits until shards have moved back",
+	    "trials=1");
+}
+
 /* driver: which one the user has set; NULL: the one that fits the nodes. */
 static void add_keys(struct proposal *p, const char *driver)
 {
@@ -521,25 +555,26 @@ static void add_keys(struct proposal *p, const char *driver)
 	const struct driver_ops *fitting = driver_ops_for(p->hosting);
 	const struct driver_ops *wanted = driver ? driver_ops_by_name(driver) : fitting;
 	mem_auto char *name = json_compact(json_string(p->found->cluster));
+	bool is_rebuild = has_user_set(p, "factors.until");
 
 	add(p, NULL, "schema=4");
 	add(p, NULL, "study.name=%s", name);
-	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
 	if (wanted == fitting)
 		kinds[p->hosting].own(p);
 	else if (wanted == &driver_command_ops)
 		kinds[p->hosting].commands(p);
 	add_hosts(p);
-	add(p,
-	    can_be_killed(p->found)
-		    ? "stops the elected master; use [stop, kill] to compare the two faults"
-		    : "stops the elected master; kill does not work, because each node is PID 1 in "
-		      "its container",
-	    "factors.fault=stop");
-	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
+	if (is_rebuild)
+		add_rebuild_keys(p);
+	else
+		add_failover_keys(p);
 	add(p, NULL, "warmup=0");
 	add(p, "the most time that the whole drill may leave the cluster without a master",
 	    "limits.max_downtime=30m");
+	if (is_rebuild)
+		add(p,
+		    "after this time, rejoin gives up and restarts the node, and the drill fails",
+		    "limits.rebuild=3h");
 }
 
 static void proposal_done(struct proposal *p)
@@ -645,7 +680,7 @@ static int write_plan(const struct contact *contact, struct init_args *args, str
 {
 	struct opt_list *sets = &args->adhoc.sets;
 	struct survey found;
-	struct proposal p = {.found = &found};
+	struct proposal p = {.found = &found, .sets = sets};
 	mem_auto char *text = NULL, *name = NULL;
 
 	vec_for (set, sets)
@@ -707,8 +742,12 @@ const struct opt_verb verb_init = {
 	.summary = "Writes a plan for a running cluster.",
 	.text = "Connects to one node, and discovers the others. It then asks Docker, Podman, "
 		"Kubernetes, or the hosts through ssh what runs the nodes. Nothing is changed. If "
-		"the cluster needs TLS or credentials, init prints the command to run instead.\n",
+		"the cluster needs TLS or credentials, init prints the command to run instead.\n"
+		"\n"
+		"The plan stops the elected master. With factors.until, it keeps a data node down "
+		"until its shards are rebuilt.\n",
 	.example = "rejoin init localhost:9200 -o drill.yml\n"
+		   "rejoin init localhost:9200 -o rebuild.yml --set factors.until=rebuilt\n"
 		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
 		   "\\\n"
 		   "    --password-env ES_PASSWORD\n",

@@ -62,6 +62,50 @@ END
     all_up
 }
 
+# init_rebuild SET...: writes plan.yml, and prints it without its section cluster
+init_rebuild() {
+    rm -f plan.yml
+    rejoin init "$first" -o plan.yml "${@/#/--set=}" >&2
+    sed '1d; /^cluster:/,/^factors:/{/^factors:/!d}' plan.yml
+}
+
+@test "factors.until gives a whole plan for a rebuild" {
+    init_rebuild factors.until=rebuilt > written
+    diff - written << 'END'
+schema: 4
+study:
+  name: "sim"
+  # require: "rebuild.max<30m" # to judge the rebuild time, uncomment this and set your limit
+factors:
+  fault: stop
+  target: data # the listed data node with the most shard bytes, except the elected master
+  until: rebuilt
+trials: 1 # each trial rebuilds the node's shards, and then waits until shards have moved back
+warmup: 0
+limits:
+  max_downtime: 30m # the most time that the whole drill may leave the cluster without a master
+  rebuild: 3h # after this time, rejoin gives up and restarts the node, and the drill fails
+END
+    rejoin check plan.yml 2> warnings
+    [ ! -s warnings ]
+    sed -i 's/# require/require/' plan.yml
+    rejoin check plan.yml | grep -F 'rebuild.max<30m'
+}
+
+@test "the plan for a rebuild takes until in a map too, and other values win over its own" {
+    init_rebuild 'factors={until: "rebuilt", fault: kill}' 'study={name: shop}' 'limits={gate: 2m}' > written
+    grep -x 'factors: {until: "rebuilt", fault: kill, target: data}' written
+    grep -x 'limits: {gate: 2m, max_downtime: 30m, rebuild: 3h}' written
+    grep -F '  # require: ' written
+    init_rebuild factors.until=rebuilt factors.node=n2 trials=2 limits.rebuild=2h 'study.require=rebuild.max<1h' > written
+    grep -Fx 'study: {name: "sim", require: "rebuild.max<1h"}' written
+    grep -x 'factors: {fault: stop, target: data, until: rebuilt, node: n2}' written
+    grep -x 'trials: 2' written
+    grep -x '  rebuild: 2h' written
+    # A later map replaces the key.
+    init_rebuild factors.until=rebuilt 'factors={fault: kill}' | grep '^  rto: 30s'
+}
+
 @test "credentials and certificates are asked with, and written as they were given" {
     touch "$sim/need-auth"
     run rejoin init --hosts "$first" -o a.yml

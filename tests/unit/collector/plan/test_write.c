@@ -4,12 +4,12 @@
 #include <stdlib.h>
 
 static const struct plan_line lines[] = {
-	{"study.name=\"# a: \\\"b\\\"\"", NULL},
-	{"study.rto=30s", "the objective"},
-	{"cluster.driver=none", NULL},
-	{"cluster.sizes.2={hosts: ['http://es1:1', 'http://es2:1']}", NULL},
-	{"cluster.sizes.2.hosts.0", "n1\n  driver: local"},
-	{"trials=3", "more later"},
+	{.set = "study.name=\"# a: \\\"b\\\"\""},
+	{.set = "study.rto=30s", .comment = "the objective"},
+	{.set = "cluster.driver=none"},
+	{.set = "cluster.sizes.2={hosts: ['http://es1:1', 'http://es2:1']}"},
+	{.set = "cluster.sizes.2.hosts.0", .comment = "n1\n  driver: local"},
+	{.set = "trials=3", .comment = "more later"},
 };
 
 static char *write_ok(const char *const *sets, size_t n_sets)
