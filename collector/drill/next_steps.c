@@ -82,7 +82,8 @@ void next_steps_print(const struct drill *d, const struct setup_options *args, i
 	}
 	if (args->omits_advice)
 		return;
-	if (s->plan->record.require.n && code != ERR_INTERRUPTED)
+	/* A rebuild is drilled for its figures, and the result has shown its requirements. */
+	if (s->plan->record.require.n && !s->plan->awaits_rebuild && code != ERR_INTERRUPTED)
 		verb = "gate";
 	command = should_resume ? command_to_resume(args) : command_for_recording(verb, args->db);
 	log_info("%s: %s", s->has_leftovers ? "Then" : "Next", command);
