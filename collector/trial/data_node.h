@@ -47,6 +47,7 @@ struct missing_copy {
 	const char *index;
 	int shard;
 	bool is_primary, is_initializing;
+	const char *receiver_id; /* of the node on which it initializes; NULL: none */
 };
 typedef VEC(struct missing_copy) missing_copies;
 
@@ -62,6 +63,10 @@ struct rebuild_shards {
 
 /* Returns false, and changes nothing, if the request fails. */
 bool rebuild_shards_read(struct trial *trial, struct rebuild_shards *shards);
+/* Estimates how many bytes the lost copies still lack, from what rebuild_disks_read has found.
+ * Returns NAN if a node that receives one of them has not told. */
+double rebuild_shards_lacking_bytes(const struct trial *trial, const struct rebuild_shards *shards,
+				    const double *reserved_bytes);
 /* Returns how many bytes the lost copies have received, or NAN. The response lists every shard, so
  * it is too large for each look. */
 double rebuild_shards_ask_copied(struct trial *trial, const struct rebuild_shards *shards);
@@ -78,8 +83,9 @@ char *rebuild_shards_find_red(struct trial *trial, const missing_copies *copies,
 
 /* Sets the figures on disks in trial->rebuild.row, unless the request fails. If a disk is about to
  * fill up, this returns a sentence, which the caller frees; otherwise NULL. n_unread counts the
- * missing readings of each node of the storage. */
-char *rebuild_disks_read(struct trial *trial, int *n_unread);
+ * missing readings of each node of the storage, and ret_reserved_bytes gets what the running
+ * recoveries of each still lack. */
+char *rebuild_disks_read(struct trial *trial, int *n_unread, double *ret_reserved_bytes);
 /* Only reads and stores those figures. */
 void rebuild_disks_note_peak(struct trial *trial);
 

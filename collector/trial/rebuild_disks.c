@@ -5,6 +5,7 @@
 #include "lib/format/json.h"
 #include "lib/format/quantity.h"
 #include <math.h>
+#include <string.h>
 
 #define DISKS_PATH STORAGE_DISKS_PATH "&timeout=4s"
 #define RESERVED_PATH                                                                              \
@@ -234,7 +235,7 @@ static char *describe_danger(const struct data_choice *choice, size_t node, cons
 }
 
 /* The disks are read first, so that no byte counts both as received and as lacking. */
-char *rebuild_disks_read(struct trial *t, int *n_unread)
+char *rebuild_disks_read(struct trial *t, int *n_unread, double *ret_reserved_bytes)
 {
 	const struct data_choice *choice = t->choice;
 	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), DISKS_PATH, NULL);
@@ -246,6 +247,7 @@ char *rebuild_disks_read(struct trial *t, int *n_unread)
 		return NULL;
 	note_figures(t, response);
 	lacking = ask_for_lacking_bytes(t);
+	memcpy(ret_reserved_bytes, lacking, choice->storage.nodes.n * sizeof *lacking);
 	for (size_t node = 0; node < choice->storage.nodes.n; node++) {
 		struct disk disk = read_node(choice, response, node).fullest;
 		double sum = 0;

@@ -20,6 +20,17 @@ static const struct storage_copy *find_copy_before(const struct trial *t, const 
 	return NULL;
 }
 
+static const char *find_receiver_id(const json_t *copies)
+{
+	const json_t *copy;
+	size_t i;
+
+	json_array_foreach (copies, i, copy)
+		if (str_same(json_text_at(copy, "state"), "INITIALIZING"))
+			return json_text_at(copy, "node");
+	return NULL;
+}
+
 static void add_shard(const struct trial *t, struct rebuild_shards *shards, const char *index,
 		      const char *number, const json_t *copies)
 {
@@ -27,7 +38,8 @@ static void add_shard(const struct trial *t, struct rebuild_shards *shards, cons
 	struct missing_copy missing = {.index = index,
 				       .shard = (int)strtol(number, NULL, 10),
 				       .is_primary = !counts.n_active,
-				       .is_initializing = counts.n_initializing > 0};
+				       .is_initializing = counts.n_initializing > 0,
+				       .receiver_id = find_receiver_id(copies)};
 	const struct storage_copy *lost;
 
 	if (counts.n_initializing || counts.n_relocating)
@@ -63,6 +75,37 @@ bool rebuild_shards_read(struct trial *t, struct rebuild_shards *shards)
 		}
 	}
 	return true;
+}
+
+/* Returns the size that the lost copies which this node is receiving had before the fault. */
+static double sum_incoming_bytes(const struct trial *t, const struct rebuild_shards *shards,
+				 const struct storage_node *node)
+{
+	double bytes = 0;
+
+	vec_for (missing, &shards->lost)
+		if (missing->receiver_id && str_same(missing->receiver_id, node->id))
+			bytes += find_copy_before(t, missing->index, missing->shard)->bytes;
+	return bytes;
+}
+
+double rebuild_shards_lacking_bytes(const struct trial *t, const struct rebuild_shards *shards,
+				    const double *reserved_bytes)
+{
+	const struct storage *storage = &t->choice->storage;
+	double bytes = shards->lost_bytes;
+
+	for (size_t i = 0; i < storage->nodes.n; i++) {
+		double incoming_bytes = sum_incoming_bytes(t, shards, &storage->nodes.v[i]);
+
+		/* A recovery reserves nothing before it has listed its files, nor after it has
+		 * copied them. */
+		if (incoming_bytes > 0 && reserved_bytes[i] == 0)
+			return NAN;
+		/* The node may also have reserved space for other shards. */
+		bytes -= fmax(0, incoming_bytes - reserved_bytes[i]);
+	}
+	return fmax(0, bytes);
 }
 
 static const struct storage_copy *find_incoming(const struct storage *storage,

@@ -8,6 +8,7 @@
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
 #include <math.h>
+#include <string.h>
 
 /* The master reads the disks every 30 s, and may wait another 60 s before it acts on free space. */
 #define STUCK_US (90 * US_PER_S)
@@ -21,7 +22,9 @@ struct waiter {
 	int64_t active_us;	       /* when shards were last seen to be copied */
 	struct rebuild_shards shards;
 	int *n_unread;		 /* for rebuild_disks_read */
+	double *reserved_bytes;	 /* the same */
 	bool are_shards_current; /* The last look has read them. */
+	double left_bytes;	 /* to copy, as last shown */
 };
 
 static void update_row(struct waiter *w)
@@ -136,11 +139,54 @@ static char *describe_remainder(const struct waiter *w, double copied_bytes)
 	return str_take(&text);
 }
 
-static void read_shards(struct waiter *w)
+/* Returns false if the nodes have not told, so that left_bytes is only an upper limit. */
+static bool update_left_bytes(struct waiter *w)
+{
+	double bytes = rebuild_shards_lacking_bytes(w->t, &w->shards, w->reserved_bytes);
+
+	w->left_bytes = isnan(bytes) ? fmin(w->left_bytes, w->shards.lost_bytes) : bytes;
+	return !isnan(bytes);
+}
+
+/* The caller frees the text. */
+static char *describe_status(const struct waiter *w, bool is_delayed, bool is_left_known)
+{
+	const struct data_choice *choice = w->t->choice;
+	const char *precision = is_left_known ? "about " : "up to ";
+	struct str text = STR_INIT;
+
+	if (is_delayed)
+		str_addf(&text, "waiting for the allocation delay of %s: %zu shard cop%s",
+			 quantity_time(choice->rebuild.longest_delay_us).s, w->shards.lost.n,
+			 w->shards.lost.n == 1 ? "y" : "ies");
+	else
+		str_addf(&text, "waiting for the rebuild: %zu of %zu shard copies",
+			 w->shards.lost.n, choice->rebuild.rebuilt.n);
+	if (choice->storage.is_complete && w->shards.lost.n)
+		str_addf(&text, " (%s%s)", w->shards.is_copying ? precision : "",
+			 quantity_size(w->left_bytes).s);
+	str_add(&text, " left");
+	return str_take(&text);
+}
+
+static void show_progress(struct waiter *w)
 {
 	int64_t delay_us = w->t->choice->rebuild.longest_delay_us;
+	bool is_delayed = !w->shards.is_copying && clock_us() - w->arrived_us < delay_us;
+	bool is_left_known = update_left_bytes(w);
+	mem_auto char *status = describe_status(w, is_delayed && w->shards.lost.n, is_left_known);
+	mem_auto char *remainder = describe_remainder(w, w->shards.is_copying ? NAN : 0);
+	str_auto struct str log_line = STR_INIT;
+
+	str_addf(&log_line, "waiting for the rebuild: %s", remainder);
+	if (is_delayed)
+		str_addf(&log_line, "; allocation delay: %s", quantity_time(delay_us).s);
+	progress_wait(w->t, status, log_line.s);
+}
+
+static void read_shards(struct waiter *w)
+{
 	size_t n_lost = w->shards.lost.n;
-	mem_auto char *remainder = NULL;
 
 	/* Until the master has removed the victim, its copies count as active. */
 	w->are_shards_current =
@@ -149,12 +195,7 @@ static void read_shards(struct waiter *w)
 		return;
 	if (w->shards.is_copying || w->shards.lost.n != n_lost)
 		w->active_us = clock_us();
-	remainder = describe_remainder(w, w->shards.is_copying ? NAN : 0);
-	if (w->shards.is_copying || clock_us() - w->arrived_us >= delay_us)
-		progress_wait(w->t, "waiting for the rebuild: %s", remainder);
-	else
-		progress_wait(w->t, "waiting for the rebuild: %s; allocation delay: %s", remainder,
-			      quantity_time(delay_us).s);
+	show_progress(w);
 }
 
 static void judge_red_health(struct waiter *w)
@@ -229,7 +270,9 @@ static void look_at_cluster(struct waiter *w, bool has_expired)
 {
 	struct trial *t = w->t;
 
-	give_up(t, rebuild_disks_read(t, w->n_unread));
+	/* If a request fails, the figures of the last look must not pass for new ones. */
+	memset(w->reserved_bytes, 0, t->choice->storage.nodes.n * sizeof *w->reserved_bytes);
+	give_up(t, rebuild_disks_read(t, w->n_unread, w->reserved_bytes));
 	if (is_undecided(t))
 		read_shards(w);
 	if (is_undecided(t) && red_tick(t))
@@ -299,7 +342,8 @@ void rebuild_wait(struct trial *t)
 	struct waiter w = {.t = t,
 			   .issued_us = trial_loss(t)->issued_us,
 			   .arrived_us = clock_us(),
-			   .active_us = clock_us()};
+			   .active_us = clock_us(),
+			   .left_bytes = INFINITY};
 
 	if (!t->session->plan->awaits_rebuild || trial_has_gone_wrong(t))
 		return;
@@ -307,6 +351,7 @@ void rebuild_wait(struct trial *t)
 		w.arrived_us = track_max(w.issued_us, trial_failing_since_us(t, t->victim));
 	t->rebuild.state = REBUILD_WAITING;
 	w.n_unread = mem_alloc(t->choice->storage.nodes.n * sizeof *w.n_unread);
+	w.reserved_bytes = mem_alloc(t->choice->storage.nodes.n * sizeof *w.reserved_bytes);
 	observe_pace(t->session->observe, PACE_IDLE);
 	rebuild_result_add_row(t);
 	look_until_decided(&w);
@@ -315,4 +360,5 @@ void rebuild_wait(struct trial *t)
 	observe_set_slow(t->session->observe, false);
 	rebuild_shards_done(&w.shards);
 	free(w.n_unread);
+	free(w.reserved_bytes);
 }

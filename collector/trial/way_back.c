@@ -61,6 +61,24 @@ static void note_incoming(struct way_back *w, const struct storage *own)
 	w->incoming = incoming;
 }
 
+static void show_progress(const struct way_back *w, const struct storage *own)
+{
+	struct trial *t = w->t;
+	double active_bytes = own->nodes.v[0].bytes, bytes = active_bytes;
+	mem_auto char *log_line = mem_printf(
+		"waiting for shards to move back to %s: %zu so far (%s)",
+		trial_node(t, w->node)->name, own->copies.n, quantity_size(active_bytes).s);
+	str_auto struct str status = STR_INIT;
+
+	vec_for (copy, &own->incoming)
+		bytes += copy->bytes;
+	str_addf(&status, "waiting for shards to move back: %s so far", quantity_size(bytes).s);
+	/* The master decides how much moves back, but it is usually about as much as before. */
+	if (t->has_fault && t->choice->storage.is_complete)
+		str_addf(&status, "; the node held %s", quantity_size(t->choice->node->bytes).s);
+	progress_wait(t, status.s, log_line);
+}
+
 /* Returns false if the node does not tell. */
 static bool look_at_node(struct way_back *w)
 {
@@ -76,9 +94,7 @@ static bool look_at_node(struct way_back *w)
 	}
 	if (has_told && own.incoming.n) {
 		w->receiving_us = w->moving_us = clock_us();
-		progress_wait(w->t, "waiting for shards to move back to %s: %zu so far (%s)",
-			      trial_node(w->t, w->node)->name, own.copies.n,
-			      quantity_size(own.nodes.v[0].bytes).s);
+		show_progress(w, &own);
 	}
 	storage_done(&own);
 	return has_told;

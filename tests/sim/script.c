@@ -213,6 +213,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->is_upgraded = true;
 	else if (str_same(key, "show_status"))
 		script->shows_status = true;
+	else if (str_same(key, "terminal"))
+		script->has_terminal = true;
 	else if (str_same(key, "show_requests"))
 		script->shows_requests = true;
 	else if (str_same(key, "show_counts"))

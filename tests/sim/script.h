@@ -34,6 +34,8 @@ struct script {
 	int64_t exit_us;		      /* from a stop to the end of the process */
 	int64_t clock_step_us;		      /* by which the wall clock was set */
 	bool has_pods, is_owned, is_upgraded; /* see traits.c */
+	bool has_terminal;
+	char progress[400]; /* the lines that it has last shown */
 	bool shows_status, shows_requests, shows_counts, shows_exact_times;
 	bool is_brief; /* The transcript has no phases or progress, and only the main rows. */
 	bool is_beyond_rules; /* Something has happened that the rules do not know of. */

@@ -95,6 +95,25 @@ __attribute__((format(printf, 1, 2))) void __wrap_log_status(const char *format,
 	free(text);
 }
 
+bool __wrap_log_is_terminal(void)
+{
+	return script && script->has_terminal;
+}
+
+/* Shows the first two lines of the progress when they change, as far as they fit in 80 columns. */
+void __wrap_log_lines(const char *const *lines, size_t n)
+{
+	char progress[sizeof script->progress];
+
+	if (!__wrap_log_is_terminal() || n < 2)
+		return;
+	snprintf(progress, sizeof progress, "[%.79s] [%.79s]", lines[0], lines[1]);
+	if (str_same(progress, script->progress))
+		return;
+	snprintf(script->progress, sizeof script->progress, "%s", progress);
+	dprintf(STDOUT_FILENO, "%9s | %s\n", "", progress);
+}
+
 /* The uuid of a study is random. */
 static void hide_uuid(char *line, const char *before)
 {
@@ -128,7 +147,7 @@ static void print_line(char *line)
 	/* The folder of the program varies. */
 	const char *command = is_step ? strstr(label, "rejoin ") : NULL;
 
-	if (str_starts(line, "sealed; hash") || str_starts(line, "Save this hash"))
+	if (str_starts(line, "sealed; ") || str_starts(line, "Save this hash"))
 		return;
 	if (script->is_brief && (str_starts(line, "waiting for ") || str_starts(line, "checking ")))
 		return;

@@ -77,6 +77,9 @@ has_transcript() {
 # bats test_tags=thorough
 @test "what becomes of a rebuild if something else goes wrong" { has_transcript rebuild_results; }
 
+# bats test_tags=thorough
+@test "the progress of a rebuild on a terminal" { has_transcript progress; }
+
 # Otherwise UPDATE=1 would copy a reworded message into every case.
 @test "a message that many cases have stands in messages.sed" {
     grep -hE '^[-+ ]*(\||ok|!!?|\?\?) [^[]' "$cases"/*.txt | sort | uniq -c | sort -rn | head -n 3 | tee most
