@@ -27,6 +27,16 @@ for schema, outcome in zip(itertools.cycle([4, 3, 2, 1]), ["recovered", "recover
 END
 }
 
+@test "beside a finished rebuild, one that was given up leaves no empty chart in the workbook" {
+    check << 'END'
+import subprocess
+# Two factors differ, so each drill has a chart of its own.
+files = [drill(None, GIVEN_UP, name="other", sql="UPDATE arm SET factors = json_set(factors, '$.node', 'n3')"), drill(None, 300)]
+result = subprocess.run(["rejoin", "workbook", "-q", *files, "-o", "both.xlsx"], capture_output=True, text=True, check=True)
+assert not result.stderr, result.stderr
+END
+}
+
 @test "it ranks after every finished rebuild, and changes no other statistic" {
     check << 'END'
 def rows(*times):
