@@ -136,7 +136,6 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	else if (lacks_median)
 		propose_more_trials(w);
 	else if (w->to->verdicts.worst == VERDICT_PASSED && !o->is_signed)
-		writer_propose(w, FINDING_NEXT,
-			       textf("rejoin sign %s --name \"$USER\" --decision accepted", path),
+		writer_propose(w, FINDING_NEXT, proposal_sign(w->r),
 			       "Next, sign off on the result if you accept it:");
 }

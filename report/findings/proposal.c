@@ -2,6 +2,7 @@
 #include "lib/format/json.h"
 #include "lib/keep.h"
 #include "lib/str.h"
+#include "schema/sql.h"
 #include <string.h>
 
 /* Returns how many words an option takes that sets the number of trials; 0: it is another word. */
@@ -103,4 +104,31 @@ const char *proposal_path(const struct recording *recording)
 	vec_for (file, &recording->files)
 		str_addf(&paths, "%s%s", paths.n ? " " : "", quoted(*file));
 	return paths.n ? keep_str(&paths) : quoted(recording->path);
+}
+
+/* The file may have more studies than the report has selected. */
+static size_t count_studies_in_file(const struct recording *recording)
+{
+	struct err ignored = ERR_INIT;
+	size_t n = 0;
+
+	if (!recording->store)
+		return recording->model.studies.n;
+	store_for (row, recording->store, SQL_STUDIES_TO_SIGN, &ignored)
+		n++;
+	return n;
+}
+
+const char *proposal_sign(const struct recording *recording)
+{
+	const struct model_study *study = recording->model.studies.v;
+	const char *choice = "";
+
+	while (study->is_decided)
+		study++;
+	/* Names need not be unique. */
+	if (count_studies_in_file(recording) > 1)
+		choice = textf(" --study %s", quoted(textf("%.8s", study->uuid)));
+	return textf("rejoin sign %s%s --name \"$USER\" --decision accepted",
+		     quoted(file_of(recording, study)), choice);
 }

@@ -154,6 +154,17 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     [ "$(sqlite3 d.sqlite "SELECT name || ': ' || decision FROM sign_off")" = "tester: accepted" ]
 }
 
+@test "merged, with objectives: it proposes to sign one drill after the other, and the commands work" {
+    local name
+    for name in one two; do
+        printf '$ %s\n' cluster 'run schema=4 study.rto=30s trials=6' "sql VACUUM INTO '$PWD/$name.sqlite'" | simulate --script
+    done
+    rejoin merge d.sqlite one.sqlite two.sqlite
+    USER=tester follow
+    USER=tester follow
+    [ "$(sqlite3 d.sqlite 'SELECT count(DISTINCT study_id) FROM sign_off')" -eq 2 ]
+}
+
 @test "merged: each study is named with what is wrong with it" {
     run_trials 1 --set factors.fault=noop --set limits.noop=1s
     mv d.sqlite whole.sqlite
