@@ -152,6 +152,22 @@ END
     [ "$(sql "SELECT study_id FROM sign_off")" = 2 ]
 }
 
+@test "after a write that was killed, the message leads to a recording that verifies" {
+    cp "$cli/../cases/recorded/demo.sqlite" drill.sqlite
+    python3 -c 'import os, sqlite3
+db = sqlite3.connect("drill.sqlite", isolation_level=None)
+db.executescript("PRAGMA cache_size = 1; BEGIN; CREATE TABLE filler AS SELECT zeroblob(1000000)")
+os._exit(0)'
+    [ -s drill.sqlite-journal ]
+    run rejoin verify drill.sqlite
+    [[ $status -eq 3 && $output == *"a write to it was interrupted;"*"run 'rejoin heal'"* ]]
+    run rejoin sign drill.sqlite --name A --decision accepted
+    [[ $status -eq 3 && $output == *"run 'rejoin heal'"* ]]
+    rejoin heal drill.sqlite
+    rejoin sign drill.sqlite --name A --decision accepted
+    rejoin verify drill.sqlite
+}
+
 @test "a study is chosen as reports name it, and otherwise the choices are listed" {
     local later choices uuid label
     "$cli/common/make-drill.py" drill.sqlite --trials 1 --sizes 3 --studies 2
