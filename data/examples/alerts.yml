@@ -3,9 +3,13 @@ groups:
   - name: failover drills
     rules:
       - alert: NoFailoverDrill
-        expr: time() - max by (study) (rejoin_last_trial_timestamp_seconds) > 90 * 86400
+        expr: time() - max by (cluster) (rejoin_last_failover_timestamp_seconds) > 90 * 86400
         annotations:
-          summary: "No failover drill of {{ $labels.study }} for 90 days"
+          summary: "No failover drill of {{ $labels.cluster }} for 90 days"
+      - alert: DrillFailed
+        expr: rejoin_verdict{verdict=~"cluster_failed|node_left_down|objective_missed"} == 1
+        annotations:
+          summary: "{{ $labels.study }}: the drill has failed ({{ $labels.verdict }})"
       - alert: FailoverObjectiveMissed
         expr: max by (study) (rejoin_objective_missed_trials) > 0
         annotations:

@@ -7,6 +7,7 @@
 #include "report/findings/verdict.h"
 #include "report/out/output.h"
 #include "report/verbs/verbs.h"
+#include "schema/types/fault.h"
 #include <ctype.h>
 #include <math.h>
 #include <string.h>
@@ -147,14 +148,28 @@ static void add_requirements(struct str *out, const struct recording *r, const s
 	}
 }
 
-static double last_trial(const struct model *model, size_t study)
+static bool is_counted(const struct model *model, const struct model_trial *trial)
+{
+	return outcome_counts(trial->outcome);
+}
+
+static bool has_drilled_failover(const struct model *model, const struct model_trial *trial)
+{
+	if (trial->rebuild || fault_is_of_others(model->arms.v[trial->arm].fault))
+		return false;
+	return model_has_election(trial) || trial->outcome == OUTCOME_NO_REELECTION;
+}
+
+/* Returns when the last of the wanted trials began, or NAN. */
+static double last_trial(const struct model *model, size_t study,
+			 bool (*is_wanted)(const struct model *, const struct model_trial *))
 {
 	double last = NAN;
 
 	vec_for (trial, &model->trials) {
 		struct tm at = {0};
 
-		if (trial->study == study && outcome_counts(trial->outcome) && trial->started &&
+		if (trial->study == study && is_wanted(model, trial) && trial->started &&
 		    strptime(trial->started, "%Y-%m-%d %H:%M:%S", &at))
 			last = fmax(last, (double)timegm(&at));
 	}
@@ -239,13 +254,20 @@ static void add_seal(struct str *out, const struct recording *r)
 static void add_studies(struct str *out, const struct recording *r)
 {
 	static const char last[] = "rejoin_last_trial_timestamp_seconds";
+	static const char failover[] = "rejoin_last_failover_timestamp_seconds";
 	static const char missed[] = "rejoin_objective_missed_trials";
 	const struct model *model = &r->model;
 	const struct model_study *studies = model->studies.v;
 
 	add_head(out, last, "When the last trial began.");
 	for (size_t i = 0; i < model->studies.n; i++)
-		add_study(out, last, &studies[i], last_trial(model, i));
+		add_study(out, last, &studies[i], last_trial(model, i, is_counted));
+	add_head(out, failover,
+		 "When the last trial that drilled a failover began; 0 if none did.");
+	/* An alert on the age of a missing sample would never fire. */
+	for (size_t i = 0; i < model->studies.n; i++)
+		add_study(out, failover, &studies[i],
+			  fmax(0, last_trial(model, i, has_drilled_failover)));
 	add_head(out, missed, "Trials that took longer than study.rto.");
 	for (size_t i = 0; i < model->studies.n; i++)
 		if (studies[i].record.rto_us)

@@ -110,7 +110,7 @@ END
         --collector.textfile --collector.textfile.directory=text > exporter.log 2>&1 3>&- &
     "${there[@]}" prometheus --config.file=prometheus.yml --web.listen-address="127.0.0.1:$((port + 1))" \
         > prometheus.log 2>&1 3>&- &
-    alert() { curl -fsS "127.0.0.1:$((port + 1))/api/v1/alerts" | grep '"NoFailoverDrill","study":"demo"'; }
+    alert() { curl -fsS "127.0.0.1:$((port + 1))/api/v1/alerts" | grep '"NoFailoverDrill","cluster":"demo"'; }
     await alert
     curl -fsS "127.0.0.1:$((port + 1))/api/v1/query?query=rejoin_lasting_seconds" > values
     [ "$(grep -o '"figure":"worst"' values | wc -l)" -eq 3 ]

@@ -24,6 +24,41 @@ for path in sys.argv[1:]:
     promtool check metrics < drill.prom
 }
 
+# fires RECORDING DAYS ALERT...: exactly these alerts fire for its metrics, that long after its last trial
+fires() {
+    rejoin metrics "$1" | python3 -c 'import json, sys
+rules, days, *alerts = sys.argv[1:]
+samples = [line.rsplit(" ", 1) for line in sys.stdin if not line.startswith("#")]
+now = max(float(value) for name, value in samples if "last_trial" in name) + float(days) * 86400
+# The clock of promtool starts at 0.
+series = [{"series": name, "values": str(int(float(value) - now)) if "timestamp" in name else value.strip()}
+          for name, value in samples]
+check = {"expr": "group by (alertname) (ALERTS)", "eval_time": "1m",
+         "exp_samples": [{"labels": "{alertname=%s}" % json.dumps(alert), "value": 1} for alert in alerts]}
+json.dump({"rule_files": [rules], "tests": [{"interval": "1m", "input_series": series, "promql_expr_test": [check]}]},
+          sys.stdout)' "$examples/alerts.yml" "${@:2}" > test.yml
+    promtool test rules test.yml
+}
+
+simulated() { printf '$ %s\n' "${@:2}" "sql VACUUM INTO '$PWD/$1.sqlite'" | simulate --script > /dev/null; }
+
+@test "alerts.yml: a failed drill fires without a requirement, and a rebuild is no failover drill" {
+    promtool --version || skip "promtool is missing"
+    local rebuild=('cluster until_rebuilt' "clock $((60 * 86400))" 'index logs 1 n1,n2')
+    simulated failover cluster 'run schema=4'
+    simulated late 'cluster boot=30' 'run schema=4 limits.rejoin=10s' 'wait 60' heal
+    simulated rebuild "${rebuild[@]}" 'run schema=4'
+    simulated stuck "${rebuild[@]}" 'after 5 removed data * other=99' 'run study={}'
+    rejoin merge both.sqlite failover.sqlite rebuild.sqlite
+    fires failover.sqlite 89
+    fires failover.sqlite 91 NoFailoverDrill
+    fires late.sqlite 1 DrillFailed
+    fires rebuild.sqlite 1 NoFailoverDrill
+    fires stuck.sqlite 1 DrillFailed NoFailoverDrill
+    fires both.sqlite 29
+    fires both.sqlite 31 NoFailoverDrill
+}
+
 @test "compose.yml: the nodes start with the vm.max_map_count that Linux has by default" {
     python3 -c 'import sys, yaml
 services = yaml.safe_load(open(sys.argv[1], encoding="utf-8"))["services"]
