@@ -1203,13 +1203,25 @@ def finished_rebuild_us(trial: Trial) -> Optional[Bounds]:
     return min(trial.rows["rebuild"][0]["waited_us"] or 0, most), most
 
 
-def add_uncounted_rebuilds(report: Report, trials: List[Trial]) -> None:
+def describe_rebuild(trial: Trial) -> Optional[str]:
+    time = finished_rebuild_us(trial)
+    if trial.is_not_rebuilt:
+        return "the shards were not rebuilt"
+    if not time:
+        return None
+    took = f"the rebuild took {duration_between(*time)}"
+    if trial.outcome not in ("recovered", *TIMED_OUT):
+        why = "did not go as planned" if trial.outcome == "disturbed" else "was cut short"
+        return f"{took}, but does not count, because its trial {why}"
+    return f"{took} (in a warm-up)" if trial.is_warmup else took
+
+
+def add_rebuilds(report: Report, record: Sections, trials: List[Trial]) -> None:
     for trial in trials:
-        time = finished_rebuild_us(trial)
-        if time and trial.outcome not in ("recovered", *TIMED_OUT):
-            why = "did not go as planned" if trial.outcome == "disturbed" else "was cut short"
-            report.add("note", f"A rebuild took {duration_between(*time)}, but does not count, because its trial "
-                               f"{why}.")
+        result = describe_rebuild(trial)
+        for row in trial.rows["rebuild"] if result else []:
+            report.add("rebuild", f"With the data node {quoted(record['node'][row['node_id'] - 1]['name'])} stopped, "
+                                  f"{result}.")
 
 
 def add_cut_short(report: Report, trials: List[Trial]) -> None:
@@ -1280,7 +1292,7 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     verdict = verdict_of(covered)
     add_verdict(report, verdict)
     add_cut_short(report, verdict.trials)
-    add_uncounted_rebuilds(report, verdict.trials)
+    add_rebuilds(report, covered.record, verdict.trials)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):
         report.add("note", "The drill was sealed later than it ran. Nothing is proved about the time in between.")

@@ -168,6 +168,15 @@ rebuild() {
     done
 }
 
+@test "audit.py names the node and the time of a rebuild, also of one that was given up" {
+    rebuild 'run schema=4'
+    audit a.sqlite | unwrapped > said
+    grep -E 'rebuild With the data node "n2" stopped, the rebuild took 95\.[0-9] s\.' said
+    run ! grep -i failover said
+    rebuild 'after 6 removed data * other=99' 'run schema=4'
+    audit a.sqlite | unwrapped | grep -F 'With the data node "n2" stopped, the shards were not rebuilt.'
+}
+
 # judge_gap REQUIREMENT [COMMAND...]: prints the exit code of gate, after 10 s in which rejoin reached no node
 judge_gap() {
     rebuild "after 20 joined event 'network down' 10" "${@:2}" "run probe.write=1s probe.search=1s study.require=$1" >&2
