@@ -582,6 +582,8 @@ QUANTILES = {"p25": 0.25, "p50": 0.5, "median": 0.5, "p75": 0.75, "p90": 0.9, "p
 COUNTS = "n failed censored contested lost_writes false_changes".split()
 COUNTS_OF_PROBES = {"slow_searches": ("search", "slow"), "partial_searches": ("search", "partial"),
                     "failed_searches": ("search", "failed"), "failed_checks": ("check", "failed")}
+TAKING_ROLES = ("ends", "silences")  # of the steps that take a node away
+DOUBTS_OF_RETURN = ("undo_repeated", "undo_not_seen", "no_contact", "no_response")  # kinds of incident
 SILENCE_ALLOWED_US = 1000000  # after a probe's last answer, in addition to its period
 
 
@@ -603,8 +605,9 @@ def takes_majority(loss: Row) -> bool:
 
 class CutShort(NamedTuple):
     outage: Optional[Bounds]  # the longest that was recorded
-    for_objective_us: float = 0  # how much of it certainly counts against the objective
-    for_maximum_us: Dict[str, float] = {}  # the same for a required maximum, by metric
+    for_objective: Optional[Bounds] = None  # the same, if it counts against the objective
+    for_maximum_us: Dict[str, float] = {}  # what certainly counts against a required maximum, by metric
+    has_only_failover: bool = False  # It may have had one, and no other trial of its set-up took the master.
 
 
 class Trial:
@@ -616,6 +619,7 @@ class Trial:
         self.n_terms = row["term_after"] - row["term_before"] if row["term_after"] and row["term_before"] else 0
         self.fault_us = min((step["issued_us"] for step in rows["step"]
                              if step["undoes_step_id"] is None and step["issued_us"] is not None), default=math.inf)
+        self.version = numbers_of(record["session"][row["session_id"] - 1]["tool_version"])
         self.cut_short: Optional[CutShort] = None
         self.is_not_rebuilt = any(incident["kind"] == "not_rebuilt" for incident in rows["incident"])
         self.is_quorum_cut_off = self.has_kept_master = False
@@ -660,6 +664,13 @@ def cut_short_time_us(trial: Trial, metric: str) -> float:
     return time[0] if time else float(trial.rows["rebuild"][0]["waited_us"] or 0)
 
 
+def cut_short_lost_writes(trial: Trial) -> int:
+    """The incident has the number even if the plan tolerates the loss, and write_count therefore lacks it."""
+    if trial.has_ended() or trial.is_warmup or trial.version < (1, 9):
+        return 0
+    return sum(incident["n"] for incident in trial.rows["incident"] if incident["kind"] == "lost_writes")
+
+
 def objective_metric(record: Sections) -> str:
     """Plans of schema 1, and rejoin before 1.2.0, judge the time until there is a stable master."""
     plan = json.loads(record["study"][0]["plan_json"])
@@ -696,7 +707,56 @@ def longest_of(*times: Optional[Bounds]) -> Optional[Bounds]:
     return max(known, key=lambda time: time[0]) if known else None
 
 
-def cut_short_of(trial: Trial, record: Sections) -> Optional[CutShort]:
+def first_outage(trial: Trial, metric: str, masterless: Optional[Bounds]) -> Optional[Bounds]:
+    """An update that waited in vain shows an outage, but an election that did not come does not."""
+    time = trial.time_us(metric)
+    if time and time[1] < math.inf:
+        return time
+    return longest_of(time if metric == "usable" else None, masterless)
+
+
+def down_us(trial: Trial) -> float:
+    """Returns the time from the fault until its undo began."""
+    faults = {step["step_id"]: step["issued_us"] for step in trial.rows["step"] if step["role"] in TAKING_ROLES}
+    pairs = [(faults[step["undoes_step_id"]], step["issued_us"]) for step in trial.rows["step"]
+             if step["undoes_step_id"] in faults]
+    begins, ends = ([pair[i] for pair in pairs if pair[i] is not None] for i in (0, 1))
+    return float(min(ends) - min(begins)) if begins and ends else 0
+
+
+def times_for_maximum_us(trial: Trial, masterless: Optional[Bounds], is_quorum_cut_off: bool,
+                         takes_quorum: bool) -> Dict[str, float]:
+    """Leaves out whatever the interruption itself, or a failed command, may have made longer."""
+    has_failover, fault_length_us = not is_quorum_cut_off and not takes_quorum, down_us(trial)
+    awaited = [trial.time_us(metric) for metric in ["rebuild"] + ["lasting", "usable"] * has_failover]
+    was_undone_early = any(time[1] == math.inf or time[0] > fault_length_us for time in awaited if time)
+    is_return_in_doubt = (any(step["error"] is not None for step in trial.rows["step"])
+                          or any(incident["kind"] in DOUBTS_OF_RETURN for incident in trial.rows["incident"]))
+    after_start = {row["metric"] for row in trial.rows["metric"] if row["origin"] == "start_issued"}
+
+    def time_of(metric: str) -> Optional[Bounds]:
+        time = trial.time_us(metric)
+        if metric in ("reelection", "agreement", "lasting", "usable"):
+            return first_outage(trial, metric, masterless) if has_failover else None
+        if metric == "detection":
+            return time if time and time[1] < math.inf else None
+        if metric == "first_alert" and time and time[1] == math.inf:  # No alert is due once the fault is undone.
+            return min(time[0], fault_length_us), math.inf
+        if metric in ("shutdown", "first_alert"):
+            return time
+        if is_return_in_doubt or (is_quorum_cut_off and metric in TIMES_OF_SURVIVORS):
+            return None
+        return None if was_undone_early and metric in after_start else time
+
+    return {metric: (time_of(metric) or (0, 0))[0] for metric in TIMES.values()}
+
+
+def has_taken_master(trial: Trial) -> bool:
+    master = trial.rows["trial"][0]["old_master_node_id"]
+    return any(step["node_id"] == master and step["role"] in TAKING_ROLES for step in trial.rows["step"])
+
+
+def cut_short_of(trial: Trial, record: Sections, trials: List[Trial]) -> Optional[CutShort]:
     """Returns None unless the trial was given up after its fault. This follows report/model/cut_short.c."""
     faults = [step for step in trial.rows["step"] if step["undoes_step_id"] is None and step["role"] != "nothing"]
     if trial.outcome not in (None, "aborted", "instrument_error"):
@@ -704,25 +764,31 @@ def cut_short_of(trial: Trial, record: Sections) -> Optional[CutShort]:
     if not any(may_have_struck(step, trial) for step in faults):
         return None
     arm, losses = record["arm"][trial.arm - 1], trial.rows["loss"]
-    if arm["fault"] == "partition" and any(map(takes_majority, losses)):
-        return CutShort(None)
     issued = [step for step in faults if step["issued_us"] is not None]
     seen_us = masterless_us(trial, record, {step["node_id"] for step in issued})
     masterless = (seen_us, math.inf) if seen_us > 0 else None
-    if not losses or any(step["error"] is not None for step in issued):
-        return CutShort(masterless)  # The fault failed, or hit another process.
-    if arm["target"] == "cascade" or not all(loss["predicted"] for loss in losses):
-        return CutShort(masterless)
+    has_failed = not losses or any(step["error"] is not None for step in issued)  # or has hit another process
+    is_quorum_cut_off = arm["fault"] == "partition" and any(map(takes_majority, losses))
+    takes_quorum = arm["target"] == "cascade" or not all(loss["predicted"] for loss in losses)
+
+    judged = CutShort(None)
+    if trial.version >= (1, 9) and not trial.is_warmup:
+        has_only_failover = arm["target"] == "each_zone" and not any(
+            other.arm == trial.arm and other.is_measured() and has_taken_master(other) for other in trials)
+        maxima = {} if has_failed else times_for_maximum_us(trial, masterless, is_quorum_cut_off, takes_quorum)
+        judged = CutShort(None, None, maxima, has_only_failover)
+    if is_quorum_cut_off:
+        return judged
+    if has_failed or takes_quorum:
+        return judged._replace(outage=masterless)
     metric = objective_metric(record)
-    first = trial.time_us(metric)
-    # An update that waited in vain shows an outage, but an election that did not come does not.
-    if not first or first[1] == math.inf:
-        first = longest_of(first if metric == "usable" else None, masterless)
+    first = first_outage(trial, metric, masterless)
     outage = longest_of(first, trial.time_us("later_outage"))
-    version = numbers_of(record["session"][trial.rows["trial"][0]["session_id"] - 1]["tool_version"])
-    if not outage or trial.is_warmup or version < (1, 7, 2):
-        return CutShort(outage)
-    return CutShort(outage, outage[0], {metric: first[0]} if first and version >= (1, 8) else {})
+    if not outage or trial.is_warmup or trial.version < (1, 7, 2):
+        return judged._replace(outage=outage)
+    if first and trial.version >= (1, 8):
+        judged = judged._replace(for_maximum_us={**judged.for_maximum_us, metric: first[0]})
+    return judged._replace(outage=outage, for_objective=outage)
 
 
 def last_decision(sign_offs: List[Row]) -> Optional[Row]:
@@ -808,7 +874,9 @@ class Requirement(NamedTuple):
             return self.with_cut_short(time_bounds(TIMES[self.name], self.detail, counted), trials)
         if self.name in COUNTS_OF_PROBES:
             return answer_bounds(self.name, self.detail, counted)
-        return count_bounds(self.name, self.is_share, counted)
+        lo, hi = count_bounds(self.name, self.is_share, counted)
+        n_more = sum(map(cut_short_lost_writes, trials)) if self.name == "lost_writes" else 0
+        return lo + n_more, hi + n_more
 
     def with_cut_short(self, bounds: Bounds, trials: List[Trial]) -> Bounds:
         """A trial that was cut short can exceed a maximum, but nothing passes without a finished trial."""
@@ -861,7 +929,7 @@ def trials_of(covered: Covered, schema: int) -> List[Trial]:
     for trial in trials:
         if trial.outcome in repeatable and last[trial.position] is not trial:
             trial.outcome = "aborted"
-        trial.cut_short = cut_short_of(trial, covered.record)
+        trial.cut_short = cut_short_of(trial, covered.record, trials)
         if trial.is_not_rebuilt and not trial.has_ended():  # It is not repeated, so it counts.
             trial.outcome = "disturbed"
     return trials
@@ -897,8 +965,12 @@ def check_objective(record: Sections, trials: List[Trial]) -> Findings:
     for trial in trials:
         first = trial.time_us(metric) if trial.is_measured() else None
         times = [time for time in (first, trial.time_us("later_outage")) if time and trial.counts()]
-        cut_short_us = trial.cut_short.for_objective_us if trial.cut_short else 0
-        is_missed = any(lo > rto_us for lo, _ in times) or cut_short_us > rto_us
+        cut_short = trial.cut_short or CutShort(None)
+        cut_short_lo, cut_short_hi = cut_short.for_objective or (0, math.inf)
+        is_missed = any(lo > rto_us for lo, _ in times) or cut_short_lo > rto_us
+        if cut_short.has_only_failover and not is_missed and cut_short_hi > rto_us:
+            n += 1  # Its repetition has spared the master, so nothing else shows how long a failover takes.
+            continue
         if trial.is_measured() and trial.is_quorum_cut_off and not trial.has_kept_master:
             times.append((0, math.inf))  # The other side has failed over, or may have, but nothing timed that.
         # A trial that was cut short can miss the objective, but it cannot meet it.

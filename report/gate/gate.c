@@ -140,19 +140,23 @@ static struct gate_result result_of_trials(const struct requirement *r, size_t k
 static struct gate_result result_of_lost_writes(const struct model *model,
 						const struct group *group)
 {
-	struct gate_result result = result_of_number((double)group->n_lost, group->n_trials);
+	double n_lost = (double)group->n_lost, n_unchecked = 0;
 	size_t n_probed = 0;
 
 	for (size_t i = 0; i < group->trials.n; i++) {
 		const struct model_trial *trial = &model->trials.v[group->trials.v[i]];
 
-		if (!outcome_counts(trial->outcome))
+		if (!outcome_counts(trial->outcome)) {
+			n_lost += (double)trial->lost_if_cut_short;
 			continue;
+		}
 		n_probed += trial->acknowledged >= 0;
 		if (trial->acknowledged > 0 && trial->lost < 0)
-			result.hi += (double)trial->acknowledged;
+			n_unchecked += (double)trial->acknowledged;
 	}
-	return n_probed ? result : make_unknown(0, 0, "no trial had a write probe");
+	if (!n_probed)
+		return make_unknown(0, 0, "no trial had a write probe");
+	return make_result(n_lost, n_lost, n_lost + n_unchecked, group->n_trials);
 }
 
 static double count_incidents(const struct model *model, const struct group *group)

@@ -10,7 +10,20 @@ SELECT e.tool_version,
        EXISTS (SELECT * FROM round
                WHERE 2 * (SELECT count(*) FROM json_each(voters_before) WHERE value IN (SELECT value FROM json_each(taken)))
                      > json_array_length(voters_before)) AS takes_majority,
-       a.target = 'cascade' OR EXISTS (SELECT * FROM round WHERE NOT predicted) AS takes_quorum
+       a.target = 'cascade' OR EXISTS (SELECT * FROM round WHERE NOT predicted) AS takes_quorum,
+       -- A command failed, or rejoin could not follow the node's return.
+       EXISTS (SELECT * FROM step WHERE trial_id = ?1 AND error IS NOT NULL)
+       OR EXISTS (SELECT * FROM incident WHERE study_id = t.study_id AND trial_id = ?1
+                  AND kind IN ('undo_repeated', 'undo_not_seen', 'no_contact', 'no_response')) AS is_return_in_doubt,
+       -- From the fault until its undo began.
+       coalesce((SELECT min(u.issued_us) - min(f.issued_us) FROM fault f JOIN step u ON u.undoes_step_id = f.step_id
+                 WHERE u.trial_id = ?1 AND f.role IN ('ends', 'silences')), 0) AS down_us,
+       -- A round of each_zone takes every node, but a repeated trial can find that the master has left its zone.
+       CASE WHEN a.target = 'each_zone'
+            THEN NOT EXISTS (SELECT * FROM trial o JOIN step p USING (trial_id)
+                             WHERE o.arm_id = t.arm_id AND NOT o.warmup AND o.outcome IN ('recovered', 'no_reelection', 'no_rejoin')
+                                   AND p.node_id = o.old_master_node_id AND p.role IN ('ends', 'silences'))
+            ELSE 0 END AS has_missed_master
 FROM trial t
 JOIN arm a USING (arm_id)
 JOIN session e USING (session_id)
@@ -21,6 +34,14 @@ WHERE t.trial_id = ?1
 
 -- name: cut_short_metric
 SELECT lo_us, hi_us, censored FROM metric WHERE trial_id = ?1 AND metric = ?2 AND origin = ?3 AND observer = '';
+
+-- name: cut_short_lost_writes
+-- The incident has the number even if study.require tolerates the loss, and write_count therefore lacks it.
+SELECT e.tool_version, i.n
+FROM trial t
+JOIN session e USING (session_id)
+JOIN incident i ON i.study_id = t.study_id AND i.trial_id = t.trial_id AND i.kind = 'lost_writes'
+WHERE t.trial_id = ?1;
 
 -- name: cut_short_masterless
 -- For how long the master-eligible survivors were seen without a master: the longest time that one of them showed none

@@ -103,6 +103,13 @@ enum {
 	/* Such an outage also counts in a requirement on the maximum, which is a limit like the
 	   RTO. */
 	SINCE_CUT_SHORT_MAXIMUM = 10800,
+
+	/* Its other times count in their maxima too, because --resume would erase them as well. */
+	SINCE_CUT_SHORT_TIMES = 10900,
+	/* The writes that it has lost count in a requirement, so that tolerated losses add up. */
+	SINCE_CUT_SHORT_LOST_WRITES = 10900,
+	/* Its repetition can miss the master's zone in each_zone, so the RTO may be undecided. */
+	SINCE_CUT_SHORT_ZONE = 10900,
 };
 
 #endif

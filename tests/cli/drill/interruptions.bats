@@ -14,7 +14,7 @@ setup() {
 drill() {
     local run="run schema=4 study.rto=4s allow=[quorum_loss,unavailable_indices] $2"
     rm -f a.sqlite
-    printf '$ %s\n' "cluster $1" "${@:3}" "$run" repair 'change election=0.7 exit=0.25 drain=0' 'wait 60' heal "$run --resume" \
+    printf '$ %s\n' "cluster $1" "${@:3}" "$run" repair 'change election=0.7 exit=0.25 drain=0 boot=3 copy=0' 'wait 60' heal "$run --resume" \
         "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
 }
 
@@ -51,7 +51,7 @@ ONE='1 trial was cut short after its fault, and'
     grep -qF 'charts leave out any trial' ./*.html
     grep -rqF 'charts leave out any trial' workbook
     audit a.tar.gz
-    # Only the maximum of the failover time includes the trial.
+    # Only a maximum includes the trial.
     rejoin gate a.sqlite --require 'failover.min<2s' --require 'rejoin.max<6s' --require n=1 --require failed=0
     run -1 rejoin gate a.sqlite --require 'failover.max<2s' --junit gate.xml
     grep '<failure .*a trial that was cut short took at least [67]' gate.xml
@@ -81,6 +81,92 @@ MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
     is_judged Failed "$ONE"
     run rejoin gate a.sqlite --require 'failover.max<9s' --require 'failover.max>1s' --format json
     [ "$(jq -c '[.results[:2][].verdict]' <<< "$output")" = '["undecided","undecided"]' ]
+}
+
+# requires REQUIREMENT...: the settings for a drill that only these can fail
+requires() { IFS=, && echo "study.rto=5m probe.write=200ms study.require=[$*]"; }
+
+@test "every other time of the trial fails a requirement on its maximum too" {
+    local name event
+    for name in rejoin boot rejoin_all node_away redundancy not_green; do
+        drill 'boot=25 copy=1' "$(requires "$name.max<15s")" 'after 20 start event signal'
+        is_judged Failed "$ONE"
+        rejoin gate a.sqlite --require "$name.max<40s" --require "$name.min<15s" --require n=1
+    done
+    rejoin summary a.sqlite | unwrapped | grep -E 'missed: not_green.max<15s \(at least 2[.0-9]+ s in a trial that was cut short'
+    for name in reelection agreement lasting write_gap; do
+        for event in 'after 1 start event signal' 'after 1 stop event signal'; do
+            drill election=7 "$(requires "$name.max<4s")" "$event"
+            is_judged Failed "$ONE"
+        done
+    done
+    drill 'exit=7 drain=6' "$(requires 'shutdown.max<4s')" 'after 1 start event signal'
+    is_judged Failed "$ONE"
+    drill boot=25 "$(requires 'recovery.max<20s') factors.target=majority limits.quorum_loss=1s" 'after 20 start event signal'
+    is_judged Failed "$ONE"
+}
+
+@test "no maximum counts a warm-up, or a time that the interruption or a failed command has made longer" {
+    drill boot=25 "$(requires 'rejoin.max<20s') warmup=1" 'after 20 start event signal'
+    is_judged Passed "$ONE"
+    drill 'election=20 nodes=5' "$(requires 'rejoin.max<10s' 'redundancy.max<10s')" 'after 1 stop event signal'
+    [ "$(sqlite3 a.sqlite "SELECT max(lo_us) > 10e6 FROM metric WHERE metric = 'rejoin'")" -eq 1 ]
+    is_judged Passed "$ONE"
+    drill '' "$(requires 'node_away.max<15s' 'rejoin.max<15s')" 'command start is refused' 'after 20 stop command start works'
+    [ "$(sqlite3 a.sqlite "SELECT max(lo_us) > 15e6 FROM metric WHERE metric = 'node_away'")" -eq 1 ]
+    is_judged Passed "$ONE"
+    drill 'drain=15 owned' "$(requires 'reelection.max<4s' 'detection.max<4s')" 'after 10 stop event signal'
+    is_judged Passed "$ONE"
+}
+
+# losses RUNS: that many runs each lose 9 writes and are interrupted, and the last run finishes the drill
+losses() {
+    local run='run schema=4 probe.write=500ms study.require=[lost_writes<=12]' resume='' commands=(cluster) i
+    for ((i = 0; i < $1; i++)); do
+        commands+=("event 'writes lost'" 'after 1 start event signal' "$run $resume" repair)
+        resume=--resume
+    done
+    rm -f a.sqlite
+    printf '$ %s\n' "${commands[@]}" "${@:2}" "$run --resume" "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
+}
+
+required_losses() { rejoin gate a.sqlite --format json | jq '.results[0].value'; }
+
+@test "the writes that were lost in several trials add up, whether these were cut short or not" {
+    local all="SELECT sum(n) FROM incident WHERE kind = 'lost_writes'"
+    losses 1
+    is_judged Passed "$ONE"
+    [ "$(required_losses)" -eq "$(sqlite3 a.sqlite "$all")" ]
+    losses 2
+    is_judged Failed '2 trials were cut short'
+    [ "$(required_losses)" -eq "$(sqlite3 a.sqlite "$all")" ]
+    [ "$(sqlite3 a.sqlite "SELECT count(*) FROM trial WHERE reason LIKE '%tolerates'")" -eq 1 ]
+    losses 1 "event 'writes lost'"
+    [ "$(sqlite3 a.sqlite 'SELECT max(lost) <= 12 FROM write_count')" -eq 1 ]
+    is_judged Failed "$ONE"
+    [ "$(required_losses)" -eq "$(sqlite3 a.sqlite "$all")" ]
+}
+
+MASTER_LAST="factors.target=each_zone 'cluster.zones.nodes={a: [n2], b: [n3], c: [n1]}'"
+
+@test "each_zone does not meet the objective if its only failover was in a trial that lost its times" {
+    drill election=8 "$MASTER_LAST" "after 1 elected event 'kill -9'"
+    run -6 rejoin gate a.sqlite
+    audit a.sqlite | grep -E '^verdict +Undecided'
+    drill election=8 "$MASTER_LAST" 'after 1 elected event signal'
+    is_judged Failed "$ONE"
+    drill election=1 "$MASTER_LAST" 'after 1 elected event signal'
+    is_judged Passed "$ONE"
+    drill election=1 "$MASTER_LAST" "after 1 start event 'kill -9'"
+    is_judged Passed "$ONE"
+}
+
+@test "trials that 1.8.0 recorded keep their verdicts" {
+    local rule
+    for rule in times lost_writes zone; do
+        xz -dc "$root/tests/released/rules/cut_short_$rule.sqlite.xz" > a.sqlite
+        is_judged Passed '[12] trials? w[a-z]+ cut short'
+    done
 }
 
 @test "the maximum leaves out a trial that 1.7.2 recorded" {
