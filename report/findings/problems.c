@@ -94,7 +94,7 @@ static void add_missed_requirement(const struct recording *recording,
 		return;
 	value = model_after_fault(trial, requirement->metric);
 	if (!value && result->is_of_cut_short)
-		value = cut_short_time(&recording->model, trial, requirement->metric);
+		value = cut_short_time(trial, requirement->metric);
 	if (value && !value->is_given_up && (double)value->lo_us / 1e6 > requirement->limit)
 		add_problem(problems, RANK_REQUIREMENT, model_least_s(value) - requirement->limit,
 			    textf("the %s was %s, and the plan requires %s",

@@ -160,7 +160,7 @@ static void say_unfinished_rebuild(struct finding_writer *w)
 	double longest_s = 0;
 
 	vec_for (trial, &w->model->trials) {
-		const struct model_value *waited = cut_short_time(w->model, trial, METRIC_REBUILD);
+		const struct model_value *waited = cut_short_time(trial, METRIC_REBUILD);
 
 		if (waited && !rebuilds_uncounted_time(trial))
 			longest_s = fmax(longest_s, model_least_s(waited));

@@ -78,7 +78,7 @@ static void raise_maximum(const struct model *model, const struct group *group,
 
 	vec_for (place, &group->trials) {
 		const struct model_value *time =
-			cut_short_time(model, &model->trials.v[*place], r->metric);
+			cut_short_time(&model->trials.v[*place], r->metric);
 
 		if (time)
 			longest_s = fmax(longest_s, (double)time->lo_us / 1e6);

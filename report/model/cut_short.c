@@ -195,8 +195,7 @@ static const struct model_value *unmeasured_wait(const struct model_trial *trial
 	return trial->rebuild->waited.present ? &trial->rebuild->waited : NULL;
 }
 
-const struct model_value *cut_short_time(const struct model *model, const struct model_trial *trial,
-					 enum metric metric)
+const struct model_value *cut_short_time(const struct model_trial *trial, enum metric metric)
 {
 	const struct model_value *time;
 

@@ -13,7 +13,6 @@ int cut_short_load(struct model *model, struct store *store, struct err *err);
 
 /* Returns the time with which a trial that was cut short counts in a requirement on the maximum of
  * this metric, or NULL. Rely only on its lower bound. */
-const struct model_value *cut_short_time(const struct model *model, const struct model_trial *trial,
-					 enum metric metric);
+const struct model_value *cut_short_time(const struct model_trial *trial, enum metric metric);
 
 #endif
