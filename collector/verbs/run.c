@@ -307,10 +307,11 @@ const struct opt_verb verb_run = {
 	.name = "run",
 	.args = "PLAN | --hosts URL [--db FILE] [--resume]",
 	.summary = "Runs a drill from a plan and records it.",
-	.text = "Stops the elected master, watches the other nodes agree on a new one, then starts "
-		"the old master again and watches it rejoin. It prints the result at the end. If "
-		"you interrupt it, it restores all nodes before it exits. For a list of plan keys, "
-		"run 'rejoin help plan'.\n",
+	.text = "By default, it stops the elected master, watches the other nodes agree on a new "
+		"one, then starts the old master again and watches it rejoin. A plan can instead "
+		"keep a data node down until its shards are rebuilt. It prints the result at the "
+		"end. If you interrupt it, it restores all nodes before it exits. For a list of "
+		"plan keys, run 'rejoin help plan'.\n",
 	.example = "rejoin run drill.yml --db drill.sqlite\n"
 		   "rejoin run drill.yml --db drill.sqlite --resume --set trials=30\n"
 		   "rejoin run --hosts localhost:9200 --trials 10\n",
