@@ -214,7 +214,7 @@ static struct section_table *add_heads(const struct layout *layout, struct secti
 					has_numbers ? with_unit("minimum", time) : "minimum",
 					layout->output),
 		optional_column(layout, SECTION_NUMBER, "recovery",
-				has_numbers ? with_unit("rate", "MiB/s") : "rate"),
+				has_numbers ? with_unit("rate limit", "MiB/s") : "rate"),
 		COL_IN(IN_WORKBOOK, SHARE, "fullest disk"),
 		COL(TEXT, has_numbers ? "on node" : "fullest disk"),
 		COL(SIZE, with_unit(metric_words[layout->failover], "s")), COL(TEXT, "verdict"));

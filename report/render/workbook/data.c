@@ -164,7 +164,7 @@ static void write_rebuild(struct data *data, const struct model_rebuild *rebuild
 		{"node size [MB]", rebuild ? rebuild->held_bytes / 1e6 : NAN, STYLE_SIZE},
 		{"receiving nodes", rebuild ? (double)rebuild->n_receivers : NAN, STYLE_WHOLE},
 		{"estimated minimum [s]", rebuild ? rebuild->minimum_s : NAN, STYLE_SECONDS},
-		{"recovery rate [MiB/s]", rebuild ? rebuilds_rate_mib(rebuild) : NAN,
+		{"recovery rate limit [MiB/s]", rebuild ? rebuilds_rate_mib(rebuild) : NAN,
 		 STYLE_GENERAL},
 		{"fullest disk [%]", rebuild ? 100 * rebuild->fullest_share : NAN, STYLE_SIZE},
 		{"allocation delay [s]", rebuild ? (double)rebuild->delay_us / 1e6 : NAN,

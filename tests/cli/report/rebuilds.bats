@@ -92,7 +92,7 @@ def count_charts(*files):
 one = drill(None, 750)
 sheet = first_sheet(one)
 assert [row for row in sheet if row.count("|") > 1] == [
-    "node | size [GB] | receiving nodes | rebuild [min] | estimated minimum [min] | recovery rate [MiB/s] | fullest disk | on node",
+    "node | size [GB] | receiving nodes | rebuild [min] | estimated minimum [min] | recovery rate limit [MiB/s] | fullest disk | on node",
     "n2 | 28 | 2 | 12.5 | 10.33333333333333 | 40 | 0.42 | n3"]
 assert [count_charts(*files) for files in ([one], [drill(None, GIVEN_UP)], [one, drill(None, 800)])] == [0, 0, 1]
 assert any(row.startswith("3 data nodes, stop | 2 | 775") for row in first_sheet(drill(None, 750, 800)))
@@ -220,7 +220,7 @@ heads, *rows = data(drill("many", 200, GIVEN_UP, 300, 250, Wait(97, None, True),
 assert heads[:-10] == plain
 assert [(row[-10], row[-7]) for row in rows[:2]] == [(200, "rebuilt"), (None, "not rebuilt")]
 assert dict(zip(heads[-6:], rows[0][-6:])) == {
-    "node size [MB]": 28000, "receiving nodes": 2, "estimated minimum [s]": 620, "recovery rate [MiB/s]": 40,
+    "node size [MB]": 28000, "receiving nodes": 2, "estimated minimum [s]": 620, "recovery rate limit [MiB/s]": 40,
     "fullest disk [%]": 42, "allocation delay [s]": 60}
 END
     rejoin page many.sqlite
