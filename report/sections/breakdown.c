@@ -123,6 +123,7 @@ static bool has_few_trials(const struct recording *recording)
 static bool add_phases(const struct breakdown *breakdown, struct section *to)
 {
 	bool is_rough = breakdown->fewest < STATS_FEW && has_few_trials(breakdown->recording);
+	bool has_rebuilds = breakdown->recording->model.has[METRIC_REBUILD];
 
 	if (!add_medians(breakdown, to)) {
 		*to = (struct section){0};
@@ -131,8 +132,9 @@ static bool add_phases(const struct breakdown *breakdown, struct section *to)
 	section_note(
 		to,
 		"Each median covers the trials in which both the start and the end of the phase "
-		"were observed. The medians do not necessarily add up to the overall median.%s",
-		is_rough ? " With so few trials, they are only rough estimates." : "");
+		"were observed. The medians do not necessarily add up to the overall median.%s%s",
+		is_rough ? " With so few trials, they are only rough estimates." : "",
+		has_rebuilds ? " No phase includes the rebuild, which precedes the restart." : "");
 	return true;
 }
 

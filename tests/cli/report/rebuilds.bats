@@ -102,6 +102,17 @@ assert lead(unknown).startswith("With n2 stopped, the rebuild took")
 END
 }
 
+@test "the breakdown says that its phases omit the rebuild" {
+    xz -dc "$BATS_TEST_DIRNAME/../../cases/recorded/rebuild.sqlite.xz" > rebuild.sqlite
+    cp "$BATS_TEST_DIRNAME/../../cases/recorded/demo.sqlite" .
+    check << 'END'
+def has_note(file):
+    rejoin("workbook", "-q", file, "-o", "book.xlsx")
+    return "No phase includes the rebuild" in str(list(openpyxl.load_workbook("book.xlsx")["Breakdown"].values))
+assert has_note("rebuild.sqlite") and not has_note("demo.sqlite")
+END
+}
+
 @test "health was never red only if the remaining nodes' polls show it" {
     check << 'END'
 VICTIM = "node = (SELECT ordinal FROM node WHERE node_id = 2)"
