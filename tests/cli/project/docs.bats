@@ -196,3 +196,10 @@ on_terminal() {
     outputs docs/drill.md | sed -n '/re-election \[s\]/,/^Passed/p' | are_said real
     grep -F "SHA-256 $(sqlite3 drill.sqlite 'SELECT plan_sha256 FROM study')" "$root/docs/drill.md"
 }
+
+@test "the drill of docs/capacity.md shows the figures of its recording" {
+    xz -dc "$root/tests/cases/recorded/rebuild.sqlite.xz" > rebuild.sqlite
+    rejoin verify rebuild.sqlite
+    WIDTH=80 on_terminal summary rebuild.sqlite > real
+    sed -n '/^With n5 /,/^Passed/{ /./p }' "$root/docs/capacity.md" | are_said real
+}
