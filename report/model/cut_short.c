@@ -173,6 +173,8 @@ int cut_short_load(struct model *model, struct store *store, struct err *err)
 {
 	struct model_trial *trial;
 
+	if (store_index_incidents(store, err))
+		return err->code;
 	vec_each (trial, &model->trials) {
 		struct reader reader = {.model = model, .trial = trial, .store = store, .err = err};
 

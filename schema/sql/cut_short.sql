@@ -13,15 +13,16 @@ SELECT e.tool_version,
        a.target = 'cascade' OR EXISTS (SELECT * FROM round WHERE NOT predicted) AS takes_quorum,
        -- A command failed, or rejoin could not follow the node's return.
        EXISTS (SELECT * FROM step WHERE trial_id = ?1 AND error IS NOT NULL)
-       OR EXISTS (SELECT * FROM incident WHERE study_id = t.study_id AND trial_id = ?1
-                  AND kind IN ('undo_repeated', 'undo_not_seen', 'no_contact', 'no_response')) AS is_return_in_doubt,
+       OR EXISTS (SELECT * FROM temp.incident_of x CROSS JOIN incident i USING (incident_id)
+                  WHERE x.trial_id = ?1 AND i.kind IN ('undo_repeated', 'undo_not_seen', 'no_contact', 'no_response')) AS is_return_in_doubt,
        -- From the fault until its undo began.
        coalesce((SELECT min(u.issued_us) - min(f.issued_us) FROM fault f JOIN step u ON u.undoes_step_id = f.step_id
                  WHERE u.trial_id = ?1 AND f.role IN ('ends', 'silences')), 0) AS down_us,
        -- A round of each_zone takes every node, but a repeated trial can find that the master has left its zone.
        CASE WHEN a.target = 'each_zone'
             THEN NOT EXISTS (SELECT * FROM trial o JOIN step p USING (trial_id)
-                             WHERE o.arm_id = t.arm_id AND NOT o.warmup AND o.outcome IN ('recovered', 'no_reelection', 'no_rejoin')
+                             WHERE o.study_id = t.study_id AND o.arm_id = t.arm_id AND NOT o.warmup
+                                   AND o.outcome IN ('recovered', 'no_reelection', 'no_rejoin')
                                    AND p.node_id = o.old_master_node_id AND p.role IN ('ends', 'silences'))
             ELSE 0 END AS has_missed_master
 FROM trial t
@@ -40,7 +41,8 @@ SELECT lo_us, hi_us, censored FROM metric WHERE trial_id = ?1 AND metric = ?2 AN
 SELECT e.tool_version, i.n
 FROM trial t
 JOIN session e USING (session_id)
-JOIN incident i ON i.study_id = t.study_id AND i.trial_id = t.trial_id AND i.kind = 'lost_writes'
+CROSS JOIN temp.incident_of x ON x.trial_id = t.trial_id
+CROSS JOIN incident i ON i.incident_id = x.incident_id AND i.kind = 'lost_writes'
 WHERE t.trial_id = ?1;
 
 -- name: cut_short_masterless
