@@ -124,6 +124,15 @@ static void blame_other_shards(struct trial *t, char *cause)
 
 /* ---- one look -------------------------------------------------------------------------------- */
 
+/* Adds " (about 3 GB) left", without the size if that is not known. */
+static void add_size_left(struct str *text, const struct waiter *w, const char *precision,
+			  double bytes)
+{
+	if (w->t->choice->storage.is_complete && w->shards.lost.n)
+		str_addf(text, " (%s%s)", precision, quantity_size(bytes).s);
+	str_add(text, " left");
+}
+
 /* "4 of 12 shard copies (3 GB) left". copied_bytes is what these have received, or NAN. The caller
  * frees the text. */
 static char *describe_remainder(const struct waiter *w, double copied_bytes)
@@ -132,10 +141,8 @@ static char *describe_remainder(const struct waiter *w, double copied_bytes)
 	struct str text = STR_INIT;
 
 	str_addf(&text, "%zu of %zu shard copies", w->shards.lost.n, choice->rebuild.rebuilt.n);
-	if (choice->storage.is_complete && w->shards.lost.n)
-		str_addf(&text, " (%s%s)", isnan(copied_bytes) ? "up to " : "",
-			 quantity_size(w->shards.lost_bytes - fmax(copied_bytes, 0)).s);
-	str_add(&text, " left");
+	add_size_left(&text, w, isnan(copied_bytes) ? "up to " : "",
+		      w->shards.lost_bytes - fmax(copied_bytes, 0));
 	return str_take(&text);
 }
 
@@ -162,10 +169,7 @@ static char *describe_status(const struct waiter *w, bool is_delayed, bool is_le
 	else
 		str_addf(&text, "waiting for the rebuild: %zu of %zu shard copies",
 			 w->shards.lost.n, choice->rebuild.rebuilt.n);
-	if (choice->storage.is_complete && w->shards.lost.n)
-		str_addf(&text, " (%s%s)", w->shards.is_copying ? precision : "",
-			 quantity_size(w->left_bytes).s);
-	str_add(&text, " left");
+	add_size_left(&text, w, w->shards.is_copying ? precision : "", w->left_bytes);
 	return str_take(&text);
 }
 

@@ -49,7 +49,7 @@ struct reader {
 	struct store *store;
 	struct err *err;
 	int64_t down_us;
-	bool is_quorum_cut_off, takes_quorum, is_return_in_doubt;
+	bool is_quorum_cut_off, takes_quorum, is_return_in_doubt, was_undone_early;
 };
 
 static struct model_value read_time(const struct reader *r, enum metric metric)
@@ -96,7 +96,7 @@ static bool was_undone_early(const struct reader *r)
 static struct model_value read_for_maximum(const struct reader *r, enum metric metric)
 {
 	const struct model_value none = {0};
-	struct model_value time = read_time(r, metric);
+	struct model_value time;
 
 	switch (metric) {
 	case METRIC_REELECTION:
@@ -105,11 +105,13 @@ static struct model_value read_for_maximum(const struct reader *r, enum metric m
 	case METRIC_USABLE:
 		return has_failover(r) ? read_first_outage(r, metric) : none;
 	case METRIC_DETECTION:
+		time = read_time(r, metric);
 		/* The old master may have worked on here too. */
 		return time.censored > 0 ? none : time;
 	case METRIC_SHUTDOWN:
-		return time;
+		return read_time(r, metric);
 	case METRIC_FIRST_ALERT:
+		time = read_time(r, metric);
 		/* No alert is due once the fault is undone. */
 		if (time.censored > 0 && time.lo_us > r->down_us)
 			time.lo_us = r->down_us;
@@ -121,9 +123,9 @@ static struct model_value read_for_maximum(const struct reader *r, enum metric m
 		return none;
 	if (r->is_quorum_cut_off && metric_awaits_survivors_master(metric))
 		return none;
-	if (metric_default_origin(metric) == ORIGIN_START_ISSUED && was_undone_early(r))
+	if (metric_default_origin(metric) == ORIGIN_START_ISSUED && r->was_undone_early)
 		return none;
-	return time;
+	return read_time(r, metric);
 }
 
 static void judge_fault(struct reader *r, const struct store_row *fault,
@@ -139,6 +141,7 @@ static void judge_fault(struct reader *r, const struct store_row *fault,
 	r->is_quorum_cut_off =
 		fault_by_name(r->model->arms.v[r->trial->arm].fault) == FAULT_PARTITION &&
 		store_int(fault, CUT_SHORT_FAULT_TAKES_MAJORITY);
+	r->was_undone_early = was_undone_early(r);
 	ret_judged->has_only_failover = version >= SINCE_CUT_SHORT_ZONE &&
 					store_int(fault, CUT_SHORT_FAULT_HAS_MISSED_MASTER);
 	if (version >= SINCE_CUT_SHORT_TIMES && !has_failed)
@@ -173,13 +176,13 @@ int cut_short_load(struct model *model, struct store *store, struct err *err)
 {
 	struct model_trial *trial;
 
-	if (store_index_incidents(store, err))
-		return err->code;
 	vec_each (trial, &model->trials) {
 		struct reader reader = {.model = model, .trial = trial, .store = store, .err = err};
 
 		if (!was_given_up(model, trial))
 			continue;
+		if (store_index_incidents(store, err))
+			break;
 		read_lost_writes(trial, store, err);
 		store_for (row, store, SQL_CUT_SHORT_FAULT, err, STORE_INT(trial->id)) {
 			trial->cut_short = keep_alloc(sizeof *trial->cut_short);

@@ -7,7 +7,7 @@
 #include <math.h>
 #include <string.h>
 
-enum { N_LATEST = 12 };		/* Of a longer history, only so many rows are always shown. */
+enum { N_LATEST = 12 };		/* A long history always shows this many of its latest rows. */
 enum { DAY = 10, MINUTE = 16 }; /* the lengths of "2026-01-31" and "2026-01-31 12:00" */
 
 struct row {
@@ -106,8 +106,11 @@ static rows list_rows(const struct report *report)
 	rows all = {0};
 
 	vec_for (group, &compared.recording->grouping.groups) {
+		const char *variant;
+
 		if (!group_awaits_rebuild(&compared.recording->model, group))
 			continue;
+		variant = variant_of(&compared, group);
 		vec_for (place, &group->trials) {
 			const struct model_trial *trial =
 				&report->recording->model.trials.v[*place];
@@ -115,7 +118,7 @@ static rows list_rows(const struct report *report)
 
 			if (!has_row(trial))
 				continue;
-			row.variant = variant_of(&compared, group);
+			row.variant = variant;
 			row.rank = rank_of_variant(&all, row.variant);
 			row.has_failed = verdict_is_trouble(row.verdict) ||
 					 problems_text(report->recording, verdicts, trial);
