@@ -24,7 +24,8 @@ def document(number):
 def main(url, size_mb):
     for mb in range(size_mb):
         response = post(f"{url}/_bulk", b"".join(document(100 * mb + i) for i in range(100)))
-        assert not response["errors"], response
+        errors = [item["index"]["error"] for item in response["items"] if "error" in item["index"]]
+        assert not errors, errors[0]
         # Flush after each tenth, or the translog would fill a small disk.
         if (mb + 1) * 10 // size_mb > mb * 10 // size_mb:
             post(f"{url}/_flush")

@@ -5,8 +5,8 @@
 #include "lib/format/quantity.h"
 #include <math.h>
 
-/* In data/studies/rebuild, the copying often took twice its minimum time. It can take longer than
- * this too, so no message calls the margin sufficient. */
+/* In data/studies/rebuild, the copying often took up to twice its minimum time. It has also
+ * exceeded this margin, so no message calls the margin sufficient. */
 #define MARGIN 2.5
 
 static double limit_s(const struct data_choice *choice)

@@ -1,10 +1,9 @@
-# The script run adds the hosts, and sets the name and the number of trials.
+# The script run adds the hosts, and sets the name, the scope and the number of trials.
 schema: 4
 study:
   name: rebuild
   objective: Does the estimate of a rebuild hold?
-  scope: 33,000 documents of 10 kB in 24 shards with one replica each
-  environment: nodes with a loop disk each, on a busy machine with two cores
+  environment: nodes with a loop disk each, on an otherwise idle machine with two cores
   require: "rebuild.max<30m"
 cluster:
   driver: command
