@@ -7,6 +7,7 @@ bats_require_minimum_version 1.5.0
 setup() {
     study=$(realpath "$BATS_TEST_DIRNAME/../../../data/studies/rebuild")
     idle=(default-rate {3,4,5}-nodes two-zones)
+    overloaded=(overloaded-{{3,4,5}-nodes,two-zones,default-rate})
     cd "$BATS_TEST_TMPDIR" || return 1
 }
 
@@ -20,9 +21,15 @@ in_recordings() {
 }
 
 @test "the tables state what the recordings say" {
-    in_recordings "$(cat "$study/results.sql")" "${idle[@]}" overloaded-{{3,4,5}-nodes,two-zones,default-rate} > recorded
+    in_recordings "$(cat "$study/results.sql")" "${idle[@]}" "${overloaded[@]}" > recorded
     [ "$(wc -l < recorded)" -eq 24 ]
     grep '^| `' "$study/README.md" | diff - recorded
+}
+
+@test "on the overloaded machine, no rebuild was faster than its minimum" {
+    in_recordings "SELECT trial_id FROM rebuild JOIN metric USING (trial_id)
+        WHERE metric = 'rebuild' AND origin = 'fault_issued' AND lo_us >= least_us" "${overloaded[@]}" > slower
+    [ "$(wc -l < slower)" -eq 11 ]
 }
 
 @test "on the idle machine, one rebuild was faster than its minimum, and one exceeded the margin" {
