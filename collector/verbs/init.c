@@ -516,13 +516,14 @@ static bool has_user_set(const struct proposal *p, const char *key)
 
 static void add_failover_keys(struct proposal *p)
 {
+	mem_auto char *fault_comment = mem_printf(
+		"%s%s", has_user_set(p, "factors.target") ? "" : "stops the elected master; ",
+		can_be_killed(p->found)
+			? "use [stop, kill] to compare the two faults"
+			: "kill does not work, because each node is PID 1 in its container");
+
 	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
-	add(p,
-	    can_be_killed(p->found)
-		    ? "stops the elected master; use [stop, kill] to compare the two faults"
-		    : "stops the elected master; kill does not work, because each node is PID 1 in "
-		      "its container",
-	    "factors.fault=stop");
+	add(p, fault_comment, "factors.fault=stop");
 	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
 }
 

@@ -106,6 +106,13 @@ END
     init_rebuild factors.until=rebuilt 'factors={fault: kill}' | grep '^  rto: 30s'
 }
 
+@test "a comment says that the master is stopped only if the user has chosen no target" {
+    rejoin init "$first" -o master.yml
+    grep -Fx '  fault: stop # stops the elected master; use [stop, kill] to compare the two faults' master.yml
+    rejoin init "$first" -o other.yml --set factors.target=non_master
+    grep -Fx '  fault: stop # use [stop, kill] to compare the two faults' other.yml
+}
+
 @test "credentials and certificates are asked with, and written as they were given" {
     touch "$sim/need-auth"
     run rejoin init --hosts "$first" -o a.yml
