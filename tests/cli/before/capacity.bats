@@ -70,6 +70,7 @@ END
     results 1 data_loss '.nodes = {n1: {}} | .placement.logs = [["n1"]]'
 }
 
+# bats test_tags=thorough
 @test "a rule that is not modelled makes fits unknown, unless it rules out no node" {
     results 3 unknown '.settings.total_shards_per_node = "9"'
     results 1 no_room '.settings.total_shards_per_node = "9" | .nodes[].other = 56'
@@ -80,6 +81,7 @@ END
         "include._ip": "192.0.2.*", "exclude.box": "old"}'
 }
 
+# bats test_tags=thorough
 @test "copies that are not active make fits unknown only where they need room" {
     results 3 unknown '.placement.logs[0] += [null]'
     results 3 unknown '.placement.logs[0] += ["+n3"]'
@@ -90,6 +92,7 @@ END
         .indices.old = {size: 1, tier: "data_warm"} | .placement.old = [["w1", null]]'
 }
 
+# bats test_tags=thorough
 @test "a running move takes room on its target, but only once" {
     results 0 fits '.placement.logs[0][1] = "n2>n3" | .nodes[].other = 55'
     worst_row '.node == "n1" and .fullest_disk_percent == 85 and .minimum_time_s == 298'
@@ -99,6 +102,7 @@ END
     results 1 'n1=no_room n2=no_room n3=fits hot=fits' '.placement.old = [["hot>n3"]]'
 }
 
+# bats test_tags=thorough
 @test "hidden settings leave the watermark unknown, but an unknown time changes no result" {
     results 3 unknown '.managed = true'
     worst_row '.fullest_disk_percent == 30 and .no_room_bytes == null'
@@ -122,6 +126,7 @@ END
     results 0 fits '.nodes.m.roles = "master" | .silent["/_nodes/stats"] = "m"'
 }
 
+# bats test_tags=thorough
 @test "behind one endpoint, the master's file counts, unless the cluster stores the setting" {
     layout+=' | .master = "n2"'
     results 0 fits '.nodes.n1.file = {"disk.watermark.low": "25%", enable: "none", "exclude._name": "n3"}'
@@ -135,6 +140,7 @@ END
     results 1 no_room '.nodes.n1.file["disk.watermark.low"] = "89%" | .version = "7.17.28"'
 }
 
+# bats test_tags=thorough
 @test "the minimum time does not depend on which nodes have room" {
     layout+=' | (.nodes.n4, .nodes.n5) = {} | .placement.logs = [range(4) | ["n1", "n2"]]'
     results 0 fits .
