@@ -78,7 +78,8 @@ $(GROUPS):
 	printf '%s\n' $^ >> "$$RESULTS/wanted"
 
 $(P)/real/e2e/rebuild.bats $(P)/opensearch/e2e/rebuild.bats: export TIME_LIMIT ?= 1h
-$(call checks,sanitized,$(SCRIPTS)): export TIME_LIMIT ?= 90m
+# Four files share each core, and the longest needs over ten minutes of CPU time.
+$(P)/slow/% $(P)/sanitized/%: export TIME_LIMIT ?= 90m
 $(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/real/package/%: export TIME_LIMIT ?= 2h
 
 # -- their inputs
