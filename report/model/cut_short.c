@@ -141,12 +141,13 @@ static void judge_fault(struct reader *r, const struct store_row *fault,
 	r->is_quorum_cut_off =
 		fault_by_name(r->model->arms.v[r->trial->arm].fault) == FAULT_PARTITION &&
 		store_int(fault, CUT_SHORT_FAULT_TAKES_MAJORITY);
-	r->was_undone_early = was_undone_early(r);
 	ret_judged->has_only_failover = version >= SINCE_CUT_SHORT_ZONE &&
 					store_int(fault, CUT_SHORT_FAULT_HAS_MISSED_MASTER);
-	if (version >= SINCE_CUT_SHORT_TIMES && !has_failed)
+	if (version >= SINCE_CUT_SHORT_TIMES && !has_failed) {
+		r->was_undone_early = was_undone_early(r);
 		for (enum metric metric = 0; metric < N_TRIAL_METRICS; metric++)
 			ret_judged->for_maximum[metric] = read_for_maximum(r, metric);
+	}
 
 	/* The side that is cut off keeps the quorum, so the survivors tell nothing of an outage. */
 	if (r->is_quorum_cut_off)
