@@ -182,6 +182,6 @@ void data_time_warn(const struct data_choice *choice, ready_lines *lines)
 	vec_for (requirement, &plan->record.require)
 		if (plan_time_allowed_s(*requirement, METRIC_REBUILD) <
 		    needed_s(&choice->rebuild, 1))
-			ready_say(lines, READY_WARNING, "%s, so the drill will miss '%s'", minimum,
-				  *requirement);
+			ready_say(lines, READY_WARNING, "%s, so expect the drill to miss '%s'",
+				  minimum, *requirement);
 }
