@@ -105,6 +105,11 @@ read_all() {
     read_all "$released/1.8.0.sqlite" 0.0457805 1.7.2
 }
 
+@test "what 1.9.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.9.0
+    read_all "$released/1.9.0.sqlite" 0.0477415 1.8.0
+}
+
 @test "each rule since 1.7.1 has an older recording that it would change, and that still verifies" {
     local rule packed
     while read -r rule; do
