@@ -41,6 +41,7 @@ enum failure_cause {
 	FAILURE_NO_MASTER,
 	FAILURE_STARTING,
 	FAILURE_ARCHIVED_SETTING,
+	FAILURE_STATIC_SETTING, /* It cannot be changed while the nodes run. */
 };
 
 /* True if the client did not accept the server's certificate. */

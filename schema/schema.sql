@@ -8,7 +8,7 @@
 -- by the time recording it stopped (timed out, right-censored).
 
 PRAGMA application_id = 1380600142;  -- "RJIN" = 0x524A494E
-PRAGMA user_version = 10800;  -- the format: the first version of rejoin that reads it, 1.8.0
+PRAGMA user_version = 11000;  -- the format: the first version of rejoin that reads it, 1.10.0
 
 -- One plan, run in one or more sessions.
 CREATE TABLE study (
@@ -49,7 +49,7 @@ CREATE TABLE session (
     memory_bytes  INTEGER NOT NULL,       -- main memory
     sysctls       TEXT NOT NULL,          -- JSON object: name -> value, those that bear on failover times
     pid           INTEGER NOT NULL,       -- process id of the collector
-    work_dir      TEXT,                   -- local driver: the folder that holds its nodes
+    work_dir      TEXT,                   -- local driver: the folder that holds its nodes; with hooks.apply: the folder in which the hooks run
     start_mono_us INTEGER NOT NULL,       -- first anchor: the two clocks read together
     start_utc_us  INTEGER NOT NULL,       -- wall clock at start_mono_us
     start_error_us INTEGER NOT NULL,      -- the tie is true to within this
@@ -73,7 +73,8 @@ CREATE TABLE session (
 ) STRICT;
 
 -- One Elasticsearch or OpenSearch cluster that trials ran on. If a driver makes its own nodes, a resumed study
--- gets new clusters: same label, another uuid.
+-- gets new clusters: same label, another uuid. Each variant of an existing cluster has a row, and each session of such
+-- a study adds one with the label "(as found)", which has no nodes: see schema/README.md.
 CREATE TABLE cluster (
     cluster_id    INTEGER PRIMARY KEY,    -- number of the cluster
     study_id      INTEGER NOT NULL REFERENCES study,  -- the study it was used in
@@ -159,8 +160,8 @@ CREATE TABLE step (
     session_id    INTEGER NOT NULL REFERENCES session,  -- the session that did it
     trial_id      INTEGER REFERENCES trial,  -- the trial it is part of; NULL: none
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node it was done to
-    action        TEXT NOT NULL,          -- start, stop, kill, pause, resume, cut, mend; vanish: taken away with its machine; freeze: its disk hangs, thaw; exclude, include: from voting and back; noop: nothing, marks the phases of a trial without a fault; before_stop, after_rejoin: the hooks of a runbook
-    role          TEXT NOT NULL CHECK (role IN ('ends', 'silences', 'vote', 'returns', 'nothing')),  -- what it does to the node: ends, silences, vote, returns or nothing
+    action        TEXT NOT NULL,          -- start, stop, kill, pause, resume, cut, mend; vanish: taken away with its machine; freeze: its disk hangs, thaw; exclude, include: from voting and back; noop: nothing, marks the phases of a trial without a fault; before_stop, after_rejoin: the hooks of a runbook; vary, try, apply, restore: the variants of a study
+    role          TEXT NOT NULL CHECK (role IN ('ends', 'silences', 'vote', 'changes', 'returns', 'nothing')),  -- what it does to the node: ends, silences, vote, changes, returns or nothing
     undoes_step_id INTEGER REFERENCES step,  -- the step that this one undoes (start undoes stop and kill, ...)
     intent_us     INTEGER NOT NULL,       -- when it was decided; the row is on disk before the deed
     issued_us     INTEGER,                -- just before the driver's call
@@ -241,6 +242,20 @@ CREATE TABLE rebuild (
     fullest_node  TEXT,                   -- name of the remaining node with the fullest disk at that reading, among those that can take such copies; NULL: not read
     fullest_used_bytes INTEGER,           -- in use on that disk
     fullest_total_bytes INTEGER           -- size of that disk
+) STRICT;
+
+-- What rejoin saw change when it applied the variant of a turn. The row is stored with the turn's first trial. The
+-- application's duration and its exit code are in its step, which is on disk before the application begins.
+CREATE TABLE variant_application (
+    trial_id      INTEGER PRIMARY KEY REFERENCES trial,  -- the first trial after it
+    intent_us     INTEGER NOT NULL,       -- of its step
+    changes       TEXT NOT NULL,          -- JSON object: name of each setting that changed -> [before, after]; null: not set
+    settings      TEXT NOT NULL,          -- JSON object: name -> value, of all that were set afterwards
+    restarted     INTEGER NOT NULL,       -- nodes that were other processes afterwards
+    term_before   INTEGER,                -- election term before it; NULL: not known
+    term_after    INTEGER,                -- election term after it; NULL: not known
+    bytes_before  INTEGER,                -- size of all shard copies before it; NULL: not known
+    bytes_after   INTEGER                 -- their size after it; NULL: not known
 ) STRICT;
 
 -- Settings in force, as the nodes report them: those that matter for elections, recovery and allocation, and those that
@@ -865,6 +880,33 @@ JOIN trial t ON t.trial_id = r.trial_id
 JOIN study s ON s.study_id = t.study_id
 JOIN node n ON n.node_id = r.node_id
 LEFT JOIN metric m ON m.trial_id = r.trial_id AND m.metric = 'rebuild' AND m.origin = 'fault_issued';
+
+-- Each time that rejoin applied a variant, or restored the cluster.
+CREATE VIEW v_application AS
+SELECT p.step_id,
+       s.name AS study,
+       p.action,
+       CASE WHEN p.action = 'apply' THEN c.label END AS variant,
+       a.trial_id,
+       p.intent_us,
+       (p.done_us - p.issued_us) / 1e6 AS duration_s,
+       CASE WHEN p.error LIKE 'exit code %' THEN CAST(substr(p.error, 11) AS INTEGER)
+            WHEN p.error IS NULL AND p.done_us IS NOT NULL THEN 0 END AS exit_code,
+       p.error,
+       a.changes,
+       a.restarted,
+       a.term_before,
+       a.term_after,
+       a.bytes_before,
+       a.bytes_after,
+       s.uuid AS study_uuid
+FROM step p
+JOIN node n ON n.node_id = p.node_id
+JOIN cluster c ON c.cluster_id = n.cluster_id
+JOIN study s ON s.study_id = c.study_id
+LEFT JOIN (SELECT x.*, t.session_id FROM variant_application x JOIN trial t ON t.trial_id = x.trial_id) a
+       ON a.session_id = p.session_id AND a.intent_us = p.intent_us
+WHERE p.action IN ('apply', 'restore');
 
 -- Nodes of every cluster.
 CREATE VIEW v_node AS

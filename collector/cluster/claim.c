@@ -2,7 +2,9 @@
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
 #include "lib/clock.h"
+#include "lib/format/json.h"
 #include "schema/sql.h"
+#include "schema/store/variants.h"
 #include <inttypes.h>
 
 /* The session's own name comes first. The caller frees the names with vec_free. */
@@ -26,6 +28,38 @@ int claim_cluster(const struct session *s, struct err *err)
 	if (!err->code)
 		mark_set(s->http, s->driver, names.v[0], s->whose, err);
 	vec_free(&names);
+	return err->code;
+}
+
+/* If the recording is lost, the mark is all that has the settings that a study has found. */
+static char *add_found_settings(const char *whose, struct store *store, int64_t session_id,
+				struct err *err)
+{
+	store_for (row, store, SQL_VARIATION_TO_RESTORE, err, STORE_INT(session_id),
+		   STORE_TEXT(VARIANTS_AS_FOUND)) {
+		const char *text = store_long_text(row, VARIATION_TO_RESTORE_FOUND);
+		json_auto_t *found = text ? json_loads(text, 0, NULL) : NULL;
+		mem_auto char *values = json_dumps(json_object_get(found, "persistent"), 0);
+
+		if (values)
+			return mem_printf("%s; the original persistent settings: %s", whose,
+					  values);
+	}
+	return mem_strdup(whose);
+}
+
+int claim_note_settings(struct session *s, struct err *err)
+{
+	struct driver hosts = {.ops = &driver_none_ops, .plan = s->plan, .loop = s->loop};
+	char *whose = add_found_settings(s->whose, s->store, s->session_id, err);
+	struct session asking = *s;
+
+	free(s->whose);
+	s->whose = asking.whose = whose;
+	asking.driver = &hosts;
+	if (!err->code && hosts.ops->open(&hosts, s->plan->variant, err) == 0)
+		claim_cluster(&asking, err);
+	hosts.ops->close(&hosts, err);
 	return err->code;
 }
 
@@ -64,9 +98,10 @@ bool claim_reaches_all(struct http *http, const struct driver *driver, struct st
 {
 	struct err err = ERR_INIT;
 	plan_texts names = {0};
+	mem_auto char *whose = add_found_settings(
+		"'rejoin heal' is cleaning up an interrupted drill", store, session_id, &err);
 	bool has_reached = read_mark_names(store, session_id, &names, &err) == 0 &&
-			   mark_reaches_all(http, driver, names.v[0],
-					    "'rejoin heal' is cleaning up an interrupted drill");
+			   mark_reaches_all(http, driver, names.v[0], whose);
 
 	vec_free(&names);
 	return has_reached;
@@ -81,5 +116,15 @@ int claim_release(struct http *http, const struct driver *driver, struct store *
 	for (size_t i = 0; i < names.n && !err->code; i++)
 		mark_clear(http, driver, names.v[i], err);
 	vec_free(&names);
+	return err->code;
+}
+
+int claim_release_held(const struct session *s, struct err *err)
+{
+	struct driver hosts = {.ops = &driver_none_ops, .plan = s->plan, .loop = s->loop};
+
+	hosts.ops->open(&hosts, s->plan->variant, err);
+	claim_release(s->http, &hosts, s->store, s->session_id, err);
+	hosts.ops->close(&hosts, err);
 	return err->code;
 }

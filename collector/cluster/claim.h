@@ -9,6 +9,8 @@
 
 /* Marks the open cluster. It fails as mark_set does, so call claim_release after a failure, too. */
 int claim_cluster(const struct session *session, struct err *err);
+/* Adds the settings that a study has found to session->whose, and to the mark. */
+int claim_note_settings(struct session *session, struct err *err);
 /* Returns a probe that changes the session's mark; NULL after an error of the store. */
 struct change_probe *claim_new_probe(const struct session *session, struct err *err);
 /* Asks this node to change the session's mark, and runs the loop until it has responded. Returns
@@ -22,5 +24,7 @@ bool claim_reaches_all(struct http *http, const struct driver *driver, struct st
 /* Removes the marks of this session and the earlier ones of its study. */
 int claim_release(struct http *http, const struct driver *driver, struct store *store,
 		  int64_t session_id, struct err *err);
+/* The same for a study, whose cluster need not be open. */
+int claim_release_held(const struct session *session, struct err *err);
 
 #endif

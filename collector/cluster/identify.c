@@ -92,6 +92,8 @@ int identify_clusters(struct plan *plan, struct loop *loop, struct http *http, s
 		const struct plan_cluster *c = &plan->clusters.v[i];
 		int n = 0;
 
+		if (!plan_cluster_is_present(plan, c))
+			continue;
 		if (identify_hosts(plan, (int)i, loop, http, err))
 			return err->code;
 		vec_for (host, &c->hosts)

@@ -25,7 +25,7 @@ int identify_hosts(struct plan *plan, int cluster, struct loop *loop, struct htt
  * the name of its cluster. */
 void identify_processes(struct plan *plan, int cluster, struct loop *loop, struct http *http);
 
-/* Calls identify_hosts for every cluster of the plan, and checks that as many nodes are
+/* Calls identify_hosts for every cluster that is present, and checks that as many nodes are
  * master-eligible as the plan says (else ERR_ENV). Does nothing if the driver makes the nodes
  * itself. */
 int identify_clusters(struct plan *plan, struct loop *loop, struct http *http, struct err *err);

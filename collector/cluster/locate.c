@@ -264,7 +264,7 @@ void locate_nodes(struct plan *plan, struct loop *loop, struct http *http)
 	vec_for (cluster, &plan->clusters) {
 		struct search s = {.plan = plan, .loop = loop, .http = http};
 
-		if (!any_may_have_moved(plan, cluster))
+		if (!plan_cluster_is_present(plan, cluster) || !any_may_have_moved(plan, cluster))
 			continue;
 		if (lacks_name(cluster))
 			ask_for_members(&s, cluster);

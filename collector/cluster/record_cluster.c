@@ -3,6 +3,7 @@
 #include "collector/cluster/api/node_api.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/master_load.h"
+#include "collector/cluster/observe/watched.h"
 #include "collector/cluster/session.h"
 #include "collector/cluster/tuning.h"
 #include "lib/clock.h"
@@ -240,6 +241,45 @@ static int note_each(struct session *s, int (*note)(struct session *s, int node,
 int cluster_record_nodes(struct session *s, struct err *err)
 {
 	return note_each(s, note_node, err);
+}
+
+/* The rest may depend on the variant, so it is stored in the variant's first turn. */
+static int note_variants(struct session *s, int node, struct err *err)
+{
+	int present = s->cluster;
+
+	for (s->cluster = 0; node == 0 && s->cluster < (int)s->plan->clusters.n; s->cluster++) {
+		const struct session_cluster *cluster = &s->clusters[s->cluster];
+
+		if (identify(s, err) == 0)
+			store_set_cluster_seen(s->store, cluster->cluster_id, cluster->uuid, NULL,
+					       NULL, err);
+	}
+	s->cluster = present;
+	return err->code;
+}
+
+int cluster_record_variants(struct session *s, struct err *err)
+{
+	return note_each(s, note_variants, err);
+}
+
+int cluster_recall_hosts(struct plan_cluster *cluster, struct store *store, int64_t cluster_id,
+			 struct err *err)
+{
+	if (watched_recall(cluster, store, cluster_id, err))
+		return err->code;
+	store_for (row, store, SQL_NODES_OF_CLUSTER, err, STORE_INT(cluster_id)) {
+		size_t i = (size_t)store_int(row, NODES_OF_CLUSTER_ORDINAL);
+
+		if (i >= cluster->hosts.n)
+			continue;
+		free(cluster->hosts.v[i].name);
+		cluster->hosts.v[i].name = mem_strdup(store_text(row, NODES_OF_CLUSTER_NAME));
+		cluster->hosts.v[i].master_eligible =
+			store_int(row, NODES_OF_CLUSTER_MASTER_ELIGIBLE);
+	}
+	return err->code;
 }
 
 int cluster_record_master_load(struct session *s, int64_t trial_id, struct err *err)

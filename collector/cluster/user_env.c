@@ -12,12 +12,19 @@ void user_env_set_study(plan_texts *env, const struct plan *plan)
 	subprocess_set_env(env, "REJOIN_STUDY", plan->study_name);
 }
 
+void user_env_set_cluster(plan_texts *env, const struct plan *plan, int cluster)
+{
+	subprocess_set_env(env, "REJOIN_CLUSTER", plan->clusters.v[cluster].label);
+	if (plan->varies)
+		subprocess_set_env(env, "REJOIN_VARIANT", plan->clusters.v[cluster].label);
+}
+
 void user_env_set_trial(plan_texts *env, const struct plan *plan, const struct schedule_slot *slot)
 {
 	const struct plan_arm *arm = &plan->arms.v[slot->arm];
 	mem_auto char *number = mem_printf("%d", (int)slot->position);
 
 	subprocess_set_env(env, "REJOIN_TRIAL", number);
-	subprocess_set_env(env, "REJOIN_CLUSTER", plan->clusters.v[arm->cluster].label);
+	user_env_set_cluster(env, plan, arm->cluster);
 	subprocess_set_env(env, "REJOIN_FAULT", fault_names[arm->fault]);
 }

@@ -7,10 +7,13 @@
 #include "lib/clock.h"
 
 #define HOOK_TIMEOUT_US (60 * US_PER_S)
+#define GUARD_REFUSAL "hooks.guard failed: %.250s"
 
 /* Sets PATH, HOME, REJOIN_STUDY and the variables in hooks.env. */
 void user_env_set_study(plan_texts *env, const struct plan *plan);
-/* Sets REJOIN_TRIAL, REJOIN_CLUSTER and REJOIN_FAULT. */
+/* Sets REJOIN_CLUSTER, and in a study of variants REJOIN_VARIANT. */
+void user_env_set_cluster(plan_texts *env, const struct plan *plan, int cluster);
+/* Sets these, REJOIN_TRIAL and REJOIN_FAULT. */
 void user_env_set_trial(plan_texts *env, const struct plan *plan, const struct schedule_slot *slot);
 
 #endif

@@ -39,7 +39,8 @@ static void check_guard_and_clusters(struct session *s, ready_lines *lines, stru
 	}
 	ready_check(s, 0, lines);
 	vec_for (cluster, &s->plan->clusters)
-		if (cluster->hosts.n && !loop_interrupted(s->loop))
+		if (cluster->hosts.n && plan_cluster_is_present(s->plan, cluster) &&
+		    !loop_interrupted(s->loop))
 			rights_check(s, cluster, lines);
 	dry_run_ask(s, lines);
 	s->driver->ops->free(s->driver);

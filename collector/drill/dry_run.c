@@ -144,11 +144,13 @@ static void dry_run_search(const struct session *s, const struct plan_probe *spe
 	vec_for (cluster, &s->plan->clusters) {
 		size_t first = lines->n;
 
+		if (!plan_cluster_is_present(s->plan, cluster))
+			continue;
 		if (spec->index)
 			ask_probe(s, spec, cluster, lines);
 		else
 			rights_check_search_index(s, cluster, lines);
-		if (s->plan->clusters.n > 1)
+		if (plan_has_several_clusters(s->plan))
 			ready_label_from(lines, first, cluster->label);
 	}
 }

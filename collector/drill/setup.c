@@ -9,6 +9,7 @@
 #include "collector/drill/plan_secrets.h"
 #include "collector/drill/resume.h"
 #include "collector/drill/study.h"
+#include "collector/drill/turn.h"
 #include "collector/safety/heal/heal.h"
 #include "collector/safety/heal/trust.h"
 #include "collector/safety/preflight/confirm.h"
@@ -145,34 +146,41 @@ int setup_read_key(const char *option, const char *path, struct sign_key **ret_k
 	return 0;
 }
 
-/* Notes for heal that this account recorded the drill. If that fails, the drill can still go on. */
-static void trust_own_recording(const struct drill *d, const char *work_dir)
+/* If this fails, the drill can still go on. */
+static void trust_touched(const struct session *s, const char *touched)
 {
-	const struct session *s = &d->session;
-	bool is_owned = s->driver->ops->owns_nodes;
+	const struct trust_entry what = {s->study_uuid, s->plan->json, touched};
+	struct err err = ERR_INIT;
 
-	for (size_t i = 0; i < (is_owned ? 1 : s->plan->clusters.n); i++) {
-		const struct plan_cluster *cluster = &s->plan->clusters.v[i];
+	if (trust_add(&what, &err))
+		log_warn("%s; after a crash, 'rejoin heal' will ask for confirmation before it "
+			 "brings nodes back",
+			 err.text);
+}
+
+/* Notes for heal that this account recorded the drill. */
+static void trust_own_recording(const struct session *s, const char *work_dir)
+{
+	if (s->driver->ops->owns_nodes || s->plan->varies)
+		trust_touched(s, work_dir);
+	if (s->driver->ops->owns_nodes)
+		return;
+	vec_for (cluster, &s->plan->clusters) {
 		str_auto struct str touched = STR_INIT;
-		struct trust_entry what = {s->study_uuid, s->plan->json, work_dir};
-		struct err err = ERR_INIT;
 
 		str_add(&touched, cluster->label);
 		vec_for (host, &cluster->hosts)
 			str_addf(&touched, "\n%s", host->name);
-		if (!is_owned)
-			what.touched = touched.s;
-		if (trust_add(&what, &err))
-			log_warn("%s; after a crash, 'rejoin heal' will ask for confirmation "
-				 "before it brings nodes back",
-				 err.text);
+		trust_touched(s, touched.s);
 	}
 }
 
 /* Refuses what check --connect refuses, then asks the user. */
-static int check_and_confirm(const struct session *s, bool yes, struct err *err)
+static int check_and_confirm(struct drill *d, bool yes, struct err *err)
 {
+	const struct session *s = &d->session;
 	ready_lines lines = {0};
+
 	if (plan_watches_only(s->plan))
 		return 0;
 	log_status("checking whether the drill can start");
@@ -182,6 +190,7 @@ static int check_and_confirm(const struct session *s, bool yes, struct err *err)
 		err_set(err, ERR_INTERRUPTED, "interrupted");
 	else if (ready_refuse(&lines, err) == 0)
 		confirm_drill(s->plan, &lines, s->loop, yes, err);
+	turn_note_warnings(d, &lines);
 	ready_done(&lines);
 	return err->code;
 }
@@ -191,13 +200,17 @@ static int run_and_close(struct drill *d, const struct setup_options *args,
 			 const char *command_line, const char *work_dir, struct err *err)
 {
 	struct session *s = &d->session;
-	int code = drill_begin(d, command_line, work_dir, args->resume, err);
+	int code = turn_choose_folder(d, err);
 
+	if (d->hook_folder)
+		work_dir = d->hook_folder;
+	if (!code)
+		code = drill_begin(d, command_line, work_dir, args->resume, err);
 	if (!code && !args->resume)
 		code = seal_new_study(s, err);
 	s->whose = host_mark(s->plan->study_name, args->db);
 	if (!code) {
-		trust_own_recording(d, work_dir);
+		trust_own_recording(s, work_dir);
 		code = args->watch ? watch_run_windows(args->watch, d, err) : drill_run(d, err);
 	}
 	return drill_end(d, code, err);
@@ -253,7 +266,7 @@ static int prepare_drill(struct drill *d, const struct setup_options *args, cons
 	locate_nodes(s->plan, s->loop, s->http);
 	if (identify_clusters(s->plan, s->loop, s->http, err) ||
 	    driver_new(s->plan, s->loop, work_dir, &s->driver, err) ||
-	    check_and_confirm(s, args->yes, err))
+	    check_and_confirm(d, args->yes, err))
 		return err->code;
 	return args->resume ? 0 : create_recording(s, args->db, err);
 }
@@ -286,6 +299,8 @@ static int make_recording(struct drill *d, const struct setup_options *args, str
 	http_close(s->http);
 	loop_close(s->loop);
 	free(s->whose);
+	free(d->hook_folder);
+	vec_free(&d->warnings);
 	if (!has_run)
 		return code;
 	if (code < 0 && code != ERR_INTERRUPTED) {

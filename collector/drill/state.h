@@ -5,6 +5,7 @@
 #include "collector/cluster/session.h"
 #include "collector/drill/hooks.h"
 #include "collector/plan/schedule.h"
+#include "collector/safety/preflight/ready_lines.h"
 #include "collector/trial/state.h"
 #include "schema/seal/seal.h"
 
@@ -18,7 +19,10 @@ struct drill {
 	bool was_complete;	 /* resumed with no trial left to run */
 	struct hooks *hooks;	 /* set during drill_run; NULL: the plan has none */
 	struct trial_history history;
-	int64_t worst_downtime_us;    /* without a master, in one trial */
+	const struct schedule_slot *previous_slot; /* NULL before this run's first trial */
+	char *hook_folder;			   /* NULL: the plan has no hooks.apply */
+	plan_texts warnings;			   /* that the checks have given: see turn.c */
+	int64_t worst_downtime_us;		   /* without a master, in one trial */
 	bool needs_fresh_cluster;     /* the next trial must not run on the nodes as they are */
 	bool is_study_over;	      /* If the run ended now, --resume would have nothing to do. */
 	bool awaits_shards;	      /* The run ends early only because shards need more time. */

@@ -196,9 +196,17 @@ void subprocess_abandon(struct subprocess *call)
 	call_free(call);
 }
 
+pid_t subprocess_leave(struct subprocess *call)
+{
+	pid_t pid = call->pid;
+
+	call_free(call);
+	return pid;
+}
+
 /* The program inherits neither our blocked signals nor our descriptors, except these.
- * lifeline_fd may be -1. Returns 0 or an errno. */
-static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, int lifeline_fd,
+ * held_fd may be -1. Returns 0 or an errno. */
+static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, int held_fd,
 		 pid_t *ret_pid)
 {
 	posix_spawn_file_actions_t files;
@@ -217,9 +225,11 @@ static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, i
 	posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
 	posix_spawn_file_actions_adddup2(&files, out_fd, 1);
 	posix_spawn_file_actions_adddup2(&files, error_fd, 2);
-	if (lifeline_fd >= 0)
-		posix_spawn_file_actions_adddup2(&files, lifeline_fd, 3);
-	posix_spawn_file_actions_addclosefrom_np(&files, lifeline_fd >= 0 ? 4 : 3);
+	if (held_fd >= 0)
+		posix_spawn_file_actions_adddup2(&files, held_fd, 3);
+	posix_spawn_file_actions_addclosefrom_np(&files, held_fd >= 0 ? 4 : 3);
+	if (spec->folder)
+		posix_spawn_file_actions_addchdir_np(&files, spec->folder);
 	code = posix_spawnp(ret_pid, spec->argv[0], &files, &attr, spec->argv, spec->envp);
 	posix_spawn_file_actions_destroy(&files);
 	posix_spawnattr_destroy(&attr);
@@ -255,23 +265,32 @@ static int open_lifeline(struct subprocess *call, int *ret_their_fd, struct err 
 	return 0;
 }
 
+static int start_program(struct subprocess *call, const struct subprocess_spec *spec, int out_fd,
+			 int error_fd, int held_fd, struct err *err)
+{
+	int code;
+
+	call->result.issued_us = clock_us();
+	code = spawn(spec, out_fd, error_fd, held_fd, &call->pid);
+	if (!code)
+		return 0;
+	/* Older Dockers refuse how glibc starts programs. */
+	return err_set(err, ERR_ENV, "%s: cannot run: %s%s", call->program, strerror(code),
+		       code == EPERM ? " (a container needs Docker 20.10.10 or later)" : "");
+}
+
 static int start(struct subprocess *call, const struct subprocess_spec *spec, struct err *err)
 {
-	int out_fd = -1, error_fd = -1, lifeline_fd = -1, code;
+	int out_fd = -1, error_fd = -1, lifeline_fd = -1;
 
+	if (spec->files)
+		return start_program(call, spec, spec->files->output_fd, spec->files->output_fd,
+				     spec->files->held_fd, err);
 	if (open_stream(&call->out, &out_fd, err) == 0 &&
 	    open_stream(&call->error_output, &error_fd, err) == 0 &&
-	    (!spec->ends_its_group || open_lifeline(call, &lifeline_fd, err) == 0)) {
-		call->result.issued_us = clock_us();
-		code = spawn(spec, out_fd, error_fd, lifeline_fd, &call->pid);
-		if (!code && lifeline_fd >= 0)
-			fcntl(lifeline_fd, F_SETOWN, -call->pid);
-		if (code)
-			/* Older Dockers refuse how glibc starts programs. */
-			err_set(err, ERR_ENV, "%s: cannot run: %s%s", call->program, strerror(code),
-				code == EPERM ? " (a container needs Docker 20.10.10 or later)"
-					      : "");
-	}
+	    (!spec->ends_its_group || open_lifeline(call, &lifeline_fd, err) == 0) &&
+	    start_program(call, spec, out_fd, error_fd, lifeline_fd, err) == 0 && lifeline_fd >= 0)
+		fcntl(lifeline_fd, F_SETOWN, -call->pid);
 	if (out_fd >= 0)
 		close(out_fd);
 	if (error_fd >= 0)

@@ -38,12 +38,20 @@ void subprocess_result_done(struct subprocess_result *result);
 /* Gets the result, and may take over its texts by clearing them. */
 typedef void subprocess_fn(void *arg, struct subprocess_result *result);
 
+/* For a program that must be able to outlive the collector, whose pipes would end with it. */
+struct subprocess_files {
+	int output_fd; /* gets both its outputs, so the result has none */
+	int held_fd;   /* becomes its descriptor 3 */
+};
+
 struct subprocess_spec {
 	/* The program is searched for in PATH. argv and envp may be freed after subprocess_begin.
 	 */
 	char *const *argv;
 	char *const *envp;
-	int64_t timeout_us; /* 0: it may run as long as it likes */
+	const char *folder;		      /* in which it runs; NULL: ours */
+	const struct subprocess_files *files; /* NULL: its output is read through pipes */
+	int64_t timeout_us;		      /* 0: it may run as long as it likes */
 	/* When its work was last seen to go on. The timeout begins anew from then. May be NULL. */
 	const int64_t *progress_us;
 	size_t max_out_bytes;
@@ -66,6 +74,9 @@ int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 void subprocess_cancel(struct subprocess *call);
 /* Kills the program and its group, and forgets the call without calling fn. NULL is fine. */
 void subprocess_abandon(struct subprocess *call);
+/* Forgets a call with files, and leaves its program running. Returns its pid, which is also the
+ * number of its group. */
+pid_t subprocess_leave(struct subprocess *call);
 
 /* Sets a variable in an environment for subprocess_spec, in which NULL follows the last entry. A
  * value of NULL changes nothing. Free the environment with vec_free. */

@@ -22,13 +22,15 @@ json_t *plan_comparable(const struct plan *plan, const char *json)
 	json_t *root = json_loads(json, 0, NULL);
 
 	drop(root, "trials");
-	/* The other two hooks are part of what is measured. Also, heal takes after_rejoin and its
-	 * variables from the recorded plan. */
+	/* The other hooks are part of what is measured. Also, heal takes those that it runs from
+	 * the recorded plan, with their variables. It asks the guard before it restores a cluster.
+	 */
 	drop(root, "hooks.before_trial");
 	drop(root, "hooks.after_trial");
 	drop(root, "hooks.at_end");
-	drop(root, "hooks.guard");
-	if (!plan->hooks.after_rejoin)
+	if (!plan->hooks.apply)
+		drop(root, "hooks.guard");
+	if (!plan->hooks.after_rejoin && !plan->hooks.apply)
 		drop(root, "hooks.env");
 	vec_for (i, &plan->defaulted)
 		drop(root, plan_keys[*i].path);
@@ -47,13 +49,9 @@ void plan_raise_limits(const struct plan *plan, const struct plan *recorded, jso
 		       struct str *ret_raised)
 {
 	/* The other limits say for how long a trial observes, so they are part of the study. */
-	static const char *const paths[] = {"limits.start",
-					    "limits.gate",
-					    "limits.reelection",
-					    "limits.rejoin",
-					    "limits.rebuild",
-					    "limits.max_downtime",
-					    NULL};
+	static const char *const paths[] = {
+		"limits.start",	  "limits.gate",  "limits.reelection",	 "limits.rejoin",
+		"limits.rebuild", "limits.apply", "limits.max_downtime", NULL};
 	json_auto_t *is = json_loads(plan->json, 0, NULL);
 
 	for (const char *const *path = paths; *path; path++) {

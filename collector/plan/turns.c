@@ -6,6 +6,8 @@ enum { FIRST_SCHEMA_WITH_SHORT_TURNS = 3, SHORT_TURN_TRIALS = 2 };
  * another trial. Plans of older schemas keep the longer turns that they were written for. */
 static void fill_block(struct plan_draft *draft)
 {
+	if (draft->plan.varies)
+		return; /* variants.c has chosen the length. */
 	if (draft->plan.schema >= FIRST_SCHEMA_WITH_SHORT_TURNS &&
 	    !plan_where(draft, "order.block"))
 		draft->plan.block = SHORT_TURN_TRIALS;

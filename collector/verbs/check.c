@@ -8,6 +8,7 @@
 #include "collector/plan/parse/value.h"
 #include "collector/plan/plan.h"
 #include "collector/plan/schedule.h"
+#include "collector/plan/study_text.h"
 #include "collector/probe/prober.h"
 #include "collector/safety/preflight/forecast_text.h"
 #include "collector/safety/preflight/state_size.h"
@@ -51,8 +52,12 @@ static void print_hook(const char *name, const char *command)
 {
 	mem_auto char *masked = command ? secret_without_credentials(command) : NULL;
 
-	if (masked)
-		out_line("%-12s %s", name, masked);
+	for (const char *line = masked; line && *line;) {
+		int n = (int)strcspn(line, "\n");
+
+		out_line("%-12s %.*s", line == masked ? name : "", n, line);
+		line += n + (line[n] == '\n');
+	}
 }
 
 static void print_driver(const struct plan *plan)
@@ -127,6 +132,8 @@ static void print_head(const struct plan *plan, bool is_brief)
 	for (size_t i = 0; i < plan->record.require.n; i++)
 		out_line("%-12s %s", i ? "" : "requires", plan->record.require.v[i]);
 	print_hook("guard", plan->hooks.guard);
+	print_hook("apply", plan->hooks.apply);
+	print_hook("restore", plan->hooks.restore);
 	print_hook("before_stop", plan->hooks.before_stop);
 	print_hook("after_rejoin", plan->hooks.after_rejoin);
 }
@@ -305,6 +312,8 @@ static void print_time(const struct plan *plan, const schedule *slots)
 	if (time.n_starts)
 		out_print(", %" PRId64 " cluster start%s of about %d s", time.n_starts,
 			  plural(time.n_starts), SCHEDULE_START_S);
+	if (plan->hooks.apply)
+		out_print(", and %zu runs of the hooks, whose time is not known", time.n_turns + 1);
 	for (size_t i = 0; i < plan->clusters.n; i++)
 		n_indices += plan->clusters.v[i].n_indices;
 	/* Only a running cluster can tell how many zones it has. */
@@ -324,10 +333,11 @@ static void print_time(const struct plan *plan, const schedule *slots)
 			 "depend on the cluster's data");
 }
 
-static void print_absences(const struct plan *plan)
+static void print_what_plan_does(const struct plan *plan)
 {
 	plan_texts sentences = {0};
 
+	study_text_describe(plan, &sentences);
 	absence_describe(plan, &sentences);
 	vec_for (sentence, &sentences)
 		out_line("             %s", *sentence);
@@ -343,7 +353,7 @@ static void print_plan(const struct plan *plan, bool is_brief)
 	print_head(plan, is_brief);
 	print_time(plan, &slots);
 	if (!is_brief) {
-		print_absences(plan);
+		print_what_plan_does(plan);
 		out_print("\nclusters\n");
 		for (size_t i = 0; i < plan->clusters.n; i++)
 			print_cluster(plan, &plan->clusters.v[i]);

@@ -514,6 +514,11 @@ static bool has_user_set(const struct proposal *p, const char *key)
 	return plan_sets_have_key(p->sets->v, p->sets->n, key);
 }
 
+static bool is_study(const struct proposal *p)
+{
+	return has_user_set(p, "factors.settings") || has_user_set(p, "factors.variant");
+}
+
 static void add_failover_keys(struct proposal *p)
 {
 	mem_auto char *fault_comment = mem_printf(
@@ -524,7 +529,8 @@ static void add_failover_keys(struct proposal *p)
 
 	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
 	add(p, fault_comment, "factors.fault=stop");
-	add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
+	if (!is_study(p))
+		add(p, "to add trials later: rejoin run ... --resume --set trials=30", "trials=3");
 }
 
 /* No time suits every amount of data, so the requirement is left to the user. */
@@ -539,8 +545,27 @@ static void add_rebuild_keys(struct proposal *p)
 		    ? NULL
 		    : "the listed data node with the most shard bytes, except the elected master",
 	    "factors.target=data");
-	add(p, "each trial rebuilds the node's shards, and then waits until shards have moved back",
-	    "trials=1");
+	if (!is_study(p))
+		add(p,
+		    "each trial rebuilds the node's shards, and then waits until shards have moved "
+		    "back",
+		    "trials=1");
+}
+
+/* Writes out the defaults of a study, so that the user sees what to change. */
+static void add_turn_keys(struct proposal *p)
+{
+	struct plan *plan = plan_preview(p->lines.v, p->lines.n, p->sets->v, p->sets->n);
+
+	if (!plan)
+		return; /* Writing the plan will give the reason. */
+	add(p, "for each variant; a significance test needs six turns", "trials=%d",
+	    (int)plan->trials);
+	add(p, "trials in each turn; the variants alternate in random order", "order.block=%d",
+	    (int)plan->block);
+	if (plan->hooks.apply)
+		add(p, "after each run of hooks.apply", "warmup=%d", (int)plan->warmup);
+	plan_free(plan);
 }
 
 /* driver: which one the user has set; NULL: the one that fits the nodes. */
@@ -569,7 +594,10 @@ static void add_keys(struct proposal *p, const char *driver)
 		add_rebuild_keys(p);
 	else
 		add_failover_keys(p);
-	add(p, NULL, "warmup=0");
+	if (is_study(p))
+		add_turn_keys(p);
+	if (!has_user_set(p, "factors.variant"))
+		add(p, NULL, "warmup=0");
 	add(p, "the most time that the whole drill may leave the cluster without a master",
 	    "limits.max_downtime=30m");
 	if (is_rebuild)

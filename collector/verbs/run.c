@@ -3,6 +3,7 @@
 #include "collector/inspect/discover/survey.h"
 #include "collector/plan/absence.h"
 #include "collector/plan/parse/value.h"
+#include "collector/plan/study_text.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
@@ -208,7 +209,10 @@ static void warn_of_limit_below(const struct plan *plan, const char *requirement
 void verb_warn_of_plan(const struct plan *plan)
 {
 	mem_auto char *unheld = absence_describe_unheld(plan);
+	mem_auto char *few_turns = study_text_of_few_turns(plan);
 
+	if (few_turns)
+		log_warn("%s: %s", plan->file, few_turns);
 	if (unheld)
 		log_warn("%s: %s", plan->file, unheld);
 	if (plan->record.rto_us && plan->awaits_rebuild &&

@@ -30,6 +30,7 @@ struct loop {
 	int epfd, timerfd, sigfd;
 	int awake_fd; /* /dev/cpu_dma_latency while the cores are kept awake */
 	int signal;
+	bool defers_signals, was_terminated;
 	int64_t asked_us;	   /* just before the last epoll_wait */
 	int64_t quiet_us;	   /* the events of this round became ready after this */
 	int64_t wake_us;	   /* just after epoll_wait returned */
@@ -261,6 +262,7 @@ static void note_signal(struct loop *loop, int signal)
 {
 	if (!loop->signal || loop->signal == SIGTSTP)
 		loop->signal = signal;
+	loop->was_terminated |= signal == SIGTERM;
 }
 
 static void on_signal(void *arg, uint32_t events)
@@ -305,7 +307,20 @@ int loop_catch_signals(struct loop *loop, struct err *err)
 
 int loop_interrupted(const struct loop *loop)
 {
-	return loop->signal;
+	return loop->defers_signals ? 0 : loop->signal;
+}
+
+bool loop_defer_signals(struct loop *loop, bool on)
+{
+	bool was_on = loop->defers_signals;
+
+	loop->defers_signals = on;
+	return was_on;
+}
+
+bool loop_was_terminated(const struct loop *loop)
+{
+	return loop->was_terminated;
 }
 
 void loop_interrupt(struct loop *loop)
@@ -466,7 +481,7 @@ enum loop_end loop_wait(struct loop *loop, bool (*done)(void *arg), void *arg, i
 	if (deadline_us)
 		loop_timer_set(loop, &deadline, deadline_us);
 	while (!done || !done(arg)) {
-		if (interruptible && loop->signal) {
+		if (interruptible && loop_interrupted(loop)) {
 			end = LOOP_INTERRUPTED;
 			break;
 		}

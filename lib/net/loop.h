@@ -59,6 +59,11 @@ int64_t loop_stalled_us(const struct loop *loop);
 int loop_catch_signals(struct loop *loop, struct err *err);
 int loop_interrupted(const struct loop *loop); /* the signal's number, or 0 */
 void loop_interrupt(struct loop *loop);	       /* as SIGTERM would */
+/* While on, signals interrupt nothing, and loop_interrupted returns 0. They are noted for later.
+ * Returns whether it was on before. */
+bool loop_defer_signals(struct loop *loop, bool on);
+/* True after SIGTERM or loop_interrupt, even if that is deferred, or another signal came first. */
+bool loop_was_terminated(const struct loop *loop);
 /* While on, ^Z (SIGTSTP) does not stop this process, but interrupts it as ^C does. Switching it off
  * makes up for that: the process stops there, and nothing is interrupted once it goes on. Does
  * nothing without loop_catch_signals. */

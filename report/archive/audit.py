@@ -78,7 +78,7 @@ def count(n: int, noun: str) -> str:
 # ---- The seal. schema/SEAL.md in rejoin's source defines every byte, and a test compares these columns with it. ----
 
 APPLICATION_ID = 0x524A494E
-LATEST_FORMAT = 10800
+LATEST_FORMAT = 11000
 LATEST_VERSION = (1, 10, 0)  # A later rejoin may judge by other rules, even if it keeps the format.
 
 # Each section has the order of its rows and its columns. "->" marks a reference to another row.
@@ -116,6 +116,8 @@ OPTIONAL_SECTIONS = {
     "old_master_probe": ("sent_us", "sent_us node_id-> done_us acked"),
     "rebuild": ("trial_id", """node_id-> shards held_bytes receivers delay_us least_us total_bytes expected_used_bytes
         had_write_copy waited_us used_bytes fullest_node fullest_used_bytes fullest_total_bytes"""),
+    "variant_application": ("trial_id", """intent_us changes settings restarted term_before term_after bytes_before
+        bytes_after"""),
 }
 STUDY_SECTIONS = {
     "study": ("study_id", """uuid name objective operator plan_file plan_text plan_json plan_sha256 seed trials_planned

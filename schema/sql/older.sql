@@ -7,6 +7,11 @@ SELECT (SELECT application_id FROM pragma_application_id) AS application_id,
        (SELECT user_version FROM pragma_user_version) AS number,
        EXISTS (SELECT 1 FROM pragma_table_info('trial', 'main') WHERE name = 'base_ns') AS in_ns;
 
+-- name: read_1_8_0
+-- Up to 1.9.0, there are no variants. Nothing is inserted here, because no plan of such a file has any.
+CREATE TEMP VIEW variant_application (trial_id, intent_us, changes, settings, restarted, term_before, term_after, bytes_before, bytes_after) AS
+SELECT 0, 0, '', '', 0, 0, 0, 0, 0 WHERE 0;
+
 -- name: read_1_7_0
 -- Up to 1.7.2, there are no rebuilds. Nothing can be inserted here: see store_check_keeps_rebuilds.
 CREATE TEMP VIEW rebuild (trial_id, node_id, shards, held_bytes, receivers, delay_us, least_us, total_bytes, expected_used_bytes, had_write_copy,

@@ -22,6 +22,11 @@ const struct action_row action_rows[N_ACTIONS] = {
 
 	[ACTION_BEFORE_STOP]  = {"before_stop",  STEP_NOTHING, ACTION_AFTER_REJOIN, NULL, NULL},
 	[ACTION_AFTER_REJOIN] = {"after_rejoin", STEP_RETURNS, ACTION_AFTER_REJOIN, NULL, NULL},
+
+	[ACTION_VARY]    = {"vary",    STEP_CHANGES,  ACTION_RESTORE, NULL, NULL},
+	[ACTION_TRY]     = {"try",     STEP_NOTHING,  ACTION_RESTORE, NULL, NULL},
+	[ACTION_APPLY]   = {"apply",   STEP_NOTHING,  ACTION_RESTORE, NULL, NULL},
+	[ACTION_RESTORE] = {"restore", STEP_RETURNS,  ACTION_RESTORE, NULL, NULL},
 };
 
 /* One list for fault_names, fault_planned_names and fault_rows. */

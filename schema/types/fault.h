@@ -28,6 +28,11 @@ enum action {
 	/* The hooks of a runbook: see collector/trial/runbook.h. */
 	ACTION_BEFORE_STOP,
 	ACTION_AFTER_REJOIN,
+	/* The variants of a study: see collector/variant/variation.h. */
+	ACTION_VARY, /* stays open from the first change until the cluster is restored */
+	ACTION_TRY,  /* sets a variant's settings, only to see whether the cluster accepts them */
+	ACTION_APPLY,
+	ACTION_RESTORE,
 	N_ACTIONS
 };
 
@@ -42,7 +47,7 @@ struct action_row {
 extern const struct action_row action_rows[N_ACTIONS];
 /* Returns N_ACTIONS if no action has that name. */
 enum action action_by_name(const char *name);
-/* True for start, resume, mend, thaw, include and after_rejoin. */
+/* True for start, resume, mend, thaw, include, after_rejoin and restore. */
 bool action_undoes(enum action action);
 /* True for cut and freeze, after which a node may go on answering as if nothing had happened. */
 bool action_leaves_http(enum action action);

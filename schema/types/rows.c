@@ -3,7 +3,7 @@
 
 const char *const step_role_names[N_STEP_ROLES + 1] = {
 	[STEP_ENDS] = "ends",	    [STEP_SILENCES] = "silences", [STEP_VOTE] = "vote",
-	[STEP_RETURNS] = "returns", [STEP_NOTHING] = "nothing",
+	[STEP_CHANGES] = "changes", [STEP_RETURNS] = "returns",	  [STEP_NOTHING] = "nothing",
 };
 
 int64_t rows_last_answer_us(const struct trial_rows *rows, int node, int64_t until_us)

@@ -69,6 +69,7 @@ enum step_role {
 	STEP_ENDS,     /* the node's process ends */
 	STEP_SILENCES, /* the process goes on, but the other nodes cannot hear it */
 	STEP_VOTE,     /* the node loses its vote, or gets it back */
+	STEP_CHANGES,  /* the whole cluster becomes another variant; no trial has such a step */
 	STEP_RETURNS,  /* brings the node back */
 	STEP_NOTHING,  /* only marks the phases of a trial */
 	N_STEP_ROLES

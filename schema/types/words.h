@@ -75,6 +75,8 @@
 	ROW(COPYING_INEXACT, "copying_inexact")                                                    \
 	ROW(VOTE_MOVED, "vote_moved")                                                              \
 	ROW(ZONE_AT_RISK, "zone_at_risk")                                                          \
+	ROW(FOREIGN_CHANGE, "foreign_change")                                                      \
+	ROW(NOT_AS_FOUND, "not_as_found")                                                          \
 	ROW(INDEX_LEFT, "index_left")                                                              \
 	ROW(MARK_LEFT, "mark_left")                                                                \
 	ROW(BY_HAND, "undone_by_hand")

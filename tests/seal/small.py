@@ -90,6 +90,7 @@ def fill(db):
         db.execute("INSERT INTO amount VALUES (?, 1000, 4, 8000000, 1, 2000000, 1, 1500000, 1, 'note')", (trial,))
         db.execute("INSERT INTO rebuild VALUES (?, ?, 2, 4000, 2, 60, 70, 90000, 8000, 1, 80, 8100, 'n', 4100, 45000)",
                    (trial, node))
+        db.execute("INSERT INTO variant_application VALUES (?, 50, '{}', '{}', 3, 4, 6, 8000000, 9000000)", (trial,))
         add_probes(db, trial, fault)
     db.execute("UPDATE loss SET cut_off_master = 'a', other_master = 'b'")
     db.execute("UPDATE log_event SET about = coalesce(about, 'x'), n_checks = 9, ago_ms = coalesce(ago_ms, 10)")

@@ -28,6 +28,9 @@ char *node_api_snapshots_path(const char *product, const char *version);
 /* The path that shows each index's delay before its copies are rebuilt on other nodes. Unlike GET
  * /_settings, it needs no privileges on indices. The caller frees it. */
 char *node_api_delays_path(const char *product, const char *version);
+/* The same for these settings, of which NULL is the last. It also shows the term. */
+char *node_api_index_settings_path(const char *product, const char *version,
+				   const char *const *names);
 /* The same for each index's allocation rules. */
 char *node_api_routing_rules_path(const char *product, const char *version);
 /* The same for all that collector/capacity/allocation.h reads of the indices. */

@@ -1,5 +1,5 @@
-/* Reads cluster.settings and factors.settings. They go into the nodes' own configuration, as text
- * under dotted keys. */
+/* Reads cluster.settings and factors.settings. Their values are texts under dotted keys. In a
+ * local cluster, they go into the nodes' own configuration. */
 #include "collector/plan/impl.h"
 #include "lib/mem.h"
 #include <jansson.h>
@@ -124,6 +124,21 @@ static bool is_owned(const char *key)
 	return false;
 }
 
+int plan_check_local_settings(const struct plan_draft *draft, const char *section, struct err *err)
+{
+	const struct plan_node *map = plan_where(draft, section);
+
+	for (size_t i = 0; map && i < map->items.n; i++) {
+		const struct plan_node *item = map->items.v[i];
+		mem_auto char *path = mem_printf("%s.%s", section, item->key);
+
+		if (is_owned(item->key))
+			return plan_fail_key(item, path, err,
+					     "rejoin sets this itself; remove it from the plan");
+	}
+	return 0;
+}
+
 static int check_value(const struct plan_node *value, const char *path, struct err *err)
 {
 	char buf[PLAN_SHOWN_SIZE];
@@ -182,9 +197,6 @@ static int read_setting(const struct plan_node *item, const struct plan_key *key
 	if (!is_setting_name(item->key))
 		plan_fail_key(item, key->path, err, "expected a setting name such as %s",
 			      "cluster.election.initial_timeout");
-	else if (is_owned(item->key))
-		plan_fail_key(item, key->path, err,
-			      "rejoin sets this itself; remove it from the plan");
 	else if (key->type == &plan_type_sweep)
 		read_levels(item, key->path, &setting.values, err);
 	else

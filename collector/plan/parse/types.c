@@ -25,7 +25,7 @@ void plan_key_add_range(struct str *text, const struct plan_key *key)
 				 key->choices[i]);
 	} else if (key->type->range) {
 		str_add(text, key->type->range);
-	} else if (key->type == &plan_type_text) {
+	} else if (key->type == &plan_type_text || key->type == &plan_type_script) {
 		str_addf(text, "text of at most %" PRId64 " bytes", key->max);
 	} else {
 		add_value(text, key, key->min);
@@ -165,10 +165,15 @@ static int read_text(const struct plan_node *value, const struct plan_key *key, 
 		return plan_wrong_type(value, key, err);
 	if ((int64_t)n > key->max)
 		return out_of_range(value, key, err);
-	for (size_t i = 0; i < n; i++)
-		if ((unsigned char)value->text[i] < ' ' || value->text[i] == 0x7f)
+	for (size_t i = 0; i < n; i++) {
+		char c = value->text[i];
+
+		if (key->type == &plan_type_script && (c == '\n' || c == '\t'))
+			continue;
+		if ((unsigned char)c < ' ' || c == 0x7f)
 			return plan_fail(value, key->path, err,
 					 "control characters are not allowed");
+	}
 	*(char **)to = mem_strndup(value->text, n);
 	return 0;
 }
@@ -185,6 +190,7 @@ static void text_done(void *at)
 }
 
 const struct plan_type plan_type_text = {read_text, text_json, text_done, .expected = "text"};
+const struct plan_type plan_type_script = {read_text, text_json, text_done, .expected = "text"};
 
 static int read_level(const struct plan_node *value, const struct plan_key *key,
 		      plan_levels *levels, struct err *err)

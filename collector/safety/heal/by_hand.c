@@ -127,9 +127,23 @@ static bool is_hook_beside_fault(const left_steps *steps, const struct left_step
 	if (action_by_name(step->action) != ACTION_AFTER_REJOIN)
 		return false;
 	vec_for (other, steps)
-		if (str_same(other->node, step->node) && !str_same(other->action, step->action))
+		if (str_same(other->node, step->node) && !str_same(other->action, step->action) &&
+		    action_by_name(other->action) != ACTION_VARY)
 			return true;
 	return false;
+}
+
+/* The step is about the whole cluster, so no name of a node covers it. */
+static void leave_in_variant(struct store *store, int64_t session_id, const struct left_step *step,
+			     const struct by_hand *declared, struct err *err)
+{
+	mem_auto char *detail =
+		declaration(declared, "the cluster may stay as it is (not restored by rejoin)");
+
+	if (by_hand_covers_all(declared) &&
+	    store_by_hand(store, session_id, step, detail, err) == 0)
+		out_line("session %" PRId64 ": left the cluster as it is, without restoring it",
+			 session_id);
 }
 
 int by_hand_close_steps(struct store *store, int64_t session_id, const struct by_hand *declared,
@@ -142,6 +156,10 @@ int by_hand_close_steps(struct store *store, int64_t session_id, const struct by
 		const struct left_step *step = &steps.v[i];
 		mem_auto char *what = NULL, *detail = NULL;
 
+		if (action_by_name(step->action) == ACTION_VARY) {
+			leave_in_variant(store, session_id, step, declared, err);
+			continue;
+		}
 		if (action_by_name(step->action) == ACTION_EXCLUDE ||
 		    is_hook_beside_fault(&steps, step))
 			continue;

@@ -18,7 +18,8 @@ bool by_hand_covers_all(const struct by_hand *declared);
 
 /* Marks the open steps on the declared nodes as undone, and says so on stdout. An exclusion from
  * voting stays open, since it is a setting of the cluster that heal can still clear. So does
- * hooks.after_rejoin, unless it is the only open step of its node. */
+ * hooks.after_rejoin, unless it is the only open step of its node. Only "all" closes the step
+ * 'vary'. */
 int by_hand_close_steps(struct store *store, int64_t session_id, const struct by_hand *declared,
 			struct err *err);
 /* For "all": records that heal has left this to the operator. */

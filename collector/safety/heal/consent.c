@@ -23,6 +23,8 @@ static bool touches_untrusted(struct store *store, const struct open_session *s,
 		return !s->work_dir || !is_trusted(s, s->work_dir);
 	if (s->ops->owns_nodes)
 		return s->work_dir && access(s->work_dir, F_OK) == 0 && !is_trusted(s, s->work_dir);
+	if (s->owes_restore && (!s->work_dir || !is_trusted(s, s->work_dir)))
+		return true;
 	store_for (row, store, SQL_TOUCHED_BY_SESSION, err, STORE_INT(s->session_id)) {
 		if (!is_trusted(s, store_text(row, TOUCHED_BY_SESSION_TOUCHED)))
 			return true;
@@ -62,6 +64,23 @@ static void print_owed_hooks(struct store *store, const struct open_session *s,
 		print_keys("hooks.env", json_at(json, "hooks.env"));
 }
 
+static void print_owed_restore(const struct open_session *s, const struct plan *plan)
+{
+	static const char *const paths[] = {
+		"factors.settings", "factors.variant", "hooks.apply", "hooks.restore",
+		"hooks.guard",	    "hooks.env",       NULL};
+	json_auto_t *json = json_loads(plan->json, 0, NULL);
+
+	if (plan->hooks.apply)
+		log_notice("  restore the cluster with these hooks, in the folder %s:",
+			   s->work_dir ? s->work_dir : "that it lacks");
+	else
+		log_notice("  give these settings the values that the recording has found:");
+	for (const char *const *path = paths; *path; path++)
+		if (json_at(json, *path))
+			print_keys(*path, json_at(json, *path));
+}
+
 static int print_what_heal_would_do(struct store *store, const struct open_session *s,
 				    struct err *err)
 {
@@ -89,6 +108,8 @@ static int print_what_heal_would_do(struct store *store, const struct open_sessi
 	json = json_loads(plan->json, 0, NULL);
 	print_keys("cluster", json_object_get(json, "cluster"));
 	json_decref(json);
+	if (s->owes_restore)
+		print_owed_restore(s, plan);
 out:
 	if (s->owes_hook)
 		print_owed_hooks(store, s, plan, err);

@@ -1,5 +1,6 @@
 #include "collector/safety/heal/heal.h"
 #include "collector/safety/heal/owed_hooks.h"
+#include "collector/safety/heal/owed_restore.h"
 #include "collector/safety/heal/undo.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
@@ -62,7 +63,8 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
  * declared all of it dealt with. */
 static int undo_session_or_record_by_hand(struct loop *loop, struct store *store,
 					  const struct open_session *s,
-					  const struct heal_consent *consent, struct err *err)
+					  const struct heal_consent *consent,
+					  struct err *ret_foreign, struct err *err)
 {
 	struct undo_result result = {0};
 	str_auto struct str path = STR_INIT;
@@ -73,6 +75,8 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	/* With an unknown driver, the user has not confirmed any command, so no hook may run. */
 	if (s->ops && s->owes_hook)
 		owed_hooks_run(loop, store, s, &result.done_options, &left);
+	if (s->ops && s->owes_restore)
+		owed_restore_run(loop, store, s, consent, ret_foreign, &left);
 	if (!left.code)
 		return 0;
 	/* --done all covers any error, so that even a damaged recording has a way out. */
@@ -125,6 +129,7 @@ static void remember_leftovers(struct store *store, const struct open_session *s
 static int heal_session(struct loop *loop, struct store *store, const struct open_session *s,
 			const struct heal_consent *consent, struct err *err)
 {
+	struct err foreign = ERR_INIT;
 	bool was_signed = false;
 
 	if (s->ops && consent_get(loop, store, s, consent, err))
@@ -143,11 +148,13 @@ static int heal_session(struct loop *loop, struct store *store, const struct ope
 			 "not cover it; sign it again with 'rejoin sign --key'");
 	if (by_hand_close_steps(store, s->session_id, &consent->by_hand, err))
 		return err->code;
-	if (undo_session_or_record_by_hand(loop, store, s, consent, err)) {
+	if (undo_session_or_record_by_hand(loop, store, s, consent, &foreign, err)) {
 		remember_leftovers(store, s);
 		return err->code;
 	}
-	return close_session(store, s, err);
+	if (close_session(store, s, err) == 0 && foreign.code)
+		*err = foreign;
+	return err->code;
 }
 
 /* Goes on if a session cannot be healed, so that the nodes of the others do not stay down. err gets

@@ -18,6 +18,7 @@
  *   stay.c          retries them until the nodes are back and stay up
  *   presence.c      asks the cluster about one node
  *   owed_hooks.c    runs hooks.after_rejoin where that has not succeeded
+ *   owed_restore.c  restores a cluster that a study has left in one of its variants
  *   by_hand.c       records faults that somebody else has resolved */
 #ifndef REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H
 #define REJOIN_COLLECTOR_SAFETY_HEAL_HEAL_H

@@ -14,6 +14,7 @@ int open_sessions_read(struct store *store, enum heal_scope scope, open_sessions
 			.plan_json = mem_strdup(store_text(row, SESSIONS_TO_HEAL_PLAN_JSON)),
 			.never_ended = store_int(row, SESSIONS_TO_HEAL_IS_OPEN),
 			.owes_hook = store_int(row, SESSIONS_TO_HEAL_OWES_HOOK),
+			.owes_restore = store_int(row, SESSIONS_TO_HEAL_OWES_RESTORE),
 			.is_closed = store_int(row, SESSIONS_TO_HEAL_IS_CLOSED),
 			.study_uuid = mem_strdup(store_text(row, SESSIONS_TO_HEAL_UUID))};
 

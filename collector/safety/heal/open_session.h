@@ -11,7 +11,8 @@ struct open_session {
 	char *work_dir, *driver, *plan_json, *study_uuid;
 	const struct driver_ops *ops; /* NULL: unknown */
 	bool never_ended;
-	bool owes_hook; /* hooks.after_rejoin has not succeeded for one of its nodes. */
+	bool owes_hook;	   /* hooks.after_rejoin has not succeeded for one of its nodes. */
+	bool owes_restore; /* Its study has not restored the cluster. */
 	bool is_closed; /* It has ended without an open step, and only left its mark or an index. */
 };
 typedef VEC(struct open_session) open_sessions;

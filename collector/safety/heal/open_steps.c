@@ -1,5 +1,5 @@
 #include "collector/safety/heal/open_steps.h"
-#include "collector/cluster/observe/watched.h"
+#include "collector/cluster/session.h"
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include "schema/sql.h"
@@ -36,20 +36,8 @@ static int add_step(struct healer *h, const struct store_row *row, struct err *e
 
 int open_steps_read(struct healer *h, int64_t cluster_id, struct err *err)
 {
-	struct plan_cluster *cluster = &h->plan->clusters.v[h->cluster];
-
-	if (watched_recall(cluster, h->store, cluster_id, err))
+	if (cluster_recall_hosts(&h->plan->clusters.v[h->cluster], h->store, cluster_id, err))
 		return err->code;
-	store_for (row, h->store, SQL_NODES_OF_CLUSTER, err, STORE_INT(cluster_id)) {
-		size_t i = (size_t)store_int(row, NODES_OF_CLUSTER_ORDINAL);
-
-		if (i >= cluster->hosts.n)
-			continue;
-		free(cluster->hosts.v[i].name);
-		cluster->hosts.v[i].name = mem_strdup(store_text(row, NODES_OF_CLUSTER_NAME));
-		cluster->hosts.v[i].master_eligible =
-			store_int(row, NODES_OF_CLUSTER_MASTER_ELIGIBLE);
-	}
 	store_for (row, h->store, SQL_OPEN_STEPS, err, STORE_INT(h->session_id),
 		   STORE_INT(cluster_id))
 		add_step(h, row, err);

@@ -13,8 +13,8 @@
 
 struct trust_entry {
 	const char *study_uuid, *plan_json;
-	/* Either the folder of the run's own nodes or, for a cluster that existed before, its label
-	 * and the names of its nodes in their order, one per line. */
+	/* Either the folder of the run's own nodes or of a study's hooks or, for a cluster that
+	 * existed before, its label and the names of its nodes in their order, one per line. */
 	const char *touched;
 };
 

@@ -10,6 +10,7 @@
 #include "collector/safety/heal/open_steps.h"
 #include "collector/safety/heal/presence.h"
 #include "collector/safety/heal/stay.h"
+#include "collector/variant/variation.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
@@ -176,6 +177,9 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 		await_nodes_and_record(h, err);
 	if (!err->code)
 		remove_indices(h, err);
+	/* A study keeps its mark until owed_restore.c has restored the cluster. */
+	if (variation_is_open(h->store, h->session_id))
+		return;
 	/* The mark goes even if a node is left down or the store has failed. */
 	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
 		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", mark_err.text);
@@ -231,6 +235,12 @@ static int read_touched_clusters(const struct healer *h, touched_clusters *ret_c
 		int64_t cluster_id = store_int(row, CLUSTERS_OF_SESSION_CLUSTER_ID);
 		const char *label = store_text(row, CLUSTERS_OF_SESSION_LABEL);
 
+		/* All variants are one cluster, which is healed as the one that has the faults. */
+		if (h->plan->varies && store_int(row, CLUSTERS_OF_SESSION_HAS_FAULTS))
+			ret_clusters->n = 0;
+		if (h->plan->varies &&
+		    (ret_clusters->n || !store_int(row, CLUSTERS_OF_SESSION_HAS_NODES)))
+			continue;
 		for (size_t i = 0; i < h->plan->clusters.n; i++)
 			if (strcmp(h->plan->clusters.v[i].label, label) == 0)
 				vec_push(ret_clusters,
@@ -259,7 +269,7 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 	if (read_touched_clusters(&h, &clusters, err) == 0 && http_open(loop, &h.http, err) == 0)
 		h.has_credentials = credentials_apply(plan, h.http, &credentials_err) == 0;
 	for (size_t i = 0; i < clusters.n && !err->code; i++) {
-		h.cluster = clusters.v[i].index;
+		h.cluster = plan->variant = clusters.v[i].index;
 		heal_cluster(&h, clusters.v[i].cluster_id, err);
 		open_steps_done(&h);
 	}

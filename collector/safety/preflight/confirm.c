@@ -48,16 +48,13 @@ static void print_arms(const struct plan *plan, size_t cluster)
 	for (size_t i = 0; i < plan->arms.n; i++) {
 		const struct plan_arm *arm = &plan->arms.v[i];
 		mem_auto char *what = what_happens(arm);
-		int64_t n;
+		int64_t n = plan_trials_left(plan, arm);
 
-		if (arm->cluster != (int)cluster)
+		if (arm->cluster != (int)cluster || n <= 0)
 			continue;
-		n = (plan->trials + plan->warmup) * plan_round(plan, arm) *
-			    plan_zone_turns(plan, arm) -
-		    arm->n_done;
-		if (n <= 0)
-			continue;
-		log_notice("  %" PRId64 " trial%s: %s%s", n, plural(n), what,
+		log_notice("  %" PRId64 " trial%s%s%s: %s%s", n, plural(n),
+			   plan->varies ? " with " : "",
+			   plan->varies ? plan->clusters.v[cluster].label : "", what,
 			   plan_loses_quorum(plan, arm) ? "; the cluster WILL LOSE ITS QUORUM"
 							: "");
 	}
@@ -68,11 +65,24 @@ static void print_notice(char *text)
 	log_say(LOG_NOTICE, text);
 }
 
+static void print_time(const struct plan *plan)
+{
+	const char *or_longer = plan->awaits_rebuild ? ", or longer" : "";
+	vec_auto schedule slots = {0};
+	struct schedule_time time;
+
+	schedule_make(plan, &slots);
+	time = schedule_estimate(plan, &slots);
+	if (plan->hooks.apply)
+		log_notice("This will take about %.0f min%s, plus %zu runs of the hooks.",
+			   time.minutes, or_longer, time.n_turns + 1);
+	else
+		log_notice("This will take about %.0f min%s.", time.minutes, or_longer);
+}
+
 int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop *loop, bool yes,
 		  struct err *err)
 {
-	vec_auto schedule slots = {0};
-
 	vec_for (line, found)
 		if (line->verdict == READY_WARNING)
 			log_warn("%s", line->text);
@@ -84,14 +94,13 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 			       "this drill stops nodes in a running cluster; add --yes to confirm "
 			       "when there is no terminal");
 	for (size_t i = 0; i < plan->clusters.n; i++) {
-		print_nodes(&plan->clusters.v[i]);
+		if (plan_cluster_is_present(plan, &plan->clusters.v[i]))
+			print_nodes(&plan->clusters.v[i]);
 		print_arms(plan, i);
 	}
 	ready_print(found, READY_INFO, "During the drill:", print_notice);
 	ready_print(found, READY_REBUILD, "While data nodes are kept down:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);
-	schedule_make(plan, &slots);
-	log_notice("This will take about %.0f min%s.", schedule_estimate(plan, &slots).minutes,
-		   plan->awaits_rebuild ? ", or longer" : "");
+	print_time(plan);
 	return log_confirm(loop, err);
 }

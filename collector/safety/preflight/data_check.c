@@ -112,8 +112,9 @@ static void warn_of_moves(const struct data_choice *choice, ready_lines *lines)
 
 static bool is_still_to_run(const struct session *s, const struct plan_arm *arm)
 {
-	return arm->cluster == s->cluster && arm->target == TARGET_DATA &&
-	       arm->n_done < s->plan->trials + s->plan->warmup;
+	if (!s->plan->varies && arm->cluster != s->cluster)
+		return false;
+	return arm->target == TARGET_DATA && plan_trials_left(s->plan, arm) > 0;
 }
 
 /* Arms that differ only in their fault take the same node. */
@@ -125,12 +126,15 @@ static bool is_first_with_its_node(const struct session *s, const struct plan_ar
 	return true;
 }
 
-/* A resumed drill waits for the way back before its next stop, and then checks the node again. */
-static bool may_be_empty_from_last_trial(const struct data_choice *choice)
+/* A resumed drill waits for the way back before its next stop, and hooks.apply may load the data.
+ * The trial then checks the node again. */
+static bool may_be_empty_for_now(const struct data_choice *choice)
 {
 	const struct session *s = choice->session;
 
-	if (!s->plan->awaits_rebuild || !s->study_uuid[0] || !choice->node)
+	if (!s->plan->awaits_rebuild || !choice->node)
+		return false;
+	if (!s->study_uuid[0] && !s->plan->hooks.apply)
 		return false;
 	return !rebuild_is_needed(&choice->rebuild);
 }
@@ -145,7 +149,12 @@ static void check_arm(struct data_choice *choice, struct plan_arm *arm, struct d
 		add_cost(choice, arm, cost);
 	if (!is_first_with_its_node(choice->session, arm))
 		return;
-	if (refusal && may_be_empty_from_last_trial(choice))
+	if (refusal && may_be_empty_for_now(choice) && !choice->session->study_uuid[0])
+		ready_say(lines, READY_WARNING,
+			  "cannot estimate the rebuild, because %s has no shards to rebuild yet; "
+			  "hooks.apply must load the data",
+			  choice->node->name);
+	else if (refusal && may_be_empty_for_now(choice))
 		ready_say(
 			lines, READY_WARNING,
 			"cannot estimate the rebuild, because no shards have moved back to %s yet; "
@@ -183,6 +192,6 @@ void data_check(const struct session *s, ready_lines *lines)
 		warn_of_moves(choice, lines);
 	}
 	data_choice_free(choice);
-	if (s->plan->clusters.n > 1)
+	if (plan_has_several_clusters(s->plan))
 		ready_label_from(lines, first, s->plan->clusters.v[s->cluster].label);
 }

@@ -1,6 +1,7 @@
 #include "collector/safety/preflight/ready.h"
 #include "collector/cluster/identify.h"
 #include "collector/plan/absence.h"
+#include "collector/plan/study_text.h"
 #include "collector/safety/preflight/blast_radius.h"
 #include "collector/safety/preflight/control.h"
 #include "collector/safety/preflight/data_choice.h"
@@ -9,6 +10,7 @@
 #include "collector/safety/preflight/impact.h"
 #include "collector/safety/preflight/own_disk.h"
 #include "collector/safety/preflight/restart/restart_check.h"
+#include "collector/safety/preflight/settings_check.h"
 #include "collector/safety/preflight/state_size.h"
 #include "collector/safety/preflight/zone_check.h"
 #include "lib/cli/log.h"
@@ -83,6 +85,7 @@ static void check_by_asking(struct preflight *p)
 	if (p->fitness.has_master && !loop_interrupted(asking.loop))
 		zone_check(&asking, p->lines);
 	if (is_fit) {
+		settings_check(&asking, p->lines);
 		data_check(&asking, p->lines);
 		impact_say(&asking, p->lines);
 	}
@@ -143,10 +146,11 @@ static void check_with_driver(const struct preflight *p)
 	s->driver->ops->close(s->driver, &err);
 }
 
-static void say_absences(const struct plan *plan, ready_lines *lines)
+static void say_what_plan_does(const struct plan *plan, ready_lines *lines)
 {
 	vec_auto plan_texts sentences = {0};
 
+	study_text_describe(plan, &sentences);
 	absence_describe(plan, &sentences);
 	vec_for (sentence, &sentences)
 		ready_take(lines, READY_INFO, *sentence);
@@ -164,6 +168,8 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 
 		if (!plan->clusters.v[i].hosts.n)
 			continue; /* the driver will make this cluster */
+		if (!plan_cluster_is_present(plan, &plan->clusters.v[i]))
+			continue;
 		p.session.cluster = i;
 		zone_check_choose_hosts(&p.session);
 		check_by_asking(&p);
@@ -171,7 +177,8 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 		if (blast_radius_most_down(plan, i))
 			is_any_hit = true;
 	}
-	say_absences(plan, lines);
+	plan_share_among_variants(session->plan);
+	say_what_plan_does(plan, lines);
 	if (is_any_hit)
 		restart_check_say_limits(lines);
 }

@@ -6,6 +6,7 @@
  * back into it:
  *
  *   fitness.c        checks the cluster's master, health, members and voting configuration
+ *   settings_check.c checks the names of factors.settings
  *   data_check.c     checks the node of the target data; see data_choice.h
  *   impact.c         determines how the drill would affect the cluster's users
  *   own_disk.c       checks that each node's disk can be frozen safely

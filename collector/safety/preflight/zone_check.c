@@ -66,7 +66,7 @@ static bool may_take(const struct check *check, const char *zone)
 /* Adds a line, and empties text. */
 static void add_line(const struct check *check, enum ready_verdict verdict, struct str *text)
 {
-	if (check->plan->clusters.n > 1)
+	if (plan_has_several_clusters(check->plan))
 		ready_say(check->lines, verdict, "%s: %s", check->cluster->label, text->s);
 	else
 		ready_say(check->lines, verdict, "%s", text->s);

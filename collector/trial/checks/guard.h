@@ -6,8 +6,6 @@
 #include "collector/cluster/user_env.h"
 #include "lib/net/loop.h"
 
-#define GUARD_REFUSAL "hooks.guard failed: %.250s"
-
 struct guard;
 /* command and env must outlive it. Returns NULL if command is. */
 struct guard *guard_new(struct loop *loop, const char *command, const plan_texts *env);

@@ -300,7 +300,7 @@ static void add_line(const struct checker *checker, const struct check *check,
 		if (other->node)
 			vec_push(&names, other->node->name);
 	}
-	if (checker->session->plan->clusters.n > 1)
+	if (plan_has_several_clusters(checker->session->plan))
 		str_addf(&text, "%s: ", checker->cluster->label);
 	if (finding->kind == FINDING_UNCHECKED) {
 		str_add(&text, check->subject);

@@ -1,0 +1,174 @@
+#include "collector/drill/turn.h"
+#include "collector/cluster/identify.h"
+#include "collector/probe/probes.h"
+#include "collector/safety/heal/trust.h"
+#include "collector/safety/preflight/ready.h"
+#include "collector/safety/preflight/restart/restart_check.h"
+#include "collector/variant/variation.h"
+#include "lib/cli/log.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+#include <ctype.h>
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+/* ---- before the first turn ------------------------------------------------------------------- */
+
+/* A resumed study keeps its folder, so that a hook's relative paths keep their meaning. Anyone can
+ * write a folder into a recording, so that needs trust. */
+int turn_choose_folder(struct drill *d, struct err *err)
+{
+	const struct session *s = &d->session;
+
+	if (!s->plan->hooks.apply)
+		return 0;
+	store_for (row, s->store, SQL_FIRST_WORK_DIR, err, STORE_INT(s->study_id)) {
+		const struct trust_entry first = {s->study_uuid, s->plan->json, store_text(row, 0)};
+
+		if (first.touched && trust_has(&first) && access(first.touched, X_OK) == 0)
+			d->hook_folder = mem_strdup(first.touched);
+	}
+	if (!d->hook_folder)
+		d->hook_folder = getcwd(NULL, 0);
+	if (!d->hook_folder)
+		err_set(err, ERR_ENV, "cannot find the current folder, where the hooks run: %s",
+			strerror(errno));
+	return err->code;
+}
+
+/* A warning whose figures have changed is still the same one. */
+static bool add_if_new(struct drill *d, const char *warning)
+{
+	str_auto struct str words = STR_INIT;
+
+	for (const char *c = warning; *c; c++)
+		if (!isdigit((unsigned char)*c))
+			str_addf(&words, "%c", *c);
+	vec_for (seen, &d->warnings)
+		if (str_same(*seen, words.s))
+			return false;
+	vec_push(&d->warnings, str_take(&words));
+	return true;
+}
+
+void turn_note_warnings(struct drill *d, const ready_lines *lines)
+{
+	vec_for (line, lines)
+		if (line->verdict == READY_WARNING)
+			add_if_new(d, line->text);
+}
+
+/* ---- each turn ------------------------------------------------------------------------------- */
+
+/* The recording knows each node by its place in the plan. */
+static int identify_same_nodes(const struct session *s, struct err *err)
+{
+	const struct plan_cluster *cluster = &s->plan->clusters.v[s->plan->variant];
+	plan_texts names = {0};
+
+	vec_for (host, &cluster->hosts)
+		vec_push(&names, mem_strdup(host->name));
+	identify_clusters(s->plan, s->loop, s->http, err);
+	for (size_t i = 0; i < names.n && i < cluster->hosts.n && !err->code; i++)
+		if (!str_same(names.v[i], cluster->hosts.v[i].name))
+			err_set(err, ERR_ENV, "the node at %s is %s, but it was %s",
+				cluster->hosts.v[i].url, cluster->hosts.v[i].name, names.v[i]);
+	vec_free(&names);
+	return err->code;
+}
+
+static int repeat_checks(struct drill *d, struct err *err)
+{
+	struct session *s = &d->session;
+	ready_lines lines = {0};
+
+	log_status("checking whether the drill can go on");
+	if (identify_same_nodes(s, err))
+		return err->code;
+	ready_check(s, s->plan->limit.gate_us, &lines);
+	if (loop_interrupted(s->loop))
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	else if (ready_refuse(&lines, err) == 0)
+		vec_for (line, &lines)
+			if (line->verdict == READY_WARNING && add_if_new(d, line->text))
+				log_warn("%s", line->text);
+	ready_done(&lines);
+	/* What the checks between trials remember may be of the nodes before the change. */
+	restart_check_free(s->restart_check);
+	s->restart_check = restart_check_new(s);
+	return err->code;
+}
+
+int turn_begin(struct drill *d, int cluster, struct err *err)
+{
+	struct session *s = &d->session;
+	int64_t last_term;
+
+	if (!s->variation && (cluster_hold(s, err) || variation_begin(s, d->hook_folder, err)))
+		return err->code;
+	last_term = s->last_term;
+	if (cluster_close(s, err) || variation_apply(s->variation, cluster, err))
+		return err->code;
+	if (repeat_checks(d, err) == 0)
+		cluster_open(s, cluster, err);
+	/* Unlike a hook, a new setting explains no election, so the next trial reports it. */
+	if (s->plan->varies == VARIES_SETTINGS)
+		s->last_term = last_term;
+	if (err->code == ERR_ENV)
+		err_wrap(err, "after applying %s", s->plan->clusters.v[cluster].label);
+	return err->code;
+}
+
+/* ---- after the last turn --------------------------------------------------------------------- */
+
+/* Returns NULL if a hook may restore the cluster. */
+static const char *why_no_hook(const struct drill *d)
+{
+	if (d->session.unhealed)
+		return VARIATION_FAULT_LEFT;
+	return hooks_has_guard_refused(d->hooks) ? VARIATION_GUARD_FAILED : NULL;
+}
+
+static int fail_unrestored(struct drill *d, int code, const struct err *why, struct err *err)
+{
+	mem_auto char *before = mem_strdup(code < 0 ? err->text : d->stop_reason);
+
+	d->session.unhealed = true;
+	*err = (struct err)ERR_INIT;
+	return err_set(err, ERR_UNHEALED, "%.700s%s" VARIATION_NOT_RESTORED ": %s", before,
+		       before[0] ? "; " : "", why->text);
+}
+
+/* A failed drill keeps its exit code, and so does another error. */
+static int report_foreign_change(int code, const struct err *foreign, struct err *err)
+{
+	if (code != 0 && code != ERR_INTERRUPTED) {
+		log_warn("%s", foreign->text);
+		return code;
+	}
+	*err = *foreign;
+	return err->code;
+}
+
+int turn_restore_cluster(struct drill *d, int code, struct err *err)
+{
+	struct session *s = &d->session;
+	struct err close_err = ERR_INIT, foreign = ERR_INIT, unrestored = ERR_INIT;
+
+	if (!s->is_held)
+		return code;
+	loop_defer_signals(s->loop, true);
+	probes_close(s);
+	if (cluster_close(s, &close_err))
+		log_warn("%s", close_err.text);
+	if (variation_restore(s->variation, why_no_hook(d), &foreign, &unrestored))
+		code = fail_unrestored(d, code, &unrestored, err);
+	else if (foreign.code)
+		code = report_foreign_change(code, &foreign, err);
+	cluster_release(s);
+	loop_defer_signals(s->loop, false);
+	variation_free(s->variation);
+	s->variation = NULL;
+	return code;
+}

@@ -1,0 +1,78 @@
+#include "collector/plan/study_text.h"
+#include "lib/format/quantity.h"
+#include "lib/mem.h"
+#include <inttypes.h>
+#include <string.h>
+
+enum { MAX_SHOWN = 10 };
+
+static char *describe_turns(const struct plan *plan)
+{
+	int64_t n_turns = plan_turns_of_variant(plan);
+	vec_auto VEC(const char *) labels = {0};
+	struct str text = STR_INIT;
+
+	vec_for (cluster, &plan->clusters)
+		vec_push(&labels, cluster->label);
+	str_addf(&text, "each variant gets %" PRId64 " turn%s%s: ", n_turns, plural(n_turns),
+		 plan->interleave ? ", in random order" : "");
+	for (size_t i = 0; i < labels.n && i < MAX_SHOWN; i++)
+		str_addf(&text, "%s%s",
+			 i == 0			    ? ""
+			 : strchr(labels.v[i], ',') ? "; "
+						    : ", ",
+			 labels.v[i]);
+	if (labels.n > MAX_SHOWN)
+		str_addf(&text, ", and %zu more", labels.n - MAX_SHOWN);
+	return str_take(&text);
+}
+
+static void describe_hooks(const struct plan *plan, plan_texts *ret_sentences)
+{
+	const char *first = plan->clusters.v[0].label;
+
+	if (plan->hooks.restore)
+		vec_push(ret_sentences, mem_strdup("hooks.apply changes the cluster before each "
+						   "turn, and hooks.restore after the last one"));
+	else
+		vec_push(ret_sentences,
+			 mem_printf("hooks.apply changes the cluster before each turn, and applies "
+				    "%s again after the last one",
+				    first));
+	vec_push(
+		ret_sentences,
+		mem_printf("rejoin waits up to %s for each hook (limits.apply), even after Ctrl-C; "
+			   "the hooks' elections do not count in limits.max_downtime",
+			   quantity_time(plan->limit.apply_us).s));
+}
+
+void study_text_describe(const struct plan *plan, plan_texts *ret_sentences)
+{
+	if (!plan->varies)
+		return;
+	vec_push(ret_sentences, describe_turns(plan));
+	if (plan->varies == VARIES_BY_HOOK)
+		describe_hooks(plan, ret_sentences);
+	vec_for (setting, &plan->clusters.v[0].settings)
+		vec_push(ret_sentences,
+			 mem_printf(
+				 "rejoin changes the persistent setting %s, and restores it at the "
+				 "end",
+				 setting->key));
+}
+
+char *study_text_of_few_turns(const struct plan *plan)
+{
+	int64_t n_turns = plan_turns_of_variant(plan);
+
+	if (!plan->varies || plan->clusters.n < 2 || n_turns >= PLAN_TURNS_FOR_A_TEST)
+		return NULL;
+	if (!plan->interleave)
+		return mem_strdup("the variants do not alternate, so changing load can pass for a "
+				  "difference between them; set order.interleave: true");
+	return mem_printf("each variant gets only %" PRId64
+			  " turn%s, but a significance test needs "
+			  "%d; set trials: %" PRId64,
+			  n_turns, plural(n_turns), PLAN_TURNS_FOR_A_TEST,
+			  PLAN_TURNS_FOR_A_TEST * plan->block);
+}

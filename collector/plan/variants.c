@@ -1,0 +1,301 @@
+/* The variants of an existing cluster: factors.settings, or factors.variant with its hooks. */
+#include "collector/plan/impl.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/mem.h"
+#include "schema/types/limits.h"
+#include <string.h>
+
+#define DEFAULT_LIMIT_US (30 * 60 * US_PER_S)
+#define NOT_SET_LEVEL "default"
+#define ALLOCATION "cluster.routing.allocation."
+#define LETTERS_AND_DIGITS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
+enum { TRIALS_PER_TURN = 2, MAX_NAME_BYTES = 40 };
+
+/* ---- factors.settings ------------------------------------------------------------------------ */
+
+/* Returns why no study may change this setting; NULL: one may. */
+static const char *why_forbidden(const struct plan_swept *setting)
+{
+	const char *name = setting->key;
+
+	if (strchr(name, '*'))
+		return "a wildcard could reset many settings; name each of them";
+	if (str_starts(name, "cluster.blocks."))
+		return "a block could keep rejoin from restoring the cluster; remove it";
+	if (str_starts(name, "cluster.metadata.rejoin.") ||
+	    str_same(name, "cluster.metadata.rejoin"))
+		return "this is rejoin's own lock; remove it";
+	if (str_starts(name, ALLOCATION "include.") || str_starts(name, ALLOCATION "exclude.") ||
+	    str_starts(name, ALLOCATION "require."))
+		return "an allocation filter moves shards, which restoring it would not undo; "
+		       "remove it";
+	if (!str_same(name, ALLOCATION "enable"))
+		return NULL;
+	vec_for (value, &setting->values)
+		if (strcasecmp(*value, "all") != 0 && !str_same(*value, PLAN_NOT_SET))
+			return "a restarted node would not get its shards back; to disable "
+			       "allocation around each stop, use hooks.before_stop";
+	return NULL;
+}
+
+static void unify_nulls(struct plan_swept *setting)
+{
+	static const char *const spellings[] = {"~", "Null", "NULL", NULL};
+	char **value;
+
+	vec_each (value, &setting->values) {
+		if (str_find(spellings, *value) < 0)
+			continue;
+		free(*value);
+		*value = mem_strdup(PLAN_NOT_SET);
+	}
+}
+
+/* Returns NULL if all values have different labels. */
+static const char *repeated_level(const struct plan_draft *draft, const struct plan_swept *setting)
+{
+	vec_for (value, &setting->values)
+		for (char *const *other = setting->values.v; other < value; other++)
+			if (str_same(plan_setting_level(draft, *other),
+				     plan_setting_level(draft, *value)))
+				return plan_setting_level(draft, *value);
+	return NULL;
+}
+
+/* The most that the setting can add to a variant's label. */
+static size_t label_bytes(const struct plan_swept *setting)
+{
+	size_t longest = strlen(NOT_SET_LEVEL);
+
+	vec_for (value, &setting->values)
+		if (strlen(*value) > longest)
+			longest = strlen(*value);
+	return strlen(setting->key) + longest + strlen(" , ");
+}
+
+static int check_settings(struct plan_draft *draft, struct err *err)
+{
+	const struct plan_node *map = plan_where(draft, "factors.settings");
+	struct plan_swept *setting;
+	size_t n_bytes = 0;
+
+	vec_each (setting, &draft->sweep) {
+		const struct plan_node *at = plan_node_child(map, setting->key);
+		mem_auto char *path = mem_printf("factors.settings.%s", setting->key);
+
+		unify_nulls(setting);
+		n_bytes += label_bytes(setting);
+		if (why_forbidden(setting))
+			return plan_fail_key(at, path, err, "%s", why_forbidden(setting));
+		if (repeated_level(draft, setting))
+			return plan_fail(at, path, err,
+					 "two values would both be called '%s'; remove one",
+					 repeated_level(draft, setting));
+		if (n_bytes > LIMIT_NAME_BYTES)
+			return plan_fail(at, path, err,
+					 "the names and values together exceed %d bytes; use "
+					 "factors.variant and hooks.apply",
+					 LIMIT_NAME_BYTES);
+	}
+	return 0;
+}
+
+const char *plan_setting_level(const struct plan_draft *draft, const char *value)
+{
+	return draft->plan.varies && str_same(value, PLAN_NOT_SET) ? NOT_SET_LEVEL : value;
+}
+
+/* ---- factors.variant ------------------------------------------------------------------------- */
+
+/* Scripts use the name in file names and as an argument. */
+static bool is_variant_name(const char *name)
+{
+	if (!name[0] || !strchr(LETTERS_AND_DIGITS, name[0]) || strlen(name) > MAX_NAME_BYTES)
+		return false;
+	return !name[strspn(name, LETTERS_AND_DIGITS "._-")];
+}
+
+static int check_names(const struct plan_draft *draft, struct err *err)
+{
+	const struct plan_node *list = plan_where(draft, "factors.variant");
+
+	for (size_t i = 0; i < draft->variants.n; i++) {
+		const char *name = draft->variants.v[i];
+
+		if (!is_variant_name(name))
+			return plan_fail(
+				plan_node_item(list, i), "factors.variant", err,
+				"expected a name of at most %d letters, digits, dots, "
+				"hyphens and underscores, such as keep-alives, got '%.60s'",
+				MAX_NAME_BYTES, name);
+		for (size_t k = 0; k < i; k++)
+			if (str_same(draft->variants.v[k], name))
+				return plan_fail(plan_node_item(list, i), "factors.variant", err,
+						 "'%s' is listed twice", name);
+	}
+	return 0;
+}
+
+/* ---- the keys together ----------------------------------------------------------------------- */
+
+static int check_combination(const struct plan_draft *draft, struct err *err)
+{
+	static const char *const need_variants[] = {"hooks.apply", "hooks.restore", "limits.apply",
+						    NULL};
+	const char *factor = draft->variants.n ? "factors.variant" : "factors.settings";
+
+	for (const char *const *path = need_variants; *path; path++)
+		if (plan_where(draft, *path) && !draft->variants.n)
+			return plan_refuse(draft, *path, err,
+					   "needs factors.variant, which names the variants, e.g. "
+					   "[default, tuned]");
+	if (draft->variants.n && str_same(draft->plan.driver, "local"))
+		return plan_refuse(draft, factor, err,
+				   "only works on an existing cluster; to vary a local cluster, "
+				   "use factors.settings");
+	if (draft->variants.n && draft->sweep.n)
+		return plan_refuse(draft, factor, err,
+				   "cannot be combined with factors.settings; let hooks.apply "
+				   "change those settings too, or run two studies");
+	if (draft->variants.n && !draft->plan.hooks.apply)
+		return plan_refuse(draft, factor, err,
+				   "needs hooks.apply, a command that applies the variant in "
+				   "$REJOIN_VARIANT");
+	if (draft->plan.varies && draft->masters.n > 1)
+		return plan_refuse(draft, factor, err,
+				   "cannot be combined with several sizes on existing clusters; "
+				   "keep one entry in cluster.sizes, or run two studies");
+	return 0;
+}
+
+/* Without other wishes, a study has enough turns for a significance test. */
+static void fill_defaults(struct plan_draft *draft)
+{
+	struct plan *plan = &draft->plan;
+
+	if (!plan_where(draft, "order.block"))
+		plan->block = plan->awaits_rebuild ? 1 : TRIALS_PER_TURN;
+	if (!plan_where(draft, "trials"))
+		plan->trials = PLAN_TURNS_FOR_A_TEST * plan->block;
+	if (plan->trials > plan_key_find("trials")->max)
+		plan->trials = plan_key_find("trials")->max;
+	if (plan->hooks.apply && !plan_where(draft, "limits.apply"))
+		plan->limit.apply_us = DEFAULT_LIMIT_US;
+}
+
+int plan_check_variants(struct plan_draft *draft, struct err *err)
+{
+	struct plan *plan = &draft->plan;
+
+	if (plan_watches_only(plan))
+		return 0; /* plan_check_driver refuses these keys. */
+	if (str_same(plan->driver, "local")) {
+		if (plan_check_local_settings(draft, "cluster.settings", err) ||
+		    plan_check_local_settings(draft, "factors.settings", err))
+			return err->code;
+	} else if (draft->variants.n) {
+		plan->varies = VARIES_BY_HOOK;
+	} else if (draft->sweep.n) {
+		plan->varies = VARIES_SETTINGS;
+	}
+	if (check_combination(draft, err) || !plan->varies)
+		return err->code;
+	fill_defaults(draft);
+	return draft->variants.n ? check_names(draft, err) : check_settings(draft, err);
+}
+
+/* ---- the variants of a finished plan --------------------------------------------------------- */
+
+/* The end of a setting's name says enough, unless another setting of the plan ends alike. */
+static const char *short_name(const struct plan_draft *draft, const struct plan_swept *setting)
+{
+	const char *dot = strrchr(setting->key, '.');
+
+	vec_for (other, &draft->sweep)
+		if (!dot || (other != setting && str_ends(other->key, dot)))
+			return setting->key;
+	return dot + 1;
+}
+
+char *plan_variant_label(const struct plan_draft *draft, const json_t *levels)
+{
+	struct str label = STR_INIT;
+	size_t n_varied = 0;
+
+	if (draft->variants.n)
+		return mem_strdup(json_text_or_empty(levels, "variant"));
+	vec_for (setting, &draft->sweep)
+		n_varied += setting->values.n > 1;
+	vec_for (setting, &draft->sweep) {
+		const char *level = json_text_or_empty(levels, setting->key);
+
+		if (n_varied && setting->values.n == 1)
+			continue;
+		if (level[0] && (n_varied == 1 || draft->sweep.n == 1))
+			return mem_strdup(level);
+		str_addf(&label, "%s%s %s", label.n ? ", " : "", short_name(draft, setting),
+			 level[0] ? level : "empty");
+	}
+	return str_take(&label);
+}
+
+bool plan_cluster_is_present(const struct plan *plan, const struct plan_cluster *cluster)
+{
+	return !plan->varies || cluster == &plan->clusters.v[plan->variant];
+}
+
+bool plan_has_several_clusters(const struct plan *plan)
+{
+	return !plan->varies && plan->clusters.n > 1;
+}
+
+static void copy_findings(const struct plan_cluster *from, struct plan_cluster *to)
+{
+	struct plan_host *old;
+
+	vec_each (old, &to->hosts)
+		plan_host_done(old);
+	to->hosts.n = 0;
+	vec_for (host, &from->hosts)
+		vec_push(&to->hosts, (struct plan_host){.url = mem_strdup(host->url),
+							.name = mem_strdup(host->name),
+							.master_eligible = host->master_eligible});
+	vec_for (zone, &from->zones)
+		plan_add_zone(&to->zones, *zone);
+	to->n_nodes = from->n_nodes;
+	to->recovery = from->recovery;
+}
+
+void plan_share_among_variants(struct plan *plan)
+{
+	struct plan_cluster *cluster;
+
+	vec_each (cluster, &plan->clusters)
+		if (!plan_cluster_is_present(plan, cluster))
+			copy_findings(&plan->clusters.v[plan->variant], cluster);
+}
+
+int64_t plan_turns_of_variant(const struct plan *plan)
+{
+	int64_t n_turns = 0, from = 0;
+
+	if (!plan->interleave)
+		return 1;
+	/* Each extension of the study begins a new round. */
+	for (size_t i = 0; i <= plan->trials_before.n; i++) {
+		int64_t to = i < plan->trials_before.n ? plan->trials_before.v[i] : plan->trials;
+
+		n_turns += (to - from + plan->block - 1) / plan->block;
+		from = to;
+	}
+	return n_turns;
+}
+
+int64_t plan_trials_left(const struct plan *plan, const struct plan_arm *arm)
+{
+	int64_t n_warmups = plan->warmup * (plan->hooks.apply ? plan_turns_of_variant(plan) : 1);
+
+	return (plan->trials + n_warmups) * plan_round(plan, arm) * plan_zone_turns(plan, arm) -
+	       arm->n_done;
+}

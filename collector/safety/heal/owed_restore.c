@@ -1,0 +1,53 @@
+#include "collector/safety/heal/owed_restore.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/cluster/claim.h"
+#include "collector/cluster/locate.h"
+#include "collector/variant/variation.h"
+#include "lib/cli/out.h"
+#include "lib/mem.h"
+#include <inttypes.h>
+#include <stdio.h>
+
+static int restore_cluster(struct session *s, const struct open_session *open,
+			   const struct heal_consent *consent, const char *why_no_hook,
+			   struct err *ret_foreign, struct err *err)
+{
+	if (plan_from_json(open->plan_json, &s->plan, err))
+		return err->code;
+	access_override(&s->plan->access, &consent->access);
+	if (http_open(s->loop, &s->http, err) || credentials_apply(s->plan, s->http, err) ||
+	    variation_recall(s, err))
+		return err->code;
+	locate_nodes(s->plan, s->loop, s->http);
+	return variation_restore(s->variation, why_no_hook, ret_foreign, err);
+}
+
+static void add_to_left(const char *text, struct err *err)
+{
+	mem_auto char *before = mem_strdup(err->text);
+
+	*err = (struct err)ERR_INIT;
+	err_set(err, ERR_UNHEALED, "%.500s%s%s", before, before[0] ? "; " : "", text);
+}
+
+int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *open,
+		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err)
+{
+	struct session s = {.loop = loop, .store = store, .session_id = open->session_id};
+	struct err own = ERR_INIT;
+
+	if (!variation_is_open(store, open->session_id))
+		return err->code;
+	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", open->study_uuid);
+	if (restore_cluster(&s, open, consent, err->code ? VARIATION_FAULT_LEFT : NULL, ret_foreign,
+			    &own))
+		err_wrap(&own, VARIATION_NOT_RESTORED);
+	else if (claim_release_held(&s, &own) == 0)
+		out_line("session %" PRId64 ": removed the drill's lock", open->session_id);
+	if (own.code)
+		add_to_left(own.text, err);
+	variation_free(s.variation);
+	http_close(s.http);
+	plan_free(s.plan);
+	return err->code;
+}

@@ -1,0 +1,88 @@
+#include "collector/safety/preflight/settings_check.h"
+#include "collector/cluster/api/ask.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/mem.h"
+
+#define SETTINGS_PATH "/_cluster/settings?include_defaults=true&flat_settings=true"
+#define LIMIT_US (30 * US_PER_S)
+
+/* A part of these names is the user's choice, or the server hides them. So they have no default. */
+static bool may_be_unlisted(const char *name)
+{
+	static const char *const prefixes[] = {"breaker.",
+					       "cluster.metadata.",
+					       "cluster.remote.",
+					       "cluster.routing.allocation.awareness.force.",
+					       "cluster_manager.throttling.",
+					       "logger.",
+					       "plugins.",
+					       "script.context.",
+					       "telemetry.",
+					       "tracing.",
+					       "xpack.",
+					       NULL};
+
+	for (const char *const *prefix = prefixes; *prefix; prefix++)
+		if (str_starts(name, *prefix))
+			return true;
+	return false;
+}
+
+static void refuse_unknown(const char *name, json_t *known, ready_lines *lines)
+{
+	vec_auto VEC(const char *) names = {0};
+	const char *key, *nearest;
+	json_t *value;
+
+	json_object_foreach (known, key, value)
+		vec_push(&names, key);
+	vec_push(&names, NULL);
+	nearest = str_nearest(name, names.v);
+	if (nearest)
+		ready_say(lines, READY_WRONG,
+			  "factors.settings: the cluster has no setting %s; did you mean %s?", name,
+			  nearest);
+	else
+		ready_say(lines, READY_WRONG, "factors.settings: the cluster has no setting %s; %s",
+			  name,
+			  str_starts(name, "index.")
+				  ? "compare index settings with factors.variant and hooks.apply"
+				  : "check its name, and the cluster's version");
+}
+
+static void check_setting(const char *name, const json_t *all, json_t *known, ready_lines *lines)
+{
+	if (json_object_get(json_object_get(all, "transient"), name))
+		ready_say(lines, READY_WRONG,
+			  "factors.settings: %s has a transient value, which would override the "
+			  "study's values; make it persistent, or set it to null",
+			  name);
+	else if (json_object_get(known, name))
+		ready_say(lines, READY_OK,
+			  "the cluster knows %s; the drill will try each value before its first "
+			  "fault",
+			  name);
+	else if (may_be_unlisted(name) || !json_object_size(json_object_get(all, "defaults")))
+		ready_say(lines, READY_UNCHECKED,
+			  "whether the cluster knows %s: it lists no default for that", name);
+	else
+		refuse_unknown(name, known, lines);
+}
+
+void settings_check(const struct session *s, ready_lines *lines)
+{
+	json_auto_t *all = NULL, *known = json_object();
+	struct err err = ERR_INIT;
+
+	if (s->plan->varies != VARIES_SETTINGS)
+		return;
+	if (ask_any(s->http, s->driver, "GET", SETTINGS_PATH, NULL, LIMIT_US, true, &all, &err)) {
+		ready_say(lines, READY_UNCHECKED, "factors.settings: %s", err.text);
+		return;
+	}
+	json_object_update(known, json_object_get(all, "defaults"));
+	json_object_update(known, json_object_get(all, "persistent"));
+	vec_for (setting, &s->plan->clusters.v[s->cluster].settings)
+		check_setting(setting->key, all, known, lines);
+}

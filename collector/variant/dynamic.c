@@ -1,0 +1,293 @@
+/* Changes and restores the dynamic cluster settings of factors.settings. Values are compared as
+ * the server stores them: a string, a list of strings, or null for a setting that is not set. */
+#include "collector/cluster/api/advice.h"
+#include "collector/cluster/api/ask.h"
+#include "collector/variant/impl.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/format/secret.h"
+#include "lib/mem.h"
+#include "schema/sql.h"
+#include <stdio.h>
+
+#define SETTINGS_PATH "/_cluster/settings?flat_settings=true"
+/* The master waits 30 s for the nodes to apply a change, and then responds that some have not. */
+#define WRITE_LIMIT_US (40 * US_PER_S)
+#define ASK_AGAIN_US US_PER_S
+
+/* ---- values ---------------------------------------------------------------------------------- */
+
+/* All variants have the same names. */
+static const plan_settings *varied_settings(const struct variation *v)
+{
+	return &v->session->plan->clusters.v[0].settings;
+}
+
+/* Returns a new reference. A plan keeps a list as its JSON. */
+static json_t *planned_value(const struct plan_cluster *cluster, const char *name)
+{
+	const char *text = plan_map_get(&cluster->settings, name);
+	json_t *list = text[0] == '[' ? json_loads(text, 0, NULL) : NULL;
+
+	if (list)
+		return list;
+	return str_same(text, PLAN_NOT_SET) ? json_null() : json_string(text);
+}
+
+static json_t *stored_value(const json_t *stored, const char *level, const char *name)
+{
+	json_t *value = json_object_get(json_object_get(stored, level), name);
+
+	return value ? value : json_null();
+}
+
+static char *describe_value(const json_t *value)
+{
+	mem_auto char *text = json_is_string(value)
+				      ? mem_strdup(json_string_value(value))
+				      : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+
+	return secret_without_credentials(text);
+}
+
+/* Returns name -> the list of values that rejoin may have given it last. There are several after a
+ * request whose result was not seen. */
+static json_t *read_own_values(const struct variation *v, struct err *err)
+{
+	const struct session *s = v->session;
+	json_t *own = json_object();
+
+	vec_for (setting, varied_settings(v))
+		json_object_set_new(own, setting->key, json_array());
+	store_for (row, s->store, SQL_VARIANTS_MAYBE_IN_FORCE, err, STORE_INT(s->session_id)) {
+		vec_for (cluster, &s->plan->clusters) {
+			if (!str_same(cluster->label, store_text(row, 0)))
+				continue;
+			vec_for (setting, varied_settings(v))
+				json_array_append_new(json_object_get(own, setting->key),
+						      planned_value(cluster, setting->key));
+		}
+	}
+	return own;
+}
+
+static bool is_own_value(const json_t *own, const char *name, const json_t *value)
+{
+	const json_t *candidate;
+	size_t i;
+
+	json_array_foreach (json_object_get(own, name), i, candidate)
+		if (json_equal(candidate, value))
+			return true;
+	return false;
+}
+
+/* ---- requests -------------------------------------------------------------------------------- */
+
+static bool is_refused_for_good(const struct ask_answer *answer)
+{
+	mem_auto char *refusal = ask_refusal(answer->status, answer->body.s, answer->body.n);
+
+	return refusal || failure_is_of_access(answer->cause);
+}
+
+static int explain_failure(const struct session *s, const char *url,
+			   const struct ask_answer *answer, struct err *err)
+{
+	if (answer->cause == FAILURE_STATIC_SETTING) {
+		err_set(err, ERR_ENV, "%s", answer->reason);
+		return err_advise(err, "this setting needs a restart, so compare it with "
+				       "factors.variant and hooks.apply");
+	}
+	advice_refuse(s->http, url, answer, err);
+	return err_wrap_url(err, url);
+}
+
+/* Tries one node after another for limits.gate, because an election or a restart may be under
+ * way. A signal does not end a request, whose effect would then be unknown. */
+static int put_values(const struct session *s, json_t *values, struct err *err)
+{
+	const struct plan_cluster *cluster = &s->plan->clusters.v[s->plan->variant];
+	mem_auto char *body = json_compact(json_pack("{s:O}", "persistent", values));
+	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+	struct ask_answer answer = {0};
+
+	for (size_t i = 1; !err->code; i++) {
+		const char *base_url = cluster->hosts.v[(i - 1) % cluster->hosts.n].url;
+		mem_auto char *url = mem_printf("%s/_cluster/settings", base_url);
+		bool has_tried_all = i % cluster->hosts.n == 0;
+
+		ask_once(s->loop, s->http, "PUT", url, body, WRITE_LIMIT_US, false, &answer);
+		if (ask_worked(&answer))
+			break;
+		if (is_refused_for_good(&answer) || (has_tried_all && clock_us() >= deadline_us))
+			explain_failure(s, base_url, &answer, err);
+		else if (has_tried_all && loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US,
+						    true) == LOOP_INTERRUPTED)
+			err_set(err, ERR_INTERRUPTED, "interrupted");
+	}
+	str_done(&answer.body);
+	return err->code;
+}
+
+/* Returns the first of these settings that has another value; NULL: none has. */
+static const char *find_other_value(json_t *values, const json_t *stored)
+{
+	const char *name;
+	json_t *value;
+
+	json_object_foreach (values, name, value)
+		if (!json_equal(value, stored_value(stored, "persistent", name)))
+			return name;
+	return NULL;
+}
+
+/* From Elasticsearch 9 on, the node that is asked responds by itself, and may lag behind. */
+static int await_values(const struct session *s, json_t *values, struct err *err)
+{
+	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+
+	for (;;) {
+		json_auto_t *stored = NULL;
+
+		if (profile_ask(s, SETTINGS_PATH, &stored, err) ||
+		    !find_other_value(values, stored))
+			return err->code;
+		if (clock_us() >= deadline_us)
+			return err_set(
+				err, ERR_ENV,
+				"the cluster accepted the new value of %s, but shows another",
+				find_other_value(values, stored));
+		if (loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true) ==
+		    LOOP_INTERRUPTED)
+			return err_set(err, ERR_INTERRUPTED, "interrupted");
+	}
+}
+
+static int change_values(const struct session *s, json_t *values, struct application *application,
+			 struct err *err)
+{
+	application->issued_us = clock_us();
+	if (json_object_size(values) && put_values(s, values, err) == 0)
+		await_values(s, values, err);
+	application->done_us = clock_us();
+	if (err->code)
+		snprintf(application->error, sizeof application->error,
+			 "the new values were not seen in force");
+	return err->code;
+}
+
+/* ---- the settings of a study ----------------------------------------------------------------- */
+
+int dynamic_read_found(struct variation *v, struct err *err)
+{
+	json_auto_t *stored = NULL;
+
+	v->persistent = json_object();
+	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
+		return err->code;
+	vec_for (setting, varied_settings(v)) {
+		json_t *value = stored_value(stored, "persistent", setting->key);
+		mem_auto char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+		mem_auto char *masked = secret_without_credentials(text);
+
+		if (!str_same(text, masked))
+			return err_set(err, ERR_ENV,
+				       "factors.settings: the present value of %s contains a "
+				       "password, which would be recorded; use factors.variant and "
+				       "hooks.apply",
+				       setting->key);
+		json_object_set(v->persistent, setting->key, value);
+	}
+	return 0;
+}
+
+static void add_foreign_value(const char *name, const json_t *value, const char *level,
+			      struct str *what)
+{
+	mem_auto char *text = describe_value(value);
+
+	str_add(what, what->n ? "; " : "");
+	if (json_is_null(value))
+		str_addf(what, "somebody else removed the setting %s", name);
+	else
+		str_addf(what, "somebody else set the %s setting %s to %.200s", level, name, text);
+}
+
+int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct err *err)
+{
+	json_auto_t *own = read_own_values(v, err), *stored = NULL;
+
+	if (err->code || profile_ask(v->session, SETTINGS_PATH, &stored, err))
+		return err->code;
+	vec_for (setting, varied_settings(v)) {
+		const char *name = setting->key;
+		json_t *value = stored_value(stored, "persistent", name);
+		json_t *transient = stored_value(stored, "transient", name);
+
+		/* Until its first change, rejoin's value is the one that it has found. */
+		if (!json_array_size(json_object_get(own, name)))
+			json_array_append(json_object_get(own, name),
+					  json_object_get(v->persistent, name));
+		if (!json_is_null(transient))
+			add_foreign_value(name, transient, "transient", ret_what);
+		else if (!is_own_value(own, name, value))
+			add_foreign_value(name, value, "persistent", ret_what);
+	}
+	return 0;
+}
+
+/* Only what differs is sent, because a server refuses even to remove a static setting. */
+int dynamic_apply(const struct variation *v, struct application *application, struct err *err)
+{
+	const struct plan_cluster *cluster = &v->session->plan->clusters.v[application->cluster];
+	json_auto_t *values = json_object(), *stored = NULL;
+
+	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
+		return err->code;
+	vec_for (setting, &cluster->settings) {
+		json_auto_t *value = planned_value(cluster, setting->key);
+
+		if (!json_equal(value, stored_value(stored, "persistent", setting->key)))
+			json_object_set(values, setting->key, value);
+	}
+	return change_values(v->session, values, application, err);
+}
+
+int dynamic_restore(const struct variation *v, struct application *application, struct err *err)
+{
+	json_auto_t *own = read_own_values(v, err), *values = json_object(), *stored = NULL;
+
+	if (err->code || profile_ask(v->session, SETTINGS_PATH, &stored, err))
+		return err->code;
+	vec_for (setting, varied_settings(v)) {
+		json_t *value = stored_value(stored, "persistent", setting->key);
+		json_t *found = json_object_get(v->persistent, setting->key);
+
+		if (!found)
+			return err_set(err, ERR_ENV, "the recording lacks the original value of %s",
+				       setting->key);
+		if (!json_equal(value, found) && is_own_value(own, setting->key, value))
+			json_object_set(values, setting->key, found);
+	}
+	return change_values(v->session, values, application, err);
+}
+
+int dynamic_find_unrestored(const struct variation *v, struct str *ret_what, struct err *err)
+{
+	json_auto_t *stored = NULL;
+
+	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
+		return err->code;
+	vec_for (setting, varied_settings(v)) {
+		json_t *value = stored_value(stored, "persistent", setting->key);
+		json_t *transient = stored_value(stored, "transient", setting->key);
+
+		if (!json_is_null(transient))
+			add_foreign_value(setting->key, transient, "transient", ret_what);
+		if (!json_equal(value, json_object_get(v->persistent, setting->key)))
+			add_foreign_value(setting->key, value, "persistent", ret_what);
+	}
+	return 0;
+}

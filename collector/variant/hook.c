@@ -1,0 +1,314 @@
+/* Runs hooks.apply and hooks.restore. A rolling restart that is cut off leaves a node down, so a
+ * hook gets no signal from rejoin, and writes to a file instead of a pipe. While it runs, that file
+ * is locked, which tells a later heal to wait. */
+#include "collector/cluster/user_env.h"
+#include "collector/driver/subprocess.h"
+#include "collector/variant/impl.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/format/quantity.h"
+#include "lib/mem.h"
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#define LOOK_AGAIN_US (250 * US_PER_MS)
+/* The exit codes of a shell that could not run a command. dash has 2 for a missing script. */
+enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
+
+/* This shell holds the lock, as descriptor 3. The hook does not inherit it, because a node that it
+ * starts would keep it. The trap keeps the lock until the hook has ended, even if somebody sends
+ * both a signal. $0 is the key, $1 the hook, and $2 its title. */
+static const char holder[] = "trap : HUP INT TERM; echo \"== $2, pid $$\"; "
+			     "/bin/sh -c \"$1\" \"$0\" 3>&-; exit $?";
+
+/* ---- the log --------------------------------------------------------------------------------- */
+
+char *hook_log_path(const struct store *store)
+{
+	mem_auto char *path = realpath(store_path(store), NULL);
+
+	return mem_printf("%s.hooks.log", path ? path : store_path(store));
+}
+
+/* The output may have secrets. Returns -1 after an error. */
+static int open_log(const char *path, struct err *err)
+{
+	int fd =
+		open(path, O_RDWR | O_APPEND | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600);
+	struct stat st;
+
+	if (fd < 0 || fstat(fd, &st) != 0)
+		err_set(err, ERR_ENV, "cannot write %s: %s", path, strerror(errno));
+	else if (!S_ISREG(st.st_mode) || (st.st_uid != geteuid() && geteuid() != 0))
+		err_set(err, ERR_ENV, "%s is not a file of this account; move it away", path);
+	else if (st.st_mode & 077 && fchmod(fd, 0600) != 0)
+		err_set(err, ERR_ENV, "cannot keep others from reading %s: %s", path,
+			strerror(errno));
+	if (err->code && fd >= 0)
+		close(fd);
+	return err->code ? -1 : fd;
+}
+
+/* Returns a descriptor that holds the lock, or -1 with errno. */
+static int lock_log(const char *path)
+{
+	int fd = open(path, O_RDWR | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC), code;
+
+	if (fd < 0 || flock(fd, LOCK_EX | LOCK_NB) == 0)
+		return fd;
+	code = errno;
+	close(fd);
+	errno = code;
+	return -1;
+}
+
+static int await_unlocked(const struct session *s, const char *path, struct err *err)
+{
+	int64_t deadline_us = clock_us() + s->plan->limit.apply_us;
+
+	for (bool is_first_look = true;; is_first_look = false) {
+		int fd = lock_log(path);
+
+		if (fd >= 0)
+			close(fd);
+		if (fd >= 0 || errno == ENOENT)
+			return 0;
+		if (errno != EWOULDBLOCK)
+			return err_set(
+				err, ERR_ENV,
+				"cannot tell whether an earlier hook is still running: %s: %s",
+				path, strerror(errno));
+		if (is_first_look)
+			log_info("waiting for up to %s for the hook of an earlier run; its pid and "
+				 "output are in %s",
+				 quantity_time(s->plan->limit.apply_us).s, path);
+		if (clock_us() >= deadline_us ||
+		    loop_wait(s->loop, NULL, NULL, clock_us() + LOOK_AGAIN_US, true) ==
+			    LOOP_INTERRUPTED)
+			return err_set(err, ERR_ENV,
+				       "the hook of an earlier run is still running; its pid and "
+				       "output are in %s",
+				       path);
+	}
+}
+
+/* The recording may have been moved since its run. */
+int hook_await_earlier(const struct variation *v, struct err *err)
+{
+	if (v->earlier_log && await_unlocked(v->session, v->earlier_log, err))
+		return err->code;
+	return await_unlocked(v->session, v->log, err);
+}
+
+/* True if the hook has printed nothing but an interpreter's complaint that its script is missing.
+ */
+static bool lacks_script(int log_fd, off_t from)
+{
+	char text[1024] = "";
+	const char *line, *end;
+
+	if (pread(log_fd, text, sizeof text - 1, from) <= 0)
+		return false;
+	line = strchr(text, '\n'); /* after the title */
+	end = line ? strchr(line + 1, '\n') : NULL;
+	if (!end || end[1])
+		return false;
+	return strstr(line, "cannot open") || strstr(line, "an't open");
+}
+
+/* ---- the environment ------------------------------------------------------------------------- */
+
+static void set_study_env(plan_texts *env, const struct plan *plan, int cluster)
+{
+	user_env_set_study(env, plan);
+	user_env_set_cluster(env, plan, cluster);
+}
+
+/* A hook usually reaches the nodes in the same way as the driver. */
+static void set_driver_env(plan_texts *env, const struct plan *plan)
+{
+	subprocess_set_env(env, "LANG", getenv("LANG"));
+	vec_for (name, &plan->command.env)
+		subprocess_pass_variable(env, *name);
+	subprocess_set_env(env, "DOCKER_HOST", plan->docker.host);
+	if (driver_ops_by_name(plan->driver)->hosting == HOSTING_PODS)
+		subprocess_set_env(env, "KUBECONFIG", getenv("KUBECONFIG"));
+}
+
+/* heal often runs in another shell than the drill did. */
+static void advise_on_unset_variables(const plan_texts *names, struct err *err)
+{
+	vec_for (name, names)
+		if (!getenv(*name))
+			err_advise(err, "the plan passes on the variable %s, but it is not set",
+				   *name);
+}
+
+/* ---- running --------------------------------------------------------------------------------- */
+
+static int check_folder(const struct variation *v, struct err *err)
+{
+	if (access(v->folder, X_OK) == 0)
+		return 0;
+	return err_set(err, ERR_ENV, "cannot enter %s, where the hooks run: %s", v->folder,
+		       strerror(errno));
+}
+
+int hook_ask_guard(struct variation *v, int cluster, struct err *err)
+{
+	const struct plan *plan = v->session->plan;
+	struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(plan->hooks.guard),
+				       .folder = v->folder,
+				       .timeout_us = HOOK_TIMEOUT_US};
+	struct subprocess_result result = {0};
+	plan_texts env = {0};
+
+	if (!plan->hooks.guard || (v->folder && check_folder(v, err)))
+		return err->code;
+	set_study_env(&env, plan, cluster);
+	spec.envp = env.v;
+	if (subprocess_run(v->session->loop, spec, false, &result, err) == 0 &&
+	    !subprocess_worked(&result)) {
+		v->has_guard_refused = true;
+		err_set(err, ERR_INTERRUPTED, GUARD_REFUSAL, result.why.s);
+	}
+	subprocess_result_done(&result);
+	vec_free(&env);
+	return err->code;
+}
+
+static bool uses_restore_hook(const struct plan *plan, enum action action)
+{
+	return action == ACTION_RESTORE && plan->hooks.restore;
+}
+
+const char *hook_key(const struct plan *plan, enum action action)
+{
+	return uses_restore_hook(plan, action) ? "hooks.restore" : "hooks.apply";
+}
+
+static int start_hook(const struct variation *v, const struct application *application, int log_fd,
+		      struct subprocess_slot *slot, struct err *err)
+{
+	const struct plan *plan = v->session->plan;
+	const char *key = hook_key(plan, application->action);
+	bool is_restore = uses_restore_hook(plan, application->action);
+	char now[32];
+	mem_auto char *title =
+		mem_printf("%s %s%s%s", clock_utc_text(clock_anchor_read().utc_us, now), key,
+			   is_restore ? "" : " ",
+			   is_restore ? "" : plan->clusters.v[application->cluster].label);
+	char *const argv[] = {(char *)"/bin/sh",
+			      (char *)"-c",
+			      (char *)holder,
+			      (char *)key,
+			      is_restore ? plan->hooks.restore : plan->hooks.apply,
+			      title,
+			      NULL};
+	const struct subprocess_files files = {.output_fd = log_fd, .held_fd = lock_log(v->log)};
+	struct subprocess_spec spec = {.argv = argv,
+				       .folder = v->folder,
+				       .files = &files,
+				       .fn = subprocess_fill_slot,
+				       .arg = slot};
+	plan_texts env = {0};
+
+	if (files.held_fd < 0)
+		return err_set(err, ERR_ENV, "cannot lock %s: %s", v->log, strerror(errno));
+	set_driver_env(&env, plan);
+	set_study_env(&env, plan, application->cluster);
+	spec.envp = env.v;
+	subprocess_begin(v->session->loop, &spec, &slot->call, err);
+	close(files.held_fd);
+	vec_free(&env);
+	return err->code;
+}
+
+static bool has_ended(void *slot)
+{
+	return !((const struct subprocess_slot *)slot)->call;
+}
+
+/* Returns false if the hook still runs after limits.apply. */
+static bool await_hook(const struct session *s, const char *key, struct subprocess_slot *slot)
+{
+	int64_t deadline_us = clock_us() + s->plan->limit.apply_us;
+
+	if (loop_wait(s->loop, has_ended, slot, deadline_us, true) == LOOP_INTERRUPTED)
+		log_info("waiting for %s to finish, so that no node is left down", key);
+	return loop_wait(s->loop, has_ended, slot, deadline_us, false) == LOOP_DONE;
+}
+
+static int leave_running(struct variation *v, struct application *application,
+			 struct subprocess *call, struct err *err)
+{
+	const struct plan *plan = v->session->plan;
+	long pid = subprocess_leave(call);
+
+	v->is_hook_left_running = true;
+	snprintf(application->error, sizeof application->error,
+		 "still running after limits.apply, with pid %ld", pid);
+	err_set(err, ERR_ENV, "%s is still running after %s (limits.apply), with pid %ld",
+		hook_key(plan, application->action), quantity_time(plan->limit.apply_us).s, pid);
+	return err_advise(err, "its output is in %s; if it hangs, stop it with 'kill -- -%ld'",
+			  v->log, pid);
+}
+
+/* The error is recorded, so it must not quote the output. */
+static int judge_exit(const struct variation *v, const struct subprocess_result *result,
+		      struct application *application, struct err *err)
+{
+	const struct plan *plan = v->session->plan;
+
+	application->done_us = result->done_us;
+	if (subprocess_worked(result))
+		return 0;
+	snprintf(application->error, sizeof application->error, "%s %d",
+		 result->end == SUBPROCESS_EXITED ? "exit code" : "signal", result->code);
+	err_set(err, ERR_ENV, "%s failed with %s", hook_key(plan, application->action),
+		application->error);
+	err_advise(err, "its output is in %s", v->log);
+	advise_on_unset_variables(&plan->hooks.env, err);
+	advise_on_unset_variables(&plan->command.env, err);
+	return err->code;
+}
+
+static bool says_not_started(const struct subprocess_result *result, int log_fd, off_t from)
+{
+	if (result->end != SUBPROCESS_EXITED)
+		return false;
+	if (result->code == EXIT_NOT_RUN || result->code == EXIT_NOT_FOUND)
+		return true;
+	return result->code == EXIT_NO_SCRIPT && lacks_script(log_fd, from);
+}
+
+int hook_run(struct variation *v, struct application *application, struct err *err)
+{
+	const char *key = hook_key(v->session->plan, application->action);
+	int log_fd = check_folder(v, err) ? -1 : open_log(v->log, err);
+	off_t from = log_fd < 0 ? 0 : lseek(log_fd, 0, SEEK_END);
+	struct subprocess_slot slot = {0};
+
+	if (log_fd < 0 || start_hook(v, application, log_fd, &slot, err)) {
+		application->has_not_started = true;
+		snprintf(application->error, sizeof application->error, "could not be started");
+		err_wrap(err, "cannot start %s", key);
+		goto out;
+	}
+	application->issued_us = clock_us();
+	if (!await_hook(v->session, key, &slot))
+		leave_running(v, application, slot.call, err);
+	else if (judge_exit(v, &slot.result, application, err))
+		application->has_not_started = says_not_started(&slot.result, log_fd, from);
+out:
+	if (log_fd >= 0)
+		close(log_fd);
+	subprocess_result_done(&slot.result);
+	return err->code;
+}

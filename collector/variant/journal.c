@@ -1,0 +1,149 @@
+/* Stores what heal needs to restore the cluster, and each change before it is made.
+ * schema/README.md explains the rows, under v_application. */
+#include "collector/variant/impl.h"
+#include "lib/cli/log.h"
+#include "lib/clock.h"
+#include "lib/format/json.h"
+#include "lib/mem.h"
+#include "schema/seal/seal.h"
+#include "schema/sql.h"
+
+/* Call this within a transaction. */
+static int add_step(const struct variation *v, enum action action, int cluster, int64_t intent_us,
+		    int64_t *ret_step_id, struct err *err)
+{
+	const struct session *s = v->session;
+	const struct store_bind binds[] = {STORE_INT(s->study_id),
+					   STORE_TEXT(s->plan->clusters.v[cluster].label)};
+	struct store_step row = {.session_id = s->session_id,
+				 .action = action_rows[action].name,
+				 .role = step_role_names[action_rows[action].role],
+				 .undoes_step_id = action == ACTION_RESTORE ? v->vary_step_id : 0,
+				 .intent_us = intent_us};
+
+	if (store_query_int(s->store, SQL_VARIANT_NODE, binds, STORE_COUNT(binds), &row.node_id,
+			    err))
+		return err->code;
+	return store_add_step(s->store, &row, ret_step_id, err);
+}
+
+/* ---- the whole variation --------------------------------------------------------------------- */
+
+int journal_open(struct variation *v, struct err *err)
+{
+	const struct session *s = v->session;
+	mem_auto char *found = json_compact(
+		json_pack("{s:O, s:O*, s:I, s:s*}", "settings", v->found.settings, "persistent",
+			  v->persistent, "bytes", (json_int_t)v->found.held_bytes, "log", v->log));
+	const struct store_cluster row = {.study_id = s->study_id,
+					  .label = VARIANTS_AS_FOUND,
+					  .driver = s->plan->driver,
+					  .master_eligible = s->plan->clusters.v[0].master_eligible,
+					  .n_nodes = v->n_nodes,
+					  .settings = found,
+					  .insecure = s->plan->access.insecure};
+	int64_t cluster_id = 0, step_id = 0;
+
+	if (store_begin(s->store, err) == 0 &&
+	    seal_interim_require(s->store, s->study_id, err) == 0 &&
+	    store_add_cluster(s->store, &row, &cluster_id, err) == 0 &&
+	    add_step(v, ACTION_VARY, 0, clock_us(), &step_id, err) == 0)
+		seal_interim_renew(s->store, s->study_id, err);
+	if (store_end_transaction(s->store, err) == 0)
+		v->vary_step_id = step_id;
+	return err->code;
+}
+
+int journal_recall(struct variation *v, struct err *err)
+{
+	struct session *s = v->session;
+
+	store_for (row, s->store, SQL_VARIATION_TO_RESTORE, err, STORE_INT(s->session_id),
+		   STORE_TEXT(VARIANTS_AS_FOUND)) {
+		const char *text = store_long_text(row, VARIATION_TO_RESTORE_FOUND);
+		json_auto_t *found = text ? json_loads(text, 0, NULL) : NULL;
+
+		s->study_id = store_int(row, VARIATION_TO_RESTORE_STUDY_ID);
+		v->vary_step_id = store_int(row, VARIATION_TO_RESTORE_STEP_ID);
+		v->uuid = mem_strdup(store_text(row, VARIATION_TO_RESTORE_UUID));
+		v->n_nodes = (int)store_int(row, VARIATION_TO_RESTORE_N_NODES);
+		v->found.settings = json_incref(json_object_get(found, "settings"));
+		v->found.held_bytes = json_integer_value(json_object_get(found, "bytes"));
+		v->persistent = json_incref(json_object_get(found, "persistent"));
+		if (s->plan->hooks.apply) {
+			v->folder = mem_strdup(store_text(row, VARIATION_TO_RESTORE_WORK_DIR));
+			v->earlier_log = mem_strdup(json_text_at(found, "log"));
+		}
+		if (!s->plan->varies || !v->uuid || !v->found.settings ||
+		    (s->plan->hooks.apply && !v->folder))
+			return err_set(err, ERR_ENV,
+				       "the recording lacks how the cluster was found");
+		return cluster_recall_hosts(&s->plan->clusters.v[0], s->store,
+					    store_int(row, VARIATION_TO_RESTORE_CLUSTER_ID), err);
+	}
+	return err->code;
+}
+
+int journal_close(struct variation *v, struct err *err)
+{
+	const struct store_undo_step row = {.step_id = v->vary_step_id, .undone_us = clock_us()};
+	struct store *store = v->session->store;
+
+	if (store_begin(store, err) == 0)
+		store_undo_step(store, &row, err);
+	return store_end_transaction(store, err);
+}
+
+/* ---- one change ------------------------------------------------------------------------------ */
+
+int journal_begin_step(const struct variation *v, enum action action, int cluster,
+		       struct application *ret_application, struct err *err)
+{
+	struct store *store = v->session->store;
+	int64_t step_id = 0;
+
+	*ret_application = (struct application){.action = action,
+						.cluster = cluster,
+						.intent_us = clock_us(),
+						.issued_us = TRACK_NEVER,
+						.done_us = TRACK_NEVER};
+	if (store_begin(store, err) == 0)
+		add_step(v, action, cluster, ret_application->intent_us, &step_id, err);
+	if (store_end_transaction(store, err) == 0)
+		ret_application->step_id = step_id;
+	return err->code;
+}
+
+int journal_end_step(const struct variation *v, const struct application *application,
+		     struct err *err)
+{
+	const struct store_end_step row = {.step_id = application->step_id,
+					   .issued_us = application->issued_us,
+					   .done_us = application->done_us,
+					   .gone_lo_us = TRACK_NEVER,
+					   .gone_hi_us = TRACK_NEVER,
+					   .undone_us = TRACK_NEVER,
+					   .error = application->error[0] ? application->error
+									  : NULL};
+	struct store *store = v->session->store;
+	struct err own = ERR_INIT; /* The step must also be stored if it has failed. */
+
+	if (store_begin(store, &own) == 0)
+		store_end_step(store, &row, &own);
+	if (store_end_transaction(store, &own))
+		err_set(err, own.code, "%s", own.text);
+	return err->code;
+}
+
+void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,
+			  const char *detail)
+{
+	const struct session *s = v->session;
+	struct err err = ERR_INIT;
+
+	if (store_begin(s->store, &err) == 0)
+		store_add_incident(s->store, s->study_id, trial_id, kind, 1, detail, TRACK_NEVER,
+				   &err);
+	if (store_end_transaction(s->store, &err))
+		log_warn("%s", err.text);
+}

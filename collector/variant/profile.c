@@ -1,0 +1,365 @@
+#include "collector/variant/profile.h"
+#include "collector/cluster/api/ask.h"
+#include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/response.h"
+#include "collector/cluster/identify.h"
+#include "lib/clock.h"
+#include "lib/crypto/hash.h"
+#include "lib/format/json.h"
+#include "lib/format/secret.h"
+#include "lib/mem.h"
+#include "lib/utf8.h"
+#include "schema/store/variants.h"
+#include "schema/types/setting_names.h"
+#include <inttypes.h>
+#include <string.h>
+
+#define ASK_LIMIT_US (30 * US_PER_S)
+#define ASK_AGAIN_US US_PER_S
+#define NODES_PATH                                                                                 \
+	"/_nodes/settings,jvm?flat_settings=true&filter_path=nodes.*.name,nodes.*.version,"        \
+	"nodes.*.settings,nodes.*.jvm.start_time_in_millis,nodes.*.jvm.mem.heap_max_in_bytes"
+#define STORES_PATH "/_nodes/stats/indices/store?filter_path=nodes.*.indices.store.size_in_bytes"
+enum { MAX_VALUE_BYTES = 200, MAX_SHOWN_CHANGES = 6, MIB = 1 << 20 };
+
+/* All settings of all indices would be too many, and they change with each new index. */
+static const char *const index_settings[] = {"index.number_of_replicas", "index.refresh_interval",
+					     "index.translog.durability", SETTING_DELAY, NULL};
+
+/* ---- values ---------------------------------------------------------------------------------- */
+
+/* These describe where a node runs, or what others have noted, and may change with any restart. */
+static bool is_left_out(const char *name)
+{
+	return str_starts(name, "cluster.metadata.") || str_starts(name, "node.attr.") ||
+	       str_starts(name, "path.");
+}
+
+/* The server filters the secrets that it knows of, but plugins may have others. */
+static bool may_be_secret(const char *name)
+{
+	static const char *const words[] = {"password",	  "passphrase", "secret", "token", "key",
+					    "credential", "webhook",	"header", NULL};
+
+	for (const char *const *word = words; *word; word++)
+		if (strcasestr(name, *word))
+			return true;
+	return false;
+}
+
+static char *text_of(const json_t *value)
+{
+	if (json_is_string(value))
+		return mem_strdup(json_string_value(value));
+	return json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+}
+
+/* The hash of a long value keeps it different from another one with the same beginning. */
+static void put_value(json_t *settings, const char *name, const char *value)
+{
+	mem_auto char *masked = secret_without_credentials(may_be_secret(name) ? "***" : value);
+	str_auto struct str text = STR_INIT;
+	char hex[HASH_HEX_SIZE];
+
+	if (is_left_out(name))
+		return;
+	str_add(&text, "");
+	utf8_clean(masked, strlen(masked), MAX_VALUE_BYTES, &text);
+	if (strlen(masked) > MAX_VALUE_BYTES) {
+		hash_sha256_hex(masked, strlen(masked), hex);
+		str_addf(&text, " (SHA-256 %.8s)", hex);
+	}
+	json_object_set_new(settings, name, json_string(text.s));
+}
+
+/* counts is name -> value -> how many nodes or indices have it. Frees value. */
+static void count_value(json_t *counts, const char *name, char *value)
+{
+	json_t *values = json_object_get(counts, name);
+
+	if (!values) {
+		values = json_object();
+		json_object_set_new(counts, name, values);
+	}
+	json_object_set_new(values, value,
+			    json_integer(json_integer_value(json_object_get(values, value)) + 1));
+	free(value);
+}
+
+/* Returns "5", or "5 on 2 nodes, 7 on 1 node". With n_nodes 0, it only lists the values. */
+static char *describe_values(json_t *values, size_t n_nodes)
+{
+	vec_auto VEC(const char *) sorted = {0};
+	struct str text = STR_INIT;
+	const char *value;
+	json_t *count;
+
+	json_object_foreach (values, value, count)
+		vec_push(&sorted, value);
+	vec_sort(&sorted, str_order);
+	for (size_t i = 0; i < sorted.n; i++) {
+		size_t n = (size_t)json_integer_value(json_object_get(values, sorted.v[i]));
+
+		str_addf(&text, "%s%s", i ? ", " : "", sorted.v[i]);
+		if (n < n_nodes)
+			str_addf(&text, " on %zu node%s", n, plural(n));
+	}
+	return str_take(&text);
+}
+
+static void put_counted_values(json_t *settings, json_t *counts, size_t n_nodes)
+{
+	const char *name;
+	json_t *values;
+
+	json_object_foreach (counts, name, values) {
+		mem_auto char *text = describe_values(values, n_nodes);
+
+		put_value(settings, name, text);
+	}
+}
+
+/* ---- the responses --------------------------------------------------------------------------- */
+
+/* A setting in which all nodes differ is a name or an address, which a new container may change. */
+static void drop_own_values(json_t *counts, size_t n_nodes)
+{
+	const char *name;
+	json_t *values;
+	void *next;
+
+	json_object_foreach_safe(counts, next, name,
+				 values) if (n_nodes > 1 && json_object_size(values) == n_nodes)
+		json_object_del(counts, name);
+}
+
+static void read_nodes(json_t *nodes, struct profile *profile)
+{
+	json_auto_t *counts = json_object();
+	const char *id, *name;
+	json_t *node, *value;
+
+	json_object_foreach (nodes, id, node)
+		json_object_foreach (json_object_get(node, "settings"), name, value)
+			count_value(counts, name, text_of(value));
+	drop_own_values(counts, json_object_size(nodes));
+	json_object_foreach (nodes, id, node) {
+		int64_t heap_bytes = json_integer_value(json_at(node, SETTING_HEAP));
+
+		if (heap_bytes)
+			count_value(counts, "heap",
+				    mem_printf("%" PRId64 " MiB", heap_bytes / MIB));
+		count_value(counts, "version", mem_strdup(json_text_or_empty(node, "version")));
+		json_object_set(profile->starts, json_text_or_empty(node, "name"),
+				json_at(node, "jvm.start_time_in_millis"));
+	}
+	put_counted_values(profile->settings, counts, json_object_size(nodes));
+}
+
+static void read_indices(const json_t *state, struct profile *profile)
+{
+	json_auto_t *counts = json_object();
+	const char *index_name;
+	json_t *index;
+
+	json_object_foreach (json_at(state, "metadata.indices"), index_name, index) {
+		if (response_is_probe_index(index_name) || response_is_system_index(index_name))
+			continue;
+		for (const char *const *name = index_settings; *name; name++) {
+			const json_t *value = json_at(json_object_get(index, "settings"), *name);
+
+			if (value)
+				count_value(counts, *name, text_of(value));
+		}
+	}
+	put_counted_values(profile->settings, counts, 0);
+	for (const char *const *name = index_settings; *name; name++)
+		json_object_set_new(profile->dynamic, *name, json_true());
+}
+
+/* These replace the nodes' own values. */
+static void read_cluster_settings(json_t *level, struct profile *profile)
+{
+	const char *name;
+	json_t *value;
+
+	json_object_foreach (level, name, value) {
+		mem_auto char *text = text_of(value);
+
+		put_value(profile->settings, name, text);
+		json_object_set_new(profile->dynamic, name, json_true());
+	}
+}
+
+static int64_t sum_stores(const json_t *stats, int n_nodes)
+{
+	json_t *nodes = json_object_get(stats, "nodes"), *node;
+	int64_t bytes = 0;
+	const char *id;
+
+	if (json_object_size(nodes) < (size_t)n_nodes)
+		return -1;
+	json_object_foreach (nodes, id, node)
+		store_int_add(&bytes,
+			      json_integer_value(json_at(node, "indices.store.size_in_bytes")));
+	return bytes;
+}
+
+/* ---- asking ---------------------------------------------------------------------------------- */
+
+static int ask_once_each(const struct session *s, const char *path, json_t **ret_json,
+			 struct err *err)
+{
+	struct driver hosts = {.ops = &driver_none_ops, .plan = s->plan, .loop = s->loop};
+
+	hosts.ops->open(&hosts, s->plan->variant, err);
+	ask_any(s->http, &hosts, "GET", path, NULL, ASK_LIMIT_US, true, ret_json, err);
+	hosts.ops->close(&hosts, err);
+	return err->code;
+}
+
+/* Returns false if it is time to give up. Otherwise it clears the error. */
+static bool pause_after_error(const struct session *s, int64_t deadline_us, struct err *err)
+{
+	if (err->code != ERR_ENV || failure_is_of_access(err->cause) || clock_us() >= deadline_us)
+		return false;
+	*err = (struct err)ERR_INIT;
+	if (loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true) == LOOP_INTERRUPTED)
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	return !err->code;
+}
+
+int profile_ask(const struct session *s, const char *path, json_t **ret_json, struct err *err)
+{
+	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+
+	while (ask_once_each(s, path, ret_json, err) && pause_after_error(s, deadline_us, err))
+		;
+	return err->code;
+}
+
+/* A busy node may be missing from a response. */
+static int ask_all_nodes(const struct session *s, int n_nodes, json_t **ret_json, struct err *err)
+{
+	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+
+	do {
+		size_t n;
+
+		json_decref(*ret_json);
+		*ret_json = NULL;
+		if (ask_once_each(s, NODES_PATH, ret_json, err))
+			continue;
+		n = json_object_size(json_object_get(*ret_json, "nodes"));
+		if (n < (size_t)n_nodes)
+			err_set(err, ERR_ENV, "only %zu of %d nodes reported their settings", n,
+				n_nodes);
+	} while (err->code && pause_after_error(s, deadline_us, err));
+	return err->code;
+}
+
+static char *state_path(const struct session *s)
+{
+	struct plan_host first = {.url = mem_strdup(s->plan->clusters.v[0].hosts.v[0].url)};
+	char *path;
+
+	/* A hook may have changed the version, and heal does not know it. */
+	identify_host(&first, IDENTIFY_LIMIT_US, s->loop, s->http, &(struct err)ERR_INIT);
+	path = node_api_index_settings_path(first.process.product, first.process.version,
+					    index_settings);
+	plan_host_done(&first);
+	return path;
+}
+
+int profile_read(const struct session *s, int n_nodes, struct profile *ret_profile, struct err *err)
+{
+	json_auto_t *nodes = NULL, *stored = NULL, *state = NULL, *stats = NULL;
+	mem_auto char *path = state_path(s);
+	const json_t *term;
+
+	if (ask_all_nodes(s, n_nodes, &nodes, err) ||
+	    profile_ask(s, "/_cluster/settings?flat_settings=true", &stored, err) ||
+	    profile_ask(s, path, &state, err))
+		return err->code == ERR_ENV ? err_wrap(err, "cannot read the settings") : err->code;
+	ask_once_each(s, STORES_PATH, &stats, &(struct err)ERR_INIT);
+	term = json_at(state, "metadata.cluster_coordination.term");
+
+	profile_done(ret_profile);
+	*ret_profile = (struct profile){.settings = json_object(),
+					.dynamic = json_object(),
+					.starts = json_object(),
+					.held_bytes = sum_stores(stats, n_nodes),
+					.term = term ? json_integer_value(term) : -1};
+	read_nodes(json_object_get(nodes, "nodes"), ret_profile);
+	read_indices(state, ret_profile);
+	read_cluster_settings(json_object_get(stored, "persistent"), ret_profile);
+	read_cluster_settings(json_object_get(stored, "transient"), ret_profile);
+	return 0;
+}
+
+void profile_done(struct profile *profile)
+{
+	json_decref(profile->settings);
+	json_decref(profile->dynamic);
+	json_decref(profile->starts);
+	*profile = (struct profile){0};
+}
+
+/* ---- comparing ------------------------------------------------------------------------------- */
+
+json_t *profile_changes(json_t *before, json_t *after)
+{
+	json_auto_t *all = json_object();
+	json_t *changes = json_object(), *value;
+	const char *name;
+
+	json_object_update(all, before);
+	json_object_update(all, after);
+	json_object_foreach (all, name, value) {
+		const char *was = variants_value(before, name), *is = variants_value(after, name);
+
+		if (!str_same(was, is))
+			json_object_set_new(changes, name, json_pack("[s?, s?]", was, is));
+	}
+	return changes;
+}
+
+int64_t profile_count_restarts(const struct profile *before, const struct profile *after)
+{
+	const char *name;
+	json_t *start;
+	int64_t n = 0;
+
+	json_object_foreach (after->starts, name, start)
+		n += !json_equal(start, json_object_get(before->starts, name));
+	return n;
+}
+
+static const char *text_or_not_set(const json_t *value)
+{
+	return json_is_string(value) ? json_string_value(value) : "not set";
+}
+
+const char *profile_value_text(const json_t *settings, const char *name)
+{
+	return text_or_not_set(json_object_get(settings, name));
+}
+
+void profile_add_changes(json_t *changes, struct str *text)
+{
+	vec_auto VEC(const char *) names = {0};
+	const char *name;
+	json_t *change;
+
+	json_object_foreach (changes, name, change)
+		vec_push(&names, name);
+	vec_sort(&names, str_order);
+	for (size_t i = 0; i < names.n && i < MAX_SHOWN_CHANGES; i++) {
+		change = json_object_get(changes, names.v[i]);
+		str_addf(text, "%s%s from %s to %s", i ? ", " : "", names.v[i],
+			 text_or_not_set(json_array_get(change, 0)),
+			 text_or_not_set(json_array_get(change, 1)));
+	}
+	if (names.n > MAX_SHOWN_CHANGES)
+		str_addf(text, ", and %zu more", names.n - MAX_SHOWN_CHANGES);
+}

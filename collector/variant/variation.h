@@ -1,0 +1,54 @@
+/* variation: puts an existing cluster into the variants of its plan, and restores it. A variant is
+ * either values of dynamic settings (factors.settings), or whatever hooks.apply makes of it.
+ *
+ * A run calls variation_begin once it has the lock, variation_apply before each turn, and
+ * variation_restore on every way out. If that does not succeed, the step 'vary' stays open, and
+ * heal calls variation_recall and variation_restore. Begin with variation.c, which uses these
+ * files through impl.h. None of them calls back into it:
+ *
+ *   profile.c   reads what rejoin can see of a variant, and compares two such readings
+ *   presence.c  waits until all nodes are present and healthy
+ *   dynamic.c   changes and restores the settings of factors.settings
+ *   hook.c      runs hooks.apply and hooks.restore, so that nothing cuts them off
+ *   journal.c   stores each change before it is made, and what was seen after it
+ *
+ * All of them run the loop, and only ask the nodes. So no cluster needs to be open. */
+#ifndef REJOIN_COLLECTOR_VARIANT_VARIATION_H
+#define REJOIN_COLLECTOR_VARIANT_VARIATION_H
+
+#include "collector/cluster/session.h"
+
+#define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
+/* For why_no_hook: */
+#define VARIATION_FAULT_LEFT "no hook may run until the nodes are healed"
+#define VARIATION_GUARD_FAILED "no hook may run after the guard has failed"
+
+/* Makes session->variation. The session has locked its cluster, and the variants have their rows
+ * of nodes. Stores how the cluster was found, and then tries each variant's settings. folder is
+ * where hooks run. Call variation_restore after a failure, too. */
+int variation_begin(struct session *session, const char *folder, struct err *err);
+/* Makes session->variation from the recording, if its session has not restored the cluster. session
+ * needs plan, loop, http, store, session_id and study_uuid. */
+int variation_recall(struct session *session, struct err *err);
+void variation_free(struct variation *variation); /* NULL is fine, here and below */
+/* True if the session of this recording has not restored its cluster. */
+bool variation_is_open(struct store *store, int64_t session_id);
+
+/* Turns the cluster into this one of the plan, waits until it is whole, and tells the user what has
+ * changed. ERR_INTERRUPTED after a signal, which never ends a hook, or if the guard says no. */
+int variation_apply(struct variation *variation, int cluster, struct err *err);
+/* Stores what the last application has changed, if this is the first trial after it. */
+int variation_record(struct variation *variation, int64_t trial_id, struct err *err);
+/* ERR_ENV unless the variant is seen to be still in force. If somebody has changed it, that is
+ * recorded as an incident of the trial, or with 0 of the study. Signals do not interrupt it. */
+int variation_check(struct variation *variation, int64_t trial_id, struct err *err);
+
+/* Restores the cluster, looks whether that has worked, and closes the step 'vary'. The lock is left
+ * to the caller. After a failure, the cluster is not restored.
+ *
+ * No hook begins if why_no_hook is not NULL, or after SIGTERM. Once it has begun, signals no longer
+ * interrupt this. ret_foreign gets ERR_ENV if a setting stays as somebody else has set it. */
+int variation_restore(struct variation *variation, const char *why_no_hook, struct err *ret_foreign,
+		      struct err *err);
+
+#endif
