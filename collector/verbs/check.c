@@ -153,7 +153,7 @@ static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
 {
 	int voters = plan_voters(c->master_eligible);
 
-	out_print("  %s: %d nodes, ", c->label, c->n_nodes);
+	out_print("  %s: %d nodes, ", plan->varies ? "all variants" : c->label, c->n_nodes);
 	if (c->master_eligible == c->n_nodes)
 		out_print("all master-eligible");
 	else if (c->hosts.n)
@@ -174,7 +174,7 @@ static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
 	}
 	if (c->n_indices)
 		print_indices(c);
-	for (size_t i = 0; i < c->settings.n; i++)
+	for (size_t i = 0; i < c->settings.n && !plan->varies; i++)
 		out_line("    %s: %s", c->settings.v[i].key, c->settings.v[i].value);
 }
 
@@ -355,8 +355,9 @@ static void print_plan(const struct plan *plan, bool is_brief)
 	if (!is_brief) {
 		print_what_plan_does(plan);
 		out_print("\nclusters\n");
-		for (size_t i = 0; i < plan->clusters.n; i++)
-			print_cluster(plan, &plan->clusters.v[i]);
+		vec_for (cluster, &plan->clusters)
+			if (plan_cluster_is_present(plan, cluster))
+				print_cluster(plan, cluster);
 	}
 	out_print("\nset-ups\n");
 	for (size_t i = 0; i < plan->arms.n; i++)

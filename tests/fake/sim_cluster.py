@@ -10,6 +10,9 @@ FOLDER/requests, and each node that is asked who it is in FOLDER/described. File
     cut-put    PUT /_cluster/settings is done, and the connection then closed without an answer
     put-hangs  the next one is done, and not answered
     refuses    lines of a status and a text: requests whose method, path and body have that text get this status
+    defaults   the cluster settings that the nodes know, {"search.max_buckets": "65536"}; instead of none
+    static     the names of settings that cannot be changed
+    transient  the transient cluster settings
     frozen     the master's disk hangs: no such change is made while it is there
     need-auth  401 to requests without credentials
     version    what every node says is its version, instead of 8.19.0
@@ -350,6 +353,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
     def change_settings(self, body):
         while has("frozen") or is_master_silenced():
             time.sleep(0.01)
+        for name in set(json.loads(body)["persistent"]) & set(said_in("static", "").split()):
+            return self.answer({"error": {"reason": f"persistent setting [{name}], not dynamically updateable"}}, 400)
         for name, value in json.loads(body)["persistent"].items():
             if value is None:
                 settings.pop(name, None)
@@ -503,7 +508,9 @@ class Handler(http.server.BaseHTTPRequestHandler):
                 return self.answer(awareness())
             if "fault_detection" in self.path:
                 return self.answer(checks())
-            return self.answer({"persistent": settings, "transient": {}})
+            has_defaults = "include_defaults" in self.path and has("defaults")
+            return self.answer({"persistent": settings, "transient": json.loads(said_in("transient", "{}")),
+                                **({"defaults": json.loads(said_in("defaults", ""))} if has_defaults else {})})
         if self.path.startswith("/_cluster/voting_config_exclusions"):
             return self.answer(b"")
         if path.endswith("/_search"):

@@ -1,0 +1,5 @@
+schema: 4
+study: {name: s}
+cluster: {home: h, nodes: 3}
+factors: {variant: [a, b]}
+hooks: {apply: ./apply}

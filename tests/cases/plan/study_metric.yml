@@ -1,0 +1,3 @@
+schema: 4
+study: {name: s, metric: speed}
+cluster: {driver: docker, sizes: {3: {hosts: ["http://a:9200", "http://b:9200", "http://c:9200"]}}}
