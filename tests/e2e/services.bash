@@ -93,7 +93,7 @@ services_end() {
 }
 
 # shellcheck disable=SC2034 # for those that load this
-OPEN="SELECT count(*) FROM step WHERE undone_us IS NULL AND undoes_step_id IS NULL"
+OPEN="SELECT count(*) FROM step WHERE undone_us IS NULL AND undoes_step_id IS NULL AND action NOT IN ('try', 'apply')"
 
 # service_plan FAULTS: a trial of each
 service_plan() {
