@@ -57,18 +57,26 @@ static json_t *read_own_values(const struct variation *v, struct err *err)
 {
 	const struct session *s = v->session;
 	json_t *own = json_object();
+	bool has_any_worked = false;
 
 	vec_for (setting, varied_settings(v))
 		json_object_set_new(own, setting->key, json_array());
 	store_for (row, s->store, SQL_VARIANTS_MAYBE_IN_FORCE, err, STORE_INT(s->session_id)) {
+		has_any_worked |= store_int(row, VARIANTS_MAYBE_IN_FORCE_HAS_WORKED);
 		vec_for (cluster, &s->plan->clusters) {
-			if (!str_same(cluster->label, store_text(row, 0)))
+			if (!str_same(cluster->label,
+				      store_text(row, VARIANTS_MAYBE_IN_FORCE_LABEL)))
 				continue;
 			vec_for (setting, varied_settings(v))
 				json_array_append_new(json_object_get(own, setting->key),
 						      planned_value(cluster, setting->key));
 		}
 	}
+	/* Until its first change, rejoin's value is the one that it has found. */
+	vec_for (setting, varied_settings(v))
+		if (!has_any_worked)
+			json_array_append(json_object_get(own, setting->key),
+					  json_object_get(v->persistent, setting->key));
 	return own;
 }
 
@@ -104,73 +112,82 @@ static int explain_failure(const struct session *s, const char *url,
 	return err_wrap_url(err, url);
 }
 
-/* Tries one node after another for limits.gate, because an election or a restart may be under
- * way. A signal does not end a request, whose effect would then be unknown. */
-static int put_values(const struct session *s, json_t *values, struct err *err)
+/* Returns name -> wanted value, for each setting that has another value of rejoin's own. The others
+ * are not sent, because a server refuses even to remove a static setting. NULL after an error. */
+static json_t *read_due_values(const struct session *s, json_t *wanted, const json_t *own,
+			       struct err *err)
+{
+	json_auto_t *stored = NULL;
+	json_t *due, *value;
+	const char *name;
+
+	if (profile_ask(s, SETTINGS_PATH, &stored, err))
+		return NULL;
+	due = json_object();
+	json_object_foreach (wanted, name, value) {
+		const json_t *present = stored_value(stored, "persistent", name);
+
+		if (!json_equal(present, value) && is_own_value(own, name, present))
+			json_object_set(due, name, value);
+	}
+	return due;
+}
+
+/* A signal does not end the request, whose effect would then be unknown. */
+static void put_values(const struct session *s, const char *base_url, json_t *values,
+		       struct ask_answer *ret_answer)
+{
+	mem_auto char *url = mem_printf("%s/_cluster/settings", base_url);
+	mem_auto char *body = json_compact(json_pack("{s:O}", "persistent", values));
+
+	ask_once(s->loop, s->http, "PUT", url, body, WRITE_LIMIT_US, false, ret_answer);
+}
+
+/* Settings have no compare-and-set, so each attempt reads them just before it writes. It tries one
+ * node after another for limits.gate, because an election or a restart may be under way. And from
+ * Elasticsearch 9 on, the node that is read responds by itself, and may lag behind. */
+static int set_own_values(const struct session *s, json_t *wanted, const json_t *own,
+			  struct err *err)
 {
 	const struct plan_cluster *cluster = &s->plan->clusters.v[s->plan->variant];
-	mem_auto char *body = json_compact(json_pack("{s:O}", "persistent", values));
 	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
 	struct ask_answer answer = {0};
 
-	for (size_t i = 1; !err->code; i++) {
-		const char *base_url = cluster->hosts.v[(i - 1) % cluster->hosts.n].url;
-		mem_auto char *url = mem_printf("%s/_cluster/settings", base_url);
-		bool has_tried_all = i % cluster->hosts.n == 0;
+	for (size_t i = 0; !err->code; i++) {
+		const char *base_url = cluster->hosts.v[i % cluster->hosts.n].url;
+		bool is_last_node = (i + 1) % cluster->hosts.n == 0;
+		json_auto_t *due = read_due_values(s, wanted, own, err);
 
-		ask_once(s->loop, s->http, "PUT", url, body, WRITE_LIMIT_US, false, &answer);
-		if (ask_worked(&answer))
+		if (!json_object_size(due))
 			break;
-		if (is_refused_for_good(&answer) || (has_tried_all && clock_us() >= deadline_us))
+		if (i && ask_worked(&answer) && clock_us() >= deadline_us) {
+			err_set(err, ERR_ENV,
+				"the cluster accepted the new value of %s, but shows another",
+				json_object_iter_key(json_object_iter(due)));
+			break;
+		}
+		put_values(s, base_url, due, &answer);
+		if (is_refused_for_good(&answer) ||
+		    (!ask_worked(&answer) && is_last_node && clock_us() >= deadline_us))
 			explain_failure(s, base_url, &answer, err);
-		else if (has_tried_all && loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US,
-						    true) == LOOP_INTERRUPTED)
+		else if (is_last_node && loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US,
+						   true) == LOOP_INTERRUPTED)
 			err_set(err, ERR_INTERRUPTED, "interrupted");
 	}
 	str_done(&answer.body);
 	return err->code;
 }
 
-/* Returns the first of these settings that has another value; NULL: none has. */
-static const char *find_other_value(json_t *values, const json_t *stored)
-{
-	const char *name;
-	json_t *value;
-
-	json_object_foreach (values, name, value)
-		if (!json_equal(value, stored_value(stored, "persistent", name)))
-			return name;
-	return NULL;
-}
-
-/* From Elasticsearch 9 on, the node that is asked responds by itself, and may lag behind. */
-static int await_values(const struct session *s, json_t *values, struct err *err)
-{
-	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
-
-	for (;;) {
-		json_auto_t *stored = NULL;
-
-		if (profile_ask(s, SETTINGS_PATH, &stored, err) ||
-		    !find_other_value(values, stored))
-			return err->code;
-		if (clock_us() >= deadline_us)
-			return err_set(
-				err, ERR_ENV,
-				"the cluster accepted the new value of %s, but shows another",
-				find_other_value(values, stored));
-		if (loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true) ==
-		    LOOP_INTERRUPTED)
-			return err_set(err, ERR_INTERRUPTED, "interrupted");
-	}
-}
-
-static int change_values(const struct session *s, json_t *values, struct application *application,
+/* A setting that somebody else has changed stays as it is. */
+static int change_values(const struct variation *v, json_t *wanted, struct application *application,
 			 struct err *err)
 {
+	json_auto_t *own = read_own_values(v, err);
+
+	if (err->code)
+		return err->code;
 	application->issued_us = clock_us();
-	if (json_object_size(values) && put_values(s, values, err) == 0)
-		await_values(s, values, err);
+	set_own_values(v->session, wanted, own, err);
 	application->done_us = clock_us();
 	if (err->code)
 		snprintf(application->error, sizeof application->error,
@@ -226,10 +243,6 @@ int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct
 		json_t *value = stored_value(stored, "persistent", name);
 		json_t *transient = stored_value(stored, "transient", name);
 
-		/* Until its first change, rejoin's value is the one that it has found. */
-		if (!json_array_size(json_object_get(own, name)))
-			json_array_append(json_object_get(own, name),
-					  json_object_get(v->persistent, name));
 		if (!json_is_null(transient))
 			add_foreign_value(name, transient, "transient", ret_what);
 		else if (!is_own_value(own, name, value))
@@ -238,40 +251,23 @@ int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct
 	return 0;
 }
 
-/* Only what differs is sent, because a server refuses even to remove a static setting. */
 int dynamic_apply(const struct variation *v, struct application *application, struct err *err)
 {
 	const struct plan_cluster *cluster = &v->session->plan->clusters.v[application->cluster];
-	json_auto_t *values = json_object(), *stored = NULL;
+	json_auto_t *wanted = json_object();
 
-	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
-		return err->code;
-	vec_for (setting, &cluster->settings) {
-		json_auto_t *value = planned_value(cluster, setting->key);
-
-		if (!json_equal(value, stored_value(stored, "persistent", setting->key)))
-			json_object_set(values, setting->key, value);
-	}
-	return change_values(v->session, values, application, err);
+	vec_for (setting, &cluster->settings)
+		json_object_set_new(wanted, setting->key, planned_value(cluster, setting->key));
+	return change_values(v, wanted, application, err);
 }
 
 int dynamic_restore(const struct variation *v, struct application *application, struct err *err)
 {
-	json_auto_t *own = read_own_values(v, err), *values = json_object(), *stored = NULL;
-
-	if (err->code || profile_ask(v->session, SETTINGS_PATH, &stored, err))
-		return err->code;
-	vec_for (setting, varied_settings(v)) {
-		json_t *value = stored_value(stored, "persistent", setting->key);
-		json_t *found = json_object_get(v->persistent, setting->key);
-
-		if (!found)
+	vec_for (setting, varied_settings(v))
+		if (!json_object_get(v->persistent, setting->key))
 			return err_set(err, ERR_ENV, "the recording lacks the original value of %s",
 				       setting->key);
-		if (!json_equal(value, found) && is_own_value(own, setting->key, value))
-			json_object_set(values, setting->key, found);
-	}
-	return change_values(v->session, values, application, err);
+	return change_values(v, v->persistent, application, err);
 }
 
 int dynamic_find_unrestored(const struct variation *v, struct str *ret_what, struct err *err)

@@ -55,7 +55,7 @@ int presence_await_all(const struct variation *v, struct err *err);
 int dynamic_read_found(struct variation *v, struct err *err);
 /* Adds a sentence to ret_what for each setting that does not have rejoin's value. */
 int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct err *err);
-/* Gives the settings the values of this application's variant. */
+/* Gives those that still have rejoin's value the one of this application's variant. */
 int dynamic_apply(const struct variation *v, struct application *application, struct err *err);
 /* Gives those that still have rejoin's value the one that they had, and reads them back. */
 int dynamic_restore(const struct variation *v, struct application *application, struct err *err);

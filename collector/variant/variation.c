@@ -46,7 +46,9 @@ static int change_settings(struct variation *v, enum action action, int cluster,
 		return err->code;
 	if (dynamic_apply(v, &v->last, err) == ERR_ENV)
 		err_wrap(err, "factors.settings: cannot apply %s", label_of(v, cluster));
-	return journal_end_step(v, &v->last, err);
+	if (journal_end_step(v, &v->last, err))
+		return err->code;
+	return refuse_foreign_settings(v, 0, err);
 }
 
 /* ---- 1. begin -------------------------------------------------------------------------------- */

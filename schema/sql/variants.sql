@@ -31,7 +31,7 @@ WHERE p.session_id = ?1 AND p.action = 'vary';
 
 -- name: variants_maybe_in_force
 -- The last variant that session ?1 has set successfully, and those that it has attempted since.
-SELECT c.label
+SELECT c.label AS label, p.done_us IS NOT NULL AND p.error IS NULL AS has_worked
 FROM step p
 JOIN node n USING (node_id)
 JOIN cluster c USING (cluster_id)
