@@ -137,7 +137,7 @@ static void check_with_driver(const struct preflight *p)
 	 */
 	if (p->has_waited)
 		identify_processes(s->plan, s->cluster, s->loop, s->http);
-	if (s->driver->ops->open(s->driver, s->cluster, &err))
+	if (cluster_open_driver(s, &err))
 		ready_say(p->lines, READY_WRONG, "%s", err.text);
 	control_check(s->driver, s->cluster, p->lines);
 	wait_until_restartable(p);
