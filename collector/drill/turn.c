@@ -107,13 +107,13 @@ int turn_begin(struct drill *d, int cluster, struct err *err)
 
 	if (!s->variation && (cluster_hold(s, err) || variation_begin(s, d->hook_folder, err)))
 		return err->code;
-	last_term = s->last_term;
 	if (cluster_close(s, err) || variation_apply(s->variation, cluster, err))
 		return err->code;
+	last_term = s->last_term;
 	if (repeat_checks(d, err) == 0)
 		cluster_open(s, cluster, err);
-	/* Unlike a hook, a new setting explains no election, so the next trial reports it. */
-	if (s->plan->varies == VARIES_SETTINGS)
+	/* The next trial reports each election that no hook explains. */
+	if (last_term)
 		s->last_term = last_term;
 	if (err->code == ERR_ENV)
 		err_wrap(err, "after applying %s", s->plan->clusters.v[cluster].label);

@@ -273,6 +273,9 @@ int variation_apply(struct variation *v, int cluster, struct err *err)
 		return err->code == ERR_ENV
 			       ? err_wrap(err, "after applying %s", label_of(v, cluster))
 			       : err->code;
+	/* The application's row has the hook's elections. A new setting explains none. */
+	if (has_hooks(v))
+		s->last_term = track_max(v->after.term, 0);
 	v->awaits_trial = note_application(v, err) == 0;
 	return err->code;
 }
