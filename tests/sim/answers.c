@@ -25,6 +25,12 @@ static bool asks_for(const struct request *request, const char *field)
 	return !filter || strstr(filter, field);
 }
 
+/* Only the seeds that are studies have settings to show there. */
+static bool asks_for_flat_settings(const struct request *request)
+{
+	return scenario_is_study() && strstr(request->path, "flat_settings=true");
+}
+
 /* Returns what must precede the next member of the open object. */
 static const char *separator(const struct str *body)
 {
@@ -159,6 +165,7 @@ static void add_description(struct str *body, const struct request *request, int
 {
 	int64_t uptime_us = sim->world.now_us - sim->world.nodes[node].started_us;
 	bool is_contained = sim->scenario.platform != PLATFORM_SSH;
+	bool is_of_study = asks_for_flat_settings(request);
 
 	str_addf(body, "%s\"id%d\":{", separator(body), node + 1);
 	add_field(body, request, "*.name", "\"name\":\"n%d\"", node + 1);
@@ -176,13 +183,18 @@ static void add_description(struct str *body, const struct request *request, int
 	add_field(body, request, "*.fs",
 		  "\"fs\":{\"data\":[{%s\"mount\":\"/srv/es (/dev/sdb)\",\"type\":\"ext4\"}]}",
 		  is_contained ? "\"path\":\"/srv/es/data\"," : "");
-	add_field(body, request, "*.settings.path",
-		  "\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
+	if (is_of_study) {
+		str_add(body, separator(body));
+		variants_add_node_settings(node, body);
+	} else {
+		add_field(body, request, "*.settings.path",
+			  "\"settings\":{\"path\":{\"home\":\"/opt/es\",\"logs\":\"/var/log\"}}");
+	}
 	add_field(body, request, "*.jvm", "\"jvm\":{");
 	add_field(body, request, "*.jvm.version", "\"version\":\"21\"");
 	add_field(body, request, "*.jvm.mem.heap_max", "\"mem\":{\"heap_max_in_bytes\":268435456}");
 	add_field(body, request, "*.jvm.pid", "\"pid\":%d", world_pid(node));
-	if (is_contained)
+	if (is_contained || is_of_study)
 		add_field(
 			body, request, "*.jvm.start", "\"start_time_in_millis\":%lld",
 			(long long)((BOOT_UTC_US + sim->world.nodes[node].started_us) / US_PER_MS));
@@ -300,8 +312,9 @@ static int change_settings(const struct request *request, struct str *body)
 	if (is_timed && w->state.term == sim->term_at_fault &&
 	    request->waited_us < sim->scenario.update_us)
 		return WAITS;
-	snprintf(w->settings, sizeof w->settings, "%s",
-		 strstr(request->body, "null") ? "" : request->body);
+	if (!scenario_is_study() || !variants_change_settings(request))
+		snprintf(w->settings, sizeof w->settings, "%s",
+			 str_ends(request->body, ":null}}") ? "" : request->body);
 	w->state.n_changes++;
 	world_touch();
 	str_addf(body, "{\"acknowledged\":%s}", reaches_all_members() ? "true" : "false");
@@ -357,7 +370,22 @@ static int read_settings(const struct request *request, struct str *body)
 		str_add(body, settings[0] ? settings : "{\"persistent\":{}}");
 	else
 		str_add(body, "{}");
+	if (asks_for_flat_settings(request))
+		variants_add_cluster_settings(request, body);
 	return OK;
+}
+
+/* In a cluster that rebuilds, layout.c adds the indices. */
+static void add_metadata(struct str *body, const struct request *request)
+{
+	str_add(body, "{\"cluster_uuid\":\"sim\",\"metadata\":{");
+	if (!sim->scenario.rebuilds)
+		str_add(body, "\"indices\":{\"shop\":{\"state\":\"open\"}}");
+	if (scenario_is_study())
+		add_field(body, request, "cluster_coordination",
+			  "\"cluster_coordination\":{\"term\":%d}",
+			  sim->world.nodes[request->node].view.term);
+	str_add(body, "}}");
 }
 
 static int read_routing(const struct request *request, struct str *body)
@@ -414,17 +442,16 @@ int answers_respond(const struct request *request, struct str *ret_body)
 			events_has_lasted(EVENT_SNAPSHOT, 0)
 				? "{\"snapshots\":{\"snapshots\":[{\"state\":\"STARTED\"}]}}"
 				: "{}");
-	else if (str_starts(path, "/_cluster/state/metadata?") && sim->scenario.rebuilds)
-		str_add(ret_body, "{\"cluster_uuid\":\"sim\"}"); /* layout.c adds the indices. */
 	else if (str_starts(path, "/_cluster/state/metadata?"))
-		str_add(ret_body, "{\"cluster_uuid\":\"sim\","
-				  "\"metadata\":{\"indices\":{\"shop\":{\"state\":\"open\"}}}}");
+		add_metadata(ret_body, request);
 	else if (str_starts(path, "/_cluster/state"))
 		add_state(ret_body, request);
 	else if (str_starts(path, "/_cluster/health"))
 		add_health(ret_body, request);
 	else if (str_starts(path, "/_cluster/settings"))
 		return read_settings(request, ret_body);
+	else if (scenario_is_study() && str_starts(path, "/_nodes/stats/indices/store?filter_path"))
+		shards_add_sizes(ret_body);
 	else if (str_starts(path, "/_nodes/stats/indices"))
 		shards_add_stats(&sim->world.nodes[request->node].view, ret_body);
 	else if (str_starts(path, "/_cat/recovery"))

@@ -1,6 +1,7 @@
 /* Stands in for the clock and for the wait of lib/net/loop.c, through the linker's --wrap. Time
  * only passes while the loop waits, and by a microsecond whenever a seed reads it. */
 #include "tests/sim/script.h"
+#include <signal.h>
 #include <sys/epoll.h>
 #include <sys/timerfd.h>
 
@@ -69,15 +70,22 @@ static void stand_still(void)
 	world_note("rejoin goes on", NO_NODE);
 }
 
-/* Requests and commands are timers here, so no descriptor is ever ready. */
+int __real_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout_ms);
+
+/* Requests and commands are timers here, so only the descriptor for signals is ever ready. */
 int __wrap_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout_ms)
 {
 	if (timeout_ms)
 		world_advance(due_us ? due_us : INT64_MAX / 2);
 	if (timeout_ms && events_take(EVENT_STALL))
 		stand_still();
-	if (sim->has_signal)
-		loop_interrupt(running_loop);
+	if (!sim->has_signal)
+		return 0;
 	sim->has_signal = false;
+	if (sim->scenario.study.is_signal_ctrl_c) {
+		raise(SIGINT);
+		return __real_epoll_wait(fd, ret_events, n, 0);
+	}
+	loop_interrupt(running_loop);
 	return 0;
 }

@@ -11,6 +11,7 @@
 #define LATE_US (20 * US_PER_S)	   /* after its time-out, until a stop comes after all */
 #define NO_ROUTE_US (3 * US_PER_S) /* until ssh gives up on a machine that is off */
 #define LOGIN_WINDOW_US (30 * US_PER_S)
+enum { HOOK_PID = 4999999 }; /* Linux gives no pid that is so high. */
 
 struct subprocess {
 	struct loop_timer timer;
@@ -19,6 +20,7 @@ struct subprocess {
 	char verb[16]; /* of a command that is still logging in; otherwise empty */
 	int node;
 	bool awaits_boot; /* of that node */
+	bool is_variant_hook;
 };
 
 static bool is_any_of(const char *verb, const char *one, const char *other)
@@ -281,8 +283,18 @@ static bool has_variable(const struct subprocess *call, const char *entry)
 	return false;
 }
 
-/* It does not wait for the node's return, nor even for a pod's end. */
-static void restart_node(const struct subprocess *call)
+void commands_restart(int node)
+{
+	if (sim->scenario.platform == PLATFORM_KUBERNETES) {
+		kube_delete_pod(node, US_PER_MS);
+		return;
+	}
+	world_end_node(node, US_PER_MS);
+	events_note_start(node);
+	sim->world.nodes[node].starts_us = sim->world.now_us + COMMAND_US / 2;
+}
+
+static void restart_after_trial(const struct subprocess *call)
 {
 	int node = (int)scenario_random_below(sim->scenario.n_nodes);
 
@@ -291,13 +303,7 @@ static void restart_node(const struct subprocess *call)
 		return;
 	world_note("a hook restarts", node);
 	sim->restarted_by_hook = node + 1;
-	if (sim->scenario.platform == PLATFORM_KUBERNETES) {
-		kube_delete_pod(node, US_PER_MS);
-		return;
-	}
-	world_end_node(node, US_PER_MS);
-	events_note_start(node);
-	sim->world.nodes[node].starts_us = sim->world.now_us + COMMAND_US / 2;
+	commands_restart(node);
 }
 
 static void run_runbook_hook(struct subprocess *call)
@@ -393,7 +399,7 @@ static void run_command(struct subprocess *call)
 {
 	char *const *argv = call->spec.argv;
 
-	if (script && run_in_script(call))
+	if (call->is_variant_hook || (script && run_in_script(call)))
 		return;
 	if (str_same(argv[0], "node"))
 		log_in(call, argv[1], atoi(argv[2] + 1) - 1);
@@ -404,7 +410,7 @@ static void run_command(struct subprocess *call)
 	else if (str_same(argv[2], "silence"))
 		call->timer.due_us += sim->scenario.hook_us;
 	else if (str_same(argv[2], "restart"))
-		restart_node(call);
+		restart_after_trial(call);
 	else if (str_same(argv[2], "guard"))
 		call->result.code = events_has_lasted(EVENT_GUARD, 0);
 	else
@@ -438,7 +444,9 @@ static void on_exit_timer(void *arg)
 		loop_timer_set(clock_loop(), &call->timer, call->timer.due_us);
 		return;
 	}
-	if (boot_tick(call)) {
+	if (call->is_variant_hook)
+		call->result.code = sim->study.hook.exit_code;
+	if (boot_tick(call) || (call->is_variant_hook && sim->study.hook.is_running)) {
 		loop_timer_set(clock_loop(), &call->timer, sim->world.now_us + 10 * COMMAND_US);
 		return;
 	}
@@ -455,9 +463,14 @@ static void on_exit_timer(void *arg)
 int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 			    struct subprocess **ret_call, struct err *err)
 {
-	struct subprocess *call = mem_alloc(sizeof *call);
+	struct subprocess *call;
 
-	*call = (struct subprocess){.timer = {.fn = on_exit_timer, .arg = call}, .spec = *spec};
+	if (spec->files && !variant_hooks_begin(spec))
+		return err_set(err, ERR_ENV, "sh: cannot run: Cannot allocate memory");
+	call = mem_alloc(sizeof *call);
+	*call = (struct subprocess){.timer = {.fn = on_exit_timer, .arg = call},
+				    .spec = *spec,
+				    .is_variant_hook = spec->files != NULL};
 	rules_require(!scenario_is_watch(), RULE_WATCH_TOUCHES_NOTHING);
 	call->result.issued_us = clock_us();
 	call->timer.due_us = sim->world.now_us + COMMAND_US;
@@ -470,16 +483,29 @@ int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spe
 
 void __wrap_subprocess_cancel(struct subprocess *call)
 {
+	rules_require(!call->is_variant_hook, RULE_HOOK_IS_NOT_CUT_OFF);
 	call->result.end = SUBPROCESS_SIGNALLED;
+}
+
+static void free_call(struct subprocess *call)
+{
+	loop_timer_stop(clock_loop(), &call->timer);
+	subprocess_result_done(&call->result);
+	free(call);
 }
 
 void __wrap_subprocess_abandon(struct subprocess *call)
 {
 	if (!call)
 		return;
-	loop_timer_stop(clock_loop(), &call->timer);
-	subprocess_result_done(&call->result);
-	free(call);
+	rules_require(!call->is_variant_hook, RULE_HOOK_IS_NOT_CUT_OFF);
+	free_call(call);
+}
+
+pid_t __wrap_subprocess_leave(struct subprocess *call)
+{
+	free_call(call);
+	return HOOK_PID;
 }
 
 static bool has_ended(void *arg)

@@ -13,7 +13,7 @@
 	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS)
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
-	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS))
+	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS))
 
 /* These go on until a repair. So do the effects of EVENT_COPY_LOST and EVENT_NEVER_READY. */
 #define DAMAGE_EVENTS                                                                              \
@@ -54,6 +54,8 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_OBSTACLE] = "obstacle",
 	[EVENT_NETWORK_DOWN] = "network down",
 	[EVENT_NETWORK_HANGS] = "network hangs",
+	[EVENT_APPLY_FAILS] = "apply fails",
+	[EVENT_FOREIGN_CHANGE] = "foreign change",
 };
 
 static void make_due(bool counts_from_fault)
@@ -61,8 +63,8 @@ static void make_due(bool counts_from_fault)
 	for (int i = 0; i < N_EVENTS; i++) {
 		struct event_state *e = &sim->events[i];
 
-		if (sim->scenario.events & 1U << i && e->counts_from_fault == counts_from_fault &&
-		    !e->due_us && !e->n_aims_left)
+		if (sim->scenario.events & EVENT_BIT(i) &&
+		    e->counts_from_fault == counts_from_fault && !e->due_us && !e->n_aims_left)
 			e->due_us = sim->world.now_us + e->delay_us;
 	}
 	world_touch();
@@ -122,9 +124,9 @@ void events_count_as(enum event event)
 {
 	struct event_state *e = &sim->events[event];
 
-	if (sim->happened & 1U << event)
+	if (sim->happened & EVENT_BIT(event))
 		return;
-	sim->happened |= 1U << event;
+	sim->happened |= EVENT_BIT(event);
 	*e = (struct event_state){.began_us = sim->world.now_us, .is_over = true, .node = NO_NODE};
 }
 
@@ -150,7 +152,7 @@ bool events_hits(enum event event, int node)
 
 static void note_event(enum event event)
 {
-	sim->happened |= 1U << event;
+	sim->happened |= EVENT_BIT(event);
 	world_note(event_names[event], sim->events[event].node);
 }
 
@@ -199,6 +201,8 @@ static bool prepare_event(enum event event, struct event_state *e)
 		e->node = NO_NODE;
 	if (event == EVENT_OUTAGE)
 		return has_gone_on_without_targets();
+	if (event == EVENT_FOREIGN_CHANGE)
+		return variants_allow_foreign_change(e);
 	if (script)
 		return true; /* It has named the node. */
 	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK)
@@ -213,12 +217,14 @@ static bool prepare_event(enum event event, struct event_state *e)
 static void begin_event(enum event event, struct event_state *e)
 {
 	e->began_us = sim->world.now_us;
-	if (!(TAKEN_EVENTS & 1U << event))
+	if (!(TAKEN_EVENTS & EVENT_BIT(event)))
 		note_event(event);
 	if (event == EVENT_SECOND_CRASH)
 		sim->world.nodes[e->node].ends_us = sim->world.now_us;
 	if (event == EVENT_ELECTION)
 		world_depose_master();
+	if (event == EVENT_FOREIGN_CHANGE)
+		variants_change_by_hand();
 	sim->has_signal |= event == EVENT_SIGNAL;
 	world_touch();
 	if (event == EVENT_KILL)
@@ -229,7 +235,7 @@ static bool has_ended(enum event event, const struct event_state *e)
 {
 	if (event == EVENT_OUTAGE)
 		return !world_has_taken_node();
-	return PASSING_EVENTS & 1U << event && world_has_come(e->began_us + e->length_us);
+	return PASSING_EVENTS & EVENT_BIT(event) && world_has_come(e->began_us + e->length_us);
 }
 
 void events_tick(void)
@@ -255,7 +261,7 @@ void events_tick(void)
 void events_keep_only_damage(void)
 {
 	for (int i = 0; i < N_EVENTS; i++)
-		if (!(DAMAGE_EVENTS & sim->happened & 1U << i))
+		if (!(DAMAGE_EVENTS & sim->happened & EVENT_BIT(i)))
 			sim->events[i].is_over = true;
 	sim->has_signal = false;
 	world_touch();
@@ -278,6 +284,7 @@ void events_end(void)
 		if (n->ready_us > w->now_us + sim->scenario.boot_us)
 			n->ready_us = w->now_us + sim->scenario.boot_us;
 	}
+	variants_repair();
 	w->n_copies_lost = 0;
 	sim->has_signal = false;
 	world_touch();

@@ -97,6 +97,8 @@ static const struct {
 	{"cannot be inspected", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
 	{"cannot be read", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
 	{"but not by this drill", COMMAND_TROUBLES},
+	{"somebody else", EVENT(FOREIGN_CHANGE)},
+	{"is no longer in force", EVENT(FOREIGN_CHANGE)},
 };
 
 static bool is_explained(const char *reason, int64_t end_us, const char *words, event_set events)
@@ -105,7 +107,7 @@ static bool is_explained(const char *reason, int64_t end_us, const char *words, 
 		const struct event_state *e = &sim->events[i];
 		mem_auto char *named = mem_printf("n%d%s", e->node + 1, words);
 
-		if (events & sim->happened & 1U << i && e->began_us <= end_us &&
+		if (events & sim->happened & EVENT_BIT(i) && e->began_us <= end_us &&
 		    (words[0] != ' ' || strstr(reason, named)))
 			return true;
 	}
@@ -130,8 +132,9 @@ static bool is_cause_true(const char *reason, int64_t end_us)
 	int64_t most_downtime_us = sim->world.leaderless_us + s->max_downtime_us * 3 / 4;
 	/* rejoin also waits for a new master if its command has left the old one in office, or if
 	 * no update may show that the old one still works. */
+	bool lacks_updates = s->forbids_updates || sim->has_refused_change;
 	bool has_waited = strstr(reason, "waited for a new master") &&
-			  (sim->happened & COMMAND_TROUBLES || (s->forbids_updates && s->drain_us));
+			  (sim->happened & COMMAND_TROUBLES || (lacks_updates && s->drain_us));
 	bool is_told_to_stop =
 		scenario_is_watch() || sim->happened & (EVENT(SIGNAL) | EVENT(GUARD));
 
@@ -236,6 +239,8 @@ void evidence_check(long *n_of_outcome)
 	facts_check(db);
 	if (sim->scenario.awaits_rebuild)
 		rebuilds_check(db);
+	if (scenario_is_study())
+		variants_check(db);
 	check_secrets(db);
 	evidence_each_row(
 		db, "SELECT outcome, reason, iif(outcome = 'aborted', 1e18, end_us) FROM trial",

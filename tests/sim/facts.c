@@ -129,8 +129,10 @@ static const char *const tables[] = {
 	"  (SELECT trial_id, max(done_us) AS done_us FROM sample GROUP BY 1) USING (trial_id)",
 	"gap AS SELECT trial_id, base_us, lag(seen_us) OVER run AS last_seen_us, "
 	"  lag(end_us) OVER run AS since_us, "
+	"  a.term_before, a.term_after, "
 	"  trial_id IN (SELECT trial_id FROM incident WHERE kind = 'changed_unseen') AS is_noted "
-	"  FROM trial JOIN polled USING (trial_id) "
+	"  FROM trial JOIN polled USING (trial_id) LEFT JOIN variant_application a USING "
+	"(trial_id) "
 	"  WINDOW run AS (PARTITION BY session_id ORDER BY trial_id)",
 	"split AS WITH mended AS (SELECT trial_id, cluster_id, outcome, "
 	"  min(issued_us) AS mend_us, split_text(trial_id) AS said "
@@ -203,7 +205,10 @@ static const struct falsehood {
 	 "trial JOIN fault USING (trial_id) WHERE target = 'rolling' AND "
 	 "was_master(name, issued_us) AND position % n_nodes <> 0"},
 
-	{RULE_PLAN_IS_DONE, 0, "done GROUP BY position HAVING count(1) > 1 AND target <> 'none'"},
+	/* --resume runs hooks.apply again, and so also the warm-ups that follow it. */
+	{RULE_PLAN_IS_DONE, 0,
+	 "done WHERE NOT (warmup AND applies) GROUP BY position HAVING count(1) > 1 AND target <> "
+	 "'none'"},
 	{RULE_PLAN_IS_DONE, 0,
 	 "trial WHERE position > 1 AND position - 1 NOT IN (SELECT position FROM done) "
 	 "AND target <> 'none' AND position - 1 NOT IN (" GIVEN_UP ")"},
@@ -290,7 +295,7 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, DEAFNESS, INCIDENT("slow_shutdown") " AND NOT drains"},
 	{RULE_FACTS_HOLD, DEAFNESS, INCIDENT("shutdown_in_doubt") " AND NOT drains"},
 	{RULE_NO_NEEDLESS_UPDATE, 0, "old_master_probe WHERE forbids_updates AND NOT is_timed"},
-	{RULE_NO_NEEDLESS_UPDATE, ~0U,
+	{RULE_NO_NEEDLESS_UPDATE, ALL_EVENTS,
 	 "old_master_probe JOIN step USING (trial_id) JOIN trial USING (trial_id) JOIN node ON "
 	 "node.node_id = old_master_node_id WHERE target = 'master' AND (action IN ('kill', "
 	 "'vanish', "
@@ -316,7 +321,10 @@ static const struct falsehood {
 	/* The nodes may show an election up to a second after it. */
 	{RULE_ELECTIONS_RECORDED, 0,
 	 "gap JOIN done USING (trial_id) WHERE target <> 'none' AND since_us AND NOT is_noted AND "
-	 "term_at(gap.base_us - 1e6) > term_at(min(since_us, last_seen_us + 6e6))"},
+	 "term_at(gap.base_us - 1e6) > coalesce(gap.term_after, term_at(min(since_us, last_seen_us "
+	 "+ 6e6)))"},
+	/* While a variant is applied, the change of the term is enough. */
+	{RULE_ELECTIONS_RECORDED, 0, "gap WHERE since_us AND term_before > term_at(since_us)"},
 	/* Of elections that follow each other between two polls, the term tells. */
 	{RULE_ELECTIONS_RECORDED,
 	 EVENT(STALL) | DEAFNESS | EVENT(USER_LOOKUP) | EVENT(LATE_ANSWERS),
@@ -357,13 +365,13 @@ static void make_table(sqlite3 *db, const char *definition)
 static void make_tables(sqlite3 *db)
 {
 	const struct scenario *s = &sim->scenario;
-	mem_auto char *world =
-		mem_printf("world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
-			   "%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed, "
-			   "%d AS drains, %d AS lags, %d AS forbids_updates, %d AS is_early",
-			   s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself,
-			   s->pre_stop_us > 0, s->cut_hides_node, s->lasts_us > 0, s->drain_us > 0,
-			   s->most_lag_us > 0, s->forbids_updates, s->early_us > 0);
+	mem_auto char *world = mem_printf(
+		"world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
+		"%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed, "
+		"%d AS drains, %d AS lags, %d AS forbids_updates, %d AS is_early, %d AS applies",
+		s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself, s->pre_stop_us > 0,
+		s->cut_hides_node, s->lasts_us > 0, s->drain_us > 0, s->most_lag_us > 0,
+		s->forbids_updates, s->early_us > 0, s->study.kind != STUDY_SETTINGS);
 
 	make_table(db, world);
 	for (size_t i = 0; i < sizeof tables / sizeof *tables; i++)

@@ -1,7 +1,8 @@
 /* simulate [--all-occur | --keep FOLDER] FIRST[-LAST]: drills these seeds, and prints each rule
  * that one has broken. A single seed also tells its story. With --all-occur, it fails unless every
- * fault, target, event and outcome has occurred, or for rebuilds, every end of the wait. --keep
- * copies each recording into a folder, which must be given as an absolute path. For simulate
+ * fault, target, event and outcome has occurred, or for rebuilds, every end of the wait, or for
+ * studies, every kind and every failure of a hook. --keep copies each recording into a folder,
+ * which must be given as an absolute path. For simulate
  * --answer, see console.c, and for simulate --script, script.c. */
 #include "lib/mem.h"
 #include "tests/sim/script.h"
@@ -26,6 +27,7 @@ struct tally {
 	const char *folder_to_keep; /* NULL: none */
 	atomic_long next_seed, n_drills, n_refused, n_broken;
 	atomic_long drivers[MAX_NAMES], answers[MAX_NAMES], rebuilds[MAX_NAMES];
+	atomic_long studies[MAX_NAMES], hook_failures[MAX_NAMES];
 	atomic_long faults[MAX_NAMES], targets[MAX_NAMES], events[N_EVENTS], outcomes[MAX_NAMES];
 };
 
@@ -57,6 +59,9 @@ static void count_drill(struct tally *tally)
 		tally->answers[i] += sim->n_answers[i];
 	for (int i = 0; i < sim->rebuild.n_waits; i++)
 		tally->rebuilds[sim->rebuild.waits[i].end]++;
+	tally->studies[sim->scenario.study.kind] += scenario_is_study();
+	if (sim->happened & EVENT(APPLY_FAILS))
+		tally->hook_failures[sim->scenario.study.failure]++;
 	if (!sim->scenario.awaits_rebuild)
 		tally->targets[str_find(scenario_targets, sim->scenario.target)]++;
 	for (int i = 0; i < N_EVENTS; i++)
@@ -218,8 +223,14 @@ int __wrap_main(int argc, char **argv)
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;
 
-	if (first_seed != last_seed && first_seed >= FIRST_REBUILD_SEED) {
+	if (first_seed != last_seed && first_seed >= FIRST_STUDY_SEED) {
 		print_counts("events", event_names, N_EVENTS, tally->events);
+		print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
+		n_missing += print_counts("studies", variants_kinds, MAX_NAMES, tally->studies);
+		n_missing += print_counts("hooks", variant_hooks_failures, MAX_NAMES,
+					  tally->hook_failures);
+	} else if (first_seed != last_seed && first_seed >= FIRST_REBUILD_SEED) {
+		print_counts("events", event_names, N_REBUILD_EVENTS, tally->events);
 		print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
 		n_missing +=
 			print_counts("rebuilds", rebuilds_end_names, MAX_NAMES, tally->rebuilds);

@@ -70,15 +70,23 @@ static void wait_a_while(void)
 	world_advance(sim->world.now_us + WHILE_US);
 }
 
+static int try_heal(void)
+{
+	int exit_code = rejoin("heal", RECORDING);
+
+	variants_check_exit(exit_code);
+	if (variants_has_heal_finished(exit_code))
+		exit_code = 0;
+	rules_check_heal(exit_code);
+	return exit_code;
+}
+
 /* heal comes from a new shell, which lacks the password, and perhaps the way to the hosts. */
 static void heal_in_trouble(void)
 {
-	int exit_code;
-
 	sim->is_ssh_down = sim->scenario.ssh_fails_in_heal;
 	unsetenv(PASSWORD_VARIABLE);
-	exit_code = rejoin("heal", RECORDING);
-	rules_check_heal(exit_code);
+	try_heal();
 	/* Docker cannot start a container that is still stopping, and heal has said that it failed.
 	 */
 	rules_require(sim->is_ssh_down || sim->scenario.restarts_by_itself ||
@@ -91,13 +99,11 @@ static void heal_in_trouble(void)
 static void heal(void)
 {
 	int64_t begun_us = sim->world.now_us;
-	int exit_code = rejoin("heal", RECORDING);
 
-	rules_check_heal(exit_code);
-	rules_require(exit_code == 0, RULE_NOTHING_LEFT);
-	/* Only a stop that may still come is worth a long wait. */
+	rules_require(try_heal() == 0, RULE_NOTHING_LEFT);
+	/* Only a hook, or a stop that may still come, is worth a long wait. */
 	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES ||
-			      sim->was_fault_cut_off,
+			      sim->was_fault_cut_off || sim->study.hook.works_us > begun_us,
 		      RULE_ENDS);
 }
 
@@ -108,6 +114,7 @@ static int run(bool resumes)
 	exit_code = resumes ? rejoin("run", "plan.yml", "--yes", "--db", RECORDING, "--resume")
 			    : rejoin("run", "plan.yml", "--yes", "--db", RECORDING);
 	sim->last_exit_code = exit_code;
+	variants_check_exit(exit_code);
 	if (exit_code == EXIT_KILLED)
 		sim->was_fault_cut_off |= evidence_has_fault_on_its_way();
 	else if (access(RECORDING, F_OK) == 0)
@@ -152,7 +159,7 @@ static void check_gate(int run_code)
 static void heal_at_once(void)
 {
 	sim->next_undo_idles = true;
-	rules_check_heal(rejoin("heal", RECORDING));
+	try_heal();
 	sim->next_undo_idles = false;
 }
 
@@ -166,6 +173,8 @@ static int recover(int exit_code)
 		world_advance(sim->world.now_us + scenario_random_below(WHILE_US));
 		heal_in_trouble();
 	}
+	if (scenario_is_study())
+		variant_hooks_repair();
 	wait_a_while();
 	heal();
 	return scenario_is_watch() ? exit_code : run(true);
@@ -189,7 +198,7 @@ static int continue_without_repair(int exit_code)
 	events_keep_only_damage();
 	sim->skips_repair = true;
 	for (int i = 0; i < 2 && exit_code; i++) {
-		rules_check_heal(rejoin("heal", RECORDING));
+		try_heal();
 		if (is_told_to_repair())
 			break;
 		exit_code = run(true);

@@ -43,6 +43,13 @@ static const char *const promises[N_RULES] = {
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
 	[RULE_RUNBOOK] = "before_stop precedes each stop, and after_rejoin always follows it",
+	[RULE_VARIANT_IN_FORCE] = "a trial only counts for a variant that was in force",
+	[RULE_STUDY_RESTORES] = "a study ends restored, or else locked with exit code 5",
+	[RULE_HOOK_BEGINS_SAFELY] = "a hook begins only while all nodes are present, no other hook "
+				    "runs, and nobody has said no",
+	[RULE_HOOK_IS_NOT_CUT_OFF] = "hooks.apply and hooks.restore are never cut off",
+	[RULE_CHANGES_NEED_LOCK] = "a study changes nothing without the lock",
+	[RULE_FOREIGN_VALUE_STAYS] = "a value that somebody else has set is not overwritten",
 	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
 	[RULE_PLAN_IS_DONE] = "the plan is carried out: each trial once, and as the plan says",
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
@@ -74,8 +81,10 @@ void rules_require(bool holds, enum rule rule)
 	if (s->other_fault)
 		str_addf(&what, " and %s", s->other_fault);
 	str_addf(&what, ", %s", s->target);
+	if (scenario_is_study())
+		str_addf(&what, ", %s", variants_kinds[s->study.kind]);
 	for (int i = 0; i < N_EVENTS; i++)
-		if (sim->happened & 1U << i)
+		if (sim->happened & EVENT_BIT(i))
 			str_addf(&what, ", %s", event_names[i]);
 	/* Rules break inside the verbs, too, whose stdout is output.c's. */
 	dprintf(STDOUT_FILENO, "seed %" PRIu64 " (%s) breaks: %s\n", s->seed, what.s,
@@ -96,6 +105,7 @@ void rules_note_verb(void)
 	sim->leaderless_before_us = sim->world.leaderless_us;
 	sim->is_undoing = false;
 	sim->rebuild.is_waiting = false;
+	variants_note_verb();
 }
 
 void rules_note_start(int node)
@@ -106,8 +116,10 @@ void rules_note_start(int node)
 
 void rules_note_aim(int aim)
 {
-	if (aim == AIM_TRIAL_END)
+	if (aim == AIM_TRIAL_END) {
 		sim->is_undoing = false;
+		variants_note_trial_end();
+	}
 	if (aim != TRIAL_HEAL)
 		return;
 	sim->is_undoing = true;
@@ -234,6 +246,11 @@ static bool was_there_to_be_found(enum event event)
 	return events_has_lasted(event, are_nodes_slow ? 8 * LATE_ANSWER_US : FRESH_US);
 }
 
+static bool may_hook_have_restarted(void)
+{
+	return sim->restarted_by_hook || sim->scenario.study.kind == STUDY_HOOK_RESTARTS;
+}
+
 /* A cascade means to take several nodes, and so does one round. */
 static void check_readiness(void)
 {
@@ -242,7 +259,7 @@ static void check_readiness(void)
 		return;
 	/* This plan has allow: [unready_nodes], which also accepts what an earlier run or a hook
 	 * has left. */
-	if (sim->scenario.has_broken_probe && (sim->skips_repair || sim->restarted_by_hook))
+	if (sim->scenario.has_broken_probe && (sim->skips_repair || may_hook_have_restarted()))
 		return;
 	each_node (i)
 		rules_require(!platform_was_ready(i) || platform_is_ready(i),
@@ -286,6 +303,31 @@ void rules_check_fault(int node)
 	if (!str_same(sim->scenario.target, "cascade"))
 		rules_require(!sim->world.n_copies_lost, RULE_NO_STOP_AFTER_HARM);
 	rules_require(!has_lost_writes, RULE_NO_STOP_AFTER_HARM);
+}
+
+void rules_check_hook(void)
+{
+	const struct world *w = &sim->world;
+	bool has_just_crashed =
+		events_has_lasted(EVENT_SECOND_CRASH, 0) &&
+		!events_has_lasted(EVENT_SECOND_CRASH, notice_us() + sim->scenario.most_lag_us);
+
+	/* rejoin may stall between its last poll and the hook. */
+	if (sim->stalled_us && w->now_us - sim->stalled_us < ROUND_US)
+		return;
+	each_node (i) {
+		const struct node *n = &w->nodes[i];
+
+		rules_require(!n->is_taken, RULE_HOOK_BEGINS_SAFELY);
+		if (!has_just_crashed)
+			rules_require(n->is_up && w->state.lives[i] == n->life,
+				      RULE_HOOK_BEGINS_SAFELY);
+	}
+	if (!sim->scenario.study.is_signal_ctrl_c)
+		rules_require(!events_has_lasted(EVENT_SIGNAL, ROUND_US), RULE_HOOK_BEGINS_SAFELY);
+	/* The last poll comes after the guard. */
+	rules_require(!events_has_lasted(EVENT_GUARD, notice_us() + POLL_US),
+		      RULE_HOOK_BEGINS_SAFELY);
 }
 
 /* Returns when something last happened for which rejoin may have to wait. */
@@ -367,7 +409,7 @@ static bool was_cluster_harmed(void)
 {
 	if (sim->has_lost_writes || sim->world.n_copies_lost)
 		return true;
-	if (sim->happened & EVENT(NEVER_READY) && !sim->restarted_by_hook)
+	if (sim->happened & EVENT(NEVER_READY) && !may_hook_have_restarted())
 		return true;
 	if (sim->has_refused_change && events_has_lasted(EVENT_CHANGES_REFUSED, 0))
 		return true;
@@ -383,6 +425,9 @@ static bool must_pass(bool is_resumed)
 	/* The node that a hook has restarted may still be down. */
 	if (sim->skips_repair && sim->restarted_by_hook)
 		return false;
+	/* Each turn of a variant needs the same settings, and a new index has another delay. */
+	if (scenario_is_study() && sim->scenario.rebuilds)
+		allowed &= ~EVENT(APPLICATION);
 	if (sim->skips_repair)
 		allowed &= ~(EVENT(GUARD) | EVENT(ALLOCATION_OFF));
 	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled &&

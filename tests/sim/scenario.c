@@ -26,6 +26,11 @@ bool scenario_is_watch(void)
 	return str_same(sim->scenario.fault, "watched");
 }
 
+bool scenario_is_study(void)
+{
+	return sim->scenario.study.n_variants > 0;
+}
+
 bool scenario_has_fault(const char *name)
 {
 	return str_same(sim->scenario.fault, name) || str_same(sim->scenario.other_fault, name);
@@ -78,6 +83,8 @@ static void choose_cluster(struct scenario *s)
 	s->n_nodes = choose_n_nodes(s->n_eligible);
 	if (s->platform != PLATFORM_SSH && s->n_nodes > MAX_PLATFORM_NODES)
 		s->n_nodes = MAX_PLATFORM_NODES;
+	if (s->study.kind == STUDY_HOOK_RESTARTS && s->n_nodes > MAX_SMALL_NODES)
+		s->n_nodes = MAX_SMALL_NODES;
 	s->has_dedicated_masters = s->n_nodes > s->n_eligible && one_in(2);
 	s->election_us = random_us(100, 1600);
 	s->boot_us = random_us(2000, 10000);
@@ -97,7 +104,7 @@ static void choose_platform(struct scenario *s)
 	s->probing_us = one_in(3) ? 0 : random_us(500, one_in(3) ? 25000 : 5000);
 	s->has_broken_probe = s->probing_us && one_in(10);
 	s->moves_nodes = one_in(2);
-	s->is_enrolled = one_in(50);
+	s->is_enrolled = one_in(50) && s->study.kind != STUDY_HOOK_RESTARTS;
 	if (s->platform == PLATFORM_DOCKER)
 		return;
 	s->pre_stop_us = one_in(3) ? random_us(1000, 5000) : 0;
@@ -141,6 +148,46 @@ static bool takes_turns(const struct scenario *s)
 	return str_starts(s->target, "rolling") || str_same(s->target, "each_zone");
 }
 
+static void aim_at_change(const struct scenario *s, struct event_state *e)
+{
+	*e = (struct event_state){.aim = AIM_CHANGE,
+				  .n_aims_left = 1 + (int)scenario_random_below(4),
+				  .length_us = e->length_us};
+	if (one_in(s->study.kind == STUDY_SETTINGS ? 2 : 6)) {
+		e->aim = AIM_SETTINGS_READ;
+		e->n_aims_left = 6 + (int)scenario_random_below(30);
+	} else if (s->study.kind == STUDY_SETTINGS || one_in(4)) {
+		e->delay_us = scenario_random_below(one_in(2) ? 10 * US_PER_MS : US_PER_S);
+	} else {
+		e->delay_us = random_us(0, s->study.kind == STUDY_HOOK_RESTARTS ? 30000 : 4000);
+	}
+}
+
+static void add_event(struct scenario *s, enum event event)
+{
+	s->events |= EVENT_BIT(event);
+	choose_time(event, &sim->events[event]);
+}
+
+/* Interruptions are what a study meets most. Half of all events aim at a change of the cluster. */
+static void choose_study_events(struct scenario *s)
+{
+	static const enum event interruptions[] = {EVENT_SIGNAL, EVENT_KILL, EVENT_GUARD};
+
+	if (one_in(3))
+		add_event(s, interruptions[scenario_random_below(one_in(2) ? 2 : 3)]);
+	if (s->study.kind != STUDY_HOOK_IDLES && one_in(s->study.kind == STUDY_SETTINGS ? 3 : 6))
+		add_event(s, EVENT_FOREIGN_CHANGE);
+	for (int i = 0; i < N_EVENTS; i++)
+		if (s->events & EVENT_BIT(i) && one_in(2))
+			aim_at_change(s, &sim->events[i]);
+	if (s->study.kind == STUDY_SETTINGS || !one_in(3))
+		return;
+	s->events |= EVENT(APPLY_FAILS);
+	sim->events[EVENT_APPLY_FAILS] = (struct event_state){
+		.aim = AIM_CHANGE, .n_aims_left = 2 + (int)scenario_random_below(3)};
+}
+
 static void choose_events(struct scenario *s)
 {
 	for (int64_t n = scenario_random_below(MAX_EVENTS + 1); n > 0; n--) {
@@ -149,10 +196,11 @@ static void choose_events(struct scenario *s)
 		/* The order of a round depends on who was master when it began. */
 		if (event == EVENT_ELECTION && (takes_turns(s) || scenario_is_watch()))
 			continue;
-		s->events |= 1U << event;
-		choose_time(event, &sim->events[event]);
+		add_event(s, event);
 	}
 	s->ssh_fails_in_heal = one_in(2);
+	if (scenario_is_study())
+		choose_study_events(s);
 }
 
 /* The nodes of a watch come and go by themselves. */
@@ -193,7 +241,8 @@ static void choose_fault(struct scenario *s)
 	do
 		s->target = pick(scenario_targets);
 	while (str_same(s->target, "none"));
-	if (s->n_nodes > MAX_SMALL_NODES)
+	/* The rules for a round know only one cluster. */
+	if (s->n_nodes > MAX_SMALL_NODES || (scenario_is_study() && takes_turns(s)))
 		s->target = PICK("master", "non_master", "majority");
 	if (!takes_turns(s) && s->n_nodes <= MAX_SMALL_NODES && one_in(3))
 		s->other_fault = pick_fault(s);
@@ -206,6 +255,41 @@ static void choose_fault(struct scenario *s)
 	if (s->platform == PLATFORM_SSH && ends_at_once(s->fault) && !s->other_fault)
 		s->restarts_by_itself = one_in(5);
 }
+
+/* ---- the keys of a study, which these add to an open mapping ---- */
+
+static void add_study_hooks(const struct study_scenario *study, struct str *plan)
+{
+	if (study->kind != STUDY_SETTINGS)
+		str_addf(plan, ", apply: apply%s",
+			 study->has_restore_hook ? ", restore: " RESTORE_HOOK : "");
+}
+
+static void add_study_limit(const struct study_scenario *study, struct str *plan)
+{
+	if (study->kind != STUDY_SETTINGS)
+		str_addf(plan, "apply: %ds, ", (int)(APPLY_LIMIT_US / US_PER_S));
+}
+
+static void add_variants(const struct study_scenario *study, struct str *plan)
+{
+	bool has_hooks = study->kind != STUDY_SETTINGS;
+
+	if (!study->n_variants)
+		return;
+	if (has_hooks)
+		str_add(plan, ", variant: [");
+	else
+		str_addf(plan, ", settings: {%s: [", variants_settings[0]);
+	for (int i = 0; i < study->n_variants; i++)
+		str_addf(plan, "%s, ", has_hooks || study->values[i] ? variants_label(i) : "null");
+	str_add(plan, "]");
+	if (study->second_value)
+		str_addf(plan, ", %s: [%d]", variants_settings[1], study->second_value);
+	str_add(plan, has_hooks ? "" : "}");
+}
+
+/* ---- the other keys ---- */
 
 /* A tight objective is the true failover, plus what the polls may add. */
 static void add_objective(struct scenario *s, struct str *plan)
@@ -228,16 +312,18 @@ static void add_hooks(struct scenario *s, struct str *plan)
 		s->hook_restarts_node = false;
 	if (s->n_nodes <= MAX_SMALL_NODES && (s->events & EVENT(HOOK_FAILS) || one_in(5)))
 		s->runbook_us = random_us(10, one_in(4) ? 50000 : 2000);
-	str_addf(plan, "hooks: {guard: guard%s%s%s}\n", s->runbook_us ? ", " RUNBOOK_KEYS : "",
+	str_addf(plan, "hooks: {guard: guard%s%s%s", s->runbook_us ? ", " RUNBOOK_KEYS : "",
 		 s->hook_us ? ", before_trial: silence" : "",
 		 s->hook_restarts_node ? ", after_trial: restart" : "");
+	add_study_hooks(&s->study, plan);
+	str_add(plan, "}\n");
 }
 
 /* The second trial shows what one leaves to the next, and further ones mostly take time. A round
  * has a trial for each node. */
 static void add_trials(const struct scenario *s, struct str *plan)
 {
-	bool has_several_anyway = takes_turns(s) || s->other_fault;
+	bool has_several_anyway = takes_turns(s) || s->other_fault || scenario_is_study();
 	bool has_warm_up = one_in(has_several_anyway ? 12 : 3);
 	bool has_two = has_several_anyway ? one_in(4) : !has_warm_up || one_in(4);
 
@@ -254,6 +340,7 @@ static void add_factors(struct scenario *s, struct str *plan)
 	str_add(plan, "]");
 	if (s->lasts_us)
 		str_addf(plan, ", for: %dms", (int)(s->lasts_us / US_PER_MS));
+	add_variants(&s->study, plan);
 	str_add(plan, "}\n");
 	add_trials(s, plan);
 	s->returns_one_by_one = str_same(PICK("together", "one_by_one"), "one_by_one");
@@ -266,6 +353,7 @@ static void add_factors(struct scenario *s, struct str *plan)
 	s->rejoin_limit_us =
 		(*limits ? atoi(limits + strlen("rejoin: ")) : DEFAULT_REJOIN_S) * US_PER_S;
 	str_addf(plan, "limits: {%s", limits);
+	add_study_limit(&s->study, plan);
 	if (one_in(6))
 		s->max_downtime_us = one_in(2) ? 1200 * US_PER_S : TIGHT_DOWNTIME_US;
 	if (s->max_downtime_us)
@@ -471,7 +559,7 @@ static void choose_network_gap(struct scenario *s)
 	enum event event = one_in(2) ? EVENT_NETWORK_DOWN : EVENT_NETWORK_HANGS;
 	struct event_state *e = &sim->events[event];
 
-	s->events |= 1U << event;
+	s->events |= EVENT_BIT(event);
 	*e = (struct event_state){.aim = TRIAL_WATCH + (int)scenario_random_below(4),
 				  .n_aims_left = 1};
 	if (one_in(4))
@@ -496,19 +584,47 @@ static void choose_rebuild(struct scenario *s, struct str *plan)
 	s->rebuild_limit_us = (s->obstacle == END_TOO_SLOW ? 150 : 300) * US_PER_S;
 	str_addf(plan,
 		 "schema: 4\npoll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n"
-		 "study: {require: 'rebuild.max<60m'}\nhooks: {guard: guard}\norder: {seed: 1}\n"
-		 "allow: [%s]\n",
+		 "study: {require: 'rebuild.max<60m'}\norder: {seed: 1}\n"
+		 "allow: [%s]\nhooks: {guard: guard",
 		 s->has_broken_probe ? "shared_disk, unready_nodes" : "shared_disk");
+	add_study_hooks(&s->study, plan);
+	str_add(plan, "}\n");
 	str_addf(plan, "factors: {target: data, until: rebuilt, fault: %s", s->fault);
 	if (s->named_node)
 		str_addf(plan, ", node: n%d", s->named_node);
-	str_addf(plan, "}\ntrials: %d\n", 1 + one_in(2));
+	add_variants(&s->study, plan);
+	str_addf(plan, "}\ntrials: %d\n", scenario_is_study() ? 1 : 1 + one_in(2));
 	str_addf(plan, "pause: {between: %s, jitter: 0s}\n",
 		 s->events & EVENT(ELECTION) ? "5s" : "0s");
-	str_addf(plan, "limits: {rebuild: %ds}\n", (int)(s->rebuild_limit_us / US_PER_S));
+	str_add(plan, "limits: {");
+	add_study_limit(&s->study, plan);
+	str_addf(plan, "rebuild: %ds}\n", (int)(s->rebuild_limit_us / US_PER_S));
 }
 
 /* ---- a whole plan ---- */
+
+/* The cluster may be found with a value of any variant, or with none of them. */
+static void choose_study(struct study_scenario *study)
+{
+	enum { N_VALUES = 4 };
+	int first = (int)scenario_random_below(N_VALUES);
+
+	study->n_variants = one_in(6) ? MAX_VARIANTS : 2;
+	for (int i = 0; i < study->n_variants; i++)
+		study->values[i] = (first + i) % N_VALUES;
+	study->found_value = one_in(2) ? NOT_SET : (int)scenario_random_below(N_VALUES);
+	study->is_signal_ctrl_c = !one_in(3);
+	if (scenario_random_below(5) < 2) {
+		study->second_value = one_in(3) ? N_VALUES : 0;
+		return;
+	}
+	study->kind = one_in(2) ? STUDY_HOOK_RESTARTS : STUDY_HOOK_SETS;
+	if (one_in(6))
+		study->kind = STUDY_HOOK_IDLES;
+	study->has_restore_hook = one_in(2);
+	study->hook_us = random_us(10, 3000);
+	study->failure = (enum hook_failure)scenario_random_below(N_HOOK_FAILURES);
+}
 
 static void finish_plan(struct scenario *s, struct str *plan)
 {
@@ -529,13 +645,15 @@ void scenario_choose(uint64_t seed)
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
-	if (seed >= FIRST_REBUILD_SEED) {
+	if (seed >= FIRST_STUDY_SEED)
+		choose_study(&s->study);
+	if (scenario_is_study() ? one_in(8) : seed >= FIRST_REBUILD_SEED) {
 		choose_rebuild(s, &plan);
 		finish_plan(s, &plan);
 		return;
 	}
 	s->platform = (enum platform)(seed % N_PLATFORMS);
-	if (one_in(20)) {
+	if (!scenario_is_study() && one_in(20)) {
 		s->platform = PLATFORM_SSH; /* A watch has no driver. */
 		choose_cluster(s);
 		choose_watch(s);
@@ -546,6 +664,10 @@ void scenario_choose(uint64_t seed)
 	choose_fault(s);
 	choose_events(s);
 	s->is_always_yellow = one_in(4);
+	/* rejoin does not compare the shard copies across a hook, which may well change indices. So
+	 * only health shows that one is lost. */
+	if (s->study.kind == STUDY_HOOK_RESTARTS && s->events & EVENT(COPY_LOST))
+		s->is_always_yellow = false;
 	str_add(&plan, "schema: 3\n");
 	str_addf(&plan, "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms%s}\n",
 		 s->lasts_us && one_in(2) ? ", timeout: 6s" : "");
@@ -554,7 +676,8 @@ void scenario_choose(uint64_t seed)
 	str_addf(&plan, "allow: [quorum_loss, unavailable_indices, shared_disk%s%s]\n",
 		 s->is_always_yellow ? ", unassigned_shards" : "",
 		 s->has_broken_probe ? ", unready_nodes" : "");
-	str_addf(&plan, "order: {seed: %d}\n", (int)scenario_random_below(1000));
+	str_addf(&plan, "order: {seed: %d%s}\n", (int)scenario_random_below(1000),
+		 scenario_is_study() ? PICK(", block: 1", "", ", interleave: false") : "");
 	add_factors(s, &plan);
 	finish_plan(s, &plan);
 }

@@ -124,6 +124,16 @@ void shards_add_explanation(struct str *body)
 
 /* ---- what the nodes hold, and how they got it ---- */
 
+/* Each node has a primary and a replica of shop. */
+void shards_add_sizes(struct str *body)
+{
+	str_add(body, "{\"nodes\":{");
+	each_node (i)
+		str_addf(body, "%s\"id%d\":{\"indices\":{\"store\":{\"size_in_bytes\":%d}}}",
+			 i ? "," : "", i + 1, 2 * SHARD_BYTES);
+	str_add(body, "}}");
+}
+
 static int node_of_primary(int shard)
 {
 	return (shard + 1) % sim->scenario.n_nodes;

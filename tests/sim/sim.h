@@ -12,6 +12,8 @@
  *   engine.c    the API of Docker, and kube.c that of Kubernetes
  *   runbook.c   the hooks that disable and enable allocation, and their rule
  *   rebuilds.c  what hinders a rebuild, and the rules for keeping a node down until its end
+ *   variants.c  the settings that a study varies, and the rules for changing and restoring them;
+ *               variant_hooks.c has hooks.apply and hooks.restore
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
@@ -36,6 +38,7 @@
 #include "tests/sim/routing.h"
 #include <sqlite3.h>
 #include <stdio.h>
+#include <sys/types.h>
 
 enum { MAX_NODES = 300, MAX_MOMENTS = 65536, N_KEPT_STATES = 64, NO_NODE = -1 };
 enum { MAX_PLATFORM_NODES = 16, MAX_LOGINS = 5, MAX_WAITS = 16 };
@@ -56,7 +59,7 @@ typedef unsigned voter_set; /* bit i is node i */
 #define VOTER_BIT(i) (1U << (i))
 
 enum event {
-	EVENT_SIGNAL,		/* ^C */
+	EVENT_SIGNAL,		/* SIGTERM, or in some studies ^C */
 	EVENT_GUARD,		/* hooks.guard says no */
 	EVENT_KILL,		/* kill -9 of rejoin */
 	EVENT_STALL,		/* rejoin gets no processor for some seconds */
@@ -90,10 +93,15 @@ enum event {
 	/* rejoin reaches no node, host or API. Its connections are refused, or they hang. */
 	EVENT_NETWORK_DOWN,
 	EVENT_NETWORK_HANGS,
+	N_REBUILD_EVENTS,
+	EVENT_APPLY_FAILS = N_REBUILD_EVENTS, /* the next hooks.apply or hooks.restore */
+	EVENT_FOREIGN_CHANGE,		      /* of a setting that a study varies */
 	N_EVENTS
 };
-typedef unsigned event_set;
-#define EVENT(name) (1U << EVENT_##name)
+typedef uint64_t event_set;
+#define EVENT_BIT(event) ((event_set)1 << (event))
+#define EVENT(name) EVENT_BIT(EVENT_##name)
+#define ALL_EVENTS (~(event_set)0)
 /* A drill must pass despite HARMLESS_EVENTS. After INTERRUPTIONS, --resume must pass. */
 #define HARMLESS_EVENTS                                                                            \
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS) |        \
@@ -111,6 +119,10 @@ enum platform { PLATFORM_SSH, PLATFORM_DOCKER, PLATFORM_KUBERNETES, N_PLATFORMS 
 
 /* The moments at which an event can be aimed. The first are those of enum trial_state. */
 enum { AIM_NONE = -1, N_PHASES = 8, AIM_INTENT = N_PHASES, AIM_TRIAL_END, N_AIMS };
+enum {
+	AIM_CHANGE = N_AIMS, /* A study begins, applies a variant, or restores the cluster. */
+	AIM_SETTINGS_READ    /* It has read the cluster's settings. */
+};
 
 /* What is true when rejoin stops waiting for a rebuild. From END_STUCK on, it may give up. */
 enum rebuild_end {
@@ -122,6 +134,41 @@ enum rebuild_end {
 	END_FULL_DISK,
 	END_TOO_SLOW,
 	N_REBUILD_ENDS
+};
+
+enum { MAX_VARIANTS = 3, N_VARIED = 2, MAX_PERIODS = 256 };
+enum { NO_VARIANT = -1, AS_FOUND = -2, NOT_SET = 0 };
+
+enum study_kind {
+	STUDY_SETTINGS,
+	STUDY_HOOK_SETS,     /* a dynamic setting */
+	STUDY_HOOK_RESTARTS, /* one node after another, each with another static setting */
+	STUDY_HOOK_IDLES,    /* It changes nothing that rejoin can see. */
+	N_STUDY_KINDS
+};
+
+/* What EVENT_APPLY_FAILS does. */
+enum hook_failure {
+	HOOK_FAILS_AT_ONCE,
+	HOOK_FAILS_HALFWAY,
+	HOOK_LEAVES_NODE_DOWN,
+	HOOK_IS_NOT_FOUND,   /* by the shell */
+	HOOK_IS_NOT_STARTED, /* Not even the shell is. */
+	HOOK_TAKES_TOO_LONG, /* for limits.apply */
+	HOOK_DOES_NOTHING,   /* and exits with 0 */
+	N_HOOK_FAILURES
+};
+
+struct study_scenario {
+	int n_variants; /* 0: the seed is no study */
+	enum study_kind kind;
+	int values[MAX_VARIANTS]; /* of the setting in each variant, or NOT_SET */
+	int second_value;	  /* of another setting in all variants; 0: the plan has none */
+	int found_value;	  /* of both, before the study */
+	bool has_restore_hook;
+	int64_t hook_us; /* until a hook begins its work */
+	enum hook_failure failure;
+	bool is_signal_ctrl_c;
 };
 
 /* What a seed has chosen. */
@@ -189,6 +236,8 @@ struct scenario {
 	enum rebuild_end obstacle; /* is meant to cause this end */
 	int64_t obstacle_us;	   /* after the fault */
 
+	struct study_scenario study;
+
 	event_set events;
 	bool ssh_fails_in_heal;
 };
@@ -232,6 +281,7 @@ struct node {
 	int64_t late_end_us;	    /* of a stop that was given up, and that no start waits for */
 	int64_t silent_us;	    /* since when the others do not hear it; 0: they do */
 	int64_t lag_us;
+	int setting; /* as its host had it when this process started */
 	struct view view;
 };
 
@@ -242,9 +292,11 @@ struct host {
 	int64_t resumed_us;    /* after its last pause */
 	bool is_never_ready;   /* since EVENT_NEVER_READY */
 	bool is_misconfigured; /* see crash_repeats */
-	int64_t told_us; /* when a trial first started the node, which is not back yet; or 0 */
-	bool is_stuck;	 /* Its stopped process stays until it is killed. Only in a script. */
-	bool is_off;	 /* The machine does not respond to ssh. */
+	int64_t told_us;   /* when a trial first started the node, which is not back yet; or 0 */
+	bool is_stuck;	   /* Its stopped process stays until it is killed. Only in a script. */
+	int setting;	   /* in the node's configuration, which a study's hook changes */
+	bool is_left_down; /* by that hook, so nothing but a repair starts the node */
+	bool is_off;	   /* The machine does not respond to ssh. */
 	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
 	int n_logins, n_faults;
 	int64_t fault_us;	/* when rejoin last decided on a fault for this node */
@@ -325,6 +377,12 @@ enum rule {
 	RULE_NO_STOP_WHILE_CHECK_FAILS,
 	RULE_NO_STOP_AFTER_HARM,
 	RULE_RUNBOOK,
+	RULE_VARIANT_IN_FORCE,
+	RULE_STUDY_RESTORES,
+	RULE_HOOK_BEGINS_SAFELY,
+	RULE_HOOK_IS_NOT_CUT_OFF,
+	RULE_CHANGES_NEED_LOCK,
+	RULE_FOREIGN_VALUE_STAYS,
 	RULE_RIGHT_NODE,
 	RULE_PLAN_IS_DONE,
 	RULE_WATCH_TOUCHES_NOTHING,
@@ -395,6 +453,35 @@ struct sim {
 		int n_waits;
 	} rebuild;
 
+	/* variants.c and variant_hooks.c */
+	struct study_truth {
+		struct varied_setting {
+			int value, transient;
+			int to_restore;	    /* the value that rejoin has not set */
+			int64_t foreign_us; /* when somebody else set this value; 0: nobody did */
+			bool was_foreign_shown; /* to rejoin */
+		} settings[N_VARIED];
+		int64_t changed_us; /* when the last run first changed one; 0: it has not */
+		struct hook {	    /* the last one */
+			bool is_running, fails, has_changed_value;
+			int variant, value, exit_code;
+			int64_t works_us; /* from then on */
+			int n_restarted;
+			int life;	/* of the last of these nodes, before its restart */
+			int64_t due_us; /* The hook gives up unless that node is back by then. */
+			ino_t locked_inode;
+		} hook;
+		int applied; /* by the hooks: a variant, AS_FOUND, or NO_VARIANT if unfinished */
+		bool is_in_turn;      /* rejoin has applied a variant, and runs its trials. */
+		bool is_left_to_heal; /* The cluster was not restored when the verb began. */
+		bool has_trial[MAX_VARIANTS];
+		struct period {
+			int64_t from_us;
+			int variant; /* that was in force, or NO_VARIANT */
+		} periods[MAX_PERIODS];
+		int n_periods;
+	} study;
+
 	/* operator.c */
 	int last_exit_code; /* of run */
 	bool skips_repair;  /* The running verb follows a stopped drill without any repair. */
@@ -435,7 +522,9 @@ bool operator_drill(void);
 
 /* ---- scenario.c ---- */
 
-#define FIRST_REBUILD_SEED 1000000001	 /* From here on, each plan has factors.until. */
+#define FIRST_REBUILD_SEED 1000000001 /* From here on, each plan has factors.until. */
+#define FIRST_STUDY_SEED 2000000001   /* From here on, each plan has variants instead. */
+#define APPLY_LIMIT_US (600 * US_PER_S)
 #define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
 #define PASSWORD "sesame-4711"
@@ -448,6 +537,7 @@ void scenario_choose(uint64_t seed);
 void scenario_write_plain_plan(void);
 int64_t scenario_random_below(int64_t n); /* In a script, it returns n / 2. */
 bool scenario_is_watch(void);
+bool scenario_is_study(void);
 bool scenario_has_fault(const char *name);
 void scenario_add_hosts(struct str *text); /* their URLs, with commas between them */
 
@@ -495,6 +585,7 @@ void shards_tick(struct view *state);
 void shards_add_routing(const struct view *view, struct str *body);
 void shards_add_explanation(struct str *body); /* of any copy */
 void shards_add_stats(const struct view *view, struct str *body);
+void shards_add_sizes(struct str *body); /* of all copies on each node */
 void shards_add_recoveries(const struct view *view, struct str *body);
 
 /* ---- platform.c ---- */
@@ -551,6 +642,39 @@ void rebuilds_check_fault(int node);
 void rebuilds_note_undo(void); /* A trial has reached its phase heal. */
 void rebuilds_check(sqlite3 *db);
 
+/* ---- variants.c ---- */
+
+extern const char *const variants_kinds[]; /* ends with NULL */
+extern const char *const variants_settings[N_VARIED];
+const char *variants_label(int variant); /* valid until the next call */
+void variants_begin(void);
+void variants_tick(void);
+/* These add to a response with flat settings. */
+void variants_add_cluster_settings(const struct request *request, struct str *body);
+void variants_add_node_settings(int node, struct str *body);
+/* Returns false if the request changes none of variants_settings. */
+bool variants_change_settings(const struct request *request);
+/* For EVENT_FOREIGN_CHANGE. If it is too early for that, the first puts it off. */
+bool variants_allow_foreign_change(struct event_state *event);
+void variants_change_by_hand(void);
+void variants_repair(void);
+void variants_note_verb(void);
+void variants_note_trial_end(void);
+void variants_check_exit(int exit_code); /* of run or heal */
+/* True if heal has done all that it can, and its exit code only reports a foreign change. */
+bool variants_has_heal_finished(int exit_code);
+void variants_check(sqlite3 *db);
+
+/* ---- variant_hooks.c ---- */
+
+#define RESTORE_HOOK "restore"
+struct subprocess_spec;
+extern const char *const variant_hooks_failures[];	      /* ends with NULL */
+bool variant_hooks_begin(const struct subprocess_spec *spec); /* false: it could not be started */
+void variant_hooks_tick(void);
+/* The operator waits until the hook has ended, and starts the nodes that it has left down. */
+void variant_hooks_repair(void);
+
 /* ---- events.c ---- */
 
 extern const char *const event_names[N_EVENTS];
@@ -585,6 +709,7 @@ void rules_note_verb(void);
 void rules_note_aim(int aim);
 void rules_note_start(int node);  /* It has got through to the node. */
 void rules_check_fault(int node); /* rejoin is about to take it. */
+void rules_check_hook(void);	  /* rejoin is about to start hooks.apply or hooks.restore. */
 void rules_check_undo(const char *verb);
 void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */
 void rules_check_run(int exit_code, bool is_resumed);
@@ -618,7 +743,9 @@ struct loop *clock_loop(void); /* of the running verb */
 
 /* Somebody else than rejoin runs "node VERB". */
 void commands_act_by_hand(const char *verb, int node);
-/* Does that for rejoin. Returns when a command would return. */
+/* A hook restarts the node. It does not wait for its return, nor even for a pod's end. */
+void commands_restart(int node);
+/* Runs "node VERB" for rejoin. Returns when a command would return. */
 int64_t commands_act(const char *verb, int node);
 /* rejoin has decided on this action, which may reach the node later. */
 void commands_note_decision(const char *verb, int node);

@@ -200,6 +200,7 @@ void world_start_node(int node)
 			   .is_cut = n->is_cut,
 			   .is_polled = n->is_polled,
 			   .life = n->life + 1,
+			   .setting = w->hosts[node].setting,
 			   .started_us = w->now_us,
 			   .ready_us = w->now_us + boot_us,
 			   .lag_us = scenario_random_below(sim->scenario.most_lag_us + 1),
@@ -273,7 +274,7 @@ static void tick_process(int node)
 	if (n->ends_us && world_has_come(n->ends_us))
 		end_process(node);
 	if (n->starts_us && !n->is_up && !sim->world.hosts[node].is_stuck &&
-	    world_has_come(n->starts_us))
+	    !sim->world.hosts[node].is_left_down && world_has_come(n->starts_us))
 		world_start_node(node);
 	if (!is_silent(node))
 		n->silent_us = 0;
@@ -552,6 +553,8 @@ static void tick(void)
 	each_node (i)
 		tick_view(i);
 	tick_alert();
+	if (scenario_is_study())
+		variants_tick();
 	rules_check_tick();
 	if (script)
 		script_tick();
@@ -586,6 +589,7 @@ void world_advance(int64_t until_us)
 void world_begin(void)
 {
 	sim->world.state = (struct view){.master = NO_NODE, .voters = eligible_nodes()};
+	variants_begin();
 	each_node (i)
 		world_start_node(i);
 	world_advance(100 * US_PER_S);
