@@ -64,7 +64,8 @@ const struct opt_verb verb_heal = {
 	.args = "RECORDING [--yes] [--done NODE]",
 	.summary = "Restores the nodes and cleans up after an interrupted drill.",
 	.text = "Restarts or reconnects every node that the drill left stopped or partitioned. It "
-		"also restores a cluster that a study has changed, and removes the drill's lock and "
+		"also restores a cluster that a study has changed, and removes the drill's lock "
+		"and "
 		"test indices. It is safe to run more than once.\n"
 		"\n"
 		"heal notices if you have already restored a node yourself. If it cannot tell, or "
