@@ -1,4 +1,5 @@
 #include "report/aggregate/group.h"
+#include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include <math.h>
 #include <string.h>
@@ -285,6 +286,20 @@ static void count_data_nodes(const struct model *model, struct grouping *groupin
 	}
 }
 
+static void name_variants(const struct model *model, struct grouping *grouping)
+{
+	const struct study_variants *variants = study_variants_shared(model);
+
+	if (!variants || !factor_has(&grouping->names, variants->factor))
+		return;
+	grouping->variants = variants;
+	vec_for (setting, &variants->settings)
+		if (factor_has(&grouping->names, *setting)) {
+			keep_push(&grouping->not_for_people, *setting);
+			grouping->not_for_programs = variants->factor;
+		}
+}
+
 static int make_groups(const struct model *model, const char *by, bool include_warmup,
 		       bool combines_drills, struct grouping *ret, struct err *err)
 {
@@ -293,6 +308,7 @@ static int make_groups(const struct model *model, const char *by, bool include_w
 	*ret = (struct grouping){.include_warmup = include_warmup};
 	if (choose_factors(model, ret, by, combines_drills, err))
 		return err->code;
+	name_variants(model, ret);
 	group_of = group_arms(model, ret);
 	for (size_t i = 0; i < model->trials.n; i++) {
 		const struct model_trial *trial = &model->trials.v[i];
@@ -427,7 +443,7 @@ const char *group_level_label(const struct grouping *grouping, const struct grou
 	const char *name = grouping->names.v[i];
 	const char *level = group_level_name(grouping, group, i);
 
-	if (is_size_of_rebuild(grouping, i))
+	if (is_size_of_rebuild(grouping, i) || grouping_names_variants(grouping, name))
 		return level;
 	if (strcmp(name, "fault") == 0 && strcmp(level, fault_names[FAULT_LOGGED]) == 0)
 		return "from logs";
@@ -445,6 +461,8 @@ const char *group_level_label(const struct grouping *grouping, const struct grou
 		return level;
 	if (str_same(name, "node") && lacks_level(group, name))
 		return "no named node";
+	if (str_same(name, FACTOR_VARIANT))
+		return lacks_level(group, name) ? "no variant" : level;
 	return is_plain(name) ? level : textf("%s %s", name, level);
 }
 
@@ -491,6 +509,21 @@ const char *group_brief_label(const struct grouping *grouping, const struct grou
 		n += varies[i];
 	}
 	return n && n < grouping->names.n ? group_label(grouping, group, varies) : NULL;
+}
+
+bool grouping_names_variants(const struct grouping *grouping, const char *factor)
+{
+	return grouping->variants && str_same(factor, grouping->variants->factor);
+}
+
+bool grouping_has_in_variant(const struct grouping *grouping, const char *factor)
+{
+	if (!grouping->variants)
+		return false;
+	vec_for (setting, &grouping->variants->settings)
+		if (str_same(*setting, factor))
+			return true;
+	return false;
 }
 
 bool grouping_varies(const struct grouping *grouping, const char *factor)

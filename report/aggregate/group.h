@@ -41,8 +41,9 @@ struct grouping {
 	VEC(struct group) groups; /* by level: numbers ascending, texts as in the plan */
 	/* Factors that labels leave out, because the other factors tell the groups apart. */
 	factor_names not_for_people;
-	const char *not_for_programs; /* NULL: none */
-	bool uses_drill_names;	      /* in labels; programs know a drill by its level */
+	const char *not_for_programs;	       /* NULL: none */
+	const struct study_variants *variants; /* see study_variants_shared */
+	bool uses_drill_names;		       /* in labels; programs know a drill by its level */
 	/* Labels give the size in data nodes, because all set-ups are rebuilds. */
 	bool counts_data_nodes;
 	bool include_warmup;
@@ -97,6 +98,10 @@ const char *group_label(const struct grouping *grouping, const struct group *gro
 /* The same without what all groups share: "kill". NULL: they share all or nothing. */
 const char *group_brief_label(const struct grouping *grouping, const struct group *group);
 
+/* Whether the factor's levels name the variants of an existing cluster. */
+bool grouping_names_variants(const struct grouping *grouping, const char *factor);
+/* Whether the factor is one of several settings, for which the name of a variant stands. */
+bool grouping_has_in_variant(const struct grouping *grouping, const char *factor);
 /* Whether the groups have different levels of this factor. */
 bool grouping_varies(const struct grouping *grouping, const char *factor);
 /* Whether the groups differ in size or settings, and not only in their fault or drill. */

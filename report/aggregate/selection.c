@@ -60,11 +60,14 @@ static int choose_metrics(struct recording *recording, const char *list, struct 
 static void choose_main_metrics(struct recording *recording)
 {
 	const struct model *model = &recording->model;
+	int planned = model_planned_metric(model);
 
 	recording->metrics[model_failover_metric(model)] = true;
 	recording->metrics[METRIC_REBUILD] = model_has_rebuilds(model);
 	if (model->has[METRIC_NOT_GREEN] && model_has_shards(model))
 		recording->metrics[METRIC_NOT_GREEN] = true;
+	if (planned >= 0 && model->has[planned])
+		recording->metrics[planned] = true;
 }
 
 enum { MOST_NAMED = 5 };

@@ -557,6 +557,7 @@ def quantile_bounds(times: List[Bounds], p: float) -> Bounds:
 # The first one that applies is the verdict. Each has its words, and how a README's result begins.
 VERDICTS = {
     "cluster_failed": ("Failed (cluster)", "Failed"),
+    "not_restored": ("Failed (not restored)", "Failed"),  # rejoin's output for programs says node_left_down.
     "node_left_down": ("Failed (node left down)", "Failed"),
     "objective_missed": ("Failed (objective)", "Failed"),
     "inconclusive": ("Inconclusive", "Inconclusive"),
@@ -1034,7 +1035,9 @@ def check_end(covered: Covered, trials: List[Trial]) -> Findings:
     for step in record["step"]:
         driver = record["cluster"][record["node"][step["node_id"] - 1]["cluster_id"] - 1]["driver"]
         is_open = step["undone_us"] is None and step["undoes_step_id"] is None and step["role"] != "nothing"
-        if is_open and driver not in ("local", "none"):
+        if is_open and step["action"] == "vary":
+            yield "not_restored", "the cluster was not restored"
+        elif is_open and driver not in ("local", "none"):
             is_hook = step["action"] == "after_rejoin"
             yield "node_left_down", "the runbook was not completed" if is_hook else "not every node was brought back"
     decision = last_decision(covered.sign_offs)

@@ -24,6 +24,21 @@ static void add_shard_metric(const struct model *model, enum metric metric, metr
 		keep_push(list, metric);
 }
 
+/* If the list already has n_most times, study.metric takes the last place. */
+static void add_planned_metric(const struct model *model, size_t n_most, metric_list *list)
+{
+	int planned = model_planned_metric(model);
+
+	if (planned < 0 || !model->has[planned])
+		return;
+	vec_for (metric, list)
+		if ((int)*metric == planned)
+			return;
+	if (list->n == n_most)
+		list->n--;
+	keep_push(list, planned);
+}
+
 metric_list answer_usual_metrics(const struct model *model)
 {
 	metric_list list = failover_metrics(model);
@@ -32,6 +47,7 @@ metric_list answer_usual_metrics(const struct model *model)
 	add_shard_metric(model, METRIC_NOT_GREEN, &list);
 	if (model_has_rebuilds(model))
 		keep_push(&list, METRIC_REBUILD);
+	add_planned_metric(model, N_TRIAL_METRICS, &list);
 	return list;
 }
 
@@ -62,22 +78,30 @@ static metric_list rebuild_metrics(const struct model *model)
 
 metric_list answer_main_metrics(const struct recording *recording)
 {
+	const struct model *model = &recording->model;
 	metric_list list;
 
 	if (recording->metrics_asked)
 		return answer_detail_metrics(recording);
-	if (model_has_rebuilds(&recording->model))
-		return rebuild_metrics(&recording->model);
-	list = failover_metrics(&recording->model);
-	add_shard_metric(&recording->model, METRIC_NOT_GREEN, &list);
+	if (model_has_rebuilds(model)) {
+		list = rebuild_metrics(model);
+	} else {
+		list = failover_metrics(model);
+		add_shard_metric(model, METRIC_NOT_GREEN, &list);
+	}
+	add_planned_metric(model, ANSWER_MAX_TIMES, &list);
 	return list;
 }
 
 static enum metric subject_of(const struct recording *recording)
 {
+	int planned = model_planned_metric(&recording->model);
+
 	vec_for (metric, &recording->metric_order)
 		if (recording->model.has[*metric])
 			return *metric;
+	if (!recording->metrics_asked && planned >= 0 && recording->model.has[planned])
+		return planned;
 	return model_subject(&recording->model);
 }
 

@@ -58,7 +58,7 @@ struct answer {
 	const struct grouping *grouping;
 	metric_list times; /* answer_main_metrics */
 	/* The one that matters most: the first of --metric that was measured, or else
-	 * model_subject. */
+	 * the plan's study.metric, or else model_subject. */
 	enum metric subject;
 	/* One for each factor that varies, with the metrics asked for. The rows are about the
 	 * first. */
@@ -95,7 +95,7 @@ struct answer answer_of_rows(const struct recording *recording,
 			     const struct conditions *conditions, const struct row_choice *rows);
 
 /* The times that are always compared: re-election, failover and rejoin; if the cluster has shards,
- * the full recovery and the time not green; and any rebuild. */
+ * the full recovery and the time not green; any rebuild; and the plan's study.metric. */
 metric_list answer_usual_metrics(const struct model *model);
 /* The times that a report is about: those of --metric, or else the usual ones without the full
  * recovery. A rebuild takes the place of the re-election. */

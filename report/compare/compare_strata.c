@@ -1,4 +1,5 @@
 #include "report/compare/compare_strata.h"
+#include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include <string.h>
 
@@ -68,7 +69,7 @@ static void mark_compared(struct comparisons *c, const char *by)
 	}
 }
 
-/* Prefers size to all others, and study only if nothing else varies. */
+/* Prefers size and variants to all others, and study only if nothing else varies. */
 static size_t default_factor(const struct comparisons *c)
 {
 	const struct grouping *grouping = c->grouping;
@@ -77,9 +78,24 @@ static size_t default_factor(const struct comparisons *c)
 	if (size < grouping->names.n && c->varies[size])
 		return size;
 	for (size_t i = 0; i < grouping->names.n; i++)
+		if (c->varies[i] && grouping_names_variants(grouping, grouping->names.v[i]))
+			return i;
+	for (size_t i = 0; i < grouping->names.n; i++)
 		if (c->varies[i] && i != study)
 			return i;
 	return study < grouping->names.n ? study : size;
+}
+
+/* Variants are compared as wholes, whichever of their settings differ. */
+static void mark_settings_of_variants(struct comparisons *c)
+{
+	const struct grouping *grouping = c->grouping;
+
+	if (!grouping->variants ||
+	    !c->is_compared[factor_named(grouping, grouping->variants->factor)])
+		return;
+	for (size_t i = 0; i < grouping->names.n; i++)
+		c->is_compared[i] |= grouping_has_in_variant(grouping, grouping->names.v[i]);
 }
 
 /* Adds nested factors to the compared ones, because their effects cannot be told apart. */
@@ -117,6 +133,7 @@ void compare_init(struct comparisons *c, const struct model *model, const struct
 		mark_compared(c, by);
 	else if (default_factor(c) < n)
 		c->is_compared[default_factor(c)] = true;
+	mark_settings_of_variants(c);
 	join_nested(c);
 	for (size_t g = 0; g < grouping->groups.n; g++)
 		while (!is_same_stratum(c, c->strata[g], g))

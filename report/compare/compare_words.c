@@ -1,5 +1,6 @@
 #include "report/compare/compare_words.h"
 #include "report/compare/compare_strata.h"
+#include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include <math.h>
 #include <string.h>
@@ -27,6 +28,14 @@ static const char *with_name(const char *name)
 {
 	return str_same(name, "before") || str_same(name, "after") ? name
 								   : textf("with \"%s\"", name);
+}
+
+/* A sentence names the setting once, before the first of its values. */
+static const char *with_variant(const char *factor, const char *level, bool is_first)
+{
+	if (str_same(factor, FACTOR_VARIANT))
+		return textf("with \"%s\"", level);
+	return is_first ? textf("with %s %s", factor, level) : textf("with %s", level);
 }
 
 static bool are_single_files(const struct comparisons *c, const size_t *places, size_t n)
@@ -73,6 +82,8 @@ const char *compare_with(const struct comparisons *c, const size_t *places, size
 		return with_name(label);
 	if (*compare_noun(c))
 		return textf("with %s%s", level, i ? "" : compare_noun(c));
+	if (n_factors && grouping_names_variants(grouping, grouping->names.v[last]))
+		return with_variant(grouping->names.v[last], level, i == 0);
 	return textf("with %s", i && str_ends(label, level) && !strchr(level, ' ') ? level : label);
 }
 

@@ -51,7 +51,8 @@ struct conditions {
 int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
 		    struct err *err);
 /* The sides are the model's studies, in their order. If there is only one, they are its clusters,
- * and what the plan varies on purpose is left out. */
+ * and what the plan varies on purpose is left out. Variants are meant to differ, so they have none.
+ */
 int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
 			struct err *err);
 /* The same, but "1s" differs from "1000ms". */

@@ -1,5 +1,6 @@
 #include "report/compare/drill_factors.h"
 #include "report/aggregate/group.h"
+#include "report/model/study_variants.h"
 #include <math.h>
 #include <string.h>
 
@@ -81,6 +82,8 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	vec_for (condition, &conditions->all) {
 		json_auto_t *levels = drill_factors_levels(condition);
 
+		if (study_variants_hook_has_changed(model, conditions_name(condition)))
+			continue;
 		if (condition->kind == kind && conditions_has_two_values(condition))
 			drill_factors_add(model, conditions_name(condition), levels, ret_added);
 	}

@@ -80,14 +80,15 @@ static void say_pooled(struct finding_writer *w)
 }
 
 /* Whether an incident of this kind stands in the list of those that no sentence explains. */
-static bool is_listed_by_name(const char *kind)
+static bool is_listed_by_name(const struct model_study *study, const char *kind)
 {
 	/* Polls that were not missed were left out on purpose. */
 	if (incident_is_of_polls(kind))
 		return false;
 	/* These have findings of their own. */
 	return !is_delay(kind) && !open_items_cover_incident(kind) && !zones_tells(kind) &&
-	       !rebuilds_tell_incident(kind) && !incident_is(kind, INCIDENT_ALSO_AWAY);
+	       !rebuilds_tell_incident(kind) && !variants_tell_incident(study, kind) &&
+	       !incident_is(kind, INCIDENT_ALSO_AWAY);
 }
 
 /* Adds "the node's log could not be read (3 times)". */
@@ -128,7 +129,7 @@ static void say_incidents(struct finding_writer *w)
 				n_polls += (size_t)incident->n;
 			} else if (incident_is(incident->kind, INCIDENT_CAME_BACK)) {
 				n_came_back += (size_t)incident->n;
-			} else if (is_listed_by_name(incident->kind)) {
+			} else if (is_listed_by_name(study, incident->kind)) {
 				factor_add(&other_kinds, incident->kind);
 			}
 		}

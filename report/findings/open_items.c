@@ -31,19 +31,27 @@ static void add_left(const struct recording *recording, size_t study, struct ope
 	const char *path = proposal_file(recording, study);
 	struct str text = STR_INIT;
 
-	if (!s->left.n || s->is_running)
+	if ((!s->left.n && !s->is_unrestored) || s->is_running)
 		return;
 	vec_for (left, &s->left) {
 		if (action_by_name(left->action) == ACTION_AFTER_REJOIN) {
 			str_addf(&text, "%shooks.after_rejoin still has to run for %s",
 				 text.n ? ", " : "", left->node);
+			open_items->has_hook_left = true;
 			continue;
 		}
 		open_items->has_node_left = true;
 		str_addf(&text, "%s%s %s left %s", text.n ? ", " : "", left->node,
 			 left->is_doubtful ? "may have been" : "was", state_after(left->action));
 	}
-	add_item(open_items, OPEN_ITEM_LEFT, study, s->left.n, keep_str(&text),
+	if (s->is_unrestored) {
+		open_items->has_variant_left = true;
+		str_add(&text, text.n ? ", and the cluster was not restored"
+				      : "The cluster was not restored, so a variant may still be "
+					"in force");
+	}
+	/* An alert on the number of nodes must fire in either case. */
+	add_item(open_items, OPEN_ITEM_LEFT, study, s->left.n ? s->left.n : 1, keep_str(&text),
 		 textf("rejoin heal %s", path));
 }
 

@@ -7,8 +7,8 @@
 #include "report/aggregate/selection.h"
 
 enum open_item_kind {
-	OPEN_ITEM_LEFT,	     /* the drill has not brought back every node */
-	OPEN_ITEM_WORSE,     /* the drill has left the cluster worse than it was, or different */
+	OPEN_ITEM_LEFT,	 /* the drill has not brought back every node, or restored the cluster */
+	OPEN_ITEM_WORSE, /* the drill has left the cluster worse than it was, or different */
 	OPEN_ITEM_UNPLANNED, /* a trial did not go as planned, so it lacks in the figures */
 	OPEN_ITEM_REBUILD,   /* rejoin gave up waiting for a rebuild */
 	OPEN_ITEM_PROBE,     /* a required probe did not pass */
@@ -30,7 +30,8 @@ struct open_item {
 struct open_items {
 	VEC(struct open_item) all;
 	size_t n_of[N_OPEN_ITEM_KINDS];
-	bool has_node_left; /* Otherwise, each OPEN_ITEM_LEFT only lacks its hooks.after_rejoin. */
+	/* What the items of the kind OPEN_ITEM_LEFT are about. */
+	bool has_node_left, has_hook_left, has_variant_left;
 };
 
 struct open_items open_items_find(const struct recording *recording);

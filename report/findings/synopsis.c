@@ -55,12 +55,15 @@ static void add_result(synopsis_lines *lines, const struct recording *recording)
 	}
 	for (size_t i = 0; i < model->studies.n && model->studies.n > 1; i++)
 		add_study_line(lines, model, i, "verdict",
-			       verdict_rows[findings.verdicts.of_study[i]].words);
+			       verdicts_words(&model->studies.v[i], findings.verdicts.of_study[i]));
 	/* A rejection has a line of its own. */
 	vec_for (item, &open_items.all)
 		if (item->kind != OPEN_ITEM_REJECTED)
 			add_study_line(lines, model, item->study, "result",
 				       textf("%s.", item->text));
+	vec_for (finding, &findings.all)
+		if (finding->kind == FINDING_ALIKE)
+			add_line(lines, "warning", finding->text);
 	if (findings.seal_warning)
 		add_line(lines, "warning", findings.seal_warning);
 }

@@ -465,6 +465,24 @@ enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct gro
 	return worst;
 }
 
+const char *verdicts_words(const struct model_study *study, enum verdict verdict)
+{
+	if (verdict == VERDICT_NODE_LEFT_DOWN && study->is_unrestored)
+		return VERDICT_NOT_RESTORED_WORDS;
+	return verdict_rows[verdict].words;
+}
+
+const char *verdicts_words_of_group(const struct verdicts *verdicts, const struct model *model,
+				    const struct group *group)
+{
+	enum verdict worst = verdicts_of_group(verdicts, group);
+	const size_t *arm = group->arms.v;
+
+	while (verdicts->of_arm[*arm] != worst)
+		arm++;
+	return verdicts_words(&model->studies.v[model->arms.v[*arm].study], worst);
+}
+
 bool verdicts_have_objective(const struct model *model)
 {
 	for (size_t study = 0; study < model->studies.n; study++)

@@ -12,6 +12,8 @@
 
 /* Programs know the check of study.rto by this name. */
 #define VERDICT_OBJECTIVE_CHECK "objective met"
+/* What people read for VERDICT_NODE_LEFT_DOWN while a variant may still be in force. */
+#define VERDICT_NOT_RESTORED_WORDS "Failed (not restored)"
 
 /* What went wrong with an arm. The worst comes first. */
 enum verdict_cause {
@@ -43,6 +45,11 @@ struct verdicts verdicts_make(const struct recording *recording);
 
 /* The worst verdict of its arms. */
 enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct group *group);
+
+/* What people read for a verdict of this study, or of one of its arms. */
+const char *verdicts_words(const struct model_study *study, enum verdict verdict);
+const char *verdicts_words_of_group(const struct verdicts *verdicts, const struct model *model,
+				    const struct group *group);
 
 /* Whether any plan has something to pass: study.rto, study.require or a required probe. */
 bool verdicts_have_objective(const struct model *model);

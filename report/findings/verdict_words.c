@@ -71,9 +71,12 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 {
 	struct reasons reasons = {0};
 
-	if (w->open_items.n_of[OPEN_ITEM_LEFT])
-		add_reason(&reasons, w->open_items.has_node_left ? "not every node was brought back"
-								 : "the runbook was not completed");
+	if (w->open_items.has_node_left)
+		add_reason(&reasons, "not every node was brought back");
+	else if (w->open_items.has_hook_left)
+		add_reason(&reasons, "the runbook was not completed");
+	if (w->open_items.has_variant_left)
+		add_reason(&reasons, "the cluster was not restored");
 	if (o->n_lost_writes)
 		add_reason(&reasons, textf("%" PRId64 " acknowledged %s lost", o->n_lost_writes,
 					   o->n_lost_writes == 1 ? "write was" : "writes were"));
@@ -251,8 +254,13 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 	w->to->headline.other_reasons = reasons.others;
 }
 
+static const char *words_of_row(const struct finding_writer *w, const struct answer_row *row)
+{
+	return verdicts_words_of_group(&w->to->verdicts, w->model, row->group);
+}
+
 /* Names the compared rows, or else the drills, that have this verdict, unless all or none do. */
-static void say_who_has(struct finding_writer *w, enum verdict verdict)
+static void say_who_has(struct finding_writer *w, const char *words)
 {
 	enum { MOST_NAMED = 4 };
 	const struct answer *answer = &w->to->answer;
@@ -262,17 +270,18 @@ static void say_who_has(struct finding_writer *w, enum verdict verdict)
 	factor_names names = {0};
 
 	for (size_t i = 0; i < n_all; i++) {
-		if (is_of_rows &&
-		    verdicts_of_group(&w->to->verdicts, answer->rows.v[i].group) == verdict)
+		if (is_of_rows && str_same(words_of_row(w, &answer->rows.v[i]), words))
 			keep_push(&names, textf("\"%s\"", answer->rows.v[i].label));
-		if (!is_of_rows && w->to->verdicts.of_study[i] == verdict)
+		if (!is_of_rows &&
+		    str_same(verdicts_words(&w->model->studies.v[i], w->to->verdicts.of_study[i]),
+			     words))
 			keep_push(&names, w->model->studies.v[i].title);
 	}
 	if (!names.n || names.n == n_all)
 		return;
 	str_add_list(&text, names.v, names.n, MOST_NAMED);
 	add_fact(w, is_of_rows ? FINDING_IN_TABLE : FINDING_RESULT, "Verdict of %s: %s.", text.s,
-		 verdict_rows[verdict].words);
+		 words);
 }
 
 /* The headline and the table say which variants have failed, so the report needs no verdict on all.
@@ -300,6 +309,7 @@ void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 	w->to->cut_short = problems_cut_short_text(w->model);
 	if (w->to->cut_short)
 		add_caution(w, FINDING_CUT_SHORT, "%s", w->to->cut_short);
+	say_who_has(w, VERDICT_NOT_RESTORED_WORDS);
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
-		say_who_has(w, verdict);
+		say_who_has(w, verdict_rows[verdict].words);
 }

@@ -119,6 +119,12 @@ const char *probes_failure_reason(const struct model *model);
 void rebuilds_add_findings(struct finding_writer *w);
 bool rebuilds_tell_incident(const char *kind);
 
+/* ---- variants.c ------------------------------------------------------------------------------ */
+
+/* Adds the variants that look alike, and the incidents that say what state the cluster is in. */
+void variants_add_findings(struct finding_writer *w);
+bool variants_tell_incident(const struct model_study *study, const char *kind);
+
 /* ---- zones.c --------------------------------------------------------------------------------- */
 
 void zones_add_findings(const struct recording *recording, struct findings *findings);

@@ -157,12 +157,15 @@ static const struct model_arm *arm_of_trial(const struct model *model, int64_t t
 	return NULL;
 }
 
-static void keep_if_last(last_moves *moves, struct last_move move)
+static void keep_if_last(const struct model *model, last_moves *moves, struct last_move move)
 {
+	bool has_variants = model->studies.v[move.arm->study].variants != NULL;
 	struct last_move *known;
 
 	vec_each (known, moves) {
-		if (!share_cluster(known->arm, move.arm))
+		/* All variants are one cluster, which has one voting configuration. */
+		if (has_variants ? known->arm->study != move.arm->study
+				 : !share_cluster(known->arm, move.arm))
 			continue;
 		if (move.incident->trial_id > known->incident->trial_id)
 			*known = move;
@@ -218,7 +221,7 @@ static void say_moved_votes(const struct model *model, zone_findings *found)
 			if (zones_tells(incident->kind) && incident->detail && incident->detail[0])
 				move.arm = arm_of_trial(model, incident->trial_id);
 			if (move.arm)
-				keep_if_last(&moves, move);
+				keep_if_last(model, &moves, move);
 		}
 	vec_for (move, &moves)
 		if (is_worth_a_finding(model, move))

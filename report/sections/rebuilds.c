@@ -15,6 +15,7 @@ struct row {
 	const char *variant; /* "": the rebuilds have none */
 	size_t rank;	     /* of the variant, in the order of the set-ups */
 	enum verdict verdict;
+	const char *verdict_words;
 	bool has_failed;
 };
 typedef VEC(struct row) rows;
@@ -119,6 +120,8 @@ static rows list_rows(const struct report *report)
 			if (!has_row(trial))
 				continue;
 			row.variant = variant;
+			row.verdict_words = verdicts_words(
+				&report->recording->model.studies.v[trial->study], row.verdict);
 			row.rank = rank_of_variant(&all, row.variant);
 			row.has_failed = verdict_is_trouble(row.verdict) ||
 					 problems_text(report->recording, verdicts, trial);
@@ -293,7 +296,7 @@ static void add_row(struct section_table *table, const struct layout *layout, co
 		section_cell(table, "timed out");
 	else
 		section_number(table, failover ? model_value_s(failover) : NAN);
-	section_cell(table, layout->has_verdicts ? verdict_rows[row->verdict].words : NULL);
+	section_cell(table, layout->has_verdicts ? row->verdict_words : NULL);
 	if (layout->has_verdicts && verdict_is_trouble(row->verdict))
 		section_mark(table);
 }

@@ -399,10 +399,12 @@ static void add_time_cells(struct section_table *table, const struct layout *lay
 	add_shift(table, has_shift_column(layout, metric) ? row->pairs[metric] : NULL);
 }
 
-static void add_row_verdict(struct section_table *table, enum verdict verdict)
+static void add_row_verdict(struct section_table *table, const struct layout *layout,
+			    const struct group *group)
 {
-	section_cell(table, verdict_rows[verdict].words);
-	if (verdict_is_trouble(verdict))
+	section_cell(table,
+		     verdicts_words_of_group(layout->verdicts, layout->answer->model, group));
+	if (verdict_is_trouble(verdicts_of_group(layout->verdicts, group)))
 		section_mark(table);
 }
 
@@ -414,7 +416,7 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		if (is_in_labels(layout, i))
 			section_cell(table, group_level_name(layout->grouping, row->group, i));
 	if (layout->verdicts)
-		add_row_verdict(table, verdicts_of_group(layout->verdicts, row->group));
+		add_row_verdict(table, layout, row->group);
 	section_number(table,
 		       layout->has_sizes && row->survives >= 0 ? (double)row->survives : NAN);
 	section_count(table, row->group->n_trials, TRIALS_ENDED);

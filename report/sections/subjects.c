@@ -5,6 +5,7 @@
 const struct subject subjects[] = {
 	{"events",     "What happened",                          "Events",      section_events,     PRINTED,         OPEN},
 	{"calendar",   "When it happened",                       "Calendar",    section_calendar,   NOT_PRINTED,     OPEN},
+	{"variants",   "Variants",                               "Variants",    section_variants,   PRINTED,         OPEN},
 	{"comparison", "What differs",                           "Comparison",  section_contrasts,  PRINTED_IN_FULL, OPEN},
 	{"probes",     "Who would have noticed?",                "Probes",      section_probes,     PRINTED,         OPEN},
 	{"history",    "Over time",                              "Over time",   section_history,    PRINTED,         OPEN},

@@ -176,6 +176,7 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 		row->last_drill = study->created;
 		row->name = study->name;
 		row->verdict = verdicts.of_study[i];
+		row->verdict_words = verdicts_words(study, row->verdict);
 		row->wrong = NULL;
 		vec_for (item, &open_items.all)
 			if (item->study == i && item->kind != OPEN_ITEM_MISSING && !row->wrong)
@@ -218,7 +219,7 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 	else
 		table_add(table, "");
 	table_add(table, describe_state(row));
-	fleet_add_verdict(table, row->verdict, is_data);
+	fleet_add_verdict(table, row->verdict, row->verdict_words, is_data);
 	if (fleet->has_rebuilds)
 		fleet_add_time(table, &row->longest_rebuild, is_data);
 }
@@ -245,9 +246,9 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 		table_add(table, phrase_between(time->s, time->lo_s, time->hi_s, 3));
 }
 
-void fleet_add_verdict(struct table *table, enum verdict verdict, bool is_data)
+void fleet_add_verdict(struct table *table, enum verdict verdict, const char *words, bool is_data)
 {
-	table_add(table, is_data ? verdict_rows[verdict].name : verdict_rows[verdict].words);
+	table_add(table, is_data ? verdict_rows[verdict].name : words);
 }
 
 void fleet_print(struct fleet *fleet, struct table *table, bool is_data)

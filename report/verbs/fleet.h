@@ -19,7 +19,7 @@ void fleet_take_time(struct fleet_time *longest, const struct model_value *value
 /* Adds a cell, as summary shows the time. is_data: a number, for programs. */
 void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data);
 /* Adds a cell with the words of a verdict, or with its name for programs. */
-void fleet_add_verdict(struct table *table, enum verdict verdict, bool is_data);
+void fleet_add_verdict(struct table *table, enum verdict verdict, const char *words, bool is_data);
 
 /* When drills of one model_kind_of_arm have last failed, and last passed. "": never. */
 struct fleet_kind {
@@ -34,6 +34,7 @@ struct fleet_row {
 	const char *name, *last_drill; /* of the last drill: its study, and "2026-01-31" */
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
+	const char *verdict_words;
 	VEC(struct fleet_kind) kinds;
 	size_t n_drills, n_trials, n_timed_out;
 	VEC(double) times; /* of the failovers, in seconds */

@@ -41,7 +41,8 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 	for (size_t i = 0; i < model->studies.n; i++)
 		str_addf(ret_text, "Verdict of %s%s: %s.\n",
 			 model->studies.v[i].n_left_out ? "this part of " : "",
-			 model->studies.v[i].label, verdict_rows[verdicts.of_study[i]].words);
+			 model->studies.v[i].label,
+			 verdicts_words(&model->studies.v[i], verdicts.of_study[i]));
 	if (cut_short)
 		text_add_wrapped(ret_text, out_columns(), "", cut_short);
 	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)

@@ -98,7 +98,7 @@ static void add_drill(struct list *list, const struct recording *r,
 	table_add(table, result_of(&count, open_items, i));
 	if (list->n_files > 1)
 		table_add(table, r->path);
-	fleet_add_verdict(table, verdict, is_csv(list));
+	fleet_add_verdict(table, verdict, verdicts_words(study, verdict), is_csv(list));
 }
 
 /* ---- a trial ---- */

@@ -23,7 +23,11 @@ LEFT JOIN node n ON n.cluster_id = t.cluster_id AND n.ordinal = p.node
 ORDER BY p.write_key;
 
 -- name: raw_snapshots
-SELECT s.snapshot_id, coalesce((SELECT label FROM cluster c WHERE c.uuid = s.cluster_uuid LIMIT 1), s.cluster_uuid),
+-- The variants of a study share their snapshots, so these get no label.
+SELECT s.snapshot_id,
+       coalesce((SELECT label FROM cluster c
+                 WHERE c.uuid = s.cluster_uuid AND c.study_id NOT IN (SELECT study_id FROM cluster WHERE label = '(as found)')
+                 LIMIT 1), s.cluster_uuid),
        s.master_name, s.term, s.version, s.n_members, whole_body(s.body) AS body
 FROM snapshot s
 ORDER BY s.snapshot_id;

@@ -23,7 +23,11 @@ LEFT JOIN (SELECT * FROM v_witness WHERE trial_id = ?1) w ON w.observer = n.name
 ORDER BY l.utc_us, n.ordinal, l.line;
 
 -- name: workbook_snapshots
-SELECT s.snapshot_id, coalesce((SELECT label FROM cluster c WHERE c.uuid = s.cluster_uuid LIMIT 1), s.cluster_uuid),
+-- The variants of a study share their snapshots, so these get no label.
+SELECT s.snapshot_id,
+       coalesce((SELECT label FROM cluster c
+                 WHERE c.uuid = s.cluster_uuid AND c.study_id NOT IN (SELECT study_id FROM cluster WHERE label = '(as found)')
+                 LIMIT 1), s.cluster_uuid),
        coalesce(s.master_name, 'none'), s.term, s.version, s.n_members,
        (SELECT group_concat(json_extract(value, '$.name'), ', ') FROM json_each(whole_body(s.body), '$.members')),
        (SELECT group_concat(coalesce((SELECT name FROM node n WHERE n.persistent_id = v.value LIMIT 1), v.value), ', ')

@@ -133,7 +133,8 @@ def compare_random(n):
     db.executescript("INSERT OR IGNORE INTO metric SELECT trial_id, 'usable', origin, observer, lo_us + 300000,"
                      " hi_us + 300000, censored FROM metric WHERE metric = 'lasting'")
     db.close()
-    assert compare_verdicts(*map(random_drill, range(int(n)))) == set(audit.VERDICTS)
+    # These drills have no variants. cli/report/studies.bats has that verdict.
+    assert compare_verdicts(*map(random_drill, range(int(n)))) == set(audit.VERDICTS) - {"not_restored"}
 
 
 def scatter_times(db, rng):

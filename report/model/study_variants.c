@@ -1,0 +1,106 @@
+#include "report/model/study_variants.h"
+#include "report/out/column.h"
+#include "schema/sql.h"
+
+static void load_factor(struct study_variants *variants, struct store *store, int64_t study_id,
+			struct err *err)
+{
+	name_list settings = {0};
+
+	store_for (row, store, SQL_REPORT_VARIED_SETTINGS, err, STORE_INT(study_id))
+		keep_push(&settings, text_column(row, 0));
+	variants->factor = settings.n == 1 ? settings.v[0] : FACTOR_VARIANT;
+	if (settings.n > 1)
+		variants->settings = settings;
+}
+
+static void add_variant_factor(struct model *model, size_t study)
+{
+	vec_for (arm, &model->arms)
+		if (arm->study == study && arm->cluster != MODEL_NO_CLUSTER)
+			json_object_set_new(arm->factors, FACTOR_VARIANT,
+					    json_string(model->clusters.v[arm->cluster].label));
+}
+
+int study_variants_load(struct model *model, struct store *store, struct err *err)
+{
+	for (size_t i = 0; i < model->studies.n; i++) {
+		int64_t id = model->studies.v[i].id;
+
+		store_for (row, store, SQL_REPORT_VARIANTS, err, STORE_INT(id)) {
+			struct study_variants *variants = keep_alloc(sizeof *variants);
+
+			variants->n_applications = store_int(row, REPORT_VARIANTS_N_APPLICATIONS);
+			variants->applying_s = store_double(row, REPORT_VARIANTS_APPLYING_S);
+			load_factor(variants, store, id, err);
+			variants_read(store, id, &variants->recorded, err);
+			if (variants->settings.n)
+				add_variant_factor(model, i);
+			model->studies.v[i].variants = variants;
+		}
+	}
+	return err->code;
+}
+
+const struct study_variants *study_variants_shared(const struct model *model)
+{
+	const struct study_variants *first = model->studies.n ? model->studies.v->variants : NULL;
+
+	vec_for (study, &model->studies)
+		if (!study->variants || !str_same(study->variants->factor, first->factor))
+			return NULL;
+	return first;
+}
+
+static bool has_arm(const struct model *model, size_t study, const char *label)
+{
+	vec_for (arm, &model->arms)
+		if (arm->study == study && arm->cluster != MODEL_NO_CLUSTER &&
+		    str_same(model->clusters.v[arm->cluster].label, label))
+			return true;
+	return false;
+}
+
+struct variants study_variants_chosen(const struct model *model, size_t study)
+{
+	const struct study_variants *variants = model->studies.v[study].variants;
+	struct variants chosen = {0};
+
+	if (!variants)
+		return chosen;
+	chosen.changed = variants->recorded.changed;
+	vec_for (recorded, &variants->recorded.seen) {
+		mem_auto char *label = text_clean(recorded->label);
+
+		if (has_arm(model, study, label))
+			keep_push(&chosen.seen, *recorded);
+	}
+	return chosen;
+}
+
+bool study_variants_hook_has_changed(const struct model *model, const char *setting)
+{
+	vec_for (arm, &model->arms) {
+		const struct study_variants *variants = model->studies.v[arm->study].variants;
+
+		if (variants && json_object_get(variants->recorded.changed, setting) &&
+		    !json_object_get(arm->factors, setting))
+			return true;
+	}
+	return false;
+}
+
+bool study_variants_repeat_cluster(const struct model *model, const struct model_cluster *cluster)
+{
+	if (!model->studies.v[cluster->study].variants || cluster == model->clusters.v)
+		return false;
+	return cluster[-1].study == cluster->study;
+}
+
+const char *study_variants_cluster_label(const struct model *model,
+					 const struct model_cluster *cluster)
+{
+	if (!model->studies.v[cluster->study].variants)
+		return cluster->label;
+	return textf("%lld-master-eligible", (long long)cluster->master_eligible);
+}

@@ -1,0 +1,158 @@
+/* How the variants of a study differ, as far as rejoin has seen. */
+#include "lib/format/quantity.h"
+#include "lib/format/text.h"
+#include "report/model/study_variants.h"
+#include "report/out/phrase.h"
+#include "report/sections/sections.h"
+
+enum { MAX_COLUMNS = 4 }; /* More variants than this get a row each. */
+
+/* The rows of the table, each with a text for every column. */
+typedef VEC(factor_names) lines;
+
+static const char *cleaned(const char *text)
+{
+	return keep(text_clean(text));
+}
+
+static void add_labels(const struct variants *variants, lines *to)
+{
+	factor_names line = {0};
+
+	keep_push(&line, "variant");
+	vec_for (seen, &variants->seen)
+		keep_push(&line, cleaned(seen->label));
+	keep_push(to, line);
+}
+
+static void add_settings(const struct variants *variants, lines *to)
+{
+	factor_names names = {0};
+	const char *key;
+	json_t *change;
+
+	json_object_foreach (variants->changed, key, change)
+		if (variants_differ_in(variants, key))
+			keep_push(&names, key);
+	factor_sort(&names);
+	vec_for (name, &names) {
+		factor_names line = {0};
+
+		keep_push(&line, cleaned(*name));
+		vec_for (seen, &variants->seen) {
+			const char *value = variants_value(seen->settings, *name);
+
+			keep_push(&line, value ? cleaned(value) : CONDITIONS_NOT_SET);
+		}
+		keep_push(to, line);
+	}
+}
+
+static bool do_amounts_differ(const struct variants *variants)
+{
+	vec_for (a, &variants->seen)
+		vec_for (b, &variants->seen)
+			if (variants_amounts_differ(a->held_bytes, b->held_bytes))
+				return true;
+	return false;
+}
+
+static void add_amounts(const struct variants *variants, lines *to)
+{
+	factor_names line = {0};
+
+	keep_push(&line, "amount of data");
+	vec_for (seen, &variants->seen)
+		keep_push(&line, seen->held_bytes < 0
+					 ? CONDITIONS_NOT_RECORDED
+					 : keep_copy(quantity_size((double)seen->held_bytes).s));
+	keep_push(to, line);
+}
+
+static lines transpose(const lines *rows)
+{
+	lines columns = {0};
+
+	for (size_t i = 0; i < rows->v->n; i++) {
+		factor_names column = {0};
+
+		vec_for (row, rows)
+			keep_push(&column, row->v[i]);
+		keep_push(&columns, column);
+	}
+	return columns;
+}
+
+/* The first line has the heads. Returns no lines if nothing differs. */
+static lines list_differences(const struct model *model, size_t study)
+{
+	struct variants variants = study_variants_chosen(model, study);
+	lines all = {0};
+
+	add_labels(&variants, &all);
+	add_settings(&variants, &all);
+	if (do_amounts_differ(&variants))
+		add_amounts(&variants, &all);
+	if (all.n == 1)
+		return (lines){0};
+	/* The label of several settings is too long for a head. */
+	if (variants.seen.n > MAX_COLUMNS || model->studies.v[study].variants->settings.n)
+		return transpose(&all);
+	all.v[0].v[0] = "what differs";
+	return all;
+}
+
+static const char *join_lines(const lines *all)
+{
+	struct str text = STR_INIT;
+
+	vec_for (line, all)
+		vec_for (cell, line)
+			str_addf(&text, "%s\n", *cell);
+	return keep_str(&text);
+}
+
+static void add_table(const lines *all, const char *caption, struct section *to)
+{
+	const factor_names *heads = all->v;
+	struct section_column *columns = keep_alloc(heads->n * sizeof *columns);
+	struct section_table *table;
+
+	for (size_t i = 0; i < heads->n; i++)
+		columns[i] = (struct section_column){.head = heads->v[i], .is_key = i == 0};
+	table = section_table(to, caption, columns, heads->n);
+	for (size_t i = 1; i < all->n; i++)
+		vec_for (cell, &all->v[i])
+			section_cell(table, *cell);
+}
+
+static void say_applications(const struct study_variants *variants, struct section *to)
+{
+	/* Changing a setting takes no time to speak of. */
+	if (variants->applying_s >= 1)
+		section_note(to, "The variants were applied %s, which took %s in total.",
+			     phrase_count((uint64_t)variants->n_applications, "time", "times"),
+			     phrase_time_of(METRIC_REBUILD, variants->applying_s));
+}
+
+void section_variants(const struct report *report, struct section *ret, struct err *err)
+{
+	const struct model *model = &report->recording->model;
+	const char *caption = "How the variants differ";
+	factor_names shown = {0};
+
+	for (size_t i = 0; i < model->studies.n; i++) {
+		lines all = list_differences(model, i);
+
+		/* Repetitions of a study share one table. */
+		if (!all.n || factor_has(&shown, join_lines(&all)))
+			continue;
+		keep_push(&shown, join_lines(&all));
+		if (model->studies.n > 1) {
+			add_table(&all, textf("%s in %s", caption, model->studies.v[i].title), ret);
+			continue;
+		}
+		add_table(&all, caption, ret);
+		say_applications(model->studies.v[i].variants, ret);
+	}
+}
