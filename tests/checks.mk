@@ -62,7 +62,7 @@ slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
 sanitized: $(P)/sanitized/simulator/2001-2200 $(P)/sanitized/simulator/1000000001-1000000150 \
 	$(P)/sanitized/simulator/2000000001-2000000200 $(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
 fuzz: $(P)/fuzz/all
-e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E))) $(P)/opensearch/e2e/rebuild.bats
+e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E))) $(P)/opensearch/e2e/rebuild.bats $(P)/opensearch/e2e/sizes.bats
 versions: $(call checks,real,$(VERSIONS))
 installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
 package: $(call checks,real,$(wildcard tests/package/*.bats))
@@ -77,7 +77,7 @@ GROUPS := quick-lint slow-lint tidy first-drill plain static calibration seeds t
 $(GROUPS):
 	printf '%s\n' $^ >> "$$RESULTS/wanted"
 
-$(P)/real/e2e/rebuild.bats $(P)/opensearch/e2e/rebuild.bats: export TIME_LIMIT ?= 1h
+$(P)/real/e2e/rebuild.bats $(P)/opensearch/e2e/rebuild.bats $(P)/real/e2e/http: export TIME_LIMIT ?= 1h
 # Four files share each core, and the longest needs over ten minutes of CPU time.
 $(P)/slow/% $(P)/sanitized/%: export TIME_LIMIT ?= 90m
 $(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/simulator/2000000001-2000005000 $(P)/real/package/%: export TIME_LIMIT ?= 2h

@@ -246,16 +246,17 @@ int cluster_record_nodes(struct session *s, struct err *err)
 /* The rest may depend on the variant, so it is stored in the variant's first turn. */
 static int note_variants(struct session *s, int node, struct err *err)
 {
-	int present = s->cluster;
+	for (int i = 0; node == 0 && i < (int)s->plan->clusters.n && !err->code; i++) {
+		struct driver hosts = {.ops = &driver_none_ops, .plan = s->plan, .loop = s->loop};
+		struct session variant = *s;
 
-	for (s->cluster = 0; node == 0 && s->cluster < (int)s->plan->clusters.n; s->cluster++) {
-		const struct session_cluster *cluster = &s->clusters[s->cluster];
-
-		if (identify(s, err) == 0)
-			store_set_cluster_seen(s->store, cluster->cluster_id, cluster->uuid, NULL,
-					       NULL, err);
+		variant.cluster = i;
+		variant.driver = &hosts;
+		if (hosts.ops->open(&hosts, i, err) == 0 && identify(&variant, err) == 0)
+			store_set_cluster_seen(s->store, s->clusters[i].cluster_id,
+					       s->clusters[i].uuid, NULL, NULL, err);
+		hosts.ops->close(&hosts, err);
 	}
-	s->cluster = present;
 	return err->code;
 }
 

@@ -100,6 +100,17 @@ static int repeat_checks(struct drill *d, struct err *err)
 	return err->code;
 }
 
+/* The checks would only say that such a node is not in the plan. */
+static int blame_started_spare(const struct session *s, struct err *err)
+{
+	struct err foreign = ERR_INIT;
+
+	if (err->code == ERR_ENV && s->plan->varies == VARIES_SIZE &&
+	    variation_check(s->variation, 0, &foreign))
+		*err = foreign;
+	return err->code;
+}
+
 int turn_begin(struct drill *d, int cluster, struct err *err)
 {
 	struct session *s = &d->session;
@@ -107,8 +118,9 @@ int turn_begin(struct drill *d, int cluster, struct err *err)
 
 	if (!s->variation && (cluster_hold(s, err) || variation_begin(s, d->hook_folder, err)))
 		return err->code;
-	if (cluster_close(s, err) || variation_apply(s->variation, cluster, err))
-		return err->code;
+	if (cluster_close(s, err) ||
+	    variation_apply(s->variation, cluster, &d->history.downtime_us, err))
+		return blame_started_spare(s, err);
 	last_term = s->last_term;
 	if (repeat_checks(d, err) == 0)
 		cluster_open(s, cluster, err);
@@ -117,7 +129,21 @@ int turn_begin(struct drill *d, int cluster, struct err *err)
 		s->last_term = last_term;
 	if (err->code == ERR_ENV)
 		err_wrap(err, "after applying %s", s->plan->clusters.v[cluster].label);
-	return err->code;
+	return blame_started_spare(s, err);
+}
+
+int turn_await_spares(struct drill *d, struct err *err)
+{
+	struct session *s = &d->session;
+
+	if (!s->are_spares_returning)
+		return 0;
+	d->previous_slot = NULL;
+	s->progress.n_to_open++;
+	probes_close(s);
+	if (cluster_close(s, err))
+		return err->code;
+	return variation_await_spares(s->variation, err);
 }
 
 /* ---- after the last turn --------------------------------------------------------------------- */
@@ -132,7 +158,11 @@ static const char *why_no_hook(const struct drill *d)
 
 static int fail_unrestored(struct drill *d, int code, const struct err *why, struct err *err)
 {
-	mem_auto char *before = mem_strdup(code < 0 ? err->text : d->stop_reason);
+	/* A spare that did not come back for a turn is also why restoring has failed. */
+	bool is_repeated = code == ERR_UNHEALED && !d->session.unhealed;
+	mem_auto char *before = mem_strdup(is_repeated ? ""
+					   : code < 0  ? err->text
+						       : d->stop_reason);
 
 	d->session.unhealed = true;
 	*err = (struct err)ERR_INIT;
@@ -166,6 +196,8 @@ int turn_restore_cluster(struct drill *d, int code, struct err *err)
 		code = fail_unrestored(d, code, &unrestored, err);
 	else if (foreign.code)
 		code = report_foreign_change(code, &foreign, err);
+	else if (code == ERR_UNHEALED && !s->unhealed)
+		code = err->code = ERR_ENV; /* The spare has come back after all. */
 	cluster_release(s);
 	loop_defer_signals(s->loop, false);
 	variation_free(s->variation);

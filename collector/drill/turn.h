@@ -13,6 +13,10 @@ void turn_note_warnings(struct drill *d, const ready_lines *lines);
 
 /* Closes the cluster, applies this variant, repeats the checks, and opens the cluster again. */
 int turn_begin(struct drill *d, int cluster, struct err *err);
+/* If the last trial has begun to start the spares, waits for them. The next trial then begins a
+ * turn.
+ */
+int turn_await_spares(struct drill *d, struct err *err);
 /* Restores and unlocks the cluster, if a turn has begun. code and err are the result of the trials.
  * Returns that of the whole run. */
 int turn_restore_cluster(struct drill *d, int code, struct err *err);

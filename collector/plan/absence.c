@@ -139,6 +139,8 @@ bool absence_can_be_long(const struct plan *plan, int cluster)
 {
 	const int64_t minute_us = 60 * US_PER_S;
 
+	if (plan->varies == VARIES_SIZE)
+		return true; /* A spare stays down for a whole turn. */
 	if (absence_longest_us(plan, cluster) > minute_us || plan->limit.quorum_loss_us > minute_us)
 		return true;
 	return plan->limit.reelection_us > default_us("limits.reelection");

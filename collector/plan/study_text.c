@@ -6,6 +6,11 @@
 
 enum { MAX_SHOWN = 10 };
 
+static const char *noun_of(const struct plan *plan)
+{
+	return plan->varies == VARIES_SIZE ? "size" : "variant";
+}
+
 static char *describe_turns(const struct plan *plan)
 {
 	int64_t n_turns = plan_turns_of_variant(plan);
@@ -14,8 +19,8 @@ static char *describe_turns(const struct plan *plan)
 
 	vec_for (cluster, &plan->clusters)
 		vec_push(&labels, cluster->label);
-	str_addf(&text, "each variant gets %" PRId64 " turn%s%s: ", n_turns, plural(n_turns),
-		 plan->interleave ? ", in random order" : "");
+	str_addf(&text, "each %s gets %" PRId64 " turn%s%s: ", noun_of(plan), n_turns,
+		 plural(n_turns), plan->interleave ? ", in random order" : "");
 	for (size_t i = 0; i < labels.n && i < MAX_SHOWN; i++)
 		str_addf(&text, "%s%s",
 			 i == 0			    ? ""
@@ -53,6 +58,13 @@ void study_text_describe(const struct plan *plan, plan_texts *ret_sentences)
 	vec_push(ret_sentences, describe_turns(plan));
 	if (plan->varies == VARIES_BY_HOOK)
 		describe_hooks(plan, ret_sentences);
+	if (plan->varies == VARIES_SIZE)
+		vec_push(ret_sentences,
+			 mem_printf("rejoin stops up to %zu dedicated master%s for the smaller "
+				    "sizes, and "
+				    "starts %s again at the end",
+				    plan_most_stopped(plan), plural(plan_most_stopped(plan)),
+				    plan_most_stopped(plan) > 1 ? "them" : "it"));
 	vec_for (setting, &plan->clusters.v[0].settings)
 		vec_push(ret_sentences,
 			 mem_printf(
@@ -68,11 +80,10 @@ char *study_text_of_few_turns(const struct plan *plan)
 	if (!plan->varies || plan->clusters.n < 2 || n_turns >= PLAN_TURNS_FOR_A_TEST)
 		return NULL;
 	if (!plan->interleave)
-		return mem_strdup("the variants do not alternate, so changing load can pass for a "
+		return mem_strdup("the set-ups do not alternate, so changing load can pass for a "
 				  "difference between them; set order.interleave: true");
-	return mem_printf("each variant gets only %" PRId64
-			  " turn%s, but a significance test needs "
+	return mem_printf("each %s gets only %" PRId64 " turn%s, but a significance test needs "
 			  "%d; set trials: %" PRId64,
-			  n_turns, plural(n_turns), PLAN_TURNS_FOR_A_TEST,
+			  noun_of(plan), n_turns, plural(n_turns), PLAN_TURNS_FOR_A_TEST,
 			  PLAN_TURNS_FOR_A_TEST * plan->block);
 }

@@ -41,5 +41,5 @@ static int check_resize(const struct plan_draft *draft, struct err *err)
 int turns_check(struct plan_draft *draft, struct err *err)
 {
 	fill_block(draft);
-	return draft->plan.resize ? check_resize(draft, err) : 0;
+	return draft->plan.resize && !draft->plan.varies ? check_resize(draft, err) : 0;
 }

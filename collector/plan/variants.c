@@ -1,4 +1,5 @@
-/* The variants of an existing cluster: factors.settings, or factors.variant with its hooks. */
+/* The variants of an existing cluster: factors.settings, factors.variant with its hooks, or the
+ * sizes of cluster.resize. */
 #include "collector/plan/impl.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
@@ -108,6 +109,17 @@ const char *plan_setting_level(const struct plan_draft *draft, const char *value
 
 /* ---- factors.variant ------------------------------------------------------------------------- */
 
+static int check_no_repeats(const struct plan_draft *draft, const char *path,
+			    const plan_texts *names, struct err *err)
+{
+	for (size_t i = 0; i < names->n; i++)
+		for (size_t k = 0; k < i; k++)
+			if (str_same(names->v[k], names->v[i]))
+				return plan_fail(plan_node_item(plan_where(draft, path), i), path,
+						 err, "'%.60s' is listed twice", names->v[i]);
+	return 0;
+}
+
 /* Scripts use the name in file names and as an argument. */
 static bool is_variant_name(const char *name)
 {
@@ -129,12 +141,80 @@ static int check_names(const struct plan_draft *draft, struct err *err)
 				"expected a name of at most %d letters, digits, dots, "
 				"hyphens and underscores, such as keep-alives, got '%.60s'",
 				MAX_NAME_BYTES, name);
-		for (size_t k = 0; k < i; k++)
-			if (str_same(draft->variants.v[k], name))
-				return plan_fail(plan_node_item(list, i), "factors.variant", err,
-						 "'%s' is listed twice", name);
 	}
+	return check_no_repeats(draft, "factors.variant", &draft->variants, err);
+}
+
+/* ---- cluster.resize -------------------------------------------------------------------------- */
+
+/* Returns why this plan cannot keep spares stopped; NULL: it can. */
+static const char *why_no_resize(const struct plan_draft *draft)
+{
+	const struct plan *plan = &draft->plan;
+
+	if (str_same(plan->driver, "kubernetes"))
+		return "a deleted pod does not stay down; to compare sizes on Kubernetes, use "
+		       "compare.sh";
+	if (plan->command.start_auto)
+		return "no node stays down with 'start: auto'; give commands that stop and start a "
+		       "node";
+	if (str_same(plan->driver, "command") && (!plan->command.stop.n || !plan->command.start.n))
+		return "needs cluster.command.stop and cluster.command.start for the spares";
+	if (draft->sizes.n != 1)
+		return "needs one entry in cluster.sizes, which lists all nodes; remove the "
+		       "others, or this key";
+	if (draft->variants.n || draft->sweep.n)
+		return "cannot be combined with factors.settings or factors.variant; run two "
+		       "studies";
+	if (plan->awaits_rebuild)
+		return "cannot be combined with factors.until, because a spare has no part in a "
+		       "rebuild; run two studies";
+	return NULL;
+}
+
+static int check_resized_sizes(const struct plan_draft *draft, struct err *err)
+{
+	int64_t full = draft->sizes.v[0].masters;
+	size_t n_needed = 0;
+	bool has_full = false;
+
+	vec_for (masters, &draft->masters) {
+		if (*masters < 3 || *masters > full)
+			return plan_refuse(
+				draft, "factors.master_eligible", err,
+				"cluster.resize can only stop nodes, and leaves at least "
+				"three; expected 3 to %d, got %d",
+				(int)full, (int)*masters);
+		has_full |= *masters == full;
+		if ((size_t)(full - *masters) > n_needed)
+			n_needed = (size_t)(full - *masters);
+	}
+	if (!has_full || !n_needed)
+		return plan_fail(plan_place(draft, "factors.master_eligible", "cluster.resize"),
+				 "factors.master_eligible", err,
+				 "with cluster.resize, list the cluster's present size, %d, and at "
+				 "least one smaller size",
+				 (int)full);
+	if (draft->plan.named_spares.n && draft->plan.named_spares.n < n_needed)
+		return plan_refuse(draft, "cluster.spares", err,
+				   "the smallest size needs %zu spares; name that many", n_needed);
 	return 0;
+}
+
+int plan_check_resize(struct plan_draft *draft, struct err *err)
+{
+	struct plan *plan = &draft->plan;
+
+	if (plan->named_spares.n && !plan->resize)
+		return plan_refuse(draft, "cluster.spares", err, "needs cluster.resize: true");
+	if (!plan->resize || str_same(plan->driver, "local"))
+		return 0;
+	if (why_no_resize(draft))
+		return plan_refuse(draft, "cluster.resize", err, "%s", why_no_resize(draft));
+	plan->varies = VARIES_SIZE;
+	if (check_resized_sizes(draft, err))
+		return err->code;
+	return check_no_repeats(draft, "cluster.spares", &plan->named_spares, err);
 }
 
 /* ---- the keys together ----------------------------------------------------------------------- */
@@ -162,7 +242,7 @@ static int check_combination(const struct plan_draft *draft, struct err *err)
 		return plan_refuse(draft, factor, err,
 				   "needs hooks.apply, a command that applies the variant in "
 				   "$REJOIN_VARIANT");
-	if (draft->plan.varies && draft->masters.n > 1)
+	if (draft->plan.varies && draft->plan.varies != VARIES_SIZE && draft->masters.n > 1)
 		return plan_refuse(draft, factor, err,
 				   "cannot be combined with several sizes on existing clusters; "
 				   "keep one entry in cluster.sizes, or run two studies");
@@ -250,30 +330,70 @@ bool plan_has_several_clusters(const struct plan *plan)
 	return !plan->varies && plan->clusters.n > 1;
 }
 
-static void copy_findings(const struct plan_cluster *from, struct plan_cluster *to)
+size_t plan_n_stopped(const struct plan *plan, int cluster)
 {
+	if (plan->varies != VARIES_SIZE)
+		return 0;
+	return (size_t)(plan->clusters.v[plan->found_variant].master_eligible -
+			plan->clusters.v[cluster].master_eligible);
+}
+
+size_t plan_most_stopped(const struct plan *plan)
+{
+	size_t most = 0;
+
+	for (int i = 0; i < (int)plan->clusters.n; i++)
+		if (plan_n_stopped(plan, i) > most)
+			most = plan_n_stopped(plan, i);
+	return most;
+}
+
+int plan_spare_rank(const struct plan *plan, const char *name)
+{
+	for (size_t i = 0; i < plan->spares.n; i++)
+		if (str_same(plan->spares.v[i], name))
+			return (int)i;
+	return -1;
+}
+
+bool plan_is_stopped(const struct plan *plan, const char *name, size_t n_stopped)
+{
+	int rank = plan_spare_rank(plan, name);
+
+	return rank >= 0 && (size_t)rank < n_stopped;
+}
+
+static void copy_findings(struct plan *plan, int cluster)
+{
+	const struct plan_cluster *from = &plan->clusters.v[plan->variant];
+	struct plan_cluster *to = &plan->clusters.v[cluster];
+	size_t n_stopped = plan_n_stopped(plan, cluster);
 	struct plan_host *old;
 
 	vec_each (old, &to->hosts)
 		plan_host_done(old);
 	to->hosts.n = 0;
 	vec_for (host, &from->hosts)
-		vec_push(&to->hosts, (struct plan_host){.url = mem_strdup(host->url),
-							.name = mem_strdup(host->name),
-							.master_eligible = host->master_eligible});
+		if (!plan_is_stopped(plan, host->name, n_stopped))
+			vec_push(&to->hosts,
+				 (struct plan_host){.url = mem_strdup(host->url),
+						    .name = mem_strdup(host->name),
+						    .master_eligible = host->master_eligible});
+	/* A zone may have only spares, so zone_check gives each size its own. */
 	vec_for (zone, &from->zones)
-		plan_add_zone(&to->zones, *zone);
-	to->n_nodes = from->n_nodes;
+		if (!n_stopped)
+			plan_add_zone(&to->zones, *zone);
+	to->n_nodes = from->n_nodes - (int)n_stopped;
 	to->recovery = from->recovery;
 }
 
 void plan_share_among_variants(struct plan *plan)
 {
-	struct plan_cluster *cluster;
-
-	vec_each (cluster, &plan->clusters)
-		if (!plan_cluster_is_present(plan, cluster))
-			copy_findings(&plan->clusters.v[plan->variant], cluster);
+	if (!plan->varies || plan_n_stopped(plan, plan->variant))
+		return;
+	for (int i = 0; i < (int)plan->clusters.n; i++)
+		if (i != plan->variant)
+			copy_findings(plan, i);
 }
 
 int64_t plan_turns_of_variant(const struct plan *plan)
@@ -290,12 +410,4 @@ int64_t plan_turns_of_variant(const struct plan *plan)
 		from = to;
 	}
 	return n_turns;
-}
-
-int64_t plan_trials_left(const struct plan *plan, const struct plan_arm *arm)
-{
-	int64_t n_warmups = plan->warmup * (plan->hooks.apply ? plan_turns_of_variant(plan) : 1);
-
-	return (plan->trials + n_warmups) * plan_round(plan, arm) * plan_zone_turns(plan, arm) -
-	       arm->n_done;
 }

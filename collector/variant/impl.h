@@ -4,6 +4,7 @@
 
 #include "collector/variant/profile.h"
 #include "collector/variant/variation.h"
+#include "schema/sql.h"
 #include "schema/store/variants.h"
 
 /* One attempt to change the cluster. It is a row of the table step. */
@@ -38,6 +39,8 @@ struct variation {
 	struct profile before, after; /* after has not been read if the application failed */
 	bool awaits_trial;	      /* with which it is recorded */
 
+	struct spares *spares; /* NULL unless this run has stopped any */
+
 	bool is_hook_left_running;
 	bool has_guard_refused;
 	bool has_noted_foreign_change;
@@ -45,6 +48,18 @@ struct variation {
 
 /* ---- presence.c ---- */
 
+/* Polls of the nodes that are up while so many spares are down. It must not be moved. */
+struct polled_nodes {
+	struct driver hosts;
+	struct session session; /* with that driver, and an observer of its own */
+	int n_voters;
+};
+void presence_begin_polls(const struct variation *v, size_t n_stopped,
+			  struct polled_nodes *ret_polled);
+/* True if these are all members, agree, and have the right number of voters. */
+bool presence_is_whole(const struct polled_nodes *polled, enum health least_health, char *why,
+		       size_t size);
+void presence_end_polls(struct polled_nodes *polled);
 /* Waits for limits.gate until the cluster is whole, as a trial would, and finds nodes that have
  * moved. ERR_ENV says what is missing. */
 int presence_await_all(const struct variation *v, struct err *err);
@@ -76,17 +91,34 @@ int hook_ask_guard(struct variation *v, int cluster, struct err *err);
  * application. */
 int hook_run(struct variation *v, struct application *application, struct err *err);
 
+/* ---- spares.c ---- */
+
+/* Starts or stops spares until the first n_stopped are down, and the others are members. A failover
+ * that this causes adds to *downtime_us. ERR_UNHEALED if one does not come back. */
+int spares_resize(struct variation *v, size_t n_stopped, int64_t *downtime_us, struct err *err);
+size_t spares_count_down(const struct variation *v);
+/* Begins to start all spares, or repeats what has failed. Does not run the loop. */
+void spares_begin_starts(const struct variation *v);
+/* ERR_ENV if a spare that should be down is a member. Without a view, it asks the cluster. */
+int spares_find_foreign_start(const struct variation *v, const struct snapshot *view,
+			      struct err *err);
+void spares_close(struct variation *v);
+
 /* ---- journal.c: all that is written here is on disk when the function returns ---- */
 
 /* Stores how the cluster was found, and opens the step 'vary'. */
 int journal_open(struct variation *v, struct err *err);
 /* Fills in what journal_open has stored. v->vary_step_id stays 0 if that step is not open. */
 int journal_recall(struct variation *v, struct err *err);
-int journal_close(struct variation *v, struct err *err);
 int journal_begin_step(const struct variation *v, enum action action, int cluster,
 		       struct application *ret_application, struct err *err);
 int journal_end_step(const struct variation *v, const struct application *application,
 		     struct err *err);
+/* For the stop of a spare, which is this node of the full cluster. */
+int journal_begin_stop(const struct variation *v, int node, struct store_end_step *ret_stop,
+		       struct err *err);
+int journal_store_end(const struct variation *v, const struct store_end_step *row, struct err *err);
+int journal_undo_step(const struct variation *v, int64_t step_id, struct err *err);
 /* A failure only causes a warning, because the user is told the detail anyway. */
 void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,
 			  const char *detail);

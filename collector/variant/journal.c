@@ -35,19 +35,20 @@ int journal_open(struct variation *v, struct err *err)
 	mem_auto char *found = json_compact(
 		json_pack("{s:O, s:O*, s:I, s:s*}", "settings", v->found.settings, "persistent",
 			  v->persistent, "bytes", (json_int_t)v->found.held_bytes, "log", v->log));
-	const struct store_cluster row = {.study_id = s->study_id,
-					  .label = VARIANTS_AS_FOUND,
-					  .driver = s->plan->driver,
-					  .master_eligible = s->plan->clusters.v[0].master_eligible,
-					  .n_nodes = v->n_nodes,
-					  .settings = found,
-					  .insecure = s->plan->access.insecure};
+	const struct store_cluster row = {
+		.study_id = s->study_id,
+		.label = VARIANTS_AS_FOUND,
+		.driver = s->plan->driver,
+		.master_eligible = s->plan->clusters.v[s->plan->found_variant].master_eligible,
+		.n_nodes = v->n_nodes,
+		.settings = found,
+		.insecure = s->plan->access.insecure};
 	int64_t cluster_id = 0, step_id = 0;
 
 	if (store_begin(s->store, err) == 0 &&
 	    seal_interim_require(s->store, s->study_id, err) == 0 &&
 	    store_add_cluster(s->store, &row, &cluster_id, err) == 0 &&
-	    add_step(v, ACTION_VARY, 0, clock_us(), &step_id, err) == 0)
+	    add_step(v, ACTION_VARY, s->plan->found_variant, clock_us(), &step_id, err) == 0)
 		seal_interim_renew(s->store, s->study_id, err);
 	if (store_end_transaction(s->store, err) == 0)
 		v->vary_step_id = step_id;
@@ -78,15 +79,15 @@ int journal_recall(struct variation *v, struct err *err)
 		    (s->plan->hooks.apply && !v->folder))
 			return err_set(err, ERR_ENV,
 				       "the recording lacks how the cluster was found");
-		return cluster_recall_hosts(&s->plan->clusters.v[0], s->store,
+		return cluster_recall_hosts(&s->plan->clusters.v[s->plan->found_variant], s->store,
 					    store_int(row, VARIATION_TO_RESTORE_CLUSTER_ID), err);
 	}
 	return err->code;
 }
 
-int journal_close(struct variation *v, struct err *err)
+int journal_undo_step(const struct variation *v, int64_t step_id, struct err *err)
 {
-	const struct store_undo_step row = {.step_id = v->vary_step_id, .undone_us = clock_us()};
+	const struct store_undo_step row = {.step_id = step_id, .undone_us = clock_us()};
 	struct store *store = v->session->store;
 
 	if (store_begin(store, err) == 0)
@@ -114,6 +115,44 @@ int journal_begin_step(const struct variation *v, enum action action, int cluste
 	return err->code;
 }
 
+int journal_begin_stop(const struct variation *v, int node, struct store_end_step *ret_stop,
+		       struct err *err)
+{
+	const struct session *s = v->session;
+	const struct store_step row = {.session_id = s->session_id,
+				       .node_id =
+					       s->clusters[s->plan->found_variant].node_ids.v[node],
+				       .action = action_rows[ACTION_STOP].name,
+				       .role = step_role_names[action_rows[ACTION_STOP].role],
+				       .intent_us = clock_us()};
+	/* From now on, heal knows that the node may end. */
+	struct store_begin_step begun = {.gone_lo_us = row.intent_us};
+
+	if (store_begin(s->store, err) == 0 &&
+	    store_add_step(s->store, &row, &begun.step_id, err) == 0)
+		store_begin_step(s->store, &begun, err);
+	if (store_end_transaction(s->store, err) == 0)
+		*ret_stop = (struct store_end_step){.step_id = begun.step_id,
+						    .issued_us = TRACK_NEVER,
+						    .done_us = TRACK_NEVER,
+						    .gone_lo_us = begun.gone_lo_us,
+						    .gone_hi_us = TRACK_NEVER,
+						    .undone_us = TRACK_NEVER};
+	return err->code;
+}
+
+int journal_store_end(const struct variation *v, const struct store_end_step *row, struct err *err)
+{
+	struct store *store = v->session->store;
+	struct err own = ERR_INIT; /* The step must also be stored if it has failed. */
+
+	if (store_begin(store, &own) == 0)
+		store_end_step(store, row, &own);
+	if (store_end_transaction(store, &own))
+		err_set(err, own.code, "%s", own.text);
+	return err->code;
+}
+
 int journal_end_step(const struct variation *v, const struct application *application,
 		     struct err *err)
 {
@@ -125,14 +164,8 @@ int journal_end_step(const struct variation *v, const struct application *applic
 					   .undone_us = TRACK_NEVER,
 					   .error = application->error[0] ? application->error
 									  : NULL};
-	struct store *store = v->session->store;
-	struct err own = ERR_INIT; /* The step must also be stored if it has failed. */
 
-	if (store_begin(store, &own) == 0)
-		store_end_step(store, &row, &own);
-	if (store_end_transaction(store, &own))
-		err_set(err, own.code, "%s", own.text);
-	return err->code;
+	return journal_store_end(v, &row, err);
 }
 
 void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,

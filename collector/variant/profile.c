@@ -260,7 +260,8 @@ static int ask_all_nodes(const struct session *s, int n_nodes, json_t **ret_json
 
 static char *state_path(const struct session *s)
 {
-	struct plan_host first = {.url = mem_strdup(s->plan->clusters.v[0].hosts.v[0].url)};
+	struct plan_host first = {
+		.url = mem_strdup(s->plan->clusters.v[s->plan->variant].hosts.v[0].url)};
 	char *path;
 
 	/* A hook may have changed the version, and heal does not know it. */

@@ -8,6 +8,7 @@
 #include "lib/mem.h"
 #include "schema/sql.h"
 #include <inttypes.h>
+#include <stdio.h>
 
 static const char *label_of(const struct variation *v, int cluster)
 {
@@ -17,6 +18,29 @@ static const char *label_of(const struct variation *v, int cluster)
 static bool has_hooks(const struct variation *v)
 {
 	return v->session->plan->varies == VARIES_BY_HOOK;
+}
+
+static bool has_sizes(const struct variation *v)
+{
+	return v->session->plan->varies == VARIES_SIZE;
+}
+
+/* The settings of a size would only differ in how many nodes have them. So its one "setting" is
+ * which spares have not reported theirs. */
+static int read_profile(const struct variation *v, struct profile *ret_profile, struct err *err)
+{
+	str_auto struct str stopped = STR_INIT;
+
+	if (profile_read(v->session, v->n_nodes - (int)spares_count_down(v), ret_profile, err) ||
+	    !has_sizes(v))
+		return err->code;
+	json_object_clear(ret_profile->settings);
+	vec_for (name, &v->session->plan->spares)
+		if (!json_object_get(ret_profile->starts, *name))
+			str_addf(&stopped, "%s%s", stopped.n ? ", " : "", *name);
+	json_object_set_new(ret_profile->settings, VARIANTS_STOPPED,
+			    json_string(stopped.n ? stopped.s : "none"));
+	return 0;
 }
 
 /* Sets the error, and records the first one of a run. */
@@ -83,14 +107,14 @@ int variation_begin(struct session *s, const char *folder, struct err *err)
 {
 	struct variation *v = add_variation(s);
 
-	v->uuid = mem_strdup(s->clusters[0].uuid);
-	v->n_nodes = s->plan->clusters.v[0].n_nodes;
+	v->uuid = mem_strdup(s->clusters[s->plan->variant].uuid);
+	v->n_nodes = s->plan->clusters.v[s->plan->variant].n_nodes;
 	if (has_hooks(v))
 		v->folder = mem_strdup(folder);
 	if (variants_read(s->store, s->study_id, &v->variants, err) ||
-	    profile_read(s, v->n_nodes, &v->found, err))
+	    read_profile(v, &v->found, err))
 		return err->code;
-	if (has_hooks(v))
+	if (s->plan->varies != VARIES_SETTINGS)
 		return journal_open(v, err);
 	if (dynamic_read_found(v, err) || journal_open(v, err))
 		return err->code;
@@ -120,6 +144,7 @@ void variation_free(struct variation *v)
 {
 	if (!v)
 		return;
+	spares_close(v);
 	free(v->uuid);
 	free(v->folder);
 	free(v->log);
@@ -141,7 +166,7 @@ static int prepare_change(struct variation *v, int cluster, struct profile *ret_
 {
 	if (has_hooks(v) && hook_await_earlier(v, err))
 		return err->code;
-	if (presence_await_all(v, err) || profile_read(v->session, v->n_nodes, ret_before, err) ||
+	if (presence_await_all(v, err) || read_profile(v, ret_before, err) ||
 	    hook_ask_guard(v, cluster, err))
 		return err->code;
 	if (has_hooks(v) && presence_await_all(v, err))
@@ -158,6 +183,26 @@ static int run_apply_hook(struct variation *v, int cluster, struct err *err)
 	if (hook_run(v, &v->last, err))
 		err_wrap(err, "cannot apply %s", label_of(v, cluster));
 	return journal_end_step(v, &v->last, err);
+}
+
+static int resize_cluster(struct variation *v, int cluster, int64_t *downtime_us, struct err *err)
+{
+	if (journal_begin_step(v, ACTION_APPLY, cluster, &v->last, err))
+		return err->code;
+	v->last.issued_us = clock_us();
+	if (spares_resize(v, plan_n_stopped(v->session->plan, cluster), downtime_us, err))
+		snprintf(v->last.error, sizeof v->last.error, "the size was not reached");
+	v->last.done_us = clock_us();
+	return journal_end_step(v, &v->last, err);
+}
+
+static int change_cluster(struct variation *v, int cluster, int64_t *downtime_us, struct err *err)
+{
+	if (has_hooks(v))
+		return run_apply_hook(v, cluster, err);
+	if (has_sizes(v))
+		return resize_cluster(v, cluster, downtime_us, err);
+	return change_settings(v, ACTION_APPLY, cluster, err);
 }
 
 static void add_data_change(const struct profile *before, const struct profile *after,
@@ -180,6 +225,13 @@ static void print_application(const struct variation *v, json_t *changes, bool i
 	int64_t n_restarted = profile_count_restarts(&v->before, &v->after);
 	str_auto struct str line = STR_INIT, changed = STR_INIT;
 
+	if (has_sizes(v)) {
+		if (json_object_size(changes))
+			log_info("resized to %s in %.0f s; stopped spares: %s",
+				 label_of(v, v->last.cluster), duration_s(&v->last),
+				 variants_value(v->after.settings, VARIANTS_STOPPED));
+		return;
+	}
 	str_addf(&line, "applied %s", label_of(v, v->last.cluster));
 	if (has_hooks(v))
 		str_addf(&line, " in %.0f s", duration_s(&v->last));
@@ -243,7 +295,7 @@ static int note_application(struct variation *v, struct err *err)
 			       "whichever variant came before it");
 }
 
-int variation_apply(struct variation *v, int cluster, struct err *err)
+int variation_apply(struct variation *v, int cluster, int64_t *downtime_us, struct err *err)
 {
 	struct session *s = v->session;
 	struct profile before = {0};
@@ -263,18 +315,17 @@ int variation_apply(struct variation *v, int cluster, struct err *err)
 	 */
 	if (s->last_term)
 		v->before.term = s->last_term;
-	if (has_hooks(v) ? run_apply_hook(v, cluster, err)
-			 : change_settings(v, ACTION_APPLY, cluster, err))
+	if (change_cluster(v, cluster, downtime_us, err))
 		return err->code;
 	s->plan->variant = cluster;
 	if (loop_interrupted(s->loop))
 		return err_set(err, ERR_INTERRUPTED, "interrupted");
-	if (presence_await_all(v, err) || profile_read(s, v->n_nodes, &v->after, err))
+	if (presence_await_all(v, err) || read_profile(v, &v->after, err))
 		return err->code == ERR_ENV
 			       ? err_wrap(err, "after applying %s", label_of(v, cluster))
 			       : err->code;
-	/* The application's row has the hook's elections. A new setting explains none. */
-	if (has_hooks(v))
+	/* The application's row has the elections of a hook or a spare. A setting explains none. */
+	if (s->plan->varies != VARIES_SETTINGS)
 		s->last_term = track_max(v->after.term, 0);
 	v->awaits_trial = note_application(v, err) == 0;
 	return err->code;
@@ -314,8 +365,7 @@ static int refuse_changed_profile(struct variation *v, int64_t trial_id, struct 
 	mem_auto char *what = NULL;
 	const char *name;
 
-	if (!json_object_size(v->variants.changed) ||
-	    profile_read(v->session, v->n_nodes, &now, err))
+	if (!json_object_size(v->variants.changed) || read_profile(v, &now, err))
 		return err->code;
 	name = find_varied_difference(v, v->after.settings, now.settings);
 	if (name) {
@@ -329,6 +379,20 @@ static int refuse_changed_profile(struct variation *v, int64_t trial_id, struct 
 	return err->code;
 }
 
+static int refuse_started_spares(struct variation *v, int64_t trial_id, struct err *err)
+{
+	struct err foreign = ERR_INIT;
+
+	if (spares_find_foreign_start(v, NULL, &foreign))
+		fail_for_foreign_change(v, trial_id, foreign.text, err);
+	return err->code;
+}
+
+int variation_check_view(const struct variation *v, const struct snapshot *view, struct err *err)
+{
+	return spares_find_foreign_start(v, view, err);
+}
+
 int variation_check(struct variation *v, int64_t trial_id, struct err *err)
 {
 	bool was_deferring;
@@ -338,6 +402,8 @@ int variation_check(struct variation *v, int64_t trial_id, struct err *err)
 	was_deferring = loop_defer_signals(v->session->loop, true);
 	if (has_hooks(v))
 		refuse_changed_profile(v, trial_id, err);
+	else if (has_sizes(v))
+		refuse_started_spares(v, trial_id, err);
 	else
 		refuse_foreign_settings(v, trial_id, err);
 	loop_defer_signals(v->session->loop, was_deferring);
@@ -346,10 +412,11 @@ int variation_check(struct variation *v, int64_t trial_id, struct err *err)
 
 /* ---- 4. restore ------------------------------------------------------------------------------ */
 
-/* A full disk must not keep the cluster from being restored. journal_close reports it. */
+/* A full disk must not keep the cluster from being restored. Closing the step reports it. */
 static void begin_restore_step(const struct variation *v, struct application *ret_application)
 {
-	journal_begin_step(v, ACTION_RESTORE, 0, ret_application, &(struct err)ERR_INIT);
+	journal_begin_step(v, ACTION_RESTORE, v->session->plan->found_variant, ret_application,
+			   &(struct err)ERR_INIT);
 }
 
 static void end_restore_step(const struct variation *v, const struct application *application)
@@ -429,7 +496,7 @@ static bool has_first_hook_not_started(const struct variation *v)
 		return false;
 	if (v->last.issued_us == TRACK_NEVER)
 		return true;
-	if (presence_await_all(v, &ignored) || profile_read(v->session, v->n_nodes, &now, &ignored))
+	if (presence_await_all(v, &ignored) || read_profile(v, &now, &ignored))
 		return false;
 	changes = profile_changes(v->before.settings, now.settings);
 	is_unchanged = !json_object_size(changes) && !profile_count_restarts(&v->before, &now) &&
@@ -511,8 +578,7 @@ static int run_restore_hook(struct variation *v, struct profile *ret_after, stru
 	begin_restore_step(v, &application);
 	hook_run(v, &application, err);
 	end_restore_step(v, &application);
-	if (!err->code && presence_await_all(v, err) == 0 &&
-	    profile_read(v->session, v->n_nodes, ret_after, err) == 0)
+	if (!err->code && presence_await_all(v, err) == 0 && read_profile(v, ret_after, err) == 0)
 		judge_restored(v, &application, ret_after, err);
 	loop_defer_signals(v->session->loop, was_deferring);
 	return err->code;
@@ -543,16 +609,60 @@ out:
 	return err->code;
 }
 
+void variation_start_spares(const struct variation *v)
+{
+	spares_begin_starts(v);
+}
+
+int variation_await_spares(struct variation *v, struct err *err)
+{
+	struct session *s = v->session;
+	bool was_deferring = loop_defer_signals(s->loop, true);
+
+	if (spares_resize(v, 0, NULL, err) == 0)
+		s->plan->variant = s->plan->found_variant;
+	loop_defer_signals(s->loop, was_deferring);
+	return err->code;
+}
+
+/* Unlike a hook, this is right whatever state the cluster is in. heal has started the spares
+ * together with the other nodes, so it only knows whether any of these is left. */
+static int restore_size(struct variation *v, const char *why_no_hook, struct err *err)
+{
+	size_t n_down = spares_count_down(v);
+	struct application application;
+
+	if (!v->session->is_held && why_no_hook)
+		return err_set(err, ERR_ENV, "%s", why_no_hook);
+	if (!v->spares)
+		return 0;
+	spares_begin_starts(v);
+	begin_restore_step(v, &application);
+	application.issued_us = clock_us();
+	if (variation_await_spares(v, err))
+		snprintf(application.error, sizeof application.error, "a spare did not come back");
+	application.done_us = clock_us();
+	end_restore_step(v, &application);
+	if (!err->code && n_down)
+		log_info("the spare%s back in the cluster", n_down > 1 ? "s are" : " is");
+	return err->code;
+}
+
 int variation_restore(struct variation *v, const char *why_no_hook, struct err *ret_foreign,
 		      struct err *err)
 {
 	if (!v || !v->vary_step_id)
 		return 0;
 	log_status("restoring the cluster");
-	if (has_hooks(v) ? restore_by_hook(v, why_no_hook, err)
-			 : restore_settings(v, ret_foreign, err))
+	if (has_hooks(v))
+		restore_by_hook(v, why_no_hook, err);
+	else if (has_sizes(v))
+		restore_size(v, why_no_hook, err);
+	else
+		restore_settings(v, ret_foreign, err);
+	if (err->code)
 		return err->code;
-	if (journal_close(v, err))
+	if (journal_undo_step(v, v->vary_step_id, err))
 		return err_wrap(err, "it was restored, but that could not be recorded");
 	return 0;
 }

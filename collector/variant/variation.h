@@ -1,5 +1,6 @@
 /* variation: puts an existing cluster into the variants of its plan, and restores it. A variant is
- * either values of dynamic settings (factors.settings), or whatever hooks.apply makes of it.
+ * values of dynamic settings (factors.settings), whatever hooks.apply makes of it, or a number of
+ * master-eligible nodes (cluster.resize).
  *
  * A run calls variation_begin once it has the lock, variation_apply before each turn, and
  * variation_restore on every way out. If that does not succeed, the step 'vary' stays open, and
@@ -10,6 +11,7 @@
  *   presence.c  waits until all nodes are present and healthy
  *   dynamic.c   changes and restores the settings of factors.settings
  *   hook.c      runs hooks.apply and hooks.restore, so that nothing cuts them off
+ *   spares.c    stops and starts the dedicated masters that a smaller size does without
  *   journal.c   stores each change before it is made, and what was seen after it
  *
  * All of them run the loop, and only ask the nodes. So no cluster needs to be open. */
@@ -20,7 +22,7 @@
 
 #define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
 /* For why_no_hook: */
-#define VARIATION_FAULT_LEFT "no hook may run until the nodes are healed"
+#define VARIATION_FAULT_LEFT "its nodes must be healed first"
 #define VARIATION_GUARD_FAILED "no hook may run after the guard has failed"
 
 /* Makes session->variation. The session has locked its cluster, and the variants have their rows
@@ -35,13 +37,25 @@ void variation_free(struct variation *variation); /* NULL is fine, here and belo
 bool variation_is_open(struct store *store, int64_t session_id);
 
 /* Turns the cluster into this one of the plan, waits until it is whole, and tells the user what has
- * changed. ERR_INTERRUPTED after a signal, which never ends a hook, or if the guard says no. */
-int variation_apply(struct variation *variation, int cluster, struct err *err);
+ * changed. ERR_INTERRUPTED after a signal, which never ends a hook, or if the guard says no. A
+ * failover of a spare adds to *downtime_us. */
+int variation_apply(struct variation *variation, int cluster, int64_t *downtime_us,
+		    struct err *err);
 /* Stores what the last application has changed, if this is the first trial after it. */
 int variation_record(struct variation *variation, int64_t trial_id, struct err *err);
 /* ERR_ENV unless the variant is seen to be still in force. If somebody has changed it, that is
  * recorded as an incident of the trial, or with 0 of the study. Signals do not interrupt it. */
 int variation_check(struct variation *variation, int64_t trial_id, struct err *err);
+
+/* These two may be called from a callback of the loop. The first is like variation_check for a
+ * size, but judges a view. The second begins to start all spares, and repeats failed starts if it
+ * is called again. It sets session->are_spares_returning until variation_await_spares has seen
+ * them. */
+int variation_check_view(const struct variation *variation, const struct snapshot *view,
+			 struct err *err);
+void variation_start_spares(const struct variation *variation);
+/* ERR_UNHEALED if a spare does not come back within limits.rejoin. Signals do not interrupt it. */
+int variation_await_spares(struct variation *variation, struct err *err);
 
 /* Restores the cluster, looks whether that has worked, and closes the step 'vary'. The lock is left
  * to the caller. After a failure, the cluster is not restored.

@@ -153,7 +153,8 @@ static void print_cluster(const struct plan *plan, const struct plan_cluster *c)
 {
 	int voters = plan_voters(c->master_eligible);
 
-	out_print("  %s: %d nodes, ", plan->varies ? "all variants" : c->label, c->n_nodes);
+	out_print("  %s: %d nodes, ", plan->varies && !plan->resize ? "all variants" : c->label,
+		  c->n_nodes);
 	if (c->master_eligible == c->n_nodes)
 		out_print("all master-eligible");
 	else if (c->hosts.n)

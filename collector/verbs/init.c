@@ -514,9 +514,15 @@ static bool has_user_set(const struct proposal *p, const char *key)
 	return plan_sets_have_key(p->sets->v, p->sets->n, key);
 }
 
+/* Then each turn needs a warm-up. */
+static bool may_restart_between_turns(const struct proposal *p)
+{
+	return has_user_set(p, "factors.variant") || has_user_set(p, "cluster.resize");
+}
+
 static bool is_study(const struct proposal *p)
 {
-	return has_user_set(p, "factors.settings") || has_user_set(p, "factors.variant");
+	return has_user_set(p, "factors.settings") || may_restart_between_turns(p);
 }
 
 static void add_failover_keys(struct proposal *p)
@@ -559,12 +565,12 @@ static void add_turn_keys(struct proposal *p)
 
 	if (!plan)
 		return; /* Writing the plan will give the reason. */
-	add(p, "for each variant; a significance test needs six turns", "trials=%d",
+	add(p, "for each set-up; a significance test needs six turns", "trials=%d",
 	    (int)plan->trials);
-	add(p, "trials in each turn; the variants alternate in random order", "order.block=%d",
+	add(p, "trials in each turn; the set-ups alternate in random order", "order.block=%d",
 	    (int)plan->block);
-	if (plan->hooks.apply)
-		add(p, "after each run of hooks.apply", "warmup=%d", (int)plan->warmup);
+	if (may_restart_between_turns(p))
+		add(p, "after each change of the cluster", "warmup=%d", (int)plan->warmup);
 	plan_free(plan);
 }
 
@@ -596,7 +602,7 @@ static void add_keys(struct proposal *p, const char *driver)
 		add_failover_keys(p);
 	if (is_study(p))
 		add_turn_keys(p);
-	if (!has_user_set(p, "factors.variant"))
+	if (!may_restart_between_turns(p))
 		add(p, NULL, "warmup=0");
 	add(p, "the most time that the whole drill may leave the cluster without a master",
 	    "limits.max_downtime=30m");

@@ -53,6 +53,10 @@ const struct layout_node *layout_master(const struct layout *layout);
 /* Gives the votes to these nodes instead, to see what a loss would have meant with them. */
 void layout_set_voters(struct layout *layout, const layout_names *voters);
 
+/* Predicts the layout after the first n_stopped of the plan's spares have gone. If an even number
+ * of master-eligible nodes is left, which of them gets no vote is a guess. */
+void layout_stop_spares(struct layout *layout, const struct plan *plan, size_t n_stopped);
+
 bool layout_names_have(const layout_names *names, const char *name);
 /* Adds the names as a list that is short enough for a sentence. */
 void layout_add_names(struct str *text, const layout_names *names);

@@ -163,6 +163,8 @@ static bool is_template_needed(const struct plan *plan, enum command_template wh
 {
 	if (which == TEMPLATE_START && plan->command.start_auto)
 		return false;
+	if (plan_does(plan, ACTION_STOP) && (which == TEMPLATE_STOP || which == TEMPLATE_START))
+		return true;
 	vec_for (arm, &plan->arms) {
 		enum action action = fault_rows[arm->fault].action;
 

@@ -74,7 +74,7 @@ static void print_owed_restore(const struct open_session *s, const struct plan *
 	if (plan->hooks.apply)
 		log_notice("  restore the cluster with these hooks, in the folder %s:",
 			   s->work_dir ? s->work_dir : "that it lacks");
-	else
+	else if (plan->varies == VARIES_SETTINGS)
 		log_notice("  give these settings the values that the recording has found:");
 	for (const char *const *path = paths; *path; path++)
 		if (json_at(json, *path))

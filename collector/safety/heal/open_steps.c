@@ -14,13 +14,16 @@ static void set_time_of_fault(struct plan_host *host, int64_t utc_us)
 
 static int add_step(struct healer *h, const struct store_row *row, struct err *err)
 {
+	const struct plan_cluster *cluster = &h->plan->clusters.v[h->cluster];
+	/* A node has another ordinal in each size. */
+	const struct plan_host *host = plan_host_named(cluster, store_text(row, OPEN_STEPS_NAME));
 	struct open_step step;
 
-	if ((uint64_t)store_int(row, OPEN_STEPS_ORDINAL) >= h->plan->clusters.v[h->cluster].hosts.n)
+	if (!host)
 		return err_set(err, ERR_ENV, "node %s is not in the recorded plan",
 			       store_text(row, OPEN_STEPS_NAME));
 	step = (struct open_step){.step_id = store_int(row, OPEN_STEPS_STEP_ID),
-				  .node = (int)store_int(row, OPEN_STEPS_ORDINAL),
+				  .node = (int)(host - cluster->hosts.v),
 				  .action = action_by_name(store_text(row, OPEN_STEPS_ACTION)),
 				  .may_come = store_int(row, OPEN_STEPS_MAY_COME)};
 	if (step.action == N_ACTIONS || action_undoes(step.action))
@@ -39,7 +42,7 @@ int open_steps_read(struct healer *h, int64_t cluster_id, struct err *err)
 	if (cluster_recall_hosts(&h->plan->clusters.v[h->cluster], h->store, cluster_id, err))
 		return err->code;
 	store_for (row, h->store, SQL_OPEN_STEPS, err, STORE_INT(h->session_id),
-		   STORE_INT(cluster_id))
+		   STORE_INT(h->plan->varies ? 0 : cluster_id))
 		add_step(h, row, err);
 	return err->code;
 }

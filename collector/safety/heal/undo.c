@@ -235,11 +235,10 @@ static int read_touched_clusters(const struct healer *h, touched_clusters *ret_c
 		int64_t cluster_id = store_int(row, CLUSTERS_OF_SESSION_CLUSTER_ID);
 		const char *label = store_text(row, CLUSTERS_OF_SESSION_LABEL);
 
-		/* All variants are one cluster, which is healed as the one that has the faults. */
-		if (h->plan->varies && store_int(row, CLUSTERS_OF_SESSION_HAS_FAULTS))
-			ret_clusters->n = 0;
+		/* All variants are one cluster, which is healed as the one that has all nodes. */
 		if (h->plan->varies &&
-		    (ret_clusters->n || !store_int(row, CLUSTERS_OF_SESSION_HAS_NODES)))
+		    (ret_clusters->n || !store_int(row, CLUSTERS_OF_SESSION_HAS_NODES) ||
+		     !str_same(label, h->plan->clusters.v[h->plan->found_variant].label)))
 			continue;
 		for (size_t i = 0; i < h->plan->clusters.n; i++)
 			if (strcmp(h->plan->clusters.v[i].label, label) == 0)
@@ -269,7 +268,7 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 	if (read_touched_clusters(&h, &clusters, err) == 0 && http_open(loop, &h.http, err) == 0)
 		h.has_credentials = credentials_apply(plan, h.http, &credentials_err) == 0;
 	for (size_t i = 0; i < clusters.n && !err->code; i++) {
-		h.cluster = plan->variant = clusters.v[i].index;
+		h.cluster = clusters.v[i].index;
 		heal_cluster(&h, clusters.v[i].cluster_id, err);
 		open_steps_done(&h);
 	}

@@ -48,7 +48,7 @@ static void print_arms(const struct plan *plan, size_t cluster)
 	for (size_t i = 0; i < plan->arms.n; i++) {
 		const struct plan_arm *arm = &plan->arms.v[i];
 		mem_auto char *what = what_happens(arm);
-		int64_t n = plan_trials_left(plan, arm);
+		int64_t n = schedule_count_left(plan, arm);
 
 		if (arm->cluster != (int)cluster || n <= 0)
 			continue;
@@ -94,8 +94,8 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 			       "this drill stops nodes in a running cluster; add --yes to confirm "
 			       "when there is no terminal");
 	for (size_t i = 0; i < plan->clusters.n; i++) {
-		if (plan_cluster_is_present(plan, &plan->clusters.v[i]))
-			print_nodes(&plan->clusters.v[i]);
+		if (!plan->varies || i == 0)
+			print_nodes(&plan->clusters.v[plan->varies ? (size_t)plan->variant : i]);
 		print_arms(plan, i);
 	}
 	ready_print(found, READY_INFO, "During the drill:", print_notice);

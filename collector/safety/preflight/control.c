@@ -47,6 +47,8 @@ static bool may_hit_node(const struct driver *driver, int cluster, int node)
 	const struct plan *plan = driver->plan;
 	const struct plan_host *host = driver->nodes.v[node].host;
 
+	if (plan_spare_rank(plan, host->name) >= 0)
+		return true;
 	vec_for (arm, &plan->arms)
 		if (blast_radius_may_hit(plan, arm, cluster, host,
 					 host->process.roles &&

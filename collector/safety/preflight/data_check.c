@@ -1,5 +1,6 @@
 /* Says which data node a drill would take first, and what its rebuilds would cost. */
 #include "collector/cluster/api/response.h"
+#include "collector/plan/schedule.h"
 #include "collector/safety/preflight/data_choice.h"
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
@@ -114,7 +115,7 @@ static bool is_still_to_run(const struct session *s, const struct plan_arm *arm)
 {
 	if (!s->plan->varies && arm->cluster != s->cluster)
 		return false;
-	return arm->target == TARGET_DATA && plan_trials_left(s->plan, arm) > 0;
+	return arm->target == TARGET_DATA && schedule_count_left(s->plan, arm) > 0;
 }
 
 /* Arms that differ only in their fault take the same node. */

@@ -11,6 +11,7 @@
 #include "collector/safety/preflight/own_disk.h"
 #include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/safety/preflight/settings_check.h"
+#include "collector/safety/preflight/spares_check.h"
 #include "collector/safety/preflight/state_size.h"
 #include "collector/safety/preflight/zone_check.h"
 #include "lib/cli/log.h"
@@ -86,6 +87,7 @@ static void check_by_asking(struct preflight *p)
 		zone_check(&asking, p->lines);
 	if (is_fit) {
 		settings_check(&asking, p->lines);
+		spares_check(&asking, p->lines);
 		data_check(&asking, p->lines);
 		impact_say(&asking, p->lines);
 	}

@@ -7,6 +7,7 @@
  *
  *   fitness.c        checks the cluster's master, health, members and voting configuration
  *   settings_check.c checks the names of factors.settings
+ *   spares_check.c   chooses the spares of cluster.resize, and checks the smaller sizes
  *   data_check.c     checks the node of the target data; see data_choice.h
  *   impact.c         determines how the drill would affect the cluster's users
  *   own_disk.c       checks that each node's disk can be frozen safely

@@ -347,6 +347,9 @@ void zone_check(const struct session *session, ready_lines *lines)
 		layout_done(&check.layout);
 		return;
 	}
+	if (!plan_cluster_is_present(session->plan, cluster))
+		layout_stop_spares(&check.layout, session->plan,
+				   plan_n_stopped(session->plan, session->cluster));
 	check_named_nodes(&check);
 	if (check.layout.zones.n) {
 		check_zones_are_watched(&check);

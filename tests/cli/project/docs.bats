@@ -57,7 +57,7 @@ made_for_test() {
             *https://*) continue ;; # tests/e2e/https/tls.bats, tests/e2e/http/export.bats
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
-            "rejoin run study.yml"*) continue ;; # tests/e2e/http/study.bats
+            "rejoin run study.yml"* | *sizes.yml* | *sizes.sqlite*) continue ;; # tests/e2e/http/study.bats, tests/e2e/sizes.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *--resume*) ;;
             *"--db drill.sqlite"*) rm drill.sqlite ;;

@@ -22,6 +22,7 @@ enum seed_kind {
 	SEED_LOOPBACK,
 	SEED_HTTP,
 	SEED_NOT_ELIGIBLE,
+	SEED_SPARE,
 	/* No member publishes it, but it may be forwarded, or a second address of one. */
 	SEED_STRANGE,
 	/* These cannot be checked. */
@@ -41,6 +42,7 @@ static const char *const seed_words[N_SEED_KINDS] = {
 	[SEED_LOOPBACK] = "loopback addresses that do not point to a master-eligible node",
 	[SEED_HTTP] = "HTTP ports",
 	[SEED_NOT_ELIGIBLE] = "nodes that are not master-eligible",
+	[SEED_SPARE] = "spares, which this study stops",
 	[SEED_RANGE] = "rejoin cannot check port ranges",
 	[SEED_SAME_MACHINE] =
 		"rejoin cannot tell whether the other nodes on that machine listen on loopback",
@@ -54,7 +56,7 @@ static const char *const seed_words[N_SEED_KINDS] = {
 struct member {
 	const struct checker_node *node;
 	const char *published_name; /* network.publish_host; may be NULL */
-	bool is_eligible;
+	bool is_eligible, is_spare;
 	struct address_endpoint transport;
 	struct address_endpoint http; /* at which rejoin reaches it */
 };
@@ -101,12 +103,13 @@ static bool is_same_address(const struct address_endpoint *a, const struct addre
 	return a->port == b->port && str_same(a->host, b->host);
 }
 
-static struct member read_member(const struct checker_node *node)
+static struct member read_member(const struct plan *plan, const struct checker_node *node)
 {
 	struct member member = {
 		.node = node,
 		.published_name = json_text_at(node->info, "host"),
 		.is_eligible = checker_is_master_eligible(node),
+		.is_spare = plan_spare_rank(plan, node->name) >= 0,
 		.transport = read_address(json_text_at(node->info, "transport_address"))};
 
 	if (node->host)
@@ -204,6 +207,16 @@ static bool is_only_for_http(const members *all, long port)
 	return is_for_http;
 }
 
+/* Returns the spare that this host name stands for; NULL: it is no such name. */
+static const struct member *find_named_spare(const members *all, const char *host)
+{
+	vec_for (member, all)
+		if (member->is_spare && fit_name(host, member->node->name) != FIT_NONE &&
+		    is_own_name(all, member, host))
+			return member;
+	return NULL;
+}
+
 static enum seed_kind judge_address(const members *all, const struct member *own,
 				    const struct address_endpoint *seed)
 {
@@ -211,7 +224,11 @@ static enum seed_kind judge_address(const members *all, const struct member *own
 		return SEED_ITSELF;
 	vec_for (other, all)
 		if (is_published_by(other, seed))
-			return other->is_eligible ? SEED_GOOD : SEED_NOT_ELIGIBLE;
+			return other->is_spare	    ? SEED_SPARE
+			       : other->is_eligible ? SEED_GOOD
+						    : SEED_NOT_ELIGIBLE;
+	if (find_named_spare(all, seed->host))
+		return SEED_SPARE;
 	vec_for (other, all)
 		if (is_same_address(seed, &other->http))
 			return SEED_HTTP;
@@ -325,6 +342,32 @@ static void report_seeds(struct checker *checker, const struct checker_node *nod
 		report_dead_ends(checker, node, has);
 }
 
+/* Docker no longer knows the name of a stopped container, and passes the question on. Lookups that
+ * hang make a failover many times as slow. */
+static void warn_of_named_spares(struct checker *checker, const members *all,
+				 const struct member *own, const plan_texts *seeds)
+{
+	vec_auto VEC(const char *) names = {0};
+	str_auto struct str list = STR_INIT;
+
+	if (checker->session->driver->ops->hosting != HOSTING_CONTAINERS || own->is_spare)
+		return;
+	vec_for (seed, seeds) {
+		const struct member *spare = find_named_spare(all, read_address(*seed).host);
+
+		if (spare)
+			vec_push(&names, spare->node->name);
+	}
+	if (!names.n)
+		return;
+	ready_add_list(&list, names.v, names.n);
+	checker_report(checker, FINDING_WARNING, own->node,
+		       "discovery.seed_hosts names %s, and the name of a stopped container may not "
+		       "resolve; slow lookups would delay the failovers of the smaller sizes, so "
+		       "consider removing the spares from that setting",
+		       list.s);
+}
+
 static void check_member(struct checker *checker, const members *all, const struct member *own)
 {
 	const struct checker_node *node = own->node;
@@ -346,6 +389,7 @@ static void check_member(struct checker *checker, const members *all, const stru
 	if (has[SEED_STRANGE] || has[SEED_LOOPBACK])
 		has[SEED_HIDDEN_MEMBER] = seeds.n && is_an_address_hidden(all);
 	report_seeds(checker, node, seeds.n > 0, has);
+	warn_of_named_spares(checker, all, own, &seeds);
 	plan_texts_done(&seeds);
 }
 
@@ -359,7 +403,7 @@ void seeds_check(struct checker *checker)
 		return;
 	}
 	vec_for (node, &checker->nodes)
-		vec_push(&all, read_member(node));
+		vec_push(&all, read_member(checker->session->plan, node));
 	vec_for (member, &all) {
 		/* The only master-eligible node elects itself, and the others find it. */
 		if (!has_one_master || !member->is_eligible)
