@@ -198,6 +198,10 @@ int turn_restore_cluster(struct drill *d, int code, struct err *err)
 		code = report_foreign_change(code, &foreign, err);
 	else if (code == ERR_UNHEALED && !s->unhealed)
 		code = err->code = ERR_ENV; /* The spare has come back after all. */
+	/* Such an error is often the plan's, and --resume accepts no other plan. */
+	if (code == ERR_ENV && s->variation && !foreign.code && !s->progress.n_before &&
+	    !s->progress.n_run)
+		err_advise(err, "if you change the plan, record to another file with --db");
 	cluster_release(s);
 	loop_defer_signals(s->loop, false);
 	variation_free(s->variation);

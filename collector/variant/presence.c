@@ -96,6 +96,14 @@ static int poll_nodes(const struct variation *v, int64_t deadline_us, struct err
 	return err->code;
 }
 
+static int fail_unready(const struct variation *v, struct err *err)
+{
+	err_wrap(err, "the cluster was not ready within limits.gate");
+	if (v->session->plan->hooks.apply)
+		err_advise(err, "no hook may run until you have brought back all nodes and shards");
+	return err->code;
+}
+
 int presence_await_all(const struct variation *v, struct err *err)
 {
 	const struct session *s = v->session;
@@ -109,7 +117,7 @@ int presence_await_all(const struct variation *v, struct err *err)
 			return err->code;
 		/* The last attempt needs time for a response from each node. */
 		if (clock_us() + 2 * ASK_AGAIN_US >= deadline_us)
-			return err_wrap(err, "the cluster was not ready within limits.gate");
+			return fail_unready(v, err);
 		*err = (struct err)ERR_INIT;
 		loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true);
 	}

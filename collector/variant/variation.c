@@ -190,7 +190,11 @@ static int resize_cluster(struct variation *v, int cluster, int64_t *downtime_us
 	if (journal_begin_step(v, ACTION_APPLY, cluster, &v->last, err))
 		return err->code;
 	v->last.issued_us = clock_us();
-	if (spares_resize(v, plan_n_stopped(v->session->plan, cluster), downtime_us, err))
+	/* After a signal, the change has neither ended nor failed. */
+	if (spares_resize(v, plan_n_stopped(v->session->plan, cluster), downtime_us, err) ==
+	    ERR_INTERRUPTED)
+		return journal_end_step(v, &v->last, err);
+	if (err->code)
 		snprintf(v->last.error, sizeof v->last.error, "the size was not reached");
 	v->last.done_us = clock_us();
 	return journal_end_step(v, &v->last, err);
@@ -219,19 +223,24 @@ static double duration_s(const struct application *application)
 	return (double)(application->done_us - application->issued_us) / US_PER_S;
 }
 
+static void print_size(const struct variation *v)
+{
+	const struct plan *plan = v->session->plan;
+	size_t n_stopped = plan_n_stopped(plan, v->last.cluster);
+	str_auto struct str names = STR_INIT;
+
+	str_add(&names, n_stopped ? ", without " : "");
+	str_add_list(&names, (const char *const *)plan->spares.v, n_stopped, n_stopped);
+	log_info("resized to %d master-eligible nodes in %.0f s%s",
+		 plan->clusters.v[v->last.cluster].master_eligible, duration_s(&v->last), names.s);
+}
+
 /* The label of a setting's value says it all, and what a hook changes is the same in each round. */
 static void print_application(const struct variation *v, json_t *changes, bool is_first)
 {
 	int64_t n_restarted = profile_count_restarts(&v->before, &v->after);
 	str_auto struct str line = STR_INIT, changed = STR_INIT;
 
-	if (has_sizes(v)) {
-		if (json_object_size(changes))
-			log_info("resized to %s in %.0f s; stopped spares: %s",
-				 label_of(v, v->last.cluster), duration_s(&v->last),
-				 variants_value(v->after.settings, VARIANTS_STOPPED));
-		return;
-	}
 	str_addf(&line, "applied %s", label_of(v, v->last.cluster));
 	if (has_hooks(v))
 		str_addf(&line, " in %.0f s", duration_s(&v->last));
@@ -281,7 +290,10 @@ static int note_application(struct variation *v, struct err *err)
 
 	variants_add(&v->variants, label, v->after.settings, changes, v->after.held_bytes);
 	first = variants_find(&v->variants, label);
-	print_application(v, changes, is_first);
+	if (!has_sizes(v))
+		print_application(v, changes, is_first);
+	else if (json_object_size(changes))
+		print_size(v);
 	if (is_first)
 		warn_of_alike_variants(v, first);
 	name = has_hooks(v) ? find_varied_difference(v, first->settings, v->after.settings) : NULL;
@@ -547,7 +559,7 @@ static int judge_restored(const struct variation *v, const struct application *a
 			 duration_s(application));
 		return 0;
 	}
-	detail = mem_printf("changed since the start: %s", changed.s);
+	detail = mem_printf("changed since the run began: %s", changed.s);
 	log_info("restored the cluster in %.0f s; %s", duration_s(application), detail);
 	/* An application that keeps writing changes the amount of data, too. */
 	if (json_object_size(changes))

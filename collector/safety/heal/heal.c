@@ -2,6 +2,7 @@
 #include "collector/safety/heal/owed_hooks.h"
 #include "collector/safety/heal/owed_restore.h"
 #include "collector/safety/heal/undo.h"
+#include "collector/variant/variation.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
@@ -84,6 +85,12 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 		by_hand_record_rest(store, s->session_id, &consent->by_hand, left.text, err);
 	else if (left.code != ERR_UNHEALED || loop_interrupted(loop))
 		err_set(err, left.code, "%s", left.text);
+	else if (!result.done_options.n && variation_is_open(store, s->session_id))
+		err_set(err, ERR_UNHEALED,
+			"%.860s; fix that and run heal again, or unlock the cluster without "
+			"restoring "
+			"it: rejoin heal %s --done all",
+			left.text, path.s);
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,

@@ -4,6 +4,7 @@
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <inttypes.h>
+#include <string.h>
 #include <unistd.h>
 
 static void print_nodes(const struct plan_cluster *cluster)
@@ -60,6 +61,18 @@ static void print_arms(const struct plan *plan, size_t cluster)
 	}
 }
 
+static void print_hook(const char *key, const char *command)
+{
+	if (command)
+		log_notice("%s runs:", key);
+	for (const char *line = command; line && *line;) {
+		int n = (int)strcspn(line, "\n");
+
+		log_notice("  %.*s", n, line);
+		line += n + (line[n] == '\n');
+	}
+}
+
 static void print_notice(char *text)
 {
 	log_say(LOG_NOTICE, text);
@@ -98,6 +111,8 @@ int confirm_drill(const struct plan *plan, const ready_lines *found, struct loop
 			print_nodes(&plan->clusters.v[plan->varies ? (size_t)plan->variant : i]);
 		print_arms(plan, i);
 	}
+	print_hook("hooks.apply", plan->hooks.apply);
+	print_hook("hooks.restore", plan->hooks.restore);
 	ready_print(found, READY_INFO, "During the drill:", print_notice);
 	ready_print(found, READY_REBUILD, "While data nodes are kept down:", print_notice);
 	ready_print(found, READY_UNPROVEN, "Not confirmed yet:", print_notice);

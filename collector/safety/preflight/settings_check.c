@@ -59,10 +59,7 @@ static void check_setting(const char *name, const json_t *all, json_t *known, re
 			  "study's values; make it persistent, or set it to null",
 			  name);
 	else if (json_object_get(known, name))
-		ready_say(lines, READY_OK,
-			  "the cluster knows %s; the drill will try each value before its first "
-			  "fault",
-			  name);
+		ready_say(lines, READY_OK, "the cluster knows the setting %s", name);
 	else if (may_be_unlisted(name) || !json_object_size(json_object_get(all, "defaults")))
 		ready_say(lines, READY_UNCHECKED,
 			  "whether the cluster knows %s: it lists no default for that", name);
@@ -85,4 +82,7 @@ void settings_check(const struct session *s, ready_lines *lines)
 	json_object_update(known, json_object_get(all, "persistent"));
 	vec_for (setting, &s->plan->clusters.v[s->cluster].settings)
 		check_setting(setting->key, all, known, lines);
+	ready_say(lines, READY_UNCHECKED,
+		  "whether these settings are dynamic and their values valid: only the drill can "
+		  "try that, which it does before its first fault");
 }
