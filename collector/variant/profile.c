@@ -139,9 +139,11 @@ static void read_nodes(json_t *nodes, struct profile *profile)
 	const char *id, *name;
 	json_t *node, *value;
 
-	json_object_foreach (nodes, id, node)
-		json_object_foreach (json_object_get(node, "settings"), name, value)
+	json_object_foreach (nodes, id, node) {
+		json_object_foreach (json_object_get(node, "settings"), name, value) {
 			count_value(counts, name, text_of(value));
+		}
+	}
 	drop_own_values(counts, json_object_size(nodes));
 	json_object_foreach (nodes, id, node) {
 		int64_t heap_bytes = json_integer_value(json_at(node, SETTING_HEAP));
@@ -199,9 +201,10 @@ static int64_t sum_stores(const json_t *stats, int n_nodes)
 
 	if (json_object_size(nodes) < (size_t)n_nodes)
 		return -1;
-	json_object_foreach (nodes, id, node)
+	json_object_foreach (nodes, id, node) {
 		store_int_add(&bytes,
 			      json_integer_value(json_at(node, "indices.store.size_in_bytes")));
+	}
 	return bytes;
 }
 

@@ -75,9 +75,10 @@ static json_t *read_members(const struct session *s)
 		if (!response_master_id(state))
 			continue;
 		members = json_object();
-		json_object_foreach (json_object_get(state, "nodes"), id, node)
+		json_object_foreach (json_object_get(state, "nodes"), id, node) {
 			json_object_set_new(members, json_text_or_empty(node, "name"),
 					    json_string(json_text_or_empty(node, "ephemeral_id")));
+		}
 		return members;
 	}
 	return NULL;

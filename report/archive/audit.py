@@ -1030,22 +1030,38 @@ def check_incidents(record: Sections, trials: List[Trial]) -> Findings:
                 yield "undecided", "its results were only sealed later"
 
 
-def check_end(covered: Covered, trials: List[Trial]) -> Findings:
-    record = covered.record
+def check_steps(record: Sections, stops_spares: bool) -> Findings:
+    is_unrestored = has_node_left = False
     for step in record["step"]:
         driver = record["cluster"][record["node"][step["node_id"] - 1]["cluster_id"] - 1]["driver"]
         is_open = step["undone_us"] is None and step["undoes_step_id"] is None and step["role"] != "nothing"
         if is_open and step["action"] == "vary":
-            yield "not_restored", "the cluster was not restored"
+            is_unrestored = True
         elif is_open and driver not in ("local", "none"):
             is_hook = step["action"] == "after_rejoin"
+            has_node_left |= not is_hook
             yield "node_left_down", "the runbook was not completed" if is_hook else "not every node was brought back"
+    if is_unrestored and not (stops_spares and has_node_left):
+        yield "not_restored", "the cluster was not restored"
+
+
+def has_foreign_change_ended(record: Sections) -> bool:
+    """An incident has no session, but the reason of the run that it has ended quotes it."""
+    reasons = [session["reason"] or "" for session in record["session"] if session.get("trials") is not None]
+    return any(incident["kind"] == "foreign_change" and incident["detail"] in reason
+               for incident in record["incident"] for reason in reasons[-1:])
+
+
+def check_end(covered: Covered, trials: List[Trial]) -> Findings:
+    record = covered.record
     decision = last_decision(covered.sign_offs)
     if decision and decision["decision"] == "rejected":
         yield "rejected", "the last decision rejects the result"
     faults = {arm["fault"] for arm in record["arm"]}
     if not faults & {"watched", "logged"} and record["study"][0]["finished_utc_us"] is None:
         yield "not_finished", "not all planned trials were run"
+        if has_foreign_change_ended(record):
+            yield "inconclusive", "the study stopped, because something else changed the cluster"
     if faults - {"watched", "logged"} and not any(trial.counts() for trial in trials):
         yield "undecided", "no trial has finished"
 
@@ -1060,7 +1076,8 @@ def verdict_of(covered: Covered) -> Verdict:
                for text, requirement in requirements.items() if requirement}
     limits = results if schema >= FIRST_SCHEMA_WITH_VERDICT else {}
     findings = [*check_objective(record, trials), *check_requirements(results, trials),
-                *check_outcomes(trials, limits), *check_incidents(record, trials), *check_end(covered, trials)]
+                *check_outcomes(trials, limits), *check_incidents(record, trials),
+                *check_steps(record, bool(plan.get("cluster", {}).get("resize"))), *check_end(covered, trials)]
     faults = {arm["fault"] for arm in record["arm"]}
     if faults & {"watched", "logged"}:  # Nobody planned these events, so there is nothing to pass.
         findings = [finding for finding in findings if finding[0] != "passed"]

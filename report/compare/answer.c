@@ -468,7 +468,7 @@ size_t answer_trials_for_test(const struct answer *answer)
 		const struct compare_pair *pair = row->pairs[answer->subject];
 		size_t each, trials;
 
-		if (!pair || compare_n_units(pair) >= COMPARE_UNITS_NEEDED)
+		if (!pair || pair->has_mixed_roles || compare_n_units(pair) >= COMPARE_UNITS_NEEDED)
 			continue;
 		each = pair->unit == COMPARE_TURN ? (size_t)study->turn_length : 1;
 		trials = (size_t)study->trials_each +

@@ -130,6 +130,8 @@ struct compare_pair {
 	bool is_over_time; /* as in struct comparisons */
 	/* Why the times cannot be compared (clocks.h). The pair then counts as COMPARE_TOO_FEW. */
 	const char *clock_conflict;
+	/* See study_sizes_mix_roles. The pair keeps its figures, but counts as COMPARE_TOO_FEW. */
+	bool has_mixed_roles;
 	enum compare_verdict verdict;
 	/* Here, drills in a row can be COMPARE_NOT_SHOWN, and a few trials COMPARE_EQUAL. */
 	enum compare_verdict verdict_for_programs;

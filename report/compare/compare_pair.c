@@ -1,6 +1,7 @@
 #include "report/compare/compare_pair.h"
 #include "report/compare/compare_units.h"
 #include "report/model/clocks.h"
+#include "report/model/study_sizes.h"
 #include "report/stats/blocks.h"
 #include <math.h>
 
@@ -349,7 +350,8 @@ static struct compare_pair pair_of(const struct comparisons *c, const struct com
 	vec_for (trial, &groups[b->place].trials)
 		clocks_add(&clocks, c->model, &c->model->trials.v[*trial], comparison->metric);
 	pair.clock_conflict = clocks_conflict(clocks);
-	if (!pair.clock_conflict)
+	pair.has_mixed_roles = study_sizes_mix_roles(c->model, comparison->metric);
+	if (!pair.clock_conflict && !pair.has_mixed_roles)
 		pair.apart = is_apart(&a->trials, &b->trials, comparison->metric) -
 			     is_apart(&b->trials, &a->trials, comparison->metric);
 	if (a->drill == b->drill && a->drill != SIZE_MAX)

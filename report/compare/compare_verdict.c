@@ -309,6 +309,8 @@ static void decide_pairs(const struct comparisons *c, struct comparison *compari
 		compare_pair_estimate(c, comparison, pair);
 		fit_interval(pair);
 		pair->verdict_for_programs = pair->verdict;
+		if (pair->has_mixed_roles)
+			pair->verdict = COMPARE_TOO_FEW;
 		if (compare_lacks_rounds(pair) && pair->verdict == COMPARE_NOT_SHOWN)
 			pair->verdict = COMPARE_TOO_FEW;
 		/* A few trials that all stayed green do not show that the set-ups are alike. */

@@ -1,9 +1,12 @@
 #include "report/compare/compare_words.h"
 #include "report/compare/compare_strata.h"
+#include "report/model/study_sizes.h"
 #include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include <math.h>
 #include <string.h>
+
+#define MIXED_ROLES "only some of the stopped nodes held data"
 
 enum { MAX_LEVELS = 5 }; /* that a sentence names */
 
@@ -116,6 +119,8 @@ const char *compare_difference(const struct compare_pair *pair, bool is_for_prog
 
 	if (pair->clock_conflict && !is_for_programs)
 		return "timed differently";
+	if (pair->has_mixed_roles)
+		return "not comparable";
 	if (compare_is_only_apart(pair))
 		return textf("%s, no overlap", texts[pair->verdict]);
 	return is_crossing(pair) ? textf("%s, crossing", yes) : texts[pair->verdict];
@@ -125,6 +130,8 @@ const char *compare_verdict_word(const struct compare_pair *pair)
 {
 	int longer = compare_longer(pair);
 
+	if (pair->has_mixed_roles)
+		return "not comparable";
 	if (longer)
 		return longer > 0 ? "longer" : "shorter";
 	if (pair->verdict == COMPARE_SHOWN)
@@ -287,6 +294,9 @@ static const char *too_few_text(const struct compare_pair *pair, const struct pa
 	if (pair->clock_conflict)
 		return textf("%s and %s%s cannot be compared, because %s", words->a, words->b,
 			     words->of, pair->clock_conflict);
+	if (pair->has_mixed_roles)
+		return textf("%s and %s%s cannot be compared, because " MIXED_ROLES, words->a,
+			     words->b, words->of);
 	if (compare_lacks_rounds(pair))
 		return textf("too few drills to compare %s and %s%s (%zu and %zu; a test needs %d "
 			     "rounds in which they alternate)",
@@ -459,7 +469,8 @@ const char *compare_drift(const struct comparisons *c, const struct comparison *
 		   *stratum = compare_stratum(c, comparison);
 	const char *with = "";
 
-	if (!(group->trend_p_holm < COMPARE_ALPHA))
+	if (!(group->trend_p_holm < COMPARE_ALPHA) ||
+	    study_sizes_mix_roles(c->model, comparison->metric))
 		return NULL;
 	if (strcmp(label, "all") != 0)
 		with = textf("with %s%s%s%s, ", label, compare_noun(c), *stratum ? ", " : "",
@@ -500,6 +511,9 @@ const char *compare_order(const struct comparisons *c, enum metric metric)
 
 const char *compare_too_few(const struct comparisons *c, const struct comparison *comparison)
 {
+	if (study_sizes_mix_roles(c->model, comparison->metric))
+		return textf("%s: these %zu set-ups cannot be compared, because " MIXED_ROLES ".",
+			     title_of(c, comparison), comparison->groups.n);
 	if (comparison->unit == COMPARE_DRILL)
 		return textf("%s: too few drills to compare these %zu set-ups; a test needs %d "
 			     "rounds in which they alternate.",
@@ -526,7 +540,7 @@ static void add_reason(struct str *reasons, const char *reason)
 
 const char *compare_rest(const struct comparisons *c)
 {
-	size_t of[COMPARE_UNKNOWN + 1] = {0}, n = 0;
+	size_t of[COMPARE_UNKNOWN + 1] = {0}, n = 0, n_mixed = 0;
 	struct str reasons = STR_INIT;
 	const char *other, *why, *unit = "";
 
@@ -534,7 +548,10 @@ const char *compare_rest(const struct comparisons *c)
 		vec_for (pair, &comparison->pairs) {
 			if (pair->verdict == COMPARE_TOO_FEW)
 				unit = compare_unit_names[pair->unit];
-			of[pair->verdict]++;
+			if (pair->has_mixed_roles)
+				n_mixed++;
+			else
+				of[pair->verdict]++;
 			n += pair->verdict != COMPARE_SHOWN;
 		}
 	if (!n)
@@ -545,6 +562,8 @@ const char *compare_rest(const struct comparisons *c)
 		add_reason(&reasons, textf("%s %s too few %ss", how_many(of[COMPARE_TOO_FEW], n),
 					   verb, unit));
 	}
+	if (n_mixed)
+		add_reason(&reasons, textf("%s cannot be compared", how_many(n_mixed, n)));
 	if (of[COMPARE_UNKNOWN])
 		add_reason(&reasons,
 			   textf("%s had no finished trials", how_many(of[COMPARE_UNKNOWN], n)));

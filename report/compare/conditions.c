@@ -321,7 +321,7 @@ static int load_of_model(struct store *store, const struct model *model, json_t 
 	vec_auto side_list sides = {0};
 
 	*ret = (struct conditions){0};
-	if (model->studies.n == 1 && model->studies.v->variants)
+	if (model->studies.n == 1 && model_varies_one_cluster(model->studies.v))
 		return 0;
 	if (model->studies.n == 1)
 		list_clusters(store, model, &sides);

@@ -51,7 +51,7 @@ struct conditions {
 int conditions_load(const struct condition_side *sides, size_t n, struct conditions *ret,
 		    struct err *err);
 /* The sides are the model's studies, in their order. If there is only one, they are its clusters,
- * and what the plan varies on purpose is left out. Variants are meant to differ, so they have none.
+ * and what the plan varies on purpose is left out. The variants or sizes of one cluster have none.
  */
 int conditions_of_model(struct store *store, const struct model *model, struct conditions *ret,
 			struct err *err);

@@ -97,7 +97,7 @@ static void add_sentence(struct str *text, const char *sentence)
 const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
 			 const struct compare_pair *pair, const char *what)
 {
-	if (!pair || pair->verdict == COMPARE_UNKNOWN)
+	if (!pair || pair->verdict == COMPARE_UNKNOWN || pair->has_mixed_roles)
 		return NULL;
 	if (pair->clock_conflict && answer_could_alternate(answer, pair))
 		return "To compare the times, repeat the older drills with this version of rejoin.";

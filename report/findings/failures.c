@@ -26,6 +26,8 @@ static const struct {
 	[CAUSE_REJECTED] = {"was rejected", "were rejected"},
 	[CAUSE_NOT_MEASURED] = {"is inconclusive, because a trial could not be measured",
 				"are inconclusive, because trials could not be measured"},
+	[CAUSE_FOREIGN_CHANGE] = {"is inconclusive, because something else changed the cluster",
+				  "are inconclusive, because something else changed the cluster"},
 	[CAUSE_ALLOWED_FAILURE] = {"had failed trials, which the plan allows", NULL},
 };
 

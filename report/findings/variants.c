@@ -84,7 +84,7 @@ static void say_incidents(struct finding_writer *w, size_t study)
 
 bool variants_tell_incident(const struct model_study *study, const char *kind)
 {
-	if (!study->variants)
+	if (!model_varies_one_cluster(study))
 		return false;
 	/* The usual words for these speak of a fault or a node, but heal may only have had to deal
 	 * with a variant. */
@@ -97,7 +97,7 @@ bool variants_tell_incident(const struct model_study *study, const char *kind)
 void variants_add_findings(struct finding_writer *w)
 {
 	for (size_t i = 0; i < w->model->studies.n; i++) {
-		if (!w->model->studies.v[i].variants)
+		if (!model_varies_one_cluster(&w->model->studies.v[i]))
 			continue;
 		say_alike(w, i);
 		say_incidents(w, i);

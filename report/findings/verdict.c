@@ -389,11 +389,23 @@ static void check_has_trials(struct judge *judge, size_t study)
 	add_check(judge, study, check)->n = check.n;
 }
 
+static void check_foreign_change(struct judge *judge, size_t study)
+{
+	struct check check = {"no change by others", VERDICT_INCONCLUSIVE, 1,
+			      judge->model->studies.v[study].foreign_change};
+
+	if (!check.reason)
+		return;
+	add_check(judge, study, check);
+	lower_all_arms(judge, study, check.verdict, CAUSE_FOREIGN_CHANGE);
+}
+
 static void check_study(struct judge *judge, size_t study)
 {
 	const struct model_study *s = &judge->model->studies.v[study];
 
 	check_requirements(judge, study);
+	check_foreign_change(judge, study);
 	if (!is_gate_of_requirements(judge, study)) {
 		check_has_trials(judge, study);
 		if (s->record.rto_us)

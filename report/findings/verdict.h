@@ -29,6 +29,7 @@ enum verdict_cause {
 	CAUSE_PROBE,
 	CAUSE_REJECTED,
 	CAUSE_NOT_MEASURED,
+	CAUSE_FOREIGN_CHANGE,
 	CAUSE_ALLOWED_FAILURE, /* A requirement such as failed<=1 lets the arm pass. */
 	CAUSE_NONE,
 };

@@ -51,6 +51,16 @@ static void add_inconclusive_trials(const struct outcomes *o, struct reasons *re
 				 phrase_count(o->n_inconclusive_warmups, "warm-up", "warm-ups")));
 }
 
+static void add_foreign_change(const struct model *model, struct reasons *reasons)
+{
+	vec_for (study, &model->studies)
+		if (study->foreign_change) {
+			add_reason(reasons,
+				   "the study stopped, because something else changed the cluster");
+			return;
+		}
+}
+
 static const char *not_rebuilt_reason(const struct finding_writer *w, const struct outcomes *o)
 {
 	const char *node = NULL;
@@ -99,6 +109,7 @@ static struct reasons failure_reasons(const struct finding_writer *w, const stru
 		add_reason(&reasons, "a requirement was not met");
 	/* The first reason is the headline, which must not make a failure sound inconclusive. */
 	add_inconclusive_trials(o, &reasons);
+	add_foreign_change(w->model, &reasons);
 	/* Inconclusive would not say that gate fails. */
 	if (w->open_items.n_of[OPEN_ITEM_REJECTED] && !verdict_is_failure(w->to->verdicts.worst))
 		add_reason(&reasons, "a result was rejected");

@@ -125,6 +125,11 @@ bool rebuilds_tell_incident(const char *kind);
 void variants_add_findings(struct finding_writer *w);
 bool variants_tell_incident(const struct model_study *study, const char *kind);
 
+/* ---- sizes.c --------------------------------------------------------------------------------- */
+
+/* Adds findings of the kind FINDING_DISTORTION; none unless a study stops spares. */
+void sizes_add_findings(struct finding_writer *w);
+
 /* ---- zones.c --------------------------------------------------------------------------------- */
 
 void zones_add_findings(const struct recording *recording, struct findings *findings);

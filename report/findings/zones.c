@@ -200,6 +200,9 @@ static bool is_worth_a_finding(const struct model *model, const struct last_move
 		return true;
 	if (str_same(model->clusters.v[cluster].driver, "local"))
 		return false;
+	/* Each change of size moves the votes again. */
+	if (model->studies.v[move->arm->study].stops_spares)
+		return false;
 	return !was_drilled_again(model, &model->clusters.v[cluster]);
 }
 

@@ -538,6 +538,7 @@ void section_set_ups(const struct report *report, struct section *ret)
 		section_rebuilds(report, ret);
 	if (layout.rows.n)
 		add_table(&layout, ret);
+	section_findings_of(report->findings, FINDING_DISTORTION, ret);
 	section_cut_short_note(report, ret);
 	if (layout.has_tests && report->output == IN_WORKBOOK)
 		section_note(ret,

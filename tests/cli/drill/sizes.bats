@@ -29,7 +29,7 @@ is_locked() { curl -fsS "$(jq -r '.cluster.sizes[].hosts[1]' study.yml)/_cluster
 verdict() { rejoin summary s.sqlite --format json | jq -r '.studies[0].verdict'; }
 
 study() {
-    run rejoin run study.yml --yes --db s.sqlite "$@"
+    run rejoin run study.yml --yes --db s.sqlite
     echo "$status $output"
 }
 

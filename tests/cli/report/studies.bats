@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# Reports on a drill that puts an existing cluster into variants. variants.bats compares separate drills.
+# Reports on a drill that puts an existing cluster into variants or sizes. variants.bats compares separate drills.
 # bats file_tags=thorough
 # shellcheck disable=SC2154 # sim_start's and bats's
 load report_common.bash
@@ -116,12 +116,12 @@ END
     check << 'END'
 findings = Summary(study(sql=incident("foreign_change", "somebody else set x to 1")
                          + incident("foreign_change", "somebody else set x to 2", trial=3)
-                         + incident("not_as_found", "changed since the start: x from 1 to 2")
+                         + incident("not_as_found", "changed since the run began: x from 1 to 2")
                          + incident("undone_by_hand", "ops declared that the cluster may stay as it is")
                          + incident("seal_reopened", "opened by heal"))).findings
 assert "Outside the trials, somebody else set x to 1." in findings
 assert "Trial 3 does not count, because somebody else set x to 2." in findings
-assert "The study did not leave the cluster exactly as it was; changed since the start: x from 1 to 2." in findings
+assert "The study did not leave the cluster exactly as it was; changed since the run began: x from 1 to 2." in findings
 assert "ops declared that the cluster may stay as it is." in findings
 assert "The sealed drill was reopened to heal the cluster." in findings
 assert "Measurement incidents" not in findings
@@ -157,4 +157,81 @@ END
     [[ $output == *"The slowest rejoin took"* ]]
     [[ $output != *"not restored"* ]]
     [[ $(rejoin summary d.sqlite | tr -s ' \n' ' ') == *"(not restored by rejoin)"* ]]
+}
+
+@test "sizes of an existing cluster are reported like local ones" {
+    check << 'END'
+file = study_of_sizes(sql="UPDATE effective_setting SET value = '1s' WHERE cluster_id = 3;"
+                      + incident("vote_moved", "the voting configuration now contains n4 instead of n1", trial=2))
+labels = [f"{size} master-eligible" for size in (3, 4, 5)]
+summary = Summary(file)
+assert summary.labels == labels and summary.headline.startswith("Use 3 master-eligible nodes.")
+assert len(json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["clusters"]) == 3
+for report in reports(file):
+    assert not re.search("as found|[Tt]he variants|clusters differ|held data|share a machine|seed host|The voting conf", report)
+END
+}
+
+@test "if only some masters held data, no difference is claimed in the rejoin time" {
+    check << 'END'
+slower = """UPDATE metric SET lo_us = lo_us + 50000000, hi_us = hi_us + 50000000
+            WHERE metric = 'rejoin' AND trial_id IN (SELECT trial_id FROM trial WHERE cluster_id = 3);"""
+dedicated = """UPDATE node SET roles = '["master"]' WHERE cluster_id = 3;"""
+warning = "The master held data in 12 of 18 trials, so the time not green and the rejoin time cannot be compared."
+claim = re.compile(r"Rejoin: (\d\.\d|[^.:])*(longer|slower|shorter)")
+alike, mixed = study_of_sizes(sql=slower), study_of_sizes(sql=slower + dedicated)
+assert claim.search(text_of("summary", alike)) and claim.search(text_of("compare", alike))
+for report in *reports(mixed), text_of("summary", mixed, "--metric", "rejoin"):
+    assert report.count(warning) == 1 and not claim.search(report)
+assert Summary(mixed).rows[2]["differences"]["rejoin"]["shift"] > 40
+assert "held data" not in text_of("summary", mixed, "--where", "size=3,4")
+local = "UPDATE study SET plan_json = json_set(plan_json, '$.cluster.driver', 'local');"
+assert "held data" not in text_of("summary", study_of_sizes(sql=slower + dedicated + local))
+END
+}
+
+@test "the report on sizes names a shared machine, and lookups that timed out" {
+    check << 'END'
+shared = "The nodes appear to share a machine."
+for options in {"driver": "docker"}, {"host": "es.example"}, {"host": "127.0.0.' || node_id || '"}, {"host": "[::1]"}:
+    assert shared in text_of("summary", study_of_sizes(**options))
+assert shared not in text_of("summary", study_of_sizes(host="[fd00::' || ordinal || ']"))
+
+file = study_of_sizes("docker", sql=logged(1, "timed out after [5s] resolving host [es04]")
+    + logged(2, "timed out after [5s/5000ms] ([discovery.seed_resolver.timeout]=[5s]) resolving host [es05]")
+    + logged(3, "failed to resolve host [es04]"))
+for report in reports(file):
+    assert report.count(shared) == report.count("In 2 trials, the lookup of a seed host such as es04 timed out") == 1
+END
+}
+
+@test "a spare that is still stopped is a node left down" {
+    check << 'END'
+file = study_of_sizes(sql=LEFT_OPEN)
+assert lead(file) == "The cluster was not restored, so it may still be locked"
+assert "Failed (not restored)" in text_of("list", file) and "Failed (not restored)" in verdicts(file)[1]
+
+file = study_of_sizes(sql=LEFT_OPEN + """INSERT INTO step (session_id, node_id, action, role, intent_us)
+    SELECT 1, node_id, 'stop', 'ends', 1 FROM node WHERE cluster_id = 3 AND name = 'n5';""")
+assert lead(file) == "n5 was left stopped"
+assert "Failed (node left down)" in text_of("list", file) and "Failed (node left down)" in verdicts(file)[1]
+END
+}
+
+@test "a study that a foreign change has stopped is inconclusive until it is resumed" {
+    check << 'END'
+why = "something else has started the spare n5 again"
+stopped = incident("foreign_change", why) + f"""UPDATE study SET finished_utc_us = NULL;
+    UPDATE session SET ended_by = 'failed', trials = 6, reason = '{why}';"""
+again = """CREATE TEMP TABLE again AS SELECT * FROM session;
+    UPDATE again SET session_id = 2, ended_by = 'interrupted', reason = 'interrupted', trials = %s;
+    INSERT INTO session SELECT * FROM again;"""
+for file in study_of_sizes(sql=stopped), study(sql=stopped), study_of_sizes(sql=stopped + again % "NULL"):
+    verdict, audit = verdicts(file)
+    assert verdict == "inconclusive" and "Inconclusive: the study stopped" in audit
+    assert lead(file) == "The study stopped, because something else changed the cluster"
+    assert f"Outside the trials, {why}." in text_of("summary", file)
+verdict, audit = verdicts(study_of_sizes(sql=stopped + again % 6))
+assert verdict == "not_finished" and "Not finished" in audit
+END
 }

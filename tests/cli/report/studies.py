@@ -1,11 +1,14 @@
-"""Makes studies that put one cluster into variants, as one drill each. See studies.bats."""
+"""Makes studies that put one cluster into variants or sizes, as one drill each. See studies.bats."""
 import html
 import json
 import pathlib
 import re
+import sqlite3
 import subprocess
+import sys
+import zlib
 
-from variants import drill, first_sheet, rejoin
+from variants import TESTS, drill, first_sheet, rejoin
 
 KEEP_IDLE, RATE = "transport.tcp.keep_idle", "indices.recovery.max_bytes_per_sec"
 KEEP_ALIVES = {"slow": {}, "keep-alives": {KEEP_IDLE: "5"}}
@@ -59,6 +62,40 @@ def study(variants=KEEP_ALIVES, by_hook=True, metric=None, faults="stop", held_b
     # Each size gets a cluster, which then becomes a variant.
     sizes = ",".join(str(3 + i) for i in range(len(variants)))
     return drill(options=["--sizes", sizes, "--nodes", "6", "--trials", "6", "--faults", faults], sql=script + sql)
+
+
+def study_of_sizes(driver="command", host="' || name || '", sql=""):
+    """The sizes 3, 4 and 5 of one cluster have six rounds. All their nodes hold data, and have their own host."""
+    plan = {"cluster": {"driver": driver, "resize": True}}
+    script = f"""
+        UPDATE study SET plan_json = json_patch(plan_json, '{json.dumps(plan)}');
+        UPDATE node SET http_url = 'http://{host}:' || (9200 + ordinal);
+        INSERT INTO cluster (study_id, label, driver, master_eligible, n_nodes, settings)
+            VALUES (1, '(as found)', '{driver}', 5, 5, '{{"settings":{{}},"bytes":0}}');
+        INSERT INTO step (session_id, node_id, action, role, intent_us, undone_us)
+            VALUES (1, 1, 'vary', 'changes', 1, 2);"""
+    return drill(driver=driver, options=["--sizes", "3,4,5", "--nodes", "5", "--trials", "6"], sql=script + sql)
+
+
+def logged(trial, line):
+    """Returns SQL that makes this line the only log of a trial."""
+    text = f"{line}\n".encode()
+    return f"""DELETE FROM log_event WHERE trial_id = {trial};
+               DELETE FROM log_chunk WHERE trial_id = {trial};
+               INSERT INTO log_chunk SELECT trial_id, victim_node_id, 1, {len(text)}, x'{zlib.compress(text).hex()}'
+                   FROM trial WHERE trial_id = {trial};"""
+
+
+def verdicts(file):
+    """Returns the verdict of a study, and the output of audit.py, which must accept the archive's README."""
+    rejoin("archive", "-q", file)
+    head, = sqlite3.connect(file).execute("SELECT lower(hex(head)) FROM study_seal").fetchone()
+    audit = subprocess.run([sys.executable, TESTS.parent / "report/archive/audit.py", file.replace("sqlite", "tar.gz"),
+                            head], stdout=subprocess.PIPE, text=True)
+    print(audit.stdout)
+    assert audit.returncode == 0
+    verdict = json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["verdict"]
+    return verdict, " ".join(audit.stdout.split())
 
 
 def text_of(*words, check=True):
