@@ -59,6 +59,9 @@ void presence_begin_polls(const struct variation *v, size_t n_stopped,
 /* True if these are all members, agree, and have the right number of voters. */
 bool presence_is_whole(const struct polled_nodes *polled, enum health least_health, char *why,
 		       size_t size);
+/* The same, with the health that the plan needs. The second waits for that, as loop_wait does. */
+bool presence_is_healthy(const struct polled_nodes *polled, char *why, size_t size);
+enum loop_end presence_wait(struct polled_nodes *polled, int64_t deadline_us);
 void presence_end_polls(struct polled_nodes *polled);
 /* Waits for limits.gate until the cluster is whole, as a trial would, and finds nodes that have
  * moved. ERR_ENV says what is missing. */

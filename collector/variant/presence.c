@@ -45,7 +45,7 @@ void presence_end_polls(struct polled_nodes *polled)
 	driver_drop_nodes(&polled->hosts);
 }
 
-static bool is_healthy(const struct polled_nodes *polled, char *why, size_t size)
+bool presence_is_healthy(const struct polled_nodes *polled, char *why, size_t size)
 {
 	bool may_be_yellow = plan_accepts_yellow(polled->session.plan);
 
@@ -54,7 +54,12 @@ static bool is_healthy(const struct polled_nodes *polled, char *why, size_t size
 
 static bool is_seen_healthy(void *polled)
 {
-	return is_healthy(polled, NULL, 0);
+	return presence_is_healthy(polled, NULL, 0);
+}
+
+enum loop_end presence_wait(struct polled_nodes *polled, int64_t deadline_us)
+{
+	return loop_wait(polled->session.loop, is_seen_healthy, polled, deadline_us, true);
 }
 
 /* The polls know nothing of a large cluster's other nodes that were gone before they began. */
@@ -81,9 +86,9 @@ static int poll_nodes(const struct variation *v, int64_t deadline_us, struct err
 	char why[256];
 
 	presence_begin_polls(v, spares_count_down(v), &polled);
-	if (loop_wait(s->loop, is_seen_healthy, &polled, deadline_us, true) == LOOP_INTERRUPTED)
+	if (presence_wait(&polled, deadline_us) == LOOP_INTERRUPTED)
 		err_set(err, ERR_INTERRUPTED, "interrupted");
-	else if (!is_healthy(&polled, why, sizeof why))
+	else if (!presence_is_healthy(&polled, why, sizeof why))
 		err_set(err, ERR_ENV, "%s", why);
 	else if (!str_same(cluster_view(&polled.session)->cluster_uuid, v->uuid))
 		err_set(err, ERR_ENV, "its uuid is no longer %s", v->uuid);

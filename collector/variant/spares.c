@@ -233,23 +233,6 @@ static int check_process(const struct spares *spares, const struct spare *spare,
 	return err->code;
 }
 
-/* The nodes are polled once more at the end, because the other questions may be slow. */
-static int prepare_stop(struct variation *v, struct spare *spare, struct err *err)
-{
-	const struct session *s = v->session;
-	json_auto_t *members = NULL;
-
-	if (presence_await_all(v, err) || hook_ask_guard(v, v->last.cluster, err) ||
-	    await_no_obstacle(v->spares, err) || check_process(v->spares, spare, err) ||
-	    presence_await_all(v, err))
-		return err->code;
-	members = read_members(s);
-	spare->old_process = mem_strdup(process_of(members, spare->name));
-	if (!spare->old_process)
-		err_set(err, ERR_ENV, "the cluster has just lost it, or its master");
-	return err->code;
-}
-
 /* ---- a stop ---------------------------------------------------------------------------------- */
 
 struct stop {
@@ -428,20 +411,58 @@ static bool have_all_responded(void *polled)
 	return observe_is_steady(((const struct polled_nodes *)polled)->session.observe);
 }
 
+static void await_fresh_polls(struct polled_nodes *polled)
+{
+	const struct session *s = &polled->session;
+
+	observe_pace(s->observe, PACE_REJOIN);
+	loop_wait(s->loop, have_all_responded, polled, clock_us() + s->plan->limit.gate_us, true);
+}
+
+/* Returns the spare's ephemeral id while the cluster is whole. Otherwise it sets why. */
+static const char *process_if_whole(const struct polled_nodes *all, const struct spare *spare,
+				    char *why, size_t size)
+{
+	if (!presence_is_healthy(all, why, size))
+		return NULL;
+	return snapshot_process(cluster_view(&all->session), spare->name);
+}
+
+/* The polls go on during the questions, because these may be slow. Returns false if the answers may
+ * no longer be true. */
+static bool ask_before_stop(struct stop *stop, struct polled_nodes *all, char *why, size_t size,
+			    struct err *err)
+{
+	struct variation *v = stop->v;
+	struct spare *spare = stop->spare;
+	int64_t begun_us = clock_us(), asked_us;
+
+	await_fresh_polls(&stop->others);
+	if (presence_wait(all, clock_us() + ASK_LIMIT_US) == LOOP_INTERRUPTED)
+		return false;
+	free(spare->old_process);
+	spare->old_process = mem_strdup(process_if_whole(all, spare, why, size));
+	if (!spare->old_process || check_process(v->spares, spare, err) ||
+	    await_no_obstacle(v->spares, err))
+		return false;
+	asked_us = clock_us();
+	if (hook_ask_guard(v, v->last.cluster, err))
+		return false;
+	/* While a slow guard was asked, a snapshot may have begun, for example. */
+	if (clock_us() - asked_us > ASK_AGAIN_US && await_no_obstacle(v->spares, err))
+		return false;
+	if (loop_stalled_us(v->session->loop) >= begun_us) {
+		snprintf(why, size, "rejoin kept stalling");
+		return false;
+	}
+	return str_same(process_if_whole(all, spare, why, size), spare->old_process);
+}
+
 static int begin_stop(struct stop *stop, struct err *err)
 {
 	const struct session *s = &stop->v->spares->full;
 	struct spare *spare = stop->spare;
 
-	observe_pace(stop->others.session.observe, PACE_REJOIN);
-	loop_wait(s->loop, have_all_responded, &stop->others, clock_us() + s->plan->limit.gate_us,
-		  true);
-	if (loop_interrupted(s->loop))
-		return err_set(err, ERR_INTERRUPTED, "interrupted");
-	for (int i = 0; i < (int)stop->others.hosts.nodes.n; i++)
-		if (!track_answers(track_of(stop), i))
-			return err_set(err, ERR_ENV, "%s has just stopped responding",
-				       stop->others.hosts.nodes.v[i].name);
 	if (journal_begin_stop(stop->v, spare->node, &spare->stop, err))
 		return err->code;
 	spare->is_down = true;
@@ -453,18 +474,44 @@ static int begin_stop(struct stop *stop, struct err *err)
 	return 0;
 }
 
+/* Returns false if it is not the right moment, and nothing was done. */
+static bool try_stop(struct stop *stop, char *why, size_t size, struct err *err)
+{
+	size_t n_down = spares_count_down(stop->v);
+	struct polled_nodes all;
+	bool may_stop;
+
+	presence_begin_polls(stop->v, n_down, &all);
+	presence_begin_polls(stop->v, n_down + 1, &stop->others);
+	may_stop = ask_before_stop(stop, &all, why, size, err) &&
+		   !loop_interrupted(stop->v->session->loop);
+	if (may_stop)
+		begin_stop(stop, err);
+	presence_end_polls(&all);
+	if (may_stop && !err->code && await_exit(stop, err) == 0)
+		await_smaller_size(stop, err);
+	presence_end_polls(&stop->others);
+	return may_stop;
+}
+
 static int stop_spare(struct variation *v, struct spare *spare, int64_t *downtime_us,
 		      struct err *err)
 {
 	struct stop stop = {.v = v, .spare = spare, .downtime_us = downtime_us};
+	int64_t deadline_us = clock_us() + v->session->plan->limit.gate_us;
 
 	log_status("stopping the spare %s", spare->name);
 	spare_reset(spare);
-	if (prepare_stop(v, spare, err) == 0) {
-		presence_begin_polls(v, spares_count_down(v) + 1, &stop.others);
-		if (begin_stop(&stop, err) == 0 && await_exit(&stop, err) == 0)
-			await_smaller_size(&stop, err);
-		presence_end_polls(&stop.others);
+	while (presence_await_all(v, err) == 0) {
+		char why[256] = "";
+
+		if (try_stop(&stop, why, sizeof why, err) || err->code ||
+		    loop_interrupted(v->session->loop))
+			break;
+		if (clock_us() >= deadline_us) {
+			err_set(err, ERR_ENV, "%s", why[0] ? why : "it has just restarted");
+			break;
+		}
 	}
 	spare->stop.error = spare->stop_err.code ? spare->stop_err.text : NULL;
 	if (spare->stop.step_id)
