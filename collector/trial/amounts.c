@@ -201,9 +201,9 @@ void amounts_read_recoveries(struct trial *t)
 		add_present_recoveries(t);
 }
 
-/* True if a survivor showed green health while it did not list a victim. The victim's copies had
+/* True if a survivor showed green health while it did not list this victim. Its copies had
  * then been rebuilt on other nodes. */
-static bool was_green_without_victim(const struct trial *t)
+static bool was_green_without(const struct trial *t, int victim)
 {
 	struct observe *observe = t->session->observe;
 	int64_t from_us[TRACK_MAX_NODES] = {0}, until_us[TRACK_MAX_NODES] = {0};
@@ -214,7 +214,7 @@ static bool was_green_without_victim(const struct trial *t)
 		/* A hook may have restarted the victim while the gate waited. */
 		if (t->base_us + sample->done_us < t->steps.v[0].issued_us)
 			continue;
-		if (snapshot_member_by_name(sample->view, trial_node(t, t->victim)->name))
+		if (snapshot_member_by_name(sample->view, trial_node(t, victim)->name))
 			continue;
 		if (!from_us[sample->node])
 			from_us[sample->node] = sample->done_us;
@@ -223,6 +223,17 @@ static bool was_green_without_victim(const struct trial *t)
 	vec_for (poll, observe_healths(observe))
 		if (poll->status == HEALTH_GREEN && poll->done_us <= until_us[poll->node] &&
 		    poll->done_us - poll->took_us >= from_us[poll->node])
+			return true;
+	return false;
+}
+
+/* Health stays green without a dedicated master, so such a victim shows nothing. */
+static bool was_green_without_victim(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (t->is_victim[i] &&
+		    recoveries_had_copies_on(&t->recoveries, trial_node(t, i)->name) &&
+		    was_green_without(t, i))
 			return true;
 	return false;
 }

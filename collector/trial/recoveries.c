@@ -304,6 +304,18 @@ bool recoveries_lack_copies(const struct recoveries *r, const json_t *routed_ind
 	return false;
 }
 
+bool recoveries_had_copies_on(const struct recoveries *r, const char *node_name)
+{
+	json_t *of_index, *bytes;
+	const char *index, *place;
+
+	json_object_foreach (r->copies, index, of_index)
+		json_object_foreach (of_index, place, bytes)
+			if (str_same(strchr(place, '/') + 1, node_name))
+				return true;
+	return false;
+}
+
 bool recoveries_have_moved(const struct recoveries *r)
 {
 	const json_t *row;

@@ -64,6 +64,7 @@ const char *recoveries_unlisted_index(const struct recoveries *recoveries);
 /* True if the last list has fewer copies of an index than there were before the fault. An index
  * that is missing from routed_indices was deleted. That may be NULL. */
 bool recoveries_lack_copies(const struct recoveries *recoveries, const json_t *routed_indices);
+bool recoveries_had_copies_on(const struct recoveries *recoveries, const char *node_name);
 /* True if a node has got a copy of a shard that it did not have before the fault. */
 bool recoveries_have_moved(const struct recoveries *recoveries);
 /* True if a recovery had not finished when it was last listed. */
