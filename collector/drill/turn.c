@@ -136,6 +136,9 @@ int turn_await_spares(struct drill *d, struct err *err)
 {
 	struct session *s = &d->session;
 
+	/* The trial may have ended before it saw the signal. */
+	if (s->plan->varies == VARIES_SIZE && loop_interrupted(s->loop))
+		variation_start_spares(s->variation);
 	if (!s->are_spares_returning)
 		return 0;
 	d->previous_slot = NULL;
