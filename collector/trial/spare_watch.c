@@ -18,7 +18,8 @@ static void give_up_if_spare_has_joined(struct trial *t)
 	if (!foreign.code)
 		return;
 	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, "the trial does not count: %s", foreign.text);
-	t->ends_run = true;
+	/* The trial does not poll the spare, so it would miss its election as master. */
+	t->has_spare_joined = t->ends_run = true;
 }
 
 static void on_timer(void *arg)
