@@ -35,6 +35,8 @@ struct spare {
 
 	struct retry start;
 	int64_t start_deadline_us; /* 0: it is to stay down */
+	bool is_start_unwatched;   /* A trial has begun it, and nobody has looked for the spare yet.
+				    */
 	char *start_error;	   /* of the last attempt; NULL: none */
 };
 
@@ -146,7 +148,7 @@ static int open_spares(struct variation *v, struct err *err)
 		return err->code;
 	full->driver->on_event = on_driver_event;
 	full->driver->arg = spares;
-	spares->restart_check = restart_check_new(full);
+	spares->restart_check = restart_check_new_for_spares(full);
 	vec_for (name, &full->plan->spares)
 		vec_push(&spares->all,
 			 (struct spare){.name = *name,
@@ -198,7 +200,8 @@ static int await_no_obstacle(const struct spares *spares, struct err *err)
 		struct restart_result found = restart_check_recheck(
 			spares->restart_check, is_any_down ? is_down : NULL, true, NULL);
 
-		may_pass = found.verdict == READY_NOT_YET && clock_us() < deadline_us;
+		may_pass = found.verdict == READY_NOT_YET &&
+			   clock_us() < deadline_us + found.probing_us;
 		if (may_pass)
 			log_status("waiting: %s", found.obstacle.s);
 		else if (found.obstacle.n)
@@ -436,14 +439,22 @@ static bool ask_before_stop(struct stop *stop, struct polled_nodes *all, char *w
 	struct variation *v = stop->v;
 	struct spare *spare = stop->spare;
 	int64_t begun_us = clock_us(), asked_us;
+	struct err unproven = ERR_INIT;
 
 	await_fresh_polls(&stop->others);
 	if (presence_wait(all, clock_us() + ASK_LIMIT_US) == LOOP_INTERRUPTED)
 		return false;
 	free(spare->old_process);
 	spare->old_process = mem_strdup(process_if_whole(all, spare, why, size));
-	if (!spare->old_process || check_process(v->spares, spare, err) ||
-	    await_no_obstacle(v->spares, err))
+	if (!spare->old_process)
+		return false;
+	/* The driver's API may have a bad moment. */
+	if (check_process(v->spares, spare, &unproven)) {
+		snprintf(why, size, "%.*s", (int)size - 1, unproven.text);
+		loop_wait(v->session->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true);
+		return false;
+	}
+	if (await_no_obstacle(v->spares, err))
 		return false;
 	asked_us = clock_us();
 	if (hook_ask_guard(v, v->last.cluster, err))
@@ -503,7 +514,7 @@ static int stop_spare(struct variation *v, struct spare *spare, int64_t *downtim
 	log_status("stopping the spare %s", spare->name);
 	spare_reset(spare);
 	while (presence_await_all(v, err) == 0) {
-		char why[256] = "";
+		char why[512] = "";
 
 		if (try_stop(&stop, why, sizeof why, err) || err->code ||
 		    loop_interrupted(v->session->loop))
@@ -580,9 +591,12 @@ void spares_begin_starts(const struct variation *v)
 		return;
 	v->session->are_spares_returning = true;
 	/* Only spares_resize sees who is back, so a start that has worked is not repeated here. */
-	vec_each (spare, &v->spares->all)
-		if (spare->is_down && !spare->start.has_worked)
-			start_if_due(&v->spares->full, spare, false);
+	vec_each (spare, &v->spares->all) {
+		if (!spare->is_down || spare->start.has_worked)
+			continue;
+		spare->is_start_unwatched |= !spare->start_deadline_us;
+		start_if_due(&v->spares->full, spare, false);
+	}
 }
 
 static bool is_spare_back(const struct variation *v, const struct spare *spare,
@@ -648,6 +662,12 @@ static int start_spares_from(struct variation *v, size_t first, struct err *err)
 	str_auto struct str missing = STR_INIT;
 	struct spare *spare;
 
+	/* Such a start may have done nothing, and the trial may have used up its time. */
+	vec_each (spare, &v->spares->all) {
+		if (spare->is_start_unwatched)
+			spare->start_deadline_us = clock_us() + v->session->plan->limit.rejoin_us;
+		spare->is_start_unwatched = false;
+	}
 	while (!tend_starts(v, first, &missing)) {
 		log_status("waiting for the spares to rejoin");
 		if (loop_wait(loop, NULL, NULL, clock_us() + 2 * PERIOD_US, true) ==

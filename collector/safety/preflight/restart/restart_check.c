@@ -33,6 +33,7 @@ struct check {
 	/* It is also made between the stops of one trial. The others would take long, or would
 	 * find what the fault itself has caused. */
 	bool is_made_during_fault;
+	bool is_made_between_spares; /* although it is not made during a fault */
 	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
 	bool is_left_to_runbook;
 	bool is_left_to_rebuild; /* With factors.until, data_refusal.c has a stricter rule. */
@@ -197,7 +198,8 @@ static const struct check checks[] = {
 	 .consequence = "clients would lose a second node",
 	 .remedy = "find out why with 'kubectl describe pod'",
 	 .allow = ALLOW_UNREADY_NODES,
-	 .may_pass = true},
+	 .may_pass = true,
+	 .is_made_between_spares = true},
 	/* One can begin at any time, so this is asked last. */
 	{.subject = "snapshots",
 	 .scope = SCOPE_HIT,
@@ -216,6 +218,7 @@ enum { N_CHECKS = sizeof checks / sizeof *checks };
 struct restart_check {
 	const struct session *session;
 	struct checker_memory memory;
+	bool is_for_spares;
 	int64_t again_us[N_CHECKS]; /* A check is skipped before that time. */
 };
 
@@ -331,7 +334,8 @@ static bool check_applies(const struct checker *checker, const struct check *che
 {
 	if (check->needs_elasticsearch && checker_is_opensearch(checker))
 		return false;
-	if (checker->moment.is_taken && !check->is_made_during_fault)
+	if (checker->moment.is_taken && !check->is_made_during_fault &&
+	    !(checker->moment.is_for_spare && check->is_made_between_spares))
 		return false;
 	if (checker->moment.is_in_runbook && check->is_left_to_runbook)
 		return false;
@@ -463,6 +467,14 @@ struct restart_check *restart_check_new(const struct session *session)
 	return restart_check;
 }
 
+struct restart_check *restart_check_new_for_spares(const struct session *session)
+{
+	struct restart_check *restart_check = restart_check_new(session);
+
+	restart_check->is_for_spares = true;
+	return restart_check;
+}
+
 void restart_check_begin_trial(struct restart_check *restart_check)
 {
 	memset(restart_check->again_us, 0, sizeof restart_check->again_us);
@@ -485,6 +497,7 @@ struct restart_result restart_check_recheck(struct restart_check *restart_check,
 	const struct session *session = restart_check->session;
 	const struct restart_moment moment = {.has_master = has_master,
 					      .is_in_drill = true,
+					      .is_for_spare = restart_check->is_for_spares,
 					      .is_taken = is_taken,
 					      .is_in_runbook = is_in_runbook};
 	ready_lines lines = {0};

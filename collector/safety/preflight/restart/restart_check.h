@@ -18,6 +18,7 @@
 struct restart_moment {
 	bool has_master;
 	bool is_in_drill;     /* A request that fails but may work later is an obstacle then. */
+	bool is_for_spare;    /* is_taken then has the spares that are already down. */
 	const bool *is_taken; /* by node, while a fault is under way; otherwise NULL */
 	/* By node: hooks.before_stop has run, and hooks.after_rejoin will undo it. NULL: for none.
 	 */
@@ -35,6 +36,8 @@ void restart_check_say_limits(ready_lines *lines);
 struct restart_check;
 struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
 void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
+/* The same for the stops of spares, between which no fault is under way. */
+struct restart_check *restart_check_new_for_spares(const struct session *session);
 /* The next recheck also asks what a trial does not repeat if it is slow. */
 void restart_check_begin_trial(struct restart_check *restart_check);
 
