@@ -101,7 +101,8 @@ static void note_action(struct spare *spare, const struct driver_event *event)
 		spare->start_error = mem_strdup(event->error);
 	} else if (event->action == ACTION_STOP) {
 		spare->stop.issued_us = event->issued_us;
-		spare->stop.done_us = event->done_us;
+		/* This tells heal that a stop which was given up may still take effect. */
+		spare->stop.done_us = event->may_come ? TRACK_NEVER : event->done_us;
 		spare->may_end = !event->error || event->may_come;
 		if (event->error)
 			err_set(&spare->stop_err, ERR_ENV, "%s", event->error);
