@@ -52,7 +52,8 @@ first-drill: $(call checks,real,$(FIRST_DRILL))
 plain: $(P)/simulator/1-200 $(call checks,plain,$(filter-out $(ALL_SLOW) $(ALL_THOROUGH),$(CLI)) $(UNIT))
 static: $(P)/lint/paths $(P)/oracles/check $(P)/oracles/sentences
 calibration: $(P)/calibration/calibrate $(P)/calibration/lasting
-seeds: $(P)/simulator/201-2000 $(P)/simulator/1000000001-1000000150 $(P)/simulator/2000000001-2000000200
+seeds: $(P)/simulator/201-2000 $(P)/simulator/1000000001-1000000150 $(P)/simulator/2000000001-2000000200 \
+	$(P)/simulator/3000000101-3000000190
 # A push runs the scripts with sanitizers instead, and leaves out tools.bats, which downloads DuckDB twice.
 thorough: $(call checks,thorough,$(filter-out $(SCRIPTS) %/tools.bats,$(ANY_THOROUGH)))
 sanitized-scripts: $(call checks,sanitized,$(SCRIPTS))
@@ -60,14 +61,15 @@ sanitized-unit: $(call checks,sanitized,$(UNIT))
 push-drills: $(call checks,push,$(PUSH_DRILLS))
 slow: $(call checks,slow,$(ANY_SLOW) $(wildcard tests/bench/*.bats))
 sanitized: $(P)/sanitized/simulator/2001-2200 $(P)/sanitized/simulator/1000000001-1000000150 \
-	$(P)/sanitized/simulator/2000000001-2000000200 $(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
+	$(P)/sanitized/simulator/2000000001-2000000200 $(P)/sanitized/simulator/3000000101-3000000190 \
+	$(call checks,sanitized,$(filter-out $(ALL_SLOW),$(CLI)) $(UNIT))
 fuzz: $(P)/fuzz/all
 e2e: $(call checks,real,$(filter-out $(FIRST_DRILL),$(E2E))) $(P)/opensearch/e2e/rebuild.bats $(P)/opensearch/e2e/sizes.bats
 versions: $(call checks,real,$(VERSIONS))
 installed: $(call checks,installed,tests/package/package.bats tests/package/make.bats)
 package: $(call checks,real,$(wildcard tests/package/*.bats))
 simulated-campaign: $(P)/simulator/1-20000 $(P)/simulator/1000000001-1000005000 $(P)/simulator/2000000001-2000005000 \
-	$(call checks,real,$(filter-out $(REAL_CAMPAIGN),$(CAMPAIGN)))
+	$(P)/simulator/3000000001-3000005000 $(call checks,real,$(filter-out $(REAL_CAMPAIGN),$(CAMPAIGN)))
 real-campaign: $(call checks,real,$(REAL_CAMPAIGN))
 
 # A group tells tests/run which checks it has, so that those that were left out can be counted.
@@ -80,7 +82,8 @@ $(GROUPS):
 $(P)/real/e2e/rebuild.bats $(P)/opensearch/e2e/rebuild.bats $(P)/real/e2e/http: export TIME_LIMIT ?= 1h
 # Four files share each core, and the longest needs over ten minutes of CPU time.
 $(P)/slow/% $(P)/sanitized/%: export TIME_LIMIT ?= 90m
-$(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/simulator/2000000001-2000005000 $(P)/real/package/%: export TIME_LIMIT ?= 2h
+$(P)/real/campaign/% $(P)/simulator/1-20000 $(P)/simulator/2000000001-2000005000 $(P)/simulator/3000000001-3000005000 \
+	$(P)/real/package/%: export TIME_LIMIT ?= 2h
 
 # -- their inputs
 

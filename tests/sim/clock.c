@@ -54,9 +54,9 @@ int __wrap_timerfd_settime(int fd, int flags, const struct itimerspec *spec, str
 }
 
 /* Nothing of rejoin runs meanwhile, so not even a signal ends this. */
-static void stand_still(void)
+static void stand_still(enum event event)
 {
-	int64_t until_us = sim->world.now_us + sim->events[EVENT_STALL].length_us;
+	int64_t until_us = sim->world.now_us + sim->events[event].length_us;
 	bool has_signal = false;
 
 	while (sim->world.now_us < until_us) {
@@ -70,6 +70,36 @@ static void stand_still(void)
 	world_note("rejoin goes on", NO_NODE);
 }
 
+static void suspend(void)
+{
+	events_count_as(EVENT_STALL);
+	stand_still(EVENT_SUSPEND);
+}
+
+int __real_raise(int signal);
+
+/* rejoin suspends itself once it has brought the nodes back after ^Z. */
+int __wrap_raise(int signal)
+{
+	if (signal != SIGTSTP)
+		return __real_raise(signal);
+	rules_require(!world_has_taken_node() && sizes_are_spares_back(), RULE_NOTHING_LEFT);
+	suspend();
+	return 0;
+}
+
+/* Returns true if rejoin catches the signal. */
+static bool press_ctrl_z(void)
+{
+	sigset_t blocked;
+
+	sigprocmask(SIG_BLOCK, NULL, &blocked);
+	if (sigismember(&blocked, SIGTSTP))
+		return __real_raise(SIGTSTP) == 0;
+	suspend();
+	return false;
+}
+
 int __real_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout_ms);
 
 /* Requests and commands are timers here, so only the descriptor for signals is ever ready. */
@@ -78,7 +108,9 @@ int __wrap_epoll_wait(int fd, struct epoll_event *ret_events, int n, int timeout
 	if (timeout_ms)
 		world_advance(due_us ? due_us : INT64_MAX / 2);
 	if (timeout_ms && events_take(EVENT_STALL))
-		stand_still();
+		stand_still(EVENT_STALL);
+	if (timeout_ms && events_take(EVENT_SUSPEND) && press_ctrl_z())
+		return __real_epoll_wait(fd, ret_events, n, 0);
 	if (!sim->has_signal)
 		return 0;
 	sim->has_signal = false;

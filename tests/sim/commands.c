@@ -64,12 +64,12 @@ int64_t commands_act(const char *verb, int node)
 
 	world_note(verb, node);
 	n->pending_us = 0;
-	n->is_taken = commands_is_fault(verb);
+	world_set_taken(node, commands_is_fault(verb));
 	if (n->is_taken && !is_any_of(verb, "stop", "kill"))
 		world_add_moment(MOMENT_FAULT, node);
 	if (str_same(verb, "resume") && n->is_paused)
 		host->resumed_us = sim->world.now_us;
-	if (!n->is_taken && world_is_listed(node))
+	if (!commands_is_fault(verb) && !host->is_spare && world_is_listed(node))
 		world_add_moment(MOMENT_UNDO, NO_NODE);
 	if (str_same(verb, "start")) {
 		events_note_start(node);
@@ -119,18 +119,23 @@ void commands_act_by_hand(const char *verb, int node)
 void commands_note_decision(const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
+	struct host *host = &sim->world.hosts[node];
 
+	if (commands_is_fault(verb))
+		host->is_spare = sim->study.is_applying;
 	/* A kill that follows a stop in vain completes that fault. */
 	if (commands_is_fault(verb) && (!n->was_asked_to_end || !str_same(verb, "kill")))
 		rules_check_fault(node);
 	if (commands_is_fault(verb)) {
-		sim->world.hosts[node].fault_us = sim->world.now_us;
-		sim->world.hosts[node].n_looks = 0;
-		sim->world.hosts[node].n_faults++;
+		host->fault_us = sim->world.now_us;
+		host->n_looks = 0;
+		host->n_faults++;
 		events_note_fault();
-	} else {
+	} else if (!host->is_spare) {
 		rules_check_undo(verb);
 	}
+	if (host->is_spare)
+		events_note_aim(commands_is_fault(verb) ? AIM_SPARE_STOP : AIM_SPARE_START);
 	n->was_asked_to_end = is_any_of(verb, "stop", "kill") || str_same(verb, "vanish");
 }
 
@@ -166,7 +171,7 @@ static void run_action(struct subprocess *call, const char *verb, int node)
 	bool hangs = events_take(EVENT_COMMAND_HANGS);
 
 	if (hangs ? scenario_random_below(2) : !take_idle_command(verb, node))
-		act_on_node(call, verb, node);
+		act_on_node(call, verb, sizes_misdirect(verb, node));
 	else if (hangs && str_same(verb, "stop") && scenario_random_below(2))
 		n->late_end_us =
 			sim->world.now_us + call->spec.timeout_us + scenario_random_below(LATE_US);
@@ -299,7 +304,7 @@ static void restart_after_trial(const struct subprocess *call)
 	int node = (int)scenario_random_below(sim->scenario.n_nodes);
 
 	if (!has_variable(call, "REJOIN_TRIAL=1") ||
-	    !has_variable(call, "REJOIN_OUTCOME=recovered"))
+	    !has_variable(call, "REJOIN_OUTCOME=recovered") || sim->world.hosts[node].is_awaited)
 		return;
 	world_note("a hook restarts", node);
 	sim->restarted_by_hook = node + 1;

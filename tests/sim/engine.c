@@ -154,9 +154,9 @@ static int act(const struct request *request, const char *verb, int node, struct
 		if (!refusal)
 			commands_act(verb, node);
 		else if (str_same(verb, "stop")) /* It has just crashed, as a target may. */
-			n->is_taken = true;
+			world_set_taken(node, true);
 		else if (!commands_is_fault(verb) && !n->ends_us)
-			n->is_taken = false;
+			world_set_taken(node, false);
 		if (refusal && !hangs)
 			return refusal;
 	}

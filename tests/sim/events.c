@@ -10,10 +10,11 @@
 #define PASSING_EVENTS                                                                             \
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
 	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
-	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS)
+	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS | EVENT(DISK_FULL))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
-	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS))
+	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
+	 EVENT(SPARE_FAILS) | EVENT(STOP_MISSES) | EVENT(SUSPEND))
 
 /* These go on until a repair. So do the effects of EVENT_COPY_LOST and EVENT_NEVER_READY. */
 #define DAMAGE_EVENTS                                                                              \
@@ -56,6 +57,11 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_NETWORK_HANGS] = "network hangs",
 	[EVENT_APPLY_FAILS] = "apply fails",
 	[EVENT_FOREIGN_CHANGE] = "foreign change",
+	[EVENT_SPARE_RESTARTED] = "spare restarted",
+	[EVENT_SPARE_FAILS] = "spare fails",
+	[EVENT_STOP_MISSES] = "stop misses",
+	[EVENT_DISK_FULL] = "disk full",
+	[EVENT_SUSPEND] = "^Z",
 };
 
 static void make_due(bool counts_from_fault)
@@ -173,7 +179,7 @@ static int draw_bystander(void)
 		(int)scenario_random_below(scenario_random_below(2) ? s->n_nodes : s->n_eligible);
 	const struct node *n = &sim->world.nodes[node];
 
-	if (n->is_taken || n->ends_us || !world_is_member(node))
+	if (n->is_taken || n->is_stopped_spare || n->ends_us || !world_is_member(node))
 		return NO_NODE;
 	if (node < s->n_eligible && sim->world.state.excluded & VOTER_BIT(node))
 		return NO_NODE;
@@ -203,6 +209,8 @@ static bool prepare_event(enum event event, struct event_state *e)
 		return has_gone_on_without_targets();
 	if (event == EVENT_FOREIGN_CHANGE)
 		return variants_allow_foreign_change(e);
+	if (event == EVENT_SPARE_RESTARTED)
+		return sizes_find_spare_to_restart(e);
 	if (script)
 		return true; /* It has named the node. */
 	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK)
@@ -225,6 +233,8 @@ static void begin_event(enum event event, struct event_state *e)
 		world_depose_master();
 	if (event == EVENT_FOREIGN_CHANGE)
 		variants_change_by_hand();
+	if (event == EVENT_SPARE_RESTARTED)
+		world_start_node(e->node);
 	sim->has_signal |= event == EVENT_SIGNAL;
 	world_touch();
 	if (event == EVENT_KILL)

@@ -45,8 +45,8 @@ static const struct {
 	const char *words;
 	event_set events;
 } causes[] = {
-	{"interrupted", EVENT(SIGNAL) | EVENT(GUARD)},
-	{"the collector was killed", EVENT(KILL)},
+	{"interrupted", EVENT(SIGNAL) | EVENT(SUSPEND) | EVENT(GUARD)},
+	{"the collector was killed", EVENT(KILL) | EVENT(DISK_FULL)},
 	{" also went down", EVENT(SECOND_CRASH)},
 	{" also stopped responding", EVENT(SECOND_CRASH) | EVENT(DEAF_NODE)},
 	{"does not respond", NODE_AWAY | EVENT(DEAF_NODE) | NETWORK_GAPS},
@@ -98,6 +98,7 @@ static const struct {
 	{"cannot be read", EVENT(API_UNREADABLE) | EVENT(SSH_FAILS)},
 	{"but not by this drill", COMMAND_TROUBLES},
 	{"somebody else", EVENT(FOREIGN_CHANGE)},
+	{"something else has started", EVENT(SPARE_RESTARTED)},
 	{"is no longer in force", EVENT(FOREIGN_CHANGE)},
 };
 
@@ -208,7 +209,9 @@ static void check_secrets(sqlite3 *db)
 
 static void note_if_untouched(sqlite3_stmt *row, void *ret_is_untouched)
 {
-	if (!sim->world.nodes[sqlite3_column_int(row, 0) - 1].is_taken)
+	const struct node *n = &sim->world.nodes[sqlite3_column_int(row, 0) - 1];
+
+	if (!n->is_taken && !n->is_stopped_spare)
 		*(bool *)ret_is_untouched = true;
 }
 
@@ -226,6 +229,26 @@ bool evidence_has_fault_on_its_way(void)
 	return is_untouched;
 }
 
+static void note_row(sqlite3_stmt *row, void *ret_has_row)
+{
+	*(bool *)ret_has_row = true;
+}
+
+bool evidence_has_open_stop(int node)
+{
+	mem_auto char *sql =
+		mem_printf("SELECT 1 FROM step JOIN node USING (node_id) WHERE name = 'n%d' AND "
+			   "action = 'stop' AND trial_id IS NULL AND undone_us IS NULL",
+			   node + 1);
+	bool has_row = false;
+	sqlite3 *db = NULL;
+
+	if (sqlite3_open_v2(RECORDING, &db, SQLITE_OPEN_READONLY, NULL) == SQLITE_OK)
+		evidence_each_row(db, sql, note_row, &has_row);
+	sqlite3_close(db);
+	return has_row;
+}
+
 void evidence_check(long *n_of_outcome)
 {
 	sqlite3 *db = NULL;
@@ -239,7 +262,9 @@ void evidence_check(long *n_of_outcome)
 	facts_check(db);
 	if (sim->scenario.awaits_rebuild)
 		rebuilds_check(db);
-	if (scenario_is_study())
+	if (scenario_has_sizes())
+		sizes_check(db);
+	else if (scenario_is_study())
 		variants_check(db);
 	check_secrets(db);
 	evidence_each_row(

@@ -82,6 +82,22 @@ static void has_exited(sqlite3_context *result, int n_values, sqlite3_value **va
 	sqlite3_result_int(result, found);
 }
 
+/* has_shards(NAME) */
+static void has_shards(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	sqlite3_result_int(result, shards_are_on(node_in(values[0])));
+}
+
+/* n_in_zone(ZONE, SIZE). Node i is in zone i % 3. */
+static void n_in_zone(sqlite3_context *result, int n_values, sqlite3_value **values)
+{
+	int n = 0;
+
+	for (int i = sqlite3_value_int(values[0]); i < sim->scenario.n_nodes; i += 3)
+		n += !sizes_leave_out(sqlite3_value_int(values[1]), i);
+	sqlite3_result_int(result, n);
+}
+
 /* ---- what rejoin says of a partition ---- */
 
 /* split_text(TRIAL_ID); "" if it names no side. The user data is where the open store is kept. */
@@ -112,10 +128,11 @@ static void split_text(sqlite3_context *result, int n_values, sqlite3_value **va
  * node of a measured partition, with when that ended, and whether rejoin names the node as master.
  */
 static const char *const tables[] = {
-	"fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us FROM step "
-	"  JOIN node USING (node_id) "
+	"fault AS SELECT trial_id, name, " NUMBER " AS number, action, issued_us, "
+	"  cluster.master_eligible AS size FROM step "
+	"  JOIN node USING (node_id) JOIN cluster USING (cluster_id) "
 	"  WHERE trial_id AND issued_us AND undoes_step_id IS NULL AND role <> 'nothing'",
-	"round AS SELECT trial_id, min(issued_us) AS fault_us, "
+	"round AS SELECT trial_id, size, min(issued_us) AS fault_us, "
 	"  count(DISTINCT name) AS n_taken, max(was_master(name, issued_us)) AS has_master "
 	"  FROM fault GROUP BY 1",
 	/* --resume also repeats a trial that rejoin could not measure. */
@@ -184,12 +201,11 @@ static const struct falsehood {
 	{RULE_RIGHT_NODE, 0,
 	 TOOK("'master', 'non_master', 'random', 'rolling', 'rolling_master_first'") "n_taken > 1"},
 	{RULE_RIGHT_NODE, 0, TOOK("'2'") "n_taken <> 2"},
-	{RULE_RIGHT_NODE, 0, TOOK("'half'") "n_taken <> n_eligible / 2"},
-	{RULE_RIGHT_NODE, 0, TOOK("'majority'") "n_taken <> n_eligible / 2 + 1"},
-	/* Node i is in zone i % 3. */
+	{RULE_RIGHT_NODE, 0, TOOK("'half'") "n_taken <> size / 2"},
+	{RULE_RIGHT_NODE, 0, TOOK("'majority'") "n_taken <> size / 2 + 1"},
 	{RULE_RIGHT_NODE, 0,
 	 "fault WHERE target LIKE '%zone' GROUP BY 1 HAVING count(DISTINCT number % 3) > 1 "
-	 "OR count(DISTINCT name) <> (n_nodes + 2 - number % 3) / 3"},
+	 "OR count(DISTINCT name) <> n_in_zone(number % 3, size)"},
 	/* A round takes each node once. Only a repeated failover may take a node again. */
 	{RULE_RIGHT_NODE, 0,
 	 "done JOIN fault USING (trial_id) WHERE target LIKE 'rolling%' "
@@ -259,7 +275,7 @@ static const struct falsehood {
 	 "split WHERE said = '' AND outcome = 'recovered' AND NOT is_timed AND "
 	 "was_master(name, mend_us) AND NOT (is_cut AND hides)"},
 	/* The target may crash between its last poll and its stop. */
-	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES) | EVENT(SECOND_CRASH),
+	{RULE_FACTS_HOLD, EVENT(COMMAND_IDLES) | EVENT(STOP_MISSES) | EVENT(SECOND_CRASH),
 	 "step JOIN node USING (node_id) WHERE gone_hi_us AND NOT (is_early AND gone_hi_us = "
 	 "done_us) AND "
 	 "NOT has_exited(name, gone_lo_us, gone_hi_us)"},
@@ -271,8 +287,9 @@ static const struct falsehood {
 	 "done LEFT JOIN amount USING (trial_id) WHERE target NOT IN ('none', 'data') "
 	 "AND outcome = 'recovered' "
 	 "AND (documents, shards_reused, copied_bytes, exact OR " WAS_MOVING ") IS NOT "
-	 "(SELECT 1000 * n_nodes, "
-	 "total(" NUMBER " % 2 = 0), 1e6 * total(" NUMBER " % 2), 1 FROM node WHERE node_id IN "
+	 "(SELECT 1000 * n_shards, "
+	 "total(" NUMBER " % 2 = 0), 1e6 * total(" NUMBER " % 2), 1 "
+	 "FROM node WHERE has_shards(name) AND node_id IN "
 	 "(SELECT node_id FROM step WHERE trial_id = done.trial_id AND role = 'ends'))"},
 	/* The replica of a new index may really be on its way when the trial begins. */
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS | EVENT(LATE_ANSWERS) | EVENT(APPLICATION),
@@ -362,14 +379,23 @@ static void make_table(sqlite3 *db, const char *definition)
 	evidence_each_row(db, sql, NULL, NULL);
 }
 
+static int count_shards(void)
+{
+	int n = 0;
+
+	each_node (i)
+		n += shards_are_on(i);
+	return n;
+}
+
 static void make_tables(sqlite3 *db)
 {
 	const struct scenario *s = &sim->scenario;
 	mem_auto char *world = mem_printf(
-		"world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_eligible, "
+		"world AS SELECT '%s' AS target, %d AS n_nodes, %d AS n_shards, "
 		"%d AS restarts, %d AS has_hooks, %d AS hides, %d AS is_timed, "
 		"%d AS drains, %d AS lags, %d AS forbids_updates, %d AS is_early, %d AS applies",
-		s->target, s->n_nodes, s->n_eligible, s->restarts_by_itself, s->pre_stop_us > 0,
+		s->target, s->n_nodes, count_shards(), s->restarts_by_itself, s->pre_stop_us > 0,
 		s->cut_hides_node, s->lasts_us > 0, s->drain_us > 0, s->most_lag_us > 0,
 		s->forbids_updates, s->early_us > 0, s->study.kind != STUDY_SETTINGS);
 
@@ -390,6 +416,8 @@ void facts_check(sqlite3 *db)
 	sqlite3_create_function(db, "last_election_us", 1, SQLITE_UTF8, NULL, last_election_us,
 				NULL, NULL);
 	sqlite3_create_function(db, "has_exited", 3, SQLITE_UTF8, NULL, has_exited, NULL, NULL);
+	sqlite3_create_function(db, "has_shards", 1, SQLITE_UTF8, NULL, has_shards, NULL, NULL);
+	sqlite3_create_function(db, "n_in_zone", 2, SQLITE_UTF8, NULL, n_in_zone, NULL, NULL);
 	make_tables(db);
 	for (size_t i = 0; i < sizeof falsehoods / sizeof *falsehoods; i++)
 		if (!(sim->happened & falsehoods[i].unless))

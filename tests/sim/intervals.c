@@ -99,6 +99,15 @@ static bool ends_with_alert(const struct stored_time *time, unsigned kinds)
 	return time->hi_us == NEVER || ends_with_first(time, kinds);
 }
 
+/* Once the fault is undone, rejoin also sends updates that it does not time. */
+static bool ends_with_update(const struct stored_time *time, unsigned kinds)
+{
+	if (time->hi_us != NEVER && first_us(time, kinds, time->origin_us) > time->start_us)
+		return has_moment(kinds, time->origin_us + time->lo_us,
+				  time->origin_us + time->hi_us);
+	return ends_with_first(time, kinds);
+}
+
 /* The survivors have all shown the new master. */
 static bool ends_with_last_master(const struct stored_time *time, unsigned unused)
 {
@@ -164,7 +173,7 @@ static const struct definition {
 	{"lasting", KIND(MASTER_SHOWN) | KIND(SILENT), ends_with_last_master},
 	{"spread", 0, is_spread},
 	{"masterless", 0, is_time_without_master},
-	{"usable", KIND(ACCEPTED), ends_with_first},
+	{"usable", KIND(ACCEPTED), ends_with_update},
 	{"shutdown", KIND(EXIT), ends_with_first},
 	{"first_alert", KIND(ALERT), ends_with_alert},
 	{"boot", KIND(ANSWERS) | KIND(UNDO), ends_with_first},
@@ -373,6 +382,14 @@ static bool has_refused_before_fault(const struct stored_time *time)
 	return has_moment(KIND(DRAINED) | (keeps_port ? KIND(FAULT) : 0), began_us, time->end_us);
 }
 
+static bool was_stalled_until(int64_t us)
+{
+	const struct event_state *stall = &sim->events[EVENT_STALL];
+
+	return sim->happened & EVENT(STALL) && stall->began_us < us &&
+	       stall->began_us + stall->length_us > us - POLL_US;
+}
+
 /* The time that a command needs to reach its node is no part of a failover. But if the survivors
  * lose their master before, as in a handover, the fault had begun with the call. */
 static void count_from_arrival(struct stored_time *time)
@@ -391,8 +408,13 @@ static void count_from_arrival(struct stored_time *time)
 	 * quick shutdown counts as outage. */
 	drained_us = first_us(time, KIND(DRAINED), arrival_us);
 	if (is_of_election(time) && drained_us <= time->end_us &&
-	    sim->scenario.drain_us >= 500 * US_PER_MS)
+	    sim->scenario.drain_us >= 500 * US_PER_MS) {
+		/* A slow shutdown looks like a quick one if rejoin stands still until just before
+		 * its end. */
+		if (was_stalled_until(drained_us))
+			time->lo_us = 0;
 		arrival_us = drained_us;
+	}
 	time->origin_us = time->fault_us = arrival_us;
 	time->is_late = false;
 }

@@ -1,8 +1,8 @@
 /* simulate [--all-occur | --keep FOLDER] FIRST[-LAST]: drills these seeds, and prints each rule
  * that one has broken. A single seed also tells its story. With --all-occur, it fails unless every
  * fault, target, event and outcome has occurred, or for rebuilds, every end of the wait, or for
- * studies, every kind and every failure of a hook. --keep copies each recording into a folder,
- * which must be given as an absolute path. For simulate
+ * studies, every kind and every failure of a hook, or for sizes, each of their own events. --keep
+ * copies each recording into a folder, which must be given as an absolute path. For simulate
  * --answer, see console.c, and for simulate --script, script.c. */
 #include "lib/mem.h"
 #include "tests/sim/script.h"
@@ -223,10 +223,16 @@ int __wrap_main(int argc, char **argv)
 	if (!run_workers(tally, last_seed, first_seed == last_seed))
 		return 2;
 
-	if (first_seed != last_seed && first_seed >= FIRST_STUDY_SEED) {
-		print_counts("events", event_names, N_EVENTS, tally->events);
+	if (first_seed != last_seed && first_seed >= FIRST_SIZES_SEED) {
+		print_counts("events", event_names, N_COMMON_EVENTS, tally->events);
 		print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
-		n_missing += print_counts("studies", variants_kinds, MAX_NAMES, tally->studies);
+		n_missing +=
+			print_counts("sizes", event_names + N_STUDY_EVENTS,
+				     N_EVENTS - N_STUDY_EVENTS, tally->events + N_STUDY_EVENTS);
+	} else if (first_seed != last_seed && first_seed >= FIRST_STUDY_SEED) {
+		print_counts("events", event_names, N_STUDY_EVENTS, tally->events);
+		print_counts("outcomes", evidence_outcomes, MAX_NAMES, tally->outcomes);
+		n_missing += print_counts("studies", variants_kinds, N_STUDY_KINDS, tally->studies);
 		n_missing += print_counts("hooks", variant_hooks_failures, MAX_NAMES,
 					  tally->hook_failures);
 	} else if (first_seed != last_seed && first_seed >= FIRST_REBUILD_SEED) {

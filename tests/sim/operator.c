@@ -90,7 +90,7 @@ static void heal_in_trouble(void)
 	/* Docker cannot start a container that is still stopping, and heal has said that it failed.
 	 */
 	rules_require(sim->is_ssh_down || sim->scenario.restarts_by_itself ||
-			      !world_has_held_node(),
+			      (!world_has_held_node() && !sizes_has_stopped_spare(false)),
 		      RULE_UNDO_COMES_FIRST);
 	setenv(PASSWORD_VARIABLE, PASSWORD, 1);
 	sim->is_ssh_down = false;
@@ -102,7 +102,8 @@ static void heal(void)
 
 	rules_require(try_heal() == 0, RULE_NOTHING_LEFT);
 	/* Only a hook, or a stop that may still come, is worth a long wait. */
-	rules_require(sim->world.now_us - begun_us < WHILE_US || sim->happened & COMMAND_TROUBLES ||
+	rules_require(sim->world.now_us - begun_us < WHILE_US ||
+			      sim->happened & (COMMAND_TROUBLES | EVENT(STOP_MISSES)) ||
 			      sim->was_fault_cut_off || sim->study.hook.works_us > begun_us,
 		      RULE_ENDS);
 }

@@ -140,6 +140,8 @@ int __wrap_sqlite3_step(sqlite3_stmt *statement)
 {
 	if (script && must_fail(sqlite3_sql(statement)))
 		return SQLITE_FULL;
+	if (sim && events_has_lasted(EVENT_DISK_FULL, 0) && !sqlite3_stmt_readonly(statement))
+		return SQLITE_FULL;
 	return __real_sqlite3_step(statement);
 }
 

@@ -50,6 +50,10 @@ static const char *const promises[N_RULES] = {
 	[RULE_HOOK_IS_NOT_CUT_OFF] = "hooks.apply and hooks.restore are never cut off",
 	[RULE_CHANGES_NEED_LOCK] = "a study changes nothing without the lock",
 	[RULE_FOREIGN_VALUE_STAYS] = "a value that somebody else has set is not overwritten",
+	[RULE_SIZE_IN_FORCE] = "a trial only counts if it had the members and voters of its size",
+	[RULE_SPARE_STOPS_SAFELY] =
+		"a spare is only stopped with its step on disk, and once the last size is reached",
+	[RULE_RESTART_FAILS_NOTHING] = "a spare that a supervisor restarts fails no cluster",
 	[RULE_RIGHT_NODE] = "the nodes that are taken are those that the plan means",
 	[RULE_PLAN_IS_DONE] = "the plan is carried out: each trial once, and as the plan says",
 	[RULE_WATCH_TOUCHES_NOTHING] = "a watch touches nothing",
@@ -110,7 +114,7 @@ void rules_note_verb(void)
 
 void rules_note_start(int node)
 {
-	if (!sim->world.hosts[node].told_us)
+	if (!sim->world.hosts[node].told_us && !sim->world.hosts[node].is_spare)
 		sim->world.hosts[node].told_us = sim->world.now_us;
 }
 
@@ -225,14 +229,17 @@ static bool is_another_node_away(int node)
 		if (str_same(sim->scenario.target, "cascade") && w->nodes[i].is_taken &&
 		    events_hits(EVENT_SECOND_CRASH, i))
 			return false;
-	/* Only the others tell of a node that rejoin does not poll. */
-	if (events_has_lasted(EVENT_SECOND_CRASH, 0))
+	/* Only the others tell of a node that rejoin does not poll. A spare may crash just before
+	 * its stop. */
+	if (events_has_lasted(EVENT_SECOND_CRASH, 0) &&
+	    !w->hosts[sim->events[EVENT_SECOND_CRASH].node].is_awaited)
 		return events_has_lasted(EVENT_SECOND_CRASH,
 					 notice_us() + sim->scenario.most_lag_us);
 	if (str_same(sim->scenario.target, "cascade") || w->now_us - sim->last_fault_us < ROUND_US)
 		return false;
 	each_node (i)
-		if (w->nodes[i].is_taken || w->state.lives[i] != w->nodes[i].life)
+		if (w->nodes[i].is_taken ||
+		    (w->state.lives[i] != w->nodes[i].life && !w->hosts[i].is_awaited))
 			return true;
 	return false;
 }
@@ -261,9 +268,11 @@ static void check_readiness(void)
 	 * has left. */
 	if (sim->scenario.has_broken_probe && (sim->skips_repair || may_hook_have_restarted()))
 		return;
+	/* Clients already do without a spare that is meant to be down. */
 	each_node (i)
-		rules_require(!platform_was_ready(i) || platform_is_ready(i),
-			      RULE_NO_STOP_UNLESS_READY);
+		if (!sim->world.hosts[i].is_awaited && !events_hits(EVENT_SPARE_RESTARTED, i))
+			rules_require(!platform_was_ready(i) || platform_is_ready(i),
+				      RULE_NO_STOP_UNLESS_READY);
 }
 
 static void check_harm(int node)
@@ -275,7 +284,8 @@ static void check_harm(int node)
 		      RULE_NO_STOP_THAT_HARMS);
 	/* Without a master, as during a handover, nobody can tell the settings. A runbook disables
 	 * allocation itself, and will enable it. */
-	if (!allows_unassigned && !sim->world.state.excluded && !sim->world.prepared)
+	if (!allows_unassigned && shards_are_on(node) && !sim->world.state.excluded &&
+	    !sim->world.prepared)
 		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF),
 			      RULE_NO_STOP_THAT_HARMS);
 	rules_require(!s->is_enrolled || scenario_has_fault("pause"), RULE_NO_STOP_THAT_HARMS);
@@ -296,9 +306,14 @@ void rules_check_fault(int node)
 	rules_require(!is_another_node_away(node), RULE_NO_STOP_UNLESS_WHOLE);
 	check_readiness();
 	check_harm(node);
-	runbook_check_fault(node);
-	rules_require(!events_has_lasted(EVENT_CHECK_FAILS, CHECK_US),
-		      RULE_NO_STOP_WHILE_CHECK_FAILS);
+	/* The runbook and the probes only run during trials. */
+	if (sim->study.is_applying) {
+		sizes_check_stop(node);
+	} else {
+		runbook_check_fault(node);
+		rules_require(!events_has_lasted(EVENT_CHECK_FAILS, CHECK_US),
+			      RULE_NO_STOP_WHILE_CHECK_FAILS);
+	}
 	/* A node of a cascade may restart by itself, and has not joined yet. */
 	if (!str_same(sim->scenario.target, "cascade"))
 		rules_require(!sim->world.n_copies_lost, RULE_NO_STOP_AFTER_HARM);
@@ -405,11 +420,21 @@ static bool is_cluster_clean(void)
 	return !sim->world.state.excluded && !sim->world.settings[0];
 }
 
+/* A spare is back once it is a member. Only the next fault waits for its health check. */
+static bool is_spare_never_ready(void)
+{
+	each_node (i)
+		if (sim->world.hosts[i].is_never_ready && sim->world.hosts[i].is_spare)
+			return true;
+	return false;
+}
+
 static bool was_cluster_harmed(void)
 {
 	if (sim->has_lost_writes || sim->world.n_copies_lost)
 		return true;
-	if (sim->happened & EVENT(NEVER_READY) && !may_hook_have_restarted())
+	if (sim->happened & EVENT(NEVER_READY) && !may_hook_have_restarted() &&
+	    !is_spare_never_ready())
 		return true;
 	if (sim->has_refused_change && events_has_lasted(EVENT_CHANGES_REFUSED, 0))
 		return true;
@@ -420,8 +445,10 @@ static bool was_cluster_harmed(void)
 
 static bool must_pass(bool is_resumed)
 {
-	event_set allowed = HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS : 0);
+	event_set allowed =
+		HARMLESS_EVENTS | (is_resumed ? INTERRUPTIONS | EVENT(SPARE_RESTARTED) : 0);
 
+	allowed |= EVENT(SUSPEND);
 	/* The node that a hook has restarted may still be down. */
 	if (sim->skips_repair && sim->restarted_by_hook)
 		return false;
@@ -445,6 +472,9 @@ static bool leaves_late_stop_to_heal(int exit_code)
 void rules_check_run(int exit_code, bool is_resumed)
 {
 	runbook_check_exit(exit_code);
+	sizes_check_run(exit_code);
+	rules_require(!sizes_has_stopped_spare(true) || leaves_late_stop_to_heal(exit_code),
+		      RULE_NOTHING_LEFT);
 	rules_require(!world_has_taken_node() || sim->scenario.restarts_by_itself ||
 			      leaves_late_stop_to_heal(exit_code),
 		      RULE_NOTHING_LEFT);

@@ -31,6 +31,16 @@ bool scenario_is_study(void)
 	return sim->scenario.study.n_variants > 0;
 }
 
+bool scenario_has_sizes(void)
+{
+	return sim->scenario.study.kind == STUDY_SIZES;
+}
+
+bool scenario_has_variant_hooks(void)
+{
+	return sim->scenario.study.kind != STUDY_SETTINGS && !scenario_has_sizes();
+}
+
 bool scenario_has_fault(const char *name)
 {
 	return str_same(sim->scenario.fault, name) || str_same(sim->scenario.other_fault, name);
@@ -75,11 +85,55 @@ static int choose_n_nodes(int n_eligible)
 	return n_eligible + (one_in(4) ? 2 : 0);
 }
 
+/* The last one by name in the fullest zone. */
+static int expected_spare(const struct scenario *s, voter_set left)
+{
+	int n_in_zone[N_ZONES] = {0}, best = NO_NODE;
+
+	for (int i = 0; i < s->n_eligible; i++)
+		n_in_zone[i % N_ZONES] += (left & VOTER_BIT(i)) != 0;
+	for (int i = 0; i < s->n_eligible; i++)
+		if (left & s->study.dedicated & VOTER_BIT(i) &&
+		    (best == NO_NODE || n_in_zone[i % N_ZONES] >= n_in_zone[best % N_ZONES]))
+			best = i;
+	return best;
+}
+
+static int draw_node(const struct scenario *s, voter_set among)
+{
+	for (;;) {
+		int node = (int)scenario_random_below(s->n_eligible);
+
+		if (among & VOTER_BIT(node))
+			return node;
+	}
+}
+
+/* n1 is the first master, so it is a spare in some seeds. */
+static void choose_spares(struct scenario *s)
+{
+	struct study_scenario *study = &s->study;
+	voter_set left = VOTER_BIT(s->n_eligible) - 1;
+
+	study->n_spares = s->n_eligible - study->values[0];
+	study->dedicated = s->has_dedicated_masters ? left : 0;
+	while (__builtin_popcount(study->dedicated) < study->n_spares)
+		study->dedicated |= VOTER_BIT(draw_node(s, left));
+	study->names_spares = one_in(3);
+	for (int i = 0; i < study->n_spares; i++) {
+		study->spares[i] = study->names_spares ? draw_node(s, left & study->dedicated)
+						       : expected_spare(s, left);
+		left &= ~VOTER_BIT(study->spares[i]);
+	}
+}
+
 static void choose_cluster(struct scenario *s)
 {
 	static const int sizes[] = {3, 3, 3, 4, 5, 5, 7};
 
 	s->n_eligible = sizes[scenario_random_below(sizeof sizes / sizeof *sizes)];
+	if (scenario_has_sizes())
+		s->n_eligible = s->study.values[s->study.n_variants - 1];
 	s->n_nodes = choose_n_nodes(s->n_eligible);
 	if (s->platform != PLATFORM_SSH && s->n_nodes > MAX_PLATFORM_NODES)
 		s->n_nodes = MAX_PLATFORM_NODES;
@@ -91,6 +145,8 @@ static void choose_cluster(struct scenario *s)
 	s->removal_us = random_us(3000, 11000);
 	s->own_notice_us = random_us(3000, 11000);
 	s->most_lag_us = one_in(3) ? random_us(0, 900) : 0;
+	if (scenario_has_sizes())
+		choose_spares(s);
 }
 
 static void choose_platform(struct scenario *s)
@@ -163,10 +219,41 @@ static void aim_at_change(const struct scenario *s, struct event_state *e)
 	}
 }
 
+static void aim_at_spare(struct event_state *e)
+{
+	*e = (struct event_state){.aim = one_in(2) ? AIM_SPARE_STOP : AIM_SPARE_START,
+				  .n_aims_left = 1 + (int)scenario_random_below(2),
+				  .length_us = e->length_us};
+	if (one_in(4))
+		e->aim = AIM_CHANGE;
+	if (!one_in(4))
+		e->delay_us = random_us(0, one_in(2) ? 1000 : 8000);
+}
+
 static void add_event(struct scenario *s, enum event event)
 {
 	s->events |= EVENT_BIT(event);
 	choose_time(event, &sim->events[event]);
+}
+
+static void choose_spare_events(struct scenario *s)
+{
+	if (one_in(6))
+		add_event(s, EVENT_SPARE_RESTARTED);
+	if (one_in(12))
+		add_event(s, EVENT_DISK_FULL);
+	if (one_in(8))
+		add_event(s, EVENT_SUSPEND);
+	for (int i = 0; i < N_EVENTS; i++)
+		if (s->events & EVENT_BIT(i) && one_in(2))
+			aim_at_spare(&sim->events[i]);
+	if (one_in(10))
+		add_event(s, EVENT_SPARE_FAILS);
+	/* heal does not know which node was hit, so it does not wait for that one. */
+	if (s->platform == PLATFORM_SSH && one_in(8) &&
+	    !(s->events &
+	      (EVENT(SPARE_FAILS) | EVENT(BOOT_CRASH) | EVENT(SLOW_BOOT) | EVENT(KILL))))
+		add_event(s, EVENT_STOP_MISSES);
 }
 
 /* Interruptions are what a study meets most. Half of all events aim at a change of the cluster. */
@@ -176,6 +263,10 @@ static void choose_study_events(struct scenario *s)
 
 	if (one_in(3))
 		add_event(s, interruptions[scenario_random_below(one_in(2) ? 2 : 3)]);
+	if (scenario_has_sizes()) {
+		choose_spare_events(s);
+		return;
+	}
 	if (s->study.kind != STUDY_HOOK_IDLES && one_in(s->study.kind == STUDY_SETTINGS ? 3 : 6))
 		add_event(s, EVENT_FOREIGN_CHANGE);
 	for (int i = 0; i < N_EVENTS; i++)
@@ -252,7 +343,8 @@ static void choose_fault(struct scenario *s)
 	if (silences(s->fault) && !s->other_fault && one_in(2))
 		s->lasts_us = atoi(PICK("2000", "20000", "300")) * US_PER_MS;
 	s->restarts_by_itself = s->platform == PLATFORM_KUBERNETES;
-	if (s->platform == PLATFORM_SSH && ends_at_once(s->fault) && !s->other_fault)
+	if (s->platform == PLATFORM_SSH && ends_at_once(s->fault) && !s->other_fault &&
+	    !scenario_has_sizes())
 		s->restarts_by_itself = one_in(5);
 }
 
@@ -260,25 +352,27 @@ static void choose_fault(struct scenario *s)
 
 static void add_study_hooks(const struct study_scenario *study, struct str *plan)
 {
-	if (study->kind != STUDY_SETTINGS)
+	if (scenario_has_variant_hooks())
 		str_addf(plan, ", apply: apply%s",
 			 study->has_restore_hook ? ", restore: " RESTORE_HOOK : "");
 }
 
-static void add_study_limit(const struct study_scenario *study, struct str *plan)
+static void add_study_limit(struct str *plan)
 {
-	if (study->kind != STUDY_SETTINGS)
+	if (scenario_has_variant_hooks())
 		str_addf(plan, "apply: %ds, ", (int)(APPLY_LIMIT_US / US_PER_S));
 }
 
 static void add_variants(const struct study_scenario *study, struct str *plan)
 {
-	bool has_hooks = study->kind != STUDY_SETTINGS;
+	bool has_hooks = scenario_has_variant_hooks();
 
 	if (!study->n_variants)
 		return;
 	if (has_hooks)
 		str_add(plan, ", variant: [");
+	else if (scenario_has_sizes())
+		str_add(plan, ", master_eligible: [");
 	else
 		str_addf(plan, ", settings: {%s: [", variants_settings[0]);
 	for (int i = 0; i < study->n_variants; i++)
@@ -286,7 +380,7 @@ static void add_variants(const struct study_scenario *study, struct str *plan)
 	str_add(plan, "]");
 	if (study->second_value)
 		str_addf(plan, ", %s: [%d]", variants_settings[1], study->second_value);
-	str_add(plan, has_hooks ? "" : "}");
+	str_add(plan, study->kind == STUDY_SETTINGS ? "}" : "");
 }
 
 /* ---- the other keys ---- */
@@ -309,6 +403,9 @@ static void add_hooks(struct scenario *s, struct str *plan)
 	s->hook_restarts_node = !takes_turns(s) && !s->is_enrolled && one_in(6);
 	/* A trial without a fault stops nothing, so it does not compare the shard copies. */
 	if (scenario_has_fault("noop") && s->events & EVENT(COPY_LOST))
+		s->hook_restarts_node = false;
+	/* Neither are they compared across a change of size, so only health shows a lost one. */
+	if (scenario_has_sizes() && s->is_always_yellow && s->events & EVENT(COPY_LOST))
 		s->hook_restarts_node = false;
 	if (s->n_nodes <= MAX_SMALL_NODES && (s->events & EVENT(HOOK_FAILS) || one_in(5)))
 		s->runbook_us = random_us(10, one_in(4) ? 50000 : 2000);
@@ -353,7 +450,7 @@ static void add_factors(struct scenario *s, struct str *plan)
 	s->rejoin_limit_us =
 		(*limits ? atoi(limits + strlen("rejoin: ")) : DEFAULT_REJOIN_S) * US_PER_S;
 	str_addf(plan, "limits: {%s", limits);
-	add_study_limit(&s->study, plan);
+	add_study_limit(plan);
 	if (one_in(6))
 		s->max_downtime_us = one_in(2) ? 1200 * US_PER_S : TIGHT_DOWNTIME_US;
 	if (s->max_downtime_us)
@@ -461,6 +558,17 @@ static void add_api(const struct scenario *s, struct str *plan)
 			      "    containers: {n1: shop-es1-1}\n");
 }
 
+static void add_resize(const struct study_scenario *study, struct str *plan)
+{
+	str_add(plan, "  resize: true\n");
+	if (!study->names_spares)
+		return;
+	str_add(plan, "  spares: [");
+	for (int i = 0; i < study->n_spares; i++)
+		str_addf(plan, "n%d, ", study->spares[i] + 1);
+	str_add(plan, "]\n");
+}
+
 static void add_cluster(struct scenario *s, struct str *plan)
 {
 	str_addf(plan, "cluster:\n  driver: %s\n", scenario_drivers[s->platform]);
@@ -474,6 +582,8 @@ static void add_cluster(struct scenario *s, struct str *plan)
 			str_addf(plan, "'https://%s:9200', ", platform_address(i));
 	}
 	str_add(plan, "]}}\n");
+	if (scenario_has_sizes())
+		add_resize(&s->study, plan);
 	if (!s->plan_lacks_zones)
 		add_zones(s, plan);
 	if (s->platform == PLATFORM_SSH)
@@ -597,7 +707,7 @@ static void choose_rebuild(struct scenario *s, struct str *plan)
 	str_addf(plan, "pause: {between: %s, jitter: 0s}\n",
 		 s->events & EVENT(ELECTION) ? "5s" : "0s");
 	str_add(plan, "limits: {");
-	add_study_limit(&s->study, plan);
+	add_study_limit(plan);
 	str_addf(plan, "rebuild: %ds}\n", (int)(s->rebuild_limit_us / US_PER_S));
 }
 
@@ -626,6 +736,19 @@ static void choose_study(struct study_scenario *study)
 	study->failure = (enum hook_failure)scenario_random_below(N_HOOK_FAILURES);
 }
 
+static void choose_sizes(struct study_scenario *study)
+{
+	static const int sizes[][MAX_VARIANTS] = {{3, 4, 5}, {3, 4, 5}, {3, 5}, {3, 5},
+						  {3, 5},    {4, 5},	{3, 4}, {3, 5, 7}};
+
+	study->kind = STUDY_SIZES;
+	memcpy(study->values, sizes[scenario_random_below(sizeof sizes / sizeof *sizes)],
+	       sizeof study->values);
+	study->n_variants = study->values[2] ? 3 : 2;
+	study->is_signal_ctrl_c = one_in(2);
+	study->reconfiguration_us = one_in(2) ? random_us(10, 1500) : 0;
+}
+
 static void finish_plan(struct scenario *s, struct str *plan)
 {
 	add_probes(s, plan);
@@ -645,14 +768,18 @@ void scenario_choose(uint64_t seed)
 
 	s->seed = seed;
 	rng_seed(&sim->rng, seed, 0);
-	if (seed >= FIRST_STUDY_SEED)
+	if (seed >= FIRST_SIZES_SEED)
+		choose_sizes(&s->study);
+	else if (seed >= FIRST_STUDY_SEED)
 		choose_study(&s->study);
-	if (scenario_is_study() ? one_in(8) : seed >= FIRST_REBUILD_SEED) {
+	if (scenario_is_study() ? !scenario_has_sizes() && one_in(8) : seed >= FIRST_REBUILD_SEED) {
 		choose_rebuild(s, &plan);
 		finish_plan(s, &plan);
 		return;
 	}
-	s->platform = (enum platform)(seed % N_PLATFORMS);
+	/* A pod does not stay down, so Kubernetes has no spares. */
+	s->platform =
+		(enum platform)(seed % (scenario_has_sizes() ? PLATFORM_KUBERNETES : N_PLATFORMS));
 	if (!scenario_is_study() && one_in(20)) {
 		s->platform = PLATFORM_SSH; /* A watch has no driver. */
 		choose_cluster(s);

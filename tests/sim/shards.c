@@ -29,6 +29,20 @@ static void each_shard_of_logs(const struct view *view, shard_fn *fn, void *arg)
 	fn(name, 0, age ? COPY_STARTED : COPY_INITIALIZING, arg);
 }
 
+/* A spare must be able to leave without any change of health. */
+bool shards_are_on(int node)
+{
+	return !scenario_has_sizes() || world_holds_data(node);
+}
+
+static int next_node_with_shards(int node)
+{
+	do
+		node = (node + 1) % sim->scenario.n_nodes;
+	while (!shards_are_on(node));
+	return node;
+}
+
 static int64_t since_boot_us(int node)
 {
 	return sim->world.now_us - sim->world.nodes[node].ready_us;
@@ -49,7 +63,8 @@ static enum copy replica_on(const struct view *view, int node)
 {
 	if (view->held_back && view->held_back & VOTER_BIT(node))
 		return COPY_UNASSIGNED;
-	if (!view->lives[node] || node < view->n_copies_lost)
+	if (!view->lives[node] ||
+	    (view->n_copies_lost && node < next_node_with_shards(NO_NODE) + view->n_copies_lost))
 		return COPY_UNASSIGNED;
 	if (script && view->lives[node] > 1 && layout_refuses_replica(node))
 		return COPY_UNASSIGNED;
@@ -61,7 +76,8 @@ static enum copy replica_on(const struct view *view, int node)
 static void each_shard(const struct view *view, shard_fn *fn, void *arg)
 {
 	each_node (i)
-		fn("shop", i, replica_on(view, i), arg);
+		if (shards_are_on(i))
+			fn("shop", i, replica_on(view, i), arg);
 	if (sim->scenario.is_always_yellow)
 		fn("wide", 0, COPY_UNASSIGNED, arg);
 	if (view->application_step)
@@ -88,12 +104,13 @@ void shards_count(const struct view *view, int *n_of)
 static void add_shard(const char *index, int shard, enum copy replica, void *body)
 {
 	static const char *const states[N_COPY_STATES] = {"STARTED", "INITIALIZING", "UNASSIGNED"};
+	int first = str_same(index, "shop") ? next_node_with_shards(NO_NODE) : 0;
 
-	if (shard == 0)
+	if (shard == first)
 		str_addf(body, "%s\"%s\":{\"shards\":{", str_same(index, "shop") ? "" : "}},",
 			 index);
-	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"", shard ? "," : "",
-		 shard, states[replica]);
+	str_addf(body, "%s\"%d\":[{\"state\":\"STARTED\"},{\"state\":\"%s\"",
+		 shard == first ? "" : ",", shard, states[replica]);
 	/* Only then does it matter where the replicas are. */
 	if (world_has_allocation_off() && replica == COPY_STARTED)
 		str_addf(body, ",\"node\":\"id%d\"", shard + 1);
@@ -130,13 +147,13 @@ void shards_add_sizes(struct str *body)
 	str_add(body, "{\"nodes\":{");
 	each_node (i)
 		str_addf(body, "%s\"id%d\":{\"indices\":{\"store\":{\"size_in_bytes\":%d}}}",
-			 i ? "," : "", i + 1, 2 * SHARD_BYTES);
+			 i ? "," : "", i + 1, shards_are_on(i) ? 2 * SHARD_BYTES : 0);
 	str_add(body, "}}");
 }
 
 static int node_of_primary(int shard)
 {
-	return (shard + 1) % sim->scenario.n_nodes;
+	return next_node_with_shards(shard);
 }
 
 static void add_copy(json_t *nodes, int node, const char *index, int shard, bool is_primary)
@@ -182,7 +199,8 @@ void shards_add_stats(const struct view *view, struct str *body)
 			json_object_set_new(nodes, id,
 					    json_pack("{s:o, s:{s:{s:i}}}", "name",
 						      json_sprintf("n%d", i + 1), "indices", "docs",
-						      "count", 2 * SHARD_DOCUMENTS));
+						      "count",
+						      shards_are_on(i) ? 2 * SHARD_DOCUMENTS : 0));
 	}
 	each_shard(view, add_copies, nodes);
 	text = json_compact(json_pack("{s:{s:i}, s:o}", "_nodes", "failed", 0, "nodes", nodes));

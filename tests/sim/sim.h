@@ -14,6 +14,7 @@
  *   rebuilds.c  what hinders a rebuild, and the rules for keeping a node down until its end
  *   variants.c  the settings that a study varies, and the rules for changing and restoring them;
  *               variant_hooks.c has hooks.apply and hooks.restore
+ *   sizes.c     the spares that a study of sizes stops, and the rules for them
  *   events.c    what happens to it, or to rejoin, besides the plan
  *   rules.c     compares what rejoin does with the world
  *   evidence.c  compares the causes in its recording with the world; intervals.c does so for the
@@ -96,6 +97,12 @@ enum event {
 	N_REBUILD_EVENTS,
 	EVENT_APPLY_FAILS = N_REBUILD_EVENTS, /* the next hooks.apply or hooks.restore */
 	EVENT_FOREIGN_CHANGE,		      /* of a setting that a study varies */
+	N_STUDY_EVENTS,
+	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
+	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
+	EVENT_STOP_MISSES, /* The commands for the next spare affect another node. */
+	EVENT_DISK_FULL,   /* that of the recording, for some seconds */
+	EVENT_SUSPEND,	   /* ^Z, and fg after some seconds */
 	N_EVENTS
 };
 typedef uint64_t event_set;
@@ -121,7 +128,9 @@ enum platform { PLATFORM_SSH, PLATFORM_DOCKER, PLATFORM_KUBERNETES, N_PLATFORMS 
 enum { AIM_NONE = -1, N_PHASES = 8, AIM_INTENT = N_PHASES, AIM_TRIAL_END, N_AIMS };
 enum {
 	AIM_CHANGE = N_AIMS, /* A study begins, applies a variant, or restores the cluster. */
-	AIM_SETTINGS_READ    /* It has read the cluster's settings. */
+	AIM_SETTINGS_READ,   /* It has read the cluster's settings. */
+	AIM_SPARE_STOP,
+	AIM_SPARE_START
 };
 
 /* What is true when rejoin stops waiting for a rebuild. From END_STUCK on, it may give up. */
@@ -136,7 +145,7 @@ enum rebuild_end {
 	N_REBUILD_ENDS
 };
 
-enum { MAX_VARIANTS = 3, N_VARIED = 2, MAX_PERIODS = 256 };
+enum { MAX_VARIANTS = 3, MAX_SPARES = 4, N_VARIED = 2, MAX_PERIODS = 256 };
 enum { NO_VARIANT = -1, AS_FOUND = -2, NOT_SET = 0 };
 
 enum study_kind {
@@ -144,7 +153,8 @@ enum study_kind {
 	STUDY_HOOK_SETS,     /* a dynamic setting */
 	STUDY_HOOK_RESTARTS, /* one node after another, each with another static setting */
 	STUDY_HOOK_IDLES,    /* It changes nothing that rejoin can see. */
-	N_STUDY_KINDS
+	N_STUDY_KINDS,
+	STUDY_SIZES = N_STUDY_KINDS /* It has seeds of its own. */
 };
 
 /* What EVENT_APPLY_FAILS does. */
@@ -162,13 +172,20 @@ enum hook_failure {
 struct study_scenario {
 	int n_variants; /* 0: the seed is no study */
 	enum study_kind kind;
-	int values[MAX_VARIANTS]; /* of the setting in each variant, or NOT_SET */
+	int values[MAX_VARIANTS]; /* of the setting in each variant, or NOT_SET; or its size */
 	int second_value;	  /* of another setting in all variants; 0: the plan has none */
 	int found_value;	  /* of both, before the study */
 	bool has_restore_hook;
 	int64_t hook_us; /* until a hook begins its work */
 	enum hook_failure failure;
 	bool is_signal_ctrl_c;
+
+	/* Only for STUDY_SIZES. */
+	voter_set dedicated;	/* These hold no data. */
+	int spares[MAX_SPARES]; /* in the order in which they are to be stopped */
+	int n_spares;
+	bool names_spares;
+	int64_t reconfiguration_us; /* until the master changes the voting configuration */
 };
 
 /* What a seed has chosen. */
@@ -264,14 +281,15 @@ struct view {
 
 struct node {
 	bool is_up, is_paused, is_cut, is_frozen;
-	bool has_vanished;	    /* It is down, but has closed no connection. */
-	bool is_taken;		    /* by a command of rejoin, which has not been undone */
-	bool was_asked_to_end;	    /* by the last command, whatever came of it */
-	bool is_polled;		    /* by rejoin, at any time */
-	bool is_answering;	    /* HTTP, at the last tick */
-	int life;		    /* counts its processes */
-	int64_t ready_us;	    /* when its boot is over */
-	int64_t started_us;	    /* of this process */
+	bool has_vanished;     /* It is down, but has closed no connection. */
+	bool is_taken;	       /* by a command of rejoin, which has not been undone */
+	bool is_stopped_spare; /* instead of is_taken, if that command was for a smaller size */
+	bool was_asked_to_end; /* by the last command, whatever came of it */
+	bool is_polled;	       /* by rejoin, at any time */
+	bool is_answering;     /* HTTP, at the last tick */
+	int life;	       /* counts its processes */
+	int64_t ready_us;      /* when its boot is over */
+	int64_t started_us;    /* of this process */
 	int64_t ends_us, starts_us; /* what has been set off; 0: nothing */
 	int64_t closes_us;	    /* when it closes HTTP before its end; 0: it does not */
 	bool was_shown, was_missed; /* this process, by the status command */
@@ -296,6 +314,8 @@ struct host {
 	bool is_stuck;	   /* Its stopped process stays until it is killed. Only in a script. */
 	int setting;	   /* in the node's configuration, which a study's hook changes */
 	bool is_left_down; /* by that hook, so nothing but a repair starts the node */
+	bool is_spare;	   /* Its last fault was a stop for a smaller size. */
+	bool is_awaited;   /* It has not rejoined since that stop. */
 	bool is_off;	   /* The machine does not respond to ssh. */
 	int64_t logins_us[MAX_LOGINS]; /* the last ones, in a ring */
 	int n_logins, n_faults;
@@ -347,7 +367,8 @@ struct world {
 	} published[N_KEPT_STATES]; /* the last ones, in a ring */
 	int n_published;
 	int64_t master_changed_us;
-	int64_t leaderless_us; /* in all, since the first fault: no master could be reached */
+	int64_t reconfigures_us; /* when the voters change; 0: they need not */
+	int64_t leaderless_us;	 /* in all, since the first fault: no master could be reached */
 	int n_copies_lost;
 	bool has_filter; /* An index requires a node that does not exist. */
 	bool is_alert_firing;
@@ -383,6 +404,9 @@ enum rule {
 	RULE_HOOK_IS_NOT_CUT_OFF,
 	RULE_CHANGES_NEED_LOCK,
 	RULE_FOREIGN_VALUE_STAYS,
+	RULE_SIZE_IN_FORCE,
+	RULE_SPARE_STOPS_SAFELY,
+	RULE_RESTART_FAILS_NOTHING,
 	RULE_RIGHT_NODE,
 	RULE_PLAN_IS_DONE,
 	RULE_WATCH_TOUCHES_NOTHING,
@@ -472,6 +496,8 @@ struct sim {
 			ino_t locked_inode;
 		} hook;
 		int applied; /* by the hooks: a variant, AS_FOUND, or NO_VARIANT if unfinished */
+		int missed_spare;     /* by EVENT_STOP_MISSES: its number plus one; 0: none */
+		bool is_applying;     /* a variant, so any stop is that of a spare */
 		bool is_in_turn;      /* rejoin has applied a variant, and runs its trials. */
 		bool is_left_to_heal; /* The cluster was not restored when the verb began. */
 		bool has_trial[MAX_VARIANTS];
@@ -524,6 +550,7 @@ bool operator_drill(void);
 
 #define FIRST_REBUILD_SEED 1000000001 /* From here on, each plan has factors.until. */
 #define FIRST_STUDY_SEED 2000000001   /* From here on, each plan has variants instead. */
+#define FIRST_SIZES_SEED 3000000001   /* From here on, these variants are sizes. */
 #define APPLY_LIMIT_US (600 * US_PER_S)
 #define TIGHT_DOWNTIME_US (8 * US_PER_S) /* A sound cluster may exceed this limit. */
 #define PASSWORD_VARIABLE "SIM_PASSWORD"
@@ -538,6 +565,8 @@ void scenario_write_plain_plan(void);
 int64_t scenario_random_below(int64_t n); /* In a script, it returns n / 2. */
 bool scenario_is_watch(void);
 bool scenario_is_study(void);
+bool scenario_has_sizes(void);
+bool scenario_has_variant_hooks(void);
 bool scenario_has_fault(const char *name);
 void scenario_add_hosts(struct str *text); /* their URLs, with commas between them */
 
@@ -556,6 +585,8 @@ void world_add_moment(enum moment_kind kind, int node);
 void world_start_node(int node);
 /* Ends the node's process after this time, unless it ends sooner. */
 void world_end_node(int node, int64_t delay_us);
+/* A command of rejoin has taken the node, or has undone that. */
+void world_set_taken(int node, bool is_taken);
 void world_depose_master(void);
 int world_pid(int node);
 bool world_holds_data(int node);
@@ -581,6 +612,7 @@ void health_check(sqlite3 *db);
 enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 /* Adds the number of copies in each state to n_of. */
 void shards_count(const struct view *view, int *n_of);
+bool shards_are_on(int node);
 void shards_tick(struct view *state);
 void shards_add_routing(const struct view *view, struct str *body);
 void shards_add_explanation(struct str *body); /* of any copy */
@@ -649,6 +681,7 @@ extern const char *const variants_settings[N_VARIED];
 const char *variants_label(int variant); /* valid until the next call */
 void variants_begin(void);
 void variants_tick(void);
+int variants_in_force_at(int64_t us); /* or NO_VARIANT */
 /* These add to a response with flat settings. */
 void variants_add_cluster_settings(const struct request *request, struct str *body);
 void variants_add_node_settings(int node, struct str *body);
@@ -674,6 +707,21 @@ bool variant_hooks_begin(const struct subprocess_spec *spec); /* false: it could
 void variant_hooks_tick(void);
 /* The operator waits until the hook has ended, and starts the nodes that it has left down. */
 void variant_hooks_repair(void);
+
+/* ---- sizes.c ---- */
+
+bool sizes_leave_out(int size, int node);
+bool sizes_is_in_force(int variant); /* with all its members and voters */
+void sizes_tick(void);
+bool sizes_are_spares_back(void);
+bool sizes_has_stopped_spare(bool counts_ending); /* one that only a start brings back */
+/* For EVENT_SPARE_RESTARTED. If no spare is down, it puts the event off. */
+bool sizes_find_spare_to_restart(struct event_state *event);
+/* Returns the node that a command for this one affects. */
+int sizes_misdirect(const char *verb, int node);
+void sizes_check_stop(int node); /* rejoin is about to stop it as a spare. */
+void sizes_check_run(int exit_code);
+void sizes_check(sqlite3 *db);
 
 /* ---- events.c ---- */
 
@@ -723,6 +771,7 @@ extern const char *const evidence_outcomes[]; /* ends with NULL */
 void evidence_check(long *n_of_outcome);
 /* True if the recording has a stop or kill that has not reached its node. */
 bool evidence_has_fault_on_its_way(void);
+bool evidence_has_open_stop(int node); /* outside of any trial */
 void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *row, void *arg),
 		       void *arg);
 const char *evidence_text_at(sqlite3_stmt *row, int column); /* "" for NULL */

@@ -13,7 +13,8 @@
 #define RACE_US (LATE_ANSWER_US + US_PER_S)
 enum { FOREIGN_VALUE = 8, EXIT_ENV = 3 };
 
-const char *const variants_kinds[] = {"settings", "hook sets", "hook restarts", "hook idles", NULL};
+const char *const variants_kinds[] = {"settings",   "hook sets", "hook restarts",
+				      "hook idles", "sizes",	 NULL};
 /* Neither has any effect on the simulated cluster. */
 const char *const variants_settings[N_VARIED] = {"indices.recovery.max_concurrent_file_chunks",
 						 "indices.recovery.max_concurrent_operations"};
@@ -41,6 +42,8 @@ static bool is_in_force(int variant)
 {
 	const struct study_scenario *s = &sim->scenario.study;
 
+	if (s->kind == STUDY_SIZES)
+		return sizes_is_in_force(variant);
 	if (s->kind == STUDY_HOOK_IDLES)
 		return sim->study.applied == variant;
 	return !sim->study.hook.is_running && is_value_in_force(s->values[variant]);
@@ -64,12 +67,22 @@ void variants_tick(void)
 	int variant;
 
 	variant_hooks_tick();
+	if (scenario_has_sizes())
+		sizes_tick();
 	variant = variant_in_force();
 	if (truth->n_periods && truth->periods[truth->n_periods - 1].variant == variant)
 		return;
 	if (truth->n_periods == MAX_PERIODS)
 		abort();
 	truth->periods[truth->n_periods++] = (struct period){sim->world.now_us, variant};
+}
+
+int variants_in_force_at(int64_t us)
+{
+	for (int i = sim->study.n_periods - 1; i >= 0; i--)
+		if (sim->study.periods[i].from_us <= us)
+			return sim->study.periods[i].variant;
+	return NO_VARIANT;
 }
 
 void variants_begin(void)
@@ -89,7 +102,7 @@ const char *variants_label(int variant)
 	static char text[16];
 	int value = sim->scenario.study.values[variant];
 
-	if (sim->scenario.study.kind != STUDY_SETTINGS)
+	if (scenario_has_variant_hooks())
 		snprintf(text, sizeof text, "v%d", variant);
 	else if (value)
 		snprintf(text, sizeof text, "%d", value);
@@ -253,6 +266,8 @@ static bool is_restored(void)
 	const struct study_scenario *s = &sim->scenario.study;
 	const struct study_truth *truth = &sim->study;
 
+	if (s->kind == STUDY_SIZES)
+		return sizes_are_spares_back();
 	if (truth->hook.is_running)
 		return false;
 	/* rejoin accepts the values of the start and of the first variant from either hook. */
@@ -271,9 +286,9 @@ static bool is_restored(void)
 static bool must_run_restore(void)
 {
 	const struct study_scenario *s = &sim->scenario.study;
-	event_set allowed = HARMLESS_EVENTS | EVENT(FOREIGN_CHANGE);
+	event_set allowed = HARMLESS_EVENTS | EVENT(FOREIGN_CHANGE) | EVENT(SPARE_RESTARTED);
 
-	if (s->kind == STUDY_SETTINGS)
+	if (!scenario_has_variant_hooks())
 		allowed |= EVENT(SIGNAL) | EVENT(GUARD);
 	else if (s->is_signal_ctrl_c)
 		allowed |= EVENT(SIGNAL);
@@ -284,7 +299,7 @@ void variants_check_exit(int exit_code)
 {
 	bool is_locked = sim->world.settings[0];
 
-	sim->study.is_in_turn = false;
+	sim->study.is_in_turn = sim->study.is_applying = false;
 	if (!scenario_is_study())
 		return;
 	if (must_run_restore())
@@ -354,7 +369,8 @@ void variants_check(sqlite3 *db)
 /* ---- the moments at which events are aimed, through the linker's --wrap ---- */
 
 int __real_variation_begin(struct session *session, const char *folder, struct err *err);
-int __real_variation_apply(struct variation *variation, int cluster, struct err *err);
+int __real_variation_apply(struct variation *variation, int cluster, int64_t *downtime_us,
+			   struct err *err);
 int __real_variation_restore(struct variation *variation, const char *why_no_hook,
 			     struct err *ret_foreign, struct err *err);
 
@@ -365,11 +381,14 @@ int __wrap_variation_begin(struct session *session, const char *folder, struct e
 	return __real_variation_begin(session, folder, err);
 }
 
-int __wrap_variation_apply(struct variation *variation, int cluster, struct err *err)
+int __wrap_variation_apply(struct variation *variation, int cluster, int64_t *downtime_us,
+			   struct err *err)
 {
 	sim->study.is_in_turn = false;
 	events_note_aim(AIM_CHANGE);
-	sim->study.is_in_turn = __real_variation_apply(variation, cluster, err) == 0;
+	sim->study.is_applying = true;
+	sim->study.is_in_turn = __real_variation_apply(variation, cluster, downtime_us, err) == 0;
+	sim->study.is_applying = false;
 	return err->code;
 }
 

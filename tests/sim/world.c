@@ -91,6 +91,8 @@ int world_pid(int node)
 
 bool world_holds_data(int node)
 {
+	if (scenario_has_sizes() && node < sim->scenario.n_eligible)
+		return !(sim->scenario.study.dedicated & VOTER_BIT(node));
 	return !sim->scenario.has_dedicated_masters || node >= sim->scenario.n_eligible;
 }
 
@@ -188,6 +190,14 @@ bool world_has_held_node(void)
 
 /* ---- processes ---- */
 
+void world_set_taken(int node, bool is_taken)
+{
+	bool is_spare = sim->world.hosts[node].is_spare;
+
+	sim->world.nodes[node].is_taken = is_taken && !is_spare;
+	sim->world.nodes[node].is_stopped_spare = is_taken && is_spare;
+}
+
 void world_start_node(int node)
 {
 	struct world *w = &sim->world;
@@ -198,7 +208,7 @@ void world_start_node(int node)
 	platform_note_start(node);
 	*n = (struct node){.is_up = true,
 			   .is_cut = n->is_cut,
-			   .is_polled = n->is_polled,
+			   .is_polled = n->is_polled && !w->hosts[node].is_awaited,
 			   .life = n->life + 1,
 			   .setting = w->hosts[node].setting,
 			   .started_us = w->now_us,
@@ -209,10 +219,12 @@ void world_start_node(int node)
 		n->lag_us = sim->scenario.most_lag_us * (node % 3) / 2;
 	n->view.lives[node] = (unsigned char)n->life;
 	world_add_moment(MOMENT_RED, node);
+	if (w->hosts[node].is_awaited && events_take(EVENT_SPARE_FAILS))
+		w->hosts[node].is_misconfigured = true;
 	if (w->hosts[node].is_misconfigured || events_take(EVENT_BOOT_CRASH)) {
-		w->hosts[node].is_misconfigured = sim->scenario.crash_repeats;
+		w->hosts[node].is_misconfigured |= sim->scenario.crash_repeats;
 		n->ends_us = w->now_us + 1 + scenario_random_below(sim->scenario.boot_us - 1);
-	} else if (events_take(EVENT_COPY_LOST)) {
+	} else if (shards_are_on(node) && events_take(EVENT_COPY_LOST)) {
 		w->n_copies_lost++;
 	}
 	world_touch();
@@ -267,7 +279,7 @@ static void tick_process(int node)
 	if (n->late_end_us && n->is_up && world_has_come(n->late_end_us)) {
 		n->late_end_us = 0;
 		sim->late_stop_us = sim->world.now_us;
-		n->is_taken = true;
+		world_set_taken(node, true);
 		sim->world.hosts[node].is_deleted = sim->scenario.platform == PLATFORM_KUBERNETES;
 		end_process(node);
 	}
@@ -280,7 +292,7 @@ static void tick_process(int node)
 		n->silent_us = 0;
 	else if (!n->silent_us)
 		n->silent_us = sim->world.now_us;
-	if (n->is_answering != world_answers(node))
+	if (n->is_answering != world_answers(node) && !sim->world.hosts[node].is_awaited)
 		world_add_moment(n->is_answering ? MOMENT_SILENT : MOMENT_ANSWERS, NO_NODE);
 	n->is_answering = world_answers(node);
 }
@@ -376,6 +388,20 @@ static voter_set choose_voters(voter_set live)
 	return is_quorum(live, voters) ? voters : state->voters;
 }
 
+static void tick_voters(voter_set live)
+{
+	struct world *w = &sim->world;
+	voter_set voters = choose_voters(live);
+
+	if (voters != w->state.voters && !w->reconfigures_us)
+		w->reconfigures_us = w->now_us + sim->scenario.study.reconfiguration_us;
+	/* A master only hands over once it has lost its vote, so that change is not left to do. */
+	if (voters != w->state.voters && !w->state.excluded && !world_has_come(w->reconfigures_us))
+		return;
+	w->state.voters = voters;
+	w->reconfigures_us = 0;
+}
+
 static int application_step(void)
 {
 	int64_t began_us = sim->events[EVENT_APPLICATION].began_us;
@@ -403,7 +429,7 @@ static void tick_members(voter_set live)
 	shards_tick(state);
 	state->n_copies_lost = w->n_copies_lost;
 	state->application_step = application_step();
-	state->voters = choose_voters(live);
+	tick_voters(live);
 	if (sim->scenario.rebuilds)
 		routing_tick(state);
 }
@@ -438,7 +464,7 @@ static const struct view *find_applicable_state(const struct node *n)
 static bool lists_new_process(const struct view *was, const struct view *is)
 {
 	each_node (i)
-		if (is->lives[i] && is->lives[i] != was->lives[i])
+		if (is->lives[i] && is->lives[i] != was->lives[i] && !sim->world.hosts[i].is_spare)
 			return true;
 	return false;
 }
