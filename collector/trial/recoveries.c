@@ -309,10 +309,12 @@ bool recoveries_had_copies_on(const struct recoveries *r, const char *node_name)
 	json_t *of_index, *bytes;
 	const char *index, *place;
 
-	json_object_foreach (r->copies, index, of_index)
-		json_object_foreach (of_index, place, bytes)
+	json_object_foreach (r->copies, index, of_index) {
+		json_object_foreach (of_index, place, bytes) {
 			if (str_same(strchr(place, '/') + 1, node_name))
 				return true;
+		}
+	}
 	return false;
 }
 
