@@ -8,11 +8,11 @@
 #include <inttypes.h>
 #include <stdio.h>
 
-static int restore_cluster(struct session *s, const struct open_session *open,
+static int restore_cluster(struct session *s, const struct open_session *session,
 			   const struct heal_consent *consent, const char *why_no_hook,
 			   struct err *ret_foreign, struct err *err)
 {
-	if (plan_from_json(open->plan_json, &s->plan, err))
+	if (plan_from_json(session->plan_json, &s->plan, err))
 		return err->code;
 	access_override(&s->plan->access, &consent->access);
 	if (http_open(s->loop, &s->http, err) || credentials_apply(s->plan, s->http, err) ||
@@ -30,20 +30,20 @@ static void add_to_left(const char *text, struct err *err)
 	err_set(err, ERR_UNHEALED, "%.500s%s%s", before, before[0] ? "; " : "", text);
 }
 
-int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *open,
+int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
 		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err)
 {
-	struct session s = {.loop = loop, .store = store, .session_id = open->session_id};
+	struct session s = {.loop = loop, .store = store, .session_id = session->session_id};
 	struct err own = ERR_INIT;
 
-	if (!variation_is_open(store, open->session_id))
+	if (!variation_is_open(store, session->session_id))
 		return err->code;
-	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", open->study_uuid);
-	if (restore_cluster(&s, open, consent, err->code ? VARIATION_FAULT_LEFT : NULL, ret_foreign,
-			    &own))
+	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", session->study_uuid);
+	if (restore_cluster(&s, session, consent, err->code ? VARIATION_FAULT_LEFT : NULL,
+			    ret_foreign, &own))
 		err_wrap(&own, VARIATION_NOT_RESTORED);
 	else if (claim_release_held(&s, &own) == 0)
-		out_line("session %" PRId64 ": removed the drill's lock", open->session_id);
+		out_line("session %" PRId64 ": removed the drill's lock", session->session_id);
 	if (own.code)
 		add_to_left(own.text, err);
 	variation_free(s.variation);
