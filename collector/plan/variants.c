@@ -242,7 +242,7 @@ static int check_combination(const struct plan_draft *draft, struct err *err)
 		return plan_refuse(draft, factor, err,
 				   "needs hooks.apply, a command that applies the variant in "
 				   "$REJOIN_VARIANT");
-	if (draft->plan.varies && draft->plan.varies != VARIES_SIZE && draft->masters.n > 1)
+	if (draft->plan.varies && !draft->plan.resize && draft->masters.n > 1)
 		return plan_refuse(draft, factor, err,
 				   "cannot be combined with several sizes on existing clusters; "
 				   "keep one entry in cluster.sizes, or run two studies");
