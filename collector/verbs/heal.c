@@ -63,14 +63,13 @@ const struct opt_verb verb_heal = {
 	.name = "heal",
 	.args = "RECORDING [--yes] [--done NODE]",
 	.summary = "Restores the nodes and cleans up after an interrupted drill.",
-	.text = "Restarts or reconnects every node that the drill left stopped or partitioned. It "
-		"also restores a cluster that a study has changed, and removes the drill's lock "
-		"and "
-		"test indices. It is safe to run more than once.\n"
+	.text = "Restarts or reconnects every node that the drill left stopped or partitioned, and "
+		"undoes any variant that it left applied. It also removes the lock and the test "
+		"indices that the drill left in the cluster. It is safe to run more than once.\n"
 		"\n"
 		"heal notices if you have already restored a node yourself. If it cannot tell, or "
 		"if a node is gone permanently, use --done to mark the node as resolved. With "
-		"--done all, a study's cluster is only unlocked.\n"
+		"--done all, a variant stays applied.\n"
 		"\n"
 		"This runs commands stored in the recording. If the recording was made by another "
 		"user or on another host, heal shows them first and asks for confirmation.\n",
