@@ -141,7 +141,6 @@ int turn_await_spares(struct drill *d, struct err *err)
 		variation_start_spares(s->variation);
 	if (!s->are_spares_returning)
 		return 0;
-	d->previous_slot = NULL;
 	s->progress.n_to_open++;
 	probes_close(s);
 	if (cluster_close(s, err))

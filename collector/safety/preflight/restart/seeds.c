@@ -56,7 +56,7 @@ static const char *const seed_words[N_SEED_KINDS] = {
 struct member {
 	const struct checker_node *node;
 	const char *published_name; /* network.publish_host; may be NULL */
-	bool is_eligible, is_spare;
+	bool is_eligible;
 	struct address_endpoint transport;
 	struct address_endpoint http; /* at which rejoin reaches it */
 };
@@ -103,13 +103,12 @@ static bool is_same_address(const struct address_endpoint *a, const struct addre
 	return a->port == b->port && str_same(a->host, b->host);
 }
 
-static struct member read_member(const struct plan *plan, const struct checker_node *node)
+static struct member read_member(const struct checker_node *node)
 {
 	struct member member = {
 		.node = node,
 		.published_name = json_text_at(node->info, "host"),
 		.is_eligible = checker_is_master_eligible(node),
-		.is_spare = plan_spare_rank(plan, node->name) >= 0,
 		.transport = read_address(json_text_at(node->info, "transport_address"))};
 
 	if (node->host)
@@ -211,7 +210,7 @@ static bool is_only_for_http(const members *all, long port)
 static const struct member *find_named_spare(const members *all, const char *host)
 {
 	vec_for (member, all)
-		if (member->is_spare && fit_name(host, member->node->name) != FIT_NONE &&
+		if (member->node->is_spare && fit_name(host, member->node->name) != FIT_NONE &&
 		    is_own_name(all, member, host))
 			return member;
 	return NULL;
@@ -224,9 +223,9 @@ static enum seed_kind judge_address(const members *all, const struct member *own
 		return SEED_ITSELF;
 	vec_for (other, all)
 		if (is_published_by(other, seed))
-			return other->is_spare	    ? SEED_SPARE
-			       : other->is_eligible ? SEED_GOOD
-						    : SEED_NOT_ELIGIBLE;
+			return other->node->is_spare ? SEED_SPARE
+			       : other->is_eligible  ? SEED_GOOD
+						     : SEED_NOT_ELIGIBLE;
 	if (find_named_spare(all, seed->host))
 		return SEED_SPARE;
 	vec_for (other, all)
@@ -350,15 +349,14 @@ static void warn_of_named_spares(struct checker *checker, const members *all,
 	vec_auto VEC(const char *) names = {0};
 	str_auto struct str list = STR_INIT;
 
-	if (checker->session->driver->ops->hosting != HOSTING_CONTAINERS || own->is_spare)
-		return;
 	vec_for (seed, seeds) {
 		const struct member *spare = find_named_spare(all, read_address(*seed).host);
 
 		if (spare)
 			vec_push(&names, spare->node->name);
 	}
-	if (!names.n)
+	if (!names.n || own->node->is_spare ||
+	    checker->session->driver->ops->hosting != HOSTING_CONTAINERS)
 		return;
 	ready_add_list(&list, names.v, names.n);
 	checker_report(checker, FINDING_WARNING, own->node,
@@ -403,7 +401,7 @@ void seeds_check(struct checker *checker)
 		return;
 	}
 	vec_for (node, &checker->nodes)
-		vec_push(&all, read_member(checker->session->plan, node));
+		vec_push(&all, read_member(node));
 	vec_for (member, &all) {
 		/* The only master-eligible node elects itself, and the others find it. */
 		if (!has_one_master || !member->is_eligible)
