@@ -45,8 +45,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_RUNBOOK] = "before_stop precedes each stop, and after_rejoin always follows it",
 	[RULE_VARIANT_IN_FORCE] = "a trial only counts for a variant that was in force",
 	[RULE_STUDY_RESTORES] = "a study ends restored, or else locked with exit code 5",
-	[RULE_HOOK_BEGINS_SAFELY] = "a hook begins only while all nodes are present, no other hook "
-				    "runs, and nobody has said no",
+	[RULE_HOOK_BEGINS_SAFELY] =
+		"a hook begins only on a whole cluster, alone, and if nobody has said no",
 	[RULE_HOOK_IS_NOT_CUT_OFF] = "hooks.apply and hooks.restore are never cut off",
 	[RULE_CHANGES_NEED_LOCK] = "a study changes nothing without the lock",
 	[RULE_FOREIGN_VALUE_STAYS] = "a value that somebody else has set is not overwritten",
