@@ -58,9 +58,9 @@ END
 }
 
 @test "check masks a password in the command that failed" {
-    run rejoin check "$sim/plan.yml" --connect --set 'cluster.command.status=["false", curl, -u, "ops:kiwi-1234", --password, "kiwi 5678"]'
+    run rejoin check "$sim/plan.yml" --connect --set 'cluster.command.status=["false", curl, -u, "ops:kiwi-1234", --password, "kiwi mango"]'
     echo "$output"
-    [[ $output != *kiwi* && $output != *5678* && $output == *"the command was: false curl -u "* ]]
+    [[ $output != *kiwi* && $output != *mango* && $output == *"the command was: false curl -u "* ]]
 }
 
 @test "a password in a command that heal would need is refused" {
