@@ -2,6 +2,7 @@
 #include "lib/format/text.h"
 #include "report/compare/compare_units.h"
 #include "report/compare/drill_names.h"
+#include "report/findings/clearing.h"
 #include "report/out/phrase.h"
 #include <string.h>
 
@@ -205,33 +206,45 @@ struct cure_search {
 	const struct answer *answer;
 	const struct verdicts *verdicts;
 	factor_names variants;
-	bool *has_unpassed_row; /* for each drill */
+	bool *has_unpassed_row; /* for each drill, like the next */
+	clearing_checks *checks;
 };
 
-static bool has_kind(const struct model *model, size_t study, const char *kind)
+static clearing_checks checks_of_drill(const struct cure_search *search, size_t study)
 {
-	vec_for (arm, &model->arms)
-		if (arm->study == study && str_same(model_kind_of_arm(arm), kind))
+	const struct answer *answer = search->answer;
+	clearing_checks all = {0};
+
+	for (size_t i = 0; i < answer->model->arms.n; i++) {
+		clearing_checks own;
+
+		if (answer->model->arms.v[i].study != study)
+			continue;
+		own = clearing_checks_of_arm(answer->model, answer->grouping, search->verdicts, i);
+		vec_for (check, &own)
+			keep_push(&all, *check);
+	}
+	return all;
+}
+
+static bool has_passed(const clearing_checks *checks, const char *key)
+{
+	vec_for (check, checks)
+		if (!check->has_failed && str_same(check->key, key))
 			return true;
 	return false;
 }
 
-static bool repeats_failed_kinds(const struct cure_search *search, size_t study, size_t failed)
+static bool clears_all_failures(const struct cure_search *search, size_t study, size_t failed)
 {
-	const struct model *model = search->answer->model;
-
-	for (size_t i = 0; i < model->arms.n; i++) {
-		if (model->arms.v[i].study != failed ||
-		    !verdict_is_failure(search->verdicts->of_arm[i]))
-			continue;
-		if (!has_kind(model, study, model_kind_of_arm(&model->arms.v[i])))
+	vec_for (check, &search->checks[failed])
+		if (check->has_failed && !has_passed(&search->checks[study], check->key))
 			return false;
-	}
 	return true;
 }
 
 /* Returns the row's newest drill that has passed in all its rows, on the cluster of the failed
- * drill and with each kind of arm that failed there. NULL: there is none. */
+ * drill, and that can clear each of its failures. NULL: there is none. */
 static const struct model_study *newest_pass(const struct cure_search *search,
 					     const struct group *row, size_t failed)
 {
@@ -244,7 +257,7 @@ static const struct model_study *newest_pass(const struct cure_search *search,
 			continue;
 		if (drill_names_are_of_two_clusters(model, &search->variants, failed, *study))
 			continue;
-		if (!repeats_failed_kinds(search, *study, failed))
+		if (!clears_all_failures(search, *study, failed))
 			continue;
 		if (!newest || model->studies.v[*study].created_utc_us > newest->created_utc_us)
 			newest = &model->studies.v[*study];
@@ -296,6 +309,9 @@ static bool are_cured(const struct answer *answer, const struct verdicts *verdic
 		return false;
 	search.variants = drill_names_variants(model, &answer->conditions);
 	search.has_unpassed_row = keep_alloc(model->studies.n);
+	search.checks = keep_alloc(model->studies.n * sizeof *search.checks);
+	for (size_t i = 0; i < model->studies.n; i++)
+		search.checks[i] = checks_of_drill(&search, i);
 	vec_for (row, &answer->rows) {
 		if (verdicts_of_group(verdicts, row->group) == VERDICT_PASSED)
 			continue;

@@ -1,6 +1,7 @@
 #include "report/verbs/fleet.h"
 #include "lib/clock.h"
 #include "report/findings/about.h"
+#include "report/findings/clearing.h"
 #include "report/out/column.h"
 #include "report/out/interrupt.h"
 #include "report/out/phrase.h"
@@ -84,52 +85,53 @@ static const char *describe_kind(const struct model_arm *arm)
 
 	if (fault_is_of_others(arm->fault))
 		return fault_by_name(arm->fault) == FAULT_WATCHED ? "watch" : "report from logs";
-	return textf("%sdrill with %s%s", model_awaits_rebuild(arm) ? "rebuild " : "", arm->fault,
-		     node ? textf(" on %s", node) : "");
+	return textf("%sdrill with %s%s", model_awaits_rebuild(arm) ? "rebuild " : "",
+		     model_fault_words(arm), node ? textf(" on %s", node) : "");
 }
 
-static struct fleet_kind *find_or_add_kind(struct fleet_row *row, const struct model_arm *arm)
+static struct fleet_check *find_or_add_check(struct fleet_row *row, const char *key)
 {
-	const char *wanted = model_kind_of_arm(arm);
-	struct fleet_kind *kind;
+	struct fleet_check *check;
 
-	vec_each (kind, &row->kinds)
-		if (str_same(kind->kind, wanted))
-			return kind;
-	keep_push(&row->kinds, (struct fleet_kind){wanted, describe_kind(arm), "", ""});
-	return &row->kinds.v[row->kinds.n - 1];
+	vec_each (check, &row->checks)
+		if (str_same(check->key, key))
+			return check;
+	keep_push(&row->checks, (struct fleet_check){key, "", "", ""});
+	return &row->checks.v[row->checks.n - 1];
 }
 
-static void add_kinds(struct fleet_row *row, const struct model *model, size_t study,
-		      const struct verdicts *verdicts)
+static void add_checks(struct fleet_row *row, const struct recording *recording, size_t arm,
+		       const struct verdicts *verdicts)
 {
-	const char *created = model->studies.v[study].created;
+	const struct model *model = &recording->model;
+	const char *created = model->studies.v[model->arms.v[arm].study].created;
+	clearing_checks all = clearing_checks_of_arm(model, &recording->grouping, verdicts, arm);
 
-	for (size_t i = 0; i < model->arms.n; i++) {
-		struct fleet_kind *kind;
+	vec_for (own, &all) {
+		struct fleet_check *check = find_or_add_check(row, own->key);
+		const char **last = own->has_failed ? &check->failed : &check->passed;
 
-		if (model->arms.v[i].study != study)
+		if (strcmp(created, *last) <= 0)
 			continue;
-		kind = find_or_add_kind(row, &model->arms.v[i]);
-		if (verdict_is_failure(verdicts->of_arm[i]) && strcmp(created, kind->failed) > 0)
-			kind->failed = created;
-		if (verdicts->of_arm[i] >= VERDICT_PASSED && strcmp(created, kind->passed) > 0)
-			kind->passed = created;
+		*last = created;
+		if (own->has_failed)
+			check->words =
+				textf("%s %s", describe_kind(&model->arms.v[arm]), own->failure);
 	}
 }
 
 /* The last verdict already tells of a failure in the last drill. */
-static bool is_earlier_failure(const struct fleet_row *row, const struct fleet_kind *kind)
+static bool is_earlier_failure(const struct fleet_row *row, const struct fleet_check *check)
 {
-	if (!*kind->failed || strcmp(kind->passed, kind->failed) > 0)
+	if (!*check->failed || strcmp(check->passed, check->failed) > 0)
 		return false;
-	return !verdict_is_failure(row->verdict) || !str_same(kind->failed, row->last_drill);
+	return !verdict_is_failure(row->verdict) || !str_same(check->failed, row->last_drill);
 }
 
 static bool has_earlier_failure(const struct fleet_row *row)
 {
-	vec_for (kind, &row->kinds)
-		if (is_earlier_failure(row, kind))
+	vec_for (check, &row->checks)
+		if (is_earlier_failure(row, check))
 			return true;
 	return false;
 }
@@ -140,10 +142,10 @@ static const char *describe_state(const struct fleet_row *row)
 	struct str text = STR_INIT;
 
 	str_add(&text, row->wrong ? row->wrong : "");
-	vec_for (kind, &row->kinds)
-		if (is_earlier_failure(row, kind))
-			str_addf(&text, "%s %s failed on %.*s, and none has passed since",
-				 text.n ? "; a" : "A", kind->words, DAY, kind->failed);
+	vec_for (check, &row->checks)
+		if (is_earlier_failure(row, check))
+			str_addf(&text, "%s %s on %.*s, and none has passed since",
+				 text.n ? "; a" : "A", check->words, DAY, check->failed);
 	return keep_str(&text);
 }
 
@@ -170,7 +172,9 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 		row->n_trials += about_count(model, i, false).n_run;
 		add_times(row, model, i);
 		add_findings(row, &study->record);
-		add_kinds(row, model, i, &verdicts);
+		for (size_t arm = 0; arm < model->arms.n; arm++)
+			if (model->arms.v[arm].study == i)
+				add_checks(row, recording, arm, &verdicts);
 		if (row->last_drill && strcmp(study->created, row->last_drill) < 0)
 			continue;
 		row->last_drill = study->created;

@@ -21,10 +21,10 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 /* Adds a cell with the words of a verdict, or with its name for programs. */
 void fleet_add_verdict(struct table *table, enum verdict verdict, const char *words, bool is_data);
 
-/* When drills of one model_kind_of_arm have last failed, and last passed. "": never. */
-struct fleet_kind {
-	const char *kind;
-	const char *words; /* "rebuild drill with stop on n7" */
+/* When a clearing_check has last failed, and last passed. "": never. */
+struct fleet_check {
+	const char *key;
+	const char *words; /* of the failure: "drill with stop on n7 missed its RTO" */
 	const char *failed, *passed;
 };
 
@@ -35,7 +35,7 @@ struct fleet_row {
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
 	const char *verdict_words;
-	VEC(struct fleet_kind) kinds;
+	VEC(struct fleet_check) checks;
 	size_t n_drills, n_trials, n_timed_out;
 	VEC(double) times; /* of the failovers, in seconds */
 	struct fleet_time longest, longest_rebuild;

@@ -2,7 +2,7 @@
 
 A mix has 1 to 12 drills with random names, clusters, versions, settings and verdicts, as files or merged. If gate exits
 with 1 for one of them, each headline and the result of verify must say so. Otherwise, none of them may. The overview of
-clusters must name exactly those whose last drill has failed.
+clusters must name exactly those whose last drill has failed, or that have a failure which no passing drill repeats.
 """
 import html
 import pathlib
@@ -31,6 +31,8 @@ FAILING = {"rto": ["cluster election=7", RUN],
            "no_master": ["cluster election=9", f"{RUN} limits.reelection=5s"],
            "left_down": ["cluster", "command start fails", RUN],
            "rejected": ["cluster", RUN]}
+# No passing drill has this requirement, or this fault.
+NEVER_CLEARED = ("requirement", "rto_of_one_fault")
 NAMINGS = [lambda i, n: "shop", lambda i, n: "shop", lambda i, n: f"shop-2026-{i + 1:02}",
            lambda i, n: "before" if 2 * i < n else "after", lambda i, n: f"{'before' if 2 * i < n else 'after'}-{i}",
            lambda i, n: ("base", "tuned")[i % 2], lambda i, n: ("default", "gp2", "gp3")[i % 3],
@@ -76,7 +78,8 @@ def levels(rng, n, first, second):
 
 
 def make_mix(seed):
-    """Returns the files of the drills, in random order, and the file and name of each cluster's last drill."""
+    """Returns the files of the drills, in random order, the file and name of each cluster's last drill, and the
+    clusters with a failure that nothing clears."""
     rng = random.Random(seed)
     n, naming = rng.choice([2, 3, 4, *range(1, 13)]), rng.choice(NAMINGS)
     kinds = levels(rng, n, "quick", rng.choice(list(PASSING)))
@@ -87,7 +90,8 @@ def make_mix(seed):
     pathlib.Path(str(seed)).mkdir()
     files = [copy_drill(kinds[i], f"{seed}/d{i + 1}.sqlite", i, naming(i, n), versions[i], timeouts[i], clusters[i])
              for i in range(n)]
-    return rng.sample(files, n), {clusters[i]: (files[i], naming(i, n)) for i in range(n)}
+    return (rng.sample(files, n), {clusters[i]: (files[i], naming(i, n)) for i in range(n)},
+            {clusters[i] for i in range(n) if kinds[i] in NEVER_CLEARED})
 
 
 def sheet_headline(path):
@@ -122,22 +126,22 @@ def archive_result(recording):
         return result_of(archive.extractfile(readme).read().decode())
 
 
-def check_overview(files, last_drills, failed_files):
+def check_overview(files, last_drills, uncleared, failed_files):
     headline = page_headline(*files, "--by", "cluster")
     names = [name for _, name in last_drills.values()]
     failed = {name if names.count(name) == 1 else f"{name} ({cluster})"
-              for cluster, (file, name) in last_drills.items() if file in failed_files}
+              for cluster, (file, name) in last_drills.items() if file in failed_files or cluster in uncleared}
     assert set(re.findall('"(.*?)"', headline)) == failed, (files, failed, headline)
     assert bool(FAILURE.search(headline)) == bool(failed), (files, headline)
 
 
 def check_mix(seed):
     """Returns whether a drill has failed."""
-    (files, last_drills), merged = make_mix(seed), f"{seed}/all.sqlite"
+    (files, last_drills, uncleared), merged = make_mix(seed), f"{seed}/all.sqlite"
     failed_files = [file for file in files if rejoin("gate", file, codes=(0, 1)).returncode]
     has_failed = bool(failed_files)
     if len(files) > 1:
-        check_overview(files, last_drills, failed_files)
+        check_overview(files, last_drills, uncleared, failed_files)
     rejoin("merge", merged, *files)
     texts = {**headlines([merged] if seed % 2 else files), "verify": result_of(rejoin("verify", merged).stdout)}
     if seed % 5 == 0:

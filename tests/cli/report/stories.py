@@ -185,7 +185,7 @@ def steady_clusters():
 
 @story
 def slowing_cluster():
-    """One of two clusters became slower: no trend is denied."""
+    """One of two clusters became slower: each has its own trend."""
     return drills("ab ab ab ab cb cb cb cb", a=cluster("shop"), b=cluster("logs") | SLOW,
                   c=cluster("shop") | {"late_s": 3})
 

@@ -1,0 +1,351 @@
+#include "report/sections/trend.h"
+#include "report/compare/drill_names.h"
+#include "report/model/clocks.h"
+#include "report/out/phrase.h"
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+enum { LEAST_DRILLS = 3, MAX_NAMED = 4 };
+enum { DAY = 10, MINUTE = 16 }; /* the lengths of "2026-01-31" and "2026-01-31 12:00" */
+
+/* The drills that can be compared with each other. */
+struct series {
+	enum metric metric;
+	const struct model_arm *arm; /* the first */
+	const char *kind;
+	const char *sizes; /* "3 and 5" */
+	trend_drills drills;
+};
+typedef VEC(struct series) series_list;
+
+/* ---- a drill ---- */
+
+bool trend_has_history(const struct model *model)
+{
+	return model->studies.n >= LEAST_DRILLS && !model->is_pooled;
+}
+
+bool trend_metric_of_drill(const struct report *report, size_t study, enum metric *ret)
+{
+	const struct model *model = &report->recording->model;
+
+	if (!trend_has_history(model))
+		return false;
+	if (report->recording->metrics_asked) {
+		*ret = report->findings->answer.subject;
+		return true;
+	}
+	if (model_study_subject(model, study) == METRIC_REBUILD) {
+		*ret = METRIC_REBUILD;
+		return true;
+	}
+	*ret = model_shared_subject(model);
+	return *ret != METRIC_REBUILD; /* Otherwise, no drill has had a failover. */
+}
+
+static bool is_of_kind(const struct model_arm *arm, size_t study, const char *kind)
+{
+	return arm->study == study && (!kind || str_same(model_kind_of_arm(arm), kind));
+}
+
+struct trend_drill trend_load_drill(const struct model *model, size_t study, const char *kind,
+				    enum metric metric)
+{
+	struct trend_drill drill = {.study = &model->studies.v[study]};
+	mem_auto bool *is_wanted = mem_alloc((model->arms.n + 1) * sizeof *is_wanted);
+	vec_auto group_trials trials = {0};
+	struct group group = {0};
+
+	vec_for (cluster, &model->clusters)
+		if (cluster->study == study)
+			drill.version = cluster->version;
+	for (size_t i = 0; i < model->arms.n; i++)
+		is_wanted[i] = is_of_kind(&model->arms.v[i], study, kind);
+	vec_for (trial, &model->trials)
+		if (is_wanted[trial->arm] && model_after_fault(trial, metric))
+			keep_push(&group.trials, (size_t)(trial - model->trials.v));
+	group_collect(model, &group, metric, &trials);
+	estimate_series(trials.v, trials.n, &drill.estimate);
+	return drill;
+}
+
+static int by_start(const void *a, const void *b)
+{
+	const struct trend_drill *x = a, *y = b;
+
+	return strcmp(x->study->created, y->study->created);
+}
+
+void trend_sort_and_date(trend_drills *all)
+{
+	struct trend_drill *drill;
+	int n = DAY;
+
+	vec_sort(all, by_start);
+	for (size_t i = 1; i < all->n; i++)
+		if (strncmp(all->v[i].study->created, all->v[i - 1].study->created, DAY) == 0)
+			n = MINUTE;
+	vec_each (drill, all)
+		drill->started = textf("%.*s", n, drill->study->created);
+}
+
+/* ---- which drills share a trend ---- */
+
+static const char *list_sizes(const struct model *model, size_t study, const char *kind)
+{
+	struct str list = STR_INIT;
+	factor_names sizes = {0};
+
+	vec_for (arm, &model->arms)
+		if (is_of_kind(arm, study, kind))
+			factor_add(&sizes, textf("%" PRId64, arm->master_eligible));
+	factor_sort(&sizes);
+	str_add_list(&list, sizes.v, sizes.n, sizes.n);
+	return keep_str(&list);
+}
+
+/* Two drills can each share a cluster with a third, but not with each other. */
+static bool is_on_other_cluster(const struct model *model, const factor_names *variants,
+				const struct series *series, size_t study)
+{
+	vec_for (drill, &series->drills)
+		if (drill_names_are_of_two_clusters(
+			    model, variants, (size_t)(drill->study - model->studies.v), study))
+			return true;
+	return false;
+}
+
+static struct series *find_or_add_series(const struct model *model, const factor_names *variants,
+					 series_list *all, struct series wanted)
+{
+	struct series *series;
+
+	vec_each (series, all)
+		if (series->metric == wanted.metric && str_same(series->kind, wanted.kind) &&
+		    str_same(series->sizes, wanted.sizes) &&
+		    !is_on_other_cluster(model, variants, series, wanted.arm->study))
+			return series;
+	keep_push(all, wanted);
+	return &all->v[all->n - 1];
+}
+
+/* A drill without the time, such as an older one, is in no series. */
+static void add_drill(const struct model *model, const factor_names *variants, size_t study,
+		      enum metric metric, series_list *all)
+{
+	factor_names kinds = {0};
+
+	vec_for (arm, &model->arms) {
+		struct series own = {.metric = metric, .arm = arm};
+		struct trend_drill drill;
+		struct series *series;
+
+		if (arm->study != study)
+			continue;
+		own.kind = model_kind_of_arm(arm);
+		if (factor_has(&kinds, own.kind))
+			continue;
+		factor_add(&kinds, own.kind);
+		drill = trend_load_drill(model, study, own.kind, metric);
+		if (!drill.estimate.n)
+			continue;
+		own.sizes = list_sizes(model, study, own.kind);
+		series = find_or_add_series(model, variants, all, own);
+		keep_push(&series->drills, drill);
+	}
+}
+
+static series_list load_series(const struct report *report, const factor_names *variants)
+{
+	const struct model *model = &report->recording->model;
+	series_list all = {0};
+	struct series *series;
+
+	for (size_t i = 0; i < model->studies.n; i++) {
+		enum metric metric;
+
+		if (trend_metric_of_drill(report, i, &metric))
+			add_drill(model, variants, i, metric, &all);
+	}
+	vec_each (series, &all)
+		trend_sort_and_date(&series->drills);
+	return all;
+}
+
+/* Returns as much as tells the series from the others: "failover time with kill". */
+static const char *name_series(const struct model *model, const factor_names *variants,
+			       const series_list *all, const struct series *series)
+{
+	const char *node = model_named_node(series->arm), *fault = model_fault_words(series->arm);
+	bool needs_fault = false, needs_sizes = false, needs_cluster = false;
+
+	vec_for (other, all) {
+		if (other == series || other->metric != series->metric)
+			continue;
+		needs_fault |= !str_same(model_fault_words(other->arm), fault);
+		needs_sizes |= !str_same(other->sizes, series->sizes);
+		needs_cluster |= is_on_other_cluster(model, variants, other, series->arm->study);
+	}
+	return textf("%s%s%s%s%s", phrase_metric(series->metric), node ? textf(" of %s", node) : "",
+		     needs_fault ? textf(" with %s", fault) : "",
+		     needs_sizes ? textf(" at %s master-eligible nodes", series->sizes) : "",
+		     needs_cluster ? textf(" on \"%s\"", variants->v[series->arm->study]) : "");
+}
+
+/* ---- since when ---- */
+
+/* Gathers the medians of the drills from..to, ascending. */
+static struct stats_sample gather(const trend_drills *all, size_t from, size_t to,
+				  group_values *ret)
+{
+	ret->n = 0;
+	for (size_t i = from; i < to; i++)
+		vec_push(ret, all->v[i].estimate.of[STATS_P50].value);
+	stats_sort(ret->v, ret->n);
+	return (struct stats_sample){.sorted = ret->v, .n = ret->n};
+}
+
+/* Returns how many drills a moment must have before and after it. Each moment is a test of its own
+ * (Bonferroni), so with fewer, no medians could show a change. 0: there are too few drills. */
+static size_t least_beside(size_t n)
+{
+	for (size_t least = 1; 2 * least <= n; least++)
+		if (compare_least_p(least, n - least) * (double)(n - 2 * least + 1) < COMPARE_ALPHA)
+			return least;
+	return 0;
+}
+
+/* Returns the first drill after the moment that parts the drills best; 0: no moment shows a change.
+ * Drills are compared, not their trials, because two drills differ even if nobody changed the
+ * cluster. */
+static size_t find_change(const trend_drills *all, size_t least)
+{
+	vec_auto group_values first = {0}, last = {0};
+	double least_p = 1;
+	size_t best = 0;
+
+	for (size_t i = least; i <= all->n - least; i++) {
+		struct stats_sample before = gather(all, 0, i, &first);
+		struct stats_sample after = gather(all, i, all->n, &last);
+		struct stats_mann_whitney test;
+
+		stats_mann_whitney(&before, &after, &test);
+		if (test.p < least_p) {
+			least_p = test.p;
+			best = i;
+		}
+	}
+	return least_p * (double)(all->n - 2 * least + 1) < COMPARE_ALPHA ? best : 0;
+}
+
+static double median_s_of(const trend_drills *all, size_t from, size_t to)
+{
+	vec_auto group_values medians = {0};
+
+	gather(all, from, to, &medians);
+	return stats_quantile(medians.v, medians.n, medians.n, 0.5);
+}
+
+static bool has_censored_time(const trend_drills *all)
+{
+	vec_for (drill, all)
+		if (drill->estimate.n_censored)
+			return true;
+	return false;
+}
+
+/* The times about which there is no news. They share a sentence. */
+struct no_news {
+	factor_names too_few, steady;
+};
+
+static void say_change(const struct model *model, const struct series *series, const char *time,
+		       struct no_news *no_news, struct section *to)
+{
+	const trend_drills *all = &series->drills;
+	enum metric metric = series->metric;
+	const char *conflict = clocks_conflict_in(model, metric);
+	size_t least = least_beside(all->n), change;
+	double was_s = 0, is_s = 0;
+
+	if (has_censored_time(all)) {
+		section_note(to, "The %s is not tested for a trend, because %s.", time,
+			     metric == METRIC_REBUILD ? "a rebuild did not finish"
+						      : "trials timed out");
+		return;
+	}
+	if (!least) {
+		keep_push(&no_news->too_few, textf("the %s", time));
+		return;
+	}
+	change = find_change(all, least);
+	if (change) {
+		was_s = median_s_of(all, 0, change);
+		is_s = median_s_of(all, change, all->n);
+	}
+	if (is_s > was_s)
+		to->is_only_in_full = false;
+	/* Upgrading rejoin can make a cluster look faster, but must not silence the warning. */
+	if (conflict && is_s <= was_s)
+		section_note(to, "The trend in the %s is not known, because %s.", time, conflict);
+	else if (!change)
+		keep_push(&no_news->steady, textf("the %s", time));
+	else
+		section_add(to, is_s > was_s ? BLOCK_CAUTION : BLOCK_TEXT,
+			    "Since %s, the %s has been %s: a median of %s across drills, compared "
+			    "with %s "
+			    "before.%s",
+			    all->v[change].started, time, is_s > was_s ? "longer" : "shorter",
+			    phrase_time_of(metric, is_s), phrase_time_of(metric, was_s),
+			    conflict ? textf(" The drills were timed differently, because %s.",
+					     conflict)
+				     : "");
+}
+
+static void say_of_times(const char *beginning, const factor_names *times, struct section *to)
+{
+	str_auto struct str list = STR_INIT;
+
+	if (!times->n)
+		return;
+	str_add_list(&list, times->v, times->n, MAX_NAMED);
+	section_text(to, "%s in %s.", beginning, list.s);
+}
+
+void trend_describe(const struct report *report, struct section *to)
+{
+	const struct answer *answer = &report->findings->answer;
+	const struct model *model = &report->recording->model;
+	struct no_news no_news = {0};
+	bool has_repeats = false;
+	factor_names variants;
+	series_list all;
+
+	if (!trend_has_history(model))
+		return;
+	variants = drill_names_variants(answer->model, &answer->conditions);
+	all = load_series(report, &variants);
+	vec_for (series, &all) {
+		if (series->drills.n == 1)
+			continue;
+		has_repeats = true;
+		say_change(model, series, name_series(model, &variants, &all, series), &no_news,
+			   to);
+	}
+	if (all.n > 1 && !has_repeats)
+		section_note(to, "No trend is tested, because these drills differ in kind, size or "
+				 "cluster.");
+	say_of_times("These drills show no significant trend", &no_news.steady, to);
+	say_of_times("There are too few drills to show a trend", &no_news.too_few, to);
+}
+
+void section_slowdown(const struct report *report, struct section *ret)
+{
+	struct section trends = {0};
+
+	trend_describe(report, &trends);
+	vec_for (block, &trends.blocks)
+		if (block->kind == BLOCK_CAUTION)
+			section_put(ret, BLOCK_CAUTION, block->text);
+}
