@@ -255,18 +255,14 @@ static bool has_censored_time(const trend_drills *all)
 	return false;
 }
 
-/* The times about which there is no news. They share a sentence. */
-struct no_news {
-	factor_names too_few, steady;
-};
-
+/* The times without a trend are left in steady, because they share a sentence. */
 static void say_change(const struct model *model, const struct series *series, const char *time,
-		       struct no_news *no_news, struct section *to)
+		       factor_names *steady, struct section *to)
 {
 	const trend_drills *all = &series->drills;
 	enum metric metric = series->metric;
 	const char *conflict = clocks_conflict_in(model, metric);
-	size_t least = least_beside(all->n), change;
+	size_t change;
 	double was_s = 0, is_s = 0;
 
 	if (has_censored_time(all)) {
@@ -275,11 +271,7 @@ static void say_change(const struct model *model, const struct series *series, c
 						      : "trials timed out");
 		return;
 	}
-	if (!least) {
-		keep_push(&no_news->too_few, textf("the %s", time));
-		return;
-	}
-	change = find_change(all, least);
+	change = find_change(all, least_beside(all->n));
 	if (change) {
 		was_s = median_s_of(all, 0, change);
 		is_s = median_s_of(all, change, all->n);
@@ -290,7 +282,7 @@ static void say_change(const struct model *model, const struct series *series, c
 	if (conflict && is_s <= was_s)
 		section_note(to, "The trend in the %s is not known, because %s.", time, conflict);
 	else if (!change)
-		keep_push(&no_news->steady, textf("the %s", time));
+		keep_push(steady, textf("the %s", time));
 	else
 		section_add(to, is_s > was_s ? BLOCK_CAUTION : BLOCK_TEXT,
 			    "Since %s, the %s has been %s: a median of %s across drills, compared "
@@ -303,23 +295,26 @@ static void say_change(const struct model *model, const struct series *series, c
 				     : "");
 }
 
-static void say_of_times(const char *beginning, const factor_names *times, struct section *to)
+static void say_too_few(const series_list *all, size_t n_short, const char *first_time,
+			struct section *to)
 {
-	str_auto struct str list = STR_INIT;
-
-	if (!times->n)
-		return;
-	str_add_list(&list, times->v, times->n, MAX_NAMED);
-	section_text(to, "%s in %s.", beginning, list.s);
+	if (all->n == 1)
+		section_text(to, "There are too few drills to show a trend in the %s.", first_time);
+	else if (n_short == all->n)
+		section_text(to, "There are too few drills of one kind and size to show a trend.");
+	else
+		section_text(
+			to,
+			"There are too few drills of the other kinds or sizes to show a trend.");
 }
 
 void trend_describe(const struct report *report, struct section *to)
 {
 	const struct answer *answer = &report->findings->answer;
 	const struct model *model = &report->recording->model;
-	struct no_news no_news = {0};
-	bool has_repeats = false;
-	factor_names variants;
+	str_auto struct str list = STR_INIT;
+	factor_names variants, steady = {0};
+	size_t n_short = 0;
 	series_list all;
 
 	if (!trend_has_history(model))
@@ -327,17 +322,17 @@ void trend_describe(const struct report *report, struct section *to)
 	variants = drill_names_variants(answer->model, &answer->conditions);
 	all = load_series(report, &variants);
 	vec_for (series, &all) {
-		if (series->drills.n == 1)
-			continue;
-		has_repeats = true;
-		say_change(model, series, name_series(model, &variants, &all, series), &no_news,
-			   to);
+		if (least_beside(series->drills.n))
+			say_change(model, series, name_series(model, &variants, &all, series),
+				   &steady, to);
+		else
+			n_short++;
 	}
-	if (all.n > 1 && !has_repeats)
-		section_note(to, "No trend is tested, because these drills differ in kind, size or "
-				 "cluster.");
-	say_of_times("These drills show no significant trend", &no_news.steady, to);
-	say_of_times("There are too few drills to show a trend", &no_news.too_few, to);
+	str_add_list(&list, steady.v, steady.n, MAX_NAMED);
+	if (steady.n)
+		section_text(to, "These drills show no significant trend in %s.", list.s);
+	if (n_short)
+		say_too_few(&all, n_short, name_series(model, &variants, &all, all.v), to);
 }
 
 void section_slowdown(const struct report *report, struct section *ret)
