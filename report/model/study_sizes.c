@@ -1,17 +1,14 @@
 #include "report/model/study_sizes.h"
 #include "lib/format/deflate.h"
 #include "lib/format/text.h"
+#include "lib/net/address.h"
 #include "report/out/column.h"
 #include "schema/sql.h"
 
 /* Returns the host of a URL; all loopback addresses give "localhost". */
 static const char *host_of(const char *url)
 {
-	const char *host = strstr(url, "://") ? strstr(url, "://") + 3 : url;
-
-	if (str_starts(host, "127.") || str_starts(host, "[::1]"))
-		return "localhost";
-	return textf("%.*s", (int)strcspn(host, host[0] == '[' ? "]" : ":/"), host);
+	return address_is_loopback(url) ? "localhost" : keep(address_host(url));
 }
 
 static bool share_machine(struct store *store, int64_t study_id, struct err *err)
