@@ -48,7 +48,7 @@ struct variation {
 
 /* ---- presence.c ---- */
 
-/* Polls of the nodes that are up while so many spares are down. It must not be moved. */
+/* Polls every node except the stopped spares. It points into itself, so it must not be copied. */
 struct polled_nodes {
 	struct driver hosts;
 	struct session session; /* with that driver, and an observer of its own */
