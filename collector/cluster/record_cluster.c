@@ -339,8 +339,7 @@ static void add_settings(const struct session *s, json_t *settings, const char *
 			continue;
 		if (json_object_get(in_force, name))
 			continue;
-		text = json_is_string(value) ? mem_strdup(json_string_value(value))
-					     : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+		text = json_to_text(value);
 		/* no real setting is longer */
 		if (strlen(name) <= LIMIT_NAME_BYTES && strlen(text) <= LIMIT_TEXT_BYTES)
 			json_object_set_new(in_force, name, json_pack("[ss]", text, source));

@@ -220,8 +220,7 @@ void recoveries_adopt_running(struct recoveries *r)
 	const char *key;
 	void *next;
 
-	json_object_foreach_safe(r->old, next, key, had_finished)
-	{
+	json_object_foreach_safe (r->old, next, key, had_finished) {
 		if (json_is_false(had_finished))
 			json_object_del(r->old, key);
 	}

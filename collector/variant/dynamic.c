@@ -44,9 +44,7 @@ static json_t *stored_value(const json_t *stored, const char *level, const char 
 
 static char *describe_value(const json_t *value)
 {
-	mem_auto char *text = json_is_string(value)
-				      ? mem_strdup(json_string_value(value))
-				      : json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
+	mem_auto char *text = json_to_text(value);
 
 	return secret_without_credentials(text);
 }
@@ -207,9 +205,8 @@ int dynamic_read_found(struct variation *v, struct err *err)
 	vec_for (setting, varied_settings(v)) {
 		json_t *value = stored_value(stored, "persistent", setting->key);
 		mem_auto char *text = json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-		mem_auto char *masked = secret_without_credentials(text);
 
-		if (!str_same(text, masked))
+		if (secret_has_credentials(text))
 			return err_set(err, ERR_ENV,
 				       "factors.settings: the present value of %s contains a "
 				       "password, which would be recorded; use factors.variant and "

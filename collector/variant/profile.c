@@ -47,13 +47,6 @@ static bool may_be_secret(const char *name)
 	return false;
 }
 
-static char *text_of(const json_t *value)
-{
-	if (json_is_string(value))
-		return mem_strdup(json_string_value(value));
-	return json_dumps(value, JSON_COMPACT | JSON_ENCODE_ANY);
-}
-
 /* The hash of a long value keeps it different from another one with the same beginning. */
 static void put_value(json_t *settings, const char *name, const char *value)
 {
@@ -128,9 +121,9 @@ static void drop_own_values(json_t *counts, size_t n_nodes)
 	json_t *values;
 	void *next;
 
-	json_object_foreach_safe(counts, next, name,
-				 values) if (n_nodes > 1 && json_object_size(values) == n_nodes)
-		json_object_del(counts, name);
+	json_object_foreach_safe (counts, next, name, values)
+		if (n_nodes > 1 && json_object_size(values) == n_nodes)
+			json_object_del(counts, name);
 }
 
 static void read_nodes(json_t *nodes, struct profile *profile)
@@ -141,7 +134,7 @@ static void read_nodes(json_t *nodes, struct profile *profile)
 
 	json_object_foreach (nodes, id, node) {
 		json_object_foreach (json_object_get(node, "settings"), name, value) {
-			count_value(counts, name, text_of(value));
+			count_value(counts, name, json_to_text(value));
 		}
 	}
 	drop_own_values(counts, json_object_size(nodes));
@@ -171,7 +164,7 @@ static void read_indices(const json_t *state, struct profile *profile)
 			const json_t *value = json_at(json_object_get(index, "settings"), *name);
 
 			if (value)
-				count_value(counts, *name, text_of(value));
+				count_value(counts, *name, json_to_text(value));
 		}
 	}
 	put_counted_values(profile->settings, counts, 0);
@@ -186,7 +179,7 @@ static void read_cluster_settings(json_t *level, struct profile *profile)
 	json_t *value;
 
 	json_object_foreach (level, name, value) {
-		mem_auto char *text = text_of(value);
+		mem_auto char *text = json_to_text(value);
 
 		put_value(profile->settings, name, text);
 		json_object_set_new(profile->dynamic, name, json_true());

@@ -590,3 +590,10 @@ void secret_mask_log(struct str *text)
 {
 	mask_text(text, true);
 }
+
+bool secret_has_credentials(const char *text)
+{
+	mem_auto char *masked = text ? secret_without_credentials(text) : NULL;
+
+	return text && !str_same(text, masked);
+}

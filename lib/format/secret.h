@@ -35,5 +35,6 @@ char *secret_without_typed_credentials(const char *text);
  * or API_TOKEN=. A reference such as $PASSWORD stays, and so does the user of ssh://user@host. JSON
  * stays valid. */
 char *secret_without_credentials(const char *text);
+bool secret_has_credentials(const char *text); /* that this would mask; false for NULL */
 
 #endif
