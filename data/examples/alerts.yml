@@ -10,6 +10,10 @@ groups:
         expr: rejoin_verdict{verdict=~"cluster_failed|node_left_down|objective_missed"} == 1
         annotations:
           summary: "{{ $labels.study }}: the drill has failed ({{ $labels.verdict }})"
+      - alert: DrillIncomplete
+        expr: rejoin_verdict{verdict=~"inconclusive|not_finished"} == 1
+        annotations:
+          summary: "{{ $labels.study }}: rejoin could not complete the drill ({{ $labels.verdict }})"
       - alert: FailoverObjectiveMissed
         expr: max by (study) (rejoin_objective_missed_trials) > 0
         annotations:

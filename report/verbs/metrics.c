@@ -176,6 +176,31 @@ static double last_trial(const struct model *model, size_t study,
 	return last;
 }
 
+static bool is_conclusive(const struct model *model, const struct model_trial *trial)
+{
+	return outcome_counts(trial->outcome) && !outcome_is_inconclusive(trial->outcome);
+}
+
+static bool may_drill_failover(const struct model *model, size_t study)
+{
+	vec_for (arm, &model->arms)
+		if (arm->study == study && !model_awaits_rebuild(arm) &&
+		    !fault_is_of_others(arm->fault))
+			return true;
+	return false;
+}
+
+/* An alert on the age of a missing sample would never fire, so other kinds of drill have 0. But a
+ * drill that rejoin could not carry out says nothing about the last failover, and has NAN. */
+static double last_failover(const struct model *model, size_t study)
+{
+	double last = last_trial(model, study, has_drilled_failover);
+
+	if (may_drill_failover(model, study) && isnan(last_trial(model, study, is_conclusive)))
+		return last;
+	return fmax(0, last);
+}
+
 static void begin_study(struct str *out, const char *name, const struct model_study *study)
 {
 	str_addf(out, "%s{", name);
@@ -264,10 +289,8 @@ static void add_studies(struct str *out, const struct recording *r)
 		add_study(out, last, &studies[i], last_trial(model, i, is_counted));
 	add_head(out, failover,
 		 "When the last trial that drilled a failover began; 0 if none did.");
-	/* An alert on the age of a missing sample would never fire. */
 	for (size_t i = 0; i < model->studies.n; i++)
-		add_study(out, failover, &studies[i],
-			  fmax(0, last_trial(model, i, has_drilled_failover)));
+		add_study(out, failover, &studies[i], last_failover(model, i));
 	add_head(out, missed, "Trials that took longer than study.rto.");
 	for (size_t i = 0; i < model->studies.n; i++)
 		if (studies[i].record.rto_us)

@@ -49,12 +49,15 @@ simulated() { printf '$ %s\n' "${@:2}" "sql VACUUM INTO '$PWD/$1.sqlite'" | simu
     simulated late 'cluster boot=30' 'run schema=4 limits.rejoin=10s' 'wait 60' heal
     simulated rebuild "${rebuild[@]}" 'run schema=4'
     simulated stuck "${rebuild[@]}" 'after 5 removed data * other=99' 'run study={}'
+    simulated refused cluster 'command stop is refused' 'run schema=4'
     rejoin merge both.sqlite failover.sqlite rebuild.sqlite
     fires failover.sqlite 89
     fires failover.sqlite 91 NoFailoverDrill
     fires late.sqlite 1 DrillFailed
     fires rebuild.sqlite 1 NoFailoverDrill
     fires stuck.sqlite 1 DrillFailed NoFailoverDrill
+    # A stop that failed says nothing about the last failover.
+    fires refused.sqlite 1 DrillIncomplete
     fires both.sqlite 29
     fires both.sqlite 31 NoFailoverDrill
 }
