@@ -5,6 +5,7 @@
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "schema/types/limits.h"
+#include "schema/types/setting_names.h"
 #include <string.h>
 
 #define DEFAULT_LIMIT_US (30 * 60 * US_PER_S)
@@ -287,15 +288,13 @@ int plan_check_variants(struct plan_draft *draft, struct err *err)
 
 /* ---- the variants of a finished plan --------------------------------------------------------- */
 
-/* The end of a setting's name says enough, unless another setting of the plan ends alike. */
 static const char *short_name(const struct plan_draft *draft, const struct plan_swept *setting)
 {
-	const char *dot = strrchr(setting->key, '.');
+	vec_auto VEC(const char *) names = {0};
 
 	vec_for (other, &draft->sweep)
-		if (!dot || (other != setting && str_ends(other->key, dot)))
-			return setting->key;
-	return dot + 1;
+		vec_push(&names, other->key);
+	return setting_short_name(setting->key, names.v, names.n);
 }
 
 char *plan_variant_label(const struct plan_draft *draft, const json_t *levels)

@@ -31,22 +31,22 @@ const struct action_row action_rows[N_ACTIONS] = {
 
 /* One list for fault_names, fault_planned_names and fault_rows. */
 #define PLANNED(ROW) \
-	ROW(FAULT_STOP,      "stop",      ACTION_STOP,  "stopped", "started again") \
-	ROW(FAULT_KILL,      "kill",      ACTION_KILL,  "killed", "started again") \
-	ROW(FAULT_PAUSE,     "pause",     ACTION_PAUSE, "paused", "resumed") \
-	ROW(FAULT_PARTITION, "partition", ACTION_CUT,   "cut off", "reconnected") \
-	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "powered off", "started again") \
-	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "blocked by a frozen disk", "unblocked") \
-	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "stopped after a handover", "started again") \
-	ROW(FAULT_NOOP,      "noop",      ACTION_NOOP,  NULL, NULL) \
-	ROW(FAULT_WATCHED,   "watched",   ACTION_NOOP,  NULL, NULL)
+	ROW(FAULT_STOP,      "stop",      ACTION_STOP,  "stopped", "stopped", "started again") \
+	ROW(FAULT_KILL,      "kill",      ACTION_KILL,  "killed", "killed", "started again") \
+	ROW(FAULT_PAUSE,     "pause",     ACTION_PAUSE, "paused", "paused", "resumed") \
+	ROW(FAULT_PARTITION, "partition", ACTION_CUT,   "cut off", "cut off", "reconnected") \
+	ROW(FAULT_VANISH,    "vanish",    ACTION_VANISH, "powered off", "powered off", "started again") \
+	ROW(FAULT_DISK,      "disk",      ACTION_FREEZE, "blocked by a frozen disk", "disk frozen", "unblocked") \
+	ROW(FAULT_HANDOVER,  "handover",  ACTION_STOP,  "stopped after a handover", "handed over", "started again") \
+	ROW(FAULT_NOOP,      "noop",      ACTION_NOOP,  NULL, NULL, NULL) \
+	ROW(FAULT_WATCHED,   "watched",   ACTION_NOOP,  NULL, NULL, NULL)
 #define FAULTS(ROW) \
 	PLANNED(ROW) \
-	ROW(FAULT_LOGGED,    "logged",    ACTION_NOOP,  NULL, NULL)
+	ROW(FAULT_LOGGED,    "logged",    ACTION_NOOP,  NULL, NULL, NULL)
 /* clang-format on */
 
-#define NAME(fault, name, action, done, undone) [fault] = name,
-#define ROW(fault, name, action, done, undone) [fault] = {action, done, undone},
+#define NAME(fault, name, action, done, briefly, undone) [fault] = name,
+#define ROW(fault, name, action, done, briefly, undone) [fault] = {action, done, briefly, undone},
 const char *const fault_names[N_FAULTS] = {FAULTS(NAME)};
 const char *const fault_planned_names[N_PLANNED_FAULTS + 1] = {PLANNED(NAME)};
 const struct fault_row fault_rows[N_FAULTS] = {FAULTS(ROW)};

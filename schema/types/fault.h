@@ -75,7 +75,9 @@ extern const char *const fault_planned_names[N_PLANNED_FAULTS + 1];
 extern const struct fault_row {
 	enum action action; /* the first; ACTION_NOOP: no node is touched */
 	/* "The master was stopped, then started again." NULL: nothing is to be said. */
-	const char *done, *undone;
+	const char *done;
+	const char *done_briefly; /* after a node's name in a progress line */
+	const char *undone;
 } fault_rows[N_FAULTS];
 enum fault fault_by_name(const char *name); /* N_FAULTS: one of a later version */
 /* Whether others acted on the nodes, so rejoin does not know what was done, and when. */

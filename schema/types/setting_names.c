@@ -1,5 +1,6 @@
 #include "schema/types/setting_names.h"
 #include "lib/str.h"
+#include <string.h>
 
 bool setting_is_of_elections(const char *name)
 {
@@ -15,4 +16,16 @@ bool setting_is_of_elections(const char *name)
 		if (str_starts(name, prefixes[i]))
 			return true;
 	return false;
+}
+
+const char *setting_short_name(const char *name, const char *const *names, size_t n)
+{
+	const char *dot = strrchr(name, '.');
+
+	if (!dot)
+		return name;
+	for (size_t i = 0; i < n; i++)
+		if (!str_same(names[i], name) && str_ends(names[i], dot))
+			return name;
+	return dot + 1;
 }

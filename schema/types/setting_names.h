@@ -7,6 +7,7 @@
 #define REJOIN_SCHEMA_TYPES_SETTING_NAMES_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 /* Only the first node has this row. It lists the indices' distinct values: "0ms, 1m". */
 #define SETTING_DELAY "index.unassigned.node_left.delayed_timeout"
@@ -17,5 +18,9 @@
 
 /* True if it affects elections, fault detection or discovery. SQL has this function, too. */
 bool setting_is_of_elections(const char *name);
+
+/* Returns what a label calls a setting: the last part of its name, or the whole name if another of
+ * the n names ends alike. The result points into name. */
+const char *setting_short_name(const char *name, const char *const *names, size_t n);
 
 #endif

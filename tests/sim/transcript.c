@@ -54,7 +54,7 @@ static void place_first_fault(const struct trial *trial)
 /* ---- output ---- */
 
 void __real_progress_phase(struct trial *trial);
-void __real_progress_trial(const struct trial *trial, const metric_values *values);
+void __real_progress_trial(const struct trial *trial, const struct derived *derived);
 
 void __wrap_progress_phase(struct trial *trial)
 {
@@ -72,12 +72,12 @@ void __wrap_progress_phase(struct trial *trial)
 	__real_progress_phase(trial);
 }
 
-/* The line of a trial only repeats the recording. */
-void __wrap_progress_trial(const struct trial *trial, const metric_values *values)
+/* The line of a trial only repeats the recording, so only a script with a terminal shows it. */
+void __wrap_progress_trial(const struct trial *trial, const struct derived *derived)
 {
 	events_note_aim(AIM_TRIAL_END);
-	if (!script)
-		__real_progress_trial(trial, values);
+	if (!script || script->has_terminal)
+		__real_progress_trial(trial, derived);
 }
 
 /* No verb has a terminal for its messages, so the real function would show nothing. */

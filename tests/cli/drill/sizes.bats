@@ -49,6 +49,7 @@ refuses() {
     [[ $output == *'rejoin stops n3 for about'*' n1 for about'*'clients and alerts will notice'* ]]
     [[ $output == *'with three voters, one more failure'*'starting the spares does not help'* ]]
     [[ $output == *'with 4 master-eligible nodes, '*'zone a'* ]]
+    [[ $output == *'trial 2/3  4 master-eligible  n'?' stopped, n'?' elected, '* ]]
     run ! is_locked
     rejoin verify s.sqlite
 }

@@ -62,6 +62,7 @@ ends_with() {
     [ "$(persistent)" = "{\"$RATE\":\"77mb\"}" ]
     [ "$(sed -n 's/^200mb //p' seen | jq -r ".persistent | .[\"$RATE\"] + .[\"search.max_buckets\"]")" = 200mb100 ]
     [ "$(sed -n 's/^default //p' seen | jq -r ".persistent[\"$RATE\"]")" = null ]
+    [[ $output == *'/2  200mb  n'?' stopped, n'?' elected, failover '* ]]
     # The lock names the original values.
     [ "$(grep -c '77mb.*search.max_buckets[^:]*: null' seen)" -eq 2 ]
     [ "$(sqlite3 s.sqlite 'SELECT action, variant, exit_code FROM v_application ORDER BY 1, 2' | xargs)" = \

@@ -91,7 +91,7 @@ is_healed() {
 survives() {
     echo "${2:-2}" > "$sim/gather"
     drill 0 "$1"
-    [[ $output == *"$1, zone "[ns]o??"h: recovered, the other zones had a master"* ]]
+    [[ $output == *"  zone "[ns]o??"h "*" elected: recovered, the other zones had a master"* ]]
     [[ $1 != partition || $output == *"had a master, "*" elected "*" as master"* ]]
     [[ $(sql "SELECT taken FROM loss") == '["n'[12]'","d'[12]'"]' ]]
     summary_has "{zone_with_master: north, 2, 1, 1}" || summary_has "{zone_with_master: south, 2, 1, 1}"

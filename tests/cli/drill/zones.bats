@@ -44,7 +44,7 @@ END
     echo 3 > "$sim/gather"
     drill 0 zone --set limits.reelection=20s --set \
         "cluster.command.stop=[sh, -c, 'cd $sim; rm up-{node}; while [ -e pid-{node} ]; do sleep 0.02; done']"
-    [[ $output == *"stop, zone north: recovered"* ]]
+    [[ $output == *"zone north stopped, m"[23]" elected: recovered"* ]]
     [ "$(taken)" = "[m1,d1,d2]" ]
     [ "$(n_up)" -eq 9 ]
     summary_has "{zone_with_master: north, 3, 1, 1}"
