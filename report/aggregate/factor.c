@@ -41,9 +41,14 @@ bool factor_is_of_fault(const char *name)
 	return str_find(names, name) >= 0;
 }
 
+bool factor_is_setting(const char *name)
+{
+	return strchr(name, '.') != NULL;
+}
+
 bool factor_names_drills(const char *name)
 {
-	return str_same(name, "study") || str_same(name, "name");
+	return str_same(name, "study") || str_same(name, FACTOR_NAME);
 }
 
 void factor_known(const struct model *model, factor_names *ret)

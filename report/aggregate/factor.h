@@ -9,6 +9,8 @@ typedef VEC(const char *) factor_names;
 
 /* Reports add this factor if drills of one size have different numbers of nodes. */
 #define FACTOR_NODES "nodes (JVMs)"
+/* And this one if the drills have different names. */
+#define FACTOR_NAME "name"
 
 /* Lists the built-in factors, then all others that some arm has. The names point into the model. */
 void factor_known(const struct model *model, factor_names *ret);
@@ -23,6 +25,8 @@ void factor_add(factor_names *names, const char *name);
 void factor_sort(factor_names *names); /* "n9" comes before "n10". */
 /* Whether the factor says what was done to the cluster, and not how that was set up. */
 bool factor_is_of_fault(const char *name);
+/* Whether it is a setting of the server or the kernel. Only these have a dot in their names. */
+bool factor_is_setting(const char *name);
 /* Whether its levels are names of drills, which may stand for anything. */
 bool factor_names_drills(const char *name);
 /* Whether the arms have different levels of this factor. */

@@ -1,6 +1,5 @@
 #include "report/aggregate/group.h"
 #include "report/model/study_variants.h"
-#include "report/out/phrase.h"
 #include <math.h>
 #include <string.h>
 
@@ -295,7 +294,7 @@ static void name_variants(const struct model *model, struct grouping *grouping)
 	grouping->variants = variants;
 	vec_for (setting, &variants->settings)
 		if (factor_has(&grouping->names, *setting)) {
-			keep_push(&grouping->not_for_people, *setting);
+			keep_push(&grouping->implied, *setting);
 			grouping->not_for_programs = variants->factor;
 		}
 }
@@ -337,37 +336,6 @@ int grouping_make_across_drills(const struct model *model, const char *by, bool 
 	return make_groups(model, by, include_warmup, true, ret, err);
 }
 
-/* NULL: its drills have several names, and the level is what these have in common. */
-static const char *shared_name(const struct model *model, const struct group *group)
-{
-	const char *name = model->studies.v[group->study].name;
-
-	vec_for (study, &group->studies)
-		if (!str_same(model->studies.v[*study].name, name))
-			return NULL;
-	return name;
-}
-
-void grouping_name_drills(struct grouping *grouping, const struct model *model)
-{
-	bool is_by_study = factor_has(&grouping->names, "study");
-	struct group *group;
-
-	grouping->uses_drill_names = true;
-	vec_each (group, &grouping->groups)
-		group->drill_name = is_by_study ? model->studies.v[group->study].title
-						: shared_name(model, group);
-}
-
-struct grouping *grouping_for_programs(const struct grouping *grouping)
-{
-	struct grouping *copy = keep_alloc(sizeof *copy);
-
-	*copy = *grouping;
-	copy->counts_data_nodes = false;
-	return copy;
-}
-
 void group_observed(const struct model *model, const struct group *group, enum metric metric,
 		    group_values *ret_values, size_t *ret_n_censored)
 {
@@ -382,133 +350,6 @@ void group_observed(const struct model *model, const struct group *group, enum m
 		else
 			vec_push(ret_values, trials.v[i].value);
 	stats_sort(ret_values->v, ret_values->n);
-}
-
-const char *group_level_text(const struct grouping *grouping, const struct group *group, size_t i)
-{
-	return factor_level_text(json_object_get(group->factors, grouping->names.v[i]));
-}
-
-static bool lacks_level(const struct group *group, const char *factor)
-{
-	return json_is_null(json_object_get(group->factors, factor));
-}
-
-static bool is_size_of_rebuild(const struct grouping *grouping, size_t i)
-{
-	const char *name = grouping->names.v[i];
-
-	return grouping->counts_data_nodes &&
-	       (str_same(name, "master_eligible") || str_same(name, FACTOR_NODES));
-}
-
-/* "3 data nodes". The factor's own level follows if only that tells two groups apart. */
-static const char *describe_size_of_rebuild(const struct grouping *grouping,
-					    const struct group *group, size_t i)
-{
-	const char *size = "rebuild";
-
-	if (group->n_data_nodes)
-		size = phrase_count((uint64_t)group->n_data_nodes, "data node", "data nodes");
-	vec_for (other, &grouping->groups)
-		if (other->n_data_nodes == group->n_data_nodes &&
-		    !group_has_same_level(group, other, grouping->names.v[i]))
-			return textf("%s, %s", size,
-				     group_level_label(grouping_for_programs(grouping), group, i));
-	return size;
-}
-
-const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i)
-{
-	if (is_size_of_rebuild(grouping, i))
-		return describe_size_of_rebuild(grouping, group, i);
-	if (str_same(grouping->names.v[i], "until") && lacks_level(group, "until"))
-		return "no rebuild";
-	if (grouping->uses_drill_names && group->drill_name &&
-	    factor_names_drills(grouping->names.v[i]))
-		return group->drill_name;
-	return group_level_text(grouping, group, i);
-}
-
-/* Whether a level of this factor is clear without the factor's name. */
-static bool is_plain(const char *factor)
-{
-	return strcmp(factor, "file") == 0 || strcmp(factor, "fault") == 0 ||
-	       strcmp(factor, "target") == 0 || strcmp(factor, "study") == 0 ||
-	       strcmp(factor, "product") == 0 || strcmp(factor, "name") == 0;
-}
-
-const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i)
-{
-	const char *name = grouping->names.v[i];
-	const char *level = group_level_name(grouping, group, i);
-
-	if (is_size_of_rebuild(grouping, i) || grouping_names_variants(grouping, name))
-		return level;
-	if (strcmp(name, "fault") == 0 && strcmp(level, fault_names[FAULT_LOGGED]) == 0)
-		return "from logs";
-	if (strcmp(name, "master_eligible") == 0)
-		return textf("%s master-eligible", level);
-	if (strcmp(name, "documents") == 0)
-		return phrase_count(
-			(uint64_t)json_integer_value(json_object_get(group->factors, name)),
-			"document", "documents");
-	if (strcmp(name, "pause") == 0 || strcmp(name, "for") == 0)
-		return textf("for %s", level);
-	if (str_same(name, "target") && str_same(level, "data"))
-		return "data node";
-	if (str_same(name, "until") && lacks_level(group, name))
-		return level;
-	if (str_same(name, "node") && lacks_level(group, name))
-		return "no named node";
-	if (str_same(name, FACTOR_VARIANT))
-		return lacks_level(group, name) ? "no variant" : level;
-	return is_plain(name) ? level : textf("%s %s", name, level);
-}
-
-/* Logs do not tell how many nodes could vote. */
-static bool is_unknown(const struct group *group, const char *name)
-{
-	return strcmp(name, "master_eligible") == 0 &&
-	       str_same(json_string_value(json_object_get(group->factors, "fault")),
-			fault_names[FAULT_LOGGED]);
-}
-
-const char *group_label(const struct grouping *grouping, const struct group *group,
-			const bool *which)
-{
-	struct str label = STR_INIT;
-	const char *size = "";
-
-	for (size_t i = 0; i < grouping->names.n; i++) {
-		const char *name = grouping->names.v[i];
-		const char *level;
-
-		if ((which && !which[i]) || is_unknown(group, name) ||
-		    factor_has(&grouping->not_for_people, name))
-			continue;
-		level = group_level_label(grouping, group, i);
-		if (is_size_of_rebuild(grouping, i)) {
-			if (str_starts(size, level))
-				continue;
-			size = level;
-		}
-		phrase_comma(&label);
-		str_add(&label, level);
-	}
-	return label.n ? keep_str(&label) : "all";
-}
-
-const char *group_brief_label(const struct grouping *grouping, const struct group *group)
-{
-	mem_auto bool *varies = mem_alloc((grouping->names.n + 1) * sizeof *varies);
-	size_t n = 0;
-
-	for (size_t i = 0; i < grouping->names.n; i++) {
-		varies[i] = grouping_varies(grouping, grouping->names.v[i]);
-		n += varies[i];
-	}
-	return n && n < grouping->names.n ? group_label(grouping, group, varies) : NULL;
 }
 
 bool grouping_names_variants(const struct grouping *grouping, const char *factor)
@@ -528,10 +369,8 @@ bool grouping_has_in_variant(const struct grouping *grouping, const char *factor
 
 bool grouping_varies(const struct grouping *grouping, const char *factor)
 {
-	const json_t *first = json_object_get(grouping->groups.v[0].factors, factor);
-
-	for (size_t i = 1; i < grouping->groups.n; i++)
-		if (!json_equal(first, json_object_get(grouping->groups.v[i].factors, factor)))
+	vec_for (group, &grouping->groups)
+		if (!group_has_same_level(grouping->groups.v, group, factor))
 			return true;
 	return false;
 }

@@ -1,5 +1,5 @@
 /* group: groups trials by the values of the chosen factors, and computes each group's statistics.
- * Begin with grouping_make. */
+ * Begin with grouping_make. group_label.c has the labels. */
 #ifndef REJOIN_REPORT_AGGREGATE_GROUP_H
 #define REJOIN_REPORT_AGGREGATE_GROUP_H
 
@@ -18,6 +18,7 @@ struct group {
 	size_t study;	 /* index into model.studies; of pooled studies, the first */
 	VEC(size_t) studies, arms, trials; /* indexes into those of the model */
 	const char *drill_name; /* what people call its level of study or name; NULL: the level */
+	const char *title;	/* see SETTINGS_BY_TITLE */
 	int64_t n_data_nodes;	/* 0: not known, or its clusters differ in that */
 	size_t n_trials;	/* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];
@@ -36,14 +37,26 @@ struct group {
 	struct estimate_share not_recovered; /* all of n_trials but n_recovered */
 };
 
+/* What a short label says of the settings that differ. */
+enum setting_labels {
+	SETTINGS_LEFT_OUT, /* The other factors tell the groups apart. */
+	SETTINGS_BY_VALUE, /* "5s", if nothing else differs */
+	/* The file or date of the group's drills stands for their name and all their settings. */
+	SETTINGS_BY_TITLE,
+	SETTINGS_BY_NAME_AND_VALUE, /* "timeout 5s, retry_count 2" */
+};
+
 struct grouping {
 	factor_names names;	  /* point into the model */
 	VEC(struct group) groups; /* by level: numbers ascending, texts as in the plan */
 	/* Factors that labels leave out, because the other factors tell the groups apart. */
-	factor_names not_for_people;
+	factor_names implied;
 	const char *not_for_programs;	       /* NULL: none */
 	const struct study_variants *variants; /* see study_variants_shared */
 	bool uses_drill_names;		       /* in labels; programs know a drill by its level */
+	bool has_short_labels;		       /* Labels for programs name every setting in full. */
+	enum setting_labels settings;
+	bool do_names_tell_version; /* Short labels then leave out the product and the version. */
 	/* Labels give the size in data nodes, because all set-ups are rebuilds. */
 	bool counts_data_nodes;
 	bool include_warmup;
@@ -62,13 +75,6 @@ int grouping_make(const struct model *model, const char *by, bool include_warmup
 int grouping_make_across_drills(const struct model *model, const char *by, bool include_warmup,
 				struct grouping *ret, struct err *err);
 
-/* Sets each drill_name and uses_drill_names, for reports that people read. */
-void grouping_name_drills(struct grouping *grouping, const struct model *model);
-
-/* Returns a copy for the labels that programs read. These give every size in master-eligible nodes.
- */
-struct grouping *grouping_for_programs(const struct grouping *grouping);
-
 /* Collects the trials of a group that have a value of the metric, in the order of the model.
  * Overwrites ret, which the caller frees with vec_done. */
 typedef VEC(struct estimate_trial) group_trials;
@@ -84,19 +90,6 @@ void group_rank(const struct model *model, const struct group *group, enum metri
 typedef VEC(double) group_values;
 void group_observed(const struct model *model, const struct group *group, enum metric metric,
 		    group_values *ret_values, size_t *ret_n_censored);
-
-/* The group's level of factor i, for a column with its own head: "4", "kill", "1g". */
-const char *group_level_text(const struct grouping *grouping, const struct group *group, size_t i);
-/* The same for people, who know a drill by its drill_name. */
-const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i);
-/* The same where no head names the factor: "4 master-eligible", "kill", "heap 1g". */
-const char *group_level_label(const struct grouping *grouping, const struct group *group, size_t i);
-/* What every report calls the group: "4 master-eligible, kill, heap 1g". which has a flag for each
- * factor to name; NULL names all. "all" if there is none to name. */
-const char *group_label(const struct grouping *grouping, const struct group *group,
-			const bool *which);
-/* The same without what all groups share: "kill". NULL: they share all or nothing. */
-const char *group_brief_label(const struct grouping *grouping, const struct group *group);
 
 /* Whether the factor's levels name the variants of an existing cluster. */
 bool grouping_names_variants(const struct grouping *grouping, const char *factor);
@@ -121,5 +114,41 @@ int64_t group_first_utc_us(const struct model *model, const struct group *group)
 /* Adds the group's elections to ret_n, by kind. */
 void group_count_elections(const struct model *model, const struct group *group,
 			   size_t ret_n[N_ELECTIONS]);
+
+/* ---- group_label.c --------------------------------------------------------------------------- */
+
+/* Gives the groups short labels and the names of their drills. Call it again if implied changes. */
+void grouping_label_for_people(struct grouping *grouping, const struct model *model);
+/* Returns a copy with the labels that programs read. These never change, and give every size in
+ * master-eligible nodes. */
+struct grouping *grouping_for_programs(const struct grouping *grouping);
+
+/* Each of these returns the group's level of factor i. */
+typedef const char *group_level_writer(const struct grouping *grouping, const struct group *group,
+				       size_t i);
+group_level_writer group_level_text;  /* for a column with its own head: "4", "kill", "1g" */
+group_level_writer group_level_name;  /* the same for people, who know a drill by its drill_name */
+group_level_writer group_level_label; /* if no head names the factor: "4 master-eligible" */
+
+/* What every headline, table and chart calls the group. It has only the levels that vary, or all
+ * if there is only one group. */
+const char *group_name(const struct grouping *grouping, const struct group *group);
+/* "4 master-eligible, kill, heap 1g". which has a flag for each factor to name; NULL names all.
+ * Returns "all" if there is none to name. */
+const char *group_label(const struct grouping *grouping, const struct group *group,
+			const bool *which);
+/* The same with any of the writers above, and "" if there is no factor to name. */
+const char *group_levels(const struct grouping *grouping, const struct group *group,
+			 const bool *which, group_level_writer *text_of);
+
+/* Whether the group's label has the factor, or a title in its place. */
+bool group_label_has(const struct grouping *grouping, const struct group *group,
+		     const char *factor);
+/* Whether a reader can tell the factor's levels from the labels. */
+bool grouping_shows_levels(const struct grouping *grouping, const char *factor);
+bool grouping_has_title_for(const struct grouping *grouping, const char *factor);
+/* Whether the factor varies among the rebuilds if the group is one, or else among the others. */
+bool group_varies_in_kind(const struct grouping *grouping, const struct group *group,
+			  const char *factor);
 
 #endif

@@ -76,6 +76,12 @@ static metric_list rebuild_metrics(const struct model *model)
 	return list;
 }
 
+static bool has_both_kinds(const struct recording *recording)
+{
+	return !recording->metrics_asked && model_has_rebuilds(&recording->model) &&
+	       model_subject(&recording->model) != METRIC_REBUILD;
+}
+
 metric_list answer_main_metrics(const struct recording *recording)
 {
 	const struct model *model = &recording->model;
@@ -83,13 +89,17 @@ metric_list answer_main_metrics(const struct recording *recording)
 
 	if (recording->metrics_asked)
 		return answer_detail_metrics(recording);
-	if (model_has_rebuilds(model)) {
+	if (model_subject(model) == METRIC_REBUILD) {
 		list = rebuild_metrics(model);
 	} else {
 		list = failover_metrics(model);
 		add_shard_metric(model, METRIC_NOT_GREEN, &list);
 	}
-	add_planned_metric(model, ANSWER_MAX_TIMES, &list);
+	if (model_planned_metric(model) != METRIC_REBUILD)
+		add_planned_metric(model, ANSWER_MAX_TIMES, &list);
+	/* The rebuilds have their own table, so this time takes no other's place. */
+	if (has_both_kinds(recording))
+		keep_push(&list, METRIC_REBUILD);
 	return list;
 }
 
@@ -180,7 +190,7 @@ static void add_row(struct answer *answer, size_t place)
 	const struct comparisons *of = &answer->of.v[0];
 	const struct group *group = &answer->grouping->groups.v[place];
 	struct answer_row row = {.group = group,
-				 .label = group_label(answer->grouping, group, of->varies),
+				 .label = group_name(answer->grouping, group),
 				 .master_eligible = json_integer_value(
 					 json_object_get(group->factors, "master_eligible"))};
 	size_t baseline = place;
@@ -210,14 +220,20 @@ bool answer_is_comparison(const struct answer *answer)
 	return answer_has_pairs(answer);
 }
 
+bool answer_has_unlisted_rows(const struct answer *answer)
+{
+	return answer->has_register && !answer->fills_table;
+}
+
 bool answer_only_mixes_kinds(const struct answer *answer)
 {
 	return factor_varies(answer->model, "until") && !answer_is_comparison(answer);
 }
 
-bool answer_fills_table(const struct answer *answer)
+bool answer_pair_mixes_kinds(const struct comparisons *of, const struct compare_pair *pair)
 {
-	return answer->rows.n && answer->kind != ANSWER_OF_REPETITIONS;
+	return group_awaits_rebuild(of->model, &of->grouping->groups.v[pair->a]) !=
+	       group_awaits_rebuild(of->model, &of->grouping->groups.v[pair->b]);
 }
 
 static void add_rows(struct answer *answer)
@@ -230,6 +246,71 @@ static void add_rows(struct answer *answer)
 			add_row(answer, g);
 }
 
+/* ---- the first table ------------------------------------------------------------------------ */
+
+/* A year of drills remains a history if somebody changed a setting in spring. */
+static bool is_history_with_changes(const struct answer *answer)
+{
+	if (answer->kind != ANSWER_OF_VARIANTS || grouping_varies(answer->grouping, FACTOR_NAME))
+		return false;
+	if (answer_has_alternated(answer))
+		return false;
+	vec_for (row, &answer->rows)
+		if (row->group->studies.n > 1)
+			return true;
+	return false;
+}
+
+static bool needs_register(const struct answer *answer)
+{
+	const struct model *model = answer->model;
+
+	if (model->studies.n < ANSWER_LEAST_HISTORY || model->is_pooled || model_is_watched(model))
+		return false;
+	return answer->is_routine || !answer_is_comparison(answer) ||
+	       is_history_with_changes(answer);
+}
+
+static struct answer_groups recorded_groups(const struct recording *recording)
+{
+	struct grouping *copy = keep_alloc(sizeof *copy);
+
+	*copy = recording->grouping;
+	grouping_label_for_people(copy, &recording->model);
+	return (struct answer_groups){&recording->model, copy};
+}
+
+static void choose_table(const struct recording *recording, const struct row_choice *rows,
+			 struct answer *answer)
+{
+	answer->has_register = needs_register(answer);
+	if (answer->has_register && rows->combined.grouping)
+		answer->table = rows->combined;
+	else if (answer->rows.n && answer->kind != ANSWER_OF_REPETITIONS)
+		answer->table = (struct answer_groups){answer->model, answer->grouping};
+	else
+		answer->table = recorded_groups(recording);
+	answer->fills_table = answer->rows.n && answer->table.grouping == answer->grouping;
+}
+
+bool answer_charts_group(const struct answer *answer, const struct group *group, enum metric metric)
+{
+	if (!answer->has_both_kinds)
+		return true;
+	return group_awaits_rebuild(answer->table.model, group) == (metric == METRIC_REBUILD);
+}
+
+const struct group *answer_group_of_arm(const struct answer *answer, size_t arm)
+{
+	const struct group *group = answer->table.grouping->groups.v;
+
+	while (!group_has_arm(group, arm))
+		group++;
+	return group;
+}
+
+/* ---- the whole answer ----------------------------------------------------------------------- */
+
 struct answer answer_of_rows(const struct recording *recording,
 			     const struct answer_question *question,
 			     const struct conditions *conditions, const struct row_choice *rows)
@@ -239,21 +320,22 @@ struct answer answer_of_rows(const struct recording *recording,
 				.has_unnamed_upgrade = rows->has_unnamed_upgrade,
 				.model = rows->model,
 				.grouping = rows->grouping,
+				.has_both_kinds = has_both_kinds(recording),
 				.times = answer_main_metrics(recording),
 				.subject = subject_of(recording),
 				.is_factor_asked = question->by != NULL,
 				.conditions = *conditions};
 
-	/* There is nothing to compare. */
-	if (!question->by && answer.grouping->groups.n < 2)
-		return answer;
-	add_factor(&answer, rows->by);
-	answer.of.v[0].is_over_time = question->is_over_time;
-	if (!question->is_of_two)
-		add_other_factors(&answer);
-	compare_metrics(&answer, question);
-	drop_empty_comparisons(&answer, question);
-	add_rows(&answer);
+	if (question->by || answer.grouping->groups.n > 1) {
+		add_factor(&answer, rows->by);
+		answer.of.v[0].is_over_time = question->is_over_time;
+		if (!question->is_of_two)
+			add_other_factors(&answer);
+		compare_metrics(&answer, question);
+		drop_empty_comparisons(&answer, question);
+		add_rows(&answer);
+	}
+	choose_table(recording, rows, &answer);
 	return answer;
 }
 
@@ -280,6 +362,7 @@ struct answer answer_make(const struct recording *recording)
 	metric_list metrics = answer_detail_metrics(recording);
 	struct answer answer = {.model = &recording->model,
 				.grouping = &recording->grouping,
+				.table = {&recording->model, &recording->grouping},
 				.times = answer_main_metrics(recording),
 				.subject = subject_of(recording)};
 
@@ -361,6 +444,8 @@ struct answer_choice answer_choose(const struct comparisons *of, enum metric met
 
 			if (comparison->metric != metric || rank < best)
 				continue;
+			if (answer_pair_mixes_kinds(of, pair))
+				continue;
 			if (rank == best && has_preferred && !preferred)
 				continue;
 			if (rank > best || preferred != has_preferred)
@@ -382,7 +467,7 @@ struct answer_choice answer_choose(const struct comparisons *of, enum metric met
 bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition)
 {
 	return conditions_is_factor(condition, answer->model, answer->grouping) &&
-	       !factor_has(&answer->grouping->not_for_people, conditions_name(condition));
+	       grouping_shows_levels(answer->grouping, conditions_name(condition));
 }
 
 static bool have_same_values(const struct compare_condition *condition, const struct group *a,
@@ -395,6 +480,24 @@ static bool have_same_values(const struct compare_condition *condition, const st
 		if (!factor_has(&of_b, *value))
 			return false;
 	return of_a.n == of_b.n;
+}
+
+bool answer_lists_setting(const struct answer *answer, const struct compare_condition *condition)
+{
+	if (condition->kind != CONDITION_SETTING && condition->kind != CONDITION_PLANNED)
+		return false;
+	/* Routine drills have their changes in "Over time". */
+	if (!answer->fills_table || answer->is_routine || answer->kind == ANSWER_OF_POOLED_TRIALS)
+		return false;
+	if (answer->model->studies.n < 2 || answer->conditions.labels.n != answer->model->studies.n)
+		return false;
+	/* Two versions differ in many defaults that only one of them has. */
+	if (answer_labels_tell(answer, condition) || !conditions_has_two_values(condition))
+		return false;
+	vec_for (row, &answer->rows)
+		if (!have_same_values(condition, row->group, answer->rows.v->group))
+			return true;
+	return false;
 }
 
 /* Data that drifts while the drills alternate gives ranges that overlap. */

@@ -19,10 +19,12 @@
 
 enum { ANSWER_MAX_TIMES = 4 }; /* in a row of the first table */
 enum { ANSWER_MAX_NAMED = 6 }; /* rows that one sentence names */
+/* Two drills are usually one before a change and one after it. */
+enum { ANSWER_LEAST_HISTORY = 3 };
 
 struct answer_row {
 	const struct group *group; /* of answer.grouping; its estimates have the figures */
-	const char *label;	   /* the levels that vary: "5 master-eligible, kill" */
+	const char *label;	   /* from group_name */
 	/* The row with the first level of the compared factor and the same levels of all others:
 	 * the smallest size, or the first value of a setting. A baseline has its own index. */
 	size_t baseline;
@@ -42,10 +44,16 @@ enum answer_kind {
 	ANSWER_OF_VARIANTS,   /* Drills share a row if their names, set-ups and settings agree. */
 	/* Nothing tells the drills apart, and the question is not how they differ: their plan
 	 * compares sizes or settings, or they are a long series. The set-ups are then compared
-	 * within all drills together, but tables show each drill's own figures instead of these
-	 * rows. */
+	 * within all drills together. Without a register, tables show each drill's own figures
+	 * instead of these rows. */
 	ANSWER_OF_REPETITIONS,
 	ANSWER_OF_POOLED_TRIALS, /* --pool */
+};
+
+/* Groups, and the model that has their factors. */
+struct answer_groups {
+	const struct model *model;
+	const struct grouping *grouping;
 };
 
 struct answer {
@@ -56,7 +64,13 @@ struct answer {
 	bool has_unnamed_upgrade;  /* Drills of one name ran on different versions. */
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	const struct grouping *grouping;
-	metric_list times; /* answer_main_metrics */
+	/* The report lists its drills in a register, so no table needs a row for each drill. */
+	bool has_register;
+	/* It has both failovers and rebuilds, and shows the times of each kind separately. */
+	bool has_both_kinds;
+	struct answer_groups table; /* the rows of the first table, and of all others for people */
+	bool fills_table;	    /* These are the answer's rows. */
+	metric_list times;	    /* answer_main_metrics */
 	/* The one that matters most: the first of --metric that was measured, or else
 	 * the plan's study.metric, or else model_subject. */
 	enum metric subject;
@@ -98,7 +112,7 @@ struct answer answer_of_rows(const struct recording *recording,
  * the full recovery and the time not green; any rebuild; and the plan's study.metric. */
 metric_list answer_usual_metrics(const struct model *model);
 /* The times that a report is about: those of --metric, or else the usual ones without the full
- * recovery. A rebuild takes the place of the re-election. */
+ * recovery. If there are only rebuilds, that time takes the place of the re-election. */
 metric_list answer_main_metrics(const struct recording *recording);
 /* The same with the times that only the details of a report have. */
 metric_list answer_detail_metrics(const struct recording *recording);
@@ -132,10 +146,18 @@ bool answer_lacks_turns(const struct answer *answer);
 /* Whether the report is a comparison. What rejoin only watched or read in logs is none, and neither
  * is a long series of drills that nothing tells apart. */
 bool answer_is_comparison(const struct answer *answer);
+/* Whether it compares single drills, for which the first table has no rows because of the register.
+ * No sentence or chart then names these pairs. */
+bool answer_has_unlisted_rows(const struct answer *answer);
 /* Whether its rows are failovers and rebuilds, whose differences answer nobody's question. */
 bool answer_only_mixes_kinds(const struct answer *answer);
-/* Whether the first table has the answer's rows, and not the recording's groups. */
-bool answer_fills_table(const struct answer *answer);
+/* Whether the pair is a rebuild and a plain restart, which only compare --by reports on. */
+bool answer_pair_mixes_kinds(const struct comparisons *of, const struct compare_pair *pair);
+/* Whether the charts of this time show a group of the first table. */
+bool answer_charts_group(const struct answer *answer, const struct group *group,
+			 enum metric metric);
+/* Returns the group of the first table that has the arm. */
+const struct group *answer_group_of_arm(const struct answer *answer, size_t arm);
 
 /* Whether most drills of two variants ran in alternating rounds. */
 bool answer_has_alternated(const struct answer *answer);
@@ -144,6 +166,8 @@ bool answer_could_alternate(const struct answer *answer, const struct compare_pa
 
 /* Whether the labels of the rows already say how this condition differs. */
 bool answer_labels_tell(const struct answer *answer, const struct compare_condition *condition);
+/* Whether it is a setting that the table "How the set-ups differ" has. */
+bool answer_lists_setting(const struct answer *answer, const struct compare_condition *condition);
 /* Everything that is known to differ between the drills of a pair, except their names: factors,
  * then other conditions. Only if there is one can it be called the cause of a difference. */
 factor_names answer_possible_causes(const struct answer *answer, const struct compare_pair *pair);

@@ -65,7 +65,7 @@ static struct row_choice make_rows(const struct request *request, enum answer_ki
 		make_groups(request,
 			    textf("%s,%s", with_commas(&rows.grouping->names), request->asked),
 			    &rows, err);
-	grouping_name_drills(rows.grouping, model);
+	grouping_label_for_people(rows.grouping, model);
 	return rows;
 }
 
@@ -168,16 +168,16 @@ static bool do_names_repeat(const struct grouping *grouping, const char *factor)
 
 /* The name of a variant stands for its settings, and a version for its defaults. These are then
  * listed below the table. */
-static void shorten_labels(struct grouping *grouping, const factor_names *added)
+static void find_implied_factors(struct grouping *grouping, const factor_names *added)
 {
 	vec_for (name, added) {
 		if (str_same(*name, FACTOR_NAME))
 			continue;
 		if (do_names_repeat(grouping, *name))
-			keep_push(&grouping->not_for_people, FACTOR_NAME);
+			keep_push(&grouping->implied, FACTOR_NAME);
 		else if (grouping_follows(grouping, *name, FACTOR_NAME) ||
 			 grouping_follows(grouping, *name, "version"))
-			keep_push(&grouping->not_for_people, *name);
+			keep_push(&grouping->implied, *name);
 	}
 }
 
@@ -192,7 +192,7 @@ static void put_name_last(const struct request *request, const struct row_choice
 			keep_push(&names, *name);
 	keep_push(&names, FACTOR_NAME);
 	make_groups(request, with_commas(&names), rows, err);
-	grouping_name_drills(rows->grouping, rows->model);
+	grouping_label_for_people(rows->grouping, rows->model);
 	rows->grouping->not_for_programs = FACTOR_NAME;
 }
 
@@ -236,7 +236,8 @@ static void arrange_variants(const struct request *request, struct row_choice *r
 	if (factor_has(&rows->grouping->names, FACTOR_NAME) &&
 	    !grouping_needs(rows->grouping, FACTOR_NAME))
 		put_name_last(request, rows, err);
-	shorten_labels(rows->grouping, &rows->added);
+	find_implied_factors(rows->grouping, &rows->added);
+	grouping_label_for_people(rows->grouping, rows->model);
 	if (!request->only && !request->asked)
 		rows->by = factors_of_variants(rows->grouping, &rows->added);
 }
@@ -261,6 +262,7 @@ static enum answer_kind choose_kind(const struct request *request,
 
 static struct row_choice choose_rows(const struct request *request, struct err *err)
 {
+	struct answer_groups combined;
 	struct row_choice rows;
 
 	if (are_rows_given(request))
@@ -269,10 +271,14 @@ static struct row_choice choose_rows(const struct request *request, struct err *
 	if (err->code)
 		return rows;
 	rows.kind = choose_kind(request, &rows);
-	if (rows.kind == ANSWER_OF_EACH_DRILL)
-		return rows_of_each_drill(request, err);
-	if (rows.kind == ANSWER_OF_VARIANTS)
+	if (rows.kind == ANSWER_OF_VARIANTS) {
 		arrange_variants(request, &rows, err);
+		return rows;
+	}
+	combined = (struct answer_groups){rows.model, rows.grouping};
+	if (rows.kind == ANSWER_OF_EACH_DRILL)
+		rows = rows_of_each_drill(request, err);
+	rows.combined = combined;
 	return rows;
 }
 
@@ -293,8 +299,7 @@ static bool has_unnamed_upgrade(const struct request *request)
 
 static bool is_routine(const struct request *request, const struct row_choice *rows)
 {
-	/* Two drills are usually one before a change and one after it. */
-	if (request->variants.n < 3)
+	if (request->variants.n < ANSWER_LEAST_HISTORY)
 		return false;
 	vec_for (name, &request->variants)
 		if (!str_same(*name, request->variants.v[0]))

@@ -12,6 +12,9 @@ struct row_choice {
 	bool is_routine, has_unnamed_upgrade; /* as in struct answer */
 	const struct model *model; /* the recording's, or a copy whose arms have more factors */
 	struct grouping *grouping;
+	/* The rows if drills that nothing tells apart shared one. grouping is NULL if they do
+	 * already, or if the user has chosen the rows. */
+	struct answer_groups combined;
 	factor_names added; /* the factors of variants that no plan has */
 	const char *by;	    /* the factors to compare first; NULL: as compare_init chooses */
 };

@@ -140,43 +140,56 @@ void compare_init(struct comparisons *c, const struct model *model, const struct
 			c->strata[g]++;
 }
 
-typedef const char *level_writer(const struct grouping *, const struct group *, size_t);
+/* Returns a flag for each factor that varies, and that is compared or else makes the strata. */
+static const bool *varying_factors(const struct comparisons *c, bool are_compared)
+{
+	bool *which = keep_alloc(c->grouping->names.n + 1);
 
-static const char *levels_of(const struct comparisons *c, size_t group, level_writer *text_of,
-			     const factor_names *left_out)
+	for (size_t i = 0; i < c->grouping->names.n; i++)
+		which[i] = c->varies[i] && c->is_compared[i] == are_compared;
+	return which;
+}
+
+/* left_out may be NULL. */
+static const char *recorded_levels(const struct comparisons *c, size_t group, const char *left_out)
 {
 	const struct grouping *grouping = c->grouping;
 	str_auto struct str text = STR_INIT;
 
 	for (size_t i = 0; i < grouping->names.n; i++)
 		if (c->is_compared[i] && c->varies[i] &&
-		    !factor_has(left_out, grouping->names.v[i])) {
+		    !str_same(grouping->names.v[i], left_out)) {
 			phrase_comma(&text);
-			str_add(&text, text_of(grouping, &grouping->groups.v[group], i));
+			str_add(&text, group_level_text(grouping, &grouping->groups.v[group], i));
 		}
-	if (!text.n && left_out->n)
-		return levels_of(c, group, text_of, &(factor_names){0});
+	if (!text.n && left_out)
+		return recorded_levels(c, group, NULL);
 	return text.n ? keep_copy(text.s) : "all";
 }
 
 const char *compare_label_for_programs(const struct comparisons *c, size_t group)
 {
-	factor_names left_out = {0};
+	return recorded_levels(c, group, c->grouping->not_for_programs);
+}
 
-	if (c->grouping->not_for_programs)
-		keep_push(&left_out, c->grouping->not_for_programs);
-	return levels_of(c, group, group_level_text, &left_out);
+/* With --by, the compared factors can be ones that labels leave out. */
+static const char *compared_levels(const struct comparisons *c, size_t group,
+				   group_level_writer *text_of)
+{
+	const char *levels = group_levels(c->grouping, &c->grouping->groups.v[group],
+					  varying_factors(c, true), text_of);
+
+	return *levels ? levels : recorded_levels(c, group, NULL);
 }
 
 const char *compare_label(const struct comparisons *c, size_t group)
 {
-	return levels_of(c, group, group_level_name, &c->grouping->not_for_people);
+	return compared_levels(c, group, group_level_name);
 }
 
 const char *compare_name(const struct comparisons *c, size_t group)
 {
-	return levels_of(c, group, *compare_noun(c) ? group_level_name : group_level_label,
-			 &c->grouping->not_for_people);
+	return compared_levels(c, group, *compare_noun(c) ? group_level_name : group_level_label);
 }
 
 const char *compare_stratum(const struct comparisons *c, const struct comparison *comparison)
@@ -186,17 +199,8 @@ const char *compare_stratum(const struct comparisons *c, const struct comparison
 
 const char *compare_stratum_of(const struct comparisons *c, size_t place)
 {
-	const struct group *group = &c->grouping->groups.v[place];
-	size_t n = c->grouping->names.n;
-	mem_auto bool *which = mem_alloc((n + 1) * sizeof *which);
-	bool any = false;
-
-	for (size_t i = 0; i < n; i++) {
-		which[i] = !c->is_compared[i] && c->varies[i] &&
-			   !factor_has(&c->grouping->not_for_people, c->grouping->names.v[i]);
-		any |= which[i];
-	}
-	return any ? group_label(c->grouping, group, which) : "";
+	return group_levels(c->grouping, &c->grouping->groups.v[place], varying_factors(c, false),
+			    group_level_label);
 }
 
 const char *compare_factors(const struct comparisons *c)

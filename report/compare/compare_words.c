@@ -41,20 +41,6 @@ static const char *with_variant(const char *factor, const char *level, bool is_f
 	return is_first ? textf("with %s %s", factor, level) : textf("with %s", level);
 }
 
-static bool are_single_files(const struct comparisons *c, const size_t *places, size_t n)
-{
-	for (size_t i = 0; i < n; i++) {
-		const struct group *group = &c->grouping->groups.v[places[i]];
-
-		if (group->studies.n > 1 || !c->model->studies.v[group->study].path)
-			return false;
-		for (size_t k = 0; k < i; k++)
-			if (c->grouping->groups.v[places[k]].study == group->study)
-				return false;
-	}
-	return true;
-}
-
 const char *compare_with(const struct comparisons *c, const size_t *places, size_t n, size_t i)
 {
 	const struct grouping *grouping = c->grouping;
@@ -66,27 +52,27 @@ const char *compare_with(const struct comparisons *c, const size_t *places, size
 	for (size_t f = 0; f < grouping->names.n; f++) {
 		const char *factor = grouping->names.v[f];
 
-		if (factor_has(&grouping->not_for_people, factor) ||
+		if (!group_label_has(grouping, group, factor) ||
 		    !do_levels_differ(grouping, places, n, factor))
 			continue;
 		which[f] = true;
-		has_name |= factor_names_drills(factor);
+		has_name |= factor_names_drills(factor) || grouping_has_title_for(grouping, factor);
 		n_factors++;
 		last = f;
 	}
 	label = group_label(grouping, group, which);
 	level = group_level_name(grouping, group, last);
-	if (has_name)
-		return with_name(label);
-	/* A list of settings would bury the figures. */
-	if (n_factors > 2 && are_single_files(c, places, n))
-		return with_name(c->model->studies.v[group->study].title);
-	if (n_factors > 1)
+	if (!n_factors)
+		return with_name(group_name(grouping, group));
+	if (has_name || n_factors > 1)
 		return with_name(label);
 	if (*compare_noun(c))
 		return textf("with %s%s", level, i ? "" : compare_noun(c));
-	if (n_factors && grouping_names_variants(grouping, grouping->names.v[last]))
-		return with_variant(grouping->names.v[last], level, i == 0);
+	if (grouping_names_variants(grouping, grouping->names.v[last]) ||
+	    factor_is_setting(grouping->names.v[last]))
+		return with_variant(grouping->names.v[last],
+				    phrase_setting(group_level_text(grouping, group, last)),
+				    i == 0);
 	return textf("with %s", i && str_ends(label, level) && !strchr(level, ' ') ? level : label);
 }
 

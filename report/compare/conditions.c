@@ -223,6 +223,17 @@ const char *conditions_name(const struct compare_condition *condition)
 	return condition->name;
 }
 
+bool conditions_is_repeated(const struct conditions *conditions,
+			    const struct compare_condition *condition)
+{
+	if (condition->kind != CONDITION_PLANNED)
+		return false;
+	vec_for (other, &conditions->all)
+		if (other->is_in_force && str_same(other->name, condition->name))
+			return true;
+	return false;
+}
+
 bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other)
 {
 	const char *a = condition->values.v[side], *b = condition->values.v[other];

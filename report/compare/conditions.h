@@ -69,6 +69,9 @@ bool conditions_is_factor(const struct compare_condition *condition, const struc
 			  const struct grouping *grouping);
 /* True if these two sides are known to have different values. */
 bool conditions_differ(const struct compare_condition *condition, size_t side, size_t other);
+/* Whether it is a setting of the plan whose value in force is among the conditions too. */
+bool conditions_is_repeated(const struct conditions *conditions,
+			    const struct compare_condition *condition);
 /* What a sentence calls the condition: "net.ipv4.tcp_retries2", "version". */
 const char *conditions_name(const struct compare_condition *condition);
 

@@ -89,13 +89,13 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	}
 }
 
-double drill_factors_documents(const struct model *model, size_t study)
+double drill_factors_amount(const struct model *model, size_t study, enum amount amount)
 {
 	vec_auto group_values counts = {0};
 
 	vec_for (trial, &model->trials)
-		if (trial->study == study && trial->amounts[AMOUNT_DOCUMENTS] >= 0)
-			vec_push(&counts, (double)trial->amounts[AMOUNT_DOCUMENTS]);
+		if (trial->study == study && trial->amounts[amount] >= 0)
+			vec_push(&counts, (double)trial->amounts[amount]);
 	if (!counts.n)
 		return NAN;
 	stats_sort(counts.v, counts.n);
@@ -120,7 +120,7 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added)
 	double fewest = INFINITY, most = 0;
 
 	for (size_t i = 0; i < model->studies.n; i++) {
-		double n = round_to_two_digits(drill_factors_documents(model, i));
+		double n = round_to_two_digits(drill_factors_amount(model, i, AMOUNT_DOCUMENTS));
 
 		if (isnan(n))
 			return;

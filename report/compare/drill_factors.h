@@ -5,8 +5,6 @@
 
 #include "report/compare/conditions.h"
 
-#define FACTOR_NAME "name"
-
 /* The copy has its own arms, so that factors can be added to it. */
 struct model *drill_factors_copy_model(const struct model *model);
 
@@ -25,7 +23,7 @@ void drill_factors_add(struct model *model, const char *factor, const json_t *le
 /* Returns a new array with the condition's value in each drill. */
 json_t *drill_factors_levels(const struct compare_condition *condition);
 /* The median over the drill's trials. NAN: it was not recorded. */
-double drill_factors_documents(const struct model *model, size_t study);
+double drill_factors_amount(const struct model *model, size_t study, enum amount amount);
 /* Whether two numbers of documents differ by enough to mention it. False for NAN. */
 bool drill_factors_is_more_data(double larger, double smaller);
 

@@ -84,6 +84,14 @@ struct answer older_answer(const struct recording *recording, const struct answe
 	return answer;
 }
 
+struct answer_groups older_groups(const struct recording *recording, const struct answer *today)
+{
+	if (today->rows.n && today->kind != ANSWER_OF_REPETITIONS)
+		return (struct answer_groups){today->model, grouping_for_programs(today->grouping)};
+	return (struct answer_groups){&recording->model,
+				      grouping_for_programs(&recording->grouping)};
+}
+
 /* ---- the list of compare ---- */
 
 /* Programs also get the times that the reports for people leave out. Where those have a comparison

@@ -16,6 +16,9 @@ comparisons_list older_comparisons(const struct recording *recording,
 /* The answer in the JSON of summary, whose rows keep the baselines of 1.6.0. */
 struct answer older_answer(const struct recording *recording, const struct answer *today);
 
+/* The groups whose labels and factors the sheet Data has, whatever the first table shows. */
+struct answer_groups older_groups(const struct recording *recording, const struct answer *today);
+
 /* Returns a model whose arms have the factors that 1.6.0 gave a column in the sheet
  * Data. */
 const struct model *older_factors(const struct recording *recording);

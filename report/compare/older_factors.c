@@ -56,7 +56,7 @@ static void add_documents(json_t *factors, const struct model *model)
 	json_auto_t *levels = json_array();
 
 	for (size_t i = 0; i < model->studies.n; i++) {
-		double n = drill_factors_documents(model, i);
+		double n = drill_factors_amount(model, i, AMOUNT_DOCUMENTS);
 
 		if (isnan(n))
 			return;

@@ -123,7 +123,7 @@ static void qualify_cause(const struct answer *answer, const struct compare_pair
 	if (weight_of(pair) != WEIGHT_SHOWN || pair->unit != COMPARE_DRILL)
 		return;
 	causes = answer_possible_causes(answer, pair);
-	if (causes.n == 1 && factor_has(&answer->grouping->not_for_people, causes.v[0]))
+	if (causes.n == 1 && !grouping_shows_levels(answer->grouping, causes.v[0]))
 		str_addf(text, " The only recorded difference is %s.", causes.v[0]);
 	if (causes.n < 2)
 		return;
@@ -222,7 +222,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 	if (pair && pair->clock_conflict) {
 		advice.comparison = textf("The %s cannot be compared, because %s.",
 					  phrase_metric(answer->subject), pair->clock_conflict);
-		advice.tells_of_clocks = answer_is_comparison(answer);
+		advice.tells_of_clocks =
+			answer_is_comparison(answer) && !answer_has_unlisted_rows(answer);
 		return advice;
 	}
 	if (pair && compare_longer(pair)) {

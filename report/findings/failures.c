@@ -1,5 +1,4 @@
 #include "report/findings/failures.h"
-#include "lib/format/text.h"
 #include "report/compare/compare_units.h"
 #include "report/compare/drill_names.h"
 #include "report/findings/clearing.h"
@@ -7,7 +6,6 @@
 #include <string.h>
 
 enum { MAX_NAMES = 4, MAX_SENTENCES = 3 };
-enum { LONG_LABEL = 64 };
 
 static const struct {
 	const char *of_one;
@@ -56,8 +54,8 @@ static void list_rows(const struct answer *answer, const struct verdicts *verdic
 		      const struct group *winner, struct results *ret)
 {
 	vec_for (group, &answer->grouping->groups) {
-		struct result row = {group_label(answer->grouping, group, answer->of.v[0].varies),
-				     CAUSE_NONE, group == winner};
+		struct result row = {group_name(answer->grouping, group), CAUSE_NONE,
+				     group == winner};
 
 		vec_for (arm, &group->arms)
 			add_arm(&row, verdicts, *arm);
@@ -81,14 +79,6 @@ static void list_drills(const struct model *model, const struct verdicts *verdic
 			drill.cause = CAUSE_NONE;
 		keep_push(&ret->all, drill);
 	}
-}
-
-static bool has_long_label(const struct answer *answer)
-{
-	vec_for (row, &answer->rows)
-		if (text_width(row->label) > LONG_LABEL)
-			return true;
-	return false;
 }
 
 static int by_priority(const void *a, const void *b)
@@ -334,9 +324,6 @@ struct failures failures_find(const struct answer *answer, const struct verdicts
 				  .are_of_one_drill = answer->kind == ANSWER_OF_ONE_DRILL};
 	struct failures failures;
 
-	/* A list of settings would bury the failure. */
-	if (answer->kind == ANSWER_OF_VARIANTS && has_long_label(answer))
-		results.are_rows = false;
 	if (results.are_rows)
 		list_rows(answer, verdicts, winner, &results);
 	else

@@ -6,16 +6,6 @@
 
 /* ---- the longest times ---- */
 
-/* Names the levels that vary: "5 master-eligible, indices 50". */
-static const char *label_of(const struct grouping *grouping, const struct group *group)
-{
-	mem_auto bool *varies = mem_alloc(grouping->names.n + 1);
-
-	for (size_t i = 0; i < grouping->names.n; i++)
-		varies[i] = grouping_varies(grouping, grouping->names.v[i]);
-	return group_label(grouping, group, varies);
-}
-
 /* Returns the words before the time. */
 static const char *longest_words(const struct finding_writer *w, enum metric metric)
 {
@@ -46,7 +36,7 @@ void observations_add_longest(struct finding_writer *w, enum metric metric, enum
 		return;
 	max = &slowest->estimates[metric].of[STATS_MAX];
 	if (w->grouping->groups.n > 1)
-		where = textf(" (%s)", label_of(w->grouping, slowest));
+		where = textf(" (%s)", group_name(w->grouping, slowest));
 	add_fact(w, kind, "%s %s%s.", longest_words(w, metric), phrase_range(max->lo, max->hi),
 		 where);
 }

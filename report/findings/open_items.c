@@ -181,11 +181,8 @@ static void add_failed_probes(const struct recording *recording, size_t study,
 /* Only the last decision counts. */
 static void add_rejected(const struct model *model, size_t study, struct open_items *open_items)
 {
-	const struct study_sign_off *last = NULL;
+	const struct study_sign_off *last = study_last_decision(&model->studies.v[study].record);
 
-	vec_for (s, &model->studies.v[study].record.sign_offs)
-		if (str_same(s->decision, "accepted") || str_same(s->decision, "rejected"))
-			last = s;
 	if (last && strcmp(last->decision, "rejected") == 0)
 		add_item(open_items, OPEN_ITEM_REJECTED, study, 1,
 			 textf("%s rejected the result on %.10s%s%s", last->name, last->signed_utc,

@@ -18,13 +18,9 @@ static const char *set_ups_of(const struct finding_writer *w, const struct probe
 
 	if (cases->groups.n > MOST_SET_UPS || cases->groups.n == w->grouping->groups.n)
 		return "";
-	vec_for (place, &cases->groups) {
-		const struct group *group = &w->grouping->groups.v[*place];
-		const char *brief = group_brief_label(w->grouping, group);
-
+	vec_for (place, &cases->groups)
 		str_addf(&text, "%s%s", text.n ? "; " : "",
-			 brief ? brief : group_label(w->grouping, group, NULL));
-	}
+			 group_name(w->grouping, &w->grouping->groups.v[*place]));
 	return textf(" (%s)", keep_str(&text));
 }
 

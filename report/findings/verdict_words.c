@@ -275,7 +275,7 @@ static void say_who_has(struct finding_writer *w, const char *words)
 {
 	enum { MOST_NAMED = 4 };
 	const struct answer *answer = &w->to->answer;
-	bool is_of_rows = answer_is_comparison(answer) && answer_fills_table(answer);
+	bool is_of_rows = answer_is_comparison(answer) && answer->fills_table;
 	size_t n_all = is_of_rows ? answer->rows.n : w->model->studies.n;
 	str_auto struct str text = STR_INIT;
 	factor_names names = {0};
@@ -320,6 +320,8 @@ void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 	w->to->cut_short = problems_cut_short_text(w->model);
 	if (w->to->cut_short)
 		add_caution(w, FINDING_CUT_SHORT, "%s", w->to->cut_short);
+	if (w->to->answer.has_register)
+		return;
 	say_who_has(w, VERDICT_NOT_RESTORED_WORDS);
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)
 		say_who_has(w, verdict_rows[verdict].words);

@@ -41,13 +41,12 @@ static void say_missing(const struct answer_row *rows, size_t n_rows, struct sec
 			     n_trials - n_known, phrase_count(n_trials, "trial", "trials"));
 }
 
-/* The rows have the same names as those of the first table. */
-static void add_row(struct section_table *table, const struct section_table *first, size_t row,
-		    const struct group_amount *amounts, const struct phrase_size_unit *held,
-		    const struct phrase_size_unit *copied)
+static void add_row(struct section_table *table, const struct answer_row *row,
+		    const struct phrase_size_unit *held, const struct phrase_size_unit *copied)
 {
-	for (size_t c = 0; first->columns[c].is_key; c++)
-		section_cell(table, first->cells.v[row * first->n_columns + c].text);
+	const struct group_amount *amounts = row->group->amounts;
+
+	section_cell(table, row->label);
 	section_number(table, round(amounts[AMOUNT_DOCUMENTS].median));
 	section_number(table, amounts[AMOUNT_HELD_BYTES].median / held->bytes);
 	section_number(table, round(amounts[AMOUNT_REUSED].median));
@@ -56,19 +55,14 @@ static void add_row(struct section_table *table, const struct section_table *fir
 	section_number(table, amounts[AMOUNT_COPIED_BYTES].max / copied->bytes);
 }
 
-void section_amounts(const struct section_table *first, const struct answer_row *rows,
-		     struct section *ret)
+void section_amounts(const struct answer_row *rows, size_t n_rows, struct section *ret)
 {
-	enum { N_FIGURES = 6 };
 	static const struct section_span held_span = {"Held", "held"};
 	static const struct section_span copies_span = {"Shard copies", "shard copies"};
-	size_t n_rows = section_n_rows(first), n = 0;
 	struct phrase_size_unit held =
 		phrase_size_unit(largest_of(rows, n_rows, AMOUNT_HELD_BYTES));
 	struct phrase_size_unit copied =
 		phrase_size_unit(largest_of(rows, n_rows, AMOUNT_COPIED_BYTES));
-	struct section_column *columns =
-		keep_alloc((first->n_columns + N_FIGURES) * sizeof *columns);
 	struct section_span *copied_span = keep_alloc(sizeof *copied_span);
 	struct section_table *table;
 
@@ -77,17 +71,14 @@ void section_amounts(const struct section_table *first, const struct answer_row 
 		return;
 	*copied_span = (struct section_span){textf("Copied\u00a0[%s]", copied.name),
 					     textf("copied\u00a0[%s]", copied.name)};
-	for (; first->columns[n].is_key; n++)
-		columns[n] = first->columns[n];
-	columns[0].head = "data"; /* Programs find the first table by its head. */
-	columns[n++] = column_below(&held_span, SECTION_COUNT, "docs");
-	columns[n++] = column_below(&held_span, SECTION_SIZE, held.name);
-	columns[n++] = column_below(&copies_span, SECTION_COUNT, "reused");
-	columns[n++] = column_below(&copies_span, SECTION_COUNT, "copied");
-	columns[n++] = column_below(copied_span, SECTION_SIZE, "median");
-	columns[n++] = column_below(copied_span, SECTION_SIZE, "max");
-	table = section_table(ret, "Data in the cluster, and data copied per trial", columns, n);
+	table = SECTION_TABLE(ret, "Data in the cluster, and data copied per trial",
+			      COL_KEY("data"), column_below(&held_span, SECTION_COUNT, "docs"),
+			      column_below(&held_span, SECTION_SIZE, held.name),
+			      column_below(&copies_span, SECTION_COUNT, "reused"),
+			      column_below(&copies_span, SECTION_COUNT, "copied"),
+			      column_below(copied_span, SECTION_SIZE, "median"),
+			      column_below(copied_span, SECTION_SIZE, "max"));
 	for (size_t i = 0; i < n_rows; i++)
-		add_row(table, first, i, rows[i].group->amounts, &held, &copied);
+		add_row(table, &rows[i], &held, &copied);
 	say_missing(rows, n_rows, ret);
 }

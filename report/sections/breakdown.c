@@ -104,7 +104,7 @@ static void add_spread(const struct breakdown *breakdown, struct section *to)
 				continue;
 			stats_compute(values.v, values.n, 0, stats);
 			section_cell(table, phase_name(breakdown, i));
-			section_cell(table, group_label(&r->grouping, group, NULL));
+			section_cell(table, section_group_text(&r->grouping, group));
 			section_number(table, (double)values.n);
 			for (size_t f = 0; f < sizeof figures / sizeof *figures; f++)
 				section_number(table, stats[figures[f]]);
@@ -170,5 +170,5 @@ void section_breakdown(const struct report *report, struct section *ret, struct 
 
 	if (add_phases(&breakdown, ret))
 		add_meanings(&breakdown, ret);
-	section_elections(&compared, ret, err);
+	section_elections(report, ret, err);
 }

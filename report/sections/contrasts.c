@@ -7,14 +7,14 @@
 
 enum { MAX_SHIFTS = 24 }; /* in a chart */
 
-/* "fault stop: 4 against 3" */
+/* "stop: 4 against 3" */
 static const char *pair_name(const struct comparisons *all, const struct comparison *c,
 			     const struct compare_pair *pair)
 {
 	const char *stratum = compare_stratum(all, c);
 
-	return textf("%s%s%s against %s", stratum, *stratum ? ": " : "",
-		     compare_label(all, pair->b), compare_label(all, pair->a));
+	return textf("%s%s%s against %s", stratum, *stratum ? ": " : "", compare_name(all, pair->b),
+		     compare_name(all, pair->a));
 }
 
 static struct section_shift shift_of(const struct comparisons *all, const struct comparison *c,
@@ -43,6 +43,8 @@ static bool add_shifts(const struct report *report, enum metric metric, struct s
 				struct section_shift shift;
 
 				if (c->metric != metric || !compare_has_result(pair))
+					continue;
+				if (answer_pair_mixes_kinds(all, pair))
 					continue;
 				shift = shift_of(all, c, pair);
 				/* The page has only a chart, the workbook also a table. */
@@ -151,6 +153,12 @@ void section_contrasts(const struct report *report, struct section *ret, struct 
 {
 	const struct answer *answer = &report->findings->answer;
 
+	if (answer_has_unlisted_rows(answer)) {
+		ret->has_nothing_new = true;
+		if (answer->of.n && report->output == IN_WORKBOOK)
+			add_details(report, ret, err);
+		return;
+	}
 	if (report->output == IN_TERMINAL) {
 		section_against_baseline(report, ret);
 		section_put(ret, BLOCK_NOTE, method_note(answer));

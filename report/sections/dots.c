@@ -48,17 +48,6 @@ static void fill_row(const struct report *report, const struct series *s,
 		row->median = s->estimate->of[STATS_P50].value;
 }
 
-/* Returns the objective for this metric that all studies share, in seconds. */
-static double objective_of(const struct model *model, enum metric metric)
-{
-	int64_t rto_us = model->studies.n ? model->studies.v[0].record.rto_us : 0;
-
-	vec_for (study, &model->studies)
-		if (study->record.rto_us != rto_us || study->record.rto_of != metric)
-			return NAN;
-	return rto_us ? (double)rto_us / 1e6 : NAN;
-}
-
 /* "Seconds from the fault until ..." */
 static const char *meaning_of(const struct section_dots *dots, const struct model *model,
 			      enum metric metric)
@@ -100,7 +89,7 @@ void dots_add(struct section_table *table, const struct report *report, enum met
 {
 	const struct recording *r = report->recording;
 	struct section_dots *dots = keep_alloc(sizeof *dots);
-	struct spread spread = spread_make(r, metric);
+	struct spread spread = spread_make(report, metric);
 
 	for (size_t i = 0; i < table->cells.n; i += table->n_columns) {
 		const struct group *group = &r->grouping.groups.v[table->cells.v[i].group - 1];
@@ -113,7 +102,7 @@ void dots_add(struct section_table *table, const struct report *report, enum met
 		keep_push(&dots->rows, row);
 	}
 	dots->main = main;
-	dots->objective = objective_of(&r->model, metric);
+	dots->objective = spread_objective(&r->model, metric);
 	dots->is_log = spread.log;
 	dots->title = dots_title(metric);
 	dots->text = meaning_of(dots, &r->model, metric);

@@ -4,26 +4,29 @@
 #include "report/sections/sections.h"
 #include <math.h>
 
-static const char *set_up_of(const struct grouping *grouping, const struct model_trial *trial)
-{
-	vec_for (group, &grouping->groups)
-		if (group_has_arm(group, trial->arm))
-			return group_label(grouping, group, NULL);
-	return NULL;
-}
-
 static struct section_table *add_table(const struct answer *answer, struct section *to)
 {
-	enum { N_FIRST = 6 };
+	enum { N_FIRST = 7 };
 	struct section_column columns[N_FIRST + N_METRICS] = {
-		COL_KEY("set-up"),    COL(COUNT, "trial"), COL(TEXT, "outcome"),
-		COL(TEXT, "problem"), COL(TEXT, "node"),   COL(TEXT, "started [UTC]"),
+		COL_KEY("set-up"),	    COL(TEXT, "drill"),	  COL(COUNT, "trial"),
+		COL(TEXT, "outcome"),	    COL(TEXT, "problem"), COL(TEXT, "node"),
+		COL(TEXT, "started [UTC]"),
 	};
 	size_t n = N_FIRST;
 
 	vec_for (time, &answer->times)
 		columns[n++] = (struct section_column)COL(SECONDS, metric_words[*time]);
 	return section_table(to, "What went wrong in each trial", columns, n);
+}
+
+static void add_names(struct section_table *table, const struct answer *answer,
+		      const struct model_trial *trial)
+{
+	const struct group *group = answer_group_of_arm(answer, trial->arm);
+
+	section_cell(table, group_name(answer->table.grouping, group));
+	section_cell(table,
+		     group->studies.n > 1 ? answer->model->studies.v[trial->study].title : NULL);
 }
 
 static void add_time(struct section_table *table, const struct model_value *value)
@@ -50,7 +53,7 @@ void section_failures(const struct report *report, struct section *ret, struct e
 			continue;
 		if (!table)
 			table = add_table(&findings->answer, ret);
-		section_cell(table, set_up_of(&recording->grouping, trial));
+		add_names(table, &findings->answer, trial);
 		section_number(table, (double)trial->id);
 		section_cell(table, textf("%s%s", incident_words(model_outcome_name(trial)),
 					  trial->warmup ? " (warm-up)" : ""));

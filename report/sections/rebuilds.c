@@ -41,35 +41,24 @@ static bool has_row(const struct model_trial *trial)
 	return outcome_counts(trial->outcome) && !outcome_is_inconclusive(trial->outcome);
 }
 
-static bool varies_among_rebuilds(const struct recording *r, const struct group *group,
-				  const char *factor)
-{
-	vec_for (other, &r->grouping.groups)
-		if (group_awaits_rebuild(&r->model, other) &&
-		    !group_has_same_level(group, other, factor))
-			return true;
-	return false;
-}
-
 /* The node has a column of its own, and a routine drill is known by its date. */
 static const char *variant_of(const struct report *compared, const struct group *group)
 {
 	const struct answer *answer = &compared->findings->answer;
 	const struct grouping *grouping = &compared->recording->grouping;
 	bool names_drills = answer_is_comparison(answer) && !answer->is_routine;
-	bool *which = keep_alloc(grouping->names.n + 1), has_any = false;
+	bool *which = keep_alloc(grouping->names.n + 1);
 
 	for (size_t i = 0; i < grouping->names.n; i++) {
 		const char *factor = grouping->names.v[i];
 
-		if (str_same(factor, "node") || factor_has(&grouping->not_for_people, factor))
+		if (str_same(factor, "node"))
 			continue;
 		if (!names_drills && (str_same(factor, "study") || str_same(factor, "documents")))
 			continue;
-		which[i] = varies_among_rebuilds(compared->recording, group, factor);
-		has_any |= which[i];
+		which[i] = group_varies_in_kind(grouping, group, factor);
 	}
-	return has_any ? group_label(grouping, group, which) : "";
+	return group_levels(grouping, group, which, group_level_label);
 }
 
 static const char *start_of(const struct row *row)
@@ -236,6 +225,28 @@ static void add_figure(struct section_table *table, const struct layout *layout,
 		section_cell(table, text);
 }
 
+/* Returns the unit of the table's times, with the digits that suit this one. */
+static struct phrase_unit unit_in_column(const struct layout *layout, double seconds)
+{
+	struct phrase_unit own = phrase_unit_of(METRIC_REBUILD, seconds);
+
+	if (str_same(own.name, layout->time_unit.name))
+		return own;
+	own = layout->time_unit;
+	own.digits = phrase_digits(seconds * own.per_s, 1);
+	return own;
+}
+
+/* A column has one unit, unless the time is too vague for a single number. */
+static const char *time_text(const struct layout *layout, const struct model_value *time)
+{
+	struct phrase_unit unit = unit_in_column(layout, model_value_s(time));
+
+	if (interval_is_vague((double)time->lo_us, (double)time->hi_us))
+		return rebuilds_time_text(time);
+	return textf("%s %s", phrase_number(unit, model_value_s(time), false), unit.name);
+}
+
 static void add_time(struct section_table *table, const struct layout *layout,
 		     const struct model_trial *trial)
 {
@@ -244,7 +255,7 @@ static void add_time(struct section_table *table, const struct layout *layout,
 
 	if (time && time->censored <= 0) {
 		add_figure(table, layout, model_value_s(time) * layout->time_unit.per_s,
-			   rebuilds_time_text(time));
+			   time_text(layout, time));
 		return;
 	}
 	if (time)
@@ -258,9 +269,9 @@ static void add_time(struct section_table *table, const struct layout *layout,
 }
 
 /* A lower bound is rounded down. */
-static const char *minimum_text(double seconds)
+static const char *minimum_text(const struct layout *layout, double seconds)
 {
-	struct phrase_unit unit = phrase_unit_of(METRIC_REBUILD, seconds);
+	struct phrase_unit unit = unit_in_column(layout, seconds);
 
 	return textf("%.*f %s", unit.digits, phrase_round_down(seconds * unit.per_s, unit.digits),
 		     unit.name);
@@ -288,8 +299,9 @@ static void add_row(struct section_table *table, const struct layout *layout, co
 	section_number(table, (double)rebuild->n_receivers);
 	add_time(table, layout, trial);
 	add_figure(table, layout, rebuild->minimum_s * layout->time_unit.per_s,
-		   minimum_text(rebuild->minimum_s));
-	add_figure(table, layout, rebuilds_rate_mib(rebuild), rebuild->recovery_rate);
+		   minimum_text(layout, rebuild->minimum_s));
+	add_figure(table, layout, rebuilds_rate_mib(rebuild),
+		   rebuild->recovery_rate ? phrase_setting(rebuild->recovery_rate) : NULL);
 	section_number(table, rebuild->fullest_share);
 	section_cell(table, disk_text(layout, rebuild));
 	if (failover && failover->censored > 0)

@@ -7,8 +7,8 @@
 #include "report/out/phrase.h"
 #include "report/sections/dots.h"
 #include "schema/types/fault.h"
+#include "schema/types/setting_names.h"
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 enum { N_COUNT_COLUMNS = 4, N_COLUMNS_OF_TIME = 3 };
@@ -19,8 +19,9 @@ enum { LONG_LEVEL = 12 }; /* A longer level does not fit into a head. */
 struct layout {
 	const struct answer *answer;
 	const struct grouping *grouping;
-	answer_rows rows;		 /* those of the answer, if it compares set-ups */
-	const struct verdicts *verdicts; /* NULL: the verdict above the table holds for each row */
+	answer_rows rows; /* those of the answer, if it compares set-ups */
+	metric_list times;
+	const struct verdicts *verdicts; /* NULL: the rows need no verdicts of their own */
 	unsigned output;
 	bool is_by_factor;	/* each factor has a column */
 	bool has_sizes;		/* the number of master-eligible nodes varies */
@@ -53,14 +54,11 @@ struct report section_compared(const struct report *report)
 {
 	const struct answer *answer = &report->findings->answer;
 	struct report compared = *report;
-	struct recording *recording;
+	struct recording *recording = keep_alloc(sizeof *recording);
 
-	if (!answer_fills_table(answer))
-		return compared;
-	recording = keep_alloc(sizeof *recording);
 	*recording = *report->recording;
-	recording->model = *answer->model;
-	recording->grouping = *answer->grouping;
+	recording->model = *answer->table.model;
+	recording->grouping = *answer->table.grouping;
 	compared.recording = recording;
 	return compared;
 }
@@ -94,12 +92,10 @@ static void add_rows(const struct recording *compared, struct layout *layout)
 {
 	vec_for (group, &layout->grouping->groups) {
 		struct answer_row row = {.group = group,
-					 .label = group_brief_label(layout->grouping, group),
+					 .label = group_name(layout->grouping, group),
 					 .baseline = layout->rows.n,
 					 .survives = -1};
 
-		if (!row.label)
-			row.label = group_label(layout->grouping, group, NULL);
 		if (!compare_is_noop(&compared->model, group))
 			keep_push(&layout->rows, row);
 	}
@@ -109,14 +105,10 @@ static bool needs_row_verdicts(const struct report *compared)
 {
 	const struct model *model = &compared->recording->model;
 
+	if (compared->findings->answer.has_register)
+		return false;
 	return findings_do_rows_differ(compared->findings) ||
 	       (model->studies.n > 1 && verdicts_have_objective(model));
-}
-
-static bool is_in_labels(const struct layout *layout, size_t factor)
-{
-	return layout->answer->of.v[0].varies[factor] &&
-	       !factor_has(&layout->grouping->not_for_people, layout->grouping->names.v[factor]);
 }
 
 /* As many digits as the polls can tell: the last one has the magnitude of the measurement error. */
@@ -144,13 +136,23 @@ static int digits_of_table(const struct layout *layout)
 {
 	int digits = 1;
 
-	vec_for (time, &layout->answer->times)
+	vec_for (time, &layout->times)
 		digits = (int)fmax(digits, digits_of_time(layout, *time));
 	return digits;
 }
 
+enum which_rows { ALL_ROWS, NO_REBUILDS, ONLY_REBUILDS };
+
+static bool is_among(const struct layout *layout, const struct answer_row *row,
+		     enum which_rows which)
+{
+	bool is_rebuild = group_awaits_rebuild(layout->answer->table.model, row->group);
+
+	return which == ALL_ROWS || is_rebuild == (which == ONLY_REBUILDS);
+}
+
 /* A row whose baseline is left out becomes its own. */
-static void leave_out_rebuilds(const struct model *model, struct layout *layout)
+static void choose_rows(struct layout *layout, enum which_rows which)
 {
 	mem_auto size_t *places = mem_alloc((layout->rows.n + 1) * sizeof *places);
 	answer_rows kept = {0};
@@ -158,10 +160,10 @@ static void leave_out_rebuilds(const struct model *model, struct layout *layout)
 	for (size_t i = 0; i < layout->rows.n; i++) {
 		struct answer_row row = layout->rows.v[i];
 
-		if (group_awaits_rebuild(model, row.group))
+		if (!is_among(layout, &row, which))
 			continue;
 		places[i] = kept.n;
-		if (group_awaits_rebuild(model, layout->rows.v[row.baseline].group)) {
+		if (!is_among(layout, &layout->rows.v[row.baseline], which)) {
 			row.baseline = i;
 			memset(row.pairs, 0, sizeof row.pairs);
 		}
@@ -171,15 +173,47 @@ static void leave_out_rebuilds(const struct model *model, struct layout *layout)
 	layout->rows = kept;
 }
 
-enum which_rows { ALL_ROWS, NO_REBUILDS };
+/* Beside failovers, the rebuilds get only the times that they have in a report of their own. */
+static metric_list times_of(const struct answer *answer, enum which_rows which)
+{
+	metric_list times = {0};
+
+	if (!answer->has_both_kinds || which == ALL_ROWS)
+		return answer->times;
+	if (which == ONLY_REBUILDS) {
+		keep_push(&times, METRIC_REBUILD);
+		keep_push(&times, model_failover_metric(answer->model));
+		keep_push(&times, METRIC_REJOIN);
+		return times;
+	}
+	vec_for (time, &answer->times)
+		if (*time != METRIC_REBUILD)
+			keep_push(&times, *time);
+	return times;
+}
+
+/* The factors that one plan crosses make long labels, which leave a terminal too little room. */
+static bool needs_factor_columns(const struct layout *layout)
+{
+	const struct answer *answer = layout->answer;
+
+	if (layout->output != IN_TERMINAL || !answer->fills_table || answer->model->studies.n > 1)
+		return false;
+	if (layout->grouping->counts_data_nodes || answer->has_both_kinds)
+		return false;
+	vec_for (row, &layout->rows)
+		if (text_width(row->label) > LONG_LABEL)
+			return true;
+	return layout->has_failures && layout->has_sizes;
+}
 
 static struct layout layout_of(const struct report *compared, bool is_of_answer,
 			       enum which_rows which)
 {
 	struct layout layout = {.answer = &compared->findings->answer,
+				.times = times_of(&compared->findings->answer, which),
 				.output = compared->output,
 				.tail = STATS_P95};
-	bool has_long_label = false;
 
 	layout.grouping = is_of_answer ? layout.answer->grouping : &compared->recording->grouping;
 	layout.has_sizes = grouping_varies(layout.grouping, "master_eligible") &&
@@ -190,14 +224,12 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer,
 		layout.rows = layout.answer->rows;
 	else
 		add_rows(compared->recording, &layout);
-	if (which == NO_REBUILDS)
-		leave_out_rebuilds(&compared->recording->model, &layout);
+	choose_rows(&layout, which);
 	vec_for (row, &layout.rows) {
 		layout.has_failures |= row->group->not_recovered.k > 0;
 		layout.has_time_outs |= row->group->not_recovered.k > row->group->n_failed ||
 					isinf(row->group->estimates[METRIC_REBUILD].last_s);
-		has_long_label |= text_width(row->label) > LONG_LABEL;
-		vec_for (time, &layout.answer->times) {
+		vec_for (time, &layout.times) {
 			const struct estimate *estimate = &row->group->estimates[*time];
 			const struct compare_pair *pair = row->pairs[*time];
 
@@ -206,11 +238,12 @@ static struct layout layout_of(const struct report *compared, bool is_of_answer,
 			layout.has_tests |= pair && pair->verdict != COMPARE_TOO_FEW;
 		}
 	}
+	/* Of many drills together, a p95 would hide the one that failed. */
+	if (layout.answer->has_register)
+		layout.tail = STATS_MAX;
 	if (answer_only_mixes_kinds(layout.answer))
 		layout.has_tests = false;
-	layout.is_by_factor = layout.output == IN_TERMINAL && is_of_answer &&
-			      !layout.grouping->counts_data_nodes &&
-			      (layout.has_failures || has_long_label);
+	layout.is_by_factor = needs_factor_columns(&layout);
 	layout.digits = digits_of_table(&layout);
 	return layout;
 }
@@ -255,92 +288,41 @@ static void add_time_heads(const struct layout *layout, enum metric metric,
 		ret[i].digits = layout->digits;
 	}
 	/* A phone has no room for eight figures, and shows the worst time beside the dots. */
-	if (layout->output == IN_PAGE && layout->answer->times.n == ANSWER_MAX_TIMES)
+	if (layout->output == IN_PAGE && layout->times.n == ANSWER_MAX_TIMES)
 		ret[1].is_optional = true;
 	/* Beside verdicts and differences, no screen has that room. */
 	if (ret[1].is_optional && layout->verdicts && layout->has_tests)
 		ret[1].only = IN_TERMINAL | IN_WORKBOOK;
 }
 
-/* The dot or hyphen that is nearest to the middle of the name. NULL: it has none. */
-static const char *middle_joint(const char *name)
+static bool has_factor_column(const struct layout *layout, size_t factor)
 {
-	const char *middle = name + strlen(name) / 2, *nearest = NULL;
-
-	for (const char *joint = strpbrk(name, ".-"); joint; joint = strpbrk(joint + 1, ".-"))
-		if (!nearest || labs(joint - middle) < labs(nearest - middle))
-			nearest = joint;
-	return nearest;
+	return layout->is_by_factor && layout->answer->of.v[0].varies[factor] &&
+	       grouping_shows_levels(layout->grouping, layout->grouping->names.v[factor]);
 }
 
-static const char *factor_head(const char *factor)
+static struct section_column factor_column(const factor_names *all, const char *factor)
 {
-	if (str_same(factor, "study"))
-		return "drill";
-	return str_same(factor, "master_eligible") ? "master-eligible" : factor;
-}
+	static const struct section_span master = {"master-", "master-"};
+	struct section_column column = COL_KEY(setting_short_name(factor, all->v, all->n));
 
-/* A column with the levels of a factor. Its name takes two lines: "cluster.election." "duration".
- */
-static struct section_column factor_column(const char *factor)
-{
-	const char *name = factor_head(factor);
-	const char *joint = middle_joint(name);
-	struct section_column column = COL_KEY(joint ? joint + 1 : name);
-	struct section_span *span;
-
-	if (!joint)
-		return column;
-	span = keep_alloc(sizeof *span);
-	span->title = span->brief = textf("%.*s", (int)(joint + 1 - name), name);
-	column.span = span;
+	if (str_same(factor, "master_eligible")) {
+		column.head = "eligible";
+		column.span = &master;
+	}
 	return column;
-}
-
-/* Returns how many columns name a set-up. */
-static size_t add_key_heads(const struct layout *layout, struct section_column *ret)
-{
-	size_t n = 0;
-
-	/* The head differs from "set-up", by which programs find the table of section_times. */
-	ret[n++] = (struct section_column)COL_KEY("set-ups");
-	if (!layout->is_by_factor)
-		return n;
-	ret[0].only = IN_PAGE | IN_WORKBOOK;
-	for (size_t i = 0; i < layout->grouping->names.n; i++)
-		if (is_in_labels(layout, i))
-			ret[n++] = factor_column(layout->grouping->names.v[i]);
-	return n;
 }
 
 /* ---- the table ---- */
 
-/* Keeps only the last two parts of a setting whose name would fill the column by itself:
- * "node_left.delayed_timeout 1m". */
-static const char *short_label(const struct grouping *grouping, const char *label)
-{
-	enum { LONG_SETTING = 36 };
-
-	vec_for (name, &grouping->names) {
-		const char *at = strstr(label, *name), *last = strrchr(*name, '.');
-		const char *before = last ? memrchr(*name, '.', (size_t)(last - *name)) : NULL;
-
-		if (at && before && strlen(*name) > LONG_SETTING)
-			label = textf("%.*s%s", (int)(at - label), label,
-				      at + (before + 1 - *name));
-	}
-	return label;
-}
-
 static void add_name(struct section_table *table, const struct layout *layout,
 		     const struct answer_row *row)
 {
-	struct section_cell *cell;
-
-	section_group(table, layout->grouping, group_of(layout, row));
-	cell = &table->cells.v[table->cells.n - 1];
-	cell->text = short_label(layout->grouping, row->label);
-	cell->brief = NULL;
+	if (!layout->is_by_factor)
+		section_group(table, layout->grouping, group_of(layout, row));
+	for (size_t i = 0; i < layout->grouping->names.n; i++)
+		if (has_factor_column(layout, i))
+			section_cell(table, group_level_text(layout->grouping, row->group, i));
 }
 
 static void add_verdict(struct section_table *table, const struct compare_pair *pair)
@@ -412,9 +394,6 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		    const struct answer_row *row)
 {
 	add_name(table, layout, row);
-	for (size_t i = 0; layout->is_by_factor && i < layout->grouping->names.n; i++)
-		if (is_in_labels(layout, i))
-			section_cell(table, group_level_name(layout->grouping, row->group, i));
 	if (layout->verdicts)
 		add_row_verdict(table, layout, row->group);
 	section_number(table,
@@ -426,19 +405,26 @@ static void add_row(struct section_table *table, const struct layout *layout,
 		section_cell(table, NULL);
 	if (row->group->not_recovered.k)
 		section_mark(table);
-	vec_for (time, &layout->answer->times)
+	vec_for (time, &layout->times)
 		add_time_cells(table, layout, row, *time);
 }
 
 static const struct section_table *add_table(const struct layout *layout, struct section *to)
 {
 	size_t most = 1 + layout->grouping->names.n + N_COUNT_COLUMNS +
-		      layout->answer->times.n * N_COLUMNS_OF_TIME;
+		      layout->times.n * N_COLUMNS_OF_TIME;
 	struct section_column *columns = keep_alloc(most * sizeof *columns);
 	struct section_table *table;
-	size_t n = add_key_heads(layout, columns);
 	bool is_terminal = layout->output == IN_TERMINAL;
+	size_t n = 0;
 
+	/* The head differs from "set-up", by which programs find the table of section_times. */
+	if (!layout->is_by_factor)
+		columns[n++] = (struct section_column)COL_KEY("set-ups");
+	for (size_t i = 0; i < layout->grouping->names.n; i++)
+		if (has_factor_column(layout, i))
+			columns[n++] = factor_column(&layout->grouping->names,
+						     layout->grouping->names.v[i]);
 	if (layout->verdicts)
 		columns[n++] =
 			(struct section_column)COL_IN(IN_PAGE | IN_WORKBOOK, TEXT, "verdict");
@@ -450,7 +436,7 @@ static const struct section_table *add_table(const struct layout *layout, struct
 	columns[n++] = section_two_line_column(SECTION_COUNT, "not",
 					       layout->has_time_outs ? "recovered" : "measured",
 					       layout->output);
-	vec_for (time, &layout->answer->times) {
+	vec_for (time, &layout->times) {
 		add_time_heads(layout, *time, columns + n);
 		n += N_COLUMNS_OF_TIME;
 	}
@@ -472,7 +458,7 @@ static struct section_table *dots_table(const struct report *compared, const str
 
 	table->columns[1].digits = layout->digits;
 	vec_for (row, &layout->rows) {
-		add_name(table, layout, row);
+		section_group(table, layout->grouping, group_of(layout, row));
 		section_figure(table, layout->grouping,
 			       (struct section_figure){group_of(layout, row), metric, STATS_MAX,
 						       FIGURE_VALUE});
@@ -481,33 +467,40 @@ static struct section_table *dots_table(const struct report *compared, const str
 	return table;
 }
 
-static bool is_worth_a_chart(const struct report *compared, enum metric metric)
+static bool is_worth_a_chart(const struct report *compared, enum which_rows which,
+			     enum metric metric)
 {
 	const struct recording *r = compared->recording;
 	size_t n = 0;
 
+	if (metric != METRIC_REBUILD && which == ONLY_REBUILDS)
+		return false;
 	if (metric != METRIC_REBUILD)
 		return r->model.has[metric] &&
-		       (r->metrics_asked || compared->findings->answer.subject != METRIC_REBUILD);
+		       (r->metrics_asked || which == NO_REBUILDS ||
+			compared->findings->answer.subject != METRIC_REBUILD);
 	vec_for (group, &r->grouping.groups)
 		n += group->estimates[metric].n;
 	return n > 1;
 }
 
-static void add_charts(const struct report *compared, struct section *to)
+static struct layout table_layout(const struct report *compared, enum which_rows which)
 {
-	struct layout all =
-		layout_of(compared, answer_fills_table(&compared->findings->answer), ALL_ROWS);
-	const struct layout *layout = &all;
+	return layout_of(compared, compared->findings->answer.fills_table, which);
+}
+
+static void add_charts(const struct report *compared, enum which_rows which, struct section *to)
+{
+	struct layout layout = table_layout(compared, which);
 	struct section_charts *charts = keep_alloc(sizeof *charts);
 	const char *key = "";
 
-	vec_for (time, &layout->answer->times) {
+	vec_for (time, &layout.times) {
 		struct section_table *table;
 
-		if (!is_worth_a_chart(compared, *time))
+		if (!is_worth_a_chart(compared, which, *time))
 			continue;
-		table = dots_table(compared, layout, *time);
+		table = dots_table(compared, &layout, *time);
 		if (str_same(table->dots->key, key))
 			table->dots->key = "";
 		else
@@ -519,54 +512,74 @@ static void add_charts(const struct report *compared, struct section *to)
 }
 
 /* The median of one rebuild would repeat its row in the table of rebuilds. */
-static enum which_rows rows_with_medians(const struct recording *r)
+static bool needs_medians_of_rebuilds(const struct recording *r)
 {
 	vec_for (group, &r->grouping.groups)
 		if (group_awaits_rebuild(&r->model, group) && group->n_trials > 1)
-			return ALL_ROWS;
-	return r->metrics_asked ? ALL_ROWS : NO_REBUILDS;
+			return true;
+	return r->metrics_asked;
+}
+
+static void add_medians(const struct report *compared, enum which_rows which, struct section *to)
+{
+	struct layout layout = table_layout(compared, which);
+
+	if (layout.rows.n)
+		add_table(&layout, to);
+	if (which != ONLY_REBUILDS) {
+		section_findings_of(compared->findings, FINDING_DISTORTION, to);
+		section_cut_short_note(compared, to);
+	}
+	if (layout.has_tests && compared->output == IN_WORKBOOK)
+		section_note(to,
+			     "%s: how much longer a typical trial takes. It need not equal "
+			     "the difference between the medians.",
+			     difference_head(&layout));
+}
+
+static void add_amounts(const struct report *compared, struct section *to)
+{
+	struct layout layout = table_layout(compared, NO_REBUILDS);
+
+	if (layout.rows.n)
+		section_amounts(layout.rows.v, layout.rows.n, to);
+}
+
+static void add_all_charts(const struct report *compared, struct section *to)
+{
+	if (!compared->findings->answer.has_both_kinds) {
+		add_charts(compared, ALL_ROWS, to);
+		return;
+	}
+	add_charts(compared, NO_REBUILDS, to);
+	add_charts(compared, ONLY_REBUILDS, to);
 }
 
 void section_set_ups(const struct report *report, struct section *ret)
 {
+	const struct answer *answer = &report->findings->answer;
 	struct report compared = section_compared(report);
-	struct layout layout = layout_of(&compared, answer_fills_table(&report->findings->answer),
-					 rows_with_medians(compared.recording));
-	bool are_rebuilds_first = report->findings->answer.subject == METRIC_REBUILD;
+	bool has_rebuild_medians = needs_medians_of_rebuilds(compared.recording);
+	bool are_rebuilds_first = answer->subject == METRIC_REBUILD;
 
 	if (are_rebuilds_first)
 		section_rebuilds(report, ret);
-	if (layout.rows.n)
-		add_table(&layout, ret);
-	section_findings_of(report->findings, FINDING_DISTORTION, ret);
-	section_cut_short_note(report, ret);
-	if (layout.has_tests && report->output == IN_WORKBOOK)
-		section_note(ret,
-			     "%s: how much longer a typical trial takes. It need not equal "
-			     "the difference between the medians.",
-			     difference_head(&layout));
+	add_medians(&compared,
+		    has_rebuild_medians && !answer->has_both_kinds ? ALL_ROWS : NO_REBUILDS, ret);
+	section_settings(report, ret);
+	section_register(report, ret);
 	if (!are_rebuilds_first)
 		section_rebuilds(report, ret);
-	if (!section_is_long_series(report))
-		section_amounts_of_set_ups(report, ret);
+	if (has_rebuild_medians && answer->has_both_kinds)
+		add_medians(&compared, ONLY_REBUILDS, ret);
+	add_amounts(&compared, ret);
 	if (report->output == IN_TERMINAL)
 		section_findings_of(report->findings, FINDING_IN_TABLE, ret);
 	section_findings_of(report->findings, FINDING_TIME, ret);
 
 	if (report->output == IN_WORKBOOK ||
 	    (report->output == IN_PAGE && !section_is_single(report->recording)))
-		add_charts(&compared, ret);
-}
-
-void section_amounts_of_set_ups(const struct report *report, struct section *ret)
-{
-	struct report compared = section_compared(report);
-	struct layout layout =
-		layout_of(&compared, answer_fills_table(&report->findings->answer), NO_REBUILDS);
-	struct section unused = {0};
-
-	if (layout.rows.n)
-		section_amounts(add_table(&layout, &unused), layout.rows.v, ret);
+		add_all_charts(&compared, ret);
 }
 
 void section_against_baseline(const struct report *report, struct section *ret)
@@ -577,14 +590,16 @@ void section_against_baseline(const struct report *report, struct section *ret)
 
 	if (!layout.has_tests)
 		return;
-	table = SECTION_TABLE(ret, "How the set-ups differ", COL_KEY("time"), COL_KEY("set-ups"),
+	table = SECTION_TABLE(ret, "How the times differ", COL_KEY("time"), COL_KEY("set-ups"),
 			      COL(SHIFT, difference_head(&layout)), COL(SHIFT_INTERVAL, "95% CI"),
 			      COL(TEXT, "difference"));
-	vec_for (time, &layout.answer->times)
+	vec_for (time, &layout.times)
 		vec_for (row, &layout.rows) {
 			const struct compare_pair *pair = row->pairs[*time];
 
 			if (!pair || pair->verdict == COMPARE_TOO_FEW)
+				continue;
+			if (answer_pair_mixes_kinds(layout.answer->of.v, pair))
 				continue;
 			section_cell(table, metric_words[*time]);
 			section_cell(table, row->label);

@@ -9,6 +9,7 @@ const struct subject subjects[] = {
 	{"comparison", "What differs",                           "Comparison",  section_contrasts,  PRINTED_IN_FULL, OPEN},
 	{"probes",     "Who would have noticed?",                "Probes",      section_probes,     PRINTED,         OPEN},
 	{"history",    "Over time",                              "Over time",   section_history,    PRINTED,         OPEN},
+	{"drills",     "All drills",                             "Drills",      section_drills,     PRINTED_IN_FULL, FOLDED},
 	{"pauses",     "Was the master replaced?",               "Pauses",      section_pauses,     PRINTED,         OPEN},
 	{"rounds",     "Rolling restarts",                       "Restarts",    section_rounds,     PRINTED,         OPEN},
 	{"failover",   "Who was master, as each node saw it",    "Timeline",    section_failover,   NOT_PRINTED,     ON_TOP},
@@ -29,6 +30,7 @@ const struct subject subjects[] = {
 
 const struct subject_sheet subject_sheets[] = {
 	{"Failures",       "Failed and aborted trials",       section_failures,      VISIBLE},
+	{"Drills",         "All drills",                      section_drills,        VISIBLE},
 	{"Events",         "What happened",                   section_events,        VISIBLE},
 	{"Pauses",         "Was the master replaced?",        section_pauses,        VISIBLE},
 	{"Restarts",       "Rolling restarts",                section_rounds,        VISIBLE},

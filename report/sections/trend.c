@@ -6,32 +6,21 @@
 #include <stdlib.h>
 #include <string.h>
 
-enum { LEAST_DRILLS = 3, MAX_NAMED = 4 };
+enum { MAX_NAMED = 4 };
 enum { DAY = 10, MINUTE = 16 }; /* the lengths of "2026-01-31" and "2026-01-31 12:00" */
-
-/* The drills that can be compared with each other. */
-struct series {
-	enum metric metric;
-	const struct model_arm *arm; /* the first */
-	const char *kind;
-	const char *sizes; /* "3 and 5" */
-	trend_drills drills;
-};
-typedef VEC(struct series) series_list;
 
 /* ---- a drill ---- */
 
 bool trend_has_history(const struct model *model)
 {
-	return model->studies.n >= LEAST_DRILLS && !model->is_pooled;
+	return model->studies.n >= ANSWER_LEAST_HISTORY && !model->is_pooled;
 }
 
-bool trend_metric_of_drill(const struct report *report, size_t study, enum metric *ret)
+/* Finds the time that "Over time" shows of this drill. Returns false if it shows none. */
+static bool find_metric(const struct report *report, size_t study, enum metric *ret)
 {
 	const struct model *model = &report->recording->model;
 
-	if (!trend_has_history(model))
-		return false;
 	if (report->recording->metrics_asked) {
 		*ret = report->findings->answer.subject;
 		return true;
@@ -57,9 +46,6 @@ struct trend_drill trend_load_drill(const struct model *model, size_t study, con
 	vec_auto group_trials trials = {0};
 	struct group group = {0};
 
-	vec_for (cluster, &model->clusters)
-		if (cluster->study == study)
-			drill.version = cluster->version;
 	for (size_t i = 0; i < model->arms.n; i++)
 		is_wanted[i] = is_of_kind(&model->arms.v[i], study, kind);
 	vec_for (trial, &model->trials)
@@ -73,11 +59,12 @@ struct trend_drill trend_load_drill(const struct model *model, size_t study, con
 static int by_start(const void *a, const void *b)
 {
 	const struct trend_drill *x = a, *y = b;
+	int order = strcmp(x->study->created, y->study->created);
 
-	return strcmp(x->study->created, y->study->created);
+	return order ? order : (x->study > y->study) - (x->study < y->study);
 }
 
-void trend_sort_and_date(trend_drills *all)
+static void sort_and_date(trend_drills *all)
 {
 	struct trend_drill *drill;
 	int n = DAY;
@@ -88,6 +75,16 @@ void trend_sort_and_date(trend_drills *all)
 			n = MINUTE;
 	vec_each (drill, all)
 		drill->started = textf("%.*s", n, drill->study->created);
+}
+
+trend_drills trend_list_drills(const struct model *model)
+{
+	trend_drills all = {0};
+
+	vec_for (study, &model->studies)
+		keep_push(&all, (struct trend_drill){.study = study});
+	sort_and_date(&all);
+	return all;
 }
 
 /* ---- which drills share a trend ---- */
@@ -107,7 +104,7 @@ static const char *list_sizes(const struct model *model, size_t study, const cha
 
 /* Two drills can each share a cluster with a third, but not with each other. */
 static bool is_on_other_cluster(const struct model *model, const factor_names *variants,
-				const struct series *series, size_t study)
+				const struct trend_series *series, size_t study)
 {
 	vec_for (drill, &series->drills)
 		if (drill_names_are_of_two_clusters(
@@ -116,10 +113,11 @@ static bool is_on_other_cluster(const struct model *model, const factor_names *v
 	return false;
 }
 
-static struct series *find_or_add_series(const struct model *model, const factor_names *variants,
-					 series_list *all, struct series wanted)
+static struct trend_series *find_or_add_series(const struct model *model,
+					       const factor_names *variants, trend_series_list *all,
+					       struct trend_series wanted)
 {
-	struct series *series;
+	struct trend_series *series;
 
 	vec_each (series, all)
 		if (series->metric == wanted.metric && str_same(series->kind, wanted.kind) &&
@@ -132,14 +130,14 @@ static struct series *find_or_add_series(const struct model *model, const factor
 
 /* A drill without the time, such as an older one, is in no series. */
 static void add_drill(const struct model *model, const factor_names *variants, size_t study,
-		      enum metric metric, series_list *all)
+		      enum metric metric, trend_series_list *all)
 {
 	factor_names kinds = {0};
 
 	vec_for (arm, &model->arms) {
-		struct series own = {.metric = metric, .arm = arm};
+		struct trend_series own = {.metric = metric, .arm = arm};
 		struct trend_drill drill;
-		struct series *series;
+		struct trend_series *series;
 
 		if (arm->study != study)
 			continue;
@@ -150,32 +148,15 @@ static void add_drill(const struct model *model, const factor_names *variants, s
 		drill = trend_load_drill(model, study, own.kind, metric);
 		if (!drill.estimate.n)
 			continue;
+		drill.arm = (size_t)(arm - model->arms.v);
 		own.sizes = list_sizes(model, study, own.kind);
 		series = find_or_add_series(model, variants, all, own);
 		keep_push(&series->drills, drill);
 	}
 }
 
-static series_list load_series(const struct report *report, const factor_names *variants)
-{
-	const struct model *model = &report->recording->model;
-	series_list all = {0};
-	struct series *series;
-
-	for (size_t i = 0; i < model->studies.n; i++) {
-		enum metric metric;
-
-		if (trend_metric_of_drill(report, i, &metric))
-			add_drill(model, variants, i, metric, &all);
-	}
-	vec_each (series, &all)
-		trend_sort_and_date(&series->drills);
-	return all;
-}
-
-/* Returns as much as tells the series from the others: "failover time with kill". */
 static const char *name_series(const struct model *model, const factor_names *variants,
-			       const series_list *all, const struct series *series)
+			       const trend_series_list *all, const struct trend_series *series)
 {
 	const char *node = model_named_node(series->arm), *fault = model_fault_words(series->arm);
 	bool needs_fault = false, needs_sizes = false, needs_cluster = false;
@@ -191,6 +172,30 @@ static const char *name_series(const struct model *model, const factor_names *va
 		     needs_fault ? textf(" with %s", fault) : "",
 		     needs_sizes ? textf(" at %s master-eligible nodes", series->sizes) : "",
 		     needs_cluster ? textf(" on \"%s\"", variants->v[series->arm->study]) : "");
+}
+
+trend_series_list trend_load_series(const struct report *report)
+{
+	const struct answer *answer = &report->findings->answer;
+	const struct model *model = &report->recording->model;
+	trend_series_list all = {0};
+	struct trend_series *series;
+	factor_names variants;
+
+	if (!trend_has_history(model))
+		return all;
+	variants = drill_names_variants(answer->model, &answer->conditions);
+	for (size_t i = 0; i < model->studies.n; i++) {
+		enum metric metric;
+
+		if (find_metric(report, i, &metric))
+			add_drill(model, &variants, i, metric, &all);
+	}
+	vec_each (series, &all) {
+		sort_and_date(&series->drills);
+		series->name = name_series(model, &variants, &all, series);
+	}
+	return all;
 }
 
 /* ---- since when ---- */
@@ -256,11 +261,12 @@ static bool has_censored_time(const trend_drills *all)
 }
 
 /* The times without a trend are left in steady, because they share a sentence. */
-static void say_change(const struct model *model, const struct series *series, const char *time,
+static void say_change(const struct model *model, const struct trend_series *series,
 		       factor_names *steady, struct section *to)
 {
 	const trend_drills *all = &series->drills;
 	enum metric metric = series->metric;
+	const char *time = series->name;
 	const char *conflict = clocks_conflict_in(model, metric);
 	size_t change;
 	double was_s = 0, is_s = 0;
@@ -295,11 +301,11 @@ static void say_change(const struct model *model, const struct series *series, c
 				     : "");
 }
 
-static void say_too_few(const series_list *all, size_t n_short, const char *first_time,
-			struct section *to)
+static void say_too_few(const trend_series_list *all, size_t n_short, struct section *to)
 {
 	if (all->n == 1)
-		section_text(to, "There are too few drills to show a trend in the %s.", first_time);
+		section_text(to, "There are too few drills to show a trend in the %s.",
+			     all->v->name);
 	else if (n_short == all->n)
 		section_text(to, "There are too few drills of one kind and size to show a trend.");
 	else
@@ -308,23 +314,15 @@ static void say_too_few(const series_list *all, size_t n_short, const char *firs
 			"There are too few drills of the other kinds or sizes to show a trend.");
 }
 
-void trend_describe(const struct report *report, struct section *to)
+void trend_describe(const struct model *model, const trend_series_list *all, struct section *to)
 {
-	const struct answer *answer = &report->findings->answer;
-	const struct model *model = &report->recording->model;
 	str_auto struct str list = STR_INIT;
-	factor_names variants, steady = {0};
+	factor_names steady = {0};
 	size_t n_short = 0;
-	series_list all;
 
-	if (!trend_has_history(model))
-		return;
-	variants = drill_names_variants(answer->model, &answer->conditions);
-	all = load_series(report, &variants);
-	vec_for (series, &all) {
+	vec_for (series, all) {
 		if (least_beside(series->drills.n))
-			say_change(model, series, name_series(model, &variants, &all, series),
-				   &steady, to);
+			say_change(model, series, &steady, to);
 		else
 			n_short++;
 	}
@@ -332,14 +330,15 @@ void trend_describe(const struct report *report, struct section *to)
 	if (steady.n)
 		section_text(to, "These drills show no significant trend in %s.", list.s);
 	if (n_short)
-		say_too_few(&all, n_short, name_series(model, &variants, &all, all.v), to);
+		say_too_few(all, n_short, to);
 }
 
 void section_slowdown(const struct report *report, struct section *ret)
 {
+	trend_series_list all = trend_load_series(report);
 	struct section trends = {0};
 
-	trend_describe(report, &trends);
+	trend_describe(&report->recording->model, &all, &trends);
 	vec_for (block, &trends.blocks)
 		if (block->kind == BLOCK_CAUTION)
 			section_put(ret, BLOCK_CAUTION, block->text);

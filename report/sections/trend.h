@@ -11,22 +11,33 @@
 struct trend_drill {
 	const struct model_study *study;
 	const char *started; /* the day; if several drills began on one, with the time */
-	const char *version;
-	const char *changed; /* since the drill before: "version 9.2.0"; NULL: nothing */
+	size_t arm;	     /* its first of the kind */
 	struct estimate estimate;
 };
 typedef VEC(struct trend_drill) trend_drills;
 
+/* The drills that can be compared with each other. */
+struct trend_series {
+	enum metric metric;
+	const struct model_arm *arm; /* the first */
+	const char *kind;
+	const char *sizes;   /* "3 and 5" */
+	const char *name;    /* as much as tells it from the others: "failover time with kill" */
+	trend_drills drills; /* by date */
+};
+typedef VEC(struct trend_series) trend_series_list;
+
 /* Whether there are enough separate drills for "Over time". */
 bool trend_has_history(const struct model *model);
-/* Finds the time that "Over time" shows of this drill. Returns false if it shows none. */
-bool trend_metric_of_drill(const struct report *report, size_t study, enum metric *ret);
 /* Takes the times of the arms of this kind, or of all arms if kind is NULL. */
 struct trend_drill trend_load_drill(const struct model *model, size_t study, const char *kind,
 				    enum metric metric);
-void trend_sort_and_date(trend_drills *all);
+/* Returns all drills by date, without their times. */
+trend_drills trend_list_drills(const struct model *model);
+/* Empty: the report has no history. */
+trend_series_list trend_load_series(const struct report *report);
 
 /* Adds the sentences about all trends. A slowdown is a BLOCK_CAUTION. */
-void trend_describe(const struct report *report, struct section *to);
+void trend_describe(const struct model *model, const trend_series_list *all, struct section *to);
 
 #endif

@@ -1,11 +1,13 @@
-/* How the variants of a study differ, as far as rejoin has seen. */
+/* How the variants of a study, or the drills of the first table, differ in their settings. */
 #include "lib/format/quantity.h"
 #include "lib/format/text.h"
 #include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include "report/sections/sections.h"
+#include <string.h>
 
 enum { MAX_COLUMNS = 4 }; /* More variants than this get a row each. */
+enum { MAX_SETTINGS = 20 };
 
 /* The rows of the table, each with a text for every column. */
 typedef VEC(factor_names) lines;
@@ -42,7 +44,8 @@ static void add_settings(const struct variants *variants, lines *to)
 		vec_for (seen, &variants->seen) {
 			const char *value = variants_value(seen->settings, *name);
 
-			keep_push(&line, value ? cleaned(value) : CONDITIONS_NOT_SET);
+			keep_push(&line,
+				  value ? phrase_setting(cleaned(value)) : CONDITIONS_NOT_SET);
 		}
 		keep_push(to, line);
 	}
@@ -155,4 +158,101 @@ void section_variants(const struct report *report, struct section *ret, struct e
 		add_table(&all, caption, ret);
 		say_applications(model->studies.v[i].variants, ret);
 	}
+}
+
+/* ---- the settings of the rows ---- */
+
+static bool have_same_drills(const struct group *a, const struct group *b)
+{
+	return a->studies.n == b->studies.n &&
+	       memcmp(a->studies.v, b->studies.v, a->studies.n * sizeof *a->studies.v) == 0;
+}
+
+/* Rows of the same drills share a column, which is named after what they have in common. Returns
+ * NULL for all of them but the first. */
+static const char *column_name(const struct answer *answer, const struct answer_row *row)
+{
+	const struct grouping *grouping = answer->grouping;
+	bool *is_shared = keep_alloc(grouping->names.n + 1);
+
+	memcpy(is_shared, answer->of.v->varies, grouping->names.n);
+	vec_for (other, &answer->rows) {
+		if (!have_same_drills(row->group, other->group))
+			continue;
+		if (other < row)
+			return NULL;
+		for (size_t i = 0; i < grouping->names.n; i++)
+			is_shared[i] &= group_has_same_level(row->group, other->group,
+							     grouping->names.v[i]);
+	}
+	if (memcmp(is_shared, answer->of.v->varies, grouping->names.n) == 0)
+		return row->label;
+	return group_label(grouping, row->group, is_shared);
+}
+
+static const char *values_text(const struct compare_condition *setting, const struct group *group)
+{
+	factor_names values = conditions_values_of(setting, group);
+	struct str text = STR_INIT;
+
+	vec_for (value, &values)
+		str_addf(&text, "%s%s", text.n ? " or " : "", phrase_setting(*value));
+	return keep_str(&text);
+}
+
+static void add_settings_of_drills(const struct answer *answer, struct section *to)
+{
+	VEC(const struct compare_condition *) settings = {0};
+	factor_names heads = {0};
+	lines columns = {0}, rows;
+	size_t n = 0;
+
+	keep_push(&heads, "set-ups");
+	vec_for (condition, &answer->conditions.all) {
+		if (!answer_lists_setting(answer, condition) ||
+		    conditions_is_repeated(&answer->conditions, condition) || ++n > MAX_SETTINGS)
+			continue;
+		keep_push(&settings, condition);
+		keep_push(&heads, conditions_name(condition));
+	}
+	if (!n)
+		return;
+	keep_push(&columns, heads);
+	vec_for (row, &answer->rows) {
+		factor_names column = {0};
+
+		keep_push(&column, column_name(answer, row));
+		vec_for (setting, &settings)
+			keep_push(&column, values_text(*setting, row->group));
+		if (column.v[0])
+			keep_push(&columns, column);
+	}
+	rows = transpose(&columns);
+	rows.v[0].v[0] = "setting";
+	add_table(columns.n - 1 > MAX_COLUMNS && columns.n > rows.n ? &columns : &rows,
+		  "How the set-ups differ", to);
+	if (n > MAX_SETTINGS)
+		section_note(to, "These are %d of %zu settings; 'rejoin compare' lists all.",
+			     MAX_SETTINGS, n);
+}
+
+static void say_settings_in_labels(const struct grouping *grouping, struct section *to)
+{
+	str_auto struct str list = STR_INIT;
+	factor_names names = {0};
+
+	vec_for (name, &grouping->names)
+		if (factor_is_setting(*name) && grouping_shows_levels(grouping, *name) &&
+		    grouping_varies(grouping, *name) && !grouping_names_variants(grouping, *name))
+			keep_push(&names, *name);
+	str_add_list(&list, names.v, names.n, names.n);
+	if (names.n)
+		section_note(to, "The set-ups are named after their value%s of %s.",
+			     plural(names.n), list.s);
+}
+
+void section_settings(const struct report *report, struct section *ret)
+{
+	say_settings_in_labels(report->findings->answer.table.grouping, ret);
+	add_settings_of_drills(&report->findings->answer, ret);
 }

@@ -76,11 +76,11 @@ struct bins {
 /* Rounds x > 0 up to the next of 1, 2, 5, 10, 20, ... times a power of ten. */
 double bins_round(double x);
 
-/* Chooses about 20 classes of a round width for n ascending values; none if n is 0. No class is
- * narrower than finest, the width of a measurement (0 or less: not known). If the values nearly
+/* Chooses about n_wanted classes of a round width for n ascending values; none if n is 0. No class
+ * is narrower than finest, the width of a measurement (0 or less: not known). If the values nearly
  * coincide, there are empty classes around them. A few values far above the others do not stretch
  * the classes: they go into the last one, which then has no upper end. */
-struct bins bins_choose(const double *sorted, size_t n, double finest);
+struct bins bins_choose(const double *sorted, size_t n, double finest, size_t n_wanted);
 
 size_t bins_place(const struct bins *bins,
 		  double value); /* the value's class; the last one if it is beyond */

@@ -132,7 +132,7 @@ int joined_open(const struct opt_args *paths, const struct selection *selection,
 	note_files(&m, &sources, ret);
 out:
 	if (!err->code)
-		grouping_name_drills(&ret->grouping, &ret->model);
+		grouping_label_for_people(&ret->grouping, &ret->model);
 	merge_done(&m);
 	return err->code;
 }

@@ -272,9 +272,7 @@ static void note_columns_of(struct data *data, const struct model_trial *trial)
 
 static struct arm_cells cells_of_arm(const struct data *data, size_t arm, const struct group *group)
 {
-	const char *brief = group_brief_label(data->grouping, group);
-	struct arm_cells cells = {brief ? brief : group_label(data->grouping, group, NULL),
-				  json_array()};
+	struct arm_cells cells = {group_name(data->grouping, group), json_array()};
 
 	vec_for (name, &data->factors) {
 		json_auto_t *level = model_level(data->model, &data->model->arms.v[arm], *name);
@@ -293,11 +291,12 @@ static struct arm_cells cells_of_arm(const struct data *data, size_t arm, const 
 void sheet_data(struct book *book, const char *name)
 {
 	static const struct model_trial no_trial;
-	const struct recording *compared = section_compared(&book->report).recording;
-	struct data data = {.model = &compared->model,
+	struct answer_groups groups =
+		older_groups(book->report.recording, &book->report.findings->answer);
+	struct data data = {.model = groups.model,
 			    .older = older_factors(book->report.recording),
-			    .grouping = grouping_for_programs(&compared->grouping),
-			    .subject = model_failover_metric(&compared->model)};
+			    .grouping = groups.grouping,
+			    .subject = model_failover_metric(groups.model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);
 	mem_auto bool *counts = mem_alloc(data.model->trials.n + 1);
 

@@ -3,12 +3,14 @@
 #include <math.h>
 #include <string.h>
 
-#define AIR 0.25 /* The rows of a table with spans are higher by this much of a line. */
+#define AIR 0.25	/* The rows of a table with spans are higher by this much of a line. */
+#define HEAD_MARGIN 1.1 /* A head that almost fills its cell may be wrapped. */
 enum { MAX_BARS = 40 };
 enum { WIDE = 56, WIDE_BESIDE_SPANS = 46 }; /* where texts wrap, in characters */
 
 static const enum style styles[] = {
 	[SECTION_TEXT] = STYLE_TEXT,
+	[SECTION_WORD] = STYLE_TEXT,
 	[SECTION_CODE] = STYLE_TEXT,
 	[SECTION_COUNT] = STYLE_WHOLE,
 	[SECTION_SECONDS] = STYLE_SECONDS,
@@ -78,7 +80,9 @@ lxw_col_t table_n_cols(const struct section_table *table)
  * tables of earlier versions have it. */
 static bool has_numbers(const struct sheet *sheet, const struct section_table *table)
 {
-	return group_of(table, 0) && !section_has_spans(table) && trace_is_of_recording(sheet);
+	if (sheet->left || section_has_spans(table))
+		return false;
+	return group_of(table, 0) && trace_is_of_recording(sheet);
 }
 
 static void add_spans(struct sheet *sheet, const struct section_table *table)
@@ -122,8 +126,9 @@ static const char *add_head(struct sheet *sheet, const struct section_column *co
 		sheet_text(sheet, col + 1, textf("to (95\u00a0%%)%s", unit), STYLE_HEAD_NR);
 		return head;
 	case SECTION_TEXT:
+	case SECTION_WORD:
 	case SECTION_CODE:
-		sheet_text(sheet, col, head, col ? STYLE_HEAD : STYLE_HEAD_KEY);
+		sheet_text(sheet, col, head, col > sheet->left ? STYLE_HEAD : STYLE_HEAD_KEY);
 		return head;
 	default:
 		sheet_text(sheet, col, head, STYLE_HEAD_NR);
@@ -136,13 +141,14 @@ static void add_heads(struct sheet *sheet, const struct section_table *table)
 	double lines = 1, scale = style_scale(STYLE_HEAD);
 
 	for (size_t c = 0; c < table->n_columns; c++) {
-		lxw_col_t col = place_of(table, c);
+		lxw_col_t col = sheet->left + place_of(table, c);
 		const char *head;
 
 		if (!section_has_column(table, c, IN_WORKBOOK))
 			continue;
 		head = add_head(sheet, &table->columns[c], col);
-		lines = fmax(lines, sheet_lines(head, sheet_chars(sheet, 1, 1) / scale));
+		lines = fmax(lines,
+			     sheet_lines(head, sheet_chars(sheet, col, col) / scale / HEAD_MARGIN));
 	}
 	if (has_numbers(sheet, table))
 		sheet_text(sheet, table_n_cols(table), "group", STYLE_UNSEEN);
@@ -164,7 +170,7 @@ static void add_row(struct sheet *sheet, const struct section_table *table, size
 		    const bool *is_shown, bool calculated)
 {
 	size_t group = group_of(table, first);
-	lxw_col_t col = 0;
+	lxw_col_t col = sheet->left;
 
 	for (size_t c = 0; c < table->n_columns; c++) {
 		const struct section_cell *cell = &table->cells.v[first + c];
@@ -259,7 +265,7 @@ static void add_charts(struct sheet *sheet, const struct section_table *table, l
 	sheet->row += from ? (lxw_row_t)n_rows + 1 : 0;
 }
 
-static void add_cells(struct sheet *sheet, const struct section_table *table)
+void table_write_cells(struct sheet *sheet, const struct section_table *table)
 {
 	const bool *is_shown = section_shown_columns(table, IN_WORKBOOK);
 	bool calculated = can_calculate(sheet, table);
@@ -277,7 +283,7 @@ static void add_hidden(struct sheet *sheet, const struct section_table *table)
 	sheet->hides_rows = true;
 	sheet_height(sheet, 1);
 	sheet_line(sheet, table->dots ? table->dots->title : table->caption, STYLE_SECTION);
-	add_cells(sheet, table);
+	table_write_cells(sheet, table);
 	sheet->hides_rows = false;
 	/* What nobody sees makes no column wider. */
 	memcpy(sheet->widest, before.widest, sizeof sheet->widest);
@@ -296,7 +302,7 @@ void table_write(struct sheet *sheet, const struct section_table *table)
 	/* The spans take the place of a title, and a note follows without a gap. */
 	if (section_has_spans(table)) {
 		add_spans(sheet, table);
-		add_cells(sheet, table);
+		table_write_cells(sheet, table);
 		return;
 	}
 
@@ -304,7 +310,7 @@ void table_write(struct sheet *sheet, const struct section_table *table)
 	if (has_dots)
 		sheet_line(sheet, textf("%s %s", table->dots->text, table->dots->key), STYLE_NOTE);
 	head_row = sheet->row;
-	add_cells(sheet, table);
+	table_write_cells(sheet, table);
 	if (table->is_list)
 		sheet_is_table(sheet, head_row, table_n_cols(table) + 1U, 2);
 	sheet->row++;

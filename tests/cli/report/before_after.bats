@@ -39,7 +39,7 @@ words() { "$@" | tr -s ' \n' ' '; }
     grep -F 'rejoin verify after.sqlite --head' two.html
     rejoin workbook before.sqlite after.sqlite
     python -W ignore "$root/tests/cli/report/workbook.py" all.sqlite comparison.xlsx
-    unzip -p comparison.xlsx xl/sharedStrings.xml | grep -F '>cluster.publish.timeout 30s<'
+    unzip -p comparison.xlsx xl/sharedStrings.xml | grep -F '>30s<'
     [ -z "$(ls -A "$TMPDIR")" ]
 }
 
@@ -57,7 +57,7 @@ words() { "$@" | tr -s ' \n' ' '; }
     words rejoin summary idle.sqlite writes.sqlite no-delay.sqlite | tee said
     grep -F 'copied per trial: none with "idle", 109.2 MB with "idle, no delay", none with "steady writes".' said
     grep -E ' idle 300000 [0-9.]+ 4 0 0.0 0.0 steady writes .* idle, no delay 300000 [0-9.]+ 0 8 109.2 109.2 ' said
-    grep -F 'delayed_timeout (idle: 1m; steady writes: 1m; idle, no delay: 0ms)' said
+    grep -F 'setting idle steady writes idle, no delay index.unassigned.node_left.delayed_timeout 1m 1m 0ms' said
 }
 
 @test "what is wrong with one file names that file" {

@@ -153,7 +153,7 @@ year() {
         WHERE metric = 'lasting' AND trial_id IN (SELECT trial_id FROM trial WHERE study_id >= 7)"
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
     grep -F 'Since 2026-01-07, the time without a stable master has been longer: ' "$tmp/page.html"
-    [ "$(grep -o '2026-01-[01][0-9]: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]
+    [ "$(grep -o '2026-01-[01][0-9], [^<]*: median [^<]*, slowest ' "$tmp/page.html" | wc -l)" -eq 12 ]
     # the same change, seen by five drills
     year
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE metric SET lo_us = lo_us + 2000000, hi_us = hi_us + 2000000
@@ -174,8 +174,8 @@ year() {
     sqlite3 "$BATS_FILE_TMPDIR/year.sqlite" "UPDATE cluster SET version = '9.2.0' WHERE study_id >= 3;
         UPDATE cluster SET settings = '{\"a.b\": \"7s\"}' WHERE study_id = 5"
     rejoin summary "$BATS_FILE_TMPDIR/year.sqlite" > "$tmp/out"
-    grep -E '^2026-01-03 .* version 9.2.0$' "$tmp/out"
-    grep -E '^2026-01-05 .* set by the plan: a.b 7s$' "$tmp/out"
+    grep -E '^2026-01-03 +version 9.2.0$' "$tmp/out"
+    grep -E '^2026-01-05 .*; heap not set; a.b 7s$' "$tmp/out"
     rejoin page "$BATS_FILE_TMPDIR/year.sqlite" -o "$tmp/page.html"
     grep -F '<title>2026-01-03: version 9.2.0</title>' "$tmp/page.html"
 }
@@ -185,7 +185,7 @@ year() {
     sqlite3 "$BATS_FILE_TMPDIR/late.sqlite" "UPDATE study SET name = 'late';
         UPDATE metric SET lo_us = 120e6, hi_us = NULL, censored = 1
         WHERE metric = 'lasting' AND trial_id IN (1, 2, 3, 7, 8)"
-    rejoin summary "$BATS_FILE_TMPDIR/late.sqlite" | tee "$tmp/out"
-    grep -E '^2026-01-01 .* 6 +≥ 60[.][0-9]+ .*timed out' "$tmp/out"
-    grep -E '^2026-01-02 .* 6 +[0-9][.][0-9]+ .*timed out' "$tmp/out"
+    rejoin summary "$BATS_FILE_TMPDIR/late.sqlite" --full --format md | tr -s ' ' | tee "$tmp/out"
+    grep -E '^. 2026-01-01 .* ≥ 120.00 .* 6 . ≥ 60[.][0-9]+ ' "$tmp/out"
+    grep -E '^. 2026-01-02 .* ≥ 120.00 .* 6 . [0-9][.][0-9]+ ' "$tmp/out"
 }

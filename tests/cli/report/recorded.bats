@@ -61,9 +61,9 @@ setup() {
     xz -dc data/studies/failures/recordings/short-retries-3.sqlite.xz > "$BATS_TEST_TMPDIR/short.sqlite"
     run rejoin summary "$BATS_TEST_TMPDIR/short.sqlite"
     echo "$output"
-    grep -Fx '  * Slowest of 30 failovers: 8.04 s.' <<< "$output"
-    grep -E 'for 2500ms +0 of 6 +1 of 6$' <<< "$output"
-    grep -E 'for 5s +5 of 6 +1 of 6$' <<< "$output"
+    grep -Fx '  * Slowest of 30 failovers: 8.03 s.' <<< "$output"
+    grep -E 'for 2500ms +0 of 6 +1 of 6 ' <<< "$output"
+    grep -E 'for 5s +5 of 6 +1 of 6 ' <<< "$output"
 }
 
 @test "two drills whose trials do not overlap: the summary names the kernel setting, and no winner" {

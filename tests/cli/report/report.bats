@@ -92,15 +92,15 @@ END
     catalog < "$tmp/pauses.html" | grep -F '{dots}.'
 }
 
-@test "long names of set-ups leave out what all of them share" {
+@test "the names of set-ups leave out what all of them share" {
     drill long.sqlite --sizes 3 --heap 1g,2g --trials 2 --warmup 0
     db=$BATS_FILE_TMPDIR/long.sqlite
     rejoin-report summary "$db" | grep -E '^heap 1g +2 '
-    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^3 master-eligible, stop, heap 1g +2 '
+    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^heap 1g +2 '
     sqlite3 "$db" "UPDATE arm SET factors = json_remove(json_set(factors, '$.\"cluster.fault_detection.leader_check.timeout\"',
         json_extract(factors, '$.heap')), '$.heap')"
     rejoin-report summary "$db" | grep -E '^1g +2 '
-    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^cluster.fault_detection.leader_check.timeout 1g +2 '
+    rejoin-report summary "$db" --metric lasting,reelection,rejoin,boot,spread | grep -E '^1g +2 '
 }
 
 @test "losses survived: the worst choice counts, luck is told apart" {

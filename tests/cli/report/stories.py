@@ -4,7 +4,6 @@ A story's docstring says what its reader must learn. Drills run a week apart, an
 """
 import itertools
 import os
-import re
 
 import rebuilds
 import variants
@@ -221,8 +220,7 @@ def both_kinds():
 
 
 def first_screen(files):
-    """Returns the summary without the long table that ends "Over time"."""
-    return re.split(r"\n.*, drill by drill\n|\nUse --full", rejoin("summary", *files))[0]
+    return rejoin("summary", *files).split("\nUse --full")[0]
 
 
 for make_drills in STORIES:

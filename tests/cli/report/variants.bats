@@ -137,10 +137,10 @@ assert openpyxl.load_workbook("book.xlsx")["Over time"].sheet_state == "visible"
 rejoin("merge", "all.sqlite", *files)
 assert "in force: " not in rejoin("compare", "all.sqlite")
 failed = drill(name="5s", timeout="5s", options=["--no-reelection", "1"])
-assert lead(*files, failed).endswith('with 30s. "cluster.publish.timeout 5s" failed, because the cluster did not recover. '
+assert lead(*files, failed).endswith('with 30s. "5s" failed, because the cluster did not recover. '
                                      f'Failed drill: "{pathlib.Path(failed).stem}".')
 sheet = first_sheet(*files, drill("late", name="5s", timeout="5s", late_s=50))
-assert sheet[2:4] == ['"cluster.publish.timeout 5s" missed the RTO.', 'Failed drill: "late".'] and sheet[4].startswith("Failed |")
+assert sheet[2:4] == ['"5s" missed the RTO.', 'Failed drill: "late".'] and sheet[4].startswith("Failed |")
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
@@ -163,7 +163,7 @@ END
 @test "drift is no effect, whether the drills ran in a row or in a fixed order" {
     check << 'END'
 summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=3 * i) for i in range(12)])
-assert '(6 drills each). "cluster.publish.timeout 30s" and "cluster.publish.timeout 31s" missed the RTO.' in summary.headline
+assert '(6 drills each). "30s" and "31s" missed the RTO.' in summary.headline
 assert summary.headline.endswith('Failed drills: "12", "11", "10" and 6 more.')
 assert not summary.is_shown
 assert "did not alternate. To rule out chance, run 12 more drills: 6 rounds" in summary.findings
@@ -390,7 +390,7 @@ assert "shop" not in heading(*files, unfinished, undecided, drill())
 END
 }
 
-@test "a slowdown is on the first sheet and at the top of the page, and a year's data is not" {
+@test "a slowdown is on the first sheet and at the top of the page, and each drill's data is not" {
     check << 'END'
 def tops(files):
     rejoin("page", "-q", *files, "-o", "page.html")
@@ -398,9 +398,8 @@ def tops(files):
             rejoin("summary", *files).split("Over time")[0])
 
 files = [drill(late_s=late_s, documents=4321) for late_s in [0] * 6 + [5] * 6 + [0] * 6]
-assert all("has been longer" in top and "reused" not in top for top in tops(files[:12]))
-assert rejoin("summary", *files[:12]).count("4321") == 12
+assert all("has been longer" in top and top.count("4321") == 1 for top in tops(files[:12]))
+assert rejoin("summary", *files[:12], "--full").partition("All drills, with")[2].count(" 4321 ") == 12
 assert not any("Since 20" in top for top in tops(files[6:]))
-assert all("reused" in top for top in tops(files[:6]))
 END
 }

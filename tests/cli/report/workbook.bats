@@ -139,7 +139,8 @@ PY
     rejoin-report workbook "$tmp/one.sqlite" -o "$tmp/a.xlsx"
     unzip -q "$tmp/a.xlsx" -d "$tmp/a"
     cat "$tmp"/a/xl/charts/chart*.xml > "$tmp/charts"
-    grep -qE 'bins of 0?[0-9.]+ s' "$tmp/charts"
+    grep -q 'trials by time in seconds' "$tmp/charts"
+    grep -qE '>[0-9]+[.][0-9]–[0-9]+[.][0-9]<' "$tmp/a/xl/sharedStrings.xml"
     grep -q 'cumulative share of trials' "$tmp/charts"
 }
 
@@ -264,16 +265,16 @@ assert sum(bool(row[column].font.b) for row in rows) == 12
 END
 }
 
-@test "in print, each page of Distributions begins above a chart, and holds at most three rows of charts" {
-    rejoin-report workbook tests/cases/recorded/demo.sqlite --metric reelection,rejoin,lasting,agreement -o "$tmp/a.xlsx"
+@test "in print, each page of Distributions begins above a chart, and holds at most four rows of charts" {
+    rejoin-report workbook tests/cases/recorded/demo.sqlite --metric reelection,rejoin,lasting,agreement,boot -o "$tmp/a.xlsx"
     python - "$tmp/a.xlsx" << 'PY'
 import openpyxl, sys
 sheet = openpyxl.load_workbook(sys.argv[1])["Distributions"]
 charts = sorted({(chart.anchor._from.row, chart.anchor.to.row) for chart in sheet._charts if not chart.anchor._from.col})
 breaks = [0] + [each.id for each in sheet.row_breaks.brk] + [charts[-1][1] + 1]
-assert len(charts) > 3 and sheet.page_setup.orientation == "portrait", charts
+assert len(charts) > 4 and sheet.page_setup.orientation == "portrait", charts
 pages = [[chart for chart in charts if top <= chart[0] and chart[1] < end] for top, end in zip(breaks, breaks[1:])]
-assert sum(pages, []) == charts and all(1 <= len(page) <= 3 for page in pages), (breaks, charts)
+assert sum(pages, []) == charts and all(1 <= len(page) <= 4 for page in pages), (breaks, charts)
 PY
 }
 

@@ -18,7 +18,7 @@ import zipfile
 
 import openpyxl
 
-SHEETS = ["Summary", "Failures", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions"]
+SHEETS = ["Summary", "Failures", "Drills", "Events", "Pauses", "Restarts", "Tolerance", "Differences", "Distributions"]
 SHEETS += ["Over time", "Breakdown", "Probes", "Timeline", "Figures", "Data", "Study", "Method"]
 MAX_SERIES, MAX_CHART_TITLE, MAX_CELL, MAX_RULES = 255, 255, 32767, 20
 NAMES = {"re-election": "reelection", "stable master": "lasting", "failover": "usable", "full recovery": "redundancy", "rejoin of all": "rejoin_all", "two masters": "dual_master"}
@@ -200,12 +200,13 @@ class Check:
         """{number: ids of trials} of the first table, which may join the set-ups of several drills."""
         heads, *rows = self.book["Trials"].iter_rows(min_row=4, values_only=True)
         has_rows_of_drills = any("each drill has its own rows" in str(cell.value) for cell in self.book["Summary"]["A"])
-        if "compared as" not in heads or has_rows_of_drills:
+        head = "combined as" if "combined as" in heads else "compared as"
+        if head not in heads or has_rows_of_drills:
             return self.groups()
         out = {}
         for row in rows:
-            if row[heads.index("compared as")]:
-                out.setdefault(row[heads.index("compared as")], []).append(row[heads.index("trial")])
+            if row[heads.index(head)]:
+                out.setdefault(row[heads.index(head)], []).append(row[heads.index("trial")])
         return out
 
     def compared(self):

@@ -94,11 +94,11 @@ static void classes_hold_every_value(void **state)
 	struct bins bins;
 
 	(void)state;
-	assert_int_equal(bins_choose(NULL, 0, 0).n, 0);
+	assert_int_equal(bins_choose(NULL, 0, 0, 20).n, 0);
 	for (size_t i = 0; i < 200; i++)
 		v[i] = 0.1 + (double)i * 0.01;
 	v[199] = 1e6; /* must not stretch the others into one class */
-	bins = bins_choose(v, 200, 0);
+	bins = bins_choose(v, 200, 0, 20);
 	assert_in_range(bins.n, 10, BINS_MAX);
 	assert_int_equal(bins_place(&bins, 1e6), bins.n - 1);
 	for (size_t i = 0; i < 199; i++) {
@@ -107,7 +107,7 @@ static void classes_hold_every_value(void **state)
 		assert_true(bins_edge(&bins, b) <= v[i] + 1e-9);
 		assert_true(b + 1 == bins.n || v[i] < bins_edge(&bins, b + 1) + 1e-9);
 	}
-	bins = bins_choose(v, 1, 0);
+	bins = bins_choose(v, 1, 0, 20);
 	assert_int_equal(bins.n, BINS_MIN);
 	assert_int_equal(bins_place(&bins, v[0]), 2);
 }
@@ -116,21 +116,21 @@ static void classes_hold_every_value(void **state)
 static void classes_are_no_finer_than_measured(void **state)
 {
 	double v[] = {1.6276, 1.6277, 1.6279};
-	struct bins bins = bins_choose(v, 1, 0.005);
+	struct bins bins = bins_choose(v, 1, 0.005, 20);
 
 	(void)state;
 	is_near(bins.width, 0.005);
 	is_near(bins.from, 1.615);
 	assert_int_equal(bins.n, BINS_MIN);
-	bins = bins_choose(v, 3, 0.003);
+	bins = bins_choose(v, 3, 0.003, 20);
 	is_near(bins.width, 0.005);
 	assert_int_equal(bins_place(&bins, v[2]), 2);
 	/* not known how wide: a hundredth of the time */
-	bins = bins_choose(v, 3, 0);
+	bins = bins_choose(v, 3, 0, 20);
 	is_near(bins.width, 0.02);
 	/* near 0 there is no room below */
 	v[0] = 0.001;
-	bins = bins_choose(v, 1, 0.005);
+	bins = bins_choose(v, 1, 0.005, 20);
 	is_near(bins.from, 0);
 	assert_int_equal(bins.n, BINS_MIN);
 }
