@@ -23,14 +23,14 @@ endif
 # -- the checks
 
 # The longest tests must begin first, or a core idles at the end. Apart from these, large files tend to take longest.
-LONGEST := $(wildcard $(addprefix tests/cli/,drill/scripts.bats drill/kubernetes.bats evidence/old_programs.bats \
-	report/false_claims.bats))
+SCRIPTS := $(wildcard tests/cli/scripts/*.bats)
+LONGEST := $(wildcard $(addprefix tests/cli/,drill/kubernetes.bats evidence/old_programs.bats report/false_claims.bats)) \
+	$(SCRIPTS)
 CLI := $(LONGEST) $(filter-out $(LONGEST),$(shell ls -S tests/cli/*/*.bats))
 ALL_SLOW := $(shell grep -l '^\# bats file_tags=slow' $(CLI))
 ANY_SLOW := $(shell grep -l '^\# bats .*_tags=slow' $(CLI))
 ALL_THOROUGH := $(shell grep -l '^\# bats file_tags=thorough' $(CLI))
 ANY_THOROUGH := $(shell grep -l '^\# bats .*_tags=thorough' $(CLI))
-SCRIPTS := tests/cli/drill/scripts.bats
 UNIT := $(patsubst %.c,%,$(shell find tests/unit -name 'test_*.c' | sort))
 FIRST_DRILL := tests/e2e/run.bats
 # The files of a folder share a cluster, so one call of bats runs them.
@@ -124,7 +124,7 @@ $(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/READ
 $(call unit,collector/plan/test_plan): data/plans/README.md
 $(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
 $(call checks,real,tests/e2e/http): docs/drill.md docs/capacity.md
-$(call cli,drill/scripts.bats): $(wildcard tests/cases/drills/*.txt)
+$(call cli,$(SCRIPTS:tests/cli/%=%)): $(wildcard tests/cases/drills/*.txt)
 $(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
 $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)
 

@@ -91,7 +91,7 @@ tagged_tests() {
     echo 'check: ; @tests/run check' >> Makefile
     sed -i -E 's/^(lint-[a-z0-9-]+ :=) /\1 true /' tests/checks.mk
     tagged_tests cli/project/other quick thorough slow thorough,slow
-    tagged_tests cli/drill/scripts thorough
+    tagged_tests cli/scripts/faults thorough
     tagged_tests e2e/alone push nightly
     tagged_tests e2e/suite/first nightly
     tagged_tests e2e/suite/second push
@@ -101,9 +101,9 @@ tagged_tests() {
     [[ $output == *"the whole run"*lint*"thorough cli"*"failed: plain/cli/project/docs.bats"* ]]
     [[ ${lines[-1]} == *" passed, 1 failed, 0 skipped" ]]
     diff - <(sort build/ran) << END
-cli/drill/scripts thorough check-san
 cli/project/other quick build
 cli/project/other thorough build
+cli/scripts/faults thorough check-san
 e2e/alone push build
 e2e/suite/second push build
 END

@@ -1,0 +1,12 @@
+#!/usr/bin/env bats
+# The transcripts of each fault, and what else can happen to a cluster during a trial.
+load transcript.bash
+
+# bats test_tags=thorough
+@test "each fault and each target" { has_transcript faults; }
+
+# bats test_tags=thorough
+@test "troubles of the cluster and of the collector" { has_transcript troubles; }
+
+# bats test_tags=thorough
+@test "when the outage begins" { has_transcript onset; }

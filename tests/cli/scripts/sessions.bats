@@ -1,0 +1,20 @@
+#!/usr/bin/env bats
+# The transcripts of how a drill or a watch ends, and how it is healed and resumed.
+load transcript.bash
+
+# bats test_tags=thorough
+@test "runs that end early, and go on" { has_transcript sessions; }
+
+# bats test_tags=thorough
+@test "heal" { has_transcript heal; }
+
+# bats test_tags=thorough
+@test "what stays of a trial that is cut short" { has_transcript interruptions; }
+
+@test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
+
+# bats test_tags=thorough
+@test "waits for shards, and for a node that cannot be reached" { has_transcript waits; }
+
+# bats test_tags=thorough
+@test "watch" { has_transcript watch; }
