@@ -34,6 +34,27 @@ static int64_t response_due_us(const struct onset_round *round, int64_t sent_us)
 	return has_later_response ? sent_us + 2 * slowest_us : UNBOUNDED;
 }
 
+/* Tells whether the next polls of the survivors failed too, as in a gap of rejoin's own network. */
+static bool have_survivors_failed(const struct onset_round *round, int64_t sent_us)
+{
+	const struct trial_rows *rows = round->rows;
+	bool has_failure = false;
+
+	if (rows->version < SINCE_REFUSALS_IN_GAPS)
+		return false;
+	vec_for (sample, &rows->samples) {
+		int64_t after_us = sample_sent_us(rows, sample) - sent_us;
+
+		if (after_us < 0 || after_us > NEARBY_US ||
+		    track_is_victim(round->track, sample->node))
+			continue;
+		if (sample->view)
+			return false;
+		has_failure = true;
+	}
+	return has_failure;
+}
+
 /* Returns when the last poll was sent that the victim answered despite this step. */
 static int64_t last_answer_us(const struct onset_round *round, const struct trial_step_row *step)
 {
@@ -64,6 +85,9 @@ static struct silence find_silence(const struct onset_round *round,
 			continue;
 		if (step->role == STEP_SILENCES && sent_us > round->end_us)
 			break;
+		if (silence.refused_us == UNBOUNDED && !sample->view &&
+		    have_survivors_failed(round, sent_us))
+			continue;
 		/* A connection to a dead machine may also fail after seconds of waiting. */
 		if (sample->outcome != SAMPLE_TIMEOUT &&
 		    !(sample->view && step->role != STEP_ENDS)) {

@@ -110,6 +110,9 @@ enum {
 	SINCE_CUT_SHORT_LOST_WRITES = 10900,
 	/* Its repetition can miss the master's zone in each_zone, so the RTO may be undecided. */
 	SINCE_CUT_SHORT_ZONE = 10900,
+
+	/* A victim's failed poll does not show its fault if no other node responds either. */
+	SINCE_REFUSALS_IN_GAPS = 11000,
 };
 
 #endif

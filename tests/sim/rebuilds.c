@@ -125,6 +125,11 @@ static int64_t rebuilt_us(void)
 	return us;
 }
 
+static bool is_long_red(void)
+{
+	return has_lasted(sim->rebuild.red_us, RED_US);
+}
+
 /* A recovery may begin and end between two looks, and one of an empty shard usually does. */
 static enum rebuild_end find_end(void)
 {
@@ -132,10 +137,12 @@ static enum rebuild_end find_end(void)
 	int64_t limit_us = truth->fault_us + sim->scenario.rebuild_limit_us;
 	bool is_idle = has_lasted(truth->uncopied_us, STUCK_US - LOOK_US);
 
-	if (has_lasted(truth->red_us, RED_US))
-		return has_lost_shard() ? END_RED : END_OTHERS_STUCK;
+	if (is_long_red() && has_lost_shard())
+		return END_RED;
 	if (has_full_disk(false))
 		return END_FULL_DISK;
+	if (is_long_red())
+		return END_OTHERS_STUCK;
 	if (is_idle && has_refused_copy(true))
 		return END_STUCK;
 	if (world_has_come(limit_us - POLL_US) &&
@@ -234,6 +241,9 @@ void rebuilds_note_undo(void)
 	truth->waits[truth->n_waits++] = (struct rebuild_wait){
 		.end_us = sim->world.now_us,
 		.end = end,
+		/* Full disks also keep a new index red, and rejoin may notice either first. */
+		.were_others_stuck =
+			end == END_OTHERS_STUCK || (end == END_FULL_DISK && is_long_red()),
 		.was_rebuilt = rebuilt_us(),
 		.was_seen_rebuilt = end == END_REBUILT && !(sim->happened & ~HARMLESS_EVENTS)};
 }
@@ -264,7 +274,7 @@ static void check_wait(sqlite3_stmt *row, const struct rebuild_wait *wait)
 		rules_require(!has_time && sim->last_exit_code, RULE_HARM_FAILS);
 		rules_require(sqlite3_column_int(row, IS_LAST), RULE_PLAN_IS_DONE);
 	} else if (sqlite3_column_int(row, BLAMES_OTHERS)) {
-		rules_require(wait->end == END_OTHERS_STUCK && !has_time, RULE_CAUSES_HOLD);
+		rules_require(wait->were_others_stuck && !has_time, RULE_CAUSES_HOLD);
 	} else if (sqlite3_column_int(row, IS_RECOVERED) || !is_upset) {
 		rules_require(wait->was_rebuilt && has_time, RULE_AWAY_UNTIL_REBUILT);
 	}

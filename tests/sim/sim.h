@@ -471,7 +471,7 @@ struct sim {
 			int64_t end_us;
 			int64_t recovering_us; /* the last time before the next fault */
 			enum rebuild_end end;
-			bool was_rebuilt;
+			bool were_others_stuck, was_rebuilt;
 			bool was_seen_rebuilt; /* Nothing else can have ended this wait. */
 		} waits[MAX_WAITS];
 		int n_waits;
