@@ -480,32 +480,27 @@ static bool any_is_required(const struct trial *t)
 	return false;
 }
 
-/* Such a failure says nothing about the cluster, so it leaves a requirement undecided. */
-static void mark_failures_in_gaps_unknown(const struct trial *t, struct intervals *intervals)
+/* A failed or slow answer within a gap says nothing about the cluster, so it leaves a requirement
+ * undecided. */
+static void mark_gaps_unknown(const struct trial *t, struct intervals *intervals)
 {
 	struct intervals_row *row;
 
 	vec_each (row, &intervals->rows) {
-		if (row->times.state != PROBE_FAILED || !is_within_gap(t, row))
+		enum probe_state state = row->times.state;
+
+		if ((state != PROBE_FAILED && state != PROBE_SLOW) || !is_within_gap(t, row))
 			continue;
 		row->times.state = PROBE_UNKNOWN;
-		intervals->n_in_state[PROBE_FAILED] -= row->n_answers;
+		intervals->n_in_state[state] -= row->n_answers;
 		intervals->n_in_state[PROBE_UNKNOWN] += row->n_answers;
 	}
 }
 
-void probing_end(struct trial *t)
+static void judge_probes(struct trial *t)
 {
 	struct probes *probes = t->session->probes;
 
-	if (!t->probing.has_begun)
-		return;
-	each_prober (p, t) {
-		prober_end(p);
-		mark_failures_in_gaps_unknown(t, &p->intervals);
-	}
-	if (!t->probing.fault_us)
-		return;
 	if (probes->alerts) {
 		note_unresolved_alert(t);
 		leftovers_learn(&probes->leftovers, &probes->alerts->intervals,
@@ -526,6 +521,19 @@ void probing_end(struct trial *t)
 	else if (!trial_has_gone_wrong(t) && any_is_required(t))
 		str_add(&t->probing.failed,
 			"the cluster was not healthy, so the probes did not run to completion");
+}
+
+void probing_end(struct trial *t)
+{
+	if (!t->probing.has_begun)
+		return;
+	each_prober (p, t)
+		prober_end(p);
+	if (t->probing.fault_us)
+		judge_probes(t);
+	/* This comes last, because a required search passes if it was only slow. */
+	each_prober (p, t)
+		mark_gaps_unknown(t, &p->intervals);
 }
 
 /* ---- results --------------------------------------------------------------------------------- */

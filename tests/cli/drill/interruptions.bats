@@ -270,12 +270,29 @@ judge_gap() {
 }
 
 @test "a requirement that only a gap in rejoin's network misses is undecided" {
-    local outage=('after 20 removed answer /rejoin-drill- 500' 'after 29 removed answer /rejoin-drill- 200') requirement
+    local before=('after 20 removed answer /rejoin-drill- 500' 'after 29 removed answer /rejoin-drill- 200') requirement
+    local after=('after 45 joined answer /rejoin-drill- 500' 'after 54 joined answer /rejoin-drill- 200')
     for requirement in failed_searches=0 'search_failed.max<5s' 'write_gap.max<5s'; do
         [ "$(judge_gap "$requirement")" -eq 6 ]
-        [ "$(judge_gap "$requirement" "${outage[@]}")" -eq 1 ]
+        [ "$(judge_gap "$requirement" "${before[@]}")" -eq 1 ]
+        [ "$(judge_gap "$requirement" "${after[@]}")" -eq 1 ]
     done
     [ "$(judge_gap '[search_failed.max<20s,write_gap.max<20s]')" -eq 0 ]
+}
+
+# judge_hang SETTINGS [COMMAND...]: the same after a hang of 20 s, at whose end the waiting searches get through
+judge_hang() {
+    rebuild "after 20 joined event 'network hangs' 20" "${@:2}" "run probe.search.every=200ms $1" >&2
+    rejoin gate a.sqlite >&2 && echo 0 || echo $?
+}
+
+@test "searches that only a gap in rejoin's network has delayed are not slow" {
+    local requirement slow="after 10 removed event 'slow answers' 30"
+    for requirement in 'slow_searches<=10' 'search_slow.max<2s'; do
+        [ "$(judge_hang "study.require=$requirement")" -eq 6 ]
+        [ "$(judge_hang "study.require=$requirement probe.search.slow=100ms" "$slow")" -eq 1 ]
+    done
+    [ "$(judge_hang 'probe.search.every=1s probe.search.timeout=1m probe.search.required=true')" -eq 0 ]
 }
 
 # bats test_tags=slow
