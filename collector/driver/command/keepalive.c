@@ -17,6 +17,16 @@ static void warn_once(struct command_node *node, const char *why)
 		node->name, why);
 }
 
+/* Further attempts could lock the account, or get this machine banned. */
+static void give_up(struct command_node *node)
+{
+	keepalive_stop(node);
+	log_status("%s", "");
+	log_warn("rejoin no longer keeps that login in use; if you open a shared ssh connection, "
+		 "leave its session open until %s is back",
+		 node->name);
+}
+
 static void on_status(void *arg, struct subprocess_result *result)
 {
 	struct command_node *node = arg;
@@ -25,9 +35,8 @@ static void on_status(void *arg, struct subprocess_result *result)
 	node->keepalive.call = NULL;
 	if (is_denied || command_status_of(result) == STATUS_UNKNOWN)
 		warn_once(node, result->why.s);
-	/* Further attempts could lock the account, or get this machine banned. */
 	if (is_denied)
-		keepalive_stop(node);
+		give_up(node);
 }
 
 static void on_timer(void *arg)
