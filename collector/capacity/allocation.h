@@ -69,6 +69,9 @@ struct allocation_index {
 	"*.cluster.routing.allocation.exclude,"                                                    \
 	"*.cluster.routing.allocation.same_shard,"                                                 \
 	"*.cluster.routing.allocation.total_shards_per_node,"                                      \
+	"*.cluster.routing.allocation.cluster_concurrent_rebalance,"                               \
+	"*.cluster.routing.rebalance.enable,"                                                      \
+	"*.cluster.max_shards_per_node,"                                                           \
 	"*.indices.recovery"
 
 /* Each response may be NULL. The first must outlive the allocation. */

@@ -27,13 +27,13 @@ static struct node_disks read_node(const struct data_choice *choice, const json_
 				   size_t node)
 {
 	const json_t *stats = json_object_get(json_object_get(response, "nodes"),
-					      choice->storage.nodes.v[node].id);
+					      choice->inputs.storage.nodes.v[node].id);
 	struct node_disks disks = {0};
 	const json_t *folder;
 	size_t i;
 
 	json_array_foreach (json_at(stats, "fs.data"), i, folder) {
-		struct disk disk = watermark_read_disk(choice->settings, folder);
+		struct disk disk = watermark_read_disk(choice->inputs.settings, folder);
 
 		disks.used_bytes += disk.total_bytes - disk.free_bytes;
 		if (used_share(&disk) > used_share(&disks.fullest))
@@ -51,13 +51,13 @@ static bool share_disk(const struct storage *storage, size_t one, size_t other)
 
 static bool is_affected(const struct data_choice *choice, size_t node)
 {
-	size_t victim = (size_t)(choice->node - choice->storage.nodes.v);
+	size_t victim = (size_t)(choice->node - choice->inputs.storage.nodes.v);
 
 	/* The copies of an index that is changing its tier go to nodes outside the peers. */
 	vec_for (receiver, &choice->rebuild.receivers.nodes)
 		if (*receiver == node)
 			return true;
-	return node != victim && allocation_is_peer(&choice->allocation, victim, node);
+	return node != victim && allocation_is_peer(&choice->inputs.allocation, victim, node);
 }
 
 /* ---- the figures ----------------------------------------------------------------------------- */
@@ -74,7 +74,7 @@ static int64_t sum_used_bytes(const struct data_choice *choice, const json_t *re
 
 		if (!disks.fullest.total_bytes)
 			return -1;
-		while (!share_disk(&choice->storage, *first, *node))
+		while (!share_disk(&choice->inputs.storage, *first, *node))
 			first++;
 		if (first == node)
 			sum += disks.used_bytes;
@@ -91,7 +91,7 @@ static double fullest_share(const struct store_set_rebuild_progress *row)
 
 static bool is_beyond_high_watermark(const struct data_choice *choice, const struct disk *disk)
 {
-	return choice->allocation.watermarks != WATERMARKS_DISABLED && disk->total_bytes &&
+	return choice->inputs.allocation.watermarks != WATERMARKS_DISABLED && disk->total_bytes &&
 	       disk->free_bytes < disk->high.free_bytes;
 }
 
@@ -102,11 +102,11 @@ static void note_high_watermark(struct trial *t, const json_t *response)
 	vec_auto VEC(const char *) names = {0};
 	str_auto struct str text = STR_INIT;
 
-	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++) {
 		struct disk disk = read_node(choice, response, i).fullest;
 
 		if (is_affected(choice, i) && is_beyond_high_watermark(choice, &disk))
-			vec_push(&names, choice->storage.nodes.v[i].name);
+			vec_push(&names, choice->inputs.storage.nodes.v[i].name);
 	}
 	if (!names.n)
 		return;
@@ -130,12 +130,12 @@ static void note_figures(struct trial *t, const json_t *response)
 		return;
 	if (!t->rebuild.has_warned_of_watermark)
 		note_high_watermark(t, response);
-	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++) {
 		struct disk disk = read_node(choice, response, i).fullest;
 
 		if (used_share(&disk) <= fullest_share(row) || !is_affected(choice, i))
 			continue;
-		row->fullest_node = choice->storage.nodes.v[i].name;
+		row->fullest_node = choice->inputs.storage.nodes.v[i].name;
 		row->fullest_used_bytes = (int64_t)(disk.total_bytes - disk.free_bytes);
 		row->fullest_total_bytes = (int64_t)disk.total_bytes;
 	}
@@ -152,13 +152,13 @@ static void count_unread_disks(struct trial *t, const json_t *response, int *n_u
 	vec_auto VEC(const char *) names = {0};
 	str_auto struct str text = STR_INIT;
 
-	for (size_t i = 0; i < choice->storage.nodes.n; i++) {
+	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++) {
 		if (!is_affected(choice, i) ||
-		    !read_node(choice, choice->disks, i).fullest.total_bytes)
+		    !read_node(choice, choice->inputs.disks, i).fullest.total_bytes)
 			continue;
 		if (!read_node(choice, response, i).fullest.total_bytes &&
 		    ++n_unread[i] == MAX_UNREAD)
-			vec_push(&names, choice->storage.nodes.v[i].name);
+			vec_push(&names, choice->inputs.storage.nodes.v[i].name);
 	}
 	if (!names.n)
 		return;
@@ -177,7 +177,7 @@ static void count_unread_disks(struct trial *t, const json_t *response, int *n_u
 /* Returns what the running recoveries of each node still lack. The caller frees the array. */
 static double *ask_for_lacking_bytes(struct trial *t)
 {
-	const struct storage *storage = &t->choice->storage;
+	const struct storage *storage = &t->choice->inputs.storage;
 	json_auto_t *response = data_node_ask(t, trial_node_to_ask(t), RESERVED_PATH, NULL);
 	const json_t *nodes = json_object_get(response, "nodes");
 	double *lacking = mem_alloc(storage->nodes.n * sizeof *lacking);
@@ -193,7 +193,8 @@ static double *ask_for_lacking_bytes(struct trial *t)
 
 static bool has_flood_stage(const struct data_choice *choice, const struct disk *disk)
 {
-	return choice->allocation.watermarks == WATERMARKS_ENABLED && disk->flood.free_bytes >= 0;
+	return choice->inputs.allocation.watermarks == WATERMARKS_ENABLED &&
+	       disk->flood.free_bytes >= 0;
 }
 
 static bool would_be_full(const struct data_choice *choice, const struct disk *disk,
@@ -209,7 +210,7 @@ static bool would_be_full(const struct data_choice *choice, const struct disk *d
 /* A recovery can begin and end between two looks, so a peer that has filled up counts too. */
 static bool may_be_receiving(const struct data_choice *choice, size_t node, double lacking_bytes)
 {
-	struct disk before = read_node(choice, choice->disks, node).fullest;
+	struct disk before = read_node(choice, choice->inputs.disks, node).fullest;
 
 	return lacking_bytes > 0 ||
 	       (is_affected(choice, node) && !would_be_full(choice, &before, 0));
@@ -220,7 +221,7 @@ static char *describe_danger(const struct data_choice *choice, size_t node, cons
 {
 	struct str text = STR_INIT;
 
-	str_addf(&text, "the disk of %s %s ", choice->storage.nodes.v[node].name,
+	str_addf(&text, "the disk of %s %s ", choice->inputs.storage.nodes.v[node].name,
 		 would_be_full(choice, disk, 0) ? "has reached" : "would reach");
 	if (has_flood_stage(choice, disk))
 		str_add(&text, "the flood stage");
@@ -247,15 +248,15 @@ char *rebuild_disks_read(struct trial *t, int *n_unread, double *ret_reserved_by
 		return NULL;
 	note_figures(t, response);
 	lacking = ask_for_lacking_bytes(t);
-	memcpy(ret_reserved_bytes, lacking, choice->storage.nodes.n * sizeof *lacking);
-	for (size_t node = 0; node < choice->storage.nodes.n; node++) {
+	memcpy(ret_reserved_bytes, lacking, choice->inputs.storage.nodes.n * sizeof *lacking);
+	for (size_t node = 0; node < choice->inputs.storage.nodes.n; node++) {
 		struct disk disk = read_node(choice, response, node).fullest;
 		double sum = 0;
 
 		if (!may_be_receiving(choice, node, lacking[node]))
 			continue;
-		for (size_t other = 0; other < choice->storage.nodes.n; other++)
-			if (share_disk(&choice->storage, node, other))
+		for (size_t other = 0; other < choice->inputs.storage.nodes.n; other++)
+			if (share_disk(&choice->inputs.storage, node, other))
 				sum += lacking[other];
 		if (would_be_full(choice, &disk, sum))
 			return describe_danger(choice, node, &disk, sum);

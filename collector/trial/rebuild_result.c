@@ -21,7 +21,8 @@ void rebuild_result_add_row(struct trial *t)
 		.trial_id = t->trial_id,
 		.node_id = trial_node_id(t, t->victim),
 		.shards = (int64_t)choice->node->copies.n,
-		.held_bytes = figure_or_unknown(choice->storage.is_complete, choice->node->bytes),
+		.held_bytes =
+			figure_or_unknown(choice->inputs.storage.is_complete, choice->node->bytes),
 		.receivers = (int64_t)rebuild->receivers.nodes.n,
 		.delay_us = rebuild->longest_delay_us,
 		.least_us = figure_or_unknown(data_choice_knows_time(choice),

@@ -16,7 +16,7 @@ static const struct storage_copy *find_copy_before(const struct trial *t, const 
 {
 	vec_for (copy, &t->choice->node->copies)
 		if (str_same((*copy)->index, index))
-			return storage_find_copy(&t->choice->storage, index, shard);
+			return storage_find_copy(&t->choice->inputs.storage, index, shard);
 	return NULL;
 }
 
@@ -92,7 +92,7 @@ static double sum_incoming_bytes(const struct trial *t, const struct rebuild_sha
 double rebuild_shards_lacking_bytes(const struct trial *t, const struct rebuild_shards *shards,
 				    const double *reserved_bytes)
 {
-	const struct storage *storage = &t->choice->storage;
+	const struct storage *storage = &t->choice->inputs.storage;
 	double bytes = shards->lost_bytes;
 
 	for (size_t i = 0; i < storage->nodes.n; i++) {

@@ -128,7 +128,7 @@ static void blame_other_shards(struct trial *t, char *cause)
 static void add_size_left(struct str *text, const struct waiter *w, const char *precision,
 			  double bytes)
 {
-	if (w->t->choice->storage.is_complete && w->shards.lost.n)
+	if (w->t->choice->inputs.storage.is_complete && w->shards.lost.n)
 		str_addf(text, " (%s%s)", precision, quantity_size(bytes).s);
 	str_add(text, " left");
 }
@@ -275,7 +275,7 @@ static void look_at_cluster(struct waiter *w, bool has_expired)
 	struct trial *t = w->t;
 
 	/* If a request fails, the figures of the last look must not pass for new ones. */
-	memset(w->reserved_bytes, 0, t->choice->storage.nodes.n * sizeof *w->reserved_bytes);
+	memset(w->reserved_bytes, 0, t->choice->inputs.storage.nodes.n * sizeof *w->reserved_bytes);
 	give_up(t, rebuild_disks_read(t, w->n_unread, w->reserved_bytes));
 	if (is_undecided(t))
 		read_shards(w);
@@ -354,8 +354,8 @@ void rebuild_wait(struct trial *t)
 	if (!track_answers(trial_track(t), t->victim))
 		w.arrived_us = track_max(w.issued_us, trial_failing_since_us(t, t->victim));
 	t->rebuild.state = REBUILD_WAITING;
-	w.n_unread = mem_alloc(t->choice->storage.nodes.n * sizeof *w.n_unread);
-	w.reserved_bytes = mem_alloc(t->choice->storage.nodes.n * sizeof *w.reserved_bytes);
+	w.n_unread = mem_alloc(t->choice->inputs.storage.nodes.n * sizeof *w.n_unread);
+	w.reserved_bytes = mem_alloc(t->choice->inputs.storage.nodes.n * sizeof *w.reserved_bytes);
 	observe_pace(t->session->observe, PACE_IDLE);
 	rebuild_result_add_row(t);
 	look_until_decided(&w);

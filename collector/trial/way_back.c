@@ -74,7 +74,7 @@ static void show_progress(const struct way_back *w, const struct storage *own)
 		bytes += copy->bytes;
 	str_addf(&status, "waiting for shards to move back: %s so far", quantity_size(bytes).s);
 	/* The master decides how much moves back, but it is usually about as much as before. */
-	if (t->has_fault && t->choice->storage.is_complete)
+	if (t->has_fault && t->choice->inputs.storage.is_complete)
 		str_addf(&status, "; the node held %s", quantity_size(t->choice->node->bytes).s);
 	progress_wait(t, status.s, log_line);
 }

@@ -1,14 +1,11 @@
 /* capacity: asks one endpoint about its cluster, and prints what the loss of each data node would
  * cost. collector/capacity/ makes the estimate. */
 #include "collector/capacity/overview.h"
-#include "collector/capacity/settings.h"
-#include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/credentials.h"
-#include "collector/cluster/api/node_api.h"
-#include "collector/cluster/api/response.h"
 #include "collector/cluster/identify.h"
 #include "collector/inspect/discover/contact.h"
 #include "collector/inspect/discover/given.h"
+#include "collector/safety/preflight/capacity_inputs.h"
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
@@ -16,10 +13,6 @@
 #include "lib/format/table.h"
 #include <string.h>
 
-#define LIMIT_US (60 * US_PER_S)
-/* If one node hangs, the endpoint must still respond for the others within that limit. */
-#define NODE_TIMEOUT "&timeout=55s"
-#define SHARDS_PATH "/_nodes" STORAGE_SHARD_STATS_WITH(NODE_TIMEOUT)
 #define HEALTH_PATH "/_cluster/health?filter_path=status"
 
 struct capacity_args {
@@ -31,11 +24,6 @@ struct endpoint {
 	struct loop *loop;
 	struct http *http;
 	const struct plan_host *host;
-};
-
-struct responses {
-	json_t *state, *health, *nodes, *metadata, *routing;
-	json_t *settings, *disks, *shards; /* Without one of these, the results are unknown. */
 };
 
 /* ---- asking ---------------------------------------------------------------------------------- */
@@ -50,8 +38,8 @@ static int choose_host(struct endpoint *endpoint, struct plan_cluster *given, st
 		struct err failure = ERR_INIT;
 
 		endpoint->host = host;
-		if (identify_host(host, LIMIT_US, endpoint->loop, endpoint->http, &failure) !=
-		    ERR_ENV)
+		if (identify_host(host, CAPACITY_INPUTS_LIMIT_US, endpoint->loop, endpoint->http,
+				  &failure) != ERR_ENV)
 			return err_add(err, &failure);
 		if (!first_failure.code)
 			first_failure = failure;
@@ -59,63 +47,20 @@ static int choose_host(struct endpoint *endpoint, struct plan_cluster *given, st
 	return err_add(err, &first_failure);
 }
 
-/* Does nothing after an error. */
-static json_t *ask_needed(const struct endpoint *endpoint, const char *path, struct err *err)
+static int ask_cluster(const struct endpoint *endpoint, struct capacity_inputs *ret_inputs,
+		       json_t **ret_health, struct err *err)
 {
-	json_t *json = NULL;
+	const struct capacity_source source = {.product = endpoint->host->process.product,
+					       .version = endpoint->host->process.version,
+					       .loop = endpoint->loop,
+					       .http = endpoint->http,
+					       .url = endpoint->host->url};
 
-	if (err->code)
-		return NULL;
-	if (ask(endpoint->loop, endpoint->http, endpoint->host->url, path, NULL, LIMIT_US, &json,
-		err) == ERR_ENV)
-		err_wrap(err, "GET %.*s", (int)strcspn(path, "?"), path);
-	return json;
-}
-
-static json_t *ask_optional(const struct endpoint *endpoint, const char *path, struct err *err)
-{
-	struct err failure = ERR_INIT;
-	json_t *json = err->code ? NULL : ask_needed(endpoint, path, &failure);
-
-	if (failure.code == ERR_ENV)
-		log_warn("%s", failure.text);
-	else
-		err_add(err, &failure);
-	return json;
-}
-
-static int ask_cluster(const struct endpoint *endpoint, struct responses *ret, struct err *err)
-{
-	const struct plan_process *process = &endpoint->host->process;
-	mem_auto char *state_path = node_api_state_path(process->product, process->version);
-	mem_auto char *rules_path = node_api_rebuild_rules_path(process->product, process->version);
-
-	ret->state = ask_needed(endpoint, state_path, err);
-	ret->nodes = ask_needed(endpoint, ALLOCATION_NODES_PATH NODE_TIMEOUT, err);
-	if (!response_master_id(ret->state))
-		err_set(err, ERR_ENV,
-			"the cluster has no master; try again once it has elected one");
-	allocation_check_members(ret->state, ret->nodes, err);
-	ret->health = ask_needed(endpoint, HEALTH_PATH, err);
-	ret->settings = ask_optional(endpoint, ALLOCATION_SETTINGS_PATH, err);
-	ret->disks = ask_optional(endpoint, STORAGE_DISKS_PATH NODE_TIMEOUT, err);
-	ret->shards = ask_optional(endpoint, SHARDS_PATH, err);
-	ret->routing = ask_needed(endpoint, ROUTING_PATH, err);
-	ret->metadata = ask_needed(endpoint, rules_path, err);
-	settings_use_master(ret->settings, ret->nodes, response_master_id(ret->state));
+	capacity_inputs_ask(&source, CAPACITY_ESTIMATE, ret_inputs, err);
+	vec_for (gap, &ret_inputs->gaps)
+		log_warn("%s", *gap);
+	*ret_health = capacity_inputs_ask_path(&source, HEALTH_PATH, err);
 	return err->code;
-}
-
-static void responses_done(struct responses *responses)
-{
-	json_decref(responses->state);
-	json_decref(responses->health);
-	json_decref(responses->nodes);
-	json_decref(responses->metadata);
-	json_decref(responses->routing);
-	json_decref(responses->settings);
-	json_decref(responses->disks);
-	json_decref(responses->shards);
 }
 
 /* ---- the result ------------------------------------------------------------------------------ */
@@ -158,26 +103,14 @@ static int judge_overview(const struct overview *overview, const char *health, s
 }
 
 static int estimate_losses(const struct capacity_args *args, const char *cluster,
-			   const struct responses *responses, struct err *err)
+			   const char *health, const struct allocation *allocation, struct err *err)
 {
-	const char *health = json_text_at(responses->health, "status");
-	const char *silent_node = allocation_find_silent_node(responses->nodes, responses->shards);
-	const struct allocation_responses rules = {.nodes = responses->nodes,
-						   .settings = responses->settings,
-						   .metadata = responses->metadata,
-						   .routing = responses->routing};
-	struct storage storage;
-	struct allocation allocation;
 	struct overview overview;
 	int code;
 
-	if (silent_node && responses->shards)
-		log_warn("node %s did not report its shard sizes", silent_node);
 	if (str_same(health, "yellow"))
 		log_warn("health is already yellow; GET /_cluster/allocation/explain says why");
-	allocation_read_storage(rules, responses->shards, responses->disks, &storage);
-	allocation_init(&allocation, &storage, rules);
-	overview_init(&overview, &allocation, args->allow != NULL);
+	overview_init(&overview, allocation, args->allow != NULL);
 	if (overview.rows.n) {
 		print_overview(&overview, cluster, health, args->format);
 		code = judge_overview(&overview, health, err);
@@ -186,8 +119,6 @@ static int estimate_losses(const struct capacity_args *args, const char *cluster
 			       "the cluster has no data node outside the frozen tier");
 	}
 	overview_done(&overview);
-	allocation_done(&allocation);
-	storage_done(&storage);
 	return code;
 }
 
@@ -196,7 +127,8 @@ static int estimate_losses(const struct capacity_args *args, const char *cluster
 static int report_capacity(const struct capacity_args *args, struct err *err)
 {
 	struct endpoint endpoint = {0};
-	struct responses responses = {0};
+	struct capacity_inputs inputs = {0};
+	json_auto_t *health = NULL;
 	struct plan *plan = NULL;
 	int code = 0;
 
@@ -206,11 +138,12 @@ static int report_capacity(const struct capacity_args *args, struct err *err)
 	    credentials_apply(plan, endpoint.http, err))
 		goto out;
 	if (choose_host(&endpoint, &plan->clusters.v[0], err) ||
-	    ask_cluster(&endpoint, &responses, err))
+	    ask_cluster(&endpoint, &inputs, &health, err))
 		goto out;
-	code = estimate_losses(args, endpoint.host->process.cluster_name, &responses, err);
+	code = estimate_losses(args, endpoint.host->process.cluster_name,
+			       json_text_at(health, "status"), &inputs.allocation, err);
 out:
-	responses_done(&responses);
+	capacity_inputs_done(&inputs);
 	http_close(endpoint.http);
 	loop_close(endpoint.loop);
 	plan_free(plan);

@@ -17,10 +17,11 @@ static void say_node(const struct data_choice *choice, const struct plan_arm *ar
 		     ready_lines *lines)
 {
 	const struct storage_node *node = choice->node;
-	bool is_master = str_same(node->id, response_master_id(choice->state));
+	bool is_master = str_same(node->id, response_master_id(choice->inputs.state));
 	mem_auto char *held = mem_printf(
 		"%zu shard cop%s (%s)", node->copies.n, node->copies.n == 1 ? "y" : "ies",
-		choice->storage.is_complete ? quantity_size(node->bytes).s : "size not known");
+		choice->inputs.storage.is_complete ? quantity_size(node->bytes).s
+						   : "size not known");
 
 	if (arm->node)
 		ready_say(lines, READY_INFO, "%s holds %s%s", node->name, held,
@@ -39,10 +40,10 @@ static void say_estimate(const struct data_choice *choice, ready_lines *lines)
 			  "rejoin cannot tell whether the shards of %s fit on the other nodes, "
 			  "because not every node reported its %s",
 			  choice->node->name,
-			  choice->storage.is_complete ? "disks" : "shard sizes");
+			  choice->inputs.storage.is_complete ? "disks" : "shard sizes");
 		return;
 	}
-	rebuild_describe(&choice->allocation, &choice->rebuild, &sentences);
+	rebuild_describe(&choice->inputs.allocation, &choice->rebuild, &sentences);
 	for (size_t i = 0; i < sentences.n; i++) {
 		ready_take(lines, READY_REBUILD, sentences.v[i]);
 		lines->v[lines->n - 1].style = i ? READY_DETAIL : READY_PLAIN;
@@ -59,8 +60,8 @@ static void say_estimate(const struct data_choice *choice, ready_lines *lines)
 static double least_trial_s(const struct data_choice *choice)
 {
 	const struct rebuild *rebuild = &choice->rebuild;
-	double rate =
-		choice->allocation.nodes[choice->node - choice->storage.nodes.v].rate_bytes_per_s;
+	double rate = choice->inputs.allocation.nodes[choice->node - choice->inputs.storage.nodes.v]
+			      .rate_bytes_per_s;
 	double way_back_s = isnan(rate) ? 0 : rebuild->rebuilt.bytes / rate;
 
 	if (!data_choice_knows_time(choice))
@@ -82,7 +83,7 @@ static void add_cost(const struct data_choice *choice, struct plan_arm *arm,
 
 static void say_cost(const struct data_choice *choice, struct drill_cost cost, ready_lines *lines)
 {
-	if (choice->storage.is_complete)
+	if (choice->inputs.storage.is_complete)
 		ready_say(lines, READY_INFO,
 			  "the whole drill copies about %s and takes at least %s, including the "
 			  "moves back to the restarted node",

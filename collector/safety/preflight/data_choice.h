@@ -10,15 +10,13 @@
 
 #include "collector/capacity/rebuild.h"
 #include "collector/cluster/session.h"
+#include "collector/safety/preflight/capacity_inputs.h"
 #include "collector/safety/preflight/ready_lines.h"
 
 struct data_choice {
 	const struct session *session;
-	json_t *state, *nodes, *routing;
-	json_t *settings, *metadata, *disks; /* only for a rebuild; disks may be NULL even then */
-	struct storage storage;		     /* If it is not complete, each copy has 0 bytes. */
-	struct allocation allocation;
-	int64_t n_moving; /* shards, only for a rebuild; 0 if that is not known */
+	struct capacity_inputs inputs; /* It has rules and disks only for a rebuild. */
+	int64_t n_moving;	       /* shards, only for a rebuild; 0 if that is not known */
 
 	/* Set by data_choice_pick: */
 	const struct storage_node *node;
@@ -34,7 +32,6 @@ void data_choice_free(struct data_choice *choice); /* NULL is fine */
  * stopped, and otherwise the cause and the way out, which the caller frees. */
 char *data_choice_pick(struct data_choice *choice, const char *name);
 
-struct allocation_responses data_choice_responses(const struct data_choice *choice);
 /* True if the target data may take this node. */
 bool data_choice_is_candidate(const struct data_choice *choice, const struct storage_node *node);
 /* Estimates the loss of any node. The caller calls rebuild_done. */

@@ -12,7 +12,7 @@
 
 static const char *setting_of(const struct data_choice *choice, const char *name)
 {
-	return response_setting(choice->settings, name).text;
+	return response_setting(choice->inputs.settings, name).text;
 }
 
 /* ---- settings -------------------------------------------------------------------------------- */
@@ -52,7 +52,7 @@ static char *refuse_disabled_rebalancing(const struct data_choice *choice)
 static const char *metadata_of(const struct data_choice *choice, const struct storage_copy *copy,
 			       const char *path)
 {
-	const json_t *indices = json_at(choice->metadata, "metadata.indices");
+	const json_t *indices = json_at(choice->inputs.metadata, "metadata.indices");
 
 	return json_text_at(json_object_get(indices, copy->index), path);
 }
@@ -87,9 +87,9 @@ static long count_open_copies(const struct data_choice *choice)
 {
 	long n = 0;
 
-	vec_for (copy, &choice->storage.copies) {
+	vec_for (copy, &choice->inputs.storage.copies) {
 		if (!str_same(metadata_of(choice, copy, "state"), "close") &&
-		    !allocation_index_of(&choice->allocation, copy)->is_frozen)
+		    !allocation_index_of(&choice->inputs.allocation, copy)->is_frozen)
 			n++;
 	}
 	return n;
@@ -106,8 +106,8 @@ static char *refuse_too_many_shards(const struct data_choice *choice)
 
 	if (!value)
 		return NULL;
-	for (size_t i = 0; i < choice->storage.nodes.n; i++)
-		n_others += choice->allocation.nodes[i].tiers != 0;
+	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++)
+		n_others += choice->inputs.allocation.nodes[i].tiers != 0;
 	limit = strtod(value, NULL) * (double)n_others;
 	if ((double)n_open <= limit)
 		return NULL;
@@ -132,7 +132,7 @@ static void find_only_copies(const struct data_choice *choice, struct only_copie
 	const char *name, *number;
 	json_t *index, *copies;
 
-	json_object_foreach (response_routed_indices(choice->routing), name, index) {
+	json_object_foreach (response_routed_indices(choice->inputs.routing), name, index) {
 		bool is_on_node = false;
 
 		json_object_foreach (json_object_get(index, "shards"), number, copies) {
@@ -158,7 +158,7 @@ static char *refuse_only_copy(const struct data_choice *choice)
 	find_only_copies(choice, &found);
 	if (!found.index)
 		return NULL;
-	vec_for (node, &choice->storage.nodes)
+	vec_for (node, &choice->inputs.storage.nodes)
 		if (data_choice_is_candidate(choice, node) && !json_object_get(holders, node->id))
 			alternative = OTHER_NODE;
 	if (found.n_indices > 1)
@@ -177,7 +177,7 @@ static bool has_node_with_receivers(const struct data_choice *choice)
 {
 	bool is_found = false;
 
-	vec_for (node, &choice->storage.nodes) {
+	vec_for (node, &choice->inputs.storage.nodes) {
 		struct rebuild rebuild;
 
 		if (is_found || !data_choice_is_candidate(choice, node))
@@ -219,7 +219,7 @@ static char *refuse_lack_of_space(const struct data_choice *choice)
 		return NULL;
 	if (choice->session->plan->allow[ALLOW_UNASSIGNED_SHARDS])
 		return NULL;
-	cause = rebuild_describe_space(&choice->allocation, &choice->rebuild);
+	cause = rebuild_describe_space(&choice->inputs.allocation, &choice->rebuild);
 	return mem_printf("%s, so " DATA_REFUSAL_SPACE_RISK
 			  "; free some space, or accept the risk with allow: [unassigned_shards]",
 			  cause);

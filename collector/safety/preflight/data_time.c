@@ -48,13 +48,13 @@ static const struct storage_node *find_quicker_node(const struct data_choice *ch
 {
 	const struct storage_node *found = NULL;
 
-	vec_for (node, &choice->storage.nodes) {
+	vec_for (node, &choice->inputs.storage.nodes) {
 		struct rebuild rebuild;
 
 		if (node == choice->node || !data_choice_is_candidate(choice, node))
 			continue;
 		/* Its loss would add an election to the drill. */
-		if (str_same(node->id, response_master_id(choice->state)))
+		if (str_same(node->id, response_master_id(choice->inputs.state)))
 			continue;
 		if (found && node->bytes <= found->bytes)
 			continue;
@@ -126,16 +126,18 @@ char *data_time_advise_after_expiry(const struct data_choice *choice, json_t *se
 	char *remedies;
 
 	/* Somebody may have changed the recovery rate during the wait. */
-	settings_use_master(settings, choice->nodes, response_master_id(choice->state));
+	settings_use_master(settings, choice->inputs.nodes,
+			    response_master_id(choice->inputs.state));
 	if (settings)
-		now.settings = settings;
-	allocation_init(&now.allocation, &now.storage, data_choice_responses(&now));
+		now.inputs.settings = settings;
+	allocation_init(&now.inputs.allocation, &now.inputs.storage,
+			capacity_inputs_responses(&now.inputs));
 	now.rebuild = data_choice_estimate(&now, now.node);
 	/* The copying has proved slower than this, and the margin comes on top. */
 	remedies =
 		list_remedies(&now, MARGIN * fmax(1, spent_s / fmax(copying_s(&now.rebuild), 1)));
 	rebuild_done(&now.rebuild);
-	allocation_done(&now.allocation);
+	allocation_done(&now.inputs.allocation);
 	return remedies;
 }
 

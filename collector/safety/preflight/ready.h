@@ -16,6 +16,7 @@
  *   state_size.c     counts the indices, fields and shard copies
  *   forecast_text.c  describes the downtime that a master failure would cause
  *   blast_radius.c   determines which nodes the faults can hit, and how many at once
+ *   capacity_inputs.c asks for the inputs of the capacity estimate
  *   ready_lines.c    collects the result lines of all checks
  *
  * Afterwards, run prints these lines and asks the user for confirmation with confirm.c. */

@@ -2,10 +2,10 @@
  * loss in each tier: of any one node, or of the nodes that a plan keeps down.
  * collector/capacity/rebuild.h does the arithmetic. */
 #include "collector/capacity/rebuild.h"
-#include "collector/cluster/api/node_api.h"
 #include "collector/cluster/api/response.h"
 #include "collector/plan/absence.h"
 #include "collector/safety/preflight/blast_radius.h"
+#include "collector/safety/preflight/capacity_inputs.h"
 #include "collector/safety/preflight/restart/checker.h"
 #include "collector/zones/layout.h"
 #include "lib/format/quantity.h"
@@ -20,7 +20,7 @@ struct candidate {
 
 struct losses {
 	struct checker *checker;
-	struct allocation allocation;
+	const struct allocation *allocation;
 	VEC(struct candidate) candidates;
 };
 
@@ -28,11 +28,11 @@ struct losses {
 
 static void add_each_node(struct losses *losses)
 {
-	const struct storage *storage = losses->allocation.storage;
+	const struct storage *storage = losses->allocation->storage;
 
 	for (size_t i = 0; i < storage->nodes.n; i++) {
 		struct candidate candidate = {
-			.node = i, .rebuild = rebuild_estimate_node(&losses->allocation, i)};
+			.node = i, .rebuild = rebuild_estimate_node(losses->allocation, i)};
 
 		vec_push(&losses->candidates, candidate);
 	}
@@ -145,7 +145,7 @@ static bool repeats_zone_loss(const struct allocation *allocation, const struct 
 static void list_victims(const struct losses *losses, const struct trials *trials,
 			 rebuild_nodes *ret_victims)
 {
-	const struct storage *storage = losses->allocation.storage;
+	const struct storage *storage = losses->allocation->storage;
 
 	for (size_t i = 0; i < storage->nodes.n; i++)
 		if (may_be_victim(losses->checker, trials, &storage->nodes.v[i]))
@@ -183,11 +183,11 @@ static void add_victims(struct losses *losses, const struct trials *trials)
 	vec_for (victim, &victims) {
 		struct candidate candidate = {.node = *victim, .key = absence.key};
 
-		if (repeats_zone_loss(&losses->allocation, trials, &victims, victim))
+		if (repeats_zone_loss(losses->allocation, trials, &victims, victim))
 			continue;
-		candidate.rebuild = estimate_victim(&losses->allocation, trials, &victims, *victim,
+		candidate.rebuild = estimate_victim(losses->allocation, trials, &victims, *victim,
 						    absence.down_us);
-		candidate.overfills = would_overfill(&losses->allocation, &candidate.rebuild);
+		candidate.overfills = would_overfill(losses->allocation, &candidate.rebuild);
 		vec_push(&losses->candidates, candidate);
 	}
 }
@@ -222,7 +222,7 @@ static void add_losses_of_plan(struct losses *losses)
 static void report_lack_of_space(struct losses *losses, const struct candidate *candidate)
 {
 	const struct rebuild *rebuild = &candidate->rebuild;
-	mem_auto char *names = rebuild_name_lost(&losses->allocation, rebuild);
+	mem_auto char *names = rebuild_name_lost(losses->allocation, rebuild);
 	const char *key = absence_key_name(candidate->key);
 	struct checker_finding *finding =
 		checker_report(losses->checker, FINDING_RISK, NULL,
@@ -248,7 +248,7 @@ static void report_rebuild(struct losses *losses, const struct candidate *candid
 	enum rebuild_result result = rebuild_result(rebuild, !rebuild->is_permanent);
 	rebuild_sentences sentences = {0};
 
-	rebuild_describe(&losses->allocation, rebuild, &sentences);
+	rebuild_describe(losses->allocation, rebuild, &sentences);
 	for (size_t i = 0; i < sentences.n; i++) {
 		struct checker_finding *finding = checker_report(losses->checker, FINDING_REBUILD,
 								 NULL, "%s", sentences.v[i]);
@@ -282,7 +282,7 @@ static void cover_peers(const struct allocation *allocation, size_t node, unsign
 
 static void report_each_tier(struct losses *losses)
 {
-	const struct allocation *allocation = &losses->allocation;
+	const struct allocation *allocation = losses->allocation;
 	mem_auto unsigned *covered_tiers =
 		mem_alloc(allocation->storage->nodes.n * sizeof *covered_tiers); /* by node */
 
@@ -318,8 +318,8 @@ static bool may_data_node_stay_down(const struct checker *checker)
 	       absence_longest_us(checker->session->plan, checker->session->cluster) > 0;
 }
 
-/* Returns NULL if there are no shards, or after reporting what the cluster has not told. */
-static const struct storage *fetch_complete_storage(struct checker *checker)
+/* False if there are no shards, or after reporting what the cluster has not told. */
+static bool has_complete_storage(struct checker *checker)
 {
 	static const enum request requests[] = {REQUEST_NODES, REQUEST_SETTINGS, REQUEST_DISKS};
 	const struct storage *storage;
@@ -330,12 +330,12 @@ static const struct storage *fetch_complete_storage(struct checker *checker)
 
 		if (why_not) {
 			checker_report(checker, FINDING_UNCHECKED, NULL, "%s", why_not);
-			return NULL;
+			return false;
 		}
 	}
 	storage = checker_fetch_storage(checker);
 	if (!storage->is_complete || !storage->copies.n)
-		return NULL;
+		return false;
 	infos = json_object_get(checker_ask(checker, REQUEST_NODES)->json, "nodes");
 	vec_for (node, &storage->nodes) {
 		const json_t *roles = json_object_get(json_object_get(infos, node->id), "roles");
@@ -344,26 +344,40 @@ static const struct storage *fetch_complete_storage(struct checker *checker)
 
 		if (lacks_roles || lacks_disks) {
 			checker_report(checker, FINDING_UNCHECKED, NULL, CHECKER_NOT_REPORTED);
-			return NULL;
+			return false;
 		}
 	}
-	return storage;
+	return true;
 }
 
-static void check_losses(struct checker *checker, const struct storage *storage,
-			 const json_t *metadata)
+/* The other checks share most of these responses, and all requests keep their time limit. */
+static json_t *ask_for_input(void *checker, enum capacity_input input, const char *path,
+			     struct err *err)
 {
-	struct losses losses = {.checker = checker};
-	struct response routing = checker_ask_once(checker, ROUTING_PATH, NULL);
+	static const enum request shared[N_INPUTS] = {[INPUT_NODES] = REQUEST_NODES,
+						      [INPUT_SETTINGS] = REQUEST_SETTINGS,
+						      [INPUT_DISKS] = REQUEST_DISKS,
+						      [INPUT_SHARDS] = REQUEST_SHARD_SIZES};
+	struct response own = {0};
+	const struct response *response = &own;
+	json_t *json;
+
+	if (shared[input] == REQUEST_NONE)
+		own = checker_ask_once(checker, path, NULL);
+	else
+		response = checker_ask(checker, shared[input]);
+	if (response->why_not)
+		err_set(err, ERR_ENV, "%s", response->why_not);
+	json = json_incref(response->json);
+	response_done(&own);
+	return json;
+}
+
+static void check_losses(struct checker *checker, const struct allocation *allocation)
+{
+	struct losses losses = {.checker = checker, .allocation = allocation};
 	struct candidate *candidate;
 
-	allocation_init(&losses.allocation, storage,
-			(struct allocation_responses){
-				.nodes = checker_ask(checker, REQUEST_NODES)->json,
-				.settings = checker_ask(checker, REQUEST_SETTINGS)->json,
-				.metadata = metadata,
-				.routing = routing.json});
-	response_done(&routing);
 	if (checker->is_planless)
 		add_each_node(&losses);
 	else
@@ -372,15 +386,17 @@ static void check_losses(struct checker *checker, const struct storage *storage,
 	vec_each (candidate, &losses.candidates)
 		rebuild_done(&candidate->rebuild);
 	vec_done(&losses.candidates);
-	allocation_done(&losses.allocation);
 }
 
 void lost_nodes_check(struct checker *checker)
 {
 	const struct plan_process *asked = &checker_node_to_ask(checker)->host->process;
-	mem_auto char *path = node_api_rebuild_rules_path(asked->product, asked->version);
-	const struct storage *storage;
-	struct response metadata;
+	const struct capacity_source source = {.product = asked->product,
+					       .version = asked->version,
+					       .ask = ask_for_input,
+					       .arg = checker};
+	struct capacity_inputs inputs;
+	struct err err = ERR_INIT;
 
 	if (!may_data_node_stay_down(checker))
 		return;
@@ -388,13 +404,11 @@ void lost_nodes_check(struct checker *checker)
 	if (checker->moment.is_in_drill &&
 	    watermark_mode(checker_ask(checker, REQUEST_SETTINGS)->json) != WATERMARKS_DISABLED)
 		return;
-	storage = fetch_complete_storage(checker);
-	if (!storage)
+	if (!has_complete_storage(checker))
 		return;
-	metadata = checker_ask_once(checker, path, NULL);
-	if (metadata.json)
-		check_losses(checker, storage, metadata.json);
+	if (capacity_inputs_ask(&source, CAPACITY_ESTIMATE, &inputs, &err))
+		checker_report(checker, FINDING_UNCHECKED, NULL, "%s", err.text);
 	else
-		checker_report(checker, FINDING_UNCHECKED, NULL, "%s", metadata.why_not);
-	response_done(&metadata);
+		check_losses(checker, &inputs.allocation);
+	capacity_inputs_done(&inputs);
 }
