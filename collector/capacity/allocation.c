@@ -6,6 +6,7 @@
 #include "lib/format/json.h"
 #include "lib/str.h"
 #include <math.h>
+#include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -195,6 +196,7 @@ static struct allocation_index read_index(const json_t *metadata)
 		index.delay_us = 0; /* The minimum time holds for any delay then. */
 	if (strchr(range, '-'))
 		index.least_copies = strtoul(range, NULL, 10) + 1;
+	index.is_closed = str_same(json_text_at(metadata, "state"), "close");
 	index.is_frozen = str_same(store, "remote_snapshot") ||
 			  str_same(json_text_at(settings, "store.snapshot.partial"), "true");
 	index.may_use_repository = index.is_snapshot ||
@@ -242,6 +244,31 @@ static void count_wanted_copies(struct allocation *allocation, const json_t *rou
 		size_t n_routed = json_array_size(json_object_get(shards, number));
 
 		allocation->n_wanted[copy - storage->copies.v] = MAX(n_routed, copy->of_shard.n);
+	}
+}
+
+/* Unlike the storage, the routing table has the copies that are not active. They count as open too.
+ * The frozen tier has a limit of its own. */
+static void count_routed_copies(struct allocation *allocation,
+				struct allocation_responses responses)
+{
+	const json_t *indices = json_at(responses.metadata, "metadata.indices");
+	json_t *routed, *copies, *copy;
+	const char *name, *number;
+	size_t i;
+
+	json_object_foreach (response_routed_indices(responses.routing), name, routed) {
+		struct allocation_index index = read_index(json_object_get(indices, name));
+
+		if (response_is_probe_index(name))
+			continue;
+		json_object_foreach (json_object_get(routed, "shards"), number, copies) {
+			if (!index.is_closed && !index.is_frozen)
+				allocation->n_open_copies += json_array_size(copies);
+			json_array_foreach (copies, i, copy)
+				allocation->has_unassigned_copies |=
+					str_same(json_text_at(copy, "state"), "UNASSIGNED");
+		}
 	}
 }
 
@@ -321,6 +348,12 @@ static struct allocation_node read_node(const json_t *info, const json_t *cluste
 	return node;
 }
 
+enum quorum allocation_quorum_without(const struct allocation *allocation, size_t node)
+{
+	return quorum_without(allocation->state, allocation->infos,
+			      allocation->storage->nodes.v[node].id);
+}
+
 bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t other)
 {
 	const json_t *filter;
@@ -387,13 +420,37 @@ void allocation_read_storage(struct allocation_responses responses, json_t *shar
 	storage_init_without_sizes(ret_storage, responses.nodes, responses.routing);
 }
 
+/* Elasticsearch has weighed the size of shards since version 8.6. */
+static bool balances_bytes(const char *product, const char *version)
+{
+	int major = 0, minor = 0;
+
+	if (!str_same(product, "elasticsearch") || !version)
+		return false;
+	if (sscanf(version, "%4d.%4d", &major, &minor) != 2)
+		return false;
+	return major > 8 || (major == 8 && minor >= 6);
+}
+
+static double read_max_shards(const json_t *settings)
+{
+	const char *text = response_setting(settings, ALLOCATION_MAX_SHARDS).text;
+
+	return text ? strtod(text, NULL) : NAN;
+}
+
 void allocation_init(struct allocation *allocation, const struct storage *storage,
 		     struct allocation_responses responses)
 {
 	const json_t *infos = json_object_get(responses.nodes, "nodes");
 
-	*allocation = (struct allocation){.storage = storage,
-					  .watermarks = watermark_mode(responses.settings)};
+	*allocation = (struct allocation){
+		.storage = storage,
+		.state = responses.state,
+		.infos = responses.nodes,
+		.watermarks = watermark_mode(responses.settings),
+		.balances_bytes = balances_bytes(responses.product, responses.version),
+		.max_shards_per_node = read_max_shards(responses.settings)};
 	allocation->nodes = mem_alloc(storage->nodes.n * sizeof *allocation->nodes);
 	for (size_t i = 0; i < storage->nodes.n; i++)
 		allocation->nodes[i] = read_node(json_object_get(infos, storage->nodes.v[i].id),
@@ -401,6 +458,7 @@ void allocation_init(struct allocation *allocation, const struct storage *storag
 	read_indices(allocation, responses);
 	read_cluster_rules(allocation, responses.settings);
 	count_wanted_copies(allocation, responses.routing);
+	count_routed_copies(allocation, responses);
 	note_pending_copies(allocation);
 }
 

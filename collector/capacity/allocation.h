@@ -4,6 +4,7 @@
 #ifndef REJOIN_COLLECTOR_CAPACITY_ALLOCATION_H
 #define REJOIN_COLLECTOR_CAPACITY_ALLOCATION_H
 
+#include "collector/capacity/quorum.h"
 #include "collector/capacity/storage.h"
 #include "lib/err.h"
 #include <stdint.h>
@@ -48,12 +49,14 @@ struct allocation_index {
 	/* With auto_expand_replicas, the cluster drops copies down to this number. 0: it does not.
 	 */
 	size_t least_copies;
-	bool expands_to_all;	 /* Awareness does not apply then. */
-	bool is_snapshot;	 /* A searchable snapshot needs no other copy. */
+	bool expands_to_all; /* Awareness does not apply then. */
+	bool is_snapshot;    /* A searchable snapshot needs no other copy. */
+	bool is_closed;
 	bool is_frozen;		 /* Its copies are not stored on the nodes. */
 	bool may_use_repository; /* Other nodes may not have to send its files. */
 };
 
+#define ALLOCATION_MAX_SHARDS "cluster.max_shards_per_node"
 #define ALLOCATION_NODE_FIELDS                                                                     \
 	"nodes.*.name,nodes.*.roles,nodes.*.host,nodes.*.ip,nodes.*.attributes,"                   \
 	"nodes.*.settings.cluster,nodes.*.settings.indices.recovery,"                              \
@@ -71,19 +74,22 @@ struct allocation_index {
 	"*.cluster.routing.allocation.total_shards_per_node,"                                      \
 	"*.cluster.routing.allocation.cluster_concurrent_rebalance,"                               \
 	"*.cluster.routing.rebalance.enable,"                                                      \
-	"*.cluster.max_shards_per_node,"                                                           \
+	"*." ALLOCATION_MAX_SHARDS ","                                                             \
 	"*.indices.recovery"
 
-/* Each response may be NULL. The first must outlive the allocation. */
+/* Each response may be NULL. The first two must outlive the allocation. */
 struct allocation_responses {
-	const json_t *nodes;	/* /_nodes/settings */
-	const json_t *settings; /* /_cluster/settings, after settings_use_master */
-	const json_t *metadata; /* node_api_rebuild_rules_path */
-	const json_t *routing;	/* ROUTING_PATH, for the copies that are not active */
+	const json_t *state;	       /* node_api_state_path */
+	const json_t *nodes;	       /* /_nodes/settings */
+	const json_t *settings;	       /* /_cluster/settings, after settings_use_master */
+	const json_t *metadata;	       /* node_api_rebuild_rules_path */
+	const json_t *routing;	       /* ROUTING_PATH, for the copies that are not active */
+	const char *product, *version; /* of the node that has responded */
 };
 
 struct allocation {
 	const struct storage *storage;
+	const json_t *state, *infos;   /* the responses `state` and `nodes` */
 	struct allocation_node *nodes; /* in the order of storage->nodes */
 	VEC(struct allocation_index) indices;
 	VEC(struct allocation_policy) policies;
@@ -92,7 +98,11 @@ struct allocation {
 	size_t *n_wanted; /* the copies of its shard, including those that are not active */
 	VEC(struct allocation_awareness) awareness;
 	enum watermark_mode watermarks;
-	VEC(char *) other_rules; /* the cluster's settings that rebuild.h does not model */
+	bool balances_bytes; /* Otherwise the master balances only the number of shards. */
+	bool has_unassigned_copies;
+	size_t n_open_copies;	    /* that count against cluster.max_shards_per_node */
+	double max_shards_per_node; /* NAN: not known */
+	VEC(char *) other_rules;    /* the cluster's settings that rebuild.h does not model */
 };
 
 /* ERR_ENV if a member of the cluster state is missing from `nodes`. Without its roles and settings,
@@ -116,6 +126,8 @@ allocation_index_of(const struct allocation *allocation, const struct storage_co
 	return &allocation->indices.v[index];
 }
 
+/* Says whether the others could elect a master without this node. */
+enum quorum allocation_quorum_without(const struct allocation *allocation, size_t node);
 /* True if `other` shares a tier with the node, and no filter of the node's indices on a custom
  * attribute excludes it. This groups nodes; it does not say where a copy may go. */
 bool allocation_is_peer(const struct allocation *allocation, size_t node, size_t other);

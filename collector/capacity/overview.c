@@ -5,24 +5,28 @@
 #include "lib/format/text.h"
 #include <math.h>
 
-static const char *const result_names[] = {
-	[RESULT_DATA_LOSS] = "data_loss", [RESULT_NO_ROOM] = "no_room",
-	[RESULT_UNKNOWN] = "unknown",	  [RESULT_NO_NODE] = "no_node",
-	[RESULT_FITS] = "fits",
-};
+const char *overview_result_name(enum rebuild_result result)
+{
+	static const char *const names[] = {
+		[RESULT_DATA_LOSS] = "data_loss", [RESULT_NO_MASTER] = "no_master",
+		[RESULT_NO_ROOM] = "no_room",	  [RESULT_UNKNOWN] = "unknown",
+		[RESULT_NO_NODE] = "no_node",	  [RESULT_FITS] = "fits",
+	};
+
+	return names[result];
+}
 
 /* ---- the rows -------------------------------------------------------------------------------- */
 
 static int worst_first(const void *one, const void *other, void *overview)
 {
-	return rebuild_compare(one, other, ((const struct overview *)overview)->allows_data_loss);
+	return rebuild_compare(one, other, ((const struct overview *)overview)->accepted);
 }
 
 void overview_init(struct overview *overview, const struct allocation *allocation,
-		   bool allows_data_loss)
+		   rebuild_results accepted)
 {
-	*overview =
-		(struct overview){.allocation = allocation, .allows_data_loss = allows_data_loss};
+	*overview = (struct overview){.allocation = allocation, .accepted = accepted};
 	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
 		if (allocation->nodes[i].tiers)
 			vec_push(&overview->rows, rebuild_estimate_node(allocation, i));
@@ -42,7 +46,7 @@ void overview_done(struct overview *overview)
 
 enum rebuild_result overview_worst_result(const struct overview *overview)
 {
-	return rebuild_result(&overview->rows.v[0], overview->allows_data_loss);
+	return rebuild_result(&overview->rows.v[0], overview->accepted);
 }
 
 /* ---- the fields of a row, from which all formats are made ------------------------------------ */
@@ -59,19 +63,6 @@ static char *name_tiers(unsigned tiers)
 	return str_take(&text);
 }
 
-/* A loss of data is mentioned even if it is allowed. */
-static char *describe_reason(const struct overview *overview, const struct rebuild *rebuild,
-			     enum rebuild_result result)
-{
-	mem_auto char *reason = rebuild_describe_result(overview->allocation, rebuild, result);
-	mem_auto char *loss = NULL;
-
-	if (result == RESULT_DATA_LOSS || !rebuild->without_source.n)
-		return mem_strdup(reason);
-	loss = rebuild_describe_result(overview->allocation, rebuild, RESULT_DATA_LOSS);
-	return mem_printf("%s; %s", reason, loss);
-}
-
 static void set_text(json_t *row, const char *name, const char *text)
 {
 	mem_auto char *clean = text_clean(text);
@@ -86,30 +77,42 @@ static void set_whole_number(json_t *row, const char *name, bool is_known, doubl
 	json_object_set_new(row, name, is_valid ? json_integer((json_int_t)value) : json_null());
 }
 
+static bool has_time(const struct rebuild *rebuild)
+{
+	/* Nothing is rebuilt without a master, even if the user accepts that. */
+	if (!rebuild->rebuilt.n || quorum_is_lost(rebuild->quorum))
+		return false;
+	return rebuild->doubt < DOUBT_SIZES && isfinite(rebuild->most_rate);
+}
+
 static json_t *make_row(const struct overview *overview, const struct rebuild *rebuild)
 {
 	const struct storage_node *nodes = overview->allocation->storage->nodes.v;
 	const struct rebuild_disk *fullest = &rebuild->fullest;
-	enum rebuild_result result = rebuild_result(rebuild, overview->allows_data_loss);
+	enum rebuild_result result = rebuild_result(rebuild, overview->accepted);
 	mem_auto char *tiers = name_tiers(overview->allocation->nodes[rebuild->lost.v[0]].tiers);
-	mem_auto char *reason = describe_reason(overview, rebuild, result);
+	mem_auto char *reason =
+		rebuild_describe_reason(overview->allocation, rebuild, overview->accepted);
 	bool knows_sizes = rebuild->doubt < DOUBT_SIZES;
 	bool knows_room = rebuild->doubt < DOUBT_WATERMARK || rebuild->without_room.n;
-	bool knows_time = knows_sizes && rebuild->rebuilt.n && isfinite(rebuild->most_rate);
 	json_t *row = json_object();
 
 	set_text(row, "node", nodes[rebuild->lost.v[0]].name);
 	set_text(row, "tier", tiers);
 	set_whole_number(row, "size_bytes", knows_sizes, rebuild->held_bytes);
-	set_text(row, "result", result_names[result]);
+	set_text(row, "result", overview_result_name(result));
 	set_text(row, "reason", reason);
 	set_text(row, "fullest_node", fullest->disk ? nodes[fullest->node].name : NULL);
 	set_whole_number(row, "fullest_disk_percent", fullest->disk, rint(fullest->used_percent));
-	set_whole_number(row, "minimum_time_s", knows_time, floor(rebuild->least_s));
+	set_whole_number(row, "minimum_time_s", has_time(rebuild), floor(rebuild->least_s));
 	set_whole_number(row, "lost_bytes", knows_sizes, rebuild->without_source.bytes);
 	set_whole_number(row, "no_room_bytes", knows_room, rebuild->without_room.bytes);
 	set_whole_number(row, "no_node_bytes", knows_sizes, rebuild->without_node.bytes);
 	set_whole_number(row, "needed_bytes", knows_room, ceil(rebuild->receivers.lacking_bytes));
+	json_object_set_new(row, "shard_limit_reached",
+			    isnan(rebuild->open_shards.limit)
+				    ? json_null()
+				    : json_boolean(rebuild->open_shards.is_reached));
 	return row;
 }
 
@@ -140,6 +143,8 @@ void overview_print_csv(const struct overview *overview, struct str *ret_text)
 			if (json_is_integer(value))
 				table_addf(&table, "%" JSON_INTEGER_FORMAT,
 					   json_integer_value(value));
+			else if (json_is_boolean(value))
+				table_add(&table, json_is_true(value) ? "true" : "false");
 			else
 				table_add(&table, json_string_value(value));
 		}

@@ -7,12 +7,15 @@
 
 struct overview {
 	const struct allocation *allocation; /* which must outlive it */
-	bool allows_data_loss;
+	rebuild_results accepted;
 	VEC(struct rebuild) rows; /* one for each data node outside the frozen tier, worst first */
 };
 
+/* Returns the word for a result, such as "no_room". */
+const char *overview_result_name(enum rebuild_result result);
+
 void overview_init(struct overview *overview, const struct allocation *allocation,
-		   bool allows_data_loss);
+		   rebuild_results accepted);
 void overview_done(struct overview *overview);
 
 /* The following need at least one row. */

@@ -14,7 +14,8 @@ struct node_state {
 struct disk_state {
 	double added_bytes;
 	double room_bytes; /* that is left below its limit; it can be negative */
-	bool lacks_room;   /* A lost copy has taken it beyond that limit. */
+	bool may_receive;
+	bool lacks_room; /* A lost copy has taken it beyond that limit. */
 };
 
 /* A copy, and the time that its allowed nodes need for it together. */
@@ -325,6 +326,7 @@ static void sum_disks(struct estimator *e)
 				continue;
 			}
 			first_node[*i] = node;
+			e->disks[*i].may_receive = true;
 			receivers->n_disks++;
 			receivers->total_bytes += e->storage->disks.v[*i].total_bytes;
 			receivers->used_bytes += used_bytes_of(e, *i);
@@ -332,6 +334,33 @@ static void sum_disks(struct estimator *e)
 				receivers->lacking_bytes -= e->disks[*i].room_bytes;
 		}
 	}
+}
+
+static bool shares_receiving_disk(const struct estimator *e, size_t node)
+{
+	vec_for (own, &e->storage->nodes.v[node].disks)
+		if (e->disks[*own].may_receive)
+			return true;
+	return false;
+}
+
+static void list_disk_sharers(struct estimator *e)
+{
+	for (size_t i = 0; i < e->storage->nodes.n; i++)
+		if (e->allocation->nodes[i].tiers && !e->nodes[i].may_receive &&
+		    shares_receiving_disk(e, i))
+			vec_push(&e->result.receivers.disk_sharers, i);
+}
+
+/* A master that counts shards can fill one disk first, and then find no room for a large copy. */
+static bool is_margin_too_small(const struct estimator *e, size_t disk)
+{
+	const struct disk *before = &e->storage->disks.v[disk];
+
+	if (e->allocation->balances_bytes || !watermark_has_low(e->allocation->watermarks, before))
+		return false;
+	/* The margin is rounded, because the percentages are printed so. */
+	return rint(100 * e->disks[disk].room_bytes / before->total_bytes) <= REBUILD_MARGIN_POINTS;
 }
 
 static void note_fullest_disk(struct estimator *e, const rebuild_nodes *nodes)
@@ -345,6 +374,7 @@ static void note_fullest_disk(struct estimator *e, const rebuild_nodes *nodes)
 
 			if (!fullest->disk || percent > fullest->used_percent)
 				*fullest = (struct rebuild_disk){disk, *node, percent};
+			e->result.has_small_margin |= is_margin_too_small(e, *i);
 		}
 	}
 }
@@ -457,6 +487,46 @@ static void find_minimum_time(struct estimator *e)
 	}
 }
 
+/* ---- the cluster without the node ------------------------------------------------------------ */
+
+static void judge_quorum(struct estimator *e)
+{
+	if (json_object_size(json_object_get(e->allocation->state, "nodes")) == 1)
+		return;
+	e->result.quorum = allocation_quorum_without(e->allocation, e->loss->node);
+	if (e->result.quorum == QUORUM_UNKNOWN)
+		note_doubt(&e->result, DOUBT_VOTERS);
+}
+
+/* Returns how many open copies auto_expand_replicas lets the cluster drop. */
+static size_t count_dropped_copies(struct estimator *e)
+{
+	size_t n = 0;
+
+	vec_for (copy, &e->storage->nodes.v[e->loss->node].copies) {
+		const struct allocation_index *index = allocation_index_of(e->allocation, *copy);
+
+		if (!index->is_closed && !index->is_frozen)
+			n += e->allocation->n_wanted[*copy - e->storage->copies.v] -
+			     allowed_count_wanted(&e->allowed, *copy);
+	}
+	return n;
+}
+
+static void judge_open_shards(struct estimator *e)
+{
+	struct rebuild_open_shards *open = &e->result.open_shards;
+	size_t n_before = e->allocation->n_open_copies, n_dropped = count_dropped_copies(e);
+	size_t n_nodes = 0;
+
+	for (size_t i = 0; i < e->storage->nodes.n; i++)
+		n_nodes += e->allocation->nodes[i].tiers && !e->allowed.is_down[i];
+	open->n = n_before - MIN(n_before, n_dropped);
+	open->limit = e->allocation->max_shards_per_node * (double)n_nodes;
+	/* A new index needs at least one more shard. Without a data node, no limit applies. */
+	open->is_reached = n_nodes && (double)open->n >= open->limit;
+}
+
 /* ---- the estimate ---------------------------------------------------------------------------- */
 
 struct rebuild rebuild_estimate(const struct allocation *allocation,
@@ -480,6 +550,7 @@ struct rebuild rebuild_estimate(const struct allocation *allocation,
 	if (e.result.rebuilt.n) {
 		list_receivers(&e);
 		sum_disks(&e);
+		list_disk_sharers(&e);
 		find_doubts(&e);
 		if (e.result.doubt < DOUBT_DISKS)
 			find_fullest_disk(&e);
@@ -487,6 +558,10 @@ struct rebuild rebuild_estimate(const struct allocation *allocation,
 	}
 	note_pending_copies(&e, &e.result.lost);
 	note_pending_copies(&e, &e.result.receivers.nodes);
+	if (e.result.is_permanent) {
+		judge_quorum(&e);
+		judge_open_shards(&e);
+	}
 	allowed_done(&e.allowed);
 	free(e.nodes);
 	free(e.disks);
@@ -508,6 +583,7 @@ void rebuild_done(struct rebuild *rebuild)
 	vec_done(&rebuild->lost);
 	vec_done(&rebuild->receivers.nodes);
 	vec_done(&rebuild->receivers.lacking_nodes);
+	vec_done(&rebuild->receivers.disk_sharers);
 	vec_done(&rebuild->other_rules);
 }
 
@@ -516,23 +592,45 @@ bool rebuild_is_needed(const struct rebuild *rebuild)
 	return rebuild->rebuilt.n || rebuild->without_node.n || rebuild->without_source.n;
 }
 
-enum rebuild_result rebuild_result(const struct rebuild *rebuild, bool allows_data_loss)
+bool rebuild_has_result(const struct rebuild *rebuild, enum rebuild_result result)
 {
-	if (rebuild->without_source.n && !allows_data_loss)
-		return RESULT_DATA_LOSS;
-	if (rebuild->without_room.n)
-		return RESULT_NO_ROOM;
-	if (rebuild->doubt != DOUBT_NONE)
-		return RESULT_UNKNOWN;
-	return rebuild->without_node.n ? RESULT_NO_NODE : RESULT_FITS;
+	switch (result) {
+	case RESULT_DATA_LOSS:
+		return rebuild->without_source.n > 0;
+	case RESULT_NO_MASTER:
+		return quorum_is_lost(rebuild->quorum);
+	case RESULT_NO_ROOM:
+		return rebuild->without_room.n > 0;
+	case RESULT_UNKNOWN:
+		return rebuild->doubt != DOUBT_NONE;
+	case RESULT_NO_NODE:
+		return rebuild->without_node.n > 0;
+	case RESULT_FITS:
+		break;
+	}
+	return false;
 }
 
-int rebuild_compare(const struct rebuild *a, const struct rebuild *b, bool allows_data_loss)
+enum rebuild_result rebuild_result(const struct rebuild *rebuild, rebuild_results accepted)
 {
+	for (enum rebuild_result result = 0; result < RESULT_FITS; result++)
+		if (rebuild_has_result(rebuild, result) && !(accepted & 1U << result))
+			return result;
+	return RESULT_FITS;
+}
+
+bool rebuild_is_failure(enum rebuild_result result)
+{
+	return result == RESULT_DATA_LOSS || result == RESULT_NO_MASTER || result == RESULT_NO_ROOM;
+}
+
+int rebuild_compare(const struct rebuild *a, const struct rebuild *b, rebuild_results accepted)
+{
+	bool accepts_data_loss = accepted & 1U << RESULT_DATA_LOSS;
 	/* The first difference decides. A positive one means that b is worse. */
 	const double differences[] = {
-		(int)rebuild_result(a, allows_data_loss) - (int)rebuild_result(b, allows_data_loss),
-		allows_data_loss ? 0 : b->without_source.bytes - a->without_source.bytes,
+		(int)rebuild_result(a, accepted) - (int)rebuild_result(b, accepted),
+		accepts_data_loss ? 0 : b->without_source.bytes - a->without_source.bytes,
 		b->receivers.lacking_bytes - a->receivers.lacking_bytes,
 		b->without_node.bytes - a->without_node.bytes,
 		/* Disks count as equally full if they are printed so. */

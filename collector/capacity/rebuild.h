@@ -9,6 +9,7 @@
  *   watermark.h      reads one disk, and its watermarks
  *   storage.h        reads where the shard copies are, their sizes, and the file systems
  *   filter.h         matches a node against allocation filters
+ *   quorum.h         says whether the other nodes could elect a master
  *   allocation.h     reads tiers, zones, delays and rates, and says which nodes may take a copy
  *   rebuild_text.c   puts an estimate into words
  *   overview.h       lists the estimates of all data nodes */
@@ -20,6 +21,8 @@
 
 /* Without watermarks, a disk counts as full at the servers' default flood stage. */
 #define REBUILD_MAX_PERCENT 95
+/* Where the master ignores the size of shards, a fit with a smaller margin can get stuck. */
+#define REBUILD_MARGIN_POINTS 5
 #define REBUILD_FOREVER INT64_MAX
 
 typedef allocation_nodes rebuild_nodes;
@@ -34,7 +37,8 @@ struct rebuild_loss {
 struct rebuild_receivers {
 	rebuild_nodes nodes;
 	size_t n_disks;
-	bool share_disks;
+	bool share_disks;	    /* with each other */
+	rebuild_nodes disk_sharers; /* other data nodes on these disks, such as the lost one */
 	double total_bytes, used_bytes;
 	/* The space that these nodes need to stay below their limits; 0: the copies fit. */
 	double lacking_bytes;
@@ -54,9 +58,17 @@ struct rebuild_disk {
 	double used_percent; /* It exceeds 100 if the copies are larger than the free space. */
 };
 
+/* What cluster.max_shards_per_node means for the remaining nodes. */
+struct rebuild_open_shards {
+	size_t n;
+	double limit;	 /* NAN: not known */
+	bool is_reached; /* No index can be created. */
+};
+
 /* Why an estimate may be too good. A later cause outweighs an earlier one. */
 enum rebuild_doubt {
 	DOUBT_NONE,
+	DOUBT_VOTERS,
 	DOUBT_PENDING_COPIES,
 	DOUBT_RULES,
 	DOUBT_WATERMARK,
@@ -78,9 +90,14 @@ struct rebuild {
 	enum rebuild_doubt doubt;
 	const char *pending_index; /* of a lost node or a receiver; see struct allocation_node */
 
+	/* These two are set only for a permanent loss. */
+	enum quorum quorum; /* A cluster of one node has none to lose. */
+	struct rebuild_open_shards open_shards;
+
 	/* The rest is set only if copies are rebuilt. */
 	struct rebuild_receivers receivers;
 	struct rebuild_disk fullest; /* of all nodes that suit the indices of these copies */
+	bool has_small_margin;	     /* on one of these nodes; see REBUILD_MARGIN_POINTS */
 	int64_t shortest_delay_us, longest_delay_us;
 	/* The recovery rates of the receivers and senders, in bytes per second. Both are NAN if one
 	 * is not known. */
@@ -103,15 +120,23 @@ bool rebuild_is_needed(const struct rebuild *rebuild);
 /* The first that applies is the result. */
 enum rebuild_result {
 	RESULT_DATA_LOSS,
+	RESULT_NO_MASTER,
 	RESULT_NO_ROOM,
 	RESULT_UNKNOWN,
 	RESULT_NO_NODE,
 	RESULT_FITS
 };
-/* With allows_data_loss, these two judge only the copies that have a source. */
-enum rebuild_result rebuild_result(const struct rebuild *rebuild, bool allows_data_loss);
+/* A set of results has the bits 1 << result. */
+typedef unsigned rebuild_results;
+
+/* True if this result applies, even if a worse one does too. It is false of RESULT_FITS. */
+bool rebuild_has_result(const struct rebuild *rebuild, enum rebuild_result result);
+/* Returns the first result that applies, and is not one of the accepted ones. */
+enum rebuild_result rebuild_result(const struct rebuild *rebuild, rebuild_results accepted);
+/* True of the results that make 'capacity' exit with 1, and that 'check' marks. */
+bool rebuild_is_failure(enum rebuild_result result);
 /* Sorts the worst loss first, and of equal ones that of the largest node. */
-int rebuild_compare(const struct rebuild *a, const struct rebuild *b, bool allows_data_loss);
+int rebuild_compare(const struct rebuild *a, const struct rebuild *b, rebuild_results accepted);
 
 /* ---- rebuild_text.c -------------------------------------------------------------------------- */
 
@@ -121,9 +146,13 @@ void rebuild_describe(const struct allocation *allocation, const struct rebuild 
 		      rebuild_sentences *ret_sentences);
 /* Returns only the sentence on the disks, without its consequence. The caller frees it. */
 char *rebuild_describe_space(const struct allocation *allocation, const struct rebuild *rebuild);
-/* Returns the reason for this result of the rebuild. The caller frees it. */
-char *rebuild_describe_result(const struct allocation *allocation, const struct rebuild *rebuild,
-			      enum rebuild_result result);
+/* Returns the reason for every result that applies, beginning with the accepted ones, and then the
+ * facts that change no result. The caller frees it. */
+char *rebuild_describe_reason(const struct allocation *allocation, const struct rebuild *rebuild,
+			      rebuild_results accepted);
+/* Says that no index could be created. The caller frees the sentence. */
+char *rebuild_describe_open_shards(const struct allocation *allocation,
+				   const struct rebuild *rebuild);
 /* Returns a clause that can follow "because". */
 const char *rebuild_describe_obstacle(enum obstacle obstacle);
 /* Adds "40mb", or "40mb to 80mb". most_rate must be finite. */

@@ -195,32 +195,42 @@ const char *rebuild_describe_obstacle(enum obstacle obstacle)
 	return causes[obstacle];
 }
 
-static char *describe_lack_of_nodes(const struct rebuild *rebuild)
+static char *describe_lack_of_master(const struct allocation *allocation,
+				     const struct rebuild *rebuild)
+{
+	mem_auto char *name = rebuild_name_lost(allocation, rebuild);
+
+	if (rebuild->quorum == QUORUM_NO_CANDIDATE)
+		return mem_printf("the cluster would have no master without %s, because no other "
+				  "node can be elected",
+				  name);
+	return mem_printf("the cluster would have no master without %s, because the quorum needs "
+			  "its vote, which an empty replacement does not have",
+			  name);
+}
+
+static char *describe_lack_of_nodes(const struct allocation *allocation,
+				    const struct rebuild *rebuild)
 {
 	mem_auto char *cause =
 		describe_stuck(rebuild->without_node, rebuild_describe_obstacle(rebuild->obstacle));
 
-	/* A new node does not bring back lost data. */
-	if (!rebuild->is_permanent || rebuild->without_source.n)
+	/* A new node brings back neither lost data nor a lost vote. */
+	if (!rebuild->is_permanent || rebuild->without_source.n || rebuild->quorum != QUORUM_KEPT)
 		return mem_strdup(cause);
+	if (allocation->has_unassigned_copies && !rebuild->stays_red)
+		return mem_printf("%s; other copies are already unassigned, so replacing the node "
+				  "may not restore green health",
+				  cause);
 	return mem_printf("%s; the cluster stays %s until the node is replaced", cause,
 			  rebuild->stays_red ? "red" : "yellow");
 }
 
-static char *describe_doubt(const struct rebuild *rebuild)
+static char *describe_omissions(const struct rebuild *rebuild)
 {
 	struct str text = STR_INIT;
 
-	if (rebuild->doubt == DOUBT_SIZES)
-		return mem_strdup("some nodes did not report their shard sizes");
-	if (rebuild->doubt == DOUBT_DISKS)
-		return mem_strdup(NO_DISKS);
-	if (rebuild->doubt == DOUBT_WATERMARK)
-		str_add(&text, "the cluster does not report its low watermark");
-	if (!rebuild->other_rules.n && !rebuild->pending_index)
-		return str_take(&text);
-	str_addf(&text, "%sthese figures are a best case, because they ignore ",
-		 text.n ? "; " : "");
+	str_add(&text, "these figures are a best case, because they ignore ");
 	str_add_list(&text, rebuild->other_rules.v, rebuild->other_rules.n, MAX_NAMES);
 	if (rebuild->pending_index)
 		str_addf(&text,
@@ -230,80 +240,176 @@ static char *describe_doubt(const struct rebuild *rebuild)
 	return str_take(&text);
 }
 
-/* ---- the whole estimate ---------------------------------------------------------------------- */
+char *rebuild_describe_open_shards(const struct allocation *allocation,
+				   const struct rebuild *rebuild)
+{
+	mem_auto char *name = rebuild_name_lost(allocation, rebuild);
+
+	return mem_printf("the cluster has %zu open shards, and " ALLOCATION_MAX_SHARDS
+			  " allows only %.0f without %s, so no index could be created",
+			  rebuild->open_shards.n, rebuild->open_shards.limit, name);
+}
+
+/* ---- sentences that both forms have ---------------------------------------------------------- */
 
 static void add_sentence(rebuild_sentences *sentences, char *text)
 {
 	vec_push(sentences, text);
 }
 
+static void add_shared_disks(const struct allocation *allocation, const struct rebuild *rebuild,
+			     rebuild_sentences *sentences)
+{
+	const struct rebuild_receivers *receivers = &rebuild->receivers;
+	struct str text = STR_INIT;
+
+	if (receivers->share_disks && receivers->n_disks == 1) {
+		str_addf(&text,
+			 "the receiving nodes appear to share one disk, which would get all %s",
+			 quantity_size(rebuild->rebuilt.bytes).s);
+	} else if (receivers->share_disks) {
+		str_addf(&text, "the receiving nodes appear to share %zu disks",
+			 receivers->n_disks);
+	} else if (receivers->disk_sharers.n) {
+		str_add(&text, "a receiving node appears to share its disk with ");
+		add_names(&text, allocation, &receivers->disk_sharers);
+	} else {
+		return;
+	}
+	add_sentence(sentences, str_take(&text));
+}
+
+static void add_small_margin(const struct rebuild *rebuild, rebuild_sentences *sentences)
+{
+	if (!rebuild->has_small_margin || rebuild->without_room.n)
+		return;
+	add_sentence(
+		sentences,
+		mem_printf("the rebuild can still get stuck, because a disk would be at most %d "
+			   "points below the low watermark, and this cluster balances shards by "
+			   "number instead of size",
+			   REBUILD_MARGIN_POINTS));
+}
+
+/* Of the missing figures, it names those that matter most. */
+static void add_missing_figures(const struct rebuild *rebuild, rebuild_sentences *sentences)
+{
+	if (rebuild->doubt == DOUBT_SIZES)
+		add_sentence(sentences, mem_strdup("some nodes did not report their shard sizes"));
+	else if (rebuild->doubt == DOUBT_DISKS)
+		add_sentence(sentences, mem_strdup(NO_DISKS));
+	else if (rebuild->doubt == DOUBT_WATERMARK)
+		add_sentence(sentences,
+			     mem_strdup("the cluster does not report its low watermark"));
+}
+
+static void add_doubts(const struct rebuild *rebuild, rebuild_sentences *sentences)
+{
+	add_missing_figures(rebuild, sentences);
+	if (rebuild->other_rules.n || rebuild->pending_index)
+		add_sentence(sentences, describe_omissions(rebuild));
+	if (rebuild->quorum == QUORUM_UNKNOWN)
+		add_sentence(sentences, mem_strdup("the cluster does not report its voters, so the "
+						   "quorum may need this node's vote"));
+}
+
+/* ---- the lines of a check -------------------------------------------------------------------- */
+
 static void add_details(const struct allocation *allocation, const struct rebuild *rebuild,
 			rebuild_sentences *sentences)
 {
-	const struct rebuild_receivers *receivers = &rebuild->receivers;
-
-	if (receivers->share_disks && receivers->n_disks == 1)
-		add_sentence(sentences, mem_printf("the receiving nodes appear to share one disk, "
-						   "which would get all %s",
-						   quantity_size(rebuild->rebuilt.bytes).s));
-	else if (receivers->share_disks)
-		add_sentence(sentences, mem_printf("the receiving nodes appear to share %zu disks",
-						   receivers->n_disks));
+	add_small_margin(rebuild, sentences);
+	add_shared_disks(allocation, rebuild, sentences);
 	if (allocation->watermarks == WATERMARKS_DISABLED)
 		add_sentence(
 			sentences,
 			mem_strdup("the watermarks are disabled, so nothing protects the disks"));
-	/* A rebuild that does not fit has no end to time. */
-	if (!rebuild->without_room.n)
+	/* A rebuild that does not fit has no end to time, and without a master it never begins. */
+	if (!rebuild->without_room.n && !quorum_is_lost(rebuild->quorum))
 		add_sentence(sentences, describe_time(rebuild));
-	if (rebuild->doubt != DOUBT_NONE)
-		add_sentence(sentences, describe_doubt(rebuild));
 }
 
 void rebuild_describe(const struct allocation *allocation, const struct rebuild *rebuild,
 		      rebuild_sentences *ret_sentences)
 {
 	bool loses_data = rebuild->without_source.n && rebuild->is_permanent;
+	bool loses_master = quorum_is_lost(rebuild->quorum);
 	mem_auto char *space = rebuild_describe_space(allocation, rebuild);
 
 	if (loses_data)
 		add_sentence(ret_sentences, describe_data_loss(allocation, rebuild));
+	if (loses_master)
+		add_sentence(ret_sentences, describe_lack_of_master(allocation, rebuild));
 	if (rebuild->without_room.n)
 		add_sentence(ret_sentences,
 			     mem_printf("%s%s", space, consequence_of_no_room(allocation)));
-	else if (rebuild->rebuilt.n || !loses_data)
+	else if (rebuild->rebuilt.n || (!loses_data && !loses_master))
 		add_sentence(ret_sentences, mem_strdup(space));
 	if (rebuild->rebuilt.n)
 		add_details(allocation, rebuild, ret_sentences);
+	add_doubts(rebuild, ret_sentences);
 	if (rebuild->without_node.n)
-		add_sentence(ret_sentences, describe_lack_of_nodes(rebuild));
+		add_sentence(ret_sentences, describe_lack_of_nodes(allocation, rebuild));
 	if (rebuild->without_source.n && !loses_data)
 		add_sentence(ret_sentences, describe_stuck(rebuild->without_source,
 							   "no other node has a replica"));
+	if (rebuild->open_shards.is_reached)
+		add_sentence(ret_sentences, rebuild_describe_open_shards(allocation, rebuild));
 }
 
-char *rebuild_describe_result(const struct allocation *allocation, const struct rebuild *rebuild,
-			      enum rebuild_result result)
+/* ---- the reason in a row --------------------------------------------------------------------- */
+
+static void add_losses(const struct allocation *allocation, const struct rebuild *rebuild,
+		       rebuild_results results, rebuild_sentences *sentences)
+{
+	if (results & 1U << RESULT_DATA_LOSS && rebuild_has_result(rebuild, RESULT_DATA_LOSS))
+		add_sentence(sentences, describe_data_loss(allocation, rebuild));
+	if (results & 1U << RESULT_NO_MASTER && rebuild_has_result(rebuild, RESULT_NO_MASTER))
+		add_sentence(sentences, describe_lack_of_master(allocation, rebuild));
+}
+
+static char *describe_lack_of_room(const struct allocation *allocation,
+				   const struct rebuild *rebuild)
 {
 	struct str text = STR_INIT;
 
-	switch (result) {
-	case RESULT_DATA_LOSS:
-		return describe_data_loss(allocation, rebuild);
-	case RESULT_NO_ROOM:
-		add_needed_space(&text, allocation, rebuild);
-		str_add(&text, consequence_of_no_room(allocation));
-		return str_take(&text);
-	case RESULT_UNKNOWN:
-		return describe_doubt(rebuild);
-	case RESULT_NO_NODE:
-		return describe_lack_of_nodes(rebuild);
-	case RESULT_FITS:
-		break;
-	}
+	add_needed_space(&text, allocation, rebuild);
+	str_add(&text, consequence_of_no_room(allocation));
+	return str_take(&text);
+}
+
+static const char *describe_fit(const struct allocation *allocation, const struct rebuild *rebuild)
+{
 	if (!rebuild->rebuilt.n)
-		return mem_strdup("there is nothing to rebuild");
+		return "there is nothing to rebuild";
 	if (allocation->watermarks == WATERMARKS_DISABLED)
-		return mem_strdup("the other nodes have room, but the watermarks are disabled");
-	return mem_strdup("the other nodes have room");
+		return "the other nodes have room, but the watermarks are disabled";
+	if (rebuild->without_source.n)
+		return "the other nodes have room for the remaining copies";
+	return "the other nodes have room";
+}
+
+char *rebuild_describe_reason(const struct allocation *allocation, const struct rebuild *rebuild,
+			      rebuild_results accepted)
+{
+	rebuild_sentences sentences = {0};
+	struct str text = STR_INIT;
+
+	add_losses(allocation, rebuild, accepted, &sentences);
+	add_losses(allocation, rebuild, ~accepted, &sentences);
+	if (rebuild->without_room.n)
+		add_sentence(&sentences, describe_lack_of_room(allocation, rebuild));
+	if (rebuild_result(rebuild, accepted) == RESULT_FITS)
+		add_sentence(&sentences, mem_strdup(describe_fit(allocation, rebuild)));
+	add_doubts(rebuild, &sentences);
+	if (rebuild->without_node.n)
+		add_sentence(&sentences, describe_lack_of_nodes(allocation, rebuild));
+	add_small_margin(rebuild, &sentences);
+	add_shared_disks(allocation, rebuild, &sentences);
+	if (rebuild->open_shards.is_reached)
+		add_sentence(&sentences, rebuild_describe_open_shards(allocation, rebuild));
+	vec_for (sentence, &sentences)
+		str_addf(&text, "%s%s", text.n ? "; " : "", *sentence);
+	vec_free(&sentences);
+	return str_take(&text);
 }

@@ -1,11 +1,11 @@
 #include "collector/capacity/settings.h"
+#include "collector/capacity/allocation.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
 #include "lib/str.h"
 #include <string.h>
 
 #define ALLOCATION "cluster.routing.allocation."
-#define MAX_SHARDS "cluster.max_shards_per_node"
 
 /* These are the same in all supported versions. Other rules restrict nothing by default. */
 static const struct {
@@ -17,7 +17,7 @@ static const struct {
 	{ALLOCATION "disk.watermark.low", "85%", "200GB"},
 	{ALLOCATION "disk.watermark.high", "90%", "150GB"},
 	{ALLOCATION "disk.watermark.flood_stage", "95%", "100GB"},
-	{MAX_SHARDS, "1000", NULL},
+	{ALLOCATION_MAX_SHARDS, "1000", NULL},
 };
 
 /* ---- flat names ------------------------------------------------------------------------------ */
@@ -86,7 +86,7 @@ static json_t *read_file(const json_t *info)
 		return NULL;
 	flat = json_object();
 	flatten_value(flat, "cluster.routing", json_at(own, "cluster.routing"), "");
-	flatten_value(flat, MAX_SHARDS, json_at(own, MAX_SHARDS), "");
+	flatten_value(flat, ALLOCATION_MAX_SHARDS, json_at(own, ALLOCATION_MAX_SHARDS), "");
 	return flat;
 }
 

@@ -1,6 +1,7 @@
 /* capacity: asks one endpoint about its cluster, and prints what the loss of each data node would
  * cost. collector/capacity/ makes the estimate. */
 #include "collector/capacity/overview.h"
+#include "collector/capacity/settings.h"
 #include "collector/cluster/api/credentials.h"
 #include "collector/cluster/identify.h"
 #include "collector/inspect/discover/contact.h"
@@ -16,7 +17,8 @@
 #define HEALTH_PATH "/_cluster/health?filter_path=status"
 
 struct capacity_args {
-	const char *format, *allow;
+	const char *format;
+	rebuild_results accepted;
 	struct adhoc adhoc;
 };
 
@@ -88,7 +90,7 @@ static int judge_overview(const struct overview *overview, const char *health, s
 		"health is red, and the estimate leaves out the shards that have no active copy";
 	enum rebuild_result worst = overview_worst_result(overview);
 
-	if (worst == RESULT_DATA_LOSS || worst == RESULT_NO_ROOM) {
+	if (rebuild_is_failure(worst)) {
 		if (str_same(health, "red"))
 			log_warn("%s", red);
 		return 1;
@@ -110,7 +112,7 @@ static int estimate_losses(const struct capacity_args *args, const char *cluster
 
 	if (str_same(health, "yellow"))
 		log_warn("health is already yellow; GET /_cluster/allocation/explain says why");
-	overview_init(&overview, allocation, args->allow != NULL);
+	overview_init(&overview, allocation, args->accepted);
 	if (overview.rows.n) {
 		print_overview(&overview, cluster, health, args->format);
 		code = judge_overview(&overview, health, err);
@@ -163,19 +165,47 @@ static int check_sets(const struct opt_list *sets, struct err *err)
 	return 0;
 }
 
+static int accept_result(const char *name, rebuild_results *accepted, struct err *err)
+{
+	static const enum rebuild_result acceptable[] = {RESULT_DATA_LOSS, RESULT_NO_MASTER};
+
+	for (size_t i = 0; i < sizeof acceptable / sizeof *acceptable; i++) {
+		if (str_same(name, overview_result_name(acceptable[i]))) {
+			*accepted |= 1U << acceptable[i];
+			return 0;
+		}
+	}
+	return err_set(err, ERR_USAGE, "--allow: expected data_loss or no_master, got '%s'", name);
+}
+
+static int read_accepted(const struct opt_list *lists, rebuild_results *ret_accepted,
+			 struct err *err)
+{
+	vec_for (list, lists) {
+		settings_items names = settings_split(*list);
+
+		if (!names.n)
+			accept_result(*list, ret_accepted, err);
+		vec_for (name, &names)
+			accept_result(*name, ret_accepted, err);
+		vec_free(&names);
+	}
+	return err->code;
+}
+
 static int run(const struct opt_verb *verb, int argc, char **argv, struct err *err)
 {
 	static const char *const formats[] = {"table", "csv", "json", NULL};
-	static const char *const allowable[] = {"data_loss", NULL};
 	struct capacity_args args = {.format = "table", .adhoc = {.name = "capacity", .trials = 1}};
 	struct contact contact = {.argc = argc, .argv = argv};
 	struct opt_args rest = {0};
+	vec_auto struct opt_list allowed = {0};
 	const struct opt opts[] = {
 		OPT_TEXT(0, "hosts", &args.adhoc.hosts, "URL,...",
 			 "a node of the cluster, or its load balancer"),
 		OPT_CHOICE(0, "format", &args.format, "FORMAT", formats, "output format"),
-		OPT_CHOICE(0, "allow", &args.allow, "RESULT", allowable,
-			   "accept this result, and judge only the other copies"),
+		OPT_TEXTS(0, "allow", &allowed, "RESULT,...",
+			  "accept data_loss or no_master, and judge the rest; may be repeated"),
 		OPT_TEXTS(0, "set", &args.adhoc.sets, "KEY=VALUE",
 			  "set a connection key of a plan, e.g. cluster.tls.server_name=es",
 			  OPT_ADVANCED),
@@ -184,7 +214,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	};
 	int code = opt_parse(verb, opts, argc, argv, &rest, err);
 
-	if (!code && contact_take_address(&rest, &args.adhoc, err) == 0 &&
+	if (!code && read_accepted(&allowed, &args.accepted, err) == 0 &&
+	    contact_take_address(&rest, &args.adhoc, err) == 0 &&
 	    check_sets(&args.adhoc.sets, err) == 0 &&
 	    contact_apply(&contact, &args.adhoc, err) == 0)
 		code = report_capacity(&args, err);
@@ -196,13 +227,15 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 
 const struct opt_verb verb_capacity = {
 	.name = "capacity",
-	.args = "[--hosts] URL [--format FORMAT] [--allow data_loss]",
+	.args = "[--hosts] URL [--format FORMAT] [--allow RESULT,...]",
 	.summary = "Estimates whether the cluster can absorb the loss of each data node.",
 	.text = "Prints one row for every data node outside the frozen tier, worst first, with the "
 		"fullest remaining disk and the minimum rebuild time. The result is data_loss, "
-		"no_room, unknown, no_node or fits. This command changes nothing, and needs only "
-		"the cluster privilege 'monitor'. It exits with code 1 for any data_loss or "
-		"no_room, and otherwise with code 3 for any unknown, or if health is red.\n",
+		"no_master, no_room, unknown, no_node or fits. This command changes nothing, and "
+		"needs only the cluster privilege 'monitor'. It exits with code 1 for any "
+		"data_loss, "
+		"no_master or no_room, and otherwise with code 3 for any unknown, or if health is "
+		"red.\n",
 	.example = "rejoin capacity localhost:9200\n"
 		   "rejoin capacity localhost:9200 --format csv > capacity.csv\n",
 	.min_args = 0,

@@ -96,7 +96,8 @@ int capacity_inputs_ask(const struct capacity_source *source, enum capacity_scop
 	json_auto_t *shards = NULL; /* The response is much larger than what is read from it. */
 	struct allocation_responses responses;
 
-	*ret_inputs = (struct capacity_inputs){0};
+	*ret_inputs =
+		(struct capacity_inputs){.product = source->product, .version = source->version};
 	ask_for_members(&a);
 	if (scope != CAPACITY_NODES_ONLY)
 		ask_for_rules_and_disks(&a, scope);
@@ -113,10 +114,13 @@ int capacity_inputs_ask(const struct capacity_source *source, enum capacity_scop
 
 struct allocation_responses capacity_inputs_responses(const struct capacity_inputs *inputs)
 {
-	return (struct allocation_responses){.nodes = inputs->nodes,
+	return (struct allocation_responses){.state = inputs->state,
+					     .nodes = inputs->nodes,
 					     .settings = inputs->settings,
 					     .metadata = inputs->metadata,
-					     .routing = inputs->routing};
+					     .routing = inputs->routing,
+					     .product = inputs->product,
+					     .version = inputs->version};
 }
 
 void capacity_inputs_done(struct capacity_inputs *inputs)

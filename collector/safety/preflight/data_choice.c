@@ -132,12 +132,17 @@ static char *pick_named(struct data_choice *choice, const char *name)
 	return str_take(&text);
 }
 
-static bool is_vote_needed(const struct data_choice *choice)
+static char *refuse_loss_of_master(const struct data_choice *choice)
 {
-	const json_t *voters = response_voter_ids(choice->inputs.state);
-	int n_voters = (int)json_array_size(voters);
+	size_t node = (size_t)(choice->node - choice->inputs.storage.nodes.v);
+	enum quorum quorum = allocation_quorum_without(&choice->inputs.allocation, node);
 
-	return json_has_text(voters, choice->node->id) && n_voters - 1 < plan_quorum(n_voters);
+	if (!quorum_is_lost(quorum))
+		return NULL;
+	return mem_printf("the cluster would %s without %s; choose another node with factors.node",
+			  quorum == QUORUM_NEEDS_VOTE ? "lose its quorum"
+						      : "have no node that can be elected master",
+			  choice->node->name);
 }
 
 struct rebuild data_choice_estimate(const struct data_choice *choice,
@@ -155,12 +160,9 @@ char *data_choice_pick(struct data_choice *choice, const char *name)
 	refusal = name ? pick_named(choice, name) : pick_largest(choice);
 	if (!choice->node)
 		return refusal;
-	if (is_vote_needed(choice))
-		return mem_printf("the cluster would lose its quorum without %s; choose another "
-				  "node with factors.node",
-				  choice->node->name);
-	if (!choice->session->plan->awaits_rebuild)
-		return NULL;
+	refusal = refuse_loss_of_master(choice);
+	if (refusal || !choice->session->plan->awaits_rebuild)
+		return refusal;
 	rebuild_done(&choice->rebuild);
 	choice->rebuild = data_choice_estimate(choice, choice->node);
 	return data_refusal_find(choice);

@@ -82,39 +82,14 @@ static char *refuse_switches_of_indices(const struct data_choice *choice)
 			  choice->node->name);
 }
 
-/* The frozen tier has a limit of its own. */
-static long count_open_copies(const struct data_choice *choice)
-{
-	long n = 0;
-
-	vec_for (copy, &choice->inputs.storage.copies) {
-		if (!str_same(metadata_of(choice, copy, "state"), "close") &&
-		    !allocation_index_of(&choice->inputs.allocation, copy)->is_frozen)
-			n++;
-	}
-	return n;
-}
-
 static char *refuse_too_many_shards(const struct data_choice *choice)
 {
-	static const char name[] = "cluster.max_shards_per_node";
-	const char *value = setting_of(choice, name);
-	/* With auto_expand_replicas, the cluster drops the copies that it does not rebuild. */
-	long n_dropped = (long)(choice->node->copies.n - choice->rebuild.rebuilt.n);
-	long n_open = count_open_copies(choice) - n_dropped, n_others = -1;
-	double limit;
+	mem_auto char *cause = NULL;
 
-	if (!value)
+	if (!choice->rebuild.open_shards.is_reached)
 		return NULL;
-	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++)
-		n_others += choice->inputs.allocation.nodes[i].tiers != 0;
-	limit = strtod(value, NULL) * (double)n_others;
-	if ((double)n_open <= limit)
-		return NULL;
-	return mem_printf("the cluster has %ld open shards, but %s allows only %.0f without %s, so "
-			  "no index could be created meanwhile; raise that setting, "
-			  "or " DATA_REFUSAL_ESTIMATE,
-			  n_open, name, limit, choice->node->name);
+	cause = rebuild_describe_open_shards(&choice->inputs.allocation, &choice->rebuild);
+	return mem_printf("%s meanwhile; raise that setting, or " DATA_REFUSAL_ESTIMATE, cause);
 }
 
 /* ---- the node's copies ----------------------------------------------------------------------- */
@@ -183,7 +158,8 @@ static bool has_node_with_receivers(const struct data_choice *choice)
 		if (is_found || !data_choice_is_candidate(choice, node))
 			continue;
 		rebuild = data_choice_estimate(choice, node);
-		is_found = rebuild.rebuilt.n && !rebuild.without_node.n;
+		is_found = rebuild.rebuilt.n && !rebuild.without_node.n &&
+			   !quorum_is_lost(rebuild.quorum);
 		rebuild_done(&rebuild);
 	}
 	return is_found;

@@ -38,7 +38,7 @@ static double needed_s(const struct rebuild *rebuild, double factor)
 
 static bool can_finish(const struct rebuild *rebuild)
 {
-	if (rebuild->without_node.n || rebuild->without_source.n)
+	if (rebuild->without_node.n || rebuild->without_source.n || quorum_is_lost(rebuild->quorum))
 		return false;
 	return rebuild->rebuilt.n && rebuild->receivers.lacking_bytes <= 0;
 }

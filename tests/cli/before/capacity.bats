@@ -24,13 +24,15 @@ results() {
 }
 
 worst_row() { jq -e ".nodes[0] | $1" <<< "$output"; }
+row_of() { jq -e ".nodes[] | select(.node == \"$1\") | $2" <<< "$output"; }
+every_row() { jq -e ".nodes | all($1)" <<< "$output"; }
 
 @test "each format has one row for every data node outside the frozen tier, worst first" {
     layout=$(cat "$BATS_TEST_DIRNAME/../../released/inputs/layout.json")
     capacity 1 .
     diff - <(echo "$output") << 'END'
 lost node  tier           size  result     fullest disk        minimum time  reason
-warm-2     warm         7.0 GB  data_loss                                    2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single
+warm-2     warm         7.0 GB  data_loss                                    2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single; a shard copy of index old cannot be rebuilt, because every suitable node already has a copy
 hot-2      hot+content   20 GB  no_room    about 94% on hot-1         8 min  hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck
 hot-3      hot+content   20 GB  no_room    about 94% on hot-1         8 min  hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck
 warm-1     warm         5.0 GB  no_node                                      a shard copy of index old cannot be rebuilt, because every suitable node already has a copy; the cluster stays yellow until the node is replaced
@@ -38,9 +40,9 @@ hot-1      hot+content   20 GB  fits       about 30% on hot-2         8 min  the
 END
     capacity 1 . --format csv
     diff - <(head -n 3 <<< "${output//$'\r'/}") << 'END'
-node,tier,size_bytes,result,reason,fullest_node,fullest_disk_percent,minimum_time_s,lost_bytes,no_room_bytes,no_node_bytes,needed_bytes
-warm-2,warm,7000000000,data_loss,"2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single",,,,2000000000,0,5000000000,0
-hot-2,hot+content,20000000000,no_room,"hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck",hot-1,94,536,0,10000000000,0,2800000000
+node,tier,size_bytes,result,reason,fullest_node,fullest_disk_percent,minimum_time_s,lost_bytes,no_room_bytes,no_node_bytes,needed_bytes,shard_limit_reached
+warm-2,warm,7000000000,data_loss,"2.0 GB would be lost with warm-2, which holds the only copy of a shard of index single; a shard copy of index old cannot be rebuilt, because every suitable node already has a copy",,,,2000000000,0,5000000000,0,false
+hot-2,hot+content,20000000000,no_room,"hot-1 needs 2.8 GB more to stay below the low watermark (85%), so the rebuild can get stuck",hot-1,94,536,0,10000000000,0,2800000000,false
 END
     capacity 1 . --format json
     jq -e '.cluster == "sim" and .health == "green" and ([.nodes[].no_node_bytes] | add) == 10e9' <<< "$output"
@@ -66,8 +68,106 @@ END
     results 1 'n3=data_loss n1=fits n2=fits' .
     results 0 fits . --allow data_loss
     results 1 'n3=no_room n2=no_room n1=fits' '.nodes.n1.other = 56' --allow data_loss
-    worst_row '.lost_bytes == 10e9 and (.reason | contains("10 GB would be lost"))'
+    worst_row '.lost_bytes == 10e9 and (.reason | test("^10 GB would be lost.*; n1 needs"))'
     results 1 data_loss '.nodes = {n1: {}} | .placement.logs = [["n1"]]'
+}
+
+@test "the loss of a vote that the quorum needs is no_master" {
+    results 1 'n1=no_master n2=no_node' '.nodes = {n1: {}, n2: {}} | .placement.logs = [["n1", "n2"]]'
+    worst_row '.reason | test("^the cluster would have no master without n1") and (contains("yellow") | not)'
+    row_of n2 '.reason | endswith("the cluster stays yellow until the node is replaced")'
+    results 0 no_node '.nodes.n3.roles = "master" | .placement.logs = [["n1", "n2"]]'
+    results 1 'n1=no_master n2=fits n3=fits' '(.nodes.n2, .nodes.n3).roles = "data"'
+    worst_row '.minimum_time_s == null'
+}
+
+# bats test_tags=thorough
+@test "no_master counts the voters that are left, and the nodes that can be elected" {
+    results 0 fits '.nodes.n4 = {}'
+    results 1 'n1=no_master n2=no_master n3=fits' '.nodes.n3.roles = "data" | .voters = ["n1", "n2", "gone"]'
+    results 0 fits '.nodes.n4 = {} | .voters = ["n1", "n2", "n3", "n4", "gone"]'
+    results 1 'n1=no_master n2=fits n3=fits' '(.nodes.n2, .nodes.n3).roles = "master voting_only data"'
+    worst_row '.reason | endswith("no other node can be elected")'
+    results 0 fits '.nodes.n3.roles = "master voting_only data"'
+    results 1 'n1=no_master n2=fits n3=fits' '.version = "2.19.1" | .nodes[].roles = "data" | .nodes.n1.roles += " cluster_manager"'
+    results 1 'n4=no_master n1=fits n2=fits n3=fits' '.nodes[].roles = "data" | .nodes.n4 = {} | .master = "n4"'
+    results 0 fits '.voters = null'
+    results 3 'n1=unknown n2=unknown n3=fits' '.voters = null | .nodes.n3.roles = "data"'
+    results 1 'n1=no_master n2=fits n3=fits' '.voters = null | (.nodes.n2, .nodes.n3).roles = "data"'
+}
+
+# bats test_tags=thorough
+@test "no_master ranks between data_loss and no_room, and --allow takes both losses" {
+    results 0 fits '.nodes = {n1: {}} | .placement = {}'
+    results 0 fits '.nodes = {n1: {}} | .placement.logs = [["n1"]]' --allow data_loss
+    worst_row '.reason | startswith("10 GB would be lost") and (contains("master") | not)'
+    layout+=' | (.nodes.n2, .nodes.n3).roles = "data"'
+    results 1 'n1=no_master n2=no_room n3=no_room' '.nodes[].other = 56'
+    results 1 no_room '.nodes[].other = 56' --allow no_master
+    layout+=' | .placement.logs += [["n1"]]'
+    results 1 'n1=data_loss n2=fits n3=fits' .
+    worst_row '(.reason | test("^10 GB would be lost.*no master")) and .minimum_time_s == null'
+    results 1 'n1=no_master n2=fits n3=fits' . --allow data_loss
+    results 1 'n1=data_loss n2=fits n3=fits' . --allow no_master
+    worst_row '.reason | test("^the cluster would have no master.*10 GB would be lost")'
+    results 0 fits . --allow data_loss,no_master
+    results 0 fits . --allow no_master --allow data_loss
+    row_of n1 '.minimum_time_s == null'
+}
+
+# bats test_tags=thorough
+@test "the reason and the last field say if no index could be created" {
+    results 0 fits '.max_shards = 3'
+    every_row '.shard_limit_reached and (.reason | contains("6 open shards, and cluster.max_shards_per_node allows only 6"))'
+    results 0 fits '.indices.logs.size = 0.001 | .placement.logs = [.placement.logs[] | limit(334; repeat(.))]'
+    every_row '.shard_limit_reached'
+    layout+=' | .max_shards = 4 | .indices.more.size = 1 | .placement.more = [["n1", "n2"]]'
+    for change in '.placement.more = []' '.indices.more.state = "close"' \
+        '.indices.more.settings = {"store.type": "snapshot", "store.snapshot.partial": "true"}'; do
+        results 0 fits "$change"
+        every_row '.shard_limit_reached == false and (.reason | contains("max_shards") | not)'
+    done
+    results 3 fits '.placement.more = [[null, null]] | .nodes.frozen.roles = "data_frozen"'
+    every_row '.shard_limit_reached'
+    layout+=' | .max_shards = 5 | .placement.more = [["n1", "n2", "n3"]] | .placement.one = [["n1"]] |
+        .indices.one = {size: 1, settings: {"store.type": "snapshot"}}'
+    results 0 fits '.indices.more.settings.auto_expand_replicas = "0-all"'
+    every_row '.shard_limit_reached == false'
+    results 0 no_node .
+    every_row '.shard_limit_reached'
+    capacity 3 'del(.max_shards) | .managed = true' --format json
+    every_row '.shard_limit_reached == null'
+}
+
+# bats test_tags=thorough
+@test "no result hides a second fact" {
+    results 1 data_loss '.placement.logs += [["n1"], ["n2"], ["n3"]] | .nodes[].other = 46'
+    every_row '.reason | test("^10 GB would be lost.* need 2.0 GB more")'
+    results 1 data_loss '.placement.logs += [["n1", null], ["n2", null], ["n3", null]]'
+    every_row '.reason | contains("ignore unassigned or initializing copies")'
+    results 1 no_room '.placement.logs[0] += [null] | .nodes[].other = 56'
+    every_row '.reason | contains("ignore unassigned or initializing copies")'
+    results 0 no_node '.placement.logs = [["n1", "n2", "n3", null]]'
+    every_row '.reason | endswith("replacing the node may not restore green health")'
+    results 0 fits '.nodes[] = {other: 40, fs: {mount: "/data (/dev/sda)"}}'
+    every_row '.reason | endswith("share one disk, which would get all 20 GB")'
+    results 0 fits '(.nodes.n1, .nodes.n2) = {other: 20, fs: {mount: "/data (/dev/sda)"}}'
+    row_of n1 '.reason | endswith("share its disk with n1")'
+}
+
+# bats test_tags=thorough
+@test "where the master counts shards, a narrow fit says that it can get stuck" {
+    local is_narrow='.reason | contains("can still get stuck")'
+    for version in 2.19.1 3.3.0 7.17.28; do
+        results 0 fits ".version = \"$version\" | .nodes[].other = 50"
+        every_row "$is_narrow"
+    done
+    results 0 fits '.version = "2.19.1" | .nodes[].other = 25 | .settings["disk.watermark.low"] = "60%"'
+    every_row "$is_narrow"
+    for change in '.nodes[].other = 49' '.version = "8.19.0"' '.settings["disk.threshold_enabled"] = "false"'; do
+        results 0 fits ".version = \"2.19.1\" | .nodes[].other = 50 | $change"
+        every_row "$is_narrow | not"
+    done
 }
 
 # bats test_tags=thorough
@@ -166,7 +266,9 @@ END
     [[ -z $output && $stderr == *"GET /_cluster/state/metadata"*403* ]]
     capacity 3 '.nodes[].roles = "master data_frozen"'
     [[ -z $output && $stderr == *"no data node outside the frozen tier" ]]
-    capacity 2 . --allow no_room
+    capacity 2 . --allow data_loss,no_room
+    [[ $stderr == *"--allow: expected data_loss or no_master, got 'no_room'"* ]]
+    capacity 2 . --allow ''
     capacity 2 . --set cluster.routing.allocation.enable=all
     capacity 0 . --set cluster.tls.insecure=false
 }

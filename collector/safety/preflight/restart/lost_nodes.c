@@ -242,10 +242,16 @@ static void report_lack_of_space(struct losses *losses, const struct candidate *
 	}
 }
 
+/* A plan brings its nodes back, so it loses no data. */
+static rebuild_results results_to_ignore(const struct rebuild *rebuild)
+{
+	return rebuild->is_permanent ? 0 : 1U << RESULT_DATA_LOSS;
+}
+
 static void report_rebuild(struct losses *losses, const struct candidate *candidate)
 {
 	const struct rebuild *rebuild = &candidate->rebuild;
-	enum rebuild_result result = rebuild_result(rebuild, !rebuild->is_permanent);
+	enum rebuild_result result = rebuild_result(rebuild, results_to_ignore(rebuild));
 	rebuild_sentences sentences = {0};
 
 	rebuild_describe(losses->allocation, rebuild, &sentences);
@@ -255,7 +261,7 @@ static void report_rebuild(struct losses *losses, const struct candidate *candid
 
 		if (i > 0)
 			finding->style = READY_DETAIL;
-		else if (result == RESULT_DATA_LOSS || result == RESULT_NO_ROOM)
+		else if (rebuild_is_failure(result))
 			finding->style = READY_MARKED;
 	}
 	vec_free(&sentences);
@@ -269,8 +275,7 @@ static int worst_first(const void *one, const void *other)
 
 	if (a->overfills != b->overfills)
 		return a->overfills ? -1 : 1;
-	/* A plan brings its nodes back, so it loses no data. */
-	return rebuild_compare(&a->rebuild, &b->rebuild, !a->rebuild.is_permanent);
+	return rebuild_compare(&a->rebuild, &b->rebuild, results_to_ignore(&a->rebuild));
 }
 
 static void cover_peers(const struct allocation *allocation, size_t node, unsigned *covered_tiers)
@@ -278,6 +283,12 @@ static void cover_peers(const struct allocation *allocation, size_t node, unsign
 	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
 		if (are_mutual_peers(allocation, node, i))
 			covered_tiers[i] |= allocation->nodes[node].tiers;
+}
+
+static bool has_consequence(const struct rebuild *rebuild)
+{
+	return rebuild_is_needed(rebuild) || quorum_is_lost(rebuild->quorum) ||
+	       rebuild->open_shards.is_reached;
 }
 
 static void report_each_tier(struct losses *losses)
@@ -292,7 +303,7 @@ static void report_each_tier(struct losses *losses)
 
 		if (!(allocation->nodes[node].tiers & ~covered_tiers[node]))
 			continue;
-		if (rebuild_is_needed(&candidate->rebuild)) {
+		if (has_consequence(&candidate->rebuild)) {
 			report_rebuild(losses, candidate);
 			cover_peers(allocation, node, covered_tiers);
 		}
