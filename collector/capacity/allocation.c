@@ -14,6 +14,7 @@
 #define OF_INDEX "index.routing.allocation."
 #define RATE "indices.recovery.max_bytes_per_sec"
 #define DEFAULT_RATE "40mb"
+enum { DESIRED_NODE_PENDING = 0 }; /* the status of a desired node that has never joined */
 
 const char *const allocation_tier_names[N_TIERS] = {"hot", "warm", "cold", "content"};
 
@@ -27,25 +28,63 @@ static const char *attribute_of(const struct allocation *allocation, size_t node
 }
 
 static bool may_keep_copy_from_node(const struct allocation *allocation, const char *rule,
-				    const char *value)
+				    const char *value, size_t node)
 {
-	if (str_same(rule, "total_shards_per_node"))
-		return strtol(value, NULL, 10) > 0;
 	if (str_same(rule, "enable"))
 		return strcasecmp(value, "all") != 0;
-	if (str_same(rule, "same_shard.host"))
-		return str_same(value, "true");
 	if (!filter_attribute(rule, value))
 		return false;
-	/* Elastic Cloud and ECK exclude a name that no node has. */
-	for (size_t i = 0; i < allocation->storage->nodes.n; i++) {
-		const struct allocation_node *node = &allocation->nodes[i];
-		const char *id = allocation->storage->nodes.v[i].id;
+	if (filter_is_custom(rule, value) && allocation->hides_attributes)
+		return true;
+	return !filter_admits(rule, value, allocation->storage->nodes.v[node].id,
+			      allocation->nodes[node].info);
+}
 
-		if (node->tiers && !filter_admits(rule, value, id, node->info))
-			return true;
+/* Adds nothing if the rule excludes no node. Elastic Cloud and ECK exclude a name that none has. */
+static void add_other_rule(const struct allocation *allocation, const char *prefix,
+			   const char *rule, const char *value, allocation_rules *rules)
+{
+	size_t n_nodes = allocation->storage->nodes.n;
+	bool *may_exclude = mem_alloc(n_nodes * sizeof *may_exclude);
+	bool may_exclude_any = false;
+
+	for (size_t i = 0; i < n_nodes; i++) {
+		may_exclude[i] = may_keep_copy_from_node(allocation, rule, value, i);
+		may_exclude_any |= may_exclude[i];
 	}
-	return false;
+	if (may_exclude_any)
+		vec_push(rules,
+			 (struct allocation_rule){mem_printf("%s%s", prefix, rule), may_exclude});
+	else
+		free(may_exclude);
+}
+
+/* Adds a rule of the cluster that may exclude any node, and takes over its name. */
+static void add_hidden_rule(struct allocation *allocation, char *name)
+{
+	size_t n_nodes = allocation->storage->nodes.n;
+	bool *may_exclude = mem_alloc(n_nodes * sizeof *may_exclude);
+
+	for (size_t i = 0; i < n_nodes; i++)
+		may_exclude[i] = true;
+	vec_push(&allocation->other_rules, (struct allocation_rule){name, may_exclude});
+}
+
+static void rules_done(allocation_rules *rules)
+{
+	vec_for (rule, rules) {
+		free(rule->name);
+		free(rule->may_exclude);
+	}
+	vec_done(rules);
+}
+
+/* Returns 0 if there is no limit. */
+static size_t read_max_copies(const json_t *rules)
+{
+	long limit = strtol(json_text_or_empty(rules, "total_shards_per_node"), NULL, 10);
+
+	return limit > 0 ? (size_t)limit : 0;
 }
 
 /* Returns the zone's number, after adding it to `numbers` if it is new. */
@@ -91,7 +130,7 @@ static void add_awareness(struct allocation *allocation, const json_t *rules, co
 		return;
 	}
 	/* A managed service may hide the nodes' attributes. */
-	vec_push(&allocation->other_rules, mem_printf("the awareness attribute %s", attribute));
+	add_hidden_rule(allocation, mem_printf("the awareness attribute %s", attribute));
 	free(awareness.zone_of_node);
 }
 
@@ -106,8 +145,11 @@ static void read_cluster_rules(struct allocation *allocation, const json_t *sett
 	settings_flatten(rules, json_object_get(settings, "persistent"), OF_CLUSTER);
 	settings_flatten(rules, json_object_get(settings, "transient"), OF_CLUSTER);
 	json_object_foreach (rules, rule, value)
-		if (may_keep_copy_from_node(allocation, rule, json_string_value(value)))
-			vec_push(&allocation->other_rules, mem_printf(OF_CLUSTER "%s", rule));
+		add_other_rule(allocation, OF_CLUSTER, rule, json_string_value(value),
+			       &allocation->other_rules);
+	allocation->max_copies = read_max_copies(rules);
+	allocation->separates_hosts =
+		str_same(json_text_or_empty(rules, "same_shard.host"), "true");
 	attributes = settings_split(json_text_or_empty(rules, "awareness.attributes"));
 	vec_for (attribute, &attributes)
 		add_awareness(allocation, rules, *attribute);
@@ -138,16 +180,18 @@ static struct allocation_policy read_policy(const struct allocation *allocation,
 
 	settings_flatten(rules, settings, "");
 	read_preference(&policy, rules);
+	policy.max_copies = read_max_copies(rules);
 	for (size_t i = 0; i < n_nodes; i++)
-		policy.admits[i] = filter_customs_admit(rules, allocation->nodes[i].info);
+		policy.admits[i] = allocation->hides_attributes ||
+				   filter_customs_admit(rules, allocation->nodes[i].info);
 	json_object_foreach (rules, rule, value) {
 		const char *text = json_string_value(value);
 		mem_auto char *key = mem_printf("%s=%s", rule, text);
 
 		if (filter_is_custom(rule, text))
 			json_object_set_new(policy.filters, key, json_pack("[s, s]", rule, text));
-		else if (may_keep_copy_from_node(allocation, rule, text))
-			vec_push(&policy.other_rules, mem_printf(OF_INDEX "%s", rule));
+		else
+			add_other_rule(allocation, OF_INDEX, rule, text, &policy.other_rules);
 	}
 	return policy;
 }
@@ -165,6 +209,21 @@ static size_t share_policy(struct allocation *allocation, json_t *numbers, const
 		vec_push(&allocation->policies, policy);
 	}
 	return (size_t)json_integer_value(json_object_get(numbers, key));
+}
+
+/* A service that hides the attributes can also reserve nodes for the indices that filter on them.
+ * Such nodes would look like room for all others, so the doubt is not limited to those indices. */
+static void note_hidden_filters(struct allocation *allocation)
+{
+	if (!allocation->hides_attributes)
+		return;
+	vec_for (policy, &allocation->policies) {
+		if (!json_object_size(policy->filters))
+			continue;
+		add_hidden_rule(allocation, mem_strdup("the filters on node attributes that the "
+						       "cluster does not report"));
+		return;
+	}
 }
 
 /* ---- indices --------------------------------------------------------------------------------- */
@@ -223,8 +282,10 @@ static void read_indices(struct allocation *allocation, struct allocation_respon
 			index = read_index(metadata);
 			index.policy = share_policy(allocation, policy_numbers, metadata);
 			index.may_use_repository |= has_repository;
+			index.copies.v = copy;
 			vec_push(&allocation->indices, index);
 		}
+		allocation->indices.v[allocation->indices.n - 1].copies.n++;
 		allocation->index_of_copy[copy - storage->copies.v] = allocation->indices.n - 1;
 		json_object_update(allocation->nodes[copy->node].filters,
 				   allocation->policies.v[index.policy].filters);
@@ -348,6 +409,75 @@ static struct allocation_node read_node(const json_t *info, const json_t *cluste
 	return node;
 }
 
+/* The servers compare the addresses, and some versions fall back on the host names. */
+enum same_host allocation_compare_hosts(const struct allocation *allocation, size_t node,
+					size_t other)
+{
+	const json_t *a = allocation->nodes[node].info, *b = allocation->nodes[other].info;
+	const char *a_ip = json_text_at(a, "ip"), *b_ip = json_text_at(b, "ip");
+	const char *a_host = json_text_at(a, "host");
+
+	if (!a_ip || !b_ip)
+		return HOST_MAY_BE_SAME;
+	if (str_same(a_ip, b_ip))
+		return HOST_IS_SAME;
+	return a_host && str_same(a_host, json_text_at(b, "host")) ? HOST_MAY_BE_SAME
+								   : HOSTS_DIFFER;
+}
+
+static void find_shared_hosts(struct allocation *allocation)
+{
+	struct allocation_node *nodes = allocation->nodes;
+
+	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
+		for (size_t other = 0; other < i; other++)
+			if (nodes[i].tiers && nodes[other].tiers &&
+			    allocation_compare_hosts(allocation, i, other) != HOSTS_DIFFER)
+				nodes[i].may_share_host = nodes[other].may_share_host = true;
+}
+
+/* A node without attributes reports an empty object, but a managed service removes it. */
+static bool hides_attributes(const struct allocation *allocation)
+{
+	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
+		if (json_object_get(allocation->nodes[i].info, "attributes"))
+			return false;
+	return true;
+}
+
+/* Without that setting, a node has all roles. Its value is a list, or a text with commas. */
+static unsigned read_desired_roles(json_t *settings)
+{
+	json_auto_t *flat = json_object(), *roles = json_array();
+	settings_items items;
+
+	settings_flatten(flat, settings, "node.");
+	if (!json_object_get(flat, "roles"))
+		return ALL_TIERS;
+	items = settings_split(json_text_or_empty(flat, "roles"));
+	vec_for (item, &items)
+		json_array_append_new(roles, json_string(*item));
+	vec_free(&items);
+	return allocation_tiers_of(roles);
+}
+
+/* Elastic Cloud and ECK store the nodes that the cluster should have. One counts once it has
+ * joined, and still after it has left. */
+static unsigned read_desired_tiers(const json_t *metadata)
+{
+	const json_t *node;
+	unsigned tiers = 0;
+	size_t i;
+
+	json_array_foreach (json_at(metadata, "metadata.desired_nodes.latest.nodes"), i, node) {
+		const json_t *status = json_object_get(node, "status");
+
+		if (!status || json_integer_value(status) != DESIRED_NODE_PENDING)
+			tiers |= read_desired_roles(json_object_get(node, "settings"));
+	}
+	return tiers;
+}
+
 enum quorum allocation_quorum_without(const struct allocation *allocation, size_t node)
 {
 	return quorum_without(allocation->state, allocation->infos,
@@ -455,8 +585,13 @@ void allocation_init(struct allocation *allocation, const struct storage *storag
 	for (size_t i = 0; i < storage->nodes.n; i++)
 		allocation->nodes[i] = read_node(json_object_get(infos, storage->nodes.v[i].id),
 						 responses.settings);
+	allocation->hides_attributes = hides_attributes(allocation);
+	allocation->desired_tiers = read_desired_tiers(responses.metadata);
 	read_indices(allocation, responses);
+	note_hidden_filters(allocation);
 	read_cluster_rules(allocation, responses.settings);
+	if (allocation->separates_hosts)
+		find_shared_hosts(allocation);
 	count_wanted_copies(allocation, responses.routing);
 	count_routed_copies(allocation, responses);
 	note_pending_copies(allocation);
@@ -467,7 +602,7 @@ static void policy_done(struct allocation_policy *policy)
 	vec_done(&policy->preference);
 	free(policy->admits);
 	json_decref(policy->filters);
-	vec_free(&policy->other_rules);
+	rules_done(&policy->other_rules);
 }
 
 void allocation_done(struct allocation *allocation)
@@ -486,5 +621,5 @@ void allocation_done(struct allocation *allocation)
 	vec_for (awareness, &allocation->awareness)
 		free(awareness->zone_of_node);
 	vec_done(&allocation->awareness);
-	vec_free(&allocation->other_rules);
+	rules_done(&allocation->other_rules);
 }

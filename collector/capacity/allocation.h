@@ -22,18 +22,27 @@ struct allocation_node {
 	const json_t *info;
 	unsigned tiers; /* 0: it is no data node, or a frozen one */
 	bool is_frozen;
+	bool may_share_host;	 /* with another data node; set only with same_shard.host */
 	json_t *filters;	 /* of its indices, on custom attributes; private */
 	double rate_bytes_per_s; /* of recoveries; INFINITY: unlimited; NAN: not known */
 	/* An index with an unassigned or initializing copy that this node may get, or NULL. */
 	const char *pending_index;
 };
 
+/* A rule that rebuild.h does not model. It matters only if one of these nodes suits a lost copy. */
+struct allocation_rule {
+	char *name;
+	bool *may_exclude; /* by node */
+};
+typedef VEC(struct allocation_rule) allocation_rules;
+
 /* The allocation settings of an index. Indices with the same settings share one policy. */
 struct allocation_policy {
 	VEC(enum tier) preference; /* empty: any tier will do */
 	bool *admits;		   /* by node: it passes the filters on custom attributes */
 	json_t *filters;	   /* private */
-	VEC(char *) other_rules;   /* its settings that rebuild.h does not model */
+	size_t max_copies;	   /* on one node; 0: there is no limit */
+	allocation_rules other_rules;
 };
 
 /* An awareness attribute. Its values are called zones, and are numbered from 1, beginning with the
@@ -45,6 +54,10 @@ struct allocation_awareness {
 
 struct allocation_index {
 	size_t policy; /* index into allocation.policies */
+	struct {
+		const struct storage_copy *v;
+		size_t n;
+	} copies;
 	int64_t delay_us;
 	/* With auto_expand_replicas, the cluster drops copies down to this number. 0: it does not.
 	 */
@@ -56,6 +69,9 @@ struct allocation_index {
 	bool may_use_repository; /* Other nodes may not have to send its files. */
 };
 
+#define ALLOCATION_SAME_HOST "cluster.routing.allocation.same_shard.host"
+#define ALLOCATION_CLUSTER_LIMIT "cluster.routing.allocation.total_shards_per_node"
+#define ALLOCATION_INDEX_LIMIT "index.routing.allocation.total_shards_per_node"
 #define ALLOCATION_MAX_SHARDS "cluster.max_shards_per_node"
 #define ALLOCATION_NODE_FIELDS                                                                     \
 	"nodes.*.name,nodes.*.roles,nodes.*.host,nodes.*.ip,nodes.*.attributes,"                   \
@@ -71,7 +87,7 @@ struct allocation_index {
 	"*.cluster.routing.allocation.include,"                                                    \
 	"*.cluster.routing.allocation.exclude,"                                                    \
 	"*.cluster.routing.allocation.same_shard,"                                                 \
-	"*.cluster.routing.allocation.total_shards_per_node,"                                      \
+	"*." ALLOCATION_CLUSTER_LIMIT ","                                                          \
 	"*.cluster.routing.allocation.cluster_concurrent_rebalance,"                               \
 	"*.cluster.routing.rebalance.enable,"                                                      \
 	"*." ALLOCATION_MAX_SHARDS ","                                                             \
@@ -102,7 +118,11 @@ struct allocation {
 	bool has_unassigned_copies;
 	size_t n_open_copies;	    /* that count against cluster.max_shards_per_node */
 	double max_shards_per_node; /* NAN: not known */
-	VEC(char *) other_rules;    /* the cluster's settings that rebuild.h does not model */
+	size_t max_copies;	    /* of all indices on one node; 0: there is no limit */
+	bool separates_hosts;	    /* same_shard.host */
+	bool hides_attributes;
+	unsigned desired_tiers;	      /* These keep their indices even without a node. */
+	allocation_rules other_rules; /* of the cluster */
 };
 
 /* ERR_ENV if a member of the cluster state is missing from `nodes`. Without its roles and settings,
@@ -126,6 +146,9 @@ allocation_index_of(const struct allocation *allocation, const struct storage_co
 	return &allocation->indices.v[index];
 }
 
+enum same_host { HOSTS_DIFFER, HOST_MAY_BE_SAME, HOST_IS_SAME };
+enum same_host allocation_compare_hosts(const struct allocation *allocation, size_t node,
+					size_t other);
 /* Says whether the others could elect a master without this node. */
 enum quorum allocation_quorum_without(const struct allocation *allocation, size_t node);
 /* True if `other` shares a tier with the node, and no filter of the node's indices on a custom
@@ -153,13 +176,18 @@ enum obstacle {
 	OBSTACLE_FILTER,
 	OBSTACLE_SAME_SHARD,
 	OBSTACLE_AWARENESS,
+	/* limits.h finds these. */
+	OBSTACLE_SAME_HOST,
+	OBSTACLE_INDEX_LIMIT,
+	OBSTACLE_CLUSTER_LIMIT,
 };
 
 void allowed_init(struct allowed *allowed, const struct allocation *allocation,
 		  const allocation_nodes *down);
 void allowed_done(struct allowed *allowed);
 
-/* Returns the nodes of the first preferred tier that still has one, if they pass the filters. */
+/* Returns the nodes of the first preferred tier that still has one or is desired, if they pass the
+ * filters. */
 const allocation_nodes *allowed_list_suitable(struct allowed *allowed, size_t policy);
 /* Returns how many copies of this copy's shard the cluster would keep. */
 size_t allowed_count_wanted(struct allowed *allowed, const struct storage_copy *copy);

@@ -54,14 +54,14 @@ void allowed_done(struct allowed *allowed)
 
 /* ---- the rules for an index ------------------------------------------------------------------ */
 
-/* Returns the bits of the tiers to use, or 0 if none of them has a node. */
+/* Returns the bits of the tiers to use, or 0 if the index has no node in them. */
 static unsigned choose_tiers(const struct allowed *allowed, size_t policy)
 {
 	const struct allocation_policy *rules = &allowed->allocation->policies.v[policy];
 
 	vec_for (tier, &rules->preference)
-		if (allowed->tiers & 1U << *tier)
-			return 1U << *tier;
+		if ((allowed->tiers | allowed->allocation->desired_tiers) & 1U << *tier)
+			return allowed->tiers & 1U << *tier;
 	return rules->preference.n ? 0 : allowed->tiers;
 }
 

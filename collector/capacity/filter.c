@@ -19,7 +19,8 @@ bool filter_is_custom(const char *rule, const char *patterns)
 {
 	const char *attribute = filter_attribute(rule, patterns);
 
-	return attribute && attribute[0] != '_';
+	/* The servers take "name" for "_name". */
+	return attribute && attribute[0] != '_' && !str_same(attribute, "name");
 }
 
 /* Returns NULL if it is not known. */
@@ -27,7 +28,7 @@ static const char *find_built_in(const char *attribute, const char *id, const js
 {
 	if (str_same(attribute, "_id"))
 		return id;
-	if (str_same(attribute, "_name"))
+	if (str_same(attribute, "_name") || str_same(attribute, "name"))
 		return json_text_at(info, "name");
 	if (str_same(attribute, "_host"))
 		return json_text_at(info, "host");

@@ -1,4 +1,5 @@
 #include "collector/capacity/rebuild.h"
+#include "collector/capacity/limits.h"
 #include "lib/clock.h"
 #include "lib/rng.h"
 #include "lib/str.h"
@@ -29,6 +30,7 @@ struct estimator {
 	const struct storage *storage;
 	const struct rebuild_loss *loss;
 	struct allowed allowed;
+	struct limits limits;
 
 	struct node_state *nodes;
 	struct disk_state *disks;
@@ -213,29 +215,55 @@ static bool is_moving_to_any(const struct estimator *e, const struct storage_cop
 	return false;
 }
 
+static bool has_source(const struct estimator *e, const struct storage_copy *copy,
+		       const rebuild_nodes *holders)
+{
+	return holders->n || allocation_index_of(e->allocation, copy)->is_snapshot;
+}
+
+/* Tells the limits which nodes the other rules allow for the lost copies of one shard. */
+static void add_shard_to_limits(struct estimator *e, const struct storage_copy *first)
+{
+	vec_auto rebuild_nodes holders = {0}, nodes = {0};
+	size_t n_wanted = allowed_count_wanted(&e->allowed, first), n_lost = 0;
+
+	allowed_list_holders(&e->allowed, first, &holders);
+	if (!has_source(e, first, &holders) || holders.n >= n_wanted)
+		return;
+	if (allowed_list_nodes(&e->allowed, first, &holders, &nodes) != OBSTACLE_NONE)
+		return;
+	vec_for (copy, &first->of_shard)
+		n_lost += e->nodes[copy->node].is_lost;
+	n_lost = MIN(n_lost, n_wanted - holders.n);
+	limits_add_shard(&e->limits, first, MIN(n_lost, nodes.n), &holders, &nodes);
+}
+
 /* Places the lost copies of one shard. There are several only if several nodes are down. */
 static void place_shard(struct estimator *e, const struct storage_copy *first)
 {
-	vec_auto rebuild_nodes holders = {0}, for_first = {0}, for_later = {0};
-	bool has_source;
+	vec_auto rebuild_nodes holders = {0}, for_first = {0}, nodes = {0};
 
 	allowed_list_holders(&e->allowed, first, &holders);
-	has_source = holders.n || allocation_index_of(e->allocation, first)->is_snapshot;
 	vec_for (copy, &first->of_shard) {
-		rebuild_nodes *nodes = copy == first ? &for_first : &for_later;
 		enum obstacle obstacle;
 		size_t node;
 
 		if (!e->nodes[copy->node].is_lost)
 			continue;
-		if (!has_source) {
+		if (!has_source(e, copy, &holders)) {
 			count_copy(&e->result.without_source, copy);
 			continue;
 		}
 		/* With auto_expand_replicas, the cluster drops the remaining copies. */
 		if (holders.n >= allowed_count_wanted(&e->allowed, copy))
 			return;
-		obstacle = allowed_list_nodes(&e->allowed, copy, &holders, nodes);
+		obstacle = allowed_list_nodes(&e->allowed, copy, &holders, &nodes);
+		/* The other lists of nodes depend on a choice, but the minimum time must not. */
+		if (copy == first)
+			vec_for (allowed, &nodes)
+				vec_push(&for_first, *allowed);
+		if (obstacle == OBSTACLE_NONE)
+			obstacle = limits_remove_nodes(&e->limits, copy, &holders, &nodes);
 		if (obstacle != OBSTACLE_NONE) {
 			if (!e->result.without_node.n)
 				e->result.obstacle = obstacle;
@@ -243,15 +271,15 @@ static void place_shard(struct estimator *e, const struct storage_copy *first)
 			count_copy(&e->result.without_node, copy);
 			continue;
 		}
-		/* The nodes for a later copy depend on a choice, but the minimum time must not. */
 		note_transfer(e, copy, &for_first);
 		count_copy(&e->result.rebuilt, copy);
-		if (is_moving_to_any(e, copy, nodes)) {
+		if (is_moving_to_any(e, copy, &nodes)) {
 			node = copy->incoming->node;
 		} else {
-			node = choose_node(e, nodes, copy->bytes);
+			node = choose_node(e, &nodes, copy->bytes);
 			put_copy(e, copy, node);
 		}
+		limits_count_copy(&e->limits, copy, node);
 		vec_push(&holders, node);
 	}
 }
@@ -290,6 +318,10 @@ static void place_lost_copies(struct estimator *e)
 		}
 	}
 	vec_sort(&shards, largest_first);
+	vec_for (first, &shards)
+		if (limits_apply_to(&e->limits, *first))
+			add_shard_to_limits(e, *first);
+	limits_judge(&e->limits);
 	vec_for (first, &shards)
 		place_shard(e, *first);
 }
@@ -395,7 +427,6 @@ static void note_doubt(struct rebuild *rebuild, enum rebuild_doubt doubt)
 
 static void note_rule(struct rebuild *rebuild, const char *rule)
 {
-	note_doubt(rebuild, DOUBT_RULES);
 	vec_for (known, &rebuild->other_rules)
 		if (str_same(*known, rule))
 			return;
@@ -412,19 +443,51 @@ static void note_pending_copies(struct estimator *e, const rebuild_nodes *nodes)
 	}
 }
 
+static void note_other_rules(struct estimator *e, const allocation_rules *rules, size_t policy)
+{
+	const rebuild_nodes *suitable = allowed_list_suitable(&e->allowed, policy);
+
+	vec_for (rule, rules) {
+		vec_for (node, suitable) {
+			if (!rule->may_exclude[*node])
+				continue;
+			note_rule(&e->result, rule->name);
+			note_doubt(&e->result, DOUBT_RULES);
+			break;
+		}
+	}
+}
+
+/* If one limit leaves a copy without a node, it is certain that the loss does not fit. */
+static void note_limits(struct estimator *e)
+{
+	enum limit_effect worst = LIMIT_IS_IDLE;
+
+	for (enum limit limit = 0; limit < N_LIMITS; limit++) {
+		worst = MAX(worst, e->limits.effects[limit]);
+		if (e->limits.effects[limit] == LIMIT_MAY_BIND)
+			note_rule(&e->result, limits_names[limit]);
+	}
+	if (worst == LIMIT_MAY_BIND)
+		note_doubt(&e->result, DOUBT_RULES);
+}
+
 static void find_doubts(struct estimator *e)
 {
 	const struct allocation *allocation = e->allocation;
 
-	for (size_t i = 0; i < allocation->policies.n; i++)
-		if (e->uses_policy[i])
-			vec_for (rule, &allocation->policies.v[i].other_rules)
-				note_rule(&e->result, *rule);
-	vec_for (rule, &allocation->other_rules)
-		note_rule(&e->result, *rule);
+	note_limits(e);
+	for (size_t i = 0; i < allocation->policies.n; i++) {
+		if (!e->uses_policy[i])
+			continue;
+		note_other_rules(e, &allocation->policies.v[i].other_rules, i);
+		note_other_rules(e, &allocation->other_rules, i);
+	}
 	vec_for (node, &e->result.receivers.nodes) {
 		if (!e->storage->nodes.v[*node].disks.n)
 			note_doubt(&e->result, DOUBT_DISKS);
+		if (e->storage->nodes.v[*node].has_virtual_disk)
+			vec_push(&e->result.receivers.virtual_disk_nodes, *node);
 		vec_for (i, &e->storage->nodes.v[*node].disks)
 			if (!is_limit_known(allocation, &e->storage->disks.v[*i]))
 				note_doubt(&e->result, DOUBT_WATERMARK);
@@ -544,6 +607,7 @@ struct rebuild rebuild_estimate(const struct allocation *allocation,
 			      .result.shortest_delay_us = INT64_MAX};
 
 	allowed_init(&e.allowed, allocation, &loss->down);
+	limits_init(&e.limits, allocation);
 	init_states(&e);
 	reserve_for_recoveries(&e);
 	place_lost_copies(&e);
@@ -562,6 +626,7 @@ struct rebuild rebuild_estimate(const struct allocation *allocation,
 		judge_quorum(&e);
 		judge_open_shards(&e);
 	}
+	limits_done(&e.limits);
 	allowed_done(&e.allowed);
 	free(e.nodes);
 	free(e.disks);
@@ -584,6 +649,7 @@ void rebuild_done(struct rebuild *rebuild)
 	vec_done(&rebuild->receivers.nodes);
 	vec_done(&rebuild->receivers.lacking_nodes);
 	vec_done(&rebuild->receivers.disk_sharers);
+	vec_done(&rebuild->receivers.virtual_disk_nodes);
 	vec_done(&rebuild->other_rules);
 }
 

@@ -11,6 +11,7 @@
  *   filter.h         matches a node against allocation filters
  *   quorum.h         says whether the other nodes could elect a master
  *   allocation.h     reads tiers, zones, delays and rates, and says which nodes may take a copy
+ *   limits.h         says whether same_shard.host and total_shards_per_node matter for a loss
  *   rebuild_text.c   puts an estimate into words
  *   overview.h       lists the estimates of all data nodes */
 #ifndef REJOIN_COLLECTOR_CAPACITY_REBUILD_H
@@ -39,6 +40,7 @@ struct rebuild_receivers {
 	size_t n_disks;
 	bool share_disks;	    /* with each other */
 	rebuild_nodes disk_sharers; /* other data nodes on these disks, such as the lost one */
+	rebuild_nodes virtual_disk_nodes; /* see struct disk */
 	double total_bytes, used_bytes;
 	/* The space that these nodes need to stay below their limits; 0: the copies fit. */
 	double lacking_bytes;
@@ -150,6 +152,9 @@ char *rebuild_describe_space(const struct allocation *allocation, const struct r
  * facts that change no result. The caller frees it. */
 char *rebuild_describe_reason(const struct allocation *allocation, const struct rebuild *rebuild,
 			      rebuild_results accepted);
+/* Says which receivers report a virtual disk. There must be one. The caller frees the sentence. */
+char *rebuild_describe_virtual_disks(const struct allocation *allocation,
+				     const struct rebuild *rebuild);
 /* Says that no index could be created. The caller frees the sentence. */
 char *rebuild_describe_open_shards(const struct allocation *allocation,
 				   const struct rebuild *rebuild);

@@ -4,7 +4,6 @@
 #include <math.h>
 
 #define BYTES_PER_MIB (1024.0 * 1024)
-#define NO_DISKS "some nodes did not report their disks"
 enum { MAX_NAMES = 4 }; /* in a sentence */
 
 /* ---- the nodes ------------------------------------------------------------------------------- */
@@ -110,13 +109,24 @@ char *rebuild_describe_space(const struct allocation *allocation, const struct r
 		return str_take(&text);
 	if (!str_same(held.s, rebuilt.s))
 		str_addf(&text, ", with %s to rebuild", rebuilt.s);
+	if (!rebuild->without_room.n && !rebuild->fullest.disk)
+		return str_take(&text);
 	str_add(&text, "; ");
 	if (rebuild->without_room.n)
 		add_needed_space(&text, allocation, rebuild);
-	else if (rebuild->fullest.disk)
-		add_fullest_disk(&text, allocation, &rebuild->fullest);
 	else
-		str_add(&text, NO_DISKS);
+		add_fullest_disk(&text, allocation, &rebuild->fullest);
+	return str_take(&text);
+}
+
+char *rebuild_describe_virtual_disks(const struct allocation *allocation,
+				     const struct rebuild *rebuild)
+{
+	struct str text = STR_INIT;
+
+	str_add(&text, "the free space on ");
+	add_names(&text, allocation, &rebuild->receivers.virtual_disk_nodes);
+	str_add(&text, " is not known, because " WATERMARK_VIRTUAL_DISK);
 	return str_take(&text);
 }
 
@@ -190,6 +200,10 @@ const char *rebuild_describe_obstacle(enum obstacle obstacle)
 		[OBSTACLE_FILTER] = "no remaining node passes the index's allocation filters",
 		[OBSTACLE_SAME_SHARD] = "every suitable node already has a copy",
 		[OBSTACLE_AWARENESS] = "allocation awareness rules out the remaining nodes",
+		[OBSTACLE_SAME_HOST] = ALLOCATION_SAME_HOST " rules out the remaining nodes",
+		[OBSTACLE_INDEX_LIMIT] = "the remaining nodes would exceed " ALLOCATION_INDEX_LIMIT,
+		[OBSTACLE_CLUSTER_LIMIT] =
+			"the remaining nodes would exceed " ALLOCATION_CLUSTER_LIMIT,
 	};
 
 	return causes[obstacle];
@@ -292,20 +306,24 @@ static void add_small_margin(const struct rebuild *rebuild, rebuild_sentences *s
 }
 
 /* Of the missing figures, it names those that matter most. */
-static void add_missing_figures(const struct rebuild *rebuild, rebuild_sentences *sentences)
+static void add_missing_figures(const struct allocation *allocation, const struct rebuild *rebuild,
+				rebuild_sentences *sentences)
 {
 	if (rebuild->doubt == DOUBT_SIZES)
 		add_sentence(sentences, mem_strdup("some nodes did not report their shard sizes"));
+	else if (rebuild->receivers.virtual_disk_nodes.n)
+		add_sentence(sentences, rebuild_describe_virtual_disks(allocation, rebuild));
 	else if (rebuild->doubt == DOUBT_DISKS)
-		add_sentence(sentences, mem_strdup(NO_DISKS));
+		add_sentence(sentences, mem_strdup("some nodes did not report their disks"));
 	else if (rebuild->doubt == DOUBT_WATERMARK)
 		add_sentence(sentences,
 			     mem_strdup("the cluster does not report its low watermark"));
 }
 
-static void add_doubts(const struct rebuild *rebuild, rebuild_sentences *sentences)
+static void add_doubts(const struct allocation *allocation, const struct rebuild *rebuild,
+		       rebuild_sentences *sentences)
 {
-	add_missing_figures(rebuild, sentences);
+	add_missing_figures(allocation, rebuild, sentences);
 	if (rebuild->other_rules.n || rebuild->pending_index)
 		add_sentence(sentences, describe_omissions(rebuild));
 	if (rebuild->quorum == QUORUM_UNKNOWN)
@@ -347,7 +365,7 @@ void rebuild_describe(const struct allocation *allocation, const struct rebuild 
 		add_sentence(ret_sentences, mem_strdup(space));
 	if (rebuild->rebuilt.n)
 		add_details(allocation, rebuild, ret_sentences);
-	add_doubts(rebuild, ret_sentences);
+	add_doubts(allocation, rebuild, ret_sentences);
 	if (rebuild->without_node.n)
 		add_sentence(ret_sentences, describe_lack_of_nodes(allocation, rebuild));
 	if (rebuild->without_source.n && !loses_data)
@@ -401,7 +419,7 @@ char *rebuild_describe_reason(const struct allocation *allocation, const struct 
 		add_sentence(&sentences, describe_lack_of_room(allocation, rebuild));
 	if (rebuild_result(rebuild, accepted) == RESULT_FITS)
 		add_sentence(&sentences, mem_strdup(describe_fit(allocation, rebuild)));
-	add_doubts(rebuild, &sentences);
+	add_doubts(allocation, rebuild, &sentences);
 	if (rebuild->without_node.n)
 		add_sentence(&sentences, describe_lack_of_nodes(allocation, rebuild));
 	add_small_margin(rebuild, &sentences);

@@ -127,9 +127,11 @@ static void list_folders(struct storage_node *node, const json_t *stats, const j
 			 folder_list *folders)
 {
 	const json_t *data = json_at(stats, "fs.data"), *reported;
+	struct disk emptiest = watermark_emptiest_disk(settings, stats);
 	size_t i;
 
-	if (!watermark_emptiest_disk(settings, stats).total_bytes)
+	node->has_virtual_disk = emptiest.is_virtual;
+	if (!emptiest.total_bytes)
 		return;
 	json_array_foreach (data, i, reported) {
 		const json_t *unused = json_object_get(reported, "free_in_bytes");

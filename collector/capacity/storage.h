@@ -36,6 +36,7 @@ struct storage_node {
 	/* One index into storage.disks for each data directory, the emptiest first. If the node has
 	 * not reported all of them, this is empty. */
 	VEC(size_t) disks;
+	bool has_virtual_disk; /* It has no disks then; see struct disk. */
 };
 
 struct storage {
@@ -55,6 +56,12 @@ void storage_init(struct storage *storage, const json_t *shards, const json_t *d
 void storage_init_without_sizes(struct storage *storage, const json_t *nodes,
 				const json_t *routing);
 void storage_done(struct storage *storage);
+
+/* A virtual disk counts too, because asking again would not bring another answer. */
+static inline bool storage_has_reported_disks(const struct storage_node *node)
+{
+	return node->disks.n || node->has_virtual_disk;
+}
 
 /* Returns NULL if there is no such node, or if the name is NULL. */
 const struct storage_node *storage_node_named(const struct storage *storage, const char *name);

@@ -58,12 +58,14 @@ struct disk watermark_read_disk(const json_t *settings, const json_t *folder)
 {
 	const json_t *available = json_object_get(folder, "available_in_bytes");
 	double total_bytes = json_number_value(json_object_get(folder, "total_in_bytes"));
+	bool is_virtual = str_same(json_text_at(folder, "type"), "warm");
 
-	if (!json_is_number(available) || total_bytes <= 0)
+	if (is_virtual || !json_is_number(available) || total_bytes <= 0)
 		return (struct disk){.low.free_bytes = -1,
 				     .high.free_bytes = -1,
 				     .flood.free_bytes = -1,
-				     .mount = ""};
+				     .mount = "",
+				     .is_virtual = is_virtual};
 	return (struct disk){.total_bytes = total_bytes,
 			     .free_bytes = json_number_value(available),
 			     .low = read_watermark(settings, folder, "low", total_bytes),

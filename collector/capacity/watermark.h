@@ -18,7 +18,12 @@ struct disk {
 	double free_bytes;
 	struct watermark low, high, flood; /* Nodes report these even if they are disabled. */
 	const char *mount;		   /* "/data (/dev/sdb)"; "" if it is not reported */
+	/* Since OpenSearch 3.2, a warm node reports a multiple of its file cache, which its master
+	 * believes too. Nothing else is known of such a disk. */
+	bool is_virtual;
 };
+#define WATERMARK_VIRTUAL_DISK                                                                     \
+	"a node with the role warm reports its file cache instead of its disk"
 
 enum watermark_mode { WATERMARKS_UNKNOWN, WATERMARKS_ENABLED, WATERMARKS_DISABLED };
 enum watermark_mode watermark_mode(const json_t *settings);

@@ -33,7 +33,7 @@ char *node_api_index_settings_path(const char *product, const char *version,
 				   const char *const *names);
 /* The same for each index's allocation rules. */
 char *node_api_routing_rules_path(const char *product, const char *version);
-/* The same for all that collector/capacity/allocation.h reads of the indices. */
+/* The same for all that collector/capacity/allocation.h reads of the metadata. */
 char *node_api_rebuild_rules_path(const char *product, const char *version);
 #define NODE_API_HEALTH "/_cluster/health?local=true&filter_path=status"
 /* The node's own description. */

@@ -31,10 +31,25 @@ static void say_node(const struct data_choice *choice, const struct plan_arm *ar
 			  node->name, held);
 }
 
+static void warn_of_virtual_disks(const struct data_choice *choice, ready_lines *lines)
+{
+	mem_auto char *cause =
+		rebuild_describe_virtual_disks(&choice->inputs.allocation, &choice->rebuild);
+
+	ready_say(lines, READY_WARNING,
+		  "%s, so " DATA_REFUSAL_VIRTUAL_RISK
+		  "; the plan accepts this risk with allow: [unassigned_shards]",
+		  cause);
+}
+
 static void say_estimate(const struct data_choice *choice, ready_lines *lines)
 {
 	vec_auto rebuild_sentences sentences = {0};
 
+	if (choice->rebuild.receivers.virtual_disk_nodes.n) {
+		warn_of_virtual_disks(choice, lines);
+		return;
+	}
 	if (!data_choice_knows_space(choice)) {
 		ready_say(lines, READY_WARNING,
 			  "rejoin cannot tell whether the shards of %s fit on the other nodes, "

@@ -18,6 +18,17 @@ static int64_t ask_for_moves(const struct capacity_source *source, struct err *e
 	return json_integer_value(json_at(health, "relocating_shards"));
 }
 
+static bool has_all_statistics(const struct data_choice *choice)
+{
+	const struct storage *storage = &choice->inputs.storage;
+
+	for (size_t i = 0; i < storage->nodes.n; i++)
+		if (choice->inputs.allocation.nodes[i].tiers &&
+		    !storage_has_reported_disks(&storage->nodes.v[i]))
+			return false;
+	return storage->is_complete;
+}
+
 /* The statistics leave out a node that is overloaded. A cluster that never reports them is drilled
  * with a warning, but one incomplete response must not lift the checks of space and time. */
 static void require_earlier_statistics(const struct data_choice *choice, struct err *err)
@@ -26,7 +37,7 @@ static void require_earlier_statistics(const struct data_choice *choice, struct 
 	enum plan_statistics reported = STATISTICS_NONE;
 
 	if (choice->inputs.storage.is_complete)
-		reported = data_choice_knows_space(choice) ? STATISTICS_DISKS : STATISTICS_SIZES;
+		reported = has_all_statistics(choice) ? STATISTICS_DISKS : STATISTICS_SIZES;
 	if (reported < cluster->statistics)
 		err_set(err, ERR_ENV,
 			"not every node reported its %s this time; wait until GET /_nodes/stats "
@@ -172,11 +183,7 @@ char *data_choice_pick(struct data_choice *choice, const char *name)
 
 bool data_choice_knows_space(const struct data_choice *choice)
 {
-	for (size_t i = 0; i < choice->inputs.storage.nodes.n; i++)
-		if (choice->inputs.allocation.nodes[i].tiers &&
-		    !choice->inputs.storage.nodes.v[i].disks.n)
-			return false;
-	return choice->inputs.storage.is_complete;
+	return has_all_statistics(choice) && !choice->rebuild.receivers.virtual_disk_nodes.n;
 }
 
 bool data_choice_knows_time(const struct data_choice *choice)

@@ -49,6 +49,7 @@ bool data_choice_holds_index(const struct data_choice *choice, const char *index
 /* Neither the watermarks nor a restart stop a recovery that has begun. */
 #define DATA_REFUSAL_SPACE_RISK                                                                    \
 	"the rebuild can get stuck, or fill a disk until its indices become read-only"
+#define DATA_REFUSAL_VIRTUAL_RISK "nothing would keep the rebuild from filling a disk"
 #define DATA_REFUSAL_ESTIMATE "get an estimate with 'rejoin capacity URL'"
 /* For data_choice_pick, which returns this text. */
 char *data_refusal_find(const struct data_choice *choice);

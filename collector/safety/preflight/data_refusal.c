@@ -201,15 +201,30 @@ static char *refuse_lack_of_space(const struct data_choice *choice)
 			  cause);
 }
 
+/* Neither the watermarks nor rejoin would notice that such a disk fills up. */
+static char *refuse_virtual_disks(const struct data_choice *choice)
+{
+	mem_auto char *cause = NULL;
+
+	if (!choice->rebuild.receivers.virtual_disk_nodes.n)
+		return NULL;
+	if (choice->session->plan->allow[ALLOW_UNASSIGNED_SHARDS])
+		return NULL;
+	cause = rebuild_describe_virtual_disks(&choice->inputs.allocation, &choice->rebuild);
+	return mem_printf("%s, so " DATA_REFUSAL_VIRTUAL_RISK "; check that space yourself, and "
+			  "accept the risk with allow: [unassigned_shards]",
+			  cause);
+}
+
 char *data_refusal_find(const struct data_choice *choice)
 {
-	/* The only one that a plan can lift comes last, so that its advice works. */
+	/* Those that a plan can lift come last, so that their advice works. */
 	static char *(*const rules[])(const struct data_choice *choice) = {
 		refuse_disabled_allocation,  refuse_only_copy,
 		refuse_lack_of_nodes,	     refuse_nothing_to_rebuild,
 		refuse_disabled_rebalancing, refuse_switches_of_indices,
 		refuse_too_many_shards,	     data_time_refuse,
-		refuse_lack_of_space,
+		refuse_lack_of_space,	     refuse_virtual_disks,
 	};
 	char *refusal = NULL;
 

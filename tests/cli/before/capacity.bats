@@ -171,11 +171,91 @@ END
 }
 
 # bats test_tags=thorough
-@test "a rule that is not modelled makes fits unknown, unless it rules out no node" {
-    results 3 unknown '.settings.total_shards_per_node = "9"'
-    results 1 no_room '.settings.total_shards_per_node = "9" | .nodes[].other = 56'
-    results 3 unknown '.settings["exclude._name"] = "n9, n2"'
-    results 3 unknown '.settings["exclude._host"] = "192.0.2.2"'
+@test "same_shard.host counts only if it can keep a lost copy from a node" {
+    layout+=' | .nodes[].file["same_shard.host"] = "true"'
+    results 0 fits .
+    results 0 fits '.nodes.m = {roles: "master", ip: "192.0.2.1", file: .nodes.n1.file}'
+    layout+=' | .nodes.n2.ip = "192.0.2.1" | .placement.logs = [["n1", "n3"], ["n2", "n3"]]'
+    results 0 'n3=no_node n1=fits n2=fits' .
+    worst_row '.no_node_bytes == 20e9 and (.reason | contains("same_shard.host rules out the remaining nodes"))'
+    results 0 fits '.settings["same_shard.host"] = "false"'
+    results 3 'n3=unknown n1=fits n2=fits n4=fits' '.nodes.n4.file = .nodes.n1.file'
+    results 3 'n3=unknown n1=fits n2=fits' '.nodes.n2 += {ip: null, host: "host1"}'
+    results 3 unknown '.managed = true |
+        .settings = {"same_shard.host": "true", "disk.threshold_enabled": "true", "disk.watermark.low": "85%"}'
+}
+
+# bats test_tags=thorough
+@test "total_shards_per_node counts only if a node could reach it with the lost copies" {
+    local limit moving='[["n1", "n3", "n4"], ["n2>n4", "n3"], ["n2", "n3"]]'
+    layout+=' | .indices.logs.size = 1'
+    for limit in .settings.total_shards_per_node '.indices.logs.settings["routing.allocation.total_shards_per_node"]'; do
+        results 0 fits "$limit = \"-1\""
+        results 0 fits "$limit = \"3\""
+        results 1 no_room "$limit = \"3\" | .nodes[].other = 83"
+        results 0 no_node "$limit = \"2\""
+        worst_row '.no_node_bytes == 2e9 and (.reason | test("would exceed .*total_shards_per_node"))'
+        # Each node has one free place, but needs two.
+        results 0 no_node "$limit = \"5\" | .placement.logs += .placement.logs"
+        worst_row '.no_node_bytes == 2e9'
+        # There are enough places, but the limit rules out some nodes.
+        results 3 'n1=unknown n2=unknown n3=unknown n4=fits' "$limit = \"2\" | .nodes.n4 = {}"
+        # The copy that leaves n2 frees a place there.
+        capacity 3 "$limit = \"2\" | .nodes.n4 = {} | .placement.logs = $moving" --format json
+        row_of n1 '.result == "unknown"'
+    done
+    # An index's limit does not count the copies of other indices, and the cluster's does.
+    layout+=' | .indices.more.size = 1 | .placement.more = .placement.logs'
+    results 0 fits '.indices.logs.settings["routing.allocation.total_shards_per_node"] = "3"'
+    results 0 no_node '.settings.total_shards_per_node = "5"'
+    # One index has no place left, so it does not matter that the limit of another may bind.
+    results 0 no_node '.nodes.n4 = {} | .placement.more = [["n1", "n2"], ["n3", "n4"]] | .placement.logs = [["n1", "n2"]] |
+        .indices[].settings["routing.allocation.total_shards_per_node"] = "1" | .placement.logs += [["n3"]] |
+        .indices.logs.settings["store.type"] = "snapshot"'
+}
+
+# bats test_tags=thorough
+@test "filters on attributes that the cluster hides make every row unknown" {
+    layout+=' | .settings = {"disk.threshold_enabled": "true", "disk.watermark.low": "85%"} |
+        (.nodes.w1, .nodes.w2, .nodes.w3) = {roles: "data", box: "warm"} | .placement.old = [["w1", "w2"], ["w2", "w3"]] |
+        .indices.old = {size: 1, settings: {"routing.allocation.require.box": "warm"}}'
+    results 0 fits .
+    results 3 unknown '.managed = true'
+    every_row '.reason | contains("node attributes that the cluster does not report")'
+    results 0 fits '.managed = true | del(.indices.old.settings)'
+    results 3 unknown '.managed = true | del(.indices.old.settings) | .settings["exclude.box"] = "warm"'
+    results 0 'w2=no_node w1=no_node w3=no_node n1=fits n2=fits n3=fits' 'del(.nodes[].box)'
+}
+
+# bats test_tags=thorough
+@test "the virtual disk of a warm node is not known" {
+    layout+=' | .version = "3.3.0" | .nodes.n1.roles = "master data warm"'
+    results 0 fits '.nodes.n1.fs.type = "ext4"'
+    results 0 fits '.nodes.w = {roles: "warm", fs: {type: "warm"}}'
+    results 3 'n2=unknown n3=unknown n1=fits' '.nodes.n1.fs.type = "warm"'
+    worst_row '.fullest_disk_percent == null and (.reason | startswith("the free space on n1 is not known"))'
+}
+
+# bats test_tags=thorough
+@test "with desired nodes, a tier keeps its indices after it has lost its last node" {
+    layout+=' | .nodes[].roles = "master data_hot" | .nodes.cold.roles = "data_cold" | .placement.old = [["cold"]] |
+        .indices.old = {size: 70, tier: "data_cold,data_warm,data_hot", settings: {"store.type": "snapshot"}}'
+    results 1 'cold=no_room n1=fits n2=fits n3=fits' .
+    results 0 'cold=no_node n1=fits n2=fits n3=fits' '.desired = (.nodes | map_values(.roles))'
+    worst_row '.reason | endswith("stays red until the node is replaced")'
+    results 1 'cold=no_room n1=fits n2=fits n3=fits' '.desired = {n1: "master data_hot", "+warm": "data_warm"}'
+}
+
+# bats test_tags=thorough
+@test "a rule that is not modelled makes fits unknown, unless it rules out no node that suits a lost copy" {
+    results 3 'n1=unknown n3=unknown n2=fits' '.settings["exclude._name"] = "n9, n2"'
+    results 1 no_room '.settings["exclude._name"] = "n2" | .nodes[].other = 56'
+    results 0 fits '.nodes.w.roles = "data_warm" | .indices.logs.tier = "data_hot" | .settings["exclude._name"] = "w"'
+    results 3 unknown '.settings.enable = "primaries"'
+    results 0 fits '.indices.logs.settings["routing.allocation.include.name"] = "n*"'
+    results 3 'n1=unknown n3=unknown n2=fits' '.indices.logs.settings["routing.allocation.exclude.name"] = "n2"'
+    results 3 'n1=unknown n3=unknown n2=fits' '.settings["exclude.name"] = "n2"'
+    results 3 'n1=unknown n3=unknown n2=fits' '.settings["exclude._host"] = "192.0.2.2"'
     results 3 unknown '.indices.logs.settings["routing.allocation.require._name"] = "nowhere"'
     results 0 fits '.settings = {"exclude._name": "none_excluded", "exclude._host": "old", "exclude._id": "x",
         "include._ip": "192.0.2.*", "exclude.box": "old"}'

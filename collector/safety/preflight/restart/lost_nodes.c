@@ -107,10 +107,13 @@ static bool joins_loss(const struct allocation *allocation, const struct trials 
 	return loss->down.n < trials->n_down && allocation_is_peer(allocation, loss->node, other);
 }
 
-static bool would_overfill(const struct allocation *allocation, const struct rebuild *rebuild)
+static bool may_overfill(const struct allocation *allocation, const struct rebuild *rebuild)
 {
 	const struct rebuild_receivers *receivers = &rebuild->receivers;
 
+	/* The watermarks do not protect a disk that the master cannot see. */
+	if (receivers->virtual_disk_nodes.n)
+		return true;
 	if (allocation->watermarks != WATERMARKS_DISABLED)
 		return false;
 	if (rebuild->without_room.n)
@@ -187,7 +190,7 @@ static void add_victims(struct losses *losses, const struct trials *trials)
 			continue;
 		candidate.rebuild = estimate_victim(losses->allocation, trials, &victims, *victim,
 						    absence.down_us);
-		candidate.overfills = would_overfill(losses->allocation, &candidate.rebuild);
+		candidate.overfills = may_overfill(losses->allocation, &candidate.rebuild);
 		vec_push(&losses->candidates, candidate);
 	}
 }
@@ -229,7 +232,11 @@ static void report_lack_of_space(struct losses *losses, const struct candidate *
 			       "%s can keep %s down beyond the allocation delay of %s", key, names,
 			       quantity_time(rebuild->shortest_delay_us).s);
 
-	if (candidate->overfills) {
+	if (rebuild->receivers.virtual_disk_nodes.n) {
+		finding->consequence = "the rebuild can fill up a disk that a node with the role "
+				       "warm does not report";
+		finding->remedy = mem_printf("shorten %s", key);
+	} else if (candidate->overfills) {
 		finding->consequence = "the rebuild can fill up the other nodes' disks";
 		finding->remedy = mem_strdup("enable the disk watermarks");
 	} else {
@@ -329,6 +336,16 @@ static bool may_data_node_stay_down(const struct checker *checker)
 	       absence_longest_us(checker->session->plan, checker->session->cluster) > 0;
 }
 
+static bool has_unprotected_disk(struct checker *checker)
+{
+	if (watermark_mode(checker_ask(checker, REQUEST_SETTINGS)->json) == WATERMARKS_DISABLED)
+		return true;
+	vec_for (node, &checker->nodes)
+		if (shards_may_hold_replicas(node) && shards_disk_of(checker, node).is_virtual)
+			return true;
+	return false;
+}
+
 /* False if there are no shards, or after reporting what the cluster has not told. */
 static bool has_complete_storage(struct checker *checker)
 {
@@ -351,7 +368,7 @@ static bool has_complete_storage(struct checker *checker)
 	vec_for (node, &storage->nodes) {
 		const json_t *roles = json_object_get(json_object_get(infos, node->id), "roles");
 		bool lacks_roles = node->copies.n && !roles;
-		bool lacks_disks = allocation_tiers_of(roles) && !node->disks.n;
+		bool lacks_disks = allocation_tiers_of(roles) && !storage_has_reported_disks(node);
 
 		if (lacks_roles || lacks_disks) {
 			checker_report(checker, FINDING_UNCHECKED, NULL, CHECKER_NOT_REPORTED);
@@ -412,8 +429,7 @@ void lost_nodes_check(struct checker *checker)
 	if (!may_data_node_stay_down(checker))
 		return;
 	/* Before each stop, only a refusal matters. */
-	if (checker->moment.is_in_drill &&
-	    watermark_mode(checker_ask(checker, REQUEST_SETTINGS)->json) != WATERMARKS_DISABLED)
+	if (checker->moment.is_in_drill && !has_unprotected_disk(checker))
 		return;
 	if (!has_complete_storage(checker))
 		return;
