@@ -61,7 +61,7 @@ public class Allocator implements ShardsAllocator, ShardRoutingRoleStrategy {
         reconciler.reconcile(desired, allocation);
     }
 
-    void createCluster() {
+    void createCluster() throws IOException {
         var members = DiscoveryNodes.builder();
         int port = 1; // Addresses must differ. Nothing listens or connects.
         for (String name : new TreeSet<>(nodes.keySet())) {
@@ -70,8 +70,9 @@ public class Allocator implements ShardsAllocator, ShardRoutingRoleStrategy {
                 roles.add(DiscoveryNodeRole.getRoleFromRoleName(role));
             var attributes = new HashMap<String, String>();
             nodes.get(name).forEach((key, value) -> attributes.put(key, value.toString()));
-            attributes.keySet().removeAll(Set.of("roles", "disk", "other"));
-            members.add(new DiscoveryNode(name, name, new TransportAddress(InetAddress.getLoopbackAddress(), port++), attributes, roles, null));
+            attributes.keySet().removeAll(Set.of("roles", "disk", "other", "ip"));
+            var address = InetAddress.getByName((String) nodes.get(name).getOrDefault("ip", "127.0.0.1"));
+            members.add(new DiscoveryNode(name, name, new TransportAddress(address, port++), attributes, roles, null));
         }
         var metadata = Metadata.builder();
         var routing = RoutingTable.builder(this);
@@ -151,7 +152,7 @@ public class Allocator implements ShardsAllocator, ShardRoutingRoleStrategy {
         return placement;
     }
 
-    Map<String, Object> loseEachNode() {
+    Map<String, Object> loseEachNode() throws IOException {
         createCluster();
         var start = settle();
         var placement = placement();

@@ -2,7 +2,11 @@
 
 They have no placement yet. Instead, each index has its numbers of "shards" and "replicas".
 """
+import copy
+import math
 import random
+
+INDEX_LIMIT = "routing.allocation.total_shards_per_node"
 
 
 def add_nodes(rng, layout, prefix, count, roles, zones):
@@ -35,7 +39,7 @@ def add_tier(rng, layout, prefix, count, roles, preferences, zones):
         left -= size * shards * (replicas + 1)
 
 
-def generate(seed):
+def generate(seed, has_tiers=True):
     rng, layout = random.Random(seed), {"seed": seed, "nodes": {}, "indices": {}, "settings": {}}
     zones = rng.choice(["", "", "ab", "abc", "abc"])
     count = rng.choice([3, 3, 4, 4, 5, 5, 6, 6, 7, 8, 9, 10, 11, 12])
@@ -46,7 +50,7 @@ def generate(seed):
         if rng.random() < 0.25:
             layout["settings"]["awareness.force.zone.values"] = ",".join(zones)
     splits = [n for n in range(3, count - 2) if n % step == 0]
-    if splits and rng.random() < 0.5:
+    if has_tiers and splits and rng.random() < 0.5:
         hot = rng.choice(splits)
         add_tier(rng, layout, "h", hot, "data_hot data_content", ["data_hot"] * 9 + ["data_content"], zones)
         roles = rng.choice(["data_warm", "data_warm", "data_warm data_content"])
@@ -54,3 +58,80 @@ def generate(seed):
     else:
         add_tier(rng, layout, "n", count, "data", ["data_hot", "data_content"], zones)
     return layout
+
+
+def generate_daily(seed):
+    """A log cluster with many indices of one shard, whose disks would be 68 to 84% full without one node."""
+    rng, layout = random.Random(seed), {"seed": seed, "nodes": {}, "indices": {}, "settings": {}}
+    count, disk = rng.choice([3, 4, 4, 5, 5, 6]), rng.choice([500, 500, 750, 1000])
+    zones = rng.choice(["", "", "ab", "abc"])
+    if zones == "ab":
+        count += count % 2
+    if zones:
+        layout["settings"]["awareness.attributes"] = "zone"
+    for i in range(count):
+        zone = {"zone": zones[i % len(zones)]} if zones else {}
+        layout["nodes"][f"n{i + 1}"] = {"roles": "master data", "disk": disk} | zone
+    left = rng.uniform(0.68, 0.84) * disk * (count - 2 if zones == "ab" else count - 1)
+    while left > 1:
+        smallest, largest = rng.choices([(30, 50), (3, 12), (0.01, 1)], weights=[3, 2, 5])[0]
+        size = round(min(left / 2, rng.uniform(smallest, largest)), 3)
+        layout["indices"][f"n-{len(layout['indices'])}"] = {"size": size, "shards": 1, "replicas": 1}
+        left -= 2 * size
+    return layout
+
+
+def count_copies(index):
+    return index["shards"] * (index["replicas"] + 1)
+
+
+def count_nodes(layout, prefix):
+    return sum(name[0] == prefix for name in layout["nodes"])
+
+
+def add_same_host_rule(rng, layout, is_idle):
+    layout["settings"]["same_shard.host"] = "true"
+    nodes = list(layout["nodes"].values())
+    for number, node in enumerate(nodes, 1):
+        node["ip"] = f"192.0.2.{number}"
+    for _ in range(0 if is_idle else rng.randint(1, len(nodes) // 3)):
+        node, neighbour = rng.sample(nodes, 2)
+        node["ip"] = neighbour["ip"]
+
+
+def add_cluster_limit(rng, layout, is_idle):
+    """A limit that is not idle leaves a node up to 60% more than its share of the copies."""
+    copies = {}
+    for name, index in layout["indices"].items():
+        copies[name[0]] = copies.get(name[0], 0) + count_copies(index)
+    share = max(n / count_nodes(layout, prefix) for prefix, n in copies.items())
+    limit = sum(copies.values()) if is_idle else math.ceil(share * rng.uniform(1, 1.6))
+    layout["settings"]["total_shards_per_node"] = str(limit)
+
+
+def add_index_limits(rng, layout, is_idle):
+    """Without slack, this is what some applications do, such as Arkime."""
+    part, slack = rng.choice([0.1, 0.5, 1]), rng.choice([0, 0, 1, 2])
+    for name, index in layout["indices"].items():
+        if rng.random() < part:
+            share = math.ceil(count_copies(index) / count_nodes(layout, name[0]))
+            index["settings"] = {INDEX_LIMIT: str(count_copies(index) if is_idle else share + slack)}
+
+
+def generate_with_rules(seed, has_tiers=True):
+    """Adds same_shard.host or shard limits. If "are_rules_idle" is true, no placement can reach them."""
+    rng, layout = random.Random(f"rules {seed}"), generate(seed, has_tiers)
+    layout["are_rules_idle"] = rng.random() < 0.25
+    for add_rule in rng.sample([add_same_host_rule, add_cluster_limit, add_index_limits], rng.choice([1, 1, 1, 2, 3])):
+        add_rule(rng, layout, layout["are_rules_idle"])
+    return layout
+
+
+def remove_rules(layout):
+    """Returns a copy without what generate_with_rules has added."""
+    plain = copy.deepcopy(layout)
+    for name in "same_shard.host", "total_shards_per_node":
+        plain["settings"].pop(name, None)
+    for index in plain["indices"].values():
+        index.pop("settings", None)
+    return plain
