@@ -436,7 +436,7 @@ static void find_shared_hosts(struct allocation *allocation)
 				nodes[i].may_share_host = nodes[other].may_share_host = true;
 }
 
-/* A node without attributes reports an empty object, but a managed service removes it. */
+/* The usual distributions give every node an attribute, but a managed service removes them all. */
 static bool hides_attributes(const struct allocation *allocation)
 {
 	for (size_t i = 0; i < allocation->storage->nodes.n; i++)
@@ -547,7 +547,7 @@ void allocation_read_storage(struct allocation_responses responses, json_t *shar
 		return;
 	/* The routing table still shows which shards have no other copy. */
 	storage_done(ret_storage);
-	storage_init_without_sizes(ret_storage, responses.nodes, responses.routing);
+	storage_init_without_sizes(ret_storage, responses.nodes, responses.routing, disks);
 }
 
 /* Elasticsearch has weighed the size of shards since version 8.6. */

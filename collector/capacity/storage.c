@@ -220,13 +220,20 @@ void storage_init(struct storage *storage, const json_t *shards, const json_t *d
 	add_disks(storage, json_object_get(disks, "nodes"), settings);
 }
 
-void storage_init_without_sizes(struct storage *storage, const json_t *nodes, const json_t *routing)
+void storage_init_without_sizes(struct storage *storage, const json_t *nodes, const json_t *routing,
+				const json_t *disks)
 {
+	struct storage_node *node;
 	const char *name, *shard;
 	json_t *index, *copies;
 
 	storage_init(storage, nodes, NULL, NULL);
 	storage->is_complete = false;
+	vec_each (node, &storage->nodes) {
+		const json_t *stats = json_object_get(json_object_get(disks, "nodes"), node->id);
+
+		node->has_virtual_disk = watermark_emptiest_disk(NULL, stats).is_virtual;
+	}
 	json_object_foreach (response_routed_indices(routing), name, index) {
 		json_object_foreach (json_object_get(index, "shards"), shard, copies) {
 			add_routed_copies(storage, json_object_get(nodes, "nodes"), name, shard,

@@ -51,10 +51,10 @@ struct storage {
  * NULL. The last two must outlive the storage. */
 void storage_init(struct storage *storage, const json_t *shards, const json_t *disks,
 		  const json_t *settings);
-/* Reads the responses to /_nodes and ROUTING_PATH instead. The result has no disks, knows no
- * primaries, and is not complete. */
-void storage_init_without_sizes(struct storage *storage, const json_t *nodes,
-				const json_t *routing);
+/* Reads the responses to /_nodes and ROUTING_PATH instead. The result knows no primaries, is not
+ * complete, and knows of the disks only which are virtual. */
+void storage_init_without_sizes(struct storage *storage, const json_t *nodes, const json_t *routing,
+				const json_t *disks);
 void storage_done(struct storage *storage);
 
 /* A virtual disk counts too, because asking again would not bring another answer. */

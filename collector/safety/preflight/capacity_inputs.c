@@ -96,8 +96,8 @@ int capacity_inputs_ask(const struct capacity_source *source, enum capacity_scop
 	json_auto_t *shards = NULL; /* The response is much larger than what is read from it. */
 	struct allocation_responses responses;
 
-	*ret_inputs =
-		(struct capacity_inputs){.product = source->product, .version = source->version};
+	*ret_inputs = (struct capacity_inputs){.product = mem_strdup(source->product),
+					       .version = mem_strdup(source->version)};
 	ask_for_members(&a);
 	if (scope != CAPACITY_NODES_ONLY)
 		ask_for_rules_and_disks(&a, scope);
@@ -134,5 +134,7 @@ void capacity_inputs_done(struct capacity_inputs *inputs)
 	json_decref(inputs->metadata);
 	json_decref(inputs->settings);
 	json_decref(inputs->disks);
+	free(inputs->product);
+	free(inputs->version);
 	vec_free(&inputs->gaps);
 }

@@ -47,8 +47,8 @@ struct capacity_inputs {
 	json_t *metadata, *settings, *disks; /* These may be NULL; see enum capacity_scope. */
 	struct storage storage;		     /* If it is not complete, each copy has 0 bytes. */
 	struct allocation allocation;
-	const char *product, *version; /* of the source, which owns them */
-	VEC(char *) gaps;	       /* Each sentence says why an input is missing. */
+	char *product, *version; /* of the source */
+	VEC(char *) gaps;	 /* Each sentence says why an input is missing. */
 };
 
 /* ERR_ENV if a needed response is missing or if the cluster has no master, or ERR_INTERRUPTED. Call

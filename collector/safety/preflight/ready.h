@@ -16,8 +16,9 @@
  *   state_size.c     counts the indices, fields and shard copies
  *   forecast_text.c  describes the downtime that a master failure would cause
  *   blast_radius.c   determines which nodes the faults can hit, and how many at once
- *   capacity_inputs.c asks for the inputs of the capacity estimate
  *   ready_lines.c    collects the result lines of all checks
+ *
+ * capacity_inputs.c asks the cluster for the inputs of the capacity estimate, also for that verb.
  *
  * Afterwards, run prints these lines and asks the user for confirmation with confirm.c. */
 #ifndef REJOIN_COLLECTOR_SAFETY_PREFLIGHT_READY_H
