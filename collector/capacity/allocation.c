@@ -144,9 +144,10 @@ static void read_cluster_rules(struct allocation *allocation, const json_t *sett
 	settings_flatten(rules, json_object_get(settings, "defaults"), OF_CLUSTER);
 	settings_flatten(rules, json_object_get(settings, "persistent"), OF_CLUSTER);
 	settings_flatten(rules, json_object_get(settings, "transient"), OF_CLUSTER);
-	json_object_foreach (rules, rule, value)
+	json_object_foreach (rules, rule, value) {
 		add_other_rule(allocation, OF_CLUSTER, rule, json_string_value(value),
 			       &allocation->other_rules);
+	}
 	allocation->max_copies = read_max_copies(rules);
 	allocation->separates_hosts =
 		str_same(json_text_or_empty(rules, "same_shard.host"), "true");
@@ -327,8 +328,8 @@ static void count_routed_copies(struct allocation *allocation,
 			if (!index.is_closed && !index.is_frozen)
 				allocation->n_open_copies += json_array_size(copies);
 			json_array_foreach (copies, i, copy)
-				allocation->has_unassigned_copies |=
-					str_same(json_text_at(copy, "state"), "UNASSIGNED");
+				if (str_same(json_text_at(copy, "state"), "UNASSIGNED"))
+					allocation->has_unassigned_copies = true;
 		}
 	}
 }

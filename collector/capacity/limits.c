@@ -235,18 +235,22 @@ void limits_judge(struct limits *limits)
 	judge_quota(limits, LIMIT_OF_CLUSTER, cluster_quota(limits));
 }
 
-enum obstacle limits_remove_nodes(const struct limits *limits, const struct storage_copy *copy,
-				  const allocation_nodes *holders, allocation_nodes *nodes)
+enum obstacle limits_list_nodes(const struct limits *limits, const struct storage_copy *copy,
+				const allocation_nodes *holders, const allocation_nodes *allowed,
+				allocation_nodes *ret_nodes)
 {
+	ret_nodes->n = 0;
+	vec_for (node, allowed)
+		vec_push(ret_nodes, *node);
 	if (limits->effects[LIMIT_SAME_HOST] == LIMIT_BINDS && are_hosts_certain(limits, copy))
-		remove_same_hosts(limits, holders, nodes);
-	if (!nodes->n)
+		remove_same_hosts(limits, holders, ret_nodes);
+	if (!ret_nodes->n)
 		return OBSTACLE_SAME_HOST;
-	remove_full_nodes(&limits->quotas[index_number(limits, copy)], nodes);
-	if (!nodes->n)
+	remove_full_nodes(&limits->quotas[index_number(limits, copy)], ret_nodes);
+	if (!ret_nodes->n)
 		return OBSTACLE_INDEX_LIMIT;
-	remove_full_nodes(cluster_quota(limits), nodes);
-	return nodes->n ? OBSTACLE_NONE : OBSTACLE_CLUSTER_LIMIT;
+	remove_full_nodes(cluster_quota(limits), ret_nodes);
+	return ret_nodes->n ? OBSTACLE_NONE : OBSTACLE_CLUSTER_LIMIT;
 }
 
 void limits_count_copy(struct limits *limits, const struct storage_copy *copy, size_t node)

@@ -36,9 +36,10 @@ void limits_add_shard(struct limits *limits, const struct storage_copy *copy, si
 		      const allocation_nodes *holders, const allocation_nodes *nodes);
 void limits_judge(struct limits *limits);
 
-/* Removes the nodes that a binding limit rules out for this copy. */
-enum obstacle limits_remove_nodes(const struct limits *limits, const struct storage_copy *copy,
-				  const allocation_nodes *holders, allocation_nodes *nodes);
+/* Replaces *ret_nodes with those of the allowed nodes that no binding limit rules out. */
+enum obstacle limits_list_nodes(const struct limits *limits, const struct storage_copy *copy,
+				const allocation_nodes *holders, const allocation_nodes *allowed,
+				allocation_nodes *ret_nodes);
 /* Notes that the node has got this copy. */
 void limits_count_copy(struct limits *limits, const struct storage_copy *copy, size_t node);
 

@@ -241,10 +241,11 @@ static void add_shard_to_limits(struct estimator *e, const struct storage_copy *
 /* Places the lost copies of one shard. There are several only if several nodes are down. */
 static void place_shard(struct estimator *e, const struct storage_copy *first)
 {
-	vec_auto rebuild_nodes holders = {0}, for_first = {0}, nodes = {0};
+	vec_auto rebuild_nodes holders = {0}, for_first = {0}, for_later = {0}, nodes = {0};
 
 	allowed_list_holders(&e->allowed, first, &holders);
 	vec_for (copy, &first->of_shard) {
+		rebuild_nodes *allowed = copy == first ? &for_first : &for_later;
 		enum obstacle obstacle;
 		size_t node;
 
@@ -257,13 +258,9 @@ static void place_shard(struct estimator *e, const struct storage_copy *first)
 		/* With auto_expand_replicas, the cluster drops the remaining copies. */
 		if (holders.n >= allowed_count_wanted(&e->allowed, copy))
 			return;
-		obstacle = allowed_list_nodes(&e->allowed, copy, &holders, &nodes);
-		/* The other lists of nodes depend on a choice, but the minimum time must not. */
-		if (copy == first)
-			vec_for (allowed, &nodes)
-				vec_push(&for_first, *allowed);
+		obstacle = allowed_list_nodes(&e->allowed, copy, &holders, allowed);
 		if (obstacle == OBSTACLE_NONE)
-			obstacle = limits_remove_nodes(&e->limits, copy, &holders, &nodes);
+			obstacle = limits_list_nodes(&e->limits, copy, &holders, allowed, &nodes);
 		if (obstacle != OBSTACLE_NONE) {
 			if (!e->result.without_node.n)
 				e->result.obstacle = obstacle;
@@ -271,6 +268,7 @@ static void place_shard(struct estimator *e, const struct storage_copy *first)
 			count_copy(&e->result.without_node, copy);
 			continue;
 		}
+		/* The other lists of nodes depend on a choice, but the minimum time must not. */
 		note_transfer(e, copy, &for_first);
 		count_copy(&e->result.rebuilt, copy);
 		if (is_moving_to_any(e, copy, &nodes)) {

@@ -151,10 +151,10 @@ def count_missed_goals(args, family):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("build", type=Path)
-    parser.add_argument("dist", type=Path, help="an unpacked Elasticsearch 8.19 or OpenSearch 2.19, such as opensearch-2.19.1")
+    parser.add_argument("dist", type=Path, help="the folder elasticsearch-8.19.0 or opensearch-2.19.1")
     parser.add_argument("--seed", type=int, default=1, help="of the first layout")
     parser.add_argument("--layouts", type=int, default=400)
-    parser.add_argument("--keep", type=Path, help="a folder for the allocator's results, which are reused if they exist")
+    parser.add_argument("--keep", type=Path, help="a folder for the allocator's results, which later runs reuse")
     args = parser.parse_args()
     families = OPENSEARCH if is_opensearch(args.dist) else ELASTICSEARCH
     return 1 if sum(count_missed_goals(args, family) for family in families) else 0
