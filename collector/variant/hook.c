@@ -275,7 +275,9 @@ static int judge_exit(const struct variation *v, const struct subprocess_result 
 		application->error);
 	err_advise(err, "its output is in %s", v->log);
 	advise_on_unset_variables(&plan->hooks.env, err);
-	advise_on_unset_variables(&plan->command.env, err);
+	/* A run has tried the driver's commands with this environment, but heal may not have. */
+	if (v->earlier_log)
+		advise_on_unset_variables(&plan->command.env, err);
 	return err->code;
 }
 
