@@ -34,7 +34,7 @@ static int64_t response_due_us(const struct onset_round *round, int64_t sent_us)
 	return has_later_response ? sent_us + 2 * slowest_us : UNBOUNDED;
 }
 
-/* Tells whether the next polls of the survivors failed too, as in a gap of rejoin's own network. */
+/* Tells whether the survivors could not be reached either, as in a gap of rejoin's own network. */
 static bool have_survivors_failed(const struct onset_round *round, int64_t sent_us)
 {
 	const struct trial_rows *rows = round->rows;
@@ -48,9 +48,9 @@ static bool have_survivors_failed(const struct onset_round *round, int64_t sent_
 		if (after_us < 0 || after_us > NEARBY_US ||
 		    track_is_victim(round->track, sample->node))
 			continue;
-		if (sample->view)
+		if (sample->outcome == SAMPLE_OK || sample->outcome == SAMPLE_HTTP_ERROR)
 			return false;
-		has_failure = true;
+		has_failure |= sample->outcome == SAMPLE_NET_ERROR;
 	}
 	return has_failure;
 }
@@ -85,7 +85,7 @@ static struct silence find_silence(const struct onset_round *round,
 			continue;
 		if (step->role == STEP_SILENCES && sent_us > round->end_us)
 			break;
-		if (silence.refused_us == UNBOUNDED && !sample->view &&
+		if (silence.refused_us == UNBOUNDED && sample->outcome == SAMPLE_NET_ERROR &&
 		    have_survivors_failed(round, sent_us))
 			continue;
 		/* A connection to a dead machine may also fail after seconds of waiting. */

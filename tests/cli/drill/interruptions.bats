@@ -282,7 +282,7 @@ judge_gap() {
 
 # judge_hang SETTINGS [COMMAND...]: the same after a hang of 20 s, at whose end the waiting searches get through
 judge_hang() {
-    rebuild "after 20 joined event 'network hangs' 20" "${@:2}" "run probe.search.every=200ms $1" >&2
+    rebuild "after 20 joined event 'network hangs' 20" "${@:2}" "run limits.gate=1m probe.search.every=200ms $1" >&2
     rejoin gate a.sqlite >&2 && echo 0 || echo $?
 }
 

@@ -45,7 +45,8 @@ class Report:
     def lines(self, name):
         """Returns the visible cells of each visible row."""
         sheet = self.book[name]
-        hidden = {i for column in sheet.column_dimensions.values() if column.hidden for i in range(column.min, column.max + 1)}
+        hidden = {i for column in sheet.column_dimensions.values() if column.hidden
+                  for i in range(column.min, column.max + 1)}
         return [[plain(cell.value) for cell in row if cell.column not in hidden] for row in sheet.iter_rows()
                 if sheet.sheet_state == "visible" and not sheet.row_dimensions[row[0].row].hidden]
 
@@ -71,7 +72,8 @@ class Report:
     def visible_text(self, *names):
         """Leaves out Data, which is for programs, and Study, which quotes the plans."""
         names = names or [name for name in self.book.sheetnames if name not in ("Data", "Study")]
-        return " ".join(str(value) for name in names for line in self.lines(name) for value in line if value is not None)
+        return " ".join(str(value) for name in names for line in self.lines(name)
+                        for value in line if value is not None)
 
     def charts(self, name):
         """Returns the colour of each series of each chart, by the series' name."""
@@ -102,5 +104,6 @@ class Report:
 
     def bins(self):
         """Returns how many bins each histogram has."""
-        ranges = (chart.series[0].val.numRef.f for chart in self.book["Distributions"]._charts if chart.tagname == "barChart")
+        ranges = (chart.series[0].val.numRef.f for chart in self.book["Distributions"]._charts
+                  if chart.tagname == "barChart")
         return [int(last) - int(first) + 1 for first, last in (re.findall(r"\$(\d+)", cells) for cells in ranges)]
