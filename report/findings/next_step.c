@@ -2,6 +2,7 @@
 #include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
+#include "report/model/study_variants.h"
 #include "schema/store/resumable.h"
 #include <inttypes.h>
 
@@ -59,6 +60,26 @@ static void propose_timeline(struct finding_writer *w)
 			worst->id);
 }
 
+static bool has_passing_variant(const struct finding_writer *w, size_t baseline)
+{
+	vec_for (row, &w->to->answer.rows)
+		if (row->baseline == baseline &&
+		    verdicts_of_group(&w->to->verdicts, row->group) == VERDICT_PASSED)
+			return true;
+	return false;
+}
+
+/* True if a study has found a variant that passes, for each of its faults. */
+static bool has_study_found_cure(const struct finding_writer *w)
+{
+	if (w->model->studies.n != 1 || study_variants_chosen(w->model, 0).seen.n < 2)
+		return false;
+	vec_for (row, &w->to->answer.rows)
+		if (!has_passing_variant(w, row->baseline))
+			return false;
+	return w->to->answer.rows.n > 0;
+}
+
 /* Then the slowest trials would not show why the drill has failed. */
 static bool have_only_probes_failed(const struct gate *gate)
 {
@@ -91,6 +112,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	bool may_repeat = !model_has_rebuilds(w->model);
 	size_t n_for_test = may_repeat ? answer_trials_for_test(&w->to->answer) : 0;
 	bool lacks_median = may_repeat && o->fewest < STATS_FEW && !model_is_watched(w->model);
+	bool has_missed = o->n_missed || o->gate.n_of[GATE_FAIL];
 	const char *path = proposal_path(w->r);
 
 	say_condition_of_resume(w, o);
@@ -117,7 +139,10 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	else if (!o->n_missed && have_only_probes_failed(&o->gate))
 		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
 			       "Next, look at the searches, alerts and checks on the timeline:");
-	else if ((o->n_missed || o->gate.n_of[GATE_FAIL]) && !w->to->advice.failures.are_cured)
+	else if (has_missed && has_study_found_cure(w))
+		writer_propose(w, FINDING_NEXT, NULL,
+			       "Next, configure the cluster like a variant that passed.");
+	else if (has_missed && !w->to->advice.failures.are_cured)
 		propose_timeline(w);
 	else if (w->r->files.n)
 		/* Each file is continued, signed and verified by itself. */

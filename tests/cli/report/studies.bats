@@ -46,9 +46,12 @@ END
 
 @test "a variant that misses the RTO has its own verdict" {
     check << 'END'
-summary = Summary(study(sql=late("slow", 50)))
+file = study(sql=late("slow", 50))
+summary = Summary(file)
 assert [row["verdict"] for row in summary.rows] == ["objective_missed", "passed"]
 assert summary.headline.endswith('"slow" missed the RTO.')
+assert "Next, configure the cluster like a variant that passed." in text_of("summary", file)
+assert "Next, look at the timeline" in text_of("summary", study(sql=late("slow", 50) + ";" + late("keep-alives", 50)))
 END
 }
 
