@@ -87,3 +87,44 @@ is_as_found() {
         '{"transport.tcp.keep_idle":[null,"2"]}|3' ]
     rejoin verify study.sqlite
 }
+
+# In the URLs and for ssh, each node is the host NODE.localhost.
+stand_in_for_ssh() {
+    stand_in_for_systemd
+    cat > bin/ssh << END
+#!/bin/bash
+host=\${*: -2:1} command=\${*: -1}
+command=\${command//\/etc\/elasticsearch/$SERVICE_DIR/\${host%%.*}/config}
+NODE=\${host%%.*} exec sh -c "\$command"
+END
+    mv bin/systemctl bin/unit
+    cat > bin/systemctl << 'END'
+#!/bin/sh
+[ "$1" = restart ] || exec unit "$@"
+unit stop "$NODE"
+while unit show "$NODE" > /dev/null; do sleep 0.2; done
+exec unit start "$NODE"
+END
+    chmod +x bin/*
+}
+
+@test "configure-and-restart applies a static setting, and takes back one that keeps a node from starting" {
+    local script=$BATS_TEST_DIRNAME/../../../data/examples/configure-and-restart urls=() i
+    for i in 1 2 3; do urls+=("http://n$i.localhost:$((FIRST_PORT + i))"); done
+    stand_in_for_ssh
+    cat "$SERVICE_DIR"/n[123]/config/elasticsearch.yml > original
+
+    echo 'transport.tcp.keep_idle: 2' > keep-alives.yml
+    "$script" keep-alives.yml "${urls[@]}"
+    [ "$(get '/_nodes/settings?flat_settings' | grep -o '"transport.tcp.keep_idle":"2"' | wc -l)" -eq 3 ]
+
+    echo 'transport.tcp.keep_idel: 2' > typo.yml
+    run "$script" typo.yml "${urls[@]}"
+    [ "$status" -eq 1 ]
+    [[ $output == *"runs with its previous settings again"* && $output != *n2.localhost* ]]
+    cluster_is_green
+
+    "$script" /dev/null "${urls[@]}"
+    [[ $(get '/_nodes/settings') != *keep_idle* ]]
+    cat "$SERVICE_DIR"/n[123]/config/elasticsearch.yml | cmp - original
+}
