@@ -116,14 +116,13 @@ $(call cli,project/docs.bats) $(P)/installed/package/package.bats: $(I)/pages
 $(call cli,evidence/released.bats): CHANGELOG.md schema/types/version.h
 $(call cli,project/first_command.bats): README.md
 $(call cli,program/man.bats): docs/reference.md
-$(call cli,project/recipe.bats): docs/tune.md docs/drill.md
 $(call cli,project/tools.bats): data/README.md
 $(call cli,report/estimates.bats): docs/reports.md report/README.md
 $(call cli,report/recorded.bats project/latency.bats project/rebuild_study.bats): $(wildcard data/studies/*/README.md)
-$(call unit,schema/test_words): docs/metrics.md data/plans/README.md schema/README.md
+$(call unit,schema/test_words): docs/metrics.md docs/trials.md data/plans/README.md schema/README.md
 $(call unit,collector/plan/test_plan): data/plans/README.md
 $(call checks,real,$(E2E)) $(call checks,push,$(E2E)): $(I)/roles
-$(call checks,real,tests/e2e/http): docs/drill.md docs/capacity.md
+$(call checks,real,tests/e2e/http): docs/drill.md docs/study.md
 $(call cli,$(SCRIPTS:tests/cli/%=%)): $(wildcard tests/cases/drills/*.txt)
 $(call unit,schema/track/test_lanes): tests/cases/track/lanes.txt
 $(call cli,$(patsubst tests/cli/%,%,$(filter tests/cli/report/%,$(CLI)))): $(shell find tests/cases/report -type f)

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Drills each variant of a cluster once per round, in random order, and writes a workbook that compares the variants.
-# It stops nodes without asking. See "Compare variants on your own cluster" in docs/tune.md.
+# It stops nodes without asking, and does not restore the cluster. Use it only for variants that a study cannot apply; see
+# docs/study.md.
 set -euo pipefail
 
 usage='usage: compare.sh [--metric METRIC] [--rounds N] VARIANT...

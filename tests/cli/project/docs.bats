@@ -29,9 +29,7 @@ recordings() {
     local name
     mkdir -p drills
     for name in study drill drills/one; do cp "$root/tests/cases/recorded/demo.sqlite" "$name.sqlite"; done
-    for name in idle writes no-delay; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
-    mkdir -p study-1
-    for name in {100,800}mb-round{1..6}; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "study-1/$name.sqlite"; done
+    for name in idle writes; do xz -dc "$root/data/studies/copying/recordings/$name.sqlite.xz" > "$name.sqlite"; done
     xz -dc "$root/data/studies/alerts/recordings/15s-silent.sqlite.xz" > alerts.sqlite
 }
 
@@ -58,10 +56,11 @@ made_for_test() {
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *publish-timeout* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin run study.yml"* | *sizes.yml* | *sizes.sqlite*) continue ;; # tests/e2e/http/study.bats, tests/e2e/sizes.bats
+            *amounts.yml*) continue ;; # tests/e2e/http/amounts.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *--resume*) ;;
             *"--db drill.sqlite"*) rm drill.sqlite ;;
-            "rejoin init "*) rm -f drill.yml sim.yml ;;
+            "rejoin init "*) rm -f drill.yml sim.yml study.yml ;;
             "rejoin run drill.yml"*) cp plan.yml drill.yml ;;
             esac
             status=0
@@ -198,9 +197,26 @@ on_terminal() {
     grep -F "SHA-256 $(sqlite3 drill.sqlite 'SELECT plan_sha256 FROM study')" "$root/docs/drill.md"
 }
 
-@test "the drill of docs/capacity.md shows the figures of its recording" {
+@test "the drill of docs/rebuild.md shows the figures of its recording" {
     xz -dc "$root/tests/cases/recorded/rebuild.sqlite.xz" > rebuild.sqlite
     rejoin verify rebuild.sqlite
     WIDTH=80 on_terminal summary rebuild.sqlite > real
-    sed -n '/^With n5 /,/^Passed/{ /./p }' "$root/docs/capacity.md" | are_said real
+    sed -n '/^With n5 /,/^Passed/{ /./p }' "$root/docs/rebuild.md" | are_said real
+}
+
+@test "the study of docs/study.md was recorded with the plan on that page, and shows its figures" {
+    local page=$root/docs/study.md line
+    xz -dc "$root/data/studies/keep-alives/recordings/keep-alives.sqlite.xz" > study.sqlite
+    rejoin verify study.sqlite
+    on_terminal summary study.sqlite > real
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    sed -n '/^```text/,/^```$/{ /^```/d; /./p }' "$page" | are_said real
+
+    sqlite3 study.sqlite 'SELECT plan_text FROM study' > recorded.yml
+    # shellcheck disable=SC2016 # backticks are Markdown's
+    sed -n '/^```yaml/,/^```$/{ /^```/d; p }' "$page" | are_said recorded.yml
+    line=$(commands "$page" | grep '^rejoin init https://es1')
+    rm -f study.yml
+    bash -c "rejoin init $host ${line#* ES_PASSWORD }"
+    sed -n '/^  variant:/,$p' study.yml | are_said recorded.yml
 }

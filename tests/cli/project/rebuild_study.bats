@@ -20,13 +20,14 @@ in_recordings() {
     done
 }
 
-@test "the tables state what the recordings say" {
-    in_recordings "$(cat "$study/results.sql")" "${idle[@]}" "${overloaded[@]}" > recorded
-    [ "$(wc -l < recorded)" -eq 24 ]
+@test "the table states what the recordings say" {
+    in_recordings "$(cat "$study/results.sql")" "${idle[@]}" > recorded
+    [ "$(wc -l < recorded)" -eq 13 ]
     grep '^| `' "$study/README.md" | diff - recorded
 }
 
-@test "on the overloaded machine, no rebuild was faster than its minimum" {
+@test "on the overloaded machine, no rebuild was faster than its minimum, and one took 4.2 times as long" {
+    in_recordings "$(cat "$study/results.sql")" overloaded-default-rate | grep -F '| 4.17 |'
     in_recordings "SELECT trial_id FROM rebuild JOIN metric USING (trial_id)
         WHERE metric = 'rebuild' AND origin = 'fault_issued' AND lo_us >= least_us" "${overloaded[@]}" > slower
     [ "$(wc -l < slower)" -eq 11 ]

@@ -249,24 +249,3 @@ END
     rejoin workbook -q many.sqlite -o book.xlsx
     python "$BATS_TEST_DIRNAME/recalculate.py" book.xlsx "$PWD"
 }
-
-@test "compare.sh leads with the rebuild, goes on after a slow one, and stops after one that was given up" {
-    check <<< 'for name, time in ("quick", 200), ("slow", 2000), ("full", GIVEN_UP): drill(name, time, name=name)'
-    touch drill.yml apply.sh
-    mkdir bin
-    cat > bin/rejoin << END
-#!/bin/sh
-case \$1 in
-check) ;;
-run) cp "\${7#*=}.sqlite" "\$5" ;;
-*) exec "$(command -v rejoin)" "\$@" ;;
-esac
-END
-    chmod +x bin/rejoin
-    cp "$BATS_TEST_DIRNAME/../../../data/examples/compare.sh" .
-    PATH=$PWD/bin:$PATH run -0 bash compare.sh --rounds 1 quick slow
-    [[ $output == *"Median rebuild time: 200 s"*"42% on n3"* ]]
-    rm -r study-*
-    PATH=$PWD/bin:$PATH run -1 bash compare.sh --rounds 1 full
-    [[ $output == *"stopped after a failure"* ]]
-}

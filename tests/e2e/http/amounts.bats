@@ -48,16 +48,24 @@ print(*(copy["index"]["size"]["recovered_in_bytes"] for copy in json.load(sys.st
     send DELETE /kept,lost < /dev/null
 }
 
-@test "the manual's apply.sh for a capacity study replaces its own index, and touches no other" {
-    # shellcheck disable=SC2016 # backticks are Markdown's
-    sed -n '/^# apply.sh SIZE/,/^```/p' "$BATS_TEST_DIRNAME/../../../docs/capacity.md" |
-        sed "\$d; s/localhost:9200/127.0.0.1:$((FIRST_PORT + 1))/" > apply.sh
+@test "the study of amounts in docs/study.md replaces only its own index, and deletes it at the end" {
+    local root=$BATS_TEST_DIRNAME/../../.. address="s/localhost:9200/127.0.0.1:$((FIRST_PORT + 1))/"
+    sed "$address" "$root/data/examples/fill-index" > fill-index
+    chmod +x fill-index
+    stand_in_for_systemd
     fill rejoin-capacity-of-others 1
-    bash apply.sh 3mb
-    bash apply.sh 2mb
-    run bash apply.sh 2
+    send PUT /_index_template/quick \
+        <<< '{"index_patterns": ["rejoin-capacity"], "template": {"settings": {"unassigned.node_left.delayed_timeout": 0}}}'
+    send PUT /rejoin-capacity-of-others/_settings <<< '{"number_of_replicas": 1}'
+    run ./fill-index 2
     [ "$status" -eq 2 ]
-    [ "$(figure /rejoin-capacity/_count count)" -eq 200 ]
-    [ "$(figure /rejoin-capacity-of-others/_count count)" -eq 1 ]
-    send DELETE /rejoin-capacity,rejoin-capacity-of-others < /dev/null
+
+    sed -n '/^rejoin init .*amounts.yml/,/^rejoin run/p' "$root/docs/study.md" |
+        sed "$address; s/1000mb/3mb/; s/100mb/1mb/; s/^rejoin run.*/& --yes --set trials=1/" | bash -e
+    [ "$(sql amounts.sqlite 'SELECT cluster, documents FROM v_amount JOIN v_trial USING (trial_id) ORDER BY 1' | xargs)" = \
+        '1mb|101 3mb|301' ]
+    [ "$(sql amounts.sqlite 'SELECT count(rebuild_s) FROM v_rebuild')" -eq 2 ]
+    [ "$(get '/_cat/indices?h=index,docs.count' | xargs)" = 'rejoin-capacity-of-others 1' ]
+    send DELETE /rejoin-capacity-of-others < /dev/null
+    send DELETE /_index_template/quick < /dev/null
 }

@@ -45,7 +45,7 @@ static void metrics_are_explained(void **state)
 static void outcomes_are_explained(void **state)
 {
 	(void)state;
-	look_in("docs/metrics.md", "`", outcome_names, OUTCOME_UNFINISHED);
+	look_in("docs/trials.md", "`", outcome_names, OUTCOME_UNFINISHED);
 	look_in("schema/schema.sql", "'", outcome_names, OUTCOME_UNFINISHED);
 	look_in("report/render/summary/summary.schema.json", "\"", outcome_names, N_OUTCOMES);
 }

@@ -1,0 +1,63 @@
+#!/usr/bin/env bats
+# data/examples/compare.sh, on a simulated cluster.
+# bats file_tags=thorough
+# shellcheck disable=SC2154 # sim_start's and bats's
+bats_require_minimum_version 1.5.0
+load ../common/sim_common.bash
+
+ROOT=$BATS_TEST_DIRNAME/../../..
+
+# plan FILTER: writes drill.yml, changed by a jq filter. By default, every failover misses its RTO.
+plan() {
+    jq '.schema = 4 | .study.rto = "1ms" | .pause.hold = "0s" | .cluster.command.stop = ["sh", "stop.sh", "{node}"] | '"$1" \
+        "$sim/plan.yml" > drill.yml
+}
+
+setup() {
+    sim_start "$BATS_TEST_TMPDIR/sim"
+    # The cluster has no master until rejoin has polled it many times, so even a busy machine sees the outage.
+    cat > stop.sh << 'END'
+touch sim/masterless
+rm "sim/up-$1"
+while [ -e "sim/pid-$1" ]; do sleep 0.02; done
+for _ in $(seq 15); do
+    touch sim/tell
+    while [ -e sim/tell ]; do sleep 0.02; done
+done
+rm sim/masterless
+END
+    cp "$ROOT/data/examples/compare.sh" .
+    # shellcheck disable=SC2016 # apply.sh expands it
+    echo 'echo "$1" >> applied' > apply.sh
+    plan .
+}
+
+teardown() { sim_end; }
+
+# verdicts RECORDING...: the name and verdict of each drill, without duplicates
+verdicts() {
+    local db
+    for db; do rejoin summary "$db" --format json; done | jq -r '.studies[] | "\(.name) \(.verdict)"' | sort -u
+}
+
+@test "it goes on after a missed RTO, stops after a failed cluster, and reports on all attempts" {
+    run -2 bash compare.sh --metric not_gren old new
+    [ "${#lines[@]}" -eq 1 ]
+    [ ! -e applied ]
+
+    run -0 bash compare.sh --metric rejoin --rounds 2 old new
+    [[ $output == *$'Result of the study:\n\nMedian rejoin'* ]]
+    [ "$(xargs -n 2 < applied | grep -cxE 'old new|new old')" -eq 2 ]
+    [ "$(verdicts study-*/*.sqlite | xargs)" = 'new objective_missed old objective_missed' ]
+    python3 -m zipfile -t study-*/comparison.xlsx
+    all_up
+
+    # The election times out, but the cluster is healthy afterwards, so only the verdict can stop the script.
+    sed -i '3,$d' stop.sh
+    plan '.limits.reelection = "1s" | .poll.timeout = "5s" |
+        .cluster.command.start = ["sh", "-c", "rm -f sim/masterless; touch sim/up-$0", "{node}"]'
+    run -1 bash compare.sh old new
+    [ "$(wc -l < applied)" -eq 5 ]
+    bash -c "${lines[-1]##*run: }"
+    unzip -p comparison.xlsx xl/sharedStrings.xml | grep 'did not recover'
+}
