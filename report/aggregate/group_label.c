@@ -313,6 +313,8 @@ static const char *title_of_drills(const struct model *model, const bool *is_cho
 		if (is_chosen[i] && (!first || study->created_utc_us < first->created_utc_us))
 			first = study;
 	}
+	if (!first)
+		return "";
 	if (n == 1)
 		return first->title;
 	stem = shared_file_stem(model, is_chosen, first);

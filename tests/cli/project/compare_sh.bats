@@ -54,6 +54,7 @@ verdicts() {
 
     # The election times out, but the cluster is healthy afterwards, so only the verdict can stop the script.
     sed -i '3,$d' stop.sh
+    # shellcheck disable=SC2016 # the plan's shell expands it
     plan '.limits.reelection = "1s" | .poll.timeout = "5s" |
         .cluster.command.start = ["sh", "-c", "rm -f sim/masterless; touch sim/up-$0", "{node}"]'
     run -1 bash compare.sh old new
