@@ -242,6 +242,14 @@ static metric_list other_times(const struct report *report)
 	return others;
 }
 
+typedef VEC(struct section_column) section_columns;
+
+static void add_columns(section_columns *to, const struct section_column *columns, size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		vec_push(to, columns[i]);
+}
+
 static struct section_table *add_all_heads(const metric_list *others, struct section *to)
 {
 	static const struct section_column figures[] = {
@@ -250,21 +258,24 @@ static struct section_table *add_all_heads(const metric_list *others, struct sec
 		COL(SECONDS, "median"),
 		COL(INTERVAL, "95% CI"),
 	};
-	vec_auto VEC(struct section_column) columns = {0};
+	static const struct section_column amounts[] = {
+		COL(COUNT, "documents"),
+		COL(SIZE, "held\u00a0[MB]"),
+		COL(SIZE, "copied\u00a0[MB]"),
+	};
+	vec_auto section_columns columns = {0};
 
-	for (size_t i = 0; i < N_COLUMNS; i++)
-		vec_push(&columns, register_columns[i]);
-	for (size_t i = 0; i < sizeof figures / sizeof *figures; i++)
-		vec_push(&columns, figures[i]);
+	add_columns(&columns, register_columns, N_COLUMNS);
+	add_columns(&columns, figures, sizeof figures / sizeof *figures);
 	vec_for (time, others) {
-		vec_push(&columns, (struct section_column)COL(
-					   SECONDS, textf("%s median", metric_words[*time])));
-		vec_push(&columns, (struct section_column)COL(
-					   SECONDS, textf("%s worst", metric_words[*time])));
+		const struct section_column pair[] = {
+			COL(SECONDS, textf("%s median", metric_words[*time])),
+			COL(SECONDS, textf("%s worst", metric_words[*time])),
+		};
+
+		add_columns(&columns, pair, sizeof pair / sizeof *pair);
 	}
-	vec_push(&columns, (struct section_column)COL(COUNT, "documents"));
-	vec_push(&columns, (struct section_column)COL(SIZE, "held\u00a0[MB]"));
-	vec_push(&columns, (struct section_column)COL(SIZE, "copied\u00a0[MB]"));
+	add_columns(&columns, amounts, sizeof amounts / sizeof *amounts);
 	return section_table(to, "All drills, with their figures", columns.v, columns.n);
 }
 

@@ -588,7 +588,7 @@ void section_against_baseline(const struct report *report, struct section *ret)
 	struct layout layout = layout_of(&compared, report->findings->answer.rows.n > 0, ALL_ROWS);
 	struct section_table *table;
 
-	if (!layout.has_tests)
+	if (!layout.has_tests || !layout.rows.n)
 		return;
 	table = SECTION_TABLE(ret, "How the times differ", COL_KEY("time"), COL_KEY("set-ups"),
 			      COL(SHIFT, difference_head(&layout)), COL(SHIFT_INTERVAL, "95% CI"),

@@ -118,9 +118,12 @@ static const char *join_lines(const lines *all)
 static void add_table(const lines *all, const char *caption, struct section *to)
 {
 	const factor_names *heads = all->v;
-	struct section_column *columns = keep_alloc(heads->n * sizeof *columns);
+	struct section_column *columns;
 	struct section_table *table;
 
+	if (!all->n)
+		return;
+	columns = keep_alloc(heads->n * sizeof *columns);
 	for (size_t i = 0; i < heads->n; i++)
 		columns[i] = (struct section_column){.head = heads->v[i], .is_key = i == 0};
 	table = section_table(to, caption, columns, heads->n);
@@ -200,37 +203,50 @@ static const char *values_text(const struct compare_condition *setting, const st
 	return keep_str(&text);
 }
 
-static void add_settings_of_drills(const struct answer *answer, struct section *to)
-{
-	VEC(const struct compare_condition *) settings = {0};
-	factor_names heads = {0};
-	lines columns = {0}, rows;
-	size_t n = 0;
+typedef VEC(const struct compare_condition *) setting_list;
 
-	keep_push(&heads, "set-ups");
-	vec_for (condition, &answer->conditions.all) {
-		if (!answer_lists_setting(answer, condition) ||
-		    conditions_is_repeated(&answer->conditions, condition) || ++n > MAX_SETTINGS)
-			continue;
-		keep_push(&settings, condition);
-		keep_push(&heads, conditions_name(condition));
-	}
-	if (!n)
-		return;
+/* The names of the settings below this corner, and then their values for each set-up. */
+static lines columns_of_settings(const struct answer *answer, const setting_list *settings,
+				 const char *corner)
+{
+	factor_names heads = {0};
+	lines columns = {0};
+
+	keep_push(&heads, corner);
+	vec_for (setting, settings)
+		keep_push(&heads, conditions_name(*setting));
 	keep_push(&columns, heads);
 	vec_for (row, &answer->rows) {
 		factor_names column = {0};
 
 		keep_push(&column, column_name(answer, row));
-		vec_for (setting, &settings)
+		vec_for (setting, settings)
 			keep_push(&column, values_text(*setting, row->group));
 		if (column.v[0])
 			keep_push(&columns, column);
 	}
-	rows = transpose(&columns);
-	rows.v[0].v[0] = "setting";
-	add_table(columns.n - 1 > MAX_COLUMNS && columns.n > rows.n ? &columns : &rows,
-		  "How the set-ups differ", to);
+	return columns;
+}
+
+static void add_settings_of_drills(const struct answer *answer, struct section *to)
+{
+	setting_list settings = {0};
+	lines table;
+	size_t n = 0;
+
+	vec_for (condition, &answer->conditions.all)
+		if (answer_lists_setting(answer, condition) &&
+		    !conditions_is_repeated(&answer->conditions, condition) && ++n <= MAX_SETTINGS)
+			keep_push(&settings, condition);
+	if (!n)
+		return;
+	table = columns_of_settings(answer, &settings, "setting");
+	/* Many set-ups fit better as rows. */
+	if (table.n - 1 > MAX_COLUMNS && table.n - 1 > settings.n)
+		table = columns_of_settings(answer, &settings, "set-ups");
+	else
+		table = transpose(&table);
+	add_table(&table, "How the set-ups differ", to);
 	if (n > MAX_SETTINGS)
 		section_note(to, "These are %d of %zu settings; 'rejoin compare' lists all.",
 			     MAX_SETTINGS, n);
