@@ -260,10 +260,12 @@ static struct interval port_affected(const struct evidence *e)
 	return at;
 }
 
-/* Tells whether a master may have stayed in office for long after closed_us. */
-static bool is_slow_shutdown(const struct evidence *e, int64_t closed_us)
+/* Tells whether a master may have stayed in office for long after it closed its port. */
+static bool is_slow_shutdown(const struct trial_rows *rows, const struct evidence *e,
+			     struct interval port)
 {
 	struct interval left = interval_first(e->master_lost, interval_point(e->exit_us));
+	int64_t closed_us = port.hi_us, earliest_us = closed_us;
 
 	if (e->action != ACTION_STOP || e->updates.stopped_us < closed_us)
 		return false;
@@ -271,8 +273,10 @@ static bool is_slow_shutdown(const struct evidence *e, int64_t closed_us)
 		return true;
 	if (left.hi_us == UNBOUNDED)
 		return false;
-	/* A long gap in the polls may hide a slow shutdown, too. */
-	return left.lo_us - ONSET_QUICK_US > closed_us || left.hi_us - NEARBY_US > closed_us;
+	/* A long gap in the polls may hide the beginning or the end of a slow shutdown. */
+	if (rows->version >= SINCE_STALLS_IN_SHUTDOWN)
+		earliest_us = stall_earliest_end_us(rows, port.lo_us, closed_us);
+	return left.lo_us - ONSET_QUICK_US > closed_us || left.hi_us - NEARBY_US > earliest_us;
 }
 
 /* A command may return before its effect, so its return only counts for want of better evidence.
@@ -287,7 +291,7 @@ static bool needs_word_of_command(const struct evidence *e)
 static struct onset weigh_evidence(const struct onset_round *round, const struct evidence *e)
 {
 	struct interval call = interval_point(round->issued_us), port = port_affected(e), at;
-	bool is_slow = e->step->node == round->master && is_slow_shutdown(e, port.hi_us);
+	bool is_slow = e->step->node == round->master && is_slow_shutdown(round->rows, e, port);
 
 	/* rejoin signals its own nodes itself, so the call is the arrival. */
 	if (round->rows->is_local && !is_slow)

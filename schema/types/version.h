@@ -113,6 +113,8 @@ enum {
 
 	/* A victim's failed poll does not show its fault if no other node responds either. */
 	SINCE_REFUSALS_IN_GAPS = 11000,
+	/* A master may have closed its port long before a collector that stood still saw it. */
+	SINCE_STALLS_IN_SHUTDOWN = 11000,
 };
 
 #endif

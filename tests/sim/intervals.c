@@ -382,14 +382,6 @@ static bool has_refused_before_fault(const struct stored_time *time)
 	return has_moment(KIND(DRAINED) | (keeps_port ? KIND(FAULT) : 0), began_us, time->end_us);
 }
 
-static bool was_stalled_until(int64_t us)
-{
-	const struct event_state *stall = &sim->events[EVENT_STALL];
-
-	return sim->happened & EVENT(STALL) && stall->began_us < us &&
-	       stall->began_us + stall->length_us > us - POLL_US;
-}
-
 /* The time that a command needs to reach its node is no part of a failover. But if the survivors
  * lose their master before, as in a handover, the fault had begun with the call. */
 static void count_from_arrival(struct stored_time *time)
@@ -408,13 +400,8 @@ static void count_from_arrival(struct stored_time *time)
 	 * quick shutdown counts as outage. */
 	drained_us = first_us(time, KIND(DRAINED), arrival_us);
 	if (is_of_election(time) && drained_us <= time->end_us &&
-	    sim->scenario.drain_us >= 500 * US_PER_MS) {
-		/* A slow shutdown looks like a quick one if rejoin stands still until just before
-		 * its end. */
-		if (was_stalled_until(drained_us))
-			time->lo_us = 0;
+	    sim->scenario.drain_us >= 500 * US_PER_MS)
 		arrival_us = drained_us;
-	}
 	time->origin_us = time->fault_us = arrival_us;
 	time->is_late = false;
 }

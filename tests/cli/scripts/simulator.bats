@@ -26,7 +26,7 @@ load transcript.bash
 @test "rare seeds: advice after harm, a lock that outlasts heal, a stall between two health polls, and odd faults" {
     local seed
     for seed in 2613 8061 15964 17471 14657 11649 100446 104340 57814983 57815104 126858365 126859649 \
-        1000710432 1000710663; do
+        1000710432 1000710663 3000001863; do
         "$BIN/simulate" "$seed"
     done
 }
