@@ -205,14 +205,13 @@ static const char *values_text(const struct compare_condition *setting, const st
 
 typedef VEC(const struct compare_condition *) setting_list;
 
-/* The names of the settings below this corner, and then their values for each set-up. */
-static lines columns_of_settings(const struct answer *answer, const setting_list *settings,
-				 const char *corner)
+/* The names of the settings, and then their values for each set-up. */
+static lines columns_of_settings(const struct answer *answer, const setting_list *settings)
 {
 	factor_names heads = {0};
 	lines columns = {0};
 
-	keep_push(&heads, corner);
+	keep_push(&heads, "setting");
 	vec_for (setting, settings)
 		keep_push(&heads, conditions_name(*setting));
 	keep_push(&columns, heads);
@@ -240,10 +239,10 @@ static void add_settings_of_drills(const struct answer *answer, struct section *
 			keep_push(&settings, condition);
 	if (!n)
 		return;
-	table = columns_of_settings(answer, &settings, "setting");
+	table = columns_of_settings(answer, &settings);
 	/* Many set-ups fit better as rows. */
 	if (table.n - 1 > MAX_COLUMNS && table.n - 1 > settings.n)
-		table = columns_of_settings(answer, &settings, "set-ups");
+		table.v[0].v[0] = "set-ups";
 	else
 		table = transpose(&table);
 	add_table(&table, "How the set-ups differ", to);
