@@ -110,6 +110,11 @@ read_all() {
     read_all "$released/1.9.0.sqlite" 0.0477415 1.8.0
 }
 
+@test "what 1.10.0 recorded is the same today" {
+    /usr/bin/python3 "$BATS_TEST_DIRNAME/released.py" 1.10.0
+    read_all "$released/1.10.0.sqlite" 0.045939 1.9.0
+}
+
 @test "each rule since 1.7.1 has an older recording that it would change, and that still verifies" {
     local rule packed
     while read -r rule; do
