@@ -10,6 +10,7 @@
 #include "schema/sql.h"
 #include <ctype.h>
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -96,40 +97,79 @@ static int repeat_checks(struct drill *d, struct err *err)
 	ready_done(&lines);
 	/* What the checks between trials remember may be of the nodes before the change. */
 	restart_check_free(s->restart_check);
-	s->restart_check = restart_check_new(s);
+	s->restart_check = restart_check_new(s, RESTART_BY_FAULT);
 	return err->code;
 }
 
-/* The checks would only say that such a node is not in the plan. */
-static int blame_started_spare(const struct session *s, struct err *err)
+static int check_and_open(struct drill *d, int cluster, struct err *err)
+{
+	struct session *s = &d->session;
+	int64_t last_term = s->last_term;
+
+	if (repeat_checks(d, err) == 0)
+		cluster_open(s, cluster, err);
+	/* The next trial reports each election that no hook explains. */
+	if (last_term)
+		s->last_term = last_term;
+	return err->code;
+}
+
+/* The checks would only say that such a node is not in the plan. Returns true if it has replaced
+ * the error. */
+static bool blame_started_spare(const struct session *s, struct err *err)
 {
 	struct err foreign = ERR_INIT;
 
-	if (err->code == ERR_ENV && s->plan->varies == VARIES_SIZE &&
-	    variation_check(s->variation, 0, &foreign))
-		*err = foreign;
+	if (err->code != ERR_ENV || s->plan->varies != VARIES_SIZE ||
+	    !variation_check(s->variation, 0, &foreign))
+		return false;
+	*err = foreign;
+	return true;
+}
+
+/* A node may go while the checks run, and they neither look for it nor know that it has failed. */
+static int open_after_change(struct drill *d, int cluster, struct err *err)
+{
+	struct session *s = &d->session;
+	struct err restless = ERR_INIT;
+
+	if (check_and_open(d, cluster, err) != ERR_ENV || blame_started_spare(s, err))
+		return err->code;
+	variation_await_rest(s->variation, &restless);
+	if (variation_has_failed(s->variation) || restless.code == ERR_INTERRUPTED) {
+		*err = restless;
+		return err->code;
+	}
+	/* A hook of the last trial may have restarted it, and it is back now. */
+	if (!restless.code && plan_hooks_may_restart(s->plan)) {
+		*err = (struct err)ERR_INIT;
+		check_and_open(d, cluster, err);
+	}
+	if (err->code == ERR_ENV)
+		err_wrap(err, "after applying %s", s->plan->clusters.v[cluster].label);
 	return err->code;
 }
 
 int turn_begin(struct drill *d, int cluster, struct err *err)
 {
 	struct session *s = &d->session;
-	int64_t last_term;
+	struct trial_history *history = &d->history;
 
-	if (!s->variation && (cluster_hold(s, err) || variation_begin(s, d->hook_folder, err)))
+	if (!s->variation &&
+	    (cluster_hold(s, err) ||
+	     variation_begin(s, d->hook_folder, &history->left, &history->downtime_us, err)))
 		return err->code;
-	if (cluster_close(s, err) ||
-	    variation_apply(s->variation, cluster, &d->history.downtime_us, err))
-		return blame_started_spare(s, err);
-	last_term = s->last_term;
-	if (repeat_checks(d, err) == 0)
-		cluster_open(s, cluster, err);
-	/* The next trial reports each election that no hook explains. */
-	if (last_term)
-		s->last_term = last_term;
-	if (err->code == ERR_ENV)
-		err_wrap(err, "after applying %s", s->plan->clusters.v[cluster].label);
-	return blame_started_spare(s, err);
+	history->is_left_by_variant = true;
+	if (cluster_close(s, err) == 0 && variation_apply(s->variation, cluster, err) == 0)
+		open_after_change(d, cluster, err);
+	else if (!variation_has_failed(s->variation))
+		blame_started_spare(s, err);
+	if (!variation_has_failed(s->variation))
+		return err->code;
+	/* A failure of the cluster is a result, and no error. */
+	snprintf(d->stop_reason, sizeof d->stop_reason, "stopping the study: %.990s", err->text);
+	*err = (struct err)ERR_INIT;
+	return 0;
 }
 
 int turn_await_spares(struct drill *d, struct err *err)
@@ -168,7 +208,8 @@ static int fail_unrestored(struct drill *d, int code, const struct err *why, str
 
 	d->session.unhealed = true;
 	*err = (struct err)ERR_INIT;
-	return err_set(err, ERR_UNHEALED, "%.700s%s" VARIATION_NOT_RESTORED ": %s", before,
+	return err_set(err, ERR_UNHEALED,
+		       "%.700s%s" VARIATION_NOT_RESTORED ": %.800s; " VARIATION_WAYS_OUT, before,
 		       before[0] ? "; " : "", why->text);
 }
 
@@ -194,6 +235,9 @@ int turn_restore_cluster(struct drill *d, int code, struct err *err)
 	probes_close(s);
 	if (cluster_close(s, &close_err))
 		log_warn("%s", close_err.text);
+	/* The hook that restores the cluster may take many minutes. */
+	if (code == ERR_ENV && s->plan->hooks.apply && s->variation)
+		log_warn("%s", err->text);
 	if (variation_restore(s->variation, why_no_hook(d), &foreign, &unrestored))
 		code = fail_unrestored(d, code, &unrestored, err);
 	else if (foreign.code)

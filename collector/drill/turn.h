@@ -11,7 +11,8 @@ int turn_choose_folder(struct drill *d, struct err *err);
 /* Notes the warnings that the user has seen, so that no turn repeats them. */
 void turn_note_warnings(struct drill *d, const ready_lines *lines);
 
-/* Closes the cluster, applies this variant, repeats the checks, and opens the cluster again. */
+/* Closes the cluster, applies this variant, repeats the checks, and opens the cluster again. If the
+ * cluster has failed, this sets d->stop_reason instead, and returns 0. */
 int turn_begin(struct drill *d, int cluster, struct err *err);
 /* If the last trial has begun to start the spares, waits for them. The next trial then begins a
  * turn.

@@ -196,12 +196,14 @@ void subprocess_abandon(struct subprocess *call)
 	call_free(call);
 }
 
-pid_t subprocess_leave(struct subprocess *call)
+pid_t subprocess_pid(const struct subprocess *call)
 {
-	pid_t pid = call->pid;
+	return call->pid;
+}
 
+void subprocess_leave(struct subprocess *call)
+{
 	call_free(call);
-	return pid;
 }
 
 /* The program inherits neither our blocked signals nor our descriptors, except these.
@@ -215,7 +217,8 @@ static int spawn(const struct subprocess_spec *spec, int out_fd, int error_fd, i
 	int code;
 
 	sigemptyset(&none);
-	sigfillset(&all);
+	/* sigfillset omits two signals of glibc's own, which the program would then ignore. */
+	memset(&all, 0xff, sizeof all);
 	posix_spawnattr_init(&attr);
 	posix_spawnattr_setflags(&attr, POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF |
 						POSIX_SPAWN_SETSID);

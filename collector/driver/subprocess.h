@@ -74,9 +74,9 @@ int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 void subprocess_cancel(struct subprocess *call);
 /* Kills the program and its group, and forgets the call without calling fn. NULL is fine. */
 void subprocess_abandon(struct subprocess *call);
-/* Forgets a call with files, and leaves its program running. Returns its pid, which is also the
- * number of its group. */
-pid_t subprocess_leave(struct subprocess *call);
+/* Forgets a call with files, and leaves its program running. */
+void subprocess_leave(struct subprocess *call);
+pid_t subprocess_pid(const struct subprocess *call); /* which is also the number of its group */
 
 /* Sets a variable in an environment for subprocess_spec, in which NULL follows the last entry. A
  * value of NULL changes nothing. Free the environment with vec_free. */

@@ -44,6 +44,8 @@ static void describe_hooks(const struct plan *plan, plan_texts *ret_sentences)
 			 mem_printf("hooks.apply changes the cluster before each turn, and applies "
 				    "%s again after the last one",
 				    first));
+	vec_push(ret_sentences, mem_strdup("a hook may restart any node, so the checks before a "
+					   "stop cover all nodes"));
 	vec_push(
 		ret_sentences,
 		mem_printf("rejoin waits up to %s for each hook (limits.apply), even after Ctrl-C; "

@@ -1,7 +1,8 @@
-/* Changes and restores the dynamic cluster settings of factors.settings. Values are compared as
+/* The operations of a study of dynamic cluster settings (factors.settings). Values are compared as
  * the server stores them: a string, a list of strings, or null for a setting that is not set. */
 #include "collector/cluster/api/advice.h"
 #include "collector/cluster/api/ask.h"
+#include "collector/cluster/claim.h"
 #include "collector/variant/impl.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -91,6 +92,14 @@ static bool is_own_value(const json_t *own, const char *name, const json_t *valu
 
 /* ---- requests -------------------------------------------------------------------------------- */
 
+/* A tunnel may lead to another cluster by now. */
+static int read_stored(const struct variation *v, json_t **ret_stored, struct err *err)
+{
+	if (presence_check_uuid(v, NULL, NULL, err))
+		return err->code;
+	return profile_ask(v->session, SETTINGS_PATH, ret_stored, err);
+}
+
 static bool is_refused_for_good(const struct ask_answer *answer)
 {
 	mem_auto char *refusal = ask_refusal(answer->status, answer->body.s, answer->body.n);
@@ -112,14 +121,14 @@ static int explain_failure(const struct session *s, const char *url,
 
 /* Returns name -> wanted value, for each setting that has another value of rejoin's own. The others
  * are not sent, because a server refuses even to remove a static setting. NULL after an error. */
-static json_t *read_due_values(const struct session *s, json_t *wanted, const json_t *own,
+static json_t *read_due_values(const struct variation *v, json_t *wanted, const json_t *own,
 			       struct err *err)
 {
 	json_auto_t *stored = NULL;
 	json_t *due, *value;
 	const char *name;
 
-	if (profile_ask(s, SETTINGS_PATH, &stored, err))
+	if (read_stored(v, &stored, err))
 		return NULL;
 	due = json_object();
 	json_object_foreach (wanted, name, value) {
@@ -144,18 +153,24 @@ static void put_values(const struct session *s, const char *base_url, json_t *va
 /* Settings have no compare-and-set, so each attempt reads them just before it writes. It tries one
  * node after another for limits.gate, because an election or a restart may be under way. And from
  * Elasticsearch 9 on, the node that is read responds by itself, and may lag behind. */
-static int set_own_values(const struct session *s, json_t *wanted, const json_t *own,
+static int set_own_values(const struct variation *v, json_t *wanted, const json_t *own,
 			  struct err *err)
 {
+	const struct session *s = v->session;
 	const struct plan_cluster *cluster = &s->plan->clusters.v[s->plan->variant];
 	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
 	struct ask_answer answer = {0};
 
 	for (size_t i = 0; !err->code; i++) {
 		const char *base_url = cluster->hosts.v[i % cluster->hosts.n].url;
-		bool is_last_node = (i + 1) % cluster->hosts.n == 0;
-		json_auto_t *due = read_due_values(s, wanted, own, err);
+		bool is_last_node = (i + 1) % cluster->hosts.n == 0, is_foreign = false;
+		bool is_last_attempt = is_last_node && clock_us() >= deadline_us;
+		struct err unknown = ERR_INIT;
+		json_auto_t *due = NULL;
 
+		/* Each node may have a tunnel of its own. */
+		presence_check_uuid(v, base_url, &is_foreign, &unknown);
+		due = read_due_values(v, wanted, own, err);
 		if (!json_object_size(due))
 			break;
 		if (i && ask_worked(&answer) && clock_us() >= deadline_us) {
@@ -164,9 +179,11 @@ static int set_own_values(const struct session *s, json_t *wanted, const json_t 
 				json_object_iter_key(json_object_iter(due)));
 			break;
 		}
-		put_values(s, base_url, due, &answer);
-		if (is_refused_for_good(&answer) ||
-		    (!ask_worked(&answer) && is_last_node && clock_us() >= deadline_us))
+		if (!unknown.code)
+			put_values(s, base_url, due, &answer);
+		if (unknown.code && (is_foreign || is_last_attempt))
+			*err = unknown;
+		else if (is_refused_for_good(&answer) || (!ask_worked(&answer) && is_last_attempt))
 			explain_failure(s, base_url, &answer, err);
 		else if (is_last_node && loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US,
 						   true) == LOOP_INTERRUPTED)
@@ -185,7 +202,7 @@ static int change_values(const struct variation *v, json_t *wanted, struct appli
 	if (err->code)
 		return err->code;
 	application->issued_us = clock_us();
-	set_own_values(v->session, wanted, own, err);
+	set_own_values(v, wanted, own, err);
 	application->done_us = clock_us();
 	if (err->code)
 		snprintf(application->error, sizeof application->error,
@@ -195,12 +212,13 @@ static int change_values(const struct variation *v, json_t *wanted, struct appli
 
 /* ---- the settings of a study ----------------------------------------------------------------- */
 
-int dynamic_read_found(struct variation *v, struct err *err)
+/* ERR_ENV if a setting could not be varied or restored. */
+static int read_found_values(struct variation *v, struct err *err)
 {
 	json_auto_t *stored = NULL;
 
 	v->persistent = json_object();
-	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
+	if (read_stored(v, &stored, err))
 		return err->code;
 	vec_for (setting, varied_settings(v)) {
 		json_t *value = stored_value(stored, "persistent", setting->key);
@@ -229,11 +247,12 @@ static void add_foreign_value(const char *name, const json_t *value, const char 
 		str_addf(what, "somebody else set the %s setting %s to %.200s", level, name, text);
 }
 
-int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct err *err)
+static int dynamic_find_foreign_change(const struct variation *v, struct str *ret_what,
+				       struct err *err)
 {
 	json_auto_t *own = read_own_values(v, err), *stored = NULL;
 
-	if (err->code || profile_ask(v->session, SETTINGS_PATH, &stored, err))
+	if (err->code || read_stored(v, &stored, err))
 		return err->code;
 	vec_for (setting, varied_settings(v)) {
 		const char *name = setting->key;
@@ -248,30 +267,79 @@ int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct
 	return 0;
 }
 
-int dynamic_apply(const struct variation *v, struct application *application, struct err *err)
+static int refuse_foreign_change(struct variation *v, struct err *err)
 {
-	const struct plan_cluster *cluster = &v->session->plan->clusters.v[application->cluster];
+	str_auto struct str what = STR_INIT;
+
+	if (dynamic_find_foreign_change(v, &what, err) == 0 && what.n)
+		journal_fail_for_foreign_change(v, 0, what.s, err);
+	return err->code;
+}
+
+static int dynamic_apply(struct variation *v, struct err *err)
+{
+	const struct plan_cluster *cluster = &v->session->plan->clusters.v[v->last.cluster];
 	json_auto_t *wanted = json_object();
 
 	vec_for (setting, &cluster->settings)
 		json_object_set_new(wanted, setting->key, planned_value(cluster, setting->key));
-	return change_values(v, wanted, application, err);
+	if (change_values(v, wanted, &v->last, err) == ERR_ENV)
+		err_wrap(err, "factors.settings: cannot apply %s", cluster->label);
+	return err->code;
 }
 
-int dynamic_restore(const struct variation *v, struct application *application, struct err *err)
+/* A value that the cluster refuses must not come to light after hours of trials. */
+static int try_all_variants(struct variation *v, struct err *err)
 {
-	vec_for (setting, varied_settings(v))
-		if (!json_object_get(v->persistent, setting->key))
-			return err_set(err, ERR_ENV, "the recording lacks the original value of %s",
-				       setting->key);
-	return change_values(v, v->persistent, application, err);
+	struct session *s = v->session;
+
+	for (int i = 0; i < (int)s->plan->clusters.n; i++) {
+		if (loop_interrupted(s->loop))
+			return err_set(err, ERR_INTERRUPTED, "interrupted");
+		if (refuse_foreign_change(v, err) ||
+		    journal_begin_step(v, ACTION_TRY, i, &v->last, err))
+			break;
+		dynamic_apply(v, err);
+		if (journal_end_step(v, &v->last, err))
+			break;
+	}
+	return err->code;
 }
 
-int dynamic_find_unrestored(const struct variation *v, struct str *ret_what, struct err *err)
+static int dynamic_begin(struct variation *v, struct err *err)
+{
+	if (read_found_values(v, err) || journal_open(v, err) ||
+	    claim_note_settings(v->session, err) || hook_ask_guard(v, 0, err))
+		return err->code;
+	return try_all_variants(v, err);
+}
+
+static int dynamic_prepare(struct variation *v, int cluster, struct profile *ret_before,
+			   struct err *err)
+{
+	const struct obstacle_wait wait = {
+		.precedes_change = true, .cluster = cluster, .ret_before = ret_before};
+
+	if (obstacles_await(v, &wait, err))
+		return err->code;
+	return refuse_foreign_change(v, err);
+}
+
+/* The label of a setting's value says it all. */
+static int dynamic_confirm(struct variation *v, json_t *changes, bool is_first_turn,
+			   struct err *err)
+{
+	if (refuse_foreign_change(v, err) == 0)
+		log_info("applied %s", variation_label(v, v->last.cluster));
+	return err->code;
+}
+
+/* Adds a sentence to ret_what for each setting that is not as it was found. */
+static int find_unrestored(const struct variation *v, struct str *ret_what, struct err *err)
 {
 	json_auto_t *stored = NULL;
 
-	if (profile_ask(v->session, SETTINGS_PATH, &stored, err))
+	if (read_stored(v, &stored, err))
 		return err->code;
 	vec_for (setting, varied_settings(v)) {
 		json_t *value = stored_value(stored, "persistent", setting->key);
@@ -284,3 +352,29 @@ int dynamic_find_unrestored(const struct variation *v, struct str *ret_what, str
 	}
 	return 0;
 }
+
+static int dynamic_restore(struct variation *v, const char *why_no_hook, struct str *ret_foreign,
+			   struct err *err)
+{
+	struct application application;
+
+	vec_for (setting, varied_settings(v))
+		if (!json_object_get(v->persistent, setting->key))
+			return err_set(err, ERR_ENV, "the recording lacks the original value of %s",
+				       setting->key);
+	journal_begin_restore(v, &application);
+	change_values(v, v->persistent, &application, err);
+	journal_end_restore(v, &application);
+	if (!err->code && find_unrestored(v, ret_foreign, err) == 0 && !ret_foreign->n)
+		log_info("restored the original settings");
+	return err->code;
+}
+
+const struct variation_ops dynamic_ops = {
+	.begin = dynamic_begin,
+	.prepare = dynamic_prepare,
+	.apply = dynamic_apply,
+	.confirm = dynamic_confirm,
+	.find_foreign_change = dynamic_find_foreign_change,
+	.restore = dynamic_restore,
+};

@@ -23,9 +23,11 @@ enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
 
 /* This shell holds the lock, as descriptor 3. The hook does not inherit it, because a node that it
  * starts would keep it. The trap keeps the lock until the hook has ended, even if somebody sends
- * both a signal. $0 is the key, $1 the hook, and $2 its title. */
+ * both a signal. $0 is the key, $1 the hook, $2 its title, and $3 a file that it needs, or empty.
+ */
 static const char holder[] = "trap : HUP INT TERM; echo \"== $2, pid $$\"; "
-			     "/bin/sh -c \"$1\" \"$0\" 3>&-; exit $?";
+			     "/bin/sh -c \"$1\" \"$0\" 3>&-; code=$?; "
+			     "[ -z \"$3\" ] || command -p rm -f \"$3\"; exit $code";
 
 /* ---- the log --------------------------------------------------------------------------------- */
 
@@ -50,6 +52,8 @@ static int open_log(const char *path, struct err *err)
 	else if (st.st_mode & 077 && fchmod(fd, 0600) != 0)
 		err_set(err, ERR_ENV, "cannot keep others from reading %s: %s", path,
 			strerror(errno));
+	else /* The hook shares these flags, and Ansible refuses output that does not block. */
+		fcntl(fd, F_SETFL, O_APPEND);
 	if (err->code && fd >= 0)
 		close(fd);
 	return err->code ? -1 : fd;
@@ -133,7 +137,10 @@ static void set_study_env(plan_texts *env, const struct plan *plan, int cluster)
 /* A hook usually reaches the nodes in the same way as the driver. */
 static void set_driver_env(plan_texts *env, const struct plan *plan)
 {
-	subprocess_set_env(env, "LANG", getenv("LANG"));
+	static const char *const locale[] = {"LANG", "LC_ALL", "LC_CTYPE", NULL};
+
+	for (const char *const *name = locale; *name; name++)
+		subprocess_set_env(env, *name, getenv(*name));
 	vec_for (name, &plan->command.env)
 		subprocess_pass_variable(env, *name);
 	subprocess_set_env(env, "DOCKER_HOST", plan->docker.host);
@@ -193,64 +200,101 @@ const char *hook_key(const struct plan *plan, enum action action)
 	return uses_restore_hook(plan, action) ? "hooks.restore" : "hooks.apply";
 }
 
-static int start_hook(const struct variation *v, const struct application *application, int log_fd,
-		      struct subprocess_slot *slot, struct err *err)
+static char *describe_hook(const struct plan *plan, const struct application *application)
 {
-	const struct plan *plan = v->session->plan;
-	const char *key = hook_key(plan, application->action);
 	bool is_restore = uses_restore_hook(plan, application->action);
 	char now[32];
-	mem_auto char *title =
-		mem_printf("%s %s%s%s", clock_utc_text(clock_anchor_read().utc_us, now), key,
-			   is_restore ? "" : " ",
-			   is_restore ? "" : plan->clusters.v[application->cluster].label);
+
+	return mem_printf("%s %s%s%s", clock_utc_text(clock_anchor_read().utc_us, now),
+			  hook_key(plan, application->action), is_restore ? "" : " ",
+			  is_restore ? "" : plan->clusters.v[application->cluster].label);
+}
+
+static int start_holder(const struct variation *v, const struct application *application,
+			struct subprocess_spec spec, const char *kubeconfig, int log_fd,
+			struct subprocess_slot *slot, struct err *err)
+{
+	const struct plan *plan = v->session->plan;
+	bool is_restore = uses_restore_hook(plan, application->action);
+	mem_auto char *title = describe_hook(plan, application);
 	char *const argv[] = {(char *)"/bin/sh",
 			      (char *)"-c",
 			      (char *)holder,
-			      (char *)key,
+			      (char *)hook_key(plan, application->action),
 			      is_restore ? plan->hooks.restore : plan->hooks.apply,
 			      title,
+			      (char *)(kubeconfig ? kubeconfig : ""),
 			      NULL};
 	const struct subprocess_files files = {.output_fd = log_fd, .held_fd = lock_log(v->log)};
-	struct subprocess_spec spec = {.argv = argv,
-				       .folder = v->folder,
-				       .files = &files,
-				       .fn = subprocess_fill_slot,
-				       .arg = slot};
-	plan_texts env = {0};
 
 	if (files.held_fd < 0)
 		return err_set(err, ERR_ENV, "cannot lock %s: %s", v->log, strerror(errno));
-	set_driver_env(&env, plan);
-	set_study_env(&env, plan, application->cluster);
-	spec.envp = env.v;
+	spec.argv = argv;
+	spec.files = &files;
 	subprocess_begin(v->session->loop, &spec, &slot->call, err);
 	close(files.held_fd);
+	return err->code;
+}
+
+static int start_hook(const struct variation *v, const struct application *application, int log_fd,
+		      struct subprocess_slot *slot, struct err *err)
+{
+	struct subprocess_spec spec = {
+		.folder = v->folder, .fn = subprocess_fill_slot, .arg = slot};
+	mem_auto char *kubeconfig = NULL;
+	plan_texts env = {0};
+
+	set_driver_env(&env, v->session->plan);
+	set_study_env(&env, v->session->plan, application->cluster);
+	if (context_write(v, &env, &kubeconfig, err) == 0) {
+		spec.envp = env.v;
+		start_holder(v, application, spec, kubeconfig, log_fd, slot, err);
+	}
+	if (err->code && kubeconfig)
+		unlink(kubeconfig);
 	vec_free(&env);
 	return err->code;
 }
 
-static bool has_ended(void *slot)
+struct running_hook {
+	struct subprocess_slot slot;
+	const struct loop *loop;
+	int n_requests_to_stop; /* when the user was last told */
+};
+
+/* Signals are deferred while the cluster is restored. */
+static bool has_ended_or_is_unwanted(void *arg)
 {
-	return !((const struct subprocess_slot *)slot)->call;
+	const struct running_hook *hook = arg;
+
+	return !hook->slot.call ||
+	       loop_count_requests_to_stop(hook->loop) > hook->n_requests_to_stop;
 }
 
 /* Returns false if the hook still runs after limits.apply. */
-static bool await_hook(const struct session *s, const char *key, struct subprocess_slot *slot)
+static bool await_hook(const struct variation *v, const char *key, struct running_hook *hook)
 {
-	int64_t deadline_us = clock_us() + s->plan->limit.apply_us;
+	struct loop *loop = v->session->loop;
+	int64_t deadline_us = clock_us() + v->session->plan->limit.apply_us;
 
-	if (loop_wait(s->loop, has_ended, slot, deadline_us, true) == LOOP_INTERRUPTED)
-		log_info("waiting for %s to finish, so that no node is left down", key);
-	return loop_wait(s->loop, has_ended, slot, deadline_us, false) == LOOP_DONE;
+	while (loop_wait(loop, has_ended_or_is_unwanted, hook, deadline_us, false) == LOOP_DONE) {
+		if (!hook->slot.call)
+			return true;
+		log_info("waiting for %s to finish, so that no node is left down; its output is in "
+			 "%s, and if it hangs, stop it with 'kill -- -%ld'",
+			 key, v->log, (long)subprocess_pid(hook->slot.call));
+		hook->n_requests_to_stop = loop_count_requests_to_stop(loop);
+	}
+	return false;
 }
 
 static int leave_running(struct variation *v, struct application *application,
 			 struct subprocess *call, struct err *err)
 {
 	const struct plan *plan = v->session->plan;
-	long pid = subprocess_leave(call);
+	long pid = subprocess_pid(call);
 
+	subprocess_leave(call);
 	v->is_hook_left_running = true;
 	snprintf(application->error, sizeof application->error,
 		 "still running after limits.apply, with pid %ld", pid);
@@ -295,22 +339,24 @@ int hook_run(struct variation *v, struct application *application, struct err *e
 	const char *key = hook_key(v->session->plan, application->action);
 	int log_fd = check_folder(v, err) ? -1 : open_log(v->log, err);
 	off_t from = log_fd < 0 ? 0 : lseek(log_fd, 0, SEEK_END);
-	struct subprocess_slot slot = {0};
+	struct running_hook hook = {.loop = v->session->loop,
+				    .n_requests_to_stop =
+					    loop_count_requests_to_stop(v->session->loop)};
 
-	if (log_fd < 0 || start_hook(v, application, log_fd, &slot, err)) {
+	if (log_fd < 0 || start_hook(v, application, log_fd, &hook.slot, err)) {
 		application->has_not_started = true;
 		snprintf(application->error, sizeof application->error, "could not be started");
 		err_wrap(err, "cannot start %s", key);
 		goto out;
 	}
 	application->issued_us = clock_us();
-	if (!await_hook(v->session, key, &slot))
-		leave_running(v, application, slot.call, err);
-	else if (judge_exit(v, &slot.result, application, err))
-		application->has_not_started = says_not_started(&slot.result, log_fd, from);
+	if (!await_hook(v, key, &hook))
+		leave_running(v, application, hook.slot.call, err);
+	else if (judge_exit(v, &hook.slot.result, application, err))
+		application->has_not_started = says_not_started(&hook.slot.result, log_fd, from);
 out:
 	if (log_fd >= 0)
 		close(log_fd);
-	subprocess_result_done(&slot.result);
+	subprocess_result_done(&hook.slot.result);
 	return err->code;
 }

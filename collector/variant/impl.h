@@ -2,10 +2,14 @@
 #ifndef REJOIN_COLLECTOR_VARIANT_IMPL_H
 #define REJOIN_COLLECTOR_VARIANT_IMPL_H
 
+#include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/variant/profile.h"
 #include "collector/variant/variation.h"
+#include "lib/clock.h"
 #include "schema/sql.h"
 #include "schema/store/variants.h"
+
+#define MAY_BE_FOREIGN "unless somebody else changed it"
 
 /* One attempt to change the cluster. It is a row of the table step. */
 struct application {
@@ -19,7 +23,10 @@ struct application {
 
 struct variation {
 	struct session *session;
-	int64_t vary_step_id; /* 0: nothing has been changed */
+	const struct variation_ops *ops;
+	int64_t vary_step_id;	  /* 0: nothing has been changed */
+	int64_t found_cluster_id; /* of the row with the label VARIANTS_AS_FOUND */
+	bool is_recalled;	  /* by heal */
 
 	/* The cluster as this run has found it: */
 	char *uuid;
@@ -27,24 +34,62 @@ struct variation {
 	struct profile found;
 	json_t *persistent; /* name -> value or null, of each setting of factors.settings */
 
-	char *folder;	   /* in which hooks run */
-	char *log;	   /* the path of their output */
-	char *earlier_log; /* in heal: that path in the run; otherwise NULL */
+	/* The last routing table in which the study had lost no copy; NULL: there is none. */
+	json_t *copies;
+	/* How the last trial has left the cluster. It is the drill's. NULL while restoring. */
+	struct condition *left;
+	int64_t *downtime_us; /* of the whole run, which is the drill's too */
 
 	struct variants variants; /* of the whole study */
 
 	/* The last application of a variant. heal knows none. */
 	struct application last;
-	int n_applications;
 	struct profile before, after; /* after has not been read if the application failed */
 	bool awaits_trial;	      /* with which it is recorded */
 
 	struct spares *spares; /* NULL unless this run has stopped any */
 
+	/* Only with hooks: */
+	char *folder;	   /* in which they run */
+	char *log;	   /* the path of their output */
+	char *earlier_log; /* in heal: that path in the run; otherwise NULL */
+	json_t *context;   /* see context.c; NULL: they follow kubectl's current one */
+	json_t *starts;	   /* as in a profile, before the hooks that no trial has followed */
+	json_t *indices;   /* label -> as in the profile of that variant's first turn */
 	bool is_hook_left_running;
+
 	bool has_guard_refused;
 	bool has_noted_foreign_change;
+	bool has_failed; /* The recording says that the cluster has. */
+	bool was_wait_interrupted;
 };
+
+/* What differs between settings, hooks and sizes. variation.c calls these in this order. */
+struct variation_ops {
+	/* Finds out what else must be known to restore the cluster, and calls journal_open. */
+	int (*begin)(struct variation *v, struct err *err);
+	/* Waits until a change to this cluster of the plan may begin, and reads the profile. */
+	int (*prepare)(struct variation *v, int cluster, struct profile *ret_before,
+		       struct err *err);
+	/* Makes the change of v->last, whose step is on disk, and fills in the rest of it. */
+	int (*apply)(struct variation *v, struct err *err);
+	bool may_restart_nodes;	 /* any of them, and with other ids, roles or versions */
+	bool explains_elections; /* Otherwise the next trial reports them. */
+	/* Changes a profile that was just read into what the variants are compared by. May be NULL.
+	 */
+	void (*reduce_profile)(const struct variation *v, struct profile *profile);
+	/* Tells the user of an application that has worked, and whose changes v->variants has.
+	 * ERR_ENV if its trials could not count for the variant. */
+	int (*confirm)(struct variation *v, json_t *changes, bool is_first_turn, struct err *err);
+	/* Adds a sentence to ret_what if the variant is no longer in force. */
+	int (*find_foreign_change)(const struct variation *v, struct str *ret_what,
+				   struct err *err);
+	/* As variation_restore, but leaves the step 'vary' open. Adds a sentence to ret_foreign for
+	 * what stays as somebody else has set it. */
+	int (*restore)(struct variation *v, const char *why_no_hook, struct str *ret_foreign,
+		       struct err *err);
+};
+extern const struct variation_ops dynamic_ops, hooked_ops, sizes_ops;
 
 /* ---- presence.c ---- */
 
@@ -56,29 +101,63 @@ struct polled_nodes {
 };
 void presence_begin_polls(const struct variation *v, size_t n_stopped,
 			  struct polled_nodes *ret_polled);
+/* Polls faster, and waits for limits.gate until each node has responded again. */
+void presence_await_fresh_polls(struct polled_nodes *polled);
 /* True if these are all members, agree, and have the right number of voters. */
 bool presence_is_whole(const struct polled_nodes *polled, enum health least_health, char *why,
 		       size_t size);
-/* The same, with the health that the plan needs. The second waits for that, as loop_wait does. */
+/* The same, with the health that the plan needs. */
 bool presence_is_healthy(const struct polled_nodes *polled, char *why, size_t size);
-enum loop_end presence_wait(struct polled_nodes *polled, int64_t deadline_us);
+/* True if any node responds, and belongs to the study's cluster. */
+bool presence_has_own_node(const struct variation *v, const struct polled_nodes *polled);
+/* For nodes that are whole: ERR_ENV if they are another cluster, if that lacks a node which is not
+ * polled, or if another drill has locked it. */
+int presence_check_cluster(const struct variation *v, const struct polled_nodes *polled,
+			   struct err *err);
 void presence_end_polls(struct polled_nodes *polled);
-/* Waits for limits.gate until the cluster is whole, as a trial would, and finds nodes that have
- * moved. ERR_ENV says what is missing. */
-int presence_await_all(const struct variation *v, struct err *err);
 
-/* ---- dynamic.c ---- */
+/* ERR_ENV unless the node at url belongs to the study's cluster. With NULL, any node is asked, for
+ * limits.gate. ret_is_foreign may be NULL; it is set if the node has named another cluster. */
+int presence_check_uuid(const struct variation *v, const char *url, bool *ret_is_foreign,
+			struct err *err);
+/* Reads the profile of all nodes except the stopped spares. */
+int presence_read_profile(const struct variation *v, struct profile *ret_profile, struct err *err);
 
-/* Fills in v->persistent. ERR_ENV if a setting could not be varied or restored. */
-int dynamic_read_found(struct variation *v, struct err *err);
-/* Adds a sentence to ret_what for each setting that does not have rejoin's value. */
-int dynamic_find_foreign(const struct variation *v, struct str *ret_what, struct err *err);
-/* Gives those that still have rejoin's value the one of this application's variant. */
-int dynamic_apply(const struct variation *v, struct application *application, struct err *err);
-/* Gives those that still have rejoin's value the one that they had, and reads them back. */
-int dynamic_restore(const struct variation *v, struct application *application, struct err *err);
-/* After that: adds a sentence to ret_what for each setting that is not as it was found. */
-int dynamic_find_unrestored(const struct variation *v, struct str *ret_what, struct err *err);
+/* Makes a session with a driver of its own for all nodes, which must be up, so that the driver can
+ * match each with its process. Call presence_close_driver after a failure, too. */
+int presence_open_driver(const struct variation *v, struct session *ret_session, struct err *err);
+void presence_close_driver(struct session *session);
+
+/* ---- obstacles.c ---- */
+
+/* With {0}, the cluster must be whole and healthy, no copy may be recovering or lost, and nothing
+ * unplanned may have happened since v->left. */
+struct obstacle_wait {
+	bool needs_only_health; /* whatever has become of the copies */
+	bool follows_hook;
+	bool awaits_moves;		 /* of shards, but they are no error */
+	struct condition *ret_condition; /* gets the last reading; may be NULL */
+
+	/* The rest is for a change that begins as soon as the wait is over. */
+	bool precedes_change;
+	int cluster;		    /* for which hooks.guard is asked */
+	struct profile *ret_before; /* may be NULL */
+	/* For a change that takes nodes away: the checks before a stop, and the spares that are
+	 * down by node, or NULL. */
+	struct restart_check *checks;
+	const bool *is_down;
+	/* Called before the last questions of each attempt. Its error is an obstacle. May be NULL.
+	 */
+	int (*prepare)(void *arg, const struct polled_nodes *all, struct err *err);
+	void *arg;
+};
+/* Waits for limits.gate, or for limits.apply while a snapshot runs or copies grow. It tells the
+ * user what it waits for, and finds nodes that have moved. ERR_ENV names the obstacle, and a
+ * failure of the cluster is also recorded. ERR_INTERRUPTED if the guard says no, or after a signal.
+ * If signals are deferred, only one that comes during a long wait counts. */
+int obstacles_await(struct variation *v, const struct obstacle_wait *wait, struct err *err);
+/* Makes this table v->copies, unless it is NULL or lacks one of those. */
+void obstacles_note_copies(struct variation *v, json_t *routing);
 
 /* ---- hook.c ---- */
 
@@ -94,14 +173,26 @@ int hook_ask_guard(struct variation *v, int cluster, struct err *err);
  * application. */
 int hook_run(struct variation *v, struct application *application, struct err *err);
 
+/* ---- context.c ---- */
+
+/* Sets v->context from the session's driver. earlier is that of the last run, or NULL. */
+void context_read(struct variation *v, const json_t *earlier);
+/* For heal: sets v->context, and lets every driver of the plan use it. recorded may be NULL. */
+void context_recall(struct variation *v, json_t *recorded);
+/* Writes a kubeconfig, and puts it first in KUBECONFIG of env. *ret_path stays NULL if there is no
+ * context to keep. Otherwise the caller frees it, and sees to it that the file is removed. */
+int context_write(const struct variation *v, plan_texts *env, char **ret_path, struct err *err);
+
 /* ---- spares.c ---- */
 
 /* Starts or stops spares until the first n_stopped are down, and the others are members. A failover
- * that this causes adds to *downtime_us. ERR_UNHEALED if one does not come back. */
-int spares_resize(struct variation *v, size_t n_stopped, int64_t *downtime_us, struct err *err);
+ * that this causes adds to *v->downtime_us. ERR_UNHEALED if one does not come back. */
+int spares_resize(struct variation *v, size_t n_stopped, struct err *err);
 size_t spares_count_down(const struct variation *v);
 /* Begins to start all spares, or repeats what has failed. Does not run the loop. */
 void spares_begin_starts(const struct variation *v);
+/* The same, but waits for them, whatever signal comes. The cluster then has its full size. */
+int spares_await_all(struct variation *v, struct err *err);
 /* ERR_ENV if a spare that should be down is a member. Without a view, it asks the cluster. */
 int spares_find_foreign_start(const struct variation *v, const struct snapshot *view,
 			      struct err *err);
@@ -111,19 +202,44 @@ void spares_close(struct variation *v);
 
 /* Stores how the cluster was found, and opens the step 'vary'. */
 int journal_open(struct variation *v, struct err *err);
-/* Fills in what journal_open has stored. v->vary_step_id stays 0 if that step is not open. */
+/* Stores what heal needs to know of the hooks so far. Does nothing in heal, because the last audit
+ * hash covers that row. */
+int journal_update(const struct variation *v, struct err *err);
+/* Fills in what these two have stored. v->vary_step_id stays 0 if that step is not open. */
 int journal_recall(struct variation *v, struct err *err);
+/* Returns what the last run of the study has stored, or NULL. */
+json_t *journal_read_earlier(const struct variation *v, struct err *err);
 int journal_begin_step(const struct variation *v, enum action action, int cluster,
 		       struct application *ret_application, struct err *err);
 int journal_end_step(const struct variation *v, const struct application *application,
 		     struct err *err);
+/* A full disk must not keep the cluster from being restored, so these two ignore errors. Closing
+ * the step 'vary' reports them. */
+void journal_begin_restore(const struct variation *v, struct application *ret_application);
+void journal_end_restore(const struct variation *v, const struct application *application);
 /* For the stop of a spare, which is this node of the full cluster. */
 int journal_begin_stop(const struct variation *v, int node, struct store_end_step *ret_stop,
 		       struct err *err);
 int journal_store_end(const struct variation *v, const struct store_end_step *row, struct err *err);
 int journal_undo_step(const struct variation *v, int64_t step_id, struct err *err);
-/* A failure only causes a warning, because the user is told the detail anyway. */
+
+/* For these, a failure only causes a warning, because the user is told the detail anyway. */
 void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,
 			  const char *detail);
+/* Records that the cluster has failed outside the trials, unless v->has_failed is set already. */
+void journal_fail_study(struct variation *v, enum incident kind, const char *detail);
+/* Records the first such change of a run, and returns ERR_ENV with what. */
+int journal_fail_for_foreign_change(struct variation *v, int64_t trial_id, const char *what,
+				    struct err *err);
+
+static inline const char *variation_label(const struct variation *v, int cluster)
+{
+	return v->session->plan->clusters.v[cluster].label;
+}
+
+static inline double application_seconds(const struct application *application)
+{
+	return (double)(application->done_us - application->issued_us) / US_PER_S;
+}
 
 #endif

@@ -29,12 +29,44 @@ static int add_step(const struct variation *v, enum action action, int cluster, 
 
 /* ---- the whole variation --------------------------------------------------------------------- */
 
+static void add_facts_of_hooks(const struct variation *v, json_t *found)
+{
+	json_object_set_new(found, "log", json_string(v->log));
+	json_object_set(found, "context", v->context);
+	json_object_set(found, "starts", v->starts);
+	json_object_set(found, "indices", v->found.indices);
+	if (profile_has_index_setting(v->variants.changed))
+		json_object_set(found, "variant_indices", v->indices);
+	/* Otherwise health shows every lost copy. */
+	if (plan_accepts_yellow(v->session->plan))
+		json_object_set_new(found, "copies", copies_pack(v->copies));
+}
+
+/* The caller frees the text. */
+static char *describe_found(const struct variation *v)
+{
+	json_t *found = json_pack("{s:O, s:O*, s:I}", "settings", v->found.settings, "persistent",
+				  v->persistent, "bytes", (json_int_t)v->found.held_bytes);
+
+	if (v->session->plan->hooks.apply)
+		add_facts_of_hooks(v, found);
+	return json_compact(found);
+}
+
+static void recall_facts_of_hooks(struct variation *v, const json_t *found)
+{
+	v->earlier_log = mem_strdup(json_text_at(found, "log"));
+	context_recall(v, json_object_get(found, "context"));
+	v->starts = json_incref(json_object_get(found, "starts"));
+	v->found.indices = json_incref(json_object_get(found, "indices"));
+	v->indices = json_incref(json_object_get(found, "variant_indices"));
+	v->copies = copies_unpack(json_object_get(found, "copies"));
+}
+
 int journal_open(struct variation *v, struct err *err)
 {
 	const struct session *s = v->session;
-	mem_auto char *found = json_compact(
-		json_pack("{s:O, s:O*, s:I, s:s*}", "settings", v->found.settings, "persistent",
-			  v->persistent, "bytes", (json_int_t)v->found.held_bytes, "log", v->log));
+	mem_auto char *found = describe_found(v);
 	const struct store_cluster row = {
 		.study_id = s->study_id,
 		.label = VARIANTS_AS_FOUND,
@@ -43,16 +75,41 @@ int journal_open(struct variation *v, struct err *err)
 		.n_nodes = v->n_nodes,
 		.settings = found,
 		.insecure = s->plan->access.insecure};
-	int64_t cluster_id = 0, step_id = 0;
+	int64_t step_id = 0;
 
 	if (store_begin(s->store, err) == 0 &&
 	    seal_interim_require(s->store, s->study_id, err) == 0 &&
-	    store_add_cluster(s->store, &row, &cluster_id, err) == 0 &&
+	    store_add_cluster(s->store, &row, &v->found_cluster_id, err) == 0 &&
 	    add_step(v, ACTION_VARY, s->plan->found_variant, clock_us(), &step_id, err) == 0)
 		seal_interim_renew(s->store, s->study_id, err);
 	if (store_end_transaction(s->store, err) == 0)
 		v->vary_step_id = step_id;
 	return err->code;
+}
+
+int journal_update(const struct variation *v, struct err *err)
+{
+	const struct session *s = v->session;
+	mem_auto char *found = NULL;
+
+	if (v->is_recalled)
+		return 0;
+	found = describe_found(v);
+	if (store_begin(s->store, err) == 0 &&
+	    seal_interim_require(s->store, s->study_id, err) == 0 &&
+	    store_set_cluster_settings(s->store, v->found_cluster_id, found, err) == 0)
+		seal_interim_renew(s->store, s->study_id, err);
+	return store_end_transaction(s->store, err);
+}
+
+json_t *journal_read_earlier(const struct variation *v, struct err *err)
+{
+	const struct session *s = v->session;
+
+	store_for (row, s->store, SQL_LAST_FOUND, err, STORE_INT(s->study_id),
+		   STORE_TEXT(VARIANTS_AS_FOUND))
+		return json_loads(store_long_text(row, 0), 0, NULL);
+	return NULL;
 }
 
 int journal_recall(struct variation *v, struct err *err)
@@ -73,7 +130,7 @@ int journal_recall(struct variation *v, struct err *err)
 		v->persistent = json_incref(json_object_get(found, "persistent"));
 		if (s->plan->hooks.apply) {
 			v->folder = mem_strdup(store_text(row, VARIATION_TO_RESTORE_WORK_DIR));
-			v->earlier_log = mem_strdup(json_text_at(found, "log"));
+			recall_facts_of_hooks(v, found);
 		}
 		if (!s->plan->varies || !v->uuid || !v->found.settings ||
 		    (s->plan->hooks.apply && !v->folder))
@@ -168,6 +225,20 @@ int journal_end_step(const struct variation *v, const struct application *applic
 	return journal_store_end(v, &row, err);
 }
 
+void journal_begin_restore(const struct variation *v, struct application *ret_application)
+{
+	journal_begin_step(v, ACTION_RESTORE, v->session->plan->found_variant, ret_application,
+			   &(struct err)ERR_INIT);
+}
+
+void journal_end_restore(const struct variation *v, const struct application *application)
+{
+	if (application->step_id)
+		journal_end_step(v, application, &(struct err)ERR_INIT);
+}
+
+/* ---- incidents ------------------------------------------------------------------------------- */
+
 void journal_add_incident(const struct variation *v, int64_t trial_id, enum incident kind,
 			  const char *detail)
 {
@@ -179,4 +250,20 @@ void journal_add_incident(const struct variation *v, int64_t trial_id, enum inci
 				   &err);
 	if (store_end_transaction(s->store, &err))
 		log_warn("%s", err.text);
+}
+
+void journal_fail_study(struct variation *v, enum incident kind, const char *detail)
+{
+	if (!v->has_failed)
+		journal_add_incident(v, 0, kind, detail);
+	v->has_failed = true;
+}
+
+int journal_fail_for_foreign_change(struct variation *v, int64_t trial_id, const char *what,
+				    struct err *err)
+{
+	if (!v->has_noted_foreign_change)
+		journal_add_incident(v, trial_id, INCIDENT_FOREIGN_CHANGE, what);
+	v->has_noted_foreign_change = true;
+	return err_set(err, ERR_ENV, "%s", what);
 }

@@ -1,21 +1,28 @@
-/* Waits until all nodes are present and healthy. A rolling restart could otherwise cost the
- * quorum. */
+/* Reaches the study's cluster while no trial has it open, and makes sure that it is that cluster.
+ */
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
-#include "collector/cluster/locate.h"
+#include "collector/cluster/identify.h"
 #include "collector/cluster/observe/watched.h"
 #include "collector/variant/impl.h"
-#include "lib/clock.h"
+#include "lib/format/json.h"
 
-/* After this time, a node that does not respond is looked for at other addresses. */
-#define POLLING_US (10 * US_PER_S)
-#define ASK_AGAIN_US US_PER_S
+#define ASK_LIMIT_US (10 * US_PER_S)
+#define UUID_PATH "/_cluster/state/version?filter_path=cluster_uuid"
+#define UUID_BEFORE_JOINING "_na_"
+
+/* ---- polls ----------------------------------------------------------------------------------- */
+
+static int index_of_all_nodes(const struct plan *plan)
+{
+	return plan->varies == VARIES_SIZE ? plan->found_variant : plan->variant;
+}
 
 void presence_begin_polls(const struct variation *v, size_t n_stopped,
 			  struct polled_nodes *ret_polled)
 {
 	const struct session *s = v->session;
-	int index = s->plan->varies == VARIES_SIZE ? s->plan->found_variant : s->plan->variant;
+	int index = index_of_all_nodes(s->plan);
 	const struct plan_cluster *cluster = &s->plan->clusters.v[index];
 
 	*ret_polled = (struct polled_nodes){
@@ -52,14 +59,66 @@ bool presence_is_healthy(const struct polled_nodes *polled, char *why, size_t si
 	return presence_is_whole(polled, may_be_yellow ? HEALTH_YELLOW : HEALTH_GREEN, why, size);
 }
 
-static bool is_seen_healthy(void *polled)
+static bool have_all_responded(void *observe)
 {
-	return presence_is_healthy(polled, NULL, 0);
+	return observe_is_steady(observe);
 }
 
-enum loop_end presence_wait(struct polled_nodes *polled, int64_t deadline_us)
+void presence_await_fresh_polls(struct polled_nodes *polled)
 {
-	return loop_wait(polled->session.loop, is_seen_healthy, polled, deadline_us, true);
+	const struct session *s = &polled->session;
+
+	observe_pace(s->observe, PACE_REJOIN);
+	loop_wait(s->loop, have_all_responded, s->observe, clock_us() + s->plan->limit.gate_us,
+		  true);
+}
+
+/* ---- which cluster it is --------------------------------------------------------------------- */
+
+static int refuse_other_cluster(const struct variation *v, const char *uuid, struct err *err)
+{
+	if (str_same(uuid, v->uuid))
+		return 0;
+	err_set(err, ERR_ENV,
+		"the plan's hosts lead to the cluster with uuid %s, but the study's is %s",
+		uuid ? uuid : "none", v->uuid);
+	return err_advise(err, "check your tunnels and port-forwards");
+}
+
+int presence_check_uuid(const struct variation *v, const char *url, bool *ret_is_foreign,
+			struct err *err)
+{
+	const struct session *s = v->session;
+	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+
+	for (;;) {
+		json_auto_t *state = NULL;
+		const char *uuid;
+
+		if (url ? ask(s->loop, s->http, url, UUID_PATH, NULL, ASK_LIMIT_US, &state, err)
+			: profile_ask(s, UUID_PATH, &state, err))
+			return err->code;
+		uuid = json_text_at(state, "cluster_uuid");
+		if (!str_same(uuid, UUID_BEFORE_JOINING)) {
+			if (ret_is_foreign)
+				*ret_is_foreign = !str_same(uuid, v->uuid);
+			return refuse_other_cluster(v, uuid, err);
+		}
+		if (url || clock_us() >= deadline_us ||
+		    loop_wait(s->loop, NULL, NULL, clock_us() + US_PER_S, true) == LOOP_INTERRUPTED)
+			return err_set(err, ERR_ENV, "a node has not joined any cluster yet");
+	}
+}
+
+bool presence_has_own_node(const struct variation *v, const struct polled_nodes *polled)
+{
+	const struct track *track = observe_track(polled->session.observe);
+
+	for (int i = 0; i < (int)polled->hosts.nodes.n; i++)
+		if (track_answers(track, i) &&
+		    str_same(track_view(track, i)->cluster_uuid, v->uuid))
+			return true;
+	return false;
 }
 
 /* The polls know nothing of a large cluster's other nodes that were gone before they began. */
@@ -70,7 +129,7 @@ static int check_node_count(const struct variation *v, const struct driver *host
 	json_int_t n_nodes;
 
 	if (ask_any(v->session->http, hosts, "GET", "/_cluster/health?filter_path=number_of_nodes",
-		    NULL, POLLING_US, true, &health, err))
+		    NULL, ASK_LIMIT_US, true, &health, err))
 		return err->code;
 	n_nodes = json_integer_value(json_object_get(health, "number_of_nodes"));
 	if (n_nodes < n_expected)
@@ -79,51 +138,48 @@ static int check_node_count(const struct variation *v, const struct driver *host
 	return 0;
 }
 
-static int poll_nodes(const struct variation *v, int64_t deadline_us, struct err *err)
+int presence_check_cluster(const struct variation *v, const struct polled_nodes *polled,
+			   struct err *err)
 {
 	const struct session *s = v->session;
-	struct polled_nodes polled;
-	char why[256];
 
-	presence_begin_polls(v, spares_count_down(v), &polled);
-	if (presence_wait(&polled, deadline_us) == LOOP_INTERRUPTED)
-		err_set(err, ERR_INTERRUPTED, "interrupted");
-	else if (!presence_is_healthy(&polled, why, sizeof why))
-		err_set(err, ERR_ENV, "%s", why);
-	else if (!str_same(cluster_view(&polled.session)->cluster_uuid, v->uuid))
-		err_set(err, ERR_ENV, "its uuid is no longer %s", v->uuid);
-	if (!err->code && watched_is_large((size_t)v->n_nodes))
-		check_node_count(v, &polled.hosts, err);
+	if (refuse_other_cluster(v, cluster_view(&polled->session)->cluster_uuid, err))
+		return err->code;
+	if (watched_is_large((size_t)v->n_nodes) && check_node_count(v, &polled->hosts, err))
+		return err->code;
 	/* Somebody may have removed our lock, and begun another drill. */
-	if (!err->code)
-		mark_check(s->http, &polled.hosts, s->study_uuid, err);
-	presence_end_polls(&polled);
-	return err->code;
+	return mark_check(s->http, &polled->hosts, s->study_uuid, err);
 }
 
-static int fail_unready(const struct variation *v, struct err *err)
+/* ---- its profile, and its driver ------------------------------------------------------------- */
+
+int presence_read_profile(const struct variation *v, struct profile *ret_profile, struct err *err)
 {
-	err_wrap(err, "the cluster was not ready within limits.gate");
-	if (v->session->plan->hooks.apply)
-		err_advise(err, "no hook may run until you have brought back all nodes and shards");
-	return err->code;
+	if (profile_read(v->session, v->n_nodes - (int)spares_count_down(v), ret_profile, err))
+		return err->code;
+	if (v->ops->reduce_profile)
+		v->ops->reduce_profile(v, ret_profile);
+	return 0;
 }
 
-int presence_await_all(const struct variation *v, struct err *err)
+int presence_open_driver(const struct variation *v, struct session *ret_session, struct err *err)
 {
-	const struct session *s = v->session;
-	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
+	struct session *s = ret_session;
 
-	for (;;) {
-		/* Between two sizes, this would wait for the spares that have just been stopped. */
-		if (spares_count_down(v) <= plan_n_stopped(s->plan, s->plan->variant))
-			locate_nodes(s->plan, s->loop, s->http);
-		if (poll_nodes(v, track_min(deadline_us, clock_us() + POLLING_US), err) != ERR_ENV)
-			return err->code;
-		/* The last attempt needs time for a response from each node. */
-		if (clock_us() + 2 * ASK_AGAIN_US >= deadline_us)
-			return fail_unready(v, err);
-		*err = (struct err)ERR_INIT;
-		loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true);
-	}
+	*s = *v->session;
+	s->cluster = index_of_all_nodes(s->plan);
+	s->driver = NULL;
+	s->is_held = true; /* also in heal */
+	identify_processes(s->plan, s->cluster, s->loop, s->http);
+	if (driver_new(s->plan, s->loop, NULL, &s->driver, err))
+		return err->code;
+	return cluster_open_driver(s, err);
+}
+
+void presence_close_driver(struct session *s)
+{
+	if (!s->driver)
+		return;
+	s->driver->ops->close(s->driver, &(struct err)ERR_INIT);
+	s->driver->ops->free(s->driver);
 }

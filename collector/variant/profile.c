@@ -6,6 +6,7 @@
 #include "lib/clock.h"
 #include "lib/crypto/hash.h"
 #include "lib/format/json.h"
+#include "lib/format/quantity.h"
 #include "lib/format/secret.h"
 #include "lib/mem.h"
 #include "lib/utf8.h"
@@ -13,12 +14,14 @@
 #include "schema/types/setting_names.h"
 #include <inttypes.h>
 #include <string.h>
+#include <strings.h>
 
 #define ASK_LIMIT_US (30 * US_PER_S)
 #define ASK_AGAIN_US US_PER_S
 #define NODES_PATH                                                                                 \
 	"/_nodes/settings,jvm?flat_settings=true&filter_path=nodes.*.name,nodes.*.version,"        \
 	"nodes.*.settings,nodes.*.jvm.start_time_in_millis,nodes.*.jvm.mem.heap_max_in_bytes"
+#define ALLOCATION_ENABLE "cluster.routing.allocation.enable"
 #define STORES_PATH "/_nodes/stats/indices/store?filter_path=nodes.*.indices.store.size_in_bytes"
 enum { MAX_VALUE_BYTES = 200, MAX_SHOWN_CHANGES = 6, MIB = 1 << 20 };
 
@@ -158,13 +161,19 @@ static void read_indices(const json_t *state, struct profile *profile)
 	json_t *index;
 
 	json_object_foreach (json_at(state, "metadata.indices"), index_name, index) {
+		json_t *own;
+
 		if (response_is_probe_index(index_name) || response_is_system_index(index_name))
 			continue;
+		own = json_object();
+		json_object_set_new(profile->indices, index_name, own);
 		for (const char *const *name = index_settings; *name; name++) {
-			const json_t *value = json_at(json_object_get(index, "settings"), *name);
+			json_t *value = json_at(json_object_get(index, "settings"), *name);
 
-			if (value)
-				count_value(counts, *name, json_to_text(value));
+			if (!value)
+				continue;
+			count_value(counts, *name, json_to_text(value));
+			json_object_set(own, *name, value);
 		}
 	}
 	put_counted_values(profile->settings, counts, 0);
@@ -284,6 +293,7 @@ int profile_read(const struct session *s, int n_nodes, struct profile *ret_profi
 	profile_done(ret_profile);
 	*ret_profile = (struct profile){.settings = json_object(),
 					.dynamic = json_object(),
+					.indices = json_object(),
 					.starts = json_object(),
 					.held_bytes = sum_stores(stats, n_nodes),
 					.term = term ? json_integer_value(term) : -1};
@@ -298,27 +308,70 @@ void profile_done(struct profile *profile)
 {
 	json_decref(profile->settings);
 	json_decref(profile->dynamic);
+	json_decref(profile->indices);
 	json_decref(profile->starts);
 	*profile = (struct profile){0};
 }
 
 /* ---- comparing ------------------------------------------------------------------------------- */
 
-json_t *profile_changes(json_t *before, json_t *after)
+/* A rolling restart often ends by setting this to its default, instead of removing it. */
+static const char *value_in_force(const struct profile *profile, const char *name)
+{
+	const char *value = variants_value(profile->settings, name);
+
+	if (value && str_same(name, ALLOCATION_ENABLE) && strcasecmp(value, "all") == 0)
+		return NULL;
+	return value;
+}
+
+static bool has_any_index_changed(const struct profile *a, const struct profile *b,
+				  const char *name)
+{
+	const char *index_name;
+	json_t *was;
+
+	json_object_foreach (a->indices, index_name, was) {
+		const json_t *is = json_object_get(b->indices, index_name);
+
+		if (is && !str_same(variants_value(was, name), variants_value(is, name)))
+			return true;
+	}
+	return false;
+}
+
+bool profile_differs(const struct profile *a, const struct profile *b, const char *name)
+{
+	if (str_same(value_in_force(a, name), value_in_force(b, name)))
+		return false;
+	if (str_find(index_settings, name) < 0 || !a->indices || !b->indices)
+		return true;
+	return has_any_index_changed(a, b, name);
+}
+
+json_t *profile_changes(const struct profile *before, const struct profile *after)
 {
 	json_auto_t *all = json_object();
 	json_t *changes = json_object(), *value;
 	const char *name;
 
-	json_object_update(all, before);
-	json_object_update(all, after);
-	json_object_foreach (all, name, value) {
-		const char *was = variants_value(before, name), *is = variants_value(after, name);
-
-		if (!str_same(was, is))
-			json_object_set_new(changes, name, json_pack("[s?, s?]", was, is));
-	}
+	json_object_update(all, before->settings);
+	json_object_update(all, after->settings);
+	json_object_foreach (all, name, value)
+		if (profile_differs(before, after, name))
+			json_object_set_new(changes, name,
+					    json_pack("[s?, s?]",
+						      variants_value(before->settings, name),
+						      variants_value(after->settings, name)));
 	return changes;
+}
+
+bool profile_has_index_setting(const json_t *changes)
+{
+	for (const char *const *name = index_settings; *name; name++)
+		if (json_object_get(changes, *name))
+			return true;
+	return false;
 }
 
 int64_t profile_count_restarts(const struct profile *before, const struct profile *after)
@@ -337,12 +390,13 @@ static const char *text_or_not_set(const json_t *value)
 	return json_is_string(value) ? json_string_value(value) : "not set";
 }
 
-const char *profile_value_text(const json_t *settings, const char *name)
+const char *profile_value_text(const struct profile *profile, const char *name)
 {
-	return text_or_not_set(json_object_get(settings, name));
+	return text_or_not_set(json_object_get(profile->settings, name));
 }
 
-void profile_add_changes(json_t *changes, struct str *text)
+void profile_add_changes(json_t *changes, const struct profile *before, const struct profile *after,
+			 struct str *text)
 {
 	vec_auto VEC(const char *) names = {0};
 	const char *name;
@@ -359,4 +413,8 @@ void profile_add_changes(json_t *changes, struct str *text)
 	}
 	if (names.n > MAX_SHOWN_CHANGES)
 		str_addf(text, ", and %zu more", names.n - MAX_SHOWN_CHANGES);
+	if (variants_amounts_differ(before->held_bytes, after->held_bytes))
+		str_addf(text, "%sdata from %s to %s", names.n ? ", " : "",
+			 quantity_size((double)before->held_bytes).s,
+			 quantity_size((double)after->held_bytes).s);
 }

@@ -11,6 +11,7 @@ struct profile {
 	/* name -> text, as in struct variant_seen. It may be stored, because secrets are masked. */
 	json_t *settings;
 	json_t *dynamic;    /* Its keys are the settings that can change without a restart. */
+	json_t *indices;    /* name of each index -> its values among these settings */
 	json_t *starts;	    /* name of each node -> start time of its process */
 	int64_t held_bytes; /* -1: not known */
 	int64_t term;	    /* -1: not known */
@@ -25,13 +26,18 @@ void profile_done(struct profile *profile);
 int profile_ask(const struct session *session, const char *path, json_t **ret_json,
 		struct err *err);
 
-/* Returns name -> [before, after] for each setting that differs; null stands for "not set". The
- * arguments are members `settings`. */
-json_t *profile_changes(json_t *before, json_t *after);
+/* True if the setting has another value in b. An index that only one of them has does not count,
+ * unless one has no member `indices`. */
+bool profile_differs(const struct profile *a, const struct profile *b, const char *name);
+/* Returns name -> [before, after] for each setting that differs; null stands for "not set". */
+json_t *profile_changes(const struct profile *before, const struct profile *after);
+bool profile_has_index_setting(const json_t *changes);
 int64_t profile_count_restarts(const struct profile *before, const struct profile *after);
-/* Adds "heap from 256 MiB to 512 MiB, x from not set to 5", and ends a long list early. */
-void profile_add_changes(json_t *changes, struct str *text);
-/* Returns a value of `settings` for a sentence. */
-const char *profile_value_text(const json_t *settings, const char *name);
+/* Adds "heap from 256 MiB to 512 MiB, x from not set to 5, data from 1 GB to 5 GB" for the changes
+ * between these two, and ends a long list early. */
+void profile_add_changes(json_t *changes, const struct profile *before, const struct profile *after,
+			 struct str *text);
+/* Returns a value for a sentence. */
+const char *profile_value_text(const struct profile *profile, const char *name);
 
 #endif

@@ -7,7 +7,6 @@
 #include "collector/cluster/identify.h"
 #include "collector/cluster/locate.h"
 #include "collector/cluster/retry.h"
-#include "collector/safety/preflight/restart/restart_check.h"
 #include "collector/variant/impl.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -16,28 +15,39 @@
 
 #define PERIOD_US (100 * US_PER_MS)
 #define ASK_LIMIT_US (5 * US_PER_S)
-#define ASK_AGAIN_US US_PER_S
 /* A process that has ended no longer responds after this time. */
 #define SILENT_AFTER_US (2 * US_PER_S)
 
+/* What rejoin wants of a spare. From its stop until it is seen back, it counts as down. */
+enum spare_state {
+	SPARE_UP,
+	SPARE_STOPPED,	       /* It is to stay down. */
+	SPARE_START_UNWATCHED, /* A trial has begun its start, and nobody has looked for it yet. */
+	SPARE_STARTING,
+};
+
+/* What is known of its stop. */
+enum stop_effect {
+	STOP_MAY_COME,
+	STOP_FAILED,
+	STOP_ASSUMED, /* The driver has reported the end of the process, but nobody saw it. */
+	STOP_SEEN,
+	STOP_MISSED, /* It has hit something else. */
+};
+
 struct spare {
 	const char *name;
-	int node;	   /* in the full cluster */
-	bool is_down;	   /* from its stop until it is seen back */
+	int node; /* in the full cluster */
+	enum spare_state state;
 	char *old_process; /* its ephemeral id before the stop */
 
 	struct store_end_step stop; /* step_id is 0 unless that step is open. */
 	struct err stop_err;
-	bool may_end;	   /* The stop may take effect, or has. */
-	bool is_gone;	   /* The driver has reported the end of its process. */
-	bool has_misfired; /* The stop has hit something else. */
-	int64_t ended_us;  /* when the driver saw that end; 0: it did not */
+	enum stop_effect effect;
 
 	struct retry start;
-	int64_t start_deadline_us; /* 0: it is to stay down */
-	bool is_start_unwatched;   /* A trial has begun it, and nobody has looked for the spare yet.
-				    */
-	char *start_error;	   /* of the last attempt; NULL: none */
+	int64_t start_deadline_us;
+	char *start_error; /* of the last attempt; NULL: none */
 };
 
 struct spares {
@@ -51,13 +61,23 @@ static struct plan_cluster *full_cluster(const struct plan *plan)
 	return &plan->clusters.v[plan->found_variant];
 }
 
+static bool is_down(const struct spare *spare)
+{
+	return spare->state != SPARE_UP;
+}
+
+static bool has_end_been_reported(const struct spare *spare)
+{
+	return spare->effect >= STOP_ASSUMED;
+}
+
 size_t spares_count_down(const struct variation *v)
 {
 	size_t n = 0;
 
 	if (v->spares)
 		vec_for (spare, &v->spares->all)
-			n += spare->is_down;
+			n += is_down(spare);
 	return n;
 }
 
@@ -103,7 +123,8 @@ static void note_action(struct spare *spare, const struct driver_event *event)
 		spare->stop.issued_us = event->issued_us;
 		/* This tells heal that a stop which was given up may still take effect. */
 		spare->stop.done_us = event->may_come ? TRACK_NEVER : event->done_us;
-		spare->may_end = !event->error || event->may_come;
+		if (event->error && !event->may_come && !has_end_been_reported(spare))
+			spare->effect = STOP_FAILED;
 		if (event->error)
 			err_set(&spare->stop_err, ERR_ENV, "%s", event->error);
 	}
@@ -117,39 +138,32 @@ static void on_driver_event(void *arg, const struct driver_event *event)
 	struct spare *spare;
 
 	vec_each (spare, &spares->all) {
-		if (!spare->is_down || spare->node != event->node)
+		if (!is_down(spare) || spare->node != event->node)
 			continue;
 		if (event->kind == DRIVER_ACTED) {
 			note_action(spare, event);
 		} else if (event->kind == DRIVER_MOVED) {
 			locate_follow(s->plan, s->http, s->driver->nodes.v[event->node].host,
 				      event->address);
-		} else if (!spare->is_gone) {
-			spare->is_gone = true;
-			spare->ended_us = event->is_assumed ? 0 : event->gone.hi_us;
+		} else if (!has_end_been_reported(spare)) {
+			spare->effect = event->is_assumed ? STOP_ASSUMED : STOP_SEEN;
 			spare->stop.gone_lo_us = event->gone.lo_us;
 			spare->stop.gone_hi_us = event->gone.hi_us;
 		}
 	}
 }
 
-/* All nodes must be up, so that the driver can match each with its process. */
 static int open_spares(struct variation *v, struct err *err)
 {
 	struct spares *spares = mem_alloc(sizeof *spares);
 	struct session *full = &spares->full;
 
 	v->spares = spares;
-	*full = *v->session;
-	full->cluster = full->plan->found_variant;
-	full->driver = NULL;
-	identify_processes(full->plan, full->cluster, full->loop, full->http);
-	if (driver_new(full->plan, full->loop, NULL, &full->driver, err) ||
-	    cluster_open_driver(full, err))
+	if (presence_open_driver(v, full, err))
 		return err->code;
 	full->driver->on_event = on_driver_event;
 	full->driver->arg = spares;
-	spares->restart_check = restart_check_new_for_spares(full);
+	spares->restart_check = restart_check_new(full, RESTART_OF_SPARE);
 	vec_for (name, &full->plan->spares)
 		vec_push(&spares->all,
 			 (struct spare){.name = *name,
@@ -171,10 +185,7 @@ void spares_close(struct variation *v)
 
 	if (!spares)
 		return;
-	if (spares->full.driver) {
-		spares->full.driver->ops->close(spares->full.driver, &(struct err)ERR_INIT);
-		spares->full.driver->ops->free(spares->full.driver);
-	}
+	presence_close_driver(&spares->full);
 	restart_check_free(spares->restart_check);
 	vec_each (spare, &spares->all)
 		spare_reset(spare);
@@ -184,35 +195,6 @@ void spares_close(struct variation *v)
 }
 
 /* ---- before a stop --------------------------------------------------------------------------- */
-
-/* These are the checks that a trial makes before each stop. */
-static int await_no_obstacle(const struct spares *spares, struct err *err)
-{
-	const struct session *s = &spares->full;
-	int64_t deadline_us = clock_us() + s->plan->limit.gate_us;
-	bool is_down[TRACK_MAX_NODES] = {0}, is_any_down = false, may_pass;
-
-	vec_for (spare, &spares->all) {
-		is_down[spare->node] = spare->is_down;
-		is_any_down |= spare->is_down;
-	}
-	restart_check_begin_trial(spares->restart_check);
-	do {
-		struct restart_result found = restart_check_recheck(
-			spares->restart_check, is_any_down ? is_down : NULL, true, NULL);
-
-		may_pass = found.verdict == READY_NOT_YET &&
-			   clock_us() < deadline_us + found.probing_us;
-		if (may_pass)
-			log_status("waiting: %s", found.obstacle.s);
-		else if (found.obstacle.n)
-			err_set(err, ERR_ENV, "%s", found.obstacle.s);
-		str_done(&found.obstacle);
-		str_done(&found.leaving_node);
-	} while (may_pass && loop_wait(s->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true) !=
-				     LOOP_INTERRUPTED);
-	return err->code;
-}
 
 /* Trials may have restarted the spare since its driver was opened. That driver refers to the other
  * members of the process, so they stay. */
@@ -243,8 +225,7 @@ struct stop {
 	struct variation *v;
 	struct spare *spare;
 	struct polled_nodes others; /* that stay up */
-	int64_t *downtime_us;	    /* of the whole run */
-	int64_t counted_us;	    /* up to this instant */
+	int64_t counted_us;	    /* The downtime is counted up to this instant. */
 	int64_t deadline_us;
 };
 
@@ -262,7 +243,7 @@ static void pause_and_count_downtime(struct stop *stop)
 	loop_wait(stop->v->session->loop, NULL, NULL, clock_us() + PERIOD_US, false);
 	node = track_node_with_master(track);
 	if (node < 0 || track_master_of(track, track_view(track, node)) < 0)
-		*stop->downtime_us += clock_us() - stop->counted_us;
+		*stop->v->downtime_us += clock_us() - stop->counted_us;
 	stop->counted_us = clock_us();
 }
 
@@ -305,10 +286,11 @@ static bool has_stop_missed(const struct stop *stop)
 	struct plan_host asked = {0};
 	bool responds;
 
-	if (!spare->is_gone || !is_old_process_listed(stop) ||
+	if (!has_end_been_reported(spare) || !is_old_process_listed(stop) ||
 	    clock_us() < spare->stop.gone_hi_us + SILENT_AFTER_US)
 		return false;
-	if (!spare->ended_us && !find_lost_node(stop) && clock_us() < stop->deadline_us)
+	if (spare->effect == STOP_ASSUMED && !find_lost_node(stop) &&
+	    clock_us() < stop->deadline_us)
 		return false;
 	asked.url = mem_strdup(s->driver->nodes.v[spare->node].http_url);
 	responds =
@@ -326,8 +308,7 @@ static int fail_for_misfire(const struct stop *stop, struct err *err)
 				     ? driver->ops->wrong_process_advice(driver->plan)
 				     : NULL;
 
-	stop->spare->has_misfired = true;
-	stop->spare->may_end = false;
+	stop->spare->effect = STOP_MISSED;
 	err_set(err, ERR_ENV, "it still responds, so the command has affected something else");
 	return advice ? err_advise(err, "%s", advice) : err->code;
 }
@@ -338,7 +319,7 @@ static int fail_unplanned(const struct stop *stop, const char *what, struct err 
 	mem_auto char *detail =
 		mem_printf("%s while the spare %s was being stopped", what, stop->spare->name);
 
-	journal_add_incident(stop->v, 0, INCIDENT_UNPLANNED, detail);
+	journal_fail_study(stop->v, INCIDENT_UNPLANNED, detail);
 	return err_set(err, ERR_ENV, "%s", what);
 }
 
@@ -349,7 +330,7 @@ static int await_exit(struct stop *stop, struct err *err)
 	const struct spare *spare = stop->spare;
 	bool has_killed = false;
 
-	while (!spare->is_gone && !spare->stop_err.code) {
+	while (!has_end_been_reported(spare) && !spare->stop_err.code) {
 		if (clock_us() >= stop->deadline_us && has_killed)
 			return err_set(err, ERR_ENV, "its process does not exit");
 		if (clock_us() >= stop->deadline_us) {
@@ -382,7 +363,7 @@ static int judge_wait(const struct stop *stop, const char *why, struct err *err)
 	if (asked >= 0 &&
 	    spares_find_foreign_start(stop->v, track_view(track_of(stop), asked), err))
 		return err->code;
-	if (plan->limit.downtime_us && *stop->downtime_us >= plan->limit.downtime_us)
+	if (plan->limit.downtime_us && *stop->v->downtime_us >= plan->limit.downtime_us)
 		return err_set(err, ERR_ENV, "limits.max_downtime was reached");
 	if (clock_us() < stop->deadline_us)
 		return 0;
@@ -410,64 +391,32 @@ static int await_smaller_size(struct stop *stop, struct err *err)
 	return 0;
 }
 
-static bool have_all_responded(void *polled)
+/* The driver's API may have a bad moment, so a failure is only an obstacle. */
+static int prepare_stop(void *arg, const struct polled_nodes *all, struct err *err)
 {
-	return observe_is_steady(((const struct polled_nodes *)polled)->session.observe);
-}
-
-static void await_fresh_polls(struct polled_nodes *polled)
-{
-	const struct session *s = &polled->session;
-
-	observe_pace(s->observe, PACE_REJOIN);
-	loop_wait(s->loop, have_all_responded, polled, clock_us() + s->plan->limit.gate_us, true);
-}
-
-/* Returns the spare's ephemeral id while the cluster is whole. Otherwise it sets why. */
-static const char *process_if_whole(const struct polled_nodes *all, const struct spare *spare,
-				    char *why, size_t size)
-{
-	if (!presence_is_healthy(all, why, size))
-		return NULL;
-	return snapshot_process(cluster_view(&all->session), spare->name);
-}
-
-/* The polls go on during the questions, because these may be slow. Returns false if the answers may
- * no longer be true. */
-static bool ask_before_stop(struct stop *stop, struct polled_nodes *all, char *why, size_t size,
-			    struct err *err)
-{
-	struct variation *v = stop->v;
+	struct stop *stop = arg;
 	struct spare *spare = stop->spare;
-	int64_t begun_us = clock_us(), asked_us;
-	struct err unproven = ERR_INIT;
 
-	await_fresh_polls(&stop->others);
-	if (presence_wait(all, clock_us() + ASK_LIMIT_US) == LOOP_INTERRUPTED)
-		return false;
 	free(spare->old_process);
-	spare->old_process = mem_strdup(process_if_whole(all, spare, why, size));
-	if (!spare->old_process)
-		return false;
-	/* The driver's API may have a bad moment. */
-	if (check_process(v->spares, spare, &unproven)) {
-		snprintf(why, size, "%.*s", (int)size - 1, unproven.text);
-		loop_wait(v->session->loop, NULL, NULL, clock_us() + ASK_AGAIN_US, true);
-		return false;
-	}
-	if (await_no_obstacle(v->spares, err))
-		return false;
-	asked_us = clock_us();
-	if (hook_ask_guard(v, v->last.cluster, err))
-		return false;
-	/* While a slow guard was asked, a snapshot may have begun, for example. */
-	if (clock_us() - asked_us > ASK_AGAIN_US && await_no_obstacle(v->spares, err))
-		return false;
-	if (loop_stalled_us(v->session->loop) >= begun_us) {
-		snprintf(why, size, "rejoin kept stalling");
-		return false;
-	}
-	return str_same(process_if_whole(all, spare, why, size), spare->old_process);
+	spare->old_process = mem_strdup(snapshot_process(cluster_view(&all->session), spare->name));
+	presence_await_fresh_polls(&stop->others);
+	return check_process(stop->v->spares, spare, err);
+}
+
+static int await_safe_stop(struct stop *stop, struct err *err)
+{
+	const struct spares *spares = stop->v->spares;
+	bool are_down[TRACK_MAX_NODES] = {0};
+	const struct obstacle_wait wait = {.precedes_change = true,
+					   .cluster = stop->v->last.cluster,
+					   .checks = spares->restart_check,
+					   .is_down = are_down,
+					   .prepare = prepare_stop,
+					   .arg = stop};
+
+	vec_for (spare, &spares->all)
+		are_down[spare->node] = is_down(spare);
+	return obstacles_await(stop->v, &wait, err);
 }
 
 static int begin_stop(struct stop *stop, struct err *err)
@@ -477,54 +426,25 @@ static int begin_stop(struct stop *stop, struct err *err)
 
 	if (journal_begin_stop(stop->v, spare->node, &spare->stop, err))
 		return err->code;
-	spare->is_down = true;
+	spare->state = SPARE_STOPPED;
 	stop->counted_us = clock_us();
 	stop->deadline_us = clock_us() + s->plan->limit.reelection_us;
-	spare->may_end = true;
 	if (driver_act(s->driver, spare->node, ACTION_STOP, &spare->stop_err))
-		spare->may_end = false;
+		spare->effect = STOP_FAILED;
 	return 0;
 }
 
-/* Returns false if it is not the right moment, and nothing was done. */
-static bool try_stop(struct stop *stop, char *why, size_t size, struct err *err)
+static int stop_spare(struct variation *v, struct spare *spare, struct err *err)
 {
-	size_t n_down = spares_count_down(stop->v);
-	struct polled_nodes all;
-	bool may_stop;
-
-	presence_begin_polls(stop->v, n_down, &all);
-	presence_begin_polls(stop->v, n_down + 1, &stop->others);
-	may_stop = ask_before_stop(stop, &all, why, size, err) &&
-		   !loop_interrupted(stop->v->session->loop);
-	if (may_stop)
-		begin_stop(stop, err);
-	presence_end_polls(&all);
-	if (may_stop && !err->code && await_exit(stop, err) == 0)
-		await_smaller_size(stop, err);
-	presence_end_polls(&stop->others);
-	return may_stop;
-}
-
-static int stop_spare(struct variation *v, struct spare *spare, int64_t *downtime_us,
-		      struct err *err)
-{
-	struct stop stop = {.v = v, .spare = spare, .downtime_us = downtime_us};
-	int64_t deadline_us = clock_us() + v->session->plan->limit.gate_us;
+	struct stop stop = {.v = v, .spare = spare};
 
 	log_status("stopping the spare %s", spare->name);
 	spare_reset(spare);
-	while (presence_await_all(v, err) == 0) {
-		char why[512] = "";
-
-		if (try_stop(&stop, why, sizeof why, err) || err->code ||
-		    loop_interrupted(v->session->loop))
-			break;
-		if (clock_us() >= deadline_us) {
-			err_set(err, ERR_ENV, "%s", why[0] ? why : "it has just restarted");
-			break;
-		}
-	}
+	presence_begin_polls(v, spares_count_down(v) + 1, &stop.others);
+	if (await_safe_stop(&stop, err) == 0 && begin_stop(&stop, err) == 0 &&
+	    await_exit(&stop, err) == 0)
+		await_smaller_size(&stop, err);
+	presence_end_polls(&stop.others);
 	spare->stop.error = spare->stop_err.code ? spare->stop_err.text : NULL;
 	if (spare->stop.step_id)
 		journal_store_end(v, &spare->stop, err);
@@ -538,7 +458,7 @@ static int stop_spare(struct variation *v, struct spare *spare, int64_t *downtim
 
 static bool is_started_by_others(const struct spare *spare, const char *process)
 {
-	if (!spare->is_down || spare->start_deadline_us)
+	if (spare->state != SPARE_STOPPED)
 		return false;
 	return process && !str_same(process, spare->old_process);
 }
@@ -572,7 +492,8 @@ static void start_if_due(const struct session *s, struct spare *spare, bool is_b
 {
 	struct err refusal = ERR_INIT;
 
-	if (!spare->start_deadline_us) {
+	if (spare->state == SPARE_STOPPED) {
+		spare->state = SPARE_STARTING;
 		spare->start = (struct retry){.node = spare->node, .action = ACTION_START};
 		spare->start_deadline_us = clock_us() + s->plan->limit.rejoin_us;
 	} else if (clock_us() >= spare->start_deadline_us || !retry_tick(&spare->start, is_back)) {
@@ -593,10 +514,13 @@ void spares_begin_starts(const struct variation *v)
 	v->session->are_spares_returning = true;
 	/* Only spares_resize sees who is back, so a start that has worked is not repeated here. */
 	vec_each (spare, &v->spares->all) {
-		if (!spare->is_down || spare->start.has_worked)
+		bool is_first_attempt = spare->state == SPARE_STOPPED;
+
+		if (!is_down(spare) || spare->start.has_worked)
 			continue;
-		spare->is_start_unwatched |= !spare->start_deadline_us;
 		start_if_due(&v->spares->full, spare, false);
+		if (is_first_attempt)
+			spare->state = SPARE_START_UNWATCHED;
 	}
 }
 
@@ -607,15 +531,15 @@ static bool is_spare_back(const struct variation *v, const struct spare *spare,
 
 	if (!process)
 		return false;
-	if (spare->has_misfired)
+	if (spare->effect == STOP_MISSED)
 		return json_object_size(members) >= (size_t)v->n_nodes;
-	return !spare->may_end || !str_same(process, spare->old_process);
+	return spare->effect == STOP_FAILED || !str_same(process, spare->old_process);
 }
 
 static void add_missing_spare(const struct spare *spare, const json_t *members, struct str *text)
 {
 	str_add(text, text->n ? "; " : "");
-	if (spare->has_misfired && process_of(members, spare->name))
+	if (spare->effect == STOP_MISSED && process_of(members, spare->name))
 		str_addf(text, "what was stopped instead of %s is not back", spare->name);
 	else if (process_of(members, spare->name))
 		str_addf(text, "the spare %s may still go down, because its stop has not ended",
@@ -635,7 +559,7 @@ static bool tend_starts(const struct variation *v, size_t first, struct str *ret
 	bool are_all_over = true;
 
 	vec_each_from (spare, &v->spares->all, first)
-		if (spare->is_down && !spare->start_deadline_us)
+		if (spare->state == SPARE_STOPPED)
 			start_if_due(&v->spares->full, spare, false);
 	members = read_members(v->session);
 	str_clear(ret_missing);
@@ -643,11 +567,11 @@ static bool tend_starts(const struct variation *v, size_t first, struct str *ret
 		bool is_back = is_spare_back(v, spare, members);
 		bool is_overdue = clock_us() >= spare->start_deadline_us;
 
-		if (!spare->is_down)
+		if (!is_down(spare))
 			continue;
 		start_if_due(&v->spares->full, spare, is_back);
 		if (is_back && (is_overdue || !spare->start.is_under_way))
-			spare->is_down = false;
+			spare->state = SPARE_UP;
 		else if (is_overdue)
 			add_missing_spare(spare, members, ret_missing);
 		else
@@ -665,9 +589,10 @@ static int start_spares_from(struct variation *v, size_t first, struct err *err)
 
 	/* Such a start may have done nothing, and the trial may have used up its time. */
 	vec_each (spare, &v->spares->all) {
-		if (spare->is_start_unwatched)
-			spare->start_deadline_us = clock_us() + v->session->plan->limit.rejoin_us;
-		spare->is_start_unwatched = false;
+		if (spare->state != SPARE_START_UNWATCHED)
+			continue;
+		spare->state = SPARE_STARTING;
+		spare->start_deadline_us = clock_us() + v->session->plan->limit.rejoin_us;
 	}
 	while (!tend_starts(v, first, &missing)) {
 		log_status("waiting for the spares to rejoin");
@@ -680,7 +605,7 @@ static int start_spares_from(struct variation *v, size_t first, struct err *err)
 	vec_each (spare, &v->spares->all) {
 		struct err own = ERR_INIT;
 
-		if (spare->is_down || !spare->stop.step_id)
+		if (is_down(spare) || !spare->stop.step_id)
 			continue;
 		if (journal_undo_step(v, spare->stop.step_id, &own))
 			err_set(err, own.code, "%s", own.text);
@@ -690,7 +615,7 @@ static int start_spares_from(struct variation *v, size_t first, struct err *err)
 	return err->code;
 }
 
-int spares_resize(struct variation *v, size_t n_stopped, int64_t *downtime_us, struct err *err)
+int spares_resize(struct variation *v, size_t n_stopped, struct err *err)
 {
 	if (v->spares && start_spares_from(v, n_stopped, err))
 		return err->code;
@@ -702,7 +627,18 @@ int spares_resize(struct variation *v, size_t n_stopped, int64_t *downtime_us, s
 	if (!v->spares && open_spares(v, err))
 		return err->code;
 	for (size_t i = 0; i < n_stopped && !err->code; i++)
-		if (!v->spares->all.v[i].is_down)
-			stop_spare(v, &v->spares->all.v[i], downtime_us, err);
+		if (!is_down(&v->spares->all.v[i]))
+			stop_spare(v, &v->spares->all.v[i], err);
+	return err->code;
+}
+
+int spares_await_all(struct variation *v, struct err *err)
+{
+	struct session *s = v->session;
+	bool was_deferring = loop_defer_signals(s->loop, true);
+
+	if (spares_resize(v, 0, err) == 0)
+		s->plan->variant = s->plan->found_variant;
+	loop_defer_signals(s->loop, was_deferring);
 	return err->code;
 }

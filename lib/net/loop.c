@@ -31,6 +31,7 @@ struct loop {
 	int awake_fd; /* /dev/cpu_dma_latency while the cores are kept awake */
 	int signal;
 	bool defers_signals, was_terminated;
+	int n_requests_to_stop;
 	int64_t asked_us;	   /* just before the last epoll_wait */
 	int64_t quiet_us;	   /* the events of this round became ready after this */
 	int64_t wake_us;	   /* just after epoll_wait returned */
@@ -263,6 +264,7 @@ static void note_signal(struct loop *loop, int signal)
 	if (!loop->signal || loop->signal == SIGTSTP)
 		loop->signal = signal;
 	loop->was_terminated |= signal == SIGTERM;
+	loop->n_requests_to_stop += signal == SIGINT || signal == SIGTERM || signal == SIGQUIT;
 }
 
 static void on_signal(void *arg, uint32_t events)
@@ -321,6 +323,11 @@ bool loop_defer_signals(struct loop *loop, bool on)
 bool loop_was_terminated(const struct loop *loop)
 {
 	return loop->was_terminated;
+}
+
+int loop_count_requests_to_stop(const struct loop *loop)
+{
+	return loop->n_requests_to_stop;
 }
 
 void loop_interrupt(struct loop *loop)

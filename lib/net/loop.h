@@ -64,6 +64,8 @@ void loop_interrupt(struct loop *loop);	       /* as SIGTERM would */
 bool loop_defer_signals(struct loop *loop, bool on);
 /* True after SIGTERM or loop_interrupt, even if that is deferred, or another signal came first. */
 bool loop_was_terminated(const struct loop *loop);
+/* Returns how often SIGINT, SIGTERM or SIGQUIT has come, deferred or not. */
+int loop_count_requests_to_stop(const struct loop *loop);
 /* While on, ^Z (SIGTSTP) does not stop this process, but interrupts it as ^C does. Switching it off
  * makes up for that: the process stops there, and nothing is interrupted once it goes on. Does
  * nothing without loop_catch_signals. */

@@ -115,7 +115,11 @@ static void add_unplanned(const struct model *model, size_t study, struct open_i
 		else
 			continue;
 		if (n == 0 && !incident->trial_id)
-			str_addf(&text, "After a trial was cut short, %s", incident->detail);
+			str_addf(&text, "%s, %s",
+				 model_varies_one_cluster(&model->studies.v[study])
+					 ? "Outside the trials"
+					 : "After a trial was cut short",
+				 incident->detail);
 		else if (n == 0)
 			str_addf(&text, "Trial %" PRId64 " %s %s", incident->trial_id, what,
 				 incident->detail);

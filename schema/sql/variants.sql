@@ -39,13 +39,23 @@ WHERE p.session_id = ?1 AND p.action IN ('try', 'apply')
       AND p.step_id >= (SELECT coalesce(max(step_id), 0) FROM step
                         WHERE session_id = ?1 AND action IN ('try', 'apply') AND done_us IS NOT NULL AND error IS NULL);
 
--- name: applications_of_session
--- The last one comes first. settings is NULL unless a trial has followed it.
-SELECT a.settings
+-- name: last_found
+SELECT settings FROM cluster WHERE study_id = ?1 AND label = ?2 AND settings IS NOT NULL ORDER BY cluster_id DESC LIMIT 1;
+
+-- name: hooks_of_session
+-- settings is NULL unless a trial has followed the hook.
+SELECT p.action = 'restore' AS is_restore, c.label AS label, p.error IS NOT NULL AS has_failed,
+       p.done_us IS NOT NULL AND p.error IS NULL AS has_worked, p.done_us - p.issued_us AS duration_us,
+       a.settings AS settings
 FROM step p
+JOIN node n USING (node_id)
+JOIN cluster c USING (cluster_id)
 LEFT JOIN variant_application a ON a.intent_us = p.intent_us AND a.trial_id IN (SELECT trial_id FROM trial WHERE session_id = ?1)
-WHERE p.session_id = ?1 AND p.action = 'apply'
-ORDER BY p.step_id DESC;
+WHERE p.session_id = ?1 AND p.action IN ('apply', 'restore')
+ORDER BY p.step_id;
+
+-- name: restarts_by_hooks
+SELECT count(*) FROM variant_application JOIN trial USING (trial_id) WHERE study_id = ?1 AND restarted > 0;
 
 -- name: first_work_dir
 SELECT work_dir FROM session WHERE study_id = ?1 ORDER BY session_id LIMIT 1;

@@ -507,9 +507,13 @@ void __wrap_subprocess_abandon(struct subprocess *call)
 	free_call(call);
 }
 
-pid_t __wrap_subprocess_leave(struct subprocess *call)
+void __wrap_subprocess_leave(struct subprocess *call)
 {
 	free_call(call);
+}
+
+pid_t __wrap_subprocess_pid(const struct subprocess *call)
+{
 	return HOOK_PID;
 }
 

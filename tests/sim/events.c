@@ -14,7 +14,7 @@
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
-	 EVENT(SPARE_FAILS) | EVENT(STOP_MISSES) | EVENT(SUSPEND))
+	 EVENT(SPARE_FAILS) | EVENT(STOP_MISSES) | EVENT(SUSPEND) | EVENT(CRASH_BETWEEN_TURNS))
 
 /* These go on until a repair. So do the effects of EVENT_COPY_LOST and EVENT_NEVER_READY. */
 #define DAMAGE_EVENTS                                                                              \
@@ -57,6 +57,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_NETWORK_HANGS] = "network hangs",
 	[EVENT_APPLY_FAILS] = "apply fails",
 	[EVENT_FOREIGN_CHANGE] = "foreign change",
+	[EVENT_CRASH_BETWEEN_TURNS] = "crash between turns",
 	[EVENT_SPARE_RESTARTED] = "spare restarted",
 	[EVENT_SPARE_FAILS] = "spare fails",
 	[EVENT_STOP_MISSES] = "stop misses",

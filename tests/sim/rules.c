@@ -47,6 +47,9 @@ static const char *const promises[N_RULES] = {
 	[RULE_STUDY_RESTORES] = "a study ends restored, or else locked with exit code 5",
 	[RULE_HOOK_BEGINS_SAFELY] =
 		"a hook begins only on a whole cluster, alone, and if nobody has said no",
+	[RULE_HOOK_DOES_NO_HARM] = "no hook begins when a stop of any node would do harm",
+	[RULE_NO_NEEDLESS_BASELINE] =
+		"a baseline that has failed and changed nothing is not repeated",
 	[RULE_HOOK_IS_NOT_CUT_OFF] = "hooks.apply and hooks.restore are never cut off",
 	[RULE_CHANGES_NEED_LOCK] = "a study changes nothing without the lock",
 	[RULE_FOREIGN_VALUE_STAYS] = "a value that somebody else has set is not overwritten",
@@ -275,20 +278,20 @@ static void check_readiness(void)
 				      RULE_NO_STOP_UNLESS_READY);
 }
 
-static void check_harm(int node)
+static void check_harm(int node, enum rule rule)
 {
 	const struct scenario *s = &sim->scenario;
 	bool allows_unassigned = s->is_always_yellow;
 
-	rules_require(!was_there_to_be_found(EVENT_SNAPSHOT) || !world_holds_data(node),
-		      RULE_NO_STOP_THAT_HARMS);
+	rules_require(!was_there_to_be_found(EVENT_SNAPSHOT) || !world_holds_data(node), rule);
 	/* Without a master, as during a handover, nobody can tell the settings. A runbook disables
 	 * allocation itself, and will enable it. */
 	if (!allows_unassigned && shards_are_on(node) && !sim->world.state.excluded &&
 	    !sim->world.prepared)
-		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF),
-			      RULE_NO_STOP_THAT_HARMS);
-	rules_require(!s->is_enrolled || scenario_has_fault("pause"), RULE_NO_STOP_THAT_HARMS);
+		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF), rule);
+	rules_require(!s->is_enrolled ||
+			      (rule != RULE_HOOK_DOES_NO_HARM && scenario_has_fault("pause")),
+		      rule);
 }
 
 void rules_check_fault(int node)
@@ -305,7 +308,7 @@ void rules_check_fault(int node)
 	rules_require(!events_has_lasted(EVENT_GUARD, FRESH_US), RULE_NO_STOP_AFTER_SIGNAL);
 	rules_require(!is_another_node_away(node), RULE_NO_STOP_UNLESS_WHOLE);
 	check_readiness();
-	check_harm(node);
+	check_harm(node, RULE_NO_STOP_THAT_HARMS);
 	/* The runbook and the probes only run during trials. */
 	if (sim->study.is_applying) {
 		sizes_check_stop(node);
@@ -318,6 +321,24 @@ void rules_check_fault(int node)
 	if (!str_same(sim->scenario.target, "cascade"))
 		rules_require(!sim->world.n_copies_lost, RULE_NO_STOP_AFTER_HARM);
 	rules_require(!has_lost_writes, RULE_NO_STOP_AFTER_HARM);
+}
+
+/* A hook may restart every node, unless it is to undo hooks that have restarted none. */
+static void check_harm_of_hook(void)
+{
+	const struct world *w = &sim->world;
+	/* Each new index of the application is yellow for a moment. */
+	bool may_be_yellow = sim->scenario.is_always_yellow || sim->happened & EVENT(APPLICATION);
+
+	if (!(sim->happened & EVENT(SECOND_CRASH)) && w->state.master != NO_NODE)
+		rules_require(health_of_view(&w->state) == MOMENT_GREEN ||
+				      (may_be_yellow && health_of_view(&w->state) == MOMENT_YELLOW),
+			      RULE_HOOK_DOES_NO_HARM);
+	if (sim->study.is_restoring && !sim->study.has_hook_restarted)
+		return;
+	each_node (i)
+		check_harm(i, RULE_HOOK_DOES_NO_HARM);
+	rules_require(!w->state.copying && !w->n_copies_lost, RULE_HOOK_DOES_NO_HARM);
 }
 
 void rules_check_hook(void)
@@ -338,6 +359,7 @@ void rules_check_hook(void)
 			rules_require(n->is_up && w->state.lives[i] == n->life,
 				      RULE_HOOK_BEGINS_SAFELY);
 	}
+	check_harm_of_hook();
 	if (!sim->scenario.study.is_signal_ctrl_c)
 		rules_require(!events_has_lasted(EVENT_SIGNAL, ROUND_US), RULE_HOOK_BEGINS_SAFELY);
 	/* The last poll comes after the guard. */
@@ -431,7 +453,8 @@ static bool is_spare_never_ready(void)
 
 static bool was_cluster_harmed(void)
 {
-	if (sim->has_lost_writes || sim->world.n_copies_lost)
+	if (sim->has_lost_writes || sim->world.n_copies_lost ||
+	    sim->happened & EVENT(CRASH_BETWEEN_TURNS))
 		return true;
 	if (sim->happened & EVENT(NEVER_READY) && !may_hook_have_restarted() &&
 	    !is_spare_never_ready())
@@ -484,6 +507,10 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(exit_code == 0 || !must_pass(is_resumed), RULE_SOUND_PASSES);
 	rules_require(!sim->had_late_node || (exit_code && !strstr(sim->output, "Passed:")),
 		      RULE_LATE_NODE_FAILS);
+	/* No repair or --resume hides it. */
+	if (sim->happened & EVENT(CRASH_BETWEEN_TURNS) &&
+	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)
+		rules_require(exit_code == EXIT_BAD_RESULT, RULE_HARM_FAILS);
 	/* A command that did not get through is not the cluster's failure. */
 	if (!(sim->happened & ~(HARMLESS_EVENTS | EVENT(SSH_FAILS))) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)

@@ -404,9 +404,6 @@ static void add_hooks(struct scenario *s, struct str *plan)
 	/* A trial without a fault stops nothing, so it does not compare the shard copies. */
 	if (scenario_has_fault("noop") && s->events & EVENT(COPY_LOST))
 		s->hook_restarts_node = false;
-	/* Neither are they compared across a change of size, so only health shows a lost one. */
-	if (scenario_has_sizes() && s->is_always_yellow && s->events & EVENT(COPY_LOST))
-		s->hook_restarts_node = false;
 	if (s->n_nodes <= MAX_SMALL_NODES && (s->events & EVENT(HOOK_FAILS) || one_in(5)))
 		s->runbook_us = random_us(10, one_in(4) ? 50000 : 2000);
 	str_addf(plan, "hooks: {guard: guard%s%s%s", s->runbook_us ? ", " RUNBOOK_KEYS : "",
@@ -501,6 +498,26 @@ static void choose_onset(struct scenario *s)
 		s->late_us = random_us(100, 4000);
 }
 
+static void choose_turn_troubles(struct scenario *s)
+{
+	bool has_restarts = s->study.kind == STUDY_HOOK_RESTARTS;
+
+	if (has_restarts && one_in(3))
+		s->study.copy_us = random_us(1000, 400000);
+	/* Only the routing table shows this loss. */
+	if (has_restarts && s->is_always_yellow && !s->hook_restarts_node && one_in(3)) {
+		s->events |= EVENT(COPY_LOST);
+		sim->events[EVENT_COPY_LOST] = (struct event_state){
+			.aim = AIM_CHANGE, .n_aims_left = 2 + (int)scenario_random_below(3)};
+	}
+	/* rejoin accepts a restart in a plan whose trials have hooks. */
+	if (!(s->events & ~HARMLESS_EVENTS) && !s->hook_us && !s->hook_restarts_node &&
+	    !s->is_enrolled && one_in(3)) {
+		s->events |= EVENT(CRASH_BETWEEN_TURNS);
+		sim->events[EVENT_CRASH_BETWEEN_TURNS] = (struct event_state){0};
+	}
+}
+
 /* These have their own random numbers, so that the seeds which tests name keep their stories. */
 static void choose_quirks(struct scenario *s)
 {
@@ -517,6 +534,8 @@ static void choose_quirks(struct scenario *s)
 	s->crash_repeats = one_in(2);
 	/* Other events can lead to a repeated start, before which one "down" counts. */
 	s->status_errs = one_in(2) && !(s->events & ~HARMLESS_EVENTS) && !s->limits_logins;
+	if (scenario_is_study() && !s->rebuilds)
+		choose_turn_troubles(s);
 	sim->rng = of_story;
 }
 
@@ -791,10 +810,6 @@ void scenario_choose(uint64_t seed)
 	choose_fault(s);
 	choose_events(s);
 	s->is_always_yellow = one_in(4);
-	/* rejoin does not compare the shard copies across a hook, which may well change indices. So
-	 * only health shows that one is lost. */
-	if (s->study.kind == STUDY_HOOK_RESTARTS && s->events & EVENT(COPY_LOST))
-		s->is_always_yellow = false;
 	str_add(&plan, "schema: 3\n");
 	str_addf(&plan, "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms%s}\n",
 		 s->lasts_us && one_in(2) ? ", timeout: 6s" : "");

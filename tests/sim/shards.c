@@ -48,15 +48,26 @@ static int64_t since_boot_us(int node)
 	return sim->world.now_us - sim->world.nodes[node].ready_us;
 }
 
+/* Returns how long this process of the node needs for its replica; 0: no time. */
+static int64_t copy_us_of(int node, int life)
+{
+	if (life < 2)
+		return 0;
+	return life == sim->world.hosts[node].slow_life ? sim->scenario.study.copy_us
+							: sim->scenario.copy_us;
+}
+
 void shards_tick(struct view *state)
 {
-	if (!sim->scenario.copy_us)
+	if (!sim->scenario.copy_us && !sim->scenario.study.copy_us)
 		return;
 	state->copying = 0;
-	each_node (i)
-		if (state->lives[i] > 1 &&
-		    !world_has_come(sim->world.nodes[i].ready_us + sim->scenario.copy_us))
+	each_node (i) {
+		int64_t copy_us = copy_us_of(i, state->lives[i]);
+
+		if (copy_us && !world_has_come(sim->world.nodes[i].ready_us + copy_us))
 			state->copying |= VOTER_BIT(i);
+	}
 }
 
 static enum copy replica_on(const struct view *view, int node)
@@ -251,9 +262,10 @@ static void add_recoveries(const char *index, int shard, enum copy replica, void
 
 	str_addf(list->body, RECOVERY, str_ends(list->body->s, "[") ? "" : ",", index, shard,
 		 node_of_primary(shard) + 1, 0, "empty_store", "done", 0, 0, 0);
-	if (is_shop && sim->scenario.copy_us && list->view->lives[shard] > 1)
+	if (is_shop && copy_us_of(shard, list->view->lives[shard]))
 		add_slow_recovery(list->body, shard, shard, list->view->lives[shard],
-				  since_boot_us(shard), sim->scenario.copy_us);
+				  since_boot_us(shard),
+				  copy_us_of(shard, list->view->lives[shard]));
 	else if (replica != COPY_UNASSIGNED)
 		str_addf(list->body, RECOVERY, ",", index, shard, shard + 1,
 			 is_shop ? list->view->lives[shard] : 0, "peer",

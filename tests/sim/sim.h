@@ -97,6 +97,7 @@ enum event {
 	N_REBUILD_EVENTS,
 	EVENT_APPLY_FAILS = N_REBUILD_EVENTS, /* the next hooks.apply or hooks.restore */
 	EVENT_FOREIGN_CHANGE,		      /* of a setting that a study varies */
+	EVENT_CRASH_BETWEEN_TURNS,	      /* A supervisor starts that node again. */
 	N_STUDY_EVENTS,
 	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
 	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
@@ -177,6 +178,8 @@ struct study_scenario {
 	int found_value;	  /* of both, before the study */
 	bool has_restore_hook;
 	int64_t hook_us; /* until a hook begins its work */
+	/* The hook's last node copies its replica for this long, and the hook does not wait. */
+	int64_t copy_us;
 	enum hook_failure failure;
 	bool is_signal_ctrl_c;
 
@@ -313,6 +316,7 @@ struct host {
 	int64_t told_us;   /* when a trial first started the node, which is not back yet; or 0 */
 	bool is_stuck;	   /* Its stopped process stays until it is killed. Only in a script. */
 	int setting;	   /* in the node's configuration, which a study's hook changes */
+	int slow_life;	   /* of the process that copies for study.copy_us; 0: none */
 	bool is_left_down; /* by that hook, so nothing but a repair starts the node */
 	bool is_spare;	   /* Its last fault was a stop for a smaller size. */
 	bool is_awaited;   /* It has not rejoined since that stop. */
@@ -401,6 +405,8 @@ enum rule {
 	RULE_VARIANT_IN_FORCE,
 	RULE_STUDY_RESTORES,
 	RULE_HOOK_BEGINS_SAFELY,
+	RULE_HOOK_DOES_NO_HARM,
+	RULE_NO_NEEDLESS_BASELINE,
 	RULE_HOOK_IS_NOT_CUT_OFF,
 	RULE_CHANGES_NEED_LOCK,
 	RULE_FOREIGN_VALUE_STAYS,
@@ -487,7 +493,7 @@ struct sim {
 		} settings[N_VARIED];
 		int64_t changed_us; /* when the last run first changed one; 0: it has not */
 		struct hook {	    /* the last one */
-			bool is_running, fails, has_changed_value;
+			bool is_running, fails, has_changed_value, has_rejoin_seen_failure;
 			int variant, value, exit_code;
 			int64_t works_us; /* from then on */
 			int n_restarted;
@@ -496,10 +502,15 @@ struct sim {
 			ino_t locked_inode;
 		} hook;
 		int applied; /* by the hooks: a variant, AS_FOUND, or NO_VARIANT if unfinished */
+		int64_t restoring_us; /* since when; 0: no verb has begun to restore the cluster */
 		int missed_spare;     /* by EVENT_STOP_MISSES: its number plus one; 0: none */
 		bool is_applying;     /* a variant, so any stop is that of a spare */
 		bool is_in_turn;      /* rejoin has applied a variant, and runs its trials. */
 		bool is_left_to_heal; /* The cluster was not restored when the verb began. */
+		bool has_hook_restarted;	 /* any node, since the last run began its study */
+		int n_hooks, n_failed_baselines; /* since then, too */
+		int value_at_begin;		 /* of the hooks' setting */
+		bool is_restoring;
 		bool has_trial[MAX_VARIANTS];
 		struct period {
 			int64_t from_us;
@@ -691,6 +702,8 @@ bool variants_change_settings(const struct request *request);
 bool variants_allow_foreign_change(struct event_state *event);
 void variants_change_by_hand(void);
 void variants_repair(void);
+/* True if all hooks were the baseline and have failed, and the settings are as they were found. */
+bool variants_has_baseline_changed_nothing(void);
 void variants_note_verb(void);
 void variants_note_trial_end(void);
 void variants_check_exit(int exit_code); /* of run or heal */

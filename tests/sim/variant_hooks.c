@@ -27,6 +27,8 @@ static void end_hook(int exit_code)
 	world_note(exit_code ? "the hook fails" : "the hook ends", NO_NODE);
 	hook->is_running = false;
 	hook->exit_code = exit_code;
+	sim->study.n_failed_baselines += exit_code && hook->variant == 0;
+	hook->has_rejoin_seen_failure = exit_code && !(sim->happened & EVENT(KILL));
 	if (!exit_code)
 		sim->study.applied = hook->variant;
 	else
@@ -40,7 +42,8 @@ static bool is_whole(void)
 	each_node (i)
 		if (!world_is_member(i) || sim->world.nodes[i].silent_us)
 			return false;
-	return sim->scenario.is_always_yellow || health_of_view(&sim->world.state) == MOMENT_GREEN;
+	return sim->scenario.is_always_yellow || sim->world.state.copying ||
+	       health_of_view(&sim->world.state) == MOMENT_GREEN;
 }
 
 static void restart_node(int node)
@@ -51,6 +54,9 @@ static void restart_node(int node)
 	sim->world.hosts[node].setting = hook->value;
 	hook->life = sim->world.nodes[node].life;
 	hook->due_us = sim->world.now_us + PATIENCE_US;
+	sim->study.has_hook_restarted = true;
+	if (node == sim->scenario.n_nodes - 1)
+		sim->world.hosts[node].slow_life = hook->life + 1;
 	if (fails(HOOK_LEAVES_NODE_DOWN)) {
 		sim->world.hosts[node].is_left_down = true;
 		hook->due_us = sim->world.now_us + sim->scenario.pre_stop_us + US_PER_S;
@@ -119,7 +125,10 @@ static void check_beginning(const struct subprocess_spec *spec)
 	rules_require(sim->world.settings[0], RULE_CHANGES_NEED_LOCK);
 	rules_require(!sim->study.hook.is_running, RULE_HOOK_BEGINS_SAFELY);
 	rules_require(!spec->timeout_us && !spec->ends_its_group, RULE_HOOK_IS_NOT_CUT_OFF);
+	if (sim->study.hook.has_rejoin_seen_failure)
+		rules_require(!variants_has_baseline_changed_nothing(), RULE_NO_NEEDLESS_BASELINE);
 	rules_check_hook();
+	sim->study.n_hooks++;
 }
 
 /* rejoin only knows what a variant looks like from its first turn. */
@@ -129,7 +138,8 @@ static bool can_failure_be_seen(int variant)
 		return true;
 	if (sim->scenario.study.kind == STUDY_HOOK_IDLES)
 		return false;
-	return variant == AS_FOUND || sim->study.has_trial[variant];
+	/* It also takes the first variant for a restored cluster. */
+	return variant == AS_FOUND ? sim->study.applied != 0 : sim->study.has_trial[variant];
 }
 
 static ino_t inode_of(int fd)

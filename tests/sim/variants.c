@@ -259,7 +259,32 @@ void variants_repair(void)
 		sim->study.settings[i].transient = NOT_SET;
 }
 
+/* ---- EVENT_CRASH_BETWEEN_TURNS ---- */
+
+static void crash_any_node(void)
+{
+	int node;
+
+	do
+		node = (int)scenario_random_below(sim->scenario.n_nodes);
+	while (sim->world.hosts[node].is_awaited);
+	world_end_node(node, 1);
+	if (!sim->scenario.restarts_by_itself)
+		sim->world.nodes[node].starts_us = sim->world.now_us + SUPERVISOR_US;
+	world_touch();
+}
+
 /* ---- after a command ---- */
+
+bool variants_has_baseline_changed_nothing(void)
+{
+	const struct study_scenario *s = &sim->scenario.study;
+	const struct study_truth *truth = &sim->study;
+
+	if (s->has_restore_hook || !truth->n_hooks || truth->n_failed_baselines < truth->n_hooks)
+		return false;
+	return s->kind == STUDY_HOOK_IDLES || is_value_in_force(truth->value_at_begin);
+}
 
 static bool is_restored(void)
 {
@@ -270,6 +295,8 @@ static bool is_restored(void)
 		return sizes_are_spares_back();
 	if (truth->hook.is_running)
 		return false;
+	if (variants_has_baseline_changed_nothing())
+		return true;
 	/* rejoin accepts the values of the start and of the first variant from either hook. */
 	if (truth->hook.fails && s->failure == HOOK_DOES_NOTHING &&
 	    (is_value_in_force(s->found_value) || is_value_in_force(s->values[0])))
@@ -282,15 +309,24 @@ static bool is_restored(void)
 	return true;
 }
 
+/* ^C ends a wait of the restoring, and one that it ends earlier leaves limits.gate for the others.
+ */
+static bool may_signal_have_ended_wait(void)
+{
+	return sim->scenario.study.copy_us ||
+	       sim->events[EVENT_SIGNAL].began_us >= sim->study.restoring_us;
+}
+
 /* True if nothing has happened that could keep a run from restoring the cluster. */
 static bool must_run_restore(void)
 {
 	const struct study_scenario *s = &sim->scenario.study;
-	event_set allowed = HARMLESS_EVENTS | EVENT(FOREIGN_CHANGE) | EVENT(SPARE_RESTARTED);
+	event_set allowed = HARMLESS_EVENTS | EVENT(FOREIGN_CHANGE) | EVENT(SPARE_RESTARTED) |
+			    EVENT(CRASH_BETWEEN_TURNS);
 
 	if (!scenario_has_variant_hooks())
 		allowed |= EVENT(SIGNAL) | EVENT(GUARD);
-	else if (s->is_signal_ctrl_c)
+	else if (s->is_signal_ctrl_c && !may_signal_have_ended_wait())
 		allowed |= EVENT(SIGNAL);
 	return !(sim->happened & ~allowed) && !sim->scenario.is_enrolled;
 }
@@ -299,7 +335,7 @@ void variants_check_exit(int exit_code)
 {
 	bool is_locked = sim->world.settings[0];
 
-	sim->study.is_in_turn = sim->study.is_applying = false;
+	sim->study.is_in_turn = sim->study.is_applying = sim->study.is_restoring = false;
 	if (!scenario_is_study())
 		return;
 	if (must_run_restore())
@@ -368,26 +404,36 @@ void variants_check(sqlite3 *db)
 
 /* ---- the moments at which events are aimed, through the linker's --wrap ---- */
 
-int __real_variation_begin(struct session *session, const char *folder, struct err *err);
-int __real_variation_apply(struct variation *variation, int cluster, int64_t *downtime_us,
-			   struct err *err);
+int __real_variation_begin(struct session *session, const char *folder, struct condition *left,
+			   int64_t *downtime_us, struct err *err);
+int __real_variation_apply(struct variation *variation, int cluster, struct err *err);
 int __real_variation_restore(struct variation *variation, const char *why_no_hook,
 			     struct err *ret_foreign, struct err *err);
 
-int __wrap_variation_begin(struct session *session, const char *folder, struct err *err)
+int __wrap_variation_begin(struct session *session, const char *folder, struct condition *left,
+			   int64_t *downtime_us, struct err *err)
 {
+	/* The last run has left the cluster as it was, and this one takes it so. */
+	if (variants_has_baseline_changed_nothing())
+		sim->study.applied = AS_FOUND;
 	sim->study.changed_us = 0;
+	sim->study.has_hook_restarted = false;
+	sim->study.value_at_begin = sim->scenario.study.kind == STUDY_HOOK_RESTARTS
+					    ? sim->world.nodes[0].setting
+					    : effective_value(0);
+	sim->study.n_hooks = sim->study.n_failed_baselines = 0;
 	events_note_aim(AIM_CHANGE);
-	return __real_variation_begin(session, folder, err);
+	return __real_variation_begin(session, folder, left, downtime_us, err);
 }
 
-int __wrap_variation_apply(struct variation *variation, int cluster, int64_t *downtime_us,
-			   struct err *err)
+int __wrap_variation_apply(struct variation *variation, int cluster, struct err *err)
 {
+	if (sim->study.is_in_turn && events_take(EVENT_CRASH_BETWEEN_TURNS))
+		crash_any_node();
 	sim->study.is_in_turn = false;
 	events_note_aim(AIM_CHANGE);
 	sim->study.is_applying = true;
-	sim->study.is_in_turn = __real_variation_apply(variation, cluster, downtime_us, err) == 0;
+	sim->study.is_in_turn = __real_variation_apply(variation, cluster, err) == 0;
 	sim->study.is_applying = false;
 	return err->code;
 }
@@ -396,6 +442,8 @@ int __wrap_variation_restore(struct variation *variation, const char *why_no_hoo
 			     struct err *ret_foreign, struct err *err)
 {
 	sim->study.is_in_turn = false;
+	sim->study.is_restoring = true;
+	sim->study.restoring_us = sim->world.now_us;
 	events_note_aim(AIM_CHANGE);
 	return __real_variation_restore(variation, why_no_hook, ret_foreign, err);
 }

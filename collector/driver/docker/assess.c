@@ -7,8 +7,9 @@ enum { NOT_FOUND = 404 };
 
 static bool ends_containers(const struct plan *plan)
 {
-	return plan_does(plan, ACTION_STOP) || plan_does(plan, ACTION_EXCLUDE) ||
-	       plan_does(plan, ACTION_KILL) || plan_does(plan, ACTION_VANISH);
+	return plan->hooks.apply || plan_does(plan, ACTION_STOP) ||
+	       plan_does(plan, ACTION_EXCLUDE) || plan_does(plan, ACTION_KILL) ||
+	       plan_does(plan, ACTION_VANISH);
 }
 
 /* A container's mounts and environment never change, so this asks nothing. */

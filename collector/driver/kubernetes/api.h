@@ -16,9 +16,10 @@
 struct kube_api {
 	struct service service;
 	const struct plan_kubernetes *plan;
-	char *token_file; /* NULL: the proxy adds what is needed */
-	char *namespace;  /* the only one that rejoin may look at; NULL: all */
-	char *context;	  /* of kubectl; NULL: not asked yet, or it has none */
+	char *token_file;      /* NULL: the proxy adds what is needed */
+	char *namespace;       /* the only one that rejoin may look at; NULL: all */
+	char *context;	       /* of kubectl; NULL: not asked yet, or it has none */
+	json_t *context_entry; /* see kube_api_read_context */
 	/* Why the plan's context cannot be used, if the pod's own account is used instead. */
 	char *no_context;
 	char *folder; /* with the proxy's socket; NULL: no proxy was started */
@@ -37,6 +38,8 @@ void kube_api_free(struct kube_api *api); /* ends the proxy; NULL is fine */
 bool kube_api_find_configuration(struct kube_api *api);
 /* Finds the way, and waits until somebody answers there. ERR_ENV says what is missing. */
 int kube_api_connect(struct kube_api *api, struct err *err);
+/* See read_context in driver.h. */
+const json_t *kube_api_read_context(struct kube_api *api);
 
 /* Makes a request, as service_call does. */
 struct http_call *kube_call(struct kube_api *api, const char *method, const char *path,

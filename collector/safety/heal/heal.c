@@ -83,14 +83,11 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	/* --done all covers any error, so that even a damaged recording has a way out. */
 	if (by_hand_covers_all(&consent->by_hand) && !loop_interrupted(loop))
 		by_hand_record_rest(store, s->session_id, &consent->by_hand, left.text, err);
+	else if (s->owes_restore && !result.done_options.n &&
+		 variation_may_be_open(store, s->session_id))
+		err_set(err, left.code, "%.1500s; " VARIATION_WAYS_OUT, left.text);
 	else if (left.code != ERR_UNHEALED || loop_interrupted(loop))
 		err_set(err, left.code, "%s", left.text);
-	else if (!result.done_options.n && variation_is_open(store, s->session_id))
-		err_set(err, ERR_UNHEALED,
-			"%.860s; fix that and run heal again, or unlock the cluster without "
-			"restoring "
-			"it: rejoin heal %s --done all",
-			left.text, path.s);
 	else
 		/* The text is cut, so that the way out fits into the error. */
 		err_set(err, ERR_UNHEALED,

@@ -36,7 +36,7 @@ int owed_restore_run(struct loop *loop, struct store *store, const struct open_s
 	struct session s = {.loop = loop, .store = store, .session_id = session->session_id};
 	struct err own = ERR_INIT;
 
-	if (!variation_is_open(store, session->session_id))
+	if (!variation_may_be_open(store, session->session_id))
 		return err->code;
 	snprintf(s.study_uuid, sizeof s.study_uuid, "%s", session->study_uuid);
 	if (restore_cluster(&s, session, consent, err->code ? VARIATION_FAULT_LEFT : NULL,

@@ -178,7 +178,7 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 	if (!err->code)
 		remove_indices(h, err);
 	/* A study keeps its mark until owed_restore.c has restored the cluster. */
-	if (variation_is_open(h->store, h->session_id))
+	if (variation_may_be_open(h->store, h->session_id))
 		return;
 	/* The mark goes even if a node is left down or the store has failed. */
 	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))

@@ -16,6 +16,7 @@
 #include "collector/safety/preflight/zone_check.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
+#include "lib/format/quantity.h"
 
 #define PAUSE_US (500 * US_PER_MS)
 #define RESTART_PAUSE_US (2 * US_PER_S) /* The restart checks ask every node. */
@@ -102,14 +103,27 @@ static void wait_until_restartable(const struct preflight *p)
 	const struct session *s = &p->session;
 	bool may_wait =
 		clock_us() < p->deadline_us && ready_worst_from(p->lines, 0) < READY_NOT_YET;
+	/* The first hook waits for as long as any other. A plan without hooks has no such limit. */
+	int64_t hook_limit_us = s->is_held ? 0 : s->plan->limit.apply_us;
+	int64_t hook_deadline_us = clock_us() + hook_limit_us;
+	bool has_told = false;
 	size_t first = p->lines->n;
 
 	for (;;) {
-		int64_t probing_us = restart_check_run(s, p->fitness.has_master, p->lines);
+		int64_t deadline_us =
+			p->deadline_us + restart_check_run(s, p->fitness.has_master, p->lines);
+		const struct ready_line *obstacle = ready_find_obstacle(p->lines);
 
 		if (!may_wait || ready_worst_from(p->lines, first) != READY_NOT_YET)
 			return;
-		if (clock_us() > p->deadline_us + probing_us || loop_interrupted(s->loop))
+		if (obstacle->may_last && hook_deadline_us > deadline_us) {
+			deadline_us = hook_deadline_us;
+			if (!has_told)
+				log_info("waiting for up to %s: %s", quantity_time(hook_limit_us).s,
+					 obstacle->text);
+			has_told = true;
+		}
+		if (clock_us() > deadline_us || loop_interrupted(s->loop))
 			return;
 		vec_for (line, p->lines)
 			if (line->verdict == READY_NOT_YET)
@@ -176,7 +190,7 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 		zone_check_choose_hosts(&p.session);
 		check_by_asking(&p);
 		check_with_driver(&p);
-		if (blast_radius_most_down(plan, i))
+		if (blast_radius_most_down(plan, i) || plan->hooks.apply)
 			is_any_hit = true;
 	}
 	plan_share_among_variants(session->plan);

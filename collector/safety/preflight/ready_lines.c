@@ -43,6 +43,16 @@ void ready_add_list(struct str *text, const char *const *names, size_t n)
 	str_add_list(text, names, n, MAX_NAMES);
 }
 
+const struct ready_line *ready_find_obstacle(const ready_lines *lines)
+{
+	const struct ready_line *worst = NULL;
+
+	vec_for (line, lines)
+		if (line->verdict >= READY_NOT_YET && (!worst || line->verdict > worst->verdict))
+			worst = line;
+	return worst;
+}
+
 size_t ready_count(const ready_lines *lines, enum ready_verdict verdict)
 {
 	size_t n = 0;

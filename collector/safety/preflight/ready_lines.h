@@ -30,6 +30,7 @@ struct ready_line {
 	char *text;
 	enum ready_style style;
 	size_t remedy_bytes; /* at the end of text; 0: it has no separate remedy */
+	bool may_last;	     /* It passes by itself but slowly, so a hook waits for limits.apply. */
 };
 typedef VEC(struct ready_line) ready_lines;
 
@@ -42,6 +43,8 @@ void ready_add_list(struct str *text, const char *const *names, size_t n);
  * that stand apart, under a heading. */
 const char *ready_sign(enum ready_verdict verdict);
 
+/* Returns the first of the worst lines that stand in the way of a fault, or NULL if none does. */
+const struct ready_line *ready_find_obstacle(const ready_lines *lines);
 size_t ready_count(const ready_lines *lines, enum ready_verdict verdict);
 /* These three apply to the lines from index `first` on. */
 enum ready_verdict ready_worst_from(const ready_lines *lines, size_t first);

@@ -369,27 +369,14 @@ void anomaly_look(struct trial *t)
 
 bool anomaly_between_trials(struct trial *t)
 {
-	const struct condition *left = &t->history->left;
-	bool minds_restarts = !plan_hooks_may_restart(t->session->plan);
-	const char *lost_index = copies_compare(left->routing, t->before.routing).lost_index;
 	str_auto struct str what = STR_INIT;
 
-	if (lost_index)
-		str_addf(&what, "%s has lost a shard copy", lost_index);
-	for (int i = 0; i < trial_n_nodes(t); i++) {
-		const char *name = trial_node(t, i)->name;
-
-		if (minds_restarts)
-			condition_add_restart(left, &t->before, name, &what);
-		condition_add_node_changes(left, &t->before, name, (struct condition_leeway){0},
-					   &what);
-	}
-	if (minds_restarts)
-		condition_add_unwatched(left, &t->before, ROSTER_RESTARTED, &what);
-	condition_add_unwatched(left, &t->before, ROSTER_MISSING, &what);
+	condition_add_unplanned(t->session, &t->history->left, &t->before, &what);
 	if (!what.n)
 		return false;
-	result_give_up(t, OUTCOME_GATE_FAILED, "the cluster changed after the last trial: %s",
+	result_give_up(t, OUTCOME_GATE_FAILED, "the cluster changed after %s: %s",
+		       t->history->is_left_by_variant ? "the variant was applied"
+						      : "the last trial",
 		       what.s);
 	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->reason);
 	return true;

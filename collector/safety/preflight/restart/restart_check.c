@@ -30,10 +30,10 @@ struct check {
 	bool is_of_drills; /* Without a plan it only warns, as a restart by hand would work. */
 	bool only_warns;   /* because the consequence is far from certain */
 	bool may_pass;	   /* by itself, so a drill waits for that */
+	bool may_last;	   /* as in struct ready_line */
 	/* It is also made between the stops of one trial. The others would take long, or would
 	 * find what the fault itself has caused. */
 	bool is_made_during_fault;
-	bool is_made_between_spares; /* although it is not made during a fault */
 	/* A runbook causes this on purpose, so the check is only made before hooks.before_stop. */
 	bool is_left_to_runbook;
 	bool is_left_to_rebuild; /* With factors.until, data_refusal.c has a stricter rule. */
@@ -198,8 +198,7 @@ static const struct check checks[] = {
 	 .consequence = "clients would lose a second node",
 	 .remedy = "find out why with 'kubectl describe pod'",
 	 .allow = ALLOW_UNREADY_NODES,
-	 .may_pass = true,
-	 .is_made_between_spares = true},
+	 .may_pass = true},
 	/* One can begin at any time, so this is asked last. */
 	{.subject = "snapshots",
 	 .scope = SCOPE_HIT,
@@ -210,6 +209,7 @@ static const struct check checks[] = {
 	 .allow = ALLOW_PARTIAL_SNAPSHOTS,
 	 .is_of_drills = true,
 	 .may_pass = true,
+	 .may_last = true,
 	 .is_made_during_fault = true},
 };
 
@@ -218,7 +218,7 @@ enum { N_CHECKS = sizeof checks / sizeof *checks };
 struct restart_check {
 	const struct session *session;
 	struct checker_memory memory;
-	bool is_for_spares;
+	enum restart_cause cause;
 	int64_t again_us[N_CHECKS]; /* A check is skipped before that time. */
 };
 
@@ -273,6 +273,10 @@ static void add_remedy(struct str *text, const struct checker *checker, const st
 	if (!check->would_fail_trial)
 		str_addf(text, ", or accept the risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
+	else if (checker->moment.cause == RESTART_BY_HOOK)
+		str_addf(text,
+			 ", or add allow: [%s] if neither a hook nor a fault restarts such a node",
+			 plan_allow_names[check->allow]);
 }
 
 static bool are_same_finding(const struct checker *checker, const struct check *check,
@@ -326,20 +330,28 @@ static void add_line(const struct checker *checker, const struct check *check,
 	ready_take(lines, verdict_of(checker, check, finding), str_take(&text));
 	lines->v[lines->n - 1].remedy_bytes = remedy.n;
 	lines->v[lines->n - 1].style = finding->style;
+	lines->v[lines->n - 1].may_last = check->may_last;
 }
 
 /* ---- running the checks ---------------------------------------------------------------------- */
+
+/* data_refusal.c is asked before the drill and before each fault, but not before a hook. */
+static bool is_rebuild_checked(const struct checker *checker)
+{
+	if (checker->moment.is_in_drill && checker->moment.cause == RESTART_BY_HOOK)
+		return false;
+	return checker->session->plan->awaits_rebuild;
+}
 
 static bool check_applies(const struct checker *checker, const struct check *check)
 {
 	if (check->needs_elasticsearch && checker_is_opensearch(checker))
 		return false;
-	if (checker->moment.is_taken && !check->is_made_during_fault &&
-	    !(checker->moment.is_for_spare && check->is_made_between_spares))
+	if (checker_is_in_fault(checker) && !check->is_made_during_fault)
 		return false;
 	if (checker->moment.is_in_runbook && check->is_left_to_runbook)
 		return false;
-	if (checker->session->plan->awaits_rebuild && check->is_left_to_rebuild)
+	if (check->is_left_to_rebuild && is_rebuild_checked(checker))
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;
@@ -394,17 +406,6 @@ static bool must_stop_asking(const struct checker *checker)
 	return checker->moment.is_in_drill && checker->unread;
 }
 
-/* Returns the first of the worst lines that stand in the way of a fault, or NULL if none does. */
-static const struct ready_line *find_obstacle(const ready_lines *lines)
-{
-	const struct ready_line *worst = NULL;
-
-	vec_for (line, lines)
-		if (line->verdict >= READY_NOT_YET && (!worst || line->verdict > worst->verdict))
-			worst = line;
-	return worst;
-}
-
 /* Notes in ret_result which nodes are not ready, and in a drill, which one leaves. */
 static void run_checks(struct restart_check *restart_check, struct restart_moment moment,
 		       ready_lines *lines, struct restart_result *ret_result)
@@ -426,7 +427,7 @@ static void run_checks(struct restart_check *restart_check, struct restart_momen
 			run_check(&checker, &checks[i], &restart_check->again_us[i], lines);
 		/* A drill first waits for a node that leaves. If another check refused the fault
 		 * now, the trial would fail because of that node, which may be about to return. */
-		if (ret_result->leaving_node.n && find_obstacle(lines))
+		if (ret_result->leaving_node.n && ready_find_obstacle(lines))
 			break;
 	}
 	/* What was found without that response may be wrong. */
@@ -440,11 +441,14 @@ out:
 
 int64_t restart_check_run(const struct session *session, bool has_master, ready_lines *lines)
 {
-	struct restart_check *restart_check = restart_check_new(session);
+	bool precedes_hook = session->plan->hooks.apply && !session->is_held;
+	const struct restart_moment moment = {.cause = precedes_hook ? RESTART_BY_HOOK
+								     : RESTART_BY_FAULT,
+					      .has_master = has_master};
+	struct restart_check *restart_check = restart_check_new(session, moment.cause);
 	struct restart_result result = {0};
 
-	run_checks(restart_check, (struct restart_moment){.has_master = has_master}, lines,
-		   &result);
+	run_checks(restart_check, moment, lines, &result);
 	restart_check_free(restart_check);
 	return result.probing_us;
 }
@@ -456,22 +460,15 @@ void restart_check_say_limits(ready_lines *lines)
 		  "files, a newer package or image, or changes to plugins or the keystore");
 }
 
-struct restart_check *restart_check_new(const struct session *session)
+struct restart_check *restart_check_new(const struct session *session, enum restart_cause cause)
 {
 	struct restart_check *restart_check = mem_alloc(sizeof *restart_check);
 
 	restart_check->session = session;
+	restart_check->cause = cause;
 	restart_check->memory.handshakes = json_object();
 	restart_check->memory.has_worked =
 		mem_alloc(session->plan->clusters.n * sizeof *restart_check->memory.has_worked);
-	return restart_check;
-}
-
-struct restart_check *restart_check_new_for_spares(const struct session *session)
-{
-	struct restart_check *restart_check = restart_check_new(session);
-
-	restart_check->is_for_spares = true;
 	return restart_check;
 }
 
@@ -497,7 +494,7 @@ struct restart_result restart_check_recheck(struct restart_check *restart_check,
 	const struct session *session = restart_check->session;
 	const struct restart_moment moment = {.has_master = has_master,
 					      .is_in_drill = true,
-					      .is_for_spare = restart_check->is_for_spares,
+					      .cause = restart_check->cause,
 					      .is_taken = is_taken,
 					      .is_in_runbook = is_in_runbook};
 	ready_lines lines = {0};
@@ -507,11 +504,12 @@ struct restart_result restart_check_recheck(struct restart_check *restart_check,
 	/* The checks ask the plan's hosts. A cluster that rejoin makes has none. */
 	if (session->plan->clusters.v[session->cluster].hosts.n)
 		run_checks(restart_check, moment, &lines, &result);
-	obstacle = find_obstacle(&lines);
+	obstacle = ready_find_obstacle(&lines);
 	if (obstacle) {
 		result.verdict = obstacle->verdict;
 		str_add(&result.obstacle, obstacle->text);
 		result.remedy_bytes = obstacle->remedy_bytes;
+		result.may_last = obstacle->may_last;
 	}
 	ready_done(&lines);
 	return result;

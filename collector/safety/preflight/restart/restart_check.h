@@ -14,12 +14,20 @@
 #include "collector/cluster/session.h"
 #include "collector/safety/preflight/ready_lines.h"
 
+/* What is about to take nodes away. Each gets all checks. */
+enum restart_cause {
+	RESTART_BY_FAULT,
+	RESTART_OF_SPARE,
+	RESTART_BY_HOOK, /* hooks.apply or hooks.restore, which may restart every node */
+};
+
 /* When a pass of the checks is made. */
 struct restart_moment {
+	enum restart_cause cause;
 	bool has_master;
-	bool is_in_drill;     /* A request that fails but may work later is an obstacle then. */
-	bool is_for_spare;    /* is_taken then has the spares that are already down. */
-	const bool *is_taken; /* by node, while a fault is under way; otherwise NULL */
+	bool is_in_drill; /* A request that fails but may work later is an obstacle then. */
+	/* By node, while a fault is under way or spares are down; otherwise NULL. */
+	const bool *is_taken;
 	/* By node: hooks.before_stop has run, and hooks.after_rejoin will undo it. NULL: for none.
 	 */
 	const bool *is_in_runbook;
@@ -27,17 +35,17 @@ struct restart_moment {
 
 /* For ready_check: adds the lines of all checks of session->cluster, whose nodes are known
  * (identify_clusters). session->driver is the plan's, and has that cluster open. Returns
- * the longest probing_us of the nodes; see risk.h. */
+ * the longest probing_us of the nodes; see risk.h. Until a study with hooks has begun, the checks
+ * are those of its first hook. */
 int64_t restart_check_run(const struct session *session, bool has_master, ready_lines *lines);
 /* Adds a line about what no request can show. */
 void restart_check_say_limits(ready_lines *lines);
 
 /* Repeats the checks during a drill. It remembers what it costs something to ask again. */
 struct restart_check;
-struct restart_check *restart_check_new(const struct session *session); /* which must outlive it */
-void restart_check_free(struct restart_check *restart_check);		/* NULL is fine */
-/* The same for the stops of spares, between which no fault is under way. */
-struct restart_check *restart_check_new_for_spares(const struct session *session);
+/* The session must outlive it. */
+struct restart_check *restart_check_new(const struct session *session, enum restart_cause cause);
+void restart_check_free(struct restart_check *restart_check); /* NULL is fine */
 /* The next recheck also asks what a trial does not repeat if it is slow. */
 void restart_check_begin_trial(struct restart_check *restart_check);
 
@@ -48,6 +56,7 @@ struct restart_result {
 	 */
 	struct str obstacle;
 	size_t remedy_bytes; /* at the end of obstacle */
+	bool may_last;	     /* as in struct ready_line */
 	/* What shows that a pod or container goes which the fault has not taken; empty: none does.
 	 */
 	struct str leaving_node;
@@ -57,9 +66,9 @@ struct restart_result {
 	int64_t probing_us; /* the longest of the nodes; see risk.h */
 };
 
-/* Repeats the checks for the session's open cluster, for ok_to_stop.h. It runs the loop until a
- * signal comes, so do not call it from a callback. Polls go on meanwhile, and keep their
- * connections. Finds nothing if the plan lists no hosts. */
+/* Repeats the checks for the session's open cluster, for ok_to_stop.h and obstacles.c. It runs the
+ * loop until a signal comes, so do not call it from a callback. Polls go on meanwhile, and keep
+ * their connections. Finds nothing if the plan lists no hosts. */
 struct restart_result restart_check_recheck(struct restart_check *restart_check,
 					    const bool *is_taken, bool has_master,
 					    const bool *is_in_runbook);

@@ -6,8 +6,8 @@
  *
  * Only indices that existed before the fault count, and not those of the probes. A function that
  * takes a response returns false if that is not what a server sends. */
-#ifndef REJOIN_COLLECTOR_TRIAL_RECOVERIES_H
-#define REJOIN_COLLECTOR_TRIAL_RECOVERIES_H
+#ifndef REJOIN_COLLECTOR_CLUSTER_RECOVERIES_H
+#define REJOIN_COLLECTOR_CLUSTER_RECOVERIES_H
 
 #include "schema/types/amount.h"
 #include <jansson.h>

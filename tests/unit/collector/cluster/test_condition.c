@@ -1,4 +1,4 @@
-#include "collector/trial/checks/condition.h"
+#include "collector/cluster/condition.h"
 #include "tests/unit/unit.h"
 
 /* Makes a routing table of a text such as "a:SU,SS b:SI". Commas part the shards of an index, and

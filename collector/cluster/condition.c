@@ -1,4 +1,4 @@
-#include "collector/trial/checks/condition.h"
+#include "collector/cluster/condition.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/observe/patience.h"
@@ -158,6 +158,15 @@ bool condition_lacks_routing(const struct condition *condition)
 	return condition->health == HEALTH_YELLOW && !condition->routing;
 }
 
+const char *condition_why_unsettled(const struct condition *condition)
+{
+	if (condition_is_recovering(condition))
+		return "shards are still recovering";
+	if (condition_lacks_routing(condition))
+		return "health is yellow, and no node has returned the routing table";
+	return NULL;
+}
+
 /* ---- comparing ------------------------------------------------------------------------------ */
 
 static void begin_difference(struct str *text)
@@ -256,4 +265,25 @@ void condition_add_node_changes(const struct condition *before, const struct con
 			 json_object_get(is, "version"), text);
 	add_roles(name, "lost", old_roles, new_roles, text);
 	add_roles(name, "gained", new_roles, old_roles, text);
+}
+
+void condition_add_unplanned(const struct session *s, const struct condition *before,
+			     const struct condition *after, struct str *text)
+{
+	bool minds_restarts = !plan_hooks_may_restart(s->plan);
+	const char *lost_index = copies_compare(before->routing, after->routing).lost_index;
+
+	if (lost_index) {
+		begin_difference(text);
+		str_addf(text, "%s has lost a shard copy", lost_index);
+	}
+	vec_for (node, &s->driver->nodes) {
+		if (minds_restarts)
+			condition_add_restart(before, after, node->name, text);
+		condition_add_node_changes(before, after, node->name, (struct condition_leeway){0},
+					   text);
+	}
+	if (minds_restarts)
+		condition_add_unwatched(before, after, ROSTER_RESTARTED, text);
+	condition_add_unwatched(before, after, ROSTER_MISSING, text);
 }

@@ -1,4 +1,4 @@
-#include "collector/trial/recoveries.h"
+#include "collector/cluster/recoveries.h"
 #include "lib/str.h"
 #include "tests/unit/unit.h"
 #include <stdio.h>

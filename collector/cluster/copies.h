@@ -2,8 +2,8 @@
  *
  * Totals would not do, because the application creates and deletes indices, and changes their
  * replicas, during a trial. */
-#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_COPIES_H
-#define REJOIN_COLLECTOR_TRIAL_CHECKS_COPIES_H
+#ifndef REJOIN_COLLECTOR_CLUSTER_COPIES_H
+#define REJOIN_COLLECTOR_CLUSTER_COPIES_H
 
 #include "schema/track/track.h"
 #include <jansson.h>
@@ -32,5 +32,10 @@ struct copies_change {
 
 /* If either table is NULL, nothing has changed. */
 struct copies_change copies_compare(const json_t *before, const json_t *after);
+
+/* Returns index -> shard -> its copies that are in use, which is small enough to be recorded. */
+json_t *copies_pack(const json_t *routing);
+/* Returns a table with only those copies. It shows the same losses as the original one. */
+json_t *copies_unpack(json_t *packed);
 
 #endif

@@ -1,7 +1,9 @@
-#include "collector/trial/checks/copies.h"
+#include "collector/cluster/copies.h"
 #include "collector/cluster/api/response.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
+
+enum { MAX_COPIES = 10000 }; /* of a shard. A recording may have any number. */
 
 struct shard_counts copies_count(const json_t *copies)
 {
@@ -93,4 +95,43 @@ struct copies_change copies_compare(const json_t *before, const json_t *after)
 		}
 	}
 	return change;
+}
+
+/* ---- the short form of a table ---- */
+
+json_t *copies_pack(const json_t *routing)
+{
+	json_t *packed = json_object(), *index, *copies;
+	const char *name, *number;
+
+	json_object_foreach (response_routed_indices(routing), name, index) {
+		json_t *counts = json_object();
+
+		json_object_foreach (json_object_get(index, "shards"), number, copies)
+			json_object_set_new(counts, number,
+					    json_integer(copies_count(copies).n_active));
+		json_object_set_new(packed, name, counts);
+	}
+	return packed;
+}
+
+json_t *copies_unpack(json_t *packed)
+{
+	json_auto_t *started = json_pack("{s:s}", "state", "STARTED");
+	json_t *indices = json_object(), *counts, *count;
+	const char *name, *number;
+
+	json_object_foreach (packed, name, counts) {
+		json_t *shards = json_object();
+
+		json_object_foreach (counts, number, count) {
+			json_t *copies = json_array();
+
+			for (int i = 0; i < json_integer_value(count) && i < MAX_COPIES; i++)
+				json_array_append(copies, started);
+			json_object_set_new(shards, number, copies);
+		}
+		json_object_set_new(indices, name, json_pack("{s:o}", "shards", shards));
+	}
+	return json_pack("{s:{s:o}}", "routing_table", "indices", indices);
 }

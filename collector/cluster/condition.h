@@ -1,12 +1,13 @@
 /* condition: the state of a cluster as far as a drill must not change it: its health, its shard
  * copies, and each node's id, version and roles.
  *
- * A trial reads it before its fault and at its end, and stores both (table cluster_state). */
-#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_CONDITION_H
-#define REJOIN_COLLECTOR_TRIAL_CHECKS_CONDITION_H
+ * A trial reads it before its fault and at its end, and stores both (table cluster_state). A
+ * study also reads it before and after each change of its variant. */
+#ifndef REJOIN_COLLECTOR_CLUSTER_CONDITION_H
+#define REJOIN_COLLECTOR_CLUSTER_CONDITION_H
 
+#include "collector/cluster/copies.h"
 #include "collector/cluster/session.h"
-#include "collector/trial/checks/copies.h"
 
 struct condition {
 	bool is_read;
@@ -31,6 +32,9 @@ void condition_done(struct condition *condition);
 bool condition_is_recovering(const struct condition *condition);
 /* True if a copy may be missing, and no node has told of which shard. */
 bool condition_lacks_routing(const struct condition *condition);
+/* Returns why no node may be stopped, even if the plan accepts yellow health: a copy that is on its
+ * way may be the only other one. NULL: the copies are at rest. */
+const char *condition_why_unsettled(const struct condition *condition);
 
 /* These compare two conditions and add each difference to text, after a semicolon. They are pure.
  * They skip a value that is unknown in either condition, unless a copy may be missing: see
@@ -52,5 +56,8 @@ void condition_add_node_changes(const struct condition *before, const struct con
 /* Nodes that are not watched are missing, or are other processes. */
 void condition_add_unwatched(const struct condition *before, const struct condition *after,
 			     enum roster_fate fate, struct str *text);
+/* Whatever fails a drill if it happens while rejoin does nothing to the session's nodes. */
+void condition_add_unplanned(const struct session *s, const struct condition *before,
+			     const struct condition *after, struct str *text);
 
 #endif

@@ -1,4 +1,4 @@
-#include "collector/trial/recoveries.h"
+#include "collector/cluster/recoveries.h"
 #include "collector/cluster/api/response.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"

@@ -1,0 +1,214 @@
+#!/usr/bin/env bats
+# What holds a study's hook back, and how the study then ends. The simulator's seeds have the same rules for random events.
+# bats file_tags=thorough
+# shellcheck disable=SC2016,SC2154 # for the inner shell; sim_start's and bats's
+bats_require_minimum_version 1.5.0
+load study_common.bash
+
+SNAPSHOT='{"/_cluster/state/customs": {"snapshots": {"snapshots": [{"state": "STARTED"}]}}}'
+RESTART='rm sim/up-n3; while [ -e sim/pid-n3 ]; do sleep 0.02; done; touch sim/up-n3'
+
+# restarting_plan FILTER: the hook also restarts n3
+restarting_plan() { hook_plan ".hooks.apply += \"; $RESTART\" | ${1:-.}"; }
+# respond FILE: prints a command that makes the nodes give these responses
+respond() { echo "cp $1 responses; mv responses sim/"; }
+n_hooks() { grep -c '^begin' applied; }
+
+# routing STATE...: a table with one shard, whose copies have these states
+routing() { jq -n '{"/_cluster/state/routing_table": {routing_table: {indices: {shop: {shards: {"0": [$ARGS.positional[] | {state: .}]}}}}}}' --args "$@"; }
+# indices JSON: the refresh interval of each index
+indices() { jq '{"/_cluster/state/metadata": {metadata: {indices: map_values({settings: {index: {refresh_interval: .}}})}}}' <<< "$1"; }
+full_disk() {
+    jq -n '{"/_nodes/stats/fs": {nodes: {"id-n3": {name: "n3", fs: {data: [{total_in_bytes: 1e11, available_in_bytes: 1e10}]}}}}}'
+}
+
+@test "what would hold a hook back is refused at the start, even if no fault hits that node" {
+    echo '{"shop": ["n2", "n3"]}' > "$sim/indices"
+    full_disk > "$sim/responses"
+    plan '.factors.fault = "noop"'
+    rejoin check study.yml --connect
+
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
+    run -3 rejoin check study.yml --connect
+    [[ $output == *'n3: the disk is 90% full'*'allow: [unassigned_shards]'* ]]
+    study
+    [ "$status" -eq 3 ]
+    [ ! -e applied ]
+    [ "$(persistent)" = '{}' ]
+    study --set 'allow=[unassigned_shards]'
+    [ "$status" -eq 0 ]
+}
+
+@test "a hook waits for a snapshot, and each Ctrl-C ends one wait" {
+    echo "$SNAPSHOT" > snapshot.json
+    restarting_plan ".hooks.after_trial = \"$(respond snapshot.json)\""
+    begin_study
+    wait_for grep -q 'waiting for up to 30 min: a snapshot is running' said
+    kill -INT "$pid"
+    wait_for grep -qz 'a snapshot is running.*waiting for up to' said
+    kill -INT "$pid"
+    ends_with 5
+    grep "snapshot is running.*'rejoin heal'.*--done all" said
+
+    rejoin heal s.sqlite > said 2>&1 3>&- &
+    pid=$!
+    wait_for grep -q 'a snapshot is running' said
+    [ "$(n_hooks)" -eq 1 ]
+    rm "$sim/responses"
+    ends_with 0
+    [ "$(n_hooks)" -eq 2 ]
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "if no hook has restarted a node, heal frees a disk that a hook has filled" {
+    echo '{"shop": ["n2", "n3"]}' > "$sim/indices"
+    full_disk > full.json
+    hook_plan ".hooks.apply = \"test \$REJOIN_VARIANT = plain || { $(respond full.json); }\" | .hooks.restore = \"test -e mended && rm sim/responses\""
+    study
+    [ "$status" -eq 5 ]
+    [[ $output == *'the disk is 90% full'*'restoring the cluster'*'hooks.restore failed'* ]]
+    touch mended
+    rejoin heal s.sqlite
+    [ ! -e "$sim/responses" ]
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "a copy that a hook loses fails a yellow cluster, and heal starts no hook until it is back" {
+    echo yellow > "$sim/health"
+    routing STARTED STARTED UNASSIGNED > "$sim/responses"
+    routing STARTED UNASSIGNED UNASSIGNED > lost.json
+    restarting_plan ".allow = [\"unassigned_shards\"] | .limits.gate = \"$SHORT_GATE\" |
+        .hooks.apply += \"; test \$REJOIN_VARIANT = plain || { $(respond lost.json); }\""
+    begin_study
+    wait_for grep -q 'stopping the study.*1 of 2 shard copies did not come back' said
+    kill -TERM "$pid"
+    ends_with 5
+
+    rejoin heal s.sqlite > said 2>&1 3>&- &
+    pid=$!
+    wait_for grep -q 'waiting.*1 of 2 shard copies' said
+    [ "$(n_hooks)" -eq 2 ]
+    # Fewer replicas are no loss.
+    routing STARTED > fewer.json
+    mv fewer.json "$sim/responses"
+    ends_with 0
+    [ "$(n_hooks)" -eq 3 ]
+    [ "$(sqlite3 s.sqlite "SELECT count(*) FROM incident WHERE kind = 'left_worse'")" -eq 1 ]
+    [ "$(verdict)" = cluster_failed ]
+    rejoin verify s.sqlite
+}
+
+@test "if only the wait after the restoring hook has failed, heal does not repeat that hook" {
+    restarting_plan '.hooks.restore = "sh apply.sh plain; rm sim/up-n3; while [ -e sim/pid-n3 ]; do sleep 0.02; done"'
+    begin_study
+    wait_for grep -qz 'restoring the cluster.*waiting for up to.*n3' said
+    kill -TERM "$pid"
+    ends_with 5
+    touch "$sim/up-n3"
+    run -0 rejoin heal s.sqlite
+    [[ $output == *'restored the cluster'* ]]
+    [ "$(n_hooks)" -eq 3 ]
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "a baseline that fails and changes no setting is not applied again" {
+    restarting_plan '.hooks.apply += "; false"'
+    study
+    [ "$status" -eq 3 ]
+    [[ $output != *restored* ]]
+    [ "$(n_hooks)" -eq 1 ]
+    [ "$(persistent)" = '{}' ]
+
+    # The same under heal, although an index has appeared.
+    indices '{"metrics": "30s"}' > new.json
+    hook_plan ".hooks.apply += \"; $(respond new.json); rm sim/up-n3; while [ -e sim/pid-n3 ]; do sleep 0.02; done; false\""
+    rm s.sqlite
+    begin_study
+    wait_for grep -q 'waiting for up to.*n3' said
+    kill -INT "$pid"
+    ends_with 5
+    touch "$sim/up-n3"
+    run -0 rejoin heal s.sqlite
+    [[ $output != *restored* ]]
+    [ "$(n_hooks)" -eq 2 ]
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "a failed hook is undone if it has changed a setting, or if the plan has hooks.restore" {
+    hook_plan '.factors.variant = ["tuned", "plain"] | .hooks.apply += "; test -e once || ! touch once"'
+    study
+    [ "$status" -eq 3 ]
+    [[ $output == *'exit code 1'*'restoring the cluster'* ]]
+    [ "$(n_hooks)" -eq 2 ]
+
+    hook_plan '.hooks.apply = "false" | .hooks.restore = "touch restored"'
+    db=other.sqlite study
+    [ "$status" -eq 3 ]
+    [ -e restored ]
+}
+
+@test "indices that come and go change no variant, and neither does enabling allocation" {
+    local turn=0 shop
+    # Each turn replaces another index, and has its own interval for that one.
+    for shop in 1s 9s 1s 9s 1s; do
+        turn=$((turn + 1))
+        indices "{\"shop\": \"$shop\", \"logs-$turn\": \"${turn}m\"}" > "turn-$turn.json"
+    done
+    indices '{"shop": "1s", "logs-0": "30s"}' > "$sim/responses"
+    cat > apply.sh << 'END'
+echo begin >> applied
+turn=$(wc -l < applied)
+[ "$1" = plain ] && value=1s || value=9s
+sed "s/\"[19]s\"/\"$value\"/" "turn-$turn.json" > responses
+mv responses sim/
+[ "$turn" -lt 2 ] || echo '{"cluster.routing.allocation.enable": "all"}' > sim/transient
+END
+    hook_plan '.trials = 2 | .order = {block: 1, seed: 1} | .factors.fault = "noop" | .limits.noop = "100ms"'
+    study
+    [ "$status" -eq 0 ]
+    [[ $output == *'no difference from the start'* ]]
+    [ "$(sqlite3 s.sqlite 'SELECT DISTINCT key FROM v_application, json_each(changes)')" = index.refresh_interval ]
+}
+
+@test "an index that the restoring hook leaves changed is noticed, also by heal" {
+    indices '{"shop": "1s"}' > "$sim/responses"
+    indices '{"shop": "9s"}' > tuned.json
+    hook_plan ".hooks.apply = \"test \$REJOIN_VARIANT = plain || { $(respond tuned.json); }\""
+    study
+    [ "$status" -eq 5 ]
+    [[ $output == *'index.refresh_interval is 9s, and was 1s at the start'*'somebody else'* ]]
+    run -5 rejoin heal s.sqlite
+    indices '{"shop": "1s", "new": "9s"}' > "$sim/responses"
+    rejoin heal s.sqlite
+}
+
+@test "heal restores no setting on another cluster" {
+    settings_plan '.hooks.after_trial = "kill -KILL $PPID"'
+    study
+    [ "$status" -eq 137 ]
+    for path in /_cluster/state/version n1/_cluster/state/version; do
+        echo "{\"$path\": {\"cluster_uuid\": \"other\"}}" > "$sim/responses"
+        run -5 rejoin heal s.sqlite
+        [[ $output == *'uuid other'* ]]
+        [[ $(persistent) == *200mb* ]]
+    done
+    rm "$sim/responses"
+    rejoin heal s.sqlite
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "a hook has blocking output, the locale, and no blocked or ignored signal" {
+    cat > apply.sh << 'END'
+cat /proc/$$/fdinfo/[012] | sed -n 's/^flags:\t*//p' > flags
+sed -n 's/^Sig\(Blk\|Ign\):\t*//p' /proc/self/status > masks
+echo "$LC_ALL" > locale
+END
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
+    LC_ALL=C.UTF-8 nohup rejoin run study.yml --yes --db s.sqlite > said 2>&1
+    [ "$(wc -l < flags)" -eq 3 ]
+    while read -r flags; do
+        [ $((flags & 04000)) -eq 0 ]
+    done < flags
+    [ "$(sort -u masks)" = 0000000000000000 ]
+    [ "$(< locale)" = C.UTF-8 ]
+}
