@@ -107,9 +107,10 @@ json_t *copies_pack(const json_t *routing)
 	json_object_foreach (response_routed_indices(routing), name, index) {
 		json_t *counts = json_object();
 
-		json_object_foreach (json_object_get(index, "shards"), number, copies)
+		json_object_foreach (json_object_get(index, "shards"), number, copies) {
 			json_object_set_new(counts, number,
 					    json_integer(copies_count(copies).n_active));
+		}
 		json_object_set_new(packed, name, counts);
 	}
 	return packed;

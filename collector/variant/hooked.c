@@ -326,8 +326,8 @@ static const char *why_nothing_to_undo(const struct variation *v,
 	if (may_first_hook_not_have_started(v, history) && has_same_settings(&v->before, now) &&
 	    !profile_count_restarts(&v->before, now) &&
 	    !variants_amounts_differ(v->before.held_bytes, now->held_bytes))
-		return "the hook did not start and rejoin sees no change, so there is nothing to "
-		       "restore";
+		return "the hook could not run a command and rejoin sees no change, so it restores "
+		       "nothing; check that the hook has left nothing behind";
 	/* The same command would probably fail again, and may leave a node down. */
 	if (history->has_only_failed_baselines && has_same_settings(&v->found, now))
 		return "the hook has failed for the baseline and no setting differs from the "

@@ -75,14 +75,24 @@ void presence_await_fresh_polls(struct polled_nodes *polled)
 
 /* ---- which cluster it is --------------------------------------------------------------------- */
 
-static int refuse_other_cluster(const struct variation *v, const char *uuid, struct err *err)
+static int refuse_other_cluster(const char *own_uuid, const char *uuid, struct err *err)
 {
-	if (str_same(uuid, v->uuid))
+	if (str_same(uuid, own_uuid))
 		return 0;
 	err_set(err, ERR_ENV,
 		"the plan's hosts lead to the cluster with uuid %s, but the study's is %s",
-		uuid ? uuid : "none", v->uuid);
+		uuid ? uuid : "none", own_uuid);
 	return err_advise(err, "check your tunnels and port-forwards");
+}
+
+int variation_check_hosts(struct http *http, const struct driver *hosts, const char *own_uuid,
+			  struct err *err)
+{
+	json_auto_t *state = NULL;
+
+	if (ask_any(http, hosts, "GET", UUID_PATH, NULL, ASK_LIMIT_US, false, &state, err))
+		return err->code;
+	return refuse_other_cluster(own_uuid, json_text_at(state, "cluster_uuid"), err);
 }
 
 int presence_check_uuid(const struct variation *v, const char *url, bool *ret_is_foreign,
@@ -102,7 +112,7 @@ int presence_check_uuid(const struct variation *v, const char *url, bool *ret_is
 		if (!str_same(uuid, UUID_BEFORE_JOINING)) {
 			if (ret_is_foreign)
 				*ret_is_foreign = !str_same(uuid, v->uuid);
-			return refuse_other_cluster(v, uuid, err);
+			return refuse_other_cluster(v->uuid, uuid, err);
 		}
 		if (url || clock_us() >= deadline_us ||
 		    loop_wait(s->loop, NULL, NULL, clock_us() + US_PER_S, true) == LOOP_INTERRUPTED)
@@ -143,7 +153,7 @@ int presence_check_cluster(const struct variation *v, const struct polled_nodes 
 {
 	const struct session *s = v->session;
 
-	if (refuse_other_cluster(v, cluster_view(&polled->session)->cluster_uuid, err))
+	if (refuse_other_cluster(v->uuid, cluster_view(&polled->session)->cluster_uuid, err))
 		return err->code;
 	if (watched_is_large((size_t)v->n_nodes) && check_node_count(v, &polled->hosts, err))
 		return err->code;

@@ -29,7 +29,8 @@
 
 #define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
 #define VARIATION_WAYS_OUT                                                                         \
-	"remove the cause and run 'rejoin heal', or undo the variant by hand and add --done all"
+	"remove the cause and run 'rejoin heal', or undo the variant by hand and add --done all; " \
+	"heal uses the plan as it was recorded"
 /* For why_no_hook: */
 #define VARIATION_FAULT_LEFT "its nodes must be healed first"
 #define VARIATION_GUARD_FAILED "no hook may run after the guard has failed"
@@ -42,6 +43,9 @@
  * variation_apply replaces it. A failover of a spare adds to *downtime_us. */
 int variation_begin(struct session *session, const char *folder, struct condition *left,
 		    int64_t *downtime_us, struct err *err);
+/* Fails unless the hosts lead to the cluster with this uuid. It needs no variation. */
+int variation_check_hosts(struct http *http, const struct driver *hosts, const char *own_uuid,
+			  struct err *err);
 /* Makes session->variation from the recording, if its session has not restored the cluster. session
  * needs plan, loop, http, store, session_id and study_uuid. */
 int variation_recall(struct session *session, struct err *err);

@@ -33,7 +33,8 @@ struct healer {
 	struct driver *address_book;
 
 	/* The cluster that is being healed: */
-	int cluster; /* index in plan */
+	int cluster;	  /* index in plan */
+	const char *uuid; /* NULL unless it is a study's, and was seen */
 	bool is_driver_open;
 	VEC(struct open_step) steps; /* the last one first */
 	bool has_told_of_retries;

@@ -22,7 +22,8 @@
 /* A cluster of the plan that the session may have changed. */
 struct touched_cluster {
 	int64_t cluster_id;
-	int index; /* in plan */
+	int index;  /* in plan */
+	char *uuid; /* see struct healer */
 };
 typedef VEC(struct touched_cluster) touched_clusters;
 
@@ -180,8 +181,12 @@ static void confirm_and_clear_up(struct healer *h, struct err *err)
 	/* A study keeps its mark until owed_restore.c has restored the cluster. */
 	if (variation_may_be_open(h->store, h->session_id))
 		return;
+	/* Another cluster has no such mark, which would look as if it was gone. */
+	if (h->uuid && variation_check_hosts(h->http, h->address_book, h->uuid, &mark_err))
+		err_wrap(&mark_err, "cannot remove the drill's lock");
 	/* The mark goes even if a node is left down or the store has failed. */
-	if (claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
+	if (mark_err.code ||
+	    claim_release(h->http, h->address_book, h->store, h->session_id, &mark_err))
 		str_addf(&h->left, "%s%s", h->left.n ? "; " : "", mark_err.text);
 	else
 		h->mark_is_gone = true;
@@ -234,6 +239,8 @@ static int read_touched_clusters(const struct healer *h, touched_clusters *ret_c
 	store_for (row, h->store, SQL_CLUSTERS_OF_SESSION, err, STORE_INT(h->session_id)) {
 		int64_t cluster_id = store_int(row, CLUSTERS_OF_SESSION_CLUSTER_ID);
 		const char *label = store_text(row, CLUSTERS_OF_SESSION_LABEL);
+		const char *uuid =
+			h->plan->varies ? store_text(row, CLUSTERS_OF_SESSION_UUID) : NULL;
 
 		/* All variants are one cluster, which is healed as the one that has all nodes. */
 		if (h->plan->varies &&
@@ -243,7 +250,8 @@ static int read_touched_clusters(const struct healer *h, touched_clusters *ret_c
 		for (size_t i = 0; i < h->plan->clusters.n; i++)
 			if (strcmp(h->plan->clusters.v[i].label, label) == 0)
 				vec_push(ret_clusters,
-					 (struct touched_cluster){cluster_id, (int)i});
+					 (struct touched_cluster){cluster_id, (int)i,
+								  uuid ? mem_strdup(uuid) : NULL});
 	}
 	return err->code;
 }
@@ -269,9 +277,12 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 		h.has_credentials = credentials_apply(plan, h.http, &credentials_err) == 0;
 	for (size_t i = 0; i < clusters.n && !err->code; i++) {
 		h.cluster = clusters.v[i].index;
+		h.uuid = clusters.v[i].uuid;
 		heal_cluster(&h, clusters.v[i].cluster_id, err);
 		open_steps_done(&h);
 	}
+	vec_for (cluster, &clusters)
+		free(cluster->uuid);
 	if (h.driver)
 		h.driver->ops->free(h.driver);
 	http_close(h.http);

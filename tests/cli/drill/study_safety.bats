@@ -1,7 +1,7 @@
 #!/usr/bin/env bats
 # What holds a study's hook back, and how the study then ends. The simulator's seeds have the same rules for random events.
 # bats file_tags=thorough
-# shellcheck disable=SC2016,SC2154 # for the inner shell; sim_start's and bats's
+# shellcheck disable=SC2016,SC2030,SC2031,SC2154 # for the inner shell; each test has its own pid; sim_start's and bats's
 bats_require_minimum_version 1.5.0
 load study_common.bash
 
@@ -197,18 +197,28 @@ END
     [ "$(persistent)" = '{}' ]
 }
 
+@test "heal --done all does not claim to have unlocked a cluster that it has not reached" {
+    settings_plan '.hooks.after_trial = "kill -KILL $PPID"'
+    study
+    [ "$status" -eq 137 ]
+    echo '{"/_cluster/state/version": {"cluster_uuid": "other"}}' > "$sim/responses"
+    run -0 rejoin heal s.sqlite --done all
+    [[ $output == *"cannot remove the drill's lock: "*'uuid other'* ]]
+    [[ $output != *"removed the drill's lock"* ]]
+}
+
 @test "a hook has blocking output, the locale, and no blocked or ignored signal" {
     cat > apply.sh << 'END'
 cat /proc/$$/fdinfo/[012] | sed -n 's/^flags:\t*//p' > flags
 sed -n 's/^Sig\(Blk\|Ign\):\t*//p' /proc/self/status > masks
-echo "$LC_ALL" > locale
+echo "$LC_ALL" > lc_all
 END
     hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
     LC_ALL=C.UTF-8 nohup rejoin run study.yml --yes --db s.sqlite > said 2>&1
     [ "$(wc -l < flags)" -eq 3 ]
-    while read -r flags; do
-        [ $((flags & 04000)) -eq 0 ]
+    while read -r octal; do
+        [ $((octal & 04000)) -eq 0 ]
     done < flags
     [ "$(sort -u masks)" = 0000000000000000 ]
-    [ "$(< locale)" = C.UTF-8 ]
+    [ "$(< lc_all)" = C.UTF-8 ]
 }
