@@ -53,11 +53,34 @@ static void describe_hooks(const struct plan *plan, plan_texts *ret_sentences)
 			   quantity_time(plan->limit.apply_us).s));
 }
 
+/* A name does not tell the values, which the user is about to confirm. */
+static char *describe_values(const struct plan_cluster *cluster)
+{
+	struct str text = STR_INIT;
+	size_t n = 0;
+
+	str_add(&text, cluster->label);
+	vec_for (setting, &cluster->settings) {
+		if (str_same(setting->value, PLAN_AS_FOUND))
+			continue;
+		str_add(&text, n++ ? ", and " : " ");
+		if (str_same(setting->value, PLAN_NOT_SET))
+			str_addf(&text, "removes %s", setting->key);
+		else
+			str_addf(&text, "sets %s to %s", setting->key, setting->value);
+	}
+	str_add(&text, n ? "" : " leaves the settings as they are");
+	return str_take(&text);
+}
+
 void study_text_describe(const struct plan *plan, plan_texts *ret_sentences)
 {
 	if (!plan->varies)
 		return;
 	vec_push(ret_sentences, describe_turns(plan));
+	if (plan->has_named_settings)
+		vec_for (cluster, &plan->clusters)
+			vec_push(ret_sentences, describe_values(cluster));
 	if (plan->varies == VARIES_BY_HOOK)
 		describe_hooks(plan, ret_sentences);
 	if (plan->varies == VARIES_SIZE)

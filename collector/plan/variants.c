@@ -1,5 +1,5 @@
-/* The variants of an existing cluster: factors.settings, factors.variant with its hooks, or the
- * sizes of cluster.resize. */
+/* The variants of an existing cluster: factors.settings, factors.variant with settings or hooks, or
+ * the sizes of cluster.resize. Local clusters can have named variants with settings, too. */
 #include "collector/plan/impl.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
@@ -41,13 +41,17 @@ static const char *why_forbidden(const struct plan_swept *setting)
 	return NULL;
 }
 
-static void unify_nulls(struct plan_swept *setting)
+/* Reports call null "default", so people type that. But 1.10.0 has sent the word to the cluster,
+ * and heal must know what its studies have set. */
+static void unify_nulls(const struct plan_draft *draft, struct plan_swept *setting)
 {
+	bool knows_default = draft->plan.varies && !draft->is_recorded;
 	static const char *const spellings[] = {"~", "Null", "NULL", NULL};
 	char **value;
 
 	vec_each (value, &setting->values) {
-		if (str_find(spellings, *value) < 0)
+		if (str_find(spellings, *value) < 0 &&
+		    !(knows_default && str_same(*value, NOT_SET_LEVEL)))
 			continue;
 		free(*value);
 		*value = mem_strdup(PLAN_NOT_SET);
@@ -86,7 +90,7 @@ static int check_settings(struct plan_draft *draft, struct err *err)
 		const struct plan_node *at = plan_node_child(map, setting->key);
 		mem_auto char *path = mem_printf("factors.settings.%s", setting->key);
 
-		unify_nulls(setting);
+		unify_nulls(draft, setting);
 		n_bytes += label_bytes(setting);
 		if (why_forbidden(setting))
 			return plan_fail_key(at, path, err, "%s", why_forbidden(setting));
@@ -96,8 +100,8 @@ static int check_settings(struct plan_draft *draft, struct err *err)
 					 repeated_level(draft, setting));
 		if (n_bytes > LIMIT_NAME_BYTES)
 			return plan_fail(at, path, err,
-					 "the names and values together exceed %d bytes; use "
-					 "factors.variant and hooks.apply",
+					 "the names and values together exceed %d bytes; give each "
+					 "combination a name in factors.variant",
 					 LIMIT_NAME_BYTES);
 	}
 	return 0;
@@ -133,17 +137,55 @@ static int check_names(const struct plan_draft *draft, struct err *err)
 {
 	const struct plan_node *list = plan_where(draft, "factors.variant");
 
-	for (size_t i = 0; i < draft->variants.n; i++) {
-		const char *name = draft->variants.v[i];
+	for (size_t i = 0; i < draft->variants.names.n; i++) {
+		const char *name = draft->variants.names.v[i];
 
 		if (!is_variant_name(name))
 			return plan_fail(
-				plan_node_item(list, i), "factors.variant", err,
+				list->kind == NODE_MAP ? list->items.v[i] : plan_node_item(list, i),
+				"factors.variant", err,
 				"expected a name of at most %d letters, digits, dots, "
 				"hyphens and underscores, such as keep-alives, got '%.60s'",
 				MAX_NAME_BYTES, name);
 	}
-	return check_no_repeats(draft, "factors.variant", &draft->variants, err);
+	return check_no_repeats(draft, "factors.variant", &draft->variants.names, err);
+}
+
+static int check_named_settings(struct plan_draft *draft, struct err *err)
+{
+	json_auto_t *all_names = json_object();
+
+	for (size_t i = 0; i < draft->variants.settings.n; i++) {
+		const struct plan_node *map =
+			plan_variant_entry(plan_where(draft, "factors.variant"), i);
+		mem_auto char *section = mem_printf("factors.variant.%s", map->key);
+		struct plan_swept *setting;
+
+		if (!draft->plan.varies && plan_check_local_settings(map, section, err))
+			return err->code;
+		vec_each (setting, &draft->variants.settings.v[i]) {
+			mem_auto char *path = mem_printf("%s.%s", section, setting->key);
+
+			unify_nulls(draft, setting);
+			json_object_set_new(all_names, setting->key, json_true());
+			if (draft->plan.varies && why_forbidden(setting))
+				return plan_fail_key(plan_node_child(map, setting->key), path, err,
+						     "%s", why_forbidden(setting));
+		}
+	}
+	if (json_object_size(all_names) > PLAN_MAX_SETTINGS)
+		return plan_refuse(draft, "factors.variant", err,
+				   "too many different settings; the limit is %d",
+				   PLAN_MAX_SETTINGS);
+	if (draft->variants.settings.n && !json_object_size(all_names))
+		return plan_refuse(draft, "factors.variant", err,
+				   "no variant has a setting; add some, or use " PLAN_USE_A_HOOK);
+	return 0;
+}
+
+const char *plan_settings_key(const struct plan *plan)
+{
+	return plan->has_named_settings ? "factors.variant" : "factors.settings";
 }
 
 /* ---- cluster.resize -------------------------------------------------------------------------- */
@@ -164,7 +206,7 @@ static const char *why_no_resize(const struct plan_draft *draft)
 	if (draft->sizes.n != 1)
 		return "needs one entry in cluster.sizes, which lists all nodes; remove the "
 		       "others, or this key";
-	if (draft->variants.n || draft->sweep.n)
+	if (draft->variants.names.n || draft->sweep.n)
 		return "cannot be combined with factors.settings or factors.variant; run two "
 		       "studies";
 	if (plan->awaits_rebuild)
@@ -224,25 +266,28 @@ static int check_combination(const struct plan_draft *draft, struct err *err)
 {
 	static const char *const need_variants[] = {"hooks.apply", "hooks.restore", "limits.apply",
 						    NULL};
-	const char *factor = draft->variants.n ? "factors.variant" : "factors.settings";
+	const char *factor = draft->variants.names.n ? "factors.variant" : "factors.settings";
+	bool needs_hook = draft->variants.names.n && !draft->plan.has_named_settings;
 
 	for (const char *const *path = need_variants; *path; path++)
-		if (plan_where(draft, *path) && !draft->variants.n)
-			return plan_refuse(draft, *path, err,
-					   "needs factors.variant, which names the variants, e.g. "
-					   "[default, tuned]");
-	if (draft->variants.n && str_same(draft->plan.driver, "local"))
+		if (plan_where(draft, *path) && !needs_hook)
+			return plan_refuse(
+				draft, *path, err,
+				"needs factors.variant with only the variants' names, e.g. "
+				"[default, tuned]");
+	if (needs_hook && str_same(draft->plan.driver, "local"))
 		return plan_refuse(draft, factor, err,
-				   "only works on an existing cluster; to vary a local cluster, "
-				   "use factors.settings");
-	if (draft->variants.n && draft->sweep.n)
+				   "on a local cluster, give each name its settings, e.g. "
+				   "{default: {}, tuned: {cluster.publish.timeout: 5s}}");
+	if (draft->variants.names.n && draft->sweep.n)
 		return plan_refuse(draft, factor, err,
-				   "cannot be combined with factors.settings; let hooks.apply "
-				   "change those settings too, or run two studies");
-	if (draft->variants.n && !draft->plan.hooks.apply)
+				   "cannot be combined with factors.settings; let %s "
+				   "change those settings too, or run two studies",
+				   needs_hook ? "hooks.apply" : "the variants");
+	if (needs_hook && !draft->plan.hooks.apply)
 		return plan_refuse(draft, factor, err,
 				   "needs hooks.apply, a command that applies the variant in "
-				   "$REJOIN_VARIANT");
+				   "$REJOIN_VARIANT, or settings for each name");
 	if (draft->plan.varies && !draft->plan.resize && draft->masters.n > 1)
 		return plan_refuse(draft, factor, err,
 				   "cannot be combined with several sizes on existing clusters; "
@@ -271,19 +316,23 @@ int plan_check_variants(struct plan_draft *draft, struct err *err)
 
 	if (plan_watches_only(plan))
 		return 0; /* plan_check_driver refuses these keys. */
+	plan->has_named_settings = draft->variants.settings.n > 0;
 	if (str_same(plan->driver, "local")) {
-		if (plan_check_local_settings(draft, "cluster.settings", err) ||
-		    plan_check_local_settings(draft, "factors.settings", err))
+		if (plan_check_local_settings(plan_where(draft, "cluster.settings"),
+					      "cluster.settings", err) ||
+		    plan_check_local_settings(plan_where(draft, "factors.settings"),
+					      "factors.settings", err))
 			return err->code;
-	} else if (draft->variants.n) {
-		plan->varies = VARIES_BY_HOOK;
-	} else if (draft->sweep.n) {
+	} else if (draft->sweep.n || plan->has_named_settings) {
 		plan->varies = VARIES_SETTINGS;
+	} else if (draft->variants.names.n) {
+		plan->varies = VARIES_BY_HOOK;
 	}
-	if (check_combination(draft, err) || !plan->varies)
+	if (check_combination(draft, err) || check_names(draft, err) ||
+	    check_named_settings(draft, err) || !plan->varies)
 		return err->code;
 	fill_defaults(draft);
-	return draft->variants.n ? check_names(draft, err) : check_settings(draft, err);
+	return check_settings(draft, err);
 }
 
 /* ---- the variants of a finished plan --------------------------------------------------------- */
@@ -302,7 +351,7 @@ char *plan_variant_label(const struct plan_draft *draft, const json_t *levels)
 	struct str label = STR_INIT;
 	size_t n_varied = 0;
 
-	if (draft->variants.n)
+	if (draft->variants.names.n)
 		return mem_strdup(json_text_or_empty(levels, "variant"));
 	vec_for (setting, &draft->sweep)
 		n_varied += setting->values.n > 1;

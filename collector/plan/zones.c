@@ -147,6 +147,7 @@ static int check_local_zones(const struct plan_draft *draft, struct err *err)
 {
 	const plan_settings *pairs = &draft->plan.zones.nodes;
 	mem_auto char *setting = plan_zone_setting(&draft->plan);
+	bool is_set = has_setting(&draft->settings, setting) || has_setting(&draft->sweep, setting);
 
 	vec_for (target, &draft->targets)
 		if (plan_target_is_zone((enum plan_target) * target) && !pairs->n)
@@ -162,9 +163,10 @@ static int check_local_zones(const struct plan_draft *draft, struct err *err)
 					   "expected nodes from n1 to n%" PRId64 ", got '%s'",
 					   draft->n_nodes, pair->key);
 	}
+	vec_for (variant, &draft->variants.settings)
+		is_set |= has_setting(variant, setting);
 	/* A server refuses a setting that its configuration has twice. */
-	if (pairs->n &&
-	    (has_setting(&draft->settings, setting) || has_setting(&draft->sweep, setting)))
+	if (pairs->n && is_set)
 		return plan_refuse(draft, NODES_KEY, err,
 				   "this already sets %s; remove the duplicate from the settings",
 				   setting);

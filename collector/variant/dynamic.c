@@ -1,5 +1,6 @@
-/* The operations of a study of dynamic cluster settings (factors.settings). Values are compared as
- * the server stores them: a string, a list of strings, or null for a setting that is not set. */
+/* The operations of a study of dynamic cluster settings (factors.settings, or factors.variant with
+ * settings). Values are compared as the server stores them: a string, a list of strings, or null
+ * for a setting that is not set. */
 #include "collector/cluster/api/advice.h"
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/claim.h"
@@ -26,13 +27,16 @@ static const plan_settings *varied_settings(const struct variation *v)
 }
 
 /* Returns a new reference. A plan keeps a list as its JSON. */
-static json_t *planned_value(const struct plan_cluster *cluster, const char *name)
+static json_t *planned_value(const struct variation *v, const struct plan_cluster *cluster,
+			     const char *name)
 {
 	const char *text = plan_map_get(&cluster->settings, name);
 	json_t *list = text[0] == '[' ? json_loads(text, 0, NULL) : NULL;
 
 	if (list)
 		return list;
+	if (str_same(text, PLAN_AS_FOUND))
+		return json_incref(json_object_get(v->persistent, name));
 	return str_same(text, PLAN_NOT_SET) ? json_null() : json_string(text);
 }
 
@@ -68,7 +72,7 @@ static json_t *read_own_values(const struct variation *v, struct err *err)
 				continue;
 			vec_for (setting, varied_settings(v))
 				json_array_append_new(json_object_get(own, setting->key),
-						      planned_value(cluster, setting->key));
+						      planned_value(v, cluster, setting->key));
 		}
 	}
 	/* Until its first change, rejoin's value is the one that it has found. */
@@ -112,8 +116,8 @@ static int explain_failure(const struct session *s, const char *url,
 {
 	if (answer->cause == FAILURE_STATIC_SETTING) {
 		err_set(err, ERR_ENV, "%s", answer->reason);
-		return err_advise(err, "this setting needs a restart, so compare it with "
-				       "factors.variant and hooks.apply");
+		return err_advise(
+			err, "this setting needs a restart, so compare it with " PLAN_USE_A_HOOK);
 	}
 	advice_refuse(s->http, url, answer, err);
 	return err_wrap_url(err, url);
@@ -226,10 +230,9 @@ static int read_found_values(struct variation *v, struct err *err)
 
 		if (secret_has_credentials(text))
 			return err_set(err, ERR_ENV,
-				       "factors.settings: the present value of %s contains a "
-				       "password, which would be recorded; use factors.variant and "
-				       "hooks.apply",
-				       setting->key);
+				       "%s: the present value of %s contains a password, which "
+				       "would be recorded; use " PLAN_USE_A_HOOK,
+				       plan_settings_key(v->session->plan), setting->key);
 		json_object_set(v->persistent, setting->key, value);
 	}
 	return 0;
@@ -282,9 +285,10 @@ static int dynamic_apply(struct variation *v, struct err *err)
 	json_auto_t *wanted = json_object();
 
 	vec_for (setting, &cluster->settings)
-		json_object_set_new(wanted, setting->key, planned_value(cluster, setting->key));
+		json_object_set_new(wanted, setting->key, planned_value(v, cluster, setting->key));
 	if (change_values(v, wanted, &v->last, err) == ERR_ENV)
-		err_wrap(err, "factors.settings: cannot apply %s", cluster->label);
+		err_wrap(err, "%s: cannot apply %s", plan_settings_key(v->session->plan),
+			 cluster->label);
 	return err->code;
 }
 
@@ -306,9 +310,30 @@ static int try_all_variants(struct variation *v, struct err *err)
 	return err->code;
 }
 
+/* A resumed study pools a variant's trials, so what the variant leaves as found must be the same.
+ */
+static int refuse_other_start(const struct variation *v, struct err *err)
+{
+	vec_for (cluster, &v->session->plan->clusters) {
+		const struct variant_seen *seen = variants_find(&v->variants, cluster->label);
+		const struct profile earlier = {.settings = seen ? seen->settings : NULL};
+
+		vec_for (setting, &cluster->settings) {
+			if (!seen || !str_same(setting->value, PLAN_AS_FOUND) ||
+			    !profile_differs(&earlier, &v->found, setting->key))
+				continue;
+			err_set(err, ERR_ENV, "%s is %s, but it was %s in the earlier trials of %s",
+				setting->key, profile_value_text(&v->found, setting->key),
+				profile_value_text(&earlier, setting->key), cluster->label);
+			return err_advise(err, "set it back, or begin a new study with --db");
+		}
+	}
+	return 0;
+}
+
 static int dynamic_begin(struct variation *v, struct err *err)
 {
-	if (read_found_values(v, err) || journal_open(v, err) ||
+	if (refuse_other_start(v, err) || read_found_values(v, err) || journal_open(v, err) ||
 	    claim_note_settings(v->session, err) || hook_ask_guard(v, 0, err))
 		return err->code;
 	return try_all_variants(v, err);

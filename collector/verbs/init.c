@@ -517,12 +517,13 @@ static bool has_user_set(const struct proposal *p, const char *key)
 /* Then each turn needs a warm-up. */
 static bool may_restart_between_turns(const struct proposal *p)
 {
-	return has_user_set(p, "factors.variant") || has_user_set(p, "cluster.resize");
+	return has_user_set(p, "hooks.apply") || has_user_set(p, "cluster.resize");
 }
 
 static bool is_study(const struct proposal *p)
 {
-	return has_user_set(p, "factors.settings") || may_restart_between_turns(p);
+	return has_user_set(p, "factors.settings") || has_user_set(p, "factors.variant") ||
+	       may_restart_between_turns(p);
 }
 
 static void add_failover_keys(struct proposal *p)
@@ -780,12 +781,16 @@ const struct opt_verb verb_init = {
 		"the cluster needs TLS or credentials, init prints the command to run instead.\n"
 		"\n"
 		"The plan stops the elected master. With factors.until, it keeps a data node down "
-		"until its shards are rebuilt.\n",
-	.example = "rejoin init localhost:9200 -o drill.yml\n"
-		   "rejoin init localhost:9200 -o rebuild.yml --set factors.until=rebuilt\n"
-		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
-		   "\\\n"
-		   "    --password-env ES_PASSWORD\n",
+		"until its shards are rebuilt. With factors.settings or factors.variant, it is a "
+		"study that compares variants of the cluster.\n",
+	.example =
+		"rejoin init localhost:9200 -o drill.yml\n"
+		"rejoin init localhost:9200 -o rebuild.yml --set factors.until=rebuilt\n"
+		"rejoin init localhost:9200 -o study.yml --set factors.until=rebuilt \\\n"
+		"    --set 'factors.settings={indices.recovery.max_bytes_per_sec: [40mb, 200mb]}'\n"
+		"rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
+		"\\\n"
+		"    --password-env ES_PASSWORD\n",
 	.min_args = 0,
 	.max_args = 1,
 	.run = run,

@@ -363,12 +363,32 @@ static void add_study_limit(struct str *plan)
 		str_addf(plan, "apply: %ds, ", (int)(APPLY_LIMIT_US / US_PER_S));
 }
 
+static void add_named_settings(const struct study_scenario *study, struct str *plan)
+{
+	str_add(plan, ", variant: {");
+	for (int i = 0; i < study->n_variants; i++) {
+		str_addf(plan, "%s: {%s: ", variants_label(i), variants_settings[0]);
+		if (study->values[i])
+			str_addf(plan, "%d", study->values[i]);
+		else
+			str_add(plan, "default");
+		if (i == study->n_variants - 1)
+			str_addf(plan, ", %s: %d", variants_settings[1], study->second_value);
+		str_add(plan, "}, ");
+	}
+	str_add(plan, "}");
+}
+
 static void add_variants(const struct study_scenario *study, struct str *plan)
 {
 	bool has_hooks = scenario_has_variant_hooks();
 
 	if (!study->n_variants)
 		return;
+	if (study->has_names) {
+		add_named_settings(study, plan);
+		return;
+	}
 	if (has_hooks)
 		str_add(plan, ", variant: [");
 	else if (scenario_has_sizes())
@@ -745,6 +765,9 @@ static void choose_study(struct study_scenario *study)
 	study->is_signal_ctrl_c = !one_in(3);
 	if (scenario_random_below(5) < 2) {
 		study->second_value = one_in(3) ? N_VALUES : 0;
+		study->has_names = sim->scenario.seed % 4 == 1;
+		if (study->has_names)
+			study->second_value = N_VALUES;
 		return;
 	}
 	study->kind = one_in(2) ? STUDY_HOOK_RESTARTS : STUDY_HOOK_SETS;

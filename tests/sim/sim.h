@@ -176,6 +176,8 @@ struct study_scenario {
 	int values[MAX_VARIANTS]; /* of the setting in each variant, or NOT_SET; or its size */
 	int second_value;	  /* of another setting in all variants; 0: the plan has none */
 	int found_value;	  /* of both, before the study */
+	/* factors.variant has the settings. Only the last variant then names the second one. */
+	bool has_names;
 	bool has_restore_hook;
 	int64_t hook_us; /* until a hook begins its work */
 	/* The hook's last node copies its replica for this long, and the hook does not wait. */

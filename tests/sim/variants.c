@@ -53,11 +53,13 @@ static int variant_in_force(void)
 {
 	const struct study_scenario *s = &sim->scenario.study;
 
-	if (s->second_value && effective_value(1) != s->second_value)
-		return NO_VARIANT;
-	for (int i = 0; i < s->n_variants; i++)
-		if (is_in_force(i))
+	for (int i = 0; i < s->n_variants; i++) {
+		bool leaves_second = s->has_names && i < s->n_variants - 1;
+		int second = leaves_second ? sim->study.settings[1].to_restore : s->second_value;
+
+		if (is_in_force(i) && (!s->second_value || effective_value(1) == second))
 			return i;
+	}
 	return NO_VARIANT;
 }
 
@@ -102,7 +104,7 @@ const char *variants_label(int variant)
 	static char text[16];
 	int value = sim->scenario.study.values[variant];
 
-	if (scenario_has_variant_hooks())
+	if (scenario_has_variant_hooks() || sim->scenario.study.has_names)
 		snprintf(text, sizeof text, "v%d", variant);
 	else if (value)
 		snprintf(text, sizeof text, "%d", value);

@@ -3,6 +3,7 @@
 #include "collector/plan/parse/read.h"
 #include "collector/plan/impl.h"
 #include "collector/plan/probes/probes.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include <stdio.h>
 #include <stdlib.h>
@@ -240,6 +241,43 @@ static int place(struct plan_node *map, const char *path, struct plan_node *valu
 	return 0;
 }
 
+/* True for "|" or ">" with their indicators, alone on the first line. */
+static bool begins_block(const char *text)
+{
+	if (!*text || !strchr("|>", *text))
+		return false;
+	text += 1 + strspn(text + 1, "+-123456789");
+	text += strspn(text, " \t\r");
+	return *text == '\n' || *text == '#';
+}
+
+/* YAML would join the lines of a command, cut it at " #", and take ": " for a map. So a command is
+ * only YAML if all of it is empty, null, quoted, or a block. */
+static bool is_command_as_typed(const char *path, const char *text)
+{
+	static const char *const nulls[] = {"", "~", "null", "Null", "NULL", NULL};
+	const struct plan_key *key = plan_key_find(path);
+	const char *first = text + strspn(text, " \t\r\n"), *end = first + strlen(first);
+	mem_auto char *trimmed = NULL;
+	struct plan_node *quoted = NULL;
+	bool is_quoted;
+
+	if (!key || key->type != &plan_type_script)
+		return false;
+	while (end > first && strchr(" \t\r\n", end[-1]))
+		end--;
+	trimmed = mem_strndup(first, (size_t)(end - first));
+	if (str_find(nulls, trimmed) >= 0 || begins_block(first))
+		return false;
+	if (!strchr("\"'", *first) || end[-1] != *first)
+		return true;
+	is_quoted = plan_tree_parse(path, text, strlen(text), true, &quoted,
+				    &(struct err)ERR_INIT) == 0 &&
+		    quoted->kind == NODE_TEXT;
+	plan_node_free(quoted);
+	return !is_quoted;
+}
+
 int plan_set(struct plan_node *root, const char *set, const char *origin, struct err *err)
 {
 	const char *equals = strchr(set, '=');
@@ -251,9 +289,15 @@ int plan_set(struct plan_node *root, const char *set, const char *origin, struct
 				 "expected key=value, e.g. trials=30");
 	if (root->kind != NODE_MAP)
 		return 0; /* plan_read_tree will refuse this tree */
-	if (plan_tree_parse(origin, equals + 1, strlen(equals + 1), true, &value, err))
-		return err->code;
 	path = mem_strndup(set, (size_t)(equals - set));
+	if (is_command_as_typed(path, equals + 1)) {
+		if (json_check_text(origin, equals + 1, err))
+			return err->code;
+		value = plan_node_new(NODE_TEXT, origin, 0, 0);
+		value->text = mem_strdup(equals + 1);
+	} else if (plan_tree_parse(origin, equals + 1, strlen(equals + 1), true, &value, err)) {
+		return err->code;
+	}
 	place(root, path, value, err);
 	return err->code;
 }

@@ -1,12 +1,10 @@
-/* Reads cluster.settings and factors.settings. Their values are texts under dotted keys. In a
- * local cluster, they go into the nodes' own configuration. */
+/* Reads cluster.settings, factors.settings and factors.variant. Their values are texts under dotted
+ * keys. In a local cluster, they go into the nodes' own configuration. */
 #include "collector/plan/impl.h"
 #include "lib/mem.h"
 #include <jansson.h>
 #include <stdlib.h>
 #include <string.h>
-
-enum { MAX_SETTINGS = 200 };
 
 /* Settings that the driver writes itself. A plan that set them too could put its nodes out of the
  * driver's reach. A name that ends with a dot stands for everything below it. */
@@ -70,9 +68,9 @@ static void flatten(struct plan_node *map, const char *above, const char *sectio
 			plan_fail_key(item, path, err,
 				      "a plan is stored with its recording; put this secret "
 				      "in the nodes' keystore instead");
-		} else if (flat->items.n >= MAX_SETTINGS) {
+		} else if (flat->items.n >= PLAN_MAX_SETTINGS) {
 			plan_fail_key(item, section, err, "too many settings; the limit is %d",
-				      MAX_SETTINGS);
+				      PLAN_MAX_SETTINGS);
 		} else {
 			free(item->key);
 			item->key = mem_strdup(name);
@@ -82,22 +80,43 @@ static void flatten(struct plan_node *map, const char *above, const char *sectio
 	}
 }
 
+static void flatten_in_place(struct plan_node *map, const char *section, struct err *err)
+{
+	struct plan_node flat = {0};
+
+	if (!map || map->kind != NODE_MAP || err->code)
+		return;
+	flatten(map, "", section, &flat, err);
+	for (size_t k = 0; k < map->items.n; k++)
+		plan_node_free(map->items.v[k]);
+	vec_done(&map->items);
+	map->items = flat.items;
+}
+
+/* Canonical JSON sorts its keys, but the first variant is the baseline. So a recorded plan has a
+ * list of maps with one entry each. */
+struct plan_node *plan_variant_entry(const struct plan_node *value, size_t i)
+{
+	struct plan_node *item = value && i < value->items.n ? value->items.v[i] : NULL;
+
+	if (!item || value->kind == NODE_MAP)
+		return item;
+	return item->kind == NODE_MAP && item->items.n == 1 ? item->items.v[0] : NULL;
+}
+
 int plan_settings_flatten(struct plan_node *root, struct err *err)
 {
-	static const char *const sections[][2] = {{"cluster", "cluster.settings"},
-						  {"factors", "factors.settings"}};
-	for (size_t i = 0; i < 2 && !err->code; i++) {
-		struct plan_node *map =
-			plan_node_child(plan_node_child(root, sections[i][0]), "settings");
-		struct plan_node flat = {0};
+	const struct plan_node *factors = plan_node_child(root, "factors");
+	const struct plan_node *variants = plan_node_child(factors, "variant");
 
-		if (!map || map->kind != NODE_MAP)
-			continue;
-		flatten(map, "", sections[i][1], &flat, err);
-		for (size_t k = 0; k < map->items.n; k++)
-			plan_node_free(map->items.v[k]);
-		vec_done(&map->items);
-		map->items = flat.items;
+	flatten_in_place(plan_node_child(plan_node_child(root, "cluster"), "settings"),
+			 "cluster.settings", err);
+	flatten_in_place(plan_node_child(factors, "settings"), "factors.settings", err);
+	for (size_t i = 0; plan_variant_entry(variants, i); i++) {
+		struct plan_node *entry = plan_variant_entry(variants, i);
+		mem_auto char *path = mem_printf("factors.variant.%s", entry->key);
+
+		flatten_in_place(entry, path, err);
 	}
 	return err->code;
 }
@@ -124,10 +143,8 @@ static bool is_owned(const char *key)
 	return false;
 }
 
-int plan_check_local_settings(const struct plan_draft *draft, const char *section, struct err *err)
+int plan_check_local_settings(const struct plan_node *map, const char *section, struct err *err)
 {
-	const struct plan_node *map = plan_where(draft, section);
-
 	for (size_t i = 0; map && i < map->items.n; i++) {
 		const struct plan_node *item = map->items.v[i];
 		mem_auto char *path = mem_printf("%s.%s", section, item->key);
@@ -238,6 +255,57 @@ static void settings_done(void *at)
 	vec_done((plan_sweep *)at);
 }
 
+static int read_variants(const struct plan_node *value, const struct plan_key *key, void *to,
+			 struct err *err)
+{
+	struct plan_variants *variants = to;
+
+	if (!plan_variant_entry(value, 0))
+		return plan_type_texts.read(value, key, &variants->names, err);
+	for (size_t i = 0; i < value->items.n && !err->code; i++) {
+		const struct plan_node *entry = plan_variant_entry(value, i);
+		mem_auto char *path = mem_printf("%s.%s", key->path, entry ? entry->key : "");
+		plan_sweep settings = {0};
+
+		if (!entry)
+			return plan_unexpected(value->items.v[i], key->path,
+					       "a name with its settings", err);
+		if (entry->kind != NODE_MAP)
+			return plan_unexpected(entry, path, "a map of settings, or {} for none",
+					       err);
+		read_settings(entry, &(struct plan_key){.path = path, .type = &plan_type_settings},
+			      &settings, err);
+		vec_push(&variants->names, mem_strdup(entry->key));
+		vec_push(&variants->settings, settings);
+	}
+	return err->code;
+}
+
+static json_t *variants_json(const struct plan_key *key, const void *at)
+{
+	const struct plan_variants *variants = at;
+	json_t *list = plan_texts_json(&variants->names);
+
+	for (size_t i = 0; i < variants->settings.n; i++)
+		json_array_set_new(list, i,
+				   json_pack("{s:o}", variants->names.v[i],
+					     settings_json(key, &variants->settings.v[i])));
+	return list;
+}
+
+static void variants_done(void *at)
+{
+	struct plan_variants *variants = at;
+
+	for (size_t i = 0; i < variants->settings.n; i++)
+		settings_done(&variants->settings.v[i]);
+	vec_done(&variants->settings);
+	plan_texts_done(&variants->names);
+}
+
+const struct plan_type plan_type_variants = {read_variants, variants_json, variants_done,
+					     .expected = "names, or a map of names with settings",
+					     .range = "names, or a map of names with settings"};
 const struct plan_type plan_type_settings = {read_settings, settings_json, settings_done,
 					     .expected = "a map of settings",
 					     .range = "a map of settings"};

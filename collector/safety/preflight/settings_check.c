@@ -29,7 +29,7 @@ static bool may_be_unlisted(const char *name)
 	return false;
 }
 
-static void refuse_unknown(const char *name, json_t *known, ready_lines *lines)
+static void refuse_unknown(const char *section, const char *name, json_t *known, ready_lines *lines)
 {
 	vec_auto VEC(const char *) names = {0};
 	const char *key, *nearest;
@@ -40,31 +40,30 @@ static void refuse_unknown(const char *name, json_t *known, ready_lines *lines)
 	vec_push(&names, NULL);
 	nearest = str_nearest(name, names.v);
 	if (nearest)
-		ready_say(lines, READY_WRONG,
-			  "factors.settings: the cluster has no setting %s; did you mean %s?", name,
-			  nearest);
+		ready_say(lines, READY_WRONG, "%s: the cluster has no setting %s; did you mean %s?",
+			  section, name, nearest);
 	else
-		ready_say(lines, READY_WRONG, "factors.settings: the cluster has no setting %s; %s",
-			  name,
-			  str_starts(name, "index.")
-				  ? "compare index settings with factors.variant and hooks.apply"
-				  : "check its name, and the cluster's version");
+		ready_say(
+			lines, READY_WRONG, "%s: the cluster has no setting %s; %s", section, name,
+			str_starts(name, "index.") ? "compare index settings with " PLAN_USE_A_HOOK
+						   : "check its name, and the cluster's version");
 }
 
-static void check_setting(const char *name, const json_t *all, json_t *known, ready_lines *lines)
+static void check_setting(const char *section, const char *name, const json_t *all, json_t *known,
+			  ready_lines *lines)
 {
 	if (json_object_get(json_object_get(all, "transient"), name))
 		ready_say(lines, READY_WRONG,
-			  "factors.settings: %s has a transient value, which would override the "
+			  "%s: %s has a transient value, which would override the "
 			  "study's values; make it persistent, or set it to null",
-			  name);
+			  section, name);
 	else if (json_object_get(known, name))
 		ready_say(lines, READY_OK, "the cluster knows the setting %s", name);
 	else if (may_be_unlisted(name) || !json_object_size(json_object_get(all, "defaults")))
 		ready_say(lines, READY_UNCHECKED,
 			  "whether the cluster knows %s: it lists no default for that", name);
 	else
-		refuse_unknown(name, known, lines);
+		refuse_unknown(section, name, known, lines);
 }
 
 void settings_check(const struct session *s, ready_lines *lines)
@@ -75,13 +74,13 @@ void settings_check(const struct session *s, ready_lines *lines)
 	if (s->plan->varies != VARIES_SETTINGS)
 		return;
 	if (ask_any(s->http, s->driver, "GET", SETTINGS_PATH, NULL, LIMIT_US, true, &all, &err)) {
-		ready_say(lines, READY_UNCHECKED, "factors.settings: %s", err.text);
+		ready_say(lines, READY_UNCHECKED, "%s: %s", plan_settings_key(s->plan), err.text);
 		return;
 	}
 	json_object_update(known, json_object_get(all, "defaults"));
 	json_object_update(known, json_object_get(all, "persistent"));
 	vec_for (setting, &s->plan->clusters.v[s->cluster].settings)
-		check_setting(setting->key, all, known, lines);
+		check_setting(plan_settings_key(s->plan), setting->key, all, known, lines);
 	ready_say(lines, READY_UNCHECKED,
 		  "whether these settings are dynamic and their values valid: only the drill can "
 		  "try that, which it does before its first fault");

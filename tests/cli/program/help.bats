@@ -68,8 +68,8 @@ helps() {
         rejoin help ${verb:+"$verb"}
     done > "$BATS_TEST_TMPDIR/help"
     grep -q 'audit hash' "$BATS_TEST_TMPDIR/help"
-    # Options, keys, factors and files keep their names.
-    sed -E 's/--head|--study|--by study|study\.(require|rto)|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
+    # Options, keys, factors and files keep their names, and a comparison of variants is a study.
+    sed -E 's/--head|--study|--by study|it is a study|study\.(require|rto|yml)|seal\.(key|pub)//g' "$BATS_TEST_TMPDIR/help" > "$BATS_TEST_TMPDIR/words"
     run grep -iwE 'study|studies|sitting|session|head|hash for the ticket|link|turns?|rounds?' "$BATS_TEST_TMPDIR/words"
     echo "$output"
     [ "$status" -eq 1 ]

@@ -165,6 +165,41 @@ static void every_level_is_a_cluster(void **state)
 	plan_free(plan);
 }
 
+static void a_named_variant_overrides_the_settings_of_all(void **state)
+{
+	static const char *const sets[] = {
+		"factors.variant={plain: {}, lean: {a: {b: off, c: null}}}",
+		"factors.master_eligible=3", "factors.variant.added={d: 1}"};
+	struct plan *plan = read_ok(small, sets, 3);
+
+	(void)state;
+	assert_int_equal(plan->clusters.n, 3);
+	assert_string_equal(plan->clusters.v[0].label, "3-master-eligible-plain");
+	assert_string_equal(plan_map_get(&plan->clusters.v[0].settings, "a.b"), "on");
+	assert_string_equal(plan->clusters.v[1].levels_json, "{\"variant\":\"lean\"}");
+	assert_string_equal(plan->clusters.v[1].settings_json, "{\"a.a\":\"5\",\"a.b\":\"off\"}");
+	assert_string_equal(plan_map_get(&plan->clusters.v[2].settings, "d"), "1");
+	same_again(plan);
+	plan_free(plan);
+}
+
+/* heal must know the value that 1.10.0 has set. */
+static void default_stays_a_value_in_a_recorded_plan(void **state)
+{
+	static const char json[] =
+		"{\"schema\":4,\"study\":{\"name\":\"s\"},\"cluster\":{\"driver\":\"docker\","
+		"\"sizes\":{\"3\":{\"hosts\":[\"http://a:1\",\"http://a:2\",\"http://a:3\"]}}},"
+		"\"factors\":{\"settings\":{\"a.b\":[\"default\",\"x\"]}}}";
+	struct err err = ERR_INIT;
+	struct plan *plan;
+
+	(void)state;
+	if (plan_from_json(json, &plan, &err))
+		fail_msg("%s", err.text);
+	assert_string_equal(plan_map_get(&plan->clusters.v[0].settings, "a.b"), "default");
+	plan_free(plan);
+}
+
 static void one_level_is_no_factor_of_indices(void **state)
 {
 	static const char *const sets[] = {"factors.indices=20", "factors.master_eligible=3"};
@@ -351,6 +386,8 @@ int main(void)
 		cmocka_unit_test(localhost_is_nowhere_else),
 		cmocka_unit_test(templates_of_the_command_driver),
 		cmocka_unit_test(every_level_is_a_cluster),
+		cmocka_unit_test(a_named_variant_overrides_the_settings_of_all),
+		cmocka_unit_test(default_stays_a_value_in_a_recorded_plan),
 		cmocka_unit_test(one_level_is_no_factor_of_indices),
 		cmocka_unit_test(targets_take_so_many),
 		cmocka_unit_test(quorum_is_lost_only_where_allowed),
