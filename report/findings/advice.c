@@ -1,7 +1,6 @@
 #include "report/findings/advice.h"
 #include "report/compare/compare_strata.h"
 #include "report/compare/compare_words.h"
-#include "report/findings/alternation.h"
 #include "report/findings/medians.h"
 #include "report/gate/gate.h"
 #include "report/out/phrase.h"
@@ -94,24 +93,25 @@ static void add_sentence(struct str *text, const char *sentence)
 
 /* ---- what to run next ---- */
 
-const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
-			 const struct compare_pair *pair, const char *what)
+const char *advice_doubt(const struct answer *answer, const struct compare_pair *pair,
+			 const char *what)
 {
 	if (!pair || pair->verdict == COMPARE_UNKNOWN || pair->has_mixed_roles)
 		return NULL;
 	if (pair->clock_conflict && answer_could_alternate(answer, pair))
 		return "To compare the times, repeat the older drills with this version of rejoin.";
-	if (pair->clock_conflict)
+	if (pair->clock_conflict || weight_of(pair) != WEIGHT_UNTESTED)
 		return NULL;
 	/* A test would take a dozen rebuilds, each of which may last for hours. */
-	if (answer->subject == METRIC_REBUILD && weight_of(pair) == WEIGHT_UNTESTED)
+	if (answer->subject == METRIC_REBUILD)
 		return "These rebuilds allow no significance test, so a small difference may be "
 		       "due to chance.";
-	if (pair->unit == COMPARE_DRILL)
-		return alternation_advice(answer, of,
-					  weight_of(pair) == WEIGHT_UNTESTED ? pair : NULL, what);
-	return weight_of(pair) == WEIGHT_UNTESTED ? textf("More trials are needed to %s.", what)
-						  : NULL;
+	if (pair->unit != COMPARE_DRILL)
+		return textf("More trials are needed to %s.", what);
+	if (!answer_could_alternate(answer, pair))
+		return NULL;
+	return textf("To %s, run a study, in which one plan alternates between the variants.",
+		     what);
 }
 
 /* A difference between drills has a known cause only if nothing else differs. */
@@ -134,10 +134,8 @@ static void qualify_cause(const struct answer *answer, const struct compare_pair
 		str_add_list(text, causes.v, causes.n, causes.n);
 	str_add(text, ", so no single cause is known.");
 	if (answer_could_alternate(answer, pair))
-		advice->doubt =
-			textf("To find the cause, compare two variants that differ in only one "
-			      "way: run %d rounds with one drill of each, in random order.",
-			      COMPARE_UNITS_NEEDED);
+		advice->doubt = "To find the cause, run a study of two variants that differ in "
+				"only one way.";
 }
 
 /* ---- which level is faster ---- */
@@ -211,7 +209,7 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 {
 	const struct compare_pair *pair = heaviest_pair(of, answer->subject);
 	const char *medians = medians_of_time(of, answer->subject);
-	struct advice advice = {.doubt = advice_doubt(answer, of, pair, "rule out chance")};
+	struct advice advice = {.doubt = advice_doubt(answer, pair, "rule out chance")};
 	struct str text = STR_INIT;
 
 	if (!medians)
@@ -508,8 +506,7 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	}
 	keep_push(&advice.notes, "Tolerating a failure means keeping a master. Whether all data "
 				 "stays available depends on the shard copies.");
-	advice.doubt =
-		advice_doubt(answer, answer->of.v, pair, "tell which cluster size is faster");
+	advice.doubt = advice_doubt(answer, pair, "tell which cluster size is faster");
 	qualify_cause(answer, pair, &text, &advice);
 	say_lost_quorum(sizes, &text);
 	if (weight_of(pair) == WEIGHT_UNTESTED && !pair->clock_conflict &&

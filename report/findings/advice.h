@@ -26,7 +26,7 @@ struct advice advice_make(const struct recording *recording, const struct answer
 			  const struct verdicts *verdicts);
 /* Says which drills or trials to run next. what is their purpose, such as "rule out chance".
  * Returns NULL if pair is NULL, or if more drills or trials would not help. */
-const char *advice_doubt(const struct answer *answer, const struct comparisons *of,
-			 const struct compare_pair *pair, const char *what);
+const char *advice_doubt(const struct answer *answer, const struct compare_pair *pair,
+			 const char *what);
 
 #endif

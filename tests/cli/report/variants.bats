@@ -122,7 +122,7 @@ assert "the amount of data" not in Summary(files[0], drill(timeout="5s", documen
 END
 }
 
-@test "six rounds show an effect although the data grows, and five ask for one more" {
+@test "six rounds show an effect although the data grows, and five show none" {
     check << 'END'
 files = [drill(name=value, timeout=value, late_s=5 * (value == "30s"), documents=1000 * 2 ** i)
          for i, value in enumerate("30s 5s 5s 30s 5s 30s 30s 5s 5s 30s 30s 5s".split())]
@@ -144,7 +144,7 @@ assert sheet[2:4] == ['"5s" missed the RTO.', 'Failed drill: "late".'] and sheet
 assert Summary(*files, "--metric", "rejoin").headline.startswith("Median rejoin time: ")
 summary = Summary(*files[:10])
 assert summary.headline.endswith("(5 drills each).") and not summary.is_shown
-assert "run 2 more drills: 1 round with one drill of each variant, in random order" in summary.findings
+assert "To rule out chance, run a study" in summary.findings
 END
 }
 
@@ -166,7 +166,7 @@ summary = summary_in_any_order([drill(timeout="30s" if i < 6 else "31s", late_s=
 assert '(6 drills each). "30s" and "31s" missed the RTO.' in summary.headline
 assert summary.headline.endswith('Failed drills: "12", "11", "10" and 6 more.')
 assert not summary.is_shown
-assert "did not alternate. To rule out chance, run 12 more drills: 6 rounds" in summary.findings
+assert "To rule out chance, run a study" in summary.findings
 summary = Summary(*[drill(timeout="30s" if i % 2 else "31s", late_s=3 * i) for i in range(12)])
 assert "no significant difference" in summary.headline
 END
@@ -178,9 +178,9 @@ upgrade = "UPDATE cluster SET version = '8.19.1'"
 year = [drill() for _ in range(6)] + [drill(late_s=5, timeout="31s", sql=upgrade) for _ in range(6)]
 assert "Over time" in rejoin("summary", *year[:3])
 for files in year, year[:3], year[5:7]:
-    assert not re.search("round|alternat", rejoin("summary", *files, "--full"))
-assert "run 6 rounds" in Summary(*year[:2]).findings
-assert "run 12 more drills" in Summary(year[0], drill(name="next", sql=upgrade)).findings
+    assert not re.search("run a study|alternat", rejoin("summary", *files, "--full"))
+assert "run a study" in Summary(*year[:2]).findings
+assert "run a study" in Summary(year[0], drill(name="next", sql=upgrade)).findings
 
 rejoin("merge", "year.sqlite", *year)
 since = ["compare", "year.sqlite", "--since", "2026-01-01T07:00Z", "--metric", "lasting"]
@@ -217,13 +217,12 @@ assert "too few drills" in rejoin("summary", *year[:7], drill(sql="DELETE FROM m
 END
 }
 
-@test "if only some variants did not alternate, they are named, and the other tests count" {
+@test "if only some variants did not alternate, the other tests count" {
     check << 'END'
 files = [drill(name=name) for other in ("alpha", "omega") for name in 3 * ["base", other, other, "base"]]
 summary = Summary(*files)
 assert "Those that alternated show no significant difference, but could differ by up to " in summary.headline
-assert 'did not alternate enough for a test: "alpha" with "omega". To compare these, run 12 more drills' in summary.findings
-assert 'did not alternate: "alpha" with "omega". To rule out chance, run 18 more' in Summary(*files[8:16]).findings
+assert "run a study" in summary.findings
 END
 }
 
