@@ -11,6 +11,8 @@ typedef VEC(const char *) factor_names;
 #define FACTOR_NODES "nodes (JVMs)"
 /* And this one if the drills have different names. */
 #define FACTOR_NAME "name"
+/* And this one, with the level "study", if a study would share a row with another drill. */
+#define FACTOR_KIND "kind"
 
 /* Lists the built-in factors, then all others that some arm has. The names point into the model. */
 void factor_known(const struct model *model, factor_names *ret);

@@ -17,10 +17,11 @@ struct group {
 			    has no level */
 	size_t study;	 /* index into model.studies; of pooled studies, the first */
 	VEC(size_t) studies, arms, trials; /* indexes into those of the model */
-	const char *drill_name; /* what people call its level of study or name; NULL: the level */
-	const char *title;	/* see SETTINGS_BY_TITLE */
-	int64_t n_data_nodes;	/* 0: not known, or its clusters differ in that */
-	size_t n_trials;	/* those neither aborted nor unfinished */
+	const char *drill_name;	  /* what people call its level of study or name; NULL: the level */
+	const char *variant_name; /* the same for its variant in a study */
+	const char *title;	  /* see SETTINGS_BY_TITLE */
+	int64_t n_data_nodes;	  /* 0: not known, or its clusters differ in that */
+	size_t n_trials;	  /* those neither aborted nor unfinished */
 	size_t n_of[N_OUTCOMES];
 	size_t n_recovered; /* see model_has_recovered */
 	size_t n_censored;  /* timed out: no_reelection, no_rejoin */
@@ -133,6 +134,9 @@ group_level_writer group_level_label; /* if no head names the factor: "4 master-
 /* What every headline, table and chart calls the group. It has only the levels that vary, or all
  * if there is only one group. */
 const char *group_name(const struct grouping *grouping, const struct group *group);
+/* The same, unless that is too long for a legend. It then has only what differs from the first
+ * group. */
+const char *group_legend_name(const struct grouping *grouping, const struct group *group);
 /* "4 master-eligible, kill, heap 1g". which has a flag for each factor to name; NULL names all.
  * Returns "all" if there is none to name. */
 const char *group_label(const struct grouping *grouping, const struct group *group,

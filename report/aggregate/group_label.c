@@ -7,6 +7,7 @@
 #include <string.h>
 
 enum { LONG_VALUE = 24 }; /* A longer value of a setting makes no label. */
+enum { LONG_LEGEND = 200 };
 
 /* ---- which factors a label has ---- */
 
@@ -70,6 +71,8 @@ bool group_label_has(const struct grouping *grouping, const struct group *group,
 {
 	if (is_left_out(grouping, factor))
 		return false;
+	if (str_same(factor, FACTOR_KIND))
+		return !lacks_level(group, factor);
 	if (!has_both_kinds(grouping))
 		return true;
 	if (str_same(factor, "until"))
@@ -124,9 +127,10 @@ static const char *describe_setting(const struct grouping *grouping, const struc
 		value = "no value";
 	if (grouping->settings == SETTINGS_BY_VALUE)
 		return value;
-	return textf("%s %s",
-		     setting_short_name(grouping->names.v[i], grouping->names.v, grouping->names.n),
-		     value);
+	return textf(
+		"%s %s",
+		setting_unique_ending(grouping->names.v[i], grouping->names.v, grouping->names.n),
+		value);
 }
 
 const char *group_level_name(const struct grouping *grouping, const struct group *group, size_t i)
@@ -137,6 +141,9 @@ const char *group_level_name(const struct grouping *grouping, const struct group
 		return group->title;
 	if (is_shortened_setting(grouping, name))
 		return describe_setting(grouping, group, i);
+	if (grouping->has_short_labels && group->variant_name &&
+	    (str_same(name, FACTOR_VARIANT) || grouping_names_variants(grouping, name)))
+		return group->variant_name;
 	if (is_size_of_rebuild(grouping, i))
 		return describe_size_of_rebuild(grouping, group, i);
 	if (str_same(name, "until") && lacks_level(group, name))
@@ -149,8 +156,8 @@ const char *group_level_name(const struct grouping *grouping, const struct group
 /* Whether a level of this factor is clear without the factor's name. */
 static bool is_plain(const char *factor)
 {
-	static const char *const names[] = {"file",    "fault",	    "target", "study",
-					    "product", FACTOR_NAME, NULL};
+	static const char *const names[] = {"file",    "fault",	    "target",	 "study",
+					    "product", FACTOR_NAME, FACTOR_KIND, NULL};
 
 	return str_find(names, factor) >= 0;
 }
@@ -248,6 +255,18 @@ const char *group_name(const struct grouping *grouping, const struct group *grou
 		has_any |= varies[i];
 	}
 	return group_label(grouping, group, has_any ? varies : NULL);
+}
+
+const char *group_legend_name(const struct grouping *grouping, const struct group *group)
+{
+	const char *name = group_name(grouping, group);
+	bool *differs = keep_alloc(grouping->names.n + 1);
+
+	if (text_width(name) <= LONG_LEGEND || group == grouping->groups.v)
+		return name;
+	for (size_t i = 0; i < grouping->names.n; i++)
+		differs[i] = !group_has_same_level(group, grouping->groups.v, grouping->names.v[i]);
+	return group_label(grouping, group, differs);
 }
 
 /* ---- titles, which stand for several settings ---- */
@@ -448,9 +467,14 @@ void grouping_label_for_people(struct grouping *grouping, const struct model *mo
 	struct group *group;
 
 	grouping->uses_drill_names = grouping->has_short_labels = true;
-	vec_each (group, &grouping->groups)
+	vec_each (group, &grouping->groups) {
+		const struct model_arm *arm = &model->arms.v[group->arms.v[0]];
+
 		group->drill_name = is_by_study ? model->studies.v[group->study].title
 						: shared_name(model, group);
+		if (model->studies.v[arm->study].variants && !lacks_level(group, FACTOR_VARIANT))
+			group->variant_name = study_variants_name(model, arm);
+	}
 	grouping->settings = choose_setting_labels(grouping, model);
 	grouping->do_names_tell_version = do_names_tell_version(grouping);
 }

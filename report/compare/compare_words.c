@@ -68,8 +68,9 @@ const char *compare_with(const struct comparisons *c, const size_t *places, size
 		return with_name(label);
 	if (*compare_noun(c))
 		return textf("with %s%s", level, i ? "" : compare_noun(c));
-	if (grouping_names_variants(grouping, grouping->names.v[last]) ||
-	    factor_is_setting(grouping->names.v[last]))
+	if (grouping_names_variants(grouping, grouping->names.v[last]))
+		return with_variant(grouping->names.v[last], phrase_setting(level), i == 0);
+	if (factor_is_setting(grouping->names.v[last]))
 		return with_variant(grouping->names.v[last],
 				    phrase_setting(group_level_text(grouping, group, last)),
 				    i == 0);

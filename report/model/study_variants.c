@@ -1,6 +1,8 @@
 #include "report/model/study_variants.h"
 #include "report/out/column.h"
 #include "schema/sql.h"
+#include "schema/types/setting_names.h"
+#include <string.h>
 
 static void load_factor(struct study_variants *variants, struct store *store, int64_t study_id,
 			struct err *err)
@@ -22,6 +24,16 @@ static void add_variant_factor(struct model *model, size_t study)
 					    json_string(model->clusters.v[arm->cluster].label));
 }
 
+static void load_restoration(struct model_study *study, struct store *store, struct err *err)
+{
+	store_for (row, store, SQL_REPORT_RESTORATION, err, STORE_INT(study->id),
+		   STORE_TEXT(VARIANTS_AS_FOUND)) {
+		study->has_changed_cluster = store_int(row, REPORT_RESTORATION_HAS_CHANGED_CLUSTER);
+		study->was_closed_by_hand = store_int(row, REPORT_RESTORATION_WAS_CLOSED_BY_HAND);
+		study->variant_as_found = text_column(row, REPORT_RESTORATION_VARIANT_AS_FOUND);
+	}
+}
+
 int study_variants_load(struct model *model, struct store *store, struct err *err)
 {
 	for (size_t i = 0; i < model->studies.n; i++) {
@@ -38,6 +50,8 @@ int study_variants_load(struct model *model, struct store *store, struct err *er
 				add_variant_factor(model, i);
 			model->studies.v[i].variants = variants;
 		}
+		if (model_varies_one_cluster(&model->studies.v[i]))
+			load_restoration(&model->studies.v[i], store, err);
 	}
 	return err->code;
 }
@@ -55,8 +69,7 @@ const struct study_variants *study_variants_shared(const struct model *model)
 static bool has_arm(const struct model *model, size_t study, const char *label)
 {
 	vec_for (arm, &model->arms)
-		if (arm->study == study && arm->cluster != MODEL_NO_CLUSTER &&
-		    str_same(model->clusters.v[arm->cluster].label, label))
+		if (arm->study == study && str_same(arm->label, label))
 			return true;
 	return false;
 }
@@ -76,6 +89,25 @@ struct variants study_variants_chosen(const struct model *model, size_t study)
 			keep_push(&chosen.seen, *recorded);
 	}
 	return chosen;
+}
+
+const char *study_variants_name(const struct model *model, const struct model_arm *arm)
+{
+	const struct study_variants *variants = model->studies.v[arm->study].variants;
+	const char *name = arm->label;
+
+	if (!variants)
+		return textf("%lld master-eligible", (long long)arm->master_eligible);
+	/* A recorded label has the whole names of settings that end alike. */
+	vec_for (setting, &variants->settings) {
+		const char *at = strstr(name, textf("%s ", *setting));
+		const char *ending =
+			setting_unique_ending(*setting, variants->settings.v, variants->settings.n);
+
+		if (at && (at == name || at[-1] == ' '))
+			name = textf("%.*s%s", (int)(at - name), name, at + (ending - *setting));
+	}
+	return name;
 }
 
 bool study_variants_hook_has_changed(const struct model *model, const char *setting)

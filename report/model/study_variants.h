@@ -26,6 +26,8 @@ const struct study_variants *study_variants_shared(const struct model *model);
 /* The variants that have had a trial and are among the model's arms, in the plan's order. Do
  * not free the result. */
 struct variants study_variants_chosen(const struct model *model, size_t study);
+/* What people read for the variant or size of a study's arm. */
+const char *study_variants_name(const struct model *model, const struct model_arm *arm);
 /* True if hooks.apply has changed this setting in any study. It then has no one value for that
  * drill, and the names of the variants stand for it. */
 bool study_variants_hook_has_changed(const struct model *model, const char *setting);

@@ -18,14 +18,26 @@ bool setting_is_of_elections(const char *name)
 	return false;
 }
 
+static bool does_other_end_with(const char *ending, const char *name, const char *const *names,
+				size_t n)
+{
+	for (size_t i = 0; i < n; i++)
+		if (!str_same(names[i], name) && str_ends(names[i], ending))
+			return true;
+	return false;
+}
+
+const char *setting_unique_ending(const char *name, const char *const *names, size_t n)
+{
+	for (size_t i = strlen(name); i-- > 0;)
+		if (name[i] == '.' && !does_other_end_with(name + i, name, names, n))
+			return name + i + 1;
+	return name;
+}
+
 const char *setting_short_name(const char *name, const char *const *names, size_t n)
 {
-	const char *dot = strrchr(name, '.');
+	const char *ending = setting_unique_ending(name, names, n);
 
-	if (!dot)
-		return name;
-	for (size_t i = 0; i < n; i++)
-		if (!str_same(names[i], name) && str_ends(names[i], dot))
-			return name;
-	return dot + 1;
+	return strchr(ending, '.') ? name : ending;
 }

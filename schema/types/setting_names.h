@@ -19,8 +19,11 @@
 /* True if it affects elections, fault detection or discovery. SQL has this function, too. */
 bool setting_is_of_elections(const char *name);
 
-/* Returns what a label calls a setting: the last part of its name, or the whole name if another of
- * the n names ends alike. The result points into name. */
+/* Returns what people read for a setting: the fewest last parts of its name with which no other of
+ * the n names ends, such as "leader_check.timeout". The result points into name. */
+const char *setting_unique_ending(const char *name, const char *const *names, size_t n);
+/* The same for the labels of plans and recordings: the last part, or else the whole name. heal and
+ * --resume find a variant by its label, so this rule must never change. */
 const char *setting_short_name(const char *name, const char *const *names, size_t n);
 
 #endif
