@@ -137,7 +137,8 @@ static void add_other_factors(struct answer *answer)
 		const char *name = answer->grouping->names.v[i];
 
 		if (answer->of.v[0].varies[i] && !is_compared(answer, i) &&
-		    !str_same(name, "study") && !str_same(name, "documents"))
+		    !str_same(name, "study") && !str_same(name, "documents") &&
+		    !str_same(name, FACTOR_KIND))
 			add_factor(answer, name);
 	}
 }
@@ -271,12 +272,13 @@ static bool needs_register(const struct answer *answer)
 	       is_history_with_changes(answer);
 }
 
-static struct answer_groups recorded_groups(const struct recording *recording)
+static struct answer_groups recorded_groups(const struct recording *recording,
+					    const struct answer *answer)
 {
 	struct grouping *copy = keep_alloc(sizeof *copy);
 
 	*copy = recording->grouping;
-	grouping_label_for_people(copy, &recording->model);
+	grouping_label_for_people(copy, answer->model);
 	return (struct answer_groups){&recording->model, copy};
 }
 
@@ -289,7 +291,7 @@ static void choose_table(const struct recording *recording, const struct row_cho
 	else if (answer->rows.n && answer->kind != ANSWER_OF_REPETITIONS)
 		answer->table = (struct answer_groups){answer->model, answer->grouping};
 	else
-		answer->table = recorded_groups(recording);
+		answer->table = recorded_groups(recording, answer);
 	answer->fills_table = answer->rows.n && answer->table.grouping == answer->grouping;
 }
 

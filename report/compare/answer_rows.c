@@ -69,6 +69,22 @@ static struct row_choice make_rows(const struct request *request, enum answer_ki
 	return rows;
 }
 
+/* With --by, the user has said what the rows are. */
+static void separate_studies(const struct request *request, struct row_choice *rows,
+			     struct err *err)
+{
+	struct model *model;
+
+	if (request->only || request->asked || !model_n_varying(rows->model))
+		return;
+	model = drill_factors_copy_model(rows->model);
+	drill_factors_separate_studies(model, rows->grouping);
+	rows->model = model;
+	grouping_make_across_drills(model, NULL, rows->grouping->include_warmup, rows->grouping,
+				    err);
+	grouping_label_for_people(rows->grouping, model);
+}
+
 /* ---- the recording's own groups ---- */
 
 /* True if there are no drills to combine, or if --pool or --by study has decided the rows. */
@@ -271,6 +287,7 @@ static struct row_choice choose_rows(const struct request *request, struct err *
 	if (err->code)
 		return rows;
 	rows.kind = choose_kind(request, &rows);
+	separate_studies(request, &rows, err);
 	if (rows.kind == ANSWER_OF_VARIANTS) {
 		arrange_variants(request, &rows, err);
 		return rows;
@@ -327,10 +344,13 @@ struct row_choice answer_rows_by_settings(const struct recording *recording, con
 	const struct request request = request_of(recording, asked, conditions);
 	struct model *model = drill_factors_copy_model(&recording->model);
 	factor_names added = {0};
+	struct row_choice rows;
 
 	if (are_rows_given(&request) ||
 	    make_rows(&request, ANSWER_OF_VARIANTS, model, err).grouping->groups.n < 2)
 		return rows_as_recorded(&request, err);
 	drill_factors_add_conditions(model, conditions, CONDITION_SETTING, &added);
-	return make_rows(&request, ANSWER_OF_VARIANTS, model, err);
+	rows = make_rows(&request, ANSWER_OF_VARIANTS, model, err);
+	separate_studies(&request, &rows, err);
+	return rows;
 }

@@ -89,6 +89,83 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	}
 }
 
+/* Returns the settings that rejoin saw in the arm's variant. NULL: it saw none. */
+static json_t *settings_seen(const struct model *model, const struct model_arm *arm)
+{
+	const struct study_variants *variants = model->studies.v[arm->study].variants;
+	const struct variant_seen *seen =
+		variants ? variants_find(&variants->recorded, arm->label) : NULL;
+
+	return seen ? seen->settings : NULL;
+}
+
+static int by_creation(const void *a, const void *b)
+{
+	const struct model_study *const *x = a, *const *y = b;
+
+	if ((*x)->created_utc_us != (*y)->created_utc_us)
+		return (*x)->created_utc_us < (*y)->created_utc_us ? -1 : 1;
+	return strcmp((*x)->uuid, (*y)->uuid);
+}
+
+/* Returns for each arm how many other settings its variant's name had stood for before. */
+static size_t *count_earlier_meanings(const struct model *model)
+{
+	size_t *counts = keep_alloc((model->arms.n + 1) * sizeof *counts);
+	vec_auto VEC(const struct model_study *) studies = {0};
+	json_auto_t *meanings_by_label = json_object();
+
+	vec_for (study, &model->studies)
+		vec_push(&studies, study);
+	vec_sort(&studies, by_creation);
+	vec_for (study, &studies)
+		vec_for (arm, &model->arms) {
+			json_t *settings = settings_seen(model, arm), *meanings;
+			size_t *n = &counts[arm - model->arms.v];
+
+			if (&model->studies.v[arm->study] != *study || !settings)
+				continue;
+			meanings = json_object_get(meanings_by_label, arm->label);
+			if (!meanings)
+				json_object_set_new(meanings_by_label, arm->label,
+						    meanings = json_array());
+			while (*n < json_array_size(meanings) &&
+			       !json_equal(json_array_get(meanings, *n), settings))
+				++*n;
+			if (*n == json_array_size(meanings))
+				json_array_append(meanings, settings);
+		}
+	return counts;
+}
+
+void drill_factors_separate_studies(struct model *model, const struct grouping *rows)
+{
+	const size_t *n_earlier = count_earlier_meanings(model);
+	bool mixes_kinds = false, mixes_variants = false;
+
+	vec_for (row, &rows->groups) {
+		size_t n_studies = 0;
+
+		vec_for (study, &row->studies)
+			n_studies += model_varies_one_cluster(&model->studies.v[*study]);
+		mixes_kinds |= n_studies && n_studies < row->studies.n;
+		vec_for (arm, &row->arms)
+			mixes_variants |= n_earlier[*arm] != n_earlier[row->arms.v[0]];
+	}
+	for (size_t i = 0; i < model->arms.n; i++) {
+		struct model_arm *arm = &model->arms.v[i];
+		const struct model_study *study = &model->studies.v[arm->study];
+
+		if (mixes_kinds && model_varies_one_cluster(study))
+			json_object_set_new(arm->factors, FACTOR_KIND, json_string("study"));
+		if (mixes_variants && n_earlier[i]) {
+			arm->label = textf("%s (%zu)", arm->label, n_earlier[i] + 1);
+			json_object_set_new(arm->factors, study->variants->factor,
+					    json_string(arm->label));
+		}
+	}
+}
+
 double drill_factors_amount(const struct model *model, size_t study, enum amount amount)
 {
 	vec_auto group_values counts = {0};

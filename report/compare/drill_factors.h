@@ -20,6 +20,11 @@ void drill_factors_add_documents(struct model *model, factor_names *ret_added);
 void drill_factors_add(struct model *model, const char *factor, const json_t *levels,
 		       factor_names *ret_added);
 
+/* Changes the factors if one of these rows joins a study with another kind of drill, or with a
+ * study whose variant of the same name had other settings. The later variant then becomes "faster
+ * (2)". */
+void drill_factors_separate_studies(struct model *model, const struct grouping *rows);
+
 /* Returns a new array with the condition's value in each drill. */
 json_t *drill_factors_levels(const struct compare_condition *condition);
 /* The median over the drill's trials. NAN: it was not recorded. */
