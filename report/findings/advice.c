@@ -202,13 +202,71 @@ static void say_winner(const struct answer *answer, const struct comparisons *of
 	qualify_cause(answer, pair, text, advice);
 	/* The largest difference need not be the one from the variant that is in use. */
 	if (count_variants(of, pair) > 2)
-		add_sentence(text, medians_of_time(of, answer->subject));
+		add_sentence(text, medians_of_time(of, answer->subject, NULL));
+}
+
+/* Returns the comparisons with only the pairs that have their baseline. Those come first. */
+static const struct comparisons *only_against_baseline(const struct comparisons *of,
+						       enum metric metric)
+{
+	struct comparisons *copy = keep_alloc(sizeof *copy);
+	metric_list metrics = {0};
+	struct comparison *comparison;
+
+	keep_push(&metrics, metric);
+	*copy = compare_select(of, &metrics);
+	vec_each (comparison, &copy->all)
+		if (comparison->pairs.n)
+			comparison->pairs.n = comparison->groups.n - 1;
+	return copy;
+}
+
+/* Returns the largest difference that is shown in this direction of compare_longer; NULL: none. */
+static const struct compare_pair *largest_shown(const struct comparisons *of, int longer)
+{
+	const struct compare_pair *best = NULL;
+
+	vec_for (comparison, &of->all)
+		vec_for (pair, &comparison->pairs)
+			if (compare_longer(pair) == longer)
+				best = heavier_pair(best, pair);
+	return best;
+}
+
+/* A study asks what its variants gain or lose against the baseline. The table has the medians. */
+static struct advice advise_variant(const struct answer *answer, const struct comparisons *all)
+{
+	enum metric metric = answer->subject;
+	const struct comparisons *of = only_against_baseline(all, metric);
+	const struct compare_pair *gain = largest_shown(of, -1), *loss = largest_shown(of, 1);
+	const struct compare_pair *pair = heaviest_pair(of, metric);
+	struct advice advice = {.doubt = advice_doubt(answer, pair, "rule out chance"),
+				.pair = gain ? gain : loss};
+	struct str text = STR_INIT;
+
+	if (gain)
+		add_sentence(&text, faster_sentence(of, metric, gain));
+	if (loss)
+		add_sentence(&text, faster_sentence(of, metric, loss));
+	if (weight_of(pair) == WEIGHT_NOT_SHOWN)
+		str_addf(&text, "Compared with \"%s\", the %s shows no significant difference%s.",
+			 compare_name(of, pair->a), phrase_metric(metric),
+			 possible_difference_clause(of, metric));
+	else if (!advice.pair)
+		add_sentence(&text, medians_of_time(of, metric,
+						    count_variants(of, pair) > 2 ? pair : NULL));
+	if (advice.pair)
+		qualify_cause(answer, advice.pair, &text, &advice);
+	if (metric == METRIC_REBUILD)
+		add_sentence(&text, medians_of_node_size(of));
+	advice.comparison = keep_str(&text);
+	return advice;
 }
 
 static struct advice advise_level(const struct answer *answer, const struct comparisons *of)
 {
 	const struct compare_pair *pair = heaviest_pair(of, answer->subject);
-	const char *medians = medians_of_time(of, answer->subject);
+	const char *medians = medians_of_time(of, answer->subject, NULL);
 	struct advice advice = {.doubt = advice_doubt(answer, pair, "rule out chance")};
 	struct str text = STR_INIT;
 
@@ -224,6 +282,8 @@ static struct advice advise_level(const struct answer *answer, const struct comp
 			answer_is_comparison(answer) && !answer_has_unlisted_rows(answer);
 		return advice;
 	}
+	if (pair && model_has_only_varying(answer->model))
+		return advise_variant(answer, of);
 	if (pair && compare_longer(pair)) {
 		advice.pair = pair;
 		say_winner(answer, of, &text, &advice);
@@ -511,7 +571,7 @@ static struct advice advise_size(const struct answer *answer, const size_list *s
 	say_lost_quorum(sizes, &text);
 	if (weight_of(pair) == WEIGHT_UNTESTED && !pair->clock_conflict &&
 	    (pair->apart || pair->unit == COMPARE_DRILL))
-		add_sentence(&text, medians_of_time(answer->of.v, answer->subject));
+		add_sentence(&text, medians_of_time(answer->of.v, answer->subject, NULL));
 	advice.comparison = keep_str(&text);
 	return advice;
 }

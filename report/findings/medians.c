@@ -147,7 +147,8 @@ static void add_time(median_list *list, const struct comparisons *of, size_t pla
 		add_median(list, of, place, median->value, phrase_time_of(metric, median->value));
 }
 
-const char *medians_of_time(const struct comparisons *of, enum metric metric)
+const char *medians_of_time(const struct comparisons *of, enum metric metric,
+			    const struct compare_pair *only)
 {
 	bool are_drills = false;
 	median_list all = {0};
@@ -157,7 +158,8 @@ const char *medians_of_time(const struct comparisons *of, enum metric metric)
 			continue;
 		are_drills |= comparison->unit == COMPARE_DRILL;
 		vec_for (group, &comparison->groups)
-			add_time(&all, of, group->place, metric);
+			if (!only || group->place == only->a || group->place == only->b)
+				add_time(&all, of, group->place, metric);
 	}
 	if (!all.n)
 		return NULL;
