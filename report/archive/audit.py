@@ -913,11 +913,13 @@ def parse_requirement(text: str) -> Optional[Requirement]:
     return Requirement(name, detail, operator, limit, unit == "%") if is_time or is_count else None
 
 
-def set_ups_of(requirement: Requirement, record: Sections, trials: List[Trial]) -> List[List[Trial]]:
+def set_ups_of(requirement: Requirement, record: Sections, trials: List[Trial],
+               variant: Optional[str] = None) -> List[List[Trial]]:
     """Returns the trials of each set-up that must meet the requirement, in the order of the plan."""
     ordered = sorted(trials, key=lambda trial: int(trial.position))
     return [[trial for trial in ordered if trial.arm == place]
-            for place, arm in enumerate(record["arm"], 1) if requirement.applies_to(arm)]
+            for place, arm in enumerate(record["arm"], 1)
+            if requirement.applies_to(arm) and variant in (None, arm["cluster"])]
 
 
 def worst_of(verdicts: Iterable[str]) -> str:
@@ -1066,7 +1068,8 @@ def check_end(covered: Covered, trials: List[Trial]) -> Findings:
         yield "undecided", "no trial has finished"
 
 
-def verdict_of(covered: Covered) -> Verdict:
+def verdict_of(covered: Covered, variant: Optional[str] = None) -> Verdict:
+    """With a variant, harm to the cluster only counts if it came from the trials of that variant."""
     record = covered.record
     plan = json.loads(record["study"][0]["plan_json"])
     schema = plan.get("schema", 1)
@@ -1075,9 +1078,15 @@ def verdict_of(covered: Covered) -> Verdict:
     results = {text: worst_of(map(requirement.verdict, set_ups_of(requirement, record, trials)))
                for text, requirement in requirements.items() if requirement}
     limits = results if schema >= FIRST_SCHEMA_WITH_VERDICT else {}
+    at_end = list(check_end(covered, trials))
+    if variant is not None:
+        trials = [trial for trial in trials if record["arm"][trial.arm - 1]["cluster"] == variant]
+        results = {text: worst_of(map(requirement.verdict, set_ups_of(requirement, record, trials, variant)))
+                   for text, requirement in requirements.items() if requirement}
+        record = {**record, "step": [], "incident": []}
     findings = [*check_objective(record, trials), *check_requirements(results, trials),
                 *check_outcomes(trials, limits), *check_incidents(record, trials),
-                *check_steps(record, bool(plan.get("cluster", {}).get("resize"))), *check_end(covered, trials)]
+                *check_steps(record, bool(plan.get("cluster", {}).get("resize"))), *at_end]
     faults = {arm["fault"] for arm in record["arm"]}
     if faults & {"watched", "logged"}:  # Nobody planned these events, so there is nothing to pass.
         findings = [finding for finding in findings if finding[0] != "passed"]
@@ -1265,6 +1274,41 @@ def add_verdict(report: Report, verdict: Verdict) -> None:
         report.reservations.append("only 'rejoin verify' can judge all requirements")
 
 
+def describe_restoration(record: Sections, trials: List[Trial]) -> str:
+    incidents = [row for rows in [record] + [trial.rows for trial in trials] for row in rows["incident"]]
+    if any(check_steps(record, stops_spares=False)):
+        return "The cluster was not restored."
+    if any(row["kind"] == "undone_by_hand" and "(not restored by rejoin)" in row["detail"] for row in incidents):
+        return "The study was closed by hand, so rejoin has not seen the cluster restored."
+    if any(row["kind"] in ("left_worse", "not_as_found") for row in incidents):
+        return "The cluster was not left as it was."
+    if any(step["action"] in ("try", "apply", "restore") and step["done_us"] is not None and step["error"] is None
+           for step in record["step"]):
+        return "The cluster was restored."
+    return "No variant was applied, so there was nothing to restore."
+
+
+def add_study(report: Report, covered: Covered, verdict: Verdict) -> None:
+    """Says what a study's verdict is about, as report/findings/study_result.c does."""
+    plan = json.loads(covered.record["study"][0]["plan_json"])
+    cluster, factors = plan.get("cluster", {}), plan.get("factors", {})
+    if cluster.get("driver") == "local" or not (cluster.get("resize") or factors.get("variant")
+                                                or factors.get("settings")):
+        return
+    varied = [name for name, values in (factors.get("settings") or {}).items()
+              if isinstance(values, list) and len(values) > 1]
+    text = (f"This is a study{' of ' + quoted(varied[0], 200) if len(varied) == 1 else ''}, so its verdict is about "
+            "the variants, not about the cluster as it is.")
+    names = {arm["cluster"]: f"{arm['master_eligible']} master-eligible" if cluster.get("resize") else arm["cluster"]
+             for arm in covered.record["arm"]}
+    of_variant = {variant: verdict_of(covered, variant).name for variant in names}
+    for name, (words, start) in VERDICTS.items():
+        variants = [quoted(names[variant], 200) for variant in names if of_variant[variant] == name]
+        if variants:
+            text += f" {'Not known' if verdict.not_judged and start != 'Failed' else words}: {', '.join(variants)}."
+    report.add("study", f"{text} {describe_restoration(covered.record, verdict.trials)}")
+
+
 def duration(us: float, rounded: Callable[[float], float] = float) -> str:
     """Gives about three digits, as report/out/phrase.c does."""
     if us < 99500:
@@ -1386,6 +1430,7 @@ def add_drill(report: Report, study: Study, proofs: Dict[bytes, Covered]) -> Opt
     verdict = verdict_of(covered)
     add_verdict(report, verdict)
     add_cut_short(report, verdict.trials)
+    add_study(report, covered, verdict)
     add_rebuilds(report, covered.record, verdict.trials)
     add_decision(report, covered.sign_offs)
     if any(incident["kind"] == "sealed_later" for incident in covered.record["incident"]):

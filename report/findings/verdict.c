@@ -13,7 +13,7 @@ struct judge {
 	const struct grouping *grouping;
 	enum purpose purpose;
 	struct gate checks; /* the requirements come first */
-	enum verdict *of_study, *of_arm;
+	enum verdict *of_study, *of_arm, *of_trials;
 	enum verdict_cause *cause_of_arm;
 };
 
@@ -29,10 +29,10 @@ static bool is_gate_of_requirements(const struct judge *judge, size_t study)
 	return judge->purpose == FOR_GATE_OF_OPTIONS;
 }
 
-static void lower_verdict(struct judge *judge, size_t study, enum verdict verdict)
+static void lower_verdict(enum verdict *present, enum verdict verdict)
 {
-	if (verdict < judge->of_study[study])
-		judge->of_study[study] = verdict;
+	if (verdict < *present)
+		*present = verdict;
 }
 
 static void note_cause(struct judge *judge, size_t arm, enum verdict_cause cause)
@@ -45,8 +45,8 @@ static void lower_arm(struct judge *judge, size_t arm, enum verdict verdict,
 		      enum verdict_cause cause)
 {
 	note_cause(judge, arm, cause);
-	if (verdict < judge->of_arm[arm])
-		judge->of_arm[arm] = verdict;
+	lower_verdict(&judge->of_arm[arm], verdict);
+	lower_verdict(&judge->of_trials[arm], verdict);
 }
 
 /* For what concerns the whole drill. */
@@ -97,7 +97,7 @@ static struct gate_result *add_check(struct judge *judge, size_t study, struct c
 	keep_push(&judge->checks.results, result);
 	judge->checks.n_of[result.verdict]++;
 	if (check.verdict != VERDICT_PASSED)
-		lower_verdict(judge, study, check.verdict);
+		lower_verdict(&judge->of_study[study], check.verdict);
 	return &judge->checks.results.v[judge->checks.results.n - 1];
 }
 
@@ -138,7 +138,7 @@ static void check_requirements(struct judge *judge, size_t study)
 	vec_for (result, &judge->checks.results) {
 		if (!is_of_study(result, study) || result->verdict == GATE_PASS)
 			continue;
-		lower_verdict(judge, study, verdict_of_unmet(result));
+		lower_verdict(&judge->of_study[study], verdict_of_unmet(result));
 		if (result->group == GATE_NO_GROUP)
 			lower_all_arms(judge, study, verdict_of_unmet(result),
 				       cause_of_unmet(result));
@@ -320,6 +320,23 @@ static bool lower_arms_not_rebuilt(struct judge *judge, size_t study)
 	return is_found;
 }
 
+/* Such a failure fails every arm, but in of_trials only those whose trials have caused it. */
+static void lower_for_harm(struct judge *judge, size_t study, enum verdict verdict,
+			   enum verdict_cause cause)
+{
+	for (size_t arm = 0; arm < judge->model->arms.n; arm++)
+		if (judge->model->arms.v[arm].study == study) {
+			note_cause(judge, arm, cause);
+			lower_verdict(&judge->of_arm[arm], verdict);
+		}
+	vec_for (trial, &judge->model->trials) {
+		if (trial->failed & (1U << FAILED_LEFT_WORSE | 1U << FAILED_UNPLANNED))
+			lower_verdict(&judge->of_trials[trial->arm], VERDICT_CLUSTER_FAILED);
+		if (trial->failed & 1U << FAILED_PROBE)
+			lower_verdict(&judge->of_trials[trial->arm], VERDICT_OBJECTIVE_MISSED);
+	}
+}
+
 static void check_open_item(struct judge *judge, const struct open_item *item)
 {
 	static const struct {
@@ -345,7 +362,10 @@ static void check_open_item(struct judge *judge, const struct open_item *item)
 	add_check(judge, item->study, check);
 	if (item->kind == OPEN_ITEM_REBUILD && lower_arms_not_rebuilt(judge, item->study))
 		return;
-	lower_all_arms(judge, item->study, check.verdict, rows[item->kind].cause);
+	if (verdict_is_failure(check.verdict))
+		lower_for_harm(judge, item->study, check.verdict, rows[item->kind].cause);
+	else
+		lower_all_arms(judge, item->study, check.verdict, rows[item->kind].cause);
 }
 
 /* ---- a drill ---- */
@@ -426,11 +446,12 @@ static struct judge judge_all(const struct recording *recording, enum purpose pu
 
 	judge.of_study = keep_alloc((model->studies.n + 1) * sizeof *judge.of_study);
 	judge.of_arm = keep_alloc((model->arms.n + 1) * sizeof *judge.of_arm);
+	judge.of_trials = keep_alloc((model->arms.n + 1) * sizeof *judge.of_trials);
 	judge.cause_of_arm = keep_alloc((model->arms.n + 1) * sizeof *judge.cause_of_arm);
 	for (size_t study = 0; study < model->studies.n; study++)
 		judge.of_study[study] = best_verdict(model, study);
 	for (size_t arm = 0; arm < model->arms.n; arm++) {
-		judge.of_arm[arm] = judge.of_study[model->arms.v[arm].study];
+		judge.of_arm[arm] = judge.of_trials[arm] = judge.of_study[model->arms.v[arm].study];
 		judge.cause_of_arm[arm] = CAUSE_NONE;
 	}
 	vec_for (result, &requirements->results) {
@@ -454,11 +475,12 @@ struct verdicts verdicts_make(const struct recording *recording)
 
 	verdicts.of_study = judge.of_study;
 	verdicts.of_arm = judge.of_arm;
+	verdicts.of_trials = judge.of_trials;
 	verdicts.cause_of_arm = judge.cause_of_arm;
 	for (size_t study = 0; study < n_studies; study++) {
 		/* A recording that was changed has not passed, whatever its rows say. */
 		if (is_changed && !recording->model.studies.v[study].has_intact_file) {
-			lower_verdict(&judge, study, VERDICT_NOT_VERIFIED);
+			lower_verdict(&judge.of_study[study], VERDICT_NOT_VERIFIED);
 			lower_all_arms(&judge, study, VERDICT_NOT_VERIFIED, CAUSE_NONE);
 		}
 		if (study == 0 || judge.of_study[study] < verdicts.worst)
@@ -474,6 +496,17 @@ enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct gro
 	vec_for (arm, &group->arms)
 		if (verdicts->of_arm[*arm] < worst)
 			worst = verdicts->of_arm[*arm];
+	return worst;
+}
+
+enum verdict verdicts_of_variant(const struct verdicts *verdicts, const struct model *model,
+				 size_t study, const char *label)
+{
+	enum verdict worst = N_VERDICTS;
+
+	for (size_t i = 0; i < model->arms.n; i++)
+		if (model->arms.v[i].study == study && str_same(model->arms.v[i].label, label))
+			lower_verdict(&worst, verdicts->of_trials[i]);
 	return worst;
 }
 

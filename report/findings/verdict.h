@@ -37,6 +37,8 @@ enum verdict_cause {
 struct verdicts {
 	enum verdict *of_study; /* one for each of model.studies */
 	enum verdict *of_arm; /* The same, but other arms' trials and requirements do not count. */
+	enum verdict *of_trials; /* As of_arm, but harm to the cluster only fails the arm that it
+				    came from. */
 	enum verdict_cause *cause_of_arm;
 	enum verdict worst;	  /* VERDICT_NOT_FINISHED if there is no study */
 	struct gate requirements; /* the results of study.require */
@@ -46,6 +48,10 @@ struct verdicts verdicts_make(const struct recording *recording);
 
 /* The worst verdict of its arms. */
 enum verdict verdicts_of_group(const struct verdicts *verdicts, const struct group *group);
+
+/* The worst of of_trials among the study's arms with this label. */
+enum verdict verdicts_of_variant(const struct verdicts *verdicts, const struct model *model,
+				 size_t study, const char *label);
 
 /* What people read for a verdict of this study, or of one of its arms. */
 const char *verdicts_words(const struct model_study *study, enum verdict verdict);

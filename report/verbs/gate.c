@@ -5,6 +5,7 @@
 #include "report/findings/integrity.h"
 #include "report/findings/open_items.h"
 #include "report/findings/problems.h"
+#include "report/findings/study_result.h"
 #include "report/findings/verdict.h"
 #include "report/out/html.h"
 #include "report/out/output.h"
@@ -38,11 +39,16 @@ static void print_verdicts(const struct recording *recording, const struct gate 
 		text_add_wrapped(ret_text, out_columns(), "",
 				 textf("Only the trials that match this filter were judged: %s.",
 				       recording->chosen));
-	for (size_t i = 0; i < model->studies.n; i++)
+	for (size_t i = 0; i < model->studies.n; i++) {
+		const char *of_study = study_result_text(model, &verdicts, i, "This");
+
 		str_addf(ret_text, "Verdict of %s%s: %s.\n",
 			 model->studies.v[i].n_left_out ? "this part of " : "",
 			 model->studies.v[i].label,
 			 verdicts_words(&model->studies.v[i], verdicts.of_study[i]));
+		if (of_study)
+			text_add_wrapped(ret_text, out_columns(), "", of_study);
+	}
 	if (cut_short)
 		text_add_wrapped(ret_text, out_columns(), "", cut_short);
 	if (gate_holds(gate) && verdicts.worst < VERDICT_PASSED)
