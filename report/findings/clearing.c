@@ -88,6 +88,8 @@ clearing_checks clearing_checks_of_arm(const struct model *model, const struct g
 	enum verdict verdict = verdicts->of_arm[arm];
 	struct objectives found = {model, arm, .are_met = verdict >= VERDICT_PASSED};
 
+	if (found.are_met && model_varies_one_cluster(&model->studies.v[model->arms.v[arm].study]))
+		return found.checks;
 	if (found.are_met || verdict == VERDICT_OBJECTIVE_MISSED) {
 		add_rto(&found);
 		vec_for (result, &verdicts->requirements.results)

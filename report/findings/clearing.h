@@ -1,7 +1,8 @@
 /* clearing: which drill can clear the failure of another, if both ran on the same cluster.
  *
  * Only an arm of the same kind can (model_kind_of_arm). If the cluster failed, it is enough that
- * this arm recovered. If an objective was missed, it must pass an objective on the same metric. */
+ * this arm recovered. If an objective was missed, it must pass an objective on the same metric.
+ * A study clears nothing, because it restores the cluster that has failed. */
 #ifndef REJOIN_REPORT_FINDINGS_CLEARING_H
 #define REJOIN_REPORT_FINDINGS_CLEARING_H
 

@@ -2,6 +2,7 @@
 #include "lib/clock.h"
 #include "report/findings/about.h"
 #include "report/findings/clearing.h"
+#include "report/findings/study_result.h"
 #include "report/out/column.h"
 #include "report/out/interrupt.h"
 #include "report/out/phrase.h"
@@ -13,9 +14,10 @@ enum { DAY = 10 }; /* the length of "2026-01-31" */
 
 static struct fleet_row *row_of(struct fleet *fleet, const struct model *model, size_t study)
 {
-	struct fleet_row key = {.name = model->studies.v[study].name,
-				.longest = FLEET_NO_TIME,
-				.longest_rebuild = FLEET_NO_TIME};
+	const struct fleet_figures none = {.longest = FLEET_NO_TIME,
+					   .longest_rebuild = FLEET_NO_TIME};
+	struct fleet_row key = {
+		.name = model->studies.v[study].name, .of_studies = none, .of_others = none};
 	struct fleet_row *row;
 
 	vec_for (cluster, &model->clusters) {
@@ -59,64 +61,84 @@ static void add_findings(struct fleet_row *row, const struct study_record *recor
 	}
 }
 
-static void add_times(struct fleet_row *row, const struct model *model, size_t study)
+static void add_figures(struct fleet_figures *figures, const struct model *model, size_t study)
 {
 	enum metric subject = model_study_subject(model, study);
 	model_values values = model_study_values(model, study, subject);
+	struct rto_counts rto = {0};
 
+	if (model->studies.v[study].record.rto_us)
+		rto = study_rto_counts(model, study);
+	figures->rto.n += rto.n;
+	figures->rto.kept += rto.kept;
+	figures->rto.missed += rto.missed;
+	figures->n_trials += about_count(model, study, false).n_run;
 	vec_for (value, &values) {
 		if (subject == METRIC_REBUILD) {
-			fleet_take_time(&row->longest_rebuild, *value);
+			fleet_take_time(&figures->longest_rebuild, *value);
 			continue;
 		}
-		fleet_take_time(&row->longest, *value);
+		fleet_take_time(&figures->longest, *value);
 		if ((*value)->censored > 0)
-			row->n_timed_out++;
+			figures->n_timed_out++;
 		else
-			keep_push(&row->times, model_value_s(*value));
+			keep_push(&figures->times, model_value_s(*value));
 	}
 }
 
 /* ---- failures that no pass has cleared ---- */
 
-static const char *describe_kind(const struct model_arm *arm)
+static const char *describe_kind(const struct model_arm *arm, bool is_of_study)
 {
 	const char *node = model_named_node(arm);
 
 	if (fault_is_of_others(arm->fault))
 		return fault_by_name(arm->fault) == FAULT_WATCHED ? "watch" : "report from logs";
-	return textf("%sdrill with %s%s", model_awaits_rebuild(arm) ? "rebuild " : "",
-		     model_fault_words(arm), node ? textf(" on %s", node) : "");
+	return textf("%s%s with %s%s", model_awaits_rebuild(arm) ? "rebuild " : "",
+		     is_of_study ? "study" : "drill", model_fault_words(arm),
+		     node ? textf(" on %s", node) : "");
 }
 
-static struct fleet_check *find_or_add_check(struct fleet_row *row, const char *key)
+static struct fleet_check *find_or_add_check(struct fleet_row *row, const char *key,
+					     bool is_of_study)
 {
 	struct fleet_check *check;
 
 	vec_each (check, &row->checks)
-		if (str_same(check->key, key))
+		if (str_same(check->key, key) && check->is_of_study == is_of_study)
 			return check;
-	keep_push(&row->checks, (struct fleet_check){key, "", "", ""});
+	keep_push(&row->checks, (struct fleet_check){key, "", "", "", is_of_study, NULL});
 	return &row->checks.v[row->checks.n - 1];
+}
+
+static void note_pass(struct fleet_check *check, const char *created)
+{
+	if (strcmp(created, check->passed) > 0)
+		check->passed = created;
 }
 
 static void add_checks(struct fleet_row *row, const struct recording *recording, size_t arm,
 		       const struct verdicts *verdicts)
 {
 	const struct model *model = &recording->model;
-	const char *created = model->studies.v[model->arms.v[arm].study].created;
+	size_t study = model->arms.v[arm].study;
+	const char *created = model->studies.v[study].created;
+	bool is_of_study = model_varies_one_cluster(&model->studies.v[study]);
 	clearing_checks all = clearing_checks_of_arm(model, &recording->grouping, verdicts, arm);
 
 	vec_for (own, &all) {
-		struct fleet_check *check = find_or_add_check(row, own->key);
-		const char **last = own->has_failed ? &check->failed : &check->passed;
+		struct fleet_check *check = find_or_add_check(row, own->key, is_of_study);
 
-		if (strcmp(created, *last) <= 0)
-			continue;
-		*last = created;
-		if (own->has_failed)
+		if (!own->has_failed) {
+			note_pass(check, created);
+			note_pass(find_or_add_check(row, own->key, true), created);
+		} else if (strcmp(created, check->failed) > 0) {
+			check->failed = created;
 			check->words =
-				textf("%s %s", describe_kind(&model->arms.v[arm]), own->failure);
+				textf("%s %s", describe_kind(&model->arms.v[arm], is_of_study),
+				      own->failure);
+			check->variants = study_result_failed(model, verdicts, study);
+		}
 	}
 }
 
@@ -144,8 +166,10 @@ static const char *describe_state(const struct fleet_row *row)
 	str_add(&text, row->wrong ? row->wrong : "");
 	vec_for (check, &row->checks)
 		if (is_earlier_failure(row, check))
-			str_addf(&text, "%s %s on %.*s, and none has passed since",
-				 text.n ? "; a" : "A", check->words, DAY, check->failed);
+			str_addf(&text, "%s %s on %.*s%s, and %s has passed since",
+				 text.n ? "; a" : "A", check->words, DAY, check->failed,
+				 check->variants ? textf(" (failed: %s)", check->variants) : "",
+				 row->n_studies ? "no routine drill" : "none");
 	return keep_str(&text);
 }
 
@@ -161,16 +185,11 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 	for (size_t i = 0; i < model->studies.n; i++) {
 		const struct model_study *study = &model->studies.v[i];
 		struct fleet_row *row = row_of(fleet, model, i);
-		struct rto_counts rto = {0};
+		bool is_study = model_varies_one_cluster(study);
 
-		if (study->record.rto_us)
-			rto = study_rto_counts(model, i);
-		row->rto.n += rto.n;
-		row->rto.kept += rto.kept;
-		row->rto.missed += rto.missed;
 		row->n_drills++;
-		row->n_trials += about_count(model, i, false).n_run;
-		add_times(row, model, i);
+		row->n_studies += is_study;
+		add_figures(is_study ? &row->of_studies : &row->of_others, model, i);
 		add_findings(row, &study->record);
 		for (size_t arm = 0; arm < model->arms.n; arm++)
 			if (model->arms.v[arm].study == i)
@@ -180,7 +199,8 @@ void fleet_add(struct fleet *fleet, const struct recording *recording)
 		row->last_drill = study->created;
 		row->name = study->name;
 		row->verdict = verdicts.of_study[i];
-		row->verdict_words = verdicts_words(study, row->verdict);
+		row->verdict_words = fleet_verdict_words(study, row->verdict);
+		row->study_result = study_result_text(model, &verdicts, i, "The last drill");
 		row->wrong = NULL;
 		vec_for (item, &open_items.all)
 			if (item->study == i && item->kind != OPEN_ITEM_MISSING && !row->wrong)
@@ -198,21 +218,24 @@ static int by_last_drill(const void *a, const void *b)
 static void print_row(const struct fleet *fleet, const struct fleet_row *row, struct table *table,
 		      bool is_data)
 {
-	size_t n = row->times.n, n_all = n + row->n_timed_out;
-	size_t n_open = row->rto.n - row->rto.kept - row->rto.missed;
+	/* The trials of a study join no figure of other drills. */
+	const struct fleet_figures *figures =
+		row->n_studies == row->n_drills ? &row->of_studies : &row->of_others;
+	size_t n = figures->times.n, n_all = n + figures->n_timed_out;
+	size_t n_open = figures->rto.n - figures->rto.kept - figures->rto.missed;
 	double median_s = NAN;
 
-	stats_sort(row->times.v, n);
+	stats_sort(figures->times.v, n);
 	table_add(table, name_of(fleet, row));
 	table_addf(table, "%.*s", DAY, row->last_drill);
 	table_addf(table, "%zu", row->n_drills);
-	table_addf(table, "%zu", row->n_trials);
+	table_addf(table, "%zu", figures->n_trials);
 	if (n_all >= STATS_FEW)
-		median_s = stats_quantile(row->times.v, n, n_all, 0.5);
+		median_s = stats_quantile(figures->times.v, n, n_all, 0.5);
 	fleet_add_time(table, &(struct fleet_time){median_s, median_s, median_s, false}, is_data);
-	fleet_add_time(table, &row->longest, is_data);
-	if (row->rto.n)
-		table_addf(table, "%zu of %zu%s", row->rto.kept, row->rto.n,
+	fleet_add_time(table, &figures->longest, is_data);
+	if (figures->rto.n)
+		table_addf(table, "%zu of %zu%s", figures->rto.kept, figures->rto.n,
 			   n_open ? textf(", %zu undecided", n_open) : "");
 	else
 		table_add(table, "");
@@ -225,7 +248,7 @@ static void print_row(const struct fleet *fleet, const struct fleet_row *row, st
 	table_add(table, describe_state(row));
 	fleet_add_verdict(table, row->verdict, row->verdict_words, is_data);
 	if (fleet->has_rebuilds)
-		fleet_add_time(table, &row->longest_rebuild, is_data);
+		fleet_add_time(table, &figures->longest_rebuild, is_data);
 }
 
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value)
@@ -250,6 +273,12 @@ void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_
 		table_add(table, phrase_between(time->s, time->lo_s, time->hi_s, 3));
 }
 
+const char *fleet_verdict_words(const struct model_study *study, enum verdict verdict)
+{
+	return textf("%s%s", model_varies_one_cluster(study) ? "Study: " : "",
+		     verdicts_words(study, verdict));
+}
+
 void fleet_add_verdict(struct table *table, enum verdict verdict, const char *words, bool is_data)
 {
 	table_add(table, is_data ? verdict_rows[verdict].name : words);
@@ -272,6 +301,16 @@ void fleet_print(struct fleet *fleet, struct table *table, bool is_data)
 	vec_sort(&fleet->rows, by_last_drill);
 	vec_for (row, &fleet->rows)
 		print_row(fleet, row, table, is_data);
+}
+
+factor_names fleet_last_studies(const struct fleet *fleet)
+{
+	factor_names texts = {0};
+
+	vec_for (row, &fleet->rows)
+		if (row->study_result)
+			keep_push(&texts, textf("%s: %s", name_of(fleet, row), row->study_result));
+	return texts;
 }
 
 /* ---- the headline ---- */

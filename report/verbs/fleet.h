@@ -18,6 +18,8 @@ struct fleet_time {
 void fleet_take_time(struct fleet_time *longest, const struct model_value *value);
 /* Adds a cell, as summary shows the time. is_data: a number, for programs. */
 void fleet_add_time(struct table *table, const struct fleet_time *time, bool is_data);
+/* What a cell for people says of a drill's verdict: "Passed", "Study: Passed". */
+const char *fleet_verdict_words(const struct model_study *study, enum verdict verdict);
 /* Adds a cell with the words of a verdict, or with its name for programs. */
 void fleet_add_verdict(struct table *table, enum verdict verdict, const char *words, bool is_data);
 
@@ -26,6 +28,15 @@ struct fleet_check {
 	const char *key;
 	const char *words; /* of the failure: "drill with stop on n7 missed its RTO" */
 	const char *failed, *passed;
+	bool is_of_study; /* Studies have their own checks, so that they hide no other failure. */
+	const char *variants; /* that have failed in the study; NULL: none */
+};
+
+struct fleet_figures {
+	size_t n_trials, n_timed_out;
+	VEC(double) times; /* of the failovers, in seconds */
+	struct fleet_time longest, longest_rebuild;
+	struct rto_counts rto; /* of the drills that have an objective */
 };
 
 struct fleet_row {
@@ -35,11 +46,10 @@ struct fleet_row {
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
 	const char *verdict_words;
+	const char *study_result; /* NULL: the last drill is no study */
 	VEC(struct fleet_check) checks;
-	size_t n_drills, n_trials, n_timed_out;
-	VEC(double) times; /* of the failovers, in seconds */
-	struct fleet_time longest, longest_rebuild;
-	struct rto_counts rto;	  /* of the drills that have an objective */
+	size_t n_drills, n_studies;
+	struct fleet_figures of_studies, of_others;
 	size_t n_open, n_overdue; /* findings */
 };
 enum { FLEET_COUNTS = 3 };
@@ -65,6 +75,8 @@ int fleet_open(struct fleet *fleet, const struct opt_args *paths, size_t file,
 void fleet_add(struct fleet *fleet, const struct recording *recording);
 /* Adds heads and rows. Whatever was drilled longest ago comes first. */
 void fleet_print(struct fleet *fleet, struct table *table, bool is_data);
+/* Returns the result of each study that is its cluster's last drill, to show below the table. */
+factor_names fleet_last_studies(const struct fleet *fleet);
 /* Counts the clusters that need attention, and names those whose last drill went wrong or has no
  * result, or that have an earlier failure which no pass has cleared. It has no final full stop. */
 const char *fleet_headline(const struct fleet *fleet);

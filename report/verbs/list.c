@@ -2,8 +2,10 @@
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/format/table.h"
+#include "lib/format/text.h"
 #include "report/findings/about.h"
 #include "report/findings/open_items.h"
+#include "report/findings/study_result.h"
 #include "report/out/phrase.h"
 #include "report/verbs/fleet.h"
 #include "report/verbs/verbs.h"
@@ -19,6 +21,7 @@ struct list {
 	bool has_rebuilds;
 	struct fleet fleet;
 	struct table table;
+	factor_names studies; /* their results, which people read below the table */
 	size_t n_files;
 };
 
@@ -83,8 +86,10 @@ static const char *start_of(const struct model *model, size_t study)
 }
 
 static void add_drill(struct list *list, const struct recording *r,
-		      const struct open_items *open_items, size_t i, enum verdict verdict)
+		      const struct open_items *open_items, size_t i,
+		      const struct verdicts *verdicts)
 {
+	enum verdict verdict = verdicts->of_study[i];
 	const struct model_study *study = &r->model.studies.v[i];
 	struct trial_counts count = about_count(&r->model, i, false);
 	struct fleet_time worst = worst_of(&r->model, i);
@@ -98,7 +103,11 @@ static void add_drill(struct list *list, const struct recording *r,
 	table_add(table, result_of(&count, open_items, i));
 	if (list->n_files > 1)
 		table_add(table, r->path);
-	fleet_add_verdict(table, verdict, verdicts_words(study, verdict), is_csv(list));
+	fleet_add_verdict(table, verdict, fleet_verdict_words(study, verdict), is_csv(list));
+	if (model_varies_one_cluster(study))
+		keep_push(&list->studies,
+			  study_result_text(&r->model, verdicts, i,
+					    textf("The drill of %.19s", start_of(&r->model, i))));
 }
 
 /* ---- a trial ---- */
@@ -153,7 +162,7 @@ static int add_file(struct list *list, const struct opt_args *paths, size_t file
 		struct verdicts verdicts = verdicts_make(&r);
 
 		for (size_t i = 0; i < r.model.studies.n; i++)
-			add_drill(list, &r, &open_items, i, verdicts.of_study[i]);
+			add_drill(list, &r, &open_items, i, &verdicts);
 	}
 	recording_close(&r);
 	return 0;
@@ -197,6 +206,12 @@ static void print(struct list *list)
 		table_print_md(table, &text);
 	else
 		table_print_within(table, 2, out_table_width(), &text);
+	if (list->by_cluster)
+		list->studies = fleet_last_studies(&list->fleet);
+	for (size_t i = 0; i < list->studies.n && !is_csv(list); i++) {
+		str_add(&text, "\n");
+		text_add_wrapped(&text, out_columns(), "", list->studies.v[i]);
+	}
 	out_in_format(text.s, list->format);
 }
 
