@@ -185,6 +185,36 @@ int recording_open(const char *path, const struct selection *selection, struct r
 	return r;
 }
 
+const struct recording *recording_without_studies(const struct recording *recording)
+{
+	const struct model *all = &recording->model;
+	struct err ignored = ERR_INIT; /* recording_open has done the same with all drills. */
+	bool *is_kept = keep_alloc(all->arms.n + 1);
+	struct recording *part;
+
+	if (!model_n_varying(all) || model_has_only_varying(all) || recording->selection->by ||
+	    all->is_pooled)
+		return recording;
+	part = keep_alloc(sizeof *part);
+	*part = *recording;
+	part->whole = recording;
+	for (size_t i = 0; i < all->arms.n; i++)
+		is_kept[i] = !model_varies_one_cluster(&all->studies.v[all->arms.v[i].study]);
+	part->model = model_copy(all);
+	model_choose(&part->model, is_kept);
+	grouping_make(&part->model, NULL, recording->grouping.include_warmup, &part->grouping,
+		      &ignored);
+	grouping_label_for_people(&part->grouping, &part->model);
+	tolerance_load(part->store, &part->model, part->grouping.include_warmup, &part->tolerance,
+		       &ignored);
+	if (!part->metrics_asked) {
+		for (enum metric m = 0; m < N_METRICS; m++)
+			part->metrics[m] = m < N_HEADLINE;
+		choose_main_metrics(part);
+	}
+	return part;
+}
+
 void recording_close(struct recording *recording)
 {
 	struct err ignored = ERR_INIT;

@@ -65,6 +65,8 @@ struct recording {
 	const char *pooled; /* --pool: in what the studies differ; NULL: in nothing */
 	/* --where, --since, --until: "fault kill, a start since 2026-11-14 00:00:00"; NULL: none */
 	const char *chosen;
+	const struct recording
+		*whole; /* see recording_without_studies; NULL: nothing is left out */
 };
 
 /* Opens the file and loads everything except samples and snapshots. selection must outlive ret.
@@ -73,5 +75,11 @@ struct recording {
 int recording_open(const char *path, const struct selection *selection, struct recording *ret,
 		   struct err *err);
 void recording_close(struct recording *recording); /* accepts {0} */
+
+/* Returns what the figures of a report for people are about. A study's trials say nothing about
+ * the cluster as it is, so beside other drills, this is a copy without the studies. Its member
+ * whole is then the recording, which must outlive it. With --by or --pool, the user has said what
+ * to combine, and nothing is left out. */
+const struct recording *recording_without_studies(const struct recording *recording);
 
 #endif

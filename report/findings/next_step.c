@@ -2,7 +2,6 @@
 #include "report/findings/proposal.h"
 #include "report/findings/writer.h"
 #include "report/gate/gate_probes.h"
-#include "report/model/study_variants.h"
 #include "schema/store/resumable.h"
 #include <inttypes.h>
 
@@ -60,24 +59,45 @@ static void propose_timeline(struct finding_writer *w)
 			worst->id);
 }
 
-static bool has_passing_variant(const struct finding_writer *w, size_t baseline)
+/* Returns the variant that stands for the cluster as it is: the one with its own settings, or else
+ * the baseline. */
+static const char *own_variant(const struct model *model, size_t study)
 {
-	vec_for (row, &w->to->answer.rows)
-		if (row->baseline == baseline &&
-		    verdicts_of_group(&w->to->verdicts, row->group) == VERDICT_PASSED)
-			return true;
-	return false;
+	const struct model_arm *own = NULL;
+
+	vec_for (arm, &model->arms) {
+		if (arm->study != study)
+			continue;
+		if (str_same(arm->label, model->studies.v[study].variant_as_found))
+			return arm->label;
+		/* The smaller sizes are those with stopped spares. */
+		if (!own || arm->master_eligible > own->master_eligible)
+			own = arm;
+	}
+	return own ? own->label : NULL;
 }
 
-/* True if a study has found a variant that passes, for each of its faults. */
+static bool have_only_experiments_failed(const struct finding_writer *w)
+{
+	if (!model_has_only_varying(w->model))
+		return false;
+	for (size_t i = 0; i < w->model->studies.n; i++)
+		if (verdict_is_failure(verdicts_of_variant(&w->to->verdicts, w->model, i,
+							   own_variant(w->model, i))))
+			return false;
+	return true;
+}
+
+/* True if a study has found a variant that passes with all its faults. */
 static bool has_study_found_cure(const struct finding_writer *w)
 {
-	if (w->model->studies.n != 1 || study_variants_chosen(w->model, 0).seen.n < 2)
+	if (w->model->studies.n != 1 || !w->model->studies.v->variants)
 		return false;
-	vec_for (row, &w->to->answer.rows)
-		if (!has_passing_variant(w, row->baseline))
-			return false;
-	return w->to->answer.rows.n > 0;
+	vec_for (arm, &w->model->arms)
+		if (verdicts_of_variant(&w->to->verdicts, w->model, 0, arm->label) ==
+		    VERDICT_PASSED)
+			return true;
+	return false;
 }
 
 /* Then the slowest trials would not show why the drill has failed. */
@@ -112,7 +132,8 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 	bool may_repeat = !model_has_rebuilds(w->model);
 	size_t n_for_test = may_repeat ? answer_trials_for_test(&w->to->answer) : 0;
 	bool lacks_median = may_repeat && o->fewest < STATS_FEW && !model_is_watched(w->model);
-	bool has_missed = o->n_missed || o->gate.n_of[GATE_FAIL];
+	bool has_missed =
+		(o->n_missed || o->gate.n_of[GATE_FAIL]) && !have_only_experiments_failed(w);
 	const char *path = proposal_path(w->r);
 
 	say_condition_of_resume(w, o);
@@ -128,7 +149,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "this cluster until you know.");
 	else if (trial)
 		propose_unrecovered_trial(w, trial);
-	else if (o->n_instrument_errors && w->model->studies.n == 1)
+	else if (o->n_instrument_errors && w->model->studies.n == 1 && !w->r->whole)
 		writer_propose(
 			w, FINDING_NEXT, proposal_resume(w->r, 0, 0),
 			"Next, fix the cause and repeat the trials that could not be measured:");
@@ -144,7 +165,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "Next, configure the cluster like a variant that passed.");
 	else if (has_missed && !w->to->advice.failures.are_cured)
 		propose_timeline(w);
-	else if (w->r->files.n)
+	else if (w->r->files.n || w->r->whole)
 		/* Each file is continued, signed and verified by itself. */
 		return;
 	else if (o->is_signed && (n_for_test || lacks_median))

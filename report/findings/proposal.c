@@ -1,5 +1,6 @@
 #include "report/findings/proposal.h"
 #include "lib/format/json.h"
+#include "lib/format/text.h"
 #include "lib/keep.h"
 #include "lib/str.h"
 #include "schema/sql.h"
@@ -104,6 +105,23 @@ const char *proposal_path(const struct recording *recording)
 	vec_for (file, &recording->files)
 		str_addf(&paths, "%s%s", paths.n ? " " : "", quoted(*file));
 	return paths.n ? keep_str(&paths) : quoted(recording->path);
+}
+
+const char *proposal_workbook(const struct recording *recording, size_t study)
+{
+	const struct model_study *s = &recording->model.studies.v[study];
+	struct str where = STR_INIT;
+	bool shares_file = false;
+
+	vec_for (other, &recording->model.studies)
+		shares_file |= other != s && other->path == s->path;
+	if (!shares_file)
+		return textf("rejoin workbook %s", proposal_file(recording, study));
+	str_add(&where, "study=");
+	text_add_escaped(&where, s->label, ",=\\");
+	/* A study's label depends on all files, and the default name is that of their workbook. */
+	return textf("rejoin workbook %s --where %s -o %s", proposal_path(recording),
+		     quoted(keep_str(&where)), quoted(textf("study-%.8s.xlsx", s->uuid)));
 }
 
 /* The file may have more studies than the report has selected. */

@@ -11,6 +11,8 @@ const char *proposal_file(const struct recording *recording, size_t study);
 /* Returns the command that goes on with a study in this file, wherever it was recorded. n_trials:
  * how many trials of each set-up it has then; 0: as many as are planned. */
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials);
+/* Returns the command that writes a workbook of only this study. */
+const char *proposal_workbook(const struct recording *recording, size_t study);
 /* Returns the command that accepts the first study without a decision. There must be one. */
 const char *proposal_sign(const struct recording *recording);
 

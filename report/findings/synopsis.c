@@ -38,13 +38,14 @@ static void add_drills(synopsis_lines *lines, const struct model *model)
 static void add_result(synopsis_lines *lines, const struct recording *recording)
 {
 	const struct model *model = &recording->model;
-	struct findings findings = findings_make(recording);
+	struct findings of_figures = findings_make(recording_without_studies(recording));
+	struct findings findings = of_figures.whole ? *of_figures.whole : of_figures;
 	struct open_items open_items = open_items_find(recording);
 
 	add_line(lines, "result", findings.worst_verdict);
 	if (findings.cut_short)
 		add_line(lines, "result", findings.cut_short);
-	vec_for (finding, &findings.all) {
+	vec_for (finding, &of_figures.all) {
 		if (finding->kind != FINDING_HEADLINE)
 			continue;
 		if (findings.cut_short)
@@ -61,6 +62,9 @@ static void add_result(synopsis_lines *lines, const struct recording *recording)
 		if (item->kind != OPEN_ITEM_REJECTED)
 			add_study_line(lines, model, item->study, "result",
 				       textf("%s.", item->text));
+	vec_for (finding, &findings.all)
+		if (finding->kind == FINDING_STUDY)
+			add_line(lines, "study", finding->text);
 	vec_for (finding, &findings.all)
 		if (finding->kind == FINDING_ALIKE)
 			add_line(lines, "warning", finding->text);

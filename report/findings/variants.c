@@ -1,5 +1,6 @@
 /* variants: what a reader must know before trusting a comparison of variants. */
 #include "lib/format/text.h"
+#include "report/findings/study_result.h"
 #include "report/findings/writer.h"
 #include "report/model/study_variants.h"
 #include <inttypes.h>
@@ -94,8 +95,32 @@ bool variants_tell_incident(const struct model_study *study, const char *kind)
 	       incident_is(kind, INCIDENT_NOT_AS_FOUND);
 }
 
+/* Among several drills, the report's verdict need not be that of the study. */
+static void say_results(struct finding_writer *w)
+{
+	const struct findings *of_all = w->to->whole ? w->to->whole : w->to;
+	const struct model *model = of_all->answer.model;
+
+	for (size_t i = 0; i < model->studies.n; i++) {
+		const struct model_study *study = &model->studies.v[i];
+		enum verdict verdict = of_all->verdicts.of_study[i];
+		const char *subject = "This";
+
+		if (!model_varies_one_cluster(study))
+			continue;
+		if (model->studies.n > 1)
+			subject = textf("Verdict of %s: %s. That", study->title,
+					verdicts_words(study, verdict));
+		writer_add(w, FINDING_STUDY,
+			   w->to->whole && verdict_is_trouble(verdict) ? FINDING_CAUTION
+								       : FINDING_FACT,
+			   "%s", study_result_text(model, &of_all->verdicts, i, subject));
+	}
+}
+
 void variants_add_findings(struct finding_writer *w)
 {
+	say_results(w);
 	for (size_t i = 0; i < w->model->studies.n; i++) {
 		if (!model_varies_one_cluster(&w->model->studies.v[i]))
 			continue;

@@ -305,22 +305,36 @@ static void say_cured(struct finding_writer *w, const struct outcomes *o, struct
 	finding->text = w->to->headline.sentence;
 }
 
+/* No report says "Passed" while a study has left the cluster unrestored or worse. */
+static void say_verdict_of_whole(struct finding_writer *w)
+{
+	const struct findings *whole = w->to->whole;
+
+	add_caution(w, FINDING_VERDICT, "%s", whole->worst_verdict);
+	w->to->headline = whole->headline;
+	w->to->headline.advice = NULL;
+}
+
 void verdict_add_findings(struct finding_writer *w, const struct outcomes *o)
 {
 	struct finding *finding;
 
-	if (o->n || verdict_is_trouble(w->to->verdicts.worst))
+	if (w->to->whole && w->to->whole->all.v[0].kind == FINDING_URGENT)
+		say_verdict_of_whole(w);
+	else if (o->n || verdict_is_trouble(w->to->verdicts.worst))
 		say_verdict(w, o);
 	else
 		say_no_trial(w);
 	finding = &w->to->all.v[w->to->all.n - 1];
 	w->to->worst_verdict = finding->text;
-	if (w->to->advice.failures.are_cured && headline_begins_with_figures(w))
+	if (w->to->all.v[0].kind != FINDING_URGENT && w->to->advice.failures.are_cured &&
+	    headline_begins_with_figures(w))
 		say_cured(w, o, finding);
 	w->to->cut_short = problems_cut_short_text(w->model);
 	if (w->to->cut_short)
 		add_caution(w, FINDING_CUT_SHORT, "%s", w->to->cut_short);
-	if (w->to->answer.has_register)
+	/* The register, or the finding on each study, has these verdicts. */
+	if (w->to->answer.has_register || model_has_only_varying(w->model))
 		return;
 	say_who_has(w, VERDICT_NOT_RESTORED_WORDS);
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++)

@@ -121,7 +121,8 @@ bool rebuilds_tell_incident(const char *kind);
 
 /* ---- variants.c ------------------------------------------------------------------------------ */
 
-/* Adds the variants that look alike, and the incidents that say what state the cluster is in. */
+/* Adds each study's result, the variants that look alike, and the incidents that say what state the
+ * cluster is in. */
 void variants_add_findings(struct finding_writer *w);
 bool variants_tell_incident(const struct model_study *study, const char *kind);
 

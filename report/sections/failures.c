@@ -42,8 +42,9 @@ static void add_time(struct section_table *table, const struct model_value *valu
 
 void section_failures(const struct report *report, struct section *ret, struct err *err)
 {
-	const struct recording *recording = report->recording;
-	const struct findings *findings = report->findings;
+	const struct report *whole = section_whole(report);
+	const struct recording *recording = whole->recording;
+	const struct findings *findings = whole->findings;
 	struct section_table *table = NULL;
 
 	vec_for (trial, &recording->model.trials) {

@@ -49,7 +49,7 @@ static const char *name_of(const struct model_study *study)
 						 : textf("%s (%s)", study->name, study->title);
 }
 
-/* "stop, kill", "rebuild of n7 after stop" */
+/* "stop, kill", "rebuild of n7 after stop", "study (stop)" */
 static const char *kinds_of(const struct model *model, size_t study)
 {
 	factor_names kinds = {0};
@@ -66,6 +66,8 @@ static const char *kinds_of(const struct model *model, size_t study)
 		else
 			factor_add(&kinds, textf("%s%s", model_fault_words(arm), of_node));
 	}
+	if (kinds.n && model_varies_one_cluster(&model->studies.v[study]))
+		return textf("study (%s)", join(&kinds, ", "));
 	return join(&kinds, ", ");
 }
 
@@ -188,6 +190,7 @@ void section_register(const struct report *report, struct section *ret)
 
 	if (!report->findings->answer.has_register)
 		return;
+	report = section_whole(report);
 	all = trend_list_drills(&report->recording->model);
 	table = section_table(ret, "Register of drills", register_columns, N_COLUMNS);
 	for (size_t i = 0; i < all.n; i++)
@@ -283,16 +286,20 @@ static void add_figures(struct section_table *table, const struct report *report
 			const metric_list *others)
 {
 	const struct model *model = &report->recording->model;
-	struct estimate times =
-		trend_load_drill(model, study, NULL, metric_of(report, study)).estimate;
+	/* A median of all variants of a study would describe none of them. */
+	bool has_times = !model_varies_one_cluster(&model->studies.v[study]);
+	struct estimate times = {0};
 
+	if (has_times)
+		times = trend_load_drill(model, study, NULL, metric_of(report, study)).estimate;
 	section_cell(table, version_of(model, study));
 	section_number(table, (double)about_count(model, study, false).n_run);
 	add_median(table, &times);
 	section_interval(table, times.n ? times.of[STATS_P50].ci_lo : NAN,
 			 times.n ? times.of[STATS_P50].ci_hi : NAN);
 	vec_for (time, others) {
-		times = trend_load_drill(model, study, NULL, *time).estimate;
+		if (has_times)
+			times = trend_load_drill(model, study, NULL, *time).estimate;
 		add_median(table, &times);
 		add_worst(table, &times);
 	}
@@ -307,6 +314,7 @@ void section_drills(const struct report *report, struct section *ret, struct err
 	metric_list others;
 	trend_drills all;
 
+	report = section_whole(report);
 	if (!trend_has_history(&report->recording->model))
 		return;
 	all = trend_list_drills(&report->recording->model);

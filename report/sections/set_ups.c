@@ -63,6 +63,18 @@ struct report section_compared(const struct report *report)
 	return compared;
 }
 
+const struct report *section_whole(const struct report *report)
+{
+	struct report *whole;
+
+	if (!report->recording->whole)
+		return report;
+	whole = keep_alloc(sizeof *whole);
+	*whole = (struct report){report->recording->whole, report->findings->whole, report->output,
+				 report->trial};
+	return whole;
+}
+
 struct report section_for_programs(const struct report *report)
 {
 	struct recording *recording = keep_alloc(sizeof *recording);
@@ -304,7 +316,7 @@ static bool has_factor_column(const struct layout *layout, size_t factor)
 static struct section_column factor_column(const factor_names *all, const char *factor)
 {
 	static const struct section_span master = {"master-", "master-"};
-	struct section_column column = COL_KEY(setting_short_name(factor, all->v, all->n));
+	struct section_column column = COL_KEY(setting_unique_ending(factor, all->v, all->n));
 
 	if (str_same(factor, "master_eligible")) {
 		column.head = "eligible";
@@ -320,9 +332,14 @@ static void add_name(struct section_table *table, const struct layout *layout,
 {
 	if (!layout->is_by_factor)
 		section_group(table, layout->grouping, group_of(layout, row));
-	for (size_t i = 0; i < layout->grouping->names.n; i++)
-		if (has_factor_column(layout, i))
+	for (size_t i = 0; i < layout->grouping->names.n; i++) {
+		if (!has_factor_column(layout, i))
+			continue;
+		if (grouping_names_variants(layout->grouping, layout->grouping->names.v[i]))
+			section_cell(table, group_level_name(layout->grouping, row->group, i));
+		else
 			section_cell(table, group_level_text(layout->grouping, row->group, i));
+	}
 }
 
 static void add_verdict(struct section_table *table, const struct compare_pair *pair)

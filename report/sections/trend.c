@@ -21,6 +21,9 @@ static bool find_metric(const struct report *report, size_t study, enum metric *
 {
 	const struct model *model = &report->recording->model;
 
+	/* One point cannot stand for the variants of a study. */
+	if (model_varies_one_cluster(&model->studies.v[study]))
+		return false;
 	if (report->recording->metrics_asked) {
 		*ret = report->findings->answer.subject;
 		return true;

@@ -1,6 +1,7 @@
 /* How the variants of a study, or the drills of the first table, differ in their settings. */
 #include "lib/format/quantity.h"
 #include "lib/format/text.h"
+#include "report/findings/proposal.h"
 #include "report/model/study_variants.h"
 #include "report/out/phrase.h"
 #include "report/sections/sections.h"
@@ -17,13 +18,26 @@ static const char *cleaned(const char *text)
 	return keep(text_clean(text));
 }
 
-static void add_labels(const struct variants *variants, lines *to)
+/* The answer's model has the names by which the first table knows the variants. */
+static const char *name_of(const struct report *report, size_t study, const char *label)
+{
+	const struct model *named = report->findings->answer.model;
+	const struct model_arm *arms = report->recording->model.arms.v;
+	size_t i = 0;
+
+	while (arms[i].study != study || !str_same(arms[i].label, label))
+		i++;
+	return study_variants_name(named, &named->arms.v[i]);
+}
+
+static void add_labels(const struct report *report, size_t study, const struct variants *variants,
+		       lines *to)
 {
 	factor_names line = {0};
 
 	keep_push(&line, "variant");
 	vec_for (seen, &variants->seen)
-		keep_push(&line, cleaned(seen->label));
+		keep_push(&line, name_of(report, study, cleaned(seen->label)));
 	keep_push(to, line);
 }
 
@@ -87,12 +101,13 @@ static lines transpose(const lines *rows)
 }
 
 /* The first line has the heads. Returns no lines if nothing differs. */
-static lines list_differences(const struct model *model, size_t study)
+static lines list_differences(const struct report *report, size_t study)
 {
+	const struct model *model = &report->recording->model;
 	struct variants variants = study_variants_chosen(model, study);
 	lines all = {0};
 
-	add_labels(&variants, &all);
+	add_labels(report, study, &variants, &all);
 	add_settings(&variants, &all);
 	if (do_amounts_differ(&variants))
 		add_amounts(&variants, &all);
@@ -148,7 +163,7 @@ void section_variants(const struct report *report, struct section *ret, struct e
 	factor_names shown = {0};
 
 	for (size_t i = 0; i < model->studies.n; i++) {
-		lines all = list_differences(model, i);
+		lines all = list_differences(report, i);
 
 		/* Repetitions of a study share one table. */
 		if (!all.n || factor_has(&shown, join_lines(&all)))
@@ -160,6 +175,21 @@ void section_variants(const struct report *report, struct section *ret, struct e
 		}
 		add_table(&all, caption, ret);
 		say_applications(model->studies.v[i].variants, ret);
+	}
+}
+
+void section_studies_left_out(const struct report *report, struct section *ret)
+{
+	const struct recording *whole = report->recording->whole;
+
+	for (size_t i = 0; whole && i < whole->model.studies.n; i++) {
+		if (!model_varies_one_cluster(&whole->model.studies.v[i]))
+			continue;
+		section_text(
+			ret,
+			"The figures leave out the study \"%s\", which has a workbook of its own:",
+			whole->model.studies.v[i].title);
+		section_put(ret, BLOCK_COMMAND, proposal_workbook(whole, i));
 	}
 }
 

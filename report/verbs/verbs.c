@@ -84,10 +84,12 @@ static int summarize(const struct opt_args *paths, const struct selection *selec
 		summary.metrics[m] = recording.metrics[m];
 	for (enum metric m = 0; every && !recording.metrics_asked && m < N_TRIAL_METRICS; m++)
 		summary.metrics[m] |= recording.model.has[m];
-	if (strcmp(format, "csv") != 0)
-		findings = findings_make(&recording);
-	else
+	if (strcmp(format, "csv") != 0) {
+		summary.recording = recording_without_studies(&recording);
+		findings = findings_make(summary.recording);
+	} else {
 		report_warn_if_changed(recording.path, recording.store);
+	}
 	print_summary(&summary, format, full, err);
 	recording_close(&recording);
 	return err->code;
@@ -260,7 +262,8 @@ static int write_file(const struct opt_args *paths, const char *to, write_report
 /* The caller calls table_done. */
 static struct page_clusters clusters_of(struct fleet *fleet)
 {
-	struct page_clusters clusters = {.answer = fleet_headline(fleet)};
+	struct page_clusters clusters = {.answer = fleet_headline(fleet),
+					 .studies = fleet_last_studies(fleet)};
 
 	fleet_print(fleet, &clusters.table, false);
 	return clusters;

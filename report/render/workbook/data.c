@@ -18,6 +18,7 @@ struct data {
 	struct sheet sheet;
 	const struct model *model; /* has the factors in which drills differ */
 	const struct model *older; /* has those of 1.6.0 */
+	const struct model *recorded;
 	const struct grouping *grouping;
 	enum metric subject;
 	factor_names factors, heads;
@@ -243,6 +244,9 @@ static bool is_factor_of_study(const struct model *model, const char *name)
 	/* The columns "node" and "rebuild result" tell these, without moving any other. */
 	if (str_same(name, "node") || str_same(name, "until"))
 		return false;
+	/* The column "set-up" tells this. */
+	if (str_same(name, FACTOR_KIND))
+		return false;
 	vec_for (arm, &model->arms)
 		if (json_object_get(arm->factors, name))
 			return true;
@@ -275,8 +279,12 @@ static struct arm_cells cells_of_arm(const struct data *data, size_t arm, const 
 	struct arm_cells cells = {group_name(data->grouping, group), json_array()};
 
 	vec_for (name, &data->factors) {
-		json_auto_t *level = model_level(data->model, &data->model->arms.v[arm], *name);
+		/* The level of a variant stays as recorded, even if its row has a number. */
+		json_auto_t *level =
+			model_level(data->recorded, &data->recorded->arms.v[arm], *name);
 
+		if (!level)
+			level = model_level(data->model, &data->model->arms.v[arm], *name);
 		if (!level)
 			level = model_level(data->older, &data->older->arms.v[arm], *name);
 		if (json_is_number(level))
@@ -291,10 +299,11 @@ static struct arm_cells cells_of_arm(const struct data *data, size_t arm, const 
 void sheet_data(struct book *book, const char *name)
 {
 	static const struct model_trial no_trial;
-	struct answer_groups groups =
-		older_groups(book->report.recording, &book->report.findings->answer);
+	const struct report *whole = section_whole(&book->report);
+	struct answer_groups groups = older_groups(whole->recording, &whole->findings->answer);
 	struct data data = {.model = groups.model,
-			    .older = older_factors(book->report.recording),
+			    .recorded = book->model,
+			    .older = older_factors(whole->recording),
 			    .grouping = groups.grouping,
 			    .subject = model_failover_metric(groups.model)};
 	struct arm_cells *arms = keep_alloc((data.model->arms.n + 1) * sizeof *arms);

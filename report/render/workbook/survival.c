@@ -35,7 +35,7 @@ static bool is_wanted(const struct book *book, enum metric metric)
 {
 	enum { MANY = 5000 };
 
-	vec_for (time, &book->report.findings->answer.times)
+	vec_for (time, &section_whole(&book->report)->findings->answer.times)
 		if (*time == metric)
 			return true;
 	return book->model->trials.n <= MANY || metric == METRIC_LASTING || metric == METRIC_REJOIN;

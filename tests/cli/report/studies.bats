@@ -30,7 +30,7 @@ END
 
 @test "a setting's variants are called by their values, and several settings make one variant" {
     check << 'END'
-summary = Summary(study({"40mb": {RATE: "40mb"}, "200mb": {RATE: "200mb"}}, by_hook=False, sql=late("40mb", 5)))
+summary = Summary(study(RATES, by_hook=False, sql=late("40mb", 5)))
 assert summary.labels == ["40mb", "200mb"]
 assert f"shorter with {RATE} 200mb than with 40mb." in summary.headline
 
@@ -63,7 +63,6 @@ for report in reports(file):
 assert f"slow keep-alives {KEEP_IDLE} not set 5 amount of data 100 MB 1.0 GB" in text_of("summary", file)
 assert "How the variants differ" not in text_of("summary", file, "--where", "variant=slow")
 assert text_of("summary", study(), study()).count("How the variants differ") == 1
-assert Summary(study(), study({"slow": {}, "keep-alives": {KEEP_IDLE: "9"}})).labels == ["slow", "keep-alives"]
 END
 }
 
@@ -87,9 +86,9 @@ END
     check << 'END'
 file = study(metric="green")
 for report in reports(file):
-    assert "Median time to full recovery" in report
+    assert "the time to full recovery shows no significant difference" in report
 assert "redundancy" in Summary(file).rows[1]["differences"]
-assert lead(file, "--metric", "rejoin").startswith("Median rejoin time")
+assert "the rejoin time shows" in lead(file, "--metric", "rejoin")
 assert "full recovery" in lead(file, study(metric="redundancy"))
 for other in None, "rejoin":
     assert "time without a stable master" in lead(file, study(metric=other))
@@ -147,6 +146,7 @@ END
         [ "$status" -eq 0 ]
         [[ $output == *"Failed: the cluster was not restored."* ]]
         [[ $output == *'The variants "a" and "b" look alike'* ]]
+        [[ $output == *'is a study, '*': "a" and "b". The cluster was not restored.'* ]]
         mapfile -t heads < <(sqlite3 $name.sqlite 'SELECT lower(hex(coalesce(last_sign_off, head))) FROM study_seal')
         run python "$BATS_TEST_DIRNAME/../../../report/archive/audit.py" $name.tar.gz "${heads[@]}"
         echo "$output"
@@ -171,7 +171,7 @@ summary = Summary(file)
 assert summary.labels == labels and summary.headline.startswith("Use 3 master-eligible nodes.")
 assert len(json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["clusters"]) == 3
 for report in reports(file):
-    assert not re.search("as found|[Tt]he variants|clusters differ|held data|share a machine|seed host|The voting conf", report)
+    assert not re.search("as found|variants differ|The variants|clusters differ|held data|share a machine|seed host|The voting conf", report)
 END
 }
 

@@ -1,4 +1,5 @@
 """Makes studies that put one cluster into variants or sizes, as one drill each. See studies.bats."""
+import csv
 import html
 import json
 import pathlib
@@ -12,6 +13,7 @@ from variants import TESTS, drill, first_sheet, rejoin
 
 KEEP_IDLE, RATE = "transport.tcp.keep_idle", "indices.recovery.max_bytes_per_sec"
 KEEP_ALIVES = {"slow": {}, "keep-alives": {KEEP_IDLE: "5"}}
+RATES = {"40mb": {RATE: "40mb"}, "200mb": {RATE: "200mb"}}
 LEFT_OPEN = "UPDATE step SET undone_us = NULL WHERE action = 'vary';"
 
 
@@ -73,7 +75,9 @@ def study_of_sizes(driver="command", host="' || name || '", sql=""):
         INSERT INTO cluster (study_id, label, driver, master_eligible, n_nodes, settings)
             VALUES (1, '(as found)', '{driver}', 5, 5, '{{"settings":{{}},"bytes":0}}');
         INSERT INTO step (session_id, node_id, action, role, intent_us, undone_us)
-            VALUES (1, 1, 'vary', 'changes', 1, 2);"""
+            VALUES (1, 1, 'vary', 'changes', 1, 2);
+        INSERT INTO step (session_id, node_id, action, role, intent_us, issued_us, done_us)
+            VALUES (1, 1, 'restore', 'nothing', 1, 1, 2);"""
     return drill(driver=driver, options=["--sizes", "3,4,5", "--nodes", "5", "--trials", "6"], sql=script + sql)
 
 
@@ -86,6 +90,21 @@ def logged(trial, line):
                    FROM trial WHERE trial_id = {trial};"""
 
 
+def first_screens(*files):
+    """Returns the texts of the summary, the first sheet and the top of the page."""
+    rejoin("page", "-q", *files, "-o", "page.html")
+    top = pathlib.Path("page.html").read_text().split("<body>")[1].split("</header>")[0]
+    page = " ".join(html.unescape(re.sub("<[^>]*>", "", top)).split())
+    return text_of("summary", *files), " ".join(first_sheet(*files)), page
+
+
+def overview(*files):
+    """Returns the only row of list --clusters."""
+    row, = csv.DictReader(rejoin("list", *files, "--clusters", "--format", "csv").splitlines())
+    print(row)
+    return row
+
+
 def verdicts(file):
     """Returns the verdict of a study, and the output of audit.py, which must accept the archive's README."""
     rejoin("archive", "-q", file)
@@ -96,6 +115,12 @@ def verdicts(file):
     assert audit.returncode == 0
     verdict = json.loads(rejoin("summary", file, "--format", "json"))["studies"][0]["verdict"]
     return verdict, " ".join(audit.stdout.split())
+
+
+def readme(file):
+    """Returns the README of the archive that verdicts has made, as one line."""
+    words = ["tar", "-xOf", file.replace("sqlite", "tar.gz"), "--wildcards", "*/README.txt"]
+    return " ".join(subprocess.check_output(words, text=True).split())
 
 
 def text_of(*words, check=True):
