@@ -65,8 +65,8 @@ struct recording {
 	const char *pooled; /* --pool: in what the studies differ; NULL: in nothing */
 	/* --where, --since, --until: "fault kill, a start since 2026-11-14 00:00:00"; NULL: none */
 	const char *chosen;
-	const struct recording
-		*whole; /* see recording_without_studies; NULL: nothing is left out */
+	/* See recording_without_studies. NULL: nothing is left out. */
+	const struct recording *whole;
 };
 
 /* Opens the file and loads everything except samples and snapshots. selection must outlive ret.

@@ -21,8 +21,8 @@ void drill_factors_add(struct model *model, const char *factor, const json_t *le
 		       factor_names *ret_added);
 
 /* Changes the factors if one of these rows joins a study with another kind of drill, or with a
- * study whose variant of the same name had other settings. The later variant then becomes "faster
- * (2)". */
+ * study whose variant of the same name had other settings. The later variant then gets a number,
+ * as in "faster (2)". */
 void drill_factors_separate_studies(struct model *model, const struct grouping *rows);
 
 /* Returns a new array with the condition's value in each drill. */

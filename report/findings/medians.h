@@ -5,8 +5,8 @@
 
 #include "report/compare/compare.h"
 
-/* "Median failover: 94.1 s before, 12.3 s after (one drill each)." only limits it to
- * the rows of that pair, unless it is NULL. Returns NULL if no two rows have the time. */
+/* "Median failover: 94.1 s before, 12.3 s after (one drill each)." NULL: no two rows have it.
+ * If only is not NULL, the sentence names just the rows of that pair. */
 const char *medians_of_time(const struct comparisons *of, enum metric metric,
 			    const struct compare_pair *only);
 /* "Median data copied per trial: none before, 64.0 MB after." NULL: all rows copied about the

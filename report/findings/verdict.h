@@ -37,8 +37,8 @@ enum verdict_cause {
 struct verdicts {
 	enum verdict *of_study; /* one for each of model.studies */
 	enum verdict *of_arm; /* The same, but other arms' trials and requirements do not count. */
-	enum verdict *of_trials; /* As of_arm, but harm to the cluster only fails the arm that it
-				    came from. */
+	/* Like of_arm, but harm to the cluster fails only the arm whose trial has caused it. */
+	enum verdict *of_trials;
 	enum verdict_cause *cause_of_arm;
 	enum verdict worst;	  /* VERDICT_NOT_FINISHED if there is no study */
 	struct gate requirements; /* the results of study.require */
