@@ -2,6 +2,7 @@
 #include "lib/str.h"
 #include "report/compare/drill_factors.h"
 #include "report/compare/drill_names.h"
+#include "report/model/study_variants.h"
 #include <string.h>
 
 /* What every grouping of one answer is made from. */
@@ -75,7 +76,7 @@ static void separate_studies(const struct request *request, struct row_choice *r
 {
 	struct model *model;
 
-	if (request->only || request->asked || !model_n_varying(rows->model))
+	if (request->only || request->asked || !study_variants_exist(rows->model))
 		return;
 	model = drill_factors_copy_model(rows->model);
 	drill_factors_separate_studies(model, rows->grouping);

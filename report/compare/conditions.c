@@ -1,6 +1,7 @@
 #include "report/compare/conditions.h"
 #include "lib/str.h"
 #include "report/aggregate/factor.h"
+#include "report/model/study_variants.h"
 #include "report/out/column.h"
 #include "schema/sql.h"
 #include "schema/types/setting_names.h"
@@ -313,6 +314,7 @@ bool conditions_is_factor(const struct compare_condition *condition, const struc
 
 static void drop_planned(const struct model *model, struct conditions *conditions)
 {
+	const struct variants variants = study_variants_chosen(model, 0);
 	factor_names factors;
 	size_t n_kept = 0;
 
@@ -320,7 +322,8 @@ static void drop_planned(const struct model *model, struct conditions *condition
 	vec_for (condition, &conditions->all) {
 		if (condition->kind == CONDITION_NODES && have_same_other_nodes(model))
 			continue;
-		if (!factor_has(&factors, condition->name))
+		if (!factor_has(&factors, condition->name) &&
+		    !variants_differ_in(&variants, condition->name))
 			conditions->all.v[n_kept++] = *condition;
 	}
 	conditions->all.n = n_kept;

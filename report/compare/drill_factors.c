@@ -82,7 +82,7 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 	vec_for (condition, &conditions->all) {
 		json_auto_t *levels = drill_factors_levels(condition);
 
-		if (study_variants_hook_has_changed(model, conditions_name(condition)))
+		if (study_variants_stand_for(model, conditions_name(condition)))
 			continue;
 		if (condition->kind == kind && conditions_has_two_values(condition))
 			drill_factors_add(model, conditions_name(condition), levels, ret_added);
@@ -92,9 +92,9 @@ void drill_factors_add_conditions(struct model *model, const struct conditions *
 /* Returns the settings that rejoin saw in the arm's variant. NULL: it saw none. */
 static json_t *settings_seen(const struct model *model, const struct model_arm *arm)
 {
-	const struct study_variants *variants = model->studies.v[arm->study].variants;
+	const struct variants *variants = study_variants_seen(&model->studies.v[arm->study]);
 	const struct variant_seen *seen =
-		variants ? variants_find(&variants->recorded, arm->label) : NULL;
+		variants ? variants_find(variants, study_variants_label(model, arm)) : NULL;
 
 	return seen ? seen->settings : NULL;
 }
@@ -120,14 +120,18 @@ static size_t *count_earlier_meanings(const struct model *model)
 	vec_sort(&studies, by_creation);
 	vec_for (study, &studies)
 		vec_for (arm, &model->arms) {
-			json_t *settings = settings_seen(model, arm), *meanings;
 			size_t *n = &counts[arm - model->arms.v];
+			const char *name = study_variants_label(model, arm);
+			json_t *settings, *meanings;
 
-			if (&model->studies.v[arm->study] != *study || !settings)
+			if (&model->studies.v[arm->study] != *study)
 				continue;
-			meanings = json_object_get(meanings_by_label, arm->label);
+			settings = settings_seen(model, arm);
+			if (!settings)
+				continue;
+			meanings = json_object_get(meanings_by_label, name);
 			if (!meanings)
-				json_object_set_new(meanings_by_label, arm->label,
+				json_object_set_new(meanings_by_label, name,
 						    meanings = json_array());
 			while (*n < json_array_size(meanings) &&
 			       !json_equal(json_array_get(meanings, *n), settings))
@@ -159,8 +163,11 @@ void drill_factors_separate_studies(struct model *model, const struct grouping *
 		if (mixes_kinds && model_varies_one_cluster(study))
 			json_object_set_new(arm->factors, FACTOR_KIND, json_string("study"));
 		if (mixes_variants && n_earlier[i]) {
-			arm->label = textf("%s (%zu)", arm->label, n_earlier[i] + 1);
-			json_object_set_new(arm->factors, study->variants->factor,
+			arm->label = textf("%s (%zu)", study_variants_label(model, arm),
+					   n_earlier[i] + 1);
+			json_object_set_new(arm->factors,
+					    study->variants ? study->variants->factor
+							    : FACTOR_VARIANT,
 					    json_string(arm->label));
 		}
 	}

@@ -1,4 +1,5 @@
 #include "report/model/study_variants.h"
+#include "lib/format/json.h"
 #include "report/out/column.h"
 #include "schema/sql.h"
 #include "schema/types/setting_names.h"
@@ -34,6 +35,29 @@ static void load_restoration(struct model_study *study, struct store *store, str
 	}
 }
 
+/* A local drill starts a cluster for each named variant, and records that cluster's settings. */
+static const struct variants *load_local_variants(const struct model *model, size_t study)
+{
+	struct variants *local = keep_alloc(sizeof *local);
+	const char *setting;
+	json_t *value;
+	void *next;
+
+	vec_for (arm, &model->arms) {
+		const char *name = json_text_at(arm->factors, FACTOR_VARIANT);
+		json_auto_t *settings = NULL;
+
+		if (arm->study != study || !name || arm->cluster == MODEL_NO_CLUSTER)
+			continue;
+		settings = json_loads(model->clusters.v[arm->cluster].settings, 0, NULL);
+		variants_add(local, name, settings, settings, -1);
+	}
+	json_object_foreach_safe (local->changed, next, setting, value)
+		if (!variants_differ_in(local, setting))
+			json_object_del(local->changed, setting);
+	return local->seen.n ? local : NULL;
+}
+
 int study_variants_load(struct model *model, struct store *store, struct err *err)
 {
 	for (size_t i = 0; i < model->studies.n; i++) {
@@ -52,6 +76,8 @@ int study_variants_load(struct model *model, struct store *store, struct err *er
 		}
 		if (model_varies_one_cluster(&model->studies.v[i]))
 			load_restoration(&model->studies.v[i], store, err);
+		else
+			model->studies.v[i].local_variants = load_local_variants(model, i);
 	}
 	return err->code;
 }
@@ -66,23 +92,43 @@ const struct study_variants *study_variants_shared(const struct model *model)
 	return first;
 }
 
+const char *study_variants_label(const struct model *model, const struct model_arm *arm)
+{
+	const char *name = json_text_at(arm->factors, FACTOR_VARIANT);
+
+	return name && model->studies.v[arm->study].local_variants ? keep_copy(name) : arm->label;
+}
+
 static bool has_arm(const struct model *model, size_t study, const char *label)
 {
 	vec_for (arm, &model->arms)
-		if (arm->study == study && str_same(arm->label, label))
+		if (arm->study == study && str_same(study_variants_label(model, arm), label))
 			return true;
 	return false;
 }
 
+bool study_variants_exist(const struct model *model)
+{
+	vec_for (study, &model->studies)
+		if (study->local_variants || model_varies_one_cluster(study))
+			return true;
+	return false;
+}
+
+const struct variants *study_variants_seen(const struct model_study *study)
+{
+	return study->variants ? &study->variants->recorded : study->local_variants;
+}
+
 struct variants study_variants_chosen(const struct model *model, size_t study)
 {
-	const struct study_variants *variants = model->studies.v[study].variants;
+	const struct variants *all = study_variants_seen(&model->studies.v[study]);
 	struct variants chosen = {0};
 
-	if (!variants)
+	if (!all)
 		return chosen;
-	chosen.changed = variants->recorded.changed;
-	vec_for (recorded, &variants->recorded.seen) {
+	chosen.changed = all->changed;
+	vec_for (recorded, &all->seen) {
 		mem_auto char *label = text_clean(recorded->label);
 
 		if (has_arm(model, study, label))
@@ -110,12 +156,13 @@ const char *study_variants_name(const struct model *model, const struct model_ar
 	return name;
 }
 
-bool study_variants_hook_has_changed(const struct model *model, const char *setting)
+bool study_variants_stand_for(const struct model *model, const char *setting)
 {
 	vec_for (arm, &model->arms) {
-		const struct study_variants *variants = model->studies.v[arm->study].variants;
+		const struct variants *variants =
+			study_variants_seen(&model->studies.v[arm->study]);
 
-		if (variants && json_object_get(variants->recorded.changed, setting) &&
+		if (variants && json_object_get(variants->changed, setting) &&
 		    !json_object_get(arm->factors, setting))
 			return true;
 	}

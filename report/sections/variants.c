@@ -25,8 +25,11 @@ static const char *name_of(const struct report *report, size_t study, const char
 	const struct model_arm *arms = report->recording->model.arms.v;
 	size_t i = 0;
 
-	while (arms[i].study != study || !str_same(arms[i].label, label))
+	while (arms[i].study != study ||
+	       !str_same(study_variants_label(&report->recording->model, &arms[i]), label))
 		i++;
+	if (named->studies.v[study].local_variants)
+		return study_variants_label(named, &named->arms.v[i]);
 	return study_variants_name(named, &named->arms.v[i]);
 }
 
@@ -104,6 +107,7 @@ static lines transpose(const lines *rows)
 static lines list_differences(const struct report *report, size_t study)
 {
 	const struct model *model = &report->recording->model;
+	const struct study_variants *applied = model->studies.v[study].variants;
 	struct variants variants = study_variants_chosen(model, study);
 	lines all = {0};
 
@@ -114,7 +118,7 @@ static lines list_differences(const struct report *report, size_t study)
 	if (all.n == 1)
 		return (lines){0};
 	/* The label of several settings is too long for a head. */
-	if (variants.seen.n > MAX_COLUMNS || model->studies.v[study].variants->settings.n)
+	if (variants.seen.n > MAX_COLUMNS || (applied && applied->settings.n))
 		return transpose(&all);
 	all.v[0].v[0] = "what differs";
 	return all;
@@ -150,7 +154,7 @@ static void add_table(const lines *all, const char *caption, struct section *to)
 static void say_applications(const struct study_variants *variants, struct section *to)
 {
 	/* Changing a setting takes no time to speak of. */
-	if (variants->applying_s >= 1)
+	if (variants && variants->applying_s >= 1)
 		section_note(to, "The variants were applied %s, which took %s in total.",
 			     phrase_count((uint64_t)variants->n_applications, "time", "times"),
 			     phrase_time_of(METRIC_REBUILD, variants->applying_s));
