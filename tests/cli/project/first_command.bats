@@ -57,6 +57,21 @@ demo_is_refused() {
     [[ $output == *"E: Unable to locate package maven"*"this system's equivalents: maven "* ]]
 }
 
+@test "apt's locks are awaited for ten minutes in all, and that is said once" {
+    like_bare_debian
+    stand_in sleep 'echo "$1" >> slept'
+    stand_in apt-get 'echo "$3" >> asked; [ "$(grep -c "$3" asked)" -gt "$N_REFUSALS" ] && exit
+        echo "E: Could not get lock /var/lib/dpkg/lock-frontend. It is held by process 7 (unattended-upgr)"; exit 100'
+    N_REFUSALS=2 run -0 deps run
+    [ "$(xargs < asked)" = 'update update update install install install' ]
+    [ "$(grep -c waiting <<< "$output")" -eq 1 ]
+
+    rm asked slept
+    N_REFUSALS=100 run -1 deps run
+    [[ $output == *unattended-upgr*'Run the command again'* && $output != *equivalents* ]]
+    [ "$(awk '{ s += $1 } END { print s }' slept)" -eq 600 ]
+}
+
 @test "a system that is too old gets no packages, and Ubuntu 22.04 gets a Java that runs Elasticsearch" {
     like_bare_debian
     stand_in getconf 'echo glibc 2.34'
