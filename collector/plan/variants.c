@@ -222,12 +222,18 @@ static int check_resized_sizes(const struct plan_draft *draft, struct err *err)
 	bool has_full = false;
 
 	vec_for (masters, &draft->masters) {
-		if (*masters < 3 || *masters > full)
+		if (*masters < 3)
 			return plan_refuse(
 				draft, "factors.master_eligible", err,
-				"cluster.resize can only stop nodes, and leaves at least "
-				"three; expected 3 to %d, got %d",
-				(int)full, (int)*masters);
+				"cluster.resize leaves at least three nodes; remove the size %d",
+				(int)*masters);
+		if (*masters > full)
+			return plan_refuse(
+				draft, "factors.master_eligible", err,
+				"cluster.resize can only stop nodes, and the cluster has %d "
+				"master-eligible ones; add dedicated masters until it has the "
+				"largest size, and write the plan again",
+				(int)full);
 		has_full |= *masters == full;
 		if ((size_t)(full - *masters) > n_needed)
 			n_needed = (size_t)(full - *masters);

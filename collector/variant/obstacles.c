@@ -11,6 +11,7 @@
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
 #include "lib/mem.h"
+#include <strings.h>
 
 /* After this time, a node that does not respond is looked for at other addresses. */
 #define POLLING_US (10 * US_PER_S)
@@ -274,6 +275,16 @@ static int fail_if_changed(const struct waiter *w, struct err *err)
 	return err->code;
 }
 
+/* A hook that fails halfway often leaves allocation disabled. */
+static void add_disabled_allocation(struct waiter *w)
+{
+	json_auto_t *settings = ask_nodes(w, "/_cluster/settings?flat_settings=true");
+	const char *value = response_setting(settings, PROFILE_ALLOCATION_ENABLE).text;
+
+	if (value && strcasecmp(value, "all") != 0)
+		str_addf(&w->why, ", and " PROFILE_ALLOCATION_ENABLE " is '%s'", value);
+}
+
 static int give_up(struct waiter *w, struct err *err)
 {
 	struct variation *v = w->v;
@@ -286,6 +297,8 @@ static int give_up(struct waiter *w, struct err *err)
 		condition_read(&w->polled.session, &w->now);
 		if (fail_if_changed(w, err))
 			return err->code;
+		if (w->now.n_unassigned && w->obstacle < OBSTACLE_CHECK)
+			add_disabled_allocation(w);
 	}
 	err_set(err, ERR_ENV, "the cluster was not ready within limits.%s: %s",
 		was_long ? "apply" : "gate", w->why.s);

@@ -21,7 +21,6 @@
 #define NODES_PATH                                                                                 \
 	"/_nodes/settings,jvm?flat_settings=true&filter_path=nodes.*.name,nodes.*.version,"        \
 	"nodes.*.settings,nodes.*.jvm.start_time_in_millis,nodes.*.jvm.mem.heap_max_in_bytes"
-#define ALLOCATION_ENABLE "cluster.routing.allocation.enable"
 #define STORES_PATH "/_nodes/stats/indices/store?filter_path=nodes.*.indices.store.size_in_bytes"
 enum { MAX_VALUE_BYTES = 200, MAX_SHOWN_CHANGES = 6, MIB = 1 << 20 };
 
@@ -320,7 +319,7 @@ static const char *value_in_force(const struct profile *profile, const char *nam
 {
 	const char *value = variants_value(profile->settings, name);
 
-	if (value && str_same(name, ALLOCATION_ENABLE) && strcasecmp(value, "all") == 0)
+	if (value && str_same(name, PROFILE_ALLOCATION_ENABLE) && strcasecmp(value, "all") == 0)
 		return NULL;
 	return value;
 }

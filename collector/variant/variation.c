@@ -135,11 +135,12 @@ static void warn_of_alike_variants(const struct variation *v, const struct varia
 	vec_for (other, &v->variants.seen) {
 		if (other == added || !variants_look_alike(&v->variants, other, added))
 			continue;
-		log_warn("%s and %s look alike: rejoin sees the same settings, heap and amount of "
-			 "data; unless they differ in the kernel, disks or network, %s",
-			 other->label, added->label,
-			 v->session->plan->hooks.apply ? "check that hooks.apply works"
-						       : "this compares nothing");
+		log_warn(
+			"%s and %s look alike: rejoin sees the same settings, heap and amount of "
+			"data; unless they differ in JVM options, the kernel, disks or network, %s",
+			other->label, added->label,
+			v->session->plan->hooks.apply ? "check that hooks.apply works"
+						      : "this compares nothing");
 		return;
 	}
 }

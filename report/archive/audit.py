@@ -1285,7 +1285,7 @@ def describe_restoration(record: Sections, trials: List[Trial]) -> str:
     if any(step["action"] in ("try", "apply", "restore") and step["done_us"] is not None and step["error"] is None
            for step in record["step"]):
         return "The cluster was restored."
-    return "No variant was applied, so there was nothing to restore."
+    return "No variant was applied successfully."
 
 
 def add_study(report: Report, covered: Covered, verdict: Verdict) -> None:

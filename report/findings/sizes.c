@@ -31,7 +31,7 @@ static void say_slow_lookups(struct finding_writer *w)
 	size_t n = 0;
 
 	vec_for (trial, &w->model->trials)
-		if (trial->slow_seed_host && n++ == 0)
+		if (trial->slow_seed_host && !trial->warmup && n++ == 0)
 			host = trial->slow_seed_host;
 	if (n)
 		add_caution(

@@ -35,9 +35,8 @@ static const char *describe_restoration(const struct model_study *study)
 		if (incident_is(incident->kind, INCIDENT_LEFT_WORSE) ||
 		    incident_is(incident->kind, INCIDENT_NOT_AS_FOUND))
 			return "The cluster was not left as it was.";
-	return study->has_changed_cluster
-		       ? "The cluster was restored."
-		       : "No variant was applied, so there was nothing to restore.";
+	return study->has_changed_cluster ? "The cluster was restored."
+					  : "No variant was applied successfully.";
 }
 
 const char *study_result_text(const struct model *model, const struct verdicts *verdicts,

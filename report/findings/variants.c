@@ -32,12 +32,12 @@ static void say_alike(struct finding_writer *w, size_t study)
 		if (labels.n < 2)
 			continue;
 		str_add_list(&list, labels.v, labels.n, ANSWER_MAX_NAMED);
-		add_caution(
-			w, FINDING_ALIKE,
-			"%sThe variants %s look alike in settings, heap and amount of data. "
-			"rejoin cannot see kernels, disks or networks, so check that they really "
-			"differ.",
-			writer_study_prefix(w, study), list.s);
+		add_caution(w, FINDING_ALIKE,
+			    "%sThe variants %s look alike in settings, heap and amount of data. "
+			    "rejoin cannot see JVM options, kernels, disks or networks, so check "
+			    "that they really "
+			    "differ.",
+			    writer_study_prefix(w, study), list.s);
 	}
 }
 

@@ -103,12 +103,13 @@ static bool take_named_spares(struct plan *plan, ready_lines *lines)
 				  "cluster.spares: the cluster has no node %s; use its node.name",
 				  *name);
 		else if (!is_dedicated(host))
-			ready_say(lines, READY_WRONG,
-				  "cluster.spares: %s is no dedicated master, because it has the "
-				  "roles "
-				  "%s; name a node that has only the role master",
-				  *name,
-				  host->process.roles ? host->process.roles : "of a default node");
+			ready_say(
+				lines, READY_WRONG,
+				"cluster.spares: %s is not a dedicated master, because it has the "
+				"roles "
+				"%s; name a node that has only the role master",
+				*name,
+				host->process.roles ? host->process.roles : "of a default node");
 		else if (plan->spares.n < plan_most_stopped(plan))
 			vec_push(&plan->spares, mem_strdup(*name));
 	}

@@ -56,7 +56,7 @@ refuses() {
 
 @test "what cannot work is refused in advance" {
     plan '.cluster.spares = ["n5", "n2"]'
-    refuses 'n2 is no dedicated master'
+    refuses 'n2 is not a dedicated master'
     plan '.cluster.spares = ["n5", "n9"]'
     refuses 'has no node n9'
     plan '.probe.checks = {ping: {url: .cluster.sizes[].hosts[2]}}'

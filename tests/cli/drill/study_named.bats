@@ -105,3 +105,19 @@ recorded_hook() { sqlite3 s.sqlite "SELECT json_extract(plan_json, '\$.hooks.$1'
         [ "$yaml" = "$typed" ]
     done
 }
+
+@test "a password in a later line of a hook is neither recorded nor printed" {
+    local line lines_so_far=
+    for line in 'ES_PASSWORD=hunter2 true' 'true || curl -u ops:hunter2 x' $'true || curl \\\n  -u ops:hunter2 x' \
+        'true https://ops:hunter2@x'; do
+        plan .
+        run -0 rejoin check study.yml --set "hooks.before_trial=true"$'\n'"$line"
+        [[ $output != *hunter2* ]]
+        run -2 rejoin run study.yml --yes --db refused.sqlite --set "hooks.after_rejoin=true"$'\n'"$line"
+        [[ $output != *hunter2* ]]
+        lines_so_far+=$'\n'$line
+    done
+    study --set "hooks.before_trial=true$lines_so_far"
+    [ "$status" -eq 0 ]
+    run -1 grep -a hunter2 s.sqlite
+}

@@ -98,6 +98,17 @@ full_disk() {
     rejoin verify s.sqlite
 }
 
+@test "if a failed hook has left allocation disabled, the reason for the lock names that setting" {
+    routing STARTED STARTED > "$sim/responses"
+    routing STARTED UNASSIGNED > lost.json
+    echo '{"persistent": {"cluster.routing.allocation.enable": "primaries"}}' > disable.json
+    hook_plan ".limits.gate = \"$SHORT_GATE\" |
+        .hooks.apply = \"curl -fsS -X PUT -d @disable.json $(url)/_cluster/settings; $(respond lost.json); echo yellow > sim/health; false\""
+    study
+    [ "$status" -eq 5 ]
+    [[ $output == *"cluster.routing.allocation.enable is 'primaries'"* ]]
+}
+
 @test "if only the wait after the restoring hook has failed, heal does not repeat that hook" {
     restarting_plan '.hooks.restore = "sh apply.sh plain; rm sim/up-n3; while [ -e sim/pid-n3 ]; do sleep 0.02; done"'
     begin_study

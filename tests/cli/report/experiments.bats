@@ -54,7 +54,7 @@ for sql, words in [
         (LEFT_OPEN, "The cluster was not restored."),
         (incident("undone_by_hand", "ops declared that the cluster may stay as it is (not restored by rejoin)"), "closed by hand"),
         (incident("not_as_found", "changed since the run began: x from 1 to 2"), "The cluster was not left as it was."),
-        ("UPDATE step SET error = 'exit code 127' WHERE action = 'apply';", "there was nothing to restore."),
+        ("UPDATE step SET error = 'exit code 127' WHERE action = 'apply';", "No variant was applied successfully."),
         (incident("probe_failed", "the search failed", in_second), 'Failed (objective): "keep-alives". Passed: "slow".'),
         (incident("left_worse", "health is red", in_second), 'Failed (cluster): "keep-alives". Passed: "slow". The cluster was not left'),
         ("UPDATE study SET plan_json = json_set(plan_json, '$.study.require', json('[\"lasting.max<5s\"]'));" + late("slow", 6),

@@ -69,7 +69,7 @@ END
 @test "variants that look alike get a warning beside the headline" {
     check << 'END'
 warning = ('The variants "a" and "c" look alike in settings, heap and amount of data. '
-           "rejoin cannot see kernels, disks or networks")
+           "rejoin cannot see JVM options, kernels, disks or networks")
 file = study({"a": {}, "b": {"heap": "512 MiB"}, "c": {}}, held_bytes=[10**9, 10**9, 11 * 10**8])
 for report in reports(file):
     assert report.count(warning) == 1
@@ -205,6 +205,8 @@ file = study_of_sizes("docker", sql=logged(1, "timed out after [5s] resolving ho
     + logged(3, "failed to resolve host [es04]"))
 for report in reports(file):
     assert report.count(shared) == report.count("In 2 trials, the lookup of a seed host such as es04 timed out") == 1
+warm_up = logged(1, "timed out after [5s] resolving host [es04]") + "UPDATE trial SET warmup = 1 WHERE trial_id = 1;"
+assert "seed host" not in text_of("summary", study_of_sizes("docker", sql=warm_up))
 END
 }
 
