@@ -1298,15 +1298,17 @@ def add_study(report: Report, covered: Covered, verdict: Verdict) -> None:
     varied = [name for name, values in (factors.get("settings") or {}).items()
               if isinstance(values, list) and len(values) > 1]
     text = (f"This is a study{' of ' + quoted(varied[0], 200) if len(varied) == 1 else ''}, so its verdict is about "
-            "the variants, not about the cluster as it is.")
+            "the variants, not about the cluster as it is")
     names = {arm["cluster"]: f"{arm['master_eligible']} master-eligible" if cluster.get("resize") else arm["cluster"]
              for arm in covered.record["arm"]}
     of_variant = {variant: verdict_of(covered, variant).name for variant in names}
+    results = []
     for name, (words, start) in VERDICTS.items():
         variants = [quoted(names[variant], 200) for variant in names if of_variant[variant] == name]
         if variants:
-            text += f" {'Not known' if verdict.not_judged and start != 'Failed' else words}: {', '.join(variants)}."
-    report.add("study", f"{text} {describe_restoration(covered.record, verdict.trials)}")
+            result = "not judged" if verdict.not_judged and start != "Failed" else words.lower()
+            results.append(f"{', '.join(variants)} {result}")
+    report.add("study", f"{text}: {'; '.join(results)}. {describe_restoration(covered.record, verdict.trials)}")
 
 
 def duration(us: float, rounded: Callable[[float], float] = float) -> str:

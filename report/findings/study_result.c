@@ -1,5 +1,6 @@
 #include "report/findings/study_result.h"
 #include "report/model/study_variants.h"
+#include "report/out/phrase.h"
 
 enum { MAX_NAMED = 12 };
 
@@ -44,20 +45,23 @@ const char *study_result_text(const struct model *model, const struct verdicts *
 {
 	const struct model_study *s = &model->studies.v[study];
 	struct str text = STR_INIT;
+	int n_lists = 0;
 
 	if (!model_varies_one_cluster(s))
 		return NULL;
 	str_addf(&text, "%s is a study", subject);
 	if (s->variants && !str_same(s->variants->factor, FACTOR_VARIANT))
 		str_addf(&text, " of %s", s->variants->factor);
-	str_add(&text, ", so its verdict is about the variants, not about the cluster as it is.");
+	str_add(&text, ", so its verdict is about the variants, not about the cluster as it is");
 	for (enum verdict verdict = 0; verdict < N_VERDICTS; verdict++) {
 		const char *names = list_variants(model, verdicts, study, verdict, verdict);
 
+		/* "Passed" with a capital is left to the verdict of the whole drill. */
 		if (names)
-			str_addf(&text, " %s: %s.", verdict_rows[verdict].words, names);
+			str_addf(&text, "%s %s %s", n_lists++ ? ";" : ":", names,
+				 phrase_lower_first(verdict_rows[verdict].words));
 	}
-	str_addf(&text, " %s", describe_restoration(s));
+	str_addf(&text, ". %s", describe_restoration(s));
 	return keep_str(&text);
 }
 

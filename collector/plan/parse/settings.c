@@ -260,6 +260,8 @@ static int read_variants(const struct plan_node *value, const struct plan_key *k
 {
 	struct plan_variants *variants = to;
 
+	if (value->kind == NODE_TEXT && plan_check_text(value, key->path, key->type->expected, err))
+		return err->code;
 	if (!plan_variant_entry(value, 0))
 		return plan_type_texts.read(value, key, &variants->names, err);
 	for (size_t i = 0; i < value->items.n && !err->code; i++) {
@@ -270,9 +272,13 @@ static int read_variants(const struct plan_node *value, const struct plan_key *k
 		if (!entry)
 			return plan_unexpected(value->items.v[i], key->path,
 					       "a name with its settings", err);
-		if (entry->kind != NODE_MAP)
-			return plan_unexpected(entry, path, "a map of settings, or {} for none",
-					       err);
+		if (entry->kind != NODE_MAP) {
+			plan_unexpected(entry, path, "a map of settings, or {} for none", err);
+			return entry->line
+				       ? err->code
+				       : err_advise(err, "--set takes a whole variant, as in "
+							 "factors.variant.NAME={SETTING: VALUE}");
+		}
 		read_settings(entry, &(struct plan_key){.path = path, .type = &plan_type_settings},
 			      &settings, err);
 		vec_push(&variants->names, mem_strdup(entry->key));

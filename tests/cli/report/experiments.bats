@@ -38,11 +38,11 @@ def texts(file):
     return [audit, readme(file), html.unescape(pathlib.Path("clusters.html").read_text()), *first_screens(file),
             *(text_of(*words, file, check=False) for words in (["gate"], ["compare"], ["list"], ["list", "--clusters"]))]
 
-about = ", so its verdict is about the variants, not about the cluster as it is."
+about = ", so its verdict is about the variants, not about the cluster as it is:"
 for text in texts(study(RATES, by_hook=False, sql=late("200mb", 50))):
-    assert re.search(f'is a study of "?{RATE}"?{about} Failed \\(objective\\): "200mb". Passed: "40mb". The cluster was restored.', text)
+    assert re.search(f'is a study of "?{RATE}"?{about} "200mb" failed \\(objective\\); "40mb" passed. The cluster was restored.', text)
 for text in texts(study_of_sizes()):
-    assert re.search(f'is a study{about} Passed: "3 master-eligible", "4 master-eligible"(,| and) "5 master-eligible". The cluster was restored.', text)
+    assert re.search(f'is a study{about} "3 master-eligible", "4 master-eligible"(,| and) "5 master-eligible" passed. The cluster was restored.', text)
 assert not any("is a study" in text for text in texts(drill(driver="local", options=["--sizes", "3,5", "--nodes", "5"])))
 END
 }
@@ -55,14 +55,14 @@ for sql, words in [
         (incident("undone_by_hand", "ops declared that the cluster may stay as it is (not restored by rejoin)"), "closed by hand"),
         (incident("not_as_found", "changed since the run began: x from 1 to 2"), "The cluster was not left as it was."),
         ("UPDATE step SET error = 'exit code 127' WHERE action = 'apply';", "No variant was applied successfully."),
-        (incident("probe_failed", "the search failed", in_second), 'Failed (objective): "keep-alives". Passed: "slow".'),
-        (incident("left_worse", "health is red", in_second), 'Failed (cluster): "keep-alives". Passed: "slow". The cluster was not left'),
+        (incident("probe_failed", "the search failed", in_second), '"keep-alives" failed (objective); "slow" passed.'),
+        (incident("left_worse", "health is red", in_second), '"keep-alives" failed (cluster); "slow" passed. The cluster was not left'),
         ("UPDATE study SET plan_json = json_set(plan_json, '$.study.require', json('[\"lasting.max<5s\"]'));" + late("slow", 6),
-         'Failed (objective): "slow". Passed: "keep-alives".')]:
+         '"slow" failed (objective); "keep-alives" passed.')]:
     file = study(sql=sql)
     for text in verdicts(file)[1], readme(file):
         assert words in text
-        assert ("The cluster was restored." in text) == words.endswith('".')
+        assert ("The cluster was restored." in text) == words.endswith("passed.")
 END
 }
 
@@ -108,7 +108,7 @@ for file in study(RATES, by_hook=False, sql=late("200mb", 50)), study(sql=late("
 assert Summary(*year, study(RATES, by_hook=False, sql="UPDATE cluster SET n_nodes = 3;")).labels == [
     f"{RATE} 40mb", f"{RATE} 40mb, study", f"{RATE} 200mb, study"]
 sheet = first_sheet(*year, study(sql=late("slow", 50)))
-assert sheet[2].startswith("Passed") and 'Failed (objective): "slow"' in sheet[3]
+assert sheet[2].startswith("Passed") and '"slow" failed (objective)' in sheet[3]
 assert any("study (stop)" in row and "Failed (objective)" in row for row in sheet)
 END
 }

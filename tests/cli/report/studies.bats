@@ -146,7 +146,7 @@ END
         [ "$status" -eq 0 ]
         [[ $output == *"Failed: the cluster was not restored."* ]]
         [[ $output == *'The variants "a" and "b" look alike'* ]]
-        [[ $output == *'is a study, '*': "a" and "b". The cluster was not restored.'* ]]
+        [[ $output == *'is a study, '*'"b" recovered (no objective). The cluster was not restored.'* ]]
         mapfile -t heads < <(sqlite3 $name.sqlite 'SELECT lower(hex(coalesce(last_sign_off, head))) FROM study_seal')
         run python "$BATS_TEST_DIRNAME/../../../report/archive/audit.py" $name.tar.gz "${heads[@]}"
         echo "$output"
