@@ -204,8 +204,44 @@ on_terminal() {
     sed -n '/^With n5 /,/^Passed/{ /./p }' "$root/docs/rebuild.md" | are_said real
 }
 
+# block LANGUAGE PAGE HEADING: prints the first such block below that heading
+block() { sed -n "/^## $3/,\$p" "$root/docs/$2" | awk -v fence='```'"$1" 'is_in && /^```/ { exit } is_in; $0 == fence { is_in = 1 }'; }
+
+@test "the study of recovery rates was recorded with the README's command, and shows its figures" {
+    local line
+    xz -dc "$root/tests/cases/recorded/rates.sqlite.xz" > rates.sqlite
+    on_terminal summary rates.sqlite > real
+    block text study.md 'A dynamic setting' | are_said real
+
+    sqlite3 rates.sqlite 'SELECT plan_text FROM study' > recorded.yml
+    line=$(commands "$root/README.md" | grep '^rejoin init .*study.yml')
+    [ "$line" = "$(commands "$root/docs/study.md" | grep -m 1 '^rejoin init')" ]
+    rm -f study.yml
+    bash -c "${line/localhost:9200/$host}"
+    sed -n '/^factors:/,/^trials:/p' study.yml | are_said recorded.yml
+}
+
+@test "the keep-alive plan of docs/tune.md is the one that ships and was recorded, and its reports show its settings" {
+    xz -dc "$root/tests/cases/recorded/keep-alives.sqlite.xz" > a.sqlite
+    [ "$(sqlite3 a.sqlite 'SELECT plan_text FROM study')" = "$(< "$root/data/plans/keep-alives.yml")" ]
+    [ "$(block yaml tune.md 'Compare settings')" = "$(grep -v '^#' "$root/data/plans/keep-alives.yml")" ]
+    on_terminal summary a.sqlite > real
+    block text tune.md 'Compare settings' | are_said real
+
+    rejoin compare a.sqlite >> real
+    [ "$(grep -cE '^transport.tcp.keep_idle +not set +2' real)" -eq 2 ]
+    [ "$(grep -c 'may explain\|clusters differ' real)" -eq 0 ]
+    # The same name with another value is another variant.
+    cp a.sqlite b.sqlite
+    sqlite3 b.sqlite "UPDATE study SET uuid = 'f' || substr(uuid, 2), created_utc_us = created_utc_us + 1;
+                      UPDATE cluster SET settings = replace(settings, '5', '9')"
+    run rejoin summary a.sqlite b.sqlite --format json
+    [ "$(jq -c '[.answer.set_ups[].factors.variant]' <<< "$output")" = '["default","keep-alives","keep-alives (2)"]' ]
+}
+
 @test "the study of docs/study.md was recorded with the plan on that page, and shows its figures" {
-    local page=$root/docs/study.md line
+    local page=section.md line
+    sed -n '/^## A static setting/,/^## 3, 4/p' "$root/docs/study.md" > "$page"
     xz -dc "$root/data/studies/keep-alives/recordings/keep-alives.sqlite.xz" > study.sqlite
     rejoin verify study.sqlite
     on_terminal summary study.sqlite > real
