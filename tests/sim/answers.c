@@ -1,7 +1,7 @@
 /* What the nodes and Prometheus respond. Only the fields that rejoin reads are there.
  * tests/cli/project/answers.bats holds the nodes to what Elasticsearch sends. */
 #include "schema/types/interval.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -25,10 +25,15 @@ static bool asks_for(const struct request *request, const char *field)
 	return !filter || strstr(filter, field);
 }
 
-/* Only the seeds that are studies have settings to show there. */
 static bool asks_for_flat_settings(const struct request *request)
 {
-	return scenario_is_study() && strstr(request->path, "flat_settings=true");
+	return strstr(request->path, "flat_settings=true") != NULL;
+}
+
+/* Any command of a script may begin a study. */
+static bool has_varied_settings(void)
+{
+	return scenario_is_study() || script;
 }
 
 /* Returns what must precede the next member of the open object. */
@@ -165,7 +170,7 @@ static void add_description(struct str *body, const struct request *request, int
 {
 	int64_t uptime_us = sim->world.now_us - sim->world.nodes[node].started_us;
 	bool is_contained = sim->scenario.platform != PLATFORM_SSH;
-	bool is_of_study = asks_for_flat_settings(request);
+	bool is_of_study = scenario_is_study() && asks_for_flat_settings(request);
 
 	str_addf(body, "%s\"id%d\":{", separator(body), node + 1);
 	add_field(body, request, "*.name", "\"name\":\"n%d\"", node + 1);
@@ -312,7 +317,7 @@ static int change_settings(const struct request *request, struct str *body)
 	if (is_timed && w->state.term == sim->term_at_fault &&
 	    request->waited_us < sim->scenario.update_us)
 		return WAITS;
-	if (!scenario_is_study() || !variants_change_settings(request))
+	if (!has_varied_settings() || !variants_change_settings(request))
 		snprintf(w->settings, sizeof w->settings, "%s",
 			 str_ends(request->body, ":null}}") ? "" : request->body);
 	w->state.n_changes++;
@@ -370,7 +375,7 @@ static int read_settings(const struct request *request, struct str *body)
 		str_add(body, settings[0] ? settings : "{\"persistent\":{}}");
 	else
 		str_add(body, "{}");
-	if (asks_for_flat_settings(request))
+	if (has_varied_settings() && asks_for_flat_settings(request))
 		variants_add_cluster_settings(request, body);
 	return OK;
 }

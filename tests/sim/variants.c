@@ -134,7 +134,8 @@ void variants_add_cluster_settings(const struct request *request, struct str *bo
 
 		add_value(response, "persistent", i, varied->value);
 		add_value(response, "transient", i, varied->transient);
-		if (strstr(request->path, "include_defaults"))
+		/* In a script, these would be recorded by drills that vary nothing. */
+		if (scenario_is_study() && strstr(request->path, "include_defaults"))
 			add_value(response, "defaults", i, !effective_value(i));
 		varied->was_foreign_shown = varied->foreign_us != 0;
 	}
