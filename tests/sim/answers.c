@@ -9,7 +9,7 @@
 #define MASTER_TIMEOUT_US (30 * US_PER_S)
 #define REFUSAL_US (200 * US_PER_MS)
 #define WHO_IS_MASTER "/_cluster/state/master_node?"
-enum { WAITS = 0, OK = 200, CREATED = 201, BAD_REQUEST = 400, UNAVAILABLE = 503 };
+enum { WAITS = 0, OK = 200, CREATED = 201, BAD_REQUEST = 400, TOO_MANY = 429, UNAVAILABLE = 503 };
 
 /* ---- reading ---- */
 
@@ -308,6 +308,10 @@ static int change_settings(const struct request *request, struct str *body)
 	if (events_has_lasted(EVENT_SETTING_ARCHIVED, 0)) {
 		str_add(body, "{\"error\":{\"reason\":\"unknown setting [archived.x]\"}}");
 		return BAD_REQUEST;
+	}
+	if (variants_are_refused(request)) {
+		str_add(body, "{\"error\":{\"reason\":\"failed to process cluster event\"}}");
+		return request->node % 2 ? TOO_MANY : UNAVAILABLE;
 	}
 	if (is_timed && events_has_lasted(EVENT_CHANGES_REFUSED, 0)) {
 		sim->has_refused_change = true;

@@ -10,7 +10,8 @@
 #define PASSING_EVENTS                                                                             \
 	(EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(APPLICATION) | EVENT(DEAF_NODE) |     \
 	 EVENT(BLINK) | EVENT(SSH_FAILS) | EVENT(LATE_ANSWERS) | EVENT(API_UNREADABLE) |           \
-	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS | EVENT(DISK_FULL))
+	 EVENT(SNAPSHOT) | EVENT(ELECTION) | EVENT(USER_LOOKUP) | NETWORK_GAPS |                   \
+	 EVENT(DISK_FULL) | EVENT(SETTINGS_REFUSED))
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
@@ -58,6 +59,7 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_APPLY_FAILS] = "apply fails",
 	[EVENT_FOREIGN_CHANGE] = "foreign change",
 	[EVENT_CRASH_BETWEEN_TURNS] = "crash between turns",
+	[EVENT_SETTINGS_REFUSED] = "settings refused",
 	[EVENT_SPARE_RESTARTED] = "spare restarted",
 	[EVENT_SPARE_FAILS] = "spare fails",
 	[EVENT_STOP_MISSES] = "stop misses",

@@ -538,6 +538,20 @@ static void choose_turn_troubles(struct scenario *s)
 	}
 }
 
+/* The refusal is shorter than any limits.gate, so rejoin must outlast it. */
+static void choose_refused_settings(struct scenario *s)
+{
+	struct event_state *e = &sim->events[EVENT_SETTINGS_REFUSED];
+
+	s->events |= EVENT(SETTINGS_REFUSED);
+	*e = (struct event_state){
+		.aim = AIM_RESTORE, .n_aims_left = 1, .length_us = random_us(1000, 20000)};
+	if (one_in(3)) {
+		e->aim = AIM_CHANGE;
+		e->n_aims_left = 1 + (int)scenario_random_below(3);
+	}
+}
+
 /* These have their own random numbers, so that the seeds which tests name keep their stories. */
 static void choose_quirks(struct scenario *s)
 {
@@ -556,6 +570,8 @@ static void choose_quirks(struct scenario *s)
 	s->status_errs = one_in(2) && !(s->events & ~HARMLESS_EVENTS) && !s->limits_logins;
 	if (scenario_is_study() && !s->rebuilds)
 		choose_turn_troubles(s);
+	if (scenario_is_study() && s->study.kind == STUDY_SETTINGS && one_in(2))
+		choose_refused_settings(s);
 	sim->rng = of_story;
 }
 

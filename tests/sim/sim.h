@@ -98,6 +98,7 @@ enum event {
 	EVENT_APPLY_FAILS = N_REBUILD_EVENTS, /* the next hooks.apply or hooks.restore */
 	EVENT_FOREIGN_CHANGE,		      /* of a setting that a study varies */
 	EVENT_CRASH_BETWEEN_TURNS,	      /* A supervisor starts that node again. */
+	EVENT_SETTINGS_REFUSED, /* The master is too busy to change the varied settings. */
 	N_STUDY_EVENTS,
 	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
 	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
@@ -114,7 +115,7 @@ typedef uint64_t event_set;
 #define HARMLESS_EVENTS                                                                            \
 	(EVENT(STALL) | EVENT(BLOCKED_OUTPUT) | EVENT(SLOW_ANSWERS) | EVENT(LATE_ANSWERS) |        \
 	 EVENT(APPLICATION) | EVENT(API_UNREADABLE) | EVENT(SNAPSHOT) | EVENT(ELECTION) |          \
-	 EVENT(USER_LOOKUP))
+	 EVENT(USER_LOOKUP) | EVENT(SETTINGS_REFUSED))
 #define INTERRUPTIONS                                                                              \
 	(EVENT(SIGNAL) | EVENT(GUARD) | EVENT(KILL) | EVENT(ALLOCATION_OFF) | EVENT(HOOK_FAILS))
 #define NETWORK_GAPS (EVENT(NETWORK_DOWN) | EVENT(NETWORK_HANGS))
@@ -130,6 +131,7 @@ enum { AIM_NONE = -1, N_PHASES = 8, AIM_INTENT = N_PHASES, AIM_TRIAL_END, N_AIMS
 enum {
 	AIM_CHANGE = N_AIMS, /* A study begins, applies a variant, or restores the cluster. */
 	AIM_SETTINGS_READ,   /* It has read the cluster's settings. */
+	AIM_RESTORE,	     /* It begins to restore the cluster. */
 	AIM_SPARE_STOP,
 	AIM_SPARE_START
 };
@@ -698,6 +700,7 @@ int variants_in_force_at(int64_t us); /* or NO_VARIANT */
 /* These add to a response with flat settings. */
 void variants_add_cluster_settings(const struct request *request, struct str *body);
 void variants_add_node_settings(int node, struct str *body);
+bool variants_are_refused(const struct request *request); /* by EVENT_SETTINGS_REFUSED */
 /* Returns false if the request changes none of variants_settings. */
 bool variants_change_settings(const struct request *request);
 /* For EVENT_FOREIGN_CHANGE. If it is too early for that, the first puts it off. */

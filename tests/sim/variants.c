@@ -210,6 +210,21 @@ bool variants_change_settings(const struct request *request)
 	return is_varied;
 }
 
+/* ---- EVENT_SETTINGS_REFUSED ---- */
+
+bool variants_are_refused(const struct request *request)
+{
+	json_auto_t *asked = NULL;
+
+	if (!events_has_lasted(EVENT_SETTINGS_REFUSED, 0))
+		return false;
+	asked = json_loads(request->body, 0, NULL);
+	for (int i = 0; i < N_VARIED; i++)
+		if (json_object_get(json_at(asked, "persistent"), variants_settings[i]))
+			return true;
+	return false;
+}
+
 /* ---- EVENT_FOREIGN_CHANGE ---- */
 
 /* rejoin only knows which setting a hook varies once it has seen the hook change it. And it takes
@@ -448,5 +463,6 @@ int __wrap_variation_restore(struct variation *variation, const char *why_no_hoo
 	sim->study.is_restoring = true;
 	sim->study.restoring_us = sim->world.now_us;
 	events_note_aim(AIM_CHANGE);
+	events_note_aim(AIM_RESTORE);
 	return __real_variation_restore(variation, why_no_hook, ret_foreign, err);
 }
