@@ -320,6 +320,9 @@ static const struct falsehood {
 	 "has_exited(name, issued_us, issued_us + 1.5e6))"},
 	{RULE_FACTS_HOLD, 0, INCIDENT("came_back_by_itself") " AND NOT restarts"},
 	{RULE_FACTS_HOLD, EVENT(STALL), INCIDENT("late_poll")},
+	/* The stop of a spare belongs to no trial, so the other rows overlook it. */
+	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS,
+	 "step WHERE action = 'stop' AND issued_us IS NULL AND trial_id IS NULL"},
 	/* A slow shutdown gets no extra time if the cluster accepts no updates or has lost another
 	 * node. The process must then really have outlasted the limit. */
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(CHANGES_REFUSED) | EVENT(SECOND_CRASH),
