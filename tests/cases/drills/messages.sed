@@ -114,6 +114,7 @@ s/the log does not mention a master that the node reported$/[log silent]/
 
 # heal
 s/\| nothing to heal$/| [nothing left]/
+s/\| session ([0-9]+): removed the drill's lock$/| [unlocked, session \1]/
 s/\| session ([0-9]+): node (n[0-9]+): the '([a-z]+)' step was undone$/| [undone \3 \2, session \1]/
 s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 
@@ -121,6 +122,14 @@ s/\| waiting for (n[0-9]+)$/| [waiting \1]/
 s/\| the shards of ([^ ]+) are rebuilt$/| [rebuilt \1]/
 s/rejoin: warning: shards (are still|may go on) moving; before a new drill, wait until GET \/_cluster\/health shows no relocating_shards$/[shards \1 moving]/
 s/Terminated: the node is back, so rejoin cleans up without waiting for its shards$/[signal, cleaning up]/
+
+# Studies. The cases are not about the wording of these messages, so a few words identify each.
+s/\| rejoin: warning: plan\.yml: each variant gets only .*/| [few turns]/
+s/\| rejoin: warning: plan\.yml: the set-ups do not alternate.*/| [no alternation]/
+s/\| rejoin: warning: for the smaller sizes, .*/| [cost of spares]/
+s/\| rejoin: warning: with three voters, .*/| [three voters]/
+s/\| rejoin: warning: .* look alike: .*/| [alike]/
+s/the cluster is not restored, and stays locked:(.*); remove the cause .*/[not restored]\1/
 
 # watch
 s/\| watching ([0-9]+) nodes; press Ctrl-C to stop$/| [watching \1]/
