@@ -233,3 +233,42 @@ END
     [ "$(sort -u masks)" = 0000000000000000 ]
     [ "$(< lc_all)" = C.UTF-8 ]
 }
+
+@test "a study does not begin if a value that it would record contains a password" {
+    put '{"search.max_buckets": "https://me:kiwi-1234@search.invalid/"}'
+    settings_plan
+    study
+    [ "$status" -eq 3 ]
+    [[ $output != *kiwi-1234* ]]
+    [ "$(cat s.sqlite* | grep -ac kiwi-1234)" -eq 0 ]
+}
+
+@test "a plugin's password is not recorded" {
+    put '{"plugins.notify.password": "kiwi-1234"}'
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
+    study
+    [ "$status" -eq 0 ]
+    sqlite3 s.sqlite .dump > dump
+    grep -q plugins.notify.password dump
+    [[ $(< dump) != *kiwi-1234* ]]
+}
+
+@test "what a failed hook has changed must be restored, too" {
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
+        .hooks.apply += " && test $REJOIN_VARIANT = plain" | .hooks.restore = "touch restored"'
+    study
+    [ "$status" -eq 5 ]
+    [ -e restored ]
+    is_locked
+}
+
+@test "heal shows the hooks of another user's study before it runs them" {
+    hook_plan '.hooks.apply = "false" | .hooks.restore = "touch restoring; false"'
+    study
+    [ "$status" -eq 5 ]
+    rm restoring
+    export XDG_STATE_HOME=$PWD/elsewhere
+    run -5 /usr/bin/python3 "$BATS_TEST_DIRNAME/../common/on_pty.py" --answer no 400 rejoin heal s.sqlite
+    [[ $output == *hooks.restore*'touch restoring; false'* ]]
+    [ ! -e restoring ]
+}
