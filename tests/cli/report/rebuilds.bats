@@ -214,6 +214,10 @@ again = drill(None, 200, sql=named("warm"))
 for other in failover, hot, killed, drill(None, 200), drill(None, Wait(20, None), sql=named("warm")):
     assert needs_attention(earlier_pass, missed, other)
 assert needs_attention(slow_failover, again)
+# Both drills are a stop of their usual target, and any recovery of the same kind would clear this failure.
+not_back = drill(None, Wait(20, "no_rejoin"))
+assert needs_attention(not_back, variants.drill())
+assert not needs_attention(not_back, drill(None, 200))
 assert needs_attention(missed, slow_failover, again)
 assert not needs_attention(slow_failover, missed, failover, again)
 assert "Failed: " in rejoin("summary", missed, hot)
