@@ -73,14 +73,22 @@ static char *describe_values(const struct plan_cluster *cluster)
 	return str_take(&text);
 }
 
+static void describe_settings(const struct plan *plan, plan_texts *ret_sentences)
+{
+	if (plan->has_named_settings)
+		vec_for (cluster, &plan->clusters)
+			vec_push(ret_sentences, describe_values(cluster));
+	vec_for (setting, &plan->clusters.v[0].settings)
+		vec_push(ret_sentences, mem_printf("rejoin changes the persistent setting %s, and "
+						   "restores it at the end",
+						   setting->key));
+}
+
 void study_text_describe(const struct plan *plan, plan_texts *ret_sentences)
 {
 	if (!plan->varies)
 		return;
 	vec_push(ret_sentences, describe_turns(plan));
-	if (plan->has_named_settings)
-		vec_for (cluster, &plan->clusters)
-			vec_push(ret_sentences, describe_values(cluster));
 	if (plan->varies == VARIES_BY_HOOK)
 		describe_hooks(plan, ret_sentences);
 	if (plan->varies == VARIES_SIZE)
@@ -90,12 +98,7 @@ void study_text_describe(const struct plan *plan, plan_texts *ret_sentences)
 				    "starts %s again at the end",
 				    plan_most_stopped(plan), plural(plan_most_stopped(plan)),
 				    plan_most_stopped(plan) > 1 ? "them" : "it"));
-	vec_for (setting, &plan->clusters.v[0].settings)
-		vec_push(ret_sentences,
-			 mem_printf(
-				 "rejoin changes the persistent setting %s, and restores it at the "
-				 "end",
-				 setting->key));
+	describe_settings(plan, ret_sentences);
 }
 
 char *study_text_of_few_turns(const struct plan *plan)
