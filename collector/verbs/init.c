@@ -781,16 +781,16 @@ const struct opt_verb verb_init = {
 		"the cluster needs TLS or credentials, init prints the command to run instead.\n"
 		"\n"
 		"The plan stops the elected master. With factors.until, it keeps a data node down "
-		"until its shards are rebuilt. With factors.settings or factors.variant, it is a "
+		"until its shards are rebuilt. With factors.settings, factors.variant or "
+		"cluster.resize, it is a "
 		"study that compares variants of the cluster.\n",
-	.example =
-		"rejoin init localhost:9200 -o drill.yml\n"
-		"rejoin init localhost:9200 -o rebuild.yml --set factors.until=rebuilt\n"
-		"rejoin init localhost:9200 -o study.yml --set factors.until=rebuilt \\\n"
-		"    --set 'factors.settings={indices.recovery.max_bytes_per_sec: [40mb, 200mb]}'\n"
-		"rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
-		"\\\n"
-		"    --password-env ES_PASSWORD\n",
+	.example = "rejoin init localhost:9200 -o drill.yml\n"
+		   "rejoin init localhost:9200 -o rebuild.yml --set factors.until=rebuilt\n"
+		   "rejoin init localhost:9200 -o study.yml --set cluster.resize=true \\\n"
+		   "    --set 'factors.master_eligible=[3, 4, 5]'\n"
+		   "rejoin init --hosts https://es1:9200 --ca http_ca.crt --user elastic "
+		   "\\\n"
+		   "    --password-env ES_PASSWORD\n",
 	.min_args = 0,
 	.max_args = 1,
 	.run = run,

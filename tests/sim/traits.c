@@ -5,11 +5,11 @@
 #include "tests/sim/script.h"
 #include <string.h>
 
-static const struct driver_ops *command_ops;
+static struct driver_ops command_ops; /* a copy, because a study frees one of its two drivers */
 
 static int open_cluster(struct driver *driver, int cluster, struct err *err)
 {
-	if (command_ops->open(driver, cluster, err))
+	if (command_ops.open(driver, cluster, err))
 		return err->code;
 	for (size_t i = 0; i < driver->nodes.n; i++)
 		driver->nodes.v[i].has_hook = script->has_pods;
@@ -23,7 +23,7 @@ static int close_own_cluster(struct driver *driver, struct err *err)
 	each_node (i)
 		if (!sim->world.nodes[i].is_up || sim->world.nodes[i].is_paused)
 			world_start_node(i);
-	command_ops->close(driver, err);
+	command_ops.close(driver, err);
 	if (str_same(overrides_of_command("close", NO_NODE), "fails"))
 		return err_set(err, ERR_ENV,
 			       "cannot resize the cluster, because a node did not exit");
@@ -81,8 +81,8 @@ int __wrap_driver_new(const struct plan *plan, struct loop *loop, const char *wo
 		return err->code;
 	if (sim->scenario.platform != PLATFORM_SSH)
 		return 0;
-	command_ops = (*ret_driver)->ops;
-	ops = *command_ops;
+	command_ops = *(*ret_driver)->ops;
+	ops = command_ops;
 	ops.open = open_cluster;
 	if (script->has_pods) {
 		ops.assess = assess_pod;

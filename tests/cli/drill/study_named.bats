@@ -25,7 +25,7 @@ recorded_hook() { sqlite3 s.sqlite "SELECT json_extract(plan_json, '\$.hooks.$1'
     [ "$(seen_in faster)" = '200mb 100' ]
     [ "$(seen_in before)" = 'null 5' ]
     [ "$(persistent | jq -cS .)" = "{\"$RATE\":\"77mb\",\"search.max_buckets\":\"5\"}" ]
-    [[ $output == *'Median failover: '*' with "now", '*' with "faster", '* ]]
+    [ "$(rejoin summary s.sqlite --format json | jq -r '.groups[].factors.variant' | xargs)" = 'now faster before' ]
     rejoin verify s.sqlite
 }
 

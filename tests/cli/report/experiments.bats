@@ -139,6 +139,7 @@ assert "missed the RTO" in lead(*year, drill(late_s=50), file)
 END
 }
 
+# bats test_tags=slow
 @test "the formulas of a workbook that leaves out a study give its figures" {
     command -v soffice || skip "LibreOffice is missing"
     check <<< 'first_sheet(study(sql=late("slow", 5)), *[drill(options=["--trials", "6"]) for _ in range(3)])'
