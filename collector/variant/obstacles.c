@@ -11,7 +11,6 @@
 #include "lib/clock.h"
 #include "lib/format/quantity.h"
 #include "lib/mem.h"
-#include <strings.h>
 
 /* After this time, a node that does not respond is looked for at other addresses. */
 #define POLLING_US (10 * US_PER_S)
@@ -279,10 +278,10 @@ static int fail_if_changed(const struct waiter *w, struct err *err)
 static void add_disabled_allocation(struct waiter *w)
 {
 	json_auto_t *settings = ask_nodes(w, "/_cluster/settings?flat_settings=true");
-	const char *value = response_setting(settings, PROFILE_ALLOCATION_ENABLE).text;
+	const char *value = response_disabled_allocation(settings);
 
-	if (value && strcasecmp(value, "all") != 0)
-		str_addf(&w->why, ", and " PROFILE_ALLOCATION_ENABLE " is '%s'", value);
+	if (value)
+		str_addf(&w->why, ", and " RESPONSE_ALLOCATION_ENABLE " is '%s'", value);
 }
 
 static int give_up(struct waiter *w, struct err *err)

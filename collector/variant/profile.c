@@ -319,7 +319,7 @@ static const char *value_in_force(const struct profile *profile, const char *nam
 {
 	const char *value = variants_value(profile->settings, name);
 
-	if (value && str_same(name, PROFILE_ALLOCATION_ENABLE) && strcasecmp(value, "all") == 0)
+	if (value && str_same(name, RESPONSE_ALLOCATION_ENABLE) && strcasecmp(value, "all") == 0)
 		return NULL;
 	return value;
 }

@@ -6,8 +6,6 @@
 
 #include "collector/cluster/session.h"
 
-#define PROFILE_ALLOCATION_ENABLE "cluster.routing.allocation.enable"
-
 /* {0} has not been read. */
 struct profile {
 	/* name -> text, as in struct variant_seen. It may be stored, because secrets are masked. */

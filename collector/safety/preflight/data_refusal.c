@@ -19,13 +19,12 @@ static const char *setting_of(const struct data_choice *choice, const char *name
 
 static char *refuse_disabled_allocation(const struct data_choice *choice)
 {
-	static const char name[] = "cluster.routing.allocation.enable";
-	const char *value = setting_of(choice, name);
+	const char *value = response_disabled_allocation(choice->inputs.settings);
 
-	if (!value || strcasecmp(value, "all") == 0)
+	if (!value)
 		return NULL;
-	return mem_printf("%s is '%s', so no replica would be rebuilt; set it to 'all'%s", name,
-			  value,
+	return mem_printf("%s is '%s', so no replica would be rebuilt; set it to 'all'%s",
+			  RESPONSE_ALLOCATION_ENABLE, value,
 			  choice->session->plan->hooks.before_stop
 				  ? ", and do not change it in hooks.before_stop"
 				  : "");

@@ -162,7 +162,7 @@ static bool is_refusal(const json_t *decision)
  * file. */
 static bool is_by_known_setting(struct checker *checker, const json_t *decision)
 {
-	static const char name[] = "cluster.routing.allocation.enable";
+	static const char name[] = RESPONSE_ALLOCATION_ENABLE;
 	const char *value =
 		response_setting(checker_ask(checker, REQUEST_SETTINGS)->json, name).text;
 	mem_auto char *setting = value ? mem_printf("%s=%s", name, value) : NULL;
