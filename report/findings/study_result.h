@@ -6,10 +6,11 @@
 #include "report/findings/verdict.h"
 
 /* Says that the drill is a study, how each variant did, and whether the cluster was restored.
- * subject begins the first sentence, as "This" does. NULL: the drill is no study. */
+ * subject begins the first sentence, as "This" does. NULL: the drill is not a study. */
 const char *study_result_text(const struct model *model, const struct verdicts *verdicts,
 			      size_t study, const char *subject);
-/* Lists the variants that have failed, each in quotes. NULL: none has, or the drill is no study. */
+/* Lists the variants that have failed, each in quotes. NULL: none has, or the drill is not a study.
+ */
 const char *study_result_failed(const struct model *model, const struct verdicts *verdicts,
 				size_t study);
 

@@ -46,7 +46,7 @@ struct fleet_row {
 	const char *wrong;	       /* what is wrong now; NULL: nothing */
 	enum verdict verdict;	       /* of the last drill */
 	const char *verdict_words;
-	const char *study_result; /* NULL: the last drill is no study */
+	const char *study_result; /* NULL: the last drill is not a study */
 	VEC(struct fleet_check) checks;
 	size_t n_drills, n_studies;
 	struct fleet_figures of_studies, of_others;
