@@ -4,6 +4,7 @@
 #include "lib/mem.h"
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 /* An option with its value, and the key of a plan that it stands for. */
 struct given {
@@ -140,4 +141,16 @@ bool plan_access_has_credentials(const struct plan_access *access)
 bool plan_access_has_role(const struct plan_access *access)
 {
 	return plan_access_has_credentials(access) || access->cert_file;
+}
+
+bool plan_access_misses_relative_file(const struct plan_access *plan_access)
+{
+	const char *const paths[] = {plan_access->ca_file,	plan_access->cert_file,
+				     plan_access->key_file,	plan_access->password_file,
+				     plan_access->api_key_file, plan_access->bearer_file};
+
+	for (size_t i = 0; i < sizeof paths / sizeof *paths; i++)
+		if (paths[i] && paths[i][0] != '/' && access(paths[i], F_OK) != 0)
+			return true;
+	return false;
 }

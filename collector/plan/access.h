@@ -24,5 +24,7 @@ void access_override(struct plan_access *access, const struct access_options *op
 bool plan_access_has_credentials(const struct plan_access *access);
 /* The same, or it has a client certificate. */
 bool plan_access_has_role(const struct plan_access *access);
+/* True if it names a file by a relative path that does not exist in the current folder. */
+bool plan_access_misses_relative_file(const struct plan_access *plan_access);
 
 #endif

@@ -472,12 +472,17 @@ static int check_own_clusters(struct plan *plan, bool connects, const struct con
 	return connects ? print_connected(plan, false, contact, err) : 0;
 }
 
-static void warn_of_password(const struct plan *plan)
+/* Early releases ran drills with such a plan, and --resume continues them. No study has ever run
+ * with one. */
+static int check_passwords(const struct plan *plan, struct err *err)
 {
 	struct err refusal = ERR_INIT;
 
+	if (plan->varies)
+		return plan_secrets_check_commands(plan, err);
 	if (plan_secrets_check_commands(plan, &refusal))
 		log_warn("'rejoin run' will refuse %s", refusal.text);
+	return 0;
 }
 
 static int check_plan(const char *file, const struct adhoc *adhoc, bool connects,
@@ -487,10 +492,9 @@ static int check_plan(const char *file, const struct adhoc *adhoc, bool connects
 
 	if (plan_read(file, adhoc->sets.v, adhoc->sets.n, &plan, err)) {
 		contact_advise_hosts(file, err);
-	} else if (plan_can_run(plan, err) == 0) {
+	} else if (plan_can_run(plan, err) == 0 && check_passwords(plan, err) == 0) {
 		plan->access.options = adhoc->options;
 		verb_warn_of_plan(plan);
-		warn_of_password(plan);
 		if (driver_ops_by_name(plan->driver)->owns_nodes)
 			check_own_clusters(plan, connects, contact, err);
 		else if (connects)

@@ -27,6 +27,15 @@ static int close_session(struct store *store, const struct open_session *s, stru
 	return store_end_transaction(store, err);
 }
 
+/* Only a study with hooks records its folder. */
+static void advise_on_folder(const struct open_session *s, const struct plan_access *access,
+			     struct err *err)
+{
+	if (plan_access_misses_relative_file(access))
+		err_advise(err, "the plan has a relative path, so run heal in %s",
+			   s->work_dir ? s->work_dir : "the folder in which the drill ran");
+}
+
 /* Removes the session's own nodes, or undoes its steps on others. */
 static int undo_session(struct loop *loop, struct store *store, const struct open_session *s,
 			const struct heal_consent *consent, struct undo_result *ret_result,
@@ -50,6 +59,9 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	access_override(&plan->access, &consent->access);
 	plan->limit.rejoin_us = track_max(plan->limit.rejoin_us, consent->rejoin_limit_us);
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
+	if (ret_result->lacks_credentials && !access_has_credentials(&consent->access) &&
+	    !access_has_tls(&consent->access))
+		advise_on_folder(s, &plan->access, err);
 	if (ret_result->had_only_mark && s->is_closed)
 		out_line("session %" PRId64 ": removed the drill's lock and test indices",
 			 s->session_id);
@@ -76,7 +88,9 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	/* With an unknown driver, the user has not confirmed any command, so no hook may run. */
 	if (s->ops && s->owes_hook)
 		owed_hooks_run(loop, store, s, &result.done_options, &left);
-	if (s->ops && s->owes_restore)
+	if (s->owes_restore && result.lacks_credentials)
+		owed_restore_give_up(&left);
+	else if (s->ops && s->owes_restore)
 		owed_restore_run(loop, store, s, consent, ret_foreign, &left);
 	if (!left.code)
 		return 0;

@@ -30,6 +30,11 @@ static void add_to_left(const char *text, struct err *err)
 	err_set(err, ERR_UNHEALED, "%.500s%s%s", before, before[0] ? "; " : "", text);
 }
 
+void owed_restore_give_up(struct err *err)
+{
+	add_to_left(VARIATION_NOT_RESTORED, err);
+}
+
 int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
 		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err)
 {

@@ -9,5 +9,7 @@
  * ERR_UNHEALED, and keeps the text that it had. For ret_foreign, see variation_restore. */
 int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
 		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err);
+/* Call this instead if err already says why the cluster cannot be reached. */
+void owed_restore_give_up(struct err *err);
 
 #endif

@@ -286,6 +286,7 @@ int undo_session_steps(struct loop *loop, struct store *store, int64_t session_i
 	if (h.driver)
 		h.driver->ops->free(h.driver);
 	http_close(h.http);
+	ret_result->lacks_credentials = !err->code && credentials_err.code;
 	if (!err->code && h.left.n)
 		err_set(err, ERR_UNHEALED, "%s%s%s", h.left.s, credentials_err.code ? "; " : "",
 			credentials_err.text);

@@ -12,6 +12,7 @@
 struct undo_result {
 	struct str done_options; /* " --done NODE" for each node that is left */
 	bool had_only_mark;	 /* there was no step to undo, and the mark is gone now */
+	bool lacks_credentials;	 /* or a certificate; the error says so */
 };
 
 /* Undoes the open steps cluster by cluster, the last step first. Also clears exclusions and the

@@ -112,6 +112,8 @@ load study_common.bash
         [ "$status" -eq 2 ]
         [[ $output == *"hooks.$key: "*password* ]]
         [[ $output != *kiwi-1234* ]]
+        run -2 rejoin check study.yml
+        [[ $output == *"hooks.$key: "*password* && $output != *kiwi-1234* ]]
     done
 }
 

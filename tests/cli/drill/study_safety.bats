@@ -218,6 +218,20 @@ END
     [[ $output != *"removed the drill's lock"* ]]
 }
 
+@test "in another folder, heal says once that it misses a file, and where to run it" {
+    install -m 600 <(echo kiwi-1234) secret
+    hook_plan '.cluster.auth = {user: "ops", password_file: "secret"} | .hooks.after_trial = "kill -KILL $PPID"'
+    study
+    [ "$status" -eq 137 ]
+    run -5 env -C / rejoin heal "$PWD/s.sqlite"
+    [[ $output == *secret*"run heal in $PWD;"*'stays locked'* && $output != *secret*secret* ]]
+    # The plan's folder does not help with a wrong option.
+    run -5 env -C / rejoin heal "$PWD/s.sqlite" --user ops --password-file mistyped
+    [[ $output != *'run heal in'* ]]
+    rejoin heal s.sqlite
+    [ "$(persistent)" = '{}' ]
+}
+
 @test "a hook has blocking output, the locale, and no blocked or ignored signal" {
     cat > apply.sh << 'END'
 cat /proc/$$/fdinfo/[012] | sed -n 's/^flags:\t*//p' > flags

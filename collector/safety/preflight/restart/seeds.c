@@ -359,11 +359,12 @@ static void warn_of_named_spares(struct checker *checker, const members *all,
 	    checker->session->driver->ops->hosting != HOSTING_CONTAINERS)
 		return;
 	ready_add_list(&list, names.v, names.n);
-	checker_report(checker, FINDING_WARNING, own->node,
-		       "discovery.seed_hosts names %s, and the name of a stopped container may not "
-		       "resolve; slow lookups would delay the failovers of the smaller sizes, so "
-		       "consider removing the spares from that setting",
-		       list.s);
+	checker_report(
+		checker, FINDING_WARNING, own->node,
+		"discovery.seed_hosts names %s, which a smaller size stops; a container's name "
+		"may then not resolve, and slow lookups would delay that size's failovers, so "
+		"consider removing the spares from that setting",
+		list.s);
 }
 
 static void check_member(struct checker *checker, const members *all, const struct member *own)
