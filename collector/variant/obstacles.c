@@ -274,6 +274,12 @@ static int fail_if_changed(const struct waiter *w, struct err *err)
 	return err->code;
 }
 
+/* Every new reading is compared with v->left, or it would hide a restart from find_new_process. */
+static bool find_in_shards_or_fail(struct waiter *w, struct err *err)
+{
+	return find_in_shards(w) || fail_if_changed(w, err);
+}
+
 /* A hook that fails halfway often leaves allocation disabled. */
 static void add_disabled_allocation(struct waiter *w)
 {
@@ -324,7 +330,7 @@ static void ask_before_change(struct waiter *w, struct err *err)
 		set_obstacle(w, OBSTACLE_CHECK, unready.text);
 		return;
 	}
-	if (wait->checks && (find_in_shards(w) || fail_if_changed(w, err)))
+	if (wait->checks && find_in_shards_or_fail(w, err))
 		return;
 	presence_await_fresh_polls(&w->polled);
 	checked_us = clock_us();
@@ -334,7 +340,8 @@ static void ask_before_change(struct waiter *w, struct err *err)
 	if (hook_ask_guard(w->v, wait->cluster, err))
 		return;
 	/* While a slow guard was asked, a snapshot may have begun, for example. */
-	if (clock_us() - asked_us > ASK_AGAIN_US && (find_in_shards(w) || find_failed_check(w)))
+	if (clock_us() - asked_us > ASK_AGAIN_US &&
+	    (find_in_shards_or_fail(w, err) || find_failed_check(w)))
 		return;
 	if (wait->checks && loop_stalled_us(w->v->session->loop) >= checked_us)
 		set_obstacle(w, OBSTACLE_CHECK, "rejoin kept stalling");
@@ -346,8 +353,7 @@ static void ask_before_change(struct waiter *w, struct err *err)
 static void look(struct waiter *w, struct err *err)
 {
 	condition_done(&w->now);
-	if (find_missing_node(w) || find_in_shards(w) || fail_if_changed(w, err) ||
-	    find_failed_check(w))
+	if (find_missing_node(w) || find_in_shards_or_fail(w, err) || find_failed_check(w))
 		return;
 	if (w->wait->precedes_change)
 		ask_before_change(w, err);

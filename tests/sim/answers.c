@@ -30,12 +30,6 @@ static bool asks_for_flat_settings(const struct request *request)
 	return strstr(request->path, "flat_settings=true") != NULL;
 }
 
-/* Any command of a script may begin a study. */
-static bool has_varied_settings(void)
-{
-	return scenario_is_study() || script;
-}
-
 /* Returns what must precede the next member of the open object. */
 static const char *separator(const struct str *body)
 {
@@ -321,9 +315,11 @@ static int change_settings(const struct request *request, struct str *body)
 	if (is_timed && w->state.term == sim->term_at_fault &&
 	    request->waited_us < sim->scenario.update_us)
 		return WAITS;
-	if (!has_varied_settings() || !variants_change_settings(request))
+	if (!scenario_is_study() || !variants_change_settings(request))
 		snprintf(w->settings, sizeof w->settings, "%s",
 			 str_ends(request->body, ":null}}") ? "" : request->body);
+	if (script)
+		script_note("settings change");
 	w->state.n_changes++;
 	world_touch();
 	str_addf(body, "{\"acknowledged\":%s}", reaches_all_members() ? "true" : "false");
@@ -379,7 +375,7 @@ static int read_settings(const struct request *request, struct str *body)
 		str_add(body, settings[0] ? settings : "{\"persistent\":{}}");
 	else
 		str_add(body, "{}");
-	if (has_varied_settings() && asks_for_flat_settings(request))
+	if (scenario_is_study() && asks_for_flat_settings(request))
 		variants_add_cluster_settings(request, body);
 	return OK;
 }

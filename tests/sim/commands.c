@@ -395,6 +395,8 @@ static bool run_in_script(struct subprocess *call)
 	if (is_kubectl(call))
 		return false;
 	note_hook(&call->spec);
+	if (str_same(argv[2], "guard"))
+		script_note("guard");
 	return run_overridden(call, argv[2], NO_NODE);
 }
 

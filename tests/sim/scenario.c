@@ -657,6 +657,15 @@ static void write_plan(const struct str *plan)
 	}
 }
 
+static void add_plain_study(const struct study_scenario *study, struct str *plan)
+{
+	str_add(plan, "order: {interleave: false}\nfactors: {target: master");
+	add_variants(study, plan);
+	str_add(plan, "}\nhooks: {guard: guard");
+	add_study_hooks(study, plan);
+	str_add(plan, "}\n");
+}
+
 void scenario_write_plain_plan(void)
 {
 	str_auto struct str plan = STR_INIT;
@@ -668,9 +677,14 @@ void scenario_write_plain_plan(void)
 	str_add(&plan, "trials: 1\nwarmup: 0\npause: {jitter: 0s}\n");
 	if (!sim->scenario.has_default_polls)
 		str_add(&plan, "poll: {fast: 200ms, rejoin: 400ms, idle: 800ms}\n");
-	if (!sim->scenario.has_default_limits)
-		str_add(&plan, "limits: {reelection: 20s, rejoin: 30s, gate: 15s}\n");
-	if (sim->scenario.rebuilds)
+	if (!sim->scenario.has_default_limits) {
+		str_add(&plan, "limits: {");
+		add_study_limit(&plan);
+		str_add(&plan, "reelection: 20s, rejoin: 30s, gate: 15s}\n");
+	}
+	if (scenario_is_study())
+		add_plain_study(&sim->scenario.study, &plan);
+	else if (sim->scenario.rebuilds)
 		str_addf(&plan, "factors: {target: data%s}\n",
 			 sim->scenario.awaits_rebuild ? ", until: rebuilt" : "");
 	if (sim->scenario.runbook_us)

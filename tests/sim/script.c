@@ -99,6 +99,50 @@ static void end_case(void)
 			      RULE_VERIFIES);
 }
 
+/* The baseline is the cluster as it is found, and each variant gets one turn for each trial. */
+static void set_study(struct scenario *s, const char *kind)
+{
+	if (str_find(variants_kinds, kind) < 0)
+		fail("there is no study of the kind", kind);
+	script->is_brief = script->is_terse = true;
+	s->study = (struct study_scenario){.n_variants = 2,
+					   .kind = (enum study_kind)str_find(variants_kinds, kind),
+					   .values = {NOT_SET, 2},
+					   .hook_us = US_PER_S};
+	if (!scenario_has_sizes())
+		return;
+	s->n_nodes = 7;
+	s->n_eligible = 5;
+	s->study = (struct study_scenario){.n_variants = 2,
+					   .kind = STUDY_SIZES,
+					   .values = {3, 5},
+					   .dedicated = VOTER_BIT(s->n_eligible) - 1,
+					   .spares = {4, 3},
+					   .n_spares = 2,
+					   .names_spares = true};
+	s->has_dedicated_masters = true;
+}
+
+/* Returns false if a study has no such property. */
+static bool set_study_property(struct scenario *s, const char *key, const char *value)
+{
+	if (str_same(key, "study"))
+		set_study(s, value);
+	else if (str_same(key, "restore_hook"))
+		s->study.has_restore_hook = true;
+	else if (str_same(key, "failure") && str_find(variant_hooks_failures, value) >= 0)
+		s->study.failure = (enum hook_failure)str_find(variant_hooks_failures, value);
+	else if (str_same(key, "last_copy"))
+		s->study.copy_us = us_of(value);
+	else if (str_same(key, "reconfiguration"))
+		s->study.reconfiguration_us = us_of(value);
+	else if (str_same(key, "ctrl_c"))
+		s->study.is_signal_ctrl_c = true;
+	else
+		return false;
+	return true;
+}
+
 static void set_property(struct scenario *s, const char *key, const char *value)
 {
 	if (str_same(key, "nodes"))
@@ -145,6 +189,8 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		s->rebuilds = s->awaits_rebuild = true;
 	else if (str_same(key, "brief"))
 		script->is_brief = true;
+	else if (str_same(key, "terse"))
+		script->is_brief = script->is_terse = true;
 	else if (str_same(key, "first_move"))
 		s->first_move_us = us_of(value);
 	else if (str_same(key, "move_gap"))
@@ -221,7 +267,7 @@ static void set_property(struct scenario *s, const char *key, const char *value)
 		script->shows_counts = true;
 	else if (str_same(key, "exact"))
 		script->shows_counts = script->shows_exact_times = true;
-	else
+	else if (!set_study_property(s, key, value))
 		fail("a cluster has no property", key);
 }
 
@@ -410,6 +456,7 @@ static int run_verb(const char *first_words, char *line, enum shown shown)
 	}
 	script->shown = shown;
 	script->n_requests = script->n_commands = 0;
+	script->messages[0] = '\0';
 	exit_code = operator_run(argv);
 	script->typed[0] = '\0';
 	return exit_code;
@@ -419,7 +466,11 @@ static void print_exit(int exit_code, int n_more_requests)
 {
 	str_auto struct str line = STR_INIT;
 
-	str_addf(&line, "exit code %d; commands: %d", exit_code, script->n_commands);
+	str_addf(&line, "exit code %d", exit_code);
+	if (script->is_terse)
+		str_add(&line, sim->world.settings[0] ? "; locked" : "");
+	else
+		str_addf(&line, "; commands: %d", script->n_commands);
 	if (script->shows_counts)
 		str_addf(&line, "; requests: %d", script->n_requests);
 	else if (n_more_requests)
@@ -561,6 +612,14 @@ static void demand_text(char *line)
 	fail("this output should have", line);
 }
 
+static void demand_message(char *line)
+{
+	if (line && strstr(script->messages, line))
+		return;
+	fputs(script->messages, stderr);
+	fail("these messages should have", line);
+}
+
 static void forbid_text(char *line)
 {
 	if (line && sim->output[0] && !output_has(line))
@@ -597,6 +656,7 @@ static const struct {
 	{"report", run_report},
 	{"has", demand_text},
 	{"lacks", forbid_text},
+	{"says", demand_message},
 	{"quote", quote_output},
 	{"change", set_properties},
 	{"data", layout_describe_nodes},

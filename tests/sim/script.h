@@ -37,7 +37,9 @@ struct script {
 	bool has_terminal;
 	char progress[400]; /* the lines that it has last shown */
 	bool shows_status, shows_requests, shows_counts, shows_exact_times;
-	bool is_brief; /* The transcript has no phases or progress, and only the main rows. */
+	bool is_brief;	     /* The transcript has no phases or progress, and only the main rows. */
+	bool is_terse;	     /* It has no messages or elections either, and only the outcomes. */
+	char messages[8192]; /* the beginning of all that the last verb has printed */
 	bool is_beyond_rules; /* Something has happened that the rules do not know of. */
 	char typed[16];	      /* at the terminal; empty: there is no terminal */
 	enum shown { SHOWN_ALL, SHOWN_MESSAGES, SHOWN_NOTHING } shown; /* of the running verb */

@@ -24,6 +24,11 @@ static double round_time(int64_t us)
 
 void transcript_add_line(const char *text, int node)
 {
+	static const char *const reactions[] = {"no master", "elected", "removed", "joined",
+						"yellow",    "green",	NULL};
+
+	if (script->is_terse && str_find(reactions, text) >= 0)
+		return;
 	if (script->is_brief && (str_starts(text, "phase ") || str_same(text, "exited")))
 		return;
 	dprintf(STDOUT_FILENO, "%+9.1f %s", round_time(sim->world.now_us - script->last_line_us),
@@ -76,6 +81,8 @@ void __wrap_progress_phase(struct trial *trial)
 void __wrap_progress_trial(const struct trial *trial, const struct derived *derived)
 {
 	events_note_aim(AIM_TRIAL_END);
+	if (script)
+		script_note("trial ends");
 	if (!script || script->has_terminal)
 		__real_progress_trial(trial, derived);
 }
@@ -179,7 +186,12 @@ void transcript_add_output(const char *bytes, size_t n, bool is_error)
 {
 	static struct str error_line, output_line;
 	struct str *line = is_error ? &error_line : &output_line;
+	size_t n_kept = strlen(script->messages);
 
+	snprintf(script->messages + n_kept, sizeof script->messages - n_kept, "%.*s", (int)n,
+		 bytes);
+	if (script->is_terse && !getenv("SHOW_MESSAGES"))
+		return;
 	if (script->shown == SHOWN_NOTHING || (script->shown == SHOWN_MESSAGES && !is_error))
 		return;
 	for (size_t i = 0; i < n; i++) {
@@ -320,7 +332,16 @@ static const char *const brief_queries[] = {
 	NULL
 };
 
-/* These follow either of the above. Sizes are in GB. */
+static const char *const terse_queries[] = {
+	"SELECT " OF_TRIAL "ifnull(outcome, 'open') FROM trial",
+	"SELECT " OF_TRIAL "'application', nullif(restarted, 0) AS restarted, nullif(changes, '{}') AS changes "
+	"FROM variant_application WHERE restarted OR changes <> '{}'",
+	"SELECT 'incident ' || kind || ifnull(' in trial ' || trial_id, ''), nullif(count(1), 1) AS times "
+	"FROM incident WHERE kind NOT IN ('earlier_head', 'seal_reopened', 'sealed_later') GROUP BY 1",
+	NULL
+};
+
+/* These follow the full and the brief ones. Sizes are in GB. */
 static const char *const last_queries[] = {
 	"SELECT " OF_TRIAL "'rebuild of ' || " NAME("rebuild.node_id") ", shards, "
 	GB("held_bytes") " AS held, receivers, s(delay_us) AS delay, s(least_us) AS least, "
@@ -435,8 +456,12 @@ void transcript_describe_recording(struct str *ret_text)
 	if (access(RECORDING, F_OK))
 		return;
 	db = open_recording();
-	describe_rows(db, script->is_brief ? brief_queries : queries, ret_text);
-	describe_rows(db, last_queries, ret_text);
+	if (script->is_terse) {
+		describe_rows(db, terse_queries, ret_text);
+	} else {
+		describe_rows(db, script->is_brief ? brief_queries : queries, ret_text);
+		describe_rows(db, last_queries, ret_text);
+	}
 	if (script->shows_counts)
 		describe_rows(db, count_queries, ret_text);
 	if (script->shows_exact_times)

@@ -3,7 +3,7 @@
 #include "collector/variant/variation.h"
 #include "lib/format/json.h"
 #include "lib/mem.h"
-#include "tests/sim/sim.h"
+#include "tests/sim/script.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -134,8 +134,7 @@ void variants_add_cluster_settings(const struct request *request, struct str *bo
 
 		add_value(response, "persistent", i, varied->value);
 		add_value(response, "transient", i, varied->transient);
-		/* In a script, these would be recorded by drills that vary nothing. */
-		if (scenario_is_study() && strstr(request->path, "include_defaults"))
+		if (strstr(request->path, "include_defaults"))
 			add_value(response, "defaults", i, !effective_value(i));
 		varied->was_foreign_shown = varied->foreign_us != 0;
 	}
@@ -450,6 +449,8 @@ int __wrap_variation_apply(struct variation *variation, int cluster, struct err 
 		crash_any_node();
 	sim->study.is_in_turn = false;
 	events_note_aim(AIM_CHANGE);
+	if (script)
+		script_note("applying");
 	sim->study.is_applying = true;
 	sim->study.is_in_turn = __real_variation_apply(variation, cluster, err) == 0;
 	sim->study.is_applying = false;
@@ -464,5 +465,7 @@ int __wrap_variation_restore(struct variation *variation, const char *why_no_hoo
 	sim->study.restoring_us = sim->world.now_us;
 	events_note_aim(AIM_CHANGE);
 	events_note_aim(AIM_RESTORE);
+	if (script)
+		script_note("restoring");
 	return __real_variation_restore(variation, why_no_hook, ret_foreign, err);
 }

@@ -123,14 +123,6 @@ s/\| the shards of ([^ ]+) are rebuilt$/| [rebuilt \1]/
 s/rejoin: warning: shards (are still|may go on) moving; before a new drill, wait until GET \/_cluster\/health shows no relocating_shards$/[shards \1 moving]/
 s/Terminated: the node is back, so rejoin cleans up without waiting for its shards$/[signal, cleaning up]/
 
-# Studies. The cases are not about the wording of these messages, so a few words identify each.
-s/\| rejoin: warning: plan\.yml: each variant gets only .*/| [few turns]/
-s/\| rejoin: warning: plan\.yml: the set-ups do not alternate.*/| [no alternation]/
-s/\| rejoin: warning: for the smaller sizes, .*/| [cost of spares]/
-s/\| rejoin: warning: with three voters, .*/| [three voters]/
-s/\| rejoin: warning: .* look alike: .*/| [alike]/
-s/the cluster is not restored, and stays locked:(.*); remove the cause .*/[not restored]\1/
-
 # watch
 s/\| watching ([0-9]+) nodes; press Ctrl-C to stop$/| [watching \1]/
 s/\| the cluster has changed; recording an event$/| [event]/

@@ -63,7 +63,7 @@ fake_kubectl() {
 echo "$1 $3" >> calls
 case $1 in
 config) [ "$2" = view ] || exec cat current
-    [ "$4" = --context=staging ] && echo "{\"name\": \"staging\", \"context\": {\"cluster\": \"c\", \"namespace\": \"$(cat namespace)\"}}"; exit ;;
+    [ "$4" = --context=staging ] && [ ! -e no-contexts ] && echo "{\"name\": \"staging\", \"context\": {\"cluster\": \"c\", \"namespace\": \"$(cat namespace)\"}}"; exit ;;
 proxy) [ ! -e before-proxy ] || . ./before-proxy; exec python3 "$SIM_KUBE" "$SIM" "${2#--unix-socket=}" ;;
 wait) [ ! -e redefined ] || { echo "error: condition not met" >&2; exit 1; }; exit 0 ;;
 esac
@@ -112,6 +112,12 @@ END
         .hooks = {apply: "sh apply.sh", after_trial: "test -e killed || { touch killed; kill -KILL $PPID; }"}' own.yml > study.yml
     export KUBECONFIG=$PWD/config
     run -137 rejoin run study.yml --yes --db d.sqlite
+    # No hook may run in whatever context is current.
+    TMPDIR=$PWD/missing run -5 rejoin heal d.sqlite
+    touch no-contexts
+    run -5 rejoin heal d.sqlite
+    rm no-contexts
+    [ "$(wc -l < seen)" -eq 1 ]
     rejoin heal d.sqlite
     echo staging > current
     rejoin run study.yml --yes --db d.sqlite --resume

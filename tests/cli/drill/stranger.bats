@@ -117,6 +117,21 @@ wants_terminal="this recording was made by another user or on another host; run 
     [ "$output" = "session 1: terminated 0 processes and removed $PWD/rejoin-7-0" ]
 }
 
+@test "the hook that a local cluster still owes runs only with consent, and only once" {
+    python3 "$BATS_TEST_DIRNAME/../common/make-drill.py" own.sqlite --trials 1
+    sqlite3 own.sqlite "UPDATE session SET ended_by = NULL, work_dir = '$PWD/rejoin-7-0';
+        UPDATE study SET plan_json = '$(jq -n '{schema: 4, cluster: {home: "/opt/es"}, factors: {master_eligible: 3},
+            hooks: {after_rejoin: "echo >> ran; false"}}')';
+        INSERT INTO step (session_id, node_id, action, role, intent_us) VALUES (1, 1, 'after_rejoin', 'returns', -1)"
+    python3 "$BATS_TEST_DIRNAME/../../seal/reseal.py" own.sqlite
+    run as_stranger rejoin heal own.sqlite
+    [ "$status" -eq 2 ]
+    [ ! -e ran ]
+    as_stranger rejoin heal own.sqlite --yes
+    as_stranger rejoin heal own.sqlite --yes
+    [ "$(wc -l < ran)" -eq 1 ]
+}
+
 @test "altered recordings are refused: a uuid that names other indices, a node that is not in the plan, a view as a table" {
     local alteration
     for alteration in "UPDATE study SET uuid = 'x,*,'" "UPDATE node SET ordinal = 100 WHERE name = 'n1'" \

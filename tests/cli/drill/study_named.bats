@@ -85,6 +85,14 @@ recorded_hook() { sqlite3 s.sqlite "SELECT json_extract(plan_json, '\$.hooks.$1'
     [ "$(seen_in default)" = 'null null' ]
 }
 
+@test "a list is sent as a list" {
+    plan '.factors.variant = {plain: {}, listed: {"search.max_buckets": ["a", "b"]}} | .factors.fault = "noop" | .limits.noop = "100ms"'
+    study
+    [ "$status" -eq 0 ]
+    grep -F '"search.max_buckets":["a","b"]' "$sim/requests"
+    [ "$(persistent)" = '{}' ]
+}
+
 @test "--set takes a hook as it is typed, also through init" {
     local typed=$'echo "a: b" > said # not YAML\necho \'{"c": 1}\' >> said' yaml
     hook_plan

@@ -248,6 +248,55 @@ END
     [ "$(< lc_all)" = C.UTF-8 ]
 }
 
+@test "no hook runs if its log is a link or a pipe" {
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms"'
+    touch victim
+    ln -s victim link.sqlite.hooks.log
+    mkfifo pipe.sqlite.hooks.log
+    for name in link pipe; do
+        db=$name.sqlite study
+        [ "$status" -eq 3 ]
+        [[ $output == *"$name.sqlite.hooks.log"* ]]
+    done
+    [ ! -e applied ]
+    [ ! -s victim ]
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "heal names what a hook lacks: its folder, or a variable" {
+    mkdir folder
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" | .hooks.env = ["NEEDED"] | .cluster.command.env = ["JUMP"] |
+        .hooks.apply = "test -n \"$NEEDED\"" | .hooks.after_trial = "kill -KILL $PPID"'
+    NEEDED=1 JUMP=1 run -137 env -C folder rejoin run ../study.yml --yes --db ../s.sqlite
+    mv folder moved
+    NEEDED=1 JUMP=1 run -5 rejoin heal s.sqlite
+    [[ $output == *"$PWD/folder"* ]]
+    mv moved folder
+    run -5 rejoin heal s.sqlite
+    [[ $output == *NEEDED*JUMP* ]]
+    NEEDED=1 rejoin heal s.sqlite
+    [ "$(persistent)" = '{}' ]
+}
+
+@test "a first hook that has done any work is undone, even if it ends as a missing script does" {
+    local n=0 hook
+    for hook in 'exit 2' 'echo working; sh missing.sh' 'echo "cannot open"; exit 1' 'kill -INT 0'; do
+        n=$((n + 1))
+        hook_plan ".hooks.restore = \"touch restored-$n\""
+        db=$n.sqlite study --set "hooks.apply=$hook"
+        [ "$status" -eq 3 ]
+        [ -e "restored-$n" ]
+    done
+}
+
+@test "long values that differ only at their end are two variants" {
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
+        .hooks.apply = "sh apply.sh $(printf %0300d 0)$REJOIN_VARIANT"'
+    study
+    [ "$status" -eq 0 ]
+    [ "$(sqlite3 s.sqlite "SELECT count(DISTINCT json_extract(settings, '\$.tuning')) FROM variant_application")" -eq 2 ]
+}
+
 @test "a study does not begin if a value that it would record contains a password" {
     put '{"search.max_buckets": "https://me:kiwi-1234@search.invalid/"}'
     settings_plan

@@ -11,9 +11,6 @@ load transcript.bash
 # bats test_tags=thorough
 @test "what stays of a trial that is cut short" { has_transcript interruptions; }
 
-# bats test_tags=thorough
-@test "studies that meet trouble, and what they leave in the cluster" { has_transcript studies; }
-
 @test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
 
 # bats test_tags=thorough
