@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# The transcripts of how a drill or a watch ends, and how it is healed and resumed.
+# The transcripts of how a drill, a study or a watch ends, and how it is healed and resumed.
 load transcript.bash
 
 # bats test_tags=thorough
@@ -10,6 +10,15 @@ load transcript.bash
 
 # bats test_tags=thorough
 @test "what stays of a trial that is cut short" { has_transcript interruptions; }
+
+# bats test_tags=thorough
+@test "studies of settings" { has_transcript study_settings; }
+
+# bats test_tags=thorough
+@test "studies with hooks" { has_transcript study_hooks; }
+
+# bats test_tags=thorough
+@test "studies of sizes" { has_transcript study_sizes; }
 
 @test "verdicts, and the exit codes of run and gate" { has_transcript verdicts; }
 
