@@ -1,6 +1,7 @@
 /* Stores what the nodes of the open cluster say about themselves. */
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/node_api.h"
+#include "collector/cluster/api/response.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/master_load.h"
 #include "collector/cluster/observe/watched.h"
@@ -297,9 +298,6 @@ int cluster_record_master_load(struct session *s, int64_t trial_id, struct err *
 
 #define ASK_LIMIT_US (30 * US_PER_S)
 
-/* Each restart by hand turns this off and on again. The checks before a stop see to it. */
-#define ALLOCATION_SWITCH "cluster.routing.allocation.enable"
-
 /* Further nodes get no row for the default of a tuning setting, unless it is a new value. */
 enum { NODES_WITH_ALL_DEFAULTS = 10 };
 
@@ -372,7 +370,8 @@ static int find_changed_setting(const struct session *s, int node, json_t *in_fo
 		const char *now = value_of(json_object_get(in_force, recorded_name));
 
 		json_object_del(added, recorded_name);
-		if (str_same(recorded_name, ALLOCATION_SWITCH))
+		/* Each restart by hand switches this, and the checks before a stop see to it. */
+		if (str_same(recorded_name, RESPONSE_ALLOCATION_ENABLE))
 			continue;
 		/* A drill may go on with another heap size. */
 		if (str_same(recorded_name, SETTING_HEAP))
@@ -394,7 +393,7 @@ static int find_changed_setting(const struct session *s, int node, json_t *in_fo
 		/* It always has a value, so it could not be read for the earlier trials. */
 		if (str_same(name, SETTING_DELAY))
 			continue;
-		if (str_same(name, ALLOCATION_SWITCH))
+		if (str_same(name, RESPONSE_ALLOCATION_ENABLE))
 			continue;
 		if (has_tuning || is_basic(s, name))
 			check_unchanged(s, node, name, value_of(setting), "no value", ret_change);
