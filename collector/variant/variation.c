@@ -259,6 +259,6 @@ int variation_restore(struct variation *v, const char *why_no_hook, struct err *
 			   "rejoin left that as it is, and restored any other settings");
 	}
 	if (journal_undo_step(v, v->vary_step_id, err))
-		return err_wrap(err, "it was restored, but that could not be recorded");
+		return err_wrap(err, "the restore could not be recorded");
 	return 0;
 }
