@@ -193,6 +193,28 @@ END
     rejoin heal s.sqlite
 }
 
+@test "such an index is also noticed if the baseline had its only turn before --resume" {
+    indices '{"shop": "1s"}' > "$sim/responses"
+    indices '{"shop": "9s"}' > later.json
+    hook_plan ".factors.fault = \"noop\" | .limits.noop = \"100ms\" |
+        .hooks.apply = \"test \$REJOIN_VARIANT = plain || { $(respond tuned.json); }\""
+    study
+    [ "$status" -eq 3 ]
+    mv later.json tuned.json
+    study --resume
+    [ "$status" -eq 5 ]
+    [[ $output == *'index.refresh_interval is 9s, and was 1s at the start'* ]]
+}
+
+@test "any other setting with the value all differs from one that is not set" {
+    echo '{"cluster.no_master_block": "all"}' > tuned.json
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
+        .hooks.apply = "test $REJOIN_VARIANT = plain || cp tuned.json sim/transient"'
+    study
+    [ "$status" -eq 5 ]
+    [[ $output == *'cluster.no_master_block is all, and was not set'* ]]
+}
+
 @test "heal restores no setting on another cluster" {
     settings_plan '.hooks.after_trial = "kill -KILL $PPID"'
     study
@@ -261,6 +283,21 @@ END
     [ ! -e applied ]
     [ ! -s victim ]
     [ "$(persistent)" = '{}' ]
+}
+
+@test "no hook runs while another process has locked its log" {
+    # The guard is asked just before the hook.
+    cat > guard.sh << 'END'
+exec 9>> s.sqlite.hooks.log
+flock -n 9 || exit 0
+touch held
+setsid sh -c 'while [ -e held ]; do sleep 0.02; done' > /dev/null 2>&1 < /dev/null &
+END
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" | .hooks.guard = "test -z \"$REJOIN_VARIANT\" || sh guard.sh"'
+    study
+    [ "$status" -eq 3 ]
+    [[ $output == *'cannot lock'* ]]
+    [ ! -e applied ]
 }
 
 @test "heal names what a hook lacks: its folder, or a variable" {
