@@ -620,6 +620,14 @@ static void demand_message(char *line)
 	fail("these messages should have", line);
 }
 
+static void forbid_message(char *line)
+{
+	if (line && script->messages[0] && !strstr(script->messages, line))
+		return;
+	fputs(script->messages, stderr);
+	fail("these messages should lack", line);
+}
+
 static void forbid_text(char *line)
 {
 	if (line && sim->output[0] && !output_has(line))
@@ -657,6 +665,7 @@ static const struct {
 	{"has", demand_text},
 	{"lacks", forbid_text},
 	{"says", demand_message},
+	{"omits", forbid_message},
 	{"quote", quote_output},
 	{"change", set_properties},
 	{"data", layout_describe_nodes},
