@@ -293,7 +293,7 @@ flock -n 9 || exit 0
 touch held
 setsid sh -c 'while [ -e held ]; do sleep 0.02; done' > /dev/null 2>&1 < /dev/null &
 END
-    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" | .hooks.guard = "test -z \"$REJOIN_VARIANT\" || sh guard.sh"'
+    hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" | .limits.apply = "5s" | .hooks.guard = "sh guard.sh"'
     study
     [ "$status" -eq 3 ]
     [[ $output == *'cannot lock'* ]]
