@@ -18,7 +18,9 @@ int access_check(const struct access_options *access, struct err *err)
 	if (n_secrets > 1)
 		return err_set(err, ERR_USAGE, "%d kinds of credentials were given; use only one",
 			       n_secrets);
-	if (has_password != (auth->user != NULL))
+	if (has_password && !auth->user)
+		return err_set(err, ERR_USAGE, "a password needs --user");
+	if (!has_password && auth->user)
 		return err_set(
 			err, ERR_USAGE,
 			"--user must be used together with --password-env or --password-file");

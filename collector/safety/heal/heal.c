@@ -27,13 +27,14 @@ static int close_session(struct store *store, const struct open_session *s, stru
 	return store_end_transaction(store, err);
 }
 
-/* Only a study with hooks records its folder. */
-static void advise_on_folder(const struct open_session *s, const struct plan_access *access,
-			     struct err *err)
+/* Only in a study with hooks is work_dir the folder in which it ran. */
+static void advise_on_folder(const struct open_session *s, const struct plan *plan, struct err *err)
 {
-	if (plan_access_misses_relative_file(access))
+	bool knows_folder = plan->hooks.apply && s->work_dir;
+
+	if (plan_access_misses_relative_file(&plan->access))
 		err_advise(err, "the plan has a relative path, so run heal in %s",
-			   s->work_dir ? s->work_dir : "the folder in which the drill ran");
+			   knows_folder ? s->work_dir : "the folder in which the drill ran");
 }
 
 /* Removes the session's own nodes, or undoes its steps on others. */
@@ -61,7 +62,7 @@ static int undo_session(struct loop *loop, struct store *store, const struct ope
 	undo_session_steps(loop, store, s->session_id, s->study_uuid, plan, ret_result, err);
 	if (ret_result->lacks_credentials && !access_has_credentials(&consent->access) &&
 	    !access_has_tls(&consent->access))
-		advise_on_folder(s, &plan->access, err);
+		advise_on_folder(s, plan, err);
 	if (ret_result->had_only_mark && s->is_closed)
 		out_line("session %" PRId64 ": removed the drill's lock and test indices",
 			 s->session_id);

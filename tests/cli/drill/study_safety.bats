@@ -254,6 +254,19 @@ END
     [ "$(persistent)" = '{}' ]
 }
 
+@test "without hooks, heal does not know that folder, and names none" {
+    install -m 600 <(echo kiwi-1234) secret
+    settings_plan '.cluster.auth = {user: "ops", password_file: "secret"} | .hooks.before_trial = "kill -KILL $PPID"'
+    study
+    [ "$status" -eq 137 ]
+    run -5 env -C / rejoin heal "$PWD/s.sqlite"
+    [[ $output == *'run heal in the folder'* ]]
+    run -2 env -C / rejoin heal "$PWD/s.sqlite" --password-file "$PWD/secret"
+    [[ $output == *'needs --user'* ]]
+    env -C / rejoin heal "$PWD/s.sqlite" --user ops --password-file "$PWD/secret"
+    [ "$(persistent)" = '{}' ]
+}
+
 @test "a hook has blocking output, the locale, and no blocked or ignored signal" {
     cat > apply.sh << 'END'
 cat /proc/$$/fdinfo/[012] | sed -n 's/^flags:\t*//p' > flags
