@@ -206,11 +206,17 @@ static bool is_worth_a_finding(const struct model *model, const struct last_move
 	return !was_drilled_again(model, &model->clusters.v[cluster]);
 }
 
-static struct finding describe_move(const struct last_move *move)
+static struct finding describe_move(const struct model *model, const struct last_move *move)
 {
-	return (struct finding){.severity = endangers_zone(move) ? FINDING_CAUTION : FINDING_FACT,
-				.kind = FINDING_RESULT,
-				.text = textf("%s.", phrase_upper_first(move->incident->detail))};
+	const char *doubt = model->studies.v[move->arm->study].stops_spares
+				    ? " That may no longer be true, because each change of size "
+				      "moves the votes again."
+				    : "";
+
+	return (struct finding){
+		.severity = endangers_zone(move) ? FINDING_CAUTION : FINDING_FACT,
+		.kind = FINDING_RESULT,
+		.text = textf("%s.%s", phrase_upper_first(move->incident->detail), doubt)};
 }
 
 static void say_moved_votes(const struct model *model, zone_findings *found)
@@ -228,7 +234,7 @@ static void say_moved_votes(const struct model *model, zone_findings *found)
 		}
 	vec_for (move, &moves)
 		if (is_worth_a_finding(model, move))
-			add_finding(model, move->arm, describe_move(move), found);
+			add_finding(model, move->arm, describe_move(model, move), found);
 }
 
 /* ---- their place among the findings ---------------------------------------------------------- */

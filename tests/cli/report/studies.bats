@@ -175,6 +175,14 @@ for report in reports(file):
 END
 }
 
+@test "a zone that one size has put at risk is not said to be at risk still" {
+    check << 'END'
+risk = incident("zone_at_risk", "the voting configuration now contains n4 instead of n1", trial=2)
+assert "instead of n1. That may no longer be true" in text_of("summary", study_of_sizes(sql=risk))
+assert "no longer be true" not in text_of("summary", study({"a": {}, "b": {}}, sql=risk))
+END
+}
+
 @test "if only some masters held data, no difference is claimed in the rejoin time" {
     check << 'END'
 slower = """UPDATE metric SET lo_us = lo_us + 50000000, hi_us = hi_us + 50000000
