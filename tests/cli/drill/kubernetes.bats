@@ -118,7 +118,9 @@ END
     run -5 rejoin heal d.sqlite
     rm no-contexts
     [ "$(wc -l < seen)" -eq 1 ]
-    rejoin heal d.sqlite
+    # A relative TMPDIR would mean another folder to the hook.
+    mkdir -p other/tmp
+    TMPDIR=tmp env -C other rejoin heal ../d.sqlite
     echo staging > current
     rejoin run study.yml --yes --db d.sqlite --resume
     [ "$(uniq -c seen | xargs)" = '4 staging logs' ]
