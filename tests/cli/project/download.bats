@@ -7,13 +7,17 @@ setup() {
     mvn --version || skip "needs Maven"
     root=$(realpath "$BATS_TEST_DIRNAME/../../..")
     cd "$BATS_TEST_TMPDIR" || return 1
-    python3 -u - > seen 2> log 3>&- << 'END' &
-import base64, http.server
+    python3 - > seen 2> log 3>&- << 'END' &
+import base64, http.server, os
+
+# Maven asks in parallel, and print would mix the lines of two threads.
+def note(line):
+    os.write(1, f"{line}\n".encode())
 
 class Proxy(http.server.BaseHTTPRequestHandler):
     def do_CONNECT(self):
         login = self.headers.get("Proxy-Authorization", "").removeprefix("Basic ")
-        print("CONNECT", self.path, base64.b64decode(login).decode())
+        note(f"CONNECT {self.path} {base64.b64decode(login).decode()}")
         self.send_response(403 if login else 407)
         self.send_header("Proxy-Authenticate", 'Basic realm="proxy"')
         self.end_headers()
@@ -22,10 +26,10 @@ class Proxy(http.server.BaseHTTPRequestHandler):
         if self.rfile.peek(1).startswith(b"C"):
             super().handle()
         else:
-            print("direct")
+            note("direct")
 
 server = http.server.ThreadingHTTPServer(("127.0.0.1", 0), Proxy)
-print(f"127.0.0.1:{server.server_port}")
+note(f"127.0.0.1:{server.server_port}")
 server.serve_forever()
 END
     proxy_pid=$!
