@@ -244,6 +244,8 @@ int engine_respond(const struct request *request, struct str *ret_body)
 		str_add(ret_body, "{\"ApiVersion\":\"1.41\",\"MinAPIVersion\":\"1.12\"}");
 		return OK;
 	}
+	if (!str_starts(path, "/v1.41/"))
+		return refuse(ret_body, NOT_FOUND, "page not found");
 	path += strlen("/v1.41");
 	if (str_starts(path, "/containers/json"))
 		return list_containers(ret_body);
