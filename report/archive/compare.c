@@ -11,8 +11,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define PROGRAM "rejoin-report "
-
 enum maker {
 	MAKER_THIS_BUILD,
 	MAKER_OTHER_LIBRARIES, /* this version */
@@ -59,12 +57,12 @@ static void read_maker(struct comparison *c)
 		archive_problem(c->copy, ARCHIVE_MANIFEST " is missing");
 		return;
 	}
-	if (!by || !str_starts(by, PROGRAM)) {
+	if (!by || !str_starts(by, ARCHIVE_MAKER)) {
 		archive_problem(c->copy, ARCHIVE_MANIFEST
 				" does not say which version of rejoin created it");
 		return;
 	}
-	c->version = by + strlen(PROGRAM);
+	c->version = by + strlen(ARCHIVE_MAKER);
 	claim = mem_printf("%.60s with %.80s", by, with ? with : "other libraries");
 	if (strcmp(c->version, REJOIN_VERSION) == 0)
 		c->maker = str_same(with, our_libraries) ? MAKER_THIS_BUILD : MAKER_OTHER_LIBRARIES;

@@ -1,5 +1,5 @@
-/* verbs: declares the verbs of rejoin-report, the program that combines them, and the options that
- * several verbs share. */
+/* verbs: declares the verbs that read recordings, their list, and the options that several of them
+ * share. */
 #ifndef REJOIN_REPORT_VERBS_VERBS_H
 #define REJOIN_REPORT_VERBS_VERBS_H
 

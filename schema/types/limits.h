@@ -1,5 +1,5 @@
 /* limits: the largest values in a recording. The collector accepts no larger ones from a node, and
- * rejoin-report refuses a file that has them (schema/README.md). */
+ * the reports refuse a file that has them (schema/README.md). */
 #ifndef REJOIN_SCHEMA_TYPES_LIMITS_H
 #define REJOIN_SCHEMA_TYPES_LIMITS_H
 

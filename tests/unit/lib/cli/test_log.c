@@ -6,7 +6,7 @@
 static const char *say_all(struct capture *capture, enum log_color color, bool quiet)
 {
 	capture_begin(capture, stderr);
-	log_init("rejoin-x", color, quiet);
+	log_init(color, quiet);
 	log_info("trial %d", 7);
 	log_warn("late by %d ms", 3);
 	log_error("no %s", "node");
@@ -20,7 +20,7 @@ static void lines(void **state)
 
 	(void)state;
 	assert_string_equal(say_all(&c, LOG_COLOR_AUTO, false),
-			    "trial 7\nrejoin-x: warning: late by 3 ms\nrejoin-x: error: no node\n");
+			    "trial 7\nrejoin: warning: late by 3 ms\nrejoin: error: no node\n");
 	assert_false(log_is_terminal());
 }
 
@@ -30,11 +30,11 @@ static void what_a_node_says_stays_on_one_line(void **state)
 
 	(void)state;
 	capture_begin(&c, stderr);
-	log_init("rejoin-x", LOG_COLOR_NEVER, false);
-	log_warn("%s", "a\nrejoin-x: error: b\033]0;t\a\xc2\x9b"
+	log_init(LOG_COLOR_NEVER, false);
+	log_warn("%s", "a\nrejoin: error: b\033]0;t\a\xc2\x9b"
 		       "31m \xc3\xa4");
 	assert_string_equal(capture_end(&c),
-			    "rejoin-x: warning: a?rejoin-x: error: b?]0;t??31m \xc3\xa4\n");
+			    "rejoin: warning: a?rejoin: error: b?]0;t??31m \xc3\xa4\n");
 }
 
 static void quiet_keeps_warnings_and_errors(void **state)
@@ -43,7 +43,7 @@ static void quiet_keeps_warnings_and_errors(void **state)
 
 	(void)state;
 	assert_string_equal(say_all(&c, LOG_COLOR_NEVER, true),
-			    "rejoin-x: warning: late by 3 ms\nrejoin-x: error: no node\n");
+			    "rejoin: warning: late by 3 ms\nrejoin: error: no node\n");
 }
 
 static void colours_only_when_asked(void **state)
@@ -52,10 +52,10 @@ static void colours_only_when_asked(void **state)
 
 	(void)state;
 	assert_string_equal(say_all(&c, LOG_COLOR_ALWAYS, true),
-			    "rejoin-x: \033[33mwarning:\033[0m late by 3 ms\n"
-			    "rejoin-x: \033[31merror:\033[0m no node\n");
+			    "rejoin: \033[33mwarning:\033[0m late by 3 ms\n"
+			    "rejoin: \033[31merror:\033[0m no node\n");
 	assert_string_equal(log_ansi(LOG_RED), "\033[31m");
-	log_init("rejoin-x", LOG_COLOR_NEVER, false);
+	log_init(LOG_COLOR_NEVER, false);
 	assert_string_equal(log_ansi(LOG_RED), "");
 }
 
