@@ -29,7 +29,7 @@ import tamper  # noqa: E402
 
 ACCUSATION = re.compile("DOES NOT HOLD|NOT PROVED|(it|copy|recording) was changed|was altered|"
                         "seal was removed|Do not rely")
-GIVEN_OUT = re.compile(r"--head:? ([0-9a-f]{64})")
+GIVEN_OUT = re.compile(r"audit hash[a-z ]*: ([0-9a-f]{64})")
 ACTIONS = ["extend", "interrupt", "kill", "failed start", "heal", "resume", "sign", "sign", "merge", "archive", "copy",
            "VACUUM", "ANALYZE", "view"]
 # The first value covers each of these rows.
