@@ -45,7 +45,6 @@ struct survey {
 	char *server_name;	 /* what they need of cluster.tls.server_name; NULL: nothing */
 	bool has_only_endpoint;	 /* no node was reached, so urls has the user's */
 	int n_eligible;
-	size_t n_given_left_out; /* hosts of the user that a watch goes without */
 	struct hosting_signs signs;
 	enum hosting hosting;	 /* HOSTING_NONE if the user has listed the nodes */
 	bool is_hosting_assumed; /* from the signs, because nobody has told */
@@ -72,8 +71,7 @@ struct survey {
 int survey_for_init(const struct contact *contact, const struct adhoc *adhoc,
 		    struct survey *ret_found, struct err *err);
 
-/* Fails in the same cases, but asks nobody if the user has listed the nodes (given_is_list). Also
- * chooses the driver if adhoc has none. */
+/* Fails in the same cases. Also chooses the driver if adhoc has none. */
 int survey_for_run(const struct contact *contact, struct adhoc *adhoc, struct survey *ret_found,
 		   struct err *err);
 
