@@ -1,5 +1,5 @@
 # .github/workflows/failover.yml: a drill of the staging cluster every night. The runner is your own. It reaches the nodes
-# and has rejoin. drill.yml is the plan that 'rejoin init' wrote.
+# and has rejoin. drill.yml is the plan that 'rejoin init' wrote, with your objective in study.rto.
 name: failover drill
 on:
   schedule: [{cron: "0 3 * * *"}]
@@ -13,11 +13,12 @@ jobs:
       ES_KEY: ${{ secrets.ES_KEY }}
     steps:
       - uses: actions/checkout@v6
-      - run: rejoin run drill.yml --yes --db drill.sqlite
+      # The runner signals only the process of a step, so without exec, a cancelled job would leave a node down.
+      - run: exec rejoin run drill.yml --yes --db drill.sqlite
         timeout-minutes: 90 # leaves time for the other steps
       - run: rejoin heal drill.sqlite --yes # brings back what a drill that was cut short left stopped
         if: always()
-      - run: rejoin gate drill.sqlite --junit gate.xml --require 'failover.max<30s' --require failed=0 --format md >> "$GITHUB_STEP_SUMMARY"
+      - run: rejoin gate drill.sqlite --junit gate.xml --format md >> "$GITHUB_STEP_SUMMARY"
         if: always()
       - run: rejoin summary drill.sqlite --format md >> "$GITHUB_STEP_SUMMARY"
         if: always()

@@ -1,5 +1,5 @@
 # .gitlab-ci.yml: a drill of the staging cluster, started by a schedule. The runner reaches the nodes and has rejoin.
-# drill.yml is the plan that 'rejoin init' wrote, and ES_KEY a masked variable.
+# drill.yml is the plan that 'rejoin init' wrote, with your objective in study.rto. ES_KEY is a masked variable.
 failover drill:
   rules:
     - if: $CI_PIPELINE_SOURCE == "schedule"
@@ -12,7 +12,7 @@ failover drill:
   script:
     # GitLab would stop after a drill that failed, and the gate's report would be missing.
     - rejoin run drill.yml --yes --db drill.sqlite || code=$?
-    - rejoin gate drill.sqlite --junit gate.xml --require 'failover.max<30s' --require failed=0 || code=${code:-$?}
+    - rejoin gate drill.sqlite --junit gate.xml || code=${code:-$?}
     - exit ${code:-0}
   after_script:
     - rejoin heal drill.sqlite --yes # brings back what a drill that was cut short left stopped

@@ -4,6 +4,7 @@
 #include "lib/keep.h"
 #include "lib/str.h"
 #include "schema/sql.h"
+#include "schema/types/verdict.h"
 #include <string.h>
 
 /* Returns how many words an option takes that sets the number of trials; 0: it is another word. */
@@ -63,6 +64,11 @@ static const char *quoted(const char *path)
 static const char *file_of(const struct recording *recording, const struct model_study *study)
 {
 	return study && study->path ? study->path : recording->path;
+}
+
+bool proposal_has_old_plan(const struct model *model)
+{
+	return model->studies.n == 1 && model->studies.v[0].plan_schema < FIRST_SCHEMA_WITH_VERDICT;
 }
 
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials)

@@ -85,7 +85,7 @@ class Drill:
             name = "=1+1 <b>größe</b> & \"x\" | 東京"
         arms = len(self.sizes) * len(self.faults) * len(self.heaps)
         text = PLAN % (name, self.sizes, self.faults, a.trials)
-        plan = json.dumps({"trials": a.trials}, separators=(",", ":"))
+        plan = json.dumps({"schema": 4, "trials": a.trials}, separators=(",", ":"))
         study = self.add(
             "study",
             uuid=str(uuid.UUID(int=self.random.getrandbits(128), version=4)),

@@ -12,7 +12,7 @@ setup() {
 # drill CLUSTER SETTINGS COMMAND...: records a.sqlite with an RTO of 4 s. The commands cut the first run short, and the
 # second run finds a cluster that is quick.
 drill() {
-    local run="run schema=4 study.rto=4s allow=[quorum_loss,unavailable_indices] $2"
+    local run="run study.rto=4s allow=[quorum_loss,unavailable_indices] $2"
     rm -f a.sqlite
     printf '$ %s\n' "cluster $1" "${@:3}" "$run" repair 'change election=0.7 exit=0.25 drain=0 boot=3 copy=0' 'wait 60' heal "$run --resume" \
         "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
@@ -21,6 +21,14 @@ drill() {
 unwrapped() { tr -s ' \n' ' '; }
 
 sentence() { unwrapped | grep -oP '\d+ trials? \w+ cut short after.*?\. '; }
+
+# meets REQUIREMENT...: a.sqlite meets each of them, whatever its own objective says
+meets() {
+    local requirement
+    for requirement; do
+        rejoin gate a.sqlite --require "$requirement" --format json | jq -e '.results[0].verdict == "pass"'
+    done
+}
 
 audit() { python3 "$root/report/archive/audit.py" "$1" "$(sqlite3 a.sqlite 'SELECT lower(hex(head)) FROM study_seal')"; }
 
@@ -52,7 +60,7 @@ ONE='1 trial was cut short after its fault, and'
     grep -rqF 'charts leave out any trial' workbook
     audit a.tar.gz
     # Only a maximum includes the trial.
-    rejoin gate a.sqlite --require 'failover.min<2s' --require 'rejoin.max<6s' --require n=1 --require failed=0
+    meets 'failover.min<2s' 'rejoin.max<6s' n=1 failed=0
     run -1 rejoin gate a.sqlite --require 'failover.max<2s' --junit gate.xml
     grep '<failure .*a trial that was cut short took at least [67]' gate.xml
 }
@@ -76,7 +84,7 @@ MAXIMUM='study.rto=30s study.require=[failover.max<4s]'
 }
 
 @test "before any trial has finished, the outage can fail the maximum, but cannot pass it" {
-    printf '$ %s\n' 'cluster election=7' 'after 1 start event signal' "run schema=4 $MAXIMUM" \
+    printf '$ %s\n' 'cluster election=7' 'after 1 start event signal' "run $MAXIMUM" \
         "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
     is_judged Failed "$ONE"
     run rejoin gate a.sqlite --require 'failover.max<9s' --require 'failover.max>1s' --format json
@@ -91,7 +99,7 @@ requires() { IFS=, && echo "study.rto=5m probe.write=200ms study.require=[$*]"; 
     for name in rejoin boot rejoin_all node_away redundancy not_green; do
         drill 'boot=25 copy=1' "$(requires "$name.max<15s")" 'after 20 start event signal'
         is_judged Failed "$ONE"
-        rejoin gate a.sqlite --require "$name.max<40s" --require "$name.min<15s" --require n=1
+        meets "$name.max<40s" "$name.min<15s" n=1
     done
     rejoin summary a.sqlite | unwrapped | grep -E 'missed: not_green.max<15s \(at least 2[.0-9]+ s in a trial that was cut short'
     for name in reelection agreement lasting write_gap; do
@@ -121,7 +129,7 @@ requires() { IFS=, && echo "study.rto=5m probe.write=200ms study.require=[$*]"; 
 
 # losses RUNS: that many runs each lose 9 writes and are interrupted, and the last run finishes the drill
 losses() {
-    local run='run schema=4 probe.write=500ms study.require=[lost_writes<=12]' resume='' commands=(cluster) i
+    local run='run probe.write=500ms study.require=[lost_writes<=12]' resume='' commands=(cluster) i
     for ((i = 0; i < $1; i++)); do
         commands+=("event 'writes lost'" 'after 1 start event signal' "$run $resume" repair)
         resume=--resume
@@ -226,7 +234,7 @@ MASTER_LAST="factors.target=each_zone 'cluster.zones.nodes={a: [n2], b: [n3], c:
 }
 
 @test "of several trials, the longest outage is only the longest that was recorded" {
-    local run='run schema=4 study.rto=4s'
+    local run='run study.rto=4s'
     printf '$ %s\n' 'cluster election=7' "after 1 start event 'kill -9'" "$run" 'change election=1' 'wait 60' heal \
         'after 1 start event signal' "$run --resume" 'wait 60' "$run --resume" "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
     is_judged Passed '2 trials were cut short after their faults, and their longest recorded outage lasted'
@@ -255,11 +263,11 @@ rebuild() {
 }
 
 @test "audit.py names the node and the time of a rebuild, also of one that was given up" {
-    rebuild 'run schema=4'
+    rebuild 'run'
     audit a.sqlite | unwrapped > said
     grep -E 'rebuild With the data node "n2" stopped, the rebuild took 95\.[0-9] s\.' said
     run ! grep -i failover said
-    rebuild 'after 6 removed data * other=99' 'run schema=4'
+    rebuild 'after 6 removed data * other=99' 'run'
     audit a.sqlite | unwrapped | grep -F 'With the data node "n2" stopped, the shards were not rebuilt.'
 }
 

@@ -45,11 +45,11 @@ simulated() { printf '$ %s\n' "${@:2}" "sql VACUUM INTO '$PWD/$1.sqlite'" | simu
 @test "alerts.yml: a failed drill fires without a requirement, and a rebuild is no failover drill" {
     promtool --version || skip "promtool is missing"
     local rebuild=('cluster until_rebuilt' "clock $((60 * 86400))" 'index logs 1 n1,n2')
-    simulated failover cluster 'run schema=4'
-    simulated late 'cluster boot=30' 'run schema=4 limits.rejoin=10s' 'wait 60' heal
-    simulated rebuild "${rebuild[@]}" 'run schema=4'
+    simulated failover cluster 'run'
+    simulated late 'cluster boot=30' 'run limits.rejoin=10s' 'wait 60' heal
+    simulated rebuild "${rebuild[@]}" 'run'
     simulated stuck "${rebuild[@]}" 'after 5 removed data * other=99' 'run study={}'
-    simulated refused cluster 'command stop is refused' 'run schema=4'
+    simulated refused cluster 'command stop is refused' 'run'
     rejoin merge both.sqlite failover.sqlite rebuild.sqlite
     fires failover.sqlite 89
     fires failover.sqlite 91 NoFailoverDrill
@@ -83,16 +83,15 @@ runs_job() {
 # job_reports FILE: the job has the exit code of a drill that fails, and of a gate that does, and always a JUnit file
 job_reports() {
     sim_start "$BATS_TEST_TMPDIR/sim"
-    cp "$sim/plan.yml" drill.yml
+    jq '.study.rto = "1m"' "$sim/plan.yml" > drill.yml
     runs_job "$1" 0
     grep -q '<testsuite .*failures="0"' gate.xml
 
     rm drill.sqlite gate.xml drill.md
-    sed 's/"reelection": "60s"/"reelection": "1s"/' "$sim/plan.yml" > drill.yml
-    echo 2 > "$sim/slow" # so there is no new master in time
+    jq '.study.require = "rejoin.max<1s"' "$sim/plan.yml" > drill.yml
+    echo 2 > "$sim/slow"
     runs_job "$1" 1
-    [ "$(sqlite3 drill.sqlite 'SELECT outcome FROM trial')" = no_reelection ]
-    grep -q '<testsuite .*failures="[1-9]"' gate.xml
+    grep -A 1 'name="rejoin.max&lt;1s"' gate.xml | grep '<failure '
 }
 
 @test "gitlab.yml: a drill that fails leaves a JUnit file and fails the job" {
@@ -101,7 +100,9 @@ job_reports() {
 
 @test "github.yml: a drill that fails leaves a JUnit file and fails the job" {
     job_reports github.yml
+    # The runner signals only the process of a step.
+    grep -q 'run: exec rejoin run ' "$examples/github.yml"
     # the summary of the job begins with the gate's table
     [[ $(head -n 1 drill.md) == "| requirement | set-up |"* ]]
-    grep -E '^\| failed=0 .*\| fail' drill.md
+    grep -E '^\| rejoin.max.* \| fail' drill.md
 }

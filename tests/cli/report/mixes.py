@@ -21,7 +21,7 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "seal"))
 from reseal import reseal  # noqa: E402
 
 DAY_US = 86_400_000_000
-RUN = "run schema=4 study.rto=5s poll.fast=200ms poll.rejoin=500ms"
+RUN = "run study.rto=5s poll.fast=200ms poll.rejoin=500ms"
 # The simulator's commands for each kind of drill.
 PASSING = {"quick": ["cluster", RUN], "slow": ["cluster election=3", RUN],
            "larger": ["cluster nodes=5 eligible=5", RUN], "faults": ["cluster", f"{RUN} factors.fault=[stop,kill]"]}

@@ -157,7 +157,7 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
 @test "merged, with objectives: it proposes to sign one drill after the other, and the commands work" {
     local name
     for name in one two; do
-        printf '$ %s\n' cluster 'run schema=4 study.rto=30s trials=6' "sql VACUUM INTO '$PWD/$name.sqlite'" | simulate --script
+        printf '$ %s\n' cluster 'run study.rto=30s trials=6' "sql VACUUM INTO '$PWD/$name.sqlite'" | simulate --script
     done
     rejoin merge d.sqlite one.sqlite two.sqlite
     USER=tester follow
