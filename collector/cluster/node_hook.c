@@ -1,5 +1,4 @@
 #include "collector/cluster/node_hook.h"
-#include "collector/cluster/user_env.h"
 #include "lib/cli/log.h"
 #include "lib/mem.h"
 #include <string.h>
@@ -21,7 +20,7 @@ int node_hook_begin(const struct node_hook *hook, struct loop *loop, subprocess_
 	plan_texts env = {0};
 
 	user_env_set_study(&env, hook->plan);
-	user_env_set_trial(&env, hook->plan, hook->slot);
+	user_env_set_trial(&env, hook->plan, hook->trial);
 	subprocess_set_env(&env, "REJOIN_OUTCOME", "");
 	subprocess_set_env(&env, NODE_VARIABLE, hook->node);
 	spec.envp = env.v;

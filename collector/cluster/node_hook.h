@@ -2,12 +2,12 @@
 #ifndef REJOIN_COLLECTOR_CLUSTER_NODE_HOOK_H
 #define REJOIN_COLLECTOR_CLUSTER_NODE_HOOK_H
 
+#include "collector/cluster/user_env.h"
 #include "collector/driver/subprocess.h"
-#include "collector/plan/schedule.h"
 
 struct node_hook {
 	const struct plan *plan;
-	const struct schedule_slot *slot; /* Only its arm and position are used. */
+	struct user_env_trial trial;
 	enum action action; /* ACTION_BEFORE_STOP or ACTION_AFTER_REJOIN; the plan has that hook */
 	const char *node;
 };

@@ -131,7 +131,7 @@ static bool lacks_script(int log_fd, off_t from)
 static void set_study_env(plan_texts *env, const struct plan *plan, int cluster)
 {
 	user_env_set_study(env, plan);
-	user_env_set_cluster(env, plan, cluster);
+	user_env_set_cluster(env, plan, plan->clusters.v[cluster].label);
 }
 
 /* A hook usually reaches the nodes in the same way as the driver. */

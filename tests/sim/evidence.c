@@ -234,12 +234,8 @@ static void note_row(sqlite3_stmt *row, void *ret_has_row)
 	*(bool *)ret_has_row = true;
 }
 
-bool evidence_has_open_stop(int node)
+bool evidence_has_row(const char *sql)
 {
-	mem_auto char *sql =
-		mem_printf("SELECT 1 FROM step JOIN node USING (node_id) WHERE name = 'n%d' AND "
-			   "action = 'stop' AND trial_id IS NULL AND undone_us IS NULL",
-			   node + 1);
 	bool has_row = false;
 	sqlite3 *db = NULL;
 
@@ -247,6 +243,16 @@ bool evidence_has_open_stop(int node)
 		evidence_each_row(db, sql, note_row, &has_row);
 	sqlite3_close(db);
 	return has_row;
+}
+
+bool evidence_has_open_stop(int node)
+{
+	mem_auto char *sql =
+		mem_printf("SELECT 1 FROM step JOIN node USING (node_id) WHERE name = 'n%d' AND "
+			   "action = 'stop' AND trial_id IS NULL AND undone_us IS NULL",
+			   node + 1);
+
+	return evidence_has_row(sql);
 }
 
 void evidence_check(long *n_of_outcome)

@@ -114,6 +114,8 @@ static int run(bool resumes)
 
 	exit_code = resumes ? rejoin("run", "plan.yml", "--yes", "--db", RECORDING, "--resume")
 			    : rejoin("run", "plan.yml", "--yes", "--db", RECORDING);
+	if (exit_code != EXIT_KILLED && access(RECORDING, F_OK) == 0)
+		exit_code = objective_check_run(exit_code);
 	sim->last_exit_code = exit_code;
 	variants_check_exit(exit_code);
 	if (exit_code == EXIT_KILLED)
@@ -135,25 +137,18 @@ static int watch(void)
 	return exit_code;
 }
 
-/* Other failures come before the objective, and trials that could not be carried out follow it. */
-static bool has_missed_only_objective(void)
-{
-	const char *verdict = strstr(sim->output, "Failed: the objective");
-	const char *inconclusive = verdict ? strstr(verdict, "could not") : NULL;
-
-	return verdict && (!inconclusive || inconclusive > verdict + strcspn(verdict, "."));
-}
-
-/* run prints the summary's verdict when it ends with 0 or 1. Neither its exit code nor this gate
- * judges the objective. */
+/* The last run has printed its verdict, unless it was stopped. A requirement that always holds
+ * must not change what the gate says. */
 static void check_gate(int run_code)
 {
-	bool has_failed = strstr(sim->output, "Inconclusive:") ||
-			  (strstr(sim->output, "Failed:") && !has_missed_only_objective());
+	int expected = objective_expected_of_gate();
 
-	if (run_code <= EXIT_BAD_RESULT)
-		rules_check_gate(run_code, has_failed,
-				 rejoin("gate", RECORDING, "--require", "n>=0"));
+	if (run_code > EXIT_BAD_RESULT && !strstr(sim->output, "Inconclusive:"))
+		return;
+	rules_require((sim->scenario.seed % 2
+			       ? rejoin("gate", RECORDING)
+			       : rejoin("gate", RECORDING, "--require", "n>=0")) == expected,
+		      RULE_ONE_VERDICT);
 }
 
 /* The cluster may not have noticed the fault yet, and the first command does nothing. */

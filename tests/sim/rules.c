@@ -63,6 +63,7 @@ static const char *const promises[N_RULES] = {
 	[RULE_SOUND_PASSES] = "a sound cluster passes",
 	[RULE_HARM_FAILS] = "a harmed cluster does not pass",
 	[RULE_LATE_NODE_FAILS] = "a drill never passes after a node has missed limits.rejoin",
+	[RULE_MISSED_RTO_FAILS] = "a drill that has missed its RTO does not pass",
 	[RULE_ONE_VERDICT] = "exit code, summary and gate agree",
 	[RULE_INTERVALS_HOLD] = "every stored interval contains the true moment",
 	[RULE_INTERVALS_NARROW] = "an undisturbed trial is timed as exactly as the polls allow",
@@ -550,12 +551,4 @@ void rules_check_heal(int exit_code)
 			      RULE_HEAL_TELLS_TRUTH);
 	}
 	rules_require(is_cluster_clean(), RULE_NOTHING_LEFT);
-}
-
-/* A run that limits.max_downtime ends early exits with 1 although nothing has failed, and its gate
- * is undecided. */
-void rules_check_gate(int run_code, bool has_failed, int gate_code)
-{
-	rules_require(has_failed == (gate_code == EXIT_BAD_RESULT), RULE_ONE_VERDICT);
-	rules_require((run_code == 0) == (gate_code == 0), RULE_ONE_VERDICT);
 }

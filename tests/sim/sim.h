@@ -236,6 +236,7 @@ struct scenario {
 	int64_t hook_us;	    /* hooks.before_trial takes this long; 0: there is none */
 	int64_t runbook_us;	    /* the same for before_stop and after_rejoin */
 	bool hook_restarts_node;    /* after the first trial */
+	int64_t rto_us;		    /* 0: the plan has none */
 	bool has_tight_objective;   /* which a sound cluster only just meets */
 	bool forbids_updates;	    /* probe.usable is false */
 	bool keeps_down;	    /* for alerts */
@@ -423,6 +424,7 @@ enum rule {
 	RULE_SOUND_PASSES,
 	RULE_HARM_FAILS,
 	RULE_LATE_NODE_FAILS,
+	RULE_MISSED_RTO_FAILS,
 	RULE_ONE_VERDICT,
 	RULE_INTERVALS_HOLD,
 	RULE_INTERVALS_NARROW,
@@ -780,7 +782,13 @@ void rules_check_undo(const char *verb);
 void rules_check_text(const void *bytes, size_t n); /* that rejoin has printed or stored */
 void rules_check_run(int exit_code, bool is_resumed);
 void rules_check_heal(int exit_code);
-void rules_check_gate(int run_code, bool has_failed, int gate_code);
+
+/* ---- objective.c ---- */
+
+/* Returns the exit code for all other rules: 0 if the run has only missed its RTO, and rightly. */
+int objective_check_run(int exit_code);
+/* The exit code that follows from the verdict which the last verb has printed. */
+int objective_expected_of_gate(void);
 
 /* ---- evidence.c ---- */
 
@@ -789,6 +797,7 @@ extern const char *const evidence_outcomes[]; /* ends with NULL */
 void evidence_check(long *n_of_outcome);
 /* True if the recording has a stop or kill that has not reached its node. */
 bool evidence_has_fault_on_its_way(void);
+bool evidence_has_row(const char *sql);
 bool evidence_has_open_stop(int node); /* outside of any trial */
 void evidence_each_row(sqlite3 *db, const char *sql, void (*fn)(sqlite3_stmt *row, void *arg),
 		       void *arg);

@@ -8,10 +8,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+/* The set-up comes from the recording, because an outdated plan has other arms than its drill had.
+ */
 struct owed_hook {
-	int64_t step_id;
-	char *node;
-	struct schedule_slot slot;
+	int64_t step_id, position;
+	char *node, *cluster, *fault;
 };
 typedef VEC(struct owed_hook) owed_hooks;
 
@@ -19,24 +20,29 @@ static void read_hooks(struct store *store, int64_t session_id, const struct pla
 		       owed_hooks *ret_hooks, struct err *err)
 {
 	store_for (row, store, SQL_OWED_HOOKS, err, STORE_INT(session_id)) {
-		struct owed_hook hook = {.step_id = store_int(row, OWED_HOOKS_STEP_ID),
-					 .slot = {.position = store_int(row, OWED_HOOKS_POSITION),
-						  .arm = (int)store_int(row, OWED_HOOKS_ARM)}};
-
-		if (!plan->hooks.after_rejoin || (size_t)hook.slot.arm >= plan->arms.n) {
+		if (!plan->hooks.after_rejoin) {
 			err_set(err, ERR_ENV,
 				"the step 'after_rejoin' does not match the recorded plan");
 			return;
 		}
-		hook.node = mem_strdup(store_text(row, OWED_HOOKS_NAME));
-		vec_push(ret_hooks, hook);
+		vec_push(ret_hooks,
+			 (struct owed_hook){
+				 .step_id = store_int(row, OWED_HOOKS_STEP_ID),
+				 .position = store_int(row, OWED_HOOKS_POSITION),
+				 .node = mem_strdup(store_text(row, OWED_HOOKS_NAME)),
+				 .cluster = mem_strdup(store_text(row, OWED_HOOKS_CLUSTER)),
+				 .fault = mem_strdup(store_text(row, OWED_HOOKS_FAULT)),
+			 });
 	}
 }
 
 static int run_hook(struct loop *loop, const struct plan *plan, const struct owed_hook *owed,
 		    struct err *err)
 {
-	const struct node_hook hook = {plan, &owed->slot, ACTION_AFTER_REJOIN, owed->node};
+	const struct node_hook hook = {plan,
+				       {owed->position, owed->cluster, owed->fault},
+				       ACTION_AFTER_REJOIN,
+				       owed->node};
 	struct subprocess_slot command = {0};
 
 	if (loop_interrupted(loop))
@@ -110,8 +116,11 @@ int owed_hooks_run(struct loop *loop, struct store *store, const struct open_ses
 	} else if (store_err.code) {
 		err_set(err, store_err.code, "%s", store_err.text);
 	}
-	vec_for (hook, &hooks)
+	vec_for (hook, &hooks) {
 		free(hook->node);
+		free(hook->cluster);
+		free(hook->fault);
+	}
 	plan_free(plan);
 	return err->code;
 }

@@ -22,7 +22,7 @@ NEVER = math.inf
 
 DRIVERS = ("command", "docker", "kubernetes")
 INTERRUPTIONS = {"Ctrl-C": "signal", "guard": "guard", "unreachable": "'ssh fails' 5", "kill": "'kill -9'"}
-PLAN = "schema=4 hooks.guard=guard probe.checks.shop.command=shop probe.checks.shop.every=1s"
+PLAN = "hooks.guard=guard probe.checks.shop.command=shop probe.checks.shop.every=1s"
 SENTENCE = "cut short after"
 UNCOUNTED = "in trial 1 took"
 

@@ -242,7 +242,7 @@ def compare_simulated(n):
         rng, path = random.Random(seed), str(pathlib.Path(f"simulated-{seed}.sqlite").resolve())
         required = ",".join(random_requirement(rng) for _ in range(rng.randint(1, 2)))
         script = f"""$ cluster election={rng.choice([0.3, 0.7, 0.7, 5])}
-$ run order.seed={seed} schema=4 trials=6 limits.reelection=3s study.require=[{required}]
+$ run order.seed={seed} trials=6 limits.reelection=3s study.require=[{required}]
 $ sql VACUUM INTO '{path}'
 """
         subprocess.run(["simulate", "--script"], input=script, text=True, stdout=subprocess.DEVNULL, check=True)

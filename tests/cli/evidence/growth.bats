@@ -63,7 +63,8 @@ forged() {
 @test "what a forger writes about an earlier head does not make it genuine" {
     rejoin "${drill[@]}"
     in_format 1.2.0 d.sqlite old.sqlite
-    mv old.sqlite d.sqlite
+    rm d.sqlite
+    rejoin merge d.sqlite old.sqlite
     head=$(head_of d.sqlite)
     rejoin "${drill[@]}" --resume --set trials=2
     says 1 "genuine     $head" verify d.sqlite --head "$head"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# heal and --resume on a study that 1.10.0 began. They find its variants by their recorded labels.
+# heal and --resume on drills that earlier releases began.
 # bats file_tags=thorough
 load ../common/sim_common.bash
 load ../common/namespace.bash
@@ -7,17 +7,19 @@ load ../common/namespace.bash
 LEADER=cluster.fault_detection.leader_check.timeout
 FOLLOWER=cluster.fault_detection.follower_check.timeout
 
-# The cluster must have the recorded ports.
 setup() {
     namespace_start || skip "needs a network namespace"
     cd "$BATS_TEST_TMPDIR" || exit 1
-    xz -dc "$BATS_TEST_DIRNAME/../../released/rules/variant_labels.sqlite.xz" > s.sqlite
+}
+
+# take_over NAME: makes s.sqlite of that recording, study.yml of its plan, and a cluster with its ports
+take_over() {
+    xz -dc "$BATS_TEST_DIRNAME/../../released/rules/$1.sqlite.xz" > s.sqlite
     sqlite3 s.sqlite 'SELECT plan_text FROM study' > study.yml
     cp "$BATS_TEST_DIRNAME/../../fake/sim_service" .
     # shellcheck disable=SC2317 # sim_start calls it
     python3() { exec_in_namespace python3 "$@"; }
     SIM_PORTS=$(sqlite3 s.sqlite 'SELECT DISTINCT substr(http_url, -5) FROM node ORDER BY ordinal') sim_start sim
-    echo "{\"$LEADER\": \"10s\", \"$FOLLOWER\": \"10s\"}" > sim/defaults
 }
 
 teardown() {
@@ -28,6 +30,8 @@ teardown() {
 settings() { in_namespace curl -fsS "$(sqlite3 s.sqlite 'SELECT min(http_url) FROM node')/_cluster/settings" "$@"; }
 
 @test "a killed study of two settings that end alike is healed and resumed, and only its reports shorten the names" {
+    take_over variant_labels
+    echo "{\"$LEADER\": \"10s\", \"$FOLLOWER\": \"10s\"}" > sim/defaults
     # It was killed after its first trial, so the cluster has its first variant and its lock.
     lock=cluster.metadata.rejoin.$(sqlite3 s.sqlite 'SELECT uuid FROM study')
     settings -X PUT -d "{\"persistent\": {\"$LEADER\": \"5s\", \"$FOLLOWER\": \"5s\", \"$lock\": \"sim\"}}"
@@ -42,4 +46,45 @@ settings() { in_namespace curl -fsS "$(sqlite3 s.sqlite 'SELECT min(http_url) FR
     echo "$output"
     [ "$status" -eq 0 ]
     [[ $output == *'"follower_check.timeout 3s, leader_check.timeout 5s"'*'The cluster was restored.'* ]]
+}
+
+# resume STATUS TEXT [OPTION...]
+resume() {
+    run in_namespace rejoin run study.yml --yes --db s.sqlite --resume "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [[ $output == *"$2"* ]]
+}
+
+change_plan() { jq "$1" study.yml > new.yml && mv new.yml study.yml; }
+
+@test "a node that a plan without schema has left paused is healed, and its hook learns the recorded set-up" {
+    take_over schema_1.paused
+    touch sim/paused-n1
+    resume 2 "factors.pause: unknown key"
+    [[ $output == *"run 'rejoin heal s.sqlite'"* ]]
+    in_namespace rejoin heal s.sqlite --yes
+    [ ! -e sim/paused-n1 ]
+    # Without factors.pause, the plan's third set-up would be that of the fault stop.
+    [ "$(cat rejoined)" = 'n1 3 pause 3-master-eligible' ]
+
+    hash=$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')
+    change_plan '.factors.for = .factors.pause | del(.factors.pause)'
+    resume 2 'a drill with an older schema'
+    rejoin verify s.sqlite --head "$hash"
+    [ "$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')" = "$hash" ]
+}
+
+@test "an unfinished drill of 1.11.0 resumes once its plan and options follow each refusal" {
+    take_over schema_4.paused
+    touch sim/paused-n2
+    resume 2 'factors.pause: unknown key'
+    change_plan '.factors.for = .factors.pause | del(.factors.pause)'
+    resume 2 "'lost_writes=0' needs probe.write; add that, or remove the requirement"
+    change_plan '.study.require = ["failed=0"]'
+    in_namespace rejoin heal s.sqlite --yes
+    resume 2 'add --set poll.fast=50ms, or '
+    resume 0 'recorded 1 trial' --set poll.fast=50ms
+    rejoin verify s.sqlite
+    [ "$(sqlite3 s.sqlite "SELECT count(*) FROM trial WHERE outcome = 'recovered'")" -eq 2 ]
 }
