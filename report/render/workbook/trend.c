@@ -4,8 +4,6 @@
 #include <math.h>
 
 enum { HEIGHT_ROWS = 13, N_DATES = 6, N_TIMES = 5 };
-#define DAY_US 86400e6
-#define DAYS_BEFORE_1970 25569 /* as spreadsheets count them */
 
 struct plot {
 	struct book *book;
@@ -14,15 +12,10 @@ struct plot {
 	double top_s;
 };
 
-static double date_of(int64_t utc_us)
-{
-	return (double)utc_us / DAY_US + DAYS_BEFORE_1970;
-}
-
 static void add_point(const struct plot *plot, const char *what, int64_t utc_us, double seconds)
 {
-	points_add(plot->book,
-		   (struct chart_point){plot->trend->title, 0, what, 0, date_of(utc_us), seconds});
+	points_add(plot->book, (struct chart_point){plot->trend->title, 0, what, 0,
+						    sheet_date(utc_us), seconds});
 }
 
 static bool has_median(const struct section_point *point)
@@ -130,7 +123,8 @@ void trend_draw(struct sheet *sheet, const struct section_trend *trend)
 	add_worst_times(&plot);
 	add_time_outs(&plot);
 	add_objectives(&plot);
-	set_date_axis(plot.chart->x_axis, date_of(trend->from_utc_us), date_of(trend->to_utc_us));
+	set_date_axis(plot.chart->x_axis, sheet_date(trend->from_utc_us),
+		      sheet_date(trend->to_utc_us));
 	chart_time_axis(plot.chart->y_axis, 0, 1.05 * plot.top_s, N_TIMES);
 	chart_put_sized(sheet->ws, plot.chart, ++sheet->row, 0, sheet_pixels(sheet, 0, sheet->last),
 			HEIGHT_ROWS * CHART_ROW_PX);
