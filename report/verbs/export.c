@@ -45,11 +45,6 @@ static int choose(struct store_views *views, const char *const *wanted, struct e
 	return 0;
 }
 
-/* What goes to a cluster by default. Samples and writes are many, and other views sum them up. */
-static const char *const by_default[] = {"v_trial",	"v_metric",   "v_master_change",
-					 "v_log_event", "v_witness",  "v_step",
-					 "v_node",	"v_incident", NULL};
-
 static bool is_url(const char *to)
 {
 	return strncasecmp(to, "http://", 7) == 0 || strncasecmp(to, "https://", 8) == 0;
@@ -86,15 +81,15 @@ static int check_auth(const char *to, const struct access_options *access, struc
 	return access_check(access, err);
 }
 
-static int to_cluster(struct store *store, const struct store_views *views, const char *to,
-		      const struct client_access *access, struct err *err)
+static int to_cluster(struct store *store, const struct store_views *views, bool are_named,
+		      const char *to, const struct client_access *access, struct err *err)
 {
 	struct client *client = NULL;
 	struct export_count count = {0};
 	int64_t done;
 
 	if (!client_open(to, access, &client, err))
-		export_to(store, views, client, &count, err);
+		export_to(store, views, are_named, client, &count, err);
 	client_close(client);
 	done = count.created + count.updated + count.there;
 	if (err->code && done)
@@ -125,9 +120,9 @@ static int run_on(const char *path, const char *to, const char *const *wanted,
 	if (check_auth(to, &access->options, err) || interrupt_open(path, STORE_READ, &store, err))
 		return err->code;
 	if (!store_begin_reading(store, err) && !store_views_load(store, &views, err) &&
-	    !choose(&views, is_url(to) && !*wanted ? by_default : wanted, err)) {
+	    !choose(&views, wanted, err)) {
 		report_warn_if_changed(path, store);
-		r = is_url(to) ? to_cluster(store, &views, to, access, err)
+		r = is_url(to) ? to_cluster(store, &views, *wanted != NULL, to, access, err)
 			       : export_dir(store, &views, to, err);
 	}
 	store_views_done(&views);

@@ -17,9 +17,11 @@ def ask(where, body=None):
 
 
 ask("/rejoin-*/_refresh")
-for view in "trial metric master_change log_event witness step node incident sample".split():
+for view, in db.execute("SELECT substr(name, 3) FROM sqlite_schema WHERE name GLOB 'v_*' AND name <> 'v_write'"):
     index = "rejoin-" + view.replace("_", "-")
     rows = db.execute(f"SELECT count(*) FROM v_{view}").fetchone()[0]
+    if not rows:
+        continue
     count = ask(f"/{index}/_count")["count"]
     hits = ask(f"/{index}/_search?version=true&size=10000&_source=false")["hits"]["hits"]
     print(view, rows, count, {hit["_version"] for hit in hits})

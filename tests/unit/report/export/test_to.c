@@ -84,13 +84,13 @@ static void gives_up(const char *mode, const char *why, const char *tried)
 	struct err err = ERR_INIT;
 
 	serve(mode);
-	assert_int_equal(export_to(store, &metrics, client, &count, &err), ERR_ENV);
+	assert_int_equal(export_to(store, &metrics, true, client, &count, &err), ERR_ENV);
 	if (!strstr(err.text, why) || !strstr(err.text, tried))
 		fail_msg("%s: %s", mode, err.text);
 	assert_true(count.created > 0);
 	err = (struct err)ERR_INIT;
 	kill(server, SIGUSR1);
-	assert_int_equal(export_to(store, &metrics, client, &rest, &err), 0);
+	assert_int_equal(export_to(store, &metrics, true, client, &rest, &err), 0);
 	assert_int_equal(rest.there, count.created);
 	assert_true(rest.created > 0);
 	stop();
