@@ -41,7 +41,9 @@ def main():
     with open(f"{folder}/datapackage.json", encoding="utf-8") as f:
         package = json.load(f)
     resources = {r["path"]: r for r in package["resources"]}
-    assert sorted(resources) == sorted(f"{v}.{s}" for v in views for s in ("csv", "ndjson")), sorted(resources)
+    assert sorted(resources) == [f"{view}.csv" for view in views], sorted(resources)
+    # Frictionless refuses a package that claims a profile unless each resource does, too.
+    assert "profile" not in package
     n_values = 0
     for view in views:
         cursor = db.execute(f"SELECT * FROM {view}")
@@ -62,12 +64,11 @@ def main():
                         for name, got in zip(names, line)]
             assert all(same(got, value) for got, value in zip(line, row)), (view, line, row)
             n_values += len(row)
-        for suffix in ("csv", "ndjson"):
-            resource = resources[f"{view}.{suffix}"]
-            fields = resource["schema"]["fields"]
-            assert [f["name"] for f in fields] == names, view
-            assert all(f.get("description") for f in fields), (view, fields)
-            assert resource["rows"] == len(rows) and resource["description"], view
+        resource = resources[f"{view}.csv"]
+        fields = resource["schema"]["fields"]
+        assert [f["name"] for f in fields] == names, view
+        assert all(f.get("description") for f in fields), (view, fields)
+        assert resource["rows"] == len(rows) and resource["description"], view
         for field in fields:
             column = field["name"]
             types = {t for (t,) in db.execute(f"SELECT DISTINCT typeof({column}) FROM {view}")} - {"null"}
