@@ -1,9 +1,11 @@
 /* The verb metrics: prints the main figures of a recording in the text format of Prometheus. */
+#include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/format/text.h"
 #include "report/compare/compare.h"
 #include "report/findings/integrity.h"
 #include "report/findings/open_items.h"
+#include "report/findings/study_result.h"
 #include "report/findings/verdict.h"
 #include "report/out/output.h"
 #include "report/verbs/verbs.h"
@@ -298,6 +300,37 @@ static void add_studies(struct str *out, const struct recording *r)
 				  (double)study_rto_counts(model, i).missed);
 }
 
+/* A study's result is about its variants, so it must not replace the series of a routine drill. One
+ * that has not restored the cluster stays, because somebody must be alerted. */
+static int leave_out_restored_studies(struct recording *r, struct err *err)
+{
+	struct model *model = &r->model;
+	bool *is_kept = keep_alloc(model->arms.n + 1);
+	size_t n_restored = 0;
+
+	vec_for (study, &model->studies)
+		if (study_result_is_restored(study)) {
+			log_info("\"%s\" is left out, because it is a study and has restored the "
+				 "cluster",
+				 study->title);
+			n_restored++;
+		}
+	if (!n_restored)
+		return 0;
+	/* Metrics without samples would replace those of the last drill, and end its alerts. */
+	if (n_restored == model->studies.n)
+		return err_set(err, ERR_USAGE,
+			       "%s: no drill is left, so no metrics were written; use the "
+			       "recording of a routine drill",
+			       r->path);
+	for (size_t i = 0; i < model->arms.n; i++)
+		is_kept[i] = !study_result_is_restored(&model->studies.v[model->arms.v[i].study]);
+	model_choose(model, is_kept);
+	if (grouping_make(model, r->selection->by, r->selection->include_warmup, &r->grouping, err))
+		return err->code;
+	return tolerance_load(r->store, model, r->selection->include_warmup, &r->tolerance, err);
+}
+
 static int run_on(const char *path, const char *to, const struct selection *selection,
 		  struct err *err)
 {
@@ -307,6 +340,9 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 
 	if ((to && output_check(to, path, err)) || recording_open(path, selection, &recording, err))
 		return err->code;
+	report_warn_if_changed(path, recording.store);
+	if (leave_out_restored_studies(&recording, err))
+		goto out;
 	verdicts = verdicts_make(&recording);
 	if (recording.model.has[METRIC_REBUILD])
 		add_times(&text, &recording, METRIC_REBUILD,
@@ -323,11 +359,11 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 	add_studies(&text, &recording);
 	add_account(&text, &recording);
 	add_seal(&text, &recording);
-	report_warn_if_changed(path, recording.store);
 	if (to)
 		output_write_text(to, &text, err);
 	else
 		out_in_format(text.s, "prometheus");
+out:
 	recording_close(&recording);
 	return err->code;
 }
@@ -358,6 +394,10 @@ const struct opt_verb verb_metrics = {
 		"more), each with its lower and upper bound. It also has the number of trials by "
 		"outcome, the result of study.require, the verdict, and the start time of the last "
 		"trial.\n"
+		"\n"
+		"A drill is left out if it is a study and has restored the cluster, because its "
+		"result is about its variants. If no drill is left, nothing is written, and the "
+		"exit code is 2.\n"
 		"\n" SELECTION_TEXT,
 	.example = "rejoin metrics drill.sqlite -o /var/lib/prometheus/node-exporter/rejoin.prom\n",
 	.min_args = 1,
