@@ -1,9 +1,6 @@
 #include "report/findings/integrity.h"
 #include "lib/format/text.h"
 
-/* Hashing the trials of a larger file would take longer than a reader waits without noticing. */
-enum { MOST_BYTES_FOR_TRIALS = 16 << 20 };
-
 static const char *lost_seal(const struct verify *v)
 {
 	vec_for (study, &v->open_studies)
@@ -20,9 +17,6 @@ static const char *what_was_checked(const struct verify *v)
 		return textf("Drill %s has no final seal yet, because it is running or was "
 			     "interrupted.",
 			     v->open_studies.v[0].name);
-	if (v->options->depth == VERIFY_HEADS)
-		return "The plan and sign-offs match the seal. Run 'rejoin verify' to "
-		       "check the trials as well.";
 	return "The plan, trials and sign-offs match the seal. Run 'rejoin verify' to "
 	       "recalculate the results as well.";
 }
@@ -43,9 +37,9 @@ static struct store_verdict verdict_of(const struct verify *v, const char *failu
 	return seal;
 }
 
-static void check_recording(const struct recording *recording, enum verify_depth depth)
+static void check_recording(const struct recording *recording)
 {
-	const struct verify_options options = {.depth = depth, .allows_open = true};
+	const struct verify_options options = {.depth = VERIFY_TRIALS, .allows_open = true};
 	struct err err = ERR_INIT;
 	struct verify v;
 
@@ -69,10 +63,7 @@ struct integrity integrity_of(const struct recording *recording)
 		return (struct integrity){.checked = "The seal was not checked."};
 	seal = store_verdict(recording->store);
 	if (!seal->checked)
-		check_recording(recording,
-				store_size_bytes(recording->store) <= MOST_BYTES_FOR_TRIALS
-					? VERIFY_TRIALS
-					: VERIFY_HEADS);
+		check_recording(recording);
 	result = (struct integrity){.is_changed = seal->change, .checked = seal->checked};
 	if (seal->change)
 		result.warning = textf(
@@ -85,13 +76,10 @@ struct integrity integrity_of(const struct recording *recording)
 
 int integrity_require(const struct recording *recording, struct err *err)
 {
-	const struct store_verdict *seal = store_verdict(recording->store);
-
-	check_recording(recording, VERIFY_TRIALS);
-	if (!seal->change)
+	if (!integrity_of(recording).is_changed)
 		return 0;
 	return err_set(err, ERR_ENV,
 		       "%s: cannot be evaluated because it does not match its seal (%.600s); use "
 		       "an unmodified copy, or run 'rejoin verify' for details",
-		       recording->path, seal->change);
+		       recording->path, store_verdict(recording->store)->change);
 }

@@ -1,6 +1,5 @@
-/* integrity: what a report can say about the seal of its recording, without the time that verify
- * takes. It checks every head, signature and sign-off, and the rows of the trials if the file is
- * small. It never works out results again. */
+/* integrity: what a report can say about the seal of its recording. It checks the rows of every
+ * trial, and every head, signature and sign-off. Unlike verify, it never recalculates results. */
 #ifndef REJOIN_REPORT_FINDINGS_INTEGRITY_H
 #define REJOIN_REPORT_FINDINGS_INTEGRITY_H
 
@@ -16,8 +15,7 @@ struct integrity {
 
 /* Checks the recording when it is first asked. One that cannot be checked counts as changed. */
 struct integrity integrity_of(const struct recording *recording);
-/* For a verdict that a program acts on: checks the rows of all trials, whatever the size of the
- * file. integrity_of then says so. ERR_ENV, with the cause, if is_changed. */
+/* For a verdict that a program acts on: ERR_ENV, with the cause, if the recording is_changed. */
 int integrity_require(const struct recording *recording, struct err *err);
 /* For a caller that has just verified the same file: integrity_of then does not check it again. */
 void integrity_take_from(const struct recording *recording, const struct verify *v);

@@ -153,6 +153,31 @@ all_refuse() {
     [ "$(grep -c rejoin_recording_changed true.out)" -eq 0 ]
 }
 
+@test "every report finds a changed trial in a large file, also among several files" {
+    cp "$released/1.2.0.sqlite" d.sqlite
+    cp "$released/1.3.0.sqlite" other.sqlite
+    sqlite3 d.sqlite 'CREATE TABLE filler AS SELECT zeroblob(20000000); DROP TABLE filler;
+        UPDATE metric SET lo_us = lo_us - 1 WHERE trial_id = (SELECT max(trial_id) FROM trial) AND lo_us > 0'
+    finds_change() { tr -s '\n ' ' ' | grep -c 'its rows have changed since they were sealed'; }
+    for other in '' other.sqlite; do
+        for format in table md json csv; do
+            rejoin summary ${other:+"$other"} d.sqlite --format "$format" 2>&1 | finds_change
+        done
+        rejoin list ${other:+"$other"} d.sqlite 2>&1 | finds_change
+        rejoin page ${other:+"$other"} d.sqlite -o out.html
+        finds_change < out.html
+        rejoin workbook ${other:+"$other"} d.sqlite -o out.xlsx
+        python3 -m zipfile -e out.xlsx sheets
+        find sheets -name '*.xml' -exec cat {} + | finds_change
+        rm -r out.html out.xlsx sheets
+    done
+    rejoin compare d.sqlite --by fault | finds_change
+    rejoin compare other.sqlite d.sqlite | finds_change
+    rejoin metrics d.sqlite 2>&1 | finds_change
+    rejoin export d.sqlite --to tables 2>&1 | finds_change
+    says 3 'does not match its seal' gate d.sqlite --require failed=0
+}
+
 @test "a study does not go on with another Java or other roles" {
     sim_start "$BATS_TEST_TMPDIR/sim"
     rejoin run "$sim/plan.yml" --yes --db d.sqlite
