@@ -5,33 +5,26 @@
 #include "schema/store/copy.h"
 #include <string.h>
 
-typedef int on_file(struct merging *m, struct store *store, struct err *err);
-
-/* Calls fn for each recording, opened for reading. */
-static int each_file(struct merging *m, on_file *fn, struct err *err)
-{
-	for (m->path = m->paths.v; m->path < m->paths.v + m->paths.n && !err->code; m->path++) {
-		struct store *store = NULL;
-
-		if (!interrupt_check(err) && !interrupt_open(*m->path, STORE_READ, &store, err))
-			fn(m, store, err);
-		store_close(store, err);
-	}
-	return err->code;
-}
-
 /* ---- choosing studies ---- */
 
-static int list_studies(struct merging *m, struct store *store, struct err *err)
+static int list_studies(struct merging *m, const char *const *path, struct err *err)
 {
+	struct store *store;
+
+	if (interrupt_check(err) || interrupt_open(*path, STORE_READ_TABLES, &store, err))
+		return err->code;
 	store_for (row, store, SQL_MERGE_STUDIES, err)
 		vec_push(
 			&m->studies,
-			(struct merge_study){.path = m->path,
+			(struct merge_study){.path = path,
 					     .id = store_int(row, MERGE_STUDIES_STUDY_ID),
 					     .uuid = keep_copy(store_text(row, MERGE_STUDIES_UUID)),
 					     .name = text_column(row, MERGE_STUDIES_NAME),
-					     .n_trials = store_int(row, MERGE_STUDIES_N_TRIALS)});
+					     .n_trials = store_int(row, MERGE_STUDIES_N_TRIALS),
+					     .is_converted = store_is_converted(store)});
+	if (!err->code && m->on_open)
+		m->on_open(m->arg, store);
+	store_close(store, err);
 	return err->code;
 }
 
@@ -50,31 +43,37 @@ static bool is_pair(const struct merging *m, size_t i)
 }
 
 /* Loads what is needed to choose between copies, and to seal a study anew. */
-static int load_copies(struct merging *m, struct store *store, struct err *err)
+static int load_copies(struct merging *m, const char *const *path, struct err *err)
 {
-	bool converted = store_is_converted(store);
+	struct store *store = NULL;
 
 	for (size_t i = 0; i < m->studies.n && !err->code; i++) {
 		struct merge_study *study = &m->studies.v[i];
 
-		if (study->path != m->path ||
-		    !(converted || is_pair(m, i) || (i && is_pair(m, i - 1))))
+		if (study->path != path ||
+		    !(study->is_converted || is_pair(m, i) || (i && is_pair(m, i - 1))))
 			continue;
-		if (!merge_study_load(study, store, err) && converted && !study->holds)
+		if (!store && interrupt_open(*path, STORE_READ_TABLES, &store, err))
+			break;
+		if (!merge_study_load(study, store, err) && study->is_converted && !study->holds)
 			err_set(err, ERR_ENV,
 				"%s: the seal of drill '%s' is broken; run rejoin verify for "
 				"details",
-				*study->path, study->name);
+				*path, study->name);
 	}
+	store_close(store, err);
 	return err->code;
 }
 
 int merge_choose(struct merging *m, struct err *err)
 {
-	if (each_file(m, list_studies, err))
-		return err->code;
+	vec_for (path, &m->paths)
+		if (list_studies(m, path, err))
+			return err->code;
 	vec_sort(&m->studies, by_uuid);
-	each_file(m, load_copies, err);
+	vec_for (path, &m->paths)
+		if (interrupt_check(err) || load_copies(m, path, err))
+			return err->code;
 	for (size_t i = 0; i < m->studies.n && !err->code; i++) {
 		struct merge_study *kept = &m->studies.v[i];
 
@@ -110,52 +109,65 @@ static int by_id(const void *a, const void *b)
 	return (*x > *y) - (*x < *y);
 }
 
-static int copy_file(struct merging *m, struct store *store, struct err *err)
+static int copy_file(struct merging *m, const char *const *path, struct err *err)
 {
 	vec_auto VEC(int64_t) ids = {0};
+	bool is_converted = false;
 
 	vec_for (study, &m->studies)
-		if (study->path == m->path && study->taken) {
+		if (study->path == path && study->taken) {
+			is_converted = study->is_converted;
 			vec_push(&ids, study->id);
 			m->n_studies++;
 			m->n_trials += study->n_trials;
 		}
-	m->has_converted |= store_is_converted(store);
 	vec_sort(&ids, by_id);
 	/* A study that is left out must leave no gap in the row numbers, so each run of neighbours
 	 * is copied by itself. */
 	for (size_t first = 0, end = 1; first < ids.n && !err->code; first = end++) {
 		while (end < ids.n && ids.v[end] == ids.v[end - 1] + 1)
 			end++;
-		store_merge_add(m->merged, store, ids.v + first, end - first, err);
+		store_merge_add(m->merged, *path, is_converted, ids.v + first, end - first, err);
 	}
 	return err->code;
 }
 
-/* Seals what was copied from recordings of an older format. */
-static int seal_file(struct merging *m, struct store *store, struct err *err)
+/* Seals what was copied from a recording of an older format, in the new recording at merged_path.
+ */
+static int seal_file(struct merging *m, const char *const *path, const char *merged_path,
+		     struct err *err)
 {
+	struct store *store = NULL;
+
 	vec_for (study, &m->studies) {
-		if (study->path != m->path || !study->taken || !store_is_converted(store))
+		if (study->path != path || !study->taken || !study->is_converted)
 			continue;
+		if (!m->merged && store_open(merged_path, STORE_APPEND, &m->merged, err))
+			break;
+		if (!store && interrupt_open(*path, STORE_READ_TABLES, &store, err))
+			break;
 		if (seal_again(m->merged, store, study->id, study->uuid, err))
-			return err->code;
+			break;
 		vec_push(&m->warnings,
 			 mem_printf("drill '%s' (%.8s) was converted and resealed; keep %s, "
 				    "because its original seal and signature were not copied",
-				    study->name, study->uuid, *study->path));
+				    study->name, study->uuid, *path));
 	}
-	return 0;
+	store_close(store, err);
+	return err->code;
 }
 
 int merge_write(struct merging *m, const char *path, struct err *err)
 {
-	if (!store_merge_open(path, interrupt_seen, &m->merged, err))
-		each_file(m, copy_file, err);
+	store_merge_open(path, interrupt_seen, &m->merged, err);
+	vec_for (source, &m->paths)
+		if (err->code || interrupt_check(err) || copy_file(m, source, err))
+			break;
 	store_close(m->merged, err);
 	m->merged = NULL;
-	if (!err->code && m->has_converted && !store_open(path, STORE_APPEND, &m->merged, err))
-		each_file(m, seal_file, err);
+	vec_for (source, &m->paths)
+		if (err->code || interrupt_check(err) || seal_file(m, source, path, err))
+			break;
 	store_close(m->merged, err);
 	m->merged = NULL;
 	return err->code;

@@ -1,5 +1,9 @@
 /* merge_files: copies the studies of several recordings into a new one, each study once. Set paths,
- * then call merge_choose, merge_write and merge_done. */
+ * then call merge_choose, merge_write and merge_done.
+ *
+ * There may be more recordings than a process can keep open. So each is opened once to list its
+ * studies, and later attached to copy its rows. It is opened again only if it has to be converted,
+ * or if another recording has a copy of one of its studies. */
 #ifndef REJOIN_REPORT_MERGE_FILES_H
 #define REJOIN_REPORT_MERGE_FILES_H
 
@@ -7,13 +11,15 @@
 #include "report/merge/study.h"
 
 struct merging {
-	struct opt_args paths;		 /* of the recordings */
-	const char *const *path;	 /* of the recording that is open */
+	struct opt_args paths; /* of the recordings */
+	/* If it is set, merge_choose calls it for each recording, in the order of paths. The store
+	 * has no views. */
+	void (*on_open)(void *arg, struct store *store);
+	void *arg;
 	VEC(struct merge_study) studies; /* by uuid, then in the order of paths */
 	VEC(char *) notes;	     /* lines to print: which copy of a study was taken, and why */
 	VEC(char *) warnings;	     /* the same, if a head or a signature is left out */
 	int64_t n_studies, n_trials; /* copied to the new recording */
-	bool has_converted;	     /* some of them from an older format */
 	struct store *merged;	     /* the new recording */
 };
 

@@ -3,47 +3,43 @@
 #include "lib/format/text.h"
 #include "report/findings/integrity.h"
 #include "report/merge/files.h"
-#include "report/out/interrupt.h"
 #include "report/out/output.h"
 #include <stdlib.h>
 #include <string.h>
 
 struct source {
-	const char *path;
-	bool is_intact, is_running;
+	struct store_verdict seal;
+	bool is_running;
 };
 
-struct sources {
-	VEC(struct source) files;
-	struct store_verdict seal; /* of the first that was changed, or else of the first */
-};
+typedef VEC(struct source) source_list; /* parallel to the paths */
 
-static void add_source(struct sources *all, const char *path, struct store *store)
+static void check_source(void *sources, struct store *store)
 {
-	const struct store_verdict *seal = store_verdict(store);
-
 	integrity_of(&(struct recording){.store = store});
-	if (!all->seal.checked || (seal->change && !all->seal.change))
-		all->seal.checked = seal->checked;
-	if (seal->change && !all->seal.change)
-		all->seal.change = textf("%s: %s", path, seal->change);
-	if (!all->seal.sealed_later)
-		all->seal.sealed_later = seal->sealed_later;
-	keep_push(&all->files, (struct source){path, !seal->change, store_is_recorded(store)});
+	keep_push((source_list *)sources,
+		  (struct source){*store_verdict(store), store_is_recorded(store)});
 }
 
-static int check_sources(const struct merging *m, struct sources *ret, struct err *err)
+/* Returns the verdict of the first file that was changed, or else of the first. A file from which
+ * no study is taken does not count. */
+static struct store_verdict verdict_of_all(const struct merging *m, const source_list *sources)
 {
-	vec_for (path, &m->paths) {
-		struct store *store = NULL;
+	struct store_verdict all = {0};
 
-		if (err->code || !merge_takes_from(m, path))
+	for (size_t i = 0; i < sources->n; i++) {
+		const struct store_verdict *seal = &sources->v[i].seal;
+
+		if (!merge_takes_from(m, &m->paths.v[i]))
 			continue;
-		if (interrupt_open(*path, STORE_READ, &store, err) == 0)
-			add_source(ret, *path, store);
-		store_close(store, err);
+		if (!all.checked || (seal->change && !all.change))
+			all.checked = seal->checked;
+		if (seal->change && !all.change)
+			all.change = textf("%s: %s", m->paths.v[i], seal->change);
+		if (!all.sealed_later)
+			all.sealed_later = seal->sealed_later;
 	}
-	return err->code ? err->code : interrupt_check(err);
+	return all;
 }
 
 /* The merged file is removed as soon as it is open. */
@@ -68,15 +64,11 @@ static int open_merged(struct merging *m, const struct selection *selection, str
 	return err->code;
 }
 
-static void note_file(const struct sources *sources, const char *path, struct model_study *study)
+static void note_file(const struct source *file, const char *path, struct model_study *study)
 {
-	vec_for (file, &sources->files) {
-		if (file->path != path)
-			continue;
-		study->path = path;
-		study->has_intact_file = file->is_intact;
-		study->is_running = file->is_running;
-	}
+	study->path = path;
+	study->has_intact_file = !file->seal.change;
+	study->is_running = file->is_running;
 }
 
 /* "before" of "drills/before.sqlite". The folder stays if another file has the same name. */
@@ -97,7 +89,7 @@ static const char *title_of(const struct model *model, const struct model_study 
 	return shares_file ? textf("%s: %s", name, study->title) : name;
 }
 
-static void note_files(const struct merging *m, const struct sources *sources,
+static void note_files(const struct merging *m, const source_list *sources,
 		       struct recording *recording)
 {
 	struct model_study *study;
@@ -107,7 +99,8 @@ static void note_files(const struct merging *m, const struct sources *sources,
 	vec_each (study, &recording->model.studies)
 		vec_for (source, &m->studies)
 			if (source->taken && str_same(source->uuid, study->uuid))
-				note_file(sources, *source->path, study);
+				note_file(&sources->v[source->path - m->paths.v], *source->path,
+					  study);
 	vec_each (study, &recording->model.studies)
 		if (study->path)
 			study->title = title_of(&recording->model, study);
@@ -116,19 +109,18 @@ static void note_files(const struct merging *m, const struct sources *sources,
 int joined_open(const struct opt_args *paths, const struct selection *selection,
 		struct recording *ret, struct err *err)
 {
-	struct merging m = {.paths = *paths};
-	struct sources sources = {0};
+	source_list sources = {0};
+	struct merging m = {.paths = *paths, .on_open = check_source, .arg = &sources};
 
 	if (paths->n == 1) {
 		recording_open(paths->v[0], selection, ret, err);
 		goto out;
 	}
-	if (merge_choose(&m, err) || check_sources(&m, &sources, err) ||
-	    open_merged(&m, selection, ret, err))
+	if (merge_choose(&m, err) || open_merged(&m, selection, ret, err))
 		goto out;
 	vec_for (note, &m.notes)
 		log_info("%s", *note);
-	*store_verdict(ret->store) = sources.seal;
+	*store_verdict(ret->store) = verdict_of_all(&m, &sources);
 	note_files(&m, &sources, ret);
 out:
 	if (!err->code)

@@ -20,9 +20,10 @@ int store_copy_into(struct store *store, const char *path, struct err *err);
  * name only when it is complete. Once stop returns true, merging ends with ERR_INTERRUPTED. The
  * caller closes *ret_to, also after a failure. */
 int store_merge_open(const char *path, bool (*stop)(void), struct store **ret_to, struct err *err);
-/* Copies studies of a recording that is open for reading. Their uuids must be new in to. ERR_ENV if
- * a row refers to one that does not exist. */
-int store_merge_add(struct store *to, struct store *from, const int64_t *study_ids,
+/* Copies studies of the recording at path, which store_open has accepted, and which is closed
+ * again. is_converted is what store_is_converted said. The uuids of the studies must be new in to.
+ * ERR_ENV if a row refers to one that does not exist. */
+int store_merge_add(struct store *to, const char *path, bool is_converted, const int64_t *study_ids,
 		    size_t n_studies, struct err *err);
 
 #endif
