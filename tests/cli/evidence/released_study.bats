@@ -29,6 +29,14 @@ teardown() {
 
 settings() { in_namespace curl -fsS "$(sqlite3 s.sqlite 'SELECT min(http_url) FROM node')/_cluster/settings" "$@"; }
 
+# resume STATUS TEXT [OPTION...]
+resume() {
+    run in_namespace rejoin run study.yml --yes --db s.sqlite --resume "${@:3}"
+    echo "$output"
+    [ "$status" -eq "$1" ]
+    [[ $output == *"$2"* ]]
+}
+
 @test "a killed study of two settings that end alike is healed and resumed, and only its reports shorten the names" {
     take_over variant_labels
     echo "{\"$LEADER\": \"10s\", \"$FOLLOWER\": \"10s\"}" > sim/defaults
@@ -48,20 +56,12 @@ settings() { in_namespace curl -fsS "$(sqlite3 s.sqlite 'SELECT min(http_url) FR
     [[ $output == *'"follower_check.timeout 3s, leader_check.timeout 5s"'*'The cluster was restored.'* ]]
 }
 
-# resume STATUS TEXT [OPTION...]
-resume() {
-    run in_namespace rejoin run study.yml --yes --db s.sqlite --resume "${@:3}"
-    echo "$output"
-    [ "$status" -eq "$1" ]
-    [[ $output == *"$2"* ]]
-}
-
 change_plan() { jq "$1" study.yml > new.yml && mv new.yml study.yml; }
 
 @test "a node that a plan without schema has left paused is healed, and its hook learns the recorded set-up" {
     take_over schema_1.paused
     touch sim/paused-n1
-    resume 2 "factors.pause: unknown key"
+    resume 2 "factors.pause: unknown key; did you mean 'factors.for'?"
     [[ $output == *"run 'rejoin heal s.sqlite'"* ]]
     in_namespace rejoin heal s.sqlite --yes
     [ ! -e sim/paused-n1 ]
@@ -70,7 +70,7 @@ change_plan() { jq "$1" study.yml > new.yml && mv new.yml study.yml; }
 
     hash=$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')
     change_plan '.factors.for = .factors.pause | del(.factors.pause)'
-    resume 2 'a drill with an older schema'
+    resume 2 'factors.pause beside another fault; finish it with rejoin 1.11.0'
     rejoin verify s.sqlite --head "$hash"
     [ "$(sqlite3 s.sqlite 'SELECT hex(head) FROM study_seal')" = "$hash" ]
 }
