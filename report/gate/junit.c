@@ -2,6 +2,7 @@
 #include "report/out/html.h"
 #include "report/out/output.h"
 #include <fcntl.h>
+#include <math.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -58,6 +59,18 @@ static bool is_of_drill(const struct recording *recording, const struct gate_res
 	return false;
 }
 
+/* Leaves out what is not known. It ends with a colon if a reason follows. */
+static const char *measured_text(const struct gate_result *result)
+{
+	const char *bounds = textf("%s to %s", gate_value_text(result->requirement, result->lo),
+				   gate_value_text(result->requirement, result->hi));
+	const char *end = *result->reason ? ": " : "";
+
+	if (!isnan(result->value) && !gate_is_vague(result))
+		return textf("%s (%s)%s", gate_result_text(result), bounds, end);
+	return isfinite(result->lo) || isfinite(result->hi) ? textf("%s%s", bounds, end) : "";
+}
+
 /* "n 3: 4.210 s (3.900 s to 5.300 s): the reason; drill shop, started 2026-01-31 12:00:00 UTC" */
 static const char *message_of(const struct recording *recording, const struct gate_result *result)
 {
@@ -66,10 +79,7 @@ static const char *message_of(const struct recording *recording, const struct ga
 
 	/* The reason of a check on the whole drill says more than its count. */
 	if (result->group != GATE_NO_GROUP || !*result->reason)
-		str_addf(&text, "n %zu: %s (%s to %s)%s", result->n, gate_result_text(result),
-			 gate_value_text(result->requirement, result->lo),
-			 gate_value_text(result->requirement, result->hi),
-			 *result->reason ? ": " : "");
+		str_addf(&text, "n %zu: %s", result->n, measured_text(result));
 	str_add(&text, result->reason);
 	for (size_t i = 0; i < model->studies.n; i++)
 		if (is_of_drill(recording, result, i))
