@@ -10,7 +10,6 @@ import io
 import json
 import random
 import re
-import sqlite3
 import subprocess
 import sys
 import tarfile
@@ -45,13 +44,10 @@ def check_synopsis(text, verdicts, what):
 
 
 def check_exit_code_of_gate(path, verdict):
-    db = sqlite3.connect(f"file:{path}?mode=ro", uri=True)
-    plan = json.loads(db.execute("SELECT plan_json FROM study").fetchone()[0])
-    db.close()
     code = rejoin("gate", path, codes=(0, 1, 2, 6)).returncode
     if code == 2:
         assert verdict not in ("passed", "objective_missed"), path
-    elif plan.get("schema", 1) >= 4 or not plan.get("study", {}).get("require"):
+    else:
         assert code == GATE_CODES.get(verdict, 0), (path, verdict, code)
 
 
@@ -61,8 +57,10 @@ def verdicts_of(path, archives):
     verdicts = [study["verdict"] for study in studies]
     gate = json.loads(rejoin("gate", path, "--require", "n>=0", "--format", "json", codes=(0, 1, 6)).stdout)
     assert [study["drill_verdict"] for study in gate["studies"]] == verdicts, path
-    metrics = rejoin("metrics", path).stdout
-    assert re.findall(r'^rejoin_verdict\{.*verdict="(\w+)"\} 1$', metrics, re.M) == verdicts, path
+    metrics = rejoin("metrics", path, codes=(0, 2))
+    shown = re.findall(r'^rejoin_verdict\{.*verdict="(\w+)"\} 1$', metrics.stdout, re.M)
+    remaining, n_restored = iter(verdicts), metrics.stderr.count("is left out, because it is a study")
+    assert all(verdict in remaining for verdict in shown) and len(shown) + n_restored == len(verdicts), path
     listed = csv.DictReader(io.StringIO(rejoin("list", path, "--format", "csv").stdout))
     assert sorted(row["verdict"] for row in listed) == sorted(verdicts), path
     check_synopsis(rejoin("verify", path, codes=(0, 1)).stdout, verdicts, f"verify {path}")
