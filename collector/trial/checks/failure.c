@@ -382,65 +382,6 @@ void failure_unless_recovered(struct trial *t)
 
 /* ---- the fault has missed -------------------------------------------------------------------- */
 
-/* The name of the last action of the fault on this node: "stop". */
-static const char *fault_action_name(const struct trial *t, int node)
-{
-	const char *name = "";
-
-	vec_for (step, &t->steps)
-		if (step->node == node && !step_is_undo(step))
-			name = action_rows[step->action].name;
-	return name;
-}
-
-void failure_wrong_process(struct trial *t, int victim, bool is_end_seen)
-{
-	const struct driver_node *node = trial_node(t, victim);
-	str_auto struct str silent = STR_INIT;
-
-	if (t->misfire)
-		return;
-	t->misfire = MISFIRE_ANOTHER;
-	t->fault_may_come = true; /* what was stopped must be seen to stay */
-	result_blame_plan(t, "the %s command for %s %s: %s still responds at %s",
-			  fault_action_name(t, victim), node->name,
-			  is_end_seen ? "stopped something else"
-				      : "has not taken effect, or affected another process",
-			  node->name, node->http_url);
-	for (int i = 0; i < trial_n_nodes(t); i++)
-		if (!t->is_victim[i] && !track_answers(trial_track(t), i))
-			str_addf(&silent, "%s%s", silent.n ? ", " : "", trial_node(t, i)->name);
-	if (silent.n)
-		trial_add_to_reason(t, "; %s stopped responding at that moment", silent.s);
-}
-
-void failure_not_silenced(struct trial *t, int victim)
-{
-	if (t->misfire)
-		return;
-	t->misfire = MISFIRE_NOTHING;
-	t->fault_may_come = true;
-	result_blame_plan(
-		t,
-		"the %s command for %s had no effect: the cluster still accepted an update from "
-		"that node",
-		fault_action_name(t, victim), trial_node(t, victim)->name);
-}
-
-void failure_load_balancer(struct trial *t, int victim, const char *who_answers)
-{
-	const struct driver_node *node = trial_node(t, victim);
-
-	if (t->misfire)
-		return;
-	t->misfire = MISFIRE_BALANCER;
-	result_blame_plan(
-		t,
-		"%s is a load balancer address, because %s responds there while %s is stopped; "
-		"use %s's own address instead",
-		node->http_url, who_answers, node->name, node->name);
-}
-
 void failure_if_victim_untouched(struct trial *t)
 {
 	const char *action = action_rows[t->steps.v[t->round_first_step].action].name;

@@ -1,4 +1,4 @@
-/* failure: words the reason of a trial that went wrong after its fault. trial.c and proof.c decide
+/* failure: words the reason of a trial that went wrong after its fault. trial.c decides
  * when to call these, and result.h decides which reason counts. */
 #ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
 #define REJOIN_COLLECTOR_TRIAL_CHECKS_FAILURE_H
@@ -25,12 +25,8 @@ void failure_if_left_worse(struct trial *trial, enum loop_end end);
  * a fault was done, and each of its nodes was seen back in a cluster with a master. */
 void failure_unless_recovered(struct trial *trial);
 
-/* ---- the fault has missed. The first three set trial->misfire, unless it is set. ---- */
+/* ---- the fault has missed ---- */
 
-/* Its old process still answers. is_end_seen: the driver has seen a process end. */
-void failure_wrong_process(struct trial *trial, int victim, bool is_end_seen);
-void failure_not_silenced(struct trial *trial, int victim);
-void failure_load_balancer(struct trial *trial, int victim, const char *who_answers);
 /* If a victim still answers and is listed as before, nobody told it to end. */
 void failure_if_victim_untouched(struct trial *trial);
 
