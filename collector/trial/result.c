@@ -2,6 +2,17 @@
 #include "lib/mem.h"
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
+
+void result_add_to_reason(struct trial *t, const char *text, ...)
+{
+	size_t n = strlen(t->reason);
+	va_list ap;
+
+	va_start(ap, text);
+	vsnprintf(t->reason + n, sizeof t->reason - n, text, ap);
+	va_end(ap);
+}
 
 void result_note_failure(struct trial *t, enum outcome outcome, const char *reason, ...)
 {
@@ -15,7 +26,7 @@ void result_note_failure(struct trial *t, enum outcome outcome, const char *reas
 	vsnprintf(t->reason, sizeof t->reason, reason, ap);
 	va_end(ap);
 	if (why_given_up)
-		trial_add_to_reason(t, "; %s", why_given_up);
+		result_add_to_reason(t, "; %s", why_given_up);
 }
 
 void result_give_up(struct trial *t, enum outcome outcome, const char *reason, ...)

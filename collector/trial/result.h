@@ -33,6 +33,8 @@ void result_refuse_fault(struct trial *trial, const char *why);
  * trial would do better. */
 void result_blame_plan(struct trial *trial, const char *reason, ...)
 	__attribute__((format(printf, 2, 3)));
+void result_add_to_reason(struct trial *trial, const char *text, ...)
+	__attribute__((format(printf, 2, 3)));
 
 /* Sets trial->outcome, which nothing else does. Call it when the trial ends. */
 void result_choose_outcome(struct trial *trial);

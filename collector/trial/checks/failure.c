@@ -172,7 +172,7 @@ void failure_if_no_rejoin(struct trial *t)
 
 	/* What keeps the node away may also have kept the others from electing a master. */
 	if (t->failed_as == OUTCOME_NO_REELECTION)
-		trial_add_to_reason(t, "; %s", reason.s);
+		result_add_to_reason(t, "; %s", reason.s);
 	if (t->failed_as)
 		return;
 	result_note_failure(t, OUTCOME_NO_REJOIN, "%s", reason.s);
@@ -285,11 +285,11 @@ static void add_lost_shards(struct trial *t, struct str *missing)
 static void leave_unsettled(struct trial *t, const char *missing)
 {
 	result_give_up(t, OUTCOME_ABORTED, "interrupted");
-	trial_add_to_reason(t, "; %s, %s",
-			    t->given_up_as == OUTCOME_ABORTED && !t->failed_as
-				    ? "at that time"
-				    : "when it was interrupted",
-			    missing);
+	result_add_to_reason(t, "; %s, %s",
+			     t->given_up_as == OUTCOME_ABORTED && !t->failed_as
+				     ? "at that time"
+				     : "when it was interrupted",
+			     missing);
 	t->is_left_unsettled = true;
 }
 
@@ -363,7 +363,7 @@ void failure_if_left_worse(struct trial *t, enum loop_end end)
 	if (!t->left_worse.n)
 		return;
 	if (trial_has_gone_wrong(t))
-		trial_add_to_reason(t, "; after the trial, %s", t->left_worse.s);
+		result_add_to_reason(t, "; after the trial, %s", t->left_worse.s);
 	else
 		result_note_failure(t, OUTCOME_DISTURBED, "after the trial, %s", t->left_worse.s);
 }
@@ -408,17 +408,17 @@ void failure_silent_member(struct trial *t)
 	t->has_moved = address && old_address && !str_same(address, old_address);
 	if (t->reason[0])
 		return;
-	trial_add_to_reason(t, "%s is back in the cluster, but does not respond at %s", node->name,
-			    node->http_url);
+	result_add_to_reason(t, "%s is back in the cluster, but does not respond at %s", node->name,
+			     node->http_url);
 	if (t->has_moved)
-		trial_add_to_reason(t,
-				    "; it has moved from %s to %s, so give an address that stays "
-				    "the same after a restart",
-				    old_address, address);
+		result_add_to_reason(t,
+				     "; it has moved from %s to %s, so give an address that stays "
+				     "the same after a restart",
+				     old_address, address);
 	else if (trial_times_out(t, t->silent_node))
-		trial_add_to_reason(t, " in time; if it is just slow, raise poll.timeout");
+		result_add_to_reason(t, " in time; if it is just slow, raise poll.timeout");
 	if (!t->has_moved)
-		trial_add_to_reason(t, "%s", unreachable_advice(t, t->silent_node));
+		result_add_to_reason(t, "%s", unreachable_advice(t, t->silent_node));
 }
 
 void failure_not_whole(struct trial *t, const char *why)
@@ -435,7 +435,7 @@ void failure_not_whole(struct trial *t, const char *why)
 	else if (t->added_copies.n)
 		why = t->added_copies.s;
 	if (!t->reason[0])
-		trial_add_to_reason(t, "after the trial, %s", why);
+		result_add_to_reason(t, "after the trial, %s", why);
 }
 
 /* What to change in the plan, or around it, so that the right node is stopped. */
@@ -463,14 +463,14 @@ void failure_add_restart(struct trial *t)
 			start_error = step->error;
 	}
 	if (start_error)
-		trial_add_to_reason(t, "; the restart also failed: %s", start_error);
+		result_add_to_reason(t, "; the restart also failed: %s", start_error);
 	else if (!all_undone)
-		trial_add_to_reason(t, "%s the cluster has not recovered",
-				    was_started ? "; rejoin tried to undo the stop, but" : ";");
+		result_add_to_reason(t, "%s the cluster has not recovered",
+				     was_started ? "; rejoin tried to undo the stop, but" : ";");
 	else
-		trial_add_to_reason(t, "%s; %s",
-				    was_started ? "; rejoin tried to undo the stop" : "",
-				    wrong_process_advice(t->session));
+		result_add_to_reason(t, "%s; %s",
+				     was_started ? "; rejoin tried to undo the stop" : "",
+				     wrong_process_advice(t->session));
 }
 
 void failure_add_unseen_victims(struct trial *t)
@@ -484,21 +484,21 @@ void failure_add_unseen_victims(struct trial *t)
 			continue;
 		if (step_failed(undo) && !step_has_worked(undo)) {
 			if (!undo->is_reason)
-				trial_add_to_reason(t, "; %s", undo->error);
+				result_add_to_reason(t, "; %s", undo->error);
 			continue;
 		}
 		if (is_any_missing && !is_victim_missing(t, undo->node))
 			continue;
 		if (undo->action != ACTION_INCLUDE)
-			trial_add_to_reason(t,
-					    "; rejoin has undone the fault, but has not seen %s "
-					    "return to the cluster",
-					    name);
+			result_add_to_reason(t,
+					     "; rejoin has undone the fault, but has not seen %s "
+					     "return to the cluster",
+					     name);
 	}
 }
 
 void failure_add_may_end(struct trial *t)
 {
-	trial_add_to_reason(t, "; %s may still go down as a result",
-			    trial_node(t, t->may_end_node)->name);
+	result_add_to_reason(t, "; %s may still go down as a result",
+			     trial_node(t, t->may_end_node)->name);
 }

@@ -1,6 +1,7 @@
 #include "collector/trial/checks/ok_to_stop.h"
 #include "collector/plan/parse/value.h"
 #include "collector/safety/preflight/restart/restart_check.h"
+#include "collector/trial/changes.h"
 #include "collector/trial/checks/anomaly.h"
 #include "collector/trial/checks/guard.h"
 #include "collector/trial/data_node.h"
@@ -200,7 +201,7 @@ static void on_change_probe_timer(void *arg)
 {
 	struct trial *t = arg;
 
-	trial_send_change_probe(t);
+	changes_send_probe(t);
 	loop_timer_set(t->session->loop, &t->obstacle.timer, clock_us() + CHANGE_PROBE_US);
 }
 

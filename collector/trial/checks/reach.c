@@ -1,4 +1,5 @@
 #include "collector/trial/checks/reach.h"
+#include "collector/trial/changes.h"
 #include "lib/clock.h"
 
 #define CHANGE_PERIOD_US (2 * US_PER_S)
@@ -57,7 +58,7 @@ bool reach_victims_back_tick(struct trial *t)
 	if (reach_victim_in_doubt(t) < 0)
 		return true;
 	if (node >= 0 && clock_us() >= t->reach.change_due_us) {
-		t->reach.has_asked_in_vain = !trial_ask_for_change(t, node, CHANGE_PERIOD_US);
+		t->reach.has_asked_in_vain = !changes_ask(t, node, CHANGE_PERIOD_US);
 		t->reach.change_due_us = clock_us() + CHANGE_PERIOD_US;
 	}
 	return false;

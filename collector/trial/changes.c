@@ -1,0 +1,66 @@
+#include "collector/trial/changes.h"
+#include "collector/cluster/claim.h"
+#include "collector/trial/result.h"
+
+#define REFUSED "the cluster refused to change a setting: %s"
+
+/* True if the probe may also go to a survivor that names no new master. */
+static bool may_probe_any_survivor(const struct trial *t)
+{
+	if (t->election_overdue)
+		return true;
+	/* Until the fault is done, the old master may still accept a change. */
+	if (t->state == TRIAL_FAULT)
+		return false;
+	/* The old master may stay if the fault ends by itself, or if only its disk hangs. */
+	return t->arm->lasts_us || trial_fault_action(t) == ACTION_FREEZE;
+}
+
+static int first_answering_survivor(const struct trial *t)
+{
+	for (int i = 0; i < trial_n_nodes(t); i++)
+		if (!t->is_victim[i] && track_answers(trial_track(t), i))
+			return i;
+	return -1;
+}
+
+/* A master that refuses a change is at work, so this is no outage. But it leaves rejoin without its
+ * clock, in this trial and in the next. */
+static void note_refusal(struct trial *t, const char *refusal)
+{
+	if (!refusal || t->is_change_refused)
+		return;
+	t->is_change_refused = true;
+	t->ends_run = true;
+	if (trial_has_gone_wrong(t))
+		result_add_to_reason(t, "; " REFUSED, refusal);
+	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, REFUSED, refusal);
+}
+
+void changes_send_probe(struct trial *t)
+{
+	int node, asked;
+
+	if (!t->session->change_probe || !trial_takes_master(t))
+		return;
+	note_refusal(t, change_probe_refusal(t->session->change_probe));
+	node = observe_node_with_new_master(t->session->observe);
+	if (node < 0 && may_probe_any_survivor(t))
+		node = first_answering_survivor(t);
+	if (node < 0)
+		return;
+	/* A node that no longer answers polls would not answer this, either. */
+	asked = change_probe_asked_node(t->session->change_probe);
+	if (asked >= 0 && !track_answers(trial_track(t), asked))
+		change_probe_end(t->session->change_probe);
+	change_probe_ask(t->session->change_probe, node);
+}
+
+bool changes_ask(struct trial *t, int node, int64_t timeout_us)
+{
+	mem_auto char *refusal = NULL;
+	bool is_accepted = claim_change(t->session, node, timeout_us, !t->interrupted, &refusal);
+
+	note_refusal(t, refusal);
+	return is_accepted;
+}
