@@ -36,9 +36,9 @@ static char *describe_danger(const struct trial *t, const struct failed_trial *f
 		return NULL;
 	if (failed->cause == FAILED_LOST_WRITES)
 		return mem_strdup("acknowledged writes were lost");
-	if (failed->cause == FAILED_OUTCOME && t->outcome == OUTCOME_GATE_FAILED)
+	if (failed->cause == FAILED_OUTCOME && t->result.outcome == OUTCOME_GATE_FAILED)
 		return mem_printf("the cluster is not ready: %s", failed->detail);
-	if (failed->cause == FAILED_OUTCOME && t->outcome == OUTCOME_NO_REJOIN)
+	if (failed->cause == FAILED_OUTCOME && t->result.outcome == OUTCOME_NO_REJOIN)
 		return mem_strdup("a node did not come back as planned");
 	return NULL;
 }
@@ -49,7 +49,7 @@ static bool is_repeated(const struct trial *t)
 {
 	if (t->rebuild.state == REBUILD_GIVEN_UP)
 		return false;
-	return t->outcome == OUTCOME_GATE_FAILED || t->outcome == OUTCOME_ABORTED;
+	return t->result.outcome == OUTCOME_GATE_FAILED || t->result.outcome == OUTCOME_ABORTED;
 }
 
 static int judge_cluster(struct drill *d, const struct trial *t, struct err *err)
@@ -100,11 +100,11 @@ static void judge_upgrade(struct drill *d, const struct trial *t)
 		snprintf(
 			d->stop_reason, sizeof d->stop_reason,
 			"nodes of the two versions cannot form a cluster, so the drill stops here");
-	else if (t->outcome != OUTCOME_RECOVERED)
+	else if (t->result.outcome != OUTCOME_RECOVERED)
 		snprintf(d->stop_reason, sizeof d->stop_reason,
 			 "the upgrade %s, so the drill stops here; --resume restarts the current "
 			 "round",
-			 t->outcome == OUTCOME_ABORTED ? "was interrupted" : "failed");
+			 t->result.outcome == OUTCOME_ABORTED ? "was interrupted" : "failed");
 }
 
 int early_end_after_trial(struct drill *d, const struct trial *t, struct err *err)

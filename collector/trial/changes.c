@@ -31,7 +31,7 @@ static void note_refusal(struct trial *t, const char *refusal)
 	if (!refusal || t->is_change_refused)
 		return;
 	t->is_change_refused = true;
-	t->ends_run = true;
+	result_end_run(t);
 	if (trial_has_gone_wrong(t))
 		result_add_to_reason(t, "; " REFUSED, refusal);
 	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, REFUSED, refusal);

@@ -246,7 +246,8 @@ bool probing_await_ready(struct trial *t)
 		add_failure(&what, failing, intervals_last(&failing->intervals));
 		result_give_up(t, OUTCOME_GATE_FAILED, "before the fault, %s", what.s);
 		/* Otherwise, one new cluster after another would be started in vain. */
-		t->ends_run = trial_owns_nodes(t);
+		if (trial_owns_nodes(t))
+			result_end_run(t);
 		return false;
 	}
 	if (is_first)
@@ -516,7 +517,7 @@ static void judge_probes(struct trial *t)
 	 * rebuild costs too much to be repeated for an optional probe. */
 	if (t->interrupted && (t->rebuild.state != REBUILD_FINISHED || any_is_required(t)))
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
-	if (t->given_up_as)
+	if (t->result.given_up_as)
 		probing_describe_failures(t, &t->probing.failed);
 	/* Shards may still be recovering, which is no failure by itself. */
 	else if (!trial_has_gone_wrong(t) && any_is_required(t))

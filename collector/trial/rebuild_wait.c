@@ -90,7 +90,7 @@ static void leave_unmeasured(struct trial *t, const char *cause)
 {
 	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, "the rebuild was not measured, because %s",
 		       cause);
-	t->ends_run = true;
+	result_end_run(t);
 }
 
 /* These two free the cause, and do nothing if it is NULL. The incident is stored at once, so that

@@ -4,7 +4,7 @@
 
 #include "collector/trial/state.h"
 
-/* Also sets trial->outcome, seals the trial, and prints its line of progress. */
+/* Also sets trial->result.outcome, seals the trial, and prints its line of progress. */
 int record_trial(struct trial *trial, struct err *err);
 
 #endif

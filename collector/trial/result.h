@@ -29,14 +29,18 @@ void result_give_up(struct trial *trial, enum outcome outcome, const char *reaso
 	__attribute__((format(printf, 3, 4)));
 /* Gives the trial up because of an obstacle to its fault, and ends the run. */
 void result_refuse_fault(struct trial *trial, const char *why);
+void result_note_refusal(struct trial *trial); /* the same, for a caller with words of its own */
+void result_end_run(struct trial *trial);      /* Nothing takes that back. */
 /* The fault has missed its victim. Replaces both answers, and ends the run, because no further
  * trial would do better. */
 void result_blame_plan(struct trial *trial, const char *reason, ...)
 	__attribute__((format(printf, 2, 3)));
 void result_add_to_reason(struct trial *trial, const char *text, ...)
 	__attribute__((format(printf, 2, 3)));
+/* Does nothing unless old is the whole reason. */
+void result_reword(struct trial *trial, const char *old, const char *reason);
 
-/* Sets trial->outcome, which nothing else does. Call it when the trial ends. */
+/* Sets trial->result.outcome. Call it when the trial ends. */
 void result_choose_outcome(struct trial *trial);
 
 #endif

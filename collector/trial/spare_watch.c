@@ -19,7 +19,8 @@ static void give_up_if_spare_has_joined(struct trial *t)
 		return;
 	result_give_up(t, OUTCOME_INSTRUMENT_ERROR, "the trial does not count: %s", foreign.text);
 	/* The trial does not poll the spare, so it would miss its election as master. */
-	t->has_spare_joined = t->ends_run = true;
+	t->has_spare_joined = true;
+	result_end_run(t);
 }
 
 static void on_timer(void *arg)
@@ -28,7 +29,7 @@ static void on_timer(void *arg)
 	const struct session *s = t->session;
 
 	give_up_if_spare_has_joined(t);
-	if (loop_interrupted(s->loop) || trial_is_over(t) || t->anomaly.kind || t->ends_run)
+	if (loop_interrupted(s->loop) || trial_is_over(t) || t->anomaly.kind || t->result.ends_run)
 		variation_start_spares(s->variation);
 	loop_timer_set(s->loop, &t->spares_timer, clock_us() + PERIOD_US);
 }

@@ -94,7 +94,7 @@ bool zone_target_choose(struct trial *t, int master)
 		result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	} else if (!is_taken) {
 		result_give_up(t, OUTCOME_GATE_FAILED, "%s", why.s);
-		t->ends_run = true;
+		result_end_run(t);
 	}
 	return is_taken;
 }

@@ -378,7 +378,7 @@ bool anomaly_between_trials(struct trial *t)
 		       t->history->is_left_by_variant ? "the variant was applied"
 						      : "the last trial",
 		       what.s);
-	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->reason);
+	set_anomaly(t, ANOMALY_BETWEEN_TRIALS, t->result.reason);
 	return true;
 }
 
@@ -390,7 +390,7 @@ void anomaly_node_is_leaving(struct trial *t, const char *what)
 
 void anomaly_at_gate(struct trial *t)
 {
-	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->reason);
+	mem_auto char *what = mem_printf("the cluster was no longer ready: %s", t->result.reason);
 
 	if (t->history->left.is_read && !contact_is_lost(t))
 		set_anomaly(t, ANOMALY_BETWEEN_TRIALS, what);

@@ -152,10 +152,10 @@ static bool is_cause_worth_quoting(const struct trial *t)
 {
 	if (t->diagnosis)
 		return true;
-	if (t->failed_as)
+	if (t->result.failed_as)
 		return false;
 	/* Without a log, the driver only has the command's output, which its error quotes too. */
-	return t->session->driver->ops->read_log || !t->given_up_as;
+	return t->session->driver->ops->read_log || !t->result.given_up_as;
 }
 
 void failure_if_no_rejoin(struct trial *t)
@@ -171,9 +171,9 @@ void failure_if_no_rejoin(struct trial *t)
 		str_addf(&reason, ": %s", cause.s);
 
 	/* What keeps the node away may also have kept the others from electing a master. */
-	if (t->failed_as == OUTCOME_NO_REELECTION)
+	if (t->result.failed_as == OUTCOME_NO_REELECTION)
 		result_add_to_reason(t, "; %s", reason.s);
-	if (t->failed_as)
+	if (t->result.failed_as)
 		return;
 	result_note_failure(t, OUTCOME_NO_REJOIN, "%s", reason.s);
 	overdue_print(t, reason.s);
@@ -208,9 +208,9 @@ enum outcome failure_describe_so_far(const struct trial *t, struct str *text)
 	/* The fault may yet turn out to have missed this victim. */
 	if (t->state == TRIAL_WATCH && t->election_overdue && find_untouched_victim(t) >= 0)
 		return OUTCOME_UNFINISHED;
-	if (t->failed_as) {
-		str_add(text, t->reason);
-		return t->failed_as;
+	if (t->result.failed_as) {
+		str_add(text, t->result.reason);
+		return t->result.failed_as;
 	}
 	if (overdue_describe_failure(t, text) >= 0)
 		return OUTCOME_NO_REJOIN;
@@ -286,7 +286,7 @@ static void leave_unsettled(struct trial *t, const char *missing)
 {
 	result_give_up(t, OUTCOME_ABORTED, "interrupted");
 	result_add_to_reason(t, "; %s, %s",
-			     t->given_up_as == OUTCOME_ABORTED && !t->failed_as
+			     t->result.given_up_as == OUTCOME_ABORTED && !t->result.failed_as
 				     ? "at that time"
 				     : "when it was interrupted",
 			     missing);
@@ -406,7 +406,7 @@ void failure_silent_member(struct trial *t)
 	const char *address = json_text_at(addresses, node->name);
 
 	t->has_moved = address && old_address && !str_same(address, old_address);
-	if (t->reason[0])
+	if (t->result.reason[0])
 		return;
 	result_add_to_reason(t, "%s is back in the cluster, but does not respond at %s", node->name,
 			     node->http_url);
@@ -429,12 +429,12 @@ void failure_not_whole(struct trial *t, const char *why)
 		result_note_failure(t, OUTCOME_DISTURBED, "no fault was injected, but %s", why);
 
 	if (t->silent_node >= 0 && !t->interrupted)
-		t->ends_run = true; /* no later trial could pass the gate */
+		result_end_run(t); /* no later trial could pass the gate */
 	if (t->is_still_recovering)
 		why = "shards are still recovering";
 	else if (t->added_copies.n)
 		why = t->added_copies.s;
-	if (!t->reason[0])
+	if (!t->result.reason[0])
 		result_add_to_reason(t, "after the trial, %s", why);
 }
 

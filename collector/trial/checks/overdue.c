@@ -44,7 +44,7 @@ int64_t overdue_deadline_us(const struct trial *t)
 
 	/* After an anomaly, the drill has failed already, and the victims may not be to blame. A
 	 * misfire takes that failure back. */
-	if (t->failed_as == OUTCOME_NO_REJOIN || (t->anomaly.kind && !t->misfire))
+	if (t->result.failed_as == OUTCOME_NO_REJOIN || (t->anomaly.kind && !t->misfire))
 		return 0;
 	vec_for (step, &t->steps)
 		if (is_missing(t, step) && reached_us(t, step))
@@ -223,6 +223,6 @@ static bool last_start_tick(void *arg)
 
 void overdue_await_last_start(struct trial *t)
 {
-	if (t->overdue.node >= 0 && t->failed_as != OUTCOME_NO_REJOIN)
+	if (t->overdue.node >= 0 && t->result.failed_as != OUTCOME_NO_REJOIN)
 		trial_wait(t, last_start_tick, clock_us() + t->session->plan->command.timeout_us);
 }
