@@ -188,7 +188,6 @@ int context_write(const struct variation *v, plan_texts *env, char **ret_path, s
 /* Starts or stops spares until the first n_stopped are down, and the others are members. A failover
  * that this causes adds to *v->downtime_us. ERR_UNHEALED if one does not come back. */
 int spares_resize(struct variation *v, size_t n_stopped, struct err *err);
-size_t spares_count_down(const struct variation *v);
 /* Begins to start all spares, or repeats what has failed. Does not run the loop. */
 void spares_begin_starts(const struct variation *v);
 /* The same, but waits for them, whatever signal comes. The cluster then has its full size. */

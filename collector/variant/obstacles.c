@@ -7,6 +7,7 @@
 #include "collector/cluster/locate.h"
 #include "collector/cluster/recoveries.h"
 #include "collector/variant/impl.h"
+#include "collector/variant/spare_list.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/format/quantity.h"

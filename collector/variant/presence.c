@@ -5,6 +5,7 @@
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/watched.h"
 #include "collector/variant/impl.h"
+#include "collector/variant/spare_list.h"
 #include "lib/format/json.h"
 
 #define ASK_LIMIT_US (10 * US_PER_S)

@@ -1,5 +1,6 @@
 /* The operations of a study of sizes (cluster.resize). spares.c stops and starts its nodes. */
 #include "collector/variant/impl.h"
+#include "collector/variant/spare_list.h"
 #include "lib/cli/log.h"
 #include <stdio.h>
 

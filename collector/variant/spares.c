@@ -6,8 +6,7 @@
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/locate.h"
-#include "collector/cluster/retry.h"
-#include "collector/variant/impl.h"
+#include "collector/variant/spare_list.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
@@ -18,67 +17,14 @@
 /* A process that has ended no longer responds after this time. */
 #define SILENT_AFTER_US (2 * US_PER_S)
 
-/* What rejoin wants of a spare. From its stop until it is seen back, it counts as down. */
-enum spare_state {
-	SPARE_UP,
-	SPARE_STOPPED,	       /* It is to stay down. */
-	SPARE_START_UNWATCHED, /* A trial has begun its start, and nobody has looked for it yet. */
-	SPARE_STARTING,
-};
-
-/* What is known of its stop. */
-enum stop_effect {
-	STOP_MAY_COME,
-	STOP_FAILED,
-	STOP_ASSUMED, /* The driver has reported the end of the process, but nobody saw it. */
-	STOP_SEEN,
-	STOP_MISSED, /* It has hit something else. */
-};
-
-struct spare {
-	const char *name;
-	int node; /* in the full cluster */
-	enum spare_state state;
-	char *old_process; /* its ephemeral id before the stop */
-
-	struct store_end_step stop; /* step_id is 0 unless that step is open. */
-	struct err stop_err;
-	enum stop_effect effect;
-
-	struct retry start;
-	int64_t start_deadline_us;
-	char *start_error; /* of the last attempt; NULL: none */
-};
-
-struct spares {
-	struct session full; /* with their driver, which is open while any of them is down */
-	struct restart_check *restart_check;
-	VEC(struct spare) all; /* in the order in which they are stopped */
-};
-
 static struct plan_cluster *full_cluster(const struct plan *plan)
 {
 	return &plan->clusters.v[plan->found_variant];
 }
 
-static bool is_down(const struct spare *spare)
-{
-	return spare->state != SPARE_UP;
-}
-
 static bool has_end_been_reported(const struct spare *spare)
 {
 	return spare->effect >= STOP_ASSUMED;
-}
-
-size_t spares_count_down(const struct variation *v)
-{
-	size_t n = 0;
-
-	if (v->spares)
-		vec_for (spare, &v->spares->all)
-			n += is_down(spare);
-	return n;
 }
 
 /* Returns the ephemeral id of each member by its name; NULL: no node that stays up has a master. */
@@ -138,7 +84,7 @@ static void on_driver_event(void *arg, const struct driver_event *event)
 	struct spare *spare;
 
 	vec_each (spare, &spares->all) {
-		if (!is_down(spare) || spare->node != event->node)
+		if (!spare_is_down(spare) || spare->node != event->node)
 			continue;
 		if (event->kind == DRIVER_ACTED) {
 			note_action(spare, event);
@@ -415,7 +361,7 @@ static int await_safe_stop(struct stop *stop, struct err *err)
 					   .arg = stop};
 
 	vec_for (spare, &spares->all)
-		are_down[spare->node] = is_down(spare);
+		are_down[spare->node] = spare_is_down(spare);
 	return obstacles_await(stop->v, &wait, err);
 }
 
@@ -516,7 +462,7 @@ void spares_begin_starts(const struct variation *v)
 	vec_each (spare, &v->spares->all) {
 		bool is_first_attempt = spare->state == SPARE_STOPPED;
 
-		if (!is_down(spare) || spare->start.has_worked)
+		if (!spare_is_down(spare) || spare->start.has_worked)
 			continue;
 		start_if_due(&v->spares->full, spare, false);
 		if (is_first_attempt)
@@ -567,7 +513,7 @@ static bool tend_starts(const struct variation *v, size_t first, struct str *ret
 		bool is_back = is_spare_back(v, spare, members);
 		bool is_overdue = clock_us() >= spare->start_deadline_us;
 
-		if (!is_down(spare))
+		if (!spare_is_down(spare))
 			continue;
 		start_if_due(&v->spares->full, spare, is_back);
 		if (is_back && (is_overdue || !spare->start.is_under_way))
@@ -605,7 +551,7 @@ static int start_spares_from(struct variation *v, size_t first, struct err *err)
 	vec_each (spare, &v->spares->all) {
 		struct err own = ERR_INIT;
 
-		if (is_down(spare) || !spare->stop.step_id)
+		if (spare_is_down(spare) || !spare->stop.step_id)
 			continue;
 		if (journal_undo_step(v, spare->stop.step_id, &own))
 			err_set(err, own.code, "%s", own.text);
@@ -627,7 +573,7 @@ int spares_resize(struct variation *v, size_t n_stopped, struct err *err)
 	if (!v->spares && open_spares(v, err))
 		return err->code;
 	for (size_t i = 0; i < n_stopped && !err->code; i++)
-		if (!is_down(&v->spares->all.v[i]))
+		if (!spare_is_down(&v->spares->all.v[i]))
 			stop_spare(v, &v->spares->all.v[i], err);
 	return err->code;
 }
