@@ -106,6 +106,14 @@ void plan_map_done(void *at)
 	vec_done((plan_settings *)at);
 }
 
+const char *plan_map_get(const plan_settings *map, const char *key)
+{
+	vec_for (pair, map)
+		if (str_same(pair->key, key))
+			return pair->value;
+	return NULL;
+}
+
 const struct plan_type plan_type_map = {read_map, map_json, plan_map_done, .expected = "a map",
 					.range = "a map of texts"};
 

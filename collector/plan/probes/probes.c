@@ -45,9 +45,9 @@ const struct plan_key plan_probe_keys[] = {
 	{"probe.checks.NAME.every", &plan_type_duration, AT(every_us), 50 * MS, HOUR, NULL},
 	{"probe.checks.NAME.timeout", &plan_type_duration, AT(timeout_us), 10 * MS, HOUR, NULL},
 	{"probe.checks.NAME.required", &plan_type_bool, AT(required), 0, 0, "false"},
+	{NULL},
 };
 /* clang-format on */
-const size_t plan_n_probe_keys = sizeof plan_probe_keys / sizeof *plan_probe_keys;
 
 /* ---- the keys of one kind -------------------------------------------------------------------- */
 
@@ -70,7 +70,7 @@ static key_list keys_of(enum probe_kind kind)
 {
 	key_list keys = {0};
 
-	for (size_t i = 0; i < plan_n_probe_keys; i++) {
+	for (size_t i = 0; plan_probe_keys[i].path; i++) {
 		struct plan_key key = plan_probe_keys[i];
 
 		key.path = below_section(key.path, sections[kind]);
@@ -247,33 +247,6 @@ static const struct plan_type type_query = {read_query, text_json, text_done,
 
 /* ---- reading --------------------------------------------------------------------------------- */
 
-static struct plan_probe_place *find_place(const struct plan_draft *draft, const char *path)
-{
-	struct plan_probe_place *place;
-
-	vec_each (place, &draft->probe_places)
-		if (strcmp(place->path, path) == 0)
-			return place;
-	return NULL;
-}
-
-const struct plan_node *plan_probes_where(const struct plan_draft *draft, const char *path)
-{
-	const struct plan_probe_place *place = find_place(draft, path);
-
-	return place ? place->value : NULL;
-}
-
-static void set_place(struct plan_draft *draft, const char *path, const struct plan_node *value)
-{
-	struct plan_probe_place *place = find_place(draft, path);
-
-	if (place)
-		place->value = value;
-	else
-		vec_push(&draft->probe_places, (struct plan_probe_place){mem_strdup(path), value});
-}
-
 bool plan_probes_has_path(const char *path)
 {
 	return below_section(path, "probe.search") || below_section(path, "probe.alerts") ||
@@ -293,7 +266,7 @@ static struct plan_probe *probe_named(struct plan_draft *draft, enum probe_kind 
 	vec_push(&draft->plan.probes, (struct plan_probe){.name = mem_strdup(name), .kind = kind});
 	probe = &draft->plan.probes.v[draft->plan.probes.n - 1];
 	section = plan_probe_section(probe);
-	set_place(draft, section, at);
+	plan_set_place(draft, section, at);
 	return probe;
 }
 
@@ -320,20 +293,8 @@ static int check_name(const char *name, const struct plan_node *at, const char *
 static int read_key(const struct plan_node *value, const char *path, struct plan_key key,
 		    struct plan_probe *probe, struct plan_draft *draft, struct err *err)
 {
-	const struct plan_node *before = plan_probes_where(draft, path);
-	void *to = (char *)probe + key.offset;
-
-	/* As for every key, --set counts over the file. It has no line. */
-	if (before && value->key_line && !before->key_line)
-		return 0;
-	if (before && value->key_line)
-		return plan_fail_key(value, path, err, "duplicate key; already set on line %d",
-				     before->key_line);
-	if (before && key.type->done)
-		key.type->done(to);
-	set_place(draft, path, value);
 	key.path = path;
-	return key.type->read(value, &key, to, err);
+	return plan_read_key(value, &key, (char *)probe + key.offset, draft, err);
 }
 
 static int read_entries(const struct plan_node *map, const char *path, struct plan_draft *draft,
@@ -439,7 +400,7 @@ static const struct plan_node *place_of(const struct checking *c, const char *ke
 {
 	mem_auto char *path = mem_printf("%s.%s", c->section, key);
 
-	return plan_probes_where(c->draft, path);
+	return plan_where(c->draft, path);
 }
 
 /* The error points to the key's value, or to the probe if the plan does not have the key. */
@@ -596,7 +557,7 @@ static json_t *probe_json(const struct plan_probe *probe)
 		if (json_is_array(value) && !json_array_size(value))
 			json_decref(value);
 		else if (value)
-			plan_json_put(map, key->path, value);
+			json_set_at(map, key->path, value);
 	}
 	return map;
 }
@@ -641,9 +602,6 @@ static void probes_done(void *at)
 		free(probe->name);
 	}
 	vec_done(&draft->plan.probes);
-	vec_for (place, &draft->probe_places)
-		free(place->path);
-	vec_done(&draft->probe_places);
 }
 
 const struct plan_type plan_type_search = {NULL, search_json, probes_done,

@@ -9,9 +9,9 @@
 #include "collector/plan/impl.h"
 
 /* The offsets are in struct plan_probe. In the path of a check, NAME stands for its name. auth and
- * tls have no rows here: they take the keys of cluster.auth and cluster.tls. */
+ * tls have no rows here: they take the keys of cluster.auth and cluster.tls. The last row has no
+ * path. */
 extern const struct plan_key plan_probe_keys[];
-extern const size_t plan_n_probe_keys;
 
 /* The types of the three rows of plan_keys. They do not read; plan_probes_read does. */
 extern const struct plan_type plan_type_search, plan_type_alerts, plan_type_checks;
@@ -23,7 +23,5 @@ int plan_probes_read(const struct plan_node *value, const char *path, struct pla
 		     struct err *err);
 /* A part of plan_check: fills in the defaults, and refuses keys that do not go together. */
 int plan_probes_check(struct plan_draft *draft, struct err *err);
-/* Returns the place of such a key or section, or NULL if the plan does not have it. */
-const struct plan_node *plan_probes_where(const struct plan_draft *draft, const char *path);
 
 #endif
