@@ -156,11 +156,3 @@ int verify_views_all(struct verify *v, struct err *err)
 	}
 	return err->code;
 }
-
-void verify_views_done(struct verify *v)
-{
-	for (size_t i = 0; i < v->held.n; i++)
-		snapshot_free(v->views.v[v->held.v[i]].view);
-	vec_done(&v->held);
-	vec_done(&v->views);
-}
