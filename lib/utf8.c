@@ -29,27 +29,3 @@ bool utf8_is_control(uint32_t c)
 	return c < 0x20 || (c >= 0x7f && c < 0xa0) || (c >= 0x202a && c <= 0x202e) ||
 	       (c >= 0x2066 && c <= 0x2069);
 }
-
-enum { MAX_CHAR = 4, MORE = sizeof "..." - 1 }; /* bytes */
-
-void utf8_clean(const char *text, size_t size, size_t max_bytes, struct str *ret_text)
-{
-	size_t start = ret_text->n;
-
-	for (size_t i = 0; i < size;) {
-		uint32_t c = 0;
-		size_t n = utf8_char(text + i, size - i, &c);
-
-		if (ret_text->n - start + MAX_CHAR + MORE > max_bytes) {
-			str_add(ret_text, "...");
-			return;
-		}
-		if (n == 0)
-			str_add(ret_text, "\xef\xbf\xbd");
-		else if (c < 0x20 || c == 0x7f)
-			str_add(ret_text, " ");
-		else
-			str_add_n(ret_text, text + i, n);
-		i += n ? n : 1;
-	}
-}

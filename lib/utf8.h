@@ -2,7 +2,6 @@
 #ifndef REJOIN_LIB_UTF8_H
 #define REJOIN_LIB_UTF8_H
 
-#include "lib/str.h"
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -14,9 +13,5 @@ size_t utf8_char(const char *text, size_t size, uint32_t *ret_c);
 /* True for characters that a terminal obeys instead of showing: C0 and C1 controls, DEL, and those
  * that change the direction of the text. */
 bool utf8_is_control(uint32_t c);
-
-/* Adds text as one line of valid UTF-8, at most max_bytes long. U+FFFD replaces invalid bytes;
- * "..." marks what was cut off. */
-void utf8_clean(const char *text, size_t size, size_t max_bytes, struct str *ret_text);
 
 #endif

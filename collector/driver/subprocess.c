@@ -2,8 +2,8 @@
 #include "collector/plan/parse/value.h"
 #include "lib/clock.h"
 #include "lib/format/secret.h"
+#include "lib/format/text.h"
 #include "lib/mem.h"
-#include "lib/utf8.h"
 #include <errno.h>
 #include <fcntl.h>
 #include <fnmatch.h>
@@ -159,7 +159,7 @@ static void explain(struct subprocess *call)
 	}
 	if (line < end) {
 		str_add(why, ": ");
-		utf8_clean(line, (size_t)(end - line), MAX_LINE, why);
+		text_clean_line(line, (size_t)(end - line), MAX_LINE, why);
 	}
 }
 

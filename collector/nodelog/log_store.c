@@ -1,5 +1,5 @@
 #include "collector/nodelog/log_store.h"
-#include "lib/utf8.h"
+#include "lib/format/text.h"
 
 enum { MAX_TEXT_BYTES = 1024, MAX_NAME_BYTES = 256 };
 
@@ -11,7 +11,7 @@ static char *clean_text(struct log_slice slice, size_t max_bytes)
 	if (!slice.s)
 		return NULL;
 	str_add(&clean, "");
-	utf8_clean(slice.s, slice.n, max_bytes, &clean);
+	text_clean_line(slice.s, slice.n, max_bytes, &clean);
 	return str_take(&clean);
 }
 

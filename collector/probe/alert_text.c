@@ -2,8 +2,8 @@
 #include "lib/crypto/hash.h"
 #include "lib/format/json.h"
 #include "lib/format/secret.h"
+#include "lib/format/text.h"
 #include "lib/mem.h"
-#include "lib/utf8.h"
 #include <stdlib.h>
 #include <string.h>
 
@@ -24,7 +24,7 @@ static void clean_text(struct cleaner *cleaner, const char *text, struct str *re
 	str_add_n(&cleaner->whole, masked.s, masked.n + 1);
 	str_clear(ret_clean);
 	str_add(ret_clean, "");
-	utf8_clean(masked.s, masked.n, MAX_TEXT_BYTES, ret_clean);
+	text_clean_line(masked.s, masked.n, MAX_TEXT_BYTES, ret_clean);
 	if (strcmp(ret_clean->s, masked.s) != 0)
 		cleaner->has_lost = true;
 }

@@ -1,8 +1,8 @@
 #include "collector/probe/prober.h"
 #include "lib/clock.h"
 #include "lib/format/secret.h"
+#include "lib/format/text.h"
 #include "lib/mem.h"
-#include "lib/utf8.h"
 #include <string.h>
 
 enum { MAX_DETAIL_BYTES = 300 };
@@ -79,7 +79,7 @@ static char *clean_detail(const char *detail)
 	/* Mask before the cut, which could otherwise leave the first half of a secret. */
 	str_add(&masked, detail);
 	secret_mask_message(&masked);
-	utf8_clean(masked.s, masked.n, MAX_DETAIL_BYTES, &clean);
+	text_clean_line(masked.s, masked.n, MAX_DETAIL_BYTES, &clean);
 	return str_take(&clean);
 }
 

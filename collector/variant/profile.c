@@ -8,8 +8,8 @@
 #include "lib/format/json.h"
 #include "lib/format/quantity.h"
 #include "lib/format/secret.h"
+#include "lib/format/text.h"
 #include "lib/mem.h"
-#include "lib/utf8.h"
 #include "schema/store/variants.h"
 #include "schema/types/setting_names.h"
 #include <inttypes.h>
@@ -59,7 +59,7 @@ static void put_value(json_t *settings, const char *name, const char *value)
 	if (is_left_out(name))
 		return;
 	str_add(&text, "");
-	utf8_clean(masked, strlen(masked), MAX_VALUE_BYTES, &text);
+	text_clean_line(masked, strlen(masked), MAX_VALUE_BYTES, &text);
 	if (strlen(masked) > MAX_VALUE_BYTES) {
 		hash_sha256_hex(masked, strlen(masked), hex);
 		str_addf(&text, " (SHA-256 %.8s)", hex);

@@ -62,6 +62,29 @@ char *text_clean(const char *s)
 	return str_take(&out);
 }
 
+void text_clean_line(const char *text, size_t size, size_t max_bytes, struct str *ret_text)
+{
+	enum { MAX_CHAR = 4, MORE = sizeof "..." - 1 }; /* bytes */
+	size_t start = ret_text->n;
+
+	for (size_t i = 0; i < size;) {
+		uint32_t c = 0;
+		size_t n = utf8_char(text + i, size - i, &c);
+
+		if (ret_text->n - start + MAX_CHAR + MORE > max_bytes) {
+			str_add(ret_text, "...");
+			return;
+		}
+		if (n == 0)
+			str_add(ret_text, "\xef\xbf\xbd");
+		else if (c < 0x20 || c == 0x7f)
+			str_add(ret_text, " ");
+		else
+			str_add_n(ret_text, text + i, n);
+		i += n ? n : 1;
+	}
+}
+
 static size_t width_of(uint32_t c)
 {
 	static const struct {

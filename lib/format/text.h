@@ -8,6 +8,9 @@
 /* Returns a copy without control characters (a tab or newline becomes a space) and with U+FFFD for
  * anything that is not UTF-8. The caller frees it. NULL gives NULL. */
 char *text_clean(const char *s);
+/* Adds text as one line of valid UTF-8, at most max_bytes long. U+FFFD replaces invalid bytes;
+ * "..." marks what was cut off. */
+void text_clean_line(const char *text, size_t size, size_t max_bytes, struct str *ret_text);
 
 /* Returns the width of s on a terminal: wide characters take two columns, combining marks none. */
 size_t text_width(const char *s);

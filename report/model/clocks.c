@@ -87,10 +87,32 @@ const char *clocks_conflict_in(const struct model *model, enum metric metric)
 	return clocks_conflict(set);
 }
 
-bool clocks_are_observed(const struct model *model)
+/* True if there are trials, and all were timed by the rules of onset.h. */
+static bool are_clocks_observed(const struct model *model)
 {
 	vec_for (trial, &model->trials)
 		if (!(trial->clocks.applied & 1U << RULE_SHUTDOWN))
 			return false;
 	return model->trials.n > 0;
+}
+
+const char *model_from_text(const struct model *model)
+{
+	static const char *const texts[N_ORIGINS] = {
+		[ORIGIN_FAULT_ISSUED] = "the moment rejoin issued the fault",
+		[ORIGIN_FAULT_DONE] = "the moment the fault command returned",
+		[ORIGIN_HTTP_REFUSED] = "the moment the node stopped responding to HTTP requests",
+		[ORIGIN_PROCESS_GONE] = "the moment the node's process exited"};
+
+	if (model->from != ORIGIN_FAULT_ISSUED)
+		return texts[model->from];
+	if (model_is_watched(model))
+		return model_is_logged(model) ? "when a node lost its master" : "the first symptom";
+	if (are_clocks_observed(model))
+		return "the moment the fault took effect";
+	vec_for (cluster, &model->clusters)
+		if (str_same(cluster->driver, "command"))
+			return "the moment the command reached the node (before rejoin 1.6, when "
+			       "it was issued)";
+	return texts[model->from];
 }

@@ -20,7 +20,4 @@ const char *clocks_conflict(struct model_clocks set);
 /* The same for all trials. */
 const char *clocks_conflict_in(const struct model *model, enum metric metric);
 
-/* True if there are trials, and all were timed by the rules of onset.h. */
-bool clocks_are_observed(const struct model *model);
-
 #endif

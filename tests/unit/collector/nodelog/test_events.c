@@ -1,6 +1,6 @@
 #include "collector/nodelog/events.h"
 #include "lib/clock.h"
-#include "lib/utf8.h"
+#include "lib/format/text.h"
 #include "tests/unit/unit.h"
 #include <glob.h>
 #include <inttypes.h>
@@ -264,7 +264,7 @@ static void cleans(const char *in, size_t max_bytes, const char *expected)
 	struct str out = STR_INIT;
 
 	str_add(&out, "");
-	utf8_clean(in, strlen(in), max_bytes, &out);
+	text_clean_line(in, strlen(in), max_bytes, &out);
 	assert_string_equal(out.s, expected);
 	assert_true(out.n <= max_bytes);
 	str_done(&out);

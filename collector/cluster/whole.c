@@ -1,0 +1,48 @@
+/* Answers questions about the open cluster from its last polls. */
+#include "collector/cluster/session.h"
+#include <stdio.h>
+
+bool cluster_is_whole_at(const struct session *s, enum health least_health, char *why, size_t size)
+{
+	/* A watch takes the cluster as it is. */
+	int n_voters = plan_watches_only(s->plan) || s->are_spares_returning
+			       ? 0
+			       : plan_voters(s->plan->clusters.v[s->cluster].master_eligible);
+	const struct str *missing = &observe_roster_tracker(s->observe)->missing;
+
+	/* This comes first, because it may be why health is not green. */
+	if (missing->n) {
+		if (size)
+			snprintf(why, size, "%s", missing->s);
+		return false;
+	}
+	return track_is_whole(observe_track(s->observe), (size_t)n_voters, least_health, why, size);
+}
+
+bool cluster_is_whole(const struct session *s, char *why, size_t size)
+{
+	bool may_be_yellow = plan_accepts_yellow(s->plan);
+
+	return cluster_is_whole_at(s, may_be_yellow ? HEALTH_YELLOW : HEALTH_GREEN, why, size);
+}
+
+const struct snapshot *cluster_view(const struct session *s)
+{
+	const struct snapshot *view = NULL;
+	for (int i = 0; i < (int)s->driver->nodes.n && !view; i++)
+		view = track_view(observe_track(s->observe), i);
+	return view;
+}
+
+int64_t cluster_term(const struct session *s)
+{
+	int64_t term = 0;
+
+	for (int i = 0; i < (int)s->driver->nodes.n; i++) {
+		const struct snapshot *view = track_view(observe_track(s->observe), i);
+
+		if (view && view->master_id)
+			term = track_max(term, view->term);
+	}
+	return term;
+}
