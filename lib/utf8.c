@@ -1,31 +1,56 @@
 #include "lib/utf8.h"
+#include <endian.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistr.h>
 
 size_t utf8_char(const char *text, size_t size, uint32_t *ret_c)
 {
-	static const uint32_t least[] = {0, 0, 0x80, 0x800, 0x10000};
-	const unsigned char *s = (const unsigned char *)text;
-	size_t n = s[0] < 0x80		   ? 1
-		   : (s[0] & 0xe0) == 0xc0 ? 2
-		   : (s[0] & 0xf0) == 0xe0 ? 3
-		   : (s[0] & 0xf8) == 0xf0 ? 4
-					   : 0;
-	uint32_t c = n == 1 ? s[0] : s[0] & (0x7fU >> n);
+	ucs4_t c;
+	int n = u8_mbtoucr(&c, (const uint8_t *)text, size);
 
-	if (n > size)
-		return 0;
-	for (size_t i = 1; i < n; i++) {
-		if ((s[i] & 0xc0) != 0x80)
-			return 0;
-		c = c << 6 | (s[i] & 0x3f);
-	}
-	if (!n || c < least[n] || c > 0x10ffff || (c >= 0xd800 && c < 0xe000))
+	if (n < 0)
 		return 0;
 	*ret_c = c;
-	return n;
+	return (size_t)n;
 }
 
 bool utf8_is_control(uint32_t c)
 {
 	return c < 0x20 || (c >= 0x7f && c < 0xa0) || (c >= 0x202a && c <= 0x202e) ||
 	       (c >= 0x2066 && c <= 0x2069);
+}
+
+enum utf16_order utf16_order_of_mark(const char *text, size_t size)
+{
+	if (size >= 2 && memcmp(text, "\xff\xfe", 2) == 0)
+		return UTF16_LITTLE_ENDIAN;
+	return size >= 2 && memcmp(text, "\xfe\xff", 2) == 0 ? UTF16_BIG_ENDIAN : UTF16_NONE;
+}
+
+size_t utf8_from_utf16(enum utf16_order order, const char *text, size_t size, char *ret_utf8,
+		       size_t *ret_n_left)
+{
+	size_t n_written = 0;
+
+	while (size >= 2) {
+		size_t n_units = size >= 4 ? 2 : 1;
+		uint16_t units[2];
+		ucs4_t c;
+		int n_taken;
+
+		for (size_t i = 0; i < n_units; i++) {
+			memcpy(&units[i], text + 2 * i, 2);
+			units[i] =
+				order == UTF16_BIG_ENDIAN ? be16toh(units[i]) : le16toh(units[i]);
+		}
+		n_taken = u16_mbtoucr(&c, units, n_units);
+		if (n_taken == -2)
+			break; /* The second half of the character is missing. */
+		text += 2 * (size_t)abs(n_taken);
+		size -= 2 * (size_t)abs(n_taken);
+		n_written += (size_t)u8_uctomb((uint8_t *)ret_utf8 + n_written, c, 4);
+	}
+	*ret_n_left = size;
+	return n_written;
 }

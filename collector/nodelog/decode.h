@@ -1,17 +1,17 @@
 /* decode: turns a text into plain UTF-8 with a newline after each line, as servers write it.
- * Windows writes UTF-16, terminals add colours, and web pages have no-break spaces. */
+ * PowerShell writes UTF-16 with a byte order mark, terminals add colours, and web pages have
+ * no-break spaces. */
 #ifndef REJOIN_COLLECTOR_NODELOG_DECODE_H
 #define REJOIN_COLLECTOR_NODELOG_DECODE_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "lib/utf8.h"
 
 /* What has to be known of the text so far. All zero: it begins. */
 struct decode {
 	bool has_begun;
-	bool is_wide, is_big; /* UTF-16, with the high byte first */
-	bool has_returns;     /* only "\r" ends a line */
-	char rest[4];	      /* of a character in UTF-16 */
+	enum utf16_order order;
+	bool has_returns; /* only "\r" ends a line */
+	char rest[4];	  /* of a character in UTF-16 */
 	size_t n_rest;
 };
 

@@ -98,7 +98,7 @@ static int read_logs(struct input *input, const struct asked *asked, struct err 
 			"%s: no Elasticsearch or OpenSearch log lines found; the file begins with: "
 			"%s",
 			input->others.v[0], input->first_line);
-	return err_advise(err, WHERE_LOGS_ARE);
+	return err_advise(err, WHERE_LOGS_ARE "; if this is such a log, save it as UTF-8");
 }
 
 /* ---- the verb ---- */

@@ -4,6 +4,7 @@
 #include "lib/utf8.h"
 #include <stdbool.h>
 #include <string.h>
+#include <uniwidth.h>
 
 const char *text_add_char(struct str *str, const char *s)
 {
@@ -85,23 +86,6 @@ void text_clean_line(const char *text, size_t size, size_t max_bytes, struct str
 	}
 }
 
-static size_t width_of(uint32_t c)
-{
-	static const struct {
-		uint32_t first, last;
-	} wide[] = {{0x1100, 0x115f},	{0x2e80, 0xa4cf},   {0xac00, 0xd7a3},  {0xf900, 0xfaff},
-		    {0xfe30, 0xfe6f},	{0xff00, 0xff60},   {0xffe0, 0xffe6},  {0x1f300, 0x1f64f},
-		    {0x1f680, 0x1f6ff}, {0x1f900, 0x1f9ff}, {0x20000, 0x3fffd}};
-
-	if ((c >= 0x300 && c <= 0x36f) || c == 0x200b || c == 0x200d ||
-	    (c >= 0xfe00 && c <= 0xfe0f))
-		return 0;
-	for (size_t i = 0; i < sizeof wide / sizeof *wide; i++)
-		if (c >= wide[i].first && c <= wide[i].last)
-			return 2;
-	return 1;
-}
-
 /* Returns the width of the character at *s, and moves *s to the next one. */
 static size_t take_char(const char **s)
 {
@@ -109,7 +93,7 @@ static size_t take_char(const char **s)
 	size_t n = utf8_char(*s, SIZE_MAX, &c);
 
 	*s += n ? n : 1;
-	return n ? width_of(c) : 1;
+	return n ? (size_t)abs(uc_width(c, "UTF-8")) : 1; /* -1 is for control characters. */
 }
 
 size_t text_width(const char *s)

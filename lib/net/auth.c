@@ -6,6 +6,7 @@
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include "lib/str.h"
+#include "lib/utf8.h"
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -36,31 +37,24 @@ static const char *after_utf8_mark(const char *text)
 	return str_starts(text, mark) ? text + strlen(mark) : text;
 }
 
-/* Replaces the n bytes of a file by its first line, without a byte order mark. PowerShell writes
- * UTF-16, which is converted. Returns false if such a line is not ASCII. */
-static bool keep_first_line(char *text, size_t n)
+/* Returns the first line of a file's n bytes, without a byte order mark. PowerShell writes UTF-16.
+ * The caller calls auth_wipe. */
+static char *copy_first_line(const char *bytes, size_t n)
 {
-	bool is_big_endian = str_starts(text, "\xfe\xff"), is_ascii = true;
-	size_t n_kept = 0;
+	enum utf16_order order = utf16_order_of_mark(bytes, n);
+	mem_auto char *text = mem_alloc(2 * n + 1);
+	const char *start;
+	char *line;
+	size_t n_left;
 
-	if (is_big_endian || str_starts(text, "\xff\xfe")) {
-		for (size_t at = 2; at + 1 < n && is_ascii; at += 2) {
-			const char *low = is_big_endian ? text + at + 1 : text + at;
-			const char *high = is_big_endian ? text + at : text + at + 1;
-
-			is_ascii = !*high && (unsigned char)*low < 0x80;
-			if (strchr("\r\n", *low))
-				break;
-			text[n_kept++] = *low;
-		}
-	} else {
-		const char *line = after_utf8_mark(text);
-
-		n_kept = strcspn(line, "\r\n");
-		memmove(text, line, n_kept);
-	}
-	explicit_bzero(text + n_kept, n - n_kept);
-	return is_ascii;
+	if (order == UTF16_NONE)
+		memcpy(text, bytes, n);
+	else
+		utf8_from_utf16(order, bytes, n, text, &n_left);
+	start = after_utf8_mark(text);
+	line = mem_strndup(start, strcspn(start, "\r\n"));
+	explicit_bzero(text, 2 * n);
+	return line;
 }
 
 static int from_env(const char *name, char **ret_secret, struct err *err)
@@ -89,13 +83,12 @@ static int from_file(const char *path, bool may_be_open, char **ret_secret, stru
 			"%s: the file is empty or too long; a secret must be 1 to %d bytes", path,
 			MAX_SECRET);
 	} else {
-		ssize_t n;
+		char bytes[MAX_SECRET];
+		ssize_t n = read(fd, bytes, sizeof bytes);
 
-		secret = mem_alloc(MAX_SECRET + 1);
-		n = read(fd, secret, MAX_SECRET);
-		if (n > 0 && !keep_first_line(secret, (size_t)n))
-			err_set(err, ERR_ENV, "%s: the file is in UTF-16; save it as UTF-8", path);
-		else if (!*secret)
+		secret = copy_first_line(bytes, n > 0 ? (size_t)n : 0);
+		explicit_bzero(bytes, sizeof bytes);
+		if (!*secret)
 			err_set(err, ERR_ENV, "%s: the first line is empty; put the secret there",
 				path);
 	}

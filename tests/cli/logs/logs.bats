@@ -107,6 +107,11 @@ END
     run rejoin logs text
     [ "$status" -eq 3 ]
     [[ $output == *"text: no Elasticsearch or OpenSearch log lines found; the file begins with: no log; try /var/log/elasticsearch/ "* ]]
+    echo '[2026-01-02T03:04:05,678][INFO ][o.e.n.Node] [n1] started' > utf-8.log
+    run -0 rejoin logs utf-8.log
+    iconv -t UTF-16LE utf-8.log > unmarked.log
+    run -3 rejoin logs unmarked.log
+    [[ $output == *"no Elasticsearch or OpenSearch log lines found"*"save it as UTF-8" ]]
     run rejoin logs - < /dev/null
     [[ $output == *"the input is empty; try /var/log/elasticsearch/ "* ]]
     seq 200000 | gzip | head -c 300000 > cut.gz

@@ -173,7 +173,7 @@ for name, content in list(layouts.items()):
     if name.endswith(".json"):
         layouts["tabs-" + name] = re.sub(r"(?m)^ +", lambda spaces: "\t" * len(spaces[0]), content)
 wide = {"utf-16.log": ("\ufeff" + text).encode("utf-16-le"), "utf-16-be.log": ("\ufeff" + text).encode("utf-16-be"),
-        "utf-16-no-mark.json": layouts["ecs.json"].encode("utf-16-le")}
+        "utf-16.json": ("\ufeff" + layouts["ecs.json"]).encode("utf-16-le")}
 for name, content in layouts.items():
     with open(os.path.join(folder, name), "w", encoding="utf-8", newline="") as file:
         file.write(content)

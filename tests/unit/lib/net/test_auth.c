@@ -164,8 +164,8 @@ static void a_byte_order_mark_is_not_part_of_the_secret(void **state)
 	makes(file, "", "Bearer ox");
 	fill(path, "\xfe\xff\0o\0x", 6, 0600);
 	makes(file, "", "Bearer ox");
-	fill(path, "\xff\xfeo\0\n\x01", 6, 0600);
-	refuses(file, "save it as UTF-8", NULL);
+	fill(path, "\xff\xfeo\0\n\x01\x3d\xd8\0\xde", 10, 0600);
+	makes(file, "", "Bearer oĊ😀");
 	fill(path, "\xef\xbb\xbf\n", 4, 0600);
 	refuses(file, "first line is empty", NULL);
 	makes((struct auth){.bearer_env = VARIABLE}, "\xef\xbb\xbfox", "Bearer ox");
