@@ -1,9 +1,15 @@
 #include "collector/probe/alert_list.h"
 #include "collector/probe/alert_text.h"
+#include "lib/format/json.h"
 #include "lib/net/address.h"
 #include "lib/vec.h"
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
+
+#define CUT_OFF "the response is cut off"
+#define NOT_UTF8 "the response is not UTF-8; does a proxy change its encoding?"
+#include "lib/utf8.h"
 
 /* These bound the time of one step. */
 enum { MAX_STEP_BYTES = 4 << 20, MAX_LABELS = 500, MAX_TEXT_BYTES = 4096 };
@@ -55,93 +61,122 @@ static void break_list(struct alert_list *list, const char *why)
 		list->why = why;
 }
 
-static bool next_member(struct alert_list *list, struct json_cursor *cursor)
+static void skip_space(struct alert_list *list)
 {
-	return json_cursor_next_member(cursor, MAX_TEXT_BYTES, &list->key);
+	while (list->at < list->end && isspace((unsigned char)*list->at))
+		list->at++;
 }
 
-static bool key_is(const struct alert_list *list, const char *key)
+/* Takes c off the text if it comes next. */
+static bool take_sign(struct alert_list *list, char c)
 {
-	return strcmp(list->key.s, key) == 0;
+	uint32_t next;
+
+	skip_space(list);
+	if (list->at == list->end)
+		break_list(list, CUT_OFF);
+	else if (!utf8_char(list->at, (size_t)(list->end - list->at), &next) || !next)
+		break_list(list, NOT_UTF8);
+	if (list->why || *list->at != c)
+		return false;
+	list->at++;
+	return true;
 }
 
-/* Reads the next value. Returns "" unless it is a string. */
-static const char *take_word(struct alert_list *list)
+/* Takes the next value off the text. Returns NULL if that breaks the list. */
+static json_t *take_value(struct alert_list *list)
 {
-	if (json_cursor_take_text(&list->cursor, MAX_TEXT_BYTES, &list->text))
-		return list->text.s;
-	json_cursor_skip_value(&list->cursor);
-	return "";
+	const size_t flags =
+		JSON_DECODE_ANY | JSON_DISABLE_EOF_CHECK | JSON_ALLOW_NUL | JSON_DECODE_INT_AS_REAL;
+	size_t n_left = (size_t)(list->end - list->at);
+	size_t n = n_left < MAX_STEP_BYTES ? n_left : MAX_STEP_BYTES;
+	json_error_t error;
+	json_t *value;
+
+	if (list->why)
+		return NULL;
+	value = json_loadb(list->at, n, flags, &error);
+	if (value)
+		list->at += error.position;
+	else if (json_error_code(&error) == json_error_premature_end_of_input)
+		break_list(list, n < n_left ? "an alert is larger than 4 MiB" : CUT_OFF);
+	else if (json_error_code(&error) == json_error_invalid_utf8)
+		break_list(list, NOT_UTF8);
+	else
+		break_list(list, sources[list->source].is_no_list);
+	return value;
+}
+
+/* Goes to the next item of the list or object that ends with closing. False at that end. */
+static bool next_item(struct alert_list *list, char closing, bool is_first)
+{
+	if (take_sign(list, closing))
+		return false;
+	if (!is_first && !take_sign(list, ','))
+		break_list(list, sources[list->source].is_no_list);
+	return !list->why;
 }
 
 /* ---- one alert ---- */
 
 /* Grafana may add a reason, as in "Alerting (NoData)". Older versions of Thanos say "FIRING". */
-static enum alert_state take_state(struct alert_list *list)
+static enum alert_state state_of(enum alert_source source, const json_t *alert)
 {
-	const char *text = take_word(list), *reason = strstr(text, " (");
+	const json_t *status =
+		source == ALERTS_OF_PROMETHEUS ? alert : json_object_get(alert, "status");
+	const char *text = json_text_or_empty(status, "state"), *reason = strstr(text, " (");
 	mem_auto char *word = mem_strndup(text, reason ? (size_t)(reason - text) : strlen(text));
+	bool is_muted = json_array_size(json_object_get(status, "mutedBy"));
+	enum alert_state state = STATE_UNKNOWN;
 
 	for (size_t i = 0; i < sizeof states / sizeof *states; i++)
-		if (states[i].source == list->source && strcasecmp(states[i].word, word) == 0)
-			return states[i].state;
-	return STATE_UNKNOWN;
-}
-
-static bool take_list_has_items(struct json_cursor *cursor)
-{
-	struct json_cursor inside = *cursor;
-
-	json_cursor_skip_value(cursor);
-	return json_cursor_enter_array(&inside) && json_cursor_next_item(&inside);
-}
-
-/* Alertmanager's: {"state": "active", "silencedBy": [], "inhibitedBy": [], "mutedBy": []} */
-static enum alert_state take_status(struct alert_list *list)
-{
-	enum alert_state state = STATE_UNKNOWN;
-	bool is_muted = false;
-
-	if (!json_cursor_enter_object(&list->cursor)) {
-		json_cursor_skip_value(&list->cursor);
-		return STATE_UNKNOWN;
-	}
-	while (next_member(list, &list->cursor)) {
-		if (key_is(list, "state"))
-			state = take_state(list);
-		else if (key_is(list, "mutedBy"))
-			is_muted = take_list_has_items(&list->cursor);
-		else
-			json_cursor_skip_value(&list->cursor);
-	}
+		if (states[i].source == source && strcasecmp(states[i].word, word) == 0)
+			state = states[i].state;
 	return state == STATE_FIRING && is_muted ? STATE_SUPPRESSED : state;
 }
 
-static void read_labels(struct alert_list *list, struct json_cursor cursor,
-			alert_labels *ret_labels)
+/* A NUL would end the text, so that a matcher would see only its beginning. */
+static char *copy_label_text(const char *text, size_t n)
 {
-	if (!json_cursor_enter_object(&cursor)) {
+	char *copy;
+
+	n = n < MAX_TEXT_BYTES ? n : MAX_TEXT_BYTES;
+	copy = memcpy(mem_alloc(n + 1), text, n);
+	for (size_t i = 0; i < n; i++)
+		if (!copy[i])
+			copy[i] = ' ';
+	return copy;
+}
+
+static void read_labels(struct alert_list *list, json_t *labels, alert_labels *ret_labels)
+{
+	const char *name;
+	json_t *value;
+
+	if (!json_is_object(labels))
 		break_list(list, "an alert has no labels");
-		return;
-	}
-	while (!list->why && next_member(list, &cursor)) {
-		if (ret_labels->n == MAX_LABELS)
-			break_list(list, "an alert has too many labels");
-		else if (!json_cursor_take_text(&cursor, MAX_TEXT_BYTES, &list->text))
+	if (json_object_size(labels) > MAX_LABELS)
+		break_list(list, "an alert has too many labels");
+	json_object_foreach (labels, name, value) {
+		struct alert_label label;
+
+		if (!json_is_string(value))
 			break_list(list, "an alert has a label that is not text");
-		else
-			vec_push(ret_labels, (struct alert_label){mem_strdup(list->key.s),
-								  mem_strdup(list->text.s)});
+		if (list->why)
+			return;
+		label.name = copy_label_text(name, strlen(name));
+		label.value = copy_label_text(json_string_value(value), json_string_length(value));
+		vec_push(ret_labels, label);
 	}
 }
 
 static enum alert_list_step judge_alert(struct alert_list *list, enum alert_state state,
-					struct json_cursor at_labels)
+					json_t *alert)
 {
 	enum alert_list_step step = ALERT_LIST_OTHER;
 	vec_auto alert_labels labels = {0};
 
-	read_labels(list, at_labels, &labels);
+	read_labels(list, json_object_get(alert, "labels"), &labels);
 	if (!list->why && alert_match_holds(list->match, labels.v, labels.n)) {
 		if (state == STATE_FIRING) {
 			alert_text_make(labels.v, labels.n, &list->name, &list->labels);
@@ -167,43 +202,33 @@ static enum alert_list_step judge_alert(struct alert_list *list, enum alert_stat
 
 static enum alert_list_step take_alert(struct alert_list *list)
 {
-	struct json_cursor at_labels = {.at = list->end, .end = list->end};
-	enum alert_state state = STATE_UNKNOWN;
+	json_auto_t *alert = take_value(list);
+	enum alert_state state = state_of(list->source, alert);
 
-	if (!json_cursor_enter_object(&list->cursor)) {
-		break_list(list, sources[list->source].is_no_list);
+	if (!json_is_object(alert))
 		return ALERT_LIST_BROKEN;
-	}
-	while (next_member(list, &list->cursor)) {
-		if (key_is(list, "labels"))
-			at_labels = list->cursor;
-		if (list->source == ALERTS_OF_PROMETHEUS && key_is(list, "state"))
-			state = take_state(list);
-		else if (list->source == ALERTS_OF_ALERTMANAGER && key_is(list, "status"))
-			state = take_status(list);
-		else
-			json_cursor_skip_value(&list->cursor);
-	}
-	if (list->cursor.is_broken || state == STATE_WAITING)
-		return ALERT_LIST_OTHER;
-	return judge_alert(list, state, at_labels);
+	return state == STATE_WAITING ? ALERT_LIST_OTHER : judge_alert(list, state, alert);
 }
 
 /* ---- what stands around the alerts ---- */
 
-/* Reads the outer object of Prometheus, up to its member "data" or its end. True: "data" is next.
- */
-static bool read_up_to_data(struct alert_list *list)
+/* Reads an object of Prometheus up to the value of this key, or with NULL to its end. Thanos Ruler
+ * writes "Alerts". */
+static bool read_up_to(struct alert_list *list, const char *wanted, bool is_first)
 {
-	while (next_member(list, &list->cursor)) {
-		if (key_is(list, "data"))
+	for (; next_item(list, '}', is_first); is_first = false) {
+		json_auto_t *key = take_value(list), *value = NULL;
+		const char *name = json_string_value(key);
+
+		if (!name || !take_sign(list, ':'))
+			break_list(list, sources[list->source].is_no_list);
+		else if (wanted && strcasecmp(name, wanted) == 0)
 			return true;
-		if (key_is(list, "status"))
-			list->has_succeeded = strcmp(take_word(list), "success") == 0;
-		else if (!key_is(list, "warnings"))
-			json_cursor_skip_value(&list->cursor);
+		value = take_value(list);
+		if (str_same(name, "status"))
+			list->has_succeeded = str_same(json_string_value(value), "success");
 		/* That is how Thanos says that one of its sources did not respond. */
-		else if (take_list_has_items(&list->cursor))
+		if (str_same(name, "warnings") && json_array_size(value))
 			break_list(list,
 				   "the response has warnings, so alerts may be missing from it");
 	}
@@ -211,103 +236,74 @@ static bool read_up_to_data(struct alert_list *list)
 }
 
 /* {"status": "success", "data": {"alerts": [ */
-static bool enter_prometheus_list(struct alert_list *list)
-{
-	struct json_cursor *cursor = &list->cursor;
-
-	if (!json_cursor_enter_object(cursor) || !read_up_to_data(list) ||
-	    !json_cursor_enter_object(cursor))
-		return false;
-	while (next_member(list, cursor)) {
-		/* Thanos Ruler writes the key with a capital. */
-		if (key_is(list, "alerts") || key_is(list, "Alerts")) {
-			/* Go writes a list that was never added to as null. */
-			list->is_list_null = json_cursor_take_null(cursor);
-			return list->is_list_null || json_cursor_enter_array(cursor);
-		}
-		json_cursor_skip_value(cursor);
-	}
-	return false;
-}
-
 static bool enter_list(struct alert_list *list)
 {
-	if (list->source == ALERTS_OF_PROMETHEUS)
-		return enter_prometheus_list(list);
-	return json_cursor_enter_array(&list->cursor);
+	json_auto_t *other = NULL;
+
+	if (list->at == list->end)
+		break_list(list, "the response is empty");
+	if (take_sign(list, '<'))
+		break_list(
+			list,
+			"the response is a web page; is there a login page in front of the API?");
+	if (list->source == ALERTS_OF_ALERTMANAGER)
+		return take_sign(list, '[');
+	if (!take_sign(list, '{') || !read_up_to(list, "data", true) || !take_sign(list, '{') ||
+	    !read_up_to(list, "alerts", true))
+		return false;
+	if (take_sign(list, '['))
+		return true;
+	/* Go writes a list that was never added to as null. */
+	other = take_value(list);
+	list->is_list_null = json_is_null(other);
+	return list->is_list_null;
 }
 
 static bool read_after_list(struct alert_list *list)
 {
 	if (list->source == ALERTS_OF_PROMETHEUS) {
-		while (next_member(list, &list->cursor))
-			json_cursor_skip_value(&list->cursor);
-		if (read_up_to_data(list) || !list->has_succeeded)
+		read_up_to(list, NULL, false);
+		if (read_up_to(list, "data", false) || !list->has_succeeded)
 			return false;
 	}
-	return json_cursor_finish(&list->cursor) && list->cursor.end == list->end;
+	skip_space(list);
+	return list->at == list->end;
 }
 
 /* ---- the list ---- */
 
 static enum alert_list_step take_step(struct alert_list *list)
 {
-	if (!list->is_in_list) {
-		list->is_in_list = enter_list(list);
-		if (!list->is_in_list)
-			return ALERT_LIST_BROKEN;
-	}
-	if (!list->is_list_null && json_cursor_next_item(&list->cursor))
+	bool is_first = !list->is_in_list;
+
+	list->is_in_list = true;
+	if (is_first && !enter_list(list))
+		return ALERT_LIST_BROKEN;
+	if (!list->is_list_null && next_item(list, ']', is_first))
 		return take_alert(list);
 	return read_after_list(list) ? ALERT_LIST_END : ALERT_LIST_BROKEN;
 }
 
-static const char *why_broken(const struct alert_list *list)
-{
-	const struct json_cursor *cursor = &list->cursor;
-
-	if (list->begin == list->end)
-		return "the response is empty";
-	if (!list->is_in_list && cursor->at < cursor->end && *cursor->at == '<')
-		return "the response is a web page; is there a login page in front of the API?";
-	if (cursor->is_broken && cursor->at == list->end)
-		return "the response is cut off";
-	if (cursor->is_broken && cursor->at == cursor->end)
-		return "an alert is larger than 4 MiB";
-	return list->why ? list->why : sources[list->source].is_no_list;
-}
-
 enum alert_list_step alert_list_next(struct alert_list *list)
 {
-	struct json_cursor *cursor = &list->cursor;
-	enum alert_list_step step;
+	enum alert_list_step step = take_step(list);
 
-	cursor->end =
-		list->end - cursor->at > MAX_STEP_BYTES ? cursor->at + MAX_STEP_BYTES : list->end;
-	step = take_step(list);
-	if (step != ALERT_LIST_BROKEN && !list->why && !cursor->is_broken)
-		return step;
-	list->why = why_broken(list);
-	return ALERT_LIST_BROKEN;
+	if (step == ALERT_LIST_BROKEN)
+		break_list(list, sources[list->source].is_no_list);
+	return list->why ? ALERT_LIST_BROKEN : step;
 }
 
 void alert_list_begin(struct alert_list *list, enum alert_source source,
 		      const struct alert_match *match, const char *text, size_t n)
 {
 	alert_list_done(list);
-	*list = (struct alert_list){.source = source,
-				    .match = match,
-				    .cursor = {.at = text},
-				    .begin = text,
-				    .end = text + n};
+	*list = (struct alert_list){.source = source, .match = match, .at = text, .end = text + n};
 }
 
 void alert_list_done(struct alert_list *list)
 {
 	str_done(&list->name);
 	str_done(&list->labels);
-	str_done(&list->key);
-	str_done(&list->text);
 }
 
 char *alert_list_url(enum alert_source source, const char *url)

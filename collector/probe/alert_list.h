@@ -8,7 +8,7 @@
 #define REJOIN_COLLECTOR_PROBE_ALERT_LIST_H
 
 #include "collector/plan/probes/alert_match.h"
-#include "lib/format/json_cursor.h"
+#include "lib/str.h"
 
 /* The path prefixes at which Grafana serves its own alerts. */
 #define ALERT_LIST_GRAFANA_PROMETHEUS "/api/prometheus/grafana"
@@ -32,10 +32,8 @@ struct alert_list {
 	/* Private: */
 	enum alert_source source;
 	const struct alert_match *match;
-	struct json_cursor cursor;
-	const char *begin, *end;
+	const char *at, *end;
 	bool is_in_list, is_list_null, has_succeeded;
-	struct str key, text;
 };
 
 /* list is {0} or was used before. text and match must stay until the list is read. */

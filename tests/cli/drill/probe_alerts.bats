@@ -140,16 +140,16 @@ reads_as_prometheus() {
     done
 }
 
-@test "thousands of alerts, and names of any bytes, are recorded as text" {
+@test "thousands of alerts, and names of any characters, are recorded as text" {
     begin_drill --set "probe.alerts.alertmanager=$monitor_url"
     {
-        printf '[{"status":{"state":"active"},"labels":{"alertname":"=1+1\\u0000\377\033[2J<b>"}}'
+        printf '[{"status":{"state":"active"},"labels":{"alertname":"=1+1\\u0000\\ufffd\\u001b[2J<b>"}}'
         printf ',{"status":{"state":"active"},"labels":{"alertname":"Many","n":"%d"}}' {1..2000}
         printf ']'
     } | set_file body
     rm "$monitor/body"
     finish_drill
-    [ "$(fired)" = "$(printf '=1+1\357\277\275\357\277\275 [2J<b> Many')" ]
+    [ "$(fired)" = "$(printf '=1+1 \357\277\275 [2J<b> Many')" ]
     [ "$(sqlite3 d.sqlite "SELECT count(*) FROM probe_interval WHERE alert = 'Many' AND json_valid(labels)")" = 2000 ]
     rejoin verify d.sqlite
 }

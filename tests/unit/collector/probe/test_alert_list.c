@@ -169,6 +169,8 @@ static void only_a_whole_list_says_that_nothing_fires(void **state)
 			"[{'labels':{},'status':{'mutedBy':['night'],'state':'active'}}]");
 
 	expect_broken(PROMETHEUS, "", "empty");
+	expect_broken(PROMETHEUS, "\xff\xfe{", "not UTF-8");
+	expect_broken(ALERTMANAGER, "[{'labels':{'alertname':'caf\xe9'}}]", "not UTF-8");
 	expect_broken(PROMETHEUS, "\n<html>", "web page");
 	expect_broken(ALERTMANAGER, "<!DOCTYPE html>", "web page");
 	expect_broken(PROMETHEUS, "{'status':'success','data':{'alerts':[", "cut off");
@@ -240,12 +242,13 @@ static void thanos_writes_capitals(void **state)
 static void labels_are_canonical_and_clean(void **state)
 {
 	reading_auto sorted = read_labels("'z':'1','alertname':'A','b':'\\u00e9'");
-	reading_auto odd = read_labels("'alertname':'a\\u0000b\xff\\n\\u001b[2J','\xc3':'\\ud800'");
+	reading_auto odd =
+		read_labels("'alertname':'a\\u0000b\\ufffd\\n\\u001b[2J','\\ufffd':'\\ufffd'");
 	reading_auto nameless = read_labels("");
 	json_auto_t *parsed = json_loads(odd.labels.s, 0, NULL);
 
 	assert_string_equal(sorted.labels.s, "{\"alertname\":\"A\",\"b\":\"é\",\"z\":\"1\"}\n");
-	assert_string_equal(odd.names.s, "a" FFFD "b" FFFD "  [2J\n");
+	assert_string_equal(odd.names.s, "a b" FFFD "  [2J\n");
 	assert_string_equal(json_text_or_empty(parsed, FFFD), FFFD);
 	assert_string_equal(nameless.names.s, "(no name)\n");
 }
