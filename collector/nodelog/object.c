@@ -1,4 +1,5 @@
 #include "collector/nodelog/object.h"
+#include "lib/format/json.h"
 #include "lib/mem.h"
 #include <errno.h>
 #include <jansson.h>
@@ -27,26 +28,11 @@ static void cut(struct str *str, size_t n)
 
 /* ---- fields ---- */
 
-/* Returns the value of a key such as "log.level", whose parts may also be objects in objects. */
-static const json_t *value_of(const json_t *object, const char *key)
-{
-	const json_t *value = json_object_get(object, key);
-
-	for (const char *dot = strchr(key, '.'); !value && dot; dot = strchr(dot + 1, '.')) {
-		mem_auto char *outer = mem_strndup(key, (size_t)(dot - key));
-
-		value = json_object_get(object, outer);
-		if (value)
-			value = value_of(value, dot + 1);
-	}
-	return value;
-}
-
 /* Returns the text of the first key that the object has. Kibana puts each value into a list. */
 static const char *text_of(const json_t *object, const char *const *keys)
 {
 	for (; *keys; keys++) {
-		const json_t *value = value_of(object, *keys);
+		const json_t *value = json_at(object, *keys);
 
 		if (json_is_array(value))
 			value = json_array_get(value, 0);
@@ -104,7 +90,7 @@ static enum held read_entry(struct search *search, const json_t *object, const c
 	if (!entry.time || !entry.message)
 		return NOTHING;
 	str_add(&stack, "");
-	add_stack(value_of(object, "error.stack_trace"), &stack);
+	add_stack(json_at(object, "error.stack_trace"), &stack);
 	add_stack(json_object_get(object, "stacktrace"), &stack);
 	search->reader->entry(search->reader->arg, &entry, stack.s);
 	return ONE;

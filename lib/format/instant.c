@@ -19,72 +19,35 @@ static bool has_shape(const char *s, size_t n, const char *shape)
 	return true;
 }
 
-static int64_t number(const char *digits, size_t n)
-{
-	int64_t value = 0;
-
-	for (size_t i = 0; i < n; i++)
-		value = value * 10 + digits[i] - '0';
-	return value;
-}
-
 bool instant_read_plain(const char *s, size_t n, int64_t *ret_utc_us)
 {
+	char text[INSTANT_PLAIN_BYTES + 1] = "";
 	struct tm tm = {0}, given;
 	time_t t;
 
 	if (!has_shape(s, n, "0000-00-00T00:00:00,000") &&
 	    !has_shape(s, n, "0000-00-00T00:00:00.000"))
 		return false;
-	tm.tm_year = (int)number(s, 4) - 1900;
-	tm.tm_mon = (int)number(s + 5, 2) - 1;
-	tm.tm_mday = (int)number(s + 8, 2);
-	tm.tm_hour = (int)number(s + 11, 2);
-	tm.tm_min = (int)number(s + 14, 2);
-	tm.tm_sec = (int)number(s + 17, 2);
+	if (strptime(memcpy(text, s, INSTANT_PLAIN_BYTES), "%FT%T", &tm) != text + 19)
+		return false;
 	given = tm;
 	t = timegm(&tm);
-	/* timegm turns 31 February into a day in March, and hour 25 into the next day */
+	/* strptime accepts 31 February and second 60, which timegm changes. */
 	if (tm.tm_year < FIRST_YEAR - 1900 || tm.tm_year > LAST_YEAR - 1900 ||
-	    tm.tm_mon != given.tm_mon || tm.tm_mday != given.tm_mday ||
-	    tm.tm_hour != given.tm_hour || tm.tm_min != given.tm_min || tm.tm_sec != given.tm_sec)
+	    tm.tm_mday != given.tm_mday || tm.tm_sec != given.tm_sec)
 		return false;
-	*ret_utc_us = (int64_t)t * US_PER_S + number(s + 20, 3) * US_PER_MS;
-	return true;
-}
-
-/* Reads "Z", "+01:00", "-0500", "+01" or "". False if it is something else. */
-static bool read_zone(const char *s, int64_t *ret_offset_us)
-{
-	size_t n = strlen(s);
-	const char *shape = n == 3 ? "00" : n == 5 ? "0000" : n == 6 ? "00:00" : NULL;
-	int64_t minutes;
-
-	*ret_offset_us = 0;
-	if (n == 0 || strcmp(s, "Z") == 0)
-		return true;
-	if (!shape || (s[0] != '+' && s[0] != '-') || !has_shape(s + 1, n - 1, shape))
-		return false;
-	minutes = number(s + 1, 2) * 60 + (n > 3 ? number(s + n - 2, 2) : 0);
-	*ret_offset_us = (s[0] == '-' ? -minutes : minutes) * 60 * US_PER_S;
+	*ret_utc_us = (int64_t)t * US_PER_S + strtol(text + 20, NULL, 10) * US_PER_MS;
 	return true;
 }
 
 /* Turns Kibana's "Mar 5, 2026 @ 02:10:11.482" into "2026-03-05T02:10:11.482". */
 static bool from_kibana(const char *s, char *ret_iso, size_t size)
 {
-	static const char months[] = "JanFebMarAprMayJunJulAugSepOctNovDec";
-	char month[4], time[13];
-	const char *at;
-	int day, year, end = 0;
+	struct tm day = {0};
+	const char *time = strptime(s, "%b %d, %Y @ ", &day);
+	size_t n = time ? strftime(ret_iso, size, "%FT", &day) : 0;
 
-	if (sscanf(s, "%3s %2d, %4d @ %12s%n", month, &day, &year, time, &end) != 4 || s[end])
-		return false;
-	at = strstr(months, month);
-	if (!at || (at - months) % 3 || strlen(month) != 3)
-		return false;
-	snprintf(ret_iso, size, "%04d-%02d-%02dT%s", year, (int)(at - months) / 3 + 1, day, time);
-	return true;
+	return n && (size_t)snprintf(ret_iso + n, size - n, "%s", time) < size - n;
 }
 
 int64_t instant_utc(struct instant_clock *clock, int64_t local_us)
@@ -170,7 +133,7 @@ static bool read_epoch(const char *s, int64_t *ret_utc_us)
 bool instant_read(struct instant_clock *clock, const char *s, int64_t *ret_utc_us)
 {
 	char kibana[64], iso[INSTANT_SIZE] = "";
-	int64_t offset_us;
+	struct tm zone = {0};
 
 	if (read_epoch(s, ret_utc_us)) {
 		clock->had_no_zone = false;
@@ -181,14 +144,14 @@ bool instant_read(struct instant_clock *clock, const char *s, int64_t *ret_utc_u
 		s = kibana;
 	if (instant_at(s, strlen(s), iso) != strlen(s) || !*s ||
 	    !instant_read_plain(iso, strlen(iso), ret_utc_us) ||
-	    !read_zone(iso + INSTANT_PLAIN_BYTES, &offset_us))
+	    (iso[INSTANT_PLAIN_BYTES] && !strptime(iso + INSTANT_PLAIN_BYTES, "%z", &zone)))
 		return false;
 	clock->has_seconds |= !memchr(s + 19, '.', strlen(s + 19)) && !strchr(s + 19, ',');
 	if (!iso[INSTANT_PLAIN_BYTES]) {
 		*ret_utc_us = instant_utc(clock, *ret_utc_us);
 		return true;
 	}
-	*ret_utc_us -= offset_us;
+	*ret_utc_us -= zone.tm_gmtoff * US_PER_S;
 	clock->had_no_zone = false;
 	clock->last_us = *ret_utc_us;
 	return true;
