@@ -339,7 +339,6 @@ static void parse_line(struct log_slice line, bool ended, log_events *events,
 		rest.n--;
 	event.text = events_parse_head(rest, &head);
 	if (!event.text.s) {
-		counts->n_before_first += counts->n_entries == 0;
 		read_below(line, counts->n_lines, events);
 		return;
 	}

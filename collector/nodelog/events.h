@@ -50,9 +50,8 @@ typedef VEC(struct log_event) log_events;
 #define EVENTS_MASTER_CHANGE " node changed {"
 
 struct log_counts {
-	int64_t n_lines;	/* includes an unfinished last line */
-	int64_t n_entries;	/* lines that start an entry */
-	int64_t n_before_first; /* lines before the first entry */
+	int64_t n_lines;   /* includes an unfinished last line */
+	int64_t n_entries; /* lines that start an entry */
 };
 
 /* The beginning of an entry, before its message. */

@@ -82,3 +82,18 @@ const plan_levels *plan_lengths(const struct plan_draft *draft, enum fault fault
 		return &none;
 	return &draft->lengths;
 }
+
+size_t plan_n_combinations(const struct plan_draft *draft)
+{
+	size_t n = draft->indices.n;
+
+	if (draft->variants.names.n)
+		n *= draft->variants.names.n;
+	if (draft->fields.n)
+		n *= draft->fields.n;
+	if (draft->replicas.n)
+		n *= draft->replicas.n;
+	for (size_t i = 0; i < draft->sweep.n && n <= PLAN_MAX_CLUSTERS; i++)
+		n *= draft->sweep.v[i].values.n;
+	return n;
+}

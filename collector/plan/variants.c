@@ -374,6 +374,11 @@ char *plan_variant_label(const struct plan_draft *draft, const json_t *levels)
 	return str_take(&label);
 }
 
+struct plan_cluster *plan_found_cluster(const struct plan *plan)
+{
+	return &plan->clusters.v[plan->found_variant];
+}
+
 bool plan_cluster_is_present(const struct plan *plan, const struct plan_cluster *cluster)
 {
 	return !plan->varies || cluster == &plan->clusters.v[plan->variant];
@@ -388,7 +393,7 @@ size_t plan_n_stopped(const struct plan *plan, int cluster)
 {
 	if (plan->varies != VARIES_SIZE)
 		return 0;
-	return (size_t)(plan->clusters.v[plan->found_variant].master_eligible -
+	return (size_t)(plan_found_cluster(plan)->master_eligible -
 			plan->clusters.v[cluster].master_eligible);
 }
 

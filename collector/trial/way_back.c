@@ -217,7 +217,7 @@ bool way_back_await_earlier(struct trial *t)
 		w.n_expected = (size_t)store_int(row, LAST_NODE_KEPT_DOWN_SHARDS);
 	}
 	/* hooks.apply may have restarted any node, and then shards move back to it, too. */
-	if (node < 0 && s->plan->hooks.apply && !t->err.code)
+	if (node < 0 && plan_may_restart_all(s->plan) && !t->err.code)
 		node = trial_node_to_ask(t);
 	if (node < 0 || node >= trial_n_nodes(t))
 		return !t->err.code;

@@ -136,7 +136,7 @@ int journal_recall(struct variation *v, struct err *err)
 		    (s->plan->hooks.apply && !v->folder))
 			return err_set(err, ERR_ENV,
 				       "the recording lacks how the cluster was found");
-		return cluster_recall_hosts(&s->plan->clusters.v[s->plan->found_variant], s->store,
+		return cluster_recall_hosts(plan_found_cluster(s->plan), s->store,
 					    store_int(row, VARIATION_TO_RESTORE_CLUSTER_ID), err);
 	}
 	return err->code;

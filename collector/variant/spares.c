@@ -17,11 +17,6 @@
 /* A process that has ended no longer responds after this time. */
 #define SILENT_AFTER_US (2 * US_PER_S)
 
-static struct plan_cluster *full_cluster(const struct plan *plan)
-{
-	return &plan->clusters.v[plan->found_variant];
-}
-
 static bool has_end_been_reported(const struct spare *spare)
 {
 	return spare->effect >= STOP_ASSUMED;
@@ -30,7 +25,7 @@ static bool has_end_been_reported(const struct spare *spare)
 /* Returns the ephemeral id of each member by its name; NULL: no node that stays up has a master. */
 static json_t *read_members(const struct session *s)
 {
-	vec_for (host, &full_cluster(s->plan)->hosts) {
+	vec_for (host, &plan_found_cluster(s->plan)->hosts) {
 		mem_auto char *path =
 			node_api_state_path(host->process.product, host->process.version);
 		json_auto_t *state = NULL;
@@ -147,7 +142,7 @@ void spares_close(struct variation *v)
 static int check_process(const struct spares *spares, const struct spare *spare, struct err *err)
 {
 	const struct session *s = &spares->full;
-	struct plan_host *host = &full_cluster(s->plan)->hosts.v[spare->node];
+	struct plan_host *host = &plan_found_cluster(s->plan)->hosts.v[spare->node];
 	struct plan_host now = {.url = mem_strdup(host->url)};
 	str_auto struct str proof = STR_INIT;
 

@@ -200,7 +200,7 @@ const struct recording *recording_without_studies(const struct recording *record
 	part->whole = recording;
 	for (size_t i = 0; i < all->arms.n; i++)
 		is_kept[i] = !model_varies_one_cluster(&all->studies.v[all->arms.v[i].study]);
-	part->model = model_copy(all);
+	part->model = *model_copy(all);
 	model_choose(&part->model, is_kept);
 	grouping_make(&part->model, NULL, recording->grouping.include_warmup, &part->grouping,
 		      &ignored);

@@ -19,6 +19,23 @@ static double column_s(const struct timeline_loader *l, const struct store_row *
 					  : (double)(store_int(row, column) - l->zero_us) / 1e6;
 }
 
+/* A number for each master, so that it has the same colour in every span: its index in nodes, or
+ * nodes.n plus its index in others. SIZE_MAX: name is NULL. */
+static size_t timeline_place(const struct timeline *timeline, const char *name)
+{
+	size_t place = 0;
+
+	if (!name)
+		return SIZE_MAX;
+	for (size_t i = 0; i < timeline->nodes.n; i++, place++)
+		if (strcmp(timeline->nodes.v[i].name, name) == 0)
+			return place;
+	for (size_t i = 0; i < timeline->others.n; i++, place++)
+		if (strcmp(timeline->others.v[i], name) == 0)
+			return place;
+	return place;
+}
+
 static const char *intern(struct timeline *t, const char *name)
 {
 	const char *clean = keep(text_clean(name));
@@ -368,21 +385,6 @@ const char *timeline_word(const struct timeline_span *span)
 	if (span->master)
 		return span->master;
 	return span->state == TIMELINE_NONE ? "no master" : "no response";
-}
-
-size_t timeline_place(const struct timeline *timeline, const char *name)
-{
-	size_t place = 0;
-
-	if (!name)
-		return SIZE_MAX;
-	for (size_t i = 0; i < timeline->nodes.n; i++, place++)
-		if (strcmp(timeline->nodes.v[i].name, name) == 0)
-			return place;
-	for (size_t i = 0; i < timeline->others.n; i++, place++)
-		if (strcmp(timeline->others.v[i], name) == 0)
-			return place;
-	return place;
 }
 
 /* Chooses the median of the trials that did not time out; of two, the shorter. */

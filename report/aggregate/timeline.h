@@ -108,8 +108,4 @@ enum timeline_look timeline_look(const struct timeline *timeline, const struct t
 /* The master's name, "no master" or "no response". */
 const char *timeline_word(const struct timeline_span *span);
 
-/* A number for each master, so that it has the same colour in every span: its index in nodes, or
- * nodes.n plus its index in others. SIZE_MAX: name is NULL. */
-size_t timeline_place(const struct timeline *timeline, const char *name);
-
 #endif

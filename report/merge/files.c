@@ -102,13 +102,6 @@ bool merge_takes_from(const struct merging *m, const char *const *path)
 
 /* ---- the new recording ---- */
 
-static int by_id(const void *a, const void *b)
-{
-	const int64_t *x = a, *y = b;
-
-	return (*x > *y) - (*x < *y);
-}
-
 static int copy_file(struct merging *m, const char *const *path, struct err *err)
 {
 	vec_auto VEC(int64_t) ids = {0};
@@ -121,7 +114,7 @@ static int copy_file(struct merging *m, const char *const *path, struct err *err
 			m->n_studies++;
 			m->n_trials += study->n_trials;
 		}
-	vec_sort(&ids, by_id);
+	vec_sort(&ids, vec_compare_int64);
 	/* A study that is left out must leave no gap in the row numbers, so each run of neighbours
 	 * is copied by itself. */
 	for (size_t first = 0, end = 1; first < ids.n && !err->code; first = end++) {

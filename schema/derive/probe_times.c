@@ -6,8 +6,6 @@
 /* If observing went on for a period and this much after the last answer, that time is unknown. */
 #define SILENCE_ALLOWED_US INT64_C(1000000)
 
-typedef VEC(struct interval) time_spans;
-
 struct total {
 	enum probe_state state;
 	int64_t fault_us;
@@ -24,28 +22,6 @@ static void add_span(const struct total *total, time_spans *spans, int64_t from_
 	from_us = track_max(from_us, total->fault_us);
 	if (to_us > from_us)
 		vec_push(spans, (struct interval){from_us, to_us});
-}
-
-static int by_beginning(const void *a, const void *b)
-{
-	const struct interval *x = a, *y = b;
-
-	return (x->lo_us > y->lo_us) - (x->lo_us < y->lo_us);
-}
-
-/* Time that is in several spans counts once. */
-static int64_t length_of_spans_us(time_spans *spans)
-{
-	int64_t length_us = 0, counted_until_us = TRACK_NEVER;
-
-	vec_sort(spans, by_beginning);
-	vec_for (span, spans) {
-		if (span->hi_us <= counted_until_us)
-			continue;
-		length_us += span->hi_us - track_max(span->lo_us, counted_until_us);
-		counted_until_us = span->hi_us;
-	}
-	return length_us;
 }
 
 static bool has_answer_after(const struct probe_interval_row *row, int64_t fault_us)
@@ -115,11 +91,11 @@ bool probe_times_total(const struct probe_row *probes, size_t n_probes, enum pro
 	for (size_t i = 0; i < n_probes; i++)
 		add_probe(&total, &probes[i]);
 
-	ret_length->lo_us = length_of_spans_us(&total.certain);
+	ret_length->lo_us = interval_covered_us(&total.certain);
 	/* A single answer has no length, but it proves that the total is not 0. */
 	if (total.was_seen)
 		ret_length->lo_us = track_max(ret_length->lo_us, 1);
-	ret_length->hi_us = track_max(ret_length->lo_us, length_of_spans_us(&total.possible));
+	ret_length->hi_us = track_max(ret_length->lo_us, interval_covered_us(&total.possible));
 	if (total.is_still_so)
 		ret_length->hi_us = TRACK_NEVER;
 	vec_done(&total.certain);

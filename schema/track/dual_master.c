@@ -11,11 +11,10 @@ struct naming {
 typedef VEC(struct naming) namings;
 
 /* Each lasts from lo_us to hi_us. */
-typedef VEC(struct interval) spans;
 
 /* The times in which two nodes named different masters. */
 struct overlaps {
-	spans certain, possible;
+	time_spans certain, possible;
 	bool is_open; /* two still did when last polled */
 };
 
@@ -94,7 +93,7 @@ static void collect_namings(const struct track *t, const struct track_node *n, n
 
 /* ---- where two namings overlap ---- */
 
-static void add_span(const struct track *t, spans *list, int64_t from_us, int64_t to_us)
+static void add_span(const struct track *t, time_spans *list, int64_t from_us, int64_t to_us)
 {
 	from_us = track_max(from_us, t->steps.fault_issued_us);
 	if (to_us > from_us)
@@ -116,28 +115,6 @@ static void add_overlap(const struct track *t, const struct naming *a, const str
 		overlaps->is_open = true;
 }
 
-static int by_beginning(const void *a, const void *b)
-{
-	const struct interval *x = a, *y = b;
-
-	return (x->lo_us > y->lo_us) - (x->lo_us < y->lo_us);
-}
-
-/* Sorts the spans, and returns the time that they cover together. */
-static int64_t sum_up_spans(spans *list)
-{
-	int64_t sum_us = 0, reached_us = INT64_MIN;
-
-	vec_sort(list, by_beginning);
-	vec_for (span, list) {
-		if (span->hi_us <= reached_us)
-			continue;
-		sum_us += span->hi_us - track_max(span->lo_us, reached_us);
-		reached_us = span->hi_us;
-	}
-	return sum_us;
-}
-
 struct metric_value dual_master_time(const struct track *t)
 {
 	vec_auto namings all = {0};
@@ -149,8 +126,8 @@ struct metric_value dual_master_time(const struct track *t)
 	vec_for (a, &all)
 		for (const struct naming *b = all.v; b < a; b++)
 			add_overlap(t, a, b, &overlaps);
-	lo_us = sum_up_spans(&overlaps.certain);
-	hi_us = sum_up_spans(&overlaps.possible);
+	lo_us = interval_covered_us(&overlaps.certain);
+	hi_us = interval_covered_us(&overlaps.possible);
 	vec_done(&overlaps.certain);
 	vec_done(&overlaps.possible);
 

@@ -3,6 +3,7 @@
 #ifndef REJOIN_SCHEMA_TYPES_INTERVAL_H
 #define REJOIN_SCHEMA_TYPES_INTERVAL_H
 
+#include "lib/vec.h"
 #include <stdbool.h>
 #include <stdint.h>
 
@@ -73,6 +74,10 @@ static inline struct interval interval_first(struct interval a, struct interval 
 	return (struct interval){track_min(a.lo_us, b.lo_us), track_first(a.hi_us, b.hi_us)};
 }
 #define INTERVAL_NO_EVENT ((struct interval){INT64_MAX, TRACK_NEVER})
+
+typedef VEC(struct interval) time_spans;
+/* Sorts the spans, and returns the time that they cover. Time that is in several counts once. */
+int64_t interval_covered_us(time_spans *spans);
 
 /* Cuts off the part before cause_us, because an effect cannot precede its cause. hi_us TRACK_NEVER
  * stays. */

@@ -54,8 +54,6 @@ struct node_description {
 	bool master_eligible; /* according to its roles */
 	struct plan_process process;
 };
-/* Tells the product from one node's object in an answer: only Elasticsearch has build_flavor. */
-const char *node_api_product(const json_t *node);
 /* Reads what one node's object says about its process. root is the whole answer. The caller frees
  * the members with plan_process_done. */
 struct plan_process node_api_process(const json_t *root, const json_t *node);

@@ -7,7 +7,7 @@ enum { NOT_FOUND = 404 };
 
 static bool ends_containers(const struct plan *plan)
 {
-	return plan->hooks.apply || plan_does(plan, ACTION_STOP) ||
+	return plan_may_restart_all(plan) || plan_does(plan, ACTION_STOP) ||
 	       plan_does(plan, ACTION_EXCLUDE) || plan_does(plan, ACTION_KILL) ||
 	       plan_does(plan, ACTION_VANISH);
 }

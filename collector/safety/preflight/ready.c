@@ -190,7 +190,7 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 		zone_check_choose_hosts(&p.session);
 		check_by_asking(&p);
 		check_with_driver(&p);
-		if (blast_radius_most_down(plan, i) || plan->hooks.apply)
+		if (blast_radius_most_down(plan, i) || plan_may_restart_all(plan))
 			is_any_hit = true;
 	}
 	plan_share_among_variants(session->plan);

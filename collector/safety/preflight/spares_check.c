@@ -12,11 +12,6 @@
 #define AUTO_SHRINK "cluster.auto_shrink_voting_configuration"
 #define LIMIT_US (10 * US_PER_S)
 
-static const struct plan_cluster *full_cluster(const struct plan *plan)
-{
-	return &plan->clusters.v[plan->found_variant];
-}
-
 /* ---- choosing -------------------------------------------------------------------------------- */
 
 /* Any other role would take away more than a vote. */
@@ -55,7 +50,7 @@ static const char *choose_next(const struct plan *plan, const struct layout *lay
 	const char *best = NULL;
 	int most = -1;
 
-	vec_for (host, &full_cluster(plan)->hosts) {
+	vec_for (host, &plan_found_cluster(plan)->hosts) {
 		int n = count_in_zone(plan, layout, host->name);
 
 		if (!is_dedicated(host) || plan_spare_rank(plan, host->name) >= 0)
@@ -96,7 +91,7 @@ static bool take_named_spares(struct plan *plan, ready_lines *lines)
 	size_t first = lines->n;
 
 	vec_for (name, &plan->named_spares) {
-		const struct plan_host *host = plan_host_named(full_cluster(plan), *name);
+		const struct plan_host *host = plan_host_named(plan_found_cluster(plan), *name);
 
 		if (!host)
 			ready_say(lines, READY_WRONG,
@@ -134,7 +129,7 @@ static bool is_shrinking_off(const json_t *settings)
 /* The elected master's value counts, and any of these nodes may be elected. */
 static void check_auto_shrink(const struct session *s, ready_lines *lines)
 {
-	vec_for (host, &full_cluster(s->plan)->hosts) {
+	vec_for (host, &plan_found_cluster(s->plan)->hosts) {
 		json_auto_t *settings = NULL;
 		struct err err = ERR_INIT;
 
@@ -175,7 +170,7 @@ static void check_probes(const struct plan *plan, ready_lines *lines)
 
 			if (probe->url &&
 			    is_same_server(probe->url,
-					   plan_host_named(full_cluster(plan), *name)->url))
+					   plan_host_named(plan_found_cluster(plan), *name)->url))
 				ready_say(lines, READY_WRONG,
 					  "%s asks the spare %s, which the study stops; use the "
 					  "URL of "
@@ -228,7 +223,7 @@ static double minutes_down(const struct plan *plan, size_t rank)
 /* These are warnings, so that run prints them with --yes, too. */
 static void say_cost(const struct plan *plan, ready_lines *lines)
 {
-	int full = full_cluster(plan)->master_eligible;
+	int full = plan_found_cluster(plan)->master_eligible;
 	str_auto struct str text = STR_INIT;
 
 	for (size_t i = 0; i < plan->spares.n; i++)

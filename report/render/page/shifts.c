@@ -6,11 +6,6 @@ enum { HEIGHT = 30 };
 #define BY "longer by"
 #define INTERVAL "95% confidence interval"
 
-static bool has_interval(const struct section_shift *shift)
-{
-	return isfinite(shift->lo) && isfinite(shift->hi);
-}
-
 static void draw(struct str *out, const struct section_shift *shift, const struct rows_axis *axis)
 {
 	double zero = svg_place(&axis->x, 0);
@@ -18,7 +13,7 @@ static void draw(struct str *out, const struct section_shift *shift, const struc
 	rows_draw(out, HEIGHT, shift->name);
 	rows_grid(out, axis, HEIGHT);
 	rows_line(out, "zero", zero, zero, 0, HEIGHT);
-	if (has_interval(shift))
+	if (section_shift_has_interval(shift))
 		rows_line(out, shift->is_shown ? "range" : "range unshown",
 			  svg_place(&axis->x, shift->lo), svg_place(&axis->x, shift->hi),
 			  HEIGHT / 2.0, HEIGHT / 2.0);

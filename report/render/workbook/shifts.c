@@ -6,11 +6,6 @@
 enum { COL_NAME, COL_SHIFT, COL_FROM, COL_TO, COL_WORD, COL_CHART };
 enum { ROW_PX = 28, LONG_NAME = 44, CHART_PX = 460 };
 
-static bool has_interval(const struct section_shift *shift)
-{
-	return isfinite(shift->lo) && isfinite(shift->hi);
-}
-
 static void add_heads(struct sheet *sheet)
 {
 	sheet_text(sheet, COL_NAME, "pair", STYLE_HEAD_KEY);
@@ -26,7 +21,7 @@ static double add_row(struct sheet *sheet, const struct section_shift *shift)
 	sheet->lines = 1;
 	sheet_fitted(sheet, COL_NAME, shift->name, LONG_NAME, STYLE_KEY);
 	sheet_number(sheet, COL_SHIFT, shift->value, STYLE_SIGNED);
-	if (has_interval(shift)) {
+	if (section_shift_has_interval(shift)) {
 		sheet_number(sheet, COL_FROM, shift->lo, STYLE_SIGNED_FROM);
 		sheet_number(sheet, COL_TO, shift->hi, STYLE_SIGNED_TO);
 	}
@@ -49,7 +44,7 @@ static void draw_shift(struct book *book, lxw_chart *chart, const struct section
 {
 	lxw_color_t color = shift->is_shown ? STYLE_INK : style_parts[1];
 
-	if (has_interval(shift)) {
+	if (section_shift_has_interval(shift)) {
 		add_point(book, shifts, "interval", shift->lo, level);
 		add_point(book, shifts, "interval", shift->hi, level);
 		chart_as_line(points_series(book, chart, "95% confidence interval", false), color,
@@ -70,8 +65,8 @@ static lxw_chart *make_chart(struct book *book, const struct section_shifts *shi
 
 	vec_for (shift, &shifts->rows) {
 		has_number |= isfinite(shift->value);
-		from_s = fmin(from_s, has_interval(shift) ? shift->lo : shift->value);
-		to_s = fmax(to_s, has_interval(shift) ? shift->hi : shift->value);
+		from_s = fmin(from_s, section_shift_has_interval(shift) ? shift->lo : shift->value);
+		to_s = fmax(to_s, section_shift_has_interval(shift) ? shift->hi : shift->value);
 	}
 	if (!has_number)
 		return NULL;

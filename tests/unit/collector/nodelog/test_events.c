@@ -230,7 +230,6 @@ static void test_counts(void **state)
 	events_parse(text, sizeof text - 1, &events, &counts);
 	assert_int_equal(counts.n_lines, 6);
 	assert_int_equal(counts.n_entries, 2);
-	assert_int_equal(counts.n_before_first, 2);
 	assert_int_equal(events.n, 1);
 	vec_done(&events);
 }
