@@ -17,15 +17,15 @@ int node_hook_begin(const struct node_hook *hook, struct loop *loop, subprocess_
 		.ends_its_group = !is_undo,
 		.fn = fn,
 		.arg = arg};
-	plan_texts env = {0};
+	struct user_env env;
 
-	user_env_set_study(&env, hook->plan);
-	user_env_set_trial(&env, hook->plan, hook->trial);
-	subprocess_set_env(&env, "REJOIN_OUTCOME", "");
-	subprocess_set_env(&env, NODE_VARIABLE, hook->node);
-	spec.envp = env.v;
+	user_env_init(&env, hook->plan);
+	user_env_set_trial(&env, hook->trial);
+	subprocess_set_env(&env.variables, "REJOIN_OUTCOME", "");
+	subprocess_set_env(&env.variables, NODE_VARIABLE, hook->node);
+	spec = user_env_spec(&env, spec);
 	subprocess_begin(loop, &spec, ret_call, err);
-	vec_free(&env);
+	user_env_done(&env);
 	return err->code;
 }
 
@@ -39,7 +39,10 @@ void node_hook_print_undo(const struct plan *plan, const char *node)
 	str_add(&line, " sh -c ");
 	str_add_quoted(&line, plan->hooks.after_rejoin, strlen(plan->hooks.after_rejoin));
 	log_status("%s", "");
-	log_notice("hooks.after_rejoin still has to run for %s. Its command is:", node);
+	log_notice("hooks.after_rejoin still has to run for %s. Its command%s is:", node,
+		   user_env_needs_pods(plan)
+			   ? ", for the context and namespace of the drill's pods,"
+			   : "");
 	for (char *rest = line.s; rest;)
 		log_notice("%s", strsep(&rest, "\n"));
 }

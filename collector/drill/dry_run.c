@@ -11,7 +11,7 @@ struct dry_run {
 	struct prober prober;
 	struct driver nodes; /* has only their names and URLs, which stay the plan's */
 	bool is_victim[TRACK_MAX_NODES];
-	plan_texts env;
+	struct user_env env;
 };
 
 /* Returns false, after adding a line, if the probe can never work. Call close_dry_run even
@@ -38,7 +38,8 @@ static bool open_dry_run(struct dry_run *r, const struct session *s, const struc
 					      .http_url = host->url,
 					      .host = host});
 	}
-	user_env_set_study(&r->env, s->plan);
+	user_env_init(&r->env, s->plan);
+	r->env.cluster = plan_cluster_with_nodes_of(s->plan, cluster->label);
 	if (prober_open(&r->prober, probes_ops_of(spec->kind), &probe, &err))
 		ready_say(lines, READY_WRONG, "%s", err.text);
 	return !err.code;
@@ -48,7 +49,7 @@ static void close_dry_run(struct dry_run *r)
 {
 	prober_close(&r->prober);
 	vec_done(&r->nodes.nodes);
-	vec_free(&r->env);
+	user_env_done(&r->env);
 }
 
 static void check_access_of(const struct session *s, const struct plan_probe *spec,

@@ -1,6 +1,7 @@
 #include "collector/driver/subprocess.h"
 #include "collector/plan/parse/value.h"
 #include "lib/clock.h"
+#include "lib/file.h"
 #include "lib/format/secret.h"
 #include "lib/format/text.h"
 #include "lib/mem.h"
@@ -12,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/epoll.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -36,6 +38,11 @@ struct subprocess {
 	size_t max_out_bytes;
 	bool ends_its_group;
 	int lifeline_fd; /* see open_lifeline; -1: none */
+	struct {
+		char *folder;	   /* NULL: the call has no private file */
+		pid_t sweeper_pid; /* 0: it has not started */
+		int sweeper_fd;	   /* our end of its socket */
+	} private;
 	pid_t pid;
 	struct loop_process *process;
 	struct stream out, error_output;
@@ -117,8 +124,23 @@ void subprocess_result_done(struct subprocess_result *result)
 	str_done(&result->why);
 }
 
+static void remove_private_folder(struct subprocess *call)
+{
+	if (!call->private.folder)
+		return;
+	file_remove_tree(call->private.folder);
+	if (call->private.sweeper_pid) {
+		kill(call->private.sweeper_pid, SIGKILL);
+		waitpid(call->private.sweeper_pid, NULL, 0);
+		close(call->private.sweeper_fd);
+	}
+	free(call->private.folder);
+	call->private.folder = NULL;
+}
+
 static void call_free(struct subprocess *call)
 {
+	remove_private_folder(call);
 	loop_timer_stop(call->loop, &call->timer);
 	loop_process_unwatch(call->loop, call->process);
 	close_stream(&call->out);
@@ -174,6 +196,7 @@ static void on_end(void *arg, int64_t earliest_us, int64_t now_us)
 	if (call->ends_its_group)
 		subprocess_cancel(call);
 	waitpid(call->pid, &status, 0);
+	remove_private_folder(call);
 	drain(&call->out);
 	drain(&call->error_output);
 	result->done_us = now_us;
@@ -203,6 +226,11 @@ pid_t subprocess_pid(const struct subprocess *call)
 
 void subprocess_leave(struct subprocess *call)
 {
+	/* From now on, the sweeper looks after the folder. */
+	if (call->private.folder)
+		close(call->private.sweeper_fd);
+	free(call->private.folder);
+	call->private.folder = NULL;
 	call_free(call);
 }
 
@@ -303,6 +331,78 @@ static int start(struct subprocess *call, const struct subprocess_spec *spec, st
 	return err->code;
 }
 
+/* Removes the folder $0 if the collector cannot. It reads the program's pid, waits until the
+ * collector has closed the socket, and then until the program has ended. In a container, nobody may
+ * reap that program, so a zombie counts as ended. */
+static const char sweeper[] =
+	"trap '' HUP INT TERM; read -r pid <&3; read -r nothing <&3; "
+	"while grep -qs '^State:.[^ZX]' \"/proc/$pid/status\"; do sleep 0.2; done; rm -rf \"$0\"";
+
+static int start_sweeper(struct subprocess *call, struct err *err)
+{
+	char *const argv[] = {(char *)"/bin/sh", (char *)"-c", (char *)sweeper,
+			      call->private.folder, NULL};
+	const struct subprocess_spec spec = {
+		.argv = argv, .envp = (char *const[]){NULL}, .folder = "/"};
+	int fds[2], code;
+
+	if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0)
+		return err_set(err, ERR_ENV, "cannot create a socket: %s", strerror(errno));
+	code = spawn(&spec, fds[0], fds[0], fds[0], &call->private.sweeper_pid);
+	close(fds[0]);
+	call->private.sweeper_fd = fds[1];
+	if (!code)
+		return 0;
+	close(fds[1]);
+	return err_set(err, ERR_ENV, "sh: cannot run: %s", strerror(code));
+}
+
+/* The sweeper comes first, so that the file is never there without one. */
+static int write_private_file(struct subprocess *call, struct subprocess_private_file file,
+			      plan_texts *env, struct err *err)
+{
+	const char *parent = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
+	mem_auto char *folder = mem_printf("%s/rejoin-XXXXXX", parent), *path = NULL;
+	int fd;
+
+	if (!mkdtemp(folder))
+		return err_set(err, ERR_ENV, "cannot create a folder in %s: %s", parent,
+			       strerror(errno));
+	call->private.folder = mem_strdup(folder);
+	if (start_sweeper(call, err))
+		return err->code;
+	path = mem_printf("%s/config", folder);
+	fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+	if (fd < 0 || file_write_all(fd, file.text, strlen(file.text)) != 0)
+		err_set(err, ERR_ENV, "cannot write %s: %s", path, strerror(errno));
+	if (fd >= 0)
+		close(fd);
+	subprocess_set_env(env, file.variable, path);
+	return err->code;
+}
+
+static int start_with_private_file(struct subprocess *call, struct subprocess_spec spec,
+				   struct err *err)
+{
+	plan_texts env = {0};
+
+	for (char *const *variable = spec.envp; *variable; variable++)
+		vec_push(&env, mem_strdup(*variable));
+	vec_push(&env, NULL);
+	env.n--;
+	if (write_private_file(call, spec.private_file, &env, err) == 0) {
+		spec.envp = env.v;
+		start(call, &spec, err);
+	}
+	if (!err->code) {
+		mem_auto char *line = mem_printf("%ld\n", (long)call->pid);
+
+		send(call->private.sweeper_fd, line, strlen(line), MSG_NOSIGNAL);
+	}
+	vec_free(&env);
+	return err->code;
+}
+
 int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 		     struct subprocess **ret_call, struct err *err)
 {
@@ -320,7 +420,8 @@ int subprocess_begin(struct loop *loop, const struct subprocess_spec *spec,
 				    .out = {.call = call, .fd = -1},
 				    .error_output = {.call = call, .fd = -1},
 				    .timer = {.fn = on_timeout, .arg = call}};
-	if (start(call, spec, err)) {
+	if (spec->private_file.text ? start_with_private_file(call, *spec, err)
+				    : start(call, spec, err)) {
 		call_free(call);
 		return err->code;
 	}

@@ -44,11 +44,19 @@ struct subprocess_files {
 	int held_fd;   /* becomes its descriptor 3 */
 };
 
+/* A file with secrets, which only one call gets. It is in a private folder, in memory if possible.
+ * That is removed when the program has ended, even if the collector has died by then. */
+struct subprocess_private_file {
+	const char *variable; /* gets its path, whatever envp says */
+	const char *text;     /* NULL: there is no such file */
+};
+
 struct subprocess_spec {
 	/* The program is searched for in PATH. argv and envp may be freed after subprocess_begin.
 	 */
 	char *const *argv;
 	char *const *envp;
+	struct subprocess_private_file private_file;
 	const char *folder;		      /* in which it runs; NULL: ours */
 	const struct subprocess_files *files; /* NULL: its output is read through pipes */
 	int64_t timeout_us;		      /* 0: it may run as long as it likes */

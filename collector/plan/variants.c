@@ -379,6 +379,18 @@ struct plan_cluster *plan_found_cluster(const struct plan *plan)
 	return &plan->clusters.v[plan->found_variant];
 }
 
+struct plan_cluster *plan_cluster_with_nodes_of(const struct plan *plan, const char *label)
+{
+	struct plan_cluster *cluster;
+
+	if (plan->varies)
+		return plan_found_cluster(plan);
+	vec_each (cluster, &plan->clusters)
+		if (str_same(cluster->label, label))
+			return cluster;
+	return NULL;
+}
+
 bool plan_cluster_is_present(const struct plan *plan, const struct plan_cluster *cluster)
 {
 	return !plan->varies || cluster == &plan->clusters.v[plan->variant];

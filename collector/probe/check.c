@@ -96,12 +96,12 @@ static void begin_command(struct check_lane *lane)
 	 * delay the polls. So only 'check --connect' looks at it. */
 	mem_auto char *script = mem_printf(
 		"%s%s", probe->is_dry_run ? "" : "exec >/dev/null 2>&1; ", probe->spec->command);
-	const struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(script),
-					     .envp = probe->env->v,
-					     .timeout_us = probe->spec->timeout_us,
-					     .ends_its_group = true,
-					     .fn = on_command_end,
-					     .arg = lane};
+	const struct subprocess_spec spec = user_env_spec(
+		probe->env, (struct subprocess_spec){.argv = SUBPROCESS_SHELL(script),
+						     .timeout_us = probe->spec->timeout_us,
+						     .ends_its_group = true,
+						     .fn = on_command_end,
+						     .arg = lane});
 	struct err err = ERR_INIT;
 
 	if (subprocess_begin(probe->loop, &spec, &lane->command, &err))

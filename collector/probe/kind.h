@@ -8,6 +8,7 @@
 #ifndef REJOIN_COLLECTOR_PROBE_KIND_H
 #define REJOIN_COLLECTOR_PROBE_KIND_H
 
+#include "collector/cluster/user_env.h"
 #include "collector/driver/driver.h"
 #include "collector/plan/plan.h"
 #include "lib/net/http.h"
@@ -36,8 +37,8 @@ struct probe {
 	/* What to call the index that rejoin makes for a search that names none. The engine removes
 	 * it. NULL in 'check --connect', which changes nothing. */
 	const char *own_index;
-	const plan_texts *env; /* of commands, for subprocess_spec */
-	bool is_dry_run;       /* nothing is timed or recorded, as in 'check --connect' */
+	const struct user_env *env; /* of commands */
+	bool is_dry_run;	    /* nothing is timed or recorded, as in 'check --connect' */
 
 	/* Set by the kind's open: */
 	void *state;

@@ -26,7 +26,7 @@ int probes_new(struct session *s, bool resumes, struct err *err)
 	for (size_t i = 0; i < probes->n; i++)
 		if (plan->probes.v[i].kind == PROBE_ALERTS)
 			probes->alerts = &probes->all[i];
-	user_env_set_study(&probes->env, plan);
+	user_env_init(&probes->env, plan);
 	if (resumes && probes->alerts)
 		return leftovers_resume(&probes->leftovers, s->store, s->study_id, err);
 	return 0;
@@ -37,7 +37,7 @@ void probes_free(struct session *s)
 	if (!s->probes)
 		return;
 	leftovers_done(&s->probes->leftovers);
-	vec_free(&s->probes->env);
+	user_env_done(&s->probes->env);
 	free(s->probes->all);
 	free(s->probes);
 	s->probes = NULL;

@@ -23,7 +23,7 @@ struct probes {
 
 	/* What struct probe points to: */
 	bool is_victim[TRACK_MAX_NODES];
-	plan_texts env;
+	struct user_env env;
 	char *own_index; /* NULL unless a search without an index is open */
 };
 

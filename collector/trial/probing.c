@@ -210,8 +210,7 @@ static void begin_probes(struct trial *t)
 
 	t->probing.has_begun = true;
 	memset(probes->is_victim, 0, sizeof probes->is_victim);
-	user_env_set_trial(&probes->env, t->session->plan,
-			   user_env_trial_of(t->session->plan, t->slot));
+	user_env_set_trial(&probes->env, user_env_trial_of(t->session->plan, t->slot));
 	each_prober (p, t)
 		prober_begin(p);
 

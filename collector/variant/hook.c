@@ -23,11 +23,9 @@ enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
 
 /* This shell holds the lock, as descriptor 3. The hook does not inherit it, because a node that it
  * starts would keep it. The trap keeps the lock until the hook has ended, even if somebody sends
- * both a signal. $0 is the key, $1 the hook, $2 its title, and $3 a file that it needs, or empty.
- */
+ * both a signal. $0 is the key, $1 the hook, and $2 its title. */
 static const char holder[] = "trap : HUP INT TERM; echo \"== $2, pid $$\"; "
-			     "/bin/sh -c \"$1\" \"$0\" 3>&-; code=$?; "
-			     "[ -z \"$3\" ] || command -p rm -f \"$3\"; exit $code";
+			     "/bin/sh -c \"$1\" \"$0\" 3>&-; exit $?";
 
 /* ---- the log --------------------------------------------------------------------------------- */
 
@@ -128,12 +126,6 @@ static bool lacks_script(int log_fd, off_t from)
 
 /* ---- the environment ------------------------------------------------------------------------- */
 
-static void set_study_env(plan_texts *env, const struct plan *plan, int cluster)
-{
-	user_env_set_study(env, plan);
-	user_env_set_cluster(env, plan, plan->clusters.v[cluster].label);
-}
-
 /* A hook usually reaches the nodes in the same way as the driver. */
 static void set_driver_env(plan_texts *env, const struct plan *plan)
 {
@@ -144,8 +136,6 @@ static void set_driver_env(plan_texts *env, const struct plan *plan)
 	vec_for (name, &plan->command.env)
 		subprocess_pass_variable(env, *name);
 	subprocess_set_env(env, "DOCKER_HOST", plan->docker.host);
-	if (driver_ops_by_name(plan->driver)->hosting == HOSTING_PODS)
-		subprocess_set_env(env, "KUBECONFIG", getenv("KUBECONFIG"));
 }
 
 /* heal often runs in another shell than the drill did. */
@@ -174,19 +164,19 @@ int hook_ask_guard(struct variation *v, int cluster, struct err *err)
 				       .folder = v->folder,
 				       .timeout_us = HOOK_TIMEOUT_US};
 	struct subprocess_result result = {0};
-	plan_texts env = {0};
+	struct user_env env;
 
 	if (!plan->hooks.guard || (v->folder && check_folder(v, err)))
 		return err->code;
-	set_study_env(&env, plan, cluster);
-	spec.envp = env.v;
-	if (subprocess_run(v->session->loop, spec, false, &result, err) == 0 &&
+	user_env_init(&env, plan);
+	user_env_set_cluster(&env, variation_label(v, cluster));
+	if (subprocess_run(v->session->loop, user_env_spec(&env, spec), false, &result, err) == 0 &&
 	    !subprocess_worked(&result)) {
 		v->has_guard_refused = true;
 		err_set(err, ERR_INTERRUPTED, GUARD_REFUSAL, result.why.s);
 	}
 	subprocess_result_done(&result);
-	vec_free(&env);
+	user_env_done(&env);
 	return err->code;
 }
 
@@ -211,8 +201,8 @@ static char *describe_hook(const struct plan *plan, const struct application *ap
 }
 
 static int start_holder(const struct variation *v, const struct application *application,
-			struct subprocess_spec spec, const char *kubeconfig, int log_fd,
-			struct subprocess_slot *slot, struct err *err)
+			struct subprocess_spec spec, int log_fd, struct subprocess_slot *slot,
+			struct err *err)
 {
 	const struct plan *plan = v->session->plan;
 	bool is_restore = uses_restore_hook(plan, application->action);
@@ -223,7 +213,6 @@ static int start_holder(const struct variation *v, const struct application *app
 			      (char *)hook_key(plan, application->action),
 			      is_restore ? plan->hooks.restore : plan->hooks.apply,
 			      title,
-			      (char *)(kubeconfig ? kubeconfig : ""),
 			      NULL};
 	const struct subprocess_files files = {.output_fd = log_fd, .held_fd = lock_log(v->log)};
 
@@ -241,18 +230,13 @@ static int start_hook(const struct variation *v, const struct application *appli
 {
 	struct subprocess_spec spec = {
 		.folder = v->folder, .fn = subprocess_fill_slot, .arg = slot};
-	mem_auto char *kubeconfig = NULL;
-	plan_texts env = {0};
+	struct user_env env;
 
-	set_driver_env(&env, v->session->plan);
-	set_study_env(&env, v->session->plan, application->cluster);
-	if (context_write(v, &env, &kubeconfig, err) == 0) {
-		spec.envp = env.v;
-		start_holder(v, application, spec, kubeconfig, log_fd, slot, err);
-	}
-	if (err->code && kubeconfig)
-		unlink(kubeconfig);
-	vec_free(&env);
+	user_env_init(&env, v->session->plan);
+	set_driver_env(&env.variables, v->session->plan);
+	user_env_set_cluster(&env, variation_label(v, application->cluster));
+	start_holder(v, application, user_env_spec(&env, spec), log_fd, slot, err);
+	user_env_done(&env);
 	return err->code;
 }
 

@@ -1,4 +1,6 @@
 /* The operations of a study whose variants hooks.apply makes. hook.c runs a single hook. */
+#include "collector/cluster/identify.h"
+#include "collector/cluster/user_env.h"
 #include "collector/variant/impl.h"
 #include "lib/cli/log.h"
 #include "lib/format/json.h"
@@ -41,7 +43,6 @@ static int hooked_begin(struct variation *v, struct err *err)
 
 	v->indices = json_object();
 	json_object_update(v->indices, json_object_get(earlier, "variant_indices"));
-	context_read(v, json_object_get(earlier, "context"));
 	if (err->code || hook_await_earlier(v, err))
 		return err->code;
 	return journal_open(v, err);
@@ -348,6 +349,19 @@ static int check_hook_is_wanted(const struct variation *v, const char *why_no_ho
 	return 0;
 }
 
+/* A run has done this at its start. heal does it once it has seen that the nodes are the study's.
+ */
+static int bind_to_pods(const struct variation *v, struct err *err)
+{
+	const struct session *s = v->session;
+
+	if (!v->is_recalled || !user_env_needs_pods(s->plan))
+		return 0;
+	identify_processes(s->plan, s->plan->found_variant, s->loop, s->http);
+	return user_env_bind(s->plan, plan_found_cluster(s->plan), v->namespace, NULL, s->loop,
+			     err);
+}
+
 /* Hooks that restart nothing need no checks of a stop. These could refuse the very state that the
  * restoring hook is to end, such as a full disk. */
 static int prepare_restore(struct variation *v, bool may_restart, const char *why_no_hook,
@@ -355,7 +369,7 @@ static int prepare_restore(struct variation *v, bool may_restart, const char *wh
 {
 	struct obstacle_wait wait = {.precedes_change = true, .needs_only_health = !may_restart};
 
-	if (check_hook_is_wanted(v, why_no_hook, err))
+	if (check_hook_is_wanted(v, why_no_hook, err) || bind_to_pods(v, err))
 		return err->code;
 	if (may_restart ? await_safe_restart(v, &wait, err) : obstacles_await(v, &wait, err))
 		return err->code;

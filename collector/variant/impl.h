@@ -53,9 +53,10 @@ struct variation {
 	char *folder;	   /* in which they run */
 	char *log;	   /* the path of their output */
 	char *earlier_log; /* in heal: that path in the run; otherwise NULL */
-	json_t *context;   /* see context.c; NULL: they follow kubectl's current one */
-	json_t *starts;	   /* as in a profile, before the hooks that no trial has followed */
-	json_t *indices;   /* label -> as in the profile of that variant's first turn */
+	/* In heal: the namespace in which they have run; NULL: that of the pods, if any. */
+	char *namespace;
+	json_t *starts;	 /* as in a profile, before the hooks that no trial has followed */
+	json_t *indices; /* label -> as in the profile of that variant's first turn */
 	bool is_hook_left_running;
 
 	bool has_guard_refused;
@@ -172,16 +173,6 @@ int hook_ask_guard(struct variation *v, int cluster, struct err *err);
 /* Runs the hook to its end, whatever signal comes, or until limits.apply. Fills in the rest of the
  * application. */
 int hook_run(struct variation *v, struct application *application, struct err *err);
-
-/* ---- context.c ---- */
-
-/* Sets v->context from the session's driver. earlier is that of the last run, or NULL. */
-void context_read(struct variation *v, const json_t *earlier);
-/* For heal: sets v->context, and lets every driver of the plan use it. recorded may be NULL. */
-void context_recall(struct variation *v, json_t *recorded);
-/* Writes a kubeconfig, and puts it first in KUBECONFIG of env. *ret_path stays NULL if there is no
- * context to keep. Otherwise the caller frees it, and sees to it that the file is removed. */
-int context_write(const struct variation *v, plan_texts *env, char **ret_path, struct err *err);
 
 /* ---- spares.c ---- */
 

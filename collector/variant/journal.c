@@ -1,5 +1,6 @@
 /* Stores what heal needs to restore the cluster, and each change before it is made.
  * schema/README.md explains the rows, under v_application. */
+#include "collector/cluster/user_env.h"
 #include "collector/variant/impl.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"
@@ -31,14 +32,20 @@ static int add_step(const struct variation *v, enum action action, int cluster, 
 
 static void add_facts_of_hooks(const struct variation *v, json_t *found)
 {
+	const struct plan *plan = v->session->plan;
+	const char *namespace = plan_found_cluster(plan)->binding.namespace;
+
 	json_object_set_new(found, "log", json_string(v->log));
-	json_object_set(found, "context", v->context);
+	if (user_env_needs_pods(plan))
+		json_object_set_new(found, "context",
+				    json_pack("{s:s*, s:s*}", "name", plan->kubernetes.context,
+					      "namespace", namespace));
 	json_object_set(found, "starts", v->starts);
 	json_object_set(found, "indices", v->found.indices);
 	if (profile_has_index_setting(v->variants.changed))
 		json_object_set(found, "variant_indices", v->indices);
 	/* Otherwise health shows every lost copy. */
-	if (plan_accepts_yellow(v->session->plan))
+	if (plan_accepts_yellow(plan))
 		json_object_set_new(found, "copies", copies_pack(v->copies));
 }
 
@@ -55,8 +62,16 @@ static char *describe_found(const struct variation *v)
 
 static void recall_facts_of_hooks(struct variation *v, const json_t *found)
 {
+	struct plan_kubernetes *kubernetes = &v->session->plan->kubernetes;
+	const json_t *namespace = json_at(found, "context.namespace");
+
 	v->earlier_log = mem_strdup(json_text_at(found, "log"));
-	context_recall(v, json_object_get(found, "context"));
+	if (!kubernetes->context)
+		kubernetes->context = mem_strdup(json_text_at(found, "context.name"));
+	/* 1.11.0 has applied its variants in the namespace of the context, and stored null for
+	 * none. */
+	v->namespace =
+		mem_strdup(json_is_null(namespace) ? "default" : json_string_value(namespace));
 	v->starts = json_incref(json_object_get(found, "starts"));
 	v->found.indices = json_incref(json_object_get(found, "indices"));
 	v->indices = json_incref(json_object_get(found, "variant_indices"));

@@ -81,7 +81,7 @@ static int refuse_other_cluster(const char *own_uuid, const char *uuid, struct e
 	if (str_same(uuid, own_uuid))
 		return 0;
 	err_set(err, ERR_ENV,
-		"the plan's hosts lead to the cluster with uuid %s, but the study's is %s",
+		"the plan's hosts lead to the cluster with uuid %s, but the drill's is %s",
 		uuid ? uuid : "none", own_uuid);
 	return err_advise(err, "check your tunnels and port-forwards");
 }

@@ -68,7 +68,7 @@ void variation_free(struct variation *v)
 	free(v->earlier_log);
 	json_decref(v->persistent);
 	json_decref(v->copies);
-	json_decref(v->context);
+	free(v->namespace);
 	json_decref(v->starts);
 	json_decref(v->indices);
 	profile_done(&v->found);

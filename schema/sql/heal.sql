@@ -20,9 +20,10 @@ ORDER BY p.step_id;
 -- name: owed_hooks
 -- The nodes for which hooks.after_rejoin has not succeeded, each with the trial that was running. Before the first trial,
 -- the first set-up stands in.
-SELECT p.step_id, n.name, t.position, a.cluster, a.fault
+SELECT p.step_id, n.name, t.position, a.cluster, a.fault, c.cluster_id, c.uuid
 FROM open_step p
 JOIN node n USING (node_id)
+JOIN cluster c ON c.cluster_id = n.cluster_id
 LEFT JOIN trial t ON t.trial_id = (SELECT max(trial_id) FROM trial WHERE session_id = ?1 AND base_us <= p.intent_us)
 LEFT JOIN arm a ON a.arm_id = coalesce(t.arm_id, (SELECT arm_id FROM arm JOIN session USING (study_id) WHERE session_id = ?1 AND ordinal = 0))
 WHERE p.session_id = ?1 AND p.action = 'after_rejoin'

@@ -472,6 +472,8 @@ int __wrap_subprocess_begin(struct loop *loop, const struct subprocess_spec *spe
 {
 	struct subprocess *call;
 
+	if (str_same(spec->argv[0], "/bin/sh"))
+		kube_check_binding(spec, str_same(spec->argv[2], AFTER_REJOIN));
 	if (spec->files && !variant_hooks_begin(spec))
 		return err_set(err, ERR_ENV, "sh: cannot run: Cannot allocate memory");
 	call = mem_alloc(sizeof *call);

@@ -1,5 +1,7 @@
 /* The API of Kubernetes and kubectl, with one pod of a StatefulSet for each node. Only the fields
  * that rejoin reads are there. */
+#include "collector/driver/subprocess.h"
+#include "lib/format/json.h"
 #include "tests/sim/script.h"
 #include <stdlib.h>
 #include <string.h>
@@ -188,18 +190,51 @@ static int delete_pod(const struct request *request, int node, struct str *body)
 	return hangs ? STATUS_WAITS : add_pod(body, node);
 }
 
+/* The namespace of the user's context is not that of the pods. */
+static int print_config(char *const *argv, struct str *ret_out)
+{
+	if (str_same(argv[2], "view") && str_same(argv[3], "--raw"))
+		str_add(ret_out, "{\"contexts\":[{\"name\":\"prod\",\"context\":{}},"
+				 "{\"name\":\"lab\",\"context\":{\"namespace\":\"prod\"}}]}");
+	else
+		str_add(ret_out, "lab\n");
+	return 0;
+}
+
+/* A hook that heal owes may run without a cluster. No other command may. */
+void kube_check_binding(const struct subprocess_spec *spec, bool may_lack_cluster)
+{
+	const char *text = spec->private_file.text;
+	json_auto_t *config = text ? json_loads(text, 0, NULL) : NULL;
+	const json_t *contexts = json_object_get(config, "contexts");
+
+	if (sim->scenario.platform != PLATFORM_KUBERNETES) {
+		rules_require(!text, RULE_HOOKS_REACH_THEIR_PODS);
+		return;
+	}
+	rules_require(str_same(spec->private_file.variable, "KUBECONFIG") && contexts,
+		      RULE_HOOKS_REACH_THEIR_PODS);
+	if (may_lack_cluster && !json_array_size(contexts))
+		return;
+	rules_require(
+		str_same(json_text_at(config, "current-context"), "lab") &&
+			str_same(json_text_at(json_array_get(contexts, 1), "context.namespace"),
+				 "shop"),
+		RULE_HOOKS_REACH_THEIR_PODS);
+}
+
 /* "kubectl wait ... --for=jsonpath={.metadata.uid}=UID pod/NAME", and "kubectl exec ... NAME -- sh
  * -c SCRIPT". */
 int kube_run_kubectl(char *const *argv, struct str *ret_out)
 {
 	int node;
 
-	if (str_same(argv[1], "config")) {
-		str_add(ret_out, "lab\n");
-		return 0;
-	}
+	if (str_same(argv[1], "config"))
+		return print_config(argv, ret_out);
 	if (platform_failure(false))
 		return 1;
+	if (str_same(argv[1], "get"))
+		return add_pod(ret_out, atoi(argv[4] + strlen(PODS "/n")) - 1) != OK;
 	if (str_same(argv[1], "wait"))
 		return !strstr(argv[5], uid_of(atoi(argv[6] + strlen("pod/n")) - 1));
 	node = atoi(argv[5] + 1) - 1;

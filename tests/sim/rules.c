@@ -50,6 +50,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_HOOK_DOES_NO_HARM] = "no hook begins when a stop of any node would do harm",
 	[RULE_NO_NEEDLESS_BASELINE] =
 		"a baseline that has failed and changed nothing is not repeated",
+	[RULE_HOOKS_REACH_THEIR_PODS] =
+		"hooks and checks get the context and namespace of the pods",
 	[RULE_HOOK_IS_NOT_CUT_OFF] = "hooks.apply and hooks.restore are never cut off",
 	[RULE_CHANGES_NEED_LOCK] = "a study changes nothing without the lock",
 	[RULE_FOREIGN_VALUE_STAYS] = "a value that somebody else has set is not overwritten",

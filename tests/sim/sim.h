@@ -413,6 +413,7 @@ enum rule {
 	RULE_HOOK_DOES_NO_HARM,
 	RULE_NO_NEEDLESS_BASELINE,
 	RULE_HOOK_IS_NOT_CUT_OFF,
+	RULE_HOOKS_REACH_THEIR_PODS,
 	RULE_CHANGES_NEED_LOCK,
 	RULE_FOREIGN_VALUE_STAYS,
 	RULE_SIZE_IN_FORCE,
@@ -672,6 +673,8 @@ enum { STATUS_TOO_LONG = -2 };			   /* The response is. */
 int engine_respond(const struct request *request, struct str *ret_body);
 int kube_respond(const struct request *request, struct str *ret_body);
 int kube_run_kubectl(char *const *argv, struct str *ret_out); /* Returns the exit code. */
+struct subprocess_spec;
+void kube_check_binding(const struct subprocess_spec *spec, bool may_lack_cluster);
 void kube_delete_pod(int node, int64_t exit_us);
 
 /* ---- runbook.c ---- */
@@ -721,7 +724,6 @@ void variants_check(sqlite3 *db);
 /* ---- variant_hooks.c ---- */
 
 #define RESTORE_HOOK "restore"
-struct subprocess_spec;
 extern const char *const variant_hooks_failures[];	      /* ends with NULL */
 bool variant_hooks_begin(const struct subprocess_spec *spec); /* false: it could not be started */
 void variant_hooks_tick(void);

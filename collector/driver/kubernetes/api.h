@@ -13,13 +13,16 @@
 #include "collector/driver/service.h"
 #include "collector/driver/subprocess.h"
 
+#define KUBE_ACCOUNT "/var/run/secrets/kubernetes.io/serviceaccount"
+
 struct kube_api {
 	struct service service;
 	const struct plan_kubernetes *plan;
-	char *token_file;      /* NULL: the proxy adds what is needed */
-	char *namespace;       /* the only one that rejoin may look at; NULL: all */
-	char *context;	       /* of kubectl; NULL: not asked yet, or it has none */
-	json_t *context_entry; /* see kube_api_read_context */
+	char *token_file; /* NULL: the proxy adds what is needed */
+	char *namespace;  /* the only one that rejoin may look at; NULL: all */
+	char *context;	  /* of kubectl; NULL: not asked yet, or it has none */
+	/* In heal: where the nodes that respond have their pods. It decides between namesakes. */
+	char *namespace_of_peers;
 	/* Why the plan's context cannot be used, if the pod's own account is used instead. */
 	char *no_context;
 	char *folder; /* with the proxy's socket; NULL: no proxy was started */
@@ -38,8 +41,10 @@ void kube_api_free(struct kube_api *api); /* ends the proxy; NULL is fine */
 bool kube_api_find_configuration(struct kube_api *api);
 /* Finds the way, and waits until somebody answers there. ERR_ENV says what is missing. */
 int kube_api_connect(struct kube_api *api, struct err *err);
-/* See read_context in driver.h. */
-const json_t *kube_api_read_context(struct kube_api *api);
+/* Sets api->context to kubectl's current one, unless it has one, or is a pod's account. */
+void kube_api_pin_context(struct kube_api *api);
+/* Runs kubectl. Returns what it prints, or NULL if it fails. The caller frees it. */
+char *kube_ask_kubectl(const struct kube_api *api, const char *const *argv);
 
 /* Makes a request, as service_call does. */
 struct http_call *kube_call(struct kube_api *api, const char *method, const char *path,

@@ -159,21 +159,24 @@ static int search_by(struct kube_api *api, struct search *search, const char *fi
 	return err->code;
 }
 
-/* Returns NULL unless one pod fits, or one of those that fit has the expected name. */
-static struct kube_pod *only_pod(const struct search *search)
+/* Returns NULL unless one pod fits, or one of those that fit has the expected name. namespace
+ * decides between several of that name, and may be NULL. */
+static struct kube_pod *only_pod(const struct search *search, const char *namespace)
 {
 	struct kube_pod *pod, *named = NULL;
+	size_t n_named = 0;
 
 	if (search->fitting.n == 1)
 		return &search->fitting.v[0];
 	vec_each (pod, &search->fitting) {
 		if (!str_same(pod->name, search->name))
 			continue;
-		if (named)
-			return NULL;
+		if (str_same(pod->namespace, namespace))
+			return pod;
 		named = pod;
+		n_named++;
 	}
-	return named;
+	return n_named == 1 ? named : NULL;
 }
 
 static int fail_search(const struct search *search, struct err *err)
@@ -222,7 +225,7 @@ int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_po
 	/* Kubernetes selects pods by their first address only, and not by their machine's. */
 	if (!err->code && !search.fitting.n)
 		search_by(api, &search, "metadata.name", search.name, err);
-	found = only_pod(&search);
+	found = only_pod(&search, api->namespace_of_peers);
 
 	/* The plan names another Kubernetes, so a name is not enough in this one. */
 	if (api->no_context && host->process.started_utc_us &&
@@ -236,4 +239,33 @@ int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_po
 	}
 	search_done(&search);
 	return err->code;
+}
+
+int kube_find_responding(struct kube_api *api, const struct plan_cluster *cluster,
+			 kube_pods *ret_pods, struct err *err)
+{
+	struct err failure = ERR_INIT;
+
+	vec_for (host, &cluster->hosts) {
+		struct err one = ERR_INIT;
+		struct kube_pod pod;
+
+		if (!host->process.started_utc_us)
+			continue;
+		if (kube_find(api, host, &pod, &one) == 0)
+			vec_push(ret_pods, pod);
+		else if (!failure.code)
+			failure = one;
+	}
+	if (!ret_pods->n)
+		*err = failure;
+	return err->code;
+}
+
+const char *kube_common_namespace(const kube_pods *pods)
+{
+	vec_for (pod, pods)
+		if (!str_same(pod->namespace, pods->v[0].namespace))
+			return NULL;
+	return pods->n ? pods->v[0].namespace : NULL;
 }

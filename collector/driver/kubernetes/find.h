@@ -11,4 +11,11 @@ int kube_find(struct kube_api *api, const struct plan_host *host, struct kube_po
 void kube_prove(const struct plan_kubernetes *plan, const struct plan_host *host,
 		const struct kube_pod *pod, struct str *ret_proof);
 
+/* Finds the pods of the nodes that have responded, because only those are known by more than a
+ * name. ERR_ENV if there are such nodes, but no pod of theirs is found. */
+int kube_find_responding(struct kube_api *api, const struct plan_cluster *cluster,
+			 kube_pods *ret_pods, struct err *err);
+/* Returns NULL if the pods are in several namespaces, or if there are none. */
+const char *kube_common_namespace(const kube_pods *pods);
+
 #endif

@@ -60,4 +60,8 @@ struct kube {
 	VEC(struct kube_node) nodes; /* in the order of base.nodes */
 };
 
+/* kubeconfig.c: the operation bind. */
+int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const char *namespace,
+	      struct plan_binding *ret_binding, struct err *err);
+
 #endif

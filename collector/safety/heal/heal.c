@@ -88,7 +88,7 @@ static int undo_session_or_record_by_hand(struct loop *loop, struct store *store
 	undo_session(loop, store, s, consent, &result, &left);
 	/* With an unknown driver, the user has not confirmed any command, so no hook may run. */
 	if (s->ops && s->owes_hook)
-		owed_hooks_run(loop, store, s, &result.done_options, &left);
+		owed_hooks_run(loop, store, s, consent, &result.done_options, &left);
 	if (s->owes_restore && result.lacks_credentials)
 		owed_restore_give_up(&left);
 	else if (s->ops && s->owes_restore)

@@ -1,5 +1,9 @@
 #include "collector/safety/heal/owed_hooks.h"
+#include "collector/cluster/api/credentials.h"
+#include "collector/cluster/identify.h"
+#include "collector/cluster/locate.h"
 #include "collector/cluster/node_hook.h"
+#include "collector/variant/variation.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
 #include "lib/clock.h"
@@ -13,6 +17,8 @@
 struct owed_hook {
 	int64_t step_id, position;
 	char *node, *cluster, *fault;
+	int64_t cluster_id; /* of the node */
+	char *uuid;	    /* of that cluster */
 };
 typedef VEC(struct owed_hook) owed_hooks;
 
@@ -32,8 +38,47 @@ static void read_hooks(struct store *store, int64_t session_id, const struct pla
 				 .node = mem_strdup(store_text(row, OWED_HOOKS_NAME)),
 				 .cluster = mem_strdup(store_text(row, OWED_HOOKS_CLUSTER)),
 				 .fault = mem_strdup(store_text(row, OWED_HOOKS_FAULT)),
+				 .cluster_id = store_int(row, OWED_HOOKS_CLUSTER_ID),
+				 .uuid = mem_strdup(store_text(row, OWED_HOOKS_UUID)),
 			 });
 	}
+}
+
+/* A port-forward may lead to another cluster by now, whose pods must not be taken for the drill's.
+ */
+static int find_pods(struct loop *loop, struct plan *plan, struct plan_cluster *cluster,
+		     const char *uuid, struct err *err)
+{
+	struct driver hosts = {.ops = &driver_none_ops, .plan = plan, .loop = loop};
+	int index = (int)(cluster - plan->clusters.v);
+	struct http *http = NULL;
+
+	if (http_open(loop, &http, err) || credentials_apply(plan, http, err))
+		goto out;
+	locate_nodes(plan, loop, http);
+	hosts.ops->open(&hosts, index, err);
+	if (variation_check_hosts(http, &hosts, uuid, err))
+		goto out;
+	identify_processes(plan, index, loop, http);
+	user_env_bind(plan, cluster, NULL, NULL, loop, err);
+out:
+	driver_drop_nodes(&hosts);
+	http_close(http);
+	return err->code;
+}
+
+/* The hook may not need Kubernetes at all, so it also runs without the pods. */
+static void try_to_bind(struct loop *loop, struct store *store, struct plan *plan,
+			const struct owed_hook *owed)
+{
+	struct plan_cluster *cluster = plan_cluster_with_nodes_of(plan, owed->cluster);
+	struct err err = ERR_INIT;
+
+	if (!user_env_needs_pods(plan) || !cluster || cluster->binding.kubeconfig)
+		return;
+	if (cluster_recall_hosts(cluster, store, owed->cluster_id, &err) ||
+	    find_pods(loop, plan, cluster, owed->uuid, &err))
+		log_warn("hooks.after_rejoin gets a kubeconfig without a cluster: %s", err.text);
 }
 
 static int run_hook(struct loop *loop, const struct plan *plan, const struct owed_hook *owed,
@@ -77,18 +122,21 @@ static void add_unset_variables(const struct plan *plan, struct str *text)
 }
 
 int owed_hooks_run(struct loop *loop, struct store *store, const struct open_session *s,
-		   struct str *done_options, struct err *err)
+		   const struct heal_consent *consent, struct str *done_options, struct err *err)
 {
 	str_auto struct str left = STR_INIT;
 	vec_auto owed_hooks hooks = {0};
 	struct err store_err = ERR_INIT;
 	struct plan *plan = NULL;
 
-	if (plan_from_json(s->plan_json, &plan, &store_err) == 0)
+	if (plan_from_json(s->plan_json, &plan, &store_err) == 0) {
+		access_override(&plan->access, &consent->access);
 		read_hooks(store, s->session_id, plan, &hooks, &store_err);
+	}
 	vec_for (hook, &hooks) {
 		struct err failure = ERR_INIT;
 
+		try_to_bind(loop, store, plan, hook);
 		if (run_hook(loop, plan, hook, &failure) == 0) {
 			record_success(store, s->session_id, hook, &store_err);
 			continue;
@@ -120,6 +168,7 @@ int owed_hooks_run(struct loop *loop, struct store *store, const struct open_ses
 		free(hook->node);
 		free(hook->cluster);
 		free(hook->fault);
+		free(hook->uuid);
 	}
 	plan_free(plan);
 	return err->code;

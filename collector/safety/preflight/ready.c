@@ -162,6 +162,30 @@ static void check_with_driver(const struct preflight *p)
 	s->driver->ops->close(s->driver, &err);
 }
 
+static void say_where_hooks_act(const struct plan *plan, const struct plan_cluster *cluster,
+				ready_lines *lines)
+{
+	const struct plan_binding *binding = &cluster->binding;
+	str_auto struct str text = STR_INIT;
+
+	if (!binding->kubeconfig)
+		return;
+	str_add(&text, "hooks and command checks");
+	if (plan_has_several_clusters(plan))
+		str_addf(&text, " for %s", cluster->label);
+	if (!binding->context)
+		str_add(&text, " get no current context, because kubectl does not reach the pods");
+	else if (binding->uses_account)
+		str_add(&text, " use this pod's service account");
+	else
+		str_addf(&text, " use the context %s", binding->context);
+	if (binding->context && binding->namespace)
+		str_addf(&text, " and the namespace %s", binding->namespace);
+	else if (binding->context)
+		str_add(&text, ", but must name a namespace, because the pods are in several");
+	ready_say(lines, READY_INFO, "%s", text.s);
+}
+
 static void say_what_plan_does(const struct plan *plan, ready_lines *lines)
 {
 	vec_auto plan_texts sentences = {0};
@@ -190,6 +214,7 @@ void ready_check(const struct session *session, int64_t patience_us, ready_lines
 		zone_check_choose_hosts(&p.session);
 		check_by_asking(&p);
 		check_with_driver(&p);
+		say_where_hooks_act(plan, &plan->clusters.v[i], lines);
 		if (blast_radius_most_down(plan, i) || plan_may_restart_all(plan))
 			is_any_hit = true;
 	}

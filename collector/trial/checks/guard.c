@@ -9,7 +9,7 @@
 struct guard {
 	struct loop *loop;
 	const char *command;
-	const plan_texts *env;
+	const struct user_env *env;
 	struct subprocess *call; /* NULL while none is under way */
 	struct loop_timer timer;
 	int64_t wanted_us; /* A question from this time on is wanted; 0: it was answered. */
@@ -40,18 +40,18 @@ static void on_answer(void *arg, struct subprocess_result *result)
 static void begin_question(void *arg)
 {
 	struct guard *guard = arg;
-	const struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(guard->command),
-					     .envp = guard->env->v,
-					     .timeout_us = HOOK_TIMEOUT_US,
-					     .fn = on_answer,
-					     .arg = guard};
+	const struct subprocess_spec spec = user_env_spec(
+		guard->env, (struct subprocess_spec){.argv = SUBPROCESS_SHELL(guard->command),
+						     .timeout_us = HOOK_TIMEOUT_US,
+						     .fn = on_answer,
+						     .arg = guard});
 	struct err err = ERR_INIT;
 
 	if (subprocess_begin(guard->loop, &spec, &guard->call, &err))
 		refuse(guard, err.text);
 }
 
-struct guard *guard_new(struct loop *loop, const char *command, const plan_texts *env)
+struct guard *guard_new(struct loop *loop, const char *command, const struct user_env *env)
 {
 	struct guard *guard;
 

@@ -8,7 +8,7 @@
 
 struct guard;
 /* command and env must outlive it. Returns NULL if command is. */
-struct guard *guard_new(struct loop *loop, const char *command, const plan_texts *env);
+struct guard *guard_new(struct loop *loop, const char *command, const struct user_env *env);
 void guard_free(struct guard *guard);
 
 /* Between these two, the guard is asked every two seconds. */

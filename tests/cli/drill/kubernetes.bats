@@ -57,13 +57,12 @@ teardown() {
 fake_kubectl() {
     mkdir bin
     echo staging > current
-    echo logs > namespace
     cat > bin/kubectl << 'END'
 #!/bin/sh
 echo "$1 $3" >> calls
 case $1 in
 config) [ "$2" = view ] || exec cat current
-    [ "$4" = --context=staging ] && [ ! -e no-contexts ] && echo "{\"name\": \"staging\", \"context\": {\"cluster\": \"c\", \"namespace\": \"$(cat namespace)\"}}"; exit ;;
+    exit 1 ;;
 proxy) [ ! -e before-proxy ] || . ./before-proxy; exec python3 "$SIM_KUBE" "$SIM" "${2#--unix-socket=}" ;;
 wait) [ ! -e redefined ] || { echo "error: condition not met" >&2; exit 1; }; exit 0 ;;
 esac
@@ -97,36 +96,6 @@ END
     rejoin run own.yml --yes --db d.sqlite --set factors.fault=kill --set trials=2
     [ "$(wc -l < kills)" -eq 2 ]
     [ "$(grep -v '^config' calls | cut -d' ' -f2 | sort -u)" = --context=staging ]
-}
-
-@test "the hooks of a study keep its context and namespace, also under heal and after --resume" {
-    fake_kubectl
-    cat > apply.sh << 'END'
-jq -r '"\(.["current-context"]) \(.contexts[0].context.namespace)"' "${KUBECONFIG%%:*}" >> seen
-echo "$KUBECONFIG" > list
-echo production > current
-echo shop > namespace
-END
-    # shellcheck disable=SC2016 # the hook expands it
-    jq '.schema = 4 | .factors = {variant: ["a", "b"], fault: "noop"} | .limits.noop = "100ms" |
-        .hooks = {apply: "sh apply.sh", after_trial: "test -e killed || { touch killed; kill -KILL $PPID; }"}' own.yml > study.yml
-    export KUBECONFIG=$PWD/config
-    run -137 rejoin run study.yml --yes --db d.sqlite
-    # No hook may run in whatever context is current.
-    TMPDIR=$PWD/missing run -5 rejoin heal d.sqlite
-    touch no-contexts
-    run -5 rejoin heal d.sqlite
-    rm no-contexts
-    [ "$(wc -l < seen)" -eq 1 ]
-    # A relative TMPDIR would mean another folder to the hook.
-    mkdir -p other/tmp
-    TMPDIR=tmp env -C other rejoin heal ../d.sqlite
-    echo staging > current
-    rejoin run study.yml --yes --db d.sqlite --resume
-    [ "$(uniq -c seen | xargs)" = '4 staging logs' ]
-    [ "$(grep '^proxy' calls | sort -u)" = 'proxy --context=staging' ]
-    [ "$(cut -d: -f2 list)" = "$PWD/config" ]
-    [ ! -e "$(cut -d: -f1 list)" ]
 }
 
 @test "nothing is killed once the context leads to another Kubernetes" {
