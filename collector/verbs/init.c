@@ -530,9 +530,9 @@ static void add_failover_keys(struct proposal *p)
 {
 	mem_auto char *fault_comment = mem_printf(
 		"%s%s", has_user_set(p, "factors.target") ? "" : "stops the elected master; ",
-		can_be_killed(p->found)
-			? "use [stop, kill] to compare the two faults"
-			: "kill does not work, because each node is PID 1 in its container");
+		can_be_killed(p->found) ? "use [stop, kill] to compare the two faults"
+					: "kill and pause do not work, because each node is PID 1 "
+					  "in its container");
 
 	add(p, "the objective: each failover must finish within this time", "study.rto=30s");
 	add(p, fault_comment, "factors.fault=stop");

@@ -21,7 +21,7 @@ rules:
   - apiGroups: [apps] # to see whether a newer pod template waits
     resources: [statefulsets]
     verbs: [get]
-  - apiGroups: [""] # only for the fault "kill", which also needs kubectl in the image
+  - apiGroups: [""] # only for the faults "kill" and "pause", which also need kubectl in the image
     resources: [pods/exec]
     verbs: [get, create]
   - apiGroups: [""] # only for a user who forwards ports from a laptop

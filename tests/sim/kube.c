@@ -227,6 +227,7 @@ void kube_check_binding(const struct subprocess_spec *spec, bool may_lack_cluste
  * -c SCRIPT". */
 int kube_run_kubectl(char *const *argv, struct str *ret_out)
 {
+	const char *verb = "kill";
 	int node;
 
 	if (str_same(argv[1], "config"))
@@ -240,10 +241,14 @@ int kube_run_kubectl(char *const *argv, struct str *ret_out)
 	node = atoi(argv[5] + 1) - 1;
 	if (!sim->world.nodes[node].is_up)
 		return 1;
-	if (!str_starts(argv[9], "kill"))
+	if (str_starts(argv[9], "kill -0 "))
 		return 0;
-	commands_note_decision("kill", node);
-	commands_act("kill", node);
+	if (!str_starts(argv[9], "kill -KILL "))
+		verb = str_starts(argv[9], "kill -STOP ") ? "pause" : "resume";
+	commands_note_decision(verb, node);
+	commands_act(verb, node);
+	if (!str_same(verb, "kill"))
+		return 0;
 	return sim->scenario.kill_errs ? 1 : EXIT_KILLED_INSIDE;
 }
 

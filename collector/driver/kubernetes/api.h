@@ -74,8 +74,12 @@ int kube_check_rights(struct kube_api *api, const struct kube_pod *pod, struct e
  * kubectl that exits with 0 only if it reaches the pod with this uid. */
 int kube_confirm(struct kube_api *api, const struct kube_pod *pod, subprocess_fn *fn, void *arg,
 		 struct subprocess **ret_call, struct err *err);
-/* ERR_ENV unless kubectl is installed, reaches this very pod, and may run a command in it. */
-int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, struct err *err);
+/* ERR_ENV unless kubectl is installed, reaches this very pod, and may signal a JVM in it. */
+int kube_check_exec(struct kube_api *api, const struct kube_pod *pod, const char *fault,
+		    struct err *err);
+
+/* For sh: the JVMs that a signal from inside the container reaches. Process 1 is not among them. */
+#define KUBE_JVMS "$(grep -lx java /proc/[0-9]*/comm | cut -d/ -f3 | grep -vx 1)"
 
 /* Begins `kubectl exec` with a script for sh in the pod's container. */
 int kube_exec(struct kube_api *api, const struct kube_pod *pod, const char *script,

@@ -7,6 +7,9 @@
  * A stop deletes the pod by its UID, so it cannot hit a later pod with the same name. A kill kills
  * the JVM in the pod's container. A start only waits until the terminating pod has been replaced.
  *
+ * A pause sends SIGSTOP to the JVM. Others may end a paused pod, so the driver polls it until the
+ * resume. If it has ended, the resume waits for its replacement, as a start does.
+ *
  * After a stop or kill, the driver polls the pod until it is running again, and then reports its
  * address. Kubernetes records a termination up to a second late. So the node exited between the
  * request and the first poll that shows the termination. The polls go on while the trial waits for
@@ -34,10 +37,11 @@ struct kube_node {
 	struct http_call *delete_call;
 	int n_deletes;		       /* how often it was sent */
 	struct loop_timer retry_timer; /* to send it again */
-	struct subprocess *kill;
+	struct subprocess *kubectl;    /* for a kill, a pause or a resume */
+	enum action action;	       /* the last one that was begun */
 	/* Until then, a failed request may still end the node. 0: there is no such doubt. */
 	int64_t doubt_until_us;
-	int64_t issued_us;   /* of the last stop or kill */
+	int64_t issued_us;   /* of the last stop, kill or pause */
 	bool awaits_end;     /* of the node, after that */
 	bool is_deleted;     /* by that request, so a restart of its container is not that end */
 	bool awaits_start;   /* a start is under way */
@@ -57,6 +61,7 @@ struct kube_node {
 struct kube {
 	struct driver base;
 	struct kube_api *api;
+	struct err no_peer;	     /* In heal: why the pod of no responding node was found. */
 	VEC(struct kube_node) nodes; /* in the order of base.nodes */
 };
 

@@ -16,10 +16,12 @@
 enum { OK = 200, NOT_FOUND = 404, CONFLICT = 409, SERVER_ERROR = 500 };
 enum { KILLED = 137 /* of kubectl exec */ };
 
-/* The JVM is not the container's first process, which would not get the signal. Once it is dead, so
- * is the container, and with it this script. */
-static const char kill_script[] = "kill -KILL $(grep -lx java /proc/[0-9]*/comm | cut -d/ -f3 | "
-				  "grep -vx 1) && sleep 60; exit 1";
+/* Once the JVM is dead, so is the container, and with it the script. */
+static const char *const scripts[N_ACTIONS] = {
+	[ACTION_KILL] = "kill -KILL " KUBE_JVMS " && sleep 60; exit 1",
+	[ACTION_PAUSE] = "kill -STOP " KUBE_JVMS,
+	[ACTION_RESUME] = "kill -CONT " KUBE_JVMS,
+};
 
 static struct driver *driver_of(const struct kube_node *node)
 {
@@ -79,7 +81,7 @@ static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t don
 		return;
 	if (node->awaits_start) {
 		node->awaits_start = false;
-		report_action(node, ACTION_START, node->start_us, done_us, NULL, false);
+		report_action(node, node->action, node->start_us, done_us, NULL, false);
 	}
 	if (node->awaits_address && node->pod.is_running && node->pod.addresses.n) {
 		node->awaits_address = false;
@@ -160,7 +162,7 @@ static void on_look(void *arg, const struct http_answer *answer)
 		node->awaits_start = false;
 		str_addf(&why, "kubernetes: pod %s/%s was not replaced in time",
 			 node->pod.namespace, node->pod.name);
-		report_action(node, ACTION_START, node->start_us, answer->done_us, why.s, false);
+		report_action(node, node->action, node->start_us, answer->done_us, why.s, false);
 	}
 	if (is_awaited(node))
 		loop_timer_set(driver_of(node)->loop, &node->timer, clock_us() + LOOK_US);
@@ -297,7 +299,7 @@ static void on_killed(void *arg, struct subprocess_result *result)
 	struct kube_node *node = arg;
 	str_auto struct str error = STR_INIT;
 
-	node->kill = NULL;
+	node->kubectl = NULL;
 	if (result->end == SUBPROCESS_EXITED &&
 	    result->code == KILLED) { /* the container is gone */
 		await_end(node, result->issued_us);
@@ -311,24 +313,56 @@ static void on_killed(void *arg, struct subprocess_result *result)
 		      error.n && subprocess_may_go_on(result));
 }
 
+static void on_paused_or_resumed(void *arg, struct subprocess_result *result)
+{
+	struct kube_node *node = arg;
+	str_auto struct str error = STR_INIT;
+
+	node->kubectl = NULL;
+	if (!subprocess_worked(result))
+		str_addf(&error, "kubernetes: %s %s: %s", action_rows[node->action].name,
+			 node->name, result->why.s);
+	else if (node->action == ACTION_PAUSE)
+		await_end(node, result->issued_us);
+	else if (node->awaits_end) /* One more look sees whether the pod is being deleted. */
+		node->doubt_until_us = result->done_us;
+	report_action(node, node->action, result->issued_us, result->done_us, error.s,
+		      error.n && subprocess_may_go_on(result));
+}
+
 /* kubectl has looked whether it still reaches the pod that was checked. */
 static void on_confirmed(void *arg, struct subprocess_result *result)
 {
 	struct kube_node *node = arg;
 	struct err err = ERR_INIT;
 
-	node->kill = NULL;
+	node->kubectl = NULL;
 	if (subprocess_worked(result))
-		kube_exec(node->kube->api, &node->pod, kill_script, on_killed, node, &node->kill,
-			  &err);
+		kube_exec(node->kube->api, &node->pod, scripts[node->action],
+			  node->action == ACTION_KILL ? on_killed : on_paused_or_resumed, node,
+			  &node->kubectl, &err);
 	else
 		err_set(&err, ERR_ENV,
-			"kubernetes: kill %s: kubectl can no longer reach the expected pod %s/%s "
-			"(%s), so nothing was killed",
-			node->name, node->pod.namespace, node->pod.name, result->why.s);
+			"kubernetes: %s %s: kubectl can no longer reach the expected pod %s/%s "
+			"(%s), so no signal was sent",
+			action_rows[node->action].name, node->name, node->pod.namespace,
+			node->pod.name, result->why.s);
 	if (err.code)
-		report_action(node, ACTION_KILL, result->issued_us, result->done_us, err.text,
+		report_action(node, node->action, result->issued_us, result->done_us, err.text,
 			      false);
+}
+
+static int send_signal(struct kube_node *node, struct err *err)
+{
+	return kube_confirm(node->kube->api, &node->pod, on_confirmed, node, &node->kubectl, err);
+}
+
+static int await_replacement(struct kube_node *node)
+{
+	node->awaits_start = true;
+	node->start_us = clock_us();
+	look_now(node);
+	return 0;
 }
 
 int kube_check_stop(const struct kube_node *node, struct err *err)
@@ -341,19 +375,32 @@ int kube_check_stop(const struct kube_node *node, struct err *err)
 		       node->name, node->pod.namespace, node->pod.name, node->pod.owner_kind);
 }
 
-int kube_check_kill(const struct kube_node *node, struct err *err)
+int kube_check_signal(const struct kube_node *node, enum action action, struct err *err)
 {
-	if (node->pod.is_container_guessed)
-		return err_set(err, ERR_ENV,
-			       "kubernetes: kill %s: cannot tell which container in pod %s/%s runs "
-			       "the node; specify it with the annotation " KUBE_DEFAULT_CONTAINER,
-			       node->name, node->pod.namespace, node->pod.name);
-	if (driver_of(node)->nodes.v[node->index].host->process.pid != 1)
+	const struct kube_pod *pod = &node->pod;
+
+	if (pod->is_container_guessed)
+		err_set(err, ERR_ENV,
+			"cannot tell which container in pod %s/%s runs the node; specify it with "
+			"the annotation " KUBE_DEFAULT_CONTAINER,
+			pod->namespace, pod->name);
+	else if (pod->sees_all_processes)
+		err_set(err, ERR_ENV,
+			"pod %s/%s has hostPID, so the signal would reach other JVMs on its "
+			"machine; use the 'stop' fault",
+			pod->namespace, pod->name);
+	else if (driver_of(node)->nodes.v[node->index].host->process.pid == 1)
+		err_set(err, ERR_ENV,
+			"the node runs as PID 1, which ignores this signal from inside its "
+			"container; set shareProcessNamespace in the pod, or use the 'stop' fault");
+	else if (action == ACTION_PAUSE && pod->is_killed_if_hung)
+		err_set(err, ERR_ENV,
+			"the liveness probe of pod %s/%s would restart the paused node; remove "
+			"that probe, or make it a tcpSocket probe",
+			pod->namespace, pod->name);
+	else
 		return 0;
-	return err_set(err, ERR_ENV,
-		       "kubernetes: kill %s: the node runs as PID 1, which cannot be killed from "
-		       "inside its container; use the 'stop' fault",
-		       node->name);
+	return err_wrap(err, "kubernetes: %s %s", action_rows[action].name, node->name);
 }
 
 int kube_begin(struct driver *driver, int index, enum action action, struct err *err)
@@ -362,6 +409,7 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 
 	if (node->why_not)
 		return err_set(err, ERR_ENV, "%s", node->why_not);
+	node->action = action;
 	if (!action_undoes(action)) {
 		node->is_booting = false;
 		node->expected_restarts = node->pod.restarts + 1;
@@ -374,20 +422,23 @@ int kube_begin(struct driver *driver, int index, enum action action, struct err 
 		delete_pod(node);
 		return 0;
 	case ACTION_KILL:
-		if (kube_check_kill(node, err))
+	case ACTION_PAUSE:
+		if (kube_check_signal(node, action, err))
 			return err->code;
 		node->is_deleted = false;
-		follow_log(node);
-		return kube_confirm(node->kube->api, &node->pod, on_confirmed, node, &node->kill,
-				    err);
+		if (action == ACTION_KILL)
+			follow_log(node);
+		return send_signal(node, err);
+	case ACTION_RESUME:
+		if (node->kube->no_peer.code)
+			return err_set(err, ERR_ENV, "%s", node->kube->no_peer.text);
+		/* If the paused container has exited, there is nothing left to resume. */
+		return node->is_booting ? await_replacement(node) : send_signal(node, err);
 	case ACTION_START:
-		node->awaits_start = true;
-		node->start_us = clock_us();
-		look_now(node);
-		return 0;
+		return await_replacement(node);
 	default:
 		return err_set(err, ERR_ENV,
-			       "kubernetes: %s %s: pods can only be stopped and killed",
+			       "kubernetes: %s %s: pods can only be stopped, killed and paused",
 			       action_rows[action].name, node->name);
 	}
 }
@@ -399,7 +450,7 @@ void kube_node_done(struct kube_node *node)
 	http_call_free(node->look_call);
 	http_call_free(node->delete_call);
 	http_call_free(node->log_call);
-	subprocess_abandon(node->kill);
+	subprocess_abandon(node->kubectl);
 	kube_pod_done(&node->pod);
 	str_done(&node->last_words);
 	free(node->why_not);

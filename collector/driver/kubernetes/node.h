@@ -7,9 +7,9 @@
 int kube_begin(struct driver *driver, int index, enum action action, struct err *err);
 /* ERR_ENV if the pod's successor would have another name, so that nobody could wait for it. */
 int kube_check_stop(const struct kube_node *node, struct err *err);
-/* ERR_ENV if the node's container is not known. Also if the node is process 1 of it, as in
- * OpenSearch's images: no KILL from inside reaches that one. */
-int kube_check_kill(const struct kube_node *node, struct err *err);
+/* For a kill or a pause: ERR_ENV if the signal would miss the node, or hit others. Also if a probe
+ * would end the pause. */
+int kube_check_signal(const struct kube_node *node, enum action action, struct err *err);
 /* For heal: the drill has acted on the node, and its request may still be under way. */
 void kube_node_recall(struct kube_node *node, const struct plan_host *host);
 /* json is the pod that has the name of the node's pod now. Goes on with that one, and follows it to

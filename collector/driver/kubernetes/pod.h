@@ -30,6 +30,8 @@ struct kube_pod {
 	bool has_hook;		   /* it does something else before the node is asked to end */
 	bool is_ready;		   /* its Services send it clients */
 	bool is_enrolled;	   /* that container has RISK_ENROLLMENT_VARIABLE */
+	bool is_killed_if_hung;	   /* by a liveness probe; the kernel answers a tcpSocket one */
+	bool sees_all_processes;   /* of its machine */
 	int64_t probing_us;	   /* how long its probes may take to find a sound node ready */
 	int64_t grace_us;	   /* how long it may take to end */
 	int64_t started_utc_us;	   /* the container; 0: it does not run */

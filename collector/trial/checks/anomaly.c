@@ -182,6 +182,23 @@ static void describe_lost_nodes(const struct trial *t, struct str *text)
 		str_add(text, "; if the node was just slow, raise poll.timeout");
 }
 
+/* The others notice an exit at once, so it would shorten the failover. Not every driver reports it,
+ * but the cluster shows the process that follows. */
+static void describe_exited_victim(const struct trial *t, struct str *text)
+{
+	if (!trial_silences_victims(t))
+		return;
+	for (int i = 0; i < trial_n_nodes(t); i++) {
+		if (!t->is_victim[i])
+			continue;
+		if (!t->ended_unasked[i] && !track_is_listed_anew(trial_track(t), i))
+			continue;
+		str_addf(text, "%s exited, although the fault '%s' leaves it running",
+			 trial_node(t, i)->name, fault_names[t->arm->fault]);
+		return;
+	}
+}
+
 static void describe_credentials(const struct trial *t, struct str *text)
 {
 	/* A victim may refuse them while it boots, so only the survivors count. */
@@ -325,8 +342,8 @@ static const struct {
 	void (*describe)(const struct trial *t, struct str *text);
 } rules[] = {
 	{ANOMALY_CREDENTIALS, describe_credentials}, {ANOMALY_LOST_NODE, describe_lost_nodes},
-	{ANOMALY_LOST_QUORUM, describe_lost_quorum}, {ANOMALY_CRASH_LOOP, describe_crash_loop},
-	{ANOMALY_DOWNTIME, describe_downtime},
+	{ANOMALY_LOST_NODE, describe_exited_victim}, {ANOMALY_LOST_QUORUM, describe_lost_quorum},
+	{ANOMALY_CRASH_LOOP, describe_crash_loop},   {ANOMALY_DOWNTIME, describe_downtime},
 };
 
 static void set_anomaly(struct trial *t, enum anomaly_kind kind, const char *what)

@@ -68,7 +68,11 @@ wait) [ ! -e redefined ] || { echo "error: condition not met" >&2; exit 1; }; ex
 esac
 # exec OPTION... POD -- sh -c SCRIPT
 for script; do :; done
-[ "$script" != true ] || exit 0
+case $script in
+"kill -0 "*) exec test ! -e no-jvm ;;
+"kill -STOP "*) exec touch "$SIM/paused-$5" ;;
+"kill -CONT "*) echo "$2 $5" >> resumes; exec rm -f "$SIM/paused-$5" ;;
+esac
 echo "$1 $2 $3 $4 $5" >> kills
 printf %s "$script" > script
 rm "$SIM/up-$5"
@@ -90,6 +94,44 @@ END
     python3 -c 'import yaml; assert open("script").read() in yaml.safe_load(open("'"$BATS_TEST_DIRNAME"'/../../../data/plans/kubectl.yml"))["cluster"]["command"]["kill"][2]'
 }
 
+@test "a pause is refused if its signal would miss the node, hit others, or be ended by a probe" {
+    fake_kubectl
+    check=(rejoin check pods.yml --connect --set factors.fault=pause)
+    container() { echo '{"*": {"spec": {"containers": [{"name": "elasticsearch", "volumeMounts": [{"name": "data", "mountPath": "/srv"}], '"$1"'}]}}}' > "$sim/twist"; }
+    for probe in httpGet exec grpc; do
+        container '"livenessProbe": {"'$probe'": {}}'
+        run -3 "${check[@]}"
+        [[ $output == *"the liveness probe of pod logs/n1 would restart the paused node"* ]]
+    done
+    rejoin check pods.yml --connect --set factors.fault=kill
+    container '"livenessProbe": {"tcpSocket": {}}, "readinessProbe": {"httpGet": {}}'
+    "${check[@]}"
+    touch no-jvm
+    run -3 "${check[@]}"
+    [[ $output == *"the 'pause' fault cannot signal the JVM in pod logs/n1"* ]]
+    echo '{"*": {"spec": {"hostPID": true}}}' > "$sim/twist"
+    run -3 "${check[@]}"
+    [[ $output == *"has hostPID"* ]]
+}
+
+@test "heal resumes a paused pod in the namespace of the other nodes, and in no other Kubernetes" {
+    fake_kubectl
+    rejoin run pods.yml --yes --db d.sqlite --set factors.fault=pause --set pause.hold=10m --set limits.rejoin=5s 3>&- &
+    pid=$!
+    wait_for test -e "$sim/paused-n1"
+    kill -KILL "$pid"
+    wait "$pid" || true
+    echo '{"*": {"status": {"containerStatuses": [{"name": "elasticsearch", "state": {"running": {"startedAt": "2020-01-01T00:00:00Z"}}}]}}}' > "$sim/twist"
+    run -5 rejoin heal d.sqlite
+    [[ $output == *"no pod matches node n2"* ]]
+    [ ! -e resumes ]
+    rm "$sim/twist"
+    touch "$sim/namesake"
+    rejoin heal d.sqlite
+    [ "$(sort -u resumes)" = "--namespace=logs n1" ]
+    [ ! -e "$sim/paused-n1" ]
+}
+
 @test "a drill keeps the context that it began with" {
     fake_kubectl
     echo 'echo production > current' > after-kill
@@ -102,7 +144,7 @@ END
     fake_kubectl
     echo 'touch redefined' > after-kill
     run ! rejoin run pods.yml --yes --db d.sqlite --set factors.fault=kill --set trials=2
-    [[ $output == *"kubectl can no longer reach the expected pod logs/n2"*"nothing was killed"* ]]
+    [[ $output == *"kubectl can no longer reach the expected pod logs/n2"*"no signal was sent"* ]]
     [ "$(wc -l < kills)" -eq 1 ]
     run -3 rejoin check pods.yml --connect --set factors.fault=kill
     [[ $output == *"but kubectl cannot reach the expected pod logs/n1"* ]]

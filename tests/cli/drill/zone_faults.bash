@@ -26,7 +26,7 @@ wait) exit 0 ;;
 esac
 # exec OPTION... POD -- sh -c SCRIPT
 for script; do :; done
-[ "$script" != true ] || exit 0
+case $script in "kill -0 "*) exit 0 ;; esac
 while [ "$2" != -- ]; do shift; done
 rm "$SIM/up-$1"
 (while [ -e "$SIM/pid-$1" ] || [ -e "$SIM/held" ]; do sleep 0.1; done; sleep 1; touch "$SIM/restarts/$$" "$SIM/up-$1") > /dev/null 2>&1 &
