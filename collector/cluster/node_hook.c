@@ -11,7 +11,7 @@ int node_hook_begin(const struct node_hook *hook, struct loop *loop, subprocess_
 	const struct plan_hooks *hooks = &hook->plan->hooks;
 	bool is_undo = hook->action == ACTION_AFTER_REJOIN;
 	struct subprocess_spec spec = {
-		.argv = SUBPROCESS_SHELL(is_undo ? hooks->after_rejoin : hooks->before_stop),
+		.argv = USER_ENV_SHELL(is_undo ? hooks->after_rejoin : hooks->before_stop),
 		.timeout_us = HOOK_TIMEOUT_US,
 		/* A before_stop that outlived the collector could act after heal has undone it. */
 		.ends_its_group = !is_undo,
@@ -36,7 +36,7 @@ void node_hook_print_undo(const struct plan *plan, const char *node)
 
 	str_add(&line, NODE_VARIABLE "=");
 	str_add_quoted(&line, node, strlen(node));
-	str_add(&line, " sh -c ");
+	str_add(&line, " sh -ec ");
 	str_add_quoted(&line, plan->hooks.after_rejoin, strlen(plan->hooks.after_rejoin));
 	log_status("%s", "");
 	log_notice("hooks.after_rejoin still has to run for %s. Its command%s is:", node,

@@ -97,7 +97,7 @@ static void begin_command(struct check_lane *lane)
 	mem_auto char *script = mem_printf(
 		"%s%s", probe->is_dry_run ? "" : "exec >/dev/null 2>&1; ", probe->spec->command);
 	const struct subprocess_spec spec = user_env_spec(
-		probe->env, (struct subprocess_spec){.argv = SUBPROCESS_SHELL(script),
+		probe->env, (struct subprocess_spec){.argv = USER_ENV_SHELL(script),
 						     .timeout_us = probe->spec->timeout_us,
 						     .ends_its_group = true,
 						     .fn = on_command_end,

@@ -314,6 +314,8 @@ void loss_end(struct trial *t)
 	struct trial_loss *loss = trial_loss(t);
 	int master = track_survivors_master(track);
 
+	if (loss->is_void)
+		return;
 	if (is_master_of_survivors(t, master)) {
 		loss->row.survived = 1;
 		loss->row.voters_after = voters_json(t, track_view(track, master));

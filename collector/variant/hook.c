@@ -25,7 +25,7 @@ enum { EXIT_NO_SCRIPT = 2, EXIT_NOT_RUN = 126, EXIT_NOT_FOUND = 127 };
  * starts would keep it. The trap keeps the lock until the hook has ended, even if somebody sends
  * both a signal. $0 is the key, $1 the hook, and $2 its title. */
 static const char holder[] = "trap : HUP INT TERM; echo \"== $2, pid $$\"; "
-			     "/bin/sh -c \"$1\" \"$0\" 3>&-; exit $?";
+			     "/bin/sh -ec \"$1\" \"$0\" 3>&-; exit $?";
 
 /* ---- the log --------------------------------------------------------------------------------- */
 
@@ -160,7 +160,7 @@ static int check_folder(const struct variation *v, struct err *err)
 int hook_ask_guard(struct variation *v, int cluster, struct err *err)
 {
 	const struct plan *plan = v->session->plan;
-	struct subprocess_spec spec = {.argv = SUBPROCESS_SHELL(plan->hooks.guard),
+	struct subprocess_spec spec = {.argv = USER_ENV_SHELL(plan->hooks.guard),
 				       .folder = v->folder,
 				       .timeout_us = HOOK_TIMEOUT_US};
 	struct subprocess_result result = {0};

@@ -2,6 +2,7 @@
  */
 #include "collector/cluster/api/ask.h"
 #include "collector/cluster/api/mark.h"
+#include "collector/cluster/api/response.h"
 #include "collector/cluster/identify.h"
 #include "collector/cluster/observe/watched.h"
 #include "collector/variant/impl.h"
@@ -10,7 +11,6 @@
 
 #define ASK_LIMIT_US (10 * US_PER_S)
 #define UUID_PATH "/_cluster/state/version?filter_path=cluster_uuid"
-#define UUID_BEFORE_JOINING "_na_"
 
 /* ---- polls ----------------------------------------------------------------------------------- */
 

@@ -466,6 +466,20 @@ static void add_login_addresses(struct proposal *p)
 	}
 }
 
+static void add_uuid(struct proposal *p)
+{
+	mem_auto char *uuid = NULL;
+
+	if (!p->found->uuid) {
+		add_todo(p, "the cluster did not report its uuid, so the plan would drill any "
+			    "cluster at these addresses; add uuid beside its hosts");
+		return;
+	}
+	uuid = json_compact(json_string(p->found->uuid));
+	add(p, "rejoin refuses any other cluster at these addresses", "cluster.sizes.%d.uuid=%s",
+	    p->found->n_eligible, uuid);
+}
+
 static void add_hosts(struct proposal *p)
 {
 	const struct survey *found = p->found;
@@ -483,6 +497,7 @@ static void add_hosts(struct proposal *p)
 	add(p, comment, "cluster.sizes.%d={hosts: %s}", found->n_eligible, hosts);
 	for (size_t i = 0; i < found->hosts.n; i++)
 		add(p, found->hosts.v[i].name, "cluster.sizes.%d.hosts.%zu", found->n_eligible, i);
+	add_uuid(p);
 	if (found->addresses.n)
 		add(p,
 		    "the certificates use these host names, but this machine cannot resolve them",
@@ -572,6 +587,8 @@ static void add_turn_keys(struct proposal *p)
 	    (int)plan->block);
 	if (may_restart_between_turns(p))
 		add(p, "after each change of the cluster", "warmup=%d", (int)plan->warmup);
+	else
+		add(p, NULL, "warmup=0");
 	plan_free(plan);
 }
 
@@ -603,8 +620,6 @@ static void add_keys(struct proposal *p, const char *driver)
 		add_failover_keys(p);
 	if (is_study(p))
 		add_turn_keys(p);
-	if (!may_restart_between_turns(p))
-		add(p, NULL, "warmup=0");
 	add(p, "the most time that the whole drill may leave the cluster without a master",
 	    "limits.max_downtime=30m");
 	if (is_rebuild)

@@ -38,6 +38,7 @@ enum engine_failure {
 
 struct survey {
 	char *cluster, *product, *version;
+	char *uuid; /* of the cluster; NULL: it did not tell */
 	size_t n_nodes;
 	/* By name, each with a URL at which it answers. Of a large cluster, only those to watch. */
 	VEC(struct plan_host) hosts;

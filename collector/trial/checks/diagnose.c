@@ -1,4 +1,5 @@
 #include "collector/trial/checks/diagnose.h"
+#include "collector/cluster/api/response.h"
 #include "collector/nodelog/symptom.h"
 #include "collector/trial/state.h"
 #include <string.h>
@@ -164,7 +165,7 @@ static bool explain_other_cluster(const struct trial *t, int node, struct str *r
 
 	if (!recorded || !track_answers(trial_track(t), node))
 		return false;
-	if (!view->cluster_uuid || strcmp(view->cluster_uuid, "_na_") == 0)
+	if (!view->cluster_uuid || str_same(view->cluster_uuid, UUID_BEFORE_JOINING))
 		return false; /* the node has not joined any cluster */
 	if (strcmp(view->cluster_uuid, recorded) == 0)
 		return false;

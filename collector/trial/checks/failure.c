@@ -49,20 +49,13 @@ static int find_lingering_victim(const struct trial *t)
 static void describe_failed_election(const struct trial *t, struct str *text)
 {
 	const struct track *track = trial_track(t);
-	int untouched = find_untouched_victim(t), unfinished = shutdown_unfinished_node(t);
+	int unfinished = shutdown_unfinished_node(t);
 	int lingering = find_lingering_victim(t);
 	const char *why;
 
 	if (unfinished >= 0) {
 		str_addf(text, "%s closed its HTTP port, but did not leave the cluster in time",
 			 trial_node(t, unfinished)->name);
-		return;
-	}
-	/* Survivors without a master also go on listing a process that has ended. */
-	if (untouched >= 0 && action_rows[trial_fault_action(t)].role == STEP_ENDS &&
-	    !steps_victims_gone(t)) {
-		str_addf(text, "%s did not exit within limits.reelection",
-			 trial_node(t, untouched)->name);
 		return;
 	}
 	/* A node whose disk hangs still responds, so the master need not remove it. */
@@ -96,10 +89,32 @@ static void describe_failed_election(const struct trial *t, struct str *text)
 		str_add(text, why);
 }
 
+/* Returns a victim that works as before, although its process was to end; -1: none. */
+static int find_unstopped_victim(const struct trial *t)
+{
+	if (action_rows[trial_fault_action(t)].role != STEP_ENDS ||
+	    shutdown_unfinished_node(t) >= 0)
+		return -1;
+	/* Survivors without a master also go on listing a process that has ended. */
+	return steps_victims_gone(t) ? -1 : find_untouched_victim(t);
+}
+
 void failure_no_reelection(struct trial *t)
 {
 	str_auto struct str reason = STR_INIT;
+	int unstopped = find_unstopped_victim(t);
 
+	/* The cluster had nothing to recover from, and the next stop would do no better. */
+	if (unstopped >= 0) {
+		result_give_up(
+			t, OUTCOME_INSTRUMENT_ERROR,
+			"the %s had no effect on %s within limits.reelection; check how the plan "
+			"stops a node, or raise that limit",
+			action_rows[trial_fault_action(t)].name, trial_node(t, unstopped)->name);
+		result_end_run(t);
+		trial_loss(t)->is_void = true;
+		return;
+	}
 	describe_failed_election(t, &reason);
 	if (reason.n)
 		result_note_failure(t, OUTCOME_NO_REELECTION, "%s", reason.s);

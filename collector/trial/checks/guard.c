@@ -41,7 +41,7 @@ static void begin_question(void *arg)
 {
 	struct guard *guard = arg;
 	const struct subprocess_spec spec = user_env_spec(
-		guard->env, (struct subprocess_spec){.argv = SUBPROCESS_SHELL(guard->command),
+		guard->env, (struct subprocess_spec){.argv = USER_ENV_SHELL(guard->command),
 						     .timeout_us = HOOK_TIMEOUT_US,
 						     .fn = on_answer,
 						     .arg = guard});

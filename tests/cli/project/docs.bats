@@ -56,6 +56,7 @@ made_for_test() {
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
             *keep-alives.* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
             "rejoin run study.yml"* | *sizes.yml* | *sizes.sqlite*) continue ;; # tests/e2e/http/study.bats, tests/e2e/sizes.bats
+            *es-0.es*) continue ;; # needs pods
             *amounts.yml*) continue ;; # tests/e2e/http/amounts.bats
             "rejoin check drill.yml"*) cp plan.yml drill.yml ;; # init's plan wants systemctl
             *--resume*) ;;
