@@ -268,9 +268,8 @@ void condition_add_node_changes(const struct condition *before, const struct con
 }
 
 void condition_add_unplanned(const struct session *s, const struct condition *before,
-			     const struct condition *after, struct str *text)
+			     const struct condition *after, bool minds_restarts, struct str *text)
 {
-	bool minds_restarts = !plan_hooks_may_restart(s->plan);
 	const char *lost_index = copies_compare(before->routing, after->routing).lost_index;
 
 	if (lost_index) {

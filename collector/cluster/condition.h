@@ -58,6 +58,6 @@ void condition_add_unwatched(const struct condition *before, const struct condit
 			     enum roster_fate fate, struct str *text);
 /* Whatever fails a drill if it happens while rejoin does nothing to the session's nodes. */
 void condition_add_unplanned(const struct session *s, const struct condition *before,
-			     const struct condition *after, struct str *text);
+			     const struct condition *after, bool minds_restarts, struct str *text);
 
 #endif

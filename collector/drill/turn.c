@@ -244,6 +244,8 @@ int turn_restore_cluster(struct drill *d, int code, struct err *err)
 		code = report_foreign_change(code, &foreign, err);
 	else if (code == ERR_UNHEALED && !s->unhealed)
 		code = err->code = ERR_ENV; /* The spare has come back after all. */
+	else if (code == 0 && variation_has_failed(s->variation))
+		code = 1;
 	/* Such an error is often the plan's, and --resume accepts no other plan. */
 	if (code == ERR_ENV && s->variation && !foreign.code && !s->progress.n_before &&
 	    !s->progress.n_run)

@@ -49,3 +49,11 @@ bool plan_loses_quorum(const struct plan *plan, const struct plan_arm *arm)
 	return plan_target_loses_quorum(arm->fault, arm->target,
 					plan->clusters.v[arm->cluster].master_eligible);
 }
+
+bool plan_accepts_red(const struct plan *plan)
+{
+	vec_for (arm, &plan->arms)
+		if (arm->fault != FAULT_WATCHED && plan_loses_quorum(plan, arm))
+			return true;
+	return plan->allow[ALLOW_UNAVAILABLE_INDICES] || plan->allow[ALLOW_DATA_LOSS];
+}

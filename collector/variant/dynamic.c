@@ -298,8 +298,6 @@ static int try_all_variants(struct variation *v, struct err *err)
 	struct session *s = v->session;
 
 	for (int i = 0; i < (int)s->plan->clusters.n; i++) {
-		if (loop_interrupted(s->loop))
-			return err_set(err, ERR_INTERRUPTED, "interrupted");
 		if (refuse_foreign_change(v, err) ||
 		    journal_begin_step(v, ACTION_TRY, i, &v->last, err))
 			break;

@@ -229,14 +229,14 @@ static void note_unseen_changes(struct variation *v, const struct hook_history *
 				const struct profile *now)
 {
 	const struct profile *known = history->last_seen.settings ? &history->last_seen : &v->found;
-	json_auto_t *changes = profile_changes(v->is_recalled ? known : &v->before, now);
+	json_auto_t *changes = profile_changes(v->session->is_heal ? known : &v->before, now);
 	const char *name;
 	json_t *change;
 
 	if (!v->variants.changed)
 		v->variants.changed = json_object();
 	json_object_foreach (changes, name, change)
-		if (!v->is_recalled || !json_object_get(now->dynamic, name))
+		if (!v->session->is_heal || !json_object_get(now->dynamic, name))
 			json_object_set(v->variants.changed, name, change);
 }
 
@@ -250,24 +250,19 @@ static bool may_hook_have_restarted(const struct variation *v, const struct hook
 
 /* ---- restoring ------------------------------------------------------------------------------- */
 
-/* Returns the first setting that a hook has changed, and that is neither as it was found nor as in
- * the first variant. NULL: there is none. */
-static const char *find_unrestored(const struct variation *v, const struct profile *now)
+/* Adds each setting that a hook has changed and that is not as it was found. Returns true if there
+ * is one. */
+static bool add_unrestored(const struct variation *v, const struct profile *now, struct str *text)
 {
-	const struct profile baseline = first_turn_of(v, 0);
 	const char *name;
 	json_t *change;
 
-	/* The first variant has just been applied for the first time, so nothing says otherwise. */
-	if (!baseline.settings && !v->session->plan->hooks.restore)
-		return NULL;
-	json_object_foreach (v->variants.changed, name, change) {
-		if (!profile_differs(&v->found, now, name))
-			continue;
-		if (!baseline.settings || profile_differs(&baseline, now, name))
-			return name;
-	}
-	return NULL;
+	json_object_foreach (v->variants.changed, name, change)
+		if (profile_differs(&v->found, now, name))
+			str_addf(text, "%s%s is %s, and was %s at the start", text->n ? "; " : "",
+				 name, profile_value_text(now, name),
+				 profile_value_text(&v->found, name));
+	return text->n > 0;
 }
 
 /* The restoring hook has succeeded, after this time. */
@@ -277,18 +272,16 @@ static int confirm_restored(struct variation *v, int64_t duration_us, struct err
 	json_auto_t *changes = NULL;
 	mem_auto char *detail = NULL;
 	struct profile now = {0};
-	const char *name;
 
 	if (obstacles_await(v, &(struct obstacle_wait){.follows_hook = true}, err) ||
 	    presence_read_profile(v, &now, err))
 		return err_wrap(err, "after %s", hook_key(v->session->plan, ACTION_RESTORE));
-	name = find_unrestored(v, &now);
-	if (name) {
-		err_set(err, ERR_ENV,
-			"%s succeeded, but %s is %s, and was %s at the start; " MAY_BE_FOREIGN
-			", the hook does not undo that",
-			hook_key(v->session->plan, ACTION_RESTORE), name,
-			profile_value_text(&now, name), profile_value_text(&v->found, name));
+	if (add_unrestored(v, &now, &changed)) {
+		err_set(err, ERR_ENV, "%s succeeded, but %.600s; " MAY_BE_FOREIGN ", %s",
+			hook_key(v->session->plan, ACTION_RESTORE), changed.s,
+			v->session->plan->hooks.restore
+				? "the hook does not undo that"
+				: "the plan needs hooks.restore to undo that");
 		goto out;
 	}
 	changes = profile_changes(&v->found, &now);
@@ -355,7 +348,7 @@ static int bind_to_pods(const struct variation *v, struct err *err)
 {
 	const struct session *s = v->session;
 
-	if (!v->is_recalled || !user_env_needs_pods(s->plan))
+	if (!v->session->is_heal || !user_env_needs_pods(s->plan))
 		return 0;
 	identify_processes(s->plan, s->plan->found_variant, s->loop, s->http);
 	return user_env_bind(s->plan, plan_found_cluster(s->plan), v->namespace, NULL, s->loop,
@@ -381,14 +374,17 @@ static int run_restore_hook(struct variation *v, struct err *err)
 {
 	bool was_deferring = loop_defer_signals(v->session->loop, true);
 	struct application application;
+	struct polled_nodes watch;
 
 	log_info("restoring the cluster with %s", hook_key(v->session->plan, ACTION_RESTORE));
 	journal_update(v, &(struct err)ERR_INIT);
 	journal_begin_restore(v, &application);
+	presence_begin_health_watch(v, &watch);
 	hook_run(v, &application, err);
 	journal_end_restore(v, &application);
 	if (!err->code)
 		confirm_restored(v, application.done_us - application.issued_us, err);
+	presence_end_health_watch(v, &watch, ACTION_RESTORE, err);
 	loop_defer_signals(v->session->loop, was_deferring);
 	return err->code;
 }
@@ -400,6 +396,7 @@ static int restore_after(struct variation *v, const struct hook_history *history
 					      .follows_hook = history->has_unseen_hook};
 	bool surely_needs_hook = !history->has_restored && !history->has_only_failed_baselines &&
 				 !may_first_hook_not_have_started(v, history);
+	str_auto struct str unrestored = STR_INIT;
 	const char *why_not;
 
 	if (v->is_hook_left_running)
@@ -414,7 +411,7 @@ static int restore_after(struct variation *v, const struct hook_history *history
 	if (!history->has_unseen_hook)
 		note_starts(v, now);
 
-	if (history->has_restored && !find_unrestored(v, now))
+	if (history->has_restored && !add_unrestored(v, now, &unrestored))
 		return confirm_restored(v, history->restoring_us, err);
 	why_not = why_nothing_to_undo(v, history, now);
 	if (why_not) {

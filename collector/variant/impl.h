@@ -26,7 +26,6 @@ struct variation {
 	const struct variation_ops *ops;
 	int64_t vary_step_id;	  /* 0: nothing has been changed */
 	int64_t found_cluster_id; /* of the row with the label VARIANTS_AS_FOUND */
-	bool is_recalled;	  /* by heal */
 
 	/* The cluster as this run has found it: */
 	char *uuid;
@@ -117,6 +116,12 @@ int presence_check_cluster(const struct variation *v, const struct polled_nodes 
 			   struct err *err);
 void presence_end_polls(struct polled_nodes *polled);
 
+/* These two enclose a hook and the wait after it. Red health under a master fails the study, as in
+ * journal_fail_unplanned, unless the plan accepts it. They do nothing in heal, or without hooks. */
+void presence_begin_health_watch(const struct variation *v, struct polled_nodes *ret_polled);
+int presence_end_health_watch(struct variation *v, struct polled_nodes *polled, enum action action,
+			      struct err *err);
+
 /* ERR_ENV unless the node at url belongs to the study's cluster. With NULL, any node is asked, for
  * limits.gate. ret_is_foreign may be NULL; it is set if the node has named another cluster. */
 int presence_check_uuid(const struct variation *v, const char *url, bool *ret_is_foreign,
@@ -199,6 +204,7 @@ int journal_update(const struct variation *v, struct err *err);
 int journal_recall(struct variation *v, struct err *err);
 /* Returns what the last run of the study has stored, or NULL. */
 json_t *journal_read_earlier(const struct variation *v, struct err *err);
+/* This and journal_begin_stop return ERR_INTERRUPTED after a signal, unless they restore. */
 int journal_begin_step(const struct variation *v, enum action action, int cluster,
 		       struct application *ret_application, struct err *err);
 int journal_end_step(const struct variation *v, const struct application *application,
@@ -218,6 +224,9 @@ void journal_add_incident(const struct variation *v, int64_t trial_id, enum inci
 			  const char *detail);
 /* Records that the cluster has failed outside the trials, unless v->has_failed is set already. */
 void journal_fail_study(struct variation *v, enum incident kind, const char *detail);
+/* The same for something unplanned, which is also added to err. While the cluster is being
+ * restored, it is only a warning, so that restoring goes on. */
+int journal_fail_unplanned(struct variation *v, const char *detail, struct err *err);
 /* Records the first such change of a run, and returns ERR_ENV with what. */
 int journal_fail_for_foreign_change(struct variation *v, int64_t trial_id, const char *what,
 				    struct err *err);

@@ -107,7 +107,7 @@ int journal_update(const struct variation *v, struct err *err)
 	const struct session *s = v->session;
 	mem_auto char *found = NULL;
 
-	if (v->is_recalled)
+	if (v->session->is_heal)
 		return 0;
 	found = describe_found(v);
 	if (store_begin(s->store, err) == 0 &&
@@ -169,6 +169,14 @@ int journal_undo_step(const struct variation *v, int64_t step_id, struct err *er
 
 /* ---- one change ------------------------------------------------------------------------------ */
 
+/* Nothing may have run the loop since the last check. */
+static int refuse_after_signal(const struct variation *v, struct err *err)
+{
+	if (loop_wait(v->session->loop, NULL, NULL, clock_us(), true) == LOOP_INTERRUPTED)
+		err_set(err, ERR_INTERRUPTED, "interrupted");
+	return err->code;
+}
+
 int journal_begin_step(const struct variation *v, enum action action, int cluster,
 		       struct application *ret_application, struct err *err)
 {
@@ -180,6 +188,8 @@ int journal_begin_step(const struct variation *v, enum action action, int cluste
 						.intent_us = clock_us(),
 						.issued_us = TRACK_NEVER,
 						.done_us = TRACK_NEVER};
+	if (action != ACTION_RESTORE && refuse_after_signal(v, err))
+		return err->code;
 	if (store_begin(store, err) == 0)
 		add_step(v, action, cluster, ret_application->intent_us, &step_id, err);
 	if (store_end_transaction(store, err) == 0)
@@ -200,6 +210,8 @@ int journal_begin_stop(const struct variation *v, int node, struct store_end_ste
 	/* From now on, heal knows that the node may end. */
 	struct store_begin_step begun = {.gone_lo_us = row.intent_us};
 
+	if (refuse_after_signal(v, err))
+		return err->code;
 	if (store_begin(s->store, err) == 0 &&
 	    store_add_step(s->store, &row, &begun.step_id, err) == 0)
 		store_begin_step(s->store, &begun, err);
@@ -272,6 +284,18 @@ void journal_fail_study(struct variation *v, enum incident kind, const char *det
 	if (!v->has_failed)
 		journal_add_incident(v, 0, kind, detail);
 	v->has_failed = true;
+}
+
+int journal_fail_unplanned(struct variation *v, const char *detail, struct err *err)
+{
+	bool is_restoring = !v->left;
+
+	if (is_restoring && !v->has_failed)
+		log_warn("%s", detail);
+	journal_fail_study(v, INCIDENT_UNPLANNED, detail);
+	if (is_restoring)
+		return err->code;
+	return err->code ? err_wrap(err, "%s", detail) : err_set(err, ERR_ENV, "%s", detail);
 }
 
 int journal_fail_for_foreign_change(struct variation *v, int64_t trial_id, const char *what,

@@ -36,6 +36,8 @@ struct waiter {
 	int n_requests_to_stop; /* when the wait began */
 	unsigned told;		/* Bit 1 << obstacle: the user was told of it. */
 
+	struct condition after_hook; /* the first reading with all nodes */
+
 	/* The present attempt: */
 	struct polled_nodes polled;
 	struct condition now;
@@ -256,23 +258,39 @@ static bool find_new_process(struct waiter *w)
 
 /* ---- failures of the cluster ----------------------------------------------------------------- */
 
-/* Nothing may happen between two turns that would fail a drill between two trials. */
+/* Once a hook has ended and all nodes are there, a restart is no longer the hook's work. */
+static void drop_reading(struct waiter *w)
+{
+	if (w->wait->follows_hook && !w->wait->needs_only_health && !w->v->session->is_heal &&
+	    w->now.nodes && !w->after_hook.is_read) {
+		w->after_hook = w->now;
+		w->now = (struct condition){0};
+	}
+	condition_done(&w->now);
+}
+
+/* Nothing may happen between two turns that would fail a drill between two trials. That does not
+ * keep the cluster from being restored. */
 static int fail_if_changed(const struct waiter *w, struct err *err)
 {
-	const struct condition *left = w->v->left;
+	bool follows_hook = w->after_hook.is_read;
+	const struct condition *left = follows_hook ? &w->after_hook : w->v->left;
 	str_auto struct str what = STR_INIT;
+	struct err failure = ERR_INIT;
 
 	if (!left || !left->is_read || !w->now.is_read)
 		return 0;
 	if (w->now.nodes)
-		condition_add_unplanned(&w->polled.session, left, &w->now, &what);
+		condition_add_unplanned(
+			&w->polled.session, left, &w->now,
+			follows_hook || !plan_hooks_may_restart(w->v->session->plan), &what);
 	else
 		str_add(&what, "there is no master");
 	if (!what.n)
 		return 0;
-	err_set(err, ERR_ENV, "the cluster changed between two turns: %s", what.s);
-	journal_fail_study(w->v, INCIDENT_UNPLANNED, err->text);
-	return err->code;
+	err_set(&failure, ERR_ENV, "the cluster changed %s: %s",
+		follows_hook ? "after the hook had ended" : "between two turns", what.s);
+	return journal_fail_unplanned(w->v, failure.text, err);
 }
 
 /* Every new reading is compared with v->left, or it would hide a restart from find_new_process. */
@@ -300,6 +318,7 @@ static int give_up(struct waiter *w, struct err *err)
 
 	/* If rejoin reaches no node of this cluster, it knows nothing about it. */
 	if (presence_has_own_node(v, &w->polled)) {
+		drop_reading(w);
 		condition_read(&w->polled.session, &w->now);
 		if (fail_if_changed(w, err))
 			return err->code;
@@ -310,7 +329,7 @@ static int give_up(struct waiter *w, struct err *err)
 		was_long ? "apply" : "gate", w->why.s);
 	if (w->obstacle != OBSTACLE_LOST_COPY)
 		return err->code;
-	if (v->last.step_id || v->is_recalled)
+	if (v->last.step_id || v->session->is_heal)
 		journal_fail_study(v, INCIDENT_LEFT_WORSE, w->why.s);
 	return err_advise(err, "find out why with " ALLOCATION_EXPLAIN);
 }
@@ -353,7 +372,7 @@ static void ask_before_change(struct waiter *w, struct err *err)
 /* Sets w->obstacle, or an error if waiting cannot help. */
 static void look(struct waiter *w, struct err *err)
 {
-	condition_done(&w->now);
+	drop_reading(w);
 	if (find_missing_node(w) || find_in_shards_or_fail(w, err) || find_failed_check(w))
 		return;
 	if (w->wait->precedes_change)
@@ -427,6 +446,7 @@ int obstacles_await(struct variation *v, const struct obstacle_wait *wait, struc
 	} else {
 		condition_done(&w.now);
 	}
+	condition_done(&w.after_hook);
 	recoveries_done(&w.recoveries);
 	str_done(&w.why);
 	return err->code;

@@ -4,10 +4,12 @@
 #include "collector/cluster/api/mark.h"
 #include "collector/cluster/api/response.h"
 #include "collector/cluster/identify.h"
+#include "collector/cluster/observe/red_health.h"
 #include "collector/cluster/observe/watched.h"
 #include "collector/variant/impl.h"
 #include "collector/variant/spare_list.h"
 #include "lib/format/json.h"
+#include "lib/mem.h"
 
 #define ASK_LIMIT_US (10 * US_PER_S)
 #define UUID_PATH "/_cluster/state/version?filter_path=cluster_uuid"
@@ -72,6 +74,41 @@ void presence_await_fresh_polls(struct polled_nodes *polled)
 	observe_pace(s->observe, PACE_REJOIN);
 	loop_wait(s->loop, have_all_responded, s->observe, clock_us() + s->plan->limit.gate_us,
 		  true);
+}
+
+/* ---- health while a hook runs ---------------------------------------------------------------- */
+
+void presence_begin_health_watch(const struct variation *v, struct polled_nodes *ret_polled)
+{
+	const struct session *s = v->session;
+
+	*ret_polled = (struct polled_nodes){0};
+	if (!v->ops->may_restart_nodes || s->is_heal || plan_accepts_red(s->plan))
+		return;
+	presence_begin_polls(v, 0, ret_polled);
+	observe_pace(ret_polled->session.observe, PACE_REJOIN);
+}
+
+int presence_end_health_watch(struct variation *v, struct polled_nodes *polled, enum action action,
+			      struct err *err)
+{
+	struct observe *observe = polled->session.observe;
+	mem_auto char *detail = NULL;
+	int64_t red_us;
+
+	if (!observe)
+		return err->code;
+	red_us = red_health_us(observe_samples(observe), observe_healths(observe),
+			       (const bool[TRACK_MAX_NODES]){0});
+	presence_end_polls(polled);
+	if (!red_us)
+		return err->code;
+	detail = mem_printf("health was red for at least %.1f s during %s, although there was a "
+			    "master; make the hook wait for green health "
+			    "after each restart, or accept the risk with allow: [%s]",
+			    red_health_seconds(red_us), hook_key(v->session->plan, action),
+			    plan_allow_names[ALLOW_UNAVAILABLE_INDICES]);
+	return journal_fail_unplanned(v, detail, err);
 }
 
 /* ---- which cluster it is --------------------------------------------------------------------- */

@@ -76,9 +76,9 @@ static int sizes_restore(struct variation *v, const char *why_no_hook, struct st
 
 	/* heal has started the spares together with the other nodes, so it only knows whether any
 	 * of these is left. */
-	if (v->is_recalled && why_no_hook)
+	if (v->session->is_heal && why_no_hook)
 		return err_set(err, ERR_ENV, "%s", why_no_hook);
-	if (v->is_recalled)
+	if (v->session->is_heal)
 		return presence_check_uuid(v, NULL, NULL, err);
 	if (!v->spares)
 		return 0;

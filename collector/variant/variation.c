@@ -41,7 +41,6 @@ int variation_recall(struct session *s, struct err *err)
 {
 	struct variation *v = add_variation(s);
 
-	v->is_recalled = true;
 	if (journal_recall(v, err))
 		return err->code;
 	return variants_read(s->store, s->study_id, &v->variants, err);
@@ -160,10 +159,16 @@ static int note_application(struct variation *v, struct err *err)
 
 int variation_apply(struct variation *v, int cluster, struct err *err)
 {
+	struct polled_nodes watch;
+
 	log_status("applying %s", variation_label(v, cluster));
 	v->awaits_trial = false;
-	if (prepare_change(v, cluster, err) || change_cluster(v, cluster, err) ||
-	    await_changed_cluster(v, err) || note_application(v, err))
+	if (prepare_change(v, cluster, err))
+		return err->code;
+	presence_begin_health_watch(v, &watch);
+	if (change_cluster(v, cluster, err) == 0)
+		await_changed_cluster(v, err);
+	if (presence_end_health_watch(v, &watch, ACTION_APPLY, err) || note_application(v, err))
 		return err->code;
 	v->awaits_trial = true;
 	return 0;
@@ -222,6 +227,11 @@ int variation_check(struct variation *v, int64_t trial_id, struct err *err)
 int variation_check_view(const struct variation *v, const struct snapshot *view, struct err *err)
 {
 	return spares_find_foreign_start(v, view, err);
+}
+
+const json_t *variation_varied(const struct variation *v)
+{
+	return v ? v->variants.changed : NULL;
 }
 
 void variation_note_copies(struct variation *v, const struct condition *condition)

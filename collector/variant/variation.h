@@ -29,8 +29,8 @@
 
 #define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
 #define VARIATION_WAYS_OUT                                                                         \
-	"remove the cause and run 'rejoin heal', or undo the variant by hand and add --done all; " \
-	"heal uses the plan as it was recorded"
+	"remove the cause and run 'rejoin heal', or undo the variant by hand and run "             \
+	"'rejoin heal --done all'; heal uses the plan as it was recorded"
 /* For why_no_hook: */
 #define VARIATION_FAULT_LEFT "its nodes must be healed first"
 #define VARIATION_GUARD_FAILED "no hook may run after the guard has failed"
@@ -76,6 +76,8 @@ void variation_note_copies(struct variation *variation, const struct condition *
  * them. */
 int variation_check_view(const struct variation *variation, const struct snapshot *view,
 			 struct err *err);
+/* Returns the settings that variation_check looks at, by name. Without a study, it is NULL. */
+const json_t *variation_varied(const struct variation *variation);
 void variation_start_spares(const struct variation *variation);
 /* ERR_UNHEALED if a spare does not come back within limits.rejoin. Signals do not interrupt it. */
 int variation_await_spares(struct variation *variation, struct err *err);

@@ -15,13 +15,14 @@
 #define TAKEN_EVENTS                                                                               \
 	(EVENT(STALL) | EVENT(COMMAND_HANGS) | EVENT(COMMAND_IDLES) | EVENT(BOOT_CRASH) |          \
 	 EVENT(COPY_LOST) | EVENT(NEVER_READY) | EVENT(HOOK_FAILS) | EVENT(APPLY_FAILS) |          \
-	 EVENT(SPARE_FAILS) | EVENT(STOP_MISSES) | EVENT(SUSPEND) | EVENT(CRASH_BETWEEN_TURNS))
+	 EVENT(SPARE_FAILS) | EVENT(STOP_MISSES) | EVENT(SUSPEND) | EVENT(CRASH_BETWEEN_TURNS) |   \
+	 EVENT(HOOK_TURNS_RED))
 
 /* These go on until a repair. So do the effects of EVENT_COPY_LOST and EVENT_NEVER_READY. */
 #define DAMAGE_EVENTS                                                                              \
 	(EVENT(GUARD) | EVENT(SECOND_CRASH) | EVENT(SLOW_BOOT) | EVENT(CHECK_FAILS) |              \
 	 EVENT(CHANGES_REFUSED) | EVENT(SETTING_ARCHIVED) | EVENT(WRITES_LOST) |                   \
-	 EVENT(ALLOCATION_OFF))
+	 EVENT(ALLOCATION_OFF) | EVENT(ONLY_COPY))
 
 const char *const event_names[N_EVENTS] = {
 	[EVENT_SIGNAL] = "signal",
@@ -60,6 +61,8 @@ const char *const event_names[N_EVENTS] = {
 	[EVENT_FOREIGN_CHANGE] = "foreign change",
 	[EVENT_CRASH_BETWEEN_TURNS] = "crash between turns",
 	[EVENT_SETTINGS_REFUSED] = "settings refused",
+	[EVENT_HOOK_TURNS_RED] = "hook turns red",
+	[EVENT_ONLY_COPY] = "only copy",
 	[EVENT_SPARE_RESTARTED] = "spare restarted",
 	[EVENT_SPARE_FAILS] = "spare fails",
 	[EVENT_STOP_MISSES] = "stop misses",
@@ -216,7 +219,8 @@ static bool prepare_event(enum event event, struct event_state *e)
 		return sizes_find_spare_to_restart(e);
 	if (script)
 		return true; /* It has named the node. */
-	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK)
+	if (event != EVENT_SECOND_CRASH && event != EVENT_DEAF_NODE && event != EVENT_BLINK &&
+	    event != EVENT_ONLY_COPY)
 		return true;
 	e->node = draw_bystander();
 	if (e->node != NO_NODE && (event != EVENT_BLINK || e->node != sim->world.state.master))

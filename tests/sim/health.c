@@ -11,7 +11,7 @@ enum moment_kind health_of_view(const struct view *view)
 {
 	int n_of[N_COPY_STATES] = {0};
 
-	if (view->master == NO_NODE || view->shards.n_red)
+	if (view->master == NO_NODE || shards_are_red(view))
 		return MOMENT_RED;
 	shards_count(view, n_of);
 	return n_of[COPY_UNASSIGNED] || n_of[COPY_INITIALIZING] ? MOMENT_YELLOW : MOMENT_GREEN;

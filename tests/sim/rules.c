@@ -38,8 +38,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
 	[RULE_NO_STOP_UNLESS_READY] = "nothing is stopped before clients can use the last node",
-	[RULE_NO_STOP_THAT_HARMS] =
-		"nothing is stopped that would spoil a snapshot, or not come back",
+	[RULE_NO_STOP_THAT_HARMS] = "nothing is stopped that would spoil a snapshot, take a last "
+				    "copy, or not come back",
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
 	[RULE_RUNBOOK] = "before_stop precedes each stop, and after_rejoin always follows it",
@@ -292,6 +292,10 @@ static void check_harm(int node, enum rule rule)
 	if (!allows_unassigned && shards_are_on(node) && !sim->world.state.excluded &&
 	    !sim->world.prepared)
 		rules_require(!was_there_to_be_found(EVENT_ALLOCATION_OFF), rule);
+	/* heal only names the index. */
+	if (events_hits(EVENT_ONLY_COPY, node) &&
+	    !(rule == RULE_HOOK_DOES_NO_HARM && sim->skips_repair))
+		rules_require(!was_there_to_be_found(EVENT_ONLY_COPY), rule);
 	rules_require(!s->is_enrolled ||
 			      (rule != RULE_HOOK_DOES_NO_HARM && scenario_has_fault("pause")),
 		      rule);
@@ -457,7 +461,7 @@ static bool is_spare_never_ready(void)
 static bool was_cluster_harmed(void)
 {
 	if (sim->has_lost_writes || sim->world.n_copies_lost ||
-	    sim->happened & EVENT(CRASH_BETWEEN_TURNS))
+	    sim->happened & (EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED)))
 		return true;
 	if (sim->happened & EVENT(NEVER_READY) && !may_hook_have_restarted() &&
 	    !is_spare_never_ready())
@@ -511,7 +515,7 @@ void rules_check_run(int exit_code, bool is_resumed)
 	rules_require(!sim->had_late_node || (exit_code && !strstr(sim->output, "Passed:")),
 		      RULE_LATE_NODE_FAILS);
 	/* No repair or --resume hides it. */
-	if (sim->happened & EVENT(CRASH_BETWEEN_TURNS) &&
+	if (sim->happened & (EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED)) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)
 		rules_require(exit_code == EXIT_BAD_RESULT, RULE_HARM_FAILS);
 	/* A command that did not get through is not the cluster's failure. */

@@ -128,6 +128,8 @@ static bool set_study_property(struct scenario *s, const char *key, const char *
 {
 	if (str_same(key, "study"))
 		set_study(s, value);
+	else if (str_same(key, "found_other"))
+		s->study.found_value = 3;
 	else if (str_same(key, "restore_hook"))
 		s->study.has_restore_hook = true;
 	else if (str_same(key, "failure") && str_find(variant_hooks_failures, value) >= 0)

@@ -1,4 +1,5 @@
-/* The indices of a cluster state. Every shard has a primary that is in use, and one replica.
+/* The indices of a cluster state. Every shard has a primary that is in use, and one replica. Only
+ * the index solo, of EVENT_ONLY_COPY, has none.
  *
  * shop has a shard for each node, which holds its replica. The application rolls logs over, again
  * and again: it creates an index, lets it start, and later deletes the one before.
@@ -59,6 +60,10 @@ static int64_t copy_us_of(int node, int life)
 
 void shards_tick(struct view *state)
 {
+	int only_node = sim->events[EVENT_ONLY_COPY].node;
+
+	state->only_copy = events_has_lasted(EVENT_ONLY_COPY, 0) ? VOTER_BIT(only_node) : 0;
+	state->n_red_by_hook = !world_has_come(sim->study.hook.red_until_us);
 	if (!sim->scenario.copy_us && !sim->scenario.study.copy_us)
 		return;
 	state->copying = 0;
@@ -103,10 +108,20 @@ static void count_shard(const char *index, int shard, enum copy replica, void *a
 	n_of[replica]++;
 }
 
+bool shards_are_red(const struct view *view)
+{
+	each_node (i)
+		if (view->only_copy && view->only_copy & VOTER_BIT(i) && !view->lives[i])
+			return true;
+	return view->shards.n_red || view->n_red_by_hook;
+}
+
 void shards_count(const struct view *view, int *n_of)
 {
 	if (!sim->scenario.rebuilds)
 		each_shard(view, count_shard, n_of);
+	if (view->only_copy)
+		n_of[shards_are_red(view) ? COPY_UNASSIGNED : COPY_STARTED]++;
 	n_of[COPY_STARTED] += view->shards.n_started;
 	n_of[COPY_INITIALIZING] += view->shards.n_initializing;
 	n_of[COPY_UNASSIGNED] += view->shards.n_unassigned;
@@ -132,6 +147,14 @@ void shards_add_routing(const struct view *view, struct str *body)
 {
 	str_add(body, "{\"routing_table\":{\"indices\":{");
 	each_shard(view, add_shard, body);
+	each_node (i)
+		if (view->only_copy && view->only_copy & VOTER_BIT(i))
+			str_addf(body,
+				 view->lives[i] ? "}},\"solo\":{\"shards\":{\"0\":[{\"state\":"
+						  "\"STARTED\",\"node\":\"id%d\"}]"
+						: "}},\"solo\":{\"shards\":{\"0\":[{\"state\":"
+						  "\"UNASSIGNED\"}]",
+				 i + 1);
 	str_add(body, "}}}}}");
 }
 

@@ -99,6 +99,8 @@ enum event {
 	EVENT_FOREIGN_CHANGE,		      /* of a setting that a study varies */
 	EVENT_CRASH_BETWEEN_TURNS,	      /* A supervisor starts that node again. */
 	EVENT_SETTINGS_REFUSED, /* The master is too busy to change the varied settings. */
+	EVENT_HOOK_TURNS_RED,	/* for some seconds, by restarting nodes too quickly */
+	EVENT_ONLY_COPY, /* An index without a replica appears. Plain drills have this too. */
 	N_STUDY_EVENTS,
 	EVENT_SPARE_RESTARTED = N_STUDY_EVENTS, /* by a supervisor, while it should stay down */
 	EVENT_SPARE_FAILS, /* The next spare that starts ends before it joins, until a repair. */
@@ -184,6 +186,8 @@ struct study_scenario {
 	int64_t hook_us; /* until a hook begins its work */
 	/* The hook's last node copies its replica for this long, and the hook does not wait. */
 	int64_t copy_us;
+	bool crashes_after_hook; /* EVENT_CRASH_BETWEEN_TURNS comes while rejoin awaits that copy.
+				  */
 	enum hook_failure failure;
 	bool is_signal_ctrl_c;
 
@@ -209,6 +213,7 @@ struct scenario {
 	int64_t update_us;     /* The master needs this long for an update, until it is replaced. */
 	bool restarts_by_itself; /* as a pod does */
 	bool is_always_yellow;	 /* One index wants more replicas than there are nodes. */
+	bool minds_red;		 /* The plan does not accept that a shard loses its last copy. */
 	bool has_dedicated_masters;
 	bool cut_hides_node; /* from rejoin, too */
 
@@ -282,6 +287,8 @@ struct view {
 	voter_set copying;   /* The replicas of these nodes are initializing. */
 	voter_set held_back; /* These nodes lack their replica until allocation is enabled. */
 	int n_copies_lost;
+	voter_set only_copy; /* the node of EVENT_ONLY_COPY */
+	int n_red_by_hook;   /* shards */
 	struct shard_health shards;
 	int application_step;		/* 0: it has no index; see shards.c */
 	unsigned char lives[MAX_NODES]; /* which process of each node is a member; 0: none */
@@ -506,6 +513,7 @@ struct sim {
 			int n_restarted;
 			int life;	/* of the last of these nodes, before its restart */
 			int64_t due_us; /* The hook gives up unless that node is back by then. */
+			int64_t ended_us, red_until_us;
 			ino_t locked_inode;
 		} hook;
 		int applied; /* by the hooks: a variant, AS_FOUND, or NO_VARIANT if unfinished */
@@ -629,6 +637,7 @@ void health_check(sqlite3 *db);
 
 enum copy { COPY_STARTED, COPY_INITIALIZING, COPY_UNASSIGNED, N_COPY_STATES };
 /* Adds the number of copies in each state to n_of. */
+bool shards_are_red(const struct view *view);
 void shards_count(const struct view *view, int *n_of);
 bool shards_are_on(int node);
 void shards_tick(struct view *state);

@@ -9,6 +9,7 @@
 
 #define VARIANT_PREFIX "REJOIN_VARIANT=v"
 #define PATIENCE_US (90 * US_PER_S) /* for a node that the hook has restarted */
+#define RED_US (20 * US_PER_S)	    /* It outlasts an election. */
 enum { EXIT_NOT_FOUND = 127 };
 
 const char *const variant_hooks_failures[] = {"at once",      "halfway",     "node down",
@@ -27,6 +28,7 @@ static void end_hook(int exit_code)
 	world_note(exit_code ? "the hook fails" : "the hook ends", NO_NODE);
 	hook->is_running = false;
 	hook->exit_code = exit_code;
+	hook->ended_us = sim->world.now_us;
 	sim->study.n_failed_baselines += exit_code && hook->variant == 0;
 	hook->has_rejoin_seen_failure = exit_code && !(sim->happened & EVENT(KILL));
 	if (!exit_code)
@@ -57,6 +59,8 @@ static void restart_node(int node)
 	sim->study.has_hook_restarted = true;
 	if (node == sim->scenario.n_nodes - 1)
 		sim->world.hosts[node].slow_life = hook->life + 1;
+	if (node == 1 && events_take(EVENT_HOOK_TURNS_RED))
+		hook->red_until_us = sim->world.now_us + RED_US;
 	if (fails(HOOK_LEAVES_NODE_DOWN)) {
 		sim->world.hosts[node].is_left_down = true;
 		hook->due_us = sim->world.now_us + sim->scenario.pre_stop_us + US_PER_S;
@@ -138,8 +142,7 @@ static bool can_failure_be_seen(int variant)
 		return true;
 	if (sim->scenario.study.kind == STUDY_HOOK_IDLES)
 		return false;
-	/* It also takes the first variant for a restored cluster. */
-	return variant == AS_FOUND ? sim->study.applied != 0 : sim->study.has_trial[variant];
+	return variant == AS_FOUND || sim->study.has_trial[variant];
 }
 
 static ino_t inode_of(int fd)

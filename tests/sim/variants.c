@@ -11,6 +11,7 @@
 #define LOOK_AGAIN_US (100 * US_PER_MS)
 /* From rejoin's reading of a setting until its change arrives, if the response is late. */
 #define RACE_US (LATE_ANSWER_US + US_PER_S)
+#define AFTER_HOOK_US (8 * US_PER_S) /* By then, rejoin has seen all nodes. */
 enum { FOREIGN_VALUE = 8, EXIT_ENV = 3 };
 
 const char *const variants_kinds[] = {"settings",   "hook sets", "hook restarts",
@@ -63,12 +64,36 @@ static int variant_in_force(void)
 	return NO_VARIANT;
 }
 
+static void crash_any_node(void)
+{
+	int node;
+
+	do
+		node = (int)scenario_random_below(sim->scenario.n_nodes);
+	while (sim->world.hosts[node].is_awaited);
+	world_end_node(node, 1);
+	if (!sim->scenario.restarts_by_itself)
+		sim->world.nodes[node].starts_us = sim->world.now_us + SUPERVISOR_US;
+	world_touch();
+}
+
+static bool is_hook_awaited(void)
+{
+	const struct hook *hook = &sim->study.hook;
+
+	return sim->study.is_applying && hook->ended_us && !hook->exit_code &&
+	       sim->world.state.copying && world_has_come(hook->ended_us + AFTER_HOOK_US);
+}
+
 void variants_tick(void)
 {
 	struct study_truth *truth = &sim->study;
 	int variant;
 
 	variant_hooks_tick();
+	if (sim->scenario.study.crashes_after_hook && is_hook_awaited() &&
+	    events_take(EVENT_CRASH_BETWEEN_TURNS))
+		crash_any_node();
 	if (scenario_has_sizes())
 		sizes_tick();
 	variant = variant_in_force();
@@ -276,21 +301,6 @@ void variants_repair(void)
 		sim->study.settings[i].transient = NOT_SET;
 }
 
-/* ---- EVENT_CRASH_BETWEEN_TURNS ---- */
-
-static void crash_any_node(void)
-{
-	int node;
-
-	do
-		node = (int)scenario_random_below(sim->scenario.n_nodes);
-	while (sim->world.hosts[node].is_awaited);
-	world_end_node(node, 1);
-	if (!sim->scenario.restarts_by_itself)
-		sim->world.nodes[node].starts_us = sim->world.now_us + SUPERVISOR_US;
-	world_touch();
-}
-
 /* ---- after a command ---- */
 
 bool variants_has_baseline_changed_nothing(void)
@@ -314,9 +324,8 @@ static bool is_restored(void)
 		return false;
 	if (variants_has_baseline_changed_nothing())
 		return true;
-	/* rejoin accepts the values of the start and of the first variant from either hook. */
 	if (truth->hook.fails && s->failure == HOOK_DOES_NOTHING &&
-	    (is_value_in_force(s->found_value) || is_value_in_force(s->values[0])))
+	    is_value_in_force(s->found_value))
 		return true;
 	if (s->kind != STUDY_SETTINGS)
 		return truth->applied == AS_FOUND || (truth->applied == 0 && !s->has_restore_hook);
@@ -339,7 +348,7 @@ static bool must_run_restore(void)
 {
 	const struct study_scenario *s = &sim->scenario.study;
 	event_set allowed = HARMLESS_EVENTS | EVENT(FOREIGN_CHANGE) | EVENT(SPARE_RESTARTED) |
-			    EVENT(CRASH_BETWEEN_TURNS);
+			    EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED);
 
 	if (!scenario_has_variant_hooks())
 		allowed |= EVENT(SIGNAL) | EVENT(GUARD);
@@ -445,7 +454,8 @@ int __wrap_variation_begin(struct session *session, const char *folder, struct c
 
 int __wrap_variation_apply(struct variation *variation, int cluster, struct err *err)
 {
-	if (sim->study.is_in_turn && events_take(EVENT_CRASH_BETWEEN_TURNS))
+	if (sim->study.is_in_turn && !sim->scenario.study.crashes_after_hook &&
+	    events_take(EVENT_CRASH_BETWEEN_TURNS))
 		crash_any_node();
 	sim->study.is_in_turn = false;
 	events_note_aim(AIM_CHANGE);

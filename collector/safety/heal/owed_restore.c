@@ -38,7 +38,8 @@ void owed_restore_give_up(struct err *err)
 int owed_restore_run(struct loop *loop, struct store *store, const struct open_session *session,
 		     const struct heal_consent *consent, struct err *ret_foreign, struct err *err)
 {
-	struct session s = {.loop = loop, .store = store, .session_id = session->session_id};
+	struct session s = {
+		.loop = loop, .store = store, .session_id = session->session_id, .is_heal = true};
 	struct err own = ERR_INIT;
 
 	if (!variation_may_be_open(store, session->session_id))

@@ -388,7 +388,8 @@ bool anomaly_between_trials(struct trial *t)
 {
 	str_auto struct str what = STR_INIT;
 
-	condition_add_unplanned(t->session, &t->history->left, &t->before, &what);
+	condition_add_unplanned(t->session, &t->history->left, &t->before,
+				!plan_hooks_may_restart(t->session->plan), &what);
 	if (!what.n)
 		return false;
 	result_give_up(t, OUTCOME_GATE_FAILED, "the cluster changed after %s: %s",

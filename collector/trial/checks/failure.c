@@ -8,6 +8,7 @@
 #include "collector/trial/result.h"
 #include "collector/trial/shutdown.h"
 #include "collector/trial/steps.h"
+#include "collector/variant/variation.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include "lib/str.h"
@@ -264,6 +265,10 @@ static void add_node_changes(struct trial *t, int node, struct str *missing)
 	condition_add_node_changes(&t->before, &t->after, name, leeway,
 				   json_object_get(t->after.nodes, name) ? &t->left_worse
 									 : missing);
+	if (t->is_victim[node] && !leeway.may_upgrade && json_object_get(t->after.nodes, name) &&
+	    !failure->n && action_rows[fault_rows[t->arm->fault].action].role == STEP_ENDS)
+		cluster_add_changed_setting(s, node, variation_varied(s->variation),
+					    &t->left_worse);
 
 	/* Without a master there is no list of members, so the polls must tell. */
 	if (t->after.nodes || !failure->n || failure->status)

@@ -131,6 +131,14 @@ static const struct check checks[] = {
 	 .allow = ALLOW_UNASSIGNED_SHARDS,
 	 .would_fail_trial = true,
 	 .is_made_during_fault = true},
+	{.subject = "the last copies of shards",
+	 .scope = SCOPE_HIT,
+	 .request = REQUEST_ROUTING,
+	 .run = shards_check_last_copies,
+	 .remedy = "add replicas",
+	 .allow = ALLOW_UNAVAILABLE_INDICES,
+	 .is_left_to_rebuild = true,
+	 .may_be_slow = true},
 	{.subject = "disk watermarks",
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_DISKS,
@@ -253,14 +261,12 @@ static enum ready_verdict verdict_of(const struct checker *checker, const struct
 		return READY_WARNING;
 	if (is_allowed(checker, check) || !is_in_scope(check, finding->node))
 		return READY_WARNING;
-	return check->may_pass ? READY_NOT_YET : READY_WRONG;
+	return check->may_pass || finding->may_pass ? READY_NOT_YET : READY_WRONG;
 }
 
 static void add_remedy(struct str *text, const struct checker *checker, const struct check *check,
 		       const struct checker_finding *finding)
 {
-	bool can_allow = check->allow != NEVER_ALLOWED && !checker->is_planless;
-
 	str_add(text, "; ");
 	if (is_allowed(checker, check)) {
 		str_addf(text, "the plan accepts this risk with allow: [%s]",
@@ -268,10 +274,12 @@ static void add_remedy(struct str *text, const struct checker *checker, const st
 		return;
 	}
 	str_add(text, finding->remedy ? finding->remedy : check->remedy);
-	if (!can_allow || verdict_of(checker, check, finding) < READY_NOT_YET)
+	if (check->allow == NEVER_ALLOWED || verdict_of(checker, check, finding) < READY_NOT_YET)
 		return;
 	if (!check->would_fail_trial)
-		str_addf(text, ", or accept the risk with allow: [%s]",
+		str_addf(text,
+			 checker->is_planless ? ", or accept the risk with --set allow=%s"
+					      : ", or accept the risk with allow: [%s]",
 			 plan_allow_names[check->allow]);
 	else if (checker->moment.cause == RESTART_BY_HOOK)
 		str_addf(text,
@@ -352,6 +360,9 @@ static bool check_applies(const struct checker *checker, const struct check *che
 	if (checker->moment.is_in_runbook && check->is_left_to_runbook)
 		return false;
 	if (check->is_left_to_rebuild && is_rebuild_checked(checker))
+		return false;
+	/* impact.c then tells which indices it is. */
+	if (check->allow == ALLOW_UNAVAILABLE_INDICES && plan_accepts_red(checker->session->plan))
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;

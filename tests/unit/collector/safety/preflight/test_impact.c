@@ -33,7 +33,7 @@ static void expect(enum plan_target target, const char *copies, size_t n_lost, s
 		vec_push(&cluster.hosts, hosts[i]);
 	vec_push(&plan.clusters, cluster);
 	vec_push(&plan.arms, arm);
-	impact_read(&plan, 0, routing, &found);
+	impact_read(&plan, 0, NULL, routing, &found);
 	assert_int_equal(found.n, n_lost || n_last);
 	if (found.n) {
 		assert_int_equal(found.v[0].n_lost, n_lost);

@@ -1,12 +1,12 @@
-/* red_health: finds out whether some data could not be used during a trial, although the cluster
+/* red_health: finds out whether some data could not be used, although the cluster
  * had a master. Pure.
  *
  * A node without a master always reports red. So a poll of its health only counts if the node named
  * the same master, in the same term, from just before it until just after. A node can also lose
  * its master and find it again between two polls. So if other nodes answer, one of them must report
  * red too. */
-#ifndef REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
-#define REJOIN_COLLECTOR_TRIAL_CHECKS_RED_HEALTH_H
+#ifndef REJOIN_COLLECTOR_CLUSTER_OBSERVE_RED_HEALTH_H
+#define REJOIN_COLLECTOR_CLUSTER_OBSERVE_RED_HEALTH_H
 
 #include "schema/types/rows.h"
 
@@ -14,5 +14,11 @@
  * are sorted by done_us. Victims, which may be cut off, are not believed. */
 int64_t red_health_us(const sample_rows *samples, const health_rows *healths,
 		      const bool *is_victim);
+
+/* For a message. It is rounded down to 0.1 s, so that "at least" stays true. */
+static inline double red_health_seconds(int64_t red_us)
+{
+	return (double)(red_us - red_us % 100000) / 1e6;
+}
 
 #endif

@@ -1,4 +1,4 @@
-#include "collector/trial/checks/red_health.h"
+#include "collector/cluster/observe/red_health.h"
 #include "schema/track/track.h"
 #include "tests/unit/unit.h"
 
