@@ -5,6 +5,7 @@
 #include "lib/format/text.h"
 #include "lib/mem.h"
 #include <string.h>
+#include <unistd.h>
 
 static char *command_for_recording(const char *verb, const char *db)
 {
@@ -13,6 +14,26 @@ static char *command_for_recording(const char *verb, const char *db)
 
 	str_addf(&command, "%s %s ", program, verb);
 	str_add_quoted(&command, db, strlen(db));
+	return str_take(&command);
+}
+
+char *next_steps_report_command(const char *verb, const char *db, const char *ending,
+				bool may_exist)
+{
+	mem_auto char *plain = command_for_recording(verb, db);
+	mem_auto char *stem = str_stem(db);
+	mem_auto char *by_default = mem_printf("%s%s", stem, ending);
+	/* A file of the default name may belong to a recording of the same name in another folder.
+	 */
+	mem_auto char *beside_db =
+		mem_printf("%.*s%s", (int)(str_base_name(db) - db), db, by_default);
+	struct str command = STR_INIT;
+
+	str_add(&command, plain);
+	if (may_exist || access(by_default, F_OK) == 0) {
+		str_add(&command, " -o ");
+		str_add_quoted(&command, beside_db, strlen(beside_db));
+	}
 	return str_take(&command);
 }
 
@@ -65,12 +86,23 @@ void next_steps_add_to_error(const struct session *s, const struct setup_options
 		add_command_to_error("Then", resume, err);
 }
 
+static char *command_for_result(const struct plan *plan, const struct setup_options *args, int code)
+{
+	/* An interrupted run has not printed the summary. */
+	if (code == ERR_INTERRUPTED)
+		return command_for_recording("summary", args->db);
+	/* A rebuild is drilled for its figures, and the result has shown its requirements. */
+	if (plan->record.require.n && !plan->awaits_rebuild)
+		return command_for_recording("gate", args->db);
+	if (!args->conclude)
+		return command_for_recording("summary", args->db);
+	return next_steps_report_command("workbook", args->db, ".xlsx", args->resume);
+}
+
 void next_steps_print(const struct drill *d, const struct setup_options *args, int code)
 {
 	const struct session *s = &d->session;
 	bool should_resume = !args->watch && (drill_was_cut_short(d, code) || d->awaits_shards);
-	/* An interrupted run has not printed the summary. */
-	const char *verb = args->conclude && code != ERR_INTERRUPTED ? "workbook" : "summary";
 	mem_auto char *command = NULL;
 
 	if (s->has_leftovers) {
@@ -82,9 +114,6 @@ void next_steps_print(const struct drill *d, const struct setup_options *args, i
 	}
 	if (args->omits_advice)
 		return;
-	/* A rebuild is drilled for its figures, and the result has shown its requirements. */
-	if (s->plan->record.require.n && !s->plan->awaits_rebuild && code != ERR_INTERRUPTED)
-		verb = "gate";
-	command = should_resume ? command_to_resume(args) : command_for_recording(verb, args->db);
+	command = should_resume ? command_to_resume(args) : command_for_result(s->plan, args, code);
 	log_info("%s: %s", s->has_leftovers ? "Then" : "Next", command);
 }

@@ -12,5 +12,9 @@ void next_steps_print(const struct drill *d, const struct setup_options *args, i
  * so that the commands do not become part of the sealed error. */
 void next_steps_add_to_error(const struct session *s, const struct setup_options *args,
 			     struct err *err);
+/* Returns the command that writes a report whose name has this ending (".html"). It gives -o if
+ * that file exists, or may_exist says so. The caller frees it. */
+char *next_steps_report_command(const char *verb, const char *db, const char *ending,
+				bool may_exist);
 
 #endif

@@ -1,4 +1,5 @@
 /* logs: reads past elections out of log files. solve.h says which file does what. */
+#include "collector/drill/next_steps.h"
 #include "collector/inspect/logs/print/print_data.h"
 #include "collector/inspect/logs/print/print_lines.h"
 #include "collector/inspect/logs/print/print_text.h"
@@ -8,7 +9,6 @@
 #include "collector/verbs/verbs.h"
 #include "lib/cli/log.h"
 #include "lib/cli/out.h"
-#include "lib/cli/self.h"
 #include "lib/cli/when.h"
 #include "lib/format/timezone.h"
 #include "lib/mem.h"
@@ -140,15 +140,13 @@ static void warn_of_input(const struct input *input)
 
 static void print_kept(const struct clusters *clusters, const char *db)
 {
-	mem_auto char *program = self_command();
-	str_auto struct str quoted = STR_INIT;
+	mem_auto char *command = next_steps_report_command("page", db, ".html", false);
 	size_t n = 0;
 
 	for (size_t i = 0; i < clusters->n; i++)
 		n += clusters->v[i].elections.n;
 	log_info("saved %zu election%s to %s", n, plural(n), db);
-	str_add_quoted(&quoted, db, strlen(db));
-	log_info("Next: %s page %s", program, quoted.s);
+	log_info("Next: %s", command);
 }
 
 static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct err *err)

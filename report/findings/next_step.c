@@ -24,9 +24,7 @@ static void propose_unrecovered_trial(struct finding_writer *w, int64_t trial)
 
 	if (w->has_next_step)
 		return;
-	writer_propose(w, FINDING_NEXT,
-		       textf("rejoin page %s --trial %" PRId64, proposal_path(w->r), trial),
-		       "%s:", step);
+	writer_propose(w, FINDING_NEXT, proposal_page(w->r, trial), "%s:", step);
 	w->to->all.v[w->to->all.n - 1].workbook_text =
 		textf("%s. Start with the Failures sheet.", step);
 }
@@ -160,7 +158,7 @@ void next_step_add(struct finding_writer *w, const struct outcomes *o)
 			       "Next, find out why %zu trial%s could not be measured:",
 			       o->n_unmeasured, plural(o->n_unmeasured));
 	else if (!o->n_missed && have_only_probes_failed(&o->gate))
-		writer_propose(w, FINDING_NEXT, textf("rejoin page %s", path),
+		writer_propose(w, FINDING_NEXT, proposal_page(w->r, 0),
 			       "Next, look at the searches, alerts and checks on the timeline:");
 	else if (has_missed && has_study_found_cure(w))
 		writer_propose(w, FINDING_NEXT, NULL,

@@ -5,6 +5,7 @@
 #include "lib/str.h"
 #include "schema/sql.h"
 #include "schema/types/verdict.h"
+#include <inttypes.h>
 #include <string.h>
 
 /* Returns how many words an option takes that sets the number of trials; 0: it is another word. */
@@ -117,17 +118,30 @@ const char *proposal_workbook(const struct recording *recording, size_t study)
 {
 	const struct model_study *s = &recording->model.studies.v[study];
 	struct str where = STR_INIT;
+	/* The default name may be that of another report, which only -o would replace. */
+	const char *name = quoted(textf("study-%.8s.xlsx", s->uuid));
 	bool shares_file = false;
 
 	vec_for (other, &recording->model.studies)
 		shares_file |= other != s && other->path == s->path;
 	if (!shares_file)
-		return textf("rejoin workbook %s", proposal_file(recording, study));
+		return textf("rejoin workbook %s -o %s", proposal_file(recording, study), name);
 	str_add(&where, "study=");
 	text_add_escaped(&where, s->label, ",=\\");
-	/* A study's label depends on all files, and the default name is that of their workbook. */
+	/* A study's label depends on all files. */
 	return textf("rejoin workbook %s --where %s -o %s", proposal_path(recording),
-		     quoted(keep_str(&where)), quoted(textf("study-%.8s.xlsx", s->uuid)));
+		     quoted(keep_str(&where)), name);
+}
+
+const char *proposal_page(const struct recording *recording, int64_t trial)
+{
+	const char *path = proposal_path(recording);
+
+	/* The page of the default name may exist, with another trial or from before --resume. */
+	if (!trial)
+		return textf("rejoin page %s -o timeline.html", path);
+	return textf("rejoin page %s --trial %" PRId64 " -o trial-%" PRId64 ".html", path, trial,
+		     trial);
 }
 
 /* The file may have more studies than the report has selected. */

@@ -15,6 +15,8 @@ bool proposal_has_old_plan(const struct model *model);
 const char *proposal_resume(const struct recording *recording, size_t study, size_t n_trials);
 /* Returns the command that writes a workbook of only this study. */
 const char *proposal_workbook(const struct recording *recording, size_t study);
+/* Returns the command that writes a page with this trial's timeline; 0: with the default one. */
+const char *proposal_page(const struct recording *recording, int64_t trial);
 /* Returns the command that accepts the first study without a decision. There must be one. */
 const char *proposal_sign(const struct recording *recording);
 

@@ -28,7 +28,7 @@ static int write_suite(const char *path, struct suite *suite, struct err *err)
 		html_add(&xml, "timestamp=\"%s\" ",
 			 textf("%.10sT%.8s", suite->started, strchr(suite->started, ' ') + 1));
 	str_addf(&xml, "%s>\n%s  </testsuite>\n</testsuites>\n", counts, keep_str(&suite->cases));
-	return output_write_text(path, &xml, err);
+	return output_write_text((struct output){path, OUTPUT_REPLACE}, &xml, err);
 }
 
 /* element is "failure" or "error"; NULL: the testcase has passed. */

@@ -124,13 +124,13 @@ static int put_sums(const char *folder, struct err *err)
 	return err->code;
 }
 
-int archive_write(const char *path, const char *db, struct err *err)
+int archive_write(struct output to, const char *db, struct err *err)
 {
 	struct staged staged, parts = {0};
 	mem_auto char *prefix = NULL, *name = NULL;
 	int64_t mtime_s = 0;
 
-	if (!stage_file(path, &staged, err)) {
+	if (!stage_file(to.path, &staged, err)) {
 		prefix = mem_printf("%s.parts", staged.temp);
 		if (!stage_scratch(prefix, &parts, err) && !copy_recording(db, parts.temp, err) &&
 		    !archive_fill(parts.temp, REJOIN_VERSION, &name, &mtime_s, err) &&
@@ -138,7 +138,7 @@ int archive_write(const char *path, const char *db, struct err *err)
 			archive_tar(parts.temp, name, mtime_s, staged.temp, err);
 		stage_done(&parts);
 	}
-	return stage_end(&staged, path, true, err);
+	return stage_end(&staged, to, err);
 }
 
 /* ---- the verb ---- */
@@ -167,7 +167,8 @@ static int run(const struct opt_verb *verb, int argc, char **argv, struct err *e
 	if (r)
 		return r;
 	to = output_path(out, args.v[0], ".tar.gz", err);
-	if (to && check_is_recording(args.v[0], err) == 0 && archive_write(to, args.v[0], err) == 0)
+	if (to && check_is_recording(args.v[0], err) == 0 &&
+	    archive_write(output_named(to, out), args.v[0], err) == 0)
 		output_tell(to);
 	return err->code;
 }

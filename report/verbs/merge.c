@@ -22,7 +22,7 @@ static int write_out(struct merging *m, const char *out, struct err *err)
 
 	if (!stage_file(out, &staged, err))
 		merge_write(m, staged.temp, err);
-	return stage_end(&staged, out, false, err);
+	return stage_end(&staged, (struct output){out, OUTPUT_NEW}, err);
 }
 
 static int merge(struct merging *m, const char *out, struct err *err)

@@ -360,7 +360,7 @@ static int run_on(const char *path, const char *to, const struct selection *sele
 	add_account(&text, &recording);
 	add_seal(&text, &recording);
 	if (to)
-		output_write_text(to, &text, err);
+		output_write_text((struct output){to, OUTPUT_REPLACE}, &text, err);
 	else
 		out_in_format(text.s, "prometheus");
 out:

@@ -23,7 +23,7 @@ static int set_up(void **state)
 		return -1;
 	snprintf(good, sizeof good, "%s/good.tar.gz", scratch.temp);
 	snprintf(bad, sizeof bad, "%s/bad.tar.gz", scratch.temp);
-	return archive_write(good, RECORDED, &err);
+	return archive_write((struct output){good, OUTPUT_REPLACE}, RECORDED, &err);
 }
 
 static int tear_down(void **state)

@@ -253,9 +253,9 @@ rebuild() {
         rebuild "after 20 joined event $event" run repair heal
         rejoin summary a.sqlite | unwrapped | grep -E "$time"
         audit a.sqlite | unwrapped | grep -E "$time"
-        rejoin page a.sqlite
+        rejoin page a.sqlite -o a.html
         sed 's/<[^>]*>//g' a.html | grep -E "$time"
-        rejoin workbook a.sqlite
+        rejoin workbook a.sqlite -o a.xlsx
         python3 -m zipfile -e a.xlsx workbook
         grep -rqE "$time" workbook
         rm -r a.html a.xlsx workbook

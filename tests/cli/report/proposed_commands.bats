@@ -214,3 +214,14 @@ gauge() { rejoin metrics d.sqlite | sed -n "s/^$1{.*} //p"; }
     # It is the same program that the shell finds.
     'my build/rejoin' summary 'my drill.sqlite' | grep '^      rejoin run '
 }
+
+@test "run proposes a workbook with -o only where that file may exist" {
+    mkdir autumn
+    run -0 run_trials 1
+    [[ ${lines[-1]} == *'Next: rejoin workbook d.sqlite' ]]
+    rejoin workbook d.sqlite
+    run -0 run_trials 2 --resume
+    [[ ${lines[-1]} == *'Next: rejoin workbook d.sqlite -o d.xlsx' ]]
+    run -0 rejoin run "$sim/plan.yml" --yes --db autumn/d.sqlite
+    [[ ${lines[-1]} == *'Next: rejoin workbook autumn/d.sqlite -o autumn/d.xlsx' ]]
+}

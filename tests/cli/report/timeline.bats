@@ -8,7 +8,7 @@ setup() { cd "$BATS_TEST_TMPDIR" || exit 1; }
 # simulated COMMAND...: records a.sqlite with these commands of the simulator, and writes its workbook
 simulated() {
     printf '$ %s\n' "$@" "sql VACUUM INTO '$PWD/a.sqlite'" | simulate --script
-    rejoin workbook a.sqlite
+    rejoin workbook a.sqlite -o a.xlsx
 }
 
 # begins WORD LEAST MOST: the earliest row of the sheet Timeline that has this word begins between these times
@@ -33,7 +33,7 @@ END
     begins 'no master' -0.3 0.3
     begins firing -11 -9
     rejoin summary a.sqlite | tr -s ' \n' ' ' | grep -E '1[01] s before the failover ended'
-    rejoin page a.sqlite
+    rejoin page a.sqlite -o a.html
     grep -qE 'no master, from -?0\.[0-2]' a.html
 }
 
@@ -52,10 +52,10 @@ looks() { sed '/<\/figure>/q' a.html | grep -oP "class=\"m \K\w+(?=\"[^>]*><titl
 
 @test "a missed poll or a restart does not change the colour of a master" {
     simulated 'cluster until_rebuilt' 'index logs 1 n1,n2 n2,n3' "after 20 stop event 'network down' 0.5" run
-    rejoin page a.sqlite
+    rejoin page a.sqlite -o a.html
     [ "$(looks n1)" = old ]
     rm a.sqlite a.xlsx a.html
     simulated cluster 'after 1 elected answer n3 /_cluster/state 503' 'after 1.5 elected repair' run
-    rejoin page a.sqlite
+    rejoin page a.sqlite -o a.html
     [ "$(looks n1) $(looks n2)" = 'old new' ]
 }
