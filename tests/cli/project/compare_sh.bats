@@ -45,9 +45,10 @@ verdicts() {
     [ "${#lines[@]}" -eq 1 ]
     [ ! -e applied ]
 
-    run -0 bash compare.sh --metric rejoin --rounds 2 old new
+    run -0 bash compare.sh --yes --metric rejoin --rounds 2 old new
     [[ $output == *$'Result of the study:\n\nMedian rejoin'* ]]
-    [ "$(xargs -n 2 < applied | grep -cxE 'old new|new old')" -eq 2 ]
+    [ "$(tail -n 1 applied)" = old ]
+    [ "$(head -n 4 applied | xargs -n 2 | grep -cxE 'old new|new old')" -eq 2 ]
     [ "$(verdicts study-*/*.sqlite | xargs)" = 'new objective_missed old objective_missed' ]
     python3 -m zipfile -t study-*/comparison.xlsx
     all_up
@@ -57,8 +58,64 @@ verdicts() {
     # shellcheck disable=SC2016 # the plan's shell expands it
     plan '.limits.reelection = "1s" | .poll.timeout = "5s" |
         .cluster.command.start = ["sh", "-c", "rm -f sim/masterless; touch sim/up-$0", "{node}"]'
-    run -1 bash compare.sh old new
-    [ "$(wc -l < applied)" -eq 5 ]
+    rm applied
+    run -1 bash compare.sh --yes old new
+    [[ $(xargs < applied) =~ ^(new\ )?old$ ]]
     bash -c "${lines[-1]##*run: }"
     unzip -p comparison.xlsx xl/sharedStrings.xml | grep 'did not recover'
+}
+
+# Makes the last variant come first, so that the baseline is not applied by chance.
+reverse_order() {
+    mkdir bin
+    printf '%s\n' '#!/bin/sh' 'shift 2; printf "%s\n" "$@" | tac' > bin/shuf
+    chmod +x bin/shuf
+    PATH=$PWD/bin:$PATH
+}
+
+@test "it asks once, and changes nothing without consent" {
+    run -2 bash compare.sh old new < /dev/null
+    [[ $output == *'add --yes' ]]
+    run -4 script -qec 'bash compare.sh old new' /dev/null <<< n
+    [ ! -e applied ]
+    run -0 script -qec 'bash compare.sh --rounds 1 old new' /dev/null <<< y
+    [ "$(grep -c 'Continue?' <<< "$output")" -eq 1 ]
+    [ "$(tail -n 1 applied)" = old ]
+}
+
+@test "it applies the baseline after a refused drill, a failed apply.sh or a signal, and says if it cannot" {
+    reverse_order
+    plan '.hooks.before_trial = "false"'
+    run -1 bash compare.sh --yes old new
+    [ "$(xargs < applied)" = 'new old' ]
+
+    # shellcheck disable=SC2016 # apply.sh expands it
+    for ending in '1 [ "$1" = old ]' '130 [ "$1" = old ] || kill $PPID' '5 false'; do
+        rm -r applied study-*
+        sed -i 2d apply.sh
+        echo "${ending#* }" >> apply.sh
+        run "-${ending%% *}" bash compare.sh --yes old new
+        [ "$(xargs < applied)" = 'new old' ]
+    done
+    [[ $output == *'the baseline could not be applied; fix the cause, and run: bash apply.sh old'* ]]
+}
+
+@test "it changes nothing after a drill that has left a node down or its lock, and prints the commands" {
+    reverse_order
+    # shellcheck disable=SC2016 # the hook expands it
+    for filter in '.cluster.command.start = ["sh", "-c", "test -e repaired && touch sim/up-$0", "{node}"]' \
+        '.hooks.after_trial = "kill -KILL $(cat pid)"'; do
+        rm -rf applied repaired study-*
+        plan "$filter"
+        # shellcheck disable=SC2016 # the wrapper expands them
+        printf '%s\n' '#!/bin/sh' 'echo $$ > pid' "exec $BIN/rejoin"' "$@"' > bin/rejoin
+        chmod +x bin/rejoin
+        run -5 bash compare.sh --yes old new
+        [ "$(xargs < applied)" = new ]
+        touch repaired
+        bash -ec "$(grep -E '^  (rejoin heal study-|bash apply)' <<< "$output")"
+        [ "$(xargs < applied)" = 'new old' ]
+        all_up
+        rejoin check drill.yml --connect
+    done
 }
