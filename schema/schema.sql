@@ -474,7 +474,7 @@ CREATE TABLE log_event (
 ) STRICT, WITHOUT ROWID;
 CREATE INDEX log_event_applied ON log_event (trial_id, node_id, master, term, line, lo_us, hi_us) WHERE kind = 'applied';
 
--- What a node wrote to its log during a trial, unchanged.
+-- What a node logged during a trial about its start, stop and failure, coordination, and shard allocation.
 CREATE TABLE log_chunk (
     trial_id      INTEGER NOT NULL REFERENCES trial,  -- the trial
     node_id       INTEGER NOT NULL REFERENCES node,  -- the node whose log it is

@@ -45,8 +45,7 @@ int log_store(struct store *store, int64_t trial_id, int64_t node_id, const stru
 	      int64_t n_lines, const log_events *events, log_place_fn *place, void *arg,
 	      struct err *err)
 {
-	if (text->n)
-		store_add_log_chunk(store, trial_id, node_id, n_lines, text->s, text->n, err);
+	store_add_log_chunk(store, trial_id, node_id, n_lines, text->s, text->n, err);
 	vec_for (event, events)
 		add_event(store, trial_id, node_id, event, place(arg, event->utc_us), err);
 	return err->code;

@@ -54,7 +54,7 @@ bool symptom_is_about_transport(struct log_slice logger, struct log_slice messag
 	static const char *const loggers[] = {
 		"NettyTransport",   "Netty4Transport",	      "PeerFinder",
 		"AddressConnector", "NodeConnectionsService", "SecurityRequestHandler"};
-	static const char *const phrases[] = {"transport layer", "TcpChannel", "transport.ssl"};
+	static const char *const phrases[] = {SYMPTOM_TRANSPORT, "TcpChannel", "transport.ssl"};
 
 	for (size_t i = 0; i < sizeof loggers / sizeof *loggers; i++)
 		if (has_text(logger, loggers[i]))
@@ -65,15 +65,16 @@ bool symptom_is_about_transport(struct log_slice logger, struct log_slice messag
 	return false;
 }
 
-bool symptom_is_in_line(enum symptom symptom, struct log_slice line, bool is_about_transport)
+const char *symptom_sign_in_line(enum symptom symptom, struct log_slice line,
+				 bool is_about_transport)
 {
 	/* Any client can cause these lines at the HTTP port. */
 	if (symptom == SYMPTOM_UNTRUSTED_CERTIFICATE && !is_about_transport)
-		return false;
+		return NULL;
 	for (size_t i = 0; i < MAX_SIGNS && signs[symptom][i]; i++)
 		if (has_text(line, signs[symptom][i]))
-			return true;
-	return false;
+			return signs[symptom][i];
+	return NULL;
 }
 
 const char *symptom_find_line(enum symptom symptom, const char *log)
@@ -92,9 +93,30 @@ const char *symptom_find_line(enum symptom symptom, const char *log)
 				is_about_transport =
 					symptom_is_about_transport(head.logger, message);
 		}
-		if (symptom_is_in_line(symptom, line, is_about_transport))
+		if (symptom_sign_in_line(symptom, line, is_about_transport))
 			return log;
 		log += line.n + (log[line.n] == '\n');
 	}
 	return NULL;
+}
+
+bool symptom_find_discovery(const char *log, struct symptom_discovery *ret_found)
+{
+	const char *words = "not discovered or elected yet", *at = strstr(log, words);
+	const char *end, *list;
+
+	if (!at) {
+		words = "not discovered yet";
+		at = strstr(log, words);
+	}
+	if (!at)
+		return false;
+	*ret_found = (struct symptom_discovery){.words = {at, strlen(words)}};
+	end = at + strcspn(at, "\n");
+	list = strstr(at, "discovered non-quorum [");
+	if (!list || list > end)
+		list = strstr(at, "have discovered [");
+	if (list && list < end)
+		ret_found->nodes = (struct log_slice){list, strcspn(list, "]\n")};
+	return true;
 }

@@ -34,12 +34,26 @@ enum symptom {
 	N_SYMPTOMS
 };
 
+/* A message with these words is about connections between nodes. */
+#define SYMPTOM_TRANSPORT "transport layer"
+
 /* True if the entry is about connections between nodes, as opposed to those of clients. */
 bool symptom_is_about_transport(struct log_slice logger, struct log_slice message);
-/* True if the line shows the symptom. is_about_transport describes the entry that the line is in.
- */
-bool symptom_is_in_line(enum symptom symptom, struct log_slice line, bool is_about_transport);
+/* Returns the words by which the line shows the symptom, or NULL. is_about_transport describes the
+ * entry that the line is in. */
+const char *symptom_sign_in_line(enum symptom symptom, struct log_slice line,
+				 bool is_about_transport);
 /* Returns the first line of the log that shows the symptom, or NULL. */
 const char *symptom_find_line(enum symptom symptom, const char *log);
+
+/* What a node logs while it finds no master. */
+struct symptom_discovery {
+	struct log_slice words; /* "not discovered yet" */
+	struct log_slice
+		nodes; /* "have discovered [{n1}", without the bracket at its end; s may be NULL */
+};
+
+/* Finds such a line in the log, and returns false if there is none. */
+bool symptom_find_discovery(const char *log, struct symptom_discovery *ret_found);
 
 #endif

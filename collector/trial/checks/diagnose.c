@@ -1,5 +1,6 @@
 #include "collector/trial/checks/diagnose.h"
 #include "collector/cluster/api/response.h"
+#include "collector/nodelog/relevant.h"
 #include "collector/nodelog/symptom.h"
 #include "collector/trial/state.h"
 #include <string.h>
@@ -97,20 +98,13 @@ static enum diagnosis diagnose_by_rules(const char *log, struct str *ret_text)
 static enum diagnosis diagnose_discovery(const char *log, bool others_up, bool versions_differ,
 					 struct str *ret_text)
 {
-	const char *at = strstr(log, "not discovered or elected yet");
-	const char *end, *list;
+	struct symptom_discovery found;
 	enum diagnosis diagnosis;
 	bool alone;
 
-	if (!at)
-		at = strstr(log, "not discovered yet");
-	if (!at)
+	if (!symptom_find_discovery(log, &found))
 		return DIAGNOSIS_NONE;
-	end = at + strcspn(at, "\n");
-	list = strstr(at, "discovered non-quorum [");
-	if (!list || list > end)
-		list = strstr(at, "have discovered [");
-	alone = list && list < end && !memchr(list, ',', strcspn(list, "]\n"));
+	alone = found.nodes.s && !memchr(found.nodes.s, ',', found.nodes.n);
 	if (!alone || !others_up) {
 		diagnosis = DIAGNOSIS_NO_QUORUM;
 		str_add(ret_text, "it cannot find enough voters to form a quorum");
@@ -122,7 +116,7 @@ static enum diagnosis diagnose_discovery(const char *log, bool others_up, bool v
 		diagnosis = DIAGNOSIS_SEED_HOSTS;
 		str_add(ret_text, "it cannot find any other node; check discovery.seed_hosts");
 	}
-	add_log_line(log, at, ret_text);
+	add_log_line(log, found.words.s, ret_text);
 	return diagnosis;
 }
 
@@ -141,8 +135,8 @@ enum diagnosis diagnose(const char *log, const char *others, bool others_up, boo
 
 /* ---- a node of the open cluster -------------------------------------------------------------- */
 
-/* Adds what a node has logged since the trial began. Reads with a copy of the witness's mark, which
- * must not move. */
+/* Adds the relevant lines that a node has logged since the trial began, because a diagnosis is
+ * recorded with its line. Reads with a copy of the witness's mark, which must not move. */
 static void read_log(const struct trial *t, int node, struct str *text)
 {
 	struct driver *driver = t->session->driver;
@@ -153,8 +147,8 @@ static void read_log(const struct trial *t, int node, struct str *text)
 		return;
 	mark = t->witness.marks.v[node];
 	driver->ops->read_log(driver, node, &mark, &one, &(struct err)ERR_INIT);
-	if (one.n)
-		str_add_n(text, one.s, one.n);
+	relevant_select(&one);
+	str_add_n(text, one.s, one.n);
 }
 
 /* True if the node answers as a member of another cluster. Its log shows nothing wrong then. */

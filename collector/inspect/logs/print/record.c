@@ -216,8 +216,9 @@ static int add_log(struct recorder *r, int64_t trial_id, const struct past_outag
 	else
 		write_lines(r->past, outage, &text);
 	events_parse(text.s, text.n, &events, &counts);
-	log_store(r->session.store, trial_id, r->node_ids[node], &text, counts.n_lines, &events,
-		  place_instant, r, err);
+	if (text.n)
+		log_store(r->session.store, trial_id, r->node_ids[node], &text, counts.n_lines,
+			  &events, place_instant, r, err);
 	return err->code;
 }
 

@@ -135,7 +135,8 @@ static enum past_problem_kind problem_in(const struct scan *scan, struct log_sli
 		return *ret_length_us ? PROBLEM_SLOW_DISK : PROBLEM_UNHEALTHY;
 	}
 	for (int kind = N_PROBLEMS - 1; kind > PROBLEM_NONE; kind--)
-		if (symptom_is_in_line(problem_words[kind].symptom, line, scan->is_about_transport))
+		if (symptom_sign_in_line(problem_words[kind].symptom, line,
+					 scan->is_about_transport))
 			return (enum past_problem_kind)kind;
 	return PROBLEM_NONE;
 }

@@ -1,0 +1,339 @@
+#include "collector/nodelog/relevant.h"
+#include "collector/nodelog/symptom.h"
+#include "lib/mem.h"
+#include <ctype.h>
+#include <fnmatch.h>
+#include <string.h>
+
+/* ---- entries ---- */
+
+/* The patterns match abbreviated names. They name a class if its package has other subjects too, or
+ * if another package has the same abbreviation. */
+static const char *const relevant_loggers[] = {
+	/* start, stop and failure */
+	"o.[eo].b.[[:upper:]]*",
+	"o.[eo].n.Node",
+	"o.[eo].n.NativeAccess",
+	"o.[eo].e.NodeEnvironment",
+	"o.[eo].p.PluginsService",
+	"o.[eo].ExceptionsHelper",
+	"o.[eo].m.f.FsHealthService",
+	"o.[eo].m.j.JvmGcMonitorService",
+	"o.[eo].t.ThreadPool",
+	/* coordination, and the connections between nodes */
+	"o.[eo].c.c.*",
+	"o.[eo].c.s.ClusterApplierService",
+	"o.[eo].c.s.ClusterManagerService",
+	"o.[eo].c.s.MasterService",
+	"o.[eo].c.NodeConnectionsService",
+	"o.[eo].d.DiscoveryModule",
+	"o.[eo].d.*PeerFinder",
+	"o.[eo].d.*SeedHosts*",
+	"o.[eo].d.HandshakingTransportAddressConnector",
+	"o.[eo].t.ClusterConnectionManager",
+	"o.[eo].t.TcpTransport",
+	"o.[eo].t.TransportService",
+	"o.[eo].*Netty4Transport",
+	"o.[eo].*Netty4ServerTransport",
+	"o.[eo].*NettyTransport",
+	/* the cluster state on disk, and shard allocation */
+	"o.[eo].g.[[:upper:]]*",
+	"o.[eo].c.r.*",
+	"o.[eo].c.a.s.ShardStateAction",
+	"o.[eo].i.c.IndicesClusterStateService",
+	"o.[eo].i.r.*Recovery*",
+	NULL,
+};
+
+/* These loggers also write about requests and users, so only one kind of message is relevant. */
+static const struct {
+	const char *logger, *message;
+} relevant_messages[] = {
+	{"o.[eo].h.AbstractHttpServerTransport", "publish_address *"},
+	{"o.[eo].i.s.IndexShard", "*] primary-replica resync completed *"},
+	{"o.[eo].c.s.ClusterSettings", "updating [[]cluster.routing.*"},
+	{"o.[eo].c.s.DiagnosticTrustManager", "failed to establish trust *transport.ssl*"},
+};
+
+static bool matches_any(const char *const *patterns, const char *text)
+{
+	for (; *patterns; patterns++)
+		if (fnmatch(*patterns, text, 0) == 0)
+			return true;
+	return false;
+}
+
+/* Returns "o.e.n.Node" for "org.elasticsearch.node.Node", as JSON logs name it. The caller frees
+ * it. */
+static char *abbreviate_logger(struct log_slice logger)
+{
+	mem_auto char *name = mem_strndup(logger.s, logger.n);
+	struct str abbreviated = STR_INIT;
+	const char *part = name;
+
+	for (const char *dot; (dot = strchr(part, '.')); part = dot + 1)
+		str_addf(&abbreviated, "%c.", *part);
+	str_addf(&abbreviated, "%.*s", (int)strcspn(part, " "), part);
+	return str_take(&abbreviated);
+}
+
+static bool has_event(const char *line)
+{
+	mem_auto char *text = mem_printf("%s\n", line);
+	vec_auto log_events events = {0};
+	struct log_counts counts;
+
+	events_parse(text, strlen(text), &events, &counts);
+	return events.n > 0;
+}
+
+static bool is_relevant_entry(const char *line, const struct log_head *head, const char *message)
+{
+	mem_auto char *logger = abbreviate_logger(head->logger);
+
+	/* Some log collectors drop the logger. */
+	if (has_event(line))
+		return true;
+	/* At this level, the servers print whole cluster states and requests. */
+	if (str_starts(strchr(line, ']'), "][TRACE]"))
+		return false;
+	for (size_t i = 0; i < sizeof relevant_messages / sizeof *relevant_messages; i++)
+		if (fnmatch(relevant_messages[i].logger, logger, 0) == 0 &&
+		    fnmatch(relevant_messages[i].message, message, 0) == 0)
+			return true;
+	return matches_any(relevant_loggers, logger);
+}
+
+/* ---- lines without a logger ---- */
+
+/* The JVM begins the stack trace of an uncaught exception with this. */
+#define UNCAUGHT "Exception in thread \""
+
+/* Only the JVM, the launcher and systemd write these, so they may follow any entry. */
+static const char *const certain_failures[] = {
+	"Terminating due to java.lang.*",
+	"Aborting due to java.lang.*",
+	"java.lang.OutOfMemoryError*",
+	"# A fatal error has been detected by the Java Runtime*",
+	"# There is insufficient memory for the Java Runtime*",
+	"OpenJDK *VM warning: *",
+	"Error occurred during initialization of *",
+	"Error: Could not create the Java Virtual Machine*",
+	"Unrecognized VM option *",
+	"ERROR: Elasticsearch *",
+	"ERROR: OpenSearch *",
+	"ERROR: [[]*] bootstrap checks failed*",
+	"uncaught exception in thread [[]*",
+	"fatal error in thread [[]*",
+	"elasticsearch*.service: *",
+	"opensearch*.service: *",
+	NULL,
+};
+
+/* They also write these, but so may a document that another entry quotes over several lines. */
+static const char *const likely_failures[] = {
+	"ERROR: *",
+	"Error: *",
+	"#",
+	"# *",
+	"Could not reserve enough space *",
+	"could not find java *",
+	"Invalid * size: *",
+	"Improperly specified VM option *",
+	"Unrecognized option: *",
+	"Dumping heap to *",
+	"Heap dump file created *",
+	"[[][0-9]*] bootstrap checks failed*",
+	"bootstrap check failure [[]*",
+	"[[][0-9]]: *",
+	"Killed",
+	"/*: line [0-9]*: *",
+	"*: Permission denied",
+	"*: Operation not permitted",
+	"*: No such file or directory",
+	"*: No space left on device",
+	"*: Read-only file system",
+	"*: not found",
+	NULL,
+};
+
+/* Skips the indentation, and a prefix of syslog such as "Jan 02 03:04:05 es1 systemd[1]: ". */
+static const char *skip_prefix(const char *line)
+{
+	static const char *const times[] = {"??? ?? ??:??:??[ .]*", "2[0-9][0-9][0-9]-*T??:??:??*",
+					    NULL};
+	const char *pid = line + strcspn(line, "[{");
+	const char *end = *pid == '[' ? pid + 1 + strspn(pid + 1, "0123456789") : pid;
+
+	if (str_starts(end, "]: ") && matches_any(times, line))
+		line = end + strlen("]: ");
+	return line + strspn(line, " \t");
+}
+
+static bool is_frame(const char *text)
+{
+	static const char *const frames[] = {"at *.*(*)*", "... [0-9]* more*", NULL};
+
+	return matches_any(frames, text);
+}
+
+/* True for "java.io.IOException: message", with which each part of a stack trace begins. */
+static bool is_exception(const char *text)
+{
+	static const char *const starts[] = {"Caused by: *", "Suppressed: *", UNCAUGHT "*", NULL};
+	static const char *const names[] = {"*Exception", "*Exception$*", "*Error", NULL};
+	mem_auto char *name = NULL;
+	size_t n = 0;
+
+	if (matches_any(starts, text))
+		return true;
+	while (isalnum((unsigned char)text[n]) || (text[n] && strchr("._$", text[n])))
+		n++;
+	name = mem_strndup(text, n);
+	return (!text[n] || strchr(":[", text[n])) && matches_any(names, name);
+}
+
+/* ---- the log ---- */
+
+/* What a line without a logger may belong to. */
+enum owner {
+	OWNER_RELEVANT,
+	OWNER_OTHER_ENTRY,
+	OWNER_UNKNOWN, /* a line in an unknown format, such as one of the audit log */
+};
+
+struct selector {
+	VEC(char *) lines;
+	enum owner owner;
+	bool is_about_transport; /* the last entry */
+	size_t message_end;	 /* the lines before this one continue an exception's message */
+	struct str selected;
+};
+
+/* The message of an exception may have several lines. Returns the index of the frame that ends it,
+ * or 0 if other output comes first. */
+static size_t find_first_frame(const struct selector *s, size_t exception)
+{
+	for (size_t i = exception + 1; i < s->lines.n; i++) {
+		const char *line = s->lines.v[i], *text = skip_prefix(line);
+		struct log_head head;
+
+		if (is_frame(text))
+			return i;
+		if (is_exception(text) || *text == '{' ||
+		    events_parse_head((struct log_slice){line, strlen(line)}, &head).s)
+			break;
+	}
+	return 0;
+}
+
+static enum owner owner_of_bare_line(const struct selector *s, size_t index)
+{
+	const char *text = skip_prefix(s->lines.v[index]);
+
+	if (index < s->message_end || matches_any(certain_failures, text))
+		return OWNER_RELEVANT;
+	if (s->owner == OWNER_OTHER_ENTRY)
+		return OWNER_OTHER_ENTRY;
+	/* The log begins within a stack trace, whose entry is unknown. */
+	if (index == 0 && (is_frame(text) || str_starts(text, "Caused by: ")))
+		return OWNER_UNKNOWN;
+	if (str_starts(text, UNCAUGHT))
+		return OWNER_RELEVANT;
+	if (!*text || is_frame(text) || is_exception(text))
+		return s->owner;
+	return matches_any(likely_failures, text) ? OWNER_RELEVANT : OWNER_UNKNOWN;
+}
+
+/* Adds only the words by which the line shows symptoms, after the first n_head bytes. */
+static void add_symptoms(struct selector *s, const char *line, size_t n_head)
+{
+	const struct log_slice whole = {line, strlen(line)};
+	str_auto struct str signs = STR_INIT;
+	struct symptom_discovery found;
+
+	for (enum symptom symptom = SYMPTOM_NONE; symptom < N_SYMPTOMS; symptom++) {
+		const char *sign = symptom_sign_in_line(symptom, whole, s->is_about_transport);
+
+		if (sign)
+			str_addf(&signs, " %s ...", sign);
+	}
+	if (symptom_find_discovery(line, &found)) {
+		str_addf(&signs, " %.*s ...", (int)found.words.n, found.words.s);
+		if (found.nodes.s)
+			str_addf(&signs, " %.*s] ...", (int)found.nodes.n, found.nodes.s);
+	}
+	if (signs.n)
+		str_addf(&s->selected, "%.*s...%s\n", (int)n_head, line, signs.s);
+}
+
+static void select_entry(struct selector *s, const char *line, const struct log_head *head,
+			 struct log_slice message)
+{
+	size_t n_head = (size_t)(head->logger.s - line) + head->logger.n + strlen("] ");
+
+	s->is_about_transport = symptom_is_about_transport(head->logger, message);
+	s->owner = is_relevant_entry(line, head, message.s) ? OWNER_RELEVANT : OWNER_OTHER_ENTRY;
+	if (s->owner == OWNER_RELEVANT)
+		str_addf(&s->selected, "%s\n", line);
+	else if (s->is_about_transport) /* Its stack trace may have a symptom that needs this. */
+		str_addf(&s->selected, "%.*s... " SYMPTOM_TRANSPORT " ...\n", (int)n_head, line);
+	if (s->owner != OWNER_RELEVANT)
+		add_symptoms(s, line, n_head);
+}
+
+static void select_bare_line(struct selector *s, size_t index)
+{
+	const char *line = s->lines.v[index];
+
+	s->owner = owner_of_bare_line(s, index);
+	if (s->owner != OWNER_RELEVANT) {
+		add_symptoms(s, line, 0);
+		return;
+	}
+	str_addf(&s->selected, "%s\n", line);
+	if (is_exception(skip_prefix(line)))
+		s->message_end = find_first_frame(s, index);
+}
+
+/* Ends each line with a NUL. A NUL in a line, which a power cut can leave, also ends it. */
+static void split_lines(struct str *log, struct selector *s)
+{
+	for (size_t at = 0, n; at < log->n; at += n + 1) {
+		char *line = log->s + at;
+
+		n = strcspn(line, "\n");
+		line[n] = '\0';
+		if (n && line[n - 1] == '\r')
+			line[n - 1] = '\0';
+		vec_push(&s->lines, line);
+	}
+}
+
+void relevant_select(struct str *log)
+{
+	struct selector s = {.owner = OWNER_RELEVANT};
+	bool is_cut_off = log->n && log->s[log->n - 1] != '\n';
+	size_t n_before_last = 0;
+
+	split_lines(log, &s);
+	str_add(&s.selected, "");
+	for (size_t i = 0; i < s.lines.n; i++) {
+		const char *line = s.lines.v[i];
+		struct log_head head;
+		struct log_slice message =
+			events_parse_head((struct log_slice){line, strlen(line)}, &head);
+
+		n_before_last = s.selected.n;
+		if (message.s)
+			select_entry(&s, line, &head, message);
+		else
+			select_bare_line(&s, i);
+	}
+	/* A line without an end may be incomplete, so it must not become an event. */
+	if (is_cut_off && s.selected.n > n_before_last)
+		s.selected.s[--s.selected.n] = '\0';
+	vec_done(&s.lines);
+	str_done(log);
+	*log = s.selected;
+}
