@@ -591,6 +591,11 @@ void secret_mask_log(struct str *text)
 	mask_text(text, true);
 }
 
+bool secret_is_distinct(const char *value)
+{
+	return value && strlen(value) >= DISTINCT_IN_LOG;
+}
+
 bool secret_has_credentials(const char *text)
 {
 	mem_auto char *masked = text ? secret_without_credentials(text) : NULL;

@@ -125,6 +125,19 @@ static char *make_basic(const char *user, const char *password)
 	return header;
 }
 
+char *auth_secret(const struct auth *a)
+{
+	struct err ignored = ERR_INIT;
+	char *secret = NULL;
+
+	read_one(a, a->password_env, a->password_file, &secret, &ignored);
+	if (!secret)
+		read_one(a, a->api_key_env, a->api_key_file, &secret, &ignored);
+	if (!secret)
+		read_one(a, a->bearer_env, a->bearer_file, &secret, &ignored);
+	return secret;
+}
+
 int auth_header(const struct auth *a, char **ret_header, struct err *err)
 {
 	char *password = NULL, *api_key = NULL, *bearer = NULL;

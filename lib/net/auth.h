@@ -22,6 +22,9 @@ struct auth {
  * is unset or empty; the file is missing, empty, too long or readable by other users (mode & 077);
  * or the secret contains a control character. */
 int auth_header(const struct auth *auth, char **ret_header, struct err *err);
+/* Returns the password, key or token itself, or NULL if there is none or it cannot be read. The
+ * caller frees it with auth_wipe. */
+char *auth_secret(const struct auth *auth);
 void auth_wipe(char *secret); /* overwrites and frees it; NULL is fine */
 
 /* Tells whether name can be an environment variable. If it cannot, it may be a secret that somebody

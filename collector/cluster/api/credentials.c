@@ -9,17 +9,29 @@ static int blame_setting(const char *option, const char *section, const char *ke
 	return option ? err_wrap(err, "%s", option) : err_wrap(err, "%s.%s", section, key);
 }
 
+static struct auth auth_of(const struct plan_access *a)
+{
+	return (struct auth){.user = a->user,
+			     .password_env = a->password_env,
+			     .password_file = a->password_file,
+			     .api_key_env = a->api_key_env,
+			     .api_key_file = a->api_key_file,
+			     .bearer_env = a->bearer_env,
+			     .bearer_file = a->bearer_file};
+}
+
+char *credentials_secret(const struct plan *plan)
+{
+	const struct auth auth = auth_of(&plan->access);
+
+	return auth_secret(&auth);
+}
+
 /* urls are all the servers that http will ask. */
 static int apply_access(const struct plan_access *a, const char *section, const char *const *urls,
 			size_t n_urls, struct http *http, struct err *err)
 {
-	const struct auth auth = {.user = a->user,
-				  .password_env = a->password_env,
-				  .password_file = a->password_file,
-				  .api_key_env = a->api_key_env,
-				  .api_key_file = a->api_key_file,
-				  .bearer_env = a->bearer_env,
-				  .bearer_file = a->bearer_file};
+	const struct auth auth = auth_of(a);
 	/* The servers of probes often have a public CA, and are connected to anew during a trial.
 	 */
 	bool is_for_probe = !str_same(section, "cluster");

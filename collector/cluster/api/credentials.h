@@ -18,5 +18,7 @@ int credentials_apply(const struct plan *plan, struct http *http, struct err *er
  * "probe.alerts". http must come from http_open, so that it has nothing of the cluster's. */
 int credentials_apply_to(const struct plan_access *access, const char *section, const char *url,
 			 struct http *http, struct err *err);
+/* Returns the cluster's password, key or token, as auth_secret does. */
+char *credentials_secret(const struct plan *plan);
 
 #endif

@@ -136,6 +136,7 @@ static int read_items(struct reader *r, int depth, struct plan_node *parent);
 static int read_value(struct reader *r, int depth, struct plan_node **ret_node)
 {
 	const yaml_event_t *e = &r->event;
+	size_t begin = e->start_mark.index;
 	struct plan_node *node;
 
 	if (check_event(r))
@@ -150,6 +151,8 @@ static int read_value(struct reader *r, int depth, struct plan_node **ret_node)
 		node = new_node(r, e->type == YAML_SEQUENCE_START_EVENT ? NODE_LIST : NODE_MAP);
 		read_items(r, depth + 1, node);
 	}
+	node->begin = begin;
+	node->end = e->end_mark.index;
 	if (r->err->code)
 		plan_node_free(node);
 	else

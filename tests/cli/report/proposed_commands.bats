@@ -34,7 +34,7 @@ print(command)')
     # in the terminal it stands alone on its line, whatever its length
     rejoin summary d.sqlite | grep -qxF -- "      $command"
     [[ $command != "rejoin run "* ]] || command+=" --yes"
-    eval "$command" < /dev/null
+    eval "${command/<not recorded>/true}" < /dev/null # The user has to fill in the command of such a hook.
 }
 
 # gate CODE: of what all trials meet
