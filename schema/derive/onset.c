@@ -274,7 +274,9 @@ static bool is_slow_shutdown(const struct trial_rows *rows, const struct evidenc
 	if (left.hi_us == UNBOUNDED)
 		return false;
 	/* A long gap in the polls may hide the beginning or the end of a slow shutdown. */
-	if (rows->version >= SINCE_STALLS_IN_SHUTDOWN)
+	if (rows->version >= SINCE_GAPS_IN_SHUTDOWN && closed_us < left.hi_us)
+		earliest_us = port.lo_us;
+	else if (rows->version >= SINCE_STALLS_IN_SHUTDOWN)
 		earliest_us = stall_earliest_end_us(rows, port.lo_us, closed_us);
 	return left.lo_us - ONSET_QUICK_US > closed_us || left.hi_us - NEARBY_US > earliest_us;
 }
