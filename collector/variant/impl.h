@@ -38,6 +38,7 @@ struct variation {
 	/* How the last trial has left the cluster. It is the drill's. NULL while restoring. */
 	struct condition *left;
 	int64_t *downtime_us; /* of the whole run, which is the drill's too */
+	bool is_downtime_in_doubt;
 
 	struct variants variants; /* of the whole study */
 

@@ -16,6 +16,8 @@
 #define ASK_LIMIT_US (5 * US_PER_S)
 /* A process that has ended no longer responds after this time. */
 #define SILENT_AFTER_US (2 * US_PER_S)
+/* If the others still name a spare as their master after this time, it may still be working. */
+#define SLOW_STOP_US US_PER_S
 
 static bool has_end_been_reported(const struct spare *spare)
 {
@@ -167,7 +169,7 @@ struct stop {
 	struct spare *spare;
 	struct polled_nodes others; /* that stay up */
 	int64_t counted_us;	    /* The downtime is counted up to this instant. */
-	int64_t deadline_us;
+	int64_t begun_us, deadline_us;
 };
 
 static const struct track *track_of(const struct stop *stop)
@@ -180,11 +182,15 @@ static void pause_and_count_downtime(struct stop *stop)
 {
 	const struct track *track = track_of(stop);
 	int node;
+	bool is_spare_master;
 
 	loop_wait(stop->v->session->loop, NULL, NULL, clock_us() + PERIOD_US, false);
 	node = track_node_with_master(track);
-	if (node < 0 || track_master_of(track, track_view(track, node)) < 0)
+	is_spare_master = node >= 0 && track_master_of(track, track_view(track, node)) < 0;
+	if (node < 0 || is_spare_master)
 		*stop->v->downtime_us += clock_us() - stop->counted_us;
+	if (is_spare_master && clock_us() - stop->begun_us >= SLOW_STOP_US)
+		stop->v->is_downtime_in_doubt = true;
 	stop->counted_us = clock_us();
 }
 
@@ -368,7 +374,7 @@ static int begin_stop(struct stop *stop, struct err *err)
 	if (journal_begin_stop(stop->v, spare->node, &spare->stop, err))
 		return err->code;
 	spare->state = SPARE_STOPPED;
-	stop->counted_us = clock_us();
+	stop->begun_us = stop->counted_us = clock_us();
 	stop->deadline_us = clock_us() + s->plan->limit.reelection_us;
 	if (driver_act(s->driver, spare->node, ACTION_STOP, &spare->stop_err))
 		spare->effect = STOP_FAILED;

@@ -184,6 +184,11 @@ bool variation_has_failed(const struct variation *v)
 	return v && v->has_failed;
 }
 
+bool variation_is_downtime_in_doubt(const struct variation *v)
+{
+	return v && v->is_downtime_in_doubt;
+}
+
 int variation_record(struct variation *v, int64_t trial_id, struct err *err)
 {
 	mem_auto char *changes = NULL, *settings = NULL;

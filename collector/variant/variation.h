@@ -61,6 +61,9 @@ int variation_await_rest(struct variation *variation, struct err *err);
 /* True if the error of these two was a failure of the cluster, such as a crash or a lost copy. It
  * is recorded. */
 bool variation_has_failed(const struct variation *variation);
+/* True if *downtime_us includes the slow stop of a spare that may have gone on working as master.
+ */
+bool variation_is_downtime_in_doubt(const struct variation *variation);
 /* Stores what the last application has changed, if this is the first trial after it. */
 int variation_record(struct variation *variation, int64_t trial_id, struct err *err);
 /* ERR_ENV unless the variant is seen to be still in force. If somebody has changed it, that is
