@@ -1,6 +1,17 @@
 /* Answers questions about the open cluster from its last polls. */
+#include "collector/cluster/observe/watched.h"
 #include "collector/cluster/session.h"
 #include <stdio.h>
+
+bool cluster_has_node_count(const struct session *s, int n_expected, char *why, size_t size)
+{
+	size_t n_nodes = snapshot_n_listed(cluster_view(s));
+
+	if (n_nodes >= (size_t)n_expected)
+		return true;
+	snprintf(why, size, "only %zu of its %d nodes are present", n_nodes, n_expected);
+	return false;
+}
 
 bool cluster_is_whole_at(const struct session *s, enum health least_health, char *why, size_t size)
 {
@@ -8,6 +19,7 @@ bool cluster_is_whole_at(const struct session *s, enum health least_health, char
 	int n_voters = plan_watches_only(s->plan) || s->are_spares_returning
 			       ? 0
 			       : plan_voters(s->plan->clusters.v[s->cluster].master_eligible);
+	int n_nodes = s->plan->clusters.v[s->cluster].n_nodes;
 	const struct str *missing = &observe_roster_tracker(s->observe)->missing;
 
 	/* This comes first, because it may be why health is not green. */
@@ -16,7 +28,13 @@ bool cluster_is_whole_at(const struct session *s, enum health least_health, char
 			snprintf(why, size, "%s", missing->s);
 		return false;
 	}
-	return track_is_whole(observe_track(s->observe), (size_t)n_voters, least_health, why, size);
+	if (!track_is_whole(observe_track(s->observe), (size_t)n_voters, least_health, why, size))
+		return false;
+	/* The roster does not know a node that has left since the hosts were identified, if that
+	 * was before the polls began. */
+	if (plan_watches_only(s->plan) || !watched_is_large((size_t)n_nodes))
+		return true;
+	return cluster_has_node_count(s, n_nodes, why, size);
 }
 
 bool cluster_is_whole(const struct session *s, char *why, size_t size)

@@ -170,19 +170,14 @@ bool presence_has_own_node(const struct variation *v, const struct polled_nodes 
 }
 
 /* The polls know nothing of a large cluster's other nodes that were gone before they began. */
-static int check_node_count(const struct variation *v, const struct driver *hosts, struct err *err)
+static int check_node_count(const struct variation *v, const struct polled_nodes *polled,
+			    struct err *err)
 {
 	int n_expected = v->n_nodes - (int)spares_count_down(v);
-	json_auto_t *health = NULL;
-	json_int_t n_nodes;
+	char why[128];
 
-	if (ask_any(v->session->http, hosts, "GET", "/_cluster/health?filter_path=number_of_nodes",
-		    NULL, ASK_LIMIT_US, true, &health, err))
-		return err->code;
-	n_nodes = json_integer_value(json_object_get(health, "number_of_nodes"));
-	if (n_nodes < n_expected)
-		return err_set(err, ERR_ENV, "only %d of its %d nodes are present", (int)n_nodes,
-			       n_expected);
+	if (!cluster_has_node_count(&polled->session, n_expected, why, sizeof why))
+		return err_set(err, ERR_ENV, "%s", why);
 	return 0;
 }
 
@@ -193,7 +188,7 @@ int presence_check_cluster(const struct variation *v, const struct polled_nodes 
 
 	if (refuse_other_cluster(v->uuid, cluster_view(&polled->session)->cluster_uuid, err))
 		return err->code;
-	if (watched_is_large((size_t)v->n_nodes) && check_node_count(v, &polled->hosts, err))
+	if (watched_is_large((size_t)v->n_nodes) && check_node_count(v, polled, err))
 		return err->code;
 	/* Somebody may have removed our lock, and begun another drill. */
 	return mark_check(s->http, &polled->hosts, s->study_uuid, err);
