@@ -116,6 +116,16 @@ void commands_act_by_hand(const char *verb, int node)
 	sim->world.nodes[node].is_taken = false;
 }
 
+/* A kill that follows a stop in vain completes that fault. It may wait for the stop command to
+ * return, and a supervisor may start a spare meanwhile. That spare is still meant to be down. */
+static bool does_kill_complete_stop(const char *verb, int node)
+{
+	if (!str_same(verb, "kill"))
+		return false;
+	return sim->world.nodes[node].was_asked_to_end ||
+	       (sim->study.is_applying && evidence_has_open_stop(node));
+}
+
 void commands_note_decision(const char *verb, int node)
 {
 	struct node *n = &sim->world.nodes[node];
@@ -123,8 +133,7 @@ void commands_note_decision(const char *verb, int node)
 
 	if (commands_is_fault(verb))
 		host->is_spare = sim->study.is_applying;
-	/* A kill that follows a stop in vain completes that fault. */
-	if (commands_is_fault(verb) && (!n->was_asked_to_end || !str_same(verb, "kill")))
+	if (commands_is_fault(verb) && !does_kill_complete_stop(verb, node))
 		rules_check_fault(node);
 	if (commands_is_fault(verb)) {
 		host->fault_us = sim->world.now_us;

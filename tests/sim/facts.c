@@ -181,6 +181,7 @@ static const char *const tables[] = {
 	"SELECT trial_id FROM fault, study, json_each(plan_json, '$.limits') "                     \
 	"WHERE key = 'reelection' AND action = 'stop' AND NOT has_exited(fault.name, issued_us, "  \
 	"issued_us - 1e4 + value * iif(value LIKE '%m', 60e6, 1e6))"
+#define REACHED_MAX_DOWNTIME "SELECT trial_id FROM trial WHERE reason LIKE 'limits.max_downtime%'"
 /* Such a trial is not repeated, even if it was cut short. */
 #define GIVEN_UP                                                                                   \
 	"SELECT position FROM trial JOIN incident USING (trial_id) WHERE kind = 'not_rebuilt'"
@@ -324,9 +325,10 @@ static const struct falsehood {
 	{RULE_FACTS_HOLD, ~HARMLESS_EVENTS,
 	 "step WHERE action = 'stop' AND issued_us IS NULL AND trial_id IS NULL"},
 	/* A slow shutdown gets no extra time if the cluster accepts no updates or has lost another
-	 * node. The process must then really have outlasted the limit. */
+	 * node, or after limits.max_downtime. The process must then really have outlasted the
+	 * limit. */
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(CHANGES_REFUSED) | EVENT(SECOND_CRASH),
-	 INCIDENT("did_not_stop")},
+	 INCIDENT("did_not_stop") " AND trial_id NOT IN (" REACHED_MAX_DOWNTIME ")"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES,
 	 INCIDENT("did_not_stop") " AND trial_id NOT IN (" OUTLASTED_LIMIT ")"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early") " AND NOT is_early"},

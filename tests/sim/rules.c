@@ -499,6 +499,13 @@ static bool leaves_late_stop_to_heal(int exit_code)
 	       sim->late_stop_us && !world_has_come(sim->late_stop_us + IDLE_US / 2);
 }
 
+/* A run that cannot reach a host has the exit code of that error, whatever the verdict is. */
+static bool stays_failed(int exit_code)
+{
+	return exit_code == EXIT_UNUSABLE && sim->happened & EVENT(SSH_FAILS) &&
+	       evidence_has_row("SELECT 1 FROM incident WHERE kind = 'unplanned'");
+}
+
 void rules_check_run(int exit_code, bool is_resumed)
 {
 	runbook_check_exit(exit_code);
@@ -517,7 +524,9 @@ void rules_check_run(int exit_code, bool is_resumed)
 	/* No repair or --resume hides it. */
 	if (sim->happened & (EVENT(CRASH_BETWEEN_TURNS) | EVENT(HOOK_TURNS_RED)) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)
-		rules_require(exit_code == EXIT_BAD_RESULT, RULE_HARM_FAILS);
+		rules_require(exit_code == EXIT_BAD_RESULT ||
+				      (is_resumed && stays_failed(exit_code)),
+			      RULE_HARM_FAILS);
 	/* A command that did not get through is not the cluster's failure. */
 	if (!(sim->happened & ~(HARMLESS_EVENTS | EVENT(SSH_FAILS))) &&
 	    sim->scenario.max_downtime_us != TIGHT_DOWNTIME_US)

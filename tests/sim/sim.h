@@ -52,7 +52,8 @@ enum { MAX_PLATFORM_NODES = 16, MAX_LOGINS = 5, MAX_WAITS = 16 };
 #define BOOT_UTC_US (1800000000 * US_PER_S) /* the wall clock at the world's beginning */
 #define RECORDING "drill.sqlite"
 /* Exit codes of rejoin, then those with which the simulator ends a verb. */
-enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
+enum { EXIT_BAD_RESULT = 1, EXIT_USAGE = 2, EXIT_UNUSABLE = 3 };
+enum { EXIT_UNHEALED = 5, EXIT_UNDECIDED = 6 };
 enum { EXIT_HANGS = 98, EXIT_KILLED = 99 };
 
 /* Node i is called n(i + 1). The first nodes are the master-eligible ones. */
