@@ -52,20 +52,3 @@ void plan_set_address(struct plan *plan, const char *host, const char *address)
 	vec_push(&plan->access.addresses,
 		 (struct plan_setting){mem_strdup(host), mem_strdup(address)});
 }
-
-int plan_check_uuid(const struct plan *plan, int cluster, const char *uuid, struct err *err)
-{
-	const struct plan_cluster *planned = &plan->clusters.v[cluster];
-	const struct plan_cluster *listed = plan->varies ? plan_found_cluster(plan) : planned;
-	const char *name = listed->hosts.n ? listed->hosts.v[0].process.cluster_name : NULL;
-
-	if (!planned->uuid || str_same(planned->uuid, uuid))
-		return 0;
-	err_set(err, ERR_ENV,
-		"the plan is for the cluster with uuid %s, but its hosts lead to %s, with uuid %s",
-		planned->uuid, name ? name : "another one", uuid ? uuid : "none");
-	return err_advise(err,
-			  "check your tunnels and port-forwards; if the cluster was created anew, "
-			  "run 'rejoin init' again, or remove cluster.sizes.%d.uuid",
-			  listed->master_eligible);
-}

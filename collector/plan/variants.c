@@ -379,6 +379,23 @@ struct plan_cluster *plan_found_cluster(const struct plan *plan)
 	return &plan->clusters.v[plan->found_variant];
 }
 
+int plan_check_uuid(const struct plan *plan, int cluster, const char *uuid, struct err *err)
+{
+	const struct plan_cluster *planned = &plan->clusters.v[cluster];
+	const struct plan_cluster *listed = plan->varies ? plan_found_cluster(plan) : planned;
+	const char *name = listed->hosts.n ? listed->hosts.v[0].process.cluster_name : NULL;
+
+	if (!planned->uuid || str_same(planned->uuid, uuid))
+		return 0;
+	err_set(err, ERR_ENV,
+		"the plan is for the cluster with uuid %s, but its hosts lead to %s, with uuid %s",
+		planned->uuid, name ? name : "another one", uuid ? uuid : "none");
+	return err_advise(err,
+			  "check your tunnels and port-forwards; if the cluster was created anew, "
+			  "run 'rejoin init' again, or remove cluster.sizes.%d.uuid",
+			  listed->master_eligible);
+}
+
 struct plan_cluster *plan_cluster_with_nodes_of(const struct plan *plan, const char *label)
 {
 	struct plan_cluster *cluster;
