@@ -32,7 +32,7 @@ static void add_rto(struct objectives *to)
 	const struct study_record *record = &model->studies.v[model->arms.v[to->arm].study].record;
 	struct rto_counts counts = {0};
 
-	if (!record->rto_us)
+	if (!study_is_judged_by_rto(model, model->arms.v[to->arm].study))
 		return;
 	vec_for (trial, &model->trials)
 		if (trial->arm == to->arm)

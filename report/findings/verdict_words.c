@@ -247,6 +247,8 @@ static void say_verdict(struct finding_writer *w, const struct outcomes *o)
 		severity = FINDING_CAUTION;
 	if (verdict == VERDICT_WATCHED || verdict == VERDICT_FROM_LOGS)
 		add_fact(w, FINDING_VERDICT, "%s", sentence);
+	else if (verdict == VERDICT_RECOVERED && verdicts_have_objective(w->model))
+		add_fact(w, FINDING_VERDICT, "%s " VERDICT_IDLE_RTO_WORDS, sentence);
 	else if (verdict == VERDICT_RECOVERED)
 		add_fact(w, FINDING_VERDICT, "%s No objective was set.", sentence);
 	else if (verdict == VERDICT_REJECTED)

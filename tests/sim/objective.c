@@ -59,5 +59,11 @@ int objective_expected_of_gate(void)
 {
 	if (strstr(sim->output, "Failed:"))
 		return EXIT_BAD_RESULT;
-	return strstr(sim->output, "Passed:") ? 0 : EXIT_UNDECIDED;
+	if (strstr(sim->output, "Passed:"))
+		return 0;
+	/* Such a drill has only recovered, and its verdict has no name in front. */
+	if (strstr(sim->output, "RTO judges nothing") && !strstr(sim->output, "Inconclusive:") &&
+	    !strstr(sim->output, "Undecided:") && !strstr(sim->output, "So far"))
+		return 0;
+	return EXIT_UNDECIDED;
 }
