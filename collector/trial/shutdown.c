@@ -204,8 +204,22 @@ static void record_round(struct trial *t, const struct trial_loss *loss, const s
 			slowest, slowest->lingered_us, "stayed in the cluster", "");
 }
 
+/* steps_kill_unstopped records the kills that rejoin does itself. */
+static void record_kills(struct trial *t)
+{
+	vec_for (step, &t->steps) {
+		int64_t killed_us = trial_node(t, step->node)->stop_killed_us;
+
+		if (step->action == ACTION_STOP && step->issued_us != TRACK_NEVER &&
+		    killed_us > step->issued_us)
+			record_incident(t, INCIDENT_DID_NOT_STOP, step, killed_us, "ran",
+					", and was then killed");
+	}
+}
+
 void shutdown_record(struct trial *t, const struct derived *derived)
 {
+	record_kills(t);
 	for (size_t i = 0; i < derived->onsets.n; i++)
 		record_round(t, &t->losses.v[i], &derived->onsets.v[i]);
 }

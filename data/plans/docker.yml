@@ -8,10 +8,8 @@ cluster:
   driver: docker
   sizes:
     3: {hosts: ["http://localhost:9200", "http://localhost:9201", "http://localhost:9202"]}
-  docker:
-    stop_timeout: 60s
-    # where names differ:
-    # containers: {es01: project-es01-1}
+  # where names differ:
+  # docker: {containers: {es01: project-es01-1}}
 factors:
   fault: [stop, kill, pause]
 trials: 10

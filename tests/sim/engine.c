@@ -5,7 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STOP_TIMEOUT_US (10 * US_PER_S)
 #define GATEWAY_US (5 * US_PER_S) /* until it gives up on the engine */
 enum { OK = 200, CREATED = 201, DONE = 204, DONE_ALREADY = 304, NOT_FOUND = 404, CONFLICT = 409 };
 enum { SERVER_ERROR = 500, GATEWAY_TIMEOUT = 504 };
@@ -133,6 +132,17 @@ static int refuse_action(const char *verb, int node, struct str *body)
 	return n->is_up ? 0 : refuse(body, CONFLICT, "Container is not running");
 }
 
+/* The engine kills a container that outlasts the time in the request. */
+static void limit_stop(const char *path, int node)
+{
+	int64_t limit_us = strtol(strstr(path, "?t=") + 3, NULL, 10) * US_PER_S;
+	struct node *n = &sim->world.nodes[node];
+
+	if (n->ends_us > sim->world.now_us + limit_us)
+		sim->world.hosts[node].killed_life = n->life;
+	world_end_node(node, limit_us);
+}
+
 /* A stop and a kill respond once the container has exited. */
 static int act(const struct request *request, const char *verb, int node, struct str *body)
 {
@@ -161,7 +171,7 @@ static int act(const struct request *request, const char *verb, int node, struct
 			return refusal;
 	}
 	if (n->ends_us && str_same(verb, "stop"))
-		world_end_node(node, STOP_TIMEOUT_US);
+		limit_stop(request->path, node);
 	if (hangs)
 		*request->progress = HANGS;
 	else if (str_same(verb, "stop") || str_same(verb, "kill"))
@@ -190,9 +200,11 @@ static int respond_for_container(const struct request *request, const char *path
 
 		if (!*request->progress)
 			*request->progress = n->life;
-		if (!n->is_up || n->life != *request->progress)
-			return OK;
-		return n->ends_us ? STATUS_WAITS : STATUS_WAITS_LONG;
+		if (n->is_up && n->life == *request->progress)
+			return n->ends_us ? STATUS_WAITS : STATUS_WAITS_LONG;
+		str_addf(body, "{\"StatusCode\":%d}",
+			 sim->world.hosts[node].killed_life == *request->progress ? 137 : 143);
+		return OK;
 	}
 	for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
 		if (str_starts(what, verbs[i][0]))

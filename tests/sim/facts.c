@@ -176,6 +176,7 @@ static const char *const tables[] = {
 #define REPEATS_LAST_TURN                                                                          \
 	"target = 'rolling' AND position % n_nodes = 0 AND "                                       \
 	"position IN (SELECT position FROM trial earlier WHERE earlier.trial_id < done.trial_id)"
+#define KILLED_BY_REJOIN INCIDENT("did_not_stop") " AND detail NOT LIKE '%then killed'"
 /* A recorded plan has this limit in seconds or in minutes. */
 #define OUTLASTED_LIMIT                                                                            \
 	"SELECT trial_id FROM fault, study, json_each(plan_json, '$.limits') "                     \
@@ -328,9 +329,14 @@ static const struct falsehood {
 	 * node, or after limits.max_downtime. The process must then really have outlasted the
 	 * limit. */
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(CHANGES_REFUSED) | EVENT(SECOND_CRASH),
-	 INCIDENT("did_not_stop") " AND trial_id NOT IN (" REACHED_MAX_DOWNTIME ")"},
+	 KILLED_BY_REJOIN " AND trial_id NOT IN (" REACHED_MAX_DOWNTIME ")"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES,
-	 INCIDENT("did_not_stop") " AND trial_id NOT IN (" OUTLASTED_LIMIT ")"},
+	 KILLED_BY_REJOIN " AND trial_id NOT IN (" OUTLASTED_LIMIT ")"},
+	/* The plans give Docker 10 s. */
+	{RULE_FACTS_HOLD, 0,
+	 INCIDENT("did_not_stop") " AND detail LIKE '%then killed' AND NOT EXISTS (SELECT * FROM "
+				  "fault f WHERE action = 'stop' AND NOT has_exited(f.name, "
+				  "issued_us, issued_us + 9.9e6))"},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES, INCIDENT("end_reported_early") " AND NOT is_early"},
 	{RULE_FACTS_HOLD, EVENT(SECOND_CRASH), INCIDENT("also_went_away")},
 	{RULE_FACTS_HOLD, EVENT(WRITES_LOST), INCIDENT("lost_writes")},

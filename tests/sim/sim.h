@@ -321,6 +321,7 @@ struct node {
 
 /* What outlives the process of a node. */
 struct host {
+	int killed_life;       /* of the last process that Docker killed at the end of a stop */
 	int n_moves;	       /* to another address */
 	int64_t exited_us;     /* its last process; 0: none has */
 	int64_t resumed_us;    /* after its last pause */

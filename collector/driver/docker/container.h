@@ -54,7 +54,6 @@ struct docker_container {
 	/* Why it cannot be taken off its networks and back: "uses the network of its machine".
 	 * NULL: it can. */
 	const char *cannot_vanish;
-	int64_t stop_timeout_us;
 	int64_t started_utc_us, ended_utc_us; /* by the engine's clock; 0: never */
 	int64_t asked_us;		      /* all this is from this time or a little later */
 	/* Set by the search: nothing but its address shows whose it is, and it loses that when it

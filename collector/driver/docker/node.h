@@ -5,8 +5,8 @@
 
 #include "collector/driver/docker/docker.h"
 
-/* How long a stop may take. Below 0: as long as it likes. */
-int64_t docker_stop_limit_us(const struct docker_node *node);
+/* How long a stop may take before the engine kills the container, in whole seconds. */
+int64_t docker_stop_limit_us(const struct plan *plan);
 /* Reports the container's end from now on. The container ran at seen_running_us. */
 void docker_node_watch(struct docker_node *node, int64_t seen_running_us);
 void docker_node_ignore(struct docker_node *node); /* its end is not reported any more */

@@ -14,7 +14,6 @@
 /* How far the clocks of this machine and the pod's may differ. */
 #define CLOCK_ERROR_US (10 * US_PER_S)
 enum { OK = 200, NOT_FOUND = 404, CONFLICT = 409, SERVER_ERROR = 500 };
-enum { KILLED = 137 /* of kubectl exec */ };
 
 /* Once the JVM is dead, so is the container, and with it the script. */
 static const char *const scripts[N_ACTIONS] = {
@@ -62,6 +61,8 @@ static void follow_pod(struct kube_node *node, struct kube_pod *pod, int64_t don
 	bool is_new = !str_same(pod->uid, node->pod.uid);
 	bool has_restarted = !node->is_deleted && pod->restarts > node->pod.restarts;
 
+	if (node->awaits_end && node->is_deleted && !is_new && pod->exit_code == DRIVER_EXIT_KILLED)
+		driver_of(node)->nodes.v[node->index].stop_killed_us = done_us;
 	if (node->awaits_end && (is_new || has_restarted || !pod->is_running))
 		report_end(node, done_us);
 	if (pod->is_going) /* the request has come after all */
@@ -301,7 +302,7 @@ static void on_killed(void *arg, struct subprocess_result *result)
 
 	node->kubectl = NULL;
 	if (result->end == SUBPROCESS_EXITED &&
-	    result->code == KILLED) { /* the container is gone */
+	    result->code == DRIVER_EXIT_KILLED) { /* the container is gone */
 		await_end(node, result->issued_us);
 		report_end(node, result->done_us);
 	} else {

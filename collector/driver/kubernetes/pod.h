@@ -26,16 +26,17 @@ struct kube_pod {
 	char *node_name;	   /* that its environment sets; NULL: none, or not as plain text */
 	int64_t restarts;	   /* of that container */
 	bool is_running;	   /* that container, as far as its machine has told */
-	bool is_going;		   /* it was asked to end, which cannot be taken back */
-	bool has_hook;		   /* it does something else before the node is asked to end */
-	bool is_ready;		   /* its Services send it clients */
-	bool is_enrolled;	   /* that container has RISK_ENROLLMENT_VARIABLE */
-	bool is_killed_if_hung;	   /* by a liveness probe; the kernel answers a tcpSocket one */
-	bool sees_all_processes;   /* of its machine */
-	int64_t probing_us;	   /* how long its probes may take to find a sound node ready */
-	int64_t grace_us;	   /* how long it may take to end */
-	int64_t started_utc_us;	   /* the container; 0: it does not run */
-	char *why_not; /* why the container does not run; NULL: it does, or nobody says */
+	int64_t exit_code; /* of that container; 0 also if it runs, or nobody has seen its exit */
+	bool is_going;	   /* it was asked to end, which cannot be taken back */
+	bool has_hook;	   /* it does something else before the node is asked to end */
+	bool is_ready;	   /* its Services send it clients */
+	bool is_enrolled;  /* that container has RISK_ENROLLMENT_VARIABLE */
+	bool is_killed_if_hung;	 /* by a liveness probe; the kernel answers a tcpSocket one */
+	bool sees_all_processes; /* of its machine */
+	int64_t probing_us;	 /* how long its probes may take to find a sound node ready */
+	int64_t grace_us;	 /* how long it may take to end */
+	int64_t started_utc_us;	 /* the container; 0: it does not run */
+	char *why_not;		 /* why the container does not run; NULL: it does, or nobody says */
 };
 
 /* Reads a pod. Its uid is NULL if it is none. */
