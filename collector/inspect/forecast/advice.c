@@ -14,29 +14,34 @@ enum notation { AS_YAML, AS_QUOTED_YAML, AS_LIST_ITEM, AS_NAME_AND_VALUE };
 static const struct {
 	const char *place; /* NULL: the server's own file */
 	enum notation notation;
+	bool is_environment;
 	const char *key; /* under which the lines stand, if the file may lack it */
 } deployments[] = {
-	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML, NULL},
+	[DEPLOYMENT_UNKNOWN] = {NULL, AS_YAML, false, NULL},
 	[DEPLOYMENT_CONFIG_MAP] =
 		{"the configuration file in the ConfigMap, then restart the pods one by one",
-		 AS_YAML, NULL},
+		 AS_YAML, false, NULL},
 	[DEPLOYMENT_CONTAINER] =
 		{"the environment of every node's container, then recreate them one by one",
-		 AS_LIST_ITEM, NULL},
+		 AS_LIST_ITEM, true, NULL},
 	[DEPLOYMENT_CONTAINER_MAP] =
 		{"the environment of every node's container, then recreate them one by one",
-		 AS_QUOTED_YAML, NULL},
+		 AS_QUOTED_YAML, true, NULL},
 	[DEPLOYMENT_POD] = {"the env section of each pod's server container, via the StatefulSet, "
 			    "chart or operator",
-			    AS_NAME_AND_VALUE, NULL},
-	[DEPLOYMENT_CHART] = {"the chart's values" AMONG_EXTRA_ENVS, AS_NAME_AND_VALUE,
+			    AS_NAME_AND_VALUE, true, NULL},
+	[DEPLOYMENT_CHART] = {"the chart's values" AMONG_EXTRA_ENVS, AS_NAME_AND_VALUE, true,
 			      "extraEnvs"},
 	[DEPLOYMENT_OTHER_CHART] = {"the chart's values, which restarts the pods; this key is for "
 				    "the Bitnami chart, and other charts may use a different one",
-				    AS_YAML, "extraConfig"},
-	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML, NULL},
+				    AS_YAML, false, "extraConfig"},
+	[DEPLOYMENT_ECK] = {"the config of every nodeSet, which restarts the pods", AS_YAML, false,
+			    NULL},
 	[DEPLOYMENT_OPERATOR] = {"general.additionalConfig, which restarts the pods",
-				 AS_QUOTED_YAML, NULL},
+				 AS_QUOTED_YAML, false, NULL},
+	[DEPLOYMENT_OTHER_OPERATOR] =
+		{"the servers' configuration file, as the operator's manual describes", AS_YAML,
+		 false, NULL},
 };
 
 static const char *place_of(const struct scope *nodes, enum deployment deployment,
@@ -118,6 +123,10 @@ bool advice_find(const struct forecast_cluster *cluster, const struct scope *nod
 	/* A restart of every node is not worth less than a third. */
 	if (ret_advice->downtime.most_us > model_downtime(cluster, MODEL_SILENCE).most_us / 3 * 2)
 		return false;
+	if (deployments[deployment].is_environment &&
+	    place_image_variables(nodes) == VARIABLES_IGNORED)
+		deployment = DEPLOYMENT_UNKNOWN;
+	ret_advice->is_for_environment = deployments[deployment].is_environment;
 	ret_advice->deed = textf("set this in %s", place_of(nodes, deployment, product));
 	if (deployments[deployment].key)
 		keep_push(&ret_advice->lines, textf("%s:", deployments[deployment].key));

@@ -8,6 +8,7 @@ struct forecast_advice {
 	struct model_range downtime; /* of MODEL_SILENCE, once it is followed */
 	const char *deed;	     /* "add this to elasticsearch.yml on every node" */
 	texts lines;		     /* only what some node lacks */
+	bool is_for_environment;     /* The lines are environment variables. */
 };
 
 /* Returns false if the cluster would gain little. It must have a successor. nodes is the scope of

@@ -398,13 +398,33 @@ static void say_network_assumptions(const struct forecast *forecast)
 
 /* ---- 6. what would help ---------------------------------------------------------------------- */
 
+/* Whether the times or the advice depend on what an unknown image does with its environment. */
+static bool relies_on_unknown_image(const groups *masters, const struct forecast_advice *advice)
+{
+	for (size_t i = 0; i < masters->n; i++) {
+		if (place_image_variables(masters->v[i]->scope) != VARIABLES_UNKNOWN)
+			continue;
+		if (advice->is_for_environment)
+			return true;
+		vec_for (used, &masters->v[i]->used)
+			if (place_is_environment(used->fact))
+				return true;
+	}
+	return false;
+}
+
 static void say_advice(const struct forecast *forecast)
 {
-	const struct forecast_group *first = forecast->topology->masters.v[0];
+	const groups *masters = &forecast->topology->masters;
+	const struct forecast_group *first = masters->v[0];
 	struct forecast_advice advice;
+	bool has_advice = advice_find(&forecast->model, first->scope, first->deployment,
+				      forecast->product, &advice);
 
-	if (!advice_find(&forecast->model, first->scope, first->deployment, forecast->product,
-			 &advice))
+	if (relies_on_unknown_image(masters, &advice))
+		say(forecast, "assumed: the image passes environment variables to the server as "
+			      "settings, as the official images do");
+	if (!has_advice)
 		return;
 	say(forecast,
 	    "advice: TCP keep-alives would cut the downtime after a machine or network failure to "

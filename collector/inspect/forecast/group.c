@@ -398,7 +398,7 @@ static void read_facts(struct forecast_group *group)
 	for (size_t i = 0; i < all.n; i++) {
 		const struct fact *fact = all.v[i];
 
-		if (setting_is_modeled(fact->setting) && !place_takes_effect(group->scope, fact))
+		if (!place_takes_effect(group->scope, fact))
 			keep_push(&group->misplaced, fact);
 		else
 			keep_push(&group->facts, fact);

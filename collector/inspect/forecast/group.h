@@ -13,7 +13,7 @@ struct used_setting {
 struct forecast_group {
 	const struct scope *scope;
 	facts facts;	 /* all that hold for it, except the misplaced */
-	facts misplaced; /* modeled settings that stand where they have no effect */
+	facts misplaced; /* settings that stand where they have no effect */
 	int64_t n_nodes; /* GROUP_UNCOUNTED if the file does not say */
 	int count_line;	 /* of the count, or else of the scope */
 	bool is_master_eligible, only_votes;

@@ -25,6 +25,27 @@ static enum likeness image_likeness(const struct tree *map)
 
 /* ---- what is left aside ---------------------------------------------------------------------- */
 
+static bool has_count(const struct tree *map)
+{
+	for (const char *const *key = count_keys; *key; key++)
+		if (tree_text(map, *key))
+			return true;
+	return false;
+}
+
+/* True for a chart's dependency or a pool of nodes that is switched off. The key alone does not
+ * tell, because a server's own settings have "enabled" too. */
+static bool is_switched_off(const char *key, const struct tree *value)
+{
+	const char *enabled = tree_text(value, "enabled");
+	int64_t is_on;
+
+	if (!*key || !enabled || !setting_parse_switch(enabled, &is_on) || is_on)
+		return false;
+	return name_likeness(key) == LIKENESS_SERVER || name_role(key) != ROLE_NONE ||
+	       has_count(value) || tree_get(value, "roles");
+}
+
 bool manifest_is_aside(const char *key, const struct tree *value)
 {
 	static const char *const keys[] = {"metadata",
@@ -51,8 +72,7 @@ bool manifest_is_aside(const char *key, const struct tree *value)
 		return true;
 	if (kind && (str_find(kinds, kind) >= 0 || name_likeness(kind) == LIKENESS_COMPANION))
 		return true;
-	/* A chart's dependency that is switched off. A server's own settings have "enabled" too. */
-	if (name_likeness(key) == LIKENESS_SERVER && str_same(tree_text(value, "enabled"), "false"))
+	if (is_switched_off(key, value))
 		return true;
 	if (image_likeness(value) == LIKENESS_SERVER)
 		return false;
@@ -114,9 +134,8 @@ static bool is_play(const struct tree *map)
 
 static bool is_part(const struct tree *map, const struct position *position)
 {
-	for (const char *const *key = count_keys; *key; key++)
-		if (tree_text(map, *key))
-			return true;
+	if (has_count(map))
+		return true;
 	if (str_same(position->key, "nodeSets") || str_same(position->key, "nodePools"))
 		return true;
 	/* What stands beside an operator's pools holds for all of them. */
@@ -239,6 +258,7 @@ static void record_image(const struct sighting *seen)
 	if (!image || image_likeness(seen->map) <= scope->image)
 		return;
 	scope->image = image_likeness(seen->map);
+	scope->image_variables = name_variables_of_image(image, tag ? tag->text : NULL);
 	scope->command = tree_get(seen->map, "entrypoint");
 	if (!scope->command)
 		scope->command = tree_get(seen->map, "command");
@@ -307,6 +327,8 @@ static void record_other_chart_key(const struct sighting *seen)
 {
 	seen->scope->is_server = true;
 	seen->scope->deployment = DEPLOYMENT_OTHER_CHART;
+	if (!seen->scope->image)
+		seen->scope->image_variables = VARIABLES_IGNORED;
 }
 
 /* Only Elastic's and OpenSearch's charts have this key. */

@@ -92,6 +92,27 @@ const char *name_version_of_image(const char *image, const char *tag)
 	return NULL;
 }
 
+enum image_variables name_variables_of_image(const char *image, const char *tag)
+{
+	const char *name = name_of_image(image), *colon = strchr(str_base_name(image), ':');
+
+	if (!tag)
+		tag = colon ? colon + 1 : "";
+	if (strstr(image, "bitnami"))
+		return VARIABLES_IGNORED;
+	if (str_same(name, "wazuh-indexer") && str_starts(tag, "4."))
+		return VARIABLES_IGNORED;
+	if (strstr(image, "docker.elastic.co/") || strstr(image, "opensearchproject/"))
+		return VARIABLES_PASSED;
+	/* Docker Hub has Elastic's image under these names. */
+	if (str_starts(image, "docker.io/"))
+		image += strlen("docker.io/");
+	if (str_same(name, "elasticsearch") &&
+	    (!strchr(image, '/') || str_starts(image, "library/") || str_starts(image, "elastic/")))
+		return VARIABLES_PASSED;
+	return VARIABLES_UNKNOWN;
+}
+
 enum role name_role(const char *word)
 {
 	static const char *const masters[] = {"master",	 "masters",  "cluster_manager",

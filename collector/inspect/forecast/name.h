@@ -26,4 +26,9 @@ enum role { ROLE_NONE, ROLE_OTHER, ROLE_MASTER, ROLE_VOTING_ONLY };
 /* ROLE_NONE if the word names no role of a node. */
 enum role name_role(const char *word);
 
+/* Whether an image passes environment variables such as node.name on to the server as settings. */
+enum image_variables { VARIABLES_UNKNOWN, VARIABLES_PASSED, VARIABLES_IGNORED };
+/* tag is NULL if it is part of image. */
+enum image_variables name_variables_of_image(const char *image, const char *tag);
+
 #endif

@@ -31,7 +31,21 @@ static const struct place {
 	{DEPLOYMENT_OPERATOR, IN_MAP, "general.additionalConfig."},
 	{DEPLOYMENT_OPERATOR, IN_MAP, "nodePools.additionalConfig."},
 	{DEPLOYMENT_OPERATOR, FORM_NAME_AND_VALUE, "nodePools.env."},
+	{DEPLOYMENT_OTHER_OPERATOR, FORM_NAME_AND_VALUE, "env."},
+	{DEPLOYMENT_OTHER_OPERATOR, IN_TEXT, "elasticsearch.yml."},
+	{DEPLOYMENT_OTHER_OPERATOR, IN_TEXT, "opensearch.yml."},
+	{DEPLOYMENT_OTHER_OPERATOR, IN_MAP, "general.additionalConfig."},
 };
+
+static bool stands_below(const struct fact *fact, const char *keys)
+{
+	size_t n_before;
+
+	if (!str_ends(fact->keys, keys))
+		return false;
+	n_before = strlen(fact->keys) - strlen(keys);
+	return n_before == 0 || fact->keys[n_before - 1] == '.';
+}
 
 /* ---- kinds of deployment --------------------------------------------------------------------- */
 
@@ -45,26 +59,71 @@ static enum deployment chart_by_count(const struct scope *nodes)
 	return DEPLOYMENT_CHART;
 }
 
-enum deployment place_deployment(const struct scope *nodes)
+static enum deployment deployment_by_keys(const struct scope *nodes)
 {
 	if (nodes->deployment)
 		return nodes->deployment;
 	if (nodes->count && nodes->kind != SCOPE_MEMBER)
 		return chart_by_count(nodes);
-	return nodes->parent ? place_deployment(nodes->parent) : DEPLOYMENT_UNKNOWN;
+	return nodes->parent ? deployment_by_keys(nodes->parent) : DEPLOYMENT_UNKNOWN;
+}
+
+/* A resource that installs a chart has the values further down than its spec. */
+static bool is_of_operator(const struct scope *nodes)
+{
+	if (str_same(nodes->key, "spec") && tree_text(nodes->parent->map, "apiVersion"))
+		return true;
+	for (const struct scope *scope = nodes; scope; scope = scope->parent)
+		if (scope->is_cluster)
+			return true;
+	return false;
+}
+
+enum deployment place_deployment(const struct scope *nodes)
+{
+	enum deployment deployment = deployment_by_keys(nodes);
+
+	/* An operator's resource may have the same keys as a chart's values. */
+	if (deployment == DEPLOYMENT_UNKNOWN || deployment == DEPLOYMENT_CHART ||
+	    deployment == DEPLOYMENT_OTHER_CHART)
+		return is_of_operator(nodes) ? DEPLOYMENT_OTHER_OPERATOR : deployment;
+	return deployment;
+}
+
+/* ---- environments ---------------------------------------------------------------------------- */
+
+enum image_variables place_image_variables(const struct scope *nodes)
+{
+	enum deployment deployment = place_deployment(nodes);
+
+	for (const struct scope *scope = nodes; scope; scope = scope->parent)
+		if (scope->image || scope->image_variables)
+			return scope->image_variables;
+	/* These run the official image by default, and a server reports it as its build type. */
+	if (deployment == DEPLOYMENT_CHART || deployment == DEPLOYMENT_ECK ||
+	    deployment == DEPLOYMENT_OPERATOR || nodes->kind == SCOPE_MEMBER)
+		return VARIABLES_PASSED;
+	return VARIABLES_UNKNOWN;
+}
+
+static bool is_at_top_of_config_map(const struct fact *fact)
+{
+	return fact->scope->kind == SCOPE_CONFIG_MAP &&
+	       (str_same(fact->keys, "data.") || str_same(fact->keys, "stringData."));
+}
+
+bool place_is_environment(const struct fact *fact)
+{
+	static const char *const keys[] = {"environment.", "env.",	    "extraEnv.",
+					   "extraEnvs.",   "extraEnvVars.", NULL};
+
+	for (const char *const *key = keys; *key; key++)
+		if (stands_below(fact, *key))
+			return true;
+	return is_at_top_of_config_map(fact);
 }
 
 /* ---- places ---------------------------------------------------------------------------------- */
-
-static bool stands_below(const struct fact *fact, const char *keys)
-{
-	size_t n_before;
-
-	if (!str_ends(fact->keys, keys))
-		return false;
-	n_before = strlen(fact->keys) - strlen(keys);
-	return n_before == 0 || fact->keys[n_before - 1] == '.';
-}
 
 /* Returns true if a setting such as cluster.name stands below the same keys. */
 static bool has_other_settings(const struct scope *scope, const char *keys)
@@ -106,7 +165,7 @@ static bool is_environment(const struct scope *config_map, const struct scope *n
 
 static bool is_read_from_config_map(const struct scope *nodes, const struct fact *fact)
 {
-	if (str_same(fact->keys, "data.") || str_same(fact->keys, "stringData."))
+	if (is_at_top_of_config_map(fact))
 		return is_environment(fact->scope, nodes);
 	return is_in_file_of_server(fact) || str_ends(fact->keys, ".sh.");
 }
@@ -166,5 +225,10 @@ bool place_takes_effect(const struct scope *nodes, const struct fact *fact)
 		return true;
 	if (fact->setting->kind == SETTING_KERNEL)
 		return reaches_kernel(nodes, fact);
+	/* Such an image still has variables of its own, for example for the roles. */
+	if (place_is_environment(fact) && place_image_variables(nodes) == VARIABLES_IGNORED)
+		return fact->variable && !setting_is_modeled(fact->setting);
+	if (!setting_is_modeled(fact->setting))
+		return true;
 	return reaches_server(nodes, fact);
 }

@@ -19,6 +19,7 @@ enum deployment {
 	DEPLOYMENT_OTHER_CHART,
 	DEPLOYMENT_ECK,
 	DEPLOYMENT_OPERATOR, /* of OpenSearch */
+	DEPLOYMENT_OTHER_OPERATOR,
 };
 
 /* A later level overrides an earlier one. */
@@ -74,12 +75,13 @@ struct scope {
 	bool is_server;	 /* Its kind, or a key that only servers have, proves what it is about. */
 	bool is_cluster; /* It is an operator's resource, so it is one whole cluster. */
 	bool is_foreign; /* It has a key of Kibana, Logstash or a Beat. */
-	bool has_master_and_data;   /* as keys */
-	enum likeness image;	    /* the best of its images */
-	const struct tree *command; /* of that image's container; NULL: the image's own */
-	const struct tree *count;   /* NULL: it has none */
-	const struct tree *roles;   /* under the bare key "roles"; NULL: none */
-	const struct tree *version; /* NULL: not known */
+	bool has_master_and_data;	      /* as keys */
+	enum likeness image;		      /* the best of its images */
+	enum image_variables image_variables; /* of that image */
+	const struct tree *command;	      /* of that image's container; NULL: the image's own */
+	const struct tree *count;	      /* NULL: it has none */
+	const struct tree *roles;	      /* under the bare key "roles"; NULL: none */
+	const struct tree *version;	      /* NULL: not known */
 	enum product product;
 	enum deployment deployment;
 
@@ -122,8 +124,12 @@ texts scope_split_list(const char *text);
 /* Returns how the nodes of a scope are deployed, according to it and the scopes around it. */
 enum deployment place_deployment(const struct scope *nodes);
 
-/* Returns true if a modeled setting that holds for these nodes stands where it takes effect, or if
- * the kind of file does not tell. */
+/* Returns what the image of these nodes does with settings in its environment. */
+enum image_variables place_image_variables(const struct scope *nodes);
+bool place_is_environment(const struct fact *fact);
+
+/* Returns true if a setting that holds for these nodes stands where it takes effect, or if the kind
+ * of file does not tell. */
 bool place_takes_effect(const struct scope *nodes, const struct fact *fact);
 
 #endif

@@ -113,3 +113,64 @@ END
     forecast <<< "$(pods '' 'initContainers: [{command: [sysctl, -w, net.ipv4.tcp_retries2=5]}]')"
     says "network fails: 12 to 18 s"
 }
+
+# service IMAGE [VARIABLES]
+service() {
+    echo "services: {a: {image: '$1', scale: 3, environment: {discovery.seed_hosts: a, ${2-}}}}"
+}
+
+@test "the environment is neither counted nor advised if the image ignores it" {
+    for image in bitnami/elasticsearch:8.17.0 docker.io/bitnamilegacy/opensearch:2 wazuh/wazuh-indexer:4.14.0; do
+        forecast <<< "$(service "$image" "$KEYS")"
+        says "$USUAL" ignored: transport.tcp.keep_count "search.yml on every node"
+        omits environment
+    done
+    misplaced "$(pods "env: [$PAIRS]" | sed 's|image: |&bitnami/|')"
+    misplaced "$(config_map "$KEYS"; pods 'envFrom: [{configMapRef: {name: search}}]' | sed 's|image: |&bitnami/|')"
+    misplaced "{master: {masterOnly: true, replicaCount: 3}, extraEnvVars: [$PAIRS]}"
+    misplaced "{image: {repository: wazuh/wazuh-indexer, tag: 4.9.0}, replicas: 3, extraEnvs: [$PAIRS]}"
+    omits extraEnvs:
+    counted "$(config_map "elasticsearch.yml: $FILE"; pods '' | sed 's|image: |&bitnami/|')"
+    forecast <<< "$(service bitnami/elasticsearch 'discovery.type: single-node')"
+    says "$USUAL" discovery.type
+    forecast <<< "$(service elasticsearch 'discovery.type: single-node')"
+    nobody
+}
+
+@test "only an official image is known to pass its environment on" {
+    for image in elasticsearch:8.19.0 docker.io/library/elasticsearch docker.elastic.co/elasticsearch/elasticsearch:9.0.0 opensearchproject/opensearch:2; do
+        counted "$(service "$image" "$KEYS")"
+        omits "the image"
+    done
+    for image in example.com/search/elasticsearch:8.19.0 wazuh/wazuh-indexer:5.0.0; do
+        counted "$(service "$image" "$KEYS")"
+        says "assumed: the image passes environment variables to the server as settings"
+        forecast <<< "$(service "$image")"
+        says "assumed: the image" advice:
+    done
+}
+
+@test "the resource of another operator is not taken for a chart's values" {
+    local resource='apiVersion: kubedb.com/v1, kind: Elasticsearch'
+    for spec in 'replicas: 3' 'topology: {master: {replicas: 3}, data: {replicas: 2}}'; do
+        misplaced "{$resource, spec: {$spec, extraEnvs: [$PAIRS]}}"
+        says "the operator's manual"
+        omits chart
+        misplaced "{$resource, spec: {$spec, extraConfig: {$KEYS}}}"
+    done
+    counted "{$resource, spec: {replicas: 3, podTemplate: {spec: {containers: [{env: [$PAIRS]}]}}}}"
+    says "assumed: the image"
+    counted "{apiVersion: helm.toolkit.fluxcd.io/v2, kind: HelmRelease, spec: {values: {esJavaOpts: x, replicas: 3, extraEnvs: [$PAIRS]}}}"
+}
+
+@test "a pool that is switched off has no nodes" {
+    forecast <<< '{image: {name: opensearch}, data: {replicas: 1}, master: {enabled: true, replicas: 5}}'
+    says "5 master-eligible nodes"
+    forecast <<< '{image: {name: opensearch}, data: {replicas: 1}, master: {enabled: false, replicas: 5}}'
+    says "the file does not list the master-eligible nodes"
+    omits "5 master-eligible"
+    forecast <<< 'nodePools: [{replicas: 1, roles: [master]}, {enabled: False, replicas: 2, roles: [master]}]'
+    nobody
+    forecast <<< 'nodePools: [{replicas: 1, roles: [master]}, {enabled: true, replicas: 2, roles: [master]}]'
+    says "3 master-eligible nodes"
+}
