@@ -1,15 +1,29 @@
 #include "collector/nodelog/dropped.h"
 #include "lib/mem.h"
+#include <ctype.h>
+#include <string.h>
 
 #define SPLIT_ADVICE                                                                               \
 	"split it into one entry per line, as \"jq -c '.hits.hits[]'\" does for a search response"
 #define QUOTE_ADVICE "close the quote in that row, or export the log as JSON"
+#define DATE_ADVICE "export the log with ISO 8601 timestamps, such as 2026-03-05T02:10:11.482-05:00"
 
 void dropped_add_row(struct dropped *dropped, enum dropped_reason reason, size_t line)
 {
 	if (!dropped->has[reason])
 		dropped->row_line[reason] = line;
 	dropped->has[reason] = true;
+}
+
+void dropped_add_date(struct dropped *dropped, const char *text)
+{
+	/* A table may repeat its head, or number its rows. */
+	if (dropped->has[DROPPED_UNKNOWN_DATE] || !strpbrk(text, "0123456789") ||
+	    strlen(text) < strlen("1/2/26"))
+		return;
+	dropped->has[DROPPED_UNKNOWN_DATE] = true;
+	for (size_t i = 0; text[i] && i + 1 < sizeof dropped->date; i++)
+		dropped->date[i] = isprint((unsigned char)text[i]) ? text[i] : '?';
 }
 
 char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason)
@@ -39,6 +53,13 @@ char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason
 		return mem_printf("skipped master-related lines with a prefix of %d bytes or more; "
 				  "export the log without the prefix",
 				  ENTRY_BEFORE_BYTES);
+	case DROPPED_UNKNOWN_DATE:
+		if (!*dropped->date)
+			return mem_strdup(
+				"skipped entries whose date cannot be read; " DATE_ADVICE);
+		return mem_printf(
+			"skipped entries whose date cannot be read, such as '%s'; " DATE_ADVICE,
+			dropped->date);
 	case N_DROPPED:
 		break;
 	}

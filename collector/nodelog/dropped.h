@@ -22,6 +22,7 @@ enum dropped_reason {
 	DROPPED_LONG_ROW,
 	DROPPED_OPEN_QUOTE,
 	DROPPED_LATE_ENTRY, /* It begins after ENTRY_BEFORE_BYTES. */
+	DROPPED_UNKNOWN_DATE,
 	N_DROPPED
 };
 
@@ -29,10 +30,13 @@ enum dropped_reason {
 struct dropped {
 	bool has[N_DROPPED];
 	size_t row_line[N_DROPPED]; /* where the first such CSV row begins */
+	char date[48]; /* the first that could not be read; "": it is not to be shown */
 };
 
 /* Notes a CSV row, which begins at this line. */
 void dropped_add_row(struct dropped *dropped, enum dropped_reason reason, size_t line);
+/* Notes an entry whose time cannot be read, unless that text is no date at all. */
+void dropped_add_date(struct dropped *dropped, const char *text);
 /* Returns what was dropped, and what the user can do about it. The caller frees the text. */
 char *dropped_describe(const struct dropped *dropped, enum dropped_reason reason);
 

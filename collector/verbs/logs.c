@@ -4,6 +4,7 @@
 #include "collector/inspect/logs/print/print_lines.h"
 #include "collector/inspect/logs/print/print_text.h"
 #include "collector/inspect/logs/print/record.h"
+#include "collector/inspect/logs/solve/copies.h"
 #include "collector/inspect/logs/solve/solve.h"
 #include "collector/plan/parse/value.h"
 #include "collector/verbs/verbs.h"
@@ -101,6 +102,49 @@ static int read_logs(struct input *input, const struct asked *asked, struct err 
 	return err_advise(err, WHERE_LOGS_ARE "; if this is such a log, save it as UTF-8");
 }
 
+/* ---- time zones ---- */
+
+#define TIMEZONE_ADVICE "add --timezone with the server's zone, such as Europe/Berlin or UTC"
+
+static const char *option_that_needs_zone(const struct asked *asked)
+{
+	if (asked->since)
+		return "--since";
+	if (asked->until)
+		return "--until";
+	return asked->db ? "--db" : NULL;
+}
+
+static bool has_line_with_zone(const struct past *past)
+{
+	vec_for (stretch, &past->stretches)
+		if (!stretch->lacks_zone)
+			return true;
+	return false;
+}
+
+/* Without --timezone, only a JSON twin can tell the zone of a plain log. */
+static int find_zones(struct input *input, const struct asked *asked, struct err *err)
+{
+	size_t file = copies_place_in_time(input->past);
+
+	if (file == COPIES_NO_FILE)
+		return 0;
+	if (option_that_needs_zone(asked)) {
+		err->omits_usage = true;
+		return err_set(err, ERR_USAGE,
+			       "%s: the timestamps in %s have no time zone; " TIMEZONE_ADVICE,
+			       option_that_needs_zone(asked), input->files.v[file]);
+	}
+	input->past->lacks_zone = true;
+	if (has_line_with_zone(input->past))
+		past_warn(input->past,
+			  "%s: the timestamps have no time zone, so they may not line up with "
+			  "those that have one; " TIMEZONE_ADVICE,
+			  input->files.v[file]);
+	return 0;
+}
+
 /* ---- the verb ---- */
 
 static void print_answer(const struct input *input, const struct clusters *clusters,
@@ -162,7 +206,7 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 		OPT_TEXTS(0, "node", &asked.nodes, "NAME=FILE",
 			  "read FILE as the log of this node; may be repeated"),
 		OPT_TEXT(0, "timezone", &asked.timezone, "ZONE",
-			 "time zone for timestamps without one (default: UTC)"),
+			 "time zone for timestamps without one, e.g. Europe/Berlin"),
 		OPT_TEXT(0, "clock-error", &asked.clock_error, "TIME",
 			 "maximum clock skew between nodes, to compare their logs", OPT_ADVANCED),
 		OPT_TEXT(0, "db", &asked.db, "FILE",
@@ -179,6 +223,8 @@ static int run_logs(const struct opt_verb *verb, int argc, char **argv, struct e
 	input.is_local = asked.timezone != NULL;
 	if (!code)
 		code = read_logs(&input, &asked, err);
+	if (!code && !asked.timezone)
+		code = find_zones(&input, &asked, err);
 	if (!code) {
 		if (strcmp(asked.format, "csv") == 0)
 			warn_of_input(&input);
@@ -207,7 +253,7 @@ const struct opt_verb verb_logs = {
 		"of the lines can be parsed.\n",
 	.example = "rejoin logs /var/log/elasticsearch/\n"
 		   "kubectl logs es-0 | rejoin logs -\n"
-		   "rejoin logs es1.log es2.log --since 30d --format json\n",
+		   "rejoin logs es1.log es2.log --timezone UTC --since 30d --format json\n",
 	.min_args = 0,
 	.max_args = -1,
 	.run = run_logs,

@@ -2,10 +2,10 @@
 #include "lib/clock.h"
 #include "lib/mem.h"
 #include <ctype.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
-#include <unistd.h>
 
 /* ---- names ---- */
 
@@ -35,6 +35,21 @@ static char *offset(const char *name)
 			  digits[2], digits[3]);
 }
 
+/* Beside the zones, their folder has other folders, and tables such as zone.tab. */
+static bool is_zone_file(const char *path)
+{
+	FILE *file = fopen(path, "re");
+	char magic[4];
+	bool is_zone;
+
+	if (!file)
+		return false;
+	is_zone = fread(magic, sizeof magic, 1, file) == 1 &&
+		  memcmp(magic, "TZif", sizeof magic) == 0;
+	fclose(file);
+	return is_zone;
+}
+
 /* A name that libc does not find would silently mean UTC, so this looks for its file. */
 static bool is_known(const char *name)
 {
@@ -46,7 +61,7 @@ static bool is_known(const char *name)
 		return true;
 	if (!isalpha((unsigned char)*name) || strstr(name, ".."))
 		return false;
-	return access(path, R_OK) == 0;
+	return is_zone_file(path);
 }
 
 bool timezone_use(const char *name)

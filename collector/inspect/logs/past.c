@@ -109,6 +109,14 @@ char *past_minute(int64_t utc_us, char *buf)
 	return buf;
 }
 
+char *past_instant(const struct past *past, int64_t utc_us, char *buf)
+{
+	clock_utc_text(utc_us, buf);
+	if (past->lacks_zone)
+		buf[strcspn(buf, "Z")] = '\0';
+	return buf;
+}
+
 size_t past_count_events_of_node(const struct past *past, size_t first)
 {
 	size_t end = first;

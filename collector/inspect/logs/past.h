@@ -1,8 +1,8 @@
 /* past: the data that `rejoin logs` extracts from a cluster's logs. The code in read/ fills in the
  * events, solve/ adds the results, and print/ shows them. solve.h lists all the files.
  *
- * Instants are in UTC, according to the clock of the node that logged them. Names are interned in
- * past.names, so they can be compared as pointers. */
+ * Instants are in UTC, according to the clock of the node that logged them, unless past.lacks_zone
+ * is set. Names are interned in past.names, so they can be compared as pointers. */
 #ifndef REJOIN_COLLECTOR_INSPECT_LOGS_PAST_H
 #define REJOIN_COLLECTOR_INSPECT_LOGS_PAST_H
 
@@ -289,7 +289,8 @@ struct past_stretch {
 	const char *node;
 	int64_t from_us, to_us;
 	size_t file;
-	bool is_sparse; /* the log has warnings and errors only */
+	bool is_sparse;	 /* the log has warnings and errors only */
+	bool lacks_zone; /* as in past_event, of any of its lines */
 };
 
 /* A node that a log names, as "{name}{id}{process}". The last two are hashes; 0: not in the log. */
@@ -314,11 +315,12 @@ struct past_name {
 };
 
 struct past {
-	int64_t since_us, until_us;	       /* set them: what to count */
-	int64_t clock_error_us;		       /* -1: not known */
-	bool hides_names;		       /* show n1, n2, ... instead of names */
-	VEC(struct past_name) names;	       /* every name once; the events point here */
-	VEC(char *) errors;		       /* the events point here, too */
+	int64_t since_us, until_us;  /* set them: what to count */
+	int64_t clock_error_us;	     /* -1: not known */
+	bool hides_names;	     /* show n1, n2, ... instead of names */
+	bool lacks_zone;	     /* Some instants are in a time zone that is not known. */
+	VEC(struct past_name) names; /* every name once; the events point here */
+	VEC(char *) errors;	     /* the events point here, too */
 	VEC(struct past_voters *) voter_lists; /* and here */
 	VEC(struct past_event) events;
 	VEC(struct past_stretch) stretches; /* times with lines; solved: by node and time */
@@ -390,5 +392,7 @@ void past_done(struct past *past);
 double past_seconds_down(int64_t us);
 /* Writes "2026-11-14 03:00" into buf (at least 32 bytes). Returns buf. */
 char *past_minute(int64_t utc_us, char *buf);
+/* Like clock_utc_text, but without the Z if past.lacks_zone. */
+char *past_instant(const struct past *past, int64_t utc_us, char *buf);
 
 #endif

@@ -19,7 +19,7 @@ outages() {
     /usr/bin/python3 "$BATS_TEST_DIRNAME/logs_layouts.py" layouts
     zstd -q layouts/plain.log
     for file in layouts/*; do
-        run rejoin logs --format csv "$file"
+        run rejoin logs --timezone UTC --format csv "$file"
         echo "$file: $output"
         [ "$status" -eq 0 ]
         [ "${lines[1]%$'\r'}" = a,2026-03-04T10:15:22.481Z,2026-03-04T10:15:23.981Z,1500,b,7,c,9,checks ]
@@ -138,8 +138,8 @@ END
 
 @test "a period without any line is not shown as a range" {
     says 2026-01-01T00:00:00,000 a started > a.log
-    rejoin logs a.log --since 2026-02-01T00:00 | grep -F 'From the logs of 1 node, with no line in the requested period ('
-    rejoin logs a.log --until 2025-12-01T00:00 | grep -F 'with no line in the requested period'
+    rejoin logs --timezone UTC a.log --since 2026-02-01T00:00 | grep -F 'From the logs of 1 node, with no line in the requested period ('
+    rejoin logs --timezone UTC a.log --until 2025-12-01T00:00 | grep -F 'with no line in the requested period'
 }
 
 @test "elections that are missing are said" {
@@ -208,22 +208,85 @@ END
     run rejoin logs --timezone Berlin a.log
     [ "$status" -eq 2 ]
     [[ ${lines[0]} == *"--timezone: expected an offset such as +01:00 or a known time zone such as Europe/Berlin, got 'Berlin'" ]]
+    for name in Europe zone.tab; do
+        [ -e "/usr/share/zoneinfo/$name" ]
+        run rejoin logs --timezone "$name" a.log
+        [ "$status" -eq 2 ]
+    done
     mkdir zones
     cp /usr/share/zoneinfo/Europe/Berlin zones/Own
     TZDIR=$PWD/zones run rejoin logs --timezone Own --format csv a.log
     [[ $output == *a,2025-12-31T23:00:00.000Z,* ]]
 }
 
-@test "plain logs in local time beside JSON logs count once, and the zone is asked for" {
-    { changed 2026-01-01T02:00:00,000 a b '' 5
-      changed 2026-01-01T02:00:01,000 a '' c 6; } > a.log
-    sed -E 's/.(.{10})T02(.{6}),(...).*\[a\] (.*)/{"@timestamp":"\1T00\2.\3Z","message":"\4","log.logger":"org.elasticsearch.cluster.service.ClusterApplierService","elasticsearch.node.name":"a"}/' \
-        a.log > a.json
-    run rejoin logs --format csv a.log a.json
+# in_json FILE: its lines as JSON in UTC, which is two hours behind
+in_json() {
+    sed -E 's/.(.{10})T02(.{6}),(...).*\[(.)\] (.*)/{"@timestamp":"\1T00\2.\3Z","message":"\5","log.logger":"org.elasticsearch.cluster.service.ClusterApplierService","elasticsearch.node.name":"\4"}/' "$1"
+}
+
+one_election() {
+    changed 2026-01-01T02:00:00,000 "$1" b '' 5
+    changed 2026-01-01T02:00:01,000 "$1" '' c 6
+}
+
+@test "a time whose zone is unknown is not called UTC, and is neither filtered nor recorded" {
+    one_election a > a.log
+    for format in text md json csv; do
+        rejoin logs a.log --format $format > unknown
+        grep -q '2026-01-01.02:00:00' unknown
+        [ "$(grep -cE 'UTC|[0-9]Z' unknown)" -eq 0 ]
+        rejoin logs a.log --format $format --timezone UTC | grep -qE 'UTC|[0-9]Z'
+    done
+    rejoin logs a.log | grep -F '02:00 in an unknown time zone'
+    for option in --since=2025-01-01 --until=2027-01-01 --db=past.sqlite; do
+        run rejoin logs a.log "$option"
+        [ "$status" -eq 2 ]
+        [ "$output" = "rejoin: error: ${option%=*}: the timestamps in a.log have no time zone; add --timezone with the server's zone, such as Europe/Berlin or UTC" ]
+        [ ! -e past.sqlite ]
+        rejoin logs a.log "$option" --timezone UTC
+    done
+}
+
+@test "a plain log counts once beside its JSON twin, which tells its time zone" {
+    { one_election a; says 2026-01-01T02:10:00,000 a quiet; } > a.log
+    in_json a.log | head -n 2 > a.json
+    { says 2026-01-02T02:00:00,123 a quiet; says 2026-01-02T02:20:00,456 a quiet; } > quiet.log
+    in_json quiet.log > quiet.json
+    run rejoin logs --format csv --since 2025-01-01 a.log a.json
     [ "${#lines[@]}" -eq 2 ]
     [[ $output == *a,2026-01-01T00:00:00.000Z,* ]]
-    run rejoin logs a.log a.json
+    run rejoin logs --since 2025-01-01 a.log a.json quiet.log quiet.json
+    [[ $output == *"2026-01-01 00:00 to 2026-01-02 00:20 UTC"* && $output != *--timezone* ]]
+    run rejoin logs --since 2025-01-01 a.log a.json quiet.log
+    [[ $status = 2 && $output == *quiet.log* ]]
+    run rejoin logs --timezone UTC a.log a.json
     [[ $output == *"the plain-text logs are 2 h ahead of the same node's JSON logs"*"--timezone"* ]]
+}
+
+@test "a JSON log tells nothing about the zone of other lines" {
+    one_election a > a.log
+    one_election d > d.log
+    in_json d.log > d.json
+    run rejoin logs a.log d.json
+    [[ $output == *"a.log: the timestamps have no time zone, so they may not line up"* ]]
+    cat a.log d.json > both.log
+    run rejoin logs --since 2025-01-01 both.log
+    [ "$status" -eq 2 ]
+    { cat d.json; echo '[2026-01-01T02:00:02,000][INFO ][logstash.runner] [x] another program'; } > shared.log
+    rejoin logs --since 2025-01-01 --format csv shared.log | grep -F d,2026-01-01T00:00:00.000Z
+}
+
+@test "a date that cannot be read is named" {
+    printf '%s\n' timestamp,level,logger,message '05.03.2026 02:10:11.482,INFO,o.e.n.Node,started' > bad.csv
+    run rejoin logs bad.csv
+    [ "$status" -eq 3 ]
+    [[ $output == *"bad.csv: skipped entries whose date cannot be read, such as '05.03.2026 02:10:11.482'; export the log with ISO 8601"* ]]
+    run rejoin logs --anonymize bad.csv
+    [[ $status = 3 && $output == *"date cannot be read;"* ]]
+    sed 's/05.03.2026/2026-03-05/' bad.csv > good.csv
+    cat good.csv bad.csv | rejoin logs - | grep -F "'05.03.2026"
+    run rejoin logs - < <(cat good.csv good.csv)
+    [[ $status = 0 && $output != *skipped* ]]
 }
 
 @test "several nodes: one election, and their clocks are only compared if asked" {
@@ -265,7 +328,7 @@ END
     echo "$output"
     [[ $output == *"These are the logs of 2 clusters."*"(x.log)"*"for 1.0 s."*"(y.log)"*"for 4.0 s."* ]]
     [ "$(rejoin logs --format csv x.log y.log | tr -d '\r' | cut -d, -f 4,10)" = $'without_master_ms,cluster\n1000,1\n4000,2' ]
-    rejoin logs --db both.sqlite x.log y.log
+    rejoin logs --timezone UTC --db both.sqlite x.log y.log
     rejoin verify both.sqlite
     [ "$(sqlite3 both.sqlite 'SELECT count(*) FROM study')" -eq 2 ]
     # cloned disks have the same ids, but a term never falls
@@ -627,13 +690,13 @@ END
       changed 2026-01-01T00:00:00,100 a '' c 6
       changed 2026-02-01T00:00:00,000 a c '' 6
       changed 2026-02-01T00:00:00,200 a '' b 7; } > a.log
-    [ "$(outages --since 2026-01-15 a.log)" = a,200,c,6,b,7 ]
-    [ "$(outages --until 2026-01-15T12:00 a.log)" = a,100,b,5,c,6 ]
-    [ -z "$(outages --since 2026-01-15 --until 2026-01-16 a.log)" ]
+    [ "$(outages --timezone UTC --since 2026-01-15 a.log)" = a,200,c,6,b,7 ]
+    [ "$(outages --timezone UTC --until 2026-01-15T12:00 a.log)" = a,100,b,5,c,6 ]
+    [ -z "$(outages --timezone UTC --since 2026-01-15 --until 2026-01-16 a.log)" ]
     # an outage that has begun before is not over
     changed 2026-03-01T00:00:00,000 a b '' 7 >> a.log
     says 2026-03-02T00:00:00,000 a 'master not discovered yet' >> a.log
-    run rejoin logs --since 2026-03-01T12:00 a.log
+    run rejoin logs --timezone UTC --since 2026-03-01T12:00 a.log
     [[ $output == *"to the end of its log (at least 86400.0 s);"* ]]
     run rejoin logs --since yesterday a.log
     [ "$status" -eq 2 ]
@@ -659,7 +722,7 @@ END
       changed 2026-02-01T12:00:31,000 a '' b 9; } > a.log
     { changed 2026-01-05T23:59:59,400 b b '' 5
       changed 2026-01-06T00:00:00,100 b '' c 6; } > b.log
-    rejoin logs a.log b.log --db past.sqlite > printed.txt 2> said.txt
+    rejoin logs --timezone UTC a.log b.log --db past.sqlite > printed.txt 2> said.txt
     grep 'Next: rejoin page past.sqlite$' said.txt | grep -v kept
     run rejoin summary past.sqlite
     echo "$output"
@@ -681,7 +744,7 @@ END
     rejoin archive past.sqlite -o past.tar.gz
 
     # across nodes, only with a known error of their clocks
-    rejoin logs a.log b.log --clock-error 50ms --db across.sqlite
+    rejoin logs --timezone UTC a.log b.log --clock-error 50ms --db across.sqlite
     local length="SELECT lo_us, hi_us FROM metric WHERE metric = 'lasting' LIMIT 1"
     [ "$(sqlite3 past.sqlite "$length")" = "699000|701000" ]
     [ "$(sqlite3 across.sqlite "$length")" = "599000|801000" ]
@@ -690,7 +753,7 @@ END
 
 @test "--db keeps a quiet day, and outages with an open end" {
     changed 2026-01-01T00:00:00,000 a '' b 5 > a.log
-    rejoin logs a.log --db quiet.sqlite
+    rejoin logs --timezone UTC a.log --db quiet.sqlite
     rejoin verify quiet.sqlite
     rejoin metrics quiet.sqlite | grep -q 'rejoin_trials{.*outcome="recovered"} 0$'
     run rejoin summary quiet.sqlite
@@ -698,12 +761,12 @@ END
     { changed 2026-01-01T01:00:00,000 a b '' 5
       complains 2026-01-01T01:00:40,000 a; } >> a.log
     # one node does not prove an outage, but the gate must not take that for a short one
-    rejoin logs a.log --db alone.sqlite
+    rejoin logs --timezone UTC a.log --db alone.sqlite
     rejoin verify alone.sqlite
     run rejoin gate alone.sqlite --require 'lasting.max<30s'
     [[ $status -ne 0 && $output == *"does not pass"*"1 undecided"* ]]
     { changed 2026-01-01T01:00:00,000 c b '' 5; complains 2026-01-01T01:00:40,000 c; } > c.log
-    rejoin logs a.log c.log --clock-error 0ms --db open.sqlite
+    rejoin logs --timezone UTC a.log c.log --clock-error 0ms --db open.sqlite
     rejoin verify open.sqlite
     run rejoin gate open.sqlite --require 'lasting.max<30s'
     [ "$status" -eq 1 ]
@@ -711,7 +774,7 @@ END
     [ "${lines[0]}" = "1 of 1 outage has no recorded end in the logs" ]
     [[ $output == *"no node took over from b, after 40.0 s or more without a master"* ]]
     won 2026-01-01T00:00:00,000 a 6 > won.log
-    rejoin logs won.log --db won.sqlite
+    rejoin logs --timezone UTC won.log --db won.sqlite
     run rejoin summary won.sqlite
     [ "${lines[0]}" = "1 election. The logs do not show how long there was no master" ]
 }
@@ -720,7 +783,7 @@ END
     { changed 2026-01-01T00:00:01,000 a b '' 5
       changed 2026-01-01T00:00:02,000 a '' c 6; } > a.log
     echo mine > past.sqlite
-    run rejoin logs a.log --db past.sqlite
+    run rejoin logs --timezone UTC a.log --db past.sqlite
     [ "$status" -eq 2 ]
     [[ $output == *"past.sqlite already exists"* ]]
     [ "$(cat past.sqlite)" = mine ]

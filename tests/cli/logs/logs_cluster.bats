@@ -65,7 +65,7 @@ write_cut() {
     json a.log
     [[ $output == *'"elections":[]'*'"at_least_ms":0,"at_most_ms":null'*'"node_at_least_ms":601000'* ]]
     [[ $output == *'"cluster_wide":false'*'"without_master_ms":601000'* ]]
-    rejoin logs a.log --db a.sqlite
+    rejoin logs --timezone UTC a.log --db a.sqlite
     rejoin verify a.sqlite
     # it has missed no state, so there was no master
     sed 's/version: 16/version: 12/' a.log > all.log

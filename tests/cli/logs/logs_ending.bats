@@ -69,7 +69,7 @@ write_only_node() {
     json a.log b.log c.log
     [[ $output == *'"absent":[{"failed_starts":2,"how":"stopped","master_eligible":true,"node":"a","since":"2026-01-01T00:10:00'* ]]
     [[ $output == *'"quorum":[{"master_eligible":3,"remaining":2,"state":"no spare"}]'*'"warnings":["a was stopped'* ]]
-    rejoin logs a.log b.log c.log --db past.sqlite
+    rejoin logs --timezone UTC a.log b.log c.log --db past.sqlite
     rejoin verify past.sqlite
     rejoin page past.sqlite -o page.html
     grep -q 'a was stopped at 2026-01-01 00:10:00, and had not returned' page.html
@@ -116,7 +116,7 @@ write_only_node() {
         json $folder
         [[ $output == *'"absent":[]'*'"quorum":[]'* ]]
     done
-    run rejoin logs follower --until 2026-01-01T00:30
+    run rejoin logs --timezone UTC follower --until 2026-01-01T00:30
     [[ $output == *"a was stopped at"*"had not returned"* ]]
     # by a clock that is behind
     added 10:00,000 c 13 "$(member a)" > c.log
@@ -158,7 +158,7 @@ write_only_node() {
     { fails 11:00 a; fails 50:00 a; } >> a.log
     ending a.log
     [[ $output == *"accepted no updates for at least 2400.9 s."*"a is the only master-eligible node, so the cluster is down."* ]]
-    rejoin logs a.log --db past.sqlite
+    rejoin logs --timezone UTC a.log --db past.sqlite
     rejoin verify past.sqlite
     run rejoin gate past.sqlite --require 'lasting.max<30m'
     [ "$status" -eq 1 ]
@@ -179,7 +179,7 @@ write_only_node() {
     [[ $output == *'"absent":[]'*'"at_least_ms":2700000,"at_most_ms":3360000'* ]]
     # --until ends the logs while it is down, but the outage keeps its end.
     { cat a.log; says $T:55:00,000 a "$START"; changed $T:56:00,000 a '' a 2; says $T:59:00,000 a x; } > back.log
-    json back.log --until 2026-01-01T00:30
+    json back.log --timezone UTC --until 2026-01-01T00:30
     [[ $output == *'"failed_starts":1'*'"without_master_ms":2760000'*'"open":[]'* ]]
 }
 

@@ -26,7 +26,7 @@ def utc_ms(text):
 
 
 def ask(path):
-    return json.loads(subprocess.run(["rejoin", "logs", "--format", "json", path], check=True,
+    return json.loads(subprocess.run(["rejoin", "logs", "--timezone=UTC", "--format=json", path], check=True,
                                      stdout=subprocess.PIPE).stdout)
 
 

@@ -320,7 +320,7 @@ def check_story(story, seed, folder):
         paths = cluster.write_logs(os.path.join(folder, name), *arguments)
         if not paths:
             continue
-        found = json.loads(subprocess.run(["rejoin", "logs", "--format", "json", *paths], check=True,
+        found = json.loads(subprocess.run(["rejoin", "logs", "--timezone=UTC", "--format=json", *paths], check=True,
                                           stdout=subprocess.PIPE).stdout)
         yield from ("seed %d, %s: %s" % (seed, name, fault) for check in checks for fault in check(cluster, found))
 

@@ -130,7 +130,7 @@ stops() { # TIME NODE...
     [ "$(jq -c '[.outages[] | [.node, .without_master_ms, .old_term, .cluster_wide]]' <<< "$output")" = \
         '[["a",1770000,1,false],["c",30000,2,true]]' ]
     rejoin logs --format csv a.log c.log | grep '^a,.*,1770000,'
-    rejoin logs a.log c.log --db past.sqlite
+    rejoin logs --timezone UTC a.log c.log --db past.sqlite
     [ "$(sqlite3 past.sqlite "SELECT max(hi_us) / 1000000 FROM metric")" -eq 30 ]
 }
 

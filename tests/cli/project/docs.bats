@@ -139,7 +139,7 @@ on_terminal() {
     tar -xzf logged.tar.gz
     mkdir es
     for log in rejoin-*/logs/*/*.log; do cat "$log" >> "es/${log##*-}"; done
-    on_terminal logs es > real
+    on_terminal logs es --timezone UTC > real
     outputs docs/logs.md | are_said real
 }
 

@@ -25,8 +25,8 @@ is_gone() { ! "$SERVICE" status "$1"; }
     starting_ms=$(date -u +%s%3N -d "$(for node in n1 n2 n3; do
         grep 'TransportService.*publish_address' "$SERVICE_DIR/$node/logs/e2e.log" | tail -1 | cut -c 2-24
     done | sort | head -1)")
-    rejoin logs "$SERVICE_DIR"/n?/logs/e2e.log --since "$since" --clock-error 0ms
-    rejoin logs "$SERVICE_DIR"/n?/logs/e2e.log --since "$since" --clock-error 0ms --format json > logs.json
+    rejoin logs "$SERVICE_DIR"/n?/logs/e2e.log --timezone UTC --since "$since" --clock-error 0ms
+    rejoin logs "$SERVICE_DIR"/n?/logs/e2e.log --timezone UTC --since "$since" --clock-error 0ms --format json > logs.json
     read -r least_ms most_ms < <(python3 -c '
 import json
 said = json.load(open("logs.json"))

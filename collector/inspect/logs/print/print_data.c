@@ -22,25 +22,26 @@ static json_t *name_json(const char *name)
 	return name ? json_string(name) : json_null();
 }
 
-static json_t *outage_json(const struct past_outage *outage, int64_t length_us)
+static json_t *outage_json(const struct past *past, const struct past_outage *outage,
+			   int64_t length_us)
 {
 	char lost[32], found[32];
 
 	return json_pack("{ss ss ss sI ss? so ss? so ss ss?}", "node", outage->node, "lost",
-			 clock_utc_text(outage->lost_us, lost), "found",
-			 clock_utc_text(outage->found_us, found), "without_master_ms",
+			 past_instant(past, outage->lost_us, lost), "found",
+			 past_instant(past, outage->found_us, found), "without_master_ms",
 			 (json_int_t)(length_us / US_PER_MS), "old_master", outage->old_master,
 			 "old_term", term_json(outage->old_term), "new_master", outage->new_master,
 			 "term", term_json(outage->term), "cause", past_cause_names[outage->cause],
 			 "detail", past_detail_names[outage->detail]);
 }
 
-static json_t *outages_json(const past_outages *outages)
+static json_t *outages_json(const struct past *past, const past_outages *outages)
 {
 	json_t *list = json_array();
 
 	vec_for (outage, outages) {
-		json_t *json = outage_json(outage, outage->found_us - outage->lost_us);
+		json_t *json = outage_json(past, outage, outage->found_us - outage->lost_us);
 
 		json_object_set_new(json, "cluster_wide",
 				    json_boolean(outage->proven_until_us == outage->found_us));
@@ -55,12 +56,13 @@ static json_t *stalls_json(const struct past *past)
 	char from[32], to[32];
 
 	vec_for (stall, &past->stalls)
-		json_array_append_new(
-			list,
-			json_pack("{ss ss? ss ss sI}", "node", stall->node, "waited_for",
-				  stall->waited_for, "from", clock_utc_text(stall->from_us, from),
-				  "to", clock_utc_text(stall->to_us, to), "not_working_at_least_ms",
-				  (json_int_t)(past_stall_us(stall) / US_PER_MS)));
+		json_array_append_new(list,
+				      json_pack("{ss ss? ss ss sI}", "node", stall->node,
+						"waited_for", stall->waited_for, "from",
+						past_instant(past, stall->from_us, from), "to",
+						past_instant(past, stall->to_us, to),
+						"not_working_at_least_ms",
+						(json_int_t)(past_stall_us(stall) / US_PER_MS)));
 	return list;
 }
 
@@ -73,9 +75,9 @@ static json_t *problems_json(const struct past *past)
 		json_array_append_new(list,
 				      json_pack("{ss ss ss ss ss?}", "node", problem->node,
 						"problem", problem_words[problem->kind].name,
-						"from", clock_utc_text(problem->from_us, from),
-						"to", clock_utc_text(problem->to_us, to), "error",
-						problem->error));
+						"from", past_instant(past, problem->from_us, from),
+						"to", past_instant(past, problem->to_us, to),
+						"error", problem->error));
 	return list;
 }
 
@@ -101,7 +103,7 @@ static json_t *elections_json(const struct past *past)
 
 		if (election->is_open)
 			continue;
-		json = outage_json(&election->merged, election->length_us);
+		json = outage_json(past, &election->merged, election->length_us);
 		json_object_del(json, "node");
 		json_object_del(json, "found");
 		add_facts(json, election);
@@ -124,8 +126,8 @@ static json_t *open_json(const struct past *past)
 			continue;
 		json = json_pack(
 			"{ss ss ss sb sI so ss? so ss? so ss}", "node", merged->node, "from",
-			clock_utc_text(merged->lost_us, from), "to",
-			clock_utc_text(merged->found_us, to), "to_end_of_log", merged->is_last,
+			past_instant(past, merged->lost_us, from), "to",
+			past_instant(past, merged->found_us, to), "to_end_of_log", merged->is_last,
 			"at_least_ms", (json_int_t)(merged->least_us / US_PER_MS), "at_most_ms",
 			merged->most_us == INT64_MAX ? json_null()
 						     : json_integer(merged->most_us / US_PER_MS),
@@ -148,8 +150,8 @@ static json_t *deposed_json(const struct past *past)
 
 	vec_for (deposed, &past->deposed)
 		json_array_append_new(list, json_pack("{ss ss sI}", "node", deposed->node, "at",
-						      clock_utc_text(deposed->at_us, at), "term",
-						      (json_int_t)deposed->term));
+						      past_instant(past, deposed->at_us, at),
+						      "term", (json_int_t)deposed->term));
 	return list;
 }
 
@@ -160,7 +162,7 @@ static json_t *left_json(const struct past *past)
 
 	vec_for (left, &past->left)
 		json_array_append_new(list, json_pack("{ss ss ss ss?}", "node", left->node, "at",
-						      clock_utc_text(left->at_us, at), "cause",
+						      past_instant(past, left->at_us, at), "cause",
 						      past_cause_names[left->cause], "detail",
 						      past_detail_names[left->detail]));
 	return list;
@@ -178,7 +180,7 @@ static json_t *absent_json(const struct past *past)
 
 		json_array_append_new(
 			list, json_pack("{ss ss ss si so}", "node", absence->node, "since",
-					clock_utc_text(absence->since_us, since), "how",
+					past_instant(past, absence->since_us, since), "how",
 					past_absence_names[absence->how], "failed_starts",
 					absence->n_failed_starts, "master_eligible", is_eligible));
 	}
@@ -260,9 +262,9 @@ void print_json(const struct input *input, const struct clusters *clusters, stru
 		add_lists(json,
 			  json_pack("{so so so so so so so so so so so so}", "elections",
 				    elections_json(past), "open", open_json(past), "outages",
-				    outages_json(&past->exact_outages), "lost_contact",
-				    outages_json(&past->lost_contact), "joining",
-				    outages_json(&past->joining), "stalls", stalls_json(past),
+				    outages_json(past, &past->exact_outages), "lost_contact",
+				    outages_json(past, &past->lost_contact), "joining",
+				    outages_json(past, &past->joining), "stalls", stalls_json(past),
 				    "problems", problems_json(past), "deposed", deposed_json(past),
 				    "left", left_json(past), "absent", absent_json(past), "quorum",
 				    quorum_json(past), "warnings", warnings_json(past)),
@@ -291,8 +293,8 @@ void print_csv(const struct clusters *clusters, struct str *text)
 	for (size_t i = 0; i < clusters->n; i++)
 		vec_for (outage, &clusters->v[i].exact_outages) {
 			table_add(&table, outage->node);
-			table_add(&table, clock_utc_text(outage->lost_us, at));
-			table_add(&table, clock_utc_text(outage->found_us, at));
+			table_add(&table, past_instant(&clusters->v[i], outage->lost_us, at));
+			table_add(&table, past_instant(&clusters->v[i], outage->found_us, at));
 			table_addf(&table, "%" PRId64, outage->least_us / US_PER_MS);
 			table_add(&table, outage->old_master);
 			if (outage->old_term < 0)

@@ -118,8 +118,13 @@ static void add_row(struct table *table, const struct past_election *election)
 
 static void add_table(const struct past *past, bool is_md, struct str *text)
 {
-	static const char *const heads[] = {"when (UTC)", "downtime", "no master", "from",
-					    "to",	  "term",     "why"};
+	const char *const heads[] = {past->lacks_zone ? "when" : "when (UTC)",
+				     "downtime",
+				     "no master",
+				     "from",
+				     "to",
+				     "term",
+				     "why"};
 	table_auto struct table table = {0};
 
 	if (!past->elections.n)
@@ -147,7 +152,8 @@ static void add_source(const struct past *past, struct str *text)
 	if (from_us > to_us)
 		str_add(text, "with no line in the requested period");
 	else
-		str_addf(text, "%s to %s UTC", past_minute(from_us, from), past_minute(to_us, to));
+		str_addf(text, "%s to %s %s", past_minute(from_us, from), past_minute(to_us, to),
+			 past->lacks_zone ? "in an unknown time zone" : "UTC");
 }
 
 /* How long there was no master in all elections. */

@@ -38,7 +38,7 @@ static struct past_event new_event(const struct scan *scan, const char *node, in
 				   .utc_us = utc_us,
 				   .file = scan->file,
 				   .line = scan->n_lines,
-				   .lacks_zone = scan->lines.clock.had_no_zone,
+				   .lacks_zone = scan->lacks_zone,
 				   .term = -1,
 				   .version = -1,
 				   .accepted_term = -1,
@@ -102,9 +102,10 @@ static void add_event(struct scan *scan, const struct log_event *logged)
 
 /* ---- times with lines ---- */
 
-void entries_note_time(struct scan *scan, int64_t utc_us)
+void entries_note_time(struct scan *scan, const struct entries_head *head)
 {
 	struct past_stretch *now = &scan->stretch;
+	int64_t utc_us = head->utc_us;
 
 	if (!now->to_us) {
 		*now = (struct past_stretch){.from_us = utc_us, .to_us = utc_us};
@@ -116,11 +117,13 @@ void entries_note_time(struct scan *scan, int64_t utc_us)
 	} else if (utc_us > now->to_us) {
 		now->to_us = utc_us;
 	}
+	now->lacks_zone |= head->lacks_zone;
 }
 
 void entries_note_last(struct scan *scan, const struct entries_head *head)
 {
 	scan->last_us = head->utc_us;
+	scan->lacks_zone = head->lacks_zone;
 	scan->last_node = head->node;
 	scan->is_about_transport = head->is_about_transport;
 	if (!head->is_preamble)
@@ -146,13 +149,14 @@ static bool is_preamble(struct log_slice logger)
 
 /* Notes that a node has this entry. Returns what is known of it. */
 static struct entries_head note_head(struct scan *scan, const struct log_head *head,
-				     struct log_slice message)
+				     struct log_slice message, bool lacks_zone)
 {
 	struct scan_node *node = scan_state_node(scan, node_of(scan, head->node));
 
 	if (head->utc_us > node->last_line_us)
 		node->last_line_us = head->utc_us;
-	return (struct entries_head){head->utc_us, node->name, is_preamble(head->logger),
+	return (struct entries_head){head->utc_us, node->name, lacks_zone,
+				     is_preamble(head->logger),
 				     symptom_is_about_transport(head->logger, message)};
 }
 
@@ -190,7 +194,7 @@ static void note_broken(struct scan *scan, struct log_slice line, int64_t utc_us
 		scan->broken_us = utc_us;
 }
 
-static void read_line(struct scan *scan, struct log_slice line, bool has_event)
+static void read_line(struct scan *scan, struct log_slice line, bool has_event, bool lacks_zone)
 {
 	struct log_head head;
 	struct log_slice message = events_parse_head(line, &head);
@@ -208,8 +212,9 @@ static void read_line(struct scan *scan, struct log_slice line, bool has_event)
 		return;
 	}
 	scan->n_entries++;
-	entries_note_time(scan, head.utc_us);
-	entry = note_head(scan, &head, message);
+	entry = note_head(scan, &head, message, lacks_zone);
+	entries_note_time(scan, &entry);
+	scan->lacks_zone = lacks_zone;
 	scan->is_about_transport = entry.is_about_transport;
 	if (!has_event)
 		note_broken(scan, line, head.utc_us);
@@ -273,15 +278,14 @@ static void join_lines(struct str *text)
 	}
 }
 
-void entries_read(struct scan *scan, const char *bytes, size_t n)
+/* Reads the lines in scan->text, of which all or none lack a time zone. */
+static void read_text(struct scan *scan, bool lacks_zone)
 {
 	vec_auto log_events events = {0};
 	struct log_counts counts;
 	size_t next = 0;
 	const char *at, *end, *newline;
 
-	str_clear(&scan->text);
-	lines_add(&scan->lines, bytes, n, &scan->text);
 	if (!scan->text.n)
 		return;
 	join_lines(&scan->text);
@@ -292,11 +296,40 @@ void entries_read(struct scan *scan, const char *bytes, size_t n)
 		bool has_event = next < events.n && events.v[next].line == number;
 
 		scan->n_lines++;
-		read_line(scan, (struct log_slice){at, (size_t)(newline - at)}, has_event);
+		read_line(scan, (struct log_slice){at, (size_t)(newline - at)}, has_event,
+			  lacks_zone);
 		if (has_event)
 			add_event(scan, &events.v[next++]);
 		at = newline + 1;
 	}
+}
+
+/* Converted lines no longer show whether they had a time zone. A file can have both kinds, so each
+ * run of one kind is read by itself. */
+void entries_read(struct scan *scan, const char *bytes, size_t n)
+{
+	const char *at = bytes, *end = bytes + n;
+
+	str_clear(&scan->text);
+	while (at < end) {
+		const char *newline = memchr(at, '\n', (size_t)(end - at));
+		const char *next = newline ? newline + 1 : end;
+		bool lacks_zone = scan->lines.clock.had_no_zone;
+		size_t n_before = scan->text.n;
+		str_auto struct str other = STR_INIT;
+
+		lines_add(&scan->lines, at, (size_t)(next - at), &scan->text);
+		at = next;
+		if (!n_before || scan->lines.clock.had_no_zone == lacks_zone)
+			continue;
+		str_add_n(&other, scan->text.s + n_before, scan->text.n - n_before);
+		scan->text.n = n_before;
+		scan->text.s[n_before] = '\0';
+		read_text(scan, lacks_zone);
+		str_clear(&scan->text);
+		str_add_n(&scan->text, other.s, other.n);
+	}
+	read_text(scan, scan->lines.clock.had_no_zone);
 }
 
 /* ---- one line ---- */
@@ -314,8 +347,7 @@ bool entries_read_head(struct scan *scan, const char *line, size_t n, struct ent
 		message = events_parse_head((struct log_slice){scan->text.s, scan->text.n}, &head);
 	is_entry = message.s && is_server(&head);
 	if (is_entry)
-		*ret_head = note_head(scan, &head, message);
-	scan->lines.clock.had_no_zone = lines.clock.had_no_zone;
+		*ret_head = note_head(scan, &head, message, lines.clock.had_no_zone);
 	lines_end(&lines, &scan->text);
 	return is_entry;
 }

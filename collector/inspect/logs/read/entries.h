@@ -7,6 +7,7 @@
 struct entries_head {
 	int64_t utc_us;
 	const char *node;
+	bool lacks_zone;
 	bool is_preamble;	 /* a new process writes it before it says that it starts */
 	bool is_about_transport; /* a connection between nodes, not one of a client */
 };
@@ -19,7 +20,7 @@ bool entries_read_head(struct scan *scan, const char *line, size_t n,
 		       struct entries_head *ret_head);
 /* Notes the entry as the last one before the lines that are read next. */
 void entries_note_last(struct scan *scan, const struct entries_head *head);
-/* Notes that the log has a line of this time. */
-void entries_note_time(struct scan *scan, int64_t utc_us);
+/* Notes that the log has a line of this entry's time. */
+void entries_note_time(struct scan *scan, const struct entries_head *head);
 
 #endif

@@ -49,14 +49,17 @@ static void note_damage(struct input *input, const char *name, struct archive *f
 /* Returns true if a part of this log was dropped. */
 static bool note_dropped(struct input *input, const struct scan *scan)
 {
+	struct dropped dropped = scan->lines.dropped;
 	bool has_dropped = false;
 
+	if (input->past->hides_names) /* The wrong column may have been taken for the date. */
+		dropped.date[0] = '\0';
 	for (enum dropped_reason reason = 0; reason < N_DROPPED; reason++) {
 		mem_auto char *text = NULL;
 
-		if (!scan->lines.dropped.has[reason])
+		if (!dropped.has[reason])
 			continue;
-		text = dropped_describe(&scan->lines.dropped, reason);
+		text = dropped_describe(&dropped, reason);
 		err_set(&input->unread, ERR_ENV, "%s: %s", scan->name, text);
 		past_warn(input->past, "%s: %s", scan->name, text);
 		has_dropped = true;

@@ -159,11 +159,10 @@ static bool skim_times(struct scan *scan, const char *bytes, size_t n)
 	if (to_us - from_us > PAST_GAP_US)
 		return false;
 	/* An hour may come twice. */
-	if (scan->lines.clock.is_local && scan->lines.clock.had_no_zone &&
-	    timezone_changes(from_us, to_us))
+	if (scan->lines.clock.is_local && last.lacks_zone && timezone_changes(from_us, to_us))
 		return false;
-	entries_note_time(scan, first.utc_us);
-	entries_note_time(scan, last.utc_us);
+	entries_note_time(scan, &first);
+	entries_note_time(scan, &last);
 	return true;
 }
 

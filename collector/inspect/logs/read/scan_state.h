@@ -36,6 +36,7 @@ struct scan {
 	int64_t n_cut, n_broken, n_zeros;
 	int64_t broken_us;	     /* when the first broken line was written */
 	int64_t last_us;	     /* time of the last line that was read; 0: none */
+	bool lacks_zone;	     /* that line does not tell its time zone */
 	const char *last_node;	     /* and whose it is */
 	bool is_about_transport;     /* and whether it is about a connection between nodes */
 	struct past_stretch stretch; /* the last times with lines */

@@ -173,6 +173,7 @@ static void copy_group(struct groups *groups, size_t group, const struct past *a
 	to->until_us = all->until_us;
 	to->clock_error_us = all->clock_error_us;
 	to->hides_names = all->hides_names;
+	to->lacks_zone = all->lacks_zone;
 	*ret_file = SIZE_MAX;
 	vec_for (event, &all->events)
 		if (group_of(groups, event->file) == group) {
