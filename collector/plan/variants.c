@@ -392,8 +392,8 @@ int plan_check_uuid(const struct plan *plan, int cluster, const char *uuid, stru
 		planned->uuid, name ? name : "another one", uuid ? uuid : "none");
 	return err_advise(err,
 			  "check your tunnels and port-forwards; if the cluster was created anew, "
-			  "run 'rejoin init' again, or remove cluster.sizes.%d.uuid",
-			  listed->master_eligible);
+			  "run 'rejoin init' again, or remove the line 'uuid' from %s",
+			  plan->file);
 }
 
 struct plan_cluster *plan_cluster_with_nodes_of(const struct plan *plan, const char *label)

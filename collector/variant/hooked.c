@@ -257,11 +257,14 @@ static bool add_unrestored(const struct variation *v, const struct profile *now,
 	const char *name;
 	json_t *change;
 
-	json_object_foreach (v->variants.changed, name, change)
-		if (profile_differs(&v->found, now, name))
-			str_addf(text, "%s%s is %s, and was %s at the start", text->n ? "; " : "",
-				 name, profile_value_text(now, name),
-				 profile_value_text(&v->found, name));
+	json_object_foreach (v->variants.changed, name, change) {
+		if (!profile_differs(&v->found, now, name))
+			continue;
+		str_addf(text, "%s%s is %s, and was ", text->n ? "; " : "", name,
+			 profile_value_text(now, name));
+		profile_add_old_value(&v->found, now, name, text);
+		str_add(text, " at the start");
+	}
 	return text->n > 0;
 }
 
@@ -281,7 +284,7 @@ static int confirm_restored(struct variation *v, int64_t duration_us, struct err
 			hook_key(v->session->plan, ACTION_RESTORE), changed.s,
 			v->session->plan->hooks.restore
 				? "the hook does not undo that"
-				: "the plan needs hooks.restore to undo that");
+				: "set that back by hand, and give the next plan a hooks.restore");
 		goto out;
 	}
 	changes = profile_changes(&v->found, &now);

@@ -348,6 +348,28 @@ bool profile_differs(const struct profile *a, const struct profile *b, const cha
 	return has_any_index_changed(a, b, name);
 }
 
+void profile_add_old_value(const struct profile *old, const struct profile *now, const char *name,
+			   struct str *text)
+{
+	const char *index_name;
+	json_t *was;
+	int n = 0;
+
+	json_object_foreach (str_find(index_settings, name) < 0 ? NULL : old->indices, index_name,
+			     was) {
+		const json_t *is = json_object_get(now->indices, index_name);
+		const char *value = variants_value(was, name);
+
+		if (is && !str_same(value, variants_value(is, name)) && n++ < MAX_SHOWN_CHANGES)
+			str_addf(text, "%s%s in %s", n > 1 ? ", " : "", value ? value : "not set",
+				 index_name);
+	}
+	if (n > MAX_SHOWN_CHANGES)
+		str_addf(text, " (and %d more indices differ)", n - MAX_SHOWN_CHANGES);
+	if (!n)
+		str_add(text, profile_value_text(old, name));
+}
+
 json_t *profile_changes(const struct profile *before, const struct profile *after)
 {
 	json_auto_t *all = json_object();

@@ -29,6 +29,9 @@ int profile_ask(const struct session *session, const char *path, json_t **ret_js
 /* True if the setting has another value in b. An index that only one of them has does not count,
  * unless one has no member `indices`. */
 bool profile_differs(const struct profile *a, const struct profile *b, const char *name);
+/* Adds the old value of a setting that differs; of an index setting, that of each changed index. */
+void profile_add_old_value(const struct profile *old, const struct profile *now, const char *name,
+			   struct str *text);
 /* Returns name -> [before, after] for each setting that differs; null stands for "not set". */
 json_t *profile_changes(const struct profile *before, const struct profile *after);
 bool profile_has_index_setting(const json_t *changes);

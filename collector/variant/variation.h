@@ -29,8 +29,8 @@
 
 #define VARIATION_NOT_RESTORED "the cluster is not restored, and stays locked"
 #define VARIATION_WAYS_OUT                                                                         \
-	"remove the cause and run 'rejoin heal', or undo the variant by hand and run "             \
-	"'rejoin heal --done all'; heal uses the plan as it was recorded"
+	"remove the cause and run 'rejoin heal', or undo the variant by hand and use "             \
+	"'heal --done all'; heal uses the plan as it was recorded"
 /* For why_no_hook: */
 #define VARIATION_FAULT_LEFT "its nodes must be healed first"
 #define VARIATION_GUARD_FAILED "no hook may run after the guard has failed"

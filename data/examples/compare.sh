@@ -40,8 +40,8 @@ propose_whole_report() {
 confirm() {
     local answer
     [[ -t 0 ]] || refuse "this changes the cluster and stops nodes, and there is no terminal to ask for confirmation; add --yes"
-    echo "This applies ${variants[*]} with apply.sh, and stops nodes in $((n_rounds * ${#variants[@]})) drills of drill.yml." >&2
-    read -r -p "It ends with ${variants[0]} applied. Continue? [y/N] " answer || answer=
+    echo "This applies ${#variants[@]} variants with apply.sh, and stops nodes in $((n_rounds * ${#variants[@]})) drills of drill.yml." >&2
+    read -r -p "It ends by applying '${variants[0]}'. Continue? [y/N] " answer || answer=
     [[ ${answer,,} == y || ${answer,,} == yes ]] && return 0
     echo 'compare.sh: cancelled; nothing was changed' >&2
     exit 4

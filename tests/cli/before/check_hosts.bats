@@ -13,9 +13,9 @@ cluster() {
     first=$(grep -om1 '127.0.0.1:[0-9]*' "$sim/plan.yml")
 }
 
-# checks STATUS: and it only asks
+# checks STATUS OPTION...: and it only asks
 checks() {
-    run rejoin check --hosts "$first" --connect
+    run rejoin check --hosts "$first" --connect "${@:2}"
     echo "$output"
     [ "$status" -eq "$1" ]
     [ ! -s "$sim/requests" ] || [ "$(grep -vc _has_privileges "$sim/requests")" -eq 0 ]
@@ -34,10 +34,10 @@ checks() {
     echo '{"nodes": [["n1", "m", {}], ["n2", "md", {}], ["n3", "md", {}], ["d4", "d", {}]]}' > "$BATS_FILE_TMPDIR/tiers"
     cluster "$BATS_FILE_TMPDIR/tiers"
     echo '{"shop": ["d4"], "logs": ["n2", "n3"]}' > "$sim/indices"
-    checks 0
-    [[ $output == *" ! index shop "* ]]
-    [[ $output == *$'during a restart\n  1 other index '*$'\n  writes will be blocked '* ]]
-    [[ ${lines[-1]} == *"see the warnings marked !" ]]
+    checks 3
+    [[ $output == *" !! index shop "*"--set allow=unavailable_indices"* ]]
+    checks 0 --set allow=unavailable_indices
+    [[ $output == *$'during a restart\n  index shop '*$'\n  1 other index '*$'\n  writes will be blocked '* ]]
     echo '{"shop": ["d4", "n2"]}' > "$sim/indices"
     checks 0
     [[ $output != *" ! "* ]]
@@ -67,10 +67,12 @@ warns_of_one_voter() {
     [[ $output != *three* && $(messages <<< "$output") != *"[spare voters "* ]]
 }
 
-@test "a single voter is a warning, whose advice depends on how many nodes could vote" {
+@test "a single voter is not ready unless that is accepted, and the advice depends on how many nodes could vote" {
     echo '{"nodes": [["n1", "md", {}], ["n2", "md", {}], ["n3", "md", {}]], "voters": ["n1"]}' > "$BATS_FILE_TMPDIR/layout"
     cluster "$BATS_FILE_TMPDIR/layout"
-    checks 0
+    checks 3
+    grep '^  !! .*only voter.*--set allow=quorum_loss$' <<< "$output"
+    checks 0 --set allow=quorum_loss
     warns_of_one_voter
     run rejoin check "$sim/plan.yml" --connect
     warns_of_one_voter
