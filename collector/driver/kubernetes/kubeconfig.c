@@ -148,7 +148,7 @@ int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const c
 	json_auto_t *config = json_pack("{s:s, s:s, s:[], s:[], s:[]}", "apiVersion", "v1", "kind",
 					"Config", "clusters", "users", "contexts");
 	kube_pods pods = {0};
-	const char *context;
+	const char *context, *chosen;
 
 	if (kube_api_connect(api, err) || kube_find_responding(api, cluster, &pods, err))
 		return err->code;
@@ -156,14 +156,13 @@ int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const c
 		return err_set(err, ERR_ENV, "no node responds");
 	add_users_files(api, config);
 	context = choose_context(api, &pods.v[0], config);
-	if (!namespace)
-	namespace = kube_common_namespace(&pods);
+	chosen = namespace ? namespace : kube_common_namespace(&pods);
 	json_object_set_new(config, "current-context", json_string(context ? context : NO_CONTEXT));
 	json_object_set_new(json_object_get(entry_named(config, "contexts", context), "context"),
-			    "namespace", json_string(namespace ? namespace : NO_NAMESPACE));
+			    "namespace", json_string(chosen ? chosen : NO_NAMESPACE));
 	*ret_binding = (struct plan_binding){.kubeconfig = json_compact(json_incref(config)),
 					     .context = mem_strdup(context),
-					     .namespace = mem_strdup(namespace),
+					     .namespace = mem_strdup(chosen),
 					     .uses_account = api->token_file != NULL};
 	kube_pods_done(&pods);
 	return 0;
