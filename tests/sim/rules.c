@@ -38,8 +38,8 @@ static const char *const promises[N_RULES] = {
 	[RULE_NO_STOP_AFTER_SIGNAL] = "nothing is stopped after a signal or the guard's no",
 	[RULE_NO_STOP_UNLESS_WHOLE] = "nothing is stopped while another node is away",
 	[RULE_NO_STOP_UNLESS_READY] = "nothing is stopped before clients can use the last node",
-	[RULE_NO_STOP_THAT_HARMS] = "nothing is stopped that would spoil a snapshot, take a last "
-				    "copy, or not come back",
+	[RULE_NO_STOP_THAT_HARMS] =
+		"nothing is stopped that would spoil a snapshot or a shard, or not come back",
 	[RULE_NO_STOP_WHILE_CHECK_FAILS] = "nothing is stopped while a required check fails",
 	[RULE_NO_STOP_AFTER_HARM] = "nothing is stopped after writes or a shard copy were lost",
 	[RULE_RUNBOOK] = "before_stop precedes each stop, and after_rejoin always follows it",

@@ -45,7 +45,7 @@ const struct plan_key plan_probe_keys[] = {
 	{"probe.checks.NAME.every", &plan_type_duration, AT(every_us), 50 * MS, HOUR, NULL},
 	{"probe.checks.NAME.timeout", &plan_type_duration, AT(timeout_us), 10 * MS, HOUR, NULL},
 	{"probe.checks.NAME.required", &plan_type_bool, AT(required), 0, 0, "false"},
-	{NULL},
+	{0},
 };
 /* clang-format on */
 

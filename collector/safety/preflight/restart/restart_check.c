@@ -137,7 +137,6 @@ static const struct check checks[] = {
 	 .run = shards_check_last_copies,
 	 .remedy = "add replicas",
 	 .allow = ALLOW_UNAVAILABLE_INDICES,
-	 .is_left_to_rebuild = true,
 	 .may_be_slow = true},
 	{.subject = "disk watermarks",
 	 .scope = SCOPE_HIT,
@@ -361,8 +360,7 @@ static bool check_applies(const struct checker *checker, const struct check *che
 		return false;
 	if (check->is_left_to_rebuild && is_rebuild_checked(checker))
 		return false;
-	/* impact.c then tells which indices it is. */
-	if (check->allow == ALLOW_UNAVAILABLE_INDICES && plan_accepts_red(checker->session->plan))
+	if (check->run == shards_check_last_copies && !shards_must_keep_copies(checker))
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;
