@@ -95,7 +95,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
         elif path == "/_nodes/stats/os":
             told = {"nodes": stats()}
         elif path.startswith("/_cluster/state"):
-            told = state()
+            told = {"cluster_uuid": "described", **state()}
         elif path.startswith("/_cluster/settings"):
             told = {"persistent": {"cluster.metadata.rejoin.x": "x session 1"} if os.path.exists(f"{folder}/mark") else {}}
         else:

@@ -298,9 +298,10 @@ static const struct falsehood {
 	 "amount WHERE " WAS_MOVING},
 
 	{RULE_FACTS_HOLD, 0,
-	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', "
-	 "'clock_step') OR kind = 'health_red' AND target <> 'data'"},
-	{RULE_FACTS_HOLD, EVENT(OBSTACLE) | EVENT(SECOND_CRASH) | EVENT(ALLOCATION_OFF),
+	 "incident WHERE kind IN ('bad_answer', 'proxy_answered', 'clock_step')"},
+	{RULE_FACTS_HOLD, EVENT(ONLY_COPY), INCIDENT("health_red") " AND target <> 'data'"},
+	{RULE_FACTS_HOLD,
+	 EVENT(OBSTACLE) | EVENT(SECOND_CRASH) | EVENT(ALLOCATION_OFF) | EVENT(ONLY_COPY),
 	 INCIDENT("health_red")},
 	{RULE_FACTS_HOLD, COMMAND_TROUBLES | EVENT(API_UNREADABLE) | EVENT(STALL),
 	 INCIDENT("address_changed")},

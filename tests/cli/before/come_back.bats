@@ -209,16 +209,16 @@ data_on() { responses "{\"/_nodes/stats/fs\": {\"nodes\": {\"id-n1\": {\"fs\": {
 @test "data that may not outlive a stop needs a copy on a node that stays up" {
     data_on tmpfs
     echo '{"shop": ["n1"]}' > "$sim/indices"
-    says 0 " ! n1: *tmpfs*machine*"
+    says 0 " ! n1: *tmpfs*machine*" --set allow=unavailable_indices
     info '{"*": {"build_type": "tar", "jvm": {"pid": 1}}}'
     refused "n1: *tmpfs* shop " data_loss
     data_on overlay
     says 3 "!! n1: *not on a volume* shop *"
     data_on ext4
-    says 0 "data directories on n1: *docker or kubernetes*"
+    says 0 "data directories on n1: *docker or kubernetes*" --set allow=unavailable_indices
     data_on tmpfs
     echo '{"shop": ["n1", "n2"], "logs": ["n3"], "rejoin-drill-x": ["n1"]}' > "$sim/indices"
-    says 0 " ! n1: *tmpfs*container*"
+    says 0 " ! n1: *tmpfs*container*" --set allow=unavailable_indices
     says 3 "!! n1: *tmpfs* shop *" --set factors.target=majority --set 'allow=[quorum_loss]'
     data_on tmpfs '"/_cluster/state/routing_table": 403'
     says 3 "!! n1: *tmpfs*other copies*"
@@ -244,7 +244,7 @@ END
     echo '{"shop": ["n2"]}' > "$sim/indices"
     refused "n2: pod logs/n2 * /data, * shop " data_loss
     folder /data '/srv (/dev/sdb)' ext4 # a link
-    says 0 "ok \[data directories\]"
+    says 0 "ok \[data directories\]" --set allow=unavailable_indices
     folder /srv/data '/srv (tmpfs)' tmpfs
     says 3 "!! n2: *tmpfs* shop *"
 }
@@ -272,7 +272,7 @@ END
                                        "persistent": {"cluster.routing.allocation.enable": "all"}}}'
     refused "*transient* cluster.routing.allocation.enable * primaries" unassigned_shards
     echo '{"shop": ["n1"]}' > "$sim/indices"
-    says 0 " ! *transient* cluster.routing.allocation.enable * primaries, *no replica*"
+    says 0 " ! *transient* cluster.routing.allocation.enable * primaries, *no replica*" --set allow=unavailable_indices
 }
 
 # disk_of_n1 TOTAL_GB AVAILABLE_GB [WATERMARK]: the other disks are empty

@@ -28,7 +28,7 @@ told() {
 @test "indices with one copy, and those that have one left; writes that wait" {
     told "[writes wait]"
     echo '{"shop": ["n1"], "logs": ["n1", "n2"], ".ds-web-2026.12.21-000001": ["n1", "n3"]}' > "$sim/indices"
-    told "index shop has [no replica]" "2 other indices have [last copy]" "[writes wait]"
+    told "index shop has [no replica]" "2 other indices have [last copy]" "[writes wait]" -- --set allow=unavailable_indices
     echo '{"shop": ["n1"], "logs": ["n1", "n2", "n3"]}' > "$sim/indices"
     told "index shop [at risk, 2 down]" \
         "1 other index has [last copy, several down]" "[writes wait]" \
@@ -45,13 +45,13 @@ told() {
     [ "$status" -eq 1 ]
 }
 
-@test "thousands of indices take one line, and hidden ones are only counted" {
+@test "thousands of indices take one line, and hidden ones are only named if there are no others" {
     python3 -c 'import json
 print(json.dumps({".security-7": ["n1"], **{f"i{n}": ["n1"] for n in range(5000)},
     **{f".ds-web-2026.12.{n}-0000{n}": ["n2"] for n in range(10, 30)}}))' > "$sim/indices"
-    told "indices web, i0, i1 and 4999 more have [no replica]" "[writes wait]"
+    told "indices web, i0, i1 and 4999 more have [no replica]" "[writes wait]" -- --set allow=unavailable_indices
     echo '{".security-7": ["n1"], ".kibana": ["n1", "n2"]}' > "$sim/indices"
-    told "1 hidden index has [no replica]" "[writes wait]"
+    told "index .security-7 has [no replica]" "[writes wait]" -- --set allow=unavailable_indices
 }
 
 @test "nodes that others start again" {

@@ -216,7 +216,8 @@ MASTER_LAST="factors.target=each_zone 'cluster.zones.nodes={a: [n2], b: [n3], c:
     drill election=7 '' 'command stop works and hangs'
     is_judged Passed "$ONE its outage lasted at least 6\."
     drill 'election=7 nodes=5' factors.target=non_master 'command stop hits n1' 'command start hits n1'
-    is_judged Passed "$ONE"
+    rejoin gate a.sqlite
+    audit a.sqlite | grep -E '^verdict +Recovered'
 }
 
 @test "neither does a planned loss of the quorum" {

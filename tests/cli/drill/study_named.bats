@@ -96,14 +96,12 @@ recorded_hook() { sqlite3 s.sqlite "SELECT json_extract(plan_json, '\$.hooks.$1'
 @test "--set takes a hook as it is typed, also through init" {
     local typed=$'echo "a: b" > said # not YAML\necho \'{"c": 1}\' >> said' yaml
     hook_plan
-    study --set "hooks.apply=$typed" --set "hooks.after_trial=$typed" --set 'hooks.at_end="true"' \
-        --set $'hooks.before_trial=|\n  true\n  true'
+    study --set "hooks.apply=$typed" --set 'hooks.restore="true"' --set $'hooks.guard=|\n  true\n  true'
     [ "$status" -eq 0 ]
     [ "$(< said)" = $'a: b\n{"c": 1}' ]
     [ "$(recorded_hook apply)" = "$typed" ]
-    [ "$(recorded_hook after_trial)" = "$typed" ]
-    [ "$(recorded_hook at_end)" = true ]
-    [ "$(recorded_hook before_trial)" = $'true\ntrue' ]
+    [ "$(recorded_hook restore)" = true ]
+    [ "$(recorded_hook guard)" = $'true\ntrue' ]
 
     for typed in "$typed" '"$HOME/a" "b"' '[ -e x ] || y' '> log' '{ a; b; }' '*/run'; do
         rm -f new.yml

@@ -148,9 +148,11 @@ full_disk() {
 @test "a failed hook is undone if it has changed a setting, or if the plan has hooks.restore" {
     hook_plan '.factors.variant = ["tuned", "plain"] | .hooks.apply += "; test -e once || ! touch once"'
     study
-    [ "$status" -eq 3 ]
-    [[ $output == *'exit code 1'*'restoring the cluster'* ]]
+    # The first variant is not how the cluster was found.
+    [ "$status" -eq 5 ]
+    [[ $output == *'exit code 1'*'restoring the cluster'*'was not set at the start'* ]]
     [ "$(n_hooks)" -eq 2 ]
+    rejoin heal s.sqlite --done all
 
     hook_plan '.hooks.apply = "false" | .hooks.restore = "touch restored"'
     db=other.sqlite study
@@ -187,7 +189,7 @@ END
     hook_plan ".hooks.apply = \"test \$REJOIN_VARIANT = plain || { $(respond tuned.json); }\""
     study
     [ "$status" -eq 5 ]
-    [[ $output == *'index.refresh_interval is 9s, and was 1s at the start'*'somebody else'* ]]
+    [[ $output == *'index.refresh_interval is 9s, and was 1s in shop at the start'*'somebody else'* ]]
     run -5 rejoin heal s.sqlite
     indices '{"shop": "1s", "new": "9s"}' > "$sim/responses"
     rejoin heal s.sqlite
@@ -203,7 +205,7 @@ END
     mv later.json tuned.json
     study --resume
     [ "$status" -eq 5 ]
-    [[ $output == *'index.refresh_interval is 9s, and was 1s at the start'* ]]
+    [[ $output == *'index.refresh_interval is 9s, and was 1s in shop at the start'* ]]
 }
 
 @test "any other setting with the value all differs from one that is not set" {
@@ -341,7 +343,7 @@ END
 
 @test "long values that differ only at their end are two variants" {
     hook_plan '.factors.fault = "noop" | .limits.noop = "100ms" |
-        .hooks.apply = "sh apply.sh $(printf %0300d 0)$REJOIN_VARIANT"'
+        .hooks.apply = "sh apply.sh $(printf %0300d 0)$REJOIN_VARIANT" | .hooks.restore = "sh apply.sh plain"'
     study
     [ "$status" -eq 0 ]
     [ "$(sqlite3 s.sqlite "SELECT count(DISTINCT json_extract(settings, '\$.tuning')) FROM variant_application")" -eq 2 ]

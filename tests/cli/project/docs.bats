@@ -85,7 +85,7 @@ outputs() {
 }
 
 # alike: makes hashes, numbers and the names of hosts and clusters alike
-alike() { sed -E 's/\b[0-9a-f]{32,}/HASH/g; s/localhost/127.0.0.1/g; s/\bsim\b/my-cluster/g; s/[0-9]+([.][0-9]+)*/0/g; s/trials/trial/g'; }
+alike() { sed -E 's/with uuid [^ ]+/with uuid/; s/\b[0-9a-f]{32,}/HASH/g; s/localhost/127.0.0.1/g; s/\bsim\b/my-cluster/g; s/[0-9]+([.][0-9]+)*/0/g; s/trials/trial/g'; }
 
 # without_times: drops the measured times, whose form depends on the machine's load
 without_times() {
