@@ -227,7 +227,8 @@ static const struct tree *read_value(struct reader *reader, int depth)
 	anchor = keep_copy((const char *)event->data.scalar.anchor);
 	tree = new_tree(TREE_TEXT, reader->origin, line_of(reader, &event->start_mark));
 	if (depth > MAX_DEPTH) {
-		set_problem(reader, &event->start_mark, "nested too deeply");
+		set_problem(reader, &event->start_mark,
+			    textf("nested too deeply; the limit is %d levels", MAX_DEPTH));
 	} else if (event->type == YAML_SCALAR_EVENT) {
 		tree->text = keep_copy((const char *)event->data.scalar.value);
 		tree->is_block = event->data.scalar.style == YAML_LITERAL_SCALAR_STYLE &&

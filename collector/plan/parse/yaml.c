@@ -141,8 +141,12 @@ static int read_value(struct reader *r, int depth, struct plan_node **ret_node)
 
 	if (check_event(r))
 		return r->err->code;
-	if (depth >= PLAN_MAX_DEPTH)
-		return fail(r, "nested too deeply");
+	if (depth >= PLAN_MAX_DEPTH) {
+		mem_auto char *problem =
+			mem_printf("nested too deeply; the limit is %d levels", PLAN_MAX_DEPTH);
+
+		return fail(r, problem);
+	}
 	if (e->type == YAML_SCALAR_EVENT) {
 		node = new_node(r, NODE_TEXT);
 		node->text = mem_strdup((const char *)e->data.scalar.value);

@@ -163,7 +163,7 @@ END
 
 @test "endless files end" {
     { echo "a0: &a0 [x, x]"; for i in {1..40}; do echo "a$i: &a$i [*a$((i - 1)), *a$((i - 1))]"; done; } | refused "the file is too complex to search"
-    printf '%9999s' '' | tr ' ' '[' | refused "nested too deeply"
+    printf '%9999s' '' | tr ' ' '[' | refused "nested too deeply; the limit is 100 levels"
     refused "alias that refers to an undefined anchor" <<< "a: &a [*a]"
     refused "the file is too complex to search" <<< "services: {a: {extends: b}, b: {extends: a}}"
     refused "is a variable" <<< "{A: '\${B}\${B}', B: '\${A}\${A}', cluster.publish.timeout: '\${A}'}"
