@@ -54,7 +54,7 @@ made_for_test() {
             case $command in
             *https://*) continue ;; # tests/e2e/https/tls.bats, tests/e2e/http/export.bats
             *cluster.home=*) continue ;; # real nodes of the local driver: tests/e2e/resize.bats
-            *keep-alives.* | *factors.for=*) continue ;; # tests/e2e/faults.bats, tests/campaign/sweep.bats
+            "rejoin run --hosts"*) continue ;; # needs containers, which a test below has
             "rejoin run study.yml"* | *sizes.yml* | *sizes.sqlite*) continue ;; # tests/e2e/http/study.bats, tests/e2e/sizes.bats
             *es-0.es*) continue ;; # needs pods
             *amounts.yml*) continue ;; # tests/e2e/http/amounts.bats
@@ -171,6 +171,8 @@ on_terminal() {
         python3 "$root/report/archive/audit.py" drill.tar.gz "$(sqlite3 drill.sqlite 'SELECT hex(last_sign_off) FROM study_seal')"
     } >> real
 
+    bash -c "$(made_for_test "$(commands "$root/docs/drill.md" | grep '^rejoin run --hosts')")" | grep '^Passed: all 3 trials'
+
     rejoin watch --hosts "$host" --db upgrade.sqlite --settle 1s > watched 2>&1 3>&- &
     pid=$!
     wait_for grep -q 'watching' watched
@@ -206,28 +208,26 @@ on_terminal() {
 }
 
 # block LANGUAGE PAGE HEADING: prints the first such block below that heading
-block() { sed -n "/^## $3/,\$p" "$root/docs/$2" | awk -v fence='```'"$1" 'is_in && /^```/ { exit } is_in; $0 == fence { is_in = 1 }'; }
+block() { sed -n "/^## $3/,\$p" "$root/$2" | awk -v fence='```'"$1" 'is_in && /^```/ { exit } is_in; $0 == fence { is_in = 1 }'; }
 
-@test "the study of recovery rates was recorded with the README's command, and shows its figures" {
+@test "the study of recovery rates was recorded with the command in docs/study.md, and shows its figures" {
     local line
     xz -dc "$root/tests/cases/recorded/rates.sqlite.xz" > rates.sqlite
     on_terminal summary rates.sqlite > real
-    block text study.md 'A dynamic setting' | are_said real
+    block text docs/study.md 'A dynamic setting' | are_said real
 
     sqlite3 rates.sqlite 'SELECT plan_text FROM study' > recorded.yml
-    line=$(commands "$root/README.md" | grep '^rejoin init .*study.yml')
-    [ "$line" = "$(commands "$root/docs/study.md" | grep -m 1 '^rejoin init')" ]
+    line=$(commands "$root/docs/study.md" | grep -m 1 '^rejoin init')
     rm -f study.yml
     bash -c "${line/localhost:9200/$host}"
     sed -n '/^factors:/,/^trials:/p' study.yml | are_said recorded.yml
 }
 
-@test "the keep-alive plan of docs/tune.md is the one that ships and was recorded, and its reports show its settings" {
+@test "the keep-alive plan for local clusters is the one that was recorded, and its reports show its settings" {
     xz -dc "$root/tests/cases/recorded/keep-alives.sqlite.xz" > a.sqlite
     [ "$(sqlite3 a.sqlite 'SELECT plan_text FROM study')" = "$(< "$root/data/plans/keep-alives.yml")" ]
-    [ "$(block yaml tune.md 'Compare settings')" = "$(grep -v '^#' "$root/data/plans/keep-alives.yml")" ]
     on_terminal summary a.sqlite > real
-    block text tune.md 'Compare settings' | are_said real
+    block text data/studies/keep-alives/README.md 'On local clusters' | are_said real
 
     rejoin compare a.sqlite >> real
     [ "$(grep -cE '^transport.tcp.keep_idle +not set +2' real)" -eq 2 ]

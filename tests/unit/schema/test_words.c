@@ -38,8 +38,19 @@ static void look_in(const char *path, const char *quote, const char *const *name
 static void metrics_are_explained(void **state)
 {
 	(void)state;
-	look_in("docs/metrics.md", "`", metric_names, N_METRICS);
+	look_in("docs/metrics.md", "", metric_words, N_METRICS);
 	look_in("report/render/summary/summary.schema.json", "\"", metric_names, N_TRIAL_METRICS);
+}
+
+static void the_reference_has_both_names_of_each_time(void **state)
+{
+	char row[100];
+
+	(void)state;
+	for (int i = 0; i < N_METRICS; i++) {
+		snprintf(row, sizeof row, "%s | `%s`", metric_words[i], metric_names[i]);
+		look_in("docs/reference.md", " ", (const char *[]){row}, 1);
+	}
 }
 
 static void outcomes_are_explained(void **state)
@@ -66,6 +77,7 @@ int main(void)
 {
 	const struct CMUnitTest tests[] = {
 		cmocka_unit_test(metrics_are_explained),
+		cmocka_unit_test(the_reference_has_both_names_of_each_time),
 		cmocka_unit_test(outcomes_are_explained),
 		cmocka_unit_test(faults_are_explained),
 		cmocka_unit_test(incidents_are_explained),
