@@ -266,7 +266,7 @@ static void add_node_changes(struct trial *t, int node, struct str *missing)
 				   json_object_get(t->after.nodes, name) ? &t->left_worse
 									 : missing);
 	if (t->is_victim[node] && !leeway.may_upgrade && json_object_get(t->after.nodes, name) &&
-	    !failure->n && action_rows[fault_rows[t->arm->fault].action].role == STEP_ENDS)
+	    !failure->n && action_rows[trial_fault_action(t)].role == STEP_ENDS)
 		cluster_add_changed_setting(s, node, variation_varied(s->variation),
 					    &t->left_worse);
 
