@@ -52,3 +52,8 @@ void plan_set_address(struct plan *plan, const char *host, const char *address)
 	vec_push(&plan->access.addresses,
 		 (struct plan_setting){mem_strdup(host), mem_strdup(address)});
 }
+
+bool plan_host_is_voting_only(const struct plan_host *host)
+{
+	return host->process.roles && strstr(host->process.roles, "\"voting_only\"");
+}

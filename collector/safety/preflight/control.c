@@ -50,9 +50,7 @@ static bool may_hit_node(const struct driver *driver, int cluster, int node)
 	if (plan_spare_rank(plan, host->name) >= 0)
 		return true;
 	vec_for (arm, &plan->arms)
-		if (blast_radius_may_hit(plan, arm, cluster, host,
-					 host->process.roles &&
-						 strstr(host->process.roles, "\"voting_only\"")))
+		if (blast_radius_may_hit(plan, arm, cluster, host, plan_host_is_voting_only(host)))
 			return true;
 	return false;
 }
