@@ -1,5 +1,6 @@
 #include "lib/format/timezone.h"
 #include "lib/clock.h"
+#include "lib/file.h"
 #include "lib/mem.h"
 #include <ctype.h>
 #include <stdio.h>
@@ -35,21 +36,6 @@ static char *offset(const char *name)
 			  digits[2], digits[3]);
 }
 
-/* Beside the zones, their folder has other folders, and tables such as zone.tab. */
-static bool is_zone_file(const char *path)
-{
-	FILE *file = fopen(path, "re");
-	char magic[4];
-	bool is_zone;
-
-	if (!file)
-		return false;
-	is_zone = fread(magic, sizeof magic, 1, file) == 1 &&
-		  memcmp(magic, "TZif", sizeof magic) == 0;
-	fclose(file);
-	return is_zone;
-}
-
 /* A name that libc does not find would silently mean UTC, so this looks for its file. */
 static bool is_known(const char *name)
 {
@@ -61,7 +47,8 @@ static bool is_known(const char *name)
 		return true;
 	if (!isalpha((unsigned char)*name) || strstr(name, ".."))
 		return false;
-	return is_zone_file(path);
+	/* Beside the zones, their folder has other folders, and tables such as zone.tab. */
+	return file_starts(path, "TZif", strlen("TZif"));
 }
 
 bool timezone_use(const char *name)
