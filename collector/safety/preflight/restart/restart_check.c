@@ -21,6 +21,7 @@ struct check {
 	} scope;
 	enum request request; /* without its response, the check cannot be made */
 	void (*run)(struct checker *checker);
+	bool (*is_needed)(const struct checker *checker); /* NULL: always */
 	const char *fine; /* the line if it finds nothing; NULL: none */
 	/* A risk reads "NODE: CAUSE, so CONSEQUENCE; REMEDY, or add allow: [NAME]". */
 	const char *consequence, *remedy;
@@ -135,6 +136,7 @@ static const struct check checks[] = {
 	 .scope = SCOPE_HIT,
 	 .request = REQUEST_ROUTING,
 	 .run = shards_check_last_copies,
+	 .is_needed = shards_must_keep_copies,
 	 .remedy = "add replicas",
 	 .allow = ALLOW_UNAVAILABLE_INDICES,
 	 .may_be_slow = true},
@@ -360,7 +362,7 @@ static bool check_applies(const struct checker *checker, const struct check *che
 		return false;
 	if (check->is_left_to_rebuild && is_rebuild_checked(checker))
 		return false;
-	if (check->run == shards_check_last_copies && !shards_must_keep_copies(checker))
+	if (check->is_needed && !check->is_needed(checker))
 		return false;
 	if (check->scope == SCOPE_ALWAYS)
 		return true;
