@@ -425,10 +425,8 @@ static void note_doubt(struct rebuild *rebuild, enum rebuild_doubt doubt)
 
 static void note_rule(struct rebuild *rebuild, const char *rule)
 {
-	vec_for (known, &rebuild->other_rules)
-		if (str_same(*known, rule))
-			return;
-	vec_push(&rebuild->other_rules, rule);
+	if (!vec_has_text(&rebuild->other_rules, rule))
+		vec_push(&rebuild->other_rules, rule);
 }
 
 static void note_pending_copies(struct estimator *e, const rebuild_nodes *nodes)

@@ -46,9 +46,8 @@ static bool add_if_new(struct drill *d, const char *warning)
 	for (const char *c = warning; *c; c++)
 		if (!isdigit((unsigned char)*c))
 			str_addf(&words, "%c", *c);
-	vec_for (seen, &d->warnings)
-		if (str_same(*seen, words.s))
-			return false;
+	if (vec_has_text(&d->warnings, words.s))
+		return false;
 	vec_push(&d->warnings, str_take(&words));
 	return true;
 }

@@ -22,14 +22,6 @@ char *plan_zone_setting(const struct plan *plan)
 	return mem_printf("node.attr.%s", plan->zones.attribute ? plan->zones.attribute : "zone");
 }
 
-bool plan_is_voting_only(const struct plan *plan, const char *node)
-{
-	vec_for (name, &plan->voting_only)
-		if (strcmp(*name, node) == 0)
-			return true;
-	return false;
-}
-
 bool plan_target_is_zone(enum plan_target target)
 {
 	return target == TARGET_ZONE || target == TARGET_EACH_ZONE;
@@ -191,7 +183,7 @@ static int check_voting_only(const struct plan_draft *draft, int64_t n_eligible,
 	for (int64_t number = 1; number <= n_eligible; number++) {
 		mem_auto char *name = mem_printf("n%" PRId64, number);
 
-		n_electable += !plan_is_voting_only(plan, name);
+		n_electable += !vec_has_text(&plan->voting_only, name);
 	}
 	if (plan->voting_only.n && n_electable < 2)
 		return plan_refuse(draft, VOTING_ONLY_KEY, err,
@@ -221,9 +213,8 @@ int zones_check_keys(struct plan_draft *draft, struct err *err)
 
 void plan_add_zone(plan_texts *zones, const char *zone)
 {
-	vec_for (known, zones)
-		if (strcmp(*known, zone) == 0)
-			return;
+	if (vec_has_text(zones, zone))
+		return;
 	vec_push(zones, mem_strdup(zone));
 	vec_sort(zones, str_order);
 }

@@ -28,7 +28,7 @@ static bool has_vote_moved(const layout_names *before, const layout_names *now)
 	if (now->n != before->n)
 		return false;
 	vec_for (name, now)
-		if (!layout_names_have(before, *name))
+		if (!vec_has_text(before, *name))
 			return true;
 	return false;
 }

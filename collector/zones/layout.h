@@ -57,7 +57,6 @@ void layout_set_voters(struct layout *layout, const layout_names *voters);
  * of master-eligible nodes is left, which of them gets no vote is a guess. */
 void layout_stop_spares(struct layout *layout, const struct plan *plan, size_t n_stopped);
 
-bool layout_names_have(const layout_names *names, const char *name);
 /* Adds the names as a list that is short enough for a sentence. */
 void layout_add_names(struct str *text, const layout_names *names);
 

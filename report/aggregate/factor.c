@@ -11,10 +11,7 @@ enum { N_BUILT_IN = sizeof built_in / sizeof *built_in };
 
 bool factor_has(const factor_names *names, const char *name)
 {
-	for (size_t i = 0; i < names->n; i++)
-		if (strcmp(names->v[i], name) == 0)
-			return true;
-	return false;
+	return vec_has_text(names, name);
 }
 
 void factor_add(factor_names *names, const char *name)

@@ -359,12 +359,7 @@ bool grouping_names_variants(const struct grouping *grouping, const char *factor
 
 bool grouping_has_in_variant(const struct grouping *grouping, const char *factor)
 {
-	if (!grouping->variants)
-		return false;
-	vec_for (setting, &grouping->variants->settings)
-		if (str_same(*setting, factor))
-			return true;
-	return false;
+	return grouping->variants && vec_has_text(&grouping->variants->settings, factor);
 }
 
 bool grouping_varies(const struct grouping *grouping, const char *factor)

@@ -66,14 +66,6 @@ static struct search search_for(const struct plan_kubernetes *plan, const struct
 		.host = host, .name = pod ? pod : host->name, .address = shorten_address(address)};
 }
 
-static bool lists_address(const plan_texts *addresses, const char *address)
-{
-	for (size_t i = 0; i < addresses->n; i++)
-		if (str_same(addresses->v[i], address))
-			return true;
-	return false;
-}
-
 enum place { PLACE_UNKNOWN, PLACE_POD, PLACE_MACHINE, PLACE_ELSEWHERE };
 
 /* Whose address the node has. */
@@ -81,9 +73,9 @@ static enum place place_of(const struct search *search, const struct kube_pod *p
 {
 	if (!search->address)
 		return PLACE_UNKNOWN;
-	if (lists_address(&pod->addresses, search->address))
+	if (vec_has_text(&pod->addresses, search->address))
 		return pod->uses_machine_network ? PLACE_MACHINE : PLACE_POD;
-	if (lists_address(&pod->machine_addresses, search->address))
+	if (vec_has_text(&pod->machine_addresses, search->address))
 		return PLACE_MACHINE;
 	return PLACE_ELSEWHERE;
 }

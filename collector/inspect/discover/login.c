@@ -181,9 +181,8 @@ static char *machine_of(const struct plan_host *host)
 /* Returns false if the list has the text already. */
 static bool add_once(plan_texts *list, const char *text)
 {
-	vec_for (each, list)
-		if (str_same(*each, text))
-			return false;
+	if (vec_has_text(list, text))
+		return false;
 	vec_push(list, mem_strdup(text));
 	return true;
 }

@@ -11,14 +11,9 @@ static texts without_repetitions(const texts *items)
 {
 	texts distinct = {0};
 
-	for (size_t i = 0; i < items->n; i++) {
-		size_t k = 0;
-
-		while (k < distinct.n && !str_same(distinct.v[k], items->v[i]))
-			k++;
-		if (k == distinct.n)
+	for (size_t i = 0; i < items->n; i++)
+		if (!vec_has_text(&distinct, items->v[i]))
 			keep_push(&distinct, items->v[i]);
-	}
 	return distinct;
 }
 

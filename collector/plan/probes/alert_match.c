@@ -332,8 +332,6 @@ bool alert_match_holds(const struct alert_match *match, const struct alert_label
 	vec_for (matcher, &match->matchers)
 		if (!matcher_accepts(matcher, label_value(labels, n, matcher->label)))
 			return false;
-	vec_for (name, &match->names)
-		if (strcmp(*name, label_value(labels, n, ALERT_NAME_LABEL)) == 0)
-			return true;
-	return match->names.n == 0;
+	return !match->names.n ||
+	       vec_has_text(&match->names, label_value(labels, n, ALERT_NAME_LABEL));
 }

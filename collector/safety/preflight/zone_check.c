@@ -146,7 +146,7 @@ static void list_needed_nodes(const struct check *check, layout_names *ret_names
 		if (may_take(check, *zone))
 			vec_push(&zones, *zone);
 	vec_for (node, &check->layout.nodes)
-		if (node->is_eligible || (node->zone && layout_names_have(&zones, node->zone)))
+		if (node->is_eligible || (node->zone && vec_has_text(&zones, node->zone)))
 			vec_push(ret_names, node->name);
 }
 
@@ -190,7 +190,7 @@ void zone_check_choose_hosts(const struct session *session)
 	is_needed = mem_alloc(cluster->hosts.n * sizeof *is_needed);
 	for (size_t i = 0; i < cluster->hosts.n; i++)
 		is_needed[i] = cluster->hosts.v[i].master_eligible ||
-			       layout_names_have(&needed, cluster->hosts.v[i].name);
+			       vec_has_text(&needed, cluster->hosts.v[i].name);
 	watched_keep(session->plan, session->cluster, is_needed);
 	layout_done(&check.layout);
 }
