@@ -43,13 +43,6 @@ static void add_delay(struct str *text, int64_t us)
 	str_addf(text, "%" PRId64 "ms", (int64_t)(us / US_PER_MS));
 }
 
-static int compare_delays(const void *a, const void *b)
-{
-	int64_t a_us = *(const int64_t *)a, b_us = *(const int64_t *)b;
-
-	return (a_us > b_us) - (a_us < b_us);
-}
-
 bool tuning_read_delay(const json_t *index, int64_t *ret_us)
 {
 	static const struct setting delay = {.type = TYPE_TIME, .most = INT64_MAX};
@@ -82,7 +75,7 @@ char *tuning_list_delays(const json_t *state, bool *ret_is_set)
 	}
 	if (!delays_us.n)
 		vec_push(&delays_us, DEFAULT_DELAY_US);
-	qsort(delays_us.v, delays_us.n, sizeof *delays_us.v, compare_delays);
+	vec_sort(&delays_us, vec_compare_int64);
 	for (size_t i = 0; i < delays_us.n; i++) {
 		if (i && delays_us.v[i] == delays_us.v[i - 1])
 			continue;

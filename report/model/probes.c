@@ -181,15 +181,6 @@ static model_probes read_trial(struct store *store, int64_t trial_id, bool keeps
 	return probes;
 }
 
-static bool has_unresolved_alerts(const struct model *model, const struct model_trial *trial)
-{
-	vec_for (incident, &model->studies.v[trial->study].incident_list)
-		if (incident->trial_id == trial->id &&
-		    incident_is(incident->kind, INCIDENT_ALERTS_UNRESOLVED))
-			return true;
-	return false;
-}
-
 void probes_load(struct model *model, struct store *store, struct err *err)
 {
 	struct model_trial *trial;
@@ -203,7 +194,8 @@ void probes_load(struct model *model, struct store *store, struct err *err)
 		trial->probes = read_trial(store, trial->id, false, err);
 		vec_each (probe, &trial->probes)
 			if (probe->kind == PROBE_ALERTS)
-				probe->has_unresolved = has_unresolved_alerts(model, trial);
+				probe->has_unresolved = model_has_incident(
+					model, trial, INCIDENT_ALERTS_UNRESOLVED);
 	}
 }
 

@@ -156,15 +156,6 @@ const char *rebuilds_time_text(const struct model_value *time)
 	return phrase_time_of(METRIC_REBUILD, model_value_s(time));
 }
 
-static bool has_incident(const struct model *model, const struct model_trial *trial,
-			 enum incident kind)
-{
-	vec_for (incident, &model->studies.v[trial->study].incident_list)
-		if (incident->trial_id == trial->id && incident_is(incident->kind, kind))
-			return true;
-	return false;
-}
-
 enum rebuild_health rebuilds_read_health(const struct model *model, struct store *store,
 					 const struct model_trial *trial)
 {
@@ -178,7 +169,7 @@ enum rebuild_health rebuilds_read_health(const struct model *model, struct store
 	}
 	if (was_red)
 		return REBUILD_WAS_RED;
-	if (gap_us > MAX_HEALTH_GAP_US || has_incident(model, trial, INCIDENT_NO_CONTACT))
+	if (gap_us > MAX_HEALTH_GAP_US || model_has_incident(model, trial, INCIDENT_NO_CONTACT))
 		return REBUILD_HEALTH_UNKNOWN;
 	return REBUILD_NEVER_RED;
 }
@@ -201,5 +192,5 @@ bool rebuilds_came_back_early(const struct model *model, size_t study)
 		return false;
 	if (!last->rebuild || last->rebuild->finished.present)
 		return false;
-	return has_incident(model, last, INCIDENT_CAME_BACK);
+	return model_has_incident(model, last, INCIDENT_CAME_BACK);
 }
