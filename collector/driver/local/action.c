@@ -1,7 +1,4 @@
-#include "collector/driver/local/action.h"
-#include "collector/driver/local/cut.h"
-#include "collector/driver/local/disk.h"
-#include "collector/driver/local/life.h"
+#include "collector/driver/local/local.h"
 #include "collector/driver/local/state.h"
 #include "lib/clock.h"
 #include <signal.h>

@@ -1,6 +1,5 @@
-#include "collector/driver/local/disk.h"
+#include "collector/driver/local/local.h"
 #include "collector/driver/local/state.h"
-#include "collector/driver/local/tool.h"
 #include "collector/driver/subprocess.h"
 #include <errno.h>
 #include <fcntl.h>
