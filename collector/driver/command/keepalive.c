@@ -1,4 +1,4 @@
-#include "collector/driver/command/keepalive.h"
+#include "collector/driver/command/command.h"
 #include "collector/driver/command/run.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"

@@ -1,4 +1,4 @@
-#include "collector/driver/command/sudo.h"
+#include "collector/driver/command/command.h"
 #include "collector/driver/command/run.h"
 #include "collector/driver/command/sudoers.h"
 #include "lib/format/secret.h"

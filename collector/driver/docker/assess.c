@@ -1,5 +1,4 @@
-#include "collector/driver/docker/assess.h"
-#include "collector/driver/docker/node.h"
+#include "collector/driver/docker/docker.h"
 #include "collector/driver/follow.h"
 #include "lib/clock.h"
 

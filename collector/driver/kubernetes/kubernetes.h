@@ -69,4 +69,29 @@ struct kube {
 int kube_bind(struct driver *driver, const struct plan_cluster *cluster, const char *namespace,
 	      struct plan_binding *ret_binding, struct err *err);
 
+/* ---- assess.c -------------------------------------------------------------------------------- */
+
+/* What would go wrong if a pod were deleted, or its container killed: see risk.h. */
+
+bool kube_deletes_pods(const struct plan *plan); /* a kill leaves the pod in place */
+void kube_assess(struct driver *driver, int index, const plan_texts *data_folders,
+		 struct risks *ret_risks);
+
+/* ---- node.c ---------------------------------------------------------------------------------- */
+
+/* Actions on a pod, and the looks at it until it runs again. */
+
+int kube_begin(struct driver *driver, int index, enum action action, struct err *err);
+/* ERR_ENV if the pod's successor would have another name, so that nobody could wait for it. */
+int kube_check_stop(const struct kube_node *node, struct err *err);
+/* For a kill or a pause: ERR_ENV if the signal would miss the node, or hit others. Also if a probe
+ * would end the pause. */
+int kube_check_signal(const struct kube_node *node, enum action action, struct err *err);
+/* For heal: the drill has acted on the node, and its request may still be under way. */
+void kube_node_recall(struct kube_node *node, const struct plan_host *host);
+/* json is the pod that has the name of the node's pod now. Goes on with that one, and follows it to
+ * its address. Returns false if it is another pod, which neither the drill nor a hook explains. */
+bool kube_node_adopt(struct kube_node *node, const json_t *json);
+void kube_node_done(struct kube_node *node);
+
 #endif

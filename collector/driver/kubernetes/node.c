@@ -1,5 +1,5 @@
-#include "collector/driver/kubernetes/node.h"
 #include "collector/driver/follow.h"
+#include "collector/driver/kubernetes/kubernetes.h"
 #include "lib/clock.h"
 #include "lib/format/json.h"
 #include <string.h>
