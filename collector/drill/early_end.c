@@ -1,4 +1,4 @@
-#include "collector/drill/early_end.h"
+#include "collector/drill/drill.h"
 #include "collector/trial/amounts.h"
 #include "lib/mem.h"
 #include "schema/store/failed_trials.h"

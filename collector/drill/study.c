@@ -1,5 +1,5 @@
-#include "collector/drill/study.h"
 #include "collector/cluster/host.h"
+#include "collector/drill/drill.h"
 #include "collector/drill/resume.h"
 #include "lib/cli/log.h"
 #include "lib/clock.h"

@@ -1,5 +1,5 @@
-#include "collector/drill/turn.h"
 #include "collector/cluster/identify.h"
+#include "collector/drill/drill.h"
 #include "collector/probe/probes.h"
 #include "collector/safety/heal/trust.h"
 #include "collector/safety/preflight/ready.h"

@@ -1,4 +1,4 @@
-#include "collector/drill/way_out.h"
+#include "collector/drill/drill.h"
 #include "collector/trial/checks/overdue.h"
 #include "collector/trial/shutdown.h"
 #include "schema/store/resumable.h"
