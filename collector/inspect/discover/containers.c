@@ -1,5 +1,5 @@
-#include "collector/inspect/discover/containers.h"
 #include "collector/driver/docker/find.h"
+#include "collector/inspect/discover/impl.h"
 #include "collector/plan/template.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"

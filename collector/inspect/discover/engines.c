@@ -1,5 +1,5 @@
-#include "collector/inspect/discover/engines.h"
 #include "collector/driver/docker/engine.h"
+#include "collector/inspect/discover/impl.h"
 #include "lib/cli/self.h"
 #include "lib/crypto/hash.h"
 #include "lib/format/json.h"

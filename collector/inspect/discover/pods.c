@@ -1,5 +1,5 @@
-#include "collector/inspect/discover/pods.h"
 #include "collector/driver/kubernetes/find.h"
+#include "collector/inspect/discover/impl.h"
 #include "lib/mem.h"
 #include "lib/net/address.h"
 #include <string.h>

@@ -1,4 +1,4 @@
-#include "collector/inspect/discover/unreached.h"
+#include "collector/inspect/discover/impl.h"
 #include "collector/inspect/discover/login.h"
 #include "collector/inspect/discover/remedy.h"
 #include "collector/inspect/discover/security.h"
